@@ -5,6 +5,7 @@ import (
 	"math"
 	"reflect"
 	"slices"
+	"sync"
 	"time"
 )
 
@@ -53,6 +54,26 @@ func isCache(f reflect.StructField) bool {
 	return f.Name == "sizeCache" || f.Name == "XXX_sizecache" || f.Type.PkgPath() == "google.golang.org/protobuf/internal/impl"
 }
 
+// fieldsOfTypes has the results of hashedFields.
+var fieldsOfTypes sync.Map
+
+// hashedFields returns the indexes of the fields of a struct type that are not caches.
+//
+//seedbed:allow the result depends only on the type
+func hashedFields(t reflect.Type) []int {
+	if known, ok := fieldsOfTypes.Load(t); ok {
+		return known.([]int)
+	}
+	var fields []int
+	for i := range t.NumField() {
+		if !isCache(t.Field(i)) {
+			fields = append(fields, i)
+		}
+	}
+	fieldsOfTypes.Store(t, fields)
+	return fields
+}
+
 func (p *fingerprinter) value(h *Hash, v reflect.Value) {
 	if p.budget--; p.budget < 0 {
 		return
@@ -81,10 +102,8 @@ func (p *fingerprinter) value(h *Hash, v reflect.Value) {
 	case reflect.Array:
 		p.elements(h, v)
 	case reflect.Struct:
-		for i := range v.NumField() {
-			if !isCache(v.Type().Field(i)) {
-				p.value(h, v.Field(i))
-			}
+		for _, i := range hashedFields(v.Type()) {
+			p.value(h, v.Field(i))
 		}
 	case reflect.Interface:
 		if h.add(0, kind); !v.IsNil() {

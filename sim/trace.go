@@ -17,6 +17,7 @@ import (
 type Trace struct {
 	Events   []TraceEvent
 	Statuses []Status
+	Settings []Setting
 }
 
 // A Status is what a server said about its state after a handler, if that had changed: the result of its method

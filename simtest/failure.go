@@ -95,9 +95,12 @@ func explained(r *scenarios.Result) string {
 		}
 	}
 	steps := strings.Split(strings.TrimSuffix(explanation.String(), "\n"), "\n")
-	if more := len(steps) + strings.Count(text, "\n") - maxReportLines; more > 0 {
-		steps = steps[min(more, len(steps)-1):]
-		steps = append([]string{fmt.Sprintf("(the page has %d earlier lines)", more)}, steps...)
+	settings := 0 // lines, which are never left out
+	if trace := r.World.Trace(); trace != nil && len(trace.Settings) > 0 {
+		settings = 1 + strings.Count(explanation.Lines[0].Text, "\n")
+	}
+	if more := min(len(steps)+strings.Count(text, "\n")-maxReportLines, len(steps)-1-settings); more > 0 {
+		steps = slices.Replace(steps, settings, settings+more, fmt.Sprintf("(the page has %d earlier lines)", more))
 	}
 	return text + "\n\nHow it happened:\n    " + strings.Join(steps, "\n    ")
 }
@@ -173,7 +176,7 @@ func size(s *explore.Shrunk) string {
 	case s.Before == s.After:
 		return fmt.Sprintf("\n\nThe run has %d faults and %d operations.", s.Before.Faults, s.Before.Operations)
 	}
-	return fmt.Sprintf("\n\nShrunk from %d faults and %d operations, in %d runs.", s.Before.Faults, s.Before.Operations, s.Runs)
+	return fmt.Sprintf("\n\nShrunk from %d faults and %d operations to %d and %d, in %d runs.", s.Before.Faults, s.Before.Operations, s.After.Faults, s.After.Operations, s.Runs)
 }
 
 // reproName returns a file name for a failing run: the violation, the seed, the hash.

@@ -41,7 +41,7 @@ func TestReportHasLessThanFiftyLines(t *testing.T) {
 	for _, want := range []string{
 		"seed 7 failed\n    panic: node 1 panicked\n", "(188 more lines)", "(the first of 2 violations)", "from 6s on: pause node 1", "(93 more lines)",
 		`client 3: write "x"  [1m38s, 1m39s]`, `client 3: write "x" -> ?  [1m39s, ?]`,
-		"Shrunk from 100 faults and 100 operations, in 321 runs.",
+		"Shrunk from 100 faults and 100 operations to 7 and 12, in 321 runs.",
 		"Run again: command", "Page:      page", "Saved:     simtest/file",
 	} {
 		if !strings.Contains(text, want) {

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/explore"
 	"seedbed.example/internal/zoo"
 	"seedbed.example/protocols/mistake"
 )
@@ -16,7 +15,8 @@ func (p *property) measure(t *testing.T) {
 	t.Helper()
 	ctx, stop := huntContext(t, p.settings.length)
 	defer stop()
-	survey := zoo.Survey{Starts: int(min(p.settings.hunts, 10_000)), Hunt: p.newHunt(), Strategy: p.settings.strategy, MaxRuns: p.settings.seeds, Shrinks: 1}
+	survey := zoo.Survey{Starts: int(min(p.settings.hunts, 10_000)), Hunt: p.newHunt(), Strategy: p.settings.strategy, MaxRuns: p.settings.seeds}
+	survey.Hunt.From = p.settings.from
 	found, err := survey.Find(ctx, p.scenario, mistake.Mistake{})
 	if err != nil && ctx.Err() == nil {
 		t.Fatal(withKnownNames(err))
@@ -27,11 +27,10 @@ func (p *property) measure(t *testing.T) {
 		t.Logf("%d of %d hunts found a failure", len(found.Runs), found.Hunts)
 	}
 	text, err := json.Marshal(struct {
-		Hunts   int            `json:"hunts"`
-		Runs    []uint64       `json:"runs"` // until the failure, for each hunt that found one, ascending
-		Seconds []float64      `json:"seconds"`
-		Shrunk  []explore.Size `json:"shrunk"`
-	}{found.Hunts, found.Runs, found.Seconds, found.Shrunk})
+		Hunts   int       `json:"hunts"`
+		Runs    []uint64  `json:"runs"` // until the failure, for each hunt that found one, ascending
+		Seconds []float64 `json:"seconds"`
+	}{found.Hunts, found.Runs, found.Seconds})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -129,6 +129,18 @@ type nameChange struct {
 	number   int    // of all changes of the disk
 }
 
+// String describes the change as an operation: "rename a to b".
+func (c *nameChange) String() string {
+	path := func(p place) string { return p.directory.prefix() + p.name }
+	switch {
+	case c.from.directory == nil:
+		return "create " + path(c.to)
+	case c.to.directory == nil:
+		return "remove " + path(c.from)
+	}
+	return "rename " + path(c.from) + " to " + path(c.to)
+}
+
 // A place is a name in a directory.
 type place struct {
 	directory *Inode
@@ -233,7 +245,9 @@ func (d *Simulated) crashNames() {
 			if !s.crash.Occurs(d.conditions.Lose) {
 				continue
 			}
-			d.report("lose", s.name, 0, nil)
+		}
+		if d.observe != nil {
+			d.report("undo", c.String(), 0, nil)
 		}
 		lost = append(lost, c)
 		directories.add(&c)

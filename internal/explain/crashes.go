@@ -3,7 +3,6 @@ package explain
 import (
 	"reflect"
 	"slices"
-	"strings"
 
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -35,23 +34,24 @@ func (x *explainer) addCrashes() {
 }
 
 // omitRepeatedCrashes marks the crashes of a node that are neither its first nor its last, so
-// that a crash loop takes only a few lines.
+// that a crash loop takes only a few lines. Halts count separately, so that they don't hide the crash that caused them.
 func (x *explainer) omitRepeatedCrashes() {
+	type series struct {
+		node  sim.NodeID
+		halts bool
+	}
 	x.repeated = make([]bool, len(x.episodes))
-	last := make(map[sim.NodeID]int) // index of the last crash so far
-	first := make(map[sim.NodeID]bool)
+	earlier := make(map[series][]int) // indexes of episodes
 	for i := range x.episodes {
 		e := &x.episodes[i]
 		if e.Kind != DownEpisode || !e.overlaps(x.faultsFrom, x.to) {
 			continue
 		}
-		if j, ok := last[e.Node]; ok {
-			x.repeated[j] = !first[e.Node]
-			first[e.Node] = false
-		} else {
-			first[e.Node] = true
+		s := series{e.Node, e.Text != ""}
+		if n := len(earlier[s]); n > 1 {
+			x.repeated[earlier[s][n-1]] = true
 		}
-		last[e.Node] = i
+		earlier[s] = append(earlier[s], i)
 	}
 }
 
@@ -75,32 +75,7 @@ func (x *explainer) crash(e *Episode) []line {
 	if len(down) > 1 {
 		verb = " crash"
 	}
-	return []line{{Line{At: e.Began, Text: x.names(down) + verb + x.lostWrites(e, down) + x.point(e)}, e.event}}
-}
-
-// lostWrites says what the disks of nodes lost when they crashed.
-func (x *explainer) lostWrites(e *Episode, down []sim.NodeID) string {
-	var files []string
-	directory := false
-	for i := range x.events {
-		disk := &x.events[i]
-		if disk.Kind != sim.DiskEvent || disk.Name != "lose" && disk.Name != "tear" || disk.At != e.Began || !slices.Contains(down, disk.Node) {
-			continue
-		}
-		if file, _, _ := strings.Cut(disk.Detail, ","); file == "directory" {
-			directory = true
-		} else if !slices.Contains(files, file) {
-			files = append(files, file)
-		}
-	}
-	text := ""
-	if len(files) > 0 {
-		text = ", losing unsynced writes to " + enumerate(files)
-	}
-	if directory {
-		text += ", losing created, renamed or removed files because the directory was not synced"
-	}
-	return text
+	return []line{{Line{At: e.Began, Text: x.names(down) + verb + x.lostWrites(e, down) + x.point(e) + x.lastChanges(e, down) + x.undone(e, down)}, e.event}}
 }
 
 // restart describes a restart with the notes that the node made. A role that it

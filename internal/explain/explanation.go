@@ -31,6 +31,7 @@ type Line struct {
 // violation.
 func Run(r *scenarios.Result) *Explanation {
 	x := newExplainer(r)
+	x.addSettings()
 	x.addFaults()
 	x.addCrashes()
 	x.addRoles()

@@ -7,20 +7,23 @@ import (
 	"seedbed.example/sim"
 )
 
-// How many notes have lines of their own: of a node whose assertion failed, and of
-// all others.
+// How many notes have lines of their own: of a node whose assertion failed, of each server
+// of a cluster that makes no progress, and of all others.
 const (
 	maxAsserterNotes = 8
+	maxStalledNotes  = 2
 	maxNotes         = 3
 )
 
 // addNotes adds the latest notes of the nodes involved, without repetitions.
 func (x *explainer) addNotes() {
-	var lines, asserter []line
+	var lines, asserter, servers []line
 	seen := make(map[string]bool)
+	stalled := make(map[sim.NodeID]int) // number of lines
+	since := x.expectedSince()
 	for i := len(x.events) - 1; i >= 0; i-- {
 		e := &x.events[i]
-		if e.Kind != sim.NoteEvent || e.At < x.from || e.At > x.to || x.explained[e.ID] || !x.involved[e.Node] || !x.relevant(e) {
+		if e.Kind != sim.NoteEvent || e.At < x.from || e.At > x.to || x.explained[e.ID] || !x.relevant(e) {
 			continue
 		}
 		text := x.name(e.Node) + ": " + e.Detail
@@ -28,12 +31,19 @@ func (x *explainer) addNotes() {
 			continue
 		}
 		seen[text] = true
-		if l := (line{Line{At: e.At, Text: text}, e.ID}); e.Node == x.asserter() {
+		switch l := (line{Line{At: e.At, Text: text}, e.ID}); {
+		case x.stalled() && e.At >= since && x.result.World.Client(e.Node) == 0:
+			if stalled[e.Node]++; stalled[e.Node] <= maxStalledNotes {
+				servers = append(servers, l)
+			}
+		case !x.involved[e.Node]:
+		case e.Node == x.asserter():
 			asserter = append(asserter, l)
-		} else {
+		default:
 			lines = append(lines, l)
 		}
 	}
+	x.addLatest(servers, maxWaiting)
 	slices.Reverse(lines)
 	slices.Reverse(asserter)
 	x.addLatest(lines, maxNotes)

@@ -63,6 +63,9 @@ func (x *explainer) addLateRequest(op *history.Operation, call, end *sim.TraceEv
 		if e.Kind != sim.DeliverEvent || e.Peer.Node() != call.Node || e.Cause <= call.ID || e.Cause >= end.ID {
 			continue
 		}
+		if e.Name == segment && (delivered[e.Cause] || !x.hasData(e)) { // the program sees nothing of it
+			continue
+		}
 		if e.ID > end.ID || delivered[e.Cause] {
 			what := "receives late"
 			if delivered[e.Cause] {
@@ -79,11 +82,25 @@ func (x *explainer) addLateRequest(op *history.Operation, call, end *sim.TraceEv
 	}
 }
 
+// segment is the name of the messages of TCP.
+const segment = "Segment"
+
+// hasData reports whether a message has something for a program. Segments that only open, acknowledge or close do not.
+func (x *explainer) hasData(message *sim.TraceEvent) bool {
+	if message.Name != segment {
+		return true
+	}
+	if message.Kind != sim.SendEvent {
+		message = x.event(message.Cause)
+	}
+	return strings.HasSuffix(message.Detail, " bytes")
+}
+
 // addLostAnswer adds the last answer that was lost on its way to the client during an
 // operation.
 func (x *explainer) addLostAnswer(call, end *sim.TraceEvent) {
 	for i := int(end.ID) - 1; i >= int(call.ID); i-- {
-		if e := &x.events[i]; e.Kind == sim.DropEvent && e.Node.Node() == call.Node {
+		if e := &x.events[i]; e.Kind == sim.DropEvent && e.Node.Node() == call.Node && x.hasData(e) {
 			x.add(e.At, e.ID, x.loss(e))
 			return
 		}
@@ -126,14 +143,16 @@ func (x *explainer) receivers(call, end *sim.TraceEvent) string {
 	for i := int(call.ID); i < until; i++ {
 		e := &x.events[i]
 		switch {
-		case e.Kind != sim.SendEvent || e.Node != call.Node:
+		case e.Kind != sim.SendEvent || e.Node != call.Node || !x.hasData(e):
 		case len(all) > 0 && all[len(all)-1].node == e.Peer:
-			all[len(all)-1].times++
+			if e.Name != segment { // one request can take several
+				all[len(all)-1].times++
+			}
 			all[len(all)-1].lost = x.lost(e)
 		default:
 			all = append(all, receiver{node: e.Peer, times: 1, lost: x.lost(e)})
 		}
-		if e.Kind == sim.SendEvent && e.Node == call.Node && e.Name != "Input" {
+		if e.Kind == sim.SendEvent && e.Node == call.Node && e.Name != "Input" && e.Name != segment {
 			all[len(all)-1].kinds = append(all[len(all)-1].kinds, e.Name)
 		}
 	}
@@ -231,6 +250,7 @@ func (x *explainer) answer(client string, end *sim.TraceEvent, unexplained bool,
 	}
 	if unexplained {
 		described += x.justification(x.event(answer.Cause))
+		x.addPermission(x.event(answer.Cause))
 	}
 	return fmt.Sprintf("%s answers %s: %s%s", node, client, described, others)
 }
@@ -250,6 +270,26 @@ func (x *explainer) justification(answer *sim.TraceEvent) string {
 		sent = max(sent, x.event(e.Cause).At)
 	}
 	return fmt.Sprintf(", after %s, sent no later than %v", cmp.Or(x.answers(handler), x.message(handler)), sent.Round(time.Microsecond))
+}
+
+// addPermission explains an answer for which a server has asked another one, as a follower asks its leader. It adds the
+// acknowledgements after which the other one replied.
+func (x *explainer) addPermission(answer *sim.TraceEvent) {
+	if x.justification(answer) == "" {
+		return
+	}
+	reply := x.event(x.event(answer.Cause).Cause)
+	if reply.Name == segment || reply.Cause == 0 || x.request(x.event(reply.Cause)) == 0 {
+		return
+	}
+	if asked := x.request(x.event(answer.Cause)); asked != 0 && x.role(reply.Node, reply.At) == "" {
+		return // the reply itself is an acknowledgement
+	}
+	node := x.name(reply.Node)
+	if role := x.role(reply.Node, reply.At); role != "" {
+		node += ", " + role + ","
+	}
+	x.add(reply.At, reply.ID, fmt.Sprintf("%s sends %s to %s%s", node, reply.Name, x.name(reply.Peer), x.justification(reply)))
 }
 
 // role returns the role of a node, "" if it has none.

@@ -19,7 +19,7 @@ type Survey struct {
 	CorrectRuns uint64        // minimum number of runs of the correct version
 	Shrinks     int           // failing runs to shrink for each mistake
 
-	// Hunt configures each hunt, except for the scenario, the mistake and the seeds.
+	// Hunt configures each hunt, except for the scenario, the mistake and the number of seeds. From is the first seed of the first one.
 	Hunt explore.Hunt
 
 	Strategy string // one of [explore.Strategies]; "" means the default
@@ -77,7 +77,7 @@ func (s Survey) huntMistake(ctx context.Context, scenario *scenarios.Scenario, f
 	for start := range uint64(s.Starts) {
 		config := s.Hunt.Config
 		config.Mistake = f.ID
-		hunt := s.hunt(scenario, config, start*SeedDistance, s.maxRuns(), "hunting "+f.ID)
+		hunt := s.hunt(scenario, config, s.Hunt.From+start*SeedDistance, s.maxRuns(), "hunting "+f.ID)
 		report, err := hunt.Run(limited)
 		if err != nil {
 			return nil, err
@@ -112,7 +112,7 @@ func (s Survey) runCorrect(ctx context.Context, scenario *scenarios.Scenario, f 
 		if runs == 0 {
 			continue // the time limit ended this hunt before its first run
 		}
-		hunt := s.hunt(scenario, config, start*SeedDistance, min(runs, SeedDistance), "the correct version for "+f.ID)
+		hunt := s.hunt(scenario, config, s.Hunt.From+start*SeedDistance, min(runs, SeedDistance), "the correct version for "+f.ID)
 		hunt.KeepGoing = true
 		report, err := hunt.Run(ctx)
 		if err != nil {

@@ -1,0 +1,88 @@
+package explain_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
+)
+
+func expectParts(t *testing.T, got string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(got, part) {
+			t.Errorf("missing: %s\n%s", part, got)
+		}
+	}
+}
+
+type (
+	MayRead struct{}
+	Allowed struct{}
+)
+
+// Node 1 asks the leader before it answers. The leader first asks nodes 3 and 4.
+func TestWrongAnswerOfFollowerNamesAcknowledgementsOfLeader(t *testing.T) {
+	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+		var client sim.NodeID
+		receive := func(env sim.Env, from sim.NodeID, m sim.Message) {
+			switch m := m.(type) {
+			case history.Input:
+				client = from
+				env.Send(2, MayRead{})
+			case MayRead:
+				env.Role("leader")
+				env.Send(3, Ask{1})
+				env.Send(4, Ask{1})
+			case Answer:
+				if m.Yes {
+					env.Send(1, Allowed{})
+				}
+			case Allowed:
+				env.Send(client, history.Output{Value: "never written", Found: true})
+			}
+		}
+		w.AddNode("node 1", func() sim.Node { return &server{receive: receive} })
+		w.AddNode("node 2", func() sim.Node { return &server{receive: receive} })
+		w.AddNode("node 3", voter)
+		w.AddNode("node 4", voter)
+		return scenarios.Setup{
+			Workload: scenarios.Workload{Store: scenarios.Server(1, time.Second), Clients: 1, Functions: []history.Function{history.Read}},
+			Check:    scenarios.Linearizable(w, "register"),
+		}
+	})
+	expectParts(t, got, "node 2, leader, sends Allowed to node 1, after Answer from node 3 (")
+}
+
+func TestHaltsDoNotHideTheCrashBeforeThem(t *testing.T) {
+	crash := faults.Crash{Nodes: []sim.NodeID{1}}
+	plan := faults.Plan{{At: time.Second, For: time.Millisecond, Fault: crash}, {At: 2 * time.Second, For: time.Millisecond, Fault: crash}}
+	got := explained(t, plan, func(w *sim.World) scenarios.Setup {
+		w.AddNode("node 1", func() sim.Node {
+			return &server{start: func(env sim.Env) {
+				if w.Now() > 2*time.Second {
+					env.Halt(errors.New("damaged"))
+				}
+			}}
+		})
+		return scenarios.Setup{}
+	})
+	expectParts(t, got, "1s    node 1 crashes", "2s    node 1 crashes", "node 1 halts: damaged")
+}
+
+func TestStalledClusterHasNotesOfEachServer(t *testing.T) {
+	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+		for _, name := range []string{"node 1", "node 2"} {
+			w.AddNode(name, func() sim.Node {
+				return &server{start: func(env sim.Env) { env.After(10*time.Second, func() { env.Log("ignores a vote") }) }}
+			})
+		}
+		return scenarios.Setup{Done: func() bool { return false }}
+	})
+	expectParts(t, got, "node 1: ignores a vote", "node 2: ignores a vote")
+}

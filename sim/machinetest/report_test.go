@@ -1,0 +1,84 @@
+package machinetest
+
+import (
+	"errors"
+	"io"
+	"net"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/internal/explain"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
+)
+
+// unsynced is a register that syncs nothing. A request is one byte: a new value, or "?".
+func unsynced() {
+	listener, err := net.Listen("tcp", ":1")
+	for err == nil {
+		var c net.Conn
+		if c, err = listener.Accept(); err != nil {
+			break
+		}
+		request := make([]byte, 1)
+		if _, err = c.Read(request); request[0] != '?' {
+			err = errors.Join(os.WriteFile("/tmp/new", request, 0o600), os.Rename("/tmp/new", "/tmp/value"))
+		}
+		value, _ := os.ReadFile("/tmp/value")
+		c.Write(value)
+		c.Close()
+	}
+	panic(err)
+}
+
+func TestReportShowsFilesAndSettingsButNoSegments(t *testing.T) {
+	scenario := scenarios.New("unsynced", func(w *sim.World) scenarios.Setup {
+		sim.Choose(w, "sync", true, false)
+		sim.Choose(w, "cache", 10, 20)
+		w.Machine("server", unsynced)
+		w.Go("client 1", func(p *sim.Process) {
+			for _, in := range []history.Input{{F: history.Write, Value: "a"}, {F: history.Read}} {
+				p.Sleep(time.Second)
+				op := p.Invoke(in)
+				var value []byte
+				p.Run(func() {
+					c, err := net.Dial("tcp", "server:1")
+					if err != nil {
+						panic(err)
+					}
+					defer c.Close()
+					io.WriteString(c, (in.Value + "?")[:1])
+					value, _ = io.ReadAll(c)
+				})
+				op.OK(history.Output{Value: string(value), Found: len(value) > 0})
+			}
+		})
+		return scenarios.Setup{Check: scenarios.Linearizable(w, "register")}
+	})
+	result, err := scenario.Run(t.Context(), scenarios.Config{
+		Record: true, Choices: choice.Mode{Benign: true},
+		Overrides: []choice.Override{{Key: choice.Key{Domain: "settings", Subject: "sync"}, Value: 1}},
+		Plan:      faults.Plan{{At: 1500 * time.Millisecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := explain.Run(result).String()
+	for _, want := range []string{
+		"  settings: sync=false\n", "default settings: cache=10\n", `client 1 sends to server (1): write "a"`,
+		"write /tmp/new, 1 bytes; rename /tmp/new to /tmp/value\n",
+		"undone, because the directory was not synced: create /tmp/new; rename /tmp/new to /tmp/value\n",
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("missing: %s\n%s", want, got)
+		}
+	}
+	if strings.Contains(got, "Segment") {
+		t.Errorf("the report has segments of TCP:\n%s", got)
+	}
+}
