@@ -58,9 +58,8 @@ func isCache(f reflect.StructField) bool {
 var fieldsOfTypes sync.Map
 
 // hashedFields returns the indexes of the fields of a struct type that are not caches.
-//
-//seedbed:allow the result depends only on the type
 func hashedFields(t reflect.Type) []int {
+	//seedbed:allow the result depends only on the type
 	if known, ok := fieldsOfTypes.Load(t); ok {
 		return known.([]int)
 	}
@@ -70,6 +69,7 @@ func hashedFields(t reflect.Type) []int {
 			fields = append(fields, i)
 		}
 	}
+	//seedbed:allow as above
 	fieldsOfTypes.Store(t, fields)
 	return fields
 }
