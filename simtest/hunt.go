@@ -185,8 +185,8 @@ func (p *property) checkCoverage(t testing.TB, r *explore.Report) {
 		t.Errorf("%d of %d faults began when all clients had finished, and tested little. "+
 			"Let clients do more, or make Setup.Span shorter", r.Late, faults)
 	}
-	for _, kind := range r.NeverInjected() {
+	for _, kind := range r.NeverInjected(coverageRuns) {
 		t.Errorf("no %s fault occurred in %d runs, although the profile may draw it. "+
-			"Make Setup.Span longer, or choose another profile as Setup.Faults", kind, r.Runs)
+			"Make Setup.Span longer, or choose another profile as Setup.Faults", kind, r.Missed[kind])
 	}
 }

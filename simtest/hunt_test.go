@@ -26,7 +26,8 @@ func (l *logger) Errorf(format string, args ...any) { l.Logf(format, args...) }
 
 func TestMissingCoverageFailsTheTest(t *testing.T) {
 	report := &explore.Report{
-		Runs: coverageRuns, Injected: map[string]int{"crash": 7, "pause": 0},
+		Runs: coverageRuns, Injected: map[string]int{"crash": 7, "pause": 0, "slow": 0},
+		Missed:     map[string]int{"pause": coverageRuns, "slow": 3}, // few runs had a profile with slow nodes
 		Situations: []sim.Situation{{Name: "a snapshot", Asked: 9}, {Name: "a leader", Asked: 9, Held: 1}},
 	}
 	log := &logger{}

@@ -26,6 +26,7 @@ type Part struct {
 	Simulated  time.Duration   `json:"simulated"`
 	Situations []sim.Situation `json:"situations,omitempty"`
 	Injected   map[string]int  `json:"injected,omitempty"`
+	Missed     map[string]int  `json:"missed,omitempty"`
 
 	Workers int  `json:"-"` // programs that are making runs now; 0 if that is not known
 	Earlier bool `json:"-"` // made before somebody began to collect the parts
@@ -35,7 +36,7 @@ type Part struct {
 func (r *Report) Part() *Part {
 	p := &Part{
 		From: r.From, Runs: r.Runs, Ignored: r.Ignored, Unknown: r.Unknown, Undecided: r.undecided, Digest: r.Digest, Counts: r.Counts,
-		Operations: r.Operations, Answered: r.Answered, Late: r.Late, Simulated: r.Simulated, Situations: r.Situations, Injected: r.Injected,
+		Operations: r.Operations, Answered: r.Answered, Late: r.Late, Simulated: r.Simulated, Situations: r.Situations, Injected: r.Injected, Missed: r.Missed,
 	}
 	for i := range r.Failures {
 		p.Failures = append(p.Failures, r.Failures[i].Saved())
@@ -73,6 +74,9 @@ func (r *Report) addPart(h *Hunt, p *Part) {
 	r.Late += p.Late
 	r.Simulated += p.Simulated
 	r.addCoverage(p.Situations, p.Injected)
+	for _, kind := range slices.Sorted(maps.Keys(p.Missed)) {
+		r.Missed[kind] += p.Missed[kind]
+	}
 	if len(p.Unknown) > 0 && (len(r.Unknown) == 0 || p.Unknown[0] < r.Unknown[0]) {
 		r.undecided = p.Undecided
 	}

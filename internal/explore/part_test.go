@@ -44,11 +44,11 @@ func TestPartsAddUpToTheWholeHunt(t *testing.T) {
 			Runs, Operations, Answered uint64
 			Digest                     sim.Hash
 			Failures                   []explore.SavedFailure
-			Injected                   map[string]int
+			Injected, Missed           map[string]int
 			Situations                 []sim.Situation
 		}
 		summarize := func(r *explore.Report) summary {
-			return summary{r.Runs, r.Operations, r.Answered, r.Digest, throughJSON(t, r.Part()).Failures, r.Injected, r.Situations}
+			return summary{r.Runs, r.Operations, r.Answered, r.Digest, throughJSON(t, r.Part()).Failures, r.Injected, r.Missed, r.Situations}
 		}
 		if diff := cmp.Diff(summarize(want), summarize(got)); diff != "" {
 			t.Errorf("strategy %q (-whole +parts):\n%s", strategy, diff)

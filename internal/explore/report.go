@@ -41,6 +41,7 @@ type Report struct {
 	Simulated   time.Duration
 	Situations  []sim.Situation // what nodes reported with Sometimes, over all runs, sorted by name
 	Injected    map[string]int  // number of faults injected, by kind; 0 for kinds that could have been drawn
+	Missed      map[string]int  // number of runs that could have drawn a kind of fault, and had none
 	Workers     int             // programs of a fleet that make runs, while it hunts
 	Interrupted bool            // canceled before it was done, without a failure
 	Stuck       bool            // the last failure of a hunt here, or the first one of a fleet, is a run that did not end
@@ -69,7 +70,7 @@ type Failure struct {
 func newReport(h Hunt) *Report {
 	return &Report{
 		Scenario: h.Scenario.ID, Mistake: h.Config.Mistake, From: h.From, Wanted: h.Seeds, Strategy: h.Strategy, ignore: h.Ignore,
-		Injected: make(map[string]int), began: time.Now(), situations: make(map[string]*sim.Situation),
+		Injected: make(map[string]int), Missed: make(map[string]int), began: time.Now(), situations: make(map[string]*sim.Situation),
 	}
 }
 
@@ -87,6 +88,11 @@ func (r *Report) add(o outcome) {
 	r.Late += uint64(o.late)
 	r.Simulated += o.simulated
 	r.addCoverage(o.situations, o.injected)
+	for _, kind := range slices.Sorted(maps.Keys(o.injected)) {
+		if o.injected[kind] == 0 {
+			r.Missed[kind]++
+		}
+	}
 	switch o.verdict {
 	case checkers.Violated:
 		if !o.stuck && Known(r.ignore, o.violations) {
@@ -192,12 +198,12 @@ func (r *Report) MostlyLate() (faults uint64, ok bool) {
 	return faults, 2*r.Late > faults
 }
 
-// NeverInjected returns the kinds of fault that the profile could have drawn and
-// that were never injected. The hunt has not tested them.
-func (r *Report) NeverInjected() []string {
+// NeverInjected returns the kinds of fault that were never injected, although at least
+// this many runs could have drawn them. The hunt has not tested them.
+func (r *Report) NeverInjected(runs int) []string {
 	var kinds []string
 	for _, kind := range slices.Sorted(maps.Keys(r.Injected)) {
-		if r.Injected[kind] == 0 {
+		if r.Injected[kind] == 0 && r.Missed[kind] >= runs {
 			kinds = append(kinds, kind)
 		}
 	}

@@ -16,7 +16,7 @@ type draw struct {
 	*choice.Stream
 	shape   Shape
 	tempo   time.Duration // one of tempos
-	index   int           // the element of generator.each that the fault is for
+	index   int           // the element of generator.each that the fault is for, or the node whose turn it is, from 0
 	badDisk sim.NodeID    // the only node whose synced data may be damaged: no protocol survives more
 }
 
@@ -42,7 +42,7 @@ func (d *draw) between(low, high time.Duration) time.Duration {
 	return low/unit*unit + unit*time.Duration(d.N(uint64(max(high-low, 0)/unit)+1))
 }
 
-// self returns the node that an entry for the whole run is for.
+// self returns the node that an entry for the whole run, or a turn, is for.
 func (d *draw) self() sim.NodeID { return sim.NodeID(d.index + 1) }
 
 func (d *draw) node() sim.NodeID { return sim.NodeID(1 + d.N(uint64(d.shape.Nodes))) }

@@ -39,8 +39,9 @@ type Shape struct {
 
 // A generator draws entries of one kind.
 type generator struct {
-	kind string
-	max  uint64 // maximum number of entries with a random time
+	kind   string
+	max    uint64 // maximum number of entries with a random time
+	weight int    // how likely it is to make the faults that take turns: see [turns]
 	// each lists what may have an entry for the whole run instead: one name per
 	// possible entry. It is nil for faults with a random time.
 	each func(s Shape) []string
@@ -67,6 +68,7 @@ func Profiles() []Profile {
 		{ID: "crash", Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes", generators: crashGenerators},
 		{ID: "disk", Summary: "slow and full disks, failed syncs, bit rot, unreadable sectors, misdirected writes; crashes, with unsynced writes lost or torn", generators: slices.Concat(diskGenerators, crashGenerators[:3])},
 		{ID: "clock", Summary: "clock jumps, offsets, drift and frozen clocks; paused nodes", generators: slices.Concat(clockGenerators, []generator{pauses})},
+		{ID: "rolling", Summary: "nodes are cut off, paused or crashed in turn; in some runs, most messages of one type are lost", generators: rollingGenerators},
 		{ID: "chaos", Summary: "all kinds of fault in every run", generators: allGenerators},
 		{ID: "swarm", Summary: "in each run a random half of all kinds of fault", generators: allGenerators, swarm: true},
 	}
@@ -94,10 +96,11 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 		case p.swarm && d.N(2) == 0:
 		case g.each != nil:
 			plan = append(plan, g.wholeRun(source, *d)...)
-		default:
+		case g.max > 0:
 			plan = append(plan, g.entries(d)...)
 		}
 	}
+	plan = append(plan, turns(p.generators, source, shape)...)
 	plan.Sort()
 	return plan.Limit(shape)
 }
@@ -131,8 +134,11 @@ func (g *generator) entry(d *draw) Entry {
 func (g *generator) wholeRun(source choice.Source, d draw) (plan Plan) {
 	for i, subject := range g.each(d.shape) {
 		d.Stream, d.index = choice.NewStream(source, "plan", g.kind+" "+subject), i
-		if d.N(2) == 1 {
-			plan = append(plan, Entry{Fault: g.make(&d)})
+		if d.N(2) == 0 {
+			continue
+		}
+		if f := g.make(&d); f != nil {
+			plan = append(plan, Entry{Fault: f})
 		}
 	}
 	return plan
@@ -143,7 +149,7 @@ func (g *generator) wholeRun(source choice.Source, d draw) (plan Plan) {
 func (p Profile) Kinds(shape Shape) []string {
 	var ids []string
 	for _, g := range p.generators {
-		if shape.Nodes > 0 && g.fits(shape) {
+		if g.fits(shape) {
 			ids = append(ids, g.kind)
 		}
 	}
@@ -152,7 +158,7 @@ func (p Profile) Kinds(shape Shape) []string {
 
 // fits reports whether the shape allows faults of this kind.
 func (g *generator) fits(shape Shape) bool {
-	if slices.Contains(shape.Without, g.kind) {
+	if shape.Nodes == 0 || slices.Contains(shape.Without, g.kind) {
 		return false
 	}
 	if g.each != nil && len(g.each(shape)) == 0 {
@@ -173,6 +179,9 @@ func (p Profile) DrawEntry(kind string, source choice.Source, shape Shape, badDi
 	g := &p.generators[i]
 	d := &draw{Stream: choice.NewStream(source, "plan", kind), shape: shape, tempo: 1, badDisk: badDisk}
 	if g.each == nil {
+		if g.weight > 0 {
+			d.index = int(d.N(uint64(shape.Nodes)))
+		}
 		return g.entry(d)
 	}
 	d.index = int(d.N(uint64(len(g.each(shape)))))

@@ -49,13 +49,13 @@ func TestProfilesHaveNoFaultsForAClusterWithoutNodes(t *testing.T) {
 }
 
 func TestDrawEntryFitsTheShape(t *testing.T) {
-	chaos, _ := faults.FindProfile("chaos")
 	rapid.Check(t, func(t *rapid.T) {
+		profile := rapid.SampledFrom(faults.Profiles()).Draw(t, "profile")
 		shape := drawShape(t)
 		badDisk := sim.NodeID(shape.Nodes)
 		seed := choice.Seed(rapid.Uint64().Draw(t, "seed"))
-		for _, kind := range chaos.Kinds(shape) {
-			e := chaos.DrawEntry(kind, seed, shape, badDisk)
+		for _, kind := range profile.Kinds(shape) {
+			e := profile.DrawEntry(kind, seed, shape, badDisk)
 			if got := faults.KindOf(e.Fault); got != kind {
 				t.Errorf("got a %s, want a %s", got, kind)
 			}
@@ -67,4 +67,39 @@ func TestDrawEntryFitsTheShape(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestRollingFaultsTakeTurns(t *testing.T) {
+	rolling, _ := faults.FindProfile("rolling")
+	rapid.Check(t, func(t *rapid.T) {
+		shape := drawShape(t)
+		shape.Span = rapid.SampledFrom([]time.Duration{1, 10 * time.Millisecond, 5 * time.Second, sim.MaxTime}).Draw(t, "span")
+		shape.Without = []string{"loss", "powerloss"}
+		plan := rolling.Draw(choice.Seed(rapid.Uint64().Draw(t, "seed")), shape)
+		if err := plan.Check(shape); err != nil {
+			t.Fatal(err)
+		}
+		for i := 1; i < len(plan); i++ {
+			last, e := plan[i-1], plan[i]
+			if gap := e.At - last.At - last.For; last.For == 0 || gap <= 0 || gap > max(shape.Span/16, time.Millisecond) {
+				t.Errorf("%q begins %v after the end of %q", e, gap, last)
+			}
+			if pause, ok := last.Fault.(faults.Pause); ok && e.Fault != (faults.Pause{Node: pause.Node%sim.NodeID(shape.Nodes) + 1}) {
+				t.Errorf("%q follows %q: want a pause of the next node", e, last)
+			}
+		}
+	})
+}
+
+func TestMostRollingPlansHaveManyTurns(t *testing.T) {
+	rolling, _ := faults.FindProfile("rolling")
+	few := 0
+	for seed := range choice.Seed(100) {
+		if len(rolling.Draw(seed, faults.Shape{Nodes: 3, Span: time.Second})) < 5 {
+			few++
+		}
+	}
+	if few > 5 {
+		t.Errorf("%d of 100 plans have fewer than 5 faults", few)
+	}
 }
