@@ -37,7 +37,7 @@ func (d *Simulated) crashFile(n *Inode) {
 	}
 	s := n.subject()
 	written := n.undo(0)
-	lost := false
+	lost, damaged := false, false
 	for i, w := range n.pending {
 		result := gone // of all writes after the first one that is lost or torn
 		switch {
@@ -58,7 +58,10 @@ func (d *Simulated) crashFile(n *Inode) {
 		case gone:
 			d.report("lose", s.name, w.length, nil)
 		}
-		lost = lost || result != kept && !w.mapped
+		lost, damaged = lost || result != kept && !w.mapped, damaged || result != kept
+	}
+	if damaged {
+		d.report("left", s.name, n.size, nil)
 	}
 	n.settled += len(n.pending)
 	n.pending, n.old, n.removed = nil, nil, nil

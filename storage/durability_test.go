@@ -395,7 +395,7 @@ func TestObserveReportsOperationsAndFaults(t *testing.T) {
 		"create file 0 <nil>", "sync directory 0 <nil>", "write file 1024 <nil>", "sync file 0 <nil>",
 		"read file 0 EOF", "rot file 1 <nil>", "read file 4 <nil>", "sync file 0 input/output error",
 		"write file 1 no space left on disk", "open other 0 file does not exist", "remove other 0 file does not exist",
-		"truncate file 7 <nil>", "rename file to renamed 0 <nil>", "undo rename file to renamed 0 <nil>", "lose file 0 <nil>",
+		"truncate file 7 <nil>", "rename file to renamed 0 <nil>", "undo rename file to renamed 0 <nil>", "lose file 0 <nil>", "left file 1024 <nil>",
 	}
 	if diff := cmp.Diff(want, seen); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

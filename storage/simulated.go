@@ -46,8 +46,9 @@ func New(source choice.Source, owner string, host Host) *Simulated {
 func (d *Simulated) SetConditions(c Conditions) { d.conditions = c }
 
 // Observe calls f after each operation, such as "write" or "sync", and after
-// each fault: "lose" and "tear" for writes in a crash, "undo" for changes of directories in a crash,
-// "rot" for a flipped bit, "misdirect" for a sector, and "ignore" for a sync. If f is nil, nothing is called any more.
+// each fault: "rot" for a flipped bit, "misdirect" for a sector, and "ignore" for a sync. A crash reports "undo" for
+// changes of directories, "lose" and "tear" for writes, and then "left" with the size of their file.
+// If f is nil, nothing is called any more.
 func (d *Simulated) Observe(f func(op, file string, bytes int, err error)) { d.observe = f }
 
 // rootName is the name of the root directory in the keys of choices and in reports.

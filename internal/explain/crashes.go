@@ -75,7 +75,7 @@ func (x *explainer) crash(e *Episode) []line {
 	if len(down) > 1 {
 		verb = " crash"
 	}
-	return []line{{Line{At: e.Began, Text: x.names(down) + verb + x.lostWrites(e, down) + x.point(e) + x.lastChanges(e, down) + x.undone(e, down)}, e.event}}
+	return []line{{Line{At: e.Began, Text: x.names(down) + verb + x.lostWrites(e, down) + x.point(e) + x.lastChanges(e, down) + x.sizes(e, down) + x.undone(e, down)}, e.event}}
 }
 
 // restart describes a restart with the notes that the node made. A role that it

@@ -11,43 +11,69 @@ import (
 // maxChanges is how many changes of a disk a line lists.
 const maxChanges = 6
 
-// damage returns the details of the disk events with one of these names in a crash of nodes.
-func (x *explainer) damage(crash *Episode, down []sim.NodeID, names ...string) (details []string) {
+// damage returns the details of the disk events with this name in a crash of nodes.
+func (x *explainer) damage(crash *Episode, down []sim.NodeID, name string) (details []string) {
 	for i := range x.events {
 		e := &x.events[i]
-		if e.Kind == sim.DiskEvent && e.At == crash.Began && slices.Contains(names, e.Name) && slices.Contains(down, e.Node) {
+		if e.Kind == sim.DiskEvent && e.At == crash.Began && e.Name == name && slices.Contains(down, e.Node) {
 			details = append(details, e.Detail)
 		}
 	}
 	return details
 }
 
-// lostWrites says which files lost writes when nodes crashed.
-func (x *explainer) lostWrites(crash *Episode, down []sim.NodeID) string {
-	var files []string
-	for _, detail := range x.damage(crash, down, "lose", "tear") {
+// damagedFiles returns the files of the disk events with this name in a crash of nodes.
+func (x *explainer) damagedFiles(crash *Episode, down []sim.NodeID, name string) (files []string) {
+	for _, detail := range x.damage(crash, down, name) {
 		if file, _, _ := strings.Cut(detail, ","); !slices.Contains(files, file) {
 			files = append(files, file)
 		}
 	}
-	if len(files) == 0 {
+	return files
+}
+
+// lostWrites says which files lost writes when nodes crashed, and which have torn ones.
+func (x *explainer) lostWrites(crash *Episode, down []sim.NodeID) (text string) {
+	if files := x.damagedFiles(crash, down, "tear"); files != nil {
+		text += ", tearing unsynced writes to " + enumerate(files)
+	}
+	if files := x.damagedFiles(crash, down, "lose"); files != nil {
+		text += ", losing unsynced writes to " + enumerate(files)
+	}
+	return text
+}
+
+// sizes returns a further line with the sizes of the files of a single machine whose writes a crash has lost or torn.
+func (x *explainer) sizes(crash *Episode, down []sim.NodeID) string {
+	files := x.damage(crash, down, "left")
+	if len(down) > 1 || !x.result.World.HasMachines() || files == nil {
 		return ""
 	}
-	return ", losing unsynced writes to " + enumerate(files)
+	for i, file := range files {
+		if !strings.HasSuffix(file, " bytes") {
+			files[i] += ", empty"
+		}
+	}
+	return "\nleft on its disk: " + someOf(files)
+}
+
+// someOf lists the first changes or files, and says how many more there are.
+func someOf(list []string) string {
+	if more := len(list) - maxChanges; more > 0 {
+		list = append(list[:maxChanges], fmt.Sprintf("%d more", more))
+	}
+	return strings.Join(list, "; ")
 }
 
 // undone returns a further line for each node on which a crash has undone changes of directories.
 func (x *explainer) undone(crash *Episode, down []sim.NodeID) (text string) {
 	for _, node := range down {
 		changes, where := x.damage(crash, []sim.NodeID{node}, "undo"), ""
-		if more := len(changes) - maxChanges; more > 0 {
-			changes = append(changes[:maxChanges], fmt.Sprintf("%d more", more))
-		}
 		if len(down) > 1 {
 			where = " on " + x.name(node)
 		}
 		if len(changes) > 0 {
-			text += fmt.Sprintf("\nundone%s, because the directory was not synced: %s", where, strings.Join(changes, "; "))
+			text += fmt.Sprintf("\nundone%s, because the directory was not synced: %s", where, someOf(changes))
 		}
 	}
 	return text

@@ -133,9 +133,9 @@ func (x *explainer) counterexample() *checkers.Counterexample {
 	return x.violation.Counterexample
 }
 
-// asserter returns the node whose own assertion failed, 0 if none did.
+// asserter returns the node that panicked or whose own assertion failed, 0 if none did.
 func (x *explainer) asserter() sim.NodeID {
-	if x.detected == nil || x.detected.Cause == 0 || !slices.Contains([]string{"always", "never"}, x.violation.Checker) {
+	if x.detected == nil || x.detected.Cause == 0 || !slices.Contains([]string{"always", "never", "panic"}, x.violation.Checker) {
 		return 0
 	}
 	return x.event(x.detected.Cause).Node

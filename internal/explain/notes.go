@@ -1,13 +1,15 @@
 package explain
 
 import (
+	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"seedbed.example/sim"
 )
 
-// How many notes have lines of their own: of a node whose assertion failed, of each server
+// How many notes have lines of their own: of a node that panicked or whose assertion failed, of each server
 // of a cluster that makes no progress, and of all others.
 const (
 	maxAsserterNotes = 8
@@ -15,22 +17,42 @@ const (
 	maxNotes         = 3
 )
 
-// addNotes adds the latest notes of the nodes involved, without repetitions.
-func (x *explainer) addNotes() {
-	var lines, asserter, servers []line
-	seen := make(map[string]bool)
-	stalled := make(map[sim.NodeID]int) // number of lines
-	since := x.expectedSince()
+// A repeatedNote is a note that a node has made once or several times.
+type repeatedNote struct {
+	last  *sim.TraceEvent
+	times int
+	since time.Duration
+}
+
+// latestNotes returns the different notes that no line has yet, the latest first.
+func (x *explainer) latestNotes() (notes []repeatedNote) {
+	index := make(map[string]int)
 	for i := len(x.events) - 1; i >= 0; i-- {
 		e := &x.events[i]
 		if e.Kind != sim.NoteEvent || e.At < x.from || e.At > x.to || x.explained[e.ID] || !x.relevant(e) {
 			continue
 		}
 		text := x.name(e.Node) + ": " + e.Detail
-		if seen[text] {
-			continue
+		if _, seen := index[text]; !seen {
+			index[text], notes = len(notes), append(notes, repeatedNote{last: e})
 		}
-		seen[text] = true
+		note := &notes[index[text]]
+		note.times, note.since = note.times+1, e.At
+	}
+	return notes
+}
+
+// addNotes adds the latest notes of the nodes involved. A note that was repeated has one line.
+func (x *explainer) addNotes() {
+	var lines, asserter, servers []line
+	stalled := make(map[sim.NodeID]int) // number of lines
+	since := x.expectedSince()
+	for _, note := range x.latestNotes() {
+		e := note.last
+		text := x.name(e.Node) + ": " + e.Detail
+		if note.times > 1 {
+			text += fmt.Sprintf(" (%d times since %v)", note.times, note.since.Round(time.Microsecond))
+		}
 		switch l := (line{Line{At: e.At, Text: text}, e.ID}); {
 		case x.stalled() && e.At >= since && x.result.World.Client(e.Node) == 0:
 			if stalled[e.Node]++; stalled[e.Node] <= maxStalledNotes {

@@ -50,8 +50,22 @@ func (x *explainer) addOperation(op *history.Operation) {
 			x.addOrigin(op, call, end)
 		}
 		text := x.answer(client, end, unexplained, x.counterexample().Describe(op))
-		x.lines = append(x.lines, line{Line{At: end.At, Text: text, Violation: unexplained}, end.ID})
+		at := x.answeredAt(end)
+		x.lines = append(x.lines, line{Line{At: at.At, Text: text, Violation: unexplained}, at.ID})
 	}
+}
+
+// answeredAt returns the event at which the answer that ends an operation has its line. That is the end, unless the server
+// changed its role while the answer was on its way. Then it is the sending, so that the lines are in the server's order.
+func (x *explainer) answeredAt(end *sim.TraceEvent) *sim.TraceEvent {
+	if end.Cause == 0 || x.event(end.Cause).Kind != sim.DeliverEvent {
+		return end
+	}
+	sent := x.event(x.event(end.Cause).Cause)
+	if slices.ContainsFunc(x.events[sent.ID:end.ID], func(e sim.TraceEvent) bool { return e.Kind == sim.RoleEvent && e.Node == sent.Node }) {
+		return sent
+	}
+	return end
 }
 
 // addLateRequest adds a line if a server receives a duplicate of a request of an operation, or
@@ -239,7 +253,7 @@ func (x *explainer) answer(client string, end *sim.TraceEvent, unexplained bool,
 	x.involved[answer.Peer] = true
 	sent := x.event(answer.Cause).At
 	node, others := x.name(answer.Peer), ""
-	role := x.role(answer.Peer, sent)
+	role := x.role(x.event(answer.Cause))
 	if role != "" && !strings.HasPrefix(node, role) {
 		node += ", " + role + ","
 	}
@@ -282,21 +296,25 @@ func (x *explainer) addPermission(answer *sim.TraceEvent) {
 	if reply.Name == segment || reply.Cause == 0 || x.request(x.event(reply.Cause)) == 0 {
 		return
 	}
-	if asked := x.request(x.event(answer.Cause)); asked != 0 && x.role(reply.Node, reply.At) == "" {
+	if asked := x.request(x.event(answer.Cause)); asked != 0 && x.role(reply) == "" {
 		return // the reply itself is an acknowledgement
 	}
 	node := x.name(reply.Node)
-	if role := x.role(reply.Node, reply.At); role != "" {
+	if role := x.role(reply); role != "" {
 		node += ", " + role + ","
 	}
 	x.add(reply.At, reply.ID, fmt.Sprintf("%s sends %s to %s%s", node, reply.Name, x.name(reply.Peer), x.justification(reply)))
 }
 
-// role returns the role of a node, "" if it has none.
-func (x *explainer) role(node sim.NodeID, at time.Duration) string {
-	for _, r := range x.roles {
-		if r.Node == node && r.Holds(at) {
-			return r.Name
+// role returns the role that a node had when it sent a message, "" if it had none.
+func (x *explainer) role(sent *sim.TraceEvent) string {
+	for i := int(sent.ID) - 1; i >= 0; i-- {
+		switch e := &x.events[i]; {
+		case e.Node != sent.Node:
+		case e.Kind == sim.RoleEvent:
+			return e.Name
+		case e.Kind == sim.CrashEvent || e.Kind == sim.HaltEvent:
+			return ""
 		}
 	}
 	return ""

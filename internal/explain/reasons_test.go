@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
@@ -59,6 +60,27 @@ func TestWrongAnswerOfFollowerNamesAcknowledgementsOfLeader(t *testing.T) {
 	expectParts(t, got, "node 2, leader, sends Allowed to node 1, after Answer from node 3 (")
 }
 
+func TestAnswerComesBeforeLaterChangeOfRole(t *testing.T) {
+	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+		w.AddNode("node 1", func() sim.Node {
+			return &server{
+				start: func(env sim.Env) { env.Role("leader") },
+				receive: func(env sim.Env, from sim.NodeID, _ sim.Message) {
+					env.Send(from, history.Output{Value: "never written", Found: true})
+					env.Role("")
+				},
+			}
+		})
+		return scenarios.Setup{
+			Workload: scenarios.Workload{Store: scenarios.Server(1, time.Second), Clients: 1, Functions: []history.Function{history.Read}},
+			Check:    scenarios.Linearizable(w, "register"),
+		}
+	})
+	if _, later, _ := strings.Cut(got, "node 1, leader, answers client 1"); !strings.Contains(later, "steps down") {
+		t.Errorf("want the leader to answer, and then to step down:\n%s", got)
+	}
+}
+
 func TestHaltsDoNotHideTheCrashBeforeThem(t *testing.T) {
 	crash := faults.Crash{Nodes: []sim.NodeID{1}}
 	plan := faults.Plan{{At: time.Second, For: time.Millisecond, Fault: crash}, {At: 2 * time.Second, For: time.Millisecond, Fault: crash}}
@@ -85,4 +107,40 @@ func TestStalledClusterHasNotesOfEachServer(t *testing.T) {
 		return scenarios.Setup{Done: func() bool { return false }}
 	})
 	expectParts(t, got, "node 1: ignores a vote", "node 2: ignores a vote")
+}
+
+func TestPanicHasEarlierNotesAndCountsRepeatedOnes(t *testing.T) {
+	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+		w.AddNode("node 1", func() sim.Node {
+			return &server{start: func(env sim.Env) {
+				for i, note := range []string{"leaves", "leaves", "a", "b", "c", "d"} {
+					env.After(time.Duration(i+1)*time.Millisecond, func() { env.Log("%s", note) })
+				}
+				env.After(time.Second, func() { panic("left twice") })
+			}}
+		})
+		return scenarios.Setup{}
+	})
+	expectParts(t, got, "2ms    node 1: leaves (2 times since 1ms)\n", "node 1: d\n")
+}
+
+func TestCrashNamesTornWrites(t *testing.T) {
+	plan := faults.Plan{
+		{Fault: faults.PowerLoss{Tear: choice.Always}},
+		{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}},
+	}
+	got := explained(t, plan, func(w *sim.World) scenarios.Setup {
+		w.AddNode("node 1", func() sim.Node {
+			return &server{start: func(env sim.Env) {
+				if w.Now() > time.Second {
+					panic("damaged")
+				}
+				file, _ := env.Disk().Create("log")
+				env.Disk().SyncDir()
+				file.Write(make([]byte, 2000))
+			}}
+		})
+		return scenarios.Setup{}
+	})
+	expectParts(t, got, "node 1 crashes, tearing unsynced writes to log\n")
 }

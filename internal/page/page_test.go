@@ -15,6 +15,7 @@ import (
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
+	"seedbed.example/sim/history"
 )
 
 // A runData is a part of what the script of a page reads.
@@ -146,6 +147,37 @@ func TestPageComparesWithTheCorrectVersion(t *testing.T) {
 	runs := replay(t, "raft.staleLeaderRead")
 	if len(runs) != 2 || !strings.HasSuffix(runs[1].Title, ": holds") {
 		t.Fatalf("%d runs, the last is %q", len(runs), runs[len(runs)-1].Title)
+	}
+}
+
+// A formerLeader gives a wrong answer and steps down.
+type formerLeader struct{ env sim.Env }
+
+func (l *formerLeader) Start(env sim.Env) {
+	l.env = env
+	env.Role("leader")
+}
+
+func (l *formerLeader) Receive(from sim.NodeID, _ sim.Message) {
+	l.env.Send(from, history.Output{Value: "never written", Found: true})
+	l.env.Role("")
+}
+
+func TestStoryHasAnswerOfServerThatStepsDown(t *testing.T) {
+	scenario := scenarios.New("test", func(w *sim.World) scenarios.Setup {
+		server := w.AddNode("server", func() sim.Node { return new(formerLeader) })
+		return scenarios.Setup{
+			Workload: scenarios.Workload{Store: scenarios.Server(server, time.Second), Clients: 1, Functions: []history.Function{history.Read}},
+			Check:    scenarios.Linearizable(w, "register"),
+			Faults:   "calm",
+		}
+	})
+	r, err := scenario.Run(t.Context(), scenarios.Config{Record: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, runs := write(t, scenario, r); !slices.Contains(runs[0].Story, runs[0].Operations[0].Return) {
+		t.Errorf("the story lacks the return of the first read:\n%s", runs[0].told())
 	}
 }
 

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -24,9 +25,16 @@ func (p *run) story(events []sim.TraceEvent, violations []checkers.Violation) []
 	if len(violations) > 0 {
 		many, about = violations[0].Checker == "objectives", violations[0].About != ""
 	}
-	calls := make(map[uint64]uint64) // by return
+	calls := make(map[uint64]uint64)   // by return
+	returns := make(map[uint64]uint64) // by the sending of the answer
 	for _, o := range p.Operations {
 		calls[o.Return] = o.Call
+		if o.Return == 0 {
+			continue
+		}
+		if answer := events[o.Return-1].Cause; answer != 0 && events[answer-1].Kind == sim.DeliverEvent {
+			returns[events[answer-1].Cause] = o.Return
+		}
 	}
 	told := make(map[uint64]bool)
 	for _, line := range p.Lines {
@@ -38,7 +46,7 @@ func (p *run) story(events []sim.TraceEvent, violations []checkers.Violation) []
 			}
 			continue
 		}
-		e := &events[line.Event-1]
+		e := &events[cmp.Or(returns[line.Event], line.Event)-1]
 		for i := e.ID; i < uint64(len(events)); i++ { // what the node said when it handled the event
 			said := &events[i]
 			if said.Node != e.Node {

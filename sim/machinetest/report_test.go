@@ -72,6 +72,7 @@ func TestReportShowsFilesAndSettingsButNoSegments(t *testing.T) {
 	for _, want := range []string{
 		"  settings: sync=false\n", "default settings: cache=10\n", `client 1 sends to server (1): write "a"`,
 		"write /tmp/new, 1 bytes; rename /tmp/new to /tmp/value\n",
+		"left on its disk: /tmp/value, empty\n",
 		"undone, because the directory was not synced: create /tmp/new; rename /tmp/new to /tmp/value\n",
 	} {
 		if !strings.Contains(got, want) {
