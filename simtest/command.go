@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"flag"
 	"fmt"
 	"regexp"
 	"strings"
@@ -17,7 +18,17 @@ func testPattern(test string) string {
 
 // testCommand returns the command that runs one test or subtest.
 func testCommand(test string) string {
-	return "go test -run " + quote(testPattern(test)) + " " + packagePath()
+	return "go test -run " + quote(testPattern(test)) + " " + packagePath() + ownFlags(flag.CommandLine)
+}
+
+// ownFlags returns the flags that were given and are not those of go test. The world can depend on them.
+func ownFlags(flags *flag.FlagSet) (text string) {
+	flags.Visit(func(f *flag.Flag) {
+		if !strings.HasPrefix(f.Name, "test.") {
+			text += " -" + f.Name + "=" + quote(f.Value.String())
+		}
+	})
+	return text
 }
 
 // quote quotes text for a shell.

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"flag"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -39,11 +40,25 @@ func TestSavedDirIsValidForEveryTestName(t *testing.T) {
 }
 
 func TestTestCommandIsQuoted(t *testing.T) {
-	want := `go test -run '^TestX$/^it'\''s_1\.5$' seedbed.example/simtest`
+	want := `go test -run '^TestX$/^it'\''s_1\.5$' seedbed.example/simtest` + ownFlags(flag.CommandLine)
 	if got := testCommand("TestX/it's_1.5"); got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
 	if got, want := packagePath(), "seedbed.example/simtest"; got != want {
 		t.Errorf("the package is %s, want %s", got, want)
+	}
+}
+
+func TestCommandHasTheFlagsOfTheTest(t *testing.T) {
+	flags := flag.NewFlagSet("test", flag.ContinueOnError)
+	flags.Bool("test.v", false, "")
+	flags.Bool("strict", false, "")
+	flags.String("mode", "", "")
+	flags.String("unused", "", "")
+	if err := flags.Parse([]string{"-test.v", "-strict", "-mode", "a b"}); err != nil {
+		t.Fatal(err)
+	}
+	if got, want := ownFlags(flags), " -mode='a b' -strict='true'"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -50,8 +50,10 @@ func (x *explainer) addNotes() {
 	for _, note := range x.latestNotes() {
 		e := note.last
 		text := x.name(e.Node) + ": " + e.Detail
-		if note.times > 1 {
+		if note.since < e.At {
 			text += fmt.Sprintf(" (%d times since %v)", note.times, note.since.Round(time.Microsecond))
+		} else if note.times > 1 {
+			text += fmt.Sprintf(" (%d times)", note.times)
 		}
 		switch l := (line{Line{At: e.At, Text: text}, e.ID}); {
 		case x.stalled() && e.At >= since && x.result.World.Client(e.Node) == 0:

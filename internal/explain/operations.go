@@ -55,8 +55,8 @@ func (x *explainer) addOperation(op *history.Operation) {
 	}
 }
 
-// answeredAt returns the event at which the answer that ends an operation has its line. That is the end, unless the server
-// changed its role while the answer was on its way. Then it is the sending, so that the lines are in the server's order.
+// answeredAt returns the event whose time the line of an answer has: the end of the operation, or the
+// sending of the answer if the server changed its role in between.
 func (x *explainer) answeredAt(end *sim.TraceEvent) *sim.TraceEvent {
 	if end.Cause == 0 || x.event(end.Cause).Kind != sim.DeliverEvent {
 		return end
