@@ -2,6 +2,8 @@ package etcdraft
 
 import (
 	"fmt"
+	"regexp"
+	"strings"
 
 	"seedbed.example/protocols/encoding"
 )
@@ -24,11 +26,10 @@ type Raft interface {
 	Tick()
 	Step(m any) // a Message's Body
 	Propose(data []byte)
-	ReadIndex(context []byte)
 	TransferLeader(to uint64)
 	ReportLostSnapshot(to uint64)
 	Change(c Change)
-	Describe() string // "StateLeader, term 5, commit 7"
+	State() State
 
 	// Ready returns what there is to do. Advance must follow, after it has been done.
 	Ready() (Ready, bool)
@@ -42,12 +43,37 @@ type Raft interface {
 	Snapshot(index uint64, data []byte) []byte
 }
 
-// A Change makes a server a voter or a learner. It removes none: the library demands that the ID of a removed server is
-// not used again.
+// A Reader is a [Raft] that allows reads without an entry in the log, as all do from version 3.1 on.
+//
+//seedbed:simulated
+type Reader interface{ ReadIndex(context []byte) }
+
+// State is what a server knows.
+type State struct {
+	Role               string // "StateLeader"
+	Term, Commit, Last uint64
+	Voters, Learners   []uint64
+}
+
+// A Change makes a server a voter or a learner, or removes it.
 type Change struct {
 	Server  uint64
 	Learner bool
+	Remove  bool
 	Joint   bool // in two steps, if the version can do that
+}
+
+// String says what the change does.
+func (c Change) String() string {
+	switch {
+	case c.Remove:
+		return fmt.Sprintf("remove server %d", c.Server)
+	case c.Learner:
+		return fmt.Sprintf("add server %d as a learner", c.Server)
+	case c.Joint:
+		return fmt.Sprintf("add server %d as a voter, by joint consensus if possible", c.Server)
+	}
+	return fmt.Sprintf("add server %d as a voter", c.Server)
 }
 
 // Ready is what the server has to do, in this order.
@@ -70,7 +96,13 @@ type Message struct {
 	Body     any
 }
 
-func (m *Message) String() string { return fmt.Sprint(m.Body) }
+// needless matches the fields of a message that a trace has anyway, and empty ones.
+var needless = regexp.MustCompile(`^type:\w+ +to:\d+ +from:\d+|snapshot:<metadata:<conf_state:<> (index:0 term:0 )?> >|\w+:(0|false)\b`)
+
+// String returns the contents, which are the same in equal acknowledgements of different servers.
+func (m *Message) String() string {
+	return strings.Join(strings.Fields(needless.ReplaceAllString(fmt.Sprint(m.Body), "")), " ")
+}
 
 // MessageKind implements [sim.Kinded].
 func (m *Message) MessageKind() string { return m.Kind }

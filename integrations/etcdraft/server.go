@@ -3,6 +3,7 @@ package etcdraft
 import (
 	"encoding/binary"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"time"
 
@@ -87,10 +88,15 @@ func (s *Server) check(err error) {
 
 // Status describes the server in traces and reports.
 func (s *Server) Status() string {
-	if uint64(s.env.ID()) == s.cluster.changing {
-		return s.raft.Describe() + ", made a voter or a learner by the operator"
+	state := s.raft.State()
+	text := fmt.Sprintf("%s, term %d, commit %d, last index %d, voters %v", state.Role, state.Term, state.Commit, state.Last, state.Voters)
+	if s.cluster.settings.CheckQuorum {
+		text += ", checks quorum"
 	}
-	return s.raft.Describe()
+	if slices.Contains(state.Learners, uint64(s.env.ID())) && !s.cluster.agree(state.Voters) {
+		text += ", a learner that others count as a voter"
+	}
+	return text
 }
 
 // Receive implements [sim.Node].
@@ -99,12 +105,13 @@ func (s *Server) Receive(from sim.NodeID, m sim.Message) {
 	case *Message:
 		s.raft.Step(m.Body)
 	case Change:
+		s.env.Log("proposes to %v", m)
 		s.raft.Change(m)
 	case Transfer:
 		s.raft.TransferLeader(m.To)
 	case *Request:
-		if m.Input.F == history.Read {
-			s.read(from, m)
+		if reader, ok := s.raft.(Reader); ok && m.Input.F == history.Read {
+			reader.ReadIndex(s.read(from, m))
 			break
 		}
 		s.writes[m.request] = from
@@ -113,8 +120,8 @@ func (s *Server) Receive(from sim.NodeID, m sim.Message) {
 	s.work()
 }
 
-// read asks the library whether this server may answer a read. A client that tries again may use the same context.
-func (s *Server) read(from sim.NodeID, m *Request) {
+// read notes a read until the library allows it, and returns its context. A client that tries again may use the same context.
+func (s *Server) read(from sim.NodeID, m *Request) []byte {
 	context := binary.AppendUvarint(binary.AppendUvarint(nil, m.Client), m.Number)
 	if s.cluster.freshContexts {
 		context = binary.AppendUvarint(binary.AppendUvarint(context, uint64(s.env.ID())), uint64(from.Port()))
@@ -125,7 +132,7 @@ func (s *Server) read(from sim.NodeID, m *Request) {
 		s.reads[string(context)] = r
 	}
 	r.answer = append(r.answer, from)
-	s.raft.ReadIndex(context)
+	return context
 }
 
 // work does what the library says, until there is nothing to do.
@@ -137,6 +144,8 @@ func (s *Server) work() {
 		}
 		if ready.Role != s.role {
 			s.role = ready.Role
+			state := s.raft.State()
+			s.env.Log("has commit index %d, last index %d, voters %v, learners %v", state.Commit, state.Last, state.Voters, state.Learners)
 			s.env.Role("%s", s.role)
 		}
 		if ready.Save != nil {
@@ -159,12 +168,13 @@ func (s *Server) work() {
 			if r := s.reads[allowed.Context]; r != nil {
 				delete(s.reads, allowed.Context)
 				r.index = allowed.Index
+				s.env.Log("may read %s at index %d", r.key, r.index)
 				s.allowed = append(s.allowed, r)
 			}
 		}
 		s.raft.Advance()
 		s.answerReads()
-		if s.applied >= s.saved+s.cluster.snapshotEvery {
+		if every := s.cluster.snapshotEvery; every > 0 && s.applied >= s.saved+every {
 			s.snapshot()
 		}
 	}
@@ -196,19 +206,26 @@ func (s *Server) apply(entry Entry) {
 	s.applied = entry.Index
 	if entry.Change != nil {
 		entry.Change()
+		c, state := s.cluster, s.raft.State()
+		s.env.Log("applies a change of members at index %d: voters %v, learners %v", entry.Index, state.Voters, state.Learners)
+		c.removed = c.removed || !slices.Contains(slices.Concat(state.Voters, state.Learners), c.changing)
 	}
 	if len(entry.Data) == 0 {
 		return
 	}
 	in := encoding.Reader{Data: entry.Data}
 	r := request{in.Uvarint(), in.Uvarint()}
-	if r.Number > s.store.Last[r.Client] {
+	key, value := in.Text(), in.Text()
+	var out history.Output
+	if value == "" { // a read, since the library is not a [Reader]
+		out.Value, out.Found = s.store.Values[key]
+	} else if r.Number > s.store.Last[r.Client] {
 		s.store.Last[r.Client] = r.Number
-		s.store.Values[in.Text()] = in.Text()
+		s.store.Values[key] = value
 	}
 	if from, waits := s.writes[r]; waits {
 		delete(s.writes, r)
-		s.env.Send(from, history.Output{})
+		s.env.Send(from, out)
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"unsafe"
 
-	"seedbed.example/sim/choice"
+	"seedbed.example/sim"
 )
 
 // Settings are how the library is used. Every run draws others.
@@ -30,19 +30,15 @@ const (
 	heartbeatTicks = 1
 )
 
-// one chooses one of the values of a setting.
-func one[T any](source choice.Source, setting string, values ...T) T {
-	return values[choice.NewStream(source, "settings", setting).N(uint64(len(values)))]
-}
-
 // draw draws the settings that all servers have in common.
-func draw(source choice.Source) Settings {
+func draw(w *sim.World, leaseReads bool) Settings {
 	return Settings{
-		PreVote:     one(source, "pre-vote", false, true),
-		CheckQuorum: one(source, "check quorum", false, true),
-		MaxSize:     one[uint64](source, "entries in a message", 1<<20, 1<<20, 0),
-		MaxApply:    one[uint64](source, "entries applied together", 1<<20, 1<<20, 1),
-		MaxInflight: one(source, "messages in flight", 256, 256, 2),
+		PreVote:     sim.Choose(w, "pre-vote", false, true),
+		LeaseReads:  leaseReads,
+		CheckQuorum: leaseReads || sim.Choose(w, "check quorum", false, true),
+		MaxSize:     sim.Choose[uint64](w, "bytes per message", 1<<20, 1<<20, 0),
+		MaxApply:    sim.Choose[uint64](w, "bytes applied together", 1<<20, 1<<20, 1),
+		MaxInflight: sim.Choose(w, "messages in flight", 256, 256, 2),
 	}
 }
 
@@ -55,7 +51,7 @@ func (s *Settings) Configure(config, storage any, applied uint64) {
 	}
 	for name, value := range map[string]any{
 		"ID": s.ID, "ElectionTick": electionTicks, "HeartbeatTick": heartbeatTicks, "Storage": storage, "Applied": applied,
-		"PreVote": s.PreVote, "CheckQuorum": s.CheckQuorum || s.LeaseReads, "ReadOnlyOption": reads,
+		"PreVote": s.PreVote, "CheckQuorum": s.CheckQuorum, "ReadOnlyOption": reads,
 		"MaxSizePerMsg": s.MaxSize, "MaxCommittedSizePerReady": s.MaxApply, "MaxInflightMsgs": s.MaxInflight, "Logger": logger{s.Log},
 	} {
 		if f := fields.FieldByName(name); f.IsValid() {
@@ -111,14 +107,14 @@ func (t *ElectionTimeout) Replace() {
 	}
 }
 
-// A logger passes on what the library logs.
+// A logger passes on what the library logs, except at the level debug.
 type logger struct {
 	log func(format string, args ...any)
 }
 
 func (l logger) line(args []any)                     { l.log("%s", fmt.Sprint(args...)) }
-func (l logger) Debug(args ...any)                   { l.line(args) }
-func (l logger) Debugf(format string, args ...any)   { l.log(format, args...) }
+func (l logger) Debug(...any)                        {}
+func (l logger) Debugf(string, ...any)               {}
 func (l logger) Info(args ...any)                    { l.line(args) }
 func (l logger) Infof(format string, args ...any)    { l.log(format, args...) }
 func (l logger) Warning(args ...any)                 { l.line(args) }

@@ -114,10 +114,13 @@ func (n *node) Propose(data []byte) { _ = n.RawNode.Propose(data) }
 // ReportLostSnapshot implements [etcdraft.Raft].
 func (n *node) ReportLostSnapshot(to uint64) { n.ReportSnapshot(to, raft.SnapshotFailure) }
 
-// Describe implements [etcdraft.Raft].
-func (n *node) Describe() string {
-	state := n.Status()
-	return fmt.Sprintf("%v, term %d, commit %d", state.RaftState, state.Term, state.Commit)
+// State implements [etcdraft.Raft].
+func (n *node) State() etcdraft.State {
+	status := n.Status()
+	last, err := n.storage.LastIndex()
+	check(err)
+	voters, learners := votersAndLearners(&n.members)
+	return etcdraft.State{Role: status.RaftState.String(), Term: status.Term, Commit: status.Commit, Last: last, Voters: voters, Learners: learners}
 }
 
 // Ready implements [etcdraft.Raft].
@@ -131,7 +134,7 @@ func (n *node) Ready() (etcdraft.Ready, bool) {
 	if rd.SoftState != nil {
 		n.leader = rd.RaftState == raft.StateLeader
 	}
-	out := etcdraft.Ready{Sync: mustSync(&rd) || !raft.IsEmptySnap(rd.Snapshot)}
+	out := etcdraft.Ready{Sync: mustSync(&n.ready) || !raft.IsEmptySnap(rd.Snapshot)}
 	if n.leader {
 		out.Role = fmt.Sprint("leader of term ", n.term)
 	}
@@ -153,9 +156,7 @@ func (n *node) Ready() (etcdraft.Ready, bool) {
 		}
 		out.Committed = append(out.Committed, e)
 	}
-	for _, read := range rd.ReadStates {
-		out.Reads = append(out.Reads, etcdraft.Read{Index: read.Index, Context: string(read.RequestCtx)})
-	}
+	out.Reads = reads(&n.ready)
 	return out, true
 }
 

@@ -13,10 +13,26 @@ import (
 
 func newRawNode(config *raft.Config) (*raft.RawNode, error) { return raft.NewRawNode(config, nil) }
 
-// mustSync returns the field MustSync, which is new in version 3.2. Before, everything had to be durable.
+// Fields that not all versions have: MustSync is new in version 3.2, and ReadStates in 3.1.
+var (
+	mustSyncField, hasMustSync = reflect.TypeFor[raft.Ready]().FieldByName("MustSync")
+	readsField, hasReads       = reflect.TypeFor[raft.Ready]().FieldByName("ReadStates")
+)
+
 func mustSync(rd *raft.Ready) bool {
-	f := reflect.ValueOf(rd).Elem().FieldByName("MustSync")
-	return !f.IsValid() || f.Bool()
+	return !hasMustSync || reflect.ValueOf(rd).Elem().FieldByIndex(mustSyncField.Index).Bool()
+}
+
+func reads(rd *raft.Ready) (all []etcdraft.Read) {
+	if !hasReads {
+		return nil
+	}
+	states := reflect.ValueOf(rd).Elem().FieldByIndex(readsField.Index)
+	for i := range states.Len() {
+		read := states.Index(i)
+		all = append(all, etcdraft.Read{Index: read.FieldByName("Index").Uint(), Context: string(read.FieldByName("RequestCtx").Bytes())})
+	}
+	return all
 }
 
 func setSnapshot(m *pb.Message, snapshot pb.Snapshot) { m.Snapshot = snapshot }
@@ -30,6 +46,13 @@ func members(voters, learners []uint64) pb.ConfState {
 	return s
 }
 
+func votersAndLearners(s *pb.ConfState) (voters, learners []uint64) {
+	if f := reflect.ValueOf(s).Elem().FieldByName("Learners"); f.IsValid() {
+		learners = f.Interface().([]uint64)
+	}
+	return s.Nodes, learners
+}
+
 // addLearner is the type of a change that adds a learner: pb.ConfChangeAddLearnerNode, which is new in version 3.3.
 const addLearner pb.ConfChangeType = 3
 
@@ -38,6 +61,9 @@ func (n *node) Change(c etcdraft.Change) {
 	change := pb.ConfChange{Type: pb.ConfChangeAddNode, NodeID: c.Server}
 	if c.Learner {
 		change.Type = addLearner
+	}
+	if c.Remove {
+		change.Type = pb.ConfChangeRemoveNode
 	}
 	if _, known := pb.ConfChangeType_name[int32(change.Type)]; known {
 		_ = n.ProposeConfChange(change) // an error says that it was dropped

@@ -21,11 +21,23 @@ func members(voters, learners []uint64) pb.ConfState {
 	return pb.ConfState{Voters: voters, Learners: learners}
 }
 
+func votersAndLearners(s *pb.ConfState) (voters, learners []uint64) { return s.Voters, s.Learners }
+
+func reads(rd *raft.Ready) (all []etcdraft.Read) {
+	for _, read := range rd.ReadStates {
+		all = append(all, etcdraft.Read{Index: read.Index, Context: string(read.RequestCtx)})
+	}
+	return all
+}
+
 // Change implements [etcdraft.Raft].
 func (n *node) Change(c etcdraft.Change) {
 	change := pb.ConfChangeV2{Changes: []pb.ConfChangeSingle{{Type: pb.ConfChangeAddNode, NodeID: c.Server}}}
 	if c.Learner {
 		change.Changes[0].Type = pb.ConfChangeAddLearnerNode
+	}
+	if c.Remove {
+		change.Changes[0].Type = pb.ConfChangeRemoveNode
 	}
 	if c.Joint {
 		change.Transition = pb.ConfChangeTransitionJointImplicit

@@ -9,7 +9,7 @@ import (
 )
 
 func TestRaft(t *testing.T) {
-	released.IgnoreKnown(t, "can't leave a non-joint config")
+	released.IgnoreKnown(t, "can't leave a non-joint config|^linearizability: key") // see docs/findings/known-bugs.md
 	simtest.Run(t, 500, etcdraft.World(Library{}))
 }
 

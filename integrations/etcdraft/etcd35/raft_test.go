@@ -4,7 +4,13 @@ import (
 	"testing"
 
 	"seedbed.example/integrations/etcdraft"
+	"seedbed.example/internal/released"
 	"seedbed.example/simtest"
 )
 
-func TestRaft(t *testing.T) { simtest.Run(t, 2000, etcdraft.World(Library{})) }
+func TestRaft(t *testing.T) {
+	released.IgnoreKnown(t, "^linearizability: key") // see docs/findings/known-bugs.md
+	simtest.Run(t, 2000, etcdraft.World(Library{}))
+}
+
+func TestKnownFailures(t *testing.T) { released.KnownFailures(t, etcdraft.World(Library{}), "*") }

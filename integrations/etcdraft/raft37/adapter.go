@@ -124,6 +124,9 @@ func (n *node) Change(c etcdraft.Change) {
 	if c.Learner {
 		kind = pb.ConfChangeAddLearnerNode
 	}
+	if c.Remove {
+		kind = pb.ConfChangeRemoveNode
+	}
 	change := &pb.ConfChangeV2{Changes: []*pb.ConfChangeSingle{{Type: &kind, NodeId: &c.Server}}}
 	if c.Joint {
 		change.Transition = pb.ConfChangeTransitionJointImplicit.Enum()
@@ -131,10 +134,13 @@ func (n *node) Change(c etcdraft.Change) {
 	_ = n.ProposeConfChange(change) // an error says that it was dropped
 }
 
-// Describe implements [etcdraft.Raft].
-func (n *node) Describe() string {
-	state := n.Status()
-	return fmt.Sprintf("%v, term %d, commit %d", state.RaftState, state.GetTerm(), state.GetCommit())
+// State implements [etcdraft.Raft].
+func (n *node) State() etcdraft.State {
+	status := n.Status()
+	last, err := n.storage.LastIndex()
+	check(err)
+	voters, learners := n.members.GetVoters(), n.members.GetLearners()
+	return etcdraft.State{Role: status.RaftState.String(), Term: status.GetTerm(), Commit: status.GetCommit(), Last: last, Voters: voters, Learners: learners}
 }
 
 // Ready implements [etcdraft.Raft].

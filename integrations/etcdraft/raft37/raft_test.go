@@ -10,7 +10,7 @@ import (
 
 func TestRaft(t *testing.T) {
 	// See docs/findings/etcdraft-lease-reads.md, etcdraft-learner-term.md and etcdraft-demoted-voter.md.
-	released.IgnoreKnown(t, "reads by lease|still had not finished(?s:.*)by the operator")
+	released.IgnoreKnown(t, "reads by lease|still had not finished(?s:.*)a learner that others count as a voter")
 	simtest.Run(t, 2000, etcdraft.World(Library{}))
 }
 
