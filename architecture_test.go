@@ -22,7 +22,7 @@ var layers = [][]string{
 	{"scenarios"},
 	{"internal"},
 	{"simtest", "cli"},
-	{"cmd", "examples"},
+	{"cmd", "examples", "internal/released"},
 }
 
 func layer(path string) int {

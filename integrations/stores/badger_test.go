@@ -7,12 +7,11 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"seedbed.example/internal/released"
-	"seedbed.example/simtest"
 )
 
 func TestBadger(t *testing.T) {
 	released.IgnoreKnown(t, "Create a new file|had deleted it") // see docs/findings/badger-empty-file.md and badger-collected-deletion.md
-	simtest.Run(t, 50, World(openBadger, "diskfull"))           // see docs/findings/badger-failed-compaction.md
+	released.Run(t, 50, World(openBadger, "diskfull"))          // see docs/findings/badger-failed-compaction.md
 }
 
 type badgerDB struct{ *badger.DB }

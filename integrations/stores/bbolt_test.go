@@ -8,12 +8,11 @@ import (
 	"go.etcd.io/bbolt"
 
 	"seedbed.example/internal/released"
-	"seedbed.example/simtest"
 )
 
 func TestBbolt(t *testing.T) {
 	released.IgnoreKnown(t, "invalid freelist page|invalid database|Page expected to be")
-	simtest.Run(t, 300, World(openBboltForDurableReads))
+	released.Run(t, 300, World(openBboltForDurableReads))
 }
 
 type boltDB struct{ *bbolt.DB }

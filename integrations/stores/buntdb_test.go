@@ -7,12 +7,11 @@ import (
 	"github.com/tidwall/buntdb"
 
 	"seedbed.example/internal/released"
-	"seedbed.example/simtest"
 )
 
 func TestBuntDB(t *testing.T) {
 	released.IgnoreKnown(t, "invalid database|of 4 entries|damaged")
-	simtest.Run(t, 300, World(openBuntDB))
+	released.Run(t, 300, World(openBuntDB))
 }
 
 type buntDB struct{ *buntdb.DB }

@@ -9,12 +9,11 @@ import (
 	"github.com/syndtr/goleveldb/leveldb/util"
 
 	"seedbed.example/internal/released"
-	"seedbed.example/simtest"
 )
 
 func TestGoleveldb(t *testing.T) {
 	released.IgnoreKnown(t, "entry point|CURRENT")
-	simtest.Run(t, 300, World(openGoleveldb))
+	released.Run(t, 300, World(openGoleveldb))
 }
 
 type levelDB struct{ *leveldb.DB }

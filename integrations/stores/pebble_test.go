@@ -8,10 +8,14 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 
-	"seedbed.example/simtest"
+	"seedbed.example/internal/released"
 )
 
-func TestPebble(t *testing.T) { simtest.Run(t, 300, World(openPebble, "diskfull")) }
+func TestPebble(t *testing.T) { released.Run(t, 300, World(openPebble, "diskfull")) }
+
+func TestPebbleWithStrictNames(t *testing.T) {
+	released.Run(t, 100, released.StrictNames(World(openPebble, "diskfull")))
+}
 
 type pebbleDB struct{ *pebble.DB }
 
@@ -33,7 +37,8 @@ func (db pebbleDB) Get(key string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return string(value), errors.Join(closer.Close(), db.awaitSync())
+	copied := string(value) // in the return statement, this could happen after Close
+	return copied, errors.Join(closer.Close(), db.awaitSync())
 }
 
 // awaitSync makes durable what a reader has seen. Pebble shows a write before it is synced (db.go:816).

@@ -8,12 +8,11 @@ import (
 	"github.com/rosedblabs/wal"
 
 	"seedbed.example/internal/released"
-	"seedbed.example/simtest"
 )
 
 func TestRosedbWAL(t *testing.T) {
 	released.IgnoreKnown(t, "invalid crc")
-	simtest.Run(t, 300, World(openRosedbWAL))
+	released.Run(t, 300, World(openRosedbWAL))
 }
 
 type rosedbLog struct{ *wal.WAL }

@@ -6,6 +6,7 @@ import (
 	"log"
 	"net"
 	"net/rpc"
+	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -15,7 +16,6 @@ import (
 	"seedbed.example/internal/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
 	"seedbed.example/simtest"
 )
@@ -37,28 +37,23 @@ type Database interface {
 // A Compactor is a database that removes old data when its program asks for it.
 type Compactor interface{ Compact() error }
 
-// An Open function opens the database in the directory /data, which does not exist at first.
+// An Open function opens the database in the directory or file /data, which does not exist at first.
 type Open func() (Database, error)
-
-// spans are the lengths of the fault phase. The last one is while the database is created.
-var spans = []time.Duration{5 * time.Second, 5 * time.Second, 5 * time.Millisecond}
 
 // World returns a world in which clients change and read a database through a server, while its
 // machine crashes. The clients must see all that they have written, and nothing that they have
 // deleted. When the faults have ended, the database must open.
 //
 // Profiles draw no failed syncs, after which most stores lose data, and no faults of the kinds without: see docs/findings.
-func World(open Open, without ...string) simtest.World { return world(open, false, without...) }
-
-// Strict returns the same world with strict disks: see [released.StrictNames].
-func Strict(open Open) simtest.World { return released.StrictNames(world(open, true)) }
-
-func world(open Open, strict bool, without ...string) simtest.World {
+func World(open Open, without ...string) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
-		setting := func(name string) bool { return choice.NewStream(w.Choices(), "settings", name).N(2) == 1 }
+		setting := func(name string) bool { return sim.Choose(w, name, false, true) }
 		s := &server{
-			open: open, strict: strict,
+			open: open, strict: w.BaseDisk().StrictNames, period: 8,
 			batches: setting("batches"), slow: setting("slow scans"), reopens: setting("restarts"), compacts: setting("compactions"),
+		}
+		if slow := released.ChooseDisk(w); s.compacts && !slow { // a slow disk can't keep up with a compaction after each change
+			s.period = sim.Choose(w, "changes between compactions", s.period, 1)
 		}
 		w.Machine("server", s.main)
 		w.AfterEach(func() {
@@ -66,16 +61,12 @@ func world(open Open, strict bool, without ...string) simtest.World {
 				w.Violate("open", "", "the database does not open: %v", err)
 			}
 		})
-		keys := 3
-		if setting("keys") {
-			keys = 12
-		}
 		return scenarios.Setup{
 			Workload: scenarios.Workload{
-				Store: connect, Keys: keys, Functions: []history.Function{history.Read, history.Write, history.Delete},
+				Store: connect, Keys: sim.Choose(w, "keys", 3, 12), Functions: []history.Function{history.Read, history.Write, history.Delete},
 			},
 			Faults: "crash", Without: append([]string{"syncfailure"}, without...),
-			Span:  spans[choice.NewStream(w.Choices(), "settings", "span").N(uint64(len(spans)))],
+			Span:  sim.Choose(w, "span", 5*time.Second, 5*time.Second, 5*time.Millisecond), // the last one is while the database is created
 			Heal:  func([]sim.NodeID) { s.healed.Store(true) },
 			Check: scenarios.Linearizable(w, "kv"),
 		}
@@ -90,6 +81,7 @@ type server struct {
 	slow     bool         // scans take so long that the database changes meanwhile
 	reopens  bool         // it often closes the database and opens it again
 	compacts bool         // it often compacts the database
+	period   uint64       // changes between two compactions
 	healed   atomic.Bool  // the faults have ended
 	err      atomic.Value // why the database did not open after that
 }
@@ -117,7 +109,9 @@ func (s *server) mustOpen() Database {
 		log.Fatal(err)
 	}
 	if s.strict {
-		released.SyncName("/data")
+		if info, err := os.Stat("/data"); err == nil && info.IsDir() { // an operator would have made it
+			released.SyncName("/data")
+		}
 	}
 	return db
 }
@@ -152,9 +146,7 @@ func (s *Server) Do(in history.Input, out *history.Output) error {
 	if err := s.change(in); err != nil {
 		return err
 	}
-	if s.changes.Add(1)%8 == 0 {
-		s.maintain()
-	}
+	s.maintain(s.changes.Add(1))
 	return nil
 }
 
@@ -164,16 +156,16 @@ func (s *Server) change(in history.Input) error {
 	return s.db.Change(long(in.Value), s.entries(in.Key)...) // of a delete, the value is ""
 }
 
-// maintain does what operators do with a database.
-func (s *Server) maintain() {
-	if s.compacts {
+// maintain does what operators do with a database, after some numbers of changes.
+func (s *Server) maintain(changes uint64) {
+	if s.compacts && changes%s.period == 0 {
 		s.mu.RLock()
 		if db, ok := s.db.(Compactor); ok {
 			db.Compact() // may fail, but must do no harm
 		}
 		s.mu.RUnlock()
 	}
-	if s.reopens {
+	if s.reopens && changes%8 == 0 {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		if err := s.db.Close(); err != nil {

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"seedbed.example/internal/released"
-	"seedbed.example/simtest"
 )
 
 // stores has every store, with the names of its known failures.
@@ -15,7 +14,7 @@ var stores = []struct {
 	names bool // it loses the names of new files
 }{
 	{"badger", openBadger, "badger-*", true},
-	{"bbolt", openBbolt, "bbolt-*", false},
+	{"bbolt", openBbolt, "bbolt-*", true},
 	{"buntdb", openBuntDB, "buntdb-*", true},
 	{"goleveldb", openGoleveldb, "goleveldb-*", true},
 	{"pebble", openPebble, "", false},
@@ -29,20 +28,16 @@ func TestIgnoredSyncsAreNoticed(t *testing.T) {
 	}
 }
 
-func TestStrictNames(t *testing.T) {
-	for _, store := range stores {
-		if store.names {
-			t.Run(store.name, func(t *testing.T) { released.KnownFailures(t, Strict(store.open), "names-"+store.name+".*") })
-		}
-	}
-	t.Run("pebble", func(t *testing.T) { simtest.Run(t, 100, Strict(openPebble)) })
-}
-
 // docs/findings has a page for each of these failures.
 func TestKnownFailures(t *testing.T) {
 	for _, store := range stores {
 		if store.known != "" {
 			t.Run(store.name, func(t *testing.T) { released.KnownFailures(t, World(store.open), store.known) })
+		}
+		if store.names {
+			t.Run("names-"+store.name, func(t *testing.T) {
+				released.KnownFailures(t, released.StrictNames(World(store.open)), "names-"+store.name+".*")
+			})
 		}
 	}
 	t.Run("goleveldb-old-blocks", func(t *testing.T) {

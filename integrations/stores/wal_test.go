@@ -8,12 +8,11 @@ import (
 	"github.com/tidwall/wal"
 
 	"seedbed.example/internal/released"
-	"seedbed.example/simtest"
 )
 
 func TestWAL(t *testing.T) {
 	released.IgnoreKnown(t, "log corrupt|JSON|invalid character")
-	simtest.Run(t, 300, World(openWAL, "diskfull"))
+	released.Run(t, 300, World(openWAL, "diskfull"))
 }
 
 // A walDB has a log whose old entries can be removed.
