@@ -9,16 +9,17 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
+	"seedbed.example/internal/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 	"seedbed.example/simtest"
 )
 
-func TestKeyValue(t *testing.T) { simtest.Run(t, 300, keyValueWorld("nats1")) }
+func TestKeyValue(t *testing.T) { released.Run(t, 300, keyValueWorld("nats1")) }
 
 func TestKeyValueOfCluster(t *testing.T) {
-	simtest.Run(t, 100, keyValueWorld("nats1", "nats2", "nats3"))
+	released.Run(t, 100, keyValueWorld("nats1", "nats2", "nats3"))
 }
 
 // keyValueWorld returns a world in which clients update keys. Each update names the revision that it replaces, and must fail if there is a

@@ -3,6 +3,7 @@ package nats
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log"
 	"math/rand/v2"
@@ -19,14 +20,13 @@ import (
 	"seedbed.example/internal/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
 	"seedbed.example/simtest"
 )
 
-func TestServer(t *testing.T) { simtest.Run(t, 300, world("nats1")) }
+func TestServer(t *testing.T) { released.Run(t, 300, world("nats1")) }
 
-func TestCluster(t *testing.T) { simtest.Run(t, 100, world("nats1", "nats2", "nats3")) }
+func TestCluster(t *testing.T) { released.Run(t, 100, world("nats1", "nats2", "nats3")) }
 
 func TestIgnoredSyncsAreNoticed(t *testing.T) {
 	t.Run("server", func(t *testing.T) { released.IgnoredSyncs(t, world("nats1")) })
@@ -40,15 +40,19 @@ func TestIgnoredSyncsAreNoticed(t *testing.T) {
 // Each has a page in docs/findings.
 func TestKnownFailures(t *testing.T) {
 	released.KnownFailures(t, released.StrictNames(world("nats1")), "names*")
+	released.KnownFailures(t, released.StrictNames(world("nats1", "nats2", "nats3")), "cluster-names*")
 	released.KnownFailures(t, queueWorld("nats1"), "queue*")
 	released.KnownFailures(t, neverExpires, "never-expires*")
 }
 
-// world returns a world in which clients add messages to a stream and read it, while servers crash. Some streams are compressed.
+// world returns a world in which clients add messages to streams and read them, while servers crash. Some streams are compressed.
 func world(names ...string) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
-		setting := func(name string) bool { return choice.NewStream(w.Choices(), "settings", name).N(2) == 1 }
+		setting := func(name string) bool { return sim.Choose(w, name, false, true) }
 		restarts := setting("restarts")
+		if len(names) == 1 { // the timeouts of the clients are too short for a cluster with slow disks
+			released.ChooseDisk(w)
+		}
 		for _, name := range names {
 			w.Machine(name, func() { serve(name, names, restarts) })
 		}
@@ -56,14 +60,19 @@ func world(names ...string) simtest.World {
 		if setting("compression") {
 			compression = jetstream.S2Compression
 		}
+		keys, created := 0, make(map[string]bool)
+		if sim.Choose(w, "streams", "one, often updated", "many", "many") == "many" {
+			keys = 12
+		}
 		without := []string{"syncfailure"} // acknowledged messages can be lost after one: see docs/findings/nats-failed-sync.md
 		if len(names) > 1 {
 			without = append(without, "diskfull") // a server takes no part in a group that it couldn't write for, until it is restarted
 		}
 		return scenarios.Setup{
 			Workload: scenarios.Workload{
-				Store:     func(p *sim.Process) scenarios.Store { return stream{connect(p, names), compression} },
+				Store:     func(p *sim.Process) scenarios.Store { return stream{connect(p, names), compression, created} },
 				Functions: []history.Function{history.Append, history.Read},
+				Keys:      keys,
 			},
 			Faults:  "crash",
 			Without: without,
@@ -77,12 +86,14 @@ func world(names ...string) simtest.World {
 
 // serve is the main function of a server. It can stop the server once, and start it again, as an operator does.
 func serve(name string, names []string, restart bool) {
+	newUniqueNames()
 	options := &server.Options{
 		ServerName: name, Host: "0.0.0.0", Port: 4222,
 		JetStream: true, StoreDir: "/data", SyncAlways: true, // by default a message is acknowledged before it is synced
 		NoSigs: true,
 	}
 	if len(names) > 1 {
+		released.SyncName("/data/jetstream") // one server shows that this name can be lost: see docs/findings/names-of-new-files.md
 		options.Cluster = server.ClusterOpts{Name: "cluster", Host: "0.0.0.0", Port: 6222}
 		for _, other := range names {
 			options.Routes = append(options.Routes, &url.URL{Scheme: "nats", Host: other + ":6222"})
@@ -103,20 +114,20 @@ func start(options *server.Options) *server.Server {
 		log.Fatal(err)
 	}
 	released.SyncName(options.StoreDir)
-	s.SetLogger(fatalOnly{}, false, false)
+	s.SetLogger(logger{}, false, false)
 	s.Start()
 	return s
 }
 
-// fatalOnly ends the program after an error that the server can't handle, as the logger of nats-server does.
-type fatalOnly struct{}
+// A logger prints errors and warnings, which reports show. It ends the program after an error that the server can't handle, as the logger of nats-server does.
+type logger struct{}
 
-func (fatalOnly) Fatalf(format string, v ...any) { log.Fatalf(format, v...) }
-func (fatalOnly) Errorf(string, ...any)          {}
-func (fatalOnly) Warnf(string, ...any)           {}
-func (fatalOnly) Noticef(string, ...any)         {}
-func (fatalOnly) Debugf(string, ...any)          {}
-func (fatalOnly) Tracef(string, ...any)          {}
+func (logger) Fatalf(format string, v ...any) { log.Fatalf(format, v...) }
+func (logger) Errorf(format string, v ...any) { log.Printf(format, v...) }
+func (logger) Warnf(format string, v ...any)  { log.Printf(format, v...) }
+func (logger) Noticef(string, ...any)         {}
+func (logger) Debugf(string, ...any)          {}
+func (logger) Tracef(string, ...any)          {}
 
 type client struct {
 	*sim.Process
@@ -127,11 +138,8 @@ type client struct {
 func connect(p *sim.Process, servers []string) client {
 	c := client{Process: p, replicas: len(servers)}
 	p.Run(func() {
-		connection, err := nats.Connect(
-			strings.Join(servers, ","), nats.RetryOnFailedConnect(true), nats.MaxReconnects(-1), nats.ReconnectWait(100*time.Millisecond),
-			// The library draws random names when its packages are initialized, so here all clients would have the same.
-			nats.CustomInboxPrefix(fmt.Sprint("INBOX", uint64(p.ID()))),
-		)
+		newUniqueNames()
+		connection, err := nats.Connect(strings.Join(servers, ","), nats.RetryOnFailedConnect(true), nats.MaxReconnects(-1), nats.ReconnectWait(100*time.Millisecond))
 		if err != nil {
 			panic(err)
 		}
@@ -142,54 +150,69 @@ func connect(p *sim.Process, servers []string) client {
 	return c
 }
 
-// A stream is a client of one stream.
+// A stream is a client of streams, one for each key.
 type stream struct {
 	client
 	compression jetstream.StoreCompression
+	created     map[string]bool // the keys whose stream some client has created
 }
 
 // Do implements [scenarios.Store].
 func (c stream) Do(in history.Input) (out history.Output, err error) {
+	created := c.created[in.Key]
+	var s jetstream.Stream
 	c.Run(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
-		var s jetstream.Stream
-		s, err = c.streams.CreateOrUpdateStream(ctx, jetstream.StreamConfig{
-			Name: "stream", Subjects: []string{"message"}, Replicas: c.replicas, Compression: c.compression,
-		})
+		config := jetstream.StreamConfig{Name: "stream" + in.Key, Subjects: []string{"message" + in.Key}, Replicas: c.replicas, Compression: c.compression}
 		switch {
+		case in.Key == "":
+			s, err = c.streams.CreateOrUpdateStream(ctx, config)
+		case created: // to create it again would hide that it was lost
+			s, err = c.streams.Stream(ctx, config.Name)
+		default:
+			s, err = c.streams.CreateStream(ctx, config)
+		}
+		switch {
+		case created && in.F == history.Read && errors.Is(err, jetstream.ErrStreamNotFound):
+			err = nil
 		case err != nil:
 		case in.F == history.Append:
-			_, err = c.streams.Publish(ctx, "message", []byte(in.Value))
+			_, err = c.streams.Publish(ctx, "message"+in.Key, []byte(in.Value))
 		default:
 			out.Value, err = read(ctx, s)
 			out.Found = out.Value != ""
 		}
 	})
+	if s != nil {
+		c.created[in.Key] = true
+	}
 	return out, err
 }
 
-// read returns all messages of a stream.
+// read returns all messages of a stream. It asks for the last one, which only the leader answers. The state in the
+// information about a stream can be old.
 func read(ctx context.Context, stream jetstream.Stream) (all string, err error) {
-	info, err := stream.Info(ctx)
-	if err != nil || info.State.Msgs == 0 {
+	last, err := stream.GetLastMsgForSubject(ctx, stream.CachedInfo().Config.Subjects[0])
+	if errors.Is(err, jetstream.ErrMsgNotFound) {
+		return "", nil
+	}
+	if err != nil {
 		return "", err
 	}
 	consumer, err := stream.OrderedConsumer(ctx, jetstream.OrderedConsumerConfig{})
 	if err != nil {
 		return "", err
 	}
-	batch, err := consumer.Fetch(int(info.State.Msgs), jetstream.FetchMaxWait(time.Second))
+	batch, err := consumer.Fetch(int(last.Sequence), jetstream.FetchMaxWait(time.Second))
 	if err != nil {
 		return "", err
 	}
-	n := uint64(0)
 	for message := range batch.Messages() {
 		all += string(message.Data())
-		n++
+		if about, err := message.Metadata(); err != nil || about.Sequence.Stream >= last.Sequence {
+			return all, err
+		}
 	}
-	if n < info.State.Msgs {
-		return "", fmt.Errorf("%d of %d messages: %w", n, info.State.Msgs, batch.Error())
-	}
-	return all, nil
+	return "", errors.Join(fmt.Errorf("message %d did not come", last.Sequence), batch.Error())
 }

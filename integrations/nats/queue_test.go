@@ -20,10 +20,10 @@ import (
 
 func TestQueue(t *testing.T) {
 	released.IgnoreKnown(t, "confirmed as taken") // see docs/findings/nats-queue.md
-	simtest.Run(t, 300, queueWorld("nats1"))
+	released.Run(t, 300, queueWorld("nats1"))
 }
 
-func TestQueueOfCluster(t *testing.T) { simtest.Run(t, 100, queueWorld("nats1", "nats2", "nats3")) }
+func TestQueueOfCluster(t *testing.T) { released.Run(t, 100, queueWorld("nats1", "nats2", "nats3")) }
 
 // queueWorld returns a world in which clients add messages to a work queue, and take them from it. Every message must be taken. When the
 // server has confirmed that it was, nobody may get it again.
