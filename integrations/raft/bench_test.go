@@ -26,7 +26,7 @@ func runCluster(b *testing.B) {
 	applied := 0
 	w.Go("client", func(p *sim.Process) {
 		for applied < 200 {
-			if _, err := connect(p, false).Do(history.Input{F: history.Write, Key: "x", Value: "1"}); err != nil {
+			if _, err := connect(p, "").Do(history.Input{F: history.Write, Key: "x", Value: "1"}); err != nil {
 				p.Sleep(100 * time.Millisecond)
 				continue
 			}

@@ -19,7 +19,9 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/released"
+	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -29,15 +31,27 @@ import (
 
 var servers = []string{"raft1", "raft2", "raft3"}
 
-func TestCrashes(t *testing.T) { simtest.Run(t, 200, world("crash")) }
-func TestNetwork(t *testing.T) { simtest.Run(t, 200, world("network")) }
-func TestPauses(t *testing.T)  { simtest.Run(t, 200, world("clock")) }
+func TestCrashes(t *testing.T)   { run(t, world("crash")) }
+func TestNetwork(t *testing.T)   { run(t, world("network")) }
+func TestPauses(t *testing.T)    { run(t, world("clock")) }
+func TestTransfers(t *testing.T) { run(t, transfers) }
+
+// known matches the failures that have pages in docs/findings.
+const known = verified + "|" + endlessTransfer
+
+func run(t *testing.T, world simtest.World) {
+	t.Helper()
+	released.IgnoreKnown(t, known)
+	released.Run(t, 200, world)
+}
 
 // While the members change, the cluster can lose its leader for good.
 func TestMembers(t *testing.T) {
-	released.IgnoreKnown(t, "still had not finished.*(?s:.*)raft1: up\nraft2: up\nraft3: up") // see docs/findings/hashicorp-raft-members.md
-	simtest.Run(t, 200, changing("network"))
+	released.IgnoreKnown(t, known+"|still had not finished.*(?s:.*)raft1: up\nraft2: up\nraft3: up") // see docs/findings/hashicorp-raft-members.md
+	released.Run(t, 200, changing("network"))
 }
+
+var transfers = cluster{faults: "clock", repair: true, changes: "Transfer"}.world
 
 func TestIgnoredSyncsAreNoticed(t *testing.T) { released.IgnoredSyncs(t, world("")) }
 
@@ -47,38 +61,68 @@ func TestKnownFailures(t *testing.T) {
 	released.KnownFailures(t, cluster{faults: "crash"}.world, "bootstrap*")
 	released.KnownFailures(t, changing("network"), "members*")
 	released.KnownFailures(t, cluster{faults: "crash", repair: true, restore: true}.world, "restore.repro.json")
+	released.KnownFailures(t, transfers, "verify-leader*")
+	released.KnownFailures(t, transfers, "endless-transfer*")
 	released.KnownFailures(t, longLog, "restore-long-log*")
 }
 
 func world(faults string) simtest.World { return cluster{faults: faults, repair: true}.world }
 func changing(faults string) simtest.World {
-	return cluster{faults: faults, repair: true, changes: true}.world
+	return cluster{faults: faults, repair: true, changes: "Change"}.world
 }
 
 type cluster struct {
 	faults  string
-	repair  bool // complete a first start that a crash has interrupted; else a server can be left without a configuration
-	changes bool // of the members and the leader
-	restore bool // a server that starts applies the entries that it knows to be committed
+	repair  bool   // complete a first start that a crash has interrupted; else a server can be left without a configuration
+	changes string // the method of Server that clients call now and then, to change the members or the leader
+	restore bool   // a server that starts applies the entries that it knows to be committed
 }
 
 func (c cluster) world(w *sim.World) scenarios.Setup {
-	setting := func(name string) bool { return choice.NewStream(w.Choices(), "settings", name).N(2) == 1 }
-	s := settings{repair: c.repair, restore: c.restore, verify: setting("reads"), impatient: setting("timeouts"), monotonic: setting("log")}
+	other := func(setting, first, second string) bool { return sim.Choose(w, setting, first, second) == second }
+	s := settings{
+		repair: c.repair, restore: c.restore,
+		verify: other("reads", "through the log", "VerifyLeader"), impatient: other("timeouts", "default", "short"), monotonic: other("log", "allows gaps", "monotonic"),
+	}
 	for _, name := range servers {
 		w.Machine(name, func() { serve(name, s) })
 	}
+	distant := !s.impatient && other("regions", "one", "raft1 is 80ms away") // too far for short timeouts
 	setup := scenarios.Setup{
 		Workload:   scenarios.Workload{Store: func(p *sim.Process) scenarios.Store { return connect(p, c.changes) }, Keys: 2},
 		Faults:     c.faults,
 		Without:    []string{"syncfailure", "bitrot", "misdirect"}, // bbolt has the logs: see docs/findings/bbolt-failed-sync.md. Its pages have no checksums
 		Interleave: 200 * time.Microsecond,
-		Check:      scenarios.Linearizable(w, "kv"),
+		Check: func() (checkers.Verdict, []checkers.Violation) {
+			return judge(w, s.verify && (distant || c.changes == "Transfer"))
+		},
 	}
-	if c.changes {
+	if distant {
+		near, far := network.Exponential(200*time.Microsecond, 500*time.Microsecond), network.Constant(80*time.Millisecond)
+		// Clients are in region 0, and near to all servers.
+		check(w.Network().SetRegions([]int{1, 2, 2}, network.Regions{{near, near, near}, {near, near, far}, {near, far, near}}))
+	}
+	if c.changes == "Transfer" || other("load", "light", "heavy") { // a transfer is short, and operations must overlap it
+		setup.Workload.Clients, setup.Workload.Operations, setup.Workload.Keys = 6, 300, 1
+	}
+	if c.changes == "Change" {
 		setup.Core = len(servers) // any of them can be the only one left
 	}
 	return setup
+}
+
+// verified ends the message of a violation in runs in which VerifyLeader is known to allow stale reads: see
+// docs/findings/hashicorp-raft-verify-leader.md.
+const verified = "reads use VerifyLeader"
+
+func judge(w *sim.World, known bool) (checkers.Verdict, []checkers.Violation) {
+	verdict, violations := scenarios.Linearizable(w, "kv")()
+	if known {
+		for i := range violations {
+			violations[i].Message += " (" + verified + ")"
+		}
+	}
+	return verdict, violations
 }
 
 type settings struct {
@@ -245,19 +289,31 @@ type Server struct {
 	term   atomic.Uint64 // the leader has applied all entries of earlier terms in this one
 }
 
-// lead notes the terms in which the server may answer reads.
+// lead lets a new leader catch up before the first read comes.
 func (s *Server) lead() {
 	for range s.node.LeaderCh() {
-		term := s.node.CurrentTerm()
-		if s.node.Barrier(time.Second).Error() == nil && s.node.CurrentTerm() == term {
-			s.term.Store(term)
-		}
+		s.catchUp() // if it fails, a read tries again
 	}
+}
+
+// catchUp waits until a leader has applied all entries of earlier terms.
+func (s *Server) catchUp() error {
+	term := s.node.CurrentTerm()
+	err := s.node.Barrier(time.Second).Error()
+	if err == nil && s.node.CurrentTerm() == term {
+		s.term.Store(term)
+	}
+	return err
 }
 
 // Do reads or writes a key.
 func (s *Server) Do(in history.Input, out *history.Output) error {
 	if in.F == history.Read && s.verify {
+		if s.node.State() == raft.Leader && s.node.CurrentTerm() != s.term.Load() {
+			if err := s.catchUp(); err != nil {
+				return err
+			}
+		}
 		if s.node.CurrentTerm() != s.term.Load() {
 			return raft.ErrNotLeader
 		}
@@ -295,23 +351,34 @@ func (s *Server) Change(n uint64, _ *struct{}) error {
 	}
 }
 
+// Transfer hands over the leadership to a certain server.
+func (s *Server) Transfer(n uint64, _ *struct{}) error {
+	name := servers[n%uint64(len(servers))]
+	if s.node.State() == raft.Leader {
+		log.Print("hands over the leadership to ", name)
+	}
+	return s.node.LeadershipTransferToServer(raft.ServerID(name), raft.ServerAddress(name+":7000")).Error()
+}
+
 // A client calls the servers.
 type client struct {
 	*sim.Process
 	first  *choice.Stream // the server that is asked first
 	change *choice.Stream // a change before the next operation; nil if there are none
+	method string         // that makes the change
+	since  time.Duration  // of the last answer other than that a transfer is in progress
 }
 
-func connect(p *sim.Process, changes bool) scenarios.Store {
-	c := client{Process: p, first: p.Rand("server")}
-	if changes {
+func connect(p *sim.Process, changes string) scenarios.Store {
+	c := &client{Process: p, first: p.Rand("server"), method: "Server." + changes}
+	if changes != "" {
 		c.change = p.Rand("change")
 	}
 	return c
 }
 
 // Do implements [scenarios.Store].
-func (c client) Do(in history.Input) (out history.Output, err error) {
+func (c *client) Do(in history.Input) (out history.Output, err error) {
 	first, change := int(c.first.N(uint64(len(servers)))), uint64(0)
 	if c.change != nil {
 		change = c.change.N(100)
@@ -320,15 +387,22 @@ func (c client) Do(in history.Input) (out history.Output, err error) {
 		for i := range servers {
 			name := servers[(first+i)%len(servers)]
 			if 0 < change && change <= 12 {
-				call(name, "Server.Change", change, new(struct{})) // may fail
+				call(name, c.method, change, new(struct{})) // may fail
 			}
 			if err = call(name, "Server.Do", in, &out); !errors.Is(err, errNotLeader) {
 				return
 			}
 		}
 	})
+	if err == nil || err.Error() != raft.ErrLeadershipTransferInProgress.Error() {
+		c.since = c.Elapsed()
+	}
+	c.Never(endlessTransfer, c.Elapsed()-c.since > 10*time.Second)
 	return out, err
 }
+
+// See docs/findings/hashicorp-raft-endless-transfer.md.
+const endlessTransfer = "a leadership transfer is in progress for ten seconds"
 
 // errNotLeader says that another server may be the leader, and that this one has done nothing.
 var errNotLeader = errors.New("not the leader")
