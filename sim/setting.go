@@ -12,7 +12,8 @@ import (
 //
 //	config.PreVote = sim.Choose(w, "pre-vote", false, true)
 //
-// The first value is the default, to which shrinking returns where it can. Reports list the settings.
+// The first value is the default. Shrinking restores it if the run still fails. Reports print
+// the values, so use strings, numbers or booleans.
 // A value that is given twice is twice as likely. Within a run, equal calls return the same value.
 func Choose[T any](w *World, setting string, first T, others ...T) T {
 	value := first

@@ -6,6 +6,7 @@ import (
 	"seedbed.example/internal/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/simtest"
 )
 
 func TestIgnoredSyncsAreNoticed(t *testing.T) {
@@ -33,17 +34,21 @@ func TestRepeatedWrites(t *testing.T) {
 
 // See docs/findings/names-of-new-files.md.
 func TestStrictNames(t *testing.T) {
-	released.KnownFailures(t, released.StrictNames(installed), "names-*")
+	released.KnownFailures(t, released.StrictNames(installed("etcd1", "etcd2", "etcd3")), "names-*")
 }
 
-// In this world the directory of each server exists before its first start.
-func installed(w *sim.World) scenarios.Setup {
-	names := []string{"etcd1", "etcd2", "etcd3"}
-	for _, name := range names {
-		w.Machine(name, func() {
-			released.SyncName("/var/lib/etcd")
-			serve(name, names)
-		})
+// In this world the directory of each server is durable before its first start, even on strict disks.
+func installed(names ...string) simtest.World {
+	return func(w *sim.World) scenarios.Setup {
+		strict := w.BaseDisk().StrictNames
+		for _, name := range names {
+			w.Machine(name, func() {
+				if strict {
+					released.SyncName("/var/lib/etcd")
+				}
+				serve(name, names)
+			})
+		}
+		return setup(w, "crash", names)
 	}
-	return setup(w, "crash", names)
 }

@@ -11,19 +11,20 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 	"seedbed.example/simtest"
 )
 
-func TestWatch(t *testing.T) { simtest.Run(t, 100, watchWorld("etcd1", "etcd2", "etcd3")) }
+func TestWatch(t *testing.T) { released.Run(t, 100, watchWorld("etcd1", "etcd2", "etcd3")) }
 
 // watchWorld returns a world in which each client watches all keys while it writes, deletes and compacts. It must see every change once,
 // in order, except for those that were compacted before it saw them.
 func watchWorld(names ...string) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
-		s := world("crash", names...)(w)
+		s := installed(names...)(w)
 		all := &changes{made: make(map[int64]string)}
 		var watchers []*watcher
 		s.Workload = scenarios.Workload{Client: func(c *scenarios.Client) {

@@ -1,159 +1,254 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"math"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
-	"seedbed.example/internal/explore"
+	"golang.org/x/exp/stats"
+
 	"seedbed.example/internal/zoo"
 )
 
-// A release is a version of a module, with the test that runs it.
-type release struct {
-	dir, test       string
-	module, version string // version is "" for the one in go.mod
-	ignore          string // its other known failures
+// A bug is a known bug of released software.
+type bug struct {
+	name    string // of its section in known-bugs.md
+	release        // that has it
+	test    string
+	strict  bool   // the test has the flag -strict
+	fix     string // the version without the bug, or a patch as in [release]
+	ignore  string // failures of other kinds; "" for those that the test ignores
 }
 
-// bugs are known bugs of released software. The tests that find them know nothing of them.
-var bugs = []struct {
-	name         string
-	found, fixed release
-}{
-	{"stale reads while a leader pauses, [etcd#20418](https://github.com/etcd-io/etcd/issues/20418)",
-		release{dir: "integrations/etcdraft/raft36", test: "TestRaft", module: "go.etcd.io/raft/v3", version: "v3.6.0"}, raft37},
-	{"acknowledgements of learners count for reads, fixed in etcd 3.4",
-		release{dir: "integrations/etcdraft/coreos", test: "TestRaft", module: "github.com/coreos/etcd", version: "v3.3.27+incompatible", ignore: "^(liveness|panic)"}, raft37},
-	{"reads before a leader has committed in its term, [etcd#7331](https://github.com/etcd-io/etcd/issues/7331)",
-		release{dir: "integrations/etcdraft/coreos", test: "TestRaft", module: "github.com/coreos/etcd", version: "v3.1.0+incompatible", ignore: "^(liveness|panic)"}, raft37},
-	{"no leader with pre-vote, fixed in etcd 3.3",
-		release{dir: "integrations/etcdraft/coreos", test: "TestRaft", module: "github.com/coreos/etcd", version: "v3.2.26+incompatible", ignore: "^(linearizability|panic)"}, raft37},
-	{"no leader with pre-vote but without check-quorum, fixed in etcd 3.4",
-		release{dir: "integrations/etcdraft/coreos", test: "TestRaft", module: "github.com/coreos/etcd", version: "v3.3.27+incompatible", ignore: "^(linearizability|panic)"}, raft37},
-	{"every server panics after a joint change of members, fixed in etcd 3.5",
-		release{dir: "integrations/etcdraft/etcd34", test: "TestRaft", module: "go.etcd.io/etcd", version: "v0.0.0-20191023171146-3cf2f69b5738", ignore: "^(linearizability|liveness)"}, raft37},
-	{"the manifest is used before it is synced, [goleveldb#335](https://github.com/syndtr/goleveldb/issues/335)",
-		release{dir: "integrations/stores", test: "TestGoleveldb", module: "github.com/syndtr/goleveldb", version: "v1.0.0", ignore: "entry point|CURRENT"},
-		release{dir: "integrations/stores", test: "TestGoleveldb"}},
+const (
+	etcdraft = "integrations/etcdraft/"
+	stores   = "integrations/stores"
+
+	// Patterns of failures to ignore.
+	allButStale = "^(liveness|panic)|reads by lease"
+	allButStuck = "^(linearizability|panic)"
+	nothing     = "^$"
+)
+
+func coreos(name, version, ignore string) bug {
+	r := release{dir: etcdraft + "coreos", module: "github.com/coreos/etcd", version: version + "+incompatible"}
+	return bug{name: name, release: r, test: "TestRaft", fix: "known-bugs#" + name, ignore: ignore}
 }
 
-var raft37 = release{dir: "integrations/etcdraft/raft37", test: "TestRaft"}
+var bugs = []bug{
+	coreos("etcdraft-added-twice", "v3.0.0", allButStuck),
+	coreos("etcdraft-early-read", "v3.1.0", allButStale),
+	coreos("etcdraft-pre-vote-term", "v3.2.26", allButStuck+"|checks quorum"),
+	coreos("etcdraft-pre-vote-stuck", "v3.3.27", allButStuck),
+	coreos("etcdraft-learner-read", "v3.3.27", allButStale),
+	{name: "etcdraft-auto-leave", release: release{dir: etcdraft + "etcd34", module: "go.etcd.io/etcd"}, test: "TestRaft", fix: "known-bugs#etcdraft-auto-leave", ignore: "^(linearizability|liveness)"},
+	{name: "etcdraft-read-context", release: release{dir: etcdraft + "raft36", module: "go.etcd.io/raft/v3"}, test: "TestRaft", fix: "known-bugs#etcdraft-read-context", ignore: allButStale},
+	{name: "hashicorp-raft-verify-leader", release: release{dir: "integrations/raft", module: "github.com/hashicorp/raft"}, test: "TestTransfers", fix: "hashicorp-raft-verify-leader#Patch", ignore: nothing},
+	{name: "goleveldb-manifest", release: release{dir: stores, module: "github.com/syndtr/goleveldb", version: "v1.0.0"}, test: "TestGoleveldb", fix: "v1.0.1-0.20220721030215-126854af5e6d"},
+	{name: "tidwall-wal-torn-write", release: release{dir: stores, module: "github.com/tidwall/wal"}, test: "TestWAL", fix: "tidwall-wal-torn-write#Patch", ignore: "JSON|invalid character"},
+	{name: "rosedb-wal-torn-write", release: release{dir: stores, module: "github.com/rosedblabs/wal"}, test: "TestRosedbWAL", fix: "rosedb-wal-torn-write#Patch", ignore: nothing},
+	{name: "badger-empty-file", release: release{dir: stores, module: "github.com/dgraph-io/badger/v4"}, test: "TestBadger", fix: "badger-empty-file#Patch", ignore: "had deleted it"},
+	{name: "buntdb-shrink", release: release{dir: stores, module: "github.com/tidwall/buntdb", version: "v1.3.2"}, test: "TestBuntDB", fix: "v1.4.0"},
+	{name: "bbolt-directory", release: release{dir: stores, module: "go.etcd.io/bbolt"}, test: "TestBbolt", strict: true, fix: "names-of-new-files#bbolt"},
+	{name: "nats-stream-checksum", release: release{dir: "integrations/nats", module: "github.com/nats-io/nats-server/v2", version: "v2.15.2"}, test: "TestServer", fix: "v2.15.4"},
+}
 
-// knownBugs hunts for known bugs, several times for each, and makes the table of how hard they are to find. The
-// version without the bug runs ten times as often, and must hold.
-func knownBugs(ctx context.Context, starts int, match string) (string, error) {
+// fixed returns the release without the bug.
+func (b *bug) fixed() release {
+	r := b.release
+	if strings.Contains(b.fix, "#") {
+		r.patch = b.fix
+	} else {
+		r.version = b.fix
+	}
+	return r
+}
+
+// knownBugs hunts for known bugs, several times for each, and makes the table of how hard they are to find. If write
+// is set, it saves the report of one failure of each.
+func knownBugs(ctx context.Context, starts int, match string, write bool) (string, error) {
 	selected, err := regexp.Compile(match)
 	if err != nil {
 		return "", err
 	}
-	dir, err := os.MkdirTemp("", "bugs")
+	if starts < 1 {
+		return "", fmt.Errorf("-starts %d: want at least 1", starts)
+	}
+	temp, err := os.MkdirTemp("", "bugs")
 	if err != nil {
 		return "", err
 	}
-	defer os.RemoveAll(dir)
-	rows := table{{"bug", "version", "runs to first failure: median", "quartiles", "seconds, median", "shrunk to: faults, operations", "runs without it that hold"}}
-	held := make(map[release]uint64) // runs
+	defer os.RemoveAll(temp)
+	rows := table{{"bug", "version", "runs", "seconds", "CPU seconds", "shrunk to: faults, operations", "runs without the bug"}}
+	var failed []error
+	var current hunted // of etcd's Raft
 	for _, b := range bugs {
-		if !selected.MatchString(b.name) {
+		if !selected.MatchString(b.name) || ctx.Err() != nil {
 			continue
 		}
-		f, err := b.found.measure(ctx, dir, starts)
+		row, report, err := b.row(ctx, temp, starts, &current)
+		if err == nil && write {
+			err = os.WriteFile(filepath.Join(findings, "reports", b.name+".txt"), []byte(report), 0o644)
+		}
 		if err != nil {
-			return "", err
+			fmt.Fprintf(os.Stderr, "%s: %v\n", b.name, err) // now, since the others take many minutes
+			failed = append(failed, fmt.Errorf("%s failed, see above", b.name))
+			continue
 		}
-		version := strings.TrimSuffix(b.found.version, "+incompatible")
-		row := []string{b.name, b.found.module + " " + version, runsAt(f, 2), runsAt(f, 1) + " to " + runsAt(f, 3), secondsAt(f, 2), shrunkTo(f)}
-		median, _, _ := f.Quartile(2)
-		if wanted := 10 * max(median, 100); held[b.fixed] < wanted {
-			if err := b.fixed.holds(ctx, dir, wanted); err != nil {
-				return "", err
-			}
-			held[b.fixed] = wanted
-		}
-		row = append(row, count(held[b.fixed]))
 		fmt.Fprintln(os.Stderr, row)
 		rows = append(rows, row)
 	}
-	return rows.String(), nil
+	return rows.String(), errors.Join(append(failed, ctx.Err())...)
 }
 
-// build compiles the test with the version of the release.
-func (r *release) build(ctx context.Context, dir string) (*testBinary, error) {
-	b := &testBinary{path: filepath.Join(dir, "test"), dir: r.dir, tests: "."}
-	if !strings.Contains(r.dir, "etcdraft") {
-		b.overlay, b.flags, b.env = true, []string{"-ldflags=-s=false"}, []string{"CGO_ENABLED=0"}
+func (b *bug) row(ctx context.Context, temp string, starts int, current *hunted) (row []string, report string, err error) {
+	broken, version, err := b.build(ctx, temp)
+	if err != nil {
+		return nil, "", err
 	}
-	if r.version == "" {
-		return b, b.build(ctx)
+	fixed, _, err := b.fixed().build(ctx, temp)
+	if err != nil {
+		return nil, "", err
 	}
-	modfile := filepath.Join(dir, "go.mod")
-	for _, name := range []string{"go.mod", "go.sum"} {
-		text, err := os.ReadFile(filepath.Join(r.dir, name))
+	broken.dir = filepath.Dir(broken.path) // failures are saved there
+	fixed.dir = broken.dir
+	var seeds []uint64
+	var runs, seconds, cpu []float64
+	for start := range uint64(starts) {
+		from := start * zoo.SeedDistance
+		e, err := firstFixedFailure(b.hunter(ctx, broken), b.hunter(ctx, fixed), from)
 		if err != nil {
-			return nil, err
+			return nil, "", err
 		}
-		if name == "go.mod" {
-			line := regexp.MustCompile(`(?m)^(\s*` + regexp.QuoteMeta(r.module) + `) v\S+`)
-			text = line.ReplaceAll(text, []byte("$1 "+r.version))
-		}
-		if err := os.WriteFile(filepath.Join(dir, name), text, 0o644); err != nil {
-			return nil, err
-		}
+		fmt.Fprintf(os.Stderr, "%s: hunt %d of %d: %d runs, %.1f s\n", b.name, start+1, starts, e.runs, e.wall.Seconds())
+		seeds = append(seeds, from+e.runs-1)
+		runs, seconds, cpu = append(runs, float64(e.runs)), append(seconds, e.wall.Seconds()), append(cpu, e.cpu.Seconds())
 	}
-	tidy := exec.CommandContext(ctx, "go", "mod", "tidy", "-modfile="+modfile)
-	tidy.Dir = r.dir
-	if output, err := tidy.CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("%s %s: %w\n%s", r.module, r.version, err, output)
+	report, size, err := b.shrink(ctx, broken, fixed, seeds)
+	if err != nil {
+		return nil, "", err
 	}
-	b.flags = append(b.flags, "-modfile="+modfile)
-	return b, b.build(ctx)
+	held, err := b.holds(ctx, temp, fixed, 10*uint64(max(math.Ceil(stats.Median(runs)), 30)), current)
+	return []string{
+		fmt.Sprintf("[%s](#%[1]s)", b.name), version, quartiles("%.0f", runs), quartiles("%.1f", seconds), quartiles("%.1f", cpu),
+		fmt.Sprintf("[%s](reports/%s.txt)", size, b.name), held,
+	}, report, err
 }
 
-// measure hunts several times for a failure of the release.
-func (r *release) measure(ctx context.Context, dir string, hunts int) (*zoo.Finding, error) {
-	b, err := r.build(ctx, dir)
-	if err != nil {
-		return nil, err
-	}
-	output, _, err := b.run(ctx, []string{fmt.Sprint("SEEDBED_HUNTS=", hunts), "SEEDBED_SEEDS=100000", "SEEDBED_IGNORE=" + r.ignore}, "-test.run=^"+r.test+"$", "-test.v", "-test.timeout=0")
-	if err != nil {
-		return nil, err
-	}
-	begin := strings.Index(output, "{\"hunts\"")
-	if begin < 0 {
-		return nil, fmt.Errorf("%s measured nothing:\n%s", r.test, output)
-	}
-	var result struct {
-		Hunts   int
-		Runs    []uint64
-		Seconds []float64
-		Shrunk  []explore.Size
-	}
-	if err := json.NewDecoder(strings.NewReader(output[begin:])).Decode(&result); err != nil {
-		return nil, err
-	}
-	f := &zoo.Finding{Hunts: result.Hunts, Runs: result.Runs, Seconds: result.Seconds, Shrunk: result.Shrunk}
-	if len(f.Runs) < f.Hunts {
-		f.GaveUp = 100_000
-	}
-	return f, nil
+// quartiles formats the median and the quartiles of values: "5 (2 to 9)".
+func quartiles(format string, values []float64) string {
+	q := stats.Quantiles(values, 0.5, 0.25, 0.75)
+	return fmt.Sprintf(format+" ("+format+" to "+format+")", q[0], q[1], q[2])
 }
 
-// holds runs seeds of the release, none of which may fail.
-func (r *release) holds(ctx context.Context, dir string, seeds uint64) error {
-	b, err := r.build(ctx, dir)
-	if err != nil {
-		return err
+// run runs the test of the bug with these variables.
+func (b *bug) run(ctx context.Context, binary *testBinary, env ...string) (string, time.Duration, error) {
+	return binary.runTest(ctx, b.test, b.strict, b.ignore, env...)
+}
+
+// An effort is what a hunt took.
+type effort struct {
+	runs      uint64 // with the failing one; 0 if none failed
+	wall, cpu time.Duration
+}
+
+// A hunter runs seeds until one fails.
+type hunter func(from, seeds uint64) (effort, error)
+
+func (b *bug) hunter(ctx context.Context, binary *testBinary) hunter {
+	return func(from, seeds uint64) (effort, error) {
+		begin := time.Now()
+		output, cpu, err := b.run(ctx, binary, "SEEDBED_HUNTS=1", fmt.Sprint("SEEDBED_FROM=", from), fmt.Sprint("SEEDBED_SEEDS=", seeds))
+		e := effort{wall: time.Since(begin), cpu: cpu}
+		at := strings.Index(output, `{"hunts"`)
+		if err != nil || at < 0 {
+			return e, cmp.Or(err, fmt.Errorf("%s measured nothing:\n%s", b.test, output))
+		}
+		var result struct{ Runs []uint64 }
+		err = json.NewDecoder(strings.NewReader(output[at:])).Decode(&result)
+		if len(result.Runs) > 0 {
+			e.runs = result.Runs[0]
+		}
+		return e, err
 	}
-	begin := time.Now()
-	_, _, err = b.run(ctx, []string{fmt.Sprint("SEEDBED_SEEDS=", seeds)}, "-test.run=^"+r.test+"$", "-test.timeout=0")
-	fmt.Fprintln(os.Stderr, r.dir, "holds over", seeds, "runs:", err == nil, time.Since(begin).Round(time.Second))
-	return err
+}
+
+// firstFixedFailure hunts until a seed fails that does not fail with the fix. Other failures are those of other bugs.
+func firstFixedFailure(broken, fixed hunter, from uint64) (total effort, err error) {
+	const most = 50_000
+	for total.runs < most {
+		e, err := broken(from+total.runs, most-total.runs)
+		if err != nil {
+			return total, err
+		}
+		if e.runs == 0 {
+			break
+		}
+		total = effort{total.runs + e.runs, total.wall + e.wall, total.cpu + e.cpu}
+		if again, err := fixed(from+total.runs-1, 1); err != nil || again.runs == 0 {
+			return total, err
+		}
+	}
+	return total, fmt.Errorf("not found in %d runs from seed %d", most, from)
+}
+
+var (
+	shrunkReport = regexp.MustCompile(`(?s)seed \d+ failed\n.*?Shrunk from .*? to (\d+) and (\d+), .*?\n`)
+	indentation  = regexp.MustCompile(`(?m)^ {8}`)
+)
+
+// shrink returns the report and the size of the first failure that the fix still repairs after it was shrunk.
+func (b *bug) shrink(ctx context.Context, broken, fixed *testBinary, seeds []uint64) (report, size string, err error) {
+	for _, seed := range seeds {
+		from := fmt.Sprint("SEEDBED_FROM=", seed)
+		output, _, _ := b.run(ctx, broken, from, "SEEDBED_SEEDS=1") // fails
+		match := shrunkReport.FindStringSubmatch(strings.Replace(output, " (run 1)", "", 1))
+		output, _, _ = b.run(ctx, fixed, from, "SEEDBED_SEEDS=1") // the saved run goes first
+		if err := os.RemoveAll(filepath.Join(broken.dir, "testdata")); err != nil {
+			return "", "", err
+		}
+		if match != nil && strings.Contains(output, "passes now") {
+			return indentation.ReplaceAllString(match[0], ""), match[1] + ", " + match[2], nil
+		}
+	}
+	return "", "", errors.New("no failure shrinks to one that the fix repairs")
+}
+
+// holds runs seeds without the bug, none of which may fail, and describes the result. Old versions of etcd's Raft have several
+// bugs of each kind, so for them it runs the current one, unless it has had enough runs already.
+func (b bug) holds(ctx context.Context, temp string, fixed *testBinary, seeds uint64, current *hunted) (text string, err error) {
+	version, done := b.fix, new(hunted)
+	if b.fixed().patch != "" {
+		version = "patched"
+	}
+	if strings.HasPrefix(b.dir, etcdraft) {
+		s := systems[slices.IndexFunc(systems, func(s system) bool { return strings.HasPrefix(s.dir, etcdraft) })]
+		if fixed, version, err = s.build(ctx, temp); err != nil {
+			return "", err
+		}
+		b.ignore, done = "", current
+	}
+	if done.Runs < seeds {
+		output, cpu, err := b.run(ctx, fixed, fmt.Sprint("SEEDBED_FROM=", done.Runs), fmt.Sprint("SEEDBED_SEEDS=", seeds-done.Runs))
+		if err == nil {
+			err = done.add(output, cpu)
+		}
+		if err != nil {
+			return "", err
+		}
+	}
+	text = fmt.Sprintf("%s: %s hold", version, count(done.Runs-done.Known))
+	if done.Known > 0 {
+		text += fmt.Sprintf("; other known failures: %d", done.Known)
+	}
+	return text, nil
 }

@@ -21,6 +21,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"maps"
@@ -83,20 +84,21 @@ func run(ctx context.Context, tables []string, write bool, starts, count, proces
 		case "machines":
 			text, err = machines(ctx, max(1, processes/4), match)
 		case "bugs":
-			text, err = knownBugs(ctx, starts, match)
+			text, err = knownBugs(ctx, starts, match, write)
 		case "systems":
 			text, err = currentReleases(ctx, hunt, match)
 		default:
 			err = fmt.Errorf("unknown table %q: want %s", name, known)
 		}
-		if err != nil {
-			return err
-		}
-		if !write {
+		byRow := slices.Contains(selectable, name)
+		switch {
+		case err != nil && !byRow: // the others keep the rows that were measured before the error
+		case write:
+			err = errors.Join(err, insert(fileOf(name), name, text, byRow && (match != "" || err != nil)))
+		default:
 			fmt.Print(text)
-			continue
 		}
-		if err := insert(fileOf(name), name, text, match != "" && slices.Contains(selectable, name)); err != nil {
+		if err != nil {
 			return err
 		}
 	}
@@ -114,8 +116,10 @@ func fileOf(name string) string {
 		return filepath.Join("docs", "shrinking.md")
 	case "repeatability", "schedules", "bubblecosts":
 		return filepath.Join("docs", "bubbles.md")
-	case "bugs", "systems":
-		return filepath.Join("docs", "findings", "README.md")
+	case "bugs":
+		return filepath.Join(findings, "known-bugs.md")
+	case "systems":
+		return filepath.Join(findings, "README.md")
 	default:
 		return filepath.Join("docs", name+".md")
 	}

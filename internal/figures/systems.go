@@ -6,73 +6,102 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
+
+	"seedbed.example/internal/atomicfile"
 )
 
 // A system is released software that integrations test in its current version.
 type system struct {
-	name    string
-	module  string
-	dir     string
-	test    string
-	control string // the test that makes disks ignore syncs; "" for software that keeps nothing on disk
-	files   string // the code that only this system needs
-	pages   string // patterns of the names of its failures' pages in docs/findings
-	known   string // messages of failures that have pages, if the test itself does not ignore them
+	name string
+	release
+	tests   []string
+	strict  []string // the tests that are also hunted with the flag -strict
+	names   bool     // those hunts need its patch from names-of-new-files.md
+	control string   // the test that makes disks ignore syncs; "" for software that keeps nothing on disk
+	files   string   // the code that only this system needs
+	known   string   // messages of failures that have pages, if the tests themselves do not ignore them
 }
 
-// neverAnswered is in the message of a failure in which the system has not even started.
-const neverAnswered = "no operation was ever answered"
+const ignoredSyncs = "TestIgnoredSyncsAreNoticed"
 
-func store(name, module, test, file, pages string) system {
+func store(name, module, test, file string) system {
 	return system{
-		name: name, module: module, dir: "integrations/stores", test: test, control: "TestIgnoredSyncsAreNoticed/" + name,
-		files: file + "_test.go", pages: pages,
+		name: name, release: release{dir: stores, module: module}, tests: []string{test}, strict: []string{test}, names: name != "pebble",
+		control: ignoredSyncs + "/" + name, files: file + "_test.go",
 	}
 }
 
 var systems = []system{
-	store("badger", "github.com/dgraph-io/badger/v4", "TestBadger", "badger", "badger-*, names-of-new-files"),
-	store("bbolt", "go.etcd.io/bbolt", "TestBbolt", "bbolt", "bbolt-*"),
-	store("buntdb", "github.com/tidwall/buntdb", "TestBuntDB", "buntdb", "buntdb-*, names-of-new-files"),
-	store("goleveldb", "github.com/syndtr/goleveldb", "TestGoleveldb", "goleveldb",
-		"goleveldb-*, names-of-new-files"),
-	store("pebble", "github.com/cockroachdb/pebble/v2", "TestPebble", "pebble", "pebble-*"),
-	store("rosedb-wal", "github.com/rosedblabs/wal", "TestRosedbWAL", "rosedbwal", "rosedb-wal-*, names-of-new-files"),
-	store("tidwall-wal", "github.com/tidwall/wal", "TestWAL", "wal", "tidwall-wal-*, names-of-new-files"),
-	{name: "etcd's Raft", module: "go.etcd.io/raft/v3", dir: "integrations/etcdraft/raft37", test: "TestRaft", control: "TestIgnoredSyncsAreNoticed", files: "../*.go *.go", pages: "etcdraft-*"},
-	{name: "etcd", module: "go.etcd.io/etcd/server/v3", dir: "examples/etcd", test: "TestCluster", control: "TestIgnoredSyncsAreNoticed/store", files: "etcd_test.go", pages: "etcd-client-repeats-writes, etcd-first-start, etcd-leasing, etcd-resolver, names-of-new-files", known: neverAnswered},
-	{name: "etcd's watches", module: "go.etcd.io/etcd/server/v3", dir: "examples/etcd", test: "TestWatch", control: "TestIgnoredSyncsAreNoticed/watch", files: "watch_test.go", pages: "etcd-failed-sync, etcd-first-start, etcd-watch-old-event", known: neverAnswered},
-	{name: "etcd's locks", module: "go.etcd.io/etcd/server/v3", dir: "examples/etcd", test: "TestLock", control: "TestIgnoredSyncsAreNoticed/lock", files: "lock_test.go", pages: "etcd-lock-timeout, etcd-resume-election", known: neverAnswered},
-	{name: "hashicorp/raft", module: "github.com/hashicorp/raft", dir: "integrations/raft", test: "TestCrashes", control: "TestIgnoredSyncsAreNoticed", files: "raft_test.go", pages: "hashicorp-raft-bootstrap, hashicorp-raft-failed-write, hashicorp-raft-heartbeat, hashicorp-raft-restore, names-of-new-files, raft-wal-sealed"},
-	{name: "hashicorp/raft, changing members", module: "github.com/hashicorp/raft", dir: "integrations/raft", test: "TestMembers", control: "TestIgnoredSyncsAreNoticed", files: "raft_test.go", pages: "hashicorp-raft-members, hashicorp-raft-old-snapshot, hashicorp-raft-verify-leader"},
-	{name: "hashicorp/memberlist", module: "github.com/hashicorp/memberlist", dir: "integrations/memberlist", test: "TestMembersFindEachOther", files: "memberlist_test.go", pages: "memberlist-*"},
-	{name: "JetStream, one server", module: "github.com/nats-io/nats-server/v2", dir: "integrations/nats", test: "TestServer", control: "TestIgnoredSyncsAreNoticed/server", files: "nats_test.go", pages: "nats-atomic-batch, nats-failed-sync, nats-never-expires, names-of-new-files"},
-	{name: "JetStream, three servers", module: "github.com/nats-io/nats-server/v2", dir: "integrations/nats", test: "TestCluster", control: "TestIgnoredSyncsAreNoticed/cluster", files: "nats_test.go", pages: "names-of-new-files"},
-	{name: "JetStream queue, one server", module: "github.com/nats-io/nats-server/v2", dir: "integrations/nats", test: "TestQueue", control: "TestIgnoredSyncsAreNoticed/queue", files: "queue_test.go", pages: "nats-last-per-subject, nats-ordered-consumer, nats-queue"},
-	{name: "JetStream queue, three servers", module: "github.com/nats-io/nats-server/v2", dir: "integrations/nats", test: "TestQueueOfCluster", control: "TestIgnoredSyncsAreNoticed/cluster_queue", files: "queue_test.go"},
-	{name: "JetStream keys, one server", module: "github.com/nats-io/nats-server/v2", dir: "integrations/nats", test: "TestKeyValue", control: "TestIgnoredSyncsAreNoticed/keys", files: "kv_test.go", pages: "nats-object-store, nats-purge-deletes"},
-	{name: "JetStream keys, three servers", module: "github.com/nats-io/nats-server/v2", dir: "integrations/nats", test: "TestKeyValueOfCluster", control: "TestIgnoredSyncsAreNoticed/cluster_keys", files: "kv_test.go"},
+	store("badger", "github.com/dgraph-io/badger/v4", "TestBadger", "badger"),
+	store("bbolt", "go.etcd.io/bbolt", "TestBbolt", "bbolt"),
+	store("buntdb", "github.com/tidwall/buntdb", "TestBuntDB", "buntdb"),
+	store("goleveldb", "github.com/syndtr/goleveldb", "TestGoleveldb", "goleveldb"),
+	store("pebble", "github.com/cockroachdb/pebble/v2", "TestPebble", "pebble"),
+	store("rosedb-wal", "github.com/rosedblabs/wal", "TestRosedbWAL", "rosedbwal"),
+	store("tidwall-wal", "github.com/tidwall/wal", "TestWAL", "wal"),
+	{
+		name: "etcd's Raft", release: release{dir: etcdraft + "raft37", module: "go.etcd.io/raft/v3"},
+		tests: []string{"TestRaft"}, control: ignoredSyncs, files: "../*.go *.go",
+	},
+	{
+		name: "etcd", release: release{dir: "examples/etcd", module: "go.etcd.io/etcd/server/v3"},
+		tests: []string{"TestCluster", "TestWatch", "TestLock"}, strict: []string{"TestWatch"}, names: true,
+		control: ignoredSyncs, files: "etcd_test.go watch_test.go lock_test.go", known: "no operation was ever answered",
+	},
+	{
+		name: "hashicorp/raft", release: release{dir: "integrations/raft", module: "github.com/hashicorp/raft"},
+		tests: []string{"TestCrashes", "TestMembers", "TestTransfers"}, strict: []string{"TestCrashes"}, names: true,
+		control: ignoredSyncs, files: "raft_test.go",
+	},
+	{
+		name: "hashicorp/memberlist", release: release{dir: "integrations/memberlist", module: "github.com/hashicorp/memberlist"},
+		tests: []string{"TestMembersFindEachOther"}, files: "memberlist_test.go",
+	},
+	{
+		name: "nats-server", release: release{dir: "integrations/nats", module: "github.com/nats-io/nats-server/v2"},
+		tests:  []string{"TestServer", "TestCluster", "TestQueue", "TestQueueOfCluster", "TestKeyValue", "TestKeyValueOfCluster"},
+		strict: []string{"TestServer", "TestCluster"}, names: true,
+		control: ignoredSyncs, files: "nats_test.go queue_test.go kv_test.go",
+	},
 }
 
-var huntedProfiles = []string{"crash", "network", "clock", "disk", "swarm", "chaos"}
+// forStrictNames returns the release that is hunted with the flag -strict.
+func (s *system) forStrictNames() release {
+	r := s.release
+	if s.names {
+		r.patch = "names-of-new-files#" + s.name
+	}
+	return r
+}
+
+var huntedProfiles = []string{"crash", "network", "clock", "disk", "rolling", "swarm", "chaos"}
 
 // huntsFile has what all hunts so far have done, so that the next one goes on with other seeds.
-var huntsFile = filepath.Join("docs", "findings", "hunts.json")
+var huntsFile = filepath.Join(findings, "hunts.json")
 
-// hunted says what the hunts of one system with one profile have done.
+// A huntKind is one way to hunt in a system.
+type huntKind struct {
+	System string `json:"system"`
+	Test   string `json:"test"`
+	Faults string `json:"faults"`
+	Strict bool   `json:"strict,omitempty"`
+}
+
+// hunted says what the hunts of one kind have done.
 type hunted struct {
-	System  string  `json:"system"`
+	huntKind
 	Version string  `json:"version"`
-	Faults  string  `json:"faults"`
 	Runs    uint64  `json:"runs"` // all seeds below it
 	Known   uint64  `json:"known"`
 	CPU     float64 `json:"cpuSeconds"`
@@ -94,131 +123,144 @@ func currentReleases(ctx context.Context, wanted time.Duration, match string) (s
 	} else if !errors.Is(err, fs.ErrNotExist) {
 		return "", err
 	}
-	dir, err := os.MkdirTemp("", "systems")
+	temp, err := os.MkdirTemp("", "systems")
 	if err != nil {
 		return "", err
 	}
-	defer os.RemoveAll(dir)
-	rows := table{{"system", "version", "lines", "runs", "CPU time", "known failures among them", "pages", "ignored syncs are noticed in run"}}
+	defer os.RemoveAll(temp)
+	rows := table{{"system", "version", "lines", "CPU minutes", "runs", "of these, with strict names", "known failures", "runs to notice ignored syncs"}}
 	var failed []error
 	for _, s := range systems {
-		if !selected.MatchString(s.name) {
+		if !selected.MatchString(s.name) || ctx.Err() != nil {
 			continue
 		}
-		row, err := s.row(ctx, dir, wanted, &done)
+		row, err := s.row(ctx, temp, wanted, &done)
 		if err != nil {
-			failed = append(failed, fmt.Errorf("%s: %w", s.name, err))
+			fmt.Fprintf(os.Stderr, "%s: %v\n", s.name, err) // now, since the others can take hours
+			failed = append(failed, fmt.Errorf("%s failed, see above", s.name))
 			continue
 		}
 		fmt.Fprintln(os.Stderr, row)
 		rows = append(rows, row)
 	}
-	return rows.String(), errors.Join(failed...)
+	return rows.String(), errors.Join(append(failed, ctx.Err())...)
 }
 
-func (s *system) row(ctx context.Context, dir string, wanted time.Duration, done *[]*hunted) ([]string, error) {
-	list := exec.CommandContext(ctx, "go", "list", "-m", "-f", "{{.Version}}", s.module)
-	list.Dir = s.dir
-	version, err := list.Output()
+func (s *system) row(ctx context.Context, temp string, wanted time.Duration, done *[]*hunted) ([]string, error) {
+	released, version, err := s.build(ctx, temp)
 	if err != nil {
 		return nil, err
 	}
-	r := release{dir: s.dir, test: s.test}
-	b, err := r.build(ctx, dir)
-	if err != nil {
-		return nil, err
-	}
-	total, err := s.hunt(ctx, b, strings.TrimSpace(string(version)), wanted, done)
-	if err != nil {
-		return nil, err
+	patched := sync.OnceValues(func() (*testBinary, error) {
+		b, _, err := s.forStrictNames().build(ctx, temp)
+		return b, err
+	})
+	hunts := s.hunts(done, version)
+	for h, length := nextHunt(hunts, wanted); h != nil; h, length = nextHunt(hunts, wanted) {
+		b := released
+		if h.Strict {
+			if b, err = patched(); err != nil {
+				return nil, err
+			}
+		}
+		if err := s.hunt(ctx, b, h, length); err != nil {
+			return nil, err
+		}
+		err := atomicfile.Write(huntsFile, func(w io.Writer) error {
+			encoder := json.NewEncoder(w)
+			encoder.SetIndent("", "\t")
+			return encoder.Encode(*done)
+		})
+		if err != nil {
+			return nil, err
+		}
 	}
 	lines, err := s.lines()
 	if err != nil {
 		return nil, err
 	}
-	noticed := "keeps nothing on disk"
-	if s.control != "" {
-		output, _, err := b.run(ctx, nil, "-test.run=^"+strings.ReplaceAll(s.control, "/", "$/^")+"$", "-test.v")
-		if err != nil {
-			return nil, err
-		}
-		_, after, ok := strings.Cut(output, "noticed in run ")
-		if !ok {
-			return nil, fmt.Errorf("%s does not say when it noticed ignored syncs:\n%s", s.control, output)
-		}
-		noticed, _, _ = strings.Cut(after, ":")
+	noticed, err := s.noticed(ctx, released)
+	total, strict := sumOf(hunts), "uses no files"
+	if s.strict != nil {
+		strict = count(sumOf(slices.DeleteFunc(hunts, func(h *hunted) bool { return !h.Strict })).Runs)
 	}
-	var pages []string
-	for _, pattern := range strings.FieldsFunc(s.pages, func(r rune) bool { return strings.ContainsRune(", ", r) }) {
-		files, err := filepath.Glob(filepath.Join("docs", "findings", pattern+".md"))
-		if err != nil || len(files) == 0 {
-			return nil, cmp.Or(err, fmt.Errorf("no page matches %s", pattern))
-		}
-		for _, file := range files {
-			page := strings.TrimSuffix(filepath.Base(file), ".md")
-			pages = append(pages, fmt.Sprintf("[%s](%s.md)", page, page))
-		}
-	}
-	return []string{
-		s.name, total.Version, count(uint64(lines)), count(total.Runs), (time.Duration(total.CPU) * time.Second).Round(time.Minute).String(),
-		count(total.Known), strings.Join(pages, ", "), noticed,
-	}, nil
+	return []string{s.name, version, count(uint64(lines)), count(uint64(total.CPU / 60)), count(total.Runs), strict, count(total.Known), noticed}, err
 }
 
-// hunt runs seeds with each profile in turn, and returns the sum of all.
-func (s *system) hunt(ctx context.Context, b *testBinary, version string, wanted time.Duration, done *[]*hunted) (*hunted, error) {
-	for {
-		total := &hunted{System: s.name, Version: version}
-		var next *hunted // the profile with the least CPU time
+// hunts returns the entries of the system in done. It adds missing ones, and resets those of other versions.
+func (s *system) hunts(done *[]*hunted, version string) (hunts []*hunted) {
+	var kinds []huntKind
+	for _, test := range s.strict {
+		kinds = append(kinds, huntKind{s.name, test, "crash", true})
+	}
+	for _, test := range s.tests {
 		for _, profile := range huntedProfiles {
-			h := find(done, s.name, version, profile)
-			total.Runs, total.Known, total.CPU = total.Runs+h.Runs, total.Known+h.Known, total.CPU+h.CPU
-			if next == nil || h.CPU < next.CPU {
-				next = h
-			}
-		}
-		if total.CPU >= wanted.Seconds() {
-			return total, nil
-		}
-		length := max(5*time.Second, min(time.Minute, wanted/time.Duration(len(huntedProfiles)*runtime.NumCPU())))
-		settings := []string{"SEEDBED_SET=faults=" + next.Faults, fmt.Sprint("SEEDBED_FROM=", next.Runs), fmt.Sprint("SEEDBED_FOR=", length)}
-		if s.known != "" {
-			settings = append(settings, "SEEDBED_IGNORE="+s.known)
-		}
-		output, cpu, err := b.run(ctx, settings,
-			"-test.run=^"+s.test+"$", "-test.v", "-test.timeout=0")
-		if err != nil {
-			return nil, err
-		}
-		held, known, err := huntedRuns(output)
-		if err != nil {
-			return nil, err
-		}
-		next.Runs, next.Known, next.CPU = next.Runs+held+known, next.Known+known, next.CPU+cpu.Seconds()
-		fmt.Fprintf(os.Stderr, "%s, %s: %d runs, %.0f s of CPU time\n", s.name, next.Faults, next.Runs, next.CPU)
-		text, err := json.MarshalIndent(*done, "", "\t")
-		if err != nil {
-			return nil, err
-		}
-		if err := os.WriteFile(huntsFile, append(text, '\n'), 0o644); err != nil {
-			return nil, err
+			kinds = append(kinds, huntKind{s.name, test, profile, false})
 		}
 	}
+	for _, kind := range kinds {
+		i := slices.IndexFunc(*done, func(h *hunted) bool { return h.huntKind == kind })
+		if i < 0 {
+			i, *done = len(*done), append(*done, new(hunted))
+		}
+		h := (*done)[i]
+		if h.Version != version {
+			*h = hunted{huntKind: kind, Version: version}
+		}
+		hunts = append(hunts, h)
+	}
+	return hunts
 }
 
-// find returns the entry of a system and profile. Those of other versions are removed.
-func find(done *[]*hunted, name, version, profile string) *hunted {
-	for _, h := range *done {
-		if h.System == name && h.Faults == profile {
-			if h.Version != version {
-				*h = hunted{System: name, Version: version, Faults: profile}
-			}
-			return h
-		}
+func sumOf(hunts []*hunted) (total hunted) {
+	for _, h := range hunts {
+		total.Runs, total.Known, total.CPU = total.Runs+h.Runs, total.Known+h.Known, total.CPU+h.CPU
 	}
-	h := &hunted{System: name, Version: version, Faults: profile}
-	*done = append(*done, h)
-	return h
+	return total
+}
+
+// nextHunt returns the hunt with the least CPU time, and for how long it goes on. It returns nil if each has run, and
+// together they have had the time wanted.
+func nextHunt(hunts []*hunted, wanted time.Duration) (*hunted, time.Duration) {
+	next := slices.MinFunc(hunts, func(a, b *hunted) int { return cmp.Compare(a.CPU, b.CPU) })
+	left := wanted - time.Duration(sumOf(hunts).CPU*float64(time.Second))
+	if left <= 0 && next.Runs > 0 {
+		return nil, 0
+	}
+	share := min(left, wanted/time.Duration(len(hunts))) / time.Duration(runtime.NumCPU())
+	return next, max(10*time.Second, min(time.Minute, share))
+}
+
+// hunt runs the next seeds of h, and adds them to it.
+func (s *system) hunt(ctx context.Context, b *testBinary, h *hunted, length time.Duration) error {
+	output, cpu, err := b.runTest(ctx, h.Test, h.Strict, s.known,
+		"SEEDBED_SET=faults="+h.Faults, fmt.Sprint("SEEDBED_FROM=", h.Runs), fmt.Sprint("SEEDBED_FOR=", length))
+	if err != nil {
+		return fmt.Errorf("%+v: %w", h.huntKind, err)
+	}
+	if err := h.add(output, cpu); err != nil {
+		return err
+	}
+	fmt.Fprintf(os.Stderr, "%+v: %d runs, %.0f s of CPU time\n", h.huntKind, h.Runs, h.CPU)
+	return nil
+}
+
+var noticedLine = regexp.MustCompile(`noticed in run (\d+):`)
+
+// noticed runs the tests whose disks ignore syncs, and returns how many runs each needed to notice that.
+func (s *system) noticed(ctx context.Context, b *testBinary) (string, error) {
+	if s.control == "" {
+		return "uses no files", nil
+	}
+	output, _, err := b.runTest(ctx, s.control, false, "")
+	var runs []string
+	for _, match := range noticedLine.FindAllStringSubmatch(output, -1) {
+		runs = append(runs, match[1])
+	}
+	if err == nil && runs == nil {
+		err = fmt.Errorf("%s does not say when it noticed ignored syncs:\n%s", s.control, output)
+	}
+	return strings.Join(runs, ", "), err
 }
 
 var (
@@ -226,17 +268,19 @@ var (
 	knownLine = regexp.MustCompile(`seeds that fail as SEEDBED_IGNORE says: (\d+)`)
 )
 
-// huntedRuns returns how many runs of a hunt held, and how many had a known failure.
-func huntedRuns(output string) (held, known uint64, err error) {
+// add adds the runs that the output of a test reports.
+func (h *hunted) add(output string, cpu time.Duration) error {
 	match := heldLine.FindStringSubmatch(output)
 	if match == nil {
-		return 0, 0, fmt.Errorf("the hunt does not say how many seeds it ran:\n%s", output)
+		return fmt.Errorf("the hunt does not say how many seeds it ran:\n%s", output)
 	}
-	held, err = strconv.ParseUint(match[1], 10, 64)
+	var known uint64
+	held, err := strconv.ParseUint(match[1], 10, 64)
 	if match := knownLine.FindStringSubmatch(output); match != nil && err == nil {
 		known, err = strconv.ParseUint(match[1], 10, 64)
 	}
-	return held, known, err
+	h.Runs, h.Known, h.CPU = h.Runs+held+known, h.Known+known, h.CPU+cpu.Seconds()
+	return err
 }
 
 // lines counts the lines of code that only this system needs.

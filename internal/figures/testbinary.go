@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"seedbed.example/internal/overlay"
@@ -56,9 +57,21 @@ func (b *testBinary) run(ctx context.Context, env []string, args ...string) (str
 	command.Env = slices.Concat(os.Environ(), env)
 	output, err := command.CombinedOutput()
 	if err != nil {
-		return "", 0, fmt.Errorf("%s %q: %w\n%s", b.path, env, err, output)
+		return string(output), 0, fmt.Errorf("%s %q: %w\n%s", b.path, env, err, output)
 	}
 	return string(output), command.ProcessState.UserTime() + command.ProcessState.SystemTime(), nil
+}
+
+// runTest runs one test of released software. Ignore replaces the failures that the test ignores, unless it is "".
+func (b *testBinary) runTest(ctx context.Context, test string, strict bool, ignore string, env ...string) (string, time.Duration, error) {
+	args := []string{"-test.run=^" + strings.ReplaceAll(test, "/", "$/^") + "$", "-test.v", "-test.timeout=0"}
+	if strict {
+		args = append(args, "-strict")
+	}
+	if ignore != "" {
+		env = append(env, "SEEDBED_IGNORE="+ignore)
+	}
+	return b.run(ctx, env, args...)
 }
 
 // A printed line has a name and a value.
