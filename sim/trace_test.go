@@ -190,9 +190,11 @@ func TestLossOfWritesIsCausedByCrash(t *testing.T) {
 	w.CrashAt(time.Second, server)
 	w.RunFor(time.Minute)
 	events := w.Trace().Events
-	last := events[len(events)-1]
-	expect(t, "last event", last.String(), "          1s  1  disk lose: file, 9 bytes")
-	expect(t, "its cause", events[last.Cause-1].Kind, sim.CrashEvent)
+	for i, want := range []string{"          1s  1  disk lose: file, 9 bytes", "          1s  1  disk left: file"} {
+		e := events[len(events)-2+i]
+		expect(t, "event", e.String(), want)
+		expect(t, "its cause", events[e.Cause-1].Kind, sim.CrashEvent)
+	}
 }
 
 func TestDropIsCausedBySend(t *testing.T) {

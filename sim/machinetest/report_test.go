@@ -72,7 +72,6 @@ func TestReportShowsFilesAndSettingsButNoSegments(t *testing.T) {
 	for _, want := range []string{
 		"  settings: sync=false\n", "default settings: cache=10\n", `client 1 sends to server (1): write "a"`,
 		"write /tmp/new, 1 bytes; rename /tmp/new to /tmp/value\n",
-		"left on its disk: /tmp/value, empty\n",
 		"undone, because the directory was not synced: create /tmp/new; rename /tmp/new to /tmp/value\n",
 	} {
 		if !strings.Contains(got, want) {
@@ -81,5 +80,33 @@ func TestReportShowsFilesAndSettingsButNoSegments(t *testing.T) {
 	}
 	if strings.Contains(got, "Segment") {
 		t.Errorf("the report has segments of TCP:\n%s", got)
+	}
+}
+
+func TestReportShowsSizesOfDamagedFiles(t *testing.T) {
+	scenario := scenarios.New("sizes", func(w *sim.World) scenarios.Setup {
+		w.Machine("server", func() {
+			if _, err := os.Stat("/tmp/log"); err == nil {
+				panic("damaged")
+			}
+			for name, synced := range map[string]string{"/tmp/log": "abc", "/tmp/new": ""} {
+				file, _ := os.Create(name)
+				file.WriteString(synced)
+				file.Sync()
+				file.WriteString("lost")
+			}
+			select {}
+		})
+		return scenarios.Setup{}
+	})
+	result, err := scenario.Run(t.Context(), scenarios.Config{Record: true, Plan: faults.Plan{
+		{Fault: faults.PowerLoss{Lose: choice.Always}},
+		{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}},
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := explain.Run(result).String(), "left on its disk: /tmp/log, 3 bytes; /tmp/new, empty\n"; !strings.Contains(got, want) {
+		t.Errorf("missing: %s\n%s", want, got)
 	}
 }
