@@ -42,6 +42,7 @@ func TestKnownFailures(t *testing.T) {
 	released.KnownFailures(t, released.StrictNames(world("nats1")), "names*")
 	released.KnownFailures(t, released.StrictNames(world("nats1", "nats2", "nats3")), "cluster-names*")
 	released.KnownFailures(t, queueWorld("nats1"), "queue*")
+	released.KnownFailures(t, keyValueWorld("nats1", "nats2", "nats3"), "refused-update*")
 	released.KnownFailures(t, neverExpires, "never-expires*")
 }
 
