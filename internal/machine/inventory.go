@@ -68,6 +68,7 @@ type suspect struct {
 	place   uintptr // in images
 	changed bool    // in a run that did not exchange it: by a program or by the simulation
 	fresh   bool    // it had its initial contents when that run began
+	left    []byte  // its contents when that run ended
 }
 
 // shared are packages with one set of variables for all programs and the simulation: those of
@@ -500,7 +501,9 @@ func (v *inventory) end(missed bool) bool {
 		for _, n := range s.pieces {
 			p := &v.pieces[n]
 			if before := all[p.address-s.address:][:p.size]; !same(p.memory(), before) {
-				v.suspects = append(v.suspects, suspect{piece: n, changed: true, fresh: bytes.Equal(before, v.initially(n))})
+				left := make([]byte, p.size)
+				keep(left, p.memory())
+				v.suspects = append(v.suspects, suspect{piece: n, changed: true, fresh: bytes.Equal(before, v.initially(n)), left: left})
 			}
 		}
 	}
@@ -519,11 +522,20 @@ func (v *inventory) decide() {
 		}
 	}
 	v.completeVariables(pieces)
+	// If programs have shared a piece, the run before may have taken another course than this one, and they may have changed
+	// other pieces only there.
+	disturbed := slices.ContainsFunc(pieces, func(i int) bool { return v.changes[i] })
 	for _, s := range v.suspects {
-		if !v.changes[s.piece] {
-			v.own[s.piece] = v.own[s.piece] || s.changed
-		} else if s.fresh { // the simulation should not see what a program has done to it
-			toolchain.exchange(nil, v.initial, v.pieces[s.piece:s.piece+1])
+		switch {
+		case v.changes[s.piece]:
+			if s.fresh { // the simulation should not see what a program has done to it
+				toolchain.exchange(nil, v.initial, v.pieces[s.piece:s.piece+1])
+			}
+		case !s.changed:
+		case disturbed && same(v.pieces[s.piece].memory(), s.left): // nobody has changed it again
+			v.changes[s.piece] = true
+		default:
+			v.own[s.piece] = true
 		}
 	}
 	v.suspects = nil

@@ -127,11 +127,12 @@ func Restore() {
 	}
 }
 
-// ran is called when a program has run. Nearly all that ever changes does so at the beginning, and
-// what a program leaves behind is compared when it has ended.
+// ran is called when a program has run. It compares the suspects, which may be changed only for this moment, as a mutex is. If all
+// pieces are suspects, it does so less often: nearly all that ever changes does so at the beginning, and what a program leaves
+// behind is compared when it has ended.
 func (v *images) ran() {
 	const beginning, often = 1000, 100
-	if v.steps++; v.steps < beginning || v.steps%often == 0 {
+	if v.steps++; len(v.all.suspects) < len(v.all.pieces) || v.steps < beginning || v.steps%often == 0 {
 		v.all.search()
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math/rand"
 	"os"
+	"os/exec"
 	"os/signal"
 	"runtime"
 	"strings"
@@ -56,6 +57,50 @@ func TestProgramsHaveVariablesOfTheirOwn(t *testing.T) {
 	equal(t, lines, "1 0 80 false false false", "1 0 80 false false false")
 	if _, known := os.LookupEnv("NAME"); known || number != 1 || large[0] != 0 || flag.Lookup("port") != nil {
 		t.Error("the test sees variables of a machine")
+	}
+}
+
+var (
+	holders int  // is changed only for a moment, as a mutex is
+	met     bool // is changed only if a program sees another one's change
+)
+
+// Programs may change a variable for the first time in a late run, and only for a moment. Others must not see it, in that run or later.
+func TestVariablesThatChangeBriefly(t *testing.T) {
+	const variable = "EMPTY_CACHE"
+	if os.Getenv(variable) == "" { // a process remembers which variables change, and writes them to the cache
+		run(t, time.Second, func(w *sim.World) sim.NodeID { return w.Machine("server", func() {}) }) // from here on, this binary has machines
+		again := exec.Command("/proc/self/exe", "-test.run=^"+t.Name()+"$")
+		again.Env = append(os.Environ(), variable+"=1", "XDG_CACHE_HOME="+t.TempDir())
+		if output, err := again.CombinedOutput(); err != nil {
+			t.Fatalf("%v:\n%s", err, output)
+		}
+		return
+	}
+	for _, hold := range []bool{false, true, true, false} {
+		lines := run(t, time.Minute, func(w *sim.World) sim.NodeID {
+			w.Machine("first", func() {
+				for range 1010 {
+					time.Sleep(time.Millisecond)
+				}
+				if hold {
+					holders++
+					time.Sleep(2 * time.Millisecond)
+					holders--
+				}
+			})
+			return w.Machine("second", func() {
+				time.Sleep(1011 * time.Millisecond)
+				if holders > 0 {
+					holders, met = holders+1, true
+				}
+				fmt.Println(holders, met)
+			})
+		})
+		equal(t, lines, "0 false", "the program has ended")
+	}
+	if holders != 0 {
+		t.Error("the test sees a variable of a machine")
 	}
 }
 
