@@ -17,7 +17,7 @@ func TestIgnoredSyncsAreNoticed(t *testing.T) {
 
 // See docs/findings/etcd-first-start.md, docs/findings/etcd-lock-timeout.md and docs/findings/etcd-failed-sync.md.
 func TestKnownFailures(t *testing.T) {
-	released.KnownFailures(t, world("crash", "etcd1"), "liveness-89-*") // crashes while it starts for the first time
+	released.KnownFailures(t, world("crash", "etcd1"), "first-start*") // crashes while it starts for the first time
 	released.KnownFailures(t, lockWorld(false, "etcd1", "etcd2", "etcd3"), "lock*")
 	released.KnownFailures(t, watchWorld("etcd1", "etcd2", "etcd3"), "failed-sync*")
 }

@@ -10,13 +10,14 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/concurrency"
 
+	"seedbed.example/internal/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 	"seedbed.example/simtest"
 )
 
-func TestLock(t *testing.T) { simtest.Run(t, 100, lockWorld(true, "etcd1", "etcd2", "etcd3")) }
+func TestLock(t *testing.T) { released.Run(t, 100, lockWorld(true, "etcd1", "etcd2", "etcd3")) }
 
 // In this world clients read and change a counter while they hold a lock. No change may be lost, and after the faults each client must get the lock. If
 // renew is set, a client begins a new session when it could not lock: see docs/findings/etcd-lock-timeout.md.

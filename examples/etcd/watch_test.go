@@ -101,6 +101,9 @@ func (w *watcher) change(in history.Input) (revision int64) {
 		return 0
 	}
 	op.OK(history.Output{})
+	if w.made[revision] != "" {
+		w.wrong = append(w.wrong, fmt.Sprintf("two changes have revision %d", revision))
+	}
 	w.made[revision] = fmt.Sprintf("%s = %q", in.Key, in.Value)
 	return revision
 }

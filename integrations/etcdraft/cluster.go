@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/checkers"
+	"seedbed.example/internal/released"
 	"seedbed.example/network"
 	"seedbed.example/protocols/rpc"
 	"seedbed.example/scenarios"
@@ -84,21 +84,10 @@ func World(library Library) simtest.World {
 			Workload: workload,
 			Span:     c.span, Bound: 10 * time.Second, RestDown: true, Interleave: 200 * time.Microsecond,
 			Faults: profile, Without: without, Kinds: kinds,
-			Check: func() (checkers.Verdict, []checkers.Violation) { return c.check(w) },
+			// No version of the library gets reads by lease right: see docs/findings/etcdraft-lease-reads.md.
+			Check: released.Mark(scenarios.Linearizable(w, "kv"), "reads by lease", func() bool { return c.settings.LeaseReads }),
 		}
 	}
-}
-
-// check judges the operations. It says if reads trusted the leader's lease, which no version of the library gets right: see
-// docs/findings/etcdraft-lease-reads.md.
-func (c *Cluster) check(w *sim.World) (checkers.Verdict, []checkers.Violation) {
-	verdict, violations := scenarios.Linearizable(w, "kv")()
-	if c.settings.LeaseReads {
-		for i := range violations {
-			violations[i].Message += " (reads by lease)"
-		}
-	}
-	return verdict, violations
 }
 
 // operate changes a server's part in the cluster, and the leader. When the clients have finished it removes that server,

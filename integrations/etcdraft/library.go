@@ -92,7 +92,7 @@ type Ready struct {
 type Message struct {
 	To       uint64
 	Kind     string // "MsgApp"
-	Snapshot bool   // its sender must be told whether it has arrived
+	Snapshot bool   // the sender waits until it is acknowledged or reported as lost
 	Body     any
 }
 

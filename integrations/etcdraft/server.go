@@ -185,7 +185,8 @@ func (s *Server) send(m *Message) {
 		s.raft.Renew(m.Body, s.applied, s.encoded())
 	}
 	s.env.Send(sim.NodeID(m.To), m)
-	if m.Snapshot { // a connection would report an error; here silence does
+	if m.Snapshot {
+		// Report every snapshot as lost after a while. The library ignores that if it was acknowledged.
 		s.env.After(20*tick, func() {
 			s.raft.ReportLostSnapshot(m.To)
 			s.work()

@@ -8,7 +8,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// Settings are how the library is used. Every run draws others.
+// Settings configure the library. Each run draws its own.
 type Settings struct {
 	ID uint64
 
@@ -61,8 +61,8 @@ func (s *Settings) Configure(config, storage any, applied uint64) {
 }
 
 // An ElectionTimeout replaces the random election timeouts of the library, which draws them with the operating system's
-// random numbers, by those of the simulation. The field in which the library has its own is never, except for a tick in
-// which the time is up. So another value says that the library has drawn a new one.
+// random numbers, by those of the simulation. The library's field holds the constant never, except during the tick in
+// which the timeout expires. Any other value means that the library has drawn a new timeout.
 type ElectionTimeout struct {
 	field   *int
 	elapsed *int // ticks since the last message of a leader

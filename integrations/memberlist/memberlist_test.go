@@ -15,15 +15,15 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
+	"seedbed.example/internal/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/simtest"
 )
 
 var servers = []string{"server1", "server2", "server3", "server4"}
 
 func TestMembersFindEachOther(t *testing.T) {
-	simtest.Run(t, 100, func(w *sim.World) scenarios.Setup {
+	released.Run(t, 100, func(w *sim.World) scenarios.Setup {
 		for _, name := range servers {
 			w.Machine(name, func() { serve(name) })
 		}
@@ -63,9 +63,10 @@ func serve(name string) {
 		log.Fatal(err)
 	}
 	go func() {
-		for members.NumMembers() < len(servers) {
-			members.Join(servers) // fails while the others are down
-			time.Sleep(time.Second)
+		for ; ; time.Sleep(time.Second) {
+			if members.NumMembers() < len(servers) {
+				members.Join(servers) // fails while the others are down
+			}
 		}
 	}()
 	log.Fatal(http.ListenAndServe(":80", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -76,10 +77,11 @@ func serve(name string) {
 		all := members.Members()
 		slices.SortFunc(all, func(a, b *memberlist.Node) int { return strings.Compare(a.Name, b.Name) })
 		for _, m := range all {
+			meta := m.Meta // m belongs to the library
 			if m.Name == name {
-				m.Meta = own.NodeMeta(0)
+				meta = own.NodeMeta(0)
 			}
-			fmt.Fprintln(w, m.Name, string(m.Meta))
+			fmt.Fprintln(w, m.Name, string(meta))
 		}
 	})))
 }

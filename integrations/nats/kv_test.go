@@ -27,7 +27,7 @@ func TestKeyValueOfCluster(t *testing.T) {
 // newer one. Reads are not judged, since they may be stale.
 func keyValueWorld(names ...string) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
-		setup := world(names...)(w)
+		setup := addServers(w, names)
 		written := make(map[string]bool)
 		setup.Workload = scenarios.Workload{Client: func(c *scenarios.Client) {
 			updateKeys(c, &keyValueClient{client: connect(c.Process, names), written: written})
@@ -45,7 +45,9 @@ func updateKeys(c *scenarios.Client, kv *keyValueClient) {
 		kv.update(c, keys[c.Rand("key").N(uint64(len(keys)))], fmt.Sprintf("%d.%d", c.Number, i+1))
 	})
 	c.AwaitHeal()
+	healed := c.Elapsed()
 	for tries := 1; !kv.update(c, keys[c.Number%len(keys)], fmt.Sprintf("%d.last.%d", c.Number, tries)); tries++ {
+		c.Never("no update succeeds for two minutes after the faults", c.Elapsed()-healed > 2*time.Minute) // a refusal counts as progress
 		c.Sleep(10 * time.Millisecond)
 	}
 }

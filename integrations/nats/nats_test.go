@@ -46,42 +46,42 @@ func TestKnownFailures(t *testing.T) {
 	released.KnownFailures(t, neverExpires, "never-expires*")
 }
 
+// addServers adds the servers to a world, and returns a setup with their faults.
+func addServers(w *sim.World, names []string) scenarios.Setup {
+	restarts := sim.Choose(w, "restarts", false, true)
+	without := []string{"syncfailure"} // acknowledged messages can be lost after one: see docs/findings/nats-failed-sync.md
+	if len(names) == 1 {               // the timeouts of the clients are too short for a cluster with slow disks
+		released.ChooseDisk(w)
+	} else {
+		without = append(without, "diskfull") // a server takes no part in a group that it couldn't write for, until it is restarted
+	}
+	for _, name := range names {
+		w.Machine(name, func() { serve(name, names, restarts) })
+	}
+	return scenarios.Setup{Faults: "crash", Without: without, Core: len(names)} // to create a stream takes all servers
+}
+
 // world returns a world in which clients add messages to streams and read them, while servers crash. Some streams are compressed.
 func world(names ...string) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
-		setting := func(name string) bool { return sim.Choose(w, name, false, true) }
-		restarts := setting("restarts")
-		if len(names) == 1 { // the timeouts of the clients are too short for a cluster with slow disks
-			released.ChooseDisk(w)
-		}
-		for _, name := range names {
-			w.Machine(name, func() { serve(name, names, restarts) })
-		}
+		setup := addServers(w, names)
 		compression := jetstream.NoCompression
-		if setting("compression") {
+		if sim.Choose(w, "compression", false, true) {
 			compression = jetstream.S2Compression
 		}
 		keys, created := 0, make(map[string]bool)
 		if sim.Choose(w, "streams", "one, often updated", "many", "many") == "many" {
 			keys = 12
 		}
-		without := []string{"syncfailure"} // acknowledged messages can be lost after one: see docs/findings/nats-failed-sync.md
-		if len(names) > 1 {
-			without = append(without, "diskfull") // a server takes no part in a group that it couldn't write for, until it is restarted
+		setup.Workload = scenarios.Workload{
+			Store:     func(p *sim.Process) scenarios.Store { return stream{connect(p, names), compression, created} },
+			Functions: []history.Function{history.Append, history.Read},
+			Keys:      keys,
 		}
-		return scenarios.Setup{
-			Workload: scenarios.Workload{
-				Store:     func(p *sim.Process) scenarios.Store { return stream{connect(p, names), compression, created} },
-				Functions: []history.Function{history.Append, history.Read},
-				Keys:      keys,
-			},
-			Faults:  "crash",
-			Without: without,
-			Core:    len(names), // to create the stream takes all servers
-			Check: func() (checkers.Verdict, []checkers.Violation) {
-				return checkers.VerdictOf(checkers.Durable(w.History()))
-			},
+		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
+			return checkers.VerdictOf(append(checkers.Durable(w.History()), inOrder(w.History())...))
 		}
+		return setup
 	}
 }
 

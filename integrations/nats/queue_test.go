@@ -29,7 +29,7 @@ func TestQueueOfCluster(t *testing.T) { released.Run(t, 100, queueWorld("nats1",
 // server has confirmed that it was, nobody may get it again.
 func queueWorld(names ...string) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
-		setup := world(names...)(w)
+		setup := addServers(w, names)
 		q := &queue{received: make(map[string]bool), confirmed: make(map[string]bool)}
 		setup.Workload = scenarios.Workload{Client: func(c *scenarios.Client) { q.use(c, &worker{client: connect(c.Process, names)}) }}
 		setup.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.VerdictOf(q.lost()) }
@@ -83,8 +83,8 @@ func (q *queue) lost() (found []checkers.Violation) {
 	return found
 }
 
-// take takes a message, and reports whether there was one. If messages are left, it waits for one as long as patience says.
-func (q *queue) take(c *scenarios.Client, w *worker, patience time.Duration) bool {
+// take takes a message, and reports whether there was one. If messages are left, it waits for one until the timeout.
+func (q *queue) take(c *scenarios.Client, w *worker, timeout time.Duration) bool {
 	op := c.Invoke(history.Input{F: history.Dequeue})
 	for began := c.Elapsed(); ; c.Sleep(10 * time.Millisecond) {
 		before := maps.Clone(q.confirmed)
@@ -96,12 +96,12 @@ func (q *queue) take(c *scenarios.Client, w *worker, patience time.Duration) boo
 			q.confirmed[message] = q.confirmed[message] || confirmed
 			op.OK(history.Output{Value: message, Found: true})
 			return true
-		case err != nil && patience == 0:
+		case err != nil && timeout == 0:
 			op.Unknown()
 			return false
 		case err != nil:
 			began = c.Elapsed()
-		case c.Elapsed()-began >= patience || q.left() == nil:
+		case c.Elapsed()-began >= timeout || q.left() == nil:
 			op.OK(history.Output{})
 			return false
 		default:

@@ -13,7 +13,7 @@ import (
 )
 
 // restartWorld returns a world in which a client uses a stream. A restart of the server must not change what the stream has.
-func restartWorld(config jetstream.StreamConfig, use func(context.Context, jetstream.JetStream, jetstream.Stream) error) simtest.World {
+func restartWorld(config jetstream.StreamConfig, use func(context.Context, jetstream.JetStream) error) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
 		servers := []string{"nats1"}
 		w.Machine(servers[0], func() { serve(servers[0], servers, false) })
@@ -26,7 +26,7 @@ func restartWorld(config jetstream.StreamConfig, use func(context.Context, jetst
 					var s jetstream.Stream
 					s, err = client.streams.CreateOrUpdateStream(ctx, config)
 					if err == nil && first {
-						err = use(ctx, client.streams, s)
+						err = use(ctx, client.streams)
 					}
 					var info *jetstream.StreamInfo
 					if err == nil {
@@ -49,9 +49,9 @@ func restartWorld(config jetstream.StreamConfig, use func(context.Context, jetst
 	}
 }
 
-// A message that never expires is older than the others may become.
+// neverExpires adds a message that must not expire, and waits until it is older than the stream's MaxAge.
 var neverExpires = restartWorld(jetstream.StreamConfig{Name: "stream", Subjects: []string{"a"}, MaxAge: time.Second, AllowMsgTTL: true},
-	func(ctx context.Context, streams jetstream.JetStream, _ jetstream.Stream) error {
+	func(ctx context.Context, streams jetstream.JetStream) error {
 		_, err := streams.PublishMsg(ctx, &nats.Msg{Subject: "a", Header: nats.Header{"Nats-TTL": {"never"}}})
 		time.Sleep(2 * time.Second)
 		return err

@@ -3,6 +3,7 @@
 package raft
 
 import (
+	"cmp"
 	"encoding/binary"
 	"encoding/json"
 	"errors"
@@ -19,7 +20,6 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/released"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
@@ -45,9 +45,10 @@ func run(t *testing.T, world simtest.World) {
 	released.Run(t, 200, world)
 }
 
-// While the members change, the cluster can lose its leader for good.
+// While the members change, the cluster can lose its leader for good: see docs/findings/hashicorp-raft-members.md. So this
+// test ignores every run in which clients don't finish although all servers are up. The other tests report those.
 func TestMembers(t *testing.T) {
-	released.IgnoreKnown(t, known+"|still had not finished.*(?s:.*)raft1: up\nraft2: up\nraft3: up") // see docs/findings/hashicorp-raft-members.md
+	released.IgnoreKnown(t, known+"|still had not finished(?s:.*)raft1: up\nraft2: up\nraft3: up")
 	released.Run(t, 200, changing("network"))
 }
 
@@ -93,9 +94,7 @@ func (c cluster) world(w *sim.World) scenarios.Setup {
 		Faults:     c.faults,
 		Without:    []string{"syncfailure", "bitrot", "misdirect"}, // bbolt has the logs: see docs/findings/bbolt-failed-sync.md. Its pages have no checksums
 		Interleave: 200 * time.Microsecond,
-		Check: func() (checkers.Verdict, []checkers.Violation) {
-			return judge(w, s.verify && (distant || c.changes == "Transfer"))
-		},
+		Check:      released.Mark(scenarios.Linearizable(w, "kv"), verified, func() bool { return s.verify && (distant || c.changes != "") }),
 	}
 	if distant {
 		near, far := network.Exponential(200*time.Microsecond, 500*time.Microsecond), network.Constant(80*time.Millisecond)
@@ -114,16 +113,6 @@ func (c cluster) world(w *sim.World) scenarios.Setup {
 // verified ends the message of a violation in runs in which VerifyLeader is known to allow stale reads: see
 // docs/findings/hashicorp-raft-verify-leader.md.
 const verified = "reads use VerifyLeader"
-
-func judge(w *sim.World, known bool) (checkers.Verdict, []checkers.Violation) {
-	verdict, violations := scenarios.Linearizable(w, "kv")()
-	if known {
-		for i := range violations {
-			violations[i].Message += " (" + verified + ")"
-		}
-	}
-	return verdict, violations
-}
 
 type settings struct {
 	repair    bool // see cluster
@@ -314,11 +303,15 @@ func (s *Server) Do(in history.Input, out *history.Output) error {
 				return err
 			}
 		}
-		if s.node.CurrentTerm() != s.term.Load() {
+		term := s.term.Load()
+		if s.node.CurrentTerm() != term {
 			return raft.ErrNotLeader
 		}
 		if err := s.node.VerifyLeader().Error(); err != nil {
 			return err
+		}
+		if s.node.CurrentTerm() != term { // it was elected again meanwhile
+			return raft.ErrNotLeader
 		}
 		*out = s.store.read(in.Key)
 		return nil
@@ -366,7 +359,7 @@ type client struct {
 	first  *choice.Stream // the server that is asked first
 	change *choice.Stream // a change before the next operation; nil if there are none
 	method string         // that makes the change
-	since  time.Duration  // of the last answer other than that a transfer is in progress
+	since  time.Duration  // of the first answer in a row that a transfer is in progress; 0 after another answer
 }
 
 func connect(p *sim.Process, changes string) scenarios.Store {
@@ -395,8 +388,10 @@ func (c *client) Do(in history.Input) (out history.Output, err error) {
 		}
 	})
 	if err == nil || err.Error() != raft.ErrLeadershipTransferInProgress.Error() {
-		c.since = c.Elapsed()
+		c.since = 0
+		return out, err
 	}
+	c.since = cmp.Or(c.since, c.Elapsed())
 	c.Never(endlessTransfer, c.Elapsed()-c.since > 10*time.Second)
 	return out, err
 }
@@ -427,6 +422,7 @@ func call(name, method string, in, out any) (err error) {
 	}
 	c.SetDeadline(time.Now().Add(2 * time.Second))
 	err = c.Call(method, in, out)
+	c.SetDeadline(time.Time{}) // the client goes on reading
 	var answered rpc.ServerError
 	if err != nil && !errors.As(err, &answered) {
 		c.Client.Close()

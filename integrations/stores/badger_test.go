@@ -10,8 +10,8 @@ import (
 )
 
 func TestBadger(t *testing.T) {
-	released.IgnoreKnown(t, "Create a new file|had deleted it") // see docs/findings/badger-empty-file.md and badger-collected-deletion.md
-	released.Run(t, 50, World(openBadger, "diskfull"))          // see docs/findings/badger-failed-compaction.md
+	released.IgnoreKnown(t, "^open: .*Create a new file") // see docs/findings/badger-empty-file.md
+	released.Run(t, 50, World(openBadger, "diskfull"))    // see docs/findings/badger-failed-compaction.md and badger-collected-deletion.md
 }
 
 type badgerDB struct{ *badger.DB }

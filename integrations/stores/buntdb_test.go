@@ -10,7 +10,7 @@ import (
 )
 
 func TestBuntDB(t *testing.T) {
-	released.IgnoreKnown(t, "invalid database|of 4 entries|damaged")
+	released.IgnoreKnown(t, `^open: .*invalid database|read "(\d of 4 entries|damaged)`) // see docs/findings/buntdb-torn-write.md and buntdb-part-of-transaction.md
 	released.Run(t, 300, World(openBuntDB))
 }
 

@@ -12,7 +12,7 @@ import (
 )
 
 func TestGoleveldb(t *testing.T) {
-	released.IgnoreKnown(t, "entry point|CURRENT")
+	released.IgnoreKnown(t, "the new database does not open: .*(entry point|CURRENT)") // see docs/findings/goleveldb-create.md
 	released.Run(t, 300, World(openGoleveldb))
 }
 

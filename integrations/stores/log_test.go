@@ -24,7 +24,7 @@ type positionLog[P any] interface {
 
 // An entry gives keys, which spaces separate, a value.
 type entry struct {
-	Keys  string `json:"Key"`
+	Keys  string `json:"Key"` // the saved runs depend on the length of entries
 	Value string
 }
 

@@ -3,7 +3,6 @@ package stores
 import (
 	"context"
 	"errors"
-	"log"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -23,7 +22,7 @@ func openPebble() (Database, error) {
 	db, err := pebble.Open("/data", &pebble.Options{
 		MemTableSize: 8 << 10, // it often writes a table
 		// It would try again at once, and so for ever if the disk is full: github.com/cockroachdb/pebble/issues/6139.
-		EventListener: &pebble.EventListener{BackgroundError: func(err error) { log.Fatal(err) }},
+		EventListener: &pebble.EventListener{BackgroundError: func(err error) { panic(err) }},
 	})
 	return pebbleDB{db}, err
 }

@@ -24,7 +24,7 @@ import (
 type Database interface {
 	Get(key string) (string, error)
 
-	// Change gives keys a value, all or none of them. The change is durable when Change returns.
+	// Change gives keys a value, all or none of them. The value "" deletes them. The change is durable when Change returns.
 	Change(value string, keys ...string) error
 
 	// Scan calls found with the values of the keys that exist and begin with prefix, all of one moment.
@@ -44,7 +44,8 @@ type Open func() (Database, error)
 // machine crashes. The clients must see all that they have written, and nothing that they have
 // deleted. When the faults have ended, the database must open.
 //
-// Profiles draw no failed syncs, after which most stores lose data, and no faults of the kinds without: see docs/findings.
+// Profiles draw no failed syncs, after which most stores lose data: see docs/findings. The parameter without names other kinds
+// of fault to leave out.
 func World(open Open, without ...string) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
 		setting := func(name string) bool { return sim.Choose(w, name, false, true) }
@@ -58,7 +59,11 @@ func World(open Open, without ...string) simtest.World {
 		w.Machine("server", s.main)
 		w.AfterEach(func() {
 			if err := s.err.Load(); err != nil {
-				w.Violate("open", "", "the database does not open: %v", err)
+				which := "the new database"
+				if s.created.Load() {
+					which = "the database"
+				}
+				w.Violate("open", "", "%s does not open: %v", which, err)
 			}
 		})
 		return scenarios.Setup{
@@ -82,6 +87,7 @@ type server struct {
 	reopens  bool         // it often closes the database and opens it again
 	compacts bool         // it often compacts the database
 	period   uint64       // changes between two compactions
+	created  atomic.Bool  // the database has opened once
 	healed   atomic.Bool  // the faults have ended
 	err      atomic.Value // why the database did not open after that
 }
@@ -108,6 +114,7 @@ func (s *server) mustOpen() Database {
 		}
 		log.Fatal(err)
 	}
+	s.created.Store(true)
 	if s.strict {
 		if info, err := os.Stat("/data"); err == nil && info.IsDir() { // an operator would have made it
 			released.SyncName("/data")
@@ -129,7 +136,7 @@ func (s *server) opened() (db Database, err error) {
 // A Server answers remote procedure calls.
 type Server struct {
 	*server
-	mu      sync.RWMutex // held while the database is closed
+	mu      sync.RWMutex // locked for writing while the database is closed and opened again
 	db      Database
 	changes atomic.Uint64
 }
@@ -218,7 +225,7 @@ func short(stored string) string {
 	return value
 }
 
-// long repeats a value up to 200 times, so that some need more than one sector of the disk.
+// long repeats a value up to 181 times, so that some need more than one sector of the disk.
 func long(value string) string {
 	if value == "" {
 		return ""

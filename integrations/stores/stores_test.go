@@ -32,15 +32,11 @@ func TestIgnoredSyncsAreNoticed(t *testing.T) {
 func TestKnownFailures(t *testing.T) {
 	for _, store := range stores {
 		if store.known != "" {
-			t.Run(store.name, func(t *testing.T) { released.KnownFailures(t, World(store.open), store.known) })
+			released.KnownFailures(t, World(store.open), store.known)
 		}
 		if store.names {
-			t.Run("names-"+store.name, func(t *testing.T) {
-				released.KnownFailures(t, released.StrictNames(World(store.open)), "names-"+store.name+".*")
-			})
+			released.KnownFailures(t, released.StrictNames(World(store.open)), "names-"+store.name+".*")
 		}
 	}
-	t.Run("goleveldb-old-blocks", func(t *testing.T) {
-		released.KnownFailures(t, World(openGoleveldbByDefault), "old-blocks-goleveldb.*")
-	})
+	released.KnownFailures(t, World(openGoleveldbByDefault), "old-blocks-goleveldb.*")
 }

@@ -11,7 +11,7 @@ import (
 )
 
 func TestWAL(t *testing.T) {
-	released.IgnoreKnown(t, "log corrupt|JSON|invalid character")
+	released.IgnoreKnown(t, "^open: .*(log corrupt|JSON|invalid character)") // see docs/findings/tidwall-wal-torn-write.md
 	released.Run(t, 300, World(openWAL, "diskfull"))
 }
 

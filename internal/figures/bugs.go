@@ -56,7 +56,7 @@ var bugs = []bug{
 	{name: "goleveldb-manifest", release: release{dir: stores, module: "github.com/syndtr/goleveldb", version: "v1.0.0"}, test: "TestGoleveldb", fix: "v1.0.1-0.20220721030215-126854af5e6d"},
 	{name: "tidwall-wal-torn-write", release: release{dir: stores, module: "github.com/tidwall/wal"}, test: "TestWAL", fix: "tidwall-wal-torn-write#Patch", ignore: "JSON|invalid character"},
 	{name: "rosedb-wal-torn-write", release: release{dir: stores, module: "github.com/rosedblabs/wal"}, test: "TestRosedbWAL", fix: "rosedb-wal-torn-write#Patch", ignore: nothing},
-	{name: "badger-empty-file", release: release{dir: stores, module: "github.com/dgraph-io/badger/v4"}, test: "TestBadger", fix: "badger-empty-file#Patch", ignore: "had deleted it"},
+	{name: "badger-empty-file", release: release{dir: stores, module: "github.com/dgraph-io/badger/v4"}, test: "TestBadger", fix: "badger-empty-file#Patch", ignore: nothing},
 	{name: "buntdb-shrink", release: release{dir: stores, module: "github.com/tidwall/buntdb", version: "v1.3.2"}, test: "TestBuntDB", fix: "v1.4.0"},
 	{name: "bbolt-directory", release: release{dir: stores, module: "go.etcd.io/bbolt"}, test: "TestBbolt", strict: true, fix: "names-of-new-files#bbolt"},
 	{name: "nats-stream-checksum", release: release{dir: "integrations/nats", module: "github.com/nats-io/nats-server/v2", version: "v2.15.2"}, test: "TestServer", fix: "v2.15.4"},
@@ -208,9 +208,13 @@ var (
 
 // shrink returns the report and the size of the first failure that the fix still repairs after it was shrunk.
 func (b *bug) shrink(ctx context.Context, broken, fixed *testBinary, seeds []uint64) (report, size string, err error) {
+	var output string
 	for _, seed := range seeds {
+		if err := ctx.Err(); err != nil {
+			return "", "", err
+		}
 		from := fmt.Sprint("SEEDBED_FROM=", seed)
-		output, _, _ := b.run(ctx, broken, from, "SEEDBED_SEEDS=1") // fails
+		output, _, _ = b.run(ctx, broken, from, "SEEDBED_SEEDS=1") // fails
 		match := shrunkReport.FindStringSubmatch(strings.Replace(output, " (run 1)", "", 1))
 		output, _, _ = b.run(ctx, fixed, from, "SEEDBED_SEEDS=1") // the saved run goes first
 		if err := os.RemoveAll(filepath.Join(broken.dir, "testdata")); err != nil {
@@ -220,7 +224,7 @@ func (b *bug) shrink(ctx context.Context, broken, fixed *testBinary, seeds []uin
 			return indentation.ReplaceAllString(match[0], ""), match[1] + ", " + match[2], nil
 		}
 	}
-	return "", "", errors.New("no failure shrinks to one that the fix repairs")
+	return "", "", fmt.Errorf("no failure shrinks to one that the fix repairs. With the fix, the last one prints:\n%s", output)
 }
 
 // holds runs seeds without the bug, none of which may fail, and describes the result. Old versions of etcd's Raft have several

@@ -30,7 +30,6 @@ type system struct {
 	names   bool     // those hunts need its patch from names-of-new-files.md
 	control string   // the test that makes disks ignore syncs; "" for software that keeps nothing on disk
 	files   string   // the code that only this system needs
-	known   string   // messages of failures that have pages, if the tests themselves do not ignore them
 }
 
 const ignoredSyncs = "TestIgnoredSyncsAreNoticed"
@@ -57,7 +56,7 @@ var systems = []system{
 	{
 		name: "etcd", release: release{dir: "examples/etcd", module: "go.etcd.io/etcd/server/v3"},
 		tests: []string{"TestCluster", "TestWatch", "TestLock"}, strict: []string{"TestWatch"}, names: true,
-		control: ignoredSyncs, files: "etcd_test.go watch_test.go lock_test.go", known: "no operation was ever answered",
+		control: ignoredSyncs, files: "etcd_test.go watch_test.go lock_test.go",
 	},
 	{
 		name: "hashicorp/raft", release: release{dir: "integrations/raft", module: "github.com/hashicorp/raft"},
@@ -72,7 +71,7 @@ var systems = []system{
 		name: "nats-server", release: release{dir: "integrations/nats", module: "github.com/nats-io/nats-server/v2"},
 		tests:  []string{"TestServer", "TestCluster", "TestQueue", "TestQueueOfCluster", "TestKeyValue", "TestKeyValueOfCluster"},
 		strict: []string{"TestServer", "TestCluster"}, names: true,
-		control: ignoredSyncs, files: "nats_test.go queue_test.go kv_test.go",
+		control: ignoredSyncs, files: "nats_test.go nuid_test.go order_test.go queue_test.go kv_test.go",
 	},
 }
 
@@ -233,7 +232,7 @@ func nextHunt(hunts []*hunted, wanted time.Duration) (*hunted, time.Duration) {
 
 // hunt runs the next seeds of h, and adds them to it.
 func (s *system) hunt(ctx context.Context, b *testBinary, h *hunted, length time.Duration) error {
-	output, cpu, err := b.runTest(ctx, h.Test, h.Strict, s.known,
+	output, cpu, err := b.runTest(ctx, h.Test, h.Strict, "",
 		"SEEDBED_SET=faults="+h.Faults, fmt.Sprint("SEEDBED_FROM=", h.Runs), fmt.Sprint("SEEDBED_FOR=", length))
 	if err != nil {
 		return fmt.Errorf("%+v: %w", h.huntKind, err)

@@ -1,27 +1,13 @@
 package released
 
 import (
-	"flag"
 	"log"
 	"os"
 	"path/filepath"
-	"testing"
 
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/simtest"
 )
-
-var strict = flag.Bool("strict", false, "disks lose the name of a new file in a crash unless its directory was synced")
-
-// Run is [simtest.Run]. If the test has the flag -strict, the world has [StrictNames].
-func Run(t *testing.T, seeds simtest.Seeds, world simtest.World) {
-	t.Helper()
-	if *strict {
-		world = StrictNames(world)
-	}
-	simtest.Run(t, seeds, world)
-}
 
 // StrictNames returns the world with disks that lose the name of a new file in a crash if the program has synced the file, but not
 // its directory.

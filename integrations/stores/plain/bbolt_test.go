@@ -115,6 +115,7 @@ func TestPrevStopsAtEmptyPage(t *testing.T) {
 		for key, _ := cursor.Last(); key != nil; key, _ = cursor.Prev() {
 			found++
 		}
+		t.Logf("Prev finds %d of 70 keys", found)
 		if found == 70 {
 			t.Error("all 70 keys are found: the bug is fixed, so its page must change")
 		}
