@@ -30,6 +30,7 @@ type Simulated struct {
 	changes  int          // number of changes of names so far
 	expiring int          // how many there were at the last WriteBack
 	crashes  int          // number of crashes so far
+	failures int          // see Failures
 	subjects map[string]*subject
 }
 
@@ -50,6 +51,9 @@ func (d *Simulated) SetConditions(c Conditions) { d.conditions = c }
 // changes of directories, "lose" and "tear" for writes, and then "left" with the size of their file.
 // If f is nil, nothing is called any more.
 func (d *Simulated) Observe(f func(op, file string, bytes int, err error)) { d.observe = f }
+
+// Failures returns the number of operations that have failed with [ErrFull] or [ErrIO].
+func (d *Simulated) Failures() int { return d.failures }
 
 // rootName is the name of the root directory in the keys of choices and in reports.
 const rootName = "directory"
@@ -87,6 +91,9 @@ func (d *Simulated) spend(s *subject, l Latency) {
 }
 
 func (d *Simulated) report(op, file string, bytes int, err error) {
+	if err == ErrFull || err == ErrIO {
+		d.failures++
+	}
 	if d.observe != nil {
 		d.observe(op, file, bytes, err)
 	}

@@ -2,7 +2,6 @@ package released
 
 import (
 	"flag"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -13,34 +12,37 @@ import (
 
 var strict = flag.Bool("strict", false, "disks lose the name of a new file in a crash unless its directory was synced")
 
-// Run is [simtest.Run] for a world with [NoPanics]. If the test has the flag -strict, the world also has [StrictNames].
+// Run is [simtest.Run], but a run also fails if a server panics. If the test has the flag -strict, the world has [StrictNames].
 func Run(t *testing.T, seeds simtest.Seeds, world simtest.World) {
 	t.Helper()
-	world = NoPanics(world)
+	world = noPanics(world)
 	if *strict {
 		world = StrictNames(world)
 	}
 	simtest.Run(t, seeds, world)
 }
 
-// diskError matches the errors of a disk with a fault. Many programs panic on purpose after one.
-var diskError = regexp.MustCompile("no space left on device|input/output error")
-
-// NoPanics returns the world in which a run fails if a server panics, unless the panic names an error of the disk. In other
-// worlds, a program that panics after a fault is only started again.
-func NoPanics(world func(w *sim.World) scenarios.Setup) func(w *sim.World) scenarios.Setup {
+// noPanics returns the world in which a run fails if a server panics. That does not hold if its disk has returned an error since it
+// started, after which many programs panic on purpose. In other worlds, a program that panics after a fault is only started again.
+func noPanics(world func(w *sim.World) scenarios.Setup) func(w *sim.World) scenarios.Setup {
 	return func(w *sim.World) scenarios.Setup {
 		setup := world(w)
-		servers := w.Servers()
-		w.AfterEach(func() {
-			for _, id := range servers {
-				if err := w.HaltReason(id); err != nil {
-					if text, ok := strings.CutPrefix(err.Error(), "panic: "); ok && !diskError.MatchString(text) {
+		for _, id := range w.Servers() {
+			var halt error   // why the server was last down
+			var failures int // of its disk until then
+			w.AfterEach(func() {
+				if w.Up(id) {
+					return
+				}
+				err, now := w.HaltReason(id), w.Disk(id).Failures()
+				if err != nil && err != halt && now == failures {
+					if text, ok := strings.CutPrefix(err.Error(), "panic: "); ok {
 						w.Violate("panic", "", "%s panicked: %s", w.Name(id), text)
 					}
 				}
-			}
-		})
+				halt, failures = err, now
+			})
+		}
 		return setup
 	}
 }
