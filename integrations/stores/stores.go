@@ -114,12 +114,12 @@ func (s *server) mustOpen() Database {
 		}
 		log.Fatal(err)
 	}
-	s.created.Store(true)
 	if s.strict {
 		if info, err := os.Stat("/data"); err == nil && info.IsDir() { // an operator would have made it
 			released.SyncName("/data")
 		}
 	}
+	s.created.Store(true)
 	return db
 }
 
