@@ -2,6 +2,7 @@ package stores
 
 import (
 	"errors"
+	"log"
 	"testing"
 
 	"github.com/syndtr/goleveldb/leveldb"
@@ -13,10 +14,12 @@ import (
 
 func TestGoleveldb(t *testing.T) {
 	released.IgnoreKnown(t, "the new database does not open: .*(entry point|CURRENT)") // see docs/findings/goleveldb-create.md
-	released.Run(t, 300, World(openGoleveldb))
+	released.Run(t, 300, World(openGoleveldbForFullDisks))
 }
 
 type levelDB struct{ *leveldb.DB }
+
+const writeBuffer = 1 << 10 // it often writes a table
 
 var synced = &opt.WriteOptions{Sync: true}
 
@@ -28,7 +31,7 @@ func openGoleveldb() (Database, error) {
 func openGoleveldbByDefault() (Database, error) { return openGoleveldbWith(&opt.Options{}) }
 
 func openGoleveldbWith(options *opt.Options) (Database, error) {
-	options.WriteBuffer = 1 << 10 // it often writes a table
+	options.WriteBuffer = writeBuffer
 	db, err := leveldb.OpenFile("/data", options)
 	return levelDB{db}, err
 }
@@ -67,3 +70,21 @@ func (db levelDB) Scan(prefix string, found func(value string)) error {
 
 // Compact implements [Compactor].
 func (db levelDB) Compact() error { return db.CompactRange(util.Range{}) }
+
+// openGoleveldbForFullDisks opens a database that ends the program if a large batch fails. After that, all writes could hang: see
+// docs/findings/goleveldb-failed-commit.md.
+func openGoleveldbForFullDisks() (Database, error) {
+	db, err := openGoleveldb()
+	return exitingLevelDB{db.(levelDB)}, err
+}
+
+type exitingLevelDB struct{ levelDB }
+
+func (db exitingLevelDB) Change(value string, keys ...string) error {
+	const keySize = 16 // at most, with what the database adds
+	err := db.levelDB.Change(value, keys...)
+	if err != nil && len(keys)*(keySize+len(value)) > writeBuffer {
+		log.Fatal(err)
+	}
+	return err
+}
