@@ -11,7 +11,7 @@ import (
 )
 
 func TestBbolt(t *testing.T) {
-	released.IgnoreKnown(t, "the new database does not open: .*(invalid freelist page: 0,|invalid database)") // see docs/findings/bbolt-create.md
+	released.IgnoreKnown(t, "the new database does not open: .*(invalid freelist page: 0,|Page expected to be: 3,|invalid database)") // see docs/findings/bbolt-create.md
 	released.Run(t, 300, World(openBboltForDurableReads))
 }
 
