@@ -50,7 +50,6 @@ func (w *World) Up(id NodeID) bool { return w.actor(id).state == up }
 // it is handling an event, it finishes that first; only [World.CrashAt] can
 // interrupt a handler. Crashing a node that is down cancels its restart.
 func (w *World) Crash(id NodeID) {
-	w.disturbed = true
 	a := w.actor(id)
 	switch {
 	case a.state == down:

@@ -16,7 +16,8 @@ import (
 //
 // Each start of the machine calls main anew, with package variables as they were when the world was
 // made. What main does to them is not seen outside. The program ends when main returns. If it
-// panics, or exits with another code than 0, it is started again after [Options.RestartAfter].
+// exits with another code than 0, it is started again after [Options.RestartAfter]. So is one that
+// panics while its disk is [storage.Simulated.Faulty]. Any other panic is a violation.
 //
 // Machines need Linux and a changed Go runtime. In a binary without it, Machine builds the binary
 // again and runs that in place of this one.

@@ -243,9 +243,9 @@ func (p *linuxProgram) Exit(code int, panicked any) {
 		switch {
 		case panicked == nil && p.process != nil:
 			p.thrown = processPanic{fmt.Sprintf("a function passed to Process.Run has called os.Exit(%d): return instead", code), callers(0)}
-		case panicked != nil && (p.process != nil || !p.world.disturbed):
-			p.thrown = processPanic{panicked, callers(0)} // without a fault it is a bug
-		case panicked != nil:
+		case panicked != nil && (p.process != nil || !p.simulatedDisk().Faulty()):
+			p.thrown = processPanic{panicked, callers(0)}
+		case panicked != nil: // many programs panic on purpose when their disk fails
 			p.exited = fmt.Errorf("panic: %v\n%s", panicked, handlerFrames(callers(1)))
 		case code != 0:
 			p.exited = fmt.Errorf("exit status %d", code)

@@ -91,7 +91,6 @@ type World struct {
 	ended        bool // Close has been called, if there are machines
 	again        bool // see Repeat
 	noMachines   error
-	disturbed    bool // there was a fault
 }
 
 // An action is a function scheduled with [World.At].

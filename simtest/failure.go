@@ -170,13 +170,17 @@ func operation(op *history.Operation) string {
 
 // size compares the shrunk run with the original one.
 func size(s *explore.Shrunk) string {
+	faults := "faults"
+	if len(explain.UnplannedFaults(s.Result)) > 0 { // the report lists them too
+		faults = "planned faults"
+	}
 	switch {
 	case s.Before.Faults+s.Before.Operations == 0:
 		return ""
 	case s.Before == s.After:
-		return fmt.Sprintf("\n\nThe run has %d faults and %d operations.", s.Before.Faults, s.Before.Operations)
+		return fmt.Sprintf("\n\nThe run has %d %s and %d operations.", s.Before.Faults, faults, s.Before.Operations)
 	}
-	return fmt.Sprintf("\n\nShrunk from %d faults and %d operations to %d and %d, in %d runs.", s.Before.Faults, s.Before.Operations, s.After.Faults, s.After.Operations, s.Runs)
+	return fmt.Sprintf("\n\nShrunk from %d %s and %d operations to %d and %d, in %d runs.", s.Before.Faults, faults, s.Before.Operations, s.After.Faults, s.After.Operations, s.Runs)
 }
 
 // reproName returns a file name for a failing run: the violation, the seed, the hash.

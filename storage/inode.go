@@ -221,6 +221,7 @@ func (d *Simulated) ignores(s *subject) bool {
 	if !s.ignore.Occurs(d.conditions.SyncIgnored) {
 		return false
 	}
+	d.damaged = true
 	d.report("ignore", s.name, 0, nil)
 	return true
 }

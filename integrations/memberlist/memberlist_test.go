@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -18,23 +19,33 @@ import (
 	"seedbed.example/internal/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/simtest"
 )
 
 var servers = []string{"server1", "server2", "server3", "server4"}
 
-func TestMembersFindEachOther(t *testing.T) {
-	released.Run(t, 100, func(w *sim.World) scenarios.Setup {
+func TestMembersFindEachOther(t *testing.T) { released.Run(t, 100, world(true)) }
+
+// See docs/findings/memberlist-update-node.md.
+func TestKnownFailures(t *testing.T) { released.KnownFailures(t, world(false), "update-node*") }
+
+// If serial is set, a server calls UpdateNode in only one goroutine at a time.
+func world(serial bool) simtest.World {
+	return func(w *sim.World) scenarios.Setup {
 		for _, name := range servers {
-			w.Machine(name, func() { serve(name) })
+			w.Machine(name, func() { serve(name, serial) })
 		}
 		return scenarios.Setup{
-			Workload: scenarios.Workload{Client: use},
+			Workload: scenarios.Workload{Client: func(c *scenarios.Client) { use(w, c) }},
 			Faults:   "crash",
 			Core:     len(servers),
-			Bound:    2 * time.Minute,
+			Bound:    agreement + 10*time.Second,
 		}
-	})
+	}
 }
+
+// agreement is the time after the faults by which all servers must know the same.
+const agreement = 2 * time.Minute
 
 // A delegate sends the metadata of its server to the other members.
 type delegate struct{ meta atomic.Value }
@@ -47,7 +58,7 @@ func (*delegate) MergeRemoteState([]byte, bool)   {}
 
 // serve is the main function of a server. It answers HTTP requests with what it knows of the members. A request with a query changes its metadata
 // first.
-func serve(name string) {
+func serve(name string, serial bool) {
 	addresses, err := net.LookupHost(name)
 	if err != nil {
 		log.Fatal(err)
@@ -69,10 +80,18 @@ func serve(name string) {
 			}
 		}
 	}()
+	var updating sync.Mutex
+	update := func(meta string) {
+		if serial {
+			updating.Lock()
+			defer updating.Unlock()
+		}
+		own.meta.Store(meta)
+		members.UpdateNode(time.Second) // the others may get it later
+	}
 	log.Fatal(http.ListenAndServe(":80", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.RawQuery != "" {
-			own.meta.Store(r.URL.RawQuery)
-			members.UpdateNode(time.Second) // the others may get it later
+			update(r.URL.RawQuery)
 		}
 		all := members.Members()
 		slices.SortFunc(all, func(a, b *memberlist.Node) int { return strings.Compare(a.Name, b.Name) })
@@ -88,23 +107,34 @@ func serve(name string) {
 
 // use changes the metadata of servers while there are faults. Then it waits until all servers give the same answer, with all members. The test
 // fails if that takes too long.
-func use(c *scenarios.Client) {
+func use(w *sim.World, c *scenarios.Client) {
 	c.Each(func(i int) {
 		ask(c, fmt.Sprintf("%s/?%d.%d", servers[c.Rand("server").N(uint64(len(servers)))], c.Number, i+1))
 	})
-	for c.AwaitHeal(); !agreed(c); {
-		c.Sleep(time.Second)
+	c.AwaitHeal()
+	for end := w.Now() + agreement; ; c.Sleep(time.Second) {
+		wrong := disagreement(c)
+		if wrong == "" {
+			return
+		}
+		if w.Now() > end {
+			w.Violate("convergence", "", "%v after the faults, %s", agreement, wrong)
+		}
 	}
 }
 
-func agreed(c *scenarios.Client) bool {
+// disagreement returns "" if all servers give the same answer, with all members. Otherwise it says what is wrong.
+func disagreement(c *scenarios.Client) string {
 	all := ask(c, servers[0])
 	for _, name := range servers[1:] {
-		if ask(c, name) != all {
-			return false
+		if other := ask(c, name); other != all {
+			return fmt.Sprintf("%s knows %q, but %s knows %q", servers[0], all, name, other)
 		}
 	}
-	return strings.Count(all, "\n") == len(servers)
+	if strings.Count(all, "\n") != len(servers) {
+		return fmt.Sprintf("the servers know only %q", all)
+	}
+	return ""
 }
 
 // ask returns the answer to an HTTP request, or "".

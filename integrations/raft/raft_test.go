@@ -94,7 +94,7 @@ func (c cluster) world(w *sim.World) scenarios.Setup {
 		Faults:     c.faults,
 		Without:    []string{"syncfailure", "bitrot", "misdirect"}, // bbolt has the logs: see docs/findings/bbolt-failed-sync.md. Its pages have no checksums
 		Interleave: 200 * time.Microsecond,
-		Check:      released.Mark(scenarios.Linearizable(w, "kv"), verified, func() bool { return s.verify && (distant || c.changes != "") }),
+		Check:      released.Mark(scenarios.Linearizable(w, "kv"), verified, s.verify && (distant || c.changes != "")),
 	}
 	if distant {
 		near, far := network.Exponential(200*time.Microsecond, 500*time.Microsecond), network.Constant(80*time.Millisecond)

@@ -13,14 +13,14 @@ import (
 const maxChain = 6
 
 // addChain adds the handlers that led to an event, back to the timer or the start
-// that began the chain.
+// that began the chain. Segments of TCP say little, so of their handlers it adds only the last one and those with notes.
 func (x *explainer) addChain(e *sim.TraceEvent) {
 	for n := 0; n < maxChain && e.Cause != 0; n++ {
 		handler := x.event(e.Cause)
 		x.involved[handler.Node] = true
 		if x.forwards(handler, e) {
 			n--
-		} else {
+		} else if n == 0 || handler.Name != segment || len(x.handled(handler, sim.NoteEvent)) > 0 {
 			x.addHandler(handler, e)
 		}
 		if handler.Kind != sim.DeliverEvent || handler.Cause == 0 {
@@ -42,7 +42,7 @@ func (x *explainer) addDuplicates() {
 		if e.At > x.to {
 			break
 		}
-		if e.Kind != sim.DeliverEvent {
+		if e.Kind != sim.DeliverEvent || e.Name == segment { // a program sees no duplicate of a segment
 			continue
 		}
 		if delivered[e.Cause] && e.At >= x.from && x.involved[e.Node] && !x.explained[e.ID] {
@@ -70,7 +70,7 @@ func (x *explainer) addHandler(handler, led *sim.TraceEvent) {
 		}
 		did = append(did, x.notes(handler))
 	}
-	if led.Kind == sim.SendEvent {
+	if led.Kind == sim.SendEvent && led.Name != segment {
 		var to []sim.NodeID
 		for _, sent := range x.handled(handler, sim.SendEvent) {
 			if sent.Name == led.Name && !slices.Contains(to, sent.Peer) {
@@ -82,7 +82,11 @@ func (x *explainer) addHandler(handler, led *sim.TraceEvent) {
 	text := x.name(handler.Node)
 	switch handler.Kind {
 	case sim.DeliverEvent:
-		text += " receives " + handler.Name + " from " + x.name(handler.Peer) + x.late(handler)
+		what := handler.Name
+		if what == segment {
+			what = "a TCP segment"
+		}
+		text += " receives " + what + " from " + x.name(handler.Peer) + x.late(handler)
 	case sim.TimerEvent:
 		text += " handles a timer"
 		if x.result.World.Client(handler.Node) > 0 {

@@ -23,12 +23,12 @@ func IgnoreKnown(t *testing.T, pattern string) {
 	}
 }
 
-// Mark returns a check that adds a text to the messages of violations, if applies returns true at the end of the run. It marks
+// Mark returns a check that adds a text to the messages of violations, if applies is true. It marks
 // the runs in which a known bug can occur, so that a pattern ignores only those.
-func Mark(check func() (checkers.Verdict, []checkers.Violation), text string, applies func() bool) func() (checkers.Verdict, []checkers.Violation) {
+func Mark(check func() (checkers.Verdict, []checkers.Violation), text string, applies bool) func() (checkers.Verdict, []checkers.Violation) {
 	return func() (checkers.Verdict, []checkers.Violation) {
 		verdict, violations := check()
-		if applies() {
+		if applies {
 			for i := range violations {
 				violations[i].Message += " (" + text + ")"
 			}

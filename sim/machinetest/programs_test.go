@@ -21,6 +21,7 @@ import (
 
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
+	"seedbed.example/storage"
 )
 
 // run runs a world twice, since the first run of a process may differ from later ones, and closes
@@ -123,8 +124,10 @@ func TestProgramsEndAlone(t *testing.T) {
 				defer fmt.Println("not reached")
 				fmt.Println("started")
 				time.Sleep(10 * time.Millisecond)
+				os.Create("/tmp/file") // fails, so a panic is no violation
 				end()
 			})
+			w.Disk(server).SetConditions(storage.Conditions{Full: true})
 			w.At(time.Millisecond, func() {
 				w.Crash(server)
 				w.Restart(server)
@@ -158,13 +161,49 @@ func TestProgramsHaveStandardFilesOfTheirOwn(t *testing.T) {
 	}
 }
 
-// A program may give up after a fault. Without one it has a bug.
-func TestPanicsWithoutFaultsAreViolations(t *testing.T) {
-	w := sim.NewWorld(sim.Options{})
-	defer w.Close()
-	w.Machine("server", func() { panic("oh") })
-	if w.RunFor(time.Second) || !strings.Contains(w.Violations()[0].Message, "server (node 1) panicked: oh") {
-		t.Errorf("got %v, want a panic", w.Violations())
+// A program may panic after its disk has failed. Otherwise it has a bug.
+func TestPanicsAreViolationsUnlessTheDiskFails(t *testing.T) {
+	for name, test := range map[string]struct {
+		disk      storage.Conditions // during the first start
+		crash     bool               // after that
+		violation bool
+	}{
+		"no fault":                 {violation: true},
+		"crash":                    {crash: true, violation: true},
+		"full disk":                {disk: storage.Conditions{Full: true}},
+		"full disk, crash":         {disk: storage.Conditions{Full: true}, crash: true, violation: true},
+		"failed sync":              {disk: storage.Conditions{SyncFailure: choice.Always}},
+		"bit rot, crash":           {disk: storage.Conditions{BitRot: choice.Always}, crash: true},
+		"ignored sync, crash":      {disk: storage.Conditions{SyncIgnored: choice.Always}, crash: true},
+		"misdirected write, crash": {disk: storage.Conditions{Misdirect: choice.Always}, crash: true},
+	} {
+		for again := true; again; {
+			w := sim.NewWorld(sim.Options{Choices: choice.Seed(1), Disk: test.disk})
+			server := w.Machine("server", func() {
+				if file, err := os.Create("/tmp/file"); err == nil {
+					for range 2 {
+						file.Write(make([]byte, 4*storage.SectorSize))
+						file.Sync()
+					}
+					os.ReadFile("/tmp/file")
+				}
+				time.Sleep(time.Second)
+				panic("oh")
+			})
+			w.At(500*time.Millisecond, func() {
+				w.Disk(server).SetConditions(storage.Conditions{})
+				if test.crash {
+					w.Crash(server)
+					w.Restart(server)
+				}
+			})
+			w.RunFor(5 * time.Second)
+			w.Close()
+			found := w.Violations()
+			if again = w.Repeat(); !again && test.violation != (len(found) > 0 && strings.Contains(found[0].Message, "server (node 1) panicked: oh")) {
+				t.Errorf("%s: got %v, want a violation: %v", name, found, test.violation)
+			}
+		}
 	}
 }
 

@@ -83,6 +83,32 @@ func TestReportShowsFilesAndSettingsButNoSegments(t *testing.T) {
 	}
 }
 
+func TestReportOfAPanicIsShort(t *testing.T) {
+	scenario := scenarios.New("panic", func(w *sim.World) scenarios.Setup {
+		w.Machine("server", func() {
+			listener, _ := net.Listen("tcp", ":1")
+			c, _ := listener.Accept()
+			io.CopyN(c, c, 3)
+			panic("the third byte")
+		})
+		w.Machine("sender", func() {
+			time.Sleep(time.Second)
+			c, _ := net.Dial("tcp", "server:1")
+			c.Write([]byte{1})
+			io.Copy(c, c)
+		})
+		return scenarios.Setup{}
+	})
+	result, err := scenario.Run(t.Context(), scenarios.Config{Record: true, Choices: choice.Mode{Benign: true}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := explain.Run(result).String()
+	if !strings.Contains(got, "server (1) receives a TCP segment from sender (2)\n") || strings.Count(strings.ToLower(got), "segment") != 1 {
+		t.Errorf("want only the segment before the panic:\n%s", got)
+	}
+}
+
 func TestReportShowsSizesOfDamagedFiles(t *testing.T) {
 	scenario := scenarios.New("sizes", func(w *sim.World) scenarios.Setup {
 		w.Machine("server", func() {

@@ -8,13 +8,13 @@ import (
 	"testing"
 )
 
-// The README shows the code of this example.
-func TestReadmeShowsThisExample(t *testing.T) {
-	readme, err := os.ReadFile("../../README.md")
+// docs/first-test.md shows the code of this example.
+func TestPageShowsThisExample(t *testing.T) {
+	page, err := os.ReadFile("../../docs/first-test.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, rest, _ := strings.Cut(string(readme), "## Write a server for Seedbed")
+	rest := string(page)
 	for _, name := range []string{"register.go", "register_test.go"} {
 		source, err := os.ReadFile(name)
 		if err != nil {
@@ -24,14 +24,14 @@ func TestReadmeShowsThisExample(t *testing.T) {
 		_, rest, _ = strings.Cut(rest, "```go\n")
 		shown, rest, _ = strings.Cut(rest, "```\n")
 		if shown == "" || !strings.HasSuffix(string(source), shown) {
-			t.Errorf("README.md does not show the end of examples/register/%s", name)
+			t.Errorf("docs/first-test.md does not show the end of examples/register/%s", name)
 		}
 	}
 }
 
-// The commands of the README make a module of the reader's own, whose test passes.
-func TestReadmeCommandsWork(t *testing.T) {
-	readme, err := os.ReadFile("../../README.md")
+// The commands of that page make a module of the reader's own, whose test passes.
+func TestPageCommandsWork(t *testing.T) {
+	page, err := os.ReadFile("../../docs/first-test.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,7 +39,7 @@ func TestReadmeCommandsWork(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, rest, _ := strings.Cut(string(readme), "    SEEDBED=../seedbed\n")
+	_, rest, _ := strings.Cut(string(page), "    SEEDBED=../seedbed\n")
 	commands, _, _ := strings.Cut(rest, "\n\n")
 	shell := exec.CommandContext(t.Context(), "sh", "-ec", "SEEDBED="+clone+"\n"+commands)
 	shell.Dir = t.TempDir()
