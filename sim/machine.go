@@ -16,8 +16,10 @@ import (
 //
 // Each start of the machine calls main anew, with package variables as they were when the world was
 // made. What main does to them is not seen outside. The program ends when main returns. If it
-// exits with another code than 0, it is started again after [Options.RestartAfter]. So is one that
-// panics while its disk is [storage.Simulated.Faulty]. Any other panic is a violation.
+// exits with a nonzero code, it is started again after [Options.RestartAfter].
+//
+// A panic that ends the program is a violation, unless the disk has returned an error since the program
+// started, or is [storage.Simulated.Corrupt]. In these cases the program is started again.
 //
 // Machines need Linux and a changed Go runtime. In a binary without it, Machine builds the binary
 // again and runs that in place of this one.

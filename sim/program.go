@@ -32,6 +32,7 @@ type linuxProgram struct {
 	turn    atomic.Bool   // its goroutines are running; they read it too
 	done    bool          // the function of call has returned
 	left    bool          // it has ended its goroutine without returning
+	failed  bool          // the disk has returned an error to it
 	ended   bool          // the program has ended without an error
 	thrown  any           // a panic that has to go on in the handler
 	exited  error         // why the program has ended
@@ -203,6 +204,7 @@ func (p *linuxProgram) Call(c [8]uintptr) (result, errno uintptr) {
 		}
 		answer, e := p.kernel.Call(call)
 		result, errno = answer, uintptr(e)
+		p.failed = p.failed || e == syscall.EIO || e == syscall.ENOSPC
 		if !call.Repeatable() {
 			answer = 0
 		}
@@ -243,7 +245,7 @@ func (p *linuxProgram) Exit(code int, panicked any) {
 		switch {
 		case panicked == nil && p.process != nil:
 			p.thrown = processPanic{fmt.Sprintf("a function passed to Process.Run has called os.Exit(%d): return instead", code), callers(0)}
-		case panicked != nil && (p.process != nil || !p.simulatedDisk().Faulty()):
+		case panicked != nil && (p.process != nil || !p.failed && !p.simulatedDisk().Corrupt()):
 			p.thrown = processPanic{panicked, callers(0)}
 		case panicked != nil: // many programs panic on purpose when their disk fails
 			p.exited = fmt.Errorf("panic: %v\n%s", panicked, handlerFrames(callers(1)))

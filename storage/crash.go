@@ -7,7 +7,6 @@ import "seedbed.example/sim/choice"
 // [ErrCrashed].
 func (d *Simulated) Crash() {
 	d.crashes++
-	d.failed = false
 	d.crashNames()
 	d.crashFiles(d.root)
 }

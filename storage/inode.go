@@ -221,7 +221,7 @@ func (d *Simulated) ignores(s *subject) bool {
 	if !s.ignore.Occurs(d.conditions.SyncIgnored) {
 		return false
 	}
-	d.damaged = true
+	d.corrupt = true
 	d.report("ignore", s.name, 0, nil)
 	return true
 }

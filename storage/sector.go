@@ -13,7 +13,7 @@ func (n *Inode) rot(s *subject, from, to int) {
 			end := min((at/SectorSize+1)*SectorSize, to)
 			bit := s.bit.N(uint64(end-at) * 8)
 			n.flip(at+int(bit/8), 1<<(bit%8))
-			n.disk.damaged = true
+			n.disk.corrupt = true
 			n.disk.report("rot", s.name, 1, nil)
 		}
 	}
@@ -103,7 +103,7 @@ func (n *Inode) misplace(s *subject, i, first, last int) {
 		victim += last - first + 1
 	}
 	n.misplaced = append(n.misplaced, misplacedSector{sector, n.sectorBefore(i, sector)}, misplacedSector{victim, n.sector(sector)})
-	n.disk.damaged = true
+	n.disk.corrupt = true
 	n.disk.report("misdirect", s.name, SectorSize, nil)
 }
 

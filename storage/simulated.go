@@ -30,8 +30,7 @@ type Simulated struct {
 	changes  int          // number of changes of names so far
 	expiring int          // how many there were at the last WriteBack
 	crashes  int          // number of crashes so far
-	failed   bool         // an operation has failed since the last crash
-	damaged  bool         // data was damaged or not made durable, without an error
+	corrupt  bool         // see Corrupt
 	subjects map[string]*subject
 }
 
@@ -53,9 +52,9 @@ func (d *Simulated) SetConditions(c Conditions) { d.conditions = c }
 // If f is nil, nothing is called any more.
 func (d *Simulated) Observe(f func(op, file string, bytes int, err error)) { d.observe = f }
 
-// Faulty reports whether an operation has failed with [ErrFull] or [ErrIO] since the last crash, or
-// the disk has ever flipped a bit, misdirected a write or ignored a sync.
-func (d *Simulated) Faulty() bool { return d.failed || d.damaged }
+// Corrupt reports whether the disk has ever flipped a bit, misdirected a write or ignored a sync. These
+// faults harm synced data without an error.
+func (d *Simulated) Corrupt() bool { return d.corrupt }
 
 // rootName is the name of the root directory in the keys of choices and in reports.
 const rootName = "directory"
@@ -93,9 +92,6 @@ func (d *Simulated) spend(s *subject, l Latency) {
 }
 
 func (d *Simulated) report(op, file string, bytes int, err error) {
-	if err == ErrFull || err == ErrIO {
-		d.failed = true
-	}
 	if d.observe != nil {
 		d.observe(op, file, bytes, err)
 	}

@@ -1,16 +1,14 @@
 package etcd
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"maps"
-	"slices"
 	"testing"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -26,27 +24,24 @@ func watchWorld(names ...string) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
 		s := installed(names...)(w)
 		all := &changes{made: make(map[int64]string)}
-		var watchers []*watcher
 		s.Workload = scenarios.Workload{Client: func(c *scenarios.Client) {
-			w := &watcher{client: connect(c.Process, names, 1).(client), number: c.Number, changes: all, seen: make(map[int64]string), next: 2}
-			watchers = append(watchers, w)
-			w.use(c)
+			(&watcher{client: connect(c.Process, names, 1).(client), number: c.Number, changes: all, next: 2}).use(c)
 		}}
-		s.Check = func() (checkers.Verdict, []checkers.Violation) {
-			var found []checkers.Violation
-			for _, w := range watchers {
-				found = append(found, w.check()...)
+		s.Check = nil
+		w.AfterEach(func() {
+			if all.wrong != "" {
+				w.Violate("watch", "wrong change", "%s", all.wrong)
 			}
-			return checkers.VerdictOf(found)
-		}
+		})
 		return s
 	}
 }
 
 // Changes is what the clients together know. Each change has the next revision; the first is 2.
 type changes struct {
-	made      map[int64]string // by revision
+	made      map[int64]string // by revision, as an answer or a watch has shown them
 	compacted int64            // the newest revision up to which a client has asked to compact
+	wrong     string           // the first thing that can't be right
 }
 
 // A watcher is a client that watches all keys.
@@ -54,9 +49,20 @@ type watcher struct {
 	client
 	*changes
 	number int
-	seen   map[int64]string // the changes that the watch has shown, by revision
-	next   int64            // the revision that the watch must show next
-	wrong  []string
+	next   int64 // the revision that the watch must show next
+}
+
+func (w *watcher) fail(format string, args ...any) {
+	w.wrong = cmp.Or(w.wrong, fmt.Sprintf("client %d: %s", w.number, fmt.Sprintf(format, args...)))
+}
+
+// learn notes which change has a revision.
+func (w *watcher) learn(revision int64, key, value string) {
+	change := fmt.Sprintf("%s = %q", key, value)
+	if known, ok := w.made[revision]; ok && known != change {
+		w.fail("revision %d is %s, but was %s", revision, change, known)
+	}
+	w.made[revision] = change
 }
 
 // use changes keys while there are faults, and then waits until the watch has shown the last change.
@@ -101,10 +107,7 @@ func (w *watcher) change(in history.Input) (revision int64) {
 		return 0
 	}
 	op.OK(history.Output{})
-	if w.made[revision] != "" {
-		w.wrong = append(w.wrong, fmt.Sprintf("two changes have revision %d", revision))
-	}
-	w.made[revision] = fmt.Sprintf("%s = %q", in.Key, in.Value)
+	w.learn(revision, in.Key, in.Value)
 	return revision
 }
 
@@ -121,29 +124,17 @@ func (w *watcher) watch() {
 	for ; ; time.Sleep(10 * time.Millisecond) {
 		for response := range w.Watch(clientv3.WithRequireLeader(context.Background()), "", clientv3.WithPrefix(), clientv3.WithRev(w.next)) {
 			if response.CompactRevision > w.compacted {
-				w.wrong = append(w.wrong, fmt.Sprintf("revision %d was never compacted", response.CompactRevision))
+				w.fail("revision %d was never compacted", response.CompactRevision)
 			}
 			w.next = max(w.next, response.CompactRevision)
 			for _, e := range response.Events {
 				revision := e.Kv.ModRevision
 				if revision != w.next {
-					w.wrong = append(w.wrong, fmt.Sprintf("revision %d came instead of %d", revision, w.next))
+					w.fail("revision %d came instead of %d", revision, w.next)
 				}
-				w.seen[revision] = fmt.Sprintf("%s = %q", e.Kv.Key, e.Kv.Value)
+				w.learn(revision, string(e.Kv.Key), string(e.Kv.Value))
 				w.next = revision + 1
 			}
 		}
 	}
-}
-
-func (w *watcher) check() (found []checkers.Violation) {
-	for _, revision := range slices.Sorted(maps.Keys(w.made)) {
-		if seen, ok := w.seen[revision]; ok && seen != w.made[revision] {
-			w.wrong = append(w.wrong, fmt.Sprintf("revision %d is shown as %s, but was %s", revision, seen, w.made[revision]))
-		}
-	}
-	for _, wrong := range w.wrong {
-		found = append(found, checkers.Violation{Checker: "watch", Kind: "wrong change", Message: fmt.Sprintf("client %d: %s", w.number, wrong)})
-	}
-	return found
 }

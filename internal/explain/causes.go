@@ -13,7 +13,7 @@ import (
 const maxChain = 6
 
 // addChain adds the handlers that led to an event, back to the timer or the start
-// that began the chain. Segments of TCP say little, so of their handlers it adds only the last one and those with notes.
+// that began the chain. For TCP segments, it adds only the last handler and those with notes.
 func (x *explainer) addChain(e *sim.TraceEvent) {
 	for n := 0; n < maxChain && e.Cause != 0; n++ {
 		handler := x.event(e.Cause)

@@ -124,7 +124,7 @@ func TestProgramsEndAlone(t *testing.T) {
 				defer fmt.Println("not reached")
 				fmt.Println("started")
 				time.Sleep(10 * time.Millisecond)
-				os.Create("/tmp/file") // fails, so a panic is no violation
+				os.Create("/tmp/file") // fails, so a panic is not a violation
 				end()
 			})
 			w.Disk(server).SetConditions(storage.Conditions{Full: true})
@@ -164,44 +164,43 @@ func TestProgramsHaveStandardFilesOfTheirOwn(t *testing.T) {
 // A program may panic after its disk has failed. Otherwise it has a bug.
 func TestPanicsAreViolationsUnlessTheDiskFails(t *testing.T) {
 	for name, test := range map[string]struct {
-		disk      storage.Conditions // during the first start
-		crash     bool               // after that
-		violation bool
+		disk          storage.Conditions // during the first start
+		first, second bool               // whether a panic in that start is a violation
 	}{
-		"no fault":                 {violation: true},
-		"crash":                    {crash: true, violation: true},
-		"full disk":                {disk: storage.Conditions{Full: true}},
-		"full disk, crash":         {disk: storage.Conditions{Full: true}, crash: true, violation: true},
-		"failed sync":              {disk: storage.Conditions{SyncFailure: choice.Always}},
-		"bit rot, crash":           {disk: storage.Conditions{BitRot: choice.Always}, crash: true},
-		"ignored sync, crash":      {disk: storage.Conditions{SyncIgnored: choice.Always}, crash: true},
-		"misdirected write, crash": {disk: storage.Conditions{Misdirect: choice.Always}, crash: true},
+		"no fault":          {first: true},
+		"full disk":         {disk: storage.Conditions{Full: true}, second: true},
+		"failed sync":       {disk: storage.Conditions{SyncFailure: choice.Always}, second: true},
+		"failed read":       {disk: storage.Conditions{Unreadable: choice.Always}, second: true},
+		"bit rot":           {disk: storage.Conditions{BitRot: choice.Always}},
+		"ignored sync":      {disk: storage.Conditions{SyncIgnored: choice.Always}},
+		"misdirected write": {disk: storage.Conditions{Misdirect: choice.Always}},
 	} {
 		for again := true; again; {
 			w := sim.NewWorld(sim.Options{Choices: choice.Seed(1), Disk: test.disk})
+			starts := 0
 			server := w.Machine("server", func() {
-				if file, err := os.Create("/tmp/file"); err == nil {
+				starts++
+				path := fmt.Sprint("/tmp/file", starts)
+				if file, err := os.Create(path); err == nil {
 					for range 2 {
 						file.Write(make([]byte, 4*storage.SectorSize))
 						file.Sync()
 					}
-					os.ReadFile("/tmp/file")
+					os.ReadFile(path)
 				}
 				time.Sleep(time.Second)
-				panic("oh")
+				panic(fmt.Sprint("start ", starts))
 			})
-			w.At(500*time.Millisecond, func() {
+			w.At(100*time.Millisecond, func() { // this fault excuses no panic
+				w.NoteFault("partition", "")
 				w.Disk(server).SetConditions(storage.Conditions{})
-				if test.crash {
-					w.Crash(server)
-					w.Restart(server)
-				}
 			})
 			w.RunFor(5 * time.Second)
 			w.Close()
-			found := w.Violations()
-			if again = w.Repeat(); !again && test.violation != (len(found) > 0 && strings.Contains(found[0].Message, "server (node 1) panicked: oh")) {
-				t.Errorf("%s: got %v, want a violation: %v", name, found, test.violation)
+			found := fmt.Sprint(w.Violations())
+			first, second := strings.Contains(found, "panicked: start 1"), strings.Contains(found, "panicked: start 2")
+			if again = w.Repeat(); !again && (first != test.first || second != test.second || !first && starts < 2) {
+				t.Errorf("%s: got %s after %d starts, want a violation in the first: %v, in the second: %v", name, found, starts, test.first, test.second)
 			}
 		}
 	}
