@@ -30,8 +30,8 @@ type linuxProgram struct {
 	pauses  pauses
 	pause   time.Duration // of a goroutine in this turn, if there is one
 	turn    atomic.Bool   // its goroutines are running; they read it too
-	done    bool          // the function of call has returned
-	left    bool          // it has ended its goroutine without returning
+	done    atomic.Bool   // the function of call has returned
+	left    atomic.Bool   // it has ended its goroutine without returning
 	failed  bool          // the disk has returned an error to it
 	ended   bool          // the program has ended without an error
 	thrown  any           // a panic that has to go on in the handler
@@ -52,20 +52,21 @@ func newProgram(a *actor) program {
 
 // call implements program. For a machine it is the whole program, which ends when f returns.
 func (p *linuxProgram) call(f func()) {
-	p.done, p.left = false, false
+	p.done.Store(false)
+	p.left.Store(false)
 	p.running.Go(func() {
-		defer func() { p.left = !p.done }()
+		defer func() { p.left.Store(!p.done.Load()) }()
 		f()
 		if p.process == nil {
 			syscall.Exit(0)
 		}
-		p.done = true
+		p.done.Store(true)
 	})
 	p.step("start")
 	if p.process == nil {
 		return
 	}
-	for !p.done {
+	for !p.done.Load() {
 		p.process.park("Run", 0)
 	}
 	machine.Restore()
@@ -87,7 +88,7 @@ func (p *linuxProgram) receive(from NodeID, packet Message) {
 // it.
 func (p *linuxProgram) event(what string) {
 	p.step(what)
-	if p.process != nil && p.process.waiting == "Run" && p.done {
+	if p.process != nil && p.process.waiting == "Run" && p.done.Load() {
 		p.process.woken = true
 		p.process.step()
 	}
@@ -115,7 +116,7 @@ func (p *linuxProgram) run(what string) {
 	next, points := p.running.Run(turn)
 	p.pauses.reached(points)
 	p.turn.Store(false)
-	if p.thrown == nil && p.left && p.process != nil {
+	if p.thrown == nil && p.left.Load() && p.process != nil {
 		p.thrown = processPanic{"a function passed to Process.Run has ended its goroutine, as t.FailNow does: return instead", nil}
 	}
 	if p.thrown != nil {

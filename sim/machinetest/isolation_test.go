@@ -60,9 +60,10 @@ func TestProgramsHaveVariablesOfTheirOwn(t *testing.T) {
 	}
 }
 
+// These are atomic because the race detector does not know that each machine has its own.
 var (
-	holders int  // is changed only for a moment, as a mutex is
-	met     bool // is changed only if a program sees another one's change
+	holders atomic.Int32 // is changed only for a moment, as a mutex is
+	met     atomic.Bool  // is changed only if a program sees another one's change
 )
 
 // Programs may change a variable for the first time in a late run, and only for a moment. Others must not see it, in that run or later.
@@ -84,22 +85,23 @@ func TestVariablesThatChangeBriefly(t *testing.T) {
 					time.Sleep(time.Millisecond)
 				}
 				if hold {
-					holders++
+					holders.Add(1)
 					time.Sleep(2 * time.Millisecond)
-					holders--
+					holders.Add(-1)
 				}
 			})
 			return w.Machine("second", func() {
 				time.Sleep(1011 * time.Millisecond)
-				if holders > 0 {
-					holders, met = holders+1, true
+				if holders.Load() > 0 {
+					holders.Add(1)
+					met.Store(true)
 				}
-				fmt.Println(holders, met)
+				fmt.Println(holders.Load(), met.Load())
 			})
 		})
 		equal(t, lines, "0 false", "the program has ended")
 	}
-	if holders != 0 {
+	if holders.Load() != 0 {
 		t.Error("the test sees a variable of a machine")
 	}
 }

@@ -206,6 +206,17 @@ func TestPanicsAreViolationsUnlessTheDiskFails(t *testing.T) {
 	}
 }
 
+// The function ends after a timer, with no system call. The race detector must see nothing wrong in that.
+func TestRunEndsAfterASleep(t *testing.T) {
+	lines := run(t, time.Minute, func(w *sim.World) sim.NodeID {
+		return w.Go("client", func(p *sim.Process) {
+			p.Run(func() { time.Sleep(time.Second) })
+			p.Log("returned")
+		})
+	})
+	equal(t, lines, "returned")
+}
+
 func TestOtherProgramsDoNotExist(t *testing.T) {
 	lines := run(t, time.Second, func(w *sim.World) sim.NodeID {
 		return w.Machine("server", func() {
