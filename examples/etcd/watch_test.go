@@ -23,7 +23,7 @@ func TestWatch(t *testing.T) { released.Run(t, 100, watchWorld("etcd1", "etcd2",
 func watchWorld(names ...string) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
 		s := installed(names...)(w)
-		all := &changes{made: make(map[int64]string)}
+		all := &changes{made: make(map[int64]string), answered: make(map[int64]bool)}
 		s.Workload = scenarios.Workload{Client: func(c *scenarios.Client) {
 			(&watcher{client: connect(c.Process, names, 1).(client), number: c.Number, changes: all, next: 2}).use(c)
 		}}
@@ -40,6 +40,7 @@ func watchWorld(names ...string) simtest.World {
 // Changes is what the clients together know. Each change has the next revision; the first is 2.
 type changes struct {
 	made      map[int64]string // by revision, as an answer or a watch has shown them
+	answered  map[int64]bool   // the revisions that answers have had
 	compacted int64            // the newest revision up to which a client has asked to compact
 	wrong     string           // the first thing that can't be right
 }
@@ -108,6 +109,10 @@ func (w *watcher) change(in history.Input) (revision int64) {
 	}
 	op.OK(history.Output{})
 	w.learn(revision, in.Key, in.Value)
+	if w.answered[revision] { // two deletions of a key look the same
+		w.fail("two changes have revision %d", revision)
+	}
+	w.answered[revision] = true
 	return revision
 }
 
