@@ -80,7 +80,10 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 			result.Verdict, result.Violations = checkers.Unknown, nil
 		}
 	}
-	w.Close() // ends processes that still wait
+	w.Close()                              // ends processes that still wait
+	if err := w.NoMachines(); err != nil { // a client was the first to need one
+		return nil, err
+	}
 	if err := ctx.Err(); err != nil && result.Verdict != checkers.Violated {
 		return nil, err
 	}

@@ -1,3 +1,5 @@
+//go:build linux
+
 package linux_test
 
 const fstatat, renameat2 = 262, 316

@@ -6,9 +6,7 @@
 package machine
 
 import (
-	"runtime"
 	"sync"
-	"syscall"
 	"unsafe"
 )
 
@@ -90,12 +88,8 @@ func Require() error {
 	return restart()
 }
 
-// connect exchanges functions with the runtime. The changed package syscall answers this system
-// call, and no kernel has it.
+// connect exchanges functions with the runtime.
 var connect = sync.OnceValue(func() bool {
-	if runtime.GOOS != "linux" {
-		return false
-	}
 	toolchain.call = func(c [8]uintptr) (uintptr, uintptr) { return running.system.Call(c) }
 	toolchain.poll = func(operation, fd, mode int, delay int64) int { return running.system.Poll(operation, fd, mode, delay) }
 	toolchain.exit = func(code int, panicked any) { running.system.Exit(code, panicked) }
@@ -105,9 +99,7 @@ var connect = sync.OnceValue(func() bool {
 		variables.missed = true
 		running.system.Unsupported("uses a channel of another machine")
 	}
-	const simulation = 0x5eedbed
-	_, _, errno := syscall.RawSyscall(simulation, uintptr(unsafe.Pointer(&toolchain)), 0, 0)
-	return errno == 0
+	return greetRuntime()
 })
 
 // Start returns a program without goroutines on a system, after [Require].

@@ -1,3 +1,5 @@
+//go:build linux && (amd64 || arm64)
+
 // Package machinetest tests programs on simulated machines. These tests are in a package of their
 // own because it is built with another Go runtime.
 package machinetest

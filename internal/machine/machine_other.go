@@ -1,0 +1,15 @@
+//go:build !linux || !(amd64 || arm64)
+
+package machine
+
+import (
+	"fmt"
+	"runtime"
+)
+
+func greetRuntime() bool { return false }
+
+func restart() error {
+	return fmt.Errorf("they need Linux on amd64 or arm64, for example in a container, and this is %s/%s",
+		runtime.GOOS, runtime.GOARCH)
+}

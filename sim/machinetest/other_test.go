@@ -1,0 +1,29 @@
+//go:build !linux || !(amd64 || arm64)
+
+package machinetest
+
+import (
+	"runtime"
+	"strings"
+	"testing"
+
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+// On Linux, GOARCH=386 runs this test.
+func TestMachinesAreRefusedWhereTheyCannotRun(t *testing.T) {
+	for name, add := range map[string]func(w *sim.World){
+		"Machine":     func(w *sim.World) { w.Machine("server", func() {}) },
+		"Process.Run": func(w *sim.World) { w.Go("client", func(p *sim.Process) { p.Run(func() {}) }) },
+	} {
+		_, err := scenarios.New(name, func(w *sim.World) scenarios.Setup {
+			add(w)
+			return scenarios.Setup{Faults: "calm"}
+		}).Run(t.Context(), scenarios.Config{})
+		want := "need Linux on amd64 or arm64, for example in a container, and this is " + runtime.GOOS
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got the error %v, want %q", name, err, want)
+		}
+	}
+}
