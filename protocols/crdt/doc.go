@@ -22,12 +22,13 @@
 // A replica that crashes keeps the updates of its own clients. It forgets those that it had
 // only merged, until another replica sends them again.
 //
-// The set remembers all removals, and each message has the whole document. Delta-state types
+// The set remembers all removals, and each message has the whole document. Messages share the old
+// removals in memory, and a replica merges those of another one only once. Delta-state types
 // (Almeida, Shoker and Baquero, 2018) send only what has changed, as the replicas here do for
 // their disks.
 //
 // # Files
 //
 // In reading order: counter.go, set.go and register.go (the types), document.go,
-// replica.go, client.go, rules.go, mistakes.go, invariants.go.
+// replica.go, archive.go, client.go, rules.go, mistakes.go, invariants.go.
 package crdt

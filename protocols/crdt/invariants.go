@@ -9,7 +9,7 @@ import (
 )
 
 // An Observer is called when the document of a replica has changed, so that a checker can
-// follow the protocol.
+// follow the protocol. The document has all values, but of many removed additions only the latest.
 //
 //seedbed:simulated
 type Observer interface {

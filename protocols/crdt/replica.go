@@ -41,7 +41,12 @@ type (
 		Answer Answer
 	}
 	// Gossip has the whole state of a replica.
-	Gossip struct{ Document Document }
+	Gossip struct {
+		Document Document
+		// Archived has the removed additions that Document.Tags lacks, once there are many: the
+		// whole set is the merge of all. The elements are the same without them.
+		Archived []*ORSet
+	}
 )
 
 // A Replica executes updates without asking others, and sends its document to each of them
@@ -51,6 +56,7 @@ type Replica struct {
 	rules   *Rules
 	env     sim.Env
 	state   state
+	archive archive  // the rest of state.Document.Tags
 	log     *wal.Log // has parts of the state: merged, they are all that must not be lost
 	gossip  sim.Timer
 	peer    int // index of the replica that got the last message
@@ -81,6 +87,7 @@ func (r *Replica) Start(env sim.Env) {
 		var part state
 		err = errors.Join(err, json.Unmarshal(record, &part))
 		r.state = r.state.merge(part, r.rules)
+		r.state.Document.Tags = r.archive.trim(r.state.Document.Tags, r.rules)
 	}
 	if err != nil {
 		env.Halt(err)
@@ -97,7 +104,9 @@ func (r *Replica) Receive(from sim.NodeID, m sim.Message) {
 	case *Request:
 		r.execute(from, m)
 	case *Gossip:
-		r.change(r.state.Document.Merge(m.Document, r.rules))
+		document := r.state.Document.Merge(m.Document, r.rules)
+		document.Tags = r.archive.merge(document.Tags, from, m.Archived, r.rules)
+		r.change(document)
 	}
 }
 
@@ -127,7 +136,7 @@ func (r *Replica) save(part, whole state) {
 	r.append(part)
 	err := r.log.Sync()
 	if err == nil && r.log.Doubled() {
-		err = r.log.Replace(func() { r.append(whole) })
+		err = r.log.Replace(func() { r.append(state{r.archive.complete(whole.Document), whole.Executed}) })
 	}
 	if err != nil {
 		r.env.Halt(err)
@@ -148,6 +157,7 @@ func (r *Replica) append(s state) {
 // change replaces the document in memory. That is enough after a merge, because another
 // replica has what was merged.
 func (r *Replica) change(document Document) {
+	document.Tags = r.archive.trim(document.Tags, r.rules)
 	r.state.Document = document
 	if r.options.Observer != nil {
 		r.options.Observer.Changed(r.env.ID(), document)
@@ -164,11 +174,11 @@ func (r *Replica) onGossip() {
 	if replicas[r.peer] == r.env.ID() {
 		r.peer = (r.peer + 1) % len(replicas)
 	}
-	r.env.Send(replicas[r.peer], &Gossip{r.state.Document})
+	r.env.Send(replicas[r.peer], &Gossip{r.state.Document, r.archive.shared()})
 }
 
 // Document returns the replica's document.
-func (r *Replica) Document() Document { return r.state.Document }
+func (r *Replica) Document() Document { return r.archive.complete(r.state.Document) }
 
 // Status returns a one-line summary of the replica's state.
 func (r *Replica) Status() string { return r.state.Document.describe(r.rules) }

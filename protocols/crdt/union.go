@@ -26,6 +26,17 @@ func with[M ~map[K]V, K comparable, V any](m M, key K, value V) M {
 	return changed
 }
 
+// without returns a map with the entries of m whose keys another map lacks.
+func without[M ~map[K]V, K comparable, V any](m, other M) M {
+	rest := make(M)
+	for key, value := range m { //seedbed:allow each key is handled by itself
+		if _, both := other[key]; !both {
+			rest[key] = value
+		}
+	}
+	return rest
+}
+
 // only returns a map with one entry of m, if it is there.
 func only[M ~map[K]V, K comparable, V any](m M, key K) M {
 	if value, there := m[key]; there {
