@@ -1,9 +1,11 @@
 package checkers
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
@@ -32,7 +34,7 @@ import (
 //
 // There is at most one violation for each key. Siblings ignores keys with operations
 // other than read, write and delete. All written values of a key must differ. For n
-// operations on a key it takes n² steps, if answers have few values.
+// operations of c clients it takes about n·c² steps, if answers have few values.
 func Siblings(h *history.History, since time.Duration, lastWriterWins bool) []Violation {
 	var found []Violation
 	for _, operations := range models.Partition(h) {
@@ -60,22 +62,37 @@ func hidesSiblings(op history.Operation) bool {
 // siblings is the operations on one key, and which of them had seen which writes.
 type siblings struct {
 	operations     []history.Operation
-	writes         []*history.Operation // and deletions, in the order of their calls
-	seen           []set                // by each of writes
-	deleted        []uint64             // for each of writes, the call of the first deletion that may have replaced it
-	byValue        map[string]int       // index in writes
+	writes         []siblingsWrite // and deletions, in the order of their calls
+	byValue        map[string]int  // index in writes
 	lastWriterWins bool
+
+	// A write has seen all that the earlier ones of its client had, and those of them that were
+	// acknowledged. So the latest of each client show whether a read is wrong.
+	waiting []int // the acknowledged writes, by return, that have not returned before the current read
+	latest  []int // of the others: for each client its latest write, and then its latest deletion; or none
 }
 
-// A set is a set of indices.
-type set []uint64
+// A siblingsWrite is a write or a deletion.
+type siblingsWrite struct {
+	*history.Operation
+	client  int        // from 0
+	seen    knowledge  // by the write
+	learned []learning // when each client first wrote it or was told about it
+	deleted uint64     // the call of the first deletion that may have replaced it
+}
 
-func (s set) has(i int) bool { return s[i/64]>>(i%64)&1 != 0 }
-func (s set) add(i int)      { s[i/64] |= 1 << (i % 64) }
-func (s set) addAll(o set) {
-	for i := range s {
-		s[i] |= o[i]
-	}
+// A knowledge is a vector clock: for each client, of how many of its answers the content is known.
+type knowledge []int32
+
+// A learning is the answer, from 1, by which a client learned of a write.
+type learning struct{ client, answer int32 }
+
+// saw reports whether one write had seen another.
+func (s *siblings) saw(write, other int) bool {
+	seen := s.writes[write].seen
+	return slices.ContainsFunc(s.writes[other].learned, func(l learning) bool {
+		return int(l.client) < len(seen) && seen[l.client] >= l.answer
+	})
 }
 
 func newSiblings(operations []history.Operation, lastWriterWins bool) *siblings {
@@ -85,45 +102,59 @@ func newSiblings(operations []history.Operation, lastWriterWins bool) *siblings 
 			if in := input(op); in.F == history.Write {
 				s.byValue[in.Value] = len(s.writes)
 			}
-			s.writes = append(s.writes, op)
+			if op.Outcome == history.OK {
+				s.waiting = append(s.waiting, len(s.writes))
+			}
+			s.writes = append(s.writes, siblingsWrite{Operation: op})
 		}
 	}
-	clients := make(map[int]*siblingsClient)
+	slices.SortFunc(s.waiting, func(a, b int) int { return cmp.Compare(s.writes[a].Returned, s.writes[b].Returned) })
+	clients, called := make(map[int]*siblingsClient), 0
 	for i := range operations {
 		op := &operations[i]
 		c := clients[op.Client]
 		if c == nil {
-			c = &siblingsClient{known: make(set, len(s.writes)/64+1)}
+			c = &siblingsClient{number: len(clients), known: make(knowledge, len(clients)+1)}
 			clients[op.Client] = c
 		} else if c.last.Outcome == history.OK {
-			s.learn(c)
+			s.learn(c, called)
 		}
-		c.last, c.write = op, -1
-		if next := len(s.seen); next < len(s.writes) && s.writes[next] == op {
-			c.write = next
-			s.seen = append(s.seen, slices.Clone(c.known))
+		c.last, c.write = op, none
+		if called < len(s.writes) && s.writes[called].Operation == op {
+			c.write = called
+			s.writes[called].client, s.writes[called].seen = c.number, slices.Clone(c.known)
+			called++
 		}
 	}
-	s.findDeletions()
+	s.latest = slices.Repeat([]int{none}, 2*len(clients))
+	s.findDeletions(len(clients))
 	return s
 }
 
 // A siblingsClient is what a client knows before the answer to its last operation.
 type siblingsClient struct {
-	known set
-	last  *history.Operation
-	write int // index of last in writes, or -1
+	number int
+	known  knowledge
+	last   *history.Operation
+	write  int // index of last in writes, or none
 }
 
-// learn adds what a client knows after its last operation was answered.
-func (s *siblings) learn(c *siblingsClient) {
-	if c.write >= 0 {
-		c.known.add(c.write)
-	}
-	for _, i := range s.returned(c.last) {
-		if i < len(s.seen) { // otherwise it was read before it was written
-			c.known.add(i)
-			c.known.addAll(s.seen[i])
+// learn adds what a client knows after its last operation was answered. So many writes were called by then.
+func (s *siblings) learn(c *siblingsClient, called int) {
+	c.known[c.number]++
+	now := learning{int32(c.number), c.known[c.number]}
+	for _, i := range append(s.returned(c.last), c.write) {
+		if i == none || i >= called { // it was read before it was written
+			continue
+		}
+		w := &s.writes[i]
+		if slices.ContainsFunc(w.learned, func(l learning) bool { return l.client == now.client }) {
+			continue
+		}
+		w.learned = append(w.learned, now)
+		c.known = append(c.known, make(knowledge, max(len(w.seen)-len(c.known), 0))...)
+		for client, answers := range w.seen {
+			c.known[client] = max(c.known[client], answers)
 		}
 	}
 }
@@ -139,32 +170,53 @@ func (s *siblings) returned(op *history.Operation) (writes []int) {
 	return writes
 }
 
-// check returns a counterexample if a read is wrong, and nil otherwise.
+// check returns a counterexample if a read is wrong, and nil otherwise. Reads must be checked in
+// the order of their calls.
 func (s *siblings) check(read *history.Operation) *Counterexample {
 	for _, value := range strings.Fields(read.Output.(history.Output).Value) {
 		if i, written := s.byValue[value]; !written || s.writes[i].Invoked > read.Returned {
 			return siblingsCounterexample(read, "unwritten value", fmt.Sprintf("%s, but nobody had written %q", answerOf(read), value))
 		}
 	}
-	returned := s.returned(read)
-	for later, op := range s.writes {
-		if op.Outcome != history.OK || op.Returned > read.Invoked {
-			continue
+	for len(s.waiting) > 0 && s.writes[s.waiting[0]].Returned <= read.Invoked {
+		i := s.waiting[0]
+		at := 2 * s.writes[i].client
+		if function(s.writes[i].Input) == history.Delete {
+			at++
 		}
-		for _, i := range returned {
-			if s.seen[later].has(i) {
-				kind, by := "replaced value", fmt.Sprintf("%q", input(op).Value)
-				if function(op.Input) == history.Delete {
-					kind, by = "deleted value", "a deletion"
-				}
-				return siblingsCounterexample(read, kind,
-					fmt.Sprintf("%s, but %s had replaced %q, and was acknowledged", answerOf(read), by, input(s.writes[i]).Value), s.writes[i], s.answerWith(i, op), op)
+		s.latest[at], s.waiting = max(s.latest[at], i), s.waiting[1:]
+	}
+	returned := s.returned(read)
+	if !slices.ContainsFunc(s.latest, func(i int) bool { return i != none && s.contradicts(i, read, returned) != nil }) {
+		return nil
+	}
+	for i, op := range s.writes { // the first one makes the best example
+		if op.Outcome == history.OK && op.Returned <= read.Invoked {
+			if c := s.contradicts(i, read, returned); c != nil {
+				return c
 			}
 		}
-		if function(op.Input) == history.Write && !slices.Contains(returned, later) && !s.replaced(later, returned, read) {
-			return siblingsCounterexample(read, "lost write",
-				fmt.Sprintf("%s, but %q was acknowledged, and nothing has replaced it", answerOf(read), input(op).Value), op)
+	}
+	return nil
+}
+
+// contradicts returns a counterexample if a read, which returned some writes, can't follow an
+// acknowledged write or deletion.
+func (s *siblings) contradicts(later int, read *history.Operation, returned []int) *Counterexample {
+	op := s.writes[later].Operation
+	for _, i := range returned {
+		if s.saw(later, i) {
+			kind, by, old := "replaced value", fmt.Sprintf("%q", input(op).Value), s.writes[i].Operation
+			if function(op.Input) == history.Delete {
+				kind, by = "deleted value", "a deletion"
+			}
+			reason := fmt.Sprintf("%s, but %s had replaced %q, and was acknowledged", answerOf(read), by, input(old).Value)
+			return siblingsCounterexample(read, kind, reason, old, s.answerWith(i, op), op)
 		}
+	}
+	if function(op.Input) == history.Write && !slices.Contains(returned, later) && !s.replaced(later, returned, read) {
+		return siblingsCounterexample(read, "lost write",
+			fmt.Sprintf("%s, but %q was acknowledged, and nothing has replaced it", answerOf(read), input(op).Value), op)
 	}
 	return nil
 }
@@ -172,31 +224,38 @@ func (s *siblings) check(read *history.Operation) *Counterexample {
 // replaced reports whether one of the values returned by a read, or a deletion, may have
 // replaced a write.
 func (s *siblings) replaced(write int, returned []int, read *history.Operation) bool {
-	return s.deleted[write] < read.Returned ||
+	return s.writes[write].deleted < read.Returned ||
 		slices.ContainsFunc(returned, func(i int) bool { return s.replaces(i, write) })
 }
 
 // replaces reports whether one write or deletion may have replaced another.
 func (s *siblings) replaces(i, other int) bool {
 	if s.lastWriterWins {
-		return !s.seen[other].has(i)
+		return !s.saw(other, i)
 	}
-	return s.seen[i].has(other)
+	return s.saw(i, other)
 }
 
-// findDeletions fills deleted.
-func (s *siblings) findDeletions() {
-	var deletions []int
+// findDeletions finds the first deletion that may have replaced each write. If one of a client's
+// acknowledged deletions may have, all later ones may; the same holds for its other deletions.
+func (s *siblings) findDeletions(clients int) {
+	series := make([][]int, 2*clients)
 	for i, op := range s.writes {
-		if function(op.Input) == history.Delete {
-			deletions = append(deletions, i)
+		if at := 2 * op.client; function(op.Input) == history.Delete {
+			if op.Outcome == history.OK {
+				at++
+			}
+			series[at] = append(series[at], i)
 		}
 	}
-	s.deleted = make([]uint64, len(s.writes))
 	for write := range s.writes {
-		s.deleted[write] = math.MaxUint64
-		if k := slices.IndexFunc(deletions, func(i int) bool { return s.replaces(i, write) }); k >= 0 {
-			s.deleted[write] = s.writes[deletions[k]].Invoked
+		w := &s.writes[write]
+		w.deleted = math.MaxUint64
+		for _, deletions := range series {
+			first := sort.Search(len(deletions), func(k int) bool { return s.replaces(deletions[k], write) })
+			if first < len(deletions) {
+				w.deleted = min(w.deleted, s.writes[deletions[first]].Invoked)
+			}
 		}
 	}
 }

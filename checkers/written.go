@@ -1,7 +1,7 @@
 package checkers
 
 import (
-	"strings"
+	"slices"
 
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
@@ -14,18 +14,18 @@ import (
 //
 // Operations that failed do not count. A refused compare-and-swap does, because
 // a client may have retried one that had succeeded. Written ignores operations
-// other than those of registers and key-value stores. For a value composed of a
-// appends among n operations, it takes time proportional to a·n, unless many
-// values are prefixes or suffixes of others.
+// other than those of registers and key-value stores. It takes time proportional
+// to the size of the history, unless many values are suffixes of others.
 func Written(h *history.History) []Violation {
 	var found []Violation
 	for _, operations := range models.Partition(h) {
+		w := newWrites(operations)
 		for i := range operations {
 			op := &operations[i]
 			if !isRead(op) {
 				continue
 			}
-			if out := op.Output.(history.Output); !out.Found || writable(out.Value, op, operations, make([]bool, len(operations))) {
+			if out := op.Output.(history.Output); !out.Found || w.produce(out.Value, op.Returned) {
 				continue
 			}
 			c := &Counterexample{
@@ -38,29 +38,52 @@ func Written(h *history.History) []Violation {
 	return found
 }
 
-// writable reports whether operations that are not used yet can have written
-// the value before a read returned.
-func writable(value string, read *history.Operation, operations []history.Operation, used []bool) bool {
+// writes is the operations on one key that may have written a value or a part of one.
+type writes struct {
+	first   map[string]uint64   // by value, the first call of a write or compare-and-swap
+	appends map[string][]uint64 // by value, the calls of the appends that are not used yet
+	lengths []int               // the different lengths of these values
+}
+
+func newWrites(operations []history.Operation) *writes {
+	w := &writes{first: make(map[string]uint64), appends: make(map[string][]uint64)}
 	for i := range operations {
 		op := &operations[i]
-		if used[i] || op.Invoked > read.Returned || op.Outcome == history.Failed {
+		switch in := input(op); {
+		case op.Outcome == history.Failed:
+		case in.F == history.Append:
+			w.appends[in.Value] = append(w.appends[in.Value], op.Invoked)
+			if !slices.Contains(w.lengths, len(in.Value)) {
+				w.lengths = append(w.lengths, len(in.Value))
+			}
+		case in.F == history.Write, in.F == history.CAS:
+			if _, again := w.first[in.Value]; !again {
+				w.first[in.Value] = op.Invoked
+			}
+		}
+	}
+	return w
+}
+
+// produce reports whether operations that were called before a moment can have written the value.
+func (w *writes) produce(value string, before uint64) bool {
+	if called, written := w.first[value]; written && called <= before {
+		return true
+	}
+	for _, length := range w.lengths {
+		if length > len(value) {
 			continue
 		}
-		switch in := input(op); in.F {
-		case history.Write, history.CAS:
-			if in.Value == value {
-				return true
-			}
-		case history.Append:
-			rest, ends := strings.CutSuffix(value, in.Value)
-			if !ends {
-				continue
-			}
-			used[i] = true
-			if rest == "" || writable(rest, read, operations, used) {
-				return true
-			}
-			used[i] = false
+		rest, last := value[:len(value)-length], value[len(value)-length:]
+		calls := w.appends[last]
+		if len(calls) == 0 || calls[0] > before {
+			continue
+		}
+		w.appends[last] = calls[1:]
+		produced := rest == "" || w.produce(rest, before)
+		w.appends[last] = calls
+		if produced {
+			return true
 		}
 	}
 	return false
