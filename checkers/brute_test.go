@@ -332,7 +332,7 @@ func knownAt(h *history.History, key string, at uint64) []history.Operation {
 // of them is weakened.
 func TestMinimizedOperationsAreAllNeeded(t *testing.T) {
 	forEachKnownModel(t, func(t *rapid.T, model models.Model, h *history.History) Verdict {
-		s := newSearch(t.Context(), model)
+		s := newSearch(unlimited(t.Context()), model)
 		f, _ := s.decideAll(model.Porcupine.Partition(forPorcupine(h.Operations())), 1<<20)
 		if f == nil {
 			return Holds

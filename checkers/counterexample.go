@@ -2,7 +2,6 @@ package checkers
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/anishathalye/porcupine"
@@ -35,8 +34,9 @@ type Counterexample struct {
 // outcome, which makes the history no easier to linearize.
 func newCounterexample(operations []history.Operation, needed []porcupine.Operation, at int64) *Counterexample {
 	c := &Counterexample{Key: keyOf(needed)}
+	isNeeded := callsOf(needed)
 	for _, op := range operations {
-		if slices.ContainsFunc(needed, func(n porcupine.Operation) bool { return n.Call == int64(op.Invoked) }) {
+		if isNeeded[int64(op.Invoked)] {
 			c.Operations = append(c.Operations, op)
 		}
 		if int64(op.Returned) == at {
@@ -45,6 +45,15 @@ func newCounterexample(operations []history.Operation, needed []porcupine.Operat
 	}
 	c.Kind, c.Reason = explain(c, operations)
 	return c
+}
+
+// callsOf returns the set of the calls of operations, which identify them.
+func callsOf(operations []porcupine.Operation) map[int64]bool {
+	calls := make(map[int64]bool, len(operations))
+	for i := range operations {
+		calls[operations[i].Call] = true
+	}
+	return calls
 }
 
 // violation returns the violation that c shows.

@@ -13,7 +13,7 @@ type failure struct {
 }
 
 // decide decides whether operations on one key are linearizable, within a
-// number of steps and before the context of the search ends. If they are not, it returns a failure.
+// number of steps and the allowance of the search. If they are not, it returns a failure.
 func (s *search) decide(operations []porcupine.Operation, steps int) (failure, porcupine.CheckResult) {
 	found := s.check(operations, steps)
 	switch found.result {
@@ -75,12 +75,15 @@ const stepsPerRead = 20
 // usually found soon, and if there is none it is the many correct reads that
 // make the search long.
 func (s *search) decideByReads(operations []porcupine.Operation, steps int) (failure, porcupine.CheckResult) {
-	left := 4 * steps
+	left := times(steps, 4)
 	for _, at := range returns(operations) {
 		if left <= 0 || s.expired() {
 			break
 		}
-		few := onlyRelated(until(operations, at), at)
+		begun := until(operations, at)
+		s.spend(len(operations)/8, 0)
+		s.pass(begun)
+		few := onlyRelated(begun, at)
 		found := s.check(few, stepsPerRead*len(few))
 		if found.result == porcupine.Illegal {
 			return failure{operations, at - 1}, porcupine.Illegal

@@ -15,12 +15,12 @@
 // [AllOrCompensated] for sagas, and [Effects] for effects outside the system.
 //
 // A checker returns the violations that it found. Each has a message for people
-// and, if it is about operations, a [Counterexample]. If a checker runs out of
-// time, its verdict is unknown, never holds.
+// and, if it is about operations, a [Counterexample]. If a checker uses up its
+// budget, its verdict is unknown, never holds.
 //
 // If the written values differ, the linearizability of registers, keys and lists is decided
 // in nearly linear time (Gibbons and Korach). Otherwise Porcupine (Athalye) decides, after a
 // faster greedy search, or for models of your own a search that knows nothing about the
-// operations. The searches are limited in steps, not in time: given enough time, the same
+// operations. With [LinearizableInSteps] no limit is one of real time, so the same
 // history gives the same verdict and the same message on every machine.
 package checkers

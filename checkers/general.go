@@ -14,14 +14,14 @@ import (
 )
 
 // checkGenerally is [Linearizable] for a model that is general: see
-// [models.Model.General]. Searching is a context that ends when the budget is used up.
-func checkGenerally(ctx, searching context.Context, h *history.History, model models.Model) LinearizabilityResult {
+// [models.Model.General].
+func checkGenerally(ctx context.Context, a *allowance, h *history.History, model models.Model) LinearizabilityResult {
 	left := model.Porcupine.Partition(withOutcomes(h.Operations()))
 	result := LinearizabilityResult{Verdict: Holds, Keys: len(left)}
-	for s, steps := newOrderSearch(searching, model), firstSteps; len(left) > 0 && searching.Err() == nil; steps *= 10 {
+	for s, steps := newOrderSearch(a, model), firstSteps; len(left) > 0 && !a.expired(); steps = times(steps, 10) {
 		var shortest []porcupine.Operation
 		left = slices.DeleteFunc(left, func(operations []porcupine.Operation) bool {
-			decision := s.decide(model.Porcupine.Init(), operations, steps*len(operations))
+			decision := s.decide(model.Porcupine.Init(), operations, times(steps, len(operations)))
 			if decision == porcupine.Illegal && (shortest == nil || len(operations) < len(shortest)) {
 				shortest = operations
 			}
@@ -77,15 +77,14 @@ type generalExplainer struct {
 // the first answer that is impossible, the states in which it would have been given, and
 // the few operations that contradict it.
 func explainGenerally(ctx context.Context, model models.Model, operations []porcupine.Operation, all []history.Operation) *Counterexample {
-	ctx, stop := context.WithTimeout(ctx, minimizerTime)
-	defer stop()
-	e := &generalExplainer{orderSearch: newOrderSearch(ctx, model), left: minimizerSteps}
+	e := &generalExplainer{orderSearch: newOrderSearch(limited(ctx, minimizerWork), model), left: minimizerSteps}
 	e.findFirstFailure(operations)
 	reason, shown := e.explain()
 	c := &Counterexample{Key: keyOf(operations), describe: model.Porcupine.DescribeOperation}
+	isShown := callsOf(shown)
 	for i := range all {
 		op := &all[i]
-		if slices.ContainsFunc(shown, func(s porcupine.Operation) bool { return s.Call == int64(op.Invoked) }) {
+		if isShown[int64(op.Invoked)] {
 			c.Operations = append(c.Operations, *op)
 		}
 		if int64(op.Invoked) == e.known[e.last].Call {
@@ -98,7 +97,7 @@ func explainGenerally(ctx context.Context, model models.Model, operations []porc
 
 // ask decides whether operations are linearizable that begin in a state.
 func (e *generalExplainer) ask(state any, operations []porcupine.Operation) porcupine.CheckResult {
-	if e.left <= 0 || e.ctx.Err() != nil {
+	if e.left <= 0 || e.expired() {
 		return porcupine.Unknown
 	}
 	result := e.decide(state, operations, e.left)
@@ -157,7 +156,7 @@ func (e *generalExplainer) fewest(states []any) (few []porcupine.Operation, foun
 		few = slices.Clone(e.known[end-min(n, end) : end])
 		found = e.contradictory(few, states)
 	}
-	for i := 0; found && i < len(few)-1; {
+	for i := 0; found && i < len(few)-1 && e.left > 0 && !e.expired(); {
 		if fewer := slices.Delete(slices.Clone(few), i, i+1); e.contradictory(fewer, states) {
 			few = fewer
 		} else {
@@ -175,9 +174,10 @@ func (e *generalExplainer) contradictory(some []porcupine.Operation, states []an
 	for _, op := range some {
 		began = min(began, op.Call)
 	}
-	question := slices.Clone(some)
+	question, isAsked := slices.Clone(some), callsOf(some)
+	e.spend(len(e.known)/8, 0)
 	for _, op := range e.known {
-		if op.Return > began && !slices.ContainsFunc(some, func(s porcupine.Operation) bool { return s.Call == op.Call }) {
+		if op.Return > began && !isAsked[op.Call] {
 			question = append(question, unanswered(op))
 		}
 	}

@@ -7,8 +7,9 @@ import "github.com/anishathalye/porcupine"
 // last one back if none fits. Without a memory of failed attempts it soon stops
 // trying. But if there is a linearization it almost always finds one, much
 // faster than Porcupine.
-func linearizeGreedily(model porcupine.Model, operations []porcupine.Operation) bool {
+func linearizeGreedily(model porcupine.Model, operations []porcupine.Operation, a *allowance) bool {
 	l := newLinearization(operations, model.Init())
+	defer func() { a.spend(l.visits/4, 0) }() // most visits take no step of the model
 	for from := l.first(); ; {
 		end, complete := l.end()
 		if complete || l.visits > maxVisits*len(operations) {

@@ -3,6 +3,7 @@ package checkers
 import (
 	"context"
 	"fmt"
+	"math"
 	"strings"
 	"time"
 
@@ -16,12 +17,15 @@ import (
 type LinearizabilityResult struct {
 	Verdict        Verdict
 	Keys           int             // keys with at least one operation that may have taken effect
-	Undecided      []string        // if the verdict is unknown: the keys for which time ran out
+	Undecided      []string        // if the verdict is unknown: the keys for which the budget ran out
 	Counterexample *Counterexample // if the verdict is violated
 }
 
 // firstSteps is the number of steps per operation that each key gets at first.
 const firstSteps = 50
+
+// times multiplies a number of steps, without an overflow.
+func times(steps, factor int) int { return min(steps, math.MaxInt/max(factor, 1)) * factor }
 
 // Linearizable checks whether a history is linearizable with respect to a
 // model: whether, for each key, there is an order of the operations in which
@@ -37,24 +41,39 @@ const firstSteps = 50
 //
 // Linearizable panics if the model does not accept the history: see
 // [models.Model.Accepts].
+//
+// Inside a simulation use [LinearizableInSteps], whose verdict does not depend on the computer.
 func Linearizable(ctx context.Context, h *history.History, model models.Model, budget time.Duration) LinearizabilityResult {
-	if err := model.Accepts(h); err != nil {
-		panic("checkers: " + err.Error())
-	}
 	searching := ctx
 	if budget > 0 {
 		var stop context.CancelFunc
 		searching, stop = context.WithTimeout(ctx, budget)
 		defer stop()
 	}
+	return checkWithin(ctx, unlimited(searching), h, model)
+}
+
+// LinearizableInSteps is like [Linearizable], but its budget is a number of steps of work, and
+// its search remembers at most about 400 MB of states. Unless ctx ends, the same history has the same result
+// on every computer. A step is about one call of the model's Step; it counts more if
+// values or the history are long. One core takes one to ten million steps in a second.
+func LinearizableInSteps(ctx context.Context, h *history.History, model models.Model, steps int64) LinearizabilityResult {
+	return checkWithin(ctx, limited(ctx, steps), h, model)
+}
+
+// checkWithin checks a history within an allowance. Minimizing a counterexample has its own, and ends with ctx.
+func checkWithin(ctx context.Context, a *allowance, h *history.History, model models.Model) LinearizabilityResult {
+	if err := model.Accepts(h); err != nil {
+		panic("checkers: " + err.Error())
+	}
 	if model.General() {
-		return checkGenerally(ctx, searching, h, model)
+		return checkGenerally(ctx, a, h, model)
 	}
 	left := model.Porcupine.Partition(forPorcupine(h.Operations()))
 	result := LinearizabilityResult{Verdict: Holds, Keys: len(left)}
 	// One key may be extremely hard and another one easy. So each key gets a few
 	// steps, and the remaining keys get ten times as many in each further round.
-	for s, steps := newSearch(searching, model), firstSteps; len(left) > 0 && !s.expired(); steps *= 10 {
+	for s, steps := newSearch(a, model), firstSteps; len(left) > 0 && !a.expired(); steps = times(steps, 10) {
 		shortest, undecided := s.decideAll(left, steps)
 		if shortest != nil {
 			result.Verdict, result.Counterexample = Violated, minimize(ctx, model, *shortest, h.Operations())
@@ -74,7 +93,7 @@ func Linearizable(ctx context.Context, h *history.History, model models.Model, b
 // it could not decide.
 func (s *search) decideAll(keys [][]porcupine.Operation, steps int) (shortest *failure, undecided [][]porcupine.Operation) {
 	for _, operations := range keys {
-		f, result := s.decide(operations, steps*len(operations))
+		f, result := s.decide(operations, times(steps, len(operations)))
 		switch {
 		case result == porcupine.Unknown:
 			undecided = append(undecided, operations)

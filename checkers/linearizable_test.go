@@ -59,7 +59,7 @@ func TestSearchEndsAtTheDeadline(t *testing.T) {
 	const limit = 1_000_000
 	ctx, stop := context.WithTimeout(t.Context(), time.Millisecond)
 	defer stop()
-	found := newSearch(ctx, kv()).check(forPorcupine(h.Operations()), limit)
+	found := newSearch(unlimited(ctx), kv()).check(forPorcupine(h.Operations()), limit)
 	if found.result != porcupine.Unknown || found.steps == limit {
 		t.Errorf("got %+v, want unknown after fewer steps than the limit", found)
 	}
@@ -70,7 +70,7 @@ func TestNothingIsDecidedAfterTheDeadline(t *testing.T) {
 	appendWrite(h, "x")
 	ctx, stop := context.WithCancel(t.Context())
 	stop()
-	s := newSearch(ctx, kv())
+	s := newSearch(unlimited(ctx), kv())
 	if _, undecided := s.decideAll(s.model.Partition(forPorcupine(h.Operations())), firstSteps); len(undecided) != 1 {
 		t.Error("a search decided a key after its deadline")
 	}
@@ -91,7 +91,7 @@ func TestHardKeyDoesNotHideAViolation(t *testing.T) {
 func TestHardViolationsAreFoundByExaminingReads(t *testing.T) {
 	hard, found := 0, 0
 	for seed := range 40 {
-		s := newSearch(t.Context(), kv())
+		s := newSearch(unlimited(t.Context()), kv())
 		s.direct = nil
 		for _, operations := range s.model.Partition(forPorcupine(stale(seed, 300, 20*choice.Percent).Operations())) {
 			if s.check(operations, firstSteps*len(operations)).result != porcupine.Unknown {
@@ -119,7 +119,7 @@ func TestAppendsOfUnknownOutcomeAreTriedInTheOrderRead(t *testing.T) {
 		read += value
 	}
 	h := script(t, text+"20 read x\n20 ok "+read+"\n20 write x k\n20 ok\n20 append x w\n20 ok\n20 read x\n20 ok kw")
-	if found := newSearch(t.Context(), kv()).check(forPorcupine(h.Operations()), 100_000); found.result != porcupine.Ok {
+	if found := newSearch(unlimited(t.Context()), kv()).check(forPorcupine(h.Operations()), 100_000); found.result != porcupine.Ok {
 		t.Errorf("got %v after %d steps, want linearizable", found.result, found.steps)
 	}
 }
@@ -131,7 +131,7 @@ func TestFewStepsNeverGiveAWrongAnswer(t *testing.T) {
 	reads := good.Operations()
 	reads[len(reads)-1].Output = history.Output{Value: strings.Repeat("9876543210", 3), Found: true}
 	for steps := range 60 {
-		s := newSearch(t.Context(), kv())
+		s := newSearch(unlimited(t.Context()), kv())
 		if found := s.check(forPorcupine(bad.Operations()), steps); found.result == porcupine.Ok {
 			t.Fatalf("%d steps: %v is called linearizable", steps, show(bad))
 		}

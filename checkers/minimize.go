@@ -3,7 +3,6 @@ package checkers
 import (
 	"context"
 	"slices"
-	"time"
 
 	"github.com/anishathalye/porcupine"
 
@@ -23,19 +22,16 @@ type minimizer struct {
 const (
 	// minimizerSteps is enough for nearly all histories: most need a few thousand.
 	minimizerSteps = 1_000_000
-	// minimizerTime limits the real time, for values so long that a single step
-	// is slow.
-	minimizerTime = 10 * time.Second
+	// minimizerWork is the limit for values so long that a single step is slow.
+	minimizerWork = 30_000_000
 )
 
 func newMinimizer(ctx context.Context, model models.Model) *minimizer {
-	return &minimizer{newSearch(ctx, model), minimizerSteps, minimizerSteps / 10}
+	return &minimizer{newSearch(limited(ctx, minimizerWork), model), minimizerSteps, minimizerSteps / 10}
 }
 
 // minimize returns a counterexample for a failure; all is the whole history.
 func minimize(ctx context.Context, model models.Model, f failure, all []history.Operation) *Counterexample {
-	ctx, stop := context.WithTimeout(ctx, minimizerTime)
-	defer stop()
 	m := newMinimizer(ctx, model)
 	kept, at := m.firstFailure(f)
 	kept = m.reduce(kept, at)
@@ -84,12 +80,12 @@ func (m *minimizer) firstFailure(f failure) (operations []porcupine.Operation, a
 // many each time.
 func (m *minimizer) withFewReads(operations []porcupine.Operation, at int64) (few []porcupine.Operation, found bool) {
 	if few = onlyRelated(operations, at); m.fails(few) {
-		return dropUnobserved(few), true
+		return m.dropUnobserved(few), true
 	}
 	for latest := 1; ; latest *= 2 {
 		early := max(len(operations)-latest, 0)
 		if few, _ = weaken(operations, 0, early, otherReads(at)); m.fails(few) {
-			return dropUnobserved(few), true
+			return m.dropUnobserved(few), true
 		}
 		if early == 0 {
 			return nil, false
@@ -117,7 +113,7 @@ func (m *minimizer) weakenAll(kept []porcupine.Operation, may func(*porcupine.Op
 		for from := 0; from < len(kept) && m.left > 0; {
 			to := min(from+size, len(kept))
 			if weaker, changed := weaken(kept, from, to, may); changed && m.fails(weaker) {
-				kept = dropUnobserved(weaker)
+				kept = m.dropUnobserved(weaker)
 			} else {
 				from = to
 			}
@@ -128,8 +124,8 @@ func (m *minimizer) weakenAll(kept []porcupine.Operation, may func(*porcupine.Op
 
 // dropUnobserved drops the operations that no other has observed, if the rest
 // is certainly not linearizable either.
-func dropUnobserved(operations []porcupine.Operation) []porcupine.Operation {
-	if rest, equivalent := withoutUnobserved(operations); equivalent {
+func (m *minimizer) dropUnobserved(operations []porcupine.Operation) []porcupine.Operation {
+	if rest, equivalent := withoutUnobserved(operations, m.allowance); equivalent {
 		return rest
 	}
 	return operations

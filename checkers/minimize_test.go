@@ -54,7 +54,7 @@ func waste() {
 
 // Even if few steps are allowed, the operations kept are not linearizable.
 func TestMinimizerWithFewStepsIsCorrect(t *testing.T) {
-	s := newSearch(t.Context(), kv())
+	s := newSearch(unlimited(t.Context()), kv())
 	s.direct = nil
 	f, _ := s.decideAll(s.model.Partition(forPorcupine(stale(1, 100, 20*choice.Percent).Operations())), 1<<20)
 	for _, steps := range []int{0, 1, 10, 100, 300} {

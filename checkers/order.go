@@ -2,7 +2,6 @@ package checkers
 
 import (
 	"cmp"
-	"context"
 	"reflect"
 	"slices"
 
@@ -17,7 +16,7 @@ import (
 // linearizability", 2017). But it need not place operations of unknown outcome. It places
 // as few of them as lead to a state, so they do not make the search much longer.
 type orderSearch struct {
-	ctx   context.Context
+	*allowance
 	model porcupine.Model
 
 	// The current question: operations by call, and how many steps it may take.
@@ -35,8 +34,8 @@ type orderSearch struct {
 	visited []any // states, while an operation is watched
 }
 
-func newOrderSearch(ctx context.Context, model models.Model) *orderSearch {
-	return &orderSearch{ctx: ctx, model: model.Porcupine}
+func newOrderSearch(a *allowance, model models.Model) *orderSearch {
+	return &orderSearch{allowance: a, model: model.Porcupine}
 }
 
 // A deadEnd is a beginning of an order that cannot be completed.
@@ -48,6 +47,7 @@ type deadEnd struct {
 // decide decides whether operations are linearizable that begin in a state, within a
 // number of steps.
 func (s *orderSearch) decide(state any, operations []porcupine.Operation, limit int) porcupine.CheckResult {
+	s.spend(len(operations), 0)
 	operations = slices.Clone(operations)
 	slices.SortFunc(operations, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
 	s.answered, s.optional, s.equal = s.answered[:0], s.optional[:0], s.equal[:0]
@@ -78,8 +78,8 @@ func (s *orderSearch) decide(state any, operations []porcupine.Operation, limit 
 	}
 }
 
-// exhausted reports whether the question needs more steps, or time, than there are.
-func (s *orderSearch) exhausted() bool { return s.steps >= s.limit }
+// exhausted reports whether the question needs more steps than there are.
+func (s *orderSearch) exhausted() bool { return s.steps >= s.limit || s.work <= 0 }
 
 // complete reports whether the order so far, which leads to a state, can be completed.
 // All answered operations before first are placed.
@@ -126,7 +126,8 @@ func (s *orderSearch) complete(first int, state any) bool {
 // more than about 200 MB.
 func (s *orderSearch) remember(state any) {
 	const most, each = 200 << 20 / 8, 20 // words, and those besides the sets
-	if s.remembered += len(s.placed) + len(s.used) + each; s.remembered <= most {
+	if s.remembered <= most {
+		s.remembered += len(s.placed) + len(s.used) + each + sizeOf(state)/8
 		key := s.key(state)
 		s.deadEnds[key] = append(s.deadEnds[key], deadEnd{slices.Clone(s.placed), slices.Clone(s.used), state})
 	}
@@ -135,7 +136,9 @@ func (s *orderSearch) remember(state any) {
 // isDeadEnd reports whether the same operations have led to the state before, with the
 // same or fewer optional ones. Then the order so far cannot be completed either.
 func (s *orderSearch) isDeadEnd(state any) bool {
-	return slices.ContainsFunc(s.deadEnds[s.key(state)], func(d deadEnd) bool {
+	alike := s.deadEnds[s.key(state)]
+	s.spend(len(alike)/4, len(s.placed)) // comparing is cheaper than a step
+	return slices.ContainsFunc(alike, func(d deadEnd) bool {
 		return slices.Equal(d.placed, s.placed) && s.used.includes(d.used) && s.model.Equal(d.state, state)
 	})
 }
@@ -175,6 +178,7 @@ type way struct {
 // optional operations with the same input the first is used first.
 func (s *orderSearch) extend(ways []way, n int, end int64) []way {
 	from := ways[n]
+	s.spend(0, len(s.optional)) // those that are skipped take no step
 	for i := 0; i < len(s.optional) && s.optional[i].Call < end && !s.exhausted(); i++ {
 		if s.used.has(i) || s.equal[i] >= 0 && !s.used.has(s.equal[i]) {
 			continue
@@ -193,6 +197,7 @@ func (s *orderSearch) extend(ways []way, n int, end int64) []way {
 // operations than it.
 func (s *orderSearch) covers(w, other way) bool {
 	s.steps++
+	s.spend(1, 0)
 	for _, i := range w.with {
 		if !slices.Contains(other.with, i) {
 			return false
@@ -214,6 +219,7 @@ func (s *orderSearch) step(state any, op *porcupine.Operation) (fits bool, after
 		return false, state
 	}
 	fits, after = s.model.Step(state, op.Input, op.Output)
+	s.spend(1, sizeOf(state)+sizeOf(op.Output))
 	if op.Call == s.watched && fits {
 		s.fitted = true
 	} else if op.Call == s.watched {
@@ -225,6 +231,7 @@ func (s *orderSearch) step(state any, op *porcupine.Operation) (fits bool, after
 // with adds a state to others, unless it is among them or there are many.
 func (s *orderSearch) with(states []any, state any) []any {
 	const most = 1000
+	s.spend(len(states)%most, 0) // a full list is not searched
 	if len(states) == most || slices.ContainsFunc(states, func(other any) bool { return s.model.Equal(other, state) }) {
 		return states
 	}

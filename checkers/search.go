@@ -1,7 +1,6 @@
 package checkers
 
 import (
-	"context"
 	"math"
 	"slices"
 	"strings"
@@ -36,10 +35,10 @@ func directFor(model models.Model) direct {
 // limits the steps of the model that Porcupine takes, not the time, so that the
 // same history gives the same result on every machine.
 type search struct {
+	*allowance
 	direct   direct // nil if there is none for the model
 	model    porcupine.Model
 	counting porcupine.Model // model with step as its Step
-	ctx      context.Context
 	marked   []porcupine.Operation
 	texts    []string // sorted: what the operations have observed
 	hidden   any      // represents all states that no operation has observed
@@ -47,13 +46,14 @@ type search struct {
 	// The current question:
 	taken, limit int   // steps
 	exhausted    bool  // more steps were needed
+	kept, entry  int64 // bytes in the cache of Porcupine, and of its last entry
 	reached      int64 // the latest call among the operations tried
 }
 
-func newSearch(ctx context.Context, model models.Model) *search {
-	s := &search{direct: directFor(model), model: model.Porcupine, counting: model.Porcupine, ctx: ctx}
+func newSearch(a *allowance, model models.Model) *search {
+	s := &search{allowance: a, direct: directFor(model), model: model.Porcupine, counting: model.Porcupine}
 	s.counting.Partition = nil // the operations are on one key already
-	s.counting.Step = s.step
+	s.counting.Step, s.counting.Equal = s.step, s.equal
 	return s
 }
 
@@ -61,7 +61,7 @@ func newSearch(ctx context.Context, model models.Model) *search {
 // which soon ends Porcupine's search.
 func (s *search) step(state, input, output any) (bool, any) {
 	const checkTime = 1 << 10 // steps between two looks at the context
-	if s.taken%checkTime == 0 && s.expired() {
+	if s.work <= 0 || s.kept > s.memory || s.taken%checkTime == 0 && s.expired() {
 		s.limit = 0
 	}
 	if s.taken >= s.limit {
@@ -72,7 +72,26 @@ func (s *search) step(state, input, output any) (bool, any) {
 	op := input.(*porcupine.Operation)
 	s.reached = max(s.reached, op.Call)
 	fits, after := s.model.Step(state, op.Input, output)
-	return fits, s.canonical(after)
+	after = s.canonical(after)
+	s.spend(1, sizeOf(state))
+	if fits { // Porcupine remembers the state with the set of operations so far
+		const overhead = 200 // bytes of an entry and of a short state
+		bytes := len(s.marked)/8 + sizeOf(after)
+		s.spend(1, bytes)
+		s.entry = int64(overhead + bytes)
+		s.kept += s.entry
+	}
+	return fits, after
+}
+
+// equal compares the state after a step with one that Porcupine remembers.
+func (s *search) equal(a, b any) bool {
+	s.spend(1, 0)
+	same := s.model.Equal(a, b)
+	if same { // so it adds no entry
+		s.kept -= s.entry
+	}
+	return same
 }
 
 // canonical returns the state, or s.hidden if the state is a text that no
@@ -102,9 +121,6 @@ func (s *search) observe(operations []porcupine.Operation) {
 	s.hidden = history.Input{Value: last + "?"} // sorts after all texts, so it is a prefix of none
 }
 
-// expired reports whether there is no time left.
-func (s *search) expired() bool { return s.ctx.Err() != nil }
-
 // A searchResult is the answer to one question of a search.
 type searchResult struct {
 	result  porcupine.CheckResult
@@ -113,7 +129,7 @@ type searchResult struct {
 }
 
 // check decides whether operations on one key are linearizable, within a number
-// of steps and before its context ends.
+// of steps and its allowance.
 //
 // If there is no direct answer, it has to search for an order.
 // Operations of unknown outcome make this hard, because each may take effect at
@@ -124,12 +140,13 @@ func (s *search) check(operations []porcupine.Operation, steps int) searchResult
 	if s.expired() {
 		return searchResult{result: porcupine.Unknown}
 	}
+	s.pass(operations)
 	if s.direct != nil {
 		if result, _ := s.direct.decide(operations); result != porcupine.Unknown {
 			return searchResult{result: result}
 		}
 	}
-	rest, equivalent := withoutUnobserved(operations)
+	rest, equivalent := withoutUnobserved(operations, s.allowance)
 	found := s.checkAll(rest, steps)
 	if found.result == porcupine.Illegal && !equivalent {
 		return s.checkAll(operations, steps)
@@ -137,9 +154,16 @@ func (s *search) check(operations []porcupine.Operation, steps int) searchResult
 	return found
 }
 
+// pass counts the work of looking at each operation once.
+func (s *search) pass(operations []porcupine.Operation) {
+	for i := range operations {
+		s.spend(1, sizeOf(operations[i].Output))
+	}
+}
+
 // checkAll asks Porcupine, unless the greedy search finds a linearization.
 func (s *search) checkAll(operations []porcupine.Operation, steps int) searchResult {
-	if linearizeGreedily(s.model, operations) {
+	if linearizeGreedily(s.model, operations, s.allowance) {
 		return searchResult{result: porcupine.Ok}
 	}
 	s.marked = append(s.marked[:0], operations...)
@@ -147,7 +171,7 @@ func (s *search) checkAll(operations []porcupine.Operation, steps int) searchRes
 		s.marked[i].Input = &operations[i] // step needs the operation, not only its input
 	}
 	s.observe(operations)
-	s.taken, s.limit, s.exhausted, s.reached = 0, steps, false, 0
+	s.taken, s.limit, s.exhausted, s.kept, s.reached = 0, steps, false, 0, 0
 	result := porcupine.Illegal
 	if porcupine.CheckOperations(s.counting, s.marked) {
 		result = porcupine.Ok

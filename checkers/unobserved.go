@@ -21,14 +21,14 @@ import (
 // start from nothing. A proposal is observed by an operation that returns its
 // value, and an enqueue by the dequeue that returns its value. Dequeues and
 // operations on amounts may be observed by any operation.
-func withoutUnobserved(operations []porcupine.Operation) (rest []porcupine.Operation, equivalent bool) {
+func withoutUnobserved(operations []porcupine.Operation, a *allowance) (rest []porcupine.Operation, equivalent bool) {
 	if !slices.ContainsFunc(operations, func(op porcupine.Operation) bool { return !known(op.Output) }) {
 		return operations, true
 	}
 	e := evidenceOf(operations)
 	rest = make([]porcupine.Operation, 0, len(operations))
 	for i := range operations {
-		if op := &operations[i]; known(op.Output) || e.mayShow(op.Input.(history.Input)) {
+		if op := &operations[i]; known(op.Output) || a.expired() || e.mayShow(op.Input.(history.Input), a) {
 			rest = append(rest, *op)
 		}
 	}
@@ -68,17 +68,18 @@ func evidenceOf(operations []porcupine.Operation) evidence {
 }
 
 // mayShow reports whether an operation may have observed the effect of in.
-func (e *evidence) mayShow(in history.Input) bool {
+func (e *evidence) mayShow(in history.Input, a *allowance) bool {
 	switch in.F {
 	case history.Delete:
 		return e.nothing || e.appends
 	case history.Dequeue, history.Add, history.Deposit, history.Transfer:
 		return true
 	}
-	for _, text := range e.texts {
-		if strings.Contains(text, in.Value) {
-			return true
-		}
-	}
-	return false
+	searched := 0
+	shown := slices.ContainsFunc(e.texts, func(text string) bool {
+		searched += bytesPerUnit/8 + len(text)
+		return strings.Contains(text, in.Value)
+	})
+	a.spend(0, searched)
+	return shown
 }

@@ -7,7 +7,7 @@ type Verdict string
 const (
 	Holds    Verdict = "holds"
 	Violated Verdict = "violated"
-	Unknown  Verdict = "unknown" // the check ran out of time without finding a violation
+	Unknown  Verdict = "unknown" // the check found no violation, but could not decide
 )
 
 // A Violation is a property that does not hold, as a checker found it.

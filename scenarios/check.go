@@ -3,20 +3,19 @@ package scenarios
 import (
 	"fmt"
 	"strings"
-	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 )
 
-// checkTime is the real time that the check of one history may take.
-const checkTime = 10 * time.Second
+// The steps of work that the check of one history may take, and those that each operation adds.
+const checkSteps, stepsPerOperation = 30_000_000, 500
 
 // Linearizable returns a [Setup.Check] that the history of w is linearizable by a model:
 // the name of a built-in one, such as "register" or "kv", or one of your own that
-// [models.New] returned. The verdict is unknown if that can't be decided within ten
-// seconds of real time.
+// [models.New] returned. The verdict is unknown if that can't be decided within 30 million
+// steps of [checkers.LinearizableInSteps], and 500 more for each operation.
 func Linearizable[Model string | models.Model](w *sim.World, model Model) func() (checkers.Verdict, []checkers.Violation) {
 	m, own := any(model).(models.Model)
 	if !own {
@@ -26,7 +25,8 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 		*used = m
 	}
 	return func() (checkers.Verdict, []checkers.Violation) {
-		result := checkers.Linearizable(w.Context(), w.History(), m, checkTime)
+		steps := checkSteps + stepsPerOperation*int64(w.History().Len())
+		result := checkers.LinearizableInSteps(w.Context(), w.History(), m, steps)
 		return result.Verdict, result.Violations()
 	}
 }

@@ -102,7 +102,8 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 }
 
 // outOfTime is the [Result.Reason] after a check that could not decide.
-const outOfTime = "the check ran out of time: it needs less if there are fewer operations on one key, or if all written values differ"
+const outOfTime = "the check could not decide: its steps are limited, and it decides more " +
+	"if there are fewer operations on one key, or if all written values differ"
 
 // NewWorld returns an empty world with the latencies of a healthy data center, as
 // every run has it.

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/models"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -182,6 +181,6 @@ func staleness(h *history.History) Stale {
 }
 
 func linearizable(w *sim.World) checkers.Verdict {
-	model, _ := models.Find("kv")
-	return checkers.Linearizable(w.Context(), w.History(), model, 10*time.Second).Verdict
+	verdict, _ := scenarios.Linearizable(w, "kv")()
+	return verdict
 }
