@@ -32,6 +32,11 @@ type Workload struct {
 	Functions  []history.Function // drawn with equal probability; default [history.Read] and [history.Write]. A [history.Txn] reads and appends
 	Retries    int                // how often a client repeats, as a new operation, one whose outcome is unknown
 
+	// ListLength, if it is not 0, is the number of appends of transactions after which a key is replaced
+	// by a new one: x by x.2, and that by x.3. A read returns a whole list, so without a limit the
+	// history grows with the square of the number of operations.
+	ListLength int
+
 	// Failed is the error with which Store says that an operation had no effect and
 	// never will. After any other error the outcome is unknown.
 	Failed error
@@ -104,10 +109,14 @@ type clients struct {
 	recovered bool          // the faults have ended
 
 	progressed time.Duration // when a client last called Progressed
+	appends    map[int]int   // how many were drawn for each key, if lists have a limit
 }
 
 // start adds the clients to a world that has its servers.
 func (l *clients) start() {
+	if l.ListLength > 0 {
+		l.appends = make(map[int]int)
+	}
 	for i := range l.Clients {
 		l.world.Go(fmt.Sprintf("client %d", len(l.world.Clients())+1), func(p *sim.Process) {
 			c := &Client{Process: p, Number: i + 1, workload: l}
@@ -237,16 +246,30 @@ func (c *storeClient) draw(draw *choice.Stream, i int) (in history.Input, ok boo
 
 // transaction draws the steps of the client's i-th operation, a transaction: up to four reads and appends.
 func (c *storeClient) transaction(i int) history.Input {
-	draw := c.Process.Rand(fmt.Sprintf("steps of operation %d", i+1))
+	l, draw := c.workload, c.Process.Rand(fmt.Sprintf("steps of operation %d", i+1))
 	steps := make([]history.Step, 1+draw.N(4))
 	for j := range steps {
 		s := &steps[j]
-		s.Key = keyName(int(draw.N(uint64(max(c.workload.Keys, 1)))))
+		key := int(draw.N(uint64(max(l.Keys, 1))))
+		s.Key = listName(key, l.replaced(key))
 		if draw.N(2) == 1 {
 			s.F, s.Value = history.Append, fmt.Sprintf("%d.%d.%d", c.Number, i+1, j+1)
+			if l.ListLength > 0 {
+				l.appends[key]++
+			}
 		}
 	}
 	return history.Transaction(steps...)
+}
+
+// replaced returns how often the list of the key with this index was replaced by a new one.
+func (l *clients) replaced(key int) int { return l.appends[key] / max(l.ListLength, 1) }
+
+func listName(key, replaced int) string {
+	if replaced == 0 {
+		return keyName(key)
+	}
+	return keyName(key) + "." + strconv.Itoa(replaced+1)
 }
 
 // key returns the index of the key for the client's i-th operation: the one drawn or,
@@ -316,19 +339,27 @@ func (c *storeClient) readOnceMore() {
 	l := c.workload
 	keys := max(l.Keys, 1)
 	for key := (c.Number - 1) % keys; ; key += l.Clients {
-		c.await(key)
+		c.readKey(key)
 		if key+l.Clients >= keys {
 			return
 		}
 	}
 }
 
-// await reads the key with this index until it gets an answer.
-func (c *storeClient) await(key int) {
-	read := history.Input{F: history.Read, Key: c.workload.Workload.key(key)}
-	if slices.Contains(c.workload.Functions, history.Txn) {
-		read = history.Transaction(history.Step{Key: keyName(key)})
+// readKey reads the key with this index, or all the lists that it has had.
+func (c *storeClient) readKey(key int) {
+	l := c.workload
+	if !slices.Contains(l.Functions, history.Txn) {
+		c.await(history.Input{F: history.Read, Key: l.Workload.key(key)})
+		return
 	}
+	for replaced := 0; replaced <= l.replaced(key); replaced++ {
+		c.await(history.Transaction(history.Step{Key: listName(key, replaced)}))
+	}
+}
+
+// await repeats a read until it gets an answer.
+func (c *storeClient) await(read history.Input) {
 	for op := c.Invoke(read); ; {
 		asked := c.Elapsed()
 		if out, err := c.store.Do(read); err == nil {

@@ -73,6 +73,7 @@ func buildTransaction(w *sim.World, values scenarios.Values, planted string) sce
 				return client
 			},
 			Keys: values.Int("keys"), Functions: []history.Function{history.Txn}, Failed: transaction.ErrAborted, Retries: 3 + retries,
+			ListLength: listLength(values.Int("operations")),
 		},
 		Kinds:        transaction.Kinds(),
 		Points:       transaction.Points(),
@@ -81,6 +82,15 @@ func buildTransaction(w *sim.World, values scenarios.Values, planted string) sce
 		Check:        func() (checkers.Verdict, []checkers.Violation) { return c.check(level) },
 		Done:         c.idle,
 	}
+}
+
+// listLength returns the limit of the lists in a run. The keys of short runs stay the same throughout, as
+// their repro files expect.
+func listLength(operations int) int {
+	if operations <= 2000 {
+		return 0
+	}
+	return 200
 }
 
 // idle reports whether all transactions have ended, and so whether all locks are free.
