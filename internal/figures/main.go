@@ -1,6 +1,7 @@
 // Command figures measures the tables of docs.
 //
 //	go run ./internal/figures speed             benchmarks with their floors and budgets
+//	go run ./internal/figures growth            CPU time and memory of each scenario at three sizes
 //	go run ./internal/figures protocols         scenarios with their size and speed
 //	go run ./internal/figures mistakes          runs needed to find each planted mistake
 //	go run ./internal/figures strategies        the same for each search strategy
@@ -40,7 +41,7 @@ func main() {
 	maxRuns := flag.Uint64("max-runs", 20_000, "strategies: maximum number of runs per hunt")
 	processes := flag.Int("processes", 200, "repeatability: processes that run the components; machines: a quarter of those of each program")
 	hunt := flag.Duration("hunt", time.Hour, "systems: CPU time of the hunts in each, with those of earlier calls")
-	match := flag.String("match", "", "only mistakes whose ID, or programs whose name matches this regular expression")
+	match := flag.String("match", "", "only mistakes whose ID, or programs and scenarios whose name matches this regular expression")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
@@ -50,10 +51,10 @@ func main() {
 	}
 }
 
-const known = "speed, protocols, mistakes, strategies, shrinks, survival, repeatability, schedules, bubblecosts, machines, bugs or systems"
+const known = "speed, growth, protocols, mistakes, strategies, shrinks, survival, repeatability, schedules, bubblecosts, machines, bugs or systems"
 
 // selectable lists the tables with rows for each mistake or program.
-var selectable = []string{"mistakes", "strategies", "shrinks", "machines", "bugs", "systems"}
+var selectable = []string{"growth", "mistakes", "strategies", "shrinks", "machines", "bugs", "systems"}
 
 func run(ctx context.Context, tables []string, write bool, starts, count, processes int, maxRuns uint64, hunt time.Duration, match string) error {
 	if len(tables) == 0 {
@@ -65,6 +66,8 @@ func run(ctx context.Context, tables []string, write bool, starts, count, proces
 		switch name {
 		case "speed":
 			text, err = speed(ctx, count)
+		case "growth":
+			text, err = growth(ctx, match)
 		case "protocols":
 			text, err = protocols(ctx)
 		case "mistakes":
@@ -108,6 +111,8 @@ func run(ctx context.Context, tables []string, write bool, starts, count, proces
 // fileOf returns the file that contains a table.
 func fileOf(name string) string {
 	switch name {
+	case "growth":
+		return filepath.Join("docs", "speed.md")
 	case "mistakes":
 		return filepath.Join("docs", "zoo.md")
 	case "strategies":
