@@ -33,7 +33,8 @@ import (
 // lost only if it had seen all others that can have replaced it.
 //
 // There is at most one violation for each key. Siblings ignores keys with operations
-// other than read, write and delete. All written values of a key must differ. For n
+// other than read, write and delete. All written values of a key must differ: otherwise a
+// read that seems wrong has the kind "value written twice". For n
 // operations of c clients it takes about n·c² steps, if answers have few values.
 func Siblings(h *history.History, since time.Duration, lastWriterWins bool) []Violation {
 	var found []Violation
@@ -45,6 +46,11 @@ func Siblings(h *history.History, since time.Duration, lastWriterWins bool) []Vi
 		for i := range operations {
 			if op := &operations[i]; isRead(op) && op.Call >= since {
 				if c := s.check(op); c != nil {
+					if s.twice != nil { // the read may have returned the other one
+						c = siblingsCounterexample(s.twice, "value written twice", fmt.Sprintf(
+							"the reads can't be checked, because %q was written twice: want another value in each write, "+
+								"also in one that is repeated", input(s.twice).Value))
+					}
 					found = append(found, c.violation("siblings"))
 					break // others of this key are likely to have the same cause
 				}
@@ -65,6 +71,7 @@ type siblings struct {
 	writes         []siblingsWrite // and deletions, in the order of their calls
 	byValue        map[string]int  // index in writes
 	lastWriterWins bool
+	twice          *history.Operation // a write of the same value as an earlier one, or nil
 
 	// A write has seen all that the earlier ones of its client had, and those of them that were
 	// acknowledged. So the latest of each client show whether a read is wrong.
@@ -100,6 +107,9 @@ func newSiblings(operations []history.Operation, lastWriterWins bool) *siblings 
 	for i := range operations {
 		if op := &operations[i]; function(op.Input) != history.Read && op.Outcome != history.Failed {
 			if in := input(op); in.F == history.Write {
+				if _, again := s.byValue[in.Value]; again {
+					s.twice = op
+				}
 				s.byValue[in.Value] = len(s.writes)
 			}
 			if op.Outcome == history.OK {

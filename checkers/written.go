@@ -25,7 +25,7 @@ func Written(h *history.History) []Violation {
 			if !isRead(op) {
 				continue
 			}
-			if out := op.Output.(history.Output); !out.Found || w.produce(out.Value, op.Returned) {
+			if out := op.Output.(history.Output); !out.Found && out.Value == "" || w.produce(out.Value, op.Returned) {
 				continue
 			}
 			c := &Counterexample{

@@ -1,6 +1,18 @@
 package checkers
 
-import "testing"
+import (
+	"testing"
+
+	"seedbed.example/sim/history"
+)
+
+func TestWrittenChecksAValueWithoutFound(t *testing.T) {
+	h := new(history.History)
+	h.Return(h.Invoke(1, 0, history.Input{F: history.Read}), 0, history.OK, history.Output{Value: "7"})
+	if found := Written(h); len(found) != 1 {
+		t.Errorf("found %v, want the value that nobody wrote", found)
+	}
+}
 
 func TestWritten(t *testing.T) {
 	for _, c := range []struct {

@@ -417,10 +417,12 @@ func (d *database) committed() (all []int32) {
 // unschedulable returns a few transactions for which a level allows no order.
 func (g *graph) unschedulable(l Level) anomaly {
 	few := g.committed()
+	left := 2_000_000 // transactions in all questions, which would otherwise take quadratic time
 	for size := len(few) / 2; size > 0; size /= 2 {
-		for from := 0; from < len(few); {
+		for from := 0; from < len(few) && left > 0; {
 			fewer := slices.Delete(slices.Clone(few), from, min(from+size, len(few)))
-			if g.newSchedule(fewer, l.order(), l.isSerial(), 10_000).search() == checkers.Violated {
+			left -= len(fewer)
+			if g.newSchedule(fewer, l.order(), l.isSerial(), max(10_000, 10*len(fewer))).search() == checkers.Violated {
 				few = fewer
 			} else {
 				from += size
