@@ -106,6 +106,7 @@ var edits = []edit{
 
 	{file: "runtime/time.go", anchor: "		sec = bubble.now / (1000 * 1000 * 1000)\n		nsec = int32(bubble.now % (1000 * 1000 * 1000))\n",
 		instead: "		if bubble.sb.machine.on {\n			return bubble.machineNow()\n		}\n		now := bubble.sbNow()\n		sec, nsec = now/1e9, int32(now%1e9)\n"},
+	{file: "runtime/time.go", anchor: "	isChan ", before: "	sbLead int64 // see synctestBubble.lead\n"},
 	{file: "runtime/time.go", anchor: "	if when <= 0 {\n		throw(\"timer when must be positive\")\n", before: "	when = t.sbRound(when)\n"},
 
 	// A sync.Once does its work in the first test that needs it. Other tests have the same choices.
