@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"strings"
 )
@@ -143,9 +144,22 @@ func ownLine(stack []uintptr) string {
 		}
 	}
 	for _, f := range all {
-		if !strings.HasPrefix(f.File, library) && !strings.HasPrefix(f.Function, engine) && !strings.Contains(f.Function, "internal/machine.") {
+		if !inLibrary(f.File, library) && !strings.HasPrefix(f.Function, engine) && !strings.Contains(f.Function, "internal/machine.") {
 			return fmt.Sprintf("%s:%d", filepath.Base(f.File), f.Line)
 		}
 	}
 	return "an unknown place"
+}
+
+// inLibrary reports whether a file belongs to the standard library, which is in a directory. With -trimpath there is
+// none, and files begin with the paths of their packages.
+func inLibrary(file, directory string) bool {
+	if directory != "" {
+		return strings.HasPrefix(file, directory)
+	}
+	if info, ok := debug.ReadBuildInfo(); ok && strings.HasPrefix(file, info.Main.Path+"/") {
+		return false
+	}
+	first, _, _ := strings.Cut(file, "/")
+	return !strings.Contains(first, ".")
 }

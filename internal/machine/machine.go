@@ -5,10 +5,7 @@
 // program itself is not changed, but the Go runtime is: see package overlay.
 package machine
 
-import (
-	"sync"
-	"unsafe"
-)
+import "unsafe"
 
 // A System is what a program runs on. Its methods are called in a goroutine of the program, which
 // may call [Sleep], [Block] and [Leave].
@@ -75,21 +72,8 @@ var toolchain struct {
 	data      func() (from, to uintptr)
 }
 
-// Supported reports whether programs can run: whether this binary was built with the changed Go
-// runtime, on Linux.
-func Supported() bool { return connect() }
-
-// Require makes sure that programs can run. If the binary was built with an unchanged Go runtime,
-// Require builds it again and runs that in place of this one, with the same arguments.
-func Require() error {
-	if Supported() {
-		return nil
-	}
-	return restart()
-}
-
-// connect exchanges functions with the runtime.
-var connect = sync.OnceValue(func() bool {
+// answerRuntime sets the functions of toolchain that the runtime calls.
+func answerRuntime() {
 	toolchain.call = func(c [8]uintptr) (uintptr, uintptr) { return running.system.Call(c) }
 	toolchain.poll = func(operation, fd, mode int, delay int64) int { return running.system.Poll(operation, fd, mode, delay) }
 	toolchain.exit = func(code int, panicked any) { running.system.Exit(code, panicked) }
@@ -99,8 +83,7 @@ var connect = sync.OnceValue(func() bool {
 		variables.missed = true
 		running.system.Unsupported("uses a channel of another machine")
 	}
-	return greetRuntime()
-})
+}
 
 // Start returns a program without goroutines on a system, after [Require].
 func Start(seed uint64, system System) *Program {

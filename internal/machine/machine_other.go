@@ -7,9 +7,8 @@ import (
 	"runtime"
 )
 
-func greetRuntime() bool { return false }
-
-func restart() error {
+// Require returns why programs can't run on this system.
+func Require() error {
 	return fmt.Errorf("they need Linux on amd64 or arm64, for example in a container, and this is %s/%s",
 		runtime.GOOS, runtime.GOARCH)
 }

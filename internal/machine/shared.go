@@ -50,7 +50,9 @@ func holdsSharedLock() bool {
 var harmless = make(map[uintptr]bool)
 
 // exchanged are packages below shared ones with variables that programs change.
-var exchanged = []string{"flag", "seedbed.example/examples", "seedbed.example/integrations", "seedbed.example/sim/machinetest"}
+var exchanged = []string{
+	"flag", "os/user", "seedbed.example/examples", "seedbed.example/integrations", "seedbed.example/sim/machinetest",
+}
 
 // exchangedVariables are such variables of other shared packages.
 var exchangedVariables = []string{

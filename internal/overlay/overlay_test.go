@@ -11,7 +11,7 @@ import (
 
 func TestEditsFitTheToolchain(t *testing.T) {
 	cache := t.TempDir()
-	toolchain, err := find(t.Context(), ".", cache)
+	toolchain, err := find(t.Context(), ".", cache, os.Environ())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,7 +44,7 @@ func TestEditsFitTheToolchain(t *testing.T) {
 }
 
 func TestOtherSourceIsRefused(t *testing.T) {
-	toolchain, err := find(t.Context(), ".", t.TempDir())
+	toolchain, err := find(t.Context(), ".", t.TempDir(), os.Environ())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +88,7 @@ func fakeGo(t *testing.T, root, version, modules string) {
 func TestOtherVersionsAreRefused(t *testing.T) {
 	for _, version := range []string{"go1.25.4", "go1.28.0", "devel +abc"} {
 		fakeGo(t, "/go", version, "/modules")
-		_, err := find(t.Context(), ".", t.TempDir())
+		_, err := find(t.Context(), ".", t.TempDir(), os.Environ())
 		if want := version + " is not supported: use Go 1.26 or 1.27"; err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got error %v, want one with %q", err, want)
 		}
@@ -100,7 +100,7 @@ func TestDownloadedToolchainsGetAnotherPath(t *testing.T) {
 	fakeGo(t, "/modules/toolchain", "go1.27.3", "/modules")
 	cache := t.TempDir()
 	for range 2 {
-		toolchain, err := find(t.Context(), ".", cache)
+		toolchain, err := find(t.Context(), ".", cache, os.Environ())
 		if err != nil {
 			t.Fatal(err)
 		}

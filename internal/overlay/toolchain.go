@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 )
 
@@ -29,20 +30,26 @@ type Toolchain struct {
 	New     bool   // the overlay was written just now: the next build compiles the standard library
 	// Env has the settings with which the go command uses Root; nil if it does so anyway.
 	Env []string
+
+	environment environment // of the go command, besides Env
 }
 
 // Prepare returns a toolchain for the go command in dir, whose Overlay is set. It keeps files in
 // the user's cache directory.
 func Prepare(ctx context.Context, dir string) (*Toolchain, error) {
+	return PrepareWith(ctx, dir, os.Environ())
+}
+
+// PrepareWith is [Prepare] with another environment than that of the process.
+func PrepareWith(ctx context.Context, dir string, env []string) (*Toolchain, error) {
 	if runtime.GOOS != "linux" {
 		return nil, fmt.Errorf("the scheduler for Go tests needs Linux, for example in a container, not %s", runtime.GOOS)
 	}
-	cache, err := os.UserCacheDir()
+	cache, err := Cache(env)
 	if err != nil {
 		return nil, err
 	}
-	cache = filepath.Join(cache, "seedbed")
-	t, err := find(ctx, dir, cache)
+	t, err := find(ctx, dir, cache, env)
 	if err != nil {
 		return nil, err
 	}
@@ -53,15 +60,19 @@ func Prepare(ctx context.Context, dir string) (*Toolchain, error) {
 // subcommand.
 func (t *Toolchain) Command(ctx context.Context, subcommand string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, filepath.Join(t.Root, "bin", "go"), append([]string{subcommand, "-overlay=" + t.Overlay}, args...)...)
-	cmd.Env = append(os.Environ(), t.Env...)
+	cmd.Env = slices.Concat(t.environment, t.Env)
 	return cmd
 }
 
 // find returns the toolchain that the go command uses in dir. Links to toolchains that the
 // go command has downloaded are written below cache.
-func find(ctx context.Context, dir, cache string) (*Toolchain, error) {
-	cmd := exec.CommandContext(ctx, "go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS")
-	cmd.Dir = dir
+func find(ctx context.Context, dir, cache string, e environment) (*Toolchain, error) {
+	program, err := e.goCommand()
+	if err != nil {
+		return nil, err
+	}
+	cmd := exec.CommandContext(ctx, program, "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS")
+	cmd.Dir, cmd.Env = dir, e
 	output, err := cmd.Output()
 	if err != nil {
 		var exit *exec.ExitError
@@ -74,7 +85,7 @@ func find(ctx context.Context, dir, cache string) (*Toolchain, error) {
 	if err := json.Unmarshal(output, &env); err != nil {
 		return nil, fmt.Errorf("go env: %w", err)
 	}
-	t := &Toolchain{Root: env.GOROOT, Version: env.GOVERSION, Flags: env.GOFLAGS}
+	t := &Toolchain{Root: env.GOROOT, Version: env.GOVERSION, Flags: env.GOFLAGS, environment: e}
 	if _, err := fmt.Sscanf(env.GOVERSION, "go1.%d", &t.Minor); err != nil || t.Minor < oldest || t.Minor > newest {
 		return nil, fmt.Errorf("%s is not supported: use %s, for example with GOTOOLCHAIN=go1.%d.0", env.GOVERSION, supported, newest)
 	}
@@ -106,6 +117,6 @@ func (t *Toolchain) link(cache string) error {
 		}
 	}
 	t.Root = link
-	t.Env = []string{"GOROOT=" + link, "GOTOOLCHAIN=local", "PATH=" + filepath.Join(link, "bin") + string(filepath.ListSeparator) + os.Getenv("PATH")}
+	t.Env = []string{"GOROOT=" + link, "GOTOOLCHAIN=local", "PATH=" + filepath.Join(link, "bin") + string(filepath.ListSeparator) + t.environment.get("PATH")}
 	return nil
 }

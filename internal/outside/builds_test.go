@@ -1,0 +1,100 @@
+//go:build linux
+
+package outside
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+// program returns a module with the package main of testdata/program.
+func program(t *testing.T, module string) string {
+	dir := emptyDirectory(t)
+	if err := os.CopyFS(dir, os.DirFS("testdata/program")); err != nil {
+		t.Fatal(err)
+	}
+	run(t, dir, "go mod init "+module+`
+		go mod edit -require seedbed.example@v0.0.0 -replace seedbed.example=../seedbed
+		go mod tidy`, 0)
+	return dir
+}
+
+const (
+	fails   = "server .* panicked: on purpose"
+	refused = "no machines: this binary lacks .* can't be built again"
+)
+
+// A test with machines builds itself again. The new binary must be the same test, or there must be an error.
+func TestSecondBuild(t *testing.T) {
+	for name, test := range map[string]struct {
+		script string
+		code   int
+		want   string
+	}{
+		"main":               {"go test -run Fails", 1, fails},
+		"holds":              {"go test -count=1 -run Holds .", 0, "ok"},
+		"files":              {"go test -run Fails machine_test.go", 1, fails},
+		"from elsewhere":     {"dir=$PWD; cd /; go -C $dir test -run Fails .", 1, fails},
+		"exec":               {"go test -exec 'timeout 1h' -run Fails", 1, fails},
+		"changed process":    {"go test -run ChangesItsProcess", 1, fails},
+		"inherited variable": {"SEEDBED_RESTARTED=yes go test -run Fails", 1, fails},
+		"changed directory": {`mkdir away
+			echo 'package away; import "os"; func init() { os.Chdir("..") }' >away/away.go
+			echo 'package main; import ("os"; "testing"; _ "example.com/p/away")
+				func TestMain(m *testing.M) { os.Chdir("seedbed"); m.Run() }
+				func TestWhere(t *testing.T) { dir, _ := os.Getwd(); t.Error(dir) }' >where_test.go
+			go test -run 'Holds|Where'`, 1, "where_test.go:3: .*/seedbed\n"},
+
+		"linker flags": {"go test -ldflags '-s -w -X example.com/p.version=7' -run 'Holds|Version'", 1, "version 7"},
+		"unrecorded linker flags": {"CGO_ENABLED=0 GOFLAGS=\"$GOFLAGS -trimpath '-ldflags=-s -X example.com/p.version=7'\" " +
+			"go test -run 'Holds|Version'", 1, "version 7"},
+		"trimmed paths": {"CGO_ENABLED=0 go test -trimpath -ldflags=-X=example.com/p.version=7 -run 'Once|Version'", 1,
+			"(?s)can: machine_test.go:.*version 7"},
+		"tags": {`echo '//go:build extra' >tag_test.go
+			echo 'package main; func init() { version = "7" }' >>tag_test.go
+			go test -tags extra -run 'Holds|Version'`, 1, "version 7"},
+		"other go.mod": {`cp go.mod other.mod; cp go.sum other.sum; go mod edit -droprequire seedbed.example
+			go test -count=1 -modfile other.mod -run Fails .`, 1, fails},
+		"coverage": {"go test -covermode=count -coverpkg=seedbed.example/clock -coverprofile=c.out -run Holds\n" +
+			"cat c.out", 0, "mode: count\nseedbed.example/clock"},
+		"own overlay": {`echo '{"Replace": {"main_test.go": ""}}' >o.json; go test -overlay o.json -run Holds`, 1,
+			refused + ".*-overlay=o.json"},
+		"test that needs cgo": {`echo '//go:build cgo' >z_test.go
+			echo 'package main_test; import "testing"; func TestC(t *testing.T) { t.Fail() }' >>z_test.go
+			CGO_ENABLED=1 go test -run 'Holds|TestC$'`, 1, refused + ".*TestC would be left out"},
+
+		"compiled":            {"go test -c -o x; ./x -test.run Fails", 1, fails},
+		"compiled, elsewhere": {"go test -c -o x; cd ../seedbed/clock; $OLDPWD/x -test.run Holds", 1, refused},
+		"compiled, outdated": {"go test -c -o x; sed -i 's/panic(\"on/print(\"on/' machine_test.go\n" +
+			"./x -test.run Fails", 1, refused + ".*give another binary"},
+		"compiled by seedbed": {"seedbed test -c -o x; mkdir d; cd d; PATH= ../x -test.run Fails", 1, fails},
+
+		"run":       {"go run -ldflags=-X=main.version=7 . simulate -race", 0, `2020 version 7 arguments \[-race]`},
+		"run files": {"go run main.go simulate x.go", 0, `year 2020 .* \[x.go]`},
+		"built in a repository": {`git init -q; git add .; git -c user.name=a -c user.email=a@example.com commit -qm a
+			export GOFLAGS=-buildvcs=true; go build -o x; ./x simulate`, 0, "year 2020"},
+
+		"seedbed test":     {"seedbed test -run Fails", 1, fails},
+		"seedbed env":      {`eval "$(seedbed env)"; go test -count=1 -run Holds .`, 0, "ok"},
+		"seedbed stripped": {"seedbed test -count=1 -ldflags='-s -w' -run Holds .", 0, "ok"},
+		"seedbed pie":      {"seedbed test -count=1 -buildmode=pie -ldflags=-s=false -run Holds .", 0, "ok"},
+		"seedbed search": {"seedbed test -seeds 3 -run 'Holds|Plain' || true", 0,
+			"TestHolds.* it waits for a simulated machine"},
+
+		"C code":      {"CGO_ENABLED=1 seedbed test -ldflags=-s=false -run User", 1, "server calls C code"},
+		"shared Once": {"go test -run Once", 1, "server starts another program"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run(t, program(t, "example.com/p"), test.script, test.code, test.want, "!the real program runs", "!nil pointer")
+		})
+	}
+}
+
+func TestPathThatEndsLikeATest(t *testing.T) {
+	dir := program(t, "example.com/p.test")
+	run(t, dir, "go test -run Fails", 1, fails)
+	run(t, dir, "go run . simulate", 0, "year 2020")
+	write(t, filepath.Join(dir, "lib.test", "lib_test.go"), read(t, "testdata/program/machine_test.go"))
+	run(t, dir, "sed -i 's/package main_test/package lib/' lib.test/*.go; go test -run Fails ./lib.test", 1, fails)
+}

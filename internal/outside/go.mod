@@ -1,0 +1,3 @@
+module seedbed.example/internal/outside
+
+go 1.26.0

@@ -1,0 +1,44 @@
+package overlay
+
+import (
+	"errors"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// An environment is a list like [os.Environ]. A test that builds itself again needs the one with which it was
+// started: it may have changed HOME or PATH since.
+type environment []string
+
+func (e environment) get(name string) string {
+	for _, setting := range slices.Backward(e) {
+		if value, ok := strings.CutPrefix(setting, name+"="); ok {
+			return value
+		}
+	}
+	return ""
+}
+
+// goCommand returns the path of the go command.
+func (e environment) goCommand() (string, error) {
+	for _, dir := range filepath.SplitList(e.get("PATH")) {
+		if path, err := exec.LookPath(filepath.Join(dir, "go")); err == nil && filepath.IsAbs(dir) {
+			return path, nil
+		}
+	}
+	return "", errors.New("the go command is not in $PATH")
+}
+
+// Cache returns Seedbed's directory in the user's cache directory on Linux, for an environment.
+func Cache(env []string) (string, error) {
+	dir := environment(env).get("XDG_CACHE_HOME")
+	if home := environment(env).get("HOME"); dir == "" && home != "" {
+		dir = filepath.Join(home, ".cache")
+	}
+	if !filepath.IsAbs(dir) {
+		return "", errors.New("there is no cache directory: set $XDG_CACHE_HOME or $HOME to an absolute path")
+	}
+	return filepath.Join(dir, "seedbed"), nil
+}
