@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,10 +33,17 @@ var (
 // wrong inside the run, panics included, is a violation in the result.
 func (s *Scenario) Run(ctx context.Context, config Config) (*Result, error) {
 	const most = 10 // a program can disturb every run, which is a violation
+	var unsupported *Result
 	for i := 1; ; i++ {
 		result, err := s.run(ctx, config)
-		if err != nil || !result.World.Repeat() || i == most {
-			return result, err
+		if err != nil {
+			return nil, err
+		}
+		if leavesTheMachine(result) {
+			unsupported = result
+		}
+		if !result.World.Repeat() || i == most {
+			return cmp.Or(unsupported, result), nil
 		}
 	}
 }
@@ -122,6 +130,7 @@ type run struct {
 	servers  []sim.NodeID
 	clients  *clients // nil without a workload
 	injector *faults.Injector
+	core     []sim.NodeID // the servers that were healed
 }
 
 func (r *run) startClients() {
@@ -177,6 +186,9 @@ func (r *run) judge() (checkers.Verdict, []checkers.Violation) {
 	if r.setup.Check != nil && len(w.Violations()) == 0 {
 		w.CatchPanic("the check", func() { verdict, found = r.setup.Check() })
 	}
+	if verdict != checkers.Violated && len(found) == 0 && len(w.Violations()) == 0 {
+		r.awaitPrograms()
+	}
 	if seen := w.Violations(); len(seen) > 0 {
 		found := make([]checkers.Violation, len(seen))
 		for i, v := range seen {
@@ -219,6 +231,7 @@ func omitRepeatedLines(found []checkers.Violation) {
 func (r *run) recover() {
 	w, s := r.world, &r.setup
 	core := r.injector.Core(r.source, s.core(len(r.servers)))
+	r.core = core
 	r.injector.Heal(core)
 	for _, id := range r.servers {
 		if s.RestDown && !slices.Contains(core, id) {

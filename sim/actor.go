@@ -24,6 +24,7 @@ type actor struct {
 	node    Node
 	process *Process
 	program program // of a machine, or of a process that has called Run
+	lives   *lives  // of the programs of a machine
 
 	state       actorState
 	paused      bool

@@ -16,7 +16,7 @@ import (
 //
 // Each start of the machine calls main anew, with package variables as they were when the world was
 // made. What main does to them is not seen outside. The program ends when main returns. If it
-// exits with a nonzero code, it is started again after [Options.RestartAfter].
+// exits with a nonzero code, it is started again after [Options.RestartAfter]: see [World.AwaitPrograms].
 //
 // A panic that ends the program is a violation, unless the disk has returned an error since the program
 // started, or is [storage.Simulated.Corrupt]. In these cases the program is started again.

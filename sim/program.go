@@ -37,11 +37,17 @@ type linuxProgram struct {
 	thrown  any           // a panic that has to go on in the handler
 	exited  error         // why the program has ended
 	output  [3][]byte     // the last line of each descriptor
+	printed lastLines     // of all descriptors
+	orphan  bool          // it has sent a packet to a program that has ended
 	calls   []*linux.Call // that are over and can be used again
 }
 
 func newProgram(a *actor) program {
 	p := &linuxProgram{actor: a}
+	if a.lives == nil {
+		a.lives = new(lives)
+	}
+	a.lives.began, a.lives.ended = a.world.now, false
 	p.alarm = a.newTimer(func() { p.event("timer") })
 	p.random = choice.NewStream(a.world.options.Choices, "machine random", fmt.Sprintf("%s, life %d", a.name, a.incarnation))
 	p.pauses.init(a)
@@ -123,10 +129,12 @@ func (p *linuxProgram) run(what string) {
 		p.goOn()
 	}
 	if p.exited != nil {
+		p.lives.fail(failedExit{at: p.world.now, reason: p.exited, printed: p.printed, orphan: p.orphan})
 		p.kernel.Exit()
 		p.Halt(p.exited)
 	}
 	if p.ended {
+		p.lives.ended, p.lives.failures = true, 0
 		p.running.Kill()
 		p.running = nil
 		next = 0
@@ -205,7 +213,9 @@ func (p *linuxProgram) Call(c [8]uintptr) (result, errno uintptr) {
 		}
 		answer, e := p.kernel.Call(call)
 		result, errno = answer, uintptr(e)
-		p.failed = p.failed || e == syscall.EIO || e == syscall.ENOSPC
+		if e == syscall.EIO || e == syscall.ENOSPC {
+			p.failed, p.lives.diskFailed = true, true
+		}
 		if !call.Repeatable() {
 			answer = 0
 		}
@@ -281,7 +291,10 @@ func (p *linuxProgram) Unsupported(what string) {
 }
 
 // Send implements [linux.Host].
-func (p *linuxProgram) Send(to int, packet any) { p.actor.Send(NodeID(to), packet) }
+func (p *linuxProgram) Send(to int, packet any) {
+	p.actor.Send(NodeID(to), packet)
+	p.orphan = p.orphan || p.world.gone(NodeID(to))
+}
 
 // NewTimer implements [linux.Host].
 func (p *linuxProgram) NewTimer(f func()) tcp.Timer {
@@ -309,6 +322,7 @@ func (p *linuxProgram) Output(descriptor int, text []byte) {
 	for _, c := range text {
 		if c == '\n' {
 			p.Log("%s", *line)
+			p.printed.add(*line)
 			*line = (*line)[:0]
 		} else {
 			*line = append(*line, c)

@@ -171,7 +171,7 @@ func (in *Injector) Injected() map[string]int { return in.counts }
 
 // Heal ends all faults, and no other faults of the plan begin. Only nodes
 // outside core that are down, paused or cut off stay so for the rest of the
-// run.
+// run, or until a later call has them in its core.
 func (in *Injector) Heal(core []sim.NodeID) {
 	in.healed = true
 	in.world.EndDelays(0)
@@ -194,13 +194,13 @@ func (in *Injector) Heal(core []sim.NodeID) {
 	for _, a := range in.active {
 		a.heal()
 	}
-	in.active = nil
-	in.cut(lasting)
+	in.active = []*activeFault{{heal: in.cut(lasting)}}
 	for _, node := range down {
 		in.world.Crash(node) // the end of its fault has restarted it
 	}
 	for _, node := range paused {
 		in.world.Pause(node)
+		in.active = append(in.active, &activeFault{heal: func() { in.world.Resume(node) }})
 	}
 	for _, node := range core {
 		in.world.Restart(node)

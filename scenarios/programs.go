@@ -1,0 +1,28 @@
+package scenarios
+
+import (
+	"slices"
+
+	"seedbed.example/checkers"
+)
+
+// awaitPrograms reports a program that exits with an error at every start, even if no client needs it. It may wait
+// for any other server, so all of them are healed first.
+func (r *run) awaitPrograms() {
+	if len(r.injector.DamagedDisks()) > 0 {
+		return // a program is right to refuse damaged data
+	}
+	if r.setup.Heal != nil && len(r.core) < len(r.servers) {
+		return // what Build has imposed on the other servers remains
+	}
+	r.world.AwaitPrograms(r.setup.Bound, func() { r.injector.Heal(r.servers) })
+}
+
+// leavesTheMachine reports whether a program has called C code or started another program. That counts even in a run
+// that must be repeated: the program was stopped there, and if that was in a sync.Once that runs share, it blocks
+// without a word in the next.
+func leavesTheMachine(r *Result) bool {
+	return slices.ContainsFunc(r.Violations, func(v checkers.Violation) bool {
+		return v.Checker == "unsupported" && (v.Kind == "calls C code" || v.Kind == "starts another program")
+	})
+}
