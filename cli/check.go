@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bufio"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -31,7 +30,8 @@ type checkObject struct {
 	Violations  []checkers.Violation `json:"violations"`
 	Operations  int                  `json:"operations"`
 	Keys        int                  `json:"keys"`
-	Undecided   []string             `json:"undecided"` // keys for which time ran out
+	Undecided   []string             `json:"undecided"`        // keys for which time ran out
+	Reason      string               `json:"reason,omitempty"` // why the verdict is unknown
 	WallSeconds float64              `json:"wallSeconds"`
 	Error       string               `json:"error,omitempty"` // a file that could not be written
 }
@@ -79,7 +79,14 @@ lines (see the documentation of package history). FILE - is standard input.`,
 			if err != nil {
 				return err
 			}
-			j := judge(c.Context(), recording.History, model, want, budget)
+			if model.ID != "transactions" && want != isolation.StrictSerializable { // which is linearizability
+				return fmt.Errorf("--level %s is for transactions: a history of the model %s is checked for linearizability",
+					level, model.ID)
+			}
+			j, err := judgeRecording(c.Context(), recording, model, want, budget)
+			if err != nil {
+				return fmt.Errorf("%s: %w", args[0], err)
+			}
 			wall := time.Since(began)
 			unwritten := writeOutput("--html", &outputs.html, func(w io.Writer) error { return page.WriteHistory(w, recording.History, model) })
 			a.exitWith(j.verdict)
@@ -88,6 +95,7 @@ lines (see the documentation of package history). FILE - is standard input.`,
 					File: args[0], Input: recording.Format, Model: model.ID, Level: j.level, Strongest: j.strongest, Verdict: j.verdict,
 					Violations: emptyNotNull(j.violations), Operations: recording.History.Len(),
 					Keys: j.keys, Undecided: emptyNotNull(j.undecided), WallSeconds: wall.Seconds(), Error: errorText(unwritten),
+					Reason: j.reason(),
 				})
 				return unwritten
 			}
@@ -104,42 +112,6 @@ lines (see the documentation of package history). FILE - is standard input.`,
 	c.Flags().StringVar(&outputs.html, "html", "", "write a page to `FILE` that shows the operations on a timeline")
 	c.Flags().DurationVar(&budget, "budget", time.Minute, "stop with the verdict unknown after a real `DURATION`; 0 for no limit")
 	return c
-}
-
-// A judgement is the result of checking a history.
-type judgement struct {
-	verdict    checkers.Verdict
-	violations []checkers.Violation
-	keys       int
-	undecided  []string
-	level      string
-	strongest  []string
-	summary    string
-}
-
-// judge checks transactions for an isolation level, and other operations for linearizability.
-func judge(ctx context.Context, h *history.History, model models.Model, want isolation.Level, budget time.Duration) judgement {
-	linearizable := func() judgement {
-		r := checkers.Linearizable(ctx, h, model, budget)
-		return judgement{verdict: r.Verdict, violations: r.Violations(), keys: r.Keys, undecided: r.Undecided, summary: r.String()}
-	}
-	if model.ID != "transactions" {
-		return linearizable()
-	}
-	r := isolation.Judge(h)
-	j := judgement{verdict: r.Verdict(want), violations: r.Violations(want), keys: len(models.Partition(h)), summary: r.String()}
-	strongest := r.Strongest()
-	if j.verdict == checkers.Unknown { // linearizability of the whole database is to be strict serializable
-		l := linearizable()
-		if l.verdict == checkers.Holds {
-			strongest = []isolation.Level{isolation.StrictSerializable}
-		}
-		if l.verdict == checkers.Holds || l.verdict == checkers.Violated && want == isolation.StrictSerializable {
-			j = l
-		}
-	}
-	j.level, j.strongest = want.String(), each(strongest, isolation.Level.String)
-	return j
 }
 
 func levelNamed(name string) (isolation.Level, error) {

@@ -132,9 +132,14 @@
 // the one named KEY. Values may be numbers, strings or keywords and are kept as
 // written: 1 and "1" differ. The value of a call to read is ignored. Outcome :info
 // is read as Unknown, and :fail as Failed. In the older logs, :fail of a :cas with its two values means
-// that another value was found; it is read as OK and not applied. Events of
-// processes that are not numbers, such as :nemesis, are ignored. The order of
-// lines is the order of events. Times that are missing are 0.
+// that another value was found; it is read as OK and not applied.
+//
+// A process is a number. Only the events of :nemesis are ignored.
+//
+// The order of lines is the order of events. Times that are missing are 0. Times
+// may go back a little, as Jepsen's do: see [Recording.ByTime]. It is an error if
+// the time of a process goes back, if times and lines put two operations in opposite
+// orders, or if the :index of an event without a time goes back.
 //
 // Porcupine's key-value logs have the functions :get, :put and :append.
 package history

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strconv"
@@ -15,6 +16,8 @@ type ednEvent struct {
 	key    *ednValue // nil if it has none
 	value  ednValue  // nil if it has none
 	at     time.Duration
+	timed  bool  // it has a time
+	index  int64 // negative if it has none
 }
 
 // An ednFormat describes how events are written in EDN.
@@ -31,6 +34,7 @@ type ednFormat struct {
 // decodeEDN reads a sequence of maps, or a vector or list of them.
 func decodeEDN(r io.Reader, format ednFormat) (*Recording, error) {
 	reader, rec := newEDNReader(r), newRecorder()
+	var events order
 	closing, err := reader.enter()
 	if err != nil && err != io.EOF {
 		return nil, err
@@ -42,14 +46,20 @@ func decodeEDN(r io.Reader, format ednFormat) (*Recording, error) {
 			if rec.history.Len() > 0 {
 				model = format.model(rec.history.operations[0].Input.(Input).F)
 			}
-			return rec.recording(format.format, model, reader.line)
+			recording, err := rec.recording(format.format, model, reader.line)
+			if err == nil {
+				recording.ByTime = events.byTime(recording.History)
+			}
+			return recording, err
 		}
 		if err != nil {
 			return nil, err
 		}
-		event, ofClient, err := readEvent(v)
+		event, ofClient, err := readEvent(v, format)
 		if err == nil && ofClient {
-			err = rec.takeEDN(format, event)
+			if err = rec.takeEDN(format, event); err == nil {
+				err = events.add(event, v.line)
+			}
 		}
 		if err != nil {
 			return nil, &LineError{v.line, err}
@@ -92,9 +102,8 @@ func (r *ednReader) element(closing byte) (ednValue, error) {
 	return ednValue{}, err
 }
 
-// readEvent reads a map, and reports whether it is the event of a client, whose
-// process is a number.
-func readEvent(v ednValue) (e ednEvent, ofClient bool, err error) {
+// readEvent reads a map, and reports whether it is the event of a client, not of the nemesis.
+func readEvent(v ednValue, format ednFormat) (e ednEvent, ofClient bool, err error) {
 	if v.kind != ednMap {
 		return e, false, fmt.Errorf("%s: want a map, such as {:process 0, :type :invoke, :f :read, :value nil}", excerpt(v.String()))
 	}
@@ -106,19 +115,23 @@ func readEvent(v ednValue) (e ednEvent, ofClient bool, err error) {
 		}
 		fields[name] = v.items[i+1]
 	}
-	if e.client, ofClient, err = readProcess(fields[":process"]); err != nil || !ofClient {
+	e.kind, e.f, e.value = fields[":type"].String(), fields[":f"].String(), fields[":value"]
+	if fields[":process"].String() == nemesis {
+		return e, false, checkNemesis(e.kind, e.f, format.function)
+	}
+	if e.client, err = readProcess(fields[":process"]); err != nil {
 		return e, false, err
 	}
-	if at, ok := fields[":time"]; ok {
-		if e.at, err = readTime(at); err != nil {
-			return e, false, err
-		}
+	if e.at, e.timed, err = readTime(fields[":time"]); err != nil {
+		return e, false, err
 	}
-	e.f, e.value = fields[":f"].String(), fields[":value"]
+	if e.index, err = strconv.ParseInt(fields[":index"].text, 10, 64); err != nil {
+		e.index = -1
+	}
 	if key, ok := fields[":key"]; ok {
 		e.key = &key
 	}
-	switch e.kind = fields[":type"].String(); e.kind {
+	switch e.kind {
 	case ":invoke", ":ok", ":fail", ":info":
 		return e, true, nil
 	default:
@@ -126,28 +139,36 @@ func readEvent(v ednValue) (e ednEvent, ofClient bool, err error) {
 	}
 }
 
-func readProcess(v ednValue) (client int, ofClient bool, err error) {
-	if v.kind == ednKeyword {
-		return 0, false, nil
+// nemesis is the process that injects Jepsen's faults. Only its events are passed over.
+const nemesis = ":nemesis"
+
+// checkNemesis returns an error if an event of the nemesis is part of an operation on the data.
+func checkNemesis(kind, f string, function func(string) (Function, error)) error {
+	if _, err := function(f); err == nil && kind != ":info" {
+		return fmt.Errorf("%s %s of the nemesis: want a number as the process of an operation", excerpt(kind), f)
 	}
-	client, err = strconv.Atoi(v.text)
-	if v.kind != ednNumber || err != nil {
-		return 0, false, fmt.Errorf(":process %s: want a number, or a keyword such as :nemesis", excerpt(v.String()))
-	}
-	return client, true, nil
+	return nil
 }
 
-// readTime returns the time of an event; 0 if it is nil or negative, as Jepsen writes
-// times that are missing.
-func readTime(v ednValue) (time.Duration, error) {
+func readProcess(v ednValue) (int, error) {
+	client, err := strconv.Atoi(v.text)
+	if v.kind != ednNumber || err != nil {
+		return 0, fmt.Errorf(":process %s: want a number, or :nemesis", excerpt(v.String()))
+	}
+	return client, nil
+}
+
+// readTime returns the time of an event, and whether it has one. Jepsen writes nil or a
+// negative number for a time that is missing.
+func readTime(v ednValue) (time.Duration, bool, error) {
 	if v.isNil() {
-		return 0, nil
+		return 0, false, nil
 	}
 	ns, err := strconv.ParseInt(v.text, 10, 64)
 	if v.kind != ednNumber || err != nil {
-		return 0, fmt.Errorf(":time %s: want whole nanoseconds", excerpt(v.String()))
+		return 0, false, fmt.Errorf(":time %s: want whole nanoseconds", excerpt(v.String()))
 	}
-	return max(0, time.Duration(ns)), nil
+	return max(0, time.Duration(ns)), ns >= 0, nil
 }
 
 // takeEDN adds an event to the history. Only an :ok must repeat the value of its call, or
@@ -161,6 +182,12 @@ func (r *recorder) takeEDN(format ednFormat, e ednEvent) error {
 		in, err := format.input(f, e)
 		if err != nil {
 			return err
+		}
+		if format.format == JepsenEDN && e.key != nil && in.Key == "" {
+			// The operations on all these objects would be taken for those on one.
+			if r.unusedKey = cmp.Or(r.unusedKey, e.key.String()); r.unusedKey != e.key.String() {
+				return fmt.Errorf(":key %s: want the key in the value, as in :value [KEY VALUE]", excerpt(e.key.String()))
+			}
 		}
 		return r.invoke(e.client, e.at, in)
 	}

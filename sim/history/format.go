@@ -26,6 +26,10 @@ type Recording struct {
 	Format  Format
 	Model   string // ID of the model to check it with; "" if the file has none
 	History *History
+
+	// ByTime is nil unless the times of the events contradict the order of the lines. Then it has the
+	// same operations in the order of the times. A verdict is certain only if both histories have it.
+	ByTime *History
 }
 
 // Decode reads a history until the end of r. If the file is invalid or

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -15,8 +16,8 @@ const jepsenLogger = "jepsen.util"
 //
 //	INFO  jepsen.util - PROCESS TYPE FUNCTION VALUE
 //
-// separated by spaces or tabs. Lines of other loggers, and processes that are
-// not numbers, are ignored. If a cas fails and repeats its values, it found
+// separated by spaces or tabs. The nemesis, and lines of other loggers that
+// are no operations, are ignored. If a cas fails and repeats its values, it found
 // another value, which is an answer. Other operations that fail did not take
 // effect.
 func decodeJepsenLog(r io.Reader) (*Recording, error) {
@@ -36,19 +37,25 @@ func (r *recorder) jepsenLine(text string) error {
 	if len(fields) < 3 || fields[2] != "-" {
 		return fmt.Errorf("%s: want INFO  jepsen.util - PROCESS TYPE FUNCTION VALUE", excerpt(text))
 	}
-	if fields[1] != jepsenLogger {
-		return nil
-	}
+	logger := fields[1]
 	fields = fields[3:]
-	if len(fields) > 0 && strings.HasPrefix(fields[0], ":") {
-		return nil // the nemesis
+	switch {
+	case len(fields) > 2 && fields[0] == nemesis:
+		return checkNemesis(fields[1], fields[2], registerFunction)
+	case len(fields) > 0 && fields[0] == nemesis:
+		return nil
+	case logger == jepsenLogger:
+	case len(fields) > 2 && slices.Contains([]string{":invoke", ":ok", ":fail", ":info"}, fields[1]):
+		return fmt.Errorf("an operation of the logger %s: want all of them from %s", excerpt(logger), jepsenLogger)
+	default:
+		return nil
 	}
 	if len(fields) < 4 {
 		return fmt.Errorf("%s: want PROCESS TYPE FUNCTION VALUE after the dash", excerpt(text))
 	}
 	client, err := strconv.Atoi(fields[0])
 	if err != nil {
-		return fmt.Errorf("process %s: want a number", excerpt(fields[0]))
+		return fmt.Errorf("process %s: want a number, or :nemesis", excerpt(fields[0]))
 	}
 	f, err := registerFunction(fields[2])
 	if err != nil {

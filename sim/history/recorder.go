@@ -11,6 +11,8 @@ import (
 type recorder struct {
 	history History
 	open    map[int]ID // the current operation of each client; nothing ranges over it
+
+	unusedKey string // the first :key in a format that has its keys elsewhere
 }
 
 func newRecorder() *recorder { return &recorder{open: make(map[int]ID)} }
