@@ -36,7 +36,8 @@ such as ./consensus. It is then checked with go test.
 
 Ctrl-C stops the command and prints the results so far.
 
-Exit codes: 0 all runs were the same, 1 runs differ, 2 error, 3 interrupted.`,
+Exit codes: 0 all runs were the same, 1 runs differ, 2 error, 3 interrupted, or
+the tests failed for another reason.`,
 		Example: `  seedbed doctor raft
   seedbed doctor raft --seeds 1000 --faults chaos
   seedbed doctor ./consensus`,

@@ -2,6 +2,7 @@ package doctor
 
 import (
 	"context"
+	"fmt"
 	"os/exec"
 
 	"seedbed.example/internal/explore"
@@ -103,9 +104,11 @@ func (e Examination) compareProcesses(ctx context.Context, report *Report, first
 			config.Seed = *different
 			report.Finding, err = e.examine(ctx, config, "in another process "+c.String(), 0, nil, nil)
 			return err
-		case done == e.Seeds:
-			report.Processes = append(report.Processes, c)
+		case done != e.Seeds:
+			return fmt.Errorf("another process %v reported %d of %d runs: a scenario must not exit, "+
+				"nor print lines without a newline", c, done, e.Seeds)
 		}
+		report.Processes = append(report.Processes, c)
 	}
 	return nil
 }

@@ -67,6 +67,15 @@ func examine(t *testing.T, e doctor.Examination) *doctor.Report {
 	return report
 }
 
+func TestProcessThatReportsNoRunsIsAnError(t *testing.T) {
+	p := allPlanted[0]
+	silent := func(ctx context.Context, _ doctor.Batch) *exec.Cmd { return pretending("nothing")(ctx) }
+	_, err := doctor.Examination{Scenario: p.scenario(p.right), Seeds: 2, Command: silent}.Run(t.Context())
+	if err == nil || !strings.Contains(err.Error(), "reported 0 of 2 runs") {
+		t.Errorf("got error %v, want one about the missing runs", err)
+	}
+}
+
 func TestNondeterminismIsFoundWithItsCause(t *testing.T) {
 	for _, p := range allPlanted {
 		t.Run(p.name, func(t *testing.T) {

@@ -72,12 +72,12 @@ type Mismatch struct {
 	Cause      Cause         `json:"cause"`
 }
 
-// Verdict returns whether the tests are deterministic.
+// Verdict returns whether the tests are deterministic. It is unknown if they fail without a [Finding].
 func (r *TestsReport) Verdict() checkers.Verdict {
 	switch {
-	case r.Failed != nil || r.Mismatch != nil:
+	case r.Mismatch != nil, r.Failed != nil && strings.Contains(r.Failed.Output, findingPhrase):
 		return checkers.Violated
-	case r.Interrupted:
+	case r.Interrupted, r.Failed != nil:
 		return checkers.Unknown
 	default:
 		return checkers.Holds

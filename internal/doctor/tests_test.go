@@ -85,8 +85,11 @@ func TestTestsWithDifferentRunsInProcesses(t *testing.T) {
 func TestTestsThatFail(t *testing.T) {
 	report := examineTests(t, "failure")
 	want := &doctor.Failed{Conditions: doctor.Conditions{Threads: 2}, Output: "checking 3 seeds\n"}
-	if diff := cmp.Diff(want, report.Failed); diff != "" || report.Verdict() != checkers.Violated {
-		t.Errorf("%v (-want +got):\n%s", report.Verdict(), diff)
+	if diff := cmp.Diff(want, report.Failed); diff != "" || report.Verdict() != checkers.Unknown {
+		t.Fatalf("%v (-want +got):\n%s", report.Verdict(), diff)
+	}
+	if report.Failed.Output += new(doctor.Finding).String(); report.Verdict() != checkers.Violated {
+		t.Errorf("with a finding: %v, want violated", report.Verdict())
 	}
 }
 
