@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -16,82 +19,159 @@ import (
 	"seedbed.example/internal/schedules"
 )
 
-// searchTests is the command with which go test runs each test binary in a search.
+// searchTests is the command that runs each test binary in a search, and otherwise those with saved
+// schedules. Its arguments are the first seed, the number of seeds, which is 0 if there is no search,
+// and the binary with its arguments.
 const searchTests = "search-tests"
 
 // showProgress is an environment variable for this command. Go test passes on only what it
 // prints, so it shows its progress directly on the terminal.
 const showProgress = "SEEDBED_PROGRESS"
 
-// startDirectory is another one. It has the directory of the command test, since go test runs
-// this command in that of a package.
-const startDirectory = "SEEDBED_DIRECTORY"
-
 func (a *app) searchTestsCommand() *cobra.Command {
-	return &cobra.Command{Use: searchTests, Hidden: true, DisableFlagParsing: true, RunE: func(c *cobra.Command, args []string) error {
-		if len(args) < 3 {
-			return fmt.Errorf("%s is for the command test", searchTests)
-		}
-		from, _ := strconv.ParseUint(args[0], 10, 64)
-		seeds, _ := strconv.ParseUint(args[1], 10, 64)
-		flags := slices.DeleteFunc(args[3:], func(arg string) bool { return arg == "-test.v=true" })
-		s := schedules.Search{Binary: &schedules.Binary{Path: args[2], Args: flags}, From: from, Seeds: seeds}
-		if terminal, err := os.OpenFile("/dev/tty", os.O_WRONLY, 0); err == nil && os.Getenv(showProgress) != "" {
-			defer terminal.Close()
-			defer fmt.Fprint(terminal, "\r\x1b[K")
-			s.Progress = func(runs uint64) { fmt.Fprintf(terminal, "\r%s without a failure", countOf(runs, "run")) }
-		}
-		report, err := s.Run(c.Context())
-		if err != nil {
-			return err
-		}
-		return a.printSearch(report)
-	}}
+	return &cobra.Command{Use: searchTests, Hidden: true, DisableFlagParsing: true, RunE: a.testPackage}
 }
 
-func (a *app) printSearch(r *schedules.Report) error {
-	for _, name := range slices.Sorted(maps.Keys(r.Excluded)) {
-		fmt.Fprintf(a.out, "%s is left out: %s\n", name, r.Excluded[name])
-	}
-	f := r.Failure
-	switch {
-	case f == nil && r.Tests > 0:
-		fmt.Fprintf(a.out, "No failure in %s of %s.\n", countOf(r.Runs, "run"), countOf(uint64(r.Tests), "test"))
-		return nil
-	case f == nil && len(r.Excluded) == 0:
-		fmt.Fprintln(a.out, "no tests to run")
-		return nil
-	case f == nil:
-		a.code = exitUnknown
-		return errors.New("no test is left")
-	}
-	a.code = exitViolated
-	fmt.Fprintf(a.out, "%s\n\n", firstLines(f.Output))
-	switch {
-	case len(f.Schedule.Choices) == 0:
-		fmt.Fprintf(a.out, "%s fails if no goroutine is delayed: the one that has waited longest runs first.\n", f.Test)
-	default:
-		fmt.Fprintf(a.out, "%s fails if:\n", f.Test)
-	}
-	for _, choice := range f.Schedule.Choices {
-		fmt.Fprintf(a.out, "  %s\n", choice.Text)
-	}
-	fmt.Fprintf(a.out, "\nFound with seed %d in %s and %v; shrunk from %s in %v.\n", f.Seed, countOf(r.Runs, "run"),
-		r.Took.Round(time.Millisecond), countOf(uint64(f.Before), "choice"), f.Took.Round(time.Millisecond))
-	path := filepath.Join("testdata", "seedbed", f.Test, fmt.Sprintf("%d.schedule", f.Seed))
-	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+// A packageTest is the run of the tests of one package, in its directory.
+type packageTest struct {
+	packageResult
+	out     io.Writer
+	session *testSession
+	binary  *schedules.Binary
+	saved   schedules.Saved
+}
+
+func (a *app) testPackage(c *cobra.Command, args []string) error {
+	session, err := joinTestSession()
+	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(path, []byte(f.Schedule.Format()), 0o666); err != nil {
+	if len(args) < 3 {
+		return fmt.Errorf("%s is for the command test", searchTests)
+	}
+	from, _ := strconv.ParseUint(args[0], 10, 64)
+	seeds, _ := strconv.ParseUint(args[1], 10, 64)
+	// Without the log of the files that the tests have used, go test does not cache their result.
+	flags := slices.DeleteFunc(slices.Clone(args[3:]), func(arg string) bool {
+		return strings.HasPrefix(arg, "-test.testlogfile=")
+	})
+	p := &packageTest{out: a.out, session: session, binary: &schedules.Binary{Path: args[2], Args: flags}}
+	p.saved.Paths = schedules.FindSaved()
+	if p.Package, err = packageOf(args[2]); err != nil {
 		return err
 	}
-	if absolute, err := filepath.Abs(path); err == nil {
-		if relative, err := filepath.Rel(os.Getenv(startDirectory), absolute); err == nil {
-			path = relative
+	if p.saved.Directory, err = os.MkdirTemp(session.directory, ""); err != nil {
+		return err
+	}
+	if seeds == 0 {
+		err = p.run(c.Context())
+	} else {
+		err = p.search(c.Context(), from, seeds)
+	}
+	if err == nil && p.binary.Flag("list") == "" {
+		err = p.judgeSaved(c.Context())
+	}
+	if c.Context().Err() != nil {
+		p.note(exitUnknown, "%s: interrupted before there was a result", p.Package)
+	} else if err != nil {
+		p.note(exitError, "%s: %v", p.Package, err)
+	}
+	if p.Code == exitViolated {
+		a.code = exitViolated
+	}
+	return storeJSON(filepath.Join(p.saved.Directory, resultFile), p.packageResult)
+}
+
+// graver returns the exit code that says more. A failure is certain, whatever else has gone wrong.
+func graver(a, b int) int {
+	order := []int{exitHolds, exitUnknown, exitError, exitViolated}
+	return order[max(slices.Index(order, a), slices.Index(order, b))]
+}
+
+// note adds a message for the end of the output, and the exit code that it calls for.
+func (p *packageTest) note(code int, format string, args ...any) {
+	p.Code, p.Notes = graver(p.Code, code), append(p.Notes, fmt.Sprintf(format, args...))
+}
+
+// run runs the tests as go test does.
+func (p *packageTest) run(ctx context.Context) error {
+	err := p.saved.Run(ctx, p.binary, p.out)
+	var exit *exec.ExitError
+	if errors.As(err, &exit) && ctx.Err() == nil {
+		p.Code = exitViolated
+		if !exit.Exited() {
+			fmt.Fprintln(p.out, exit)
+		}
+		return nil
+	}
+	return err
+}
+
+// search searches the tests, and then runs them as go test does.
+func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
+	s := schedules.Search{Binary: p.binary, From: from, Seeds: seeds}
+	show := func(string) {}
+	if terminal, err := os.OpenFile("/dev/tty", os.O_WRONLY, 0); err == nil && os.Getenv(showProgress) != "" {
+		defer terminal.Close()
+		show = func(text string) { fmt.Fprint(terminal, "\r\x1b[K", text) }
+	}
+	s.Progress = func(runs uint64) { show(countOf(runs, "run") + " without a failure") }
+	r, err := s.Run(ctx)
+	if show(""); err != nil {
+		return err
+	}
+	if r.Failure != nil {
+		if err := p.failed(r, ""); err != nil {
+			p.note(exitError, "%s: the schedule was not saved: %v", r.Failure.Test, err)
 		}
 	}
-	fmt.Fprintf(a.out, "Saved: %s (%s test runs it first from now on)\n", path, programName())
+	show("running the tests once as go test does")
+	err = p.binary.Plain(ctx, r, &p.saved, p.session.Timeout)
+	if show(""); err != nil {
+		return err
+	}
+	p.printSearch(r)
 	return nil
+}
+
+func (p *packageTest) printSearch(r *schedules.Report) {
+	p.Searched, p.LeftOut = r.Tests, len(r.Excluded)
+	for _, name := range slices.Sorted(maps.Keys(r.Excluded)) {
+		p.Code = graver(p.Code, exitUnknown)
+		fmt.Fprintf(p.out, "%s is left out: %s\n", name, r.Excluded[name])
+		if output := strings.TrimSpace(r.Outputs[name]); output != "" {
+			fmt.Fprintf(p.out, "    %s\n", strings.ReplaceAll(firstLines(output), "\n", "\n    "))
+		}
+	}
+	switch {
+	case r.Plain != "":
+		p.Code = exitViolated
+		fmt.Fprintf(p.out, "%s\nThis fails without a search, when the tests run as with go test.\n", r.Plain)
+	case r.Failure != nil:
+	case r.Tests > 0:
+		fmt.Fprintf(p.out, "No failure in %s of %s.\n", countOf(r.Runs, "run"), countOf(uint64(r.Tests), "test"))
+	case len(r.Excluded) == 0:
+		fmt.Fprintln(p.out, "testing: warning: no tests to run") // go test looks for this line
+	}
+}
+
+// failed prints the failure that a search has found, and saves it: see [packageTest.save].
+func (p *packageTest) failed(r *schedules.Report, path string) error {
+	f := r.Failure
+	p.Code = exitViolated
+	fmt.Fprintf(p.out, "%s\n\n", firstLines(f.Output))
+	switch {
+	case len(f.Schedule.Choices) == 0:
+		fmt.Fprintf(p.out, "%s fails if no goroutine is delayed: the one that has waited longest runs first.\n", f.Test)
+	default:
+		fmt.Fprintf(p.out, "%s fails if:\n", f.Test)
+	}
+	for _, choice := range f.Schedule.Choices {
+		fmt.Fprintf(p.out, "  %s\n", choice.Text)
+	}
+	fmt.Fprintf(p.out, "\nFound with seed %d in %s and %v; shrunk from %s in %v.\n", f.Seed, countOf(r.Runs, "run"),
+		r.Took.Round(time.Millisecond), countOf(uint64(f.Before), "choice"), f.Took.Round(time.Millisecond))
+	return p.save(f, path)
 }
 
 // firstLines returns the beginning of a test's output, from the failure on if the output is long.

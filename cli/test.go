@@ -4,14 +4,15 @@ import (
 	"bufio"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/overlay"
+	"seedbed.example/internal/schedules"
 )
 
 // testCommand is go test with goroutines whose order a seed decides.
@@ -26,7 +27,11 @@ each run has the next seed.
 With -seeds it searches for an order in which a test fails, in that many runs of
 each test. Tests that were not written for a bubble run in one if they can. It
 then finds the few places where a goroutine must wait for the test to fail, and
-saves them in testdata/seedbed. From then on the test runs with them first.`,
+saves them in testdata/seedbed. From then on the test runs with them first.
+After the search, all tests run once as they do with go test.
+
+Exit codes: 0 the tests pass, 1 a test fails or does not compile, 2 error,
+3 unknown: a test was not searched, or a saved schedule no longer applies.`,
 		Example: `  seedbed test ./...
   SEEDBED_SEED=17 seedbed test -run TestQueue ./queue
   seedbed test -seeds 1000 -run TestQueue ./queue`,
@@ -47,31 +52,63 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	if search != nil {
-		program, err := os.Executable()
+	session, err := newTestSession(search.timeout)
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(session.directory)
+	toolchain.Env = append(toolchain.Env, schedules.DirectoryVariable+"="+session.directory)
+	if search.seeds > 0 {
+		run, err := session.execFlag(search)
 		if err != nil {
 			return err
 		}
-		// With -v, go test also prints what the search says if no test fails.
-		run := fmt.Sprintf("-exec=%s %s %d %d", program, searchTests, search.from, search.seeds)
+		// With -v, go test also prints what the search says if no test fails. With -exec it caches nothing.
 		args = append([]string{"-v", "-timeout=0", run}, args...)
-		directory, err := os.Getwd()
-		if err != nil {
-			return err
-		}
-		toolchain.Env = append(toolchain.Env, startDirectory+"="+directory)
 		if isTerminal(a.err) {
 			toolchain.Env = append(toolchain.Env, showProgress+"=yes")
 		}
 	}
+	out := &verdictWriter{out: a.out, session: session}
 	cmd := toolchain.Command(c.Context(), "test", args...)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, a.out, a.err
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, out, a.err
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	err = cmd.Run()
+	err = errors.Join(cmd.Run(), out.flush())
 	var exit *exec.ExitError
-	if errors.As(err, &exit) && exit.ExitCode() > 0 {
-		a.code = exit.ExitCode()
-		return nil
+	if c.Context().Err() != nil {
+		err = c.Context().Err()
+	} else if errors.As(err, &exit) && exit.ExitCode() > 0 {
+		a.code, err = exit.ExitCode(), nil
+	}
+	summary := a.out
+	if hasFlag(args, "json") || hasFlag(strings.Fields(toolchain.Flags), "json") {
+		summary = a.err
+	}
+	return errors.Join(err, a.concludeTests(summary, session, search.seeds > 0 && err == nil))
+}
+
+// concludeTests prints what go test could not say, and sets the exit code for it.
+func (a *app) concludeTests(out io.Writer, session *testSession, search bool) error {
+	results, err := session.results()
+	var searched, leftOut int
+	for _, r := range results {
+		for _, note := range r.Notes {
+			if r.Code == exitError {
+				fmt.Fprintln(a.err, note)
+			} else {
+				fmt.Fprintln(out, note)
+			}
+		}
+		a.code, searched, leftOut = graver(a.code, r.Code), searched+r.Searched, leftOut+r.LeftOut
+	}
+	switch {
+	case !search || graver(a.code, exitUnknown) != exitUnknown:
+	case leftOut > 0:
+		fmt.Fprintln(out, "unknown: what is left out above was not searched, and has not failed as with go test. "+
+			"To search only the rest, use -run or -skip.")
+	case searched == 0:
+		a.code = exitUnknown
+		fmt.Fprintln(out, "unknown: no test was searched: the packages have none, or -run and -skip select none.")
 	}
 	return err
 }
@@ -109,49 +146,6 @@ func (a *app) toolchain(c *cobra.Command) (*overlay.Toolchain, error) {
 	return t, nil
 }
 
-// A search is the flags of the test command itself.
-type search struct{ from, seeds uint64 }
-
-// searchFlags takes the command's own flags from those of go test. Without -seeds it returns nil.
-func searchFlags(args []string) (*search, []string, error) {
-	var s search
-	var rest []string
-	for i := 0; i < len(args); i++ {
-		name, value, has := strings.Cut(strings.TrimLeft(args[i], "-"), "=")
-		if strings.HasPrefix(args[i], "-") && name == "overlay" {
-			return nil, nil, errors.New("-overlay is not possible here: the command uses this flag itself")
-		}
-		if !strings.HasPrefix(args[i], "-") || name != "seeds" && name != "from" {
-			rest = append(rest, args[i])
-			if name == "args" {
-				rest = append(rest, args[i+1:]...)
-				break
-			}
-			continue
-		}
-		if !has && i+1 < len(args) {
-			i++
-			value = args[i]
-		}
-		n, err := strconv.ParseUint(value, 10, 64)
-		if err != nil || name == "seeds" && n == 0 {
-			return nil, nil, fmt.Errorf("-%s %q: want a number, such as -%[1]s 1000", name, value)
-		}
-		if name == "seeds" {
-			s.seeds = n
-		} else {
-			s.from = n
-		}
-	}
-	if s.seeds == 0 {
-		if s.from > 0 {
-			return nil, nil, errors.New("-from needs -seeds; for a single seed set SEEDBED_SEED")
-		}
-		return nil, rest, nil
-	}
-	return &s, rest, nil
-}
-
 // envCommand prints the settings with which other tools do what the test command does.
 func (a *app) envCommand() *cobra.Command {
 	return &cobra.Command{
@@ -169,7 +163,11 @@ does:
 			if err != nil {
 				return err
 			}
-			flags := strings.TrimSpace(t.Flags + " -overlay=" + t.Overlay)
+			flag, err := goWord("-overlay=" + t.Overlay)
+			if err != nil {
+				return fmt.Errorf("%w: set XDG_CACHE_HOME to another directory", err)
+			}
+			flags := strings.TrimSpace(t.Flags + " " + flag)
 			for _, setting := range append([]string{"GOFLAGS=" + flags}, t.Env...) {
 				name, value, _ := strings.Cut(setting, "=")
 				fmt.Fprintf(a.out, "export %s=%s\n", name, quote(value))

@@ -167,7 +167,7 @@ var edits = []edit{
 
 	// Package testing begins each bubble, and first runs the schedules with which a test has failed.
 	{file: "testing/testing.go", anchor: "	go tRunner(t2, f)\n	if !<-t2.signal {", before: "	seed := seedbedBegin(t.name, false)\n"},
-	{file: "testing/testing.go", anchor: "	return !t2.failed\n", before: "	if t2.failed {\n		t2.seedbedFailed(seed)\n	}\n"},
+	{file: "testing/testing.go", anchor: "	return !t2.failed\n", before: "	t2.seedbedEnd(seed)\n"},
 	{file: "testing/testing.go", anchor: "				for _, test := range tests {\n					t.Run(test.Name, test.F)\n", instead: "				for _, test := range tests {\n					t.seedbedSaved(test)\n					t.Run(test.Name, seedbedTest(test))\n"},
 
 	// A test that was not written for a bubble can run in one. There it may call t.Run, t.Parallel

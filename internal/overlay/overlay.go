@@ -29,6 +29,8 @@ var addedFiles = map[string]string{
 	"sync/atomic/seedbed.go":           "added/sync_atomic.go.txt",
 	"syscall/seedbed.go":               "added/syscall.go.txt",
 	"testing/seedbed.go":               "added/testing.go.txt",
+	"testing/seedbed_saved.go":         "added/testing_saved.go.txt",
+	"testing/seedbed_schedule.go":      "added/testing_schedule.go.txt",
 }
 
 // write writes the changed files of a toolchain to a directory below cache, unless it is there

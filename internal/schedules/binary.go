@@ -34,6 +34,7 @@ type run struct {
 	events   int           // how many events to keep
 	limit    time.Duration // for the process; 0 means stuckAfter
 	all      bool          // also keep choices whose answer is 0
+	verbose  bool          // the result has a transcript
 }
 
 // A result is what a process did.
@@ -41,6 +42,9 @@ type result struct {
 	failed  bool
 	failure string // says what failed in a few words; the same failure has the same text
 	output  string
+	stuck   bool // it failed because the limit of real time was over
+	exited  bool // it failed because it exited with code 0 before the tests had ended
+	*transcript
 	recording
 }
 
@@ -57,7 +61,7 @@ func (b *Binary) run(ctx context.Context, r run) (*result, error) {
 	}
 	names, inBubble := make([]string, len(r.tests)), []string(nil)
 	for i, t := range r.tests {
-		names[i] = regexp.QuoteMeta(t.name)
+		names[i] = t.name
 		if t.bubble {
 			inBubble = append(inBubble, t.name)
 		}
@@ -67,12 +71,14 @@ func (b *Binary) run(ctx context.Context, r run) (*result, error) {
 	}
 	limited, stop := context.WithTimeout(ctx, r.limit+10*time.Second) // if even package testing can't end it
 	defer stop()
-	_, subtests := b.pattern()
-	pattern := "^(" + strings.Join(names, "|") + ")$" + subtests
-	cmd := b.command(limited, "-test.run="+pattern, "-test.count="+strconv.Itoa(r.count), "-test.failfast", "-test.parallel=1", "-test.timeout="+r.limit.String())
+	verbose := "-test.v=false"
+	if r.verbose {
+		verbose = "-test.v=test2json"
+	}
+	cmd := b.command(limited, "-test.run="+b.only(names), "-test.count="+strconv.Itoa(r.count), verbose,
+		"-test.failfast", "-test.parallel=1", "-test.timeout="+r.limit.String())
 	cmd.Env = append(os.Environ(), "SEEDBED_SEED="+strconv.FormatUint(r.seed, 10), "SEEDBED_EVENTS="+file.Name(), "SEEDBED_BUBBLE="+strings.Join(inBubble, " "), "SEEDBED_SCHEDULE=",
-		"GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" atexit_sleep_ms=0"),
-		"GODEBUG="+strings.TrimPrefix(os.Getenv("GODEBUG")+",asynctimerchan=0", ",")) // bubbles need it, but modules for Go before 1.23 have 1
+		"GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" atexit_sleep_ms=0"), bubbleTimers())
 	if r.all {
 		cmd.Env = append(cmd.Env, "SEEDBED_ALL=yes")
 	}
@@ -94,38 +100,63 @@ func (b *Binary) run(ctx context.Context, r run) (*result, error) {
 		return nil, ctx.Err()
 	}
 	var exit *exec.ExitError
-	if err != nil && !errors.As(err, &exit) {
+	if err != nil && !errors.As(err, &exit) && !errors.Is(err, exec.ErrWaitDelay) {
 		return nil, err
 	}
 	recorded, err := readRecording(file)
 	if err != nil {
 		return nil, err
 	}
-	text := output.String()
-	recorded.test, _, _ = strings.Cut(recorded.test, "/") // without the subtest
-	if name := failedTest.FindStringSubmatch(text); name != nil {
-		recorded.test = name[1]
+	text := unmarked.Replace(output.String())
+	found := &result{failed: exit != nil, failure: failureIn(text), output: text, recording: recorded}
+	found.test, _, _ = strings.Cut(found.test, "/") // without the subtest
+	if name := failedTest.FindStringSubmatch(text); name != nil && slices.Contains(names, name[1]) {
+		found.test = name[1]
+		found.failed = found.failed || !strings.Contains(text, "PASS\n") // TestMain may drop the exit code
 	}
-	return &result{failed: exit != nil, failure: failureIn(text), output: text, recording: recorded}, nil
+	found.stuck = found.failed && (limited.Err() != nil || strings.HasPrefix(found.failure, "panic: test timed out"))
+	if !found.failed && !strings.Contains(text, "PASS\n") {
+		found.failed, found.exited = true, true
+	}
+	if r.verbose {
+		found.transcript = new(transcript)
+		found.transcript.Write(output.Bytes())
+	}
+	return found, nil
 }
 
-// command returns a command that runs the binary with more arguments.
-func (b *Binary) command(ctx context.Context, args ...string) *exec.Cmd {
-	return exec.CommandContext(ctx, b.Path, slices.Concat(b.Args, args)...)
+// bubbleTimers returns the setting that bubbles need. Modules for Go before 1.23 have another.
+func bubbleTimers() string {
+	return "GODEBUG=" + strings.TrimPrefix(os.Getenv("GODEBUG")+",asynctimerchan=0", ",")
 }
 
-// pattern returns the pattern that selects tests, and that for their subtests with a slash.
-func (b *Binary) pattern() (tests, subtests string) {
-	tests = "."
-	for _, arg := range b.Args {
-		if value, ok := strings.CutPrefix(arg, "-test.run="); ok {
-			tests, subtests, ok = strings.Cut(value, "/")
-			if ok {
-				subtests = "/" + subtests
-			}
+// command returns a command that runs the binary with more flags. They follow those of go test, which
+// they override, and precede the arguments of the tests, after which no flag would be parsed.
+func (b *Binary) command(ctx context.Context, flags ...string) *exec.Cmd {
+	own := b.testFlags()
+	cmd := exec.CommandContext(ctx, b.Path, slices.Concat(own, flags, b.Args[len(own):])...)
+	cmd.WaitDelay = 5 * time.Second // a program that a test has started may keep the output open
+	return cmd
+}
+
+// testFlags returns the arguments at the beginning that are flags of package testing.
+func (b *Binary) testFlags() []string {
+	for i, arg := range b.Args {
+		if !strings.HasPrefix(arg, "-test.") || !strings.Contains(arg, "=") && arg != "-test.paniconexit0" {
+			return b.Args[:i]
 		}
 	}
-	return tests, subtests
+	return b.Args
+}
+
+// Flag returns the value of a flag of package testing, such as "run"; "" if it is not set.
+func (b *Binary) Flag(name string) (value string) {
+	for _, arg := range b.testFlags() {
+		if rest, ok := strings.CutPrefix(arg, "-test."+name+"="); ok {
+			value = rest
+		}
+	}
+	return value
 }
 
 var (

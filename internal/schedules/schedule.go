@@ -35,10 +35,14 @@ const (
 // zero is added to the kind of a recorded choice whose answer was 0.
 const zero kind = 100
 
+// version is that of the files that Format returns. Since version 2 the last line is "end", so that
+// a truncated file is noticed.
+const version = 2
+
 // Format returns the text of a schedule for a file. Package testing reads it, with the overlay.
 func (s *Schedule) Format() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "seed %d\n", s.Seed)
+	fmt.Fprintf(&b, "version %d\nseed %d\n", version, s.Seed)
 	if s.Bubble {
 		b.WriteString("bubble\n")
 	}
@@ -49,6 +53,7 @@ func (s *Schedule) Format() string {
 		}
 		b.WriteByte('\n')
 	}
+	b.WriteString("end\n")
 	return b.String()
 }
 

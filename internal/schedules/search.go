@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"runtime"
 	"slices"
 	"sync"
@@ -20,17 +21,33 @@ type Search struct {
 	Workers  int               // processes at the same time; 0 means one per core
 	Progress func(runs uint64) // called now and then, if not nil
 
-	pauses  bool   // delays may take time
-	failing []test // the test whose schedule is shrunk
+	until   time.Time // no more seeds are begun after it, unless it is zero
+	pauses  bool      // delays may take time
+	failing []test    // the test whose schedule is shrunk
 }
 
 // A Report is the result of a search.
 type Report struct {
 	Tests    int               // that were searched
 	Excluded map[string]string // tests that were left out, and why
+	Outputs  map[string]string // of those that were left out because of a failure that does not repeat
 	Runs     uint64            // of each test
 	Took     time.Duration     // to find the failure
 	Failure  *Failure          // nil if there is none
+	Plain    string            // what failed when the tests ran as with go test: see [Binary.Plain]
+
+	deadlocked []string // tests that deadlock in a bubble, in every order that was tried
+}
+
+// AllTests stands for the tests of a binary in [Report.Excluded], if their names are not known.
+const AllTests = "every test"
+
+// exclude leaves a test out.
+func (r *Report) exclude(name, reason, output string) {
+	r.Excluded[name] = reason
+	if output != "" {
+		r.Outputs[name] = output
+	}
 }
 
 // A Failure is a test that fails.
@@ -48,27 +65,55 @@ func (s *Search) Run(ctx context.Context) (*Report, error) {
 	if s.Workers == 0 {
 		s.Workers = runtime.GOMAXPROCS(0)
 	}
-	all, err := s.tests(ctx)
+	report := &Report{Excluded: make(map[string]string), Outputs: make(map[string]string)}
+	names, err := s.Binary.list(ctx)
+	if err != nil {
+		report.exclude(AllTests, err.Error(), "")
+		return report, ctx.Err()
+	}
+	all, err := s.tests(ctx, names)
 	if err != nil {
 		return nil, err
 	}
-	report, tests := &Report{Excluded: make(map[string]string)}, []test(nil)
+	var tests []test
 	for _, t := range all {
+		maps.Copy(report.Excluded, t.skipped)
+		if t.deadlocks {
+			report.deadlocked = append(report.deadlocked, t.name)
+		}
 		if t.reason != "" {
-			report.Excluded[t.name] = t.reason
+			report.exclude(t.name, t.reason, t.output)
 		} else {
 			tests = append(tests, t)
 		}
 	}
 	report.Tests = len(tests)
-	if len(tests) == 0 {
-		return report, nil
+	if err := s.search(ctx, slices.Clone(tests), report); err != nil {
+		return report, err
 	}
+	for _, t := range tests { // no seed has to give the natural order
+		if t.natural != nil && report.Failure == nil && report.Excluded[t.name] == "" {
+			s.failing = []test{t}
+			f := &Failure{Test: t.name}
+			if err := s.shrink(ctx, t.natural, f); err != nil {
+				return report, err
+			}
+			if report.Failure = f; f.Schedule == nil {
+				report.exclude(t.name, "it failed, but not again in the same order", t.natural.failures())
+				report.Failure, report.Tests = nil, report.Tests-1
+			}
+		}
+	}
+	return report, nil
+}
+
+// search runs tests with all seeds, until one has a failure that repeats.
+func (s *Search) search(ctx context.Context, tests []test, report *Report) error {
 	start := time.Now()
 	for next := uint64(0); ; {
-		found, err := s.find(ctx, tests, report, &next)
+		found, runs, err := s.find(ctx, tests, report, &next)
 		if err != nil {
-			return report, err
+			return err
 		}
 		if found == nil && !s.pauses {
 			// In tests that were not written for a bubble, goroutines may also be slow.
@@ -78,23 +123,27 @@ func (s *Search) Run(ctx context.Context) (*Report, error) {
 		}
 		report.Took = time.Since(start)
 		if found == nil {
-			return report, nil
+			return nil
 		}
 		i := slices.IndexFunc(tests, func(t test) bool { return t.name == found.test })
 		if i < 0 {
-			return report, fmt.Errorf("the test binary failed outside of its tests:\n%s", found.output)
+			report.exclude(AllTests, "the test binary failed outside of its tests in the search", found.output)
+			report.Tests = 0
+			return nil
 		}
-		reason := needsOutside(found.output) // only in some orders
-		if reason == "" {
+		reason, output := found.obstacle(), ""
+		if reason != "" {
+			reason = fmt.Sprintf("with seed %d %s", found.seed, reason)
+		} else {
 			s.failing = []test{tests[i]}
-			f, err := s.explain(ctx, found)
-			if err != nil || f != nil {
-				report.Failure = f
-				return report, err
+			if report.Failure, err = s.explain(ctx, found); err != nil || report.Failure != nil {
+				report.Runs += runs
+				return err
 			}
-			reason = fmt.Sprintf("it failed with seed %d, but not again in the same order (%s)", found.seed, found.failure)
+			reason = fmt.Sprintf("it failed with seed %d, but not again in the same order", found.seed)
+			output = found.output
 		}
-		report.Excluded[found.test] = reason
+		report.exclude(found.test, reason, output)
 		tests = slices.Delete(tests, i, i+1)
 		report.Tests--
 	}
@@ -128,7 +177,7 @@ func (s *Search) alone(ctx context.Context, seed uint64) (*result, error) {
 		if err != nil {
 			return nil, err
 		}
-		if i := slices.IndexFunc(results, func(r *result) bool { return r.failed }); i >= 0 {
+		if i := slices.IndexFunc(results, (*result).testFailed); i >= 0 {
 			return results[i], nil
 		}
 	}
@@ -138,30 +187,37 @@ func (s *Search) alone(ctx context.Context, seed uint64) (*result, error) {
 // mostEvents is how many events a recording can have.
 const mostEvents = 1 << 20
 
-// find returns the failure of the first seed that fails, and adds the runs to the report. It begins
-// at the next seed, and sets the one after those that have run. Processes run more and more seeds
-// each, since starting one takes much longer than a short test.
-func (s *Search) find(ctx context.Context, tests []test, report *Report, at *uint64) (*result, error) {
+// find returns the failure of the first seed that fails, and how many runs its process has made. It
+// adds those of the processes before it to the report. It begins at the next seed, and sets the first
+// of the process that failed. Processes run more and more seeds each, since starting one takes much
+// longer than a short test.
+func (s *Search) find(ctx context.Context, tests []test, report *Report, at *uint64) (*result, uint64, error) {
+	each := stuckAfter // for one seed of all tests
+	for _, t := range tests {
+		each += 2 * t.took
+	}
 	const slice = 300 * time.Millisecond // for one process
 	next := *at
 	defer func() { *at = next }()
 	for size := 1; next < s.Seeds && len(tests) > 0; {
+		if !s.until.IsZero() && time.Now().After(s.until) {
+			break
+		}
 		var runs []run
 		for len(runs) < s.Workers && next < s.Seeds {
 			count := int(min(uint64(size), s.Seeds-next))
-			runs = append(runs, run{tests: tests, seed: s.From + next, count: count, pauses: s.pauses, limit: time.Duration(1+count) * stuckAfter})
+			runs = append(runs, run{tests: tests, seed: s.From + next, count: count, pauses: s.pauses, limit: time.Duration(1+count) * each})
 			next += uint64(count)
 		}
 		start := time.Now()
 		results, err := s.runAll(ctx, runs)
 		if err != nil {
-			return nil, err
+			return nil, 0, err
 		}
 		for i, r := range results {
 			if r.failed {
-				report.Runs += r.seed - runs[i].seed + 1
-				next = r.seed - s.From + 1
-				return r, nil
+				next = runs[i].seed - s.From
+				return r, min(r.seed-runs[i].seed, uint64(runs[i].count-1)) + 1, nil
 			}
 			report.Runs += uint64(runs[i].count)
 		}
@@ -172,7 +228,7 @@ func (s *Search) find(ctx context.Context, tests []test, report *Report, at *uin
 			size = min(2*size, 1000)
 		}
 	}
-	return nil, nil
+	return nil, 0, nil
 }
 
 // runAll runs several processes at the same time.
@@ -204,7 +260,7 @@ func (s *Search) shrink(ctx context.Context, failed *result, f *Failure) error {
 		if results, err = s.runAll(ctx, runs); err != nil {
 			return 0, false
 		}
-		i := slices.IndexFunc(results, func(r *result) bool { return r.failed && r.failure == failed.failure })
+		i := slices.IndexFunc(results, func(r *result) bool { return r.testFailed() && r.failure == failed.failure })
 		return i, i >= 0
 	}
 	best := f.Schedule.Choices

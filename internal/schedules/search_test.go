@@ -84,15 +84,15 @@ func TestSearchSaysWhichTestsCanNotRunInABubble(t *testing.T) {
 	}
 	want := map[string]string{
 		"TestProgram":          "it waits for another program",
-		"TestSometimesProgram": "it waits for another program",
+		"TestSometimesProgram": "with seed 0 it waits for another program",
 		"TestNetwork":          "it waits for a network connection or a pipe",
 		"TestServerOfPackage":  "it waits for a goroutine that was started before it",
 	}
 	if diff := cmp.Diff(want, report.Excluded); diff != "" {
 		t.Errorf("excluded tests (-want +got):\n%s", diff)
 	}
-	if report.Failure != nil || report.Tests != 6 {
-		t.Errorf("%d tests, failure %+v, want 6 tests without a failure", report.Tests, report.Failure)
+	if report.Failure != nil || report.Tests != 5 {
+		t.Errorf("%d tests, failure %+v, want 5 tests without a failure", report.Tests, report.Failure)
 	}
 }
 

@@ -1,7 +1,6 @@
 package schedules
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"regexp"
@@ -16,14 +15,17 @@ type test struct {
 	name   string
 	bubble bool   // it was not written for a bubble, but runs in one
 	reason string // why it can't be searched; "" if it can
+
+	output     string            // of a failure that does not repeat
+	unselected bool              // -run or -skip leaves nothing of it
+	skipped    map[string]string // its subtests that skip themselves, with the reason
+	natural    *result           // its failure if no goroutine is delayed; nil if it passes then
+	deadlocks  bool              // in a bubble, with every order that was tried
+	took       time.Duration     // two runs
 }
 
-// tests finds out which tests there are, and which can run in a bubble.
-func (s *Search) tests(ctx context.Context) ([]test, error) {
-	names, err := s.Binary.list(ctx)
-	if err != nil {
-		return nil, err
-	}
+// tests finds out which of the tests can run in a bubble.
+func (s *Search) tests(ctx context.Context, names []string) ([]test, error) {
 	tests, errs := make([]test, len(names)), make([]error, len(names))
 	limit := make(chan struct{}, s.Workers)
 	var running sync.WaitGroup
@@ -38,68 +40,94 @@ func (s *Search) tests(ctx context.Context) ([]test, error) {
 	if i := slices.IndexFunc(errs, func(err error) bool { return err != nil }); i >= 0 {
 		return nil, errs[i]
 	}
-	return tests, nil
+	return slices.DeleteFunc(tests, func(t test) bool { return t.unselected }), nil
 }
 
-var (
-	testName = regexp.MustCompile(`(?m)^Test.*$`)
-	outside  = regexp.MustCompile(`(?m)^(?:fatal error|panic): seedbed: the test (.*)$`)
-)
+var outside = regexp.MustCompile(`(?m)^(?:fatal error|panic): seedbed: the test (.*)$`)
 
-// needsOutside returns what a test needs from outside of its bubble, according to the output of a
-// failed run; "" if it failed for another reason.
-func needsOutside(output string) string {
-	if found := outside.FindStringSubmatch(output); found != nil {
+// obstacle returns why a failed run says nothing about the test; "" if the test itself has failed.
+func (r *result) obstacle() string {
+	if found := outside.FindStringSubmatch(r.output); found != nil {
 		return "it " + found[1]
 	}
-	if strings.Contains(output, "synctest channel from outside bubble") {
+	switch {
+	case strings.Contains(r.output, "synctest channel from outside bubble"):
 		return "it shares a channel with goroutines that were started before it"
+	case r.stuck:
+		return fmt.Sprintf("it does not end in a bubble within %v of real time", stuckAfter/2)
+	case r.exited:
+		return "the process exits with code 0 before the test has ended"
+	default:
+		return ""
 	}
-	return ""
 }
 
-// list returns the names of the tests that the arguments select.
-func (b *Binary) list(ctx context.Context) ([]string, error) {
-	pattern, _ := b.pattern()
-	output, err := b.command(ctx, "-test.list="+pattern).CombinedOutput()
-	if err != nil {
-		return nil, fmt.Errorf("the test binary can't list its tests: %w: %s", err, bytes.TrimSpace(output))
+// testFailed reports whether the run failed because the test did.
+func (r *result) testFailed() bool { return r.failed && r.obstacle() == "" }
+
+// brief returns the failure in parentheses after a space; "" if it has no message.
+func (r *result) brief() string {
+	if r.failure == "" {
+		return ""
 	}
-	return testName.FindAllString(string(output), -1), nil
+	return " (" + r.failure + ")"
 }
 
 // examine runs a test in a bubble twice, with goroutines in their natural order.
 func (b *Binary) examine(ctx context.Context, name string) (test, error) {
 	t := test{name: name, bubble: true}
-	natural := run{tests: []test{t}, count: 2, schedule: new(Schedule)}
-	inside, err := b.run(ctx, natural)
-	if err != nil || !inside.failed {
+	start := time.Now()
+	natural := func(count int) (*result, error) {
+		return b.run(ctx, run{tests: []test{t}, count: count, schedule: new(Schedule), verbose: true})
+	}
+	twice, err := natural(2)
+	if err == nil && twice.failed && strings.Contains(twice.output, "synctest.Run called from within a synctest bubble") {
+		t.bubble = false // it has its own
+		twice, err = natural(2)
+	}
+	if err != nil {
 		return t, err
 	}
-	t.bubble = false
-	if strings.Contains(inside.output, "synctest.Run called from within a synctest bubble") {
-		return t, nil // it has its own
-	}
-	if t.reason = needsOutside(inside.output); t.reason != "" {
+	t.took, t.skipped = time.Since(start), twice.skips()
+	if !twice.failed {
+		t.reason, t.unselected = t.skipped[name], strings.Contains(twice.output, "testing: warning: no tests to run")
 		return t, nil
 	}
-	natural.count = 1
-	if once, err := b.run(ctx, natural); err != nil || !once.failed {
-		t.bubble, t.reason = false, "it fails when it runs twice in a process: "+inside.failure
-		return t, err
+	if t.reason = twice.obstacle(); t.reason != "" {
+		return t, nil
 	}
-	for seed := range uint64(10) {
-		t.bubble = true
+	once, err := natural(1)
+	switch {
+	case err != nil:
+		return t, err
+	case once.failed:
+		return b.examineFailing(ctx, t, once)
+	case twice.passed(name):
+		t.reason = "it fails when it runs twice in a process" + twice.brief()
+	default:
+		t.reason, t.output = "it failed once, but not again in the same order", twice.failures()
+	}
+	return t, nil
+}
+
+// examineFailing finds out whether the failure of a test in the natural order depends on that order. If
+// not, the bubble or the absence of other tests may be the cause, and only a run without both can tell.
+func (b *Binary) examineFailing(ctx context.Context, t test, natural *result) (test, error) {
+	const others = 10
+	t.natural = natural
+	if strings.Contains(natural.output, "WARNING: DATA RACE") {
+		return t, nil
+	}
+	for seed := range uint64(others) {
 		other, err := b.run(ctx, run{tests: []test{t}, count: 1, seed: seed})
 		if err != nil || !other.failed {
-			return t, err // it depends on the order
+			return t, err
+		}
+		if t.reason = other.obstacle(); t.reason != "" {
+			return t, nil
 		}
 	}
-	t.bubble = false
-	t.reason = "it fails in a bubble with every order: " + inside.failure
-	usual, err := b.run(ctx, run{tests: []test{t}, count: 1, limit: time.Minute})
-	if err == nil && usual.failed && !strings.Contains(usual.failure, "test timed out") {
-		t.reason = "it fails when it runs alone: " + usual.failure
-	}
-	return t, err
+	t.deadlocks = strings.HasPrefix(natural.failure, "panic: deadlock: all goroutines in bubble are blocked")
+	t.reason = fmt.Sprintf("alone in a bubble it fails in each of the %d orders tried%s", 1+others, natural.brief())
+	return t, nil
 }

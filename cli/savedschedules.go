@@ -1,0 +1,108 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"seedbed.example/internal/atomicfile"
+	"seedbed.example/internal/schedules"
+)
+
+// judgeSaved says what has become of each saved schedule, after the tests have run.
+func (p *packageTest) judgeSaved(ctx context.Context) error {
+	outcomes, err := p.saved.Outcomes()
+	if err != nil {
+		return err
+	}
+	completed := p.Code != exitViolated // otherwise a panic or -failfast may have left out tests
+	var failing []string
+	for _, o := range outcomes {
+		if o.State == schedules.Failed {
+			failing = append(failing, o.Test)
+		}
+	}
+	for _, o := range outcomes {
+		path := p.session.relative(o.Path)
+		switch {
+		case o.State == schedules.Damaged:
+			p.note(exitError, "%s. Restore the file, or delete it and search again.", strings.Replace(o.Detail, o.Path, path, 1))
+		case o.State == schedules.Skipped:
+			p.note(exitUnknown, "%s: unknown: %s.", path, o.Detail)
+		case o.State == schedules.Missing && completed && !p.binary.NotBuilt(ctx, o.Test):
+			p.note(exitUnknown, "%s: unknown: no test %s has run. If it was renamed, rename the directory too.\n"+
+				"  If it is gone: rm %s", path, o.Test, quote(path))
+		case slices.Contains(failing, o.Test):
+		case o.State == schedules.Stale || o.Unsure:
+			renewed, err := p.renew(ctx, o)
+			if err != nil {
+				return err
+			}
+			if renewed {
+				failing = append(failing, o.Test)
+			}
+		case o.State == schedules.Fixed:
+			p.noteFixed(o)
+		}
+	}
+	return nil
+}
+
+func (p *packageTest) noteFixed(o schedules.Outcome) {
+	p.note(exitHolds, "%s: fixed: its choices were made, and %s passes.", p.session.relative(o.Path), o.Test)
+}
+
+// renew looks for a failure of a test that has passed with a schedule that proves nothing. It reports
+// whether it has found one.
+func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, error) {
+	report, err := p.binary.Renew(ctx, o.Test)
+	if err != nil {
+		return false, err
+	}
+	path := p.session.relative(o.Path)
+	switch {
+	case report.Failure != nil && o.Unsure:
+		return true, p.failed(report, "")
+	case report.Failure != nil:
+		p.note(exitViolated, "%s: renewed: it no longer applied (%s), and %s fails with another schedule.",
+			path, o.Detail, o.Test)
+		return true, p.failed(report, o.Path)
+	case o.Unsure:
+		p.noteFixed(o)
+		return false, nil
+	}
+	search := fmt.Sprintf("A search of %s found no failure.", countOf(report.Runs, "run"))
+	if reason := report.Excluded[o.Test] + report.Excluded[schedules.AllTests]; reason != "" {
+		search = fmt.Sprintf("The test can't be searched: %s.", reason)
+	}
+	directory := p.session.relative(".")
+	if filepath.IsLocal(directory) && directory != "." {
+		directory = "./" + directory
+	}
+	p.note(exitUnknown, "%s: unknown: the schedule no longer applies: %s.\n  %s\n"+
+		"  If you have fixed the bug, delete the file: rm %s\n  If not, search longer: %s test -seeds 10000 -run %s %s",
+		path, o.Detail, search, quote(path), self(), quote("^"+o.Test+"$"), quote(directory))
+	return false, nil
+}
+
+// save writes the schedule of a failure to a path, or if that is "" to one for its seed.
+func (p *packageTest) save(f *schedules.Failure, path string) error {
+	if path == "" {
+		path = filepath.Join("testdata", "seedbed", f.Test, fmt.Sprintf("%d.schedule", f.Seed))
+	}
+	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+		return err
+	}
+	err := atomicfile.Write(path, func(w io.Writer) error {
+		_, err := io.WriteString(w, f.Schedule.Format())
+		return err
+	})
+	if err == nil {
+		fmt.Fprintf(p.out, "Saved: %s (%s test runs it first from now on)\n", p.session.relative(path), programName())
+	}
+	return err
+}

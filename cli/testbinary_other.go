@@ -1,0 +1,8 @@
+//go:build !linux
+
+package cli
+
+import "errors"
+
+// packageOf is never called: the command test needs Linux, and says so at its beginning.
+func packageOf(string) (string, error) { return "", errors.ErrUnsupported }

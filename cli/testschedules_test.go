@@ -1,0 +1,149 @@
+//go:build linux
+
+package cli
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+const lostUpdate = `package counter
+
+import (
+	"sync"
+	"testing"
+)
+
+func TestCounter(t *testing.T) {
+	var mu sync.Mutex
+	var done sync.WaitGroup
+	value := 0
+	for range 2 {
+		done.Go(func() {
+			mu.Lock()
+			old := value
+			mu.Unlock()
+			mu.Lock()
+			value = old + 1
+			mu.Unlock()
+		})
+	}
+	done.Wait()
+	if value != 2 {
+		t.Errorf("got %d, want 2", value)
+	}
+}
+`
+
+// A counterModule is a module with the test lostUpdate, in which a user runs commands.
+type counterModule struct {
+	*testing.T
+	directory string
+}
+
+func newCounterModule(t *testing.T, name string) counterModule {
+	m := counterModule{t, filepath.Join(t.TempDir(), name)}
+	m.write("go.mod", "module counter\n\ngo 1.26\n")
+	m.write("counter_test.go", lostUpdate)
+	return m
+}
+
+func (m counterModule) write(name, text string) {
+	m.Helper()
+	path := filepath.Join(m.directory, name)
+	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, []byte(text), 0o777)); err != nil {
+		m.Fatal(err)
+	}
+}
+
+// want runs a line of the shell, and checks its exit code and its output.
+func (m counterModule) want(code int, pattern, line string) string {
+	m.Helper()
+	cmd := exec.Command("sh", "-c", line)
+	cmd.Dir = m.directory
+	output, err := cmd.CombinedOutput()
+	if cmd.ProcessState.ExitCode() != code || !regexp.MustCompile("(?s)"+pattern).Match(output) {
+		m.Errorf("%s: %v, want exit code %d and %q in:\n%s", line, err, code, pattern, output)
+	}
+	return string(output)
+}
+
+const savedSchedule = "testdata/seedbed/TestCounter/8.schedule"
+
+// search saves the failure of lostUpdate, and returns the text of its schedule.
+func (m counterModule) search() string {
+	m.Helper()
+	m.want(1, "Saved: "+savedSchedule, "seedbed test -vet=off -seeds 200")
+	return m.want(0, "", "cat "+savedSchedule)
+}
+
+func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
+	m := newCounterModule(t, "counter")
+	text := m.search()
+	first := strings.TrimSuffix(strings.TrimPrefix(text, "version 2\n"), "end\n")
+	wide := "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") + "\x00"
+	const fails = "got 1, want 2"
+	for _, test := range []struct {
+		text string
+		code int
+		want string
+	}{
+		{"\ufeff" + strings.ReplaceAll(text, "\n", " \r\n"), 1, fails},
+		{strings.ReplaceAll(first, "\n", "\r\n"), 1, fails},
+		{wide, 2, `8.schedule:1: .*UTF-16`},
+		{"", 2, `8.schedule:1: the file is empty`},
+		{strings.TrimSuffix(text, "end\n"), 2, `8.schedule:4: the file is truncated`},
+		{"seed 8\nbubble\n", 1, fails}, // version 1, truncated
+		{"<<<<<<< ours\n" + text, 2, `8.schedule:1: the file has a merge conflict`},
+		{"version 3\nanything\n", 2, `8.schedule:1: the schedule has version 3, .* use a newer one`},
+		{"seed 8\nbubble\n1 1 4294967296 1\n", 2, `8.schedule:3: kind "4294967296": want a number from 0 to 4`},
+		{"seed 8\nbubble\n1 1 0 4294967296\n", 2, `8.schedule:3: answer "4294967296": want a number from 0 to 18`},
+	} {
+		m.write(savedSchedule, test.text)
+		if output := m.want(test.code, test.want, "seedbed test -vet=off ."); strings.Contains(output, "ok  \t") {
+			t.Errorf("with %q the package is ok:\n%s", test.text, output)
+		}
+	}
+	m.want(1, `FAIL.*8.schedule:3: answer`, `eval "$(seedbed env)" && go test -vet=off .`)
+}
+
+func TestSavedSchedulesAreFixedRenewedOrUnknown(t *testing.T) {
+	m := newCounterModule(t, "counter")
+	m.search()
+	const test = "seedbed test -vet=off ."
+
+	m.write("counter_test.go", strings.Replace(lostUpdate, "value = old + 1", "value += 1 + 0*old", 1))
+	m.want(0, "8.schedule: fixed", test)
+
+	// The bug stays, but the delay hits an operation that does not matter.
+	moved := strings.Replace(lostUpdate, "done.Go(func() {\n", "done.Go(func() {\nmu.Lock()\nmu.Unlock()\n", 1)
+	m.write("counter_test.go", moved)
+	m.want(1, "8.schedule: unknown: the schedule no longer applies", `eval "$(seedbed env)" && go test -vet=off .`)
+	m.want(1, "got 1, want 2.*8.schedule: renewed", test)
+	m.want(1, "got 1, want 2.*schedule: "+savedSchedule, test)
+
+	// The fix removes the place of the delay. The second result is not from the cache.
+	m.write("counter_test.go", strings.Replace(lostUpdate, "mu.Unlock()\n\t\t\tmu.Lock()", "", 1))
+	for range 2 {
+		m.want(3, "^unknown\tcounter.*no longer applies.*delete the file: rm "+savedSchedule, test)
+	}
+	m.want(0, "ok", "seedbed test -vet=off -run Other .")
+
+	m.write("counter_test.go", strings.Replace(lostUpdate, "TestCounter", "TestRenamed", 1))
+	m.want(3, "no test TestCounter has run", test)
+	m.write("tagged_test.go", "//go:build tagged\n\npackage counter\n\nfunc TestCounter(t *testing.T) {}\n")
+	m.want(0, "ok", test)
+}
+
+func TestPathsMayHaveSpacesAndQuotes(t *testing.T) {
+	m := newCounterModule(t, `my "module's" directory`)
+	m.want(1, "Saved: "+savedSchedule, `cp "$(command -v seedbed)" . && ./seedbed test -vet=off -seeds 200`)
+	m.want(1, "schedule: "+savedSchedule, `
+		export GOCACHE="$(go env GOCACHE)" XDG_CACHE_HOME=`+quote(filepath.Join(t.TempDir(), "Ann's cache"))+`
+		eval "$(seedbed env)" && go test -vet=off`)
+}

@@ -1,0 +1,136 @@
+package schedules
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// DirectoryVariable is the environment variable that names a directory in which a test binary notes
+// what has become of its saved schedules.
+const DirectoryVariable = "SEEDBED_DIRECTORY"
+
+// Saved are the saved schedules of the package in the current directory. The test binary repeats them.
+type Saved struct {
+	Paths     []string
+	Directory string // for the notes of the test binary
+}
+
+// FindSaved returns the paths of the saved schedules of the package in the current directory.
+func FindSaved() []string {
+	paths, _ := filepath.Glob("testdata/seedbed/*/*.schedule") // the pattern is valid
+	return paths
+}
+
+// environment returns that of a process that runs tests as go test does.
+func (s *Saved) environment() []string {
+	env := append(os.Environ(), DirectoryVariable+"="+s.Directory)
+	if len(s.Paths) > 0 {
+		env = append(env, bubbleTimers())
+	}
+	return env
+}
+
+// Run runs a binary as go test does, and so with the saved schedules first.
+func (s *Saved) Run(ctx context.Context, b *Binary, output io.Writer) error {
+	cmd := b.command(ctx)
+	cmd.Env, cmd.Stdin, cmd.Stdout, cmd.Stderr = s.environment(), os.Stdin, output, output
+	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGINT) }
+	return cmd.Run()
+}
+
+// A State is what a run has shown of a saved schedule. The words are those of the overlay.
+type State string
+
+// The states of saved schedules.
+const (
+	Failed  State = "failed"  // the test fails with it
+	Damaged State = "damaged" // it can't be read
+	Stale   State = "stale"   // the test passes, but not all choices were made where they had been
+	Skipped State = "skipped" // the test, or a part of it, did not run
+	Fixed   State = "fixed"   // all choices were made, and the test passes
+	Missing State = "missing" // no test has looked for it
+
+	unselected State = "unselected" // -run or -skip leaves the test out
+)
+
+// An Outcome is what has become of a saved schedule.
+type Outcome struct {
+	Path, Test string
+	State      State
+	Detail     string // why it is damaged, stale or skipped
+	// Unsure is set if it is fixed, but of version 1, in which lines that are lost at the end leave no trace.
+	Unsure bool
+}
+
+// Outcomes returns those of the schedules of the selected tests, after the binary has run.
+func (s *Saved) Outcomes() ([]Outcome, error) {
+	notes, err := os.ReadFile(filepath.Join(s.Directory, "outcomes"))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	// With -count a schedule has several outcomes. The first of these counts.
+	order := []State{Failed, Damaged, Stale, Skipped, Fixed, unselected}
+	worst := make(map[string]Outcome)
+	for line := range strings.Lines(string(notes)) {
+		var o Outcome
+		if _, err := fmt.Sscanf(line, "%s %q %q", &o.State, &o.Path, &o.Detail); err != nil {
+			return nil, fmt.Errorf("the note %q of the test binary: %w", line, err)
+		}
+		if before, ok := worst[o.Path]; !ok || slices.Index(order, o.State) < slices.Index(order, before.State) {
+			worst[o.Path] = o
+		}
+	}
+	var outcomes []Outcome
+	for _, file := range s.Paths {
+		o, ok := worst[file]
+		if !ok {
+			o = Outcome{Path: file, State: Missing}
+		}
+		o.Test, o.Unsure = path.Base(path.Dir(file)), o.State == Fixed && o.Detail == "1"
+		if o.State != unselected {
+			outcomes = append(outcomes, o)
+		}
+	}
+	return outcomes, nil
+}
+
+// The limits of the search that renews a schedule.
+const (
+	renewalSeeds = 300
+	renewalTime  = 20 * time.Second
+)
+
+// Renew searches for a short time for another schedule with which a test fails.
+func (b *Binary) Renew(ctx context.Context, name string) (*Report, error) {
+	own := b.testFlags()
+	flags := []string{"-test.run=" + b.only([]string{name})}
+	s := Search{
+		Binary: &Binary{Path: b.Path, Args: slices.Concat(own, flags, b.Args[len(own):])},
+		Seeds:  renewalSeeds, until: time.Now().Add(renewalTime),
+	}
+	return s.Run(ctx)
+}
+
+// NotBuilt reports whether the source of the package has a test that the binary lacks, because of a
+// build constraint.
+func (b *Binary) NotBuilt(ctx context.Context, name string) bool {
+	built, err := b.command(ctx, "-test.list=.").Output()
+	if names := testName.FindAllString(string(built), -1); err != nil || len(names) == 0 || slices.Contains(names, name) {
+		return false
+	}
+	files, _ := filepath.Glob("*_test.go")
+	return slices.ContainsFunc(files, func(file string) bool {
+		text, _ := os.ReadFile(file)
+		return strings.Contains(string(text), "\nfunc "+name+"(")
+	})
+}
