@@ -37,6 +37,15 @@ func judgeRecording(ctx context.Context, r *history.Recording, model models.Mode
 	budget time.Duration,
 ) (judgement, error) {
 	j := judge(ctx, r.History, model, want, budget)
+	some := func(outcome history.Outcome) bool {
+		return slices.ContainsFunc(r.History.Operations(), func(op history.Operation) bool { return op.Outcome == outcome })
+	}
+	if j.verdict == checkers.Holds && !some(history.OK) {
+		j.summary = "none of which succeeded: there is nothing to check"
+		if some(history.Unknown) { // if all have failed, Knossos's own tests call the history linearizable
+			j.verdict, j.strongest = checkers.Unknown, nil
+		}
+	}
 	if r.ByTime == nil || j.verdict == checkers.Unknown {
 		return j, nil
 	}
