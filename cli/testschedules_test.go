@@ -120,6 +120,10 @@ func TestSavedSchedulesAreFixedRenewedOrUnknown(t *testing.T) {
 	m.write("counter_test.go", strings.Replace(lostUpdate, "value = old + 1", "value += 1 + 0*old", 1))
 	m.want(0, "8.schedule: fixed", test)
 
+	m.write("counter_test.go", strings.Replace(lostUpdate, "if value != 2 {",
+		`t.Run("a", func(*testing.T) {}); if t.Run("b", func(*testing.T) {}); false {`, 1))
+	m.want(3, "8.schedule: unknown: it may be for a subtest", "seedbed test -vet=off -run Counter/a .")
+
 	// The bug stays, but the delay hits an operation that does not matter.
 	moved := strings.Replace(lostUpdate, "done.Go(func() {\n", "done.Go(func() {\nmu.Lock()\nmu.Unlock()\n", 1)
 	m.write("counter_test.go", moved)
