@@ -80,7 +80,7 @@ lines (see the documentation of package history). FILE - is standard input.`,
 				return err
 			}
 			if model.ID != "transactions" && want != isolation.StrictSerializable { // which is linearizability
-				return fmt.Errorf("--level %s is for transactions: a history of the model %s is checked for linearizability",
+				return fmt.Errorf("--level %s is for transactions: the model %s is checked for linearizability",
 					level, model.ID)
 			}
 			j, err := judgeRecording(c.Context(), recording, model, want, budget)

@@ -38,7 +38,8 @@ func judgeRecording(ctx context.Context, r *history.Recording, model models.Mode
 ) (judgement, error) {
 	j := judge(ctx, r.History, model, want, budget)
 	some := func(outcome history.Outcome) bool {
-		return slices.ContainsFunc(r.History.Operations(), func(op history.Operation) bool { return op.Outcome == outcome })
+		operations := r.History.Operations()
+		return slices.ContainsFunc(operations, func(op history.Operation) bool { return op.Outcome == outcome })
 	}
 	if j.verdict == checkers.Holds && !some(history.OK) {
 		j.summary = "none of which succeeded: there is nothing to check"
@@ -98,7 +99,8 @@ func judge(ctx context.Context, h *history.History, model models.Model, want iso
 	r := isolationWithin(ctx, h, budget)
 	if r == nil {
 		return judgement{
-			verdict: checkers.Unknown, keys: len(models.Partition(h)), level: want.String(), summary: "undecided: out of time",
+			verdict: checkers.Unknown, keys: len(models.Partition(h)), level: want.String(),
+			summary: "undecided: out of time",
 		}
 	}
 	j := judgement{verdict: r.Verdict(want), violations: r.Violations(want), keys: len(models.Partition(h)), summary: r.String()}

@@ -30,7 +30,8 @@ func (p *packageTest) judgeSaved(ctx context.Context) error {
 		path := p.session.relative(o.Path)
 		switch {
 		case o.State == schedules.Damaged:
-			p.note(exitError, "%s. Restore the file, or delete it and search again.", strings.Replace(o.Detail, o.Path, path, 1))
+			p.note(exitError, "%s. Restore the file, or delete it and search again.",
+				strings.Replace(o.Detail, o.Path, path, 1))
 		case o.State == schedules.Skipped:
 			p.note(exitUnknown, "%s: unknown: %s.", path, o.Detail)
 		case o.State == schedules.Missing && completed && !p.binary.NotBuilt(ctx, o.Test):

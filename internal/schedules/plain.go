@@ -70,7 +70,7 @@ func watch(deadlocked []string, stop context.CancelCauseFunc) func(string, bool)
 		}
 		if running && slices.Contains(deadlocked, name) {
 			timers[name] = time.AfterFunc(patience, func() {
-				stop(fmt.Errorf("%s deadlocks in a bubble, and outside of one it has not ended after %v", name, patience))
+				stop(fmt.Errorf("%s deadlocks in a bubble, and has not ended after %v without one", name, patience))
 			})
 		}
 	}

@@ -125,7 +125,8 @@ func (b *Binary) Renew(ctx context.Context, name string) (*Report, error) {
 // build constraint.
 func (b *Binary) NotBuilt(ctx context.Context, name string) bool {
 	built, err := b.command(ctx, "-test.list=.").Output()
-	if names := testName.FindAllString(string(built), -1); err != nil || len(names) == 0 || slices.Contains(names, name) {
+	names := testName.FindAllString(string(built), -1)
+	if err != nil || len(names) == 0 || slices.Contains(names, name) {
 		return false
 	}
 	files, _ := filepath.Glob("*_test.go")

@@ -206,7 +206,8 @@ func (s *Search) find(ctx context.Context, tests []test, report *Report, at *uin
 		var runs []run
 		for len(runs) < s.Workers && next < s.Seeds {
 			count := int(min(uint64(size), s.Seeds-next))
-			runs = append(runs, run{tests: tests, seed: s.From + next, count: count, pauses: s.pauses, limit: time.Duration(1+count) * each})
+			limit := time.Duration(1+count) * each
+			runs = append(runs, run{tests: tests, seed: s.From + next, count: count, pauses: s.pauses, limit: limit})
 			next += uint64(count)
 		}
 		start := time.Now()

@@ -81,7 +81,8 @@ func (b *Binary) examine(ctx context.Context, name string) (test, error) {
 		return b.run(ctx, run{tests: []test{t}, count: count, schedule: new(Schedule), verbose: true})
 	}
 	twice, err := natural(2)
-	if err == nil && twice.failed && strings.Contains(twice.output, "synctest.Run called from within a synctest bubble") {
+	const nested = "synctest.Run called from within a synctest bubble"
+	if err == nil && twice.failed && strings.Contains(twice.output, nested) {
 		t.bubble = false // it has its own
 		twice, err = natural(2)
 	}

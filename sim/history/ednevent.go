@@ -186,7 +186,8 @@ func (r *recorder) takeEDN(format ednFormat, e ednEvent) error {
 		if format.format == JepsenEDN && e.key != nil && in.Key == "" {
 			// The operations on all these objects would be taken for those on one.
 			if r.unusedKey = cmp.Or(r.unusedKey, e.key.String()); r.unusedKey != e.key.String() {
-				return fmt.Errorf(":key %s: want the key in the value, as in :value [KEY VALUE]", excerpt(e.key.String()))
+				return fmt.Errorf(":key %s: want the key in the value, as in :value [KEY VALUE]",
+					excerpt(e.key.String()))
 			}
 		}
 		return r.invoke(e.client, e.at, in)
