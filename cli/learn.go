@@ -62,6 +62,9 @@ Run it in a clone of Seedbed, or in a module that requires it.`,
 				if _, err := os.Stat(dir); err != nil && sub.name != "start" {
 					return fmt.Errorf("%s is not started: %s learn start %s", dir, self(), l.ID)
 				}
+				if err := course.CheckVersion(dir); err != nil {
+					return err
+				}
 				return sub.run(c, l, dir)
 			},
 		})

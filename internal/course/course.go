@@ -77,7 +77,7 @@ func (l Lesson) Start(dir string) error {
 	if _, err := os.Stat(dir); err == nil {
 		return fmt.Errorf("%s exists already: to begin again, remove it", dir)
 	}
-	if err := errors.Join(l.copy(".", dir), l.copy("_skeleton", dir)); err != nil {
+	if err := errors.Join(l.copy(".", dir), l.copy("_skeleton", dir), writeVersion(dir)); err != nil {
 		return err
 	}
 	text, _, _ := strings.Cut(l.text("lesson.md"), afterwards)

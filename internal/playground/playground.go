@@ -9,14 +9,19 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/explore"
+	"seedbed.example/internal/jsonfile"
 	"seedbed.example/internal/page"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
+// version is that of the format of an experiment, which the address of the page stores.
+const version = 1
+
 // An Experiment is a run as the page describes it, with the names of a repro file.
 type Experiment struct {
+	Version    int               `json:"seedbed-playground,omitzero"` // 0 stands for the first
 	Scenario   string            `json:"scenario"`
 	Parameters map[string]string `json:"parameters,omitempty"`
 	Mistake    string            `json:"mistake,omitempty"`
@@ -25,6 +30,15 @@ type Experiment struct {
 	Overrides  []choice.Override `json:"overrides,omitempty"`
 	Plan       faults.Plan       `json:"plan,omitempty"`
 	Drawn      bool              `json:"drawn"` // the profile draws the plan
+}
+
+// UnmarshalJSON refuses an experiment of a newer version.
+func (e *Experiment) UnmarshalJSON(data []byte) error {
+	if err := jsonfile.CheckVersion(data, "playground", version); err != nil {
+		return err
+	}
+	type fields Experiment // without this method
+	return json.Unmarshal(data, (*fields)(e))
 }
 
 func (e *Experiment) config() scenarios.Config {
@@ -75,6 +89,9 @@ func Answer(ctx context.Context, known []*scenarios.Scenario, text []byte) []byt
 	}
 	if err != nil {
 		a = answer{Error: err.Error()}
+	}
+	if a.Run != nil {
+		a.Run.Version = version
 	}
 	text, err = json.Marshal(a)
 	if err != nil {

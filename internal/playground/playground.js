@@ -199,7 +199,10 @@ async function openAddress() {
   let wanted
   try {
     wanted = location.hash.length > 1 && JSON.parse(decodeURIComponent(location.hash.slice(1)))
-    if (location.hash.length > 1 && !(wanted && wanted.scenario)) throw new Error('it names no scenario')
+    // The simulator checks the version, and a newer one may have other fields.
+    if (location.hash.length > 1 && !(wanted?.scenario || wanted?.['seedbed-playground'])) {
+      throw new Error('it names no scenario')
+    }
   } catch (error) {
     await compute(small)
     return say('The address has no experiment: ' + error.message)

@@ -86,6 +86,9 @@ func (e *Entry) UnmarshalJSON(data []byte) error {
 // maxPlanBytes is the size limit of plan files.
 const maxPlanBytes = 16 << 20
 
+// planVersion is the latest version of the format of plans.
+const planVersion = 1
+
 // ReadPlan reads a plan from JSON, an array of entries:
 //
 //	[
@@ -94,6 +97,11 @@ const maxPlanBytes = 16 << 20
 //	]
 //
 // [Kinds] describes the fields of each fault. Errors name the line.
+//
+// Such an array is version 1 of the format. A file can also state its version, and
+// is refused if that is newer:
+//
+//	{"seedbed-plan": 1, "faults": [...]}
 func ReadPlan(in io.Reader) (Plan, error) {
 	data, err := io.ReadAll(io.LimitReader(in, maxPlanBytes+1))
 	if err != nil {
@@ -103,6 +111,68 @@ func ReadPlan(in io.Reader) (Plan, error) {
 		return nil, fmt.Errorf("the plan is longer than %d bytes", maxPlanBytes)
 	}
 	decoder := json.NewDecoder(bytes.NewReader(data))
+	read := readEntries
+	if isPlanObject(data) {
+		read = readVersioned
+	}
+	plan, err := read(data, decoder)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := decoder.Token(); !errors.Is(err, io.EOF) {
+		return nil, jsonfile.At(data, decoder.InputOffset(), errors.New("unexpected text after the plan"))
+	}
+	return plan, nil
+}
+
+// isPlanObject tells a plan with a version, even a damaged one, from an array and from other objects, such as a
+// single entry.
+func isPlanObject(data []byte) bool {
+	if !bytes.HasPrefix(bytes.TrimSpace(data), []byte("{")) {
+		return false
+	}
+	var fields map[string]json.RawMessage
+	return json.Unmarshal(data, &fields) != nil || fields["seedbed-plan"] != nil || fields["faults"] != nil
+}
+
+// readVersioned reads the object that has the version and the entries of a plan.
+func readVersioned(data []byte, decoder *json.Decoder) (plan Plan, err error) {
+	if err := jsonfile.CheckVersion(data, "plan", planVersion); err != nil {
+		return nil, err
+	}
+	fail := func(err error) (Plan, error) { return nil, jsonfile.At(data, decoder.InputOffset(), err) }
+	if _, err := decoder.Token(); err != nil {
+		return fail(err)
+	}
+	seen := make(map[json.Token]bool)
+	for decoder.More() {
+		name, err := decoder.Token()
+		switch {
+		case err != nil:
+			return fail(err)
+		case seen[name]:
+			return fail(fmt.Errorf("%s: repeated field", name))
+		case name == "faults":
+			plan, err = readEntries(data, decoder)
+		case name == "seedbed-plan":
+			_, err = decoder.Token()
+		default:
+			return fail(fmt.Errorf(`unknown field %q: want "seedbed-plan" and "faults"`, name))
+		}
+		if err != nil {
+			return nil, err
+		}
+		seen[name] = true
+	}
+	if !seen["faults"] {
+		return fail(errors.New(`missing field "faults": want an array of faults, which may be empty`))
+	}
+	_, err = decoder.Token()
+	return plan, err
+}
+
+// readEntries reads an array of entries.
+func readEntries(data []byte, decoder *json.Decoder) (Plan, error) {
 	if token, err := decoder.Token(); err != nil {
 		return nil, jsonfile.At(data, decoder.InputOffset(), err)
 	} else if token != json.Delim('[') {
@@ -120,9 +190,6 @@ func ReadPlan(in io.Reader) (Plan, error) {
 	if _, err := decoder.Token(); err != nil {
 		return nil, jsonfile.At(data, decoder.InputOffset(), err)
 	}
-	if _, err := decoder.Token(); !errors.Is(err, io.EOF) {
-		return nil, jsonfile.At(data, decoder.InputOffset(), errors.New("unexpected text after the plan"))
-	}
 	return plan, nil
 }
 
@@ -131,7 +198,7 @@ func leading(data []byte) int64 {
 	return int64(len(data) - len(bytes.TrimLeft(data, " \t\r\n,")))
 }
 
-// WriteJSON writes the plan in the format of [ReadPlan], one entry per line.
+// WriteJSON writes the plan as an array in the format of [ReadPlan], one entry per line.
 func (p Plan) WriteJSON(out io.Writer) error {
 	var b bytes.Buffer
 	b.WriteString("[\n")

@@ -351,6 +351,7 @@ func FuzzReadPlan(f *testing.F) {
 		f.Add(text.String())
 	}
 	f.Add(`[{"at":"1s","fault":"pause","node":1}`)
+	f.Add(`{"seedbed-plan":1,"faults":[{"at":"1s","fault":"pause","node":1}]}`)
 	f.Fuzz(func(t *testing.T, text string) {
 		plan, err := faults.ReadPlan(strings.NewReader(text))
 		if err != nil || plan.Check(shape) != nil {

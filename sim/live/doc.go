@@ -25,6 +25,12 @@
 // There is no encryption and no authentication, and gob is not made to withstand
 // attackers: use a private network.
 //
+// # The directory
+//
+// The files of the node are plain files in [Options.Dir]. The subdirectory
+// .seedbed-live, which the node does not see, has the version of this layout.
+// [Run] refuses a directory of a newer version.
+//
 // # Differences from a simulation
 //
 //   - A panic in a handler ends Run, and is not recovered.

@@ -38,8 +38,19 @@ func Run(ctx context.Context, server sim.Node, o Options) error {
 		return err
 	}
 	defer disk.close()
+	marked, err := checkVersion(o.Dir)
+	if err != nil {
+		o.Listener.Close()
+		return err
+	}
 	ctx, stop := context.WithCancel(ctx)
 	n := newNode(ctx, server, disk, o)
+	if !marked {
+		// A node can run on a disk that is full or read-only, and its directory has the first version anyway.
+		if err := writeVersion(o.Dir); err != nil {
+			n.log.Warn("the version of the directory was not written", "error", err)
+		}
+	}
 	httpServer := http.Server{Handler: n, ErrorLog: slog.NewLogLogger(n.log.Handler(), slog.LevelWarn)}
 	var background sync.WaitGroup
 	defer func() {
