@@ -136,6 +136,7 @@ func TestPlaygroundSaysWhatIsWrongWithAnAddress(t *testing.T) {
 		"nonsense":                          "no experiment",
 		"null":                              "no experiment",
 		`{"scenario":"nothing"}`:            "there is no scenario",
+		`{"seedbed-playground":2}`:          "version 2 is too new",
 		`{"scenario":"raft","seed":-5}`:     "impossible",
 		`{"scenario":"raft","mistake":"x"}`: "impossible",
 	} {
@@ -163,4 +164,25 @@ func TestPlaygroundFindsAFailure(t *testing.T) {
 	if faults := evaluate("run.plan.length"); len(faults) != 1 {
 		t.Errorf("the smallest run has %s faults", faults)
 	}
+}
+
+func TestPlaygroundOpensAddressesOfTheRelease(t *testing.T) {
+	evaluate, reload := playground(t)
+	for name, want := range map[string][]string{
+		"first":  {"raft.staleLeaderRead", "seed 1244", ": violated", "node 1"},
+		"shrunk": {"lock.noFence", "seed 250", ": violated", "node 2"},
+	} {
+		address, err := os.ReadFile("../../testdata/released/ebdbc4f/playground/" + name + ".url")
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, fragment, _ := strings.Cut(strings.TrimSpace(string(address)), "#")
+		reload("'#" + fragment + "'")
+		expect(t, name, evaluate(title)+evaluate(faults), want...)
+		if got := evaluate(status); strings.Contains(got, "The address") {
+			t.Errorf("%s: %s", name, got)
+		}
+	}
+	afterwards(t, evaluate, "document.querySelector('#plan button').click()")
+	expect(t, "the address after a change", evaluate("decodeURIComponent(location.hash)"), `"seedbed-playground":1`)
 }

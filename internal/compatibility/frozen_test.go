@@ -4,18 +4,19 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
-
-	"seedbed.example/internal/explore"
 )
 
 const root = "../../"
@@ -23,12 +24,37 @@ const root = "../../"
 // frozen has files of every stored format, as earlier commits wrote them.
 const frozen = root + "testdata/released"
 
-// openers has the test of each frozen file, by its path below the directory of its commit.
+// openers has the test of each frozen file, by its path below the directory of its commit. The first group of a
+// pattern is what the test opens: a file, or a directory whose files belong together.
 var openers = []struct {
 	files string
-	open  func(t *testing.T, file string)
+	open  func(t *testing.T, path string)
 }{
-	{`(repros|fixed)/.*\.repro\.json`, openRepro},
+	{`(.*\.repro\.json)`, openRepro},
+	{`(plans/every-kind\.plan\.json)`, openPlanOfEveryKind},
+	{`(plans/primarybackup\.catchup\.plan\.json)`, runPlan},
+	{`(histories/\w+\.(holds|violated)\.jsonl)`, checkHistory},
+	{`(hunts/\w+)/(hunt\.json|results\.jsonl|lock)`, resumeHunt},
+	{`(schedules)/(go\.mod|\w+_test\.go|testdata/seedbed/\w+/\d+\.schedule)`, runSchedules},
+	{`(playground/\w+\.url)`, openAddress},
+	{`(live/register)/value`, serveRegister},
+	{`(live/raft)/(wal|snapshot)`, serveRaft},
+	{`(lessons)/\w+/(README\.md|\.hints|(solution/)?\w+\.go)`, continueLessons},
+	{`(fleet)/(findings\.json|streams/KV_seedbed-findings/.*)`, openFindings},
+	{`(interface/flags\.txt)`, testedBy("cli/compatibility_test.go")},
+	{`(interface/fleet\.txt)`, testedBy("fleet/compatibility_test.go")},
+	{`(interface/names\.txt)`, compareNames},
+	{`(interface/json\.txt)`, compareJSON},
+	{`(interface/variables\.txt)`, compareVariables},
+}
+
+// testedBy is for a file that only a test of another package or module can open.
+func testedBy(test string) func(t *testing.T, path string) {
+	return func(t *testing.T, path string) {
+		if !bytes.Contains(read(t, root+test), []byte(strings.TrimPrefix(path, root))) {
+			t.Errorf("%s does not open %s", test, path)
+		}
+	}
 }
 
 func frozenFiles(t *testing.T) (files []string) {
@@ -43,6 +69,13 @@ func frozenFiles(t *testing.T) (files []string) {
 		t.Fatal(err)
 	}
 	return files
+}
+
+func write(t *testing.T, file, text string) {
+	t.Helper()
+	if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(file, []byte(text), 0o666)); err != nil {
+		t.Fatal(err)
+	}
 }
 
 func read(t *testing.T, file string) []byte {
@@ -78,23 +111,35 @@ func TestFrozenFilesAreUnchanged(t *testing.T) {
 func TestFrozenFilesOpen(t *testing.T) {
 	untested := frozenFiles(t)
 	for _, opener := range openers {
-		pattern := regexp.MustCompile(`^` + regexp.QuoteMeta(frozen) + `/\w+/` + opener.files + `$`)
-		var rest []string
-		for _, file := range untested {
-			if pattern.MatchString(file) {
-				t.Run(strings.TrimPrefix(file, frozen+"/"), func(t *testing.T) { opener.open(t, file) })
-			} else {
-				rest = append(rest, file)
+		pattern := regexp.MustCompile(`^(` + regexp.QuoteMeta(frozen) + `/\w+/)` + opener.files + `$`)
+		var paths []string
+		untested = slices.DeleteFunc(untested, func(file string) bool {
+			found := pattern.FindStringSubmatch(file)
+			if found != nil {
+				paths = append(paths, found[1]+found[2])
 			}
-		}
-		if len(rest) == len(untested) {
+			return found != nil
+		})
+		if len(paths) == 0 {
 			t.Errorf("no frozen file matches %s", opener.files)
 		}
-		untested = rest
+		for _, path := range slices.Compact(paths) {
+			t.Run(strings.TrimPrefix(path, frozen+"/"), func(t *testing.T) { opener.open(t, path) })
+		}
 	}
 	for _, file := range untested {
 		t.Errorf("no test opens %s", file)
 	}
+}
+
+// copyOf returns a copy of a frozen directory, for programs that write to it.
+func copyOf(t *testing.T, dir string) string {
+	t.Helper()
+	to := t.TempDir()
+	if err := os.CopyFS(to, os.DirFS(dir)); err != nil {
+		t.Fatal(err)
+	}
+	return to
 }
 
 // decode keeps all digits of numbers, since a seed has 64 bits.
@@ -127,22 +172,12 @@ func checkWhole(t *testing.T, where string, stored, written any) {
 			}
 			return
 		}
+	case string: // 1200ms is written as 1.2s
+		if d, err := time.ParseDuration(stored); err == nil && d.String() == written {
+			return
+		}
 	}
 	if diff := cmp.Diff(stored, written); diff != "" {
 		t.Errorf("%s (-stored +read):\n%s", where, diff)
 	}
-}
-
-func openRepro(t *testing.T, file string) {
-	repro, err := explore.OpenRepro(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var written bytes.Buffer
-	if err := repro.WriteJSON(&written); err != nil {
-		t.Fatal(err)
-	}
-	stored := decode(t, read(t, file)).(map[string]any)
-	delete(stored, "seedbed-repro") // it may be written in a later version
-	checkWhole(t, "", stored, decode(t, written.Bytes()))
 }
