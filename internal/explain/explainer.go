@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -177,6 +178,6 @@ func (x *explainer) add(at time.Duration, event uint64, text string) {
 
 // addLatest adds the latest of the lines, at most limit.
 func (x *explainer) addLatest(lines []line, limit int) {
-	slices.SortStableFunc(lines, func(a, b line) int { return int(a.At - b.At) })
+	slices.SortStableFunc(lines, func(a, b line) int { return cmp.Compare(a.At, b.At) })
 	x.lines = append(x.lines, lines[max(0, len(lines)-limit):]...)
 }

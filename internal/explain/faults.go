@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -43,7 +44,7 @@ func (x *explainer) addFaults() {
 		if by := rank(a.Fault) - rank(b.Fault); by != 0 {
 			return by
 		}
-		return int(b.Began - a.Began)
+		return cmp.Compare(b.Began, a.Began)
 	})
 	for _, e := range active[:min(maxFaults, len(active))] {
 		x.omitted--
