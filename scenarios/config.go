@@ -27,19 +27,21 @@ type Config struct {
 	Monitor    *sim.Monitor      // observes the run, if not nil
 }
 
-// source returns the source that answers the choices of a run.
-func (c *Config) source() choice.Source {
-	source := c.Source
+// source returns the source that answers the choices of a run, and the part of it that has the overrides, if
+// there are any.
+func (c *Config) source() (source choice.Source, overridden *choice.Overridden) {
+	source = c.Source
 	if source == nil {
 		source = c.Choices.Source(c.Seed)
 	}
 	if len(c.Overrides) > 0 {
-		source = choice.WithOverrides(source, c.Overrides)
+		overridden = choice.WithOverrides(source, c.Overrides)
+		source = overridden
 	}
 	if c.Decisions != nil {
 		source = c.Decisions.SetBase(source)
 	}
-	return source
+	return source, overridden
 }
 
 // DelayAll is the fault with which a [choice.PCT] chooses the delay of each message.

@@ -30,8 +30,8 @@ type Result struct {
 	World      *sim.World     // after the run: its trace, history and nodes
 	Model      models.Model   // that the history is checked against; the zero value if there is none
 
-	injector *faults.Injector
-	source   choice.Source
+	injector   *faults.Injector
+	overridden *choice.Overridden // nil without overrides
 }
 
 // NotInjected returns the entries of the plan that did not occur.
@@ -39,8 +39,8 @@ func (r *Result) NotInjected() faults.Plan { return r.injector.NotInjected() }
 
 // UnusedOverrides returns the overrides of choices that the run never made.
 func (r *Result) UnusedOverrides() []choice.Override {
-	if overridden, ok := r.source.(*choice.Overridden); ok {
-		return overridden.Unused()
+	if r.overridden != nil {
+		return r.overridden.Unused()
 	}
 	return nil
 }

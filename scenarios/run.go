@@ -53,7 +53,7 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	source := config.source()
+	source, overridden := config.source()
 	model, _ := models.Find(s.Model)
 	w := NewWorld(sim.Options{
 		Choices: source, Record: config.Record, Calls: config.Calls, Cover: config.Cover, Guard: config.Guard, EventLimit: config.EventLimit,
@@ -79,7 +79,10 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	}
 	w.EndDelays(r.setup.Span + min(time.Second, r.setup.Bound/10)) // messages may be late, but not by hours
 	r.injector = faults.Inject(w, r.servers, plan)
-	result := &Result{Scenario: s.ID, Config: config, Values: values, Plan: plan, World: w, injector: r.injector, source: source}
+	result := &Result{Scenario: s.ID, Config: config, Values: values, Plan: plan, World: w, injector: r.injector, overridden: overridden}
+	if overridden == nil {
+		result.overridden, _ = config.Source.(*choice.Overridden)
+	}
 	switch result.Verdict, result.Violations = r.judge(); result.Verdict {
 	case checkers.Unknown:
 		result.Reason = outOfTime
@@ -114,9 +117,11 @@ const outOfTime = "the check could not decide: its steps are limited, and it dec
 	"if there are fewer operations on one key, or if all written values differ"
 
 // NewWorld returns an empty world with the latencies of a healthy data center, as
-// every run has it.
+// every run has it. Its disks have the conditions of options.Disk, unless that is the zero value.
 func NewWorld(options sim.Options) *sim.World {
-	options.Disk = healthyDisk
+	if options.Disk == (storage.Conditions{}) {
+		options.Disk = healthyDisk
+	}
 	w := sim.NewWorld(options)
 	w.Network().SetLatency(healthyLatency)
 	return w
@@ -207,8 +212,11 @@ func (r *run) judge() (checkers.Verdict, []checkers.Violation) {
 		verdict = checkers.Violated
 	case verdict == checkers.Violated:
 		found = []checkers.Violation{{Checker: "check", Message: "Setup.Check returned the verdict violated, without a violation"}}
-	case verdict != checkers.Unknown:
+	case verdict == "":
 		verdict = checkers.Holds
+	case verdict != checkers.Holds && verdict != checkers.Unknown:
+		message := fmt.Sprintf("Setup.Check returned the verdict %q: want checkers.Holds, Violated or Unknown", verdict)
+		verdict, found = checkers.Violated, []checkers.Violation{{Checker: "check", Message: message}}
 	}
 	return verdict, found
 }

@@ -15,6 +15,7 @@ import (
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
+	"seedbed.example/storage"
 )
 
 // An echo answers every message as a register with the value "x" does.
@@ -305,5 +306,24 @@ func TestServersOutsideTheCoreCanBeDownForGood(t *testing.T) {
 				t.Errorf("seed %d: server %v is up: %v, want %v", seed, id, !want, want)
 			}
 		}
+	}
+}
+
+func TestNewWorldKeepsTheConditionsOfDisks(t *testing.T) {
+	full := storage.Conditions{Full: true}
+	if got := scenarios.NewWorld(sim.Options{Disk: full}).BaseDisk(); got != full {
+		t.Errorf("got %+v, want %+v", got, full)
+	}
+	if got := scenarios.NewWorld(sim.Options{}).BaseDisk(); got.SyncLatency.Min == 0 {
+		t.Errorf("by default: %+v, want a healthy disk", got)
+	}
+}
+
+func TestMisspelledVerdictOfACheckDoesNotHold(t *testing.T) {
+	result, err := scenarios.New("x", func(*sim.World) scenarios.Setup {
+		return scenarios.Setup{Check: func() (checkers.Verdict, []checkers.Violation) { return "failed", nil }}
+	}).Run(t.Context(), scenarios.Config{})
+	if err != nil || result.Verdict != checkers.Violated {
+		t.Errorf("%v, %+v", err, result)
 	}
 }
