@@ -97,6 +97,25 @@ func (n *Network) Kind(name string) int {
 	return len(n.kinds) - 1
 }
 
+// Sent returns how many messages of each type these endpoints have sent so far, lost ones included. Without
+// endpoints it counts those of all.
+func (n *Network) Sent(from ...int) map[string]uint64 {
+	sent := make(map[string]uint64)
+	for sender, links := range n.links {
+		if !among(sender, from) {
+			continue
+		}
+		for to := range links {
+			for _, f := range links[to].flows {
+				if f != nil && f.count > 0 {
+					sent[n.kinds[f.kind]] += f.count
+				}
+			}
+		}
+	}
+	return sent
+}
+
 // SetLatency sets the latency of all links, unless regions or conditions
 // determine it.
 func (n *Network) SetLatency(l Latency) {

@@ -6,10 +6,13 @@ import "seedbed.example/sim/choice"
 // on. The default is 0, never.
 func (w *World) Buggify(alternative string, rate choice.Rate) {
 	if w.alternatives == nil {
-		w.alternatives = make(map[string]choice.Rate)
+		w.alternatives, w.offered = make(map[string]choice.Rate), make(map[string]bool)
 	}
 	w.alternatives[alternative] = rate
 }
+
+// HasOffered reports whether a node has called [Env.Buggify] with an alternative while its rate was above 0.
+func (w *World) HasOffered(alternative string) bool { return w.offered[alternative] }
 
 // Buggify reports whether to take a correct but unusual alternative. See
 // [Env.Buggify].
@@ -20,7 +23,11 @@ func (a *actor) Buggify(alternative string) bool {
 		return false
 	}
 	rate := w.alternatives[alternative]
-	if rate == 0 || !a.stream("buggify", alternative).Occurs(rate) {
+	if rate == 0 {
+		return false
+	}
+	w.offered[alternative] = true
+	if !a.stream("buggify", alternative).Occurs(rate) {
 		return false
 	}
 	if w.trace != nil {

@@ -80,6 +80,7 @@ type World struct {
 	interleave   time.Duration   // see [World.Interleave]
 	violations   []Violation
 	alternatives map[string]choice.Rate // set by Buggify
+	offered      map[string]bool        // see HasOffered
 	handling     *actor                 // whose handler is running
 	guard        *guard                 // nil when messages are not guarded
 	monitor      *Monitor

@@ -1,7 +1,6 @@
 package faults
 
 import (
-	"reflect"
 	"slices"
 	"time"
 
@@ -13,16 +12,16 @@ import (
 
 // An Injector injects the faults of a plan into a world, and ends them.
 type Injector struct {
-	world    *sim.World
-	nodes    []sim.NodeID
-	plan     Plan
-	injected []bool        // the entries of the plan that have been injected
-	current  int           // the entry being injected
-	ends     time.Duration // when the current entry ends
-	healed   bool
-	active   []*activeFault
-	counts   map[string]int // how often each kind of fault was injected
-	late     int            // faults that began when all clients had finished
+	world   *sim.World
+	nodes   []sim.NodeID
+	plan    Plan
+	effects []effect      // of the entries of the plan
+	current int           // the entry being injected
+	ends    time.Duration // when the current entry ends
+	healed  bool
+	active  []*activeFault
+	counts  map[string]int // how often each kind of fault was injected
+	late    int            // faults that began when all clients had finished
 
 	// Faults may overlap, so their combined effect is kept here.
 	held    map[string]int                  // number of faults that keep a node crashed, paused, ...
@@ -47,7 +46,7 @@ type diskCondition struct{ apply func(*storage.Conditions) }
 func Inject(w *sim.World, nodes []sim.NodeID, plan Plan) *Injector {
 	in := &Injector{
 		world: w, nodes: nodes,
-		plan: plan, injected: make([]bool, len(plan)), counts: make(map[string]int),
+		plan: plan, effects: make([]effect, len(plan)), counts: make(map[string]int),
 		held: make(map[string]int), sums: make(map[string]int64), cuts: make(map[link]int),
 		disks: make(map[sim.NodeID][]*diskCondition),
 	}
@@ -82,9 +81,9 @@ func (in *Injector) begin(i int) {
 		return
 	}
 	e := in.plan[i]
-	_, waits := e.Fault.(Point)
-	in.injected[i] = !waits
 	in.current = i
+	_, waits := e.Fault.(Point)
+	in.effects[i].begun = !waits
 	in.counts[KindOf(e.Fault)]++
 	if len(in.world.Clients()) > 0 && in.world.ClientsFinished() {
 		in.late++
@@ -97,7 +96,7 @@ func (in *Injector) begin(i int) {
 	if e.For > 0 {
 		in.ends = e.At + e.For
 	}
-	a := &activeFault{heal: e.Fault.inject(in)}
+	a := &activeFault{heal: in.watch(i, e.Fault.inject(in))}
 	in.active = append(in.active, a)
 	if e.For == 0 {
 		return
@@ -135,29 +134,6 @@ func (in *Injector) note(e Entry) (ended func()) {
 		detail = e.Fault.String()
 	}
 	return in.world.NoteFault(KindOf(e.Fault), detail)
-}
-
-// NotInjected returns the entries of the plan that had no effect: the run ended
-// before them, a [Point] was not reached, or no message of their types was
-// sent.
-func (in *Injector) NotInjected() Plan {
-	var missed Plan
-	for i, e := range in.plan {
-		if !in.injected[i] || !in.hasMessages(e.Fault) {
-			missed = append(missed, e)
-		}
-	}
-	return missed
-}
-
-// hasMessages reports whether a message of the types that a fault selects was
-// sent, if it selects any.
-func (in *Injector) hasMessages(f Fault) bool {
-	kinds := reflect.ValueOf(f).FieldByName("Kinds")
-	if !kinds.IsValid() || kinds.Len() == 0 {
-		return true
-	}
-	return slices.ContainsFunc(kinds.Interface().([]string), in.world.HasSent)
 }
 
 // IgnoredSyncs reports whether disks may have ignored syncs so far.
@@ -302,6 +278,7 @@ func (in *Injector) cut(links []link) (heal func()) {
 // changeDisk changes the conditions of a node's disk until healed.
 func (in *Injector) changeDisk(node sim.NodeID, apply func(*storage.Conditions)) (heal func()) {
 	c := &diskCondition{apply}
+	in.effects[in.current].disks = append(in.effects[in.current].disks, node)
 	in.disks[node] = append(in.disks[node], c)
 	in.setDisk(node)
 	return func() {

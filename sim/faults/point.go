@@ -51,7 +51,7 @@ func (f Point) inject(in *Injector) func() {
 	}
 	entry := in.current
 	return wait(f.Node, f.Times, name, func(now time.Duration) {
-		in.injected[entry] = true
+		in.effects[entry].begun = true
 		heal := each(f.Nodes, func(node sim.NodeID) (heal func()) {
 			if f.Then == "pause" {
 				return Pause{node}.inject(in)

@@ -1,0 +1,91 @@
+package faults
+
+import (
+	"slices"
+
+	"seedbed.example/sim"
+)
+
+// An effect says what an entry of a plan has met so far.
+type effect struct {
+	begun bool         // for a [Point]: it was reached
+	disks []sim.NodeID // whose conditions it has changed
+
+	// The number of messages that it selects, when it began and when it ended.
+	before, after uint64
+	ended         bool
+}
+
+// NotInjected returns the entries of the plan that had no effect: the run ended before them, a [Point] was not
+// reached, no message of their types was sent while they lasted, no node offered the alternative of a [Buggify], or
+// their disks have no files.
+func (in *Injector) NotInjected() Plan {
+	var missed Plan
+	for i, e := range in.plan {
+		if !in.matched(e.Fault, &in.effects[i]) {
+			missed = append(missed, e)
+		}
+	}
+	return missed
+}
+
+func (in *Injector) matched(f Fault, e *effect) bool {
+	if !e.begun {
+		return false
+	}
+	if b, ok := f.(Buggify); ok {
+		return in.world.HasOffered(b.Name)
+	}
+	if len(e.disks) > 0 {
+		return slices.ContainsFunc(e.disks, func(node sim.NodeID) bool {
+			return len(in.world.Disk(node).Root().Names()) > 0
+		})
+	}
+	selected, selects := in.selected(f)
+	if e.ended {
+		selected = e.after
+	}
+	return !selects || selected > e.before
+}
+
+// watch counts the messages that the fault of an entry selects, from now until the returned function calls heal.
+func (in *Injector) watch(entry int, heal func()) func() {
+	f, e := in.plan[entry].Fault, &in.effects[entry]
+	var selects bool
+	if e.before, selects = in.selected(f); !selects {
+		return heal
+	}
+	return func() {
+		e.after, _ = in.selected(f)
+		e.ended = true
+		heal()
+	}
+}
+
+// selected returns how many messages of the types that a fault names have been sent, if it names any.
+func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
+	var kinds []string
+	var from []int
+	switch f := f.(type) {
+	case Mute:
+		kinds, from = f.Kinds, []int{int(f.Node)}
+	case Loss:
+		kinds = f.Kinds
+	case Duplicate:
+		kinds = f.Kinds
+	case Corrupt:
+		kinds = f.Kinds
+	case Reorder:
+		kinds = f.Kinds
+	case Delay:
+		kinds = f.Kinds
+	}
+	if len(kinds) == 0 {
+		return 0, false
+	}
+	sent := in.world.Network().Sent(from...)
+	for _, kind := range kinds {
+		messages += sent[kind]
+	}
+	return messages, true
+}
