@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 
 	"github.com/spf13/cobra"
 
@@ -42,7 +41,7 @@ func execute(ctx context.Context, known []*scenarios.Scenario, args []string, ou
 		vet.ServeGo()
 	}
 	for _, s := range known {
-		if s.ID == os.Getenv(explore.ServedVariable) { // for the hunt of another process
+		if s.ID == explore.Served() { // for the hunt of another process
 			if err := explore.Serve(ctx, s); err != nil {
 				fmt.Fprintln(errOut, err)
 				return exitError
@@ -79,7 +78,9 @@ func execute(ctx context.Context, known []*scenarios.Scenario, args []string, ou
 func exitCode(err error) int {
 	var stuck *explore.StuckError
 	switch {
-	case errors.As(err, &stuck):
+	case errors.As(err, &stuck) && stuck.Outside:
+		return exitUnknown
+	case stuck != nil:
 		return exitViolated
 	case errors.Is(err, context.Canceled):
 		return exitUnknown
@@ -178,7 +179,7 @@ Exit codes: 0 holds, 1 violated, 2 error, 3 unknown.`,
 			if a.format != "text" && a.format != "json" {
 				return &unknownName{What: "format", Name: a.format, Known: []string{"text", "json"}}
 			}
-			return nil
+			return a.checkVariables(c)
 		},
 	}
 	root.Version = version()

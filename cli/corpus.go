@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"strings"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/explore"
@@ -14,6 +15,8 @@ type corpusObject struct {
 	Verdict       checkers.Verdict    `json:"verdict"`
 	SameViolation bool                `json:"sameViolation"`
 	SameTrace     bool                `json:"sameTrace"`
+	Reason        string              `json:"reason,omitempty"` // why the verdict is unknown
+	Renewal       string              `json:"renewal,omitempty"`
 }
 
 func newCorpusObjects(c *explore.Corpus) []corpusObject {
@@ -23,7 +26,7 @@ func newCorpusObjects(c *explore.Corpus) []corpusObject {
 	}
 	for _, k := range c.Entries {
 		if k.Ran {
-			objects = append(objects, corpusObject{k.Path, k.Repro.Violation, k.Verdict, k.SameViolation, k.SameTrace})
+			objects = append(objects, corpusObject{k.Path, k.Repro.Violation, k.Verdict, k.SameViolation, k.SameTrace, k.Reason, k.Renewal})
 		}
 	}
 	return objects
@@ -37,6 +40,9 @@ func (a *app) printCorpus(c *explore.Corpus) {
 	fmt.Fprintf(a.out, "Repro files: %d of %d reproduced", c.StillFailing(), len(c.Entries))
 	if c.OtherScenarios > 0 {
 		fmt.Fprintf(a.out, ", %d of other scenarios skipped", c.OtherScenarios)
+	}
+	if len(c.OtherFiles) > 0 {
+		fmt.Fprintf(a.out, "; not named *.repro.json, and skipped: %s", strings.Join(c.OtherFiles, ", "))
 	}
 	fmt.Fprintln(a.out)
 	for _, k := range c.Entries {
@@ -53,6 +59,10 @@ func corpusResult(k *explore.CorpusEntry) string {
 	switch {
 	case !k.Ran:
 		return "not run"
+	case k.Verdict == checkers.Unknown:
+		return "unknown: " + indent(k.Reason)
+	case k.Renewal != "":
+		return same + ", renewed: " + k.Renewal
 	case k.SameTrace && k.SameViolation:
 		return same
 	case k.SameViolation:

@@ -210,11 +210,20 @@ func (a *app) ownHunt(ctx context.Context, hunt explore.Hunt, length time.Durati
 	}
 	first := hunt
 	first.Strategy, first.Seeds, first.KeepGoing = "replay", 0, true
-	report, err := first.Run(ctx)
-	if err != nil || hunt.Strategy == "replay" || len(report.Failures) > 0 && !hunt.KeepGoing {
-		return report, err
+	saved, err := first.Run(ctx)
+	if err != nil || hunt.Strategy == "replay" || len(saved.Failures) > 0 && !hunt.KeepGoing {
+		return saved, err
 	}
-	return hunt.Run(ctx)
+	report, err := hunt.Run(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if len(report.Failures) == 0 && len(saved.Failures) > 0 {
+		saved.Notes = append(saved.Notes, "The hunt after the repro files found no failure in "+runs(report.Runs)+".")
+		return saved, nil
+	}
+	report.Doubt(hunt.Corpus.Doubt())
+	return report, nil
 }
 
 // A firstFailure is the first failure of a hunt.
@@ -246,9 +255,9 @@ func (a *app) saveFirst(ctx context.Context, report *explore.Report, hunt explor
 	}
 	var err error
 	if shrink {
-		found.result, found.shrunk, err = a.shrink(ctx, explore.Shrink{Scenario: hunt.Scenario, Workers: hunt.Workers, Ignore: hunt.Ignore}, first.Config)
+		found.result, found.shrunk, err = a.shrink(ctx, explore.Shrink{Scenario: hunt.Scenario, Workers: hunt.Workers, Ignore: hunt.Ignore}, first.Config())
 	} else {
-		found.result, err = explore.Repeat(ctx, hunt.Scenario, first.Config)
+		found.result, err = explore.Repeat(ctx, hunt.Scenario, first.Config())
 	}
 	switch {
 	case errors.Is(err, explore.ErrNothing):

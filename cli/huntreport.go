@@ -42,13 +42,14 @@ type huntObject struct {
 	Situations       []sim.Situation      `json:"situations"`      // and how often each occurred
 	Figures          []explore.Figure     `json:"figures"`         // of the strategy
 	Corpus           []corpusObject       `json:"corpus"`          // repro files that ran first
+	Notes            []string             `json:"notes,omitempty"` // what the hunt did otherwise than it was asked to
 	Error            string               `json:"error,omitempty"` // files that could not be written
 }
 
 func newHuntObject(r *explore.Report, corpus *explore.Corpus, found *firstFailure) huntObject {
 	object := huntObject{
 		Scenario: r.Scenario, Seed: r.From, Mistake: r.Mistake, Strategy: r.Strategy, Verdict: r.Verdict(), Reason: r.Reason(), Violations: []checkers.Violation{},
-		Runs: r.Runs, Failures: len(r.Failures), Ignored: r.Ignored, Seeds: emptyNotNull(failingSeeds(r)), UnknownSeeds: emptyNotNull(r.Unknown), FirstFailure: found,
+		Runs: r.Runs, Failures: len(r.Failures), Ignored: r.IgnoredRuns(), Notes: r.Notes, Seeds: emptyNotNull(failingSeeds(r)), UnknownSeeds: emptyNotNull(r.Unknown), FirstFailure: found,
 		RunsPerSecond: r.RunsPerSecond(), TraceHash: r.Digest, Events: r.Counts.Events, Messages: r.Counts.Messages,
 		Operations: r.Operations, Answered: r.Answered, LateFaults: r.Late, SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: r.Wall().Seconds(),
 		EarlierRuns: r.Earlier, Injected: r.Injected, Situations: emptyNotNull(r.Situations), Figures: emptyNotNull(r.Figures), Corpus: newCorpusObjects(corpus),
@@ -80,14 +81,17 @@ func (a *app) printHunt(r *explore.Report, found *firstFailure, config scenarios
 	}
 	fmt.Fprintf(a.out, "\n%s in %s (%s runs/s), %s simulated, %s messages, trace hash %v\n",
 		runs(r.Runs), short(r.Wall()), comma(uint64(r.RunsPerSecond())), short(r.Simulated), comma(r.Counts.Messages), r.Digest)
-	if r.Ignored > 0 {
-		fmt.Fprintf(a.out, "%s failed as --ignore says.\n", runs(r.Ignored))
+	if ignored := r.IgnoredRuns(); ignored > 0 {
+		fmt.Fprintf(a.out, "%s failed as --ignore says.\n", runs(ignored))
 	}
 	if r.Earlier > 0 {
 		fmt.Fprintf(a.out, "%s of earlier sessions are included in the result.\n", runs(r.Earlier))
 	}
 	if len(r.Figures) > 0 {
 		fmt.Fprintf(a.out, "Strategy %s: %s\n", r.Strategy, joinFigures(r.Figures))
+	}
+	for _, note := range r.Notes {
+		fmt.Fprintln(a.out, a.paint.doubtful.Sprint(note))
 	}
 	if parameters := a.mistakeParameters(config); parameters != "" {
 		fmt.Fprintf(a.out, "Parameters set by the mistake: %s\n", parameters)

@@ -13,13 +13,16 @@ import (
 
 func (a *app) replayCommand() *cobra.Command {
 	var outputs outputs
-	var correct bool
+	var correct, exact bool
 	c := &cobra.Command{
 		Use:   "replay FILE",
 		Short: "run a saved failure again",
 		Long: `Replay runs a repro file, which the hunt command wrote, and reports whether the
 run still violates what it did, and whether it is the same run event for event.
 If the code has changed since, the run may differ and still fail.
+
+If the run holds because its faults or choices no longer apply, replay hunts near
+the saved plan for the same violation. If it finds none, the verdict is unknown.
 
 Files in testdata/seedbed and testdata/fuzz belong to Go tests: replay runs them
 with go test.`,
@@ -32,26 +35,30 @@ with go test.`,
 				return err
 			}
 			if file, ok := findTestFile(args[0]); ok {
+				if exact || correct || outputs.explain {
+					fmt.Fprintln(a.err, "seedbed: --exact, --correct and --explain have no effect on the file of a Go test")
+				}
 				return a.replayTest(c, file, outputs)
 			}
 			repro, err := explore.OpenRepro(args[0])
 			if err != nil {
 				return err
 			}
-			planted := repro.Mistake
-			if correct {
-				repro.Mistake = ""
-			}
 			scenario, err := scenarios.Find(a.scenarios, repro.Scenario)
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			}
 			began := time.Now()
-			replay, err := repro.Replay(c.Context(), scenario, outputs.needTrace())
+			how := explore.Renew{Scenario: scenario, Record: outputs.needTrace(), Exact: exact}
+			replay, err := a.replay(repro, how, correct)
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			}
 			wall := time.Since(began)
+			repeats := replay.SameTrace || a.repeats(scenario, replay.Result)
+			if !repeats && replay.Result.Verdict == checkers.Holds {
+				replay.Result.Verdict, replay.Result.Reason = checkers.Unknown, "the code is not deterministic"
+			}
 			unwritten := a.writeOutputs(&outputs, replay.Result)
 			a.exitWith(replay.Result.Verdict)
 			if a.json() {
@@ -59,19 +66,22 @@ with go test.`,
 				object.Error = errorText(unwritten)
 				object.Replay = &replayObject{
 					repro.Violation, replay.SameViolation, replay.SameTrace,
-					emptyNotNull(replay.Result.NotInjected()), emptyNotNull(replay.Result.UnusedOverrides()),
+					emptyNotNull(replay.Result.NotInjected()), emptyNotNull(replay.Result.UnusedOverrides()), replay.Renewal,
 				}
 				a.print(object)
 				return unwritten
 			}
 			a.printRun(a.recorded(replay.Result), outputs)
-			lines := []string{replayResult(repro, replay, planted)}
-			if !replay.SameTrace && !a.repeats(repro, scenario, replay) {
+			lines := []string{replayResult(repro, replay)}
+			if !repeats {
 				lines = []string{"Inconclusive: two runs of this file differ, so the code is not deterministic.",
 					fmt.Sprintf("To find out why: %s doctor %s", self(), repro.Scenario)}
 			}
 			if replay.Result.Verdict == checkers.Violated && !outputs.explain {
 				lines = append(lines, fmt.Sprintf("Explain: %s replay %s --explain", self(), quote(args[0])))
+			}
+			if replay.Renewal != "" && !correct {
+				lines = append(lines, fmt.Sprintf("Save:    %s shrink %s", self(), quote(args[0])))
 			}
 			a.printBlock(append(lines, outputs.lines()...))
 			a.printRunNumbers(replay.Result, wall)
@@ -80,22 +90,38 @@ with go test.`,
 	}
 	outputs.flags(c)
 	c.Flags().BoolVar(&correct, "correct", false, "run without the planted mistake: the correct version should hold")
+	c.Flags().BoolVar(&exact, "exact", false, "make only the run of the file, and do not renew it if it no longer fails")
 	return c
 }
 
-// replayResult says whether the replay shows what the file expects. The mistake
-// planted is that of the file, which --correct leaves out of the run.
-func replayResult(repro *explore.Repro, replay *explore.Replay, planted string) string {
+// replay runs a repro, and renews it if it must. If correct is set, it returns that run without the planted mistake.
+func (a *app) replay(repro *explore.Repro, how explore.Renew, correct bool) (*explore.Replay, error) {
+	spinner := a.newSpinner()
+	defer spinner.end()
+	how.Progress = func(n int) {
+		spinner.show(func() string { return "hunting near the saved run: " + runs(uint64(n)) })
+	}
+	if correct && repro.Mistake != "" {
+		return repro.WithoutMistake(a.ctx, how)
+	}
+	return repro.Renew(a.ctx, how)
+}
+
+// replayResult says whether the replay shows what the file expects.
+func replayResult(repro *explore.Repro, replay *explore.Replay) string {
 	expected := "the saved run held"
 	if repro.Violation != nil {
 		expected = "the saved run violated " + repro.Violation.Checker
 	}
-	left := planted != "" && repro.Mistake == "" // out of the run
+	planted := repro.Mistake
+	left := planted != "" && replay.Result.Config.Mistake == "" // out of the run
 	switch {
 	case left && replay.Result.Verdict == checkers.Holds:
 		return fmt.Sprintf("Without mistake %s this run holds; with it, %s.", planted, expected)
 	case left && replay.SameViolation:
 		return fmt.Sprintf("The run fails without mistake %s too.", planted)
+	case replay.Renewal != "" && replay.SameViolation:
+		return fmt.Sprintf("Renewed: the run of the file no longer fails, but %s.", replay.Renewal)
 	case replay.SameTrace && replay.SameViolation:
 		return "Reproduced: the run is the same as the saved one, event for event."
 	case replay.SameViolation && replay.Result.Verdict == checkers.Holds:
@@ -104,14 +130,18 @@ func replayResult(repro *explore.Repro, replay *explore.Replay, planted string) 
 		return fmt.Sprintf("Reproduced, but it is a different run (trace hash was %v): the code or the file has changed.", repro.TraceHash)
 	case replay.Result.Verdict == checkers.Violated:
 		return fmt.Sprintf("Not reproduced: %s, and this run violates %s.", expected, replay.Result.Violations[0].Checker)
+	case replay.Result.Verdict == checkers.Unknown: // the title has the reason
+		return fmt.Sprintf("Not reproduced: %s. This run does not show that it is fixed: hunt again.", expected)
 	default:
-		return fmt.Sprintf("Not reproduced: %s. %s", expected, replay.Conclusion())
+		return fmt.Sprintf("Not reproduced: %s. That failure is %s.", expected, replay.Conclusion())
 	}
 }
 
-// repeats reports whether another run of the file is the same. If not, nothing is known
+// repeats reports whether a run is the same when it is made again. If not, nothing is known
 // about changes of the code or the file.
-func (a *app) repeats(repro *explore.Repro, scenario *scenarios.Scenario, first *explore.Replay) bool {
-	again, err := repro.Replay(a.ctx, scenario, false)
-	return err != nil || again.Result.Hash == first.Result.Hash
+func (a *app) repeats(scenario *scenarios.Scenario, first *scenarios.Result) bool {
+	config := first.Config
+	config.Record = false
+	again, err := explore.Run(a.ctx, scenario, config)
+	return err != nil || again.Hash == first.Hash
 }

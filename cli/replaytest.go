@@ -81,6 +81,8 @@ func (a *app) replayTest(c *cobra.Command, file testFile, outputs outputs) error
 	switch ran := strings.Contains(output.String(), filepath.Base(file.path)); {
 	case err != nil && !errors.As(err, &failed):
 		return err
+	case err != nil && strings.Contains(output.String(), filepath.Base(file.path)+" is unknown: "):
+		object.Verdict = checkers.Unknown
 	case err != nil && strings.Contains(output.String(), "--- FAIL: "):
 		object.Verdict = checkers.Violated
 	case err != nil:

@@ -42,8 +42,9 @@ type replayObject struct {
 	Expected        *checkers.Violation `json:"expected"`
 	SameViolation   bool                `json:"sameViolation"`
 	SameTrace       bool                `json:"sameTrace"`
-	NotInjected     faults.Plan         `json:"notInjected"`     // entries of the plan that had no effect
-	UnusedOverrides []choice.Override   `json:"unusedOverrides"` // choices in the file that the run did not make
+	NotInjected     faults.Plan         `json:"notInjected"`       // entries of the plan that had no effect
+	UnusedOverrides []choice.Override   `json:"unusedOverrides"`   // choices in the file that the run did not make
+	Renewal         string              `json:"renewal,omitempty"` // how another run than that of the file was found, which fails again
 }
 
 func newRunObject(r *scenarios.Result, wall time.Duration, o outputs) runObject {

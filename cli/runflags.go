@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -46,6 +47,7 @@ func (r *request) resolve(all []*scenarios.Scenario, id string) (*scenarios.Scen
 	if err != nil {
 		return nil, config, err
 	}
+	config.Plan, _ = explore.TranslatePlan(scenario.ID, config.Plan)
 	if config.Mistake, err = r.mistake(all, scenario); err != nil {
 		return nil, config, err
 	}
@@ -85,11 +87,17 @@ func (r *request) firstFailure(scenario string, report *explore.Report) string {
 		return ""
 	}
 	first, flags := report.Failures[0], *r
-	if first.Config.Choices != (choice.Mode{}) || len(first.Config.Overrides) > 0 || first.Config.Plan != nil && r.faults == "" {
+	if first.Choices != (choice.Mode{}) || len(first.Overrides) > 0 || first.Plan != nil && r.faults == "" {
 		return ""
 	}
-	if profile, ok := first.Config.Parameters["faults"]; ok && r.faults == "" {
-		flags.faults = profile // set by the strategy
+	for _, name := range slices.Sorted(maps.Keys(first.Parameters)) { // those that the strategy has set
+		switch value := first.Parameters[name]; {
+		case slices.Contains(r.set, name+"="+value), name == "nodes" && r.nodes != "":
+		case name == "faults":
+			flags.faults = value
+		default:
+			flags.set = append(slices.Clip(flags.set), name+"="+value)
+		}
 	}
 	return fmt.Sprintf("%s --seed %d", flags.line("run", scenario), first.Seed)
 }

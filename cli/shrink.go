@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/explore"
 	"seedbed.example/scenarios"
 )
@@ -70,7 +71,14 @@ Ctrl-C ends it and keeps the smallest run found so far.`,
 			case shrink.Workers < 0 || shrink.Workers > maxWorkers:
 				return fmt.Errorf("--workers %d: want 1 to %d", shrink.Workers, maxWorkers)
 			}
-			result, shrunk, err := a.shrink(c.Context(), shrink, repro.Config())
+			replay, err := a.replay(repro, explore.Renew{Scenario: shrink.Scenario}, false)
+			if err != nil {
+				return fmt.Errorf("%s: %w", args[0], err)
+			}
+			if replay.Result.Verdict == checkers.Unknown {
+				return fmt.Errorf("%s: %w: %s", args[0], explore.ErrNothing, replay.Conclusion())
+			}
+			result, shrunk, err := a.shrink(c.Context(), shrink, replay.Result.Config)
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			}

@@ -79,7 +79,7 @@ func (h *hunt) replay(ctx context.Context, runs explore.Hunt, key string) error 
 		if err != nil {
 			return err
 		}
-		replay, err := repro.Replay(ctx, runs.Scenario, false)
+		replay, err := repro.Renew(ctx, explore.Renew{Scenario: runs.Scenario, Ignore: runs.Ignore})
 		if err != nil { // it has parameters that this program doesn't know, for example
 			continue
 		}

@@ -7,11 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"os"
-	"regexp"
 	"strconv"
-	"sync"
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
@@ -22,10 +18,8 @@ import (
 
 // An order is a hunt as the metadata of its stream has it.
 type order struct {
-	explore.Definition
+	explore.HuntSpec
 	Seeds   uint64 `json:"seeds"`
-	Ignore  string `json:"ignore,omitempty"`  // as in [explore.Hunt]
-	Guarded uint64 `json:"guarded,omitempty"` // as in [explore.Hunt]
 	Program string `json:"program"`           // hash of the executable file
 	Code    string `json:"code"`              // its version, if known
 }
@@ -45,22 +39,6 @@ const (
 	kept         = 90 * 24 * time.Hour // how long a hunt can be joined
 )
 
-// program returns the hash of this program. Other programs may give other results for the same seeds.
-var program = sync.OnceValues(func() (string, error) {
-	path, err := os.Executable()
-	if err != nil {
-		return "", err
-	}
-	file, err := os.Open(path)
-	if err != nil {
-		return "", err
-	}
-	defer file.Close()
-	hash := sha256.New()
-	_, err = io.Copy(hash, file)
-	return hex.EncodeToString(hash.Sum(nil)[:8]), err
-})
-
 // subject returns the name of a message: "task" or "result", its kind, and its own name.
 func (h *hunt) subject(state, kind, name string) string {
 	return fmt.Sprintf("seedbed.%s.%s.%s.%s", h.id, state, kind, name)
@@ -78,16 +56,9 @@ func (c *client) define(h *explore.Hunt) (*hunt, error) {
 	if h.Seeds == 0 {
 		return nil, errors.New("a fleet's hunt has a number of seeds, not a duration")
 	}
-	var o order
+	o := order{HuntSpec: h.Define(), Seeds: h.Seeds, Code: explore.CodeVersion()}
 	var err error
-	if o.Definition, err = h.Define(); err != nil {
-		return nil, err
-	}
-	o.Seeds, o.Guarded, o.Code = h.Seeds, h.Guarded, explore.CodeVersion()
-	if h.Ignore != nil {
-		o.Ignore = h.Ignore.String()
-	}
-	if o.Program, err = program(); err != nil {
+	if o.Program, err = explore.Program(); err != nil {
 		return nil, err
 	}
 	text, err := json.Marshal(o)
@@ -263,9 +234,6 @@ func (h *hunt) get(ctx context.Context, subject string) (*jetstream.RawStreamMsg
 // runs returns the hunt for one of the known scenarios.
 func (h *hunt) runs(known []*scenarios.Scenario) (explore.Hunt, error) {
 	runs, err := h.Hunt(known)
-	if err == nil && h.Ignore != "" {
-		runs.Ignore, err = regexp.Compile(h.Ignore)
-	}
 	runs.KeepGoing = true
 	return runs, err
 }

@@ -64,7 +64,7 @@ func (h *hunt) seeds(ctx context.Context, runs explore.Hunt, m jetstream.Msg, _ 
 
 // undecided returns the result of seeds that could not be run.
 func undecided(from, n uint64, why string) *explore.Part {
-	return &explore.Part{From: from, Runs: n, Unknown: []uint64{from}, Undecided: why}
+	return &explore.Part{From: from, Tally: explore.Tally{Runs: n}, Unknown: []uint64{from}, Undecided: why}
 }
 
 // run runs seeds. There is more than one part if a run does not end: it stops a hunt.
@@ -105,7 +105,7 @@ func (h *hunt) addFailures(ctx context.Context, report *explore.Report) error {
 			continue
 		}
 		tried[property] = true
-		text, err := json.Marshal(f.Saved())
+		text, err := json.Marshal(f)
 		if err != nil {
 			return err
 		}
@@ -138,11 +138,11 @@ func (h *hunt) finding(ctx context.Context, runs explore.Hunt, m jetstream.Msg, 
 
 // shrink shrinks a failure and adds it to the findings.
 func (h *hunt) shrink(ctx context.Context, runs explore.Hunt, data []byte) error {
-	var failure explore.SavedFailure
+	var failure explore.Failure
 	if err := json.Unmarshal(data, &failure); err != nil {
 		return err
 	}
-	shrunk, err := explore.Shrink{Scenario: runs.Scenario, Workers: runs.Workers, Ignore: runs.Ignore}.Run(ctx, failure.Failure(&runs).Config)
+	shrunk, err := explore.Shrink{Scenario: runs.Scenario, Workers: runs.Workers, Ignore: runs.Ignore}.Run(ctx, failure.Config())
 	if errors.Is(err, explore.ErrNothing) {
 		return fmt.Errorf("seed %d has failed, and now it holds: something outside of the simulation has an influence; see the doctor command", failure.Seed)
 	}

@@ -67,7 +67,7 @@ func (c *client) Work(ctx context.Context, w explore.Worker) error {
 
 // open returns the hunts of this program that are not over.
 func (c *client) open(ctx context.Context, w explore.Worker, known map[string]bool) (hunts []*hunt, err error) {
-	own, err := program()
+	own, err := explore.Program()
 	if err != nil {
 		return nil, err
 	}

@@ -41,6 +41,9 @@ func (p *property) commandFor(seed, runs uint64) string {
 	variables := fmt.Sprintf("%s=%d", seedVariable, seed)
 	if s.strategy != "" {
 		variables = fmt.Sprintf("%s=%s %s=%d %s=%d", strategyVariable, s.strategy, fromVariable, s.from, seedsVariable, runs)
+		if s.ignore != nil { // or the hunt would end at an earlier failure
+			variables = ignoreVariable + "=" + quote(s.ignore.String()) + " " + variables
+		}
 	}
 	if s.set != "" {
 		variables = setVariable + "=" + quote(s.set) + " " + variables

@@ -31,6 +31,11 @@
 // fixed. Only then are new seeds run. Commit these files: they name the faults and
 // choices that matter, so they work after most changes of the code.
 //
+// A saved run whose faults occur and that holds is fixed, and passes. If it holds because
+// its faults or choices no longer apply, a short hunt near its plan looks for the same
+// violation, and saves it in a new file. If there is none, the saved failure is unknown:
+// it fails the test until its file is removed.
+//
 // After a hundred runs a test also fails if it tests less than it seems to: if a
 // condition passed to Sometimes was never true, or a kind of fault that plans may
 // have never occurred.
@@ -59,7 +64,8 @@
 //	SEEDBED_DOCTOR_OUT=FILE  append the results of that, a line "seedbed-doctor SEED HASH TEST" for each
 //	                         seed, to compare them with those of another machine
 //
-// A FILE is relative to the directory of the package.
+// A FILE is relative to the directory of the package. A misspelled variable fails the test,
+// unless go test prints a cached result; -count=1 prevents that.
 //
 // These variables are for [Run]. [Rapid] has the flags of rapid, such as -rapid.checks
 // and -rapid.seed, and saves failures under testdata/rapid. [Fuzz] has the flags of go

@@ -32,7 +32,7 @@ const (
 
 // fail shrinks a failing run, saves it, and fails the test with a report. What begins
 // the report, and command runs the original run again.
-func (p *property) fail(t *testing.T, config scenarios.Config, what, command string) {
+func (p *property) fail(t testing.TB, config scenarios.Config, what, command string) {
 	t.Helper()
 	result, err := explore.Run(t.Context(), p.scenario, config)
 	if err != nil {
@@ -74,8 +74,12 @@ func report(shrunk *explore.Shrunk, what, command, page, path string) string {
 }
 
 // shrinkContext ends before the go command kills the test.
-func shrinkContext(t *testing.T) context.Context {
-	deadline, ok := t.Deadline()
+func shrinkContext(t testing.TB) context.Context {
+	test, ok := t.(*testing.T) // a fuzz test does not tell its deadline
+	if !ok {
+		return t.Context()
+	}
+	deadline, ok := test.Deadline()
 	if !ok {
 		return t.Context()
 	}

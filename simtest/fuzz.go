@@ -26,6 +26,7 @@ import (
 // The default of -fuzzminimizetime is 10x here.
 func Fuzz(f *testing.F, world World) {
 	f.Helper()
+	checkVariables(f)
 	p := newProperty(f.Name(), world)
 	if fuzzing() {
 		limitMinimizing(flag.CommandLine)
@@ -105,7 +106,10 @@ func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	switch {
 	case err != nil:
 		t.Fatal(withKnownNames(err))
-	case result.Verdict != checkers.Violated:
+	case result.Verdict == checkers.Unknown:
+		t.Errorf("this input is unknown: %s", result.Reason)
+	case result.Verdict == checkers.Holds:
+		p.checkServers(t)
 	case fuzzing(): // the go command minimizes the input and saves it
 		t.Fatal(described(result))
 	default:

@@ -146,8 +146,11 @@ func (p *property) judge(t *testing.T, r *explore.Report, late bool) {
 			if r.Stuck {
 				t.Fatalf("%s\n\nRun again: %s", firstLines(f.Violations[0].Message, maxViolationLines), command)
 			}
-			p.fail(t, f.Config, fmt.Sprintf("seed %d failed (run %d)", f.Seed, f.AfterRuns), command)
+			p.fail(t, f.Config(), fmt.Sprintf("seed %d failed (run %d)", f.Seed, f.AfterRuns), command)
 		})
+	}
+	for _, note := range r.Notes {
+		t.Log(note)
 	}
 	if len(r.Failures) > 0 {
 		return
@@ -156,11 +159,11 @@ func (p *property) judge(t *testing.T, r *explore.Report, late bool) {
 		t.Logf("seeds that fail as %s says: %d", ignoreVariable, r.Ignored)
 	}
 	t.Logf("%d seeds hold: %.0f/s, %v simulated, %d operations, trace hash %v",
-		r.Runs-r.Ignored, r.RunsPerSecond(), r.Simulated.Round(time.Second), r.Operations, r.Digest)
+		r.Runs-r.Ignored-uint64(len(r.Unknown)), r.RunsPerSecond(), r.Simulated.Round(time.Second), r.Operations, r.Digest)
 	if len(r.Unknown) > 0 {
 		t.Errorf("seed %d (the first of %d): unknown: %s\nRun again: %s", r.Unknown[0], len(r.Unknown), r.Reason(), p.commandFor(r.Unknown[0], r.Runs))
 	} else if reason := r.Reason(); reason != "" {
-		t.Error(reason)
+		t.Error("unknown: " + reason)
 	}
 	if late && r.Runs < r.Wanted && p.settings.length == 0 {
 		t.Errorf("out of time after %d of %d seeds, which held: run fewer seeds, or add -timeout 0", r.Runs, r.Wanted)
@@ -168,13 +171,22 @@ func (p *property) judge(t *testing.T, r *explore.Report, late bool) {
 	p.checkCoverage(t, r)
 }
 
-// checkCoverage fails the test if a situation or a kind of fault never occurred.
-func (p *property) checkCoverage(t testing.TB, r *explore.Report) {
+// checkServers fails the test if its faults had nothing to hit.
+func (p *property) checkServers(t testing.TB) {
 	t.Helper()
 	if p.noServer.Load() {
 		t.Error(`no fault was injected: the world has no server. Add one with AddNode or Serve, or set Faults: "calm"`)
 	}
+}
+
+// checkCoverage fails the test if a situation or a kind of fault never occurred.
+func (p *property) checkCoverage(t testing.TB, r *explore.Report) {
+	t.Helper()
+	p.checkServers(t)
 	if r.Runs < coverageRuns {
+		for _, situation := range r.NeverHeld() {
+			t.Logf("not tested: Sometimes(%q) was never true. After %d runs that fails the test", situation, coverageRuns)
+		}
 		return
 	}
 	for _, situation := range r.NeverHeld() {

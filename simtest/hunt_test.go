@@ -25,11 +25,11 @@ func (l *logger) Logf(format string, args ...any) {
 func (l *logger) Errorf(format string, args ...any) { l.Logf(format, args...) }
 
 func TestMissingCoverageFailsTheTest(t *testing.T) {
-	report := &explore.Report{
+	report := &explore.Report{Tally: explore.Tally{
 		Runs: coverageRuns, Injected: map[string]int{"crash": 7, "pause": 0, "slow": 0},
 		Missed:     map[string]int{"pause": coverageRuns, "slow": 3}, // few runs had a profile with slow nodes
 		Situations: []sim.Situation{{Name: "a snapshot", Asked: 9}, {Name: "a leader", Asked: 9, Held: 1}},
-	}
+	}}
 	log := &logger{}
 	newProperty("TestX", fairWorld).checkCoverage(log, report)
 	if len(log.lines) != 2 || !strings.HasPrefix(log.lines[0], `Sometimes("a snapshot") was never true in 100 runs`) ||
@@ -37,7 +37,7 @@ func TestMissingCoverageFailsTheTest(t *testing.T) {
 		t.Error(strings.Join(log.lines, "\n"))
 	}
 	log.lines, report.Runs = nil, coverageRuns-1
-	if newProperty("TestX", fairWorld).checkCoverage(log, report); len(log.lines) > 0 {
+	if newProperty("TestX", fairWorld).checkCoverage(log, report); len(log.lines) != 1 || !strings.HasPrefix(log.lines[0], "not tested: ") {
 		t.Errorf("after fewer runs: %v", log.lines)
 	}
 }
@@ -46,8 +46,8 @@ func TestProgressIsLoggedOncePerInterval(t *testing.T) {
 	often, seldom := &logger{}, &logger{}
 	logOften, logSeldom := progress(often, 0), progress(seldom, time.Hour)
 	for runs := range uint64(3) {
-		logOften(&explore.Report{Runs: runs})
-		logSeldom(&explore.Report{Runs: runs})
+		logOften(&explore.Report{Tally: explore.Tally{Runs: runs}})
+		logSeldom(&explore.Report{Tally: explore.Tally{Runs: runs}})
 	}
 	var got []string
 	for _, line := range often.lines {

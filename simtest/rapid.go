@@ -21,6 +21,7 @@ import (
 // Rand of their own, which rapid draws as well.
 func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	t.Helper()
+	checkVariables(t)
 	rapid.Check(t, func(rt *rapid.T) {
 		source := newRapidSource(rt)
 		w := scenarios.NewWorld(sim.Options{Choices: source})

@@ -32,6 +32,7 @@ func (s Seeds) short() Seeds { return min(s, max(10, s/10)) }
 // earlier failures have saved under testdata/seedbed go first.
 func Run(t *testing.T, seeds Seeds, world World) {
 	t.Helper()
+	checkVariables(t)
 	settings, err := readSettings(os.Getenv)
 	if err != nil {
 		t.Fatal(err)
@@ -41,11 +42,14 @@ func Run(t *testing.T, seeds Seeds, world World) {
 	}
 	p := newProperty(t.Name(), world)
 	p.settings = settings
+	if call := nextCall(t); call > 1 { // its files are in the same directory
+		p.scenario.ID += fmt.Sprint(callSeparator, call)
+	}
 	if err := p.scenario.Check(settings.config); err != nil {
 		t.Fatalf("%s: %v", setVariable, withKnownNames(err))
 	}
 	p.served = nextRun(t)
-	switch served := os.Getenv(explore.ServedVariable); {
+	switch served := explore.Served(); {
 	case served == p.served: // for the hunt of another process
 		if err := explore.Serve(t.Context(), p.scenario); err != nil {
 			t.Fatal(err)
@@ -92,8 +96,15 @@ func (p *property) runOne(t *testing.T) {
 	if err != nil {
 		t.Fatal(withKnownNames(err))
 	}
+	explore.DoubtPlan(result)
 	if testing.Verbose() {
 		t.Logf("trace of seed %d:\n%v", seed, result.World.Trace())
+	}
+	if result.Verdict != checkers.Violated { // otherwise that of the shrunk run is written
+		if err := p.writeTrace(result); err != nil {
+			t.Error(err)
+		}
+		p.checkServers(t)
 	}
 	switch config.Record = false; result.Verdict {
 	case checkers.Violated:
@@ -129,4 +140,20 @@ var runs sync.Map
 func nextRun(t *testing.T) string {
 	count, _ := runs.LoadOrStore(t.Name(), new(atomic.Int32))
 	return fmt.Sprint(t.Name(), " ", count.(*atomic.Int32).Add(1))
+}
+
+// callSeparator is between the name of a test and the number of its call of Run, in the ID of a scenario. The names
+// of tests have no spaces.
+const callSeparator = " call "
+
+// calls counts the calls of Run by each running test.
+var calls sync.Map
+
+// nextCall returns 1 for the first call of Run with t, 2 for the second.
+func nextCall(t *testing.T) int32 {
+	count, counted := calls.LoadOrStore(t, new(atomic.Int32))
+	if !counted {
+		t.Cleanup(func() { calls.Delete(t) })
+	}
+	return count.(*atomic.Int32).Add(1)
 }

@@ -4,10 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"os"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"testing"
 	"time"
 
 	"seedbed.example/internal/doctor"
@@ -46,6 +48,18 @@ type settings struct {
 	hunts     uint64           // number of hunts to measure instead; 0 if not set
 	doctor    uint64           // number of seeds to check for determinism instead; 0 if not set
 	doctorOut string           // file for the results of that
+}
+
+// checkVariables ends the test if a variable is misspelled: it would test something else than it was asked to.
+func checkVariables(t testing.TB) {
+	t.Helper()
+	notes, err := explore.CheckVariables(os.Environ())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, note := range notes {
+		t.Log(note)
+	}
 }
 
 // readSettings reads the environment. The error names each bad value and what would be

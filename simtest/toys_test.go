@@ -10,6 +10,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"pgregory.net/rapid"
 
+	"seedbed.example/checkers"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -36,6 +37,16 @@ var toys = []testing.InternalTest{
 	{Name: "TestMisspelt", F: func(t *testing.T) { Run(t, 1, misspeltWorld) }},
 	{Name: "TestPanics", F: func(t *testing.T) { Run(t, 1, func(*sim.World) scenarios.Setup { panic("no such thing") }) }},
 	{Name: "TestUnsynced", F: func(t *testing.T) { Run(t, 200, unsyncedWorld) }},
+	{Name: "TestTwoWorlds", F: func(t *testing.T) {
+		Run(t, 20, fairWorld)
+		Run(t, 200, unsyncedWorld)
+	}},
+	{Name: "FuzzUndecided", F: func(t *testing.T) {
+		newProperty(t.Name(), func(*sim.World) scenarios.Setup {
+			undecided := func() (checkers.Verdict, []checkers.Violation) { return checkers.Unknown, nil }
+			return scenarios.Setup{Faults: "calm", Check: undecided}
+		}).fuzz(t, nil, nil)
+	}},
 	{Name: "TestGlobalVariable", F: func(t *testing.T) { Run(t, 1000, globalWorld()) }},
 	{Name: "TestGroup", F: func(t *testing.T) {
 		t.Run("a coin", func(t *testing.T) { Run(t, 1000, coinWorld) })

@@ -1,8 +1,8 @@
 package explore
 
 import (
-	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 
 	"seedbed.example/checkers"
@@ -12,37 +12,65 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// A Definition is everything that determines the runs of a hunt, except their number, as JSON.
-type Definition struct {
+// A RunSpec is everything that determines a run, as JSON. Repro files, the state of hunts, worker processes and
+// fleets describe runs with it and with nothing else.
+type RunSpec struct {
 	Scenario   string            `json:"scenario"`
+	Parameters scenarios.Values  `json:"parameters"`
 	Mistake    string            `json:"mistake,omitempty"`
-	Parameters map[string]string `json:"parameters,omitempty"`
-	Strategy   string            `json:"strategy,omitempty"`
-	Depth      int               `json:"depth,omitempty"`
-	Plan       json.RawMessage   `json:"plan,omitempty"`
-	From       uint64            `json:"from"`
+	Seed       uint64            `json:"seed"`
+	Choices    choice.Mode       `json:"choices,omitzero"`
+	Overrides  []choice.Override `json:"overrides,omitempty"`
+	Plan       faults.Plan       `json:"plan"` // null draws a plan, and an empty one has no faults
+	LimitPlan  bool              `json:"limitPlan,omitempty"`
+	Guard      bool              `json:"guard,omitempty"`
+	EventLimit uint64            `json:"eventLimit,omitempty"`
 }
 
-// Define returns the definition of a hunt.
-func (h *Hunt) Define() (d Definition, err error) {
-	d = Definition{
-		Scenario: h.Scenario.ID, Mistake: h.Config.Mistake, Parameters: h.Config.Parameters, Strategy: h.Strategy, Depth: h.Depth, From: h.From,
-	}
-	if h.Config.Plan != nil { // an empty plan is not the same as none
-		d.Plan, err = json.Marshal(h.Config.Plan)
-	}
-	return d, err
+// SpecOf returns the description of a run. It has the fields of config that determine the run, not those that
+// observe it. It can't describe config.Source.
+func SpecOf(scenario string, c scenarios.Config) RunSpec {
+	return RunSpec{scenario, c.Parameters, c.Mistake, c.Seed, c.Choices, c.Overrides, c.Plan, c.LimitPlan, c.Guard, c.EventLimit}
 }
 
-// Hunt returns the hunt with this definition, for one of the known scenarios.
-func (d *Definition) Hunt(known []*scenarios.Scenario) (h Hunt, err error) {
-	h = Hunt{Strategy: d.Strategy, Depth: d.Depth, From: d.From, Config: scenarios.Config{Mistake: d.Mistake, Parameters: d.Parameters}}
-	if d.Plan != nil {
-		if err := json.Unmarshal(d.Plan, &h.Config.Plan); err != nil {
-			return h, fmt.Errorf("plan: %w", err)
+// Config returns the configuration of the run.
+func (s *RunSpec) Config() scenarios.Config {
+	return scenarios.Config{
+		Parameters: s.Parameters, Mistake: s.Mistake, Seed: s.Seed, Choices: s.Choices, Overrides: s.Overrides,
+		Plan: s.Plan, LimitPlan: s.LimitPlan, Guard: s.Guard, EventLimit: s.EventLimit,
+	}
+}
+
+// A HuntSpec is everything that determines the runs of a hunt and what counts as a failure, as JSON. The number of
+// runs is not part of it, so that a hunt can be extended or divided.
+type HuntSpec struct {
+	RunSpec           // what all runs have in common
+	Strategy string   `json:"strategy,omitempty"`
+	Depth    int      `json:"depth,omitempty"`
+	Domains  []string `json:"domains,omitempty"`
+	From     uint64   `json:"from"`
+	Guarded  uint64   `json:"guarded,omitempty"`
+	Ignore   string   `json:"ignore,omitempty"`
+}
+
+// Define returns the description of a hunt.
+func (h *Hunt) Define() HuntSpec {
+	ignore := ""
+	if h.Ignore != nil {
+		ignore = h.Ignore.String()
+	}
+	return HuntSpec{SpecOf(h.Scenario.ID, h.Config), h.Strategy, h.Depth, h.Domains, h.From, h.Guarded, ignore}
+}
+
+// Hunt returns the hunt with this description, for one of the known scenarios.
+func (s *HuntSpec) Hunt(known []*scenarios.Scenario) (h Hunt, err error) {
+	h = Hunt{Config: s.Config(), Strategy: s.Strategy, Depth: s.Depth, Domains: s.Domains, From: s.From, Guarded: s.Guarded}
+	if s.Ignore != "" {
+		if h.Ignore, err = regexp.Compile(s.Ignore); err != nil {
+			return h, fmt.Errorf("ignore: %w", err)
 		}
 	}
-	if h.Scenario, err = scenarios.Find(known, d.Scenario); err != nil {
+	if h.Scenario, err = scenarios.Find(known, s.Scenario); err != nil {
 		return h, err
 	}
 	return h, h.Scenario.Check(h.Config)
@@ -53,37 +81,11 @@ func (h *Hunt) Divisible() bool {
 	return slices.Contains([]string{"", "random", "swarm", "any"}, h.Strategy)
 }
 
-// A SavedFailure is a [Failure] as JSON.
-type SavedFailure struct {
-	Seed       uint64               `json:"seed"`
-	AfterRuns  uint64               `json:"afterRuns"`
-	Choices    choice.Mode          `json:"choices,omitzero"`
-	Parameters map[string]string    `json:"parameters,omitempty"`
-	Plan       *faults.Plan         `json:"plan,omitempty"` // of the hunt, or drawn by its strategy
-	LimitPlan  bool                 `json:"limitPlan,omitempty"`
+// A Failure is a run that violates a property.
+type Failure struct {
+	RunSpec
+	AfterRuns  uint64               `json:"afterRuns"` // number of runs up to and including this one
 	Violations []checkers.Violation `json:"violations"`
-	TraceHash  sim.Hash             `json:"traceHash"`
-	Stuck      bool                 `json:"stuck,omitempty"`
-}
-
-// Saved returns the failure as JSON.
-func (f *Failure) Saved() SavedFailure {
-	saved := SavedFailure{
-		Seed: f.Seed, AfterRuns: f.AfterRuns, Choices: f.Config.Choices, Parameters: f.Config.Parameters, LimitPlan: f.Config.LimitPlan,
-		Violations: f.Violations, TraceHash: f.Hash, Stuck: f.Stuck,
-	}
-	if f.Config.Plan != nil {
-		saved.Plan = &f.Config.Plan
-	}
-	return saved
-}
-
-// Failure returns the failure as the hunt reported it.
-func (f *SavedFailure) Failure(h *Hunt) Failure {
-	config := h.Config
-	config.Seed, config.Choices, config.Parameters, config.LimitPlan = f.Seed, f.Choices, f.Parameters, f.LimitPlan
-	if f.Plan != nil {
-		config.Plan = *f.Plan
-	}
-	return Failure{Seed: f.Seed, Config: config, AfterRuns: f.AfterRuns, Violations: f.Violations, Hash: f.TraceHash, Stuck: f.Stuck}
+	Hash       sim.Hash             `json:"traceHash"`
+	Stuck      bool                 `json:"stuck,omitempty"` // the run did not end
 }

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"fmt"
 	"iter"
 	"math"
 	"slices"
@@ -157,10 +158,10 @@ func (x *exhaustive) learn(o *outcome) {
 	}
 	c := x.level[x.learned]
 	x.learned++
-	if before, ok := x.seen[o.hash]; x.skipDuplicates && ok && before <= c.last {
+	if before, ok := x.seen[o.Hash]; x.skipDuplicates && ok && before <= c.last {
 		x.duplicates++
 	} else {
-		x.seen[o.hash] = c.last
+		x.seen[o.Hash] = c.last
 		x.extend(c, o)
 	}
 	if x.learned == len(x.level) && !x.partial {
@@ -189,7 +190,7 @@ func (x *exhaustive) extend(c candidate, o *outcome) {
 	if len(c.deviations) == x.depth {
 		return
 	}
-	servers := o.nodes
+	servers := o.Nodes
 	if servers == 0 {
 		servers = math.MaxInt // not known: all nodes
 	}
@@ -215,4 +216,15 @@ func (x *exhaustive) figures() []Figure {
 		all = append(all, Figure{domain, x.found[domain]})
 	}
 	return all
+}
+
+func (x *exhaustive) conclude(r *Report) {
+	switch {
+	case len(r.Failures) > 0:
+	case x.full || x.learned < len(x.level) || len(x.next) > 0:
+		r.Notes = append(r.Notes, fmt.Sprintf("The search ended early, and is exhaustive only up to depth %d of %d: "+
+			"allow more runs, or choose a lower depth.", x.complete, x.depth))
+	case len(x.found) == 0:
+		r.Doubt("the exhaustive search found no choice to vary, so it tested no fault")
+	}
 }

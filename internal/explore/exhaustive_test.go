@@ -82,8 +82,8 @@ func exhaust(t *testing.T, depth int, domains ...string) (runs []string, report 
 	t.Helper()
 	report = run(t, explore.Hunt{Scenario: letters(), Strategy: "exhaustive", Depth: depth, Domains: domains, Seeds: 10_000, KeepGoing: true})
 	for _, f := range report.Failures {
-		if f.Config.Choices.Benign {
-			runs = append(runs, describe(f.Config))
+		if f.Choices.Benign {
+			runs = append(runs, describe(f.Config()))
 		}
 	}
 	return runs, report

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/checkers"
 	"seedbed.example/scenarios"
 )
 
@@ -125,10 +124,4 @@ func (f *Finding) Status() string {
 // Compare sorts findings by scenario, and then by time.
 func (f *Finding) Compare(other *Finding) int {
 	return cmp.Or(strings.Compare(f.Scenario, other.Scenario), strings.Compare(f.Mistake, other.Mistake), f.First.Time.Compare(other.First.Time), strings.Compare(f.Property(), other.Property()))
-}
-
-// Fixed reports whether the expected violation is likely gone: the run holds, and it still has all faults and choices of the file.
-func (r *Replay) Fixed() bool {
-	return r.Result.Verdict == checkers.Holds && !r.OtherVersions && r.Result.Config.Choices.Benign &&
-		len(r.Result.NotInjected())+len(r.Result.UnusedOverrides()) == 0
 }

@@ -63,7 +63,7 @@ func (g Grouping) Groups(ctx context.Context, failures []Failure) (groups []*Gro
 	for i, f := range selected {
 		var shrunk *Shrunk
 		if ctx.Err() == nil {
-			shrunk, err = g.Shrink.Run(ctx, f.Config)
+			shrunk, err = g.Shrink.Run(ctx, f.Config())
 			switch {
 			case ctx.Err() != nil:
 			case errors.Is(err, ErrNothing): // from a resumed session; fixed since then

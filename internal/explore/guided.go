@@ -69,19 +69,26 @@ func (g *guided) pick() parent {
 }
 
 func (g *guided) learn(o *outcome) {
-	g.nodes = uint64(o.nodes)
+	g.nodes = uint64(o.Nodes)
 	isNew := false
-	for _, state := range o.states {
+	for _, state := range o.States {
 		if _, seen := g.seen[state]; !seen {
 			g.seen[state] = struct{}{}
 			isNew = true
 		}
 	}
 	if isNew {
-		g.kept = append(g.kept, parent{o.config.Seed, o.plan})
+		g.kept = append(g.kept, parent{o.config.Seed, o.Plan})
 	}
 }
 
 func (g *guided) figures() []Figure {
 	return []Figure{{"states seen", uint64(len(g.seen))}, {"runs kept", uint64(len(g.kept))}}
+}
+
+func (g *guided) conclude(r *Report) {
+	if len(g.seen) == 0 {
+		r.Notes = append(r.Notes, "Strategy guided had nothing to guide it and ran one seed after another, as the "+
+			"default does: no node publishes its state (sim.Stated), and machines can't.")
+	}
 }

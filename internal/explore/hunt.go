@@ -1,14 +1,11 @@
 package explore
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"os/exec"
 	"regexp"
 	"runtime"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"seedbed.example/internal/garbage"
@@ -55,14 +52,19 @@ func (h Hunt) Run(ctx context.Context) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
+	if h.Strategy == "replay" {
+		if err := h.Corpus.renew(ctx, Renew{Scenario: h.Scenario, Ignore: h.Ignore}); err != nil {
+			return nil, err
+		}
+	}
 	jobs := make(chan job)
 	outcomes := make(chan outcome, workers)
 	failed := make(chan error, workers)
 	var working sync.WaitGroup
-	var machines atomic.Bool // this process runs worlds with machines
+	var shared sharedByWorkers
 	for range workers {
 		working.Go(func() {
-			if err := h.work(ctx, jobs, outcomes, &machines); err != nil {
+			if err := h.work(ctx, jobs, outcomes, &shared); err != nil {
 				failed <- err
 				stop()
 			}
@@ -80,67 +82,9 @@ func (h Hunt) Run(ctx context.Context) (*Report, error) {
 	case err := <-failed:
 		return nil, err
 	default:
+		report.Notes = append(report.Notes, shared.notes()...)
 		return report, nil
 	}
-}
-
-// work executes jobs until there are no more. If the scenario has machines, only one worker
-// runs it in this process.
-func (h Hunt) work(ctx context.Context, jobs <-chan job, outcomes chan<- outcome, machines *atomic.Bool) error {
-	var elsewhere *remote
-	here := h.Process == nil // no matter whether there are machines
-	defer func() {
-		if elsewhere != nil {
-			elsewhere.close()
-		}
-	}()
-	for job := range jobs {
-		config := job.config
-		config.Guard = config.Guard || job.number-h.From < h.Guarded
-		if elsewhere != nil {
-			o, ok, err := elsewhere.run(job)
-			if ctx.Err() != nil {
-				return nil
-			}
-			if err != nil && elsewhere.answered {
-				return err
-			}
-			if err != nil { // it cannot even start, for example because a port is in use
-				elsewhere, here = nil, true
-			}
-			if ok {
-				outcomes <- o
-				continue
-			}
-		}
-		result, err := run(ctx, h.Scenario, config, cmp.Or(h.StuckAfter, DefaultStuckAfter))
-		var stuck *StuckError
-		switch {
-		case errors.As(err, &stuck):
-			outcomes <- stuckOutcome(job, stuck)
-			continue
-		case ctx.Err() != nil: // the run may have ended early
-			return nil
-		case err != nil:
-			return err
-		}
-		if len(result.Violations) > 0 && result.Violations[0].Guarded() {
-			job.config.Guard = true
-		}
-		outcomes <- newOutcome(job, result)
-		if !here && elsewhere == nil && result.World.Points() != nil {
-			if here = !machines.Swap(true); here {
-				continue
-			}
-			if elsewhere, err = startRemote(h.Process(ctx)); err != nil {
-				if ctx.Err() != nil { // the hunt has ended
-					return nil
-				}
-				return err
-			}
-		}
-	}
-	return nil
 }
 
 // coordinate sends jobs to the workers and processes their outcomes. Outcomes
@@ -154,6 +98,9 @@ func (h Hunt) coordinate(ctx context.Context, search search, jobs chan<- job, ou
 		close(jobs)
 		report.finish(ctx)
 		report.Figures = search.figures()
+		if s, ok := search.(concluder); ok && report.Runs > 0 {
+			s.conclude(report)
+		}
 	}()
 	early := make(map[uint64]outcome) // by job number, until the jobs before are done; never iterated
 	for !scheduler.done() && ctx.Err() == nil {
@@ -190,7 +137,7 @@ func (h Hunt) process(report *Report, scheduler *scheduler, early map[uint64]out
 		if h.Progress != nil {
 			h.Progress(report)
 		}
-		if report.Stuck || len(report.Failures) > 0 && !h.KeepGoing {
+		if next.stuck || len(report.Failures) > 0 && !h.KeepGoing {
 			return true
 		}
 	}

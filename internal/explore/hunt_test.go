@@ -172,3 +172,31 @@ func BenchmarkHunt(b *testing.B) {
 		})
 	}
 }
+
+func TestCheckThatDoesNotEndIsUnknown(t *testing.T) {
+	never := make(chan struct{})
+	defer close(never)
+	slow := scenarios.New("slow", func(*sim.World) scenarios.Setup {
+		return scenarios.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
+			waitForever(never)
+			return checkers.Holds, nil
+		}}
+	})
+	report := run(t, explore.Hunt{Scenario: slow, Seeds: 100, Workers: 1, StuckAfter: time.Millisecond})
+	if report.Verdict() != checkers.Unknown || !strings.Contains(report.Reason(), "the check") {
+		t.Errorf("%s: %s", report.Verdict(), report.Reason())
+	}
+}
+
+func TestStrategiesSayWhatTheyCouldNotDo(t *testing.T) {
+	for want, h := range map[string]explore.Hunt{
+		"nothing to guide it":     {Scenario: coin(nil), Strategy: "guided", Seeds: 3},
+		"found no choice to vary": {Scenario: coin(nil), Strategy: "exhaustive", Seeds: 9},
+		"only up to depth 0 of 2": smallRaft("exhaustive", ""),
+	} {
+		h.Seeds = min(h.Seeds, 9)
+		if r := run(t, h); !strings.Contains(strings.Join(r.Notes, " ")+r.Reason(), want) {
+			t.Errorf("notes %q and reason %q, want %q", r.Notes, r.Reason(), want)
+		}
+	}
+}

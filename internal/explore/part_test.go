@@ -24,10 +24,7 @@ func TestPartsAddUpToTheWholeHunt(t *testing.T) {
 		if len(want.Failures) < 3 {
 			t.Fatalf("%d failures", len(want.Failures))
 		}
-		definition, err := whole.Define()
-		if err != nil {
-			t.Fatal(err)
-		}
+		definition := whole.Define()
 		copied := throughJSON(t, &definition)
 		parts := make(chan *explore.Part, 3)
 		for _, from := range []uint64{1040, 1000, 1020} {
@@ -43,7 +40,7 @@ func TestPartsAddUpToTheWholeHunt(t *testing.T) {
 		type summary struct {
 			Runs, Operations, Answered uint64
 			Digest                     sim.Hash
-			Failures                   []explore.SavedFailure
+			Failures                   []explore.Failure
 			Injected, Missed           map[string]int
 			Situations                 []sim.Situation
 		}
@@ -54,7 +51,7 @@ func TestPartsAddUpToTheWholeHunt(t *testing.T) {
 			t.Errorf("strategy %q (-whole +parts):\n%s", strategy, diff)
 		}
 		last := got.Failures[len(got.Failures)-1]
-		if again, err := explore.Repeat(t.Context(), whole.Scenario, last.Config); err != nil || again.Hash != last.Hash {
+		if again, err := explore.Repeat(t.Context(), whole.Scenario, last.Config()); err != nil || again.Hash != last.Hash {
 			t.Errorf("strategy %q: seed %d gives another run: %v", strategy, last.Seed, err)
 		}
 	}

@@ -47,7 +47,7 @@ func (p *pct) generation() iter.Seq[scenarios.Config] {
 // deliver one.
 func (p *pct) learn(o *outcome) {
 	if p.steps == 0 {
-		p.steps = max(o.counts.Messages, 1)
+		p.steps = max(o.Counts.Messages, 1)
 		p.from++
 	}
 }

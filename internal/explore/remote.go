@@ -9,22 +9,29 @@ import (
 	"os"
 	"os/exec"
 	"strings"
-	"time"
 
-	"seedbed.example/checkers"
 	"seedbed.example/scenarios"
-	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // Programs on simulated machines share their package variables' addresses, so a process runs one
 // world with machines at a time. To use all cores, a hunt starts further processes: see
 // [Hunt.Process]. They only look for failures. What they find runs again in the hunt's own process.
 
-// ServedVariable names the variable of the environment that tells a process to call [Serve]. Its
-// value says for what.
+// ServedVariable names the variable of the environment that tells a process to call [Serve]. Its value is the
+// process ID of the hunt, a space, and what [Served] returns.
 const ServedVariable = "SEEDBED_SERVE"
+
+// parentProcess is read early, since it changes if the hunt ends.
+var parentProcess = os.Getppid()
+
+// Served returns for what this process must call [Serve], or "" if no hunt has started it. A process that has only
+// inherited the variable, from a shell or from a worker that runs go test, does its usual work.
+func Served() string {
+	if served, ok := strings.CutPrefix(os.Getenv(ServedVariable), fmt.Sprint(parentProcess, " ")); ok {
+		return served
+	}
+	return ""
+}
 
 // Process returns the command for [Hunt.Process]: this program with other arguments.
 func Process(ctx context.Context, served string, args ...string) *exec.Cmd {
@@ -33,43 +40,20 @@ func Process(ctx context.Context, served string, args ...string) *exec.Cmd {
 		program = os.Args[0]
 	}
 	process := exec.CommandContext(ctx, program, args...)
-	process.Env = append(os.Environ(), ServedVariable+"="+served, "GOMAXPROCS=1") // the others have the other cores
+	process.Env = append(os.Environ(), fmt.Sprintf("%s=%d %s", ServedVariable, os.Getpid(), served),
+		"GOMAXPROCS=1") // the others have the other cores
 	return process
 }
 
 // A remoteJob is a run for another process.
 type remoteJob struct {
-	Seed       uint64            `json:"seed"`
-	Parameters map[string]string `json:"parameters,omitempty"`
-	Mistake    string            `json:"mistake,omitempty"`
-	Plan       faults.Plan       `json:"plan,omitempty"`
-	LimitPlan  bool              `json:"limitPlan,omitempty"`
-	Choices    choice.Mode       `json:"choices"`
-	Guard      bool              `json:"guard,omitempty"`
-	EventLimit uint64            `json:"eventLimit,omitempty"`
-}
-
-// A remoteOutcome is what another process tells about a run.
-type remoteOutcome struct {
-	Error      string          `json:"error,omitempty"`
-	Holds      bool            `json:"holds"`
-	Plan       faults.Plan     `json:"plan,omitempty"`
-	Nodes      int             `json:"nodes"`
-	Hash       sim.Hash        `json:"hash"`
-	Counts     sim.Counts      `json:"counts"`
-	Operations int             `json:"operations"`
-	Answered   int             `json:"answered"`
-	Late       int             `json:"late"`
-	Simulated  time.Duration   `json:"simulated"`
-	Situations []sim.Situation `json:"situations,omitempty"`
-	Injected   map[string]int  `json:"injected,omitempty"`
+	RunSpec
+	Cover bool // as in [scenarios.Config]
 }
 
 // remotable reports whether another process can do a run: whether all that matters of it can be
 // sent.
-func remotable(c *scenarios.Config) bool {
-	return c.Source == nil && len(c.Overrides) == 0 && !c.Record && !c.Cover && c.Decisions == nil
-}
+func remotable(c *scenarios.Config) bool { return c.Source == nil && !c.Record && c.Decisions == nil }
 
 // A remote is another process that runs a scenario.
 type remote struct {
@@ -103,31 +87,22 @@ func startRemote(process *exec.Cmd) (*remote, error) {
 	return r, err
 }
 
-// run does a run. It reports false if it must be done here: because of what was found, or because it
-// cannot be sent.
-func (r *remote) run(j job) (o outcome, ok bool, err error) {
-	c := &j.config
-	if !remotable(c) {
+// run does a run. It reports false if the run cannot be sent, or has no verdict.
+func (r *remote) run(scenario string, j job) (o outcome, ok bool, err error) {
+	if !remotable(&j.config) {
 		return o, false, nil
 	}
-	sent := remoteJob{Seed: c.Seed, Parameters: c.Parameters, Mistake: c.Mistake, Plan: c.Plan, LimitPlan: c.LimitPlan, Choices: c.Choices, Guard: c.Guard, EventLimit: c.EventLimit}
-	var got remoteOutcome
-	err = r.jobs.Encode(sent)
+	o.job = j
+	err = r.jobs.Encode(remoteJob{SpecOf(scenario, j.config), j.config.Cover})
 	if err == nil {
-		err = r.results.Decode(&got)
+		err = r.results.Decode(&o.summary)
 	}
-	r.answered = r.answered || err == nil
-	switch {
-	case err != nil:
-		_ = r.process.Wait()
-		return o, false, fmt.Errorf("seed %d: the process of this run has ended: %v\n%s", c.Seed, r.process.ProcessState, r.errors.String())
-	case got.Error != "" || !got.Holds:
-		return o, false, nil
+	if err != nil {
+		r.close()
+		return o, false, fmt.Errorf("seed %d: the process of this run has ended: %v\n%s", j.config.Seed, r.process.ProcessState, r.errors.String())
 	}
-	return outcome{
-		job: j, verdict: checkers.Holds, plan: got.Plan, nodes: got.Nodes, hash: got.Hash, counts: got.Counts, operations: got.Operations, answered: got.Answered,
-		late: got.Late, simulated: got.Simulated, situations: got.Situations, injected: got.Injected,
-	}, true, nil
+	r.answered = true
+	return o, o.Verdict != "", nil
 }
 
 // close ends the process.
@@ -148,17 +123,11 @@ func Serve(ctx context.Context, s *scenarios.Scenario) error {
 			}
 			return err
 		}
-		r, err := Run(ctx, s, scenarios.Config{
-			Seed: j.Seed, Parameters: j.Parameters, Mistake: j.Mistake, Plan: j.Plan, LimitPlan: j.LimitPlan, Choices: j.Choices, Guard: j.Guard, EventLimit: j.EventLimit,
-		})
-		var answer remoteOutcome
-		if err != nil {
-			answer.Error = err.Error()
-		} else {
-			answer = remoteOutcome{
-				Holds: r.Verdict == checkers.Holds, Plan: r.Plan, Nodes: r.Servers, Hash: r.Hash, Counts: r.Counts, Operations: r.Operations, Answered: r.Answered,
-				Late: r.Late, Simulated: r.Simulated, Situations: r.World.Situations(), Injected: r.Injected,
-			}
+		config := j.Config()
+		config.Cover = j.Cover
+		var answer summary // without a verdict after an error, which the hunt gets by making the run itself
+		if r, err := Run(ctx, s, config); err == nil {
+			answer = summaryOf(r)
 		}
 		if err := results.Encode(answer); err != nil {
 			return err

@@ -8,12 +8,11 @@ import (
 	"math/bits"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
 )
 
 // A Report is the result of a hunt.
@@ -24,76 +23,48 @@ type Report struct {
 	Wanted   uint64 // number of runs requested; 0 means no limit
 	Strategy string // as in [Hunt]
 
-	Earlier  uint64 // runs made before the hunt was resumed
-	Runs     uint64
-	Failures []Failure // in the order of the runs
-	Ignored  uint64    // failures that match [Hunt.Ignore], and are not in Failures
-	Figures  []Figure  // state of the strategy's search at the end
-	Unknown  []uint64  // seeds whose verdict is unknown
-	// Digest combines the trace hashes of all runs. It is the same for two hunts
-	// of the same seeds only if every run was the same. It does not depend on the
-	// order of runs, and digests of separate ranges of seeds combine by XOR.
-	Digest      sim.Hash
-	Counts      sim.Counts
-	Operations  uint64
-	Answered    uint64 // operations whose outcome is known
-	Late        uint64 // faults that began when all clients had finished
-	Simulated   time.Duration
-	Situations  []sim.Situation // what nodes reported with Sometimes, over all runs, sorted by name
-	Injected    map[string]int  // number of faults injected, by kind; 0 for kinds that could have been drawn
-	Missed      map[string]int  // number of runs that could have drawn a kind of fault, and had none
-	Workers     int             // programs of a fleet that make runs, while it hunts
-	Interrupted bool            // canceled before it was done, without a failure
-	Stuck       bool            // the last failure of a hunt here, or the first one of a fleet, is a run that did not end
+	Tally                 // of the runs made now
+	Earlier     uint64    // runs made before the hunt was resumed
+	Failures    []Failure // in the order of the runs, without those that are ignored
+	Figures     []Figure  // state of the strategy's search at the end
+	Unknown     []uint64  // seeds whose verdict is unknown
+	Notes       []string  // what the hunt did otherwise than it was asked to, without a change of the verdict
+	Workers     int       // programs of a fleet that make runs, while it hunts
+	Interrupted bool      // canceled before it was done, without a failure
+	Stuck       bool      // the last failure of a hunt here, or the first one of a fleet, is a run that did not end
 
 	ignore       *regexp.Regexp
-	before       uint64 // those of Runs that others had made before this hunt joined them
+	plan         faults.Plan // that the hunt was given
+	entries      []string    // the same as text
+	earlier      Basis       // of the runs before the hunt was resumed
+	before       uint64      // those of Runs that others had made before this hunt joined them
 	began, ended time.Time
-	situations   map[string]*sim.Situation
 	undecided    string // the reason of the first run whose verdict is unknown
+	doubt        string // see Doubt
 }
 
 // maxMessages is the number of failures whose messages are kept. Of further
 // ones only the checker and the kind are kept.
 const maxMessages = 100
 
-// A Failure is a run that violates a property.
-type Failure struct {
-	Seed       uint64
-	Config     scenarios.Config // repeats the run
-	AfterRuns  uint64           // number of runs up to and including this one
-	Violations []checkers.Violation
-	Hash       sim.Hash
-	Stuck      bool // the run did not end
-}
-
 func newReport(h Hunt) *Report {
+	if h.Strategy == "replay" { // its runs have plans of their own
+		h.Config.Plan = nil
+	}
 	return &Report{
-		Scenario: h.Scenario.ID, Mistake: h.Config.Mistake, From: h.From, Wanted: h.Seeds, Strategy: h.Strategy, ignore: h.Ignore,
-		Injected: make(map[string]int), Missed: make(map[string]int), began: time.Now(), situations: make(map[string]*sim.Situation),
+		Scenario: h.Scenario.ID, Mistake: h.Config.Mistake, From: h.From, Wanted: h.Seeds, Strategy: h.Strategy,
+		Tally:  Tally{Injected: make(map[string]int), Missed: make(map[string]int)},
+		ignore: h.Ignore, plan: h.Config.Plan, entries: texts(h.Config.Plan), began: time.Now(),
 	}
 }
 
 // add adds the outcome of one run.
 func (r *Report) add(o outcome) {
-	r.Runs++
-	r.Stuck = o.stuck
-	high, low := bits.Mul64(uint64(o.hash)^0x9e3779b97f4a7c15, o.number^0xe7037ed1a0b428db)
-	r.Digest ^= sim.Hash(high ^ low)
-	r.Counts.Events += o.counts.Events
-	r.Counts.Messages += o.counts.Messages
-	r.Counts.Dropped += o.counts.Dropped
-	r.Operations += uint64(o.operations)
-	r.Answered += uint64(o.answered)
-	r.Late += uint64(o.late)
-	r.Simulated += o.simulated
-	r.addCoverage(o.situations, o.injected)
-	for _, kind := range slices.Sorted(maps.Keys(o.injected)) {
-		if o.injected[kind] == 0 {
-			r.Missed[kind]++
-		}
-	}
-	switch o.verdict {
+	high, low := bits.Mul64(uint64(o.Hash)^0x9e3779b97f4a7c15, o.number^0xe7037ed1a0b428db)
+	o.Digest = sim.Hash(high ^ low)
+	o.Matches.keep(r.entries)
+	r.Tally.add(&o.Tally)
+	switch o.Verdict {
 	case checkers.Violated:
 		if !o.stuck && Known(r.ignore, o.violations) {
 			r.Ignored++
@@ -104,10 +75,11 @@ func (r *Report) add(o outcome) {
 				o.violations[i].Message = ""
 			}
 		}
-		r.Failures = append(r.Failures, Failure{Seed: o.config.Seed, Config: o.repeatable(), AfterRuns: r.Runs, Violations: o.violations, Hash: o.hash, Stuck: o.stuck})
+		r.Stuck = o.stuck
+		r.Failures = append(r.Failures, Failure{SpecOf(r.Scenario, o.config), r.Runs, o.violations, o.Hash, o.stuck})
 	case checkers.Unknown:
 		if r.undecided == "" {
-			r.undecided = o.reason
+			r.undecided = o.Reason
 		}
 		r.Unknown = append(r.Unknown, o.config.Seed)
 	}
@@ -125,9 +97,6 @@ func Known(pattern *regexp.Regexp, violations []checkers.Violation) bool {
 func (r *Report) finish(ctx context.Context) {
 	r.ended = time.Now()
 	r.Interrupted = len(r.Failures) == 0 && errors.Is(ctx.Err(), context.Canceled) && (r.Wanted == 0 || r.Runs < r.Wanted)
-	for _, name := range slices.SortedFunc(maps.Keys(r.situations), strings.Compare) {
-		r.Situations = append(r.Situations, *r.situations[name])
-	}
 }
 
 // Verdict returns the verdict over all runs: violated if any run was; otherwise
@@ -145,6 +114,8 @@ func (r *Report) Verdict() checkers.Verdict {
 
 // Reason returns why the verdict of a hunt without failures is unknown, "" if it is not.
 func (r *Report) Reason() string {
+	all := r.earlier
+	all.add(&r.Basis)
 	switch {
 	case len(r.Unknown) > 0:
 		return cmp.Or(r.undecided, "an earlier session could not decide it")
@@ -152,14 +123,22 @@ func (r *Report) Reason() string {
 		return "interrupted before all runs were done"
 	case r.Runs+r.Earlier == 0:
 		return "no run was done"
-	case r.Ignored > 0 && r.Ignored == r.Runs:
+	case all.Ignored == r.Runs+r.Earlier:
 		return "each run had a failure that is ignored, so nothing was tested"
-	case r.Operations > 0 && r.Answered == 0:
+	case all.Operations > 0 && all.Answered == 0:
 		return "no operation of a client was ever answered, so nothing was tested"
-	default:
+	case len(r.Failures) > 0:
 		return ""
+	default:
+		return cmp.Or(r.doubt, all.untested(r.plan))
 	}
 }
+
+// Doubt makes the verdict unknown for a reason, unless there is a failure or reason is "".
+func (r *Report) Doubt(reason string) { r.doubt = cmp.Or(r.doubt, reason) }
+
+// IgnoredRuns returns the number of failures that were ignored, also before the hunt was resumed.
+func (r *Report) IgnoredRuns() uint64 { return r.earlier.Ignored + r.Ignored }
 
 // Wall returns the real time that the hunt has taken so far.
 func (r *Report) Wall() time.Duration {

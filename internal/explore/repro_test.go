@@ -134,7 +134,7 @@ func renewRepro(t *testing.T, scenario *scenarios.Scenario, config scenarios.Con
 	if len(report.Failures) == 0 {
 		t.Fatalf("no failure in %d runs", report.Runs)
 	}
-	config = report.Failures[0].Config
+	config = report.Failures[0].Config()
 	if shrink {
 		config = shrunk(t, explore.Shrink{Scenario: scenario}, config).Result.Config
 	}
@@ -166,10 +166,13 @@ func readRepro(t *testing.T, path string) *explore.Repro {
 // example returns a repro with all fields set.
 func example() *explore.Repro {
 	return &explore.Repro{
-		Version: explore.ReproVersion, Scenario: "raft", Parameters: scenarios.Values{"nodes": "3", "reads": "log"}, Mistake: "raft.commitOldTerm",
-		Seed: 1<<63 + 7, Choices: choice.Mode{Benign: true},
-		Overrides: []choice.Override{{Key: choice.Key{Domain: "network loss", Subject: "1->2 AppendEntries", Index: 3}, Value: 999_999}},
-		Plan:      faults.Plan{{At: time.Second, For: 300 * time.Millisecond, Fault: faults.Isolate{Node: 2}}, {At: 2 * time.Second, Fault: faults.Loss{Rate: choice.Percent}}},
+		Version: explore.ReproVersion,
+		RunSpec: explore.RunSpec{
+			Scenario: "raft", Parameters: scenarios.Values{"nodes": "3", "reads": "log"}, Mistake: "raft.commitOldTerm",
+			Seed: 1<<63 + 7, Choices: choice.Mode{Benign: true},
+			Overrides: []choice.Override{{Key: choice.Key{Domain: "network loss", Subject: "1->2 AppendEntries", Index: 3}, Value: 999_999}},
+			Plan:      faults.Plan{{At: time.Second, For: 300 * time.Millisecond, Fault: faults.Isolate{Node: 2}}, {At: 2 * time.Second, Fault: faults.Loss{Rate: choice.Percent}}},
+		},
 		Violation: &checkers.Violation{Checker: "linearizability", Message: "a <b> & \"c\"\nsecond line"},
 		TraceHash: 0xfedcba9876543210,
 	}

@@ -20,11 +20,19 @@ type StuckError struct {
 	Seed   uint64
 	After  time.Duration // real time without an event
 	Stacks string        // of the goroutines inside of runs
+
+	// Outside says that it is the check that does not end, or the function that builds the world. That is no
+	// violation: it may only be slow.
+	Outside bool
 }
 
 // Error implements error.
 func (e *StuckError) Error() string {
-	return fmt.Sprintf("seed %d: a handler, client or check has not returned for %v of real time. "+
+	if e.Outside {
+		return fmt.Sprintf("seed %d: the check, or the function that builds the world, has not returned for %v of real time:\n%s",
+			e.Seed, e.After, e.Stacks)
+	}
+	return fmt.Sprintf("seed %d: a handler or client has not returned for %v of real time. "+
 		"It waits for something outside of the simulation, or never ends:\n%s", e.Seed, e.After, e.Stacks)
 }
 
@@ -89,7 +97,7 @@ func run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config, st
 			if silent += stuckAfter / looks; config.Monitor.Advanced() {
 				silent = 0
 			} else if silent >= limit {
-				return nil, &StuckError{config.Seed, silent, stacksOfRuns()}
+				return nil, &StuckError{config.Seed, silent, stacksOfRuns(), !config.Monitor.Running()}
 			}
 		}
 	}

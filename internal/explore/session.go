@@ -2,23 +2,20 @@ package explore
 
 import (
 	"bufio"
-	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
-	"reflect"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/gofrs/flock"
 
-	"seedbed.example/internal/atomicfile"
 	"seedbed.example/internal/jsonfile"
 )
 
@@ -33,6 +30,11 @@ type Session struct {
 	Failures []Failure // found by these runs
 	Unknown  []uint64  // seeds of these runs whose verdict is unknown
 
+	basis     Basis
+	undecided string            // why the first of Unknown is unknown
+	madeBy    map[string]uint64 // number of runs by [Program]
+	program   string            // this one
+
 	path    string // of results.jsonl
 	lock    *flock.Flock
 	results *os.File
@@ -45,24 +47,21 @@ type Session struct {
 }
 
 const (
-	sessionVersion = 1
-	huntName       = "hunt.json"
-	resultsName    = "results.jsonl"
-	lockName       = "lock"
+	huntName    = "hunt.json"
+	resultsName = "results.jsonl"
+	lockName    = "lock"
 )
 
-// A sessionConfig is the content of hunt.json. The number of runs may change when a
-// session is resumed.
-type sessionConfig struct {
-	Version int `json:"seedbed-hunt"`
-	Definition
-}
-
-// A resultLine is a line of results.jsonl. It has exactly one of the fields.
+// A resultLine is a line of results.jsonl. It has exactly one of Failure, Unknown and Runs.
 type resultLine struct {
-	Failure *SavedFailure `json:"failure,omitempty"`
-	Unknown *uint64       `json:"unknown,omitempty"` // seed
-	Runs    *uint64       `json:"runs,omitempty"`    // total number so far
+	Failure *Failure `json:"failure,omitempty"`
+
+	Unknown *uint64 `json:"unknown,omitempty"` // seed
+	Reason  string  `json:"reason,omitempty"`  // with the first of them
+
+	Runs    *uint64 `json:"runs,omitempty"`    // total number so far
+	Program string  `json:"program,omitempty"` // that made the runs since the line before; version 1 has none
+	Basis           // of all runs so far
 }
 
 // OpenSession opens the session in dir, or creates it. It returns an error if
@@ -82,14 +81,35 @@ func OpenSession(dir string, h *Hunt) (*Session, error) {
 	case !free:
 		return nil, fmt.Errorf("%s: in use by another hunt: wait until it has finished, or choose another directory", dir)
 	}
-	err := checkConfig(filepath.Join(dir, huntName), h)
-	if err == nil {
-		err = s.load(h)
-	}
-	if err != nil {
+	if err := s.open(filepath.Join(dir, huntName), h); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil
+}
+
+func (s *Session) open(path string, h *Hunt) (err error) {
+	if s.program, err = Program(); err != nil {
+		return err
+	}
+	now := sessionConfig{sessionVersion, h.Define()}
+	saved, err := readConfig(path, &now)
+	if err != nil {
+		return err
+	}
+	if err := s.load(h); err != nil {
+		return err
+	}
+	if s.madeBy[""] > 0 { // version 1 does not say what its runs have matched
+		s.basis.Matches.add(allMatches(h.Config.Plan))
+	}
+	if s.basis.Ignored > 0 && now.Ignore != saved.Ignore && !strings.HasPrefix(now.Ignore, saved.Ignore+"|") {
+		return fmt.Errorf("%s: --ignore %q has hidden the failures of %s so far: give the same pattern, "+
+			"or append others to it with |, or choose another directory", path, saved.Ignore, count(int(s.basis.Ignored), "run"))
+	}
+	if saved.Version != now.Version || saved.Ignore != now.Ignore {
+		return writeConfig(path, &now)
+	}
+	return nil
 }
 
 // Close releases the directory.
@@ -99,71 +119,6 @@ func (s *Session) Close() error {
 		err = s.results.Close()
 	}
 	return errors.Join(err, s.lock.Unlock())
-}
-
-// checkConfig compares the hunt with the one in the file, or creates the file.
-func checkConfig(path string, h *Hunt) error {
-	definition, err := h.Define()
-	if err != nil {
-		return err
-	}
-	want := sessionConfig{sessionVersion, definition}
-	text, err := json.Marshal(want)
-	if err != nil {
-		return err
-	}
-	old, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		return createConfig(path, append(text, '\n'))
-	}
-	if err != nil {
-		return err
-	}
-	var got sessionConfig
-	decoder := json.NewDecoder(bytes.NewReader(old))
-	decoder.DisallowUnknownFields()
-	if err := decoder.Decode(&got); err != nil {
-		return fmt.Errorf("%s: %w", path, jsonfile.At(old, decoder.InputOffset(), err))
-	}
-	return compareConfigs(path, &got, &want)
-}
-
-// createConfig writes hunt.json. It is written first: if there are results without it,
-// they are not those of a hunt.
-func createConfig(path string, text []byte) error {
-	if results := filepath.Join(filepath.Dir(path), resultsName); exists(results) {
-		return fmt.Errorf("%s exists, but %s does not: choose another directory", results, path)
-	}
-	return atomicfile.Write(path, func(out io.Writer) error {
-		_, err := out.Write(text)
-		return err
-	})
-}
-
-func exists(path string) bool {
-	_, err := os.Lstat(path)
-	return err == nil
-}
-
-// compareConfigs returns an error that names the first field in which the hunts
-// differ.
-func compareConfigs(path string, got, want *sessionConfig) error {
-	a, b := reflect.ValueOf(got).Elem(), reflect.ValueOf(want).Elem()
-	for _, f := range reflect.VisibleFields(a.Type()) {
-		saved, asked := fmt.Sprint(a.FieldByIndex(f.Index).Interface()), fmt.Sprint(b.FieldByIndex(f.Index).Interface())
-		if !f.Anonymous && saved != asked {
-			field, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-			return fmt.Errorf("%s: saved by a different hunt: %s is %s in the file, and %s now; choose another directory", path, field, orNone(saved), orNone(asked))
-		}
-	}
-	return nil
-}
-
-func orNone(text string) string {
-	if text == "" || text == "[]" || text == "map[]" {
-		return "none"
-	}
-	return text
 }
 
 // load reads the results. It removes those after the last saved number of runs, since
@@ -191,7 +146,8 @@ func (s *Session) read(results io.Reader, h *Hunt) (counted int64, err error) {
 	in := bufio.NewReader(results)
 	var failures []Failure
 	var unknown []uint64
-	read := int64(0)
+	read, undecided := int64(0), ""
+	s.madeBy = make(map[string]uint64)
 	for line := 1; ; line++ {
 		text, err := in.ReadBytes('\n')
 		if errors.Is(err, io.EOF) {
@@ -207,11 +163,16 @@ func (s *Session) read(results io.Reader, h *Hunt) (counted int64, err error) {
 		}
 		switch {
 		case r.Failure != nil && len(r.Failure.Violations) > 0:
-			failures = append(failures, r.Failure.Failure(h))
+			if f := r.Failure; f.Scenario == "" { // version 1 leaves out what all runs have in common
+				f.Scenario, f.Mistake = h.Scenario.ID, h.Config.Mistake
+			}
+			failures = append(failures, *r.Failure)
 		case r.Unknown != nil:
-			unknown = append(unknown, *r.Unknown)
+			unknown, undecided = append(unknown, *r.Unknown), cmp.Or(undecided, r.Reason)
 		case r.Runs != nil:
+			s.madeBy[r.Program] += *r.Runs - min(s.Runs, *r.Runs)
 			s.Runs, s.Failures, s.Unknown, counted = *r.Runs, failures, unknown, read
+			s.basis, s.undecided = r.Basis, undecided
 		default:
 			return 0, fmt.Errorf(`line %d: want a "failure" with violations, "unknown", or "runs"`, line)
 		}
@@ -226,6 +187,7 @@ func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 	defer s.Close()
 	rest := h
 	rest.From += s.Runs
+	rest.Guarded -= min(rest.Guarded, s.Runs)
 	rest.KeepGoing = true
 	if h.Seeds > 0 {
 		rest.Seeds = h.Seeds - min(s.Runs, h.Seeds)
@@ -233,7 +195,7 @@ func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 	if h.Seeds > 0 && rest.Seeds == 0 {
 		done := newReport(rest)
 		done.finish(ctx)
-		return s.addEarlier(done), nil
+		return s.addEarlier(done, &h), nil
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
@@ -254,17 +216,30 @@ func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 	if s.err != nil {
 		err = fmt.Errorf("the hunt has ended, because its results can't be saved: %w", s.err)
 	}
-	return s.addEarlier(report), err
+	return s.addEarlier(report, &h), err
 }
 
 // addEarlier adds the results of earlier runs to the report.
-func (s *Session) addEarlier(r *Report) *Report {
+func (s *Session) addEarlier(r *Report, h *Hunt) *Report {
 	for i := range r.Failures {
 		r.Failures[i].AfterRuns += s.Runs
 	}
-	r.Earlier = s.Runs
+	r.Earlier, r.earlier, r.undecided = s.Runs, s.basis, cmp.Or(s.undecided, r.undecided)
 	r.Failures = slices.Concat(s.Failures, r.Failures)
 	r.Unknown = slices.Concat(s.Unknown, r.Unknown)
+	if unrecorded := s.madeBy[""]; unrecorded > 0 {
+		r.Notes = append(r.Notes, fmt.Sprintf("The first %s were saved by an older version of Seedbed, "+
+			"which did not record the program or --ignore.", count(int(unrecorded), "run")))
+	}
+	if others := s.Runs - s.madeBy[""] - s.madeBy[s.program]; others > 0 {
+		text := fmt.Sprintf("another build of this program made %d of the %d runs, and they say nothing about this one",
+			others, r.Earlier+r.Runs)
+		if h.Seeds > 0 || r.Runs == 0 {
+			r.Doubt(text + ": to run them again, choose another directory")
+		} else { // no seeds were asked for, so the verdict is about those of this build
+			r.Notes = append(r.Notes, "The code has changed: "+text+".")
+		}
+	}
 	return r
 }
 
@@ -273,16 +248,21 @@ func (s *Session) addEarlier(r *Report) *Report {
 // the session is resumed after a crash.
 func (s *Session) save(r *Report, interval time.Duration) {
 	for ; s.failures < len(r.Failures); s.failures++ {
-		f := r.Failures[s.failures].Saved()
+		f := r.Failures[s.failures]
 		f.AfterRuns += s.Runs
 		s.write(resultLine{Failure: &f})
 	}
 	for ; s.unknown < len(r.Unknown); s.unknown++ {
-		s.write(resultLine{Unknown: &r.Unknown[s.unknown]})
+		line := resultLine{Unknown: &r.Unknown[s.unknown]}
+		if s.unknown == 0 {
+			line.Reason = r.undecided
+		}
+		s.write(line)
 	}
 	if time.Since(s.saved) >= interval {
-		runs := s.Runs + r.Runs
-		s.write(resultLine{Runs: &runs})
+		line := resultLine{Runs: new(s.Runs + r.Runs), Program: s.program, Basis: s.basis}
+		line.Basis.add(&r.Basis)
+		s.write(line)
 		s.saved = time.Now()
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -29,7 +30,7 @@ func runSession(t *testing.T, dir string, h explore.Hunt, ctx context.Context) (
 // and a resumed one.
 func normalized(r *explore.Report) []explore.Failure {
 	for i := range r.Failures {
-		r.Failures[i].Config.Parameters = nil    // nil or empty
+		r.Failures[i].Parameters = nil           // nil or empty
 		r.Failures[i].Violations[0].Message = "" // kept for the first failures of each hunt only
 	}
 	return r.Failures
@@ -107,7 +108,7 @@ func TestSessionErrorsNameTheFileAndLine(t *testing.T) {
 		"nothing known":             {hunt, "{}\n", "results.jsonl: line 1: want a \"failure\""},
 		"failure of words":          {hunt, `{"failure":"no"}` + "\n", "results.jsonl: line 1: "},
 		"another hunt.json":         {`{"name":"x"}`, "", "hunt.json: line 1: "},
-		"a newer version":           {`{"seedbed-hunt":2,"scenario":"coin","from":0}`, "", "seedbed-hunt is 2 in the file, and 1 now"},
+		"a newer version":           {`{"seedbed-hunt":3,"scenario":7,"more":0}`, "", "version 3 is too new"},
 		"another program's results": {"", "12 of 30", "hunt.json does not: choose another directory"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -180,4 +181,49 @@ func TestSessionDirectoryIsLocked(t *testing.T) {
 		t.Fatalf("after the first session was closed: %v", err)
 	}
 	again.Close()
+}
+
+func TestResumedHuntRemembersWhatItHasIgnored(t *testing.T) {
+	dir := t.TempDir()
+	hunt := func(ignore string, seeds uint64) (*explore.Report, error) {
+		h := explore.Hunt{Seeds: seeds}
+		if ignore != "" {
+			h.Ignore = regexp.MustCompile(ignore)
+		}
+		return runSession(t, dir, h, t.Context())
+	}
+	if _, err := hunt("other", 1); err != nil {
+		t.Fatal(err)
+	}
+	first, err := hunt("heads", 1000) // nothing was ignored so far, so the pattern can change
+	if err != nil || first.Ignored == 0 {
+		t.Fatalf("%v, %+v", err, first)
+	}
+	for _, ignore := range []string{"", "other"} {
+		if _, err := hunt(ignore, 1000); err == nil || !strings.Contains(err.Error(), `--ignore "heads" has hidden`) {
+			t.Errorf("pattern %q: the error is %v", ignore, err)
+		}
+	}
+	if again, err := hunt("heads|other", 1000); err != nil || again.IgnoredRuns() != first.Ignored {
+		t.Errorf("with a longer pattern: %v, %+v", err, again)
+	}
+}
+
+func TestRunsOfAnotherProgramDoNotHold(t *testing.T) {
+	dir := t.TempDir()
+	if _, err := runSession(t, dir, explore.Hunt{Seeds: 5}, t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join(dir, "results.jsonl")
+	text, err := os.ReadFile(path)
+	if err == nil {
+		err = os.WriteFile(path, []byte(strings.ReplaceAll(string(text), `"program":"`, `"program":"other`)), 0o644)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := runSession(t, dir, explore.Hunt{Seeds: 8}, t.Context())
+	if err != nil || !strings.Contains(r.Reason(), "another build of this program made 5 of the 8 runs") {
+		t.Errorf("%v, %+v", err, r)
+	}
 }

@@ -27,6 +27,12 @@ type search interface {
 	figures() []Figure
 }
 
+// A concluder is a search that may not have done what its name promises.
+type concluder interface {
+	// conclude adds notes or a doubt to the report of a hunt.
+	conclude(r *Report)
+}
+
 // A Figure is a number that describes the state of a search.
 type Figure struct {
 	Name  string `json:"name"`

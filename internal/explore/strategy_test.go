@@ -64,7 +64,7 @@ func TestFailuresOfAllStrategiesReplay(t *testing.T) {
 				t.Fatalf("no failure in %d runs", report.Runs)
 			}
 			last := report.Failures[len(report.Failures)-1]
-			result, err := hunt.Scenario.Run(t.Context(), last.Config)
+			result, err := hunt.Scenario.Run(t.Context(), last.Config())
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -131,7 +131,7 @@ func TestPCTAddsDelaysToEveryPlan(t *testing.T) {
 	for name, given := range map[string]faults.Plan{"drawn plan": nil, "given plan": own} {
 		t.Run(name, func(t *testing.T) {
 			hunt := explore.Hunt{Scenario: letters(), Config: scenarios.Config{Plan: given}, Strategy: "pct", Depth: 5, Seeds: 2, KeepGoing: true}
-			config := run(t, hunt).Failures[1].Config // the first run is an ordinary one
+			config := run(t, hunt).Failures[1].Config() // the first run is an ordinary one
 			result, err := hunt.Scenario.Run(t.Context(), config)
 			if err != nil {
 				t.Fatal(err)

@@ -110,5 +110,5 @@ func failing(ctx context.Context, s *scenarios.Scenario, mistake string, from ui
 	case len(report.Failures) == 0:
 		return scenarios.Config{}, fmt.Errorf("no run of %s failed, starting at seed %d", mistake, from)
 	}
-	return report.Failures[0].Config, nil
+	return report.Failures[0].Config(), nil
 }

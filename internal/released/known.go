@@ -68,7 +68,7 @@ func stillFails(t *testing.T, world func(w *sim.World) scenarios.Setup, file str
 	}
 	switch found := replay.Result.Violations; {
 	case len(found) == 0:
-		t.Errorf("%s no longer fails. %s", file, replay.Conclusion())
+		t.Errorf("%s no longer fails; it is %s", file, replay.Conclusion())
 	case !replay.SameViolation || !sameError(repro.Violation, &found[0]):
 		t.Errorf("%s fails in another way.\nsaved: %s: %s\nnow:   %s: %s", file, repro.Violation.Checker, repro.Violation.Message, found[0].Checker, found[0].Message)
 	case testing.Verbose():

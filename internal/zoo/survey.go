@@ -84,7 +84,7 @@ func (s Survey) huntMistake(ctx context.Context, scenario *scenarios.Scenario, f
 		}
 		f.add(report)
 		if len(report.Failures) > 0 {
-			failing = append(failing, report.Failures[0].Config)
+			failing = append(failing, report.Failures[0].Config())
 		}
 		if limited.Err() != nil {
 			break

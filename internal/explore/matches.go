@@ -1,0 +1,136 @@
+package explore
+
+import (
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"seedbed.example/checkers"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
+)
+
+// Matches is what the faults of a given plan have met in some runs. A fault with a misspelled name meets nothing, and
+// runs that hold then say nothing about it.
+type Matches struct {
+	Entries []string `json:"matched,omitempty"` // of the plan that had an effect, as text; sorted
+	Sent    []string `json:"sent,omitempty"`    // types of the messages; sorted
+}
+
+// matchesOf returns the matches of a run, if it was given a plan.
+func matchesOf(r *scenarios.Result) (m Matches) {
+	if len(r.Config.Plan) == 0 {
+		return m
+	}
+	missed := texts(r.NotInjected())
+	for _, entry := range texts(r.Plan) {
+		if !slices.Contains(missed, entry) {
+			m.Entries = append(m.Entries, entry)
+		}
+	}
+	// The run has a plan in which partitions name all nodes, and a hunt knows the one that it gave.
+	for i, entry := range texts(r.Config.Plan.WithAllNodes(r.Servers)) {
+		if slices.Contains(m.Entries, entry) {
+			m.Entries = append(m.Entries, r.Config.Plan[i].String())
+		}
+	}
+	m.Entries = union(m.Entries, nil)
+	m.Sent = slices.Sorted(maps.Keys(r.World.Network().Sent()))
+	return m
+}
+
+func texts(plan faults.Plan) []string {
+	all := make([]string, len(plan))
+	for i, e := range plan {
+		all[i] = e.String()
+	}
+	return all
+}
+
+func (m *Matches) add(other *Matches) {
+	m.Entries, m.Sent = union(m.Entries, other.Entries), union(m.Sent, other.Sent)
+}
+
+// allMatches returns matches with which nothing of plan is untested.
+func allMatches(plan faults.Plan) *Matches {
+	m := &Matches{Entries: texts(plan)}
+	for _, e := range plan {
+		m.Sent = append(m.Sent, messageTypes(e.Fault)...)
+	}
+	return m
+}
+
+// keep forgets the entries that are not in plan: those that a strategy has added or changed.
+func (m *Matches) keep(plan []string) {
+	m.Entries = slices.DeleteFunc(m.Entries, func(entry string) bool { return !slices.Contains(plan, entry) })
+}
+
+func union(a, b []string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
+}
+
+// untested returns why runs with these matches have not tested all of a plan, or "".
+func (m *Matches) untested(plan faults.Plan) string {
+	var lines []string
+	misspelled := false
+	for i, e := range plan {
+		unsent := slices.DeleteFunc(messageTypes(e.Fault), func(kind string) bool { return slices.Contains(m.Sent, kind) })
+		why := whyMissed(e.Fault)
+		if len(unsent) > 0 {
+			why, misspelled = "no message of type "+strings.Join(unsent, " or ")+" was sent", true
+		} else if slices.Contains(m.Entries, e.String()) {
+			continue
+		}
+		lines = append(lines, fmt.Sprintf("entry %d (%v): %s", i+1, e, why))
+	}
+	if len(lines) == 0 {
+		return ""
+	}
+	text := "the plan has faults that matched nothing, so they were not tested:" + list("", lines)
+	if misspelled && len(m.Sent) > 0 {
+		text += "\n  The types that were sent are " + strings.Join(m.Sent, ", ") + "."
+	}
+	return text
+}
+
+// messageTypes returns a copy of the types of messages that a fault names.
+func messageTypes(f faults.Fault) []string {
+	if p, ok := f.(faults.Point); ok && p.Sends != "" {
+		return []string{p.Sends}
+	}
+	if kinds := reflect.ValueOf(f).FieldByName("Kinds"); kinds.IsValid() {
+		return slices.Clone(kinds.Interface().([]string))
+	}
+	return nil
+}
+
+// whyMissed says why a fault is among those that were not injected.
+func whyMissed(f faults.Fault) string {
+	switch f.(type) {
+	case faults.Point:
+		return "the node did not get there while the entry lasted"
+	case faults.Buggify:
+		return "no node called Buggify with this name while the entry lasted"
+	case faults.DiskSlow, faults.SyncFailure, faults.SyncIgnored, faults.DiskFull, faults.BitRot, faults.Unreadable,
+		faults.Misdirect, faults.PowerLoss:
+		return "there are no files on the disk"
+	}
+	if len(messageTypes(f)) > 0 {
+		return "no such message was sent while the entry lasted"
+	}
+	return "the run ended before it"
+}
+
+// DoubtPlan makes the verdict of a run unknown if it holds although a fault of the plan that it was given matched
+// nothing. It is for plans that a user has written.
+func DoubtPlan(r *scenarios.Result) {
+	if r.Verdict != checkers.Holds {
+		return
+	}
+	m := matchesOf(r)
+	if r.Reason = m.untested(r.Config.Plan); r.Reason != "" {
+		r.Verdict = checkers.Unknown
+	}
+}

@@ -1,0 +1,61 @@
+package explore
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/agnivade/levenshtein"
+)
+
+const variablePrefix = "SEEDBED_"
+
+// userVariables are the variables of the environment that users set, without the prefix. Package simtest describes
+// them.
+var userVariables = []string{
+	"SEED", "SEEDS", "FROM", "FOR", "SET", "STRATEGY", "IGNORE", "FLEET", "TRACE", "HUNTS", "DOCTOR", "DOCTOR_OUT",
+	"SCHEDULE",
+}
+
+// ownVariables are those that Seedbed sets for its own processes.
+var ownVariables = []string{
+	"SERVE", "RESTARTED", "PROGRESS", "DIRECTORY", "ALL", "BUBBLE", "EVENTS", "PAUSES", "SYMBOLS", "TEST_SERVE",
+}
+
+// CheckVariables looks for variables that begin like Seedbed's and are none. One that is nearly the name of a variable
+// is an error. Others only get a note, since they may be the user's own, such as SEEDBED_VERSION in a CI script.
+func CheckVariables(environment []string) (notes []string, err error) {
+	for _, setting := range environment {
+		name, value, _ := strings.Cut(setting, "=")
+		rest, prefixed := strings.CutPrefix(strings.ToUpper(name), variablePrefix)
+		known := slices.Contains(userVariables, rest) || slices.Contains(ownVariables, rest)
+		if value == "" || known && strings.HasPrefix(name, variablePrefix+rest) {
+			continue
+		}
+		if meant := meantVariable(strings.ToUpper(name)); meant != "" {
+			err = errors.Join(err, fmt.Errorf("%s is no variable of Seedbed: did you mean %s?", name, meant))
+		} else if prefixed {
+			notes = append(notes, fmt.Sprintf("%s is no variable of Seedbed, and has no effect. There are %s%s.",
+				name, variablePrefix, strings.Join(userVariables, ", "+variablePrefix)))
+		}
+	}
+	return notes, err
+}
+
+// meantVariable returns the variable for users of which name is likely a misspelling, or "".
+func meantVariable(name string) (meant string) {
+	best := len(name)
+	for _, v := range userVariables {
+		full := variablePrefix + v
+		allowed := 1 + len(v)/6 // among short names, two letters make another word: FOR and PORT
+		d := levenshtein.ComputeDistance(name, full)
+		if d == 2 && slices.Equal(slices.Sorted(slices.Values([]byte(name))), slices.Sorted(slices.Values([]byte(full)))) {
+			d = 1 // two letters are exchanged
+		}
+		if d <= allowed && d < best {
+			meant, best = full, d
+		}
+	}
+	return meant
+}

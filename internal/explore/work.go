@@ -1,0 +1,99 @@
+package explore
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"sync/atomic"
+
+	"seedbed.example/checkers"
+)
+
+// sharedByWorkers is what the workers of a hunt with machines tell each other and the report.
+type sharedByWorkers struct {
+	machines  atomic.Bool            // this process runs worlds with machines
+	unstarted atomic.Pointer[string] // why a worker process could not start
+	unsent    atomic.Bool            // a run could not be given to a worker process
+}
+
+func (s *sharedByWorkers) notes() (notes []string) {
+	if why := s.unstarted.Load(); why != nil {
+		notes = append(notes, "A worker process could not start, so the hunt used fewer cores: "+*why)
+	}
+	if s.unsent.Load() {
+		notes = append(notes, "Runs with machines whose choices the strategy records were made on one core.")
+	}
+	return notes
+}
+
+// notRepeated is the reason for a run that fails in one process and holds in another.
+const notRepeated = "the run failed in a worker process, and held when it was repeated: " +
+	"it depends on something outside of its world"
+
+// work executes jobs until there are no more. If the scenario has machines, only one worker
+// runs it in this process.
+func (h Hunt) work(ctx context.Context, jobs <-chan job, outcomes chan<- outcome, shared *sharedByWorkers) error {
+	var elsewhere *remote
+	here := h.Process == nil // no matter whether there are machines
+	defer func() {
+		if elsewhere != nil {
+			elsewhere.close()
+		}
+	}()
+	for job := range jobs {
+		config := job.config
+		config.Guard = config.Guard || job.number-h.From < h.Guarded
+		failedElsewhere := false
+		if elsewhere != nil {
+			sent := job
+			sent.config = config
+			o, ok, err := elsewhere.run(h.Scenario.ID, sent)
+			switch {
+			case ctx.Err() != nil:
+				return nil
+			case err != nil && elsewhere.answered:
+				return err
+			case err != nil: // it cannot even start, for example because a port is in use
+				shared.unstarted.Store(new(strings.TrimSpace(err.Error())))
+				elsewhere, here = nil, true
+			case ok && o.Verdict == checkers.Holds:
+				outcomes <- o
+				continue
+			case !remotable(&config):
+				shared.unsent.Store(true)
+			}
+			failedElsewhere = ok && o.Verdict == checkers.Violated
+		}
+		result, err := run(ctx, h.Scenario, config, cmp.Or(h.StuckAfter, DefaultStuckAfter))
+		var stuck *StuckError
+		switch {
+		case errors.As(err, &stuck):
+			outcomes <- stuckOutcome(job, stuck)
+			continue
+		case ctx.Err() != nil: // the run may have ended early
+			return nil
+		case err != nil:
+			return err
+		}
+		if len(result.Violations) > 0 && result.Violations[0].Guarded() {
+			job.config.Guard = true
+		}
+		if failedElsewhere && result.Verdict == checkers.Holds {
+			result.Verdict, result.Reason = checkers.Unknown, notRepeated
+		}
+		outcomes <- outcome{job: job, summary: summaryOf(result), violations: result.Violations}
+		if !here && elsewhere == nil && result.World.Points() != nil {
+			if here = !shared.machines.Swap(true); here {
+				continue
+			}
+			if elsewhere, err = startRemote(h.Process(ctx)); err != nil {
+				if ctx.Err() != nil { // the hunt has ended
+					return nil
+				}
+				return err
+			}
+		}
+	}
+	return nil
+}
