@@ -37,15 +37,9 @@ func judgeRecording(ctx context.Context, r *history.Recording, model models.Mode
 	budget time.Duration,
 ) (judgement, error) {
 	j := judge(ctx, r.History, model, want, budget)
-	some := func(outcome history.Outcome) bool {
-		operations := r.History.Operations()
-		return slices.ContainsFunc(operations, func(op history.Operation) bool { return op.Outcome == outcome })
-	}
-	if j.verdict == checkers.Holds && !some(history.OK) {
-		j.summary = "none of which succeeded: there is nothing to check"
-		if some(history.Unknown) { // if all have failed, Knossos's own tests call the history linearizable
-			j.verdict, j.strongest = checkers.Unknown, nil
-		}
+	answered := func(op history.Operation) bool { return op.Outcome == history.OK }
+	if j.verdict == checkers.Holds && !slices.ContainsFunc(r.History.Operations(), answered) {
+		j.verdict, j.strongest, j.summary = checkers.Unknown, nil, "none of which succeeded: there is nothing to check"
 	}
 	if r.ByTime == nil || j.verdict == checkers.Unknown {
 		return j, nil
