@@ -40,7 +40,7 @@ trace hash on every machine.`,
 				return err
 			}
 			wall := time.Since(began)
-			explore.DoubtPlan(result)
+			explore.JudgeAlone(result)
 			unwritten := a.writeOutputs(&outputs, result)
 			a.exitWith(result.Verdict)
 			if a.json() {

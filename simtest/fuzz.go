@@ -109,7 +109,7 @@ func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	case result.Verdict == checkers.Unknown:
 		t.Errorf("this input is unknown: %s", result.Reason)
 	case result.Verdict == checkers.Holds:
-		p.checkServers(t)
+		p.checkSetup(t)
 	case fuzzing(): // the go command minimizes the input and saves it
 		t.Fatal(described(result))
 	default:

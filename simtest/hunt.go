@@ -171,18 +171,26 @@ func (p *property) judge(t *testing.T, r *explore.Report, late bool) {
 	p.checkCoverage(t, r)
 }
 
-// checkServers fails the test if its faults had nothing to hit.
-func (p *property) checkServers(t testing.TB) {
+// checkSetup fails the test if its faults had nothing to hit, and notes what else its setup leaves out.
+func (p *property) checkSetup(t testing.TB) {
 	t.Helper()
 	if p.noServer.Load() {
 		t.Error(`no fault was injected: the world has no server. Add one with AddNode or Serve, or set Faults: "calm"`)
+	}
+	if p.noCheck.Load() {
+		t.Log("not tested: the answers of the store, because the Setup has no Check")
+	}
+	for _, name := range []string{"clients", "operations", "keys"} {
+		if p.noClients.Load() && p.settings.config.Parameters[name] != "" {
+			t.Logf("%s: %s has no effect, because the Setup has no Workload", setVariable, name)
+		}
 	}
 }
 
 // checkCoverage fails the test if a situation or a kind of fault never occurred.
 func (p *property) checkCoverage(t testing.TB, r *explore.Report) {
 	t.Helper()
-	p.checkServers(t)
+	p.checkSetup(t)
 	if r.Runs < coverageRuns {
 		for _, situation := range r.NeverHeld() {
 			t.Logf("not tested: Sometimes(%q) was never true. After %d runs that fails the test", situation, coverageRuns)

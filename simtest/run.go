@@ -68,11 +68,13 @@ func Run(t *testing.T, seeds Seeds, world World) {
 
 // A property is a test's world as a scenario.
 type property struct {
-	test     string // full name of the test
-	scenario *scenarios.Scenario
-	settings settings
-	served   string      // see nextRun
-	noServer atomic.Bool // faults were to be injected, and there was no server
+	test      string // full name of the test
+	scenario  *scenarios.Scenario
+	settings  settings
+	served    string      // see nextRun
+	noServer  atomic.Bool // faults were to be injected, and there was no server
+	noCheck   atomic.Bool // clients used a store, and nothing checked its answers
+	noClients atomic.Bool // the setup had no workload
 }
 
 func newProperty(test string, world World) *property {
@@ -82,6 +84,8 @@ func newProperty(test string, world World) *property {
 		if len(w.Servers()) == 0 && setup.Faults != "calm" {
 			p.noServer.Store(true) //seedbed:allow the same for all seeds
 		}
+		p.noCheck.Store(setup.Workload.Store != nil && setup.Check == nil)             //seedbed:allow only for a note
+		p.noClients.Store(setup.Workload.Store == nil && setup.Workload.Client == nil) //seedbed:allow only for a note
 		return setup
 	})
 	return p
@@ -96,7 +100,7 @@ func (p *property) runOne(t *testing.T) {
 	if err != nil {
 		t.Fatal(withKnownNames(err))
 	}
-	explore.DoubtPlan(result)
+	explore.JudgeAlone(result)
 	if testing.Verbose() {
 		t.Logf("trace of seed %d:\n%v", seed, result.World.Trace())
 	}
@@ -104,7 +108,7 @@ func (p *property) runOne(t *testing.T) {
 		if err := p.writeTrace(result); err != nil {
 			t.Error(err)
 		}
-		p.checkServers(t)
+		p.checkSetup(t)
 	}
 	switch config.Record = false; result.Verdict {
 	case checkers.Violated:

@@ -67,6 +67,7 @@ func (g Grouping) Groups(ctx context.Context, failures []Failure) (groups []*Gro
 			switch {
 			case ctx.Err() != nil:
 			case errors.Is(err, ErrNothing): // from a resumed session; fixed since then
+				ungrouped = addUngrouped(ungrouped, f.Violations[0], 1)
 				continue
 			case err != nil:
 				return nil, nil, err

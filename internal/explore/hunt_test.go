@@ -200,3 +200,13 @@ func TestStrategiesSayWhatTheyCouldNotDo(t *testing.T) {
 		}
 	}
 }
+
+func TestHuntInWhichEveryOperationFailsIsUnknown(t *testing.T) {
+	refusing := scenarios.New("refusing", func(w *sim.World) scenarios.Setup {
+		w.Go("client", func(p *sim.Process) { p.Invoke("ping").Failed() })
+		return scenarios.Setup{}
+	})
+	if report := run(t, explore.Hunt{Scenario: refusing, Seeds: 2}); !strings.Contains(report.Reason(), "ever succeeded") {
+		t.Errorf("%s: %s", report.Verdict(), report.Reason())
+	}
+}

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/checkers"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
@@ -121,16 +120,4 @@ func whyMissed(f faults.Fault) string {
 		return "no such message was sent while the entry lasted"
 	}
 	return "the run ended before it"
-}
-
-// DoubtPlan makes the verdict of a run unknown if it holds although a fault of the plan that it was given matched
-// nothing. It is for plans that a user has written.
-func DoubtPlan(r *scenarios.Result) {
-	if r.Verdict != checkers.Holds {
-		return
-	}
-	m := matchesOf(r)
-	if r.Reason = m.untested(r.Config.Plan); r.Reason != "" {
-		r.Verdict = checkers.Unknown
-	}
 }

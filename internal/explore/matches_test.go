@@ -62,7 +62,7 @@ func TestFaultThatMatchesNothingMakesTheVerdictUnknown(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		explore.DoubtPlan(one)
+		explore.JudgeAlone(one)
 		check := func(how string, verdict checkers.Verdict, reason string) {
 			if (c.want == "") != (verdict == checkers.Holds) || !strings.Contains(reason, c.want) {
 				t.Errorf("%v, %s: %s: %s\nwant %q", c.entry, how, verdict, reason, c.want)

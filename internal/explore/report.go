@@ -125,12 +125,10 @@ func (r *Report) Reason() string {
 		return "no run was done"
 	case all.Ignored == r.Runs+r.Earlier:
 		return "each run had a failure that is ignored, so nothing was tested"
-	case all.Operations > 0 && all.Answered == 0:
-		return "no operation of a client was ever answered, so nothing was tested"
 	case len(r.Failures) > 0:
 		return ""
 	default:
-		return cmp.Or(r.doubt, all.untested(r.plan))
+		return cmp.Or(r.doubt, all.doubt(r.plan))
 	}
 }
 

@@ -6,8 +6,11 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/checkers"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
 )
 
 // A Tally is what runs have tested. That of one run, of a part of a hunt and of a whole hunt have the same type, and
@@ -31,6 +34,7 @@ type Basis struct {
 	Ignored    uint64 `json:"ignored,omitempty"` // failures that match [Hunt.Ignore]
 	Operations uint64 `json:"operations,omitempty"`
 	Answered   uint64 `json:"answered,omitempty"` // operations whose outcome is known
+	Failed     uint64 `json:"failed,omitempty"`   // those of them that had no effect
 	Matches
 }
 
@@ -38,13 +42,48 @@ func (b *Basis) add(other *Basis) {
 	b.Ignored += other.Ignored
 	b.Operations += other.Operations
 	b.Answered += other.Answered
+	b.Failed += other.Failed
 	b.Matches.add(&other.Matches)
+}
+
+func basisOf(r *scenarios.Result) Basis {
+	b := Basis{Operations: uint64(r.Operations), Answered: uint64(r.Answered), Matches: matchesOf(r)}
+	for _, op := range r.World.History().Operations() {
+		if op.Outcome == history.Failed {
+			b.Failed++
+		}
+	}
+	return b
+}
+
+// doubt returns why runs that hold have not tested the system, or not with the plan that they were given; or "".
+func (b *Basis) doubt(plan faults.Plan) string {
+	switch {
+	case b.Operations > 0 && b.Answered == 0:
+		return "no operation of a client was ever answered, so nothing was tested"
+	case b.Operations > 0 && b.Answered == b.Failed:
+		return "no operation of a client ever succeeded, so nothing was tested"
+	default:
+		return b.untested(plan)
+	}
+}
+
+// JudgeAlone makes the verdict of a run unknown if it holds and that of a hunt with only this run would not. It is for
+// a run that a user has asked for.
+func JudgeAlone(r *scenarios.Result) {
+	if r.Verdict != checkers.Holds {
+		return
+	}
+	b := basisOf(r)
+	if r.Reason = b.doubt(r.Config.Plan); r.Reason != "" {
+		r.Verdict = checkers.Unknown
+	}
 }
 
 // tallyOf returns the tally of one run, without a digest: that depends on its place in a hunt.
 func tallyOf(r *scenarios.Result) Tally {
 	t := Tally{
-		Runs: 1, Basis: Basis{Operations: uint64(r.Operations), Answered: uint64(r.Answered), Matches: matchesOf(r)},
+		Runs: 1, Basis: basisOf(r),
 		Counts: r.Counts, Late: uint64(r.Late), Simulated: r.Simulated, Situations: r.World.Situations(),
 		Injected: r.Injected, Missed: make(map[string]int),
 	}
