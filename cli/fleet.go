@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -21,7 +22,11 @@ const fleetExample = "nats://localhost:4222"
 func (a *app) fleetHunt(ctx context.Context, hunt explore.Hunt, address string) (*explore.Report, []findingObject, error) {
 	progress := a.newProgress(hunt, 0)
 	defer progress.end()
-	hunt.Progress = progress.show
+	announce := a.announceIdle()
+	hunt.Progress = func(r *explore.Report) {
+		announce(r.Idle)
+		progress.show(r)
+	}
 	fleet, err := explore.ConnectFleet(ctx, address)
 	if err != nil {
 		return nil, nil, err
@@ -43,7 +48,7 @@ func (a *app) fleetHunt(ctx context.Context, hunt explore.Hunt, address string) 
 	}
 	if report.Runs < report.Wanted {
 		next := "The other machines go on. The same command continues to watch them."
-		if embedded {
+		if embedded || report.Idle > 0 {
 			next = "The same command continues this hunt."
 		}
 		fmt.Fprintf(a.err, "%s of %s are done. %s\n", comma(report.Runs), runs(report.Wanted), next)
@@ -57,6 +62,22 @@ func (a *app) fleetHunt(ctx context.Context, hunt explore.Hunt, address string) 
 		}
 	}
 	return report, here, err
+}
+
+// announceIdle returns a function that says that a hunt has no workers: after a few seconds, and then each minute.
+func (a *app) announceIdle() func(idle time.Duration) {
+	const first = 3 * time.Second
+	next := first
+	return func(idle time.Duration) {
+		switch {
+		case idle == 0:
+			next = first
+		case idle >= next:
+			next = idle.Truncate(time.Minute) + time.Minute
+			fmt.Fprintf(a.err, "This hunt has had no worker for %v. It waits for one that runs the same program file and is not "+
+				"busy with another hunt: start %s work ADDRESS, or add --workers 1.\n", idle.Truncate(time.Second), self())
+		}
+	}
 }
 
 // firstFinding returns the first failure as the workers have shrunk it, or one of the same property, and writes its repro

@@ -26,6 +26,8 @@ type client struct {
 	replicas   int
 	address    string // for other programs
 	stop       func() // ends the embedded server
+
+	abandonAfter time.Duration // how long a hunt whose workers have ended waits for another one
 }
 
 // Connect connects to a server. An address is that of a NATS server with JetStream, such as nats://host:4222, or "embedded",
@@ -36,7 +38,7 @@ type client struct {
 //	cert=FILE&key=FILE   the certificate of this client
 //	replicas=N           copies of each stream, in a cluster of servers
 func Connect(ctx context.Context, address string) (explore.Fleet, error) {
-	c := &client{address: address, replicas: 1, stop: func() {}}
+	c := &client{address: address, replicas: 1, stop: func() {}, abandonAfter: 3 * lease}
 	if address == "embedded" || strings.HasPrefix(address, "embedded://") {
 		if err := c.embed(strings.TrimPrefix(strings.TrimPrefix(address, "embedded"), "://")); err != nil {
 			return nil, err
@@ -65,13 +67,7 @@ func (c *client) connect(ctx context.Context) error {
 	const bucket, limit = "seedbed-findings", 10 * time.Second
 	first, stop := context.WithTimeout(ctx, limit)
 	defer stop()
-	c.findings, err = try(first, func(ctx context.Context) (jetstream.KeyValue, error) {
-		findings, err := c.streams.KeyValue(ctx, bucket)
-		if errors.Is(err, jetstream.ErrBucketNotFound) {
-			findings, err = c.streams.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: bucket, Replicas: c.replicas})
-		}
-		return findings, err
-	})
+	c.findings, err = c.bucket(first, bucket)
 	switch {
 	case errors.Is(err, jetstream.ErrJetStreamNotEnabled), errors.Is(err, nats.ErrNoResponders):
 		return fmt.Errorf("the NATS server at %s has no JetStream: start it with --jetstream", hosts(servers))

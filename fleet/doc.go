@@ -9,14 +9,19 @@
 //
 // Each hunt is a stream of tasks and their results:
 //
+//	seedbed.HUNT.task.all.order     what the hunt runs
 //	seedbed.HUNT.task.seeds.N       run a range of seeds, from N
 //	seedbed.HUNT.task.finding.NAME  shrink a failure, or run an earlier finding again
 //	seedbed.HUNT.result.seeds.N     the report of up to 5,000 seeds, from N
 //	seedbed.HUNT.result.finding.NAME
+//	seedbed.HUNT.piece.of.HASH.N    a piece of one of these that is too large for a message
 //
 // A worker takes a task and regularly renews its lease. If the worker dies, the server gives the task to another one. A subject
 // can have only one result, so seeds that two workers have run count once. The name of a hunt is a hash of what it runs and of the
 // program. So whoever starts the same hunt again joins it.
 //
-// Findings of all hunts are in the bucket seedbed-findings.
+// Workers answer requests on seedbed.workers.HUNT, so that those who watch a hunt know whether it has any.
+//
+// Findings of all hunts are in the bucket seedbed-findings, and the pieces of large ones in seedbed-pieces. Pieces are
+// not in an object store of NATS, because those of a hunt must be deleted and expire with its stream.
 package fleet

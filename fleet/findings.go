@@ -4,9 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -38,22 +36,15 @@ func (c *client) all(ctx context.Context) (map[string][]explore.Finding, error) 
 	}
 	found := make(map[string][]explore.Finding)
 	for _, key := range keys {
-		if found[key], _, err = c.load(ctx, key); err != nil {
+		s, err := c.load(ctx, key)
+		if err != nil {
 			return nil, err
+		}
+		if len(s.findings) > 0 {
+			found[key] = s.findings
 		}
 	}
 	return found, nil
-}
-
-func (c *client) load(ctx context.Context, key string) (findings []explore.Finding, revision uint64, err error) {
-	entry, err := try(ctx, func(ctx context.Context) (jetstream.KeyValueEntry, error) { return c.findings.Get(ctx, key) })
-	if err != nil {
-		return nil, 0, err
-	}
-	if err := json.Unmarshal(entry.Value(), &findings); err != nil {
-		return nil, 0, fmt.Errorf("key %s of bucket %s: not a list of findings, or one of another version of this program: %w", key, c.findings.Bucket(), err)
-	}
-	return findings, entry.Revision(), nil
 }
 
 // earlier returns the keys of the findings that a new hunt tries again: those of the same scenario and mistake.
@@ -69,12 +60,12 @@ func (h *hunt) earlier(ctx context.Context) (keys []string, err error) {
 
 // replay runs the files of findings again, and notes which still fail.
 func (h *hunt) replay(ctx context.Context, runs explore.Hunt, key string) error {
-	findings, _, err := h.load(ctx, key)
+	s, err := h.load(ctx, key)
 	if err != nil {
 		return err
 	}
 	fails, fixed := make(map[string]bool), make(map[string]bool) // by file
-	for _, f := range findings {
+	for _, f := range s.findings {
 		repro, err := explore.ReadRepro(strings.NewReader(f.Repro))
 		if err != nil {
 			return err
@@ -101,28 +92,4 @@ func (h *hunt) replay(ctx context.Context, runs explore.Hunt, key string) error 
 // save stores a new finding, or adds it to the one of the same bug.
 func (h *hunt) save(ctx context.Context, found explore.Finding) error {
 	return h.change(ctx, short(found.Property()), func(all []explore.Finding) []explore.Finding { return explore.AddFinding(all, found) })
-}
-
-// change changes the findings of a property, which others may be changing too.
-func (h *hunt) change(ctx context.Context, key string, how func([]explore.Finding) []explore.Finding) error {
-	for {
-		findings, revision, err := h.load(ctx, key)
-		isNew := errors.Is(err, jetstream.ErrKeyNotFound)
-		if err != nil && !isNew {
-			return err
-		}
-		text, err := json.Marshal(how(findings))
-		if err != nil {
-			return err
-		}
-		_, err = try(ctx, func(ctx context.Context) (uint64, error) {
-			if isNew {
-				return h.findings.Create(ctx, key, text)
-			}
-			return h.findings.Update(ctx, key, text, revision)
-		})
-		if !isThere(err) && !errors.Is(err, jetstream.ErrKeyExists) {
-			return err
-		}
-	}
 }

@@ -16,12 +16,19 @@ import (
 	"seedbed.example/scenarios"
 )
 
-// An order is a hunt as the metadata of its stream has it.
+// An order is all that a worker must know of a hunt.
 type order struct {
 	explore.HuntSpec
 	Seeds   uint64 `json:"seeds"`
-	Program string `json:"program"`           // hash of the executable file
-	Code    string `json:"code"`              // its version, if known
+	Program string `json:"program"` // hash of the executable file
+	Code    string `json:"code"`    // its version, if known
+}
+
+// A label is the part of an order that is in the metadata of its stream, which must be small. Programs of
+// all versions read it.
+type label struct {
+	Scenario string `json:"scenario"`
+	Program  string `json:"program"`
 }
 
 // A hunt is an order in a fleet.
@@ -29,7 +36,6 @@ type hunt struct {
 	*client
 	order
 	id     string
-	text   []byte // the order as JSON
 	stream jetstream.Stream
 }
 
@@ -39,7 +45,7 @@ const (
 	kept         = 90 * 24 * time.Hour // how long a hunt can be joined
 )
 
-// subject returns the name of a message: "task" or "result", its kind, and its own name.
+// subject returns the name of a message: "task", "result" or "piece", its kind, and its own name.
 func (h *hunt) subject(state, kind, name string) string {
 	return fmt.Sprintf("seedbed.%s.%s.%s.%s", h.id, state, kind, name)
 }
@@ -66,7 +72,7 @@ func (c *client) define(h *explore.Hunt) (*hunt, error) {
 		return nil, err
 	}
 	hash := sha256.Sum256(text)
-	return &hunt{client: c, order: o, id: hex.EncodeToString(hash[:8]), text: text}, nil
+	return &hunt{client: c, order: o, id: hex.EncodeToString(hash[:8])}, nil
 }
 
 // Cancel implements [explore.Fleet].
@@ -90,8 +96,12 @@ func (c *client) join(ctx context.Context, h *explore.Hunt) (*hunt, error) {
 	if err != nil {
 		return nil, err
 	}
+	text, err := json.Marshal(label{joined.Scenario, joined.Program})
+	if err != nil {
+		return nil, err
+	}
 	config := jetstream.StreamConfig{
-		Name: streamPrefix + joined.id, Subjects: []string{"seedbed." + joined.id + ".>"}, Metadata: map[string]string{metadataKey: string(joined.text)},
+		Name: streamPrefix + joined.id, Subjects: []string{"seedbed." + joined.id + ".>"}, Metadata: map[string]string{metadataKey: string(text)},
 		Replicas: c.replicas, MaxAge: kept,
 	}
 	joined.stream, err = try(ctx, func(ctx context.Context) (jetstream.Stream, error) {
@@ -112,6 +122,9 @@ func (h *hunt) begin(ctx context.Context, runs *explore.Hunt) error {
 	if err != nil {
 		return err
 	}
+	if _, err := h.addValue(ctx, h.subject("task", "all", "order"), h.order); err != nil {
+		return err
+	}
 	for _, key := range keys {
 		if _, err := h.add(ctx, h.subject("task", "finding", "replay-"+key), nil); err != nil {
 			return err
@@ -129,6 +142,15 @@ func (h *hunt) begin(ctx context.Context, runs *explore.Hunt) error {
 	}
 	_, err = h.add(ctx, h.subject("task", "all", "added"), nil)
 	return err
+}
+
+// readOrder reads the order from the stream. It reports whether it is there yet.
+func (h *hunt) readOrder(ctx context.Context) (bool, error) {
+	m, err := h.get(ctx, h.subject("task", "all", "order"))
+	if m == nil {
+		return false, err
+	}
+	return true, h.unpack(ctx, m.Data, &h.order)
 }
 
 // begun reports whether all that is to do was added.
@@ -215,6 +237,15 @@ func (h *hunt) add(ctx context.Context, subject string, data []byte) (added bool
 		return false, nil
 	}
 	return err == nil, err
+}
+
+// addValue is like add, for a value of any size that [hunt.unpack] reads.
+func (h *hunt) addValue(ctx context.Context, subject string, value any) (added bool, err error) {
+	message, err := h.pack(ctx, value)
+	if err != nil {
+		return false, err
+	}
+	return h.add(ctx, subject, message)
 }
 
 // isThere reports whether a message was not added because there is one with its subject.

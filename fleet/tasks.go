@@ -2,9 +2,9 @@ package fleet
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"strconv"
 	"strings"
 
@@ -13,13 +13,50 @@ import (
 	"seedbed.example/internal/explore"
 )
 
+// deliveries is how often a task is given out. If it has no result by then, it probably ends the workers.
+const deliveries = 30
+
+// A result is what a worker stores for some seeds.
+type result struct {
+	Parts []*explore.Part `json:"parts"`
+	// HuntsPlan has the seeds of the failures whose plan is left out, because it is that of the hunt.
+	HuntsPlan map[uint64]bool `json:"huntsPlan,omitempty"`
+}
+
+func (h *hunt) newResult(parts []*explore.Part) result {
+	r := result{parts, make(map[uint64]bool)}
+	for _, p := range parts {
+		for i := range p.Failures {
+			if f := &p.Failures[i]; len(f.Plan) > 0 && reflect.DeepEqual(f.Plan, h.Plan) {
+				f.Plan, r.HuntsPlan[f.Seed] = nil, true
+			}
+		}
+	}
+	return r
+}
+
+// readResult returns the parts of a result.
+func (h *hunt) readResult(ctx context.Context, message []byte) ([]*explore.Part, error) {
+	var r result
+	if err := h.unpack(ctx, message, &r); err != nil {
+		return nil, err
+	}
+	for _, p := range r.Parts {
+		for i := range p.Failures {
+			if f := &p.Failures[i]; r.HuntsPlan[f.Seed] {
+				f.Plan = h.Plan
+			}
+		}
+	}
+	return r.Parts, nil
+}
+
 // nameOf returns the last part of a message's subject.
 func nameOf(m jetstream.Msg) string { return m.Subject()[strings.LastIndexByte(m.Subject(), '.')+1:] }
 
 // seeds runs a range of seeds, and stores a result for each of its parts.
 func (h *hunt) seeds(ctx context.Context, runs explore.Hunt, m jetstream.Msg, _ func(string, ...any)) error {
-	const together = 5000 // if all fail, the result has less than 1 MB
-	const most = 30       // times that a range is given out
+	const together = 5000 // in one result
 	from, err := strconv.ParseUint(nameOf(m), 10, 64)
 	if err != nil {
 		return err
@@ -36,24 +73,20 @@ func (h *hunt) seeds(ctx context.Context, runs explore.Hunt, m jetstream.Msg, _ 
 		n, subject := min(left, together), h.subject("result", "seeds", fmt.Sprint(from))
 		done := false
 		if about.NumDelivered > 1 {
-			result, err := h.get(ctx, subject)
+			earlier, err := h.get(ctx, subject)
 			if err != nil {
 				return err
 			}
-			done = result != nil
+			done = earlier != nil
 		}
 		if !done {
-			parts := []*explore.Part{undecided(from, n, fmt.Sprintf("seeds %d to %d were given out %d times without a result: do they end the program?", from, from+n-1, most))}
-			if about.NumDelivered <= most {
+			parts := []*explore.Part{undecided(from, n, fmt.Sprintf("seeds %d to %d were given out %d times without a result: do they end the program?", from, from+n-1, deliveries))}
+			if about.NumDelivered <= deliveries {
 				if parts, err = h.run(ctx, runs, from, n); err != nil || ctx.Err() != nil {
 					return err
 				}
 			}
-			text, err := json.Marshal(parts)
-			if err != nil {
-				return err
-			}
-			if _, err := h.add(ctx, subject, text); err != nil {
+			if _, err := h.addValue(ctx, subject, h.newResult(parts)); err != nil {
 				return err
 			}
 		}
@@ -69,7 +102,6 @@ func undecided(from, n uint64, why string) *explore.Part {
 
 // run runs seeds. There is more than one part if a run does not end: it stops a hunt.
 func (h *hunt) run(ctx context.Context, runs explore.Hunt, from, left uint64) (parts []*explore.Part, err error) {
-	const longest = 100_000 // bytes of a message, such as the stacks of a run that does not end
 	for left > 0 {
 		runs.From, runs.Seeds, runs.Guarded = from, left, h.Guarded-min(h.Guarded, from-h.From)
 		report, err := runs.Run(ctx)
@@ -79,19 +111,29 @@ func (h *hunt) run(ctx context.Context, runs explore.Hunt, from, left uint64) (p
 		if err != nil {
 			return append(parts, undecided(from, left, err.Error())), nil
 		}
+		for _, f := range report.Failures {
+			for i := range f.Violations {
+				f.Violations[i].Message = abridged(f.Violations[i].Message)
+			}
+		}
 		if err := h.addFailures(ctx, report); err != nil {
 			return nil, err
 		}
-		part := report.Part()
-		for _, f := range part.Failures {
-			for i := range f.Violations {
-				f.Violations[i].Message = f.Violations[i].Message[:min(longest, len(f.Violations[i].Message))]
-			}
-		}
-		parts = append(parts, part)
+		parts = append(parts, report.Part())
 		from, left = from+report.Runs, left-report.Runs
 	}
 	return parts, nil
+}
+
+// abridged returns the beginning of a long message, because a hunt can have millions of failures. Findings
+// have whole messages.
+func abridged(message string) string {
+	const longest = 100_000 // bytes
+	if len(message) <= longest {
+		return message
+	}
+	return fmt.Sprintf("%s\n(%d more bytes; running the seed again shows them)",
+		strings.ToValidUTF8(message[:longest], ""), len(message)-longest)
 }
 
 // addFailures has some failures of each property shrunk.
@@ -105,7 +147,7 @@ func (h *hunt) addFailures(ctx context.Context, report *explore.Report) error {
 			continue
 		}
 		tried[property] = true
-		text, err := json.Marshal(f)
+		text, err := h.pack(ctx, f)
 		if err != nil {
 			return err
 		}
@@ -118,28 +160,37 @@ func (h *hunt) addFailures(ctx context.Context, report *explore.Report) error {
 	return nil
 }
 
-// finding shrinks a failure, or runs earlier findings again. What goes wrong is only logged: the next one would fare the same.
+// finding shrinks a failure, or runs earlier findings again. What goes wrong is its result: the next
+// worker would fare the same.
 func (h *hunt) finding(ctx context.Context, runs explore.Hunt, m jetstream.Msg, log func(string, ...any)) error {
-	var err error
-	if key, replay := strings.CutPrefix(nameOf(m), "replay-"); replay {
+	about, err := m.Metadata()
+	if err != nil {
+		return err
+	}
+	switch key, replay := strings.CutPrefix(nameOf(m), "replay-"); {
+	case about.NumDelivered > deliveries:
+		err = fmt.Errorf("its task %s was given out %d times without a result: does it end the program?", nameOf(m), deliveries)
+	case replay:
 		err = h.replay(ctx, runs, key)
-	} else {
+	default:
 		err = h.shrink(ctx, runs, m.Data())
 	}
 	if ctx.Err() != nil || temporary(err) {
 		return err
 	}
+	problem := ""
 	if err != nil {
-		log("%s: a finding is left out: %v", h.Scenario, err)
+		problem = abridged("a finding is left out: " + err.Error())
+		log("%s: %s", h.Scenario, problem)
 	}
-	_, err = h.add(ctx, h.subject("result", "finding", nameOf(m)), nil)
+	_, err = h.addValue(ctx, h.subject("result", "finding", nameOf(m)), problem)
 	return err
 }
 
 // shrink shrinks a failure and adds it to the findings.
 func (h *hunt) shrink(ctx context.Context, runs explore.Hunt, data []byte) error {
 	var failure explore.Failure
-	if err := json.Unmarshal(data, &failure); err != nil {
+	if err := h.unpack(ctx, data, &failure); err != nil {
 		return err
 	}
 	shrunk, err := explore.Shrink{Scenario: runs.Scenario, Workers: runs.Workers, Ignore: runs.Ignore}.Run(ctx, failure.Config())

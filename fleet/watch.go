@@ -2,8 +2,8 @@ package fleet
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
+	"fmt"
 	"strings"
 	"sync"
 	"time"
@@ -32,32 +32,57 @@ func (c *client) Run(ctx context.Context, h explore.Hunt, w *explore.Worker) (*e
 		})
 	}
 	parts := make(chan *explore.Part)
+	var notes []string
 	running.Go(func() {
 		defer close(parts)
-		failed <- joined.watch(working, began, parts)
+		failed <- joined.watch(working, began, parts, func(note string) { notes = append(notes, note) })
 	})
 	report := h.Collect(ctx, parts)
 	stop()
 	running.Wait()
 	close(failed)
+	report.Notes = append(report.Notes, notes...)
 	for err := range failed {
-		if errors.Is(err, jetstream.ErrStreamNotFound) {
-			return nil, errors.New("the hunt was canceled")
-		}
-		if err != nil && !errors.Is(err, context.Canceled) && !errors.Is(err, context.DeadlineExceeded) {
+		if err := conclude(ctx, report, err); err != nil {
 			return nil, err
 		}
 	}
 	return report, nil
 }
 
-// watch sends the results of a hunt until all are there. Some may be from before it began to watch.
-func (h *hunt) watch(ctx context.Context, began time.Time, parts chan<- *explore.Part) error {
+// conclude adds to a report why watching or working has ended, or returns that as an error.
+func conclude(ctx context.Context, report *explore.Report, err error) error {
+	reason := ""
+	switch abandoned := new(abandonedError); {
+	case err == nil, errors.Is(err, context.Canceled), errors.Is(err, ctx.Err()):
+		return nil
+	case errors.Is(err, jetstream.ErrStreamNotFound):
+		return errors.New("the hunt was canceled")
+	case errors.As(err, &abandoned):
+		reason = err.Error()
+	case errors.Is(err, context.DeadlineExceeded): // of a request
+		reason = fmt.Sprintf("the server of the fleet does not answer: %v", err)
+	default:
+		return err
+	}
+	if report.Runs < report.Wanted {
+		report.Doubt(reason)
+	}
+	if report.Reason() != reason {
+		report.Notes = append(report.Notes, reason)
+	}
+	return nil
+}
+
+// watch sends the results of a hunt until all are there. Some may be from before it began to watch. It calls
+// note with what has gone wrong with findings.
+func (h *hunt) watch(ctx context.Context, began time.Time, parts chan<- *explore.Part, note func(string)) error {
 	const batch, patience = 500, 200 * time.Millisecond
 	shared, err := h.tasks(ctx)
 	if err != nil {
 		return err
 	}
+	workers := presence{h, shared, time.Now()}
 	next, left, finished := uint64(1), h.Seeds, make(map[string]bool)
 	for left > 0 || !h.allTried(ctx, finished) {
 		results, err := try(ctx, func(ctx context.Context) (jetstream.Consumer, error) {
@@ -84,12 +109,20 @@ func (h *hunt) watch(ctx context.Context, began time.Time, parts chan<- *explore
 					continue
 				}
 				expected, next = expected+1, about.Sequence.Stream+1
+				workers.seen = time.Now()
 				if !strings.HasPrefix(m.Subject(), h.subject("result", "seeds", "")) {
+					var problem string
+					if err := h.unpack(ctx, m.Data(), &problem); err != nil {
+						return err
+					}
+					if problem != "" {
+						note(problem)
+					}
 					finished[strings.Replace(m.Subject(), ".result.", ".task.", 1)] = true
 					continue
 				}
-				var these []*explore.Part
-				if err := json.Unmarshal(m.Data(), &these); err != nil {
+				these, err := h.readResult(ctx, m.Data())
+				if err != nil {
 					return err
 				}
 				for _, p := range these {
@@ -99,9 +132,11 @@ func (h *hunt) watch(ctx context.Context, began time.Time, parts chan<- *explore
 				}
 			}
 			connected = connected && messages.Error() == nil
-			if info, err := shared.seeds.Info(ctx); err == nil && info.NumAckPending > 0 {
-				send(ctx, parts, &explore.Part{Workers: info.NumAckPending}) // each has one range
+			state, err := workers.look(ctx)
+			if err != nil {
+				return err
 			}
+			send(ctx, parts, state)
 		}
 	}
 	return nil

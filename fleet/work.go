@@ -85,7 +85,8 @@ func (c *client) open(ctx context.Context, w explore.Worker, known map[string]bo
 		id, ours := strings.CutPrefix(info.Config.Name, streamPrefix)
 		h, key := &hunt{client: c, id: id}, id+info.Created.String()
 		over, seen := known[key]
-		if !ours || over || json.Unmarshal([]byte(info.Config.Metadata[metadataKey]), &h.order) != nil {
+		var l label
+		if !ours || over || json.Unmarshal([]byte(info.Config.Metadata[metadataKey]), &l) != nil {
 			continue
 		}
 		if info.State.Msgs == 0 && time.Since(info.Created) > kept {
@@ -102,15 +103,26 @@ func (c *client) open(ctx context.Context, w explore.Worker, known map[string]bo
 		if known[key] {
 			continue
 		}
-		if h.Program != own {
+		if l.Program != own {
 			known[key] = true
 			w.Log("%s: no runs for this hunt, which another program has started: %s, and this is %s. Copy that program to this machine, or start the hunt with this one.",
-				h.Scenario, h.Program, own)
-		} else if _, err := h.runs(w.Scenarios); err == nil { // a test knows only its own
-			hunts = append(hunts, h)
-			if !seen {
-				w.Log("%s: seeds %d to %d", h.Scenario, h.From, h.From+h.Seeds-1)
-			}
+				l.Scenario, l.Program, own)
+			continue
+		}
+		if there, err := h.readOrder(ctx); err != nil {
+			return hunts, err
+		} else if !there { // who adds it wakes the workers
+			delete(known, key)
+			continue
+		}
+		if _, err := h.runs(w.Scenarios); err != nil { // a test knows only its own scenario
+			known[key] = true
+			w.Log("%s: no runs for this hunt: %v", h.Scenario, err)
+			continue
+		}
+		hunts = append(hunts, h)
+		if !seen {
+			w.Log("%s: seeds %d to %d", h.Scenario, h.From, h.From+h.Seeds-1)
 		}
 	}
 	return hunts, nil
@@ -172,6 +184,11 @@ func (c *client) work(ctx context.Context, w explore.Worker, h *hunt) error {
 	if err != nil {
 		return err
 	}
+	attending, err := h.attend()
+	if err != nil {
+		return err
+	}
+	defer attending.Unsubscribe()
 	for ctx.Err() == nil {
 		m := take(ctx, func() (jetstream.MessageBatch, error) { return t.findings.FetchNoWait(1) })
 		do := h.finding

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 )
 
 // A Part is the report of a range of seeds, as JSON. Parts of one hunt can be added up in any order.
@@ -16,6 +17,8 @@ type Part struct {
 
 	Workers int  `json:"-"` // programs that are making runs now; 0 if that is not known
 	Earlier bool `json:"-"` // made before somebody began to collect the parts
+
+	Idle time.Duration `json:"-"` // for how long no program has been making runs
 }
 
 // Part returns the report as a part of a larger one.
@@ -32,6 +35,9 @@ func (h Hunt) Collect(ctx context.Context, parts <-chan *Part) *Report {
 			report.before += p.Runs
 		}
 		report.Workers = cmp.Or(p.Workers, report.Workers)
+		if report.Idle = p.Idle; p.Idle > 0 {
+			report.Workers = 0
+		}
 		if h.Progress != nil {
 			h.Progress(report)
 		}

@@ -33,6 +33,8 @@ type Report struct {
 	Interrupted bool      // canceled before it was done, without a failure
 	Stuck       bool      // the last failure of a hunt here, or the first one of a fleet, is a run that did not end
 
+	Idle time.Duration // for how long a fleet has had no worker for the hunt
+
 	ignore       *regexp.Regexp
 	plan         faults.Plan // that the hunt was given
 	entries      []string    // the same as text
