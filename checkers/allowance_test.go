@@ -82,7 +82,8 @@ func TestSearchOfALongHistoryStaysWithinItsMemory(t *testing.T) {
 	var found searchResult
 	bytes := allocated(func() { found = s.check(operations, 1<<30) })
 	if found.result != porcupine.Unknown || a.expired() || bytes > 3*uint64(a.memory) { // with the garbage of its steps
-		t.Errorf("%v with %d steps left, after %d bytes; want unknown after about %d", found.result, a.work, bytes, a.memory)
+		t.Errorf("%v with %d steps left, after %d bytes; want unknown after about %d",
+			found.result, a.work, bytes, a.memory)
 	}
 }
 
@@ -97,8 +98,10 @@ func allocated(f func()) uint64 {
 // Each read has only the value of the last write, which has replaced all others.
 func TestMemoryOfCheckersGrowsLinearly(t *testing.T) {
 	for name, check := range map[string]func(*history.History) []Violation{
-		"Written":  Written,
-		"Siblings": func(h *history.History) []Violation { return append(Siblings(h, 0, false), Siblings(h, 0, true)...) },
+		"Written": Written,
+		"Siblings": func(h *history.History) []Violation {
+			return append(Siblings(h, 0, false), Siblings(h, 0, true)...)
+		},
 	} {
 		var bytes []uint64
 		for _, n := range []int{1000, 16_000} {

@@ -57,7 +57,9 @@ func Linearizable(ctx context.Context, h *history.History, model models.Model, b
 // its search remembers at most about 400 MB of states. Unless ctx ends, the same history has the same result
 // on every computer. A step is about one call of the model's Step; it counts more if
 // values or the history are long. One core takes one to ten million steps in a second.
-func LinearizableInSteps(ctx context.Context, h *history.History, model models.Model, steps int64) LinearizabilityResult {
+func LinearizableInSteps(
+	ctx context.Context, h *history.History, model models.Model, steps int64,
+) LinearizabilityResult {
 	return checkWithin(ctx, limited(ctx, steps), h, model)
 }
 

@@ -48,8 +48,8 @@ func Siblings(h *history.History, since time.Duration, lastWriterWins bool) []Vi
 				if c := s.check(op); c != nil {
 					if s.twice != nil { // the read may have returned the other one
 						c = siblingsCounterexample(s.twice, "value written twice", fmt.Sprintf(
-							"the reads can't be checked, because %q was written twice: want another value in each write, "+
-								"also in one that is repeated", input(s.twice).Value))
+							"the reads can't be checked, because %q was written twice: "+
+								"want another value in each write, also in one that is repeated", input(s.twice).Value))
 					}
 					found = append(found, c.violation("siblings"))
 					break // others of this key are likely to have the same cause
@@ -220,7 +220,8 @@ func (s *siblings) contradicts(later int, read *history.Operation, returned []in
 			if function(op.Input) == history.Delete {
 				kind, by = "deleted value", "a deletion"
 			}
-			reason := fmt.Sprintf("%s, but %s had replaced %q, and was acknowledged", answerOf(read), by, input(old).Value)
+			reason := fmt.Sprintf("%s, but %s had replaced %q, and was acknowledged",
+				answerOf(read), by, input(old).Value)
 			return siblingsCounterexample(read, kind, reason, old, s.answerWith(i, op), op)
 		}
 	}

@@ -74,8 +74,9 @@ func (a *app) announceIdle() func(idle time.Duration) {
 			next = first
 		case idle >= next:
 			next = idle.Truncate(time.Minute) + time.Minute
-			fmt.Fprintf(a.err, "This hunt has had no worker for %v. It waits for one that runs the same program file and is not "+
-				"busy with another hunt: start %s work ADDRESS, or add --workers 1.\n", idle.Truncate(time.Second), self())
+			fmt.Fprintf(a.err, "This hunt has had no worker for %v. It waits for one that runs the same program "+
+				"file and is not busy with another hunt: start %s work ADDRESS, or add --workers 1.\n",
+				idle.Truncate(time.Second), self())
 		}
 	}
 }

@@ -101,7 +101,8 @@ func (c *client) join(ctx context.Context, h *explore.Hunt) (*hunt, error) {
 		return nil, err
 	}
 	config := jetstream.StreamConfig{
-		Name: streamPrefix + joined.id, Subjects: []string{"seedbed." + joined.id + ".>"}, Metadata: map[string]string{metadataKey: string(text)},
+		Name: streamPrefix + joined.id, Subjects: []string{"seedbed." + joined.id + ".>"},
+		Metadata: map[string]string{metadataKey: string(text)},
 		Replicas: c.replicas, MaxAge: kept,
 	}
 	joined.stream, err = try(ctx, func(ctx context.Context) (jetstream.Stream, error) {

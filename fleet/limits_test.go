@@ -54,14 +54,15 @@ func runApart(t *testing.T, fleet explore.Fleet, h explore.Hunt) *explore.Report
 
 func TestValuesLargerThanAMessage(t *testing.T) {
 	huge := checkers.Violation{Checker: "huge", Message: strings.Repeat("é", 600_000)}
+	long := strings.Repeat("x", 99_000)
 	var many []checkers.Violation
 	for i := range 12 {
-		many = append(many, checkers.Violation{Checker: "many", Kind: fmt.Sprint(i), Message: strings.Repeat("x", 99_000)})
+		many = append(many, checkers.Violation{Checker: "many", Kind: fmt.Sprint(i), Message: long})
 	}
 	for name, h := range map[string]explore.Hunt{
 		"message":    {Scenario: failing(huge), Seeds: 1},
 		"violations": {Scenario: failing(many...), Seeds: 1},
-		"failures":   {Scenario: failing(checkers.Violation{Checker: "each", Message: strings.Repeat("x", 50_000)}), Seeds: 300},
+		"failures":   {Scenario: failing(checkers.Violation{Checker: "each", Message: long}), Seeds: 300},
 	} {
 		t.Run(name, func(t *testing.T) {
 			fleet := embedded(t)
@@ -74,7 +75,8 @@ func TestValuesLargerThanAMessage(t *testing.T) {
 			if len(first.Violations) != len(want) {
 				t.Errorf("the failure has %d of %d violations", len(first.Violations), len(want))
 			}
-			if message := first.Violations[0].Message; message != want[0].Message && !strings.Contains(message, "more bytes") {
+			message := first.Violations[0].Message
+			if message != want[0].Message && !strings.Contains(message, "more bytes") {
 				t.Errorf("the message has %d of %d bytes, and does not say so", len(message), len(want[0].Message))
 			}
 			findings, err := fleet.Findings(t.Context())
@@ -201,7 +203,8 @@ func TestHuntWithoutWorkers(t *testing.T) {
 	_, shared := mustJoin(t, c, h)
 	takeAndEnd(t, shared.seeds, 1)
 	report, err := c.Run(t.Context(), h, nil)
-	if err != nil || report.Verdict() != checkers.Unknown || !strings.Contains(fmt.Sprint(report.Reason(), report.Notes), "all workers have ended") {
+	if err != nil || report.Verdict() != checkers.Unknown ||
+		!strings.Contains(fmt.Sprint(report.Reason(), report.Notes), "all workers have ended") {
 		t.Errorf("after the only worker has ended: %+v, %v", report, err)
 	}
 }
@@ -227,7 +230,8 @@ func TestHuntWhoseServerIsGoneDoesNotHold(t *testing.T) {
 	h := explore.Hunt{Scenario: failing(), Seeds: 5}
 	report := mustRun(t, h)
 	report.Wanted = 10
-	if err := conclude(t.Context(), report, context.DeadlineExceeded); err != nil || report.Verdict() != checkers.Unknown {
+	err := conclude(t.Context(), report, context.DeadlineExceeded)
+	if err != nil || report.Verdict() != checkers.Unknown {
 		t.Errorf("after half of the runs: %v, %v", report.Verdict(), err)
 	}
 }
@@ -239,7 +243,8 @@ func TestWorkersGetTheWholeHunt(t *testing.T) {
 	hunts := []explore.Hunt{
 		{}, {Ignore: regexp.MustCompile("known")}, {Guarded: 1}, {From: 1}, {Strategy: "any"},
 		{Domains: []string{"network"}}, {Config: scenarios.Config{Plan: faults.Plan{}}},
-		{Config: scenarios.Config{Plan: largePlan}}, {Config: scenarios.Config{Guard: true}}, {Config: scenarios.Config{EventLimit: 1000}},
+		{Config: scenarios.Config{Plan: largePlan}}, {Config: scenarios.Config{Guard: true}},
+		{Config: scenarios.Config{EventLimit: 1000}},
 		{Config: scenarios.Config{Parameters: map[string]string{"span": "1s"}}},
 	}
 	want := make(map[string]explore.HuntSpec)
@@ -248,7 +253,8 @@ func TestWorkersGetTheWholeHunt(t *testing.T) {
 		joined, _ := mustJoin(t, c, h)
 		want[joined.id] = h.Define()
 	}
-	open, err := c.open(t.Context(), explore.Worker{Scenarios: []*scenarios.Scenario{s}, Log: t.Logf}, make(map[string]bool))
+	worker := explore.Worker{Scenarios: []*scenarios.Scenario{s}, Log: t.Logf}
+	open, err := c.open(t.Context(), worker, make(map[string]bool))
 	if err != nil || len(open) != len(hunts) {
 		t.Fatalf("a worker finds %d of %d hunts, %v", len(open), len(hunts), err)
 	}

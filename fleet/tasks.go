@@ -80,7 +80,9 @@ func (h *hunt) seeds(ctx context.Context, runs explore.Hunt, m jetstream.Msg, _ 
 			done = earlier != nil
 		}
 		if !done {
-			parts := []*explore.Part{undecided(from, n, fmt.Sprintf("seeds %d to %d were given out %d times without a result: do they end the program?", from, from+n-1, deliveries))}
+			why := fmt.Sprintf("seeds %d to %d were given out %d times without a result: do they end the program?",
+				from, from+n-1, deliveries)
+			parts := []*explore.Part{undecided(from, n, why)}
 			if about.NumDelivered <= deliveries {
 				if parts, err = h.run(ctx, runs, from, n); err != nil || ctx.Err() != nil {
 					return err
@@ -169,7 +171,8 @@ func (h *hunt) finding(ctx context.Context, runs explore.Hunt, m jetstream.Msg, 
 	}
 	switch key, replay := strings.CutPrefix(nameOf(m), "replay-"); {
 	case about.NumDelivered > deliveries:
-		err = fmt.Errorf("its task %s was given out %d times without a result: does it end the program?", nameOf(m), deliveries)
+		err = fmt.Errorf("its task %s was given out %d times without a result: does it end the program?",
+			nameOf(m), deliveries)
 	case replay:
 		err = h.replay(ctx, runs, key)
 	default:

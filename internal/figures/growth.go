@@ -39,7 +39,8 @@ func growth(ctx context.Context, match string) (string, error) {
 	}
 	defer os.RemoveAll(dir)
 	program := filepath.Join(dir, "seedbed")
-	if output, err := exec.CommandContext(ctx, "go", "build", "-o", program, "./cmd/seedbed").CombinedOutput(); err != nil {
+	build := exec.CommandContext(ctx, "go", "build", "-o", program, "./cmd/seedbed")
+	if output, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("go build: %w\n%s", err, output)
 	}
 	rows := table{{"scenario", "2,000 operations", "20,000", "its limit: 100,000"}}

@@ -44,8 +44,10 @@ func TestArchiveLosesNothing(t *testing.T) {
 			t.Errorf("replica %v has %d additions and %d removals, want %d and %d",
 				id, len(got.Added), len(got.Removed), len(want.Added), len(want.Removed))
 		}
-		if left := r.state.Document.Tags; len(left.Removed) >= archivedAtOnce || len(left.Tags(r.rules)) != len(want.Tags(r.rules)) {
-			t.Errorf("replica %v has %d removals outside of its archive, and the tags %v", id, len(left.Removed), left.Tags(r.rules))
+		left := r.state.Document.Tags
+		if len(left.Removed) >= archivedAtOnce || len(left.Tags(r.rules)) != len(want.Tags(r.rules)) {
+			t.Errorf("replica %v has %d removals outside of its archive, and the tags %v",
+				id, len(left.Removed), left.Tags(r.rules))
 		}
 	}
 }
