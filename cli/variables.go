@@ -23,6 +23,9 @@ func (a *app) checkVariables(c *cobra.Command) error {
 		return nil
 	}
 	notes, err := explore.CheckVariables(os.Environ())
+	if err != nil && !slices.Contains([]string{"test", "doctor", "replay"}, c.Name()) { // only these run Go tests
+		notes, err = append(notes, err.Error()), nil
+	}
 	for _, variable := range slices.Sorted(maps.Keys(flagsForVariables)) {
 		if f := c.Flags().Lookup(flagsForVariables[variable]); f != nil && !f.Changed && os.Getenv(variable) != "" {
 			notes = append(notes, fmt.Sprintf("%s is for Go tests, and has no effect here: use --%s.", variable, f.Name))

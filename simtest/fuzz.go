@@ -71,7 +71,9 @@ func (p *property) rerunSaved(f *testing.F) {
 	selected := subtestPattern(p.test)
 	for _, file := range files {
 		if name := filepath.Base(file); selected == nil || selected.MatchString(name) {
-			p.rerun(f, file, testCommand(p.test+"/"+name))
+			if _, stale := p.rerun(f, file, testCommand(p.test+"/"+name)); stale != "" {
+				f.Error(stale)
+			}
 		}
 	}
 }

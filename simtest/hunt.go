@@ -177,6 +177,9 @@ func (p *property) checkSetup(t testing.TB) {
 	if p.noServer.Load() {
 		t.Error(`no fault was injected: the world has no server. Add one with AddNode or Serve, or set Faults: "calm"`)
 	}
+	if p.idleWorkload.Load() {
+		t.Error("the Workload has neither Store nor Client, so it sent no operation: set one of them")
+	}
 	if p.noCheck.Load() {
 		t.Log("not tested: the answers of the store, because the Setup has no Check")
 	}

@@ -42,9 +42,6 @@ func Run(t *testing.T, seeds Seeds, world World) {
 	}
 	p := newProperty(t.Name(), world)
 	p.settings = settings
-	if call := nextCall(t); call > 1 { // its files are in the same directory
-		p.scenario.ID += fmt.Sprint(callSeparator, call)
-	}
 	if err := p.scenario.Check(settings.config); err != nil {
 		t.Fatalf("%s: %v", setVariable, withKnownNames(err))
 	}
@@ -68,13 +65,14 @@ func Run(t *testing.T, seeds Seeds, world World) {
 
 // A property is a test's world as a scenario.
 type property struct {
-	test      string // full name of the test
-	scenario  *scenarios.Scenario
-	settings  settings
-	served    string      // see nextRun
-	noServer  atomic.Bool // faults were to be injected, and there was no server
-	noCheck   atomic.Bool // clients used a store, and nothing checked its answers
-	noClients atomic.Bool // the setup had no workload
+	test         string // full name of the test
+	scenario     *scenarios.Scenario
+	settings     settings
+	served       string      // see nextRun
+	noServer     atomic.Bool // faults were to be injected, and there was no server
+	noCheck      atomic.Bool // clients used a store, and nothing checked its answers
+	noClients    atomic.Bool // the setup had no workload
+	idleWorkload atomic.Bool // it had the sizes of one, and no client
 }
 
 func newProperty(test string, world World) *property {
@@ -86,6 +84,9 @@ func newProperty(test string, world World) *property {
 		}
 		p.noCheck.Store(setup.Workload.Store != nil && setup.Check == nil)             //seedbed:allow only for a note
 		p.noClients.Store(setup.Workload.Store == nil && setup.Workload.Client == nil) //seedbed:allow only for a note
+		if l := &setup.Workload; l.Store == nil && l.Client == nil && l.Clients+l.Operations+l.Keys+len(l.Functions) > 0 {
+			p.idleWorkload.Store(true) //seedbed:allow the same for all seeds
+		}
 		return setup
 	})
 	return p
@@ -144,20 +145,4 @@ var runs sync.Map
 func nextRun(t *testing.T) string {
 	count, _ := runs.LoadOrStore(t.Name(), new(atomic.Int32))
 	return fmt.Sprint(t.Name(), " ", count.(*atomic.Int32).Add(1))
-}
-
-// callSeparator is between the name of a test and the number of its call of Run, in the ID of a scenario. The names
-// of tests have no spaces.
-const callSeparator = " call "
-
-// calls counts the calls of Run by each running test.
-var calls sync.Map
-
-// nextCall returns 1 for the first call of Run with t, 2 for the second.
-func nextCall(t *testing.T) int32 {
-	count, counted := calls.LoadOrStore(t, new(atomic.Int32))
-	if !counted {
-		t.Cleanup(func() { calls.Delete(t) })
-	}
-	return count.(*atomic.Int32).Add(1)
 }

@@ -40,12 +40,19 @@ func (p *property) runSaved(t *testing.T) (hunt bool) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	hunt, fails := true, false
+	checkOrphans(t)
+	hunt, fails, pending := true, false, staleFilesOf(t)
 	selected := subtestPattern(p.test)
 	for _, file := range files {
 		name := filepath.Base(file)
 		only := selected != nil && selected.MatchString(name) && !selected.MatchString(seedTest(0))
-		t.Run(name, func(t *testing.T) { fails = p.rerun(t, file, testCommand(t.Name())) || fails })
+		t.Run(name, func(t *testing.T) {
+			still, stale := p.rerun(t, file, testCommand(t.Name()))
+			fails = fails || still
+			if pending.note(file, stale); stale != "" {
+				t.Skip("it does not apply to this world")
+			}
+		})
 		hunt = hunt && !fails && !only
 	}
 	if fails {
@@ -54,58 +61,50 @@ func (p *property) runSaved(t *testing.T) (hunt bool) {
 	return hunt
 }
 
-// rerun runs a saved failure, and fails the test unless it is fixed. It reports whether the failure is still there,
-// or its file can't be run.
-func (p *property) rerun(t testing.TB, file, command string) (fails bool) {
+// rerun runs a saved failure, and reports whether it is still there, or its file can't be run. Both fail the test. If
+// the file no longer applies, rerun returns a message for the caller to report.
+func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale string) {
 	t.Helper()
 	repro, err := explore.OpenRepro(file)
 	if err != nil {
 		t.Error(err)
-		return true
-	}
-	if p.ofAnotherCall(repro) { // it says nothing about this world, unless it fails here too
-		if here, err := repro.Replay(t.Context(), p.scenario, false); err != nil || here.Result.Verdict != checkers.Violated {
-			t.Logf("%s was saved by another call of simtest.Run in this test", fromRoot(file))
-			return false
-		}
+		return true, ""
 	}
 	replay, err := repro.Renew(t.Context(), explore.Renew{Scenario: p.scenario, Record: true, Ignore: p.settings.ignore})
-	if err == nil && replay.Result.Verdict == checkers.Violated {
-		err = p.writeTrace(replay.Result)
+	if stuck := (*explore.StuckError)(nil); errors.As(err, &stuck) {
+		t.Errorf("%s: %v", fromRoot(file), err)
+		return true, ""
+	}
+	if err != nil {
+		return false, staleMessage(file, "unknown: it does not fit the world: "+withKnownNames(err).Error())
+	}
+	if replay.Result.Verdict == checkers.Violated {
+		if err := p.writeTrace(replay.Result); err != nil {
+			t.Error(err)
+		}
 	}
 	switch {
-	case err != nil:
-		t.Errorf("%s: %v", fromRoot(file), withKnownNames(err))
-		return true
 	case replay.Result.Verdict == checkers.Violated && explore.Known(p.settings.ignore, replay.Result.Violations):
 		t.Logf("%s still fails, as %s says", fromRoot(file), ignoreVariable)
 	case replay.Renewal != "":
-		what := fmt.Sprintf("%s still fails, renewed: its own run holds, but %s. The new file replaces it",
-			fromRoot(file), replay.Renewal)
+		what := fmt.Sprintf("%s still fails, renewed: its own run holds, but %s.\nKeep the new file in its place: rm %s",
+			fromRoot(file), replay.Renewal, quote(fromRoot(file)))
 		config := replay.Result.Config
 		config.Record = false
 		p.fail(t, config, what, command)
-		return true
+		return true, ""
 	case replay.Result.Verdict == checkers.Violated:
 		t.Errorf("%s still fails\n    %s\n\nRun again: %s\nPage:      %s",
 			fromRoot(file), explained(replay.Result), command, p.page(t, replay.Result, file))
-		return true
+		return true, ""
 	case replay.Stale:
-		t.Errorf("%s is %s\nThe file no longer tests its failure. If you have fixed that, remove the file.",
-			fromRoot(file), replay.Conclusion())
+		return false, staleMessage(file, replay.Conclusion())
 	case replay.Result.Verdict == checkers.Unknown:
 		t.Errorf("%s is %s", fromRoot(file), replay.Conclusion())
 	default:
 		t.Logf("%s passes now. Its failure is %s", fromRoot(file), replay.Conclusion())
 	}
-	return false
-}
-
-// ofAnotherCall reports whether a repro was saved by another call of Run in the same test, which has another world.
-func (p *property) ofAnotherCall(r *explore.Repro) bool {
-	_, saved, _ := strings.Cut(r.Scenario, callSeparator)
-	_, now, _ := strings.Cut(p.scenario.ID, callSeparator)
-	return saved != now
+	return false, ""
 }
 
 // subtestPattern returns the part of -run that selects subtests of a test, nil if there

@@ -33,6 +33,11 @@ var toys = []testing.InternalTest{
 	{Name: "TestNeverAnswered", F: func(t *testing.T) { Run(t, 10, neverAnsweredWorld) }},
 	{Name: "TestEarlyClients", F: func(t *testing.T) { Run(t, 150, earlyClientsWorld) }},
 	{Name: "TestNoServer", F: func(t *testing.T) { Run(t, 1, func(*sim.World) scenarios.Setup { return scenarios.Setup{} }) }},
+	{Name: "TestIdleWorkload", F: func(t *testing.T) {
+		Run(t, 1, func(*sim.World) scenarios.Setup {
+			return scenarios.Setup{Faults: "calm", Workload: scenarios.Workload{Operations: 5}}
+		})
+	}},
 	{Name: "TestNoSeeds", F: func(t *testing.T) { Run(t, 0, fairWorld) }},
 	{Name: "TestMisspelt", F: func(t *testing.T) { Run(t, 1, misspeltWorld) }},
 	{Name: "TestPanics", F: func(t *testing.T) { Run(t, 1, func(*sim.World) scenarios.Setup { panic("no such thing") }) }},

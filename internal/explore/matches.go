@@ -52,15 +52,6 @@ func (m *Matches) add(other *Matches) {
 	m.Entries, m.Sent = union(m.Entries, other.Entries), union(m.Sent, other.Sent)
 }
 
-// allMatches returns matches with which nothing of plan is untested.
-func allMatches(plan faults.Plan) *Matches {
-	m := &Matches{Entries: texts(plan)}
-	for _, e := range plan {
-		m.Sent = append(m.Sent, messageTypes(e.Fault)...)
-	}
-	return m
-}
-
 // keep forgets the entries that are not in plan: those that a strategy has added or changed.
 func (m *Matches) keep(plan []string) {
 	m.Entries = slices.DeleteFunc(m.Entries, func(entry string) bool { return !slices.Contains(plan, entry) })
@@ -115,9 +106,9 @@ func whyMissed(f faults.Fault) string {
 	case faults.DiskSlow, faults.SyncFailure, faults.SyncIgnored, faults.DiskFull, faults.BitRot, faults.Unreadable,
 		faults.Misdirect, faults.PowerLoss:
 		return "there are no files on the disk"
-	}
-	if len(messageTypes(f)) > 0 {
+	case faults.Mute, faults.Loss, faults.Duplicate, faults.Corrupt, faults.Reorder, faults.Delay:
 		return "no such message was sent while the entry lasted"
+	default:
+		return "the run ended before it"
 	}
-	return "the run ended before it"
 }

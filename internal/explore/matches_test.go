@@ -45,6 +45,8 @@ func TestFaultThatMatchesNothingMakesTheVerdictUnknown(t *testing.T) {
 		{faults.Entry{Fault: loss("Ping", "Pong")}, "type Pong was sent"},
 		{faults.Entry{For: time.Millisecond, Fault: loss("Ping")}, "no such message was sent while the entry lasted"},
 		{faults.Entry{At: 20 * time.Millisecond, Fault: loss("Ping")}, "no such message"},
+		{faults.Entry{Fault: loss()}, ""},
+		{faults.Entry{For: time.Millisecond, Fault: loss()}, "no such message"},
 		{faults.Entry{Fault: faults.Mute{Node: 1, Kinds: []string{"Ping"}}}, ""},
 		{faults.Entry{Fault: faults.Mute{Node: 2, Kinds: []string{"Ping"}}}, "no such message"},
 		{faults.Entry{Fault: point("Ping", "")}, ""},

@@ -21,7 +21,7 @@ const (
 
 	// A run that holds with all its faults is probably fixed, and may be replayed by every go test from now on. It
 	// gets this much less.
-	probablyFixed = 10
+	probablyFixed = 20
 )
 
 // A Renew says how [Repro.Renew] runs.
@@ -33,11 +33,11 @@ type Renew struct {
 	Progress func(runs int) // if not nil, is called during the hunt
 }
 
-// Renew is like [Repro.Replay]. But if the saved failure does not show, and there is reason to doubt that it is fixed,
-// it translates old names and then hunts near the saved run for the same violation.
+// Renew is like [Repro.Replay]. But if the saved failure does not show, it translates old names and then hunts near
+// the saved run for the same violation: a shrunk run depends on exact times, which any change of the code can move.
 func (r *Repro) Renew(ctx context.Context, how Renew) (*Replay, error) {
 	replay, err := r.Replay(ctx, how.Scenario, how.Record)
-	if err != nil || how.Exact || r.Violation == nil || !replay.doubtful() {
+	if err != nil || how.Exact || r.Violation == nil || !replay.held() {
 		return replay, err
 	}
 	translated, changed := r.translate(replay.Result.UnusedOverrides())
@@ -49,7 +49,7 @@ func (r *Repro) Renew(ctx context.Context, how Renew) (*Replay, error) {
 		if again.SameViolation {
 			again.Renewal = "old names of its points and choices were translated"
 		}
-		if replay = again; !replay.doubtful() {
+		if replay = again; !replay.held() {
 			return replay, nil
 		}
 	}
@@ -103,11 +103,8 @@ func (r *Repro) WithoutMistake(ctx context.Context, how Renew) (*Replay, error) 
 	return replay, nil
 }
 
-// doubtful reports whether the run held, and something else than a fix may be the reason.
-func (r *Replay) doubtful() bool {
-	return r.Stale || r.Result.Verdict == checkers.Holds && !r.SameTrace &&
-		(r.OtherVersions || !r.Result.Config.Choices.Benign || len(r.Result.UnusedOverrides()) > 0)
-}
+// held reports whether the run had no violation, whether or not that says something.
+func (r *Replay) held() bool { return r.Stale || r.Result.Verdict == checkers.Holds }
 
 // huntNearby returns the first run near the saved one that has its violation, or nil, and the number of runs up to it.
 func (r *Repro) huntNearby(ctx context.Context, how Renew, replay *Replay) (found *scenarios.Result, runs int, err error) {

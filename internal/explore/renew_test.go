@@ -161,3 +161,51 @@ func TestOldNamesOfPointsAreTranslated(t *testing.T) {
 		}
 	}
 }
+
+// The trace hash does not cover the contents of messages or of variables, so it can't show that a choice still applies.
+func TestLostChoiceCountsAlsoIfTheTraceIsTheSame(t *testing.T) {
+	guess := func(purpose string) *scenarios.Scenario {
+		return scenarios.New("guess", func(w *sim.World) scenarios.Setup {
+			drawn := uint64(0)
+			w.Go("client", func(p *sim.Process) { drawn = p.Rand(purpose).N(2) })
+			return scenarios.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
+				return checkers.VerdictOf(make([]checkers.Violation, drawn))
+			}}
+		})
+	}
+	saved, err := explore.Run(t.Context(), guess("old"), scenarios.Config{
+		Choices:   choice.Mode{Benign: true},
+		Overrides: []choice.Override{{Key: choice.Key{Domain: "rand", Subject: "client old"}, Value: 1}},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if replay, err := explore.NewRepro(saved).Replay(t.Context(), guess("new"), false); err != nil || !replay.SameTrace || !replay.Stale {
+		t.Errorf("%v, %+v", err, replay)
+	}
+}
+
+func TestFailureThatHasMovedInTimeIsNotFixed(t *testing.T) {
+	late := func(by time.Duration) *scenarios.Scenario {
+		return scenarios.New("late", func(w *sim.World) scenarios.Setup {
+			busy := false
+			w.Serve("server", func(p *sim.Process) {
+				p.Always("it was not busy", !busy)
+				p.Sleep(90*time.Millisecond + by)
+				busy = true
+				p.Sleep(20 * time.Millisecond)
+				busy = false
+				p.Sleep(sim.MaxTime)
+			})
+			return scenarios.Setup{Span: time.Second}
+		})
+	}
+	crash := faults.Entry{At: 100 * time.Millisecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
+	saved, err := explore.Run(t.Context(), late(0), scenarios.Config{Plan: faults.Plan{crash}, Choices: choice.Mode{Benign: true}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if replay := renew(t, explore.NewRepro(saved), late(15*time.Millisecond)); replay.Renewal == "" {
+		t.Errorf("not renewed: %s", replay.Conclusion())
+	}
+}

@@ -42,7 +42,7 @@ func (r *Repro) Replay(ctx context.Context, scenario *scenarios.Scenario, record
 		return replay, nil
 	}
 	missed := result.NotInjected()
-	if len(missed) > 0 && r.drawsItsPlan(ctx, scenario) {
+	if len(missed) > 0 && (replay.SameTrace || r.drawsItsPlan(ctx, scenario)) { // then the saved run missed some too
 		missed = nil
 	}
 	if why := r.whyStale(replay, missed, config.Decisions.Decisions()); why != "" {
@@ -119,7 +119,7 @@ func (r *Repro) whyStale(replay *Replay, missed faults.Plan, made []choice.Decis
 	switch {
 	case r.Violation != nil && r.Mistake != "":
 		return fmt.Sprintf("mistake %s is still planted, but the saved run no longer triggers it", r.Mistake) + details
-	case details != "" && !replay.SameTrace:
+	case details != "":
 		return noLongerApply + details
 	default:
 		return ""
@@ -162,14 +162,14 @@ func (r *Replay) Conclusion() string {
 		return "unknown: " + r.Result.Reason
 	}
 	text := "fixed: its faults occurred, and the run holds"
-	switch {
-	case r.SameTrace:
-		return "fixed: the events are the same as in the saved run, and it holds: its check has changed"
-	case len(r.Result.Plan) == 0:
+	if len(r.Result.Plan) == 0 {
 		text = "fixed: it needed no faults, and the run holds"
 	}
 	if r.Nearby > 0 {
 		text += fmt.Sprintf(". None of %d runs near it has the violation either", r.Nearby)
+	}
+	if r.OtherVersions {
+		text += ". Its machines have other versions of Go or of modules than the file names, and may run in another order"
 	}
 	return text
 }

@@ -34,6 +34,8 @@ type Session struct {
 	undecided string            // why the first of Unknown is unknown
 	madeBy    map[string]uint64 // number of runs by [Program]
 	program   string            // this one
+	repeated  uint64            // see repeatUnrecorded
+	again     Basis             // of those runs
 
 	path    string // of results.jsonl
 	lock    *flock.Flock
@@ -98,9 +100,6 @@ func (s *Session) open(path string, h *Hunt) (err error) {
 	}
 	if err := s.load(h); err != nil {
 		return err
-	}
-	if s.madeBy[""] > 0 { // version 1 does not say what its runs have matched
-		s.basis.Matches.add(allMatches(h.Config.Plan))
 	}
 	if s.basis.Ignored > 0 && now.Ignore != saved.Ignore && !strings.HasPrefix(now.Ignore, saved.Ignore+"|") {
 		return fmt.Errorf("%s: --ignore %q has hidden the failures of %s so far: give the same pattern, "+
@@ -185,6 +184,9 @@ func (s *Session) read(results io.Reader, h *Hunt) (counted int64, err error) {
 // can't be saved, the hunt ends, and Run returns both the report and an error.
 func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 	defer s.Close()
+	if err := s.repeatUnrecorded(ctx, h); err != nil {
+		return nil, err
+	}
 	rest := h
 	rest.From += s.Runs
 	rest.Guarded -= min(rest.Guarded, s.Runs)
@@ -219,19 +221,45 @@ func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 	return s.addEarlier(report, &h), err
 }
 
+// mostRepeated is the number of runs of format version 1 up to which they are made again.
+const mostRepeated = 1000
+
+// repeatUnrecorded makes the runs of format version 1 again if they are few: nothing says which program made them, or
+// which failures it ignored. More of them count as those of another build.
+func (s *Session) repeatUnrecorded(ctx context.Context, h Hunt) error {
+	if h.Seeds, h.KeepGoing, h.Progress = s.madeBy[""], true, nil; h.Seeds == 0 || h.Seeds > mostRepeated {
+		return nil
+	}
+	report, err := h.Run(ctx)
+	if err != nil {
+		return err
+	}
+	s.repeated, s.again = report.Runs, report.Basis
+	for _, f := range report.Failures {
+		at, saved := slices.BinarySearchFunc(s.Failures, f, func(a, b Failure) int { return cmp.Compare(a.Seed, b.Seed) })
+		if !saved {
+			s.Failures = slices.Insert(s.Failures, at, f)
+		}
+	}
+	s.Unknown = slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.Unknown, report.Unknown))))
+	s.undecided = cmp.Or(s.undecided, report.undecided)
+	return nil
+}
+
 // addEarlier adds the results of earlier runs to the report.
 func (s *Session) addEarlier(r *Report, h *Hunt) *Report {
 	for i := range r.Failures {
 		r.Failures[i].AfterRuns += s.Runs
 	}
 	r.Earlier, r.earlier, r.undecided = s.Runs, s.basis, cmp.Or(s.undecided, r.undecided)
+	r.earlier.add(&s.again)
 	r.Failures = slices.Concat(s.Failures, r.Failures)
 	r.Unknown = slices.Concat(s.Unknown, r.Unknown)
-	if unrecorded := s.madeBy[""]; unrecorded > 0 {
-		r.Notes = append(r.Notes, fmt.Sprintf("The first %s were saved by an older version of Seedbed, "+
-			"which did not record the program or --ignore.", count(int(unrecorded), "run")))
+	if s.repeated > 0 {
+		r.Notes = append(r.Notes, fmt.Sprintf("An older version of Seedbed saved %s without the program or --ignore, "+
+			"so they were made again.", count(int(s.repeated), "run")))
 	}
-	if others := s.Runs - s.madeBy[""] - s.madeBy[s.program]; others > 0 {
+	if others := s.Runs - s.repeated - s.madeBy[s.program]; others > 0 {
 		text := fmt.Sprintf("another build of this program made %d of the %d runs, and they say nothing about this one",
 			others, r.Earlier+r.Runs)
 		if h.Seeds > 0 || r.Runs == 0 {

@@ -2,6 +2,8 @@ package explore_test
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -11,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/explore"
 	"seedbed.example/scenarios"
 )
@@ -225,5 +228,23 @@ func TestRunsOfAnotherProgramDoNotHold(t *testing.T) {
 	r, err := runSession(t, dir, explore.Hunt{Seeds: 8}, t.Context())
 	if err != nil || !strings.Contains(r.Reason(), "another build of this program made 5 of the 8 runs") {
 		t.Errorf("%v, %+v", err, r)
+	}
+}
+
+// Version 1 does not say that its hunt has ignored failures.
+func TestRunsOfVersion1DoNotHoldUnseen(t *testing.T) {
+	for runs, want := range map[uint64]checkers.Verdict{1: checkers.Holds, 1000: checkers.Violated, 1001: checkers.Unknown} {
+		dir := t.TempDir()
+		err := errors.Join(
+			os.WriteFile(filepath.Join(dir, "hunt.json"), []byte(`{"seedbed-hunt":1,"scenario":"coin","from":0}`), 0o644),
+			os.WriteFile(filepath.Join(dir, "results.jsonl"), fmt.Appendf(nil, "{\"runs\":%d}\n", runs), 0o644))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for range 2 {
+			if r, err := runSession(t, dir, explore.Hunt{Seeds: runs}, t.Context()); err != nil || r.Verdict() != want {
+				t.Errorf("%d runs: %v, %+v; want %s", runs, err, r, want)
+			}
+		}
 	}
 }

@@ -50,8 +50,17 @@ func meantVariable(name string) (meant string) {
 		full := variablePrefix + v
 		allowed := 1 + len(v)/6 // among short names, two letters make another word: FOR and PORT
 		d := levenshtein.ComputeDistance(name, full)
-		if d == 2 && slices.Equal(slices.Sorted(slices.Values([]byte(name))), slices.Sorted(slices.Values([]byte(full)))) {
+		sameLetters := slices.Equal(slices.Sorted(slices.Values([]byte(name))), slices.Sorted(slices.Values([]byte(full))))
+		if d == 2 && sameLetters {
 			d = 1 // two letters are exchanged
+		}
+		if rest, ok := strings.CutPrefix(name, variablePrefix); ok && rest != "" {
+			if rest[0] != v[0] && !sameLetters { // RACE and NET are words of their own
+				continue
+			}
+			if len(rest) >= 3 && strings.HasPrefix(v, rest) { // abbreviated
+				d = min(d, allowed)
+			}
 		}
 		if d <= allowed && d < best {
 			meant, best = full, d

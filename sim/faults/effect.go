@@ -62,7 +62,7 @@ func (in *Injector) watch(entry int, heal func()) func() {
 	}
 }
 
-// selected returns how many messages of the types that a fault names have been sent, if it names any.
+// selected returns how many messages of the types that a fault selects have been sent, if it is a fault of messages.
 func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 	var kinds []string
 	var from []int
@@ -79,9 +79,11 @@ func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 		kinds = f.Kinds
 	case Delay:
 		kinds = f.Kinds
+	default:
+		return 0, false
 	}
 	if len(kinds) == 0 {
-		return 0, false
+		return in.world.Counts().Messages, true
 	}
 	sent := in.world.Network().Sent(from...)
 	for _, kind := range kinds {
