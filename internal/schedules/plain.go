@@ -88,6 +88,8 @@ func (r *Report) add(t *transcript) {
 			r.exclude(e.name, "it is an example", "")
 		case strings.HasPrefix(e.name, "Fuzz"):
 			r.exclude(e.name, "it is a fuzz target", "")
+		case !slices.Contains(r.listed, e.name) && r.Excluded[AllTests] == "":
+			r.exclude(e.name, "its name is not in the list that the test binary prints with -test.list", "")
 		}
 	}
 }

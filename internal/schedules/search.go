@@ -36,6 +36,7 @@ type Report struct {
 	Failure  *Failure          // nil if there is none
 	Plain    string            // what failed when the tests ran as with go test: see [Binary.Plain]
 
+	listed     []string // the tests that the search knew of
 	deadlocked []string // tests that deadlock in a bubble, in every order that was tried
 }
 
@@ -71,6 +72,7 @@ func (s *Search) Run(ctx context.Context) (*Report, error) {
 		report.exclude(AllTests, err.Error(), "")
 		return report, ctx.Err()
 	}
+	report.listed = names
 	all, err := s.tests(ctx, names)
 	if err != nil {
 		return nil, err

@@ -64,7 +64,8 @@ func (b *Binary) only(names []string) string {
 	return strings.Join(alternatives, "|")
 }
 
-var testName = regexp.MustCompile(`(?m)^Test[\pL\pN_]*$`)
+// testName need not begin a line: TestMain may have printed something without a newline.
+var testName = regexp.MustCompile(`(?m)\bTest[\pL\pN_]*$`)
 
 // list returns the names of the tests that -run selects.
 func (b *Binary) list(ctx context.Context) ([]string, error) {

@@ -91,7 +91,7 @@ func (b *Binary) examine(ctx context.Context, name string) (test, error) {
 	}
 	t.took, t.skipped = time.Since(start), twice.skips()
 	if !twice.failed {
-		t.reason, t.unselected = t.skipped[name], strings.Contains(twice.output, "testing: warning: no tests to run")
+		t.reason, t.unselected = t.skipped[name], strings.Contains(twice.rest.String(), "testing: warning: no tests to run")
 		return t, nil
 	}
 	if t.reason = twice.obstacle(); t.reason != "" {
