@@ -51,7 +51,8 @@ func undecided(w *sim.World) scenarios.Setup {
 func failing(w *sim.World) scenarios.Setup {
 	setup := holding(w)
 	setup.Check = func() (checkers.Verdict, []checkers.Violation) {
-		return checkers.Violated, []checkers.Violation{{Checker: "invariants", Kind: "idle", Message: "nothing is stored"}}
+		v := checkers.Violation{Checker: "invariants", Kind: "idle", Message: "nothing is stored"}
+		return checkers.Violated, []checkers.Violation{v}
 	}
 	return setup
 }

@@ -121,13 +121,14 @@ func resumeHunt(t *testing.T, dir string) {
 			failed = append(failed, f.Seed)
 		}
 	}
-	out, _ := seedbed(t, work, 1, strings.Fields(fmt.Sprintf("hunt %s %s --seeds %d --resume . --shrink=false --format json",
-		path.Base(dir), hunt.flags, hunt.runs+2))...)
+	command := fmt.Sprintf("hunt %s %s --seeds %d --resume . --shrink=false", path.Base(dir), hunt.flags, hunt.runs+2)
+	out, _ := seedbed(t, work, 1, strings.Fields(command+" --format json")...)
 	got := unmarshal[struct {
 		Runs, EarlierRuns uint64
 		Seeds             []uint64
 	}](t, out)
-	if got.EarlierRuns != hunt.runs || got.Runs != 2 || !slices.Equal(got.Seeds[:min(len(failed), len(got.Seeds))], failed) {
+	earlier := got.Seeds[:min(len(failed), len(got.Seeds))]
+	if got.EarlierRuns != hunt.runs || got.Runs != 2 || !slices.Equal(earlier, failed) {
 		t.Errorf("got %+v, want 2 runs after %d earlier ones, of which %v have failed", got, hunt.runs, failed)
 	}
 }
@@ -177,7 +178,8 @@ func learnerModule(t *testing.T) string {
 	}
 	_, requirements, _ := strings.Cut(string(read(t, root+"go.mod")), "\n")
 	write(t, filepath.Join(dir, "go.mod"), fmt.Sprintf(
-		"module example.com/learner\n%s\nrequire seedbed.example v0.0.0\nreplace seedbed.example => %q\n", requirements, clone))
+		"module example.com/learner\n%s\nrequire seedbed.example v0.0.0\nreplace seedbed.example => %q\n",
+		requirements, clone))
 	write(t, filepath.Join(dir, "go.sum"), string(read(t, root+"go.sum")))
 	return dir
 }

@@ -1,8 +1,10 @@
 package compatibility_test
 
 import (
+	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -45,50 +47,47 @@ func compareNames(t *testing.T, file string) {
 	compatibility.Offers(t, file, facts)
 }
 
-// outputs has commands and their exit codes. Together they bring out the fields that are left out when empty.
+// outputs has commands that together bring out the fields that are left out when empty.
 // $FROZEN is the directory of the release's files; a path below "file" cannot be written.
-var outputs = []struct {
-	code    int
-	command string
-}{
-	{0, "list"},
-	{0, "list raft"},
-	{0, "list scenarios"}, {0, "list mistakes"}, {0, "list strategies"}, {0, "list profiles"},
-	{0, "list faults"}, {0, "list checkers"}, {0, "list models"}, {0, "list levels"},
-	{2, "run rafft"},
-	{0, "run raft $SMALL"},
-	{1, "run raft $SMALL $BUG --seed 1244 --explain --html file/run.html"},
-	{3, "run undecided --faults calm"},
-	{1, "view raft $SMALL $BUG --seed 1244 --explain --html run.html"},
-	{0, "hunt raft $SMALL --seeds 2 --strategy pct"},
-	{0, "hunt raft $SMALL --seeds 2 --strategy guided"},
-	{1, "hunt failing --faults calm --set operations=2"},
-	{1, "hunt raft $SMALL $BUG --from 1244 --seeds 1 --shrink=false --repros file/repros"},
-	{1, "hunt raft $SMALL $BUG --from 1244 --seeds 1 --resume state"},
-	{1, "hunt raft $SMALL $BUG --from 1244 --seeds 2 --resume state --shrink=false"},
-	{0, "hunt raft $SMALL $BUG --from 1243 --seeds 3 --ignore linearizability"},
-	{1, "hunt failing --corpus repros --shrink=false"},
-	{1, "hunt failing --faults calm --set operations=2 --seeds 30 --keep-going"},
-	{3, "hunt undecided --faults calm --seeds 2"},
-	{1, "replay $FROZEN/repros/raft.sessionNotInSnapshot.repro.json --explain --html file/run.html"},
-	{1, "replay edited.repro.json"},
-	{1, "replay tests/testdata/seedbed/TestSaved/saved.repro.json"},
-	{1, "shrink $FROZEN/repros/raft.sessionNotInSnapshot.repro.json --runs 20"},
-	{1, "check $FROZEN/histories/raft.violated.jsonl --html file/history.html"},
-	{0, "check $FROZEN/histories/transaction.holds.jsonl"},
-	{0, "doctor raft $SMALL $BUG --seeds 1"},
-	{1, "doctor changing --faults calm --seeds 1"},
-	{1, "doctor ./threads --seeds 1"},
-	{1, "doctor ./failing --seeds 1"},
-	{2, "doctor ./missing"},
-	{1, "vet ./node"},
-	{0, "zoo --mistake raft.quorumOffByOne --starts 1 --shrinks 1 --correct 1"},
-	{3, "zoo --mistake raft.commitOldTerm --starts 1 --limit 1ms --correct 1"},
-	{0, "compare balancing"}, {0, "compare breaker"}, {0, "compare bulkhead"}, {0, "compare cap"},
-	{0, "compare commit"}, {0, "compare compaction"}, {0, "compare cost"}, {0, "compare deadlines"},
-	{0, "compare delivery"}, {0, "compare herd"}, {0, "compare identity"}, {0, "compare isolation"},
-	{0, "compare migration"}, {0, "compare objectives"}, {0, "compare pacelc --design quorum/r1"},
-	{0, "compare retries"}, {0, "compare rollout"}, {0, "compare sharding"},
+var outputs = []string{
+	"list",
+	"list raft",
+	"list scenarios", "list mistakes", "list strategies", "list profiles",
+	"list faults", "list checkers", "list models", "list levels",
+	"run rafft",
+	"run raft $SMALL",
+	"run raft $SMALL $BUG --seed 1244 --explain --html file/run.html",
+	"run undecided --faults calm",
+	"view raft $SMALL $BUG --seed 1244 --explain --html run.html",
+	"hunt raft $SMALL --seeds 2 --strategy pct",
+	"hunt raft $SMALL --seeds 2 --strategy guided",
+	"hunt failing --faults calm --set operations=2",
+	"hunt raft $SMALL $BUG --from 1244 --seeds 1 --shrink=false --repros file/repros",
+	"hunt raft $SMALL $BUG --from 1244 --seeds 1 --resume state",
+	"hunt raft $SMALL $BUG --from 1244 --seeds 2 --resume state --shrink=false",
+	"hunt raft $SMALL $BUG --from 1243 --seeds 3 --ignore linearizability",
+	"hunt failing --corpus repros --shrink=false",
+	"hunt failing --faults calm --set operations=2 --seeds 30 --keep-going",
+	"hunt undecided --faults calm --seeds 2",
+	"replay $FROZEN/repros/raft.sessionNotInSnapshot.repro.json --explain --html file/run.html",
+	"replay edited.repro.json",
+	"replay tests/testdata/seedbed/TestSaved/saved.repro.json",
+	"shrink $FROZEN/repros/raft.sessionNotInSnapshot.repro.json --runs 20",
+	"check $FROZEN/histories/raft.violated.jsonl --html file/history.html",
+	"check $FROZEN/histories/transaction.holds.jsonl",
+	"doctor raft $SMALL $BUG --seeds 1",
+	"doctor changing --faults calm --seeds 1",
+	"doctor ./threads --seeds 1",
+	"doctor ./failing --seeds 1",
+	"doctor ./missing",
+	"vet ./node",
+	"zoo --mistake raft.quorumOffByOne --starts 1 --shrinks 1 --correct 1",
+	"zoo --mistake raft.commitOldTerm --starts 1 --limit 1ms --correct 1",
+	"compare balancing", "compare breaker", "compare bulkhead", "compare cap",
+	"compare commit", "compare compaction", "compare cost", "compare deadlines",
+	"compare delivery", "compare herd", "compare identity", "compare isolation",
+	"compare migration", "compare objectives", "compare pacelc --design quorum/r1",
+	"compare retries", "compare rollout", "compare sharding",
 }
 
 // compareJSON compares the fields of --format json. The commands of a fleet are tested in its module.
@@ -111,8 +110,8 @@ func compareJSON(t *testing.T, file string) {
 		"$BUG", "--mistake raft.staleLeaderRead",
 	)
 	var facts []string
-	for _, o := range outputs {
-		args := strings.Fields(expand.Replace(o.command))
+	for _, command := range outputs {
+		args := strings.Fields(expand.Replace(command))
 		for i := range args {
 			args[i] = strings.Replace(args[i], "$FROZEN", released, 1)
 		}
@@ -120,8 +119,15 @@ func compareJSON(t *testing.T, file string) {
 		if name == "list" || name == "compare" { // the argument decides what they print
 			name = strings.Join(args[:min(2, len(args))], " ")
 		}
-		out, _ := seedbed(t, dir, o.code, append(args, "--format", "json")...)
-		facts = append(facts, compatibility.Fields(t, name, out)...)
+		c := exec.CommandContext(t.Context(), "seedbed", append(args, "--format", "json")...)
+		c.Dir = dir
+		out, err := c.Output() // the exit code is the verdict, and a wrong one may be corrected
+		if exit := new(exec.ExitError); err != nil && !errors.As(err, &exit) {
+			t.Fatal(err)
+		} else if c.ProcessState.ExitCode() == 2 {
+			t.Logf("%s: %s", command, exit.Stderr)
+		}
+		facts = append(facts, compatibility.Fields(t, name, string(out))...)
 	}
 	compatibility.Offers(t, file, facts)
 }

@@ -7,17 +7,18 @@ import (
 )
 
 func TestNewerFilesAreRefused(t *testing.T) {
+	const tooNew = "version 99 is too new"
 	for _, c := range []struct {
 		file, text string
 		args       []string
 		want       string
 	}{
-		{"a.repro.json", `{"seedbed-repro": 99, "plan": 1}`, []string{"replay", "a.repro.json"}, "version 99 is too new"},
-		{"plan.json", `{"steps": 1, "seedbed-plan": 99}`, []string{"run", "raft", "--faults", "plan.json"}, "version 99 is too new"},
+		{"a.repro.json", `{"seedbed-repro": 99, "plan": 1}`, []string{"replay", "a.repro.json"}, tooNew},
+		{"plan.json", `{"steps": 1, "seedbed-plan": 99}`, []string{"run", "raft", "--faults", "plan.json"}, tooNew},
 		{"a.jsonl", `{"seedbed-history": 99, "model": 1}`, []string{"check", "a.jsonl"}, "version 99"},
-		{"lessons/disk/.version", `{"seedbed-lesson": 99}`, []string{"learn", "check", "disk"}, "version 99 is too new"},
-		{"lessons/disk/.version", `{"seedbed-lesson": 99}`, []string{"learn", "hint", "disk"}, "version 99 is too new"},
-		{"lessons/disk/.version", `{"seedbed-lesson": 99}`, []string{"learn", "solution"}, "version 99 is too new"},
+		{"lessons/disk/.version", `{"seedbed-lesson": 99}`, []string{"learn", "check", "disk"}, tooNew},
+		{"lessons/disk/.version", `{"seedbed-lesson": 99}`, []string{"learn", "hint", "disk"}, tooNew},
+		{"lessons/disk/.version", `{"seedbed-lesson": 99}`, []string{"learn", "solution"}, tooNew},
 	} {
 		dir := t.TempDir()
 		file := filepath.Join(dir, c.file)
