@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/agnivade/levenshtein"
 )
 
 const variablePrefix = "SEEDBED_"
@@ -49,7 +47,7 @@ func meantVariable(name string) (meant string) {
 	for _, v := range userVariables {
 		full := variablePrefix + v
 		allowed := 1 + len(v)/6 // among short names, two letters make another word: FOR and PORT
-		d := levenshtein.ComputeDistance(name, full)
+		d := editDistance(name, full)
 		sameLetters := slices.Equal(slices.Sorted(slices.Values([]byte(name))), slices.Sorted(slices.Values([]byte(full))))
 		if d == 2 && sameLetters {
 			d = 1 // two letters are exchanged
@@ -67,4 +65,24 @@ func meantVariable(name string) (meant string) {
 		}
 	}
 	return meant
+}
+
+// editDistance returns the Levenshtein distance in bytes. The library that package cli uses is not imported here,
+// because modules that use simtest do not have it in their go.sum, and would stop compiling.
+func editDistance(a, b string) int {
+	row := make([]int, len(b)+1)
+	for j := range row {
+		row[j] = j
+	}
+	for i := range len(a) {
+		diagonal := row[0]
+		row[0] = i + 1
+		for j := range len(b) {
+			if a[i] != b[j] {
+				diagonal++
+			}
+			diagonal, row[j+1] = row[j+1], min(diagonal, row[j+1]+1, row[j]+1)
+		}
+	}
+	return row[len(b)]
 }
