@@ -70,6 +70,10 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Error(err)
 		return true, ""
 	}
+	if err := p.scenario.Check(repro.Config()); err != nil { // it fits no world
+		t.Errorf("%s: %v", fromRoot(file), withKnownNames(err))
+		return true, ""
+	}
 	replay, err := repro.Renew(t.Context(), explore.Renew{Scenario: p.scenario, Record: true, Ignore: p.settings.ignore})
 	if stuck := (*explore.StuckError)(nil); errors.As(err, &stuck) {
 		t.Errorf("%s: %v", fromRoot(file), err)
