@@ -23,6 +23,8 @@ func program(t *testing.T, module string) string {
 const (
 	fails   = "server .* panicked: on purpose"
 	refused = "no machines: this binary lacks .* can't be built again"
+
+	sameVersion = "(?s)building this binary again.*version 7" // the first binary prints it too
 )
 
 // A test with machines builds itself again. The new binary must be the same test, or there must be an error.
@@ -44,20 +46,20 @@ func TestSecondBuild(t *testing.T) {
 			echo 'package main; import ("os"; "testing"; _ "example.com/p/away")
 				func TestMain(m *testing.M) { os.Chdir("seedbed"); m.Run() }
 				func TestWhere(t *testing.T) { dir, _ := os.Getwd(); t.Error(dir) }' >where_test.go
-			go test -run 'Holds|Where'`, 1, "where_test.go:3: .*/seedbed\n"},
+			go test -run 'Holds|Where'`, 1, "(?s)building this binary again.*where_test.go:3: \\S*/seedbed\n"},
 
-		"linker flags": {"go test -ldflags '-s -w -X example.com/p.version=7' -run 'Holds|Version'", 1, "version 7"},
+		"linker flags": {"go test -ldflags '-s -w -X example.com/p.version=7' -run 'Holds|Version'", 1, sameVersion},
 		"unrecorded linker flags": {"CGO_ENABLED=0 GOFLAGS=\"$GOFLAGS -trimpath '-ldflags=-s -X example.com/p.version=7'\" " +
-			"go test -run 'Holds|Version'", 1, "version 7"},
+			"go test -run 'Holds|Version'", 1, sameVersion},
 		"trimmed paths": {"CGO_ENABLED=0 go test -trimpath -ldflags=-X=example.com/p.version=7 -run 'Once|Version'", 1,
-			"(?s)can: machine_test.go:.*version 7"},
+			sameVersion + ".*can: machine_test.go:"},
 		"tags": {`echo '//go:build extra' >tag_test.go
 			echo 'package main; func init() { version = "7" }' >>tag_test.go
-			go test -tags extra -run 'Holds|Version'`, 1, "version 7"},
+			go test -tags extra -run 'Holds|Version'`, 1, sameVersion},
 		"other go.mod": {`cp go.mod other.mod; cp go.sum other.sum; go mod edit -droprequire seedbed.example
 			go test -count=1 -modfile other.mod -run Fails .`, 1, fails},
-		"coverage": {"go test -covermode=count -coverpkg=seedbed.example/clock -coverprofile=c.out -run Holds\n" +
-			"cat c.out", 0, "mode: count\nseedbed.example/clock"},
+		"coverage": {"go test -covermode=count -coverpkg=seedbed.example/simtest -coverprofile=c.out -run Holds\n" +
+			"cat c.out", 0, "mode: count\nseedbed.example/simtest"},
 		"own overlay": {`echo '{"Replace": {"main_test.go": ""}}' >o.json; go test -overlay o.json -run Holds`, 1,
 			refused + ".*-overlay=o.json"},
 		"test that needs cgo": {`echo '//go:build cgo' >z_test.go
