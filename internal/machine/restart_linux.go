@@ -22,10 +22,7 @@ import (
 
 // restart builds this binary again, with what it lacks, and runs that. It returns only if it fails.
 func restart(lacks string) error {
-	if err := replace(lacks); err != nil {
-		return fmt.Errorf("this binary lacks %s for them, and can't be built again: %w", lacks, err)
-	}
-	return nil
+	return fmt.Errorf("this binary lacks %s for them, and can't be built again: %w", lacks, replace(lacks))
 }
 
 func replace(lacks string) error {
@@ -95,7 +92,7 @@ func newBuild(s *start) (*build, error) {
 	}
 	b.flags = slices.Concat(buildFlags(splitFlags(b.toolchain.Flags)), b.flags, given)
 	if file := lastValue(b.flags, "-overlay"); file != "" && !isOurOverlay(b.directory, file) {
-		return nil, fmt.Errorf("Seedbed needs the flag -overlay itself: build without -overlay=%s", file)
+		return nil, fmt.Errorf("the flag -overlay is needed for the changed runtime: build without -overlay=%s", file)
 	}
 	b.flags = slices.DeleteFunc(b.flags, func(flag string) bool { return strings.HasPrefix(flag, "-overlay=") })
 	return b, nil

@@ -64,6 +64,13 @@ var waits = map[string]func(d time.Duration) time.Time{
 	},
 }
 
+func readClock(times int) (last time.Time) {
+	for range times {
+		last = time.Now()
+	}
+	return last
+}
+
 // Each reading moves the clock of a program, so a timer that is set after some must end later.
 func TestNoWaitEndsEarly(t *testing.T) {
 	for name, wait := range waits {
@@ -72,10 +79,7 @@ func TestNoWaitEndsEarly(t *testing.T) {
 				server := w.Machine("server", func() {
 					for _, readings := range []int{0, 3, 900, 900, 900, 2500} {
 						for _, d := range []time.Duration{time.Second, 1002 * time.Nanosecond} {
-							for range readings {
-								time.Now()
-							}
-							began := time.Now()
+							began := readClock(readings + 1)
 							if took := wait(d).Sub(began); took < d || took > d+100*time.Microsecond {
 								fmt.Println(name, "for", d, "took", took, "with a drift of", drift)
 							}
@@ -95,9 +99,7 @@ func TestClockOfAProgramDoesNotRunAway(t *testing.T) {
 		lines := run(t, time.Minute, func(w *sim.World) sim.NodeID {
 			return w.Machine("server", func() {
 				for range 100 {
-					for range 100 {
-						time.Now()
-					}
+					readClock(100)
 					wait(time.Millisecond)
 				}
 				var kernel syscall.Timeval
