@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"runtime"
 	"syscall"
 	"testing"
 	"time"
@@ -111,4 +112,18 @@ func TestClockOfAProgramDoesNotRunAway(t *testing.T) {
 		})
 		equal(t, lines, "the program has ended")
 	}
+}
+
+// The descriptors of a machine have numbers above a million, which must not be the size of any table.
+func TestDeadlinesNeedLittleMemory(t *testing.T) {
+	lines := run(t, time.Minute, func(w *sim.World) sim.NodeID {
+		return w.Machine("server", func() {
+			var before, after runtime.MemStats
+			runtime.ReadMemStats(&before)
+			waits["read deadline"](time.Second)
+			runtime.ReadMemStats(&after)
+			fmt.Println(after.TotalAlloc-before.TotalAlloc < 4<<20)
+		})
+	})
+	equal(t, lines, "true", "the program has ended")
 }
