@@ -102,7 +102,8 @@ lines (see the documentation of package history). FILE - is standard input.`,
 			fmt.Fprintf(a.out, "%s: %s as %s\n", args[0], a.paint.verdict(j.verdict), strings.TrimSpace(j.level+" "+model.ID))
 			a.printViolations(j.violations)
 			a.printBlock(outputs.lines())
-			fmt.Fprintf(a.out, "\n%s, %s, in %s\n", countOf(uint64(recording.History.Len()), "operation"), j.summary, short(wall))
+			fmt.Fprintf(a.out, "\n%s, %s, in %s\n", countOf(uint64(recording.History.Len()), "operation"), j.summary,
+				short(wall))
 			return unwritten
 		},
 	}

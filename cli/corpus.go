@@ -26,7 +26,8 @@ func newCorpusObjects(c *explore.Corpus) []corpusObject {
 	}
 	for _, k := range c.Entries {
 		if k.Ran {
-			objects = append(objects, corpusObject{k.Path, k.Repro.Violation, k.Verdict, k.SameViolation, k.SameTrace, k.Reason, k.Renewal})
+			objects = append(objects, corpusObject{k.Path, k.Repro.Violation, k.Verdict, k.SameViolation, k.SameTrace,
+				k.Reason, k.Renewal})
 		}
 	}
 	return objects

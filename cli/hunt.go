@@ -255,7 +255,8 @@ func (a *app) saveFirst(ctx context.Context, report *explore.Report, hunt explor
 	}
 	var err error
 	if shrink {
-		found.result, found.shrunk, err = a.shrink(ctx, explore.Shrink{Scenario: hunt.Scenario, Workers: hunt.Workers, Ignore: hunt.Ignore}, first.Config())
+		found.result, found.shrunk, err = a.shrink(ctx,
+			explore.Shrink{Scenario: hunt.Scenario, Workers: hunt.Workers, Ignore: hunt.Ignore}, first.Config())
 	} else {
 		found.result, err = explore.Repeat(ctx, hunt.Scenario, first.Config())
 	}

@@ -49,7 +49,8 @@ type huntObject struct {
 func newHuntObject(r *explore.Report, corpus *explore.Corpus, found *firstFailure) huntObject {
 	object := huntObject{
 		Scenario: r.Scenario, Seed: r.From, Mistake: r.Mistake, Strategy: r.Strategy, Verdict: r.Verdict(), Reason: r.Reason(), Violations: []checkers.Violation{},
-		Runs: r.Runs, Failures: len(r.Failures), Ignored: r.IgnoredRuns(), Notes: r.Notes, Seeds: emptyNotNull(failingSeeds(r)), UnknownSeeds: emptyNotNull(r.Unknown), FirstFailure: found,
+		Runs: r.Runs, Failures: len(r.Failures), Ignored: r.IgnoredRuns(), Notes: r.Notes,
+		Seeds: emptyNotNull(failingSeeds(r)), UnknownSeeds: emptyNotNull(r.Unknown), FirstFailure: found,
 		RunsPerSecond: r.RunsPerSecond(), TraceHash: r.Digest, Events: r.Counts.Events, Messages: r.Counts.Messages,
 		Operations: r.Operations, Answered: r.Answered, LateFaults: r.Late, SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: r.Wall().Seconds(),
 		EarlierRuns: r.Earlier, Injected: r.Injected, Situations: emptyNotNull(r.Situations), Figures: emptyNotNull(r.Figures), Corpus: newCorpusObjects(corpus),

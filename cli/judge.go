@@ -82,10 +82,13 @@ func isolationWithin(ctx context.Context, h *history.History, budget time.Durati
 }
 
 // judge checks transactions for an isolation level, and other operations for linearizability.
-func judge(ctx context.Context, h *history.History, model models.Model, want isolation.Level, budget time.Duration) judgement {
+func judge(
+	ctx context.Context, h *history.History, model models.Model, want isolation.Level, budget time.Duration,
+) judgement {
 	linearizable := func() judgement {
 		r := checkers.Linearizable(ctx, h, model, budget)
-		return judgement{verdict: r.Verdict, violations: r.Violations(), keys: r.Keys, undecided: r.Undecided, summary: r.String()}
+		return judgement{verdict: r.Verdict, violations: r.Violations(), keys: r.Keys, undecided: r.Undecided,
+			summary: r.String()}
 	}
 	if model.ID != "transactions" {
 		return linearizable()
@@ -97,7 +100,8 @@ func judge(ctx context.Context, h *history.History, model models.Model, want iso
 			summary: "undecided: out of time",
 		}
 	}
-	j := judgement{verdict: r.Verdict(want), violations: r.Violations(want), keys: len(models.Partition(h)), summary: r.String()}
+	j := judgement{verdict: r.Verdict(want), violations: r.Violations(want), keys: len(models.Partition(h)),
+		summary: r.String()}
 	strongest := r.Strongest()
 	if j.verdict == checkers.Unknown { // linearizability of the whole database is to be strict serializable
 		l := linearizable()

@@ -168,7 +168,8 @@ func (a *app) checkLesson(c *cobra.Command, l course.Lesson, dir string) error {
 		return err
 	}
 	fmt.Fprintf(a.out, "%s (%s)\n\n", l.Title(), dir)
-	if err == nil && (!strings.Contains(string(output), "--- PASS: TestWorlds ") || strings.Contains(string(output), "--- SKIP: ")) {
+	if err == nil && (!strings.Contains(string(output), "--- PASS: TestWorlds ") ||
+		strings.Contains(string(output), "--- SKIP: ")) {
 		a.code = exitUnknown
 		fmt.Fprintf(a.out, "unknown: go test has passed without running all worlds:\n\n%s", output)
 		return nil

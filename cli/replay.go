@@ -36,7 +36,7 @@ with go test.`,
 			}
 			if file, ok := findTestFile(args[0]); ok {
 				if exact || correct || outputs.explain {
-					fmt.Fprintln(a.err, "seedbed: --exact, --correct and --explain have no effect on the file of a Go test")
+					fmt.Fprintln(a.err, "seedbed: --exact, --correct and --explain have no effect on a test's file")
 				}
 				return a.replayTest(c, file, outputs)
 			}
@@ -66,7 +66,8 @@ with go test.`,
 				object.Error = errorText(unwritten)
 				object.Replay = &replayObject{
 					repro.Violation, replay.SameViolation, replay.SameTrace,
-					emptyNotNull(replay.Result.NotInjected()), emptyNotNull(replay.Result.UnusedOverrides()), replay.Renewal,
+					emptyNotNull(replay.Result.NotInjected()), emptyNotNull(replay.Result.UnusedOverrides()),
+					replay.Renewal,
 				}
 				a.print(object)
 				return unwritten
@@ -90,7 +91,7 @@ with go test.`,
 	}
 	outputs.flags(c)
 	c.Flags().BoolVar(&correct, "correct", false, "run without the planted mistake: the correct version should hold")
-	c.Flags().BoolVar(&exact, "exact", false, "make only the run of the file, and do not renew it if it no longer fails")
+	c.Flags().BoolVar(&exact, "exact", false, "make only the run of the file, and do not renew it")
 	return c
 }
 

@@ -44,7 +44,7 @@ type replayObject struct {
 	SameTrace       bool                `json:"sameTrace"`
 	NotInjected     faults.Plan         `json:"notInjected"`       // entries of the plan that had no effect
 	UnusedOverrides []choice.Override   `json:"unusedOverrides"`   // choices in the file that the run did not make
-	Renewal         string              `json:"renewal,omitempty"` // how another run than that of the file was found, which fails again
+	Renewal         string              `json:"renewal,omitempty"` // how a run was found that fails again
 }
 
 func newRunObject(r *scenarios.Result, wall time.Duration, o outputs) runObject {

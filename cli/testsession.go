@@ -65,7 +65,8 @@ func joinTestSession() (*testSession, error) {
 	if s.directory == "" {
 		return nil, fmt.Errorf("%s is for the command test", searchTests)
 	}
-	return s, errors.Join(os.Unsetenv(schedules.DirectoryVariable), loadJSON(filepath.Join(s.directory, sessionFile), s))
+	return s, errors.Join(os.Unsetenv(schedules.DirectoryVariable),
+		loadJSON(filepath.Join(s.directory, sessionFile), s))
 }
 
 func storeJSON(path string, value any) error {

@@ -13,7 +13,8 @@ import (
 
 // flagsForVariables are the flags that do for a command what these variables do for a Go test.
 var flagsForVariables = map[string]string{
-	"SEEDBED_SEED": "seed", "SEEDBED_SEEDS": "seeds", "SEEDBED_FROM": "from", "SEEDBED_FOR": "for", "SEEDBED_SET": "set",
+	"SEEDBED_SEED": "seed", "SEEDBED_SEEDS": "seeds", "SEEDBED_FROM": "from", "SEEDBED_FOR": "for",
+	"SEEDBED_SET":      "set",
 	"SEEDBED_STRATEGY": "strategy", "SEEDBED_IGNORE": "ignore",
 }
 
@@ -28,7 +29,8 @@ func (a *app) checkVariables(c *cobra.Command) error {
 	}
 	for _, variable := range slices.Sorted(maps.Keys(flagsForVariables)) {
 		if f := c.Flags().Lookup(flagsForVariables[variable]); f != nil && !f.Changed && os.Getenv(variable) != "" {
-			notes = append(notes, fmt.Sprintf("%s is for Go tests, and has no effect here: use --%s.", variable, f.Name))
+			notes = append(notes, fmt.Sprintf("%s is for Go tests, and has no effect here: use --%s.", variable,
+				f.Name))
 		}
 	}
 	for _, note := range notes {

@@ -79,7 +79,8 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	}
 	w.EndDelays(r.setup.Span + min(time.Second, r.setup.Bound/10)) // messages may be late, but not by hours
 	r.injector = faults.Inject(w, r.servers, plan)
-	result := &Result{Scenario: s.ID, Config: config, Values: values, Plan: plan, World: w, injector: r.injector, overridden: overridden}
+	result := &Result{Scenario: s.ID, Config: config, Values: values, Plan: plan, World: w, injector: r.injector,
+		overridden: overridden}
 	if overridden == nil {
 		result.overridden, _ = config.Source.(*choice.Overridden)
 	}

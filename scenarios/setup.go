@@ -129,7 +129,8 @@ func (s *Setup) check(servers []sim.NodeID) error {
 			s.Core, s.Span, s.Bound, l.Clients, l.Operations, l.Keys, l.Hot, l.Retries)
 	}
 	if l.ListLength < 0 {
-		return fmt.Errorf("scenarios.Workload.ListLength is %d: want a number of appends, or 0 for no limit", l.ListLength)
+		return fmt.Errorf("scenarios.Workload.ListLength is %d: want a number of appends, or 0 for no limit",
+			l.ListLength)
 	}
 	if s.MaxDown < 0 || s.MaxOffset < 0 || s.MaxDrift < 0 || s.MaxDrift > clock.MaxDrift {
 		return fmt.Errorf("scenarios.Setup has MaxDown %d, MaxOffset %v and MaxDrift %d: want none below 0, and MaxDrift at most %d",

@@ -159,7 +159,8 @@ func (p *property) judge(t *testing.T, r *explore.Report, late bool) {
 		t.Logf("seeds that fail as %s says: %d", ignoreVariable, r.Ignored)
 	}
 	t.Logf("%d seeds hold: %.0f/s, %v simulated, %d operations, trace hash %v",
-		r.Runs-r.Ignored-uint64(len(r.Unknown)), r.RunsPerSecond(), r.Simulated.Round(time.Second), r.Operations, r.Digest)
+		r.Runs-r.Ignored-uint64(len(r.Unknown)), r.RunsPerSecond(), r.Simulated.Round(time.Second),
+		r.Operations, r.Digest)
 	if len(r.Unknown) > 0 {
 		t.Errorf("seed %d (the first of %d): unknown: %s\nRun again: %s", r.Unknown[0], len(r.Unknown), r.Reason(), p.commandFor(r.Unknown[0], r.Runs))
 	} else if reason := r.Reason(); reason != "" {
@@ -196,7 +197,8 @@ func (p *property) checkCoverage(t testing.TB, r *explore.Report) {
 	p.checkSetup(t)
 	if r.Runs < coverageRuns {
 		for _, situation := range r.NeverHeld() {
-			t.Logf("not tested: Sometimes(%q) was never true. After %d runs that fails the test", situation, coverageRuns)
+			t.Logf("not tested: Sometimes(%q) was never true. After %d runs that fails the test", situation,
+				coverageRuns)
 		}
 		return
 	}

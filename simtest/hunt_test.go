@@ -37,7 +37,8 @@ func TestMissingCoverageFailsTheTest(t *testing.T) {
 		t.Error(strings.Join(log.lines, "\n"))
 	}
 	log.lines, report.Runs = nil, coverageRuns-1
-	if newProperty("TestX", fairWorld).checkCoverage(log, report); len(log.lines) != 1 || !strings.HasPrefix(log.lines[0], "not tested: ") {
+	if newProperty("TestX", fairWorld).checkCoverage(log, report); len(log.lines) != 1 ||
+		!strings.HasPrefix(log.lines[0], "not tested: ") {
 		t.Errorf("after fewer runs: %v", log.lines)
 	}
 }

@@ -84,7 +84,8 @@ func newProperty(test string, world World) *property {
 		}
 		p.noCheck.Store(setup.Workload.Store != nil && setup.Check == nil)             //seedbed:allow only for a note
 		p.noClients.Store(setup.Workload.Store == nil && setup.Workload.Client == nil) //seedbed:allow only for a note
-		if l := &setup.Workload; l.Store == nil && l.Client == nil && l.Clients+l.Operations+l.Keys+len(l.Functions) > 0 {
+		if l := &setup.Workload; l.Store == nil && l.Client == nil &&
+			l.Clients+l.Operations+l.Keys+len(l.Functions) > 0 {
 			p.idleWorkload.Store(true) //seedbed:allow the same for all seeds
 		}
 		return setup

@@ -74,7 +74,8 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Errorf("%s: %v", fromRoot(file), withKnownNames(err))
 		return true, ""
 	}
-	replay, err := repro.Renew(t.Context(), explore.Renew{Scenario: p.scenario, Record: true, Ignore: p.settings.ignore})
+	replay, err := repro.Renew(t.Context(), explore.Renew{Scenario: p.scenario, Record: true,
+		Ignore: p.settings.ignore})
 	if stuck := (*explore.StuckError)(nil); errors.As(err, &stuck) {
 		t.Errorf("%s: %v", fromRoot(file), err)
 		return true, ""
@@ -91,8 +92,8 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	case replay.Result.Verdict == checkers.Violated && explore.Known(p.settings.ignore, replay.Result.Violations):
 		t.Logf("%s still fails, as %s says", fromRoot(file), ignoreVariable)
 	case replay.Renewal != "":
-		what := fmt.Sprintf("%s still fails, renewed: its own run holds, but %s.\nKeep the new file in its place: rm %s",
-			fromRoot(file), replay.Renewal, quote(fromRoot(file)))
+		what := fmt.Sprintf("%s still fails, renewed: its own run holds, but %s.\n"+
+			"Keep the new file in its place: rm %s", fromRoot(file), replay.Renewal, quote(fromRoot(file)))
 		config := replay.Result.Config
 		config.Record = false
 		p.fail(t, config, what, command)

@@ -45,7 +45,8 @@ func TestCorpusReportsWhichReprosStillFail(t *testing.T) {
 	bad := failingSeeds(t, 3)
 	good := bad[0] + 1
 	saveRepro(t, dir, "a-fails.repro.json", bad[0], nil)
-	saveRepro(t, dir, "b-fixed.repro.json", good, func(r *explore.Repro) { r.Violation = &checkers.Violation{Checker: "gone"} })
+	saveRepro(t, dir, "b-fixed.repro.json", good,
+		func(r *explore.Repro) { r.Violation = &checkers.Violation{Checker: "gone"} })
 	saveRepro(t, dir, "c-other-trace.repro.json", bad[1], func(r *explore.Repro) { r.TraceHash++ })
 	saveRepro(t, dir, "d-holds.repro.json", good, nil)
 	saveRepro(t, dir, "e-held-before.repro.json", bad[2], func(r *explore.Repro) { r.Violation = nil })

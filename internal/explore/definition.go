@@ -30,7 +30,8 @@ type RunSpec struct {
 // SpecOf returns the description of a run. It has the fields of config that determine the run, not those that
 // observe it. It can't describe config.Source.
 func SpecOf(scenario string, c scenarios.Config) RunSpec {
-	return RunSpec{scenario, c.Parameters, c.Mistake, c.Seed, c.Choices, c.Overrides, c.Plan, c.LimitPlan, c.Guard, c.EventLimit}
+	return RunSpec{scenario, c.Parameters, c.Mistake, c.Seed, c.Choices, c.Overrides, c.Plan, c.LimitPlan, c.Guard,
+		c.EventLimit}
 }
 
 // Config returns the configuration of the run.
@@ -64,7 +65,8 @@ func (h *Hunt) Define() HuntSpec {
 
 // Hunt returns the hunt with this description, for one of the known scenarios.
 func (s *HuntSpec) Hunt(known []*scenarios.Scenario) (h Hunt, err error) {
-	h = Hunt{Config: s.Config(), Strategy: s.Strategy, Depth: s.Depth, Domains: s.Domains, From: s.From, Guarded: s.Guarded}
+	h = Hunt{Config: s.Config(), Strategy: s.Strategy, Depth: s.Depth, Domains: s.Domains, From: s.From,
+		Guarded: s.Guarded}
 	if s.Ignore != "" {
 		if h.Ignore, err = regexp.Compile(s.Ignore); err != nil {
 			return h, fmt.Errorf("ignore: %w", err)

@@ -37,9 +37,10 @@ func TestMain(m *testing.M) {
 // echo is a scenario whose result depends on every field of a RunSpec.
 func echo() *scenarios.Scenario {
 	return &scenarios.Scenario{
-		ID:         "echo",
-		Parameters: []scenarios.Parameter{scenarios.Nodes(3, 3, 3), scenarios.Size("rounds", "", 5, 1, 9), scenarios.Faults("chaos")},
-		Mistakes:   []mistake.Mistake{{ID: "echo.changesMessages"}},
+		ID: "echo",
+		Parameters: []scenarios.Parameter{scenarios.Nodes(3, 3, 3), scenarios.Size("rounds", "", 5, 1, 9),
+			scenarios.Faults("chaos")},
+		Mistakes: []mistake.Mistake{{ID: "echo.changesMessages"}},
 		Build: func(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
 			for id := range sim.NodeID(3) {
 				w.Serve("node "+(id+1).String(), func(p *sim.Process) {
@@ -61,8 +62,9 @@ func echo() *scenarios.Scenario {
 
 func drawRunSpec(t *rapid.T) RunSpec {
 	s := RunSpec{
-		Scenario:   "echo",
-		Parameters: rapid.SampledFrom([]scenarios.Values{nil, {"rounds": "2"}, {"faults": "network"}}).Draw(t, "parameters"),
+		Scenario: "echo",
+		Parameters: rapid.SampledFrom([]scenarios.Values{nil, {"rounds": "2"}, {"faults": "network"}}).Draw(t,
+			"parameters"),
 		Mistake:    rapid.SampledFrom([]string{"", "echo.changesMessages"}).Draw(t, "mistake"),
 		Seed:       rapid.Uint64().Draw(t, "seed"),
 		Choices:    rapid.SampledFrom([]choice.Mode{{}, {Benign: true}, {Changes: 2, Steps: 9}}).Draw(t, "choices"),
@@ -104,8 +106,10 @@ func TestSpecsHaveEveryField(t *testing.T) {
 		of, spec reflect.Type
 		others   string
 	}{
-		{reflect.TypeFor[scenarios.Config](), reflect.TypeFor[RunSpec](), "Source Record Calls Cover Decisions Monitor"},
-		{reflect.TypeFor[Hunt](), reflect.TypeFor[HuntSpec](), "Config Seeds Corpus Workers KeepGoing StuckAfter Process Progress"},
+		{reflect.TypeFor[scenarios.Config](), reflect.TypeFor[RunSpec](),
+			"Source Record Calls Cover Decisions Monitor"},
+		{reflect.TypeFor[Hunt](), reflect.TypeFor[HuntSpec](),
+			"Config Seeds Corpus Workers KeepGoing StuckAfter Process Progress"},
 	} {
 		for f := range c.of.Fields() {
 			if _, has := c.spec.FieldByName(f.Name); has == slices.Contains(strings.Fields(c.others), f.Name) {
@@ -224,7 +228,8 @@ func TestWorkerProcessThatEndsIsAnError(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, _, err := worker.run("echo", job{}); err == nil || !regexp.MustCompile("has ended: .*\n.*no tests").MatchString(err.Error()) {
+	if _, _, err := worker.run("echo", job{}); err == nil ||
+		!regexp.MustCompile("has ended: .*\n.*no tests").MatchString(err.Error()) {
 		t.Errorf("the error is %v", err)
 	}
 }

@@ -206,7 +206,8 @@ func TestHuntInWhichEveryOperationFailsIsUnknown(t *testing.T) {
 		w.Go("client", func(p *sim.Process) { p.Invoke("ping").Failed() })
 		return scenarios.Setup{}
 	})
-	if report := run(t, explore.Hunt{Scenario: refusing, Seeds: 2}); !strings.Contains(report.Reason(), "ever succeeded") {
+	if report := run(t, explore.Hunt{Scenario: refusing, Seeds: 2}); !strings.Contains(report.Reason(),
+		"ever succeeded") {
 		t.Errorf("%s: %s", report.Verdict(), report.Reason())
 	}
 }

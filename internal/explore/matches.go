@@ -66,7 +66,8 @@ func (m *Matches) untested(plan faults.Plan) string {
 	var lines []string
 	misspelled := false
 	for i, e := range plan {
-		unsent := slices.DeleteFunc(messageTypes(e.Fault), func(kind string) bool { return slices.Contains(m.Sent, kind) })
+		unsent := slices.DeleteFunc(messageTypes(e.Fault),
+			func(kind string) bool { return slices.Contains(m.Sent, kind) })
 		why := whyMissed(e.Fault)
 		if len(unsent) > 0 {
 			why, misspelled = "no message of type "+strings.Join(unsent, " or ")+" was sent", true

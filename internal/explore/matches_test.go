@@ -34,7 +34,8 @@ func pinger() *scenarios.Scenario {
 func TestFaultThatMatchesNothingMakesTheVerdictUnknown(t *testing.T) {
 	loss := func(kinds ...string) faults.Fault { return faults.Loss{Rate: choice.Always, Kinds: kinds} }
 	point := func(sends, passes string) faults.Fault {
-		return faults.Point{Node: 1, Times: 1, Sends: sends, Passes: passes, Then: "pause", Nodes: []sim.NodeID{2}, Lasts: 1}
+		return faults.Point{Node: 1, Times: 1, Sends: sends, Passes: passes, Then: "pause", Nodes: []sim.NodeID{2},
+			Lasts: 1}
 	}
 	for _, c := range []struct {
 		entry faults.Entry

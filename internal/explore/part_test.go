@@ -51,7 +51,8 @@ func TestPartsAddUpToTheWholeHunt(t *testing.T) {
 			t.Errorf("strategy %q (-whole +parts):\n%s", strategy, diff)
 		}
 		last := got.Failures[len(got.Failures)-1]
-		if again, err := explore.Repeat(t.Context(), whole.Scenario, last.Config()); err != nil || again.Hash != last.Hash {
+		if again, err := explore.Repeat(t.Context(), whole.Scenario, last.Config()); err != nil ||
+			again.Hash != last.Hash {
 			t.Errorf("strategy %q: seed %d gives another run: %v", strategy, last.Seed, err)
 		}
 	}

@@ -99,7 +99,8 @@ func (r *remote) run(scenario string, j job) (o outcome, ok bool, err error) {
 	}
 	if err != nil {
 		r.close()
-		return o, false, fmt.Errorf("seed %d: the process of this run has ended: %v\n%s", j.config.Seed, r.process.ProcessState, r.errors.String())
+		return o, false, fmt.Errorf("seed %d: the process of this run has ended: %v\n%s", j.config.Seed,
+			r.process.ProcessState, r.errors.String())
 	}
 	r.answered = true
 	return o, o.Verdict != "", nil

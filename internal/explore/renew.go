@@ -70,8 +70,8 @@ func (r *Repro) Renew(ctx context.Context, how Renew) (*Replay, error) {
 		return nil, err
 	}
 	if result.Verdict != checkers.Violated {
-		result.Verdict, result.Reason = checkers.Unknown, "a run near the saved one failed, and held when it was repeated: "+
-			"it depends on something outside of its world"
+		result.Verdict, result.Reason = checkers.Unknown, "a run near the saved one failed, "+
+			"and held when it was repeated: it depends on something outside of its world"
 		return r.compare(result), nil
 	}
 	replay = r.compare(result)
@@ -107,7 +107,9 @@ func (r *Repro) WithoutMistake(ctx context.Context, how Renew) (*Replay, error) 
 func (r *Replay) held() bool { return r.Stale || r.Result.Verdict == checkers.Holds }
 
 // huntNearby returns the first run near the saved one that has its violation, or nil, and the number of runs up to it.
-func (r *Repro) huntNearby(ctx context.Context, how Renew, replay *Replay) (found *scenarios.Result, runs int, err error) {
+func (r *Repro) huntNearby(
+	ctx context.Context, how Renew, replay *Replay,
+) (found *scenarios.Result, runs int, err error) {
 	limit, events, workers := nearbyRuns, int64(nearbyEvents), runtime.GOMAXPROCS(0)
 	if replay.Result.World.HasMachines() { // a process runs one such world at a time
 		limit, workers = nearbyMachineRuns, 1

@@ -113,12 +113,13 @@ func TestSavedFailureIsReproducedRenewedFixedOrUnknown(t *testing.T) {
 		now  ledger
 		want string
 	}{
-		"unchanged":                {ledger{"half", "move", false, false}, "violated"},
-		"point renamed":            {ledger{"middle", "move", false, false}, "violated run "},
-		"declared point renamed":   {ledger{"middle", "move", true, false}, "violated run "},
-		"choice renamed":           {ledger{"half", "transfer", false, false}, "violated run "},
-		"fixed":                    {ledger{"half", "move", false, true}, "holds fixed: "},
-		"fixed, point renamed":     {ledger{"middle", "move", false, true}, `not injected: from 0s on: crash node 1 for 1µs when node 1 reaches "half"`},
+		"unchanged":              {ledger{"half", "move", false, false}, "violated"},
+		"point renamed":          {ledger{"middle", "move", false, false}, "violated run "},
+		"declared point renamed": {ledger{"middle", "move", true, false}, "violated run "},
+		"choice renamed":         {ledger{"half", "transfer", false, false}, "violated run "},
+		"fixed":                  {ledger{"half", "move", false, true}, "holds fixed: "},
+		"fixed, point renamed": {ledger{"middle", "move", false, true},
+			`not injected: from 0s on: crash node 1 for 1µs when node 1 reaches "half"`},
 		"fixed, declared, renamed": {ledger{"middle", "move", true, true}, `unknown name "half": want one of middle`},
 		"fixed, choice renamed":    {ledger{"half", "transfer", false, true}, "not used: rand, server move, #0"},
 	} {
@@ -137,7 +138,8 @@ func TestSavedFailureIsReproducedRenewedFixedOrUnknown(t *testing.T) {
 func TestPlantedMistakeThatNoLongerShowsIsNotFixed(t *testing.T) {
 	repro := readRepro(t, mistakesDir+"/raft.staleLeaderRead.repro.json")
 	repro.Plan, repro.Overrides = nil, nil
-	if replay, err := repro.Replay(t.Context(), builtin.Raft(), false); err != nil || replay.Result.Verdict != checkers.Unknown {
+	if replay, err := repro.Replay(t.Context(), builtin.Raft(), false); err != nil ||
+		replay.Result.Verdict != checkers.Unknown {
 		t.Errorf("%v, %+v", err, replay)
 	}
 }
@@ -180,7 +182,8 @@ func TestLostChoiceCountsAlsoIfTheTraceIsTheSame(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if replay, err := explore.NewRepro(saved).Replay(t.Context(), guess("new"), false); err != nil || !replay.SameTrace || !replay.Stale {
+	if replay, err := explore.NewRepro(saved).Replay(t.Context(), guess("new"), false); err != nil ||
+		!replay.SameTrace || !replay.Stale {
 		t.Errorf("%v, %+v", err, replay)
 	}
 }
@@ -200,8 +203,10 @@ func TestFailureThatHasMovedInTimeIsNotFixed(t *testing.T) {
 			return scenarios.Setup{Span: time.Second}
 		})
 	}
-	crash := faults.Entry{At: 100 * time.Millisecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
-	saved, err := explore.Run(t.Context(), late(0), scenarios.Config{Plan: faults.Plan{crash}, Choices: choice.Mode{Benign: true}})
+	crash := faults.Entry{At: 100 * time.Millisecond, For: time.Millisecond,
+		Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
+	saved, err := explore.Run(t.Context(), late(0),
+		scenarios.Config{Plan: faults.Plan{crash}, Choices: choice.Mode{Benign: true}})
 	if err != nil {
 		t.Fatal(err)
 	}

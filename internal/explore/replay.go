@@ -57,7 +57,8 @@ func (r *Repro) Replay(ctx context.Context, scenario *scenarios.Scenario, record
 func (r *Repro) replayRefused(ctx context.Context, s *scenarios.Scenario, record bool, refusal error) (*Replay, error) {
 	config := r.Config()
 	config.Record, config.Plan = record, withoutNames(config.Plan)
-	if stuck := (*StuckError)(nil); errors.As(refusal, &stuck) || len(config.Plan) == len(r.Plan) || s.Check(r.Config()) != nil {
+	if stuck := (*StuckError)(nil); errors.As(refusal, &stuck) || len(config.Plan) == len(r.Plan) ||
+		s.Check(r.Config()) != nil {
 		return nil, refusal
 	}
 	result, err := Run(ctx, s, config)
@@ -88,7 +89,8 @@ const noLongerApply = "faults or choices of the saved run no longer apply"
 func (r *Repro) compare(result *scenarios.Result) *Replay {
 	now := currentVersions(result)
 	return &Replay{
-		Result: result, SameTrace: result.Hash == r.TraceHash, SameViolation: r.matches(result.Verdict, result.Violations),
+		Result: result, SameTrace: result.Hash == r.TraceHash,
+		SameViolation: r.matches(result.Verdict, result.Violations),
 		OtherVersions: now.Modules != "" && (now.Go != r.Versions.Go || now.Modules != r.Versions.Modules),
 	}
 }
@@ -169,7 +171,8 @@ func (r *Replay) Conclusion() string {
 		text += fmt.Sprintf(". None of %d runs near it has the violation either", r.Nearby)
 	}
 	if r.OtherVersions {
-		text += ". Its machines have other versions of Go or of modules than the file names, and may run in another order"
+		text += ". Its machines have other versions of Go or of modules than the file names, " +
+			"and may run in another order"
 	}
 	return text
 }

@@ -15,7 +15,7 @@ import (
 // parameters, choices and faults, and the expected violation.
 type Repro struct {
 	Version   int                 `json:"seedbed-repro"`
-	RunSpec                       // with all parameters, so that new defaults do not change the run, and with the plan that the run had
+	RunSpec                       // with its plan, and all parameters: new defaults must not change the run
 	Violation *checkers.Violation `json:"violation"` // nil for a run without violation
 	TraceHash sim.Hash            `json:"traceHash"`
 	Versions  Versions            `json:"versions"`
@@ -32,7 +32,8 @@ type Versions struct {
 
 // NewRepro returns the repro of a run.
 func NewRepro(r *scenarios.Result) *Repro {
-	repro := &Repro{Version: ReproVersion, RunSpec: SpecOf(r.Scenario, r.Config), TraceHash: r.Hash, Versions: currentVersions(r)}
+	repro := &Repro{Version: ReproVersion, RunSpec: SpecOf(r.Scenario, r.Config), TraceHash: r.Hash,
+		Versions: currentVersions(r)}
 	repro.Parameters, repro.Plan, repro.LimitPlan = r.Values, r.Plan, false
 	repro.Guard = false // the violation says whether the run needs it
 	if len(r.Violations) > 0 {

@@ -170,8 +170,10 @@ func example() *explore.Repro {
 		RunSpec: explore.RunSpec{
 			Scenario: "raft", Parameters: scenarios.Values{"nodes": "3", "reads": "log"}, Mistake: "raft.commitOldTerm",
 			Seed: 1<<63 + 7, Choices: choice.Mode{Benign: true},
-			Overrides: []choice.Override{{Key: choice.Key{Domain: "network loss", Subject: "1->2 AppendEntries", Index: 3}, Value: 999_999}},
-			Plan:      faults.Plan{{At: time.Second, For: 300 * time.Millisecond, Fault: faults.Isolate{Node: 2}}, {At: 2 * time.Second, Fault: faults.Loss{Rate: choice.Percent}}},
+			Overrides: []choice.Override{{Key: choice.Key{Domain: "network loss", Subject: "1->2 AppendEntries",
+				Index: 3}, Value: 999_999}},
+			Plan: faults.Plan{{At: time.Second, For: 300 * time.Millisecond, Fault: faults.Isolate{Node: 2}},
+				{At: 2 * time.Second, Fault: faults.Loss{Rate: choice.Percent}}},
 		},
 		Violation: &checkers.Violation{Checker: "linearizability", Message: "a <b> & \"c\"\nsecond line"},
 		TraceHash: 0xfedcba9876543210,

@@ -29,8 +29,8 @@ type StuckError struct {
 // Error implements error.
 func (e *StuckError) Error() string {
 	if e.Outside {
-		return fmt.Sprintf("seed %d: the check, or the function that builds the world, has not returned for %v of real time:\n%s",
-			e.Seed, e.After, e.Stacks)
+		return fmt.Sprintf("seed %d: the check, or the function that builds the world, "+
+			"has not returned for %v of real time:\n%s", e.Seed, e.After, e.Stacks)
 	}
 	return fmt.Sprintf("seed %d: a handler or client has not returned for %v of real time. "+
 		"It waits for something outside of the simulation, or never ends:\n%s", e.Seed, e.After, e.Stacks)

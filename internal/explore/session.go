@@ -103,7 +103,8 @@ func (s *Session) open(path string, h *Hunt) (err error) {
 	}
 	if s.basis.Ignored > 0 && now.Ignore != saved.Ignore && !strings.HasPrefix(now.Ignore, saved.Ignore+"|") {
 		return fmt.Errorf("%s: --ignore %q has hidden the failures of %s so far: give the same pattern, "+
-			"or append others to it with |, or choose another directory", path, saved.Ignore, count(int(s.basis.Ignored), "run"))
+			"or append others to it with |, or choose another directory",
+			path, saved.Ignore, count(int(s.basis.Ignored), "run"))
 	}
 	if saved.Version != now.Version || saved.Ignore != now.Ignore {
 		return writeConfig(path, &now)
@@ -236,7 +237,8 @@ func (s *Session) repeatUnrecorded(ctx context.Context, h Hunt) error {
 	}
 	s.repeated, s.again = report.Runs, report.Basis
 	for _, f := range report.Failures {
-		at, saved := slices.BinarySearchFunc(s.Failures, f, func(a, b Failure) int { return cmp.Compare(a.Seed, b.Seed) })
+		at, saved := slices.BinarySearchFunc(s.Failures, f,
+			func(a, b Failure) int { return cmp.Compare(a.Seed, b.Seed) })
 		if !saved {
 			s.Failures = slices.Insert(s.Failures, at, f)
 		}

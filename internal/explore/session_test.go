@@ -233,10 +233,12 @@ func TestRunsOfAnotherProgramDoNotHold(t *testing.T) {
 
 // Version 1 does not say that its hunt has ignored failures.
 func TestRunsOfVersion1DoNotHoldUnseen(t *testing.T) {
-	for runs, want := range map[uint64]checkers.Verdict{1: checkers.Holds, 1000: checkers.Violated, 1001: checkers.Unknown} {
+	for runs, want := range map[uint64]checkers.Verdict{1: checkers.Holds, 1000: checkers.Violated,
+		1001: checkers.Unknown} {
 		dir := t.TempDir()
 		err := errors.Join(
-			os.WriteFile(filepath.Join(dir, "hunt.json"), []byte(`{"seedbed-hunt":1,"scenario":"coin","from":0}`), 0o644),
+			os.WriteFile(filepath.Join(dir, "hunt.json"), []byte(`{"seedbed-hunt":1,"scenario":"coin","from":0}`),
+				0o644),
 			os.WriteFile(filepath.Join(dir, "results.jsonl"), fmt.Appendf(nil, "{\"runs\":%d}\n", runs), 0o644))
 		if err != nil {
 			t.Fatal(err)

@@ -54,7 +54,8 @@ func readConfig(path string, now *sessionConfig) (*sessionConfig, error) {
 		return nil, fmt.Errorf("%s: %w", path, jsonfile.At(text, decoder.InputOffset(), err))
 	}
 	if saved.Version < 1 {
-		return nil, fmt.Errorf(`%s: not the state of a hunt: want a field "seedbed-hunt" from 1 to %d`, path, sessionVersion)
+		return nil, fmt.Errorf(`%s: not the state of a hunt: want a field "seedbed-hunt" from 1 to %d`, path,
+			sessionVersion)
 	}
 	saved.Plan, _ = TranslatePlan(saved.Scenario, saved.Plan)
 	return &saved, compareSpecs(path, saved.HuntSpec, now.HuntSpec)
@@ -79,8 +80,8 @@ func compareSpecs(path string, saved, now HuntSpec) error {
 		}
 		if was, is := fieldText(a.FieldByIndex(f.Index)), fieldText(b.FieldByIndex(f.Index)); was != is {
 			field, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-			return fmt.Errorf("%s: saved by a different hunt: %s is %s in the file, and %s now; choose another directory",
-				path, field, was, is)
+			return fmt.Errorf("%s: saved by a different hunt: %s is %s in the file, and %s now; "+
+				"choose another directory", path, field, was, is)
 		}
 	}
 	return nil

@@ -61,7 +61,8 @@ func perOperation(purpose string, n uint64) func(choice.Override) []choice.Overr
 		if !ok || o.Domain != "rand" {
 			return nil
 		}
-		sent := choice.Override{Key: choice.Key{Domain: o.Domain, Subject: client + " operation", Index: o.Index / n}, Value: 1}
+		sent := choice.Override{Key: choice.Key{Domain: o.Domain, Subject: client + " operation", Index: o.Index / n},
+			Value: 1}
 		o.Subject, o.Index = fmt.Sprintf("%s of operation %d", o.Subject, o.Index/n+1), o.Index%n
 		return []choice.Override{sent, o}
 	}

@@ -13,9 +13,11 @@ import (
 func TestMisspelledVariables(t *testing.T) {
 	for setting, want := range map[string]string{
 		"SEEDBED_SEEDS=5": "", "SEEDBED_SERVE=1 x": "", "HOME=/": "", "SEEDBED_SEEEDS=": "", "SEED=1": "",
-		"SEEDBED_SEEEDS=5": "SEEDBED_SEEDS?", "SEEDBED_FORM=5": "SEEDBED_FROM?", "SEEDBED_STRATEGIE=pct": "SEEDBED_STRATEGY?",
-		"seedbed_seed=1": "SEEDBED_SEED?", "SEEBED_FOR=1m": "SEEDBED_FOR?", "SEEDBED_IGNROE=x": "SEEDBED_IGNORE?",
-		"SEEDBED_VERSION=1": "note", "SEEDBED_PORT=1": "note", "SEEDBED_RACE=1": "note", "SEEDBED_STRAT=pct": "SEEDBED_STRATEGY?",
+		"SEEDBED_SEEEDS=5": "SEEDBED_SEEDS?", "SEEDBED_FORM=5": "SEEDBED_FROM?",
+		"SEEDBED_STRATEGIE=pct": "SEEDBED_STRATEGY?",
+		"seedbed_seed=1":        "SEEDBED_SEED?", "SEEBED_FOR=1m": "SEEDBED_FOR?", "SEEDBED_IGNROE=x": "SEEDBED_IGNORE?",
+		"SEEDBED_VERSION=1": "note", "SEEDBED_PORT=1": "note", "SEEDBED_RACE=1": "note",
+		"SEEDBED_STRAT=pct": "SEEDBED_STRATEGY?",
 	} {
 		got := ""
 		if notes, err := CheckVariables([]string{setting}); err != nil {

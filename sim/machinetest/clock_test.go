@@ -100,7 +100,7 @@ func TestClockOfAProgramDoesNotRunAway(t *testing.T) {
 		lines := run(t, time.Minute, func(w *sim.World) sim.NodeID {
 			return w.Machine("server", func() {
 				for range 100 {
-					readClock(100)
+					_ = readClock(100)
 					wait(time.Millisecond)
 				}
 				var kernel syscall.Timeval
