@@ -32,6 +32,7 @@ func TestReplayOfEditedFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	shorter := []string{`"for":"200ms"`, `"for":"20ms"`}
+	exact := []string{"--exact"}
 	correct := []string{`"mistake": "raft.leaseClock",`, ""}
 	for name, c := range map[string]struct {
 		edits []string // pairs of regular expressions and what replaces them
@@ -40,14 +41,14 @@ func TestReplayOfEditedFile(t *testing.T) {
 	}{
 		"no change":             {want: "Reproduced: the run is the same as the saved one, event for event."},
 		"another hash":          {edits: []string{`"traceHash": "[0-9a-f]+"`, `"traceHash": "0000000000000000"`}, want: "Reproduced, but it is a different run"},
-		"shorter partition":     {edits: shorter, want: "violated linearizability. Mistake raft.leaseClock is still planted, but the run no longer triggers it."},
-		"shorter, own code":     {edits: append(correct, shorter...), want: "violated linearizability. The bug may be fixed, or the run no longer triggers it. Run more seeds."},
+		"shorter partition":     {edits: shorter, flags: exact, want: "unknown: mistake raft.leaseClock is still planted, but the saved run no longer triggers it"},
+		"shorter, own code":     {edits: append(correct, shorter...), want: "violated linearizability. That failure is fixed: its faults occurred, and the run holds."},
 		"without the mistake":   {flags: []string{"--correct"}, want: "Without mistake raft.leaseClock this run holds; with it, the saved run violated linearizability."},
 		"expects no violation":  {edits: []string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}, want: "Not reproduced: the saved run held, and this run violates linearizability."},
 		"expects another one":   {edits: []string{`"checker": "linearizability"`, `"checker": "sessions"`}, want: "Not reproduced: the saved run violated sessions, and this run violates linearizability."},
 		"holds as expected":     {edits: append([]string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}, correct...), want: "The run holds, as the saved one did, but it is a different run"},
-		"a choice of no client": {edits: append([]string{`client 3 operation`, `client 9 operation`}, correct...), want: "Inconclusive: the run no longer reaches the saved scenario. Run more seeds.\n  not used: rand, client 9 operation, #0"},
-		"depends on its seed":   {edits: append([]string{`"choices": "zero",`, ""}, correct...), want: "Inconclusive: the run depends on its seed"},
+		"a choice of no client": {edits: append([]string{`client 3 operation`, `client 9 operation`}, correct...), flags: exact, want: "unknown: faults or choices of the saved run no longer apply\n  not used: rand, client 9 operation, #0"},
+		"depends on its seed":   {edits: append([]string{`"choices": "zero",`, ""}, correct...), want: "None of 200 runs near it has the violation either"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			edited := string(text)
@@ -76,7 +77,7 @@ func TestReplayWithTheSameEventsAndAnotherVerdict(t *testing.T) {
 		t.Fatal(first)
 	}
 	got := replayed(t, idle, strings.Replace(text, "HASH", hash[1], 1))
-	if !strings.Contains(got, "The events are the same as in the saved run: its check has changed, or the violation in the file.") {
+	if !strings.Contains(got, "That failure is fixed: it needed no faults, and the run holds.") {
 		t.Error(got)
 	}
 }

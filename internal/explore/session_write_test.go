@@ -37,11 +37,11 @@ func FuzzReadResults(f *testing.F) {
 	f.Add(`{"runs":9}` + "\n" + `{"unknown":5}` + "\n" + `{"runs":7}` + "\n" + `{"unknown":0}` + "\n")
 	f.Fuzz(func(t *testing.T, text string) {
 		var all, counted Session
-		n, err := all.read(strings.NewReader(text), &Hunt{})
+		n, err := all.read(strings.NewReader(text), &Hunt{Scenario: echo()})
 		if err != nil {
 			return
 		}
-		if again, err := counted.read(strings.NewReader(text[:n]), &Hunt{}); err != nil || again != n {
+		if again, err := counted.read(strings.NewReader(text[:n]), &Hunt{Scenario: echo()}); err != nil || again != n {
 			t.Fatalf("%d bytes, and then %d, %v", n, again, err)
 		}
 		if all.Runs != counted.Runs || len(all.Failures) != len(counted.Failures) || !slices.Equal(all.Unknown, counted.Unknown) {

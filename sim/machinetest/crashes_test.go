@@ -57,6 +57,7 @@ func TestCrashesLeaveNothingInMemory(t *testing.T) {
 	server := w.Machine("server", busy)
 	used := func() (int, uint64) {
 		runtime.GC()
+		runtime.GC() // the first one leaves the stacks of ended goroutines in caches
 		var stats runtime.MemStats
 		runtime.ReadMemStats(&stats)
 		return runtime.NumGoroutine(), stats.HeapInuse + stats.StackInuse
