@@ -9,13 +9,12 @@ import (
 // awaitPrograms reports a program that exits with an error at every start, even if no client needs it. It may wait
 // for any other server, so all of them are healed first.
 func (r *run) awaitPrograms() {
-	if len(r.injector.DamagedDisks()) > 0 {
-		return // a program is right to refuse damaged data
+	heal := func() { r.injector.Heal(r.servers) }
+	// A program is right to refuse damaged data, and what Build has imposed on the servers outside the core remains.
+	if len(r.injector.DamagedDisks()) > 0 || r.setup.Heal != nil && len(r.core) < len(r.servers) {
+		heal = nil
 	}
-	if r.setup.Heal != nil && len(r.core) < len(r.servers) {
-		return // what Build has imposed on the other servers remains
-	}
-	r.world.AwaitPrograms(r.setup.Bound, func() { r.injector.Heal(r.servers) })
+	r.world.AwaitPrograms(r.setup.Bound, heal, r.setup.MayExit...)
 }
 
 // leavesTheMachine reports whether a program has called C code or started another program. That counts even in a run

@@ -129,7 +129,7 @@ func (p *linuxProgram) run(what string) {
 		p.goOn()
 	}
 	if p.exited != nil {
-		p.lives.fail(failedExit{at: p.world.now, reason: p.exited, printed: p.printed, orphan: p.orphan})
+		p.lives.fail(p.world, failedExit{at: p.world.now, reason: p.exited, printed: p.printed, orphan: p.orphan})
 		p.kernel.Exit()
 		p.Halt(p.exited)
 	}
@@ -247,6 +247,7 @@ func (p *linuxProgram) Poll(operation, fd, mode int, delay int64) (result int) {
 
 // Exit implements [machine.System].
 func (p *linuxProgram) Exit(code int, panicked any) {
+	code &= 0xff // as Linux reports it
 	p.inside(func() {
 		for descriptor, rest := range p.output {
 			if len(rest) > 0 {
@@ -293,7 +294,7 @@ func (p *linuxProgram) Unsupported(what string) {
 // Send implements [linux.Host].
 func (p *linuxProgram) Send(to int, packet any) {
 	p.actor.Send(NodeID(to), packet)
-	p.orphan = p.orphan || p.world.gone(NodeID(to))
+	p.orphan = p.world.reaches(p.actor, NodeID(to)) || p.orphan
 }
 
 // NewTimer implements [linux.Host].

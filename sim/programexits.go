@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"seedbed.example/sim/choice"
 )
 
 // lives is what is known of the starts of a machine's program.
@@ -14,6 +16,9 @@ type lives struct {
 	failures   int           // exits with an error since it last did so
 	last       failedExit
 	diskFailed bool // the disk has returned an error in any of them
+
+	client    NodeID // that has last sent it a packet; 0 if none has
+	abandoned bool   // its first exit with an error came when that client had finished, and it may need that one
 }
 
 // A failedExit is an exit of a program with an error.
@@ -24,7 +29,11 @@ type failedExit struct {
 	orphan  bool // it has tried to reach a program that had ended, and may need that one
 }
 
-func (l *lives) fail(e failedExit) {
+func (l *lives) fail(w *World, e failedExit) {
+	if l.failures == 0 {
+		l.abandoned = l.client != 0 && w.Finished(l.client)
+	}
+	e.orphan = e.orphan || l.abandoned
 	l.failures++
 	l.last = e
 }
@@ -53,13 +62,22 @@ func (l *lastLines) String() string {
 	return strings.Join(lines, "\n  ")
 }
 
-// gone reports whether a node is a program that has ended without an error, or a client that has finished.
+// gone reports whether a node is a program that has ended without an error or lacks such a one, or a client that has
+// finished.
 func (w *World) gone(id NodeID) bool {
 	if int(id) >= len(w.actors) || id == 0 {
 		return false
 	}
 	a := w.actors[id]
-	return a.lives != nil && (a.lives.ended || w.Finished(id))
+	return a.lives != nil && (a.lives.ended || a.lives.failures > 0 && a.lives.last.orphan || w.Finished(id))
+}
+
+// reaches notes that a program sends a packet, and reports whether the receiver is gone.
+func (w *World) reaches(from *actor, to NodeID) (gone bool) {
+	if from.process != nil && int(to) < len(w.actors) && to != 0 && w.actors[to].lives != nil {
+		w.actors[to].lives.client = from.id
+	}
+	return w.gone(to)
 }
 
 // AwaitPrograms checks that no program of a machine keeps exiting with an error. Call it at the end of a run, as
@@ -67,16 +85,48 @@ func (w *World) gone(id NodeID) bool {
 // the world until the program has stayed up for bound or has ended without an error. If the program exits with an error
 // later than bound after the call, that violates liveness.
 //
-// A program may be right to refuse to start after a disk has failed or is corrupt, or if it tries to reach a program
-// that has ended. Those cases are no violation.
-func (w *World) AwaitPrograms(bound time.Duration, heal func()) {
+// A program may be right to refuse to start after a disk has failed or is corrupt, or if it lacks a program that has
+// ended or a client that has finished. Those cases are no violation, and neither is any if heal is nil. But each
+// machine has a situation "NAME stays up", as of [World.Sometimes], which shows if that is so in all runs. The
+// machines in mayExit are not judged at all.
+func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeID) {
+	if !w.machines {
+		return
+	}
 	bound = min(bound, MaxTime/4)
+	judged := slices.DeleteFunc(slices.Clone(w.actors[1:]), func(a *actor) bool {
+		return a.lives == nil || a.newNode == nil || slices.Contains(mayExit, a.id)
+	})
+	if heal != nil {
+		w.awaitFirstExit(judged, bound)
+	}
+	if heal != nil && len(w.violations) == 0 {
+		w.awaitStarts(judged, bound, heal)
+	}
+	for _, a := range judged {
+		l := a.lives
+		w.Sometimes(a.name+" stays up", l.failures == 0 || a.state == up && w.now-l.began >= bound)
+	}
+}
+
+// awaitFirstExit lets some runs go on if no client has used a program: it may be trying to start for longer than a
+// run lasts, and give up then. Doing so in each run would make all of them several times as long.
+func (w *World) awaitFirstExit(actors []*actor, bound time.Duration) {
+	const oneIn = 8
+	untried := func(a *actor) bool { return a.lives.client == 0 && !a.lives.ended && a.state == up }
+	failed := func(a *actor) bool { return a.lives.failures > 0 }
+	if slices.ContainsFunc(actors, untried) && choice.NewStream(w.Choices(), "programs", "watch longer").N(oneIn) == 1 {
+		w.RunWhile(func() bool { return !slices.ContainsFunc(actors, failed) }, w.now+bound)
+	}
+}
+
+// awaitStarts reports those of the programs that keep exiting after heal.
+func (w *World) awaitStarts(actors []*actor, bound time.Duration, heal func()) {
 	doubtful := func(a *actor) bool {
 		return a.lives != nil && a.lives.failures > 0 && (a.state == down || w.now-a.lives.began < bound)
 	}
 	badDisk := func(a *actor) bool { return a.lives != nil && a.lives.diskFailed || a.disk != nil && a.disk.Corrupt() }
-	actors := w.actors[1:]
-	if !slices.ContainsFunc(actors, doubtful) || slices.ContainsFunc(actors, badDisk) {
+	if !slices.ContainsFunc(actors, doubtful) || slices.ContainsFunc(w.actors[1:], badDisk) {
 		return
 	}
 	heal()
@@ -85,7 +135,7 @@ func (w *World) AwaitPrograms(bound time.Duration, heal func()) {
 	fails := func(a *actor) bool { return late(a) && !a.lives.last.orphan }
 	waiting := func() bool { return slices.ContainsFunc(actors, doubtful) && !slices.ContainsFunc(actors, fails) }
 	w.RunWhile(waiting, healed+2*bound+w.options.RestartAfter)
-	if len(w.violations) > 0 || !slices.ContainsFunc(actors, fails) || slices.ContainsFunc(actors, badDisk) {
+	if len(w.violations) > 0 || !slices.ContainsFunc(actors, fails) || slices.ContainsFunc(w.actors[1:], badDisk) {
 		return
 	}
 	// One program may fail only because another one does, so the report has all of them.
@@ -96,5 +146,6 @@ func (w *World) AwaitPrograms(bound time.Duration, heal func()) {
 				a.name, l.failures, (l.last.at-healed).Round(time.Millisecond), l.last.reason, &l.last.printed))
 		}
 	}
-	w.Violate("liveness", "a program keeps exiting", "%s", strings.Join(reports, "\n"))
+	w.Violate("liveness", "a program keeps exiting", "%s\nIf that is intended, list the machine in Setup.MayExit.",
+		strings.Join(reports, "\n"))
 }

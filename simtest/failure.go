@@ -64,7 +64,7 @@ func (p *property) fail(t testing.TB, config scenarios.Config, what, command str
 		t.Error(err)
 		return
 	}
-	t.Error(report(shrunk, what, command, p.page(t, shrunk.Result, path), path))
+	t.Error(report(shrunk, what, withCgo(command, shrunk.Result), p.page(t, shrunk.Result, path), path))
 }
 
 // report returns everything that is printed about a failure, in about 50 lines.

@@ -73,6 +73,7 @@ type property struct {
 	noCheck      atomic.Bool // clients used a store, and nothing checked its answers
 	noClients    atomic.Bool // the setup had no workload
 	idleWorkload atomic.Bool // it had the sizes of one, and no client
+	machines     atomic.Bool // the world had some
 }
 
 func newProperty(test string, world World) *property {
@@ -88,6 +89,7 @@ func newProperty(test string, world World) *property {
 			l.Clients+l.Operations+l.Keys+len(l.Functions) > 0 {
 			p.idleWorkload.Store(true) //seedbed:allow the same for all seeds
 		}
+		p.machines.Store(w.HasMachines()) //seedbed:allow only for a message
 		return setup
 	})
 	return p

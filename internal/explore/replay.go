@@ -121,6 +121,8 @@ func (r *Repro) whyStale(replay *Replay, missed faults.Plan, made []choice.Decis
 	switch {
 	case r.Violation != nil && r.Mistake != "":
 		return fmt.Sprintf("mistake %s is still planted, but the saved run no longer triggers it", r.Mistake) + details
+	case r.Violation != nil && r.Violation.Kind == "calls C code" && !hasCgo():
+		return "the saved run called C code, and this binary was built without cgo"
 	case details != "":
 		return noLongerApply + details
 	default:

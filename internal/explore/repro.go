@@ -3,6 +3,7 @@ package explore
 import (
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
 
 	"seedbed.example/checkers"
@@ -53,6 +54,13 @@ func currentVersions(r *scenarios.Result) Versions {
 		v.Modules = strings.Join(modules, " ")
 	}
 	return v
+}
+
+// hasCgo reports whether this program was built with cgo. The second build for machines has none, so it can have other
+// code than the first.
+func hasCgo() bool {
+	info, ok := debug.ReadBuildInfo()
+	return ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "CGO_ENABLED", Value: "1"})
 }
 
 // CodeVersion returns the version or revision of the main module, "" if it is not known.

@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"os/user"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -155,4 +156,60 @@ func TestMachinesAreRefusedInABubble(t *testing.T) {
 			t.Errorf("got the error %v, want %q", err, want)
 		}
 	})
+}
+
+func TestProgramThatGivesUpAfterTheRunIsFound(t *testing.T) {
+	for seed := range uint64(40) {
+		patient := func() { time.Sleep(10 * time.Second); log.Fatal("no database") }
+		if found := threeMachines(t, patient, idle, "calm", scenarios.Config{Seed: seed}).Violations; len(found) > 0 {
+			return
+		}
+	}
+	t.Error("40 seeds hold")
+}
+
+func TestExcusedExitsHoldAndAreRecorded(t *testing.T) {
+	listen := func() net.Listener {
+		listener, _ := net.Listen("tcp", ":1")
+		return listener
+	}
+	needs := func(peer string) func() {
+		return func() {
+			time.Sleep(100 * time.Millisecond)
+			if _, err := net.DialTimeout("tcp", peer+":1", time.Second); err != nil {
+				log.Fatal(err)
+			}
+			listen()
+			idle()
+		}
+	}
+	for name, test := range map[string]struct {
+		build    func(w *sim.World) []sim.NodeID
+		recorded bool
+	}{
+		"it may exit": {func(w *sim.World) []sim.NodeID { return []sim.NodeID{w.Machine("m", func() { os.Exit(1) })} }, false},
+		"code 256":    {func(w *sim.World) []sim.NodeID { w.Machine("m", func() { os.Exit(256) }); return nil }, false},
+		"chain to a job": {func(w *sim.World) []sim.NodeID {
+			w.Machine("job", func() {})
+			w.Machine("peer", needs("job"))
+			w.Machine("m", needs("peer"))
+			return nil
+		}, true},
+		"its client has finished": {func(w *sim.World) []sim.NodeID {
+			w.Machine("m", func() { listen(); time.Sleep(2 * time.Second); log.Fatal("no heartbeat") })
+			w.Go("client", func(p *sim.Process) { p.Run(func() { net.Dial("tcp", "m:1") }) })
+			return nil
+		}, true},
+	} {
+		result, err := scenarios.New("exits", func(w *sim.World) scenarios.Setup {
+			return scenarios.Setup{Faults: "calm", MayExit: test.build(w)}
+		}).Run(t.Context(), scenarios.Config{})
+		if err != nil || result.Verdict != checkers.Holds {
+			t.Fatalf("%s: %v, %+v", name, err, result)
+		}
+		situations := result.World.Situations()
+		if slices.Contains(situations, sim.Situation{Name: "m stays up", Asked: 1}) != test.recorded {
+			t.Errorf("%s: situations %v", name, situations)
+		}
+	}
 }
