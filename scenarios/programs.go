@@ -14,6 +14,7 @@ func (r *run) awaitPrograms() {
 	if len(r.injector.DamagedDisks()) > 0 || r.setup.Heal != nil && len(r.core) < len(r.servers) {
 		heal = nil
 	}
+	r.awaitStarts(heal)
 	r.world.AwaitPrograms(r.setup.Bound, heal, r.setup.MayExit...)
 }
 

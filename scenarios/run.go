@@ -84,7 +84,7 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	if overridden == nil {
 		result.overridden, _ = config.Source.(*choice.Overridden)
 	}
-	switch result.Verdict, result.Violations = r.judge(); result.Verdict {
+	switch result.Verdict, result.Violations = r.judge(plan); result.Verdict {
 	case checkers.Unknown:
 		result.Reason = outOfTime
 	case checkers.Violated:
@@ -137,6 +137,8 @@ type run struct {
 	clients  *clients // nil without a workload
 	injector *faults.Injector
 	core     []sim.NodeID // the servers that were healed
+
+	unstarted []sim.NodeID // see start
 }
 
 func (r *run) startClients() {
@@ -179,9 +181,9 @@ func profileIDs() []string {
 }
 
 // judge runs both phases and returns the verdict.
-func (r *run) judge() (checkers.Verdict, []checkers.Violation) {
+func (r *run) judge(plan faults.Plan) (checkers.Verdict, []checkers.Violation) {
 	w := r.world
-	if w.RunUntil(r.setup.Span) {
+	if r.start(plan) && w.RunUntil(r.setup.Span) {
 		r.recover()
 		if w.Context().Err() != nil {
 			return checkers.Unknown, nil

@@ -50,8 +50,9 @@ type Setup struct {
 	// RestDown says that the servers outside the core are down for good after the fault phase. Otherwise
 	// they stay as they are, which may be half cut off.
 	RestDown bool
-	// MayExit lists the machines whose programs may keep exiting with an error, such as a member that the test
-	// removes from its cluster. For the others that violates liveness: see [sim.World.AwaitPrograms].
+	// MayExit lists the servers that may keep halting, or exiting with an error, such as a member that the test
+	// removes from its cluster. For the others it violates liveness to halt at every start, or to keep exiting:
+	// see [sim.World.AwaitPrograms].
 	MayExit []sim.NodeID
 	// Heal is called at the end of the fault phase with the core: the servers that must make progress. It can
 	// remove what Build itself has imposed on the network or on disks.
