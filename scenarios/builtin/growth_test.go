@@ -60,16 +60,17 @@ func work(t *testing.T, s *scenarios.Scenario, operations int) (events uint64, w
 }
 
 // What is copied or searched again with each operation shows in the bytes that a run allocates, its
-// check included. This test must not run in parallel with others.
+// check included. The shorter run is long enough for the sets of crdt to reach the size at which they are
+// archived; up to there an update gets more expensive. This test must not run in parallel with others.
 func TestAllocationsGrowLinearlyWithOperations(t *testing.T) {
 	modes := []string{"primarybackup mode=async", "dynamo quorums=strict", "transaction commit=paxos"}
 	for _, s := range builtin.All() {
 		modes = append(modes, s.ID)
 	}
 	for _, mode := range modes {
-		few, many := bytesPerOperation(t, mode, 600), bytesPerOperation(t, mode, 4800)
+		few, many := bytesPerOperation(t, mode, 1200), bytesPerOperation(t, mode, 9600)
 		if many > 2*few {
-			t.Errorf("%s: each of 600 operations allocates %d bytes, each of 4,800 %d", mode, few, many)
+			t.Errorf("%s: each of 1,200 operations allocates %d bytes, each of 9,600 %d", mode, few, many)
 		}
 	}
 }
