@@ -6,30 +6,37 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
 
-// layers are the packages of ARCHITECTURE.md from the lowest to the highest. A package may
-// import those of its own layer and below.
+// layers are the directories of ARCHITECTURE.md from the lowest to the highest. A package may
+// import those of its own layer and below. A directory stands for all packages in it.
 var layers = [][]string{
-	{"sim/choice", "internal/jsonfile", "internal/garbage"},
+	{"sim/choice", "internal/base"},
 	{"network", "clock", "storage", "sim/history"},
-	{"internal/linux", "internal/machine", "internal/overlay"},
+	{"internal/guest"},
 	{"sim"},
 	{"sim/faults", "sim/live", "sim/simhttp", "sim/machinetest", "models"},
 	{"checkers", "protocols"},
 	{"scenarios"},
-	{"internal"},
+	{"internal/report"},
+	{"internal/search"},
+	{"internal/teach"},
 	{"simtest", "cli"},
-	{"cmd", "examples", "internal/released"},
+	{"cmd", "examples"},
+	{"internal/dev"},
 }
+
+func within(path, dir string) bool { return path == dir || strings.HasPrefix(path, dir+"/") }
 
 func layer(path string) int {
 	best, length := -1, 0
 	for i, packages := range layers {
 		for _, p := range packages {
-			if (path == p || strings.HasPrefix(path, p+"/")) && len(p) > length {
+			if within(path, p) && len(p) > length {
 				best, length = i, len(p)
 			}
 		}
@@ -37,14 +44,15 @@ func layer(path string) int {
 	return best
 }
 
-func TestPackagesImportDownwards(t *testing.T) {
-	checked := 0
+// packages returns the packages of all modules of the repository, by their directories.
+func packages(t *testing.T) map[string]*build.Package {
+	all := make(map[string]*build.Package)
 	err := filepath.WalkDir(".", func(dir string, entry fs.DirEntry, err error) error {
-		if err != nil || !entry.IsDir() {
+		if err != nil || !entry.IsDir() || dir == "." {
 			return err
 		}
-		_, noModule := os.Stat(filepath.Join(dir, "go.mod"))
-		if dir != "." && (noModule == nil || entry.Name() == "testdata" || strings.HasPrefix(entry.Name(), ".")) {
+		if name := entry.Name(); name == "testdata" || name == "node_modules" || strings.HasPrefix(name, ".") ||
+			dir == "lessons" { // which the learn command writes
 			return filepath.SkipDir
 		}
 		// This opens the files here. If go list did, go test would not know that the result depends on them, and would cache it.
@@ -53,27 +61,66 @@ func TestPackagesImportDownwards(t *testing.T) {
 		if errors.As(err, &none) {
 			return nil
 		}
-		if err != nil {
-			return err
-		}
-		path := filepath.ToSlash(dir)
-		from := layer(path)
-		if from < 0 && dir != "." {
-			t.Errorf("package %s is in no layer", path)
-		}
-		for _, imported := range found.Imports {
-			if to, own := strings.CutPrefix(imported, "seedbed.example/"); own && layer(to) >= 0 {
-				if checked++; layer(to) > from {
-					t.Errorf("%s imports %s, which is above it", path, to)
-				}
-			}
-		}
-		return nil
+		all[filepath.ToSlash(dir)] = found
+		return err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
+	return all
+}
+
+// own returns the directories of the imported packages that are in this repository.
+func own(imports ...[]string) (dirs []string) {
+	for _, imported := range slices.Concat(imports...) {
+		if dir, ok := strings.CutPrefix(imported, "seedbed.example/"); ok {
+			dirs = append(dirs, dir)
+		}
+	}
+	return dirs
+}
+
+func TestPackagesImportDownwards(t *testing.T) {
+	checked := 0
+	for path, found := range packages(t) {
+		if within(path, "fleet") || within(path, "integrations") {
+			continue // modules of their own, which the root module can't import
+		}
+		from := layer(path)
+		if from < 0 {
+			t.Errorf("package %s is in no layer", path)
+		}
+		for _, to := range own(found.Imports) {
+			if checked++; layer(to) > from {
+				t.Errorf("%s imports %s, which is above it", path, to)
+			}
+		}
+	}
 	if checked < 100 {
 		t.Errorf("only %d imports were checked", checked)
+	}
+}
+
+// ARCHITECTURE.md has a line for each group of internal packages, and below it one for each package.
+func TestArchitectureListsTheInternalPackages(t *testing.T) {
+	page, err := os.ReadFile("ARCHITECTURE.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var listed []string
+	groups := regexp.MustCompile(`(?m)^    (internal/\w+) .*\n((?:      .*\n)*)`)
+	members := regexp.MustCompile(`(?m)^      (\w+) `)
+	for _, group := range groups.FindAllStringSubmatch(strings.ReplaceAll(string(page), "\r", ""), -1) {
+		for _, member := range members.FindAllStringSubmatch(group[2], -1) {
+			listed = append(listed, filepath.FromSlash(group[1]+"/"+member[1]))
+		}
+	}
+	present, err := filepath.Glob(filepath.Join("internal", "*", "*"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	slices.Sort(listed)
+	if !slices.Equal(listed, present) {
+		t.Errorf("ARCHITECTURE.md lists\n%v\nbut the directories are\n%v", listed, present)
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/explore"
-	"seedbed.example/internal/vet"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/vet"
 	"seedbed.example/scenarios"
 )
 

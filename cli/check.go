@@ -13,8 +13,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/internal/jsonfile"
-	"seedbed.example/internal/page"
+	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/report/page"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )

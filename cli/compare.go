@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/compare"
+	"seedbed.example/internal/teach/compare"
 )
 
 // A comparison runs every design in the same simulation.

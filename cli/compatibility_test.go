@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"seedbed.example/internal/compatibility"
+	"seedbed.example/internal/dev/compatibility"
 	"seedbed.example/scenarios/builtin"
 )
 

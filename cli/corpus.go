@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 )
 
 // corpusObject is a repro file of a corpus as JSON, with the result of its run.

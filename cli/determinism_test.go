@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"testing"
 
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/doctor"
+	"seedbed.example/internal/search/doctor"
 )
 
 // doctorSeeds is the default number of seeds.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"seedbed.example/internal/doctor"
+	"seedbed.example/internal/search/doctor"
 	"seedbed.example/sim"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/doctor"
+	"seedbed.example/internal/search/doctor"
 )
 
 // doctorRuns is the hidden command that doctor runs in other processes.

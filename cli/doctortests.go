@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/doctor"
+	"seedbed.example/internal/search/doctor"
 )
 
 // isPath reports whether the argument is the path of a package, not a scenario.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 )
 
 // failureGroups is the failures of a hunt that kept going, grouped by what they

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 )
 
 func TestFindingOfAFailure(t *testing.T) {

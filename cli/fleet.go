@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/course"
+	"seedbed.example/internal/teach/course"
 )
 
 // lessonsDir is where learners have their code.

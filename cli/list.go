@@ -9,7 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/models"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"

@@ -8,9 +8,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/atomicfile"
-	"seedbed.example/internal/explain"
-	"seedbed.example/internal/page"
+	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/page"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/playground"
+	"seedbed.example/internal/teach/playground"
 )
 
 // browserCommands returns the command with which the playground starts this program in a browser.

@@ -27,7 +27,7 @@ func replayed(t *testing.T, known []*scenarios.Scenario, text string, flags ...s
 
 // A file may have been edited, and the code changed. The report says only what is known.
 func TestReplayOfEditedFile(t *testing.T) {
-	text, err := os.ReadFile("../internal/explore/testdata/repros/raft.leaseClock.repro.json")
+	text, err := os.ReadFile("../internal/search/explore/testdata/repros/raft.leaseClock.repro.json")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/explain"
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"

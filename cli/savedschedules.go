@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/atomicfile"
-	"seedbed.example/internal/schedules"
+	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/search/schedules"
 )
 
 // judgeSaved says what has become of each saved schedule, after the tests have run.

@@ -16,7 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/schedules"
+	"seedbed.example/internal/search/schedules"
 )
 
 // searchTests is the command that runs each test binary in a search, and otherwise those with saved

@@ -16,7 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/playground"
+	"seedbed.example/internal/teach/playground"
 )
 
 func (a *app) serveCommand() *cobra.Command {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/compare"
+	"seedbed.example/internal/teach/compare"
 )
 
 // seeded returns a command whose only flag is the seed.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/compare"
+	"seedbed.example/internal/teach/compare"
 )
 
 // shardingCommand compares ways to divide keys among servers.

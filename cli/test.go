@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/overlay"
-	"seedbed.example/internal/schedules"
+	"seedbed.example/internal/guest/overlay"
+	"seedbed.example/internal/search/schedules"
 )
 
 // testCommand is go test with goroutines whose order a seed decides.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/schedules"
+	"seedbed.example/internal/search/schedules"
 )
 
 // A testSession is what the command test shares with the processes that run the tests of single

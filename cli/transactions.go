@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/compare"
+	"seedbed.example/internal/teach/compare"
 	"seedbed.example/protocols/transaction"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 )
 
 // flagsForVariables are the flags that do for a command what these variables do for a Go test.

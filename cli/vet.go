@@ -17,7 +17,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/vet"
+	"seedbed.example/internal/search/vet"
 )
 
 // finding is a place where simulated code is not deterministic, as JSON.
@@ -48,7 +48,7 @@ Simulated code is the code of nodes and processes, the functions passed to the
 engine, and everything that these call, also in other modules. Tests that only
 start a simulation are not checked. Calls through interfaces are not followed:
 without findings, the command prints which.
-For details, see: go doc seedbed.example/internal/vet
+For details, see: go doc seedbed.example/internal/search/vet
 
 A comment //seedbed:allow REASON suppresses the findings on its line and the next.
 

@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/explore"
-	"seedbed.example/internal/zoo"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/zoo"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
 )

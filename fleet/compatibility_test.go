@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"seedbed.example/internal/compatibility"
+	"seedbed.example/internal/dev/compatibility"
 )
 
 // The fleet's command runs with the store of an embedded server in which the release has saved two findings.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 )
 
 // short returns a name for a text that can be part of a subject.

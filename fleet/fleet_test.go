@@ -16,7 +16,7 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"seedbed.example/examples/register"
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"

@@ -10,8 +10,8 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"seedbed.example/internal/explore"
-	"seedbed.example/internal/jsonfile"
+	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/search/explore"
 )
 
 // The findings of a property are one value of the bucket. In version 1 of the format it is their list.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 )
 
 // Run implements [explore.Fleet].

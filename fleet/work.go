@@ -11,7 +11,7 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 )
 
 // lease is how long a worker that says nothing keeps what it has taken.

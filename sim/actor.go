@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
-	"seedbed.example/internal/machine"
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/machine"
+	"seedbed.example/internal/guest/machine"
 )
 
 // Machine adds a server that runs an unmodified Go program, and starts it. Main may use goroutines,

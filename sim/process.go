@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/machine"
+	"seedbed.example/internal/guest/machine"
 )
 
 // ErrTimeout is returned by [Process.Call] and [Process.Receive] if no message

@@ -11,8 +11,8 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/internal/linux"
-	"seedbed.example/internal/machine"
+	"seedbed.example/internal/guest/linux"
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/network/tcp"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"

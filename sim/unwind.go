@@ -144,7 +144,7 @@ func ownLine(stack []uintptr) string {
 		}
 	}
 	for _, f := range all {
-		if !inLibrary(f.File, library) && !strings.HasPrefix(f.Function, engine) && !strings.Contains(f.Function, "internal/machine.") {
+		if !inLibrary(f.File, library) && !strings.HasPrefix(f.Function, engine) && !strings.Contains(f.Function, "internal/guest/machine.") {
 			return fmt.Sprintf("%s:%d", filepath.Base(f.File), f.Line)
 		}
 	}

@@ -14,9 +14,9 @@ import (
 	"unicode"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/atomicfile"
-	"seedbed.example/internal/explain"
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/models"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/history"

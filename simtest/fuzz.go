@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"

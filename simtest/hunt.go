@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/zoo"
+	"seedbed.example/internal/search/zoo"
 	"seedbed.example/protocols/mistake"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/atomicfile"
-	"seedbed.example/internal/page"
+	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/report/page"
 	"seedbed.example/scenarios"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

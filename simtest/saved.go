@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/explore"
 )
 
 // saved returns the repro files of a test, sorted by name.

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/doctor"
-	"seedbed.example/internal/explore"
+	"seedbed.example/internal/search/doctor"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
 

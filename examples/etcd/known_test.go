@@ -3,7 +3,7 @@ package etcd
 import (
 	"testing"
 
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/simtest"

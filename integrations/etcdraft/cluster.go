@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 	"seedbed.example/network"
 	"seedbed.example/protocols/rpc"
 	"seedbed.example/scenarios"

@@ -16,7 +16,7 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/simtest"

@@ -6,7 +6,7 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 )
 
 func TestBadger(t *testing.T) {

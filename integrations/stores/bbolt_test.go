@@ -7,7 +7,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 )
 
 func TestBbolt(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/tidwall/buntdb"
 
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 )
 
 func TestBuntDB(t *testing.T) {

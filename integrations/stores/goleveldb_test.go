@@ -9,7 +9,7 @@ import (
 	"github.com/syndtr/goleveldb/leveldb/opt"
 	"github.com/syndtr/goleveldb/leveldb/util"
 
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 )
 
 func TestGoleveldb(t *testing.T) {

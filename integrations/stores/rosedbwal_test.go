@@ -7,7 +7,7 @@ import (
 
 	"github.com/rosedblabs/wal"
 
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 )
 
 func TestRosedbWAL(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"

@@ -3,7 +3,7 @@ package stores
 import (
 	"testing"
 
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 )
 
 // stores has every store, with the names of its known failures.

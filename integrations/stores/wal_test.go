@@ -7,7 +7,7 @@ import (
 
 	"github.com/tidwall/wal"
 
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 )
 
 func TestWAL(t *testing.T) {

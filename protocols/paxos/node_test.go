@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/protocoltest"
+	"seedbed.example/internal/dev/protocoltest"
 	"seedbed.example/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/garbage"
+	"seedbed.example/internal/base/garbage"
 	"seedbed.example/network"
 	"seedbed.example/protocols/raft"
 	"seedbed.example/sim"
@@ -53,7 +53,7 @@ func measure(b *testing.B, w *sim.World) {
 }
 
 // BenchmarkIdle measures five servers that only exchange heartbeats, at several
-// intervals. The floor is etcd's raft, in internal/floors, whose default interval is
+// intervals. The floor is etcd's raft, in internal/dev/floors, whose default interval is
 // 100 ms.
 func BenchmarkIdle(b *testing.B) {
 	for _, heartbeat := range []time.Duration{50 * time.Millisecond, 100 * time.Millisecond} {

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/protocoltest"
+	"seedbed.example/internal/dev/protocoltest"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/protocoltest"
+	"seedbed.example/internal/dev/protocoltest"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"

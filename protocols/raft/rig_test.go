@@ -3,7 +3,7 @@ package raft
 import (
 	"testing"
 
-	"seedbed.example/internal/protocoltest"
+	"seedbed.example/internal/dev/protocoltest"
 	"seedbed.example/sim"
 )
 

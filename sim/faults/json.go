@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/jsonfile"
+	"seedbed.example/internal/base/jsonfile"
 )
 
 // A wireEntry has the JSON fields that all entries share.

@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"seedbed.example/internal/jsonfile"
+	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/storage"
 )
 

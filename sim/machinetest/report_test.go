@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/explain"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"

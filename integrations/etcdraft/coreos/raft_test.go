@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"seedbed.example/integrations/etcdraft"
-	"seedbed.example/internal/released"
+	"seedbed.example/internal/dev/released"
 	"seedbed.example/simtest"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"seedbed.example/internal/protocoltest"
+	"seedbed.example/internal/dev/protocoltest"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/protocols/outbox/bank"
 	"seedbed.example/sim"

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/protocoltest"
+	"seedbed.example/internal/dev/protocoltest"
 	"seedbed.example/sim"
 )
 

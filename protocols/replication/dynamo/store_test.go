@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"seedbed.example/internal/protocoltest"
+	"seedbed.example/internal/dev/protocoltest"
 	"seedbed.example/sim"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"seedbed.example/internal/protocoltest"
+	"seedbed.example/internal/dev/protocoltest"
 	"seedbed.example/sim"
 )
 

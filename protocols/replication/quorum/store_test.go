@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"seedbed.example/internal/protocoltest"
+	"seedbed.example/internal/dev/protocoltest"
 	"seedbed.example/sim"
 )
 

@@ -1,0 +1,231 @@
+package compatibility_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"net/url"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/teach/course"
+	"seedbed.example/internal/teach/playground"
+	"seedbed.example/scenarios/builtin"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
+)
+
+func unmarshal[T any](t *testing.T, text string) (value T) {
+	t.Helper()
+	if err := json.Unmarshal([]byte(text), &value); err != nil {
+		t.Fatalf("%v in:\n%s", err, text)
+	}
+	return value
+}
+
+func openRepro(t *testing.T, file string) { checkRepro(t, read(t, file)) }
+
+func checkRepro(t *testing.T, text []byte) {
+	repro, err := explore.ReadRepro(bytes.NewReader(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var written bytes.Buffer
+	if err := repro.WriteJSON(&written); err != nil {
+		t.Fatal(err)
+	}
+	stored := decode(t, text).(map[string]any)
+	delete(stored, "seedbed-repro") // it may be written in a later version
+	checkWhole(t, "", stored, decode(t, written.Bytes()))
+}
+
+func openPlan(t *testing.T, file string) faults.Plan {
+	plan, err := faults.ReadPlan(bytes.NewReader(read(t, file)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var written bytes.Buffer
+	if err := plan.WriteJSON(&written); err != nil {
+		t.Fatal(err)
+	}
+	checkWhole(t, "", decode(t, read(t, file)), decode(t, written.Bytes()))
+	return plan
+}
+
+// The entries of this plan were drawn for different runs, so each is possible, but not all together.
+func openPlanOfEveryKind(t *testing.T, file string) {
+	for _, entry := range openPlan(t, file) {
+		if err := (faults.Plan{entry}).Check(faults.Shape{Nodes: 5, Span: 5 * time.Second}); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+func runPlan(t *testing.T, file string) {
+	openPlan(t, file)
+	out, _ := seedbed(t, ".", 0, "run", "primarybackup", "--set", "span=4s", "--faults", file, "--format", "json")
+	checkWhole(t, "plan", decode(t, read(t, file)), decode(t, []byte(out)).(map[string]any)["plan"])
+}
+
+// The name of a history has the verdict of the run that recorded it.
+func checkHistory(t *testing.T, file string) {
+	stored := read(t, file)
+	recording, err := history.Decode(bytes.NewReader(stored), history.JSONLines)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var written bytes.Buffer
+	if err := history.Encode(&written, recording.History, recording.Model); err != nil {
+		t.Fatal(err)
+	}
+	lines := func(text []byte) any {
+		all := decode(t, fmt.Appendf(nil, "[%s]", bytes.ReplaceAll(bytes.TrimSpace(text), []byte("\n"), []byte(","))))
+		delete(all.([]any)[0].(map[string]any), "seedbed-history")
+		return all
+	}
+	checkWhole(t, "", lines(stored), lines(written.Bytes()))
+
+	verdict := strings.Split(path.Base(file), ".")[1]
+	out, _ := seedbed(t, ".", map[string]int{"holds": 0, "violated": 1}[verdict], "check", file, "--format", "json")
+	got := unmarshal[struct {
+		Verdict    string
+		Operations int
+	}](t, out)
+	if calls := bytes.Count(stored, []byte(`"invoke"`)); got.Verdict != verdict || got.Operations != calls {
+		t.Errorf("got %+v, want the verdict %s for %d operations", got, verdict, calls)
+	}
+}
+
+// resumeHunt gives a hunt two more seeds.
+func resumeHunt(t *testing.T, dir string) {
+	work := copyOf(t, dir)
+	write(t, filepath.Join(work, "plan.json"), `[{"at":"300ms","for":"500ms","fault":"isolate","node":1}]`)
+	hunt := map[string]struct {
+		flags string
+		runs  uint64
+	}{
+		"outbox": {"--mistake outbox.dualWrite", 6},
+		"raft": {"--mistake raft.staleLeaderRead --faults plan.json --from 1240 " +
+			"--nodes 3 --set clients=2 --set operations=20 --set span=1s", 8},
+	}[path.Base(dir)]
+	var failed []uint64
+	for line := range strings.Lines(string(read(t, dir+"/results.jsonl"))) {
+		if f := unmarshal[struct{ Failure *struct{ Seed uint64 } }](t, line).Failure; f != nil {
+			failed = append(failed, f.Seed)
+		}
+	}
+	command := fmt.Sprintf("hunt %s %s --seeds %d --resume . --shrink=false", path.Base(dir), hunt.flags, hunt.runs+2)
+	out, _ := seedbed(t, work, 1, strings.Fields(command+" --format json")...)
+	got := unmarshal[struct {
+		Runs, EarlierRuns uint64
+		Seeds             []uint64
+	}](t, out)
+	earlier := got.Seeds[:min(len(failed), len(got.Seeds))]
+	if got.EarlierRuns != hunt.runs || got.Runs != 2 || !slices.Equal(earlier, failed) {
+		t.Errorf("got %+v, want 2 runs after %d earlier ones, of which %v have failed", got, hunt.runs, failed)
+	}
+}
+
+// Both tests of the directory pass without their schedules.
+func runSchedules(t *testing.T, dir string) {
+	work := copyOf(t, dir)
+	out, _ := seedbed(t, work, 1, "test", "-count=1", ".")
+	contains(t, out, "--- FAIL: TestCounter", "got 1, want 2", "TestCounter/8.schedule",
+		"--- FAIL: TestAnswerComesBeforeTimeout", "although the answer is there", "Timeout/1.schedule")
+	if err := os.RemoveAll(filepath.Join(work, "testdata")); err != nil {
+		t.Fatal(err)
+	}
+	seedbed(t, work, 0, "test", "-count=1", ".")
+}
+
+type playgroundAnswer struct {
+	Error  string
+	Failed bool
+	Run    json.RawMessage
+}
+
+func askPlayground(t *testing.T, experiment string) playgroundAnswer {
+	request := []byte(`{"run": ` + experiment + `}`)
+	return unmarshal[playgroundAnswer](t, string(playground.Answer(t.Context(), builtin.All(), request)))
+}
+
+// Each address shows a violation. The tests in internal/dev/browser also open them in the page.
+func openAddress(t *testing.T, file string) {
+	address, err := url.Parse(strings.TrimSpace(string(read(t, file))))
+	if err != nil {
+		t.Fatal(err)
+	}
+	answer := askPlayground(t, address.Fragment)
+	if answer.Error != "" || !answer.Failed {
+		t.Fatalf("got the error %q and failed=%v, want a violation", answer.Error, answer.Failed)
+	}
+	checkWhole(t, "", decode(t, []byte(address.Fragment)), decode(t, answer.Run))
+}
+
+// learnerModule returns the directory of a module that requires today's Seedbed.
+func learnerModule(t *testing.T) string {
+	dir := t.TempDir()
+	clone, err := filepath.Abs(root)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, requirements, _ := strings.Cut(string(read(t, root+"go.mod")), "\n")
+	write(t, filepath.Join(dir, "go.mod"), fmt.Sprintf(
+		"module example.com/learner\n%s\nrequire seedbed.example v0.0.0\nreplace seedbed.example => %q\n",
+		requirements, clone))
+	write(t, filepath.Join(dir, "go.sum"), string(read(t, root+"go.sum")))
+	return dir
+}
+
+// All lessons were started. For the first, the learner has also asked for a hint and for the solution.
+func continueLessons(t *testing.T, dir string) {
+	module := learnerModule(t)
+	lessons := filepath.Join(module, "lessons")
+	if err := os.CopyFS(lessons, os.DirFS(dir)); err != nil {
+		t.Fatal(err)
+	}
+	out, _ := seedbed(t, module, 0, "learn", "hint", "promise")
+	contains(t, out, "Hint 2 of")
+	out, _ = seedbed(t, module, 1, "learn", "check", "promise")
+	contains(t, out, "holds: ", "FAILS: ")
+	write(t, filepath.Join(lessons, "promise", "counter.go"), string(read(t, dir+"/promise/solution/counter.go")))
+	out, _ = seedbed(t, module, 0, "learn", "check", "promise")
+	contains(t, out, "All worlds hold")
+
+	// To check every lesson would take minutes. What can break is that today's worlds compile with the code.
+	started, err := os.ReadDir(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, entry := range started {
+		lesson, ok := course.Find(entry.Name())
+		if !ok {
+			t.Fatalf("the lesson %s is gone", entry.Name())
+		}
+		write(t, filepath.Join(lessons, lesson.ID, "worlds_test.go"), lesson.Worlds())
+	}
+	compile := exec.CommandContext(t.Context(), "go", "vet", "-atomic", "./...") // one analyzer, for the type check
+	compile.Dir = module
+	run(t, compile, 0)
+}
+
+// The store of the findings needs a NATS server, which only the module fleet has. findings.json is what the release
+// printed for that store.
+func openFindings(t *testing.T, dir string) {
+	testedBy("fleet/compatibility_test.go")(t, dir)
+	type finding struct{ Repro string }
+	findings := unmarshal[struct{ Findings []finding }](t, string(read(t, dir+"/findings.json"))).Findings
+	if len(findings) != 2 {
+		t.Errorf("%d findings, want 2", len(findings))
+	}
+	for _, f := range findings {
+		checkRepro(t, []byte(f.Repro))
+	}
+}

@@ -1,0 +1,184 @@
+package compatibility_test
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+const root = "../../../"
+
+// frozen has files of every stored format, as earlier commits wrote them.
+const frozen = root + "testdata/released"
+
+// openers has the test of each frozen file, by its path below the directory of its commit. The first group of a
+// pattern is what the test opens: a file, or a directory whose files belong together.
+var openers = []struct {
+	files string
+	open  func(t *testing.T, path string)
+}{
+	{`(.*\.repro\.json)`, openRepro},
+	{`(plans/every-kind\.plan\.json)`, openPlanOfEveryKind},
+	{`(plans/primarybackup\.catchup\.plan\.json)`, runPlan},
+	{`(histories/\w+\.(holds|violated)\.jsonl)`, checkHistory},
+	{`(hunts/\w+)/(hunt\.json|results\.jsonl|lock)`, resumeHunt},
+	{`(schedules)/(go\.mod|\w+_test\.go|testdata/seedbed/\w+/\d+\.schedule)`, runSchedules},
+	{`(playground/\w+\.url)`, openAddress},
+	{`(live/register)/value`, serveRegister},
+	{`(live/raft)/(wal|snapshot)`, serveRaft},
+	{`(lessons)/\w+/(README\.md|\.hints|(solution/)?\w+\.go)`, continueLessons},
+	{`(fleet)/(findings\.json|streams/KV_seedbed-findings/.*)`, openFindings},
+	{`(interface/flags\.txt)`, testedBy("cli/compatibility_test.go")},
+	{`(interface/fleet\.txt)`, testedBy("fleet/compatibility_test.go")},
+	{`(interface/names\.txt)`, compareNames},
+	{`(interface/json\.txt)`, compareJSON},
+	{`(interface/variables\.txt)`, compareVariables},
+}
+
+// testedBy is for a file that only a test of another package or module can open.
+func testedBy(test string) func(t *testing.T, path string) {
+	return func(t *testing.T, path string) {
+		if !bytes.Contains(read(t, root+test), []byte(strings.TrimPrefix(path, root))) {
+			t.Errorf("%s does not open %s", test, path)
+		}
+	}
+}
+
+func frozenFiles(t *testing.T) (files []string) {
+	t.Helper()
+	err := filepath.WalkDir(frozen, func(file string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			files = append(files, filepath.ToSlash(file))
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}
+
+func write(t *testing.T, file, text string) {
+	t.Helper()
+	err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(file, []byte(text), 0o666))
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func read(t *testing.T, file string) []byte {
+	t.Helper()
+	data, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return data
+}
+
+func TestFrozenFilesAreUnchanged(t *testing.T) {
+	const list = frozen + ".sha256"
+	sums := make(map[string]string)
+	for line := range strings.Lines(string(read(t, list))) {
+		sum, file, _ := strings.Cut(strings.TrimSpace(line), "  ")
+		sums[root+file] = sum
+	}
+	for _, file := range frozenFiles(t) {
+		switch want, listed := sums[file]; {
+		case !listed:
+			t.Errorf("%s has no checksum: add the line that sha256sum prints for it to %s", file, list)
+		case fmt.Sprintf("%x", sha256.Sum256(read(t, file))) != want:
+			t.Errorf("%s has changed: restore it, because users have files like it", file)
+		}
+		delete(sums, file)
+	}
+	for file := range sums {
+		t.Errorf("%s is gone: restore it, because users have files like it", file)
+	}
+}
+
+func TestFrozenFilesOpen(t *testing.T) {
+	untested := frozenFiles(t)
+	for _, opener := range openers {
+		pattern := regexp.MustCompile(`^(` + regexp.QuoteMeta(frozen) + `/\w+/)` + opener.files + `$`)
+		var paths []string
+		untested = slices.DeleteFunc(untested, func(file string) bool {
+			found := pattern.FindStringSubmatch(file)
+			if found != nil {
+				paths = append(paths, found[1]+found[2])
+			}
+			return found != nil
+		})
+		if len(paths) == 0 {
+			t.Errorf("no frozen file matches %s", opener.files)
+		}
+		for _, path := range slices.Compact(paths) {
+			t.Run(strings.TrimPrefix(path, frozen+"/"), func(t *testing.T) { opener.open(t, path) })
+		}
+	}
+	for _, file := range untested {
+		t.Errorf("no test opens %s", file)
+	}
+}
+
+// copyOf returns a copy of a frozen directory, for programs that write to it.
+func copyOf(t *testing.T, dir string) string {
+	t.Helper()
+	to := t.TempDir()
+	if err := os.CopyFS(to, os.DirFS(dir)); err != nil {
+		t.Fatal(err)
+	}
+	return to
+}
+
+// decode keeps all digits of numbers, since a seed has 64 bits.
+func decode(t *testing.T, text []byte) (value any) {
+	t.Helper()
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.UseNumber()
+	if err := decoder.Decode(&value); err != nil {
+		t.Fatal(err)
+	}
+	return value
+}
+
+// checkWhole checks that nothing of a stored JSON value is lost or different in what was written after reading it.
+// The latter may have further fields.
+func checkWhole(t *testing.T, where string, stored, written any) {
+	t.Helper()
+	switch stored := stored.(type) {
+	case map[string]any:
+		if written, ok := written.(map[string]any); ok {
+			for name, value := range stored {
+				checkWhole(t, path.Join(where, name), value, written[name])
+			}
+			return
+		}
+	case []any:
+		if written, ok := written.([]any); ok && len(written) == len(stored) {
+			for i := range stored {
+				checkWhole(t, path.Join(where, fmt.Sprint(i)), stored[i], written[i])
+			}
+			return
+		}
+	case string: // 1200ms is written as 1.2s
+		if d, err := time.ParseDuration(stored); err == nil && d.String() == written {
+			return
+		}
+	}
+	if diff := cmp.Diff(stored, written); diff != "" {
+		t.Errorf("%s (-stored +read):\n%s", where, diff)
+	}
+}

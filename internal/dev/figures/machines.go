@@ -1,0 +1,128 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"sync"
+	"time"
+
+	"seedbed.example/internal/search/doctor"
+	"seedbed.example/sim"
+)
+
+// programs are tests of unmodified programs on simulated machines.
+var programs = []struct{ name, dir, test string }{
+	{"net/http with tidwall/wal", "examples/logstore", "TestStore"},
+	{"google.golang.org/grpc, calls", "integrations/grpc", "TestCalls"},
+	{"google.golang.org/grpc, streams", "integrations/grpc", "TestStreams"},
+	{"hashicorp/raft, three servers", "integrations/raft", "TestCrashes"},
+	{"hashicorp/memberlist, four servers", "integrations/memberlist", "TestMembersFindEachOther"},
+	{"bbolt", "integrations/stores", "TestBbolt"},
+	{"pebble", "integrations/stores", "TestPebble"},
+	{"goleveldb", "integrations/stores", "TestGoleveldb"},
+	{"badger", "integrations/stores", "TestBadger"},
+	{"NATS with JetStream, one server", "integrations/nats", "TestServer"},
+	{"NATS with JetStream, three servers", "integrations/nats", "TestCluster"},
+	{"etcd, one server", "examples/etcd", "TestServer"},
+	{"etcd, three servers", "examples/etcd", "TestCluster"},
+}
+
+// otherSeeds is the number of seeds whose runs must differ.
+const otherSeeds = 100
+
+// machines runs the same seed of each program in many processes, then other seeds, and makes the
+// table of how many different runs there were.
+func machines(ctx context.Context, processes int, match string) (string, error) {
+	selected, err := regexp.Compile(match)
+	if err != nil {
+		return "", err
+	}
+	dir, err := os.MkdirTemp("", "machines")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(dir)
+	rows := table{{"program", fmt.Sprint("same seed, ", processes), fmt.Sprint("Go 1.27, ", processes), fmt.Sprint("other seeds, ", otherSeeds), "CPU time of a run"}}
+	binaries := make(map[string]*testBinary)
+	for _, p := range programs {
+		if !selected.MatchString(p.name) {
+			continue
+		}
+		row := []string{p.name}
+		for _, version := range []string{"", otherGo} {
+			b := binaries[p.dir+version]
+			if b == nil {
+				b = &testBinary{path: filepath.Join(dir, fmt.Sprint(len(binaries))), dir: p.dir, tests: ".", overlay: true, version: version,
+					flags: []string{"-ldflags=-s=false"}, env: []string{"CGO_ENABLED=0"}}
+				if err := b.build(ctx); err != nil {
+					return "", err
+				}
+				binaries[p.dir+version] = b
+			}
+			runs, err := runMachines(ctx, b, p.test, processes)
+			if err != nil {
+				return "", err
+			}
+			row = append(row, fmt.Sprint(runs))
+		}
+		runs, each, err := countRuns(ctx, binaries[p.dir], p.test, nil, 0, otherSeeds)
+		if err != nil {
+			return "", err
+		}
+		row = append(row, fmt.Sprint(len(runs)), each.Round(time.Millisecond).String())
+		fmt.Fprintln(os.Stderr, row)
+		rows = append(rows, row)
+	}
+	return rows.String(), nil
+}
+
+// runMachines runs a seed of a test in several processes, two at a time, and returns how many
+// different runs there were.
+func runMachines(ctx context.Context, b *testBinary, test string, processes int) (int, error) {
+	all := make(map[sim.Hash]bool)
+	var lock sync.Mutex
+	var failed error
+	var running sync.WaitGroup
+	for worker := range 2 {
+		running.Go(func() {
+			for i := worker; i < processes; i += 2 {
+				runs, _, err := countRuns(ctx, b, test, differentRuntime(i)[1:], 7, 1)
+				lock.Lock()
+				for hash := range runs {
+					all[hash] = true
+				}
+				if err != nil {
+					failed = err
+				}
+				lock.Unlock()
+				if err != nil {
+					return
+				}
+			}
+		})
+	}
+	running.Wait()
+	return len(all), failed
+}
+
+// countRuns runs seeds of a test in a process, each three times, which must be the same run. It returns
+// the hashes of the runs, and the CPU time of each.
+func countRuns(ctx context.Context, b *testBinary, test string, env []string, from, seeds int) (map[sim.Hash]bool, time.Duration, error) {
+	file, err := os.CreateTemp("", "machines")
+	if err != nil {
+		return nil, 0, err
+	}
+	defer os.Remove(file.Name())
+	defer file.Close()
+	env = append(env, fmt.Sprint("SEEDBED_FROM=", from), fmt.Sprint(doctor.SeedsVariable, "=", seeds), fmt.Sprint(doctor.OutVariable, "=", file.Name()))
+	_, used, err := b.run(ctx, env, "-test.run=^"+test+"$")
+	if err != nil {
+		return nil, 0, err
+	}
+	runs := make(map[sim.Hash]bool)
+	err = doctor.ReadLines(file, func(l doctor.Line) { runs[l.Hash] = true })
+	return runs, used / time.Duration(3*seeds), err
+}

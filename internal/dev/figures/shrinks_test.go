@@ -1,0 +1,23 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+func TestHandWrittenReprosExist(t *testing.T) {
+	entries, err := os.ReadDir(filepath.Join("..", "..", "..", filepath.FromSlash(handWritten)))
+	if err != nil || len(entries) == 0 {
+		t.Errorf("%s has %d files, %v", handWritten, len(entries), err)
+	}
+}
+
+func TestMedianAndRange(t *testing.T) {
+	same := func(n int) int { return n }
+	for want, values := range map[string][]int{"2 (1 to 9)": {9, 1, 2}, "2.5 (1 to 9)": {9, 1, 2, 3}, "4 (4 to 4)": {4}} {
+		if got := medianAndRange(values, same); got != want {
+			t.Errorf("%v: %q, want %q", values, got, want)
+		}
+	}
+}

@@ -1,0 +1,3 @@
+module seedbed.example/internal/dev/outside
+
+go 1.26.0

@@ -1,0 +1,120 @@
+//go:build linux && (amd64 || arm64)
+
+package linux_test
+
+import (
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+	"unsafe"
+
+	"github.com/google/go-cmp/cmp"
+
+	"seedbed.example/internal/guest/linux"
+	"seedbed.example/sim/choice"
+)
+
+// answerOf makes a call whose argument at index arg is the address of the answer.
+func answerOf[T any](t *testing.T, k *linux.Kernel, number uintptr, arg int, others ...uintptr) T {
+	t.Helper()
+	answer := new(T)
+	c := linux.Call{Number: number}
+	copy(c.Args[:], others)
+	c.Args[arg] = uintptr(unsafe.Pointer(answer))
+	if _, errno := k.Call(&c); errno != 0 {
+		t.Fatalf("call %d: %v", number, errno)
+	}
+	return *answer
+}
+
+func TestAMachineHasItsOwnNameAndTime(t *testing.T) {
+	host := newDiskHost(choice.Zero{})
+	k := linux.New(host, 2)
+	name := answerOf[syscall.Utsname](t, k, syscall.SYS_UNAME, 0)
+	if got := string([]byte{byte(name.Nodename[0]), byte(name.Nodename[1]), byte(name.Nodename[2])}); got != "two" {
+		t.Errorf("the name of the machine begins with %q", got)
+	}
+	host.now = 3*time.Second + 5
+	const realtime, monotonic = 0, 1
+	for clock, want := range map[uintptr]syscall.Timespec{
+		realtime: {Sec: host.Now().Unix(), Nsec: 5}, monotonic: {Sec: 3, Nsec: 5},
+	} {
+		if got := answerOf[syscall.Timespec](t, k, syscall.SYS_CLOCK_GETTIME, 1, clock); got != want {
+			t.Errorf("clock %d: got %v, want %v", clock, got, want)
+		}
+	}
+	if got := answerOf[syscall.Sysinfo_t](t, k, syscall.SYS_SYSINFO, 0).Uptime; got != 3 {
+		t.Errorf("the machine is up for %d s, want 3", got)
+	}
+	if got := answerOf[uint64](t, k, syscall.SYS_SCHED_GETAFFINITY, 2, 0, 8); got != 1 {
+		t.Errorf("the processors are %b", got)
+	}
+}
+
+func TestANewMachineHasItsFiles(t *testing.T) {
+	host := newDiskHost(choice.Zero{})
+	s := &script{call: simulated(host), names: map[string]int{}}
+	var got []string
+	for _, line := range []string{
+		"getcwd 100", "root = openat AT / O_RDONLY 0", "getdents root 1000", "hosts = openat AT /etc/hosts O_RDONLY 0", "read hosts 1000",
+		"openat AT /etc/resolv.conf O_RDONLY 0", "null = openat AT /dev/null O_RDWR 0", `write null "x"`, "read null 10",
+		"random = openat AT /dev/urandom O_RDONLY 0", "read random 10", "fstatat AT /tmp 0",
+	} {
+		got = append(got, s.run(line))
+	}
+	want := []string{
+		`2 /\x00`, "", "..:4 .:4 dev:4 etc:4 proc:4 root:4 tmp:4", "",
+		summary([]byte("127.0.0.1 localhost\n::1 localhost\n10.0.0.1 one\nfd00::1 one\n10.0.0.2 two\nfd00::2 two\n")),
+		"no such file or directory", "", "1", "0 ", "", `10 '\x00'*10`, "0 mode 41777 size 0 links 0 owner 0 0",
+	}
+	for i, line := range got {
+		if _, answer, found := strings.Cut(line, " "); found && (strings.HasPrefix(want[i], "..:") || i == 4) {
+			got[i] = answer
+		}
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestOutputReachesTheHost(t *testing.T) {
+	host := newDiskHost(choice.Zero{})
+	s := &script{call: simulated(host), names: map[string]int{}}
+	for _, line := range []string{`write 1 "out\n"`, `write 2 "err\n"`, `write 0 "in\n"`, "copy = dup 1", `write copy "copy\n"`, "read 0 10"} {
+		s.run(line)
+	}
+	const missing = 499
+	for range 2 {
+		if _, errno := s.call(missing, [6]uintptr{}); errno != syscall.ENOSYS {
+			t.Errorf("a call that does not exist: %v", errno)
+		}
+	}
+	want := "1:out\n2:err\n1:copy\n2:linux: system call 499 is not supported\n"
+	if diff := cmp.Diff(want, host.output.String()); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+// What a program has written is there after it has ended, also through memory that it did not sync.
+func TestFilesOutliveTheProgram(t *testing.T) {
+	host := newDiskHost(choice.Zero{})
+	k := linux.New(host, 1)
+	s := &script{names: map[string]int{}, call: func(number uintptr, args [6]uintptr) (uintptr, syscall.Errno) {
+		return k.Call(&linux.Call{Number: number, Args: args})
+	}}
+	s.run("f = openat AT f O_RDWR|O_CREAT 0644")
+	s.run("ftruncate f 10")
+	s.run("m = mmap 4096 PROT_READ|PROT_WRITE MAP_SHARED f 0")
+	s.run(`store m 2 "stored"`)
+	s.run("flock f LOCK_EX")
+	k.Close()
+	k = linux.New(host, 1)
+	s.run("f = openat AT f O_RDWR 0")
+	if got, want := s.run("read f 100"), `10 \x00\x00stored\x00\x00`; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	if got := s.run("flock f LOCK_EX|LOCK_NB"); got != "0" {
+		t.Errorf("the lock of the program that has ended: %s", got)
+	}
+}

@@ -1,0 +1,192 @@
+//go:build linux && (amd64 || arm64)
+
+package machine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"os"
+	"path"
+	"path/filepath"
+	"runtime/debug"
+	"runtime/pprof"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+
+	"seedbed.example/internal/guest/overlay"
+)
+
+// restart builds this binary again, with what it lacks, and runs that. It returns only if it fails.
+func restart(lacks string) error {
+	return fmt.Errorf("this binary lacks %s for them, and can't be built again: %w", lacks, replace(lacks))
+}
+
+func replace(lacks string) error {
+	start, err := readStart()
+	if err != nil {
+		return err
+	}
+	cache, err := overlay.Cache(start.environment)
+	if err != nil {
+		return err
+	}
+	binaries := filepath.Join(cache, "binaries")
+	if real, err := filepath.EvalSymlinks(binaries); err == nil && real == filepath.Dir(start.executable) {
+		return errors.New("it is the result of such a build: remove the flags that prevent it from GOFLAGS and -ldflags")
+	}
+	fmt.Fprintf(os.Stderr, "seedbed: building this binary again, with %s for simulated machines\n", lacks)
+	b, err := newBuild(start)
+	if err != nil {
+		return err
+	}
+	binary, err := b.forMachines(binaries)
+	if err != nil {
+		return err
+	}
+	if err := os.Chdir(start.directory); err != nil {
+		return err
+	}
+	pprof.StopCPUProfile() // its timer would end the other program
+	return fmt.Errorf("%s: %w", binary, syscall.Exec(binary, start.args, start.environment))
+}
+
+// A build is how the go command has built this binary.
+type build struct {
+	toolchain   *overlay.Toolchain
+	original    *binaryFile
+	directory   string
+	environment []string // besides that of the toolchain
+	flags       []string // each as -name=value, without -tags
+	targets     []string // a package, or its files
+	fresh       bool     // the go command that built it is running it, so the sources are those of the binary
+}
+
+func newBuild(s *start) (*build, error) {
+	original, err := readBinary("/proc/self/exe")
+	if err != nil {
+		return nil, err
+	}
+	b := &build{original: original, directory: s.directory, fresh: s.command != nil}
+	b.flags, b.environment = recordedSettings(original.info)
+	if mode := testing.CoverMode(); mode != "" {
+		b.flags = append(b.flags, "-covermode="+mode)
+	}
+	b.targets = []string{original.packagePath(testing.Testing())}
+	var given, files []string
+	if b.fresh {
+		b.directory = s.command.directory
+		given, files = parseCommand(s.command.args)
+	}
+	if b.targets[0] == "command-line-arguments" {
+		if b.targets = files; len(files) == 0 {
+			return nil, errors.New("it was built from a list of files, which it does not record: build its package")
+		}
+	}
+	env := append(slices.Clip(s.environment), "PWD="+b.directory)
+	if b.toolchain, err = overlay.PrepareWith(context.Background(), b.directory, env); err != nil {
+		return nil, err
+	}
+	b.flags = slices.Concat(buildFlags(splitFlags(b.toolchain.Flags)), b.flags, given)
+	if file := lastValue(b.flags, "-overlay"); file != "" && !isOurOverlay(b.directory, file) {
+		return nil, fmt.Errorf("the flag -overlay is needed for the changed runtime: build without -overlay=%s", file)
+	}
+	b.flags = slices.DeleteFunc(b.flags, func(flag string) bool { return strings.HasPrefix(flag, "-overlay=") })
+	return b, nil
+}
+
+// isOurOverlay reports whether a file for the flag -overlay is one of package overlay, of any release.
+func isOurOverlay(directory, file string) bool {
+	if !filepath.IsAbs(file) {
+		file = filepath.Join(directory, file)
+	}
+	_, err := os.Stat(filepath.Join(filepath.Dir(file), "runtime", "seedbed.go"))
+	return err == nil
+}
+
+// forMachines builds a binary for machines in a directory, and makes sure that it is the same program or test.
+func (b *build) forMachines(directory string) (binary string, err error) {
+	tags := strings.TrimSuffix("netgo,osusergo,"+b.original.setting("-tags"), ",") // not the C library
+	flags := append(withSymbols(b.flags), "-tags="+tags)
+	if b.original.setting("-buildmode") == "pie" {
+		flags = append(flags, "-buildmode=exe")
+	}
+	env := b.environment
+	if b.original.setting("-race")+b.original.setting("-msan")+b.original.setting("-asan") == "" { // these need C
+		env = append(slices.Clip(env), "CGO_ENABLED=0") // many packages do without C then, and no machine can call it
+	}
+	// There may be several copies of a package.
+	place := crc32.ChecksumIEEE(fmt.Append(nil, b.directory, b.toolchain.Version, b.targets, flags, env))
+	binary = filepath.Join(directory, fmt.Sprintf("%08x-%s", place, path.Base(b.original.info.Path)))
+	if testing.Testing() && !strings.HasSuffix(binary, ".test") {
+		binary += ".test" // the test of a package main has the same path as its program
+	}
+	if !b.fresh {
+		if err := b.checkSources(fmt.Sprintf("%s.%d", binary, os.Getpid())); err != nil {
+			return "", err
+		}
+	}
+	rebuilt, err := b.run(binary, flags, env)
+	if err != nil {
+		return "", fmt.Errorf("%w\n%s", err, keepC)
+	}
+	return binary, b.original.checkRebuilt(rebuilt)
+}
+
+const keepC = "That build is without cgo. If the code needs cgo, use seedbed test -ldflags=-s=false"
+
+// checkSources makes sure that the sources and flags at hand give this binary, by building it once more in a
+// temporary file. It may have been built long ago, or elsewhere.
+func (b *build) checkSources(temporary string) error {
+	const advice = "Build it again and run it in its module, or use seedbed test -c, whose binary runs anywhere"
+	defer os.Remove(temporary)
+	flags := append(slices.Clip(b.flags), "-tags="+b.original.setting("-tags"))
+	if changed, _ := greetRuntime(); !changed {
+		flags = append(flags, "-overlay=")
+	}
+	twin, err := b.run(temporary, flags, b.environment)
+	if err != nil {
+		return fmt.Errorf("%w\n%s", err, advice)
+	}
+	if !b.original.sameSources(twin) {
+		return fmt.Errorf("the sources of %s, as seen from %s, or the flags of the go command give another binary. %s",
+			b.targets[0], b.directory, advice)
+	}
+	return nil
+}
+
+// run runs the go command.
+func (b *build) run(binary string, flags, env []string) (*binaryFile, error) {
+	command, args := "build", slices.Concat(flags, []string{"-o", binary}, b.targets)
+	if testing.Testing() {
+		command, args = "test", append([]string{"-c", "-vet=off"}, args...)
+	}
+	cmd := b.toolchain.Command(context.Background(), command, args...)
+	cmd.Dir, cmd.Env = b.directory, append(cmd.Env, env...)
+	output, err := cmd.CombinedOutput()
+	output = []byte(strings.TrimSpace(string(output)))
+	if err == nil && strings.Contains(string(output), "[no test files]") { // an older binary may be there
+		err = errors.New("no tests")
+	}
+	if err != nil {
+		return nil, fmt.Errorf("go %s %s in %s: %w\n%s", command, strings.Join(b.targets, " "), b.directory, err, output)
+	}
+	return readBinary(binary)
+}
+
+// recordedSettings returns the flags and variables of the go command that a binary records.
+func recordedSettings(info *debug.BuildInfo) (flags, env []string) {
+	for _, s := range info.Settings {
+		switch setting := s.Key + "=" + s.Value; {
+		case setting == "-buildmode=exe", s.Key == "-pgo": // also recorded where they were not given
+		case strings.HasPrefix(s.Key, "-"):
+			flags = append(flags, buildFlags([]string{setting})...)
+		case s.Key == strings.ToUpper(s.Key):
+			env = append(env, setting)
+		}
+	}
+	return flags, env
+}

@@ -1,3 +1,0 @@
-module seedbed.example/internal/outside
-
-go 1.26.0

@@ -1,0 +1,134 @@
+package explain_test
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/builtin"
+	"seedbed.example/sim/faults"
+)
+
+var rewrite = flag.Bool("rewrite", false, "write the explanations in testdata again")
+
+// repros has a failing run of each planted mistake.
+const repros = "../../search/explore/testdata/repros"
+
+func replay(t *testing.T, mistake string) *scenarios.Result {
+	t.Helper()
+	repro, err := explore.OpenRepro(filepath.Join(repros, mistake+".repro.json"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	scenario, err := builtin.Find(repro.Scenario)
+	if err != nil {
+		t.Fatal(err)
+	}
+	replay, err := repro.Replay(t.Context(), scenario, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !replay.SameViolation {
+		t.Fatalf("the repro shows %v", replay.Result.Violations)
+	}
+	return replay.Result
+}
+
+// The files in testdata together have every kind of line.
+func TestExplanationsInTestdata(t *testing.T) {
+	paths, err := filepath.Glob("testdata/*.txt")
+	if err != nil || len(paths) < 10 {
+		t.Fatalf("%d files, %v", len(paths), err)
+	}
+	for _, path := range paths {
+		mistake := strings.TrimSuffix(filepath.Base(path), ".txt")
+		t.Run(mistake, func(t *testing.T) {
+			t.Parallel()
+			got := explain.Run(replay(t, mistake)).String()
+			if *rewrite {
+				if err := os.WriteFile(path, []byte(got), 0o644); err != nil {
+					t.Fatal(err)
+				}
+			}
+			want, err := os.ReadFile(path)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(string(want), got); diff != "" {
+				t.Errorf("(-want +got; if the change is intended, run this test with -rewrite):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestExplanationOfEachMistakeNamesViolationAndFault(t *testing.T) {
+	for _, scenario := range builtin.All() {
+		for _, mistake := range scenario.Mistakes {
+			t.Run(mistake.ID, func(t *testing.T) {
+				t.Parallel()
+				r := replay(t, mistake.ID)
+				e := explain.Run(r)
+				checkLines(t, e)
+				end, violation := e.Lines[len(e.Lines)-1], r.Violations[0]
+				if !end.Violation || !strings.HasPrefix(end.Text, violation.Checker) || !strings.Contains(end.Text, violation.Kind) {
+					t.Errorf("the last line is %v, want the violation: %s, %s", end, violation.Checker, violation.Kind)
+				}
+				if !namesFault(e.String(), r.Plan, explain.ViolatedAt(r)) {
+					t.Errorf("no line names a fault of the plan:\n%s", e)
+				}
+			})
+		}
+	}
+}
+
+// checkLines checks that an explanation is short and in the order of time.
+func checkLines(t *testing.T, e *explain.Explanation) {
+	t.Helper()
+	if lines := strings.Count(e.String(), "\n"); lines > 40 {
+		t.Errorf("%d lines, want at most 40:\n%s", lines, e)
+	}
+	for i := 1; i < len(e.Lines); i++ {
+		if e.Lines[i].At < e.Lines[i-1].At {
+			t.Errorf("%v comes after %v", e.Lines[i], e.Lines[i-1])
+		}
+	}
+}
+
+// namesFault reports whether the text names a fault of the plan that began before
+// the violation, if there is one.
+func namesFault(text string, plan faults.Plan, violatedAt time.Duration) bool {
+	begun := false
+	for _, e := range plan {
+		if e.At >= violatedAt {
+			continue
+		}
+		begun = true
+		words := e.Fault.String()
+		switch e.Fault.(type) {
+		case faults.Crash, faults.Point:
+			words = " crash"
+		case faults.Pause:
+			words = "is paused"
+		}
+		if strings.Contains(text, words) {
+			return true
+		}
+	}
+	return !begun
+}
+
+func TestSameRunHasSameExplanation(t *testing.T) {
+	first := fmt.Sprint(explain.Run(replay(t, "raft.commitOldTerm")))
+	if second := fmt.Sprint(explain.Run(replay(t, "raft.commitOldTerm"))); second != first {
+		t.Errorf("(-first +second):\n%s", cmp.Diff(first, second))
+	}
+}

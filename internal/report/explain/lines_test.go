@@ -1,0 +1,420 @@
+package explain_test
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/models"
+	"seedbed.example/network"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/builtin"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
+)
+
+// server is a node whose behavior is defined by functions.
+type server struct {
+	env     sim.Env
+	start   func(sim.Env)
+	receive func(env sim.Env, from sim.NodeID, m sim.Message)
+}
+
+func (s *server) Start(env sim.Env) {
+	s.env = env
+	if s.start != nil {
+		s.start(env)
+	}
+}
+
+func (s *server) Receive(from sim.NodeID, m sim.Message) {
+	if s.receive != nil {
+		s.receive(s.env, from, m)
+	}
+}
+
+type (
+	Ask    struct{ Round int }
+	Answer struct {
+		Yes   bool
+		Round int
+	}
+)
+
+// explained runs the simulation that build defines, and explains it.
+func explained(t *testing.T, plan faults.Plan, build func(w *sim.World) scenarios.Setup) string {
+	t.Helper()
+	s := &scenarios.Scenario{ID: "made", Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+		w.Network().SetLatency(network.Constant(time.Millisecond))
+		return build(w)
+	}}
+	if plan == nil {
+		plan = faults.Plan{}
+	}
+	r, err := s.Run(t.Context(), scenarios.Config{Record: true, Plan: plan})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return explain.Run(r).String()
+}
+
+func expectLines(t *testing.T, got string, want ...string) {
+	t.Helper()
+	if want := strings.Join(want, "\n") + "\n"; got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+// candidate becomes leader when two others have granted its request. It sends an
+// earlier request shortly before, whose answer arrives in between.
+func candidate(others ...sim.NodeID) func() sim.Node {
+	return func() sim.Node {
+		votes := 0
+		return &server{
+			start: func(env sim.Env) {
+				env.After(999*time.Millisecond, func() { env.Send(others[0], Ask{2}) })
+				env.After(time.Second, func() {
+					env.Log("starts an election")
+					for _, other := range others {
+						env.Send(other, Ask{3})
+					}
+				})
+			},
+			receive: func(env sim.Env, from sim.NodeID, m sim.Message) {
+				if m.(Answer).Round < 3 || !m.(Answer).Yes {
+					return
+				}
+				if votes++; votes == 2 {
+					env.Role("leader of round 3")
+				}
+			},
+		}
+	}
+}
+
+func voter() sim.Node {
+	return &server{receive: func(env sim.Env, from sim.NodeID, m sim.Message) {
+		env.Send(from, Answer{env.ID() != 4, m.(Ask).Round})
+	}}
+}
+
+func TestRoleNamesAnswersEqualToTheDecisiveOne(t *testing.T) {
+	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+		w.AddNode("node 1", candidate(4, 2, 3))
+		for _, name := range []string{"node 2", "node 3", "the third"} {
+			w.AddNode(name, voter)
+		}
+		return scenarios.Setup{Span: 2 * time.Second}
+	})
+	expectLines(t, got,
+		"      1.002s    node 1 became leader of round 3 after Answer from nodes 2 and 3 ({Yes:true Round:3})",
+		"          2s    the run ends without a violation")
+}
+
+func TestPanicIsExplainedFromTheTimerThatLedToIt(t *testing.T) {
+	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+		w.AddNode("node 1", candidate(2))
+		w.AddNode("node 2", func() sim.Node {
+			return &server{receive: func(_ sim.Env, _ sim.NodeID, m sim.Message) {
+				if m.(Ask).Round == 3 {
+					panic("no such round")
+				}
+			}}
+		})
+		return scenarios.Setup{Span: 2 * time.Second}
+	})
+	for _, want := range []string{
+		"          1s    node 1 handles a timer: starts an election; sends Ask to node 2 ({Round:3})\n",
+		"      1.001s    node 2 receives Ask from node 1\n",
+		"      1.001s !! panic: ", "no such round",
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("no line %q in:\n%s", want, got)
+		}
+	}
+	if lines := strings.Count(got, "\n"); lines > 10 {
+		t.Errorf("%d lines:\n%s", lines, got)
+	}
+}
+
+func TestCrashesHaltsAndPauses(t *testing.T) {
+	plan := faults.Plan{
+		{For: 300 * time.Millisecond, Fault: faults.Point{Node: 3, Times: 5, Sends: "Ask", Then: "crash", Nodes: []sim.NodeID{1, 2}, Lasts: faults.Duration(time.Second)}},
+		{At: 100 * time.Millisecond, For: 100 * time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{2, 1}}},
+		{At: 500 * time.Millisecond, For: time.Second, Fault: faults.Pause{Node: 1}},
+		{At: 600 * time.Millisecond, For: time.Second, Fault: faults.Point{Node: 3, Times: 1, Sends: "Ask", Then: "crash", Nodes: []sim.NodeID{3}, Lasts: faults.Duration(50 * time.Millisecond)}},
+		{At: 700 * time.Millisecond, For: 100 * time.Millisecond, Fault: faults.Loss{Rate: 1}},
+		{At: 3 * time.Second, Fault: faults.Isolate{Node: 1}},
+	}
+	got := explained(t, plan, func(w *sim.World) scenarios.Setup {
+		boots := 0
+		for _, name := range []string{"node 1", "node 2"} {
+			w.AddNode(name, func() sim.Node { return &server{} })
+		}
+		w.AddNode("node 3", func() sim.Node {
+			return &server{start: func(env sim.Env) {
+				boots++
+				env.Log("starts for the %d. time", boots)
+				switch boots {
+				case 1:
+					env.After(time.Second, func() { env.Send(1, Ask{1}) })
+				case 2:
+					env.After(100*time.Millisecond, func() { env.Halt(errors.New("the disk is gone")) })
+				}
+			}}
+		})
+		w.At(2*time.Second, func() { w.Violate("test", "deadline", "it took too long") })
+		return scenarios.Setup{Span: 5 * time.Second}
+	})
+	expectLines(t, got,
+		"       100ms    nodes 1 and 2 crash",
+		"       200ms    node 2 restarts",
+		"       200ms    node 1 restarts",
+		"       500ms    node 1 is paused, until 1.5s",
+		"       700ms    drop 0.0001% of messages, until 800ms",
+		"          1s    node 3 crashes, as planned: crash node 3 for 50ms when node 3 sends its 1st Ask",
+		"       1.05s    node 3 restarts: starts for the 2. time",
+		"       1.15s    node 3 halts: the disk is gone",
+		"       1.65s    node 3 restarts: starts for the 3. time",
+		"          2s !! test: deadline: it took too long")
+}
+
+// A client reads from a server that has lost its write.
+func TestOperationsOfCounterexample(t *testing.T) {
+	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+		id := w.AddNode("server", func() sim.Node {
+			return &server{
+				start:   func(env sim.Env) { env.Role("primary of view 1") },
+				receive: func(env sim.Env, from sim.NodeID, m sim.Message) { env.Send(from, history.Output{}) },
+			}
+		})
+		silent := w.AddNode("silent", func() sim.Node { return &server{} })
+		w.Go("client 1", func(p *sim.Process) {
+			for _, in := range []history.Input{{F: history.Write, Value: "1"}, {}} {
+				op := p.Invoke(in)
+				_, _ = p.Call(silent, in, 10*time.Millisecond)
+				_, _ = p.Call(silent, in, 10*time.Millisecond)
+				answer, _ := p.Call(id, in, 10*time.Millisecond)
+				op.OK(answer)
+			}
+		})
+		register, _ := models.Find("register")
+		return scenarios.Setup{Span: time.Second,
+			Check: func() (checkers.Verdict, []checkers.Violation) {
+				result := checkers.Linearizable(t.Context(), w.History(), register, 0)
+				return result.Verdict, result.Violations()
+			}}
+	})
+	expectLines(t, got,
+		`          0s    server (1) became primary of view 1`,
+		`          0s    client 1 sends to silent (2) (2 times), then to server (1): write "1"`,
+		`        22ms    server (1), primary of view 1, answers client 1: write "1"`,
+		`        22ms    client 1 sends to silent (2) (2 times), then to server (1): read`,
+		`        44ms !! server (1), primary of view 1, answers client 1: read -> nothing`,
+		`        44ms !! linearizability: stale value: client 1 read nothing after its write of "1" had returned`)
+}
+
+// A check of one's own can have a counterexample too.
+func TestCounterexampleWithoutReasonIsExplainedByItsMessage(t *testing.T) {
+	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+		id := w.AddNode("server", func() sim.Node {
+			return &server{receive: func(env sim.Env, from sim.NodeID, _ sim.Message) { env.Send(from, 7) }}
+		})
+		for i := range 2 {
+			w.Go(fmt.Sprint("client ", i+1), func(p *sim.Process) {
+				p.Sleep(time.Duration(i) * time.Second)
+				op := p.Invoke("next")
+				answer, _ := p.Call(id, "next", time.Second)
+				op.OK(answer)
+			})
+		}
+		return scenarios.Setup{Span: 5 * time.Second, Check: func() (checkers.Verdict, []checkers.Violation) {
+			both := w.History().Operations()
+			return checkers.Violated, []checkers.Violation{{
+				Checker: "tickets", Message: "both got 7", Counterexample: &checkers.Counterexample{Operations: both, Unexplained: both[1]},
+			}}
+		}}
+	})
+	expectLines(t, got,
+		`          0s    client 1 sends string to server (1): next`,
+		`         2ms    server (1) answers client 1: next -> 7`,
+		`          1s    client 2 sends string to server (1): next`,
+		`      1.002s !! server (1) answers client 2: next -> 7`,
+		`      1.002s !! tickets: both got 7`)
+}
+
+func TestOperationWithoutAnswer(t *testing.T) {
+	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+		answers := []history.Output{{}, {Value: "1", Found: true}, {Value: "2", Found: true}}
+		id := w.AddNode("node 1", func() sim.Node {
+			return &server{receive: func(env sim.Env, from sim.NodeID, m sim.Message) {
+				env.Send(from, answers[0])
+				answers = answers[1:]
+			}}
+		})
+		w.Go("client 1", func(p *sim.Process) {
+			lost := p.Invoke(history.Input{F: history.Write, Value: "1"})
+			p.Sleep(time.Millisecond)
+			lost.Unknown()
+			for _, in := range []history.Input{{F: history.Write, Value: "2"}, {}, {}} {
+				op := p.Invoke(in)
+				answer, _ := p.Call(id, in, 10*time.Millisecond)
+				op.OK(answer)
+			}
+		})
+		register, _ := models.Find("register")
+		return scenarios.Setup{Span: time.Second,
+			Check: func() (checkers.Verdict, []checkers.Violation) {
+				result := checkers.Linearizable(t.Context(), w.History(), register, 0)
+				return result.Verdict, result.Violations()
+			}}
+	})
+	for _, want := range []string{
+		`          0s    client 1 invokes: write "1"`,
+		`         1ms    client 1 gives up on write "1": it may or may not take effect`,
+		`         7ms !! node 1 answers client 1: read -> "2"`,
+	} {
+		if !strings.Contains(got, want+"\n") {
+			t.Errorf("no line %q in:\n%s", want, got)
+		}
+	}
+}
+
+func TestRunWithoutTraceIsExplainedByItsViolation(t *testing.T) {
+	s := &scenarios.Scenario{ID: "made", Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+		w.At(time.Second, func() { w.Violate("test", "", "it took too long") })
+		return scenarios.Setup{}
+	}}
+	r, err := s.Run(t.Context(), scenarios.Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	expectLines(t, explain.Run(r).String(), "          1s !! test: at 1s: it took too long")
+}
+
+func TestExplanationsOfManyRunsAreShortAndInOrder(t *testing.T) {
+	raft, _ := builtin.Find("raft")
+	violated := 0
+	for seed := range uint64(60) {
+		mistake := raft.Mistakes[seed%uint64(len(raft.Mistakes))].ID
+		parameters := map[string]string{"faults": "chaos", "membership": "yes", "nodes": "9", "clients": "12", "bound": "10s"}
+		r, err := raft.Run(t.Context(), scenarios.Config{Seed: seed, Record: true, Mistake: mistake, Parameters: parameters})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.Verdict == checkers.Violated {
+			violated++
+		}
+		checkLines(t, explain.Run(r))
+	}
+	if violated < 4 {
+		t.Errorf("only %d of the runs are violated", violated)
+	}
+}
+
+// A broken lock server grants the lock to clients 1 and 3, and refuses client 2. The
+// explanation shows how both got it.
+func TestFailedAssertionOfClientNamesOtherClients(t *testing.T) {
+	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+		id := w.AddNode("node 1", func() sim.Node {
+			granted := []bool{true, false, true}
+			return &server{receive: func(env sim.Env, from sim.NodeID, _ sim.Message) {
+				env.Send(from, Answer{Yes: granted[0]})
+				granted = granted[1:]
+			}}
+		})
+		holders := 0
+		for i := range 3 {
+			w.Go(fmt.Sprint("client ", i+1), func(p *sim.Process) {
+				p.Sleep(time.Duration(i+1) * time.Second)
+				if answer, err := p.Call(id, Ask{}, time.Second); err == nil && answer.(Answer).Yes {
+					holders++
+					p.Never("two clients hold the lock", holders > 1)
+				}
+			})
+		}
+		return scenarios.Setup{Span: 5 * time.Second}
+	})
+	for _, want := range []string{
+		"     1.002s    client 1 receives Answer from node 1 ({Yes:true Round:0})\n",
+		"     2.002s    client 2 receives Answer from node 1 ({Yes:false Round:0})\n",
+		"     3.002s    client 3 receives Answer from node 1\n",
+		"     3.002s !! never: two clients hold the lock",
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("no line %q in:\n%s", want, got)
+		}
+	}
+}
+
+// Clients record their requests as operations. Client 1 asked first for the lock, and got it
+// last: client 2 has it, although its later messages say something else.
+func TestFailedAssertionOfClientNamesOperationsOfOtherClients(t *testing.T) {
+	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+		id := w.AddNode("node 1", func() sim.Node {
+			return &server{receive: func(env sim.Env, from sim.NodeID, m sim.Message) {
+				if m == "status" {
+					env.Send(from, "free")
+				} else if from.Node() == 2 {
+					env.After(time.Second, func() { env.Send(from, "granted") })
+				} else {
+					env.Send(from, "granted")
+				}
+			}}
+		})
+		holders := 0
+		for i := range 2 {
+			w.Go(fmt.Sprint("client ", i+1), func(p *sim.Process) {
+				p.Sleep(time.Duration(i) * 100 * time.Millisecond)
+				op := p.Invoke("lock")
+				answer, _ := p.Call(id, "lock", 2*time.Second)
+				op.OK(answer)
+				holders++
+				p.Never("two clients hold the lock", holders > 1)
+				_, _ = p.Call(id, "status", time.Second)
+			})
+		}
+		return scenarios.Setup{Span: 5 * time.Second}
+	})
+	if want := "       102ms    node 1 answers client 2: lock -> granted\n"; !strings.Contains(got, want) || strings.Contains(got, "free") {
+		t.Errorf("want the line %q, and no other message, in:\n%s", want, got)
+	}
+}
+
+func TestUnplannedFaults(t *testing.T) {
+	run := func(build func(w *sim.World)) []string {
+		s := &scenarios.Scenario{ID: "made", Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+			for _, name := range []string{"node 1", "node 2"} {
+				w.AddNode(name, func() sim.Node {
+					return &server{start: func(env sim.Env) { env.After(time.Second, func() { env.Send(3-env.ID(), Ask{}) }) }}
+				})
+			}
+			build(w)
+			w.At(4*time.Second, func() { w.Violate("test", "", "failed") })
+			return scenarios.Setup{Span: 5 * time.Second}
+		}}
+		plan := faults.Plan{{At: time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{2}}}}
+		r, err := s.Run(t.Context(), scenarios.Config{Record: true, Plan: plan})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return explain.UnplannedFaults(r)
+	}
+	if got := run(func(*sim.World) {}); len(got) > 0 {
+		t.Errorf("only planned faults: %q", got)
+	}
+	got := run(func(w *sim.World) {
+		faults.Inject(w, []sim.NodeID{1, 2}, faults.Plan{
+			{At: 500 * time.Millisecond, For: time.Second, Fault: faults.Isolate{Node: 1}},
+			{At: 3 * time.Second, For: 500 * time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}},
+		})
+	})
+	if len(got) != 2 || !strings.HasPrefix(got[0], "at 500ms, for 1s: ") || got[1] != "at 3s, for 500ms: node 1 is down" {
+		t.Errorf("faults injected by the scenario: %q", got)
+	}
+}

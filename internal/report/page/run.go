@@ -1,0 +1,162 @@
+package page
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/models"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+// A run is what the script of a page knows about a run. Page.js reads it.
+type run struct {
+	Title      string         `json:"title"`
+	Verdict    string         `json:"verdict"`
+	Violation  string         `json:"violation"`
+	About      string         `json:"about"` // the planted mistake, in words
+	Lanes      []lane         `json:"lanes"` // by ID, from 1
+	Texts      []string       `json:"texts"`
+	Events     [][]int64      `json:"events"` // at, kind, node, peer, cause, name, detail, effect; the texts are indexes
+	Story      []uint64       `json:"story"`  // IDs of the events that matter
+	Lines      []explain.Line `json:"lines"`
+	Spans      []span         `json:"spans"`
+	Operations []operation    `json:"operations"`
+	Statuses   [][]int64      `json:"statuses"` // event, node, text
+	Plan       []string       `json:"plan"`
+	Orders     string         `json:"orders"` // the page of the operations' orders, "" if there is none
+
+	indexes map[string]int64 // of Texts
+}
+
+type lane struct {
+	Name   string `json:"name"`
+	Client bool   `json:"client"`
+}
+
+// A span is a period in which a node had a role, was down or paused, or a fault lasted.
+type span struct {
+	Kind  string        `json:"kind"`
+	Node  sim.NodeID    `json:"node"`
+	Text  string        `json:"text"`
+	Began time.Duration `json:"began"`
+	Ended time.Duration `json:"ended"` // 0 if it lasted until the end
+}
+
+type operation struct {
+	Call   uint64 `json:"call"`   // ID of the event
+	Return uint64 `json:"return"` // 0 if there is none
+	Text   string `json:"text"`
+	Answer string `json:"answer"`
+	Wrong  bool   `json:"wrong"` // no order of the operations explains its answer
+}
+
+func newRun(s *scenarios.Scenario, r *scenarios.Result) *run {
+	p := &run{ // the script wants [] and not null
+		Verdict: string(r.Verdict), indexes: make(map[string]int64), Lanes: []lane{}, Texts: []string{}, Events: [][]int64{},
+		Spans: []span{}, Operations: []operation{}, Statuses: [][]int64{}, Plan: []string{},
+	}
+	p.Title = r.Scenario
+	if r.Config.Mistake != "" {
+		p.Title += " with mistake " + r.Config.Mistake
+	}
+	p.Title = fmt.Sprintf("%s, seed %d: %s", p.Title, r.Config.Seed, r.Verdict)
+	if m, ok := s.Mistake(r.Config.Mistake); ok && r.Config.Mistake != "" {
+		p.About = "Planted bug: " + m.Summary
+	}
+	var violations []string
+	for _, v := range r.Violations[:min(len(r.Violations), 2)] {
+		violations = append(violations, v.Checker+": "+v.Message)
+	}
+	p.Violation = strings.Join(violations, "\n")
+	for id := range sim.NodeID(len(r.World.Servers()) + len(r.World.Clients())) {
+		p.Lanes = append(p.Lanes, lane{r.World.Name(id + 1), r.World.Client(id+1) > 0})
+	}
+	trace := r.World.Trace()
+	for i := range trace.Events {
+		e := &trace.Events[i]
+		p.Events = append(p.Events, []int64{
+			int64(shownAt(trace.Events, i)), p.text(string(e.Kind)), int64(e.Node.Node()), int64(e.Peer.Node()), int64(e.Cause), p.text(e.Name), p.text(e.Detail), p.text(e.Effect),
+		})
+	}
+	for _, s := range trace.Statuses {
+		p.Statuses = append(p.Statuses, []int64{int64(s.Event), int64(s.Node), p.text(s.Text)})
+	}
+	p.addOperations(r)
+	p.Lines = explain.Run(r).Lines
+	for i, line := range p.Lines {
+		if line.Violation && line.Event > 0 {
+			p.Lines[i].At = shownAt(trace.Events, int(line.Event-1))
+		}
+	}
+	p.Story = p.story(trace.Events, r.Violations)
+	for _, e := range explain.Episodes(r) {
+		p.Spans = append(p.Spans, span{string(e.Kind), e.Node, e.Text, e.Began, e.Ended})
+	}
+	for _, e := range r.Plan {
+		p.Plan = append(p.Plan, e.String())
+	}
+	return p
+}
+
+// shownAt returns the time of an event. A violation can be found while a node still handles a message, so that some of what led to it has a
+// later time: it is shown when the node is done.
+func shownAt(events []sim.TraceEvent, i int) time.Duration {
+	at := events[i].At
+	if events[i].Kind == sim.ViolationEvent {
+		for _, e := range events[i+1:] {
+			if e.Cause != events[i].Cause {
+				break
+			}
+			at = max(at, e.At)
+		}
+	}
+	return at
+}
+
+// text returns the index of a text.
+func (p *run) text(s string) int64 {
+	i, ok := p.indexes[s]
+	if !ok {
+		i = int64(len(p.Texts))
+		p.indexes[s] = i
+		p.Texts = append(p.Texts, s)
+	}
+	return i
+}
+
+// addOperations adds the operations of the history. Calls and returns have the same order there as in the trace.
+func (p *run) addOperations(r *scenarios.Result) {
+	operations := r.World.History().Operations()
+	var wrong uint64 // the number of the call with the wrong answer
+	if len(r.Violations) > 0 && r.Violations[0].Counterexample != nil {
+		wrong = r.Violations[0].Counterexample.Unexplained.Invoked
+	}
+	var returned []int // indexes of operations
+	for i := range operations {
+		if operations[i].Returned != 0 {
+			returned = append(returned, i)
+		}
+	}
+	slices.SortFunc(returned, func(a, b int) int { return cmp.Compare(operations[a].Returned, operations[b].Returned) })
+	events := r.World.Trace().Events
+	for i := range events {
+		switch e := &events[i]; {
+		case e.Kind == sim.InvokeEvent && len(p.Operations) < len(operations):
+			op := &operations[len(p.Operations)]
+			p.Operations = append(p.Operations, operation{Call: e.ID, Text: fmt.Sprint(op.Input), Wrong: wrong != 0 && op.Invoked == wrong})
+		case e.Kind == sim.ReturnEvent && len(returned) > 0 && returned[0] < len(p.Operations):
+			op, to := &operations[returned[0]], &p.Operations[returned[0]]
+			returned = returned[1:]
+			to.Return, to.Answer = e.ID, op.Outcome.String()
+			if op.Outcome == history.OK {
+				to.Answer = models.Describe(op.Input, op.Output)
+			}
+		}
+	}
+}

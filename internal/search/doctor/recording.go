@@ -1,0 +1,76 @@
+package doctor
+
+import (
+	"context"
+	"fmt"
+	"hash/fnv"
+	"regexp"
+
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+// A recording is a run of a seed with its trace.
+type recording struct {
+	hash    sim.Hash // of the whole trace and the verdict
+	runHash sim.Hash // the run's own hash, the same without recording
+	events  []sim.TraceEvent
+	verdict string
+}
+
+func record(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (*recording, error) {
+	config.Record, config.Calls = true, true
+	result, err := explore.Run(ctx, s, config)
+	if err != nil {
+		return nil, err
+	}
+	return newRecording(result), nil
+}
+
+func newRecording(result *scenarios.Result) *recording {
+	r := &recording{runHash: result.Hash, events: result.World.Trace().Events, verdict: fmt.Sprint(result.Verdict)}
+	if result.World.Points() != nil {
+		r.maskAddresses()
+	}
+	for _, v := range result.Violations {
+		r.verdict += fmt.Sprintf("\n%s: %s", v.Checker, v.Message)
+	}
+	r.hash = r.digest()
+	return r
+}
+
+// heapAddress is an address of the heap of a program on a machine, as logs show it.
+var heapAddress = regexp.MustCompile(`0xcc[0-9a-f]{8,}`)
+
+// maskAddresses removes addresses from what programs on machines have logged. They differ in each run, and no
+// program behaves differently because of them.
+func (r *recording) maskAddresses() {
+	for i := range r.events {
+		if e := &r.events[i]; e.Kind == sim.NoteEvent {
+			e.Detail = heapAddress.ReplaceAllString(e.Detail, "0xcc...")
+		}
+	}
+}
+
+func (r *recording) digest() sim.Hash {
+	h := fnv.New64a()
+	fmt.Fprintln(h, r.runHash, r.verdict)
+	for i := range r.events {
+		e := &r.events[i]
+		fmt.Fprintln(h, e.Cause, int64(e.At), e.Kind, uint64(e.Node), uint64(e.Peer), e.Name, e.Detail)
+	}
+	return sim.Hash(h.Sum64())
+}
+
+// Hash runs a scenario once and returns a hash of its whole trace and its
+// verdict. Unlike [sim.World.Hash] it includes the contents of messages. Equal
+// runs have equal hashes in every process.
+func Hash(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (sim.Hash, error) {
+	config.Record, config.Calls = true, true
+	result, err := s.Run(ctx, config) // not explore.Run, whose timers need the real clock
+	if err != nil {
+		return 0, err
+	}
+	return newRecording(result).hash, nil
+}

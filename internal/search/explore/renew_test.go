@@ -1,0 +1,216 @@
+package explore_test
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/builtin"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+func renew(t *testing.T, r *explore.Repro, s *scenarios.Scenario) *explore.Replay {
+	t.Helper()
+	replay, err := r.Renew(t.Context(), explore.Renew{Scenario: s})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return replay
+}
+
+// Every repro file of a planted mistake that an earlier commit has written shows its violation today.
+func TestReleasedReprosShowTheirViolations(t *testing.T) {
+	for commit, want := range map[string]struct{ files, translated int }{"bfadf2d": {51, 11}, "ebdbc4f": {103, 0}} {
+		paths, err := filepath.Glob("../../../testdata/released/" + commit + "/repros/*.repro.json")
+		if err != nil || len(paths) != want.files {
+			t.Fatalf("%s: %d files, want %d; %v", commit, len(paths), want.files, err)
+		}
+		same, translated, hunted := 0, 0, 0
+		for _, path := range paths {
+			repro := readRepro(t, path)
+			scenario, err := builtin.Find(repro.Scenario)
+			if err != nil {
+				t.Fatal(err)
+			}
+			switch replay := renew(t, repro, scenario); {
+			case !replay.SameViolation || replay.Result.Verdict != checkers.Violated:
+				t.Errorf("%s: %s", path, replay.Conclusion())
+			case replay.Nearby > 0:
+				hunted++
+			case replay.Renewal != "":
+				translated++
+			default:
+				same++
+			}
+		}
+		t.Logf("%s: %d as saved, %d translated, %d by a hunt near the plan", commit, same, translated, hunted)
+		if translated < want.translated {
+			t.Errorf("%s: translation renews %d files, want %d", commit, translated, want.translated)
+		}
+	}
+}
+
+// Removing a planted mistake is a real fix. No file may call it unknown.
+func TestRealFixesAreFixed(t *testing.T) {
+	paths, err := filepath.Glob(mistakesDir + "/*.repro.json")
+	if err != nil || len(paths) == 0 {
+		t.Fatalf("%d files, %v", len(paths), err)
+	}
+	for _, path := range paths {
+		repro := readRepro(t, path)
+		repro.Mistake = ""
+		scenario, err := builtin.Find(repro.Scenario)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if replay, err := repro.Replay(t.Context(), scenario, false); err != nil || !replay.Fixed() {
+			t.Errorf("%s: %v, %+v", path, err, replay)
+		}
+	}
+}
+
+// A ledger is a server that loses its balance if it crashes at a point, once a client has asked it to move money.
+type ledger struct {
+	point, purpose  string
+	declared, fixed bool
+}
+
+func (l ledger) scenario() *scenarios.Scenario {
+	return scenarios.New("ledger", func(w *sim.World) scenarios.Setup {
+		moving := false
+		w.Serve("server", func(p *sim.Process) {
+			p.Always("no move is half done", l.fixed || !moving)
+			p.Sleep(time.Millisecond)
+			moving = p.Rand(l.purpose).N(4) == 1
+			p.Point(l.point)
+			moving = false
+			p.Sleep(sim.MaxTime)
+		})
+		setup := scenarios.Setup{Faults: "calm", Span: 10 * time.Millisecond}
+		if l.declared {
+			setup.Points = []string{l.point}
+		}
+		return setup
+	})
+}
+
+func TestSavedFailureIsReproducedRenewedFixedOrUnknown(t *testing.T) {
+	crash := faults.Point{Node: 1, Times: 1, Passes: "half", Then: "crash", Nodes: []sim.NodeID{1}, Lasts: 1000}
+	saved, err := explore.Run(t.Context(), ledger{point: "half", purpose: "move"}.scenario(), scenarios.Config{
+		Plan: faults.Plan{{Fault: crash}}, Choices: choice.Mode{Benign: true},
+		Overrides: []choice.Override{{Key: choice.Key{Domain: "rand", Subject: "server move"}, Value: 1}},
+	})
+	if err != nil || saved.Verdict != checkers.Violated {
+		t.Fatalf("%v, %+v", err, saved)
+	}
+	for name, c := range map[string]struct {
+		now  ledger
+		want string
+	}{
+		"unchanged":              {ledger{"half", "move", false, false}, "violated"},
+		"point renamed":          {ledger{"middle", "move", false, false}, "violated run "},
+		"declared point renamed": {ledger{"middle", "move", true, false}, "violated run "},
+		"choice renamed":         {ledger{"half", "transfer", false, false}, "violated run "},
+		"fixed":                  {ledger{"half", "move", false, true}, "holds fixed: "},
+		"fixed, point renamed": {ledger{"middle", "move", false, true},
+			`not injected: from 0s on: crash node 1 for 1µs when node 1 reaches "half"`},
+		"fixed, declared, renamed": {ledger{"middle", "move", true, true}, `unknown name "half": want one of middle`},
+		"fixed, choice renamed":    {ledger{"half", "transfer", false, true}, "not used: rand, server move, #0"},
+	} {
+		replay := renew(t, explore.NewRepro(saved), c.now.scenario())
+		got := string(replay.Result.Verdict) + " " + replay.Renewal
+		if replay.Result.Verdict != checkers.Violated {
+			got += replay.Conclusion()
+		}
+		unknown := c.now.fixed && name != "fixed"
+		if !strings.Contains(got, c.want) || unknown != (replay.Result.Verdict == checkers.Unknown) {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestPlantedMistakeThatNoLongerShowsIsNotFixed(t *testing.T) {
+	repro := readRepro(t, mistakesDir+"/raft.staleLeaderRead.repro.json")
+	repro.Plan, repro.Overrides = nil, nil
+	if replay, err := repro.Replay(t.Context(), builtin.Raft(), false); err != nil ||
+		replay.Result.Verdict != checkers.Unknown {
+		t.Errorf("%v, %+v", err, replay)
+	}
+}
+
+func TestOldNamesOfPointsAreTranslated(t *testing.T) {
+	for id, old := range map[string]string{
+		"paxos": "value chosen, before anybody is told", "primarybackup": "view decided, before anybody is told",
+	} {
+		scenario, err := builtin.Find(id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		point := faults.Point{Node: 1, Times: 1, Passes: old, Then: "pause", Nodes: []sim.NodeID{1}, Lasts: 1000}
+		plan := faults.Plan{{Fault: point}}
+		if _, err := explore.Run(t.Context(), scenario, scenarios.Config{Plan: plan}); err == nil {
+			t.Errorf("%s still has the point %q", id, old)
+		}
+		plan, _ = explore.TranslatePlan(id, plan)
+		if _, err := explore.Run(t.Context(), scenario, scenarios.Config{Plan: plan}); err != nil {
+			t.Errorf("%s: %v", id, err)
+		}
+	}
+}
+
+// The trace hash does not cover the contents of messages or of variables, so it can't show that a choice still applies.
+func TestLostChoiceCountsAlsoIfTheTraceIsTheSame(t *testing.T) {
+	guess := func(purpose string) *scenarios.Scenario {
+		return scenarios.New("guess", func(w *sim.World) scenarios.Setup {
+			drawn := uint64(0)
+			w.Go("client", func(p *sim.Process) { drawn = p.Rand(purpose).N(2) })
+			return scenarios.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
+				return checkers.VerdictOf(make([]checkers.Violation, drawn))
+			}}
+		})
+	}
+	saved, err := explore.Run(t.Context(), guess("old"), scenarios.Config{
+		Choices:   choice.Mode{Benign: true},
+		Overrides: []choice.Override{{Key: choice.Key{Domain: "rand", Subject: "client old"}, Value: 1}},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if replay, err := explore.NewRepro(saved).Replay(t.Context(), guess("new"), false); err != nil ||
+		!replay.SameTrace || !replay.Stale {
+		t.Errorf("%v, %+v", err, replay)
+	}
+}
+
+func TestFailureThatHasMovedInTimeIsNotFixed(t *testing.T) {
+	late := func(by time.Duration) *scenarios.Scenario {
+		return scenarios.New("late", func(w *sim.World) scenarios.Setup {
+			busy := false
+			w.Serve("server", func(p *sim.Process) {
+				p.Always("it was not busy", !busy)
+				p.Sleep(90*time.Millisecond + by)
+				busy = true
+				p.Sleep(20 * time.Millisecond)
+				busy = false
+				p.Sleep(sim.MaxTime)
+			})
+			return scenarios.Setup{Span: time.Second}
+		})
+	}
+	crash := faults.Entry{At: 100 * time.Millisecond, For: time.Millisecond,
+		Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
+	saved, err := explore.Run(t.Context(), late(0),
+		scenarios.Config{Plan: faults.Plan{crash}, Choices: choice.Mode{Benign: true}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if replay := renew(t, explore.NewRepro(saved), late(15*time.Millisecond)); replay.Renewal == "" {
+		t.Errorf("not renewed: %s", replay.Conclusion())
+	}
+}

@@ -1,0 +1,23 @@
+package explore_test
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/choice"
+)
+
+func TestReportNamesFaultsThatWereNeverInjected(t *testing.T) {
+	crash := map[string]string{"faults": "crash"}
+	benign := run(t, explore.Hunt{Scenario: coin(nil), Seeds: 1, Config: scenarios.Config{Choices: choice.Mode{Benign: true}, Parameters: crash}})
+	if diff := cmp.Diff([]string{"crash", "crashloop", "pause", "powerloss", "slow"}, benign.NeverInjected(1)); diff != "" {
+		t.Errorf("benign run (-want +got):\n%s", diff)
+	}
+	many := run(t, explore.Hunt{Scenario: coin(nil), Seeds: 100, KeepGoing: true, Config: scenarios.Config{Parameters: crash}})
+	if never := many.NeverInjected(1); len(never) > 0 {
+		t.Errorf("never injected in 100 runs: %v", never)
+	}
+}

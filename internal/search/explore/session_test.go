@@ -1,0 +1,252 @@
+package explore_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+)
+
+// runSession opens the session in dir and runs the hunt with the scenario coin.
+func runSession(t *testing.T, dir string, h explore.Hunt, ctx context.Context) (*explore.Report, error) {
+	t.Helper()
+	h.Scenario = coin(nil)
+	session, err := explore.OpenSession(dir, &h)
+	if err != nil {
+		return nil, err
+	}
+	return session.Run(ctx, h)
+}
+
+// normalized returns the failures without what may differ between a single hunt
+// and a resumed one.
+func normalized(r *explore.Report) []explore.Failure {
+	for i := range r.Failures {
+		r.Failures[i].Parameters = nil           // nil or empty
+		r.Failures[i].Violations[0].Message = "" // kept for the first failures of each hunt only
+	}
+	return r.Failures
+}
+
+func TestInterruptedSessionFindsWhatASingleHuntFinds(t *testing.T) {
+	whole, err := explore.Hunt{Scenario: coin(nil), From: 7, Seeds: 20_000, KeepGoing: true}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(whole.Failures) < 4 {
+		t.Fatalf("only %d runs failed, want at least 4 for this test", len(whole.Failures))
+	}
+	dir := t.TempDir()
+	ctx, cancel := context.WithCancel(t.Context())
+	interrupted, err := runSession(t, dir, explore.Hunt{From: 7, Seeds: 20_000, Progress: func(r *explore.Report) {
+		if r.Runs == 300 {
+			cancel() // Ctrl-C
+		}
+	}}, ctx)
+	if err != nil || interrupted.Runs < 300 || interrupted.Runs > 19_000 {
+		t.Fatalf("canceled after 300 runs: %v, %+v", err, interrupted)
+	}
+	// The machine crashes after it has written a failure and part of the next line.
+	file, err := os.OpenFile(filepath.Join(dir, "results.jsonl"), os.O_APPEND|os.O_WRONLY, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := file.WriteString(`{"failure":{"seed":19999,"afterRuns":19993,"violations":[{"checker":"coin"}],"traceHash":"0000000000000001"}}` + "\n" + `{"ru`); err != nil {
+		t.Fatal(err)
+	}
+	file.Close()
+	rest, err := runSession(t, dir, explore.Hunt{From: 7, Seeds: 20_000}, t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if rest.Earlier+rest.Runs != 20_000 || rest.Earlier != interrupted.Runs {
+		t.Errorf("%d runs and then %d, want 20000 in total", rest.Earlier, rest.Runs)
+	}
+	if diff := cmp.Diff(normalized(whole), normalized(rest)); diff != "" {
+		t.Errorf("(-single hunt +resumed):\n%s", diff)
+	}
+	again, err := runSession(t, dir, explore.Hunt{From: 7, Seeds: 20_000}, t.Context())
+	if err != nil || again.Runs != 0 {
+		t.Fatalf("all runs were done: error %v, %d more runs", err, again.Runs)
+	}
+	if diff := cmp.Diff(normalized(whole), normalized(again)); diff != "" {
+		t.Errorf("opened again (-single hunt +session):\n%s", diff)
+	}
+}
+
+func TestSessionRefusesADifferentHunt(t *testing.T) {
+	dir := t.TempDir()
+	if _, err := runSession(t, dir, explore.Hunt{Seeds: 10}, t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	for want, h := range map[string]explore.Hunt{
+		"mistake is none in the file, and coin.spin now": {Seeds: 10, Config: scenarios.Config{Mistake: "coin.spin"}},
+		"from is 0 in the file, and 5 now":               {Seeds: 10, From: 5},
+		"with strategy guided cannot be resumed":         {Seeds: 10, Strategy: "guided"},
+	} {
+		if _, err := runSession(t, dir, h, t.Context()); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("the error is %v, want %q", err, want)
+		}
+	}
+	if r, err := runSession(t, dir, explore.Hunt{Seeds: 25}, t.Context()); err != nil || r.Runs != 15 {
+		t.Errorf("with more seeds: %v, %+v", err, r)
+	}
+}
+
+func TestSessionErrorsNameTheFileAndLine(t *testing.T) {
+	const hunt = `{"seedbed-hunt":1,"scenario":"coin","from":0}`
+	for name, test := range map[string]struct{ hunt, results, want string }{
+		"no JSON":                   {hunt, "{\"runs\":3}\nnonsense\n", "results.jsonl: line 2: "},
+		"nothing known":             {hunt, "{}\n", "results.jsonl: line 1: want a \"failure\""},
+		"failure of words":          {hunt, `{"failure":"no"}` + "\n", "results.jsonl: line 1: "},
+		"another hunt.json":         {`{"name":"x"}`, "", "hunt.json: line 1: "},
+		"a newer version":           {`{"seedbed-hunt":3,"scenario":7,"more":0}`, "", "version 3 is too new"},
+		"another program's results": {"", "12 of 30", "hunt.json does not: choose another directory"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			for file, text := range map[string]string{"hunt.json": test.hunt, "results.jsonl": test.results} {
+				if text == "" {
+					continue
+				}
+				path := filepath.Join(dir, file)
+				if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+					t.Fatal(err)
+				}
+				defer func() {
+					if left, err := os.ReadFile(path); err != nil || string(left) != text {
+						t.Errorf("%s has changed to %q, %v", file, left, err)
+					}
+				}()
+			}
+			if _, err := runSession(t, dir, explore.Hunt{Seeds: 10}, t.Context()); err == nil || !strings.Contains(err.Error(), test.want) {
+				t.Errorf("the error is %v, want %q", err, test.want)
+			}
+		})
+	}
+}
+
+// A full disk that has ended a hunt may still be full when it is opened again.
+func TestOpeningASessionWritesNothing(t *testing.T) {
+	dir := t.TempDir()
+	h := explore.Hunt{Scenario: coin(nil), Seeds: 10}
+	if _, err := runSession(t, dir, h, t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join(dir, "results.jsonl")
+	complete, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, incomplete := range []string{"", `{"unkn`, `{"unknown":10}` + "\n", `{"unknown":10}` + "\n" + `{"runs"`} {
+		if err := os.WriteFile(path, append(slices.Clip(complete), incomplete...), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		session, err := explore.OpenSession(dir, &h)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := session.Close(); err != nil {
+			t.Fatal(err)
+		}
+		if left, err := os.ReadFile(path); err != nil || !slices.Equal(left, complete) || session.Runs != 10 || len(session.Unknown) > 0 {
+			t.Errorf("after %q: %d runs, unknown %v, file %q, %v; want %q", incomplete, session.Runs, session.Unknown, left, err, complete)
+		}
+	}
+}
+
+func TestSessionDirectoryIsLocked(t *testing.T) {
+	dir := t.TempDir()
+	h := explore.Hunt{Scenario: coin(nil), Seeds: 1}
+	first, err := explore.OpenSession(dir, &h)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := explore.OpenSession(dir, &h); err == nil || !strings.Contains(err.Error(), "in use by another hunt") {
+		t.Errorf("the second session: error %v, want in use by another hunt", err)
+	}
+	if err := first.Close(); err != nil {
+		t.Fatal(err)
+	}
+	again, err := explore.OpenSession(dir, &h)
+	if err != nil {
+		t.Fatalf("after the first session was closed: %v", err)
+	}
+	again.Close()
+}
+
+func TestResumedHuntRemembersWhatItHasIgnored(t *testing.T) {
+	dir := t.TempDir()
+	hunt := func(ignore string, seeds uint64) (*explore.Report, error) {
+		h := explore.Hunt{Seeds: seeds}
+		if ignore != "" {
+			h.Ignore = regexp.MustCompile(ignore)
+		}
+		return runSession(t, dir, h, t.Context())
+	}
+	if _, err := hunt("other", 1); err != nil {
+		t.Fatal(err)
+	}
+	first, err := hunt("heads", 1000) // nothing was ignored so far, so the pattern can change
+	if err != nil || first.Ignored == 0 {
+		t.Fatalf("%v, %+v", err, first)
+	}
+	for _, ignore := range []string{"", "other"} {
+		if _, err := hunt(ignore, 1000); err == nil || !strings.Contains(err.Error(), `--ignore "heads" has hidden`) {
+			t.Errorf("pattern %q: the error is %v", ignore, err)
+		}
+	}
+	if again, err := hunt("heads|other", 1000); err != nil || again.IgnoredRuns() != first.Ignored {
+		t.Errorf("with a longer pattern: %v, %+v", err, again)
+	}
+}
+
+func TestRunsOfAnotherProgramDoNotHold(t *testing.T) {
+	dir := t.TempDir()
+	if _, err := runSession(t, dir, explore.Hunt{Seeds: 5}, t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join(dir, "results.jsonl")
+	text, err := os.ReadFile(path)
+	if err == nil {
+		err = os.WriteFile(path, []byte(strings.ReplaceAll(string(text), `"program":"`, `"program":"other`)), 0o644)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := runSession(t, dir, explore.Hunt{Seeds: 8}, t.Context())
+	if err != nil || !strings.Contains(r.Reason(), "another build of this program made 5 of the 8 runs") {
+		t.Errorf("%v, %+v", err, r)
+	}
+}
+
+// Version 1 does not say that its hunt has ignored failures.
+func TestRunsOfVersion1DoNotHoldUnseen(t *testing.T) {
+	for runs, want := range map[uint64]checkers.Verdict{1: checkers.Holds, 1000: checkers.Violated,
+		1001: checkers.Unknown} {
+		dir := t.TempDir()
+		err := errors.Join(
+			os.WriteFile(filepath.Join(dir, "hunt.json"), []byte(`{"seedbed-hunt":1,"scenario":"coin","from":0}`),
+				0o644),
+			os.WriteFile(filepath.Join(dir, "results.jsonl"), fmt.Appendf(nil, "{\"runs\":%d}\n", runs), 0o644))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for range 2 {
+			if r, err := runSession(t, dir, explore.Hunt{Seeds: runs}, t.Context()); err != nil || r.Verdict() != want {
+				t.Errorf("%d runs: %v, %+v; want %s", runs, err, r, want)
+			}
+		}
+	}
+}
