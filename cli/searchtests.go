@@ -26,7 +26,7 @@ const searchTests = "search-tests"
 
 // showProgress is an environment variable for this command. Go test passes on only what it
 // prints, so it shows its progress directly on the terminal.
-const showProgress = "SEEDBED_PROGRESS"
+const showProgress = "SEEDBED_INTERNAL_PROGRESS"
 
 func (a *app) searchTestsCommand() *cobra.Command {
 	return &cobra.Command{Use: searchTests, Hidden: true, DisableFlagParsing: true, RunE: a.testPackage}

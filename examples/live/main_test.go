@@ -20,7 +20,7 @@ import (
 )
 
 // The test binary is also the server: the test starts it with this variable.
-const serve = "SEEDBED_TEST_SERVE"
+const serve = "LIVE_TEST_SERVE"
 
 func TestMain(m *testing.M) {
 	if os.Getenv(serve) != "" {

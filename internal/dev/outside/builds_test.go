@@ -40,7 +40,7 @@ func TestSecondBuild(t *testing.T) {
 		"from elsewhere":     {"dir=$PWD; cd /; go -C $dir test -run Fails .", 1, fails},
 		"exec":               {"go test -exec 'timeout 1h' -run Fails", 1, fails},
 		"changed process":    {"go test -run ChangesItsProcess", 1, fails},
-		"inherited variable": {"SEEDBED_RESTARTED=yes go test -run Fails", 1, fails},
+		"inherited variable": {"SEEDBED_INTERNAL_RESTARTED=yes go test -run Fails", 1, fails},
 		"changed directory": {`mkdir away
 			echo 'package away; import "os"; func init() { os.Chdir("..") }' >away/away.go
 			echo 'package main; import ("os"; "testing"; _ "example.com/p/away")

@@ -19,7 +19,7 @@ import (
 
 // ServedVariable names the variable of the environment that tells a process to call [Serve]. Its value is the
 // process ID of the hunt, a space, and what [Served] returns.
-const ServedVariable = "SEEDBED_SERVE"
+const ServedVariable = "SEEDBED_INTERNAL_SERVE"
 
 // parentProcess is read early, since it changes if the hunt ends.
 var parentProcess = os.Getppid()

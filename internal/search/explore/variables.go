@@ -16,10 +16,8 @@ var userVariables = []string{
 	"SCHEDULE",
 }
 
-// ownVariables are those that Seedbed sets for its own processes.
-var ownVariables = []string{
-	"SERVE", "RESTARTED", "PROGRESS", "DIRECTORY", "ALL", "BUBBLE", "EVENTS", "PAUSES", "SYMBOLS", "TEST_SERVE",
-}
+// internalPrefix follows variablePrefix in the variables that Seedbed sets for its own processes.
+const internalPrefix = "INTERNAL_"
 
 // CheckVariables looks for variables that begin like Seedbed's and are none. One that is nearly the name of a variable
 // is an error. Others only get a note, since they may be the user's own, such as SEEDBED_VERSION in a CI script.
@@ -27,7 +25,7 @@ func CheckVariables(environment []string) (notes []string, err error) {
 	for _, setting := range environment {
 		name, value, _ := strings.Cut(setting, "=")
 		rest, prefixed := strings.CutPrefix(strings.ToUpper(name), variablePrefix)
-		known := slices.Contains(userVariables, rest) || slices.Contains(ownVariables, rest)
+		known := slices.Contains(userVariables, rest) || strings.HasPrefix(rest, internalPrefix)
 		if value == "" || known && strings.HasPrefix(name, variablePrefix+rest) {
 			continue
 		}

@@ -12,7 +12,7 @@ import (
 
 func TestMisspelledVariables(t *testing.T) {
 	for setting, want := range map[string]string{
-		"SEEDBED_SEEDS=5": "", "SEEDBED_SERVE=1 x": "", "HOME=/": "", "SEEDBED_SEEEDS=": "", "SEED=1": "",
+		"SEEDBED_SEEDS=5": "", "SEEDBED_INTERNAL_SERVE=1 x": "", "HOME=/": "", "SEEDBED_SEEEDS=": "", "SEED=1": "",
 		"SEEDBED_SEEEDS=5": "SEEDBED_SEEDS?", "SEEDBED_FORM=5": "SEEDBED_FROM?",
 		"SEEDBED_STRATEGIE=pct": "SEEDBED_STRATEGY?",
 		"seedbed_seed=1":        "SEEDBED_SEED?", "SEEBED_FOR=1m": "SEEDBED_FOR?", "SEEDBED_IGNROE=x": "SEEDBED_IGNORE?",
@@ -41,8 +41,9 @@ func TestEveryVariableOfTheCodeIsKnown(t *testing.T) {
 		}
 		text, err := os.ReadFile(path)
 		for _, match := range used.FindAllSubmatch(text, -1) {
-			if found++; !slices.Contains(slices.Concat(userVariables, ownVariables), string(match[1])) {
-				t.Errorf("%s has SEEDBED_%s: add it to variables.go", path, match[1])
+			name := string(match[1])
+			if found++; !slices.Contains(userVariables, name) && !strings.HasPrefix(name, internalPrefix) {
+				t.Errorf("%s has SEEDBED_%s: add it to variables.go, or call it SEEDBED_INTERNAL_%[2]s", path, name)
 			}
 		}
 		return err

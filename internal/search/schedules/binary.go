@@ -77,13 +77,13 @@ func (b *Binary) run(ctx context.Context, r run) (*result, error) {
 	}
 	cmd := b.command(limited, "-test.run="+b.only(names), "-test.count="+strconv.Itoa(r.count), verbose,
 		"-test.failfast", "-test.parallel=1", "-test.timeout="+r.limit.String())
-	cmd.Env = append(os.Environ(), "SEEDBED_SEED="+strconv.FormatUint(r.seed, 10), "SEEDBED_EVENTS="+file.Name(), "SEEDBED_BUBBLE="+strings.Join(inBubble, " "), "SEEDBED_SCHEDULE=",
+	cmd.Env = append(os.Environ(), "SEEDBED_SEED="+strconv.FormatUint(r.seed, 10), "SEEDBED_INTERNAL_EVENTS="+file.Name(), "SEEDBED_INTERNAL_BUBBLE="+strings.Join(inBubble, " "), "SEEDBED_SCHEDULE=",
 		"GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" atexit_sleep_ms=0"), bubbleTimers())
 	if r.all {
-		cmd.Env = append(cmd.Env, "SEEDBED_ALL=yes")
+		cmd.Env = append(cmd.Env, "SEEDBED_INTERNAL_ALL=yes")
 	}
 	if r.pauses {
-		cmd.Env = append(cmd.Env, "SEEDBED_PAUSES=yes")
+		cmd.Env = append(cmd.Env, "SEEDBED_INTERNAL_PAUSES=yes")
 	}
 	if r.schedule != nil {
 		path, err := r.schedule.writeTemporary()
@@ -192,7 +192,7 @@ func (b *Binary) symbols(ctx context.Context, pcs []uint64) (map[uint64][]Frame,
 		fmt.Fprintf(&text, "%d ", pc)
 	}
 	cmd := exec.CommandContext(ctx, b.Path)
-	cmd.Env = append(os.Environ(), "SEEDBED_SYMBOLS="+text.String())
+	cmd.Env = append(os.Environ(), "SEEDBED_INTERNAL_SYMBOLS="+text.String())
 	output, err := cmd.Output()
 	if err != nil {
 		return nil, fmt.Errorf("%s does not print symbols: %w", b.Path, err)

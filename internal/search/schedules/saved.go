@@ -17,7 +17,7 @@ import (
 
 // DirectoryVariable is the environment variable that names a directory in which a test binary notes
 // what has become of its saved schedules.
-const DirectoryVariable = "SEEDBED_DIRECTORY"
+const DirectoryVariable = "SEEDBED_INTERNAL_DIRECTORY"
 
 // Saved are the saved schedules of the package in the current directory. The test binary repeats them.
 type Saved struct {
