@@ -11,10 +11,10 @@ import (
 	"seedbed.example/scenarios/builtin"
 )
 
-// TestLessons runs the commands in docs/lessons.md: hunts for mistakes find them, and
+// TestLessons runs the commands in docs/course/lessons.md: hunts for mistakes find them, and
 // all other commands find no violation.
 func TestLessons(t *testing.T) {
-	text, err := os.ReadFile("../docs/lessons.md")
+	text, err := os.ReadFile("../docs/course/lessons.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -108,25 +108,27 @@ func run(ctx context.Context, tables []string, write bool, starts, count, proces
 	return nil
 }
 
+var measurements = filepath.Join("docs", "measurements")
+
 // fileOf returns the file that contains a table.
 func fileOf(name string) string {
 	switch name {
 	case "growth":
-		return filepath.Join("docs", "speed.md")
+		return filepath.Join(measurements, "speed.md")
 	case "mistakes":
-		return filepath.Join("docs", "zoo.md")
-	case "strategies":
-		return filepath.Join("docs", "strategies.md")
+		return filepath.Join(measurements, "zoo.md")
+	case "protocols":
+		return filepath.Join("docs", "course", "protocols.md")
 	case "shrinks", "survival":
-		return filepath.Join("docs", "shrinking.md")
+		return filepath.Join(measurements, "shrinking.md")
 	case "repeatability", "schedules", "bubblecosts":
-		return filepath.Join("docs", "bubbles.md")
+		return filepath.Join(measurements, "bubbles.md")
 	case "bugs":
 		return filepath.Join(findings, "known-bugs.md")
 	case "systems":
 		return filepath.Join(findings, "README.md")
 	default:
-		return filepath.Join("docs", name+".md")
+		return filepath.Join(measurements, name+".md")
 	}
 }
 

@@ -20,7 +20,7 @@ import (
 // shrinks shrinks one failing run of each planted mistake per start and makes
 // the table of their sizes.
 func shrinks(ctx context.Context, starts int, match string) (string, error) {
-	rows := table{{"mistake", "faults: before", "after", "operations: before", "after", "choices: after", "faults and operations: by hand", "after / by hand", "runs", "seconds, median", "minimal"}}
+	rows := table{{"mistake", "faults: before", "after", "operations: before", "after", "choices: after", "faults and operations: scripted", "after / scripted", "runs", "seconds, median", "minimal"}}
 	err := eachMistake(match, func(scenario *scenarios.Scenario, m mistake.Mistake) error {
 		var all []*explore.Shrunk
 		var seconds []float64
@@ -40,14 +40,14 @@ func shrinks(ctx context.Context, starts int, match string) (string, error) {
 				minimal++
 			}
 		}
-		byHand, err := handWrittenSize(ctx, scenario, m.ID)
+		script, err := scriptedSize(ctx, scenario, m.ID)
 		if err != nil {
 			return err
 		}
-		manual, ratio := "", ""
-		if byHand > 0 {
+		size, ratio := "", ""
+		if script > 0 {
 			sizes := collect(all, func(s *explore.Shrunk) int { return s.After.Faults + s.After.Operations })
-			manual, ratio = fmt.Sprint(byHand), fmt.Sprintf("%.2f", stats.Median(sizes)/float64(byHand))
+			size, ratio = fmt.Sprint(script), fmt.Sprintf("%.2f", stats.Median(sizes)/float64(script))
 		}
 		row := []string{
 			"`" + m.ID + "`",
@@ -56,7 +56,7 @@ func shrinks(ctx context.Context, starts int, match string) (string, error) {
 			medianAndRange(all, func(s *explore.Shrunk) int { return s.Before.Operations }),
 			medianAndRange(all, func(s *explore.Shrunk) int { return s.After.Operations }),
 			medianAndRange(all, func(s *explore.Shrunk) int { return s.After.Choices }),
-			manual, ratio,
+			size, ratio,
 			medianAndRange(all, func(s *explore.Shrunk) int { return s.Runs }),
 			fmt.Sprintf("%.1f", stats.Median(seconds)), fmt.Sprintf("%d of %d", minimal, starts),
 		}
@@ -81,13 +81,13 @@ func medianAndRange[T any](all []T, value func(T) int) string {
 	return fmt.Sprintf("%g (%g to %g)", q[0], q[1], q[2])
 }
 
-// handWritten has repro files that were written by hand to show a mistake.
-const handWritten = "internal/search/explore/testdata/handwritten"
+// scripted has repro files whose plans were written to show a mistake, not found by a hunt.
+const scripted = "internal/search/explore/testdata/scripted"
 
-// handWrittenSize returns the number of faults and operations in the repro
-// written by hand for a mistake, 0 if there is none.
-func handWrittenSize(ctx context.Context, s *scenarios.Scenario, mistake string) (int, error) {
-	repro, err := explore.OpenRepro(filepath.Join(filepath.FromSlash(handWritten), mistake+".repro.json"))
+// scriptedSize returns the number of faults and operations in the scripted
+// repro of a mistake, 0 if there is none.
+func scriptedSize(ctx context.Context, s *scenarios.Scenario, mistake string) (int, error) {
+	repro, err := explore.OpenRepro(filepath.Join(filepath.FromSlash(scripted), mistake+".repro.json"))
 	if errors.Is(err, fs.ErrNotExist) {
 		return 0, nil
 	}

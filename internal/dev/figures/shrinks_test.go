@@ -6,10 +6,10 @@ import (
 	"testing"
 )
 
-func TestHandWrittenReprosExist(t *testing.T) {
-	entries, err := os.ReadDir(filepath.Join("..", "..", "..", filepath.FromSlash(handWritten)))
+func TestScriptedReprosExist(t *testing.T) {
+	entries, err := os.ReadDir(filepath.Join("..", "..", "..", filepath.FromSlash(scripted)))
 	if err != nil || len(entries) == 0 {
-		t.Errorf("%s has %d files, %v", handWritten, len(entries), err)
+		t.Errorf("%s has %d files, %v", scripted, len(entries), err)
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 	"seedbed.example/internal/guest/overlay"
 )
 
-// testdata has the packages of docs/bubbles.md.
+// testdata has the packages of docs/measurements/bubbles.md.
 const testdata = "./internal/search/schedules/testdata/"
 
 // A testBinary says how to compile the tests of a package.

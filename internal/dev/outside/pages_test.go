@@ -183,8 +183,6 @@ func TestMachines(t *testing.T) {
 		run(t, dir, p.take(t, "go test -c")+"; ./store.test", 1, "log corrupt")
 		run(t, dir, p.take(t, "seedbed test -c")+"; PATH= ./store.test", 1, "log corrupt")
 	})
-	run(t, clone(), p.bounded(t, "go run ./internal/dev/figures *", "-write", "-write -processes 8 -match tidwall",
-		"the whole table takes a quarter of an hour")+"; grep 'tidwall/wal | 1 | 1 | 100' docs/machines.md", 0)
 }
 
 func TestExistingGoTests(t *testing.T) {

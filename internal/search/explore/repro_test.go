@@ -26,9 +26,9 @@ var rewrite = flag.Bool("rewrite", false, "find new runs for the repro files in 
 
 // The repro files in testdata are described in testdata/README.md.
 const (
-	mistakesDir    = "testdata/repros"
-	handwrittenDir = "testdata/handwritten"
-	fixedDir       = "testdata/fixed"
+	mistakesDir = "testdata/repros"
+	scriptedDir = "testdata/scripted"
+	fixedDir    = "testdata/fixed"
 )
 
 // Each planted mistake has a repro that fails with the mistake and passes
@@ -67,8 +67,8 @@ func TestReprosOfPlantedMistakes(t *testing.T) {
 	}
 }
 
-func TestHandwrittenRepros(t *testing.T) {
-	paths, err := filepath.Glob(handwrittenDir + "/*.repro.json")
+func TestScriptedRepros(t *testing.T) {
+	paths, err := filepath.Glob(scriptedDir + "/*.repro.json")
 	if err != nil || len(paths) != 10 {
 		t.Fatalf("%d files, want 10; error %v", len(paths), err)
 	}

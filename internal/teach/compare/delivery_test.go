@@ -2,7 +2,7 @@ package compare
 
 import "testing"
 
-// What the comparison says is true for any seed, and so are the predictions in docs/services.md.
+// What the comparison says is true for any seed, and so are the predictions in docs/course/services.md.
 func TestDeliveries(t *testing.T) {
 	for seed := range uint64(2) {
 		var r []DeliveryResult

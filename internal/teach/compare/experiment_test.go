@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// What the comparisons say is true for any seed, and so are the predictions in docs/services.md.
+// What the comparisons say is true for any seed, and so are the predictions in docs/course/services.md.
 func TestLessonsAreTrueForAnySeed(t *testing.T) {
 	never := func(r Result) bool { return r.Recovered == nil }
 	within := func(r Result, d time.Duration) bool { return r.Recovered != nil && *r.Recovered <= d }

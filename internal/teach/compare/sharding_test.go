@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// What the comparison and docs/services.md say is true for any seed.
+// What the comparison and docs/course/services.md say is true for any seed.
 func TestShardings(t *testing.T) {
 	seeds := uint64(3)
 	if testing.Short() {

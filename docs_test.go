@@ -1,0 +1,87 @@
+package seedbed_test
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+var (
+	fencedBlock = regexp.MustCompile("(?ms)^```.*?^```$")
+	codeSpan    = regexp.MustCompile("`[^`\n]*`")
+	linkTarget  = regexp.MustCompile(`\]\(([^)\s]+)\)`)
+	headingLine = regexp.MustCompile(`(?m)^#+ (.*)$`)
+	notInAnchor = regexp.MustCompile(`[^\pL\pN_ -]`)
+)
+
+// prose returns a Markdown file without its fenced blocks of code.
+func prose(t *testing.T, path string) string {
+	text, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return fencedBlock.ReplaceAllString(string(text), "")
+}
+
+// anchorsOf returns the anchors that GitHub gives the headings of a text.
+func anchorsOf(text string) (anchors []string) {
+	for _, heading := range headingLine.FindAllStringSubmatch(text, -1) {
+		anchors = append(anchors, strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(heading[1]), ""), " ", "-"))
+	}
+	return anchors
+}
+
+// linksOf returns the relative links of a Markdown file: the path of each target, and its anchor if it has one.
+func linksOf(t *testing.T, page string) (links [][2]string) {
+	for _, link := range linkTarget.FindAllStringSubmatch(codeSpan.ReplaceAllString(prose(t, page), ""), -1) {
+		switch path, anchor, _ := strings.Cut(link[1], "#"); {
+		case strings.Contains(path, ":"):
+		case path == "":
+			links = append(links, [2]string{page, anchor})
+		default:
+			links = append(links, [2]string{filepath.Join(filepath.Dir(page), path), anchor})
+		}
+	}
+	return links
+}
+
+func TestLinksOfAllPages(t *testing.T) {
+	checked := 0
+	err := filepath.WalkDir(".", func(page string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.Name() == ".git" && entry.IsDir(), entry.Name() == "vendor":
+			return fs.SkipDir
+		case filepath.Ext(page) != ".md":
+			return nil
+		}
+		for _, link := range linksOf(t, page) {
+			checked++
+			if _, err := os.Stat(link[0]); err != nil {
+				t.Errorf("%s links to %s, which does not exist", page, link[0])
+			} else if link[1] != "" && !slices.Contains(anchorsOf(prose(t, link[0])), link[1]) {
+				t.Errorf("%s links to #%s, but %s has no such heading", page, link[1], link[0])
+			}
+		}
+		return nil
+	})
+	if err != nil || checked < 100 {
+		t.Errorf("checked %d links, want hundreds; error: %v", checked, err)
+	}
+}
+
+func TestManualIsShort(t *testing.T) {
+	readme, err := os.ReadFile("README.md")
+	if lines := strings.Count(string(readme), "\n"); err != nil || lines > 150 {
+		t.Errorf("README.md has %d lines, want at most 150; error: %v", lines, err)
+	}
+	pages, err := filepath.Glob("docs/*.md")
+	if err != nil || len(pages) > 16 {
+		t.Errorf("docs has the pages %v, want at most 16; error: %v", pages, err)
+	}
+}
