@@ -45,15 +45,18 @@ func ownFlags(flags *flag.FlagSet) (text string) {
 func quote(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
 
 // commandFor returns the command that repeats a run: by its seed or, if a strategy has chosen
-// the runs, by the same hunt up to this number of runs.
+// the runs, by the same hunt up to this number of runs. It repeats only variables, since the test has its options.
 func (p *property) commandFor(seed, runs uint64) string {
 	s := &p.settings
 	variables := fmt.Sprintf("%s=%d", seedVariable, seed)
-	if s.strategy != "" {
-		variables = fmt.Sprintf("%s=%s %s=%d %s=%d", strategyVariable, s.strategy, fromVariable, s.from, seedsVariable, runs)
-		if s.ignore != nil { // or the hunt would end at an earlier failure
-			variables = ignoreVariable + "=" + quote(s.ignore.String()) + " " + variables
-		}
+	if s.strategy != "" && (s.strategyText != "" || !s.bySeed()) {
+		variables = fmt.Sprintf("%s=%d %s=%d", fromVariable, s.from, seedsVariable, runs)
+	}
+	if s.strategyText != "" {
+		variables = strategyVariable + "=" + s.strategyText + " " + variables
+	}
+	if s.strategy != "" && s.ignoreText != "" { // or the hunt would end at an earlier failure
+		variables = ignoreVariable + "=" + quote(s.ignoreText) + " " + variables
 	}
 	if s.set != "" {
 		variables = setVariable + "=" + quote(s.set) + " " + variables

@@ -14,7 +14,8 @@
 //		}
 //	}
 //
-// [Run] runs seeds on all cores. [Rapid] lets rapid draw the choices of a world, a
+// [Run] runs seeds on all cores, and [Options] give it known failures to ignore, a strategy
+// and parameters. [Rapid] lets rapid draw the choices of a world, a
 // [Plan] of faults, and whatever else the property draws, such as the actions of a
 // state machine. [Fuzz] makes them from the bytes of go test -fuzz, guided by
 // coverage. [SameRun] reports where two runs of one seed differ.
@@ -55,7 +56,7 @@
 //	                         faults, which is a profile or a file with a plan
 //	SEEDBED_IGNORE=REGEXP    go on after known failures: those whose lines "CHECKER: MESSAGE" match
 //	SEEDBED_FLEET=ADDRESS    share the seeds with other machines: see docs/fleet.md
-//	SEEDBED_STRATEGY=pct     choose the runs by this strategy: pct, guided, exhaustive, any, random or swarm
+//	SEEDBED_STRATEGY=pct     choose the runs by this strategy: pct, guided, exhaustive, any, random, swarm or none
 //	SEEDBED_TRACE=FILE       write the trace of the reported failure, in the format that the end of the name asks for:
 //	                         .jsonl, .csv, .otlp.json, .perfetto.json, .shiviz, .edn or .prom, otherwise text
 //	SEEDBED_HUNTS=30         measure instead how many runs and how much time it takes to find a failure: hunt
@@ -67,7 +68,8 @@
 // A FILE is relative to the directory of the package. A misspelled variable fails the test,
 // unless go test prints a cached result; -count=1 prevents that.
 //
-// These variables are for [Run]. [Rapid] has the flags of rapid, such as -rapid.checks
+// These variables are for [Run], and [Options] says how they combine with a test's options.
+// [Rapid] has the flags of rapid, such as -rapid.checks
 // and -rapid.seed, and saves failures under testdata/rapid. [Fuzz] has the flags of go
 // test -fuzz.
 package simtest

@@ -64,7 +64,7 @@ func around(lines []string, at int) string {
 func (p *property) doctor(t *testing.T) {
 	t.Helper()
 	examination := doctor.Examination{
-		Scenario: p.scenario, Config: p.settings.config, From: p.settings.from, Seeds: p.settings.doctor,
+		Scenario: p.scenario, Seeds: 1, // at a time, since a strategy can give each seed other parameters
 		StopClock: func(f func()) { synctest.Test(t, func(*testing.T) { f() }) },
 		FirstRun: func(line doctor.Line) {
 			line.Name = t.Name()
@@ -73,11 +73,20 @@ func (p *property) doctor(t *testing.T) {
 			}
 		},
 	}
-	report, err := examination.Run(t.Context())
-	switch {
-	case err != nil:
-		t.Fatal(withKnownNames(err))
-	case report.Finding != nil:
-		t.Error(report.Finding)
+	if !p.settings.bySeed() {
+		t.Logf("not tested: later runs of the strategy %s. Each seed is checked as the first run of a hunt",
+			p.settings.strategy)
+	}
+	for i := range p.settings.doctor {
+		examination.From = p.settings.from + i
+		examination.Config = p.firstRun(t, examination.From)
+		report, err := examination.Run(t.Context())
+		switch {
+		case err != nil:
+			t.Fatal(withKnownNames(err))
+		case report.Finding != nil:
+			t.Error(report.Finding)
+			return
+		}
 	}
 }

@@ -29,7 +29,7 @@ const coverageRuns = 100
 func (p *property) hunt(t *testing.T, seeds Seeds) {
 	t.Helper()
 	h := p.newHunt()
-	h.Scenario, h.Strategy, h.From, h.Seeds, h.Guarded = p.scenario, p.settings.strategy, p.settings.from, p.numberOfSeeds(t, seeds), guarded
+	h.Seeds, h.Guarded = p.numberOfSeeds(t, seeds), guarded
 	if testing.Verbose() {
 		h.Progress = progress(t, progressInterval)
 	}
@@ -70,9 +70,11 @@ func (p *property) shared(t *testing.T, ctx context.Context, h explore.Hunt) (*e
 
 // newHunt returns what all hunts have in common.
 func (p *property) newHunt() explore.Hunt {
-	return explore.Hunt{Config: p.settings.config, Ignore: p.settings.ignore, Process: func(ctx context.Context) *exec.Cmd {
-		return explore.Process(ctx, p.served, flagsFor(p.test)...)
-	}}
+	s := &p.settings
+	return explore.Hunt{
+		Scenario: p.scenario, Config: s.config, From: s.from, Strategy: s.strategy, Ignore: s.ignore,
+		Process: func(ctx context.Context) *exec.Cmd { return explore.Process(ctx, p.served, flagsFor(p.test)...) },
+	}
 }
 
 // flagsFor returns the arguments with which another process of this binary runs a test: the flags of
@@ -156,7 +158,7 @@ func (p *property) judge(t *testing.T, r *explore.Report, late bool) {
 		return
 	}
 	if r.Ignored > 0 {
-		t.Logf("seeds that fail as %s says: %d", ignoreVariable, r.Ignored)
+		t.Logf("seeds that fail as %s says: %d", p.settings.ignoredBy, r.Ignored)
 	}
 	t.Logf("%d seeds hold: %.0f/s, %v simulated, %d operations, trace hash %v",
 		r.Runs-r.Ignored-uint64(len(r.Unknown)), r.RunsPerSecond(), r.Simulated.Round(time.Second),
@@ -186,7 +188,7 @@ func (p *property) checkSetup(t testing.TB) {
 	}
 	for _, name := range []string{"clients", "operations", "keys"} {
 		if p.noClients.Load() && p.settings.config.Parameters[name] != "" {
-			t.Logf("%s: %s has no effect, because the Setup has no Workload", setVariable, name)
+			t.Logf("%s: %s has no effect, because the Setup has no Workload", p.settings.setBy(name), name)
 		}
 	}
 }

@@ -29,8 +29,14 @@ func (s Seeds) short() Seeds { return min(s, max(10, s/10)) }
 
 // Run runs world with one seed after another, from 0, on all cores, and fails the test
 // at the first run with a violation. That run is shrunk, explained and saved. Runs that
-// earlier failures have saved under testdata/seedbed go first.
+// earlier failures have saved under testdata/seedbed go first. [Options.Run] does the same with options.
 func Run(t *testing.T, seeds Seeds, world World) {
+	t.Helper()
+	Options{}.Run(t, seeds, world)
+}
+
+// Run is like the function [Run], with these options.
+func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	t.Helper()
 	checkVariables(t)
 	settings, err := readSettings(os.Getenv)
@@ -41,11 +47,13 @@ func Run(t *testing.T, seeds Seeds, world World) {
 		t.Fatal("simtest.Seeds(0) tests nothing: want at least 1")
 	}
 	p := newProperty(t.Name(), world)
-	p.settings = settings
 	if err := p.scenario.Check(settings.config); err != nil {
 		t.Fatalf("%s: %v", setVariable, withKnownNames(err))
 	}
-	p.served = nextRun(t)
+	if err := settings.addOptions(o, p.scenario); err != nil {
+		t.Fatal(err)
+	}
+	p.settings, p.served = settings, nextRun(t)
 	switch served := explore.Served(); {
 	case served == p.served: // for the hunt of another process
 		if err := explore.Serve(t.Context(), p.scenario); err != nil {
@@ -95,11 +103,24 @@ func newProperty(test string, world World) *property {
 	return p
 }
 
+// firstRun returns the configuration of the run with which a hunt from this seed begins.
+func (p *property) firstRun(t testing.TB, seed uint64) scenarios.Config {
+	t.Helper()
+	h := p.newHunt()
+	h.From = seed
+	config, err := h.First()
+	if err != nil {
+		t.Fatal(withKnownNames(err))
+	}
+	return config
+}
+
 // runOne runs one seed and records it. With -v it prints the trace.
 func (p *property) runOne(t *testing.T) {
 	t.Helper()
-	config, seed := p.settings.config, p.settings.seed
-	config.Seed, config.Record, config.Guard = seed, true, true
+	seed := p.settings.seed
+	config := p.firstRun(t, seed)
+	config.Record, config.Guard = true, true
 	result, err := explore.Run(t.Context(), p.scenario, config)
 	if err != nil {
 		t.Fatal(withKnownNames(err))
@@ -108,20 +129,23 @@ func (p *property) runOne(t *testing.T) {
 	if testing.Verbose() {
 		t.Logf("trace of seed %d:\n%v", seed, result.World.Trace())
 	}
-	if result.Verdict != checkers.Violated { // otherwise that of the shrunk run is written
+	known := result.Verdict == checkers.Violated && explore.Known(p.settings.known, result.Violations)
+	if result.Verdict != checkers.Violated || known { // otherwise that of the shrunk run is written
 		if err := p.writeTrace(result); err != nil {
 			t.Error(err)
 		}
 		p.checkSetup(t)
 	}
-	switch config.Record = false; result.Verdict {
-	case checkers.Violated:
+	switch config.Record = false; {
+	case known:
+		t.Logf("seed %d fails, as %s says\n    %s", seed, ignoreOption, explained(result))
+	case result.Verdict == checkers.Violated:
 		config.Guard = result.Violations[0].Guarded()
 		t.Run(seedTest(seed), func(t *testing.T) {
 			t.Helper()
 			p.fail(t, config, fmt.Sprintf("seed %d failed", seed), p.commandFor(seed, 1))
 		})
-	case checkers.Unknown:
+	case result.Verdict == checkers.Unknown:
 		t.Errorf("seed %d: unknown: %s", seed, result.Reason)
 	default:
 		t.Logf("seed %d holds: %d events, %d operations, %v simulated, trace hash %v",

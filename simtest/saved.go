@@ -90,7 +90,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	}
 	switch {
 	case replay.Result.Verdict == checkers.Violated && explore.Known(p.settings.ignore, replay.Result.Violations):
-		t.Logf("%s still fails, as %s says", fromRoot(file), ignoreVariable)
+		t.Logf("%s still fails, as %s says", fromRoot(file), p.settings.ignoredBy)
 	case replay.Renewal != "":
 		what := fmt.Sprintf("%s still fails, renewed: its own run holds, but %s.\n"+
 			"Keep the new file in its place: rm %s", fromRoot(file), replay.Renewal, quote(fromRoot(file)))

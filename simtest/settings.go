@@ -33,7 +33,7 @@ const (
 	traceVariable     = "SEEDBED_TRACE"
 )
 
-// settings are the values of these variables.
+// settings are the values of these variables, and the [Options] of a test.
 type settings struct {
 	one       bool             // run only one seed
 	seed      uint64           // that seed
@@ -48,6 +48,12 @@ type settings struct {
 	hunts     uint64           // number of hunts to measure instead; 0 if not set
 	doctor    uint64           // number of seeds to check for determinism instead; 0 if not set
 	doctorOut string           // file for the results of that
+
+	// These are set by addOptions, which also adds the options to config, strategy and ignore.
+	strategyText string         // the value of the variable alone, for commands
+	ignoreText   string         // likewise
+	known        *regexp.Regexp // the failures that the options alone ignore; nil for none
+	ignoredBy    string         // where ignore comes from, for messages
 }
 
 // checkVariables ends the test if a variable is misspelled: it would test something else than it was asked to.
@@ -113,7 +119,7 @@ func readSettings(getenv func(string) string) (settings, error) {
 		bad = append(bad, fmt.Errorf("%s is set without %s, the number of seeds to check", doctorOutVariable, doctorVariable))
 	}
 	for _, other := range []string{doctorVariable, strategyVariable, huntsVariable} {
-		if s.one && getenv(other) != "" {
+		if text := getenv(other); s.one && text != "" && text != noStrategy {
 			bad = append(bad, fmt.Errorf("%s and %s are both set: unset one of them", seedVariable, other))
 		}
 	}
@@ -129,5 +135,5 @@ func strategies() []string {
 			ids = append(ids, s.ID)
 		}
 	}
-	return ids
+	return append(ids, noStrategy)
 }

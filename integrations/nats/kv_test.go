@@ -19,8 +19,8 @@ import (
 func TestKeyValue(t *testing.T) { released.Run(t, 300, keyValueWorld("nats1")) }
 
 func TestKeyValueOfCluster(t *testing.T) {
-	released.IgnoreKnown(t, "had failed") // see docs/findings/nats-refused-update.md
-	released.Run(t, 100, keyValueWorld("nats1", "nats2", "nats3"))
+	// See docs/findings/nats-refused-update.md.
+	released.Run(t, 100, keyValueWorld("nats1", "nats2", "nats3"), "had failed")
 }
 
 // keyValueWorld returns a world in which clients update keys. Each update names the revision that it replaces, and must fail if there is a

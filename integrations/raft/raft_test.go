@@ -41,15 +41,13 @@ const known = verified + "|" + endlessTransfer
 
 func run(t *testing.T, world simtest.World) {
 	t.Helper()
-	released.IgnoreKnown(t, known)
-	released.Run(t, 200, world)
+	released.Run(t, 200, world, known)
 }
 
 // While the members change, the cluster can lose its leader for good: see docs/findings/hashicorp-raft-members.md. So this
 // test ignores every run in which clients don't finish although all servers are up. The other tests report those.
 func TestMembers(t *testing.T) {
-	released.IgnoreKnown(t, known+"|still had not finished(?s:.*)raft1: up\nraft2: up\nraft3: up")
-	released.Run(t, 200, changing("network"))
+	released.Run(t, 200, changing("network"), known+"|still had not finished(?s:.*)raft1: up\nraft2: up\nraft3: up")
 }
 
 var transfers = cluster{faults: "clock", repair: true, changes: "Transfer"}.world

@@ -10,8 +10,9 @@ import (
 )
 
 func TestBadger(t *testing.T) {
-	released.IgnoreKnown(t, "^open: .*Create a new file") // see docs/findings/badger-empty-file.md
-	released.Run(t, 50, World(openBadger, "diskfull"))    // see docs/findings/badger-failed-compaction.md and badger-collected-deletion.md
+	// See docs/findings/badger-failed-compaction.md and badger-collected-deletion.md.
+	released.Run(t, 50, World(openBadger, "diskfull"),
+		"^open: .*Create a new file") // see docs/findings/badger-empty-file.md
 }
 
 type badgerDB struct{ *badger.DB }

@@ -11,8 +11,9 @@ import (
 )
 
 func TestBbolt(t *testing.T) {
-	released.IgnoreKnown(t, "the new database does not open: .*(invalid freelist page: 0,|Page expected to be: 3,|invalid database)") // see docs/findings/bbolt-create.md
-	released.Run(t, 300, World(openBboltForDurableReads))
+	// See docs/findings/bbolt-create.md.
+	released.Run(t, 300, World(openBboltForDurableReads),
+		"the new database does not open: .*(invalid freelist page: 0,|Page expected to be: 3,|invalid database)")
 }
 
 type boltDB struct{ *bbolt.DB }

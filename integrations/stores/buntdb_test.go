@@ -10,8 +10,8 @@ import (
 )
 
 func TestBuntDB(t *testing.T) {
-	released.IgnoreKnown(t, `^open: .*invalid database|read "(\d of 4 entries|damaged)`) // see docs/findings/buntdb-torn-write.md and buntdb-part-of-transaction.md
-	released.Run(t, 300, World(openBuntDB))
+	// See docs/findings/buntdb-torn-write.md and buntdb-part-of-transaction.md.
+	released.Run(t, 300, World(openBuntDB), `^open: .*invalid database|read "(\d of 4 entries|damaged)`)
 }
 
 type buntDB struct{ *buntdb.DB }

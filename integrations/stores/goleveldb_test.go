@@ -13,8 +13,8 @@ import (
 )
 
 func TestGoleveldb(t *testing.T) {
-	released.IgnoreKnown(t, "the new database does not open: .*(entry point|CURRENT)") // see docs/findings/goleveldb-create.md
-	released.Run(t, 300, World(openGoleveldbForFullDisks))
+	// See docs/findings/goleveldb-create.md.
+	released.Run(t, 300, World(openGoleveldbForFullDisks), "the new database does not open: .*(entry point|CURRENT)")
 }
 
 type levelDB struct{ *leveldb.DB }

@@ -11,8 +11,7 @@ import (
 )
 
 func TestRosedbWAL(t *testing.T) {
-	released.IgnoreKnown(t, "^open: .*invalid crc") // see docs/findings/rosedb-wal-torn-write.md
-	released.Run(t, 300, World(openRosedbWAL))
+	released.Run(t, 300, World(openRosedbWAL), "^open: .*invalid crc") // see docs/findings/rosedb-wal-torn-write.md
 }
 
 type rosedbLog struct{ *wal.WAL }

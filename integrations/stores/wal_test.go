@@ -11,8 +11,8 @@ import (
 )
 
 func TestWAL(t *testing.T) {
-	released.IgnoreKnown(t, "^open: .*(log corrupt|JSON|invalid character)") // see docs/findings/tidwall-wal-torn-write.md
-	released.Run(t, 300, World(openWAL, "diskfull"))
+	// See docs/findings/tidwall-wal-torn-write.md.
+	released.Run(t, 300, World(openWAL, "diskfull"), "^open: .*(log corrupt|JSON|invalid character)")
 }
 
 // A walDB has a log whose old entries can be removed.

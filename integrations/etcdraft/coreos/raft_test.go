@@ -5,12 +5,10 @@ import (
 
 	"seedbed.example/integrations/etcdraft"
 	"seedbed.example/internal/dev/released"
-	"seedbed.example/simtest"
 )
 
 func TestRaft(t *testing.T) {
-	released.IgnoreKnown(t, "^(liveness|linearizability: key)")
-	simtest.Run(t, 500, etcdraft.World(Library{}))
+	released.Run(t, 500, etcdraft.World(Library{}), "^(liveness|linearizability: key)")
 }
 
 func TestKnownFailures(t *testing.T) { released.KnownFailures(t, etcdraft.World(Library{}), "*") }

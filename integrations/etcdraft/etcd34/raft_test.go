@@ -5,12 +5,11 @@ import (
 
 	"seedbed.example/integrations/etcdraft"
 	"seedbed.example/internal/dev/released"
-	"seedbed.example/simtest"
 )
 
 func TestRaft(t *testing.T) {
-	released.IgnoreKnown(t, "can't leave a non-joint config|^linearizability: key") // see docs/findings/known-bugs.md
-	simtest.Run(t, 500, etcdraft.World(Library{}))
+	// See docs/findings/known-bugs.md.
+	released.Run(t, 500, etcdraft.World(Library{}), "can't leave a non-joint config|^linearizability: key")
 }
 
 func TestKnownFailures(t *testing.T) { released.KnownFailures(t, etcdraft.World(Library{}), "*") }

@@ -5,12 +5,10 @@ import (
 
 	"seedbed.example/integrations/etcdraft"
 	"seedbed.example/internal/dev/released"
-	"seedbed.example/simtest"
 )
 
 func TestRaft(t *testing.T) {
-	released.IgnoreKnown(t, "^linearizability: key") // see docs/findings/known-bugs.md
-	simtest.Run(t, 2000, etcdraft.World(Library{}))
+	released.Run(t, 2000, etcdraft.World(Library{}), "^linearizability: key") // see docs/findings/known-bugs.md
 }
 
 func TestKnownFailures(t *testing.T) { released.KnownFailures(t, etcdraft.World(Library{}), "*") }

@@ -5,13 +5,12 @@ import (
 
 	"seedbed.example/integrations/etcdraft"
 	"seedbed.example/internal/dev/released"
-	"seedbed.example/simtest"
 )
 
 func TestRaft(t *testing.T) {
 	// See docs/findings/etcdraft-lease-reads.md, etcdraft-learner-term.md and etcdraft-demoted-voter.md.
-	released.IgnoreKnown(t, "reads by lease|still had not finished(?s:.*)a learner that others count as a voter")
-	simtest.Run(t, 2000, etcdraft.World(Library{}))
+	released.Run(t, 2000, etcdraft.World(Library{}),
+		"reads by lease|still had not finished(?s:.*)a learner that others count as a voter")
 }
 
 func TestKnownFailures(t *testing.T) { released.KnownFailures(t, etcdraft.World(Library{}), "*") }

@@ -264,7 +264,7 @@ func (s *system) noticed(ctx context.Context, b *testBinary) (string, error) {
 
 var (
 	heldLine  = regexp.MustCompile(`(\d+) seeds hold: `)
-	knownLine = regexp.MustCompile(`seeds that fail as SEEDBED_IGNORE says: (\d+)`)
+	knownLine = regexp.MustCompile(`seeds that fail as .* says: (\d+)`)
 )
 
 // add adds the runs that the output of a test reports.

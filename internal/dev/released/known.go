@@ -1,7 +1,6 @@
 package released
 
 import (
-	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -13,15 +12,6 @@ import (
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
-
-// IgnoreKnown makes the simtest tests of t go on after known failures, whose messages match a pattern. If the environment says which
-// failures to ignore, that counts instead.
-func IgnoreKnown(t *testing.T, pattern string) {
-	const variable = "SEEDBED_IGNORE"
-	if _, set := os.LookupEnv(variable); !set {
-		t.Setenv(variable, pattern)
-	}
-}
 
 // Mark returns a check that adds a text to the messages of violations, if applies is true. It marks
 // the runs in which a known bug can occur, so that a pattern ignores only those.

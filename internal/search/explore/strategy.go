@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"fmt"
 	"iter"
 	"maps"
 
@@ -65,6 +66,21 @@ func (h *Hunt) search() (search, error) {
 		unknown.Known = append(unknown.Known, s.ID)
 	}
 	return nil, unknown
+}
+
+// First returns the configuration of the hunt's first run. If the hunt is [Hunt.Divisible], that is the run which
+// every such hunt makes for the seed From.
+func (h *Hunt) First() (scenarios.Config, error) {
+	search, err := h.search()
+	if err != nil {
+		return scenarios.Config{}, err
+	}
+	if runs := search.generation(); runs != nil {
+		for config := range runs {
+			return config, nil
+		}
+	}
+	return scenarios.Config{}, fmt.Errorf("the strategy %s has no run", h.Strategy)
 }
 
 // seeds runs one seed after another.
