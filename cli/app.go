@@ -182,17 +182,18 @@ Exit codes: 0 holds, 1 violated, 2 error, 3 unknown.`,
 			return a.checkVariables(c)
 		},
 	}
-	root.Version = version()
-	root.CompletionOptions.HiddenDefaultCmd = true
 	root.SetFlagErrorFunc(flagError)
 	root.PersistentFlags().StringVar(&a.format, "format", "text", "output `FORMAT`, text or json")
 	root.AddCommand(
 		a.listCommand(), a.viewCommand(), a.serveCommand(), a.runCommand(), a.huntCommand(), a.replayCommand(), a.shrinkCommand(), a.checkCommand(), a.vetCommand(),
 		a.testCommand(), a.searchTestsCommand(), a.envCommand(), a.doctorCommand(), a.doctorRunsCommand(), a.zooCommand(), a.compareCommand(), a.learnCommand(),
-		a.workCommand(), a.findingsCommand(),
+		a.workCommand(), a.findingsCommand(), a.cacheCommand(),
 	)
 	root.AddCommand(a.browserCommands()...)
+	a.addVersion(root)
+	a.addCompletions(root)
 	a.adaptHelp(root)
+	adviseFleet(root)
 	return root
 }
 

@@ -11,6 +11,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
 
@@ -72,6 +74,9 @@ const maxKnown = 200
 // hints returns lines that help after an error about an unknown name: the nearest
 // names, and where all are listed.
 func hints(err error) []string {
+	if errors.Is(err, explore.ErrNoFleet) {
+		return strings.Split(strings.Replace(noFleet(module.Info()), "\n\n", "\n", 1), "\n")
+	}
 	var unknown *scenarios.UnknownError
 	if !errors.As(err, &unknown) {
 		return nil

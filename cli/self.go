@@ -34,12 +34,3 @@ func quote(text string) string {
 	}
 	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }
-
-// version returns the version of the module and of Go that the program was built
-// with.
-func version() string {
-	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" {
-		return info.Main.Version + ", " + info.GoVersion
-	}
-	return "unknown"
-}

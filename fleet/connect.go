@@ -16,7 +16,7 @@ import (
 	"seedbed.example/internal/search/explore"
 )
 
-func init() { explore.ConnectFleet = Connect }
+func init() { explore.ConnectFleet, explore.HasFleet = Connect, true }
 
 // A client is a connection to the server of a fleet.
 type client struct {

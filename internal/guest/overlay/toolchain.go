@@ -11,6 +11,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/cachedir"
 )
 
 // The supported versions of Go.
@@ -49,6 +51,7 @@ func PrepareWith(ctx context.Context, dir string, env []string) (*Toolchain, err
 	if err != nil {
 		return nil, err
 	}
+	cachedir.Use(cache)
 	t, err := find(ctx, dir, cache, env)
 	if err != nil {
 		return nil, err

@@ -1,0 +1,188 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"seedbed.example/checkers/isolation"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/teach/compare"
+	"seedbed.example/internal/teach/course"
+	"seedbed.example/models"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
+)
+
+// A completer returns the names that may stand at a place, after the arguments of a command.
+type completer func(args []string) []row
+
+// addCompletions tells the shell what the arguments and flags of a command and of its subcommands can be. A flag means
+// the same in all commands, so its name decides.
+func (a *app) addCompletions(root *cobra.Command) {
+	arguments := map[string]cobra.CompletionFunc{
+		"run": names(a.scenarioNames), "hunt": names(a.scenarioNames), "list": names(a.listedNames),
+		"view": namesOrFiles(a.scenarioNames), "doctor": namesOrFiles(a.scenarioNames),
+		"learn start": names(lessonNames), "learn check": names(lessonNames), "learn hint": names(lessonNames),
+		"learn solution": names(lessonNames), "serve": directories,
+	}
+	flags := map[string]cobra.CompletionFunc{
+		"mistake": names(a.mistakeNames), "faults": namesOrFiles(profileNames), "set": a.completeSetting,
+		"strategy": names(strategyNames), "domains": names(words(explore.DefaultDomains...)),
+		"model": names(modelNames), "level": names(levelNames), "design": names(designNames),
+		"format": names(words("text", "json")), "input": names(words(history.Formats()...)),
+		"fleet": names(words("embedded")),
+	}
+	var add func(c *cobra.Command)
+	add = func(c *cobra.Command) {
+		if complete := arguments[strings.TrimPrefix(c.CommandPath(), root.Name()+" ")]; complete != nil {
+			c.ValidArgsFunction = onlyFirst(complete)
+		} else if !strings.Contains(c.Use, " ") || strings.HasSuffix(c.Use, " ADDRESS") {
+			c.ValidArgsFunction = cobra.NoFileCompletions
+		}
+		register := func(f *pflag.Flag) {
+			complete := flags[f.Name]
+			switch value, _ := pflag.UnquoteUsage(f); {
+			case complete != nil:
+			case value == "FILE" || f.NoOptDefVal != "":
+				return
+			case value == "DIR" || value == "DIRECTORY":
+				complete = directories
+			default:
+				complete = cobra.NoFileCompletions
+			}
+			_ = c.RegisterFlagCompletionFunc(f.Name, complete) // it fails for a flag that two commands share
+		}
+		c.Flags().VisitAll(register)
+		c.PersistentFlags().VisitAll(register)
+		for _, sub := range c.Commands() {
+			add(sub)
+		}
+	}
+	add(root)
+}
+
+// names completes the names that begin with what was typed. Shells that can show their texts do so.
+func names(all completer) cobra.CompletionFunc {
+	return func(_ *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+		var found []string
+		for _, r := range all(args) {
+			if strings.HasPrefix(r.name, typed) {
+				found = append(found, strings.TrimSuffix(cobra.CompletionWithDesc(r.name, r.text), "\t"))
+			}
+		}
+		return found, cobra.ShellCompDirectiveNoFileComp
+	}
+}
+
+// namesOrFiles leaves it to the shell to complete a file if no name fits.
+func namesOrFiles(all completer) cobra.CompletionFunc {
+	return func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+		found, directive := names(all)(c, args, typed)
+		if len(found) == 0 {
+			directive = cobra.ShellCompDirectiveDefault
+		}
+		return found, directive
+	}
+}
+
+func directories(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+	return nil, cobra.ShellCompDirectiveFilterDirs
+}
+
+// onlyFirst completes nothing after the first argument.
+func onlyFirst(complete cobra.CompletionFunc) cobra.CompletionFunc {
+	return func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+		if len(args) > 0 {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		return complete(c, args, typed)
+	}
+}
+
+func words[T ~string](all ...T) completer {
+	return func([]string) []row { return each(all, func(word T) row { return row{name: string(word)} }) }
+}
+
+func (a *app) scenarioNames([]string) []row {
+	return each(a.scenarios, func(s *scenarios.Scenario) row { return row{s.ID, s.Summary} })
+}
+
+func (a *app) listedNames([]string) []row {
+	return append(each(a.sections(), func(s section) row { return row{s.id, s.title} }), a.scenarioNames(nil)...)
+}
+
+// givenScenarios returns the scenario that the arguments name, or all while there are no arguments.
+func (a *app) givenScenarios(args []string) []*scenarios.Scenario {
+	return slices.DeleteFunc(slices.Clone(a.scenarios), func(s *scenarios.Scenario) bool {
+		return len(args) > 0 && s.ID != args[0]
+	})
+}
+
+func (a *app) mistakeNames(args []string) (rows []row) {
+	for _, s := range a.givenScenarios(args) {
+		for _, m := range s.Mistakes {
+			rows = append(rows, row{m.ID, m.Summary})
+		}
+	}
+	return rows
+}
+
+// completeSetting completes first the NAME= of a parameter, and then its value.
+func (a *app) completeSetting(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+	name, _, named := strings.Cut(typed, "=")
+	var rows []row
+	add := func(r row) {
+		if !slices.ContainsFunc(rows, func(other row) bool { return other.name == r.name }) {
+			rows = append(rows, r)
+		}
+	}
+	for _, s := range a.givenScenarios(args) {
+		for _, p := range s.Parameters {
+			switch {
+			case !named:
+				add(row{p.ID + "=", p.Summary + ": " + p.Range()})
+			case p.ID == name && p.OneOf == nil && p.Default != "":
+				add(row{name + "=" + p.Default, "the default; " + p.Range()})
+			case p.ID == name:
+				for _, value := range p.OneOf {
+					add(row{name: name + "=" + value})
+				}
+			}
+		}
+	}
+	found, directive := names(func([]string) []row { return rows })(c, args, typed)
+	if !named {
+		directive |= cobra.ShellCompDirectiveNoSpace
+	}
+	return found, directive
+}
+
+func profileNames([]string) []row {
+	return each(faults.Profiles(), func(p faults.Profile) row { return row{p.ID, p.Summary} })
+}
+
+func strategyNames([]string) []row {
+	return each(explore.Strategies(), func(s explore.Strategy) row { return row{s.ID, s.Summary} })
+}
+
+func modelNames([]string) []row {
+	return each(models.All(), func(m models.Model) row { return row{m.ID, m.Summary} })
+}
+
+func levelNames([]string) []row {
+	return each(isolation.Levels(), func(l isolation.Level) row {
+		return row{strings.ReplaceAll(l.String(), " ", "-"), l.Summary()} // one word for the shell
+	})
+}
+
+func designNames([]string) []row {
+	return each(compare.Designs(), func(d compare.Design) row { return row{d.ID, d.Summary} })
+}
+
+func lessonNames([]string) []row {
+	return each(course.Lessons(), func(l course.Lesson) row { return row{l.ID, l.Title()} })
+}

@@ -1,0 +1,161 @@
+// Package cachedir lists and trims what Seedbed keeps in the user's cache directory.
+//
+// It removes only files whose names and types are those that Seedbed writes, and it follows no link.
+package cachedir
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"time"
+)
+
+// Dir returns Seedbed's directory in the user's cache directory. It may not exist.
+func Dir() (string, error) {
+	dir, err := os.UserCacheDir()
+	if err != nil {
+		return "", fmt.Errorf("there is no cache directory: %w", err)
+	}
+	return filepath.Join(dir, "seedbed"), nil
+}
+
+// A Kind is a kind of entry.
+type Kind struct {
+	ID      string `json:"id"`
+	Summary string `json:"summary"`
+	Trimmed bool   `json:"trimmed"` // Seedbed makes such an entry again when it needs it
+
+	path  string      // a regular expression, for a path with slashes below the directory
+	types fs.FileMode // as in [fs.FileMode.Type]
+}
+
+// Kinds returns all kinds. An entry has the first that fits, and the last fits all.
+func Kinds() []Kind {
+	return []Kind{
+		{"binaries", "tests and programs that were built again for machines", true, `binaries/[0-9a-f]{8}-.+`, 0},
+		{"variables", "which package variables each of them changes", true, `variables/[0-9a-f]{16}(\.\d+)?`, 0},
+		{"overlays", "the changed files of the Go runtime", true, `go1\.\d+[^/]*-[0-9a-f]{16}|new-\d+`, fs.ModeDir},
+		{"toolchains", "links to downloaded versions of Go", true, `go1\.\d+[^/]*`, fs.ModeSymlink},
+		{"fleet", "hunts and findings of the embedded fleet server", false, `fleet`, fs.ModeDir},
+		{"other", "not written by Seedbed", false, "", 0},
+	}
+}
+
+// An Entry is a file or directory that is kept or removed as a whole.
+type Entry struct {
+	Kind  Kind
+	Path  string
+	Bytes int64
+	Used  time.Time // when it was last written, or read if the file system records that
+}
+
+// lockName is the file that [Use] and [Trim] lock. It stays, since two files of that name would be two locks.
+const lockName = "lock"
+
+// List returns the entries of a cache directory. Those that disappear meanwhile are left out.
+func List(dir string) ([]Entry, error) {
+	kinds := Kinds()
+	patterns := make([]*regexp.Regexp, len(kinds))
+	for i, k := range kinds {
+		patterns[i] = regexp.MustCompile("^(" + k.path + ")$")
+	}
+	var entries []Entry
+	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || name == "." || name == lockName || d.IsDir() && (name == "binaries" || name == "variables") {
+			return unlessMissing(err)
+		}
+		i := 0
+		for i < len(kinds)-1 && (d.Type() != kinds[i].types || !patterns[i].MatchString(name)) {
+			i++
+		}
+		e := Entry{Kind: kinds[i], Path: filepath.Join(dir, filepath.FromSlash(name))}
+		if err := e.measure(); err != nil && e.Kind.Trimmed {
+			return err
+		}
+		entries = append(entries, e)
+		if d.IsDir() {
+			return fs.SkipDir
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("cache %s: %w", dir, err)
+	}
+	return entries, nil
+}
+
+func unlessMissing(err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}
+
+// measure sets the size and the time of the last use.
+func (e *Entry) measure() error {
+	return filepath.WalkDir(e.Path, func(_ string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() { // this walk reads the directories, so their times say nothing
+			return unlessMissing(err)
+		}
+		info, err := d.Info()
+		if err != nil {
+			return unlessMissing(err)
+		}
+		if d.Type().IsRegular() {
+			e.Bytes += info.Size()
+		}
+		for _, used := range []time.Time{info.ModTime(), accessed(info)} {
+			if used.After(e.Used) {
+				e.Used = used
+			}
+		}
+		return nil
+	})
+}
+
+// Trim removes the entries that can be made again and were last used before a time, or all of those if the time is
+// zero. It leaves binaries that are running, and returns them too.
+//
+// It first waits for all processes that have called [Use], and calls waiting if there are any. Those that call Use
+// meanwhile wait for it.
+func Trim(ctx context.Context, dir string, before time.Time, waiting func()) (removed, running []Entry, err error) {
+	unlock, err := lock(ctx, dir, waiting)
+	if err != nil {
+		return nil, nil, unlessMissing(err)
+	}
+	defer unlock()
+	entries, err := List(dir)
+	failures := []error{err}
+	for _, e := range entries {
+		switch {
+		case ctx.Err() != nil:
+			return removed, running, ctx.Err()
+		case !e.Kind.Trimmed || !before.IsZero() && !e.Used.Before(before):
+		case e.Kind.ID == "binaries" && isRunning(e.Path): // it starts itself again for its workers
+			running = append(running, e)
+		default:
+			if err := e.remove(); err != nil {
+				failures = append(failures, err)
+			} else {
+				removed = append(removed, e)
+			}
+		}
+	}
+	return removed, running, errors.Join(failures...)
+}
+
+func (e Entry) remove() error {
+	if e.Kind.ID != "overlays" {
+		return unlessMissing(os.Remove(e.Path))
+	}
+	// A part of an overlay must never stay under its name, where it would be taken for the whole.
+	trash, err := os.MkdirTemp(filepath.Dir(e.Path), "new-*")
+	if err != nil {
+		return err
+	}
+	return errors.Join(os.Rename(e.Path, filepath.Join(trash, "old")), os.RemoveAll(trash))
+}
