@@ -84,9 +84,12 @@ func TestSearchSaysWhichTestsCanNotRunInABubble(t *testing.T) {
 	}
 	want := map[string]string{
 		"TestProgram":          "it waits for another program",
-		"TestSometimesProgram": "with seed 0 it waits for another program",
+		"TestSometimesProgram": "with seed N it waits for another program",
 		"TestNetwork":          "it waits for a network connection or a pipe",
 		"TestServerOfPackage":  "it waits for a goroutine that was started before it",
+	}
+	for test, reason := range report.Excluded { // what a seed does depends on the version of Go
+		report.Excluded[test] = regexp.MustCompile(`\d+`).ReplaceAllString(reason, "N")
 	}
 	if diff := cmp.Diff(want, report.Excluded); diff != "" {
 		t.Errorf("excluded tests (-want +got):\n%s", diff)
