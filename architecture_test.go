@@ -124,3 +124,21 @@ func TestArchitectureListsTheInternalPackages(t *testing.T) {
 		t.Errorf("ARCHITECTURE.md lists\n%v\nbut the directories are\n%v", listed, present)
 	}
 }
+
+// A reader copies an example to another module, in which neither it nor its tests can import internal packages.
+func TestExamplesImportNothingInternal(t *testing.T) {
+	checked := 0
+	for path, found := range packages(t) {
+		if !within(path, "examples") {
+			continue
+		}
+		for _, to := range own(found.Imports, found.TestImports, found.XTestImports) {
+			if checked++; slices.Contains(strings.Split(to, "/"), "internal") {
+				t.Errorf("%s imports %s, which a copy of it can't", path, to)
+			}
+		}
+	}
+	if checked < 20 {
+		t.Errorf("only %d imports were checked", checked)
+	}
+}

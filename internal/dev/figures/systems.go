@@ -54,9 +54,9 @@ var systems = []system{
 		tests: []string{"TestRaft"}, control: ignoredSyncs, files: "../*.go *.go",
 	},
 	{
-		name: "etcd", release: release{dir: "examples/etcd", module: "go.etcd.io/etcd/server/v3"},
+		name: "etcd", release: release{dir: "integrations/etcd", module: "go.etcd.io/etcd/server/v3"},
 		tests: []string{"TestCluster", "TestWatch", "TestLock"}, strict: []string{"TestWatch"}, names: true,
-		control: ignoredSyncs, files: "etcd_test.go watch_test.go lock_test.go",
+		control: ignoredSyncs, files: "../../examples/etcd/etcd.go etcd_test.go watch_test.go lock_test.go",
 	},
 	{
 		name: "hashicorp/raft", release: release{dir: "integrations/raft", module: "github.com/hashicorp/raft"},

@@ -3,6 +3,7 @@ package etcd
 import (
 	"testing"
 
+	example "seedbed.example/examples/etcd"
 	"seedbed.example/internal/dev/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -10,14 +11,14 @@ import (
 )
 
 func TestIgnoredSyncsAreNoticed(t *testing.T) {
-	t.Run("store", func(t *testing.T) { released.IgnoredSyncs(t, world("", "etcd1", "etcd2", "etcd3")) })
+	t.Run("store", func(t *testing.T) { released.IgnoredSyncs(t, example.World("", "etcd1", "etcd2", "etcd3")) })
 	t.Run("lock", func(t *testing.T) { released.IgnoredSyncs(t, lockWorld(true, "etcd1", "etcd2", "etcd3")) })
 	t.Run("watch", func(t *testing.T) { released.IgnoredSyncs(t, watchWorld("etcd1", "etcd2", "etcd3")) })
 }
 
 // See docs/findings/etcd-first-start.md, docs/findings/etcd-lock-timeout.md and docs/findings/etcd-failed-sync.md.
 func TestKnownFailures(t *testing.T) {
-	released.KnownFailures(t, world("crash", "etcd1"), "first-start*") // crashes while it starts for the first time
+	released.KnownFailures(t, example.World("crash", "etcd1"), "first-start*") // crashes while it starts for the first time
 	released.KnownFailures(t, lockWorld(false, "etcd1", "etcd2", "etcd3"), "lock*")
 	released.KnownFailures(t, watchWorld("etcd1", "etcd2", "etcd3"), "failed-sync*")
 }
@@ -26,8 +27,8 @@ func TestKnownFailures(t *testing.T) {
 func TestRepeatedWrites(t *testing.T) {
 	names := []string{"etcd1", "etcd2", "etcd3"}
 	released.KnownFailures(t, func(w *sim.World) scenarios.Setup {
-		s := world("calm", names...)(w)
-		s.Workload.Store = func(p *sim.Process) scenarios.Store { return connect(p, names, 0) } // the default
+		s := example.World("calm", names...)(w)
+		s.Workload.Store = func(p *sim.Process) scenarios.Store { return example.Connect(p, names, 0) } // the default
 		return s
 	}, "repeated-write.*")
 }
@@ -46,9 +47,9 @@ func installed(names ...string) simtest.World {
 				if strict {
 					released.SyncName("/var/lib/etcd")
 				}
-				serve(name, names)
+				example.Serve(name, names)
 			})
 		}
-		return setup(w, "crash", names)
+		return example.Setup(w, "crash", names)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/server/v3/embed"
 
+	example "seedbed.example/examples/etcd"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -44,7 +45,7 @@ func runOutside(b *testing.B) time.Duration {
 	servers, endpoints := make([]*embed.Etcd, len(names)), make([]string, len(names))
 	var running sync.WaitGroup
 	for i, name := range names {
-		c := configure(b.TempDir(), name, names)
+		c := example.Configure(b.TempDir(), name, names)
 		c.UnsafeNoFsync, c.LogLevel = true, "panic" // it complains about its own end
 		c.ListenPeerUrls, c.ListenClientUrls = c.AdvertisePeerUrls, c.AdvertiseClientUrls
 		endpoints[i] = name + ":2379"
@@ -94,12 +95,12 @@ func runCluster(b *testing.B) {
 	w := sim.NewWorld(sim.Options{Choices: choice.Seed(1)})
 	names := []string{"etcd1", "etcd2", "etcd3"}
 	for _, name := range names {
-		w.Machine(name, func() { serve(name, names) })
+		w.Machine(name, func() { example.Serve(name, names) })
 	}
 	answered := 0
 	for i := range 3 {
 		w.Go(fmt.Sprint("client ", i+1), func(p *sim.Process) {
-			store := connect(p, names, 1)
+			store := example.Connect(p, names, 1)
 			for n := 0; answered < 600; n++ {
 				in := history.Input{F: history.Read, Key: "x"}
 				if n%3 == 0 {

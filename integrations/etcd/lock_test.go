@@ -10,6 +10,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/concurrency"
 
+	example "seedbed.example/examples/etcd"
 	"seedbed.example/internal/dev/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -23,10 +24,10 @@ func TestLock(t *testing.T) { released.Run(t, 100, lockWorld(true, "etcd1", "etc
 // renew is set, a client begins a new session when it could not lock: see docs/findings/etcd-lock-timeout.md.
 func lockWorld(renew bool, names ...string) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
-		s := world("crash", names...)(w)
+		s := example.World("crash", names...)(w)
 		s.Workload = scenarios.Workload{
 			Store: func(p *sim.Process) scenarios.Store {
-				return &counter{client: connect(p, names, 1).(client), renew: renew}
+				return &counter{client: example.Connect(p, names, 1), renew: renew}
 			},
 			Functions: []history.Function{history.Read, history.Add},
 			Keys:      1,

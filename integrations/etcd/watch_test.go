@@ -9,6 +9,7 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	example "seedbed.example/examples/etcd"
 	"seedbed.example/internal/dev/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -25,7 +26,7 @@ func watchWorld(names ...string) simtest.World {
 		s := installed(names...)(w)
 		all := &changes{made: make(map[int64]string), answered: make(map[int64]bool)}
 		s.Workload = scenarios.Workload{Client: func(c *scenarios.Client) {
-			(&watcher{client: connect(c.Process, names, 1).(client), number: c.Number, changes: all, next: 2}).use(c)
+			(&watcher{client: example.Connect(c.Process, names, 1), number: c.Number, changes: all, next: 2}).use(c)
 		}}
 		s.Check = nil
 		w.AfterEach(func() {

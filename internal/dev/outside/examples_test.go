@@ -1,0 +1,39 @@
+//go:build linux
+
+package outside
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+// Each example passes its tests as a module of the reader's own, which has another path and none of the files around
+// it. Only the test of logstore fails: it must find its bug.
+func TestCopiedExamples(t *testing.T) {
+	examples, err := filepath.Glob(filepath.Join(clone(), "examples", "*"))
+	if err != nil || len(examples) == 0 {
+		t.Fatalf("no examples: %v", err)
+	}
+	for _, example := range examples {
+		name := filepath.Base(example)
+		t.Run(name, func(t *testing.T) {
+			dir, module := emptyDirectory(t), "example.com/"+name
+			if err := os.CopyFS(dir, os.DirFS(example)); err != nil {
+				t.Fatal(err)
+			}
+			run(t, dir, "[ -f go.mod ] || go mod init "+module+`
+				go mod edit -module `+module+` -require seedbed.example@v0.0.0 -replace seedbed.example=../seedbed
+				go mod tidy`, 0)
+			const test = "go test -count=1 -short ./..."
+			switch passes := "ok  \t" + module + "\t"; name {
+			case "logstore":
+				run(t, dir, test, 1, "log corrupt", "Run again: .* "+module)
+			case "etcd": // a run takes up to a second
+				run(t, dir, "SEEDBED_SEEDS=1 "+test+" -v -run TestCluster", 0, "1 seeds hold", passes)
+			default:
+				run(t, dir, test, 0, passes, "!no tests to run")
+			}
+		})
+	}
+}
