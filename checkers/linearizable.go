@@ -9,6 +9,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -123,17 +124,11 @@ func (r LinearizabilityResult) String() string {
 		}
 		return fmt.Sprintf("not linearizable (key %q, one of %d)", r.Counterexample.Key, r.Keys)
 	case Unknown:
-		return fmt.Sprintf("undecided: out of time for %d of %s (%s)", len(r.Undecided), plural(r.Keys, "key"), quoted(r.Undecided))
+		return fmt.Sprintf("undecided: out of time for %d of %s (%s)", len(r.Undecided), prose.Count(r.Keys, "key"),
+			quoted(r.Undecided))
 	default:
-		return fmt.Sprintf("linearizable (%s)", plural(r.Keys, "key"))
+		return fmt.Sprintf("linearizable (%s)", prose.Count(r.Keys, "key"))
 	}
-}
-
-func plural(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }
 
 func quoted(keys []string) string {

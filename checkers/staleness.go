@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/exp/stats"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim/history"
 )
 
@@ -157,7 +158,8 @@ func (s Staleness) OlderThan(limit time.Duration) []Violation {
 // FurtherThan returns a violation of kind "too far behind" for each read that
 // is more than limit versions behind.
 func (s Staleness) FurtherThan(limit int) []Violation {
-	return s.beyond("too far behind", plural(limit, "version"), func(r *StaleRead) bool { return r.Versions > limit })
+	return s.beyond("too far behind", prose.Count(limit, "version"),
+		func(r *StaleRead) bool { return r.Versions > limit })
 }
 
 func (s Staleness) beyond(kind, limit string, exceeds func(*StaleRead) bool) []Violation {
@@ -177,7 +179,8 @@ func (r *StaleRead) counterexample(kind, limit string) *Counterexample {
 	}
 	return &Counterexample{
 		Key: input(&r.Read).Key, Unexplained: r.Read, Operations: inCallOrder(needed...), Kind: kind,
-		Reason: fmt.Sprintf("%s, %v and %s out of date; the limit is %s", answerOf(&r.Read), r.Behind, plural(r.Versions, "version"), limit),
+		Reason: fmt.Sprintf("%s, %v and %s out of date; the limit is %s", answerOf(&r.Read), r.Behind,
+			prose.Count(r.Versions, "version"), limit),
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
@@ -102,7 +103,7 @@ lines (see the documentation of package history). FILE - is standard input.`,
 			fmt.Fprintf(a.out, "%s: %s as %s\n", args[0], a.paint.verdict(j.verdict), strings.TrimSpace(j.level+" "+model.ID))
 			a.printViolations(j.violations)
 			a.printBlock(outputs.lines())
-			fmt.Fprintf(a.out, "\n%s, %s, in %s\n", countOf(uint64(recording.History.Len()), "operation"), j.summary,
+			fmt.Fprintf(a.out, "\n%s, %s, in %s\n", prose.LargeCount(recording.History.Len(), "operation"), j.summary,
 				short(wall))
 			return unwritten
 		},

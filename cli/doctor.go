@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/doctor"
 )
 
@@ -106,7 +107,7 @@ func (a *app) doctorText(r *doctor.Report) {
 	fmt.Fprintf(a.out, "%s, determinism: %s\n", name, a.paint.verdict(r.Verdict()))
 	if r.Seeds > 0 {
 		where := append([]string{"in this process"}, descriptions(r.Processes)...)
-		fmt.Fprintf(a.out, "%s had the same run %s.\n", countOf(r.Seeds, "seed"), strings.Join(where, ", "))
+		fmt.Fprintf(a.out, "%s had the same run %s.\n", prose.LargeCount(r.Seeds, "seed"), strings.Join(where, ", "))
 	}
 	if r.Interrupted {
 		fmt.Fprintln(a.out, "Interrupted before all runs were made.")
@@ -123,13 +124,6 @@ func descriptions(processes []doctor.Conditions) []string {
 		names = append(names, c.String())
 	}
 	return names
-}
-
-func countOf(n uint64, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return comma(n) + " " + what + "s"
 }
 
 // doctorProgress shows the progress on a terminal.

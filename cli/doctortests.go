@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/doctor"
 )
 
@@ -55,7 +56,8 @@ func (a *app) doctorTests(c *cobra.Command, path string, seeds uint64) error {
 func (a *app) doctorTestsText(path string, r *doctor.TestsReport) {
 	fmt.Fprintf(a.out, "%s, determinism: %s\n", path, a.paint.verdict(r.Verdict()))
 	if len(r.Processes) > 0 {
-		fmt.Fprintf(a.out, "%s had the same result %s.\n", countOf(uint64(r.Runs), "run"), strings.Join(descriptions(r.Processes), ", "))
+		fmt.Fprintf(a.out, "%s had the same result %s.\n", prose.LargeCount(r.Runs, "run"),
+			strings.Join(descriptions(r.Processes), ", "))
 	}
 	switch {
 	case r.Interrupted:

@@ -7,6 +7,7 @@ import (
 
 	"github.com/schollz/progressbar/v3"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -44,7 +45,7 @@ func (p *progress) show(r *explore.Report) {
 	p.drawn = time.Now()
 	text := fmt.Sprintf("%s, %s runs/s, %s simulated, %d failed", runs(r.Runs), comma(uint64(r.RunsPerSecond())), short(r.Simulated), len(r.Failures))
 	if r.Workers > 0 {
-		text += ", " + count(r.Workers, "worker")
+		text += ", " + prose.LargeCount(r.Workers, "worker")
 	}
 	p.bar.Describe(text)
 	done := int64(r.Runs)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
@@ -156,7 +157,7 @@ func (a *app) printFaults(r *scenarios.Result) {
 			fmt.Fprintf(a.out, "  (%s)\n", names)
 		}
 		if later := len(r.Plan) - len(begun); later > 0 {
-			fmt.Fprintf(a.out, "  (%s after the violation not shown)\n", count(later, "fault"))
+			fmt.Fprintf(a.out, "  (%s after the violation not shown)\n", prose.LargeCount(later, "fault"))
 		}
 	}
 	if len(others) > 0 {

@@ -53,10 +53,3 @@ func TestReportOfViolationWithoutPlan(t *testing.T) {
 		})
 	}
 }
-
-func TestWrap(t *testing.T) {
-	got := strings.Join(wrap(strings.Fields("a fault that lasts extraordinarily long"), 12), "\n")
-	if want := "a fault that\nlasts\nextraordinarily\nlong"; got != want {
-		t.Errorf("got\n%s\nwant\n%s", got, want)
-	}
-}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/schedules"
 )
 
@@ -76,7 +77,7 @@ func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, err
 		p.noteFixed(o)
 		return false, nil
 	}
-	search := fmt.Sprintf("A search of %s found no failure.", countOf(report.Runs, "run"))
+	search := fmt.Sprintf("A search of %s found no failure.", prose.LargeCount(report.Runs, "run"))
 	if reason := report.Excluded[o.Test] + report.Excluded[schedules.AllTests]; reason != "" {
 		search = fmt.Sprintf("The test can't be searched: %s.", reason)
 	}

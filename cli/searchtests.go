@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/schedules"
 )
 
@@ -115,7 +116,7 @@ func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 		defer terminal.Close()
 		show = func(text string) { fmt.Fprint(terminal, "\r\x1b[K", text) }
 	}
-	s.Progress = func(runs uint64) { show(countOf(runs, "run") + " without a failure") }
+	s.Progress = func(runs uint64) { show(prose.LargeCount(runs, "run") + " without a failure") }
 	r, err := s.Run(ctx)
 	if show(""); err != nil {
 		return err
@@ -140,7 +141,7 @@ func (p *packageTest) printSearch(r *schedules.Report) {
 		p.Code = graver(p.Code, exitUnknown)
 		fmt.Fprintf(p.out, "%s is left out: %s\n", name, r.Excluded[name])
 		if output := strings.TrimSpace(r.Outputs[name]); output != "" {
-			fmt.Fprintf(p.out, "    %s\n", strings.ReplaceAll(firstLines(output), "\n", "\n    "))
+			fmt.Fprintf(p.out, "    %s\n", strings.ReplaceAll(excerpt(output), "\n", "\n    "))
 		}
 	}
 	switch {
@@ -149,7 +150,8 @@ func (p *packageTest) printSearch(r *schedules.Report) {
 		fmt.Fprintf(p.out, "%s\nThis fails without a search, when the tests run as with go test.\n", r.Plain)
 	case r.Failure != nil:
 	case r.Tests > 0:
-		fmt.Fprintf(p.out, "No failure in %s of %s.\n", countOf(r.Runs, "run"), countOf(uint64(r.Tests), "test"))
+		fmt.Fprintf(p.out, "No failure in %s of %s.\n", prose.LargeCount(r.Runs, "run"),
+			prose.LargeCount(r.Tests, "test"))
 	case len(r.Excluded) == 0:
 		fmt.Fprintln(p.out, "testing: warning: no tests to run") // go test looks for this line
 	}
@@ -159,7 +161,7 @@ func (p *packageTest) printSearch(r *schedules.Report) {
 func (p *packageTest) failed(r *schedules.Report, path string) error {
 	f := r.Failure
 	p.Code = exitViolated
-	fmt.Fprintf(p.out, "%s\n\n", firstLines(f.Output))
+	fmt.Fprintf(p.out, "%s\n\n", excerpt(f.Output))
 	switch {
 	case len(f.Schedule.Choices) == 0:
 		fmt.Fprintf(p.out, "%s fails if no goroutine is delayed: the one that has waited longest runs first.\n", f.Test)
@@ -169,13 +171,14 @@ func (p *packageTest) failed(r *schedules.Report, path string) error {
 	for _, choice := range f.Schedule.Choices {
 		fmt.Fprintf(p.out, "  %s\n", choice.Text)
 	}
-	fmt.Fprintf(p.out, "\nFound with seed %d in %s and %v; shrunk from %s in %v.\n", f.Seed, countOf(r.Runs, "run"),
-		r.Took.Round(time.Millisecond), countOf(uint64(f.Before), "choice"), f.Took.Round(time.Millisecond))
+	fmt.Fprintf(p.out, "\nFound with seed %d in %s and %v; shrunk from %s in %v.\n", f.Seed,
+		prose.LargeCount(r.Runs, "run"),
+		r.Took.Round(time.Millisecond), prose.LargeCount(f.Before, "choice"), f.Took.Round(time.Millisecond))
 	return p.save(f, path)
 }
 
-// firstLines returns the beginning of a test's output, from the failure on if the output is long.
-func firstLines(output string) string {
+// excerpt returns the beginning of a test's output, from the failure on if the output is long.
+func excerpt(output string) string {
 	const most = 30
 	lines := strings.Split(strings.TrimSpace(output), "\n")
 	if len(lines) <= most {
@@ -187,7 +190,7 @@ func firstLines(output string) string {
 	end := min(start+most, len(lines))
 	text := strings.Join(lines[start:end], "\n")
 	if left := len(lines) - (end - start); left > 0 {
-		text += fmt.Sprintf("\n(%s of output left out)", countOf(uint64(left), "line"))
+		text += fmt.Sprintf("\n(%s of output left out)", prose.LargeCount(left, "line"))
 	}
 	return text
 }

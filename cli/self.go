@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"strings"
+
+	"seedbed.example/internal/base/prose"
 )
 
 // self returns the command that runs this program again, ready to be pasted into
@@ -28,9 +30,4 @@ func self() string {
 }
 
 // quote quotes text for a shell, if it needs to be.
-func quote(text string) string {
-	if text != "" && !strings.ContainsAny(text, " \t\n'\"\\$`&|;<>()*?[]{}#~!") {
-		return text
-	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
-}
+func quote(text string) string { return prose.Quote(text) }

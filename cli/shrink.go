@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
@@ -40,7 +41,7 @@ const (
 )
 
 func size(s explore.Size) string {
-	return count(s.Faults, "fault") + " and " + count(s.Operations, "operation")
+	return prose.LargeCount(s.Faults, "fault") + " and " + prose.LargeCount(s.Operations, "operation")
 }
 
 func (a *app) shrinkCommand() *cobra.Command {
@@ -112,7 +113,8 @@ func (a *app) shrink(ctx context.Context, shrink explore.Shrink, config scenario
 	spinner := a.newSpinner()
 	shrink.Progress = func(s *explore.Shrunk) {
 		spinner.show(func() string {
-			return fmt.Sprintf("shrinking: %s, %s and %s left", runs(uint64(s.Runs)), count(len(s.Result.Plan), "fault"), count(s.Result.Operations, "operation"))
+			return fmt.Sprintf("shrinking: %s, %s and %s left", runs(uint64(s.Runs)),
+				prose.LargeCount(len(s.Result.Plan), "fault"), prose.LargeCount(s.Result.Operations, "operation"))
 		})
 	}
 	shrunk, err := shrink.Run(ctx, config)

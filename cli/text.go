@@ -7,19 +7,14 @@ import (
 	"unicode/utf8"
 
 	"github.com/dustin/go-humanize"
+
+	"seedbed.example/internal/base/prose"
 )
 
 // indent indents all lines but the first by two spaces.
 func indent(text string) string { return strings.ReplaceAll(text, "\n", "\n  ") }
 
 func comma(n uint64) string { return humanize.Comma(int64(n)) }
-
-func count(n int, what string) string {
-	if n != 1 {
-		what += "s"
-	}
-	return comma(uint64(n)) + " " + what
-}
 
 // short rounds a duration for people.
 func short(d time.Duration) string {
@@ -35,12 +30,7 @@ func short(d time.Duration) string {
 	}
 }
 
-func runs(n uint64) string {
-	if n == 1 {
-		return "1 run"
-	}
-	return comma(n) + " runs"
-}
+func runs(n uint64) string { return prose.LargeCount(n, "run") }
 
 // each returns f of every element.
 func each[T, U any](all []T, f func(T) U) []U {
@@ -65,7 +55,7 @@ func (a *app) printRows(rows []row) {
 	for _, r := range rows {
 		lines := []string{r.text}
 		if a.width >= before+narrowest {
-			lines = wrap(strings.Fields(r.text), a.width-before)
+			lines = prose.Wrap(strings.Fields(r.text), a.width-before)
 		}
 		fmt.Fprintf(a.out, "  %-*s  %s\n", column, r.name, strings.Join(lines, "\n"+strings.Repeat(" ", before)))
 	}
@@ -74,25 +64,7 @@ func (a *app) printRows(rows []row) {
 // printNames prints names in lines of up to 80 columns.
 func (a *app) printNames(names []string) {
 	const width = 78
-	for _, line := range wrap(strings.SplitAfter(strings.Join(names, ", "), ", "), width) {
+	for _, line := range prose.Wrap(strings.SplitAfter(strings.Join(names, ", "), ", "), width) {
 		fmt.Fprintf(a.out, "  %s\n", line)
 	}
-}
-
-// wrap joins words with spaces to lines of at most width columns, unless a word is
-// longer.
-func wrap(words []string, width int) []string {
-	var lines []string
-	length := 0
-	for _, word := range words {
-		word = strings.TrimSpace(word)
-		n := utf8.RuneCountInString(word)
-		if len(lines) == 0 || length+1+n > width {
-			lines, length = append(lines, word), n
-			continue
-		}
-		lines[len(lines)-1] += " " + word
-		length += 1 + n
-	}
-	return lines
 }

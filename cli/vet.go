@@ -17,6 +17,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/vet"
 )
 
@@ -85,7 +86,8 @@ func (a *app) printExamined(result *vetObject) {
 		fmt.Fprintln(a.out, "These packages have no simulated code: nothing was examined.")
 		return
 	}
-	fmt.Fprintf(a.out, "No findings in %s of simulated code, and in what they call in other packages.\n", count(result.Examined, "function"))
+	fmt.Fprintf(a.out, "No findings in %s of simulated code, and in what they call in other packages.\n",
+		prose.LargeCount(result.Examined, "function"))
 	names := each(result.Unexamined, func(f finding) string { return f.Message })
 	slices.Sort(names)
 	const shown = 5

@@ -15,6 +15,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/models"
@@ -123,7 +124,7 @@ func (p *property) writeTrace(r *scenarios.Result) error {
 func described(r *scenarios.Result) string {
 	first := r.Violations[0]
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s: %s", first.Checker, indented(firstLines(first.Message, maxViolationLines)))
+	fmt.Fprintf(&b, "%s: %s", first.Checker, indented(prose.Abridge(first.Message, maxViolationLines)))
 	if n := len(r.Violations); n > 1 {
 		fmt.Fprintf(&b, "\n    (the first of %d violations)", n)
 	}
@@ -133,7 +134,7 @@ func described(r *scenarios.Result) string {
 	}
 	switch {
 	case len(faults) > 0:
-		fmt.Fprintf(&b, "\n\nFaults:\n    %s", indented(firstLines(strings.Join(faults, "\n"), maxPlanLines)))
+		fmt.Fprintf(&b, "\n\nFaults:\n    %s", indented(prose.Abridge(strings.Join(faults, "\n"), maxPlanLines)))
 	case r.World.Trace() != nil:
 		b.WriteString("\n\nNo fault is needed: it fails on a healthy network.")
 	}
@@ -200,15 +201,6 @@ func reproName(r *scenarios.Result) string {
 		what = string(runes[:maxLength])
 	}
 	return fmt.Sprintf("%s-%d-%v.repro.json", what, r.Config.Seed, r.Hash.String()[:8])
-}
-
-// firstLines returns the first n lines of a text, the last of which counts the others.
-func firstLines(text string, n int) string {
-	lines := strings.Split(text, "\n")
-	if len(lines) <= n {
-		return text
-	}
-	return fmt.Sprintf("%s\n(%d more lines)", strings.Join(lines[:n-1], "\n"), len(lines)-n+1)
 }
 
 // indented indents all lines but the first by four spaces.

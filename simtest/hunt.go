@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
@@ -146,7 +147,7 @@ func (p *property) judge(t *testing.T, r *explore.Report, late bool) {
 			t.Helper()
 			command := p.commandFor(f.Seed, f.AfterRuns)
 			if r.Stuck {
-				t.Fatalf("%s\n\nRun again: %s", firstLines(f.Violations[0].Message, maxViolationLines), command)
+				t.Fatalf("%s\n\nRun again: %s", prose.Abridge(f.Violations[0].Message, maxViolationLines), command)
 			}
 			p.fail(t, f.Config(), fmt.Sprintf("seed %d failed (run %d)", f.Seed, f.AfterRuns), command)
 		})

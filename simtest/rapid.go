@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -95,7 +96,7 @@ func (s *rapidSource) describe(w *sim.World) string {
 		if i > 0 {
 			b.WriteByte('\n')
 		}
-		fmt.Fprintf(&b, "%s: at %v: %s", v.Checker, v.At, firstLines(v.Message, maxViolationLines))
+		fmt.Fprintf(&b, "%s: at %v: %s", v.Checker, v.At, prose.Abridge(v.Message, maxViolationLines))
 	}
 	count := 0
 	for _, o := range s.overrides() {

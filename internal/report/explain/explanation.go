@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 )
 
@@ -71,18 +72,11 @@ func (e *Explanation) String() string {
 }
 
 func (e *Explanation) omission() string {
-	return fmt.Sprintf("(%s not shown: over early, or less likely to matter)", count(e.Omitted, "fault"))
+	return fmt.Sprintf("(%s not shown: over early, or less likely to matter)", prose.Count(e.Omitted, "fault"))
 }
 
 // WriteTo writes the text that String returns.
 func (e *Explanation) WriteTo(out io.Writer) (int64, error) {
 	n, err := io.WriteString(out, e.String())
 	return int64(n), err
-}
-
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
@@ -49,7 +50,7 @@ func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, 
 			fmt.Fprintf(&b, "- %s: %s (usually %s)\n", p.ID, value, p.Default)
 		}
 	}
-	fmt.Fprintf(&b, "- %d servers, %s of clients\n", r.Servers, count(r.Operations, "operation"))
+	fmt.Fprintf(&b, "- %d servers, %s of clients\n", r.Servers, prose.Count(r.Operations, "operation"))
 	b.WriteString("\n## What limited the damage\n\n")
 	if held := slices.DeleteFunc(slices.Clone(s.Checkers), func(id string) bool {
 		return slices.ContainsFunc(r.Violations, func(v checkers.Violation) bool { return v.Checker == id })

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -54,7 +55,7 @@ func UnplannedFaults(r *scenarios.Result) []string {
 		}
 	}
 	if lost > 0 {
-		add("the network loses " + count(lost, "message"))
+		add("the network loses " + prose.Count(lost, "message"))
 	}
 	return found
 }

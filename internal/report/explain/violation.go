@@ -1,6 +1,10 @@
 package explain
 
-import "strings"
+import (
+	"strings"
+
+	"seedbed.example/internal/base/prose"
+)
 
 // addViolation adds the violation and what led to it.
 func (x *explainer) addViolation() {
@@ -30,22 +34,17 @@ func (x *explainer) describeViolation() string {
 	case c != nil && x.violation.Checker == "linearizability":
 		message = "no order of these operations explains the last answer"
 	case c != nil:
-		message = firstLines(message, 1) // the others are the operations
+		message = prose.FirstLines(message, 1) // the others are the operations
 	case x.stalled():
-		message = firstLines(x.detected.Detail, 1)
+		message = prose.FirstLines(x.detected.Detail, 1)
 	case x.detected != nil:
 		message = x.detected.Detail
 	}
 	if !strings.HasPrefix(message, x.violation.Kind) {
 		message = x.violation.Kind + ": " + message
 	}
-	return x.violation.Checker + ": " + firstLines(message, maxMessageLines)
+	return x.violation.Checker + ": " + prose.FirstLines(message, maxMessageLines)
 }
 
 // maxMessageLines limits the message of a violation: a panic has its stack.
 const maxMessageLines = 6
-
-func firstLines(text string, n int) string {
-	lines := strings.Split(text, "\n")
-	return strings.Join(lines[:min(n, len(lines))], "\n")
-}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim"
 )
 
@@ -23,13 +24,13 @@ func (x *explainer) addWaiting() {
 		x.add(x.from, last, "this is the last time that a client receives an answer")
 	}
 	if lost := x.lostLinks(); lost != "" {
-		x.add(x.to, last-2, firstLines(lost, maxLost))
+		x.add(x.to, last-2, prose.FirstLines(lost, maxLost))
 	}
 	_, rest, _ := strings.Cut(x.detected.Detail, "\n")
 	if rest == "" {
 		return
 	}
-	x.add(x.to, last-1, firstLines(rest, maxWaiting))
+	x.add(x.to, last-1, prose.FirstLines(rest, maxWaiting))
 }
 
 // A flow counts the messages from one node to another.

@@ -17,6 +17,7 @@ import (
 	"github.com/gofrs/flock"
 
 	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/base/prose"
 )
 
 // A Session is a hunt that can be resumed after any interruption, even a crash
@@ -104,7 +105,7 @@ func (s *Session) open(path string, h *Hunt) (err error) {
 	if s.basis.Ignored > 0 && now.Ignore != saved.Ignore && !strings.HasPrefix(now.Ignore, saved.Ignore+"|") {
 		return fmt.Errorf("%s: --ignore %q has hidden the failures of %s so far: give the same pattern, "+
 			"or append others to it with |, or choose another directory",
-			path, saved.Ignore, count(int(s.basis.Ignored), "run"))
+			path, saved.Ignore, prose.Count(int(s.basis.Ignored), "run"))
 	}
 	if saved.Version != now.Version || saved.Ignore != now.Ignore {
 		return writeConfig(path, &now)
@@ -259,7 +260,7 @@ func (s *Session) addEarlier(r *Report, h *Hunt) *Report {
 	r.Unknown = slices.Concat(s.Unknown, r.Unknown)
 	if s.repeated > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("An older version of Seedbed saved %s without the program or --ignore, "+
-			"so they were made again.", count(int(s.repeated), "run")))
+			"so they were made again.", prose.Count(int(s.repeated), "run")))
 	}
 	if others := s.Runs - s.repeated - s.madeBy[s.program]; others > 0 {
 		text := fmt.Sprintf("another build of this program made %d of the %d runs, and they say nothing about this one",

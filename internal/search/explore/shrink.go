@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -66,14 +67,8 @@ type Size struct {
 // String returns the size as text, such as "3 nodes, 1 fault, 2 operations, 5
 // choices".
 func (s Size) String() string {
-	return count(s.Nodes, "node") + ", " + count(s.Faults, "fault") + ", " + count(s.Operations, "operation") + ", " + count(s.Choices, "choice")
-}
-
-func count(n int, what string) string {
-	if n != 1 {
-		what += "s"
-	}
-	return fmt.Sprint(n, " ", what)
+	return prose.Count(s.Nodes, "node") + ", " + prose.Count(s.Faults, "fault") + ", " + prose.Count(s.Operations,
+		"operation") + ", " + prose.Count(s.Choices, "choice")
 }
 
 // Limits up to which a person understands a run quickly.

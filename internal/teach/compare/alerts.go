@@ -1,7 +1,11 @@
 package compare
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
+	"strings"
+	"text/tabwriter"
 	"time"
 
 	"seedbed.example/sim/choice"
@@ -173,4 +177,32 @@ func FailedByDay(seed uint64) []int {
 func AlertsLesson(r []AlertResult) string {
 	return fmt.Sprintf("An alert on the error rate also fires for short blips: %d of its %d alerts are false. A burn rate over one hour is quiet (%d false), but misses the %d incidents that spend the budget slowly. Several windows miss %d, with %d false, and find the slow ones late.",
 		r[0].FalseAlarms, r[0].Pages, r[2].FalseAlarms, r[2].Missed, r[3].Missed, r[3].FalseAlarms)
+}
+
+// alertsComparison compares alerts on an objective.
+func alertsComparison() Comparison {
+	const setup = `A service promises that 99.9% of its requests succeed in 30 days. The 0.1% that may fail are its error budget. At a burn rate of 1 the
+budget lasts 30 days, and at 10 it lasts 3 days. In this month there are two outages of some minutes, two slow leaks of half a day or more, three failing
+replicas, and twenty blips of a minute or two. An incident matters if it spends 2% of the budget or more.`
+	return seeded("objectives", "which alert pages for the right things?", setup, func(seed uint64) Report {
+		results := each(Alerts, func(alert Alert) AlertResult { return RunAlert(alert, seed) })
+		days := FailedByDay(seed)
+		lesson := AlertsLesson(results)
+		object := map[string]any{"comparison": "objectives", "seed": seed, "results": results, "budgetPercentByDay": days, "lesson": lesson}
+		return Report{object, func(p Printer) {
+			fmt.Fprintf(p.Out, "%s\n\n", paragraph(setup))
+			p.Rows(each(Alerts, func(alert Alert) Row { return Row{alert.Name, alert.Summary} }))
+			fmt.Fprintf(p.Out, "\n%s\n\n", paragraph(lesson))
+			table := tabwriter.NewWriter(p.Out, 0, 0, 2, ' ', 0)
+			fmt.Fprintf(table, "\talerts\tfalse\tincidents found\tmissed\tmean time until found\n")
+			for _, r := range results {
+				fmt.Fprintf(table, "%s\t%d\t%d\t%d\t%d\t%s\n", r.Alert, r.Pages, r.FalseAlarms, r.Found, r.Missed, cmp.Or(strings.TrimSuffix(r.After.String(), "0s"), "0m")) // whole minutes
+			}
+			table.Flush()
+			fmt.Fprintf(p.Out, "\n%-10s  1    6    11   16   21   26   day of the month\n%-10s  %s up to %d%% of the month's\n", "", "budget", strings.Join(each(days, func(n int) string { return level(int64(n), int64(slices.Max(days))) }), ""), slices.Max(days))
+			for _, r := range results {
+				fmt.Fprintf(p.Out, "%-10s  %s alerts a day\n", r.Alert, strings.Join(each(r.Days, func(n int) string { return strings.Replace(fmt.Sprint(min(n, 9)), "0", ".", 1) }), ""))
+			}
+		}}
+	})
 }

@@ -2,6 +2,7 @@ package compare
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"time"
 
@@ -119,4 +120,22 @@ func CommitLesson(r []CommitResult) string {
 back, here for %v, and others wait for them: the other coordinators commit only %d transactions in this time. With Paxos Commit, another coordinator
 ends them when the shards have waited for 500ms, and %d transactions are committed. That costs one more message delay for each: %v in place of %v.`,
 		r[0].Locked.Round(100*time.Millisecond), r[0].Others, r[1].Others, r[1].Median.Round(100*time.Microsecond), r[0].Median.Round(100*time.Microsecond))
+}
+
+// commitComparison compares commit protocols.
+func commitComparison() Comparison {
+	const setup = `Each of three coordinators has two clients, whose transactions append to two of twelve lists in three shards. After a second the first
+coordinator crashes when it has just asked the shards for their votes, and it is down for ten seconds.`
+	return tableComparison("commit", "how long are locks held when a coordinator fails?", setup, func(seed uint64) compared {
+		results := each(CommitProtocols, func(p CommitProtocol) CommitResult { return RunCommit(p, seed) })
+		return compared{
+			results: results, lesson: CommitLesson(results), rows: each(CommitProtocols, func(p CommitProtocol) Row { return Row{p.Name, p.Summary} }),
+			table: func(table io.Writer) {
+				fmt.Fprintf(table, "\tmedian latency before the crash\tlocks held after it\tcommits of the others in 10 s\n")
+				for _, r := range results {
+					fmt.Fprintf(table, "%s\t%s ms\t%v\t%d\n", r.Protocol, milliseconds(r.Median), r.Locked.Round(time.Millisecond), r.Others)
+				}
+			},
+		}
+	})
 }

@@ -1,8 +1,11 @@
 package compare
 
 import (
+	"cmp"
 	"fmt"
+	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"seedbed.example/network"
@@ -161,4 +164,43 @@ func DeliveryLesson(r []DeliveryResult) string {
 	return fmt.Sprintf(`At most once, %d records are lost in these runs. At least once, %d take effect twice. Effectively once, none is lost or doubled, because the effects are
 data in the broker, in the same log as the offsets. This does not work for effects outside the broker, such as an email or a payment. At least once is the fastest: its consumers act before they commit the
 offset. At most once they have to wait for the commit, although the producers wait for nothing.`, lost, doubled)
+}
+
+// deliveryComparison compares how often the records of a message broker take effect.
+func deliveryComparison() Comparison {
+	const setup = `Two producers send 4,000 records to a message broker in ten seconds, and two consumers act on them. Each run has one kind of
+fault, or none: a producer, the broker or a consumer crashes five times a second, for 20 ms; 5% of all messages are lost; or a consumer pauses every second for so long
+that its partitions are given to the other one.`
+	return tableComparison("delivery", "how often does a message take effect?", setup, func(seed uint64) compared {
+		results := each(Deliveries, func(d Delivery) DeliveryResult { return RunDelivery(d, seed) })
+		return compared{
+			results: results, lesson: DeliveryLesson(results), rows: each(Deliveries, func(d Delivery) Row { return Row{d.Guarantee.String(), d.Summary} }),
+			table: func(table io.Writer) {
+				fmt.Fprintf(table, "\t%s\n", strings.Join(each(results, func(r DeliveryResult) string { return r.Guarantee }), "\t"))
+				line := func(name string, value func(r DeliveryResult) string) {
+					fmt.Fprintf(table, "%s\t%s\n", name, strings.Join(each(results, value), "\t"))
+				}
+				for i, fault := range DeliveryFaults {
+					line(fault.Name, func(r DeliveryResult) string { return deliveryErrors(r.Faults[i]) })
+				}
+				line("latency", func(r DeliveryResult) string {
+					return milliseconds(r.Latency.Median) + ", " + milliseconds(r.Latency.Slow)
+				})
+				line("messages", func(r DeliveryResult) string { return fmt.Sprintf("%.1f", float64(r.Messages)/100) })
+			},
+			legend: `(latency: in ms, from when a record is written until it has taken effect, median and 99th percentile; messages: for each record;
+both without faults)`,
+		}
+	})
+}
+
+func deliveryErrors(e DeliveryErrors) string {
+	var found []string
+	if e.Lost > 0 {
+		found = append(found, fmt.Sprint(e.Lost, " lost"))
+	}
+	if e.Doubled > 0 {
+		found = append(found, fmt.Sprint(e.Doubled, " doubled"))
+	}
+	return cmp.Or(strings.Join(found, ", "), "-")
 }

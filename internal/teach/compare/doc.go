@@ -16,5 +16,6 @@
 // [RunPolicy] runs one storage engine with different policies of compaction, and
 // [RunDelivery] one message broker with different guarantees.
 //
+// [All] lists the comparisons, each with its text and its tables.
 // The same seed gives the same tables.
 package compare

@@ -3,6 +3,7 @@ package compare
 import (
 	"context"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -103,3 +104,26 @@ func transactions(w *sim.World, level string) scenarios.Setup {
 const IsolationLesson = `Each level excludes more than the weaker ones. Even with read uncommitted there are no dirty writes, because a transaction locks what it
 changes. Read committed also excludes dirty reads, but no other anomaly, although many databases have it as the default. With snapshot isolation
 only write skew is left. Read uncommitted allows all the others too. They are rarer here because transactions see each other's changes before the commit.`
+
+// isolationComparison compares isolation levels.
+func isolationComparison() Comparison {
+	const setup = `Three clients send two transactions each to a store with two shards, at nearly the same time. A transaction reads and appends to two lists,
+in up to four steps. There are no faults, but some transactions are aborted. Each level has 1,000 runs.`
+	return tableComparison("isolation", "which anomalies does each isolation level let through?", setup, func(seed uint64) compared {
+		rows := each(transaction.Levels(), func(level string) IsolationRow { return Isolation(level, seed) })
+		return compared{
+			results: rows, lesson: IsolationLesson, rows: each(Anomalies, func(anomaly Anomaly) Row { return Row{anomaly.Name, anomaly.Summary} }),
+			table: func(table io.Writer) {
+				fmt.Fprintf(table, "runs with this anomaly\t%s\n", strings.Join(each(Anomalies, func(anomaly Anomaly) string { return anomaly.Name }), "\t"))
+				for _, r := range rows {
+					fmt.Fprintf(table, "%s\t%s\n", strings.ReplaceAll(r.Level, "-", " "), strings.Join(each(Anomalies, func(anomaly Anomaly) string {
+						if found, possible := r.Found[anomaly.Name]; possible {
+							return fmt.Sprint(found)
+						}
+						return "excluded"
+					}), "\t"))
+				}
+			},
+		}
+	})
+}

@@ -2,6 +2,7 @@ package compare
 
 import (
 	"fmt"
+	"io"
 	"time"
 
 	"seedbed.example/checkers"
@@ -127,4 +128,22 @@ func RunMigration(m Migration, seed uint64) MigrationResult {
 // MigrationLesson says what the results show.
 func MigrationLesson(r []MigrationResult) string {
 	return fmt.Sprintf("After dual writes, %d of %d rows differ, because a server crashed between its two writes. After change capture, %d differ.", r[0].Differ, r[0].Rows, r[1].Differ)
+}
+
+// migrationComparison compares ways to move data to another database.
+func migrationComparison() Comparison {
+	const setup = `Two application servers write to a database that is to be replaced by another one. One of them crashes five times a second. After ten
+seconds the rows of both databases are compared.`
+	return tableComparison("migration", "how do two databases stay the same while users write?", setup, func(seed uint64) compared {
+		results := each(Migrations, func(m Migration) MigrationResult { return RunMigration(m, seed) })
+		return compared{
+			results: results, lesson: MigrationLesson(results), rows: each(Migrations, func(m Migration) Row { return Row{m.Name, m.Summary} }),
+			table: func(table io.Writer) {
+				fmt.Fprintf(table, "\twrites\trows that differ\tsuch as\n")
+				for _, r := range results {
+					fmt.Fprintf(table, "%s\t%d\t%d of %d\t%s\n", r.Migration, r.Writes, r.Differ, r.Rows, r.Example)
+				}
+			},
+		}
+	})
 }

@@ -2,6 +2,7 @@ package compare
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -202,4 +203,25 @@ func ShardingLesson(r []ShardingResult) string {
 	const round = time.Millisecond
 	return fmt.Sprintf("A new server should get 1/%d of the keys, which is %d%%. Modulo moves %d%%, and the others about as few as possible. But with one point for each server, a ring gives the busiest one %d%% of the mean load; with 100 points it is %d%%. A move that copies a shard before it stops the old owner is hardly noticed: 99%% of the operations take up to %v. If the owner stops first, it is %v. If some keys are popular, no assignment helps: the server with the most popular one has %d%% of the mean load or more.",
 		shardedServers+1, 100/(shardedServers+1), r[4].Moved, r[0].Load, r[2].Load, r[0].During.Round(round), r[1].During.Round(round), min(r[0].HotLoad, r[2].HotLoad, r[3].HotLoad, r[4].HotLoad))
+}
+
+// shardingComparison compares ways to divide keys among servers.
+func shardingComparison() Comparison {
+	const setup = `Ten servers have 5,000 keys, and 50 clients read and write them. After two seconds, an eleventh server is added, and gets its keys
+from the others. They copy up to 1 MB a second, which is 1,000 keys. A write takes 2 to 6 ms. Then the same without a new server, but with popular keys: one gets 11% of all
+operations, the second half as many, the third a third, and so on.`
+	return tableComparison("sharding", "how are keys divided among servers, and what moves when one is added?", setup, func(seed uint64) compared {
+		results := each(Shardings, func(s Sharding) ShardingResult { return RunSharding(s, seed) })
+		return compared{
+			results: results, lesson: ShardingLesson(results), rows: each(Shardings, func(s Sharding) Row { return Row{s.Name, s.Summary} }),
+			table: func(table io.Writer) {
+				fmt.Fprintf(table, "\tkeys moved\ttook\tbusiest server\tp99 before\tduring\tafter\tpopular keys: busiest server\tp99\n")
+				for _, r := range results {
+					fmt.Fprintf(table, "%s\t%d%%\t%.1fs\t%d%%\t%s ms\t%s ms\t%s ms\t%d%%\t%s ms\n", r.Sharding, r.Moved, r.Took.Seconds(), r.Load,
+						milliseconds(r.Before), milliseconds(r.During), milliseconds(r.After), r.HotLoad, milliseconds(r.Hot))
+				}
+			},
+			legend: "(busiest server: its load, if the mean of all ten is 100%; p99: 99% of the operations were faster)",
+		}
+	})
 }

@@ -1,0 +1,70 @@
+// Package prose puts numbers, lines and words of commands into messages for people.
+//
+// It imports only the standard library, because package simtest depends on it.
+package prose
+
+import (
+	"fmt"
+	"strings"
+	"unicode/utf8"
+)
+
+type integer interface{ ~int | ~int64 | ~uint64 }
+
+// Count returns a number with a noun whose plural ends in s: "1 run", "1200 runs".
+func Count[N integer](n N, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return fmt.Sprintf("%d %s", n, noun)
+}
+
+// LargeCount is [Count] with commas between thousands: "1,200 runs".
+func LargeCount[N integer](n N, noun string) string {
+	text := Count(n, noun)
+	for i := strings.IndexByte(text, ' ') - 3; i > 0 && text[i-1] != '-'; i -= 3 {
+		text = text[:i] + "," + text[i:]
+	}
+	return text
+}
+
+// FirstLines returns the first n lines of a text.
+func FirstLines(text string, n int) string {
+	lines := strings.Split(text, "\n")
+	return strings.Join(lines[:min(n, len(lines))], "\n")
+}
+
+// Abridge shortens a text to n lines, the last of which then counts those that are left out.
+func Abridge(text string, n int) string {
+	lines := strings.Count(text, "\n") + 1
+	if lines <= n {
+		return text
+	}
+	return fmt.Sprintf("%s\n(%d more lines)", FirstLines(text, n-1), lines-n+1)
+}
+
+// Wrap joins words with spaces to lines of at most width columns, unless a word is
+// longer.
+func Wrap(words []string, width int) []string {
+	var lines []string
+	length := 0
+	for _, word := range words {
+		word = strings.TrimSpace(word)
+		n := utf8.RuneCountInString(word)
+		if len(lines) == 0 || length+1+n > width {
+			lines, length = append(lines, word), n
+			continue
+		}
+		lines[len(lines)-1] += " " + word
+		length += 1 + n
+	}
+	return lines
+}
+
+// Quote quotes text for a shell, if it needs to be.
+func Quote(text string) string {
+	if text != "" && !strings.ContainsAny(text, " \t\n'\"\\$`&|;<>()*?[]{}#~!") {
+		return text
+	}
+	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
+}
