@@ -4,9 +4,6 @@ import (
 	"encoding/json"
 	"testing"
 	"time"
-
-	"seedbed.example/internal/search/zoo"
-	"seedbed.example/protocols/mistake"
 )
 
 // measure hunts several times, each time from another first seed, and logs how many runs and how much time it took to
@@ -15,9 +12,9 @@ func (p *property) measure(t *testing.T) {
 	t.Helper()
 	ctx, stop := huntContext(t, p.settings.length)
 	defer stop()
-	survey := zoo.Survey{Starts: int(min(p.settings.hunts, 10_000)), Hunt: p.newHunt(), Strategy: p.settings.strategy, MaxRuns: p.settings.seeds}
-	survey.Hunt.From = p.settings.from
-	found, err := survey.Find(ctx, p.scenario, mistake.Mistake{})
+	h := p.newHunt()
+	h.Seeds = p.settings.seeds
+	found, err := h.Measure(ctx, int(min(p.settings.hunts, 10_000)), nil)
 	if err != nil && ctx.Err() == nil {
 		t.Fatal(withKnownNames(err))
 	}

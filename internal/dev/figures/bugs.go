@@ -16,7 +16,7 @@ import (
 
 	"golang.org/x/exp/stats"
 
-	"seedbed.example/internal/search/zoo"
+	"seedbed.example/internal/search/explore"
 )
 
 // A bug is a known bug of released software.
@@ -124,7 +124,7 @@ func (b *bug) row(ctx context.Context, temp string, starts int, current *hunted)
 	var seeds []uint64
 	var runs, seconds, cpu []float64
 	for start := range uint64(starts) {
-		from := start * zoo.SeedDistance
+		from := start * explore.SeedDistance
 		e, err := firstFixedFailure(b.hunter(ctx, broken), b.hunter(ctx, fixed), from)
 		if err != nil {
 			return nil, "", err

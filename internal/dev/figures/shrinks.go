@@ -12,7 +12,6 @@ import (
 	"golang.org/x/exp/stats"
 
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/search/zoo"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
 )
@@ -26,7 +25,7 @@ func shrinks(ctx context.Context, starts int, match string) (string, error) {
 		var seconds []float64
 		minimal := 0
 		for start := range uint64(starts) {
-			config, err := failing(ctx, scenario, m.ID, start*zoo.SeedDistance)
+			config, err := failing(ctx, scenario, m.ID, start*explore.SeedDistance)
 			if err != nil {
 				return err
 			}
@@ -103,7 +102,8 @@ func scriptedSize(ctx context.Context, s *scenarios.Scenario, mistake string) (i
 
 // failing returns the first failing run of a mistake, starting at a seed.
 func failing(ctx context.Context, s *scenarios.Scenario, mistake string, from uint64) (scenarios.Config, error) {
-	report, err := explore.Hunt{Scenario: s, Config: scenarios.Config{Mistake: mistake}, From: from, Seeds: zoo.SeedDistance}.Run(ctx)
+	report, err := explore.Hunt{Scenario: s, Config: scenarios.Config{Mistake: mistake}, From: from,
+		Seeds: explore.SeedDistance}.Run(ctx)
 	switch {
 	case err != nil:
 		return scenarios.Config{}, err

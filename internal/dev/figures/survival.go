@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/search/zoo"
 	"seedbed.example/scenarios/builtin"
 )
 
@@ -52,7 +51,7 @@ func saveRepros(ctx context.Context, dir string) ([]string, error) {
 	raft := builtin.Raft()
 	for start := uint64(0); len(paths) < reproCount; start++ {
 		for _, m := range raft.Mistakes[:min(len(raft.Mistakes), reproCount-len(paths))] {
-			config, err := failing(ctx, raft, m.ID, start*zoo.SeedDistance)
+			config, err := failing(ctx, raft, m.ID, start*explore.SeedDistance)
 			if err != nil {
 				return nil, err
 			}

@@ -70,7 +70,7 @@ func (e Examination) compareInProcess(ctx context.Context, report *Report) (firs
 			e.FirstRun(Line{Seed: config.Seed, Hash: a.hash})
 		}
 		if a.hash != b.hash || plain.Hash != a.runHash {
-			if plain.World.Points() != nil {
+			if plain.World.HasMachines() {
 				e.StopClock = nil // machines have a clock of their own
 			}
 			report.Finding, err = e.examine(ctx, config, "in this process", plain.Hash, a, b)

@@ -30,7 +30,7 @@ func record(ctx context.Context, s *scenarios.Scenario, config scenarios.Config)
 
 func newRecording(result *scenarios.Result) *recording {
 	r := &recording{runHash: result.Hash, events: result.World.Trace().Events, verdict: fmt.Sprint(result.Verdict)}
-	if result.World.Points() != nil {
+	if result.World.HasMachines() {
 		r.maskAddresses()
 	}
 	for _, v := range result.Violations {

@@ -46,7 +46,7 @@ func NewRepro(r *scenarios.Result) *Repro {
 func currentVersions(r *scenarios.Result) Versions {
 	v := Versions{Go: runtime.Version(), Code: CodeVersion()}
 	info, ok := debug.ReadBuildInfo()
-	if ok && r.World.Points() != nil {
+	if ok && r.World.HasMachines() {
 		modules := make([]string, len(info.Deps))
 		for i, m := range info.Deps {
 			modules[i] = m.Path + "@" + m.Version

@@ -83,7 +83,7 @@ func (h Hunt) work(ctx context.Context, jobs <-chan job, outcomes chan<- outcome
 			result.Verdict, result.Reason = checkers.Unknown, notRepeated
 		}
 		outcomes <- outcome{job: job, summary: summaryOf(result), violations: result.Violations}
-		if !here && elsewhere == nil && result.World.Points() != nil {
+		if !here && elsewhere == nil && result.World.HasMachines() {
 			if here = !shared.machines.Swap(true); here {
 				continue
 			}

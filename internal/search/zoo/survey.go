@@ -19,11 +19,8 @@ type Survey struct {
 	CorrectRuns uint64        // minimum number of runs of the correct version
 	Shrinks     int           // failing runs to shrink for each mistake
 
-	// Hunt configures each hunt, except for the scenario, the mistake and the number of seeds. From is the first seed of the first one.
-	Hunt explore.Hunt
-
 	Strategy string // one of [explore.Strategies]; "" means the default
-	MaxRuns  uint64 // runs after which a hunt stops, at most [SeedDistance]; 0 means SeedDistance
+	MaxRuns  uint64 // runs after which a hunt stops, at most [explore.SeedDistance]; 0 means that
 	Workers  int    // runs at a time; 0 means one for each core
 
 	// Progress, if not nil, is called after every run with the current activity
@@ -31,16 +28,12 @@ type Survey struct {
 	Progress func(doing string, r *explore.Report)
 }
 
-// SeedDistance is the distance between the first seeds of two hunts for the
-// same mistake.
-const SeedDistance = 1_000_000
-
-// Find hunts for one mistake of a scenario, or for whatever is wrong with it if the mistake has no ID. If ctx
+// Find hunts for one mistake of a scenario. If ctx
 // ends early, Find returns the results so far together with ctx's error.
 func (s Survey) Find(ctx context.Context, scenario *scenarios.Scenario, m mistake.Mistake) (*Finding, error) {
-	f := &Finding{Mistake: m, Scenario: scenario.ID, Runs: []uint64{}, Seconds: []float64{}, Detections: make(map[string]int)}
+	f := &Finding{Mistake: m, Scenario: scenario.ID, Detections: make(map[string]int)}
 	failing, err := s.huntMistake(ctx, scenario, f)
-	if err == nil && m.ID != "" {
+	if err == nil {
 		err = s.runCorrect(ctx, scenario, f)
 	}
 	if err == nil {
@@ -49,16 +42,10 @@ func (s Survey) Find(ctx context.Context, scenario *scenarios.Scenario, m mistak
 	return f, errors.Join(err, ctx.Err())
 }
 
-func (s Survey) maxRuns() uint64 {
-	if s.MaxRuns == 0 {
-		return SeedDistance
-	}
-	return min(s.MaxRuns, SeedDistance)
-}
-
 func (s Survey) hunt(scenario *scenarios.Scenario, config scenarios.Config, from, runs uint64, doing string) explore.Hunt {
-	h := s.Hunt
-	h.Scenario, h.Config, h.From, h.Seeds, h.Strategy, h.Workers = scenario, config, from, runs, s.Strategy, s.Workers
+	h := explore.Hunt{
+		Scenario: scenario, Config: config, From: from, Seeds: runs, Strategy: s.Strategy, Workers: s.Workers,
+	}
 	if s.Progress != nil {
 		h.Progress = func(r *explore.Report) { s.Progress(doing, r) }
 	}
@@ -74,25 +61,15 @@ func (s Survey) huntMistake(ctx context.Context, scenario *scenarios.Scenario, f
 		limited, stop = context.WithTimeout(ctx, s.Limit)
 		defer stop()
 	}
-	for start := range uint64(s.Starts) {
-		config := s.Hunt.Config
-		config.Mistake = f.ID
-		hunt := s.hunt(scenario, config, s.Hunt.From+start*SeedDistance, s.maxRuns(), "hunting "+f.ID)
-		report, err := hunt.Run(limited)
-		if err != nil {
-			return nil, err
+	hunt := s.hunt(scenario, scenarios.Config{Mistake: f.ID}, 0, s.MaxRuns, "hunting "+f.ID)
+	f.Effort, err = hunt.Measure(limited, s.Starts, func(r *explore.Report) {
+		f.huntRuns = append(f.huntRuns, r.Runs)
+		if len(r.Failures) > 0 {
+			f.Detections[r.Failures[0].Violations[0].Checker]++
+			failing = append(failing, r.Failures[0].Config())
 		}
-		f.add(report)
-		if len(report.Failures) > 0 {
-			failing = append(failing, report.Failures[0].Config())
-		}
-		if limited.Err() != nil {
-			break
-		}
-	}
-	slices.Sort(f.Runs)
-	slices.Sort(f.Seconds)
-	return failing, nil
+	})
+	return failing, err
 }
 
 // runCorrect runs the correct version, with the parameters that the mistake
@@ -112,7 +89,8 @@ func (s Survey) runCorrect(ctx context.Context, scenario *scenarios.Scenario, f 
 		if runs == 0 {
 			continue // the time limit ended this hunt before its first run
 		}
-		hunt := s.hunt(scenario, config, s.Hunt.From+start*SeedDistance, min(runs, SeedDistance), "the correct version for "+f.ID)
+		hunt := s.hunt(scenario, config, start*explore.SeedDistance, min(runs, explore.SeedDistance),
+			"the correct version for "+f.ID)
 		hunt.KeepGoing = true
 		report, err := hunt.Run(ctx)
 		if err != nil {
@@ -131,7 +109,7 @@ func (s Survey) runCorrect(ctx context.Context, scenario *scenarios.Scenario, f 
 // shrink shrinks the first failing runs and records their sizes.
 func (s Survey) shrink(ctx context.Context, scenario *scenarios.Scenario, f *Finding, failing []scenarios.Config) error {
 	for _, config := range failing[:min(s.Shrinks, len(failing))] {
-		shrunk, err := explore.Shrink{Scenario: scenario, Workers: s.Workers, Ignore: s.Hunt.Ignore}.Run(ctx, config)
+		shrunk, err := explore.Shrink{Scenario: scenario, Workers: s.Workers}.Run(ctx, config)
 		if err != nil || ctx.Err() != nil {
 			return err
 		}

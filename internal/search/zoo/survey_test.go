@@ -3,7 +3,6 @@ package zoo_test
 import (
 	"context"
 	"errors"
-	"fmt"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -89,7 +88,7 @@ func TestMissedMistakeMakesTheVerdictUnknown(t *testing.T) {
 func TestInterruptedSurveyReturnsTheHuntsSoFar(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	survey := zoo.Survey{Starts: 1000, Progress: func(_ string, r *explore.Report) {
-		if r.From >= 3*zoo.SeedDistance {
+		if r.From >= 3*explore.SeedDistance {
 			cancel()
 		}
 	}}
@@ -112,32 +111,6 @@ func TestInterruptedSurveyReportsFailuresOfTheCorrectVersion(t *testing.T) {
 	f, err := survey.Find(ctx, scenario, scenario.Mistakes[0])
 	if !errors.Is(err, context.Canceled) || f.CorrectRuns <= 100 || f.CorrectFailures == 0 || f.Verdict() != checkers.Violated {
 		t.Errorf("got %+v, %v", f, err)
-	}
-}
-
-func TestQuartilesCountMissesAsInfinite(t *testing.T) {
-	for name, c := range map[string]struct {
-		finding zoo.Finding
-		want    string // quartiles 0 to 4
-	}{
-		"all found":       {zoo.Finding{Hunts: 5, Runs: []uint64{1, 2, 3, 9, 1400}, Seconds: []float64{.1, .2, .3, .4, .5}}, "1/0.1 2/0.2 3/0.3 9/0.4 1400/0.5 "},
-		"between two":     {zoo.Finding{Hunts: 2, Runs: []uint64{10, 20}, Seconds: []float64{1, 2}}, "10/1 13/1.25 15/1.5 18/1.75 20/2 "},
-		"three of five":   {zoo.Finding{Hunts: 5, Runs: []uint64{1, 2, 3}, Seconds: []float64{.1, .2, .3}}, "1/0.1 2/0.2 3/0.3 none none "},
-		"half of them":    {zoo.Finding{Hunts: 4, Runs: []uint64{1, 2}, Seconds: []float64{.1, .2}}, "1/0.1 2/0.175 none none none "},
-		"none found":      {zoo.Finding{Hunts: 1}, "none none none none none "},
-		"no hunts at all": {zoo.Finding{}, "none none none none none "},
-	} {
-		got := ""
-		for quartile := range 5 {
-			if runs, seconds, found := c.finding.Quartile(quartile); found {
-				got += fmt.Sprintf("%d/%.4g ", runs, seconds)
-			} else {
-				got += "none "
-			}
-		}
-		if got != c.want {
-			t.Errorf("%s: %q, want %q", name, got, c.want)
-		}
 	}
 }
 
