@@ -13,7 +13,7 @@
 // needs. A [Grouping] shrinks many failures and groups those that look like
 // the same bug.
 //
-// A [Repro] is a run as a JSON file, described in docs/repro.md.
+// A [Repro] is a run as a JSON file, described in docs/reference.md.
 // [Repro.Replay] runs it again and reports whether it still fails in the same
 // way. A [Corpus] is a directory of repro files.
 package explore

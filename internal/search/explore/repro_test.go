@@ -109,14 +109,14 @@ func TestFixedBugsStayFixed(t *testing.T) {
 }
 
 func TestExampleInDocumentationReplays(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/repro.md")
+	page, err := os.ReadFile("../../../docs/reference.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, rest, _ := strings.Cut(string(page), "\n    {\n")
 	example, _, ok := strings.Cut(rest, "\n    }\n")
 	if !ok {
-		t.Fatal("docs/repro.md has no example")
+		t.Fatal("docs/reference.md has no example")
 	}
 	repro, err := explore.ReadRepro(strings.NewReader("{" + example + "}"))
 	if err != nil {

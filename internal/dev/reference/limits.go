@@ -1,0 +1,48 @@
+package main
+
+import (
+	"fmt"
+	"go/constant"
+	"go/types"
+	"strings"
+	"time"
+
+	"github.com/dustin/go-humanize"
+)
+
+// limits are the constants that a user can run into: the directory of the package, the name, and what it limits.
+var limits = []struct{ dir, name, what, beyond string }{
+	{"sim", "DefaultEventLimit", "events in a run, unless `EventLimit` is set", "a violation of `event limit`"},
+	{"sim", "callLimit", "calls of its `Env` by one handler of a node", "a violation of `event limit`"},
+	{"sim", "MaxTime", "virtual time of a run", "the run ends"},
+	{"clock", "MaxDrift", "drift of a clock, in parts per million", "an error"},
+	{"scenarios", "checkSteps", "steps of the linearizability check of a run", "unknown"},
+	{"scenarios", "stepsPerOperation", "further steps for each operation of its history", "unknown"},
+	{"internal/search/explore", "nearbyRuns", "runs to [renew](#renewal) a saved failure", "unknown"},
+	{"internal/search/explore", "nearbyMachineRuns", "the same, with machines", "unknown"},
+	{"internal/search/explore", "nearbyEvents", "events in all of those runs", "unknown"},
+	{"internal/search/explore", "maxReproBytes", "bytes in a repro file", "an error"},
+	{"sim/faults", "maxPlanBytes", "bytes in a plan file", "an error"},
+	{"sim/history", "MaxLine", "bytes in a line of a history", "an error"},
+	{"cli", "maxWorkers", "`--workers`", "an error"},
+}
+
+func (s *source) limits() (string, error) {
+	rows := table{{"what", "limit", "beyond it"}}
+	for _, l := range limits {
+		c, ok := s.packages[l.dir].Types.Scope().Lookup(l.name).(*types.Const)
+		if !ok {
+			return "", fmt.Errorf("package %s has no constant %s", l.dir, l.name)
+		}
+		n, _ := constant.Int64Val(constant.ToInt(c.Val()))
+		value := humanize.Comma(n)
+		switch {
+		case c.Type().String() == "time.Duration":
+			value = fmt.Sprintf("%g years", float64(n)/float64(365*24*time.Hour))
+		case strings.HasPrefix(l.what, "bytes"):
+			value = fmt.Sprintf("%g MiB", float64(n)/(1<<20))
+		}
+		rows = append(rows, []string{l.what, value, l.beyond})
+	}
+	return rows.String(), nil
+}

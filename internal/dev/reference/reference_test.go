@@ -1,0 +1,93 @@
+package main
+
+import (
+	"os"
+	"reflect"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
+)
+
+func TestMain(m *testing.M) {
+	beCommand()
+	if err := os.Chdir("../../.."); err != nil {
+		panic(err)
+	}
+	m.Run()
+}
+
+func read(t *testing.T, file string) string {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.ReplaceAll(string(text), "\r\n", "\n")
+}
+
+func TestPageIsCurrent(t *testing.T) {
+	read(t, "simtest/doc.go") // which this binary does not contain: go test must know that the result depends on it
+	old, current, err := generate()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(old, current); diff != "" {
+		t.Errorf("%s is out of date: run go run ./internal/dev/reference\n%s", page, diff)
+	}
+}
+
+// What the release offers is known from another source than that of the page: its description of itself.
+func TestPageHasWhatTheReleaseOffers(t *testing.T) {
+	text := read(t, page)
+	for file, name := range map[string]string{
+		"flags.txt":     `(?m)^seedbed [a-z ]+ (--[a-z-]+) `,
+		"variables.txt": `(SEEDBED_\w+)`,
+		"json.txt":      `(?m)^(?:run|view|hunt|replay|shrink|check|doctor|vet|zoo) \S*\.(\w+) `,
+	} {
+		found := regexp.MustCompile(name).FindAllStringSubmatch(read(t, "testdata/released/ebdbc4f/interface/"+file), -1)
+		if len(found) < 10 {
+			t.Errorf("%s has only %d names", file, len(found))
+		}
+		for _, match := range found {
+			if strings.HasPrefix(match[0], "seedbed completion") {
+				continue // the flags of the library that parses flags
+			}
+			if strings.Contains(match[0], "plan[]") || strings.Contains(match[0], "notInjected[]") ||
+				strings.Contains(match[0], ".parameters.") {
+				continue // the fields of faults and the parameters of scenarios
+			}
+			if !regexp.MustCompile("(`|, )" + match[1] + "[ =`]").MatchString(text) {
+				t.Errorf("%s lacks %s", page, match[0])
+			}
+		}
+	}
+}
+
+func TestEachFieldOfReproFilesIsDescribed(t *testing.T) {
+	_, text, _ := strings.Cut(read(t, page), "\n### Repro files\n")
+	text, _, _ = strings.Cut(text, "\n#### ")
+	for _, f := range reflect.VisibleFields(reflect.TypeFor[explore.Repro]()) {
+		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+		if f.IsExported() && !f.Anonymous && !strings.Contains(text, code(name)) {
+			t.Errorf("the field %s is not described", name)
+		}
+	}
+}
+
+// The example of a repro file is replayed by a test of package explore.
+func TestExamplesCanBeRead(t *testing.T) {
+	text := read(t, page)
+	plan, err := faults.ReadPlan(strings.NewReader(regexp.MustCompile(`(?ms)^    \[$.*?^    \]$`).FindString(text)))
+	if err != nil || len(plan) != 3 || plan.Check(faults.Shape{Nodes: 5}) != nil {
+		t.Errorf("the plan: %v, %v", plan, err)
+	}
+	lines := regexp.MustCompile(`(?m)^\t\{"seedbed-history".*\n(\t.*\n)+`).FindString(text)
+	if _, err := history.Decode(strings.NewReader(strings.ReplaceAll(lines, "\t", "")), "json"); err != nil {
+		t.Errorf("the history: %v", err)
+	}
+}
