@@ -13,6 +13,10 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/teach/playground"
+	"seedbed.example/internal/teach/source"
 )
 
 const archiveText = `Seedbed for a room without a network. Everybody needs Go 1.26 or later.
@@ -36,7 +40,7 @@ func (a *app) archiveCommand() *cobra.Command {
 		Short: "write one file for a room without a network",
 		Long: `Archive writes a zip file with all that a class without a network needs besides Go:
 the lessons with the modules that they use, the program for several systems, and the
-playground. Run it in a clone of Seedbed.`,
+playground.`,
 		Example: `  seedbed learn archive seedbed.zip`,
 		Args:    cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -57,18 +61,20 @@ playground. Run it in a clone of Seedbed.`,
 }
 
 func (a *app) fillArchive(ctx context.Context, w archive, platforms []string) error {
-	clone, err := output(ctx, ".", "go", "list", "-m", "-f", "{{.Dir}}", "seedbed.example")
+	built, err := source.Open(ctx, "an archive")
 	if err != nil {
-		return fmt.Errorf("an archive needs a clone of Seedbed: %w", err)
+		return err
 	}
-	names, err := output(ctx, clone, "git", "ls-files", "-z")
+	defer built.Close()
+	clone, err := built.Go(ctx, "list", "-m", "-f", "{{.Dir}}", module.Path)
 	if err != nil {
-		return fmt.Errorf("an archive needs a clone of Seedbed: %w", err)
+		return err
 	}
-	for name := range strings.SplitSeq(strings.TrimSuffix(names, "\x00"), "\x00") {
-		if err := w.copy(path.Join("seedbed", name), filepath.Join(clone, name)); err != nil {
-			return err
-		}
+	if clone == "" {
+		return errors.New("an archive needs all of Seedbed, and this module has only vendored parts of it")
+	}
+	if err := w.copySource(ctx, clone); err != nil {
+		return err
 	}
 	dir, err := os.MkdirTemp("", "seedbed")
 	if err != nil {
@@ -78,7 +84,7 @@ func (a *app) fillArchive(ctx context.Context, w archive, platforms []string) er
 
 	fmt.Fprintln(a.err, "collecting modules...")
 	vendor := filepath.Join(dir, "vendor")
-	if _, err := output(ctx, clone, "go", "mod", "vendor", "-o", vendor); err != nil {
+	if _, err := (source.Place{Dir: clone, Alone: true}).Go(ctx, "mod", "vendor", "-o", vendor); err != nil {
 		return err
 	}
 	if err := w.copyAll("seedbed/vendor", vendor); err != nil {
@@ -88,7 +94,7 @@ func (a *app) fillArchive(ctx context.Context, w archive, platforms []string) er
 		fmt.Fprintf(a.err, "building the program for %s...\n", platform)
 		system, architecture, _ := strings.Cut(platform, "/")
 		program := filepath.Join(dir, "program")
-		if err := buildSelf(ctx, system, architecture, program); err != nil {
+		if err := built.Build(ctx, system, architecture, program); err != nil {
 			return err
 		}
 		name := "bin/seedbed-" + system + "-" + architecture
@@ -102,7 +108,7 @@ func (a *app) fillArchive(ctx context.Context, w archive, platforms []string) er
 
 	fmt.Fprintln(a.err, "building the playground...")
 	pages := filepath.Join(dir, "playground")
-	if err := errors.Join(writePlayground(ctx, pages), w.copyAll("playground", pages)); err != nil {
+	if err := errors.Join(playground.Write(ctx, built, pages), w.copyAll("playground", pages)); err != nil {
 		return err
 	}
 	return w.add("START.txt", 0o666, strings.NewReader(fmt.Sprintf(archiveText, strings.ReplaceAll(platforms[0], "/", "-"))))
@@ -110,6 +116,26 @@ func (a *app) fillArchive(ctx context.Context, w archive, platforms []string) er
 
 // An archive is a zip file that is being written.
 type archive struct{ *zip.Writer }
+
+// copySource adds the files of Seedbed: of a clone those that git tracks, and of a downloaded module all.
+func (w archive) copySource(ctx context.Context, dir string) error {
+	if _, err := os.Stat(filepath.Join(dir, ".git")); err != nil {
+		if _, err := os.Stat(filepath.Join(dir, "fleet")); err == nil { // a download lacks the nested modules
+			return fmt.Errorf("an archive needs a clone or a released version of Seedbed, and %s is a copy", dir)
+		}
+		return w.copyAll("seedbed", dir)
+	}
+	names, err := exec.CommandContext(ctx, "git", "-C", dir, "ls-files", "-z").Output()
+	if err != nil {
+		return fmt.Errorf("git ls-files in %s: %w", dir, err)
+	}
+	for name := range strings.SplitSeq(strings.TrimSuffix(string(names), "\x00"), "\x00") {
+		if err := w.copy(path.Join("seedbed", name), filepath.Join(dir, name)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
 
 // copyAll adds the files in a directory.
 func (w archive) copyAll(name, dir string) error {
@@ -137,21 +163,10 @@ func (w archive) copy(name, from string) error {
 
 func (w archive) add(name string, mode os.FileMode, text io.Reader) error {
 	header := &zip.FileHeader{Name: name, Method: zip.Deflate}
-	header.SetMode(mode)
+	header.SetMode(mode | 0o200) // files in the module cache are read-only
 	to, err := w.CreateHeader(header)
 	if err == nil {
 		_, err = io.Copy(to, text)
 	}
 	return err
-}
-
-// output runs a command in a directory, and returns what it prints.
-func output(ctx context.Context, dir, name string, args ...string) (string, error) {
-	c := exec.CommandContext(ctx, name, args...)
-	c.Dir = dir
-	text, err := c.Output()
-	if failed := new(exec.ExitError); errors.As(err, &failed) {
-		return "", fmt.Errorf("%s %s: %w\n%s", name, strings.Join(args, " "), err, failed.Stderr)
-	}
-	return strings.TrimSuffix(string(text), "\n"), err
 }

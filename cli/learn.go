@@ -2,11 +2,8 @@ package cli
 
 import (
 	"bytes"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -15,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/teach/course"
+	"seedbed.example/internal/teach/source"
 )
 
 // lessonsDir is where learners have their code.
@@ -28,7 +26,8 @@ func (a *app) learnCommand() *cobra.Command {
 believes it. "learn start" writes the code into the directory lessons, "learn check"
 tries it in worlds that get worse and worse, and shows the smallest run that fails.
 
-Run it in a clone of Seedbed, or in a module that requires it.`,
+It needs Go, and works in any directory. Outside a module that has Seedbed, the
+directory lessons becomes a module that requires the version of this command.`,
 		Example: `  seedbed learn
   seedbed learn start 1
   seedbed learn check
@@ -101,11 +100,18 @@ func lesson(args []string, begins bool) (course.Lesson, error) {
 	return latest, nil
 }
 
+// lessonsModule returns where the code of lessons is built.
+func (a *app) lessonsModule(c *cobra.Command) (source.Place, error) {
+	return source.ForLessons(c.Context(), lessonsDir, func(s source.Source) {
+		fmt.Fprintf(a.err, "making %s a module that requires %v...\n", lessonsDir, s)
+	})
+}
+
 func (a *app) startLesson(c *cobra.Command, l course.Lesson, dir string) error {
-	if output, err := exec.CommandContext(c.Context(), "go", "list", "seedbed.example/sim").CombinedOutput(); err != nil {
-		return fmt.Errorf("lessons need a clone of Seedbed, or a module that requires it: %w\n%s", err, output)
+	if _, err := a.lessonsModule(c); err != nil {
+		return err
 	}
-	if err := l.Start(dir); err != nil {
+	if err := l.Start(dir, self()); err != nil {
 		return err
 	}
 	fmt.Fprintf(a.out, "Read %s, then: %s learn check\n", filepath.Join(dir, "README.md"), self())
@@ -140,46 +146,27 @@ var (
 
 // checkLesson runs the worlds of the lesson with the learner's code, until one fails.
 func (a *app) checkLesson(c *cobra.Command, l course.Lesson, dir string) error {
-	if err := os.RemoveAll(filepath.Join(dir, "testdata")); err != nil { // saved failures would run first
-		return err
-	}
-	temporary, err := os.MkdirTemp("", "seedbed")
+	place, err := a.lessonsModule(c)
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(temporary)
-	absolute, err := filepath.Abs(dir)
+	output, passed, err := l.Check(c.Context(), place, dir)
 	if err != nil {
-		return err
-	}
-	worlds, overlay := filepath.Join(temporary, "worlds_test.go"), filepath.Join(temporary, "overlay.json")
-	replace, err := json.Marshal(map[string]any{"Replace": map[string]string{filepath.Join(absolute, "worlds_test.go"): worlds}})
-	if err != nil {
-		return err
-	}
-	if err := errors.Join(os.WriteFile(worlds, []byte(l.Worlds()), 0o666), os.WriteFile(overlay, replace, 0o666)); err != nil {
-		return err
-	}
-	test := exec.CommandContext(c.Context(), "go", "test", "-overlay", overlay, "-count=1", "-v", "-failfast", "-artifacts", "-outputdir", absolute, "-run=^TestWorlds$", ".")
-	test.Dir = dir
-	output, err := test.CombinedOutput()
-	var failed *exec.ExitError
-	if err != nil && !errors.As(err, &failed) {
 		return err
 	}
 	fmt.Fprintf(a.out, "%s (%s)\n\n", l.Title(), dir)
-	if err == nil && (!strings.Contains(string(output), "--- PASS: TestWorlds ") ||
-		strings.Contains(string(output), "--- SKIP: ")) {
+	if passed && (!strings.Contains(output, "--- PASS: TestWorlds ") ||
+		strings.Contains(output, "--- SKIP: ")) {
 		a.code = exitUnknown
 		fmt.Fprintf(a.out, "unknown: go test has passed without running all worlds:\n\n%s", output)
 		return nil
 	}
-	a.printWorlds(string(output), err == nil)
-	if err == nil {
+	a.printWorlds(output, passed)
+	if passed {
 		fmt.Fprintf(a.out, "\nWhat to remember:\n\n%s\n", l.Remember())
 	}
 	all := course.Lessons()
-	if next := slices.Index(all, l) + 1; err == nil && next < len(all) {
+	if next := slices.Index(all, l) + 1; passed && next < len(all) {
 		fmt.Fprintf(a.out, "Next: %s learn start %d\n", self(), next+1)
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime/debug"
 	"strings"
 
@@ -18,15 +19,34 @@ func self() string {
 	if err != nil {
 		return "seedbed"
 	}
-	if strings.Contains(path, "go-build") {
-		if info, ok := debug.ReadBuildInfo(); ok && info.Path != "" {
-			return "go run " + info.Path
-		}
+	if info, ok := debug.ReadBuildInfo(); ok && info.Path != "" && builtByGoRun.MatchString(filepath.ToSlash(path)) {
+		return "go run " + goRunTarget(info)
 	}
 	if found, err := exec.LookPath(filepath.Base(path)); err == nil && found == path {
 		return filepath.Base(path)
 	}
 	return quote(os.Args[0])
+}
+
+// builtByGoRun matches the path of a program in a temporary directory or in the cache of the go command.
+var builtByGoRun = regexp.MustCompile(`/go-build\d+/b\d+/|/[0-9a-f]{64}-d/`)
+
+// goRunTarget returns the argument with which go run builds a program. One that was downloaded needs its version,
+// unless the module here requires that.
+func goRunTarget(info *debug.BuildInfo) string {
+	if info.Main.Sum == "" {
+		return info.Path
+	}
+	dir, _ := os.Getwd()
+	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	for err != nil && dir != filepath.Dir(dir) {
+		dir = filepath.Dir(dir)
+		text, err = os.ReadFile(filepath.Join(dir, "go.mod"))
+	}
+	if strings.Contains(string(text), info.Main.Path+" "+info.Main.Version) {
+		return info.Path
+	}
+	return info.Path + "@" + info.Main.Version
 }
 
 // quote quotes text for a shell, if it needs to be.

@@ -1,22 +1,19 @@
 package cli
 
 import (
-	"bytes"
-	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
 	"net"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"runtime/debug"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/teach/playground"
+	"seedbed.example/internal/teach/source"
 )
 
 func (a *app) serveCommand() *cobra.Command {
@@ -26,7 +23,8 @@ func (a *app) serveCommand() *cobra.Command {
 		Short: "serve the playground, which runs scenarios in the browser",
 		Long: `Serve builds the simulator for browsers and serves a page with it. There one can
 choose a scenario, a seed and a bug, crash servers, cut links, and see at once what
-happens. The simulation runs in the browser.
+happens. The simulation runs in the browser. It is built with Go from the source of
+this program, in any directory.
 
 With --out it writes the files into a directory instead, for any web server. Serve with
 this directory needs no Go.`,
@@ -38,16 +36,15 @@ this directory needs no Go.`,
 			if len(args) == 1 {
 				return a.serve(c.Context(), address, args[0])
 			}
-			fmt.Fprintln(a.err, "building the simulator for browsers...")
 			if out != "" {
-				return writePlayground(c.Context(), out)
+				return a.writePlayground(c.Context(), out)
 			}
 			dir, err := os.MkdirTemp("", "seedbed")
 			if err != nil {
 				return err
 			}
 			defer os.RemoveAll(dir)
-			if err := writePlayground(c.Context(), dir); err != nil {
+			if err := a.writePlayground(c.Context(), dir); err != nil {
 				return err
 			}
 			return a.serve(c.Context(), address, dir)
@@ -58,60 +55,15 @@ this directory needs no Go.`,
 	return c
 }
 
-// writePlayground builds this program for browsers, and writes it into a directory with the files of its page.
-func writePlayground(ctx context.Context, dir string) error {
-	files, err := playground.Files()
+func (a *app) writePlayground(ctx context.Context, dir string) error {
+	const purpose = "building the simulator for browsers"
+	fmt.Fprintln(a.err, purpose+"...")
+	program, err := source.Open(ctx, purpose)
 	if err != nil {
 		return err
 	}
-	program := filepath.Join(dir, "seedbed.wasm")
-	if err := errors.Join(os.MkdirAll(dir, 0o777), buildSelf(ctx, "js", "wasm", program)); err != nil {
-		return err
-	}
-	text, err := os.ReadFile(program)
-	if err := errors.Join(err, os.Remove(program)); err != nil {
-		return err
-	}
-	var packed bytes.Buffer
-	compress, err := gzip.NewWriterLevel(&packed, gzip.BestCompression)
-	if err != nil {
-		return err
-	}
-	if _, err := compress.Write(text); err != nil {
-		return err
-	}
-	if err := compress.Close(); err != nil {
-		return err
-	}
-	files["seedbed.wasm.gz"] = packed.Bytes()
-	root, err := output(ctx, ".", "go", "env", "GOROOT")
-	if err != nil {
-		return err
-	}
-	files["wasm_exec.js"], err = os.ReadFile(filepath.Join(root, "lib", "wasm", "wasm_exec.js"))
-	if err != nil {
-		return err
-	}
-	for name, text := range files {
-		if err := os.WriteFile(filepath.Join(dir, name), text, 0o666); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// buildSelf builds this program for another system.
-func buildSelf(ctx context.Context, system, architecture, to string) error {
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		return errors.New("this program does not know its package")
-	}
-	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-o", to, info.Path)
-	build.Env = append(os.Environ(), "GOOS="+system, "GOARCH="+architecture, "CGO_ENABLED=0")
-	if output, err := build.CombinedOutput(); err != nil {
-		return fmt.Errorf("go build %s: %w (run this in a module that has the package)\n%s", info.Path, err, output)
-	}
-	return nil
+	defer program.Close()
+	return playground.Write(ctx, program, dir)
 }
 
 // serve serves the files in a directory until ctx ends.

@@ -3,6 +3,7 @@ package module
 import (
 	"os"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -44,6 +45,21 @@ func TestBuilds(t *testing.T) {
 		}
 		if got := Main(info).String(); test.main != "" && got != test.main {
 			t.Errorf("%s: the main module is %q, want %q", name, got, test.main)
+		}
+	}
+}
+
+func TestTranslate(t *testing.T) {
+	if !slices.Contains(strings.Fields(paths), Path) {
+		t.Errorf("paths.txt lacks %s", Path)
+	}
+	const text = `"a.test/sim.Run" a.test/b/sim a.tester/sim`
+	for current, want := range map[string]string{
+		"a.test":   `"a.test/sim.Run" a.test/sim a.tester/sim`,
+		"a.test/b": `"a.test/b/sim.Run" a.test/b/sim a.tester/sim`,
+	} {
+		if got := translate([]byte(text), []string{"a.test", "a.test/b"}, current); string(got) != want {
+			t.Errorf("to %s: got %s, want %s", current, got, want)
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"seedbed.example/internal/base/atomicfile"
 	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/base/module"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -50,6 +51,7 @@ func ReadRepro(in io.Reader) (*Repro, error) {
 	if len(data) > maxReproBytes {
 		return nil, fmt.Errorf("repro is larger than %d bytes", maxReproBytes)
 	}
+	data = module.Translate(data)
 	if err := checkVersion(data); err != nil {
 		return nil, err
 	}

@@ -73,7 +73,8 @@ func (l Lesson) Hints() []string {
 func (l Lesson) Worlds() string { return l.text("worlds_test.go") }
 
 // Start writes the text and the code into a new directory. The skeleton has the files that differ from the solution.
-func (l Lesson) Start(dir string) error {
+// The text calls the program by a command.
+func (l Lesson) Start(dir, command string) error {
 	if _, err := os.Stat(dir); err == nil {
 		return fmt.Errorf("%s exists already: to begin again, remove it", dir)
 	}
@@ -81,6 +82,7 @@ func (l Lesson) Start(dir string) error {
 		return err
 	}
 	text, _, _ := strings.Cut(l.text("lesson.md"), afterwards)
+	text = strings.ReplaceAll(text, "go run ./cmd/seedbed", command)
 	return os.WriteFile(filepath.Join(dir, "README.md"), []byte(text), 0o666)
 }
 

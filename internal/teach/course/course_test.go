@@ -17,10 +17,10 @@ func TestLessonsAreComplete(t *testing.T) {
 			t.Errorf("%s: title %q, claim %q, %d hints", l.ID, l.Title(), l.Claim(), len(l.Hints()))
 		}
 		dir := filepath.Join(t.TempDir(), l.ID)
-		if err := l.Start(dir); err != nil {
+		if err := l.Start(dir, "seedbed"); err != nil {
 			t.Error(err)
 		}
-		if err := l.Start(dir); err == nil {
+		if err := l.Start(dir, "seedbed"); err == nil {
 			t.Errorf("%s: a second start replaces the learner's code", l.ID)
 		}
 	}

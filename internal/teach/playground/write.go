@@ -1,0 +1,57 @@
+package playground
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+
+	"seedbed.example/internal/teach/source"
+)
+
+// Write builds a program for browsers, and writes it into a directory with the files of its page.
+func Write(ctx context.Context, p *source.Program, dir string) error {
+	files, err := Files()
+	if err != nil {
+		return err
+	}
+	program := filepath.Join(dir, "seedbed.wasm")
+	if err := os.MkdirAll(dir, 0o777); err != nil {
+		return err
+	}
+	if err := p.Build(ctx, "js", "wasm", program); err != nil {
+		return err
+	}
+	text, err := os.ReadFile(program)
+	if err := errors.Join(err, os.Remove(program)); err != nil {
+		return err
+	}
+	var packed bytes.Buffer
+	compress, err := gzip.NewWriterLevel(&packed, gzip.BestCompression)
+	if err != nil {
+		return err
+	}
+	if _, err := compress.Write(text); err != nil {
+		return err
+	}
+	if err := compress.Close(); err != nil {
+		return err
+	}
+	files["seedbed.wasm.gz"] = packed.Bytes()
+	root, err := p.Go(ctx, "env", "GOROOT")
+	if err != nil {
+		return err
+	}
+	files["wasm_exec.js"], err = os.ReadFile(filepath.Join(root, "lib", "wasm", "wasm_exec.js"))
+	if err != nil {
+		return err
+	}
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(dir, name), text, 0o666); err != nil {
+			return err
+		}
+	}
+	return nil
+}
