@@ -16,6 +16,7 @@ import (
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/search/judge"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -84,26 +85,29 @@ lines (see the documentation of package history). FILE - is standard input.`,
 				return fmt.Errorf("--level %s is for transactions: the model %s is checked for linearizability",
 					level, model.ID)
 			}
-			j, err := judgeRecording(c.Context(), recording, model, want, budget)
+			j, err := judge.Recording(c.Context(), recording, model, want, budget)
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			}
 			wall := time.Since(began)
 			unwritten := writeOutput("--html", &outputs.html, func(w io.Writer) error { return page.WriteHistory(w, recording.History, model) })
-			a.exitWith(j.verdict)
+			a.exitWith(j.Verdict)
 			if a.json() {
 				a.print(checkObject{
-					File: args[0], Input: recording.Format, Model: model.ID, Level: j.level, Strongest: j.strongest, Verdict: j.verdict,
-					Violations: emptyNotNull(j.violations), Operations: recording.History.Len(),
-					Keys: j.keys, Undecided: emptyNotNull(j.undecided), WallSeconds: wall.Seconds(), Error: errorText(unwritten),
-					Reason: j.reason(),
+					File: args[0], Input: recording.Format, Model: model.ID, Level: j.Level, Strongest: j.Strongest,
+					Verdict:    j.Verdict,
+					Violations: emptyNotNull(j.Violations), Operations: recording.History.Len(),
+					Keys: j.Keys, Undecided: emptyNotNull(j.Undecided), WallSeconds: wall.Seconds(),
+					Error:  errorText(unwritten),
+					Reason: j.Reason(),
 				})
 				return unwritten
 			}
-			fmt.Fprintf(a.out, "%s: %s as %s\n", args[0], a.paint.verdict(j.verdict), strings.TrimSpace(j.level+" "+model.ID))
-			a.printViolations(j.violations)
+			fmt.Fprintf(a.out, "%s: %s as %s\n", args[0], a.paint.verdict(j.Verdict),
+				strings.TrimSpace(j.Level+" "+model.ID))
+			a.printViolations(j.Violations)
 			a.printBlock(outputs.lines())
-			fmt.Fprintf(a.out, "\n%s, %s, in %s\n", prose.LargeCount(recording.History.Len(), "operation"), j.summary,
+			fmt.Fprintf(a.out, "\n%s, %s, in %s\n", prose.LargeCount(recording.History.Len(), "operation"), j.Summary,
 				short(wall))
 			return unwritten
 		},

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/guest/overlay"
-	"seedbed.example/internal/search/schedules"
+	"seedbed.example/internal/search/testrun"
 )
 
 // testCommand is go test with goroutines whose order a seed decides.
@@ -52,28 +52,28 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	session, err := newTestSession(search.timeout)
+	session, err := testrun.NewSession(search.timeout)
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(session.directory)
-	toolchain.Env = append(toolchain.Env, schedules.DirectoryVariable+"="+session.directory)
+	defer session.Close()
+	toolchain.Env = append(toolchain.Env, session.Setting())
 	if search.seeds > 0 {
-		run, err := session.execFlag(search)
+		run, err := session.ExecFlag(programName(), search.from, search.seeds)
 		if err != nil {
 			return err
 		}
 		// With -v, go test also prints what the search says if no test fails. With -exec it caches nothing.
 		args = append([]string{"-v", "-timeout=0", run}, args...)
 		if isTerminal(a.err) {
-			toolchain.Env = append(toolchain.Env, showProgress+"=yes")
+			toolchain.Env = append(toolchain.Env, testrun.ProgressVariable+"=yes")
 		}
 	}
-	out := &verdictWriter{out: a.out, session: session}
+	out := session.Writer(a.out)
 	cmd := toolchain.Command(c.Context(), "test", args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, out, a.err
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	err = errors.Join(cmd.Run(), out.flush())
+	err = errors.Join(cmd.Run(), out.Flush())
 	var exit *exec.ExitError
 	if c.Context().Err() != nil {
 		err = c.Context().Err()
@@ -87,9 +87,22 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	return errors.Join(err, a.concludeTests(summary, session, search.seeds > 0 && err == nil))
 }
 
+// searchTestsCommand is the hidden command through which go test runs each test binary.
+func (a *app) searchTestsCommand() *cobra.Command {
+	run := func(c *cobra.Command, args []string) error {
+		failed, err := testrun.RunPackage(c.Context(), testrun.Program{Name: programName(), Command: self()}, args,
+			a.out)
+		if failed {
+			a.code = exitViolated
+		}
+		return err
+	}
+	return &cobra.Command{Use: testrun.Command, Hidden: true, DisableFlagParsing: true, RunE: run}
+}
+
 // concludeTests prints what go test could not say, and sets the exit code for it.
-func (a *app) concludeTests(out io.Writer, session *testSession, search bool) error {
-	results, err := session.results()
+func (a *app) concludeTests(out io.Writer, session *testrun.Session, search bool) error {
+	results, err := session.Results()
 	var searched, leftOut int
 	for _, r := range results {
 		for _, note := range r.Notes {
@@ -99,10 +112,10 @@ func (a *app) concludeTests(out io.Writer, session *testSession, search bool) er
 				fmt.Fprintln(out, note)
 			}
 		}
-		a.code, searched, leftOut = graver(a.code, r.Code), searched+r.Searched, leftOut+r.LeftOut
+		a.code, searched, leftOut = testrun.Graver(a.code, r.Code), searched+r.Searched, leftOut+r.LeftOut
 	}
 	switch {
-	case !search || graver(a.code, exitUnknown) != exitUnknown:
+	case !search || testrun.Graver(a.code, exitUnknown) != exitUnknown:
 	case leftOut > 0:
 		fmt.Fprintln(out, "unknown: what is left out above was not searched, and has not failed as with go test. "+
 			"To search only the rest, use -run or -skip.")
@@ -163,7 +176,7 @@ does:
 			if err != nil {
 				return err
 			}
-			flag, err := goWord("-overlay=" + t.Overlay)
+			flag, err := testrun.GoWord("-overlay=" + t.Overlay)
 			if err != nil {
 				return fmt.Errorf("%w: set XDG_CACHE_HOME to another directory", err)
 			}

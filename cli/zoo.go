@@ -4,36 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/zoo"
-	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 )
-
-// A planted mistake and its scenario.
-type planted struct {
-	scenario *scenarios.Scenario
-	mistake  mistake.Mistake
-}
-
-// zooObject is the result of the zoo command as JSON.
-type zooObject struct {
-	Verdict  checkers.Verdict `json:"verdict"`
-	Mistakes []zooEntry       `json:"mistakes"`
-}
-
-type zooEntry struct {
-	*zoo.Finding
-	Open  bool   `json:"open"`
-	Tried uint64 `json:"triedRuns"`
-}
 
 func (a *app) zooCommand() *cobra.Command {
 	survey := zoo.Survey{Shrinks: 3}
@@ -54,7 +32,7 @@ it and prints the results so far.`,
   seedbed zoo --starts 30 --correct 100000 --format json`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			mistakes, err := a.findMistakes(only)
+			mistakes, err := zoo.Select(a.scenarios, only)
 			if err != nil {
 				return err
 			}
@@ -91,79 +69,29 @@ it and prints the results so far.`,
 	return c
 }
 
-// findMistakes returns the mistakes with these IDs, or all if there are no IDs.
-func (a *app) findMistakes(ids []string) ([]planted, error) {
-	var all []planted
-	var known []string
-	for _, s := range a.scenarios {
-		for _, m := range s.Mistakes {
-			all = append(all, planted{s, m})
-			known = append(known, m.ID)
-		}
-	}
-	if len(ids) == 0 {
-		return all, nil
-	}
-	var found []planted
-	for _, id := range ids {
-		i := slices.Index(known, id)
-		if i < 0 {
-			return nil, &unknownName{What: "mistake", Name: id, Known: known}
-		}
-		found = append(found, all[i])
-	}
-	return found, nil
-}
-
 // zoo hunts for one mistake after another, and prints the result of each.
-func (a *app) zoo(ctx context.Context, survey zoo.Survey, mistakes []planted) (*zooObject, error) {
+func (a *app) zoo(ctx context.Context, survey zoo.Survey, mistakes []zoo.Planted) (*zoo.Result, error) {
 	spinner := a.newSpinner()
-	defer spinner.end()
-	object := &zooObject{Verdict: checkers.Holds, Mistakes: []zooEntry{}}
-	scenario := ""
-	for i, s := range mistakes {
-		survey.Progress = func(doing string, r *explore.Report) {
-			spinner.show(func() string {
-				return fmt.Sprintf("%d of %d: %s, %s from seed %s", i+1, len(mistakes), doing, runs(r.Runs), comma(r.From))
-			})
-		}
-		found, err := survey.Find(ctx, s.scenario, s.mistake)
-		if err != nil && (!errors.Is(err, context.Canceled) || found.Hunts == 0) {
-			if errors.Is(err, context.Canceled) {
-				object.Verdict = worse(object.Verdict, checkers.Unknown)
-				break
-			}
-			return nil, err
-		}
-		object.Mistakes = append(object.Mistakes, zooEntry{found, found.Missed(), found.TotalRuns()})
-		object.Verdict = worse(object.Verdict, found.Verdict())
-		if err != nil {
-			object.Verdict = worse(object.Verdict, checkers.Unknown)
-		}
-		if !a.json() {
-			spinner.end()
-			spinner = a.newSpinner()
-			if scenario != s.scenario.ID {
-				scenario = s.scenario.ID
-				fmt.Fprintf(a.out, "%s\n", a.paint.bold.Sprint(scenario))
-			}
-			a.printFinding(found)
-		}
-		if err != nil {
-			break
-		}
+	defer func() { spinner.end() }()
+	scenario, done := "", 0
+	survey.Progress = func(doing string, r *explore.Report) {
+		spinner.show(func() string {
+			return fmt.Sprintf("%d of %d: %s, %s from seed %s", done+1, len(mistakes), doing, runs(r.Runs),
+				comma(r.From))
+		})
 	}
-	return object, nil
-}
-
-// worse returns the worse verdict: violated, then unknown, then holds.
-func worse(a, b checkers.Verdict) checkers.Verdict {
-	for _, v := range []checkers.Verdict{checkers.Violated, checkers.Unknown} {
-		if a == v || b == v {
-			return v
+	return survey.FindAll(ctx, mistakes, func(found *zoo.Finding) {
+		if done++; a.json() {
+			return
 		}
-	}
-	return a
+		spinner.end()
+		spinner = a.newSpinner()
+		if scenario != found.Scenario {
+			scenario = found.Scenario
+			fmt.Fprintf(a.out, "%s\n", a.paint.bold.Sprint(scenario))
+		}
+		a.printFinding(found)
+	})
 }
 
 func (a *app) printFinding(f *zoo.Finding) {

@@ -1,4 +1,4 @@
-package cli
+package testrun
 
 import (
 	"context"
@@ -20,7 +20,7 @@ func (p *packageTest) judgeSaved(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	completed := p.Code != exitViolated // otherwise a panic or -failfast may have left out tests
+	completed := p.Code != Violated // otherwise a panic or -failfast may have left out tests
 	var failing []string
 	for _, o := range outcomes {
 		if o.State == schedules.Failed {
@@ -31,13 +31,13 @@ func (p *packageTest) judgeSaved(ctx context.Context) error {
 		path := p.session.relative(o.Path)
 		switch {
 		case o.State == schedules.Damaged:
-			p.note(exitError, "%s. Restore the file, or delete it and search again.",
+			p.note(Error, "%s. Restore the file, or delete it and search again.",
 				strings.Replace(o.Detail, o.Path, path, 1))
 		case o.State == schedules.Skipped:
-			p.note(exitUnknown, "%s: unknown: %s.", path, o.Detail)
+			p.note(Unknown, "%s: unknown: %s.", path, o.Detail)
 		case o.State == schedules.Missing && completed && !p.binary.NotBuilt(ctx, o.Test):
-			p.note(exitUnknown, "%s: unknown: no test %s has run. If it was renamed, rename the directory too.\n"+
-				"  If it is gone: rm %s", path, o.Test, quote(path))
+			p.note(Unknown, "%s: unknown: no test %s has run. If it was renamed, rename the directory too.\n"+
+				"  If it is gone: rm %s", path, o.Test, prose.Quote(path))
 		case slices.Contains(failing, o.Test):
 		case o.State == schedules.Stale || o.Unsure:
 			renewed, err := p.renew(ctx, o)
@@ -55,7 +55,7 @@ func (p *packageTest) judgeSaved(ctx context.Context) error {
 }
 
 func (p *packageTest) noteFixed(o schedules.Outcome) {
-	p.note(exitHolds, "%s: fixed: its choices were made, and %s passes.", p.session.relative(o.Path), o.Test)
+	p.note(Holds, "%s: fixed: its choices were made, and %s passes.", p.session.relative(o.Path), o.Test)
 }
 
 // renew looks for a failure of a test that has passed with a schedule that proves nothing. It reports
@@ -70,7 +70,7 @@ func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, err
 	case report.Failure != nil && o.Unsure:
 		return true, p.failed(report, "")
 	case report.Failure != nil:
-		p.note(exitViolated, "%s: renewed: it no longer applied (%s), and %s fails with another schedule.",
+		p.note(Violated, "%s: renewed: it no longer applied (%s), and %s fails with another schedule.",
 			path, o.Detail, o.Test)
 		return true, p.failed(report, o.Path)
 	case o.Unsure:
@@ -85,9 +85,10 @@ func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, err
 	if filepath.IsLocal(directory) && directory != "." {
 		directory = "./" + directory
 	}
-	p.note(exitUnknown, "%s: unknown: the schedule no longer applies: %s.\n  %s\n"+
+	p.note(Unknown, "%s: unknown: the schedule no longer applies: %s.\n  %s\n"+
 		"  If you have fixed the bug, delete the file: rm %s\n  If not, search longer: %s test -seeds 10000 -run %s %s",
-		path, o.Detail, search, quote(path), self(), quote("^"+o.Test+"$"), quote(directory))
+		path, o.Detail, search, prose.Quote(path), p.program.Command, prose.Quote("^"+o.Test+"$"),
+		prose.Quote(directory))
 	return false, nil
 }
 
@@ -104,7 +105,7 @@ func (p *packageTest) save(f *schedules.Failure, path string) error {
 		return err
 	})
 	if err == nil {
-		fmt.Fprintf(p.out, "Saved: %s (%s test runs it first from now on)\n", p.session.relative(path), programName())
+		fmt.Fprintf(p.out, "Saved: %s (%s test runs it first from now on)\n", p.session.relative(path), p.program.Name)
 	}
 	return err
 }

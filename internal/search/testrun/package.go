@@ -1,4 +1,4 @@
-package cli
+package testrun
 
 import (
 	"context"
@@ -14,41 +14,51 @@ import (
 	"strings"
 	"time"
 
-	"github.com/spf13/cobra"
-
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/schedules"
 )
 
-// searchTests is the command that runs each test binary in a search, and otherwise those with saved
+// Command is the command that runs each test binary in a search, and otherwise those with saved
 // schedules. Its arguments are the first seed, the number of seeds, which is 0 if there is no search,
 // and the binary with its arguments.
-const searchTests = "search-tests"
+const Command = "search-tests"
 
-// showProgress is an environment variable for this command. Go test passes on only what it
+// ProgressVariable is an environment variable for this command. Go test passes on only what it
 // prints, so it shows its progress directly on the terminal.
-const showProgress = "SEEDBED_INTERNAL_PROGRESS"
+const ProgressVariable = "SEEDBED_INTERNAL_PROGRESS"
 
-func (a *app) searchTestsCommand() *cobra.Command {
-	return &cobra.Command{Use: searchTests, Hidden: true, DisableFlagParsing: true, RunE: a.testPackage}
+// The codes of a [Result] are the exit codes of the command.
+const (
+	Holds = iota
+	Violated
+	Error
+	Unknown
+)
+
+// A Program is how messages refer to the running program.
+type Program struct {
+	Name    string
+	Command string // that runs it again, for a shell
 }
 
 // A packageTest is the run of the tests of one package, in its directory.
 type packageTest struct {
-	packageResult
+	Result
 	out     io.Writer
-	session *testSession
+	program Program
+	session *Session
 	binary  *schedules.Binary
 	saved   schedules.Saved
 }
 
-func (a *app) testPackage(c *cobra.Command, args []string) error {
-	session, err := joinTestSession()
+// RunPackage does the work of [Command], with its arguments. It reports whether a test has failed.
+func RunPackage(ctx context.Context, program Program, args []string, out io.Writer) (failed bool, err error) {
+	session, err := joinSession()
 	if err != nil {
-		return err
+		return false, err
 	}
 	if len(args) < 3 {
-		return fmt.Errorf("%s is for the command test", searchTests)
+		return false, fmt.Errorf("%s is for the command test", Command)
 	}
 	from, _ := strconv.ParseUint(args[0], 10, 64)
 	seeds, _ := strconv.ParseUint(args[1], 10, 64)
@@ -56,42 +66,40 @@ func (a *app) testPackage(c *cobra.Command, args []string) error {
 	flags := slices.DeleteFunc(slices.Clone(args[3:]), func(arg string) bool {
 		return strings.HasPrefix(arg, "-test.testlogfile=")
 	})
-	p := &packageTest{out: a.out, session: session, binary: &schedules.Binary{Path: args[2], Args: flags}}
+	p := &packageTest{out: out, program: program, session: session,
+		binary: &schedules.Binary{Path: args[2], Args: flags}}
 	p.saved.Paths = schedules.FindSaved()
 	if p.Package, err = packageOf(args[2]); err != nil {
-		return err
+		return false, err
 	}
 	if p.saved.Directory, err = os.MkdirTemp(session.directory, ""); err != nil {
-		return err
+		return false, err
 	}
 	if seeds == 0 {
-		err = p.run(c.Context())
+		err = p.run(ctx)
 	} else {
-		err = p.search(c.Context(), from, seeds)
+		err = p.search(ctx, from, seeds)
 	}
 	if err == nil && p.binary.Flag("list") == "" {
-		err = p.judgeSaved(c.Context())
+		err = p.judgeSaved(ctx)
 	}
-	if c.Context().Err() != nil {
-		p.note(exitUnknown, "%s: interrupted before there was a result", p.Package)
+	if ctx.Err() != nil {
+		p.note(Unknown, "%s: interrupted before there was a result", p.Package)
 	} else if err != nil {
-		p.note(exitError, "%s: %v", p.Package, err)
+		p.note(Error, "%s: %v", p.Package, err)
 	}
-	if p.Code == exitViolated {
-		a.code = exitViolated
-	}
-	return storeJSON(filepath.Join(p.saved.Directory, resultFile), p.packageResult)
+	return p.Code == Violated, storeJSON(filepath.Join(p.saved.Directory, resultFile), p.Result)
 }
 
-// graver returns the exit code that says more. A failure is certain, whatever else has gone wrong.
-func graver(a, b int) int {
-	order := []int{exitHolds, exitUnknown, exitError, exitViolated}
+// Graver returns the exit code that says more. A failure is certain, whatever else has gone wrong.
+func Graver(a, b int) int {
+	order := []int{Holds, Unknown, Error, Violated}
 	return order[max(slices.Index(order, a), slices.Index(order, b))]
 }
 
 // note adds a message for the end of the output, and the exit code that it calls for.
 func (p *packageTest) note(code int, format string, args ...any) {
-	p.Code, p.Notes = graver(p.Code, code), append(p.Notes, fmt.Sprintf(format, args...))
+	p.Code, p.Notes = Graver(p.Code, code), append(p.Notes, fmt.Sprintf(format, args...))
 }
 
 // run runs the tests as go test does.
@@ -99,7 +107,7 @@ func (p *packageTest) run(ctx context.Context) error {
 	err := p.saved.Run(ctx, p.binary, p.out)
 	var exit *exec.ExitError
 	if errors.As(err, &exit) && ctx.Err() == nil {
-		p.Code = exitViolated
+		p.Code = Violated
 		if !exit.Exited() {
 			fmt.Fprintln(p.out, exit)
 		}
@@ -112,7 +120,7 @@ func (p *packageTest) run(ctx context.Context) error {
 func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 	s := schedules.Search{Binary: p.binary, From: from, Seeds: seeds}
 	show := func(string) {}
-	if terminal, err := os.OpenFile("/dev/tty", os.O_WRONLY, 0); err == nil && os.Getenv(showProgress) != "" {
+	if terminal, err := os.OpenFile("/dev/tty", os.O_WRONLY, 0); err == nil && os.Getenv(ProgressVariable) != "" {
 		defer terminal.Close()
 		show = func(text string) { fmt.Fprint(terminal, "\r\x1b[K", text) }
 	}
@@ -123,7 +131,7 @@ func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 	}
 	if r.Failure != nil {
 		if err := p.failed(r, ""); err != nil {
-			p.note(exitError, "%s: the schedule was not saved: %v", r.Failure.Test, err)
+			p.note(Error, "%s: the schedule was not saved: %v", r.Failure.Test, err)
 		}
 	}
 	show("running the tests once as go test does")
@@ -138,7 +146,7 @@ func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 func (p *packageTest) printSearch(r *schedules.Report) {
 	p.Searched, p.LeftOut = r.Tests, len(r.Excluded)
 	for _, name := range slices.Sorted(maps.Keys(r.Excluded)) {
-		p.Code = graver(p.Code, exitUnknown)
+		p.Code = Graver(p.Code, Unknown)
 		fmt.Fprintf(p.out, "%s is left out: %s\n", name, r.Excluded[name])
 		if output := strings.TrimSpace(r.Outputs[name]); output != "" {
 			fmt.Fprintf(p.out, "    %s\n", strings.ReplaceAll(excerpt(output), "\n", "\n    "))
@@ -146,7 +154,7 @@ func (p *packageTest) printSearch(r *schedules.Report) {
 	}
 	switch {
 	case r.Plain != "":
-		p.Code = exitViolated
+		p.Code = Violated
 		fmt.Fprintf(p.out, "%s\nThis fails without a search, when the tests run as with go test.\n", r.Plain)
 	case r.Failure != nil:
 	case r.Tests > 0:
@@ -160,7 +168,7 @@ func (p *packageTest) printSearch(r *schedules.Report) {
 // failed prints the failure that a search has found, and saves it: see [packageTest.save].
 func (p *packageTest) failed(r *schedules.Report, path string) error {
 	f := r.Failure
-	p.Code = exitViolated
+	p.Code = Violated
 	fmt.Fprintf(p.out, "%s\n\n", excerpt(f.Output))
 	switch {
 	case len(f.Schedule.Choices) == 0:

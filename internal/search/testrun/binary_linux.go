@@ -1,4 +1,4 @@
-package cli
+package testrun
 
 import (
 	"debug/buildinfo"

@@ -1,11 +1,9 @@
-package cli
+package testrun
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,18 +13,18 @@ import (
 	"seedbed.example/internal/search/schedules"
 )
 
-// A testSession is what the command test shares with the processes that run the tests of single
+// A Session is what the command test shares with the processes that run the tests of single
 // packages. Go test knows only "ok" and "FAIL". So these processes fail only if a test does, and leave
 // all other results in a directory.
-type testSession struct {
+type Session struct {
 	Start   string        // the directory of the command, to which the paths in messages are relative
 	Timeout time.Duration // in a search: for the run as with go test
 
 	directory string
 }
 
-// A packageResult is what go test can't tell about a package.
-type packageResult struct {
+// A Result is what go test can't tell about a package.
+type Result struct {
 	Package  string   // its import path
 	Code     int      // the exit code that it deserves
 	Searched int      // tests
@@ -40,9 +38,9 @@ const (
 	commandLink = "seedbed-command" // to this program, for test binaries with saved schedules: see package overlay
 )
 
-// newTestSession creates the directory of a session, which the caller must remove.
-func newTestSession(timeout time.Duration) (s *testSession, err error) {
-	s = &testSession{Timeout: timeout}
+// NewSession creates the directory of a session, which the caller must close.
+func NewSession(timeout time.Duration) (s *Session, err error) {
+	s = &Session{Timeout: timeout}
 	if s.Start, err = os.Getwd(); err != nil {
 		return nil, err
 	}
@@ -59,11 +57,17 @@ func newTestSession(timeout time.Duration) (s *testSession, err error) {
 	return s, errors.Join(err, storeJSON(filepath.Join(s.directory, sessionFile), s))
 }
 
-// joinTestSession returns the session that the environment names. Tests don't inherit it.
-func joinTestSession() (*testSession, error) {
-	s := &testSession{directory: os.Getenv(schedules.DirectoryVariable)}
+// Close removes the directory of the session.
+func (s *Session) Close() error { return os.RemoveAll(s.directory) }
+
+// Setting returns the entry for the environment of go test with which its children find the session.
+func (s *Session) Setting() string { return schedules.DirectoryVariable + "=" + s.directory }
+
+// joinSession returns the session that the environment names. Tests don't inherit it.
+func joinSession() (*Session, error) {
+	s := &Session{directory: os.Getenv(schedules.DirectoryVariable)}
 	if s.directory == "" {
-		return nil, fmt.Errorf("%s is for the command test", searchTests)
+		return nil, fmt.Errorf("%s is for the command test", Command)
 	}
 	return s, errors.Join(os.Unsetenv(schedules.DirectoryVariable),
 		loadJSON(filepath.Join(s.directory, sessionFile), s))
@@ -89,7 +93,7 @@ func loadJSON(path string, value any) error {
 }
 
 // relative returns a path in the current directory as the user of the command would write it.
-func (s *testSession) relative(path string) string {
+func (s *Session) relative(path string) string {
 	if absolute, err := filepath.Abs(path); err == nil {
 		if relative, err := filepath.Rel(s.Start, absolute); err == nil {
 			return relative
@@ -98,12 +102,12 @@ func (s *testSession) relative(path string) string {
 	return path
 }
 
-// results returns those of the packages that have ended, sorted by their import paths.
-func (s *testSession) results() ([]packageResult, error) {
+// Results returns those of the packages that have ended, sorted by their import paths.
+func (s *Session) Results() ([]Result, error) {
 	entries, err := os.ReadDir(s.directory)
-	var all []packageResult
+	var all []Result
 	for _, entry := range entries {
-		var r packageResult
+		var r Result
 		if !entry.IsDir() {
 			continue
 		}
@@ -113,29 +117,29 @@ func (s *testSession) results() ([]packageResult, error) {
 			return nil, err
 		}
 	}
-	slices.SortFunc(all, func(a, b packageResult) int { return strings.Compare(a.Package, b.Package) })
+	slices.SortFunc(all, func(a, b Result) int { return strings.Compare(a.Package, b.Package) })
 	return all, err
 }
 
-// execFlag returns the flag with which go test runs each test binary through this program.
-func (s *testSession) execFlag(search search) (string, error) {
+// ExecFlag returns the flag with which go test runs each test binary through this program, which has a name.
+func (s *Session) ExecFlag(name string, from, seeds uint64) (string, error) {
 	program, err := os.Executable()
 	if err != nil {
 		return "", err
 	}
-	word, err := goWord(program)
+	word, err := GoWord(program)
 	if err != nil {
-		link := filepath.Join(s.directory, programName())
+		link := filepath.Join(s.directory, name)
 		if err := os.Symlink(program, link); err != nil {
 			return "", err
 		}
-		word, err = goWord(link)
+		word, err = GoWord(link)
 	}
-	return fmt.Sprintf("-exec=%s %s %d %d", word, searchTests, search.from, search.seeds), err
+	return fmt.Sprintf("-exec=%s %s %d %d", word, Command, from, seeds), err
 }
 
-// goWord quotes a word for GOFLAGS or -exec. The go command knows quotes around a word, but no escapes.
-func goWord(word string) (string, error) {
+// GoWord quotes a word for GOFLAGS or -exec. The go command knows quotes around a word, but no escapes.
+func GoWord(word string) (string, error) {
 	switch {
 	case !strings.ContainsAny(word, " \t\r\n"):
 		return word, nil
@@ -146,51 +150,4 @@ func goWord(word string) (string, error) {
 	default:
 		return "", fmt.Errorf("%s: the go command can't be given a path with a space and both kinds of quotes", word)
 	}
-}
-
-// A verdictWriter passes on the output of go test. It corrects the "ok" of a package whose verdict is
-// unknown, or that has an error.
-type verdictWriter struct {
-	out     io.Writer
-	session *testSession
-	held    []byte // the beginning of a line that may have to be corrected
-	inLine  bool   // the beginning of the line has been passed on
-}
-
-const okLine = "ok  \t"
-
-func (w *verdictWriter) Write(p []byte) (int, error) {
-	for piece := range bytes.Lines(p) {
-		w.held = append(w.held, piece...)
-		whole := piece[len(piece)-1] == '\n'
-		n := min(len(w.held), len(okLine))
-		if !w.inLine && string(w.held[:n]) == okLine[:n] {
-			if !whole {
-				break
-			}
-			w.held = []byte(w.correct(string(w.held)))
-		}
-		w.inLine = !whole
-		if err := w.flush(); err != nil {
-			return 0, err
-		}
-	}
-	return len(p), nil
-}
-
-func (w *verdictWriter) flush() error {
-	_, err := w.out.Write(w.held)
-	w.held = w.held[:0]
-	return err
-}
-
-func (w *verdictWriter) correct(line string) string {
-	words := map[int]string{exitUnknown: "unknown", exitError: "error"}
-	results, _ := w.session.results() // the command reports the error at its end
-	for _, r := range results {
-		if words[r.Code] != "" && strings.HasPrefix(line, okLine+r.Package+"\t") {
-			return words[r.Code] + "\t" + strings.TrimPrefix(line, okLine)
-		}
-	}
-	return line
 }
