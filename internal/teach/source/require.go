@@ -85,8 +85,12 @@ func (s Source) require(ctx context.Context, p Place, pkg string) error {
 		return err
 	}
 	// Unlike go get and go mod tidy, this needs no network if the modules that the package imports are downloaded.
-	if _, err := p.Go(ctx, "list", "-mod=mod", "-deps", pkg); err != nil {
+	// It adds their checksums, but no requirements for a package that the module does not import yet.
+	const flag = "{{with .Module}}-require={{.Path}}@{{.Version}}{{end}}"
+	needed, err := p.Go(ctx, "list", "-mod=mod", "-deps", "-f", flag, pkg)
+	if err != nil {
 		return fmt.Errorf("can't get the source of this program, %v: %w", s, err)
 	}
-	return nil
+	_, err = p.Go(ctx, append([]string{"mod", "edit"}, strings.Fields(needed)...)...)
+	return err
 }
