@@ -27,8 +27,8 @@ func TestCopiedExamples(t *testing.T) {
 				go mod tidy`, 0)
 			const test = "go test -count=1 -short ./..."
 			switch passes := "ok  \t" + module + "\t"; name {
-			case "logstore":
-				run(t, dir, test, 1, "log corrupt", "Run again: .* "+module)
+			case "logstore": // the seeds of -short are too few
+				run(t, dir, "go test", 1, "log corrupt", "Run again: .* "+module)
 			case "etcd": // a run takes up to a second
 				run(t, dir, "SEEDBED_SEEDS=1 "+test+" -v -run TestCluster", 0, "1 seeds hold", passes)
 			default:
