@@ -1,11 +1,10 @@
 // Command figures measures the tables of docs.
 //
-//	go run ./internal/dev/figures speed             benchmarks with their floors and budgets
+//	go run ./internal/dev/figures speed             benchmarks with their baselines and budgets
 //	go run ./internal/dev/figures growth            CPU time and memory of each scenario at three sizes
-//	go run ./internal/dev/figures protocols         scenarios with their size and speed
 //	go run ./internal/dev/figures mistakes          runs needed to find each planted mistake
 //	go run ./internal/dev/figures strategies        the same for each search strategy
-//	go run ./internal/dev/figures shrinks           sizes of shrunk runs, and the time to shrink them
+//	go run ./internal/dev/figures shrinks           sizes of shrunk runs
 //	go run ./internal/dev/figures survival          repro files that still work after edits of the code
 //	go run ./internal/dev/figures repeatability     different results of components, in many processes
 //	go run ./internal/dev/figures schedules         seeds needed to find an order of goroutines that fails
@@ -38,7 +37,7 @@ func main() {
 	write := flag.Bool("write", false, "write the tables into docs instead of printing them")
 	starts := flag.Int("starts", 30, "hunts for each mistake, each from another first seed")
 	count := flag.Int("count", 5, "runs of each benchmark; the table has the median")
-	maxRuns := flag.Uint64("max-runs", 20_000, "strategies: maximum number of runs per hunt")
+	maxRuns := flag.Uint64("max-runs", 20_000, "mistakes, strategies: maximum number of runs per hunt")
 	processes := flag.Int("processes", 200, "repeatability: processes that run the components; machines: a quarter of those of each program")
 	hunt := flag.Duration("hunt", time.Hour, "systems: CPU time of the hunts in each, with those of earlier calls")
 	match := flag.String("match", "", "only mistakes whose ID, or programs and scenarios whose name matches this regular expression")
@@ -51,7 +50,7 @@ func main() {
 	}
 }
 
-const known = "speed, growth, protocols, mistakes, strategies, shrinks, survival, repeatability, schedules, bubblecosts, machines, bugs or systems"
+const known = "speed, growth, mistakes, strategies, shrinks, survival, repeatability, schedules, bubblecosts, machines, bugs or systems"
 
 // selectable lists the tables with rows for each mistake or program.
 var selectable = []string{"growth", "mistakes", "strategies", "shrinks", "machines", "bugs", "systems"}
@@ -68,10 +67,8 @@ func run(ctx context.Context, tables []string, write bool, starts, count, proces
 			text, err = speed(ctx, count)
 		case "growth":
 			text, err = growth(ctx, match)
-		case "protocols":
-			text, err = protocols(ctx)
 		case "mistakes":
-			text, err = mistakes(ctx, starts, match)
+			text, err = mistakes(ctx, starts, maxRuns, match)
 		case "strategies":
 			text, err = strategies(ctx, starts, maxRuns, match)
 		case "shrinks":
@@ -117,8 +114,6 @@ func fileOf(name string) string {
 		return filepath.Join(measurements, "speed.md")
 	case "mistakes":
 		return filepath.Join(measurements, "zoo.md")
-	case "protocols":
-		return filepath.Join("docs", "course", "protocols.md")
 	case "shrinks", "survival":
 		return filepath.Join(measurements, "shrinking.md")
 	case "repeatability", "schedules", "bubblecosts":

@@ -6,12 +6,9 @@ import (
 	"os"
 	"regexp"
 	"strings"
-	"time"
 
 	"github.com/dustin/go-humanize"
-	"golang.org/x/exp/stats"
 
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/zoo"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
@@ -21,16 +18,15 @@ import (
 // mistakes hunts for every planted mistake from several seeds and makes the
 // table of the runs until the first failure. The correct version runs over the
 // same seeds as a negative control.
-func mistakes(ctx context.Context, starts int, match string) (string, error) {
-	rows := table{{"mistake", "source", "runs to first failure: median", "quartiles", "seconds, median", "detected by", "shrunk to: faults, operations", "failures of the correct version"}}
+func mistakes(ctx context.Context, starts int, maxRuns uint64, match string) (string, error) {
+	rows := table{{"bug", "runs: median", "quartiles", "detected by", "failures without the bug"}}
 	err := eachMistake(match, func(scenario *scenarios.Scenario, m mistake.Mistake) error {
-		f, err := zoo.Survey{Starts: starts, Shrinks: 3, Limit: 10 * time.Minute}.Find(ctx, scenario, m)
+		f, err := zoo.Survey{Starts: starts, MaxRuns: maxRuns}.Find(ctx, scenario, m)
 		if err != nil {
 			return err
 		}
-		row := []string{
-			"`" + m.ID + "`", m.Source, runsAt(f, 2), runsAt(f, 1) + " to " + runsAt(f, 3), secondsAt(f, 2), detectedBy(f), shrunkTo(f), correctFailures(f),
-		}
+		quartiles := runsAt(f, 1) + " to " + runsAt(f, 3)
+		row := []string{"`" + m.ID + "`", runsAt(f, 2), quartiles, detectedBy(f), correctFailures(f)}
 		rows = append(rows, row)
 		fmt.Fprintln(os.Stderr, row)
 		return nil
@@ -64,24 +60,6 @@ func runsAt(f *zoo.Finding, quartile int) string {
 		return count(runs)
 	}
 	return "> " + count(f.GaveUp)
-}
-
-// secondsAt formats a quartile of the real time until the first failure.
-func secondsAt(f *zoo.Finding, quartile int) string {
-	if _, seconds, found := f.Quartile(quartile); found {
-		return fmt.Sprintf("%.3f", seconds)
-	}
-	return "-"
-}
-
-// shrunkTo formats the median size of the shrunk runs.
-func shrunkTo(f *zoo.Finding) string {
-	if len(f.Shrunk) == 0 {
-		return ""
-	}
-	faults := collect(f.Shrunk, func(s explore.Size) int { return s.Faults })
-	operations := collect(f.Shrunk, func(s explore.Size) int { return s.Operations })
-	return fmt.Sprintf("%g, %g", stats.Median(faults), stats.Median(operations))
 }
 
 // correctFailures formats how many runs of the correct version did not hold.

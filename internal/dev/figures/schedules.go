@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/exp/stats"
-
 	"seedbed.example/internal/search/schedules"
 )
 
@@ -34,7 +32,7 @@ func foundSchedules(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	rows := table{{"test", "found", "seeds", "milliseconds to find, to shrink", "choices: before", "after", "shortest schedule: a goroutine waits before"}}
+	rows := table{{"test", "found", "seeds", "choices: before", "after", "shortest schedule: a goroutine waits before"}}
 	for _, name := range strings.Fields(names) {
 		var found []*schedules.Report
 		for i := range uint64(searches) {
@@ -47,7 +45,7 @@ func foundSchedules(ctx context.Context) (string, error) {
 				found = append(found, report)
 			}
 		}
-		row := []string{"`" + name + "`", fmt.Sprintf("%d of %d", len(found), searches), "", "", "", "", ""}
+		row := []string{"`" + name + "`", fmt.Sprintf("%d of %d", len(found), searches), "", "", "", ""}
 		if len(found) > 0 {
 			row = append(row[:2], describeFound(found)...)
 		}
@@ -59,12 +57,9 @@ func foundSchedules(ctx context.Context) (string, error) {
 // describeFound formats the medians of searches that found a failure, and the shortest schedule.
 func describeFound(found []*schedules.Report) []string {
 	after := func(r *schedules.Report) int { return len(r.Failure.Schedule.Choices) }
-	find := stats.Median(collect(found, func(r *schedules.Report) int { return int(r.Took.Milliseconds()) }))
-	shrink := stats.Median(collect(found, func(r *schedules.Report) int { return int(r.Failure.Took.Milliseconds()) }))
 	shortest := slices.MinFunc(found, func(a, b *schedules.Report) int { return after(a) - after(b) })
 	return []string{
 		medianAndRange(found, func(r *schedules.Report) int { return int(r.Runs) }),
-		fmt.Sprintf("%.0f, %.0f", find, shrink),
 		medianAndRange(found, func(r *schedules.Report) int { return r.Failure.Before }),
 		medianAndRange(found, after),
 		places(shortest.Failure.Schedule),

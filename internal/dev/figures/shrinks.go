@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"time"
 
 	"golang.org/x/exp/stats"
 
@@ -19,22 +18,20 @@ import (
 // shrinks shrinks one failing run of each planted mistake per start and makes
 // the table of their sizes.
 func shrinks(ctx context.Context, starts int, match string) (string, error) {
-	rows := table{{"mistake", "faults: before", "after", "operations: before", "after", "choices: after", "faults and operations: scripted", "after / scripted", "runs", "seconds, median", "minimal"}}
+	rows := table{{"bug", "faults", "shrunk", "operations", "shrunk", "scripted", "runs", "minimal"}}
 	err := eachMistake(match, func(scenario *scenarios.Scenario, m mistake.Mistake) error {
 		var all []*explore.Shrunk
-		var seconds []float64
 		minimal := 0
 		for start := range uint64(starts) {
 			config, err := failing(ctx, scenario, m.ID, start*explore.SeedDistance)
 			if err != nil {
 				return err
 			}
-			began := time.Now()
 			s, err := explore.Shrink{Scenario: scenario}.Run(ctx, config)
 			if err != nil {
 				return err
 			}
-			all, seconds = append(all, s), append(seconds, time.Since(began).Seconds())
+			all = append(all, s)
 			if s.Minimal {
 				minimal++
 			}
@@ -43,21 +40,15 @@ func shrinks(ctx context.Context, starts int, match string) (string, error) {
 		if err != nil {
 			return err
 		}
-		size, ratio := "", ""
-		if script > 0 {
-			sizes := collect(all, func(s *explore.Shrunk) int { return s.After.Faults + s.After.Operations })
-			size, ratio = fmt.Sprint(script), fmt.Sprintf("%.2f", stats.Median(sizes)/float64(script))
-		}
 		row := []string{
 			"`" + m.ID + "`",
 			medianAndRange(all, func(s *explore.Shrunk) int { return s.Before.Faults }),
 			medianAndRange(all, func(s *explore.Shrunk) int { return s.After.Faults }),
 			medianAndRange(all, func(s *explore.Shrunk) int { return s.Before.Operations }),
 			medianAndRange(all, func(s *explore.Shrunk) int { return s.After.Operations }),
-			medianAndRange(all, func(s *explore.Shrunk) int { return s.After.Choices }),
-			size, ratio,
-			medianAndRange(all, func(s *explore.Shrunk) int { return s.Runs }),
-			fmt.Sprintf("%.1f", stats.Median(seconds)), fmt.Sprintf("%d of %d", minimal, starts),
+			script,
+			count(uint64(stats.Median(collect(all, func(s *explore.Shrunk) int { return s.Runs })))),
+			fmt.Sprintf("%d of %d", minimal, starts),
 		}
 		rows = append(rows, row)
 		fmt.Fprintln(os.Stderr, row)
@@ -83,21 +74,20 @@ func medianAndRange[T any](all []T, value func(T) int) string {
 // scripted has repro files whose plans were written to show a mistake, not found by a hunt.
 const scripted = "internal/search/explore/testdata/scripted"
 
-// scriptedSize returns the number of faults and operations in the scripted
-// repro of a mistake, 0 if there is none.
-func scriptedSize(ctx context.Context, s *scenarios.Scenario, mistake string) (int, error) {
+// scriptedSize formats the faults and operations of the scripted repro of a mistake, if there is one.
+func scriptedSize(ctx context.Context, s *scenarios.Scenario, mistake string) (string, error) {
 	repro, err := explore.OpenRepro(filepath.Join(filepath.FromSlash(scripted), mistake+".repro.json"))
 	if errors.Is(err, fs.ErrNotExist) {
-		return 0, nil
+		return "", nil
 	}
 	if err != nil {
-		return 0, err
+		return "", err
 	}
 	replay, err := repro.Replay(ctx, s, false)
 	if err != nil {
-		return 0, err
+		return "", err
 	}
-	return len(repro.Plan) + replay.Result.Operations, nil
+	return fmt.Sprintf("%d, %d", len(repro.Plan), replay.Result.Operations), nil
 }
 
 // failing returns the first failing run of a mistake, starting at a seed.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -29,12 +30,12 @@ var figures = []figure{
 	{what: "queue, push and pop with 100,000 events pending", benchmark: "Queue/100000", floor: "Queue/100000-floor", unit: "sec/op", ratio: 1.3},
 	{what: "one choice", benchmark: "Choose", floor: "ChooseFloor", unit: "sec/op", budget: 5e-9},
 	{what: "switch to a process and back", benchmark: "ProcessSwitch", floor: "ProcessSwitchFloor", unit: "sec/op", budget: 120e-9},
-	{what: "disk, write 100 bytes and sync", benchmark: "DiskWriteSync", floor: "DiskWriteSyncFloor", unit: "sec/op"},
-	{what: "five-node Raft, idle, a heartbeat every 100 ms: simulated time per real time; the floor is etcd's raft in a bare loop", benchmark: "Idle/100ms", floor: "EtcdIdle/100ms", unit: "sim-s/wall-s", budget: 50_000},
+	{what: "disk, write 100 bytes and fsync", benchmark: "DiskWriteSync", floor: "DiskWriteSyncFloor", unit: "sec/op"},
+	{what: "idle Raft with five nodes, a heartbeat every 100 ms", benchmark: "Idle/100ms", floor: "EtcdIdle/100ms", unit: "sim-s/wall-s", budget: 50_000},
 	{what: "the same with a heartbeat every 50 ms", benchmark: "Idle/50ms", floor: "EtcdIdle/50ms", unit: "sim-s/wall-s"},
 	{what: "the same with 100 commits per second", benchmark: "HundredCommitsPerSecond", floor: "EtcdHundredCommitsPerSecond", unit: "sim-s/wall-s", budget: 3_000},
-	{what: "a complete `raft` run, one worker", benchmark: "Hunt/1-worker", unit: "runs/s"},
-	{what: "a complete `raft` run with 5 nodes, 5 clients, 200 operations and faults, all cores", benchmark: "Hunt/all-cores", unit: "runs/s", budget: 1000.0 / 3},
+	{what: "a run of `raft` with 5 nodes, 5 clients, 200 operations and faults, one core", benchmark: "Hunt/1-worker", unit: "runs/s"},
+	{what: "the same on all cores", benchmark: "Hunt/all-cores", unit: "runs/s", budget: 1000.0 / 3},
 }
 
 // benchmarkPackages have the benchmarks of the main module.
@@ -57,7 +58,7 @@ func speed(ctx context.Context, count int) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	rows := table{{"what", "measured", "floor", "ratio", "budget"}}
+	rows := table{{"what", "measured", "baseline", "ratio", "budget"}}
 	for _, f := range figures {
 		row, err := f.row(measured)
 		if err != nil {
@@ -66,8 +67,10 @@ func speed(ctx context.Context, count int) (string, error) {
 		rows = append(rows, row)
 	}
 	one, all := measured[key{"Hunt/1-worker", "runs/s"}], measured[key{"Hunt/all-cores", "runs/s"}]
-	rows = append(rows, []string{"speedup of a hunt by using all cores", fmt.Sprintf("%.2f", all/one), "", "", "1.8 on two cores"})
-	rows = append(rows, []string{"allocations of the engine per message", fmt.Sprintf("%.0f", measured[key{"Deliver", "allocs/op"}]), "", "", "0"})
+	speedup, allocations := all/one, measured[key{"Deliver", "allocs/op"}]
+	rows = append(rows,
+		[]string{"speedup of a hunt on all cores", fmt.Sprintf("%.2f", speedup), "", "", "1.8" + verdict(speedup >= 1.8)},
+		[]string{"allocations of the engine per message", fmt.Sprint(allocations), "", "", "0" + verdict(allocations == 0)})
 	return rows.String(), nil
 }
 
@@ -144,9 +147,20 @@ func (f figure) row(measured map[key]float64) ([]string, error) {
 	case f.budget > 0:
 		row[4] = f.format(f.budget)
 	case f.ratio > 0:
-		row[4] = fmt.Sprintf("%.1f times the floor", f.ratio)
+		row[4] = fmt.Sprintf("%.1f times the baseline", f.ratio)
+	}
+	if budget := cmp.Or(f.budget, f.ratio*measured[key{f.floor, f.unit}]); budget > 0 {
+		row[4] += verdict(f.unit == "sec/op" && value <= budget || f.unit != "sec/op" && value >= budget)
 	}
 	return row, nil
+}
+
+// verdict is what follows a budget in the table.
+func verdict(met bool) string {
+	if met {
+		return ": met"
+	}
+	return ": **missed**"
 }
 
 func (f figure) format(value float64) string {

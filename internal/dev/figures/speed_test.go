@@ -35,3 +35,20 @@ func TestMediansOfBenchmarks(t *testing.T) {
 		t.Errorf("got %v, %v", measured, err)
 	}
 }
+
+func TestRowSaysWhetherItsBudgetIsMet(t *testing.T) {
+	measured := map[key]float64{{"A", "sec/op"}: 20e-9, {"B", "sec/op"}: 10e-9, {"A", "runs/s"}: 200}
+	for want, f := range map[string]figure{
+		"30 ns: met":                         {unit: "sec/op", budget: 30e-9},
+		"15 ns: **missed**":                  {unit: "sec/op", budget: 15e-9},
+		"1.5 times the baseline: **missed**": {unit: "sec/op", floor: "B", ratio: 1.5},
+		"100 runs/s: met":                    {unit: "runs/s", budget: 100},
+		"300 runs/s: **missed**":             {unit: "runs/s", budget: 300},
+		"":                                   {unit: "runs/s"},
+	} {
+		f.benchmark = "A"
+		if row, err := f.row(measured); err != nil || row[4] != want {
+			t.Errorf("got %q, %v, want the budget %q", row, err, want)
+		}
+	}
+}

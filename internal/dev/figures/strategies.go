@@ -4,36 +4,56 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
 
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/search/zoo"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
 )
 
-// strategies hunts for every planted mistake with each strategy, for at most
-// maxRuns runs per hunt, and makes the table of the runs needed. If a mistake
-// needs a profile of faults, all strategies use it.
+// compared are the strategies that sample the runs of a scenario with its default parameters.
+var compared = []string{"random", "swarm", "pct", "guided"}
+
+// strategies hunts for every injected bug with each strategy, for at most maxRuns runs per hunt, and makes the table
+// of the runs needed. If a bug needs a profile of faults, all strategies use it.
 func strategies(ctx context.Context, starts int, maxRuns uint64, match string) (string, error) {
-	rows := table{{"mistake", "strategy", "found", "runs to first failure: median", "quartiles", "seconds: median", "quartiles", "failures of the correct version"}}
+	rows := table{append([]string{"bug"}, compared...)}
 	err := eachMistake(match, func(scenario *scenarios.Scenario, m mistake.Mistake) error {
-		for _, strategy := range explore.Strategies() {
-			if strategy.ID == "replay" {
-				continue // it repeats runs that failed before
+		row := []string{"`" + m.ID + "`"}
+		for _, strategy := range compared {
+			hunt := explore.Hunt{Scenario: scenario, Config: scenarios.Config{Mistake: m.ID}, Strategy: strategy}
+			var found []uint64
+			for start := range uint64(starts) {
+				hunt.From, hunt.Seeds = start*explore.SeedDistance, maxRuns
+				report, err := hunt.Run(ctx)
+				if err != nil {
+					return err
+				}
+				if len(report.Failures) > 0 {
+					found = append(found, report.Runs)
+				}
 			}
-			f, err := zoo.Survey{Starts: starts, Strategy: strategy.ID, MaxRuns: maxRuns}.Find(ctx, scenario, m)
-			if err != nil {
-				return err
-			}
-			row := []string{
-				"`" + m.ID + "`", strategy.ID, fmt.Sprintf("%d of %d", len(f.Runs), f.Hunts),
-				runsAt(f, 2), runsAt(f, 1) + " to " + runsAt(f, 3),
-				secondsAt(f, 2), secondsAt(f, 1) + " to " + secondsAt(f, 3), correctFailures(f),
-			}
-			rows = append(rows, row)
-			fmt.Fprintln(os.Stderr, row)
+			row = append(row, medianOfHunts(found, starts, maxRuns))
 		}
+		if ctx.Err() != nil {
+			return ctx.Err() // interrupted hunts would count as misses
+		}
+		rows = append(rows, row)
+		fmt.Fprintln(os.Stderr, row)
 		return nil
 	})
 	return rows.String(), err
+}
+
+// medianOfHunts formats the median of the runs of hunts, given those of the hunts that found a failure. If others
+// gave up, it adds how many were successful: "> 500 (3 of 9)".
+func medianOfHunts(found []uint64, hunts int, maxRuns uint64) string {
+	text := "> " + count(maxRuns)
+	if hunts/2 < len(found) {
+		text = count(slices.Sorted(slices.Values(found))[hunts/2])
+	}
+	if len(found) < hunts {
+		text += fmt.Sprintf(" (%d of %d)", len(found), hunts)
+	}
+	return text
 }

@@ -9,13 +9,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-
-	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios/builtin"
 )
 
-// reproCount is the number of repro files that are replayed after each edit.
-const reproCount = 30
+// raftRepros matches a shrunk run for each injected bug of Raft.
+const raftRepros = "internal/search/explore/testdata/repros/raft.*.repro.json"
 
 // survival makes the table of how many repro files still reproduce their
 // violation after each of the edits.
@@ -25,11 +22,11 @@ func survival(ctx context.Context) (string, error) {
 		return "", err
 	}
 	defer os.RemoveAll(dir)
-	repros, err := saveRepros(ctx, filepath.Join(dir, "repros"))
+	repros, err := filepath.Glob(filepath.FromSlash(raftRepros))
 	if err != nil {
 		return "", err
 	}
-	rows := table{{"edit of Raft", "repros that still reproduce their violation", "with the same trace"}}
+	rows := table{{"change of Raft", "still show their violation", "with the same trace"}}
 	all := 0
 	for i := range edits {
 		reproduced, same, err := replayAfter(ctx, &edits[i], filepath.Join(dir, fmt.Sprint("edit", i)), repros)
@@ -44,31 +41,6 @@ func survival(ctx context.Context) (string, error) {
 	return rows.String(), nil
 }
 
-// saveRepros finds and shrinks failing runs, one for each mistake in turn, and
-// returns the paths of their repro files.
-func saveRepros(ctx context.Context, dir string) ([]string, error) {
-	var paths []string
-	raft := builtin.Raft()
-	for start := uint64(0); len(paths) < reproCount; start++ {
-		for _, m := range raft.Mistakes[:min(len(raft.Mistakes), reproCount-len(paths))] {
-			config, err := failing(ctx, raft, m.ID, start*explore.SeedDistance)
-			if err != nil {
-				return nil, err
-			}
-			shrunk, err := explore.Shrink{Scenario: raft}.Run(ctx, config)
-			if err != nil {
-				return nil, err
-			}
-			path, err := explore.NewRepro(shrunk.Result).Save(dir)
-			if err != nil {
-				return nil, err
-			}
-			paths = append(paths, path)
-		}
-	}
-	return paths, nil
-}
-
 // replayAfter builds the program with an edit. It counts the repros that still
 // reproduce their violation, and those whose trace is the same.
 func replayAfter(ctx context.Context, e *edit, root string, repros []string) (reproduced, same int, err error) {
@@ -79,7 +51,8 @@ func replayAfter(ctx context.Context, e *edit, root string, repros []string) (re
 		return 0, 0, err
 	}
 	program := filepath.Join(root, "seedbed")
-	build := exec.CommandContext(ctx, "go", "build", "-o", program, "./cmd/seedbed")
+	// With -trimpath the copies share the build cache.
+	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-o", program, "./cmd/seedbed")
 	build.Dir = root
 	if out, err := build.CombinedOutput(); err != nil {
 		return 0, 0, fmt.Errorf("%w\n%s", err, out)
@@ -88,7 +61,7 @@ func replayAfter(ctx context.Context, e *edit, root string, repros []string) (re
 		var output struct {
 			Replay *struct{ SameViolation, SameTrace bool }
 		}
-		out, err := exec.CommandContext(ctx, program, "replay", path, "--format", "json").Output()
+		out, err := exec.CommandContext(ctx, program, "replay", path, "--exact", "--format", "json").Output()
 		if exit := new(exec.ExitError); err != nil && !errors.As(err, &exit) {
 			return 0, 0, err
 		}

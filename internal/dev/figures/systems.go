@@ -294,8 +294,11 @@ func (s *system) lines() (code int, err error) {
 			if err != nil {
 				return 0, err
 			}
-			lines, _ := linesOf(text)
-			code += lines
+			for line := range strings.Lines(string(text)) {
+				if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "//") {
+					code++
+				}
+			}
 		}
 	}
 	return code, nil
