@@ -16,8 +16,10 @@ type page struct {
 	commands   map[string]bool // whether each has been run
 }
 
-func readPage(t *testing.T, name string) *page {
-	p := &page{name: name, text: read(t, clone()+"/"+name), commands: make(map[string]bool)}
+func readPage(t *testing.T, name string) *page { return pageOf(t, name, read(t, clone()+"/"+name)) }
+
+func pageOf(t *testing.T, name, text string) *page {
+	p := &page{name: name, text: text, commands: make(map[string]bool)}
 	for _, command := range commandsIn(p.text) {
 		p.commands[command] = false
 	}
@@ -33,7 +35,7 @@ func readPage(t *testing.T, name string) *page {
 
 var (
 	fenced   = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$")
-	indented = regexp.MustCompile(`(?m)^    +(.*)$`)
+	indented = regexp.MustCompile(`(?m)^(?:    +|[A-Z][a-z]+: +)(.*)$`) // or after a label of a report
 	span     = regexp.MustCompile("`([^`]+)`")
 	// Reports show commands after a label, such as "Replay:".
 	label   = regexp.MustCompile(`^(\$|[A-Z][a-z ]+:) +`)
@@ -110,7 +112,7 @@ func (p *page) code() (blocks []string) {
 }
 
 // shows checks that an output has each line of the indented block of the page that has a text. Real durations and
-// rates may differ, and "..." stands for any lines.
+// rates may differ, and "..." stands for any lines, or for the rest of one.
 func (p *page) shows(t *testing.T, text, output string) {
 	t.Helper()
 	blocks := regexp.MustCompile(`(?m)(^    .*\n+)+`).FindAllString(p.text, -1)
@@ -122,7 +124,7 @@ func (p *page) shows(t *testing.T, text, output string) {
 	plain := func(s string) string { return strings.Join(strings.Fields(measured.ReplaceAllString(s, "")), " ") }
 	all := plain(output)
 	for line := range strings.Lines(blocks[i]) {
-		if line = plain(line); line != "..." && !strings.Contains(all, line) {
+		if line = strings.TrimSuffix(plain(line), "..."); !strings.Contains(all, line) {
 			t.Fatalf("%s shows a line that the command does not print: %s\n%s", p.name, line, output)
 		}
 	}

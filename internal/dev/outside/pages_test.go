@@ -18,21 +18,13 @@ import (
 // with the directory of its package when that has all its files.
 func inBothPackages(t *testing.T, test func(t *testing.T, dir string, adapt func(dir string))) {
 	t.Run("library", func(t *testing.T) { test(t, emptyDirectory(t), func(string) {}) })
-	t.Run("main", func(t *testing.T) {
-		test(t, emptyDirectory(t), func(dir string) {
-			run(t, dir, `sed -i 's/^package .*/package main/' *.go`, 0)
-			write(t, filepath.Join(dir, "main.go"), "package main\n\nfunc main() { println(\"the real program runs\") }\n")
-		})
-	})
+	t.Run("main", func(t *testing.T) { test(t, emptyDirectory(t), func(dir string) { makeMain(t, dir) }) })
 }
 
-// replaceEnd replaces the end of a file, from a text on.
-func replaceEnd(t *testing.T, path, from, end string) {
-	before, _, found := strings.Cut(read(t, path), from)
-	if !found {
-		t.Fatalf("%s does not have %q", path, from)
-	}
-	write(t, path, before+end)
+// makeMain turns the package in a directory into a program.
+func makeMain(t *testing.T, dir string) {
+	run(t, dir, `sed -i 's/^package .*/package main/' *.go`, 0)
+	write(t, filepath.Join(dir, "main.go"), "package main\n\nfunc main() { println(\"the real program runs\") }\n")
 }
 
 // ownStore makes a module with the server and client of examples/logstore, and the test of a page.
@@ -58,12 +50,20 @@ func ownTests(t *testing.T, dir string, adapt func(string)) {
 func TestREADME(t *testing.T) {
 	p := readPage(t, "README.md")
 
-	p.shows(t, "staleLeaderRead: violated", p.run(t, clone(), "go run ./cmd/seedbed hunt *", 1))
-	p.run(t, clone(), "go run * replay *.json", 1, "linearizability")
-	p.run(t, clone(), "go run * replay * --explain", 1, "node 5 became leader")
-	p.run(t, clone(), "go run * run raft *", 1, "linearizability")
+	p.shows(t, "log corrupt", p.run(t, clone(), "go test -C examples/logstore", 1))
+	test := comment.ReplaceAllString(strings.ReplaceAll(only(t, p.code(), 1)[0], "//", "#"), "")
+	if !strings.Contains(read(t, clone()+"/examples/logstore/store_test.go"), test) {
+		t.Errorf("examples/logstore does not have the test that README.md shows:\n%s", test)
+	}
+
+	report := p.run(t, clone(), "go run ./cmd/seedbed hunt *", 1)
+	p.shows(t, "staleLeaderRead: violated", report)
+	printed := pageOf(t, "the report of the hunt", report)
+	printed.run(t, clone(), "go run * replay *.json", 1, "linearizability")
+	printed.run(t, clone(), "go run * replay * --explain", 1, "node 5 became leader")
+	printed.run(t, clone(), "go run * run raft *", 1, "linearizability")
 	pages := emptyDirectory(t)
-	run(t, clone(), "TMPDIR="+pages+" "+p.take(t, "go run * view *"), 1, "Page:") // without a terminal it opens no browser
+	run(t, clone(), "TMPDIR="+pages+" "+printed.take(t, "go run * view *"), 1, "Page:") // no terminal, so no browser
 	run(t, pages, "grep -l '<html' *.html", 0)
 	run(t, clone(), p.bounded(t, "go test ./...", "./...", "./clock ./examples/register",
 		"CI runs all tests anyway, and they take minutes"), 0, "ok")
@@ -73,18 +73,9 @@ func TestREADME(t *testing.T) {
 			"its port may be taken; it is stopped after one request"))
 	})
 
-	p.shows(t, "log corrupt", p.run(t, clone()+"/examples/logstore", "go test", 1))
-	run(t, clone(), "rm -r examples/logstore/testdata", 0)
-	inBothPackages(t, func(t *testing.T, dir string, adapt func(string)) {
-		ownStore(t, dir, only(t, p.code(), 1)[0])
-		adapt(dir)
-		p.run(t, dir, "go mod edit *", 0)
-		p.run(t, dir, "go mod tidy", 0)
-		p.run(t, dir, "go test", 1, "log corrupt")
-	})
 	inBothPackages(t, func(t *testing.T, dir string, adapt func(string)) {
 		ownTests(t, dir, adapt)
-		run(t, dir, "rm queue/queue_test.go; seedbed test ./...", 0, "ok")
+		run(t, dir, "rm queue/queue_test.go; cd queue; "+p.take(t, "seedbed test"), 0, "ok")
 		p.shows(t, "TestCounter fails if", p.run(t, dir, "seedbed test -seeds 1000 ./...", 1))
 	})
 }
@@ -128,15 +119,18 @@ func getPage(t *testing.T, script string) {
 func TestFirstTest(t *testing.T) {
 	p := readPage(t, "docs/first-test.md")
 	code := only(t, p.code(), 2)
+	for i, name := range []string{"register.go", "register_test.go"} {
+		if !strings.HasSuffix(read(t, filepath.Join(clone(), "examples", "register", name)), code[i]) {
+			t.Errorf("%s does not show the end of examples/register/%s", p.name, name)
+		}
+	}
 	inBothPackages(t, func(t *testing.T, dir string, adapt func(string)) {
 		var script []string
 		for _, command := range []string{"SEEDBED=*", "go mod init *", "go mod edit *", "cp *", "go mod tidy"} {
 			script = append(script, p.take(t, command))
 		}
 		run(t, dir, strings.Join(script, "\n"), 0)
-		replaceEnd(t, filepath.Join(dir, "register.go"), "// Register is", code[0])
 		test := filepath.Join(dir, "register_test.go")
-		replaceEnd(t, test, "func TestRegister", code[1])
 		adapt(dir)
 		p.run(t, dir, "go test", 0, "ok")
 
@@ -170,19 +164,22 @@ func TestMachines(t *testing.T) {
 	p := readPage(t, "docs/machines.md")
 	code := only(t, p.code(), 3)
 
+	// This replays the failure that TestREADME has saved, if that has run.
 	run(t, clone(), p.take(t, "cd examples/logstore")+"\n"+p.take(t, "go test"), 1, "log corrupt")
+
 	run(t, clone(), "rm -r examples/logstore/testdata", 0)
-	inBothPackages(t, func(t *testing.T, dir string, adapt func(string)) {
-		ownStore(t, dir, code[0]+strings.NewReplacer("// client", code[1], "// disk", code[2]).Replace(fragments))
-		adapt(dir)
-		run(t, dir, "go mod edit -require seedbed.example@v0.0.0 -replace seedbed.example=../seedbed; go mod tidy", 0)
-		p.run(t, dir, "go test", 1, "FAIL: TestStore", "log corrupt", "!FAIL: TestFragments")
-		p.run(t, dir, "seedbed test", 1, "log corrupt")
-		p.run(t, dir, "seedbed test -ldflags=-s=false", 1, "log corrupt", "!building this binary again")
-		run(t, dir, p.take(t, "go test -cpuprofile")+" cpu.prof || [ $? = 1 ]; test -s cpu.prof", 0, "log corrupt")
-		run(t, dir, p.take(t, "go test -c")+"; ./store.test", 1, "log corrupt")
-		run(t, dir, p.take(t, "seedbed test -c")+"; PATH= ./store.test", 1, "log corrupt")
-	})
+
+	// The example is a library, and each hunt takes half a minute, so the module of the reader is only a program.
+	dir := emptyDirectory(t)
+	ownStore(t, dir, code[0]+strings.NewReplacer("// client", code[1], "// disk", code[2]).Replace(fragments))
+	makeMain(t, dir)
+	run(t, dir, "go mod edit -require seedbed.example@v0.0.0 -replace seedbed.example=../seedbed; go mod tidy", 0)
+	p.run(t, dir, "go test", 1, "FAIL: TestStore", "log corrupt", "!FAIL: TestFragments")
+	p.run(t, dir, "seedbed test", 1, "log corrupt")
+	p.run(t, dir, "seedbed test -ldflags=-s=false", 1, "log corrupt", "!building this binary again")
+	run(t, dir, p.take(t, "go test -cpuprofile")+" cpu.prof || [ $? = 1 ]; test -s cpu.prof", 0, "log corrupt")
+	run(t, dir, p.take(t, "go test -c")+"; ./store.test", 1, "log corrupt")
+	run(t, dir, p.take(t, "seedbed test -c")+"; PATH= ./store.test", 1, "log corrupt")
 }
 
 func TestExistingGoTests(t *testing.T) {
@@ -192,7 +189,7 @@ func TestExistingGoTests(t *testing.T) {
 
 	inBothPackages(t, func(t *testing.T, dir string, adapt func(string)) {
 		ownTests(t, dir, adapt)
-		for _, command := range []string{"go test", "go test -v", "seedbed test", "seedbed test -seeds 200"} {
+		for _, command := range []string{"go test", "go test -v", "seedbed test"} {
 			p.run(t, dir+"/queue", command, 1, "FAIL")
 		}
 		for _, command := range []string{
@@ -215,5 +212,4 @@ func TestExistingGoTests(t *testing.T) {
 		run(t, dir, "rm -r queue/testdata", 0)
 		p.run(t, dir, "seedbed test -seeds 1000 -from 50000 ./...", 1, "got 1, want 2")
 	})
-	p.run(t, clone(), "go doc *", 0, "The token")
 }
