@@ -28,6 +28,8 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -54,6 +56,19 @@ const known = "speed, growth, mistakes, strategies, shrinks, survival, repeatabi
 
 // selectable lists the tables with rows for each mistake or program.
 var selectable = []string{"growth", "mistakes", "strategies", "shrinks", "machines", "bugs", "systems"}
+
+// timed lists the tables whose figures depend on the computer.
+var timed = []string{"speed", "growth", "bubblecosts", "machines", "bugs"}
+
+// computer names the CPU, if the system tells, and the number of cores.
+func computer() string {
+	name := "an unknown CPU"
+	info, _ := os.ReadFile("/proc/cpuinfo")
+	if m := regexp.MustCompile(`(?m)^model name\s*: (.+)$`).FindSubmatch(info); m != nil {
+		name = string(m[1])
+	}
+	return fmt.Sprintf("%s, %d cores", name, runtime.NumCPU())
+}
 
 func run(ctx context.Context, tables []string, write bool, starts, count, processes int, maxRuns uint64, hunt time.Duration, match string) error {
 	if len(tables) == 0 {
@@ -94,7 +109,11 @@ func run(ctx context.Context, tables []string, write bool, starts, count, proces
 		switch {
 		case err != nil && !byRow: // the others keep the rows that were measured before the error
 		case write:
-			err = errors.Join(err, insert(fileOf(name), name, text, byRow && (match != "" || err != nil)))
+			part := byRow && (match != "" || err != nil)
+			if !part && slices.Contains(timed, name) {
+				text += "\nMeasured on " + computer() + ".\n"
+			}
+			err = errors.Join(err, insert(fileOf(name), name, text, part))
 		default:
 			fmt.Print(text)
 		}
@@ -147,8 +166,12 @@ func insert(path, name, table string, part bool) error {
 }
 
 // merge returns the table old with the rows of the table new. They replace the
-// rows that have the same first cell, or are added at the end.
+// rows that have the same first cell, or are added at the end. A note below old stays.
 func merge(old, new string) string {
+	note := ""
+	if i := strings.Index(old, "\n\n"); i >= 0 {
+		old, note = old[:i+1], old[i+1:]
+	}
 	rows := make(map[string]string) // by first cell, which several rows can share
 	var order []string
 	for _, table := range []string{old, new} {
@@ -166,7 +189,7 @@ func merge(old, new string) string {
 	for _, first := range order {
 		b.WriteString(rows[first])
 	}
-	return b.String()
+	return b.String() + note
 }
 
 // A table is rows of cells; the first row is the header.
