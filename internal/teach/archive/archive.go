@@ -35,9 +35,6 @@ The directory bin may have the program for other systems too. It needs Go only f
 // Write writes the archive to a new file, with the program for each platform, such as "linux/amd64". It prints its
 // steps to progress. After an error there is no file.
 func Write(ctx context.Context, name string, platforms []string, progress io.Writer) error {
-	if len(platforms) == 0 {
-		return errors.New("an archive needs the program for at least one platform, such as linux/amd64")
-	}
 	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if err != nil {
 		return err
