@@ -1,0 +1,102 @@
+//go:build linux && slow
+
+package main
+
+import (
+	"archive/zip"
+	"debug/buildinfo"
+	"os"
+	"path/filepath"
+	"runtime"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestArchives(t *testing.T) {
+	repository := copyCheckout(t)
+	version, commit := madeUpVersion(repository), repository.run("git rev-parse HEAD", 0)
+	out := filepath.Join(t.TempDir(), "a release")
+	repository = repository.with("OUT=" + out)
+	repository.run(`scripts/release -out "$OUT" `+version+`; cd "$OUT"; sha256sum -c SHA256SUMS`, 0, `windows_arm64.zip: OK`)
+
+	native := ""
+	for platform := range strings.SplitSeq(allPlatforms, ",") {
+		system, architecture, _ := strings.Cut(platform, "/")
+		s, program := repository.empty(), "seedbed"
+		archive := filepath.Join(out, "seedbed_"+version+"_"+system+"_"+architecture)
+		if system == "windows" {
+			files, err := zip.OpenReader(archive + ".zip")
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer files.Close()
+			if err := os.CopyFS(s.dir, files); err != nil {
+				t.Fatal(err)
+			}
+			program += ".exe"
+		} else {
+			s.run("tar -xzf '"+archive+".tar.gz'", 0)
+		}
+		s.run(`cmp LICENSE "$CHECKOUT/LICENSE"; grep ^== THIRD_PARTY_LICENSES`, 0, "== go1", "spf13/cobra")
+		info, err := buildinfo.ReadFile(filepath.Join(s.dir, program))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if info.Main.Version != version || !slices.Contains(info.Settings, debug.BuildSetting{Key: "GOOS", Value: system}) ||
+			!slices.Contains(info.Settings, debug.BuildSetting{Key: "GOARCH", Value: architecture}) {
+			t.Errorf("%s has the program\n%v", archive, info)
+		}
+		if system == runtime.GOOS && architecture == runtime.GOARCH {
+			native = s.dir
+		}
+	}
+
+	// Another clone, with other settings, gives the same bytes.
+	repository.empty().with("FIRST="+repository.dir, "TZ=Asia/Tokyo", "GOAMD64=v2", "GOFLAGS=-tags=other").run(
+		`umask 077; git clone -q "$FIRST" .; scripts/release `+version+`; diff -r dist/`+version+` "$OUT"`, 0)
+
+	user := newUser(repository, version, filepath.Join(out, "proxy")).with("NATIVE=" + native)
+	user.empty().run(`"$NATIVE/seedbed" version; "$NATIVE/seedbed" learn start 1; "$NATIVE/seedbed" learn check`, 1,
+		version+", commit "+commit, "FAILS: lost messages")
+	installAndUse(user, version)
+	user.empty().run(`go run $MODULE/cmd/seedbed@$VERSION learn | sed -n 's/^To begin: //p' | bash`, 0,
+		`then: go run \S+@`+version+" learn check")
+	user.empty().run("seedbed learn archive class.zip --platforms "+runtime.GOOS+"/"+runtime.GOARCH+
+		"; grep -aoE 'seedbed/(vendor/modules.txt|sim/world.go)' class.zip", 0, "modules.txt", "world.go")
+}
+
+func TestOwnCommand(t *testing.T) {
+	s := newShell(t)
+	s.run(`sed "1s|.*|module example.com/own|" "$CHECKOUT/go.mod" >go.mod; cp "$CHECKOUT/go.sum" .
+		go mod edit -require $MODULE@v0.0.0 -replace "$MODULE=$CHECKOUT"
+		echo "package main; import (\"$MODULE/cli\"; \"$MODULE/scenarios/builtin\")
+			func main() { println(\"our own text\"); cli.Main(builtin.All()[0]) }" >main.go
+		go build; go -C "$CHECKOUT" build -o "$PWD/" ./cmd/seedbed`, 0)
+	elsewhere := s.with("PATH=" + s.dir + ":" + os.Getenv("PATH")).empty()
+	elsewhere.run("own version", 0, `own version \(devel\)\nseedbed version \(devel\)`)
+	elsewhere.run("own findings embedded", 2, `import _ "\S+/fleet"`)
+	elsewhere.run("own serve --out own; zgrep -c 'our own text' own/*.gz", 0)
+	elsewhere.run("seedbed serve --out bundled; gunzip -t bundled/*.gz", 0)
+	s.run("rm go.mod", 0)
+	elsewhere.run("own serve --out lost", 2, "that it can't find")
+}
+
+func TestRenamedModule(t *testing.T) {
+	s := copyCheckout(t)
+	s.run("scripts/rename-module example.com/Some-One/seedbed.go", 0)
+	s.run(`! git grep -lF "$MODULE/" -- . ':!`+frozen+`'; git diff --stat HEAD -- `+frozen, 0, "^$")
+	s.run(`git diff --name-only HEAD | grep '\.go$' | grep -v testdata/ | xargs gofmt -l`, 0, "^$")
+	test := func(name, script string) {
+		t.Run(name, func(t *testing.T) { shell{t, s.dir, s.env}.run(script, 0) })
+	}
+	for pkg := range strings.FieldsSeq(s.run(`go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...`, 0)) {
+		dir := "." + strings.TrimPrefix(pkg, s.dir)
+		test(strings.ReplaceAll(dir, "/", "-"), "go test -vet=off "+dir)
+	}
+	test("fleet", "go -C fleet test -vet=off -run Release .")
+	// The frozen repro files name their tests and the functions that panic by the former path.
+	test("frozen", `cd integrations/etcdraft/etcd34; cp ../../../`+frozen+`ebdbc4f/repros/integrations/etcdraft/etcd34/* \
+		testdata/known; go test -vet=off -v -run TestKnownFailures . | grep -e '--- PASS: TestKnownFailures'`)
+}
