@@ -566,6 +566,27 @@ func TestHealEndsFaultsOnlyInTheCore(t *testing.T) {
 	}
 }
 
+// The limit of delays is for the faults that Heal ends. What delays a message later has its whole effect.
+func TestHealRemovesTheLimitOfDelays(t *testing.T) {
+	w := sim.NewWorld(sim.Options{})
+	defer w.Close()
+	var arrived time.Duration
+	server := w.Serve("server", func(p *sim.Process) {
+		if _, _, err := p.Receive(sim.MaxTime); err == nil {
+			arrived = p.Elapsed()
+		}
+	})
+	nodes := []sim.NodeID{server}
+	w.EndDelays(time.Second)
+	faults.Inject(w, nodes, nil).Heal(nodes)
+	w.Network().Impose(network.Condition{HoldUntil: time.Minute})
+	w.Go("client", func(p *sim.Process) { p.Send(server, "hello") })
+	w.RunUntil(time.Hour)
+	if arrived < time.Minute {
+		t.Errorf("a message that is held for a minute arrives at %v", arrived)
+	}
+}
+
 func TestCoreAvoidsNodesThatMayFailAgain(t *testing.T) {
 	w := sim.NewWorld(sim.Options{RestartAfter: time.Hour})
 	var nodes []sim.NodeID

@@ -1,0 +1,113 @@
+package main
+
+const (
+	builtin = "scenarios/builtin"
+	compare = "internal/teach/compare"
+	explore = "internal/search/explore"
+)
+
+// table has small, plausible bugs in code that sweeps over many seeds guard. They show whether the short sweeps of a
+// build without the tag "slow" are long enough.
+var table = []mutation{
+	{
+		"mapped-pages-in-order", "storage/crash.go",
+		"d.conditions.Reorder || w.mapped)", "d.conditions.Reorder)",
+		[]tests{{"storage", ""}, {"internal/guest/linux", ""}},
+	},
+	{
+		"ring-leaves-three-up", "sim/faults/limits.go",
+		"f.Nodes[min(2, len(f.Nodes)):]", "f.Nodes[min(3, len(f.Nodes)):]",
+		[]tests{{"sim/faults", "AtMostMaxDown"}},
+	},
+	{
+		"delay-limit-stays", "sim/faults/inject.go",
+		"\tin.world.EndDelays(0)\n", "",
+		[]tests{{"sim/faults", "Heal"}, {builtin, "ClustersRecover"}},
+	},
+	{
+		"session-link-too-late", "checkers/sessions.go",
+		".before(link.version.invoked)", ".before(link.by.Returned)",
+		[]tests{{"checkers", "SessionsMatch"}},
+	},
+	{
+		"dead-end-of-other-state", "checkers/order.go",
+		"s.used.includes(d.used) && ", "",
+		[]tests{{"checkers", "OwnModels"}},
+	},
+	{
+		"schedule-ignores-locks", "checkers/isolation/schedule.go",
+		"if o.locked || !s.versions", "if !s.versions",
+		[]tests{{"checkers/isolation", "JudgeMatches"}},
+	},
+	{
+		"schedule-ignores-client", "checkers/isolation/schedule.go",
+		"if from.Outcome == history.OK {\n\t\t\tp.returned = from.Returned\n\t\t\tlast[from.Client] = int32(i)\n",
+		"last[from.Client] = int32(i)\n\t\tif from.Outcome == history.OK {\n\t\t\tp.returned = from.Returned\n",
+		[]tests{{"checkers/isolation", "JudgeMatches"}},
+	},
+	{
+		"raft-reads-round-early", "protocols/raft/read.go",
+		"r.round > answered ||", "r.round > answered+1 ||",
+		[]tests{{builtin, "RaftHolds|CorrectProtocolsHold/^raft"}, {"protocols/raft", ""}},
+	},
+	{
+		"shard-prepares-again", "protocols/transaction/shard.go",
+		"m.ID.Number <= s.last[m.ID.Client]", "m.ID.Number < s.last[m.ID.Client]",
+		[]tests{{builtin, "CorrectProtocolsHold/^transaction"}, {"protocols/transaction", ""}},
+	},
+	{
+		"shard-clock-stays", "protocols/transaction/shard.go",
+		"\ts.clock = max(s.clock, m.Snapshot)\n", "",
+		[]tests{{"protocols/transaction", ""}, {builtin, "CorrectProtocolsHold/^transaction"}},
+	},
+	{
+		"fixed-without-failure", explore + "/replay.go",
+		"checkers.Holds && !r.SameViolation }", "checkers.Holds }",
+		[]tests{{explore, "Fixed"}},
+	},
+	{
+		"versions-without-machines", explore + "/replay.go",
+		`OtherVersions: now.Modules != "" && (`, "OtherVersions: (",
+		[]tests{{explore, "Fixed|Versions|Replay"}, {"cli", "TestReplay"}},
+	},
+	{
+		"shrink-to-other-kind", explore + "/shrink.go",
+		"!result.Violations[0].SameKind(&sh.want),", "result.Violations[0].Checker != sh.want.Checker,",
+		[]tests{{explore, "ShrinkRemoves|ShrinkKeepsTheViolated"}},
+	},
+	{
+		"shrink-makes-one-pass", explore + "/minimize.go",
+		"sh.shrunk.Minimal = !sh.pass(choices) && sh.running()", "sh.pass(choices)\n\t\tsh.shrunk.Minimal = sh.running()",
+		[]tests{{explore, "ShrinkRepeats"}},
+	},
+	{
+		"cap-counts-after-heal", compare + "/cap.go",
+		"op.Call >= healedAt-capDeadline", "op.Call >= healedAt",
+		[]tests{{compare, "NoDesignIs"}},
+	},
+	{
+		"late-answers-are-good", compare + "/experiment.go",
+		"op.Return-op.Call <= e.Within", "op.Return-op.Call <= e.Patience",
+		[]tests{{compare, "LessonsAreTrue"}},
+	},
+	{
+		"lesson-keeps-promise", "internal/teach/course/paxos/paxos.go",
+		"state{Promised: m.Proposal.Ballot,", "state{Promised: a.state.Promised,",
+		[]tests{{"internal/teach/course/paxos", ""}},
+	},
+	{
+		"corpus-failure-dropped", "cli/hunt.go",
+		"if len(report.Failures) == 0 && len(saved.Failures) > 0 {", "if len(report.Failures) == 0 && len(saved.Failures) > 1 {",
+		[]tests{{"cli", "^TestScripts$/^verdicts$"}},
+	},
+	{
+		"resume-stops-at-failure", "cli/hunt.go",
+		"hunt.KeepGoing, repros = true, resume", "repros = resume",
+		[]tests{{"cli", "^TestScripts$/^resume$"}},
+	},
+	{
+		"unknown-hides-failure", "cli/searchtests.go",
+		"exitUnknown, exitError, exitViolated}", "exitViolated, exitUnknown, exitError}",
+		[]tests{{"cli", "^TestScripts$/^searchverdicts$"}},
+	},
+}

@@ -1,0 +1,6 @@
+//go:build slow
+
+package slow
+
+// Enabled reports whether the build has the tag "slow".
+const Enabled = true

@@ -1,0 +1,27 @@
+// Package slow lets a test do a little by default, and a long sweep with the build tag "slow":
+//
+//	go test -tags slow ./...
+//
+// Only tests import it.
+package slow
+
+import "flag"
+
+// Or returns quick, or long if the build has the tag.
+func Or[T any](quick, long T) T {
+	if Enabled {
+		return long
+	}
+	return quick
+}
+
+// DefaultFlag gives a flag of the test binary another default, unless the build has the tag. Call it in TestMain.
+// It is for counts that a library takes from a flag.
+func DefaultFlag(name, quick string) {
+	if Enabled {
+		return
+	}
+	if err := flag.Set(name, quick); err != nil {
+		panic(err)
+	}
+}
