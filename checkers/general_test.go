@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -128,7 +129,7 @@ func TestCounterexampleNamesAKeyOnlyIfAllOperationsAreOnIt(t *testing.T) {
 func TestOwnModelsGiveTheVerdictsOfPorcupine(t *testing.T) {
 	count := make(map[Verdict]int)
 	rapid.Check(t, func(t *rapid.T) {
-		for _, model := range slices.Repeat(models.All(), 3) {
+		for _, model := range slices.Repeat(models.All(), slow.Or(1, 3)) {
 			h := drawHistory(t, model.ID, 24)
 			want := Violated
 			if porcupine.CheckOperations(model.Porcupine, withOutcomes(h.Operations())) {

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -61,7 +62,7 @@ func checkFile(t *testing.T, path string, format history.Format) Linearizability
 func TestEtcdLogsMatchPorcupine(t *testing.T) {
 	dir := filepath.Join(porcupineData(t), "jepsen")
 	for number := range 103 {
-		if number == 95 {
+		if number == 95 || !slow.Enabled && slices.Contains([]int{7, 57, 99}, number) { // these three take longest
 			continue
 		}
 		name := fmt.Sprintf("etcd_%03d.log", number)

@@ -2,11 +2,12 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
-	"strconv"
 	"testing"
 
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
@@ -15,7 +16,7 @@ import (
 )
 
 // determinismSeeds is the number of runs that are compared.
-const determinismSeeds = 200
+var determinismSeeds = slow.Or[uint64](40, 200)
 
 // A seed is the same run twice in a process, in other processes, and with any number
 // of threads. The script .ci/determinism also compares builds with the race detector
@@ -62,7 +63,7 @@ func huntInNewProcess(t *testing.T, environment string) sim.Hash {
 		t.Fatal(err)
 	}
 	command := exec.Command(self)
-	command.Args = []string{"seedbed", "hunt", "raft", "--faults", "chaos", "--seeds", strconv.Itoa(determinismSeeds), "--keep-going", "--format", "json"}
+	command.Args = []string{"seedbed", "hunt", "raft", "--faults", "chaos", "--seeds", fmt.Sprint(determinismSeeds), "--keep-going", "--format", "json"}
 	command.Env = append(os.Environ(), environment)
 	command.Stderr = os.Stderr
 	text, err := command.Output()

@@ -3,11 +3,17 @@ package cli
 import (
 	"bytes"
 	"context"
+	"io"
 	"os"
+	"path/filepath"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios/builtin"
 )
 
@@ -28,8 +34,16 @@ func TestLessons(t *testing.T) {
 			switch {
 			case strings.Contains(command[1], "--mistake"):
 				args, want = append(args, "--shrink=false", "--repros", t.TempDir()), 1
+				if !slow.Enabled && failsWithStoredSeed(t, args) {
+					return
+				}
+			case args[0] == "compare" && !slow.Enabled: // their own package runs them
+				if c, rest, err := (&app{}).rootCommand().Find(args); err != nil || len(rest) > 0 || !c.Runnable() {
+					t.Errorf("there is no such comparison: %v", err)
+				}
+				return
 			case args[0] == "hunt":
-				args = append(args, "--seeds", "200") // the last value of a flag is used
+				args = append(args, "--seeds", slow.Or("20", "200")) // the last value of a flag is used
 			}
 			var out bytes.Buffer
 			if code := execute(context.Background(), builtin.All(), args, &out, &out); code != want {
@@ -37,4 +51,15 @@ func TestLessons(t *testing.T) {
 			}
 		})
 	}
+}
+
+// failsWithStoredSeed reports whether a hunt for a mistake fails with the seed of its stored run, and would get that
+// far. That saves the runs before it.
+func failsWithStoredSeed(t *testing.T, args []string) bool {
+	repro, err := explore.OpenRepro(filepath.Join(storedRepros, args[slices.Index(args, "--mistake")+1]+".repro.json"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	args = append(slices.Clone(args), "--from", strconv.FormatUint(repro.Seed, 10), "--seeds", "1")
+	return repro.Seed < defaultSeeds && execute(t.Context(), builtin.All(), args, io.Discard, io.Discard) == exitViolated
 }

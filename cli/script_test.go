@@ -2,6 +2,7 @@ package cli
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,8 +14,11 @@ import (
 	"github.com/rogpeppe/go-internal/gotooltest"
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/scenarios/builtin"
 )
+
+const storedRepros = "../internal/search/explore/testdata/repros"
 
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
@@ -26,6 +30,9 @@ func TestMain(m *testing.M) {
 // TestScripts runs the scripts in testdata/script, which run the command and check its
 // output. The line "exits CODE seedbed ..." also checks the exit code. With
 // SCRIPT_UPDATE=1, the expected output in the scripts is updated.
+//
+// The condition [slow] and the variable $SLOW, true or false, say whether the build has the tag "slow". $REPROS is
+// a directory with a shrunk run for each mistake.
 func TestScripts(t *testing.T) { runScripts(t, "testdata/script") }
 
 // TestScriptsWithOwnScenario runs the command with a scenario that is very different
@@ -33,12 +40,24 @@ func TestScripts(t *testing.T) { runScripts(t, "testdata/script") }
 func TestScriptsWithOwnScenario(t *testing.T) { runScripts(t, "testdata/depot") }
 
 func runScripts(t *testing.T, directory string) {
+	repros, err := filepath.Abs(storedRepros)
+	if err != nil {
+		t.Fatal(err)
+	}
 	params := testscript.Params{
 		Files:         scripts(t, directory),
 		UpdateScripts: os.Getenv("SCRIPT_UPDATE") != "",
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("GOCACHE", goCache(t)) // for scripts that run the go command
+			env.Setenv("REPROS", repros)
+			env.Setenv("SLOW", strconv.FormatBool(slow.Enabled))
 			return nil
+		},
+		Condition: func(name string) (bool, error) {
+			if name != "slow" {
+				return false, fmt.Errorf("unknown condition %q", name)
+			}
+			return slow.Enabled, nil
 		},
 		Cmds: map[string]func(ts *testscript.TestScript, neg bool, args []string){
 			"exits": exits,

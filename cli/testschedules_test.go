@@ -4,12 +4,15 @@ package cli
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"seedbed.example/internal/dev/slow"
 )
 
 const lostUpdate = `package counter
@@ -88,7 +91,9 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 	first := strings.TrimSuffix(strings.TrimPrefix(text, "version 2\n"), "end\n")
 	wide := "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") + "\x00"
 	const fails = "got 1, want 2"
-	for _, test := range []struct {
+	damaged := make(map[string]string) // files that one command reads together
+	var refusals []string
+	for i, test := range []struct {
 		text string
 		code int
 		want string
@@ -104,9 +109,22 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 		{"seed 8\nbubble\n1 1 4294967296 1\n", 2, `8.schedule:3: kind "4294967296": want a number from 0 to 4`},
 		{"seed 8\nbubble\n1 1 0 4294967296\n", 2, `8.schedule:3: answer "4294967296": want a number from 0 to 18`},
 	} {
+		if test.code == 2 && !slow.Enabled {
+			damaged[fmt.Sprint(i, "8.schedule")], refusals = test.text, append(refusals, fmt.Sprint(i, test.want))
+			continue
+		}
 		m.write(savedSchedule, test.text)
 		if output := m.want(test.code, test.want, "seedbed test -vet=off ."); strings.Contains(output, "ok  \t") {
 			t.Errorf("with %q the package is ok:\n%s", test.text, output)
+		}
+	}
+	if !slow.Enabled {
+		for name, text := range damaged {
+			m.write(filepath.Join(filepath.Dir(savedSchedule), name), text)
+		}
+		m.want(0, "", "rm "+savedSchedule)
+		if output := m.want(2, strings.Join(refusals, ".*"), "seedbed test -vet=off ."); strings.Contains(output, "ok  \t") {
+			t.Errorf("with damaged files the package is ok:\n%s", output)
 		}
 	}
 	m.want(1, `FAIL.*8.schedule:3: answer`, `eval "$(seedbed env)" && go test -vet=off .`)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/sim/history"
 )
 
@@ -371,7 +372,7 @@ func TestJudgeMatchesDefinitions(t *testing.T) {
 		count[l] = make(map[checkers.Verdict]int)
 	}
 	kinds := make(map[string]int)
-	number := 100_000
+	number := slow.Or(20_000, 100_000)
 	if testing.Short() {
 		number = 5000
 	}

@@ -9,6 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
@@ -28,16 +30,19 @@ func runScenario(t testing.TB, s *scenarios.Scenario, config scenarios.Config) *
 }
 
 // holds fails the test if a scenario is violated, or unknown, with one of these
-// parameters and one of the first seeds.
+// parameters and one of the first seeds. Without the tag "slow" it takes a fifth of the
+// seeds, and other ones for each set of parameters.
 func holds(t *testing.T, s *scenarios.Scenario, seeds uint64, parameters ...map[string]string) {
 	t.Helper()
 	if testing.Short() {
 		seeds = 1 + seeds/10
 	}
-	for _, p := range parameters {
+	seeds = slow.Or(1+(seeds-1)/5, seeds)
+	for i, p := range parameters {
 		t.Run(fmt.Sprint(s.ID, p), func(t *testing.T) {
 			t.Parallel()
-			for seed := range seeds {
+			first := slow.Or(uint64(i)*seeds, 0)
+			for seed := first; seed < first+seeds; seed++ {
 				if result := runScenario(t, s, scenarios.Config{Seed: seed, Parameters: p}); result.Verdict != checkers.Holds {
 					t.Fatalf("seed %d: %v, %v\n%v", seed, result.Verdict, result.Violations, result.Plan)
 				}
@@ -67,7 +72,11 @@ func variations(s *scenarios.Scenario) []map[string]string {
 
 func TestCorrectProtocolsHold(t *testing.T) {
 	for _, s := range builtin.All() {
-		holds(t, s, 40, variations(s)...)
+		seeds := uint64(40)
+		if s.ID == "service" || s.ID == "crdt" || s.ID == "dynamo" { // whose runs take longest
+			seeds = slow.Or[uint64](15, 40)
+		}
+		holds(t, s, seeds, variations(s)...)
 	}
 }
 
@@ -98,7 +107,7 @@ func TestMistakesAreDetected(t *testing.T) {
 				for _, need := range m.Needs {
 					correct[need.Parameter] = need.Value
 				}
-				for seed := range uint64(1000) {
+				for _, seed := range seedsToDetect(t, m.ID) {
 					result := runScenario(t, s, scenarios.Config{Seed: seed, Mistake: m.ID})
 					if result.Verdict != checkers.Violated {
 						continue
@@ -117,9 +126,31 @@ func TestMistakesAreDetected(t *testing.T) {
 	}
 }
 
+// seedsToDetect returns the first thousand seeds. Without the tag "slow", the one of the stored run of the mistake
+// goes first.
+func seedsToDetect(t *testing.T, mistake string) (seeds []uint64) {
+	repro, err := explore.OpenRepro("../../internal/search/explore/testdata/repros/" + mistake + ".repro.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !slow.Enabled && repro.Seed < 1000 {
+		seeds = append(seeds, repro.Seed)
+	}
+	for seed := range uint64(1000) {
+		seeds = append(seeds, seed)
+	}
+	return seeds
+}
+
 func TestNoMessageIsChangedAfterItWasSent(t *testing.T) {
 	for _, s := range builtin.All() {
 		for _, parameters := range variations(s) {
+			if !slow.Enabled { // the guard makes a run many times slower
+				if profile := parameters["faults"]; profile != "" && profile != "chaos" {
+					continue
+				}
+				parameters["span"], parameters["operations"] = "2s", "60"
+			}
 			guarded := runScenario(t, s, scenarios.Config{Parameters: parameters, Guard: true})
 			plain := runScenario(t, s, scenarios.Config{Parameters: parameters})
 			if len(guarded.Violations) > 0 || guarded.Hash != plain.Hash {
@@ -140,6 +171,9 @@ func TestDeclaredPointsAndAlternativesAreReached(t *testing.T) {
 		}
 		reached := make(map[string]bool)
 		for seed := range uint64(60) {
+			if !slow.Enabled && seed >= 3 && len(reached) >= len(declared.Points)+len(declared.Alternatives) {
+				break
+			}
 			config := scenarios.Config{Seed: seed, Record: true, Parameters: map[string]string{"faults": "chaos"}}
 			for _, e := range runScenario(t, &spy, config).World.Trace().Events {
 				switch {
@@ -178,6 +212,9 @@ func TestDeclaredKindsAreSent(t *testing.T) {
 		left = slices.Clone(left)
 		for seed := uint64(0); seed < 20 && len(left) > 0; seed++ {
 			for _, parameters := range variations(s) {
+				if len(left) == 0 && !slow.Enabled {
+					break
+				}
 				parameters["faults"] = "chaos"
 				for _, e := range runScenario(t, s, scenarios.Config{Seed: seed, Record: true, Parameters: parameters}).World.Trace().Events {
 					left = slices.DeleteFunc(left, func(kind string) bool { return e.Kind == sim.SendEvent && e.Name == kind })
@@ -192,7 +229,7 @@ func TestDeclaredKindsAreSent(t *testing.T) {
 
 func TestRecordingDoesNotChangeRun(t *testing.T) {
 	for _, s := range builtin.All() {
-		for seed := range uint64(10) {
+		for seed := range slow.Or[uint64](3, 10) {
 			plain, recorded := runScenario(t, s, scenarios.Config{Seed: seed}), runScenario(t, s, scenarios.Config{Seed: seed, Record: true})
 			if plain.Hash != recorded.Hash || plain.World.History().Hash() != recorded.World.History().Hash() {
 				t.Errorf("%s, seed %d: hash %v, recorded %v", s.ID, seed, plain.Hash, recorded.Hash)
@@ -204,7 +241,7 @@ func TestRecordingDoesNotChangeRun(t *testing.T) {
 // A run depends on its profile only through the plan that the profile draws.
 func TestGivenPlanGivesSameRunAsDrawnPlan(t *testing.T) {
 	for _, s := range builtin.All() {
-		for seed := range uint64(10) {
+		for seed := range slow.Or[uint64](3, 10) {
 			drawn := runScenario(t, s, scenarios.Config{Seed: seed})
 			plan := append(faults.Plan{}, drawn.Plan...)
 			if given := runScenario(t, s, scenarios.Config{Seed: seed, Plan: plan}); given.Hash != drawn.Hash {

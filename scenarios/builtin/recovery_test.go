@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
@@ -92,7 +93,7 @@ func recovers(t *testing.T, kind string, s *scenarios.Scenario, message, alterna
 				e.At = 0
 			}
 			config.Plan = append(config.Plan, e)
-			for config.Seed = range 5 {
+			for config.Seed = range slow.Or[uint64](1, 5) {
 				if result := runScenario(t, s, config); result.Verdict != checkers.Holds || result.Simulated > 8*time.Second {
 					t.Errorf("%s, seed %d: the run ends at %v: %v\n%v", s.ID, config.Seed, result.Simulated, result.Violations, config.Plan)
 				}

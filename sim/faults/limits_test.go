@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -115,7 +116,7 @@ func TestAtMostMaxDownServersAreAway(t *testing.T) {
 		profile, _ := faults.FindProfile(id)
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
-			const seeds = 150
+			seeds := slow.Or(50, 150)
 			reached, exceeded := 0, 0
 			for seed := range choice.Seed(seeds) {
 				shape := faults.Shape{Nodes: 3 + int(seed)%3, Span: time.Second, Kinds: []string{"report"}}

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -20,7 +21,7 @@ var shape = faults.Shape{Nodes: 5, Span: 5 * time.Second, Kinds: []string{"Ask",
 
 func TestReadPlanReadsWhatWriteJSONWrites(t *testing.T) {
 	for _, profile := range faults.Profiles() {
-		for seed := range choice.Seed(200) {
+		for seed := range slow.Or[choice.Seed](40, 200) {
 			plan := profile.Draw(seed, shape)
 			var text bytes.Buffer
 			if err := plan.WriteJSON(&text); err != nil {

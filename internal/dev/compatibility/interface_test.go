@@ -6,11 +6,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"seedbed.example/internal/dev/compatibility"
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 )
@@ -81,7 +83,7 @@ var outputs = []string{
 	"doctor ./failing --seeds 1",
 	"doctor ./missing",
 	"vet ./node",
-	"zoo --mistake raft.quorumOffByOne --starts 1 --shrinks 1 --correct 1",
+	"zoo --mistake " + slow.Or("outbox.dualWrite", "raft.quorumOffByOne") + " --starts 1 --shrinks 1 --correct 1",
 	"zoo --mistake raft.commitOldTerm --starts 1 --limit 1ms --correct 1",
 	"compare balancing", "compare breaker", "compare bulkhead", "compare cap",
 	"compare commit", "compare compaction", "compare cost", "compare deadlines",
@@ -89,6 +91,9 @@ var outputs = []string{
 	"compare migration", "compare objectives", "compare pacelc --design quorum/r1",
 	"compare retries", "compare rollout", "compare sharding",
 }
+
+// alike are commands that run only with the tag "slow". They take long, and print the type that "compare breaker" does.
+var alike = []string{"compare balancing", "compare cost", "compare herd", "compare retries", "compare rollout"}
 
 // compareJSON compares the fields of --format json. The commands of a fleet are tested in its module.
 func compareJSON(t *testing.T, file string) {
@@ -111,6 +116,12 @@ func compareJSON(t *testing.T, file string) {
 	)
 	var facts []string
 	for _, command := range outputs {
+		if slices.Contains(alike, command) && !slow.Enabled {
+			text := regexp.MustCompile("(?m)^"+command+" .*\n").ReplaceAllString(string(read(t, file)), "")
+			file = filepath.Join(t.TempDir(), "json.txt")
+			write(t, file, text)
+			continue
+		}
 		args := strings.Fields(expand.Replace(command))
 		for i := range args {
 			args[i] = strings.Replace(args[i], "$FROZEN", released, 1)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/models"
 	"seedbed.example/network"
@@ -300,7 +301,7 @@ func TestRunWithoutTraceIsExplainedByItsViolation(t *testing.T) {
 func TestExplanationsOfManyRunsAreShortAndInOrder(t *testing.T) {
 	raft, _ := builtin.Find("raft")
 	violated := 0
-	for seed := range uint64(60) {
+	for seed := range slow.Or[uint64](20, 60) {
 		mistake := raft.Mistakes[seed%uint64(len(raft.Mistakes))].ID
 		parameters := map[string]string{"faults": "chaos", "membership": "yes", "nodes": "9", "clients": "12", "bound": "10s"}
 		r, err := raft.Run(t.Context(), scenarios.Config{Seed: seed, Record: true, Mistake: mistake, Parameters: parameters})
@@ -312,7 +313,7 @@ func TestExplanationsOfManyRunsAreShortAndInOrder(t *testing.T) {
 		}
 		checkLines(t, explain.Run(r))
 	}
-	if violated < 4 {
+	if violated < slow.Or(2, 4) {
 		t.Errorf("only %d of the runs are violated", violated)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"testing"
 
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -22,7 +23,7 @@ func TestGroupsHaveOneEntryForEachBug(t *testing.T) {
 		}
 		count[kind]++
 	}
-	const perProperty = 5
+	perProperty := slow.Or(2, 5)
 	groups, ungrouped, err := explore.Grouping{Shrink: explore.Shrink{Scenario: counters()}, PerProperty: perProperty}.Groups(t.Context(), report.Failures)
 	if err != nil {
 		t.Fatal(err)

@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
@@ -84,7 +85,7 @@ func violating(t *testing.T, s *scenarios.Scenario, kind string, seeds uint64) [
 	if len(all) < 3 {
 		t.Fatalf("%d of %d seeds violate %q, want at least 3 for this test", len(all), seeds, kind)
 	}
-	if testing.Short() {
+	if testing.Short() || !slow.Enabled {
 		return all[:3]
 	}
 	return all
@@ -143,6 +144,25 @@ func TestShrinkKeepsTheViolatedProperty(t *testing.T) {
 	}
 }
 
+// The crash can go only when the first choice has gone, and that only when the second has been lowered. Each pass
+// tries these in the opposite order.
+func TestShrinkRepeatsItsPasses(t *testing.T) {
+	chain := scenarios.New("chain", func(w *sim.World) scenarios.Setup {
+		server := w.AddNode("server", func() sim.Node { return idle{} })
+		w.Go("client", func(p *sim.Process) {
+			first, second := p.Rand("first").N(1<<40), p.Rand("second").N(1<<40)
+			p.Sleep(time.Second)
+			p.Never("chain", first > 0 && second > 0 && !w.Up(server) || first == 0 && second == 1)
+		})
+		return scenarios.Setup{Span: 2 * time.Second}
+	})
+	plan := faults.Plan{{At: time.Millisecond, For: 2 * time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}
+	s := shrunk(t, explore.Shrink{Scenario: chain}, scenarios.Config{Seed: 1, Plan: plan})
+	if !s.Minimal || s.After.Faults != 0 || s.After.Choices != 1 {
+		t.Errorf("%v, minimal: %v; want only one choice", s.After, s.Minimal)
+	}
+}
+
 // Clients that send with Each need no code of their own for this: each operation can be left
 // out, and the others keep their random values.
 func TestShrinkLeavesOutOperationsOfEach(t *testing.T) {
@@ -185,7 +205,7 @@ func TestShrinkKeepsOperationsOfOwnLoops(t *testing.T) {
 // Choices about messages are counted from the first message of a client. Those that matter
 // belong to a late operation, and stay with it when the earlier ones are left out.
 func TestShrinkLeavesOutOperationsBeforeASlowRequest(t *testing.T) {
-	slow := scenarios.New("slow", func(w *sim.World) scenarios.Setup {
+	late := scenarios.New("slow", func(w *sim.World) scenarios.Setup {
 		server := w.Serve("server", func(p *sim.Process) {
 			for {
 				from, m, err := p.Receive(sim.MaxTime)
@@ -206,8 +226,8 @@ func TestShrinkLeavesOutOperationsBeforeASlowRequest(t *testing.T) {
 		}}}
 	})
 	plan := faults.Plan{{Fault: faults.Latency{Model: network.Uniform(0, 100*time.Millisecond)}}}
-	for seed := range uint64(5) {
-		s := shrunk(t, explore.Shrink{Scenario: slow}, scenarios.Config{Seed: seed, Plan: plan})
+	for seed := range slow.Or[uint64](2, 5) {
+		s := shrunk(t, explore.Shrink{Scenario: late}, scenarios.Config{Seed: seed, Plan: plan})
 		if !s.Minimal || s.After.Operations != 1 {
 			t.Errorf("seed %d: %v, minimal: %v, with %v\n%v", seed, s.After, s.Minimal, s.Result.Values, s.Result.Config.Overrides)
 		}
@@ -221,7 +241,7 @@ func quickMistakes() []string {
 	if testing.Short() {
 		return all[:1]
 	}
-	return all
+	return slow.Or(all[1:2], all)
 }
 
 // firstFailure hunts for a run that shows the mistake.
@@ -272,10 +292,20 @@ func mustNotReproduce(t *testing.T, config scenarios.Config, v checkers.Violatio
 	}
 }
 
+var sharedShrunk *explore.Shrunk
+
+// shrunkByOneWorker returns a shrunk run of Raft, which tests that are not parallel share.
+func shrunkByOneWorker(t *testing.T) *explore.Shrunk {
+	if sharedShrunk == nil {
+		config := firstFailure(t, "raft.quorumOffByOne", 100)
+		sharedShrunk = shrunk(t, explore.Shrink{Scenario: builtin.Raft(), Workers: 1}, config)
+	}
+	return sharedShrunk
+}
+
 func TestShrinkDoesNotDependOnWorkers(t *testing.T) {
 	config := firstFailure(t, "raft.quorumOffByOne", 100)
-	one := shrunk(t, explore.Shrink{Scenario: builtin.Raft(), Workers: 1}, config)
-	three := shrunk(t, explore.Shrink{Scenario: builtin.Raft(), Workers: 3}, config)
+	one, three := shrunkByOneWorker(t), shrunk(t, explore.Shrink{Scenario: builtin.Raft(), Workers: 3}, config)
 	if diff := cmp.Diff(explore.NewRepro(one.Result), explore.NewRepro(three.Result)); diff != "" {
 		t.Errorf("(-one worker +three):\n%s", diff)
 	}
@@ -305,7 +335,7 @@ func TestShrinkOfPassingRunReturnsError(t *testing.T) {
 }
 
 func TestShrunkRunDoesNotDependOnItsSeed(t *testing.T) {
-	config := shrunk(t, explore.Shrink{Scenario: builtin.Raft()}, firstFailure(t, "raft.quorumOffByOne", 100)).Result.Config
+	config := shrunkByOneWorker(t).Result.Config
 	want, err := builtin.Raft().Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
@@ -331,6 +361,7 @@ func TestShrinkAbandonsRunsThatDoNotEnd(t *testing.T) {
 			w.Go("client", func(p *sim.Process) {
 				rolled := p.Rand("dice").N(6)
 				for rolled == 0 && spinning.Load() { //seedbed:allow the test ends the loop
+					yield()
 				}
 				p.Never("a roll above 0", rolled > 0)
 			})
@@ -341,7 +372,7 @@ func TestShrinkAbandonsRunsThatDoNotEnd(t *testing.T) {
 	for choice.NewStream(choice.Seed(seed), "rand", "client dice").N(6) < 2 {
 		seed++
 	}
-	s := shrunk(t, explore.Shrink{Scenario: spinner, StuckAfter: 50 * time.Millisecond}, scenarios.Config{Seed: seed})
+	s := shrunk(t, explore.Shrink{Scenario: spinner, StuckAfter: 300 * time.Millisecond}, scenarios.Config{Seed: seed})
 	if o := s.Result.Config.Overrides; !s.Minimal || len(o) != 1 || o[0].Value != 1 {
 		t.Errorf("minimal: %v, %v", s.Minimal, o)
 	}

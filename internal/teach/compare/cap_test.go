@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	sweep "seedbed.example/internal/dev/slow"
 )
 
 // The CAP theorem, measured: a linearizable design answers writes on one side
@@ -12,7 +14,7 @@ import (
 func TestNoDesignIsLinearizableAndAnswersOnBothSides(t *testing.T) {
 	consistent, available := 0, 0
 	for _, d := range Designs() {
-		for seed := range uint64(5) {
+		for seed := range sweep.Or[uint64](2, 5) {
 			row := CAP(d, seed)
 			if row.Minority.Writes == 0 || row.Minority.Reads == 0 || row.Majority.Writes == 0 || row.Acknowledged == 0 {
 				t.Fatalf("%s, seed %d: some clients sent no requests: %+v", d.ID, seed, row)
@@ -48,9 +50,12 @@ func TestMajorityMakesProgress(t *testing.T) {
 }
 
 func TestSameSeedGivesTheSameRow(t *testing.T) {
-	for _, d := range Designs() {
+	for i, d := range Designs() {
 		if diff := cmp.Diff(CAP(d, 7), CAP(d, 7)); diff != "" {
 			t.Errorf("CAP of %s:\n%s", d.ID, diff)
+		}
+		if i%4 != 0 && !sweep.Enabled { // it takes three times as long
+			continue
 		}
 		if diff := cmp.Diff(PACELC(d, 7), PACELC(d, 7)); diff != "" {
 			t.Errorf("PACELC of %s:\n%s", d.ID, diff)

@@ -4,12 +4,13 @@ import (
 	"testing"
 	"time"
 
+	sweep "seedbed.example/internal/dev/slow"
 	"seedbed.example/protocols/transaction"
 	"seedbed.example/sim"
 )
 
 func TestOnlyTwoPhaseCommitWaitsForTheCoordinator(t *testing.T) {
-	for seed := range uint64(5) {
+	for seed := range sweep.Or[uint64](2, 5) {
 		blocking, other := RunCommit(CommitProtocols[0], seed), RunCommit(CommitProtocols[1], seed)
 		if blocking.Locked < 9*time.Second || other.Locked < 500*time.Millisecond || other.Locked > 2*time.Second {
 			t.Errorf("seed %d: locks are held for %v with two-phase commit, and for %v with Paxos Commit", seed, blocking.Locked, other.Locked)

@@ -1,10 +1,14 @@
 package compare
 
-import "testing"
+import (
+	"testing"
+
+	sweep "seedbed.example/internal/dev/slow"
+)
 
 // What the comparison says is true for any seed, and so are the predictions in docs/course/services.md.
 func TestDeliveries(t *testing.T) {
-	for seed := range uint64(2) {
+	for seed := range sweep.Or[uint64](1, 2) {
 		var r []DeliveryResult
 		for _, d := range Deliveries {
 			r = append(r, RunDelivery(d, seed))

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	sweep "seedbed.example/internal/dev/slow"
 )
 
 // What the comparisons say is true for any seed, and so are the predictions in docs/course/services.md.
@@ -38,7 +40,7 @@ func TestLessonsAreTrueForAnySeed(t *testing.T) {
 			return r[0].During[0] >= 88 && r[0].During[0] <= 92 && r[1].During[0] >= 96 && r[2].During[0] >= 96 && r[3].During[0] > r[0].During[0]
 		},
 	}
-	seeds := uint64(3)
+	seeds := sweep.Or[uint64](1, 3)
 	if testing.Short() {
 		seeds = 1
 	}
@@ -84,6 +86,7 @@ func TestMigrations(t *testing.T) {
 func TestSameSeedGivesTheSameSeries(t *testing.T) {
 	for _, e := range Experiments() {
 		v := e.Variants[len(e.Variants)-1]
+		e.Length = sweep.Or(e.Events[0].From+2*time.Second, e.Length)
 		if diff := cmp.Diff(e.Run(v, 7), e.Run(v, 7)); diff != "" {
 			t.Errorf("%s:\n%s", e.ID, diff)
 		}

@@ -4,13 +4,14 @@ import (
 	"testing"
 
 	"seedbed.example/checkers/isolation"
+	sweep "seedbed.example/internal/dev/slow"
 	"seedbed.example/protocols/transaction"
 )
 
 // Each level excludes the anomalies that its definition names, and the runs show all others, except that a lost update is rare if
 // transactions see what is not committed.
 func TestLevelsShowTheirAnomalies(t *testing.T) {
-	for seed := range uint64(3) {
+	for seed := range sweep.Or[uint64](1, 3) {
 		for _, name := range transaction.Levels() {
 			level, known := isolation.Find(name)
 			if !known {

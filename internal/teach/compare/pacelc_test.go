@@ -3,6 +3,8 @@ package compare
 import (
 	"testing"
 	"time"
+
+	sweep "seedbed.example/internal/dev/slow"
 )
 
 // interregional is the shortest round trip between two regions.
@@ -13,7 +15,7 @@ const interregional = 70 * time.Millisecond
 func TestFreshReadsCostARoundTrip(t *testing.T) {
 	fast, fresh := 0, 0
 	for _, d := range Designs() {
-		for seed := range uint64(3) {
+		for seed := range sweep.Or[uint64](1, 3) {
 			row := PACELC(d, seed)
 			slowest := time.Duration(0)
 			for i, region := range row.Reads {

@@ -3,11 +3,13 @@ package compare
 import (
 	"testing"
 	"time"
+
+	sweep "seedbed.example/internal/dev/slow"
 )
 
 // What the comparison and docs/course/services.md say is true for any seed.
 func TestShardings(t *testing.T) {
-	seeds := uint64(3)
+	seeds := sweep.Or[uint64](1, 3)
 	if testing.Short() {
 		seeds = 1
 	}
