@@ -63,6 +63,22 @@ func (a *app) addCompletions(root *cobra.Command) {
 		}
 	}
 	add(root)
+	a.addCompletionCommand(root)
+}
+
+// addCompletionCommand adds the command of package cobra. That alone would take an unknown shell for no error.
+func (a *app) addCompletionCommand(root *cobra.Command) {
+	root.SetOut(a.out) // the command keeps the output that it is made with
+	root.InitDefaultCompletionCmd()
+	c, _, _ := root.Find([]string{"completion"})
+	c.Short, c.RunE = "print a script with which a shell completes commands and names", a.printHelp
+	shells := each(c.Commands(), (*cobra.Command).Name)
+	c.Args = func(_ *cobra.Command, args []string) error {
+		if len(args) > 0 {
+			return &unknownName{What: "shell", Name: args[0], Known: shells}
+		}
+		return nil
+	}
 }
 
 // names completes the names that begin with what was typed. Shells that can show their texts do so.

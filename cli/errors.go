@@ -75,7 +75,7 @@ const maxKnown = 200
 // names, and where all are listed.
 func hints(err error) []string {
 	if errors.Is(err, explore.ErrNoFleet) {
-		return strings.Split(strings.Replace(noFleet(module.Info()), "\n\n", "\n", 1), "\n")
+		return strings.Split(strings.Replace(fleetAdvice(module.Info()), "\n\n", "\n", 1), "\n")
 	}
 	var unknown *scenarios.UnknownError
 	if !errors.As(err, &unknown) {

@@ -10,19 +10,18 @@ import (
 	"seedbed.example/internal/search/explore"
 )
 
-// noFleet says that a program can't use a fleet, and how to get one that can.
-func noFleet(info *debug.BuildInfo) string {
-	const lacks = "This program has no fleet. "
+// fleetAdvice says how a program without a fleet gets one.
+func fleetAdvice(info *debug.BuildInfo) string {
 	fleet, seedbed := module.Path+"/fleet", module.Find(info, module.Path)
 	switch {
 	case !module.Bundled(info):
-		return fmt.Sprintf("%sTo get one, add this to its main package:\n\n  import _ %q", lacks, fleet)
+		return fmt.Sprintf("To get a fleet, add this to its main package:\n\n  import _ %q", fleet)
 	case seedbed.Sum == "":
-		return lacks + "To install the command with one, run in your clone of Seedbed:\n\n  go -C fleet install ./seedbed"
+		return "To install the command with a fleet, run in your clone of Seedbed:\n\n  go -C fleet install ./seedbed"
 	case module.CommitIn(seedbed.Version) != "": // only releases have a fleet to install
 		seedbed.Version = "latest"
 	}
-	return fmt.Sprintf("%sTo install the command with one:\n\n  go install %s/seedbed@%s", lacks, fleet, seedbed.Version)
+	return fmt.Sprintf("To install the command with a fleet:\n\n  go install %s/seedbed@%s", fleet, seedbed.Version)
 }
 
 // adviseFleet says in the help of a program without a fleet how to get one.
@@ -30,7 +29,7 @@ func adviseFleet(root *cobra.Command) {
 	if explore.HasFleet {
 		return
 	}
-	advice := "\n\n" + noFleet(module.Info())
+	advice := "\n\nThis program can't share hunts with other machines.\n" + fleetAdvice(module.Info())
 	root.Long += advice
 	for _, c := range root.Commands() {
 		if c.Name() == "work" || c.Name() == "findings" {

@@ -19,7 +19,8 @@ func TestArchives(t *testing.T) {
 	version, commit := madeUpVersion(repository), repository.run("git rev-parse HEAD", 0)
 	out := filepath.Join(t.TempDir(), "a release")
 	repository = repository.with("OUT=" + out)
-	repository.run(`scripts/release -out "$OUT" `+version+`; cd "$OUT"; sha256sum -c SHA256SUMS`, 0, `windows_arm64.zip: OK`)
+	repository.run(`scripts/release -out "$OUT" `+version+`; cd "$OUT"; sha256sum -c SHA256SUMS`, 0,
+		`windows_arm64.zip: OK`)
 
 	native := ""
 	for platform := range strings.SplitSeq(allPlatforms, ",") {
@@ -91,7 +92,8 @@ func TestRenamedModule(t *testing.T) {
 	test := func(name, script string) {
 		t.Run(name, func(t *testing.T) { shell{t, s.dir, s.env}.run(script, 0) })
 	}
-	for pkg := range strings.FieldsSeq(s.run(`go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...`, 0)) {
+	tested := s.run(`go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...`, 0)
+	for pkg := range strings.FieldsSeq(tested) {
 		dir := "." + strings.TrimPrefix(pkg, s.dir)
 		test(strings.ReplaceAll(dir, "/", "-"), "go test -vet=off "+dir)
 	}

@@ -15,8 +15,8 @@ import (
 const managed = "// Seedbed keeps this module at the version of its command. Remove this line to manage it yourself.\n"
 
 // ForLessons returns the place in which code that imports Seedbed is built, for a directory that it may create. Unless
-// the module around the directory has Seedbed, the directory becomes a module that requires the Seedbed of this program.
-// It calls making before that, which may download modules.
+// the module around the directory has Seedbed, the directory becomes a module that requires the Seedbed of this
+// program. It calls making before that, which may download modules.
 func ForLessons(ctx context.Context, dir string, making func(Source)) (Place, error) {
 	if err := NeedGo("a lesson"); err != nil {
 		return Place{}, err
