@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -25,7 +26,8 @@ type Options struct {
 	Ignore []string
 
 	// Strategy chooses the runs: "random", "swarm", "any", "pct", "guided" or "exhaustive". With "" or "none", one
-	// seed after another runs with the faults of the Setup.
+	// seed after another runs with the faults of the Setup. Random and swarm draw the faults with a profile of their
+	// own, so they exclude the parameter "faults"; as SEEDBED_STRATEGY they replace it.
 	//
 	// The runs of pct, guided and exhaustive depend on earlier ones. So SEEDBED_SEED can't select one, and a fleet
 	// can't share them, unless SEEDBED_STRATEGY names another strategy or none.
@@ -48,7 +50,20 @@ const (
 
 // addOptions adds the options of a test to the settings of the environment. The error names each wrong option.
 func (s *settings) addOptions(o Options, scenario *scenarios.Scenario) error {
-	return errors.Join(s.addIgnore(o.Ignore), s.addStrategy(o.Strategy), s.addParameters(o.Parameters, scenario))
+	err := errors.Join(s.addIgnore(o.Ignore), s.addStrategy(o.Strategy), s.addParameters(o.Parameters, scenario))
+	if faults := o.Parameters["faults"]; faults != "" && namesProfile(o.Strategy) {
+		err = errors.Join(err, fmt.Errorf("%s is %q, which chooses the faults, but %s has faults=%s: want one of them",
+			strategyOption, o.Strategy, parametersOption, faults))
+	}
+	return err
+}
+
+// namesProfile reports whether a strategy does nothing but select a profile of faults.
+func namesProfile(strategy string) bool { return strategy == "random" || strategy == "swarm" }
+
+// wantFaults reports whether the options ask for faults, whatever the Setup says.
+func (o Options) wantFaults() bool {
+	return namesProfile(o.Strategy) || cmp.Or(o.Parameters["faults"], "calm") != "calm"
 }
 
 func (s *settings) addIgnore(patterns []string) (err error) {
@@ -124,7 +139,7 @@ func (s *settings) addParameters(parameters map[string]string, scenario *scenari
 	if err != nil {
 		return fmt.Errorf("%s: %w", parametersOption, withKnownNames(err))
 	}
-	if _, profile := s.config.Parameters["faults"]; profile || s.config.Plan != nil {
+	if _, profile := s.config.Parameters["faults"]; profile || s.config.Plan != nil || namesProfile(s.strategyText) {
 		delete(config.Parameters, "faults") // a plan replaces a profile too, and the other way round
 		config.Plan = s.config.Plan
 	}

@@ -43,6 +43,8 @@ func restartWorld(w *sim.World) scenarios.Setup {
 func dieWorld(w *sim.World) scenarios.Setup {
 	w.Go("player", func(p *sim.Process) {
 		thrown := p.Rand("die").N(6) + 1
+		p.Never("earlier", thrown == 6 && os.Getenv("TOY_EARLIER") != "") //seedbed:allow the same in each run
+		p.Sleep(time.Millisecond)                                         // a run ends after the event with a violation
 		p.Never("a five", thrown == 5)
 		p.Never("a six", thrown == 6)
 	})
@@ -115,4 +117,14 @@ func TestWrongOptionIsNamedEvenIfAVariableReplacesIt(t *testing.T) {
 			t.Errorf("%+v: %v, want %s", o, err, want)
 		}
 	}
+}
+
+func TestAnyStrategyKeepsTheSizesOfTheSetup(t *testing.T) {
+	Options{Strategy: "any"}.Run(t, 20, func(w *sim.World) scenarios.Setup {
+		w.Serve("server", func(p *sim.Process) { p.Sleep(sim.MaxTime) })
+		return scenarios.Setup{Workload: scenarios.Workload{Clients: 2, Client: func(c *scenarios.Client) {
+			c.Always("two clients", c.Number <= 2)
+			c.Sleep(5 * time.Second)
+		}}}
+	})
 }

@@ -53,7 +53,7 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	if err := settings.addOptions(o, p.scenario); err != nil {
 		t.Fatal(err)
 	}
-	p.settings, p.served = settings, nextRun(t)
+	p.settings, p.served, p.wantsFaults = settings, nextRun(t), o.wantFaults()
 	switch served := explore.Served(); {
 	case served == p.served: // for the hunt of another process
 		if err := explore.Serve(t.Context(), p.scenario); err != nil {
@@ -77,6 +77,7 @@ type property struct {
 	scenario     *scenarios.Scenario
 	settings     settings
 	served       string      // see nextRun
+	wantsFaults  bool        // its options do
 	noServer     atomic.Bool // faults were to be injected, and there was no server
 	noCheck      atomic.Bool // clients used a store, and nothing checked its answers
 	noClients    atomic.Bool // the setup had no workload
@@ -88,7 +89,7 @@ func newProperty(test string, world World) *property {
 	p := &property{test: test}
 	p.scenario = scenarios.New(packagePath()+"."+test, func(w *sim.World) scenarios.Setup {
 		setup := world(w)
-		if len(w.Servers()) == 0 && setup.Faults != "calm" {
+		if len(w.Servers()) == 0 && (setup.Faults != "calm" || p.wantsFaults) {
 			p.noServer.Store(true) //seedbed:allow the same for all seeds
 		}
 		p.noCheck.Store(setup.Workload.Store != nil && setup.Check == nil)             //seedbed:allow only for a note

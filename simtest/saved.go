@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -90,6 +91,10 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	}
 	switch {
 	case replay.Result.Verdict == checkers.Violated && explore.Known(p.settings.ignore, replay.Result.Violations):
+		if own := repro.Violation; own != nil && !explore.Known(p.settings.ignore, []checkers.Violation{*own}) {
+			return false, staleMessage(file, fmt.Sprintf("unknown: its run ends with another failure, which %s hides: %s",
+				p.settings.ignoredBy, prose.FirstLines(replay.Result.Violations[0].Message, 1)))
+		}
 		t.Logf("%s still fails, as %s says", fromRoot(file), p.settings.ignoredBy)
 	case replay.Renewal != "":
 		what := fmt.Sprintf("%s still fails, renewed: its own run holds, but %s.\n"+

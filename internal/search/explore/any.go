@@ -32,6 +32,9 @@ func (a anyInput) generation() iter.Seq[scenarios.Config] {
 // draw returns the configuration of one run.
 func (a anyInput) draw(config scenarios.Config) scenarios.Config {
 	for _, p := range a.hunt.Scenario.Parameters {
+		if p.Default == "" && p.OneOf == nil {
+			continue // a Setup decides this size, and nothing says which others its world can bear
+		}
 		config = withDefault(a.hunt.Scenario, config, p.ID, anyValue(p, config.Seed))
 	}
 	d := choice.NewStream(choice.Seed(config.Seed), "any input", "plan")
