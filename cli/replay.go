@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/testrun"
 	"seedbed.example/scenarios"
 )
 
@@ -34,7 +35,7 @@ with go test.`,
 			if err := outputs.check(args[0]); err != nil {
 				return err
 			}
-			if file, ok := findTestFile(args[0]); ok {
+			if file, ok := testrun.FindFile(args[0]); ok {
 				if exact || correct || outputs.explain {
 					fmt.Fprintln(a.err, "seedbed: --exact, --correct and --explain have no effect on a test's file")
 				}

@@ -1,0 +1,70 @@
+package testrun
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"seedbed.example/checkers"
+)
+
+// A File is a failure that a Go test saved: an input of a fuzz test, or a repro file of package simtest.
+type File struct {
+	Path string
+	Dir  string // of the package
+	Test string // full name of the subtest that runs the file
+}
+
+// FindFile reports whether path is in testdata/fuzz/FuzzName or testdata/seedbed/TestName, and which test it
+// belongs to.
+func FindFile(path string) (f File, ok bool) {
+	absolute, err := filepath.Abs(path)
+	if err != nil {
+		return f, false
+	}
+	elements := strings.Split(filepath.ToSlash(absolute), "/")
+	for i := len(elements) - 4; i > 0; i-- {
+		if elements[i] == "testdata" && slices.Contains([]string{"fuzz", "seedbed"}, elements[i+1]) {
+			dir := filepath.FromSlash(strings.Join(elements[:i], "/"))
+			return File{path, dir, strings.Join(elements[i+2:], "/")}, true
+		}
+	}
+	return f, false
+}
+
+// Command returns the go command that runs only this file.
+func (f File) Command(ctx context.Context) *exec.Cmd {
+	var pattern []string
+	for element := range strings.SplitSeq(f.Test, "/") {
+		pattern = append(pattern, "^"+regexp.QuoteMeta(element)+"$")
+	}
+	test := exec.CommandContext(ctx, "go", "test", "-count=1", "-v", "-run", strings.Join(pattern, "/"), ".")
+	test.Dir = f.Dir
+	return test
+}
+
+// Verdict returns the verdict for the output and the error of [File.Command].
+func (f File) Verdict(output string, err error) (checkers.Verdict, error) {
+	name := filepath.Base(f.Path)
+	var failed *exec.ExitError
+	switch {
+	case err != nil && !errors.As(err, &failed):
+		return checkers.Unknown, err
+	case err != nil && strings.Contains(output, name+" is unknown: "):
+		return checkers.Unknown, nil
+	case err != nil && strings.Contains(output, "--- FAIL: "):
+		return checkers.Violated, nil
+	case err != nil:
+		return checkers.Unknown, fmt.Errorf("go test in %s did not run the test: %w", f.Dir, err)
+	case !strings.Contains(output, name):
+		return checkers.Unknown, fmt.Errorf("go test in %s found no test %s: it was renamed or removed", f.Dir, f.Test)
+	case strings.Contains(output, name+" still fails"): // and the test ignores that
+		return checkers.Violated, nil
+	}
+	return checkers.Holds, nil
+}
