@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"go/ast"
 	"go/types"
@@ -61,6 +62,12 @@ func (s *source) jsonOutput() (string, error) {
 		name := c.pending[0]
 		c.pending = c.pending[1:]
 		tables[name] = append(table{{"field", "type", "meaning"}}, c.fields(c.objects[name], false)...)
+		for _, row := range tables[name] {
+			field := strings.Trim(row[0], "`")
+			if row[2] = cmp.Or(row[2], meanings[name+"."+field], meanings[field]); row[2] == "" {
+				c.err = errors.Join(c.err, fmt.Errorf("the field %s of %v needs a comment", field, c.objects[name]))
+			}
+		}
 	}
 	text := rows.String()
 	for _, name := range slices.Sorted(maps.Keys(tables)) {
