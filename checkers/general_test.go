@@ -38,6 +38,27 @@ func TestLinearizableMatchesDefinitionForOwnModels(t *testing.T) {
 	})
 }
 
+// The search first explains the first read by the write without an answer, and then has nothing for the last read.
+// Another order reaches the same state, and still has that write.
+func TestDeadEndDependsOnTheUnansweredOperationsThatAreLeft(t *testing.T) {
+	h := script(t, `
+		4 write x 1
+		4 unknown
+		1 write x 1
+		2 write x 2
+		3 read x
+		1 ok
+		2 ok
+		3 ok 1
+		1 write x 3
+		1 ok
+		1 read x
+		1 ok 1`)
+	if result := Linearizable(t.Context(), h, general(kv()), 0); result.Verdict != Holds {
+		t.Errorf("%v, want holds", result)
+	}
+}
+
 // checkStates checks that a reason names all states in which the unexplained answer could
 // have been given.
 func checkStates(t *rapid.T, c *Counterexample, h *history.History, model porcupine.Model) {

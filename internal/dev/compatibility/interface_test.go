@@ -132,6 +132,9 @@ func compareJSON(t *testing.T, file string) {
 		}
 		c := exec.CommandContext(t.Context(), "seedbed", append(args, "--format", "json")...)
 		c.Dir = dir
+		if command == "doctor ./threads --seeds 1" && !slow.Enabled { // it runs go test ten times: link only once
+			c.Env = append(os.Environ(), "GOFLAGS=-o=threads.test")
+		}
 		out, err := c.Output() // the exit code is the verdict, and a wrong one may be corrected
 		if exit := new(exec.ExitError); err != nil && !errors.As(err, &exit) {
 			t.Fatal(err)

@@ -32,7 +32,7 @@ var table = []mutation{
 	{
 		"dead-end-of-other-state", "checkers/order.go",
 		"s.used.includes(d.used) && ", "",
-		[]tests{{"checkers", "OwnModels"}},
+		[]tests{{"checkers", "DeadEnd"}},
 	},
 	{
 		"schedule-ignores-locks", "checkers/isolation/schedule.go",

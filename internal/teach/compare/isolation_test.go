@@ -12,12 +12,14 @@ import (
 // transactions see what is not committed.
 func TestLevelsShowTheirAnomalies(t *testing.T) {
 	for seed := range sweep.Or[uint64](1, 3) {
-		for _, name := range transaction.Levels() {
+		rows := printed[IsolationRow](t, isolationComparison(), seed,
+			`^strict serializable( +excluded){5}$`, `^snapshot isolation( +excluded){4} +[1-9][0-9]*$`)
+		for i, name := range transaction.Levels() {
 			level, known := isolation.Find(name)
 			if !known {
 				t.Fatalf("there is no level %q", name)
 			}
-			row := Isolation(name, seed)
+			row := rows[i]
 			for _, a := range Anomalies {
 				rare := level == isolation.ReadUncommitted && a.Name == "lost update"
 				if found := row.Found[a.Name]; level.Implies(a.excludedBy) == (found > 0) && !rare {

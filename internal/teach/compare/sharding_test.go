@@ -14,10 +14,8 @@ func TestShardings(t *testing.T) {
 		seeds = 1
 	}
 	for seed := range seeds {
-		var r []ShardingResult
-		for _, s := range Shardings {
-			r = append(r, RunSharding(s, seed))
-		}
+		r := printed[ShardingResult](t, shardingComparison(), seed,
+			`^virtual nodes +([6-9]|1[0-2])% .* 1[0-9][0-9]% `, `^modulo +(8[89]|9[0-3])% `)
 		ring, stopped, virtual, ranges, modulo := r[0], r[1], r[2], r[3], r[4]
 		for _, one := range []ShardingResult{virtual, ranges} {
 			if one.Moved < 6 || one.Moved > 12 || one.Load > 170 || one.During > 2*one.Before {

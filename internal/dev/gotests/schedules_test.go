@@ -1,6 +1,6 @@
 //go:build linux
 
-package cli
+package gotests
 
 import (
 	"errors"
@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/dev/slow"
 )
 
@@ -166,6 +167,6 @@ func TestPathsMayHaveSpacesAndQuotes(t *testing.T) {
 	m := newCounterModule(t, `my "module's" directory`)
 	m.want(1, "Saved: "+savedSchedule, `cp "$(command -v seedbed)" . && ./seedbed test -vet=off -seeds 200`)
 	m.want(1, "schedule: "+savedSchedule, `
-		export GOCACHE="$(go env GOCACHE)" XDG_CACHE_HOME=`+quote(filepath.Join(t.TempDir(), "Ann's cache"))+`
+		export GOCACHE="$(go env GOCACHE)" XDG_CACHE_HOME=`+prose.Quote(filepath.Join(t.TempDir(), "Ann's cache"))+`
 		eval "$(seedbed env)" && go test -vet=off`)
 }
