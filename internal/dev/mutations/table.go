@@ -77,7 +77,8 @@ var table = []mutation{
 	},
 	{
 		"shrink-makes-one-pass", explore + "/minimize.go",
-		"sh.shrunk.Minimal = !sh.pass(choices) && sh.running()", "sh.pass(choices)\n\t\tsh.shrunk.Minimal = sh.running()",
+		"sh.shrunk.Minimal = !sh.pass(choices) && sh.running()",
+		"sh.pass(choices)\n\t\tsh.shrunk.Minimal = sh.running()",
 		[]tests{{explore, "ShrinkRepeats"}},
 	},
 	{
@@ -97,7 +98,7 @@ var table = []mutation{
 	},
 	{
 		"corpus-failure-dropped", "cli/hunt.go",
-		"if len(report.Failures) == 0 && len(saved.Failures) > 0 {", "if len(report.Failures) == 0 && len(saved.Failures) > 1 {",
+		"== 0 && len(saved.Failures) > 0 {", "== 0 && len(saved.Failures) > 1 {",
 		[]tests{{"cli", "^TestScripts$/^verdicts$"}},
 	},
 	{
@@ -106,8 +107,8 @@ var table = []mutation{
 		[]tests{{"cli", "^TestScripts$/^resume$"}},
 	},
 	{
-		"unknown-hides-failure", "cli/searchtests.go",
-		"exitUnknown, exitError, exitViolated}", "exitViolated, exitUnknown, exitError}",
+		"unknown-hides-failure", "internal/search/testrun/package.go",
+		"Unknown, Error, Violated}", "Violated, Unknown, Error}",
 		[]tests{{"cli", "^TestScripts$/^searchverdicts$"}},
 	},
 }
