@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	seedbedmodule "seedbed.example/internal/base/module"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/internal/teach/playground"
@@ -41,7 +42,7 @@ func checkRepro(t *testing.T, text []byte) {
 	if err := repro.WriteJSON(&written); err != nil {
 		t.Fatal(err)
 	}
-	stored := decode(t, text).(map[string]any)
+	stored := decode(t, seedbedmodule.Translate(text)).(map[string]any)
 	delete(stored, "seedbed-repro") // it may be written in a later version
 	checkWhole(t, "", stored, decode(t, written.Bytes()))
 }
@@ -208,6 +209,11 @@ func continueLessons(t *testing.T, dir string) {
 		lesson, ok := course.Find(entry.Name())
 		if !ok {
 			t.Fatalf("the lesson %s is gone", entry.Name())
+		}
+		code, _ := filepath.Glob(filepath.Join(lessons, lesson.ID, "*.go"))
+		solution, _ := filepath.Glob(filepath.Join(lessons, lesson.ID, "solution", "*.go"))
+		for _, file := range append(code, solution...) { // as learn check does
+			write(t, file, string(seedbedmodule.Translate(read(t, file))))
 		}
 		write(t, filepath.Join(lessons, lesson.ID, "worlds_test.go"), lesson.Worlds())
 	}
