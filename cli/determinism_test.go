@@ -63,7 +63,8 @@ func huntInNewProcess(t *testing.T, environment string) sim.Hash {
 		t.Fatal(err)
 	}
 	command := exec.Command(self)
-	command.Args = []string{"seedbed", "hunt", "raft", "--faults", "chaos", "--seeds", fmt.Sprint(determinismSeeds), "--keep-going", "--format", "json"}
+	command.Args = []string{"seedbed", "hunt", "raft", "--faults", "chaos",
+		"--seeds", fmt.Sprint(determinismSeeds), "--keep-going", "--format", "json"}
 	command.Env = append(os.Environ(), environment)
 	command.Stderr = os.Stderr
 	text, err := command.Output()

@@ -124,7 +124,8 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 			m.write(filepath.Join(filepath.Dir(savedSchedule), name), text)
 		}
 		m.want(0, "", "rm "+savedSchedule)
-		if output := m.want(2, strings.Join(refusals, ".*"), "seedbed test -vet=off ."); strings.Contains(output, "ok  \t") {
+		output := m.want(2, strings.Join(refusals, ".*"), "seedbed test -vet=off .")
+		if strings.Contains(output, "ok  \t") {
 			t.Errorf("with damaged files the package is ok:\n%s", output)
 		}
 	}

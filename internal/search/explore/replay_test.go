@@ -29,7 +29,8 @@ func TestOnlyAFailureThatIsGoneIsFixed(t *testing.T) {
 			t.Fatal(err)
 		}
 		if replay.Result.Verdict != c.verdict || replay.Fixed() != c.fixed {
-			t.Errorf("%s: %s, fixed: %v; want %s and %v", name, replay.Result.Verdict, replay.Fixed(), c.verdict, c.fixed)
+			t.Errorf("%s: %s, fixed: %v; want %s and %v",
+				name, replay.Result.Verdict, replay.Fixed(), c.verdict, c.fixed)
 		}
 	}
 }

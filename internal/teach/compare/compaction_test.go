@@ -9,7 +9,8 @@ import (
 // What the comparison says is true for any seed, and so are the predictions in docs/course/services.md.
 func TestPolicies(t *testing.T) {
 	for seed := range sweep.Or[uint64](1, 2) {
-		r := printed[PolicyResult](t, compactionComparison(), seed, `^levelled +[5-7]\.[0-9] +`, `^none +2\.[0-9] .* 0, 0s `)
+		r := printed[PolicyResult](t, compactionComparison(), seed,
+			`^levelled +[5-7]\.[0-9] +`, `^none +2\.[0-9] .* 0, 0s `)
 		levelled, tiered, none := r[0], r[1], r[2]
 		for what, holds := range map[string]bool{
 			"levelled compaction writes more":               levelled.Written > tiered.Written*5/4 && tiered.Written > none.Written*3/2,
