@@ -92,8 +92,13 @@ var outputs = []string{
 	"compare retries", "compare rollout", "compare sharding",
 }
 
-// alike are commands that run only with the tag "slow". They take long, and print the type that "compare breaker" does.
-var alike = []string{"compare balancing", "compare cost", "compare herd", "compare retries", "compare rollout"}
+// long are the commands that run only with the tag "slow".
+var long = []string{
+	// They print the type that "compare breaker" does.
+	"compare balancing", "compare cost", "compare herd", "compare retries", "compare rollout",
+	// The tests of package compare check their fields.
+	"compare compaction", "compare delivery", "compare isolation", "compare sharding",
+}
 
 // compareJSON compares the fields of --format json. The commands of a fleet are tested in its module.
 func compareJSON(t *testing.T, file string) {
@@ -116,7 +121,7 @@ func compareJSON(t *testing.T, file string) {
 	)
 	var facts []string
 	for _, command := range outputs {
-		if slices.Contains(alike, command) && !slow.Enabled {
+		if slices.Contains(long, command) && !slow.Enabled {
 			text := regexp.MustCompile("(?m)^"+command+" .*\n").ReplaceAllString(string(read(t, file)), "")
 			file = filepath.Join(t.TempDir(), "json.txt")
 			write(t, file, text)

@@ -9,10 +9,7 @@ import (
 // What the comparison says is true for any seed, and so are the predictions in docs/course/services.md.
 func TestDeliveries(t *testing.T) {
 	for seed := range sweep.Or[uint64](1, 2) {
-		var r []DeliveryResult
-		for _, d := range Deliveries {
-			r = append(r, RunDelivery(d, seed))
-		}
+		r := printed[DeliveryResult](t, deliveryComparison(), seed)
 		most, least, effectively := r[0], r[1], r[2]
 		for i, fault := range DeliveryFaults {
 			if most.Faults[i].Doubled > 0 || least.Faults[i].Lost > 0 || effectively.Faults[i].Lost+effectively.Faults[i].Doubled > 0 {

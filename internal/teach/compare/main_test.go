@@ -1,12 +1,16 @@
 package compare
 
 import (
+	"encoding/json"
 	"fmt"
+	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"seedbed.example/internal/base/garbage"
+	"seedbed.example/internal/dev/compatibility"
 )
 
 func TestMain(m *testing.M) {
@@ -28,5 +32,30 @@ func printed[R any](t *testing.T, c Comparison, seed uint64, patterns ...string)
 			t.Errorf("seed %d: no line matches %s:\n%s", seed, pattern, &text)
 		}
 	}
+	checkReleasedFields(t, "compare "+c.ID, report)
 	return report.JSON["results"].([]R)
+}
+
+// checkReleasedFields checks that the JSON of a report has the fields of the release. The tests of compatibility run
+// these comparisons a second time only with the tag "slow".
+func checkReleasedFields(t *testing.T, command string, report Report) {
+	t.Helper()
+	released, err := os.ReadFile("../../../testdata/released/ebdbc4f/interface/json.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, err := json.Marshal(report.JSON)
+	if err != nil {
+		t.Fatal(err)
+	}
+	facts := compatibility.Fields(t, command, string(text))
+	wanted := regexp.MustCompile("(?m)^"+command+" .*").FindAllString(string(released), -1)
+	if len(wanted) == 0 {
+		t.Errorf("the release has no fields of %s", command)
+	}
+	for _, fact := range wanted {
+		if !slices.Contains(facts, fact) {
+			t.Errorf("the release has this, which is gone or has changed: %s", fact)
+		}
+	}
 }
