@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -52,7 +51,6 @@ func TestSlowRunIsNotStuck(t *testing.T) {
 	s := scenarios.New("slow", func(w *sim.World) scenarios.Setup {
 		w.Serve("server", func(p *sim.Process) {
 			for time.Since(began) < 2*stuckAfter { //seedbed:allow the run must take this long
-				yield()
 				p.Sleep(time.Nanosecond)
 			}
 		})
@@ -60,13 +58,6 @@ func TestSlowRunIsNotStuck(t *testing.T) {
 	})
 	if report := run(t, explore.Hunt{Scenario: s, Seeds: 1, StuckAfter: stuckAfter}); report.Stuck || len(report.Failures) != 0 {
 		t.Errorf("a slow run is a failure: %+v", report)
-	}
-}
-
-// yield keeps a loop that waits for real time from using a core, except with the tag "slow".
-func yield() {
-	if !slow.Enabled {
-		time.Sleep(time.Millisecond) //seedbed:allow the loop is about real time
 	}
 }
 

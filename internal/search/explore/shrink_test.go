@@ -361,7 +361,6 @@ func TestShrinkAbandonsRunsThatDoNotEnd(t *testing.T) {
 			w.Go("client", func(p *sim.Process) {
 				rolled := p.Rand("dice").N(6)
 				for rolled == 0 && spinning.Load() { //seedbed:allow the test ends the loop
-					yield()
 				}
 				p.Never("a roll above 0", rolled > 0)
 			})
