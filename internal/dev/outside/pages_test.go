@@ -50,7 +50,11 @@ func ownTests(t *testing.T, dir string, adapt func(string)) {
 func TestREADME(t *testing.T) {
 	p := readPage(t, "README.md")
 
-	p.shows(t, "log corrupt", p.run(t, clone(), "go test -C examples/logstore", 1))
+	found := p.run(t, clone(), "go test -C examples/logstore", 1, "log corrupt")
+	// A busy computer stops shrinking early, so the steps are compared with those of a run that was shrunk to its end.
+	const saved = "examples/logstore/testdata/seedbed/TestStore/"
+	run(t, clone(), "rm "+saved+"*; cp internal/dev/outside/testdata/logstore.repro.json "+saved, 0)
+	p.shows(t, "log corrupt", found+p.run(t, clone(), "go test -C examples/logstore", 1))
 	test := comment.ReplaceAllString(strings.ReplaceAll(only(t, p.code(), 1)[0], "//", "#"), "")
 	if !strings.Contains(read(t, clone()+"/examples/logstore/store_test.go"), test) {
 		t.Errorf("examples/logstore does not have the test that README.md shows:\n%s", test)
