@@ -35,7 +35,9 @@ var edits = []edit{
 		"	n.jitter = env.Rand(\"election timeout\")\n	env.Rand(\"trace sampling\").N(1000)\n"},
 	{"a new file, written at every boot", "node.go",
 		"	n.jitter = env.Rand(\"election timeout\")\n",
-		"	n.jitter = env.Rand(\"election timeout\")\n	if _, err := storage.ReplaceFile(n.disk, \"version\", []byte(\"2\")); err != nil {\n		env.Halt(err)\n	}\n"},
+		"	n.jitter = env.Rand(\"election timeout\")\n" +
+			"	if file, err := env.Disk().Create(\"version\"); err == nil {\n" +
+			"		file.Write([]byte(\"2\"))\n		file.Sync()\n	}\n"},
 	{"larger messages: a new field in every AppendEntries", "messages.go",
 		"	size := 64\n", "	size := 80\n"},
 	{"a shorter batch delay before a flush", "node.go",
