@@ -91,7 +91,7 @@ with go test.`,
 		},
 	}
 	outputs.flags(c)
-	c.Flags().BoolVar(&correct, "correct", false, "run without the planted mistake: the correct version should hold")
+	c.Flags().BoolVar(&correct, "correct", false, "run without the injected mistake: the correct version should hold")
 	c.Flags().BoolVar(&exact, "exact", false, "make only the run of the file, and do not renew it")
 	return c
 }

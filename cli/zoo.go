@@ -18,8 +18,8 @@ func (a *app) zooCommand() *cobra.Command {
 	var only []string
 	c := &cobra.Command{
 		Use:   "zoo",
-		Short: "hunt for every planted mistake, and measure the effort",
-		Long: `Zoo plants every documented mistake, one at a time, and hunts for it from several
+		Short: "hunt for every injected mistake, and measure the effort",
+		Long: `Zoo injects every documented mistake, one at a time, and hunts for it from several
 seeds that are far apart. It also runs the correct protocol with the same seeds,
 where no run may fail. For each mistake it prints the source, how many runs and
 seconds it took to find it, which checkers detected it, and the size of the
