@@ -35,7 +35,7 @@ func (a *app) fleetHunt(ctx context.Context, hunt explore.Hunt, address string) 
 	var worker *explore.Worker
 	embedded := fleet.Address() != address
 	if embedded {
-		fmt.Fprintf(a.err, "Other machines can take part: %s work %s\n", self(), quote(fleet.Address()))
+		fmt.Fprintf(a.err, "Other computers can take part: %s work %s\n", self(), quote(fleet.Address()))
 	}
 	if embedded || hunt.Workers > 0 {
 		worker = a.worker(hunt.Workers, func(string, ...any) {})

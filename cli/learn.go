@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -59,7 +60,7 @@ directory lessons becomes a module that requires the version of this command.`,
 				}
 				dir := filepath.Join(lessonsDir, l.ID)
 				if _, err := os.Stat(dir); err != nil && sub.name != "start" {
-					return fmt.Errorf("%s is not started: %s learn start %s", dir, self(), l.ID)
+					return cmp.Or(insideLessons(), fmt.Errorf("%s is not started: %s learn start %s", dir, self(), l.ID))
 				}
 				if err := course.CheckVersion(dir); err != nil {
 					return err
@@ -95,9 +96,24 @@ func lesson(args []string, begins bool) (course.Lesson, error) {
 	case begins && changed == 0:
 		return course.Lessons()[0], nil
 	case begins || changed == 0:
-		return latest, fmt.Errorf("which lesson? For example: %s learn start 1", self())
+		return latest, cmp.Or(insideLessons(), fmt.Errorf("which lesson? For example: %s learn start 1", self()))
 	}
 	return latest, nil
+}
+
+// insideLessons returns an error if the current directory is that of the started lessons, or of one of them.
+func insideLessons() error {
+	here, _ := os.Getwd()
+	for _, dir := range []string{here, filepath.Dir(here)} {
+		started := func(l course.Lesson) bool {
+			_, err := os.Stat(filepath.Join(dir, l.ID))
+			return err == nil
+		}
+		if filepath.Base(dir) == lessonsDir && slices.ContainsFunc(course.Lessons(), started) {
+			return fmt.Errorf("run this in the directory that contains %s: cd %s", lessonsDir, quote(filepath.Dir(dir)))
+		}
+	}
+	return nil
 }
 
 // lessonsModule returns where the code of lessons is built.

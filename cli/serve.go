@@ -33,6 +33,9 @@ this directory needs no Go.`,
   seedbed serve public`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
+			if len(args) == 1 && out != "" {
+				return fmt.Errorf("serve %s and --out %s: want a directory to serve, or one to write", args[0], out)
+			}
 			if len(args) == 1 {
 				return a.serve(c.Context(), address, args[0])
 			}

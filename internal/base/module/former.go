@@ -16,6 +16,11 @@ var paths string
 // them, and started lessons import them.
 func Translate(text []byte) []byte { return translate(text, strings.Fields(paths), Path) }
 
+// Former returns the paths that the module has had before [Path].
+func Former() []string {
+	return slices.DeleteFunc(strings.Fields(paths), func(path string) bool { return path == Path })
+}
+
 func translate(text []byte, all []string, current string) []byte {
 	slices.SortFunc(all, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // one may begin with another
 	var pairs []string

@@ -29,7 +29,8 @@ The playground, in the browser:
 
     bin/seedbed-%s serve playground
 
-The directory bin may have the program for other systems too. It needs Go only for lessons.
+The directory bin may have the program for other systems too. It needs Go only for lessons;
+for those, run it in the directory seedbed.
 `
 
 // Write writes the archive to a new file, with the program for each platform, such as "linux/amd64". It prints its

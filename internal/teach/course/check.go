@@ -15,7 +15,8 @@ import (
 
 // Check runs the worlds with the learner's code in a directory, until one fails. It returns what go test prints.
 func (l Lesson) Check(ctx context.Context, place source.Place, dir string) (output string, passed bool, err error) {
-	if err := os.RemoveAll(filepath.Join(dir, "testdata")); err != nil { // saved failures would run first
+	// Saved failures of the worlds would run first. The rest of testdata is the learner's.
+	if err := os.RemoveAll(filepath.Join(dir, "testdata", "seedbed", "TestWorlds")); err != nil {
 		return "", false, err
 	}
 	temporary, err := os.MkdirTemp("", "seedbed")

@@ -5,16 +5,24 @@ import (
 	"compress/gzip"
 	"context"
 	"errors"
+	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"seedbed.example/internal/teach/source"
 )
+
+const packedProgram = "seedbed.wasm.gz"
 
 // Write builds a program for browsers, and writes it into a directory with the files of its page.
 func Write(ctx context.Context, p *source.Program, dir string) error {
 	files, err := Files()
 	if err != nil {
+		return err
+	}
+	if err := checkUnused(dir, files); err != nil {
 		return err
 	}
 	program := filepath.Join(dir, "seedbed.wasm")
@@ -39,7 +47,7 @@ func Write(ctx context.Context, p *source.Program, dir string) error {
 	if err := compress.Close(); err != nil {
 		return err
 	}
-	files["seedbed.wasm.gz"] = packed.Bytes()
+	files[packedProgram] = packed.Bytes()
 	root, err := p.Go(ctx, "env", "GOROOT")
 	if err != nil {
 		return err
@@ -51,6 +59,20 @@ func Write(ctx context.Context, p *source.Program, dir string) error {
 	for name, text := range files {
 		if err := os.WriteFile(filepath.Join(dir, name), text, 0o666); err != nil {
 			return err
+		}
+	}
+	return nil
+}
+
+// checkUnused returns an error if writing the files would replace one that is not a playground's.
+func checkUnused(dir string, files map[string][]byte) error {
+	if _, err := os.Stat(filepath.Join(dir, packedProgram)); err == nil {
+		return nil
+	}
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		if text, err := os.ReadFile(filepath.Join(dir, name)); err == nil && !bytes.Equal(text, files[name]) {
+			return fmt.Errorf("%s would be replaced: want a new directory, or one with a playground",
+				filepath.Join(dir, name))
 		}
 	}
 	return nil

@@ -27,7 +27,10 @@ func ForLessons(ctx context.Context, dir string, making func(Source)) (Place, er
 	switch {
 	case err == nil && !strings.HasPrefix(string(text), strings.TrimSpace(managed)):
 		return Place{Dir: dir}, nil
-	case err == nil && lost != nil: // the module knows a source
+	case err == nil && lost != nil: // the module may know a source
+		if _, err := p.Go(ctx, "list", module.Path+"/simtest"); err != nil {
+			return p, errors.Join(lost, err)
+		}
 		return p, nil
 	case err == nil:
 		return p, s.require(ctx, p, module.Path+"/simtest")
@@ -80,6 +83,9 @@ func (s Source) require(ctx context.Context, p Place, pkg string) error {
 	edits := []string{"-require=" + s.Path + "@" + s.Version, "-dropreplace=" + s.Path}
 	if s.Dir != "" || s.Origin != s.Path {
 		edits = []string{"-require=" + s.Path + "@v0.0.0", "-replace=" + s.Path + "=" + s.String()}
+	}
+	for _, path := range module.Former() {
+		edits = append(edits, "-droprequire="+path, "-dropreplace="+path)
 	}
 	if _, err := p.Go(ctx, append([]string{"mod", "edit"}, edits...)...); err != nil {
 		return err
