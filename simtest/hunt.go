@@ -56,7 +56,7 @@ func (p *property) shared(t *testing.T, ctx context.Context, h explore.Hunt) (*e
 	}
 	defer fleet.Close()
 	if fleet.Address() != p.settings.fleet {
-		t.Logf("other machines can take part: %s=%s %s", fleetVariable, fleet.Address(), testCommand(p.test))
+		t.Logf("other computers can take part: %s=%s %s", fleetVariable, fleet.Address(), testCommand(p.test))
 	}
 	report, err := fleet.Run(ctx, h, &explore.Worker{
 		Scenarios: []*scenarios.Scenario{p.scenario}, Log: t.Logf,
