@@ -5,6 +5,7 @@ package outside
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -87,6 +88,9 @@ func TestSecondBuild(t *testing.T) {
 		"C code":      {"CGO_ENABLED=1 seedbed test -ldflags=-s=false -run User", 1, "server calls C code"},
 		"shared Once": {"go test -run Once", 1, "server starts another program"},
 	} {
+		if testing.Short() && (strings.Contains(test.script, "-trimpath") || strings.Contains(test.script, "=pie")) {
+			continue // these flags compile the standard library again
+		}
 		t.Run(name, func(t *testing.T) {
 			run(t, program(t, "example.com/p"), test.script, test.code, test.want, "!the real program runs", "!nil pointer")
 		})

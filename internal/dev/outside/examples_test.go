@@ -17,6 +17,9 @@ func TestCopiedExamples(t *testing.T) {
 	}
 	for _, example := range examples {
 		name := filepath.Base(example)
+		if testing.Short() && name == "etcd" {
+			continue // it takes minutes to compile
+		}
 		t.Run(name, func(t *testing.T) {
 			dir, module := emptyDirectory(t), "example.com/"+name
 			if err := os.CopyFS(dir, os.DirFS(example)); err != nil {
