@@ -9,71 +9,141 @@ import (
 
 // A Call is a system call with its arguments.
 //
-// Some arguments are addresses of the caller's memory. Memory on the caller's stack moves when
-// the stack grows, so a call reads such memory once when it begins, and writes to it when it ends.
+// Some arguments are addresses of the caller's memory. That may be on the caller's stack, which moves when it grows,
+// or in another process. So a handler never follows a pointer itself. It uses the methods of this file, which read
+// such memory when they are called, and write to it when the call ends.
 type Call struct {
 	Number uintptr
 	Args   [6]uintptr
 	// OnStack says which arguments are the distance of an address from the top of the stack.
 	OnStack [6]bool
-	// StackTop returns the top of the caller's stack. It is used only for arguments on the stack.
+	// StackTop returns the top of the caller's stack. It is used only for a caller in this process.
 	StackTop func() uintptr
+	// Remote is the caller if it is in another process.
+	Remote Remote
 
 	results []result
 }
 
-// A result is what a call writes to the caller's stack when it ends.
+// A Pointer is a place in the caller's memory.
+type Pointer struct {
+	Address uintptr // 0 for nil
+	OnStack bool    // Address is the distance from the top of the stack
+}
+
+// add returns the place n bytes further on.
+func (p Pointer) add(n uintptr) Pointer {
+	if p.OnStack {
+		return Pointer{p.Address - n, true}
+	}
+	return Pointer{Address: p.Address + n}
+}
+
+// A result is what a call writes to the caller's memory when it ends.
 type result struct {
-	arg  int
+	at   Pointer
 	data []byte
 }
 
 // Int returns a signed 32-bit argument, such as a descriptor. Arguments count from 0.
 func (c *Call) Int(arg int) int { return int(int32(c.Args[arg])) }
 
-// memory returns n bytes of the caller's memory at an argument. It is valid until the caller's
-// stack grows.
-func (c *Call) memory(arg, n int) []byte {
-	address := c.Args[arg]
-	if address == 0 || n <= 0 {
-		return nil
+// pointer returns an argument that is an address.
+func (c *Call) pointer(arg int) Pointer { return Pointer{c.Args[arg], c.OnStack[arg]} }
+
+// follow returns the pointer that is stored at a place, such as the base of a struct iovec.
+func (c *Call) follow(at Pointer) Pointer {
+	if c.Remote != nil {
+		return c.Remote.Follow(at)
 	}
-	if c.OnStack[arg] {
+	if !at.OnStack { // only the stack has pointers to the stack
+		return Pointer{Address: passed[uintptr](c, at)}
+	}
+	for {
+		top := c.StackTop()
+		address := passed[uintptr](c, at)
+		bottom := uintptr(unsafe.Pointer(&at))
+		switch {
+		case c.StackTop() != top: // the stack has moved meanwhile
+		case bottom < address && address < top:
+			return Pointer{top - address, true}
+		default:
+			return Pointer{Address: address}
+		}
+	}
+}
+
+// memory returns n bytes of the caller's memory, for reading. They are valid until the caller's stack grows.
+func (c *Call) memory(at Pointer, n int) []byte {
+	address := at.Address
+	switch {
+	case address == 0 || n <= 0:
+		return nil
+	case c.Remote != nil:
+		return c.Remote.Read(at, n)
+	case at.OnStack:
 		address = c.StackTop() - address
 	}
 	return unsafe.Slice(*(**byte)(unsafe.Pointer(&address)), n)
 }
 
 // In returns n bytes that the caller passes at an argument.
-func (c *Call) In(arg, n int) []byte {
-	if c.OnStack[arg] {
-		return bytes.Clone(c.memory(arg, n))
+func (c *Call) In(arg, n int) []byte { return c.in(c.pointer(arg), n) }
+
+// in returns n bytes that the caller passes at a place.
+func (c *Call) in(at Pointer, n int) []byte {
+	if at.OnStack && c.Remote == nil {
+		return bytes.Clone(c.memory(at, n))
 	}
-	return c.memory(arg, n)
+	return c.memory(at, n)
 }
 
 // Out returns n bytes at an argument for results. What they hold at the end of the call reaches
 // the caller.
 func (c *Call) Out(arg, n int) []byte {
-	if !c.OnStack[arg] {
-		return c.memory(arg, n)
+	if c.Remote != nil && c.fills(arg) && c.Args[arg] != 0 && n > 0 {
+		data := c.Remote.Buffer(n)
+		c.results = append(c.results, result{c.pointer(arg), data})
+		return data
 	}
-	data := bytes.Clone(c.memory(arg, n))
-	c.results = append(c.results, result{arg, data})
+	return c.out(c.pointer(arg), n)
+}
+
+// out is Out for any place.
+func (c *Call) out(at Pointer, n int) []byte {
+	if !at.OnStack && c.Remote == nil {
+		return c.memory(at, n)
+	}
+	data := bytes.Clone(c.memory(at, n))
+	c.store(at, data)
 	return data
 }
 
-// finish writes the results on the caller's stack.
+// store writes data to a place when the call ends.
+func (c *Call) store(at Pointer, data []byte) {
+	if at.Address != 0 && len(data) > 0 {
+		c.results = append(c.results, result{at, data})
+	}
+}
+
+// finish writes the results to the caller's memory.
 func (c *Call) finish() {
 	for _, r := range c.results {
-		copy(c.memory(r.arg, len(r.data)), r.data)
+		if c.Remote != nil {
+			c.Remote.Write(r.at, r.data)
+		} else {
+			copy(c.memory(r.at, len(r.data)), r.data)
+		}
 	}
 	c.results = c.results[:0]
 }
 
 // String returns the string that ends with a zero byte at an argument.
 func (c *Call) String(arg int) string {
-	first := unsafe.Pointer(unsafe.SliceData(c.memory(arg, 1)))
+	if c.Remote != nil && c.Args[arg] != 0 {
+		return c.Remote.String(c.pointer(arg))
+	}
+	first := unsafe.Pointer(unsafe.SliceData(c.memory(c.pointer(arg), 1)))
 	if first == nil {
 		return ""
 	}
@@ -84,12 +154,21 @@ func (c *Call) String(arg int) string {
 	return string(unsafe.Slice((*byte)(first), n))
 }
 
-// value returns the value that the caller passes or receives at an argument.
-func value[T any](c *Call, arg int) *T {
+// value returns the value that the caller passes or receives at an argument. T has no pointers.
+func value[T any](c *Call, arg int) *T { return valueAt[T](c, c.pointer(arg)) }
+
+// valueAt is value for any place.
+func valueAt[T any](c *Call, at Pointer) *T {
 	var none T
-	p := c.Out(arg, int(unsafe.Sizeof(none)))
+	p := c.out(at, int(unsafe.Sizeof(none)))
 	if p == nil {
 		return &none
 	}
 	return (*T)(unsafe.Pointer(unsafe.SliceData(p)))
+}
+
+// passed returns a value that the caller only passes, so it may be in memory that can't be written. T has no pointers.
+func passed[T any](c *Call, at Pointer) (v T) {
+	copy(unsafe.Slice((*byte)(unsafe.Pointer(&v)), unsafe.Sizeof(v)), c.in(at, int(unsafe.Sizeof(v))))
+	return v
 }

@@ -59,7 +59,7 @@ func (c *Call) Description() string {
 func (c *Call) Written() []byte {
 	switch c.Number {
 	case syscall.SYS_WRITE, syscall.SYS_PWRITE64, syscall.SYS_SENDTO:
-		return c.memory(1, int(c.Args[2]))
+		return c.memory(c.pointer(1), int(c.Args[2]))
 	}
 	return nil
 }

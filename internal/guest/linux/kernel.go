@@ -76,6 +76,9 @@ func (k *Kernel) Call(c *Call) (result uintptr, errno syscall.Errno) {
 	defer c.finish()
 	if int(c.Number) < len(calls) && calls[c.Number] != nil {
 		result, errno = calls[c.Number](k, c)
+		if c.Remote != nil {
+			c.trim(result, errno)
+		}
 		k.deliver()
 		return result, errno
 	}

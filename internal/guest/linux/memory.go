@@ -28,6 +28,7 @@ type mapping struct {
 	file     *mappedFile // nil if it is anonymous
 	opened   *descriptor // that it was made with, which stays open
 	offset   int64       // in the file
+	remote   bool        // in another process, which unmaps it when the program ends
 }
 
 // part returns the part of a mapping within [from, to). It is empty if from is not less than to.
@@ -126,12 +127,12 @@ var _ = register(map[uintptr]handler{
 
 // passOn lets the real kernel answer a call about the program's memory.
 func passOn(_ *Kernel, c *Call) (uintptr, syscall.Errno) {
-	return real(c.Number, c.Args[0], c.Args[1], c.Args[2], c.Args[3], c.Args[4], c.Args[5])
+	return c.real(c.Number, c.Args, false)
 }
 
 func (k *Kernel) mmap(c *Call) (uintptr, syscall.Errno) {
 	length, protection, flags, offset := c.Args[1], c.Int(2), c.Int(3), int64(c.Args[5])
-	m := mapping{offset: offset}
+	m := mapping{offset: offset, remote: c.Remote != nil}
 	descriptor := c.Args[4]
 	if flags&syscall.MAP_ANON == 0 {
 		d := k.descriptor(c.Int(4))
@@ -155,7 +156,8 @@ func (k *Kernel) mmap(c *Call) (uintptr, syscall.Errno) {
 		m.file.writable = true
 	}
 	flags &^= syscall.MAP_POPULATE // a program may map far more than the file has
-	address, errno := real(syscall.SYS_MMAP, c.Args[0], length, uintptr(protection), uintptr(flags), descriptor, uintptr(offset))
+	args := [6]uintptr{c.Args[0], length, uintptr(protection), uintptr(flags), descriptor, uintptr(offset)}
+	address, errno := c.real(syscall.SYS_MMAP, args, m.file != nil)
 	if errno == 0 {
 		m.from, m.to = address, address+pages(length)
 		k.forget(m.from, m.to) // if the program gave a fixed address
@@ -299,7 +301,9 @@ func (k *Kernel) msync(c *Call) (uintptr, syscall.Errno) {
 func (k *Kernel) Close() {
 	k.locks = locks{} // nobody waits for them any more
 	for _, m := range k.mappings {
-		real(syscall.SYS_MUNMAP, m.from, m.to-m.from, 0, 0, 0, 0)
+		if !m.remote {
+			real(syscall.SYS_MUNMAP, m.from, m.to-m.from, 0, 0, 0, 0)
+		}
 	}
 	k.mappings = nil
 	k.releaseUnmapped()

@@ -12,28 +12,47 @@ var _ = register(map[uintptr]handler{
 	syscall.SYS_RECVMSG: onSocket((*Kernel).recvmsg),
 })
 
-// header returns the struct msghdr at an argument. If it is on the caller's stack, so may be what it
-// points to. The Go runtime corrects such pointers when the stack moves, but only those that are
-// themselves on the stack. So they must not reach the heap.
-func (c *Call) header(arg int) *syscall.Msghdr {
-	return (*syscall.Msghdr)(unsafe.Pointer(unsafe.SliceData(c.memory(arg, int(unsafe.Sizeof(syscall.Msghdr{}))))))
+// A header is a struct msghdr in the caller's memory, and what it names.
+type header struct {
+	at       Pointer
+	name     Pointer
+	nameSize int
+	data     vector
 }
 
-// longestVector is IOV_MAX.
-const longestVector = 1024
+// msghdr is the layout of that struct. The kernel's copy must not have pointers to the caller's memory.
+type msghdr struct {
+	_           uintptr
+	nameSize    uint32
+	data        uintptr
+	pieces      uint64
+	_           uintptr
+	controlSize uint64
+	flags       int32
+}
+
+// header reads a struct msghdr.
+func (c *Call) header(at Pointer) (h header, errno syscall.Errno) {
+	raw := passed[msghdr](c, at)
+	if raw.pieces > mostVectors {
+		return h, syscall.EMSGSIZE
+	}
+	h = header{at: at, name: c.follow(at), nameSize: int(raw.nameSize)}
+	h.data, errno = c.vector(c.follow(at.add(unsafe.Offsetof(raw.data))), int(raw.pieces))
+	return h, errno
+}
 
 func (k *Kernel) sendmsg(c *Call, d *descriptor, s socket) (uintptr, syscall.Errno) {
-	h := c.header(1)
-	if h.Iovlen > longestVector {
-		return 0, syscall.EMSGSIZE
+	if c.Args[1] == 0 {
+		return 0, syscall.EFAULT
 	}
-	m := message{flags: c.Int(2), blocks: d.blocks()}
-	for _, v := range unsafe.Slice(h.Iov, h.Iovlen) {
-		m.data = append(m.data, unsafe.Slice(v.Base, v.Len)...)
+	h, errno := c.header(c.pointer(1))
+	if errno != 0 {
+		return 0, errno
 	}
-	if h.Namelen > 0 {
-		raw := append([]byte(nil), unsafe.Slice(h.Name, h.Namelen)...)
-		a, errno := decodeAddress(s.base().family, raw)
+	m := message{data: c.gather(h.data), flags: c.Int(2), blocks: d.blocks()}
+	if h.nameSize > 0 {
+		a, errno := decodeAddress(s.base().family, c.in(h.name, h.nameSize))
 		if errno != 0 {
 			return 0, errno
 		}
@@ -44,30 +63,27 @@ func (k *Kernel) sendmsg(c *Call, d *descriptor, s socket) (uintptr, syscall.Err
 }
 
 func (k *Kernel) recvmsg(c *Call, d *descriptor, s socket) (uintptr, syscall.Errno) {
-	h := c.header(1)
-	if h.Iovlen > longestVector {
-		return 0, syscall.EMSGSIZE
+	if c.Args[1] == 0 {
+		return 0, syscall.EFAULT
 	}
-	size := 0
-	for _, v := range unsafe.Slice(h.Iov, h.Iovlen) {
-		size += int(v.Len)
+	h, errno := c.header(c.pointer(1))
+	if errno != 0 {
+		return 0, errno
 	}
 	var from address
-	m := message{data: make([]byte, size), address: &from, flags: c.Int(2), blocks: d.blocks()}
+	m := message{data: make([]byte, h.data.size), address: &from, flags: c.Int(2), blocks: d.blocks()}
 	n, errno := s.receive(&m)
 	if errno != 0 {
 		return 0, errno
 	}
-	rest := m.data[:min(n, size)]
-	for _, v := range unsafe.Slice(h.Iov, h.Iovlen) {
-		rest = rest[copy(unsafe.Slice(v.Base, v.Len), rest):]
-	}
-	h.Flags = int32(m.flags & syscall.MSG_TRUNC)
-	h.Controllen = 0
-	if h.Name != nil {
+	c.scatter(h.data, m.data[:min(n, len(m.data))])
+	var layout msghdr
+	*valueAt[int32](c, h.at.add(unsafe.Offsetof(layout.flags))) = int32(m.flags & syscall.MSG_TRUNC)
+	*valueAt[uint64](c, h.at.add(unsafe.Offsetof(layout.controlSize))) = 0
+	if h.name.Address != 0 {
 		raw := s.base().sender(from)
-		copy(unsafe.Slice(h.Name, h.Namelen), raw)
-		h.Namelen = uint32(len(raw))
+		c.store(h.name, raw[:min(len(raw), h.nameSize)])
+		*valueAt[uint32](c, h.at.add(unsafe.Offsetof(layout.nameSize))) = uint32(len(raw))
 	}
 	return uintptr(n), 0
 }

@@ -44,7 +44,7 @@ const current = ^uintptr(-atCurrent - 1)
 // of an argument of the first call.
 func newer(number uintptr, arguments ...any) handler {
 	return func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
-		other := Call{Number: number, StackTop: c.StackTop}
+		other := Call{Number: number, StackTop: c.StackTop, Remote: c.Remote}
 		for i, argument := range arguments {
 			switch a := argument.(type) {
 			case uintptr:

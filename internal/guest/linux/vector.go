@@ -10,22 +10,52 @@ import (
 // mostVectors is how many pieces of memory a call can name.
 const mostVectors = 1024
 
-// vectors returns the pieces of memory that a struct iovec list at an argument names, and how many
-// bytes they have.
-func (c *Call) vectors(arg, count int) (pieces [][]byte, total int, errno syscall.Errno) {
+// A vector is a list of pieces of the caller's memory that a call uses as one buffer.
+type vector struct {
+	pieces []piece
+	size   int
+}
+
+type piece struct {
+	at   Pointer
+	size int
+}
+
+// vector reads a list of struct iovec.
+func (c *Call) vector(list Pointer, count int) (v vector, errno syscall.Errno) {
 	if count < 0 || count > mostVectors {
-		return nil, 0, syscall.EINVAL
+		return v, syscall.EINVAL
 	}
-	list := c.In(arg, count*int(unsafe.Sizeof(syscall.Iovec{})))
-	for _, v := range unsafe.Slice((*syscall.Iovec)(unsafe.Pointer(unsafe.SliceData(list))), count) {
-		if int(v.Len) < 0 {
-			return nil, 0, syscall.EINVAL
+	for i := range uintptr(count) {
+		at := list.add(i * unsafe.Sizeof(syscall.Iovec{}))
+		size := passed[int](c, at.add(unsafe.Offsetof(syscall.Iovec{}.Len)))
+		if size < 0 {
+			return v, syscall.EINVAL
 		}
-		n := min(int(v.Len), most-total)
-		pieces = append(pieces, unsafe.Slice(v.Base, n))
-		total += n
+		if size = min(size, most-v.size); size > 0 {
+			v.pieces = append(v.pieces, piece{c.follow(at), size})
+			v.size += size
+		}
 	}
-	return pieces, total, 0
+	return v, 0
+}
+
+// gather returns the contents of a vector.
+func (c *Call) gather(v vector) []byte {
+	data := make([]byte, 0, v.size)
+	for _, p := range v.pieces {
+		data = append(data, c.in(p.at, p.size)...)
+	}
+	return data
+}
+
+// scatter writes data to a vector when the call ends.
+func (c *Call) scatter(v vector, data []byte) {
+	for _, p := range v.pieces {
+		n := min(p.size, len(data))
+		c.store(p.at, data[:n])
+		data = data[n:]
+	}
 }
 
 var _ = register(map[uintptr]handler{
@@ -41,16 +71,13 @@ type transfer func(k *Kernel, number int, p []byte, offset int64) (int, syscall.
 // readVectors returns the handler of a call that reads into several pieces of memory.
 func readVectors(read transfer) handler {
 	return func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
-		pieces, total, errno := c.vectors(1, c.Int(2))
+		v, errno := c.vector(c.pointer(1), c.Int(2))
 		if errno != 0 {
 			return 0, errno
 		}
-		p := make([]byte, total)
+		p := make([]byte, v.size)
 		n, errno := read(k, c.Int(0), p, int64(c.Args[3]))
-		rest := p[:n]
-		for _, piece := range pieces {
-			rest = rest[copy(piece, rest):]
-		}
+		c.scatter(v, p[:n])
 		return uintptr(n), errno
 	}
 }
@@ -58,15 +85,11 @@ func readVectors(read transfer) handler {
 // writeVectors returns the handler of a call that writes several pieces of memory, as one.
 func writeVectors(write transfer) handler {
 	return func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
-		pieces, total, errno := c.vectors(1, c.Int(2))
+		v, errno := c.vector(c.pointer(1), c.Int(2))
 		if errno != 0 {
 			return 0, errno
 		}
-		p := make([]byte, 0, total)
-		for _, piece := range pieces {
-			p = append(p, piece...)
-		}
-		n, errno := write(k, c.Int(0), p, int64(c.Args[3]))
+		n, errno := write(k, c.Int(0), c.gather(v), int64(c.Args[3]))
 		return uintptr(n), errno
 	}
 }
