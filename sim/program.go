@@ -23,7 +23,7 @@ import (
 type linuxProgram struct {
 	*actor
 	kernel  *linux.Kernel
-	running *machine.Program
+	running runner // nil when the program has ended
 	alarm   *timer // fires when the program's next timer is due
 	random  *choice.Stream
 	drawn   uint64 // number of random numbers so far
@@ -39,10 +39,22 @@ type linuxProgram struct {
 	output  [3][]byte     // the last line of each descriptor
 	printed lastLines     // of all descriptors
 	orphan  bool          // it has sent a packet to a program that has ended
-	calls   []*linux.Call // that are over and can be used again
 }
 
-func newProgram(a *actor) program {
+// A runner has the goroutines of a program: in this process, or in a child process.
+type runner interface {
+	// Run lets the goroutines run until all are blocked: see [machine.Program.Run].
+	Run(machine.Turn) (next int64, points uint64)
+	// Kill ends them at once.
+	Kill()
+	// Sleep, Block and Wake are those of [linux.Host].
+	Sleep(d time.Duration)
+	Block(w *linux.Waiter)
+	Wake(w *linux.Waiter)
+}
+
+// bootKernel begins a life of a machine. The caller adds the runner.
+func bootKernel(a *actor) *linuxProgram {
 	p := &linuxProgram{actor: a}
 	if a.lives == nil {
 		a.lives = new(lives)
@@ -52,30 +64,7 @@ func newProgram(a *actor) program {
 	p.random = choice.NewStream(a.world.options.Choices, "machine random", fmt.Sprintf("%s, life %d", a.name, a.incarnation))
 	p.pauses.init(a)
 	p.kernel = linux.New(p, int(a.id))
-	p.running = machine.Start(p.draw(), p)
 	return p
-}
-
-// call implements program. For a machine it is the whole program, which ends when f returns.
-func (p *linuxProgram) call(f func()) {
-	p.done.Store(false)
-	p.left.Store(false)
-	p.running.Go(func() {
-		defer func() { p.left.Store(!p.done.Load()) }()
-		f()
-		if p.process == nil {
-			syscall.Exit(0)
-		}
-		p.done.Store(true)
-	})
-	p.step("start")
-	if p.process == nil {
-		return
-	}
-	for !p.done.Load() {
-		p.process.park("Run", 0)
-	}
-	machine.Restore()
 }
 
 // receive implements program.
@@ -165,130 +154,64 @@ func (p *linuxProgram) kill() {
 	p.kernel.Close()
 }
 
-// inside calls f in a goroutine of the program. If the machine crashes at this moment, the handler
-// of the actor is interrupted.
-func (p *linuxProgram) inside(f func()) {
-	finished := false
-	defer func() {
-		thrown := recover()
-		switch {
-		case finished:
-			return
-		case p.ending != running:
-			thrown = interrupted{p.actor} // also after runtime.Goexit
-		default:
-			thrown = processPanic{thrown, callers(0)}
-		}
-		p.thrown = thrown
-		machine.Leave()
-	}()
-	f()
-	finished = true
-}
-
-// isPoint reports whether a system call is a scheduling point. Some are not: packages os and syscall make them
-// while they hold a lock that all machines share, which would stay locked if the machine crashed then.
-func isPoint(c [8]uintptr) bool {
-	return c[0] != syscall.SYS_MUNMAP && !(c[0] == syscall.SYS_WRITE && c[1] <= 2)
-}
-
-// Call implements [machine.System].
-func (p *linuxProgram) Call(c [8]uintptr) (result, errno uintptr) {
-	if isPoint(c) {
-		machine.Point()
+// answer lets the kernel answer a system call, and adds that to the hash and the trace.
+func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.Errno) {
+	calls := p.world.trace != nil && p.world.options.Calls
+	description := ""
+	if calls {
+		description = call.Description()
 	}
-	p.inside(func() {
-		call := p.newCall()
-		call.Number, call.Args = c[0], [6]uintptr(c[1:7])
-		for i := range call.OnStack {
-			call.OnStack[i] = c[7]&(2<<i) != 0
-		}
-		calls := p.world.trace != nil && p.world.options.Calls
-		description := ""
-		if calls {
-			description = call.Description()
-		}
-		if c[1] > 2 { // logs may have addresses
-			p.world.hash.addBytes(call.Written())
-		}
-		answer, e := p.kernel.Call(call)
-		result, errno = answer, uintptr(e)
-		if e == syscall.EIO || e == syscall.ENOSPC {
-			p.failed, p.lives.diskFailed = true, true
-		}
-		if !call.Repeatable() {
-			answer = 0
-		}
-		p.world.hash.add(uint64(c[0])<<32|uint64(errno), uint64(answer)^uint64(p.id)<<48)
-		if calls {
-			p.world.trace.add(p.localNow(), CallEvent, p.world.cause, p.id, 0, call.Name(), fmt.Sprintf("%s = %d, error %d", description, int64(answer), errno))
-		}
-		p.calls = append(p.calls, call)
-	})
+	if call.Args[0] > 2 { // logs may have addresses
+		p.world.hash.addBytes(call.Written())
+	}
+	result, errno = p.kernel.Call(call)
+	if errno == syscall.EIO || errno == syscall.ENOSPC {
+		p.failed, p.lives.diskFailed = true, true
+	}
+	answer := result
+	if !call.Repeatable() {
+		answer = 0
+	}
+	p.world.hash.add(uint64(call.Number)<<32|uint64(errno), uint64(answer)^uint64(p.id)<<48)
+	if calls {
+		text := fmt.Sprintf("%s = %d, error %d", description, int64(answer), uintptr(errno))
+		p.world.trace.add(p.localNow(), CallEvent, p.world.cause, p.id, 0, call.Name(), text)
+	}
 	return result, errno
 }
 
-// newCall returns a call to fill in.
-func (p *linuxProgram) newCall() *linux.Call {
-	n := len(p.calls) - 1
-	if n < 0 {
-		return &linux.Call{StackTop: machine.StackTop}
+// exit notes that the program of a server has exited with a code. That takes effect when its turn is over.
+func (p *linuxProgram) exit(code int) {
+	if code != 0 {
+		p.exited = fmt.Errorf("exit status %d", code)
+		return
 	}
-	call := p.calls[n]
-	p.calls = p.calls[:n]
-	return call
+	p.Log("the program has ended")
+	p.kernel.Exit()
+	p.ended = true
 }
 
-// Poll implements [machine.System].
-func (p *linuxProgram) Poll(operation, fd, mode int, delay int64) (result int) {
-	p.inside(func() { result = p.kernel.Poll(byte(operation), fd, mode, delay) })
-	return result
+// mayPanic reports whether a panic is no violation: many programs panic on purpose when their disk fails.
+func (p *linuxProgram) mayPanic() bool {
+	return p.process == nil && (p.failed || p.simulatedDisk().Corrupt())
 }
 
-// Exit implements [machine.System].
-func (p *linuxProgram) Exit(code int, panicked any) {
-	code &= 0xff // as Linux reports it
-	p.inside(func() {
-		for descriptor, rest := range p.output {
-			if len(rest) > 0 {
-				p.Output(descriptor, []byte("\n"))
-			}
+// endOutput ends the lines that the program has begun.
+func (p *linuxProgram) endOutput() {
+	for descriptor, rest := range p.output {
+		if len(rest) > 0 {
+			p.Output(descriptor, []byte("\n"))
 		}
-		switch {
-		case panicked == nil && p.process != nil:
-			p.thrown = processPanic{fmt.Sprintf("a function passed to Process.Run has called os.Exit(%d): return instead", code), callers(0)}
-		case panicked != nil && (p.process != nil || !p.failed && !p.simulatedDisk().Corrupt()):
-			p.thrown = processPanic{panicked, callers(0)}
-		case panicked != nil: // many programs panic on purpose when their disk fails
-			p.exited = fmt.Errorf("panic: %v\n%s", panicked, handlerFrames(callers(1)))
-		case code != 0:
-			p.exited = fmt.Errorf("exit status %d", code)
-		default:
-			p.Log("the program has ended")
-			p.kernel.Exit()
-			p.ended = true
-		}
-	})
-	machine.Leave()
-}
-
-// MayPause implements [machine.System].
-func (p *linuxProgram) MayPause() bool {
-	if w := p.world; w.trace != nil {
-		text := "a goroutine waits until the others are blocked"
-		if p.pause > 0 {
-			text = fmt.Sprintf("a goroutine pauses for %v", p.pause)
-		}
-		w.trace.add(p.localNow(), FaultEvent, w.cause, p.id, 0, text+", before "+ownLine(callers(1)), "")
 	}
-	return true
 }
 
-// Unsupported implements [machine.System].
-func (p *linuxProgram) Unsupported(what string) {
-	stack := callers(1)
-	p.world.Violate("unsupported", what, "%s %s, which no simulated machine can: %s\n%s", p.name, what, ownLine(stack), handlerFrames(stack))
-	machine.Leave()
+// notePause adds the pause of a goroutine before a line of the source to the trace.
+func (p *linuxProgram) notePause(line string) {
+	text := "a goroutine waits until the others are blocked"
+	if p.pause > 0 {
+		text = fmt.Sprintf("a goroutine pauses for %v", p.pause)
+	}
+	p.world.trace.add(p.localNow(), FaultEvent, p.world.cause, p.id, 0, text+", before "+line, "")
 }
 
 // Send implements [linux.Host].
@@ -360,16 +283,17 @@ func (p *linuxProgram) sleep(d time.Duration) bool {
 }
 
 // Sleep implements [linux.Host].
-func (p *linuxProgram) Sleep(d time.Duration) { machine.Sleep(int64(d)) }
+func (p *linuxProgram) Sleep(d time.Duration) { p.running.Sleep(d) }
 
 // Block implements [linux.Host].
-func (p *linuxProgram) Block(w *linux.Waiter) {
-	w.Goroutine = machine.Current()
-	machine.Block()
-}
+func (p *linuxProgram) Block(w *linux.Waiter) { p.running.Block(w) }
 
 // Wake implements [linux.Host].
-func (p *linuxProgram) Wake(w *linux.Waiter) { machine.Wake(w.Goroutine.(machine.Goroutine)) }
+func (p *linuxProgram) Wake(w *linux.Waiter) {
+	if p.running != nil {
+		p.running.Wake(w)
+	}
+}
 
 // isPacket reports whether a message is for the kernel of a machine.
 func isPacket(m Message) bool {

@@ -1,0 +1,158 @@
+//go:build linux && (amd64 || arm64)
+
+//seedbed:allow the programs of machines change nothing outside, and their goroutines run in the order of choices
+
+package sim
+
+import (
+	"fmt"
+	"syscall"
+	"time"
+
+	"seedbed.example/internal/guest/linux"
+	"seedbed.example/internal/guest/machine"
+)
+
+// inProcess is a program whose goroutines are in this process.
+type inProcess struct {
+	*linuxProgram
+	goroutines *machine.Program
+	calls      []*linux.Call // that are over and can be used again
+}
+
+func newProgram(a *actor) program {
+	p := &inProcess{linuxProgram: bootKernel(a)}
+	p.goroutines = machine.Start(p.draw(), p)
+	p.running = machineRunner{p.goroutines}
+	return p
+}
+
+// A machineRunner is the [runner] of such a program. The kernel calls it in the goroutine that has made a system call.
+type machineRunner struct{ *machine.Program }
+
+func (machineRunner) Sleep(d time.Duration) { machine.Sleep(int64(d)) }
+
+func (machineRunner) Block(w *linux.Waiter) {
+	w.Goroutine = machine.Current()
+	machine.Block()
+}
+
+func (machineRunner) Wake(w *linux.Waiter) { machine.Wake(w.Goroutine.(machine.Goroutine)) }
+
+// call implements program. For a machine it is the whole program, which ends when f returns.
+func (p *inProcess) call(f func()) {
+	p.done.Store(false)
+	p.left.Store(false)
+	p.goroutines.Go(func() {
+		defer func() { p.left.Store(!p.done.Load()) }()
+		f()
+		if p.process == nil {
+			syscall.Exit(0)
+		}
+		p.done.Store(true)
+	})
+	p.step("start")
+	if p.process == nil {
+		return
+	}
+	for !p.done.Load() {
+		p.process.park("Run", 0)
+	}
+	machine.Restore()
+}
+
+// inside calls f in a goroutine of the program. If the machine crashes at this moment, the handler
+// of the actor is interrupted.
+func (p *inProcess) inside(f func()) {
+	finished := false
+	defer func() {
+		thrown := recover()
+		switch {
+		case finished:
+			return
+		case p.ending != running:
+			thrown = interrupted{p.actor} // also after runtime.Goexit
+		default:
+			thrown = processPanic{thrown, callers(0)}
+		}
+		p.thrown = thrown
+		machine.Leave()
+	}()
+	f()
+	finished = true
+}
+
+// isPoint reports whether a system call is a scheduling point. Some are not: packages os and syscall make them
+// while they hold a lock that all machines share, which would stay locked if the machine crashed then.
+func isPoint(c [8]uintptr) bool {
+	return c[0] != syscall.SYS_MUNMAP && !(c[0] == syscall.SYS_WRITE && c[1] <= 2)
+}
+
+// Call implements [machine.System].
+func (p *inProcess) Call(c [8]uintptr) (result, errno uintptr) {
+	if isPoint(c) {
+		machine.Point()
+	}
+	p.inside(func() {
+		call := p.newCall()
+		call.Number, call.Args = c[0], [6]uintptr(c[1:7])
+		for i := range call.OnStack {
+			call.OnStack[i] = c[7]&(2<<i) != 0
+		}
+		answer, e := p.answer(call)
+		result, errno = answer, uintptr(e)
+		p.calls = append(p.calls, call)
+	})
+	return result, errno
+}
+
+// newCall returns a call to fill in.
+func (p *inProcess) newCall() *linux.Call {
+	n := len(p.calls) - 1
+	if n < 0 {
+		return &linux.Call{StackTop: machine.StackTop}
+	}
+	call := p.calls[n]
+	p.calls = p.calls[:n]
+	return call
+}
+
+// Poll implements [machine.System].
+func (p *inProcess) Poll(operation, fd, mode int, delay int64) (result int) {
+	p.inside(func() { result = p.kernel.Poll(byte(operation), fd, mode, delay) })
+	return result
+}
+
+// Exit implements [machine.System].
+func (p *inProcess) Exit(code int, panicked any) {
+	code &= 0xff // as Linux reports it
+	p.inside(func() {
+		p.endOutput()
+		switch {
+		case panicked == nil && p.process != nil:
+			p.thrown = processPanic{fmt.Sprintf("a function passed to Process.Run has called os.Exit(%d): return instead", code), callers(0)}
+		case panicked != nil && !p.mayPanic():
+			p.thrown = processPanic{panicked, callers(0)}
+		case panicked != nil:
+			p.exited = fmt.Errorf("panic: %v\n%s", panicked, handlerFrames(callers(1)))
+		default:
+			p.exit(code)
+		}
+	})
+	machine.Leave()
+}
+
+// MayPause implements [machine.System].
+func (p *inProcess) MayPause() bool {
+	if p.world.trace != nil {
+		p.notePause(ownLine(callers(1)))
+	}
+	return true
+}
+
+// Unsupported implements [machine.System].
+func (p *inProcess) Unsupported(what string) {
+	stack := callers(1)
+	p.world.Violate("unsupported", what, "%s %s, which no simulated machine can: %s\n%s", p.name, what, ownLine(stack), handlerFrames(stack))
+	machine.Leave()
+}
