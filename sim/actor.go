@@ -26,6 +26,9 @@ type actor struct {
 	program program // of a machine, or of a process that has called Run
 	lives   *lives  // of the programs of a machine
 
+	commands []Command // the versions of its program, if it has any
+	version  int       // that starts next
+
 	state       actorState
 	paused      bool
 	waking      bool            // a wakeEvent for busyUntil is queued

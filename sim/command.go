@@ -20,10 +20,18 @@ type Command struct {
 	Args []string
 	// Env is the environment, as "NAME=value". The program has nothing of the test's.
 	Env []string
-	// Files are copied to the root directory of the machine's disk before the first start, and synced.
+	// Files are copied to the root directory of the machine's disk before the first start of this command.
 	Files fs.FS
 	// Stdin is what the program reads from its standard input after each start.
 	Stdin string
 	// Stdout receives what the program writes to its standard output. The trace has it too.
 	Stdout io.Writer
+}
+
+// command returns the command that an actor starts next, nil if it has none.
+func (a *actor) command() *Command {
+	if len(a.commands) == 0 {
+		return nil
+	}
+	return &a.commands[a.version]
 }

@@ -21,7 +21,7 @@ type inProcess struct {
 }
 
 func newProgram(a *actor) program {
-	p := &inProcess{linuxProgram: bootKernel(a)}
+	p := &inProcess{linuxProgram: bootKernel(a, a.command())}
 	p.goroutines = machine.Start(p.draw(), p)
 	p.running = machineRunner{p.goroutines}
 	return p

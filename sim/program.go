@@ -7,6 +7,8 @@ package sim
 import (
 	"encoding/binary"
 	"fmt"
+	"io"
+	"slices"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -38,6 +40,7 @@ type linuxProgram struct {
 	exited  error         // why the program has ended
 	output  [3][]byte     // the last line of each descriptor
 	printed lastLines     // of all descriptors
+	stdout  io.Writer     // see Command
 	orphan  bool          // it has sent a packet to a program that has ended
 }
 
@@ -53,8 +56,8 @@ type runner interface {
 	Wake(w *linux.Waiter)
 }
 
-// bootKernel begins a life of a machine. The caller adds the runner.
-func bootKernel(a *actor) *linuxProgram {
+// bootKernel begins a life of a machine. The command is nil if it has none. The caller adds the runner.
+func bootKernel(a *actor, c *Command) *linuxProgram {
 	p := &linuxProgram{actor: a}
 	if a.lives == nil {
 		a.lives = new(lives)
@@ -64,7 +67,22 @@ func bootKernel(a *actor) *linuxProgram {
 	p.random = choice.NewStream(a.world.options.Choices, "machine random", fmt.Sprintf("%s, life %d", a.name, a.incarnation))
 	p.pauses.init(a)
 	p.kernel = linux.New(p, int(a.id))
+	if c != nil {
+		p.prepare(c)
+	}
 	return p
+}
+
+// prepare gives a process that starts the files and streams of its command.
+func (p *linuxProgram) prepare(c *Command) {
+	if c.Files != nil && !slices.Contains(p.lives.installed, c) {
+		p.lives.installed = append(p.lives.installed, c)
+		if err := p.kernel.Install(c.Files); err != nil {
+			panic(fmt.Sprintf("sim: Command.Files of %s: %v", p.name, err))
+		}
+	}
+	p.kernel.SetInput(c.Stdin)
+	p.stdout = c.Stdout
 }
 
 // receive implements program.
@@ -242,6 +260,9 @@ func (p *linuxProgram) Nodes() []string {
 
 // Output implements [linux.Host]. Each line is a message of the trace.
 func (p *linuxProgram) Output(descriptor int, text []byte) {
+	if descriptor == syscall.Stdout && p.stdout != nil {
+		_, _ = p.stdout.Write(text) // the program's own write has succeeded
+	}
 	line := &p.output[descriptor]
 	for _, c := range text {
 		if c == '\n' {

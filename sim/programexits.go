@@ -17,6 +17,8 @@ type lives struct {
 	last       failedExit
 	diskFailed bool // the disk has returned an error in any of them
 
+	installed []*Command // whose files were copied to the disk
+
 	client    NodeID // that has last sent it a packet; 0 if none has
 	abandoned bool   // its first exit with an error came when that client had finished, and it may need that one
 }

@@ -116,7 +116,7 @@ func (k *Kernel) release(d *descriptor) {
 // openStreams opens standard input, output and error.
 func (k *Kernel) openStreams() {
 	for i, flags := range []int{syscall.O_RDONLY, syscall.O_WRONLY, syscall.O_WRONLY} {
-		k.descriptors.standard[i] = slot{&descriptor{object: &stream{k, i}, flags: flags, copies: 1}, true}
+		k.descriptors.standard[i] = slot{&descriptor{object: &stream{kernel: k, number: i}, flags: flags, copies: 1}, true}
 	}
 }
 

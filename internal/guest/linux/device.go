@@ -34,9 +34,17 @@ func (v *device) close() {}
 type stream struct {
 	kernel *Kernel
 	number int
+	unread string // of the standard input
 }
 
-func (s *stream) read(*descriptor, []byte) (int, syscall.Errno) { return 0, 0 }
+// SetInput sets what the process reads from its standard input.
+func (k *Kernel) SetInput(text string) { k.descriptor(syscall.Stdin).object.(*stream).unread = text }
+
+func (s *stream) read(_ *descriptor, p []byte) (int, syscall.Errno) {
+	n := copy(p, s.unread)
+	s.unread = s.unread[n:]
+	return n, 0
+}
 
 func (s *stream) write(d *descriptor, p []byte) (int, syscall.Errno) {
 	if !d.writable() {
