@@ -76,19 +76,19 @@ func timespec(t time.Time) syscall.Timespec {
 	return syscall.Timespec{Sec: t.Unix(), Nsec: int64(t.Nanosecond())}
 }
 
-var _ = register(map[uintptr]handler{
-	syscall.SYS_FSTAT:     (*Kernel).fstat,
-	numberFstatat:         (*Kernel).fstatat,
-	syscall.SYS_FACCESSAT: (*Kernel).access,
-	numberFaccessat2:      (*Kernel).access,
-	syscall.SYS_FCHMOD:    onFile(0, (*Kernel).fchmod),
-	syscall.SYS_FCHMODAT:  (*Kernel).fchmodat,
-	numberFchmodat2:       (*Kernel).fchmodat,
-	syscall.SYS_FCHOWN:    onFile(0, (*Kernel).fchown),
-	syscall.SYS_FCHOWNAT:  (*Kernel).fchownat,
-	syscall.SYS_UTIMENSAT: (*Kernel).utimensat,
-	syscall.SYS_STATFS:    (*Kernel).statfs,
-	syscall.SYS_FSTATFS:   (*Kernel).statfs,
+var _ = register(table{
+	"fstat":      full((*Kernel).fstat),
+	"newfstatat": full((*Kernel).fstatat),
+	"faccessat":  full((*Kernel).access),
+	"faccessat2": full((*Kernel).access),
+	"fchmod":     full(onFile(0, (*Kernel).fchmod)),
+	"fchmodat":   full((*Kernel).fchmodat),
+	"fchmodat2":  full((*Kernel).fchmodat),
+	"fchown":     full(onFile(0, (*Kernel).fchown)),
+	"fchownat":   full((*Kernel).fchownat),
+	"utimensat":  full((*Kernel).utimensat),
+	"statfs":     full((*Kernel).statfs),
+	"fstatfs":    full((*Kernel).statfs),
 })
 
 func (k *Kernel) fstat(c *Call) (uintptr, syscall.Errno) {

@@ -9,23 +9,10 @@ import (
 	"syscall"
 )
 
-// names are those of the calls that differ in what they do. Others are shown by their number.
-var names = map[uintptr]string{
-	syscall.SYS_ACCEPT4: "accept4", syscall.SYS_BIND: "bind", syscall.SYS_CLOSE: "close", syscall.SYS_CONNECT: "connect", syscall.SYS_DUP: "dup",
-	syscall.SYS_FALLOCATE: "fallocate", syscall.SYS_FCNTL: "fcntl", syscall.SYS_FDATASYNC: "fdatasync", syscall.SYS_FLOCK: "flock",
-	syscall.SYS_FSTAT: "fstat", syscall.SYS_FSYNC: "fsync", syscall.SYS_FTRUNCATE: "ftruncate", syscall.SYS_GETDENTS64: "getdents64",
-	syscall.SYS_GETPEERNAME: "getpeername", syscall.SYS_GETSOCKNAME: "getsockname", syscall.SYS_GETSOCKOPT: "getsockopt", syscall.SYS_LISTEN: "listen",
-	syscall.SYS_LSEEK: "lseek", syscall.SYS_MKDIRAT: "mkdirat", syscall.SYS_MMAP: "mmap", syscall.SYS_MREMAP: "mremap", syscall.SYS_MSYNC: "msync",
-	syscall.SYS_MUNMAP: "munmap", syscall.SYS_OPENAT: "openat", syscall.SYS_PREAD64: "pread64", syscall.SYS_PWRITE64: "pwrite64", syscall.SYS_READ: "read",
-	syscall.SYS_RECVFROM: "recvfrom", syscall.SYS_RENAMEAT: "renameat", syscall.SYS_SENDTO: "sendto", syscall.SYS_SETSOCKOPT: "setsockopt",
-	syscall.SYS_SHUTDOWN: "shutdown", syscall.SYS_SOCKET: "socket", syscall.SYS_UNLINKAT: "unlinkat", syscall.SYS_WRITE: "write", syscall.SYS_WRITEV: "writev",
-	numberFstatat: "newfstatat", numberGetrandom: "getrandom", numberRenameat2: "renameat2",
-}
-
 // Name returns the name of a call.
 func (c *Call) Name() string {
-	if name := names[c.Number]; name != "" {
-		return name
+	if c.Number < mostCalls && callNames[c.Number] != "" {
+		return callNames[c.Number]
 	}
 	return fmt.Sprint("call ", c.Number)
 }

@@ -120,12 +120,12 @@ func (k *Kernel) openStreams() {
 	}
 }
 
-var _ = register(map[uintptr]handler{
-	syscall.SYS_CLOSE: func(k *Kernel, c *Call) (uintptr, syscall.Errno) { return 0, k.close(c.Int(0)) },
-	syscall.SYS_DUP:   (*Kernel).dup,
-	syscall.SYS_DUP3:  (*Kernel).dup3,
-	syscall.SYS_FCNTL: (*Kernel).fcntl,
-	syscall.SYS_IOCTL: (*Kernel).ioctl,
+var _ = register(table{
+	"close": full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) { return 0, k.close(c.Int(0)) }),
+	"dup":   full((*Kernel).dup),
+	"dup3":  full((*Kernel).dup3),
+	"fcntl": full((*Kernel).fcntl),
+	"ioctl": full((*Kernel).ioctl),
 })
 
 // ioctl knows no operations: neither is a descriptor a terminal.

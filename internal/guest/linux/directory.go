@@ -10,18 +10,18 @@ import (
 	"seedbed.example/storage"
 )
 
-var _ = register(map[uintptr]handler{
-	syscall.SYS_GETDENTS64: onFile(syscall.ENOTDIR, (*Kernel).getdents),
-	syscall.SYS_MKDIRAT:    (*Kernel).mkdirat,
-	syscall.SYS_UNLINKAT:   (*Kernel).unlinkat,
-	syscall.SYS_RENAMEAT:   (*Kernel).renameat,
-	numberRenameat2:        (*Kernel).renameat,
-	syscall.SYS_LINKAT:     (*Kernel).linkat,
-	syscall.SYS_SYMLINKAT:  (*Kernel).symlinkat,
-	syscall.SYS_READLINKAT: (*Kernel).readlinkat,
-	syscall.SYS_GETCWD:     (*Kernel).getcwd,
-	syscall.SYS_CHDIR:      (*Kernel).chdir,
-	syscall.SYS_FCHDIR:     (*Kernel).fchdir,
+var _ = register(table{
+	"getdents64": full(onFile(syscall.ENOTDIR, (*Kernel).getdents)),
+	"mkdirat":    full((*Kernel).mkdirat),
+	"unlinkat":   full((*Kernel).unlinkat),
+	"renameat":   full((*Kernel).renameat),
+	"renameat2":  partly((*Kernel).renameat, "The only flag is `RENAME_NOREPLACE`."),
+	"linkat":     full((*Kernel).linkat),
+	"symlinkat":  full((*Kernel).symlinkat),
+	"readlinkat": full((*Kernel).readlinkat),
+	"getcwd":     full((*Kernel).getcwd),
+	"chdir":      full((*Kernel).chdir),
+	"fchdir":     full((*Kernel).fchdir),
 })
 
 // getdents lists a directory. The position is the number of entries that were read.

@@ -150,19 +150,19 @@ func (k *Kernel) modified(n *storage.Inode) {
 	n.Changed = n.Modified
 }
 
-var _ = register(map[uintptr]handler{
-	syscall.SYS_READ:      (*Kernel).read,
-	syscall.SYS_WRITE:     (*Kernel).write,
-	syscall.SYS_PREAD64:   (*Kernel).pread,
-	syscall.SYS_PWRITE64:  (*Kernel).pwrite,
-	syscall.SYS_LSEEK:     onFile(syscall.ESPIPE, (*Kernel).lseek),
-	syscall.SYS_FSYNC:     onFile(syscall.EINVAL, (*Kernel).fsync),
-	syscall.SYS_FDATASYNC: onFile(syscall.EINVAL, (*Kernel).fsync),
-	syscall.SYS_SYNC:      (*Kernel).sync,
-	numberSyncRange:       onFile(syscall.ESPIPE, (*Kernel).syncRange),
-	syscall.SYS_FTRUNCATE: onFile(syscall.EINVAL, (*Kernel).ftruncate),
-	syscall.SYS_TRUNCATE:  (*Kernel).truncate,
-	syscall.SYS_FALLOCATE: onFile(syscall.ENODEV, (*Kernel).fallocate),
+var _ = register(table{
+	"read":            full((*Kernel).read),
+	"write":           full((*Kernel).write),
+	"pread64":         full((*Kernel).pread),
+	"pwrite64":        full((*Kernel).pwrite),
+	"lseek":           full(onFile(syscall.ESPIPE, (*Kernel).lseek)),
+	"fsync":           full(onFile(syscall.EINVAL, (*Kernel).fsync)),
+	"fdatasync":       full(onFile(syscall.EINVAL, (*Kernel).fsync)),
+	"sync":            full((*Kernel).sync),
+	"sync_file_range": full(onFile(syscall.ESPIPE, (*Kernel).syncRange)),
+	"ftruncate":       full(onFile(syscall.EINVAL, (*Kernel).ftruncate)),
+	"truncate":        full((*Kernel).truncate),
+	"fallocate":       partly(onFile(syscall.ENODEV, (*Kernel).fallocate), "The only flag is `FALLOC_FL_KEEP_SIZE`."),
 })
 
 // most is the largest number of bytes that Linux reads or writes in one call.

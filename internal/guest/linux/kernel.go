@@ -3,6 +3,7 @@
 package linux
 
 import (
+	"strings"
 	"syscall"
 	"time"
 
@@ -59,7 +60,7 @@ type Kernel struct {
 	mappings    []mapping
 	mapped      []*descriptor // that mappings keep open
 	mappedFiles []*mappedFile
-	missing     []int // numbers of calls that the program has made and that do not exist
+	missing     []string // names of calls that the program has made and that do not exist
 	net         network
 }
 
@@ -74,7 +75,7 @@ func New(host Host, node int) *Kernel {
 // Call answers a system call. If errno is not 0, the call failed.
 func (k *Kernel) Call(c *Call) (result uintptr, errno syscall.Errno) {
 	defer c.finish()
-	if int(c.Number) < len(calls) && calls[c.Number] != nil {
+	if c.Number < mostCalls && calls[c.Number] != nil {
 		result, errno = calls[c.Number](k, c)
 		if c.Remote != nil {
 			c.trim(result, errno)
@@ -82,19 +83,6 @@ func (k *Kernel) Call(c *Call) (result uintptr, errno syscall.Errno) {
 		k.deliver()
 		return result, errno
 	}
-	k.reportMissing(int(c.Number))
+	k.reportMissing(strings.TrimPrefix(c.Name(), "call "))
 	return 0, syscall.ENOSYS
-}
-
-// A handler answers the system calls of one number.
-type handler func(k *Kernel, c *Call) (uintptr, syscall.Errno)
-
-// calls has the handlers by number of the call.
-var calls [512]handler
-
-func register(handlers map[uintptr]handler) bool {
-	for number, h := range handlers {
-		calls[number] = h
-	}
-	return true
 }

@@ -127,7 +127,7 @@ func (k *Kernel) removeLocks(ended func(*lock) bool) {
 	}
 }
 
-var _ = register(map[uintptr]handler{syscall.SYS_FLOCK: onFile(0, (*Kernel).flock)})
+var _ = register(table{"flock": full(onFile(0, (*Kernel).flock))})
 
 func (k *Kernel) flock(c *Call, d *descriptor, f *file) (uintptr, syscall.Errno) {
 	l := lock{node: f.node, owner: d, flock: true, to: math.MaxInt64}

@@ -114,15 +114,15 @@ func (f *mappedFile) release() {
 	real(syscall.SYS_CLOSE, f.descriptor, 0, 0, 0, 0, 0)
 }
 
-var _ = register(map[uintptr]handler{
-	syscall.SYS_MMAP:     (*Kernel).mmap,
-	syscall.SYS_MUNMAP:   (*Kernel).munmap,
-	syscall.SYS_MREMAP:   (*Kernel).mremap,
-	syscall.SYS_MSYNC:    (*Kernel).msync,
-	syscall.SYS_MADVISE:  passOn,
-	syscall.SYS_MPROTECT: (*Kernel).mprotect,
-	syscall.SYS_MLOCK:    constant(0),
-	syscall.SYS_MUNLOCK:  constant(0),
+var _ = register(table{
+	"mmap":     full((*Kernel).mmap),
+	"munmap":   full((*Kernel).munmap),
+	"mremap":   full((*Kernel).mremap),
+	"msync":    full((*Kernel).msync),
+	"madvise":  full(passOn),
+	"mprotect": full((*Kernel).mprotect),
+	"mlock":    partly(constant(0), "No memory is locked."),
+	"munlock":  partly(constant(0), "No memory is locked."),
 })
 
 // passOn lets the real kernel answer a call about the program's memory.

@@ -7,9 +7,9 @@ import (
 	"unsafe"
 )
 
-var _ = register(map[uintptr]handler{
-	syscall.SYS_SENDMSG: onSocket((*Kernel).sendmsg),
-	syscall.SYS_RECVMSG: onSocket((*Kernel).recvmsg),
+var _ = register(table{
+	"sendmsg": full(onSocket((*Kernel).sendmsg)),
+	"recvmsg": full(onSocket((*Kernel).recvmsg)),
 })
 
 // A header is a struct msghdr in the caller's memory, and what it names.

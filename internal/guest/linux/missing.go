@@ -8,20 +8,17 @@ import (
 	"syscall"
 )
 
-// Programs go on without these calls, so that they miss them is no news.
-var _ = register(map[uintptr]handler{
-	numberCopyFileRange:  absent,
-	numberStatx:          absent,
-	numberPidfdOpen:      absent,
-	syscall.SYS_SENDFILE: absent,
+var _ = register(table{
+	"copy_file_range": refused(syscall.ENOSYS, "Go copies the data with read and write instead."),
+	"statx":           refused(syscall.ENOSYS, "Programs use newfstatat instead."),
+	"pidfd_open":      refused(syscall.ENOSYS, "Go uses process IDs instead."),
+	"sendfile":        refused(syscall.ENOSYS, "Go copies the data with read and write instead."),
 })
 
-func absent(*Kernel, *Call) (uintptr, syscall.Errno) { return 0, syscall.ENOSYS }
-
-// reportMissing writes to the program's standard error that it needs a call that does not exist.
-func (k *Kernel) reportMissing(number int) {
-	if !slices.Contains(k.missing, number) {
-		k.missing = append(k.missing, number)
-		k.host.Output(syscall.Stderr, fmt.Appendf(nil, "linux: system call %d is not supported\n", number))
+// reportMissing writes to the program's standard error that it needs a call that is not in the table.
+func (k *Kernel) reportMissing(name string) {
+	if !slices.Contains(k.missing, name) {
+		k.missing = append(k.missing, name)
+		k.host.Output(syscall.Stderr, fmt.Appendf(nil, "linux: system call %s is not supported\n", name))
 	}
 }

@@ -23,10 +23,10 @@ const (
 // kept are the flags of openat that fcntl shows later.
 const kept = ^(syscall.O_CREAT | syscall.O_EXCL | syscall.O_TRUNC | syscall.O_NOCTTY | syscall.O_CLOEXEC)
 
-var _ = register(map[uintptr]handler{
-	syscall.SYS_OPENAT: func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
+var _ = register(table{
+	"openat": full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
 		return k.openAt(c.Int(0), c.String(1), c.Int(2), uint32(c.Args[3]))
-	},
+	}),
 })
 
 func (k *Kernel) openAt(directory int, path string, flags int, mode uint32) (uintptr, syscall.Errno) {

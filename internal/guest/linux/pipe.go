@@ -58,11 +58,11 @@ type pipeEnd struct {
 	closed bool
 }
 
-var _ = register(map[uintptr]handler{
-	syscall.SYS_PIPE2: (*Kernel).pipe2,
+var _ = register(table{
+	"pipe2": full((*Kernel).pipe2),
 	// EINVAL says that these files cannot be spliced. Package internal/poll then reads and writes. After
 	// ENOSYS it would give up.
-	syscall.SYS_SPLICE: func(*Kernel, *Call) (uintptr, syscall.Errno) { return 0, syscall.EINVAL },
+	"splice": refused(syscall.EINVAL, "Go copies the data with read and write instead."),
 })
 
 func (k *Kernel) pipe2(c *Call) (uintptr, syscall.Errno) {

@@ -16,24 +16,24 @@ func constant(result uintptr) handler {
 	return func(*Kernel, *Call) (uintptr, syscall.Errno) { return result, 0 }
 }
 
-var _ = register(map[uintptr]handler{
-	syscall.SYS_GETPID:            func(k *Kernel, _ *Call) (uintptr, syscall.Errno) { return k.processID(), 0 },
-	syscall.SYS_GETTID:            func(k *Kernel, _ *Call) (uintptr, syscall.Errno) { return k.processID(), 0 },
-	syscall.SYS_GETPPID:           constant(1),
-	syscall.SYS_GETUID:            constant(0),
-	syscall.SYS_GETEUID:           constant(0),
-	syscall.SYS_GETGID:            constant(0),
-	syscall.SYS_GETEGID:           constant(0),
-	syscall.SYS_UMASK:             constant(umask),
-	syscall.SYS_UNAME:             (*Kernel).uname,
-	syscall.SYS_SYSINFO:           (*Kernel).sysinfo,
-	syscall.SYS_GETRLIMIT:         (*Kernel).getrlimit,
-	syscall.SYS_PRLIMIT64:         (*Kernel).prlimit,
-	syscall.SYS_SCHED_GETAFFINITY: (*Kernel).affinity,
-	syscall.SYS_CLOCK_GETTIME:     (*Kernel).clock,
-	syscall.SYS_GETTIMEOFDAY:      (*Kernel).timeOfDay,
-	syscall.SYS_NANOSLEEP:         (*Kernel).sleep,
-	numberGetrandom:               (*Kernel).getrandom,
+var _ = register(table{
+	"getpid":            full(func(k *Kernel, _ *Call) (uintptr, syscall.Errno) { return k.processID(), 0 }),
+	"gettid":            full(func(k *Kernel, _ *Call) (uintptr, syscall.Errno) { return k.processID(), 0 }),
+	"getppid":           full(constant(1)),
+	"getuid":            full(constant(0)),
+	"geteuid":           full(constant(0)),
+	"getgid":            full(constant(0)),
+	"getegid":           full(constant(0)),
+	"umask":             partly(constant(umask), "The mask stays 022."),
+	"uname":             full((*Kernel).uname),
+	"sysinfo":           full((*Kernel).sysinfo),
+	"getrlimit":         full((*Kernel).getrlimit),
+	"prlimit64":         partly((*Kernel).prlimit, "Limits do not change."),
+	"sched_getaffinity": full((*Kernel).affinity),
+	"clock_gettime":     full((*Kernel).clock),
+	"gettimeofday":      full((*Kernel).timeOfDay),
+	"nanosleep":         full((*Kernel).sleep),
+	"getrandom":         full((*Kernel).getrandom),
 })
 
 func (k *Kernel) uname(c *Call) (uintptr, syscall.Errno) {

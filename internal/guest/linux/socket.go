@@ -76,21 +76,21 @@ func (*settings) accept(bool) (socket, syscall.Errno) { return nil, syscall.EOPN
 // socketFlags are the flags of socket and accept4 that fcntl shows.
 const socketFlags = syscall.SOCK_NONBLOCK
 
-var _ = register(map[uintptr]handler{
-	syscall.SYS_SOCKET:      (*Kernel).socket,
-	syscall.SYS_SOCKETPAIR:  (*Kernel).socketpair,
-	syscall.SYS_BIND:        onSocket((*Kernel).bind),
-	syscall.SYS_LISTEN:      onSocket((*Kernel).listen),
-	syscall.SYS_ACCEPT:      onSocket((*Kernel).accept),
-	syscall.SYS_ACCEPT4:     onSocket((*Kernel).accept),
-	syscall.SYS_CONNECT:     onSocket((*Kernel).connect),
-	syscall.SYS_GETSOCKNAME: onSocket((*Kernel).getsockname),
-	syscall.SYS_GETPEERNAME: onSocket((*Kernel).getpeername),
-	syscall.SYS_SHUTDOWN:    onSocket((*Kernel).shutdown),
-	syscall.SYS_SENDTO:      onSocket((*Kernel).sendto),
-	syscall.SYS_RECVFROM:    onSocket((*Kernel).recvfrom),
-	syscall.SYS_SETSOCKOPT:  onSocket((*Kernel).setsockopt),
-	syscall.SYS_GETSOCKOPT:  onSocket((*Kernel).getsockopt),
+var _ = register(table{
+	"socket":      full((*Kernel).socket),
+	"socketpair":  full((*Kernel).socketpair),
+	"bind":        full(onSocket((*Kernel).bind)),
+	"listen":      full(onSocket((*Kernel).listen)),
+	"accept":      full(onSocket((*Kernel).accept)),
+	"accept4":     full(onSocket((*Kernel).accept)),
+	"connect":     full(onSocket((*Kernel).connect)),
+	"getsockname": full(onSocket((*Kernel).getsockname)),
+	"getpeername": full(onSocket((*Kernel).getpeername)),
+	"shutdown":    full(onSocket((*Kernel).shutdown)),
+	"sendto":      full(onSocket((*Kernel).sendto)),
+	"recvfrom":    full(onSocket((*Kernel).recvfrom)),
+	"setsockopt":  full(onSocket((*Kernel).setsockopt)),
+	"getsockopt":  full(onSocket((*Kernel).getsockopt)),
 })
 
 // blocks reports whether calls on d wait until they can be done.

@@ -58,11 +58,11 @@ func (c *Call) scatter(v vector, data []byte) {
 	}
 }
 
-var _ = register(map[uintptr]handler{
-	syscall.SYS_READV:   readVectors((*Kernel).readDescriptor),
-	syscall.SYS_WRITEV:  writeVectors((*Kernel).writeDescriptor),
-	syscall.SYS_PREADV:  readVectors((*Kernel).readAt),
-	syscall.SYS_PWRITEV: writeVectors((*Kernel).writeAt),
+var _ = register(table{
+	"readv":   full(readVectors((*Kernel).readDescriptor)),
+	"writev":  full(writeVectors((*Kernel).writeDescriptor)),
+	"preadv":  full(readVectors((*Kernel).readAt)),
+	"pwritev": full(writeVectors((*Kernel).writeAt)),
 })
 
 // A transfer reads or writes p at an offset, or at the position of the descriptor.

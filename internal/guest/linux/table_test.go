@@ -1,0 +1,63 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+)
+
+var errorNames = map[syscall.Errno]string{
+	syscall.EACCES: "EACCES", syscall.ECHILD: "ECHILD", syscall.EINVAL: "EINVAL", syscall.ENODEV: "ENODEV",
+	syscall.ENOSYS: "ENOSYS", syscall.EOPNOTSUPP: "EOPNOTSUPP", syscall.EPERM: "EPERM",
+}
+
+func TestPageOfCalls(t *testing.T) {
+	const page, head = "../../../docs/linux.md", "| call | support | note |\n|---|---|---|\n"
+	old, err := os.ReadFile(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, _, _ := strings.Cut(string(old), head)
+	text += head
+	amd64, arm64 := namesOn("amd64"), namesOn("arm64")
+	for _, name := range slices.Sorted(maps.Keys(supported)) {
+		if !slices.Contains(amd64[:], name) && !slices.Contains(arm64[:], name) {
+			t.Errorf("Linux has no call %q", name)
+		}
+		s, level := supported[name], "full"
+		switch {
+		case s.refusal != 0 && (errorNames[s.refusal] == "" || s.note == ""):
+			t.Errorf("the refusal of %s needs a note, and a name in errorNames", name)
+		case s.refusal != 0:
+			level = "fails with `" + errorNames[s.refusal] + "`"
+		case s.note != "":
+			level = "partial"
+		}
+		text += fmt.Sprintf("| `%s` | %s | %s |\n", name, level, s.note)
+	}
+	if flag.Lookup("rewrite").Value.String() == "true" {
+		if err := os.WriteFile(page, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	} else if text != string(old) {
+		t.Error("docs/linux.md is stale: run go test ./internal/guest/linux -run PageOfCalls -rewrite")
+	}
+}
+
+func TestNamesOfCalls(t *testing.T) {
+	for number, want := range map[uintptr]string{
+		syscall.SYS_READ: "read", syscall.SYS_PRLIMIT64: "prlimit64", numberFstatat: "newfstatat", numberStatx: "statx",
+		numberSyncRange: "sync_file_range", numberFchmodat2: "fchmodat2", 400: "call 400", 1 << 40: "call 1099511627776",
+	} {
+		if got := (&Call{Number: number}).Name(); got != want {
+			t.Errorf("call %d is named %q, want %q", number, got, want)
+		}
+	}
+}
