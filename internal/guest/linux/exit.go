@@ -11,4 +11,12 @@ func (k *Kernel) Exit() {
 	for i := range k.descriptors.others {
 		_ = k.close(firstDescriptor + i)
 	}
+	k.deliver()
+}
+
+// Restart begins a new process after [Kernel.Exit] and [Kernel.Close]. Connections that the old one has closed go on
+// delivering their data.
+func (k *Kernel) Restart(host Host) {
+	*k = Kernel{host: host, node: k.node, writtenBack: k.writtenBack, net: k.net}
+	k.openStreams()
 }

@@ -48,7 +48,7 @@ type Host interface {
 type Waiter struct{ Goroutine any }
 
 // A Kernel is one boot of a machine and its only process. The contents of the disk are all that
-// is left of the boot before.
+// is left of the boot before. [Kernel.Restart] names the fields that outlive the process.
 type Kernel struct {
 	host Host
 	node int // the machine's number in the network
@@ -61,6 +61,7 @@ type Kernel struct {
 	mapped      []*descriptor // that mappings keep open
 	mappedFiles []*mappedFile
 	missing     []string // names of calls that the program has made and that do not exist
+	signals     signals
 	net         network
 }
 
@@ -81,6 +82,9 @@ func (k *Kernel) Call(c *Call) (result uintptr, errno syscall.Errno) {
 			c.trim(result, errno)
 		}
 		k.deliver()
+		if errno == syscall.EPIPE {
+			k.brokenPipe(c)
+		}
 		return result, errno
 	}
 	k.reportMissing(strings.TrimPrefix(c.Name(), "call "))
