@@ -201,6 +201,9 @@ func waiting(w *sim.World) string {
 func status(w *sim.World, id sim.NodeID) string {
 	if !w.Up(id) {
 		if reason := w.HaltReason(id); reason != nil {
+			if program, ok := reason.(interface{ LastOutput() string }); ok {
+				return fmt.Sprintf("down, it halted: %v\n%s", reason, program.LastOutput())
+			}
 			return "down, it halted: " + reason.Error()
 		}
 		return "down"

@@ -31,9 +31,12 @@ type actor struct {
 
 	state       actorState
 	paused      bool
+	suspended   bool // only its program is paused, not the kernel of its machine
+	stopping    stopping
 	waking      bool            // a wakeEvent for busyUntil is queued
 	ending      ending          // how the running handler was interrupted
 	incarnation uint32          // counts crashes
+	exits       uint32          // counts the ends of programs whose kernel has stayed up
 	calls       int             // calls of its Env by the running handler
 	perEvent    time.Duration   // what each event costs on a slow machine
 	spent       time.Duration   // time that the running handler has taken so far
@@ -97,6 +100,15 @@ func (w *World) actor(id NodeID) *actor {
 // between handlers, it returns the time at which the next one can start.
 func (a *actor) localNow() time.Duration { return max(a.world.now, a.busyUntil) + a.spent }
 
+// life returns a number that grows each time the actor goes down, or a start of it is canceled.
+func (a *actor) life() uint32 { return a.incarnation + a.exits }
+
+// powered reports whether the actor is up, or at least the kernel of its machine.
+func (a *actor) powered() bool { return a.state == up || a.program != nil }
+
+// isMachine reports whether the actor is a server with a kernel that is up.
+func (a *actor) isMachine() bool { return a.program != nil && a.body == nil }
+
 // free reports whether the actor can handle an event now.
 func (a *actor) free() bool {
 	return !a.paused && a.busyUntil <= a.world.now && a.inbox.len() == 0
@@ -121,7 +133,8 @@ func (a *actor) wakeLater() {
 // wake handles events of the inbox until the actor is busy again.
 func (w *World) wake(a *actor) {
 	a.waking = false
-	for a.inbox.len() > 0 && a.state == up && !a.paused && a.busyUntil <= w.now && len(w.violations) == 0 && (w.interleave == 0 || w.now < a.crashAt) {
+	for a.inbox.len() > 0 && a.powered() && !a.paused && a.busyUntil <= w.now && len(w.violations) == 0 &&
+		(w.interleave == 0 || w.now < a.crashAt) {
 		pause := time.Duration(0)
 		if w.interleave > 0 && a.client == 0 && a.inbox.len() > 1 {
 			pause = a.interleave()

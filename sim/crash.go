@@ -9,10 +9,13 @@ import (
 // boot queues the start of an actor. If the actor crashed within a handler, it
 // starts no earlier than that crash.
 func (w *World) boot(a *actor) {
-	incarnation := a.incarnation
+	life := a.life()
 	w.At(a.busyUntil, func() {
-		if a.state == up || a.incarnation != incarnation {
+		if a.state == up || a.life() != life {
 			return
+		}
+		if a.program != nil { // the new process gets its kernel
+			a.lives.previous, a.program = a.program, nil
 		}
 		a.state, a.haltReason = up, nil
 		w.hash.add(uint64(w.now), uint64(a.id)<<48|1)
@@ -32,13 +35,16 @@ func (w *World) boot(a *actor) {
 }
 
 // Restart starts a server or client if it is down. If its crash waits for the end
-// of a handler, so does the restart.
+// of a handler, so does the restart. A program that [World.Stop] has asked to end
+// is started when it has done so.
 func (w *World) Restart(id NodeID) {
 	switch a := w.actor(id); {
+	case a.powered() && a.crashAt == a.busyUntil && a.busyUntil > w.now:
+		w.At(a.busyUntil, func() { w.Restart(id) })
 	case a.state == down:
 		w.boot(a)
-	case a.crashAt == a.busyUntil && a.busyUntil > w.now:
-		w.At(a.busyUntil, func() { w.Restart(id) })
+	case a.stopping == staysDown:
+		a.stopping = startsAgain
 	}
 }
 
@@ -48,11 +54,12 @@ func (w *World) Up(id NodeID) bool { return w.actor(id).state == up }
 // Crash crashes a server or client. It loses its memory, its timers and the
 // events that wait for it, and its disk may lose writes that were not synced. If
 // it is handling an event, it finishes that first; only [World.CrashAt] can
-// interrupt a handler. Crashing a node that is down cancels its restart.
+// interrupt a handler. Crashing a node that is down cancels its restart. A
+// machine whose program has exited is still powered, and crashes like any other.
 func (w *World) Crash(id NodeID) {
 	a := w.actor(id)
 	switch {
-	case a.state == down:
+	case !a.powered():
 		a.incarnation++
 	case w.handling == a:
 		w.At(w.now, func() { w.Crash(id) })
@@ -100,13 +107,18 @@ func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 	w.hash.add(uint64(at), uint64(a.id)<<48|2)
 	crash = w.trace.add(at, kind, w.cause, a.id, 0, string(kind), reason)
 	a.state, a.paused, a.role, a.status = down, false, "", ""
+	a.suspended, a.stopping = false, notStopping
+	a.spent, a.busyUntil, a.node = 0, at, nil
+	if a.isMachine() && kind == HaltEvent { // its kernel stays up, with its timers and packets
+		a.exits++
+		return crash
+	}
 	machine := a.program != nil
 	if machine {
 		a.program.kill()
 		a.program = nil
 	}
 	a.incarnation++
-	a.spent, a.busyUntil, a.node = 0, at, nil
 	for a.inbox.len() > 0 {
 		e := a.inbox.pop()
 		if e.kind == deliverEvent {
@@ -149,18 +161,23 @@ var errNoReason = errors.New("no reason given")
 
 // haltNow takes down an actor that halted itself, and schedules its restart.
 func (a *actor) haltNow() {
-	w, reason := a.world, a.haltReason
+	w, reason, stopping := a.world, a.haltReason, a.stopping
 	crash := a.die(a.localNow(), HaltEvent, reason.Error())
-	incarnation, cause := a.incarnation, w.cause
+	life, cause := a.life(), w.cause
 	w.cause = crash
-	w.At(a.busyUntil+w.options.RestartAfter, func() {
-		if a.incarnation == incarnation {
-			w.Restart(a.id)
-		}
-	})
+	if stopping != notStopping {
+		a.stopped(crash, stopping)
+	} else {
+		w.At(a.busyUntil+w.options.RestartAfter, func() {
+			if a.life() == life {
+				w.Restart(a.id)
+			}
+		})
+	}
 	w.cause = cause
 }
 
 // HaltReason returns the error with which a node halted itself. It returns nil
-// if the node did not halt or has started again.
+// if the node did not halt or has started again. A program halts when it exits with
+// an error or dies of a signal, unless [World.Stop] has asked it to end.
 func (w *World) HaltReason(id NodeID) error { return w.actor(id).haltReason }

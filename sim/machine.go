@@ -86,6 +86,12 @@ type program interface {
 	busy() bool
 	// sleep blocks the current goroutine of the program for d. It reports false if none is running.
 	sleep(d time.Duration) bool
+	// signal sends it a signal from outside.
+	signal(number int)
+	// proceed lets it run soon. What says why.
+	proceed(what string)
+	// lastOutput returns what it has printed last.
+	lastOutput() *lastLines
 	kill()
 }
 

@@ -84,7 +84,7 @@ func (w *World) arrives(e event) bool {
 		}
 	}
 	switch a := w.actors[to]; {
-	case a.state == down:
+	case !a.powered():
 		w.drop(e.ref, "receiver is down")
 	case packet.spoiled:
 		w.drop(e.ref, "checksum mismatch")
@@ -124,7 +124,7 @@ func (w *World) deliver(ref uint32) {
 	a.begin(kind.name)
 	if a.node != nil {
 		a.node.Receive(packet.from, packet.message)
-	} else if w.machines && isPacket(packet.message) {
+	} else if w.machines && (a.process == nil || isPacket(packet.message)) {
 		a.startProgram().receive(packet.from, packet.message)
 	} else {
 		a.process.receive(packet.to.Port(), packet.from, packet.message)

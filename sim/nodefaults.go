@@ -8,20 +8,26 @@ import (
 
 // Pause pauses a server or client, as a long garbage collection does. Virtual
 // time goes on, and events for the node wait until [World.Resume]. Pause has no
-// effect on a node that is down.
+// effect on a node that is down. On a machine it pauses only the program: the
+// kernel goes on accepting connections and acknowledging data.
 func (w *World) Pause(id NodeID) {
-	if a := w.actor(id); a.state == up && !a.paused {
-		a.paused = true
+	if a := w.actor(id); a.state == up && !a.paused && !a.suspended {
+		a.paused, a.suspended = !a.isMachine(), a.isMachine()
 		w.noteNodeFault(a, "pause")
 	}
 }
 
 // Resume ends a pause. The node then handles the events that have waited.
 func (w *World) Resume(id NodeID) {
-	if a := w.actor(id); a.paused {
+	switch a := w.actor(id); {
+	case a.paused:
 		a.paused = false
 		w.noteNodeFault(a, "resume")
 		a.wakeLater()
+	case a.suspended:
+		a.suspended = false
+		w.noteNodeFault(a, "resume")
+		a.program.proceed("resume")
 	}
 }
 

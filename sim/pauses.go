@@ -37,7 +37,7 @@ type events struct {
 func (p *pauses) init(a *actor) {
 	rates := [4]choice.Rate{choice.Never, choice.Percent, 5 * choice.Percent, 25 * choice.Percent}
 	p.source = a.world.options.Choices
-	p.life = fmt.Sprintf("%s, life %d", a.name, a.incarnation)
+	p.life = fmt.Sprintf("%s, life %d", a.name, a.life())
 	p.rate = rates[choice.NewStream(p.source, "machine pauses", p.life).N(4)]
 	p.topics, p.points = make(map[cause]*events), make(map[string]*uint64)
 }

@@ -42,6 +42,8 @@ type linuxProgram struct {
 	printed lastLines     // of all descriptors
 	stdout  io.Writer     // see Command
 	orphan  bool          // it has sent a packet to a program that has ended
+
+	signaled bool // it has been sent a signal from outside
 }
 
 // A runner has the goroutines of a program: in this process, or in a child process.
@@ -64,14 +66,24 @@ func bootKernel(a *actor, c *Command) *linuxProgram {
 	}
 	a.lives.began, a.lives.ended = a.world.now, false
 	p.alarm = a.newTimer(func() { p.event("timer") })
-	p.random = choice.NewStream(a.world.options.Choices, "machine random", fmt.Sprintf("%s, life %d", a.name, a.incarnation))
+	p.random = choice.NewStream(a.world.options.Choices, "machine random", fmt.Sprintf("%s, life %d", a.name, a.life()))
 	p.pauses.init(a)
-	p.kernel = linux.New(p, int(a.id))
+	if previous := a.lives.previous; previous != nil {
+		p.kernel, a.lives.previous = previous.(onLinux).linux().kernel, nil
+		p.kernel.Restart(p)
+	} else {
+		p.kernel = linux.New(p, int(a.id))
+	}
 	if c != nil {
 		p.prepare(c)
 	}
 	return p
 }
+
+// onLinux is a program that has a linuxProgram.
+type onLinux interface{ linux() *linuxProgram }
+
+func (p *linuxProgram) linux() *linuxProgram { return p }
 
 // prepare gives a process that starts the files and streams of its command.
 func (p *linuxProgram) prepare(c *Command) {
@@ -112,11 +124,15 @@ func (p *linuxProgram) event(what string) {
 const origin = int64(time.Microsecond)
 
 // step lets the program run until its goroutines are blocked. What says why: "start", "timer" or the
-// sender of a message. When the program has ended, only its kernel answers others.
+// sender of a message. When the program has ended or is paused, only its kernel answers others.
 func (p *linuxProgram) step(what string) {
-	if p.running != nil {
-		p.run(what)
+	if p.running != nil && !p.suspended {
+		p.kernel.HandleSignals()
+		if !p.kernel.Stopped() && p.kernel.Killed() == nil {
+			p.run(what)
+		}
 	}
+	p.settleExit()
 	p.kernel.Flush()
 }
 
@@ -134,17 +150,6 @@ func (p *linuxProgram) run(what string) {
 	}
 	if p.thrown != nil {
 		p.goOn()
-	}
-	if p.exited != nil {
-		p.lives.fail(p.world, failedExit{at: p.world.now, reason: p.exited, printed: p.printed, orphan: p.orphan})
-		p.kernel.Exit()
-		p.Halt(p.exited)
-	}
-	if p.ended {
-		p.lives.ended, p.lives.failures = true, 0
-		p.running.Kill()
-		p.running = nil
-		next = 0
 	}
 	if next > 0 {
 		p.alarm.Reset(time.Duration(next - now))
@@ -198,22 +203,6 @@ func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.E
 	return result, errno
 }
 
-// exit notes that the program of a server has exited with a code. That takes effect when its turn is over.
-func (p *linuxProgram) exit(code int) {
-	if code != 0 {
-		p.exited = fmt.Errorf("exit status %d", code)
-		return
-	}
-	p.Log("the program has ended")
-	p.kernel.Exit()
-	p.ended = true
-}
-
-// mayPanic reports whether a panic is no violation: many programs panic on purpose when their disk fails.
-func (p *linuxProgram) mayPanic() bool {
-	return p.process == nil && (p.failed || p.simulatedDisk().Corrupt())
-}
-
 // endOutput ends the lines that the program has begun.
 func (p *linuxProgram) endOutput() {
 	for descriptor, rest := range p.output {
@@ -242,7 +231,7 @@ func (p *linuxProgram) Send(to int, packet any) {
 func (p *linuxProgram) NewTimer(f func()) tcp.Timer {
 	return p.newTimer(func() {
 		f()
-		p.event("timer")
+		p.program.(onLinux).linux().event("timer") // a timer of the kernel may outlive the process
 	})
 }
 
@@ -279,7 +268,7 @@ func (p *linuxProgram) Output(descriptor int, text []byte) {
 // would have the same IDs, and election timeouts that never differ.
 func (p *linuxProgram) draw() uint64 {
 	p.drawn++
-	return p.random.N(1<<63) ^ mix(uint64(p.id)<<32|uint64(p.incarnation), p.drawn)>>1
+	return p.random.N(1<<63) ^ mix(uint64(p.id)<<32|uint64(p.life()), p.drawn)>>1
 }
 
 // Random implements [linux.Host].

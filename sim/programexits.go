@@ -17,6 +17,7 @@ type lives struct {
 	last       failedExit
 	diskFailed bool // the disk has returned an error in any of them
 
+	previous  program    // whose kernel the one that starts takes over
 	installed []*Command // whose files were copied to the disk
 
 	client    NodeID // that has last sent it a packet; 0 if none has
@@ -63,6 +64,23 @@ func (l *lastLines) String() string {
 	}
 	return strings.Join(lines, "\n  ")
 }
+
+// printedLast returns the last output of an actor's program as the end of a message, or "" if there is none.
+func (a *actor) printedLast() string {
+	if a == nil || a.program == nil || a.program.lastOutput().count == 0 {
+		return ""
+	}
+	return "\n" + a.program.lastOutput().String()
+}
+
+// An exitError is the [World.HaltReason] of a program.
+type exitError struct {
+	error
+	printed *lastLines
+}
+
+// LastOutput is for the reports of package scenarios.
+func (e exitError) LastOutput() string { return e.printed.String() }
 
 // gone reports whether a node is a program that has ended without an error or lacks such a one, or a client that has
 // finished.

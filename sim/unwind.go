@@ -71,7 +71,7 @@ func (w *World) handlePanic(thrown any) {
 		name = fmt.Sprintf("%s (node %v)", who.name, who.id)
 	}
 	frames := handlerFrames(p.stack)
-	w.Violate("panic", panicFunction(frames), "%s panicked: %v\n%s", name, p.value, frames)
+	w.Violate("panic", panicFunction(frames), "%s panicked: %v\n%s%s", name, p.value, frames, who.printedLast())
 }
 
 // panicFunction returns the function at the top of frames. Violations by panics

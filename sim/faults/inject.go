@@ -172,7 +172,7 @@ func (in *Injector) Heal(core []sim.NodeID) {
 	}
 	in.active = []*activeFault{{heal: in.cut(lasting)}}
 	for _, node := range down {
-		in.world.Crash(node) // the end of its fault has restarted it
+		in.world.Stop(node, 0) // the end of its fault has restarted it
 	}
 	for _, node := range paused {
 		in.world.Pause(node)

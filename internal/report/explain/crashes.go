@@ -24,7 +24,7 @@ func (x *explainer) addCrashes() {
 		case DownEpisode:
 			lines = append(lines, x.crash(e)...)
 			if e.Ended != 0 && e.Ended <= x.to {
-				lines = append(lines, x.restart(e))
+				lines = append(lines, x.restart(e)...)
 			}
 		case PauseEpisode:
 			lines = append(lines, line{Line{At: e.Began, Text: x.name(e.Node) + " is paused" + x.until(e) + x.point(e)}, e.event})
@@ -59,7 +59,7 @@ func (x *explainer) omitRepeatedCrashes() {
 // first.
 func (x *explainer) crash(e *Episode) []line {
 	if e.Text != "" {
-		return []line{{Line{At: e.Began, Text: x.name(e.Node) + " halts: " + e.Text}, e.event}}
+		return []line{x.halt(e)}
 	}
 	var down []sim.NodeID
 	for i := range x.episodes {
@@ -79,19 +79,23 @@ func (x *explainer) crash(e *Episode) []line {
 }
 
 // restart describes a restart with the notes that the node made. A role that it
-// took has a line of its own.
-func (x *explainer) restart(e *Episode) line {
+// took has a line of its own. There is none if a crash has ended the episode.
+func (x *explainer) restart(e *Episode) []line {
 	at, text := e.Ended, x.name(e.Node)+" restarts"
 	for i := range x.events {
+		if next := &x.events[i]; next.ID > e.event && next.Kind == sim.CrashEvent && next.Node == e.Node {
+			break
+		}
 		if boot := &x.events[i]; boot.Kind == sim.BootEvent && boot.Node == e.Node && boot.At == e.Ended {
+			text += x.newVersion(boot)
 			notes := slices.DeleteFunc(x.handled(boot, sim.NoteEvent), func(e *sim.TraceEvent) bool { return changesRole(e) || !x.relevant(e) })
 			if notes := x.join(notes); notes != "" {
 				text += ": " + notes
 			}
-			return line{Line{At: at, Text: text}, boot.ID}
+			return []line{{Line{At: at, Text: text}, boot.ID}}
 		}
 	}
-	return line{Line{At: at, Text: text}, e.event}
+	return nil
 }
 
 // point says at which point of its code a node crashed or was paused, if the plan

@@ -59,6 +59,7 @@ func (t *timeline) add(e *sim.TraceEvent) {
 	switch {
 	case e.Kind == sim.CrashEvent || e.Kind == sim.HaltEvent:
 		t.end(PauseEpisode, e.Node, e.At)
+		t.end(DownEpisode, e.Node, e.At) // a machine can crash after its program has exited
 		t.begin(Episode{Kind: DownEpisode, Node: e.Node, Text: e.Detail}, e)
 	case e.Kind == sim.BootEvent:
 		t.end(DownEpisode, e.Node, e.At)

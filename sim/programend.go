@@ -1,0 +1,81 @@
+//go:build linux && (amd64 || arm64)
+
+//seedbed:allow the programs of machines change nothing outside, and their goroutines run in the order of choices
+
+package sim
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"syscall"
+)
+
+// signal implements program.
+func (p *linuxProgram) signal(number int) {
+	if p.running != nil {
+		p.signaled = true
+		p.kernel.Signal(syscall.Signal(number))
+	}
+	p.proceed("signal")
+}
+
+// proceed implements program.
+func (p *linuxProgram) proceed(what string) {
+	p.newTimer(func() { p.program.(onLinux).linux().event(what) }).Reset(0)
+}
+
+// lastOutput implements program.
+func (p *linuxProgram) lastOutput() *lastLines { return &p.printed }
+
+// exit notes that the program of a server has exited with a code. That takes effect when its turn is over.
+func (p *linuxProgram) exit(code int) {
+	switch {
+	case p.kernel.Killed() != nil: // another goroutine was faster
+	case code != 0:
+		p.exited = fmt.Errorf("exit status %d", code)
+	default:
+		p.Log("the program has ended")
+		p.kernel.Exit()
+		p.ended = true
+	}
+}
+
+// mayPanic reports whether a panic is no violation: many programs panic on purpose when their disk fails.
+func (p *linuxProgram) mayPanic() bool { return p.process == nil && p.hasBadDisk() }
+
+// hasBadDisk reports whether the disk has returned an error to this process, or may have returned wrong data.
+func (p *linuxProgram) hasBadDisk() bool { return p.failed || p.simulatedDisk().Corrupt() }
+
+var errExitedWell = errors.New("exit status 0")
+
+// settleExit ends the process if it has exited or a signal has killed it. The kernel stays up.
+func (p *linuxProgram) settleExit() {
+	killed := p.kernel.Killed()
+	reason := cmp.Or(p.exited, killed)
+	if p.running != nil && (reason != nil || p.ended) {
+		p.endOutput()
+		if killed != nil && p.process != nil {
+			panic(processPanic{fmt.Sprintf("a signal has ended a function passed to Process.Run (%v)", killed), nil})
+		}
+		p.kernel.Exit()
+		p.kill()
+		p.alarm.Stop()
+		p.countExit(reason)
+	}
+	if p.running == nil && p.state == up && (reason != nil || p.stopping != notStopping) {
+		p.kernel.Flush()
+		p.Halt(exitError{cmp.Or(reason, errExitedWell), &p.printed})
+	}
+}
+
+// countExit tells [World.AwaitPrograms] of an exit, unless it was asked for.
+func (p *linuxProgram) countExit(reason error) {
+	switch {
+	case p.stopping != notStopping, p.signaled && p.kernel.Killed() != nil:
+	case reason != nil:
+		p.lives.fail(p.world, failedExit{at: p.world.now, reason: reason, printed: p.printed, orphan: p.orphan})
+	default:
+		p.lives.ended, p.lives.failures = true, 0
+	}
+}
