@@ -36,6 +36,12 @@ func (e *edit) needed(minor int) bool {
 	return minor >= e.from && (e.until == 0 || minor <= e.until)
 }
 
+// onMachine returns the edit with which a function of package runtime begins with a statement if a machine calls it.
+// Signature is the end of its declaration.
+func onMachine(file, signature, statement string) edit {
+	return edit{file: file, anchor: " " + signature + " {\n", after: "	if sbInMachine() {\n		" + statement + "\n	}\n"}
+}
+
 // edits are all changes of the Go distribution. Each group begins with its reason.
 var edits = []edit{
 	// A goroutine that becomes runnable waits in the queue of its bubble, unless the token is free.
@@ -241,8 +247,92 @@ var edits = []edit{
 	{file: "runtime/mheap.go", anchor: "func internal_weak_runtime_registerWeakPointer(p unsafe.Pointer) unsafe.Pointer {\n", after: "	sbKeep(p)\n"},
 	{file: "runtime/mfinal.go", anchor: "func SetFinalizer(obj any, finalizer any) {\n", after: "	if sbNoCleanup() {\n		return\n	}\n"},
 	{file: "runtime/mcleanup.go", anchor: "func AddCleanup[T, S any](ptr *T, cleanup func(S), arg S) Cleanup {\n", after: "	if sbNoCleanup() {\n		return Cleanup{}\n	}\n"},
-	{file: "runtime/debug.go", anchor: "func GOMAXPROCS(n int) int {\n", after: "	if sbInMachine() {\n		return 1 // as its kernel says\n	}\n"},
 	{file: "runtime/debug.go", anchor: "func NumCPU() int {\n", after: "	if sbInMachine() {\n		return 1\n	}\n"},
+
+	// The system calls of machines that bypass syscall.Syscall: in assembly, in the vDSO, on all threads, or in C.
+	{file: "runtime/signal_unix.go", anchor: "	mp := gsignal.m\n	c := &sigctxt{info, ctxt}\n",
+		after: "	if sbTrapped(sig, c, gp) {\n		return\n	}\n"},
+	{file: "runtime/signal_amd64.go", anchor: "func (c *sigctxt) pushCall(",
+		before: "func (c *sigctxt) sbCall(to, from uintptr, _ int32) { c.pushCall(to, from) }\n\n"},
+	{file: "runtime/signal_arm64.go", anchor: "func (c *sigctxt) pushCall(",
+		before: "func (c *sigctxt) sbCall(to, from uintptr, frame int32) {\n	if frame > 0 { // else LR is not saved\n" +
+			"		c.set_lr(uint64(from))\n	}\n	c.set_pc(uint64(to))\n}\n\n"},
+	{file: "runtime/stkframe.go", anchor: "	targetpc := frame.continpc\n",
+		before: "	if sbAfterTrap(frame) {\n		return\n	}\n"},
+	onMachine("runtime/vgetrandom_linux.go", "vgetrandom(p []byte, flags uint32) (ret int, supported bool)",
+		"return -1, false"),
+	{file: "syscall/syscall_linux_amd64.go", anchor: "func Gettimeofday(tv *Timeval) (err error) {\n",
+		after: "	if runtime_seedbedMachine() {\n		seedbedTimeOfDay(tv)\n		return nil\n	}\n"},
+	{file: "syscall/syscall_linux_amd64.go", anchor: "	errno := gettimeofday(&tv)\n	if errno != 0 {\n		return 0, errno\n",
+		instead: "	if err := Gettimeofday(&tv); err != nil {\n		return 0, err\n"},
+	{file: "syscall/syscall_linux.go", anchor: "func AllThreadsSyscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n",
+		after: "	if runtime_seedbedMachine() {\n		return seedbedCall(trap, a1, a2, a3, 0, 0, 0)\n	}\n"},
+	{file: "syscall/syscall_linux.go", anchor: "func AllThreadsSyscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {\n",
+		after: "	if runtime_seedbedMachine() {\n		return seedbedCall(trap, a1, a2, a3, a4, a5, a6)\n	}\n"},
+	{file: "syscall/syscall_linux.go", anchor: "id == nil {\n		if _, _, e1 := AllThreadsSyscall(", every: true,
+		instead: "id == nil || runtime_seedbedMachine() {\n		if _, _, e1 := AllThreadsSyscall("},
+	{file: "syscall/syscall_linux.go", anchor: "cgo_libc_setgroups == nil", every: true,
+		after: " || runtime_seedbedMachine()"},
+
+	// A machine has its own time zone, and does not know where Go is installed.
+	{file: "time/zoneinfo.go", anchor: "		localOnce.Do(initLocal)\n",
+		before: "		if own := seedbedLocal(); own != nil {\n			return own\n		}\n"},
+	{file: "time/zoneinfo_unix.go", anchor: "func initLocal() {\n",
+		instead: "func initLocal() { localLoc = seedbedLoadLocal() }\n\nfunc seedbedLoadLocal() (localLoc Location) {\n"},
+	{file: "time/zoneinfo_unix.go", anchor: "	localLoc.name = \"UTC\"\n", after: "	return\n"},
+	{file: "time/zoneinfo.go", instead: "	zoneinfo := seedbedZoneinfo()\n",
+		anchor: "	zoneinfoOnce.Do(func() {\n		env, _ := syscall.Getenv(\"ZONEINFO\")\n		zoneinfo = &env\n	})\n"},
+	{file: "time/zoneinfo_goroot.go", anchor: "	if goroot == \"\" {\n",
+		before: "	if runtime_seedbedZone() != nil {\n		goroot = \"/usr/local/go\"\n	}\n"},
+
+	// A machine has its own statistics, goroutine numbers and settings of the runtime.
+	onMachine("runtime/debug.go", "GOMAXPROCS(n int) int", "return int(sbSetting(sbProcs, int64(n), n > 0))"),
+	onMachine("runtime/debug.go", "SetDefaultGOMAXPROCS()", "sbSetting(sbProcs, 1, true); return"),
+	onMachine("runtime/debug.go", "NumCgoCall() int64", "return 0"),
+	onMachine("runtime/debug.go", "NumGoroutine() int", "return sbViewed().goroutines"),
+	onMachine("runtime/mstats.go", "ReadMemStats(m *MemStats)", "sbMemStats(m); return"),
+	onMachine("runtime/mstats.go", "readGCStats(pauses *[]uint64)", "sbGCStats(pauses); return"),
+	onMachine("runtime/metrics.go", "readMetrics(samplesp unsafe.Pointer, len int, cap int)",
+		"sbMetrics(samplesp, len); return"),
+	onMachine("runtime/mgc.go", "GC()", "sbCollect(); return"),
+	onMachine("runtime/mgc.go", "goroutineLeakGC()", "return"),
+	onMachine("runtime/mheap.go", "runtime_debug_freeOSMemory()", "sbCollect(); return"),
+	onMachine("runtime/mgcpacer.go", "setGCPercent(in int32) (out int32)",
+		"return int32(sbSetting(sbGCPercent, int64(max(in, -1)), true))"),
+	onMachine("runtime/mgcpacer.go", "setMemoryLimit(in int64) (out int64)", "return sbSetting(sbMemoryLimit, in, in >= 0)"),
+	onMachine("runtime/proc.go", "setMaxThreads(in int) (out int)", "return int(sbSetting(sbMaxThreads, int64(in), true))"),
+	onMachine("runtime/proc.go", "goroutineleakcount() int", "return 0"),
+	onMachine("runtime/rdebug.go", "setMaxStack(in int) (out int)", "return int(sbSetting(sbMaxStack, int64(in), true))"),
+	onMachine("runtime/runtime.go", "setCrashFD(fd uintptr) uintptr",
+		"return uintptr(sbSetting(sbCrashOutput, int64(fd), true))"),
+	onMachine("runtime/runtime1.go", "setTraceback(level string)", "return"),
+	onMachine("runtime/heapdump.go", "runtime_debug_WriteHeapDump(fd uintptr)", `sbCannot("writes a heap dump")`),
+	onMachine("runtime/trace.go", "StartTrace() error", `return errorString("a simulated machine can't be traced")`),
+	onMachine("runtime/cpuprof.go", "SetCPUProfileRate(hz int)", "return"),
+	onMachine("runtime/cpuprof.go", "pprof_cyclesPerSecond() int64", "return 1e9"),
+	onMachine("runtime/mprof.go", "SetBlockProfileRate(rate int)", "return"),
+	onMachine("runtime/mprof.go", "SetMutexProfileFraction(rate int) int",
+		"return int(sbSetting(sbMutexFraction, int64(rate), rate >= 0))"),
+	onMachine("runtime/mprof.go", "copyFn func(profilerecord.MemProfileRecord)) (n int, ok bool)", "return 0, true"),
+	{file: "runtime/mprof.go", anchor: "copyFn func(profilerecord.BlockProfileRecord)) (n int, ok bool) {\n", every: true,
+		after: "	if sbInMachine() {\n		return 0, true\n	}\n"},
+	onMachine("runtime/mprof.go", "copyFn func(profilerecord.StackRecord)) (n int, ok bool)",
+		"return sbThreadProfile(size, copyFn)"),
+	{file: "runtime/mprof.go", anchor: "	return goroutineProfileWithLabelsConcurrent(p, labels)\n",
+		before: "	if sbInMachine() {\n		return sbGoroutineProfile(p, labels)\n	}\n"},
+	{file: "runtime/pprof/pprof.go", anchor: "func StartCPUProfile(w io.Writer) error {\n",
+		after: "	if runtime_seedbedMachine() {\n		return fmt.Errorf(\"a simulated machine has no CPU profile\")\n	}\n"},
+	{file: "runtime/pprof/pprof.go", anchor: "func StopCPUProfile() {\n",
+		before: "//go:linkname runtime_seedbedMachine\nfunc runtime_seedbedMachine() bool\n\n",
+		after:  "	if runtime_seedbedMachine() {\n		return\n	}\n"},
+	{file: "runtime/proc.go", anchor: "func gdestroy(gp *g) {\n", after: "	sbDepart(gp)\n"},
+	{file: "runtime/traceback.go", anchor: "func goroutineheader(gp *g) {\n",
+		after: "	if sbPrintsStack() {\n		sbPrintHeader(gp)\n		return\n	}\n"},
+	{file: "runtime/traceback.go", anchor: "func tracebackothers(me *g) {\n",
+		after: "	if sbPrintsStack() {\n		sbPrintOthers(me)\n		return\n	}\n"},
+	{file: "runtime/traceback.go", anchor: "printcreatedby1(f, pc, gp.parentGoid)", instead: "printcreatedby1(f, pc, sbParent(gp))"},
+	{file: "runtime/traceback.go", anchor: "func printArgs(f funcInfo, argp unsafe.Pointer, pc uintptr) {\n",
+		after: "	if sbPrintsStack() {\n		print(\"...\") // addresses differ from run to run\n		return\n	}\n"},
 
 	// While packages are initialized, the time is that at which bubbles begin. What they keep of it
 	// is the same in every process.
