@@ -2,9 +2,6 @@ package tcp
 
 import "slices"
 
-// bufferSize is how much a connection buffers in each direction.
-const bufferSize = 1 << 18
-
 // A buffer holds bytes in the pieces in which they came. It never changes a piece.
 type buffer struct {
 	pieces [][]byte

@@ -22,7 +22,8 @@ var (
 // A Conn is one end of a connection.
 type Conn struct {
 	// Changed is called when the connection may have become readable or writable. It is not called
-	// during the program's own calls.
+	// during the program's own calls. Close clears it; if it is set again, it is also called when the peer has
+	// acknowledged the end of the stream.
 	Changed func()
 
 	stack         *Stack
@@ -35,6 +36,7 @@ type Conn struct {
 	closed        bool // by the program, which cannot read the rest
 	expires       time.Duration
 	same          bool // both ends are on the same host
+	options       Options
 
 	sender
 	receiver
@@ -120,7 +122,7 @@ func (c *Conn) Peek(p []byte) (int, error) {
 
 // Writable reports whether Write has an answer: room for a good part of the buffer, or an error.
 func (c *Conn) Writable() bool {
-	return !c.Connecting() && (c.finishing || c.err != nil || c.state == closed || c.output.size <= bufferSize*2/3)
+	return !c.Connecting() && (c.finishing || c.err != nil || c.state == closed || c.output.size <= c.sendBuffer()*2/3)
 }
 
 // Write sends as much of p as there is room for. It returns 0 and no error if that is nothing.
@@ -131,7 +133,7 @@ func (c *Conn) Write(p []byte) (int, error) {
 	if c.finishing || c.state == closed {
 		return 0, ErrClosed
 	}
-	n := min(len(p), bufferSize-c.output.size)
+	n := min(len(p), c.sendBuffer()-c.output.size)
 	if n <= 0 || c.Connecting() {
 		return 0, nil
 	}

@@ -13,13 +13,15 @@ type Listener struct {
 	stack   *Stack
 	local   netip.AddrPort
 	backlog int
+	options Options
 	queue   []*Conn
 	closed  bool
 }
 
 // Listen begins to accept connections to a local address. 0.0.0.0 stands for all IPv4 addresses, ::
 // for all IPv6 addresses, and the zero [netip.Addr] for all of both. If several listeners are for a
-// connection, one for its very address gets it before one for all.
+// connection, one for its very address gets it before one for all. Listeners with the same address share the
+// connections, by the peer's port.
 //
 // When more than backlog connections wait for [Listener.Accept], the stack ignores those who try to
 // connect, and they try again.
@@ -64,12 +66,13 @@ func (l *Listener) add(c *Conn) {
 	}
 }
 
-// listener returns the listener for connections to a local address, nil if there is none.
-func (s *Stack) listener(to netip.AddrPort) *Listener {
+// listener returns the listener for a connection, nil if there is none.
+func (s *Stack) listener(to, from netip.AddrPort) *Listener {
 	var best *Listener
 	for _, l := range s.listeners {
 		if l.local == to {
-			return l
+			best = l
+			break
 		}
 		a := l.local.Addr()
 		all := !a.IsValid() || a.IsUnspecified() && a.Is4() == to.Addr().Is4()
@@ -77,5 +80,14 @@ func (s *Stack) listener(to netip.AddrPort) *Listener {
 			best = l
 		}
 	}
-	return best
+	group := make([]*Listener, 0, 8)
+	for _, l := range s.listeners {
+		if best != nil && l.local == best.local {
+			group = append(group, l)
+		}
+	}
+	if len(group) == 0 {
+		return nil
+	}
+	return group[uint32(hash(to, from))>>16%uint32(len(group))]
 }

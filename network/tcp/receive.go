@@ -9,7 +9,9 @@ import (
 type receiver struct {
 	input    buffer     // what the program has not read
 	expected uint64     // RCV.NXT, 0 before the peer's SYN
-	offered  uint64     // the end of the window that the peer knows
+	offered  uint64     // the end of the window that the peer was last told
+	promised uint64     // the end of all windows that the peer was told
+	received uint64     // bytes so far
 	held     []*Segment // those that came too early, by sequence number
 	ended    bool       // the peer's FIN has arrived
 	owes     bool       // the peer waits for an acknowledgment
@@ -17,7 +19,7 @@ type receiver struct {
 }
 
 // free returns RCV.WND.
-func (c *Conn) free() int { return max(bufferSize-c.input.size, 0) }
+func (c *Conn) free() int { return max(c.receiveBuffer()-c.input.size, 0) }
 
 // owe lets the next segment, or else Stack.Flush, acknowledge what has arrived.
 func (c *Conn) owe() {
@@ -39,7 +41,7 @@ func (c *Conn) acknowledge() {
 // reopen tells the peer that there is room again, when that is worth a segment: RFC 9293, section
 // 3.8.6.2.2.
 func (c *Conn) reopen() {
-	if c.state != closed && !c.ended && c.expected+uint64(c.free()) >= c.offered+bufferSize/2 {
+	if c.state != closed && !c.ended && c.expected+uint64(c.free()) >= c.offered+uint64(c.receiveBuffer()+1)/2 {
 		c.owe()
 	}
 }
@@ -123,7 +125,7 @@ func (c *Conn) receiveSegment(g *Segment, now time.Duration) {
 		return
 	}
 	if c.state == synReceived {
-		if c.listener != nil && c.listener.full() {
+		if c.listener != nil && (c.listener.full() || c.deferred(g, now)) {
 			return
 		}
 		c.establish(g, now)
@@ -138,12 +140,18 @@ func (c *Conn) receiveSegment(g *Segment, now time.Duration) {
 	}
 }
 
+// deferred reports whether the listener is not to get the connection yet, because the peer has sent nothing. The peer
+// acknowledges each repeated SYN, so the question comes up again.
+func (c *Conn) deferred(g *Segment, now time.Duration) bool {
+	return g.length() == 0 && now-c.progress < c.options.DeferAccept && c.timeouts < c.attempts()
+}
+
 // receiveRST handles a reset. If its place in the stream is not certain, the peer must repeat it: RFC
 // 5961, section 3.2.
 func (c *Conn) receiveRST(g *Segment) {
 	switch {
 	case g.Seq != c.expected:
-		if g.Seq > c.expected && g.Seq <= c.offered {
+		if g.Seq > c.expected && g.Seq <= c.promised {
 			c.owe()
 		}
 	case c.state == synReceived && c.listener == nil:
@@ -163,6 +171,7 @@ func (c *Conn) finished() {
 	case finWait1:
 		c.state = finWait2
 		if c.closed {
+			c.changed = true
 			c.expireLater()
 		}
 	case closing:
@@ -184,7 +193,7 @@ func (c *Conn) wait() {
 func (c *Conn) receiveData(g *Segment) {
 	c.owe()
 	end := g.Seq + g.length()
-	if end <= c.expected || g.Seq > c.offered {
+	if end <= c.expected || g.Seq > c.promised {
 		return
 	}
 	if c.closed && len(g.Data) > 0 {
@@ -223,6 +232,8 @@ func (c *Conn) take(g *Segment) {
 	}
 	if old := c.expected - g.Seq; old < uint64(len(g.Data)) {
 		c.input.add(g.Data[old:])
+		c.received += uint64(len(g.Data)) - old
+		c.receivedAt = c.heard
 		c.expected = g.Seq + uint64(len(g.Data))
 		c.changed = true
 	}

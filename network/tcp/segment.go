@@ -20,6 +20,10 @@ type Segment struct {
 	SYN, FIN bool
 	RST      bool
 	Data     []byte
+
+	// buffer is the size of the sender's receive buffer, 0 if it is not known. Segments are far larger than those of
+	// a real network, so the peer needs it to tell a small buffer from a large one that is nearly full.
+	buffer int
 }
 
 // Size returns the number of bytes on the wire, with the headers of IP and TCP.

@@ -1,6 +1,9 @@
 package tcp
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // A sender has the send sequence space of RFC 9293, section 3.3.1. The initial sequence number
 // belongs to SYN, the following ones to the data, the last to FIN.
@@ -10,7 +13,10 @@ type sender struct {
 	next      uint64 // SND.NXT. It goes back when the peer seems to have lost all from there on
 	highest   uint64 // the end of all that was ever sent
 	written   uint64 // the end of what the program has written
-	edge      uint64 // SND.UNA+SND.WND, the end of the peer's window. It never goes back
+	edge      uint64 // SND.UNA+SND.WND, the end of the peer's window. It goes back only with the peer's buffer
+	peerSize  int    // of the peer's receive buffer
+	first     uint64 // ISS
+	resent    int    // segments so far
 	finishing bool   // FIN follows the data
 	lost      bool   // the peer is silent: send nothing new until it acknowledges something
 
@@ -33,6 +39,8 @@ func (c *Conn) outstanding() bool { return c.highest > c.unacked }
 func (c *Conn) send(g *Segment) {
 	c.owes = false
 	c.offered = c.expected + uint64(c.free())
+	c.promised = max(c.promised, c.offered)
+	g.buffer = c.receiveBuffer()
 	g.From, g.To, g.Ack, g.Window = c.local, c.remote, c.expected, uint32(c.free())
 	c.stack.host.Send(g)
 }
@@ -52,11 +60,19 @@ func (c *Conn) transmit() {
 	for !c.lost && c.next < c.limit() {
 		data := c.written - min(c.next, c.written)
 		n := min(data, maxSegment, c.edge-min(c.next, c.edge))
-		if n < min(data, maxSegment) && n < bufferSize/2 {
+		if n < min(data, maxSegment) && n < uint64(max(c.peerSize/2, 1)) {
 			return // not worth a segment, RFC 9293, section 3.8.6.2.1
+		}
+		if n == data && c.withholds(n) {
+			return
 		}
 		c.next = c.sendData(c.next, n)
 	}
+}
+
+// withholds reports whether the last n bytes that were written wait for more: RFC 9293, section 3.7.4.
+func (c *Conn) withholds(n uint64) bool {
+	return n < uint64(c.packetSize()) && !c.finishing && (c.options.Cork || c.options.Nagle && c.outstanding())
 }
 
 // sendData sends n bytes of data and, if nothing follows them, FIN. It returns the end of the segment.
@@ -76,6 +92,7 @@ func (c *Conn) sendData(from, n uint64) uint64 {
 // it had at first.
 func (c *Conn) resend() uint64 {
 	c.timed = 0
+	c.resent++
 	data := c.written - min(c.unacked, c.written)
 	return c.sendData(c.unacked, min(data, maxSegment, c.edge-min(c.unacked, c.edge)))
 }
@@ -92,11 +109,12 @@ func (c *Conn) sending(from, end uint64) {
 	if c.timed == 0 && from == c.highest {
 		c.timed, c.timedAt = end, now
 	}
-	c.highest = end
+	c.highest, c.sentAt = end, now
 }
 
 // acknowledged handles SEG.ACK and SEG.WND, RFC 9293, section 3.10.7.4.
 func (c *Conn) acknowledged(g *Segment, now time.Duration) {
+	c.notePeerSize(g)
 	wider := g.Ack+uint64(g.Window) > c.edge
 	c.edge = max(c.edge, g.Ack+uint64(g.Window))
 	if g.Ack > c.unacked {
@@ -115,6 +133,16 @@ func (c *Conn) acknowledged(g *Segment, now time.Duration) {
 			c.resend()
 		}
 	}
+}
+
+// notePeerSize notes the size of the peer's receive buffer. If that has become smaller, the connection gives up what
+// Linux would not have been offered: its window begins with 64 KB, and grows only while data flows.
+func (c *Conn) notePeerSize(g *Segment) {
+	size := cmp.Or(g.buffer, defaultBuffer)
+	if size < c.peerSize {
+		c.edge = max(c.highest, min(c.edge, g.Ack+maxSegment))
+	}
+	c.peerSize = size
 }
 
 // advance forgets what the peer has.

@@ -39,6 +39,7 @@ func (s *Stack) newConn(local, remote netip.AddrPort, state state) *Conn {
 	c.same = remote.Addr().IsLoopback() || remote.Addr() == local.Addr()
 	c.timer, c.rto, c.heard = s.host.NewTimer(c.expire), initialRTO, s.host.Elapsed()
 	c.unacked, c.next, c.highest, c.written = s.initial, s.initial, s.initial, s.initial+1
+	c.first, c.receivedAt = s.initial, c.heard
 	s.initial += 1 << 32
 	s.conns.add(c)
 	return c
@@ -64,10 +65,10 @@ func (s *Stack) Receive(g *Segment) {
 		c.receive(g)
 		return
 	}
-	if l := s.listener(g.To); l != nil && g.SYN && !g.RST && g.Ack == 0 {
+	if l := s.listener(g.To, g.From); l != nil && g.SYN && !g.RST && g.Ack == 0 {
 		if !l.full() {
 			c := s.newConn(g.To, g.From, synReceived)
-			c.listener = l
+			c.listener, c.options = l, l.options
 			c.expected = g.Seq + 1
 			c.sendSYN()
 			c.schedule()
@@ -136,6 +137,20 @@ func (s *Stack) forget() {
 		n++
 	}
 	s.expiring = slices.Delete(s.expiring, 0, n)
+}
+
+// Conns returns the connections that have a local port, also those in TIME-WAIT.
+func (s *Stack) Conns(port uint16) []*Conn {
+	s.forget()
+	var conns []*Conn
+	for _, c := range s.conns.buckets {
+		for ; c != nil; c = c.sibling {
+			if c.local.Port() == port {
+				conns = append(conns, c)
+			}
+		}
+	}
+	return conns
 }
 
 // String lists the connections, one a line.

@@ -145,6 +145,23 @@ func TestStreams(t *testing.T) {
 			clients = append(clients, client)
 			client.attach(w.hosts[0].stack.Dial(from, address(1, 80)))
 		}
+		// changeOptions changes them at any moment, also while data is on its way.
+		changeOptions := func() {
+			buffer := rapid.SampledFrom([]int{0, 2304, 50_000, 1 << 20})
+			for i, client := range clients {
+				for _, p := range []*program{client, servers[address(0, 1000+i).String()]} {
+					if p.conn != nil && rapid.Bool().Draw(t, "options") {
+						p.conn.SetOptions(tcp.Options{
+							ReceiveBuffer: buffer.Draw(t, "receive"), SendBuffer: buffer.Draw(t, "send"),
+							Nagle: rapid.Bool().Draw(t, "nagle"), Cork: rapid.Bool().Draw(t, "cork"),
+						})
+						p.step()
+					}
+				}
+			}
+			w.hosts[0].stack.Flush()
+			w.hosts[1].stack.Flush()
+		}
 		check := func(all bool) {
 			t.Helper()
 			for i, client := range clients {
@@ -157,6 +174,7 @@ func TestStreams(t *testing.T) {
 		for range rapid.IntRange(0, 4).Draw(t, "changes") {
 			phase := drawWeather(t)
 			phase.blow(w, random)
+			changeOptions()
 			w.run(w.now + phase.length)
 			check(false)
 		}

@@ -28,6 +28,9 @@ type alarm struct {
 	timeouts       int           // in a row
 	backoff        int           // how many times the timeout was doubled
 	heard          time.Duration // when the last segment arrived
+	sentAt         time.Duration // when new data was last sent
+	receivedAt     time.Duration // when new data last arrived
+	probed         time.Duration // when the last keepalive probe was sent
 	probes         int           // keepalive probes without answer
 	userTimeout    time.Duration // 0 if there is none
 	idle, interval time.Duration // of keepalive probes; idle is 0 if there are none
@@ -42,7 +45,8 @@ func (c *Conn) KeepAlive(idle, interval time.Duration, count int) {
 }
 
 // SetUserTimeout ends the connection with [ErrTimeout] when the peer has acknowledged nothing for d
-// though it should have, as TCP_USER_TIMEOUT does. 0 restores the usual limit.
+// though it should have, as TCP_USER_TIMEOUT does. That replaces the limits on the number of retransmissions and of
+// keepalive probes. 0 restores them.
 func (c *Conn) SetUserTimeout(d time.Duration) {
 	c.userTimeout = d
 	c.schedule()
@@ -65,8 +69,11 @@ func (c *Conn) deadline() time.Duration {
 			at = min(at, max(c.progress+c.userTimeout, c.started+time.Millisecond))
 		}
 		return at
+	case c.idle > 0 && c.probes > 0:
+		// A probe that was overdue, because keepalive was turned on late, still gets time for its answer.
+		return max(c.heard+c.idle+time.Duration(c.probes)*c.interval, c.probed+c.interval/2)
 	case c.idle > 0:
-		return c.heard + c.idle + time.Duration(c.probes)*c.interval
+		return c.heard + c.idle
 	}
 	return never
 }
@@ -94,7 +101,7 @@ func (c *Conn) expire() {
 		if c.waiting() {
 			c.late(now)
 		} else {
-			c.probeIdle()
+			c.probeIdle(now)
 		}
 	}
 	c.schedule()
@@ -103,7 +110,8 @@ func (c *Conn) expire() {
 
 // late handles the silence of a peer that should have answered, RFC 6298, section 5.
 func (c *Conn) late(now time.Duration) {
-	if c.timeouts >= c.attempts() || c.userTimeout > 0 && now >= c.progress+c.userTimeout {
+	counts := c.userTimeout == 0 || c.Connecting()
+	if counts && c.timeouts >= c.attempts() || c.userTimeout > 0 && now >= c.progress+c.userTimeout {
 		c.fail(ErrTimeout)
 		return
 	}
@@ -141,12 +149,13 @@ func (c *Conn) attempts() int {
 }
 
 // probeIdle asks a silent peer whether it still has the connection.
-func (c *Conn) probeIdle() {
-	if c.probes >= c.count {
+func (c *Conn) probeIdle(now time.Duration) {
+	if c.userTimeout == 0 && c.probes >= c.count || c.userTimeout > 0 && c.probes > 0 && now >= c.heard+c.userTimeout {
 		c.fail(ErrTimeout)
 		return
 	}
 	c.probes++
+	c.probed = now
 	c.probe()
 }
 
