@@ -52,6 +52,11 @@ func (k *Kernel) isLocal(a netip.Addr) bool {
 	return a.IsLoopback() || a == k.net.v4 || a == k.net.v6
 }
 
+// isBroadcast reports whether an address stands for all machines of the subnet or of the loopback interface.
+func isBroadcast(a netip.Addr) bool {
+	return a.Is4() && (a.As4() == [4]byte{10, 0, 255, 255} || a.As4() == [4]byte{127, 255, 255, 255})
+}
+
 // route returns the address from which the machine sends to another one.
 func (k *Kernel) route(to netip.Addr) (from netip.Addr, errno syscall.Errno) {
 	switch {

@@ -11,6 +11,8 @@ type Datagram struct {
 	// Refused says that this is not a new packet but the answer to one: nobody had the port From, as
 	// ICMP tells it.
 	Refused bool
+
+	class, hops uint8 // the type of service and the time to live, or their equivalents of IPv6
 }
 
 // Size returns the number of bytes on the wire, with the headers of IP and UDP.

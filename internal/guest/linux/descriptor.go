@@ -133,6 +133,9 @@ func (k *Kernel) ioctl(c *Call) (uintptr, syscall.Errno) {
 	if k.descriptor(c.Int(0)) == nil {
 		return 0, syscall.EBADF
 	}
+	if s, ok := k.descriptor(c.Int(0)).object.(socket); ok {
+		return k.socketIoctl(c, s)
+	}
 	return 0, syscall.ENOTTY
 }
 

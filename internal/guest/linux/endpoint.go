@@ -6,6 +6,8 @@ import (
 	"net/netip"
 	"slices"
 	"syscall"
+
+	"seedbed.example/network/tcp"
 )
 
 // The ports that the kernel chooses from, as in ip_local_port_range.
@@ -22,6 +24,7 @@ type endpoint struct {
 	local     netip.AddrPort
 	reuse     bool // SO_REUSEADDR
 	reusePort bool // SO_REUSEPORT
+	anywhere  bool // IP_FREEBIND
 	listening bool
 	udp       *udpSocket // nil for TCP
 }
@@ -54,35 +57,26 @@ func (e *endpoint) source(k *Kernel, to netip.Addr) (netip.Addr, syscall.Errno) 
 	if !e.local.IsValid() || e.local.Addr().IsUnspecified() {
 		return from, 0
 	}
+	if isBroadcast(e.local.Addr()) {
+		return from, 0
+	}
+	if !k.isLocal(e.local.Addr()) {
+		return from, syscall.ENETUNREACH
+	}
 	if e.local.Addr().IsLoopback() && !from.IsLoopback() && !k.isLocal(to) || e.local.Addr().Is4() != to.Is4() {
 		return from, syscall.EINVAL
 	}
 	return e.local.Addr(), 0
 }
 
-const soReusePort = 15 // SO_REUSEPORT
-
-func (e *endpoint) optionSet(level, name, value int) syscall.Errno {
-	switch {
-	case level == syscall.SOL_SOCKET && name == syscall.SO_REUSEADDR:
-		e.reuse = value != 0
-	case level == syscall.SOL_SOCKET && name == soReusePort:
-		e.reusePort = value != 0
-	case level == syscall.IPPROTO_IPV6 && !e.version6:
-		return syscall.ENOPROTOOPT
-	case level == syscall.IPPROTO_IPV6 && name == syscall.IPV6_V6ONLY:
-		if e.local.IsValid() {
-			return syscall.EINVAL
-		}
-		e.only6 = value != 0
-	case level == syscall.IPPROTO_IPV6 && name == syscall.IPV6_JOIN_GROUP,
-		level == syscall.IPPROTO_IP && (name == syscall.IP_ADD_MEMBERSHIP || name == mcastJoinGroup):
-		return syscall.ENODEV // the network has no multicast
+// follow takes over an option that has been set. It fails if that is too late.
+func (e *endpoint) follow(s *settings, o option) syscall.Errno {
+	if o == ipv6V6Only && e.local.IsValid() {
+		return syscall.EINVAL
 	}
+	e.reuse, e.reusePort, e.only6, e.anywhere = s.on(soReuseAddr), s.on(soReusePort), s.on(ipv6V6Only), s.on(ipFreeBind)
 	return 0
 }
-
-const mcastJoinGroup = 42 // MCAST_JOIN_GROUP
 
 // overlaps reports whether a packet could be for both endpoints.
 func (e *endpoint) overlaps(other *endpoint) bool {
@@ -111,7 +105,7 @@ func (k *Kernel) bindEndpoint(e *endpoint, a netip.AddrPort) syscall.Errno {
 	if e.local.IsValid() && e.local.Port() != 0 {
 		return syscall.EINVAL
 	}
-	if ip := a.Addr(); !ip.IsUnspecified() && !k.isLocal(ip) {
+	if ip := a.Addr(); !ip.IsUnspecified() && !k.isLocal(ip) && !isBroadcast(ip) && !e.anywhere {
 		return syscall.EADDRNOTAVAIL
 	}
 	if e.only6 && a.Addr().Is4() {
@@ -123,13 +117,13 @@ func (k *Kernel) bindEndpoint(e *endpoint, a netip.AddrPort) syscall.Errno {
 		wanted.reuse, wanted.reusePort = false, false
 		wanted.local = netip.AddrPortFrom(a.Addr(), k.nextPort())
 		for range ports {
-			if k.free(&wanted) {
+			if k.free(&wanted) && !k.connected(&wanted) {
 				break
 			}
 			wanted.local = netip.AddrPortFrom(a.Addr(), k.nextPort())
 		}
 	}
-	if !k.free(&wanted) {
+	if !k.free(&wanted) || k.connected(&wanted) {
 		return syscall.EADDRINUSE
 	}
 	e.local = wanted.local
@@ -144,6 +138,18 @@ func (k *Kernel) free(wanted *endpoint) bool {
 		}
 	}
 	return true
+}
+
+// connected reports whether a connection keeps an endpoint from its address. It may have no socket any more.
+func (k *Kernel) connected(wanted *endpoint) bool {
+	if wanted.transport != syscall.IPPROTO_TCP {
+		return false
+	}
+	return slices.ContainsFunc(k.net.tcp.Conns(wanted.local.Port()), func(c *tcp.Conn) bool {
+		o := c.Info().Options
+		return wanted.conflicts(&endpoint{transport: wanted.transport, local: c.Local(),
+			reuse: o.ReuseAddress, reusePort: o.ReusePort})
+	})
 }
 
 func (k *Kernel) nextPort() uint16 {

@@ -77,11 +77,12 @@ func New(host Host, node int) *Kernel {
 func (k *Kernel) Call(c *Call) (result uintptr, errno syscall.Errno) {
 	defer c.finish()
 	if c.Number < mostCalls && calls[c.Number] != nil {
+		busyUntil := k.net.busyUntil
 		result, errno = calls[c.Number](k, c)
 		if c.Remote != nil {
 			c.trim(result, errno)
 		}
-		k.deliver()
+		k.settle(c, busyUntil)
 		if errno == syscall.EPIPE {
 			k.brokenPipe(c)
 		}

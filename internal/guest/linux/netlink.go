@@ -23,7 +23,6 @@ func (s *netlinkSocket) connect(address, bool) syscall.Errno { return 0 }
 func (s *netlinkSocket) name() address                       { return address{netlink: uint32(s.kernel.processID())} }
 func (s *netlinkSocket) peer() (address, syscall.Errno)      { return address{}, 0 }
 func (s *netlinkSocket) shutdown(int) syscall.Errno          { return syscall.EOPNOTSUPP }
-func (s *netlinkSocket) takeError() syscall.Errno            { return 0 }
 func (s *netlinkSocket) close()                              {}
 
 func (s *netlinkSocket) read(d *descriptor, p []byte) (int, syscall.Errno) {

@@ -19,6 +19,9 @@ type network struct {
 	port   uint16        // the last port that the kernel chose
 	local  []any         // packets to this machine that have not arrived yet
 	unix   []*unixSocket // that have a name
+
+	busyUntil time.Duration // when the transfers inside the machine are done: see [Kernel.work]
+	lingering *tcpSocket    // that the current call has closed, and must wait for
 }
 
 // A link lets the TCP of a kernel use the network.
@@ -45,8 +48,9 @@ func (k *Kernel) startNetwork() {
 }
 
 // send sends a packet to the machine that has an address.
-func (k *Kernel) send(to netip.Addr, packet any) {
-	if k.isLocal(to) {
+func (k *Kernel) send(to netip.Addr, packet interface{ Size() int }) {
+	if k.isLocal(to) || isBroadcast(to) {
+		k.work(packet.Size())
 		k.net.local = append(k.net.local, packet)
 	} else if node := k.nodeAt(to); node != 0 {
 		k.host.Send(node, packet)

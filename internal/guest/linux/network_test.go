@@ -21,10 +21,20 @@ import (
 //
 //	run D
 //	reboot N
+//	time
+//	cut | heal  loses all packets, or none
 //	messages    how many messages there were so far
 func TestNetwork(t *testing.T) {
-	datadriven.RunTest(t, "testdata/network", func(t *testing.T, d *datadriven.TestData) string {
+	runNetwork(t, "testdata/network")
+}
+
+// TestOptionsOnNetwork has what the loopback interface of a real kernel can't show.
+func TestOptionsOnNetwork(t *testing.T) { runNetwork(t, "testdata/network-options") }
+
+func runNetwork(t *testing.T, path string) {
+	datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 		w := newWorld(3)
+		deliver := w.deliver
 		scripts := make([]*socketScript, len(w.machines))
 		for i, m := range w.machines {
 			scripts[i] = newSocketScript(simulatedSockets{m}, "/")
@@ -39,6 +49,12 @@ func TestNetwork(t *testing.T) {
 			case "reboot":
 				n, _ := strconv.Atoi(rest)
 				w.machines[n].boot()
+			case "time":
+				fmt.Fprintln(&b, w.now)
+			case "cut":
+				w.deliver = func(int, int, any) []time.Duration { return nil }
+			case "heal":
+				w.deliver = deliver
 			case "messages":
 				fmt.Fprintf(&b, "%d messages\n", w.sent)
 			default:
@@ -117,7 +133,7 @@ func TestBlockingSockets(t *testing.T) {
 		if !bytes.Equal(answer, data) {
 			t.Errorf("got %d bytes, want the %d that were sent", len(answer), len(data))
 		}
-		if local && (w.sent > 0 || end > 0) {
+		if local && (w.sent > 0 || end > 20*time.Millisecond || len(data) <= 1000 && end > 0) {
 			t.Errorf("a machine and itself needed %d messages and %v", w.sent, end)
 		}
 	})

@@ -15,8 +15,9 @@ const (
 // A pipe carries bytes from its writing end to its reading end. Like Linux it keeps them in pages, so
 // there may be no room though few bytes are left.
 type pipe struct {
-	pages [][]byte
-	ends  [2]*pipeEnd
+	kernel *Kernel
+	pages  [][]byte
+	ends   [2]*pipeEnd
 }
 
 // add stores a part of p and returns its size. A write of up to a page is stored as a whole or not at
@@ -70,7 +71,7 @@ func (k *Kernel) pipe2(c *Call) (uintptr, syscall.Errno) {
 	if flags&^(syscall.O_CLOEXEC|syscall.O_NONBLOCK|syscall.O_DIRECT) != 0 {
 		return 0, syscall.EINVAL
 	}
-	p := &pipe{}
+	p := &pipe{kernel: k}
 	numbers := value[[2]int32](c, 0)
 	for _, s := range [2]side{reading, writing} {
 		p.ends[s] = &pipeEnd{pipe: p, side: s, events: poller{host: k.host}}
@@ -133,6 +134,7 @@ func (e *pipeEnd) write(d *descriptor, p []byte) (int, syscall.Errno) {
 		n := e.add(rest)
 		if n > 0 {
 			written += n
+			e.kernel.work(n)
 			e.other().events.changed(reading)
 		}
 		if n < len(rest) {

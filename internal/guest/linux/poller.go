@@ -27,9 +27,10 @@ type waitable interface {
 
 // A poller wakes those who wait until a socket or pipe is ready.
 type poller struct {
-	host    Host
-	watches []*watch
-	blocked [2][]*Waiter // goroutines in calls that block
+	host      Host
+	watches   []*watch
+	blocked   [2][]*Waiter // goroutines in calls that block
+	observers []observer   // calls that wait with a timeout, and entries of epoll
 }
 
 // changed is called when the object has become ready on a side, or may have. Like epoll with
@@ -42,6 +43,7 @@ func (p *poller) changed(s side) {
 		p.host.Wake(b)
 	}
 	p.blocked[s] = p.blocked[s][:0]
+	p.tellObservers(s)
 }
 
 // block blocks the caller until the object may be ready on a side.

@@ -3,7 +3,6 @@
 package linux
 
 import (
-	"slices"
 	"syscall"
 )
 
@@ -16,7 +15,8 @@ type socket interface {
 	listen(backlog int) syscall.Errno
 	accept(blocks bool) (socket, syscall.Errno)
 	connect(a address, blocks bool) syscall.Errno
-	// name returns the socket's own address, peer that of the other end.
+	// name returns the socket's own address, peer that of the other end. If a connection has ended, peer fails but
+	// still returns the address.
 	name() address
 	peer() (address, syscall.Errno)
 	shutdown(how int) syscall.Errno
@@ -25,28 +25,38 @@ type socket interface {
 	takeError() syscall.Errno
 	send(m *message) (int, syscall.Errno)
 	receive(m *message) (int, syscall.Errno)
+	// optionSet is called when an option has been set. If it fails, the option is as before.
+	optionSet(o option) syscall.Errno
+	// buffer returns the size of the buffer soRcvBuf or soSndBuf.
+	buffer(o option) int
+	// queues returns how many bytes can be read, how many the peer has not taken, and for TCP how many are not sent.
+	queues() []int
 }
 
 // A message is what one call sends or receives.
 type message struct {
 	data    []byte
 	address *address // to or from; when it is sent, nil stands for the peer
-	flags   int      // MSG_PEEK and others; MSG_TRUNC is set if a datagram had more data
+	flags   int      // MSG_PEEK and others
+	result  int      // MSG_TRUNC and MSG_CTRUNC, if data or control messages had no room
 	blocks  bool     // the socket is not in non-blocking mode
+
+	controls []control
+	rights   []*descriptor // that were received; each counts as a copy
 }
 
+func (m *message) has(flag int) bool { return m.flags&flag != 0 }
+
 // waits reports whether the call waits until it can be done.
-func (m *message) waits() bool { return m.blocks && m.flags&syscall.MSG_DONTWAIT == 0 }
+func (m *message) waits() bool { return m.blocks && !m.has(syscall.MSG_DONTWAIT) }
 
 // put stores what a datagram has room for and returns the result of the call.
 func (m *message) put(data []byte) int {
 	n := copy(m.data, data)
-	real := m.flags&syscall.MSG_TRUNC != 0
-	m.flags &^= syscall.MSG_TRUNC
 	if n < len(data) {
-		m.flags |= syscall.MSG_TRUNC
+		m.result |= syscall.MSG_TRUNC
 	}
-	if real {
+	if m.has(syscall.MSG_TRUNC) {
 		return len(data)
 	}
 	return n
@@ -58,7 +68,8 @@ type settings struct {
 	kernel         *Kernel
 	family         uint16
 	kind, protocol int // SOCK_STREAM and IPPROTO_TCP, for example
-	options        []option
+	options        [optionCount]int
+	err            syscall.Errno // that the next call reports
 }
 
 func (s *settings) base() *settings { return s }
@@ -67,17 +78,39 @@ func (s *settings) poller() *poller { return &s.events }
 // stat describes the socket. Linux has only its type to tell.
 func (s *settings) stat(st *syscall.Stat_t) { st.Mode = syscall.S_IFSOCK | 0o777 }
 
+func (s *settings) takeError() syscall.Errno {
+	err := s.err
+	s.err = 0
+	return err
+}
+
+// enough returns how many bytes of a stream a call waits for.
+func (s *settings) enough(m *message) int {
+	if m.has(syscall.MSG_WAITALL) {
+		return len(m.data)
+	}
+	return min(len(m.data), s.options[soRcvLowat])
+}
+
 // The answers of sockets for which a call makes no sense.
 
 func (*settings) listen(int) syscall.Errno            { return syscall.EOPNOTSUPP }
 func (*settings) isListening() bool                   { return false }
 func (*settings) accept(bool) (socket, syscall.Errno) { return nil, syscall.EOPNOTSUPP }
+func (*settings) optionSet(option) syscall.Errno      { return 0 }
+func (*settings) queues() []int                       { return nil }
 
-// socketFlags are the flags of socket and accept4 that fcntl shows.
-const socketFlags = syscall.SOCK_NONBLOCK
+// socketFlags are the flags of socket and accept4.
+const socketFlags = syscall.SOCK_NONBLOCK | syscall.SOCK_CLOEXEC
+
+const (
+	noteOfFamilies = "There are TCP and UDP over IPv4 and IPv6, Unix sockets, and the part of netlink that lists " +
+		"interfaces. Raw sockets fail with `EPERM`."
+	noteOfSending = "`MSG_OOB` and `MSG_FASTOPEN` fail with `EOPNOTSUPP`."
+)
 
 var _ = register(table{
-	"socket":      full((*Kernel).socket),
+	"socket":      partly((*Kernel).socket, noteOfFamilies),
 	"socketpair":  full((*Kernel).socketpair),
 	"bind":        full(onSocket((*Kernel).bind)),
 	"listen":      full(onSocket((*Kernel).listen)),
@@ -87,10 +120,8 @@ var _ = register(table{
 	"getsockname": full(onSocket((*Kernel).getsockname)),
 	"getpeername": full(onSocket((*Kernel).getpeername)),
 	"shutdown":    full(onSocket((*Kernel).shutdown)),
-	"sendto":      full(onSocket((*Kernel).sendto)),
+	"sendto":      partly(onSocket((*Kernel).sendto), noteOfSending),
 	"recvfrom":    full(onSocket((*Kernel).recvfrom)),
-	"setsockopt":  full(onSocket((*Kernel).setsockopt)),
-	"getsockopt":  full(onSocket((*Kernel).getsockopt)),
 })
 
 // blocks reports whether calls on d wait until they can be done.
@@ -111,18 +142,12 @@ func onSocket(f func(*Kernel, *Call, *descriptor, socket) (uintptr, syscall.Errn
 	}
 }
 
-// openSocket returns a descriptor for a socket.
-func (k *Kernel) openSocket(s socket, flags int) uintptr {
-	return k.open(&descriptor{object: s, flags: syscall.O_RDWR | flags&socketFlags})
-}
-
 func (k *Kernel) socket(c *Call) (uintptr, syscall.Errno) {
-	family, kind, protocol := c.Int(0), c.Int(1)&0xf, c.Int(2)
-	s, errno := k.newSocket(uint16(family), kind, protocol)
+	s, errno := k.newSocket(uint16(c.Int(0)), c.Int(1)&^socketFlags, c.Int(2))
 	if errno != 0 {
 		return 0, errno
 	}
-	return k.openSocket(s, c.Int(1)), 0
+	return k.openWith(s, c.Int(1)), 0
 }
 
 // socketpair makes two Unix sockets that are connected.
@@ -130,7 +155,7 @@ func (k *Kernel) socketpair(c *Call) (uintptr, syscall.Errno) {
 	var pair [2]socket
 	for i := range pair {
 		var errno syscall.Errno
-		if pair[i], errno = k.newSocket(uint16(c.Int(0)), c.Int(1)&0xf, c.Int(2)); errno != 0 {
+		if pair[i], errno = k.newSocket(uint16(c.Int(0)), c.Int(1)&^socketFlags, c.Int(2)); errno != 0 {
 			return 0, errno
 		}
 	}
@@ -139,18 +164,22 @@ func (k *Kernel) socketpair(c *Call) (uintptr, syscall.Errno) {
 		return 0, syscall.EOPNOTSUPP
 	}
 	joinUnixSockets(first, pair[1].(*unixSocket))
-	*value[[2]int32](c, 3) = [2]int32{int32(k.openSocket(pair[0], c.Int(1))), int32(k.openSocket(pair[1], c.Int(1)))}
+	*value[[2]int32](c, 3) = [2]int32{int32(k.openWith(pair[0], c.Int(1))), int32(k.openWith(pair[1], c.Int(1)))}
 	return 0, 0
 }
 
 // accepted returns the settings of a connection that a listening socket accepts.
 func (s *settings) accepted() settings {
 	return settings{events: poller{host: s.kernel.host}, kernel: s.kernel, family: s.family, kind: s.kind,
-		protocol: s.protocol, options: slices.Clone(s.options)}
+		protocol: s.protocol, options: s.options}
 }
 
 func (k *Kernel) newSocket(family uint16, kind, protocol int) (socket, syscall.Errno) {
-	base := settings{events: poller{host: k.host}, kernel: k, family: family, kind: kind, protocol: protocol}
+	base := settings{events: poller{host: k.host}, kernel: k, family: family, kind: kind, protocol: protocol,
+		options: initialOptions}
+	if kind&^0xf != 0 {
+		return nil, syscall.EINVAL
+	}
 	switch family {
 	case syscall.AF_INET, syscall.AF_INET6:
 		switch {
@@ -193,17 +222,20 @@ func (k *Kernel) listen(c *Call, d *descriptor, s socket) (uintptr, syscall.Errn
 }
 
 func (k *Kernel) accept(c *Call, d *descriptor, s socket) (uintptr, syscall.Errno) {
+	flags := 0
+	if c.Number == syscall.SYS_ACCEPT4 {
+		flags = c.Int(3)
+	}
+	if flags&^socketFlags != 0 {
+		return 0, syscall.EINVAL
+	}
 	accepted, errno := s.accept(d.blocks())
 	if errno != 0 {
 		return 0, errno
 	}
 	peer, _ := accepted.peer()
 	c.putAddress(1, 2, peer.encode(s.base().family))
-	flags := 0
-	if c.Number == syscall.SYS_ACCEPT4 {
-		flags = c.Int(3)
-	}
-	return k.openSocket(accepted, flags), 0
+	return k.openWith(accepted, flags), 0
 }
 
 func (k *Kernel) connect(c *Call, d *descriptor, s socket) (uintptr, syscall.Errno) {
@@ -259,6 +291,7 @@ func (k *Kernel) recvfrom(c *Call, d *descriptor, s socket) (uintptr, syscall.Er
 		m.address = &from
 	}
 	n, errno := s.receive(&m)
+	k.releaseAll(m.rights)
 	if errno == 0 && m.address != nil {
 		c.putAddress(4, 5, s.base().sender(from))
 	}
@@ -280,16 +313,18 @@ func (c *Call) putAddress(arg, lengthArg int, raw []byte) {
 		return
 	}
 	length := value[uint32](c, lengthArg)
-	copy(c.Out(arg, int(*length)), raw)
+	c.store(c.pointer(arg), raw[:min(len(raw), int(*length))])
 	*length = uint32(len(raw))
 }
 
-// retry repeats a call that would block until it has an answer.
-func (s *settings) retry(blocks bool, on side, try func() (int, syscall.Errno)) (int, syscall.Errno) {
-	n, errno := try()
-	if errno != syscall.EAGAIN || !blocks {
-		return n, errno
+// retry repeats a call that would block until it has an answer, or until the socket's timeout has passed.
+func (s *settings) retry(blocks bool, on side, try func() (int, syscall.Errno)) (n int, errno syscall.Errno) {
+	if !blocks {
+		return try()
 	}
-	s.kernel.deliver()
-	return s.events.retry(true, on, try)
+	s.kernel.await(s.timeout(on), func() bool {
+		n, errno = try()
+		return errno != syscall.EAGAIN
+	}, &s.events)
+	return n, errno
 }

@@ -57,9 +57,14 @@ func (r realSockets) ready(fd int, wait byte) (read, write bool) {
 
 type simulatedSockets struct{ *machine }
 
-func (s simulatedSockets) call(number uintptr, args ...any) (int, syscall.Errno) {
-	n, errno := s.machine.call(number, args...)
-	s.kernel.Flush()
+// call lets time pass only while the call blocks.
+func (s simulatedSockets) call(number uintptr, args ...any) (n int, errno syscall.Errno) {
+	t := s.start(func() { n, errno = s.machine.call(number, args...) })
+	for s.run(); !t.done; s.world.run(s.world.events[0].at) {
+		if len(s.world.events) == 0 {
+			panic("the call blocks for ever")
+		}
+	}
 	return n, errno
 }
 
@@ -75,8 +80,8 @@ func arguments(args []any) (numbers []uintptr) {
 			numbers = append(numbers, uintptr(unsafe.Pointer(unsafe.SliceData(a))))
 		case *uint32:
 			numbers = append(numbers, uintptr(unsafe.Pointer(a)))
-		case *syscall.Msghdr:
-			numbers = append(numbers, uintptr(unsafe.Pointer(a)))
+		case unsafe.Pointer:
+			numbers = append(numbers, uintptr(a))
 		default:
 			panic(fmt.Sprintf("an argument of type %T", a))
 		}
@@ -89,20 +94,23 @@ func arguments(args []any) (numbers []uintptr) {
 //
 //	NAME = socket inet|inet6|unix stream|dgram|seqpacket
 //	NAME = accept NAME
-//	NAME NAME = pipe
+//	NAME NAME = pipe | pair KIND
+//	block NAME                       ends non-blocking mode
 //	bind | connect | sendto NAME ADDRESS [TEXT]     an address is like 127.0.0.1:80, [::1]:NAME, /file or @abstract
 //	listen NAME BACKLOG
 //	name | peer NAME
 //	write | send NAME TEXT           TEXT*N is repeated
-//	read | recv | peek | trunc | recvmsg NAME SIZE      trunc is recv with MSG_TRUNC
-//	sendmsg NAME ADDRESS|- TEXT...
+//	read | recv | peek | trunc NAME SIZE      trunc is recv with MSG_TRUNC
 //	fill NAME                        writes until it would block
 //	drain NAME                       reads until it would block
+//	count NAME                       the same for datagrams
 //	shutdown NAME r|w|rw
 //	close NAME
 //	get NAME OPTION, set NAME OPTION VALUE...
 //	wait NAME r|w                    until it is ready for that
 //	ready NAME
+//
+// See [socketScript.messageCommand] and [socketScript.eventCommand] for more.
 type socketScript struct {
 	kernel    socketKernel
 	directory string
@@ -206,6 +214,18 @@ var (
 		"interval": {syscall.IPPROTO_TCP, syscall.TCP_KEEPINTVL}, "count": {syscall.IPPROTO_TCP, syscall.TCP_KEEPCNT},
 		"usertimeout": {syscall.IPPROTO_TCP, 18}, "v6only": {syscall.IPPROTO_IPV6, syscall.IPV6_V6ONLY},
 		"ttl": {syscall.IPPROTO_IP, syscall.IP_TTL}, "unknown": {syscall.SOL_SOCKET, 9999},
+		"rcvtimeo": {syscall.SOL_SOCKET, syscall.SO_RCVTIMEO}, "sndtimeo": {syscall.SOL_SOCKET, syscall.SO_SNDTIMEO},
+		"rcvlowat": {syscall.SOL_SOCKET, syscall.SO_RCVLOWAT}, "passcred": {syscall.SOL_SOCKET, syscall.SO_PASSCRED},
+		"timestamp": {syscall.SOL_SOCKET, syscall.SO_TIMESTAMP}, "freebind": {syscall.IPPROTO_IP, syscall.IP_FREEBIND},
+		"cork": {syscall.IPPROTO_TCP, syscall.TCP_CORK}, "defer": {syscall.IPPROTO_TCP, syscall.TCP_DEFER_ACCEPT},
+		"state": {syscall.IPPROTO_TCP, syscall.TCP_INFO}, "segment": {syscall.IPPROTO_UDP, 103},
+		"tos": {syscall.IPPROTO_IP, syscall.IP_TOS}, "pktinfo": {syscall.IPPROTO_IP, syscall.IP_PKTINFO},
+		"recvtos": {syscall.IPPROTO_IP, syscall.IP_RECVTOS}, "recvttl": {syscall.IPPROTO_IP, syscall.IP_RECVTTL},
+		"discover": {syscall.IPPROTO_IP, syscall.IP_MTU_DISCOVER}, "mtu": {syscall.IPPROTO_IP, syscall.IP_MTU},
+		"pktinfo6": {syscall.IPPROTO_IPV6, syscall.IPV6_RECVPKTINFO}, "tclass": {syscall.IPPROTO_IPV6, syscall.IPV6_TCLASS},
+		"recvtclass": {syscall.IPPROTO_IPV6, syscall.IPV6_RECVTCLASS},
+		"recvhops":   {syscall.IPPROTO_IPV6, syscall.IPV6_RECVHOPLIMIT},
+		"join":       {syscall.IPPROTO_IP, syscall.IP_ADD_MEMBERSHIP}, "recverr": {syscall.IPPROTO_IP, syscall.IP_RECVERR},
 	}
 )
 
@@ -214,6 +234,15 @@ func (s *socketScript) command(names []string, command string) string {
 		family, kind := families[s.next()], kinds[s.next()]
 		fd, errno := s.kernel.call(syscall.SYS_SOCKET, family, kind|syscall.SOCK_NONBLOCK|syscall.SOCK_CLOEXEC, s.number())
 		return s.opened(scriptSocket{names[0], fd, family, kind}, errno)
+	}
+	if answer, ok := s.eventCommand(names, command); ok {
+		return answer
+	}
+	if command == "pair" {
+		both, kind := make([]byte, 8), kinds[s.next()]
+		_, errno := s.kernel.call(syscall.SYS_SOCKETPAIR, syscall.AF_UNIX, kind|syscall.SOCK_NONBLOCK, 0, both)
+		s.opened(scriptSocket{names[0], int(binary.NativeEndian.Uint32(both)), syscall.AF_UNIX, kind}, errno)
+		return s.opened(scriptSocket{names[1], int(binary.NativeEndian.Uint32(both[4:])), syscall.AF_UNIX, kind}, errno)
 	}
 	if command == "pipe" {
 		both := make([]byte, 8)
@@ -238,6 +267,10 @@ func (s *socketScript) command(names []string, command string) string {
 	case "bind", "connect":
 		a := s.address(s.next(), family)
 		return s.answer(s.kernel.call(map[string]uintptr{"bind": syscall.SYS_BIND, "connect": syscall.SYS_CONNECT}[command], fd, a, len(a)))
+	case "block":
+		return s.answer(s.kernel.call(syscall.SYS_FCNTL, fd, syscall.F_SETFL, 0))
+	case "sendmsg", "recvmsg", "sendmmsg", "recvmmsg":
+		return s.messageCommand(names, command, socket)
 	case "listen":
 		return s.answer(s.kernel.call(syscall.SYS_LISTEN, fd, s.number()))
 	case "name", "peer":
@@ -307,7 +340,10 @@ func (s *socketScript) answer(n int, errno syscall.Errno) string {
 }
 
 func (s *socketScript) option(command string, fd int) string {
-	o := options[s.next()]
+	o, ok := options[s.next()]
+	if !ok {
+		panic("no such option")
+	}
 	if command == "set" {
 		var p []byte
 		for len(s.words) > 0 {
@@ -315,9 +351,12 @@ func (s *socketScript) option(command string, fd int) string {
 		}
 		return s.answer(s.kernel.call(syscall.SYS_SETSOCKOPT, fd, o[0], o[1], p, len(p)))
 	}
-	p, size := make([]byte, 8), uint32(8)
+	p, size := make([]byte, 16), uint32(16)
 	if _, errno := s.kernel.call(syscall.SYS_GETSOCKOPT, fd, o[0], o[1], p, &size); errno != 0 {
 		return errno.Error()
+	}
+	if o == options["state"] {
+		return fmt.Sprint(p[0])
 	}
 	var values []string
 	for ; size >= 4; size -= 4 {
@@ -358,10 +397,6 @@ func (s *socketScript) transfer(command string, socket scriptSocket) string {
 			return received(p, n, errno)
 		}
 		return received(p, n, errno) + " from " + s.show(from[:size], socket.kind)
-	case "sendmsg":
-		return s.sendmsg(fd, family)
-	case "recvmsg":
-		return s.recvmsg(fd, socket.kind)
 	case "fill":
 		for s.filled = 0; ; {
 			n, errno := s.kernel.call(syscall.SYS_WRITE, fd, make([]byte, 4096), 4096)
@@ -369,6 +404,12 @@ func (s *socketScript) transfer(command string, socket scriptSocket) string {
 				return errno.Error()
 			}
 			s.filled += n
+		}
+	case "count":
+		for n := 0; ; n++ {
+			if _, errno := s.kernel.call(syscall.SYS_READ, fd, make([]byte, 1), 1); errno != 0 {
+				return fmt.Sprint(n, " datagrams")
+			}
 		}
 	case "drain":
 		for {
@@ -398,37 +439,6 @@ func received(p []byte, n int, errno syscall.Errno) string {
 		text = text[:20] + "..."
 	}
 	return fmt.Sprintf("%d %q", n, text)
-}
-
-func (s *socketScript) sendmsg(fd, family int) string {
-	h := &syscall.Msghdr{}
-	if to := s.next(); to != "-" {
-		a := s.address(to, family)
-		h.Name, h.Namelen = unsafe.SliceData(a), uint32(len(a))
-	}
-	var vectors []syscall.Iovec
-	for len(s.words) > 0 {
-		text := s.text()
-		vectors = append(vectors, syscall.Iovec{Base: unsafe.SliceData(text), Len: uint64(len(text))})
-	}
-	h.Iov, h.Iovlen = unsafe.SliceData(vectors), uint64(len(vectors))
-	return sent(s.kernel.call(syscall.SYS_SENDMSG, fd, h, 0))
-}
-
-func (s *socketScript) recvmsg(fd, kind int) string {
-	p, name := make([]byte, s.number()), make([]byte, 128)
-	half := len(p) / 2
-	vectors := []syscall.Iovec{{Base: &p[0], Len: uint64(half)}, {Base: &p[half], Len: uint64(len(p) - half)}}
-	h := &syscall.Msghdr{Iov: &vectors[0], Iovlen: 2, Name: &name[0], Namelen: 128}
-	n, errno := s.kernel.call(syscall.SYS_RECVMSG, fd, h, 0)
-	if errno != 0 {
-		return errno.Error()
-	}
-	from := ""
-	if h.Namelen > 0 {
-		from = " from " + s.show(name[:h.Namelen], kind)
-	}
-	return fmt.Sprintf("%s%s, flags %d", received(p, n, 0), from, h.Flags&^syscall.MSG_CMSG_CLOEXEC)
 }
 
 // address returns the struct sockaddr for an address of a script.

@@ -6,8 +6,8 @@ import (
 	"errors"
 	"io"
 	"net/netip"
+	"slices"
 	"syscall"
-	"time"
 
 	"seedbed.example/network/tcp"
 )
@@ -20,6 +20,7 @@ type tcpSocket struct {
 	listener   *tcp.Listener
 	connecting bool // no call of connect has told yet how the attempt ended
 	deaf       bool // after shutdown(SHUT_RD)
+	more       bool // the last call that has sent had MSG_MORE
 }
 
 func newTCPSocket(s settings) *tcpSocket {
@@ -55,6 +56,8 @@ func (s *tcpSocket) connChanged() {
 	for _, side := range [2]side{reading, writing} {
 		if s.ready(side) {
 			s.events.changed(side)
+		} else if side == reading && s.conn.Readable() {
+			s.events.tellObservers(side) // a call that blocks may need less than SO_RCVLOWAT
 		}
 	}
 }
@@ -66,9 +69,31 @@ func (s *tcpSocket) ready(side side) bool {
 	case s.conn == nil:
 		return true // epoll reports EPOLLHUP
 	case side == reading:
-		return s.deaf || s.conn.Readable()
+		return s.deaf || s.conn.Readable() && (s.options[soRcvLowat] == 1 || s.conditions()&canRead != 0)
 	}
 	return s.conn.Writable()
+}
+
+func (s *tcpSocket) conditions() conditions {
+	switch {
+	case s.listener != nil:
+		return canRead.when(s.listener.Ready())
+	case s.conn == nil:
+		return canWrite | hungUp
+	}
+	i := s.conn.Info()
+	read, write := s.deaf, false
+	switch i.State {
+	case "CLOSE-WAIT":
+		read = true
+	case "FIN-WAIT-1", "FIN-WAIT-2":
+		write = true
+	case "CLOSING", "LAST-ACK", "TIME-WAIT", "CLOSED":
+		read, write = true, true
+	}
+	enough := s.conn.Buffered() >= min(s.options[soRcvLowat], i.Options.ReceiveBuffer/2)
+	return shutDown(read, write) | canRead.when(enough) | canWrite.when(s.conn.Writable()) |
+		hasError.when(i.Failed || s.err != 0)
 }
 
 func (s *tcpSocket) bind(a address) syscall.Errno {
@@ -104,6 +129,7 @@ func (s *tcpSocket) listen(backlog int) syscall.Errno {
 		at = netip.AddrPortFrom(netip.Addr{}, at.Port())
 	}
 	s.listener = s.kernel.net.tcp.Listen(at, backlog)
+	s.tune()
 	s.listener.Changed = func() { s.events.changed(reading) }
 	return 0
 }
@@ -128,6 +154,7 @@ func (s *tcpSocket) accept(blocks bool) (socket, syscall.Errno) {
 		return nil, errno
 	}
 	accepted := newTCPSocket(s.accepted())
+	accepted.follow(&accepted.settings, soReuseAddr)
 	accepted.attach(c)
 	return accepted, 0
 }
@@ -137,7 +164,8 @@ func (s *tcpSocket) connect(a address, blocks bool) syscall.Errno {
 	case !a.ip.IsValid(): // AF_UNSPEC ends the connection
 		if s.conn != nil {
 			s.conn.Abort()
-			s.conn = nil
+			s.conn, s.connecting = nil, false
+			s.events.tellObservers(reading)
 		}
 		return 0
 	case s.listener != nil, s.conn != nil && !s.connecting:
@@ -152,14 +180,18 @@ func (s *tcpSocket) connect(a address, blocks bool) syscall.Errno {
 	case s.conn.Connecting() && !blocks:
 		return syscall.EALREADY
 	}
+	c := s.conn
 	_, errno := s.retry(blocks, writing, func() (int, syscall.Errno) {
-		if s.conn.Connecting() {
+		if c.Connecting() {
 			return 0, syscall.EAGAIN
 		}
 		return 0, 0
 	})
+	if errno != 0 {
+		return syscall.EINPROGRESS // SO_SNDTIMEO has passed
+	}
 	s.connecting = false
-	if !s.conn.Connected() {
+	if !c.Connected() {
 		if errno = s.takeError(); errno == 0 {
 			errno = syscall.ECONNABORTED
 		}
@@ -171,6 +203,9 @@ func (s *tcpSocket) connect(a address, blocks bool) syscall.Errno {
 // dial begins to connect.
 func (s *tcpSocket) dial(to netip.AddrPort) syscall.Errno {
 	to = s.destination(to)
+	if isBroadcast(to.Addr()) {
+		return syscall.ENETUNREACH
+	}
 	from, errno := s.source(s.kernel, to.Addr())
 	if errno != 0 {
 		return errno
@@ -209,15 +244,18 @@ func (s *tcpSocket) name() address {
 }
 
 func (s *tcpSocket) peer() (address, syscall.Errno) {
-	if s.conn == nil || !s.conn.Connected() {
+	if s.conn == nil {
 		return address{}, syscall.ENOTCONN
+	}
+	if !s.conn.Connected() {
+		return address{ip: s.conn.Remote()}, syscall.ENOTCONN
 	}
 	return address{ip: s.conn.Remote()}, 0
 }
 
 func (s *tcpSocket) takeError() syscall.Errno {
-	if s.conn == nil {
-		return 0
+	if s.conn == nil || s.err != 0 {
+		return s.settings.takeError()
 	}
 	return tcpErrno(s.conn.Err())
 }
@@ -231,41 +269,76 @@ func (s *tcpSocket) write(d *descriptor, p []byte) (int, syscall.Errno) {
 }
 
 func (s *tcpSocket) receive(m *message) (int, syscall.Errno) {
-	if s.conn == nil {
+	c := s.conn
+	switch {
+	case m.has(syscall.MSG_ERRQUEUE):
+		return 0, syscall.EAGAIN
+	case m.has(syscall.MSG_OOB) && s.listener == nil:
+		return 0, syscall.EINVAL // there is no urgent data
+	case c == nil:
 		return 0, syscall.ENOTCONN
+	case s.err != 0:
+		return 0, s.takeError()
 	}
-	return s.retry(m.waits(), reading, func() (int, syscall.Errno) {
-		read := s.conn.Read
-		if m.flags&syscall.MSG_PEEK != 0 {
-			read = s.conn.Peek
+	got, enough, p := 0, s.enough(m), m.data
+	if m.has(syscall.MSG_TRUNC) { // it discards the data
+		p, m.data = make([]byte, len(p)), nil
+	}
+	_, errno := s.retry(m.waits(), reading, func() (int, syscall.Errno) {
+		var err error
+		if m.has(syscall.MSG_PEEK) {
+			got, err = c.Peek(p)
+		} else if got == 0 || c.Buffered() > 0 { // an error is for the next call if this one has data
+			var n int
+			n, err = c.Read(p[got:])
+			got += n
 		}
-		n, err := read(m.data)
 		switch {
 		case err == io.EOF:
 			return 0, 0
 		case err != nil:
 			return 0, tcpErrno(err)
-		case n == 0 && len(m.data) > 0 && !s.deaf:
-			return 0, syscall.EAGAIN
+		case got >= enough || s.deaf || got > 0 && s.conditions()&(readHungUp|hungUp) != 0:
+			return 0, 0
 		}
-		return n, 0
+		return 0, syscall.EAGAIN
 	})
+	if got > 0 {
+		return got, 0
+	}
+	return 0, errno
 }
 
 func (s *tcpSocket) send(m *message) (int, syscall.Errno) {
-	if s.conn == nil {
+	c := s.conn
+	switch {
+	case m.has(syscall.MSG_OOB | syscall.MSG_FASTOPEN):
+		return 0, syscall.EOPNOTSUPP
+	case c == nil:
 		return 0, syscall.EPIPE
+	case slices.ContainsFunc(m.controls, control.unknownToInternet):
+		return 0, syscall.EINVAL
+	case s.err != 0:
+		return 0, s.takeError()
+	}
+	if m.has(syscall.MSG_MORE) {
+		s.more = true
+		s.tune()
 	}
 	sent := 0
 	blocks := m.waits()
 	_, errno := s.retry(blocks, writing, func() (int, syscall.Errno) {
-		n, err := s.conn.Write(m.data[sent:])
+		n, err := c.Write(m.data[sent:])
 		sent += n
 		if err == nil && sent < len(m.data) && (blocks || sent == 0) {
 			return 0, syscall.EAGAIN
 		}
 		return 0, tcpErrno(err)
 	})
+	if s.more && !m.has(syscall.MSG_MORE) {
+		s.more = false
+		s.tune()
+	}
 	if sent > 0 {
 		return sent, 0
 	}
@@ -305,57 +378,14 @@ func (s *tcpSocket) close() {
 	if s.conn == nil {
 		return
 	}
-	if s.option(syscall.SOL_SOCKET, syscall.SO_LINGER) == 0 {
+	if s.options[soLinger] == 0 {
 		s.conn.Abort()
-	} else {
-		s.conn.Close()
-	}
-}
-
-func (s *tcpSocket) optionSet(level, name, value int) syscall.Errno {
-	switch level {
-	case syscall.SOL_SOCKET:
-		if name == syscall.SO_KEEPALIVE {
-			s.setOption(level, name, value)
-			s.tune()
-		}
-	case syscall.IPPROTO_TCP:
-		return s.setTCPOption(name, value)
-	}
-	return s.endpoint.optionSet(level, name, value)
-}
-
-const tcpUserTimeout = 18 // TCP_USER_TIMEOUT
-
-func (s *tcpSocket) setTCPOption(name, value int) syscall.Errno {
-	switch name {
-	case syscall.TCP_KEEPIDLE, syscall.TCP_KEEPINTVL, syscall.TCP_KEEPCNT:
-		if value < 1 {
-			return syscall.EINVAL
-		}
-	case tcpUserTimeout:
-		if value < 0 {
-			return syscall.EINVAL
-		}
-	}
-	s.setOption(syscall.IPPROTO_TCP, name, value)
-	s.tune()
-	return 0
-}
-
-// tune tells the connection what the options say about silent peers.
-func (s *tcpSocket) tune() {
-	if s.conn == nil {
 		return
 	}
-	idle, interval, count := 0, 0, 0
-	if s.option(syscall.SOL_SOCKET, syscall.SO_KEEPALIVE) != 0 {
-		idle = s.option(syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE)
-		interval = s.option(syscall.IPPROTO_TCP, syscall.TCP_KEEPINTVL)
-		count = s.option(syscall.IPPROTO_TCP, syscall.TCP_KEEPCNT)
+	s.conn.Close()
+	if s.options[soLinger] != noLinger {
+		s.kernel.net.lingering = s
 	}
-	s.conn.KeepAlive(time.Duration(idle)*time.Second, time.Duration(interval)*time.Second, count)
-	s.conn.SetUserTimeout(time.Duration(s.option(syscall.IPPROTO_TCP, tcpUserTimeout)) * time.Millisecond)
 }
 
 func (s *tcpSocket) isListening() bool { return s.listener != nil }

@@ -10,12 +10,8 @@ import (
 	"seedbed.example/storage"
 )
 
-const (
-	// unixBuffer is how many bytes a Unix socket may have sent that nobody has read.
-	unixBuffer = 212992
-	// unixDatagrams is how many datagrams may wait for one socket.
-	unixDatagrams = 10
-)
+// unixDatagrams is how many datagrams may wait for one socket.
+const unixDatagrams = 10
 
 // A unixSocket is a socket of AF_UNIX.
 type unixSocket struct {
@@ -25,22 +21,23 @@ type unixSocket struct {
 	bound     bool
 	other     *unixSocket // the other end of a connection, or where datagrams go
 	connected bool
+	knowsPeer bool // SO_PEERCRED has an answer
 	listening bool
 	backlog   int
 	waiting   []*unixSocket // for accept
 
 	queue   []unixPacket  // that the program has not read
 	unread  int           // bytes that this socket has sent and nobody has read
-	senders []*unixSocket // those that could not send because the queue was full
+	senders []*unixSocket // those that could not send or connect because the queue was full
 	shut    [2]bool       // no more data will come, or can be sent
 	closed  bool
-	err     syscall.Errno
 }
 
 // A unixPacket is what one call has sent, or the rest of it.
 type unixPacket struct {
 	data []byte
 	from *unixSocket
+	attachment
 }
 
 // stream reports whether the socket has connections.
@@ -55,7 +52,43 @@ func (s *unixSocket) ready(on side) bool {
 	case on == reading:
 		return len(s.queue) > 0
 	}
-	return s.unread <= unixBuffer/4 && (s.stream() || s.other == nil || len(s.other.queue) < unixDatagrams)
+	return s.hasRoom()
+}
+
+func (s *unixSocket) hasRoom() bool {
+	return s.unread <= s.buffer(soSndBuf)/4 && (s.stream() || s.other == nil || len(s.other.queue) < unixDatagrams)
+}
+
+func (s *unixSocket) conditions() conditions {
+	if s.listening {
+		return canRead.when(len(s.waiting) > 0) | shutDown(s.shut[reading], s.shut[writing])
+	}
+	return canRead.when(len(s.queue) > 0) | (canWrite | syscall.EPOLLWRBAND).when(s.hasRoom()) |
+		hasError.when(s.err != 0) | hungUp.when(s.stream() && !s.connected) | shutDown(s.shut[reading], s.shut[writing])
+}
+
+func (s *unixSocket) queues() []int {
+	n := 0
+	for _, p := range s.queue {
+		if n += len(p.data); !s.stream() {
+			break
+		}
+	}
+	return []int{n, s.unread}
+}
+
+func (s *unixSocket) optionSet(o option) syscall.Errno {
+	if o == soSndBuf && s.hasRoom() {
+		s.events.changed(writing)
+	}
+	return 0
+}
+
+// identify gives a socket with SO_PASSCRED a name, if it has none, before it connects or sends.
+func (s *unixSocket) identify() {
+	if s.on(soPassCred) && !s.bound {
+		_ = s.bind(address{}) // an abstract name is always free
+	}
 }
 
 func (s *unixSocket) bind(a address) syscall.Errno {
@@ -151,7 +184,8 @@ func (s *unixSocket) listen(backlog int) syscall.Errno {
 	if backlog < 0 || backlog > somaxconn {
 		backlog = somaxconn
 	}
-	s.listening, s.backlog = true, backlog
+	s.listening, s.knowsPeer, s.backlog = true, true, backlog
+	s.release()
 	return 0
 }
 
@@ -165,10 +199,14 @@ func (s *unixSocket) accept(blocks bool) (socket, syscall.Errno) {
 	var accepted *unixSocket
 	_, errno := s.retry(blocks, reading, func() (int, syscall.Errno) {
 		if len(s.waiting) == 0 {
+			if s.shut[reading] && blocks {
+				return 0, syscall.EINVAL
+			}
 			return 0, syscall.EAGAIN
 		}
 		accepted = s.waiting[0]
 		s.waiting = slices.Delete(s.waiting, 0, 1)
+		s.release()
 		return 0, 0
 	})
 	if errno != 0 {
@@ -177,7 +215,7 @@ func (s *unixSocket) accept(blocks bool) (socket, syscall.Errno) {
 	return accepted, 0
 }
 
-func (s *unixSocket) connect(a address, _ bool) syscall.Errno {
+func (s *unixSocket) connect(a address, blocks bool) syscall.Errno {
 	if s.listening {
 		return syscall.EINVAL
 	}
@@ -188,6 +226,7 @@ func (s *unixSocket) connect(a address, _ bool) syscall.Errno {
 	if errno != 0 {
 		return errno
 	}
+	s.identify()
 	if !s.stream() {
 		if other.other != nil && other.other != s {
 			return syscall.EPERM
@@ -195,12 +234,21 @@ func (s *unixSocket) connect(a address, _ bool) syscall.Errno {
 		s.other, s.connected = other, true
 		return 0
 	}
-	if !other.listening {
-		return syscall.ECONNREFUSED
+	_, errno = s.retry(blocks, writing, func() (int, syscall.Errno) {
+		switch {
+		case !other.listening || other.closed || other.shut[reading]:
+			return 0, syscall.ECONNREFUSED
+		case len(other.waiting) <= other.backlog:
+			return 0, 0
+		case blocks:
+			other.remember(s)
+		}
+		return 0, syscall.EAGAIN
+	})
+	if errno != 0 {
+		return errno
 	}
-	if len(other.waiting) > other.backlog {
-		return syscall.EAGAIN
-	}
+	s.kernel.work(0)
 	peer := &unixSocket{settings: other.accepted(), path: other.path}
 	joinUnixSockets(s, peer)
 	other.waiting = append(other.waiting, peer)
@@ -211,6 +259,7 @@ func (s *unixSocket) connect(a address, _ bool) syscall.Errno {
 func joinUnixSockets(a, b *unixSocket) {
 	a.other, b.other = b, a
 	a.connected, b.connected = true, true
+	a.knowsPeer, b.knowsPeer = true, true
 }
 
 func (s *unixSocket) name() address { return address{path: s.path} }
@@ -222,14 +271,11 @@ func (s *unixSocket) peer() (address, syscall.Errno) {
 	return address{path: s.other.path}, 0
 }
 
-func (s *unixSocket) takeError() syscall.Errno {
-	err := s.err
-	s.err = 0
-	return err
-}
-
 func (s *unixSocket) read(d *descriptor, p []byte) (int, syscall.Errno) {
-	return s.receive(&message{data: p, blocks: d.blocks()})
+	m := message{data: p, blocks: d.blocks()}
+	n, errno := s.receive(&m)
+	s.kernel.releaseAll(m.rights)
+	return n, errno
 }
 
 func (s *unixSocket) write(d *descriptor, p []byte) (int, syscall.Errno) {
@@ -237,8 +283,25 @@ func (s *unixSocket) write(d *descriptor, p []byte) (int, syscall.Errno) {
 }
 
 func (s *unixSocket) send(m *message) (int, syscall.Errno) {
+	if m.has(syscall.MSG_OOB) {
+		return 0, syscall.EOPNOTSUPP
+	}
+	a, errno := s.kernel.attachmentOf(m.controls)
+	if errno != 0 {
+		return 0, errno
+	}
+	send := s.sendPacket
 	if s.kind == syscall.SOCK_STREAM {
-		return s.sendStream(m)
+		send = s.sendStream
+	}
+	n, errno := send(m, &a)
+	s.kernel.releaseAll(a.rights) // if they were not delivered
+	return n, errno
+}
+
+func (s *unixSocket) sendPacket(m *message, a *attachment) (int, syscall.Errno) {
+	if !s.stream() {
+		s.identify()
 	}
 	to := s.other
 	if m.address != nil && !s.stream() {
@@ -257,24 +320,22 @@ func (s *unixSocket) send(m *message) (int, syscall.Errno) {
 		case to.closed:
 			s.other, s.connected = nil, false
 			return 0, syscall.ECONNREFUSED
-		case len(m.data) > unixBuffer-32:
+		case len(m.data) > s.buffer(soSndBuf)-32:
 			return 0, syscall.EMSGSIZE
 		case to.other != nil && to.other != s:
 			return 0, syscall.EPERM
-		case s.unread+len(m.data) > unixBuffer:
+		case s.unread+len(m.data) > s.buffer(soSndBuf):
 			return 0, syscall.EAGAIN
 		case len(to.queue) > unixDatagrams && !s.stream():
-			if !slices.Contains(to.senders, s) {
-				to.senders = append(to.senders, s)
-			}
+			to.remember(s)
 			return 0, syscall.EAGAIN
 		}
-		s.deliver(to, m.data)
+		s.deliver(to, m.data, a)
 		return len(m.data), 0
 	})
 }
 
-func (s *unixSocket) sendStream(m *message) (int, syscall.Errno) {
+func (s *unixSocket) sendStream(m *message, a *attachment) (int, syscall.Errno) {
 	switch {
 	case m.address != nil && s.connected:
 		return 0, syscall.EISCONN
@@ -288,8 +349,8 @@ func (s *unixSocket) sendStream(m *message) (int, syscall.Errno) {
 		if s.shut[writing] {
 			return 0, syscall.EPIPE
 		}
-		if n := min(len(m.data)-sent, unixBuffer-s.unread); n > 0 {
-			s.deliver(s.other, m.data[sent:sent+n])
+		if n := min(len(m.data)-sent, s.buffer(soSndBuf)-s.unread); n > 0 {
+			s.deliver(s.other, m.data[sent:sent+n], a)
 			sent += n
 		}
 		if sent < len(m.data) {
@@ -303,67 +364,101 @@ func (s *unixSocket) sendStream(m *message) (int, syscall.Errno) {
 	return 0, errno
 }
 
-func (s *unixSocket) deliver(to *unixSocket, data []byte) {
+func (s *unixSocket) deliver(to *unixSocket, data []byte, a *attachment) {
 	s.unread += len(data)
-	to.queue = append(to.queue, unixPacket{slices.Clone(data), s})
+	s.kernel.work(len(data))
+	to.queue = append(to.queue, unixPacket{slices.Clone(data), s, *a})
+	a.rights = nil
 	to.events.changed(reading)
 }
 
 func (s *unixSocket) receive(m *message) (int, syscall.Errno) {
-	if s.stream() && !s.connected {
+	switch {
+	case s.stream() && !s.connected:
 		return 0, syscall.EINVAL
+	case m.has(syscall.MSG_OOB):
+		return 0, syscall.EOPNOTSUPP
 	}
-	return s.retry(m.waits(), reading, func() (int, syscall.Errno) {
-		if len(s.queue) > 0 {
-			if s.kind == syscall.SOCK_STREAM {
-				return s.readStream(m), 0
+	got := 0
+	_, errno := s.retry(m.waits(), reading, func() (int, syscall.Errno) {
+		switch {
+		case len(s.queue) > 0 && s.kind != syscall.SOCK_STREAM:
+			got = s.readPacket(m)
+			return 0, 0
+		case len(s.queue) > 0:
+			var done bool
+			if got, done = s.readStream(m, got); done {
+				return 0, 0
 			}
-			return s.readPacket(m), 0
-		}
-		if err := s.takeError(); err != 0 {
-			return 0, err
+		case got == 0 && s.err != 0:
+			return 0, s.takeError()
 		}
 		if s.shut[reading] {
 			return 0, 0
 		}
 		return 0, syscall.EAGAIN
 	})
+	if got > 0 {
+		return got, 0
+	}
+	return 0, errno
+}
+
+// detach gives m the sender of a packet and what is attached to it.
+func (s *unixSocket) detach(p *unixPacket, m *message) {
+	if m.address != nil {
+		m.address.path = p.from.path
+	}
+	if s.on(soPassCred) {
+		m.controls = []control{{solSocket, syscall.SCM_CREDENTIALS, s.sentBy(p)}}
+	}
+	if m.rights = p.rights; m.has(syscall.MSG_PEEK) {
+		holdAll(m.rights)
+	} else {
+		p.rights = nil
+	}
+}
+
+// sentBy returns the credentials of a packet.
+func (s *unixSocket) sentBy(p *unixPacket) []byte {
+	if p.credentials != nil {
+		return p.credentials
+	}
+	return s.kernel.credentials()
 }
 
 func (s *unixSocket) readPacket(m *message) int {
+	s.detach(&s.queue[0], m)
 	p := s.queue[0]
-	if m.flags&syscall.MSG_PEEK == 0 {
+	if !m.has(syscall.MSG_PEEK) {
 		s.queue = slices.Delete(s.queue, 0, 1)
 		p.consumed(len(p.data))
 		s.release()
 	}
-	if m.address != nil {
-		m.address.path = p.from.path
-	}
 	return m.put(p.data)
 }
 
-func (s *unixSocket) readStream(m *message) int {
-	if m.address != nil {
-		m.address.path = s.other.path
-	}
-	n := 0
-	for i := range s.queue {
-		n += copy(m.data[n:], s.queue[i].data)
-	}
-	if m.flags&syscall.MSG_PEEK != 0 {
-		return n
-	}
-	for rest := n; rest > 0; {
-		p := &s.queue[0]
-		k := min(rest, len(p.data))
-		rest -= k
+// readStream adds to the n bytes that m has, and reports whether the call is done. It ends after data that came with
+// descriptors, and before data with other credentials.
+func (s *unixSocket) readStream(m *message, n int) (_ int, done bool) {
+	for i := 0; i < len(s.queue) && n < len(m.data) && len(m.rights) == 0; {
+		p := &s.queue[i]
+		if len(m.controls) > 0 && !slices.Equal(m.controls[0].data, s.sentBy(p)) {
+			return n, true
+		}
+		s.detach(p, m)
+		k := copy(m.data[n:], p.data)
+		n += k
+		if m.has(syscall.MSG_PEEK) {
+			i++
+			continue
+		}
 		p.consumed(k)
 		if p.data = p.data[k:]; len(p.data) == 0 {
 			s.queue = slices.Delete(s.queue, 0, 1)
 		}
 	}
-	return n
+	return n, n >= s.enough(m) || len(m.rights) > 0 || m.has(syscall.MSG_PEEK)
 }
 
 // consumed tells the sender that there is room again.
@@ -371,6 +466,13 @@ func (p *unixPacket) consumed(n int) {
 	p.from.unread -= n
 	if p.from.ready(writing) {
 		p.from.events.changed(writing)
+	}
+}
+
+// remember notes a socket that waits for room in the queue.
+func (s *unixSocket) remember(sender *unixSocket) {
+	if !slices.Contains(s.senders, sender) {
+		s.senders = append(s.senders, sender)
 	}
 }
 
@@ -411,10 +513,12 @@ func (s *unixSocket) close() {
 		}
 		s.other.end(true, true)
 	}
-	for _, p := range s.queue {
-		p.consumed(len(p.data))
-	}
+	queue := s.queue
 	s.queue = nil
+	for _, p := range queue {
+		p.consumed(len(p.data))
+		s.kernel.releaseAll(p.rights)
+	}
 	s.release()
 }
 
