@@ -11,6 +11,7 @@ func (k *Kernel) Exit() {
 	for i := range k.descriptors.others {
 		_ = k.close(firstDescriptor + i)
 	}
+	k.net.lingering = nil // a program that exits does not linger
 	k.deliver()
 }
 

@@ -82,7 +82,7 @@ func (k *Kernel) Call(c *Call) (result uintptr, errno syscall.Errno) {
 		if c.Remote != nil {
 			c.trim(result, errno)
 		}
-		k.settle(c, busyUntil)
+		k.settle(busyUntil)
 		if errno == syscall.EPIPE {
 			k.brokenPipe(c)
 		}

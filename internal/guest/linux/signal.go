@@ -229,10 +229,10 @@ func (k *Kernel) sigwait(c *Call) (uintptr, syscall.Errno) {
 // brokenPipe sends SIGPIPE if a call that has failed with EPIPE was a write to a pipe or a stream.
 func (k *Kernel) brokenPipe(c *Call) {
 	flags := 0
-	switch c.Number {
-	case syscall.SYS_SENDTO:
+	switch c.Name() {
+	case "sendto", "sendmmsg":
 		flags = c.Int(3)
-	case syscall.SYS_SENDMSG:
+	case "sendmsg":
 		flags = c.Int(2)
 	}
 	if d := k.descriptor(c.Int(0)); d != nil && flags&syscall.MSG_NOSIGNAL == 0 && isStream(d.object) {

@@ -2,10 +2,7 @@
 
 package linux
 
-import (
-	"syscall"
-	"time"
-)
+import "time"
 
 // What stays inside a machine needs no network, but it needs the processor. If it took no time, a program that talks
 // to itself or polls without end would stop the clock.
@@ -23,13 +20,11 @@ func (k *Kernel) work(bytes int) {
 }
 
 // settle does what a call has left to do before it returns. BusyUntil is as it was before the call.
-func (k *Kernel) settle(c *Call, busyUntil time.Duration) {
+func (k *Kernel) settle(busyUntil time.Duration) {
 	k.deliver()
 	if s := k.net.lingering; s != nil {
 		k.net.lingering = nil
-		if c.Number == syscall.SYS_CLOSE || c.Number == syscall.SYS_DUP3 { // a program that exits does not linger
-			s.linger()
-		}
+		s.linger()
 	}
 	if k.net.busyUntil > busyUntil {
 		if owed := k.net.busyUntil - k.host.Elapsed(); owed > workAhead {
