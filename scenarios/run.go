@@ -154,6 +154,9 @@ func (r *run) startClients() {
 func (r *run) plan(config Config) (plan faults.Plan, kinds []string, err error) {
 	shape := r.setup.shape(len(r.servers))
 	shape.Points = append(slices.Clip(shape.Points), r.world.Points()...)
+	for _, id := range r.servers {
+		shape.Versions = append(shape.Versions, r.world.Versions(id))
+	}
 	if plan = config.Plan; plan != nil {
 		if config.LimitPlan {
 			plan = slices.Clone(plan)
@@ -166,6 +169,9 @@ func (r *run) plan(config Config) (plan faults.Plan, kinds []string, err error) 
 	switch {
 	case !ok:
 		return nil, nil, &UnknownError{What: "profile", Name: r.setup.Faults, Known: profileIDs()}
+	case profile.ID == "deploy" && len(profile.Kinds(shape)) == 0:
+		return nil, nil, errors.New(`the profile "deploy" has no fault for this world: ` +
+			"it needs a server of World.Program or World.MachineWith, and kinds that Setup.Without leaves")
 	case len(r.servers) == 0:
 		return nil, nil, nil
 	}

@@ -63,7 +63,8 @@ var lossy = []string{"partition", "isolate", "oneway", "bridge", "ring", "mute",
 // they did: all clients have finished.
 func TestClustersRecoverFromTheWorstFaults(t *testing.T) {
 	for _, kind := range faults.Kinds() {
-		if slices.Contains([]string{"syncignored", "bitrot", "unreadable", "misdirect"}, kind.ID) {
+		if slices.Contains([]string{"syncignored", "bitrot", "unreadable", "misdirect", "stop", "upgrade", "rollback"},
+			kind.ID) {
 			continue // worst has none
 		}
 		t.Run(kind.ID, func(t *testing.T) {

@@ -16,6 +16,10 @@ import (
 // those that profiles never draw, such as a latency of an hour.
 func DrawAny(d *choice.Stream, s Shape) Plan {
 	plan := Plan{}
+	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool {
+		ofPrograms := slices.ContainsFunc(deployGenerators, func(g generator) bool { return g.kind == k.ID })
+		return ofPrograms && len(s.having(0)) == 0
+	})
 	for range d.N(9) {
 		kind := kinds[d.N(uint64(len(kinds)))]
 		if slices.Contains(s.Without, kind.ID) {

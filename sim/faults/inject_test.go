@@ -283,6 +283,9 @@ var effects = map[string]effect{
 	"crash": {fault: faults.Crash{Nodes: []sim.NodeID{2, 3}}, off: faults.Crash{}, shows: func(c *probes, s int) bool {
 		return c.at(2, s).ticks < 5 && c.at(3, s).ticks < 5 && c.at(1, s).ticks > 90
 	}},
+	"stop": {fault: faults.Stop{Node: 2, Grace: 1}, off: faults.Crash{}, shows: func(c *probes, s int) bool {
+		return c.at(2, s).ticks < 5 && c.at(1, s).ticks > 90
+	}},
 	"crashloop": {
 		fault: faults.CrashLoop{Node: 2, Up: faults.Duration(50 * time.Millisecond), Down: faults.Duration(50 * time.Millisecond)},
 		shows: func(c *probes, s int) bool {
@@ -373,6 +376,9 @@ func (e effect) plan(fault faults.Fault) faults.Plan {
 
 func TestFaultsHaveTheirEffectWhileTheyLast(t *testing.T) {
 	for _, kind := range faults.Kinds() {
+		if kind.ID == "upgrade" || kind.ID == "rollback" {
+			continue // they need programs: see package machinetest
+		}
 		t.Run(kind.ID, func(t *testing.T) {
 			effect, ok := effects[kind.ID]
 			if !ok {

@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -12,7 +13,7 @@ import (
 const DefaultMaxDrift = 100_000
 
 // Limit returns the plan without the entries that exceed [Shape.MaxDown], [Shape.MaxDrift] or
-// [Shape.MaxOffset]. The plan must be sorted.
+// [Shape.MaxOffset], or need a version that [Shape.Versions] lacks. The plan must be sorted.
 func (p Plan) Limit(s Shape) Plan {
 	var kept Plan
 	for _, e := range p {
@@ -26,10 +27,8 @@ func (p Plan) Limit(s Shape) Plan {
 // checkLimits returns an error if the plan exceeds a limit when e, which is one of its entries,
 // begins. Faults that end earlier don't matter then.
 func (p Plan) checkLimits(e Entry, s Shape) error {
-	if s.MaxDown > 0 && len(e.down(s.Nodes)) > 0 {
-		if down := p.down(e.At, s.Nodes); len(down) > s.MaxDown {
-			return fmt.Errorf("at %v it may leave %s down, paused or partitioned from the others: want at most %d (MaxDown)", e.At, nodes(down), s.MaxDown)
-		}
+	if err := cmp.Or(e.checkVersions(s), p.checkDown(e, s)); err != nil {
+		return err
 	}
 	node, _, _ := e.clockError(s.Span)
 	if node == 0 {
@@ -45,10 +44,35 @@ func (p Plan) checkLimits(e Entry, s Shape) error {
 	return nil
 }
 
+// checkDown checks [Shape.MaxDown] when e begins, and at each turn of an upgrade while e lasts.
+func (p Plan) checkDown(e Entry, s Shape) error {
+	if s.MaxDown == 0 {
+		return nil
+	}
+	moments := []time.Duration{e.At}
+	for _, other := range p {
+		for _, turn := range other.turns() {
+			moments = append(moments, turn.At)
+		}
+	}
+	for _, at := range moments {
+		if len(Plan{e}.down(at, s.Nodes)) == 0 {
+			continue
+		}
+		if down := p.down(at, s.Nodes); len(down) > s.MaxDown {
+			return fmt.Errorf("at %v it may leave %s down, paused or partitioned from the others: want at most %d (MaxDown)",
+				at, nodes(down), s.MaxDown)
+		}
+	}
+	return nil
+}
+
 // active reports whether the entry may have an effect at a time. A server may halt because of
 // its disk, and nobody knows when a [Point] is reached: both last until the faults are healed.
 func (e Entry) active(at time.Duration) bool {
-	switch e.Fault.(type) {
+	switch f := e.Fault.(type) {
+	case Stop:
+		return e.At <= at && (e.For == 0 || at <= e.At+max(e.For, time.Duration(f.Grace)))
 	case Point, SyncFailure, DiskFull, BitRot, Unreadable, Misdirect:
 		return e.At <= at
 	default:
@@ -63,6 +87,7 @@ func (p Plan) down(at time.Duration, servers int) []sim.NodeID {
 		if e.active(at) {
 			down = append(down, e.down(servers)...)
 		}
+		down = append(down, e.turns().down(at, servers)...)
 	}
 	slices.Sort(down)
 	return slices.Compact(down)
@@ -79,6 +104,8 @@ func (e Entry) down(servers int) []sim.NodeID {
 	case CrashLoop:
 		return []sim.NodeID{f.Node}
 	case Pause:
+		return []sim.NodeID{f.Node}
+	case Stop:
 		return []sim.NodeID{f.Node}
 	case Isolate:
 		return []sim.NodeID{f.Node}

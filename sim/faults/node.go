@@ -58,7 +58,14 @@ func (f Crash) inject(in *Injector) func() {
 
 // down keeps a node down until healed.
 func (in *Injector) down(node sim.NodeID) (heal func()) {
-	return in.hold("crash", node, func() { in.world.Crash(node) }, func() { in.world.Restart(node) })
+	return in.hold("crash", node, func() { in.world.Crash(node) }, func() { in.restart(node) })
+}
+
+// restart starts a node, unless another fault keeps it down.
+func (in *Injector) restart(node sim.NodeID) {
+	if in.held[holdKey("crash", node)]+in.held[holdKey("stop", node)] == 0 {
+		in.world.Restart(node)
+	}
 }
 
 func (f CrashLoop) inject(in *Injector) func() {

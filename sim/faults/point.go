@@ -58,7 +58,7 @@ func (f Point) inject(in *Injector) func() {
 			}
 			return in.hold("crash", node,
 				func() { in.world.CrashAt(now, node) },
-				func() { in.world.Restart(node) })
+				func() { in.restart(node) })
 		})
 		a := &activeFault{heal: heal}
 		in.active = append(in.active, a)

@@ -27,6 +27,9 @@ type Shape struct {
 	// AllNeeded means that the cluster cannot lose the disk of any node. Plans
 	// then have no fault that damages synced data.
 	AllNeeded bool
+	// Versions has [sim.World.Versions] of each node, beginning with node 1. Only nodes with a version are stopped, and
+	// only those with several are upgraded.
+	Versions []int
 
 	Without []string // kinds of fault that are not drawn
 
@@ -46,6 +49,10 @@ type generator struct {
 	// possible entry. It is nil for faults with a random time.
 	each func(s Shape) []string
 	make func(d *draw) Fault // nil if the shape does not allow the fault
+	// series draws entries that depend on each other, instead of make.
+	series func(d *draw) Plan
+	// programs says that the fault is only for programs. Without any it makes no choice, not even for a swarm.
+	programs bool
 }
 
 // Values of generator.each.
@@ -65,12 +72,14 @@ func Profiles() []Profile {
 	return []Profile{
 		{ID: "calm", Summary: "no faults"},
 		{ID: "network", Summary: "partitions of all kinds; lost, duplicate, corrupt, reordered and delayed messages; bad latency and bandwidth", generators: networkGenerators},
-		{ID: "crash", Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes", generators: crashGenerators},
+		{ID: "crash", Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes; stopped programs",
+			generators: slices.Concat(crashGenerators, []generator{stops})},
 		{ID: "disk", Summary: "slow and full disks, failed syncs, bit rot, unreadable sectors, misdirected writes; crashes, with unsynced writes lost or torn", generators: slices.Concat(diskGenerators, crashGenerators[:3])},
 		{ID: "clock", Summary: "clock jumps, offsets, drift and frozen clocks; paused nodes", generators: slices.Concat(clockGenerators, []generator{pauses})},
 		{ID: "rolling", Summary: "nodes are cut off, paused or crashed in turn; in some runs, most messages of one type are lost", generators: rollingGenerators},
 		{ID: "chaos", Summary: "all kinds of fault in every run", generators: allGenerators},
 		{ID: "swarm", Summary: "in each run a random half of all kinds of fault", generators: allGenerators, swarm: true},
+		{ID: "deploy", Summary: "graceful stops, rolling upgrades and rollbacks; only for programs", generators: deployGenerators},
 	}
 }
 
@@ -92,8 +101,10 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 	for _, g := range p.generators {
 		d := &draw{Stream: choice.NewStream(source, "plan", g.kind), shape: shape, tempo: tempo, badDisk: badDisk}
 		switch {
-		case slices.Contains(shape.Without, g.kind):
+		case g.excluded(shape):
 		case p.swarm && d.N(2) == 0:
+		case g.series != nil:
+			plan = append(plan, g.series(d)...)
 		case g.each != nil:
 			plan = append(plan, g.wholeRun(source, *d)...)
 		case g.max > 0:
@@ -102,7 +113,13 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 	}
 	plan = append(plan, turns(p.generators, source, shape)...)
 	plan.Sort()
-	return plan.Limit(shape)
+	return plan.Limit(shape).withoutLeaps()
+}
+
+// excluded reports whether the shape rules out faults of this kind, whatever their fields are.
+func (g *generator) excluded(shape Shape) bool {
+	return slices.Contains(shape.Without, g.kind) || g.programs && len(shape.having(0)) == 0 ||
+		g.kind == "rollback" && slices.Contains(shape.Without, "upgrade")
 }
 
 // entries draws entries that begin at random times.
@@ -158,7 +175,7 @@ func (p Profile) Kinds(shape Shape) []string {
 
 // fits reports whether the shape allows faults of this kind.
 func (g *generator) fits(shape Shape) bool {
-	if shape.Nodes == 0 || slices.Contains(shape.Without, g.kind) {
+	if shape.Nodes == 0 || g.excluded(shape) {
 		return false
 	}
 	if g.each != nil && len(g.each(shape)) == 0 {

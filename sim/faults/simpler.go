@@ -14,6 +14,9 @@ import (
 // Replacing an entry by one of its simpler variants, repeatedly, always ends.
 func (e Entry) Simpler() []Entry {
 	var simpler []Entry
+	if turns := e.turns(); len(turns) == 1 { // the version may not matter
+		simpler = append(simpler, Entry{e.At, max(turns[0].For, time.Millisecond), turns[0].Fault})
+	}
 	for _, f := range simplerFaults(e.Fault) {
 		simpler = append(simpler, Entry{e.At, e.For, f})
 	}
@@ -52,8 +55,15 @@ func simplerFaults(f Fault) []Fault {
 		return partition.simpler()
 	}
 	var all []Fault
+	if upgrade, ok := f.(Upgrade); ok && upgrade.Down > 0 {
+		upgrade.Down = 0
+		all = append(all, upgrade)
+	}
 	fields := reflect.ValueOf(f)
 	for i := range fields.NumField() {
+		if _, back := f.(Rollback); back && fields.Type().Field(i).Name == "Version" {
+			continue // a longer way back is not simpler
+		}
 		for _, simpler := range simplerValues(fields.Field(i)) {
 			changed := reflect.New(fields.Type()).Elem()
 			changed.Set(fields)

@@ -13,7 +13,8 @@ import (
 func TestRepeatedlySimplifyingAnEntryEnds(t *testing.T) {
 	chaos, _ := FindProfile("chaos")
 	for seed := range choice.Seed(30) {
-		for _, e := range chaos.Draw(seed, Shape{Nodes: 5, Span: 5 * time.Second, Kinds: []string{"A", "B"}, Points: []string{"P"}, Alternatives: []string{"Q"}}) {
+		for _, e := range chaos.Draw(seed, Shape{Nodes: 5, Span: 5 * time.Second, Kinds: []string{"A", "B"}, Points: []string{"P"}, Alternatives: []string{"Q"},
+			Versions: []int{3, 3, 3}}) {
 			draw := choice.NewStream(seed, "test", "simpler")
 			for steps := 0; ; steps++ {
 				simpler := e.Simpler()

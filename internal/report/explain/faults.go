@@ -18,7 +18,8 @@ const maxFaults = 7
 // machines.
 func rank(fault string) int {
 	switch fault {
-	case "partition", "isolate", "oneway", "bridge", "ring", "mute", "clog", "crash", "crashloop", "point":
+	case "partition", "isolate", "oneway", "bridge", "ring", "mute", "clog", "crash", "crashloop", "point",
+		"stop", "upgrade", "rollback":
 		return 0
 	case "clockjump", "clockdrift", "clockfreeze", "slow":
 		return 2
@@ -36,7 +37,8 @@ func (x *explainer) addFaults() {
 		if e.Kind != FaultEpisode || e.Began > x.to {
 			continue
 		}
-		if x.omitted++; e.overlaps(x.faultsFrom, x.to) {
+		lasts := e.Fault == "upgrade" || e.Fault == "rollback" // the versions stay
+		if x.omitted++; lasts || e.overlaps(x.faultsFrom, x.to) {
 			active = append(active, e)
 		}
 	}

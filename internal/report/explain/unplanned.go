@@ -69,6 +69,8 @@ func planned(e *Episode, plan faults.Plan) bool {
 		case faults.CrashLoop:
 			return e.Kind == DownEpisode && entry.At <= e.Began && f.Node == e.Node ||
 				e.Kind == FaultEpisode && entry.At == e.Began && e.Fault == faults.KindOf(f)
+		case faults.Stop: // which crashes a node that is no machine
+			return entry.At == e.Began && (e.Kind == DownEpisode && f.Node == e.Node || e.Fault == faults.KindOf(f))
 		case faults.Pause:
 			return e.Kind == PauseEpisode && f.Node == e.Node
 		case faults.Point:

@@ -2,6 +2,7 @@ package explore
 
 import (
 	"iter"
+	"slices"
 	"strconv"
 	"time"
 
@@ -66,6 +67,10 @@ func anyValue(p scenarios.Parameter, seed uint64) string {
 		}
 		return time.Duration(faults.AnyInt(d, int64(p.Duration.Min), int64(high))).String()
 	default:
-		return p.OneOf[d.N(uint64(len(p.OneOf)))]
+		words := p.OneOf
+		if p.ID == "faults" { // nothing says whether the world has programs
+			words = slices.DeleteFunc(slices.Clone(words), func(word string) bool { return word == "deploy" })
+		}
+		return words[d.N(uint64(len(words)))]
 	}
 }

@@ -128,7 +128,9 @@ func (a *answer) list(known []*scenarios.Scenario) {
 		a.Scenarios = append(a.Scenarios, listed)
 	}
 	for _, p := range faults.Profiles() {
-		a.Profiles = append(a.Profiles, named{p.ID, p.Summary})
+		if p.ID != "deploy" { // a browser runs no programs
+			a.Profiles = append(a.Profiles, named{p.ID, p.Summary})
+		}
 	}
 }
 

@@ -1,0 +1,122 @@
+package faults
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/sim"
+)
+
+var stops = generator{kind: "stop", max: 2, programs: true, make: func(d *draw) Fault {
+	programs := d.shape.having(0)
+	longest := []time.Duration{time.Second, 50 * time.Millisecond, 30 * time.Second}[d.N(3)]
+	return Stop{programs[d.N(uint64(len(programs)))], Duration(d.between(time.Millisecond, longest))}
+}}
+
+// deployGenerators draw the faults that only programs have. In a plan, rollbacks come from [draw.deployment].
+var deployGenerators = []generator{
+	stops,
+	{kind: "upgrade", programs: true, series: (*draw).deployment, make: func(d *draw) Fault {
+		if nodes := d.shape.having(1); len(nodes) > 0 {
+			return d.wave(d.shuffled(nodes), 1, d.pace(d.shape.Span, len(nodes)))
+		}
+		return nil
+	}},
+	{kind: "rollback", programs: true, make: func(d *draw) Fault {
+		if nodes := d.shape.having(1); len(nodes) > 0 {
+			return Rollback(d.wave(d.shuffled(nodes), 0, d.pace(d.shape.Span, len(nodes))))
+		}
+		return nil
+	}},
+}
+
+// having returns the nodes that have a version.
+func (s Shape) having(version int) (nodes []sim.NodeID) {
+	for i, have := range s.Versions[:min(len(s.Versions), s.Nodes)] {
+		if version < have {
+			nodes = append(nodes, sim.NodeID(i+1))
+		}
+	}
+	return nodes
+}
+
+// deployment draws upgrades to one version after the other, since few systems allow leaving one out. The last may
+// stop half-way, and may be rolled back.
+func (d *draw) deployment() (plan Plan) {
+	if len(d.shape.having(1)) == 0 || d.N(8) == 0 {
+		return nil
+	}
+	var waves [][]sim.NodeID
+	for v := 1; len(d.shape.having(v)) > 0 && (v == 1 || d.N(4) > 0); v++ {
+		waves = append(waves, d.shuffled(d.shape.having(v)))
+	}
+	newest := len(waves)
+	if last := waves[newest-1]; d.N(3) == 1 {
+		waves[newest-1] = last[:1+d.N(uint64(max(len(last)-1, 1)))]
+	}
+	if d.N(3) == 1 && !slices.Contains(d.shape.Without, "rollback") {
+		waves = append(waves, d.shuffled(waves[newest-1]))
+	}
+	at := d.between(0, d.shape.Span/3)
+	every := d.pace(d.shape.Span*9/10-at, len(slices.Concat(waves...)))
+	for i, nodes := range waves {
+		e := Entry{At: at, For: every * time.Duration(len(nodes))}
+		if i < newest {
+			e.Fault = d.wave(nodes, i+1, every)
+		} else {
+			e.Fault = Rollback(d.wave(nodes, newest-1, every))
+		}
+		if at < d.shape.Span {
+			plan = append(plan, e)
+		}
+		at += e.For
+	}
+	return plan
+}
+
+// pace draws the time between turns, so that all of them fit into a period.
+func (d *draw) pace(period time.Duration, turns int) time.Duration {
+	longest := min(period/time.Duration(turns), time.Hour)
+	return max(d.between(longest/4, longest), 2*time.Millisecond)
+}
+
+// wave draws an upgrade. Most give the programs nearly all of their turn to exit.
+func (d *draw) wave(nodes []sim.NodeID, version int, every time.Duration) Upgrade {
+	f := Upgrade{Nodes: nodes, Version: version, Every: Duration(every), Grace: Duration(every - time.Millisecond)}
+	if d.N(4) == 1 {
+		f.Grace = Duration(d.between(time.Millisecond, every/2))
+	}
+	if d.N(2) == 1 {
+		f.Down = Duration(d.between(0, every/2))
+	}
+	return f
+}
+
+func (d *draw) shuffled(nodes []sim.NodeID) []sim.NodeID {
+	nodes = slices.Clone(nodes)
+	for i := range nodes {
+		j := i + int(d.N(uint64(len(nodes)-i)))
+		nodes[i], nodes[j] = nodes[j], nodes[i]
+	}
+	return nodes
+}
+
+// withoutLeaps drops the upgrades and rollbacks that do not lead to a neighboring version, because [Plan.Limit] has
+// dropped the one before.
+func (p Plan) withoutLeaps() Plan {
+	versions := make(map[sim.NodeID]int)
+	return slices.DeleteFunc(p, func(e Entry) bool {
+		f, _ := rollout(e.Fault)
+		from := f.Version - 1
+		if _, back := e.Fault.(Rollback); back {
+			from = f.Version + 1
+		}
+		if slices.ContainsFunc(f.Nodes, func(node sim.NodeID) bool { return versions[node] != from }) {
+			return true
+		}
+		for _, node := range f.Nodes {
+			versions[node] = f.Version
+		}
+		return false
+	})
+}
