@@ -74,6 +74,7 @@ func bootKernel(a *actor, c *Command) *linuxProgram {
 	} else {
 		p.kernel = linux.New(p, int(a.id))
 	}
+	p.listenForAssertions(c)
 	if c != nil {
 		p.prepare(c)
 	}
@@ -181,10 +182,11 @@ func (p *linuxProgram) kill() {
 func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.Errno) {
 	calls := p.world.trace != nil && p.world.options.Calls
 	description := ""
-	if calls {
+	asserts := p.kernel.WritesToListener(call)
+	if calls && !asserts {
 		description = call.Description()
 	}
-	if call.Args[0] > 2 { // logs may have addresses
+	if call.Args[0] > 2 && !asserts { // logs and the details of assertions may have addresses
 		p.world.hash.addBytes(call.Written())
 	}
 	result, errno = p.kernel.Call(call)
@@ -192,7 +194,7 @@ func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.E
 		p.failed, p.lives.diskFailed = true, true
 	}
 	answer := result
-	if !call.Repeatable() {
+	if !call.Repeatable() || asserts {
 		answer = 0
 	}
 	p.world.hash.add(uint64(call.Number)<<32|uint64(errno), uint64(answer)^uint64(p.id)<<48)

@@ -46,6 +46,9 @@ func onFile(other syscall.Errno, call func(k *Kernel, c *Call, d *descriptor, f 
 		if f, ok := d.object.(*file); ok {
 			return call(k, c, d, f)
 		}
+		if s, ok := d.object.(*sink); ok && s.ignores(c) {
+			return 0, 0
+		}
 		return 0, other
 	}
 }

@@ -62,6 +62,7 @@ type Kernel struct {
 	mappedFiles []*mappedFile
 	missing     []string // names of calls that the program has made and that do not exist
 	signals     signals
+	sink        *sink
 	net         network
 }
 

@@ -35,6 +35,9 @@ func (k *Kernel) openAt(directory int, path string, flags int, mode uint32) (uin
 	} else {
 		flags |= largeFile
 	}
+	if k.sink != nil && path == k.sink.path {
+		return k.open(&descriptor{object: k.sink, flags: flags & kept}), 0
+	}
 	at, errno := k.findToOpen(directory, path, flags)
 	switch {
 	case errno != 0:

@@ -1,0 +1,75 @@
+//go:build linux && (amd64 || arm64)
+
+package sim
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+
+	"seedbed.example/internal/guest/assertion"
+)
+
+// listenForAssertions serves the file to which the program writes its assertions. The command may be nil.
+func (p *linuxProgram) listenForAssertions(c *Command) {
+	path := assertion.Path
+	if c != nil {
+		for _, setting := range c.Env {
+			if value, ok := strings.CutPrefix(setting, assertion.Variable+"="); ok {
+				path = value
+			}
+		}
+	}
+	if path != "" {
+		p.kernel.Listen(path, p.readAssertion)
+	}
+}
+
+func (p *linuxProgram) readAssertion(line []byte) {
+	w := p.world
+	a, event, err := assertion.Parse(line)
+	switch {
+	case err != nil:
+		p.violateOnce("assertion", "malformed", fmt.Sprintf("%s has written a malformed line to $%s: %v\n  %.1000q",
+			p.name, assertion.Variable, err, bytes.TrimSpace(line)))
+	case event != "":
+		p.Log("%s", event)
+	case a == nil:
+	case a.Kind == assertion.Sometimes:
+		w.Sometimes(a.Message, a.Reached && a.Holds)
+	default:
+		if checked := a.Message + " is checked"; !a.Reached && a.Required || w.situations[checked] != nil {
+			w.Sometimes(checked, a.Reached)
+		}
+		if a.Reached && !a.Holds {
+			p.failAssertion(a)
+		}
+	}
+}
+
+// failAssertion reports an assertion that has failed. Programs assert that their disk works, for the same reason for
+// which they panic when it does not.
+func (p *linuxProgram) failAssertion(a *assertion.Assertion) {
+	if a.AboutError() && p.hasBadDisk() {
+		p.Log("the assertion %q has failed, which the faults of the disk excuse", a.Message)
+		return
+	}
+	checker, how := "always", "does not hold"
+	if a.Kind == assertion.Unreachable {
+		checker, how = "never", "happened"
+	}
+	where := fmt.Sprintf("%s (node %v)", p.name, p.id)
+	if a.Place != "" {
+		where += ", " + a.Place
+	}
+	p.violateOnce(checker, a.Message, fmt.Sprintf("%q %s at %s%s", a.Message, how, where, a.Details()))
+}
+
+// violateOnce reports a violation, unless the program has done so earlier in its turn.
+func (p *linuxProgram) violateOnce(checker, kind, message string) {
+	w := p.world
+	if !slices.ContainsFunc(w.violations, func(v Violation) bool { return v.Checker == checker && v.Kind == kind }) {
+		w.Violate(checker, kind, "%s", message)
+	}
+}
