@@ -334,6 +334,18 @@ var edits = []edit{
 	{file: "runtime/traceback.go", anchor: "func printArgs(f funcInfo, argp unsafe.Pointer, pc uintptr) {\n",
 		after: "	if sbPrintsStack() {\n		print(\"...\") // addresses differ from run to run\n		return\n	}\n"},
 
+	// A child process of a simulation initializes its packages in a machine. Nothing in it needs the monitor thread, which
+	// would wake up all the time while the process waits.
+	{file: "runtime/proc.go", anchor: "	// Run the initializing tasks. ", before: "	if sbIsChild() {\n		sbChildMain()\n	}\n\n"},
+	{file: "runtime/proc.go", anchor: "	if haveSysmon {\n		systemstack(", instead: "	if haveSysmon && !sbIsChild() {\n		systemstack("},
+	{file: "runtime/write_err.go", anchor: "	if len(b) > 0 {\n", instead: "	if len(b) > 0 && !sbPrint(&b[0], int32(len(b))) {\n"},
+
+	// Its coverage does not go to its simulated disk. The parent collects it, and go test adds it to the test's.
+	{file: "internal/coverage/cfile/hooks.go", anchor: "func InitHook(istest bool) {\n",
+		after: "	if runtime_seedbedMachine() {\n		return\n	}\n"},
+	{file: "internal/coverage/cfile/testsupport.go", anchor: "	metafilespath := ",
+		before: "	if selpkgs, err = ts.seedbedPrograms(dir, cpkg, selpkgs, importpaths); err != nil {\n		return err\n	}\n"},
+
 	// While packages are initialized, the time is that at which bubbles begin. What they keep of it
 	// is the same in every process.
 	{file: "runtime/time.go", anchor: "	return time_now()\n}\n", before: "	if !sbStarted {\n		return 946684800, 0, 2\n	}\n"},
