@@ -39,6 +39,7 @@ func Kinds() []Kind {
 		{"binaries", "tests and programs that were built again for machines", true, `binaries/[0-9a-f]{8}-.+`, 0},
 		{"variables", "which package variables each of them changes", true, `variables/[0-9a-f]{16}(\.\d+)?`, 0},
 		{"overlays", "the changed files of the Go runtime", true, `go1\.\d+[^/]*-[0-9a-f]{16}|new-\d+`, fs.ModeDir},
+		{"releases", "modules in which released versions of programs are built", true, `release-[0-9a-f]{16}`, fs.ModeDir},
 		{"toolchains", "links to downloaded versions of Go", true, `go1\.\d+[^/]*`, fs.ModeSymlink},
 		{"fleet", "hunts and findings of the embedded fleet server", false, `fleet`, fs.ModeDir},
 		{"other", "not written by Seedbed", false, "", 0},
@@ -149,7 +150,7 @@ func Trim(ctx context.Context, dir string, before time.Time, waiting func()) (re
 }
 
 func (e Entry) remove() error {
-	if e.Kind.ID != "overlays" {
+	if e.Kind.types != fs.ModeDir {
 		return unlessMissing(os.Remove(e.Path))
 	}
 	// A part of an overlay must never stay under its name, where it would be taken for the whole.

@@ -64,6 +64,7 @@ type Kernel struct {
 	signals     signals
 	sink        *sink
 	net         network
+	promised    []byte // see Promise
 }
 
 // New boots a kernel on a node of the network.

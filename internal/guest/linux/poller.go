@@ -37,6 +37,9 @@ type poller struct {
 // EPOLLET, the poller tells that once.
 func (p *poller) changed(s side) {
 	for _, w := range p.watches {
+		if w.remote != nil {
+			w.remote(int(s))
+		}
 		w.sides[s].unblock(p.host, true)
 	}
 	for _, b := range p.blocked[s] {
@@ -80,6 +83,8 @@ type watch struct {
 	closing bool
 	sides   [2]watchedSide
 	timer   tcp.Timer // for the earlier of both deadlines
+
+	remote func(side int) // set if the rest of the watch is in another process
 }
 
 type watchedSide struct {

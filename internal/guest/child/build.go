@@ -1,0 +1,293 @@
+//go:build linux && (amd64 || arm64)
+
+package child
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"debug/buildinfo"
+	"debug/elf"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/guest/overlay"
+)
+
+// A Source is a main package and how it is built: see sim.Command.
+type Source struct{ Package, Dir, Tags, LDFlags string }
+
+// A Binary is a program that was built to run as a child.
+type Binary struct {
+	Build
+	Name string // that go build gives it
+
+	path           string
+	file           *os.File
+	reusable       bool      // its processes can have several lives
+	variables      []uintptr // see findVariables
+	coverDirectory string    // "" if it has no coverage counters
+}
+
+// defaultTags keep the C library out of packages net and os/user, and enable the assertions of the Antithesis SDK in its
+// versions that are off by default.
+const defaultTags = "netgo,osusergo,enable_antithesis_sdk"
+
+// A test may change its directory and environment before it needs a program.
+var (
+	firstDirectory, _ = os.Getwd()
+	firstEnvironment  = os.Environ()
+)
+
+var built struct {
+	sync.Mutex
+	binaries map[buildKey]*Binary
+}
+
+type buildKey struct {
+	Source
+	debug bool
+}
+
+// Build returns the binary of a source. It runs the go command once in each process.
+func (r *Run) Build(ctx context.Context, s Source) (*Binary, error) {
+	built.Lock()
+	defer built.Unlock()
+	key := buildKey{s, r.Debug != ""}
+	b := built.binaries[key]
+	if b == nil {
+		var err error
+		if b, err = build(ctx, key); err != nil {
+			return nil, err
+		}
+		if built.binaries == nil {
+			built.binaries = make(map[buildKey]*Binary)
+		}
+		built.binaries[key] = b
+	}
+	r.add(b.Build)
+	return b, nil
+}
+
+// A builder runs the go command for a program.
+type builder struct {
+	ctx       context.Context
+	toolchain *overlay.Toolchain
+	cache     string
+	directory string
+	env       []string // besides that of the toolchain
+}
+
+func build(ctx context.Context, key buildKey) (*Binary, error) {
+	if key.Package == "" || strings.HasPrefix(key.Package, "-") {
+		return nil, fmt.Errorf(`Command.Package is %q: want a main package, such as "./cmd/server"`, key.Package)
+	}
+	defer time.AfterFunc(5*time.Second, func() {
+		fmt.Fprintf(os.Stderr, "seedbed: building %s for simulated machines\n", key.Package)
+	}).Stop()
+	b, err := newBuilder(ctx, key.Dir)
+	if err != nil {
+		return nil, err
+	}
+	target, version, released := strings.Cut(key.Package, "@")
+	if released {
+		if err := b.useRelease(target, version, key.Dir); err != nil {
+			return nil, err
+		}
+	}
+	tags := strings.Join(strings.FieldsFunc(defaultTags+","+key.Tags, func(c rune) bool { return c == ',' || c == ' ' }), ",")
+	binary := &Binary{coverDirectory: coverDirectory()}
+	if binary.Package, err = b.mainPackage(target, tags); err != nil {
+		return nil, err
+	}
+	binary.Name = executableName(binary.Package)
+	flags, err := b.testFlags(binary)
+	if err != nil {
+		return nil, err
+	}
+	flags = append(flags, "-tags="+tags)
+	binary.Flags = strings.Join(flags, " ")
+	if key.LDFlags != "" {
+		binary.Flags += fmt.Sprintf(" -ldflags=%q", key.LDFlags)
+	}
+	// The symbols say where the package variables are, and their addresses must be fixed.
+	flags = append(flags, "-buildvcs=false", "-buildmode=exe", fmt.Sprintf("-ldflags=%s -s=false -w=%v", key.LDFlags, !key.debug))
+	place := crc32.ChecksumIEEE(fmt.Append(nil, b.directory, b.toolchain.Version, binary.Package, flags))
+	binary.path = filepath.Join(b.cache, "binaries", fmt.Sprintf("%08x-%s", place, binary.Name))
+	if binary.file, err = b.link(binary.path, target, flags); err != nil {
+		return nil, err
+	}
+	if err := binary.read(); err != nil {
+		return nil, fmt.Errorf("%s: %w", binary.path, err)
+	}
+	return binary, nil
+}
+
+func newBuilder(ctx context.Context, directory string) (b *builder, err error) {
+	b = &builder{ctx: ctx, directory: directory}
+	if !filepath.IsAbs(directory) {
+		b.directory = filepath.Join(firstDirectory, directory)
+	}
+	if info, err := os.Stat(b.directory); err != nil || !info.IsDir() {
+		return nil, fmt.Errorf("Command.Dir: %s is no directory: want one with the sources of a module", b.directory)
+	}
+	if b.cache, err = overlay.Cache(firstEnvironment); err != nil {
+		return nil, err
+	}
+	b.toolchain, err = overlay.PrepareWith(ctx, b.directory, append(slices.Clip(firstEnvironment), "PWD="+b.directory))
+	return b, err
+}
+
+// run runs the go command without the overlay, and returns its output.
+func (b *builder) run(directory string, args ...string) (string, error) {
+	cmd := b.toolchain.Command(b.ctx, args[0])
+	cmd.Args = append(cmd.Args[:1], args...)
+	return b.output(cmd, directory, strings.Join(args[:1], " "))
+}
+
+func (b *builder) output(cmd *exec.Cmd, directory, what string) (string, error) {
+	cmd.Dir, cmd.Env = directory, slices.Concat(cmd.Env, b.env, []string{"PWD=" + directory})
+	var problems strings.Builder
+	cmd.Stderr = &problems
+	output, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("go %s in %s: %w\n%s", what, directory, err, strings.TrimSpace(problems.String()))
+	}
+	return strings.TrimSpace(string(output)), nil
+}
+
+// mainPackage returns the import path of a main package.
+func (b *builder) mainPackage(target, tags string) (string, error) {
+	listed, err := b.run(b.directory, "list", "-find", "-tags="+tags, "-f={{.Name}} {{.ImportPath}}", target)
+	name, importPath, _ := strings.Cut(listed, " ")
+	switch {
+	case err != nil:
+		return "", err
+	case listed == "" || strings.Contains(listed, "\n"):
+		return "", fmt.Errorf("Command.Package %q must match one package, not %d", target, len(strings.Fields(listed))/2)
+	case name != "main":
+		return "", fmt.Errorf("%s is package %s: want a package main, or use World.Machine for a library", importPath, name)
+	}
+	return importPath, nil
+}
+
+// executableName returns the last element of an import path that is no major version.
+func executableName(importPath string) string {
+	if dir, name := path.Split(importPath); dir != "" && regexp.MustCompile(`^v\d+$`).MatchString(name) {
+		return path.Base(dir)
+	}
+	return path.Base(importPath)
+}
+
+// testFlags returns the flags with which a program is instrumented like the test.
+func (b *builder) testFlags(binary *Binary) (flags []string, err error) {
+	if info, ok := debug.ReadBuildInfo(); ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		flags = append(flags, "-race")
+	}
+	if binary.coverDirectory == "" {
+		return flags, nil
+	}
+	flags = append(flags, "-covermode="+testing.CoverMode())
+	if patterns, directory := machine.CoverPatterns(); patterns != nil {
+		for i, pattern := range patterns {
+			if pattern == "." || strings.HasPrefix(pattern, "./") || strings.HasPrefix(pattern, "..") {
+				listed, err := b.run(directory, "list", "-e", "-find", pattern) // the build runs in another directory
+				if err != nil {
+					return nil, err
+				}
+				patterns[i] = strings.ReplaceAll(listed, "\n", ",")
+			}
+		}
+		flags = append(flags, "-coverpkg="+strings.Join(patterns, ","))
+	}
+	return flags, nil
+}
+
+// link builds a binary and opens it. Other tests may do the same at the same time.
+func (b *builder) link(name, target string, flags []string) (*os.File, error) {
+	unlock, err := lock(name + ".lock")
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	try := func(cgo string) error {
+		cmd := b.toolchain.Command(b.ctx, "build", slices.Concat(flags, []string{"-o", name, target})...)
+		cmd.Env = append(cmd.Env, "CGO_ENABLED="+cgo)
+		_, err := b.output(cmd, b.directory, "build "+target)
+		return err
+	}
+	if slices.Contains(flags, "-race") {
+		err = try("1")
+	} else if err = try("0"); err != nil && try("1") == nil { // many packages do without C if they must
+		err = nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return os.Open(name)
+}
+
+func lock(name string) (unlock func(), err error) {
+	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
+		return nil, err
+	}
+	f, err := os.OpenFile(name, os.O_CREATE|os.O_RDWR, 0o666)
+	if err != nil {
+		return nil, err
+	}
+	for err = syscall.EINTR; errors.Is(err, syscall.EINTR); {
+		err = syscall.Flock(int(f.Fd()), syscall.LOCK_EX)
+	}
+	if err != nil {
+		f.Close()
+		return nil, fmt.Errorf("locking %s: %w", name, err)
+	}
+	return func() { f.Close() }, nil
+}
+
+// read reads what a binary says about itself.
+func (b *Binary) read() error {
+	info, err := buildinfo.Read(b.file)
+	if err != nil {
+		return err
+	}
+	b.Go = info.GoVersion
+	if info.Main.Sum != "" {
+		b.Version = info.Main.Version
+	}
+	var modules []string
+	for _, m := range info.Deps {
+		modules = append(modules, m.Path+"@"+cmp.Or(m.Replace, m).Version)
+	}
+	b.Modules = strings.Join(modules, " ")
+	f, err := elf.NewFile(b.file)
+	if err != nil {
+		return err
+	}
+	if note := f.Section(".note.go.buildid"); note != nil {
+		id, err := note.Data()
+		if err != nil {
+			return err
+		}
+		b.ID = fmt.Sprintf("%.6x", sha256.Sum256(id))
+	}
+	// The state of C code, such as the race detector, can't be put back.
+	if b.reusable = !slices.Contains(info.Settings, debug.BuildSetting{Key: "CGO_ENABLED", Value: "1"}); b.reusable {
+		b.variables, err = findVariables(f)
+	}
+	return err
+}

@@ -1,0 +1,59 @@
+//go:build linux && (amd64 || arm64)
+
+package child
+
+import (
+	"regexp"
+	"runtime"
+	"strconv"
+	"strings"
+)
+
+// A Death is the end of a program that Go calls a panic, a fatal error or a data race.
+type Death struct {
+	Text  string
+	Stack []runtime.Frame
+	Race  bool
+	// Outside says that it was not the program's doing: something has killed its process, such as a lack of memory.
+	Outside bool
+}
+
+var (
+	frameLines = regexp.MustCompile(`(?m)^ *(\S.*)\(.*\)\n\s+(\S.*):(\d+)`)
+	offsets    = regexp.MustCompile(` \+0x[0-9a-f]+| (gp|m|mp|fp|sp|pc)=\S+| at 0x[0-9a-f]+`)
+	running    = regexp.MustCompile(`(?m)^goroutine [1-9]\d* .*\[running.*\n(.+\n?)*`)
+	reason     = regexp.MustCompile(`(?m)^(fatal error|panic): .*`)
+)
+
+// death returns why a process has ended by itself.
+func (p *process) death() Death {
+	p.wait()
+	text := p.lastWords()
+	if _, report, ok := strings.Cut(text, "WARNING: DATA RACE\n"); ok {
+		report, _, _ = strings.Cut(report, "\n====")
+		first, _, _ := strings.Cut(report, "\n\n")
+		return Death{Text: offsets.ReplaceAllString(report, ""), Stack: parseStack(first), Race: true}
+	}
+	if why := reason.FindString(text); why != "" {
+		return Death{Text: why, Stack: parseStack(running.FindString(text))}
+	}
+	first, _, _ := strings.Cut(text, "\n\n")
+	return Death{Text: strings.TrimSpace(p.state.String() + "\n" + first), Outside: true}
+}
+
+// parseStack reads a stack that the runtime has printed.
+func parseStack(text string) (frames []runtime.Frame) {
+	for _, m := range frameLines.FindAllStringSubmatch(text, 30) {
+		line, _ := strconv.Atoi(m[3])
+		frames = append(frames, runtime.Frame{Function: m[1], File: m[2], Line: line})
+	}
+	return frames
+}
+
+// ownStack returns the stack of the running goroutine from what the runtime prints after SIGQUIT.
+func ownStack(text string) string {
+	if stack := running.FindString(text); len(parseStack(stack)) > 0 {
+		text = stack
+	}
+	return strings.TrimSpace(offsets.ReplaceAllString(text, ""))
+}

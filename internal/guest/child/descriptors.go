@@ -1,0 +1,89 @@
+//go:build linux && (amd64 || arm64)
+
+package child
+
+import (
+	"syscall"
+
+	"seedbed.example/internal/guest/linux"
+)
+
+// descriptors tell the poller of the child what becomes ready, and keep its promises up to date.
+type descriptors struct {
+	kernel  *linux.Kernel
+	all     map[int]*descriptor
+	changed []*descriptor // since the child was told last
+	wakes   bool          // a goroutine waits for what has become ready
+}
+
+type descriptor struct {
+	number         int
+	watched        bool
+	changed        bool
+	ready, awaited [2]bool // by side
+}
+
+func (t *descriptors) init(k *linux.Kernel) {
+	t.kernel, t.all = k, make(map[int]*descriptor)
+	t.touch(t.get(syscall.Stdout))
+	t.touch(t.get(syscall.Stderr))
+}
+
+func (t *descriptors) get(number int) *descriptor {
+	if t.all[number] == nil {
+		t.all[number] = &descriptor{number: number}
+	}
+	return t.all[number]
+}
+
+func (t *descriptors) touch(d *descriptor) {
+	if d != nil && !d.changed {
+		d.changed, t.changed = true, append(t.changed, d)
+	}
+}
+
+func (t *descriptors) watch(number int) syscall.Errno {
+	d := t.get(number)
+	errno := t.kernel.Watch(number, func(side int) {
+		d.ready[side], t.wakes = true, t.wakes || d.awaited[side]
+		t.touch(d)
+	})
+	d.watched = errno == 0
+	t.touch(d)
+	return errno
+}
+
+func (t *descriptors) unwatch(number int) {
+	d := t.get(number)
+	t.kernel.Unwatch(number)
+	d.watched, d.ready, d.awaited = false, [2]bool{}, [2]bool{}
+	t.touch(d)
+}
+
+func (t *descriptors) waits(number, side int) {
+	d := t.get(number)
+	d.awaited[side], t.wakes = true, t.wakes || d.ready[side]
+}
+
+// used is called after the kernel has worked on a call. Its first two arguments may be descriptors, as those of dup3 are.
+func (t *descriptors) used(c *linux.Call) {
+	t.touch(t.all[c.Int(0)])
+	t.touch(t.all[c.Int(1)])
+}
+
+// tell adds the news to the records for the child.
+func (t *descriptors) tell(p *process) {
+	for _, d := range t.changed {
+		promise := t.kernel.Promise(d.number, d.watched)
+		p.record(downPromise, uintptr(d.number), flag(promise.Drained), uintptr(promise.Room), flag(promise.Closes))
+		p.putBytes(promise.Unread)
+		for side, ready := range d.ready {
+			if ready {
+				p.record(downReady, uintptr(d.number), uintptr(side))
+				d.awaited[side] = false
+			}
+		}
+		d.changed, d.ready = false, [2]bool{}
+	}
+	t.changed, t.wakes = t.changed[:0], false
+}

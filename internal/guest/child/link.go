@@ -1,0 +1,160 @@
+//go:build linux && (amd64 || arm64)
+
+package child
+
+import (
+	"encoding/binary"
+	"runtime"
+	"syscall"
+	"unsafe"
+)
+
+// The records of the child, with what follows their kind. A record is a list of words. Bytes come after their length,
+// and are padded to whole words. A stack is a function, a file and a line for each frame, and then an empty name.
+// child_link.go.txt of package overlay has the same constants.
+const (
+	upCall        = 1 + iota // its number or 0, the promised result, 8 words of the call, attached memory, 0
+	upWatch                  // the number of a call, a descriptor
+	upUnwatch                // a descriptor
+	upWaits                  // a descriptor, a side of it
+	upPause                  // a stack
+	upPrint                  // bytes for the standard error
+	upReply                  // what a record of the parent has asked for
+	upGoroutine              // why it waits, its stack
+	upDone                   // when the next timer is due, the number of scheduling points
+	upExit                   // the exit code
+	upPanic                  // its text, a stack
+	upUnsupported            // what the program does, a stack
+)
+
+// The records of the parent. The last one of a message is downTurn, downGoOn or downAgain.
+const (
+	downVariables  = 1 + iota // their number, and for each piece its address, its size and whether it has pointers
+	downStart                 // a seed, whether it is traced, whether it is debugged, the arguments, the environment
+	downTurn                  // the fields of a machine.Turn
+	downGoOn                  // the goroutine that has made a call goes on, or waits for the result
+	downAgain                 // the child only sends its replies
+	downResult                // the number of a call, its result, its errno
+	downWrite                 // the number of a call, an address, bytes
+	downRead                  // the number of a call or 0, an address, a size; the reply is attached memory
+	downReal                  // 7 words of a real call; the reply is its result and errno
+	downReady                 // a descriptor, a side of it
+	downPromise               // a descriptor, the fields of a linux.Promise
+	downGoroutines            // asks for an upGoroutine for each
+	downCoverage              // the replies are the addresses and sizes of the counters, and of each package's metadata
+)
+
+const (
+	linkSize = 4 << 20   // of the records in each direction
+	chunk    = 256 << 10 // the most memory in one record
+)
+
+// shared is the memory that both processes have.
+type shared struct {
+	address uintptr // of it in the child
+	used    uintptr // bytes of up that have whole records
+	passed  passed
+	_       [30*8 - unsafe.Sizeof(passed{})]byte
+	rules   [512][3]rule
+	up      [linkSize]byte
+	down    [linkSize]byte
+}
+
+// A link is the parent's end of the connection to a child.
+type link struct {
+	*shared
+	to, from int // the pipes
+	filled   int // bytes of down
+}
+
+// gone is the value of a panic when the child has died.
+type gone struct{}
+
+// record begins a record for the child.
+func (l *link) record(kind uintptr, words ...uintptr) {
+	if l.filled > linkSize/2 {
+		l.ask()
+	}
+	l.put(kind)
+	l.put(words...)
+}
+
+func (l *link) put(words ...uintptr) {
+	for _, w := range words {
+		binary.NativeEndian.PutUint64(l.down[l.filled:], uint64(w))
+		l.filled += 8
+	}
+}
+
+func (l *link) putBytes(b []byte) {
+	l.put(uintptr(len(b)))
+	l.filled += padded(copy(l.down[l.filled:], b))
+}
+
+func (l *link) putTexts(texts []string) {
+	l.put(uintptr(len(texts)))
+	for _, text := range texts {
+		l.putBytes([]byte(text))
+	}
+}
+
+func padded(n int) int { return (n + 7) &^ 7 }
+
+func flag(set bool) uintptr {
+	if set {
+		return 1
+	}
+	return 0
+}
+
+// exchange lets the child work on the records, and returns its own. They are valid until the next exchange. If the child
+// dies, they are those that it had completed.
+func (l *link) exchange() (m message, alive bool) {
+	l.used, l.filled = 0, 0
+	alive = ring(syscall.SYS_WRITE, l.to) && ring(syscall.SYS_READ, l.from)
+	return l.up[:l.used], alive
+}
+
+// ask is exchange for records that only have replies.
+func (l *link) ask() message {
+	l.put(downAgain)
+	m, alive := l.exchange()
+	if !alive {
+		panic(gone{})
+	}
+	return m
+}
+
+// ring writes or reads one byte, and reports whether the other end of the pipe is open.
+func ring(call uintptr, fd int) bool {
+	var bell byte
+	for {
+		n, _, errno := syscall.Syscall(call, uintptr(fd), uintptr(unsafe.Pointer(&bell)), 1)
+		if errno != syscall.EINTR {
+			return errno == 0 && n == 1
+		}
+	}
+}
+
+// A message is what is left of the child's records.
+type message []byte
+
+func (m *message) word() uintptr {
+	w := binary.NativeEndian.Uint64(*m)
+	*m = (*m)[8:]
+	return uintptr(w)
+}
+
+func (m *message) bytes() []byte {
+	n := int(m.word())
+	b := (*m)[:n:n]
+	*m = (*m)[padded(n):]
+	return b
+}
+
+func (m *message) stack() (frames []runtime.Frame) {
+	for function := m.bytes(); len(function) > 0; function = m.bytes() {
+		frames = append(frames, runtime.Frame{Function: string(function), File: string(m.bytes()), Line: int(m.word())})
+	}
+	return frames
+}

@@ -1,0 +1,5 @@
+//go:build linux
+
+package child
+
+const numberFstatat, numberMemfdCreate = 79, 279

@@ -1,0 +1,22 @@
+//go:build linux && (amd64 || arm64)
+
+package machine
+
+import (
+	"os"
+	"strings"
+)
+
+// CoverPatterns returns the patterns of the flag -coverpkg of the go command that runs this test, and the directory to
+// which they refer. They are nil if there is no such flag or command.
+func CoverPatterns() (patterns []string, directory string) {
+	command, _ := findGoCommand()
+	if command == nil {
+		return nil, ""
+	}
+	given, _ := parseCommand(command.args)
+	if value := lastValue(append(buildFlags(splitFlags(os.Getenv("GOFLAGS"))), given...), "-coverpkg"); value != "" {
+		patterns = strings.Split(value, ",")
+	}
+	return patterns, command.directory
+}
