@@ -1,8 +1,11 @@
 package sim
 
 import (
+	"fmt"
 	"io"
 	"io/fs"
+	"slices"
+	"strings"
 )
 
 // A Command is a main package, and how it is built and started.
@@ -34,4 +37,36 @@ func (a *actor) command() *Command {
 		return nil
 	}
 	return &a.commands[a.version]
+}
+
+// environment returns the environment of a command on a machine: that of a container, and Env, which takes precedence.
+func (c *Command) environment(host string) []string {
+	all := append([]string{"HOME=/root", "HOSTNAME=" + host, "PATH=/usr/local/bin:/usr/bin:/bin"}, c.Env...)
+	var last []string
+	for i, setting := range all {
+		name, _, _ := strings.Cut(setting, "=")
+		if !slices.ContainsFunc(all[i+1:], func(later string) bool { return strings.HasPrefix(later, name+"=") }) {
+			last = append(last, setting)
+		}
+	}
+	return last
+}
+
+// check ends the run if Linux would not start a command.
+func (w *World) check(name string, c *Command) {
+	const most = 1 << 20
+	size := 0
+	for _, text := range slices.Concat(c.Args, c.Env) {
+		if size += len(text) + 16; strings.Contains(text, "\x00") {
+			w.cannotRun(fmt.Errorf("the command of %s has a zero byte in %q, which no program can get", name, text))
+		}
+	}
+	if size > most {
+		w.cannotRun(fmt.Errorf("the Args and Env of %s have more than %d bytes: use Files or Stdin", name, most))
+	}
+	for _, setting := range c.Env {
+		if strings.Index(setting, "=") < 1 {
+			w.cannotRun(fmt.Errorf(`the Env of %s has %q: want "NAME=value"`, name, setting))
+		}
+	}
 }

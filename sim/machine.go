@@ -31,7 +31,8 @@ func (w *World) Machine(name string, main func()) NodeID {
 // HasMachines reports whether a machine was added.
 func (w *World) HasMachines() bool { return w.machines }
 
-// NoMachines returns why machines are impossible here, if one was added. Then the world is of no use.
+// NoMachines returns why machines are impossible here, if one was added, or why a program cannot be built or started.
+// Then the world is of no use.
 func (w *World) NoMachines() error { return w.noMachines }
 
 // addMachine is called before the first machine starts.
@@ -43,11 +44,16 @@ func (w *World) addMachine() {
 	err := machine.Require()
 	w.monitor.builds.Store(false)
 	if err != nil {
-		w.noMachines = fmt.Errorf("no machines: %w", err)
-		panic("sim: " + w.noMachines.Error())
+		w.cannotRun(fmt.Errorf("no machines: %w", err))
 	}
 	w.machines = true
 	machine.Begin()
+}
+
+// cannotRun ends a run for a reason that says nothing about its programs.
+func (w *World) cannotRun(err error) {
+	w.noMachines = err
+	panic("sim: " + err.Error())
 }
 
 // A machineNode is a machine as a node.
@@ -71,6 +77,9 @@ func (p *Process) Run(f func()) {
 	p.enter()
 	if p.program != nil && p.program.busy() {
 		panic("sim: a function passed to Process.Run called Run: call it outside")
+	}
+	if p.executes {
+		panic(runAndExec)
 	}
 	p.world.addMachine()
 	p.startProgram().call(f)

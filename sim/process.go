@@ -20,12 +20,13 @@ var ErrTimeout = errors.New("timed out")
 // and timeouts replace timers.
 type Process struct {
 	*actor
-	resume  func() (struct{}, bool)
-	stop    func()
-	yield   func(struct{}) bool
-	alarm   *timer
-	waiting string // the method that it is blocked in, "" if none
-	target  NodeID // the node that it waits for, 0 if none
+	executes bool // it has called Exec
+	resume   func() (struct{}, bool)
+	stop     func()
+	yield    func(struct{}) bool
+	alarm    *timer
+	waiting  string // the method that it is blocked in, "" if none
+	target   NodeID // the node that it waits for, 0 if none
 
 	port      uint64 // the port of the current call, 0 if none
 	ports     uint64 // the last port used
@@ -132,8 +133,14 @@ func (p *Process) receive(port uint64, from NodeID, m Message) {
 }
 
 // Waiting describes what a process is blocked in, such as "Call to node 2". It
-// returns "" if the process has finished or is down.
+// returns "" if the process has finished or is down. For a server of [World.Program], it describes the goroutines that
+// wait for a mutex.
 func (w *World) Waiting(id NodeID) string {
+	if program, ok := w.actor(id).program.(interface{ blocked() string }); ok {
+		if in := program.blocked(); in != "" {
+			return in
+		}
+	}
 	p := w.actor(id).process
 	switch {
 	case p == nil || p.waiting == "":

@@ -91,7 +91,7 @@ func (p *linuxProgram) prepare(c *Command) {
 	if c.Files != nil && !slices.Contains(p.lives.installed, c) {
 		p.lives.installed = append(p.lives.installed, c)
 		if err := p.kernel.Install(c.Files); err != nil {
-			panic(fmt.Sprintf("sim: Command.Files of %s: %v", p.name, err))
+			p.world.cannotRun(fmt.Errorf("the Files of %s: %w", p.name, err))
 		}
 	}
 	p.kernel.SetInput(c.Stdin)
@@ -114,7 +114,7 @@ func (p *linuxProgram) receive(from NodeID, packet Message) {
 // it.
 func (p *linuxProgram) event(what string) {
 	p.step(what)
-	if p.process != nil && p.process.waiting == "Run" && p.done.Load() {
+	if p.process != nil && (p.process.waiting == "Run" || p.process.waiting == "Exec") && p.done.Load() {
 		p.process.woken = true
 		p.process.step()
 	}
@@ -209,7 +209,7 @@ func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.E
 func (p *linuxProgram) endOutput() {
 	for descriptor, rest := range p.output {
 		if len(rest) > 0 {
-			p.Output(descriptor, []byte("\n"))
+			p.print(descriptor, []byte("\n"))
 		}
 	}
 }
@@ -254,6 +254,11 @@ func (p *linuxProgram) Output(descriptor int, text []byte) {
 	if descriptor == syscall.Stdout && p.stdout != nil {
 		_, _ = p.stdout.Write(text) // the program's own write has succeeded
 	}
+	p.print(descriptor, text)
+}
+
+// print adds output to the trace and to the last lines.
+func (p *linuxProgram) print(descriptor int, text []byte) {
 	line := &p.output[descriptor]
 	for _, c := range text {
 		if c == '\n' {

@@ -4,4 +4,10 @@ package sim
 
 func newProgram(*actor) program { panic("sim: machines need Linux on amd64 or arm64") }
 
+func startChild(*actor, *Command) program { panic("sim: programs need Linux on amd64 or arm64") }
+
+func (w *World) build(*Command) {}
+
+func (p *Process) exec(*Command) error { return nil }
+
 func isPacket(Message) bool { return false }

@@ -55,6 +55,10 @@ func (p *linuxProgram) settleExit() {
 	reason := cmp.Or(p.exited, killed)
 	if p.running != nil && (reason != nil || p.ended) {
 		p.endOutput()
+		if p.process != nil && p.process.executes {
+			p.endExec(reason)
+			return
+		}
 		if killed != nil && p.process != nil {
 			panic(processPanic{fmt.Sprintf("a signal has ended a function passed to Process.Run (%v)", killed), nil})
 		}
@@ -63,7 +67,7 @@ func (p *linuxProgram) settleExit() {
 		p.alarm.Stop()
 		p.countExit(reason)
 	}
-	if p.running == nil && p.state == up && (reason != nil || p.stopping != notStopping) {
+	if p.running == nil && p.state == up && p.process == nil && (reason != nil || p.stopping != notStopping) {
 		p.kernel.Flush()
 		p.Halt(exitError{cmp.Or(reason, errExitedWell), &p.printed})
 	}

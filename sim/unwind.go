@@ -96,13 +96,19 @@ func callers(skip int) []uintptr {
 // handlerFrames formats the part of a stack that belongs to a handler. If there
 // was a panic, it starts where that happened. It omits directories, which differ
 // from machine to machine.
-func handlerFrames(stack []uintptr) string {
-	var all []runtime.Frame
+func handlerFrames(stack []uintptr) string { return formatFrames(framesOf(stack)) }
+
+func framesOf(stack []uintptr) (all []runtime.Frame) {
 	for frames, more := runtime.CallersFrames(stack), true; more; {
 		var frame runtime.Frame
 		frame, more = frames.Next()
 		all = append(all, frame)
 	}
+	return all
+}
+
+// formatFrames is handlerFrames for a stack that may be of another process.
+func formatFrames(all []runtime.Frame) string {
 	if i := slices.IndexFunc(all, func(f runtime.Frame) bool { return f.Function == "runtime.gopanic" }); i >= 0 {
 		all = all[i:] // skip the functions that recover
 	}
@@ -111,7 +117,7 @@ func handlerFrames(stack []uintptr) string {
 	}
 	var lines []string
 	for _, f := range all {
-		if !strings.HasPrefix(f.Function, "runtime.") {
+		if !strings.HasPrefix(f.Function, "runtime.") && f.Function != "runtime/seedbed.main" {
 			lines = append(lines, fmt.Sprintf("  %s\n    %s:%d", f.Function, filepath.Base(f.File), f.Line))
 		}
 	}
@@ -132,17 +138,20 @@ var engine = reflect.TypeFor[World]().PkgPath() + "."
 var handlerCallers = []string{"(*World).deliver", "(*World).fire", "(*World).boot", "(*World).run", "(*World).callAfterEach", "(*World).CatchPanic", "newProcess"}
 
 // ownLine returns the first line of a stack that is not in the standard library, such as "store.go:47".
-func ownLine(stack []uintptr) string {
-	var all []runtime.Frame
-	library := ""
-	for frames, more := runtime.CallersFrames(stack), true; more; {
-		var f runtime.Frame
-		f, more = frames.Next()
-		all = append(all, f)
+func ownLine(stack []uintptr) string { return ownLineOf(framesOf(stack)) }
+
+// libraryOf returns the directory of the standard library in a stack.
+func libraryOf(all []runtime.Frame) (library string) {
+	for _, f := range all {
 		if strings.HasPrefix(f.Function, "runtime.") { // as the last one, runtime.goexit
 			library, _, _ = strings.Cut(f.File, "runtime/")
 		}
 	}
+	return library
+}
+
+func ownLineOf(all []runtime.Frame) string {
+	library := libraryOf(all)
 	for _, f := range all {
 		if !inLibrary(f.File, library) && !strings.HasPrefix(f.Function, engine) && !strings.Contains(f.Function, "internal/guest/machine.") {
 			return fmt.Sprintf("%s:%d", filepath.Base(f.File), f.Line)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/guest/child"
 	"seedbed.example/network"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -92,6 +93,9 @@ type World struct {
 	ended        bool // Close has been called, if there are machines
 	again        bool // see Repeat
 	noMachines   error
+
+	children        *child.Run // nil if there is no Program
+	releaseChildren func()
 }
 
 // An action is a function scheduled with [World.At].
@@ -353,4 +357,7 @@ func (w *World) Close() {
 	}
 	w.queue.heap = nil
 	w.endMachines()
+	if w.releaseChildren != nil {
+		w.releaseChildren()
+	}
 }

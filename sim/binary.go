@@ -1,0 +1,73 @@
+package sim
+
+import "fmt"
+
+// Program adds a server that runs the binary of a main package, and starts it. It is like [World.Machine], but each
+// start is a process of its own: all packages are initialized again, on the simulated machine. The go command builds
+// the binary once in each test.
+//
+// Further commands are other versions of the program, numbered from 1, to which faults and [World.SetVersion] can
+// upgrade the server.
+func (w *World) Program(name string, c Command, otherVersions ...Command) NodeID {
+	w.addMachine()
+	commands := append([]Command{c}, otherVersions...)
+	for i := range commands {
+		w.check(name, &commands[i])
+		w.build(&commands[i])
+	}
+	id := w.AddNode(name, func() Node { return new(programNode) })
+	w.actor(id).commands = commands
+	return id
+}
+
+// A programNode is the machine of a binary as a node.
+type programNode struct{ machineNode }
+
+// Start implements [Node].
+func (n *programNode) Start(env Env) {
+	a := env.(nodeEnv).actor
+	n.program = startChild(a, a.command())
+	a.program = n.program
+	n.program.call(nil)
+}
+
+// ClientProgram adds a client that runs the binary of a main package once. Its exit code is its verdict: any but 0 is a
+// violation.
+func (w *World) ClientProgram(name string, c Command) NodeID {
+	w.addMachine()
+	w.check(name, &c)
+	w.build(&c)
+	return w.Go(name, func(p *Process) {
+		if err := p.Exec(c); err != nil {
+			w.Violate("exit code", c.Package, "%s has failed: %v", p.name, err)
+		}
+	})
+}
+
+// Exec runs the binary of a main package on the machine of the process, and waits until it has ended. If its exit code
+// is not 0, the error has its last output, and a method ExitCode() int like that of os/exec. Files stay on the machine
+// for the next call. A process can use either Exec or [Process.Run].
+func (p *Process) Exec(c Command) error {
+	p.enter()
+	if p.program != nil && !p.executes {
+		panic(runAndExec)
+	}
+	p.executes = true
+	p.world.addMachine()
+	p.world.check(p.name, &c)
+	return p.exec(&c)
+}
+
+const runAndExec = "sim: a client has called both Run and Exec, but its machine has only one program: use two clients"
+
+// An execError is an error of [Process.Exec].
+type execError struct {
+	reason error
+	code   int
+	output string
+}
+
+func (e execError) Error() string { return fmt.Sprintf("%v\n%s", e.reason, e.output) }
+
+// ExitCode returns the exit code, or -1 if a signal has ended the program.
+func (e execError) ExitCode() int { return e.code }

@@ -1,0 +1,149 @@
+//go:build linux && (amd64 || arm64)
+
+//seedbed:allow a child process changes nothing outside, and its goroutines run in the order of choices
+
+package sim
+
+import (
+	"fmt"
+	"runtime"
+	"slices"
+	"strings"
+	"syscall"
+
+	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/linux"
+)
+
+// inChild is a program whose goroutines are in a child process.
+type inChild struct {
+	*linuxProgram
+	life *child.Life
+	code int // with which it has exited; -1 until then
+}
+
+// build builds the binary of a command, unless this process has done so.
+func (w *World) build(c *Command) *child.Binary {
+	if w.children == nil {
+		w.children, w.releaseChildren = child.Of(w.Context()), child.Keep()
+	}
+	w.monitor.builds.Store(true)
+	defer w.monitor.builds.Store(w.children.Debug != "") // nor is a run stuck that waits for a debugger
+	binary, err := w.children.Build(w.Context(), child.Source{Package: c.Package, Dir: c.Dir, Tags: c.Tags, LDFlags: c.LDFlags})
+	if err != nil {
+		w.cannotRun(fmt.Errorf("building a program: %w", err))
+	}
+	return binary
+}
+
+// startChild starts the binary of a command on the machine of an actor.
+func startChild(a *actor, c *Command) program {
+	w := a.world
+	binary := w.build(c)
+	p := &inChild{linuxProgram: bootKernel(a, c), code: -1}
+	var err error
+	p.life, err = w.children.Start(child.Start{
+		Name: a.name, Binary: binary, Args: append([]string{binary.Name}, c.Args...), Env: c.environment(a.name),
+		Seed: p.draw(), Traced: w.trace != nil, Kernel: p.kernel, System: p,
+	})
+	if err != nil {
+		w.cannotRun(err)
+	}
+	p.running = p.life
+	return p
+}
+
+// exec runs a command on the machine of a process, after any earlier one, and waits for its end.
+func (p *Process) exec(c *Command) error {
+	if p.program != nil {
+		p.lives.previous, p.program = p.program, nil
+		p.exits++
+	}
+	started := startChild(p.actor, c).(*inChild)
+	p.program = started
+	started.call(nil)
+	for !started.done.Load() {
+		p.park("Exec", 0)
+	}
+	if started.exited == nil {
+		return nil
+	}
+	return execError{started.exited, started.code, started.printed.String()}
+}
+
+// endExec ends the program of a process, which then goes on.
+func (p *linuxProgram) endExec(reason error) {
+	p.kernel.Exit()
+	p.kill()
+	p.alarm.Stop()
+	p.exited = reason
+	p.done.Store(true)
+}
+
+// blocked says where the program of a client waits, or the goroutines of a server that wait for a mutex. In a run that
+// makes no progress, those are likely in a deadlock.
+func (p *inChild) blocked() string {
+	const most = 3
+	var places []string
+	for _, g := range p.life.Goroutines() {
+		main := slices.ContainsFunc(g.Stack, func(f runtime.Frame) bool { return f.Function == "main.main" })
+		place := g.Reason + ":\n" + formatFrames(ownFrames(g.Stack))
+		if (main && p.process != nil || strings.Contains(g.Reason, "Mutex")) && !slices.Contains(places, place) {
+			places = append(places, place)
+		}
+	}
+	return strings.Join(places[:min(len(places), most)], "\nand in ")
+}
+
+// ownFrames returns the innermost frames of a stack that are not in the standard library.
+func ownFrames(stack []runtime.Frame) []runtime.Frame {
+	const most = 4
+	library := libraryOf(stack)
+	stack = slices.DeleteFunc(stack, func(f runtime.Frame) bool { return inLibrary(f.File, library) })
+	return stack[:min(len(stack), most)]
+}
+
+// call implements program. It starts the main function of the binary.
+func (p *inChild) call(func()) { p.step("start") }
+
+// Answer implements [child.System].
+func (p *inChild) Answer(c *linux.Call) (uintptr, syscall.Errno) { return p.answer(c) }
+
+// Print implements [child.System].
+func (p *inChild) Print(text []byte) { p.Output(syscall.Stderr, text) }
+
+// Paused implements [child.System].
+func (p *inChild) Paused(stack []runtime.Frame) { p.notePause(ownLineOf(stack)) }
+
+// Exited implements [child.System].
+func (p *inChild) Exited(code int) {
+	p.endOutput()
+	p.code = code
+	p.exit(code)
+}
+
+// Died implements [child.System].
+func (p *inChild) Died(d child.Death) {
+	p.endOutput()
+	frames := formatFrames(d.Stack)
+	switch {
+	case d.Outside:
+		p.world.cannotRun(fmt.Errorf("the process of %s has ended from outside of the simulation: %s", p.name, d.Text))
+	case d.Race:
+		p.world.Violate("data race", panicFunction(frames), "%s has a data race:\n%s", p.name, d.Text)
+	case p.mayPanic():
+		p.exited = fmt.Errorf("panic: %s\n%s", d.Text, frames)
+		return
+	default:
+		p.world.Violate("panic", panicFunction(frames), "%s (node %v) panicked: %s\n%s%s",
+			p.name, p.id, d.Text, frames, p.printedLast())
+	}
+	p.kill()
+}
+
+// Unsupported implements [child.System].
+func (p *inChild) Unsupported(what string, stack []runtime.Frame) {
+	p.world.Violate("unsupported", what, "%s %s, which no simulated machine can: %s\n%s",
+		p.name, what, ownLineOf(stack), formatFrames(stack))
+	p.kill()
+}

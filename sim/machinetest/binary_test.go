@@ -1,0 +1,282 @@
+//go:build linux && (amd64 || arm64)
+
+package machinetest
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
+)
+
+func binary(args ...string) sim.Command {
+	return sim.Command{Package: "./testdata/program", Args: args}
+}
+
+func TestEachStartOfABinaryInitializesIt(t *testing.T) {
+	t.Setenv("ZONE", "of the test")
+	lines := run(t, 4*time.Second, func(w *sim.World) sim.NodeID {
+		c := binary("start", "-x")
+		c.Env = []string{"ZONE=b", "ZONE=a"}
+		id := w.Program("api", c)
+		w.At(2*time.Second, func() { w.Crash(id); w.Restart(id) })
+		return id
+	})
+	if len(lines) != 4 {
+		t.Fatalf("got %q", lines)
+	}
+	equal(t, []string{lines[0], lines[2]}, "[program start -x] api a  1 1 1 0", "[program start -x] api a  1 1 1 2")
+	id1, mapping1, _ := strings.Cut(lines[1], " at ")
+	id2, mapping2, _ := strings.Cut(lines[3], " at ")
+	if id1 == id2 || mapping1 != mapping2 {
+		t.Errorf("got %q and %q, want other random numbers and the same address", lines[1], lines[3])
+	}
+}
+
+func TestMemoryOfABinary(t *testing.T) {
+	lines := run(t, 4*time.Second, func(w *sim.World) sim.NodeID { return w.Program("a", binary("memory")) })
+	equal(t, lines, "file true", "mapped true", "stacks", "true 2s", "pipe true <nil>", "the program has ended")
+}
+
+func TestExec(t *testing.T) {
+	lines := run(t, time.Second, func(w *sim.World) sim.NodeID {
+		return w.Go("client", func(p *sim.Process) {
+			var output strings.Builder
+			c := binary("copy", "/etc/app/config")
+			c.Files = fstest.MapFS{"etc/app/config": {Data: []byte("file\n")}}
+			c.Stdin, c.Stdout = "input", &output
+			first := p.Exec(c)
+			c.Files = nil
+			p.Log("%v %v %q", first, p.Exec(c), output.String())
+			var exit interface{ ExitCode() int }
+			if err := p.Exec(binary("exit", "3")); errors.As(err, &exit) {
+				p.Log("%d %q", exit.ExitCode(), err)
+			}
+		})
+	})
+	equal(t, lines[3:], "changed", "input", "the program has ended", `<nil> <nil> "file\ninputchanged\ninput"`,
+		"leaving with 3", `3 "exit status 3\nIts last output:\n  leaving with 3"`)
+}
+
+// runBinary runs a world without faults.
+func runBinary(t *testing.T, build func(w *sim.World)) (*scenarios.Result, error) {
+	return explore.Run(t.Context(), scenarios.New("binary", func(w *sim.World) scenarios.Setup {
+		build(w)
+		return scenarios.Setup{Faults: "calm"}
+	}), scenarios.Config{})
+}
+
+func contains(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			t.Errorf("%q is not in:\n%s", part, text)
+		}
+	}
+}
+
+func TestFailuresOfABinary(t *testing.T) {
+	for _, test := range []struct {
+		args    []string
+		checker string
+		want    []string
+	}{
+		{[]string{"exit", "0"}, "", nil},
+		{[]string{"exit", "7"}, "exit code", []string{"a has failed: exit status 7", "leaving with 7"}},
+		{[]string{"panic"}, "panic", []string{"assignment to entry in nil map", "main.main\n    main.go:", "about to fail"}},
+		{[]string{"allocate"}, "panic", []string{"fatal error: ", "out of memory", "main.main\n    main.go:", "about to allocate"}},
+		{[]string{"deadlock"}, "liveness", []string{"a waits in sync.Mutex.Lock:\n  main.main\n    main.go:"}},
+		{[]string{"exec"}, "unsupported", []string{"starts another program", "main.go:"}},
+	} {
+		t.Run(strings.Join(test.args, " "), func(t *testing.T) {
+			r, err := runBinary(t, func(w *sim.World) { w.ClientProgram("a", binary(test.args...)) })
+			switch {
+			case err != nil:
+				t.Fatal(err)
+			case test.checker == "" && r.Verdict == checkers.Holds:
+			case len(r.Violations) != 1 || r.Violations[0].Checker != test.checker:
+				t.Errorf("got %v %v %s, want a violation of %q", r.Verdict, r.Violations, r.Reason, test.checker)
+			default:
+				contains(t, r.Violations[0].Message, test.want...)
+			}
+		})
+	}
+}
+
+func TestBadCommands(t *testing.T) {
+	for want, c := range map[string]sim.Command{
+		"want a main package":             {},
+		"nowhere":                         {Package: "./nowhere"},
+		"is package strings":              {Package: "strings"},
+		"is no directory":                 {Package: ".", Dir: "nowhere"},
+		"want a version such as":          {Package: "example.test/tool@latest"},
+		`has "ZONE": want "NAME=value"`:   {Package: "./testdata/program", Env: []string{"ZONE"}},
+		"zero byte":                       {Package: "./testdata/program", Args: []string{"a\x00"}},
+		"the Files of a: ":                {Package: "./testdata/program", Files: os.DirFS("nowhere")},
+		"is a directory on every machine": {Package: "./testdata/program", Files: fstest.MapFS{"etc": {}}},
+	} {
+		if _, err := runBinary(t, func(w *sim.World) { w.Program("a", c) }); err == nil {
+			t.Errorf("%+v runs, want an error with %q", c, want)
+		} else {
+			contains(t, err.Error(), want)
+		}
+	}
+}
+
+// A lineClient is a client of the mode "serve".
+type lineClient struct{ *sim.Process }
+
+func (c lineClient) Do(in history.Input) (out history.Output, err error) {
+	c.Run(func() {
+		var conn net.Conn
+		if conn, err = net.DialTimeout("tcp", "store:7000", time.Second); err != nil {
+			return
+		}
+		defer conn.Close()
+		conn.SetDeadline(time.Now().Add(time.Second))
+		fmt.Fprintln(conn, in.Value)
+		var line string
+		if line, err = bufio.NewReader(conn).ReadString('\n'); in.F == history.Read {
+			out.Value = strings.TrimSpace(line)
+			out.Found = out.Value != ""
+		}
+	})
+	return out, err
+}
+
+func storeBinary(args ...string) *scenarios.Scenario {
+	return scenarios.New("store", func(w *sim.World) scenarios.Setup {
+		w.Program("store", binary(args...))
+		return scenarios.Setup{
+			Workload: scenarios.Workload{Store: func(p *sim.Process) scenarios.Store { return lineClient{p} }, Operations: 20},
+			Faults:   "crash",
+			Check:    scenarios.Linearizable(w, "register"),
+		}
+	})
+}
+
+// children returns the IDs of the child processes of this one.
+func children(t *testing.T) (ids []string) {
+	lists, _ := filepath.Glob("/proc/[0-9]*/stat")
+	if len(lists) == 0 {
+		t.Fatal("there is no /proc")
+	}
+	for _, list := range lists {
+		text, _ := os.ReadFile(list)
+		_, rest, _ := strings.Cut(string(text), ") ")
+		if fields := strings.Fields(rest); len(fields) > 1 && fields[1] == fmt.Sprint(os.Getpid()) {
+			ids = append(ids, filepath.Base(filepath.Dir(list)))
+		}
+	}
+	return ids
+}
+
+func TestReusedProcessesGiveTheSameRuns(t *testing.T) {
+	before := len(children(t))
+	release := child.Keep()
+	defer release()
+	s, hashes, seeds := storeBinary("serve"), make(map[sim.Hash]bool), slow.Or(6, 200)
+	for seed := range uint64(seeds) {
+		var runs [2]*scenarios.Result
+		for i := range runs {
+			var err error
+			if runs[i], err = s.Run(t.Context(), scenarios.Config{Seed: seed, Record: i == 1}); err != nil {
+				t.Fatal(err)
+			}
+			if runs[i].Verdict != checkers.Holds || runs[i].Answered == 0 {
+				t.Fatalf("seed %d: %v %v, %d answers", seed, runs[i].Verdict, runs[i].Violations, runs[i].Answered)
+			}
+			if reused := child.Of(runs[i].World.Context()).Reused(); reused != (i == 0) && seed > 0 {
+				t.Errorf("seed %d, recorded %v: processes were reused: %v", seed, i == 1, reused)
+			}
+		}
+		if hashes[runs[0].Hash] = true; runs[0].Hash != runs[1].Hash {
+			t.Errorf("seed %d: %v in reused processes, %v in new ones", seed, runs[0].Hash, runs[1].Hash)
+		}
+	}
+	if len(hashes) != seeds {
+		t.Errorf("%d seeds have %d hashes", seeds, len(hashes))
+	}
+	if n := len(children(t)) - before; n != 1 {
+		t.Errorf("%d processes wait for another life, want 1", n)
+	}
+	if release(); len(children(t)) != before {
+		t.Errorf("processes are left: %v", children(t))
+	}
+}
+
+func TestFailureOfABinaryIsConfirmedAndSaved(t *testing.T) {
+	defer child.Keep()()
+	s := storeBinary("serve", "careless")
+	if _, err := storeBinary("serve").Run(t.Context(), scenarios.Config{}); err != nil { // leaves a process
+		t.Fatal(err)
+	}
+	r, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{}})
+	if err != nil || r.Verdict != checkers.Violated {
+		t.Fatalf("got %v, %v", r, err)
+	}
+	if child.Of(r.World.Context()).Reused() {
+		t.Error("the failure is that of reused processes")
+	}
+	repro := explore.NewRepro(r)
+	builds := repro.Versions.Programs
+	if len(builds) != 1 || !strings.HasSuffix(builds[0].Package, "/testdata/program") || builds[0].ID == "" {
+		t.Fatalf("the repro names %+v", builds)
+	}
+	for _, other := range []bool{false, true} {
+		if other {
+			builds[0].Flags += " -race"
+		}
+		replay, err := repro.Replay(t.Context(), s, false)
+		if err != nil || !replay.SameTrace || replay.OtherVersions != other {
+			t.Errorf("replay with other flags %v: %+v, %v", other, replay, err)
+		}
+	}
+}
+
+func TestFailureOfReusedProcessesAloneIsUnknown(t *testing.T) {
+	defer child.Keep()()
+	r, err := runBinary(t, func(w *sim.World) {
+		w.Go("a", func(p *sim.Process) {
+			p.Always("it works", errors.Join(p.Exec(binary("exit", "0")), p.Exec(binary("exit", "0"))) == nil)
+			p.Always("the process is new", !child.Of(w.Context()).Reused())
+		})
+	})
+	if err != nil || r.Verdict != checkers.Unknown {
+		t.Fatalf("got %v, %v", r, err)
+	}
+	contains(t, r.Reason, "holds in new ones", "the process is new")
+}
+
+func TestBinaryInAnEndlessLoop(t *testing.T) {
+	before := len(children(t))
+	s := scenarios.New("spin", func(w *sim.World) scenarios.Setup {
+		w.Program("a", binary("spin"))
+		return scenarios.Setup{Faults: "calm"}
+	})
+	report, err := explore.Hunt{Scenario: s, Seeds: 1, Workers: 1, StuckAfter: time.Second}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	contains(t, fmt.Sprintf("%+v", report), "the program of a is running here", "main.spin()")
+	for _, id := range children(t)[before:] { // the run may not have collected it yet
+		if text, _ := os.ReadFile("/proc/" + id + "/stat"); strings.Contains(string(text), ") R ") {
+			t.Errorf("process %s still runs", id)
+		}
+	}
+}
