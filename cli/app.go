@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/vet"
 	"seedbed.example/scenarios"
@@ -40,6 +41,7 @@ func execute(ctx context.Context, known []*scenarios.Scenario, args []string, ou
 	if vet.CalledByGo(args) {
 		vet.ServeGo()
 	}
+	defer child.Keep()()
 	for _, s := range known {
 		if s.ID == explore.Served() { // for the hunt of another process
 			if err := explore.Serve(ctx, s); err != nil {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/guest/child"
 	"seedbed.example/models"
 	"seedbed.example/network"
 	"seedbed.example/sim"
@@ -32,6 +33,15 @@ var (
 // impossible, and that of ctx if ctx ends before there is a verdict. Everything that goes
 // wrong inside the run, panics included, is a violation in the result.
 func (s *Scenario) Run(ctx context.Context, config Config) (*Result, error) {
+	result, err := s.settle(ctx, config)
+	if err != nil || result.Verdict != checkers.Violated {
+		return result, err
+	}
+	return s.confirm(ctx, result)
+}
+
+// settle repeats a run with machines until it is the same as later ones will be: see [sim.World.Repeat].
+func (s *Scenario) settle(ctx context.Context, config Config) (*Result, error) {
 	const most = 10 // a program can disturb every run, which is a violation
 	var unsupported *Result
 	for i := 1; ; i++ {
@@ -55,6 +65,9 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	}
 	source, overridden := config.source()
 	model, _ := models.Find(s.Model)
+	children := child.Of(ctx).Options
+	children.New = children.New || config.Record // what is reported or examined has processes without a past
+	ctx, _ = child.With(ctx, children)
 	w := NewWorld(sim.Options{
 		Choices: source, Record: config.Record, Calls: config.Calls, Cover: config.Cover, Guard: config.Guard, EventLimit: config.EventLimit,
 		Context: context.WithValue(ctx, usedModel{}, &model), Monitor: config.Monitor,

@@ -59,6 +59,8 @@
 //	SEEDBED_STRATEGY=pct     choose the runs by this strategy: pct, guided, exhaustive, any, random, swarm or none
 //	SEEDBED_TRACE=FILE       write the trace of the reported failure, in the format that the end of the name asks for:
 //	                         .jsonl, .csv, .otlp.json, .perfetto.json, .shiviz, .edn or .prom, otherwise text
+//	SEEDBED_DEBUG=api1       open Delve on the last start of this Program in the first failure, or in the run of
+//	                         SEEDBED_SEED; api1:2 is its second start
 //	SEEDBED_HUNTS=30         measure instead how many runs and how much time it takes to find a failure: hunt
 //	                         this many times, each time from another first seed
 //	SEEDBED_DOCTOR=100       check instead that each of this many seeds gives the same run every time

@@ -65,7 +65,9 @@ func (p *property) fail(t testing.TB, config scenarios.Config, what, command str
 		t.Error(err)
 		return
 	}
-	t.Error(report(shrunk, what, withCgo(command, shrunk.Result), p.page(t, shrunk.Result, path), path))
+	t.Error(report(shrunk, what, withCgo(command, shrunk.Result)+p.debugLine(shrunk.Result),
+		p.page(t, shrunk.Result, path), path))
+	p.debug(t, recorded)
 }
 
 // report returns everything that is printed about a failure, in about 50 lines.

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
@@ -27,6 +28,7 @@ import (
 func Fuzz(f *testing.F, world World) {
 	f.Helper()
 	checkVariables(f)
+	defer child.Keep()()
 	p := newProperty(f.Name(), world)
 	if fuzzing() {
 		limitMinimizing(flag.CommandLine)

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -23,6 +24,7 @@ import (
 func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	t.Helper()
 	checkVariables(t)
+	defer child.Keep()()
 	rapid.Check(t, func(rt *rapid.T) {
 		source := newRapidSource(rt)
 		w := scenarios.NewWorld(sim.Options{Choices: source})

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -46,6 +47,7 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	if seeds == 0 {
 		t.Fatal("simtest.Seeds(0) tests nothing: want at least 1")
 	}
+	defer child.Keep()()
 	p := newProperty(t.Name(), world)
 	if err := p.scenario.Check(settings.config); err != nil {
 		t.Fatalf("%s: %v", setVariable, withKnownNames(err))
@@ -78,6 +80,7 @@ type property struct {
 	settings     settings
 	served       string      // see nextRun
 	wantsFaults  bool        // its options do
+	debugged     bool        // a debugger has been opened
 	noServer     atomic.Bool // faults were to be injected, and there was no server
 	noCheck      atomic.Bool // clients used a store, and nothing checked its answers
 	noClients    atomic.Bool // the setup had no workload
@@ -151,6 +154,7 @@ func (p *property) runOne(t *testing.T) {
 	default:
 		t.Logf("seed %d holds: %d events, %d operations, %v simulated, trace hash %v",
 			seed, result.Counts.Events, result.Operations, result.Simulated, result.Hash)
+		p.debug(t, config)
 	}
 }
 

@@ -31,6 +31,7 @@ const (
 	doctorVariable    = doctor.SeedsVariable
 	doctorOutVariable = doctor.OutVariable
 	traceVariable     = "SEEDBED_TRACE"
+	debugVariable     = "SEEDBED_DEBUG"
 )
 
 // settings are the values of these variables, and the [Options] of a test.
@@ -48,6 +49,7 @@ type settings struct {
 	hunts     uint64           // number of hunts to measure instead; 0 if not set
 	doctor    uint64           // number of seeds to check for determinism instead; 0 if not set
 	doctorOut string           // file for the results of that
+	debug     string           // the program to debug in the first failure; "" for none
 
 	// These are set by addOptions, which also adds the options to config, strategy and ignore.
 	strategyText string         // the value of the variable alone, for commands
@@ -86,6 +88,7 @@ func readSettings(getenv func(string) string) (settings, error) {
 		return true
 	}
 	s.one = number(seedVariable, 0, &s.seed)
+	s.debug = getenv(debugVariable)
 	number(fromVariable, 0, &s.from)
 	number(seedsVariable, 1, &s.seeds)
 	number(huntsVariable, 1, &s.hunts)

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"strings"
 
+	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
 )
 
@@ -115,6 +116,8 @@ func (r *remote) close() {
 
 // Serve runs a scenario for a hunt in another process, until that has no more jobs.
 func Serve(ctx context.Context, s *scenarios.Scenario) error {
+	defer child.Keep()()
+	ctx = unconfirmed(ctx) // the hunt repeats a run that fails
 	jobs, results := json.NewDecoder(os.NewFile(3, "jobs")), json.NewEncoder(os.NewFile(4, "results"))
 	for {
 		var j remoteJob

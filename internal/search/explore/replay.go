@@ -91,7 +91,8 @@ func (r *Repro) compare(result *scenarios.Result) *Replay {
 	return &Replay{
 		Result: result, SameTrace: result.Hash == r.TraceHash,
 		SameViolation: r.matches(result.Verdict, result.Violations),
-		OtherVersions: now.Modules != "" && (now.Go != r.Versions.Go || now.Modules != r.Versions.Modules),
+		OtherVersions: now.Modules != "" && (now.Go != r.Versions.Go || now.Modules != r.Versions.Modules) ||
+			!now.samePrograms(r.Versions),
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -29,6 +30,8 @@ type Versions struct {
 	Go      string `json:"go,omitempty"`      // such as "go1.26.0"
 	Code    string `json:"code,omitempty"`    // version or revision of the main module, if known
 	Modules string `json:"modules,omitempty"` // of a run with machines, such as "example.com/log@v1.2.1 example.com/tree@v0.3.0"
+
+	Programs []child.Build `json:"programs,omitempty"` // the binaries of a run with programs
 }
 
 // NewRepro returns the repro of a run.
@@ -52,8 +55,18 @@ func currentVersions(r *scenarios.Result) Versions {
 			modules[i] = m.Path + "@" + m.Version
 		}
 		v.Modules = strings.Join(modules, " ")
+		v.Programs = child.Of(r.World.Context()).Builds()
 	}
 	return v
+}
+
+// samePrograms reports whether the programs are built from the same versions and with the same flags. Their own code
+// may differ, as it does after a fix.
+func (v Versions) samePrograms(other Versions) bool {
+	return slices.EqualFunc(v.Programs, other.Programs, func(a, b child.Build) bool {
+		a.ID = b.ID
+		return a == b
+	})
 }
 
 // hasCgo reports whether this program was built with cgo. The second build for machines has none, so it can have other

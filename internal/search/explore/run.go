@@ -2,6 +2,7 @@ package explore
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -69,6 +71,7 @@ func Repeat(ctx context.Context, s *scenarios.Scenario, config scenarios.Config)
 // run is [Run] with another limit than [DefaultStuckAfter].
 func run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config, stuckAfter time.Duration) (*scenarios.Result, error) {
 	config.Monitor = new(sim.Monitor)
+	ctx, children := child.With(ctx, child.Of(ctx).Options)
 	result, err := (*scenarios.Result)(nil), errGoexit
 	done := make(chan struct{})
 	go func() {
@@ -87,6 +90,7 @@ func run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config, st
 			case <-done:
 				return result, err
 			case <-time.After(stopTime):
+				children.Interrupt()
 				return nil, ctx.Err()
 			}
 		case <-tick.C:
@@ -97,7 +101,9 @@ func run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config, st
 			if silent += stuckAfter / looks; config.Monitor.Advanced() {
 				silent = 0
 			} else if silent >= limit {
-				return nil, &StuckError{config.Seed, silent, stacksOfRuns(), !config.Monitor.Running()}
+				stuck := &StuckError{config.Seed, silent, stacksOfRuns(), !config.Monitor.Running()}
+				stuck.Stacks = cmp.Or(children.Interrupt(), stuck.Stacks)
+				return nil, stuck
 			}
 		}
 	}
@@ -121,4 +127,11 @@ func stacksOfRuns() string {
 		}
 	}
 	return string(bytes.Join(inside, []byte("\n\n")))
+}
+
+// unconfirmed returns a context for runs whose failures are not reported as they are, so that they need not be
+// repeated in new processes.
+func unconfirmed(ctx context.Context) context.Context {
+	ctx, _ = child.With(ctx, child.Options{Unconfirmed: true})
+	return ctx
 }

@@ -14,6 +14,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -119,7 +120,7 @@ func (s Shrink) Run(ctx context.Context, config scenarios.Config) (*Shrunk, erro
 		s.Runs = int(min(DefaultShrinkRuns, max(shrinkEvents/max(result.Counts.Events, 1), 100)))
 	}
 	config.Plan, config.LimitPlan = append(faults.Plan{}, result.Plan...), false // never nil: that would draw a plan
-	sh := &shrinker{Shrink: s, ctx: ctx, want: result.Violations[0], failed: make(map[fingerprint]bool)}
+	sh := &shrinker{Shrink: s, ctx: unconfirmed(ctx), want: result.Violations[0], failed: make(map[fingerprint]bool)}
 	sh.best, sh.shrunk = config, Shrunk{Result: result, Runs: 1}
 	if sh.want.Checker != "event limit" {
 		sh.best.EventLimit = 4*result.Counts.Events + 100_000 // smaller runs are not longer
@@ -148,6 +149,12 @@ func (s Shrink) Run(ctx context.Context, config scenarios.Config) (*Shrunk, erro
 		sh.minimize()
 	}
 	smallest := sh.shrunk
+	if smallest.Result != result && child.Of(smallest.Result.World.Context()).Reused() {
+		again, err := Run(context.WithoutCancel(ctx), s.Scenario, smallest.Result.Config) // which confirms a failure
+		if err != nil || again.Verdict != checkers.Violated {
+			smallest = Shrunk{Result: result, Runs: smallest.Runs, Before: smallest.Before, After: smallest.Before}
+		}
+	}
 	smallest.Result.Config.EventLimit = config.EventLimit
 	if smallest.Result.Config.Choices.Benign {
 		smallest.Result.Config.Seed = config.Seed // not used by the run; shows where it comes from
