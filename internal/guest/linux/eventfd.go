@@ -34,16 +34,16 @@ type eventCounter struct {
 }
 
 var _ = register(table{
-	"eventfd":  full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) { return k.eventfd(uint32(c.Args[0]), 0) }),
-	"eventfd2": full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) { return k.eventfd(uint32(c.Args[0]), c.Int(1)) }),
+	"eventfd":  full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) { return k.eventfd(c, 0) }),
+	"eventfd2": full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) { return k.eventfd(c, c.Int(1)) }),
 })
 
-func (k *Kernel) eventfd(count uint32, flags int) (uintptr, syscall.Errno) {
+func (k *Kernel) eventfd(c *Call, flags int) (uintptr, syscall.Errno) {
 	const semaphore = 1 // EFD_SEMAPHORE
 	if flags&^(semaphore|syscall.O_NONBLOCK|syscall.O_CLOEXEC) != 0 {
 		return 0, syscall.EINVAL
 	}
-	return k.openWith(&eventCounter{k.newAnonymous(), uint64(count), flags&semaphore != 0}, flags), 0
+	return k.openWith(&eventCounter{k.newAnonymous(), uint64(uint32(c.Args[0])), flags&semaphore != 0}, flags), 0
 }
 
 func (e *eventCounter) ready(on side) bool {

@@ -42,11 +42,17 @@ func (s *netlinkSocket) receive(m *message) (int, syscall.Errno) {
 		if m.flags&syscall.MSG_PEEK == 0 {
 			s.answers = slices.Delete(s.answers, 0, 1)
 		}
+		if s.on(soPassCred) {
+			m.controls = []control{{solSocket, syscall.SCM_CREDENTIALS, int32s(0, 0, 0)}} // those of the kernel
+		}
 		return m.put(data), 0
 	})
 }
 
 func (s *netlinkSocket) send(m *message) (int, syscall.Errno) {
+	if m.has(syscall.MSG_OOB) {
+		return 0, syscall.EOPNOTSUPP
+	}
 	if len(m.data) < syscall.SizeofNlMsghdr {
 		return 0, syscall.EINVAL
 	}

@@ -111,11 +111,14 @@ func (k *Kernel) Poll(operation byte, number int, mode int, delay int64) int {
 		return int(syscall.EPERM)
 	}
 	p := o.poller()
+	i := slices.IndexFunc(p.watches, func(w *watch) bool { return w.number == number })
+	if operation == 'o' && i >= 0 {
+		return int(syscall.EEXIST) // as from epoll_ctl
+	}
 	if operation == 'o' {
 		p.watch(number, o)
 		return pollNoError
 	}
-	i := slices.IndexFunc(p.watches, func(w *watch) bool { return w.number == number })
 	if i < 0 {
 		return pollErrNotPollable
 	}

@@ -30,6 +30,9 @@ func TestPoll(t *testing.T) {
 		m.call(syscall.SYS_PIPE2, ends, syscall.O_NONBLOCK)
 		fd, other := int(binary.NativeEndian.Uint32(ends)), int(binary.NativeEndian.Uint32(ends[4:]))
 		m.kernel.Poll('o', fd, 0, 0)
+		if again := m.kernel.Poll('o', fd, 0, 0); again != int(syscall.EEXIST) {
+			t.Errorf("a second watch of the descriptor has the result %d", again)
+		}
 		var b strings.Builder
 		result := func(what string, code int) {
 			fmt.Fprintf(&b, "%v %s: %s\n", w.now, what, [...]string{"ok", "closing", "timeout"}[code])

@@ -62,8 +62,8 @@ func (s *socketScript) eventCommand(names []string, command string) (string, boo
 	case "dup":
 		return open(s.kernel.call(syscall.SYS_DUP, s.descriptor(s.next())))
 	case "signal":
-		fd := s.descriptor(s.next())
-		return sent(s.kernel.call(syscall.SYS_WRITE, fd, binary.NativeEndian.AppendUint64(nil, uint64(s.number())), 8)), true
+		fd, count := s.descriptor(s.next()), binary.NativeEndian.AppendUint64(nil, uint64(s.number()))
+		return sent(s.kernel.call(syscall.SYS_WRITE, fd, count, 8)), true
 	case "take":
 		p := make([]byte, 8)
 		_, errno := s.kernel.call(syscall.SYS_READ, s.descriptor(s.next()), p, 8)

@@ -222,10 +222,12 @@ var (
 		"tos": {syscall.IPPROTO_IP, syscall.IP_TOS}, "pktinfo": {syscall.IPPROTO_IP, syscall.IP_PKTINFO},
 		"recvtos": {syscall.IPPROTO_IP, syscall.IP_RECVTOS}, "recvttl": {syscall.IPPROTO_IP, syscall.IP_RECVTTL},
 		"discover": {syscall.IPPROTO_IP, syscall.IP_MTU_DISCOVER}, "mtu": {syscall.IPPROTO_IP, syscall.IP_MTU},
-		"pktinfo6": {syscall.IPPROTO_IPV6, syscall.IPV6_RECVPKTINFO}, "tclass": {syscall.IPPROTO_IPV6, syscall.IPV6_TCLASS},
+		"pktinfo6":   {syscall.IPPROTO_IPV6, syscall.IPV6_RECVPKTINFO},
+		"tclass":     {syscall.IPPROTO_IPV6, syscall.IPV6_TCLASS},
 		"recvtclass": {syscall.IPPROTO_IPV6, syscall.IPV6_RECVTCLASS},
 		"recvhops":   {syscall.IPPROTO_IPV6, syscall.IPV6_RECVHOPLIMIT},
-		"join":       {syscall.IPPROTO_IP, syscall.IP_ADD_MEMBERSHIP}, "recverr": {syscall.IPPROTO_IP, syscall.IP_RECVERR},
+		"join":       {syscall.IPPROTO_IP, syscall.IP_ADD_MEMBERSHIP},
+		"recverr":    {syscall.IPPROTO_IP, syscall.IP_RECVERR},
 	}
 )
 

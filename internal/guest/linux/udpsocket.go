@@ -207,13 +207,13 @@ func (s *udpSocket) receive(m *message) (int, syscall.Errno) {
 }
 
 func (s *udpSocket) shutdown(how int) syscall.Errno {
-	if !s.remote.IsValid() {
-		return syscall.ENOTCONN
-	}
 	s.shut[reading] = s.shut[reading] || how != syscall.SHUT_WR
 	s.shut[writing] = s.shut[writing] || how != syscall.SHUT_RD
 	s.events.changed(reading)
 	s.events.changed(writing)
+	if !s.remote.IsValid() {
+		return syscall.ENOTCONN // Linux has shut it down all the same
+	}
 	return 0
 }
 
