@@ -97,6 +97,22 @@ func (n *Inode) Rename(from string, directory *Inode, to string) error {
 	return err
 }
 
+// Exchange swaps a file or directory of the directory n with one of another. After a
+// crash, both have their old names or both their new ones.
+func (n *Inode) Exchange(from string, directory *Inode, to string) error {
+	d := n.disk
+	d.spend(n.subject(), d.conditions.WriteLatency)
+	node, other := n.entries[from], directory.entries[to]
+	var err error
+	if node == nil || other == nil {
+		err = ErrNotExist
+	} else {
+		d.change(nameChange{from: place{n, from}, to: place{directory, to}, node: node, exchanged: other})
+	}
+	d.report("rename", n.prefix()+from+" to "+directory.prefix()+to+" and back", 0, err)
+	return err
+}
+
 // prefix returns what the paths of files in a directory begin with.
 func (n *Inode) prefix() string {
 	if n == n.disk.root {
@@ -123,10 +139,11 @@ func (n *Inode) syncNames() error {
 // A nameChange is a change of a directory that is not durable: a creation
 // (without from), a rename, or a removal (without to).
 type nameChange struct {
-	from, to place
-	node     *Inode
-	replaced *Inode // the file that had the name to before
-	number   int    // of all changes of the disk
+	from, to  place
+	node      *Inode
+	replaced  *Inode // the file that had the name to before
+	exchanged *Inode // or the one that had it and gets the name from
+	number    int    // of all changes of the disk
 }
 
 // String describes the change as an operation: "rename a to b".
@@ -207,6 +224,10 @@ func (d *Simulated) apply(c nameChange) {
 		c.node.links++
 		c.node.move(c.to)
 	}
+	if c.exchanged != nil {
+		c.from.directory.entries[c.from.name] = c.exchanged
+		c.exchanged.move(c.from)
+	}
 }
 
 // move notes the path of a file or directory.
@@ -253,7 +274,7 @@ func (d *Simulated) crashNames() {
 		directories.add(&c)
 	}
 	for _, c := range slices.Backward(lost) {
-		d.apply(nameChange{from: c.to, to: c.from, node: c.node})
+		d.apply(nameChange{from: c.to, to: c.from, node: c.node, exchanged: c.exchanged})
 		if c.replaced != nil {
 			d.apply(nameChange{to: c.to, node: c.replaced})
 		}

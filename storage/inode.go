@@ -47,6 +47,7 @@ type Attributes struct {
 	Modified    time.Time
 	Changed     time.Time
 	Target      string // of a symbolic link
+	Extended    string // the extended attributes, as a kernel encodes them
 }
 
 // NewInode returns an empty file or directory without a name. Use [Inode.Link] to
@@ -122,6 +123,22 @@ func (n *Inode) Append(p []byte) (size int64, err error) {
 	n.disk.spend(s, n.disk.conditions.WriteLatency)
 	_, err = n.disk.write(n, s, p, int64(n.size))
 	return int64(n.size), err
+}
+
+// Zero makes the bytes [from, to) zero, as far as the file has them. That is like
+// a write, but parts that take no space stay so.
+func (n *Inode) Zero(from, to int64) {
+	s := n.subject()
+	n.disk.spend(s, n.disk.conditions.WriteLatency)
+	n.collect(int(min(from, int64(n.size))), int(min(to, int64(n.size))))
+	zeroed := 0
+	n.data.each(func(offset int, p []byte) {
+		if begin, end := max(from, int64(offset)), min(to, int64(min(offset+len(p), n.size))); begin < end {
+			n.write(make([]byte, end-begin), int(begin))
+			zeroed += int(end - begin)
+		}
+	})
+	n.disk.report("write", s.name, zeroed, nil)
 }
 
 // Truncate changes the size of the file.

@@ -3,6 +3,7 @@ module seedbed.example/internal/dev/linux
 go 1.26.0
 
 require (
+	github.com/google/go-cmp v0.7.0
 	golang.org/x/sys v0.51.0
 	seedbed.example v0.0.0
 )

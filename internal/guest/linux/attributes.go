@@ -44,6 +44,8 @@ func linuxMode(m fs.FileMode) uint32 {
 		return mode | syscall.S_IFLNK
 	case m&fs.ModeCharDevice != 0:
 		return mode | syscall.S_IFCHR
+	case m&fs.ModeNamedPipe != 0:
+		return mode | syscall.S_IFIFO
 	case m&fs.ModeSocket != 0:
 		return mode | syscall.S_IFSOCK
 	default:
@@ -63,7 +65,9 @@ func fillStat(s *syscall.Stat_t, n *storage.Inode) {
 	switch {
 	case n.Mode.IsDir():
 		s.Size = blockSize
-		set(&s.Nlink, 2)
+		set(&s.Nlink, directoryLinks(n))
+	case n.Mode&fs.ModeCharDevice != 0:
+		s.Rdev = 1<<8 | devices[n.Target]
 	case n.Mode.Type() == fs.ModeSymlink:
 		s.Size = int64(len(n.Target))
 	default:
@@ -72,13 +76,29 @@ func fillStat(s *syscall.Stat_t, n *storage.Inode) {
 	s.Atim, s.Mtim, s.Ctim = timespec(n.Accessed), timespec(n.Modified), timespec(n.Changed)
 }
 
+// directoryLinks counts the name of a directory, its entry ".", and the entries ".." of those in it.
+func directoryLinks(n *storage.Inode) int64 {
+	links := int64(2 * n.Links())
+	for _, name := range n.Names() {
+		if n.Entry(name).Mode.IsDir() {
+			links++
+		}
+	}
+	return links
+}
+
 func timespec(t time.Time) syscall.Timespec {
 	return syscall.Timespec{Sec: t.Unix(), Nsec: int64(t.Nanosecond())}
 }
 
+const (
+	statNote   = "Reading does not change the time of access, as with `noatime`. Inode numbers are not reused."
+	statfsNote = "The disk has 1 TB, of which half is always free."
+)
+
 var _ = register(table{
-	"fstat":      full((*Kernel).fstat),
-	"newfstatat": full((*Kernel).fstatat),
+	"fstat":      partly((*Kernel).fstat, statNote),
+	"newfstatat": partly((*Kernel).fstatat, statNote),
 	"faccessat":  full((*Kernel).access),
 	"faccessat2": full((*Kernel).access),
 	"fchmod":     full(onFile(0, (*Kernel).fchmod)),
@@ -87,8 +107,8 @@ var _ = register(table{
 	"fchown":     full(onFile(0, (*Kernel).fchown)),
 	"fchownat":   full((*Kernel).fchownat),
 	"utimensat":  full((*Kernel).utimensat),
-	"statfs":     full((*Kernel).statfs),
-	"fstatfs":    full((*Kernel).statfs),
+	"statfs":     partly((*Kernel).statfs, statfsNote),
+	"fstatfs":    partly((*Kernel).statfs, statfsNote),
 })
 
 func (k *Kernel) fstat(c *Call) (uintptr, syscall.Errno) {
@@ -101,48 +121,65 @@ func (k *Kernel) fstat(c *Call) (uintptr, syscall.Errno) {
 }
 
 func (k *Kernel) fstatat(c *Call) (uintptr, syscall.Errno) {
-	path := c.String(1)
-	if path == "" && c.Int(3)&atEmptyPath != 0 && c.Int(0) != atCurrent {
-		d := k.descriptor(c.Int(0))
-		if d == nil {
-			return 0, syscall.EBADF
-		}
-		d.stat(value[syscall.Stat_t](c, 2))
-		return 0, 0
-	}
-	node, errno := k.existing(c.Int(0), path, c.Int(3))
+	var s syscall.Stat_t
+	errno := k.statAt(c.Int(0), c.String(1), c.Int(3), &s)
 	if errno == 0 {
-		fillStat(value[syscall.Stat_t](c, 2), node)
+		*value[syscall.Stat_t](c, 2) = s
 	}
 	return 0, errno
 }
 
-// access tells what the program may do with a file. It is root and may do all, but run only what
-// is a program.
+func (k *Kernel) statAt(directory int, path string, flags int, s *syscall.Stat_t) syscall.Errno {
+	if d := k.descriptor(directory); d != nil && path == "" && flags&atEmptyPath != 0 {
+		d.stat(s)
+		return 0
+	}
+	node, errno := k.named(directory, path, flags&^(atNoAutomount|atSync))
+	if errno == 0 {
+		fillStat(s, node)
+	}
+	return errno
+}
+
+// named is existing for flags that come from the program.
+func (k *Kernel) named(directory int, path string, flags int) (*storage.Inode, syscall.Errno) {
+	if flags&^(atNoFollow|atEmptyPath) != 0 {
+		return nil, syscall.EINVAL
+	}
+	return k.existing(directory, path, flags)
+}
+
+// access tells what the program may do with a file: by default, with its real IDs.
 func (k *Kernel) access(c *Call) (uintptr, syscall.Errno) {
-	const execute, all = 1, 7
-	if c.Args[2] > all {
+	rights, flags := fs.FileMode(c.Args[2]), 0
+	if rights > mayRead|mayWrite|mayExecute {
 		return 0, syscall.EINVAL
 	}
-	flags := 0
 	if c.Number == numberFaccessat2 {
 		flags = c.Int(3)
 	}
-	node, errno := k.existing(c.Int(0), c.String(1), flags)
-	if errno == 0 && c.Args[2]&execute != 0 && !node.Mode.IsDir() && node.Mode&0o111 == 0 {
-		errno = syscall.EACCES
+	if p := &k.process; flags&atEffective == 0 {
+		defer func(user, group identity) { p.user, p.group = user, group }(p.user, p.group)
+		p.user.effective, p.group.effective = p.user.real, p.group.real
 	}
-	return 0, errno
+	node, errno := k.named(c.Int(0), c.String(1), flags&^atEffective)
+	if errno != 0 {
+		return 0, errno
+	}
+	return 0, k.permit(node, rights)
 }
 
-func (k *Kernel) chmod(n *storage.Inode, mode uint32) {
+func (k *Kernel) chmod(n *storage.Inode, mode uint32) syscall.Errno {
+	if !k.owns(n) {
+		return syscall.EPERM
+	}
 	n.Mode = n.Mode.Type() | fileMode(mode)
 	n.Changed = k.host.Now()
+	return 0
 }
 
 func (k *Kernel) fchmod(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
-	k.chmod(f.node, uint32(c.Args[1]))
-	return 0, 0
+	return 0, k.chmod(f.node, uint32(c.Args[1]))
 }
 
 func (k *Kernel) fchmodat(c *Call) (uintptr, syscall.Errno) {
@@ -150,73 +187,88 @@ func (k *Kernel) fchmodat(c *Call) (uintptr, syscall.Errno) {
 	if c.Number == numberFchmodat2 {
 		flags = c.Int(3)
 	}
-	node, errno := k.existing(c.Int(0), c.String(1), flags)
-	if errno == 0 && node.Mode.Type() == fs.ModeSymlink {
-		errno = syscall.EOPNOTSUPP
+	node, errno := k.named(c.Int(0), c.String(1), flags)
+	switch {
+	case errno != 0:
+		return 0, errno
+	case node.Mode.Type() == fs.ModeSymlink:
+		return 0, syscall.EOPNOTSUPP
 	}
-	if errno == 0 {
-		k.chmod(node, uint32(c.Args[2]))
-	}
-	return 0, errno
+	return 0, k.chmod(node, uint32(c.Args[2]))
 }
 
-func (k *Kernel) chown(n *storage.Inode, user, group uintptr) {
-	const unchanged = ^uint32(0)
-	if uint32(user) != unchanged {
-		n.User = uint32(user)
+func (k *Kernel) chown(n *storage.Inode, user, group uint32) syscall.Errno {
+	if !k.privileged() && (user != unchanged && (!k.owns(n) || user != n.User) ||
+		group != unchanged && (!k.owns(n) || group != n.Group && !k.inGroup(group))) {
+		return syscall.EPERM
 	}
-	if uint32(group) != unchanged {
-		n.Group = uint32(group)
+	n.User, n.Group, n.Changed = changed(n.User, user), changed(n.Group, group), k.host.Now()
+	if !n.Mode.IsDir() {
+		if n.Mode &^= fs.ModeSetuid; n.Mode&0o010 != 0 {
+			n.Mode &^= fs.ModeSetgid
+		}
 	}
-	n.Changed = k.host.Now()
+	return 0
 }
 
 func (k *Kernel) fchown(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
-	k.chown(f.node, c.Args[1], c.Args[2])
-	return 0, 0
+	return 0, k.chown(f.node, uint32(c.Args[1]), uint32(c.Args[2]))
 }
 
 func (k *Kernel) fchownat(c *Call) (uintptr, syscall.Errno) {
-	node, errno := k.existing(c.Int(0), c.String(1), c.Int(4))
-	if errno == 0 {
-		k.chown(node, c.Args[2], c.Args[3])
-	}
-	return 0, errno
-}
-
-func (k *Kernel) utimensat(c *Call) (uintptr, syscall.Errno) {
-	path, flags := "", c.Int(3)
-	if c.Args[1] == 0 {
-		flags |= atEmptyPath
-	} else {
-		path = c.String(1)
-	}
-	now := k.host.Now()
-	accessed, modified := now, now
-	node, errno := k.existing(c.Int(0), path, flags)
+	node, errno := k.named(c.Int(0), c.String(1), c.Int(4))
 	if errno != 0 {
 		return 0, errno
 	}
+	return 0, k.chown(node, uint32(c.Args[2]), uint32(c.Args[3]))
+}
+
+// The nanoseconds with which utimensat sets a time to the present, or leaves it.
+const timeNow, timeOmit = 1<<30 - 1, 1<<30 - 2
+
+func (k *Kernel) utimensat(c *Call) (uintptr, syscall.Errno) {
+	flags := c.Int(3)
+	if c.Args[1] == 0 {
+		flags |= atEmptyPath
+	}
+	times := [2]syscall.Timespec{{Nsec: timeNow}, {Nsec: timeNow}}
 	if c.Args[2] != 0 {
-		times := *value[[2]syscall.Timespec](c, 2)
-		var ok [2]bool
-		accessed, ok[0] = timeOf(times[0], node.Accessed, now)
-		modified, ok[1] = timeOf(times[1], node.Modified, now)
-		if !ok[0] || !ok[1] {
-			return 0, syscall.EINVAL
-		}
+		times = passed[[2]syscall.Timespec](c, c.pointer(2))
+	}
+	return 0, k.setTimes(c.Int(0), c.String(1), flags, times)
+}
+
+// setTimes sets the times of access and modification.
+func (k *Kernel) setTimes(directory int, path string, flags int, times [2]syscall.Timespec) syscall.Errno {
+	if times[0].Nsec == timeOmit && times[1].Nsec == timeOmit {
+		return 0 // even if there is no such file
+	}
+	node, errno := k.named(directory, path, flags)
+	if errno != 0 {
+		return errno
+	}
+	now := k.host.Now()
+	accessed, valid := timeOf(times[0], node.Accessed, now)
+	modified, bothValid := timeOf(times[1], node.Modified, now)
+	switch {
+	case !valid || !bothValid:
+		return syscall.EINVAL
+	case k.owns(node):
+	case times[0].Nsec != timeNow || times[1].Nsec != timeNow:
+		return syscall.EPERM
+	case k.permit(node, mayWrite) != 0:
+		return syscall.EACCES
 	}
 	node.Accessed, node.Modified, node.Changed = accessed, modified, now
-	return 0, 0
+	return 0
 }
 
 // timeOf returns the time that an argument of utimensat stands for.
 func timeOf(t syscall.Timespec, old, now time.Time) (_ time.Time, ok bool) {
-	const toNow, unchanged = 1<<30 - 1, 1<<30 - 2
-	switch {
-	case t.Nsec == toNow:
+	switch t.Nsec {
+	case timeNow:
 		return now, true
-	case t.Nsec == unchanged:
+	case timeOmit:
 		return old, true
 	}
 	return time.Unix(t.Sec, t.Nsec), t.Nsec >= 0 && t.Nsec < 1e9

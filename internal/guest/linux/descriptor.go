@@ -5,6 +5,8 @@ package linux
 import (
 	"slices"
 	"syscall"
+
+	"seedbed.example/storage"
 )
 
 // firstDescriptor is the number of the first descriptor that a program opens. It is large, so that
@@ -39,8 +41,9 @@ type pollable interface {
 // descriptors are the open descriptors by number.
 type descriptors struct {
 	standard [3]slot
-	others   []slot // from firstDescriptor
-	free     int    // all slots of others before this one are in use
+	others   []slot // from first
+	first    int
+	free     int // all slots of others before this one are in use
 }
 
 type slot struct {
@@ -48,12 +51,44 @@ type slot struct {
 	inherited   bool // not to be closed when the program runs another one
 }
 
+// NumberFromThree makes descriptors get the lowest free number, as on Linux. That is for a program with a process of its
+// own, and must precede its first call.
+func (k *Kernel) NumberFromThree() { k.descriptors.first = len(k.descriptors.standard) }
+
+// numbers returns those of the open descriptors, in order.
+func (t *descriptors) numbers() (numbers []int) {
+	for number, s := range t.standard {
+		if s.descriptor != nil {
+			numbers = append(numbers, number)
+		}
+	}
+	for i, s := range t.others {
+		if s.descriptor != nil {
+			numbers = append(numbers, t.first+i)
+		}
+	}
+	return numbers
+}
+
+// inode returns the file or device that a descriptor refers to, nil if it is something else.
+func (d *descriptor) inode() *storage.Inode {
+	switch o := d.object.(type) {
+	case *file:
+		return o.node
+	case *device:
+		return o.node
+	case *generated:
+		return o.node
+	}
+	return nil
+}
+
 // slot returns the place of a number, nil if there never was a descriptor with it.
 func (t *descriptors) slot(number int) *slot {
 	if number >= 0 && number < len(t.standard) {
 		return &t.standard[number]
 	}
-	if i := number - firstDescriptor; i >= 0 && i < len(t.others) {
+	if i := number - t.first; i >= 0 && i < len(t.others) {
 		return &t.others[i]
 	}
 	return nil
@@ -70,10 +105,17 @@ func (k *Kernel) descriptor(number int) *descriptor {
 // open returns the lowest free number for a descriptor.
 func (k *Kernel) open(d *descriptor) uintptr { return k.openFrom(d, 0) }
 
-// openFrom returns the lowest free number for a descriptor from firstDescriptor+first on.
-func (k *Kernel) openFrom(d *descriptor, first int) uintptr {
+// openFrom returns the lowest free number for a descriptor from least on.
+func (k *Kernel) openFrom(d *descriptor, least int) uintptr {
 	t := &k.descriptors
 	d.copies++
+	for number := least; number < t.first && t.first == len(t.standard); number++ {
+		if t.standard[number].descriptor == nil {
+			t.standard[number] = slot{descriptor: d}
+			return uintptr(number)
+		}
+	}
+	first := least - t.first
 	i := max(first, t.free)
 	for i < len(t.others) && t.others[i].descriptor != nil {
 		i++
@@ -85,7 +127,7 @@ func (k *Kernel) openFrom(d *descriptor, first int) uintptr {
 	if first <= t.free {
 		t.free = i + 1
 	}
-	return uintptr(firstDescriptor + i)
+	return uintptr(t.first + i)
 }
 
 func (k *Kernel) close(number int) syscall.Errno {
@@ -95,8 +137,8 @@ func (k *Kernel) close(number int) syscall.Errno {
 	}
 	d := s.descriptor
 	*s = slot{}
-	if number >= firstDescriptor {
-		k.descriptors.free = min(k.descriptors.free, number-firstDescriptor)
+	if t := &k.descriptors; number >= t.first {
+		t.free = min(t.free, number-t.first)
 	}
 	if f, ok := d.object.(*file); ok {
 		k.removeLocks(func(l *lock) bool { return l.owner == nil && l.node == f.node })
@@ -121,22 +163,47 @@ func (k *Kernel) openStreams() {
 }
 
 var _ = register(table{
-	"close": full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) { return 0, k.close(c.Int(0)) }),
-	"dup":   full((*Kernel).dup),
-	"dup3":  full((*Kernel).dup3),
-	"fcntl": full((*Kernel).fcntl),
-	"ioctl": full((*Kernel).ioctl),
+	"close":       full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) { return 0, k.close(c.Int(0)) }),
+	"dup":         full((*Kernel).dup),
+	"dup2":        full((*Kernel).dup2),
+	"close_range": full((*Kernel).closeRange),
+	"dup3":        full((*Kernel).dup3),
+	"fcntl": partly((*Kernel).fcntl,
+		"Leases, seals, owners and notifications fail with `EINVAL`. A pipe always holds 64 KB."),
 })
 
-// ioctl knows no operations: neither is a descriptor a terminal.
-func (k *Kernel) ioctl(c *Call) (uintptr, syscall.Errno) {
+// possible reports whether the limit of the process allows a descriptor to have a number.
+func (k *Kernel) possible(number int) bool {
+	t := &k.descriptors
+	return number >= 0 && number-t.first+len(t.standard) < int(k.process.limits[syscall.RLIMIT_NOFILE].Cur)
+}
+
+func (k *Kernel) closeRange(c *Call) (uintptr, syscall.Errno) {
+	const unshare, closeOnExec = 2, 4
+	from, to := int(uint32(c.Args[0])), int(uint32(c.Args[1]))
+	if from > to || c.Int(2)&^(unshare|closeOnExec) != 0 {
+		return 0, syscall.EINVAL
+	}
+	for _, number := range k.descriptors.numbers() {
+		switch {
+		case number < from || number > to:
+		case c.Int(2)&closeOnExec != 0:
+			k.descriptors.slot(number).inherited = false
+		default:
+			_ = k.close(number)
+		}
+	}
+	return 0, 0
+}
+
+func (k *Kernel) dup2(c *Call) (uintptr, syscall.Errno) {
+	if c.Int(0) != c.Int(1) {
+		return k.dup3(&Call{Args: [6]uintptr{c.Args[0], c.Args[1]}})
+	}
 	if k.descriptor(c.Int(0)) == nil {
 		return 0, syscall.EBADF
 	}
-	if s, ok := k.descriptor(c.Int(0)).object.(socket); ok {
-		return k.socketIoctl(c, s)
-	}
-	return 0, syscall.ENOTTY
+	return uintptr(c.Int(0)), 0
 }
 
 func (k *Kernel) dup(c *Call) (uintptr, syscall.Errno) {
@@ -155,12 +222,12 @@ func (k *Kernel) dup3(c *Call) (uintptr, syscall.Errno) {
 	switch {
 	case flags&^syscall.O_CLOEXEC != 0 || from == to:
 		return 0, syscall.EINVAL
-	case d == nil || to < 0 || to >= firstDescriptor+mostDescriptors || to >= len(k.descriptors.standard) && to < firstDescriptor:
+	case d == nil || !k.possible(to) || to >= len(k.descriptors.standard) && to < k.descriptors.first:
 		return 0, syscall.EBADF
 	}
 	k.close(to)
-	if to >= firstDescriptor {
-		k.openFrom(d, to-firstDescriptor)
+	if to >= k.descriptors.first {
+		k.openFrom(d, to)
 	} else {
 		k.descriptors.standard[to].descriptor = d
 		d.copies++
@@ -193,12 +260,21 @@ func (k *Kernel) fcntl(c *Call) (uintptr, syscall.Errno) {
 		s.inherited = c.Int(2)&syscall.FD_CLOEXEC == 0
 		return 0, 0
 	case syscall.F_DUPFD, syscall.F_DUPFD_CLOEXEC:
-		if c.Int(2) < 0 || c.Int(2) >= firstDescriptor+mostDescriptors {
+		if !k.possible(c.Int(2)) {
 			return 0, syscall.EINVAL
 		}
-		number := k.openFrom(d, max(0, c.Int(2)-firstDescriptor))
+		number := k.openFrom(d, c.Int(2))
 		k.descriptors.slot(int(number)).inherited = command == syscall.F_DUPFD
 		return number, 0
+	case syscall.F_GETPIPE_SZ, syscall.F_SETPIPE_SZ:
+		const size = pipePages * pipePage
+		if _, ok := d.object.(*pipeEnd); !ok {
+			return 0, syscall.EBADF
+		}
+		if command == syscall.F_SETPIPE_SZ && c.Args[2] > size { // the kernel may round a size up
+			return 0, syscall.EPERM
+		}
+		return size, 0
 	default:
 		if slices.Contains(lockCommands, command) {
 			return k.lockRange(c, d, command)

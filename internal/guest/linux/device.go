@@ -8,23 +8,42 @@ import (
 	"seedbed.example/storage"
 )
 
-// A device is /dev/null or /dev/urandom.
+// devices has the minor numbers of the devices, by the names that are also their Targets.
+var devices = map[string]uint64{"null": 3, "zero": 5, "full": 7, "random": 8, "urandom": 9}
+
+// A device is one of those, opened.
 type device struct {
 	kernel *Kernel
 	node   *storage.Inode
 }
 
-func (v *device) random() bool { return v.node.Name() != "null" }
-
-func (v *device) read(_ *descriptor, p []byte) (int, syscall.Errno) {
-	if !v.random() {
+func (v *device) read(d *descriptor, p []byte) (int, syscall.Errno) {
+	switch name := v.node.Target; {
+	case !d.readable():
+		return 0, syscall.EBADF
+	case name == "null":
 		return 0, 0
+	case name == "zero" || name == "full":
+		clear(p)
+	default:
+		v.kernel.host.Random(p)
 	}
-	v.kernel.host.Random(p)
 	return len(p), 0
 }
 
-func (v *device) write(_ *descriptor, p []byte) (int, syscall.Errno) { return len(p), 0 }
+func (v *device) write(d *descriptor, p []byte) (int, syscall.Errno) {
+	switch {
+	case !d.writable():
+		return 0, syscall.EBADF
+	case v.node.Target == "full":
+		return 0, syscall.ENOSPC
+	}
+	return len(p), 0
+}
+
+func (v *device) readAt(d *descriptor, p []byte, _ int64) (int, syscall.Errno) { return v.read(d, p) }
+
+func (v *device) seek(int64, int) (uintptr, syscall.Errno) { return 0, 0 }
 
 func (v *device) stat(s *syscall.Stat_t) { fillStat(s, v.node) }
 

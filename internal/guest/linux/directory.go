@@ -3,19 +3,19 @@
 package linux
 
 import (
+	"cmp"
 	"encoding/binary"
 	"io/fs"
+	"slices"
 	"syscall"
 
 	"seedbed.example/storage"
 )
 
 var _ = register(table{
-	"getdents64": full(onFile(syscall.ENOTDIR, (*Kernel).getdents)),
+	"getdents64": partly(onFile(syscall.ENOTDIR, (*Kernel).getdents), "The entries are sorted by name."),
 	"mkdirat":    full((*Kernel).mkdirat),
 	"unlinkat":   full((*Kernel).unlinkat),
-	"renameat":   full((*Kernel).renameat),
-	"renameat2":  partly((*Kernel).renameat, "The only flag is `RENAME_NOREPLACE`."),
 	"linkat":     full((*Kernel).linkat),
 	"symlinkat":  full((*Kernel).symlinkat),
 	"readlinkat": full((*Kernel).readlinkat),
@@ -33,13 +33,13 @@ func (k *Kernel) getdents(c *Call, _ *descriptor, f *file) (uintptr, syscall.Err
 		return 0, syscall.ENOENT
 	}
 	if f.position == 0 || f.names == nil {
-		f.names = append([]string{".", ".."}, f.node.Names()...)
+		f.names = append([]string{".", ".."}, k.names(f.node)...)
 	}
 	p := c.Out(1, int(min(c.Args[2], most)))
 	n := 0
 	for f.position < int64(len(f.names)) {
 		name := f.names[f.position]
-		if node := entry(f.node, name); node != nil { // else it was removed
+		if node := k.entry(f.node, name); node != nil { // else it was removed
 			length := putEntry(p[n:], node, name, f.position+1)
 			if length == 0 && n == 0 {
 				return 0, syscall.EINVAL
@@ -88,7 +88,7 @@ func (k *Kernel) mkdirat(c *Call) (uintptr, syscall.Errno) {
 	if errno != 0 {
 		return 0, errno
 	}
-	return 0, k.link(at.directory, at.name, k.newInode(permissions(uint32(c.Args[2]))|fs.ModeDir))
+	return 0, k.link(at.directory, at.name, k.newInode(k.permissions(uint32(c.Args[2])&0o1777)|fs.ModeDir))
 }
 
 func (k *Kernel) linkat(c *Call) (uintptr, syscall.Errno) {
@@ -109,12 +109,13 @@ func (k *Kernel) linkat(c *Call) (uintptr, syscall.Errno) {
 		return 0, errno
 	case node.Mode.IsDir():
 		return 0, syscall.EPERM
-	case node.Links() == 0:
+	case node.Links() == 0 && !slices.Contains(k.process.unnamed, node):
 		return 0, syscall.ENOENT
 	}
 	errno = k.link(at.directory, at.name, node)
 	if errno == 0 {
 		node.Changed = k.host.Now()
+		k.forgetUnnamed(node)
 	}
 	return 0, errno
 }
@@ -153,7 +154,7 @@ func (k *Kernel) unlinkat(c *Call) (uintptr, syscall.Errno) {
 	}
 	at, errno := k.find(c.Int(0), c.String(1), nameOnly)
 	if errno == 0 {
-		errno = mayRemove(at, c.Int(2)&atRemoveDirectory != 0)
+		errno = cmp.Or(mayRemove(at, c.Int(2)&atRemoveDirectory != 0), k.permitName(at.directory, at.node))
 	}
 	if errno != 0 {
 		return 0, errno
@@ -188,82 +189,11 @@ func mayRemove(at location, directory bool) syscall.Errno {
 	return 0
 }
 
-func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
-	const noReplace = 1
-	flags := 0
-	if c.Number == numberRenameat2 {
-		flags = c.Int(4)
-	}
-	if flags&^noReplace != 0 { // some file systems cannot exchange files
-		return 0, syscall.EINVAL
-	}
-	from, errno := k.find(c.Int(0), c.String(1), nameOnly)
-	if errno != 0 {
-		return 0, errno
-	}
-	to, errno := k.find(c.Int(2), c.String(3), nameOnly)
-	if errno != 0 {
-		return 0, errno
-	}
-	errno = mayRename(from, to)
-	if flags == noReplace && from.node != nil && !from.special() && (to.node != nil || to.special()) {
-		errno = syscall.EEXIST
-	}
-	if errno != 0 || from.node == to.node {
-		return 0, errno
-	}
-	k.host.Point("rename")
-	err := from.directory.Rename(from.name, to.directory, to.name)
-	if err == nil {
-		k.modified(from.directory)
-		k.modified(to.directory)
-		from.node.Changed = k.host.Now()
-	}
-	k.host.Point("rename done")
-	return 0, failure(err)
-}
-
-func mayRename(from, to location) syscall.Errno {
-	switch {
-	case from.special() || to.special():
-		return syscall.EBUSY
-	case from.node == nil:
-		return syscall.ENOENT
-	case !from.node.Mode.IsDir() && (from.slash || to.slash):
-		return syscall.ENOTDIR
-	case within(to.directory, from.node):
-		return syscall.EINVAL
-	case to.node != nil && within(from.directory, to.node):
-		return syscall.ENOTEMPTY
-	case to.node == nil || to.node == from.node:
-		return 0
-	case from.node.Mode.IsDir() && !to.node.Mode.IsDir():
-		return syscall.ENOTDIR
-	case !from.node.Mode.IsDir() && to.node.Mode.IsDir():
-		return syscall.EISDIR
-	}
-	return 0
-}
-
-// within reports whether a directory is another one or below it.
-func within(directory, other *storage.Inode) bool {
-	for directory != other && directory != directory.Parent() {
-		directory = directory.Parent()
-	}
-	return directory == other
-}
-
 func (k *Kernel) getcwd(c *Call) (uintptr, syscall.Errno) {
 	if k.current().Links() == 0 {
 		return 0, syscall.ENOENT
 	}
-	path := ""
-	for n := k.working; n != n.Parent(); n = n.Parent() {
-		path = "/" + n.Name() + path
-	}
-	if path == "" {
-		path = "/"
-	}
+	path := pathOf(k.working)
 	if c.Args[1] <= uintptr(len(path)) {
 		return 0, syscall.ERANGE
 	}
@@ -289,6 +219,9 @@ func (k *Kernel) fchdir(c *Call) (uintptr, syscall.Errno) {
 func (k *Kernel) enter(node *storage.Inode) syscall.Errno {
 	if !node.Mode.IsDir() {
 		return syscall.ENOTDIR
+	}
+	if errno := k.permit(node, mayExecute); errno != 0 {
+		return errno
 	}
 	k.working = node
 	return 0

@@ -5,11 +5,8 @@ package linux
 // Exit is called when the program has ended. It closes all descriptors, so that the peers of open
 // connections notice.
 func (k *Kernel) Exit() {
-	for number := range k.descriptors.standard {
+	for _, number := range k.descriptors.numbers() {
 		_ = k.close(number)
-	}
-	for i := range k.descriptors.others {
-		_ = k.close(firstDescriptor + i)
 	}
 	k.net.lingering = nil // a program that exits does not linger
 	k.deliver()
@@ -19,5 +16,5 @@ func (k *Kernel) Exit() {
 // delivering their data.
 func (k *Kernel) Restart(host Host) {
 	*k = Kernel{host: host, node: k.node, writtenBack: k.writtenBack, net: k.net}
-	k.openStreams()
+	k.startProcess()
 }

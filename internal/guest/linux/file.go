@@ -5,7 +5,6 @@ package linux
 import (
 	"errors"
 	"io"
-	"io/fs"
 	"math"
 	"syscall"
 
@@ -79,6 +78,12 @@ func (d *descriptor) writable() bool {
 	return d.flags&syscall.O_ACCMODE != syscall.O_RDONLY && d.flags&pathOnly == 0
 }
 
+// misaligned reports whether O_DIRECT forbids a transfer.
+func (d *descriptor) misaligned(p []byte, offset int64) bool {
+	const sector = 512
+	return d.flags&syscall.O_DIRECT != 0 && (int64(len(p))|offset)%sector != 0
+}
+
 func (f *file) read(d *descriptor, p []byte) (int, syscall.Errno) {
 	n, errno := f.readAt(d, p, f.position)
 	f.position += int64(n)
@@ -95,6 +100,8 @@ func (f *file) readAt(d *descriptor, p []byte, offset int64) (int, syscall.Errno
 		return 0, syscall.EISDIR
 	case len(p) == 0:
 		return 0, 0
+	case d.misaligned(p, offset) && offset < f.node.Size():
+		return 0, syscall.EINVAL
 	}
 	n, err := f.node.ReadAt(p, offset)
 	return n, failure(err)
@@ -118,9 +125,17 @@ func (f *file) writeAt(d *descriptor, p []byte, offset int64) (n int, end int64,
 		return 0, offset, 0
 	case offset > math.MaxInt64-int64(len(p)):
 		return 0, 0, syscall.EINVAL
-	case offset > largestFile-int64(len(p)):
-		return 0, 0, syscall.EFBIG
+	case d.flags&syscall.O_APPEND != 0:
+		offset = f.node.Size()
 	}
+	room := f.kernel.largestSize() - offset
+	switch {
+	case room <= 0:
+		return 0, 0, syscall.EFBIG
+	case d.misaligned(p, offset):
+		return 0, 0, syscall.EINVAL
+	}
+	p = p[:min(int64(len(p)), room)]
 	f.kernel.host.Point("write")
 	var err error
 	if d.flags&syscall.O_APPEND != 0 {
@@ -154,18 +169,11 @@ func (k *Kernel) modified(n *storage.Inode) {
 }
 
 var _ = register(table{
-	"read":            full((*Kernel).read),
-	"write":           full((*Kernel).write),
-	"pread64":         full((*Kernel).pread),
-	"pwrite64":        full((*Kernel).pwrite),
-	"lseek":           full(onFile(syscall.ESPIPE, (*Kernel).lseek)),
-	"fsync":           full(onFile(syscall.EINVAL, (*Kernel).fsync)),
-	"fdatasync":       full(onFile(syscall.EINVAL, (*Kernel).fsync)),
-	"sync":            full((*Kernel).sync),
-	"sync_file_range": full(onFile(syscall.ESPIPE, (*Kernel).syncRange)),
-	"ftruncate":       full(onFile(syscall.EINVAL, (*Kernel).ftruncate)),
-	"truncate":        full((*Kernel).truncate),
-	"fallocate":       partly(onFile(syscall.ENODEV, (*Kernel).fallocate), "The only flag is `FALLOC_FL_KEEP_SIZE`."),
+	"read":     full((*Kernel).read),
+	"write":    full((*Kernel).write),
+	"pread64":  full((*Kernel).pread),
+	"pwrite64": full((*Kernel).pwrite),
+	"lseek":    partly((*Kernel).lseek, "`SEEK_HOLE` finds only the end of a file."),
 })
 
 // most is the largest number of bytes that Linux reads or writes in one call.
@@ -206,46 +214,64 @@ func (k *Kernel) writeDescriptor(number int, p []byte, _ int64) (int, syscall.Er
 }
 
 func (k *Kernel) readAt(number int, p []byte, offset int64) (int, syscall.Errno) {
-	d, f, errno := k.fileAt(number, offset)
+	d, s, errno := k.seekable(number, offset)
 	if errno != 0 {
 		return 0, errno
 	}
-	return f.readAt(d, p, offset)
+	return s.readAt(d, p, offset)
 }
 
 func (k *Kernel) writeAt(number int, p []byte, offset int64) (int, syscall.Errno) {
-	d, f, errno := k.fileAt(number, offset)
+	d, s, errno := k.seekable(number, offset)
 	if errno != 0 {
 		return 0, errno
+	}
+	f, ok := s.(*file)
+	if !ok {
+		return d.write(d, p)
 	}
 	n, _, errno := f.writeAt(d, p, offset)
 	return n, errno
 }
 
-// fileAt returns the file that a call with an offset is about.
-func (k *Kernel) fileAt(number int, offset int64) (*descriptor, *file, syscall.Errno) {
+// A seekable is an object with positions: no socket or pipe.
+type seekable interface {
+	readAt(d *descriptor, p []byte, offset int64) (int, syscall.Errno)
+	seek(offset int64, whence int) (uintptr, syscall.Errno)
+}
+
+// seekable returns the object that a call with an offset is about.
+func (k *Kernel) seekable(number int, offset int64) (*descriptor, seekable, syscall.Errno) {
 	d := k.descriptor(number)
 	switch {
 	case offset < 0:
 		return nil, nil, syscall.EINVAL
-	case d == nil:
+	case d == nil || d.flags&pathOnly != 0:
 		return nil, nil, syscall.EBADF
 	}
-	f, ok := d.object.(*file)
+	f, ok := d.object.(seekable)
 	if !ok {
 		return nil, nil, syscall.ESPIPE
 	}
 	return d, f, 0
 }
 
-// lseek moves the position of a file. A file has data up to its end, and there a hole.
-func (k *Kernel) lseek(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
+func (k *Kernel) lseek(c *Call) (uintptr, syscall.Errno) {
+	_, s, errno := k.seekable(c.Int(0), 0)
+	if errno != 0 {
+		return 0, errno
+	}
+	return s.seek(int64(c.Args[1]), c.Int(2))
+}
+
+// seek moves the position of a file. A file has data up to its end, and there a hole.
+func (f *file) seek(to int64, whence int) (uintptr, syscall.Errno) {
 	const seekData, seekHole = 3, 4
-	to, size := int64(c.Args[1]), f.node.Size()
+	size := f.node.Size()
 	if f.node.Mode.IsDir() {
 		size = math.MaxInt64
 	}
-	switch c.Int(2) {
+	switch whence {
 	case io.SeekStart:
 	case io.SeekCurrent:
 		to += f.position
@@ -255,7 +281,7 @@ func (k *Kernel) lseek(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno)
 		if to < 0 || to >= size {
 			return 0, syscall.ENXIO
 		}
-		if c.Int(2) == seekHole {
+		if whence == seekHole {
 			to = size
 		}
 	default:
@@ -266,92 +292,4 @@ func (k *Kernel) lseek(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno)
 	}
 	f.position = to
 	return uintptr(to), 0
-}
-
-func (k *Kernel) fsync(_ *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
-	k.host.Point("sync")
-	err := f.node.Sync()
-	k.host.Point("sync done")
-	return 0, failure(err)
-}
-
-// sync makes the whole disk durable.
-func (k *Kernel) sync(*Call) (uintptr, syscall.Errno) {
-	k.host.Point("sync")
-	disk := k.host.Disk()
-	if disk.Root().Sync() == nil {
-		disk.WriteBack()
-		disk.WriteBack()
-	}
-	k.host.Point("sync done")
-	return 0, 0
-}
-
-// syncRange changes nothing: sync_file_range starts to write data, but does not make it durable.
-func (k *Kernel) syncRange(c *Call, _ *descriptor, _ *file) (uintptr, syscall.Errno) {
-	const flags = 7
-	if offset, length := int64(c.Args[1]), int64(c.Args[2]); c.Args[3]&^flags != 0 || offset < 0 || offset+length < offset {
-		return 0, syscall.EINVAL
-	}
-	return 0, 0
-}
-
-func (k *Kernel) ftruncate(c *Call, d *descriptor, f *file) (uintptr, syscall.Errno) {
-	if !d.writable() || f.node.Mode.IsDir() {
-		return 0, syscall.EINVAL
-	}
-	return 0, k.resize(f.node, int64(c.Args[1]))
-}
-
-func (k *Kernel) truncate(c *Call) (uintptr, syscall.Errno) {
-	size := int64(c.Args[1])
-	if size < 0 {
-		return 0, syscall.EINVAL
-	}
-	node, errno := k.existing(atCurrent, c.String(0), 0)
-	switch {
-	case errno != 0:
-		return 0, errno
-	case node.Mode.IsDir():
-		return 0, syscall.EISDIR
-	case node.Mode.Type() != 0:
-		return 0, syscall.EINVAL
-	}
-	return 0, k.resize(node, size)
-}
-
-func (k *Kernel) resize(node *storage.Inode, size int64) syscall.Errno {
-	if size < 0 {
-		return syscall.EINVAL
-	}
-	if size > largestFile {
-		return syscall.EFBIG
-	}
-	k.host.Point("truncate")
-	err := node.Truncate(size)
-	if err == nil {
-		k.modified(node)
-	}
-	k.host.Point("truncate done")
-	return failure(err)
-}
-
-// fallocate makes a file longer. To reserve space within its size changes nothing, because a disk
-// has either space or none.
-func (k *Kernel) fallocate(c *Call, d *descriptor, f *file) (uintptr, syscall.Errno) {
-	const keepSize fs.FileMode = 1
-	offset, length := int64(c.Args[2]), int64(c.Args[3])
-	switch {
-	case offset < 0 || length <= 0:
-		return 0, syscall.EINVAL
-	case c.Args[1] > uintptr(keepSize):
-		return 0, syscall.EOPNOTSUPP
-	case !d.writable():
-		return 0, syscall.EBADF
-	case offset > largestFile-length:
-		return 0, syscall.EFBIG
-	case c.Args[1] == uintptr(keepSize) || offset+length <= f.node.Size():
-		return 0, 0
-	}
-	return 0, k.resize(f.node, offset+length)
 }

@@ -53,6 +53,7 @@ type Kernel struct {
 	host Host
 	node int // the machine's number in the network
 
+	process     process
 	descriptors descriptors
 	working     *storage.Inode // the working directory, nil until the disk is mounted
 	writtenBack time.Duration  // when the disk last wrote back
@@ -70,7 +71,7 @@ type Kernel struct {
 // New boots a kernel on a node of the network.
 func New(host Host, node int) *Kernel {
 	k := &Kernel{host: host, node: node}
-	k.openStreams()
+	k.startProcess()
 	k.startNetwork()
 	return k
 }
@@ -78,6 +79,9 @@ func New(host Host, node int) *Kernel {
 // Call answers a system call. If errno is not 0, the call failed.
 func (k *Kernel) Call(c *Call) (result uintptr, errno syscall.Errno) {
 	defer c.finish()
+	if k.lacksDescriptors(c) {
+		return 0, syscall.EMFILE
+	}
 	if c.Number < mostCalls && calls[c.Number] != nil {
 		busyUntil := k.net.busyUntil
 		result, errno = calls[c.Number](k, c)

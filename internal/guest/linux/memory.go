@@ -114,15 +114,20 @@ func (f *mappedFile) release() {
 	real(syscall.SYS_CLOSE, f.descriptor, 0, 0, 0, 0, 0)
 }
 
+const neverSwaps = "It does not check its arguments. A machine never swaps."
+
 var _ = register(table{
-	"mmap":     full((*Kernel).mmap),
-	"munmap":   full((*Kernel).munmap),
-	"mremap":   full((*Kernel).mremap),
-	"msync":    full((*Kernel).msync),
-	"madvise":  full(passOn),
-	"mprotect": full((*Kernel).mprotect),
-	"mlock":    partly(constant(0), "No memory is locked."),
-	"munlock":  partly(constant(0), "No memory is locked."),
+	"mmap": partly((*Kernel).mmap,
+		"An access beyond the end of the file does not fault, and a store does not change its time of modification."),
+	"munmap":     full((*Kernel).munmap),
+	"mremap":     full((*Kernel).mremap),
+	"msync":      full((*Kernel).msync),
+	"madvise":    full(passOn),
+	"mprotect":   full((*Kernel).mprotect),
+	"mlock":      partly(constant(0), neverSwaps),
+	"mlockall":   partly(constant(0), neverSwaps),
+	"munlockall": partly(constant(0), neverSwaps),
+	"munlock":    partly(constant(0), neverSwaps),
 })
 
 // passOn lets the real kernel answer a call about the program's memory.

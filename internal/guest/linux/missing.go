@@ -9,10 +9,9 @@ import (
 )
 
 var _ = register(table{
-	"copy_file_range": refused(syscall.ENOSYS, "Go copies the data with read and write instead."),
-	"statx":           refused(syscall.ENOSYS, "Programs use newfstatat instead."),
-	"pidfd_open":      refused(syscall.ENOSYS, "Go uses process IDs instead."),
-	"sendfile":        refused(syscall.ENOSYS, "Go copies the data with read and write instead."),
+	"pidfd_open":     refused(syscall.ENOSYS, "Go uses process IDs instead."),
+	"openat2":        refused(syscall.ENOSYS, "Programs use openat instead, as before Linux 5.6."),
+	"io_uring_setup": refused(syscall.ENOSYS, "Programs use other calls instead, as before Linux 5.1."),
 })
 
 // reportMissing writes to the program's standard error that it needs a call that is not in the table.

@@ -6,5 +6,4 @@ package linux
 const (
 	numberFaccessat2 = 439
 	numberFchmodat2  = 452
-	numberPidfdOpen  = 434
 )

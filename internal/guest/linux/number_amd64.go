@@ -10,11 +10,7 @@ const machineName = "x86_64"
 // Numbers of calls that differ between architectures and that package syscall does not have for
 // all of them.
 const (
-	numberFstatat       = syscall.SYS_NEWFSTATAT
-	numberRenameat2     = 316
-	numberGetrandom     = 318
-	numberSyncRange     = syscall.SYS_SYNC_FILE_RANGE
-	numberStatx         = 332
-	numberCopyFileRange = 326
-	numberMemfdCreate   = 319
+	numberFstatat     = syscall.SYS_NEWFSTATAT
+	numberRenameat2   = 316
+	numberMemfdCreate = 319
 )

@@ -10,11 +10,7 @@ const machineName = "aarch64"
 // Numbers of calls that differ between architectures and that package syscall does not have for
 // all of them.
 const (
-	numberFstatat       = syscall.SYS_FSTATAT
-	numberRenameat2     = syscall.SYS_RENAMEAT2
-	numberGetrandom     = syscall.SYS_GETRANDOM
-	numberSyncRange     = syscall.SYS_SYNC_FILE_RANGE2
-	numberStatx         = 291
-	numberCopyFileRange = 285
-	numberMemfdCreate   = syscall.SYS_MEMFD_CREATE
+	numberFstatat     = syscall.SYS_FSTATAT
+	numberRenameat2   = syscall.SYS_RENAMEAT2
+	numberMemfdCreate = syscall.SYS_MEMFD_CREATE
 )

@@ -2,6 +2,6 @@
 
 package linux_test
 
-const fstatat, renameat2 = 79, 276
+const fstatat, renameat2, statx, syncfs, copyRange, preadv2 = 79, 276, 291, 267, 285, 286
 
 const sendmmsg = 269

@@ -5,6 +5,7 @@ package linux
 import (
 	"cmp"
 	"io/fs"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -16,17 +17,16 @@ const (
 	unnamed   = 0x400000 // O_TMPFILE without O_DIRECTORY
 	largeFile = 0x8000   // O_LARGEFILE, which a 64-bit kernel always sets
 
-	// umask are the permissions that no new file gets.
-	umask = 0o022
 )
 
 // kept are the flags of openat that fcntl shows later.
 const kept = ^(syscall.O_CREAT | syscall.O_EXCL | syscall.O_TRUNC | syscall.O_NOCTTY | syscall.O_CLOEXEC)
 
 var _ = register(table{
-	"openat": full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
+	"openat": partly(func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
 		return k.openAt(c.Int(0), c.String(1), c.Int(2), uint32(c.Args[3]))
-	}),
+	}, "`O_DIRECT` checks the alignment of offsets and lengths, but not of memory."),
+	"mknodat": partly((*Kernel).mknodat, "FIFOs and devices fail with `EPERM`, as on a file system without them."),
 })
 
 func (k *Kernel) openAt(directory int, path string, flags int, mode uint32) (uintptr, syscall.Errno) {
@@ -42,6 +42,8 @@ func (k *Kernel) openAt(directory int, path string, flags int, mode uint32) (uin
 	switch {
 	case errno != 0:
 		return 0, errno
+	case flags&unnamed != 0:
+		at.node, errno = k.createUnnamed(at.node, flags, mode)
 	case at.node == nil:
 		at, errno = k.create(at, flags, mode)
 	default:
@@ -50,7 +52,7 @@ func (k *Kernel) openAt(directory int, path string, flags int, mode uint32) (uin
 	if errno != 0 {
 		return 0, errno
 	}
-	number := k.open(&descriptor{object: k.object(at.node), flags: flags & kept})
+	number := k.open(k.descriptorOf(at.node, flags&kept))
 	k.descriptors.slot(int(number)).inherited = flags&syscall.O_CLOEXEC == 0
 	return number, 0
 }
@@ -59,8 +61,9 @@ func (k *Kernel) openAt(directory int, path string, flags int, mode uint32) (uin
 func (k *Kernel) findToOpen(directory int, path string, flags int) (location, syscall.Errno) {
 	last := followed
 	switch {
-	case flags&unnamed != 0:
-		return location{}, syscall.EOPNOTSUPP
+	case flags&syscall.O_CREAT != 0 && flags&syscall.O_DIRECTORY != 0,
+		flags&unnamed != 0 && (flags&syscall.O_DIRECTORY == 0 || flags&syscall.O_ACCMODE == syscall.O_RDONLY):
+		return location{}, syscall.EINVAL
 	case flags&syscall.O_CREAT != 0 && strings.HasSuffix(path, "/"):
 		at, errno := k.find(directory, path, nameOnly)
 		return at, cmp.Or(errno, syscall.EISDIR)
@@ -75,7 +78,10 @@ func (k *Kernel) create(at location, flags int, mode uint32) (location, syscall.
 	if flags&syscall.O_CREAT == 0 {
 		return at, syscall.ENOENT
 	}
-	at.node = k.newInode(permissions(mode))
+	if at.slash { // of a symbolic link
+		return at, syscall.EISDIR
+	}
+	at.node = k.newInode(k.permissions(mode))
 	errno := k.link(at.directory, at.name, at.node)
 	if errno == syscall.EEXIST && flags&syscall.O_EXCL == 0 { // another goroutine was faster
 		at.node, errno = at.directory.Entry(at.name), 0
@@ -83,9 +89,54 @@ func (k *Kernel) create(at location, flags int, mode uint32) (location, syscall.
 	return at, errno
 }
 
+// createUnnamed creates the file of O_TMPFILE.
+func (k *Kernel) createUnnamed(directory *storage.Inode, flags int, mode uint32) (*storage.Inode, syscall.Errno) {
+	switch {
+	case directory == nil:
+		return nil, syscall.ENOENT
+	case !directory.Mode.IsDir():
+		return nil, syscall.ENOTDIR
+	}
+	if errno := k.permitName(directory, nil); errno != 0 {
+		return nil, errno
+	}
+	node := k.newInode(k.permissions(mode))
+	if flags&syscall.O_EXCL == 0 {
+		k.process.unnamed = append(k.process.unnamed, node)
+	}
+	return node, 0
+}
+
+// forgetUnnamed notes that a file from O_TMPFILE can't get a name any more.
+func (k *Kernel) forgetUnnamed(node *storage.Inode) {
+	k.process.unnamed = slices.DeleteFunc(k.process.unnamed, func(n *storage.Inode) bool { return n == node })
+}
+
+func (k *Kernel) mknodat(c *Call) (uintptr, syscall.Errno) {
+	mode := k.permissions(uint32(c.Args[2]))
+	switch c.Args[2] & syscall.S_IFMT {
+	case 0, syscall.S_IFREG:
+	case syscall.S_IFSOCK:
+		mode |= fs.ModeSocket
+	case syscall.S_IFIFO, syscall.S_IFCHR, syscall.S_IFBLK, syscall.S_IFDIR:
+		return 0, syscall.EPERM
+	default:
+		return 0, syscall.EINVAL
+	}
+	at, errno := k.vacant(c.Int(0), c.String(1), false)
+	if errno != 0 {
+		return 0, errno
+	}
+	return 0, k.link(at.directory, at.name, k.newInode(mode))
+}
+
 // mayOpen checks the flags of openat for a file that exists, and truncates it if they say so.
 func (k *Kernel) mayOpen(node *storage.Inode, flags int) syscall.Errno {
 	directory := node.Mode.IsDir()
+	rights := [...]fs.FileMode{mayRead, mayWrite, mayRead | mayWrite, mayRead | mayWrite}[flags&syscall.O_ACCMODE]
+	if flags&syscall.O_TRUNC != 0 {
+		rights |= mayWrite
+	}
 	switch {
 	case flags&syscall.O_CREAT != 0 && flags&syscall.O_EXCL != 0:
 		return syscall.EEXIST
@@ -99,28 +150,59 @@ func (k *Kernel) mayOpen(node *storage.Inode, flags int) syscall.Errno {
 		return syscall.EISDIR
 	case node.Mode.Type() == fs.ModeSocket && flags&pathOnly == 0:
 		return syscall.ENXIO
-	case flags&syscall.O_TRUNC != 0 && node.Mode.IsRegular():
+	case flags&pathOnly != 0:
+	case k.permit(node, rights) != 0:
+		return syscall.EACCES
+	case rights&mayWrite != 0 && node.Mode.IsRegular():
+		if errno := ungenerate(node); errno != 0 || flags&syscall.O_TRUNC == 0 {
+			return errno
+		}
 		return k.resize(node, 0)
 	}
 	return 0
 }
 
-// object returns what a program reads and writes when it has opened node.
-func (k *Kernel) object(node *storage.Inode) object {
-	if node.Mode.Type()&fs.ModeCharDevice != 0 {
-		return &device{k, node}
+// ungenerate prepares a file to be changed. One that the kernel has generated in /etc becomes an ordinary one.
+func ungenerate(node *storage.Inode) syscall.Errno {
+	if strings.HasPrefix(node.Target, procTarget) {
+		return syscall.EACCES
 	}
-	return &file{kernel: k, node: node}
+	node.Target = ""
+	return 0
+}
+
+// descriptorOf returns what a program reads and writes when it has opened node.
+func (k *Kernel) descriptorOf(node *storage.Inode, flags int) *descriptor {
+	switch {
+	case node.Mode.Type() == fs.ModeNamedPipe: // through /proc/self/fd
+		return k.descriptorNamed(node.Target)
+	case node.Mode.Type()&fs.ModeCharDevice != 0:
+		return &descriptor{object: &device{k, node}, flags: flags}
+	case node.Mode.IsRegular() && node.Target != "":
+		return &descriptor{object: &generated{strings.NewReader(k.generate(node.Target)), node}, flags: flags}
+	}
+	return &descriptor{object: &file{kernel: k, node: node}, flags: flags}
 }
 
 // newInode returns a file without a name that belongs to the program.
 func (k *Kernel) newInode(mode fs.FileMode) *storage.Inode {
 	now := k.host.Now()
-	return k.host.Disk().NewInode(storage.Attributes{Mode: mode, Accessed: now, Modified: now, Changed: now})
+	return k.host.Disk().NewInode(storage.Attributes{
+		Mode: mode, User: k.process.user.effective, Group: k.process.group.effective,
+		Accessed: now, Modified: now, Changed: now,
+	})
 }
 
 // link gives a file a name.
 func (k *Kernel) link(directory *storage.Inode, name string, node *storage.Inode) syscall.Errno {
+	if errno := k.permitName(directory, nil); errno != 0 {
+		return errno
+	}
+	if directory.Mode&fs.ModeSetgid != 0 && node.Links() == 0 {
+		if node.Group = directory.Group; node.Mode.IsDir() {
+			node.Mode |= fs.ModeSetgid
+		}
+	}
 	k.host.Point("create")
 	err := directory.Link(name, node)
 	if err == nil {
@@ -131,4 +213,4 @@ func (k *Kernel) link(directory *storage.Inode, name string, node *storage.Inode
 }
 
 // permissions returns the mode of a new file.
-func permissions(mode uint32) fs.FileMode { return fileMode(mode &^ umask) }
+func (k *Kernel) permissions(mode uint32) fs.FileMode { return fileMode(mode &^ k.process.umask) }

@@ -3,7 +3,9 @@
 package linux
 
 import (
+	"cmp"
 	"io/fs"
+	"strconv"
 	"strings"
 	"syscall"
 
@@ -20,6 +22,9 @@ const (
 	atRemoveDirectory = 0x200
 	atFollow          = 0x400
 	atEmptyPath       = 0x1000
+	atEffective       = 0x200 // AT_EACCESS
+	atNoAutomount     = 0x800
+	atSync            = 0x6000 // AT_STATX_SYNC_TYPE
 )
 
 // A location is where a path leads to. The last name of the path may not exist.
@@ -77,6 +82,8 @@ func (k *Kernel) follow(start *storage.Inode, path string, last target, links *i
 			return location{}, syscall.ENOENT
 		case !at.node.Mode.IsDir():
 			return location{}, syscall.ENOTDIR
+		case k.permit(at.node, mayExecute) != 0:
+			return location{}, syscall.EACCES
 		}
 		name := path
 		if slash := strings.IndexByte(path, '/'); slash >= 0 {
@@ -86,13 +93,17 @@ func (k *Kernel) follow(start *storage.Inode, path string, last target, links *i
 		if len(name) > longestName {
 			return location{}, syscall.ENAMETOOLONG
 		}
-		at = location{directory: at.node, name: name, node: entry(at.node, name), slash: path != ""}
+		at = location{directory: at.node, name: name, node: k.entry(at.node, name), slash: path != ""}
 		if at.node == nil || at.node.Mode.Type() != fs.ModeSymlink ||
 			path == "" && last == linkOnly || last == nameOnly && strings.Trim(path, "/") == "" {
 			continue
 		}
 		if *links++; *links > mostLinks {
 			return location{}, syscall.ELOOP
+		}
+		if at.directory.Target == descriptorsTarget {
+			at.node = k.behindLink(name)
+			continue
 		}
 		to, errno := k.follow(at.directory, at.node.Target, followed, links)
 		if errno != 0 {
@@ -103,14 +114,12 @@ func (k *Kernel) follow(start *storage.Inode, path string, last target, links *i
 	}
 }
 
-func entry(directory *storage.Inode, name string) *storage.Inode {
-	switch name {
-	case ".":
-		return directory
-	case "..":
-		return directory.Parent()
+// pathOf returns the path that a file was last given.
+func pathOf(n *storage.Inode) (path string) {
+	for ; n != n.Parent(); n = n.Parent() {
+		path = "/" + n.Name() + path
 	}
-	return directory.Entry(name)
+	return cmp.Or(path, "/")
 }
 
 // existing follows a path to a file that must exist. Flags are those of calls such as newfstatat.
@@ -119,11 +128,10 @@ func (k *Kernel) existing(directory int, path string, flags int) (*storage.Inode
 		if directory == atCurrent {
 			return k.current(), 0
 		}
-		f, errno := k.file(directory)
-		if errno != 0 {
-			return nil, errno
+		if k.descriptor(directory) == nil {
+			return nil, syscall.EBADF
 		}
-		return f.node, 0
+		return k.behindLink(strconv.Itoa(directory)), 0
 	}
 	last := followed
 	if flags&atNoFollow != 0 {

@@ -60,7 +60,7 @@ type pipeEnd struct {
 }
 
 var _ = register(table{
-	"pipe2": full((*Kernel).pipe2),
+	"pipe2": partly((*Kernel).pipe2, "`O_DIRECT` fails with `EINVAL`, as before Linux 3.4."),
 	// EINVAL says that these files cannot be spliced. Package internal/poll then reads and writes. After
 	// ENOSYS it would give up.
 	"splice": refused(syscall.EINVAL, "Go copies the data with read and write instead."),
@@ -68,7 +68,7 @@ var _ = register(table{
 
 func (k *Kernel) pipe2(c *Call) (uintptr, syscall.Errno) {
 	flags := int(c.Args[1])
-	if flags&^(syscall.O_CLOEXEC|syscall.O_NONBLOCK|syscall.O_DIRECT) != 0 {
+	if flags&^(syscall.O_CLOEXEC|syscall.O_NONBLOCK) != 0 {
 		return 0, syscall.EINVAL
 	}
 	p := &pipe{kernel: k}
@@ -77,6 +77,7 @@ func (k *Kernel) pipe2(c *Call) (uintptr, syscall.Errno) {
 		p.ends[s] = &pipeEnd{pipe: p, side: s, events: poller{host: k.host}}
 		access := [2]int{syscall.O_RDONLY, syscall.O_WRONLY}[s]
 		numbers[s] = int32(k.open(&descriptor{object: p.ends[s], flags: access | flags&syscall.O_NONBLOCK}))
+		k.descriptors.slot(int(numbers[s])).inherited = flags&syscall.O_CLOEXEC == 0
 	}
 	return 0, 0
 }

@@ -3,10 +3,69 @@
 package linux
 
 import (
-	"math"
+	"cmp"
+	"path"
 	"syscall"
 	"time"
+
+	"seedbed.example/storage"
 )
+
+// A process is what the kernel knows of the program, besides its descriptors, memory and signals.
+type process struct {
+	started     time.Duration // after the boot
+	arguments   []string
+	name        string // if it has set one
+	user, group identity
+	groups      []uint32
+	umask       uint32 // the permissions that no new file gets
+	limits      limits
+	nice        int
+	undumpable  bool
+	restricted  bool             // it can gain no privileges
+	seesProc    bool             // /proc has its entries
+	unnamed     []*storage.Inode // files from O_TMPFILE that may get a name
+}
+
+func (k *Kernel) startProcess() {
+	k.process = process{started: k.host.Elapsed(), umask: 0o022, limits: defaultLimits()}
+	k.descriptors.first = firstDescriptor
+	k.openStreams()
+}
+
+// SetArguments sets the command line that /proc shows, whose first word names the executable. Without that, it is the
+// name of the machine.
+func (k *Kernel) SetArguments(arguments []string) { k.process.arguments = arguments }
+
+func (k *Kernel) arguments() []string {
+	if len(k.process.arguments) == 0 {
+		return []string{k.hostname()}
+	}
+	return k.process.arguments
+}
+
+// executable returns the path of the program, where there is an empty file.
+func (k *Kernel) executable() string {
+	name := path.Base(k.arguments()[0])
+	if name == "." || name == ".." || name == "/" {
+		name = "main"
+	}
+	return "/usr/local/bin/" + name
+}
+
+const longestProcessName = 15
+
+func (k *Kernel) processName() string {
+	name := cmp.Or(k.process.name, path.Base(k.executable()))
+	return name[:min(len(name), longestProcessName)]
+}
+
+func (k *Kernel) hostname() string {
+	if nodes := k.host.Nodes(); k.node < len(nodes) {
+		return nodes[k.node]
+	}
+	return ""
+}
 
 // processID returns the ID of the program's process.
 func (k *Kernel) processID() uintptr { return 100 + uintptr(k.node) }
@@ -16,25 +75,57 @@ func constant(result uintptr) handler {
 	return func(*Kernel, *Call) (uintptr, syscall.Errno) { return result, 0 }
 }
 
+const unprivileged = "The process lacks the capability, as in a container."
+
 var _ = register(table{
-	"getpid":            full(func(k *Kernel, _ *Call) (uintptr, syscall.Errno) { return k.processID(), 0 }),
-	"gettid":            full(func(k *Kernel, _ *Call) (uintptr, syscall.Errno) { return k.processID(), 0 }),
+	"getpid":            full((*Kernel).getpid),
+	"gettid":            partly((*Kernel).getpid, "All threads have the ID of the process."),
 	"getppid":           full(constant(1)),
-	"getuid":            full(constant(0)),
-	"geteuid":           full(constant(0)),
-	"getgid":            full(constant(0)),
-	"getegid":           full(constant(0)),
-	"umask":             partly(constant(umask), "The mask stays 022."),
+	"getpgrp":           full((*Kernel).getpid),
+	"getpgid":           full(onProcess((*Kernel).getpid)),
+	"getsid":            full(onProcess((*Kernel).getpid)),
+	"setsid":            refused(syscall.EPERM, "The process already leads its session."),
+	"setpgid":           refused(syscall.EPERM, "The process leads its session."),
+	"wait4":             refused(syscall.ECHILD, "The process has no children."),
+	"waitid":            refused(syscall.ECHILD, "The process has no children."),
+	"umask":             full((*Kernel).umask),
 	"uname":             full((*Kernel).uname),
-	"sysinfo":           full((*Kernel).sysinfo),
-	"getrlimit":         full((*Kernel).getrlimit),
-	"prlimit64":         partly((*Kernel).prlimit, "Limits do not change."),
-	"sched_getaffinity": full((*Kernel).affinity),
-	"clock_gettime":     full((*Kernel).clock),
-	"gettimeofday":      full((*Kernel).timeOfDay),
-	"nanosleep":         full((*Kernel).sleep),
+	"sysinfo":           partly((*Kernel).sysinfo, "The machine has 16 GB of memory, of which half is always free."),
+	"sched_getaffinity": full(onProcess((*Kernel).affinity)),
+	"sched_setaffinity": full(onProcess((*Kernel).setAffinity)),
+	"sched_yield":       full(constant(0)),
+	"getcpu":            full((*Kernel).getcpu),
+	"getpriority":       full((*Kernel).getpriority),
+	"setpriority":       full((*Kernel).setpriority),
 	"getrandom":         full((*Kernel).getrandom),
+	"prctl": partly((*Kernel).prctl,
+		"It gets and sets the name and the flags `DUMPABLE` and `NO_NEW_PRIVS`. Other operations fail with `EINVAL`."),
+	"chroot":      refused(syscall.EPERM, unprivileged),
+	"mount":       refused(syscall.EPERM, unprivileged),
+	"sethostname": refused(syscall.EPERM, unprivileged),
+	"unshare":     refused(syscall.EPERM, unprivileged),
 })
+
+func (k *Kernel) getpid(*Call) (uintptr, syscall.Errno) { return k.processID(), 0 }
+
+// onProcess returns a handler of calls whose first argument is a process, or 0 for the caller.
+func onProcess(call handler) handler {
+	return func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
+		if c.Int(0) != 0 && c.Int(0) != int(k.processID()) {
+			return 0, syscall.ESRCH
+		}
+		return call(k, c)
+	}
+}
+
+func (k *Kernel) umask(c *Call) (uintptr, syscall.Errno) {
+	old := k.process.umask
+	k.process.umask = uint32(c.Args[0]) & 0o777
+	return uintptr(old), 0
+}
+
+// release is the version of Linux.
+const release = "6.12.0"
 
 func (k *Kernel) uname(c *Call) (uintptr, syscall.Errno) {
 	answer := value[syscall.Utsname](c, 0)
@@ -45,13 +136,11 @@ func (k *Kernel) uname(c *Call) (uintptr, syscall.Errno) {
 		}
 	}
 	fill(&answer.Sysname, "Linux")
-	fill(&answer.Release, "6.12.0")
+	fill(&answer.Release, release)
 	fill(&answer.Version, "#1 SMP")
 	fill(&answer.Machine, machineName)
 	fill(&answer.Domainname, "(none)")
-	if nodes := k.host.Nodes(); k.node < len(nodes) {
-		fill(&answer.Nodename, nodes[k.node])
-	}
+	fill(&answer.Nodename, k.hostname())
 	return 0, 0
 }
 
@@ -61,35 +150,6 @@ const memorySize = 16 << 30
 func (k *Kernel) sysinfo(c *Call) (uintptr, syscall.Errno) {
 	*value[syscall.Sysinfo_t](c, 0) = syscall.Sysinfo_t{
 		Uptime: int64(k.host.Elapsed() / time.Second), Totalram: memorySize, Freeram: memorySize / 2, Procs: 1, Unit: 1,
-	}
-	return 0, 0
-}
-
-// limit returns a limit of the process. Only descriptors have one.
-func limit(resource uintptr) syscall.Rlimit {
-	if resource == syscall.RLIMIT_NOFILE {
-		return syscall.Rlimit{Cur: mostDescriptors, Max: mostDescriptors}
-	}
-	return syscall.Rlimit{Cur: math.MaxUint64, Max: math.MaxUint64}
-}
-
-const resources = 16 // of which there are limits
-
-func (k *Kernel) getrlimit(c *Call) (uintptr, syscall.Errno) {
-	if c.Args[0] >= resources {
-		return 0, syscall.EINVAL
-	}
-	*value[syscall.Rlimit](c, 1) = limit(c.Args[0])
-	return 0, 0
-}
-
-// prlimit does not change limits.
-func (k *Kernel) prlimit(c *Call) (uintptr, syscall.Errno) {
-	if c.Args[1] >= resources {
-		return 0, syscall.EINVAL
-	}
-	if c.Args[3] != 0 {
-		*value[syscall.Rlimit](c, 3) = limit(c.Args[1])
 	}
 	return 0, 0
 }
@@ -104,33 +164,67 @@ func (k *Kernel) affinity(c *Call) (uintptr, syscall.Errno) {
 	return word, 0
 }
 
-func (k *Kernel) clock(c *Call) (uintptr, syscall.Errno) {
-	const realtime, realtimeCoarse, last = 0, 5, 7
-	answer := value[syscall.Timespec](c, 1)
-	switch clock := c.Int(0); {
-	case clock == realtime || clock == realtimeCoarse:
-		*answer = timespec(k.host.Now())
-	case clock > realtime && clock <= last:
-		*answer = syscall.NsecToTimespec(int64(k.host.Elapsed()))
+func (k *Kernel) setAffinity(c *Call) (uintptr, syscall.Errno) {
+	if c.Args[1] == 0 || passed[byte](c, c.pointer(2))&1 == 0 {
+		return 0, syscall.EINVAL
+	}
+	return 0, 0
+}
+
+func (k *Kernel) getcpu(c *Call) (uintptr, syscall.Errno) {
+	*value[uint32](c, 0), *value[uint32](c, 1) = 0, 0
+	return 0, 0
+}
+
+// findProcess checks that the arguments of a call about priorities name the process, its group or its user.
+func (k *Kernel) findProcess(c *Call) syscall.Errno {
+	own := int(k.processID())
+	switch c.Int(0) {
+	case syscall.PRIO_PROCESS, syscall.PRIO_PGRP:
+	case syscall.PRIO_USER:
+		own = int(k.process.user.real)
 	default:
-		return 0, syscall.EINVAL
+		return syscall.EINVAL
 	}
-	return 0, 0
+	if c.Int(1) != 0 && c.Int(1) != own {
+		return syscall.ESRCH
+	}
+	return 0
 }
 
-func (k *Kernel) timeOfDay(c *Call) (uintptr, syscall.Errno) {
-	if c.Args[0] != 0 {
-		*value[syscall.Timeval](c, 0) = syscall.NsecToTimeval(k.host.Now().UnixNano())
+func (k *Kernel) getpriority(c *Call) (uintptr, syscall.Errno) {
+	if errno := k.findProcess(c); errno != 0 {
+		return 0, errno
 	}
-	return 0, 0
+	return uintptr(20 - k.process.nice), 0
 }
 
-func (k *Kernel) sleep(c *Call) (uintptr, syscall.Errno) {
-	t := *value[syscall.Timespec](c, 0)
-	if t.Sec < 0 || t.Nsec < 0 || t.Nsec >= 1e9 {
+func (k *Kernel) setpriority(c *Call) (uintptr, syscall.Errno) {
+	errno := k.findProcess(c)
+	if errno == 0 {
+		k.process.nice = min(max(c.Int(2), -20), 19)
+	}
+	return 0, errno
+}
+
+func (k *Kernel) prctl(c *Call) (uintptr, syscall.Errno) {
+	const setNoNewPrivileges, getNoNewPrivileges = 38, 39
+	switch p, operation := &k.process, c.Int(0); {
+	case operation == syscall.PR_SET_NAME:
+		p.name = c.String(1)
+	case operation == syscall.PR_GET_NAME:
+		name := make([]byte, longestProcessName+1)
+		copy(name, k.processName())
+		c.store(c.pointer(1), name)
+	case operation == syscall.PR_SET_DUMPABLE && c.Args[1] <= 1:
+		p.undumpable = c.Args[1] == 0
+	case operation == setNoNewPrivileges && c.Args[1] == 1:
+		p.restricted = true
+	case operation == syscall.PR_GET_DUMPABLE && !p.undumpable, operation == getNoNewPrivileges && p.restricted:
+		return 1, 0
+	case operation != syscall.PR_GET_DUMPABLE && operation != getNoNewPrivileges:
 		return 0, syscall.EINVAL
 	}
-	k.host.Sleep(time.Duration(t.Nano()))
 	return 0, 0
 }
 

@@ -58,13 +58,13 @@ func TestANewMachineHasItsFiles(t *testing.T) {
 	var got []string
 	for _, line := range []string{
 		"getcwd 100", "root = openat AT / O_RDONLY 0", "getdents root 1000", "hosts = openat AT /etc/hosts O_RDONLY 0", "read hosts 1000",
-		"openat AT /etc/resolv.conf O_RDONLY 0", "null = openat AT /dev/null O_RDWR 0", `write null "x"`, "read null 10",
+		"openat AT /etc/localtime O_RDONLY 0", "null = openat AT /dev/null O_RDWR 0", `write null "x"`, "read null 10",
 		"random = openat AT /dev/urandom O_RDONLY 0", "read random 10", "fstatat AT /tmp 0",
 	} {
 		got = append(got, s.run(line))
 	}
 	want := []string{
-		`2 /\x00`, "", "..:4 .:4 dev:4 etc:4 proc:4 root:4 tmp:4", "",
+		`2 /\x00`, "", "..:4 .:4 dev:4 etc:4 home:4 proc:4 root:4 run:4 tmp:4 usr:4 var:4", "",
 		summary([]byte("127.0.0.1 localhost\n::1 localhost\n10.0.0.1 one\nfd00::1 one\n10.0.0.2 two\nfd00::2 two\n")),
 		"no such file or directory", "", "1", "0 ", "", `10 '\x00'*10`, "0 mode 41777 size 0 links 0 owner 0 0",
 	}
@@ -117,4 +117,45 @@ func TestFilesOutliveTheProgram(t *testing.T) {
 	if got := s.run("flock f LOCK_EX|LOCK_NB"); got != "0" {
 		t.Errorf("the lock of the program that has ended: %s", got)
 	}
+}
+
+// expect runs calls, each followed by " -> " and its answer unless that is empty.
+func expect(t *testing.T, k *linux.Kernel, lines ...string) {
+	t.Helper()
+	s := &script{names: map[string]int{}, call: func(number uintptr, args [6]uintptr) (uintptr, syscall.Errno) {
+		return k.Call(&linux.Call{Number: number, Args: args})
+	}}
+	for _, line := range lines {
+		call, want, _ := strings.Cut(line, " -> ")
+		if got := s.run(call); got != want {
+			t.Errorf("%s: got %q, want %q", call, got, want)
+		}
+	}
+}
+
+func TestAProcessOfItsOwnGetsTheLowestDescriptors(t *testing.T) {
+	k := linux.New(newDiskHost(choice.Zero{}), 1)
+	k.NumberFromThree()
+	expect(t, k, "dup 1 -> 3", "dup3 1 7 0 -> 7", "fcntl 1 F_DUPFD 7 -> 8", "dup 1 -> 4", "close 3 -> 0", "close 0 -> 0",
+		"fcntl 1 F_DUPFD 1 -> 3", "dup 1 -> 0", "close_range 4 7 0 -> 0", "dup 1 -> 4", "fcntl 8 F_GETFD 0 -> 0",
+		"fcntl 7 F_GETFD 0 -> bad file descriptor", "dup3 1 0x100000 0 -> bad file descriptor",
+		"d = openat AT /dev/fd O_RDONLY 0", "getdents d 1000 -> 216 ..:4 .:4 0:10 1:10 2:10 3:10 4:10 5:10 8:10")
+}
+
+func TestProcDescribesTheProcess(t *testing.T) {
+	host := newDiskHost(choice.Zero{})
+	k := linux.New(host, 1)
+	k.SetArguments([]string{"./cmd/server", "-v"})
+	expect(t, k, "readlinkat AT /proc/self/exe 99 -> 21 /usr/local/bin/server", "faccessat AT /proc/101/exe 1 -> 0",
+		"f = openat AT /proc/self/cmdline O_RDONLY 0", `read f 99 -> 16 ./cmd/server\x00-v\x00`, "pread f 3 2 -> 3 cmd",
+		"openat AT /proc/self/cmdline O_WRONLY 0 -> permission denied",
+		"mkdirat AT /proc/new 0755 -> no such file or directory", "unlinkat AT /proc/stat 0 -> operation not permitted",
+		"e = openat AT /dev/stderr O_WRONLY|O_CREAT|O_TRUNC 0644", `write e "log" -> 3`, "close e -> 0", `write 2 "s" -> 1`,
+		"f = openat AT /etc/hostname O_RDONLY 0", `read f 99 -> 4 one\n`,
+		"f = openat AT /etc/hostname O_WRONLY|O_APPEND 0", `write f "x" -> 1`)
+	if got := host.output.String(); got != "2:log2:s" {
+		t.Errorf("the output is %q", got)
+	}
+	expect(t, linux.New(host, 1), "f = openat AT /etc/hostname O_RDONLY 0", `read f 99 -> 5 one\nx`,
+		"readlinkat AT /proc/self/exe 99 -> 18 /usr/local/bin/one")
 }

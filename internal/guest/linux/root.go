@@ -5,6 +5,9 @@ package linux
 import (
 	"fmt"
 	"io/fs"
+	"maps"
+	"path"
+	"slices"
 	"strings"
 
 	"seedbed.example/storage"
@@ -20,28 +23,63 @@ func (k *Kernel) current() *storage.Inode {
 
 // mount makes the files of a new machine that are missing on the disk, and the list of hosts.
 func (k *Kernel) mount() {
-	root := k.host.Disk().Root()
-	k.working = root
-	for _, name := range []string{"dev", "etc", "proc", "root", "tmp"} {
-		k.install(root, name, fs.ModeDir|0o755)
+	k.working = k.host.Disk().Root()
+	if k.working.Entry("proc") == nil || k.working.Entry("proc").Target != procTarget {
+		k.format()
 	}
-	root.Entry("tmp").Mode = fs.ModeDir | fs.ModeSticky | 0o777
-	for _, name := range []string{"null", "urandom", "random"} {
-		k.install(root.Entry("dev"), name, fs.ModeDevice|fs.ModeCharDevice|0o666)
+	k.install(k.executable(), 0o755)
+	hosts := k.newInode(0o644)
+	hosts.Fill([]byte(hostsFile(k.host.Nodes())))
+	k.install("/etc", fs.ModeDir|0o755).Install("hosts", hosts)
+}
+
+// format makes the files that a machine has at its first start.
+func (k *Kernel) format() {
+	for _, name := range strings.Fields("dev etc home root run usr/bin usr/local/bin var/cache var/lib var/log") {
+		k.install("/"+name, fs.ModeDir|0o755)
 	}
-	for _, f := range []struct{ name, text string }{
-		{"hosts", hostsFile(k.host.Nodes())}, {"passwd", "root:x:0:0:root:/root:/bin/sh\n"}, {"group", "root:x:0:\n"},
-	} {
-		file := k.newInode(0o644)
-		file.Fill([]byte(f.text))
-		root.Entry("etc").Install(f.name, file)
+	k.install("/proc", fs.ModeDir|0o555).Target = procTarget
+	for _, name := range []string{"/tmp", "/var/tmp", "/dev/shm"} {
+		k.install(name, fs.ModeDir|fs.ModeSticky|0o777)
+	}
+	for _, name := range slices.Sorted(maps.Keys(devices)) {
+		k.install("/dev/"+name, fs.ModeDevice|fs.ModeCharDevice|0o666).Target = name
+	}
+	for number, name := range []string{"stdin", "stdout", "stderr"} {
+		k.installLink("/dev/"+name, fmt.Sprint("/proc/self/fd/", number))
+	}
+	k.installLink("/dev/fd", "/proc/self/fd")
+	k.installLink("/var/run", "/run")
+	k.install("/etc/passwd", 0o644).Fill([]byte("root:x:0:0:root:/root:/bin/sh\n" +
+		"nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n"))
+	k.install("/etc/group", 0o644).Fill([]byte("root:x:0:\nnogroup:x:65534:\n"))
+	for _, g := range generators {
+		if strings.HasPrefix(g.path, "/etc/") {
+			file := k.install(g.path, 0o644)
+			file.Target = g.path
+			file.Fill([]byte(g.text(k)))
+		}
 	}
 }
 
-func (k *Kernel) install(directory *storage.Inode, name string, mode fs.FileMode) {
-	if directory.Entry(name) == nil {
-		directory.Install(name, k.newInode(mode))
+// install returns the file with an absolute path. If that is missing, it makes it for root, and the directories above.
+func (k *Kernel) install(name string, mode fs.FileMode) *storage.Inode {
+	if name == "/" {
+		return k.host.Disk().Root()
 	}
+	directory := k.install(path.Dir(name), fs.ModeDir|0o755)
+	node := directory.Entry(path.Base(name))
+	if node == nil {
+		node = k.newInode(mode)
+		if node.User, node.Group = 0, 0; directory.Mode.IsDir() { // the program may have put a file in its place
+			directory.Install(path.Base(name), node)
+		}
+	}
+	return node
+}
+
+func (k *Kernel) installLink(name, target string) {
+	k.install(name, fs.ModeSymlink|fs.ModePerm).Target = target
 }
 
 // hostsFile returns /etc/hosts with the addresses of all nodes.

@@ -53,8 +53,8 @@ func TestPageOfCalls(t *testing.T) {
 
 func TestNamesOfCalls(t *testing.T) {
 	for number, want := range map[uintptr]string{
-		syscall.SYS_READ: "read", syscall.SYS_PRLIMIT64: "prlimit64", numberFstatat: "newfstatat", numberStatx: "statx",
-		numberSyncRange: "sync_file_range", numberFchmodat2: "fchmodat2", 400: "call 400", 1 << 40: "call 1099511627776",
+		syscall.SYS_READ: "read", syscall.SYS_PRLIMIT64: "prlimit64", numberFstatat: "newfstatat",
+		numberMemfdCreate: "memfd_create", numberFchmodat2: "fchmodat2", 400: "call 400", 1 << 40: "call 1099511627776",
 	} {
 		if got := (&Call{Number: number}).Name(); got != want {
 			t.Errorf("call %d is named %q, want %q", number, got, want)

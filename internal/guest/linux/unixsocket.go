@@ -123,7 +123,7 @@ func (k *Kernel) createSocketFile(path string) (*storage.Inode, syscall.Errno) {
 	if errno != 0 {
 		return nil, errno
 	}
-	file := k.newInode(permissions(0o777) | fs.ModeSocket)
+	file := k.newInode(k.permissions(0o777) | fs.ModeSocket)
 	return file, k.link(at.directory, at.name, file)
 }
 

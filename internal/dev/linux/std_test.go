@@ -1,0 +1,100 @@
+//go:build linux && (amd64 || arm64) && slow
+
+package linux
+
+import (
+	"bytes"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+var only = flag.String("only", "", "run the tests of the standard library that match, and show their output")
+
+// leastPassing is how many tests of the standard library must pass.
+const leastPassing = 1085
+
+const exceptionsFile = "testdata/exceptions.txt"
+
+// A result is what the guest prints for a test.
+type result struct{ Outcome, Output string }
+
+// TestStandardLibrary runs Go's own tests with -short, each on a machine.
+func TestStandardLibrary(t *testing.T) {
+	binary, source, names := buildGuest(t)
+	reasons := readExceptions(t)
+	pattern, err := regexp.Compile(*only)
+	check(t, err)
+	names = slices.DeleteFunc(names, func(name string) bool { return !pattern.MatchString(name) })
+	counts := make(map[string]int)
+	total := len(names)
+	names = slices.DeleteFunc(names, func(name string) bool { return strings.HasPrefix(reasons[name], "Not run") })
+	for done := 0; done < len(names); {
+		for _, r := range runGuest(t, binary, source, names[done:]) {
+			name := names[done]
+			done++
+			counts[r.Outcome]++
+			switch excused := reasons[name] != ""; {
+			case r.Outcome != "passes" && !excused:
+				t.Errorf("%s %s, and is not in %s:\n%.4000s", name, r.Outcome, exceptionsFile, r.Output)
+			case r.Outcome == "passes" && excused:
+				t.Logf("%s passes, though it is in %s", name, exceptionsFile)
+			case *only != "":
+				t.Logf("%s %s:\n%.4000s", name, r.Outcome, r.Output)
+			}
+		}
+	}
+	t.Logf("%d of %d tests pass, %d skip, %d fail, %d hang, and %d are not run",
+		counts["passes"], total, counts["skips"], counts["fails"], counts["hangs"], total-len(names))
+	if *only == "" && counts["passes"] < leastPassing {
+		t.Errorf("fewer than %d tests pass", leastPassing)
+	}
+}
+
+// runGuest runs tests in one process. If that ends early, the last result is of the test that has ended it.
+func runGuest(t *testing.T, binary, source string, names []string) (results []result) {
+	cmd := exec.CommandContext(t.Context(), binary, append([]string{"-source", source}, names...)...)
+	var problems bytes.Buffer
+	cmd.Stderr = &problems
+	output, err := cmd.StdoutPipe()
+	check(t, err)
+	check(t, cmd.Start())
+	const patience = time.Minute // for a test that spins
+	watchdog := time.AfterFunc(patience, func() { cmd.Process.Kill() })
+	defer watchdog.Stop()
+	for lines := json.NewDecoder(output); ; watchdog.Reset(patience) {
+		var r result
+		if lines.Decode(&r) != nil {
+			break
+		}
+		results = append(results, r)
+	}
+	if err := cmd.Wait(); len(results) < len(names) {
+		results = append(results, result{"fails", fmt.Sprintf("the process has ended: %v\n%s", err, &problems)})
+	}
+	return results
+}
+
+// readExceptions returns the reasons why tests do not pass, by their names.
+func readExceptions(t *testing.T) map[string]string {
+	text, err := os.ReadFile(exceptionsFile)
+	check(t, err)
+	reasons, reason := make(map[string]string), ""
+	for line := range strings.Lines(string(text)) {
+		switch name := strings.TrimSpace(line); {
+		case name == "" || name[0] == '#':
+		case line[0] == '\t':
+			reasons[name] = reason
+		default:
+			reason = name
+		}
+	}
+	return reasons
+}

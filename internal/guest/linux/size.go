@@ -1,0 +1,87 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"cmp"
+	"syscall"
+
+	"seedbed.example/storage"
+)
+
+var _ = register(table{
+	"ftruncate": full(onFile(syscall.EINVAL, (*Kernel).ftruncate)),
+	"truncate":  full((*Kernel).truncate),
+	"fallocate": partly(onFile(syscall.ENODEV, (*Kernel).fallocate),
+		"It knows `KEEP_SIZE`, `PUNCH_HOLE` and `ZERO_RANGE`, but neither reserves nor frees blocks."),
+})
+
+func (k *Kernel) ftruncate(c *Call, d *descriptor, f *file) (uintptr, syscall.Errno) {
+	if !d.writable() || f.node.Mode.IsDir() {
+		return 0, syscall.EINVAL
+	}
+	return 0, k.resize(f.node, int64(c.Args[1]))
+}
+
+func (k *Kernel) truncate(c *Call) (uintptr, syscall.Errno) {
+	size := int64(c.Args[1])
+	if size < 0 {
+		return 0, syscall.EINVAL
+	}
+	node, errno := k.existing(atCurrent, c.String(0), 0)
+	switch {
+	case errno != 0:
+		return 0, errno
+	case node.Mode.IsDir():
+		return 0, syscall.EISDIR
+	case node.Mode.Type() != 0:
+		return 0, syscall.EINVAL
+	}
+	if errno := cmp.Or(k.permit(node, mayWrite), ungenerate(node)); errno != 0 {
+		return 0, errno
+	}
+	return 0, k.resize(node, size)
+}
+
+func (k *Kernel) resize(node *storage.Inode, size int64) syscall.Errno {
+	if size < 0 {
+		return syscall.EINVAL
+	}
+	if size > k.largestSize() && size > node.Size() {
+		return syscall.EFBIG
+	}
+	k.host.Point("truncate")
+	err := node.Truncate(size)
+	if err == nil {
+		k.modified(node)
+	}
+	k.host.Point("truncate done")
+	return failure(err)
+}
+
+// fallocate makes a file longer. To reserve space within its size changes nothing, because a disk
+// has either space or none.
+func (k *Kernel) fallocate(c *Call, d *descriptor, f *file) (uintptr, syscall.Errno) {
+	const keepSize, punchHole, zeroRange = 1, 2, 0x10
+	mode, offset, length := c.Int(1), int64(c.Args[2]), int64(c.Args[3])
+	switch {
+	case offset < 0 || length <= 0:
+		return 0, syscall.EINVAL
+	case mode&^(keepSize|zeroRange) != 0 && mode != punchHole|keepSize:
+		return 0, syscall.EOPNOTSUPP
+	case !d.writable():
+		return 0, syscall.EBADF
+	case offset > largestFile-length:
+		return 0, syscall.EFBIG
+	}
+	if mode&(punchHole|zeroRange) != 0 {
+		k.host.Point("write")
+		f.node.Zero(offset, offset+length)
+		k.modified(f.node)
+		k.host.Point("write done")
+	}
+	if mode&keepSize != 0 || offset+length <= f.node.Size() {
+		return 0, 0
+	}
+	return 0, k.resize(f.node, offset+length)
+}
