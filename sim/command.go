@@ -6,6 +6,8 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/guest/assertion"
 )
 
 // A Command is a main package, and how it is built and started.
@@ -41,7 +43,9 @@ func (a *actor) command() *Command {
 
 // environment returns the environment of a command on a machine: that of a container, and Env, which takes precedence.
 func (c *Command) environment(host string) []string {
-	all := append([]string{"HOME=/root", "HOSTNAME=" + host, "PATH=/usr/local/bin:/usr/bin:/bin"}, c.Env...)
+	all := append([]string{
+		"HOME=/root", "HOSTNAME=" + host, "PATH=/usr/local/bin:/usr/bin:/bin", assertion.Variable + "=" + assertion.Path,
+	}, c.Env...)
 	var last []string
 	for i, setting := range all {
 		name, _, _ := strings.Cut(setting, "=")

@@ -65,6 +65,8 @@ func main() {
 		os.Exit(code)
 	case "serve":
 		serve(len(args) > 0)
+	case "term":
+		term(args[0])
 	case "memory":
 		memory()
 	case "panic":
