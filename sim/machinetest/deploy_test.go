@@ -32,10 +32,9 @@ func reactions(profile string) *scenarios.Scenario {
 		for _, name := range []string{"a", "b", "c"} {
 			w.Program(name, binary("term", "dies"), binary("term", "hangs"), binary("term", "fails"))
 		}
-		var since time.Duration
-		done := func() bool { return w.Now() > since+2*time.Second && w.Up(1) && w.Up(2) && w.Up(3) }
-		return scenarios.Setup{Faults: profile, Core: 3, Bound: 4 * time.Second, Done: done,
-			Heal: func([]sim.NodeID) { since = w.Now() }}
+		recovered := false
+		w.At(7*time.Second, func() { recovered = w.Up(1) && w.Up(2) && w.Up(3) })
+		return scenarios.Setup{Faults: profile, Core: 3, Bound: 4 * time.Second, Done: func() bool { return recovered }}
 	})
 }
 
