@@ -40,7 +40,7 @@ function show(data) {
   opened = new Uint8Array(run.events.length + 1)
   const late = i => kind(run.events[i]) === 'violation' // comes after what else happened at its time
   order = run.events.map((_, i) => i).sort((a, b) => run.events[a][AT] - run.events[b][AT] || late(a) - late(b) || a - b)
-  told = new Map(run.lines.filter(l => l.event && ['crash', 'halt', 'boot'].includes(kind(event(l.event)))).map(l => [l.event, l.text.replace(/( (?:re)?starts): .*/s, '$1')])) // its notes have rows of their own
+  told = new Map(run.lines.filter(l => l.event && ['crash', 'halt', 'boot'].includes(kind(event(l.event)))).map(l => [l.event, l.text.replace(/( (?:re)?starts(?: as version \d+)?): .*|\nIts last output:.*/s, '$1')])) // its notes have rows of their own
   operations = new Map(run.operations.flatMap(o => [[o.call, o], [o.return, o]]))
   document.querySelector('h1').textContent = run.title
   $('violation').textContent = run.violation
