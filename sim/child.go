@@ -41,9 +41,12 @@ func startChild(a *actor, c *Command) program {
 	w := a.world
 	binary := w.build(c)
 	p := &inChild{linuxProgram: bootKernel(a, c), code: -1}
+	arguments := append([]string{binary.Name}, c.Args...)
+	p.kernel.SetArguments(arguments)
+	p.kernel.NumberFromThree()
 	var err error
 	p.life, err = w.children.Start(child.Start{
-		Name: a.name, Binary: binary, Args: append([]string{binary.Name}, c.Args...), Env: c.environment(a.name),
+		Name: a.name, Binary: binary, Args: arguments, Env: c.environment(a.name),
 		Seed: p.draw(), Traced: w.trace != nil, Kernel: p.kernel, System: p,
 	})
 	if err != nil {

@@ -88,6 +88,7 @@ func (p *linuxProgram) linux() *linuxProgram { return p }
 
 // prepare gives a process that starts the files and streams of its command.
 func (p *linuxProgram) prepare(c *Command) {
+	p.kernel.SetArguments(append([]string{p.name}, c.Args...))
 	if c.Files != nil && !slices.Contains(p.lives.installed, c) {
 		p.lives.installed = append(p.lives.installed, c)
 		if err := p.kernel.Install(c.Files); err != nil {
