@@ -4,17 +4,20 @@ package child
 
 import (
 	"crypto/sha256"
+	"encoding/json"
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
+	"strings"
 )
 
 // exactVersion matches the versions that always mean the same code.
 var exactVersion = regexp.MustCompile(`^(v\d+\.\d+\.\d+.*|[0-9a-f]{12,40})$`)
 
 // useRelease makes the builder work in a module that requires only a released package. Unlike go install, that also
-// works if the package's module has replace directives, as etcd's has.
+// works if the package's module has replace directives, as those of etcd and NSQ have.
 func (b *builder) useRelease(target, version, givenDirectory string) error {
 	release := target + "@" + version
 	switch {
@@ -23,8 +26,8 @@ func (b *builder) useRelease(target, version, givenDirectory string) error {
 	case !exactVersion.MatchString(version):
 		return fmt.Errorf("%s can mean other code tomorrow: want a version such as v1.2.3, or a commit", release)
 	}
-	b.env = []string{"GOFLAGS=-mod=mod", "GOWORK=off", "GOTOOLCHAIN=local"}
-	b.directory = filepath.Join(b.cache, fmt.Sprintf("release-%.8x", sha256.Sum256([]byte(release+b.toolchain.Version))))
+	b.env = append(b.env, "GOFLAGS=-mod=mod", "GOWORK=off", "GOTOOLCHAIN=local")
+	b.directory = filepath.Join(b.cache, fmt.Sprintf("module-%.8x", sha256.Sum256([]byte(release+b.toolchain.Version))))
 	if _, err := os.Stat(filepath.Join(b.directory, "go.mod")); err == nil {
 		return nil
 	}
@@ -33,7 +36,7 @@ func (b *builder) useRelease(target, version, givenDirectory string) error {
 		return err
 	}
 	defer os.RemoveAll(temporary)
-	if err := b.require(temporary, target, release); err != nil {
+	if err := b.require(temporary, target, version); err != nil {
 		return fmt.Errorf("%s: %w", release, err)
 	}
 	err = os.Rename(temporary, b.directory)
@@ -44,21 +47,74 @@ func (b *builder) useRelease(target, version, givenDirectory string) error {
 }
 
 // require writes such a module into a directory.
-func (b *builder) require(directory, target, release string) error {
+func (b *builder) require(directory, target, version string) error {
 	if _, err := b.run(directory, "mod", "init", "release"); err != nil {
 		return err
 	}
-	if _, err := b.run(directory, "get", release); err != nil {
-		return err
+	var released moduleFile
+	if file := b.findModuleFile(directory, target, version); file != "" { // otherwise go get says what is wrong
+		text, err := b.run(directory, "mod", "edit", "-json", file)
+		if err != nil {
+			return err
+		}
+		if err := json.Unmarshal([]byte(text), &released); err != nil {
+			return fmt.Errorf("%s: %w", file, err)
+		}
 	}
-	// The defaults of GODEBUG come from the main module, which for its users is the released one.
-	language, err := b.run(directory, "list", "-find", "-f={{.Module.GoVersion}}", target)
-	if err != nil {
-		return err
+	for _, args := range [][]string{released.editModules(), {"get", target + "@" + version}, released.editGODEBUG()} {
+		if _, err := b.run(directory, args...); err != nil {
+			return err
+		}
 	}
+	return nil
+}
+
+// findModuleFile returns the go.mod file of the module that has a released package, or "".
+func (b *builder) findModuleFile(directory, target, version string) string {
+	for module := target; module != "." && module != "/"; module = path.Dir(module) {
+		if file, err := b.run(directory, "list", "-m", "-f={{.GoMod}}", module+"@"+version); err == nil {
+			return file
+		}
+	}
+	return ""
+}
+
+// A moduleFile has the directives of a go.mod file that count only in the main module, which for the users of a release
+// is the released one.
+type moduleFile struct {
+	Go      string
+	GoDebug []struct{ Key, Value string }
+	Exclude []moduleVersion
+	Replace []struct{ Old, New moduleVersion }
+}
+
+type moduleVersion struct{ Path, Version string }
+
+func (m moduleVersion) String() string { return strings.TrimSuffix(m.Path+"@"+m.Version, "@") }
+
+// editModules returns the arguments of the go command that copy the choice of modules. They leave out a replacement by
+// a directory: that is not in the release, and the required version has the same code.
+func (f *moduleFile) editModules() []string {
+	args := []string{"mod", "edit", "-fmt"}
+	for _, m := range f.Exclude {
+		args = append(args, fmt.Sprint("-exclude=", m))
+	}
+	for _, r := range f.Replace {
+		if r.New.Version != "" {
+			args = append(args, fmt.Sprintf("-replace=%v=%v", r.Old, r.New))
+		}
+	}
+	return args
+}
+
+// editGODEBUG returns the arguments of the go command that copy the defaults of GODEBUG.
+func (f *moduleFile) editGODEBUG() []string {
 	minor := 0
-	_, _ = fmt.Sscanf(language, "1.%d", &minor) // old modules name no version
+	_, _ = fmt.Sscanf(f.Go, "1.%d", &minor) // old modules name no version
 	const firstWithDefaults = 20
-	_, err = b.run(directory, "mod", "edit", fmt.Sprintf("-godebug=default=go1.%d", max(minor, firstWithDefaults)))
-	return err
+	args := []string{"mod", "edit", fmt.Sprintf("-godebug=default=go1.%d", max(minor, firstWithDefaults))}
+	for _, setting := range f.GoDebug {
+		args = append(args, "-godebug="+setting.Key+"="+setting.Value)
+	}
+	return args
 }
