@@ -56,7 +56,8 @@ func (e *pipeEnd) conditions() conditions {
 	return canWrite.when(len(e.pages) < pipePages) | hasError.when(e.other().closed)
 }
 
-const noteOfSelect = "Descriptors are numbered from 1,048,576, so a set must be larger than the usual `fd_set`."
+const noteOfSelect = "On a machine in the process of the test, descriptors are numbered from 1,048,576, so they " +
+	"don't fit in the usual `fd_set`."
 
 var _ = register(table{
 	"poll": full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) { return k.pollList(c, milliseconds(c.Int(2))) }),
