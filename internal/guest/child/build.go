@@ -119,16 +119,15 @@ func build(ctx context.Context, key buildKey) (*Binary, error) {
 	if err != nil {
 		return nil, err
 	}
-	flags = append(flags, "-tags="+tags)
-	binary.Flags = strings.Join(flags, " ")
+	binary.Flags = strings.Join(append(slices.Clip(flags), "-tags="+tags), " ")
 	if key.LDFlags != "" {
 		binary.Flags += fmt.Sprintf(" -ldflags=%q", key.LDFlags)
 	}
 	// The symbols say where the package variables are, and their addresses must be fixed.
 	flags = append(flags, "-buildvcs=false", "-buildmode=exe", fmt.Sprintf("-ldflags=%s -s=false -w=%v", key.LDFlags, !key.debug))
-	place := crc32.ChecksumIEEE(fmt.Append(nil, b.directory, b.toolchain.Version, binary.Package, flags))
+	place := crc32.ChecksumIEEE(fmt.Append(nil, b.directory, b.toolchain.Version, binary.Package, flags, tags))
 	binary.path = filepath.Join(b.cache, "binaries", fmt.Sprintf("%08x-%s", place, binary.Name))
-	if binary.file, err = b.link(binary.path, target, flags); err != nil {
+	if binary.file, err = b.link(binary.path, target, flags, tags); err != nil {
 		return nil, err
 	}
 	if err := binary.read(); err != nil {
@@ -218,22 +217,27 @@ func (b *builder) testFlags(binary *Binary) (flags []string, err error) {
 }
 
 // link builds a binary and opens it. Other tests may do the same at the same time.
-func (b *builder) link(name, target string, flags []string) (*os.File, error) {
+func (b *builder) link(name, target string, flags []string, tags string) (*os.File, error) {
 	unlock, err := lock(name + ".lock")
 	if err != nil {
 		return nil, err
 	}
 	defer unlock()
 	try := func(cgo string) error {
-		cmd := b.toolchain.Command(b.ctx, "build", slices.Concat(flags, []string{"-o", name, target})...)
+		cmd := b.toolchain.Command(b.ctx, "build", slices.Concat(flags, []string{"-tags=" + tags, "-o", name, target})...)
 		cmd.Env = append(cmd.Env, "CGO_ENABLED="+cgo)
 		_, err := b.output(cmd, b.directory, "build "+target)
 		return err
 	}
+	// Many packages do without C if they must. Others only link it, as old versions of the Antithesis SDK do.
 	if slices.Contains(flags, "-race") {
 		err = try("1")
-	} else if err = try("0"); err != nil && try("1") == nil { // many packages do without C if they must
-		err = nil
+	} else if err = try("0"); err != nil {
+		if try("1") == nil {
+			err = nil
+		} else if strings.Contains(err.Error(), "antithesis-sdk-go") {
+			err = fmt.Errorf("%w\nThe Antithesis SDK before v0.5.0 needs a C compiler: install one, or upgrade it", err)
+		}
 	}
 	if err != nil {
 		return nil, err

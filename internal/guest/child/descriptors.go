@@ -65,17 +65,28 @@ func (t *descriptors) waits(number, side int) {
 	d.awaited[side], t.wakes = true, t.wakes || d.ready[side]
 }
 
-// used is called after the kernel has worked on a call. Its first two arguments may be descriptors, as those of dup3 are.
-func (t *descriptors) used(c *linux.Call) {
-	t.touch(t.all[c.Int(0)])
-	t.touch(t.all[c.Int(1)])
+// used is called after the kernel has worked on a call. Any of its first arguments may be a descriptor.
+func (t *descriptors) used(c *call) {
+	for arg := range 3 {
+		t.touch(t.all[c.Int(arg)])
+	}
+	opens := c.Number == syscall.SYS_OPENAT || c.Number == syscall.SYS_SOCKET || c.Number == syscall.SYS_ACCEPT4
+	if opens && c.done && c.errno == 0 {
+		t.touch(t.get(int(c.result)))
+	}
 }
 
 // tell adds the news to the records for the child.
 func (t *descriptors) tell(p *process) {
 	for _, d := range t.changed {
 		promise := t.kernel.Promise(d.number, d.watched)
-		p.record(downPromise, uintptr(d.number), flag(promise.Drained), uintptr(promise.Room), flag(promise.Closes))
+		facts := uintptr(0)
+		for i, fact := range [...]bool{
+			promise.Drained, promise.Closes, promise.Flags >= 0, promise.Tunable, promise.Pollable, promise.NotPollable,
+		} {
+			facts |= flag(fact) << i
+		}
+		p.record(downPromise, uintptr(d.number), uintptr(promise.Room), uintptr(promise.Flags), facts)
 		p.putBytes(promise.Unread)
 		for side, ready := range d.ready {
 			if ready {

@@ -130,8 +130,9 @@ func (l *Life) serve() (points uint64, goesOn bool) {
 			case upCall:
 				l.begin(&m)
 			case upWatch:
-				id := m.word()
-				l.process.record(downResult, id, 0, uintptr(l.watch(int(m.word()))))
+				if id, errno := m.word(), l.watch(int(m.word())); id != 0 {
+					l.process.record(downResult, id, 0, uintptr(errno))
+				}
 			case upUnwatch:
 				l.unwatch(int(m.word()))
 			case upWaits:
@@ -206,6 +207,7 @@ func (l *Life) begin(m *message) {
 	c.id = m.word()
 	promised := m.word()
 	c.parse(m)
+	l.kernel.Shorten(&c.Call)
 	l.resume(c)
 	if c.id == 0 && (!c.done || c.errno != 0 || c.result != promised) {
 		panic(fmt.Sprintf("child: %s was promised the result %d, but has %d and the error %d",
@@ -218,7 +220,7 @@ func (l *Life) resume(c *call) {
 	l.current = c
 	c.resume()
 	l.current = nil
-	l.used(&c.Call)
+	l.used(c)
 	if !c.done {
 		return
 	}

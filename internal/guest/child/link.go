@@ -14,7 +14,7 @@ import (
 // child_link.go.txt of package overlay has the same constants.
 const (
 	upCall        = 1 + iota // its number or 0, the promised result, 8 words of the call, attached memory, 0
-	upWatch                  // the number of a call, a descriptor
+	upWatch                  // the number of a call or 0, a descriptor
 	upUnwatch                // a descriptor
 	upWaits                  // a descriptor, a side of it
 	upPause                  // a stack
@@ -39,7 +39,7 @@ const (
 	downRead                  // the number of a call or 0, an address, a size; the reply is attached memory
 	downReal                  // 7 words of a real call; the reply is its result and errno
 	downReady                 // a descriptor, a side of it
-	downPromise               // a descriptor, the fields of a linux.Promise
+	downPromise               // a descriptor, and of a linux.Promise its room, its flags, a bit for each fact, its unread bytes
 	downGoroutines            // asks for an upGoroutine for each
 	downCoverage              // the replies are the addresses and sizes of the counters, and of each package's metadata
 )

@@ -29,6 +29,16 @@ type process struct {
 	state  *os.ProcessState
 }
 
+// executable returns the path by which a child finds its binary. If another test has built a newer one under the same
+// name meanwhile, that is a descriptor which the child inherits.
+func (b *Binary) executable() string {
+	named, _ := os.Stat(b.path)
+	if opened, err := b.file.Stat(); err == nil && os.SameFile(named, opened) {
+		return b.path
+	}
+	return "/proc/self/fd/7"
+}
+
 // childSocket is the child's descriptor of that socket. It has the pipes at 3 and 4, and the shared memory at 6.
 const childSocket = 5
 
@@ -66,8 +76,7 @@ func spawn(b *Binary) (p *process, err error) {
 		done := make(chan struct{})
 		forks() <- func() {
 			defer close(done)
-			// The descriptor of the binary stays valid if another test builds a newer one under its name.
-			p.os, err = os.StartProcess("/proc/self/fd/7", []string{b.path}, &os.ProcAttr{
+			p.os, err = os.StartProcess(b.executable(), []string{b.path}, &os.ProcAttr{
 				Env:   runtimeEnvironment,
 				Files: append(append([]*os.File{nil, p.stderr, p.stderr}, theirs...), b.file),
 				Sys:   &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}, // Ctrl-C is for the parent

@@ -16,8 +16,16 @@ const (
 	countedRule            // size is the argument that has the number of bytes
 	vectorRule             // a list of struct iovec; size is the argument that has their number
 	answersRule            // no memory: size says what the call does. It is the last rule of a call.
+)
 
-	reads, writes, closes = 1, 2, 3
+// What a call does, for the child.
+const (
+	reads = 1 + iota
+	writes
+	closes
+	controls
+	tunes
+	blocks
 )
 
 var rules = func() (all [512][3]rule) {
@@ -30,6 +38,10 @@ var rules = func() (all [512][3]rule) {
 		syscall.SYS_READ:        {2: answers(reads)},
 		syscall.SYS_WRITE:       {counted(1), 2: answers(writes)},
 		syscall.SYS_CLOSE:       {2: answers(closes)},
+		syscall.SYS_FCNTL:       {2: answers(controls)},
+		syscall.SYS_FSYNC:       {2: answers(blocks)},
+		syscall.SYS_FDATASYNC:   {2: answers(blocks)},
+		syscall.SYS_PRLIMIT64:   {fixed(2, 16), fixed(3, 16)},
 		syscall.SYS_PWRITE64:    {counted(1)},
 		syscall.SYS_WRITEV:      {{vectorRule, 1, 2}},
 		syscall.SYS_CONNECT:     {counted(1)},
@@ -39,7 +51,7 @@ var rules = func() (all [512][3]rule) {
 		syscall.SYS_GETSOCKNAME: {fixed(2, 4)},
 		syscall.SYS_GETPEERNAME: {fixed(2, 4)},
 		syscall.SYS_ACCEPT4:     {fixed(2, 4)},
-		syscall.SYS_SETSOCKOPT:  {counted(3)},
+		syscall.SYS_SETSOCKOPT:  {counted(3), 2: answers(tunes)},
 		syscall.SYS_GETSOCKOPT:  {fixed(4, 4)},
 		syscall.SYS_SENDMSG:     {fixed(1, syscall.SizeofMsghdr)},
 		syscall.SYS_RECVMSG:     {fixed(1, syscall.SizeofMsghdr)},

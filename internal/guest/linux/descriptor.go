@@ -109,6 +109,7 @@ func (k *Kernel) open(d *descriptor) uintptr { return k.openFrom(d, 0) }
 func (k *Kernel) openFrom(d *descriptor, least int) uintptr {
 	t := &k.descriptors
 	d.copies++
+	d.duplicated()
 	for number := least; number < t.first && t.first == len(t.standard); number++ {
 		if t.standard[number].descriptor == nil {
 			t.standard[number] = slot{descriptor: d}

@@ -47,6 +47,10 @@ type Promise struct {
 	Drained bool   // after that they fail with EAGAIN
 	Room    int    // writes of so many bytes in all succeed completely
 	Closes  bool   // close succeeds
+	Flags   int    // as of F_GETFL, and F_SETFL can change O_NONBLOCK; -1 if they are not promised
+	Tunable bool   // setsockopt takes values from 1 to 127 for TCP_NODELAY and the options of keepalive
+
+	Pollable, NotPollable bool // the result of [Kernel.Watch]
 }
 
 // mostUnread limits what is copied for a program that may never read it.
@@ -56,15 +60,22 @@ const mostUnread = 16 << 10
 func (k *Kernel) Promise(number int, watched bool) (p Promise) {
 	d := k.descriptor(number)
 	if d == nil || d.copies > 1 { // calls on a duplicate would change it
-		return p
+		return Promise{Flags: -1}
 	}
+	_, p.Pollable = d.object.(waitable)
+	p.Flags, p.NotPollable = d.flags, !p.Pollable
 	switch o := d.object.(type) {
+	case *file:
+		p.Closes = true
+		if d.flags&pathOnly != 0 {
+			p.Flags = -1
+		}
 	case *stream:
 		if d.writable() {
 			p.Room = most
 		}
 	case *tcpSocket:
-		p.Closes = o.options[soLinger] == noLinger
+		p.Closes, p.Tunable = o.options[soLinger] == noLinger, true
 		if watched && !d.blocks() && !o.deaf && o.conn != nil && o.err == 0 && o.options[soRcvLowat] == 1 {
 			k.promiseStream(o, &p)
 		}
@@ -83,5 +94,33 @@ func (k *Kernel) promiseStream(s *tcpSocket, p *Promise) {
 		k.promised = slices.Grow(k.promised[:0], unread)[:unread]
 		_, _ = s.conn.Peek(k.promised) // it has no error while there are data
 		p.Unread = k.promised
+	}
+}
+
+// Shorten cuts a write down to what its descriptor could take at most, so that the rest of a large buffer is not copied
+// from the other process for each of the many calls that it takes.
+func (k *Kernel) Shorten(c *Call) {
+	d := k.descriptor(c.Int(0))
+	if c.Number != syscall.SYS_WRITE || c.Args[2] <= pipePages*pipePage || d == nil || d.blocks() {
+		return
+	}
+	switch o := d.object.(type) {
+	case *pipeEnd:
+		c.Args[2] = pipePages*pipePage + c.Args[2]%pipePage // the rest decides whether it joins the last page
+	case *tcpSocket:
+		if o.conn != nil {
+			c.Args[2] = min(c.Args[2], uintptr(o.conn.Info().Options.SendBuffer))
+		}
+	}
+}
+
+// duplicated withdraws the promises about a descriptor that has got another number.
+func (d *descriptor) duplicated() {
+	if o, ok := d.object.(waitable); ok {
+		for _, w := range o.poller().watches {
+			if w.remote != nil {
+				w.remote(int(reading))
+			}
+		}
 	}
 }
