@@ -27,7 +27,7 @@ func (b *builder) useRelease(target, version, givenDirectory string) error {
 		return fmt.Errorf("%s can mean other code tomorrow: want a version such as v1.2.3, or a commit", release)
 	}
 	b.env = append(b.env, "GOFLAGS=-mod=mod", "GOWORK=off", "GOTOOLCHAIN=local")
-	b.directory = filepath.Join(b.cache, fmt.Sprintf("module-%.8x", sha256.Sum256([]byte(release+b.toolchain.Version))))
+	b.directory = filepath.Join(b.cache, fmt.Sprintf("release-%.8x", sha256.Sum256([]byte(release+b.toolchain.Version))))
 	if _, err := os.Stat(filepath.Join(b.directory, "go.mod")); err == nil {
 		return nil
 	}

@@ -163,7 +163,6 @@ var edits = []edit{
 	{file: "net/dnsclient.go", anchor: "linkname runtime_rand runtime.rand\n", instead: "linkname runtime_rand runtime.sbDraw\n"},
 	{file: "hash/maphash/maphash_runtime.go", anchor: "linkname runtime_rand runtime.rand\n", instead: "linkname runtime_rand runtime.sbDraw\n", until: 26},
 	{file: "hash/maphash/maphash.go", anchor: "linkname runtime_rand runtime.rand\n", instead: "linkname runtime_rand runtime.sbDraw\n", from: 27},
-	{file: "runtime/proc.go", anchor: "		firstFunc := add(unsafe.Pointer(t), 8)\n", after: "		sbInitializes(firstFunc)\n"},
 	{file: "runtime/proc.go", anchor: "	fn := main_main ", before: "	sbStarted = true\n"},
 	{file: "crypto/internal/sysrand/rand.go", anchor: "func Read(b []byte) {\n", after: "	if runtime_seedbedFill(b) {\n		return\n	}\n"},
 	{file: "crypto/internal/sysrand/rand.go", anchor: "var testingOnlyFailRead bool\n", after: "\n//go:linkname runtime_seedbedFill\n//go:noescape\nfunc runtime_seedbedFill(b []byte) bool\n"},
