@@ -235,7 +235,7 @@ func TestFailureOfABinaryIsConfirmedAndSaved(t *testing.T) {
 	}
 	repro := explore.NewRepro(r)
 	builds := repro.Versions.Programs
-	if len(builds) != 1 || !strings.HasSuffix(builds[0].Package, "/testdata/program") || builds[0].ID == "" {
+	if len(builds) != 1 || !strings.HasSuffix(builds[0].Package, "/testdata/program") || builds[0].Sources == "" {
 		t.Fatalf("the repro names %+v", builds)
 	}
 	for _, other := range []bool{false, true} {

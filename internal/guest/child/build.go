@@ -5,7 +5,6 @@ package child
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"debug/buildinfo"
 	"debug/elf"
 	"errors"
@@ -111,7 +110,7 @@ func build(ctx context.Context, key buildKey) (*Binary, error) {
 	}
 	tags := strings.Join(strings.FieldsFunc(defaultTags+","+key.Tags, func(c rune) bool { return c == ',' || c == ' ' }), ",")
 	binary := &Binary{coverDirectory: coverDirectory()}
-	if binary.Package, err = b.mainPackage(target, tags); err != nil {
+	if binary.Package, binary.Sources, err = b.readSources(target, tags); err != nil {
 		return nil, err
 	}
 	binary.Name = executableName(binary.Package)
@@ -155,7 +154,7 @@ func newBuilder(ctx context.Context, directory string) (b *builder, err error) {
 func (b *builder) run(directory string, args ...string) (string, error) {
 	cmd := b.toolchain.Command(b.ctx, args[0])
 	cmd.Args = append(cmd.Args[:1], args...)
-	return b.output(cmd, directory, strings.Join(args[:1], " "))
+	return b.output(cmd, directory, args[0])
 }
 
 func (b *builder) output(cmd *exec.Cmd, directory, what string) (string, error) {
@@ -167,21 +166,6 @@ func (b *builder) output(cmd *exec.Cmd, directory, what string) (string, error) 
 		return "", fmt.Errorf("go %s in %s: %w\n%s", what, directory, err, strings.TrimSpace(problems.String()))
 	}
 	return strings.TrimSpace(string(output)), nil
-}
-
-// mainPackage returns the import path of a main package.
-func (b *builder) mainPackage(target, tags string) (string, error) {
-	listed, err := b.run(b.directory, "list", "-find", "-tags="+tags, "-f={{.Name}} {{.ImportPath}}", target)
-	name, importPath, _ := strings.Cut(listed, " ")
-	switch {
-	case err != nil:
-		return "", err
-	case listed == "" || strings.Contains(listed, "\n"):
-		return "", fmt.Errorf("Command.Package %q must match one package, not %d", target, len(strings.Fields(listed))/2)
-	case name != "main":
-		return "", fmt.Errorf("%s is package %s: want a package main, or use World.Machine for a library", importPath, name)
-	}
-	return importPath, nil
 }
 
 // executableName returns the last element of an import path that is no major version.
@@ -281,13 +265,6 @@ func (b *Binary) read() error {
 	f, err := elf.NewFile(b.file)
 	if err != nil {
 		return err
-	}
-	if note := f.Section(".note.go.buildid"); note != nil {
-		id, err := note.Data()
-		if err != nil {
-			return err
-		}
-		b.ID = fmt.Sprintf("%.6x", sha256.Sum256(id))
 	}
 	// The state of C code, such as the race detector, can't be put back.
 	if b.reusable = !slices.Contains(info.Settings, debug.BuildSetting{Key: "CGO_ENABLED", Value: "1"}); b.reusable {

@@ -48,7 +48,7 @@ func (t *descriptors) watch(number int) syscall.Errno {
 		d.ready[side], t.wakes = true, t.wakes || d.awaited[side]
 		t.touch(d)
 	})
-	d.watched = errno == 0
+	d.watched = d.watched || errno == 0
 	t.touch(d)
 	return errno
 }

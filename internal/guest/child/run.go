@@ -40,13 +40,13 @@ type Build struct {
 	Flags   string `json:"flags,omitempty"`   // of the go command
 	Go      string `json:"go"`                // the version of the compiler
 	Modules string `json:"modules,omitempty"` // the other modules in it, each as path@version
-	ID      string `json:"id"`                // a hash of the binary, which depends on the directories of the sources
+	Sources string `json:"sources"`           // a hash of its files that are in no released module
 }
 
 type runKey struct{}
 
 // With returns a context for a world, and the run that it has. If the given context has a run too, that one stands for
-// the new one in [Run.Interrupt].
+// the new one in [Run.Interrupt] and [Run.Builds].
 func With(ctx context.Context, o Options) (context.Context, *Run) {
 	r := &Run{Options: o}
 	if outer, ok := ctx.Value(runKey{}).(*Run); ok {
@@ -68,6 +68,9 @@ func (r *Run) Reused() bool { return r.reused.Load() }
 
 // Builds returns the binaries that the run could start.
 func (r *Run) Builds() []Build {
+	if inner := r.inner.Load(); inner != nil {
+		return inner.Builds()
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.Clone(r.builds)

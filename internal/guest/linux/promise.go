@@ -21,6 +21,9 @@ func (k *Kernel) Watch(number int, ready func(side int)) syscall.Errno {
 		return syscall.EPERM
 	}
 	p := o.poller()
+	if slices.ContainsFunc(p.watches, func(w *watch) bool { return w.number == number }) {
+		return syscall.EEXIST
+	}
 	p.watches = append(p.watches, &watch{host: p.host, number: number, remote: ready})
 	for _, s := range [2]side{reading, writing} {
 		if o.ready(s) {

@@ -64,7 +64,7 @@ func currentVersions(r *scenarios.Result) Versions {
 // may differ, as it does after a fix.
 func (v Versions) samePrograms(other Versions) bool {
 	return slices.EqualFunc(v.Programs, other.Programs, func(a, b child.Build) bool {
-		a.ID = b.ID
+		a.Sources = b.Sources
 		return a == b
 	})
 }
