@@ -20,8 +20,9 @@ import (
 type order struct {
 	explore.HuntSpec
 	Seeds   uint64 `json:"seeds"`
-	Program string `json:"program"` // hash of the executable file
-	Code    string `json:"code"`    // its version, if known
+	Program string `json:"program"`          // hash of the executable file
+	Code    string `json:"code"`             // its version, if known
+	Builds  string `json:"builds,omitempty"` // hash of the binaries that its world runs
 }
 
 // A label is the part of an order that is in the metadata of its stream, which must be small. Programs of
@@ -55,7 +56,7 @@ func (h *hunt) sighting() explore.Sighting {
 }
 
 // define returns a hunt, which may not have started.
-func (c *client) define(h *explore.Hunt) (*hunt, error) {
+func (c *client) define(ctx context.Context, h *explore.Hunt) (*hunt, error) {
 	if !h.Divisible() {
 		return nil, fmt.Errorf("a fleet can't hunt with strategy %s: its next run depends on earlier results", h.Strategy)
 	}
@@ -65,6 +66,9 @@ func (c *client) define(h *explore.Hunt) (*hunt, error) {
 	o := order{HuntSpec: h.Define(), Seeds: h.Seeds, Code: explore.CodeVersion()}
 	var err error
 	if o.Program, err = explore.Program(); err != nil {
+		return nil, err
+	}
+	if o.Builds, err = h.Builds(ctx); err != nil {
 		return nil, err
 	}
 	text, err := json.Marshal(o)
@@ -77,7 +81,7 @@ func (c *client) define(h *explore.Hunt) (*hunt, error) {
 
 // Cancel implements [explore.Fleet].
 func (c *client) Cancel(ctx context.Context, h explore.Hunt) error {
-	canceled, err := c.define(&h)
+	canceled, err := c.define(ctx, &h)
 	if err != nil {
 		return err
 	}
@@ -92,7 +96,7 @@ func (c *client) Cancel(ctx context.Context, h explore.Hunt) error {
 
 // join starts a hunt, or joins it if somebody has started it before.
 func (c *client) join(ctx context.Context, h *explore.Hunt) (*hunt, error) {
-	joined, err := c.define(h)
+	joined, err := c.define(ctx, h)
 	if err != nil {
 		return nil, err
 	}

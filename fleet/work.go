@@ -12,6 +12,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
 )
 
 // lease is how long a worker that says nothing keeps what it has taken.
@@ -115,7 +116,7 @@ func (c *client) open(ctx context.Context, w explore.Worker, known map[string]bo
 			delete(known, key)
 			continue
 		}
-		if _, err := h.runs(w.Scenarios); err != nil { // a test knows only its own scenario
+		if err := h.fits(ctx, w.Scenarios, seen); err != nil {
 			known[key] = true
 			w.Log("%s: no runs for this hunt: %v", h.Scenario, err)
 			continue
@@ -126,6 +127,19 @@ func (c *client) open(ctx context.Context, w explore.Worker, known map[string]bo
 		}
 	}
 	return hunts, nil
+}
+
+// fits returns why a worker can't make the runs of a hunt. If it has looked before, it need not build a world again.
+func (h *hunt) fits(ctx context.Context, known []*scenarios.Scenario, looked bool) error {
+	runs, err := h.runs(known) // a test knows only its own scenario
+	if err != nil || h.Builds == "" || looked {
+		return err
+	}
+	own, err := runs.Builds(ctx)
+	if err == nil && own != h.Builds {
+		err = errors.New("its programs were built from other sources or with another Go than those here")
+	}
+	return err
 }
 
 // tasks are what the workers of a hunt share.

@@ -94,6 +94,9 @@ func (s *Session) open(path string, h *Hunt) (err error) {
 	if s.program, err = Program(); err != nil {
 		return err
 	}
+	if builds, _ := h.Builds(context.Background()); builds != "" { // the hunt reports an error
+		s.program += "+" + builds
+	}
 	now := sessionConfig{sessionVersion, h.Define()}
 	saved, err := readConfig(path, &now)
 	if err != nil {
