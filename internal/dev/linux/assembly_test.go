@@ -5,6 +5,7 @@ package linux
 import (
 	"os"
 	"runtime"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -12,6 +13,9 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/unix"
+
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 )
 
 func TestAssemblyEndsTheRunOfAMachine(t *testing.T) {
@@ -68,4 +72,28 @@ func TestPackageUnixCallsTheKernelOfItsCaller(t *testing.T) {
 		t.Errorf("two equal runs have the random bytes %x", random)
 	}
 	checkCalls(t)
+}
+
+// What packages keep of the process ID when they are initialized must be the same in every process.
+var initialIDs = [2]int{os.Getpid(), unix.Getpid()}
+
+func TestPackagesAreInitializedWithOneProcessID(t *testing.T) {
+	var got [2]int
+	onMachine(t, func() { got = initialIDs })
+	if got[0] != got[1] {
+		t.Errorf("package os has the ID %d, and package unix %d", got[0], got[1])
+	}
+}
+
+func TestPackageUnixEndsOnlyTheProgram(t *testing.T) {
+	for again := true; again; {
+		w := sim.NewWorld(sim.Options{Choices: choice.Zero{}, Record: true})
+		w.Machine("m", func() { unix.Exit(3) })
+		w.RunFor(time.Millisecond)
+		w.Close()
+		exited := func(e sim.TraceEvent) bool { return e.Kind == sim.HaltEvent && e.Detail == "exit status 3" }
+		if again = w.Repeat(); !again && !slices.ContainsFunc(w.Trace().Events, exited) {
+			t.Errorf("no exit in %v", w.Trace().Events)
+		}
+	}
 }

@@ -39,10 +39,10 @@ var generators = []generator{
 	{"/proc/meminfo", fixed(fmt.Sprintf("MemTotal: %d kB\nMemFree: %d kB\nMemAvailable: %[2]d kB\nBuffers: 0 kB\n"+
 		"Cached: 0 kB\nSwapTotal: 0 kB\nSwapFree: 0 kB\n", memorySize>>10, memorySize>>11))},
 	{"/proc/mounts", fixed(mounts)},
-	{"/proc/net/igmp", fixed("Idx\tDevice    : Count Querier\tGroup    Users Timer\tReporter\n" +
+	{"/proc/self/net/igmp", fixed("Idx\tDevice    : Count Querier\tGroup    Users Timer\tReporter\n" +
 		"1\tlo        :     1      V3\n\t\t\t\t010000E0     1 0:00000000\t\t0\n" +
 		"2\teth0      :     1      V3\n\t\t\t\t010000E0     1 0:00000000\t\t0\n")},
-	{"/proc/net/igmp6", fixed("1    lo              ff020000000000000000000000000001     1 0000000C 0\n" +
+	{"/proc/self/net/igmp6", fixed("1    lo              ff020000000000000000000000000001     1 0000000C 0\n" +
 		"2    eth0            ff020000000000000000000000000001     1 0000000C 0\n")},
 	{"/proc/stat", (*Kernel).machineStat},
 	{"/proc/uptime", func(k *Kernel) string {
@@ -57,6 +57,7 @@ var generators = []generator{
 	{"/proc/self/limits", (*Kernel).limitsText},
 	{"/proc/self/mountinfo", fixed("1 1 0:1 / / rw,noatime - ext4 /dev/vda rw\n2 1 0:2 / /proc rw - proc proc rw\n")},
 	{"/proc/self/mounts", fixed(mounts)},
+	{"/proc/self/net/netstat", fixed("IpExt: InOctets OutOctets\nIpExt: 0 0\n")},
 	{"/proc/self/stat", (*Kernel).processStat},
 	{"/proc/self/statm", fixed(fmt.Sprintf("%d %d 0 0 0 0 0\n", virtualSize/pageSize, residentSize/pageSize))},
 	{"/proc/self/status", (*Kernel).processStatus},
@@ -123,6 +124,7 @@ func (k *Kernel) fillProc() {
 	k.process.seesProc = true
 	self := fmt.Sprint("/proc/", k.processID())
 	k.installLink("/proc/self", self[len("/proc/"):])
+	k.installLink("/proc/net", "self/net")
 	k.install(self+"/fd", fs.ModeDir|0o555).Target = descriptorsTarget
 	k.install(k.executable(), 0o755)
 	k.installLink(self+"/exe", k.executable())

@@ -250,6 +250,7 @@ var edits = []edit{
 	{file: "runtime/debug.go", anchor: "func NumCPU() int {\n", after: "	if sbInMachine() {\n		return 1\n	}\n"},
 
 	// The system calls of machines that bypass syscall.Syscall: in assembly, in the vDSO, on all threads, or in C.
+	{file: "runtime/proc.go", anchor: "	gcenable()\n", after: "	sbRedirectAssembly(false)\n"},
 	{file: "runtime/signal_unix.go", anchor: "	mp := gsignal.m\n	c := &sigctxt{info, ctxt}\n",
 		after: "	if sbTrapped(sig, c, gp) {\n		return\n	}\n"},
 	{file: "runtime/signal_amd64.go", anchor: "func (c *sigctxt) pushCall(",
