@@ -23,7 +23,8 @@ type CrashLoop struct {
 	Down Duration   `json:"down" doc:"time from each crash to the restart" range:"1ms..876000h"`
 }
 
-// Pause pauses a node. Its messages and timers wait until the fault ends.
+// Pause pauses a node. Its messages and timers wait until the fault ends. The kernel of a machine goes on: see
+// [sim.World.Pause].
 type Pause struct {
 	Node sim.NodeID `json:"node" doc:"the paused node"`
 }

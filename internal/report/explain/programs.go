@@ -32,7 +32,9 @@ func (x *explainer) lastOutput(halt *sim.TraceEvent) string {
 		}
 		if e.Node == halt.Node && e.Kind == sim.NoteEvent {
 			x.explained[e.ID] = true
-			lines = append(lines, e.Detail)
+			if e.Detail != "the program has ended" { // says the engine
+				lines = append(lines, e.Detail)
+			}
 		}
 	}
 	if len(lines) == 0 {
