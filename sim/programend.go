@@ -1,7 +1,5 @@
 //go:build linux && (amd64 || arm64)
 
-//seedbed:allow the programs of machines change nothing outside, and their goroutines run in the order of choices
-
 package sim
 
 import (

@@ -1,5 +1,3 @@
-//seedbed:allow it uses only the types of signals
-
 package sim
 
 import (
@@ -24,7 +22,7 @@ func (w *World) Signal(id NodeID, signal os.Signal) {
 	case a.state == up && a.program != nil:
 		a.sendSignal(number)
 	case a.state == up && a.newNode != nil:
-		panic(fmt.Sprintf("sim: Signal(%v, %v): %s has no program: want a node of Machine or Program", id, signal, a.name))
+		panic(fmt.Sprintf("sim: Signal(%v, %v): %s has no program: want a machine", id, signal, a.name))
 	}
 }
 

@@ -22,7 +22,7 @@ type Upgrade struct {
 	Version int          `json:"version" doc:"the version that they get; the first is 0" range:"1..1000"`
 	Every   Duration     `json:"every" doc:"time from one node's turn to the next" range:"1ms..24h"`
 	Grace   Duration     `json:"grace" doc:"time from SIGTERM to SIGKILL; less than every" range:"1ns..24h"`
-	Down    Duration     `json:"down,omitempty" doc:"least time from SIGTERM to the start; less than every" range:"0s..24h"`
+	Down    Duration     `json:"down,omitempty" doc:"least time until the start; less than every" range:"0s..24h"`
 }
 
 // Rollback is an [Upgrade] to an earlier version. It is a kind of its own because many systems don't allow it.
@@ -31,7 +31,7 @@ type Rollback struct {
 	Version int          `json:"version,omitempty" doc:"the version that they get; the first is 0" range:"0..1000"`
 	Every   Duration     `json:"every" doc:"time from one node's turn to the next" range:"1ms..24h"`
 	Grace   Duration     `json:"grace" doc:"time from SIGTERM to SIGKILL; less than every" range:"1ns..24h"`
-	Down    Duration     `json:"down,omitempty" doc:"least time from SIGTERM to the start; less than every" range:"0s..24h"`
+	Down    Duration     `json:"down,omitempty" doc:"least time until the start; less than every" range:"0s..24h"`
 }
 
 func (f Stop) String() string {
@@ -93,7 +93,7 @@ func (e Entry) turns() (stops Plan) {
 	f, _ := rollout(e.Fault)
 	for i, node := range f.Nodes {
 		if after := time.Duration(i) * time.Duration(f.Every); e.For == 0 || after < e.For {
-			stops = append(stops, Entry{At: e.At + after, For: max(time.Duration(f.Down), 1), Fault: Stop{node, f.Grace}})
+			stops = append(stops, Entry{e.At + after, max(time.Duration(f.Down), 1), Stop{node, f.Grace}})
 		}
 	}
 	return stops

@@ -27,7 +27,8 @@ func TestImpossibleDeploymentsAreExplained(t *testing.T) {
 
 		// Node 1 has its turn from 1s to 1.5s, and node 2 from 2s to 2.5s.
 		{upgrade + `"nodes":[1,2]},{"at":"1.6s","for":"300ms","fault":"crash","nodes":[3]}`, ""},
-		{upgrade + `"nodes":[1,2]},{"at":"1.6s","for":"1s","fault":"crash","nodes":[3]}`, "at 2s it may leave nodes 2, 3"},
+		{upgrade + `"nodes":[1,2]},{"at":"1.6s","for":"1s","fault":"crash","nodes":[3]}`,
+			"at 2s it may leave nodes 2, 3"},
 		{upgrade + `"nodes":[1,2],"for":"1s"},{"at":"1.6s","fault":"crash","nodes":[3]}`, ""},
 		{`{"at":"0s","for":"1ms","fault":"stop","node":3,"grace":"1.2s"},` + upgrade + `"nodes":[1]}`, "nodes 1, 3"},
 	} {

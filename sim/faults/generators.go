@@ -192,5 +192,5 @@ func (d *draw) offset() Duration {
 	return Duration(by)
 }
 
-var allGenerators = slices.Concat(networkGenerators, crashGenerators, []generator{buggified}, diskGenerators, clockGenerators,
-	deployGenerators)
+var allGenerators = slices.Concat(networkGenerators, crashGenerators, []generator{buggified}, diskGenerators,
+	clockGenerators, deployGenerators)

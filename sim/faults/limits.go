@@ -60,8 +60,8 @@ func (p Plan) checkDown(e Entry, s Shape) error {
 			continue
 		}
 		if down := p.down(at, s.Nodes); len(down) > s.MaxDown {
-			return fmt.Errorf("at %v it may leave %s down, paused or partitioned from the others: want at most %d (MaxDown)",
-				at, nodes(down), s.MaxDown)
+			return fmt.Errorf("at %v it may leave %s down, paused or partitioned from the others: "+
+				"want at most %d (MaxDown)", at, nodes(down), s.MaxDown)
 		}
 	}
 	return nil

@@ -72,14 +72,16 @@ func Profiles() []Profile {
 	return []Profile{
 		{ID: "calm", Summary: "no faults"},
 		{ID: "network", Summary: "partitions of all kinds; lost, duplicate, corrupt, reordered and delayed messages; bad latency and bandwidth", generators: networkGenerators},
-		{ID: "crash", Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes; stopped programs",
+		{ID: "crash", Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes; " +
+			"stopped programs",
 			generators: slices.Concat(crashGenerators, []generator{stops})},
 		{ID: "disk", Summary: "slow and full disks, failed syncs, bit rot, unreadable sectors, misdirected writes; crashes, with unsynced writes lost or torn", generators: slices.Concat(diskGenerators, crashGenerators[:3])},
 		{ID: "clock", Summary: "clock jumps, offsets, drift and frozen clocks; paused nodes", generators: slices.Concat(clockGenerators, []generator{pauses})},
 		{ID: "rolling", Summary: "nodes are cut off, paused or crashed in turn; in some runs, most messages of one type are lost", generators: rollingGenerators},
 		{ID: "chaos", Summary: "all kinds of fault in every run", generators: allGenerators},
 		{ID: "swarm", Summary: "in each run a random half of all kinds of fault", generators: allGenerators, swarm: true},
-		{ID: "deploy", Summary: "graceful stops, rolling upgrades and rollbacks; only for programs", generators: deployGenerators},
+		{ID: "deploy", Summary: "graceful stops, rolling upgrades and rollbacks; only for programs",
+			generators: deployGenerators},
 	}
 }
 

@@ -59,7 +59,8 @@ func TestAssertionsBecomeViolationsAndSituations(t *testing.T) {
 			asserted("sometimes", "retried", true, true, false, "null")+
 			asserted("sometimes", "retried", true, true, true, "null")+
 			asserted("reachability", "compacted", true, true, true, "null")+
-			sorted+sorted+asserted("reachability", "two leaders", true, false, false, "null")+`{"antithesis_assert":{"hit`),
+			sorted+sorted+asserted("reachability", "two leaders", true, false, false, "null")+
+			`{"antithesis_assert":{"hit`),
 		"always: \"sorted\" does not hold at a (node 1), store.go:47\n  n: 3\n  stack: f\n    g",
 		`never: "two leaders" happened at a (node 1), store.go:47`,
 		"assertion: a has written a malformed line to $ANTITHESIS_SDK_LOCAL_OUTPUT: want a JSON object with one field\n"+

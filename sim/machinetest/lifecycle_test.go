@@ -207,7 +207,8 @@ func TestReportsHaveTheLastOutput(t *testing.T) {
 			t.Errorf("%s: got %v, want a violation with the output", name, found)
 		}
 		explanation := explain.Run(result)
-		if !slices.ContainsFunc(explanation.Lines, func(l explain.Line) bool { return strings.Contains(l.Text, test.line) }) {
+		says := func(l explain.Line) bool { return strings.Contains(l.Text, test.line) }
+		if !slices.ContainsFunc(explanation.Lines, says) {
 			t.Errorf("%s: no line has %q:\n%v", name, test.line, explanation)
 		}
 	}

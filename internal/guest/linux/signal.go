@@ -68,7 +68,10 @@ type signals struct {
 }
 
 // A signalAction is a struct sigaction.
-type signalAction struct{ handler, flags, restorer, mask uint64 }
+type signalAction struct {
+	handler uint64
+	Rest    [3]uint64 // flags, restorer and mask, which are only kept
+}
 
 func (s *signals) action(signal syscall.Signal) signalAction {
 	action, set := s.actions[signal]
@@ -211,7 +214,8 @@ func (k *Kernel) sigaction(c *Call) (uintptr, syscall.Errno) {
 }
 
 func (k *Kernel) sigwait(c *Call) (uintptr, syscall.Errno) {
-	if c.Args[1] != 0 || passed[syscall.Timespec](c, c.pointer(2)) != (syscall.Timespec{}) || c.Args[3] != signalSetSize {
+	timeout := passed[syscall.Timespec](c, c.pointer(2))
+	if c.Args[1] != 0 || timeout != (syscall.Timespec{}) || c.Args[3] != signalSetSize {
 		return 0, syscall.EINVAL
 	}
 	wanted := passed[signalSet](c, c.pointer(0))

@@ -22,7 +22,8 @@ func term(reaction string) {
 	case "asserts":
 		file, err := os.OpenFile(os.Getenv("ANTITHESIS_SDK_LOCAL_OUTPUT"), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644)
 		check(err)
-		fmt.Fprintln(file, `{"antithesis_assert":{"assert_type":"always","message":"drained","hit":true,"condition":false}}`)
+		fmt.Fprintln(file, `{"antithesis_assert":{"assert_type":"always",`+
+			`"message":"drained","hit":true,"condition":false}}`)
 	}
 	select {}
 }
