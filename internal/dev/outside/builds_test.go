@@ -26,6 +26,14 @@ const (
 	refused = "no machines: this binary lacks .* can't be built again"
 
 	sameVersion = "(?s)building this binary again.*version 7" // the first binary prints it too
+
+	withC = `export CGO_ENABLED=1; mkdir c
+		printf 'package c\n// static void f(void) {}\nimport "C"\nfunc F() { C.f() }' >c/c.go
+		echo 'package main; import ("testing"; "example.com/p/c"; "seedbed.example/scenarios"
+			"seedbed.example/sim"; "seedbed.example/simtest")
+			func TestCallsC(t *testing.T) { simtest.Run(t, 1, func(w *sim.World) scenarios.Setup {
+			w.Machine("server", c.F); return scenarios.Setup{Faults: "calm"} }) }' >c_test.go
+		`
 )
 
 // A test with machines builds itself again. The new binary must be the same test, or there must be an error.
@@ -65,7 +73,15 @@ func TestSecondBuild(t *testing.T) {
 			refused + ".*-overlay=o.json"},
 		"test that needs cgo": {`echo '//go:build cgo' >z_test.go
 			echo 'package main_test; import "testing"; func TestC(t *testing.T) { t.Fail() }' >>z_test.go
-			CGO_ENABLED=1 go test -run 'Holds|TestC$'`, 1, refused + ".*TestC would be left out"},
+			CGO_ENABLED=1 go test -run 'Holds|TestC$'`, 1, "(?s)building this binary again.*FAIL: TestC "},
+		"linked C code": {withC + "go test -count=1 -run Holds .", 0, "ok"},
+		"called C code": {withC + "go test -run CallsC", 1, "unknown: .*server calls C code"},
+		"coverage of machines": {`mkdir lib; echo 'package lib; func Used() { print() }' >lib/lib.go
+			echo 'package main; import ("testing"; "example.com/p/lib"; "seedbed.example/sim")
+				func TestUsed(t *testing.T) {
+				w := sim.NewWorld(sim.Options{}); w.Machine("a", lib.Used); w.Machine("b", lib.Used); w.RunFor(1e9); w.Close()
+				}' >used_test.go
+			go test -covermode=count -coverpkg=./... -coverprofile=c.out -run Used; cat c.out`, 0, `lib/lib.go:\S+ 1 2\n`},
 
 		"compiled":            {"go test -c -o x; ./x -test.run Fails", 1, fails},
 		"compiled, elsewhere": {"go test -c -o x; cd ../seedbed/clock; $OLDPWD/x -test.run Holds", 1, refused},

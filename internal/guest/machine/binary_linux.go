@@ -97,7 +97,7 @@ func (b *binaryFile) checkRebuilt(rebuilt *binaryFile) error {
 	}
 	for _, test := range b.tests {
 		if !slices.Contains(rebuilt.tests, test) {
-			return fmt.Errorf("%s would be left out. %s", test, keepC)
+			return fmt.Errorf("%s would be left out", test)
 		}
 	}
 	return nil

@@ -114,12 +114,8 @@ func (b *build) forMachines(directory string) (binary string, err error) {
 	if b.original.setting("-buildmode") == "pie" {
 		flags = append(flags, "-buildmode=exe")
 	}
-	env := b.environment
-	if b.original.setting("-race")+b.original.setting("-msan")+b.original.setting("-asan") == "" { // these need C
-		env = append(slices.Clip(env), "CGO_ENABLED=0") // many packages do without C then, and no machine can call it
-	}
 	// There may be several copies of a package.
-	place := crc32.ChecksumIEEE(fmt.Append(nil, b.directory, b.toolchain.Version, b.targets, flags, env))
+	place := crc32.ChecksumIEEE(fmt.Append(nil, b.directory, b.toolchain.Version, b.targets, flags, b.environment))
 	binary = filepath.Join(directory, fmt.Sprintf("%08x-%s", place, path.Base(b.original.info.Path)))
 	if testing.Testing() && !strings.HasSuffix(binary, ".test") {
 		binary += ".test" // the test of a package main has the same path as its program
@@ -129,14 +125,25 @@ func (b *build) forMachines(directory string) (binary string, err error) {
 			return "", err
 		}
 	}
-	rebuilt, err := b.run(binary, flags, env)
-	if err != nil {
-		return "", fmt.Errorf("%w\n%s", err, keepC)
+	// No machine can call C, and many packages do without it if cgo is off. So cgo stays only if the binary needs it.
+	sanitized := b.original.setting("-race")+b.original.setting("-msan")+b.original.setting("-asan") != ""
+	if b.original.setting("CGO_ENABLED") == "1" && !sanitized {
+		if b.rebuild(binary, flags, append(slices.Clip(b.environment), "CGO_ENABLED=0")) == nil {
+			return binary, nil
+		}
+		binary = filepath.Join(directory, strings.Replace(filepath.Base(binary), "-", "-cgo-", 1))
 	}
-	return binary, b.original.checkRebuilt(rebuilt)
+	return binary, b.rebuild(binary, flags, b.environment)
 }
 
-const keepC = "That build is without cgo. If the code needs cgo, use seedbed test -ldflags=-s=false"
+// rebuild builds a binary, and makes sure that it is the same program or test.
+func (b *build) rebuild(binary string, flags, env []string) error {
+	rebuilt, err := b.run(binary, flags, env)
+	if err != nil {
+		return err
+	}
+	return b.original.checkRebuilt(rebuilt)
+}
 
 // checkSources makes sure that the sources and flags at hand give this binary, by building it once more in a
 // temporary file. It may have been built long ago, or elsewhere.
