@@ -3,9 +3,11 @@ package scenarios
 import (
 	"context"
 	"slices"
+	"sync"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/machine"
 )
 
 // awaitPrograms reports a program that exits with an error at every start, even if no client needs it. It may wait
@@ -20,13 +22,33 @@ func (r *run) awaitPrograms() {
 	r.world.AwaitPrograms(r.setup.Bound, heal, r.setup.MayExit...)
 }
 
-// leavesTheMachine reports whether a program has called C code or started another program. That counts even in a run
-// that must be repeated: the program was stopped there, and if that was in a sync.Once that runs share, it blocks
-// without a word in the next.
-func leavesTheMachine(r *Result) bool {
-	return slices.ContainsFunc(r.Violations, func(v checkers.Violation) bool {
-		return v.Checker == "unsupported" && (v.Kind == "calls C code" || v.Kind == "starts another program")
-	})
+// untestable returns why a run with violations says nothing about its programs, or "". It is called before the world
+// is closed.
+func (r *run) untestable(found []checkers.Violation) string {
+	if i := slices.IndexFunc(found, func(v checkers.Violation) bool { return v.Checker == "unsupported" }); i >= 0 {
+		return "unsupported: " + found[i].Message
+	}
+	if !r.world.HasMachines() {
+		return ""
+	}
+	return machine.Doubt(found[0].Checker + ": " + found[0].Message)
+}
+
+// confirmed has the kinds of violations that thorough runs with machines have shown. The first one of each kind is
+// confirmed in this way, since machines may have seen a brief change of each other's variables in other runs.
+var confirmed sync.Map
+
+// needsConfirming reports whether the run must be repeated as a thorough one.
+func needsConfirming(r *Result, thorough bool) bool {
+	if r.Verdict != checkers.Violated || !r.World.HasMachines() {
+		return false
+	}
+	kind := [...]string{r.Scenario, r.Violations[0].Checker, r.Violations[0].Kind}
+	if thorough {
+		confirmed.Store(kind, true)
+	}
+	_, ok := confirmed.Load(kind)
+	return !ok
 }
 
 // confirm repeats a failed run in new processes, if a program has had the process of an earlier life.

@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/models"
 	"seedbed.example/network"
 	"seedbed.example/sim"
@@ -43,17 +44,20 @@ func (s *Scenario) Run(ctx context.Context, config Config) (*Result, error) {
 // settle repeats a run with machines until it is the same as later ones will be: see [sim.World.Repeat].
 func (s *Scenario) settle(ctx context.Context, config Config) (*Result, error) {
 	const most = 10 // a program can disturb every run, which is a violation
-	var unsupported *Result
+	thorough := config.Record
 	for i := 1; ; i++ {
 		result, err := s.run(ctx, config)
 		if err != nil {
 			return nil, err
 		}
-		if leavesTheMachine(result) {
-			unsupported = result
-		}
-		if !result.World.Repeat() || i == most {
-			return cmp.Or(unsupported, result), nil
+		switch {
+		case i == most:
+			return result, nil
+		case result.World.Repeat():
+		case needsConfirming(result, thorough):
+			ctx, thorough = machine.Thorough(ctx), true
+		default:
+			return result, nil
 		}
 	}
 }
@@ -101,7 +105,8 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	case checkers.Unknown:
 		result.Reason = outOfTime
 	case checkers.Violated:
-		if result.Reason = r.excuse(result.Violations[0]); result.Reason != "" {
+		result.Reason = cmp.Or(r.untestable(result.Violations), r.excuse(result.Violations[0]))
+		if result.Reason != "" {
 			result.Verdict, result.Violations = checkers.Unknown, nil
 		}
 	}

@@ -93,6 +93,9 @@ func (p *inProcess) Call(c [8]uintptr) (result, errno uintptr) {
 	if isPoint(c) {
 		machine.Point()
 	}
+	if p.keepsMapping(c) {
+		return 0, 0
+	}
 	p.inside(func() {
 		call := p.newCall()
 		call.Number, call.Args = c[0], [6]uintptr(c[1:7])
@@ -104,6 +107,31 @@ func (p *inProcess) Call(c [8]uintptr) (result, errno uintptr) {
 		p.calls = append(p.calls, call)
 	})
 	return result, errno
+}
+
+// keepsMapping reports whether a call unmaps memory of the test, which stays mapped for the other programs. It ends the
+// run if the call would change such a mapping in another way.
+func (p *inProcess) keepsMapping(c [8]uintptr) bool {
+	number := c[0]
+	if number != syscall.SYS_MUNMAP && number != syscall.SYS_MREMAP && number != syscall.SYS_MPROTECT &&
+		(number != syscall.SYS_MMAP || c[4]&syscall.MAP_FIXED == 0) {
+		return false
+	}
+	name := machine.MappedByTest(c[1], c[2])
+	if name != "" && number != syscall.SYS_MUNMAP {
+		p.Shares("changes a mapping of the test", "remaps or protects "+name)
+		machine.Leave()
+	}
+	return name != ""
+}
+
+// wakeUp lets the program run at once if it has a runnable goroutine.
+func (p *inProcess) wakeUp() {
+	if p.goroutines.Runnable() {
+		t, now := p.alarm, p.localNow()
+		t.armed, t.cause, t.deadline = true, p.world.cause, p.clock.Monotonic(now)
+		t.enqueue(now)
+	}
 }
 
 // newCall returns a call to fill in.
@@ -155,4 +183,10 @@ func (p *inProcess) Unsupported(what string) {
 	stack := callers(1)
 	p.world.Violate("unsupported", what, "%s %s, which no simulated machine can: %s\n%s", p.name, what, ownLine(stack), handlerFrames(stack))
 	machine.Leave()
+}
+
+// Shares implements [machine.System].
+func (p *inProcess) Shares(kind, what string) {
+	stack := callers(1)
+	p.world.Violate("unsupported", kind, "%s %s.\n%s\n%s", p.name, what, machine.Advice, handlerFrames(stack))
 }

@@ -3,8 +3,13 @@
 package sim
 
 import (
+	"flag"
 	"fmt"
+	"os"
+	"slices"
+	"strings"
 	"time"
+	"unsafe"
 
 	"seedbed.example/internal/guest/machine"
 )
@@ -21,11 +26,43 @@ import (
 // A panic that ends the program is a violation, unless the disk has returned an error since the program
 // started, or is [storage.Simulated.Corrupt]. In these cases the program is started again.
 //
+// The program has the environment and the arguments of the test, without the flags of package testing. If it needs
+// something that it would share with the test, such as a goroutine that init has started, the run ends with the
+// checker "unsupported", which package scenarios reports as unknown.
+//
 // Machines need Linux and a changed Go runtime. In a binary without it, Machine builds the binary
 // again and runs that in place of this one.
 func (w *World) Machine(name string, main func()) NodeID {
 	w.addMachine()
 	return w.AddNode(name, func() Node { return &machineNode{main: main} })
+}
+
+// MachineWith is like [World.Machine], but the program has the arguments, environment, files and standard streams of a
+// command, and none of the test's. Its os.Args[0] is the name of the machine. The fields that say what to build must
+// be empty, and Env can't have GODEBUG, which holds for the whole process.
+func (w *World) MachineWith(name string, main func(), c Command) NodeID {
+	if c.Package+c.Dir+c.Tags+c.LDFlags != "" {
+		w.cannotRun(fmt.Errorf("the command of %s has Package, Dir, Tags or LDFlags, but MachineWith builds nothing: "+
+			"leave them out, or use World.Program", name))
+	}
+	if slices.ContainsFunc(c.Env, func(setting string) bool { return strings.HasPrefix(setting, "GODEBUG=") }) {
+		w.cannotRun(fmt.Errorf("the Env of %s has GODEBUG, which holds for the whole process: "+
+			"set it for the test, or use World.Program", name))
+	}
+	w.check(name, &c)
+	c.Args, c.Env = slices.Clone(c.Args), slices.Clone(c.Env)
+	id := w.Machine(name, func() {
+		os.Args = append([]string{name}, c.Args...)
+		flag.CommandLine.Init(name, flag.CommandLine.ErrorHandling())
+		os.Clearenv()
+		for _, setting := range c.environment(name) {
+			key, value, _ := strings.Cut(setting, "=")
+			os.Setenv(key, value)
+		}
+		main()
+	})
+	w.actor(id).commands = []Command{c}
+	return id
 }
 
 // HasMachines reports whether a machine was added.
@@ -47,7 +84,19 @@ func (w *World) addMachine() {
 		w.cannotRun(fmt.Errorf("no machines: %w", err))
 	}
 	w.machines = true
-	machine.Begin()
+	ctx := w.options.Context
+	if w.trace != nil { // somebody will read this run
+		ctx = machine.Thorough(ctx)
+	}
+	machine.Begin(ctx, func() []unsafe.Pointer {
+		objects := []unsafe.Pointer{unsafe.Pointer(w)}
+		for _, a := range w.actors[1:] {
+			if objects = append(objects, unsafe.Pointer(a)); a.process != nil {
+				objects = append(objects, unsafe.Pointer(a.process))
+			}
+		}
+		return objects
+	})
 }
 
 // cannotRun ends a run for a reason that says nothing about its programs.
@@ -119,6 +168,28 @@ func (w *World) leaveMachines() {
 	}
 }
 
+// wakeMachines lets the programs run whose goroutines the test or another program has woken.
+func (w *World) wakeMachines() {
+	if !w.machines || w.ended || !machine.Woken() {
+		return
+	}
+	for _, a := range w.actors[1:] {
+		if p, ok := a.program.(interface{ wakeUp() }); ok {
+			p.wakeUp()
+		}
+	}
+}
+
+// doubt returns a violation, or why it proves nothing about the programs of machines.
+func (w *World) doubt(v Violation) Violation {
+	if w.machines && !w.ended && v.Checker != "unsupported" {
+		if why := machine.Doubt(v.Checker + ": " + v.Message); why != "" {
+			return Violation{Checker: "unsupported", Kind: "needs a goroutine of the test", Message: why, At: v.At}
+		}
+	}
+	return v
+}
+
 // endMachines is called when the world is closed.
 func (w *World) endMachines() {
 	if w.machines && !w.ended {
@@ -128,8 +199,8 @@ func (w *World) endMachines() {
 }
 
 // Repeat reports, after [World.Close], whether the run must be repeated to be the same as later ones
-// with the same choices. That happens only if there are machines, and in the first runs of a
-// process.
+// with the same choices. That happens only if there are machines: in the first run of a process, and when a
+// change of a package variable was found too late to keep it from other machines.
 func (w *World) Repeat() bool { return w.again }
 
 // Points returns the points that the programs of machines reach, for faults: see [Env.Point].

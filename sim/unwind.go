@@ -117,7 +117,8 @@ func formatFrames(all []runtime.Frame) string {
 	}
 	var lines []string
 	for _, f := range all {
-		if !strings.HasPrefix(f.Function, "runtime.") && f.Function != "runtime/seedbed.main" {
+		if !strings.HasPrefix(f.Function, "runtime.") && f.Function != "runtime/seedbed.main" &&
+			!strings.Contains(f.Function, "internal/guest/machine.") {
 			lines = append(lines, fmt.Sprintf("  %s\n    %s:%d", f.Function, filepath.Base(f.File), f.Line))
 		}
 	}

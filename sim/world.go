@@ -271,6 +271,7 @@ func (w *World) run(waiting func() bool, limit time.Duration) (finished bool) {
 			w.handlePanic(thrown)
 		}
 	}()
+	w.wakeMachines()
 	for len(w.violations) == 0 && waiting() && w.queue.len() > 0 && w.queue.heap[0].at <= limit {
 		if w.monitor.stopped() {
 			return true
@@ -293,6 +294,9 @@ func (w *World) run(waiting func() bool, limit time.Duration) (finished bool) {
 			w.tick(nil, "function passed to World.At")
 			w.cause = a.cause
 			w.runFunction("a function passed to World.At", a.do)
+		}
+		if w.machines {
+			w.wakeMachines()
 		}
 	}
 	return true
@@ -330,9 +334,10 @@ func (w *World) Violate(checker, kind, format string, args ...any) {
 // operations that mention it.
 func (w *World) ViolateAbout(name, checker, kind, format string, args ...any) {
 	v := Violation{Checker: checker, Kind: kind, About: name, Message: fmt.Sprintf(format, args...), At: w.now}
+	v = w.doubt(v)
 	w.violations = append(w.violations, v)
 	if w.trace != nil {
-		w.trace.Mark(w.trace.add(w.now, ViolationEvent, w.cause, 0, 0, checker, v.Message))
+		w.trace.Mark(w.trace.add(w.now, ViolationEvent, w.cause, 0, 0, v.Checker, v.Message))
 	}
 }
 

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
-
-	"seedbed.example/scenarios"
 )
 
 // testPattern returns the pattern that selects one test or subtest.
@@ -21,14 +19,6 @@ func testPattern(test string) string {
 // testCommand returns the command that runs one test or subtest.
 func testCommand(test string) string {
 	return "go test -run " + quote(testPattern(test)) + " " + packagePath() + ownFlags(flag.CommandLine)
-}
-
-// withCgo returns the command for a run, which must keep cgo if that run has called C code.
-func withCgo(command string, r *scenarios.Result) string {
-	if r.Violations[0].Kind != "calls C code" {
-		return command
-	}
-	return strings.Replace(command, "go test -run", "seedbed test -ldflags=-s=false -run", 1)
 }
 
 // ownFlags returns the flags that were given and are not those of go test. The world can depend on them.

@@ -65,7 +65,7 @@ func (p *property) fail(t testing.TB, config scenarios.Config, what, command str
 		t.Error(err)
 		return
 	}
-	t.Error(report(shrunk, what, withCgo(command, shrunk.Result)+p.debugLine(shrunk.Result),
+	t.Error(report(shrunk, what, command+p.debugLine(shrunk.Result),
 		p.page(t, shrunk.Result, path), path))
 	p.debug(t, recorded)
 }

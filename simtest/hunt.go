@@ -4,12 +4,15 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
@@ -81,14 +84,24 @@ func (p *property) newHunt() explore.Hunt {
 // flagsFor returns the arguments with which another process of this binary runs a test: the flags of
 // this one, except those of go test that say what to run and where to write.
 func flagsFor(test string) (args []string) {
+	given := machine.WithoutTestFlags(commandLine)[1:] // as they are, so that the machines of all processes see the same
 	flag.Visit(func(f *flag.Flag) {
 		switch name, ours := strings.CutPrefix(f.Name, "test."); {
-		case !ours, name == "count", name == "cpu", name == "short", name == "parallel":
+		case !ours && slices.ContainsFunc(given, func(arg string) bool { return flagName(arg) == f.Name }):
+		case !ours, name == "count", name == "cpu", name == "short", name == "parallel", name == "gocoverdir":
 			args = append(args, "-"+f.Name+"="+f.Value.String())
 		}
 	})
-	args = append(args, "-test.run="+testPattern(test), "-test.timeout=0", "--")
-	return append(args, flag.Args()...)
+	args = append(args, "-test.run="+testPattern(test), "-test.timeout=0")
+	return append(args, given...)
+}
+
+// commandLine is that of this process. A test may change os.Args for its machines.
+var commandLine = slices.Clone(os.Args)
+
+func flagName(arg string) string {
+	name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
+	return name
 }
 
 // numberOfSeeds returns how many seeds to run, 0 for as many as there is time for.

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -27,7 +29,8 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	defer child.Keep()()
 	rapid.Check(t, func(rt *rapid.T) {
 		source := newRapidSource(rt)
-		w := scenarios.NewWorld(sim.Options{Choices: source})
+		// A property can't be repeated, so its machines must be kept apart at the first attempt.
+		w := scenarios.NewWorld(sim.Options{Choices: source, Context: machine.Thorough(context.Background())})
 		defer w.Close()
 		defer source.rethrow()
 		property(rt, w)

@@ -105,7 +105,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated:
 		t.Errorf("%s still fails\n    %s\n\nRun again: %s\nPage:      %s",
-			fromRoot(file), explained(replay.Result), withCgo(command, replay.Result)+p.debugLine(replay.Result),
+			fromRoot(file), explained(replay.Result), command+p.debugLine(replay.Result),
 			p.page(t, replay.Result, file))
 		p.debug(t, replay.Result.Config)
 		return true, ""

@@ -109,6 +109,8 @@ func TestFailuresOfABinary(t *testing.T) {
 			case err != nil:
 				t.Fatal(err)
 			case test.checker == "" && r.Verdict == checkers.Holds:
+			case test.checker == "unsupported" && r.Verdict == checkers.Unknown:
+				contains(t, r.Reason, test.want...)
 			case len(r.Violations) != 1 || r.Violations[0].Checker != test.checker:
 				t.Errorf("got %v %v %s, want a violation of %q", r.Verdict, r.Violations, r.Reason, test.checker)
 			default:

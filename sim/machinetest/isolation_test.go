@@ -35,10 +35,10 @@ func TestProgramsHaveVariablesOfTheirOwn(t *testing.T) {
 		program := func() {
 			port := flag.Int("port", 80, "")
 			_, known := os.LookupEnv("NAME")
-			fmt.Println(number, large[0], *port, known, time.Local == time.UTC, len(os.Args) == 1)
+			fmt.Println(number, large[0], *port, known, time.Local == time.UTC, len(os.Args) == 0)
 			number, large[0] = 2, 2
 			os.Setenv("NAME", "value")
-			os.Args = os.Args[:1]
+			os.Args = nil
 			time.Local = time.UTC
 			signal.Notify(make(chan os.Signal, 1), os.Interrupt)
 			select {}
@@ -200,7 +200,7 @@ func TestChannelsOfOtherMachinesAreReported(t *testing.T) {
 		return scenarios.Setup{Workload: scenarios.Workload{Client: func(c *scenarios.Client) { c.Sleep(2 * time.Second) }}}
 	}
 	result, err := scenarios.New("channel", world).Run(t.Context(), scenarios.Config{})
-	if err != nil || len(result.Violations) == 0 || !strings.Contains(result.Violations[0].Message, "uses a channel of another machine") {
+	if err != nil || !strings.Contains(result.Reason, "uses a channel of another machine") {
 		t.Errorf("got %+v, %v", result, err)
 	}
 }

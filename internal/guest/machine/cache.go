@@ -1,17 +1,17 @@
 package machine
 
 import (
-	"bufio"
-	"bytes"
 	"crypto/sha256"
 	"debug/elf"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
-// cacheFile returns the path of the file with the names of the pieces that change, "" if there
+// cacheFile returns the path of the file with the names of the parts that change, "" if there
 // is no place for it. It has the build ID of the binary.
 func cacheFile(executable *elf.File) string {
 	dir, err := os.UserCacheDir()
@@ -26,59 +26,71 @@ func cacheFile(executable *elf.File) string {
 	return filepath.Join(dir, "seedbed", "variables", fmt.Sprintf("%x", sha256.Sum256(id))[:16])
 }
 
-// read reads the file of an earlier process. It reports whether there is one.
-func (v *inventory) read() bool {
-	text, err := os.ReadFile(v.file)
-	if err != nil {
-		return false
+// hints name the parts that were exchanged in earlier regions and processes. They only save repeating runs, so it does
+// no harm if they are lost or wrong.
+type hints struct {
+	names   map[string]bool
+	written int // the number of exchanged parts when the file was last up to date
+}
+
+// eachName calls f with each part and a name that it probably has in other processes too.
+func eachName(r *region, wanted func(*part) bool, f func(p *part, name string)) {
+	type key struct {
+		variable string
+		size     uintptr
 	}
-	number := make(map[string]int, len(v.names))
-	for i, name := range v.names {
-		number[name] = i
-	}
-	for lines := bufio.NewScanner(bytes.NewReader(text)); lines.Scan(); {
-		kind, name, _ := strings.Cut(lines.Text(), " ")
-		if i, ok := number[name]; ok {
-			v.changes[i], v.own[i] = kind == "program", kind == "simulation"
+	counts := make(map[key]int)
+	for i := range r.parts {
+		p := &r.parts[i]
+		k := key{p.variable, p.size}
+		if counts[k]++; wanted(p) {
+			f(p, fmt.Sprintf("%s %d %d", p.variable, p.size, counts[k]))
 		}
 	}
-	var pieces []int
-	for i, own := range v.own {
-		if own {
-			pieces = append(pieces, i)
-		}
+}
+
+// note adds the exchanged parts of a region.
+func (h *hints) note(r *region) {
+	eachName(r, func(p *part) bool { return p.exchanged }, func(_ *part, name string) { h.names[name] = true })
+}
+
+// parts returns the parts of a region that have a hint.
+func (h *hints) parts(r *region) (parts []*part) {
+	variables := make(map[string]bool)
+	for name := range h.names {
+		variable, _, _ := strings.Cut(name, " ")
+		variables[variable] = true
 	}
-	v.completeVariables(pieces)
-	return true
+	eachName(r, func(p *part) bool { return variables[p.variable] }, func(p *part, name string) {
+		if h.names[name] {
+			parts = append(parts, p)
+		}
+	})
+	return parts
+}
+
+// read reads the file of an earlier process, if there is one.
+func (h *hints) read(file string) {
+	h.names = make(map[string]bool)
+	text, _ := os.ReadFile(file)
+	for line := range strings.Lines(string(text)) {
+		h.names[strings.TrimSpace(line)] = true
+	}
 }
 
 // write writes the file for later processes. It is no failure if that is impossible.
-func (v *inventory) write() {
-	if v.file == "" {
+func (h *hints) write(file string, r *region) {
+	if file == "" || len(r.exchanged) == h.written {
 		return
 	}
-	var text bytes.Buffer
-	written := make(map[string]bool)
-	for i, name := range v.names {
-		if v.changes[i] {
-			fmt.Fprintln(&text, "program", name)
-		} else if v.own[i] {
-			fmt.Fprintln(&text, "simulation", name)
-		}
-		written[name] = v.changes[i] || v.own[i]
-	}
-	// Objects on the heap may have other names in processes with another environment, which have noted them before.
-	before, _ := os.ReadFile(v.file)
-	for line := range strings.Lines(string(before)) {
-		if _, name, _ := strings.Cut(strings.TrimSpace(line), " "); !written[name] {
-			text.WriteString(line)
-		}
-	}
-	if os.MkdirAll(filepath.Dir(v.file), 0o777) != nil {
+	h.written = len(r.exchanged)
+	known := len(h.names)
+	if h.note(r); len(h.names) == known || os.MkdirAll(filepath.Dir(file), 0o777) != nil {
 		return
 	}
-	temporary := fmt.Sprintf("%s.%d", v.file, os.Getpid())
-	if os.WriteFile(temporary, text.Bytes(), 0o666) == nil {
-		_ = os.Rename(temporary, v.file)
+	temporary := fmt.Sprintf("%s.%d", file, os.Getpid())
+	text := strings.Join(slices.Sorted(maps.Keys(h.names)), "\n") + "\n"
+	if os.WriteFile(temporary, []byte(text), 0o666) == nil {
+		_ = os.Rename(temporary, file)
 	}
 }

@@ -5,33 +5,27 @@ import (
 	"debug/elf"
 	"fmt"
 	"os"
-	"runtime/debug"
+	"runtime"
 	"slices"
 	"sort"
 	"strings"
 	"unsafe"
 )
 
-// An inventory is a list of all package variables of the binary, and of the objects on the heap that
-// they point to, in pieces.
+// An inventory knows the package variables of the binary, and finds what they lead to.
 type inventory struct {
-	pieces   []piece
-	names    []string // unique, and the same in each process of the binary
-	parts    []int    // which part of its object each piece is, from 0
-	order    []int    // the numbers of the pieces by address
-	initial  unsafe.Pointer
-	mask     []byte    // which words of the initial contents are pointers
-	changes  []bool    // a program has changed the piece
-	own      []bool    // only the simulation changes it
-	suspects []suspect // by address
-	watched  []stretch // has all pieces that are not exchanged, except own ones
-	before   []byte    // the contents of watched when the run began
-	file     string
+	symbols []elf.Symbol // of the variables that are not shared, by address
+	gaps    []piece      // values without symbols
+	curves  []uintptr    // those of them that are shared
+	file    string       // see cacheFile
+
+	// Programs have other objects for their standard files than the test, which may write while one runs: package
+	// testing prints the progress of tests, for example.
+	files    [3]*os.File
+	standard map[*os.File]int // those that the test has or had, with their descriptors
 }
 
-// takeInventory lists the variables and saves their contents.
 func takeInventory() *inventory {
-	defer debug.SetGCPercent(debug.SetGCPercent(-1))
 	executable, err := elf.Open("/proc/self/exe")
 	if err != nil {
 		panic(err)
@@ -41,60 +35,35 @@ func takeInventory() *inventory {
 	if err != nil {
 		panic(fmt.Sprintf("machine: the binary has no symbols (build it with -ldflags=-s=false): %v", err))
 	}
-	from, to := toolchain.data()
-	symbols = slices.DeleteFunc(symbols, func(s elf.Symbol) bool { return uintptr(s.Value) < from || uintptr(s.Value) >= to })
+	within := func(s elf.Symbol, section func() (from, to uintptr)) bool {
+		from, to := section()
+		return from <= uintptr(s.Value) && uintptr(s.Value) < to
+	}
+	symbols = slices.DeleteFunc(symbols, func(s elf.Symbol) bool { return !within(s, toolchain.data) })
 	sort.Slice(symbols, func(i, j int) bool { return symbols[i].Value < symbols[j].Value })
 
-	v := &inventory{file: cacheFile(executable)}
-	for _, s := range symbols {
-		if s.Size > 0 && !isShared(s.Name) {
-			v.pieces = append(v.pieces, piece{address: uintptr(s.Value), size: uintptr(s.Size)})
-			v.names = append(v.names, s.Name)
-		}
-	}
-	simulation := []*os.File{os.Stdin, os.Stdout, os.Stderr}
-	programs := []*os.File{os.NewFile(0, os.Stdin.Name()), os.NewFile(1, os.Stdout.Name()), os.NewFile(2, os.Stderr.Name())}
-	os.Stdin, os.Stdout, os.Stderr = programs[0], programs[1], programs[2]
-	toolchain.emptyPools() // otherwise an object of a pool would be in the pools of all programs, and in use twice
-	values, others := divideGaps(gaps(symbols, from), symbols)
-	for _, file := range simulation {
-		others = append(others, uintptr(unsafe.Pointer(file)))
-	}
-	v.reach(values, others)
-	size := uintptr(len(v.mask)) * 64
-	v.initial = toolchain.newImage(size, v.mask, new(unsafe.Pointer))
-	toolchain.exchange(v.initial, nil, v.pieces)
-	os.Stdin, os.Stdout, os.Stderr = simulation[0], simulation[1], simulation[2]
-	v.separateFiles(simulation, programs)
-	v.divide()
-	v.number()
-	v.sort()
-	v.changes, v.own = make([]bool, len(v.pieces)), make([]bool, len(v.pieces))
-	if !v.read() {
-		v.suspectAll()
-	}
-	for i := range v.pieces {
-		if !same(v.pieces[i].memory(), v.initially(i)) {
-			v.changes[i] = true // another standard file
-		}
+	v := &inventory{file: cacheFile(executable), standard: make(map[*os.File]int)}
+	from, _ := toolchain.data()
+	v.gaps, v.curves = divideGaps(gaps(symbols, from), symbols)
+	v.symbols = slices.Clone(slices.DeleteFunc(symbols, func(s elf.Symbol) bool {
+		return s.Size == 0 || isShared(s.Name) || within(s, toolchain.counters)
+	}))
+	for i, name := range standardFiles {
+		v.files[i] = os.NewFile(uintptr(i), "/dev/"+strings.ToLower(strings.TrimPrefix(name, "os.")))
 	}
 	return v
 }
 
-// separateFiles gives programs other objects for their standard files than the simulation has, in all variables that point to
-// them. The simulation may write while a program runs: package testing prints the progress of tests, for example.
-func (v *inventory) separateFiles(simulation, programs []*os.File) {
-	for _, p := range v.pieces {
-		for at := p.place; p.pointers && at < p.place+p.size; at += 8 {
-			if !v.pointerAt(at) {
-				continue
-			}
-			field := (*unsafe.Pointer)(unsafe.Add(v.initial, at))
-			if i := slices.IndexFunc(simulation, func(f *os.File) bool { return unsafe.Pointer(f) == *field }); i >= 0 {
-				*field = unsafe.Pointer(programs[i])
-			}
-		}
+// standardFiles are the variables with the descriptors 0 to 2.
+var standardFiles = []string{"os.Stdin", "os.Stdout", "os.Stderr"}
+
+// variableAt returns the name of the variable at an address, or "".
+func (v *inventory) variableAt(address uintptr) string {
+	i := sort.Search(len(v.symbols), func(i int) bool { return v.symbols[i].Value+v.symbols[i].Size > uint64(address) })
+	if i == len(v.symbols) || v.symbols[i].Value > uint64(address) {
+		return ""
 	}
+	return v.symbols[i].Name
 }
 
 // gaps returns the memory that no symbol has: values such as T{} in "var x = &T{}".
@@ -163,92 +132,111 @@ func objectAt(target uintptr, gaps []piece) (base, size uintptr) {
 // pointer returns the pointer at an address.
 func pointer(address uintptr) uintptr { return **(**uintptr)(unsafe.Pointer(&address)) }
 
-// reach adds what can be reached from the variables, except others, gives each piece its place, and notes where
-// the pointers are.
-func (v *inventory) reach(gaps []piece, others []uintptr) {
-	seen := make(map[uintptr]bool)
-	for _, address := range others {
-		seen[address] = true
+// A walk finds the objects that variables lead to.
+type walk struct {
+	*inventory
+	known  *region  // what it has is left out; may be nil
+	makers []string // the functions that build the world
+
+	kinds   map[uintptr]int // of the objects seen so far
+	found   []part
+	handles map[uintptr]string // the channels and timers, with their variables
+	timers  []uintptr
+}
+
+// Kinds of objects. Package runtime has the first four too.
+const (
+	data = iota
+	channel
+	timer
+	world // or a test
+	foreign
+)
+
+func (v *inventory) newWalk(known *region, makers []string) *walk {
+	w := &walk{inventory: v, known: known, makers: makers}
+	w.kinds, w.handles = make(map[uintptr]int), make(map[uintptr]string)
+	for _, address := range slices.Concat(v.curves, toolchain.internals()) {
+		w.kinds[address] = foreign
 	}
-	for _, address := range toolchain.internals() {
-		seen[address] = true
+	for file := range v.standard {
+		w.kinds[uintptr(unsafe.Pointer(file))] = foreign
 	}
-	place := uintptr(0)
-	var found []uintptr
-	for i := 0; i < len(v.pieces); i++ {
-		p := &v.pieces[i]
-		p.place = place
-		place += (p.size + 7) &^ 7
-		v.mask = append(v.mask, make([]byte, int(place/64)+1-len(v.mask))...)
-		if p.address%8 != 0 || p.size%8 != 0 {
+	return w
+}
+
+// addVariables adds all variables, and the standard files of programs.
+func (w *walk) addVariables() {
+	for _, s := range w.symbols {
+		w.found = append(w.found, part{piece: piece{address: uintptr(s.Value), size: uintptr(s.Size)}, variable: s.Name})
+	}
+	for i, file := range w.files {
+		w.add(uintptr(unsafe.Pointer(file)), standardFiles[i])
+	}
+}
+
+// add adds the object at an address, unless the walk has seen it. It returns its kind.
+func (w *walk) add(address uintptr, variable string) int {
+	base, size := objectAt(address, w.gaps)
+	if base == 0 {
+		return data
+	}
+	kind, seen := w.kinds[base]
+	if seen || w.known != nil && w.known.find(base) != nil {
+		return kind
+	}
+	kind, roots := toolchain.isolation.adopt(base, nil)
+	if kind == data && w.isClosureOfTest(base) {
+		kind = foreign
+	}
+	w.kinds[base] = kind
+	switch kind {
+	case data:
+		w.found = append(w.found, part{piece: piece{address: base, size: size}, variable: variable, indirect: true})
+	case timer:
+		w.timers = append(w.timers, base)
+		fallthrough
+	case channel:
+		w.handles[base] = variable
+	}
+	for _, root := range roots {
+		w.add(root, variable)
+	}
+	return kind
+}
+
+// isClosureOfTest reports whether an object is a closure of a function that builds the world. Its variables are how
+// machines and the test communicate, even if it is a hook in a package variable.
+func (w *walk) isClosureOfTest(object uintptr) bool {
+	if variables, _ := toolchain.data(); object%8 != 0 || pointer(object) >= variables { // code lies before them
+		return false
+	}
+	f := runtime.FuncForPC(pointer(object))
+	return f != nil && f.Entry() == pointer(object) && slices.Contains(w.makers, outermost(f.Name()))
+}
+
+// follow adds the objects to which a part points. It reports whether one of them is a world or a test.
+func (w *walk) follow(p *part) (ofWorld bool) {
+	for _, at := range p.pointerFields() {
+		ofWorld = w.add(pointer(at), p.variable) == world || ofWorld
+	}
+	return ofWorld
+}
+
+// finish adds all that the parts found so far lead to, and returns the parts by address.
+func (w *walk) finish() []part {
+	var parts []part
+	for i := 0; i < len(w.found); i++ {
+		p, before := w.found[i], len(w.found)
+		if w.follow(&p) && p.indirect { // such as a node or a process, which the simulation changes in a program's turn
+			for _, q := range w.found[before:] {
+				delete(w.kinds, q.address)
+			}
+			w.found = w.found[:before]
 			continue
 		}
-		found = toolchain.pointers(p.address, p.size, found[:0])
-		p.pointers = len(found) > 0
-		address, at := p.address, p.place
-		for _, a := range found {
-			word := (a - address + at) / 8
-			v.mask[word/8] |= 1 << (word % 8)
-			if base, size := objectAt(pointer(a), gaps); base != 0 && !seen[base] {
-				seen[base] = true
-				v.pieces = append(v.pieces, piece{address: base, size: size})
-				v.names = append(v.names, v.names[i]+" >")
-			}
-		}
+		parts = append(parts, p)
 	}
-}
-
-// divide cuts large pieces, which change only in few places, into parts.
-func (v *inventory) divide() {
-	const large, part = 1024, 128
-	var pieces []piece
-	var names []string
-	for i, p := range v.pieces {
-		number := 0
-		step := p.size
-		if step > large {
-			step = part
-		}
-		for at := uintptr(0); at < p.size; at += step {
-			x := piece{address: p.address + at, size: min(step, p.size-at), place: p.place + at}
-			if p.pointers {
-				x.pointers = v.pointersIn(&x)
-			}
-			pieces, names, v.parts = append(pieces, x), append(names, v.names[i]), append(v.parts, number)
-			number++
-		}
-	}
-	v.pieces, v.names = pieces, names
-}
-
-func (v *inventory) pointerAt(place uintptr) bool {
-	word := place / 8
-	return v.mask[word/8]&(1<<(word%8)) != 0
-}
-
-func (v *inventory) pointersIn(p *piece) bool {
-	for at := p.place; at < p.place+p.size; at += 8 {
-		if v.pointerAt(at) {
-			return true
-		}
-	}
-	return false
-}
-
-// number makes the names unique. Objects on the heap differ a little from process to process.
-func (v *inventory) number() {
-	times := make(map[string]int)
-	for i, name := range v.names {
-		times[name]++
-		v.names[i] = fmt.Sprintf("%s %d %d", name, times[name], v.pieces[i].size)
-	}
-}
-
-// sort sets order.
-func (v *inventory) sort() {
-	v.order = make([]int, len(v.pieces))
-	for i := range v.order {
-		v.order[i] = i
-	}
-	slices.SortFunc(v.order, func(a, b int) int { return cmp.Compare(v.pieces[a].address, v.pieces[b].address) })
+	slices.SortFunc(parts, func(a, b part) int { return cmp.Compare(a.address, b.address) })
+	return parts
 }

@@ -5,7 +5,11 @@
 // program itself is not changed, but the Go runtime is: see package overlay.
 package machine
 
-import "unsafe"
+import (
+	"os"
+	"slices"
+	"unsafe"
+)
 
 // A System is what a program runs on. Its methods are called in a goroutine of the program, which
 // may call [Sleep], [Block] and [Leave].
@@ -23,15 +27,18 @@ type System interface {
 	// Unsupported is called when the program does what no simulated machine can, such as "calls C
 	// code". It must call [Leave].
 	Unsupported(what string)
+	// Shares is called when the program needs something that it would share with the test or other programs. Kind is
+	// a few words, and what continues a sentence that begins with the program.
+	Shares(kind, what string)
 }
 
 // A Program is a running program.
 type Program struct {
 	system    System
 	bubble    unsafe.Pointer
-	started   uint64         // calls of Go
-	variables unsafe.Pointer // an image of its package variables, while they are not in place
-	next      int64          // when its next timer is due, 0 if there is none
+	started   uint64 // calls of Go
+	variables *image // its package variables, while they are not in place
+	next      int64  // when its next timer is due, 0 if there is none
 }
 
 // running is the program that runs now.
@@ -70,6 +77,9 @@ var toolchain struct {
 	pointers  func(base, size uintptr, found []uintptr) []uintptr
 	internals func() []uintptr
 	data      func() (from, to uintptr)
+	counters  func() (from, to uintptr)
+
+	isolation isolation
 }
 
 // answerRuntime sets the functions of toolchain that the runtime calls.
@@ -80,20 +90,40 @@ func answerRuntime() {
 	toolchain.wrong = func(what string) { running.system.Unsupported(what) }
 	toolchain.pause = func() bool { return !holdsSharedLock() && running.system.MayPause() }
 	toolchain.stray = func() {
-		variables.missed = true
-		running.system.Unsupported("uses a channel of another machine")
+		variables.missed = variables.missed || variables.credit == 0
+		const what = "uses a channel of another machine"
+		refuse(what, what+", or a timer, file or connection of one")
 	}
+	toolchain.isolation.uses = variables.uses
 }
 
 // Start returns a program without goroutines on a system, after [Require].
 func Start(seed uint64, system System) *Program {
-	return &Program{system: system, variables: variables.initial(), bubble: toolchain.create(seed)}
+	p := &Program{system: system, variables: variables.initial(), bubble: toolchain.create(seed)}
+	variables.programs = append(variables.programs, p)
+	return p
 }
 
 // Go starts a goroutine of the program. It begins in the next [Program.Run].
 func (p *Program) Go(f func()) {
 	p.started++
-	toolchain.spawn(p.bubble, f, p.started)
+	first := p.started == 1
+	toolchain.spawn(p.bubble, func() {
+		if first {
+			begin()
+		}
+		f()
+	}, p.started)
+}
+
+// begin is what a program does first.
+func begin() {
+	os.Args = WithoutTestFlags(os.Args)
+	for _, r := range variables.regions {
+		for _, timer := range r.timers {
+			toolchain.isolation.arm(timer)
+		}
+	}
 }
 
 // A Turn is how the goroutines of a program run in one call of [Program.Run]. The one that has waited
@@ -116,11 +146,27 @@ func (p *Program) Run(t Turn) (next int64, points uint64) {
 		return p.next, 0 // so its variables need not be put in place, for example when a packet only acknowledges others
 	}
 	running = p
-	variables.use(p.variables)
+	if !variables.use(p.variables) {
+		p.system.Shares(needsGoroutine, "can't run, since the goroutine of "+variables.outside.restless+
+			" never blocks, and would see the machine's variables")
+		return 0, 0
+	}
 	p.next, points = toolchain.run(p.bubble, t.Now, t.Wall, t.Point, t.Pause)
-	variables.ran()
 	return p.next, points
 }
+
+// Woken reports whether, since its last call, the test or a program has made a goroutine of another program runnable,
+// for example by unlocking a mutex that they share.
+func Woken() bool {
+	woken := toolchain.isolation.woken
+	if woken {
+		toolchain.isolation.woken = false
+	}
+	return woken
+}
+
+// Runnable reports whether the program has a goroutine that is not blocked.
+func (p *Program) Runnable() bool { return p.bubble != nil && !toolchain.idle(p.bubble, 0) }
 
 // Kill ends the program at once. Not even its deferred functions run.
 func (p *Program) Kill() {
@@ -130,7 +176,9 @@ func (p *Program) Kill() {
 	if left := toolchain.kill(p.bubble); left > 0 {
 		panic("machine: a goroutine cannot be ended")
 	}
+	unlock(toolchain.isolation.locks(p.bubble))
 	p.bubble = nil
+	variables.programs = slices.DeleteFunc(variables.programs, func(other *Program) bool { return other == p })
 	variables.drop(p.variables)
 }
 

@@ -15,7 +15,7 @@ const simulation = 0x5eedbed
 
 // revision is that of the changed runtime which this package needs. A seedbed command of another release may have
 // built the binary with another one.
-const revision = 1
+const revision = 2
 
 // Require makes sure that programs can run. If the binary is not fit for them, Require builds it again and runs that
 // in place of this one, with the same arguments.
@@ -52,3 +52,11 @@ var fit = sync.OnceValue(func() error {
 	}
 	return nil
 })
+
+func setWritable(p *piece, writable bool) {
+	access := uintptr(syscall.PROT_READ)
+	if writable {
+		access |= syscall.PROT_WRITE
+	}
+	syscall.RawSyscall6(syscall.SYS_MPROTECT, p.address, p.size, access, 0, 0, 0)
+}

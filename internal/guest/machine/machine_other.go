@@ -12,3 +12,5 @@ func Require() error {
 	return fmt.Errorf("they need Linux on amd64 or arm64, for example in a container, and this is %s/%s",
 		runtime.GOOS, runtime.GOARCH)
 }
+
+func setWritable(*piece, bool) {}

@@ -42,6 +42,18 @@ func onMachine(file, signature, statement string) edit {
 	return edit{file: file, anchor: " " + signature + " {\n", after: "	if sbInMachine() {\n		" + statement + "\n	}\n"}
 }
 
+// The calls that the methods of atomic types make first.
+const (
+	atomicPoint = "runtime_seedbedPoint(uintptr(unsafe.Pointer(x)))"
+	atomicLoad  = "runtime_seedbedLoad(uintptr(unsafe.Pointer(x)))"
+)
+
+// Texts that several edits insert.
+const (
+	usesCond       = "	sbUses(uintptr(unsafe.Pointer(l)), sbSignals)\n"
+	ownEnvironment = "	if sbOwnEnvironment(key) {\n		return\n	}\n"
+)
+
 // edits are all changes of the Go distribution. Each group begins with its reason.
 var edits = []edit{
 	// A goroutine that becomes runnable waits in the queue of its bubble, unless the token is free.
@@ -93,21 +105,21 @@ var edits = []edit{
 	{file: "runtime/chan.go", anchor: "func selectnbrecv(elem unsafe.Pointer, c *hchan) (selected, received bool) {\n", after: "	sbPoint()\n"},
 	{file: "runtime/chan.go", anchor: "func closechan(c *hchan) {\n", after: "	sbPoint()\n"},
 	{file: "runtime/select.go", anchor: "	gp := getg()\n	if debugSelect {\n", before: "	sbPoint()\n"},
-	{file: "sync/mutex.go", anchor: "func (m *Mutex) Lock() {\n", after: "	runtime_seedbedPoint()\n"},
-	{file: "sync/rwmutex.go", anchor: "func (rw *RWMutex) RLock() {\n", after: "	runtime_seedbedPoint()\n"},
-	{file: "sync/mutex.go", anchor: "func (m *Mutex) TryLock() bool {\n", after: "	runtime_seedbedPoint()\n"},
+	{file: "sync/mutex.go", anchor: "func (m *Mutex) Lock() {\n", after: "	m.seedbedLocks()\n"},
+	{file: "sync/rwmutex.go", anchor: "func (rw *RWMutex) RLock() {\n", after: "	rw.w.seedbedLocks()\n"},
+	{file: "sync/mutex.go", anchor: "func (m *Mutex) TryLock() bool {\n", after: "	m.seedbedLocks()\n"},
 
-	{file: "sync/atomic/type.go", anchor: " { Store", instead: " { runtime_seedbedPoint(); Store", every: true},
-	{file: "sync/atomic/type.go", anchor: " { return Swap", instead: " { runtime_seedbedPoint(); return Swap", every: true},
-	{file: "sync/atomic/type.go", anchor: " { return (*T)(Swap", instead: " { runtime_seedbedPoint(); return (*T)(Swap"},
-	{file: "sync/atomic/type.go", anchor: " { return Add", instead: " { runtime_seedbedPoint(); return Add", every: true},
-	{file: "sync/atomic/type.go", anchor: " (swapped bool) {\n", after: "	runtime_seedbedPoint()\n", every: true},
-	{file: "sync/atomic/value.go", anchor: "func (v *Value) Store(val any) {\n", after: "	runtime_seedbedPoint()\n"},
-	{file: "sync/atomic/value.go", anchor: "func (v *Value) CompareAndSwap(old, new any) (swapped bool) {\n", after: "	runtime_seedbedPoint()\n"},
+	{file: "sync/atomic/type.go", anchor: " { Store", instead: " { " + atomicPoint + "; Store", every: true},
+	{file: "sync/atomic/type.go", anchor: " { return Swap", instead: " { " + atomicPoint + "; return Swap", every: true},
+	{file: "sync/atomic/type.go", anchor: " { return (*T)(Swap", instead: " { " + atomicPoint + "; return (*T)(Swap"},
+	{file: "sync/atomic/type.go", anchor: " { return Add", instead: " { " + atomicPoint + "; return Add", every: true},
+	{file: "sync/atomic/type.go", anchor: " (swapped bool) {\n", after: "	" + atomicPoint + "\n", every: true},
+	{file: "sync/atomic/value.go", anchor: "func (v *Value) Store(val any) {\n", after: "	runtime_seedbedPoint(uintptr(unsafe.Pointer(v)))\n"},
+	{file: "sync/atomic/value.go", anchor: "func (v *Value) CompareAndSwap(old, new any) (swapped bool) {\n", after: "	runtime_seedbedPoint(uintptr(unsafe.Pointer(v)))\n"},
 
 	// A goroutine that looks again and again whether another is ready gives way after some time.
-	{file: "sync/atomic/type.go", anchor: " { return Load", instead: " { runtime_seedbedLoad(); return Load", every: true},
-	{file: "sync/atomic/type.go", anchor: " { return (*T)(Load", instead: " { runtime_seedbedLoad(); return (*T)(Load"},
+	{file: "sync/atomic/type.go", anchor: " { return Load", instead: " { " + atomicLoad + "; return Load", every: true},
+	{file: "sync/atomic/type.go", anchor: " { return (*T)(Load", instead: " { " + atomicLoad + "; return (*T)(Load"},
 	{file: "runtime/proc.go", anchor: "func Gosched() {\n", after: "	sbSpin()\n"},
 
 	{file: "runtime/time.go", anchor: "		sec = bubble.now / (1000 * 1000 * 1000)\n		nsec = int32(bubble.now % (1000 * 1000 * 1000))\n",
@@ -229,7 +241,6 @@ var edits = []edit{
 	{file: "runtime/chan.go", anchor: "		fatal(\"receive on synctest", before: "		sbStrayChannel()\n", every: true},
 	{file: "runtime/chan.go", anchor: "		fatal(\"close of synctest", before: "		sbStrayChannel()\n"},
 	{file: "runtime/select.go", anchor: "				fatal(\"select on synctest", before: "				sbStrayChannel()\n"},
-	{file: "runtime/sema.go", anchor: "println(\"semaphore wake of synctest goroutine\"", instead: "sbStray()\n			println(\"semaphore wake of synctest goroutine\"", every: true},
 	{file: "os/signal/signal.go", anchor: "func Ignore(sig ...os.Signal) {\n",
 		after: "	if runtime_seedbedMachine() {\n		seedbedIgnoreAll(sig)\n		return\n	}\n"},
 	{file: "os/signal/signal.go", anchor: "func Ignored(sig os.Signal) bool {\n",
@@ -346,6 +357,87 @@ var edits = []edit{
 		after: "	if runtime_seedbedMachine() {\n		return\n	}\n"},
 	{file: "internal/coverage/cfile/testsupport.go", anchor: "	metafilespath := ",
 		before: "	if selpkgs, err = ts.seedbedPrograms(dir, cpkg, selpkgs, importpaths); err != nil {\n		return err\n	}\n"},
+
+	// A machine uses copies of the channels, timers and semaphores of package variables.
+	{file: "runtime/chan.go", anchor: "	elemsize uint16\n", after: "	sb       uint8\n"},
+	{file: "runtime/chan.go", anchor: "		c.bubble = b\n	}", after: " else {\n		sbMark(unsafe.Pointer(c), sbIsChannel)\n	}"},
+	{file: "runtime/chan.go", anchor: "block bool, callerpc uintptr) bool {\n", after: "	c = c.sbOwn(sbSends)\n"},
+	{file: "runtime/chan.go", anchor: "block bool) (selected, received bool) {\n", after: "	c = c.sbOwn(sbReceives)\n"},
+	{file: "runtime/chan.go", anchor: "func closechan(c *hchan) {\n	sbPoint()\n", after: "	c = c.sbOwn(sbSends)\n"},
+	{file: "runtime/chan.go", anchor: "func chanlen(c *hchan) int {\n", after: "	c = c.sbOwn(0)\n"},
+	{file: "runtime/select.go", anchor: "		if cas.c.bubble != nil {\n",
+		before: "		if i < nsends {\n			cas.c = cas.c.sbOwn(sbSends)\n" +
+			"		} else {\n			cas.c = cas.c.sbOwn(sbReceives)\n		}\n"},
+	{file: "runtime/time.go", anchor: "	isChan ",
+		before: "	sbAfter int64 // for how long it was set: 0 if it is stopped, -1 if unknown\n	sbCopied bool\n"},
+	{file: "runtime/time.go", anchor: "	t.modify(when, period, f, arg, 0)\n", before: "	when = t.sbSet(when, period)\n"},
+	{file: "runtime/time.go", anchor: "func stopTimer(t *timeTimer) bool {\n", after: "	t = t.sbOwn()\n	t.sbAfter = 0\n"},
+	{file: "runtime/time.go", anchor: "func resetTimer(t *timeTimer, when, period int64) bool {\n",
+		after: "	t = t.sbOwn()\n	when = t.sbSet(when, period)\n"},
+	{file: "runtime/time.go", anchor: "		fatal(\"synctest timer accessed", before: "		sbStrayChannel()\n", every: true},
+	{file: "runtime/sema.go", anchor: "semacquire1(addr, lifo,", every: true,
+		instead: "semacquire1(sbSemaphore(addr, sbWaits), lifo,"},
+	{file: "runtime/sema.go", anchor: "semacquire1(addr, false, semaBlockProfile,", every: true,
+		instead: "semacquire1(sbSemaphore(addr, sbAlters), false, semaBlockProfile,"},
+	{file: "runtime/sema.go", anchor: "semrelease1(addr, handoff,", every: true,
+		instead: "semrelease1(sbSemaphore(addr, sbAlters), handoff,"},
+	{file: "runtime/sema.go", anchor: "func poll_runtime_Semrelease(addr *uint32) {\n",
+		after: "	addr = sbSemaphore(addr, sbAlters)\n"},
+	{file: "runtime/sema.go", anchor: "func notifyListAdd(l *notifyList) uint32 {\n", after: usesCond},
+	{file: "runtime/sema.go", anchor: "func notifyListNotifyAll(l *notifyList) {\n", after: usesCond},
+	{file: "runtime/sema.go", anchor: "func notifyListNotifyOne(l *notifyList) {\n", after: usesCond},
+
+	// Outside of bubbles, small objects don't share a block. If package variables led to one, all would be exchanged.
+	{file: "runtime/malloc.go", anchor: "c.tiny != 0 {", instead: "c.tiny != 0 && getg().bubble != nil {"},
+	{file: "runtime/malloc.go", anchor: "|| c.tiny == 0)", after: " && getg().bubble != nil"},
+	{file: "runtime/malloc_generated.go", anchor: "c.tiny != 0 {", every: true,
+		instead: "c.tiny != 0 && getg().bubble != nil {"},
+	{file: "runtime/malloc_generated.go", anchor: "|| c.tiny == 0)", after: " && getg().bubble != nil", every: true},
+
+	// Machines and the test can share wait groups, conditions and mutexes that are not in package variables. The
+	// simulation unlocks those of a machine that crashes.
+	{file: "runtime/synctest.go", anchor: "func synctest_associate(p unsafe.Pointer) int {\n",
+		after: "	if sbInMachine() {\n		return bubbleAssocUnbubbled\n	}\n"},
+	{file: "runtime/sema.go", anchor: "getg().bubble != s.g.bubble", after: " && !s.g.bubble.sb.machine.on", every: true},
+	{file: "sync/mutex.go", anchor: "	m.mu.Lock()\n", after: "	m.seedbedLocked(true)\n"},
+	{file: "sync/mutex.go", anchor: "m.mu.TryLock()\n", instead: "m.seedbedLocked(m.mu.TryLock())\n"},
+	{file: "sync/mutex.go", anchor: "	m.mu.Unlock()\n", before: "	m.seedbedUnlocks()\n"},
+	{file: "sync/rwmutex.go", anchor: "RWMutexR(&rw.readerSem, false, 0)\n	}\n",
+		after: "	runtime_seedbedLocked(unsafe.Pointer(rw), 'r')\n"},
+	{file: "sync/rwmutex.go", anchor: "RWMutex(&rw.writerSem, false, 0)\n	}\n",
+		after: "	runtime_seedbedLocked(unsafe.Pointer(rw), 'w')\n"},
+	{file: "sync/rwmutex.go", anchor: "func (rw *RWMutex) RUnlock() {\n",
+		after: "	runtime_seedbedUnlocks(unsafe.Pointer(rw), 'r')\n"},
+	{file: "sync/rwmutex.go", anchor: "func (rw *RWMutex) Unlock() {\n",
+		after: "	runtime_seedbedUnlocks(unsafe.Pointer(rw), 'w')\n"},
+
+	// What the process has besides machines: goroutines, which wait while one runs, files, mappings, its environment,
+	// and tests.
+	{file: "runtime/proc.go", anchor: "	if sched.disable.user && !schedEnabled(gp) {\n		// Scheduling of this goroutine",
+		before: "	if gp.sb.other.is && gp.sbHeld(true) {\n		goto top\n	}\n"},
+	{file: "runtime/proc.go", anchor: "	passes := bubble != nil", before: "	rests := gp.sbParks()\n"},
+	{file: "runtime/proc.go", anchor: "			execute(gp, true) // Schedule it back",
+		before: "			gp.sb.other.awake = gp.sb.other.awake || rests\n"},
+	{file: "runtime/proc.go", anchor: "	schedule()\n}\n\nfunc goschedImpl",
+		before: "	if rests {\n		sbOthers.awake.Add(-1)\n	}\n"},
+	{file: "runtime/proc.go", anchor: "	gp.sb = sbG{}\n", before: "	gp.sb.other.rest()\n"},
+	{file: "syscall/syscall_linux.go", anchor: "	runtime_entersyscall()\n", every: true,
+		before: "	if trap == SYS_MUNMAP && seedbedStaysMapped(a1, a2) {\n		return\n	}\n	runtime_seedbedLeaves()\n"},
+	{file: "syscall/syscall_linux.go", anchor: "	runtime_exitsyscall()\n", every: true,
+		after: "	seedbedReturned(trap, a1, a2, a3, r1, err)\n"},
+	{file: "runtime/signal_unix.go", anchor: "		sbFatal(\"unexpected fault address\")\n		if inUserArenaChunk",
+		before: "		sbAsk(gp.sigcode1, sbFaults)\n"},
+	{file: "internal/poll/fd_unix.go", anchor: "	fdmu fdMutex\n", after: "	seedbedOwner uint64\n"},
+	{file: "internal/poll/fd_unix.go", anchor: "	fd.SysFile.init()\n",
+		after: "	if fd.Sysfd > 2 {\n		fd.seedbedOwner = runtime_seedbedOwner()\n	}\n"},
+	{file: "internal/poll/fd_unix.go", anchor: "func (fd *FD) Close() error {\n", after: "	fd.seedbedCheck()\n"},
+	{file: "internal/poll/fd_mutex.go", anchor: "func (fd *FD) incref() error {\n", after: "	fd.seedbedCheck()\n"},
+	{file: "internal/poll/fd_mutex.go", anchor: "Lock() error {\n", after: "	fd.seedbedCheck()\n", every: true},
+	{file: "runtime/runtime.go", anchor: "	setenv_c(key, value)\n", before: ownEnvironment},
+	{file: "runtime/runtime.go", anchor: "	unsetenv_c(key)\n", before: ownEnvironment},
+	{file: "runtime/runtime_clearenv.go", anchor: "	clearenv_c()\n", before: "	const key = \"\"\n" + ownEnvironment},
+	{file: "testing/testing.go", anchor: "func tRunner(t *T, fn func(t *T)) {\n", after: "	t.seedbedMark()\n"},
+	{file: "testing/benchmark.go", anchor: "func (b *B) runN(n int) {\n", after: "	b.seedbedMark()\n"},
 
 	// While packages are initialized, the time is that at which bubbles begin. What they keep of it
 	// is the same in every process.

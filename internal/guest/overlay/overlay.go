@@ -25,6 +25,8 @@ var addedFiles = map[string]string{
 	"runtime/seedbed_child_call.go":      "added/child_call.go.txt",
 	"runtime/seedbed_child_link.go":      "added/child_link.go.txt",
 	"internal/coverage/cfile/seedbed.go": "added/cfile.go.txt",
+	"runtime/seedbed_isolation.go":       "added/isolation.go.txt",
+	"runtime/seedbed_others.go":          "added/others.go.txt",
 	"internal/poll/seedbed.go":           "added/internal_poll.go.txt",
 	"os/seedbed.go":                      "added/os.go.txt",
 	"os/signal/seedbed.go":               "added/signal.go.txt",

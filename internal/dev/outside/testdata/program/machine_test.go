@@ -57,8 +57,8 @@ func TestStopsInASharedOnce(t *testing.T) {
 	})
 	if result, err := world.Run(t.Context(), scenarios.Config{}); err != nil {
 		t.Fatal(err)
-	} else if len(result.Violations) > 0 {
-		t.Error(result.Violations[0].Message)
+	} else if result.Reason != "" {
+		t.Error(result.Reason)
 	}
 }
 
