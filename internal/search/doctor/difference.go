@@ -106,6 +106,9 @@ func differInAddresses(a, b []sim.TraceEvent) bool {
 // after - and +.
 func (d *Difference) String() string {
 	if len(d.First) == 0 && len(d.Second) == 0 {
+		if d.Verdicts[0] == d.Verdicts[1] {
+			return fmt.Sprintf("The %d events of the two runs are the same, but not their trace hashes.", d.Same)
+		}
 		return fmt.Sprintf("The %d events of the two runs are the same, but not the verdicts:\n- %s\n+ %s",
 			d.Same, indent(d.Verdicts[0]), indent(d.Verdicts[1]))
 	}

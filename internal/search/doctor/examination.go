@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os/exec"
 
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -58,6 +59,7 @@ func (e Examination) compareInProcess(ctx context.Context, report *Report) (firs
 		if err != nil {
 			return nil, err
 		}
+		machine.TakeChanged() // what was changed before says nothing about these runs
 		b, err := record(ctx, e.Scenario, config)
 		if err != nil {
 			return nil, err
@@ -150,6 +152,7 @@ func (e Examination) examine(ctx context.Context, config scenarios.Config, where
 		}
 	}
 	f.Difference = difference(a, b)
+	changed := machine.TakeChanged()
 	f.Samples = e.experiment(ctx, config.Seed)
 	if len(f.Samples) > 0 {
 		f.Samples[0].Hashes = append(early, f.Samples[0].Hashes...)
@@ -157,6 +160,9 @@ func (e Examination) examine(ctx context.Context, config scenarios.Config, where
 	found := diagnose(f.Samples, f.Difference)
 	if plain != 0 && f.Difference == nil && found.cause == Unknown && e.alwaysUnrecorded(ctx, config, plain) {
 		found = diagnosis{Recording, true, "All recorded runs are the same, and all others are the same, but the two differ."}
+	}
+	if a.machines {
+		found = onMachines(found, f.Difference, changed, a.programs())
 	}
 	f.Cause, f.Sure, f.Why = found.cause, found.sure, found.why
 	return f, nil

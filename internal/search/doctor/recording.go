@@ -17,6 +17,8 @@ type recording struct {
 	runHash sim.Hash // the run's own hash, the same without recording
 	events  []sim.TraceEvent
 	verdict string
+
+	machines bool // the world has some
 }
 
 func record(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (*recording, error) {
@@ -30,7 +32,7 @@ func record(ctx context.Context, s *scenarios.Scenario, config scenarios.Config)
 
 func newRecording(result *scenarios.Result) *recording {
 	r := &recording{runHash: result.Hash, events: result.World.Trace().Events, verdict: fmt.Sprint(result.Verdict)}
-	if result.World.HasMachines() {
+	if r.machines = result.World.HasMachines(); r.machines {
 		r.maskAddresses()
 	}
 	for _, v := range result.Violations {
