@@ -6,6 +6,7 @@ package sim
 
 import (
 	"fmt"
+	"sync"
 	"syscall"
 	"time"
 
@@ -18,6 +19,7 @@ type inProcess struct {
 	*linuxProgram
 	goroutines *machine.Program
 	calls      []*linux.Call // that are over and can be used again
+	begun      bool
 }
 
 func newProgram(a *actor) program {
@@ -39,12 +41,26 @@ func (machineRunner) Block(w *linux.Waiter) {
 
 func (machineRunner) Wake(w *linux.Waiter) { machine.Wake(w.Goroutine.(machine.Goroutine)) }
 
+// forgetHost removes the variables from a machine's environment that name places of the real computer.
+func forgetHost() {
+	for _, name := range []string{"TMPDIR", "TZ", "ZONEINFO"} {
+		if _, set := syscall.Getenv(name); set {
+			_ = syscall.Unsetenv(name)
+		}
+	}
+}
+
 // call implements program. For a machine it is the whole program, which ends when f returns.
 func (p *inProcess) call(f func()) {
 	p.done.Store(false)
 	p.left.Store(false)
+	first := !p.begun
+	p.begun = true
 	p.goroutines.Go(func() {
 		defer func() { p.left.Store(!p.done.Load()) }()
+		if first {
+			new(sync.Once).Do(forgetHost) // which has no scheduling points, so runs don't depend on what was set
+		}
 		f()
 		if p.process == nil {
 			syscall.Exit(0)

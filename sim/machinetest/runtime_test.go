@@ -7,6 +7,7 @@ import (
 	"io"
 	"iter"
 	"os"
+	"os/exec"
 	"regexp"
 	"runtime"
 	"runtime/debug"
@@ -135,10 +136,24 @@ func TestEachMachineHasItsOwnTimeZone(t *testing.T) {
 	tokyo := "TZif" + strings.Repeat("\x00", 32) + "\x00\x00\x00\x01\x00\x00\x00\x04" + "\x00\x00\x7e\x90\x00\x00JST\x00"
 	ours := time.Unix(0, 0).String()
 	equal(t, printed(t, func() {
-		os.Unsetenv("TZ")
 		os.WriteFile("/etc/localtime", []byte(tokyo), 0o644)
 		fmt.Println(time.Unix(0, 0))
 	}), "1970-01-01 09:00:00 +0900 JST")
 	equal(t, printed(t, func() { fmt.Println(time.Unix(0, 0)) }), "1970-01-01 00:00:00 +0000 UTC")
 	equal(t, []string{time.Unix(0, 0).String()}, ours)
+}
+
+func TestTheHostsTimeZoneAndTemporaryDirectoryStayOutside(t *testing.T) {
+	show := func() { fmt.Printf("%q %q\n", os.TempDir(), os.Getenv("TZ")) }
+	if os.Getenv("TZ") == "Asia/Tokyo" {
+		equal(t, printed(t, show), `"/tmp" ""`)
+		equal(t, []string{os.Getenv("TZ")}, "Asia/Tokyo")
+		return
+	}
+	printed(t, show) // so that this binary has machines
+	again := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
+	again.Path, again.Env = "/proc/self/exe", append(os.Environ(), "TZ=Asia/Tokyo", "TMPDIR="+t.TempDir())
+	if output, err := again.CombinedOutput(); err != nil {
+		t.Errorf("%v\n%s", err, output)
+	}
 }

@@ -51,8 +51,8 @@ type slot struct {
 	inherited   bool // not to be closed when the program runs another one
 }
 
-// NumberFromThree makes descriptors get the lowest free number, as on Linux. That is for a program with a process of its
-// own, and must precede its first call.
+// NumberFromThree makes descriptors get the lowest free number, as on Linux. That is for a program with a process of
+// its own, and must precede its first call.
 func (k *Kernel) NumberFromThree() { k.descriptors.first = len(k.descriptors.standard) }
 
 // numbers returns those of the open descriptors, in order.

@@ -14,14 +14,14 @@ type statxTime struct {
 
 // A statxAnswer is a struct statx.
 type statxAnswer struct {
-	mask, blockSize                    uint32
-	_                                  uint64
-	links, user, group                 uint32
-	mode, _                            uint16
-	inode, size, blocks, _             uint64
-	accessed, _, changed, modified     statxTime
-	major, minor, diskMajor, diskMinor uint32
-	_                                  [14]uint64
+	mask, blockSize                uint32
+	_                              uint64
+	links, user, group             uint32
+	mode, _                        uint16
+	inode, size, blocks, _         uint64
+	accessed, _, changed, modified statxTime
+	major, minor, _, diskMinor     uint32
+	_                              [14]uint64
 }
 
 func (k *Kernel) statx(c *Call) (uintptr, syscall.Errno) {
