@@ -1,6 +1,8 @@
 package simtest
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -26,28 +28,31 @@ func (p *property) debug(t testing.TB, config scenarios.Config) {
 			name, start = name[:i], n
 		}
 	}
-	run := func(start int) *scenarios.Result {
-		t.Helper()
+	run := func(start int) (map[string]int, error) {
 		ctx, _ := child.With(t.Context(), child.Options{New: true, Debug: name, DebugStart: start})
 		result, err := explore.Run(ctx, p.scenario, config)
 		if err != nil {
-			t.Fatal(withKnownNames(err))
+			return nil, err
 		}
-		return result
+		return child.Of(result.World.Context()).Starts(), nil
 	}
-	starts := child.Of(run(0).World.Context()).Starts()
+	starts, err := run(0)
 	switch {
+	case err != nil:
 	case len(starts) == 0:
-		t.Fatalf("%s: the world has no Program. For other nodes, use dlv test", debugVariable)
+		err = errors.New("the world has no Program: for other nodes, use dlv test")
 	case starts[name] == 0:
-		t.Fatalf("%s=%s: want one of the programs %s", debugVariable, name, strings.Join(slices.Sorted(maps.Keys(starts)), ", "))
+		err = fmt.Errorf("want one of the programs %s", strings.Join(slices.Sorted(maps.Keys(starts)), ", "))
 	case start > starts[name]:
-		t.Fatalf("%s=%s: want a start from 1 to %d", debugVariable, p.settings.debug, starts[name])
-	case start == 0:
-		start = starts[name]
+		err = fmt.Errorf("want a start from 1 to %d", starts[name])
+	default:
+		start = cmp.Or(start, starts[name])
+		t.Logf("debugging start %d of %d of %s", start, starts[name], name)
+		_, err = run(start)
 	}
-	t.Logf("debugging start %d of %d of %s", start, starts[name], name)
-	run(start)
+	if err != nil {
+		t.Errorf("%s=%s: %v", debugVariable, p.settings.debug, err)
+	}
 }
 
 // debugLine returns the line of a report that says how to debug the program which a violation names first, or "".

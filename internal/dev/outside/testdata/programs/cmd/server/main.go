@@ -1,0 +1,26 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"time"
+
+	"example.test/programs/counter"
+)
+
+var version = "unnamed"
+
+func main() {
+	fmt.Println("version", version, counter.Edition)
+	switch os.Args[1] {
+	case "race":
+		go counter.Add()
+		go counter.Add()
+	case "panic":
+		counter.Add()
+		counter.Fail("on purpose")
+	default:
+		counter.Add()
+	}
+	time.Sleep(time.Hour)
+}

@@ -1,0 +1,5 @@
+//go:build gold
+
+package counter
+
+func init() { Edition = "gold" }
