@@ -13,6 +13,7 @@ import (
 
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/guest/linux"
+	"seedbed.example/internal/guest/machine"
 )
 
 // inChild is a program whose goroutines are in a child process.
@@ -27,6 +28,7 @@ func (w *World) build(c *Command) *child.Binary {
 	if w.children == nil {
 		w.children, w.releaseChildren = child.Of(w.Context()), child.Keep()
 	}
+	defer machine.Building()()
 	w.monitor.builds.Store(true)
 	defer w.monitor.builds.Store(w.children.Debug != "") // nor is a run stuck that waits for a debugger
 	binary, err := w.children.Build(w.Context(), child.Source{Package: c.Package, Dir: c.Dir, Tags: c.Tags, LDFlags: c.LDFlags})

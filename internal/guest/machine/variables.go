@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 	"unsafe"
 )
@@ -66,14 +67,27 @@ func Thorough(ctx context.Context) context.Context {
 	return context.WithValue(ctx, thoroughKey{}, true)
 }
 
+// builds counts the beginnings and ends of builds.
+var builds atomic.Int64
+
+// Building says that the current run builds a program until done is called. Runs that wait for it then don't warn that
+// it was left open.
+func Building() (done func()) {
+	builds.Add(1)
+	return func() { builds.Add(1) }
+}
+
 // Begin is called before the first program of a run starts. It waits until the programs of other
 // runs have ended: call [End] for each run. Objects returns the world and its processes, which programs share
 // even if a package variable points to them.
 func Begin(ctx context.Context, objects func() []unsafe.Pointer) {
 	v := &variables
 	if !v.world.TryLock() {
+		before := builds.Load()
 		warning := time.AfterFunc(10*time.Second, func() {
-			fmt.Fprintln(os.Stderr, "seedbed: a world with machines waits until another one in this process is closed")
+			if before%2 == 0 && builds.Load() == before {
+				fmt.Fprintln(os.Stderr, "seedbed: a world with machines waits until another one in this process is closed")
+			}
 		})
 		v.world.Lock()
 		warning.Stop()
