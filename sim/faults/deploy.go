@@ -52,7 +52,7 @@ func (f Upgrade) describe(verb string) string {
 	if f.Down > 0 {
 		text += fmt.Sprintf(", down for %v", f.Down)
 	}
-	return fmt.Sprintf("%s, with SIGKILL after %v", text, f.Grace)
+	return fmt.Sprintf("%s, with a grace period of %v", text, f.Grace)
 }
 
 func (f Stop) inject(in *Injector) func() {

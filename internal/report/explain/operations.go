@@ -280,6 +280,9 @@ func (x *explainer) justification(answer *sim.TraceEvent) string {
 		return ""
 	}
 	sent := x.event(handler.Cause).At
+	if handler.Name == segment { // its ports and flags mean nothing to the author of a program
+		return fmt.Sprintf(", after %s had sent it a packet at %v", x.name(handler.Peer), sent.Round(time.Microsecond))
+	}
 	for _, e := range x.sameAnswers(handler) {
 		sent = max(sent, x.event(e.Cause).At)
 	}

@@ -19,20 +19,29 @@ func (x *explainer) halt(e *Episode) line {
 	return line{Line{At: e.Began, Text: x.name(e.Node) + verb + e.Text + x.lastOutput(halt)}, e.event}
 }
 
-// lastOutput returns what a program has printed last before its exit, and marks that as explained.
+// ended is the note that the simulation itself makes when a program exits with code 0.
+const ended = "the program has ended"
+
+// lastOutput returns what a program has printed last before its exit, and marks that as explained. For an exit with
+// code 0, only what it printed after a signal is of interest.
 func (x *explainer) lastOutput(halt *sim.TraceEvent) string {
 	if !x.result.World.HasMachines() {
 		return ""
 	}
 	var lines []string
+	clean := false
 	for i := int(halt.ID) - 1; i >= 0 && len(lines) < maxOutput; i-- {
 		e := &x.events[i]
-		if e.Node == halt.Node && e.Kind == sim.BootEvent {
+		if e.Node != halt.Node {
+			continue
+		}
+		if e.Kind == sim.BootEvent || clean && e.Kind == sim.FaultEvent && e.Name == "signal" {
 			break
 		}
-		if e.Node == halt.Node && e.Kind == sim.NoteEvent {
-			x.explained[e.ID] = true
-			if e.Detail != "the program has ended" { // says the engine
+		if e.Kind == sim.NoteEvent {
+			if x.explained[e.ID] = true; e.Detail == ended {
+				clean = true
+			} else {
 				lines = append(lines, e.Detail)
 			}
 		}

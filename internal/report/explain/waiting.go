@@ -27,7 +27,7 @@ func (x *explainer) addWaiting() {
 		x.add(x.to, last-2, prose.FirstLines(lost, maxLost))
 	}
 	_, rest, _ := strings.Cut(x.detected.Detail, "\n")
-	if rest == "" {
+	if rest == "" || x.violation.Kind == "a program keeps exiting" { // the line of its exit has its output
 		return
 	}
 	x.add(x.to, last-1, prose.FirstLines(rest, maxWaiting))

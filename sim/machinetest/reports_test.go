@@ -1,0 +1,97 @@
+//go:build linux && (amd64 || arm64)
+
+package machinetest
+
+import (
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/signal"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+func explained(t *testing.T, config scenarios.Config, build func(w *sim.World) scenarios.Setup) string {
+	t.Helper()
+	config.Record = true
+	result, err := scenarios.New("report", build).Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return explain.Run(result).String()
+}
+
+func TestReportOfAGracefulStopHasOnlyTheOutputAfterTheSignal(t *testing.T) {
+	plan := readPlan(t, `{"at":"1s","for":"1s","fault":"stop","node":1,"grace":"1s"}`)
+	report := explained(t, scenarios.Config{Plan: plan}, func(w *sim.World) scenarios.Setup {
+		w.MachineWith("a", func() {
+			stop := make(chan os.Signal, 1)
+			signal.Notify(stop, syscall.SIGTERM)
+			fmt.Println("serves")
+			<-stop
+			fmt.Println("drains")
+		}, sim.Command{})
+		return scenarios.Setup{Faults: "calm"}
+	})
+	contains(t, strings.Join(strings.Fields(report), " "), "stops: exit status 0 Its last output: drains 2s a (1) restarts")
+}
+
+func TestReportOfACrashLoopShowsTheOutputOnlyWithExits(t *testing.T) {
+	report := explained(t, scenarios.Config{}, func(w *sim.World) scenarios.Setup {
+		w.Machine("a", func() {
+			fmt.Println("no token")
+			os.Exit(1)
+		})
+		return scenarios.Setup{Faults: "calm"}
+	})
+	if exits := strings.Count(report, "halts"); exits == 0 || strings.Count(report, "Its last output") != exits {
+		t.Errorf("want the last output once for each exit:\n%s", report)
+	}
+}
+
+// A forgetfulStore gets an answer to each operation from machine a, and never finds a value.
+type forgetfulStore struct{ *sim.Process }
+
+func (s forgetfulStore) Do(history.Input) (out history.Output, err error) {
+	s.Run(func() { err = awaitByte("a:1") })
+	return out, err
+}
+
+func awaitByte(address string) error {
+	conn, err := net.DialTimeout("tcp", address, time.Second)
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	_, err = io.ReadFull(conn, make([]byte, 1))
+	return err
+}
+
+func TestReportNamesThePeerThatAProgramHasAskedWithoutItsPorts(t *testing.T) {
+	serve := func(before func()) {
+		listener, _ := net.Listen("tcp", ":1")
+		for {
+			conn, _ := listener.Accept()
+			before()
+			conn.Write([]byte{1})
+		}
+	}
+	report := explained(t, scenarios.Config{Seed: 1}, func(w *sim.World) scenarios.Setup {
+		w.Machine("a", func() { serve(func() { awaitByte("b:1") }) })
+		w.Machine("b", func() { serve(func() {}) })
+		store := func(p *sim.Process) scenarios.Store { return forgetfulStore{p} }
+		return scenarios.Setup{
+			Workload: scenarios.Workload{Store: store, Clients: 1, Operations: 10},
+			Faults:   "calm", Check: scenarios.Linearizable(w, "register"),
+		}
+	})
+	contains(t, report, "-> nothing, after b (2) had sent it a packet at ")
+}
