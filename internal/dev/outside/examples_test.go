@@ -5,11 +5,12 @@ package outside
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
 // Each example passes its tests as a module of the reader's own, which has another path and none of the files around
-// it. Only the test of logstore fails: it must find its bug.
+// it. Only the tests of logstore and service fail: they must find their bugs.
 func TestCopiedExamples(t *testing.T) {
 	examples, err := filepath.Glob(filepath.Join(clone(), "examples", "*"))
 	if err != nil || len(examples) == 0 {
@@ -17,8 +18,8 @@ func TestCopiedExamples(t *testing.T) {
 	}
 	for _, example := range examples {
 		name := filepath.Base(example)
-		if testing.Short() && name == "etcd" {
-			continue // it takes minutes to compile
+		if testing.Short() && (name == "etcd" || name == "service") {
+			continue // they take minutes to compile
 		}
 		t.Run(name, func(t *testing.T) {
 			dir, module := emptyDirectory(t), "example.com/"+name
@@ -32,6 +33,11 @@ func TestCopiedExamples(t *testing.T) {
 			switch passes := "ok  \t" + module + "\t"; name {
 			case "logstore": // the seeds of -short are too few
 				run(t, dir, "go test", 1, "log corrupt", "Run again: .* "+module)
+			case "service":
+				if lines := strings.Count(read(t, dir+"/service_test.go"), "\n"); lines > 60 {
+					t.Errorf("the test has %d lines, and README.md promises 60", lines)
+				}
+				run(t, dir, "go vet ./...; go test", 1, "upgrade node", "Run again: .* "+module)
 			case "etcd": // a run takes up to a second
 				run(t, dir, "SEEDBED_SEEDS=1 "+test+" -v -run TestCluster", 0, "1 seeds hold", passes)
 			default:

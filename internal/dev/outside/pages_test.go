@@ -55,9 +55,12 @@ func TestREADME(t *testing.T) {
 	const saved = "examples/logstore/testdata/seedbed/TestStore/"
 	run(t, clone(), "rm "+saved+"*; cp internal/dev/outside/testdata/logstore.repro.json "+saved, 0)
 	p.shows(t, "log corrupt", found+p.run(t, clone(), "go test -C examples/logstore", 1))
-	test := comment.ReplaceAllString(strings.ReplaceAll(only(t, p.code(), 1)[0], "//", "#"), "")
-	if !strings.Contains(read(t, clone()+"/examples/logstore/store_test.go"), test) {
-		t.Errorf("examples/logstore does not have the test that README.md shows:\n%s", test)
+
+	service := filepath.Join(clone(), "examples", "service")
+	checkExcerpt(t, p, only(t, p.code(), 1)[0], read(t, service+"/service_test.go"))
+	if command := p.take(t, "go test -C examples/service"); !testing.Short() { // SQLite takes minutes to compile
+		p.shows(t, "upgrade node", failService(t, service, "cd ../..; "+command))
+		run(t, service, "rm -r testdata", 0)
 	}
 
 	report := p.run(t, clone(), "go run ./cmd/seedbed hunt *", 1)
@@ -82,6 +85,25 @@ func TestREADME(t *testing.T) {
 		run(t, dir, "rm queue/queue_test.go; cd queue; "+p.take(t, "seedbed test"), 0, "ok")
 		p.shows(t, "TestCounter fails if", p.run(t, dir, "seedbed test -seeds 1000 ./...", 1))
 	})
+}
+
+// checkExcerpt checks that a source has a block of code of a page, however it is indented.
+func checkExcerpt(t *testing.T, p *page, block, source string) {
+	t.Helper()
+	plain := func(s string) string { return strings.Join(strings.Fields(s), " ") }
+	if !strings.Contains(plain(source), plain(block)) {
+		t.Errorf("%s shows code that its example does not have:\n%s", p.name, block)
+	}
+}
+
+// failService runs the test of examples/service, which must find the planted bug. As for logstore, the output ends with
+// the report of a run that was shrunk to its end.
+func failService(t *testing.T, dir, command string) string {
+	t.Helper()
+	found := run(t, dir, command, 1, "linearizability", `(?s)Faults:.*upgrade node`)
+	const saved = "testdata/seedbed/TestUpgrade/"
+	run(t, dir, "rm "+saved+"*; cp "+clone()+"/internal/dev/outside/testdata/service.repro.json "+saved, 0)
+	return found + run(t, dir, command, 1)
 }
 
 // only returns the blocks of code of a page, which must be as many as its test uses.

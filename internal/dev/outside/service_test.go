@@ -1,0 +1,107 @@
+//go:build linux && slow
+
+package outside
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// ownService returns a copy of examples/service without its saved failures. All copies have the same path, for the
+// build cache.
+func ownService(t *testing.T) string {
+	dir := filepath.Join(home, "service")
+	if err := os.RemoveAll(dir); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.CopyFS(dir, os.DirFS(clone()+"/examples/service")); err != nil {
+		t.Fatal(err)
+	}
+	run(t, dir, "rm -rf testdata; go mod edit -replace seedbed.example=../seedbed", 0)
+	return dir
+}
+
+// replace replaces a text that a file must have.
+func replace(t *testing.T, path, old, new string) {
+	t.Helper()
+	text := read(t, path)
+	if !strings.Contains(text, old) {
+		t.Fatalf("%s does not have %q", path, old)
+	}
+	write(t, path, strings.Replace(text, old, new, 1))
+}
+
+// fixService replaces the function that has the planted bug by the one in the guide.
+func fixService(t *testing.T, dir string) {
+	encode := regexp.MustCompile(`(?ms)^func encode\(.*?}\n\n?`)
+	fixed := regexp.MustCompile(`(?ms)^func encode\(.*?^}\n`).FindString(read(t, clone()+"/docs/service.md"))
+	path := dir + "/cmd/server/message.go"
+	replace(t, path, encode.FindString(read(t, path)), fixed+"\n")
+}
+
+// The planted bug needs both releases to run at the same time, and the service has no other.
+func TestServiceFailsOnlyInARollingUpgrade(t *testing.T) {
+	const seeds, hold = "SEEDBED_SEEDS=2000 go test -v -timeout 0", "2000 seeds hold"
+	for _, release := range []string{"old", "next"} {
+		t.Run(release+" alone", func(t *testing.T) {
+			dir := ownService(t)
+			replace(t, dir+"/service_test.go", "w.Program(name, old, next)", "w.Program(name, "+release+")")
+			run(t, dir, seeds, 0, hold)
+		})
+	}
+	t.Run("upgrade with downtime", func(t *testing.T) {
+		dir := ownService(t)
+		write(t, dir+"/plan.json", `[
+			{"at": "2s", "for": "1s", "fault": "crash", "nodes": [1, 2, 3]},
+			{"at": "2.5s", "fault": "upgrade", "nodes": [1, 2, 3], "version": 1, "every": "2ms", "grace": "1ms"}]`)
+		run(t, dir, "SEEDBED_SET=faults=plan.json SEEDBED_SEEDS=100 go test -v", 0, "100 seeds hold")
+	})
+	t.Run("fixed", func(t *testing.T) {
+		dir := ownService(t)
+		fixService(t, dir)
+		run(t, dir, seeds, 0, hold)
+		run(t, dir, "SEEDBED_SET=faults=deploy SEEDBED_SEEDS=500 go test -v -timeout 0", 0, "500 seeds hold")
+	})
+}
+
+func TestServiceGuide(t *testing.T) {
+	p := readPage(t, "docs/service.md")
+	code := only(t, p.code(), 8)
+	start, smokeTest := code[0], code[5]
+	dir := ownService(t)
+	test := read(t, dir+"/service_test.go")
+	for _, i := range []int{1, 2, 3, 4, 6} {
+		checkExcerpt(t, p, code[i], test)
+	}
+
+	run(t, dir, "rm service_test.go; go mod edit -dropreplace seedbed.example; go mod tidy; ! grep seedbed go.mod", 0)
+	write(t, dir+"/start_test.go", start)
+	run(t, dir, p.take(t, "go mod edit *")+"\n"+p.take(t, "go mod tidy"), 0)
+	p.shows(t, "keeps exiting", p.run(t, dir, "go test -run TestStart", 1))
+	run(t, dir, "rm -r start_test.go testdata", 0)
+
+	write(t, dir+"/service_test.go", test)
+	run(t, dir, "go mod tidy", 0)
+	p.shows(t, "How it happened", failService(t, dir, p.take(t, "go test")))
+	fixService(t, dir)
+	run(t, dir, "SEEDBED_SEEDS=1 go test -v", 0, "fixed")
+	run(t, dir, "rm -r testdata", 0)
+
+	const few, why = "SEEDBED_SEEDS=50 ", "another test runs thousands of seeds"
+	run(t, dir, p.bounded(t, "SEEDBED_SEEDS=*", "5000", "50", why), 0, `50 seeds hold.* \d+ operations`)
+	run(t, dir, p.bounded(t, "SEEDBED_SET=*", "", few, why), 0, "PASS")
+	p.run(t, dir, "SEEDBED_DOCTOR=*", 0, "PASS")
+	run(t, dir, p.bounded(t, "go test -cover *", "", few, why), 0, `coverage: [6-9]\d`)
+
+	const setup = "\t\treturn scenarios.Setup{"
+	replace(t, dir+"/service_test.go", setup, smokeTest+setup)
+	replace(t, dir+"/service_test.go", `"testing"`, `"testing"; "time"`)
+	run(t, dir, few+"go test", 0, "PASS")
+
+	write(t, dir+"/service_test.go", test)
+	replace(t, dir+"/cmd/server/database.go", "synchronous(FULL)", "synchronous(OFF)")
+	run(t, dir, "go test", 1, "(?s)Faults:.*crash")
+}
