@@ -159,7 +159,7 @@ func (a *actor) begin(what string) {
 	a.calls = 0
 	a.world.handling = a
 	if a.world.machines && a.program == nil {
-		machine.Restore()
+		machine.Restore() //seedbed:allow it only moves memory
 	}
 	if g := a.world.guard; g != nil {
 		g.begin(a.name + ", when it handled " + what)

@@ -87,7 +87,7 @@ func (p *Process) Step(n int) { p.stepNumber = n }
 // step lets the process run until it blocks again.
 func (p *Process) step() {
 	if p.world.machines {
-		machine.Restore()
+		machine.Restore() //seedbed:allow it only moves memory
 	}
 	p.resume()
 }

@@ -154,7 +154,8 @@ func libraryOf(all []runtime.Frame) (library string) {
 func ownLineOf(all []runtime.Frame) string {
 	library := libraryOf(all)
 	for _, f := range all {
-		if !inLibrary(f.File, library) && !strings.HasPrefix(f.Function, engine) && !strings.Contains(f.Function, "internal/guest/machine.") {
+		if !inLibrary(f.File, library) && filepath.Base(f.File) != "_cgo_gotypes.go" &&
+			!strings.HasPrefix(f.Function, engine) && !strings.Contains(f.Function, "internal/guest/machine.") {
 			return fmt.Sprintf("%s:%d", filepath.Base(f.File), f.Line)
 		}
 	}

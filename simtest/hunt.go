@@ -84,7 +84,8 @@ func (p *property) newHunt() explore.Hunt {
 // flagsFor returns the arguments with which another process of this binary runs a test: the flags of
 // this one, except those of go test that say what to run and where to write.
 func flagsFor(test string) (args []string) {
-	given := machine.WithoutTestFlags(commandLine)[1:] // as they are, so that the machines of all processes see the same
+	// The other arguments stay as they are, so that the machines of all processes see the same.
+	given := machine.WithoutTestFlags(commandLine)[1:]
 	flag.Visit(func(f *flag.Flag) {
 		switch name, ours := strings.CutPrefix(f.Name, "test."); {
 		case !ours && slices.ContainsFunc(given, func(arg string) bool { return flagName(arg) == f.Name }):

@@ -238,7 +238,7 @@ func TestWhatCannotBeCopiedIsNoViolation(t *testing.T) {
 		program func()
 		want    []string
 	}{
-		{func() { ask(questions) }, []string{"machinetest.questions", "machinetest.answerQuestions", "sharing_test.go:"}},
+		{func() { ask(questions) }, []string{"machinetest.questions", "answerQuestions (sharing_test.go:"}},
 		{func() { ask(local) }, []string{"a channel at which", "machinetest.TestWhatCannotBeCopied"}},
 		{work.Signal, []string{"sync.Cond", "machinetest.work", "machinetest.awaitWork"}},
 		{func() {
@@ -272,7 +272,8 @@ func TestWaitingForTheMutexOfAMachineEndsTheRun(t *testing.T) {
 	w.Machine("server", func() { mu.Lock(); select {} })
 	w.At(time.Second, mu.Lock)
 	const want = "a machine holds a mutex for which the test waits"
-	if w.RunFor(time.Minute) || w.Violations()[0].Checker != "unsupported" || !strings.Contains(w.Violations()[0].Message, want) {
+	if w.RunFor(time.Minute) || w.Violations()[0].Checker != "unsupported" ||
+		!strings.Contains(w.Violations()[0].Message, want) {
 		t.Errorf("got %v, want %q", w.Violations(), want)
 	}
 }

@@ -168,7 +168,8 @@ func (v *inventory) newWalk(known *region, makers []string) *walk {
 // addVariables adds all variables, and the standard files of programs.
 func (w *walk) addVariables() {
 	for _, s := range w.symbols {
-		w.found = append(w.found, part{piece: piece{address: uintptr(s.Value), size: uintptr(s.Size)}, variable: s.Name})
+		whole := piece{address: uintptr(s.Value), size: uintptr(s.Size)}
+		w.found = append(w.found, part{piece: whole, variable: s.Name})
 	}
 	for i, file := range w.files {
 		w.add(uintptr(unsafe.Pointer(file)), standardFiles[i])

@@ -58,7 +58,8 @@ func (v *images) uses(address uintptr, how byte) bool {
 		refuse("sets GODEBUG", "sets GODEBUG, which holds for the whole process")
 	case isFile:
 		refuse("uses a file of the test",
-			"uses a file, listener or connection%s that was opened outside of it, on the real computer", v.where(address))
+			"uses a file, listener or connection%s that was opened outside of it, on the real computer",
+			v.where(address))
 	case faults:
 		if name := o.mappings.protectedAt(address); name != "" {
 			refuse("changes a mapping of the test", "writes to %s, which is shared or too large to be copied", name)
@@ -98,7 +99,8 @@ func (v *images) usesMemory(address uintptr, how byte) bool {
 		return true
 	case signals:
 		if g, ok := o.waiters[waiter{address, signals}]; ok {
-			refuse(needsGoroutine, "uses a sync.Cond%s at which the goroutine of %s waits. %s", v.where(address), g, notHere)
+			refuse(needsGoroutine, "uses a sync.Cond%s at which the goroutine of %s waits. %s",
+				v.where(address), g, notHere)
 		}
 	case waits:
 		const state, locked = 4, 1 // the word before the semaphore of a mutex, and its bit

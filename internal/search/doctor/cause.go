@@ -36,8 +36,8 @@ var advice = map[Cause]string{
 	Address:     "Look for %p and for printed structs that contain pointers. Print a name or a number instead.",
 	Randomness:  "Look for math/rand/v2, crypto/rand, hash/maphash, the first key of a map, and select statements with several ready channels. Use env.Rand and sorted keys.",
 	Recording:   "Look for String methods and arguments of Log that change something.",
-	Unsimulated: "Look for addresses that are stored, sent or compared, for the processor's clock or random numbers in " +
-		"assembly, and for variables of the test that the program uses and that outlive a run.",
+	Unsimulated: "Look for addresses that are stored, sent or compared, for the processor's clock " +
+		"or random numbers in assembly, and for variables of the test that the program uses and that outlive a run.",
 	Unknown: "Common causes are a range over a map, time.Now, random numbers, goroutines and package-level variables. The command seedbed vet finds most of them.",
 }
 
