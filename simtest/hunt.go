@@ -77,8 +77,17 @@ func (p *property) newHunt() explore.Hunt {
 	s := &p.settings
 	return explore.Hunt{
 		Scenario: p.scenario, Config: s.config, From: s.from, Strategy: s.strategy, Ignore: s.ignore,
-		Process: func(ctx context.Context) *exec.Cmd { return explore.Process(ctx, p.served, flagsFor(p.test)...) },
+		Process: p.worker,
 	}
+}
+
+// worker returns the command for a worker process of the hunt.
+func (p *property) worker(ctx context.Context) *exec.Cmd {
+	process := explore.Process(ctx, p.served, flagsFor(p.test)...)
+	if testing.CoverMode() != "" { // it writes its counters when it ends, so it is not killed at once
+		process.Cancel, process.WaitDelay = nil, 10*time.Second
+	}
+	return process
 }
 
 // flagsFor returns the arguments with which another process of this binary runs a test: the flags of
