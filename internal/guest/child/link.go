@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"runtime"
 	"syscall"
+	"time"
 	"unsafe"
 )
 
@@ -111,7 +112,7 @@ func flag(set bool) uintptr {
 // dies, they are those that it had completed.
 func (l *link) exchange() (m message, alive bool) {
 	l.used, l.filled = 0, 0
-	alive = ring(syscall.SYS_WRITE, l.to) && ring(syscall.SYS_READ, l.from)
+	alive = ring(syscall.SYS_WRITE, l.to, false) && ring(syscall.SYS_READ, l.from, !l.answersSoon())
 	return l.up[:l.used], alive
 }
 
@@ -125,11 +126,31 @@ func (l *link) ask() message {
 	return m
 }
 
+// answersSoon waits a moment for the child, without telling the Go scheduler. That would keep its monitor thread busy.
+// Unlike read, ppoll returns when the scheduler wants to preempt this goroutine.
+func (l *link) answersSoon() bool {
+	const readable = 1
+	wanted := struct {
+		fd               int32
+		events, happened int16
+	}{fd: int32(l.from), events: readable}
+	moment := syscall.NsecToTimespec(int64(50 * time.Millisecond))
+	n, _, errno := syscall.RawSyscall6(syscall.SYS_PPOLL,
+		uintptr(unsafe.Pointer(&wanted)), 1, uintptr(unsafe.Pointer(&moment)), 0, 0, 0)
+	return errno == 0 && n == 1
+}
+
 // ring writes or reads one byte, and reports whether the other end of the pipe is open.
-func ring(call uintptr, fd int) bool {
+func ring(call uintptr, fd int, blocks bool) bool {
 	var bell byte
 	for {
-		n, _, errno := syscall.Syscall(call, uintptr(fd), uintptr(unsafe.Pointer(&bell)), 1)
+		var n uintptr
+		var errno syscall.Errno
+		if blocks {
+			n, _, errno = syscall.Syscall(call, uintptr(fd), uintptr(unsafe.Pointer(&bell)), 1)
+		} else {
+			n, _, errno = syscall.RawSyscall(call, uintptr(fd), uintptr(unsafe.Pointer(&bell)), 1)
+		}
 		if errno != syscall.EINTR {
 			return errno == 0 && n == 1
 		}
