@@ -184,9 +184,13 @@ func (p *property) judge(t *testing.T, r *explore.Report, late bool) {
 	if r.Ignored > 0 {
 		t.Logf("seeds that fail as %s says: %d", p.settings.ignoredBy, r.Ignored)
 	}
-	t.Logf("%d seeds hold: %.0f/s, %v simulated, %d operations, trace hash %v",
+	operations := fmt.Sprint(r.Operations, " operations")
+	if r.Answered < r.Operations {
+		operations += fmt.Sprintf(" (%d answered)", r.Answered)
+	}
+	t.Logf("%d seeds hold: %.0f/s, %v simulated, %s, trace hash %v",
 		r.Runs-r.Ignored-uint64(len(r.Unknown)), r.RunsPerSecond(), r.Simulated.Round(time.Second),
-		r.Operations, r.Digest)
+		operations, r.Digest)
 	if len(r.Unknown) > 0 {
 		t.Errorf("seed %d (the first of %d): unknown: %s\nRun again: %s", r.Unknown[0], len(r.Unknown), r.Reason(), p.commandFor(r.Unknown[0], r.Runs))
 	} else if reason := r.Reason(); reason != "" {
