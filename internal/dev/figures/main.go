@@ -10,6 +10,7 @@
 //	go run ./internal/dev/figures schedules         seeds needed to find an order of goroutines that fails
 //	go run ./internal/dev/figures bubblecosts       operations in bubbles of testing/synctest
 //	go run ./internal/dev/figures machines          different runs of unmodified programs, in many processes
+//	go run ./internal/dev/figures programs          the same for the binaries of released servers
 //	go run ./internal/dev/figures bugs              runs needed to find known bugs of released software
 //	go run ./internal/dev/figures systems           hunts in the current releases of software
 //	go run ./internal/dev/figures -write speed mistakes
@@ -40,7 +41,7 @@ func main() {
 	starts := flag.Int("starts", 30, "hunts for each mistake, each from another first seed")
 	count := flag.Int("count", 5, "runs of each benchmark; the table has the median")
 	maxRuns := flag.Uint64("max-runs", 20_000, "mistakes, strategies: maximum number of runs per hunt")
-	processes := flag.Int("processes", 200, "repeatability: processes that run the components; machines: a quarter of those of each program")
+	processes := flag.Int("processes", 200, "repeatability: processes that run the components; machines: a quarter of those of each program; programs: a tenth")
 	hunt := flag.Duration("hunt", time.Hour, "systems: CPU time of the hunts in each, with those of earlier calls")
 	match := flag.String("match", "", "only mistakes whose ID, or programs and scenarios whose name matches this regular expression")
 	flag.Parse()
@@ -52,13 +53,13 @@ func main() {
 	}
 }
 
-const known = "speed, growth, mistakes, strategies, shrinks, survival, repeatability, schedules, bubblecosts, machines, bugs or systems"
+const known = "speed, growth, mistakes, strategies, shrinks, survival, repeatability, schedules, bubblecosts, machines, programs, bugs or systems"
 
 // selectable lists the tables with rows for each mistake or program.
-var selectable = []string{"growth", "mistakes", "strategies", "shrinks", "machines", "bugs", "systems"}
+var selectable = []string{"growth", "mistakes", "strategies", "shrinks", "machines", "programs", "bugs", "systems"}
 
 // timed lists the tables whose figures depend on the computer.
-var timed = []string{"speed", "growth", "bubblecosts", "machines", "bugs"}
+var timed = []string{"speed", "growth", "bubblecosts", "machines", "programs", "bugs"}
 
 // computer names the CPU, if the system tells, and the number of cores.
 func computer() string {
@@ -98,6 +99,8 @@ func run(ctx context.Context, tables []string, write bool, starts, count, proces
 			text, err = bubbleCosts(ctx, count)
 		case "machines":
 			text, err = machines(ctx, max(1, processes/4), match)
+		case "programs":
+			text, err = realBinaries(ctx, max(1, processes/10), match)
 		case "bugs":
 			text, err = knownBugs(ctx, starts, match, write)
 		case "systems":
