@@ -101,14 +101,13 @@ func useStream(c *scenarios.Client, created *bool) {
 		sequence int
 	}
 	var acknowledged []stored
-	sendAll(c, func(message string) error {
-		if !*created {
-			const config = `{"name":"stream","subjects":["messages"],"num_replicas":3}`
-			if _, err := n.ask("$JS.API.STREAM.CREATE.stream", config); err != nil {
-				return err
-			}
+	for !*created {
+		const config = `{"name":"stream","subjects":["messages"],"num_replicas":3}`
+		if _, err := n.ask("$JS.API.STREAM.CREATE.stream", config); err == nil {
 			*created = true
 		}
+	}
+	sendAll(c, func(message string) error {
 		answer, err := n.ask("messages", message)
 		if err == nil {
 			acknowledged = append(acknowledged, stored{message, answer.Seq})
