@@ -77,7 +77,8 @@ func TestServiceGuide(t *testing.T) {
 		checkExcerpt(t, p, code[i], test)
 	}
 
-	run(t, dir, "rm service_test.go; go mod edit -dropreplace seedbed.example; go mod tidy; ! grep seedbed go.mod", 0)
+	run(t, dir, `rm service_test.go; go mod edit -droprequire seedbed.example -dropreplace seedbed.example
+		go mod tidy; ! grep seedbed go.mod`, 0)
 	write(t, dir+"/start_test.go", start)
 	run(t, dir, p.take(t, "go mod edit *")+"\n"+p.take(t, "go mod tidy"), 0)
 	p.shows(t, "keeps exiting", p.run(t, dir, "go test -run TestStart", 1))
