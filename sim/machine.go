@@ -8,6 +8,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 	"unsafe"
 
@@ -39,21 +40,19 @@ func (w *World) Machine(name string, main func()) NodeID {
 
 // MachineWith is like [World.Machine], but the program has the arguments, environment, files and standard streams of a
 // command, and none of the test's. Its os.Args[0] is the name of the machine. The fields that say what to build must
-// be empty, and Env can't have GODEBUG, which holds for the whole process.
+// be empty.
 func (w *World) MachineWith(name string, main func(), c Command) NodeID {
 	if c.Package+c.Dir+c.Tags+c.LDFlags != "" {
 		w.cannotRun(fmt.Errorf("the command of %s has Package, Dir, Tags or LDFlags, but MachineWith builds nothing: "+
 			"leave them out, or use World.Program", name))
-	}
-	if slices.ContainsFunc(c.Env, func(setting string) bool { return strings.HasPrefix(setting, "GODEBUG=") }) {
-		w.cannotRun(fmt.Errorf("the Env of %s has GODEBUG, which holds for the whole process: "+
-			"set it for the test, or use World.Program", name))
 	}
 	w.check(name, &c)
 	c.Args, c.Env = slices.Clone(c.Args), slices.Clone(c.Env)
 	id := w.Machine(name, func() {
 		os.Args = append([]string{name}, c.Args...)
 		flag.CommandLine.Init(name, flag.CommandLine.ErrorHandling())
+		// The runtime is not told of Clearenv. Once has no scheduling points, so runs don't depend on what was set.
+		new(sync.Once).Do(func() { os.Unsetenv("GODEBUG") })
 		os.Clearenv()
 		for _, setting := range c.environment(name) {
 			key, value, _ := strings.Cut(setting, "=")

@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"net"
+	"net/http"
 	"os"
 	"strings"
 	"sync"
@@ -251,7 +252,6 @@ func TestWhatCannotBeCopiedIsNoViolation(t *testing.T) {
 		{func() { <-deadline.C }, []string{"machinetest.deadline", "real clock"}},
 		{func() { sharedMapping[0]++ }, []string{"writes to the memory that", "machinetest.mapMemory"}},
 		{func() { syscall.Mprotect(mapped, syscall.PROT_NONE) }, []string{"protects the memory that"}},
-		{func() { os.Setenv("GODEBUG", "panicnil=1") }, []string{"sets GODEBUG"}},
 	} {
 		result := untilDone(t, test.program)
 		for _, want := range append(test.want, "World.Program") {
@@ -341,11 +341,43 @@ func TestArgumentsAndEnvironment(t *testing.T) {
 		"[-id 4 y -- -test.v] 4 [y -- -test.v] true", "the program has ended")
 }
 
+// settings reports whether panicnil=1, which the runtime reads, and httpcookiemaxnum=1 are in effect.
+func settings() (text string) {
+	_, err := http.ParseCookie("a=1; b=2")
+	defer func() { text = fmt.Sprint(recover() == nil, err != nil) }()
+	panic(nil)
+}
+
+func TestEachMachineHasItsOwnGODEBUG(t *testing.T) {
+	t.Setenv("GODEBUG", "httpcookiemaxnum=1")
+	var seen []string
+	see := func(who string) { seen = append(seen, who+" "+settings()) }
+	run(t, time.Minute, func(w *sim.World) sim.NodeID {
+		seen = nil
+		w.Machine("setter", func() {
+			os.Setenv("GODEBUG", "panicnil=1")
+			see("set")
+			time.Sleep(5 * time.Second)
+			see("kept")
+			os.Unsetenv("GODEBUG")
+			see("unset")
+		})
+		after := func(d time.Duration, who string) func() { return func() { time.Sleep(d); see(who) } }
+		w.Machine("other", after(time.Second, "other"))
+		w.MachineWith("empty", after(2*time.Second, "empty"), sim.Command{})
+		w.MachineWith("given", after(3*time.Second, "given"), sim.Command{Env: []string{"GODEBUG=panicnil=1"}})
+		w.Go("process", func(p *sim.Process) { p.Sleep(4 * time.Second); see("process") })
+		return 0
+	})
+	see("test")
+	equal(t, seen, "set true false", "other false true", "empty false false", "given true false", "process false true",
+		"kept true false", "unset false false", "test false true")
+}
+
 func TestWrongCommandsAreErrors(t *testing.T) {
 	for want, c := range map[string]sim.Command{
 		"builds nothing": {Tags: "a"},
 		"NAME=value":     {Env: []string{"A"}},
-		"GODEBUG":        {Env: []string{"GODEBUG=panicnil=1"}},
 	} {
 		_, err := scenarios.New("wrong", func(w *sim.World) scenarios.Setup {
 			w.MachineWith("a", func() {}, c)

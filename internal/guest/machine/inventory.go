@@ -19,6 +19,8 @@ type inventory struct {
 	curves  []uintptr    // those of them that are shared
 	file    string       // see cacheFile
 
+	environment uintptr // the address of the list of settings in package syscall
+
 	// Programs have other objects for their standard files than the test, which may write while one runs: package
 	// testing prints the progress of tests, for example.
 	files    [3]*os.File
@@ -48,6 +50,8 @@ func takeInventory() *inventory {
 	v.symbols = slices.Clone(slices.DeleteFunc(symbols, func(s elf.Symbol) bool {
 		return s.Size == 0 || isShared(s.Name) || within(s, toolchain.counters)
 	}))
+	isEnvironment := func(s elf.Symbol) bool { return s.Name == "syscall.envs" }
+	v.environment = uintptr(v.symbols[slices.IndexFunc(v.symbols, isEnvironment)].Value)
 	for i, name := range standardFiles {
 		v.files[i] = os.NewFile(uintptr(i), "/dev/"+strings.ToLower(strings.TrimPrefix(name, "os.")))
 	}

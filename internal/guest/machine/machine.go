@@ -39,6 +39,7 @@ type Program struct {
 	started   uint64 // calls of Go
 	variables *image // its package variables, while they are not in place
 	next      int64  // when its next timer is due, 0 if there is none
+	godebug   string // its value of GODEBUG
 }
 
 // running is the program that runs now.
@@ -100,6 +101,7 @@ func answerRuntime() {
 // Start returns a program without goroutines on a system, after [Require].
 func Start(seed uint64, system System) *Program {
 	p := &Program{system: system, variables: variables.initial(), bubble: toolchain.create(seed)}
+	p.godebug = godebug.initial
 	variables.programs = append(variables.programs, p)
 	return p
 }
@@ -151,6 +153,7 @@ func (p *Program) Run(t Turn) (next int64, points uint64) {
 			" never blocks, and would see the machine's variables")
 		return 0, 0
 	}
+	p.applyGODEBUG()
 	p.next, points = toolchain.run(p.bubble, t.Now, t.Wall, t.Point, t.Pause)
 	return p.next, points
 }

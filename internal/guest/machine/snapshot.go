@@ -18,6 +18,7 @@ func (v *images) takeSnapshot() {
 		garbage.CollectRarely()
 	}
 	v.outside.begin()
+	beginGODEBUG()
 	for _, object := range v.objects() {
 		toolchain.isolation.mark(object)
 	}

@@ -55,7 +55,7 @@ func (v *images) uses(address uintptr, how byte) bool {
 	case stalls:
 		v.checkStall(address)
 	case debugs:
-		refuse("sets GODEBUG", "sets GODEBUG, which holds for the whole process")
+		running.changedGODEBUG()
 	case isFile:
 		refuse("uses a file of the test",
 			"uses a file, listener or connection%s that was opened outside of it, on the real computer",

@@ -128,6 +128,7 @@ func End() (again bool) {
 	if v.repeated {
 		v.rollBack(slices.ContainsFunc(late, func(p *part) bool { return isTested(p.variable) }))
 	}
+	restoreGODEBUG()
 	for len(v.live) > 0 {
 		v.drop(v.live[0])
 	}
@@ -239,6 +240,7 @@ func (v *images) use(m *image) bool {
 func Restore() {
 	if v := &variables; v.simulation != nil && v.current != v.simulation {
 		v.load(v.simulation)
+		restoreGODEBUG()
 		v.outside.release()
 	}
 }
