@@ -248,6 +248,11 @@ func TestWhatCannotBeCopiedIsNoViolation(t *testing.T) {
 			}
 		}, []string{"machinetest.polled", "machinetest.poll ", `"done" does not hold`}},
 		{func() { opened.Read(nil) }, []string{"machinetest.opened", "real computer"}},
+		{func() {
+			if _, err := opened.WriteString("a"); err != nil {
+				panic(err)
+			}
+		}, []string{"failed to write", "machinetest.opened"}},
 		{func() { listener.Accept() }, []string{"machinetest.listener"}},
 		{func() { <-deadline.C }, []string{"machinetest.deadline", "real clock"}},
 		{func() { sharedMapping[0]++ }, []string{"writes to the memory that", "machinetest.mapMemory"}},
@@ -262,6 +267,20 @@ func TestWhatCannotBeCopiedIsNoViolation(t *testing.T) {
 	}
 	if result := untilDone(t, func() { guarded.Lock(); guarded.Lock() }); result.Verdict != checkers.Violated {
 		t.Errorf("a deadlock without those goroutines: got %v, %q", result.Verdict, result.Reason)
+	}
+}
+
+func TestAMachineMayLogToAFileOfTheTest(t *testing.T) {
+	file, err := os.Create(t.TempDir() + "/log")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+	if result := untilDone(t, func() { fmt.Fprintln(file, "started") }); result.Verdict != checkers.Holds {
+		t.Errorf("got %v, %q", result.Verdict, result.Reason)
+	}
+	if text, _ := os.ReadFile(file.Name()); len(text) > 0 {
+		t.Errorf("the real file has %q", text)
 	}
 }
 

@@ -2,6 +2,7 @@ package machine
 
 import (
 	"fmt"
+	"runtime"
 	"sync"
 	"unsafe"
 )
@@ -57,9 +58,7 @@ func (v *images) uses(address uintptr, how byte) bool {
 	case debugs:
 		running.changedGODEBUG()
 	case isFile:
-		refuse("uses a file of the test",
-			"uses a file, listener or connection%s that was opened outside of it, on the real computer",
-			v.where(address))
+		v.usesFile(address)
 	case faults:
 		if name := o.mappings.protectedAt(address); name != "" {
 			refuse("changes a mapping of the test", "writes to %s, which is shared or too large to be copied", name)
@@ -72,6 +71,24 @@ func (v *images) uses(address uintptr, how byte) bool {
 		return v.usesMemory(address, how)
 	}
 	return false
+}
+
+// usesFile lets a write go on to the simulated kernel, which does not know the descriptor. It is usually that of a
+// logger, which ignores the error. Other operations could wait in the poller of the real computer.
+func (v *images) usesFile(address uintptr) {
+	const what = "a file, listener or connection%s that was opened outside of it, on the real computer"
+	var stack [16]uintptr
+	frames := runtime.CallersFrames(stack[:runtime.Callers(0, stack[:])])
+	for more := true; more; {
+		var f runtime.Frame
+		if f, more = frames.Next(); f.Function == "os.(*File).write" {
+			if v.outside.doubt == "" {
+				v.outside.doubt = "a machine has failed to write to " + fmt.Sprintf(what, v.where(address))
+			}
+			return
+		}
+	}
+	refuse("uses a file of the test", "uses "+what, v.where(address))
 }
 
 func (v *images) usesChannel(address uintptr, how byte) {
