@@ -1,6 +1,6 @@
 #include "textflag.h"
 
-#define GETPID MOVQ $39, AX; SYSCALL; MOVQ AX, ret+0(FP)
+#define GETPID MOVQ $39, AX; SYSCALL
 
 TEXT ·plainCall(SB), NOSPLIT, $0-8
 	MOVQ $39, AX
@@ -11,11 +11,13 @@ TEXT ·plainCall(SB), NOSPLIT, $0-8
 TEXT ·macroCall(SB), 0, $64-8
 	XORQ R14, R14
 	GETPID
+	MOVQ AX, ret+0(FP)
 	RET
 
 TEXT ·blockingCall(SB), NOSPLIT, $0-8
 	CALL runtime·entersyscall(SB)
 	GETPID
+	MOVQ AX, ret+0(FP)
 	CALL runtime·exitsyscall(SB)
 	RET
 

@@ -1,6 +1,6 @@
 #include "textflag.h"
 
-#define GETPID MOVD $172, R8; SVC; MOVD R0, ret+0(FP)
+#define GETPID MOVD $172, R8; SVC
 
 TEXT ·plainCall(SB), NOSPLIT, $0-8
 	MOVD $172, R8
@@ -10,11 +10,13 @@ TEXT ·plainCall(SB), NOSPLIT, $0-8
 
 TEXT ·macroCall(SB), 0, $64-8
 	GETPID
+	MOVD R0, ret+0(FP)
 	RET
 
 TEXT ·blockingCall(SB), NOSPLIT, $0-8
 	BL runtime·entersyscall(SB)
 	GETPID
+	MOVD R0, ret+0(FP)
 	BL runtime·exitsyscall(SB)
 	RET
 

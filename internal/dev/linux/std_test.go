@@ -58,7 +58,7 @@ func TestStandardLibrary(t *testing.T) {
 	}
 }
 
-// runGuest runs tests in one process. If that ends early, the last result is of the test that has ended it.
+// runGuest runs tests in one process. The last result is that of the test that has ended it.
 func runGuest(t *testing.T, binary, source string, names []string) (results []result) {
 	cmd := exec.CommandContext(t.Context(), binary, append([]string{"-source", source}, names...)...)
 	var problems bytes.Buffer
@@ -76,7 +76,7 @@ func runGuest(t *testing.T, binary, source string, names []string) (results []re
 		}
 		results = append(results, r)
 	}
-	if err := cmd.Wait(); len(results) < len(names) {
+	if err := cmd.Wait(); len(results) == 0 || err != nil && len(results) < len(names) {
 		results = append(results, result{"fails", fmt.Sprintf("the process has ended: %v\n%s", err, &problems)})
 	}
 	return results

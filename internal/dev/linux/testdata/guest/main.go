@@ -1,5 +1,5 @@
 // Guest runs tests of the standard library, each on a machine of its own, and prints a line of JSON for each.
-// Its arguments are their names, such as os.TestStat.
+// Its arguments are their names, such as os.TestStat. It ends after the first that fails.
 //
 // It compiles only with the overlay of TestStandardLibrary, which has the package testing/stdtests.
 package main
@@ -36,6 +36,9 @@ func main() {
 		}
 		outcome, output := run(name, filepath.Join(root, path), files[path])
 		results.Encode(struct{ Outcome, Output string }{outcome, output})
+		if outcome == "fails" || outcome == "hangs" {
+			return // package testing may still count the test as running
+		}
 	}
 }
 
