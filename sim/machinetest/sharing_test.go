@@ -224,6 +224,8 @@ func TestWhatCannotBeCopiedIsNoViolation(t *testing.T) {
 	defer listener.Close()
 	deadline = time.NewTimer(time.Hour)
 	defer deadline.Stop()
+	localTimer := time.NewTimer(time.Hour)
+	defer localTimer.Stop()
 	local := make(chan chan int)
 	go func() {
 		for answer := range local {
@@ -255,6 +257,8 @@ func TestWhatCannotBeCopiedIsNoViolation(t *testing.T) {
 		}, []string{"failed to write", "machinetest.opened"}},
 		{func() { listener.Accept() }, []string{"machinetest.listener"}},
 		{func() { <-deadline.C }, []string{"machinetest.deadline", "real clock"}},
+		{func() { <-localTimer.C }, []string{"real clock", `"done" does not hold`}},
+		{func() { localTimer.Reset(time.Second) }, []string{"real clock"}},
 		{func() { sharedMapping[0]++ }, []string{"writes to the memory that", "machinetest.mapMemory"}},
 		{func() { syscall.Mprotect(mapped, syscall.PROT_NONE) }, []string{"protects the memory that"}},
 	} {

@@ -147,7 +147,7 @@ func (o *outside) uses(variable string) {
 func (o *outside) doubts(format string, args ...any) {
 	if o.doubt == "" {
 		o.doubt = "a machine has used " + fmt.Sprintf(format, args...) +
-			". Goroutines that were started outside of machines don't run on them, which may explain the failure"
+			". What was started outside of machines does not run on them, which may explain the failure"
 	}
 }
 

@@ -42,6 +42,7 @@ const (
 	sends    = 'S'
 	receives = 'R'
 	expects  = 't'
+	watches  = 'T'
 	isFile   = 'f'
 	faults   = 'x'
 	debugs   = 'g'
@@ -65,6 +66,8 @@ func (v *images) uses(address uintptr, how byte) bool {
 		}
 	case expects:
 		refuse("uses a timer of the test", "waits for a timer%s that was started on the real clock", v.where(address))
+	case watches:
+		o.doubts("the channel of a timer or ticker that was started outside of machines, on the real clock")
 	case sends, receives:
 		v.usesChannel(address, how)
 	default:

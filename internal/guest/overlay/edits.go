@@ -376,7 +376,8 @@ var edits = []edit{
 	{file: "runtime/time.go", anchor: "	isChan ",
 		before: "	sbAfter int64 // for how long it was set: 0 if it is stopped, -1 if unknown\n	sbCopied bool\n"},
 	{file: "runtime/time.go", anchor: "	t.modify(when, period, f, arg, 0)\n", before: "	when = t.sbSet(when, period)\n"},
-	{file: "runtime/time.go", anchor: "func stopTimer(t *timeTimer) bool {\n", after: "	t = t.sbOwn()\n	t.sbAfter = 0\n"},
+	{file: "runtime/time.go", anchor: "func stopTimer(t *timeTimer) bool {\n",
+		after: "	if t.bubble.sbKilled() {\n		return false\n	}\n	t = t.sbOwn()\n	t.sbAfter = 0\n"},
 	{file: "runtime/time.go", anchor: "func resetTimer(t *timeTimer, when, period int64) bool {\n",
 		after: "	t = t.sbOwn()\n	when = t.sbSet(when, period)\n"},
 	{file: "runtime/time.go", anchor: "		fatal(\"synctest timer accessed", before: "		sbStrayChannel()\n", every: true},
@@ -435,7 +436,8 @@ var edits = []edit{
 	{file: "internal/poll/fd_unix.go", anchor: "	fdmu fdMutex\n", after: "	seedbedOwner uint64\n"},
 	{file: "internal/poll/fd_unix.go", anchor: "	fd.SysFile.init()\n",
 		after: "	if fd.Sysfd > 2 {\n		fd.seedbedOwner = runtime_seedbedOwner()\n	}\n"},
-	{file: "internal/poll/fd_unix.go", anchor: "func (fd *FD) Close() error {\n", after: "	fd.seedbedCheck()\n"},
+	{file: "internal/poll/fd_unix.go", anchor: "func (fd *FD) Close() error {\n",
+		after: "	if fd.seedbedLeftOver() {\n		return nil\n	}\n	fd.seedbedCheck()\n"},
 	{file: "internal/poll/fd_mutex.go", anchor: "func (fd *FD) incref() error {\n", after: "	fd.seedbedCheck()\n"},
 	{file: "internal/poll/fd_mutex.go", anchor: "Lock() error {\n", after: "	fd.seedbedCheck()\n", every: true},
 	{file: "runtime/runtime.go", anchor: "	setenv_c(key, value)\n", before: ownEnvironment},
@@ -443,6 +445,15 @@ var edits = []edit{
 	{file: "runtime/runtime_clearenv.go", anchor: "	clearenv_c()\n", before: "	const key = \"\"\n" + ownEnvironment},
 	{file: "testing/testing.go", anchor: "func tRunner(t *T, fn func(t *T)) {\n", after: "	t.seedbedMark()\n"},
 	{file: "testing/benchmark.go", anchor: "func (b *B) runN(n int) {\n", after: "	b.seedbedMark()\n"},
+
+	// Machines share the contexts of the test. When it cancels them, or runs its cleanups, the machines are gone.
+	{file: "context/context.go", anchor: "	mu       sync.Mutex ", before: "	seedbedMaker seedbedMachine\n"},
+	{file: "context/context.go", anchor: "	c.Context = parent\n", after: "	c.seedbedMaker = runtime_seedbedMachine()\n"},
+	{file: "context/context.go", anchor: "		d = make(chan struct{})\n", instead: "		d = c.seedbedChannel()\n"},
+	{file: "context/context.go", anchor: "		go a.f()\n",
+		before: "		if runtime_seedbedKilled(a.seedbedMaker) {\n			return\n		}\n"},
+	{file: "runtime/chan.go", anchor: "		panic(plainError(\"close of nil channel\"))\n	}\n",
+		after: "	if c.bubble.sbKilled() {\n		c.bubble = nil // nobody waits at it\n	}\n"},
 
 	// While packages are initialized, the time is that at which bubbles begin. What they keep of it
 	// is the same in every process.

@@ -28,6 +28,7 @@ var addedFiles = map[string]string{
 	"runtime/seedbed_isolation.go":       "added/isolation.go.txt",
 	"runtime/seedbed_others.go":          "added/others.go.txt",
 	"internal/poll/seedbed.go":           "added/internal_poll.go.txt",
+	"context/seedbed.go":                 "added/context.go.txt",
 	"os/seedbed.go":                      "added/os.go.txt",
 	"os/signal/seedbed.go":               "added/signal.go.txt",
 	"internal/testlog/seedbed.go":        "added/testlog.go.txt",
