@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"unsafe"
 )
 
@@ -203,9 +204,10 @@ func unlock(locks []lock) {
 		}
 		// It may have been overwritten or unlocked by somebody else, and unlocking it then would be fatal.
 		if locks[i].kind == 'm' {
-			m := (*sync.Mutex)(locks[i].mutex)
-			m.TryLock()
-			m.Unlock()
+			const locked = 1 // TryLock also fails while a starving mutex is being handed to a waiter
+			if (*atomic.Int32)(locks[i].mutex).Load()&locked != 0 {
+				(*sync.Mutex)(locks[i].mutex).Unlock()
+			}
 			continue
 		}
 		switch rw := (*sync.RWMutex)(locks[i].mutex); {
