@@ -23,6 +23,7 @@ func TestBuildsOfPrograms(t *testing.T) {
 	const test = "go test -v -run Builds ."
 	run(t, dir, test, 0, `"version v2 gold\\nversion unnamed old\\nHello, good!\\n" \[\]`)
 	run(t, dir, test, 0, `\(cached\)`)
+	run(t, dir, `sed -i 's/""/"+pure"/' counter/pure.go; touch -d '1 minute ago' counter/pure.go; `+test, 0, `\+pure`)
 	for _, version := range []string{".", "../old"} {
 		run(t, dir, "sed -i 's/\"version\"/\"edition\"/' "+version+"/cmd/server/main.go\n"+
 			"touch -d '1 minute ago' "+version+"/cmd/server{,/main.go}\n"+test, 0, `!\(cached\)`, "edition")

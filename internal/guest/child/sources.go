@@ -20,7 +20,8 @@ type listedPackage struct {
 	DepOnly, Standard     bool
 	Module                *listedModule
 
-	GoFiles, CgoFiles, SFiles, EmbedFiles []string
+	// The build may have another setting of cgo than the list, and then other files.
+	GoFiles, CgoFiles, IgnoredGoFiles, SFiles, CFiles, HFiles, EmbedFiles []string
 }
 
 type listedModule struct {
@@ -33,8 +34,14 @@ type listedModule struct {
 // Reading them also makes them inputs of the test. The test does not import the program, so otherwise go test would
 // print its cached result after the program has changed.
 func (b *builder) readSources(target, tags string) (importPath, hash string, err error) {
-	const fields = "-json=Name,ImportPath,Dir,DepOnly,Standard,Module,GoFiles,CgoFiles,SFiles,EmbedFiles"
-	listed, err := b.run(b.directory, "list", "-deps", "-tags="+tags, fields, target)
+	const fields = "-json=Name,ImportPath,Dir,DepOnly,Standard,Module," +
+		"GoFiles,CgoFiles,IgnoredGoFiles,SFiles,CFiles,HFiles,EmbedFiles"
+	pure := *b // like the first attempt to build it
+	pure.env = append(slices.Clip(b.env), "CGO_ENABLED=0")
+	listed, err := pure.run(b.directory, "list", "-deps", "-tags="+tags, fields, target)
+	if err != nil {
+		listed, err = b.run(b.directory, "list", "-deps", "-tags="+tags, fields, target)
+	}
 	if err != nil {
 		return "", "", err
 	}
@@ -51,7 +58,9 @@ func (b *builder) readSources(target, tags string) (importPath, hash string, err
 		if p.Standard || p.Module != nil && cmp.Or(p.Module.Replace, p.Module).Sum != "" {
 			continue
 		}
-		for _, name := range slices.Concat(p.GoFiles, p.CgoFiles, p.SFiles, p.EmbedFiles) {
+		files := slices.Concat(p.GoFiles, p.CgoFiles, p.IgnoredGoFiles, p.SFiles, p.CFiles, p.HFiles, p.EmbedFiles)
+		files = slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") })
+		for _, name := range slices.Sorted(slices.Values(files)) {
 			text, err := os.ReadFile(asInput(filepath.Join(p.Dir, name)))
 			if err != nil {
 				return "", "", err

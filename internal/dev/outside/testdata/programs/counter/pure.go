@@ -1,0 +1,5 @@
+//go:build !cgo
+
+package counter
+
+func init() { Edition += "" }
