@@ -25,7 +25,8 @@ type Command struct {
 	Args []string
 	// Env is the environment, as "NAME=value". The program has nothing of the test's.
 	Env []string
-	// Files are copied to the root directory of the machine's disk before the first start of this command.
+	// Files are copied to the root directory of the machine's disk before the first start. Another command on the
+	// same machine replaces only those that differ from what was copied last.
 	Files fs.FS
 	// Stdin is what the program reads from its standard input after each start.
 	Stdin string

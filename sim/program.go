@@ -8,7 +8,6 @@ import (
 	"encoding/binary"
 	"fmt"
 	"io"
-	"slices"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -89,9 +88,11 @@ func (p *linuxProgram) linux() *linuxProgram { return p }
 // prepare gives a process that starts the files and streams of its command.
 func (p *linuxProgram) prepare(c *Command) {
 	p.kernel.SetArguments(append([]string{p.name}, c.Args...))
-	if c.Files != nil && !slices.Contains(p.lives.installed, c) {
-		p.lives.installed = append(p.lives.installed, c)
-		if err := p.kernel.Install(c.Files); err != nil {
+	if l := p.lives; c.Files != nil && l.installer != c {
+		if l.installer = c; l.installed == nil {
+			l.installed = make(map[string]string)
+		}
+		if err := p.kernel.Install(c.Files, l.installed); err != nil {
 			p.world.cannotRun(fmt.Errorf("the Files of %s: %w", p.name, err))
 		}
 	}

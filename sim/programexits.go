@@ -17,8 +17,9 @@ type lives struct {
 	last       failedExit
 	diskFailed bool // the disk has returned an error in any of them
 
-	previous  program    // whose kernel the one that starts takes over
-	installed []*Command // whose files were copied to the disk
+	previous  program           // whose kernel the one that starts takes over
+	installer *Command          // whose files were copied to the disk last
+	installed map[string]string // see [linux.Kernel.Install]
 
 	client    NodeID // that has last sent it a packet; 0 if none has
 	abandoned bool   // its first exit with an error came when that client had finished, and it may need that one

@@ -61,7 +61,6 @@ func TestExec(t *testing.T) {
 			c.Files = fstest.MapFS{"etc/app/config": {Data: []byte("file\n")}}
 			c.Stdin, c.Stdout = "input", &output
 			first := p.Exec(c)
-			c.Files = nil
 			p.Log("%v %v %q", first, p.Exec(c), output.String())
 			var exit interface{ ExitCode() int }
 			if err := p.Exec(binary("exit", "3")); errors.As(err, &exit) {
@@ -71,6 +70,24 @@ func TestExec(t *testing.T) {
 	})
 	equal(t, lines[3:], "changed", "input", "the program has ended", `<nil> <nil> "file\ninputchanged\ninput"`,
 		"leaving with 3", `3 "exit status 3\nIts last output:\n  leaving with 3"`)
+}
+
+func TestFilesOfVersions(t *testing.T) {
+	var output strings.Builder
+	run(t, 5*time.Second, func(w *sim.World) sim.NodeID {
+		output.Reset()
+		version := func(text string) sim.Command {
+			c := binary("copy", "/config")
+			c.Files, c.Stdout = fstest.MapFS{"config": {Data: []byte(text)}}, &output
+			return c
+		}
+		id := w.Program("a", version("first\n"), version("first\n"), version("second\n"))
+		for i, next := range []int{1, 2, 0} {
+			w.At(time.Duration(i+1)*time.Second, func() { w.SetVersion(id, next); w.Stop(id, time.Second); w.Restart(id) })
+		}
+		return id
+	})
+	equal(t, strings.Fields(output.String()), "first", "changed", "second", "first")
 }
 
 // runBinary runs a world without faults.

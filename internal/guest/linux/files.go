@@ -3,6 +3,7 @@
 package linux
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"io/fs"
 	"path"
@@ -10,8 +11,9 @@ import (
 	"seedbed.example/storage"
 )
 
-// Install copies files to the root directory of the disk, as if they had always been there.
-func (k *Kernel) Install(files fs.FS) error {
+// Install copies files to the root directory of the disk, as if they had always been there. Installed has what earlier
+// calls have copied, by name. A file that is the same as then is left as the program has made it.
+func (k *Kernel) Install(files fs.FS, installed map[string]string) error {
 	k.current()
 	directories := map[string]*storage.Inode{".": k.host.Disk().Root()}
 	return fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -26,9 +28,17 @@ func (k *Kernel) Install(files fs.FS) error {
 			directories[name] = old
 			return nil
 		}
-		node, err := k.copyOf(files, name, entry)
+		node, data, err := k.copyOf(files, name, entry)
 		if err != nil {
 			return err
+		}
+		content := fmt.Sprintf("%v %q %x", node.Mode, node.Target, sha256.Sum256(data))
+		if installed[name] == content && !entry.IsDir() {
+			return nil
+		}
+		installed[name] = content
+		if len(data) > 0 {
+			node.Fill(data)
 		}
 		parent.Install(entry.Name(), node)
 		directories[name] = node
@@ -36,33 +46,32 @@ func (k *Kernel) Install(files fs.FS) error {
 	})
 }
 
-// copyOf returns a file with the contents of another one. It has one of three modes, so that a
+// copyOf returns an empty file like another one, and the contents of that.
+// It has one of three modes, so that a
 // run does not depend on the umask of a checkout.
-func (k *Kernel) copyOf(files fs.FS, name string, entry fs.DirEntry) (*storage.Inode, error) {
+func (k *Kernel) copyOf(files fs.FS, name string, entry fs.DirEntry) (*storage.Inode, []byte, error) {
 	if entry.IsDir() {
-		return k.newInode(fs.ModeDir | 0o755), nil
+		return k.newInode(fs.ModeDir | 0o755), nil, nil
 	}
 	if entry.Type() == fs.ModeSymlink {
 		node := k.newInode(fs.ModeSymlink | fs.ModePerm)
 		target, err := fs.ReadLink(files, name)
 		node.Target = target
-		return node, err
+		return node, nil, err
 	}
 	info, err := entry.Info()
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	mode := fs.FileMode(0o644)
 	switch {
 	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("%s has the mode %v: want a file, a directory or a symbolic link", name, info.Mode())
+		return nil, nil, fmt.Errorf("%s has the mode %v: want a file, a directory or a symbolic link", name, info.Mode())
 	case info.Mode()&0o100 != 0:
 		mode = 0o755
 	case info.Mode().Perm() == 0o600: // some programs refuse a key that others can read
 		mode = 0o600
 	}
 	data, err := fs.ReadFile(files, name)
-	node := k.newInode(mode)
-	node.Fill(data)
-	return node, err
+	return k.newInode(mode), data, err
 }
