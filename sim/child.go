@@ -143,6 +143,7 @@ func (p *inChild) Died(d child.Death) {
 		p.world.Violate("panic", panicFunction(frames), "%s (node %v) panicked: %s\n%s%s",
 			p.name, p.id, d.Text, frames, p.printedLast())
 	}
+	p.stopping = notStopping // it has not stopped as it was asked to
 	p.kill()
 }
 

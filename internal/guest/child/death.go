@@ -19,10 +19,11 @@ type Death struct {
 }
 
 var (
-	frameLines = regexp.MustCompile(`(?m)^ *(\S.*)\(.*\)\n\s+(\S.*):(\d+)`)
-	offsets    = regexp.MustCompile(` \+0x[0-9a-f]+| (gp|m|mp|fp|sp|pc)=\S+| at 0x[0-9a-f]+`)
-	running    = regexp.MustCompile(`(?m)^goroutine [1-9]\d* .*\[running.*\n(.+\n?)*`)
-	reason     = regexp.MustCompile(`(?m)^(fatal error|panic): .*`)
+	frameLines    = regexp.MustCompile(`(?m)^ *(\S.*)\(.*\)\n\s+(\S.*):(\d+)`)
+	offsets       = regexp.MustCompile(` \+0x[0-9a-f]+| (gp|m|mp|fp|sp|pc)=\S+| at 0x[0-9a-f]+`)
+	running       = regexp.MustCompile(`(?m)^goroutine [1-9]\d* .*\[running.*\n(.+\n?)*`)
+	runtimeFrames = regexp.MustCompile(`(?m)^(runtime|syscall|internal)[./].*\n\t.*\n?`)
+	reason        = regexp.MustCompile(`(?m)^(fatal error|panic): .*`)
 )
 
 // death returns why a process has ended by itself.
@@ -53,7 +54,7 @@ func parseStack(text string) (frames []runtime.Frame) {
 // ownStack returns the stack of the running goroutine from what the runtime prints after SIGQUIT.
 func ownStack(text string) string {
 	if stack := running.FindString(text); len(parseStack(stack)) > 0 {
-		text = stack
+		text = runtimeFrames.ReplaceAllString(stack, "")
 	}
 	return strings.TrimSpace(offsets.ReplaceAllString(text, ""))
 }

@@ -32,6 +32,7 @@ func findVariables(f *elf.File) (pieces []uintptr, err error) {
 			counters.from = at
 		case s.Name == "runtime.ecovctrs":
 			counters.to = at
+		case s.Name == "runtime.MemProfileRate": // programs set it
 		case s.Size > 0 && slices.ContainsFunc(kept, func(prefix string) bool { return strings.HasPrefix(s.Name, prefix) }):
 			holes = append(holes, span{at, at + uintptr(s.Size)})
 		}

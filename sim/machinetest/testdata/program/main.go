@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"runtime"
 	"strconv"
 	"sync"
 	"syscall"
@@ -45,6 +46,7 @@ func main() {
 	log.SetFlags(0)
 	lives++
 	heap[0]++
+	runtime.MemProfileRate++
 	switch args := os.Args[2:]; os.Args[1] {
 	case "start":
 		host, _ := os.Hostname()
@@ -108,6 +110,7 @@ func serve(careless bool) {
 		fmt.Println("version", version, "got", <-stop)
 		os.Exit(0)
 	}()
+	check(os.WriteFile("/rate", fmt.Append(nil, runtime.MemProfileRate), 0o644)) // is part of the hash
 	listener, err := net.Listen("tcp", ":7000")
 	check(err)
 	var mu sync.Mutex
