@@ -109,7 +109,7 @@ func (g *graph) runsOnMachine(call *ast.CallExpr) bool {
 	return f != nil && f.Pkg() != nil && f.Pkg().Path() == engine && slices.Contains(machineFunctions, functionName(f))
 }
 
-var machineFunctions = []string{"sim.World.Machine", "sim.Process.Run"}
+var machineFunctions = []string{"sim.World.Machine", "sim.World.MachineWith", "sim.Process.Run"}
 
 func (g *graph) add(f *function) *function {
 	f.test = strings.HasSuffix(g.pass.Fset.File(f.node.Pos()).Name(), "_test.go")
