@@ -81,8 +81,8 @@ func inSection(s section) *scenarios.Scenario {
 			})
 		}
 		w.Go("observer", func(p *sim.Process) {
-			p.Sleep(2 * time.Second) // so that the end of the run finds no change
-			p.Always("both were in their own section", entered.Load() == 2)
+			p.Sleep(2 * time.Second)                                        // so that the end of the run finds no change
+			p.Always("both were in their own section", entered.Load() == 2) //seedbed:allow machines count
 		})
 		return scenarios.Setup{Faults: "calm"}
 	})

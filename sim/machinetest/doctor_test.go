@@ -23,7 +23,7 @@ func TestDoctorNamesCausesOnMachines(t *testing.T) {
 		cause doctor.Cause
 		why   string
 	}{
-		{func() func() int { worldsBuilt++; return func() int { return worldsBuilt } },
+		{func() func() int { worldsBuilt++; return func() int { return worldsBuilt } }, //seedbed:allow the doctor must find it
 			doctor.KeptState, "machinetest.worldsBuilt"},
 		{func() func() int { outlives++; return func() int { return outlives } }, doctor.Unsimulated, "machine"},
 	} {

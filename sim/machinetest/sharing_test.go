@@ -173,7 +173,7 @@ func TestHooksAndProcessesInVariablesStayShared(t *testing.T) {
 		calls = 0
 		hook = func() { calls++ }
 		w.Go("client", func(p *sim.Process) {
-			current = p
+			current = p //seedbed:allow the test is about this variable
 			p.Run(hook)
 			p.Sleep(time.Second)
 			p.Run(hook)
@@ -199,7 +199,7 @@ func TestMachinesShareVariablesOfTheWorld(t *testing.T) {
 			select {}
 		})
 		w.At(2*time.Second, func() { w.Crash(first) })
-		w.At(3*time.Second, func() { close(start) })
+		w.At(3*time.Second, func() { close(start) }) //seedbed:allow machines wait for it
 		return w.Machine("second", func() {
 			began := time.Now()
 			for _, wait := range []func(){group.Wait, mu.Lock, func() { <-start }} {
@@ -307,7 +307,7 @@ func untilDone(t *testing.T, program func()) *scenarios.Result {
 	result, err := scenarios.New("done", func(w *sim.World) scenarios.Setup {
 		var done atomic.Bool
 		w.Machine("server", func() { program(); done.Store(true) })
-		w.Go("observer", func(p *sim.Process) { p.Sleep(3 * time.Second); p.Always("done", done.Load()) })
+		w.Go("observer", func(p *sim.Process) { p.Sleep(3 * time.Second); p.Always("done", done.Load()) }) //seedbed:allow a machine sets it
 		return scenarios.Setup{Faults: "calm"}
 	}).Run(t.Context(), scenarios.Config{})
 	if err != nil {
