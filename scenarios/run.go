@@ -187,11 +187,12 @@ func (r *run) plan(config Config) (plan faults.Plan, kinds []string, err error) 
 	switch {
 	case !ok:
 		return nil, nil, &UnknownError{What: "profile", Name: r.setup.Faults, Known: profileIDs()}
-	case profile.ID == "deploy" && len(profile.Kinds(shape)) == 0:
-		return nil, nil, errors.New(`the profile "deploy" has no fault for this world: ` +
-			"it needs a server of World.Program or World.MachineWith, and kinds that Setup.Without leaves")
 	case len(r.servers) == 0:
 		return nil, nil, nil
+	case profile.ID == "deploy" && !slices.ContainsFunc(shape.Versions, func(n int) bool { return n > 0 }):
+		profile, _ = faults.FindProfile("crash") // only a crash stops other servers, and each profile fits each world
+	case profile.ID == "deploy" && len(profile.Kinds(shape)) == 0:
+		return nil, nil, errors.New(`the profile "deploy" has no fault for this world: Setup.Without has all its kinds`)
 	}
 	plan = profile.Draw(r.source, shape)
 	if config.Choices.IsPCT() {

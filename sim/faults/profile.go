@@ -80,7 +80,7 @@ func Profiles() []Profile {
 		{ID: "rolling", Summary: "nodes are cut off, paused or crashed in turn; in some runs, most messages of one type are lost", generators: rollingGenerators},
 		{ID: "chaos", Summary: "all kinds of fault in every run", generators: allGenerators},
 		{ID: "swarm", Summary: "in each run a random half of all kinds of fault", generators: allGenerators, swarm: true},
-		{ID: "deploy", Summary: "graceful stops, rolling upgrades and rollbacks; only for programs",
+		{ID: "deploy", Summary: "graceful stops, rolling upgrades and rollbacks; without programs, as crash",
 			generators: deployGenerators},
 	}
 }

@@ -136,9 +136,16 @@ func TestDeploymentsNeedProgramsAndVersions(t *testing.T) {
 	upgrade := readPlan(t, `{"at":"1s","fault":"upgrade","nodes":[1],"version":3,"every":"1s","grace":"1ms"}`)
 	_, err := reactions("calm").Run(t.Context(), scenarios.Config{Plan: upgrade})
 	contains(t, fmt.Sprint(err), "node 1 has no version 3: its last is 2")
-	_, err = scenarios.New("machine", func(w *sim.World) scenarios.Setup {
+	r, err := scenarios.New("machine", func(w *sim.World) scenarios.Setup {
 		w.Machine("a", idle)
 		return scenarios.Setup{Faults: "deploy"}
+	}).Run(t.Context(), scenarios.Config{})
+	if err != nil || r.Injected["crash"] == 0 {
+		t.Errorf("without programs: %v, %v, want crashes", r, err)
+	}
+	_, err = scenarios.New("machine", func(w *sim.World) scenarios.Setup {
+		w.MachineWith("a", idle, sim.Command{})
+		return scenarios.Setup{Faults: "deploy", Without: []string{"stop"}}
 	}).Run(t.Context(), scenarios.Config{})
 	contains(t, fmt.Sprint(err), `"deploy" has no fault for this world`)
 }
