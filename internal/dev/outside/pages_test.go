@@ -188,7 +188,7 @@ func get(url string) (string, error) { return send(http.MethodGet, "") }
 
 func TestMachines(t *testing.T) {
 	p := readPage(t, "docs/machines.md")
-	code := only(t, p.code(), 3)
+	code := only(t, p.code(), 4)
 
 	// This replays the failure that TestREADME has saved, if that has run.
 	run(t, clone(), p.take(t, "cd examples/logstore")+"\n"+p.take(t, "go test"), 1, "log corrupt")
@@ -197,7 +197,8 @@ func TestMachines(t *testing.T) {
 
 	// The example is a library, and each hunt takes half a minute, so the module of the reader is only a program.
 	dir := emptyDirectory(t)
-	ownStore(t, dir, code[0]+strings.NewReplacer("// client", code[1], "// disk", code[2]).Replace(fragments))
+	withCommand := "func withCommand(w *sim.World) {\n" + code[1] + "}\n"
+	ownStore(t, dir, code[0]+withCommand+strings.NewReplacer("// client", code[2], "// disk", code[3]).Replace(fragments))
 	makeMain(t, dir)
 	run(t, dir, "go mod edit -require seedbed.example@v0.0.0 -replace seedbed.example=../seedbed; go mod tidy", 0)
 	p.run(t, dir, "go test", 1, "FAIL: TestStore", "log corrupt", "!FAIL: TestFragments")
