@@ -49,5 +49,5 @@ func TestDebuggingAProgram(t *testing.T) {
 	// The command script gives the test a terminal.
 	run(t, dir, `echo break counter.Add >commands; printf '%s\n' continue 'print Edition' continue stack quit y >>commands
 		DELVE_PAGER=cat script -qec "$(sed -n 's/^ *Debug: *//p' report)" /dev/null <commands`, 1,
-		"api1 has not initialized its packages yet", `Breakpoint 1.* set at`, `"plain"`, `in example.test/programs/counter.Fail`)
+		"api1 has not initialized its packages yet", `Breakpoint 1.* set at`, `"plain"`, `0x[0-9a-f]+ in \S*programs/counter.Fail`)
 }
