@@ -17,6 +17,12 @@ var added embed.FS
 var addedFiles = map[string]string{
 	"runtime/seedbed.go":                 "added/runtime.go.txt",
 	"runtime/seedbed_machine.go":         "added/machine.go.txt",
+	"runtime/seedbed_timers.go":          "added/timers.go.txt",
+	"runtime/seedbed_random.go":          "added/random.go.txt",
+	"runtime/seedbed_pointers.go":        "added/pointers.go.txt",
+	"runtime/seedbed_record.go":          "added/record.go.txt",
+	"runtime/seedbed_image.go":           "added/image.go.txt",
+	"runtime/seedbed_kill.go":            "added/kill.go.txt",
 	"runtime/seedbed_assembly.go":        "added/assembly.go.txt",
 	"runtime/seedbed_assembly_other.go":  "added/assembly_other.go.txt",
 	"runtime/seedbed_statistics.go":      "added/statistics.go.txt",
