@@ -15,6 +15,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -129,6 +130,7 @@ func build(ctx context.Context, key buildKey) (*Binary, error) {
 	if binary.file, err = b.link(binary.path, target, flags, tags); err != nil {
 		return nil, err
 	}
+	trimBinaries(filepath.Dir(binary.path), keptBytes, time.Now().Add(-time.Hour))
 	if err := binary.read(); err != nil {
 		return nil, fmt.Errorf("%s: %w", binary.path, err)
 	}
@@ -160,7 +162,9 @@ func (b *builder) run(directory string, args ...string) (string, error) {
 func (b *builder) output(cmd *exec.Cmd, directory, what string) (string, error) {
 	cmd.Dir, cmd.Env = directory, slices.Concat(cmd.Env, b.env, []string{"PWD=" + directory})
 	var problems strings.Builder
-	cmd.Stderr = &problems
+	cmd.Stderr, cmd.SysProcAttr = &problems, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	runtime.LockOSThread() // the signal comes when this thread ends
+	defer runtime.UnlockOSThread()
 	output, err := cmd.Output()
 	if err != nil {
 		return "", fmt.Errorf("go %s in %s: %w\n%s", what, directory, err, strings.TrimSpace(problems.String()))
