@@ -46,6 +46,7 @@ func startChild(a *actor, c *Command) program {
 	arguments := append([]string{binary.Name}, c.Args...)
 	p.kernel.SetArguments(arguments)
 	p.kernel.NumberFromThree()
+	p.lives.brief = false
 	var err error
 	p.life, err = w.children.Start(child.Start{
 		Name: a.name, Binary: binary, Args: arguments, Env: c.environment(a.name),
@@ -85,15 +86,21 @@ func (p *linuxProgram) endExec(reason error) {
 	p.done.Store(true)
 }
 
-// blocked says where the program of a client waits, or the goroutines of a server that wait for a mutex. In a run that
-// makes no progress, those are likely in a deadlock.
+// blocked says where the program of a client waits, or the goroutines of a server that wait for a mutex or are in a
+// busy loop. In a run that makes no progress, those are likely the cause.
 func (p *inChild) blocked() string {
 	const most = 3
 	var places []string
 	for _, g := range p.life.Goroutines() {
-		main := slices.ContainsFunc(g.Stack, func(f runtime.Frame) bool { return f.Function == "main.main" })
+		calls := func(name string) bool {
+			return slices.ContainsFunc(g.Stack, func(f runtime.Frame) bool { return f.Function == name })
+		}
+		telling := calls("main.main") && p.process != nil || strings.Contains(g.Reason, "Mutex")
+		if calls("runtime.sbSpin") {
+			g.Reason, telling = "a busy loop", true
+		}
 		place := g.Reason + ":\n" + formatFrames(ownFrames(g.Stack))
-		if (main && p.process != nil || strings.Contains(g.Reason, "Mutex")) && !slices.Contains(places, place) {
+		if telling && !slices.Contains(places, place) {
 			places = append(places, place)
 		}
 	}
@@ -124,6 +131,7 @@ func (p *inChild) Paused(stack []runtime.Frame) { p.notePause(ownLineOf(stack)) 
 func (p *inChild) Exited(code int) {
 	p.endOutput()
 	p.code = code
+	p.lives.brief = code == 0 && p.world.now == p.lives.began
 	p.exit(code)
 }
 

@@ -13,6 +13,7 @@ import (
 type lives struct {
 	began      time.Duration // the last start
 	ended      bool          // it has ended without an error
+	brief      bool          // it is a binary, and has done so in the moment of its start
 	failures   int           // exits with an error since it last did so
 	last       failedExit
 	diskFailed bool // the disk has returned an error in any of them
@@ -108,8 +109,8 @@ func (w *World) reaches(from *actor, to NodeID) (gone bool) {
 //
 // A program may be right to refuse to start after a disk has failed or is corrupt, or if it lacks a program that has
 // ended or a client that has finished. Those cases are no violation, and neither is any if heal is nil. But each
-// machine has a situation "NAME stays up", as of [World.Sometimes], which shows if that is so in all runs. The
-// machines in mayExit are not judged at all.
+// machine has a situation "NAME stays up", as of [World.Sometimes], which shows if that is so in all runs, or if a
+// binary always exits with 0 as soon as it starts. The machines in mayExit are not judged at all.
 func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeID) {
 	if !w.machines {
 		return
@@ -126,7 +127,7 @@ func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeI
 	}
 	for _, a := range judged {
 		l := a.lives
-		w.Sometimes(a.name+" stays up", l.failures == 0 || a.state == up && w.now-l.began >= bound)
+		w.Sometimes(a.name+" stays up", !l.brief && (l.failures == 0 || a.state == up && w.now-l.began >= bound))
 	}
 }
 

@@ -118,6 +118,11 @@ func TestFailuresOfABinary(t *testing.T) {
 		{[]string{"panic"}, "panic", []string{"assignment to entry in nil map", "main.main\n    main.go:", "about to fail"}},
 		{[]string{"allocate"}, "panic", []string{"fatal error: ", "out of memory", "main.main\n    main.go:", "about to allocate"}},
 		{[]string{"deadlock"}, "liveness", []string{"a waits in sync.Mutex.Lock:\n  main.main\n    main.go:"}},
+		{[]string{"yield"}, "liveness", []string{"a waits in a busy loop:\n  main.main\n    main.go:"}},
+		{[]string{"overflow"}, "panic", []string{"panicked: fatal error: stack overflow in main.descend at main.go:"}},
+		{[]string{"unlock"}, "panic", []string{"panicked: fatal error: sync: unlock of unlocked mutex\n"}},
+		{[]string{"print", "3000"}, "exit code", []string{"this is line 2998\n  this is line 2999"}},
+		{[]string{"print", "80000"}, "exit code", []string{"this is line 79998\n  this is line 79999"}},
 		{[]string{"exec"}, "unsupported", []string{"starts another program", "main.go:"}},
 	} {
 		t.Run(strings.Join(test.args, " "), func(t *testing.T) {
@@ -134,6 +139,29 @@ func TestFailuresOfABinary(t *testing.T) {
 				contains(t, r.Violations[0].Message, test.want...)
 			}
 		})
+	}
+}
+
+func TestBinaryThatEndsAtOnceDoesNotStayUp(t *testing.T) {
+	for held, c := range []sim.Command{binary("exit", "0"), binary("memory")} {
+		r, err := runBinary(t, func(w *sim.World) { w.Program("a", c) })
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := r.World.Situations(); len(got) != 1 || got[0].Name != "a stays up" || int(got[0].Held) != held {
+			t.Errorf("%v: got %+v, want that it holds %d times", c.Args, got, held)
+		}
+	}
+}
+
+func TestRandomNumbersInFIPSMode(t *testing.T) {
+	lines := run(t, time.Second, func(w *sim.World) sim.NodeID {
+		c := binary("random")
+		c.Env = []string{"GODEBUG=fips140=on"}
+		return w.Program("a", c)
+	})
+	if len(lines) != 2 || !strings.HasPrefix(lines[0], "true ") {
+		t.Errorf("got %q", lines)
 	}
 }
 

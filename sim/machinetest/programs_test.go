@@ -15,6 +15,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"runtime/debug"
 	"strings"
 	"sync"
 	"syscall"
@@ -115,6 +116,10 @@ func TestProgramsEndAlone(t *testing.T) {
 		"exit status 1": func() { log.Fatal("no disk") },
 		"panic: oh":     func() { go panic("oh"); select {} },
 		"panic: fatal error: sync: unlock of unlocked mutex": func() { new(sync.Mutex).Unlock() },
+		"panic: fatal error: stack overflow in seedbed.example/sim/machinetest.descend at ": func() {
+			debug.SetMaxStack(1 << 20)
+			descend()
+		},
 		"panic: fatal error: unexpected fault address": func() {
 			memory, err := syscall.Mmap(-1, 0, 4096, syscall.PROT_NONE, syscall.MAP_ANON|syscall.MAP_PRIVATE)
 			log.Fatal(err, memory[0])
@@ -316,3 +321,5 @@ func TestConnectionsCarryMuchData(t *testing.T) {
 	})
 	equal(t, lines, fmt.Sprint(size, " <nil>"), "the program has ended")
 }
+
+func descend() int { return len(fmt.Sprint(os.Getpid())) + descend() }

@@ -120,7 +120,7 @@ var edits = []edit{
 	// A goroutine that looks again and again whether another is ready gives way after some time.
 	{file: "sync/atomic/type.go", anchor: " { return Load", instead: " { " + atomicLoad + "; return Load", every: true},
 	{file: "sync/atomic/type.go", anchor: " { return (*T)(Load", instead: " { " + atomicLoad + "; return (*T)(Load"},
-	{file: "runtime/proc.go", anchor: "func Gosched() {\n", after: "	sbSpin()\n"},
+	{file: "runtime/proc.go", anchor: "func Gosched() {\n", after: "	getg().sb.idle.yields++\n	sbSpin()\n"},
 
 	{file: "runtime/time.go", anchor: "		sec = bubble.now / (1000 * 1000 * 1000)\n		nsec = int32(bubble.now % (1000 * 1000 * 1000))\n",
 		instead: "		if bubble.sb.machine.on {\n			return bubble.machineNow()\n		}\n		now := bubble.sbNow()\n		sec, nsec = now/1e9, int32(now%1e9)\n"},
@@ -178,6 +178,15 @@ var edits = []edit{
 	{file: "runtime/proc.go", anchor: "	fn := main_main ", before: "	sbStarted = true\n"},
 	{file: "crypto/internal/sysrand/rand.go", anchor: "func Read(b []byte) {\n", after: "	if runtime_seedbedFill(b) {\n		return\n	}\n"},
 	{file: "crypto/internal/sysrand/rand.go", anchor: "var testingOnlyFailRead bool\n", after: "\n//go:linkname runtime_seedbedFill\n//go:noescape\nfunc runtime_seedbedFill(b []byte) bool\n"},
+
+	// In FIPS mode the generator has a state for the whole process, and gets its entropy from the jitter of the clock.
+	{file: "crypto/internal/sysrand/rand.go", anchor: "var firstUse ",
+		before: "func SeedbedFill(b []byte) bool { return runtime_seedbedFill(b) }\n\n"},
+	{file: "crypto/internal/fips140/drbg/rand.go", anchor: "	if !fips140.Enabled {\n		sysrand.Read(b)\n",
+		before: "	if sysrand.SeedbedFill(b) {\n		return\n	}\n"},
+	{file: "crypto/internal/entropy/v1.0.0/entropy.go", anchor: "import (\n", after: "	\"crypto/internal/sysrand\"\n"},
+	{file: "crypto/internal/entropy/v1.0.0/entropy.go", anchor: "func Seed(memory *ScratchBuffer) ([48]byte, error) {\n",
+		after: "	if seed := [48]byte{}; sysrand.SeedbedFill(seed[:]) {\n		return seed, nil\n	}\n"},
 
 	// Pools belong to threads, and the collector empties them. Each bubble has its own.
 	{file: "sync/pool.go", anchor: "	if x == nil {\n		return\n	}\n	if race.Enabled {", instead: "	if x == nil || p.seedbedPut(x) {\n		return\n	}\n	if race.Enabled {"},
@@ -237,6 +246,7 @@ var edits = []edit{
 	{file: "runtime/panic.go", anchor: "func maps_fatal(s string) {\n", after: "	sbFatal(s)\n"},
 	{file: "runtime/signal_unix.go", anchor: "		print(\"unexpected fault address \", hex(gp.sigcode1), \"\\n\")\n		throw(\"fault\")\n	case _SIGSEGV:\n", before: "		sbFatal(\"unexpected fault address\")\n"},
 	{file: "runtime/signal_unix.go", anchor: "		if inUserArenaChunk(gp.sigcode1) {\n", before: "		sbFatal(\"unexpected fault address\")\n"},
+	{file: "runtime/stack.go", anchor: "	if newsize > maxstacksize || ", before: "	sbGrows(gp, newsize)\n"},
 	{file: "runtime/chan.go", anchor: "		fatal(\"send on synctest", before: "		sbStrayChannel()\n", every: true},
 	{file: "runtime/chan.go", anchor: "		fatal(\"receive on synctest", before: "		sbStrayChannel()\n", every: true},
 	{file: "runtime/chan.go", anchor: "		fatal(\"close of synctest", before: "		sbStrayChannel()\n"},

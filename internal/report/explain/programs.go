@@ -10,6 +10,9 @@ import (
 // maxOutput is how many lines of a program's output are shown with its exit.
 const maxOutput = 5
 
+// outputHeading is before those lines, here and in the messages of violations.
+const outputHeading = "Its last output:"
+
 // halt describes how a node has halted, or a program has ended that was asked to.
 func (x *explainer) halt(e *Episode) line {
 	halt, verb := x.event(e.event), " halts: "
@@ -50,7 +53,7 @@ func (x *explainer) lastOutput(halt *sim.TraceEvent) string {
 		return ""
 	}
 	slices.Reverse(lines)
-	return "\nIts last output:\n  " + strings.Join(lines, "\n  ")
+	return "\n" + outputHeading + "\n  " + strings.Join(lines, "\n  ")
 }
 
 // newVersion says with which version a program starts, if it was given one since its last start.

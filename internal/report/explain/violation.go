@@ -43,6 +43,7 @@ func (x *explainer) describeViolation() string {
 	if !strings.HasPrefix(message, x.violation.Kind) {
 		message = x.violation.Kind + ": " + message
 	}
+	message, _, _ = strings.Cut(message, "\n"+outputHeading) // it would be cut off
 	return x.violation.Checker + ": " + prose.FirstLines(message, maxMessageLines)
 }
 

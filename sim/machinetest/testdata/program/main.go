@@ -4,6 +4,8 @@ package main
 import (
 	"bufio"
 	"bytes"
+	"crypto/fips140"
+	cryptorand "crypto/rand"
 	"fmt"
 	"io"
 	"log"
@@ -13,6 +15,7 @@ import (
 	"os/exec"
 	"os/signal"
 	"runtime"
+	"runtime/debug"
 	"strconv"
 	"sync"
 	"syscall"
@@ -80,21 +83,39 @@ func main() {
 		fmt.Println(len(make([]byte, lives<<47)))
 	case "spin":
 		spin()
+	case "yield":
+		for {
+			runtime.Gosched()
+		}
+	case "calls":
+		for {
+			os.Getpid()
+		}
+	case "overflow":
+		debug.SetMaxStack(1 << 20)
+		descend()
+	case "unlock":
+		new(sync.Mutex).Unlock()
+	case "print":
+		count, _ := strconv.Atoi(args[0])
+		for i := range count {
+			println("this is line", i)
+		}
+		os.Exit(1)
+	case "random":
+		fmt.Println(fips140.Enabled(), cryptorand.Text())
 	case "deadlock":
 		var mu sync.Mutex
 		mu.Lock()
 		time.AfterFunc(time.Hour, func() {})
 		mu.Lock()
-	case "race":
-		for range 2 {
-			go func() { os.Stat("/"); lives++; os.Stat("/") }()
-		}
-		time.Sleep(time.Second)
 	case "exec":
 		check(os.WriteFile("/tool", nil, 0o755))
 		exec.Command("/tool").Run()
 	}
 }
+
+func descend() int { return len(fmt.Sprint(lives)) + descend() }
 
 //go:noinline
 func spin() {
