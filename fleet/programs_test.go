@@ -1,0 +1,54 @@
+//go:build linux && slow
+
+package fleet
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+func programs(tags string) *scenarios.Scenario {
+	return scenarios.New("programs", func(w *sim.World) scenarios.Setup {
+		w.Program("a", sim.Command{Dir: "../sim/machinetest", Package: "./testdata/program", Args: []string{"serve"}, Tags: tags})
+		return scenarios.Setup{Faults: "crash"}
+	})
+}
+
+func TestOnlyWorkersWithTheSameBuildsRunPrograms(t *testing.T) {
+	c := embedded(t).(*client)
+	h := explore.Hunt{Scenario: programs(""), Seeds: 40}
+	want := summary(mustRun(t, h))
+
+	mustJoin(t, c, h)
+	var logged string
+	other := explore.Worker{
+		Scenarios: []*scenarios.Scenario{programs("other")},
+		Log:       func(format string, args ...any) { logged += fmt.Sprintf(format, args...) },
+	}
+	open, err := c.open(t.Context(), other, make(map[string]bool))
+	if err != nil || len(open) != 0 || !strings.Contains(logged, "built from other sources") {
+		t.Errorf("a worker with another build takes %d hunts and logs %q, %v", len(open), logged, err)
+	}
+
+	ctx, stop := context.WithCancel(t.Context())
+	done := make(chan error)
+	go func() {
+		done <- c.Work(ctx, explore.Worker{Scenarios: []*scenarios.Scenario{h.Scenario}, Workers: 1, Log: t.Logf})
+	}()
+	defer func() { stop(); <-done }()
+	got, err := c.Run(t.Context(), h, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(want, summary(got)); diff != "" {
+		t.Errorf("-alone +fleet:\n%s", diff)
+	}
+}
