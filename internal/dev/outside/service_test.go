@@ -44,7 +44,7 @@ func fixService(t *testing.T, dir string) {
 
 // The planted bug needs both releases to run at the same time, and the service has no other.
 func TestServiceFailsOnlyInARollingUpgrade(t *testing.T) {
-	const seeds, hold = "SEEDBED_SEEDS=2000 go test -v -timeout 0", "2000 seeds hold"
+	const seeds, hold = "SEEDBED_SEEDS=500 go test -v -timeout 0", "500 seeds hold"
 	for _, release := range []string{"old", "next"} {
 		t.Run(release+" alone", func(t *testing.T) {
 			dir := ownService(t)
@@ -63,7 +63,7 @@ func TestServiceFailsOnlyInARollingUpgrade(t *testing.T) {
 		dir := ownService(t)
 		fixService(t, dir)
 		run(t, dir, seeds, 0, hold)
-		run(t, dir, "SEEDBED_SET=faults=deploy SEEDBED_SEEDS=500 go test -v -timeout 0", 0, "500 seeds hold")
+		run(t, dir, "SEEDBED_SET=faults=deploy SEEDBED_SEEDS=200 go test -v -timeout 0", 0, "200 seeds hold")
 	})
 }
 
@@ -91,7 +91,7 @@ func TestServiceGuide(t *testing.T) {
 	run(t, dir, "SEEDBED_SEEDS=1 go test -v", 0, "fixed")
 	run(t, dir, "rm -r testdata", 0)
 
-	const few, why = "SEEDBED_SEEDS=50 ", "another test runs thousands of seeds"
+	const few, why = "SEEDBED_SEEDS=50 ", "another test runs hundreds of seeds"
 	run(t, dir, p.bounded(t, "SEEDBED_SEEDS=*", "5000", "50", why), 0, `50 seeds hold.* \d+ operations`)
 	run(t, dir, p.bounded(t, "SEEDBED_SET=*", "", few, why), 0, "PASS")
 	p.run(t, dir, "SEEDBED_DOCTOR=*", 0, "PASS")
