@@ -29,8 +29,9 @@ func (w *World) build(c *Command) *child.Binary {
 		w.children, w.releaseChildren = child.Of(w.Context()), child.Keep()
 	}
 	defer machine.Building()()
-	w.monitor.builds.Store(true)
-	defer w.monitor.builds.Store(w.children.Debug != "") // nor is a run stuck that waits for a debugger
+	programBuilds.Add(1)
+	defer programBuilds.Add(-1)
+	w.monitor.builds.Store(w.children.Debug != "") // nor is a run stuck that waits for a debugger
 	binary, err := w.children.Build(w.Context(), child.Source{Package: c.Package, Dir: c.Dir, Tags: c.Tags, LDFlags: c.LDFlags})
 	if err != nil {
 		w.cannotRun(fmt.Errorf("building a program: %w", err))

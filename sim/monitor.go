@@ -14,6 +14,10 @@ type Monitor struct {
 	builds  atomic.Bool   // the binary is built again for machines, which can take minutes
 }
 
+// programBuilds counts the programs that this process is building. Runs with machines take turns, so any of them may be
+// waiting for that.
+var programBuilds atomic.Int32
+
 const (
 	stopSignal    uint32 = 1 << iota // the context of the run has ended
 	advanceSignal                    // [Monitor.Advanced] has been called
@@ -22,7 +26,7 @@ const (
 // Advanced reports whether the world has handled an event since the last call, or is
 // still waiting for the compiler.
 func (m *Monitor) Advanced() bool {
-	return m.signals.Or(advanceSignal)&advanceSignal == 0 || m.builds.Load()
+	return m.signals.Or(advanceSignal)&advanceSignal == 0 || m.builds.Load() || programBuilds.Load() > 0
 }
 
 // Running reports whether the world is handling events now.

@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -162,6 +163,28 @@ func TestRandomNumbersInFIPSMode(t *testing.T) {
 	})
 	if len(lines) != 2 || !strings.HasPrefix(lines[0], "true ") {
 		t.Errorf("got %q", lines)
+	}
+}
+
+func TestRunsThatWaitForTheBuildOfAnotherAreNotStuck(t *testing.T) {
+	var waiting sim.Monitor
+	waiting.Advanced()
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		runBinary(t, func(w *sim.World) { w.Program("a", sim.Command{Package: "./nowhere"}) }) // the go command must say so
+	}()
+	excused := false
+	for running := true; running && !excused; runtime.Gosched() {
+		select {
+		case <-done:
+			running = false
+		default:
+			excused = waiting.Advanced()
+		}
+	}
+	if <-done; !excused || waiting.Advanced() {
+		t.Errorf("another run advances during the build: %v, and after it: %v", excused, waiting.Advanced())
 	}
 }
 
