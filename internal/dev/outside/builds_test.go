@@ -91,6 +91,9 @@ func TestSecondBuild(t *testing.T) {
 
 		"run":       {"go run -ldflags=-X=main.version=7 . simulate -race", 0, `2020 version 7 arguments \[-race]`},
 		"run files": {"go run main.go simulate x.go", 0, `year 2020 .* \[x.go]`},
+		"interrupted": {`echo 'package main; import ("os"; "os/signal"); func init() { signal.Notify(make(chan os.Signal)) }' >s.go
+			go build -o x; mkfifo err; ./x simulate 2>err &
+			{ read -r building; kill $!; cat; } <err; wait $!`, 143, "interrupted while building"},
 		"built in a repository": {`git init -q; git add .; git -c user.name=a -c user.email=a@example.com commit -qm a
 			export GOFLAGS=-buildvcs=true; go build -o x; ./x simulate`, 0, "year 2020"},
 

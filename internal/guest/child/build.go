@@ -220,7 +220,7 @@ func (b *builder) link(name, target string, flags []string, tags string) (*os.Fi
 	// Many packages do without C if they must. Others only link it, as old versions of the Antithesis SDK do.
 	if slices.Contains(flags, "-race") {
 		err = try("1")
-	} else if err = try("0"); err != nil {
+	} else if err = try("0"); err != nil && !overlay.Killed(err) {
 		if try("1") == nil {
 			err = nil
 		} else if strings.Contains(err.Error(), "antithesis-sdk-go") {

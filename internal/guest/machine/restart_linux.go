@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"os"
+	"os/signal"
 	"path"
 	"path/filepath"
 	"runtime/debug"
@@ -16,6 +17,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"seedbed.example/internal/guest/overlay"
 )
@@ -38,12 +40,15 @@ func replace(lacks string) error {
 	if real, err := filepath.EvalSymlinks(binaries); err == nil && real == filepath.Dir(start.executable) {
 		return errors.New("it is the result of such a build: remove the flags that prevent it from GOFLAGS and -ldflags")
 	}
-	fmt.Fprintf(os.Stderr, "seedbed: building this binary again, with %s for simulated machines\n", lacks)
-	b, err := newBuild(start)
-	if err != nil {
+	var binary string
+	err = interruptibly(func(ctx context.Context) error {
+		fmt.Fprintf(os.Stderr, "seedbed: building this binary again, with %s for simulated machines\n", lacks)
+		b, err := newBuild(ctx, start)
+		if err == nil {
+			binary, err = b.forMachines(binaries)
+		}
 		return err
-	}
-	binary, err := b.forMachines(binaries)
+	})
 	if err != nil {
 		return err
 	}
@@ -54,9 +59,43 @@ func replace(lacks string) error {
 	return fmt.Errorf("%s: %w", binary, syscall.Exec(binary, start.args, start.environment))
 }
 
+// interruptibly calls f, and ends the process if it gets SIGINT or SIGTERM meanwhile. The program may handle those
+// itself, but the binary that takes its place would know nothing of that.
+func interruptibly(f func(context.Context) error) error {
+	signals := make(chan os.Signal, 1)
+	for _, s := range []os.Signal{syscall.SIGINT, syscall.SIGTERM} {
+		if !signal.Ignored(s) {
+			signal.Notify(signals, s)
+		}
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	done := make(chan error, 1)
+	go func() { done <- f(ctx) }()
+	var err error
+	var got os.Signal
+	select {
+	case err = <-done:
+		if signal.Stop(signals); len(signals) == 0 {
+			return err
+		}
+		got = <-signals
+	case got = <-signals:
+		cancel()
+		select {
+		case <-done:
+		case <-time.After(time.Second): // a compiler still has the output open
+		}
+	}
+	fmt.Fprintln(os.Stderr, "seedbed: interrupted while building")
+	os.Exit(128 + int(got.(syscall.Signal)))
+	return nil
+}
+
 // A build is how the go command has built this binary.
 type build struct {
 	toolchain   *overlay.Toolchain
+	ctx         context.Context
 	original    *binaryFile
 	directory   string
 	environment []string // besides that of the toolchain
@@ -65,12 +104,12 @@ type build struct {
 	fresh       bool     // the go command that built it is running it, so the sources are those of the binary
 }
 
-func newBuild(s *start) (*build, error) {
+func newBuild(ctx context.Context, s *start) (*build, error) {
 	original, err := readBinary("/proc/self/exe")
 	if err != nil {
 		return nil, err
 	}
-	b := &build{original: original, directory: s.directory, fresh: s.command != nil}
+	b := &build{ctx: ctx, original: original, directory: s.directory, fresh: s.command != nil}
 	b.flags, b.environment = recordedSettings(original.info)
 	if mode := testing.CoverMode(); mode != "" {
 		b.flags = append(b.flags, "-covermode="+mode)
@@ -87,7 +126,7 @@ func newBuild(s *start) (*build, error) {
 		}
 	}
 	env := append(slices.Clip(s.environment), "PWD="+b.directory)
-	if b.toolchain, err = overlay.PrepareWith(context.Background(), b.directory, env); err != nil {
+	if b.toolchain, err = overlay.PrepareWith(ctx, b.directory, env); err != nil {
 		return nil, err
 	}
 	b.flags = slices.Concat(buildFlags(splitFlags(b.toolchain.Flags)), b.flags, given)
@@ -128,8 +167,9 @@ func (b *build) forMachines(directory string) (binary string, err error) {
 	// No machine can call C, and many packages do without it if cgo is off. So cgo stays only if the binary needs it.
 	sanitized := b.original.setting("-race")+b.original.setting("-msan")+b.original.setting("-asan") != ""
 	if b.original.setting("CGO_ENABLED") == "1" && !sanitized {
-		if b.rebuild(binary, flags, append(slices.Clip(b.environment), "CGO_ENABLED=0")) == nil {
-			return binary, nil
+		err := b.rebuild(binary, flags, append(slices.Clip(b.environment), "CGO_ENABLED=0"))
+		if err == nil || overlay.Killed(err) {
+			return binary, err
 		}
 		binary = filepath.Join(directory, strings.Replace(filepath.Base(binary), "-", "-cgo-", 1))
 	}
@@ -171,7 +211,7 @@ func (b *build) run(binary string, flags, env []string) (*binaryFile, error) {
 	if testing.Testing() {
 		command, args = "test", append([]string{"-c", "-vet=off"}, args...)
 	}
-	cmd := b.toolchain.Command(context.Background(), command, args...)
+	cmd := b.toolchain.Command(b.ctx, command, args...)
 	cmd.Dir, cmd.Env = b.directory, append(cmd.Env, env...)
 	output, err := cmd.CombinedOutput()
 	output = []byte(strings.TrimSpace(string(output)))

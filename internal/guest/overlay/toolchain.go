@@ -123,3 +123,7 @@ func (t *Toolchain) link(cache string) error {
 	t.Env = []string{"GOROOT=" + link, "GOTOOLCHAIN=local", "PATH=" + filepath.Join(link, "bin") + string(filepath.ListSeparator) + t.environment.get("PATH")}
 	return nil
 }
+
+// Killed reports whether the error of a go command, with its output, says that a signal has ended it or one of its
+// tools. Then nothing is wrong with what it was building.
+func Killed(err error) bool { return strings.Contains(err.Error(), ": signal: ") }
