@@ -51,8 +51,8 @@ type Setup struct {
 	// they stay as they are, which may be half cut off.
 	RestDown bool
 	// MayExit lists the servers that may keep halting, or exiting with an error, such as a member that the test
-	// removes from its cluster. For the others it violates liveness to halt at every start, or to keep exiting:
-	// see [sim.World.AwaitPrograms].
+	// removes from its cluster. For the others it violates liveness to halt at every start, or to keep exiting,
+	// or for a binary to end at once: see [sim.World.AwaitPrograms].
 	MayExit []sim.NodeID
 	// Heal is called at the end of the fault phase with the core: the servers that must make progress. It can
 	// remove what Build itself has imposed on the network or on disks.
@@ -210,6 +210,9 @@ func status(w *sim.World, id sim.NodeID) string {
 	}
 	if node, ok := w.Node(id).(interface{ Status() string }); ok {
 		return node.Status()
+	}
+	if program, ok := w.Node(id).(interface{ Ended() string }); ok && w.HasMachines() && program.Ended() != "" {
+		return program.Ended()
 	}
 	if in := w.Waiting(id); in != "" {
 		return "waits in " + in

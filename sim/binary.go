@@ -1,6 +1,9 @@
 package sim
 
-import "fmt"
+import (
+	"fmt"
+	"strings"
+)
 
 // Program adds a server that runs the binary of a main package, and starts it. It is like [World.Machine], but each
 // start is a process of its own: all packages are initialized again, on the simulated machine. The go command builds
@@ -17,18 +20,54 @@ func (w *World) Program(name string, c Command, otherVersions ...Command) NodeID
 	}
 	id := w.AddNode(name, func() Node { return new(programNode) })
 	w.actor(id).commands = commands
+	if w.trace != nil {
+		w.children.Describe(name, describeVersions(commands))
+	}
 	return id
 }
 
+// describeVersions says what the versions of a program are built from.
+func describeVersions(commands []Command) string {
+	var versions []string
+	for i, c := range commands {
+		text := c.Package
+		if c.Dir != "" {
+			text += " in " + c.Dir
+		}
+		if c.Tags != "" {
+			text += fmt.Sprintf(" -tags=%q", c.Tags)
+		}
+		if c.LDFlags != "" {
+			text += fmt.Sprintf(" -ldflags=%q", c.LDFlags)
+		}
+		if len(commands) > 1 {
+			text = fmt.Sprintf("version %d is %s", i, text)
+		}
+		versions = append(versions, text)
+	}
+	return strings.Join(versions, "; ")
+}
+
 // A programNode is the machine of a binary as a node.
-type programNode struct{ machineNode }
+type programNode struct {
+	machineNode
+	actor *actor
+}
 
 // Start implements [Node].
 func (n *programNode) Start(env Env) {
 	a := env.(nodeEnv).actor
-	n.program = startChild(a, a.command())
+	n.actor, n.program = a, startChild(a, a.command())
 	a.program = n.program
 	n.program.call(nil)
+}
+
+// Ended says that the program has exited with 0, if so. It is for the reports of package scenarios.
+func (n *programNode) Ended() string {
+	if !n.actor.lives.ended {
+		return ""
+	}
+	return "it has exited with status 0" + n.actor.printedLast()
 }
 
 // ClientProgram adds a client that runs the binary of a main package once. Its exit code is its verdict: any but 0 is a

@@ -47,7 +47,6 @@ func startChild(a *actor, c *Command) program {
 	arguments := append([]string{binary.Name}, c.Args...)
 	p.kernel.SetArguments(arguments)
 	p.kernel.NumberFromThree()
-	p.lives.brief = false
 	var err error
 	p.life, err = w.children.Start(child.Start{
 		Name: a.name, Binary: binary, Args: arguments, Env: c.environment(a.name),
@@ -132,7 +131,6 @@ func (p *inChild) Paused(stack []runtime.Frame) { p.notePause(ownLineOf(stack)) 
 func (p *inChild) Exited(code int) {
 	p.endOutput()
 	p.code = code
-	p.lives.brief = code == 0 && p.world.now == p.lives.began
 	p.exit(code)
 }
 

@@ -79,5 +79,8 @@ func (p *linuxProgram) countExit(reason error) {
 		p.lives.fail(p.world, failedExit{at: p.world.now, reason: reason, printed: p.printed, orphan: p.orphan})
 	default:
 		p.lives.ended, p.lives.failures = true, 0
+		if _, binary := p.program.(*inChild); binary && p.world.now == 0 && !p.failed && !p.signaled {
+			p.lives.brief = &p.printed
+		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 type lives struct {
 	began      time.Duration // the last start
 	ended      bool          // it has ended without an error
-	brief      bool          // it is a binary, and has done so in the moment of its start
+	brief      *lastLines    // not nil if it is a binary, and has done so in the moment when the world began
 	failures   int           // exits with an error since it last did so
 	last       failedExit
 	diskFailed bool // the disk has returned an error in any of them
@@ -109,8 +109,10 @@ func (w *World) reaches(from *actor, to NodeID) (gone bool) {
 //
 // A program may be right to refuse to start after a disk has failed or is corrupt, or if it lacks a program that has
 // ended or a client that has finished. Those cases are no violation, and neither is any if heal is nil. But each
-// machine has a situation "NAME stays up", as of [World.Sometimes], which shows if that is so in all runs, or if a
-// binary always exits with 0 as soon as it starts. The machines in mayExit are not judged at all.
+// machine has a situation "NAME stays up", as of [World.Sometimes], which shows if that is so in all runs.
+//
+// It also violates liveness if a server of [World.Program] exits with 0 at the very beginning of the run, as after
+// printing its usage. The machines in mayExit are not judged at all.
 func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeID) {
 	if !w.machines {
 		return
@@ -119,7 +121,11 @@ func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeI
 	judged := slices.DeleteFunc(slices.Clone(w.actors[1:]), func(a *actor) bool {
 		return a.lives == nil || a.newNode == nil || slices.Contains(mayExit, a.id)
 	})
-	if heal != nil {
+	if i := slices.IndexFunc(judged, func(a *actor) bool { return a.lives.brief != nil }); i >= 0 && heal != nil {
+		w.Violate("liveness", "a program ends at once", "%s has exited with status 0 as soon as it started.\n%v\n%s",
+			judged[i].name, judged[i].lives.brief, mayExitAdvice)
+	}
+	if heal != nil && len(w.violations) == 0 {
 		w.awaitFirstExit(judged, bound)
 	}
 	if heal != nil && len(w.violations) == 0 {
@@ -127,7 +133,7 @@ func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeI
 	}
 	for _, a := range judged {
 		l := a.lives
-		w.Sometimes(a.name+" stays up", !l.brief && (l.failures == 0 || a.state == up && w.now-l.began >= bound))
+		w.Sometimes(a.name+" stays up", l.failures == 0 || a.state == up && w.now-l.began >= bound)
 	}
 }
 
@@ -168,6 +174,7 @@ func (w *World) awaitStarts(actors []*actor, bound time.Duration, heal func()) {
 				a.name, l.failures, (l.last.at-healed).Round(time.Millisecond), l.last.reason, &l.last.printed))
 		}
 	}
-	w.Violate("liveness", "a program keeps exiting", "%s\nIf that is intended, list the machine in Setup.MayExit.",
-		strings.Join(reports, "\n"))
+	w.Violate("liveness", "a program keeps exiting", "%s\n%s", strings.Join(reports, "\n"), mayExitAdvice)
 }
+
+const mayExitAdvice = "If that is intended, list the ID of the machine in Setup.MayExit."

@@ -234,9 +234,8 @@ func (p *property) checkCoverage(t testing.TB, r *explore.Report) {
 	}
 	for _, situation := range r.NeverHeld() {
 		if machine, ok := strings.CutSuffix(situation, " stays up"); ok && p.machines.Load() {
-			t.Errorf("unknown: the program of %s keeps exiting in each of %d runs. It may lack an argument, or a peer "+
-				"that has ended: see its output with %s=0 -v. If that is intended, list it in Setup.MayExit",
-				machine, r.Runs, seedVariable)
+			t.Errorf("unknown: the program of %s keeps exiting in each of %d runs. It may lack a peer that has ended: "+
+				"see its output with %s=0 -v. If that is intended, list it in Setup.MayExit", machine, r.Runs, seedVariable)
 			continue
 		}
 		t.Errorf("Sometimes(%q) was never true in %d runs. "+

@@ -19,7 +19,7 @@ import (
 func (p *property) page(t testing.TB, r *scenarios.Result, repro string) string {
 	t.Helper()
 	if artifacts := flag.Lookup("test.artifacts"); artifacts == nil || artifacts.Value.String() != "true" {
-		return "add -artifacts to the command above"
+		return "run it again with -artifacts"
 	}
 	name := filepath.Base(savedDir(p.test)) + "-" + strings.TrimSuffix(filepath.Base(repro), ".repro.json") + ".html"
 	path := filepath.Join(t.ArtifactDir(), name)

@@ -18,6 +18,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -143,16 +144,51 @@ func TestFailuresOfABinary(t *testing.T) {
 	}
 }
 
-func TestBinaryThatEndsAtOnceDoesNotStayUp(t *testing.T) {
-	for held, c := range []sim.Command{binary("exit", "0"), binary("memory")} {
-		r, err := runBinary(t, func(w *sim.World) { w.Program("a", c) })
-		if err != nil {
-			t.Fatal(err)
+func TestServerThatEndsAtOnce(t *testing.T) {
+	usage := binary("exit", "0")
+	for name, test := range map[string]struct {
+		build func(w *sim.World) []sim.NodeID
+		want  string
+	}{
+		"alone": {func(w *sim.World) []sim.NodeID { w.Program("a", usage); return nil },
+			"a has exited with status 0 as soon as it started.\nIts last output:\n  leaving with 0"},
+		"with a client": {func(w *sim.World) []sim.NodeID {
+			w.Program("a", usage)
+			w.Go("client", func(p *sim.Process) { p.Sleep(time.Hour) })
+			return nil
+		}, "a: it has exited with status 0\nIts last output:\n  leaving with 0"},
+		"it may": {func(w *sim.World) []sim.NodeID { return []sim.NodeID{w.Program("a", usage)} }, ""},
+		"later":  {func(w *sim.World) []sim.NodeID { w.Program("a", binary("memory")); return nil }, ""},
+	} {
+		r, err := scenarios.New("ends", func(w *sim.World) scenarios.Setup {
+			return scenarios.Setup{Faults: "calm", MayExit: test.build(w)}
+		}).Run(t.Context(), scenarios.Config{})
+		if err != nil || (r.Verdict == checkers.Holds) != (test.want == "") {
+			t.Fatalf("%s: got %v, %v", name, r, err)
 		}
-		if got := r.World.Situations(); len(got) != 1 || got[0].Name != "a stays up" || int(got[0].Held) != held {
-			t.Errorf("%v: got %+v, want that it holds %d times", c.Args, got, held)
+		if test.want != "" {
+			contains(t, r.Violations[0].Message, test.want)
 		}
 	}
+}
+
+func TestPageNamesTheBuilds(t *testing.T) {
+	s := scenarios.New("page", func(w *sim.World) scenarios.Setup {
+		next := binary("serve")
+		next.LDFlags = "-X main.version=2"
+		w.Program("a", binary("serve"), next)
+		w.Program("b", binary("serve"), next)
+		return scenarios.Setup{Faults: "calm"}
+	})
+	r, err := s.Run(t.Context(), scenarios.Config{Record: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var html strings.Builder
+	if err := page.Write(t.Context(), &html, s, r); err != nil {
+		t.Fatal(err)
+	}
+	contains(t, html.String(), "a, b: version 0 is ./testdata/program; version 1 is ./testdata/program -ldflags=")
 }
 
 func TestRandomNumbersInFIPSMode(t *testing.T) {

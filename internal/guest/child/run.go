@@ -20,6 +20,8 @@ type Run struct {
 	mu     sync.Mutex
 	builds []Build
 	starts map[string]int
+
+	names, texts []string // see Describe
 }
 
 // Options say which processes a [Run] uses.
@@ -78,6 +80,23 @@ func (r *Run) Builds() []Build {
 
 // Starts returns how often each program was started, by its name.
 func (r *Run) Starts() map[string]int { return r.starts }
+
+// Describe notes what a program is built from.
+func (r *Run) Describe(name, text string) {
+	if i := slices.Index(r.texts, text); i >= 0 {
+		r.names[i] += ", " + name
+	} else {
+		r.names, r.texts = append(r.names, name), append(r.texts, text)
+	}
+}
+
+// Descriptions returns these notes, with one for all programs that have the same.
+func (r *Run) Descriptions() (all []string) {
+	for i, text := range r.texts {
+		all = append(all, r.names[i]+": "+text)
+	}
+	return all
+}
 
 func (r *Run) add(b Build) {
 	r.mu.Lock()

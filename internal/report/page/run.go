@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/models"
 	"seedbed.example/scenarios"
@@ -19,7 +20,7 @@ type run struct {
 	Title      string         `json:"title"`
 	Verdict    string         `json:"verdict"`
 	Violation  string         `json:"violation"`
-	About      string         `json:"about"` // the planted mistake, in words
+	About      string         `json:"about"` // the planted mistake in words, and the builds of programs
 	Lanes      []lane         `json:"lanes"` // by ID, from 1
 	Texts      []string       `json:"texts"`
 	Events     [][]int64      `json:"events"` // at, kind, node, peer, cause, name, detail, effect; the texts are indexes
@@ -68,6 +69,9 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result) *run {
 	p.Title = fmt.Sprintf("%s, seed %d: %s", p.Title, r.Config.Seed, r.Verdict)
 	if m, ok := s.Mistake(r.Config.Mistake); ok && r.Config.Mistake != "" {
 		p.About = "Planted bug: " + m.Summary
+	}
+	for _, program := range child.Of(r.World.Context()).Descriptions() {
+		p.About = strings.TrimSpace(p.About + "\n" + program)
 	}
 	var violations []string
 	for _, v := range r.Violations[:min(len(r.Violations), 2)] {
