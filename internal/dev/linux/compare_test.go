@@ -42,6 +42,8 @@ func TestMachinesAnswerAsLinuxDoes(t *testing.T) {
 	for name, program := range map[string]func(see){
 		"users": users, "permissions": permissions, "limits": limits, "direct": direct, "copies": copies,
 		"process": process, "paths": paths, "descriptors": descriptors, "times": times,
+		"peers": peers, "privileges": privileges, "numbers": numbers, "nil": nilPointers, "special": specialFiles,
+		"proc": proc,
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got []string

@@ -59,7 +59,9 @@ const blockSize = 4096 // of the file system
 func set[T ~int32 | ~uint32 | ~int64 | ~uint64](field *T, value int64) { *field = T(value) }
 
 func fillStat(s *syscall.Stat_t, n *storage.Inode) {
-	*s = syscall.Stat_t{Dev: 1, Ino: n.Number(), Mode: linuxMode(n.Mode), Uid: n.User, Gid: n.Group, Size: n.Size()}
+	*s = syscall.Stat_t{
+		Dev: uint64(fileSystemOf(n)), Ino: n.Number(), Mode: linuxMode(n.Mode), Uid: n.User, Gid: n.Group, Size: n.Size(),
+	}
 	set(&s.Nlink, int64(n.Links()))
 	set(&s.Blksize, blockSize)
 	switch {
@@ -101,14 +103,14 @@ var _ = register(table{
 	"newfstatat": partly((*Kernel).fstatat, statNote),
 	"faccessat":  full((*Kernel).access),
 	"faccessat2": full((*Kernel).access),
-	"fchmod":     full(onFile(0, (*Kernel).fchmod)),
+	"fchmod":     partly(onOpenInode((*Kernel).fchmod), specialNote),
 	"fchmodat":   full((*Kernel).fchmodat),
 	"fchmodat2":  full((*Kernel).fchmodat),
-	"fchown":     full(onFile(0, (*Kernel).fchown)),
+	"fchown":     partly(onOpenInode((*Kernel).fchown), specialNote),
 	"fchownat":   full((*Kernel).fchownat),
 	"utimensat":  full((*Kernel).utimensat),
-	"statfs":     partly((*Kernel).statfs, statfsNote),
-	"fstatfs":    partly((*Kernel).statfs, statfsNote),
+	"statfs":     partly((*Kernel).statFileSystem, statfsNote),
+	"fstatfs":    partly((*Kernel).statFileSystem, statfsNote),
 })
 
 func (k *Kernel) fstat(c *Call) (uintptr, syscall.Errno) {
@@ -122,11 +124,19 @@ func (k *Kernel) fstat(c *Call) (uintptr, syscall.Errno) {
 
 func (k *Kernel) fstatat(c *Call) (uintptr, syscall.Errno) {
 	var s syscall.Stat_t
-	errno := k.statAt(c.Int(0), c.String(1), c.Int(3), &s)
+	errno := k.statAt(c.Int(0), c.statPath(c.Int(3)), c.Int(3), &s)
 	if errno == 0 {
 		*value[syscall.Stat_t](c, 2) = s
 	}
 	return 0, errno
+}
+
+// statPath returns the path of newfstatat or statx. One that may be empty may also be nil.
+func (c *Call) statPath(flags int) string {
+	if flags&atEmptyPath != 0 {
+		return c.stringOrEmpty(1)
+	}
+	return c.String(1)
 }
 
 func (k *Kernel) statAt(directory int, path string, flags int, s *syscall.Stat_t) syscall.Errno {
@@ -135,10 +145,15 @@ func (k *Kernel) statAt(directory int, path string, flags int, s *syscall.Stat_t
 		return 0
 	}
 	node, errno := k.named(directory, path, flags&^(atNoAutomount|atSync))
-	if errno == 0 {
+	if errno != 0 {
+		return errno
+	}
+	if d := k.special(node); d != nil {
+		d.stat(s)
+	} else {
 		fillStat(s, node)
 	}
-	return errno
+	return 0
 }
 
 // named is existing for flags that come from the program.
@@ -170,16 +185,19 @@ func (k *Kernel) access(c *Call) (uintptr, syscall.Errno) {
 }
 
 func (k *Kernel) chmod(n *storage.Inode, mode uint32) syscall.Errno {
-	if !k.owns(n) {
+	if !k.owns(n) || inProc(n) {
 		return syscall.EPERM
+	}
+	if !k.privileged() && !k.inGroup(n.Group) {
+		mode &^= syscall.S_ISGID
 	}
 	n.Mode = n.Mode.Type() | fileMode(mode)
 	n.Changed = k.host.Now()
 	return 0
 }
 
-func (k *Kernel) fchmod(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
-	return 0, k.chmod(f.node, uint32(c.Args[1]))
+func (k *Kernel) fchmod(c *Call, n *storage.Inode) (uintptr, syscall.Errno) {
+	return 0, k.chmod(n, uint32(c.Args[1]))
 }
 
 func (k *Kernel) fchmodat(c *Call) (uintptr, syscall.Errno) {
@@ -211,8 +229,8 @@ func (k *Kernel) chown(n *storage.Inode, user, group uint32) syscall.Errno {
 	return 0
 }
 
-func (k *Kernel) fchown(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
-	return 0, k.chown(f.node, uint32(c.Args[1]), uint32(c.Args[2]))
+func (k *Kernel) fchown(c *Call, n *storage.Inode) (uintptr, syscall.Errno) {
+	return 0, k.chown(n, uint32(c.Args[1]), uint32(c.Args[2]))
 }
 
 func (k *Kernel) fchownat(c *Call) (uintptr, syscall.Errno) {
@@ -228,14 +246,16 @@ const timeNow, timeOmit = 1<<30 - 1, 1<<30 - 2
 
 func (k *Kernel) utimensat(c *Call) (uintptr, syscall.Errno) {
 	flags := c.Int(3)
-	if c.Args[1] == 0 {
+	if c.Args[1] == 0 && c.Int(0) != atCurrent {
 		flags |= atEmptyPath
+	} else {
+		c.require(c.pointer(1))
 	}
 	times := [2]syscall.Timespec{{Nsec: timeNow}, {Nsec: timeNow}}
 	if c.Args[2] != 0 {
 		times = passed[[2]syscall.Timespec](c, c.pointer(2))
 	}
-	return 0, k.setTimes(c.Int(0), c.String(1), flags, times)
+	return 0, k.setTimes(c.Int(0), c.stringOrEmpty(1), flags, times)
 }
 
 // setTimes sets the times of access and modification.

@@ -4,6 +4,7 @@ package linux
 
 import (
 	"bytes"
+	"syscall"
 	"unsafe"
 )
 
@@ -11,7 +12,8 @@ import (
 //
 // Some arguments are addresses of the caller's memory. That may be on the caller's stack, which moves when it grows,
 // or in another process. So a handler never follows a pointer itself. It uses the methods of this file, which read
-// such memory when they are called, and write to it when the call ends.
+// such memory when they are called, and write to it when the call ends. If they meet nil, they end the call with
+// EFAULT and don't return.
 type Call struct {
 	Number uintptr
 	Args   [6]uintptr
@@ -23,6 +25,26 @@ type Call struct {
 	Remote Remote
 
 	results []result
+	faulted bool // it has met nil and is being ended
+}
+
+// answer runs the handler of a call.
+func (c *Call) answer(k *Kernel, h handler) (result uintptr, errno syscall.Errno) {
+	defer func() {
+		if c.faulted { // any other panic must go on untouched
+			_ = recover()
+			c.faulted, c.results, errno = false, c.results[:0], syscall.EFAULT
+		}
+	}()
+	return h(k, c)
+}
+
+// require ends the call with EFAULT if a pointer is nil, so that no handler goes on with data that it has not got.
+func (c *Call) require(at Pointer) {
+	if at.Address == 0 {
+		c.faulted = true
+		panic(syscall.EFAULT)
+	}
 }
 
 // A Pointer is a place in the caller's memory.
@@ -31,8 +53,11 @@ type Pointer struct {
 	OnStack bool    // Address is the distance from the top of the stack
 }
 
-// add returns the place n bytes further on.
+// add returns the place n bytes further on. Nil stays nil.
 func (p Pointer) add(n uintptr) Pointer {
+	if p.Address == 0 {
+		return p
+	}
 	if p.OnStack {
 		return Pointer{p.Address - n, true}
 	}
@@ -75,10 +100,12 @@ func (c *Call) follow(at Pointer) Pointer {
 
 // memory returns n bytes of the caller's memory, for reading. They are valid until the caller's stack grows.
 func (c *Call) memory(at Pointer, n int) []byte {
+	if n <= 0 {
+		return nil
+	}
+	c.require(at)
 	address := at.Address
 	switch {
-	case address == 0 || n <= 0:
-		return nil
 	case c.Remote != nil:
 		return c.Remote.Read(at, n)
 	case at.OnStack:
@@ -121,7 +148,8 @@ func (c *Call) out(at Pointer, n int) []byte {
 
 // store writes data to a place when the call ends.
 func (c *Call) store(at Pointer, data []byte) {
-	if at.Address != 0 && len(data) > 0 {
+	if len(data) > 0 {
+		c.require(at)
 		c.results = append(c.results, result{at, data})
 	}
 }
@@ -144,14 +172,27 @@ func (c *Call) String(arg int) string {
 		return c.Remote.String(c.pointer(arg))
 	}
 	first := unsafe.Pointer(unsafe.SliceData(c.memory(c.pointer(arg), 1)))
-	if first == nil {
-		return ""
-	}
 	n := 0
 	for n < longestPath && *(*byte)(unsafe.Add(first, n)) != 0 { // what follows the zero byte may not be memory
 		n++
 	}
 	return string(unsafe.Slice((*byte)(first), n))
+}
+
+// stringOrEmpty is String for an argument that may be nil.
+func (c *Call) stringOrEmpty(arg int) string {
+	if c.Args[arg] == 0 {
+		return ""
+	}
+	return c.String(arg)
+}
+
+// optional is value for an argument that may be nil. It then returns a zero value that the caller never sees.
+func optional[T any](c *Call, arg int) *T {
+	if c.Args[arg] == 0 {
+		return new(T)
+	}
+	return value[T](c, arg)
 }
 
 // value returns the value that the caller passes or receives at an argument. T has no pointers.
@@ -161,9 +202,6 @@ func value[T any](c *Call, arg int) *T { return valueAt[T](c, c.pointer(arg)) }
 func valueAt[T any](c *Call, at Pointer) *T {
 	var none T
 	p := c.out(at, int(unsafe.Sizeof(none)))
-	if p == nil {
-		return &none
-	}
 	return (*T)(unsafe.Pointer(unsafe.SliceData(p)))
 }
 

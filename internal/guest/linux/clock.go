@@ -58,20 +58,20 @@ func (k *Kernel) clock(c *Call) (uintptr, syscall.Errno) {
 func (k *Kernel) clockResolution(c *Call) (uintptr, syscall.Errno) {
 	_, errno := k.readClock(c.Int(0))
 	if errno == 0 {
-		*value[syscall.Timespec](c, 1) = syscall.Timespec{Nsec: 1}
+		*optional[syscall.Timespec](c, 1) = syscall.Timespec{Nsec: 1}
 	}
 	return 0, errno
 }
 
 func (k *Kernel) timeOfDay(c *Call) (uintptr, syscall.Errno) {
-	*value[syscall.Timeval](c, 0) = syscall.NsecToTimeval(k.host.Now().Truncate(time.Microsecond).UnixNano())
-	*value[[2]int32](c, 1) = [2]int32{} // the time zone
+	*optional[syscall.Timeval](c, 0) = syscall.NsecToTimeval(k.host.Now().Truncate(time.Microsecond).UnixNano())
+	*optional[[2]int32](c, 1) = [2]int32{} // the time zone
 	return 0, 0
 }
 
 func (k *Kernel) seconds(c *Call) (uintptr, syscall.Errno) {
 	now := k.host.Now().Unix()
-	*value[int64](c, 0) = now
+	*optional[int64](c, 0) = now
 	return uintptr(now), 0
 }
 
@@ -114,6 +114,6 @@ func (k *Kernel) usage(c *Call) (uintptr, syscall.Errno) {
 }
 
 func (k *Kernel) times(c *Call) (uintptr, syscall.Errno) {
-	*value[syscall.Tms](c, 0) = syscall.Tms{Utime: int64(k.processorTime() / tick)}
+	*optional[syscall.Tms](c, 0) = syscall.Tms{Utime: int64(k.processorTime() / tick)}
 	return uintptr(k.host.Elapsed() / tick), 0
 }

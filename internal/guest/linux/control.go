@@ -32,7 +32,7 @@ func decodeControls(b []byte) (controls []control, errno syscall.Errno) {
 }
 
 // encodeControls returns the control messages that were received with m, as far as they fit in some bytes. It opens
-// the descriptors that were sent, and closes those that do not fit.
+// the descriptors that were sent, and closes those that do not fit or are over the limit of the process.
 func (k *Kernel) encodeControls(m *message, room int) (b []byte) {
 	add := func(c control) {
 		size := min(syscall.SizeofCmsghdr+len(c.data), room-len(b))
@@ -51,7 +51,7 @@ func (k *Kernel) encodeControls(m *message, room int) (b []byte) {
 	}
 	var numbers []int
 	for _, d := range m.rights {
-		if len(b)+syscall.SizeofCmsghdr+4*(len(numbers)+1) > room {
+		if len(b)+syscall.SizeofCmsghdr+4*(len(numbers)+1) > room || !k.possible(k.descriptors.lowestFree(0)) {
 			m.result |= syscall.MSG_CTRUNC
 			break
 		}
@@ -69,12 +69,13 @@ func (k *Kernel) encodeControls(m *message, room int) (b []byte) {
 // An attachment is what travels over a Unix socket beside the data.
 type attachment struct {
 	rights      []*descriptor // each counts as a copy
-	credentials []byte        // nil for those of the process
+	credentials syscall.Ucred
 }
 
 // attachmentOf returns what the control messages of a Unix socket send.
 func (k *Kernel) attachmentOf(controls []control) (a attachment, errno syscall.Errno) {
 	const mostRights = 253 // SCM_MAX_FD
+	a.credentials = syscall.Ucred{Pid: int32(k.processID()), Uid: k.process.user.real, Gid: k.process.group.real}
 	for _, c := range controls {
 		switch {
 		case c.level != solSocket:
@@ -87,10 +88,12 @@ func (k *Kernel) attachmentOf(controls []control) (a attachment, errno syscall.E
 				a.rights = append(a.rights, d)
 			}
 		case c.kind == syscall.SCM_CREDENTIALS && len(c.data) == syscall.SizeofUcred:
-			if int32At(c.data) != int(k.processID()) {
-				return attachment{}, syscall.ESRCH
+			a.credentials = syscall.Ucred{
+				Pid: int32(int32At(c.data)), Uid: uint32(int32At(c.data[4:])), Gid: uint32(int32At(c.data[8:])),
 			}
-			a.credentials = append([]byte(nil), c.data...)
+			if errno := k.mayClaim(a.credentials); errno != 0 {
+				return attachment{}, errno
+			}
 		default:
 			return attachment{}, syscall.EINVAL
 		}

@@ -19,7 +19,7 @@ func cursor(c *Call, arg int, f *file) *int64 {
 }
 
 // keepCursor tells the caller where the copy has ended.
-func keepCursor(c *Call, arg int, at *int64) { *value[int64](c, arg) = *at }
+func keepCursor(c *Call, arg int, at *int64) { *optional[int64](c, arg) = *at }
 
 func (k *Kernel) sendfile(c *Call) (uintptr, syscall.Errno) {
 	to, from := k.descriptor(c.Int(0)), k.descriptor(c.Int(1))

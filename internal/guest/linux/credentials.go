@@ -23,7 +23,7 @@ var _ = register(table{
 	"getegid":   full(func(k *Kernel, _ *Call) (uintptr, syscall.Errno) { return uintptr(k.process.group.effective), 0 }),
 	"getresuid": full(onUser((*identity).get)),
 	"getresgid": full(onGroup((*identity).get)),
-	"setuid":    partly(onUser((*identity).set), wholeProcess+" Any user may bind any port, as in a container."),
+	"setuid":    partly(onUser((*identity).set), wholeProcess+otherUser),
 	"setgid":    partly(onGroup((*identity).set), wholeProcess),
 	"setreuid":  partly(onUser((*identity).setTwo), wholeProcess),
 	"setregid":  partly(onGroup((*identity).setTwo), wholeProcess),
@@ -33,10 +33,35 @@ var _ = register(table{
 	"setgroups": partly((*Kernel).setgroups, wholeProcess),
 })
 
-const wholeProcess = "It applies to all threads."
+const (
+	wholeProcess = "It applies to all threads."
+	otherUser    = " Any user may bind any port, as in a container, and share one with `SO_REUSEPORT`. The process " +
+		"stays dumpable, and its writes don't clear the set-user-ID bit of a file."
+)
 
 // privileged reports whether the process may do what only root may.
 func (k *Kernel) privileged() bool { return k.process.user.effective == 0 }
+
+// effectiveCredentials returns what SO_PEERCRED tells of a socket that the process connects or listens on now.
+func (k *Kernel) effectiveCredentials() syscall.Ucred {
+	return syscall.Ucred{Pid: int32(k.processID()), Uid: k.process.user.effective, Gid: k.process.group.effective}
+}
+
+// mayClaim checks credentials that the process wants to send as its own.
+func (k *Kernel) mayClaim(c syscall.Ucred) syscall.Errno {
+	own := c.Pid == int32(k.processID())
+	switch {
+	case c.Uid == unchanged || c.Gid == unchanged:
+		return syscall.EINVAL
+	case !k.privileged() && !(own && k.process.user.has(c.Uid) && k.process.group.has(c.Gid)):
+		return syscall.EPERM
+	case !own:
+		return syscall.ESRCH
+	}
+	return 0
+}
+
+func (i *identity) has(id uint32) bool { return id == i.real || id == i.effective || id == i.saved }
 
 func onUser(call func(i *identity, c *Call, privileged bool) syscall.Errno) handler {
 	return func(k *Kernel, c *Call) (uintptr, syscall.Errno) { return 0, call(&k.process.user, c, k.privileged()) }
@@ -82,7 +107,7 @@ func (i *identity) setThree(c *Call, privileged bool) syscall.Errno {
 
 func (i *identity) change(real, effective, saved uint32, privileged bool) syscall.Errno {
 	for _, id := range []uint32{real, effective, saved} {
-		if !privileged && !slices.Contains([]uint32{unchanged, i.real, i.effective, i.saved}, id) {
+		if !privileged && id != unchanged && !i.has(id) {
 			return syscall.EPERM
 		}
 	}
@@ -119,11 +144,12 @@ func (k *Kernel) setgroups(c *Call) (uintptr, syscall.Errno) {
 	case uint32(c.Args[0]) > mostGroups:
 		return 0, syscall.EINVAL
 	}
-	k.process.groups = make([]uint32, c.Int(0))
-	for i := range k.process.groups {
-		k.process.groups[i] = passed[uint32](c, c.pointer(1).add(4*uintptr(i)))
+	groups := make([]uint32, c.Int(0))
+	for i := range groups {
+		groups[i] = passed[uint32](c, c.pointer(1).add(4*uintptr(i)))
 	}
-	slices.Sort(k.process.groups)
+	slices.Sort(groups)
+	k.process.groups = groups
 	return 0, 0
 }
 
@@ -165,6 +191,8 @@ func (k *Kernel) permitName(directory, node *storage.Inode) syscall.Errno {
 		return syscall.ENOENT
 	case errno != 0:
 		return errno
+	case node != nil && node.Mode.IsDir() && node.Target == procTarget:
+		return syscall.EBUSY
 	case inProc(directory), node != nil && directory.Mode&fs.ModeSticky != 0 && !k.owns(directory) && !k.owns(node):
 		return syscall.EPERM
 	}

@@ -22,9 +22,9 @@ func (c *Call) Name() string {
 func (c *Call) Description() string {
 	switch c.Number {
 	case syscall.SYS_OPENAT, syscall.SYS_MKDIRAT, syscall.SYS_UNLINKAT, numberFstatat:
-		return c.String(1)
+		return c.stringOrEmpty(1)
 	case syscall.SYS_RENAMEAT, numberRenameat2:
-		return c.String(1) + " to " + c.String(3)
+		return c.stringOrEmpty(1) + " to " + c.stringOrEmpty(3)
 	case syscall.SYS_WRITE, syscall.SYS_PWRITE64, syscall.SYS_SENDTO:
 		if c.Int(0) <= 2 {
 			return fmt.Sprintf("%d, %d bytes", c.Int(0), c.Args[2]) // logs may have addresses
@@ -46,7 +46,9 @@ func (c *Call) Description() string {
 func (c *Call) Written() []byte {
 	switch c.Number {
 	case syscall.SYS_WRITE, syscall.SYS_PWRITE64, syscall.SYS_SENDTO:
-		return c.memory(c.pointer(1), int(c.Args[2]))
+		if c.Args[1] != 0 {
+			return c.memory(c.pointer(1), int(c.Args[2]))
+		}
 	}
 	return nil
 }

@@ -105,30 +105,35 @@ func (k *Kernel) descriptor(number int) *descriptor {
 // open returns the lowest free number for a descriptor.
 func (k *Kernel) open(d *descriptor) uintptr { return k.openFrom(d, 0) }
 
+// lowestFree returns the number that a new descriptor gets if it must be least or more.
+func (t *descriptors) lowestFree(least int) int {
+	for number := least; number < t.first && t.first == len(t.standard); number++ {
+		if t.standard[number].descriptor == nil {
+			return number
+		}
+	}
+	i := max(least-t.first, t.free)
+	for i < len(t.others) && t.others[i].descriptor != nil {
+		i++
+	}
+	return t.first + i
+}
+
 // openFrom returns the lowest free number for a descriptor from least on.
 func (k *Kernel) openFrom(d *descriptor, least int) uintptr {
 	t := &k.descriptors
 	d.copies++
 	d.duplicated()
-	for number := least; number < t.first && t.first == len(t.standard); number++ {
-		if t.standard[number].descriptor == nil {
-			t.standard[number] = slot{descriptor: d}
-			return uintptr(number)
-		}
-	}
-	first := least - t.first
-	i := max(first, t.free)
-	for i < len(t.others) && t.others[i].descriptor != nil {
-		i++
-	}
+	number := t.lowestFree(least)
+	i := number - t.first
 	if i >= len(t.others) {
 		t.others = append(t.others, make([]slot, i+1-len(t.others))...)
 	}
-	t.others[i] = slot{descriptor: d}
-	if first <= t.free {
+	*t.slot(number) = slot{descriptor: d}
+	if i >= 0 && least-t.first <= t.free {
 		t.free = i + 1
 	}
-	return uintptr(t.first + i)
+	return uintptr(number)
 }
 
 func (k *Kernel) close(number int) syscall.Errno {
@@ -159,7 +164,8 @@ func (k *Kernel) release(d *descriptor) {
 // openStreams opens standard input, output and error.
 func (k *Kernel) openStreams() {
 	for i, flags := range []int{syscall.O_RDONLY, syscall.O_WRONLY, syscall.O_WRONLY} {
-		k.descriptors.standard[i] = slot{&descriptor{object: &stream{kernel: k, number: i}, flags: flags, copies: 1}, true}
+		s := &stream{kernel: k, number: i, events: poller{host: k.host}}
+		k.descriptors.standard[i] = slot{&descriptor{object: s, flags: flags, copies: 1}, true}
 	}
 }
 
@@ -250,6 +256,9 @@ func (k *Kernel) fcntl(c *Call) (uintptr, syscall.Errno) {
 	case syscall.F_GETFL:
 		return uintptr(d.flags), 0
 	case syscall.F_SETFL:
+		if n := d.inode(); c.Int(2)&^d.flags&syscall.O_NOATIME != 0 && n != nil && !k.owns(n) {
+			return 0, syscall.EPERM
+		}
 		d.flags = d.flags&^changeable | c.Int(2)&changeable
 		return 0, 0
 	case syscall.F_GETFD:
@@ -269,7 +278,7 @@ func (k *Kernel) fcntl(c *Call) (uintptr, syscall.Errno) {
 		return number, 0
 	case syscall.F_GETPIPE_SZ, syscall.F_SETPIPE_SZ:
 		const size = pipePages * pipePage
-		if _, ok := d.object.(*pipeEnd); !ok {
+		if d.fileSystem() != pipeFS {
 			return 0, syscall.EBADF
 		}
 		if command == syscall.F_SETPIPE_SZ && c.Args[2] > size { // the kernel may round a size up

@@ -49,17 +49,23 @@ func (v *device) stat(s *syscall.Stat_t) { fillStat(s, v.node) }
 
 func (v *device) close() {}
 
-// A stream is the program's standard input, output or error.
+// A stream is the program's standard input, output or error: a pipe whose other end is the simulation. That has written
+// all input before the start, and takes all output at once. So the Go runtime need not wait for it.
 type stream struct {
 	kernel *Kernel
 	number int
 	unread string // of the standard input
+	events poller
+	inode  uint64 // see statSpecial
 }
 
 // SetInput sets what the process reads from its standard input.
 func (k *Kernel) SetInput(text string) { k.descriptor(syscall.Stdin).object.(*stream).unread = text }
 
-func (s *stream) read(_ *descriptor, p []byte) (int, syscall.Errno) {
+func (s *stream) read(d *descriptor, p []byte) (int, syscall.Errno) {
+	if !d.readable() {
+		return 0, syscall.EBADF
+	}
 	n := copy(p, s.unread)
 	s.unread = s.unread[n:]
 	return n, 0
@@ -69,10 +75,24 @@ func (s *stream) write(d *descriptor, p []byte) (int, syscall.Errno) {
 	if !d.writable() {
 		return 0, syscall.EBADF
 	}
-	s.kernel.host.Output(s.number, p)
+	if s.number == syscall.Stdin {
+		s.unread += string(p)
+		s.events.changed(reading)
+	} else {
+		s.kernel.host.Output(s.number, p)
+	}
 	return len(p), 0
 }
 
-func (s *stream) stat(st *syscall.Stat_t) { st.Mode = syscall.S_IFIFO | 0o600 }
+func (s *stream) stat(st *syscall.Stat_t) { s.kernel.statSpecial(st, syscall.S_IFIFO|0o600, &s.inode) }
+
+func (s *stream) poller() *poller { return &s.events }
+
+func (s *stream) conditions() conditions {
+	if s.number == syscall.Stdin {
+		return canRead.when(s.unread != "") | hungUp
+	}
+	return canWrite
+}
 
 func (s *stream) close() {}

@@ -107,6 +107,10 @@ func (k *Kernel) linkat(c *Call) (uintptr, syscall.Errno) {
 	switch {
 	case errno != 0:
 		return 0, errno
+	case inProc(at.directory):
+		return 0, syscall.ENOENT
+	case inProc(node) || k.special(node) != nil:
+		return 0, syscall.EXDEV
 	case node.Mode.IsDir():
 		return 0, syscall.EPERM
 	case node.Links() == 0 && !slices.Contains(k.process.unnamed, node):

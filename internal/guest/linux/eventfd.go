@@ -17,7 +17,7 @@ type anonymous struct {
 func (k *Kernel) newAnonymous() anonymous { return anonymous{k, poller{host: k.host}} }
 
 func (a *anonymous) poller() *poller        { return &a.events }
-func (a *anonymous) stat(s *syscall.Stat_t) { s.Mode = 0o600 }
+func (a *anonymous) stat(s *syscall.Stat_t) { *s = specialStat(anonymousFS, 1, 0o600) }
 
 // openWith returns a descriptor for reading and writing, with the flags O_NONBLOCK and O_CLOEXEC if they are given.
 func (k *Kernel) openWith(o object, flags int) uintptr {

@@ -3,8 +3,10 @@
 package linux_test
 
 import (
+	"encoding/binary"
 	"syscall"
 	"testing"
+	"time"
 )
 
 func init() {
@@ -29,3 +31,19 @@ func init() {
 }
 
 func TestOldCallsAnswerAsLinuxDoes(t *testing.T) { compareWithLinux(t, "testdata/files_amd64/*.txt") }
+
+func TestSelectCarriesMicrosecondsOver(t *testing.T) {
+	w := newWorld(1)
+	var slept time.Duration
+	w.machines[1].start(func() {
+		timeout := binary.NativeEndian.AppendUint64(make([]byte, 8), 2_500_000)
+		if _, errno := w.machines[1].call(syscall.SYS_SELECT, 0, 0, 0, 0, timeout); errno != 0 {
+			t.Error(errno)
+		}
+		slept = w.now
+	})
+	w.run(time.Minute)
+	if slept.Truncate(time.Millisecond) != 2500*time.Millisecond {
+		t.Errorf("select has waited for %v", slept)
+	}
+}

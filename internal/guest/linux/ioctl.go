@@ -29,19 +29,23 @@ func (s *slot) control(c *Call) syscall.Errno {
 	const unread, nonblocking, inherit, closeOnExec = 0x541b, 0x5421, 0x5450, 0x5451
 	f, isFile := s.object.(*file)
 	p, isPipe := s.object.(*pipeEnd)
+	standard, isStandard := s.object.(*stream)
 	switch operation := c.Int(1); {
 	case s.flags&pathOnly != 0:
 		return syscall.EBADF
 	case operation == inherit || operation == closeOnExec:
 		s.inherited = operation == inherit
 	case operation == nonblocking:
-		if s.flags &^= syscall.O_NONBLOCK; passed[int32](c, c.pointer(2)) != 0 {
+		on := passed[int32](c, c.pointer(2)) != 0
+		if s.flags &^= syscall.O_NONBLOCK; on {
 			s.flags |= syscall.O_NONBLOCK
 		}
 	case operation == unread && isFile && f.node.Mode.IsRegular():
 		*value[int32](c, 2) = int32(f.node.Size() - f.position)
 	case operation == unread && isPipe:
 		*value[int32](c, 2) = int32(len(slices.Concat(p.pages...)))
+	case operation == unread && isStandard:
+		*value[int32](c, 2) = int32(len(standard.unread))
 	default:
 		return syscall.ENOTTY
 	}

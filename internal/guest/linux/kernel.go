@@ -84,7 +84,7 @@ func (k *Kernel) Call(c *Call) (result uintptr, errno syscall.Errno) {
 	}
 	if c.Number < mostCalls && calls[c.Number] != nil {
 		busyUntil := k.net.busyUntil
-		result, errno = calls[c.Number](k, c)
+		result, errno = c.answer(k, calls[c.Number])
 		if c.Remote != nil {
 			c.trim(result, errno)
 		}

@@ -10,6 +10,8 @@ import (
 const (
 	resources = 16 // of which there are limits
 	unlimited = math.MaxUint64
+
+	niceLimit, realTimeLimit = 13, 14 // RLIMIT_NICE and RLIMIT_RTPRIO
 )
 
 // limits are those of the process, by resource.
@@ -20,16 +22,20 @@ func defaultLimits() (l limits) {
 		l[resource] = syscall.Rlimit{Cur: unlimited, Max: unlimited}
 	}
 	l[syscall.RLIMIT_NOFILE] = syscall.Rlimit{Cur: mostDescriptors, Max: mostDescriptors}
+	l[niceLimit], l[realTimeLimit] = syscall.Rlimit{}, syscall.Rlimit{}
 	return l
 }
 
-const enforcedLimits = "Only `RLIMIT_NOFILE` and `RLIMIT_FSIZE` are ever reached, the latter without `SIGXFSZ`."
+const enforcedLimits = "Only `RLIMIT_NOFILE`, `RLIMIT_NICE` and `RLIMIT_FSIZE` are ever reached, the last without " +
+	"`SIGXFSZ`. A call that blocks does not reserve its descriptor, so that may get a number above the limit."
 
 var _ = register(table{
 	"getrlimit": full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
+		c.require(c.pointer(1))
 		return 0, k.exchangeLimit(c, c.Args[0], Pointer{}, c.pointer(1))
 	}),
 	"setrlimit": partly(func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
+		c.require(c.pointer(1))
 		return 0, k.exchangeLimit(c, c.Args[0], c.pointer(1), Pointer{})
 	}, enforcedLimits),
 	"prlimit64": partly(onProcess(func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
@@ -53,7 +59,9 @@ func (k *Kernel) exchangeLimit(c *Call, resource uintptr, next, old Pointer) sys
 		}
 		k.process.limits[resource] = l
 	}
-	*valueAt[syscall.Rlimit](c, old) = before
+	if old.Address != 0 {
+		*valueAt[syscall.Rlimit](c, old) = before
+	}
 	return 0
 }
 
@@ -63,20 +71,24 @@ func (k *Kernel) lacksDescriptors(c *Call) bool {
 	if uint64(len(k.descriptors.standard)+len(k.descriptors.others)+2) <= limit {
 		return false
 	}
-	needed := 1
+	needed, least := 1, 0
 	switch c.Name() {
 	case "pipe", "pipe2", "socketpair":
 		needed = 2
 	case "open", "openat", "creat", "dup", "socket", "accept", "accept4":
 	case "eventfd", "eventfd2", "epoll_create", "epoll_create1":
 	case "fcntl":
-		if c.Int(1) != syscall.F_DUPFD && c.Int(1) != syscall.F_DUPFD_CLOEXEC {
+		if c.Int(1) != syscall.F_DUPFD && c.Int(1) != syscall.F_DUPFD_CLOEXEC || !k.possible(c.Int(2)) {
 			return false
 		}
+		least = c.Int(2)
 	default:
 		return false
 	}
-	return uint64(len(k.descriptors.numbers())+needed) > limit
+	for range needed {
+		least = k.descriptors.lowestFree(least) + 1
+	}
+	return !k.possible(least - 1)
 }
 
 // largestSize returns how large the process may make a file.

@@ -45,7 +45,7 @@ func newer(number uintptr, arguments ...any) handler {
 			}
 		}
 		defer other.finish()
-		return calls[number](k, &other)
+		return other.answer(k, calls[number])
 	}
 }
 
@@ -69,7 +69,7 @@ func (k *Kernel) utimes(c *Call, directory, arg int) syscall.Errno {
 			times[i] = syscall.Timespec{Sec: t.Sec, Nsec: 1000 * t.Usec}
 		}
 	}
-	if c.Args[arg] == 0 {
+	if c.Args[arg] == 0 && directory != atCurrent {
 		return k.setTimes(directory, "", atEmptyPath, times)
 	}
 	return k.setTimes(directory, c.String(arg), 0, times)

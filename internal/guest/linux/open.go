@@ -153,6 +153,8 @@ func (k *Kernel) mayOpen(node *storage.Inode, flags int) syscall.Errno {
 	case flags&pathOnly != 0:
 	case k.permit(node, rights) != 0:
 		return syscall.EACCES
+	case flags&syscall.O_NOATIME != 0 && !k.owns(node):
+		return syscall.EPERM
 	case rights&mayWrite != 0 && node.Mode.IsRegular():
 		if errno := ungenerate(node); errno != 0 || flags&syscall.O_TRUNC == 0 {
 			return errno
@@ -175,7 +177,11 @@ func ungenerate(node *storage.Inode) syscall.Errno {
 func (k *Kernel) descriptorOf(node *storage.Inode, flags int) *descriptor {
 	switch {
 	case node.Mode.Type() == fs.ModeNamedPipe: // through /proc/self/fd
-		return k.descriptorNamed(node.Target)
+		d := &descriptor{object: k.special(node).object, flags: flags}
+		if end, ok := d.object.(*pipeEnd); ok {
+			end.attach(d)
+		}
+		return d
 	case node.Mode.Type()&fs.ModeCharDevice != 0:
 		return &descriptor{object: &device{k, node}, flags: flags}
 	case node.Mode.IsRegular() && node.Target != "":

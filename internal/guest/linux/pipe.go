@@ -17,7 +17,8 @@ const (
 type pipe struct {
 	kernel *Kernel
 	pages  [][]byte
-	ends   [2]*pipeEnd
+	ends   [2][]*pipeEnd // that are open, by side
+	inode  uint64        // see statSpecial
 }
 
 // add stores a part of p and returns its size. A write of up to a page is stored as a whole or not at
@@ -54,9 +55,29 @@ func (p *pipe) take(data []byte) int {
 // A pipeEnd is what a descriptor of a pipe refers to.
 type pipeEnd struct {
 	*pipe
-	side   side
+	sides  [2]bool // through /proc/self/fd, a pipe can be opened for both
 	events poller
-	closed bool
+}
+
+// attach makes a descriptor a new end of the pipe, for the sides that its flags say.
+func (p *pipe) attach(d *descriptor) {
+	e := &pipeEnd{pipe: p, sides: [2]bool{d.readable(), d.writable()}, events: poller{host: p.kernel.host}}
+	for s, has := range e.sides {
+		if has {
+			p.ends[s] = append(p.ends[s], e)
+		}
+	}
+	d.object = e
+}
+
+// closed reports whether the pipe has no end for a side.
+func (p *pipe) closed(s side) bool { return len(p.ends[s]) == 0 }
+
+// tell tells the ends of one side that they may be ready for something.
+func (p *pipe) tell(ends, ready side) {
+	for _, e := range p.ends[ends] {
+		e.events.changed(ready)
+	}
 }
 
 var _ = register(table{
@@ -74,9 +95,10 @@ func (k *Kernel) pipe2(c *Call) (uintptr, syscall.Errno) {
 	p := &pipe{kernel: k}
 	numbers := value[[2]int32](c, 0)
 	for _, s := range [2]side{reading, writing} {
-		p.ends[s] = &pipeEnd{pipe: p, side: s, events: poller{host: k.host}}
 		access := [2]int{syscall.O_RDONLY, syscall.O_WRONLY}[s]
-		numbers[s] = int32(k.open(&descriptor{object: p.ends[s], flags: access | flags&syscall.O_NONBLOCK}))
+		d := &descriptor{flags: access | flags&syscall.O_NONBLOCK}
+		p.attach(d)
+		numbers[s] = int32(k.open(d))
 		k.descriptors.slot(int(numbers[s])).inherited = flags&syscall.O_CLOEXEC == 0
 	}
 	return 0, 0
@@ -84,13 +106,16 @@ func (k *Kernel) pipe2(c *Call) (uintptr, syscall.Errno) {
 
 func (e *pipeEnd) poller() *poller { return &e.events }
 
-func (e *pipeEnd) other() *pipeEnd { return e.ends[1-e.side] }
+func (e *pipeEnd) conditions() conditions {
+	return (canRead.when(len(e.pages) > 0) | hungUp.when(e.closed(writing))).when(e.sides[reading]) |
+		(canWrite.when(len(e.pages) < pipePages) | hasError.when(e.closed(reading))).when(e.sides[writing])
+}
 
 func (e *pipeEnd) ready(on side) bool {
 	switch {
-	case e.other().closed:
+	case e.closed(reading) || e.closed(writing):
 		return true
-	case on != e.side:
+	case !e.sides[on]:
 		return false
 	case on == reading:
 		return len(e.pages) > 0
@@ -99,28 +124,28 @@ func (e *pipeEnd) ready(on side) bool {
 }
 
 func (e *pipeEnd) read(d *descriptor, p []byte) (int, syscall.Errno) {
-	if e.side != reading {
+	if !e.sides[reading] {
 		return 0, syscall.EBADF
 	}
 	return e.events.retry(d.blocks(), reading, func() (int, syscall.Errno) {
 		switch {
 		case len(p) == 0:
 			return 0, 0
-		case len(e.pages) == 0 && e.other().closed:
+		case len(e.pages) == 0 && e.closed(writing):
 			return 0, 0
 		case len(e.pages) == 0:
 			return 0, syscall.EAGAIN
 		}
 		n := e.take(p)
-		if e.other().ready(writing) {
-			e.other().events.changed(writing)
+		if len(e.pages) < pipePages {
+			e.tell(writing, writing)
 		}
 		return n, 0
 	})
 }
 
 func (e *pipeEnd) write(d *descriptor, p []byte) (int, syscall.Errno) {
-	if e.side != writing {
+	if !e.sides[writing] {
 		return 0, syscall.EBADF
 	}
 	written := 0
@@ -129,14 +154,14 @@ func (e *pipeEnd) write(d *descriptor, p []byte) (int, syscall.Errno) {
 		if len(rest) == 0 {
 			return 0, 0
 		}
-		if e.other().closed {
+		if e.closed(reading) {
 			return 0, syscall.EPIPE
 		}
 		n := e.add(rest)
 		if n > 0 {
 			written += n
 			e.kernel.work(n)
-			e.other().events.changed(reading)
+			e.tell(reading, reading)
 		}
 		if n < len(rest) {
 			return 0, syscall.EAGAIN
@@ -149,10 +174,14 @@ func (e *pipeEnd) write(d *descriptor, p []byte) (int, syscall.Errno) {
 	return 0, errno
 }
 
-func (e *pipeEnd) stat(s *syscall.Stat_t) { s.Mode = syscall.S_IFIFO | 0o600 }
+func (e *pipeEnd) stat(s *syscall.Stat_t) { e.kernel.statSpecial(s, syscall.S_IFIFO|0o600, &e.inode) }
 
 func (e *pipeEnd) close() {
-	e.closed = true
-	e.other().events.changed(reading)
-	e.other().events.changed(writing)
+	for _, s := range [2]side{reading, writing} {
+		e.ends[s] = slices.DeleteFunc(e.ends[s], func(other *pipeEnd) bool { return other == e })
+		if e.sides[s] && e.closed(s) {
+			e.tell(1-s, reading)
+			e.tell(1-s, writing)
+		}
+	}
 }

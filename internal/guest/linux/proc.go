@@ -109,10 +109,10 @@ func (k *Kernel) limitsText() string {
 	return text
 }
 
-// inProc reports whether a directory is /proc or below it.
-func inProc(directory *storage.Inode) bool {
-	for ; directory != directory.Parent(); directory = directory.Parent() {
-		if directory.Target == procTarget {
+// inProc reports whether a file is /proc or below it.
+func inProc(n *storage.Inode) bool {
+	for ; n != n.Parent(); n = n.Parent() {
+		if n.Target == procTarget && n.Mode.IsDir() {
 			return true
 		}
 	}
@@ -179,10 +179,8 @@ func (k *Kernel) descriptorLink(name string) *storage.Inode {
 	}
 	link, node := k.newInode(fs.ModeSymlink|0o700), k.behindLink(name)
 	switch {
-	case node.Mode.Type() == fs.ModeNamedPipe:
-		link.Target = "pipe:[" + name + "]"
-	case node.Mode.Type() == fs.ModeSocket && node.Links() == 0:
-		link.Target = "socket:[" + name + "]"
+	case k.special(node) != nil:
+		link.Target = k.special(node).specialName()
 	case node.Links() == 0:
 		link.Target = pathOf(node) + " (deleted)"
 	default:
@@ -197,13 +195,21 @@ func (k *Kernel) behindLink(name string) *storage.Inode {
 	if node := d.inode(); node != nil {
 		return node
 	}
-	var s syscall.Stat_t
-	if d.stat(&s); s.Mode&syscall.S_IFMT != syscall.S_IFIFO {
-		return k.newInode(fs.ModeSocket | fs.ModePerm)
+	mode := fs.ModeSocket | fs.ModePerm // which can't be opened
+	if d.fileSystem() == pipeFS {
+		mode = fs.ModeNamedPipe | 0o600
 	}
-	node := k.newInode(fs.ModeNamedPipe | 0o600)
+	node := k.newInode(mode)
 	node.Target = name
 	return node
+}
+
+// special returns the descriptor for which behindLink has made up a file, or nil if the file is another one.
+func (k *Kernel) special(n *storage.Inode) *descriptor {
+	if n.Mode&(fs.ModeSocket|fs.ModeNamedPipe) == 0 {
+		return nil
+	}
+	return k.descriptorNamed(n.Target)
 }
 
 // A generated is an open file whose contents the kernel has made.

@@ -25,6 +25,7 @@ type process struct {
 	restricted  bool             // it can gain no privileges
 	seesProc    bool             // /proc has its entries
 	unnamed     []*storage.Inode // files from O_TMPFILE that may get a name
+	specials    uint64           // how many inode numbers pipes and sockets have got
 }
 
 func (k *Kernel) startProcess() {
@@ -96,7 +97,7 @@ var _ = register(table{
 	"sched_yield":       full(constant(0)),
 	"getcpu":            full((*Kernel).getcpu),
 	"getpriority":       full((*Kernel).getpriority),
-	"setpriority":       full((*Kernel).setpriority),
+	"setpriority":       partly((*Kernel).setpriority, wholeProcess+" It has no effect on scheduling."),
 	"getrandom":         full((*Kernel).getrandom),
 	"prctl": partly((*Kernel).prctl,
 		"It gets and sets the name and the flags `DUMPABLE` and `NO_NEW_PRIVS`. Other operations fail with `EINVAL`."),
@@ -172,7 +173,7 @@ func (k *Kernel) setAffinity(c *Call) (uintptr, syscall.Errno) {
 }
 
 func (k *Kernel) getcpu(c *Call) (uintptr, syscall.Errno) {
-	*value[uint32](c, 0), *value[uint32](c, 1) = 0, 0
+	*optional[uint32](c, 0), *optional[uint32](c, 1) = 0, 0
 	return 0, 0
 }
 
@@ -200,11 +201,15 @@ func (k *Kernel) getpriority(c *Call) (uintptr, syscall.Errno) {
 }
 
 func (k *Kernel) setpriority(c *Call) (uintptr, syscall.Errno) {
-	errno := k.findProcess(c)
-	if errno == 0 {
-		k.process.nice = min(max(c.Int(2), -20), 19)
+	if errno := k.findProcess(c); errno != 0 {
+		return 0, errno
 	}
-	return 0, errno
+	nice := min(max(c.Int(2), -20), 19)
+	if nice < k.process.nice && !k.privileged() && uint64(20-nice) > k.process.limits[niceLimit].Cur {
+		return 0, syscall.EACCES
+	}
+	k.process.nice = nice
+	return 0, 0
 }
 
 func (k *Kernel) prctl(c *Call) (uintptr, syscall.Errno) {

@@ -3,6 +3,7 @@
 package linux_test
 
 import (
+	"encoding/binary"
 	"strings"
 	"syscall"
 	"testing"
@@ -158,4 +159,23 @@ func TestProcDescribesTheProcess(t *testing.T) {
 	}
 	expect(t, linux.New(host, 1), "f = openat AT /etc/hostname O_RDONLY 0", `read f 99 -> 5 one\nx`,
 		"readlinkat AT /proc/self/exe 99 -> 18 /usr/local/bin/one")
+}
+
+func TestStandardDescriptorsArePipes(t *testing.T) {
+	m := newWorld(1).machines[1]
+	m.kernel.SetInput("in")
+	for number, want := range []uint32{syscall.EPOLLIN | syscall.EPOLLHUP, syscall.EPOLLOUT} {
+		epoll, _ := m.call(syscall.SYS_EPOLL_CREATE1, 0)
+		event := make([]byte, 16)
+		event[0] = syscall.EPOLLIN | syscall.EPOLLOUT
+		if _, errno := m.call(syscall.SYS_EPOLL_CTL, epoll, syscall.EPOLL_CTL_ADD, number, event); errno != 0 {
+			t.Fatalf("epoll_ctl of %d: %v", number, errno)
+		}
+		n, _ := m.call(syscall.SYS_EPOLL_PWAIT, epoll, event, 1, 0)
+		if got := binary.NativeEndian.Uint32(event); n != 1 || got != want {
+			t.Errorf("descriptor %d has %d events %#x, want %#x", number, n, got, want)
+		}
+	}
+	expect(t, m.kernel, "read 1 9 -> bad file descriptor", "ioctlint 0 FIONREAD 0 -> 0 at 2",
+		"f = openat AT /dev/stdin O_RDONLY|O_NONBLOCK 0", "read f 9 -> 2 in", "fcntl 0 F_GETFL 0 -> 0")
 }

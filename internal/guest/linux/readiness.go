@@ -49,13 +49,6 @@ func conditionsOf(d *descriptor) conditions {
 	return canRead | canWrite
 }
 
-func (e *pipeEnd) conditions() conditions {
-	if e.side == reading {
-		return canRead.when(len(e.pages) > 0) | hungUp.when(e.other().closed)
-	}
-	return canWrite.when(len(e.pages) < pipePages) | hasError.when(e.other().closed)
-}
-
 const noteOfSelect = "On a machine in the process of the test, descriptors are numbered from 1,048,576, so they " +
 	"don't fit in the usual `fd_set`."
 
@@ -105,7 +98,7 @@ func (k *Kernel) pollList(c *Call, timeout time.Duration) (uintptr, syscall.Errn
 	const size = 8
 	count := int(uint32(c.Args[1]))
 	switch {
-	case count > mostDescriptors:
+	case uint64(count) > k.process.limits[syscall.RLIMIT_NOFILE].Cur:
 		return 0, syscall.EINVAL
 	case count > 0 && c.Args[0] == 0:
 		return 0, syscall.EFAULT
@@ -142,7 +135,9 @@ func (k *Kernel) pollSets(c *Call, timeout time.Duration) (uintptr, syscall.Errn
 	var sets [][]byte // for each interest
 	var all [3][]byte
 	for i, wanted := range [3]conditions{canRead | hungUp | hasError, canWrite | hasError, 0} {
-		all[i] = c.Out(1+i, (count+63)/64*8)
+		if c.Args[1+i] != 0 {
+			all[i] = c.Out(1+i, (count+63)/64*8)
+		}
 		for at, bits := range all[i] {
 			for number := at * 8; bits != 0 && number < count; number, bits = number+1, bits>>1 {
 				if bits&1 == 0 {

@@ -31,6 +31,9 @@ func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
 	if errno != 0 {
 		return 0, errno
 	}
+	if fileSystemOf(from.directory) != fileSystemOf(to.directory) {
+		return 0, syscall.EXDEV
+	}
 	move := from.directory.Rename
 	errno = mayRename(from, to)
 	if flags == exchange {
@@ -42,7 +45,8 @@ func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
 	if errno != 0 || from.node == to.node {
 		return 0, errno
 	}
-	if errno := cmp.Or(k.permitName(from.directory, from.node), k.permitName(to.directory, to.node)); errno != 0 {
+	if errno := cmp.Or(k.permitName(from.directory, from.node), k.permitName(to.directory, to.node),
+		k.permitMove(from, to, flags == exchange)); errno != 0 {
 		return 0, errno
 	}
 	k.host.Point("rename")
@@ -54,6 +58,15 @@ func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
 	}
 	k.host.Point("rename done")
 	return 0, failure(err)
+}
+
+// permitMove checks that the process may change the entry ".." of directories that get another parent.
+func (k *Kernel) permitMove(from, to location, exchange bool) syscall.Errno {
+	denied := func(n *storage.Inode) bool { return n.Mode.IsDir() && k.permit(n, mayWrite) != 0 }
+	if from.directory != to.directory && (denied(from.node) || exchange && denied(to.node)) {
+		return syscall.EACCES
+	}
+	return 0
 }
 
 func mayRename(from, to location) syscall.Errno {

@@ -197,12 +197,15 @@ const signalSetSize = 8
 
 func (k *Kernel) sigaction(c *Call) (uintptr, syscall.Errno) {
 	s, signal, sets := &k.signals, syscall.Signal(c.Int(0)), c.Args[1] != 0
-	action := passed[signalAction](c, c.pointer(1))
+	var action signalAction
+	if sets {
+		action = passed[signalAction](c, c.pointer(1))
+	}
 	if c.Args[3] != signalSetSize || signal < 1 || signal > LastSignal || action.handler > handlerNotify ||
 		sets && (signal == syscall.SIGKILL || signal == syscall.SIGSTOP) {
 		return 0, syscall.EINVAL
 	}
-	*value[signalAction](c, 2) = s.action(signal)
+	*optional[signalAction](c, 2) = s.action(signal)
 	if !sets {
 		return 0, 0
 	}
@@ -214,7 +217,10 @@ func (k *Kernel) sigaction(c *Call) (uintptr, syscall.Errno) {
 }
 
 func (k *Kernel) sigwait(c *Call) (uintptr, syscall.Errno) {
-	timeout := passed[syscall.Timespec](c, c.pointer(2))
+	var timeout syscall.Timespec
+	if c.Args[2] != 0 {
+		timeout = passed[syscall.Timespec](c, c.pointer(2))
+	}
 	if c.Args[1] != 0 || timeout != (syscall.Timespec{}) || c.Args[3] != signalSetSize {
 		return 0, syscall.EINVAL
 	}

@@ -70,13 +70,15 @@ type settings struct {
 	kind, protocol int // SOCK_STREAM and IPPROTO_TCP, for example
 	options        [optionCount]int
 	err            syscall.Errno // that the next call reports
+	inode          uint64        // see statSpecial
 }
 
 func (s *settings) base() *settings { return s }
 func (s *settings) poller() *poller { return &s.events }
 
-// stat describes the socket. Linux has only its type to tell.
-func (s *settings) stat(st *syscall.Stat_t) { st.Mode = syscall.S_IFSOCK | 0o777 }
+func (s *settings) stat(st *syscall.Stat_t) {
+	s.kernel.statSpecial(st, syscall.S_IFSOCK|0o777, &s.inode)
+}
 
 func (s *settings) takeError() syscall.Errno {
 	err := s.err
@@ -163,7 +165,7 @@ func (k *Kernel) socketpair(c *Call) (uintptr, syscall.Errno) {
 	if !ok {
 		return 0, syscall.EOPNOTSUPP
 	}
-	joinUnixSockets(first, pair[1].(*unixSocket))
+	joinUnixSockets(first, pair[1].(*unixSocket), k.effectiveCredentials())
 	*value[[2]int32](c, 3) = [2]int32{int32(k.openWith(pair[0], c.Int(1))), int32(k.openWith(pair[1], c.Int(1)))}
 	return 0, 0
 }
@@ -233,8 +235,14 @@ func (k *Kernel) accept(c *Call, d *descriptor, s socket) (uintptr, syscall.Errn
 	if errno != 0 {
 		return 0, errno
 	}
-	peer, _ := accepted.peer()
-	c.putAddress(1, 2, peer.encode(s.base().family))
+	if c.Args[1] != 0 {
+		if c.Args[2] == 0 {
+			accepted.close()
+			return 0, syscall.EFAULT
+		}
+		peer, _ := accepted.peer()
+		c.putAddress(1, 2, peer.encode(s.base().family))
+	}
 	return k.openWith(accepted, flags), 0
 }
 
@@ -285,7 +293,12 @@ func (k *Kernel) sendto(c *Call, d *descriptor, s socket) (uintptr, syscall.Errn
 }
 
 func (k *Kernel) recvfrom(c *Call, d *descriptor, s socket) (uintptr, syscall.Errno) {
-	m := message{data: c.Out(1, c.Int(2)), flags: c.Int(3), blocks: d.blocks()}
+	m := message{flags: c.Int(3), blocks: d.blocks()}
+	if _, isTCP := s.(*tcpSocket); isTCP && c.Args[1] == 0 && m.has(syscall.MSG_TRUNC) { // it needs no buffer
+		m.data = make([]byte, max(c.Int(2), 0))
+	} else {
+		m.data = c.Out(1, c.Int(2))
+	}
 	var from address
 	if c.Args[4] != 0 {
 		m.address = &from
@@ -309,9 +322,6 @@ func (s *settings) sender(from address) []byte {
 // putAddress writes a struct sockaddr to an argument and its length to another one, which says at
 // first how much room there is.
 func (c *Call) putAddress(arg, lengthArg int, raw []byte) {
-	if c.Args[arg] == 0 {
-		return
-	}
 	length := value[uint32](c, lengthArg)
 	c.store(c.pointer(arg), raw[:min(len(raw), int(*length))])
 	*length = uint32(len(raw))

@@ -79,6 +79,9 @@ func (k *Kernel) setsockopt(c *Call, d *descriptor, s socket) (uintptr, syscall.
 	if errno != 0 {
 		return 0, errno
 	}
+	if needsPrivileges(o, v) && !k.privileged() {
+		return 0, syscall.EPERM
+	}
 	switch o {
 	case soRcvBufForce:
 		o = soRcvBuf
@@ -93,6 +96,12 @@ func (k *Kernel) setsockopt(c *Call, d *descriptor, s socket) (uintptr, syscall.
 		base.options[o] = before
 	}
 	return 0, errno
+}
+
+// needsPrivileges reports whether only root may set an option to a value.
+func needsPrivileges(o option, v int) bool {
+	const highestOrdinary = 6
+	return o == soRcvBufForce || o == soSndBufForce || o == soMark || o == soPriority && (v < 0 || v > highestOrdinary)
 }
 
 // decodeOption returns the value that a program passes for an option, as one number.
@@ -181,8 +190,8 @@ func (k *Kernel) readOption(s socket, o option) ([]byte, syscall.Errno) {
 		}
 		v = k.mtu(peer.ip.Addr())
 	case soPeerCred:
-		if u, ok := s.(*unixSocket); ok && u.knowsPeer {
-			return k.credentials(), 0
+		if u, ok := s.(*unixSocket); ok && u.peerIs.Pid != 0 {
+			return bytesOf(u.peerIs), 0
 		}
 		return int32s(0, -1, -1), 0
 	case soLinger:
@@ -194,9 +203,6 @@ func (k *Kernel) readOption(s socket, o option) ([]byte, syscall.Errno) {
 	}
 	return int32s(v), 0
 }
-
-// credentials returns the struct ucred of the machine's only process.
-func (k *Kernel) credentials() []byte { return int32s(int(k.processID()), 0, 0) }
 
 // mtu returns the size of the largest packet to an address that needs no fragments.
 func (k *Kernel) mtu(to netip.Addr) int {

@@ -30,7 +30,7 @@ func (k *Kernel) statx(c *Call) (uintptr, syscall.Errno) {
 		return 0, syscall.EINVAL
 	}
 	var s syscall.Stat_t
-	if errno := k.statAt(c.Int(0), c.String(1), c.Int(2), &s); errno != 0 {
+	if errno := k.statAt(c.Int(0), c.statPath(c.Int(2)), c.Int(2), &s); errno != 0 {
 		return 0, errno
 	}
 	convert := func(t syscall.Timespec) statxTime { return statxTime{seconds: t.Sec, nanoseconds: uint32(t.Nsec)} }

@@ -21,7 +21,7 @@ type unixSocket struct {
 	bound     bool
 	other     *unixSocket // the other end of a connection, or where datagrams go
 	connected bool
-	knowsPeer bool // SO_PEERCRED has an answer
+	peerIs    syscall.Ucred // the answer of SO_PEERCRED, zero if there is none
 	listening bool
 	backlog   int
 	waiting   []*unixSocket // for accept
@@ -163,6 +163,9 @@ func (s *unixSocket) destination(a address) (*unixSocket, syscall.Errno) {
 		if file, errno = s.kernel.existing(atCurrent, a.path, 0); errno != 0 {
 			return nil, errno
 		}
+		if errno = s.kernel.permit(file, mayWrite); errno != 0 {
+			return nil, errno
+		}
 	}
 	other := s.kernel.unixSocketAt(a.path, s.kind, file)
 	switch {
@@ -184,7 +187,7 @@ func (s *unixSocket) listen(backlog int) syscall.Errno {
 	if backlog < 0 || backlog > somaxconn {
 		backlog = somaxconn
 	}
-	s.listening, s.knowsPeer, s.backlog = true, true, backlog
+	s.listening, s.peerIs, s.backlog = true, s.kernel.effectiveCredentials(), backlog
 	s.release()
 	return 0
 }
@@ -250,16 +253,17 @@ func (s *unixSocket) connect(a address, blocks bool) syscall.Errno {
 	}
 	s.kernel.work(0)
 	peer := &unixSocket{settings: other.accepted(), path: other.path}
-	joinUnixSockets(s, peer)
+	joinUnixSockets(s, peer, other.peerIs)
 	other.waiting = append(other.waiting, peer)
 	other.events.changed(reading)
 	return 0
 }
 
-func joinUnixSockets(a, b *unixSocket) {
+// joinUnixSockets connects a, which the process uses now, to b, which someone has made or listened for.
+func joinUnixSockets(a, b *unixSocket, someone syscall.Ucred) {
 	a.other, b.other = b, a
 	a.connected, b.connected = true, true
-	a.knowsPeer, b.knowsPeer = true, true
+	a.peerIs, b.peerIs = someone, a.kernel.effectiveCredentials()
 }
 
 func (s *unixSocket) name() address { return address{path: s.path} }

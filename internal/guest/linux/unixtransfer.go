@@ -146,21 +146,13 @@ func (s *unixSocket) detach(p *unixPacket, m *message) {
 		m.address.path = p.from.path
 	}
 	if s.on(soPassCred) {
-		m.controls = []control{{solSocket, syscall.SCM_CREDENTIALS, s.sentBy(p)}}
+		m.controls = []control{{solSocket, syscall.SCM_CREDENTIALS, bytesOf(p.credentials)}}
 	}
 	if m.rights = p.rights; m.has(syscall.MSG_PEEK) {
 		holdAll(m.rights)
 	} else {
 		p.rights = nil
 	}
-}
-
-// sentBy returns the credentials of a packet.
-func (s *unixSocket) sentBy(p *unixPacket) []byte {
-	if p.credentials != nil {
-		return p.credentials
-	}
-	return s.kernel.credentials()
 }
 
 func (s *unixSocket) readPacket(m *message) int {
@@ -179,7 +171,7 @@ func (s *unixSocket) readPacket(m *message) int {
 func (s *unixSocket) readStream(m *message, n int) (_ int, done bool) {
 	for i := 0; i < len(s.queue) && n < len(m.data) && len(m.rights) == 0; {
 		p := &s.queue[i]
-		if len(m.controls) > 0 && !slices.Equal(m.controls[0].data, s.sentBy(p)) {
+		if len(m.controls) > 0 && !slices.Equal(m.controls[0].data, bytesOf(p.credentials)) {
 			return n, true
 		}
 		s.detach(p, m)

@@ -26,6 +26,9 @@ func (c *Call) vector(list Pointer, count int) (v vector, errno syscall.Errno) {
 	if count < 0 || count > mostVectors {
 		return v, syscall.EINVAL
 	}
+	if count > 0 && list.Address == 0 {
+		return v, syscall.EFAULT
+	}
 	for i := range uintptr(count) {
 		at := list.add(i * unsafe.Sizeof(syscall.Iovec{}))
 		size := passed[int](c, at.add(unsafe.Offsetof(syscall.Iovec{}.Len)))
@@ -33,7 +36,11 @@ func (c *Call) vector(list Pointer, count int) (v vector, errno syscall.Errno) {
 			return v, syscall.EINVAL
 		}
 		if size = min(size, most-v.size); size > 0 {
-			v.pieces = append(v.pieces, piece{c.follow(at), size})
+			base := c.follow(at)
+			if base.Address == 0 { // before a read takes data that it could not deliver
+				return v, syscall.EFAULT
+			}
+			v.pieces = append(v.pieces, piece{base, size})
 			v.size += size
 		}
 	}

@@ -97,7 +97,11 @@ func (k *Kernel) withTimeout(c *Call, arg int, unit time.Duration,
 	if c.Args[arg] == 0 {
 		return f(forever)
 	}
-	timeout, errno := timeoutOf(passed[[2]int64](c, c.pointer(arg)), unit)
+	t := passed[[2]int64](c, c.pointer(arg))
+	if unit == time.Microsecond { // select carries whole seconds over
+		t = [2]int64{t[0] + t[1]/1e6, t[1] % 1e6}
+	}
+	timeout, errno := timeoutOf(t, unit)
 	if errno != 0 {
 		return 0, errno
 	}

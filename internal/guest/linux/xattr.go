@@ -3,6 +3,7 @@
 package linux
 
 import (
+	"io/fs"
 	"slices"
 	"strings"
 	"syscall"
@@ -77,11 +78,11 @@ func (k *Kernel) findAttribute(c *Call, n *storage.Inode, changes bool) (list []
 	switch {
 	case name == "" || len(name) > longestName:
 		errno = syscall.ERANGE
-	case !strings.HasPrefix(name, "user."):
+	case !strings.HasPrefix(name, "user."), inProc(n):
 		errno = syscall.EOPNOTSUPP
 	case name == "user.":
 		errno = syscall.EINVAL
-	case changes && !plain:
+	case changes && (!plain || n.Mode.IsDir() && n.Mode&fs.ModeSticky != 0 && !k.owns(n)):
 		errno = syscall.EPERM
 	case changes:
 		errno = k.permit(n, mayWrite)
