@@ -18,7 +18,18 @@ type Conditions struct {
 	BitRot      choice.Rate // share of sectors read in which a bit is flipped permanently
 	Unreadable  choice.Rate // share of sectors read that become unreadable until they are written again
 	Misdirect   choice.Rate // share of synced writes of which a sector overwrites another one
-	Full        bool        // creations and writes that extend a file fail
+	Full        bool        // creations fail, and writes that need a block or extend a file beyond its reserved space
+
+	// These operations fail with [ErrIO], and have no effect.
+	ReadFailure     choice.Rate // share of reads
+	WriteFailure    choice.Rate // share of writes
+	MetadataFailure choice.Rate // share of creations, truncations, renames and removals
+
+	// Capacity is the size of the disk in bytes, and Inodes the number of files and directories that it can have; 0 is
+	// no limit. Files take whole blocks of 4,096 bytes, but none for holes. A directory takes one block, also the root.
+	// A write that finds too few blocks writes the bytes that fit.
+	Capacity int64
+	Inodes   int64
 
 	Lose    choice.Rate // share of unsynced writes that a crash loses
 	Tear    choice.Rate // share of unsynced writes that a crash tears
@@ -29,6 +40,13 @@ type Conditions struct {
 	// file includes its name, and many programs rely on it. It has no effect on a [Disk], which
 	// is always strict.
 	StrictNames bool
+	// UnorderedNames says that a sync of a file or directory makes no name durable but its own, and that a crash may
+	// keep a change of one directory but lose an earlier one of another, as on Btrfs. So a rename can be lost though
+	// another file was synced after it. StrictNames allows all of that too.
+	UnorderedNames bool
+	// UnorderedData says that a crash may leave any sectors of a block that was never written before, as on ext4 with
+	// data=writeback. The files of a [Disk] can always be torn so; with this, their size can grow without the data too.
+	UnorderedData bool
 }
 
 // A Latency is how long an operation takes: Min plus a random time of up to

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
+
+	"seedbed.example/internal/base/vfs"
 )
 
 // contents are the bytes of a file. Those that were never written are zero and
@@ -15,7 +17,7 @@ type contents struct {
 
 const (
 	headSize  = 64 << 10
-	pageSize  = 4096
+	pageSize  = vfs.BlockSize
 	groupSize = 128 * pageSize
 )
 
@@ -178,10 +180,4 @@ func (c *contents) each(f func(offset int, p []byte)) {
 			}
 		}
 	}
-}
-
-// stored returns the number of bytes that take memory.
-func (c *contents) stored() (n int) {
-	c.each(func(_ int, p []byte) { n += len(p) })
-	return n
 }

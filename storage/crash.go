@@ -1,83 +1,196 @@
 package storage
 
-import "seedbed.example/sim/choice"
+import (
+	"maps"
+	"slices"
+
+	"seedbed.example/internal/base/vfs"
+	"seedbed.example/sim/choice"
+)
 
 // Crash simulates a power failure: unsynced changes are kept, lost or torn.
 // What is left is durable. Operations on files that were opened before return
 // [ErrCrashed].
 func (d *Simulated) Crash() {
+	for len(d.mapped) > 0 {
+		d.mapped[0].Unmap()
+	}
+	all := d.inventory()
+	for _, n := range all { // first, since data that is written back commits the journal
+		n.expire(d.now())
+	}
+	renamed := len(d.unsynced) > 0
 	d.crashes++
-	d.crashNames()
-	d.crashFiles(d.root)
-}
-
-// crashFiles decides what is left of all files in a directory and below.
-func (d *Simulated) crashFiles(directory *Inode) {
-	for _, name := range directory.Names() {
-		n := directory.entries[name]
-		if n.entries != nil {
-			d.crashFiles(n)
-			continue
+	d.used, d.overdrawn = vfs.Space{}, false
+	least, most := d.crashNames()
+	if renamed {
+		all = d.inventory()
+	}
+	var crashes []*fileCrash
+	for _, n := range all {
+		if n.expire(d.now()); len(n.pending) > 0 || n.failed {
+			c := drawCrash(n, most)
+			if crashes = append(crashes, c); n.journaled() {
+				least = max(least, c.committed)
+			}
 		}
-		if n.parent.entries[n.name] != n { // the crash lost one of several names
-			n.move(place{directory, name})
+	}
+	for _, c := range crashes {
+		if c.journaled() {
+			c.committed = least
 		}
-		d.crashFile(n)
+		c.apply()
+	}
+	for _, n := range all {
 		n.uncover()
+		n.account()
 	}
 }
 
-// crashFile undoes all unsynced writes of a file, and then repeats those that
-// survive the crash.
-func (d *Simulated) crashFile(n *Inode) {
-	n.collect(0, n.size)
-	n.memory = nil
-	if len(n.pending) == 0 {
+// A fileCrash is what a crash does to a file.
+type fileCrash struct {
+	*Inode
+	fates     []fate // of the pending writes
+	committed int    // how many changes of metadata are durable at least
+}
+
+// A fate is what a crash does to a pending write.
+type fate struct {
+	result  crashResult
+	sectors []bool // of a torn write: whether each is on the disk
+	size    int    // that a torn write leaves the file at least, even without data; -1 if it leaves the old one
+	commits bool   // its metadata is on the disk
+}
+
+// drawCrash decides what a crash does to the pending writes of a file, if it keeps at most some changes of metadata.
+func drawCrash(n *Inode, most int) *fileCrash {
+	c := &fileCrash{Inode: n, fates: make([]fate, len(n.pending))}
+	s, conditions, lost := n.subject(), n.disk.conditions, false
+	for i := range n.pending {
+		w, f := &n.pending[i], &c.fates[i]
+		f.result = gone // of all writes after the first one that is lost or torn
+		switch {
+		case w.dropped: // whose size is in the journal
+			if !w.durable && !n.portable && conditions.Tear > 0 && s.rare("disk failed size").N(2) == 1 {
+				c.committed = max(c.committed, min(max(w.needs, w.sized), most))
+			}
+		case w.durable:
+			f.result = kept
+		case !lost || conditions.Reorder || w.mapped:
+			f.result = drawResult(s, conditions)
+		}
+		if f.result == torn {
+			c.drawTear(w, f)
+		}
+		left := f.result == kept || f.size > 0 || f.size == 0 && slices.Contains(f.sectors, true)
+		f.commits = w.durable || w.metadata && left && (w.needs <= most || !n.journaled())
+		if f.commits && w.metadata {
+			c.committed = max(c.committed, w.needs)
+		}
+		lost = lost || f.result != kept && !w.mapped
+	}
+	return c
+}
+
+// drawTear decides what is left of a torn write.
+func (c *fileCrash) drawTear(w *unsyncedWrite, f *fate) {
+	s := c.subject()
+	if w.truncate { // which is atomic, but ext4 zeros the rest of the last block before it commits the size
+		if c.portable || !w.shrinks() || w.newSize%pageSize == 0 || s.rare("disk torn size").N(4) != 1 {
+			f.result = kept
+		}
 		return
 	}
-	s := n.subject()
-	written := n.undo(0)
-	lost, damaged := false, false
-	for i, w := range n.pending {
-		result := gone // of all writes after the first one that is lost or torn
-		switch {
-		case w.durable:
-			result = kept
-		case !w.dropped && (!lost || d.conditions.Reorder || w.mapped):
-			result = drawResult(s, d.conditions)
-		}
-		if result == torn && w.truncate {
-			result = kept // truncations are atomic
-		}
-		switch result {
-		case kept:
-			n.redo(w, written[i])
-		case torn:
-			n.tear(w, written[i], s)
-			d.report("tear", s.name, w.length, nil)
-		case gone:
-			d.report("lose", s.name, w.length, nil)
-		}
-		lost, damaged = lost || result != kept && !w.mapped, damaged || result != kept
+	eachSector(w.offset, w.end(), func(int, int, int) { f.sectors = append(f.sectors, s.sector.N(2) == 0) })
+	if w.newSize == w.oldSize || c.portable && !c.disk.conditions.UnorderedData {
+		return
 	}
-	if damaged {
-		d.report("left", s.name, n.size, nil)
+	// ext4 updates the size in the journal at once while a file grows within its last block, and for new blocks when it
+	// begins to write them. So the size may be on the disk without the data, or the data without the size.
+	switch s.rare("disk torn size").N(8) {
+	case 1, 2:
+		f.size = w.end()
+	case 3:
+		f.size = min(w.end(), (w.offset/pageSize+1)*pageSize)
+	case 4:
+		f.size = -1
 	}
-	n.settled += len(n.pending)
-	n.pending, n.old, n.removed = nil, nil, nil
 }
 
-// tear writes some sectors of a write. If the last ones are missing, the file
-// is shorter. Other missing sectors keep their old bytes, or zeros.
-func (n *Inode) tear(w unsyncedWrite, written []byte, s *subject) {
-	end := w.offset + w.length
-	for at := w.offset; at < end; {
-		next := min((at/SectorSize+1)*SectorSize, end)
-		if s.sector.N(2) == 0 {
-			n.put(written[at-w.offset:next-w.offset], at)
+// apply leaves the file as it is on the disk.
+func (c *fileCrash) apply() {
+	failed := c.failedPages()
+	written := c.undo(0)
+	m := image{size: c.size, filled: c.filled, limit: everything, versions: make(map[int]*pageVersions)}
+	m.wholeBlocks = !c.portable && !c.disk.conditions.UnorderedData
+	for i := range c.pending {
+		w, f := &c.pending[i], &c.fates[i]
+		switch {
+		case w.truncate:
+			f.commits = f.commits || w.needs <= c.committed || !w.metadata && f.result == kept
+			m.truncate(i, w, f, !c.portable)
+		default:
+			m.write(i, w, f, failed)
+			if w.sized > 0 && w.sized <= c.committed || w.dropped && w.durable {
+				m.size = max(m.size, w.end())
+			}
 		}
-		at = next
 	}
+	for _, page := range slices.Sorted(maps.Keys(c.stale)) {
+		c.revert(page, func(sector int) bool { return m.version(sector) == 0 })
+	}
+	s, damaged := c.subject(), len(c.stale) > 0
+	if damaged {
+		c.disk.report("lose", s.name, len(c.stale)*pageSize, nil)
+	}
+	for i := range c.pending {
+		w := &c.pending[i]
+		switch result := c.replay(&m, i, written[i]); {
+		case result == torn || result == kept && !w.truncate && c.fates[i].result == torn:
+			c.disk.report("tear", s.name, w.length, nil)
+			damaged = true
+		case result == gone:
+			c.disk.report("lose", s.name, w.length, nil)
+			damaged = true
+		}
+	}
+	c.data.cut(m.size)
+	c.size, c.filled = m.size, m.filled
+	if damaged {
+		c.disk.report("left", s.name, c.size, nil)
+	}
+	c.pending, c.old, c.removed, c.stale, c.unreadable, c.failed = nil, nil, nil, nil, nil, false
+	c.filled.remove(blocksAfter(c.size))
+	c.retake()
+}
+
+// replay repeats the i-th pending write in the sectors that were written after it. It returns how much of it that is.
+func (c *fileCrash) replay(m *image, i int, p []byte) crashResult {
+	w, f := &c.pending[i], &c.fates[i]
+	switch {
+	case w.truncate && f.commits:
+		c.data.cut(w.newSize)
+		if w.tail != nil {
+			c.restore(*w.tail, func(sector int) bool { return m.version(sector) <= i })
+		}
+		return kept
+	case w.shrinks():
+		p = zeros[:min(blocksFor(w.newSize)*pageSize, w.oldSize)-w.newSize]
+	}
+	bytes := 0
+	eachSector(w.offset, w.offset+len(p), func(sector, from, to int) {
+		if m.version(sector) > i {
+			c.data.write(p[from-w.offset:to-w.offset], from)
+			bytes += to - from
+		}
+	})
+	switch {
+	case !w.truncate && bytes == w.length && (f.commits || w.end() <= m.size):
+		return kept
+	case f.result == torn || bytes > 0 && w.offset < m.size:
+		return torn
+	}
+	return gone
 }
 
 // A crashResult is what a crash does to a write.

@@ -25,7 +25,8 @@ type Disk interface {
 
 // A File is an open file of a [Disk].
 type File interface {
-	// Write appends p to the end of the file.
+	// Write appends p to the end of the file. If the disk fills up, it returns how
+	// many bytes it has written, and [ErrFull].
 	Write(p []byte) (int, error)
 	// WriteAt writes p at offset. If that is beyond the end of the file, the
 	// gap is filled with zeros.

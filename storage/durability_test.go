@@ -220,7 +220,7 @@ func TestDataOfAFailedSyncIsLostEvenIfCrashesLoseNothing(t *testing.T) {
 	d.SetConditions(storage.Conditions{})
 	check(t, f.Sync())
 	d.Crash()
-	if got := content(t, d, "file"); got != "synced " {
+	if got := content(t, d, "file"); got != "synced \x00\x00\x00\x00\x00\x00\x00" { // the second sync has saved the size
 		t.Errorf("got %q", got)
 	}
 }
@@ -251,7 +251,7 @@ func TestAnIgnoredSyncMakesNothingDurable(t *testing.T) {
 func TestAFailedSyncDoesNotAffectDurableData(t *testing.T) {
 	d := newDisk(choice.Seed(1), storage.Conditions{})
 	f := create(t, d, "file")
-	for i, text := range []string{"dropped ", "durable", ""} {
+	for i, text := range []string{strings.Repeat("d", block), "durable", ""} {
 		write(t, f, text)
 		d.SetConditions(storage.Conditions{SyncFailure: choice.Rate(1-i%2) * choice.Always})
 		if err := f.Sync(); (err == nil) != (i == 1) {
@@ -261,7 +261,7 @@ func TestAFailedSyncDoesNotAffectDurableData(t *testing.T) {
 	d.SetConditions(storage.Conditions{})
 	check(t, f.Sync())
 	d.Crash()
-	if got, want := content(t, d, "file"), strings.Repeat("\x00", 8)+"durable"; got != want {
+	if got, want := content(t, d, "file"), strings.Repeat("\x00", block)+"durable"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

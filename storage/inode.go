@@ -3,7 +3,7 @@ package storage
 import (
 	"io"
 	"io/fs"
-	"math"
+	"slices"
 	"time"
 )
 
@@ -30,12 +30,27 @@ type Inode struct {
 	data      contents          // in the page cache, as the node sees them
 	memory    Memory            // nil unless a program has mapped the file
 	pending   []unsyncedWrite   // writes that are not durable, in order
-	settled   int               // number of writes that were in pending before
+	writes    int               // number of writes and truncations so far
 	expiring  int               // how many of all writes there were at the last WriteBack
 	old       []byte            // the bytes that pending writes replaced, in order
 	removed   []removedPage     // the pages that pending truncations have cut off, in order
 	bad       []int             // unreadable sectors
 	misplaced []misplacedSector // sectors with other contents on the disk than in the page cache
+	allocation
+
+	// These count changes of the journal.
+	createdAt int           // what each sync commits: up to its creation, or the last reservation of blocks
+	changedAt int           // what a full sync commits: up to the last change of the inode
+	stamped   time.Duration // when a write last changed its time of modification
+
+	failed     bool                 // a sync has failed since the last crash
+	failedAt   time.Duration        // when the last one did
+	failures   int                  // number of syncs that have failed
+	unreadable extents              // evicted pages whose first write failed, for which some kernels report an error
+	stale      map[int][]staleBytes // by page: what the disk has instead of dropped writes that are not pending
+
+	portable bool   // a [Disk] has created it, which promises no more than POSIX
+	extended string // see [vfs.Inode]
 }
 
 // Attributes are what a file has beside its contents. A disk only keeps them. They
@@ -47,14 +62,13 @@ type Attributes struct {
 	Modified    time.Time
 	Changed     time.Time
 	Target      string // of a symbolic link
-	Extended    string // the extended attributes, as a kernel encodes them
 }
 
 // NewInode returns an empty file or directory without a name. Use [Inode.Link] to
 // give it one.
 func (d *Simulated) NewInode(a Attributes) *Inode {
 	d.inodes++
-	n := &Inode{Attributes: a, number: d.inodes, disk: d}
+	n := &Inode{Attributes: a, number: d.inodes, disk: d, stamped: d.now()}
 	if a.Mode.IsDir() {
 		n.entries = make(map[string]*Inode)
 	}
@@ -70,9 +84,9 @@ func (n *Inode) Links() int { return n.links }
 // Size returns the size of a file in bytes.
 func (n *Inode) Size() int64 { return int64(n.size) }
 
-// Stored returns how many bytes of the file take space on the disk. Parts that
-// were never written take none.
-func (n *Inode) Stored() int64 { return int64(n.data.stored()) }
+// Stored returns how many bytes of the file take space on the disk, in whole blocks. Parts that
+// were never written or reserved take none.
+func (n *Inode) Stored() int64 { return int64(n.blocks) * pageSize }
 
 // subject returns the choices about files with the path of n.
 func (n *Inode) subject() *subject {
@@ -110,64 +124,23 @@ func (n *Inode) ReadAt(p []byte, offset int64) (int, error) {
 }
 
 // WriteAt writes p at offset. If that is beyond the end of the file, the gap is
-// filled with zeros.
+// filled with zeros. If the disk fills up, it returns how many bytes it has written, and [ErrFull].
 func (n *Inode) WriteAt(p []byte, offset int64) (int, error) {
-	s := n.subject()
-	n.disk.spend(s, n.disk.conditions.WriteLatency)
-	return n.disk.write(n, s, p, offset)
+	if offset < 0 {
+		return 0, fs.ErrInvalid
+	}
+	written, _, err := n.disk.write(n, n.subject(), p, offset)
+	return written, err
 }
 
 // Append writes p at the end of the file and returns its new size.
 func (n *Inode) Append(p []byte) (size int64, err error) {
-	s := n.subject()
-	n.disk.spend(s, n.disk.conditions.WriteLatency)
-	_, err = n.disk.write(n, s, p, int64(n.size))
+	_, _, err = n.disk.write(n, n.subject(), p, -1)
 	return int64(n.size), err
 }
 
-// Zero makes the bytes [from, to) zero, as far as the file has them. That is like
-// a write, but parts that take no space stay so.
-func (n *Inode) Zero(from, to int64) {
-	s := n.subject()
-	n.disk.spend(s, n.disk.conditions.WriteLatency)
-	n.collect(int(min(from, int64(n.size))), int(min(to, int64(n.size))))
-	zeroed := 0
-	n.data.each(func(offset int, p []byte) {
-		if begin, end := max(from, int64(offset)), min(to, int64(min(offset+len(p), n.size))); begin < end {
-			n.write(make([]byte, end-begin), int(begin))
-			zeroed += int(end - begin)
-		}
-	})
-	n.disk.report("write", s.name, zeroed, nil)
-}
-
-// Truncate changes the size of the file.
+// Truncate changes the size of the file. What it adds takes no space until it is written.
 func (n *Inode) Truncate(size int64) error { return n.disk.truncate(n, n.subject(), size) }
-
-// Sync makes the contents of a file durable, or the names in a directory. If it
-// returns an error, the bytes written since the last successful Sync may be lost
-// in a crash, even if a later Sync succeeds.
-func (n *Inode) Sync() error {
-	if n.entries != nil {
-		return n.syncNames()
-	}
-	return n.SyncRange(0, math.MaxInt)
-}
-
-// SyncRange makes the size of a file and its bytes [from, to) durable, and the
-// names in the directories above it: see [Conditions.StrictNames].
-func (n *Inode) SyncRange(from, to int64) error {
-	d, changes := n.disk, n.disk.changes
-	ignored, err := d.sync(n, n.subject(), int(from), int(to))
-	if err == nil && !ignored && !d.conditions.StrictNames && len(d.unsynced) > 0 && n.links > 0 {
-		var above directorySet
-		for directory := n.parent; directory != nil; directory = directory.parent {
-			above = append(above, directory)
-		}
-		d.settle(above, changes)
-	}
-	return err
-}
 
 func (d *Simulated) read(n *Inode, s *subject, p []byte, offset int64) (int, error) {
 	d.spend(s, d.conditions.ReadLatency)
@@ -176,7 +149,9 @@ func (d *Simulated) read(n *Inode, s *subject, p []byte, offset int64) (int, err
 		return 0, io.EOF
 	}
 	end := min(int(offset)+len(p), n.size)
-	if !n.readable(s, int(offset), end) {
+	n.mayEvict(s, int(offset), end)
+	if d.fails(s, "read") || !n.readable(s, int(offset), end) ||
+		n.failed && slices.ContainsFunc(n.unreadable, blocksOf(int(offset), end).overlaps) {
 		d.report("read", s.name, 0, ErrIO)
 		return 0, ErrIO
 	}
@@ -191,54 +166,62 @@ func (d *Simulated) read(n *Inode, s *subject, p []byte, offset int64) (int, err
 	return len(p), nil
 }
 
-func (d *Simulated) write(n *Inode, s *subject, p []byte, offset int64) (int, error) {
-	if d.conditions.Full && offset+int64(len(p)) > int64(n.size) {
-		d.report("write", s.name, len(p), ErrFull)
-		return 0, ErrFull
-	}
-	n.write(p, int(offset))
-	d.report("write", s.name, len(p), nil)
-	return len(p), nil
-}
-
-func (d *Simulated) truncate(n *Inode, s *subject, size int64) error {
+// write implements [vfs.Inode].
+func (d *Simulated) write(n *Inode, s *subject, p []byte, offset int64) (written int, end int64, err error) {
 	d.spend(s, d.conditions.WriteLatency)
-	if d.conditions.Full && size > int64(n.size) {
-		d.report("truncate", s.name, int(size), ErrFull)
-		return ErrFull
+	from := int(offset)
+	if offset < 0 {
+		from = n.size
 	}
-	n.truncate(int(size))
-	d.report("truncate", s.name, int(size), nil)
-	return nil
+	if d.fails(s, "write") {
+		d.report("write", s.name, len(p), ErrIO)
+		return 0, int64(from), ErrIO
+	}
+	to := n.writable(from, from+len(p))
+	if to > from || len(p) == 0 && !d.conditions.Full {
+		n.mayEvict(s, from, to)
+		n.write(p[:to-from], from)
+		d.report("write", s.name, to-from, nil)
+	}
+	if rest := from + len(p) - to; rest > 0 {
+		err = ErrFull
+		d.report("write", s.name, rest, err)
+	}
+	return to - from, int64(to), err
 }
 
-// sync makes the writes durable that were made before it. Those that others make
-// while it waits for the disk are not safe. If the disk ignores the sync, it makes nothing durable.
-func (d *Simulated) sync(n *Inode, s *subject, from, to int) (ignored bool, err error) {
-	n.collect(from, to)
-	writes := n.settled + len(n.pending)
-	d.spend(s, d.conditions.SyncLatency)
-	count := max(0, writes-n.settled)
+func (d *Simulated) truncate(n *Inode, s *subject, size int64) (err error) {
+	d.spend(s, d.conditions.WriteLatency)
+	reserves := n.portable && size > int64(n.size) // a File has no other way to do that
 	switch {
-	case s.sync.Occurs(d.conditions.SyncFailure):
+	case d.fails(s, "metadata"):
 		err = ErrIO
-		n.drop(count, from, to)
-	case d.ignores(s):
-		ignored = true
+	case reserves && (d.conditions.Full || n.room(n.size, int(size)) < int(size)):
+		err = ErrFull
 	default:
-		n.misdirect(s, count, from, to)
-		n.synced(count, from, to)
+		if reserves {
+			n.reserve(n.size, int(size))
+		}
+		n.truncate(int(size))
 	}
-	d.report("sync", s.name, 0, err)
-	return ignored, err
+	d.report("truncate", s.name, int(size), err)
+	return err
 }
 
-// ignores reports whether the disk ignores a sync of s.
-func (d *Simulated) ignores(s *subject) bool {
-	if !s.ignore.Occurs(d.conditions.SyncIgnored) {
+// fails reports whether an operation of a class fails without any effect: see [vfs.Disk].
+func (d *Simulated) fails(s *subject, class string) bool {
+	rate := d.conditions.MetadataFailure
+	switch class {
+	case "read":
+		rate = d.conditions.ReadFailure
+	case "write":
+		rate = d.conditions.WriteFailure
+	}
+	if rate <= 0 || !s.rare("disk "+class+" failure").Occurs(rate) {
 		return false
 	}
-	d.corrupt = true
-	d.report("ignore", s.name, 0, nil)
+	if d.onFailure != nil {
+		d.onFailure(class)
+	}
 	return true
 }

@@ -1,5 +1,10 @@
 package storage
 
+import (
+	"slices"
+	"time"
+)
+
 // A Memory holds the contents of a file that a program has mapped. The program may
 // change it at any time.
 type Memory interface {
@@ -20,8 +25,9 @@ type Memory interface {
 // contents, whatever the order of the changes. Map reads the file, so bits may rot.
 func (n *Inode) Map(memory Memory) {
 	s := n.subject()
+	n.mayEvict(s, 0, n.size)
 	n.data.each(func(offset int, p []byte) { n.rot(s, offset, offset+len(p)) })
-	n.memory = memory
+	n.memory, n.disk.mapped, n.disk.ran = memory, append(n.disk.mapped, n), n.disk.now()
 	n.data.each(func(offset int, p []byte) { memory.WriteAt(p, offset) })
 }
 
@@ -29,6 +35,45 @@ func (n *Inode) Map(memory Memory) {
 func (n *Inode) Unmap() {
 	n.collect(0, n.size)
 	n.memory = nil
+	n.disk.mapped = slices.DeleteFunc(n.disk.mapped, func(other *Inode) bool { return other == n })
+}
+
+// collectEvery is how often mapped files are compared. Nothing else tells when a page was changed, so its writeback may
+// be late by as much, as on Linux.
+const collectEvery = 5 * time.Second
+
+// run implements [vfs.Disk].
+func (d *Simulated) run() {
+	if len(d.mapped) == 0 {
+		return
+	}
+	now := d.now()
+	if now-d.collected >= collectEvery {
+		d.collected = now
+		for _, n := range d.mapped {
+			n.collect(0, n.size)
+		}
+	}
+	d.ran = now
+}
+
+// collectNewBlocks finds the stores into mapped files that need space.
+func (d *Simulated) collectNewBlocks() {
+	for _, n := range d.mapped {
+		for _, gap := range n.taken.gaps(blocksOf(0, n.size)) {
+			n.collect(gap.from*pageSize, gap.to*pageSize)
+		}
+	}
+}
+
+// takeOverdraft implements [vfs.Disk].
+func (d *Simulated) takeOverdraft() bool {
+	if d.conditions.limited() {
+		d.collectNewBlocks()
+	}
+	overdrawn := d.overdrawn
+	d.overdrawn = false
+	return overdrawn
 }
 
 // load copies the bytes from offset on to p, as a program sees them.
@@ -77,7 +122,8 @@ func (n *Inode) compare(from, to int) {
 	for ; from < to; from += pageSize {
 		page := now[:min(pageSize, len(now))]
 		if !n.data.holds(page, from) {
-			n.record(page, from, true)
+			n.disk.overdrawn = n.disk.overdrawn || n.room(from, from+len(page)) == from
+			n.record(page, from, n.disk.ran, true)
 		}
 		now = now[len(page):]
 	}

@@ -2,6 +2,15 @@ package storage
 
 import "slices"
 
+// eachSector calls f for each part of the bytes [from, to) that is in another sector.
+func eachSector(from, to int, f func(sector, from, to int)) {
+	for from < to {
+		next := min((from/SectorSize+1)*SectorSize, to)
+		f(from/SectorSize, from, next)
+		from = next
+	}
+}
+
 // rot flips bits in sectors of the bytes [from, to), at the rate of BitRot.
 func (n *Inode) rot(s *subject, from, to int) {
 	rate := n.disk.conditions.BitRot

@@ -170,7 +170,7 @@ func TestWritingAMisdirectedSectorAgainRepairsOnlyThisSector(t *testing.T) {
 func TestDurableWritesAreNotMisdirectedByALaterSync(t *testing.T) {
 	d := newDisk(choice.Seed(1), storage.Conditions{SyncFailure: choice.Always})
 	f := create(t, d, "file")
-	write(t, f, sectors("a"))
+	write(t, f, sectors("aaaaaaaa"))
 	if err := f.Sync(); err == nil {
 		t.Fatal("the sync succeeded")
 	}
@@ -180,7 +180,7 @@ func TestDurableWritesAreNotMisdirectedByALaterSync(t *testing.T) {
 	d.SetConditions(storage.Conditions{Misdirect: choice.Always})
 	check(t, f.Sync())
 	d.Crash()
-	if got, want := content(t, d, "file"), strings.Repeat("\x00", storage.SectorSize)+sectors("bc"); got != want {
-		t.Errorf("the sectors begin with %q, %q, %q", got[0], got[storage.SectorSize], got[2*storage.SectorSize])
+	if got, want := content(t, d, "file"), strings.Repeat("\x00", block)+sectors("bc"); got != want {
+		t.Errorf("the sectors begin with %q, %q, %q", got[0], got[block], got[block+storage.SectorSize])
 	}
 }

@@ -2,9 +2,9 @@ package storage
 
 import (
 	"io/fs"
-	"math"
 	"time"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/sim/choice"
 )
 
@@ -22,16 +22,28 @@ type Simulated struct {
 	host       Host
 	conditions Conditions
 	observe    func(op, file string, bytes int, err error)
+	onFailure  func(class string)   // see [vfs.Disk]
+	clock      func() time.Duration // may be nil
 
-	root     *Inode
-	inodes   uint64       // number of inodes so far
-	moves    int          // number of times that paths have changed
-	unsynced []nameChange // changes of names that are not durable, in order
-	changes  int          // number of changes of names so far
-	expiring int          // how many there were at the last WriteBack
-	crashes  int          // number of crashes so far
-	corrupt  bool         // see Corrupt
-	subjects map[string]*subject
+	root      *Inode
+	inodes    uint64       // number of inodes so far
+	moves     int          // number of times that paths have changed
+	unsynced  []nameChange // changes of names that are not durable, in order
+	changes   int          // number of changes of metadata so far
+	committed int          // how many of them are durable
+	expected  int          // how many probably are: see expectCommit
+	inherited int          // how many there were at the last kill
+	expiring  int          // how many there were at the last WriteBack
+	crashes   int          // number of crashes so far
+	corrupt   bool         // see Corrupt
+	subjects  map[string]*subject
+	order     *uint64 // see [vfs.Disk]; nil until it is drawn
+	used      vfs.Space
+
+	mapped    []*Inode
+	ran       time.Duration // when a program last began to run
+	collected time.Duration // when all mapped files were last compared
+	overdrawn bool          // see [vfs.Disk]
 }
 
 // New returns an empty disk. The keys of its choices contain owner, for example
@@ -40,14 +52,21 @@ func New(source choice.Source, owner string, host Host) *Simulated {
 	d := &Simulated{source: source, owner: owner, host: host, subjects: make(map[string]*subject)}
 	d.root = d.NewInode(Attributes{Mode: fs.ModeDir | 0o755})
 	d.root.links = 1
+	d.root.account()
 	return d
 }
 
 // SetConditions changes the speed and the faults of the disk.
-func (d *Simulated) SetConditions(c Conditions) { d.conditions = c }
+func (d *Simulated) SetConditions(c Conditions) {
+	if c.limited() {
+		d.collectNewBlocks() // which were stored while there was room
+	}
+	d.conditions = c
+}
 
 // Observe calls f after each operation, such as "write" or "sync", and after
-// each fault: "rot" for a flipped bit, "misdirect" for a sector, and "ignore" for a sync. A crash reports "undo" for
+// each fault: "rot" for a flipped bit, "misdirect" for a sector, "ignore" for a sync, and "evict" for
+// pages whose sync has failed. A crash reports "undo" for
 // changes of directories, "lose" and "tear" for writes, and then "left" with the size of their file.
 // If f is nil, nothing is called any more.
 func (d *Simulated) Observe(f func(op, file string, bytes int, err error)) { d.observe = f }
@@ -63,6 +82,24 @@ const rootName = "directory"
 type subject struct {
 	name                                                                          string
 	latency, sync, ignore, rot, bit, crash, sector, unreadable, misdirect, astray choice.Stream
+
+	disk   *Simulated
+	others map[string]*choice.Stream // by domain
+}
+
+// rare returns the choices of a domain that most files never need.
+func (s *subject) rare(domain string) *choice.Stream {
+	if s.others[domain] == nil {
+		if s.others == nil {
+			s.others = make(map[string]*choice.Stream)
+		}
+		s.others[domain] = s.disk.stream(domain, s.name)
+	}
+	return s.others[domain]
+}
+
+func (d *Simulated) stream(domain, file string) *choice.Stream {
+	return choice.NewStream(d.source, domain, d.owner+" "+file)
 }
 
 func (d *Simulated) subject(file string) *subject {
@@ -72,7 +109,7 @@ func (d *Simulated) subject(file string) *subject {
 	about := d.owner + " " + file
 	stream := func(domain string) choice.Stream { return *choice.NewStream(d.source, domain, about) }
 	s := &subject{
-		name:    file,
+		name: file, disk: d,
 		latency: stream("disk latency"), sync: stream("disk sync failure"), ignore: stream("disk ignored sync"),
 		rot: stream("disk bit rot"), bit: stream("disk rotten bit"),
 		crash: stream("disk crash"), sector: stream("disk torn sector"),
@@ -104,12 +141,15 @@ func (d *Simulated) Create(name string) (File, error) {
 	node := d.root.entries[name]
 	var err error
 	switch {
+	case d.fails(s, "metadata"):
+		err = ErrIO
 	case node != nil:
 		node.truncate(0)
-	case d.conditions.Full:
+	case !d.fits(nil):
 		err = ErrFull
 	default:
 		node = d.NewInode(Attributes{Mode: 0o644})
+		node.portable = true
 		d.change(nameChange{to: place{d.root, name}, node: node})
 	}
 	d.report("create", name, 0, err)
@@ -164,8 +204,11 @@ func (f *file) WriteAt(p []byte, offset int64) (int, error) {
 	if f.crashed() {
 		return 0, ErrCrashed
 	}
-	f.disk.spend(f.subject, f.disk.conditions.WriteLatency)
-	return f.disk.write(f.node, f.subject, p, offset)
+	if offset < 0 {
+		return 0, fs.ErrInvalid
+	}
+	written, _, err := f.disk.write(f.node, f.subject, p, offset)
+	return written, err
 }
 
 // ReadAt implements [File].
@@ -197,6 +240,7 @@ func (f *file) Sync() error {
 	if f.crashed() {
 		return ErrCrashed
 	}
-	_, err := f.disk.sync(f.node, f.subject, 0, math.MaxInt)
+	f.node.collect(0, everything)
+	_, err := f.disk.syncData(f.node, f.subject, 0, everything)
 	return err
 }

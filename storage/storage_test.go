@@ -204,10 +204,11 @@ func TestTornWritesLeaveWholeSectors(t *testing.T) {
 	}
 }
 
-func TestDataOfAFailedSyncDoesNotSurviveACrash(t *testing.T) {
+func TestDataOfAFailedSyncSurvivesACrashOnlyIfItsPageIsWrittenAgain(t *testing.T) {
 	d := newDisk(choice.Seed(1), storage.Conditions{SyncFailure: choice.Always})
 	f := create(t, d, "file")
-	write(t, f, "dropped ")
+	first := strings.Repeat("-", block)
+	write(t, f, first+"dropped ")
 	if err := f.Sync(); !errors.Is(err, storage.ErrIO) {
 		t.Fatalf("sync: %v", err)
 	}
@@ -215,11 +216,11 @@ func TestDataOfAFailedSyncDoesNotSurviveACrash(t *testing.T) {
 	write(t, f, "written")
 	check(t, f.Sync())
 	check(t, d.SyncDir())
-	if got := content(t, d, "file"); got != "dropped written" {
+	if got := content(t, d, "file"); got != first+"dropped written" {
 		t.Errorf("before the crash: got %q", got)
 	}
 	d.Crash()
-	if got, want := content(t, d, "file"), "\x00\x00\x00\x00\x00\x00\x00\x00written"; got != want {
+	if got, want := content(t, d, "file"), strings.Repeat("\x00", block)+"dropped written"; got != want {
 		t.Errorf("after the crash: got %q, want %q", got, want)
 	}
 }

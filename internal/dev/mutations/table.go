@@ -11,7 +11,7 @@ const (
 var table = []mutation{
 	{
 		"mapped-pages-in-order", "storage/crash.go",
-		"d.conditions.Reorder || w.mapped)", "d.conditions.Reorder)",
+		"conditions.Reorder || w.mapped:", "conditions.Reorder:",
 		[]tests{{"storage", ""}, {"internal/guest/linux", ""}},
 	},
 	{

@@ -7,6 +7,7 @@ import (
 	"syscall"
 	"time"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/storage"
 )
 
@@ -95,7 +96,7 @@ func timespec(t time.Time) syscall.Timespec {
 
 const (
 	statNote   = "Reading does not change the time of access, as with `noatime`. Inode numbers are not reused."
-	statfsNote = "The disk has 1 TB, of which half is always free."
+	statfsNote = "A disk without a capacity has 1 TB, of which half is always free."
 )
 
 var _ = register(table{
@@ -192,8 +193,14 @@ func (k *Kernel) chmod(n *storage.Inode, mode uint32) syscall.Errno {
 		mode &^= syscall.S_ISGID
 	}
 	n.Mode = n.Mode.Type() | fileMode(mode)
-	n.Changed = k.host.Now()
+	k.touch(n)
 	return 0
+}
+
+// touch notes that attributes of a file have changed.
+func (k *Kernel) touch(n *storage.Inode) {
+	n.Changed = k.host.Now()
+	vfs.InodeOf(n).Touch()
 }
 
 func (k *Kernel) fchmod(c *Call, n *storage.Inode) (uintptr, syscall.Errno) {
@@ -220,7 +227,8 @@ func (k *Kernel) chown(n *storage.Inode, user, group uint32) syscall.Errno {
 		group != unchanged && (!k.owns(n) || group != n.Group && !k.inGroup(group))) {
 		return syscall.EPERM
 	}
-	n.User, n.Group, n.Changed = changed(n.User, user), changed(n.Group, group), k.host.Now()
+	n.User, n.Group = changed(n.User, user), changed(n.Group, group)
+	k.touch(n)
 	if !n.Mode.IsDir() {
 		if n.Mode &^= fs.ModeSetuid; n.Mode&0o010 != 0 {
 			n.Mode &^= fs.ModeSetgid
@@ -279,7 +287,8 @@ func (k *Kernel) setTimes(directory int, path string, flags int, times [2]syscal
 	case k.permit(node, mayWrite) != 0:
 		return syscall.EACCES
 	}
-	node.Accessed, node.Modified, node.Changed = accessed, modified, now
+	node.Accessed, node.Modified = accessed, modified
+	k.touch(node)
 	return 0
 }
 
@@ -294,7 +303,7 @@ func timeOf(t syscall.Timespec, old, now time.Time) (_ time.Time, ok bool) {
 	return time.Unix(t.Sec, t.Nsec), t.Nsec >= 0 && t.Nsec < 1e9
 }
 
-// statfs describes the disk. It has a terabyte of which half is free.
+// statfs describes the disk.
 func (k *Kernel) statfs(c *Call) (uintptr, syscall.Errno) {
 	if c.Number == syscall.SYS_STATFS {
 		if _, errno := k.existing(atCurrent, c.String(0), 0); errno != 0 {
@@ -303,10 +312,12 @@ func (k *Kernel) statfs(c *Call) (uintptr, syscall.Errno) {
 	} else if k.descriptor(c.Int(0)) == nil {
 		return 0, syscall.EBADF
 	}
-	const ext4, blocks, files = 0xef53, 1 << 40 / blockSize, 1 << 26
+	const ext4 = 0xef53
+	size, free := vfs.DiskOf(k.host.Disk()).Space()
 	*value[syscall.Statfs_t](c, 1) = syscall.Statfs_t{
 		Type: ext4, Bsize: blockSize, Frsize: blockSize, Namelen: longestName,
-		Blocks: blocks, Bfree: blocks / 2, Bavail: blocks / 2, Files: files, Ffree: files / 2,
+		Blocks: uint64(size.Blocks), Bfree: uint64(free.Blocks), Bavail: uint64(free.Blocks),
+		Files: uint64(size.Inodes), Ffree: uint64(free.Inodes),
 	}
 	return 0, 0
 }

@@ -5,15 +5,17 @@ package linux
 import (
 	"cmp"
 	"encoding/binary"
+	"hash/fnv"
 	"io/fs"
 	"slices"
 	"syscall"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/storage"
 )
 
 var _ = register(table{
-	"getdents64": partly(onFile(syscall.ENOTDIR, (*Kernel).getdents), "The entries are sorted by name."),
+	"getdents64": full(onFile(syscall.ENOTDIR, (*Kernel).getdents)),
 	"mkdirat":    full((*Kernel).mkdirat),
 	"unlinkat":   full((*Kernel).unlinkat),
 	"linkat":     full((*Kernel).linkat),
@@ -33,7 +35,7 @@ func (k *Kernel) getdents(c *Call, _ *descriptor, f *file) (uintptr, syscall.Err
 		return 0, syscall.ENOENT
 	}
 	if f.position == 0 || f.names == nil {
-		f.names = append([]string{".", ".."}, k.names(f.node)...)
+		f.names = append([]string{".", ".."}, k.listed(f.node)...)
 	}
 	p := c.Out(1, int(min(c.Args[2], most)))
 	n := 0
@@ -52,6 +54,26 @@ func (k *Kernel) getdents(c *Call, _ *descriptor, f *file) (uintptr, syscall.Err
 		f.position++
 	}
 	return uintptr(n), 0
+}
+
+// listed returns the names in a directory in the order of a hash, whose seed differs from disk to disk, as on ext4.
+func (k *Kernel) listed(directory *storage.Inode) []string {
+	names := k.names(directory)
+	if len(names) < 2 || directory.Target != "" { // which is in /proc
+		return names
+	}
+	seed := vfs.DiskOf(k.host.Disk()).Order()
+	if seed == 0 {
+		return names
+	}
+	hashes := make(map[string]uint64, len(names))
+	for _, name := range names {
+		hash := fnv.New64a()
+		hash.Write(binary.LittleEndian.AppendUint64([]byte(name), seed))
+		hashes[name] = hash.Sum64()
+	}
+	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(hashes[a], hashes[b]) })
+	return names
 }
 
 // putEntry writes a struct linux_dirent64. It returns the length, 0 if p is too short.

@@ -15,6 +15,6 @@ func (k *Kernel) Exit() {
 // Restart begins a new process after [Kernel.Exit] and [Kernel.Close]. Connections that the old one has closed go on
 // delivering their data.
 func (k *Kernel) Restart(host Host) {
-	*k = Kernel{host: host, node: k.node, writtenBack: k.writtenBack, net: k.net}
+	*k = Kernel{host: host, node: k.node, net: k.net}
 	k.startProcess()
 }

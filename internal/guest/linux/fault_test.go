@@ -3,7 +3,9 @@
 package linux_test
 
 import (
+	"fmt"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -25,7 +27,12 @@ func TestDiskFaultsReachPrograms(t *testing.T) {
 			openat AT new O_RDWR|O_CREAT 0644: no space left on device
 			mkdirat AT dir 0755: no space left on device
 			write f "0123456789": no space left on device
-			fallocate f 0 0 1000: no space left on device`},
+			fallocate f 0 0 10000: no space left on device`},
+		{"without free blocks", storage.Conditions{Capacity: 2 * 4096}, `
+			mkdirat AT dir 0755: no space left on device
+			fallocate f 0 0 10000: no space left on device`},
+		{"failing reads", storage.Conditions{ReadFailure: choice.Always}, `
+			pread f 1 0: input/output error`},
 		{"failing syncs", storage.Conditions{SyncFailure: choice.Always}, `
 			fsync f: input/output error
 			fdatasync f: input/output error
@@ -46,7 +53,8 @@ func TestDiskFaultsReachPrograms(t *testing.T) {
 		host.disk.SetConditions(c.conditions)
 		var got strings.Builder
 		for _, line := range []string{
-			"openat AT new O_RDWR|O_CREAT 0644", "mkdirat AT dir 0755", `write f "0123456789"`, "fallocate f 0 0 1000",
+			"openat AT new O_RDWR|O_CREAT 0644", "mkdirat AT dir 0755", `write f "0123456789"`, "fallocate f 0 0 10000",
+			"ftruncate f 1000000",
 			"fsync f", "fdatasync f", "fsync d", `pwrite s "x" 0`, "msync m 0 4096 MS_SYNC", "pread f 1 0",
 			"openat AT f O_RDONLY 0", "renameat AT f AT g", "unlinkat AT g 0",
 		} {
@@ -57,6 +65,50 @@ func TestDiskFaultsReachPrograms(t *testing.T) {
 		if diff := cmp.Diff(c.want, got.String()); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", c.name, diff)
 		}
+	}
+}
+
+func TestAFullDiskHasTheSpaceThatWasReserved(t *testing.T) {
+	host := newDiskHost(choice.Zero{})
+	s := &script{call: simulated(host), names: map[string]int{}}
+	s.run("f = openat AT f O_RDWR|O_CREAT 0644")
+	s.run("fallocate f KEEP_SIZE 0 8192")
+	free := func() string {
+		st := new(syscall.Statfs_t)
+		s.call(syscall.SYS_FSTATFS, [6]uintptr{uintptr(s.names["f"]), address(s, st)})
+		return fmt.Sprint(st.Bavail, "/", st.Blocks, " ", st.Ffree, "/", st.Files)
+	}
+	host.disk.SetConditions(storage.Conditions{Capacity: 10 * 4096, Inodes: 5})
+	got := []string{free()}
+	host.disk.SetConditions(storage.Conditions{Capacity: 10 * 4096, Inodes: 5, Full: true})
+	got = append(got, free(), s.run("write f x*10"), s.run("write f x*8000"), s.run("ftruncate f 100000"),
+		s.run("pwrite f x 50000"))
+	if diff := cmp.Diff([]string{"7/10 3/5", "0/10 3/5", "10", "8000", "0", "no space left on device"}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestDirectoriesAreListedInAnyOrderButAlwaysTheSame(t *testing.T) {
+	orders := map[string]bool{}
+	for seed := range choice.Seed(50) {
+		s := &script{call: simulated(newDiskHost(seed)), names: map[string]int{}}
+		for _, name := range []string{"d", "d/A", "d/B", "d/C"} {
+			s.run("mkdirat AT " + name + " 0755")
+		}
+		list := func() (order string) {
+			s.run("d = openat AT d O_RDONLY 0")
+			for range 5 {
+				order += strings.TrimPrefix(s.run("getdents d 24"), "24 ")
+			}
+			return order
+		}
+		order := list()
+		if orders[order] = true; list() != order {
+			t.Errorf("seed %d: a second listing differs from %s", seed, order)
+		}
+	}
+	if len(orders) != 6 {
+		t.Errorf("got %v, want all 6 orders", orders)
 	}
 }
 

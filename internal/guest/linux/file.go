@@ -8,6 +8,7 @@ import (
 	"math"
 	"syscall"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/storage"
 )
 
@@ -16,6 +17,7 @@ type file struct {
 	kernel   *Kernel
 	node     *storage.Inode
 	position int64
+	failures int      // of the node's syncs, that it knows of
 	names    []string // of a directory, as they were when the program began to read it
 }
 
@@ -103,6 +105,9 @@ func (f *file) readAt(d *descriptor, p []byte, offset int64) (int, syscall.Errno
 	case d.misaligned(p, offset) && offset < f.node.Size():
 		return 0, syscall.EINVAL
 	}
+	if d.flags&syscall.O_DIRECT != 0 {
+		vfs.InodeOf(f.node).Evict(offset, offset+int64(len(p)), false)
+	}
 	n, err := f.node.ReadAt(p, offset)
 	return n, failure(err)
 }
@@ -137,33 +142,38 @@ func (f *file) writeAt(d *descriptor, p []byte, offset int64) (n int, end int64,
 	}
 	p = p[:min(int64(len(p)), room)]
 	f.kernel.host.Point("write")
-	var err error
 	if d.flags&syscall.O_APPEND != 0 {
-		end, err = f.node.Append(p)
-	} else {
-		_, err = f.node.WriteAt(p, offset)
-		end = offset + int64(len(p))
+		offset = -1 // others may append while this waits for the disk
 	}
-	if err == nil {
+	n, end, err := vfs.InodeOf(f.node).Write(p, offset)
+	if n > 0 { // a short write has no error
 		f.kernel.modified(f.node)
-		if d.flags&syscall.O_DSYNC != 0 {
-			err = f.node.SyncRange(end-int64(len(p)), end)
-		}
+		err = f.syncWritten(d, end-int64(n), end)
 	}
 	f.kernel.host.Point("write done")
 	if err != nil {
 		return 0, 0, failure(err)
 	}
-	return len(p), end, 0
+	return n, end, 0
+}
+
+// syncWritten syncs the bytes [from, to) if the file was opened for that.
+func (f *file) syncWritten(d *descriptor, from, to int64) error {
+	switch {
+	case d.flags&syscall.O_SYNC == syscall.O_SYNC:
+		return f.sync(from, to, true)
+	case d.flags&syscall.O_DSYNC != 0:
+		return f.sync(from, to, false)
+	}
+	return nil
 }
 
 func (f *file) stat(s *syscall.Stat_t) { fillStat(s, f.node) }
 
-func (f *file) close() {}
+func (f *file) close() { vfs.InodeOf(f.node).Close() }
 
 // modified notes that the contents of a file or directory have changed.
 func (k *Kernel) modified(n *storage.Inode) {
-	k.writeBack()
 	n.Modified = k.host.Now()
 	n.Changed = n.Modified
 }

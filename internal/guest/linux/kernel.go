@@ -56,7 +56,6 @@ type Kernel struct {
 	process     process
 	descriptors descriptors
 	working     *storage.Inode // the working directory, nil until the disk is mounted
-	writtenBack time.Duration  // when the disk last wrote back
 	locks       locks
 	mappings    []mapping
 	mapped      []*descriptor // that mappings keep open

@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"unsafe"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/storage"
 )
 
@@ -118,7 +119,8 @@ const neverSwaps = "It does not check its arguments. A machine never swaps."
 
 var _ = register(table{
 	"mmap": partly((*Kernel).mmap,
-		"An access beyond the end of the file does not fault, and a store does not change its time of modification."),
+		"An access beyond the end of the file does not fault, and a store does not change its time of modification. "+
+			"If a store needs a block of a full disk, `SIGBUS` ends the program at its next system call."),
 	"munmap":     full((*Kernel).munmap),
 	"mremap":     full((*Kernel).mremap),
 	"msync":      full((*Kernel).msync),
@@ -295,7 +297,7 @@ func (k *Kernel) msync(c *Call) (uintptr, syscall.Errno) {
 	var err error
 	for _, m := range parts {
 		if m.file != nil && err == nil {
-			err = m.file.node.SyncRange(m.offset, m.offset+int64(m.to-m.from))
+			err = m.opened.object.(*file).sync(m.offset, m.offset+int64(m.to-m.from), false)
 		}
 	}
 	k.host.Point("sync done")
@@ -312,4 +314,7 @@ func (k *Kernel) Close() {
 	}
 	k.mappings = nil
 	k.releaseUnmapped()
+	if k.working != nil {
+		vfs.DiskOf(k.host.Disk()).Overdrawn() // the next process is not to blame
+	}
 }

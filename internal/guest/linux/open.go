@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/storage"
 )
 
@@ -100,6 +101,9 @@ func (k *Kernel) createUnnamed(directory *storage.Inode, flags int, mode uint32)
 	if errno := k.permitName(directory, nil); errno != 0 {
 		return nil, errno
 	}
+	if _, free := vfs.DiskOf(k.host.Disk()).Space(); free.Inodes == 0 {
+		return nil, syscall.ENOSPC
+	}
 	node := k.newInode(k.permissions(mode))
 	if flags&syscall.O_EXCL == 0 {
 		k.process.unnamed = append(k.process.unnamed, node)
@@ -187,7 +191,8 @@ func (k *Kernel) descriptorOf(node *storage.Inode, flags int) *descriptor {
 	case node.Mode.IsRegular() && node.Target != "":
 		return &descriptor{object: &generated{strings.NewReader(k.generate(node.Target)), node}, flags: flags}
 	}
-	return &descriptor{object: &file{kernel: k, node: node}, flags: flags}
+	vfs.InodeOf(node).Open()
+	return &descriptor{object: &file{kernel: k, node: node, failures: vfs.InodeOf(node).Failures()}, flags: flags}
 }
 
 // newInode returns a file without a name that belongs to the program.

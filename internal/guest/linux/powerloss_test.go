@@ -71,6 +71,10 @@ func TestPowerLossLeavesOnlyPossibleStates(t *testing.T) {
 				conditions.Reorder = true
 			case "strict":
 				conditions.StrictNames = true
+			case "unordered-names":
+				conditions.UnorderedNames = true
+			case "unordered-data":
+				conditions.UnorderedData = true
 			case "failing":
 				conditions.SyncFailure = choice.Always / 2
 			default:

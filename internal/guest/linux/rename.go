@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"syscall"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/storage"
 )
 
@@ -37,7 +38,10 @@ func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
 	move := from.directory.Rename
 	errno = mayRename(from, to)
 	if flags == exchange {
-		move, errno = from.directory.Exchange, mayExchange(from, to)
+		errno = mayExchange(from, to)
+		move = func(name string, directory *storage.Inode, other string) error {
+			return vfs.InodeOf(from.directory).Exchange(name, directory, other)
+		}
 	}
 	if flags == noReplace && from.node != nil && !from.special() && (to.node != nil || to.special()) {
 		errno = syscall.EEXIST

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"syscall"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/storage"
 )
 
@@ -13,7 +14,7 @@ var _ = register(table{
 	"ftruncate": full(onFile(syscall.EINVAL, (*Kernel).ftruncate)),
 	"truncate":  full((*Kernel).truncate),
 	"fallocate": partly(onFile(syscall.ENODEV, (*Kernel).fallocate),
-		"It knows `KEEP_SIZE`, `PUNCH_HOLE` and `ZERO_RANGE`, but neither reserves nor frees blocks."),
+		"It knows `KEEP_SIZE`, `PUNCH_HOLE` and `ZERO_RANGE`. Reservations are durable at once."),
 })
 
 func (k *Kernel) ftruncate(c *Call, d *descriptor, f *file) (uintptr, syscall.Errno) {
@@ -59,8 +60,7 @@ func (k *Kernel) resize(node *storage.Inode, size int64) syscall.Errno {
 	return failure(err)
 }
 
-// fallocate makes a file longer. To reserve space within its size changes nothing, because a disk
-// has either space or none.
+// fallocate reserves or frees blocks. If the disk fills up, those that it has found stay reserved, as on ext4.
 func (k *Kernel) fallocate(c *Call, d *descriptor, f *file) (uintptr, syscall.Errno) {
 	const keepSize, punchHole, zeroRange = 1, 2, 0x10
 	mode, offset, length := c.Int(1), int64(c.Args[2]), int64(c.Args[3])
@@ -74,14 +74,30 @@ func (k *Kernel) fallocate(c *Call, d *descriptor, f *file) (uintptr, syscall.Er
 	case offset > largestFile-length:
 		return 0, syscall.EFBIG
 	}
+	node, end := vfs.InodeOf(f.node), offset+length
 	if mode&(punchHole|zeroRange) != 0 {
 		k.host.Point("write")
-		f.node.Zero(offset, offset+length)
-		k.modified(f.node)
+		err := node.Punch(offset, end, mode&punchHole == 0)
+		if err == nil {
+			k.modified(f.node)
+		}
 		k.host.Point("write done")
+		if err != nil || mode&punchHole != 0 {
+			return 0, failure(err)
+		}
 	}
-	if mode&keepSize != 0 || offset+length <= f.node.Size() {
-		return 0, 0
+	size := f.node.Size()
+	if mode&keepSize != 0 || end <= size {
+		return 0, failure(node.Allocate(offset, end, false))
 	}
-	return 0, k.resize(f.node, offset+length)
+	if end > k.largestSize() {
+		return 0, syscall.EFBIG
+	}
+	k.host.Point("truncate")
+	err := node.Allocate(offset, end, true)
+	if f.node.Size() != size {
+		k.modified(f.node)
+	}
+	k.host.Point("truncate done")
+	return 0, failure(err)
 }

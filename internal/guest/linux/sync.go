@@ -2,7 +2,14 @@
 
 package linux
 
-import "syscall"
+import (
+	"cmp"
+	"math"
+	"syscall"
+
+	"seedbed.example/internal/base/vfs"
+	"seedbed.example/storage"
+)
 
 var _ = register(table{
 	"fsync":           full(onFile(syscall.EINVAL, (*Kernel).fsync)),
@@ -14,11 +21,31 @@ var _ = register(table{
 	"readahead":       full(onFile(syscall.EINVAL, (*Kernel).readahead)),
 })
 
-func (k *Kernel) fsync(_ *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
+func (k *Kernel) fsync(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
 	k.host.Point("sync")
-	err := f.node.Sync()
+	err := f.sync(0, math.MaxInt64, c.Number != syscall.SYS_FDATASYNC)
 	k.host.Point("sync done")
 	return 0, failure(err)
+}
+
+// sync syncs the bytes [from, to) of a file, with all its metadata or only what they need. Linux reports a failure to
+// write data once to each open file of the inode.
+func (f *file) sync(from, to int64, all bool) (err error) {
+	node := vfs.InodeOf(f.node)
+	switch {
+	case f.node.Mode.IsDir():
+		return f.node.Sync()
+	case f.failures != node.Failures():
+		node.Flush(from, to)
+	case all:
+		err = node.SyncAll(from, to)
+	default:
+		err = f.node.SyncRange(from, to)
+	}
+	if f.failures != node.Failures() {
+		f.failures, err = node.Failures(), storage.ErrIO
+	}
+	return err
 }
 
 func (k *Kernel) sync(*Call) (uintptr, syscall.Errno) {
@@ -49,20 +76,29 @@ func (k *Kernel) syncDisk() syscall.Errno {
 	return failure(err)
 }
 
-// syncRange changes nothing: sync_file_range starts to write data, but does not make it durable.
-func (k *Kernel) syncRange(c *Call, _ *descriptor, _ *file) (uintptr, syscall.Errno) {
-	const flags = 7
-	if offset, length := int64(c.Args[1]), int64(c.Args[2]); c.Args[3]&^flags != 0 || offset < 0 || offset+length < offset {
+// syncRange is sync_file_range, which starts to write data, but does not make it durable.
+func (k *Kernel) syncRange(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
+	const write, flags = 2, 7
+	offset, length := int64(c.Args[1]), int64(c.Args[2])
+	if c.Args[3]&^flags != 0 || offset < 0 || offset+length < offset {
 		return 0, syscall.EINVAL
+	}
+	if c.Args[3]&write != 0 {
+		vfs.InodeOf(f.node).Flush(offset, offset+cmp.Or(length, math.MaxInt64-offset))
 	}
 	return 0, 0
 }
 
-// fadvise changes nothing that a program could see.
-func (k *Kernel) fadvise(c *Call, _ *descriptor, _ *file) (uintptr, syscall.Errno) {
-	const lastAdvice = 5
-	if int64(c.Args[2]) < 0 || uint32(c.Args[3]) > lastAdvice {
+// fadvise changes nothing that a program could see, unless it evicts pages whose sync has failed.
+func (k *Kernel) fadvise(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
+	const dontNeed, lastAdvice = 4, 5
+	offset, length, advice := max(int64(c.Args[1]), 0), int64(c.Args[2]), uint32(c.Args[3])
+	if length < 0 || advice > lastAdvice {
 		return 0, syscall.EINVAL
+	}
+	if advice == dontNeed { // of whole pages only
+		end := offset + min(cmp.Or(length, math.MaxInt64), math.MaxInt64-offset)
+		vfs.InodeOf(f.node).Evict((min(offset, largestFile)+pageSize-1)&^(pageSize-1), end&^(pageSize-1), true)
 	}
 	return 0, 0
 }

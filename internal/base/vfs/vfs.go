@@ -1,0 +1,71 @@
+// Package vfs is what the engine and the simulated kernel need of package storage beyond its public API.
+package vfs
+
+import "time"
+
+// BlockSize is the size in bytes of a block of the file system, and of a page of the page cache.
+const BlockSize = 4096
+
+// Space is an amount of what a disk can run out of.
+type Space struct{ Blocks, Inodes int64 }
+
+// A Disk is a *storage.Simulated.
+type Disk interface {
+	// SetClock gives the disk the virtual time. Without it, nothing gets old enough to be written back or evicted.
+	SetClock(now func() time.Duration)
+	// Run is called each time before a program runs, which may store into mapped files.
+	Run()
+	// Overdrawn reports whether a store into a mapped file has needed a block when none was free, since the last call.
+	Overdrawn() bool
+	// Kill notes that the process has ended, but not the machine.
+	Kill()
+	// OnFailure calls f for each operation that fails because of ReadFailure ("read"), WriteFailure ("write") or
+	// MetadataFailure ("metadata") of the conditions.
+	OnFailure(f func(class string))
+	// Used returns what the files and directories take.
+	Used() Space
+	// Space returns the size of the disk and what is free, as statfs reports them.
+	Space() (size, free Space)
+	// Order returns the seed of the hash by which directories are listed, or 0 if they are sorted by name.
+	Order() uint64
+}
+
+// An Inode is a *storage.Inode.
+type Inode interface {
+	// Open keeps the space of a file in use until Close, even if the file has no name.
+	Open()
+	Close()
+	// Write writes p at an offset, or at the end of the file if that is negative. It returns how many bytes it has
+	// written, also with an error, and where they end.
+	Write(p []byte, offset int64) (n int, end int64, err error)
+	// SyncAll is like SyncRange, but includes all metadata of the file, as Sync does.
+	SyncAll(from, to int64) error
+	// Allocate reserves blocks for the bytes [from, to), and extends the file if grow is set. If the disk fills up, the
+	// blocks that it has found stay reserved.
+	Allocate(from, to int64, grow bool) error
+	// Punch makes the bytes [from, to) zero, and frees the whole blocks among them unless keep is set.
+	Punch(from, to int64, keep bool) error
+	// Flush begins to write the pages with some of the bytes [from, to), but does not make them durable.
+	Flush(from, to int64)
+	// Evict drops the clean pages among the bytes [from, to) from the page cache, or some if it is only advised.
+	Evict(from, to int64, advised bool)
+	// Failures returns how many syncs of the file's data have failed.
+	Failures() int
+	// Exchange swaps an entry of this directory with one of another, a *storage.Inode. After a crash, both have their
+	// old names or both their new ones.
+	Exchange(from string, directory any, to string) error
+	// Touch notes that attributes have changed, so that the next fsync commits the journal.
+	Touch()
+	// Extended returns the extended attributes, as the kernel encodes them.
+	Extended() *string
+}
+
+// Settled reports whether a storage.Disk is known to have no unsynced names from an earlier process. Package storage
+// sets it.
+var Settled func(disk any) bool
+
+// These return the views of a *storage.Simulated and a *storage.Inode. Package storage sets them.
+var (
+	DiskOf  func(simulated any) Disk
+	InodeOf func(inode any) Inode
+)
