@@ -21,7 +21,7 @@ func (r *run) start(plan faults.Plan) bool {
 	}
 	failsEarly := func(e faults.Entry) bool {
 		switch e.Fault.(type) {
-		case faults.SyncFailure, faults.DiskFull:
+		case faults.SyncFailure, faults.DiskFull, faults.DiskLimit, faults.ReadError, faults.WriteError:
 			return e.At <= startTime
 		}
 		return false

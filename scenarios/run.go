@@ -171,6 +171,7 @@ func (r *run) startClients() {
 // fault that the profile might have drawn.
 func (r *run) plan(config Config) (plan faults.Plan, kinds []string, err error) {
 	shape := r.setup.shape(len(r.servers))
+	shape.Machines = r.world.HasMachines()
 	shape.Points = append(slices.Clip(shape.Points), r.world.Points()...)
 	for _, id := range r.servers {
 		shape.Versions = append(shape.Versions, r.world.Versions(id))

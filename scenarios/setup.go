@@ -29,6 +29,7 @@ type Setup struct {
 
 	Faults  string        // the profile that draws faults; default "swarm"
 	Without []string      // kinds of fault that it does not draw, such as "syncfailure"
+	With    []string      // kinds that it draws for nodes only on request, such as "kill": see [faults.Shape]
 	Span    time.Duration // length of the fault phase; default 5 s
 	Bound   time.Duration // how long after it clients may wait for an answer; default 30 s
 	Core    int           // how many servers, at least, are healed at its end; default a majority
@@ -145,6 +146,12 @@ func (s *Setup) check(servers []sim.NodeID) error {
 			return fmt.Errorf("scenarios.Setup.Without has %q: want kinds of fault, such as %q", kind, "syncfailure")
 		}
 	}
+	for _, kind := range s.With {
+		if _, ok := faults.FindKind(kind); !ok || slices.Contains(s.Without, kind) {
+			return fmt.Errorf("scenarios.Setup.With has %q: want kinds of fault that are not in Without, such as %q",
+				kind, "kill")
+		}
+	}
 	for _, f := range l.Functions {
 		if !slices.Contains(storeFunctions, f) {
 			return fmt.Errorf("scenarios.Workload.Functions has %v: want some of %v; for other operations set Client", f, storeFunctions)
@@ -165,6 +172,7 @@ func (s *Setup) core(n int) int {
 func (s *Setup) shape(servers int) faults.Shape {
 	return faults.Shape{
 		Nodes: servers, Span: s.Span, Kinds: s.Kinds, Points: s.Points, Alternatives: s.Alternatives, Without: s.Without,
+		With:      s.With,
 		AllNeeded: s.core(servers) == servers,
 		MaxDown:   s.MaxDown, MaxDrift: cmp.Or(s.MaxDrift, faults.DefaultMaxDrift), MaxOffset: s.MaxOffset,
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -33,24 +34,25 @@ type actor struct {
 	paused      bool
 	suspended   bool // only its program is paused, not the kernel of its machine
 	stopping    stopping
-	waking      bool            // a wakeEvent for busyUntil is queued
-	ending      ending          // how the running handler was interrupted
-	incarnation uint32          // counts crashes
-	exits       uint32          // counts the ends of programs whose kernel has stayed up
-	calls       int             // calls of its Env by the running handler
-	perEvent    time.Duration   // what each event costs on a slow machine
-	spent       time.Duration   // time that the running handler has taken so far
-	busyUntil   time.Duration   // when the last handler finishes or was interrupted
-	crashAt     time.Duration   // the next planned crash, or never
-	planned     []time.Duration // all planned crashes, in order
-	hooks       []*hook         // functions to call when it sends a message or reaches a point
-	inbox       ring[event]     // events that came due while it was paused or busy
+	waking      bool          // a wakeEvent for busyUntil is queued
+	ending      ending        // how the running handler was interrupted
+	incarnation uint32        // counts crashes
+	exits       uint32        // counts the ends of programs whose kernel has stayed up
+	calls       int           // calls of its Env by the running handler
+	perEvent    time.Duration // what each event costs on a slow machine
+	spent       time.Duration // time that the running handler has taken so far
+	busyUntil   time.Duration // when the last handler finishes or was interrupted
+	crashAt     time.Duration // the next planned crash, or never
+	planned     []plannedEnd  // all planned crashes and kills, in order
+	hooks       []*hook       // functions to call when it sends a message or reaches a point
+	inbox       ring[event]   // events that came due while it was paused or busy
 	haltReason  error
 	role        string // its current role, in a recorded run
 	status      string // what its method Status has returned last, in a recorded run
 
 	clock   clock.Clock
 	disk    *storage.Simulated
+	cached  bool                         // it was killed and is no machine, so only its page cache is left
 	streams map[[2]string]*choice.Stream // by domain and purpose
 }
 
@@ -238,6 +240,7 @@ func (a *actor) simulatedDisk() *storage.Simulated {
 	if a.disk == nil {
 		a.disk = storage.New(a.world.options.Choices, a.name, diskHost{a})
 		a.disk.SetConditions(a.world.options.Disk)
+		vfs.DiskOf(a.disk).SetClock(a.localNow)
 		if a.world.trace != nil {
 			a.disk.Observe(a.traceDisk)
 		}

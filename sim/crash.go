@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"time"
@@ -17,7 +18,7 @@ func (w *World) boot(a *actor) {
 		if a.program != nil { // the new process gets its kernel
 			a.lives.previous, a.program = a.program, nil
 		}
-		a.state, a.haltReason = up, nil
+		a.state, a.haltReason, a.cached = up, nil, false
 		w.hash.add(uint64(w.now), uint64(a.id)<<48|1)
 		if w.trace != nil {
 			w.cause = w.trace.add(w.now, BootEvent, w.cause, a.id, 0, a.name, "")
@@ -55,11 +56,11 @@ func (w *World) Up(id NodeID) bool { return w.actor(id).state == up }
 // events that wait for it, and its disk may lose writes that were not synced. If
 // it is handling an event, it finishes that first; only [World.CrashAt] can
 // interrupt a handler. Crashing a node that is down cancels its restart. A
-// machine whose program has exited is still powered, and crashes like any other.
+// node that was killed, or whose program has exited, is still powered, and crashes like any other.
 func (w *World) Crash(id NodeID) {
 	a := w.actor(id)
 	switch {
-	case !a.powered():
+	case !a.powered() && !a.cached:
 		a.incarnation++
 	case w.handling == a:
 		w.At(w.now, func() { w.Crash(id) })
@@ -73,28 +74,39 @@ func (w *World) Crash(id NodeID) {
 // CrashAt schedules a crash at virtual time at, or now if that has passed. If
 // the node is then in a handler that takes virtual time, for a sync of its disk
 // for example, the crash interrupts the handler at that point.
-func (w *World) CrashAt(at time.Duration, id NodeID) {
+func (w *World) CrashAt(at time.Duration, id NodeID) { w.plan(plannedEnd{at: max(at, w.now)}, id) }
+
+// A plannedEnd is a crash or a kill that may interrupt a handler.
+type plannedEnd struct {
+	at   time.Duration
+	kill bool
+}
+
+func (w *World) plan(end plannedEnd, id NodeID) {
 	a := w.actor(id)
-	at = max(at, w.now)
-	a.planned = append(a.planned, at)
-	slices.Sort(a.planned)
-	a.crashAt = a.planned[0]
-	w.At(at, func() {
-		i := slices.Index(a.planned, at)
+	a.planned = append(a.planned, end)
+	slices.SortStableFunc(a.planned, func(a, b plannedEnd) int { return cmp.Compare(a.at, b.at) })
+	a.crashAt = a.planned[0].at
+	w.At(end.at, func() {
+		i := slices.Index(a.planned, end)
 		if i >= 0 {
 			a.planned = slices.Delete(a.planned, i, i+1)
 		}
 		a.crashAt = never
 		if len(a.planned) > 0 {
-			a.crashAt = a.planned[0]
+			a.crashAt = a.planned[0].at
 		}
-		if i >= 0 {
+		switch {
+		case i < 0:
+		case end.kill:
+			w.Kill(id)
+		default:
 			w.Crash(id)
 		}
 	})
 }
 
-// CancelCrashes cancels the crashes scheduled for a node with [World.CrashAt].
+// CancelCrashes cancels the crashes scheduled for a node with [World.CrashAt], and the kills.
 func (w *World) CancelCrashes(id NodeID) {
 	a := w.actor(id)
 	a.planned, a.crashAt = nil, never
@@ -105,7 +117,11 @@ func (w *World) CancelCrashes(id NodeID) {
 func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash uint64) {
 	w := a.world
 	w.hash.add(uint64(at), uint64(a.id)<<48|2)
-	crash = w.trace.add(at, kind, w.cause, a.id, 0, string(kind), reason)
+	name, killed := string(kind), kind == killEvent
+	if killed {
+		kind = HaltEvent
+	}
+	crash = w.trace.add(at, kind, w.cause, a.id, 0, name, reason)
 	a.state, a.paused, a.role, a.status = down, false, "", ""
 	a.suspended, a.stopping = false, notStopping
 	a.spent, a.busyUntil, a.node = 0, at, nil
@@ -119,6 +135,7 @@ func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 		a.program = nil
 	}
 	a.incarnation++
+	a.cached = killed
 	for a.inbox.len() > 0 {
 		e := a.inbox.pop()
 		if e.kind == deliverEvent {
@@ -127,7 +144,7 @@ func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 			w.timers.values[e.ref].done()
 		}
 	}
-	if a.disk != nil && !(machine && kind == HaltEvent) { // what a program has written when it exits stays
+	if a.disk != nil && !killed && !(machine && kind == HaltEvent) { // what a program has written when it exits stays
 		cause := w.cause
 		w.cause = crash
 		a.disk.Crash()
@@ -165,6 +182,9 @@ func (a *actor) haltNow() {
 	crash := a.die(a.localNow(), HaltEvent, reason.Error())
 	life, cause := a.life(), w.cause
 	w.cause = crash
+	if a.isMachine() {
+		a.endProgram()
+	}
 	if stopping != notStopping {
 		a.stopped(crash, stopping)
 	} else {

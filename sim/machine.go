@@ -149,6 +149,8 @@ type program interface {
 	proceed(what string)
 	// lastOutput returns what it has printed last.
 	lastOutput() *lastLines
+	// end ends its process at once, if it still runs. The kernel stays up.
+	end()
 	kill()
 }
 

@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/network/tcp"
@@ -144,6 +145,9 @@ func (p *linuxProgram) run(what string) {
 	turn := machine.Turn{Now: now, Wall: p.clock.Wall(p.localNow()).UnixNano() - now}
 	turn.Point, turn.Pause = p.pauses.next(what)
 	p.pause = time.Duration(turn.Pause)
+	if p.disk != nil {
+		vfs.DiskOf(p.disk).Run()
+	}
 	p.turn.Store(true)
 	next, points := p.running.Run(turn)
 	p.pauses.reached(points)
@@ -182,6 +186,7 @@ func (p *linuxProgram) kill() {
 
 // answer lets the kernel answer a system call, and adds that to the hash and the trace.
 func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.Errno) {
+	p.checkStores(call)
 	calls := p.world.trace != nil && p.world.options.Calls
 	description := ""
 	asserts := p.kernel.WritesToListener(call)

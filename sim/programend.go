@@ -7,6 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"syscall"
+
+	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/guest/linux"
 )
 
 // signal implements program.
@@ -23,6 +26,18 @@ func (p *linuxProgram) proceed(what string) {
 	p.newTimer(func() { p.program.(onLinux).linux().event(what) }).Reset(0)
 }
 
+// end implements program.
+func (p *linuxProgram) end() {
+	if p.running == nil {
+		return
+	}
+	p.kernel.Signal(syscall.SIGKILL)
+	p.kernel.Exit()
+	p.kill()
+	p.alarm.Stop()
+	p.kernel.Flush()
+}
+
 // lastOutput implements program.
 func (p *linuxProgram) lastOutput() *lastLines { return &p.printed }
 
@@ -37,6 +52,21 @@ func (p *linuxProgram) exit(code int) {
 		p.kernel.Exit()
 		p.ended = true
 	}
+}
+
+var errBus = errors.New("signal: bus error: the disk has no space for a store into a mapped file")
+
+// checkStores ends the program of a server before a call, if a store into a mapped file should have raised SIGBUS. The
+// simulation sees stores only afterwards, but nothing outside the process has seen what it did since.
+func (p *linuxProgram) checkStores(call *linux.Call) {
+	if p.disk == nil || p.process != nil || !isPoint([8]uintptr{call.Number, call.Args[0]}) ||
+		!vfs.DiskOf(p.disk).Overdrawn() {
+		return
+	}
+	p.failed, p.lives.diskFailed = true, true
+	p.endOutput()
+	p.countExit(errBus)
+	p.Halt(exitError{errBus, &p.printed})
 }
 
 // mayPanic reports whether a panic is no violation: many programs panic on purpose when their disk fails.

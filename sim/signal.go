@@ -61,6 +61,9 @@ const (
 func (w *World) Stop(id NodeID, grace time.Duration) {
 	a := w.actor(id)
 	switch {
+	case a.cached:
+		w.Kill(id)
+		return
 	case !a.isMachine():
 		w.Crash(id)
 		return

@@ -68,7 +68,7 @@ const (
 	TimerEvent     TraceEventKind = "timer"     // a timer fired; its cause is the event whose handler set it
 	BootEvent      TraceEventKind = "boot"      // a server or client started
 	CrashEvent     TraceEventKind = "crash"     // a server or client crashed
-	HaltEvent      TraceEventKind = "halt"      // Halt, or an exit; Detail is the reason, Name is "stop" after Stop
+	HaltEvent      TraceEventKind = "halt"      // Halt, or an exit; Detail is the reason, Name may be "stop" or "kill"
 	FaultEvent     TraceEventKind = "fault"     // a fault began, or a node was paused, resumed or changed by a fault
 	FaultEndEvent  TraceEventKind = "fault end" // a fault ended; its cause is the event in which it began
 	DiskEvent      TraceEventKind = "disk"      // a disk operation

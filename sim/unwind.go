@@ -39,8 +39,12 @@ func (a *actor) settle() {
 	switch a.ending {
 	case crashed:
 		a.world.cause = 0
-		a.planned = slices.Delete(a.planned, 0, 1)
-		a.die(a.crashAt, CrashEvent, "")
+		kill := a.planned[0].kill
+		if a.planned = slices.Delete(a.planned, 0, 1); kill {
+			a.kill(a.crashAt)
+		} else {
+			a.die(a.crashAt, CrashEvent, "")
+		}
 	case halted:
 		a.haltNow()
 	}

@@ -18,7 +18,7 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 	plan := Plan{}
 	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool {
 		ofPrograms := slices.ContainsFunc(deployGenerators, func(g generator) bool { return g.kind == k.ID })
-		return ofPrograms && len(s.having(0)) == 0
+		return ofPrograms && len(s.having(0)) == 0 || relatives[k.ID] != "" && !s.draws(k.ID)
 	})
 	for range d.N(9) {
 		kind := kinds[d.N(uint64(len(kinds)))]
@@ -31,6 +31,10 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 			p.drawAny(d, fault.Field(p.field), s)
 		}
 		e := Entry{At: time.Duration(d.N(uint64(s.Span))), For: time.Duration(d.N(uint64(s.Span))), Fault: fault.Interface().(Fault)}
+		if point, ok := e.Fault.(Point); ok && point.Then == "kill" && !s.draws("kill") {
+			point.Then = "crash"
+			e.Fault = point
+		}
 		if _, offset := e.Fault.(ClockOffset); offset {
 			e.At = 0
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -17,7 +18,7 @@ type DiskSlow struct {
 }
 
 // SyncFailure makes syncs fail. The data of a failed sync does not survive a
-// crash, even if a later sync succeeds.
+// crash, even if a later sync succeeds, unless its page is written again.
 type SyncFailure struct {
 	Node sim.NodeID  `json:"node" doc:"the node with the bad disk"`
 	Rate choice.Rate `json:"rate" doc:"share of syncs that fail"`
@@ -31,9 +32,18 @@ type SyncIgnored struct {
 	Rate choice.Rate `json:"rate" doc:"share of syncs that are ignored"`
 }
 
-// DiskFull makes all writes fail that would extend a file.
+// DiskFull makes all writes fail that would extend a file, or need a block: see [storage.Conditions]. [DiskLimit] fills a
+// disk gradually.
 type DiskFull struct {
 	Node sim.NodeID `json:"node" doc:"the node with the full disk"`
+}
+
+// DiskLimit leaves a disk only some more space than it uses when the fault begins. What is removed or truncated is free
+// again. See [storage.Conditions.Capacity].
+type DiskLimit struct {
+	Node sim.NodeID `json:"node" doc:"the node whose disk fills up"`
+	Unit string     `json:"unit" doc:"what runs out" range:"bytes|inodes"`
+	Free int64      `json:"free,omitempty" doc:"how many are left when the fault begins" range:"0..1099511627776"`
 }
 
 // BitRot permanently flips a bit in sectors that a node reads.
@@ -63,6 +73,7 @@ type Misdirect struct {
 // some of its sectors are written and some are not. Unless Reorder is set, all
 // writes after the first lost or torn one are lost too. File creations, renames
 // and removals that were not synced are lost at rate Lose, with all later ones.
+// A write that survives saves earlier ones in the same sector.
 type PowerLoss struct {
 	Lose    choice.Rate `json:"lose,omitempty" doc:"share of unsynced writes, file creations, renames and removals that are lost"`
 	Tear    choice.Rate `json:"tear,omitempty" doc:"share of unsynced writes that are torn: only some sectors are written"`
@@ -79,6 +90,12 @@ func (f SyncIgnored) String() string {
 	return fmt.Sprintf("ignore %v of syncs on node %v", f.Rate, f.Node)
 }
 func (f DiskFull) String() string { return fmt.Sprintf("fill the disk of node %v", f.Node) }
+func (f DiskLimit) String() string {
+	if f.Free == 1 {
+		return fmt.Sprintf("leave 1 %s free on the disk of node %v", strings.TrimSuffix(f.Unit, "s"), f.Node)
+	}
+	return fmt.Sprintf("leave %d %s free on the disk of node %v", f.Free, f.Unit, f.Node)
+}
 func (f BitRot) String() string {
 	return fmt.Sprintf("flip a bit in %v of sectors read on node %v", f.Rate, f.Node)
 }
@@ -114,6 +131,18 @@ func (f SyncIgnored) inject(in *Injector) func() {
 }
 func (f DiskFull) inject(in *Injector) func() {
 	return in.changeDisk(f.Node, func(c *storage.Conditions) { c.Full = true })
+}
+func (f DiskLimit) inject(in *Injector) func() {
+	used := vfs.DiskOf(in.world.Disk(f.Node)).Used()
+	return in.changeDisk(f.Node, func(c *storage.Conditions) {
+		limit, to := &c.Capacity, max(used.Blocks*vfs.BlockSize+f.Free, 1) // 0 would be no limit
+		if f.Unit == "inodes" {
+			limit, to = &c.Inodes, used.Inodes+f.Free
+		}
+		if *limit <= 0 || to < *limit {
+			*limit = to
+		}
+	})
 }
 func (f BitRot) inject(in *Injector) func() {
 	return in.changeDisk(f.Node, func(c *storage.Conditions) { c.BitRot = max(c.BitRot, f.Rate) })

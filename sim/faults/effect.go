@@ -9,6 +9,7 @@ import (
 // An effect says what an entry of a plan has met so far.
 type effect struct {
 	begun bool         // for a [Point]: it was reached
+	waits bool         // no call has failed yet that it may make fail
 	disks []sim.NodeID // whose conditions it has changed
 
 	// The number of messages that it selects, when it began and when it ended.
@@ -17,8 +18,8 @@ type effect struct {
 }
 
 // NotInjected returns the entries of the plan that had no effect: the run ended before them, a [Point] was not
-// reached, no message of their types was sent while they lasted, no node offered the alternative of a [Buggify], or
-// their disks have no files.
+// reached, no message of their types was sent while they lasted, no node offered the alternative of a [Buggify], their
+// disks have no files, or a [ReadError] or [WriteError] met no call.
 func (in *Injector) NotInjected() Plan {
 	var missed Plan
 	for i, e := range in.plan {
@@ -30,7 +31,7 @@ func (in *Injector) NotInjected() Plan {
 }
 
 func (in *Injector) matched(f Fault, e *effect) bool {
-	if !e.begun {
+	if !e.begun || e.waits {
 		return false
 	}
 	if b, ok := f.(Buggify); ok {

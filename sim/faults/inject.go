@@ -38,7 +38,10 @@ type activeFault struct {
 
 type link struct{ from, to sim.NodeID }
 
-type diskCondition struct{ apply func(*storage.Conditions) }
+type diskCondition struct {
+	apply  func(*storage.Conditions)
+	failed func(class string) // see failCalls; may be nil
+}
 
 // Inject schedules the faults of plan on nodes, which must be the nodes 1 to n
 // of the world. Faults at time 0 begin before the nodes boot. Faults whose time
@@ -53,6 +56,11 @@ func Inject(w *sim.World, nodes []sim.NodeID, plan Plan) *Injector {
 	for i, e := range plan {
 		for _, node := range e.crashes() {
 			w.CrashAt(e.At, node) // scheduled ahead, so that it can interrupt a handler
+		}
+		if kill, ok := e.Fault.(Kill); ok {
+			for _, node := range kill.Nodes {
+				w.KillAt(e.At, node)
+			}
 		}
 		if _, pause := e.Fault.(Pause); pause || e.At > w.Now() { // only a node that has booted can be paused
 			w.At(e.At, func() { in.begin(i) })
@@ -277,7 +285,7 @@ func (in *Injector) cut(links []link) (heal func()) {
 
 // changeDisk changes the conditions of a node's disk until healed.
 func (in *Injector) changeDisk(node sim.NodeID, apply func(*storage.Conditions)) (heal func()) {
-	c := &diskCondition{apply}
+	c := &diskCondition{apply: apply}
 	in.effects[in.current].disks = append(in.effects[in.current].disks, node)
 	in.disks[node] = append(in.disks[node], c)
 	in.setDisk(node)

@@ -149,7 +149,7 @@ func (p *probe) useDisk() {
 		}
 	}
 	if err == nil {
-		_, err = file.Write(slices.Repeat([]byte{7}, 20))
+		_, err = file.Write(slices.Repeat([]byte{7}, 30))
 	}
 	if errors.Is(err, storage.ErrFull) {
 		p.now().fullErrs++
@@ -283,6 +283,9 @@ var effects = map[string]effect{
 	"crash": {fault: faults.Crash{Nodes: []sim.NodeID{2, 3}}, off: faults.Crash{}, shows: func(c *probes, s int) bool {
 		return c.at(2, s).ticks < 5 && c.at(3, s).ticks < 5 && c.at(1, s).ticks > 90
 	}},
+	"kill": {fault: faults.Kill{Nodes: []sim.NodeID{2, 3}}, off: faults.Kill{}, shows: func(c *probes, s int) bool {
+		return c.at(2, s).ticks < 5 && c.at(3, s).ticks < 5 && c.at(1, s).ticks > 90 && c.at(2, 2).lostByte == 0
+	}, with: faults.Plan{{Fault: faults.PowerLoss{Lose: choice.Always}}}},
 	"stop": {fault: faults.Stop{Node: 2, Grace: 1}, off: faults.Crash{}, shows: func(c *probes, s int) bool {
 		return c.at(2, s).ticks < 5 && c.at(1, s).ticks > 90
 	}},
@@ -336,6 +339,18 @@ var effects = map[string]effect{
 		with:  append(faults.Plan{{Fault: faults.PowerLoss{Lose: choice.Always}}}, crashes...),
 	},
 	"diskfull": {fault: faults.DiskFull{Node: 2}, shows: func(c *probes, s int) bool { return c.at(2, s).fullErrs > 90 }},
+	"disklimit": { // the file has a block, which is full after 137 writes
+		fault: faults.DiskLimit{Node: 2, Unit: "bytes"}, off: faults.DiskLimit{Node: 2, Unit: "bytes", Free: 4096},
+		shows: func(c *probes, s int) bool { return c.at(2, s).fullErrs > 40 },
+	},
+	"writeerror": {
+		fault: faults.WriteError{Node: 2, Rate: 50 * choice.Percent}, off: faults.WriteError{Node: 2},
+		shows: func(c *probes, s int) bool { return c.at(2, s).syncErrs > 30 && c.at(2, s).syncErrs < 70 },
+	},
+	"readerror": {
+		fault: faults.ReadError{Node: 2, Rate: 50 * choice.Percent}, off: faults.ReadError{Node: 2},
+		shows: func(c *probes, s int) bool { return c.at(2, s).failed > 30 && c.at(2, s).failed < 70 },
+	},
 	"bitrot": {
 		fault: faults.BitRot{Node: 2, Rate: choice.Percent}, off: faults.BitRot{Node: 2},
 		shows: func(c *probes, s int) bool { return c.at(2, s).rotten > 0 && c.at(1, s).rotten == 0 }, lasts: andAfter,

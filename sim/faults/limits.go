@@ -73,7 +73,7 @@ func (e Entry) active(at time.Duration) bool {
 	switch f := e.Fault.(type) {
 	case Stop:
 		return e.At <= at && (e.For == 0 || at <= e.At+max(e.For, time.Duration(f.Grace)))
-	case Point, SyncFailure, DiskFull, BitRot, Unreadable, Misdirect:
+	case Point, SyncFailure, DiskFull, DiskLimit, ReadError, WriteError, BitRot, Unreadable, Misdirect:
 		return e.At <= at
 	default:
 		return e.At <= at && (e.For == 0 || at <= e.At+e.For)
@@ -99,6 +99,8 @@ func (e Entry) down(servers int) []sim.NodeID {
 	switch f := e.Fault.(type) {
 	case Crash:
 		return f.Nodes
+	case Kill:
+		return f.Nodes
 	case Point:
 		return f.Nodes
 	case CrashLoop:
@@ -112,6 +114,12 @@ func (e Entry) down(servers int) []sim.NodeID {
 	case SyncFailure:
 		return []sim.NodeID{f.Node}
 	case DiskFull:
+		return []sim.NodeID{f.Node}
+	case DiskLimit:
+		return []sim.NodeID{f.Node}
+	case ReadError:
+		return []sim.NodeID{f.Node}
+	case WriteError:
 		return []sim.NodeID{f.Node}
 	case BitRot, Unreadable, Misdirect:
 		return []sim.NodeID{DamagedDisk(f)}

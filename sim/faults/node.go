@@ -16,6 +16,12 @@ type Crash struct {
 	Nodes []sim.NodeID `json:"nodes" doc:"nodes that crash at the same moment"`
 }
 
+// Kill ends the processes of nodes at the same moment, with [sim.World.Kill]. They restart when the fault ends, and
+// find all that they have written. A later [Crash] can still lose what they have not synced.
+type Kill struct {
+	Nodes []sim.NodeID `json:"nodes" doc:"nodes whose processes are killed at the same moment"`
+}
+
 // CrashLoop crashes a node again and again.
 type CrashLoop struct {
 	Node sim.NodeID `json:"node" doc:"the node that crashes"`
@@ -44,6 +50,7 @@ type Buggify struct {
 }
 
 func (f Crash) String() string { return "crash " + nodes(f.Nodes) }
+func (f Kill) String() string  { return "kill " + nodes(f.Nodes) }
 func (f CrashLoop) String() string {
 	return fmt.Sprintf("crash node %v repeatedly: up %v, down %v", f.Node, f.Up, f.Down)
 }
@@ -62,9 +69,20 @@ func (in *Injector) down(node sim.NodeID) (heal func()) {
 	return in.hold("crash", node, func() { in.world.Crash(node) }, func() { in.restart(node) })
 }
 
+func (f Kill) inject(in *Injector) func() {
+	return each(f.Nodes, func(node sim.NodeID) (heal func()) {
+		return in.hold("kill", node, func() { in.world.Kill(node) }, func() { in.restart(node) })
+	})
+}
+
+// kill is like a [Kill] of one node, but can interrupt its running handler, in which the time is now.
+func (in *Injector) kill(node sim.NodeID, now time.Duration) (heal func()) {
+	return in.hold("kill", node, func() { in.world.KillAt(now, node) }, func() { in.restart(node) })
+}
+
 // restart starts a node, unless another fault keeps it down.
 func (in *Injector) restart(node sim.NodeID) {
-	if in.held[holdKey("crash", node)]+in.held[holdKey("stop", node)] == 0 {
+	if in.held[holdKey("crash", node)]+in.held[holdKey("stop", node)]+in.held[holdKey("kill", node)] == 0 {
 		in.world.Restart(node)
 	}
 }

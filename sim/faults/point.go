@@ -8,7 +8,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// Point crashes or pauses nodes at a point of the protocol instead of a point
+// Point crashes, kills or pauses nodes at a point of the protocol instead of a point
 // in time: right after Node has sent its Times-th message of type Sends, or
 // when it reaches the point of its code named Passes ([sim.Env.Point]) for the
 // Times-th time, which may be in the middle of a handler. It counts from when
@@ -18,12 +18,12 @@ type Point struct {
 	Times  int          `json:"times" doc:"how many messages or passes it takes, counted from when the entry begins" range:"1..1000000000"`
 	Sends  string       `json:"sends,omitempty" doc:"message type; either this or passes"`
 	Passes string       `json:"passes,omitempty" doc:"name of a point in the code; either this or sends"`
-	Then   string       `json:"then" doc:"what happens then" range:"crash|pause"`
-	Nodes  []sim.NodeID `json:"nodes" doc:"the nodes that crash or pause"`
+	Then   string       `json:"then" doc:"what happens then" range:"crash|pause|kill"`
+	Nodes  []sim.NodeID `json:"nodes" doc:"the nodes that crash, pause or are killed"`
 	Lasts  Duration     `json:"lasts" doc:"for how long" range:"1ns..876000h"`
 }
 
-// pointActions are the values of [Point.Then].
+// pointActions are the values of [Point.Then] that are drawn first: see [Plan.killAtPoints].
 var pointActions = []string{"crash", "pause"}
 
 // String implements [Fault].
@@ -53,8 +53,11 @@ func (f Point) inject(in *Injector) func() {
 	return wait(f.Node, f.Times, name, func(now time.Duration) {
 		in.effects[entry].begun = true
 		heal := each(f.Nodes, func(node sim.NodeID) (heal func()) {
-			if f.Then == "pause" {
+			switch f.Then {
+			case "pause":
 				return Pause{node}.inject(in)
+			case "kill":
+				return in.kill(node, now)
 			}
 			return in.hold("crash", node,
 				func() { in.world.CrashAt(now, node) },

@@ -32,6 +32,11 @@ type Shape struct {
 	Versions []int
 
 	Without []string // kinds of fault that are not drawn
+	// With requests some of the kinds "kill", "writeerror", "readerror" and "disklimit". Otherwise they are drawn only
+	// for machines, and not if Without has "crash", "diskfull", "unreadable" and "diskfull", respectively.
+	With []string
+	// Machines means that the world has machines: see [sim.World.HasMachines].
+	Machines bool
 
 	// Limits for faults that overlap, for systems that promise nothing beyond them. The
 	// default of MaxDown and MaxOffset is no limit.
@@ -53,6 +58,9 @@ type generator struct {
 	series func(d *draw) Plan
 	// programs says that the fault is only for programs. Without any it makes no choice, not even for a swarm.
 	programs bool
+	// requested says that the profile draws the kind as if [Shape.With] had it.
+	requested bool
+	brief     bool // its entries last for a moment
 }
 
 // Values of generator.each.
@@ -73,15 +81,20 @@ func Profiles() []Profile {
 		{ID: "calm", Summary: "no faults"},
 		{ID: "network", Summary: "partitions of all kinds; lost, duplicate, corrupt, reordered and delayed messages; bad latency and bandwidth", generators: networkGenerators},
 		{ID: "crash", Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes; " +
-			"stopped programs",
-			generators: slices.Concat(crashGenerators, []generator{stops})},
-		{ID: "disk", Summary: "slow and full disks, failed syncs, bit rot, unreadable sectors, misdirected writes; crashes, with unsynced writes lost or torn", generators: slices.Concat(diskGenerators, crashGenerators[:3])},
+			"killed and stopped programs",
+			generators: slices.Concat(crashGenerators, []generator{stops}, recoveryGenerators(false)[:1])},
+		{ID: "disk", Summary: "slow and full disks, failed syncs, bit rot, unreadable sectors, misdirected writes; crashes, with unsynced writes lost or torn; " +
+			"on machines also kills, and reads and writes that fail",
+			generators: slices.Concat(diskGenerators, crashGenerators[:3], recoveryGenerators(false))},
 		{ID: "clock", Summary: "clock jumps, offsets, drift and frozen clocks; paused nodes", generators: slices.Concat(clockGenerators, []generator{pauses})},
 		{ID: "rolling", Summary: "nodes are cut off, paused or crashed in turn; in some runs, most messages of one type are lost", generators: rollingGenerators},
 		{ID: "chaos", Summary: "all kinds of fault in every run", generators: allGenerators},
 		{ID: "swarm", Summary: "in each run a random half of all kinds of fault", generators: allGenerators, swarm: true},
 		{ID: "deploy", Summary: "graceful stops, rolling upgrades and rollbacks; without programs, as crash",
 			generators: deployGenerators},
+		{ID: "recovery", Summary: "kills, reads and writes that fail, and disks that fill up, for nodes too; " +
+			"slow disks; crashes, with unsynced writes lost or torn",
+			generators: slices.Concat(recoveryGenerators(true), crashGenerators[:3], diskGenerators[:1])},
 	}
 }
 
@@ -114,13 +127,17 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 		}
 	}
 	plan = append(plan, turns(p.generators, source, shape)...)
+	plan.killAtPoints(source)
 	plan.Sort()
 	return plan.Limit(shape).withoutLeaps()
 }
 
 // excluded reports whether the shape rules out faults of this kind, whatever their fields are.
 func (g *generator) excluded(shape Shape) bool {
-	return slices.Contains(shape.Without, g.kind) || g.programs && len(shape.having(0)) == 0 ||
+	if g.requested {
+		shape.With = []string{g.kind}
+	}
+	return !shape.draws(g.kind) || g.programs && len(shape.having(0)) == 0 ||
 		g.kind == "rollback" && slices.Contains(shape.Without, "upgrade")
 }
 
@@ -142,6 +159,9 @@ func (g *generator) entry(d *draw) Entry {
 		return e
 	}
 	e.At, e.For = d.between(0, d.shape.Span*9/10), d.length()
+	if g.brief {
+		e.For = d.moment()
+	}
 	if _, clog := e.Fault.(Clog); clog && e.For == 0 {
 		e.For = d.shape.Span - e.At
 	}

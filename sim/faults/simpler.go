@@ -59,6 +59,10 @@ func simplerFaults(f Fault) []Fault {
 		upgrade.Down = 0
 		all = append(all, upgrade)
 	}
+	if limit, ok := f.(DiskLimit); ok && limit.Free > 0 {
+		limit.Free = 0
+		all = append(all, limit)
+	}
 	fields := reflect.ValueOf(f)
 	for i := range fields.NumField() {
 		if _, back := f.(Rollback); back && fields.Type().Field(i).Name == "Version" {

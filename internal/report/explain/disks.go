@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+	"seedbed.example/storage"
 )
 
 // maxChanges is how many changes of a disk a line lists.
@@ -103,4 +105,33 @@ func (x *explainer) lastChanges(crash *Episode, down []sim.NodeID) string {
 	}
 	slices.Reverse(changes)
 	return "\nits last disk operations: " + strings.Join(changes, "; ")
+}
+
+// maxDiskErrors is how many lines there are about failed calls, and as many about evicted pages.
+const maxDiskErrors = 3
+
+// addDiskErrors adds the first calls that fail because of a fault that strikes only some, and the evictions of pages
+// whose sync has failed.
+func (x *explainer) addDiskErrors() {
+	selective := slices.ContainsFunc(x.result.Plan, func(e faults.Entry) bool {
+		return slices.Contains([]string{"readerror", "writeerror", "disklimit"}, faults.KindOf(e.Fault))
+	})
+	var failures, evictions []line
+	for i := range x.events {
+		e := &x.events[i]
+		if e.Kind != sim.DiskEvent || e.At < x.faultsFrom || e.At > x.to {
+			continue
+		}
+		failed := strings.HasSuffix(e.Detail, storage.ErrIO.Error()) || strings.HasSuffix(e.Detail, storage.ErrFull.Error())
+		switch file, _, _ := strings.Cut(e.Detail, ","); {
+		case e.Name == "evict":
+			text := fmt.Sprintf("%s evicts pages of %s whose sync has failed, and has their old data again", x.name(e.Node), file)
+			evictions = append(evictions, line{Line{At: e.At, Text: text}, e.ID})
+		case failed && selective && len(failures) < maxDiskErrors:
+			text := fmt.Sprintf("%s fails to %s %s", x.name(e.Node), e.Name, e.Detail)
+			failures = append(failures, line{Line{At: e.At, Text: text}, e.ID})
+		}
+	}
+	x.addLatest(failures, maxDiskErrors)
+	x.addLatest(evictions, maxDiskErrors)
 }

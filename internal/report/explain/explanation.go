@@ -35,6 +35,7 @@ func Run(r *scenarios.Result) *Explanation {
 	x.addSettings()
 	x.addFaults()
 	x.addCrashes()
+	x.addDiskErrors()
 	x.addRoles()
 	x.addViolation()
 	x.addNotes()

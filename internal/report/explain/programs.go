@@ -16,6 +16,10 @@ const outputHeading = "Its last output:"
 // halt describes how a node has halted, or a program has ended that was asked to.
 func (x *explainer) halt(e *Episode) line {
 	halt, verb := x.event(e.event), " halts: "
+	if halt.Name == "kill" {
+		text := x.name(e.Node) + " is killed" + x.point(e) + x.lastChanges(e, []sim.NodeID{e.Node})
+		return line{Line{At: e.Began, Text: text}, e.event}
+	}
 	if halt.Name == "stop" {
 		verb = " stops: "
 	}

@@ -37,6 +37,8 @@ func UnplannedFaults(r *scenarios.Result) []string {
 			add(until + e.Text)
 		case e.Kind == PauseEpisode:
 			add(until + r.World.Name(e.Node) + " is paused")
+		case e.Kind == DownEpisode && trace.Events[e.event-1].Name == "kill":
+			add(until + r.World.Name(e.Node) + " is killed")
 		case e.Text == "": // it did not halt by itself
 			add(until + r.World.Name(e.Node) + " is down")
 		}
@@ -65,6 +67,8 @@ func planned(e *Episode, plan faults.Plan) bool {
 	return slices.ContainsFunc(plan, func(entry faults.Entry) bool {
 		switch f := entry.Fault.(type) {
 		case faults.Crash:
+			return e.Kind == DownEpisode && entry.At == e.Began && slices.Contains(f.Nodes, e.Node)
+		case faults.Kill:
 			return e.Kind == DownEpisode && entry.At == e.Began && slices.Contains(f.Nodes, e.Node)
 		case faults.CrashLoop:
 			return e.Kind == DownEpisode && entry.At <= e.Began && f.Node == e.Node ||

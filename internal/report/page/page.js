@@ -225,7 +225,7 @@ function words(e, id) {
     case 'fault': return detail || name
     case 'boot': return 'starts'
     case 'crash': return 'crashes'
-    case 'halt': return (name === 'stop' ? 'stops: ' : 'halts: ') + detail
+    case 'halt': return name === 'kill' ? 'is killed' : (name === 'stop' ? 'stops: ' : 'halts: ') + detail
     case 'timer': return 'a timer'
     default: return [kind(e), name, detail].filter(Boolean).join(' ')
   }

@@ -105,8 +105,10 @@ func whyMissed(f faults.Fault) string {
 	case faults.Buggify:
 		return "no node called Buggify with this name while the entry lasted"
 	case faults.DiskSlow, faults.SyncFailure, faults.SyncIgnored, faults.DiskFull, faults.BitRot, faults.Unreadable,
-		faults.Misdirect, faults.PowerLoss:
+		faults.Misdirect, faults.PowerLoss, faults.DiskLimit:
 		return "there are no files on the disk"
+	case faults.ReadError, faults.WriteError:
+		return "no call failed while the entry lasted"
 	case faults.Mute, faults.Loss, faults.Duplicate, faults.Corrupt, faults.Reorder, faults.Delay:
 		return "no such message was sent while the entry lasted"
 	default:

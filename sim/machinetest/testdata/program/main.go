@@ -20,6 +20,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"seedbed.example/sim/machinetest/testdata/files"
 )
 
 var (
@@ -72,6 +74,8 @@ func main() {
 		serve(len(args) > 0)
 	case "term":
 		term(args[0])
+	case "files":
+		files.Use(args[0])
 	case "memory":
 		memory()
 	case "panic":

@@ -1,0 +1,87 @@
+package faults
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/sim/choice"
+)
+
+// relatives has the kinds of fault that ask more of a system than the others do, each with the one that is most like
+// it. Code that excludes the relative can't be expected to cope with them.
+var relatives = map[string]string{
+	"kill": "crash", "writeerror": "diskfull", "disklimit": "diskfull", "readerror": "unreadable",
+}
+
+// draws reports whether plans for the shape may have faults of a kind: see [Shape.With].
+func (s Shape) draws(kind string) bool {
+	relative, demanding := relatives[kind]
+	switch {
+	case slices.Contains(s.Without, kind):
+		return false
+	case !demanding || slices.Contains(s.With, kind):
+		return true
+	}
+	return s.Machines && !slices.Contains(s.Without, relative)
+}
+
+// recoveryGenerators returns the generators of the kinds in relatives. If they are requested, each shape gets them as
+// if its With had them.
+func recoveryGenerators(requested bool) []generator {
+	wanted := func(d *draw, kind string) bool { return requested || slices.Contains(d.shape.With, kind) }
+	return []generator{
+		{kind: "kill", max: 4, requested: requested, make: func(d *draw) Fault { return Kill{d.victims()} }},
+		{kind: "writeerror", max: 2, requested: requested, brief: true, make: func(d *draw) Fault {
+			f := WriteError{Node: d.node()}
+			f.Rate, f.Once = d.failures()
+			f.Metadata = wanted(d, "writeerror") && d.N(2) == 1
+			return f
+		}},
+		{kind: "readerror", max: 2, requested: requested, brief: true, make: func(d *draw) Fault {
+			f := ReadError{Node: d.badDisk} // as for unreadable sectors
+			if wanted(d, "readerror") {
+				f.Node = d.node()
+			} else if d.shape.AllNeeded {
+				return nil
+			}
+			f.Rate, f.Once = d.failures()
+			return f
+		}},
+		{kind: "disklimit", max: 1, requested: requested, make: func(d *draw) Fault {
+			if d.N(3) == 2 {
+				return DiskLimit{d.node(), "inodes", int64(d.N(4))}
+			}
+			return DiskLimit{d.node(), "bytes", 4096 * int64(d.N(1<<d.N(9)))}
+		}},
+	}
+}
+
+// failures draws which calls fail: mostly all for a moment, or a single one.
+func (d *draw) failures() (rate choice.Rate, once bool) {
+	switch d.N(4) {
+	case 2:
+		return choice.Always, true
+	case 3:
+		return d.upTo(choice.Always / 2), d.N(2) == 1
+	default:
+		return choice.Always, false
+	}
+}
+
+// moment draws the length of a brief fault, from 5 to 640 ms.
+func (d *draw) moment() time.Duration { return 5 * time.Millisecond << d.N(8) }
+
+// killAtPoints makes half of the crashes at points kills, if the plan has kills. Few kills at random times come between
+// a write and its sync.
+func (p Plan) killAtPoints(source choice.Source) {
+	if !slices.ContainsFunc(p, func(e Entry) bool { return KindOf(e.Fault) == "kill" }) {
+		return
+	}
+	draw := choice.NewStream(source, "plan", "kill at points")
+	for i, e := range p {
+		if point, ok := e.Fault.(Point); ok && point.Then == "crash" && draw.N(2) == 1 {
+			point.Then = "kill"
+			p[i].Fault = point
+		}
+	}
+}

@@ -1,0 +1,61 @@
+package faults_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+// Tests that were written without the demanding kinds in mind get them only if they can be expected to cope.
+func TestWhoGetsTheDemandingKinds(t *testing.T) {
+	const all = "disklimit kill readerror writeerror"
+	for _, test := range []struct {
+		profile string
+		shape   faults.Shape
+		want    string
+	}{
+		{"chaos", faults.Shape{}, ""},
+		{"chaos", faults.Shape{With: []string{"kill"}}, "kill"},
+		{"chaos", faults.Shape{Machines: true}, all},
+		{"chaos", faults.Shape{Machines: true, AllNeeded: true}, "disklimit kill writeerror"},
+		{"chaos", faults.Shape{Machines: true, Without: []string{"crash", "diskfull", "unreadable"}}, ""},
+		{"chaos", faults.Shape{AllNeeded: true, With: []string{"readerror"}, Without: []string{"unreadable"}}, "readerror"},
+		{"crash", faults.Shape{Machines: true}, "kill"},
+		{"recovery", faults.Shape{AllNeeded: true}, all},
+		{"recovery", faults.Shape{Without: []string{"kill"}}, "disklimit readerror writeerror"},
+	} {
+		profile, _ := faults.FindProfile(test.profile)
+		test.shape.Nodes, test.shape.Span, test.shape.Points = 3, time.Second, []string{"write"}
+		var got []string
+		atPoints := false
+		for seed := range choice.Seed(30) {
+			for _, e := range profile.Draw(seed, test.shape) {
+				if kind := faults.KindOf(e.Fault); slices.Contains(strings.Fields(all), kind) {
+					got = append(got, kind)
+				}
+				point, _ := e.Fault.(faults.Point)
+				atPoints = atPoints || point.Then == "kill"
+			}
+		}
+		slices.Sort(got)
+		if text := strings.Join(slices.Compact(got), " "); text != test.want || atPoints != slices.Contains(got, "kill") {
+			t.Errorf("%s for %+v: got %q and kills at points %v, want %q", test.profile, test.shape, text, atPoints, test.want)
+		}
+	}
+}
+
+func TestAWriteErrorThatMeetsNoCallIsNotInjected(t *testing.T) {
+	fault := faults.WriteError{Node: 2, Rate: choice.Always, Once: true}
+	plan := faults.Plan{
+		{At: 1001 * time.Millisecond, For: time.Millisecond, Fault: fault}, // between two writes
+		{At: 1100 * time.Millisecond, For: 500 * time.Millisecond, Fault: fault},
+	}
+	c := newProbes(t, choice.Seed(1), plan)
+	if missed := c.faults.NotInjected(); !slices.Equal(missed, plan[:1]) || c.at(2, 1).syncErrs != 1 {
+		t.Errorf("%d writes failed, and these faults were missed: %v", c.at(2, 1).syncErrs, missed)
+	}
+}
