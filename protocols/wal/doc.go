@@ -17,8 +17,8 @@
 //   - Torn write: only some sectors of a write are on disk after a crash. [Open]
 //     truncates the log at the first incomplete record. That record was never
 //     synced, so nobody relies on it.
-//   - Restart of the process only: data may be written but not synced. Open syncs
-//     the log before it returns.
+//   - Restart of the process only: data may be written or renamed but not synced.
+//     What Open and [Load] return is durable.
 //   - Crash during [Log.Replace]: either the old or the new log is on disk.
 //   - Corruption: checksums detect changed bits, and distinguish them from torn
 //     writes. Open returns [ErrCorrupt].

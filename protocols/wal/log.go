@@ -24,6 +24,9 @@ type Log struct {
 // records. The returned records are durable.
 func Open(disk storage.Disk, name string, initial ...[]byte) (*Log, [][]byte, error) {
 	l := &Log{disk: disk, name: name, synced: true}
+	if err := syncInherited(disk); err != nil {
+		return nil, nil, l.failed(err)
+	}
 	file, err := disk.Open(name)
 	if errors.Is(err, storage.ErrNotExist) {
 		return l, initial, l.Replace(func() {

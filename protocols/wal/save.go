@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/storage"
 )
 
@@ -19,6 +20,9 @@ func Save(disk storage.Disk, name string, payload []byte) error {
 // Load returns the record that [Save] has written, or nil if there is none. A file is
 // synced before it gets its name, so an incomplete one is corrupt, not torn.
 func Load(disk storage.Disk, name string) (payload []byte, err error) {
+	if err := syncInherited(disk); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
 	file, err := disk.Open(name)
 	if errors.Is(err, storage.ErrNotExist) {
 		return nil, nil
@@ -35,4 +39,13 @@ func Load(disk storage.Disk, name string) (payload []byte, err error) {
 		return nil, fmt.Errorf("%s: %w", name, ErrCorrupt)
 	}
 	return payload, nil
+}
+
+// syncInherited syncs the directory, since an earlier process may have been killed between a rename and that sync. A
+// simulated disk knows when it has not, and then this takes no time and makes no choice, so saved runs stay the same.
+func syncInherited(disk storage.Disk) error {
+	if vfs.Settled(disk) {
+		return nil
+	}
+	return disk.SyncDir()
 }
