@@ -56,7 +56,7 @@ func (s *store) replay() error {
 		}
 		var e entry
 		if err := json.Unmarshal(data, &e); err != nil {
-			return err
+			return fmt.Errorf("log corrupt: entry %d: %w", i, err)
 		}
 		s.values[e.Key] = e.Value
 	}

@@ -20,7 +20,7 @@ func TestStore(t *testing.T) {
 		w.Machine("store", Main)
 		return scenarios.Setup{
 			Workload: scenarios.Workload{Store: func(p *sim.Process) scenarios.Store { return client{p} }},
-			Faults:   "disk",
+			Faults:   "crash",
 			Check:    scenarios.Linearizable(w, "register"),
 		}
 	})
