@@ -24,6 +24,8 @@ type Replay struct {
 	Stale   bool   // the run held, but that says nothing about the saved failure, so its verdict is unknown
 	Renewal string // how [Repro.Renew] came to a run that fails again; "" if Result is the run of the file
 	Nearby  int    // number of runs near that of the file that [Repro.Renew] has tried
+
+	oldDisk []string // see [Repro.oldDiskStates]
 }
 
 // Replay runs the repro again, with a structured trace if record is set. It
@@ -93,6 +95,7 @@ func (r *Repro) compare(result *scenarios.Result) *Replay {
 		SameViolation: r.matches(result.Verdict, result.Violations),
 		OtherVersions: now.Modules != "" && (now.Go != r.Versions.Go || now.Modules != r.Versions.Modules) ||
 			!now.samePrograms(r.Versions),
+		oldDisk: r.oldDiskStates(result.World.HasMachines()),
 	}
 }
 
@@ -164,7 +167,7 @@ func (r *Replay) Fixed() bool { return r.Result.Verdict == checkers.Holds && !r.
 // "unknown".
 func (r *Replay) Conclusion() string {
 	if r.Result.Verdict == checkers.Unknown {
-		return "unknown: " + r.Result.Reason
+		return "unknown: " + r.Result.Reason + r.aboutOldDisk("\n  ")
 	}
 	text := "fixed: its faults occurred, and the run holds"
 	if len(r.Result.Plan) == 0 {
@@ -177,7 +180,16 @@ func (r *Replay) Conclusion() string {
 		text += ". Its machines have other versions of Go or of modules than the file names, " +
 			"and may run in another order"
 	}
-	return text
+	return text + r.aboutOldDisk(". ")
+}
+
+// aboutOldDisk returns a separator and why the saved failure may be gone without a fix, or "".
+func (r *Replay) aboutOldDisk(separator string) string {
+	if len(r.oldDisk) == 0 {
+		return ""
+	}
+	return separator + "If the code is unchanged, the failure rested on a state that ext4 can't have: the file was " +
+		"saved with an earlier model of the disk, which could " + strings.Join(r.oldDisk, ", and could ")
 }
 
 // list returns a line for each of the first items.

@@ -30,6 +30,7 @@ type Versions struct {
 	Go      string `json:"go,omitempty"`      // such as "go1.26.0"
 	Code    string `json:"code,omitempty"`    // version or revision of the main module, if known
 	Modules string `json:"modules,omitempty"` // of a run with machines, such as "example.com/log@v1.2.1 example.com/tree@v0.3.0"
+	Disk    int    `json:"disk,omitempty"`    // of the model of the disk; none before 2
 
 	Programs []child.Build `json:"programs,omitempty"` // the binaries of a run with programs
 }
@@ -47,7 +48,7 @@ func NewRepro(r *scenarios.Result) *Repro {
 }
 
 func currentVersions(r *scenarios.Result) Versions {
-	v := Versions{Go: runtime.Version(), Code: CodeVersion()}
+	v := Versions{Go: runtime.Version(), Code: CodeVersion(), Disk: diskVersion}
 	info, ok := debug.ReadBuildInfo()
 	if ok && r.World.HasMachines() {
 		modules := make([]string, len(info.Deps))

@@ -1,0 +1,41 @@
+package explore
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/sim/faults"
+)
+
+// diskVersion is that of the model of the disk. Files without one are from version 1, which could leave states that
+// ext4 can't.
+const diskVersion = 2
+
+// oldDiskStates returns what the disk of the saved run could do under its faults, and today's can't.
+func (r *Repro) oldDiskStates(machines bool) (states []string) {
+	if r.Versions.Disk >= diskVersion {
+		return nil
+	}
+	has := func(kinds ...string) bool {
+		return slices.ContainsFunc(r.Plan, func(e faults.Entry) bool {
+			return slices.Contains(kinds, faults.KindOf(e.Fault))
+		})
+	}
+	crashes := has("crash", "crashloop", "point")
+	if has("syncfailure") {
+		states = append(states, "lose the data of a failed sync although its page was written again")
+	}
+	if has("powerloss") && crashes {
+		states = append(states, "keep a write but lose an earlier one in the same sector, or an earlier truncation")
+	}
+	if machines && crashes {
+		states = append(states, "lose a truncation or a change of a directory that the journal had committed")
+	}
+	if crashes && slices.ContainsFunc(r.Plan, func(e faults.Entry) bool { return e.At+e.For >= 30*time.Second }) {
+		states = append(states, "lose data that was more than 30 seconds old")
+	}
+	if machines && has("diskfull") {
+		states = append(states, "when full, refuse a growing truncation but take writes into holes and mappings")
+	}
+	return states
+}
