@@ -6,6 +6,8 @@ import (
 	"net/netip"
 	"slices"
 	"time"
+
+	"seedbed.example/internal/base/friend"
 )
 
 // What can end a connection.
@@ -36,7 +38,7 @@ type Conn struct {
 	closed        bool // by the program, which cannot read the rest
 	expires       time.Duration
 	same          bool // both ends are on the same host
-	options       Options
+	options       friend.TCPOptions
 
 	sender
 	receiver

@@ -3,6 +3,8 @@ package tcp
 import (
 	"net/netip"
 	"slices"
+
+	"seedbed.example/internal/base/friend"
 )
 
 // A Listener accepts the connections to an address.
@@ -13,7 +15,7 @@ type Listener struct {
 	stack   *Stack
 	local   netip.AddrPort
 	backlog int
-	options Options
+	options friend.TCPOptions
 	queue   []*Conn
 	closed  bool
 }

@@ -2,7 +2,8 @@ package tcp
 
 import (
 	"cmp"
-	"time"
+
+	"seedbed.example/internal/base/friend"
 )
 
 const (
@@ -12,28 +13,11 @@ const (
 	loopbackBuffer = 2626560
 )
 
-// Options are the socket options that change what a connection does. The zero value has the defaults.
-type Options struct {
-	// ReceiveBuffer and SendBuffer are sizes in bytes. The default is 256 KB, and 2.5 MB to send within one host.
-	ReceiveBuffer, SendBuffer int
-	// Nagle holds back less than a packet of data until all before it is acknowledged. It is the opposite of
-	// TCP_NODELAY.
-	Nagle bool
-	// Cork holds back less than a packet of data for one retransmission timeout, as TCP_CORK does.
-	Cork bool
-	// DeferAccept keeps a connection from [Listener.Accept] until data arrives or at least so much time has passed,
-	// as TCP_DEFER_ACCEPT does.
-	DeferAccept time.Duration
-	// ReuseAddress and ReusePort are SO_REUSEADDR and SO_REUSEPORT. The stack only keeps them for the host, because a
-	// connection occupies its port for longer than its socket exists: see [Stack.Conns].
-	ReuseAddress, ReusePort bool
-}
-
-// SetOptions sets the options with which new connections begin.
-func (l *Listener) SetOptions(o Options) { l.options = o }
+// SetListenerOptions sets the options with which new connections begin.
+func (kernel) SetListenerOptions(l *Listener, o friend.TCPOptions) { l.options = o }
 
 // SetOptions changes the options. What is in a buffer stays there, even if the buffer becomes too small for it.
-func (c *Conn) SetOptions(o Options) {
+func (kernel) SetOptions(c *Conn, o friend.TCPOptions) {
 	if o == c.options {
 		return
 	}

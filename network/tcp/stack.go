@@ -139,20 +139,6 @@ func (s *Stack) forget() {
 	s.expiring = slices.Delete(s.expiring, 0, n)
 }
 
-// Conns returns the connections that have a local port, also those in TIME-WAIT.
-func (s *Stack) Conns(port uint16) []*Conn {
-	s.forget()
-	var conns []*Conn
-	for _, c := range s.conns.buckets {
-		for ; c != nil; c = c.sibling {
-			if c.local.Port() == port {
-				conns = append(conns, c)
-			}
-		}
-	}
-	return conns
-}
-
 // String lists the connections, one a line.
 func (s *Stack) String() string {
 	s.forget()

@@ -145,8 +145,8 @@ func (k *Kernel) connected(wanted *endpoint) bool {
 	if wanted.transport != syscall.IPPROTO_TCP {
 		return false
 	}
-	return slices.ContainsFunc(k.net.tcp.Conns(wanted.local.Port()), func(c *tcp.Conn) bool {
-		o := c.Info().Options
+	return slices.ContainsFunc(tcpKernel.Conns(k.net.tcp, wanted.local.Port()), func(c *tcp.Conn) bool {
+		o := tcpKernel.Info(c).Options
 		return wanted.conflicts(&endpoint{transport: wanted.transport, local: c.Local(),
 			reuse: o.ReuseAddress, reusePort: o.ReusePort})
 	})

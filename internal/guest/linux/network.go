@@ -7,8 +7,18 @@ import (
 	"net/netip"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/network/tcp"
 )
+
+// tcpKernel has the parts of package tcp that are not exported.
+var tcpKernel = friend.TCP.(interface {
+	SetOptions(*tcp.Conn, friend.TCPOptions)
+	SetListenerOptions(*tcp.Listener, friend.TCPOptions)
+	Info(*tcp.Conn) friend.TCPInfo
+	Conns(s *tcp.Stack, port uint16) []*tcp.Conn
+	Reset(*tcp.Stack, *tcp.Segment)
+})
 
 // A network has the addresses, ports and sockets of the machine.
 type network struct {
@@ -68,6 +78,9 @@ func (k *Kernel) Receive(from int, packet any) {
 	k.receive(packet)
 	k.deliver()
 }
+
+// Reset resets the connection of a segment that has not arrived, at both ends. It may wake goroutines.
+func (k *Kernel) Reset(lost *tcp.Segment) { tcpKernel.Reset(k.net.tcp, lost) }
 
 func (k *Kernel) receive(packet any) {
 	switch p := packet.(type) {

@@ -81,7 +81,7 @@ func (s *tcpSocket) conditions() conditions {
 	case s.conn == nil:
 		return canWrite | hungUp
 	}
-	i := s.conn.Info()
+	i := tcpKernel.Info(s.conn)
 	read, write := s.deaf, false
 	switch i.State {
 	case "CLOSE-WAIT":

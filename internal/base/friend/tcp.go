@@ -1,0 +1,45 @@
+package friend
+
+import "time"
+
+// TCP is set by package tcp. It has the methods that only the simulated kernel calls. Their signatures have types of
+// that package, so the kernel declares the interface.
+var TCP any
+
+// TCPOptions are the socket options that change what a connection does. The zero value has the defaults.
+type TCPOptions struct {
+	// ReceiveBuffer and SendBuffer are sizes in bytes. The default is 256 KB, and 2.5 MB to send within one host.
+	ReceiveBuffer, SendBuffer int
+	// Nagle holds back less than a packet of data until all before it is acknowledged. It is the opposite of
+	// TCP_NODELAY.
+	Nagle bool
+	// Cork holds back less than a packet of data for one retransmission timeout, as TCP_CORK does.
+	Cork bool
+	// DeferAccept keeps a connection from being accepted until data arrives or at least so much time has passed,
+	// as TCP_DEFER_ACCEPT does.
+	DeferAccept time.Duration
+	// ReuseAddress and ReusePort are SO_REUSEADDR and SO_REUSEPORT. The stack only keeps them for the host, because a
+	// connection occupies its port for longer than its socket exists.
+	ReuseAddress, ReusePort bool
+}
+
+// TCPInfo describes a connection at one moment, as TCP_INFO does.
+type TCPInfo struct {
+	State   string     // as in RFC 9293, section 3.3.2, such as "CLOSE-WAIT"
+	Options TCPOptions // with the sizes that the buffers have
+	Failed  bool       // there is an error to report
+
+	Queued int // bytes that were written and are not acknowledged. FIN counts as one
+	Unsent int // those of them that were never sent
+	Window int // how many bytes the peer has room for
+	MSS    int // how much data fits in a packet
+
+	Acknowledged, Received uint64 // bytes so far
+	Retransmitted          int    // segments so far
+	Timeouts               int    // of the retransmission timer, in a row
+
+	RTT, RTTVariation, RTO time.Duration // RFC 6298, section 2
+
+	SinceSegment             time.Duration // since the last segment arrived
+	SinceSent, SinceReceived time.Duration // since data was last sent, and last arrived
+}
