@@ -28,8 +28,9 @@ func TestSameSeedIsSameRunInEveryProcess(t *testing.T) {
 		t.Fatalf("twice in one process: %v and %v, %+v and %+v", first.Digest, second.Digest, first.Counts, second.Counts)
 	}
 	for _, kind := range faults.Kinds() {
-		undrawn := []string{"syncignored", "stop", "upgrade", "rollback"} // by all profiles, or without programs
+		undrawn := []string{"syncignored", "stop", "upgrade", "rollback"}         // by all profiles, or without programs
 		undrawn = append(undrawn, "kill", "disklimit", "writeerror", "readerror") // or without machines
+		undrawn = append(undrawn, "reset", "stall", "lookup", "preempt")
 		if first.Injected[kind.ID] == 0 && !slices.Contains(undrawn, kind.ID) {
 			t.Errorf("no run has a fault of kind %s, so it is not tested", kind.ID)
 		}

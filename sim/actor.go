@@ -50,6 +50,9 @@ type actor struct {
 	role        string // its current role, in a recorded run
 	status      string // what its method Status has returned last, in a recorded run
 
+	lookups     lookups     // of its name
+	preemptions preemptions // of its goroutines
+
 	clock   clock.Clock
 	disk    *storage.Simulated
 	cached  bool                         // it was killed and is no machine, so only its page cache is left

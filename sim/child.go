@@ -124,9 +124,6 @@ func (p *inChild) Answer(c *linux.Call) (uintptr, syscall.Errno) { return p.answ
 // Print implements [child.System].
 func (p *inChild) Print(text []byte) { p.Output(syscall.Stderr, text) }
 
-// Paused implements [child.System].
-func (p *inChild) Paused(stack []runtime.Frame) { p.notePause(ownLineOf(stack)) }
-
 // Exited implements [child.System].
 func (p *inChild) Exited(code int) {
 	p.endOutput()

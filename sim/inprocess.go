@@ -187,9 +187,9 @@ func (p *inProcess) Exit(code int, panicked any) {
 }
 
 // MayPause implements [machine.System].
-func (p *inProcess) MayPause() bool {
+func (p *inProcess) MayPause(long int64) bool {
 	if p.world.trace != nil {
-		p.notePause(ownLine(callers(1)))
+		p.Paused(long, framesOf(callers(1)))
 	}
 	return true
 }

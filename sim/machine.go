@@ -13,6 +13,7 @@ import (
 	"unsafe"
 
 	"seedbed.example/internal/guest/machine"
+	"seedbed.example/network/tcp"
 )
 
 // Machine adds a server that runs an unmodified Go program, and starts it. Main may use goroutines,
@@ -139,6 +140,8 @@ type program interface {
 	call(f func())
 	// receive handles a packet from the network.
 	receive(from NodeID, packet Message)
+	// reset resets the connection of a segment that it does not receive.
+	reset(lost *tcp.Segment)
 	// busy reports whether goroutines of the program are running.
 	busy() bool
 	// sleep blocks the current goroutine of the program for d. It reports false if none is running.

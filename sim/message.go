@@ -9,6 +9,7 @@ type packet struct {
 	to      NodeID
 	kind    int32
 	spoiled bool   // damaged, which its receiver will detect
+	reset   reset  // whether it is lost in a reset of its connection
 	sent    uint64 // the trace event of the send, 0 if there is no trace
 }
 
@@ -44,10 +45,14 @@ func (a *actor) send(from, to NodeID, m Message) {
 	if w.guard != nil && !isPacket(m) {
 		watched = w.guard.send(arrives, w.kinds.all[kind].name, a, receiver)
 	}
+	fate := notReset
+	if len(w.connections.taps) > 0 && delivery.Copies > 0 {
+		fate = w.tap(a, receiver, m)
+	}
 	for i := range delivery.Copies {
 		ref, packet := w.inFlight.place()
 		packet.message, packet.from, packet.to = arrives, from, to // one by one, which is faster than copying a packet
-		packet.kind, packet.spoiled, packet.sent = int32(kind), spoiled, sent
+		packet.kind, packet.spoiled, packet.reset, packet.sent = int32(kind), spoiled, fate, sent
 		if watched != nil {
 			w.guard.inFlight[ref] = watched
 		}
@@ -86,6 +91,9 @@ func (w *World) arrives(e event) bool {
 	switch a := w.actors[to]; {
 	case !a.powered():
 		w.drop(e.ref, "receiver is down")
+	case packet.reset != notReset:
+		w.resetConnection(e.ref)
+	case len(w.connections.stalls) > 0 && w.stalls(e.ref):
 	case packet.spoiled:
 		w.drop(e.ref, "checksum mismatch")
 	case a.free():

@@ -8,6 +8,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"io"
+	"runtime"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -30,6 +31,7 @@ type linuxProgram struct {
 	random  *choice.Stream
 	drawn   uint64 // number of random numbers so far
 	pauses  pauses
+	sites   *sites        // nil unless its call sites are counted
 	pause   time.Duration // of a goroutine in this turn, if there is one
 	turn    atomic.Bool   // its goroutines are running; they read it too
 	done    atomic.Bool   // the function of call has returned
@@ -144,6 +146,7 @@ func (p *linuxProgram) run(what string) {
 	now := origin + int64(p.clock.Monotonic(p.localNow()))
 	turn := machine.Turn{Now: now, Wall: p.clock.Wall(p.localNow()).UnixNano() - now}
 	turn.Point, turn.Pause = p.pauses.next(what)
+	turn.OneIn, turn.Salt = p.rareSites()
 	p.pause = time.Duration(turn.Pause)
 	if p.disk != nil {
 		vfs.DiskOf(p.disk).Run()
@@ -221,13 +224,17 @@ func (p *linuxProgram) endOutput() {
 	}
 }
 
-// notePause adds the pause of a goroutine before a line of the source to the trace.
-func (p *linuxProgram) notePause(line string) {
+// Paused implements [child.System]. It adds the pause of a goroutine to the trace.
+func (p *linuxProgram) Paused(long int64, stack []runtime.Frame) {
+	if long > 0 {
+		p.notePreemption(time.Duration(long), stack)
+		return
+	}
 	text := "a goroutine waits until the others are blocked"
 	if p.pause > 0 {
 		text = fmt.Sprintf("a goroutine pauses for %v", p.pause)
 	}
-	p.world.trace.add(p.localNow(), FaultEvent, p.world.cause, p.id, 0, text+", before "+line, "")
+	p.world.trace.add(p.localNow(), FaultEvent, p.world.cause, p.id, 0, text+", before "+ownLineOf(stack), "")
 }
 
 // Send implements [linux.Host].
@@ -254,6 +261,29 @@ func (p *linuxProgram) Nodes() []string {
 		names[i+1] = a.name
 	}
 	return names
+}
+
+// Resolution implements [linux.Host].
+func (p *linuxProgram) Resolution(node int, asks bool) linux.Resolution {
+	name := &p.world.actors[node].lookups
+	if !name.byServer || node == int(p.id) {
+		return linux.InHostsFile
+	}
+	if !asks || len(name.faults) == 0 {
+		return linux.ByNameServer
+	}
+	fault := name.faults[len(name.faults)-1]
+	fault.hit()
+	p.noteEffect("lookup", "fails to look up "+p.world.actors[node].name)
+	if fault.silent {
+		return linux.NoAnswer
+	}
+	return linux.ServerFailure
+}
+
+// reset implements program.
+func (p *linuxProgram) reset(lost *tcp.Segment) {
+	p.NewTimer(func() { p.kernel.Reset(lost) }).Reset(0)
 }
 
 // Output implements [linux.Host]. Each line is a message of the trace.

@@ -158,12 +158,17 @@ func libraryOf(all []runtime.Frame) (library string) {
 func ownLineOf(all []runtime.Frame) string {
 	library := libraryOf(all)
 	for _, f := range all {
-		if !inLibrary(f.File, library) && filepath.Base(f.File) != "_cgo_gotypes.go" &&
-			!strings.HasPrefix(f.Function, engine) && !strings.Contains(f.Function, "internal/guest/machine.") {
+		if isOwn(f, library) {
 			return fmt.Sprintf("%s:%d", filepath.Base(f.File), f.Line)
 		}
 	}
 	return "an unknown place"
+}
+
+// isOwn reports whether a frame belongs neither to the standard library nor to the simulation.
+func isOwn(f runtime.Frame, library string) bool {
+	return !inLibrary(f.File, library) && filepath.Base(f.File) != "_cgo_gotypes.go" &&
+		!strings.HasPrefix(f.Function, engine) && !strings.Contains(f.Function, "internal/guest/machine.")
 }
 
 // inLibrary reports whether a file belongs to the standard library, which is in a directory. With -trimpath there is

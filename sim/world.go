@@ -94,6 +94,8 @@ type World struct {
 	again        bool // see Repeat
 	noMachines   error
 
+	connections connections
+
 	children        *child.Run // nil if there is no Program
 	releaseChildren func()
 }

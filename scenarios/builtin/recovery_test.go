@@ -35,6 +35,8 @@ func worst(node sim.NodeID, message, alternative string) map[string]faults.Fault
 		"reorder":     faults.Reorder{Rate: choice.Always},
 		"delay":       faults.Delay{Rate: choice.Always, By: hour},
 		"clog":        faults.Clog{From: node, To: next},
+		"reset":       faults.Reset{Node: node, When: "sends", Times: 1, Clients: true},
+		"stall":       faults.Stall{Node: node, When: "receives", Times: 1},
 		"bandwidth":   faults.Bandwidth{BytesPerSecond: 1},
 		"latency":     faults.Latency{Model: network.Constant(time.Hour)},
 		"ordered":     faults.Ordered{},
@@ -57,13 +59,14 @@ func worst(node sim.NodeID, message, alternative string) map[string]faults.Fault
 
 // lossy are the kinds of fault that lose messages or the memory of servers. All others only
 // delay what servers do.
-var lossy = []string{"partition", "isolate", "oneway", "bridge", "ring", "mute", "loss", "corrupt", "crash", "crashloop", "syncfailure", "diskfull"}
+var lossy = []string{"partition", "isolate", "oneway", "bridge", "ring", "mute", "loss", "corrupt", "reset", "crash", "crashloop", "syncfailure", "diskfull"}
 
 // Three seconds after the faults have ended, on up to all servers, nothing is left of what
 // they did: all clients have finished.
 func TestClustersRecoverFromTheWorstFaults(t *testing.T) {
 	for _, kind := range faults.Kinds() {
-		if slices.Contains([]string{"syncignored", "bitrot", "unreadable", "misdirect", "stop", "upgrade", "rollback"},
+		if slices.Contains([]string{"syncignored", "bitrot", "unreadable", "misdirect", "stop", "upgrade", "rollback",
+			"lookup", "preempt"},
 			kind.ID) {
 			continue // worst has none
 		}

@@ -17,9 +17,24 @@ type effect struct {
 	ended         bool
 }
 
+// awaitHit lets the current entry count as injected only when the function that it returns is called.
+func (in *Injector) awaitHit() (hit func()) {
+	e := &in.effects[in.current]
+	e.begun = false
+	return func() { e.begun = true }
+}
+
+// prepare does what a fault needs before the machines boot.
+func (in *Injector) prepare(f Fault) {
+	if f, ok := f.(interface{ prepare(*Injector) }); ok {
+		f.prepare(in)
+	}
+}
+
 // NotInjected returns the entries of the plan that had no effect: the run ended before them, a [Point] was not
 // reached, no message of their types was sent while they lasted, no node offered the alternative of a [Buggify], their
-// disks have no files, or a [ReadError] or [WriteError] met no call.
+// disks have no files, or a [ReadError] or [WriteError] met no call. A [Reset], [Stall], [Lookup] or [Preempt] may
+// have met nothing to affect.
 func (in *Injector) NotInjected() Plan {
 	var missed Plan
 	for i, e := range in.plan {

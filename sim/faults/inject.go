@@ -54,6 +54,7 @@ func Inject(w *sim.World, nodes []sim.NodeID, plan Plan) *Injector {
 		disks: make(map[sim.NodeID][]*diskCondition),
 	}
 	for i, e := range plan {
+		in.prepare(e.Fault)
 		for _, node := range e.crashes() {
 			w.CrashAt(e.At, node) // scheduled ahead, so that it can interrupt a handler
 		}

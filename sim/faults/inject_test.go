@@ -266,6 +266,12 @@ var effects = map[string]effect{
 	"clog": {fault: faults.Clog{From: 1, To: 2}, shows: func(c *probes, s int) bool {
 		return c.at(2, s).got[1] < 5 && c.at(2, s).got[3] > 90
 	}},
+	"reset": {fault: faults.Reset{Node: 2, When: "receives", Times: 1}, shows: func(c *probes, s int) bool {
+		return c.at(2, s).got[1] < 100 && c.at(2, s).got[3] == 100
+	}},
+	"stall": {fault: faults.Stall{Node: 2, When: "receives", Times: 1}, shows: func(c *probes, s int) bool {
+		return c.at(2, s).got[1] == 0 && c.at(1, s).got[2] == 0 && c.at(2, s).got[3] == 100
+	}},
 	"bandwidth": {
 		fault: faults.Bandwidth{BytesPerSecond: 10_000}, off: faults.Bandwidth{},
 		shows: func(c *probes, s int) bool { return c.at(2, s).latest > 100*time.Millisecond }, lasts: andAfter,
@@ -391,7 +397,7 @@ func (e effect) plan(fault faults.Fault) faults.Plan {
 
 func TestFaultsHaveTheirEffectWhileTheyLast(t *testing.T) {
 	for _, kind := range faults.Kinds() {
-		if kind.ID == "upgrade" || kind.ID == "rollback" {
+		if kind.ID == "upgrade" || kind.ID == "rollback" || kind.ID == "lookup" || kind.ID == "preempt" {
 			continue // they need programs: see package machinetest
 		}
 		t.Run(kind.ID, func(t *testing.T) {

@@ -103,6 +103,8 @@ func (e Entry) down(servers int) []sim.NodeID {
 		return f.Nodes
 	case Point:
 		return f.Nodes
+	case Preempt:
+		return f.Nodes
 	case CrashLoop:
 		return []sim.NodeID{f.Node}
 	case Pause:

@@ -46,7 +46,7 @@ func TestDrawnPlansFitTheShape(t *testing.T) {
 				shape := faults.Shape{
 					Nodes: nodes + 1, Span: 300 * time.Millisecond, Points: []string{"asked"}, Alternatives: []string{"ask twice"},
 					MaxDown: int(seed) % 4, MaxDrift: []int{0, 7, 200, 100_000}[seed%4], MaxOffset: time.Duration(seed%3) * 20 * time.Millisecond,
-					Versions: slices.Repeat([]int{int(seed) % 5}, nodes+1),
+					Versions: slices.Repeat([]int{int(seed) % 5}, nodes+1), Machines: seed%3 > 0,
 				}
 				plan := profile.Draw(seed, shape)
 				if err := plan.Check(shape); err != nil {

@@ -33,7 +33,8 @@ type Shape struct {
 
 	Without []string // kinds of fault that are not drawn
 	// With requests some of the kinds "kill", "writeerror", "readerror" and "disklimit". Otherwise they are drawn only
-	// for machines, and not if Without has "crash", "diskfull", "unreadable" and "diskfull", respectively.
+	// for machines, and not if Without has "crash", "diskfull", "unreadable" and "diskfull", respectively. The
+	// same holds for "reset" and "lookup" with "loss", "stall" with "clog", and "preempt" with "pause".
 	With []string
 	// Machines means that the world has machines: see [sim.World.HasMachines].
 	Machines bool
@@ -58,6 +59,8 @@ type generator struct {
 	series func(d *draw) Plan
 	// programs says that the fault is only for programs. Without any it makes no choice, not even for a swarm.
 	programs bool
+	// machines says the same of machines, which programs are too.
+	machines bool
 	// requested says that the profile draws the kind as if [Shape.With] had it.
 	requested bool
 	brief     bool // its entries last for a moment
@@ -79,14 +82,17 @@ var (
 func Profiles() []Profile {
 	return []Profile{
 		{ID: "calm", Summary: "no faults"},
-		{ID: "network", Summary: "partitions of all kinds; lost, duplicate, corrupt, reordered and delayed messages; bad latency and bandwidth", generators: networkGenerators},
+		{ID: "network", Summary: "partitions of all kinds; lost, duplicate, corrupt, reordered and delayed messages; bad latency and bandwidth; " +
+			"on machines also the faults of the profile connection",
+			generators: slices.Concat(networkGenerators, connectionGenerators(false))},
 		{ID: "crash", Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes; " +
 			"killed and stopped programs",
 			generators: slices.Concat(crashGenerators, []generator{stops}, recoveryGenerators(false)[:1])},
 		{ID: "disk", Summary: "slow and full disks, failed syncs, bit rot, unreadable sectors, misdirected writes; crashes, with unsynced writes lost or torn; " +
 			"on machines also kills, and reads and writes that fail",
 			generators: slices.Concat(diskGenerators, crashGenerators[:3], recoveryGenerators(false))},
-		{ID: "clock", Summary: "clock jumps, offsets, drift and frozen clocks; paused nodes", generators: slices.Concat(clockGenerators, []generator{pauses})},
+		{ID: "clock", Summary: "clock jumps, offsets, drift and frozen clocks; paused nodes and goroutines",
+			generators: slices.Concat(clockGenerators, []generator{pauses, preemptions})},
 		{ID: "rolling", Summary: "nodes are cut off, paused or crashed in turn; in some runs, most messages of one type are lost", generators: rollingGenerators},
 		{ID: "chaos", Summary: "all kinds of fault in every run", generators: allGenerators},
 		{ID: "swarm", Summary: "in each run a random half of all kinds of fault", generators: allGenerators, swarm: true},
@@ -95,6 +101,8 @@ func Profiles() []Profile {
 		{ID: "recovery", Summary: "kills, reads and writes that fail, and disks that fill up, for nodes too; " +
 			"slow disks; crashes, with unsynced writes lost or torn",
 			generators: slices.Concat(recoveryGenerators(true), crashGenerators[:3], diskGenerators[:1])},
+		{ID: "connection", Summary: "single connections that are reset or stall, for nodes too; failing name lookups",
+			generators: connectionGenerators(true)},
 	}
 }
 
@@ -137,13 +145,17 @@ func (g *generator) excluded(shape Shape) bool {
 	if g.requested {
 		shape.With = []string{g.kind}
 	}
-	return !shape.draws(g.kind) || g.programs && len(shape.having(0)) == 0 ||
+	return !shape.draws(g.kind) || g.programs && len(shape.having(0)) == 0 || g.machines && !shape.Machines ||
 		g.kind == "rollback" && slices.Contains(shape.Without, "upgrade")
 }
 
 // entries draws entries that begin at random times.
 func (g *generator) entries(d *draw) (plan Plan) {
-	for range d.N(g.max*uint64(d.tempo) + 1) {
+	most := g.max * uint64(d.tempo)
+	if g.brief && slices.Contains(d.shape.With, g.kind) { // most of them meet no call
+		most *= 8
+	}
+	for range d.N(most + 1) {
 		if e := g.entry(d); e.Fault != nil {
 			plan = append(plan, e)
 		}

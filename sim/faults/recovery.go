@@ -11,6 +11,7 @@ import (
 // it. Code that excludes the relative can't be expected to cope with them.
 var relatives = map[string]string{
 	"kill": "crash", "writeerror": "diskfull", "disklimit": "diskfull", "readerror": "unreadable",
+	"reset": "loss", "lookup": "loss", "stall": "clog", "preempt": "pause",
 }
 
 // draws reports whether plans for the shape may have faults of a kind: see [Shape.With].

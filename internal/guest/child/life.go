@@ -19,8 +19,10 @@ type System interface {
 	Answer(c *linux.Call) (uintptr, syscall.Errno)
 	// Print is called for what the program writes with print and println.
 	Print(text []byte)
-	// Paused is called when a goroutine makes the pause of a turn, if the life is traced.
-	Paused(stack []runtime.Frame)
+	// Rare is that of [machine.System].
+	Rare(site, pass uint64) int64
+	// Paused is called when a goroutine makes a pause, if the life is traced. Long is as for [machine.System.MayPause].
+	Paused(long int64, stack []runtime.Frame)
 
 	// After one of these the life must not run again.
 	Exited(code int)
@@ -80,7 +82,7 @@ func (r *Run) Start(s Start) (l *Life, err error) {
 		}
 	}
 	p.lives++
-	p.name = s.Name
+	p.name, p.rare = s.Name, s.System.Rare
 	p.unmapAll()
 	p.record(downStart, uintptr(s.Seed), flag(s.Traced), flag(l.debugged))
 	p.putTexts(s.Args)
@@ -105,7 +107,8 @@ func (l *Life) Run(t machine.Turn) (next int64, points uint64) {
 	}
 	for l.resumeWoken(); l.runnable || l.wakes || l.next != 0 && l.next <= t.Now; l.resumeWoken() {
 		l.tell(l.process)
-		l.process.record(downTurn, uintptr(t.Now), uintptr(t.Wall), uintptr(t.Point), uintptr(t.Pause))
+		l.process.record(downTurn, uintptr(t.Now), uintptr(t.Wall), uintptr(t.Point), uintptr(t.Pause),
+			uintptr(t.OneIn), uintptr(t.Salt))
 		reached, goesOn := l.serve()
 		if points += reached; !goesOn {
 			return 0, points
@@ -138,7 +141,7 @@ func (l *Life) serve() (points uint64, goesOn bool) {
 			case upWaits:
 				l.waits(int(m.word()), int(m.word()))
 			case upPause:
-				l.system.Paused(m.stack())
+				l.system.Paused(int64(m.word()), m.stack())
 			case upPrint:
 				l.system.Print(m.bytes())
 			case upReply: // of a real call whose result does not matter

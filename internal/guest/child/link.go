@@ -18,7 +18,7 @@ const (
 	upWatch                  // the number of a call or 0, a descriptor
 	upUnwatch                // a descriptor
 	upWaits                  // a descriptor, a side of it
-	upPause                  // a stack
+	upPause                  // its length if it is at a rare call site or else 0, a stack
 	upPrint                  // bytes for the standard error
 	upReply                  // what a record of the parent has asked for
 	upGoroutine              // why it waits, its stack
@@ -59,6 +59,12 @@ type shared struct {
 	rules   [512][3]rule
 	up      [linkSize]byte
 	down    [linkSize]byte
+
+	// If pass is not 0, the child has not sent its records, and only waits for the result of System.Rare.
+	question struct {
+		site, pass uint64
+		pause      int64
+	}
 }
 
 // A link is the parent's end of the connection to a child.
@@ -66,6 +72,8 @@ type link struct {
 	*shared
 	to, from int // the pipes
 	filled   int // bytes of down
+
+	rare func(site, pass uint64) int64 // of the current life
 }
 
 // gone is the value of a panic when the child has died.
@@ -112,8 +120,12 @@ func flag(set bool) uintptr {
 // dies, they are those that it had completed.
 func (l *link) exchange() (m message, alive bool) {
 	l.used, l.filled = 0, 0
-	alive = ring(syscall.SYS_WRITE, l.to, false) && ring(syscall.SYS_READ, l.from, !l.answersSoon())
-	return l.up[:l.used], alive
+	for q := &l.question; ; q.pause, q.pass = l.rare(q.site, q.pass), 0 {
+		alive = ring(syscall.SYS_WRITE, l.to, false) && ring(syscall.SYS_READ, l.from, !l.answersSoon())
+		if !alive || q.pass == 0 {
+			return l.up[:l.used], alive
+		}
+	}
 }
 
 // ask is exchange for records that only have replies.

@@ -27,6 +27,9 @@ type Host interface {
 	// Nodes returns the names of all machines and other nodes of the network, by their number. There
 	// is no number 0.
 	Nodes() []string
+	// Resolution returns how the machine finds the address of a node by its name. Asks says that the program asks the
+	// name server now.
+	Resolution(node int, asks bool) Resolution
 	// Point marks a moment at which a crash would be interesting, such as "rename". If the machine
 	// crashes there, Point does not return.
 	Point(name string)

@@ -29,7 +29,7 @@ func (k *Kernel) mount() {
 	}
 	k.install(k.executable(), 0o755)
 	hosts := k.newInode(0o644)
-	hosts.Fill([]byte(hostsFile(k.host.Nodes())))
+	hosts.Fill([]byte(k.hostsFile()))
 	k.install("/etc", fs.ModeDir|0o755).Install("hosts", hosts)
 }
 
@@ -82,12 +82,12 @@ func (k *Kernel) installLink(name, target string) {
 	k.install(name, fs.ModeSymlink|fs.ModePerm).Target = target
 }
 
-// hostsFile returns /etc/hosts with the addresses of all nodes.
-func hostsFile(nodes []string) string {
+// hostsFile returns /etc/hosts with the addresses of all nodes, except those that only the name server knows.
+func (k *Kernel) hostsFile() string {
 	var b strings.Builder
 	b.WriteString("127.0.0.1 localhost\n::1 localhost\n")
-	for n, name := range nodes {
-		if n > 0 && name != "" {
+	for n, name := range k.host.Nodes() {
+		if n > 0 && name != "" && (k.host.Resolution(n, false) == InHostsFile || !isDomainName(name)) {
 			v4, v6 := nodeAddresses(n)
 			fmt.Fprintf(&b, "%v %s\n%v %s\n", v4, name, v6, name)
 		}

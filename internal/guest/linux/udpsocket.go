@@ -245,7 +245,10 @@ func (k *Kernel) receiveDatagram(d *Datagram) {
 	case s == nil:
 		answer := &Datagram{From: d.To, To: d.From, hops: defaultTTL}
 		if d.To.Port() == resolverPort && d.To.Addr().IsLoopback() {
-			answer.Data = k.resolve(d.Data)
+			var silent bool
+			if answer.Data, silent = k.resolve(d.Data); silent {
+				return
+			}
 		}
 		answer.Refused = answer.Data == nil
 		k.send(d.From.Addr(), answer)

@@ -9,6 +9,8 @@ import (
 	"os"
 	"slices"
 	"unsafe"
+
+	"seedbed.example/internal/base/module"
 )
 
 // A System is what a program runs on. Its methods are called in a goroutine of the program, which
@@ -22,8 +24,11 @@ type System interface {
 	Poll(operation, fd, mode int, delay int64) int
 	// Exit ends the program. If it has panicked, panicked is not nil. Exit must call [Leave].
 	Exit(code int, panicked any)
-	// MayPause is called before a goroutine makes the pause of a [Turn]. If it returns false, there is none.
-	MayPause() bool
+	// Rare returns for how many nanoseconds a goroutine pauses at a pass of a call site, counted from 1: see [Turn].
+	Rare(site, pass uint64) int64
+	// MayPause is called before a goroutine makes a pause. If it returns false, there is none. Long is what Rare has
+	// returned, or 0 for the pause of the Turn.
+	MayPause(long int64) bool
 	// Unsupported is called when the program does what no simulated machine can, such as "calls C
 	// code". It must call [Leave].
 	Unsupported(what string)
@@ -53,12 +58,16 @@ var toolchain struct {
 	exit  func(code int, panicked any)
 	wrong func(what string)
 	stray func()
-	pause func() bool
+	pause func(long int64) bool
+
+	rare func(site, pass uint64) int64
+	own  [2]string
 
 	create   func(seed uint64) unsafe.Pointer
 	spawn    func(machine unsafe.Pointer, f func(), id uint64)
 	idle     func(machine unsafe.Pointer, now int64) bool
 	run      func(machine unsafe.Pointer, now, wall int64, point uint64, pause int64) (next int64, points uint64)
+	sites    func(machine unsafe.Pointer, oneIn, salt uint64)
 	kill     func(machine unsafe.Pointer) (left int)
 	sleep    func(ns int64)
 	block    func()
@@ -89,7 +98,9 @@ func answerRuntime() {
 	toolchain.poll = func(operation, fd, mode int, delay int64) int { return running.system.Poll(operation, fd, mode, delay) }
 	toolchain.exit = func(code int, panicked any) { running.system.Exit(code, panicked) }
 	toolchain.wrong = func(what string) { running.system.Unsupported(what) }
-	toolchain.pause = func() bool { return !holdsSharedLock() && running.system.MayPause() }
+	toolchain.pause = func(long int64) bool { return !holdsSharedLock() && running.system.MayPause(long) }
+	toolchain.rare = func(site, pass uint64) int64 { return running.system.Rare(site, pass) }
+	toolchain.own = [...]string{module.Path + "/sim.", module.Path + "/internal/guest/"}
 	toolchain.stray = func() {
 		variables.missed = variables.missed || variables.credit == 0
 		const what = "uses a channel of another machine"
@@ -138,6 +149,11 @@ type Turn struct {
 	// Operations on channels and mutexes and system calls are scheduling points. 0 is none.
 	Point uint64
 	Pause int64 // in nanoseconds; if it is 0, the goroutine waits until the others are blocked
+
+	// If OneIn is not 0, the program counts the passes of the call sites of its scheduling points. For the nth pass of
+	// one in OneIn·n² sites, which Salt selects, it calls [System.Rare]. With a Salt of 0 it does so for all sites.
+	// Passes after the 16th are left out.
+	OneIn, Salt uint64
 }
 
 // Run lets the program run until all its goroutines are blocked. It returns when the program's next
@@ -154,6 +170,7 @@ func (p *Program) Run(t Turn) (next int64, points uint64) {
 		return 0, 0
 	}
 	p.applyGODEBUG()
+	toolchain.sites(p.bubble, t.OneIn, t.Salt)
 	p.next, points = toolchain.run(p.bubble, t.Now, t.Wall, t.Point, t.Pause)
 	return p.next, points
 }

@@ -23,6 +23,7 @@ var addedFiles = map[string]string{
 	"runtime/seedbed_record.go":          "added/record.go.txt",
 	"runtime/seedbed_image.go":           "added/image.go.txt",
 	"runtime/seedbed_kill.go":            "added/kill.go.txt",
+	"runtime/seedbed_sites.go":           "added/sites.go.txt",
 	"runtime/seedbed_assembly.go":        "added/assembly.go.txt",
 	"runtime/seedbed_assembly_other.go":  "added/assembly_other.go.txt",
 	"runtime/seedbed_statistics.go":      "added/statistics.go.txt",

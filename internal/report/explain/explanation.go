@@ -34,6 +34,7 @@ func Run(r *scenarios.Result) *Explanation {
 	x := newExplainer(r)
 	x.addSettings()
 	x.addFaults()
+	x.addEffects()
 	x.addCrashes()
 	x.addDiskErrors()
 	x.addRoles()

@@ -19,7 +19,7 @@ const maxFaults = 7
 func rank(fault string) int {
 	switch fault {
 	case "partition", "isolate", "oneway", "bridge", "ring", "mute", "clog", "crash", "crashloop", "point",
-		"kill", "stop", "upgrade", "rollback":
+		"kill", "stop", "upgrade", "rollback", "reset", "stall":
 		return 0
 	case "clockjump", "clockdrift", "clockfreeze", "slow":
 		return 2

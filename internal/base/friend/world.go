@@ -1,0 +1,36 @@
+package friend
+
+import "time"
+
+// WorldOf is set by package sim. Its argument is a *sim.World.
+var WorldOf func(world any) World
+
+// A World has the methods of a sim.World that only packages faults and scenarios call. Nodes are their numbers. A fault
+// calls hit whenever it has an effect, and lasts until the function that it has returned is called.
+type World interface {
+	// Reset loses a message, and resets its connection.
+	Reset(m Message, hit func()) (end func())
+	// Stall holds back a message and all others of its connection.
+	Stall(m Message, hit func()) (end func())
+
+	// UseNameServer leaves the name of a node out of /etc/hosts of the other machines that boot from now on.
+	UseNameServer(node int)
+	// FailLookups makes the name server fail for such a name, with an error or in silence.
+	FailLookups(node int, silent bool, hit func()) (end func())
+
+	// CountSites makes the programs of a node count the passes of their call sites from now on.
+	CountSites(node int)
+	// Preempt lets their goroutines pause at the rare ones. No pause ends after the virtual time until.
+	Preempt(node int, longest, until time.Duration, hit func()) (end func())
+
+	// Life returns a number that changes whenever a node goes down.
+	Life(node int) uint32
+}
+
+// A Message selects one of the messages that are sent from now on. Of a machine, only TCP segments with data count.
+type Message struct {
+	Node    int
+	Sends   bool // Node is the sender, and not the receiver
+	Clients bool // the other one is a client
+	Times   int  // counted from 1
+}

@@ -1,0 +1,23 @@
+package sim
+
+import "time"
+
+// preemptions are the faults that pause goroutines of an actor's programs at rare call sites.
+type preemptions struct {
+	counted bool // from the start of each life, so that the key of a pause does not depend on when its fault begins
+	faults  []*preemption
+}
+
+type preemption struct {
+	longest, until time.Duration
+	hit            func()
+}
+
+// CountSites implements [friend.World].
+func (w friendWorld) CountSites(node int) { w.actor(NodeID(node)).preemptions.counted = true }
+
+// Preempt implements [friend.World].
+func (w friendWorld) Preempt(node int, longest, until time.Duration, hit func()) (end func()) {
+	w.CountSites(node)
+	return enlist(&w.actor(NodeID(node)).preemptions.faults, &preemption{longest, until, hit})
+}
