@@ -56,6 +56,7 @@ func All() []Checker {
 		{"durability", "acknowledged writes are not lost"},
 		{"agreement", "consensus decides one value per instance, and only a proposed value"},
 		{"convergence", "replicas hold the same data some time after the faults have ended"},
+		{"replicas", "replicas never apply different things at one position"},
 		{"sessions", "session guarantees: read your writes, monotonic reads, monotonic writes, writes follow reads"},
 		{"siblings", "a store that keeps concurrent writes loses none that was acknowledged, unless one that had seen it replaced it, and nothing replaced comes back"},
 		{"staleness", "reads are behind the latest write by no more time or versions than allowed"},

@@ -94,7 +94,8 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 		w.Close()
 		return nil, err
 	}
-	w.EndDelays(r.setup.Span + min(time.Second, r.setup.Bound/10)) // messages may be late, but not by hours
+	w.EndDelays(r.delaysEnd())
+	r.stopsEarly = config.Plan == nil && config.EventLimit == 0
 	r.injector = faults.Inject(w, r.servers, plan)
 	result := &Result{Scenario: s.ID, Config: config, Values: values, Plan: plan, World: w, injector: r.injector,
 		overridden: overridden}
@@ -103,7 +104,7 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	}
 	switch result.Verdict, result.Violations = r.judge(plan); result.Verdict {
 	case checkers.Unknown:
-		result.Reason = outOfTime
+		result.Reason = cmp.Or(r.gaveUp, outOfTime)
 	case checkers.Violated:
 		result.Reason = cmp.Or(r.untestable(result.Violations), r.excuse(result.Violations[0]))
 		if result.Reason != "" {
@@ -157,7 +158,14 @@ type run struct {
 	core     []sim.NodeID // the servers that were healed
 
 	unstarted []sim.NodeID // see start
+
+	catchingUp bool   // the clients have finished, and the run waits for Setup.CatchUp
+	stopsEarly bool   // the run is one of a search, and no saved one
+	gaveUp     string // why it was ended early, without a verdict
 }
+
+// delaysEnd returns when the last messages arrive that faults have delayed. They may be late, but not by hours.
+func (r *run) delaysEnd() time.Duration { return r.setup.Span + min(time.Second, r.setup.Bound/10) }
 
 func (r *run) startClients() {
 	if !r.setup.Workload.used() {
@@ -211,7 +219,8 @@ func (r *run) judge(plan faults.Plan) (checkers.Verdict, []checkers.Violation) {
 	w := r.world
 	if r.start(plan) && w.RunUntil(r.setup.Span) {
 		r.recover()
-		if w.Context().Err() != nil {
+		r.catchUp()
+		if w.Context().Err() != nil || r.gaveUp != "" {
 			return checkers.Unknown, nil
 		}
 		w.End()
@@ -270,6 +279,7 @@ func (r *run) recover() {
 	core := r.injector.Core(r.source, s.core(len(r.servers)))
 	r.core = core
 	r.injector.Heal(core)
+	r.watchReplicas(r.delaysEnd())
 	for _, id := range r.servers {
 		if s.RestDown && !slices.Contains(core, id) {
 			w.Crash(id)
@@ -284,12 +294,8 @@ func (r *run) recover() {
 	if len(w.Clients()) == 0 && s.Done == nil {
 		return
 	}
-	since, finished := s.Span, false
-	for limit := s.Span; !finished && since+s.Bound > limit; since = max(since, r.lastAnswer()) {
-		limit = since + s.Bound
-		finished = w.RunWhile(func() bool { return !r.done() }, limit)
-	}
-	if !finished && len(w.Violations()) == 0 && w.Context().Err() == nil {
+	if !r.await(s.Span, r.done, r.lastAnswer) && !r.over() {
+		since := max(s.Span, r.lastAnswer())
 		who, report := "clients", ""
 		if r.world.ClientsFinished() {
 			who = "servers"
@@ -301,7 +307,7 @@ func (r *run) recover() {
 		} else if w.History().Len() > 0 && r.lastAnswer() == 0 {
 			last = "no operation was ever answered; "
 		}
-		w.Violate("liveness", "", "faults ended at %v on nodes %v; %s%v later some %s still had not finished.\n%s", s.Span, core, last, s.Bound, who, report)
+		w.Violate("liveness", "", "faults ended at %v on nodes %v; %s%v later some %s still had not finished.\n%s", s.Span, r.core, last, s.Bound, who, report)
 	}
 }
 

@@ -61,6 +61,10 @@ type Setup struct {
 	// Done reports whether the servers have finished their work too. It is called
 	// when all clients have finished, after each event, until it returns true.
 	Done func() bool
+	// CatchUp lists sequences that every replica must get to the end of. When the clients have finished, the faults of
+	// the servers outside the core end too, and each replica must reach the highest position that any has reported by
+	// then. It violates liveness if none of those behind gets further within Bound, or if one keeps restoring snapshots.
+	CatchUp []*Replicas
 }
 
 // applyParameters sets the fields from the parameters of the run, or to their defaults. Values
@@ -140,6 +144,17 @@ func (s *Setup) check(servers []sim.NodeID) error {
 	if s.MaxDown < 0 || s.MaxOffset < 0 || s.MaxDrift < 0 || s.MaxDrift > clock.MaxDrift {
 		return fmt.Errorf("scenarios.Setup has MaxDown %d, MaxOffset %v and MaxDrift %d: want none below 0, and MaxDrift at most %d",
 			s.MaxDown, s.MaxOffset, s.MaxDrift, clock.MaxDrift)
+	}
+	for i, replicas := range s.CatchUp {
+		if replicas == nil || replicas.world == nil {
+			return fmt.Errorf("scenarios.Setup.CatchUp[%d] is nil or a literal: want a result of NewReplicas", i)
+		}
+		for _, name := range replicas.names {
+			if known := replicas.serverNames(); !slices.Contains(known, name) {
+				return fmt.Errorf("scenarios.Setup.CatchUp[%d] has the replica %q: want one of the servers %s",
+					i, name, strings.Join(known, ", "))
+			}
+		}
 	}
 	for _, kind := range s.Without {
 		if _, ok := faults.FindKind(kind); !ok {

@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"seedbed.example/sim/machinetest/testdata/files"
+	"seedbed.example/sim/machinetest/testdata/peer"
 )
 
 var (
@@ -72,6 +73,8 @@ func main() {
 		os.Exit(code)
 	case "serve":
 		serve(len(args) > 0)
+	case "peer":
+		peer.Main(args[0])
 	case "term":
 		term(args[0])
 	case "files":

@@ -1,0 +1,196 @@
+//seedbed:allow goroutines of machines report to it, one at a time and in the order of choices
+
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim"
+)
+
+// Replicas checks servers that apply the same sequence, such as the commands of a replicated log. It is a violation if
+// two of them report different values for one position, or one does so at different times. In [Setup.CatchUp] it also
+// checks that all of them get to the end.
+//
+// Nodes, processes and the goroutines of machines may call its methods, which are no scheduling points. A program
+// can't, so clients ask it and report the answer: see the field Ask.
+type Replicas struct {
+	// Ask, if not nil, asks a replica for the last position that it has applied, and for the value there, such as a
+	// hash of its state. While the run waits for the replicas to catch up, a client of its own calls it for each of
+	// them, again and again. After an error it is called again. An empty value is not compared.
+	Ask func(p *sim.Process, replica string) (position uint64, value string, err error)
+
+	world    *sim.World
+	sequence string
+	names    []string
+	all      []*replica
+	first    map[uint64]report // by position
+	order    atomic.Uint32     // tells the race detector that one report comes after the other
+
+	calm    time.Duration // from when on no fault explains a loop
+	looping *replica
+}
+
+// A report is what a replica has said of a position.
+type report struct {
+	replica  *replica
+	position uint64
+	value    string
+	at       time.Duration
+}
+
+type replica struct {
+	id   sim.NodeID
+	name string
+
+	reported bool
+	life     uint32 // of its node at the last report
+	last     report // the position is where it is in that life
+	furthest report // in any life
+
+	advanced time.Duration // when it last got beyond best
+	best     uint64        // the highest position since the faults ended
+	restores int           // since it got there
+	restored time.Duration // the first of those
+	lagged   bool          // it was behind then
+	failure  error         // of the last call of Ask
+}
+
+// NewReplicas returns the checks for a sequence, whose name reports use, such as "the log". The replicas are the
+// servers with these names, or else all servers. They may be added to the world later.
+func NewReplicas(w *sim.World, sequence string, replicas ...string) *Replicas {
+	return &Replicas{
+		world: w, sequence: sequence, names: slices.Clone(replicas), first: make(map[uint64]report), calm: sim.MaxTime,
+	}
+}
+
+// Applied reports that a replica has applied a value at a position. The value can be the command, or a hash of the
+// state after it. Positions may have gaps.
+func (r *Replicas) Applied(replica string, position uint64, value string) {
+	r.atomically(func() {
+		applied := r.report(replica, position, value)
+		if s := applied.replica; position >= r.position(s) {
+			r.move(applied)
+		}
+		r.compare(applied)
+	})
+}
+
+// Restored reports that a replica has replaced its state by that of a position: from a snapshot, or from its disk when
+// it starts. A replica that has restarted is at position 0 until it reports another one.
+//
+// With [Setup.CatchUp], a replica that loops ends the run early. After the faults have ended, it violates liveness to
+// restore 100 snapshots in a second or more without getting further, while the replica is behind or no client gets an
+// answer.
+func (r *Replicas) Restored(replica string, position uint64) {
+	r.atomically(func() {
+		restored := r.report(replica, position, r.first[position].value)
+		r.move(restored)
+		r.countRestore(restored.replica)
+	})
+}
+
+// atomically calls f without a scheduling point, at which a machine could crash or another goroutine report.
+func (r *Replicas) atomically(f func()) {
+	r.order.Add(1)
+	new(sync.Once).Do(f)
+	r.order.Add(1)
+}
+
+func (r *Replicas) report(name string, position uint64, value string) report {
+	return report{r.replica(name), position, value, r.world.Now()}
+}
+
+// replica returns the replica with a name. It panics if there is none.
+func (r *Replicas) replica(name string) *replica {
+	if i := slices.IndexFunc(r.all, func(s *replica) bool { return s.name == name }); i >= 0 {
+		return r.all[i]
+	}
+	servers := r.serverNames()
+	i := slices.Index(servers, name)
+	switch {
+	case i < 0:
+		panic(fmt.Sprintf("scenarios.Replicas of %s: no server has the name %q: want one of %s",
+			r.sequence, name, strings.Join(servers, ", ")))
+	case len(r.names) > 0 && !slices.Contains(r.names, name):
+		panic(fmt.Sprintf("scenarios.Replicas of %s: NewReplicas was not given %q: want one of %s",
+			r.sequence, name, strings.Join(r.names, ", ")))
+	}
+	s := &replica{id: r.world.Servers()[i], name: name}
+	r.all = append(r.all, s)
+	return s
+}
+
+func (r *Replicas) serverNames() (names []string) {
+	for _, id := range r.world.Servers() {
+		names = append(names, r.world.Name(id))
+	}
+	return names
+}
+
+func (r *Replicas) life(s *replica) uint32 { return friend.WorldOf(r.world).Life(int(s.id)) }
+
+// current reports whether a replica has reported since it last started.
+func (r *Replicas) current(s *replica) bool { return s.reported && s.life == r.life(s) }
+
+// position returns where a replica is.
+func (r *Replicas) position(s *replica) uint64 {
+	if !r.current(s) {
+		return 0
+	}
+	return s.last.position
+}
+
+// move puts a replica at the position of a report.
+func (r *Replicas) move(to report) {
+	s := to.replica
+	if !r.current(s) {
+		s.restores = 0
+	}
+	s.reported, s.life, s.last = true, r.life(s), to
+	if to.position >= s.furthest.position {
+		s.furthest = to
+	}
+	if to.position > s.best {
+		s.best, s.advanced, s.restores = to.position, to.at, 0
+	}
+}
+
+// compare checks a report against the first one for its position.
+func (r *Replicas) compare(now report) {
+	first, known := r.first[now.position]
+	if !known {
+		r.first[now.position] = now
+	} else if first.value != now.value && len(r.world.Violations()) == 0 {
+		a, b := excerpts(now.value, first.value)
+		r.world.Violate("replicas", r.sequence, "%s differs at position %d: %s has %s, but %s had %s at %v",
+			r.sequence, now.position, now.replica.name, a, first.replica.name, b, first.at.Round(time.Microsecond))
+	}
+}
+
+// excerpts quotes two values. Of long ones it keeps the part in which they begin to differ.
+func excerpts(a, b string) (string, string) {
+	const longest = 200
+	same := 0
+	for same < min(len(a), len(b)) && a[same] == b[same] {
+		same++
+	}
+	excerpt := func(value string) string {
+		from, before, after := 0, "", ""
+		if max(len(a), len(b)) > longest && same > longest/2 {
+			from, before = same-longest/2, "..."
+		}
+		if len(value) > from+longest {
+			value, after = value[:from+longest], "..."
+		}
+		return before + strconv.Quote(value[from:]) + after
+	}
+	return excerpt(a), excerpt(b)
+}
