@@ -114,11 +114,15 @@ type client struct {
 	first  *choice.Stream // the server that is asked first
 	change *choice.Stream // a change before the next operation; nil if there are none
 	method string         // that makes the change
+	often  uint64         // of 100 operations, so many have one
 	since  time.Duration  // of the first answer in a row that a transfer is in progress; 0 after another answer
 }
 
 func connect(p *sim.Process, changes string) scenarios.Store {
-	c := &client{Process: p, first: p.Rand("server"), method: "Server." + changes}
+	c := &client{Process: p, first: p.Rand("server"), method: "Server." + changes, often: 12}
+	if changes == "Maintain" {
+		c.often = 30
+	}
 	if changes != "" {
 		c.change = p.Rand("change")
 	}
@@ -131,11 +135,15 @@ func (c *client) Do(in history.Input) (out history.Output, err error) {
 	if c.change != nil {
 		change = c.change.N(100)
 	}
+	argument := change
+	if c.method == "Server.Maintain" {
+		argument = c.change.N(1 << 16)
+	}
 	c.Run(func() {
 		for i := range servers {
 			name := servers[(first+i)%len(servers)]
-			if 0 < change && change <= 12 {
-				call(name, c.method, change, new(struct{})) // may fail
+			if 0 < change && change <= c.often {
+				call(name, c.method, argument, new(struct{})) // may fail
 			}
 			if err = call(name, "Server.Do", in, &out); !errors.Is(err, errNotLeader) {
 				return

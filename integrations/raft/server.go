@@ -1,6 +1,7 @@
 package raft
 
 import (
+	"cmp"
 	"encoding/binary"
 	"encoding/json"
 	"errors"
@@ -16,6 +17,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
@@ -32,13 +34,20 @@ func Main() {
 	flag.BoolVar(&s.verify, "verify", false, "read with VerifyLeader")
 	flag.BoolVar(&s.impatient, "impatient", false, "have short timeouts")
 	flag.BoolVar(&s.monotonic, "monotonic", false, "allow no gaps in the log")
+	flag.BoolVar(&s.tracked, "tracked", false, "keep a hash of all commands")
+	flag.Func("limits", "settings of the library, as JSON", func(text string) error {
+		return json.Unmarshal([]byte(text), &s.limits)
+	})
 	flag.Parse()
 	serve(flag.Arg(0), s)
 }
 
 // arguments returns those with which Main has these settings.
 func (s settings) arguments(name string) []string {
+	limits, err := json.Marshal(s.limits)
+	check(err)
 	return []string{
+		fmt.Sprint("-tracked=", s.tracked), "-limits=" + string(limits),
 		fmt.Sprint("-repair=", s.repair), fmt.Sprint("-restore=", s.restore), fmt.Sprint("-verify=", s.verify),
 		fmt.Sprint("-impatient=", s.impatient), fmt.Sprint("-monotonic=", s.monotonic), name,
 	}
@@ -60,6 +69,14 @@ type settings struct {
 	verify    bool // for a read, the leader asks the others whether it still leads; else reads go through the log
 	impatient bool // elect a new leader sooner
 	monotonic bool // see disk
+
+	limits  *Limits // nil for the usual ones
+	tracked bool    // the state machine keeps its [Progress]
+
+	// These may be nil. They let a test watch what the server applies, sends and stores.
+	log    witness
+	wrap   func(name string, t *raft.NetworkTransport) raft.Transport
+	stores func(name string, last *raft.Log)
 }
 
 // serve is the main function of a server.
@@ -72,17 +89,28 @@ func serve(name string, with settings) {
 	config.LogLevel = "ERROR"
 	config.ShutdownOnRemove = false // it may be added again
 	config.RestoreCommittedLogs = with.restore
-	config.SnapshotInterval, config.SnapshotThreshold, config.TrailingLogs = time.Second, 20, 10
+	limits := cmp.Or(with.limits, &usual)
+	limits.apply(config)
 	bolt, err := raftboltdb.NewBoltStore("/raft.db")
 	check(err)
-	disk := &disk{BoltStore: bolt, monotonic: with.monotonic}
-	snapshots, err := raft.NewFileSnapshotStore("/", 2, io.Discard)
+	disk := &disk{BoltStore: bolt, monotonic: with.monotonic, stored: func(*raft.Log) {}}
+	if with.stores != nil {
+		disk.stored = func(last *raft.Log) { with.stores(name, last) }
+	}
+	snapshots, err := raft.NewFileSnapshotStore("/", limits.Snapshots, io.Discard)
 	check(err)
 	address, err := net.ResolveTCPAddr("tcp", name+":7000")
 	check(err)
 	syncName("/raft.db")
-	transport, err := raft.NewTCPTransport(":7000", address, 3, time.Second, io.Discard)
+	tcp, err := raft.NewTCPTransportWithConfig(":7000", address, &raft.NetworkTransportConfig{
+		MaxPool: limits.MaxPool, MaxRPCsInFlight: limits.MaxRPCsInFlight, Timeout: limits.TransportTimeout,
+		Logger: hclog.New(&hclog.LoggerOptions{Name: "raft-net", Output: io.Discard, Level: hclog.DefaultLevel}),
+	})
 	check(err)
+	var transport raft.Transport = tcp
+	if with.wrap != nil {
+		transport = with.wrap(name, tcp)
+	}
 
 	var cluster raft.Configuration
 	for _, s := range servers {
@@ -99,7 +127,10 @@ func serve(name string, with settings) {
 	if !errors.Is(err, raft.ErrCantBootstrap) { // it has been done before
 		check(err)
 	}
-	state := &store{values: make(map[string]string)}
+	state := &store{values: make(map[string]string), name: name, witness: with.log}
+	if with.tracked {
+		state.progress = new(Progress)
+	}
 	node, err := raft.NewRaft(config, state, disk, disk, snapshots, transport)
 	check(err)
 
@@ -122,6 +153,7 @@ type disk struct {
 	*raftboltdb.BoltStore
 	monotonic bool
 	committed uint64 // the index that StoreLogs saves with the last entry
+	stored    func(last *raft.Log)
 }
 
 // IsMonotonic implements [raft.MonotonicLogStore].
@@ -138,7 +170,11 @@ func (d *disk) StoreLogs(entries []*raft.Log) error {
 	n := len(entries) - 1
 	last := *entries[n]
 	last.Extensions = binary.BigEndian.AppendUint64(nil, d.committed)
-	return d.BoltStore.StoreLogs(append(entries[:n:n], &last))
+	err := d.BoltStore.StoreLogs(append(entries[:n:n], &last))
+	if err == nil {
+		d.stored(&last)
+	}
+	return err
 }
 
 // GetCommitIndex implements [raft.CommitTrackingLogStore].
@@ -159,12 +195,17 @@ func (d *disk) GetCommitIndex() (uint64, error) {
 type store struct {
 	mu     sync.Mutex
 	values map[string]string
+
+	progress *Progress // nil if it is not kept
+	name     string
+	witness  witness // may be nil
 }
 
 // Apply implements [raft.FSM].
 func (s *store) Apply(entry *raft.Log) any {
 	var in history.Input
 	check(json.Unmarshal(entry.Data, &in))
+	s.track(entry, in)
 	if in.F == history.Read {
 		return s.read(in.Key)
 	}
@@ -185,7 +226,11 @@ func (s *store) read(key string) history.Output {
 func (s *store) Snapshot() (raft.FSMSnapshot, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return snapshot(maps.Clone(s.values)), nil
+	values := maps.Clone(s.values)
+	if s.progress != nil {
+		values[progressKey] = fmt.Sprint(s.progress.Index, s.progress.Hash)
+	}
+	return snapshot(values), nil
 }
 
 // Restore implements [raft.FSM].
@@ -194,7 +239,14 @@ func (s *store) Restore(r io.ReadCloser) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.values = nil
-	return json.NewDecoder(r).Decode(&s.values)
+	if err := json.NewDecoder(r).Decode(&s.values); err != nil || s.progress == nil {
+		return err
+	}
+	_, err := fmt.Sscan(s.values[progressKey], &s.progress.Index, &s.progress.Hash)
+	if err == nil && s.witness != nil {
+		s.witness.Restored(s.name, s.progress.Index)
+	}
+	return err
 }
 
 type snapshot map[string]string

@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -42,6 +43,7 @@ type server struct {
 	heartbeat func(raft.RPC) // called by those who send heartbeats, as by a NetworkTransport, if beside is set
 	beside    bool
 	vote      time.Duration // how long it waits for an answer to a request for a vote
+	delay     atomic.Int64  // of the next goroutine that makes a message with entries
 }
 
 // start starts a cluster. Servers with a name in upper case have no vote.
@@ -209,6 +211,7 @@ type log struct {
 	*raft.InmemCommitTrackingStore
 	mu    sync.Mutex
 	fails bool
+	takes atomic.Int64 // the time of a write
 }
 
 // fail makes the next write fail.
@@ -223,6 +226,7 @@ func (l *log) StoreLog(entry *raft.Log) error { return l.StoreLogs([]*raft.Log{e
 
 // StoreLogs implements [raft.LogStore].
 func (l *log) StoreLogs(entries []*raft.Log) error {
+	time.Sleep(time.Duration(l.takes.Load()))
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.fails {
