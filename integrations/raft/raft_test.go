@@ -53,6 +53,9 @@ func TestKnownFailures(t *testing.T) {
 	released.KnownFailures(t, transfers, "verify-leader*")
 	released.KnownFailures(t, transfers, "endless-transfer*")
 	released.KnownFailures(t, longLog, "restore-long-log*")
+	knownCause(t, "heartbeat*", heartbeatRace)
+	knownCause(t, "stale-log*", staleLog)
+	knownCause(t, "pipeline*", stuckPipeline)
 }
 
 func world(faults string) simtest.World { return cluster{faults: faults, repair: true}.world }
