@@ -36,7 +36,10 @@ func TestKillLeavesThePageCache(t *testing.T) {
 	}{
 		"kill":              {func(w *sim.World, id sim.NodeID) { w.RunFor(time.Second); w.Kill(id) }, []int64{0, 2}},
 		"kill in a handler": {func(w *sim.World, id sim.NodeID) { w.KillAt(25*time.Millisecond, id) }, []int64{0, 1}},
-		"canceled":          {func(w *sim.World, id sim.NodeID) { w.KillAt(time.Second, id); w.CancelCrashes(id) }, []int64{0}},
+		"canceled": {func(w *sim.World, id sim.NodeID) {
+			w.KillAt(time.Second, id)
+			w.CancelCrashes(id)
+		}, []int64{0}},
 		"crash while down": {func(w *sim.World, id sim.NodeID) {
 			w.KillAt(time.Second, id)
 			w.CrashAt(2*time.Second, id)

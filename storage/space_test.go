@@ -47,7 +47,8 @@ func TestFilesTakeTheBlocksThatAreWrittenOrReserved(t *testing.T) {
 		for range rapid.IntRange(1, 20).Draw(rt, "operations") {
 			from := rapid.IntRange(0, 20).Draw(rt, "from")
 			to := from + rapid.IntRange(1, 4).Draw(rt, "blocks")
-			operation := rapid.SampledFrom([]string{"write", "reserve", "punch", "truncate", "crash"}).Draw(rt, "operation")
+			operations := []string{"write", "reserve", "punch", "truncate", "crash"}
+			operation := rapid.SampledFrom(operations).Draw(rt, "operation")
 			var err error
 			switch operation {
 			case "write":
@@ -67,8 +68,9 @@ func TestFilesTakeTheBlocksThatAreWrittenOrReserved(t *testing.T) {
 					delete(taken, i)
 				}
 			}
-			if err != nil || n.Stored() != int64(len(taken))*block || vfs.DiskOf(d).Used().Blocks != int64(len(taken))+1 {
-				rt.Fatalf("%v; the file takes %d bytes of %+v, want %d blocks", err, n.Stored(), vfs.DiskOf(d).Used(), len(taken))
+			used, want := vfs.DiskOf(d).Used(), int64(len(taken))
+			if err != nil || n.Stored() != want*block || used.Blocks != want+1 {
+				rt.Fatalf("%v; the file takes %d bytes of %+v, want %d blocks", err, n.Stored(), used, want)
 			}
 		}
 	})
@@ -83,7 +85,8 @@ func TestAnOpenFileKeepsItsSpace(t *testing.T) {
 	check(t, errors.Join(err, d.Remove("file")))
 	open := vfs.DiskOf(d).Used()
 	vfs.InodeOf(n).Close()
-	if closed := vfs.DiskOf(d).Used(); open != (vfs.Space{Blocks: 2, Inodes: 2}) || closed != (vfs.Space{Blocks: 1, Inodes: 1}) {
+	closed := vfs.DiskOf(d).Used()
+	if open != (vfs.Space{Blocks: 2, Inodes: 2}) || closed != (vfs.Space{Blocks: 1, Inodes: 1}) {
 		t.Errorf("the disk uses %+v while it is open, and then %+v", open, closed)
 	}
 }

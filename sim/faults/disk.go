@@ -32,8 +32,8 @@ type SyncIgnored struct {
 	Rate choice.Rate `json:"rate" doc:"share of syncs that are ignored"`
 }
 
-// DiskFull makes all writes fail that would extend a file, or need a block: see [storage.Conditions]. [DiskLimit] fills a
-// disk gradually.
+// DiskFull makes all writes fail that would extend a file, or need a block: see [storage.Conditions].
+// [DiskLimit] fills a disk gradually.
 type DiskFull struct {
 	Node sim.NodeID `json:"node" doc:"the node with the full disk"`
 }

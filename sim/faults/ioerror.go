@@ -40,7 +40,8 @@ func describeFailures(calls string, node sim.NodeID, rate choice.Rate, once bool
 	case once && rate == choice.Always:
 		return fmt.Sprintf("fail the first of the %s on node %v with an I/O error", calls, node)
 	case once:
-		return fmt.Sprintf("fail one of the %s on node %v with an I/O error, each with a chance of %v", calls, node, rate)
+		return fmt.Sprintf("fail one of the %s on node %v with an I/O error, each with a chance of %v",
+			calls, node, rate)
 	}
 	return fmt.Sprintf("fail %v of %s on node %v with an I/O error", rate, calls, node)
 }

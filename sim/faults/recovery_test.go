@@ -23,7 +23,8 @@ func TestWhoGetsTheDemandingKinds(t *testing.T) {
 		{"chaos", faults.Shape{Machines: true}, all},
 		{"chaos", faults.Shape{Machines: true, AllNeeded: true}, "disklimit kill writeerror"},
 		{"chaos", faults.Shape{Machines: true, Without: []string{"crash", "diskfull", "unreadable"}}, ""},
-		{"chaos", faults.Shape{AllNeeded: true, With: []string{"readerror"}, Without: []string{"unreadable"}}, "readerror"},
+		{"chaos", faults.Shape{AllNeeded: true, With: []string{"readerror"}, Without: []string{"unreadable"}},
+			"readerror"},
 		{"crash", faults.Shape{Machines: true}, "kill"},
 		{"recovery", faults.Shape{AllNeeded: true}, all},
 		{"recovery", faults.Shape{Without: []string{"kill"}}, "disklimit readerror writeerror"},
@@ -42,8 +43,10 @@ func TestWhoGetsTheDemandingKinds(t *testing.T) {
 			}
 		}
 		slices.Sort(got)
-		if text := strings.Join(slices.Compact(got), " "); text != test.want || atPoints != slices.Contains(got, "kill") {
-			t.Errorf("%s for %+v: got %q and kills at points %v, want %q", test.profile, test.shape, text, atPoints, test.want)
+		text := strings.Join(slices.Compact(got), " ")
+		if text != test.want || atPoints != slices.Contains(got, "kill") {
+			t.Errorf("%s for %+v: got %q and kills at points %v, want %q",
+				test.profile, test.shape, text, atPoints, test.want)
 		}
 	}
 }

@@ -33,11 +33,12 @@ func TestFaultsOfDisksAndKills(t *testing.T) {
 		kill  = `{"at":"1s","for":"1s","fault":"kill","nodes":[1]}`
 		first = `{"at":"500ms","for":"1s","node":1,`
 		write = "write /f: input/output error"
-		well  = "10000 <nil> <nil> <nil> <nil> 10000"
+		well  = "<nil> <nil> <nil> <nil> 10000"
 	)
 	crash := func(at string) string { return `{"at":"` + at + `","for":"1ms","fault":"crash","nodes":[1]}` }
 	point := func(name string) string {
-		return `{"at":"0s","fault":"point","node":1,"times":1,"passes":"` + name + `","then":"kill","nodes":[1],"lasts":"1s"}`
+		return `{"at":"0s","fault":"point","node":1,"times":1,"passes":"` + name +
+			`","then":"kill","nodes":[1],"lasts":"1s"}`
 	}
 	for name, test := range map[string]struct {
 		how  string
@@ -52,17 +53,17 @@ func TestFaultsOfDisksAndKills(t *testing.T) {
 		"kill after write":  {"serve", []string{point("write done")}, `found ""; found "x"; written`},
 
 		"writes fail": {"calls", []string{first + `"fault":"writeerror","rate":"100%"}`},
-			"0 " + write + " " + write + " <nil> <nil> 3; " + well},
+			write + " " + write + " <nil> <nil> 3; " + well},
 		"one write fails": {"calls", []string{first + `"fault":"writeerror","rate":"100%","once":true}`},
-			"0 " + write + " <nil> <nil> <nil> 3; " + well},
+			write + " <nil> <nil> <nil> 3; " + well},
 		"all changes fail": {"calls", []string{first + `"fault":"writeerror","rate":"100%","metadata":true}`},
-			"0 " + write + " " + write + " <nil> mkdir /1: input/output error 3; " + well},
+			write + " " + write + " <nil> mkdir /1: input/output error 3; " + well},
 		"reads fail": {"calls", []string{first + `"fault":"readerror","rate":"100%"}`},
-			"10000 <nil> <nil> read /f: input/output error <nil> 10000; " + well},
+			"<nil> <nil> read /f: input/output error <nil> 10000; " + well},
 		"few bytes": {"calls", []string{first + `"fault":"disklimit","unit":"bytes","free":4096}`},
-			" write /f: no space left on device <nil> <nil> mkdir /1: no space left on device 8192; " + well},
+			"write /f: no space left on device <nil> <nil> mkdir /1: no space left on device 8192; " + well},
 		"no inodes": {"calls", []string{first + `"fault":"disklimit","unit":"inodes"}`},
-			"10000 <nil> <nil> <nil> mkdir /1: no space left on device 10000; " + well},
+			"<nil> <nil> <nil> mkdir /1: no space left on device 10000; " + well},
 
 		"SIGBUS": {"map", []string{`{"at":"500ms","for":"700ms","node":1,"fault":"disklimit","unit":"bytes"}`},
 			"found 0; stored into page 0; found 7; stored into page 0; stored into page 1"},
@@ -76,11 +77,10 @@ func TestFaultsOfDisksAndKills(t *testing.T) {
 				faults.Inject(w, []sim.NodeID{id}, readPlan(t, test.plan...))
 				return id
 			})
-			lines = slices.DeleteFunc(lines, func(line string) bool { return line == "SIGKILL" || strings.Contains(line, "bus error") })
+			lines = slices.DeleteFunc(lines, func(line string) bool {
+				return line == "SIGKILL" || strings.Contains(line, "bus error")
+			})
 			got := strings.Join(lines, "; ")
-			if name == "few bytes" { // package os counts the bytes of a short write only in some versions
-				got = strings.TrimLeft(got, "0123456789")
-			}
 			if got != test.want {
 				t.Errorf("%s, on a %s:\n got %s\nwant %s", name, kind, got, test.want)
 			}

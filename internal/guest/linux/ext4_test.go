@@ -227,7 +227,11 @@ func (st *state) simulate(source choice.Source) (o outcome) {
 	s := &script{call: simulated(host), names: map[string]int{}}
 	s.run("chdir /data")
 	conditions := storage.Conditions{Lose: choice.Always / 3, Tear: choice.Always / 3, Reorder: true}
-	for _, line := range st.lines {
+	spare := choice.NewStream(source, "test", "spare block").N(16) // lines from the end
+	for i, line := range st.lines {
+		if conditions.Capacity > 0 && uint64(len(st.lines)-i) == spare {
+			conditions.Capacity += block // at some call, ext4 may find one block more than statfs has reported
+		}
 		host.disk.SetConditions(conditions)
 		switch words := strings.Fields(line); words[0] {
 		case "settled":
@@ -237,11 +241,10 @@ func (st *state) simulate(source choice.Source) (o outcome) {
 			if used, free := vfs.DiskOf(host.disk).Used(), int64(words[1][0]-'0'); words[2] == "inodes" {
 				conditions.Inodes = used.Inodes + free
 			} else {
-				// ext4 sometimes finds one block more than statfs has reported.
-				free += int64(choice.NewStream(source, "test", "spare block").N(2))
 				conditions.Capacity = (used.Blocks + free) * block
 			}
 		case "failing":
+			conditions.SyncFailure = choice.Always / 8 // ext4 sometimes reports the error to a later sync again
 			failing := conditions
 			failing.SyncFailure = choice.Always
 			if host.disk.SetConditions(failing); s.names[words[3]] >= 0 {

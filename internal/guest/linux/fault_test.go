@@ -83,7 +83,8 @@ func TestAFullDiskHasTheSpaceThatWasReserved(t *testing.T) {
 	host.disk.SetConditions(storage.Conditions{Capacity: 10 * 4096, Inodes: 5, Full: true})
 	got = append(got, free(), s.run("write f x*10"), s.run("write f x*8000"), s.run("ftruncate f 100000"),
 		s.run("pwrite f x 50000"))
-	if diff := cmp.Diff([]string{"7/10 3/5", "0/10 3/5", "10", "8000", "0", "no space left on device"}, got); diff != "" {
+	want := []string{"7/10 3/5", "0/10 3/5", "10", "8000", "0", "no space left on device"}
+	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

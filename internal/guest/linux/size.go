@@ -88,7 +88,7 @@ func (k *Kernel) fallocate(c *Call, d *descriptor, f *file) (uintptr, syscall.Er
 	}
 	size := f.node.Size()
 	if mode&keepSize != 0 || end <= size {
-		return 0, failure(node.Allocate(offset, end, false))
+		return 0, failure(node.Allocate(offset, end, mode&keepSize == 0))
 	}
 	if end > k.largestSize() {
 		return 0, syscall.EFBIG

@@ -122,10 +122,12 @@ func (x *explainer) addDiskErrors() {
 		if e.Kind != sim.DiskEvent || e.At < x.faultsFrom || e.At > x.to {
 			continue
 		}
-		failed := strings.HasSuffix(e.Detail, storage.ErrIO.Error()) || strings.HasSuffix(e.Detail, storage.ErrFull.Error())
+		failed := strings.HasSuffix(e.Detail, storage.ErrIO.Error()) ||
+			strings.HasSuffix(e.Detail, storage.ErrFull.Error())
 		switch file, _, _ := strings.Cut(e.Detail, ","); {
 		case e.Name == "evict":
-			text := fmt.Sprintf("%s evicts pages of %s whose sync has failed, and has their old data again", x.name(e.Node), file)
+			text := fmt.Sprintf("%s evicts pages of %s whose sync has failed, and has their old data again",
+				x.name(e.Node), file)
 			evictions = append(evictions, line{Line{At: e.At, Text: text}, e.ID})
 		case failed && selective && len(failures) < maxDiskErrors:
 			text := fmt.Sprintf("%s fails to %s %s", x.name(e.Node), e.Name, e.Detail)

@@ -29,11 +29,11 @@ func Use(how string) {
 		f.WriteString("old")
 		for range 2 {
 			time.Sleep(time.Second)
-			n, err := f.WriteAt(make([]byte, 10000), 0)
+			_, err := f.WriteAt(make([]byte, 10000), 0)
 			_, again := f.WriteAt([]byte("new"), 0)
 			_, read := f.ReadAt(make([]byte, 1), 0)
 			info, _ := f.Stat()
-			fmt.Println(n, err, again, read, os.Mkdir(fmt.Sprint("/", time.Now().Second()), 0o755), info.Size())
+			fmt.Println(err, again, read, os.Mkdir(fmt.Sprint("/", time.Now().Second()), 0o755), info.Size())
 		}
 	case "map":
 		f.Truncate(2 * 4096)
