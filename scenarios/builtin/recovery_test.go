@@ -41,6 +41,10 @@ func worst(node sim.NodeID, message, alternative string) map[string]faults.Fault
 		"latency":     faults.Latency{Model: network.Constant(time.Hour)},
 		"ordered":     faults.Ordered{},
 		"crash":       faults.Crash{Nodes: []sim.NodeID{node}},
+		"kill":        faults.Kill{Nodes: []sim.NodeID{node}},
+		"readerror":   faults.ReadError{Node: node, Rate: choice.Always},
+		"writeerror":  faults.WriteError{Node: node, Rate: choice.Always, Metadata: true},
+		"disklimit":   faults.DiskLimit{Node: node, Unit: "bytes"},
 		"crashloop":   faults.CrashLoop{Node: node, Up: faults.Duration(time.Millisecond), Down: century},
 		"point":       faults.Point{Node: node, Times: 1, Sends: message, Then: "pause", Nodes: all, Lasts: century},
 		"pause":       faults.Pause{Node: node},
@@ -59,7 +63,8 @@ func worst(node sim.NodeID, message, alternative string) map[string]faults.Fault
 
 // lossy are the kinds of fault that lose messages or the memory of servers. All others only
 // delay what servers do.
-var lossy = []string{"partition", "isolate", "oneway", "bridge", "ring", "mute", "loss", "corrupt", "reset", "crash", "crashloop", "syncfailure", "diskfull"}
+var lossy = []string{"partition", "isolate", "oneway", "bridge", "ring", "mute", "loss", "corrupt", "reset", "crash", "crashloop", "syncfailure", "diskfull",
+	"kill", "readerror", "writeerror", "disklimit"}
 
 // Three seconds after the faults have ended, on up to all servers, nothing is left of what
 // they did: all clients have finished.
