@@ -30,7 +30,7 @@ func TestSameSeedIsSameRunInEveryProcess(t *testing.T) {
 	for _, kind := range faults.Kinds() {
 		undrawn := []string{"syncignored", "stop", "upgrade", "rollback"}         // by all profiles, or without programs
 		undrawn = append(undrawn, "kill", "disklimit", "writeerror", "readerror") // or without machines
-		undrawn = append(undrawn, "reset", "stall", "lookup", "preempt")
+		undrawn = append(undrawn, "reset", "stall", "lookup", "preempt", "place")
 		if first.Injected[kind.ID] == 0 && !slices.Contains(undrawn, kind.ID) {
 			t.Errorf("no run has a fault of kind %s, so it is not tested", kind.ID)
 		}

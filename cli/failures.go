@@ -20,6 +20,8 @@ type groupObject struct {
 	*explore.Group
 	Smallest explore.Size `json:"smallest"`
 	Repro    string       `json:"repro"` // file of the smallest failure; "" if it could not be written
+
+	OutOfTime bool `json:"outOfTime,omitempty"` // as in [shrunkObject]
 }
 
 type ungroupedCount struct {
@@ -52,7 +54,7 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 	for _, group := range groups {
 		path, err := saveRepro(group.Smallest.Result, dir)
 		unwritten = append(unwritten, err)
-		result.Groups = append(result.Groups, groupObject{group, group.Smallest.After, path})
+		result.Groups = append(result.Groups, groupObject{group, group.Smallest.After, path, group.Smallest.Late})
 	}
 	for _, u := range unsorted {
 		result.Ungrouped = append(result.Ungrouped, ungroupedCount{u.Checker, u.Kind, u.Count})
@@ -79,6 +81,9 @@ func (a *app) printGroups(g *failureGroups) {
 				faults = "with faults of " + strings.Join(group.Families, " and ")
 			}
 			fmt.Fprintf(a.out, "  %s %s, first seed %d, smallest %v\n", runs(uint64(group.Count)), faults, group.First, group.Smallest)
+			if group.OutOfTime {
+				fmt.Fprintln(a.out, "    The time for shrinking it ran out before it was done.")
+			}
 			if group.Repro != "" {
 				fmt.Fprintf(a.out, "    %s replay %s\n", self(), quote(group.Repro))
 			}

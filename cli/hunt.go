@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"os/exec"
 	"regexp"
 	"slices"
@@ -47,6 +48,7 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
   seedbed hunt raft --for 10m --faults chaos --keep-going
   seedbed hunt raft --mistake raft.voteNotPersisted --strategy pct
   seedbed hunt raft --strategy exhaustive --depth 1
+  seedbed hunt lsm --strategy sweep
   seedbed hunt raft --corpus repros
   seedbed hunt raft --seeds 1e9 --fleet nats://localhost:4222`,
 		Args: one("a scenario", "seedbed hunt raft"),
@@ -56,6 +58,9 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 				return err
 			}
 			hunt.Scenario, hunt.Config = scenario, config
+			if hunt.Strategy == "sweep" && !c.Flags().Changed("seeds") {
+				hunt.Seeds = math.MaxUint64 // it ends by itself
+			}
 			if ignore != "" {
 				if hunt.Ignore, err = regexp.Compile(ignore); err != nil {
 					return fmt.Errorf("--ignore: %w", err)
@@ -105,7 +110,7 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 				a.print(object)
 			} else {
 				a.printCorpus(hunt.Corpus)
-				a.printHunt(report, found, config, flags.firstFailure(args[0], report))
+				a.printHunt(report, found, config, flags.firstFailure(args[0], report, found))
 				if len(findings) > 0 {
 					fmt.Fprintln(a.out)
 					a.printFindings(findings)
@@ -124,7 +129,8 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 	c.Flags().BoolVar(&shrink, "shrink", true, "shrink the failing run; --shrink=false saves it as found")
 	c.Flags().StringVar(&ignore, "ignore", "", "go on after known failures: those whose lines \"CHECKER: MESSAGE\" match `REGEXP`")
 	c.Flags().StringVar(&hunt.Strategy, "strategy", "", strategyUsage)
-	c.Flags().IntVar(&hunt.Depth, "depth", 0, "for pct, make `N` changes of priority per run (default 3); for exhaustive, vary up to N choices (default 2)")
+	c.Flags().IntVar(&hunt.Depth, "depth", 0, "for pct, make `N` changes of priority per run (default 3); for exhaustive, vary up to N choices (default 2); "+
+		"for sweep, try N passes of each place (default 2)")
 	c.Flags().StringSliceVar(&hunt.Domains, "domains", nil, "for exhaustive, vary choices in `DOMAINS` (default \""+strings.Join(explore.DefaultDomains, ",")+"\")")
 	c.Flags().StringVar(&corpus, "corpus", "", "first run the repro files in `DIRECTORY`, and hunt only if none of them fails")
 	c.Flags().StringVar(&resume, "resume", "", "keep the state of the hunt in `DIRECTORY` and continue from there next time; implies --keep-going")
@@ -145,8 +151,8 @@ func checkHunt(c *cobra.Command, hunt explore.Hunt, length time.Duration) error 
 		return fmt.Errorf("--workers %d: want 1 to %d", hunt.Workers, maxWorkers)
 	case hunt.Depth < 0 || c.Flags().Changed("depth") && hunt.Depth == 0:
 		return fmt.Errorf("--depth %d: want 1 or more", hunt.Depth)
-	case hunt.Depth > 0 && hunt.Strategy != "pct" && hunt.Strategy != "exhaustive":
-		return errors.New("--depth: only valid with --strategy pct or exhaustive")
+	case hunt.Depth > 0 && hunt.Strategy != "pct" && hunt.Strategy != "exhaustive" && hunt.Strategy != "sweep":
+		return errors.New("--depth: only valid with --strategy pct, exhaustive or sweep")
 	case hunt.Domains != nil && hunt.Strategy != "exhaustive":
 		return errors.New("--domains: only valid with --strategy exhaustive")
 	case c.Flags().Changed("cancel") && !c.Flags().Changed("fleet"):

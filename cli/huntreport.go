@@ -41,6 +41,7 @@ type huntObject struct {
 	Injected         map[string]int       `json:"injected"`        // how often each kind of fault was injected
 	Situations       []sim.Situation      `json:"situations"`      // and how often each occurred
 	Figures          []explore.Figure     `json:"figures"`         // of the strategy
+	Sweep            *explore.Coverage    `json:"sweep,omitempty"` // how far it has come
 	Corpus           []corpusObject       `json:"corpus"`          // repro files that ran first
 	Notes            []string             `json:"notes,omitempty"` // what the hunt did otherwise than it was asked to
 	Error            string               `json:"error,omitempty"` // files that could not be written
@@ -54,6 +55,7 @@ func newHuntObject(r *explore.Report, corpus *explore.Corpus, found *firstFailur
 		RunsPerSecond: r.RunsPerSecond(), TraceHash: r.Digest, Events: r.Counts.Events, Messages: r.Counts.Messages,
 		Operations: r.Operations, Answered: r.Answered, LateFaults: r.Late, SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: r.Wall().Seconds(),
 		EarlierRuns: r.Earlier, Injected: r.Injected, Situations: emptyNotNull(r.Situations), Figures: emptyNotNull(r.Figures), Corpus: newCorpusObjects(corpus),
+		Sweep: r.Sweep,
 	}
 	if len(r.Failures) > 0 {
 		object.Violations = r.Failures[0].Violations
@@ -81,12 +83,15 @@ func (a *app) printHunt(r *explore.Report, found *firstFailure, config scenarios
 		a.printFirstFailure(r, found, original)
 	}
 	fmt.Fprintf(a.out, "\n%s in %s (%s runs/s), %s simulated, %s messages, trace hash %v\n",
-		runs(r.Runs), short(r.Wall()), comma(uint64(r.RunsPerSecond())), short(r.Simulated), comma(r.Counts.Messages), r.Digest)
+		runs(r.Runs), short(r.Wall()), rate(r), short(r.Simulated), comma(r.Counts.Messages), r.Digest)
 	if ignored := r.IgnoredRuns(); ignored > 0 {
 		fmt.Fprintf(a.out, "%s failed as --ignore says.\n", runs(ignored))
 	}
 	if r.Earlier > 0 {
 		fmt.Fprintf(a.out, "%s of earlier sessions are included in the result.\n", runs(r.Earlier))
+	}
+	if r.Sweep != nil {
+		fmt.Fprintf(a.out, "Sweep: %v.\n", r.Sweep)
 	}
 	if len(r.Figures) > 0 {
 		fmt.Fprintf(a.out, "Strategy %s: %s\n", r.Strategy, joinFigures(r.Figures))
@@ -120,7 +125,11 @@ func (a *app) printFirstFailure(r *explore.Report, found *firstFailure, original
 		a.printFaults(result)
 	}
 	if len(r.Failures) > 1 {
-		fmt.Fprintf(a.out, "\n%s failed: seeds %s\n", runs(uint64(len(r.Failures))), joinSeeds(failingSeeds(r)))
+		seeds := ": seeds " + joinSeeds(failingSeeds(r))
+		if r.Sweep != nil { // they all have the same
+			seeds = ""
+		}
+		fmt.Fprintf(a.out, "\n%s failed%s\n", runs(uint64(len(r.Failures))), seeds)
 		if found.groups != nil {
 			a.printGroups(found.groups)
 		}
@@ -130,6 +139,9 @@ func (a *app) printFirstFailure(r *explore.Report, found *firstFailure, original
 		return
 	}
 	summary := fmt.Sprintf("Seed %d failed first.", first.Seed)
+	if r.Sweep != nil {
+		summary = fmt.Sprintf("Run %d of the sweep failed first.", first.AfterRuns)
+	}
 	if found.shrunk != nil {
 		summary += " " + found.shrunk.String()
 	}

@@ -43,9 +43,16 @@ func (p *progress) show(r *explore.Report) {
 		return
 	}
 	p.drawn = time.Now()
-	text := fmt.Sprintf("%s, %s runs/s, %s simulated, %d failed", runs(r.Runs), comma(uint64(r.RunsPerSecond())), short(r.Simulated), len(r.Failures))
+	text := fmt.Sprintf("%s, %s runs/s, %s simulated, %d failed",
+		runs(r.Runs), rate(r), short(r.Simulated), len(r.Failures))
 	if r.Workers > 0 {
 		text += ", " + prose.LargeCount(r.Workers, "worker")
+	}
+	if r.Sweep != nil {
+		text = fmt.Sprintf("%d of %d places, %s", r.Sweep.Tried, r.Sweep.Places, text)
+		if p.length == 0 {
+			p.bar.ChangeMax64(int64(r.Wanted))
+		}
 	}
 	p.bar.Describe(text)
 	done := int64(r.Runs)
@@ -53,6 +60,14 @@ func (p *progress) show(r *explore.Report) {
 		done = min(r.Wall().Milliseconds(), p.length.Milliseconds())
 	}
 	p.bar.Set64(done)
+}
+
+// rate returns the runs per second of a hunt.
+func rate(r *explore.Report) string {
+	if perSecond := r.RunsPerSecond(); perSecond >= 1000 {
+		return comma(uint64(perSecond))
+	}
+	return prose.Rate(r.RunsPerSecond())
 }
 
 func (p *progress) end() {

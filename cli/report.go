@@ -152,10 +152,7 @@ func (a *app) printFaults(r *scenarios.Result) {
 	begun := slices.DeleteFunc(slices.Clone(r.Plan), func(e faults.Entry) bool { return e.At > violatedAt })
 	others := explain.UnplannedFaults(r)
 	if len(begun) > 0 {
-		fmt.Fprintf(a.out, "\n%s\n  %s\n", a.paint.bold.Sprint("Faults in this run:"), indent(begun.String()))
-		if names := ownNames(r); names != "" {
-			fmt.Fprintf(a.out, "  (%s)\n", names)
-		}
+		fmt.Fprintf(a.out, "\n%s\n  %s\n", a.paint.bold.Sprint("Faults in this run:"), indent(explain.Named(r, begun)))
 		if later := len(r.Plan) - len(begun); later > 0 {
 			fmt.Fprintf(a.out, "  (%s after the violation not shown)\n", prose.LargeCount(later, "fault"))
 		}
@@ -166,18 +163,6 @@ func (a *app) printFaults(r *scenarios.Result) {
 	if len(begun)+len(others) == 0 && r.Verdict == checkers.Violated && r.World.Trace() != nil {
 		fmt.Fprintln(a.out, "\nNo fault is needed: it fails on a healthy network.")
 	}
-}
-
-// ownNames lists the servers whose names do not contain the number by which
-// plans refer to them.
-func ownNames(r *scenarios.Result) string {
-	var names []string
-	for id := sim.NodeID(1); int(id) <= r.Servers; id++ {
-		if name := r.World.Name(id); !strings.HasSuffix(name, " "+id.String()) {
-			names = append(names, fmt.Sprintf("node %v is %s", id, name))
-		}
-	}
-	return strings.Join(names, ", ")
 }
 
 // printBlock prints lines, if there are any, below a blank one.

@@ -47,6 +47,7 @@ func (r *request) resolve(all []*scenarios.Scenario, id string) (*scenarios.Scen
 	if err != nil {
 		return nil, config, err
 	}
+	config.Mixed = true
 	config.Plan, _ = explore.TranslatePlan(scenario.ID, config.Plan)
 	if config.Mistake, err = r.mistake(all, scenario); err != nil {
 		return nil, config, err
@@ -82,13 +83,19 @@ func (r *request) planFile() string {
 
 // firstFailure returns the command that runs the first failing run of a hunt as
 // it was found, "" if flags cannot express that run.
-func (r *request) firstFailure(scenario string, report *explore.Report) string {
+func (r *request) firstFailure(scenario string, report *explore.Report, found *firstFailure) string {
 	if len(report.Failures) == 0 {
 		return ""
 	}
 	first, flags := report.Failures[0], *r
 	if first.Choices != (choice.Mode{}) || len(first.Overrides) > 0 || first.Plan != nil && r.faults == "" {
 		return ""
+	}
+	if !first.Mixed && r.faults == "" { // the run command has another default
+		if found.result == nil {
+			return ""
+		}
+		flags.faults = found.result.Values["faults"]
 	}
 	for _, name := range slices.Sorted(maps.Keys(first.Parameters)) { // those that the strategy has set
 		switch value := first.Parameters[name]; {

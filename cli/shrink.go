@@ -20,6 +20,7 @@ type shrunkObject struct {
 	Runs        int          `json:"runs"`
 	Minimal     bool         `json:"minimal"` // no single thing can be removed: see [explore.Shrunk]
 	WallSeconds float64      `json:"wallSeconds"`
+	OutOfTime   bool         `json:"outOfTime,omitempty"` // its time limit ended it
 }
 
 // String says how much smaller the run has become.
@@ -28,7 +29,10 @@ func (s *shrunkObject) String() string {
 	if size(s.Before) == size(s.After) {
 		text = fmt.Sprintf("It has %s, and shrinking removed none.", size(s.After))
 	}
-	if !s.Minimal || s.After.Faults > fewFaults || s.After.Operations > fewOperations {
+	if s.OutOfTime {
+		text += " Its time ran out before it was done."
+	}
+	if s.OutOfTime || !s.Minimal || s.After.Faults > fewFaults || s.After.Operations > fewOperations {
 		text += " The command shrink may make it smaller."
 	}
 	return text
@@ -122,5 +126,7 @@ func (a *app) shrink(ctx context.Context, shrink explore.Shrink, config scenario
 	if err != nil {
 		return nil, nil, err
 	}
-	return shrunk.Result, &shrunkObject{shrunk.Before, shrunk.After, shrunk.Runs, shrunk.Minimal, time.Since(began).Seconds()}, nil
+	return shrunk.Result, &shrunkObject{
+		shrunk.Before, shrunk.After, shrunk.Runs, shrunk.Minimal, time.Since(began).Seconds(), shrunk.Late,
+	}, nil
 }

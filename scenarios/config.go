@@ -25,13 +25,25 @@ type Config struct {
 	Guard      bool              // detect messages that are changed after they were sent: [sim.Options.Guard]
 	EventLimit uint64            // 0: the engine's default
 	Monitor    *sim.Monitor      // observes the run, if not nil
+
+	// Sweep, if it is not 0, fills [Result.Places], with plans for up to this number of passes of each place.
+	Sweep int
+
+	// Mixed replaces the profile "swarm" by "mix" where it is only a default: of the parameter "faults", or of
+	// [Setup.Faults]. The command and package simtest set it.
+	Mixed bool
 }
 
 // source returns the source that answers the choices of a run, and the part of it that has the overrides, if
 // there are any.
-func (c *Config) source() (source choice.Source, overridden *choice.Overridden) {
-	source = c.Source
-	if source == nil {
+func (c *Config) source() (source choice.Source, overridden *choice.Overridden, open *openMode) {
+	switch {
+	case c.Source != nil:
+		source = c.Source
+	case c.Plan == nil && c.Choices == choice.Mode{}:
+		open = &openMode{seed: choice.Seed(c.Seed)}
+		source = open
+	default:
 		source = c.Choices.Source(c.Seed)
 	}
 	if len(c.Overrides) > 0 {
@@ -41,7 +53,30 @@ func (c *Config) source() (source choice.Source, overridden *choice.Overridden) 
 	if c.Decisions != nil {
 		source = c.Decisions.SetBase(source)
 	}
-	return source, overridden
+	return source, overridden, open
+}
+
+// An openMode answers as a seed does, unless the profile turns it into a PCT. Which profile a run has is known only
+// when its world has been built.
+type openMode struct {
+	seed choice.Seed
+	pct  choice.Source
+}
+
+// Choose implements [choice.Source].
+func (m *openMode) Choose(topic *choice.Topic, index, n uint64) uint64 {
+	if m.pct != nil {
+		return m.pct.Choose(topic, index, n)
+	}
+	return m.seed.Choose(topic, index, n)
+}
+
+// defaultProfile returns the profile of a run for which nobody has named one.
+func (c *Config) defaultProfile() string {
+	if c.Mixed {
+		return "mix"
+	}
+	return "swarm"
 }
 
 // DelayAll is the fault with which a [choice.PCT] chooses the delay of each message.

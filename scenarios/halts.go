@@ -21,7 +21,7 @@ func (r *run) start(plan faults.Plan) bool {
 	}
 	failsEarly := func(e faults.Entry) bool {
 		switch e.Fault.(type) {
-		case faults.SyncFailure, faults.DiskFull, faults.DiskLimit, faults.ReadError, faults.WriteError:
+		case faults.SyncFailure, faults.DiskFull, faults.DiskLimit, faults.ReadError, faults.WriteError, faults.Place:
 			return e.At <= startTime
 		}
 		return false

@@ -113,5 +113,9 @@ func Nodes(value, min, max int) Parameter {
 
 // Faults returns the parameter for the profile that draws the faults.
 func Faults(value string) Parameter {
-	return Parameter{ID: "faults", Summary: "profile that draws the faults", Default: value, OneOf: profileIDs()}
+	summary := "profile that draws the faults"
+	if value == "swarm" {
+		summary += "; unless it is set, the default search uses mix"
+	}
+	return Parameter{ID: "faults", Summary: summary, Default: value, OneOf: profileIDs()}
 }

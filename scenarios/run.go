@@ -67,7 +67,7 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	source, overridden := config.source()
+	source, overridden, open := config.source()
 	model, _ := models.Find(s.Model)
 	children := child.Of(ctx).Options
 	children.New = children.New || config.Record // what is reported or examined has processes without a past
@@ -76,20 +76,26 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 		Choices: source, Record: config.Record, Calls: config.Calls, Cover: config.Cover, Guard: config.Guard, EventLimit: config.EventLimit,
 		Context: context.WithValue(ctx, usedModel{}, &model), Monitor: config.Monitor,
 	})
-	r := &run{world: w, source: source}
+	r := &run{world: w, source: source, open: open}
 	w.CatchPanic("building the world", func() { r.setup = s.Build(w, values, config.Mistake) })
 	if err := w.NoMachines(); err != nil {
 		w.Close()
 		return nil, err
 	}
 	r.servers = w.Servers()
-	if err := errors.Join(r.setup.applyParameters(values), r.setup.check(r.servers)); err != nil {
+	err = errors.Join(r.setup.applyParameters(values, config.defaultProfile()), r.setup.check(r.servers))
+	if err != nil {
 		w.Close()
 		return nil, err
 	}
 	w.Interleave(r.setup.Interleave)
 	r.startClients()
-	plan, kinds, err := r.plan(config)
+	plan, kinds, err := r.plan(&config)
+	if err != nil {
+		w.Close()
+		return nil, err
+	}
+	places, err := r.sweep(plan, config.Sweep)
 	if err != nil {
 		w.Close()
 		return nil, err
@@ -126,6 +132,7 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 		}
 	}
 	result.Injected, result.Late = r.injector.Injected(), r.injector.Late()
+	result.Places = places()
 	for _, kind := range kinds {
 		result.Injected[kind] += 0
 	}
@@ -151,6 +158,7 @@ func NewWorld(options sim.Options) *sim.World {
 type run struct {
 	world    *sim.World
 	source   choice.Source
+	open     *openMode // the part of source that the profile may change; nil if there is none
 	setup    Setup
 	servers  []sim.NodeID
 	clients  *clients // nil without a workload
@@ -175,15 +183,33 @@ func (r *run) startClients() {
 	r.clients.start()
 }
 
-// plan returns the plan given, or one that the profile draws, with the kinds of
-// fault that the profile might have drawn.
-func (r *run) plan(config Config) (plan faults.Plan, kinds []string, err error) {
+// shape describes the world that was built.
+func (r *run) shape() faults.Shape {
 	shape := r.setup.shape(len(r.servers))
-	shape.Machines = r.world.HasMachines()
 	shape.Points = append(slices.Clip(shape.Points), r.world.Points()...)
+	shape.Machines = r.world.HasMachines()
 	for _, id := range r.servers {
 		shape.Versions = append(shape.Versions, r.world.Versions(id))
 	}
+	return shape
+}
+
+// sweep returns a function that returns [Result.Places] when the run has ended.
+func (r *run) sweep(plan faults.Plan, passes int) (places func() [][]faults.Plan, err error) {
+	if passes <= 0 || len(r.servers) == 0 {
+		return func() [][]faults.Plan { return nil }, nil
+	}
+	profile, ok := faults.FindProfile(r.setup.Faults)
+	if !ok {
+		return nil, &UnknownError{What: "profile", Name: r.setup.Faults, Known: profileIDs()}
+	}
+	return profile.Sweep(r.world, r.shape(), plan, passes), nil
+}
+
+// plan returns the plan given, or one that the profile draws, with the kinds of
+// fault that the profile might have drawn. If the profile makes the run a PCT run, plan notes that in config.
+func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error) {
+	shape := r.shape()
 	if plan = config.Plan; plan != nil {
 		if config.LimitPlan {
 			plan = slices.Clone(plan)
@@ -202,6 +228,11 @@ func (r *run) plan(config Config) (plan faults.Plan, kinds []string, err error) 
 		profile, _ = faults.FindProfile("crash") // only a crash stops other servers, and each profile fits each world
 	case profile.ID == "deploy" && len(profile.Kinds(shape)) == 0:
 		return nil, nil, errors.New(`the profile "deploy" has no fault for this world: Setup.Without has all its kinds`)
+	}
+	profile, mode := profile.Pick(r.source, shape)
+	// If Build has run the world, it has had answers that a replay with the new mode would not get.
+	if mode.IsPCT() && r.open != nil && r.world.Counts().Events == 0 {
+		config.Choices, r.open.pct = mode, mode.Source(config.Seed)
 	}
 	plan = profile.Draw(r.source, shape)
 	if config.Choices.IsPCT() {
@@ -307,8 +338,23 @@ func (r *run) recover() {
 		} else if w.History().Len() > 0 && r.lastAnswer() == 0 {
 			last = "no operation was ever answered; "
 		}
-		w.Violate("liveness", "", "faults ended at %v on nodes %v; %s%v later some %s still had not finished.\n%s", s.Span, r.core, last, s.Bound, who, report)
+		w.Violate("liveness", "", "faults ended at %v on %s; %s%v later some %s still had not finished.\n%s",
+			s.Span, r.names(r.core), last, s.Bound, who, report)
 	}
+}
+
+// names returns the names of servers, or "nodes [1 2]" if they are named by their numbers.
+func (r *run) names(servers []sim.NodeID) string {
+	var names []string
+	numbered := true
+	for _, id := range servers {
+		name := r.world.Name(id)
+		names, numbered = append(names, name), numbered && name == "node "+id.String()
+	}
+	if numbered {
+		return fmt.Sprint("nodes ", servers)
+	}
+	return strings.Join(names, ", ")
 }
 
 // lastAnswer returns when the last operation was answered, or a client progressed without one.

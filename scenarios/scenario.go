@@ -122,6 +122,9 @@ func (s *Scenario) values(config Config) (Values, error) {
 	values := make(Values)
 	for _, p := range s.Parameters {
 		values[p.ID] = p.Default
+		if p.ID == "faults" && p.Default == "swarm" && slices.Contains(p.OneOf, "mix") {
+			values[p.ID] = config.defaultProfile()
+		}
 	}
 	if config.Mistake != "" {
 		m, ok := s.Mistake(config.Mistake)

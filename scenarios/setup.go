@@ -27,7 +27,7 @@ type Setup struct {
 	// holds. See [Linearizable].
 	Check func() (checkers.Verdict, []checkers.Violation)
 
-	Faults  string        // the profile that draws faults; default "swarm"
+	Faults  string        // the profile that draws faults; default "mix", or "swarm" without [Config.Mixed]
 	Without []string      // kinds of fault that it does not draw, such as "syncfailure"
 	With    []string      // kinds that it draws for nodes only on request, such as "kill": see [faults.Shape]
 	Span    time.Duration // length of the fault phase; default 5 s
@@ -70,13 +70,13 @@ type Setup struct {
 // applyParameters sets the fields from the parameters of the run, or to their defaults. Values
 // then has every parameter that the run uses. The error says which parameter the setup can't
 // have.
-func (s *Setup) applyParameters(values Values) error {
+func (s *Setup) applyParameters(values Values, defaultProfile string) error {
 	applyDuration(values, "span", &s.Span, 5*time.Second)
 	applyDuration(values, "bound", &s.Bound, 30*time.Second)
 	if profile := values["faults"]; profile != "" {
 		s.Faults = profile
 	} else if s.Faults == "" {
-		s.Faults = "swarm"
+		s.Faults = defaultProfile
 	}
 	if _, known := values["faults"]; known {
 		values["faults"] = s.Faults

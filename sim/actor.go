@@ -55,6 +55,7 @@ type actor struct {
 
 	clock   clock.Clock
 	disk    *storage.Simulated
+	outcome uint64                       // see [friend.World.RedrawCrashes]
 	cached  bool                         // it was killed and is no machine, so only its page cache is left
 	streams map[[2]string]*choice.Stream // by domain and purpose
 }
@@ -236,12 +237,15 @@ func (a *actor) stream(domain, purpose string) *choice.Stream {
 // lost.
 func (a *actor) Disk() storage.Disk {
 	a.enter()
+	if a.world.watched {
+		return watchedDisk{a.simulatedDisk(), a}
+	}
 	return a.simulatedDisk()
 }
 
 func (a *actor) simulatedDisk() *storage.Simulated {
 	if a.disk == nil {
-		a.disk = storage.New(a.world.options.Choices, a.name, diskHost{a})
+		a.disk = storage.New(diskChoices{a}, a.name, diskHost{a})
 		a.disk.SetConditions(a.world.options.Disk)
 		vfs.DiskOf(a.disk).SetClock(a.localNow)
 		if a.world.trace != nil {

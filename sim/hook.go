@@ -56,6 +56,9 @@ func (a *actor) Point(name string) {
 	if len(a.hooks) > 0 {
 		a.runHooks(trigger{onPoint, name})
 	}
+	if a.world.watched && (a.program == nil || !a.program.busy()) { // a machine's are its system calls
+		a.passed(a.pass(a, "point", byName(name)))
+	}
 }
 
 // runHooks counts a trigger for each hook that waits for it, and calls the
@@ -75,6 +78,11 @@ func (a *actor) runHooks(reached trigger) {
 	for _, h := range due {
 		h.f(a.localNow())
 	}
+	a.crashIfDue()
+}
+
+// crashIfDue interrupts the running handler if a crash is planned for now.
+func (a *actor) crashIfDue() {
 	if a.world.handling == a && a.localNow() >= a.crashAt {
 		a.leave(crashed)
 	}

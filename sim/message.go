@@ -1,6 +1,9 @@
 package sim
 
-import "seedbed.example/network"
+import (
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/network"
+)
 
 // A packet is a message in flight.
 type packet struct {
@@ -23,6 +26,10 @@ func (a *actor) send(from, to NodeID, m Message) {
 	w := a.world
 	receiver := w.actor(to)
 	kind := w.kinds.of(m, w.register)
+	var pass *friend.Pass
+	if w.watched {
+		pass = a.passMessage(receiver, m, w.kinds.all[kind].name)
+	}
 	now := a.localNow()
 	w.counts.Messages++
 	delivery := network.Delivery{Copies: 1} // messages to oneself arrive at once
@@ -60,6 +67,9 @@ func (a *actor) send(from, to NodeID, m Message) {
 	}
 	if len(a.hooks) > 0 {
 		a.runHooks(trigger{onSend, w.kinds.all[kind].name})
+	}
+	if pass != nil {
+		a.passed(pass)
 	}
 }
 

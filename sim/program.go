@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/machine"
@@ -75,6 +76,9 @@ func bootKernel(a *actor, c *Command) *linuxProgram {
 		p.kernel.Restart(p)
 	} else {
 		p.kernel = linux.New(p, int(a.id))
+	}
+	if a.world.watched {
+		p.kernel.WithholdPromises()
 	}
 	p.listenForAssertions(c)
 	if c != nil {
@@ -199,6 +203,10 @@ func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.E
 	if call.Args[0] > 2 && !asserts { // logs and the details of assertions may have addresses
 		p.world.hash.addBytes(call.Written())
 	}
+	var pass *friend.Pass
+	if len(p.world.watchers) > 0 {
+		pass = p.passCall(call)
+	}
 	result, errno = p.kernel.Call(call)
 	if errno == syscall.EIO || errno == syscall.ENOSPC {
 		p.failed, p.lives.diskFailed = true, true
@@ -212,6 +220,7 @@ func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.E
 		text := fmt.Sprintf("%s = %d, error %d", description, int64(answer), uintptr(errno))
 		p.world.trace.add(p.localNow(), CallEvent, p.world.cause, p.id, 0, call.Name(), text)
 	}
+	p.passed(pass)
 	return result, errno
 }
 

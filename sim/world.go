@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/network"
 	"seedbed.example/sim/choice"
@@ -85,9 +86,11 @@ type World struct {
 	handling     *actor                 // whose handler is running
 	guard        *guard                 // nil when messages are not guarded
 	monitor      *Monitor
-	unwatch      func() bool // stops watching Options.Context
-	afterEach    []func()    // added by AfterEach
-	lastEvent    uint64      // the value of Counts.Events when they were last called
+	unwatch      func() bool           // stops watching Options.Context
+	afterEach    []func()              // added by AfterEach
+	watchers     []*func(*friend.Pass) // added by AtPasses
+	watched      bool                  // there have been some
+	lastEvent    uint64                // the value of Counts.Events when they were last called
 	tallied      tallies
 	machines     bool // there are some
 	ended        bool // Close has been called, if there are machines

@@ -56,7 +56,7 @@
 //	                         faults, which is a profile or a file with a plan
 //	SEEDBED_IGNORE=REGEXP    go on after known failures: those whose lines "CHECKER: MESSAGE" match
 //	SEEDBED_FLEET=ADDRESS    share the seeds with other machines: see docs/fleet.md
-//	SEEDBED_STRATEGY=pct     choose the runs by this strategy: pct, guided, exhaustive, any, random, swarm or none
+//	SEEDBED_STRATEGY=pct     choose the runs by this strategy: sweep, pct, guided, exhaustive, any, random, swarm or none
 //	SEEDBED_TRACE=FILE       write the trace of the reported failure, in the format that the end of the name asks for:
 //	                         .jsonl, .csv, .otlp.json, .perfetto.json, .shiviz, .edn or .prom, otherwise text
 //	SEEDBED_DEBUG=api1       open Delve on the last start of this Program in the first failure, or in the run of

@@ -25,7 +25,8 @@ func (p *property) sameRun(t testing.TB, seed uint64) *scenarios.Result {
 	var runs [2]*scenarios.Result
 	for i := range runs {
 		var err error
-		if runs[i], err = p.scenario.Run(t.Context(), scenarios.Config{Seed: seed, Record: true}); err != nil {
+		config := scenarios.Config{Seed: seed, Record: true, Mixed: true}
+		if runs[i], err = p.scenario.Run(t.Context(), config); err != nil {
 			t.Fatal(withKnownNames(err))
 		}
 	}

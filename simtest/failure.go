@@ -132,7 +132,7 @@ func described(r *scenarios.Result) string {
 	}
 	faults := explain.UnplannedFaults(r) // those that the test itself injects
 	if len(r.Plan) > 0 {
-		faults = append(strings.Split(r.Plan.String(), "\n"), faults...)
+		faults = append(strings.Split(explain.Named(r, r.Plan), "\n"), faults...)
 	}
 	switch {
 	case len(faults) > 0:
@@ -181,13 +181,19 @@ func size(s *explore.Shrunk) string {
 	if len(explain.UnplannedFaults(s.Result)) > 0 { // the report lists them too
 		faults = "planned faults"
 	}
+	late := ""
+	if s.Late {
+		late = "\nThe time for shrinking ran out before it was done, so a smaller run may fail too."
+	}
 	switch {
 	case s.Before.Faults+s.Before.Operations == 0:
-		return ""
+		return late
 	case s.Before == s.After:
-		return fmt.Sprintf("\n\nThe run has %d %s and %d operations.", s.Before.Faults, faults, s.Before.Operations)
+		return fmt.Sprintf("\n\nThe run has %d %s and %d operations.",
+			s.Before.Faults, faults, s.Before.Operations) + late
 	}
-	return fmt.Sprintf("\n\nShrunk from %d %s and %d operations to %d and %d, in %d runs.", s.Before.Faults, faults, s.Before.Operations, s.After.Faults, s.After.Operations, s.Runs)
+	return fmt.Sprintf("\n\nShrunk from %d %s and %d operations to %d and %d, in %d runs.",
+		s.Before.Faults, faults, s.Before.Operations, s.After.Faults, s.After.Operations, s.Runs) + late
 }
 
 // reproName returns a file name for a failing run: the violation, the seed, the hash.

@@ -119,7 +119,7 @@ func (p *property) numberOfSeeds(t *testing.T, seeds Seeds) uint64 {
 	switch {
 	case p.settings.seeds > 0:
 		return p.settings.seeds
-	case p.settings.length > 0:
+	case p.settings.length > 0, p.settings.strategy == "sweep" && !testing.Short():
 		return 0
 	case testing.Short():
 		t.Logf("%d of %d seeds, because of -short", seeds.short(), seeds)
@@ -156,7 +156,12 @@ func progress(t testing.TB, interval time.Duration) func(*explore.Report) {
 	return func(r *explore.Report) {
 		if time.Since(last) >= interval {
 			last = time.Now()
-			t.Logf("%d seeds so far, %.0f/s", r.Runs, r.RunsPerSecond())
+			done := fmt.Sprint(r.Runs, " seeds")
+			if r.Sweep != nil {
+				done = fmt.Sprintf("%d of %d places and %d of %d runs",
+					r.Sweep.Tried, r.Sweep.Places, r.Runs, r.Sweep.Runs)
+			}
+			t.Logf("%s so far, %s/s", done, prose.Rate(r.RunsPerSecond()))
 		}
 	}
 }
@@ -178,18 +183,23 @@ func (p *property) judge(t *testing.T, r *explore.Report, late bool) {
 	for _, note := range r.Notes {
 		t.Log(note)
 	}
+	unit := "seeds"
+	if r.Sweep != nil { // all its runs have one seed
+		unit = "runs"
+		t.Logf("sweep: %v", r.Sweep)
+	}
 	if len(r.Failures) > 0 {
 		return
 	}
 	if r.Ignored > 0 {
-		t.Logf("seeds that fail as %s says: %d", p.settings.ignoredBy, r.Ignored)
+		t.Logf("%s that fail as %s says: %d", unit, p.settings.ignoredBy, r.Ignored)
 	}
 	operations := fmt.Sprint(r.Operations, " operations")
 	if r.Answered < r.Operations {
 		operations += fmt.Sprintf(" (%d answered)", r.Answered)
 	}
-	t.Logf("%d seeds hold: %.0f/s, %v simulated, %s, trace hash %v",
-		r.Runs-r.Ignored-uint64(len(r.Unknown)), r.RunsPerSecond(), r.Simulated.Round(time.Second),
+	t.Logf("%d %s hold: %s/s, %v simulated, %s, trace hash %v",
+		r.Runs-r.Ignored-uint64(len(r.Unknown)), unit, prose.Rate(r.RunsPerSecond()), r.Simulated.Round(time.Second),
 		operations, r.Digest)
 	if len(r.Unknown) > 0 {
 		t.Errorf("seed %d (the first of %d): unknown: %s\nRun again: %s", r.Unknown[0], len(r.Unknown), r.Reason(), p.commandFor(r.Unknown[0], r.Runs))

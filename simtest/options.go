@@ -25,12 +25,13 @@ type Options struct {
 	// SEEDBED_SEED selects. The log says how many runs were ignored, and the test fails if all runs of a hunt were.
 	Ignore []string
 
-	// Strategy chooses the runs: "random", "swarm", "any", "pct", "guided" or "exhaustive". With "" or "none", one
-	// seed after another runs with the faults of the Setup. Random and swarm draw the faults with a profile of their
-	// own, so they exclude the parameter "faults"; as SEEDBED_STRATEGY they replace it.
+	// Strategy chooses the runs: "random", "swarm", "any", "pct", "guided", "exhaustive" or "sweep". With "" or "none",
+	// one seed after another runs with the faults of the Setup. Random and swarm draw the faults with a profile of
+	// their own, so they exclude the parameter "faults"; as SEEDBED_STRATEGY they replace it. A sweep makes as many
+	// runs as it needs, whatever the number of seeds is, unless SEEDBED_SEEDS, SEEDBED_FOR or -short limits them.
 	//
-	// The runs of pct, guided and exhaustive depend on earlier ones. So SEEDBED_SEED can't select one, and a fleet
-	// can't share them, unless SEEDBED_STRATEGY names another strategy or none.
+	// The runs of pct, guided, exhaustive and sweep depend on earlier ones. So SEEDBED_SEED can't select one, and a
+	// fleet can't share them, unless SEEDBED_STRATEGY names another strategy or none.
 	Strategy string
 
 	// Parameters replace values of the Setup in each new run: "clients", "operations", "keys", "span", "bound", and

@@ -55,6 +55,7 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	if err := settings.addOptions(o, p.scenario); err != nil {
 		t.Fatal(err)
 	}
+	settings.config.Mixed = true
 	p.settings, p.served, p.wantsFaults = settings, nextRun(t), o.wantFaults()
 	switch served := explore.Served(); {
 	case served == p.served: // for the hunt of another process

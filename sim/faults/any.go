@@ -18,7 +18,8 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 	plan := Plan{}
 	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool {
 		ofPrograms := slices.ContainsFunc(deployGenerators, func(g generator) bool { return g.kind == k.ID })
-		return ofPrograms && len(s.having(0)) == 0 || relatives[k.ID] != "" && !s.draws(k.ID)
+		return ofPrograms && len(s.having(0)) == 0 || relatives[k.ID] != "" && !s.draws(k.ID) ||
+			k.ID == "place" // only a run tells which places there are
 	})
 	for range d.N(9) {
 		kind := kinds[d.N(uint64(len(kinds)))]

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -91,8 +92,9 @@ func (in *Injector) begin(i int) {
 	}
 	e := in.plan[i]
 	in.current = i
-	_, waits := e.Fault.(Point)
-	in.effects[i].begun = !waits
+	_, point := e.Fault.(Point)
+	_, place := e.Fault.(Place)
+	in.effects[i].begun = !point && !place
 	in.counts[KindOf(e.Fault)]++
 	if len(in.world.Clients()) > 0 && in.world.ClientsFinished() {
 		in.late++
@@ -140,10 +142,13 @@ const Heal = "heal"
 func (in *Injector) note(e Entry) (ended func()) {
 	detail := ""
 	if in.world.Trace() != nil {
-		detail = e.Fault.String()
+		detail = in.named(e.Fault.String())
 	}
 	return in.world.NoteFault(KindOf(e.Fault), detail)
 }
+
+// named puts the names of the nodes into the text of a fault.
+func (in *Injector) named(text string) string { return prose.NameNodes(text, in.nodes, in.world.Name) }
 
 // IgnoredSyncs reports whether disks may have ignored syncs so far.
 func (in *Injector) IgnoredSyncs() bool { return in.counts["syncignored"] > 0 }
@@ -192,7 +197,7 @@ func (in *Injector) Heal(core []sim.NodeID) {
 	}
 	detail := ""
 	if in.world.Trace() != nil {
-		detail = "the faults end on " + nodes(core)
+		detail = in.named("the faults end on " + nodes(core))
 	}
 	in.world.NoteFault(Heal, detail)
 }

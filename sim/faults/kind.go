@@ -48,6 +48,8 @@ var kinds = []Kind{
 		"kill -9, out-of-memory killer", Kill{}),
 	kind("machines", "crashloop", "a node crashes repeatedly", "failing power supply, kernel panic at boot", CrashLoop{}),
 	kind("machines", "point", "nodes crash, pause or are killed at a point of the protocol instead of a point in time", "crash at the worst moment", Point{}),
+	kind("machines", "place", "a fault of another kind, aimed at one operation of a node, as a sweep does",
+		"any of them at the worst moment", Place{}),
 	kind("machines", "pause", "a node pauses while messages wait for it", "long garbage collection, suspended VM", Pause{}),
 	kind("machines", "preempt", "single goroutines of a machine pause for long, at call sites that are rarely passed",
 		"page fault on a busy disk, thread that gets no CPU", Preempt{}),

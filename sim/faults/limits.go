@@ -73,7 +73,7 @@ func (e Entry) active(at time.Duration) bool {
 	switch f := e.Fault.(type) {
 	case Stop:
 		return e.At <= at && (e.For == 0 || at <= e.At+max(e.For, time.Duration(f.Grace)))
-	case Point, SyncFailure, DiskFull, DiskLimit, ReadError, WriteError, BitRot, Unreadable, Misdirect:
+	case Point, Place, SyncFailure, DiskFull, DiskLimit, ReadError, WriteError, BitRot, Unreadable, Misdirect:
 		return e.At <= at
 	default:
 		return e.At <= at && (e.For == 0 || at <= e.At+e.For)
@@ -105,6 +105,11 @@ func (e Entry) down(servers int) []sim.NodeID {
 		return f.Nodes
 	case Preempt:
 		return f.Nodes
+	case Place:
+		if a := f.aim(); a != nil {
+			return Entry{Fault: a.fault(f)}.down(servers)
+		}
+		return nil
 	case CrashLoop:
 		return []sim.NodeID{f.Node}
 	case Pause:

@@ -74,7 +74,7 @@ func TestSwarmDrawsAllKinds(t *testing.T) {
 		}
 	}
 	for _, kind := range faults.Kinds() {
-		if drawn[kind.ID] == 0 && kind.ID != "syncignored" {
+		if drawn[kind.ID] == 0 && kind.ID != "syncignored" && kind.ID != "place" {
 			t.Errorf("%s was never drawn in 200 plans", kind.ID)
 		}
 	}

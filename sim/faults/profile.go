@@ -15,6 +15,8 @@ type Profile struct {
 	Summary    string `json:"summary"`
 	generators []generator
 	swarm      bool // each plan uses a random half of the generators
+	haste      int  // how many times the length of turns is halved
+	mix        bool // see Pick
 }
 
 // A Shape describes the cluster and the run that a plan is made for.
@@ -50,7 +52,7 @@ type Shape struct {
 type generator struct {
 	kind   string
 	max    uint64 // maximum number of entries with a random time
-	weight int    // how likely it is to make the faults that take turns: see [turns]
+	weight int    // how likely it is to make the faults that take turns: see [Profile.turns]
 	// each lists what may have an entry for the whole run instead: one name per
 	// possible entry. It is nil for faults with a random time.
 	each func(s Shape) []string
@@ -103,6 +105,8 @@ func Profiles() []Profile {
 			generators: slices.Concat(recoveryGenerators(true), crashGenerators[:3], diskGenerators[:1])},
 		{ID: "connection", Summary: "single connections that are reset or stall, for nodes too; failing name lookups",
 			generators: connectionGenerators(true)},
+		{ID: "mix", Summary: "each run in another style: swarm, chaos, faults in turn, one kind of fault, " +
+			"late messages, PCT, or for machines no fault", generators: allGenerators, mix: true},
 	}
 }
 
@@ -118,6 +122,7 @@ func FindProfile(id string) (Profile, bool) {
 
 // Draw draws a plan. If source answers 0 to all choices, the plan is empty.
 func (p Profile) Draw(source choice.Source, shape Shape) Plan {
+	p, _ = p.Pick(source, shape)
 	var plan Plan
 	tempo := tempos[choice.NewStream(source, "plan", "tempo").N(uint64(len(tempos)))]
 	badDisk := sim.NodeID(1 + choice.NewStream(source, "plan", "rotten").N(uint64(shape.Nodes)))
@@ -134,7 +139,7 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 			plan = append(plan, g.entries(d)...)
 		}
 	}
-	plan = append(plan, turns(p.generators, source, shape)...)
+	plan = append(plan, p.turns(source, shape, badDisk)...)
 	plan.killAtPoints(source)
 	plan.Sort()
 	return plan.Limit(shape).withoutLeaps()

@@ -19,10 +19,14 @@ var rollingGenerators = []generator{
 		}
 		return Loss{choice.Rate(50+d.N(31)) * choice.Percent, []string{d.messageKind()}}
 	}},
-	{kind: "crash", weight: 1, make: func(d *draw) Fault { return Crash{[]sim.NodeID{d.self()}} }},
+	crashInTurn,
 	powerLoss,
 	{kind: "pause", weight: 3, make: func(d *draw) Fault { return Pause{d.self()} }},
 }
+
+var crashInTurn = generator{kind: "crash", weight: 1, make: func(d *draw) Fault {
+	return Crash{[]sim.NodeID{d.self()}}
+}}
 
 // cutOff makes a fault between at most half of the nodes, including the one whose turn it is, and the rest.
 func cutOff(make func(few, rest []sim.NodeID) Fault) func(d *draw) Fault {
@@ -43,22 +47,22 @@ func cutOff(make func(few, rest []sim.NodeID) Fault) func(d *draw) Fault {
 
 // turns draws faults of one kind for one node after the other. They do not overlap, so the other nodes
 // can often take over before the next one begins.
-func turns(generators []generator, source choice.Source, shape Shape) (plan Plan) {
+func (p Profile) turns(source choice.Source, shape Shape, badDisk sim.NodeID) (plan Plan) {
 	var weighted []*generator
-	for i := range generators {
-		if g := &generators[i]; g.weight > 0 && g.fits(shape) {
+	for i := range p.generators {
+		if g := &p.generators[i]; g.weight > 0 && g.fits(shape) {
 			weighted = append(weighted, slices.Repeat([]*generator{g}, g.weight)...)
 		}
 	}
 	if len(weighted) == 0 {
 		return nil
 	}
-	d := &draw{Stream: choice.NewStream(source, "plan", "turns"), shape: shape}
+	d := &draw{Stream: choice.NewStream(source, "plan", "turns"), shape: shape, tempo: 1, badDisk: badDisk}
 	if d.N(100) == 0 { // benign choices give no faults
 		return nil
 	}
 	g := weighted[d.N(uint64(len(weighted)))]
-	length := max(shape.Span/time.Duration(8+d.N(9)), 2*time.Millisecond)
+	length := max((shape.Span/time.Duration(8+d.N(9)))>>p.haste, 2*time.Millisecond)
 	gap := length * time.Duration(d.N(3)) / 4
 	d.index = int(d.N(uint64(shape.Nodes)))
 	for at := d.between(0, length); at < shape.Span; d.index = (d.index + 1) % shape.Nodes {

@@ -128,7 +128,7 @@ func TestBugOfANewVersionShrinksToOneUpgrade(t *testing.T) {
 	if err != nil || len(r.Plan) != 2 {
 		t.Fatalf("got %v, %v", r, err)
 	}
-	contains(t, explain.Run(r).String(), "upgrade node 1 to version 1, with a grace period", "stop node 1 with SIGTERM",
+	contains(t, explain.Run(r).String(), "upgrade a to version 1, with a grace period", "stop a with SIGTERM",
 		"a (1) stops: exit status 1", "fails at 0.000", "a (1) restarts as version 1", `"drained" does not hold at a`)
 }
 

@@ -23,6 +23,14 @@ type World interface {
 	// Preempt lets their goroutines pause at the rare ones. No pause ends after the virtual time until.
 	Preempt(node int, longest, until time.Duration, hit func()) (end func())
 
+	// AtPasses calls f before each operation of a server. F, and the functions that it adds to [Pass.Done], run inside
+	// the handler: if they plan a crash for now, it is interrupted. The first call must precede the run.
+	AtPasses(f func(*Pass)) (cancel func())
+
+	// RedrawCrashes gives other keys to the choices of what crashes leave on the disk of a node, so that runs with one
+	// seed can differ in nothing else. Outcome 0 has the usual keys.
+	RedrawCrashes(node, outcome int)
+
 	// Life returns a number that changes whenever a node goes down.
 	Life(node int) uint32
 }

@@ -68,3 +68,13 @@ func Quote(text string) string {
 	}
 	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }
+
+// Rate returns how often something happens in a unit of time, with at least two significant digits: "120", "4.5",
+// "0.031".
+func Rate(rate float64) string {
+	decimals := 0
+	for scaled := rate; 0 < scaled && scaled < 9.95; scaled *= 10 {
+		decimals++
+	}
+	return fmt.Sprintf("%.*f", decimals, rate)
+}

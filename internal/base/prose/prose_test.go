@@ -33,3 +33,30 @@ func TestTexts(t *testing.T) {
 		}
 	}
 }
+
+func TestRateIsNeverRoundedToZero(t *testing.T) {
+	for rate, want := range map[float64]string{
+		0: "0", 0.0314: "0.031", 0.4: "0.40", 4.54: "4.5", 9.97: "10", 120.4: "120",
+	} {
+		if got := Rate(rate); got != want {
+			t.Errorf("Rate(%v) = %s, want %s", rate, got, want)
+		}
+	}
+}
+
+func TestNameNodes(t *testing.T) {
+	name := func(name string) string { return name }
+	named, numbered := []string{"store", "node 2"}, []string{"node 1", "node 2"}
+	for text, want := range map[string]string{
+		"crash nodes 1, 2 when node 1 sends its 1st x": "crash store, node 2 when store sends its 1st x",
+		"partition the servers into {1} | {2}":         "partition the servers into {store} | {node 2}",
+		`pause node 2 at "node 1 is \" up" or node 12`: `pause node 2 at "node 1 is \" up" or node 12`,
+	} {
+		if got := NameNodes(text, named, name); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+		if got := NameNodes(text, numbered, name); got != text {
+			t.Errorf("got %s, want %s", got, text)
+		}
+	}
+}

@@ -37,7 +37,7 @@ func TestCopiedExamples(t *testing.T) {
 				if lines := strings.Count(read(t, dir+"/service_test.go"), "\n"); lines > 60 {
 					t.Errorf("the test has %d lines, and README.md promises 60", lines)
 				}
-				run(t, dir, "go vet ./...; go test", 1, "upgrade node", "Run again: .* "+module)
+				run(t, dir, "go vet ./...; go test", 1, "upgrade kv", "Run again: .* "+module)
 			case "etcd": // a run takes up to a second
 				run(t, dir, "SEEDBED_SEEDS=1 "+test+" -v -run TestCluster", 0, "1 seeds hold", passes)
 			default:

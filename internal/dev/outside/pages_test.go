@@ -59,7 +59,7 @@ func TestREADME(t *testing.T) {
 	service := filepath.Join(clone(), "examples", "service")
 	checkExcerpt(t, p, only(t, p.code(), 1)[0], read(t, service+"/service_test.go"))
 	if command := p.take(t, "go test -C examples/service"); !testing.Short() { // SQLite takes minutes to compile
-		p.shows(t, "upgrade node", failService(t, service, "cd ../..; "+command))
+		p.shows(t, "upgrade kv", failService(t, service, "cd ../..; "+command))
 		run(t, service, "rm -r testdata", 0)
 	}
 
@@ -100,7 +100,7 @@ func checkExcerpt(t *testing.T, p *page, block, source string) {
 // the report of a run that was shrunk to its end.
 func failService(t *testing.T, dir, command string) string {
 	t.Helper()
-	found := run(t, dir, command, 1, "linearizability", `(?s)Faults:.*upgrade node`)
+	found := run(t, dir, command, 1, "linearizability", `(?s)Faults:.*upgrade kv`)
 	const saved = "testdata/seedbed/TestUpgrade/"
 	run(t, dir, "rm "+saved+"*; cp "+clone()+"/internal/dev/outside/testdata/service.repro.json "+saved, 0)
 	return found + run(t, dir, command, 1)

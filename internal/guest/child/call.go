@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"iter"
+	"runtime"
 	"slices"
 	"syscall"
 
@@ -184,6 +185,16 @@ func (c *call) Write(at linux.Pointer, data []byte) {
 		p.putBytes(part)
 		address += uintptr(len(part))
 	}
+}
+
+// Stack returns the stack of the goroutine that waits for the call, or nil if it has gone on.
+func (c *call) Stack() []runtime.Frame {
+	if c.id == 0 {
+		return nil
+	}
+	c.life.process.record(downStack, c.id)
+	m := c.life.process.ask()[8:]
+	return m.stack()
 }
 
 // Real implements [linux.Remote].

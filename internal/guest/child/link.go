@@ -43,6 +43,7 @@ const (
 	downPromise               // a descriptor, and of a linux.Promise its room, its flags, a bit for each fact, its unread bytes
 	downGoroutines            // asks for an upGoroutine for each
 	downCoverage              // the replies are the addresses and sizes of the counters, and of each package's metadata
+	downStack                 // the number of a call; the reply is the stack of its goroutine
 )
 
 const (

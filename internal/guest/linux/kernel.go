@@ -68,6 +68,7 @@ type Kernel struct {
 	sink        *sink
 	net         network
 	promised    []byte // see Promise
+	withholds   bool   // see WithholdPromises
 }
 
 // New boots a kernel on a node of the network.

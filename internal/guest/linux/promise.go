@@ -79,7 +79,8 @@ func (k *Kernel) Promise(number int, watched bool) (p Promise) {
 		}
 	case *tcpSocket:
 		p.Closes, p.Tunable = o.options[soLinger] == noLinger, true
-		if watched && !d.blocks() && !o.deaf && o.conn != nil && o.err == 0 && o.options[soRcvLowat] == 1 {
+		if watched && !k.withholds && !d.blocks() && !o.deaf && o.conn != nil &&
+			o.err == 0 && o.options[soRcvLowat] == 1 {
 			k.promiseStream(o, &p)
 		}
 	}

@@ -109,7 +109,7 @@ func (x *explainer) point(e *Episode) string {
 			return ""
 		case ok && (p.Then == "pause") != (e.Kind == PauseEpisode) || slices.ContainsFunc(missed, func(m faults.Entry) bool { return reflect.DeepEqual(m, entry) }):
 		case ok && slices.Contains(p.Nodes, e.Node) && entry.At <= e.Began && (entry.For == 0 || e.Began <= entry.At+entry.For):
-			text = ", as planned: " + p.String()
+			text = ", as planned: " + Named(x.result, p)
 		}
 	}
 	return text

@@ -82,7 +82,7 @@ func TestExplanationOfEachMistakeNamesViolationAndFault(t *testing.T) {
 				if !end.Violation || !strings.HasPrefix(end.Text, violation.Checker) || !strings.Contains(end.Text, violation.Kind) {
 					t.Errorf("the last line is %v, want the violation: %s, %s", end, violation.Checker, violation.Kind)
 				}
-				if !namesFault(e.String(), r.Plan, explain.ViolatedAt(r)) {
+				if !namesFault(e.String(), r, explain.ViolatedAt(r)) {
 					t.Errorf("no line names a fault of the plan:\n%s", e)
 				}
 			})
@@ -105,14 +105,14 @@ func checkLines(t *testing.T, e *explain.Explanation) {
 
 // namesFault reports whether the text names a fault of the plan that began before
 // the violation, if there is one.
-func namesFault(text string, plan faults.Plan, violatedAt time.Duration) bool {
+func namesFault(text string, r *scenarios.Result, violatedAt time.Duration) bool {
 	begun := false
-	for _, e := range plan {
+	for _, e := range r.Plan {
 		if e.At >= violatedAt {
 			continue
 		}
 		begun = true
-		words := e.Fault.String()
+		words := explain.Named(r, e.Fault)
 		switch e.Fault.(type) {
 		case faults.Crash, faults.Point:
 			words = " crash"

@@ -6,9 +6,16 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
+
+// Named returns a fault, an entry or a plan as text, with the names that the nodes of a run have.
+func Named(r *scenarios.Result, faults fmt.Stringer) string {
+	return prose.NameNodes(faults.String(), r.World.Servers(), r.World.Name)
+}
 
 // maxFaults is how many faults have lines.
 const maxFaults = 7
@@ -19,7 +26,7 @@ const maxFaults = 7
 func rank(fault string) int {
 	switch fault {
 	case "partition", "isolate", "oneway", "bridge", "ring", "mute", "clog", "crash", "crashloop", "point",
-		"kill", "stop", "upgrade", "rollback", "reset", "stall":
+		"kill", "stop", "upgrade", "rollback", "reset", "stall", "place":
 		return 0
 	case "clockjump", "clockdrift", "clockfreeze", "slow":
 		return 2

@@ -103,7 +103,7 @@ func writeTrigger(b *strings.Builder, r *scenarios.Result, again func(faults.Pla
 				needed = ": without it, the run holds"
 			}
 		}
-		fmt.Fprintf(b, "- %v%s\n", fault, needed)
+		fmt.Fprintf(b, "- %s%s\n", Named(r, fault), needed)
 	}
 	return nil
 }

@@ -79,6 +79,9 @@ func planned(e *Episode, plan faults.Plan) bool {
 			return e.Kind == PauseEpisode && f.Node == e.Node
 		case faults.Point:
 			return e.Kind != FaultEpisode && entry.At <= e.Began && slices.Contains(f.Nodes, e.Node)
+		case faults.Place:
+			return e.Kind != FaultEpisode && entry.At <= e.Began && f.Node == e.Node ||
+				entry.At == e.Began && e.Fault == faults.KindOf(f)
 		default:
 			return e.Kind == FaultEpisode && entry.At == e.Began && e.Fault == faults.KindOf(f)
 		}

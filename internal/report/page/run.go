@@ -103,7 +103,7 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result) *run {
 		p.Spans = append(p.Spans, span{string(e.Kind), e.Node, e.Text, e.Began, e.Ended})
 	}
 	for _, e := range r.Plan {
-		p.Plan = append(p.Plan, e.String())
+		p.Plan = append(p.Plan, explain.Named(r, e))
 	}
 	return p
 }

@@ -68,8 +68,9 @@ func anyValue(p scenarios.Parameter, seed uint64) string {
 		return time.Duration(faults.AnyInt(d, int64(p.Duration.Min), int64(high))).String()
 	default:
 		words := p.OneOf
-		if p.ID == "faults" { // nothing says whether the world has programs
-			words = slices.DeleteFunc(slices.Clone(words), func(word string) bool { return word == "deploy" })
+		if p.ID == "faults" { // nothing says whether the world has programs, and the mix is made of the others
+			left := []string{"deploy", "mix"}
+			words = slices.DeleteFunc(slices.Clone(words), func(word string) bool { return slices.Contains(left, word) })
 		}
 		return words[d.N(uint64(len(words)))]
 	}

@@ -25,20 +25,21 @@ type RunSpec struct {
 	LimitPlan  bool              `json:"limitPlan,omitempty"`
 	Guard      bool              `json:"guard,omitempty"`
 	EventLimit uint64            `json:"eventLimit,omitempty"`
+	Mixed      bool              `json:"mixed,omitempty"`
 }
 
 // SpecOf returns the description of a run. It has the fields of config that determine the run, not those that
 // observe it. It can't describe config.Source.
 func SpecOf(scenario string, c scenarios.Config) RunSpec {
 	return RunSpec{scenario, c.Parameters, c.Mistake, c.Seed, c.Choices, c.Overrides, c.Plan, c.LimitPlan, c.Guard,
-		c.EventLimit}
+		c.EventLimit, c.Mixed}
 }
 
 // Config returns the configuration of the run.
 func (s *RunSpec) Config() scenarios.Config {
 	return scenarios.Config{
 		Parameters: s.Parameters, Mistake: s.Mistake, Seed: s.Seed, Choices: s.Choices, Overrides: s.Overrides,
-		Plan: s.Plan, LimitPlan: s.LimitPlan, Guard: s.Guard, EventLimit: s.EventLimit,
+		Plan: s.Plan, LimitPlan: s.LimitPlan, Guard: s.Guard, EventLimit: s.EventLimit, Mixed: s.Mixed,
 	}
 }
 

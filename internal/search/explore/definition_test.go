@@ -107,7 +107,7 @@ func TestSpecsHaveEveryField(t *testing.T) {
 		others   string
 	}{
 		{reflect.TypeFor[scenarios.Config](), reflect.TypeFor[RunSpec](),
-			"Source Record Calls Cover Decisions Monitor"},
+			"Source Record Calls Cover Decisions Monitor Sweep"},
 		{reflect.TypeFor[Hunt](), reflect.TypeFor[HuntSpec](),
 			"Config Seeds Corpus Workers KeepGoing StuckAfter Process Progress"},
 	} {

@@ -152,7 +152,11 @@ func addToGroup(groups []*Group, f Failure, shrunk *Shrunk) []*Group {
 func familiesOf(r *scenarios.Result) []string {
 	families := []string{}
 	for _, e := range r.Plan {
-		kind, _ := faults.FindKind(faults.KindOf(e.Fault))
+		id := faults.KindOf(e.Fault)
+		if place, ok := e.Fault.(faults.Place); ok {
+			id = place.Then
+		}
+		kind, _ := faults.FindKind(id)
 		families = append(families, kind.Family)
 	}
 	slices.Sort(families)

@@ -36,6 +36,7 @@ type parent struct {
 func newGuided(h *Hunt) (search, error) {
 	g := &guided{base: h.Config, from: h.From, seen: make(map[uint64]struct{})}
 	g.base.Cover = true
+	g.base.Mixed = false // a mutant has only the seed and the plan of its parent, not the choices of a PCT run
 	g.draw = choice.NewStream(choice.Seed(h.From), "guided", "runs")
 	return g, nil
 }
@@ -88,7 +89,7 @@ func (g *guided) figures() []Figure {
 
 func (g *guided) conclude(r *Report) {
 	if len(g.seen) == 0 {
-		r.Notes = append(r.Notes, "Strategy guided had nothing to guide it and ran one seed after another, as the "+
-			"default does: no node publishes its state (sim.Stated), and machines can't.")
+		r.Notes = append(r.Notes, "Strategy guided had nothing to guide it and ran one seed after another: "+
+			"no node publishes its state (sim.Stated), and machines can't.")
 	}
 }

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"os/exec"
 	"regexp"
@@ -19,7 +20,7 @@ type Hunt struct {
 	From       uint64           // first seed
 	Seeds      uint64           // number of seeds, or max runs of a strategy; 0 means no limit
 	Strategy   string           // ID of one of [Strategies]; "" runs one seed after another
-	Depth      int              // max priority changes (pct) or deviations (exhaustive) per run; 0 means the strategy's default
+	Depth      int              // priority changes (pct), deviations (exhaustive) or passes (sweep); 0 means the default
 	Domains    []string         // domains of choices that exhaustive varies; nil means [DefaultDomains]
 	Corpus     *Corpus          // repros that the strategy replay runs
 	Workers    int              // concurrent runs; 0 means one per core
@@ -134,6 +135,10 @@ func (h Hunt) process(report *Report, scheduler *scheduler, early map[uint64]out
 		delete(early, next.number)
 		report.add(next)
 		scheduler.learn(&next)
+		if s, ok := scheduler.search.(*sweep); ok {
+			report.Sweep = s.coverage()
+			report.Wanted = min(cmp.Or(h.Seeds, report.Sweep.Runs), report.Sweep.Runs)
+		}
 		if h.Progress != nil {
 			h.Progress(report)
 		}

@@ -100,7 +100,7 @@ func messageTypes(f faults.Fault) []string {
 // whyMissed says why a fault is among those that were not injected.
 func whyMissed(f faults.Fault) string {
 	switch f.(type) {
-	case faults.Point:
+	case faults.Point, faults.Place:
 		return "the node did not get there while the entry lasted"
 	case faults.Buggify:
 		return "no node called Buggify with this name while the entry lasted"

@@ -19,7 +19,8 @@ type outcome struct {
 	job
 	summary
 	violations []checkers.Violation
-	stuck      bool // the run did not end
+	stuck      bool            // the run did not end
+	places     [][]faults.Plan // see [scenarios.Config.Sweep]
 }
 
 // A summary is the part of an outcome that a worker process sends.
@@ -31,6 +32,8 @@ type summary struct {
 	Nodes   int // servers that can have faults; 0 if the scenario names none
 	Hash    sim.Hash
 	States  []uint64 // abstract states, if the search asked for them
+
+	Unreached bool // the run of a sweep did not come to its place
 }
 
 // stuckOutcome is the outcome of a run that did not end.
@@ -45,5 +48,5 @@ func stuckOutcome(j job, err *StuckError) outcome {
 }
 
 func summaryOf(r *scenarios.Result) summary {
-	return summary{tallyOf(r), r.Verdict, r.Reason, r.Plan, r.Servers, r.Hash, r.World.States()}
+	return summary{tallyOf(r), r.Verdict, r.Reason, r.Plan, r.Servers, r.Hash, r.World.States(), unreached(r)}
 }

@@ -24,6 +24,7 @@ type pct struct {
 
 func newPCT(h *Hunt) (search, error) {
 	p := &pct{base: h.Config, from: h.From, changes: uint64(h.Depth)}
+	p.base.Mixed = false // the mix has PCT runs of its own, with other parameters
 	if h.Depth == 0 {
 		p.changes = defaultChanges
 	}

@@ -54,7 +54,9 @@ type remoteJob struct {
 
 // remotable reports whether another process can do a run: whether all that matters of it can be
 // sent.
-func remotable(c *scenarios.Config) bool { return c.Source == nil && !c.Record && c.Decisions == nil }
+func remotable(c *scenarios.Config) bool {
+	return c.Source == nil && !c.Record && c.Decisions == nil && c.Sweep == 0
+}
 
 // A remote is another process that runs a scenario.
 type remote struct {

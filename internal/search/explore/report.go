@@ -27,6 +27,7 @@ type Report struct {
 	Earlier     uint64    // runs made before the hunt was resumed
 	Failures    []Failure // in the order of the runs, without those that are ignored
 	Figures     []Figure  // state of the strategy's search at the end
+	Sweep       *Coverage // nil for other strategies
 	Unknown     []uint64  // seeds whose verdict is unknown
 	Notes       []string  // what the hunt did otherwise than it was asked to, without a change of the verdict
 	Workers     int       // programs of a fleet that make runs, while it hunts

@@ -40,6 +40,7 @@ func NewRepro(r *scenarios.Result) *Repro {
 	repro := &Repro{Version: ReproVersion, RunSpec: SpecOf(r.Scenario, r.Config), TraceHash: r.Hash,
 		Versions: currentVersions(r)}
 	repro.Parameters, repro.Plan, repro.LimitPlan = r.Values, r.Plan, false
+	repro.Mixed = false // the parameters name the profile
 	repro.Guard = false // the violation says whether the run needs it
 	if len(r.Violations) > 0 {
 		repro.Violation = &r.Violations[0]

@@ -31,6 +31,7 @@ type Session struct {
 	Failures []Failure // found by these runs
 	Unknown  []uint64  // seeds of these runs whose verdict is unknown
 
+	mixed     bool // see [scenarios.Config.Mixed]: a hunt goes on with the default profile that it began with
 	basis     Basis
 	undecided string            // why the first of Unknown is unknown
 	madeBy    map[string]uint64 // number of runs by [Program]
@@ -102,6 +103,7 @@ func (s *Session) open(path string, h *Hunt) (err error) {
 	if err != nil {
 		return err
 	}
+	s.mixed = saved.Mixed
 	if err := s.load(h); err != nil {
 		return err
 	}
@@ -189,6 +191,7 @@ func (s *Session) read(results io.Reader, h *Hunt) (counted int64, err error) {
 // can't be saved, the hunt ends, and Run returns both the report and an error.
 func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 	defer s.Close()
+	h.Config.Mixed = s.mixed
 	if err := s.repeatUnrecorded(ctx, h); err != nil {
 		return nil, err
 	}

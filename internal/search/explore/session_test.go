@@ -111,7 +111,7 @@ func TestSessionErrorsNameTheFileAndLine(t *testing.T) {
 		"nothing known":             {hunt, "{}\n", "results.jsonl: line 1: want a \"failure\""},
 		"failure of words":          {hunt, `{"failure":"no"}` + "\n", "results.jsonl: line 1: "},
 		"another hunt.json":         {`{"name":"x"}`, "", "hunt.json: line 1: "},
-		"a newer version":           {`{"seedbed-hunt":3,"scenario":7,"more":0}`, "", "version 3 is too new"},
+		"a newer version":           {`{"seedbed-hunt":4,"scenario":7,"more":0}`, "", "version 4 is too new"},
 		"another program's results": {"", "12 of 30", "hunt.json does not: choose another directory"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -247,6 +247,31 @@ func TestRunsOfVersion1DoNotHoldUnseen(t *testing.T) {
 			if r, err := runSession(t, dir, explore.Hunt{Seeds: runs}, t.Context()); err != nil || r.Verdict() != want {
 				t.Errorf("%d runs: %v, %+v; want %s", runs, err, r, want)
 			}
+		}
+	}
+}
+
+func TestSessionKeepsTheDefaultProfileThatItBeganWith(t *testing.T) {
+	for _, began := range []bool{false, true} {
+		h := explore.Hunt{Scenario: counter(replace, nil), Config: scenarios.Config{Mixed: began}, From: 4, Seeds: 6}
+		want := run(t, h).Digest
+		dir := t.TempDir()
+		if began {
+			first, err := explore.OpenSession(dir, &h)
+			if err != nil || first.Close() != nil {
+				t.Fatal(err)
+			}
+		} else if err := os.WriteFile(filepath.Join(dir, "hunt.json"),
+			[]byte(`{"seedbed-hunt":2,"scenario":"counter","from":4}`), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		h.Config.Mixed = true
+		session, err := explore.OpenSession(dir, &h)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := session.Run(t.Context(), h); err != nil || got.Digest != want {
+			t.Errorf("it began with Mixed %v, and goes on with other runs: %v", began, err)
 		}
 	}
 }

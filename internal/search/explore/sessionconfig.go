@@ -18,8 +18,8 @@ import (
 )
 
 // sessionVersion is the version of the files of a [Session]. Version 1 has neither the pattern of ignored failures
-// nor the program.
-const sessionVersion = 2
+// nor the program. Version 3 adds the field "mixed".
+const sessionVersion = 3
 
 // A sessionConfig is the content of hunt.json.
 type sessionConfig struct {
@@ -27,7 +27,8 @@ type sessionConfig struct {
 	HuntSpec
 }
 
-// readConfig returns the hunt in the file if it has the same runs as now. If there is no file, it creates one.
+// readConfig returns the hunt in the file if it has the same runs as now, which gets its default profile.
+// If there is no file, it creates one.
 func readConfig(path string, now *sessionConfig) (*sessionConfig, error) {
 	text, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -58,6 +59,7 @@ func readConfig(path string, now *sessionConfig) (*sessionConfig, error) {
 			sessionVersion)
 	}
 	saved.Plan, _ = TranslatePlan(saved.Scenario, saved.Plan)
+	now.Mixed = saved.Mixed
 	return &saved, compareSpecs(path, saved.HuntSpec, now.HuntSpec)
 }
 

@@ -53,6 +53,7 @@ type Shrunk struct {
 	Result  *scenarios.Result // smallest run found that violates the property
 	Minimal bool              // no single fault, operation or choice can be removed; those that a client makes in a loop of its own never can
 	Runs    int               // number of runs made
+	Late    bool              // its time ran out before it was done
 	Before  Size
 	After   Size
 }
@@ -120,6 +121,7 @@ func (s Shrink) Run(ctx context.Context, config scenarios.Config) (*Shrunk, erro
 		s.Runs = int(min(DefaultShrinkRuns, max(shrinkEvents/max(result.Counts.Events, 1), 100)))
 	}
 	config.Plan, config.LimitPlan = append(faults.Plan{}, result.Plan...), false // never nil: that would draw a plan
+	config.Choices = result.Config.Choices                                       // which the profile may have chosen
 	sh := &shrinker{Shrink: s, ctx: unconfirmed(ctx), want: result.Violations[0], failed: make(map[fingerprint]bool)}
 	sh.best, sh.shrunk = config, Shrunk{Result: result, Runs: 1}
 	if sh.want.Checker != "event limit" {
@@ -148,13 +150,14 @@ func (s Shrink) Run(ctx context.Context, config scenarios.Config) (*Shrunk, erro
 	for sh.removeOperationsWithMessages() {
 		sh.minimize()
 	}
-	smallest := sh.shrunk
+	smallest, late := sh.shrunk, errors.Is(ctx.Err(), context.DeadlineExceeded)
 	if smallest.Result != result && child.Of(smallest.Result.World.Context()).Reused() {
 		again, err := Run(context.WithoutCancel(ctx), s.Scenario, smallest.Result.Config) // which confirms a failure
 		if err != nil || again.Verdict != checkers.Violated {
 			smallest = Shrunk{Result: result, Runs: smallest.Runs, Before: smallest.Before, After: smallest.Before}
 		}
 	}
+	smallest.Late = late
 	smallest.Result.Config.EventLimit = config.EventLimit
 	if smallest.Result.Config.Choices.Benign {
 		smallest.Result.Config.Seed = config.Seed // not used by the run; shows where it comes from

@@ -43,6 +43,7 @@ func (s Survey) Find(ctx context.Context, scenario *scenarios.Scenario, m mistak
 }
 
 func (s Survey) hunt(scenario *scenarios.Scenario, config scenarios.Config, from, runs uint64, doing string) explore.Hunt {
+	config.Mixed = true
 	h := explore.Hunt{
 		Scenario: scenario, Config: config, From: from, Seeds: runs, Strategy: s.Strategy, Workers: s.Workers,
 	}

@@ -43,6 +43,7 @@ func (e *Experiment) UnmarshalJSON(data []byte) error {
 
 func (e *Experiment) config() scenarios.Config {
 	c := scenarios.Config{Seed: e.Seed, Parameters: e.Parameters, Mistake: e.Mistake, Choices: e.Choices, Overrides: e.Overrides, LimitPlan: true}
+	c.Mixed = true
 	if !e.Drawn {
 		c.Plan = append(faults.Plan{}, e.Plan...)
 	}
@@ -153,7 +154,7 @@ func (a *answer) run(ctx context.Context, known []*scenarios.Scenario, e *Experi
 // planned returns the experiment with the plan that was drawn for it.
 func planned(e *Experiment, r *scenarios.Result) *Experiment {
 	same := *e
-	same.Plan, same.Drawn = r.Plan, false
+	same.Plan, same.Choices, same.Drawn = r.Plan, r.Config.Choices, false
 	return &same
 }
 

@@ -21,6 +21,7 @@ import (
 	"syscall"
 	"time"
 
+	"seedbed.example/sim/machinetest/testdata/counter"
 	"seedbed.example/sim/machinetest/testdata/files"
 	"seedbed.example/sim/machinetest/testdata/peer"
 )
@@ -61,6 +62,8 @@ func main() {
 			fmt.Printf("id %x at %p\n", id, heap)
 		}
 		select {}
+	case "counter":
+		counter.Main()
 	case "copy":
 		text, err := os.ReadFile(args[0])
 		check(err)

@@ -1,0 +1,163 @@
+package faults
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+)
+
+// A style is one way in which the profile "mix" draws the faults of a run. No style finds all bugs soon. Some need
+// many faults at once, some a quick series of leaders, and some are hidden by any other fault, which restarts what
+// was stuck. docs/measurements/zoo.md measures the whole.
+type style struct {
+	weight   int
+	machines bool   // it is only for worlds with machines, whose goroutines race without any fault
+	versions bool   // it is only for programs that can be upgraded
+	needs    string // a kind of fault without which it would be calm
+	pct      int    // how many of four runs are PCT runs, in addition
+	profile  func(d *choice.Stream, s Shape) Profile
+}
+
+var styles = []style{
+	{weight: 2, pct: 1, profile: named("swarm")},
+	{weight: 4, profile: named("chaos")},
+	{weight: 5, profile: rollingStyle},
+	{weight: 4, needs: "crash", profile: crashStyle},
+	{weight: 1, profile: func(d *choice.Stream, s Shape) Profile { return oneOf(d, fitting(s)) }},
+	{weight: 3, needs: "delay", profile: func(*choice.Stream, Shape) Profile {
+		return Profile{ID: "jitter", generators: []generator{jitter}}
+	}},
+	{weight: 3, needs: "delay", pct: 4, profile: named("calm")},
+	{weight: 6, machines: true, profile: machineStyle},
+	{weight: 2, machines: true, needs: "preempt", profile: func(*choice.Stream, Shape) Profile {
+		return Profile{ID: "single", generators: []generator{preemptions}}
+	}},
+	{weight: 2, machines: true, profile: named("calm")},
+	{weight: 8, versions: true, needs: "upgrade", profile: named("deploy")},
+}
+
+// Pick returns the profile that draws the plan of one run. That is p itself, unless p is "mix", which chooses another
+// one for each run. If mode is not the zero value, the run is meant to make its choices in that way, with all messages
+// delayed.
+func (p Profile) Pick(source choice.Source, shape Shape) (picked Profile, mode choice.Mode) {
+	if !p.mix {
+		return p, mode
+	}
+	d := choice.NewStream(source, "plan", "mix")
+	var weighted []*style
+	for i := range styles {
+		s := &styles[i]
+		if (shape.Machines || !s.machines) && (len(shape.having(1)) > 0 || !s.versions) && shape.draws(s.needs) {
+			weighted = append(weighted, slices.Repeat([]*style{s}, s.weight)...)
+		}
+	}
+	s := weighted[d.N(uint64(len(weighted)))]
+	if int(d.N(4)) >= 4-s.pct && !slices.Contains(shape.Without, "delay") {
+		// How many steps the run will have is not known, and a seed alone must name it.
+		mode = choice.Mode{Changes: 3, Steps: 250 << d.N(5)}
+	}
+	return s.profile(d, shape), mode
+}
+
+// named returns [style.profile] for a profile that has a name.
+func named(id string) func(*choice.Stream, Shape) Profile {
+	return func(*choice.Stream, Shape) Profile {
+		p, _ := FindProfile(id)
+		return p
+	}
+}
+
+// jitter delays many messages for the whole run. The scale of the delays differs from run to run, so that in some it
+// is that of the system's timeouts and leases.
+var jitter = generator{kind: "delay", make: drawJitter, series: func(d *draw) Plan {
+	if d.N(100) == 0 { // benign choices give no faults
+		return nil
+	}
+	return Plan{{Fault: drawJitter(d)}}
+}}
+
+func drawJitter(d *draw) Fault {
+	f := Delay{Rate: choice.Always >> d.N(3), By: Duration((time.Second >> d.N(7)).Truncate(time.Millisecond))}
+	if len(d.shape.Kinds) > 0 && d.N(4) == 1 {
+		f.Kinds = []string{d.messageKind()}
+	}
+	return f
+}
+
+// rollingStyle is for bugs that need a series of leaders.
+func rollingStyle(d *choice.Stream, s Shape) Profile {
+	return inTurns(d, s, append(slices.Clone(rollingGenerators), deafInTurn)...)
+}
+
+// crashStyle is for bugs in what is stored, and in recovery.
+func crashStyle(d *choice.Stream, s Shape) Profile {
+	points := slices.IndexFunc(crashGenerators, func(g generator) bool { return g.kind == "point" })
+	p := inTurns(d, s, crashInTurn, killInTurn, crashGenerators[points], powerLoss)
+	if d.N(2) == 1 {
+		p.generators = slices.Concat(p.generators, diskGenerators, recoveryGenerators(false))
+	}
+	return p
+}
+
+var killInTurn = generator{kind: "kill", weight: 1, make: func(d *draw) Fault { return Kill{[]sim.NodeID{d.self()}} }}
+
+// deafInTurn lets nodes send, but not receive.
+var deafInTurn = generator{kind: "oneway", weight: 3, make: cutOff(func(few, rest []sim.NodeID) Fault {
+	return OneWay{From: rest, To: few}
+})}
+
+// inTurns returns a profile whose faults take turns, with a random half of those that take no node down.
+func inTurns(d *choice.Stream, s Shape, generators ...generator) Profile {
+	p := Profile{ID: "turns", generators: slices.Clone(generators), haste: haste(d, s)}
+	clocks := append(slices.Clone(clockGenerators), preemptions)
+	for _, background := range [][]generator{{jitter}, {buggified}, clocks} {
+		if d.N(2) == 1 {
+			p.generators = append(p.generators, background...)
+		}
+	}
+	return p
+}
+
+// haste draws [Profile.haste]. Starting a machine takes real time, so there the turns are fewer.
+func haste(d *choice.Stream, s Shape) int {
+	if s.Machines {
+		return int(d.N(2))
+	}
+	return int(d.N(4))
+}
+
+// machineStyle has one of the kinds that only machines get. Most of them leave the process running, in a state that any
+// crash or change of leader would end.
+func machineStyle(d *choice.Stream, s Shape) Profile {
+	nodes := s
+	nodes.Machines, nodes.Versions, nodes.With = false, nil, nil
+	return oneOf(d, slices.DeleteFunc(fitting(s), func(g generator) bool { return g.fits(nodes) }))
+}
+
+// fitting returns a generator for each kind that the shape allows, and that needs no other kind.
+func fitting(s Shape) (all []generator) {
+	for _, g := range allGenerators {
+		again := slices.ContainsFunc(all, func(other generator) bool { return other.kind == g.kind })
+		if !again && g.fits(s) && g.kind != "powerloss" && g.kind != "rollback" {
+			all = append(all, g)
+		}
+	}
+	return all
+}
+
+// oneOf returns a profile with one of the generators. Its faults follow each other for the whole run, unless they
+// are brief.
+func oneOf(d *choice.Stream, generators []generator) Profile {
+	p := Profile{ID: "single"}
+	if len(generators) == 0 {
+		return p
+	}
+	g := generators[d.N(uint64(len(generators)))]
+	if g.max > 0 && !g.brief {
+		g.max, g.weight = 0, 1
+	}
+	p.generators, p.haste = []generator{g}, int(d.N(2))
+	return p
+}

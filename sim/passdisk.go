@@ -1,0 +1,110 @@
+package sim
+
+import (
+	"strings"
+
+	"seedbed.example/sim/choice"
+	"seedbed.example/storage"
+)
+
+// A watchedDisk is the disk of a node or process in a world with [friend.World.AtPasses].
+type watchedDisk struct {
+	storage.Disk
+	a *actor
+}
+
+// A watchedFile is one of its files.
+type watchedFile struct {
+	storage.File
+	a *actor
+}
+
+// onDisk makes an operation on the disk as a [friend.Pass]. A crash after it waits until the next operation, or
+// the end of the handler. No other node can tell the difference, and the code may be about to tell the test what it
+// has written.
+func (a *actor) onDisk(operation string, severalSectors bool, do func()) {
+	a.enter()
+	p := a.pass(a, operation, calledFrom(ownStack, severalSectors))
+	do()
+	if p != nil {
+		a.finish(p)
+	}
+}
+
+func (d watchedDisk) watch(f storage.File, err error) (storage.File, error) {
+	if err != nil {
+		return nil, err
+	}
+	return watchedFile{f, d.a}, nil
+}
+
+func (d watchedDisk) Open(name string) (storage.File, error) { return d.watch(d.Disk.Open(name)) }
+
+func (d watchedDisk) Create(name string) (f storage.File, err error) {
+	d.a.onDisk("create", false, func() { f, err = d.Disk.Create(name) })
+	return d.watch(f, err)
+}
+
+func (d watchedDisk) Rename(from, to string) (err error) {
+	d.a.onDisk("rename", false, func() { err = d.Disk.Rename(from, to) })
+	return err
+}
+
+func (d watchedDisk) Remove(name string) (err error) {
+	d.a.onDisk("remove", false, func() { err = d.Disk.Remove(name) })
+	return err
+}
+
+func (d watchedDisk) SyncDir() (err error) {
+	d.a.onDisk("sync", false, func() { err = d.Disk.SyncDir() })
+	return err
+}
+
+func (f watchedFile) Write(p []byte) (n int, err error) {
+	end, _ := f.File.Size() // if that fails, so does the write
+	f.a.onDisk("write", severalSectors(end, int64(len(p))), func() { n, err = f.File.Write(p) })
+	return n, err
+}
+
+func (f watchedFile) WriteAt(p []byte, offset int64) (n int, err error) {
+	f.a.onDisk("write", severalSectors(offset, int64(len(p))), func() { n, err = f.File.WriteAt(p, offset) })
+	return n, err
+}
+
+func (f watchedFile) ReadAt(p []byte, offset int64) (n int, err error) {
+	f.a.onDisk("read", false, func() { n, err = f.File.ReadAt(p, offset) })
+	return n, err
+}
+
+func (f watchedFile) Truncate(size int64) (err error) {
+	f.a.onDisk("truncate", false, func() { err = f.File.Truncate(size) })
+	return err
+}
+
+func (f watchedFile) Sync() (err error) {
+	f.a.onDisk("sync", false, func() { err = f.File.Sync() })
+	return err
+}
+
+// RedrawCrashes implements [friend.World].
+func (w friendWorld) RedrawCrashes(node, outcome int) {
+	w.actor(NodeID(node)).outcome = uint64(outcome)
+}
+
+// diskChoices is the source of an actor's disk.
+type diskChoices struct{ a *actor }
+
+// Choose implements [choice.Source].
+func (s diskChoices) Choose(topic *choice.Topic, index, n uint64) uint64 {
+	if s.a.outcome > 0 &&
+		(strings.HasPrefix(topic.Domain, "disk crash") || strings.HasPrefix(topic.Domain, "disk torn")) {
+		const apart = 1_000_000 // more than a crash asks
+		index += s.a.outcome * apart
+	}
+	return s.a.world.options.Choices.Choose(topic, index, n)
+}
+
+// severalSectors reports whether a write can be torn.
+func severalSectors(offset, length int64) bool {
+	return offset%storage.SectorSize+length > storage.SectorSize
+}
