@@ -122,6 +122,15 @@ func (n *Inode) writable(from, to int) int {
 		return to
 	}
 	end := n.room(from, to)
+	if end < to && !full && !n.portable && min(to, (end/pageSize+1)*pageSize) > n.size {
+		// ext4 cleans up after a failed append by freeing all blocks beyond the end of the file, and tries again.
+		size := n.size
+		if end > from {
+			size = max(size, end)
+		}
+		n.free(blocksAfter(size))
+		end = n.room(from, to)
+	}
 	if full && (end < to || to > n.size && (n.portable || !n.reserved.covers(blocksOf(max(from, n.size), to)))) {
 		return from
 	}

@@ -62,6 +62,19 @@ func (d *Simulated) syncData(n *Inode, s *subject, from, to int) (ignored bool, 
 	return ignored, err
 }
 
+// writeOut implements [vfs.Inode].
+func (n *Inode) writeOut(from, to int) {
+	d, s := n.disk, n.subject()
+	n.collect(from, to)
+	if s.sync.Occurs(d.conditions.SyncFailure) {
+		from, to = n.splitAround(from, to)
+		n.drop(s, n.writes, from, to)
+	} else {
+		n.flush(from, to)
+	}
+	d.report("sync", s.name, 0, ErrIO)
+}
+
 // syncNames makes all creations, renames and removals in a directory durable.
 func (n *Inode) syncNames() error {
 	d, s := n.disk, n.subject()

@@ -68,6 +68,8 @@ func (n *vfsInode) Punch(from, to int64, keep bool) error {
 
 func (n *vfsInode) Flush(from, to int64) { (*Inode)(n).flush(bounded(from), bounded(to)) }
 
+func (n *vfsInode) WriteOut(from, to int64) { (*Inode)(n).writeOut(bounded(from), bounded(to)) }
+
 func (n *vfsInode) Evict(from, to int64, advised bool) {
 	(*Inode)(n).evict(bounded(from), bounded(to), advised)
 }

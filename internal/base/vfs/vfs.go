@@ -47,6 +47,8 @@ type Inode interface {
 	Punch(from, to int64, keep bool) error
 	// Flush begins to write the pages with some of the bytes [from, to), but does not make them durable.
 	Flush(from, to int64)
+	// WriteOut is what a sync does that has an earlier error to report: it is like Flush, but may fail like a sync.
+	WriteOut(from, to int64)
 	// Evict drops the clean pages among the bytes [from, to) from the page cache, or some if it is only advised.
 	Evict(from, to int64, advised bool)
 	// Failures returns how many syncs of the file's data have failed.

@@ -227,11 +227,7 @@ func (st *state) simulate(source choice.Source) (o outcome) {
 	s := &script{call: simulated(host), names: map[string]int{}}
 	s.run("chdir /data")
 	conditions := storage.Conditions{Lose: choice.Always / 3, Tear: choice.Always / 3, Reorder: true}
-	spare := choice.NewStream(source, "test", "spare block").N(16) // lines from the end
-	for i, line := range st.lines {
-		if conditions.Capacity > 0 && uint64(len(st.lines)-i) == spare {
-			conditions.Capacity += block // at some call, ext4 may find one block more than statfs has reported
-		}
+	for _, line := range st.lines {
 		host.disk.SetConditions(conditions)
 		switch words := strings.Fields(line); words[0] {
 		case "settled":
@@ -244,7 +240,6 @@ func (st *state) simulate(source choice.Source) (o outcome) {
 				conditions.Capacity = (used.Blocks + free) * block
 			}
 		case "failing":
-			conditions.SyncFailure = choice.Always / 8 // ext4 sometimes reports the error to a later sync again
 			failing := conditions
 			failing.SyncFailure = choice.Always
 			if host.disk.SetConditions(failing); s.names[words[3]] >= 0 {

@@ -36,7 +36,7 @@ func (f *file) sync(from, to int64, all bool) (err error) {
 	case f.node.Mode.IsDir():
 		return f.node.Sync()
 	case f.failures != node.Failures():
-		node.Flush(from, to)
+		node.WriteOut(from, to)
 	case all:
 		err = node.SyncAll(from, to)
 	default:
