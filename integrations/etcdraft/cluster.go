@@ -7,7 +7,6 @@ import (
 
 	"seedbed.example/internal/dev/released"
 	"seedbed.example/network"
-	"seedbed.example/protocols/rpc"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -59,7 +58,7 @@ func World(library Library) simtest.World {
 		for id := range count {
 			c.servers = append(c.servers, w.AddNode(fmt.Sprint("server ", id+1), func() sim.Node { return &Server{cluster: c} }))
 		}
-		workload := scenarios.Workload{Store: c.connect, Keys: 2, Retries: 2, Clients: 5, Operations: 200}
+		workload := scenarios.Workload{Store: Connect(c.servers, c.busy), Keys: 2, Retries: 2, Clients: 5, Operations: 200}
 		latency := network.Exponential(time.Millisecond, 4*time.Millisecond)
 		if c.span = 2 * time.Second; c.busy {
 			workload.Keys, workload.Retries, workload.Operations = 1, 0, 400
@@ -133,25 +132,4 @@ func (c *Cluster) agree(voters []uint64) bool {
 		s, up := c.world.Node(id).(*Server)
 		return up && s.raft != nil && !slices.Equal(s.raft.State().Voters, voters)
 	})
-}
-
-// A client sends requests with numbers.
-type client struct {
-	*rpc.Client[history.Output]
-	id, number uint64
-}
-
-func (c *Cluster) connect(p *sim.Process) scenarios.Store {
-	requests := rpc.NewClient[history.Output](p, c.servers, nil)
-	requests.Try, requests.AnyServer = 40*time.Millisecond, true // as etcd's own client does
-	if c.busy {
-		requests.Try, requests.Deadline = 30*time.Millisecond, 100*time.Millisecond
-	}
-	return &client{requests, uint64(p.ID()), 0}
-}
-
-// Do implements [scenarios.Store].
-func (c *client) Do(in history.Input) (history.Output, error) {
-	c.number++
-	return c.Ask(&Request{request{c.id, c.number}, in}, c.Begin())
 }

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -19,36 +18,21 @@ type Server struct {
 	env     sim.Env
 	raft    Raft
 	log     *wal.Log
-	store   store
+	store   Store
 	applied uint64
-	saved   uint64                 // the index of the last snapshot
-	writes  map[request]sim.NodeID // who waits for an answer
-	reads   map[string]*read       // by context, until the library allows them
-	allowed []*read                // until their index has been applied
+	saved   uint64                   // the index of the last snapshot
+	writes  map[RequestID]sim.NodeID // who waits for an answer
+	reads   map[string]*read         // by context, until the library allows them
+	allowed []*read                  // until their index has been applied
 	role    string
 	tick    sim.Timer
 }
-
-// A store is the state machine.
-type store struct {
-	Values map[string]string
-	Last   map[uint64]uint64 // the number of each client's last write, which may arrive again
-}
-
-// A request is a request of a client. If it tries again, the number is the same.
-type request struct{ Client, Number uint64 }
 
 // A read is a request to read. Its client may wait for the answer at several ports.
 type read struct {
 	key    string
 	answer []sim.NodeID
 	index  uint64 // of an entry that must be applied first
-}
-
-// A Request is what clients send.
-type Request struct {
-	request
-	Input history.Input
 }
 
 // A Transfer asks the leader to let another server take over.
@@ -58,7 +42,7 @@ const tick = 10 * time.Millisecond
 
 // Start implements [sim.Node].
 func (s *Server) Start(env sim.Env) {
-	s.env, s.writes, s.reads = env, make(map[request]sim.NodeID), make(map[string]*read)
+	s.env, s.writes, s.reads = env, make(map[RequestID]sim.NodeID), make(map[string]*read)
 	c := s.cluster
 	log, records, err := wal.Open(env.Disk(), "raft", c.library.Initial(c.voters, c.learners))
 	s.check(err)
@@ -114,8 +98,8 @@ func (s *Server) Receive(from sim.NodeID, m sim.Message) {
 			reader.ReadIndex(s.read(from, m))
 			break
 		}
-		s.writes[m.request] = from
-		s.raft.Propose(encoding.AppendText(encoding.AppendText(encoding.AppendUvarint(nil, m.Client, m.Number), m.Input.Key), m.Input.Value))
+		s.writes[m.RequestID] = from
+		s.raft.Propose(m.Command())
 	}
 	s.work()
 }
@@ -196,7 +180,7 @@ func (s *Server) send(m *Message) {
 
 // restore replaces the store by a snapshot.
 func (s *Server) restore(snapshot []byte, index uint64) {
-	s.store = store{make(map[string]string), make(map[uint64]uint64)}
+	s.store = NewStore()
 	if len(snapshot) > 0 {
 		s.check(json.Unmarshal(snapshot, &s.store))
 	}
@@ -214,16 +198,7 @@ func (s *Server) apply(entry Entry) {
 	if len(entry.Data) == 0 {
 		return
 	}
-	in := encoding.Reader{Data: entry.Data}
-	r := request{in.Uvarint(), in.Uvarint()}
-	key, value := in.Text(), in.Text()
-	var out history.Output
-	if value == "" { // a read, since the library is not a [Reader]
-		out.Value, out.Found = s.store.Values[key]
-	} else if r.Number > s.store.Last[r.Client] {
-		s.store.Last[r.Client] = r.Number
-		s.store.Values[key] = value
-	}
+	r, out := s.store.Apply(entry.Data)
 	if from, waits := s.writes[r]; waits {
 		delete(s.writes, r)
 		s.env.Send(from, out)

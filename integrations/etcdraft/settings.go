@@ -12,6 +12,8 @@ import (
 type Settings struct {
 	ID uint64
 
+	ElectionTicks int
+
 	PreVote     bool
 	CheckQuorum bool
 	LeaseReads  bool   // reads trust the leader's lease, which clocks and pauses can break
@@ -33,6 +35,8 @@ const (
 // draw draws the settings that all servers have in common.
 func draw(w *sim.World, leaseReads bool) Settings {
 	return Settings{
+		ElectionTicks: electionTicks,
+
 		PreVote:     sim.Choose(w, "pre-vote", false, true),
 		LeaseReads:  leaseReads,
 		CheckQuorum: leaseReads || sim.Choose(w, "check quorum", false, true),
@@ -50,7 +54,7 @@ func (s *Settings) Configure(config, storage any, applied uint64) {
 		reads = 1
 	}
 	for name, value := range map[string]any{
-		"ID": s.ID, "ElectionTick": electionTicks, "HeartbeatTick": heartbeatTicks, "Storage": storage, "Applied": applied,
+		"ID": s.ID, "ElectionTick": s.ElectionTicks, "HeartbeatTick": heartbeatTicks, "Storage": storage, "Applied": applied,
 		"PreVote": s.PreVote, "CheckQuorum": s.CheckQuorum, "ReadOnlyOption": reads,
 		"MaxSizePerMsg": s.MaxSize, "MaxCommittedSizePerReady": s.MaxApply, "MaxInflightMsgs": s.MaxInflight, "Logger": logger{s.Log},
 	} {
@@ -67,6 +71,7 @@ type ElectionTimeout struct {
 	field   *int
 	elapsed *int // ticks since the last message of a leader
 	ticks   int
+	least   int
 	draw    func(n uint64) uint64
 }
 
@@ -84,6 +89,7 @@ func (s *Settings) ElectionTimeout(node any) ElectionTimeout {
 		// choices, every election could be a split vote.
 		return (s.Timeout(n) + s.ID - 1) % n
 	}}
+	t.least = s.ElectionTicks
 	t.Replace()
 	return t
 }
@@ -103,7 +109,7 @@ func (t *ElectionTimeout) Tick(tick func()) {
 // Replace draws a new timeout if the library has done so. It must be called after each call that can do that.
 func (t *ElectionTimeout) Replace() {
 	if *t.field != never {
-		*t.field, t.ticks = never, electionTicks+int(t.draw(electionTicks))
+		*t.field, t.ticks = never, t.least+int(t.draw(uint64(t.least)))
 	}
 }
 

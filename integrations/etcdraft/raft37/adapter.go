@@ -1,6 +1,7 @@
 //seedbed:allow the library's random election timeouts are replaced by those of the simulation
 
 // Package raft37 is the adapter for go.etcd.io/raft/v3 from 3.7 on, whose messages are pointers.
+// It also has [Contract], a world that uses all that this version allows.
 package raft37
 
 import (
@@ -40,17 +41,7 @@ type node struct {
 func (Library) Open(s etcdraft.Settings, records [][]byte) (etcdraft.Raft, []byte, uint64) {
 	n := &node{storage: raft.NewMemoryStorage()}
 	for _, r := range records {
-		saved := etcdraft.Decode(r)
-		state, snapshot := new(pb.HardState), new(pb.Snapshot)
-		check(proto.Unmarshal(saved.Snapshot, snapshot))
-		check(proto.Unmarshal(saved.HardState, state))
-		var entries []*pb.Entry
-		for _, entry := range saved.Entries {
-			e := new(pb.Entry)
-			check(proto.Unmarshal(entry, e))
-			entries = append(entries, e)
-		}
-		n.save(state, snapshot, entries)
+		n.save(decode(r))
 	}
 	snapshot, err := n.storage.Snapshot()
 	check(err)
@@ -87,6 +78,21 @@ func record(state *pb.HardState, snapshot *pb.Snapshot, entries []*pb.Entry) []b
 		r.Entries = append(r.Entries, marshal(entry))
 	}
 	return r.Encode()
+}
+
+// decode reads what record has returned.
+func decode(r []byte) (*pb.HardState, *pb.Snapshot, []*pb.Entry) {
+	saved := etcdraft.Decode(r)
+	state, snapshot := new(pb.HardState), new(pb.Snapshot)
+	check(proto.Unmarshal(saved.Snapshot, snapshot))
+	check(proto.Unmarshal(saved.HardState, state))
+	var entries []*pb.Entry
+	for _, entry := range saved.Entries {
+		e := new(pb.Entry)
+		check(proto.Unmarshal(entry, e))
+		entries = append(entries, e)
+	}
+	return state, snapshot, entries
 }
 
 func marshal(m proto.Message) []byte {
@@ -181,17 +187,7 @@ func (n *node) Ready() (etcdraft.Ready, bool) {
 }
 
 // apply changes the members.
-func (n *node) apply(entry *pb.Entry) {
-	var change interface {
-		proto.Message
-		pb.ConfChangeI
-	} = new(pb.ConfChangeV2)
-	if entry.GetType() == pb.EntryConfChange {
-		change = new(pb.ConfChange)
-	}
-	check(proto.Unmarshal(entry.GetData(), change))
-	n.members = n.ApplyConfChange(change)
-}
+func (n *node) apply(entry *pb.Entry) { n.members = n.ApplyConfChange(changeIn(entry)) }
 
 // Advance implements [etcdraft.Raft].
 func (n *node) Advance() {

@@ -50,3 +50,24 @@ func TestSingleServerForgetsWrites(t *testing.T) {
 	}
 	t.Logf("a read is allowed after entry %d, but entry %d was committed before", s.reads[0].Index, written)
 }
+
+// A single server in a joint configuration commits writes, but allows no reads.
+func TestSingleServerInJointConfiguration(t *testing.T) {
+	c, s := startSingle(t)
+	c.must(s.ProposeConfChange(change(pb.ConfChangeAddNode, 1, pb.ConfChangeTransitionJointExplicit)))
+	c.settle()
+
+	s.ReadIndex([]byte("read"))
+	c.must(s.Propose([]byte("second write")))
+	for range 100 {
+		s.Tick()
+		c.settle()
+	}
+	if len(s.applied) != 2 {
+		t.Fatalf("it has applied %q", s.applied)
+	}
+	if len(s.reads) > 0 {
+		t.Fatal("the read is allowed: it is fixed, update docs/findings/etcdraft-single-voter.md")
+	}
+	t.Logf("the read is not allowed after 100 ticks, with %v", s.Status().Config)
+}
