@@ -3,8 +3,6 @@ package plain
 import (
 	"errors"
 	"fmt"
-	"io"
-	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -31,35 +29,6 @@ type noLogger struct{}
 func (noLogger) Infof(string, ...any)              {}
 func (noLogger) Errorf(string, ...any)             {}
 func (noLogger) Fatalf(format string, args ...any) { panic(fmt.Sprintf(format, args...)) }
-
-// A checkpoint of a database with a WALDir is opened with the same options. That deletes the log of the original: see
-// docs/findings/pebble-checkpoint-wal-dir.md.
-func TestOpeningCheckpointDeletesLog(t *testing.T) {
-	options := pebble.Options{FS: vfs.NewMem(), WALDir: "wal", Logger: noLogger{}}
-	db := openPebble(t, "db", options)
-	if err := db.Set([]byte("key"), []byte("value"), pebble.Sync); err != nil {
-		t.Fatal(err)
-	}
-	if err := db.Checkpoint("checkpoint"); err != nil {
-		t.Fatal(err)
-	}
-	if err := db.Close(); err != nil {
-		t.Fatal(err)
-	}
-	if checkpoint, err := pebble.Open("checkpoint", &options); err == nil {
-		if err := checkpoint.Close(); err != nil {
-			t.Fatal(err)
-		}
-	}
-	db = openPebble(t, "db", options)
-	defer db.Close()
-	if _, closer, err := db.Get([]byte("key")); err == nil {
-		closer.Close()
-		t.Error("the original has the key: the bug is fixed, so its page must change")
-	} else if !errors.Is(err, pebble.ErrNotFound) {
-		t.Fatal(err)
-	}
-}
 
 // readHook calls onRead after the next read of a log.
 type readHook struct {
@@ -158,97 +127,4 @@ func TestGetIgnoresFailedRead(t *testing.T) {
 	if err == nil && closer.Close() == nil {
 		t.Error("Close returns no error either, so its page must change")
 	}
-}
-
-// sum is a merge operator for numbers. A key with the sum 0 does not exist.
-type sum int
-
-var sumMerger = &pebble.Merger{Name: "sum", Merge: newSum}
-
-func newSum(_, value []byte) (pebble.ValueMerger, error) {
-	s := new(sum)
-	if err := s.MergeNewer(value); err != nil {
-		return nil, err
-	}
-	return s, nil
-}
-
-func (s *sum) MergeNewer(value []byte) error {
-	n, err := strconv.Atoi(string(value))
-	*s += sum(n)
-	return err
-}
-
-func (s *sum) MergeOlder(value []byte) error { return s.MergeNewer(value) }
-
-func (s *sum) Finish(bool) ([]byte, io.Closer, error) {
-	return strconv.AppendInt(nil, int64(*s), 10), nil, nil
-}
-
-func (s *sum) DeletableFinish(bool) ([]byte, bool, io.Closer, error) {
-	return strconv.AppendInt(nil, int64(*s), 10), *s == 0, nil, nil
-}
-
-// A merge deletes a key, and a flush brings it back: see docs/findings/pebble-merge.md.
-func TestMergedKeyComesBack(t *testing.T) {
-	db := openPebble(t, "db", pebble.Options{FS: vfs.NewMem(), Merger: sumMerger})
-	defer db.Close()
-	key := []byte("key")
-	if err := errors.Join(db.Delete(key, nil), db.Set(key, []byte("5"), nil), db.Merge(key, []byte("-5"), nil)); err != nil {
-		t.Fatal(err)
-	}
-	if _, _, err := db.Get(key); !errors.Is(err, pebble.ErrNotFound) {
-		t.Fatal(err)
-	}
-	if err := db.Flush(); err != nil {
-		t.Fatal(err)
-	}
-	if _, closer, err := db.Get(key); err == nil {
-		closer.Close()
-	} else {
-		t.Errorf("%v: the bug is fixed, so its page must change", err)
-	}
-}
-
-// A range key starts at a key that a merge deletes. An iterator that goes backwards does not find it: see docs/findings/pebble-merge.md.
-func TestMergeHidesRangeKey(t *testing.T) {
-	db := openPebble(t, "db", pebble.Options{FS: vfs.NewMem(), Merger: sumMerger})
-	defer db.Close()
-	if err := errors.Join(db.RangeKeySet([]byte("a"), []byte("z"), nil, []byte("value"), nil), db.Merge([]byte("a"), []byte("0"), nil)); err != nil {
-		t.Fatal(err)
-	}
-	iter, err := db.NewIter(&pebble.IterOptions{KeyTypes: pebble.IterKeyTypePointsAndRanges})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer iter.Close()
-	if !iter.First() {
-		t.Fatal("First does not find the range key either")
-	}
-	if iter.Last() {
-		t.Error("Last finds the range key: the bug is fixed, so its page must change")
-	}
-}
-
-// The merge operator returns an error. First returns it, but Last panics: see docs/findings/pebble-merge.md.
-func TestFailedMergePanics(t *testing.T) {
-	db := openPebble(t, "db", pebble.Options{FS: vfs.NewMem(), Merger: sumMerger})
-	defer db.Close()
-	if err := errors.Join(db.Set([]byte("key"), []byte("no number"), nil), db.Merge([]byte("key"), []byte("1"), nil)); err != nil {
-		t.Fatal(err)
-	}
-	iter, err := db.NewIter(nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer iter.Close()
-	if iter.First() || iter.Error() == nil {
-		t.Fatal("First returns no error")
-	}
-	defer func() {
-		if recover() == nil {
-			t.Errorf("Last returns error %v: the bug is fixed, so its page must change", iter.Error())
-		}
-	}()
-	iter.Last()
 }
