@@ -1,4 +1,4 @@
-// Package plain shows bugs of etcd without Seedbed: in plain tests, with a server on the loopback interface. Each bug has a page in
+// Package plain shows bugs of etcd without Seedbed: in plain tests, with a server on the loopback interface. Each bug is in
 // docs/findings. A test fails when the bug is fixed.
 package plain
 
@@ -18,20 +18,30 @@ import (
 
 // serve starts a server with an empty directory, and returns its address.
 func serve(t *testing.T) string {
+	c := configure(t)
+	c.TickMs, c.ElectionMs = 10, 100 // start fast
+	server := start(t, c)
+	<-server.Server.ReadyNotify()
+	return server.Clients[0].Addr().String()
+}
+
+func configure(t *testing.T) *embed.Config {
 	c := embed.NewConfig()
 	c.Dir = t.TempDir()
 	loopback := []url.URL{{Scheme: "http", Host: "127.0.0.1:0"}}
 	c.ListenPeerUrls, c.AdvertisePeerUrls, c.ListenClientUrls, c.AdvertiseClientUrls = loopback, loopback, loopback, loopback
 	c.InitialCluster = c.InitialClusterFromName(c.Name)
-	c.TickMs, c.ElectionMs = 10, 100 // start fast
 	c.ZapLoggerBuilder = embed.NewZapLoggerBuilder(zap.NewNop())
+	return c
+}
+
+func start(t *testing.T, c *embed.Config) *embed.Etcd {
 	server, err := embed.StartEtcd(c)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(server.Close)
-	<-server.Server.ReadyNotify()
-	return server.Clients[0].Addr().String()
+	return server
 }
 
 func connect(t *testing.T, address string, options ...grpc.DialOption) *clientv3.Client {

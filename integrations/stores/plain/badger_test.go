@@ -1,4 +1,4 @@
-// Package plain shows bugs of embedded databases without Seedbed. Each has a page in docs/findings. A test fails when its bug is fixed.
+// Package plain shows bugs of embedded databases without Seedbed. Each is in docs/findings. A test fails when its bug is fixed.
 package plain
 
 import (
@@ -13,7 +13,7 @@ import (
 )
 
 // A compaction can't create its new table, as when the disk is almost full. It removes the old ones all the same: see
-// docs/findings/badger-failed-compaction.md.
+// docs/findings/not-found-yet.md.
 func TestFailedCompactionLosesData(t *testing.T) {
 	dir := t.TempDir()
 	options := badger.DefaultOptions(dir).WithNumCompactors(0).WithLogger(nil)
@@ -62,7 +62,7 @@ func TestFailedCompactionLosesData(t *testing.T) {
 var syncManifest func(*os.File) error
 
 // One sync of the manifest fails. Badger tries again, and Close returns no error, but the database never opens again: see
-// docs/findings/badger-manifest.md.
+// docs/findings/not-found-yet.md.
 func TestFailedManifestSyncPreventsOpening(t *testing.T) {
 	options := badger.DefaultOptions(t.TempDir()).WithNumCompactors(0).WithLogger(nil)
 	db, err := badger.Open(options)
@@ -87,7 +87,7 @@ func TestFailedManifestSyncPreventsOpening(t *testing.T) {
 }
 
 // A transaction gets a key, and value log GC moves the value before the transaction reads it. Then the value is empty: see
-// docs/findings/badger-collected-values.md.
+// docs/findings/not-found-yet.md.
 func TestCollectedValueIsEmpty(t *testing.T) {
 	options := badger.DefaultOptions(t.TempDir()).WithLogger(nil).WithValueThreshold(1 << 10).WithValueLogFileSize(1 << 20).WithCompactL0OnClose(true)
 	db, err := badger.Open(options)
@@ -121,5 +121,44 @@ func TestCollectedValueIsEmpty(t *testing.T) {
 	}
 	if got, err := item.ValueCopy(nil); err != nil || len(got) != 0 {
 		t.Errorf("got %d bytes and error %v: the bug is fixed, so its page must change", len(got), err)
+	}
+}
+
+// Value log GC writes the value of a deleted key back, and a compaction drops the deletion. Then the key is there again:
+// see docs/findings/badger-collected-deletion.md.
+func TestDeletedKeyComesBack(t *testing.T) {
+	options := badger.DefaultOptions(t.TempDir()).WithLogger(nil)
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	write := func(options badger.Options, changes ...func(*badger.Txn) error) { // closing the database writes a table
+		db, err := badger.Open(options)
+		must(err)
+		for _, change := range changes {
+			must(db.Update(change))
+		}
+		must(db.Close())
+	}
+	set := func(key string) func(*badger.Txn) error {
+		return func(tx *badger.Txn) error { return tx.Set([]byte(key), make([]byte, 2<<20)) }
+	}
+	write(options, set("key"), set("other"), set("other"), set("other"))
+	write(options.WithCompactL0OnClose(true), set("other")) // after the compaction, GC knows of the garbage
+	write(options, func(tx *badger.Txn) error { return tx.Delete([]byte("key")) })
+
+	db, err := badger.Open(options)
+	must(err)
+	defer db.Close()
+	get := func(tx *badger.Txn) error { _, err := tx.Get([]byte("key")); return err }
+	if err := db.View(get); !errors.Is(err, badger.ErrKeyNotFound) {
+		t.Fatalf("Get of the deleted key returned %v", err)
+	}
+	must(db.RunValueLogGC(0.25))
+	must(db.Flatten(1))
+	if err := db.View(get); err != nil {
+		t.Errorf("Get returned %v: the bug is fixed, so its page must change", err)
 	}
 }

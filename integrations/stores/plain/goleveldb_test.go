@@ -12,13 +12,15 @@ import (
 	"github.com/syndtr/goleveldb/leveldb/storage"
 )
 
-// These tests belong to docs/findings/goleveldb-failed-commit.md. Their time is simulated, since goleveldb waits for a second before it tries again.
+// These tests belong to docs/findings/goleveldb-failed-commit.md and docs/findings/goleveldb-failed-sync.md. Their time
+// is simulated, since goleveldb waits for a second before it tries again.
 
 // disk is a storage in memory that can fail.
 type disk struct {
 	storage.Storage
-	full      atomic.Bool // no file can be written
-	failsSync atomic.Bool // the manifest can't be synced
+	full      atomic.Bool      // no file can be written
+	failsSync atomic.Bool      // a sync returns an error, although nothing is lost
+	syncKind  storage.FileType // the files of which that is true
 }
 
 func (d *disk) Create(fd storage.FileDesc) (storage.Writer, error) {
@@ -40,7 +42,7 @@ func (f *file) Write(b []byte) (int, error) {
 }
 
 func (f *file) Sync() error {
-	if f.kind == storage.TypeManifest && f.disk.failsSync.Load() {
+	if f.kind == f.disk.syncKind && f.disk.failsSync.Load() {
 		return syscall.EIO
 	}
 	return f.Writer.Sync()
@@ -49,7 +51,7 @@ func (f *file) Sync() error {
 // A transaction can't be committed, and is discarded. Its tables are removed, but the manifest names them.
 func TestDiscardAfterFailedCommit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := &disk{Storage: storage.NewMemStorage()}
+		d := &disk{Storage: storage.NewMemStorage(), syncKind: storage.TypeManifest}
 		db, err := leveldb.Open(d, nil)
 		if err != nil {
 			t.Fatal(err)
@@ -75,6 +77,39 @@ func TestDiscardAfterFailedCommit(t *testing.T) {
 			t.Error("the database opens again: the bug is fixed, so its page must change")
 		}
 		time.Sleep(time.Minute) // until all goroutines of the database have ended
+	})
+}
+
+// One sync of the journal fails. The next write is acknowledged with the same sequence number, and Open drops it.
+func TestWriteAfterFailedSyncIsLost(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		defer time.Sleep(time.Minute) // until all goroutines of the database have ended
+		d := &disk{Storage: storage.NewMemStorage(), syncKind: storage.TypeJournal}
+		db, err := leveldb.Open(d, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { db.Close() }()
+		put := func(key string) error { return db.Put([]byte(key), nil, &opt.WriteOptions{Sync: true}) }
+		d.failsSync.Store(true)
+		if put("failed") == nil {
+			t.Fatal("the write has succeeded without a sync")
+		}
+		d.failsSync.Store(false)
+		if err := put("acknowledged"); err != nil {
+			t.Fatalf("the next write returned %v: the bug is fixed, so its page must change", err)
+		}
+		if err := db.Close(); err != nil {
+			t.Fatal(err)
+		}
+		reopened, err := leveldb.Open(d, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		db = reopened
+		if _, err := db.Get([]byte("acknowledged"), nil); err != leveldb.ErrNotFound {
+			t.Errorf("Get returned %v: the bug is fixed, so its page must change", err)
+		}
 	})
 }
 
