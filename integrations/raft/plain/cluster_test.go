@@ -1,4 +1,4 @@
-// Package plain shows bugs of hashicorp/raft without Seedbed: in plain tests, whose servers keep their logs in memory. Each bug has a page in
+// Package plain shows bugs of hashicorp/raft without Seedbed: in plain tests, whose servers keep their logs in memory. Each bug is in
 // docs/findings. A test fails when the bug is fixed.
 package plain
 
