@@ -16,11 +16,10 @@ func TestIgnoredSyncsAreNoticed(t *testing.T) {
 	t.Run("watch", func(t *testing.T) { released.IgnoredSyncs(t, watchWorld("etcd1", "etcd2", "etcd3")) })
 }
 
-// See docs/findings/etcd-first-start.md, docs/findings/etcd-lock-timeout.md and docs/findings/etcd-failed-sync.md.
+// See docs/findings/etcd-first-start.md and docs/findings/etcd-lock-timeout.md.
 func TestKnownFailures(t *testing.T) {
 	released.KnownFailures(t, example.World("crash", "etcd1"), "first-start*") // crashes while it starts for the first time
 	released.KnownFailures(t, lockWorld(false, "etcd1", "etcd2", "etcd3"), "lock*")
-	released.KnownFailures(t, watchWorld("etcd1", "etcd2", "etcd3"), "failed-sync*")
 }
 
 // See docs/findings/etcd-client-repeats-writes.md.

@@ -49,7 +49,7 @@ func TestKnownFailures(t *testing.T) {
 // addServers adds the servers to a world, and returns a setup with their faults.
 func addServers(w *sim.World, names []string) scenarios.Setup {
 	restarts := sim.Choose(w, "restarts", false, true)
-	without := []string{"syncfailure"} // acknowledged messages can be lost after one: see docs/findings/nats-failed-sync.md
+	without := []string{"syncfailure"} // after one, a stream takes no messages until the server is restarted
 	if len(names) == 1 {               // the timeouts of the clients are too short for a cluster with slow disks
 		released.ChooseDisk(w)
 	} else {

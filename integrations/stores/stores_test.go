@@ -13,7 +13,7 @@ var stores = []struct {
 	known string
 	names bool // it loses the names of new files
 }{
-	{"badger", openBadger, "badger-*", true},
+	{"badger", openBadger, "", true},
 	{"bbolt", openBbolt, "bbolt-*", true},
 	{"buntdb", openBuntDB, "buntdb-*", true},
 	{"goleveldb", openGoleveldb, "goleveldb-*", true},

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	_ "unsafe" // for go:linkname
 
@@ -160,5 +161,27 @@ func TestDeletedKeyComesBack(t *testing.T) {
 	must(db.Flatten(1))
 	if err := db.View(get); err != nil {
 		t.Errorf("Get returned %v: the bug is fixed, so its page must change", err)
+	}
+}
+
+// The file of a memtable is empty, as after a process was killed between its creation and its truncation. Open fails
+// once: see docs/findings/badger-empty-file.md.
+func TestEmptyFilePreventsOpening(t *testing.T) {
+	options := badger.DefaultOptions(t.TempDir()).WithLogger(nil)
+	open := func() error {
+		db, err := badger.Open(options)
+		if err != nil {
+			return err
+		}
+		return db.Close()
+	}
+	if err := errors.Join(open(), os.WriteFile(filepath.Join(options.Dir, "00001.mem"), nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	if err := open(); err == nil || !strings.Contains(err.Error(), "Create a new file") {
+		t.Errorf("Open returned %v: the bug is fixed, so its page must change", err)
+	}
+	if err := open(); err != nil {
+		t.Errorf("the next Open returned %v", err)
 	}
 }
