@@ -47,6 +47,7 @@ func worst(node sim.NodeID, message, alternative string) map[string]faults.Fault
 		"disklimit":   faults.DiskLimit{Node: node, Unit: "bytes"},
 		"crashloop":   faults.CrashLoop{Node: node, Up: faults.Duration(time.Millisecond), Down: century},
 		"point":       faults.Point{Node: node, Times: 1, Sends: message, Then: "pause", Nodes: all, Lasts: century},
+		"place":       faults.Place{Node: node, Operation: "message", Times: 1, Then: "pause", Lasts: hour},
 		"pause":       faults.Pause{Node: node},
 		"slow":        faults.Slow{Node: node, PerEvent: hour},
 		"buggify":     faults.Buggify{Name: alternative, Rate: choice.Always},
