@@ -322,4 +322,10 @@ func TestConnectionsCarryMuchData(t *testing.T) {
 	equal(t, lines, fmt.Sprint(size, " <nil>"), "the program has ended")
 }
 
-func descend() int { return len(fmt.Sprint(os.Getpid())) + descend() }
+// descend overflows its stack, whose deepest calls are in the kernel.
+func descend() int {
+	if os.Getpid() == 0 {
+		return 0
+	}
+	return 1 + descend()
+}
