@@ -170,7 +170,7 @@ func TestPlaygroundOpensAddressesOfTheRelease(t *testing.T) {
 	evaluate, reload := playground(t)
 	for name, want := range map[string][]string{
 		"first":  {"raft.staleLeaderRead", "seed 1244", ": violated", "node 1"},
-		"shrunk": {"lock.noFence", "seed 250", ": violated", "node 2"},
+		"shrunk": {"lock.noFence", "seed 250", ": violated", "isolate resource"},
 	} {
 		address, err := os.ReadFile("../../../testdata/released/ebdbc4f/playground/" + name + ".url")
 		if err != nil {
