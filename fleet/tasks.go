@@ -176,7 +176,7 @@ func (h *hunt) finding(ctx context.Context, runs explore.Hunt, m jetstream.Msg, 
 	case replay:
 		err = h.replay(ctx, runs, key)
 	default:
-		err = h.shrink(ctx, runs, m.Data())
+		err = h.shrink(ctx, runs, m.Data(), log)
 	}
 	if ctx.Err() != nil || temporary(err) {
 		return err
@@ -191,7 +191,7 @@ func (h *hunt) finding(ctx context.Context, runs explore.Hunt, m jetstream.Msg, 
 }
 
 // shrink shrinks a failure and adds it to the findings.
-func (h *hunt) shrink(ctx context.Context, runs explore.Hunt, data []byte) error {
+func (h *hunt) shrink(ctx context.Context, runs explore.Hunt, data []byte, log func(string, ...any)) error {
 	var failure explore.Failure
 	if err := h.unpack(ctx, data, &failure); err != nil {
 		return err
@@ -202,6 +202,9 @@ func (h *hunt) shrink(ctx context.Context, runs explore.Hunt, data []byte) error
 	}
 	if err != nil {
 		return err
+	}
+	if shrunk.Late {
+		log("%s: the time for shrinking seed %d ran out, so a smaller run may fail too", h.Scenario, failure.Seed)
 	}
 	found, err := explore.NewFinding(shrunk, failure.Seed, h.sighting())
 	if err != nil {

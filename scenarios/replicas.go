@@ -34,6 +34,8 @@ type Replicas struct {
 	first    map[uint64]report // by position
 	order    atomic.Uint32     // tells the race detector that one report comes after the other
 
+	valued, overlapped bool // a value was reported; one was compared with an earlier one
+
 	calm    time.Duration // from when on no fault explains a loop
 	looping *replica
 }
@@ -66,8 +68,23 @@ type replica struct {
 // NewReplicas returns the checks for a sequence, whose name reports use, such as "the log". The replicas are the
 // servers with these names, or else all servers. They may be added to the world later.
 func NewReplicas(w *sim.World, sequence string, replicas ...string) *Replicas {
-	return &Replicas{
+	r := &Replicas{
 		world: w, sequence: sequence, names: slices.Clone(replicas), first: make(map[uint64]report), calm: sim.MaxTime,
+	}
+	if all, ok := w.Context().Value(madeReplicas{}).(*[]*Replicas); ok {
+		*all = append(*all, r)
+	}
+	return r
+}
+
+// madeReplicas is the key of a context's value: the address of the list of all [Replicas] of a run.
+type madeReplicas struct{}
+
+// noteComparisons makes a test fail whose replicas are never compared in any run. Those that only have to catch up
+// need no values.
+func (r *Replicas) noteComparisons(catchUp bool) {
+	if r.valued || !catchUp {
+		r.world.Sometimes("two reports for one position of "+r.sequence+" are compared", r.overlapped)
 	}
 }
 
@@ -166,6 +183,7 @@ func (r *Replicas) move(to report) {
 // compare checks a report against the first one for its position.
 func (r *Replicas) compare(now report) {
 	first, known := r.first[now.position]
+	r.valued, r.overlapped = r.valued || now.value != "", r.overlapped || known
 	if !known {
 		r.first[now.position] = now
 	} else if first.value != now.value && len(r.world.Violations()) == 0 {

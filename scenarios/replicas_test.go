@@ -161,6 +161,50 @@ func TestReplicasThatNeedNotCatchUp(t *testing.T) {
 	}
 }
 
+func TestReplicasSayIfNothingWasCompared(t *testing.T) {
+	for _, test := range []struct {
+		name        string
+		a, b        uint64 // the positions that they report; 0 for none
+		value       string
+		catchUp     bool
+		asked, held uint64
+	}{
+		{name: "no report", asked: 1},
+		{name: "other positions", a: 1, b: 2, value: "v", asked: 1},
+		{name: "one position", a: 1, b: 1, value: "v", asked: 1, held: 1},
+		{name: "only catching up", a: 1, b: 1, catchUp: true},
+	} {
+		r, err := scenarios.New("reports", func(w *sim.World) (setup scenarios.Setup) {
+			log := scenarios.NewReplicas(w, "the log")
+			for i, position := range []uint64{test.a, test.b} {
+				name := "ab"[i : i+1]
+				w.Serve(name, func(p *sim.Process) {
+					if position > 0 {
+						log.Applied(name, position, test.value)
+					}
+					p.Sleep(time.Hour)
+				})
+			}
+			if test.catchUp {
+				setup.CatchUp = []*scenarios.Replicas{log}
+			}
+			return setup
+		}).Run(t.Context(), scenarios.Config{Plan: faults.Plan{}})
+		if err != nil || r.Verdict != checkers.Holds {
+			t.Fatalf("%s: got %+v, error %v", test.name, r, err)
+		}
+		var got sim.Situation
+		for _, s := range r.World.Situations() {
+			if strings.HasSuffix(s.Name, "of the log are compared") {
+				got = s
+			}
+		}
+		if got.Asked != test.asked || got.Held != test.held {
+			t.Errorf("%s: got %+v, want it asked %d and held %d times", test.name, got, test.asked, test.held)
+		}
+	}
+}
+
 func TestReplicasShowWhereLongValuesDiffer(t *testing.T) {
 	w := sim.NewWorld(sim.Options{})
 	defer w.Close()

@@ -72,6 +72,8 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	children := child.Of(ctx).Options
 	children.New = children.New || config.Record // what is reported or examined has processes without a past
 	ctx, _ = child.With(ctx, children)
+	var sequences []*Replicas
+	ctx = context.WithValue(ctx, madeReplicas{}, &sequences)
 	w := NewWorld(sim.Options{
 		Choices: source, Record: config.Record, Calls: config.Calls, Cover: config.Cover, Guard: config.Guard, EventLimit: config.EventLimit,
 		Context: context.WithValue(ctx, usedModel{}, &model), Monitor: config.Monitor,
@@ -116,6 +118,9 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 		if result.Reason != "" {
 			result.Verdict, result.Violations = checkers.Unknown, nil
 		}
+	}
+	for _, replicas := range sequences {
+		replicas.noteComparisons(slices.Contains(r.setup.CatchUp, replicas))
 	}
 	w.Close()                              // ends processes that still wait
 	if err := w.NoMachines(); err != nil { // a client was the first to need one
