@@ -11,6 +11,7 @@ import (
 // connections are the faults of single connections.
 type connections struct {
 	taps   []*tap // that wait for their message
+	resets []*tap // whose message is on its way
 	stalls []*stall
 }
 
@@ -38,8 +39,9 @@ func connectionOf(from, to NodeID, m Message) (c connection, ok bool) {
 // A tap counts messages, until one is that of its fault.
 type tap struct {
 	friend.Message
-	stall *stall // nil for a reset
-	hit   func()
+	stall      *stall // nil for a reset
+	hit        func()
+	connection // of its message, when that has been sent
 }
 
 type stall struct {
@@ -92,10 +94,11 @@ func (w *World) tap(from, to *actor, m Message) (fate reset) {
 		if t.Times--; t.Times > 0 {
 			return false
 		}
-		if t.hit(); t.stall == nil {
-			fate = causesReset
+		if t.stall == nil {
+			fate, t.connection, w.connections.resets = causesReset, c, append(w.connections.resets, t)
 			return true
 		}
+		t.hit()
 		t.stall.connection = c
 		w.connections.stalls = append(w.connections.stalls, t.stall)
 		if w.trace != nil {
@@ -135,6 +138,13 @@ func (w *World) resetConnection(ref uint32) {
 		return
 	}
 	receiver := w.actor(p.to)
+	c, _ := connectionOf(p.from, p.to, p.message)
+	w.connections.resets = slices.DeleteFunc(w.connections.resets, func(t *tap) bool {
+		if t.connection == c {
+			t.hit()
+		}
+		return t.connection == c
+	})
 	if w.trace != nil {
 		w.cause = p.sent
 		w.cause = receiver.noteEffect("reset",
@@ -147,7 +157,6 @@ func (w *World) resetConnection(ref uint32) {
 		return
 	}
 	// A node is not told, since it knows no connections. Free places of the slab do no harm: a send sets the field.
-	c, _ := connectionOf(p.from, p.to, p.message)
 	for i := range w.inFlight.values {
 		other := &w.inFlight.values[i]
 		if same, ok := connectionOf(other.from, other.to, other.message); ok && same == c {

@@ -140,6 +140,9 @@ func (p *linuxProgram) step(what string) {
 		p.kernel.HandleSignals()
 		if !p.kernel.Stopped() && p.kernel.Killed() == nil {
 			p.run(what)
+			if p.running != nil && p.overdrawn() { // and it has made no call since
+				p.exited = errBus
+			}
 		}
 	}
 	p.settleExit()

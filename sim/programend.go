@@ -57,16 +57,23 @@ func (p *linuxProgram) exit(code int) {
 var errBus = errors.New("signal: bus error: the disk has no space for a store into a mapped file")
 
 // checkStores ends the program of a server before a call, if a store into a mapped file should have raised SIGBUS. The
-// simulation sees stores only afterwards, but nothing outside the process has seen what it did since.
+// simulation sees stores only afterwards, but no other node has seen what the program did since.
 func (p *linuxProgram) checkStores(call *linux.Call) {
-	if p.disk == nil || p.process != nil || !isPoint([8]uintptr{call.Number, call.Args[0]}) ||
-		!vfs.DiskOf(p.disk).Overdrawn() {
+	if !isPoint([8]uintptr{call.Number, call.Args[0]}) || !p.overdrawn() {
 		return
 	}
-	p.failed, p.lives.diskFailed = true, true
 	p.endOutput()
 	p.countExit(errBus)
 	p.Halt(exitError{errBus, &p.printed})
+}
+
+// overdrawn reports whether a store of a server has found no space, which counts as a failure of its disk.
+func (p *linuxProgram) overdrawn() bool {
+	if p.disk == nil || p.process != nil || !vfs.DiskOf(p.disk).Overdrawn() {
+		return false
+	}
+	p.failed, p.lives.diskFailed = true, true
+	return true
 }
 
 // mayPanic reports whether a panic is no violation: many programs panic on purpose when their disk fails.

@@ -18,7 +18,7 @@ type Conditions struct {
 	BitRot      choice.Rate // share of sectors read in which a bit is flipped permanently
 	Unreadable  choice.Rate // share of sectors read that become unreadable until they are written again
 	Misdirect   choice.Rate // share of synced writes of which a sector overwrites another one
-	Full        bool        // creations fail, and writes that need a block or extend a file beyond its reserved space
+	Full        bool        // creations fail, and writes that need a block; on the Disk of a node, those that extend a file
 
 	// These operations fail with [ErrIO], and have no effect.
 	ReadFailure     choice.Rate // share of reads

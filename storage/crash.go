@@ -42,6 +42,7 @@ func (d *Simulated) Crash() {
 		c.apply()
 	}
 	for _, n := range all {
+		n.emptied = false
 		n.uncover()
 		n.account()
 	}
@@ -95,6 +96,10 @@ func drawCrash(n *Inode, most int) *fileCrash {
 // drawTear decides what is left of a torn write.
 func (c *fileCrash) drawTear(w *unsyncedWrite, f *fate) {
 	s := c.subject()
+	if w.hole {
+		f.result = kept
+		return
+	}
 	if w.truncate { // which is atomic, but ext4 zeros the rest of the last block before it commits the size
 		if c.portable || !w.shrinks() || w.newSize%pageSize == 0 || s.rare("disk torn size").N(4) != 1 {
 			f.result = kept
@@ -129,6 +134,9 @@ func (c *fileCrash) apply() {
 		case w.truncate:
 			f.commits = f.commits || w.needs <= c.committed || !w.metadata && f.result == kept
 			m.truncate(i, w, f, !c.portable)
+		case w.hole:
+			f.commits = f.commits || w.needs <= c.committed
+			m.punch(i, w, f)
 		default:
 			m.write(i, w, f, failed)
 			if w.sized > 0 && w.sized <= c.committed || w.dropped && w.durable {
@@ -160,6 +168,7 @@ func (c *fileCrash) apply() {
 		c.disk.report("left", s.name, c.size, nil)
 	}
 	c.pending, c.old, c.removed, c.stale, c.unreadable, c.failed = nil, nil, nil, nil, nil, false
+	c.suspect = nil
 	c.filled.remove(blocksAfter(c.size))
 	c.retake()
 }

@@ -48,6 +48,7 @@ func (n *Inode) drop(s *subject, writes, from, to int) {
 		default:
 			w.dropped, w.sized, w.due = true, d.changes, min(w.due, now+n.commitAfter())
 			n.failed, n.failedAt = true, now
+			n.suspect.add(w.failedBlocks())
 			for _, blocks := range n.filled.gaps(w.blocks()) {
 				n.unwrite(blocks)
 			}
@@ -69,12 +70,13 @@ func (n *Inode) dropTail(i, from, to int) {
 		}
 	})
 	w.dropped, w.tail, n.failed, n.failedAt = true, tail, true, n.disk.now()
+	n.suspect.add(w.failedBlocks())
 }
 
 // mayRewriteEnd is called before a file grows by a gap. Newer kernels then zero the rest of its last page, which makes
 // that dirty again.
 func (n *Inode) mayRewriteEnd() {
-	if n.size%pageSize != 0 && !n.portable && n.failedPages().has(n.size/pageSize) &&
+	if n.size%pageSize != 0 && !n.portable && n.hasFailed(blocksOf(n.size-1, n.size)) &&
 		n.subject().rare("disk rewritten page").N(2) == 1 {
 		var last [1]byte
 		n.load(last[:], n.size-1)
@@ -142,10 +144,36 @@ func (n *Inode) failedPages() (pages extents) {
 	}
 	for i := range n.pending {
 		if w := &n.pending[i]; w.dropped {
-			pages.add(blocksOf(w.offset, max(w.end(), w.offset+1)))
+			pages.add(w.failedBlocks())
 		}
 	}
 	return pages
+}
+
+// failedBlocks returns the blocks of a dropped write. That of a truncation is the one in which the file ends.
+func (w *unsyncedWrite) failedBlocks() extent { return blocksOf(w.offset, max(w.end(), w.offset+1)) }
+
+// hasFailed reports whether some of these pages are among the failedPages, without listing those.
+func (n *Inode) hasFailed(pages extent) bool {
+	suspected := false
+	for _, e := range n.suspect[n.suspect.after(pages.from):] {
+		if !e.overlaps(pages) {
+			break
+		}
+		suspected = true
+		for page := max(e.from, pages.from); page < min(e.to, pages.to); page++ {
+			if _, stale := n.stale[page]; stale {
+				return true
+			}
+		}
+	}
+	for i := 0; suspected && i < len(n.pending); i++ {
+		if w := &n.pending[i]; w.dropped && w.failedBlocks().overlaps(pages) {
+			return true
+		}
+	}
+	n.suspect.remove(pages)
+	return false
 }
 
 // evictAfter is how long the pages of a failed sync stay in the page cache at least.
@@ -156,7 +184,7 @@ func (n *Inode) mayEvict(s *subject, from, to int) {
 	if !n.failed || n.portable || n.disk.now()-n.failedAt < evictAfter {
 		return
 	}
-	if slices.ContainsFunc(n.failedPages(), blocksOf(from, to).overlaps) && s.rare("disk eviction").N(4) == 1 {
+	if n.hasFailed(blocksOf(from, to)) && s.rare("disk eviction").N(4) == 1 {
 		n.evict(from, to, false)
 	}
 }

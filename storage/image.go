@@ -8,6 +8,7 @@ type image struct {
 	size        int
 	filled      extents               // blocks that have data on the disk
 	limit       int                   // blocks from this one on were freed by a truncation that is lost
+	freed       extents               // so were these, by a hole
 	versions    map[int]*pageVersions // by page
 	wholeBlocks bool                  // the first data of a block is visible only when all of it is on the disk
 }
@@ -44,7 +45,7 @@ func (m *image) setPage(page, writes int) {
 func (m *image) truncate(i int, w *unsyncedWrite, f *fate, ordered bool) {
 	last := w.newSize / pageSize
 	if ordered && w.shrinks() && !w.dropped && w.newSize%pageSize != 0 && (f.commits || f.result == torn) &&
-		last < m.limit && m.filled.has(last) {
+		last < m.limit && m.filled.has(last) && !m.freed.has(last) {
 		m.setPage(last, i+1)
 	}
 	if f.commits && w.metadata {
@@ -53,6 +54,18 @@ func (m *image) truncate(i int, w *unsyncedWrite, f *fate, ordered bool) {
 	} else if w.shrinks() {
 		m.limit = min(m.limit, blocksFor(w.newSize))
 	}
+}
+
+// punch adds the i-th pending write, which frees blocks.
+func (m *image) punch(i int, w *unsyncedWrite, f *fate) {
+	if !f.commits {
+		m.freed.add(w.blocks())
+		return
+	}
+	for block := w.blocks().from; block < min(w.blocks().to, m.limit); block++ {
+		m.setPage(block, i+1)
+	}
+	m.filled.remove(w.blocks())
 }
 
 // write adds the i-th pending write. The failed pages are written as a whole, unless the write is torn.
@@ -83,7 +96,7 @@ func (m *image) write(i int, w *unsyncedWrite, f *fate, failed extents) {
 			slices.Contains(f.sectors[(to-1)/SectorSize+1-w.offset/SectorSize:], true))
 		fresh := !m.filled.has(block)
 		switch {
-		case last == 0 || fresh && !f.commits:
+		case last == 0 || fresh && !f.commits || m.freed.has(block):
 			continue
 		case fresh && m.wholeBlocks && gap: // it is allocated, but reads as zeros
 			end = max(end, to)

@@ -46,9 +46,12 @@ type Inode struct {
 	failed     bool                 // a sync has failed since the last crash
 	failedAt   time.Duration        // when the last one did
 	failures   int                  // number of syncs that have failed
+	suspect    extents              // includes the pages whose sync has failed, and that were not written since
 	unreadable extents              // evicted pages whose first write failed, for which some kernels report an error
 	stale      map[int][]staleBytes // by page: what the disk has instead of dropped writes that are not pending
 
+	emptied  bool   // it was truncated to nothing since it was last closed
+	pinned   bool   // see [vfs.Inode]
 	portable bool   // a [Disk] has created it, which promises no more than POSIX
 	extended string // see [vfs.Inode]
 }
@@ -149,13 +152,16 @@ func (d *Simulated) read(n *Inode, s *subject, p []byte, offset int64) (int, err
 		return 0, io.EOF
 	}
 	end := min(int(offset)+len(p), n.size)
-	n.mayEvict(s, int(offset), end)
-	if d.fails(s, "read") || !n.readable(s, int(offset), end) ||
-		n.failed && slices.ContainsFunc(n.unreadable, blocksOf(int(offset), end).overlaps) {
-		d.report("read", s.name, 0, ErrIO)
-		return 0, ErrIO
+	if !n.pinned {
+		d.accessed = true
+		n.mayEvict(s, int(offset), end)
+		if d.fails(s, "read") || !n.readable(s, int(offset), end) ||
+			n.failed && slices.ContainsFunc(n.unreadable, blocksOf(int(offset), end).overlaps) {
+			d.report("read", s.name, 0, ErrIO)
+			return 0, ErrIO
+		}
+		n.rot(s, int(offset), end)
 	}
-	n.rot(s, int(offset), end)
 	wanted := len(p)
 	p = p[:end-int(offset)]
 	n.load(p, int(offset))
@@ -169,6 +175,7 @@ func (d *Simulated) read(n *Inode, s *subject, p []byte, offset int64) (int, err
 // write implements [vfs.Inode].
 func (d *Simulated) write(n *Inode, s *subject, p []byte, offset int64) (written int, end int64, err error) {
 	d.spend(s, d.conditions.WriteLatency)
+	d.accessed, n.pinned = true, false
 	from := int(offset)
 	if offset < 0 {
 		from = n.size

@@ -25,6 +25,7 @@ type Memory interface {
 // contents, whatever the order of the changes. Map reads the file, so bits may rot.
 func (n *Inode) Map(memory Memory) {
 	s := n.subject()
+	n.disk.accessed = true
 	n.mayEvict(s, 0, n.size)
 	n.data.each(func(offset int, p []byte) { n.rot(s, offset, offset+len(p)) })
 	n.memory, n.disk.mapped, n.disk.ran = memory, append(n.disk.mapped, n), n.disk.now()
@@ -62,6 +63,12 @@ func (d *Simulated) collectNewBlocks() {
 	for _, n := range d.mapped {
 		for _, gap := range n.taken.gaps(blocksOf(0, n.size)) {
 			n.collect(gap.from*pageSize, gap.to*pageSize)
+			if used, _ := n.memory.Used(gap.from * pageSize); used >= gap.to*pageSize {
+				continue
+			}
+			for _, hole := range n.taken.gaps(gap) { // it was only read, and need not be compared again
+				n.memory.Clear(hole.from*pageSize, hole.to*pageSize)
+			}
 		}
 	}
 }

@@ -30,3 +30,17 @@ func TestMappedPagesSurviveCrashesIndependently(t *testing.T) {
 		t.Errorf("of a write and two later pages, crashes leave %v: want all 8 combinations", left)
 	}
 }
+
+func TestAWriteSurvivesOnlyWithEarlierStoresIntoItsSector(t *testing.T) {
+	for seed := range choice.Seed(100) {
+		d, n, _ := synced(t, seed, anyFate, make([]byte, block))
+		var mapped memory
+		n.Map(&mapped)
+		mapped.WriteAt([]byte{1}, 0)
+		_, err := n.WriteAt([]byte{2}, 1)
+		check(t, err)
+		if d.Crash(); string(bytesOf(t, n)[:2]) == "\x00\x02" {
+			t.Fatalf("seed %d: the store is lost", seed)
+		}
+	}
+}

@@ -43,6 +43,7 @@ type Simulated struct {
 	mapped    []*Inode
 	ran       time.Duration // when a program last began to run
 	collected time.Duration // when all mapped files were last compared
+	accessed  bool          // a file was read, written or mapped
 	overdrawn bool          // see [vfs.Disk]
 }
 

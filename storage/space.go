@@ -115,11 +115,14 @@ func (n *Inode) room(from, to int) int {
 	return to
 }
 
-// writable is room for a write. A disk that is [Conditions.Full] takes all of it or nothing.
+// writable is room for a write. The [Disk] of a node that is [Conditions.Full] takes no write that extends a file.
 func (n *Inode) writable(from, to int) int {
 	full := n.disk.conditions.Full
-	if full && n.portable && to <= n.size {
+	switch {
+	case full && n.portable && to <= n.size:
 		return to
+	case full && n.portable:
+		return from
 	}
 	end := n.room(from, to)
 	if end < to && !full && !n.portable && min(to, (end/pageSize+1)*pageSize) > n.size {
@@ -130,9 +133,6 @@ func (n *Inode) writable(from, to int) int {
 		}
 		n.free(blocksAfter(size))
 		end = n.room(from, to)
-	}
-	if full && (end < to || to > n.size && (n.portable || !n.reserved.covers(blocksOf(max(from, n.size), to)))) {
-		return from
 	}
 	return end
 }
@@ -184,7 +184,7 @@ func (n *Inode) journalSize(size int) {
 	w.metadata, w.clean, w.sized = true, true, n.disk.changes
 }
 
-// punch implements [vfs.Inode]. For a crash it is like a write of zeros.
+// punch implements [vfs.Inode]. Freeing blocks is a change of the journal. The rest is like a write of zeros.
 func (n *Inode) punch(from, to int, keep bool) error {
 	d, s := n.disk, n.subject()
 	d.spend(s, d.conditions.WriteLatency)
@@ -194,12 +194,27 @@ func (n *Inode) punch(from, to int, keep bool) error {
 	}
 	n.collect(min(from, n.size), min(to, n.size))
 	zeroed, whole := 0, extent{blocksFor(from), to / pageSize}
-	for _, blocks := range slices.Clone(n.holding()) {
-		if begin, end := max(from, blocks.from*pageSize), min(to, blocks.to*pageSize, n.size); begin < end {
+	zero := func(from, to int, frees bool) {
+		for _, blocks := range slices.Clone(n.holding()) {
+			begin, end := max(from, blocks.from*pageSize), min(to, blocks.to*pageSize, n.size)
+			if begin >= end {
+				continue
+			}
 			n.write(make([]byte, end-begin), begin)
-			n.pending[len(n.pending)-1].hole = !keep
+			if w := &n.pending[len(n.pending)-1]; frees {
+				w.hole, w.metadata, w.clean, w.due = true, true, true, d.now()+n.commitAfter()
+			}
 			zeroed += end - begin
 		}
+	}
+	if keep || whole.from >= whole.to {
+		zero(from, to, false)
+	} else {
+		zero(from, whole.from*pageSize, false)
+		zero(whole.to*pageSize, to, false)
+		d.changes++
+		n.changedAt = d.changes
+		zero(whole.from*pageSize, whole.to*pageSize, true)
 	}
 	if !keep && whole.from < whole.to {
 		n.free(whole)

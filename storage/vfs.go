@@ -24,6 +24,7 @@ func init() {
 
 func (d *vfsDisk) SetClock(now func() time.Duration) { d.clock = now }
 func (d *vfsDisk) OnFailure(f func(class string))    { d.onFailure = f }
+func (d *vfsDisk) Idle() bool                        { return !d.accessed && d.changes == 0 }
 func (d *vfsDisk) Kill()                             { d.inherited = d.changes }
 func (d *vfsDisk) Run()                              { (*Simulated)(d).run() }
 func (d *vfsDisk) Overdrawn() bool                   { return (*Simulated)(d).takeOverdraft() }
@@ -48,6 +49,7 @@ func (n *vfsInode) Open() {
 }
 
 func (n *vfsInode) Close() {
+	(*Inode)(n).flushForClose()
 	n.opens--
 	(*Inode)(n).account()
 }
@@ -79,6 +81,7 @@ func (n *vfsInode) Exchange(from string, directory any, to string) error {
 }
 
 func (n *vfsInode) Failures() int     { return n.failures }
+func (n *vfsInode) Pin()              { n.pinned = true }
 func (n *vfsInode) Touch()            { n.changedAt = n.disk.changes }
 func (n *vfsInode) Extended() *string { return &n.extended }
 

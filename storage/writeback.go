@@ -80,6 +80,15 @@ func (n *Inode) flushForRename() {
 	}
 }
 
+// flushForClose is called when a descriptor of the file is closed. If the file was truncated to nothing, ext4 takes it
+// for one that is being replaced, and begins to write it (auto_da_alloc).
+func (n *Inode) flushForClose() {
+	if n.emptied && n.journaled() {
+		n.flush(0, everything)
+	}
+	n.emptied = false
+}
+
 // WriteBack makes everything durable that was written or changed before the last call
 // of WriteBack, as a kernel does from time to time. It takes no time and has no faults.
 // The disks of a world need no such calls: they write back what is 30 seconds old.

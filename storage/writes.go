@@ -49,6 +49,7 @@ func (w *unsyncedWrite) within(from, to int) bool {
 // write writes p at offset. If that is beyond the end, the gap is filled with
 // zeros.
 func (n *Inode) write(p []byte, offset int) {
+	n.collect(offset, offset+len(p)) // earlier stores into the same pages
 	n.clearEnd()
 	if n.failed && offset > n.size {
 		n.mayRewriteEnd()
@@ -121,7 +122,7 @@ func (n *Inode) truncate(size int) {
 		serial: n.writes, offset: size, oldSize: n.size, newSize: size,
 		due: d.now() + n.commitAfter(), needs: d.changes, metadata: size != n.size, truncate: true,
 	}
-	n.changedAt = d.changes
+	n.changedAt, n.emptied = d.changes, n.emptied || size == 0
 	n.writes++
 	if size < len(n.data.head) {
 		n.old = append(n.old, n.data.head[size:]...)
@@ -165,10 +166,10 @@ func (n *Inode) split(at func(offset int) bool) {
 		}
 		if parts != nil {
 			parts = append(parts, w)
-			cut := slices.ContainsFunc(n.pending[:i], func(w unsyncedWrite) bool { return w.shrinks() })
+			cut := slices.ContainsFunc(n.pending[:i], func(w unsyncedWrite) bool { return w.shrinks() || w.hole })
 			for j := range parts {
 				p := &parts[j]
-				p.metadata = p.metadata && (cut || p.newSize > p.oldSize || !n.filled.covers(p.blocks()))
+				p.metadata = p.metadata && (cut || p.hole || p.newSize > p.oldSize || !n.filled.covers(p.blocks()))
 			}
 			n.pending = slices.Replace(n.pending, i, i+1, parts...)
 			i += len(parts) - 1
@@ -201,7 +202,7 @@ func (n *Inode) settle() {
 		case w.truncate:
 			n.filled.remove(blocksAfter(w.newSize))
 		case w.hole:
-			n.filled.remove(extent{blocksFor(w.offset), w.end() / pageSize})
+			n.filled.remove(w.blocks())
 		case !w.dropped:
 			n.filled.add(w.blocks())
 		}

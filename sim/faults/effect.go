@@ -3,6 +3,7 @@ package faults
 import (
 	"slices"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/sim"
 )
 
@@ -33,7 +34,7 @@ func (in *Injector) prepare(f Fault) {
 
 // NotInjected returns the entries of the plan that had no effect: the run ended before them, a [Point] was not
 // reached, no message of their types was sent while they lasted, no node offered the alternative of a [Buggify], their
-// disks have no files, or a [ReadError] or [WriteError] met no call. A [Reset], [Stall], [Lookup] or [Preempt] may
+// disks were not used, or a [ReadError] or [WriteError] met no call. A [Reset], [Stall], [Lookup] or [Preempt] may
 // have met nothing to affect.
 func (in *Injector) NotInjected() Plan {
 	var missed Plan
@@ -54,7 +55,7 @@ func (in *Injector) matched(f Fault, e *effect) bool {
 	}
 	if len(e.disks) > 0 {
 		return slices.ContainsFunc(e.disks, func(node sim.NodeID) bool {
-			return len(in.world.Disk(node).Root().Names()) > 0
+			return !vfs.DiskOf(in.world.Disk(node)).Idle()
 		})
 	}
 	selected, selects := in.selected(f)

@@ -67,6 +67,9 @@ func TestFaultsOfDisksAndKills(t *testing.T) {
 
 		"SIGBUS": {"map", []string{`{"at":"500ms","for":"700ms","node":1,"fault":"disklimit","unit":"bytes"}`},
 			"found 0; stored into page 0; found 7; stored into page 0; stored into page 1"},
+		"SIGBUS without a call": {"map and sleep",
+			[]string{`{"at":"500ms","for":"650ms","node":1,"fault":"disklimit","unit":"bytes"}`},
+			"found 0; stored into page 0; found 7; stored into page 0; stored into page 1"},
 		"mapping written back": {"map", []string{crash("36s")},
 			"found 0; stored into page 0; stored into page 1; found 7; stored into page 0; stored into page 1"},
 	} {

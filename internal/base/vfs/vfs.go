@@ -22,6 +22,8 @@ type Disk interface {
 	// OnFailure calls f for each operation that fails because of ReadFailure ("read"), WriteFailure ("write") or
 	// MetadataFailure ("metadata") of the conditions.
 	OnFailure(f func(class string))
+	// Idle reports whether nothing was ever changed on the disk, or read from it.
+	Idle() bool
 	// Used returns what the files and directories take.
 	Used() Space
 	// Space returns the size of the disk and what is free, as statfs reports them.
@@ -56,6 +58,8 @@ type Inode interface {
 	// Exchange swaps an entry of this directory with one of another, a *storage.Inode. After a crash, both have their
 	// old names or both their new ones.
 	Exchange(from string, directory any, to string) error
+	// Pin keeps a file in the page cache until it is written, so that no fault affects reading it.
+	Pin()
 	// Touch notes that attributes have changed, so that the next fsync commits the journal.
 	Touch()
 	// Extended returns the extended attributes, as the kernel encodes them.

@@ -26,7 +26,6 @@ func TestDiskFaultsReachPrograms(t *testing.T) {
 		{"full", storage.Conditions{Full: true}, `
 			openat AT new O_RDWR|O_CREAT 0644: no space left on device
 			mkdirat AT dir 0755: no space left on device
-			write f "0123456789": no space left on device
 			fallocate f 0 0 10000: no space left on device`},
 		{"without free blocks", storage.Conditions{Capacity: 2 * 4096}, `
 			mkdirat AT dir 0755: no space left on device

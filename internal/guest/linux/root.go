@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/storage"
 )
 
@@ -29,7 +30,7 @@ func (k *Kernel) mount() {
 	}
 	k.install(k.executable(), 0o755)
 	hosts := k.newInode(0o644)
-	hosts.Fill([]byte(k.hostsFile()))
+	fillPinned(hosts, k.hostsFile())
 	k.install("/etc", fs.ModeDir|0o755).Install("hosts", hosts)
 }
 
@@ -50,16 +51,22 @@ func (k *Kernel) format() {
 	}
 	k.installLink("/dev/fd", "/proc/self/fd")
 	k.installLink("/var/run", "/run")
-	k.install("/etc/passwd", 0o644).Fill([]byte("root:x:0:0:root:/root:/bin/sh\n" +
-		"nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n"))
-	k.install("/etc/group", 0o644).Fill([]byte("root:x:0:\nnogroup:x:65534:\n"))
+	fillPinned(k.install("/etc/passwd", 0o644), "root:x:0:0:root:/root:/bin/sh\n"+
+		"nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n")
+	fillPinned(k.install("/etc/group", 0o644), "root:x:0:\nnogroup:x:65534:\n")
 	for _, g := range generators {
 		if strings.HasPrefix(g.path, "/etc/") {
 			file := k.install(g.path, 0o644)
 			file.Target = g.path
-			file.Fill([]byte(g.text(k)))
+			fillPinned(file, g.text(k))
 		}
 	}
+}
+
+// fillPinned fills a file of the system. Faults of the disk are meant for the program's own.
+func fillPinned(file *storage.Inode, text string) {
+	file.Fill([]byte(text))
+	vfs.InodeOf(file).Pin()
 }
 
 // install returns the file with an absolute path. If that is missing, it makes it for root, and the directories above.

@@ -35,7 +35,8 @@ func (r *Repro) oldDiskStates(machines bool) (states []string) {
 		states = append(states, "lose data that was more than 30 seconds old")
 	}
 	if machines && has("diskfull") {
-		states = append(states, "when full, refuse a growing truncation but take writes into holes and mappings")
+		states = append(states, "when full, refuse a growing truncation and an append within the last block, "+
+			"but take writes into holes and mappings")
 	}
 	return states
 }

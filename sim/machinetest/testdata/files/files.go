@@ -35,13 +35,17 @@ func Use(how string) {
 			info, _ := f.Stat()
 			fmt.Println(err, again, read, os.Mkdir(fmt.Sprint("/", time.Now().Second()), 0o755), info.Size())
 		}
-	case "map":
+	case "map", "map and sleep":
 		f.Truncate(2 * 4096)
 		m, _ := syscall.Mmap(int(f.Fd()), 0, 2*4096, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED)
 		fmt.Println("found", m[0])
 		for page := range 2 {
 			m[page*4096] = 7
-			f.Stat()
+			if how == "map" {
+				f.Stat()
+			} else {
+				time.Sleep(time.Second / 10)
+			}
 			fmt.Println("stored into page", page)
 			time.Sleep(time.Second)
 		}
