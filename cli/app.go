@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -54,6 +55,11 @@ func execute(ctx context.Context, known []*scenarios.Scenario, args []string, ou
 	report := &reportWriter{out: out, rest: errOut}
 	a := &app{ctx: ctx, scenarios: known, out: report, err: errOut, width: terminalWidth(out), paint: newPalette(out)}
 	root := a.rootCommand()
+	// cobra keeps completions in a package variable. Machines have copies of all that such variables lead to, which must
+	// not include the command and its context.
+	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
+		a.addCompletions(root)
+	}
 	root.SetArgs(args)
 	root.SetOut(report)
 	root.SetErr(errOut)
@@ -193,7 +199,7 @@ Exit codes: 0 holds, 1 violated, 2 error, 3 unknown.`,
 	)
 	root.AddCommand(a.browserCommands()...)
 	a.addVersion(root)
-	a.addCompletions(root)
+	a.addCompletionCommand(root)
 	a.adaptHelp(root)
 	adviseFleet(root)
 	return root

@@ -63,7 +63,6 @@ func (a *app) addCompletions(root *cobra.Command) {
 		}
 	}
 	add(root)
-	a.addCompletionCommand(root)
 }
 
 // addCompletionCommand adds the command of package cobra. That alone would take an unknown shell for no error.
