@@ -84,7 +84,7 @@ func (r *request) planFile() string {
 // firstFailure returns the command that runs the first failing run of a hunt as
 // it was found, "" if flags cannot express that run.
 func (r *request) firstFailure(scenario string, report *explore.Report, found *firstFailure) string {
-	if len(report.Failures) == 0 {
+	if len(report.Failures) == 0 || report.Sweep != nil {
 		return ""
 	}
 	first, flags := report.Failures[0], *r

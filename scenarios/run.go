@@ -243,7 +243,11 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 	if config.Choices.IsPCT() {
 		plan = slices.Insert(plan, 0, DelayAll)
 	}
-	return plan, profile.Kinds(shape), nil
+	kinds = profile.Kinds(shape)
+	if config.Parameters["faults"] == "" { // so that a request that the setup's own profile can't meet is reported
+		kinds = append(kinds, shape.With...)
+	}
+	return plan, kinds, nil
 }
 
 func profileIDs() []string {

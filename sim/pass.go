@@ -72,12 +72,12 @@ func byName(name string) func() (in, exact string) {
 func ownStack() []runtime.Frame { return framesOf(callers(1)) }
 
 // calledFrom is [friend.Pass.Where] for a place that has a call stack.
-func calledFrom(stack func() []runtime.Frame, severalSectors bool) func() (in, exact string) {
+func calledFrom(stack func() []runtime.Frame, reach reach) func() (in, exact string) {
 	var in, exact string
 	return func() (string, string) {
 		if exact == "" {
 			in, exact = describeCallers(stack())
-			exact = strconv.FormatBool(severalSectors) + exact
+			exact = strconv.Itoa(int(reach)) + exact
 		}
 		return in, exact
 	}

@@ -23,5 +23,5 @@ func (p *linuxProgram) passCall(call *linux.Call) *friend.Pass {
 	if remote, ok := call.Remote.(interface{ Stack() []runtime.Frame }); ok {
 		stack = remote.Stack
 	}
-	return p.pass(server, o.Name, calledFrom(stack, severalSectors(o.Offset, o.Length)))
+	return p.pass(server, o.Name, calledFrom(stack, reachOf(o.Offset, o.Length)))
 }

@@ -3,6 +3,7 @@ package sim
 import (
 	"strings"
 
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -22,9 +23,9 @@ type watchedFile struct {
 // onDisk makes an operation on the disk as a [friend.Pass]. A crash after it waits until the next operation, or
 // the end of the handler. No other node can tell the difference, and the code may be about to tell the test what it
 // has written.
-func (a *actor) onDisk(operation string, severalSectors bool, do func()) {
+func (a *actor) onDisk(operation string, reach reach, do func()) {
 	a.enter()
-	p := a.pass(a, operation, calledFrom(ownStack, severalSectors))
+	p := a.pass(a, operation, calledFrom(ownStack, reach))
 	do()
 	if p != nil {
 		a.finish(p)
@@ -41,48 +42,48 @@ func (d watchedDisk) watch(f storage.File, err error) (storage.File, error) {
 func (d watchedDisk) Open(name string) (storage.File, error) { return d.watch(d.Disk.Open(name)) }
 
 func (d watchedDisk) Create(name string) (f storage.File, err error) {
-	d.a.onDisk("create", false, func() { f, err = d.Disk.Create(name) })
+	d.a.onDisk("create", oneSector, func() { f, err = d.Disk.Create(name) })
 	return d.watch(f, err)
 }
 
 func (d watchedDisk) Rename(from, to string) (err error) {
-	d.a.onDisk("rename", false, func() { err = d.Disk.Rename(from, to) })
+	d.a.onDisk("rename", oneSector, func() { err = d.Disk.Rename(from, to) })
 	return err
 }
 
 func (d watchedDisk) Remove(name string) (err error) {
-	d.a.onDisk("remove", false, func() { err = d.Disk.Remove(name) })
+	d.a.onDisk("remove", oneSector, func() { err = d.Disk.Remove(name) })
 	return err
 }
 
 func (d watchedDisk) SyncDir() (err error) {
-	d.a.onDisk("sync", false, func() { err = d.Disk.SyncDir() })
+	d.a.onDisk("sync", oneSector, func() { err = d.Disk.SyncDir() })
 	return err
 }
 
 func (f watchedFile) Write(p []byte) (n int, err error) {
 	end, _ := f.File.Size() // if that fails, so does the write
-	f.a.onDisk("write", severalSectors(end, int64(len(p))), func() { n, err = f.File.Write(p) })
+	f.a.onDisk("write", reachOf(end, int64(len(p))), func() { n, err = f.File.Write(p) })
 	return n, err
 }
 
 func (f watchedFile) WriteAt(p []byte, offset int64) (n int, err error) {
-	f.a.onDisk("write", severalSectors(offset, int64(len(p))), func() { n, err = f.File.WriteAt(p, offset) })
+	f.a.onDisk("write", reachOf(offset, int64(len(p))), func() { n, err = f.File.WriteAt(p, offset) })
 	return n, err
 }
 
 func (f watchedFile) ReadAt(p []byte, offset int64) (n int, err error) {
-	f.a.onDisk("read", false, func() { n, err = f.File.ReadAt(p, offset) })
+	f.a.onDisk("read", oneSector, func() { n, err = f.File.ReadAt(p, offset) })
 	return n, err
 }
 
 func (f watchedFile) Truncate(size int64) (err error) {
-	f.a.onDisk("truncate", false, func() { err = f.File.Truncate(size) })
+	f.a.onDisk("truncate", oneSector, func() { err = f.File.Truncate(size) })
 	return err
 }
 
 func (f watchedFile) Sync() (err error) {
-	f.a.onDisk("sync", false, func() { err = f.File.Sync() })
+	f.a.onDisk("sync", oneSector, func() { err = f.File.Sync() })
 	return err
 }
 
@@ -104,7 +105,21 @@ func (s diskChoices) Choose(topic *choice.Topic, index, n uint64) uint64 {
 	return s.a.world.options.Choices.Choose(topic, index, n)
 }
 
-// severalSectors reports whether a write can be torn.
-func severalSectors(offset, length int64) bool {
-	return offset%storage.SectorSize+length > storage.SectorSize
+// The reach of a write says which faults can leave a part of it.
+type reach uint8
+
+const (
+	oneSector      reach = iota
+	severalSectors       // it can be torn
+	severalBlocks        // it can also be short, when the disk fills up
+)
+
+func reachOf(offset, length int64) reach {
+	switch {
+	case offset%vfs.BlockSize+length > vfs.BlockSize:
+		return severalBlocks
+	case offset%storage.SectorSize+length > storage.SectorSize:
+		return severalSectors
+	}
+	return oneSector
 }

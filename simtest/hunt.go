@@ -119,7 +119,7 @@ func (p *property) numberOfSeeds(t *testing.T, seeds Seeds) uint64 {
 	switch {
 	case p.settings.seeds > 0:
 		return p.settings.seeds
-	case p.settings.length > 0, p.settings.strategy == "sweep" && !testing.Short():
+	case p.settings.length > 0, p.settings.strategy == "sweep":
 		return 0
 	case testing.Short():
 		t.Logf("%d of %d seeds, because of -short", seeds.short(), seeds)
@@ -256,7 +256,7 @@ func (p *property) checkCoverage(t testing.TB, r *explore.Report) {
 			"Let clients do more, or make Setup.Span shorter", r.Late, faults)
 	}
 	for _, kind := range r.NeverInjected(coverageRuns) {
-		t.Errorf("no %s fault occurred in %d runs, although the profile may draw it. "+
+		t.Errorf("no %s fault occurred in %d runs, although the profile may draw it or Setup.With has it. "+
 			"Make Setup.Span longer, or choose another profile as Setup.Faults", kind, r.Missed[kind])
 	}
 }

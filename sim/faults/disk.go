@@ -32,7 +32,7 @@ type SyncIgnored struct {
 	Rate choice.Rate `json:"rate" doc:"share of syncs that are ignored"`
 }
 
-// DiskFull makes all writes fail that would extend a file, or need a block: see [storage.Conditions].
+// DiskFull makes all writes fail that need a block, or extend a file of a node: see [storage.Conditions].
 // [DiskLimit] fills a disk gradually.
 type DiskFull struct {
 	Node sim.NodeID `json:"node" doc:"the node with the full disk"`

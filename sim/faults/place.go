@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -72,6 +73,14 @@ var aims = []aim{
 	{kind: "diskfull", verb: "fill the disk of", lasts: 100 * time.Millisecond, lingers: true,
 		before: []string{"create", "write", "truncate"},
 		fault:  func(f Place) Fault { return DiskFull{f.Node} }},
+	{kind: "disklimit", verb: "limit the disk of", lasts: 100 * time.Millisecond, lingers: true,
+		before: []string{"create", "write"},
+		fault: func(f Place) Fault {
+			if f.Operation == "create" {
+				return DiskLimit{f.Node, "inodes", 0}
+			}
+			return DiskLimit{f.Node, "bytes", vfs.BlockSize} // so that a large write is short
+		}},
 	{kind: "reset", verb: "reset the connection of", before: connected,
 		fault: func(f Place) Fault { return f.reset() }},
 	{kind: "stall", verb: "stall a connection of", lasts: 2 * time.Second, before: connected,

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -60,5 +61,16 @@ func TestAWriteErrorThatMeetsNoCallIsNotInjected(t *testing.T) {
 	c := newProbes(t, choice.Seed(1), plan)
 	if missed := c.faults.NotInjected(); !slices.Equal(missed, plan[:1]) || c.at(2, 1).syncErrs != 1 {
 		t.Errorf("%d writes failed, and these faults were missed: %v", c.at(2, 1).syncErrs, missed)
+	}
+}
+
+func TestAResetWhoseReceiverIsDownIsNotInjected(t *testing.T) {
+	reset := faults.Reset{Node: 2, When: "receives", Times: 1}
+	plan := faults.Plan{
+		{At: 500 * time.Millisecond, For: 500 * time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{2}}},
+		{At: 600 * time.Millisecond, For: 100 * time.Millisecond, Fault: reset},
+	}
+	if missed := newProbes(t, choice.Seed(1), plan).faults.NotInjected(); len(missed) != 1 || missed[0] != plan[1] {
+		t.Errorf("these faults were missed: %v", missed)
 	}
 }

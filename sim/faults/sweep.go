@@ -124,7 +124,7 @@ func (s *sweeper) variants(f Place, a *aim, at time.Duration) (plans []Plan) {
 		}
 	}
 	if a.lingers {
-		later := (at + a.lasts + s.shape.Span/5).Truncate(time.Millisecond)
+		later := min(at+a.lasts+s.shape.Span/5, (at+s.shape.Span)/2).Truncate(time.Millisecond)
 		add(Entry{At: later, For: 100 * time.Millisecond, Fault: Crash{[]sim.NodeID{f.Node}}})
 	}
 	return plans

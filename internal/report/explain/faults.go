@@ -73,6 +73,8 @@ func (x *explainer) endsEpisode(heal *sim.TraceEvent) bool {
 // until says when an episode ends.
 func (x *explainer) until(e *Episode) string {
 	switch {
+	case e.Fault == "place": // its text says how long it lasts
+		return ""
 	case e.Ended == 0:
 		return ", from here on"
 	case e.Kind == FaultEpisode && e.Ended == x.healed():

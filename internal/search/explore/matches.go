@@ -106,11 +106,17 @@ func whyMissed(f faults.Fault) string {
 		return "no node called Buggify with this name while the entry lasted"
 	case faults.DiskSlow, faults.SyncFailure, faults.SyncIgnored, faults.DiskFull, faults.BitRot, faults.Unreadable,
 		faults.Misdirect, faults.PowerLoss, faults.DiskLimit:
-		return "there are no files on the disk"
+		return "the disk was not used"
 	case faults.ReadError, faults.WriteError:
 		return "no call failed while the entry lasted"
 	case faults.Mute, faults.Loss, faults.Duplicate, faults.Corrupt, faults.Reorder, faults.Delay:
 		return "no such message was sent while the entry lasted"
+	case faults.Reset, faults.Stall:
+		return "its message did not pass between the node and one that was up while the entry lasted"
+	case faults.Lookup:
+		return "no machine looked up the name while the entry lasted"
+	case faults.Preempt:
+		return "no goroutine of a machine was paused while the entry lasted"
 	default:
 		return "the run ended before it"
 	}

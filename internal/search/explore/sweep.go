@@ -138,5 +138,8 @@ func (s *sweep) conclude(r *Report) {
 	case len(s.missed) > 0:
 		r.Doubt(fmt.Sprintf("%s did not come to the place of the fault, so the runs depend on something outside of "+
 			"their world. The first was to %v", prose.Count(len(s.missed), "run"), aimed(s.missed[0])))
+	case s.Tried < s.Places:
+		r.Doubt(fmt.Sprintf("the sweep was ended early: %v. It needs %s", &s.Coverage,
+			prose.LargeCount(s.Runs, "run")))
 	}
 }
