@@ -10,7 +10,7 @@ import (
 )
 
 func TestBadger(t *testing.T) {
-	// See docs/findings/badger-collected-deletion.md, and badger-failed-compaction in not-found-yet.md.
+	// See docs/findings/badger-collected-deletion.md and badger-failed-compaction.md.
 	released.Run(t, 50, World(openBadger, "diskfull"),
 		"^open: .*Create a new file") // see docs/findings/badger-empty-file.md
 }

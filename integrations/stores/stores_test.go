@@ -13,7 +13,7 @@ var stores = []struct {
 	known string
 	names bool // it loses the names of new files
 }{
-	{"badger", openBadger, "", true},
+	{"badger", openBadger, "badger-*", true},
 	{"bbolt", openBbolt, "bbolt-*", true},
 	{"buntdb", openBuntDB, "buntdb-*", true},
 	{"goleveldb", openGoleveldb, "goleveldb-*", true},
@@ -39,4 +39,8 @@ func TestKnownFailures(t *testing.T) {
 		}
 	}
 	released.KnownFailures(t, World(openGoleveldbByDefault), "old-blocks-goleveldb.*")
+	released.KnownFailures(t, concurrentBadger, "concurrent-badger-*")
+	released.KnownFailures(t, concurrentPebble, "concurrent-pebble-*")
+	released.KnownFailures(t, concurrentRosedbWAL, "concurrent-rosedb-wal-*")
+	released.KnownFailures(t, concurrentWAL, "concurrent-tidwall-wal-*")
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // A compaction can't create its new table, as when the disk is almost full. It removes the old ones all the same: see
-// docs/findings/not-found-yet.md.
+// docs/findings/badger-failed-compaction.md.
 func TestFailedCompactionLosesData(t *testing.T) {
 	dir := t.TempDir()
 	options := badger.DefaultOptions(dir).WithNumCompactors(0).WithLogger(nil)
@@ -63,7 +63,7 @@ func TestFailedCompactionLosesData(t *testing.T) {
 var syncManifest func(*os.File) error
 
 // One sync of the manifest fails. Badger tries again, and Close returns no error, but the database never opens again: see
-// docs/findings/not-found-yet.md.
+// docs/findings/badger-manifest.md.
 func TestFailedManifestSyncPreventsOpening(t *testing.T) {
 	options := badger.DefaultOptions(t.TempDir()).WithNumCompactors(0).WithLogger(nil)
 	db, err := badger.Open(options)
@@ -88,7 +88,7 @@ func TestFailedManifestSyncPreventsOpening(t *testing.T) {
 }
 
 // A transaction gets a key, and value log GC moves the value before the transaction reads it. Then the value is empty: see
-// docs/findings/not-found-yet.md.
+// docs/findings/badger-collected-values.md.
 func TestCollectedValueIsEmpty(t *testing.T) {
 	options := badger.DefaultOptions(t.TempDir()).WithLogger(nil).WithValueThreshold(1 << 10).WithValueLogFileSize(1 << 20).WithCompactL0OnClose(true)
 	db, err := badger.Open(options)
@@ -183,5 +183,61 @@ func TestEmptyFilePreventsOpening(t *testing.T) {
 	}
 	if err := open(); err != nil {
 		t.Errorf("the next Open returned %v", err)
+	}
+}
+
+// With a small ValueThreshold, a process that is killed loses its commits: see docs/findings/badger-small-threshold.md.
+func TestSmallThresholdLosesCommits(t *testing.T) {
+	survives := func(threshold int64) bool {
+		open := func(dir string) *badger.DB {
+			db, err := badger.Open(badger.DefaultOptions(dir).WithLogger(nil).WithSyncWrites(true).
+				WithValueThreshold(threshold).WithMemTableSize(1 << 20).WithValueLogFileSize(1 << 20))
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { db.Close() })
+			return db
+		}
+		dir, copied := t.TempDir(), t.TempDir()
+		err := open(dir).Update(func(tx *badger.Txn) error { return tx.Set([]byte("key"), []byte("value")) })
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := os.CopyFS(copied, os.DirFS(dir)); err != nil { // the files as a kill would leave them
+			t.Fatal(err)
+		}
+		return open(copied).View(func(tx *badger.Txn) error { _, err := tx.Get([]byte("key")); return err }) == nil
+	}
+	if !survives(32) {
+		t.Error("the key is lost with a larger threshold too")
+	}
+	if survives(1) {
+		t.Error("the key survives: the bug is fixed, so its page must change")
+	}
+}
+
+// DropPrefix can't record its compaction. It returns no error, but the key stays: see
+// docs/findings/badger-failed-drop.md.
+func TestFailedDropKeepsKey(t *testing.T) {
+	db, err := badger.Open(badger.DefaultOptions(t.TempDir()).WithLogger(nil))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	if err := db.Update(func(tx *badger.Txn) error { return tx.Set([]byte("key"), []byte("value")) }); err != nil {
+		t.Fatal(err)
+	}
+	sync, syncs := syncManifest, 0
+	defer func() { syncManifest = sync }()
+	syncManifest = func(f *os.File) error {
+		if syncs++; syncs == 2 { // the first one is for the flush of the memtable
+			return errors.New("input/output error")
+		}
+		return sync(f)
+	}
+	dropErr := db.DropPrefix([]byte("k"))
+	getErr := db.View(func(tx *badger.Txn) error { _, err := tx.Get([]byte("key")); return err })
+	if dropErr != nil || getErr != nil {
+		t.Errorf("DropPrefix returned %v, and Get %v: the bug is fixed, so its page must change", dropErr, getErr)
 	}
 }

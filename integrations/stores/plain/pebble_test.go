@@ -58,7 +58,7 @@ func (f *hookedFile) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Keys are written while a checkpoint copies the log. The checkpoint can't be opened: see docs/findings/not-found-yet.md.
+// Keys are written while a checkpoint copies the log. The checkpoint can't be opened: see docs/findings/pebble-checkpoint-writes.md.
 func TestCheckpointDuringWrites(t *testing.T) {
 	fs := &readHook{FS: vfs.NewMem()}
 	db := openPebble(t, "db", pebble.Options{FS: fs})
@@ -89,7 +89,7 @@ func TestCheckpointDuringWrites(t *testing.T) {
 	}
 }
 
-// The disk fails while a value is read. Get returns an empty value and no error: see docs/findings/not-found-yet.md.
+// The disk fails while a value is read. Get returns an empty value and no error: see docs/findings/pebble-failed-read.md.
 func TestGetIgnoresFailedRead(t *testing.T) {
 	var fails atomic.Bool
 	fs := errorfs.Wrap(vfs.NewMem(), errorfs.InjectorFunc(func(op errorfs.Op) error {
@@ -126,5 +126,39 @@ func TestGetIgnoresFailedRead(t *testing.T) {
 	}
 	if err == nil && closer.Close() == nil {
 		t.Error("Close returns no error either, so its page must change")
+	}
+}
+
+// The process ends in Open, before it has created its log. A checkpoint after the next Open has an empty manifest: see
+// docs/findings/pebble-checkpoint-manifest.md.
+func TestCheckpointAfterInterruptedOpen(t *testing.T) {
+	fs := vfs.NewMem()
+	for range 2 {
+		if err := openPebble(t, "db", pebble.Options{FS: fs}).Close(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	names, err := fs.List("db")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range names {
+		if strings.HasSuffix(name, ".log") { // it has no records
+			if err := fs.Remove(fs.PathJoin("db", name)); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	db := openPebble(t, "db", pebble.Options{FS: fs})
+	defer db.Close()
+	if err := db.Checkpoint("checkpoint"); err != nil {
+		t.Fatalf("there is no checkpoint: %v. The bug has changed, so its page must change", err)
+	}
+	checkpoint, err := pebble.Open("checkpoint", &pebble.Options{FS: fs, Logger: noLogger{}})
+	if err == nil {
+		checkpoint.Close()
+		t.Error("the checkpoint can be opened: the bug is fixed, so its page must change")
+	} else if !strings.Contains(err.Error(), "malformed manifest") {
+		t.Fatal(err)
 	}
 }
