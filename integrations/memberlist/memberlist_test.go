@@ -26,8 +26,11 @@ var servers = []string{"server1", "server2", "server3", "server4"}
 
 func TestMembersFindEachOther(t *testing.T) { released.Run(t, 100, world(true)) }
 
-// See docs/findings/memberlist-update-node.md.
-func TestKnownFailures(t *testing.T) { released.KnownFailures(t, world(false), "update-node*") }
+// Each has a page in docs/findings.
+func TestKnownFailures(t *testing.T) {
+	released.KnownFailures(t, world(false), "update-node*")
+	released.KnownFailures(t, atLimits, "limits-*")
+}
 
 // If serial is set, a server calls UpdateNode in only one goroutine at a time.
 func world(serial bool) simtest.World {
