@@ -26,16 +26,18 @@ func TestKeyValueOfCluster(t *testing.T) {
 // keyValueWorld returns a world in which clients update keys. Each update names the revision that it replaces, and must fail if there is a
 // newer one. Reads are not judged, since they may be stale.
 func keyValueWorld(names ...string) simtest.World {
-	return func(w *sim.World) scenarios.Setup {
-		setup := addServers(w, names)
-		written := make(map[string]bool)
-		setup.Workload = scenarios.Workload{Client: func(c *scenarios.Client) {
-			updateKeys(c, &keyValueClient{client: connect(c.Process, names), written: written})
-		}}
-		setup.Check = scenarios.Linearizable(w, "kv")
-		setup.Without = []string{"syncfailure", "diskfull"} // after a failed write, a stream takes no messages until its server is restarted
-		return setup
-	}
+	return func(w *sim.World) scenarios.Setup { return withKeys(w, names, addServers(w, names)) }
+}
+
+func withKeys(w *sim.World, names []string, setup scenarios.Setup) scenarios.Setup {
+	written := make(map[string]bool)
+	setup.Workload = scenarios.Workload{Client: func(c *scenarios.Client) {
+		updateKeys(c, &keyValueClient{client: connect(c.Process, names), written: written})
+	}}
+	setup.Check = scenarios.Linearizable(w, "kv")
+	// After a failed write, a stream takes no messages until its server is restarted.
+	setup.Without = append(setup.Without, "diskfull")
+	return setup
 }
 
 var keys = []string{"x", "y"}

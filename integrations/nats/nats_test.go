@@ -44,6 +44,9 @@ func TestKnownFailures(t *testing.T) {
 	released.KnownFailures(t, queueWorld("nats1"), "queue*")
 	released.KnownFailures(t, keyValueWorld("nats1", "nats2", "nats3"), "refused-update*")
 	released.KnownFailures(t, neverExpires, "never-expires*")
+	released.KnownFailures(t, bucketWorld, "buckets-*")
+	released.KnownFailures(t, objectWorld, "objects-*")
+	released.KnownFailures(t, orderedWorld, "ordered-*")
 }
 
 // addServers adds the servers to a world, and returns a setup with their faults.
@@ -63,26 +66,27 @@ func addServers(w *sim.World, names []string) scenarios.Setup {
 
 // world returns a world in which clients add messages to streams and read them, while servers crash. Some streams are compressed.
 func world(names ...string) simtest.World {
-	return func(w *sim.World) scenarios.Setup {
-		setup := addServers(w, names)
-		compression := jetstream.NoCompression
-		if sim.Choose(w, "compression", false, true) {
-			compression = jetstream.S2Compression
-		}
-		keys, created := 0, make(map[string]bool)
-		if sim.Choose(w, "streams", "one, often updated", "many", "many") == "many" {
-			keys = 12
-		}
-		setup.Workload = scenarios.Workload{
-			Store:     func(p *sim.Process) scenarios.Store { return stream{connect(p, names), compression, created} },
-			Functions: []history.Function{history.Append, history.Read},
-			Keys:      keys,
-		}
-		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
-			return checkers.VerdictOf(append(checkers.Durable(w.History()), inOrder(w.History())...))
-		}
-		return setup
+	return func(w *sim.World) scenarios.Setup { return withStreams(w, names, addServers(w, names)) }
+}
+
+func withStreams(w *sim.World, names []string, setup scenarios.Setup) scenarios.Setup {
+	compression := jetstream.NoCompression
+	if sim.Choose(w, "compression", false, true) {
+		compression = jetstream.S2Compression
 	}
+	keys, created := 0, make(map[string]bool)
+	if sim.Choose(w, "streams", "one, often updated", "many", "many") == "many" {
+		keys = 12
+	}
+	setup.Workload = scenarios.Workload{
+		Store:     func(p *sim.Process) scenarios.Store { return stream{connect(p, names), compression, created} },
+		Functions: []history.Function{history.Append, history.Read},
+		Keys:      keys,
+	}
+	setup.Check = func() (checkers.Verdict, []checkers.Violation) {
+		return checkers.VerdictOf(append(checkers.Durable(w.History()), inOrder(w.History())...))
+	}
+	return setup
 }
 
 // serve is the main function of a server. It can stop the server once, and start it again, as an operator does.

@@ -27,14 +27,15 @@ func TestQueueOfCluster(t *testing.T) { released.Run(t, 100, queueWorld("nats1",
 // queueWorld returns a world in which clients add messages to a work queue, and take them from it. Every message must be taken. When the
 // server has confirmed that it was, nobody may get it again.
 func queueWorld(names ...string) simtest.World {
-	return func(w *sim.World) scenarios.Setup {
-		setup := addServers(w, names)
-		q := &queue{received: make(map[string]bool), confirmed: make(map[string]bool)}
-		setup.Workload = scenarios.Workload{Client: func(c *scenarios.Client) { q.use(c, &worker{client: connect(c.Process, names)}) }}
-		setup.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.VerdictOf(q.lost()) }
-		setup.MaxOffset = 10 * time.Second // the leader's wall clock decides when an unacknowledged message is delivered again
-		return setup
-	}
+	return func(w *sim.World) scenarios.Setup { return withQueue(names, addServers(w, names)) }
+}
+
+func withQueue(names []string, setup scenarios.Setup) scenarios.Setup {
+	q := &queue{received: make(map[string]bool), confirmed: make(map[string]bool)}
+	setup.Workload = scenarios.Workload{Client: func(c *scenarios.Client) { q.use(c, &worker{client: connect(c.Process, names)}) }}
+	setup.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.VerdictOf(q.lost()) }
+	setup.MaxOffset = 10 * time.Second // the leader's wall clock decides when an unacknowledged message is delivered again
+	return setup
 }
 
 // A queue records what the clients know about the messages.
