@@ -37,14 +37,15 @@ type linuxProgram struct {
 	turn    atomic.Bool   // its goroutines are running; they read it too
 	done    atomic.Bool   // the function of call has returned
 	left    atomic.Bool   // it has ended its goroutine without returning
-	failed  bool          // the disk has returned an error to it
-	ended   bool          // the program has ended without an error
-	thrown  any           // a panic that has to go on in the handler
-	exited  error         // why the program has ended
-	output  [3][]byte     // the last line of each descriptor
-	printed lastLines     // of all descriptors
-	stdout  io.Writer     // see Command
-	orphan  bool          // it has sent a packet to a program that has ended
+	retries retries
+	failed  bool      // the disk has returned an error to it
+	ended   bool      // the program has ended without an error
+	thrown  any       // a panic that has to go on in the handler
+	exited  error     // why the program has ended
+	output  [3][]byte // the last line of each descriptor
+	printed lastLines // of all descriptors
+	stdout  io.Writer // see Command
+	orphan  bool      // it has sent a packet to a program that has ended
 
 	signaled bool // it has been sent a signal from outside
 }
@@ -213,6 +214,7 @@ func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.E
 	result, errno = p.kernel.Call(call)
 	if errno == syscall.EIO || errno == syscall.ENOSPC {
 		p.failed, p.lives.diskFailed = true, true
+		p.slowRetries()
 	}
 	answer := result
 	if !call.Repeatable() || asserts {

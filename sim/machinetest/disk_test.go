@@ -54,6 +54,7 @@ func TestFaultsOfDisksAndKills(t *testing.T) {
 
 		"writes fail": {"calls", []string{first + `"fault":"writeerror","rate":"100%"}`},
 			write + " " + write + " <nil> <nil> 3; " + well},
+		"endless retries": {"retry", []string{first + `"fault":"writeerror","rate":"100%"}`}, "written at 1.5"},
 		"one write fails": {"calls", []string{first + `"fault":"writeerror","rate":"100%","once":true}`},
 			write + " <nil> <nil> <nil> 3; " + well},
 		"all changes fail": {"calls", []string{first + `"fault":"writeerror","rate":"100%","metadata":true}`},

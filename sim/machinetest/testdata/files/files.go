@@ -25,6 +25,16 @@ func Use(how string) {
 			c, _ := listener.Accept()
 			go io.Copy(c, c)
 		}
+	case "retry":
+		time.Sleep(time.Second)
+		results := make(chan error)
+		for err := io.EOF; err != nil; err = <-results {
+			go func() {
+				_, err := f.WriteString("x")
+				results <- err
+			}()
+		}
+		fmt.Println("written at", time.Now().Round(time.Second/2).Format("5.0"))
 	case "calls":
 		f.WriteString("old")
 		for range 2 {
