@@ -47,7 +47,7 @@ func newExplainer(r *scenarios.Result) *explainer {
 		x.violation = &r.Violations[0]
 	}
 	for i := range x.events {
-		if x.events[i].Kind == sim.ViolationEvent {
+		if x.events[i].Kind == sim.ViolationEvent && x.violation != nil { // an unknown run can have such an event too
 			x.detected = &x.events[i]
 			break
 		}
