@@ -35,6 +35,11 @@ type evidence struct {
 		lastIndex atomic.Uint64
 		stale     atomic.Bool  // when it installed its last snapshot, its log had an older term there
 		piping    atomic.Int64 // since when its latest leader is in a call of the pipeline to it; 0 if it is not
+
+		refusing atomic.Int64 // since when it refuses the oldest entries or snapshot of its leader; 0 if it does not
+		cut      atomic.Bool  // it has removed the end of its log, and could not store the entries that replace it
+
+		snapshot, installs atomic.Uint64 // the index of the last snapshot that it has installed, and how often in a row
 	}
 }
 
@@ -58,20 +63,48 @@ func (e *evidence) cause(v checkers.Violation) string {
 	if m == nil {
 		return ""
 	}
-	// The deadlines of a connection are at most 5 s, so a call that takes longer waits for the pipeline's channels.
 	switch s := &e.servers[number(m[1])]; {
 	case strings.Contains(v.Kind, "snapshots") && s.stale.Load():
 		return staleLog
-	case strings.Contains(v.Kind, "behind") && s.piping.Load() > 0 &&
-		e.world.Now()-time.Duration(s.piping.Load()) > 10*time.Second:
+	case strings.Contains(v.Kind, "behind") && e.stuck(number(m[1])):
 		return stuckPipeline
 	}
 	return ""
 }
 
+// stuck reports whether a call of the pipeline to a server waits for its channels. The deadlines of a connection are
+// at most 5 s.
+func (e *evidence) stuck(server int) bool { return e.lasts(&e.servers[server].piping) }
+
+func (e *evidence) lasts(since *atomic.Int64) bool {
+	return since.Load() > 0 && e.world.Now()-time.Duration(since.Load()) > 10*time.Second
+}
+
+// endAtKnownCauses ends a run in which a server is stuck for a known reason, with a message that names it. Then a test
+// need not ignore the servers that are stuck for other reasons.
+func (e *evidence) endAtKnownCauses() {
+	e.world.AfterEach(func() {
+		for i, name := range servers {
+			switch s := &e.servers[i]; {
+			case s.cut.Load() && (e.lasts(&s.refusing) || s.installs.Load() >= 20):
+				e.world.Violate("known", "failed write", "%s refuses all entries since it failed to replace some", name)
+			case e.stuck(i):
+				e.world.Violate("known", stuckPipeline, "the pipeline to %s is stuck", name)
+			case s.installs.Load() >= 20:
+				e.world.Violate("known", staleLog, "%s keeps installing one snapshot", name)
+			case e.lasts(&s.refusing):
+				e.world.Violate("known", "compacted", "%s refuses the entries that it has compacted", name)
+			}
+		}
+	})
+}
+
 // stores is a [settings.stores].
-func (e *evidence) stores(name string, last *raft.Log) {
+func (e *evidence) stores(name string, last *raft.Log, err error) {
 	s := &e.servers[number(name)]
+	if s.cut.Store(err != nil && (s.cut.Load() || s.lastIndex.Load() >= last.Index)); err != nil {
+		return
+	}
 	s.lastIndex.Store(last.Index)
 	s.lastTerm.Store(last.Term)
 }
@@ -89,7 +122,15 @@ func (t watchedTransport) AppendEntries(
 	id raft.ServerID, to raft.ServerAddress, in *raft.AppendEntriesRequest, out *raft.AppendEntriesResponse,
 ) error {
 	t.leaders.Applied(t.name, in.Term, t.name)
-	return t.NetworkTransport.AppendEntries(id, to, in, out)
+	err := t.NetworkTransport.AppendEntries(id, to, in, out)
+	switch s := &t.servers[number(id)]; {
+	case err != nil || len(in.Entries) == 0 || out.Term != in.Term:
+	case out.Success:
+		s.refusing.Store(0)
+	case in.PrevLogEntry == 0:
+		s.refusing.CompareAndSwap(0, int64(t.world.Now()))
+	}
+	return err
 }
 
 // RequestVote implements [raft.Transport].
@@ -110,7 +151,14 @@ func (t watchedTransport) InstallSnapshot(
 ) error {
 	err := t.NetworkTransport.InstallSnapshot(id, to, in, out, data)
 	if s := &t.servers[number(id)]; err == nil && out.Success {
+		if s.snapshot.Swap(in.LastLogIndex) != in.LastLogIndex {
+			s.installs.Store(0)
+		}
+		s.installs.Add(1)
+		s.refusing.Store(0)
 		s.stale.Store(s.lastIndex.Load() >= in.LastLogIndex && s.lastTerm.Load() < in.LastLogTerm)
+	} else if err != nil && strings.Contains(err.Error(), "failed to open snapshot") { // it keeps only newer ones
+		s.refusing.CompareAndSwap(0, int64(t.world.Now()))
 	}
 	return err
 }

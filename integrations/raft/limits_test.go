@@ -18,20 +18,47 @@ import (
 // checks the replicas as well as the history.
 func TestLimits(t *testing.T) { released.Run(t, 200, atLimits, known, knownAtLimits) }
 
-func TestLimitsOfPrograms(t *testing.T) { released.Run(t, 50, programsAtLimits, known, knownAtLimits) }
+func TestLimitsOfPrograms(t *testing.T) {
+	released.Run(t, 50, programsAtLimits, known, knownOfPrograms)
+}
 
-// knownAtLimits matches the failures of these worlds that have pages in docs/findings. A message does not tell their
-// causes apart; BenchmarkHunts does, and prints the failures that have others. If both followers loop slowly, only the
-// clients notice. The other tests report that.
-const knownAtLimits = "differs at position|after it has restored|after the faults ended and the clients finished|" +
+func TestLimitsOnWAL(t *testing.T) {
+	released.Run(t, 100, onWAL, known, knownAtLimits, "segment is sealed") // see docs/findings/raft-wal-sealed.md
+}
+
+// knownAtLimits matches the failures of these worlds that have pages in docs/findings: those that the evidence names,
+// two leaders in a term, and the panic that a stale log can cause.
+const knownAtLimits = "^known: |each term differs at position|panicked: log not found"
+
+// knownOfPrograms is wider, because a binary gives no evidence. If both followers loop slowly, only the clients notice.
+const knownOfPrograms = "differs at position|after it has restored|after the faults ended and the clients finished|" +
 	"panicked: log not found|still had not finished(?s:.*)raft1: up\nraft2: up\nraft3: up"
 
-func atLimits(w *sim.World) scenarios.Setup { return limitsWorld(w, &evidence{world: w}) }
+func atLimits(w *sim.World) scenarios.Setup {
+	seen := &evidence{world: w}
+	seen.endAtKnownCauses()
+	return limitsWorld(w, seen)
+}
 
 // limitsWorld has machines, which report what they apply and in which terms they lead.
 func limitsWorld(w *sim.World, seen *evidence) scenarios.Setup {
-	log, leaders := scenarios.NewReplicas(w, "the log"), scenarios.NewReplicas(w, "the leader of each term")
+	return watched(w, seen, drawSettings(w))
+}
+
+// onWAL is the same world with raft-wal as the log store, and the faults that matter to one.
+func onWAL(w *sim.World) scenarios.Setup {
 	s := drawSettings(w)
+	s.monotonic, s.segment = true, sim.Choose(w, "size of a segment", 64<<10, 4<<10, 512)
+	seen := &evidence{world: w}
+	seen.endAtKnownCauses()
+	setup := watched(w, seen, s)
+	setup.Faults, setup.With, setup.MaxDown = sim.Choose(w, "faults of the log store", "crash", "recovery"), nil, 0
+	setup.Without = bboltCannotSurvive
+	return setup
+}
+
+func watched(w *sim.World, seen *evidence, s settings) scenarios.Setup {
+	log, leaders := scenarios.NewReplicas(w, "the log"), scenarios.NewReplicas(w, "the leader of each term")
 	s.log, s.stores = log, seen.stores
 	s.wrap = func(name string, t *raft.NetworkTransport) raft.Transport {
 		return watchedTransport{t, name, leaders, seen}
@@ -104,11 +131,13 @@ func drawSettings(w *sim.World) settings {
 	}
 }
 
+// bbolt has the logs, or the metadata of raft-wal: see docs/findings/bbolt-failed-sync.md. Its pages have no checksums.
+var bboltCannotSurvive = []string{"syncfailure", "bitrot", "misdirect"}
+
 // drawFaults gives most runs only one family of faults. Others would hide what gets stuck, since a new leader or a
 // restart repairs it.
 func drawFaults(w *sim.World, setup *scenarios.Setup) {
-	// bbolt has the logs: see docs/findings/bbolt-failed-sync.md. Its pages have no checksums.
-	setup.Without = []string{"syncfailure", "bitrot", "misdirect"}
+	setup.Without = bboltCannotSurvive
 	setup.Faults = sim.Choose(w, "faults",
 		"swarm", "swarm", "rolling", "rolling", "rolling", "goroutines", "goroutines", "failed writes")
 	switch setup.Faults {

@@ -53,6 +53,7 @@ func TestKnownFailures(t *testing.T) {
 	released.KnownFailures(t, transfers, "verify-leader*")
 	released.KnownFailures(t, transfers, "endless-transfer*")
 	released.KnownFailures(t, longLog, "restore-long-log*")
+	released.KnownFailures(t, onWAL, "wal-sealed*")
 	knownCause(t, "heartbeat*", heartbeatRace)
 	knownCause(t, "stale-log*", staleLog)
 	knownCause(t, "pipeline*", stuckPipeline)

@@ -19,7 +19,6 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
-	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
 	"seedbed.example/sim/history"
 )
@@ -69,6 +68,7 @@ type settings struct {
 	verify    bool // for a read, the leader asks the others whether it still leads; else reads go through the log
 	impatient bool // elect a new leader sooner
 	monotonic bool // see disk
+	segment   int  // if it is not 0, the log store is raft-wal, with files of this size
 
 	limits  *Limits // nil for the usual ones
 	tracked bool    // the state machine keeps its [Progress]
@@ -76,7 +76,7 @@ type settings struct {
 	// These may be nil. They let a test watch what the server applies, sends and stores.
 	log    witness
 	wrap   func(name string, t *raft.NetworkTransport) raft.Transport
-	stores func(name string, last *raft.Log)
+	stores func(name string, last *raft.Log, err error)
 }
 
 // serve is the main function of a server.
@@ -91,11 +91,11 @@ func serve(name string, with settings) {
 	config.RestoreCommittedLogs = with.restore
 	limits := cmp.Or(with.limits, &usual)
 	limits.apply(config)
-	bolt, err := raftboltdb.NewBoltStore("/raft.db")
+	logs, err := openLogs(with.segment)
 	check(err)
-	disk := &disk{BoltStore: bolt, monotonic: with.monotonic, stored: func(*raft.Log) {}}
+	disk := &disk{logStore: logs, monotonic: with.monotonic, stored: func(*raft.Log, error) {}}
 	if with.stores != nil {
-		disk.stored = func(last *raft.Log) { with.stores(name, last) }
+		disk.stored = func(last *raft.Log, err error) { with.stores(name, last, err) }
 	}
 	snapshots, err := raft.NewFileSnapshotStore("/", limits.Snapshots, io.Discard)
 	check(err)
@@ -150,10 +150,10 @@ func check(err error) {
 
 // A disk has the log and the term of a server. If monotonic is set, it allows no gaps between entries, like raft-wal.
 type disk struct {
-	*raftboltdb.BoltStore
+	logStore
 	monotonic bool
 	committed uint64 // the index that StoreLogs saves with the last entry
-	stored    func(last *raft.Log)
+	stored    func(last *raft.Log, err error)
 }
 
 // IsMonotonic implements [raft.MonotonicLogStore].
@@ -170,10 +170,8 @@ func (d *disk) StoreLogs(entries []*raft.Log) error {
 	n := len(entries) - 1
 	last := *entries[n]
 	last.Extensions = binary.BigEndian.AppendUint64(nil, d.committed)
-	err := d.BoltStore.StoreLogs(append(entries[:n:n], &last))
-	if err == nil {
-		d.stored(&last)
-	}
+	err := d.logStore.StoreLogs(append(entries[:n:n], &last))
+	d.stored(&last, err)
 	return err
 }
 
