@@ -71,9 +71,12 @@ require (
 	k8s.io/utils v0.0.0-20260108192941-914a6e750570 // indirect
 	pgregory.net/rapid v1.3.0 // indirect
 	seedbed.example/examples/etcd v0.0.0
+	seedbed.example/integrations/etcd/limits v0.0.0
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
 
 replace seedbed.example => ../..
 
 replace seedbed.example/examples/etcd => ../../examples/etcd
+
+replace seedbed.example/integrations/etcd/limits => ./limits

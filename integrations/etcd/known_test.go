@@ -16,10 +16,14 @@ func TestIgnoredSyncsAreNoticed(t *testing.T) {
 	t.Run("watch", func(t *testing.T) { released.IgnoredSyncs(t, watchWorld("etcd1", "etcd2", "etcd3")) })
 }
 
-// See docs/findings/etcd-first-start.md and docs/findings/etcd-lock-timeout.md.
+// Each has a page in docs/findings, whose name begins with "etcd-".
 func TestKnownFailures(t *testing.T) {
 	released.KnownFailures(t, example.World("crash", "etcd1"), "first-start*") // crashes while it starts for the first time
 	released.KnownFailures(t, lockWorld(false, "etcd1", "etcd2", "etcd3"), "lock*")
+	released.KnownFailures(t, watchOptionsWorld, "watch-old-event.*")
+	released.KnownFailures(t, electionWorld, "resume-election.*")
+	released.KnownFailures(t, electionWorld, "snapshot-*")
+	released.KnownFailures(t, resolverWorld, "resolver.*")
 }
 
 // See docs/findings/etcd-client-repeats-writes.md.
