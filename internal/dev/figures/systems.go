@@ -61,7 +61,7 @@ var systems = []system{
 	{
 		name: "hashicorp/raft", release: release{dir: "integrations/raft", module: "github.com/hashicorp/raft"},
 		tests: []string{"TestCrashes", "TestMembers", "TestTransfers"}, strict: []string{"TestCrashes"}, names: true,
-		control: ignoredSyncs, files: "raft_test.go",
+		control: ignoredSyncs, files: "raft_test.go server.go",
 	},
 	{
 		name: "hashicorp/memberlist", release: release{dir: "integrations/memberlist", module: "github.com/hashicorp/memberlist"},
