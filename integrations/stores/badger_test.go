@@ -7,12 +7,25 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"seedbed.example/internal/dev/released"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/simtest"
 )
 
 func TestBadger(t *testing.T) {
 	// See docs/findings/badger-collected-deletion.md and badger-failed-compaction.md.
-	released.Run(t, 50, World(openBadger, "diskfull"),
+	released.Run(t, 50, onTwoFileSystems(World(openBadger, "diskfull")),
 		"^open: .*Create a new file") // see docs/findings/badger-empty-file.md
+}
+
+// onTwoFileSystems gives half of the runs a file system whose names and sizes don't go through one journal.
+func onTwoFileSystems(world simtest.World) simtest.World {
+	return func(w *sim.World) scenarios.Setup {
+		disk := w.BaseDisk()
+		disk.UnorderedNames = sim.Choose(w, "UnorderedNames", false, true)
+		w.SetBaseDisk(disk)
+		return world(w)
+	}
 }
 
 type badgerDB struct{ *badger.DB }
