@@ -11,7 +11,8 @@ import (
 
 func TestBuntDB(t *testing.T) {
 	// See docs/findings/buntdb-torn-write.md and buntdb-part-of-transaction.md.
-	released.Run(t, 300, World(openBuntDB), `^open: .*invalid database|read "(\d of 4 entries|damaged)`)
+	// After a kill, it returns data that nobody has synced.
+	released.Run(t, 300, World(openBuntDB, "kill"), `^open: .*invalid database|read "(\d of 4 entries|damaged)`)
 }
 
 type buntDB struct{ *buntdb.DB }
