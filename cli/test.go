@@ -18,23 +18,27 @@ import (
 // testCommand is go test with goroutines whose order a seed decides.
 func (a *app) testCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "test [-seeds N] [-from SEED] [FLAGS OF go test] [PACKAGES]",
+		Use:   "test [-seeds N] [-for TIME] [-from SEED] [-leaks] [FLAGS OF go test] [PACKAGES]",
 		Short: "run go tests with goroutines in an order that a seed decides",
 		Long: `Test is go test, except that SEEDBED_SEED decides in which order the goroutines of
 testing/synctest bubbles run. The same seed is always the same run. With -count,
 each run has the next seed.
 
-With -seeds it searches for an order in which a test fails, in that many runs of
-each test. Tests that were not written for a bubble run in one if they can. It
-then finds the few places where a goroutine must wait for the test to fail, and
-saves them in testdata/seedbed. From then on the test runs with them first.
-After the search, all tests run once as they do with go test.
+With -seeds it searches for orders in which tests fail, deadlock, hang or leak a
+goroutine, in that many runs of each test. With -for it searches for that long.
+Tests that were not written for a bubble run in one if they can. For each test
+that fails, it finds the few places where a goroutine must wait, and saves them
+in testdata/seedbed. From then on the test runs with them first. After the
+search, all tests run once as they do with go test.
+
+A leak that every order has is only a note. With -leaks it fails the test.
 
 Exit codes: 0 the tests pass, 1 a test fails or does not compile, 2 error,
 3 unknown: a test was not searched, or a saved schedule no longer applies.`,
 		Example: `  seedbed test ./...
   SEEDBED_SEED=17 seedbed test -run TestQueue ./queue
-  seedbed test -seeds 1000 -run TestQueue ./queue`,
+  seedbed test -seeds 1000 -run TestQueue ./queue
+  seedbed test -for 5m -race ./...`,
 		DisableFlagParsing: true,
 		RunE:               a.test,
 	}
@@ -52,7 +56,13 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	session, err := testrun.NewSession(search.timeout)
+	given, _ := takeFlag(testrun.GoWords(toolchain.Flags), "gcflags")
+	more, args := takeFlag(args, "gcflags")
+	args = withFlags(args, overlay.TestFlags(append(given, more...))...)
+	if search.For > 0 {
+		search.Packages = testrun.CountPackages(toolchain.Command(c.Context(), "test", withFlags(args, testrun.CountFlags...)...))
+	}
+	session, err := testrun.NewSession(search.Options)
 	if err != nil {
 		return err
 	}
@@ -64,16 +74,16 @@ func (a *app) test(c *cobra.Command, args []string) error {
 			return err
 		}
 		// With -v, go test also prints what the search says if no test fails. With -exec it caches nothing.
-		args = append([]string{"-v", "-timeout=0", run}, args...)
-		if isTerminal(a.err) {
-			toolchain.Env = append(toolchain.Env, testrun.ProgressVariable+"=yes")
-		}
+		args = withFlags(args, "-v", "-timeout=0", run)
 	}
 	out := session.Writer(a.out)
 	cmd := toolchain.Command(c.Context(), "test", args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, out, a.err
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	err = errors.Join(cmd.Run(), out.Flush())
+	stop := out.ShowProgress(a.err, isTerminal(a.err))
+	err = cmd.Run()
+	stop()
+	err = errors.Join(err, out.Flush())
 	var exit *exec.ExitError
 	if c.Context().Err() != nil {
 		err = c.Context().Err()
@@ -103,7 +113,7 @@ func (a *app) searchTestsCommand() *cobra.Command {
 // concludeTests prints what go test could not say, and sets the exit code for it.
 func (a *app) concludeTests(out io.Writer, session *testrun.Session, search bool) error {
 	results, err := session.Results()
-	var searched, leftOut int
+	var sum testrun.Counts
 	for _, r := range results {
 		for _, note := range r.Notes {
 			if r.Code == exitError {
@@ -112,35 +122,48 @@ func (a *app) concludeTests(out io.Writer, session *testrun.Session, search bool
 				fmt.Fprintln(out, note)
 			}
 		}
-		a.code, searched, leftOut = testrun.Graver(a.code, r.Code), searched+r.Searched, leftOut+r.LeftOut
+		a.code = testrun.Graver(a.code, r.Code)
+		sum.Add(r.Counts)
+	}
+	if search && sum != (testrun.Counts{}) {
+		fmt.Fprintln(out, sum)
 	}
 	switch {
 	case !search || testrun.Graver(a.code, exitUnknown) != exitUnknown:
-	case leftOut > 0:
+	case sum.LeftOut+sum.Subtests > 0:
 		fmt.Fprintln(out, "unknown: what is left out above was not searched, and has not failed as with go test. "+
 			"To search only the rest, use -run or -skip.")
-	case searched == 0:
+	case sum.Passed == 0:
 		a.code = exitUnknown
 		fmt.Fprintln(out, "unknown: no test was searched: the packages have none, or -run and -skip select none.")
 	}
 	return err
 }
 
-// toolchain prepares a toolchain with the overlay. The first time it compiles the part of the
-// standard library that all tests need, and prints progress.
+// toolchain prepares a toolchain with the overlay, and checks it if the platform is a new one.
 func (a *app) toolchain(c *cobra.Command) (*overlay.Toolchain, error) {
 	t, err := overlay.Prepare(c.Context(), ".")
-	if err != nil || !t.New {
-		return t, err
+	if err == nil && t.New {
+		err = a.compileLibrary(c, t)
 	}
+	if err != nil {
+		return nil, err
+	}
+	return t, t.Check(c.Context(), func(platform string) {
+		fmt.Fprintf(a.err, "Checking that a seed is the same run each time on %s. This happens once.\n", platform)
+	})
+}
+
+// compileLibrary compiles the part of the standard library that all tests need, and prints progress.
+func (a *app) compileLibrary(c *cobra.Command, t *overlay.Toolchain) error {
 	fmt.Fprintf(a.err, "Compiling the standard library of %s with another scheduler. This happens once.\n", t.Version)
 	build := t.Command(c.Context(), "build", "-v", "testing/synctest")
 	lines, err := build.StderrPipe()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if err := build.Start(); err != nil {
-		return nil, err
+		return err
 	}
 	packages, last := 0, ""
 	for text := bufio.NewScanner(lines); text.Scan(); {
@@ -154,9 +177,9 @@ func (a *app) toolchain(c *cobra.Command) (*overlay.Toolchain, error) {
 		fmt.Fprintln(a.err)
 	}
 	if err := build.Wait(); err != nil {
-		return nil, fmt.Errorf("go build: %w: %s", err, last)
+		return fmt.Errorf("go build: %w: %s", err, last)
 	}
-	return t, nil
+	return nil
 }
 
 // envCommand prints the settings with which other tools do what the test command does.
@@ -164,9 +187,10 @@ func (a *app) envCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "env",
 		Short: "print settings with which go test, editors and debuggers do what test does",
-		Long: `Env prints environment variables for a shell. With them go test, an editor and a
-debugger run goroutines in the order that SEEDBED_SEED decides, as seedbed test
-does:
+		Long: `Env prints environment variables for a shell. With them go test and an editor run
+goroutines in the order that SEEDBED_SEED decides, as seedbed test does. So does
+a debugger, but its own -gcflags remove the scheduling points at the functions of
+sync/atomic: build with seedbed test -c to keep them.
 
   eval "$(seedbed env)"
   SEEDBED_SEED=17 dlv test ./queue -- -test.run TestQueue`,
@@ -181,6 +205,13 @@ does:
 				return fmt.Errorf("%w: set XDG_CACHE_HOME to another directory", err)
 			}
 			flags := strings.TrimSpace(t.Flags + " " + flag)
+			given, _ := takeFlag(testrun.GoWords(t.Flags), "gcflags")
+			for _, flag := range overlay.TestFlags(given) {
+				if flag, err = testrun.GoWord(flag); err != nil {
+					return err
+				}
+				flags += " " + flag
+			}
 			for _, setting := range append([]string{"GOFLAGS=" + flags}, t.Env...) {
 				name, value, _ := strings.Cut(setting, "=")
 				fmt.Fprintf(a.out, "export %s=%s\n", name, quote(value))

@@ -1,18 +1,23 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"math"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"seedbed.example/internal/search/testrun"
 )
 
-// A search is the flags of the test command itself. Without -seeds there is none, and seeds is 0.
+// A search is the flags of the test command itself. Without -seeds and -for there is none, and seeds is 0.
 type search struct {
 	from, seeds uint64
-	timeout     time.Duration // for the run as with go test; the search itself may take any time
+	testrun.Options
 }
 
 // goTimeout is the default of go test's -timeout.
@@ -56,6 +61,29 @@ func takeFlag(args []string, name string) (values, rest []string) {
 	return values, rest
 }
 
+// withFlags puts flags before the arguments of go test.
+func withFlags(args []string, flags ...string) []string { return slices.Concat(flags, args) }
+
+// takeSwitch removes a flag without a value from the arguments, and reports whether it is set.
+func takeSwitch(args []string, name string) (set bool, rest []string, err error) {
+	for i, arg := range args {
+		switch flagName(arg) {
+		case "args":
+			return set, append(rest, args[i:]...), nil
+		case name:
+			_, value, has := strings.Cut(arg, "=")
+			if set, err = strconv.ParseBool(value); !has {
+				set = true
+			} else if err != nil {
+				return false, nil, fmt.Errorf("-%s=%q: want true or false", name, value)
+			}
+		default:
+			rest = append(rest, arg)
+		}
+	}
+	return set, rest, nil
+}
+
 // searchFlags takes the command's own flags from those of go test.
 func searchFlags(args []string) (s search, rest []string, err error) {
 	if hasFlag(args, "overlay") {
@@ -75,23 +103,42 @@ func searchFlags(args []string) (s search, rest []string, err error) {
 	if s.seeds, s.from = number("seeds", 1), number("from", 0); err != nil {
 		return s, nil, err
 	}
-	if s.seeds == 0 {
-		if s.from > 0 {
-			return s, nil, errors.New("-from needs -seeds; for a single seed set SEEDBED_SEED")
+	times, args := takeFlag(args, "for")
+	for _, value := range times {
+		if s.For, err = time.ParseDuration(value); err != nil || s.For <= 0 {
+			return s, nil, fmt.Errorf("-for %q: want a duration, such as 90s or 5m", value)
 		}
+		s.seeds = cmp.Or(s.seeds, math.MaxUint64)
+	}
+	if s.Leaks, args, err = takeSwitch(args, "leaks"); err != nil {
+		return s, nil, err
+	}
+	switch {
+	case s.seeds > 0:
+	case s.from > 0:
+		return s, nil, errors.New("-from needs -seeds; for a single seed set SEEDBED_SEED")
+	case s.Leaks:
+		return s, nil, errors.New("-leaks needs a search, with -seeds or -for")
+	default:
 		return s, args, nil
+	}
+	s.Parallel = runtime.GOMAXPROCS(0)
+	if values, _ := takeFlag(args, "p"); len(values) > 0 {
+		n, _ := strconv.Atoi(values[len(values)-1]) // go test reports a wrong one
+		s.Parallel = max(n, 1)
 	}
 	for _, name := range []string{"exec", "c", "list", "fuzz", "bench"} {
 		if hasFlag(args, name) {
 			return s, nil, fmt.Errorf("-%s is not possible with -seeds: run it without a search", name)
 		}
 	}
-	s.timeout = goTimeout
+	s.Timeout = goTimeout
 	timeouts, args := takeFlag(args, "timeout")
 	for _, value := range timeouts {
-		if s.timeout, err = time.ParseDuration(value); err != nil {
+		if s.Timeout, err = time.ParseDuration(value); err != nil {
 			return s, nil, fmt.Errorf("-timeout %q: want a duration, such as 90s or 10m", value)
 		}
+		s.Timeout = cmp.Or(s.Timeout, -1)
 	}
 	return s, args, nil
 }

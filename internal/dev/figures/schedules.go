@@ -34,15 +34,15 @@ func foundSchedules(ctx context.Context) (string, error) {
 	}
 	rows := table{{"test", "found", "seeds", "choices: before", "after", "shortest schedule: a goroutine waits before"}}
 	for _, name := range strings.Fields(names) {
-		var found []*schedules.Report
+		var found []*schedules.Test
 		for i := range uint64(searches) {
 			binary := &schedules.Binary{Path: bugs.path, Args: []string{"-test.run=^" + name + "$"}}
-			report, err := (&schedules.Search{Binary: binary, From: i * 1_000_000, Seeds: searchSeeds}).Run(ctx)
+			tests, err := (&schedules.Search{Binary: binary, From: i * 1_000_000, Seeds: searchSeeds}).Run(ctx)
 			if err != nil {
 				return "", err
 			}
-			if report.Failure != nil && report.Failure.Schedule != nil {
-				found = append(found, report)
+			if tests[0].Failure != nil {
+				found = append(found, tests[0])
 			}
 		}
 		row := []string{"`" + name + "`", fmt.Sprintf("%d of %d", len(found), searches), "", "", "", ""}
@@ -55,12 +55,12 @@ func foundSchedules(ctx context.Context) (string, error) {
 }
 
 // describeFound formats the medians of searches that found a failure, and the shortest schedule.
-func describeFound(found []*schedules.Report) []string {
-	after := func(r *schedules.Report) int { return len(r.Failure.Schedule.Choices) }
-	shortest := slices.MinFunc(found, func(a, b *schedules.Report) int { return after(a) - after(b) })
+func describeFound(found []*schedules.Test) []string {
+	after := func(r *schedules.Test) int { return len(r.Failure.Schedule.Choices) }
+	shortest := slices.MinFunc(found, func(a, b *schedules.Test) int { return after(a) - after(b) })
 	return []string{
-		medianAndRange(found, func(r *schedules.Report) int { return int(r.Runs) }),
-		medianAndRange(found, func(r *schedules.Report) int { return r.Failure.Before }),
+		medianAndRange(found, func(r *schedules.Test) int { return int(r.Runs) }),
+		medianAndRange(found, func(r *schedules.Test) int { return r.Failure.Before }),
 		medianAndRange(found, after),
 		places(shortest.Failure.Schedule),
 	}

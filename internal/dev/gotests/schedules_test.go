@@ -77,7 +77,7 @@ func (m counterModule) want(code int, pattern, line string) string {
 	return string(output)
 }
 
-const savedSchedule = "testdata/seedbed/TestCounter/8.schedule"
+const savedSchedule = "testdata/seedbed/TestCounter/0.schedule"
 
 // search saves the failure of lostUpdate, and returns the text of its schedule.
 func (m counterModule) search() string {
@@ -89,7 +89,7 @@ func (m counterModule) search() string {
 func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 	m := newCounterModule(t, "counter")
 	text := m.search()
-	first := strings.TrimSuffix(strings.TrimPrefix(text, "version 2\n"), "end\n")
+	const first = "seed 8\nbubble\n8926615512924965023 1 0 1\n" // as version 1 has it
 	wide := "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") + "\x00"
 	const fails = "got 1, want 2"
 	damaged := make(map[string]string) // files that one command reads together
@@ -101,17 +101,19 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 	}{
 		{"\ufeff" + strings.ReplaceAll(text, "\n", " \r\n"), 1, fails},
 		{strings.ReplaceAll(first, "\n", "\r\n"), 1, fails},
-		{wide, 2, `8.schedule:1: .*UTF-16`},
-		{"", 2, `8.schedule:1: the file is empty`},
-		{strings.TrimSuffix(text, "end\n"), 2, `8.schedule:4: the file is truncated`},
+		{wide, 2, `0.schedule:1: .*UTF-16`},
+		{"", 2, `0.schedule:1: the file is empty`},
+		{strings.TrimSuffix(text, "end\n"), 2, `0.schedule:4: the file is truncated`},
 		{"seed 8\nbubble\n", 1, fails}, // version 1, truncated
-		{"<<<<<<< ours\n" + text, 2, `8.schedule:1: the file has a merge conflict`},
-		{"version 3\nanything\n", 2, `8.schedule:1: the schedule has version 3, .* use a newer one`},
-		{"seed 8\nbubble\n1 1 4294967296 1\n", 2, `8.schedule:3: kind "4294967296": want a number from 0 to 4`},
-		{"seed 8\nbubble\n1 1 0 4294967296\n", 2, `8.schedule:3: answer "4294967296": want a number from 0 to 18`},
+		{"<<<<<<< ours\n" + text, 2, `0.schedule:1: the file has a merge conflict`},
+		{"version 3\nseed 8\nprocess 26.12.2026\n", 2, `0.schedule:3: date "26.12.2026": want one like`},
+		{"version 3\nseed 8\nlimit 1 2\n", 2, `0.schedule:3: "limit 1 2": want two durations`},
+		{"version 4\nanything\n", 2, `0.schedule:1: the schedule has version 4, .* use a newer one`},
+		{"seed 8\nbubble\n1 1 4294967296 1\n", 2, `0.schedule:3: kind "4294967296": want a number from 0 to 4`},
+		{"seed 8\nbubble\n1 1 0 4294967296\n", 2, `0.schedule:3: answer "4294967296": want a number from 0 to 19`},
 	} {
 		if test.code == 2 && !slow.Enabled {
-			damaged[fmt.Sprint(i, "8.schedule")], refusals = test.text, append(refusals, fmt.Sprint(i, test.want))
+			damaged[fmt.Sprint(i, "0.schedule")], refusals = test.text, append(refusals, fmt.Sprint(i, test.want))
 			continue
 		}
 		m.write(savedSchedule, test.text)
@@ -129,7 +131,7 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 			t.Errorf("with damaged files the package is ok:\n%s", output)
 		}
 	}
-	m.want(1, `FAIL.*8.schedule:3: answer`, `eval "$(seedbed env)" && go test -vet=off .`)
+	m.want(1, `FAIL.*0.schedule:3: answer`, `eval "$(seedbed env)" && go test -vet=off .`)
 }
 
 func TestSavedSchedulesAreFixedRenewedOrUnknown(t *testing.T) {
@@ -138,17 +140,17 @@ func TestSavedSchedulesAreFixedRenewedOrUnknown(t *testing.T) {
 	const test = "seedbed test -vet=off ."
 
 	m.write("counter_test.go", strings.Replace(lostUpdate, "value = old + 1", "value += 1 + 0*old", 1))
-	m.want(0, "8.schedule: fixed", test)
+	m.want(0, "0.schedule: fixed", test)
 
 	m.write("counter_test.go", strings.Replace(lostUpdate, "if value != 2 {",
 		`t.Run("a", func(*testing.T) {}); if t.Run("b", func(*testing.T) {}); false {`, 1))
-	m.want(3, "8.schedule: unknown: it may be for a subtest", "seedbed test -vet=off -run Counter/a .")
+	m.want(3, "0.schedule: unknown: it may be for a subtest", "seedbed test -vet=off -run Counter/a .")
 
 	// The bug stays, but the delay hits an operation that does not matter.
 	moved := strings.Replace(lostUpdate, "done.Go(func() {\n", "done.Go(func() {\nmu.Lock()\nmu.Unlock()\n", 1)
 	m.write("counter_test.go", moved)
-	m.want(1, "8.schedule: unknown: the schedule no longer applies", `eval "$(seedbed env)" && go test -vet=off .`)
-	m.want(1, "got 1, want 2.*8.schedule: renewed", test)
+	m.want(1, "0.schedule: unknown: the schedule no longer applies", `eval "$(seedbed env)" && go test -vet=off .`)
+	m.want(1, "got 1, want 2.*0.schedule: renewed", test)
 	m.want(1, "got 1, want 2.*schedule: "+savedSchedule, test)
 
 	// The fix removes the place of the delay. The second result is not from the cache.

@@ -238,5 +238,7 @@ func TestExistingGoTests(t *testing.T) {
 		p.run(t, dir, "seedbed test ./...", 1, "got 1, want 2")
 		run(t, dir, "rm -r queue/testdata", 0)
 		p.run(t, dir, "seedbed test -seeds 1000 -from 50000 ./...", 1, "got 1, want 2")
+		run(t, dir, "rm -r queue/testdata", 0)
+		p.run(t, dir, "seedbed test -seeds 1000 -leaks ./...", 1, "got 1, want 2")
 	})
 }

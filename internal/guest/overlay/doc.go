@@ -20,7 +20,7 @@
 // schedule:
 //
 //   - At a scheduling point, a goroutine waits until the others have run. Scheduling points are
-//     operations on channels, mutexes and atomic variables.
+//     all operations that synchronize. Machines and schedules before version 3 have fewer.
 //   - A goroutine that could run again lets the others go first.
 //   - A goroutine runs only when no other can.
 //   - A select takes another of the cases that are ready.
@@ -34,14 +34,14 @@
 //
 // Random numbers, the order of maps, and the keys of crypto/rand come from a generator of the
 // goroutine. Maps hash pointers by their identity, not by their address. Each bubble has its
-// own sync.Pools. What a sync.Once does makes no difference to what follows, since only the first test that
-// needs it does it.
+// own sync.Pools. The points in a sync.Once are counted apart, since only the first test that needs it
+// passes them.
 //
 // Not covered are finalizers, data races, real files and connections, and C code.
 //
 // # Tests that were not written for a bubble
 //
-// These can run in one, too. There the clock goes on a little each time when it is read, delays may
-// take time, and a goroutine that waits without blocking lets time pass. A test that waits for
+// These can run in one, too, and so can the whole process. There the clock goes on a little each time
+// when it is read, delays may take time, and time passes while goroutines work. A test that waits for
 // something outside of the bubble ends with an error that says so.
 package overlay

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 )
@@ -31,10 +32,12 @@ func (e environment) goCommand() (string, error) {
 	return "", errors.New("the go command is not in $PATH")
 }
 
-// Cache returns Seedbed's directory in the user's cache directory on Linux, for an environment.
+// Cache returns Seedbed's directory in the user's cache directory, for an environment.
 func Cache(env []string) (string, error) {
 	dir := environment(env).get("XDG_CACHE_HOME")
-	if home := environment(env).get("HOME"); dir == "" && home != "" {
+	if home := environment(env).get("HOME"); runtime.GOOS == "darwin" { // as in os.UserCacheDir
+		dir = filepath.Join(home, "Library", "Caches")
+	} else if dir == "" && home != "" {
 		dir = filepath.Join(home, ".cache")
 	}
 	if !filepath.IsAbs(dir) {

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 )
@@ -15,40 +16,53 @@ var added embed.FS
 
 // addedFiles are the files that the Go distribution gets, by their path below GOROOT/src.
 var addedFiles = map[string]string{
-	"runtime/seedbed.go":                 "added/runtime.go.txt",
-	"runtime/seedbed_machine.go":         "added/machine.go.txt",
-	"runtime/seedbed_timers.go":          "added/timers.go.txt",
-	"runtime/seedbed_random.go":          "added/random.go.txt",
-	"runtime/seedbed_pointers.go":        "added/pointers.go.txt",
-	"runtime/seedbed_record.go":          "added/record.go.txt",
-	"runtime/seedbed_image.go":           "added/image.go.txt",
-	"runtime/seedbed_kill.go":            "added/kill.go.txt",
-	"runtime/seedbed_sites.go":           "added/sites.go.txt",
-	"runtime/seedbed_assembly.go":        "added/assembly.go.txt",
-	"runtime/seedbed_assembly_other.go":  "added/assembly_other.go.txt",
-	"runtime/seedbed_statistics.go":      "added/statistics.go.txt",
-	"time/seedbed.go":                    "added/time.go.txt",
-	"runtime/seedbed_child.go":           "added/child.go.txt",
-	"runtime/seedbed_child_call.go":      "added/child_call.go.txt",
-	"runtime/seedbed_child_link.go":      "added/child_link.go.txt",
-	"internal/coverage/cfile/seedbed.go": "added/cfile.go.txt",
-	"runtime/seedbed_isolation.go":       "added/isolation.go.txt",
-	"runtime/seedbed_others.go":          "added/others.go.txt",
-	"internal/poll/seedbed.go":           "added/internal_poll.go.txt",
-	"context/seedbed.go":                 "added/context.go.txt",
-	"os/seedbed.go":                      "added/os.go.txt",
-	"os/signal/seedbed.go":               "added/signal.go.txt",
-	"internal/testlog/seedbed.go":        "added/testlog.go.txt",
-	"internal/syscall/unix/seedbed.go":   "added/unix.go.txt",
-	"sync/seedbed.go":                    "added/sync.go.txt",
-	"hash/maphash/seedbed.go":            "added/maphash.go.txt",
-	"internal/sync/seedbed.go":           "added/internal_sync.go.txt",
-	"internal/runtime/maps/seedbed.go":   "added/maps.go.txt",
-	"sync/atomic/seedbed.go":             "added/sync_atomic.go.txt",
-	"syscall/seedbed.go":                 "added/syscall.go.txt",
-	"testing/seedbed.go":                 "added/testing.go.txt",
-	"testing/seedbed_saved.go":           "added/testing_saved.go.txt",
-	"testing/seedbed_schedule.go":        "added/testing_schedule.go.txt",
+	"runtime/seedbed.go":                    "added/runtime.go.txt",
+	"runtime/seedbed_machine.go":            "added/machine.go.txt",
+	"runtime/seedbed_timers.go":             "added/timers.go.txt",
+	"runtime/seedbed_random.go":             "added/random.go.txt",
+	"runtime/seedbed_pointers.go":           "added/pointers.go.txt",
+	"runtime/seedbed_record.go":             "added/record.go.txt",
+	"runtime/seedbed_image.go":              "added/image.go.txt",
+	"runtime/seedbed_kill.go":               "added/kill.go.txt",
+	"runtime/seedbed_sites.go":              "added/sites.go.txt",
+	"runtime/seedbed_assembly.go":           "added/assembly.go.txt",
+	"runtime/seedbed_machine_other.go":      "added/machine_other.go.txt",
+	"runtime/seedbed_statistics.go":         "added/statistics.go.txt",
+	"time/seedbed.go":                       "added/time.go.txt",
+	"runtime/seedbed_child.go":              "added/child.go.txt",
+	"runtime/seedbed_child_call.go":         "added/child_call.go.txt",
+	"runtime/seedbed_child_link.go":         "added/child_link.go.txt",
+	"internal/coverage/cfile/seedbed.go":    "added/cfile.go.txt",
+	"runtime/seedbed_isolation.go":          "added/isolation.go.txt",
+	"runtime/seedbed_others.go":             "added/others.go.txt",
+	"internal/poll/seedbed.go":              "added/internal_poll.go.txt",
+	"context/seedbed.go":                    "added/context.go.txt",
+	"os/seedbed.go":                         "added/os.go.txt",
+	"os/signal/seedbed.go":                  "added/signal.go.txt",
+	"internal/testlog/seedbed.go":           "added/testlog.go.txt",
+	"internal/syscall/unix/seedbed.go":      "added/unix.go.txt",
+	"sync/seedbed.go":                       "added/sync.go.txt",
+	"hash/maphash/seedbed.go":               "added/maphash.go.txt",
+	"internal/sync/seedbed.go":              "added/internal_sync.go.txt",
+	"internal/runtime/maps/seedbed.go":      "added/maps.go.txt",
+	"sync/atomic/seedbed.go":                "added/sync_atomic.go.txt",
+	"syscall/seedbed.go":                    "added/syscall.go.txt",
+	"testing/seedbed.go":                    "added/testing.go.txt",
+	"runtime/seedbed_points.go":             "added/points.go.txt",
+	"runtime/seedbed_run.go":                "added/run.go.txt",
+	"runtime/seedbed_whole.go":              "added/whole.go.txt",
+	"runtime/seedbed_waits.go":              "added/waits.go.txt",
+	"runtime/seedbed_loopback.go":           "added/loopback.go.txt",
+	"syscall/seedbed_darwin.go":             "added/syscall_darwin.go.txt",
+	"syscall/seedbed_loopback.go":           "added/syscall_loopback.go.txt",
+	"internal/seedbed/loopback/loopback.go": "added/kernel.go.txt",
+	"testing/internal/testdeps/seedbed.go":  "added/testdeps.go.txt",
+	"testing/seedbed_search.go":             "added/testing_search.go.txt",
+	"testing/seedbed_left.go":               "added/testing_left.go.txt",
+	"testing/seedbed_stuck.go":              "added/testing_stuck.go.txt",
+	"testing/seedbed_apart.go":              "added/testing_apart.go.txt",
+	"testing/seedbed_saved.go":              "added/testing_saved.go.txt",
+	"testing/seedbed_schedule.go":           "added/testing_schedule.go.txt",
 }
 
 // write writes the changed files of a toolchain to a directory below cache, unless it is there
@@ -141,5 +155,6 @@ func (t *Toolchain) changed() (map[string]string, error) {
 		}
 		files[name] = string(text)
 	}
-	return files, nil
+	maps.Copy(files, atomicFiles())
+	return files, addKernel(files)
 }

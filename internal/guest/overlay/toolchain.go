@@ -44,8 +44,9 @@ func Prepare(ctx context.Context, dir string) (*Toolchain, error) {
 
 // PrepareWith is [Prepare] with another environment than that of the process.
 func PrepareWith(ctx context.Context, dir string, env []string) (*Toolchain, error) {
-	if runtime.GOOS != "linux" {
-		return nil, fmt.Errorf("the scheduler for Go tests needs Linux, for example in a container, not %s", runtime.GOOS)
+	if runtime.GOOS != "linux" && runtime.GOOS != "darwin" {
+		return nil, fmt.Errorf("the scheduler for Go tests needs Linux, for example in a container, or macOS, not %s",
+			runtime.GOOS)
 	}
 	cache, err := Cache(env)
 	if err != nil {

@@ -7,10 +7,11 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"regexp"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 	"time"
 )
 
@@ -20,109 +21,97 @@ type Binary struct {
 	Args []string // such as -test.run=TestQueue
 }
 
-// stuckAfter is how long the tests of a process may take: one that waits for something without
-// blocking would run forever.
+// stuckAfter is how much real time a run may take, if nothing is known about its test. The other limits count
+// scheduling points, so only this one ends a goroutine that computes or blocks in the kernel for ever.
 const stuckAfter = 10 * time.Second
 
-// A run is what to run.
-type run struct {
-	tests    []test
-	seed     uint64
-	count    int           // runs of each test, each with the next seed
-	pauses   bool          // delays may take time
-	schedule *Schedule     // in place of the seed, if not nil
-	events   int           // how many events to keep
-	limit    time.Duration // for the process; 0 means stuckAfter
+// A draw is where the choices of a run come from. The words are those of the overlay.
+type draw string
+
+const (
+	listed     draw = ""       // from the schedule
+	order      draw = "order"  // from its seed
+	withPauses draw = "pauses" // the same, and delays may take time
+)
+
+// A request is what a process is to do.
+type request struct {
+	test     string // "" lists the tests
+	schedule Schedule
+	draw     draw
+	count    int           // runs, each with the next seed if it draws
+	keep     int           // how many events
+	limit    time.Duration // of real time
 	all      bool          // also keep choices whose answer is 0
+	silent   bool          // the output is dropped
 	verbose  bool          // the result has a transcript
 }
 
-// A result is what a process did.
-type result struct {
-	failed  bool
-	failure string // says what failed in a few words; the same failure has the same text
-	output  string
-	stuck   bool // it failed because the limit of real time was over
-	exited  bool // it failed because it exited with code 0 before the tests had ended
-	*transcript
-	recording
-}
-
-// run runs tests in a new process.
-func (b *Binary) run(ctx context.Context, r run) (*result, error) {
-	file, err := os.CreateTemp("", "seedbed-events-*")
+// run runs a test in a new process.
+func (b *Binary) run(ctx context.Context, r request) (*result, error) {
+	// Each process has its own temporary directory, since a test that is stopped leaves its files behind.
+	dir, err := os.MkdirTemp("", "sb")
 	if err != nil {
 		return nil, err
 	}
-	defer os.Remove(file.Name())
-	defer file.Close()
-	if err := file.Truncate(int64((headerEvents + r.events + 1) * eventSize)); err != nil {
+	defer os.RemoveAll(dir)
+	schedule, temporary := filepath.Join(dir, "schedule"), filepath.Join(dir, "t")
+	shared, err := os.Create(filepath.Join(dir, "events"))
+	if err != nil {
 		return nil, err
 	}
-	names, inBubble := make([]string, len(r.tests)), []string(nil)
-	for i, t := range r.tests {
-		names[i] = t.name
-		if t.bubble {
-			inBubble = append(inBubble, t.name)
-		}
+	defer shared.Close()
+	if err := errors.Join(shared.Truncate(int64(headerSize+notesSize+r.keep*eventSize)),
+		os.WriteFile(schedule, []byte(r.schedule.Format()), 0o666), os.Mkdir(temporary, 0o777)); err != nil {
+		return nil, err
 	}
-	if r.limit == 0 {
-		r.limit = stuckAfter
-	}
-	limited, stop := context.WithTimeout(ctx, r.limit+10*time.Second) // if even package testing can't end it
+	limited, stop := context.WithTimeout(ctx, r.limit)
 	defer stop()
-	verbose := "-test.v=false"
-	if r.verbose {
-		verbose = "-test.v=test2json"
-	}
-	cmd := b.command(limited, "-test.run="+b.only(names), "-test.count="+strconv.Itoa(r.count), verbose,
-		"-test.failfast", "-test.parallel=1", "-test.timeout="+r.limit.String())
-	cmd.Env = append(os.Environ(), "SEEDBED_SEED="+strconv.FormatUint(r.seed, 10), "SEEDBED_INTERNAL_EVENTS="+file.Name(), "SEEDBED_INTERNAL_BUBBLE="+strings.Join(inBubble, " "), "SEEDBED_SCHEDULE=",
+	cmd := b.command(limited, r.flags()...)
+	cmd.Env = append(os.Environ(), "SEEDBED_SCHEDULE="+schedule, "SEEDBED_INTERNAL_EVENTS="+shared.Name(),
+		"SEEDBED_INTERNAL_TEST="+r.test, "SEEDBED_INTERNAL_DRAW="+string(r.draw), "TMPDIR="+temporary,
 		"GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" atexit_sleep_ms=0"), bubbleTimers())
 	if r.all {
 		cmd.Env = append(cmd.Env, "SEEDBED_INTERNAL_ALL=yes")
 	}
-	if r.pauses {
-		cmd.Env = append(cmd.Env, "SEEDBED_INTERNAL_PAUSES=yes")
-	}
-	if r.schedule != nil {
-		path, err := r.schedule.writeTemporary()
-		if err != nil {
-			return nil, err
-		}
-		defer os.Remove(path)
-		cmd.Env = append(cmd.Env, "SEEDBED_SCHEDULE="+path)
+	if r.schedule.Bubble == OfProcess {
+		cmd.Env = append(cmd.Env, "GOMAXPROCS=1") // one goroutine runs at a time, and further threads would only spin
 	}
 	var output bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &output, &output
+	if !r.silent {
+		cmd.Stdout, cmd.Stderr = &output, &output
+	}
+	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGQUIT) } // it prints the goroutines
+	start := time.Now()
 	err = cmd.Run()
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	var exit *exec.ExitError
-	if err != nil && !errors.As(err, &exit) && !errors.Is(err, exec.ErrWaitDelay) {
+	if cmd.ProcessState == nil {
 		return nil, err
 	}
-	recorded, err := readRecording(file)
-	if err != nil {
-		return nil, err
-	}
-	text := unmarked.Replace(output.String())
-	found := &result{failed: exit != nil, failure: failureIn(text), output: text, recording: recorded}
-	found.test, _, _ = strings.Cut(found.test, "/") // without the subtest
-	if name := failedTest.FindStringSubmatch(text); name != nil && slices.Contains(names, name[1]) {
-		found.test = name[1]
-		found.failed = found.failed || !strings.Contains(text, "PASS\n") // TestMain may drop the exit code
-	}
-	found.stuck = found.failed && (limited.Err() != nil || strings.HasPrefix(found.failure, "panic: test timed out"))
-	if !found.failed && !strings.Contains(text, "PASS\n") {
-		found.failed, found.exited = true, true
-	}
+	found := &result{request: r, took: time.Since(start), output: unmarked.Replace(output.String())}
+	found.success, found.slow = cmd.ProcessState.Success(), limited.Err() != nil
 	if r.verbose {
 		found.transcript = new(transcript)
 		found.transcript.Write(output.Bytes())
 	}
-	return found, nil
+	found.recording, err = readRecording(shared)
+	return found, err
+}
+
+func (r *request) flags() []string {
+	verbose := "-test.v=false"
+	if r.verbose {
+		verbose = "-test.v=test2json"
+	}
+	// Profiles are written by the run as with go test. Their goroutines would wait for real time.
+	flags := []string{"-test.count=" + strconv.Itoa(r.count), verbose, "-test.failfast", "-test.timeout=0",
+		"-test.cpuprofile=", "-test.trace=", "-test.memprofile=", "-test.blockprofile=", "-test.mutexprofile="}
+	if r.schedule.Bubble == OfItsOwn {
+		flags = append(flags, "-test.parallel=1") // the runtime records one bubble at a time
+	}
+	return flags
 }
 
 // bubbleTimers returns the setting that bubbles need. Modules for Go before 1.23 have another.
@@ -159,25 +148,6 @@ func (b *Binary) Flag(name string) (value string) {
 	return value
 }
 
-var (
-	failedTest = regexp.MustCompile(`(?m)^--- FAIL: ([^ /]+)`)
-	crash      = regexp.MustCompile(`(?m)^(panic|fatal error): .*`)
-	position   = regexp.MustCompile(`(?m)^\s+(\S+\.go:\d+): `)
-	numbers    = regexp.MustCompile(`0x[0-9a-f]+|\d+`)
-)
-
-// failureIn returns what identifies a failure: the message of a panic without its numbers, or
-// the line of the first error.
-func failureIn(output string) string {
-	if found := crash.FindString(output); found != "" {
-		return numbers.ReplaceAllString(found, "#")
-	}
-	if found := position.FindStringSubmatch(output); found != nil {
-		return found[1]
-	}
-	return ""
-}
-
 // A Frame is a place in the source.
 type Frame struct {
 	Function, File string
@@ -192,13 +162,14 @@ func (b *Binary) symbols(ctx context.Context, pcs []uint64) (map[uint64][]Frame,
 		fmt.Fprintf(&text, "%d ", pc)
 	}
 	cmd := exec.CommandContext(ctx, b.Path)
-	cmd.Env = append(os.Environ(), "SEEDBED_INTERNAL_SYMBOLS="+text.String())
+	cmd.Env, cmd.Stdin = append(os.Environ(), "SEEDBED_INTERNAL_SYMBOLS=yes"), strings.NewReader(text.String())
 	output, err := cmd.Output()
 	if err != nil {
 		return nil, fmt.Errorf("%s does not print symbols: %w", b.Path, err)
 	}
 	found := make(map[uint64][]Frame)
-	for i, group := range strings.Split(strings.TrimSpace(string(output)), "\n\n") {
+	_, symbols, _ := strings.Cut(string(output), "seedbed: symbols\n") // packages may print when they are initialized
+	for i, group := range strings.Split(strings.TrimSpace(symbols), "\n\n") {
 		for line := range strings.SplitSeq(group, "\n") {
 			if fields := strings.Split(line, "\t"); len(fields) == 4 && i < len(pcs) {
 				number, _ := strconv.Atoi(fields[2])

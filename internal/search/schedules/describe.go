@@ -1,6 +1,7 @@
 package schedules
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -21,6 +22,9 @@ type describer struct {
 func (b *Binary) describe(ctx context.Context, s *Schedule, events []event) error {
 	var pcs []uint64
 	for _, e := range events {
+		if e.answer == 0 && len(e.stack) > 0 {
+			e.stack[0]++ // the others are return addresses, which follow their instruction
+		}
 		pcs = append(pcs, e.stack...)
 	}
 	slices.Sort(pcs)
@@ -48,15 +52,21 @@ func (d *describer) nameGoroutines(events []event) {
 		if e.answer != 0 {
 			continue
 		}
-		if at, ok := d.place(e.stack[1:]); ok {
-			started[at] = append(started[at], e.goroutine)
+		creator := e.stack[min(1, len(e.stack)-1):] // a timer has no stack, so its function is the place
+		at, ok := d.find(creator, outsideOfSync)
+		if ok && !(at.Standard && strings.HasPrefix(at.Function, "testing")) {
+			started["goroutine started at "+at.String()] = append(started["goroutine started at "+at.String()], e.goroutine)
+		} else if run, ok := d.find(creator, ofUser); ok && at.Function == "testing.(*T).Run" {
+			started["subtest started at "+run.String()] = append(started["subtest started at "+run.String()], e.goroutine)
+		} else {
+			d.names[e.goroutine] = "the test"
 		}
 	}
-	for at, goroutines := range started {
+	for what, goroutines := range started {
 		for i, goroutine := range goroutines {
-			d.names[goroutine] = "the goroutine started at " + at
+			d.names[goroutine] = "the " + what
 			if len(goroutines) > 1 {
-				d.names[goroutine] = fmt.Sprintf("the %s goroutine started at %s", ordinal(i+1), at)
+				d.names[goroutine] = fmt.Sprintf("the %s %s", ordinal(i+1), what)
 			}
 		}
 	}
@@ -77,61 +87,81 @@ func ordinal(n int) string {
 	return fmt.Sprint(n, suffix)
 }
 
+// orderedSelects is for how many selects of a goroutine the answer is the number of the case: see package overlay.
+const orderedSelects = 8
+
 // text says what a choice does.
 func (d *describer) text(e event) string {
-	at, ok := d.place(e.stack)
+	place, ok := d.find(e.stack, ofUser)
 	if !ok {
-		at = "the standard library"
-	} else if line := d.source(e.stack); line != "" {
-		at += ": " + line
+		place, ok = d.find(e.stack, outsideOfSync)
 	}
-	goroutine := d.names[e.goroutine]
-	if goroutine == "" {
-		goroutine = "the test"
+	at := "at its start or end"
+	if ok {
+		at = place.String() + d.source(place)
 	}
-	switch e.kind {
-	case delay:
-		if e.answer > 1 {
-			return fmt.Sprintf("%s\n      before this, %s is delayed for %v", at, goroutine, time.Microsecond<<(e.answer-2))
-		}
-		return fmt.Sprintf("%s\n      before this, %s waits until the others have run", at, goroutine)
-	case wake:
+	goroutine := cmp.Or(d.names[e.goroutine], "a goroutine that was started before the test")
+	when := "before this"
+	if _, started := d.find(e.stack, func(f Frame) bool { return f.Function == "runtime.newproc" }); started {
+		when = "after this"
+	} else if inner, _ := d.find(e.stack, outsideOfSync); inner != place {
+		when = "inside this, at " + inner.String()
+	}
+	switch c := (Choice{kind: e.kind, answer: e.answer}); {
+	case c.pause() > 0:
+		return fmt.Sprintf("%s\n      %s, %s is delayed for %v", at, when, goroutine, c.pause())
+	case e.kind == delay && e.answer == stall:
+		return fmt.Sprintf("%s\n      %s, %s waits until all others are blocked", at, when, goroutine)
+	case e.kind == delay:
+		return fmt.Sprintf("%s\n      %s, %s waits until the others have run", at, when, goroutine)
+	case e.kind == wake && (!ok || len(e.stack) <= 2): // its function, and the runtime's end of it
+		return goroutine + " could begin, but waits until the others have run"
+	case e.kind == wake:
 		return fmt.Sprintf("%s\n      here %s could continue, but waits until the others have run", at, goroutine)
-	case choose:
+	case e.kind == choose && e.index >= orderedSelects:
+		return fmt.Sprintf("%s\n      of the cases that are ready, %s takes another one", at, goroutine)
+	case e.kind == choose:
 		return fmt.Sprintf("%s\n      of the cases that are ready, %s takes the %s", at, goroutine, ordinal(int(e.answer)+1))
-	case last:
+	case e.kind == last:
 		return goroutine + " runs only when no other goroutine can"
 	default:
-		return fmt.Sprintf("a timer of %s fires after others of the same moment", goroutine)
+		return fmt.Sprintf("a timer that is due %v after the start fires after others of the same moment",
+			time.Duration(e.index))
 	}
 }
 
-// user returns the innermost frame outside of the standard library.
-func (d *describer) user(stack []uint64) (Frame, bool) {
+func ofUser(f Frame) bool { return !f.Standard }
+
+func outsideOfSync(f Frame) bool {
+	name, _, _ := strings.Cut(f.Function, ".")
+	return !slices.Contains([]string{"runtime", "sync", "sync/atomic", "internal/sync"}, name) &&
+		!strings.Contains(f.Function, ".gowrap") && !strings.Contains(f.Function, ".runtime_") &&
+		!(f.Standard && strings.Contains(filepath.Base(f.File), "seedbed"))
+}
+
+// find returns the innermost frame that fits.
+func (d *describer) find(stack []uint64, fits func(Frame) bool) (Frame, bool) {
 	for _, pc := range stack {
-		for _, f := range d.frames[pc] {
-			if !f.Standard {
-				return f, true
-			}
+		if i := slices.IndexFunc(d.frames[pc], fits); i >= 0 {
+			return d.frames[pc][i], true
 		}
 	}
 	return Frame{}, false
 }
 
-func (d *describer) place(stack []uint64) (string, bool) {
-	f, ok := d.user(stack)
-	return fmt.Sprintf("%s:%d", filepath.Base(f.File), f.Line), ok
-}
+func (f Frame) String() string { return fmt.Sprintf("%s:%d", filepath.Base(f.File), f.Line) }
 
-// source returns the line of the source, "" if it can't be read.
-func (d *describer) source(stack []uint64) string {
-	f, _ := d.user(stack)
+// source returns the line of the source after a colon, "" if it can't be read.
+func (d *describer) source(f Frame) string {
+	if f.Standard { // the overlay may have moved its lines
+		return ""
+	}
 	if d.lines[f.File] == nil {
 		text, _ := os.ReadFile(f.File)
 		d.lines[f.File] = strings.Split(string(text), "\n")
 	}
-	if lines := d.lines[f.File]; f.Line >= 1 && f.Line <= len(lines) {
-		return strings.TrimSpace(lines[f.Line-1])
+	if lines := d.lines[f.File]; f.Line >= 1 && f.Line <= len(lines) && strings.TrimSpace(lines[f.Line-1]) != "" {
+		return ": " + strings.TrimSpace(lines[f.Line-1])
 	}
 	return ""
 }

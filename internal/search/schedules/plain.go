@@ -14,82 +14,120 @@ import (
 // afterFailure limits a plain run if the search has found a failure, and so the verdict is known.
 const afterFailure = 30 * time.Second
 
-// Plain completes the report of a search. It runs all that the arguments select once, as go test does:
-// in one process, with real time, with examples and with the seeds of fuzz targets. A bubble can hide a
-// failure, and a test that fails in every bubble may be correct. A timeout of 0 means none.
-func (b *Binary) Plain(ctx context.Context, report *Report, saved *Saved, timeout time.Duration) error {
-	// Without the timer of package testing, the runtime notices when all goroutines are blocked.
-	flags := []string{"-test.v=test2json", "-test.timeout=0"}
-	if f := report.Failure; f != nil {
-		flags = append(flags, "-test.skip="+strings.TrimPrefix(b.Flag("skip")+"|^"+f.Test+"$", "|"))
-	}
-	limited, stop := context.WithCancelCause(ctx)
-	defer stop(nil)
-	if timeout > 0 {
-		defer time.AfterFunc(timeout, func() { stop(fmt.Errorf("the tests timed out after %v", timeout)) }).Stop()
-	}
-	enough := errors.New("the tests were stopped, since the search has found a failure")
-	if report.Failure != nil {
-		defer time.AfterFunc(afterFailure, func() { stop(enough) }).Stop()
-	}
-	t := &transcript{running: watch(report.deadlocked, stop)}
-	cmd := b.command(limited, flags...)
-	cmd.Env, cmd.Stdout, cmd.Stderr = saved.environment(), t, t
-	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGQUIT) } // it prints the goroutines
-	err := cmd.Run()
-	var exit *exec.ExitError
-	switch cause := context.Cause(limited); {
-	case ctx.Err() != nil:
-		return ctx.Err()
-	case cause == enough:
-		report.exclude("the rest of the plain run", cause.Error(), "")
-		return nil
-	case err != nil && cause != nil:
-		report.Plain = fmt.Sprintf("%s%v\n", t.failures(), cause)
-	case errors.As(err, &exit):
-		report.Plain = fmt.Sprintf("%s%v\n", t.failures(), exit)
-	case err != nil && !errors.Is(err, exec.ErrWaitDelay):
-		return err
-	case slices.ContainsFunc(t.tests, func(e *entry) bool { return e.verdict == "FAIL" }):
-		report.Plain = t.failures() + "exit status 0, although tests have failed\n"
-	case !t.ended && len(report.Excluded) == 0:
-		report.exclude(AllTests, "the test binary exits with code 0 before its tests have run", t.failures())
-	}
-	report.add(t)
-	return nil
+// A Plain is what has happened when the tests ran as with go test.
+type Plain struct {
+	Failed     []string // the names of tests
+	Output     string   // of what has failed; "" if nothing has
+	Unfinished string   // why not all tests have run, if none has failed
 }
 
-// watch returns a function for [transcript.running] that stops the run if one of the tests that deadlock
-// in every bubble hangs outside of it too. A ticker or C code hides that from the runtime.
-func watch(deadlocked []string, stop context.CancelCauseFunc) func(string, bool) {
-	const patience = 2 * stuckAfter
+// Plain completes a search. It runs all that the arguments select once, as go test does: in one process and with real
+// time. A bubble can hide a failure, and a test that fails in every bubble may be correct. If a test ends the process,
+// the others run again without it.
+func (s *Search) Plain(ctx context.Context, tests []*Test, saved *Saved) (*Plain, error) {
+	const restarts = 20
+	p := new(Plain)
+	for range restarts {
+		if s.FailFast && (s.failures.Load() > 0 || p.Output != "") {
+			break
+		}
+		again, err := s.plainOnce(ctx, tests, saved, p)
+		if err != nil {
+			return nil, err
+		}
+		if !again {
+			break
+		}
+	}
+	for _, t := range tests {
+		if slices.Contains(p.Failed, t.Name) || t.Name == AllTests && p.Output != "" {
+			t.LeftOut, t.Output = "", "" // it needs no other explanation
+		}
+	}
+	return p, nil
+}
+
+var errEnough = errors.New("the run as with go test was stopped, since the search has found a failure")
+
+// errStuck stops a test that is stuck in every bubble, and outside too.
+type errStuck struct{ *Test }
+
+func (e errStuck) Error() string { return e.Name + " does not end" }
+
+// plainOnce runs the tests that have not failed yet. It reports whether one of them has kept the others from running.
+func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *Plain) (again bool, err error) {
+	skip := slices.Clone(p.Failed)
+	for _, t := range tests {
+		if t.Failure != nil {
+			skip = append(skip, t.Name)
+		}
+	}
+	// Without the timer of package testing, the runtime notices when all goroutines are blocked.
+	flags := []string{"-test.v=test2json", "-test.timeout=0"}
+	limited, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	if s.Timeout > 0 {
+		defer time.AfterFunc(s.Timeout, func() { stop(fmt.Errorf("the tests timed out after %v", s.Timeout)) }).Stop()
+	}
+	if len(skip) > 0 {
+		pattern := s.Binary.Flag("skip") + "|^(" + strings.Join(skip, "|") + ")$"
+		flags = append(flags, "-test.skip="+strings.TrimPrefix(pattern, "|"))
+		defer time.AfterFunc(afterFailure, func() { stop(errEnough) }).Stop()
+	}
+	t := &transcript{running: watch(tests, stop)}
+	cmd := s.Binary.command(limited, flags...)
+	cmd.Env, cmd.Stdout, cmd.Stderr = saved.environment(), t, t
+	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGQUIT) } // it prints the goroutines
+	err = cmd.Run()
+	failed, cause := t.failed(), context.Cause(limited)
+	var exit *exec.ExitError
+	var stuck errStuck
+	if i := slices.IndexFunc(tests, func(test *Test) bool { return test.stuck != nil && slices.Contains(failed, test.Name) }); i >= 0 && !t.ended {
+		stuck.Test = tests[i]
+	}
+	ending := ""
+	switch {
+	case ctx.Err() != nil:
+		return false, ctx.Err()
+	case errors.As(cause, &stuck) || stuck.Test != nil:
+		stuck.Failure, stuck.LeftOut, stuck.Output, stuck.Runs = stuck.stuck, "", "", 1
+		s.fail(stuck.Test)
+		return true, nil
+	case cause == errEnough:
+		p.Unfinished = cause.Error()
+		return false, nil
+	case err != nil && cause != nil:
+		ending = cause.Error()
+	case errors.As(err, &exit):
+		ending = exit.Error()
+	case err != nil && !errors.Is(err, exec.ErrWaitDelay):
+		return false, err
+	case slices.ContainsFunc(t.tests, func(e *entry) bool { return e.verdict == "FAIL" }):
+		ending = "exit status 0, although tests have failed"
+	default:
+		return false, nil
+	}
+	p.Failed, p.Output = append(p.Failed, failed...), p.Output+t.failures()+ending+"\n"
+	return !t.ended && cause == nil && len(failed) > 0, nil
+}
+
+// watch returns a function for [transcript.running] that stops the run if one of the tests that are stuck in every
+// bubble hangs outside of it too. A ticker or C code hides that from the runtime. A deadlock is proven, and only what
+// other tests leave behind could avoid it, so it gets less time than a hang.
+func watch(tests []*Test, stop context.CancelCauseFunc) func(string, bool) {
 	timers := make(map[string]*time.Timer)
 	return func(name string, running bool) {
 		if timer := timers[name]; timer != nil {
 			timer.Stop()
 		}
-		if running && slices.Contains(deadlocked, name) {
-			timers[name] = time.AfterFunc(patience, func() {
-				stop(fmt.Errorf("%s deadlocks in a bubble, and has not ended after %v without one", name, patience))
-			})
+		i := slices.IndexFunc(tests, func(t *Test) bool { return t.Name == name && t.stuck != nil })
+		if !running || i < 0 {
+			return
 		}
-	}
-}
-
-// add notes what has run only in the plain run. What has failed there needs no other explanation.
-func (r *Report) add(t *transcript) {
-	for _, e := range t.tests {
-		switch {
-		case e.verdict == "FAIL" || e == t.current && e.verdict == "" && r.Plain != "":
-			delete(r.Excluded, e.name)
-			delete(r.Outputs, e.name)
-		case strings.Contains(e.name, "/"):
-		case strings.HasPrefix(e.name, "Example"):
-			r.exclude(e.name, "it is an example", "")
-		case strings.HasPrefix(e.name, "Fuzz"):
-			r.exclude(e.name, "it is a fuzz target", "")
-		case !slices.Contains(r.listed, e.name) && r.Excluded[AllTests] == "":
-			r.exclude(e.name, "its name is not in the list that the test binary prints with -test.list", "")
+		patience := 2 * stuckAfter
+		if tests[i].stuck.Kind != Hang {
+			patience = time.Second
 		}
+		timers[name] = time.AfterFunc(patience, func() { stop(errStuck{tests[i]}) })
 	}
 }

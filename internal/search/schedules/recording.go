@@ -1,25 +1,53 @@
 package schedules
 
 import (
+	"bufio"
 	"encoding/binary"
 	"errors"
 	"io"
+	"math"
 	"strings"
 )
 
 // The layout of the file in which a test binary keeps what happens: see the files that package
 // overlay adds to the packages runtime and testing.
 const (
-	stackDepth   = 12
-	eventSize    = 8*5 + 8*stackDepth
-	headerEvents = 8 // hold the seed and the name of a test
+	headerSize = 128
+	notesSize  = 1 << 20
+	stackDepth = 20
+	eventSize  = 8*5 + 8*stackDepth
 )
 
-// A recording is what happened in the last bubble of a process.
+// A header says how far a process has come.
+type header struct {
+	Seed    uint64 // of the run that has begun last
+	Phase   uint64
+	Passed  uint64 // runs
+	Failed  uint64 // 1 if the last one has
+	Stuck   uint64 // how; 0 if it is not
+	Proven  uint64 // 1 if nothing could ever have ended it
+	Hurried uint64 // 1 if its clock was put forward
+	Work    uint64 // of the longest run that has ended, in nanoseconds
+	Notes   uint64 // their length
+}
+
+// The phases of a process.
+const (
+	starting = iota // in init and TestMain
+	between         // before or after a run
+)
+
+// Two of the ways in which a test gets stuck.
+const (
+	atLimit  = 3 // of work
+	leftOver = 4 // it has ended in a bubble of its own, which still has goroutines
+)
+
+// A recording is what a process has left in that file.
 type recording struct {
-	seed   uint64
-	test   string // that has begun last
-	events []event
+	header
+	notes  [][]string // each begins with its kind
+	events []event    // of the last bubble
 }
 
 // An event is a choice whose answer was not 0, or, if its answer is 0, the creation of a goroutine.
@@ -28,29 +56,30 @@ type event struct {
 	index             uint64 // for a new goroutine: how many the parent has created with this function, from 1
 	kind              kind
 	answer            uint32
-	now               int64
 	stack             []uint64 // for a new goroutine: its function, and then the stack of the one that created it
 }
 
-func readRecording(file io.ReaderAt) (recording, error) {
-	var r recording
-	header := make([]byte, headerEvents*eventSize)
-	if _, err := file.ReadAt(header, 0); err != nil {
+func readRecording(file io.ReaderAt) (r recording, err error) {
+	if err := binary.Read(io.NewSectionReader(file, 0, headerSize), binary.NativeEndian, &r.header); err != nil {
 		return r, err
 	}
-	r.seed = binary.NativeEndian.Uint64(header)
-	name := string(header[8:])
-	r.test, _, _ = strings.Cut(name, "\x00")
-	for at := int64(len(header)); ; at += eventSize {
-		raw := make([]byte, eventSize)
-		if _, err := file.ReadAt(raw, at); errors.Is(err, io.EOF) {
+	notes := make([]byte, min(r.Notes, notesSize))
+	if _, err := file.ReadAt(notes, headerSize); err != nil {
+		return r, err
+	}
+	for line := range strings.Lines(string(notes)) {
+		r.notes = append(r.notes, strings.Split(strings.TrimSuffix(line, "\n"), "\t"))
+	}
+	events := bufio.NewReader(io.NewSectionReader(file, headerSize+notesSize, math.MaxInt32))
+	for raw := make([]byte, eventSize); ; {
+		if _, err := io.ReadFull(events, raw); errors.Is(err, io.EOF) {
 			return r, nil
 		} else if err != nil {
 			return r, err
 		}
 		word := func(i int) uint64 { return binary.NativeEndian.Uint64(raw[8*i:]) }
 		e := event{
-			goroutine: word(0), parent: word(1), index: word(2), now: int64(word(4)),
+			goroutine: word(0), parent: word(1), index: word(2),
 			kind: kind(binary.NativeEndian.Uint32(raw[24:])), answer: binary.NativeEndian.Uint32(raw[28:]),
 		}
 		if e.goroutine == 0 {
@@ -65,13 +94,22 @@ func readRecording(file io.ReaderAt) (recording, error) {
 	}
 }
 
-// schedule returns the choices that repeat the recorded run.
-func (r *recording) schedule() *Schedule {
-	s := &Schedule{Seed: r.seed}
-	for _, e := range r.events {
-		if e.answer != 0 {
-			s.Choices = append(s.Choices, Choice{goroutine: e.goroutine, index: e.index, kind: e.kind, answer: e.answer})
+// noted returns the first field of each note of a kind.
+func (r *recording) noted(kind string) (values []string) {
+	for _, note := range r.notes {
+		if note[0] == kind && len(note) > 1 {
+			values = append(values, note[1])
 		}
 	}
-	return s
+	return values
+}
+
+// choices returns those that repeat the recorded run.
+func (r *recording) choices() (all []Choice) {
+	for _, e := range r.events {
+		if e.answer != 0 {
+			all = append(all, Choice{goroutine: e.goroutine, index: e.index, kind: e.kind, answer: e.answer})
+		}
+	}
+	return all
 }

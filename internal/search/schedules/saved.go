@@ -9,6 +9,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -111,15 +112,20 @@ const (
 )
 
 // Renew searches for a short time for another schedule with which a test fails.
-func (b *Binary) Renew(ctx context.Context, name string) (*Report, error) {
-	own := b.testFlags()
-	flags := []string{"-test.run=" + b.only([]string{name})}
-	s := Search{
-		Binary: &Binary{Path: b.Path, Args: slices.Concat(own, flags, b.Args[len(own):])},
-		Seeds:  renewalSeeds, until: time.Now().Add(renewalTime),
+func (b *Binary) Renew(ctx context.Context, name string) (*Test, error) {
+	s := Search{Binary: b, Seeds: renewalSeeds, Until: time.Now().Add(renewalTime), only: name}
+	tests, err := s.Run(ctx)
+	if err != nil {
+		return nil, err
 	}
-	return s.Run(ctx)
+	if len(tests) == 0 {
+		return &Test{Name: name, LeftOut: "-run and -skip leave nothing of it"}, nil
+	}
+	return tests[0], nil
 }
+
+// testName need not begin a line: TestMain may have printed something without a newline.
+var testName = regexp.MustCompile(`(?m)\b(Test|Example|Fuzz)[\pL\pN_]*$`)
 
 // NotBuilt reports whether the source of the package has a test that the binary lacks, because of a
 // build constraint.

@@ -2,16 +2,33 @@ package schedules
 
 import (
 	"fmt"
-	"os"
 	"strings"
+	"time"
 )
 
 // A Schedule is an order of goroutines: the longest waiting goes first, except for some choices.
 type Schedule struct {
 	Seed    uint64 // of what the program draws at random
-	Bubble  bool   // the test was not written for a bubble, but runs in one
+	Bubble  Bubble
 	Choices []Choice
+
+	date           string        // at which the clock starts, unless the test has its own bubbles
+	limit, timeout time.Duration // of work, 0 for none, and of virtual time
+	leak           string        // how a goroutine waits that the test must not leave behind
 }
+
+// A Bubble is the way in which a test gets into one. The words are those of the file.
+type Bubble string
+
+// The ways.
+const (
+	OfItsOwn  Bubble = ""        // it calls synctest.Test
+	OfProcess Bubble = "process" // the whole process is one
+	OfTest    Bubble = "bubble"  // it is put into one, and init and TestMain stay outside
+)
+
+// defaultTimeout is that of a file without the line "limit".
+const defaultTimeout = 10 * time.Minute
 
 // A Choice is an exception.
 type Choice struct {
@@ -32,19 +49,42 @@ const (
 	last               // a goroutine runs only when no other can
 )
 
+// stall is the answer to a delay with which a goroutine waits until all others are blocked. The answer 1 lets each run
+// once, and those in between are pauses.
+const stall = 19
+
+// is reports whether an event has made the choice.
+func (c Choice) is(e event) bool {
+	return e.answer != 0 && c.goroutine == e.goroutine && c.index == e.index && c.kind == e.kind
+}
+
+// pause returns how much time a choice takes.
+func (c Choice) pause() time.Duration {
+	if c.kind != delay || c.answer < 2 || c.answer == stall {
+		return 0
+	}
+	return time.Microsecond << (c.answer - 2)
+}
+
 // zero is added to the kind of a recorded choice whose answer was 0.
 const zero kind = 100
 
 // version is that of the files that Format returns. Since version 2 the last line is "end", so that
 // a truncated file is noticed.
-const version = 2
+const version = 3
 
 // Format returns the text of a schedule for a file. Package testing reads it, with the overlay.
 func (s *Schedule) Format() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "version %d\nseed %d\n", version, s.Seed)
-	if s.Bubble {
-		b.WriteString("bubble\n")
+	if s.Bubble != OfItsOwn {
+		fmt.Fprintf(&b, "%s %s\n", s.Bubble, s.date)
+	}
+	if s.limit != 0 || s.timeout != defaultTimeout {
+		fmt.Fprintf(&b, "limit %v %v\n", s.limit, s.timeout)
+	}
+	if s.leak != "" {
+		fmt.Fprintf(&b, "leak %s\n", s.leak)
 	}
 	for _, c := range s.Choices {
 		fmt.Fprintf(&b, "%d %d %d %d", c.goroutine, c.index, c.kind, c.answer)
@@ -55,18 +95,4 @@ func (s *Schedule) Format() string {
 	}
 	b.WriteString("end\n")
 	return b.String()
-}
-
-// writeTemporary writes the schedule to a temporary file.
-func (s *Schedule) writeTemporary() (string, error) {
-	file, err := os.CreateTemp("", "seedbed-schedule-*")
-	if err != nil {
-		return "", err
-	}
-	if _, err = file.WriteString(s.Format()); err != nil {
-		file.Close()
-		os.Remove(file.Name())
-		return "", err
-	}
-	return file.Name(), file.Close()
 }

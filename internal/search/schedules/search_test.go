@@ -1,12 +1,13 @@
 package schedules
 
 import (
+	"cmp"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
+	gocmp "github.com/google/go-cmp/cmp"
 
 	"seedbed.example/internal/guest/overlay"
 )
@@ -19,29 +20,39 @@ func build(t *testing.T, name string, flags ...string) *Binary {
 		t.Fatal(err)
 	}
 	path := filepath.Join(t.TempDir(), name+".test")
-	args := append([]string{"-c", "-o=" + path}, flags...)
+	args := append(overlay.TestFlags(nil), append(flags, "-c", "-vet=off", "-o="+path)...)
 	if output, err := toolchain.Command(t.Context(), "test", append(args, "./testdata/"+name)...).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
 	}
 	return &Binary{Path: path}
 }
 
+// searchAll returns the tests of a search by their names.
+func searchAll(t *testing.T, s *Search) map[string]*Test {
+	t.Helper()
+	tests, err := s.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	byName := make(map[string]*Test)
+	for _, test := range tests {
+		byName[test.Name] = test
+	}
+	return byName
+}
+
 // search looks for a failure of a test, which must have few choices with texts that match.
 func search(t *testing.T, b *Binary, name, failure string, choices ...string) {
 	t.Helper()
 	b.Args = []string{"-test.run=^" + name + "$"}
-	report, err := (&Search{Binary: b, Seeds: 2000}).Run(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	f := report.Failure
+	f := searchAll(t, &Search{Binary: b, Seeds: 2000})[name].Failure
 	if f == nil || f.Schedule == nil {
 		t.Errorf("%s: got %+v, want a failure", name, f)
 		return
 	}
-	t.Logf("%s: seed %d, %d choices shrunk to %d", name, f.Seed, f.Before, len(f.Schedule.Choices))
-	if f.Test != name || !strings.Contains(f.Output, failure) {
-		t.Errorf("%s: %s failed with %s, want %q", name, f.Test, f.Output, failure)
+	t.Logf("%s: seed %d, %d choices shrunk to %d", name, f.Schedule.Seed, f.Before, len(f.Schedule.Choices))
+	if !strings.Contains(f.Output, failure) {
+		t.Errorf("%s failed with %s, want %q", name, f.Output, failure)
 	}
 	if len(f.Schedule.Choices) > len(choices) {
 		t.Errorf("%s: got %q, want %d choices", name, f.Schedule.Format(), len(choices))
@@ -56,7 +67,7 @@ func search(t *testing.T, b *Binary, name, failure string, choices ...string) {
 
 func TestSearchFindsOrderOfGoroutines(t *testing.T) {
 	b := build(t, "bugs")
-	const waits = `(the test|the .*goroutine started at bugs_test.go:\d+) waits until the others have run`
+	const waits = `(the test|the .*goroutine started at bugs_test.go:\d+) waits until (the others have run|all others are blocked)`
 	search(t, b, "TestLostUpdate", "got 1, want 2", waits, waits)
 	search(t, b, "TestDeadlock", "deadlock", waits, waits)
 	search(t, b, "TestMissedWakeup", "deadlock", `<-wake\n.*the test waits`)
@@ -69,37 +80,38 @@ func TestSearchFindsOrderOfGoroutines(t *testing.T) {
 func TestSearchFindsNothingInCorrectTest(t *testing.T) {
 	b := build(t, "bugs")
 	b.Args = []string{"-test.run=TestSpin"}
-	report, err := (&Search{Binary: b, Seeds: 500}).Run(t.Context())
-	if err != nil || report.Failure != nil || report.Runs != 500 {
-		t.Errorf("got %+v, %v, want 500 runs without a failure", report, err)
+	if test := searchAll(t, &Search{Binary: b, Seeds: 500})["TestSpin"]; test.Failure != nil || test.Runs != 500 {
+		t.Errorf("got %+v, want 500 runs without a failure", test)
 	}
 }
 
 func TestSearchSaysWhichTestsCanNotRunInABubble(t *testing.T) {
 	b := build(t, "plain")
 	b.Args = []string{"-test.skip=TestSleepsTooShort"}
-	report, err := (&Search{Binary: b, Seeds: 20}).Run(t.Context())
-	if err != nil {
-		t.Fatal(err)
+	got := make(map[string]string)
+	for name, test := range searchAll(t, &Search{Binary: b, Seeds: 20}) {
+		// What a seed does depends on the version of Go.
+		got[name] = regexp.MustCompile(`seed \d+`).ReplaceAllString(cmp.Or(test.LeftOut, "holds"), "seed N")
+		if test.Failure != nil {
+			got[name] = test.Failure.Output
+		}
 	}
 	want := map[string]string{
 		"TestProgram":          "it waits for another program",
 		"TestSometimesProgram": "with seed N it waits for another program",
-		"TestNetwork":          "it waits for a network connection or a pipe",
-		"TestServerOfPackage":  "it waits for a goroutine that was started before it",
+		"TestUnixSocket":       "it waits for a socket or pipe that is not simulated",
+		"TestRealServer":       "it connects to 127.0.0.1:5432, which is not on the simulated network, and fails",
+		"TestSignal":           "it sends a signal",
 	}
-	for test, reason := range report.Excluded { // what a seed does depends on the version of Go
-		report.Excluded[test] = regexp.MustCompile(`\d+`).ReplaceAllString(reason, "N")
+	for name := range strings.FieldsSeq("Subtests LeavesGoroutine Polls HasBubble Network Works") {
+		want["Test"+name] = "holds"
 	}
-	if diff := cmp.Diff(want, report.Excluded); diff != "" {
-		t.Errorf("excluded tests (-want +got):\n%s", diff)
-	}
-	if report.Failure != nil || report.Tests != 5 {
-		t.Errorf("%d tests, failure %+v, want 5 tests without a failure", report.Tests, report.Failure)
+	if diff := gocmp.Diff(want, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
 
 // Goroutines may also be slow, if the test was not written for a bubble.
 func TestSearchFindsSleepsThatAreTooShort(t *testing.T) {
-	search(t, build(t, "plain"), "TestSleepsTooShort", "not done", `before this, the goroutine started at plain_test.go:\d+ is delayed for 1\.024ms`)
+	search(t, build(t, "plain"), "TestSleepsTooShort", "not done", `this, the goroutine started at plain_test.go:\d+ is delayed for 1\.024ms`)
 }

@@ -86,9 +86,15 @@ func (t *transcript) frame(line string) {
 	}
 }
 
-// passed reports whether a run of a test has passed.
-func (t *transcript) passed(name string) bool {
-	return slices.ContainsFunc(t.tests, func(e *entry) bool { return e.name == name && e.verdict == "PASS" })
+// failed returns the tests that have failed, themselves or in a subtest, or that have not ended.
+func (t *transcript) failed() (names []string) {
+	for _, e := range t.tests {
+		name, _, _ := strings.Cut(e.name, "/")
+		if (e.verdict == "FAIL" || e.verdict == "" && e == t.current) && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // skips returns the tests and subtests that have skipped themselves, each with a reason.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io"
 	"strings"
+	"sync"
 )
 
 // A VerdictWriter passes on the output of go test. It corrects the "ok" of a package whose verdict is
@@ -13,6 +14,10 @@ type VerdictWriter struct {
 	session *Session
 	held    []byte // the beginning of a line that may have to be corrected
 	inLine  bool   // the beginning of the line has been passed on
+
+	mu    sync.Mutex
+	shown bool // the terminal has a line of progress
+	erase func()
 }
 
 // Writer returns a writer for the output of go test in this session.
@@ -21,6 +26,9 @@ func (s *Session) Writer(out io.Writer) *VerdictWriter { return &VerdictWriter{o
 const okLine = "ok  \t"
 
 func (w *VerdictWriter) Write(p []byte) (int, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.clear()
 	for piece := range bytes.Lines(p) {
 		w.held = append(w.held, piece...)
 		whole := piece[len(piece)-1] == '\n'

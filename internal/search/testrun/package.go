@@ -5,16 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/schedules"
 )
 
@@ -22,10 +19,6 @@ import (
 // schedules. Its arguments are the first seed, the number of seeds, which is 0 if there is no search,
 // and the binary with its arguments.
 const Command = "search-tests"
-
-// ProgressVariable is an environment variable for this command. Go test passes on only what it
-// prints, so it shows its progress directly on the terminal.
-const ProgressVariable = "SEEDBED_INTERNAL_PROGRESS"
 
 // The codes of a [Result] are the exit codes of the command.
 const (
@@ -114,91 +107,4 @@ func (p *packageTest) run(ctx context.Context) error {
 		return nil
 	}
 	return err
-}
-
-// search searches the tests, and then runs them as go test does.
-func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
-	s := schedules.Search{Binary: p.binary, From: from, Seeds: seeds}
-	show := func(string) {}
-	if terminal, err := os.OpenFile("/dev/tty", os.O_WRONLY, 0); err == nil && os.Getenv(ProgressVariable) != "" {
-		defer terminal.Close()
-		show = func(text string) { fmt.Fprint(terminal, "\r\x1b[K", text) }
-	}
-	s.Progress = func(runs uint64) { show(prose.LargeCount(runs, "run") + " without a failure") }
-	r, err := s.Run(ctx)
-	if show(""); err != nil {
-		return err
-	}
-	if r.Failure != nil {
-		if err := p.failed(r, ""); err != nil {
-			p.note(Error, "%s: the schedule was not saved: %v", r.Failure.Test, err)
-		}
-	}
-	show("running the tests once as go test does")
-	err = p.binary.Plain(ctx, r, &p.saved, p.session.Timeout)
-	if show(""); err != nil {
-		return err
-	}
-	p.printSearch(r)
-	return nil
-}
-
-func (p *packageTest) printSearch(r *schedules.Report) {
-	p.Searched, p.LeftOut = r.Tests, len(r.Excluded)
-	for _, name := range slices.Sorted(maps.Keys(r.Excluded)) {
-		p.Code = Graver(p.Code, Unknown)
-		fmt.Fprintf(p.out, "%s is left out: %s\n", name, r.Excluded[name])
-		if output := strings.TrimSpace(r.Outputs[name]); output != "" {
-			fmt.Fprintf(p.out, "    %s\n", strings.ReplaceAll(excerpt(output), "\n", "\n    "))
-		}
-	}
-	switch {
-	case r.Plain != "":
-		p.Code = Violated
-		fmt.Fprintf(p.out, "%s\nThis fails without a search, when the tests run as with go test.\n", r.Plain)
-	case r.Failure != nil:
-	case r.Tests > 0:
-		fmt.Fprintf(p.out, "No failure in %s of %s.\n", prose.LargeCount(r.Runs, "run"),
-			prose.LargeCount(r.Tests, "test"))
-	case len(r.Excluded) == 0:
-		fmt.Fprintln(p.out, "testing: warning: no tests to run") // go test looks for this line
-	}
-}
-
-// failed prints the failure that a search has found, and saves it: see [packageTest.save].
-func (p *packageTest) failed(r *schedules.Report, path string) error {
-	f := r.Failure
-	p.Code = Violated
-	fmt.Fprintf(p.out, "%s\n\n", excerpt(f.Output))
-	switch {
-	case len(f.Schedule.Choices) == 0:
-		fmt.Fprintf(p.out, "%s fails if no goroutine is delayed: the one that has waited longest runs first.\n", f.Test)
-	default:
-		fmt.Fprintf(p.out, "%s fails if:\n", f.Test)
-	}
-	for _, choice := range f.Schedule.Choices {
-		fmt.Fprintf(p.out, "  %s\n", choice.Text)
-	}
-	fmt.Fprintf(p.out, "\nFound with seed %d in %s and %v; shrunk from %s in %v.\n", f.Seed,
-		prose.LargeCount(r.Runs, "run"),
-		r.Took.Round(time.Millisecond), prose.LargeCount(f.Before, "choice"), f.Took.Round(time.Millisecond))
-	return p.save(f, path)
-}
-
-// excerpt returns the beginning of a test's output, from the failure on if the output is long.
-func excerpt(output string) string {
-	const most = 30
-	lines := strings.Split(strings.TrimSpace(output), "\n")
-	if len(lines) <= most {
-		return strings.Join(lines, "\n")
-	}
-	start := max(slices.IndexFunc(lines, func(line string) bool {
-		return strings.HasPrefix(line, "--- FAIL") || strings.HasPrefix(line, "panic:") || strings.HasPrefix(line, "fatal error:")
-	}), 0)
-	end := min(start+most, len(lines))
-	text := strings.Join(lines[start:end], "\n")
-	if left := len(lines) - (end - start); left > 0 {
-		text += fmt.Sprintf("\n(%s of output left out)", prose.LargeCount(left, "line"))
-	}
-	return text
 }

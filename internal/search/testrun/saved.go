@@ -61,25 +61,25 @@ func (p *packageTest) noteFixed(o schedules.Outcome) {
 // renew looks for a failure of a test that has passed with a schedule that proves nothing. It reports
 // whether it has found one.
 func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, error) {
-	report, err := p.binary.Renew(ctx, o.Test)
+	test, err := p.binary.Renew(ctx, o.Test)
 	if err != nil {
 		return false, err
 	}
 	path := p.session.relative(o.Path)
 	switch {
-	case report.Failure != nil && o.Unsure:
-		return true, p.failed(report, "")
-	case report.Failure != nil:
+	case test.Failure != nil && o.Unsure:
+		return true, p.failed(test, "")
+	case test.Failure != nil:
 		p.note(Violated, "%s: renewed: it no longer applied (%s), and %s fails with another schedule.",
 			path, o.Detail, o.Test)
-		return true, p.failed(report, o.Path)
+		return true, p.failed(test, o.Path)
 	case o.Unsure:
 		p.noteFixed(o)
 		return false, nil
 	}
-	search := fmt.Sprintf("A search of %s found no failure.", prose.LargeCount(report.Runs, "run"))
-	if reason := report.Excluded[o.Test] + report.Excluded[schedules.AllTests]; reason != "" {
-		search = fmt.Sprintf("The test can't be searched: %s.", reason)
+	search := fmt.Sprintf("A search of %s found no failure.", prose.LargeCount(test.Runs, "run"))
+	if test.LeftOut != "" {
+		search = fmt.Sprintf("The test can't be searched: %s.", test.LeftOut)
 	}
 	directory := p.session.relative(".")
 	if filepath.IsLocal(directory) && directory != "." {
@@ -93,19 +93,20 @@ func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, err
 }
 
 // save writes the schedule of a failure to a path, or if that is "" to one for its seed.
-func (p *packageTest) save(f *schedules.Failure, path string) error {
+func (p *packageTest) save(t *schedules.Test, path string) error {
 	if path == "" {
-		path = filepath.Join("testdata", "seedbed", f.Test, fmt.Sprintf("%d.schedule", f.Seed))
+		path = filepath.Join("testdata", "seedbed", t.Name, fmt.Sprintf("%d.schedule", t.Failure.Schedule.Seed))
 	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 		return err
 	}
 	err := atomicfile.Write(path, func(w io.Writer) error {
-		_, err := io.WriteString(w, f.Schedule.Format())
+		_, err := io.WriteString(w, t.Failure.Schedule.Format())
 		return err
 	})
 	if err == nil {
-		fmt.Fprintf(p.out, "Saved: %s (%s test runs it first from now on)\n", p.session.relative(path), p.program.Name)
+		p.attribute(t.Name, "schedule", p.session.relative(path))
+		fmt.Fprintf(p.out, "Saved: %s (%s test runs it first from now on)\n\n", p.session.relative(path), p.program.Name)
 	}
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -17,30 +18,39 @@ import (
 // packages. Go test knows only "ok" and "FAIL". So these processes fail only if a test does, and leave
 // all other results in a directory.
 type Session struct {
-	Start   string        // the directory of the command, to which the paths in messages are relative
-	Timeout time.Duration // in a search: for the run as with go test
+	Start string // the directory of the command, to which the paths in messages are relative
+	Options
 
 	directory string
 }
 
+// Options are the settings of a search.
+type Options struct {
+	Timeout  time.Duration // that of go test; below 0 for none
+	For      time.Duration // the time for all packages together; 0 for no limit
+	Packages int           // how many share that time
+	Parallel int           // how many of them go test runs at once
+	Leaks    bool
+}
+
 // A Result is what go test can't tell about a package.
 type Result struct {
-	Package  string   // its import path
-	Code     int      // the exit code that it deserves
-	Searched int      // tests
-	LeftOut  int      // of the search
-	Notes    []string // to print at the end, since go test hides the output of a package that passes
+	Package string // its import path
+	Code    int    // the exit code that it deserves
+	Counts
+	Notes []string // to print at the end, since go test hides the output of a package that passes
 }
 
 const (
+	endFile     = "end.json"
 	sessionFile = "session.json"
 	resultFile  = "result.json"
 	commandLink = "seedbed-command" // to this program, for test binaries with saved schedules: see package overlay
 )
 
 // NewSession creates the directory of a session, which the caller must close.
-func NewSession(timeout time.Duration) (s *Session, err error) {
-	s = &Session{Timeout: timeout}
+func NewSession(options Options) (s *Session, err error) {
+	s = &Session{Options: options}
 	if s.Start, err = os.Getwd(); err != nil {
 		return nil, err
 	}
@@ -104,21 +114,50 @@ func (s *Session) relative(path string) string {
 
 // Results returns those of the packages that have ended, sorted by their import paths.
 func (s *Session) Results() ([]Result, error) {
-	entries, err := os.ReadDir(s.directory)
 	var all []Result
-	for _, entry := range entries {
+	for _, directory := range s.packages() {
 		var r Result
-		if !entry.IsDir() {
-			continue
-		}
-		if err := loadJSON(filepath.Join(s.directory, entry.Name(), resultFile), &r); err == nil {
+		if err := loadJSON(filepath.Join(directory, resultFile), &r); err == nil {
 			all = append(all, r)
 		} else if !errors.Is(err, os.ErrNotExist) {
 			return nil, err
 		}
 	}
 	slices.SortFunc(all, func(a, b Result) int { return strings.Compare(a.Package, b.Package) })
-	return all, err
+	return all, nil
+}
+
+// packages returns the directories of those that have begun.
+func (s *Session) packages() (directories []string) {
+	entries, _ := os.ReadDir(s.directory) // if it is gone, the packages report that
+	for _, entry := range entries {
+		if entry.IsDir() {
+			directories = append(directories, filepath.Join(s.directory, entry.Name()))
+		}
+	}
+	return directories
+}
+
+// share returns when the search of a package that begins now must end, or the zero time. The time counts from the first
+// package on, and what one does not need is left to those that follow.
+func (s *Session) share() (time.Time, error) {
+	if s.For == 0 {
+		return time.Time{}, nil
+	}
+	end, path := time.Now().Add(s.For), filepath.Join(s.directory, endFile)
+	own := fmt.Sprint(path, os.Getpid())
+	if err := storeJSON(own, end); err != nil {
+		return end, err
+	}
+	if os.Link(own, path) != nil { // another package was first
+		if err := loadJSON(path, &end); err != nil {
+			return end, err
+		}
+	}
+	waiting := max(s.Packages-len(s.packages()), 0)
+	rounds := 1 + (waiting+s.Parallel-1)/s.Parallel
+	least := s.For / time.Duration(2*max(s.Packages, 1)) // even if building has used up the time
+	return time.Now().Add(max(time.Until(end)/time.Duration(rounds), least)), nil
 }
 
 // ExecFlag returns the flag with which go test runs each test binary through this program, which has a name.
@@ -150,4 +189,14 @@ func GoWord(word string) (string, error) {
 	default:
 		return "", fmt.Errorf("%s: the go command can't be given a path with a space and both kinds of quotes", word)
 	}
+}
+
+var goWord = regexp.MustCompile(`"([^"]*)"|'([^']*)'|(\S+)`)
+
+// GoWords splits GOFLAGS into its words.
+func GoWords(text string) (words []string) {
+	for _, found := range goWord.FindAllStringSubmatch(text, -1) {
+		words = append(words, found[1]+found[2]+found[3])
+	}
+	return words
 }

@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -19,8 +20,8 @@ func TestSubtests(t *testing.T) {
 				t.Error("there is a deadline")
 			}
 			start := time.Now()
-			time.Sleep(time.Hour)
-			if !time.Now().After(start.Add(time.Hour)) {
+			time.Sleep(time.Minute)
+			if !time.Now().After(start.Add(time.Minute)) {
 				t.Error("no time has passed while the test ran")
 			}
 		})
@@ -61,22 +62,23 @@ func TestNetwork(t *testing.T) {
 	}
 }
 
-var requests, answers = make(chan int), make(chan int)
-
-func init() {
-	go func() {
-		for n := range requests {
-			answers <- n + 1
-		}
-	}()
+func TestUnixSocket(t *testing.T) {
+	server, err := net.Listen("unix", t.TempDir()+"/socket")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer server.Close()
+	go net.Dial("unix", server.Addr().String())
+	server.Accept()
 }
 
-func TestServerOfPackage(t *testing.T) {
-	requests <- 1
-	if got := <-answers; got != 2 {
-		t.Errorf("got %d, want 2", got)
+func TestRealServer(t *testing.T) {
+	if _, err := net.Dial("tcp", "127.0.0.1:5432"); err != nil { // the search runs it only on the simulated network
+		t.Fatal(err)
 	}
 }
+
+func TestSignal(t *testing.T) { syscall.Kill(syscall.Getpid(), syscall.SIGWINCH) }
 
 // TestSometimesProgram needs another program only if its goroutine runs early.
 func TestSometimesProgram(t *testing.T) {

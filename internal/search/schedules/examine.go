@@ -1,0 +1,187 @@
+package schedules
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// A testSearch is the search of one test.
+type testSearch struct {
+	*Search
+	*Test
+	base    Schedule      // without a seed and choices
+	apart   bool          // each run needs a new process
+	each    time.Duration // of real time for a run, with its share of the process
+	passing *result       // a run that has passed in a new process
+	left    leftovers
+}
+
+// leastWork is the limit of work for a test that has little of its own: three million scheduling points.
+const leastWork = 150 * time.Millisecond
+
+// mostEvents is how many events a recording can have.
+const mostEvents = 1 << 20
+
+// request returns one for a single run.
+func (t *testSearch) request(seed uint64, from draw) request {
+	r := request{test: t.Name, schedule: t.base, draw: from, count: 1, limit: stuckAfter + 50*t.each}
+	r.schedule.Seed = seed
+	return r
+}
+
+// attempt runs a process, and raises the limit of work until that does not spoil the result.
+func (t *testSearch) attempt(ctx context.Context, r request) (*result, error) {
+	for {
+		r.schedule.limit = t.base.limit
+		found, err := t.run(ctx, r, t.Runs == 0 && t.each == 0)
+		if err != nil {
+			return nil, err
+		}
+		if t.Took += found.took; !found.void() {
+			return found, nil
+		}
+		t.base.limit *= 8
+	}
+}
+
+// again repeats a run in a new process, and records its choices.
+func (t *testSearch) again(ctx context.Context, seed uint64, from draw) (*result, error) {
+	r := t.request(seed, from)
+	r.keep = mostEvents
+	return t.attempt(ctx, r)
+}
+
+// learn takes the measure of the test from runs that have passed.
+func (t *testSearch) learn(r *result) {
+	t.base.limit = max(t.base.limit, leastWork+20*time.Duration(r.Work))
+	t.each = r.took / time.Duration(r.Passed)
+	if t.passing == nil {
+		t.passing = r
+	}
+}
+
+func (t *testSearch) leaveOut(reason string, r *result) {
+	if t.LeftOut = reason; r != nil {
+		t.Output = t.evidence(r.output)
+	}
+}
+
+// examine runs the test twice in one process, with goroutines in their natural order. It reports whether there is
+// anything left to search.
+func (t *testSearch) examine(ctx context.Context) (bool, error) {
+	t.base.limit = leastWork
+	r := t.request(t.From, listed)
+	r.count, r.limit, r.verbose, r.keep = 2, 2*stuckAfter, true, 1
+	twice, err := t.attempt(ctx, r)
+	if err == nil && twice.nested() {
+		t.base.Bubble, r.schedule.Bubble = OfItsOwn, OfItsOwn
+		twice, err = t.attempt(ctx, r)
+	}
+	if err != nil {
+		return false, err
+	}
+	if twice.passed() && strings.Contains(twice.rest.String(), "testing: warning: no tests to run") {
+		return false, errUnselected
+	}
+	t.Skipped = twice.skips()
+	if reason, skips := t.Skipped[t.Name]; skips && twice.passed() {
+		t.LeftOut, t.Skipped = reason, nil
+		return false, nil
+	}
+	if twice.passed() {
+		// If the second run passes other places than the first, the test has left state in its package.
+		prints := twice.noted("footprint")
+		t.apart = twice.Passed < 2 || !slices.Equal(prints[:len(prints)/2], prints[len(prints)/2:])
+		t.learn(twice)
+		t.left.add(twice, &t.sources, true)
+		return true, nil
+	}
+	if reason := twice.obstacle(); reason != "" && twice.Passed == 0 {
+		t.LeftOut = reason
+		return false, nil
+	}
+	t.each = twice.took
+	once, err := t.again(ctx, t.From, listed)
+	switch {
+	case err != nil:
+		return false, err
+	case !once.passed():
+		return t.examineFailing(ctx, once)
+	case twice.Passed == 0:
+		t.leaveOut("it failed once, but not again in the same order", &result{output: twice.failures()})
+		return false, nil
+	}
+	t.apart = true
+	t.learn(once)
+	t.left.add(once, &t.sources, true)
+	return true, nil
+}
+
+// examineFailing finds out whether the failure of a test in the natural order depends on that order. If
+// not, the bubble or the absence of other tests may be the cause, and only a run without both can tell.
+func (t *testSearch) examineFailing(ctx context.Context, natural *result) (bool, error) {
+	if t.LeftOut = natural.obstacle(); t.LeftOut != "" {
+		return false, nil
+	}
+	mayBeLong := natural.Stuck == atLimit && natural.Proven == 0
+	orders, err := t.findPassing(ctx, natural)
+	if err != nil {
+		return false, err
+	}
+	for mayBeLong { // with the limit that fits a passing run, or else for as long as a run may take
+		if t.passing == nil {
+			t.base.limit *= 64
+		}
+		longer, err := t.again(ctx, t.From, listed)
+		switch {
+		case err != nil:
+			return false, err
+		case longer.passed():
+			t.passing = nil
+			t.learn(longer)
+			return true, nil
+		case !longer.slow:
+			natural = longer
+		}
+		mayBeLong = t.passing == nil && !longer.slow && natural.Stuck == atLimit
+	}
+	if t.passing != nil || natural.raced() {
+		t.Runs = 1
+		return false, t.explain(ctx, natural)
+	}
+	t.leaveOut(fmt.Sprintf("alone in a bubble it fails in each of the %d orders tried", orders), natural)
+	beyond := natural.noted("beyond")
+	if len(beyond) > 0 {
+		t.LeftOut = fmt.Sprintf("it %s, which is not on the simulated network, and fails", beyond[0])
+	}
+	if natural.Stuck != 0 {
+		t.stuck = &Failure{Kind: natural.kind(), Output: t.Output, Schedule: saved(natural), Always: true}
+		if len(beyond) > 0 || t.base.Bubble == OfTest {
+			t.stuck.Kind = Hang // something outside might have ended it
+		}
+	}
+	return false, nil
+}
+
+// findPassing tries some seeds until the test passes. It returns how many orders have failed.
+func (t *testSearch) findPassing(ctx context.Context, natural *result) (orders int, err error) {
+	const least, most, patience = 2, 100, time.Second
+	from := order
+	for spent := time.Duration(0); orders < most && (orders < least || spent < patience) && !natural.raced(); orders++ {
+		if t.base.Bubble != OfItsOwn {
+			from = withPauses
+		}
+		other, err := t.attempt(ctx, t.request(t.From+uint64(orders), from))
+		if err != nil {
+			return 0, err
+		}
+		if spent += other.took; other.passed() {
+			t.learn(other)
+			break
+		}
+	}
+	return orders + 1, nil
+}

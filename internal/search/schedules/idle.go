@@ -1,0 +1,120 @@
+package schedules
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+)
+
+// sources are the parsed files of the code that is tested. They tell a worker that waits for its next job from a
+// goroutine that is stuck in the middle of one.
+type sources struct {
+	mu    sync.Mutex
+	set   token.FileSet
+	files map[string]*ast.File // nil for one that can't be read
+}
+
+// idles reports whether a goroutine waits at the top of a loop without a fixed end. The stack has its places outside of
+// the standard library, as file:line, the innermost first. Without the source it assumes so, which is never an alarm.
+func (s *sources) idles(wait string, stack []string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for depth, place := range stack {
+		colon := max(strings.LastIndexByte(place, ':'), 0)
+		line, _ := strconv.Atoi(place[colon+1:])
+		file := s.parse(place[:colon])
+		if file == nil {
+			return true
+		}
+		if idle, decided := s.atTopOfLoop(s.around(file, line), line, wait, depth > 0); decided {
+			return idle
+		}
+	}
+	return len(stack) == 0
+}
+
+func (s *sources) parse(path string) *ast.File {
+	file, known := s.files[path]
+	if !known {
+		file, _ = parser.ParseFile(&s.set, path, nil, parser.SkipObjectResolution)
+		if s.files == nil {
+			s.files = make(map[string]*ast.File)
+		}
+		s.files[path] = file
+	}
+	return file
+}
+
+func (s *sources) line(p token.Pos) int { return s.set.Position(p).Line }
+
+// around returns the statements of one function that contain a line, the outermost first.
+func (s *sources) around(file *ast.File, line int) (path []ast.Stmt) {
+	ast.Inspect(file, func(n ast.Node) bool {
+		if n == nil || s.line(n.Pos()) > line || s.line(n.End()) < line {
+			return false
+		}
+		if f, ok := n.(*ast.FuncLit); ok {
+			if s.line(f.Pos()) == line && s.line(f.End()) > line {
+				return false // the line calls something with this function
+			}
+			path = nil
+		}
+		if statement, ok := n.(ast.Stmt); ok {
+			path = append(path, statement)
+		}
+		return true
+	})
+	return path
+}
+
+// atTopOfLoop looks at the statements around a wait, or around a call that leads to one.
+func (s *sources) atTopOfLoop(path []ast.Stmt, line int, wait string, call bool) (idle, decided bool) {
+	for _, statement := range slices.Backward(path) {
+		switch n := statement.(type) {
+		case *ast.CommClause:
+			if n.Comm != nil && line > s.line(n.Colon) {
+				return false, true // it handles what it has received
+			}
+		case *ast.RangeStmt:
+			return line <= s.line(n.Body.Lbrace), true
+		case *ast.ForStmt:
+			counts := n.Cond != nil && n.Post != nil
+			inHeader := line <= s.line(n.Body.Lbrace)
+			if counts || n.Cond != nil && wait == "cond" && !call && !inHeader {
+				continue // it waits for a number of results, or for a condition
+			}
+			return inHeader || s.waitsFirst(n.Body, line, call), true
+		}
+	}
+	return false, false
+}
+
+// waitsFirst reports whether a line has the first wait of a loop's body. A call must be near the top.
+func (s *sources) waitsFirst(body *ast.BlockStmt, line int, call bool) bool {
+	const top = 2
+	before := slices.IndexFunc(body.List, func(n ast.Stmt) bool { return s.line(n.End()) >= line })
+	if call && before > top {
+		return false
+	}
+	first := true
+	for _, earlier := range body.List[:max(before, 0)] {
+		ast.Inspect(earlier, func(n ast.Node) bool {
+			switch n := n.(type) {
+			case *ast.SelectStmt:
+				polls := slices.ContainsFunc(n.Body.List, func(c ast.Stmt) bool { return c.(*ast.CommClause).Comm == nil })
+				first = first && polls
+				return false
+			case *ast.UnaryExpr:
+				first = first && n.Op != token.ARROW
+			case *ast.FuncLit:
+				return false
+			}
+			return true
+		})
+	}
+	return first
+}

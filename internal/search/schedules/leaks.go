@@ -1,0 +1,163 @@
+package schedules
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// A leftover is a goroutine that is still there some time after its test has ended.
+type leftover struct {
+	start     string // identifies the go statement
+	lost      bool   // nothing can wake it any more
+	idle      bool   // it waits for work, at the top of a loop
+	pool      bool   // and it has had work, or has colleagues
+	signature string // how it waits: see [Schedule]
+}
+
+// An ending is what a run has left.
+type ending struct {
+	seed       uint64
+	draw       draw
+	starts     []string // the go statements that have run
+	goroutines []leftover
+}
+
+// lacks reports whether the run shows that a leak can be avoided. An idle worker is avoided only if it ends: a pool
+// that starts its workers on demand may need none.
+func (e *ending) lacks(leak leftover) bool {
+	return (!leak.idle || slices.Contains(e.starts, leak.start)) && !slices.ContainsFunc(e.goroutines, func(g leftover) bool {
+		return g.start == leak.start && (leak.idle || !g.idle)
+	})
+}
+
+// leftovers are the different endings of the runs of a test.
+type leftovers struct {
+	endings []*ending
+	known   map[string]bool
+	judged  int // endings
+}
+
+// add reads the notes of a process. Those of its first run alone are enough if all had the same choices.
+func (l *leftovers) add(r *result, sources *sources, firstOnly bool) {
+	for _, e := range readEndings(r, sources) {
+		if key := fmt.Sprint(e.starts, e.goroutines); !l.known[key] {
+			if l.known == nil {
+				l.known = make(map[string]bool)
+			}
+			l.known[key], l.endings = true, append(l.endings, e)
+		}
+		if firstOnly {
+			break
+		}
+	}
+}
+
+func readEndings(r *result, sources *sources) (endings []*ending) {
+	for _, note := range r.notes {
+		switch {
+		case note[0] == "left" && len(note) >= 2:
+			seed, _ := strconv.ParseUint(note[1], 10, 64)
+			endings = append(endings, &ending{seed: seed, draw: r.draw, starts: slices.Sorted(slices.Values(note[2:]))})
+		case note[0] == "goroutine" && len(note) >= 7 && len(endings) > 0:
+			e := endings[len(endings)-1]
+			wait, busy, stack := note[2], note[4] == "true", note[7:]
+			g := leftover{start: note[1], lost: note[3] == "true", signature: note[6]}
+			g.idle = !busy && slices.Contains([]string{"receive", "select", "cond"}, wait) && sources.idles(wait, stack)
+			g.pool = g.idle && (note[5] == "true" || len(stack) == 0)
+			for i := range e.goroutines {
+				if other := &e.goroutines[i]; g.idle && other.idle && other.start == g.start {
+					other.pool, g.pool = true, true
+				}
+			}
+			e.goroutines = append(e.goroutines, g)
+		}
+	}
+	return endings
+}
+
+// judgeLeftovers fails the test if only some orders cause a leak, or if any leak counts.
+func (t *testSearch) judgeLeftovers(ctx context.Context) error {
+	l := &t.left
+	known := l.judged
+	l.judged = len(l.endings)
+	for i, e := range l.endings {
+		for _, leak := range e.goroutines {
+			if !leak.lost {
+				continue
+			}
+			others := l.endings
+			if i < known {
+				others = others[known:]
+			}
+			var without *ending
+			if j := slices.IndexFunc(others, func(other *ending) bool { return other.lacks(leak) }); j >= 0 {
+				without = others[j]
+			}
+			if without != nil || t.Leaks && !leak.pool {
+				return t.confirmLeak(ctx, e, leak, without)
+			}
+		}
+	}
+	return nil
+}
+
+// confirmLeak repeats a run with a leak, and one without it if there is one, each in a new process.
+func (t *testSearch) confirmLeak(ctx context.Context, with *ending, leak leftover, without *ending) error {
+	failed, err := t.leaking(ctx, with, leak)
+	if err != nil {
+		return err
+	}
+	confirmed := failed.testFailed()
+	if confirmed && without != nil {
+		clean, err := t.attempt(ctx, t.request(without.seed, without.draw))
+		if err != nil {
+			return err
+		}
+		endings := readEndings(clean, &t.sources)
+		confirmed = len(endings) > 0 && endings[0].lacks(leak)
+	}
+	switch {
+	case confirmed:
+		t.Runs = max(1, min(t.Runs, with.seed-t.From+1))
+		return t.explain(ctx, failed)
+	case t.apart:
+		t.LeftOut = fmt.Sprintf("it leaked a goroutine with seed %d, but what it leaves depends on more than the order", with.seed)
+	default: // earlier runs have made the difference
+		t.runs.Add(-int64(t.Runs))
+		t.apart, t.Runs, t.left = true, 0, leftovers{}
+	}
+	return nil
+}
+
+// leaking repeats a run so that it fails if it has a leak.
+func (t *testSearch) leaking(ctx context.Context, e *ending, leak leftover) (*result, error) {
+	r := t.request(e.seed, e.draw)
+	r.keep, r.schedule.leak = mostEvents, leak.signature
+	return t.attempt(ctx, r)
+}
+
+// noteLeaks adds the report of the leaks that every order has.
+func (t *testSearch) noteLeaks(ctx context.Context) error {
+	for _, e := range t.left.endings {
+		i := slices.IndexFunc(e.goroutines, func(g leftover) bool { return g.lost && !g.pool })
+		if i < 0 || slices.ContainsFunc(t.left.endings, func(other *ending) bool {
+			return slices.ContainsFunc(other.goroutines, func(g leftover) bool { return g.start == e.goroutines[i].start && g.pool })
+		}) && e.goroutines[i].idle {
+			continue
+		}
+		failed, err := t.leaking(ctx, e, e.goroutines[i])
+		if err != nil {
+			return err
+		}
+		if _, report, ok := strings.Cut(failed.output, leakMessage); ok {
+			_, report, _ = strings.Cut(report, "\n")
+			report, _, _ = strings.Cut(report, "\nFAIL\n")
+			t.Leak = strings.Trim(tidy(report), "\n")
+		}
+		break
+	}
+	return nil
+}

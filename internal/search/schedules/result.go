@@ -1,0 +1,107 @@
+package schedules
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+)
+
+// A result is what a process did.
+type result struct {
+	request
+	recording
+	*transcript
+	success bool // its exit code was 0
+	slow    bool // it was stopped when the limit of real time was over
+	took    time.Duration
+	output  string
+}
+
+// passed reports whether each run that has begun has passed, and so has TestMain.
+func (r *result) passed() bool {
+	return r.success && r.Phase == between && r.Failed == 0 && (r.Passed > 0 || r.test == "")
+}
+
+// void reports whether the last run has reached the limit of work without being stuck. Its clock was put forward to
+// find that out, so the run says nothing about the test.
+func (r *result) void() bool { return r.Hurried != 0 && r.Stuck == 0 }
+
+// testFailed reports whether the process failed because the test did.
+func (r *result) testFailed() bool { return !r.passed() && !r.void() && r.obstacle() == "" }
+
+var outside = regexp.MustCompile(`(?m)^(?:fatal error|panic): seedbed: the test (.*)$`)
+
+// obstacle returns why a failed run says nothing about the test; "" if the test itself has failed.
+func (r *result) obstacle() string {
+	if r.passed() {
+		return ""
+	}
+	if found := outside.FindStringSubmatch(r.output); found != nil {
+		return "it " + found[1]
+	}
+	switch {
+	case strings.Contains(r.output, "from outside bubble"):
+		return "it shares a channel or timer with a goroutine outside of its bubble"
+	case r.slow:
+		return fmt.Sprintf("a run takes more than %v of real time", r.limit.Round(time.Second)/time.Duration(r.count))
+	case r.success && r.Failed == 0:
+		return "the process exits with code 0 before the test has ended"
+	case r.Phase == starting:
+		return "init or TestMain fails before it"
+	}
+	return ""
+}
+
+// nested reports whether the test has failed because it has bubbles of its own.
+func (r *result) nested() bool {
+	return !r.passed() && strings.Contains(r.output, "synctest.Run called from within a synctest bubble")
+}
+
+func (r *result) raced() bool { return strings.Contains(r.output, raceWarning) }
+
+const (
+	raceWarning = "WARNING: DATA RACE"
+	leakMessage = "leak: the test has ended"
+)
+
+var (
+	crash    = regexp.MustCompile(`(?m)^(panic|fatal error): .*`)
+	position = regexp.MustCompile(`(?m)^\s+(\S+\.go:\d+): `)
+	numbers  = regexp.MustCompile(`0x[0-9a-f]+|\d+`)
+)
+
+// kind returns the sort of the failure.
+func (r *result) kind() Kind {
+	switch {
+	case r.raced():
+		return Race
+	case r.Stuck == leftOver || r.schedule.leak != "" && strings.Contains(r.output, leakMessage):
+		return Leak
+	case r.Proven != 0:
+		return Deadlock
+	case r.Stuck != 0:
+		return Hang
+	case crash.MatchString(r.output):
+		return Panic
+	}
+	return Error
+}
+
+// failure returns what identifies a failure: its kind, the message of a panic without its numbers, or the first line
+// that the test has logged.
+func (r *result) failure() string {
+	switch kind := r.kind(); kind {
+	case Panic:
+		return numbers.ReplaceAllString(crash.FindString(r.output), "#")
+	case Error:
+		if found := position.FindStringSubmatch(r.output); found != nil {
+			return found[1]
+		}
+		return ""
+	case Deadlock:
+		return string(Hang) // whether it can be proven depends on details
+	default:
+		return string(kind)
+	}
+}

@@ -1,0 +1,128 @@
+package schedules
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// slice is how long a process should run. Starting one takes much longer than a short test.
+const slice = 300 * time.Millisecond
+
+// searchSeeds runs the test with its seeds, until it has a failure that repeats.
+func (t *testSearch) searchSeeds(ctx context.Context) error {
+	from, end := withPauses, t.Seeds
+	if t.base.Bubble == OfItsOwn {
+		from = order // in such a test nothing takes time except sleeping
+	}
+	most := uint64(5000) // runs of a process
+	for t.Runs < end && t.LeftOut == "" {
+		results, err := t.runAll(ctx, t.batches(from, end, most), true)
+		var failed *result
+		for _, r := range results {
+			t.Took += r.took
+			if t.count(r); !r.passed() {
+				failed = r
+				break
+			}
+			if t.learn(r); r.Passed < uint64(r.count) {
+				most = r.Passed // what the runs leave behind slows the process down
+				break
+			}
+		}
+		if err != nil && failed == nil {
+			return err
+		}
+		before := t.Failure
+		if err := t.judgeLeftovers(ctx); err != nil {
+			return err
+		}
+		if failed != nil && t.Failure == before {
+			if err := t.confirm(ctx, failed); err != nil {
+				return err
+			}
+		}
+		if t.Failure == before {
+			continue
+		}
+		// That a goroutine must not be slow is often only a fault of the test. It must not hide a wrong order.
+		pauses := slices.ContainsFunc(t.Failure.Schedule.Choices, func(c Choice) bool { return c.pause() > 0 })
+		if t.Failure.Kind != Error || !pauses {
+			return nil
+		}
+		const further = 1000
+		from, end = order, min(end, t.Runs+further)
+		defer func(found *Failure, runs uint64, took time.Duration) {
+			if t.Failure == found {
+				t.Runs, t.Took = runs, took
+			}
+		}(t.Failure, t.Runs, t.Took)
+		t.left = leftovers{}
+	}
+	return nil
+}
+
+// batches returns requests for the next seeds.
+func (t *testSearch) batches(from draw, end, most uint64) (requests []request) {
+	size := max(1, min(uint64(slice/max(t.each, 1)), most))
+	if t.apart {
+		size = 1
+	}
+	for next := t.Runs; next < end && len(requests) < t.width(); {
+		r := t.request(t.From+next, from)
+		r.count, r.silent = int(min(size, end-next)), true
+		r.limit += 10 * time.Duration(r.count) * t.each
+		requests = append(requests, r)
+		next += uint64(r.count)
+	}
+	return requests
+}
+
+// count notes the runs of a process that have passed. If TestMain fails after them, it is not known which is at fault.
+func (t *testSearch) count(r *result) {
+	if r.passed() || r.Failed != 0 || r.Phase != between {
+		passed := min(r.Passed, uint64(r.count)) // with -cpu, each seed runs several times
+		if !r.passed() {
+			passed = r.Seed - r.schedule.Seed
+		}
+		if r.Phase != starting {
+			t.Runs += passed
+			t.runs.Add(int64(passed))
+			t.left.add(r, &t.sources, false)
+		}
+	}
+}
+
+// confirm repeats the next seed, with which a process has failed, in a new one.
+func (t *testSearch) confirm(ctx context.Context, failed *result) error {
+	seed := t.From + t.Runs
+	first := failed.count == 1 || failed.Passed == 0
+	if failed.void() {
+		t.base.limit *= 8
+		return nil
+	}
+	again, err := t.again(ctx, seed, failed.draw)
+	if err != nil {
+		return err
+	}
+	beyond := slices.DeleteFunc(again.noted("beyond"), func(what string) bool {
+		return slices.Contains(t.passing.noted("beyond"), what)
+	})
+	switch {
+	case again.passed() && !first:
+		t.apart = true
+	case again.passed():
+		t.LeftOut = fmt.Sprintf("it failed with seed %d, but not again in the same order", seed)
+	case again.nested():
+		t.LeftOut = fmt.Sprintf("it starts a bubble of its own with seed %d, but not with every seed", seed)
+	case again.obstacle() != "":
+		t.LeftOut = fmt.Sprintf("with seed %d %s", seed, again.obstacle())
+	case len(beyond) > 0:
+		t.leaveOut(fmt.Sprintf("with seed %d it %s, which is not on the simulated network, and fails", seed, beyond[0]), again)
+	default:
+		t.Runs++
+		return t.explain(ctx, again)
+	}
+	return nil
+}

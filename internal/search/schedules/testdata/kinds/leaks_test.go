@@ -1,0 +1,123 @@
+package kinds
+
+import (
+	"sync"
+	"testing"
+	"time"
+)
+
+func TestLeaksSometimes(t *testing.T) {
+	answer := make(chan int)
+	go func() { answer <- 42 }()
+	if !early() {
+		<-answer
+	}
+}
+
+func TestLeaksBesideTicker(t *testing.T) {
+	go func() {
+		for range time.Tick(time.Millisecond) {
+		}
+	}()
+	TestLeaksSometimes(t)
+}
+
+func TestLeaksAlways(t *testing.T) {
+	go func() { make(chan int) <- 1 }()
+}
+
+// A leak that every order has must not hide another.
+func TestLeaksAlwaysAndSometimes(t *testing.T) {
+	TestLeaksAlways(t)
+	TestLeaksSometimes(t)
+}
+
+func TestWorkerMissesStop(t *testing.T) {
+	jobs, stop := make(chan int), make(chan struct{})
+	go func() {
+		for {
+			select {
+			case <-jobs:
+			case <-stop:
+				return
+			}
+		}
+	}()
+	jobs <- 1
+	if !early() {
+		close(stop)
+	}
+}
+
+func TestWorkerStuckInJob(t *testing.T) {
+	jobs := make(chan chan int)
+	go func() {
+		for job := range jobs {
+			<-job
+		}
+	}()
+	job := make(chan int)
+	if jobs <- job; !early() {
+		close(job)
+	}
+}
+
+func TestCorrectPool(t *testing.T) {
+	jobs := make(chan func())
+	for range 3 {
+		go func() {
+			for job := range jobs {
+				job()
+			}
+		}()
+	}
+	jobs <- func() {}
+}
+
+type queue struct {
+	sync.Mutex
+	filled *sync.Cond
+	jobs   []func()
+}
+
+func (q *queue) pop() func() {
+	q.Lock()
+	defer q.Unlock()
+	for len(q.jobs) == 0 {
+		q.filled.Wait()
+	}
+	job := q.jobs[0]
+	q.jobs = q.jobs[1:]
+	return job
+}
+
+// This pool has a worker only in some orders.
+func TestCorrectPoolOnDemand(t *testing.T) {
+	q := new(queue)
+	q.filled, q.jobs = sync.NewCond(q), []func(){func() {}}
+	if early() {
+		go func() {
+			for {
+				job := q.pop()
+				job()
+			}
+		}()
+	}
+}
+
+func TestCorrectEndsLate(t *testing.T) {
+	done := make(chan struct{})
+	time.AfterFunc(time.Minute, func() { close(done) })
+	if early() {
+		go func() { <-done }()
+	}
+}
+
+// The process of go test is long gone when this watchdog fires.
+func TestCorrectLateWatchdog(t *testing.T) {
+	go func() {
+		time.Sleep(time.Minute)
+		t.Error("timeout")
+		panic("timeout")
+	}()
+}

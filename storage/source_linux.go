@@ -1,0 +1,12 @@
+package storage
+
+import (
+	"embed"
+
+	"seedbed.example/internal/base/friend"
+)
+
+//go:embed *[^t].go
+var source embed.FS
+
+func init() { friend.Sources["storage"] = source }
