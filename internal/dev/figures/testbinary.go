@@ -40,7 +40,7 @@ func (b *testBinary) build(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		command = toolchain.Command(ctx, "test", args...)
+		command = toolchain.Command(ctx, "test", append(overlay.TestFlags(nil), args...)...)
 	}
 	command.Dir = b.dir
 	command.Env = append(command.Environ(), b.env...)

@@ -237,6 +237,10 @@ var edits = []edit{
 	{file: "runtime/netpoll.go", anchor: "		gopark(netpollblockcommit, ", before: "		sbOutside(\"a socket or pipe that is not simulated\")\n"},
 	{file: "syscall/exec_unix.go", anchor: "func forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {\n", after: "	if err := seedbedExec(argv0); err != nil {\n		return 0, err\n	}\n"},
 
+	// Bubbles don't nest. The search runs such a test twice: its bubbles, and all the rest.
+	{file: "testing/synctest/synctest.go", anchor: "func Test(t *testing.T, f func(*testing.T)) {\n",
+		after: "	if testing.SeedbedNested() {\n		return\n	}\n"},
+
 	// The root of a bubble looks for hangs. Time also passes while goroutines work, so a timer may be overdue.
 	{file: "runtime/synctest.go", anchor: "		systemstack(func() {\n			// Clear gp.m.curg", before: "		bubble.sbRests()\n"},
 	{file: "runtime/synctest.go", anchor: "			throw(\"time went backwards\")\n", instead: "			next = bubble.now\n"},
@@ -252,7 +256,7 @@ var edits = []edit{
 		instead: "	if b := getg().bubble; sbWhole != nil {\n	} else if b != nil {\n		c.bubble = b\n"},
 	{file: "runtime/time.go", anchor: "c.bubble", instead: "c.sbBubble()", every: true},
 	{file: "runtime/time.go", anchor: "getg().bubble == nil {\n		fatal(\"stop of", before: "sbWhole == nil && "},
-	{file: "runtime/sigqueue.go", anchor: "func signal_recv() uint32 {\n", after: "	sbLeave()\n"},
+	{file: "runtime/traceback.go", anchor: " {\n		print(\", synctest bubble \"", before: " && bubble != sbWhole"},
 	{file: "runtime/sigqueue.go", anchor: "func signal_enable(s uint32) {\n", after: aside},
 	{file: "runtime/sigqueue.go", anchor: "func signal_disable(s uint32) {\n", after: aside},
 	{file: "runtime/sigqueue.go", anchor: "func signal_ignore(s uint32) {\n", after: aside},
@@ -294,7 +298,7 @@ var edits = []edit{
 	{file: "internal/testlog/log.go", anchor: "func Logger() Interface {\n", after: "	if runtime_seedbedMachine() {\n		return nil // its files don't exist outside\n	}\n"},
 	{file: "os/proc.go", anchor: "func Exit(code int) {\n", after: "	runtime_seedbedExit(code)\n"},
 	{file: "runtime/runtime.go", anchor: "func syscall_Exit(code int) {\n", after: "	sbProgramEnds(code, nil)\n"},
-	{file: "runtime/panic.go", anchor: "	preprintpanics(&p)\n", after: "	sbProgramEnds(2, p.arg)\n	sbLatePanic()\n"},
+	{file: "runtime/panic.go", anchor: "	preprintpanics(&p)\n", after: "	sbProgramEnds(2, p.arg)\n	sbLateEnd()\n"},
 	{file: "runtime/panic.go", anchor: "func sync_fatal(s string) {\n", after: "	sbFatal(s)\n"},
 	{file: "runtime/panic.go", anchor: "func internal_sync_fatal(s string) {\n", after: "	sbFatal(s)\n"},
 	{file: "runtime/panic.go", anchor: "func maps_fatal(s string) {\n", after: "	sbFatal(s)\n"},

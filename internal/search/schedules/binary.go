@@ -70,12 +70,14 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 	cmd := b.command(limited, r.flags()...)
 	cmd.Env = append(os.Environ(), "SEEDBED_SCHEDULE="+schedule, "SEEDBED_INTERNAL_EVENTS="+shared.Name(),
 		"SEEDBED_INTERNAL_TEST="+r.test, "SEEDBED_INTERNAL_DRAW="+string(r.draw), "TMPDIR="+temporary,
-		"GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" atexit_sleep_ms=0"), bubbleTimers())
+		"GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" atexit_sleep_ms=0"))
 	if r.all {
 		cmd.Env = append(cmd.Env, "SEEDBED_INTERNAL_ALL=yes")
 	}
 	if r.schedule.Bubble == OfProcess {
 		cmd.Env = append(cmd.Env, "GOMAXPROCS=1") // one goroutine runs at a time, and further threads would only spin
+	} else {
+		cmd.Env = append(cmd.Env, bubbleTimers())
 	}
 	var output bytes.Buffer
 	if !r.silent {
@@ -114,7 +116,7 @@ func (r *request) flags() []string {
 	return flags
 }
 
-// bubbleTimers returns the setting that bubbles need. Modules for Go before 1.23 have another.
+// bubbleTimers returns the setting that the bubbles of package synctest need. Modules for Go before 1.23 have another.
 func bubbleTimers() string {
 	return "GODEBUG=" + strings.TrimPrefix(os.Getenv("GODEBUG")+",asynctimerchan=0", ",")
 }

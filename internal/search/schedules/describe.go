@@ -87,22 +87,20 @@ func ordinal(n int) string {
 	return fmt.Sprint(n, suffix)
 }
 
-// orderedSelects is for how many selects of a goroutine the answer is the number of the case: see package overlay.
-const orderedSelects = 8
-
 // text says what a choice does.
 func (d *describer) text(e event) string {
 	place, ok := d.find(e.stack, ofUser)
-	if !ok {
+	_, cleansUp := d.find(e.stack, func(f Frame) bool { return f.Function == "testing.(*common).runCleanup" })
+	if !ok && !cleansUp {
 		place, ok = d.find(e.stack, outsideOfSync)
 	}
-	at := "at its start or end"
+	at := "the end of its function"
 	if ok {
 		at = place.String() + d.source(place)
 	}
 	goroutine := cmp.Or(d.names[e.goroutine], "a goroutine that was started before the test")
 	when := "before this"
-	if _, started := d.find(e.stack, func(f Frame) bool { return f.Function == "runtime.newproc" }); started {
+	if _, started := d.find(e.stack, func(f Frame) bool { return f.Function == "runtime.newproc" }); started || !ok {
 		when = "after this"
 	} else if inner, _ := d.find(e.stack, outsideOfSync); inner != place {
 		when = "inside this, at " + inner.String()
@@ -114,14 +112,12 @@ func (d *describer) text(e event) string {
 		return fmt.Sprintf("%s\n      %s, %s waits until all others are blocked", at, when, goroutine)
 	case e.kind == delay:
 		return fmt.Sprintf("%s\n      %s, %s waits until the others have run", at, when, goroutine)
-	case e.kind == wake && (!ok || len(e.stack) <= 2): // its function, and the runtime's end of it
+	case e.kind == wake && len(e.stack) <= 2: // its function, and the runtime's end of it
 		return goroutine + " could begin, but waits until the others have run"
 	case e.kind == wake:
 		return fmt.Sprintf("%s\n      here %s could continue, but waits until the others have run", at, goroutine)
-	case e.kind == choose && e.index >= orderedSelects:
-		return fmt.Sprintf("%s\n      of the cases that are ready, %s takes another one", at, goroutine)
 	case e.kind == choose:
-		return fmt.Sprintf("%s\n      of the cases that are ready, %s takes the %s", at, goroutine, ordinal(int(e.answer)+1))
+		return fmt.Sprintf("%s\n      of the cases that are ready, %s takes the %s", at, goroutine, ordinal(int(e.parent)+1))
 	case e.kind == last:
 		return goroutine + " runs only when no other goroutine can"
 	default:
@@ -133,10 +129,9 @@ func (d *describer) text(e event) string {
 func ofUser(f Frame) bool { return !f.Standard }
 
 func outsideOfSync(f Frame) bool {
-	name, _, _ := strings.Cut(f.Function, ".")
-	return !slices.Contains([]string{"runtime", "sync", "sync/atomic", "internal/sync"}, name) &&
-		!strings.Contains(f.Function, ".gowrap") && !strings.Contains(f.Function, ".runtime_") &&
-		!(f.Standard && strings.Contains(filepath.Base(f.File), "seedbed"))
+	name, _, _ := strings.Cut(strings.ReplaceAll(f.Function, "/", "."), ".")
+	inner := slices.Contains([]string{"runtime", "sync", "internal", "syscall"}, name)
+	return !(f.Standard && inner) && !strings.Contains(f.Function, ".gowrap")
 }
 
 // find returns the innermost frame that fits.
@@ -149,7 +144,13 @@ func (d *describer) find(stack []uint64, fits func(Frame) bool) (Frame, bool) {
 	return Frame{}, false
 }
 
-func (f Frame) String() string { return fmt.Sprintf("%s:%d", filepath.Base(f.File), f.Line) }
+// String returns the file and the line, in the standard library with the package.
+func (f Frame) String() string {
+	if i := strings.LastIndex(f.File, "/src/"); f.Standard && i >= 0 {
+		return fmt.Sprintf("%s:%d", f.File[i+len("/src/"):], f.Line)
+	}
+	return fmt.Sprintf("%s:%d", filepath.Base(f.File), f.Line)
+}
 
 // source returns the line of the source after a colon, "" if it can't be read.
 func (d *describer) source(f Frame) string {

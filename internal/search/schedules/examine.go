@@ -17,6 +17,7 @@ type testSearch struct {
 	each    time.Duration // of real time for a run, with its share of the process
 	passing *result       // a run that has passed in a new process
 	left    leftovers
+	nested  bool // it has bubbles of its own, which this search leaves out
 }
 
 // leastWork is the limit of work for a test that has little of its own: three million scheduling points.
@@ -36,7 +37,7 @@ func (t *testSearch) request(seed uint64, from draw) request {
 func (t *testSearch) attempt(ctx context.Context, r request) (*result, error) {
 	for {
 		r.schedule.limit = t.base.limit
-		found, err := t.run(ctx, r, t.Runs == 0 && t.each == 0)
+		found, err := t.run(ctx, r, false)
 		if err != nil {
 			return nil, err
 		}
@@ -76,30 +77,32 @@ func (t *testSearch) examine(ctx context.Context) (bool, error) {
 	r := t.request(t.From, listed)
 	r.count, r.limit, r.verbose, r.keep = 2, 2*stuckAfter, true, 1
 	twice, err := t.attempt(ctx, r)
-	if err == nil && twice.nested() {
-		t.base.Bubble, r.schedule.Bubble = OfItsOwn, OfItsOwn
-		twice, err = t.attempt(ctx, r)
-	}
 	if err != nil {
 		return false, err
+	}
+	// Outside of its own bubbles, most such tests do nothing that could interleave.
+	if t.nested = twice.Nested != 0; t.nested && twice.Company == 0 && twice.Stuck == 0 {
+		return false, nil
 	}
 	if twice.passed() && strings.Contains(twice.rest.String(), "testing: warning: no tests to run") {
 		return false, errUnselected
 	}
 	t.Skipped = twice.skips()
-	if reason, skips := t.Skipped[t.Name]; skips && twice.passed() {
+	reason, skips := t.Skipped[t.Name]
+	delete(t.Skipped, t.Name)
+	if skips && twice.passed() && (twice.Passed == 1 || twice.Skipped == 0) {
 		t.LeftOut, t.Skipped = reason, nil
 		return false, nil
 	}
 	if twice.passed() {
 		// If the second run passes other places than the first, the test has left state in its package.
 		prints := twice.noted("footprint")
-		t.apart = twice.Passed < 2 || !slices.Equal(prints[:len(prints)/2], prints[len(prints)/2:])
+		t.apart = twice.Passed < 2 || skips || !slices.Equal(prints[:len(prints)/2], prints[len(prints)/2:])
 		t.learn(twice)
 		t.left.add(twice, &t.sources, true)
 		return true, nil
 	}
-	if reason := twice.obstacle(); reason != "" && twice.Passed == 0 {
+	if reason = twice.obstacle(); reason != "" && twice.Passed == 0 {
 		t.LeftOut = reason
 		return false, nil
 	}
@@ -145,6 +148,10 @@ func (t *testSearch) examineFailing(ctx context.Context, natural *result) (bool,
 			return true, nil
 		case !longer.slow:
 			natural = longer
+		case natural.Spins == 0: // it may only be a long test, so go test's timeout decides
+			t.LeftOut, t.stuck = longer.obstacle(), &Failure{Kind: Hang, Output: t.evidence(natural.output), Always: true}
+			t.stuck.Schedule, t.long = saved(natural), true
+			return false, nil
 		}
 		mayBeLong = t.passing == nil && !longer.slow && natural.Stuck == atLimit
 	}

@@ -20,7 +20,8 @@ type sources struct {
 
 // idles reports whether a goroutine waits at the top of a loop without a fixed end. The stack has its places outside of
 // the standard library, as file:line, the innermost first. Without the source it assumes so, which is never an alarm.
-func (s *sources) idles(wait string, stack []string) bool {
+// Stoppable says that nothing but this wait can end the loop.
+func (s *sources) idles(wait string, stack []string) (idle, stoppable bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for depth, place := range stack {
@@ -28,13 +29,35 @@ func (s *sources) idles(wait string, stack []string) bool {
 		line, _ := strconv.Atoi(place[colon+1:])
 		file := s.parse(place[:colon])
 		if file == nil {
-			return true
+			return true, false
 		}
-		if idle, decided := s.atTopOfLoop(s.around(file, line), line, wait, depth > 0); decided {
-			return idle
+		if idle, loop := s.atTopOfLoop(s.around(file, line), line, wait, depth > 0); loop != nil {
+			return idle, depth == 0 && endsOnlyByWaiting(loop)
 		}
 	}
-	return len(stack) == 0
+	return len(stack) == 0, false
+}
+
+// endsOnlyByWaiting reports whether a loop ends when its channel is closed or in a case of a select, and in no other way.
+func endsOnlyByWaiting(loop ast.Stmt) bool {
+	leaves := func(n ast.Node) bool {
+		_, returns := n.(*ast.ReturnStmt)
+		branch, branches := n.(*ast.BranchStmt)
+		return returns || branches && branch.Tok != token.CONTINUE
+	}
+	exits, inCases := 0, 0
+	ast.Inspect(loop, func(n ast.Node) bool {
+		if clause, ok := n.(*ast.CommClause); ok && len(clause.Body) > 0 && leaves(clause.Body[len(clause.Body)-1]) {
+			inCases++
+		}
+		if leaves(n) {
+			exits++
+		}
+		_, function := n.(*ast.FuncLit)
+		return !function
+	})
+	_, ranges := loop.(*ast.RangeStmt)
+	return exits == inCases && (ranges || exits > 0)
 }
 
 func (s *sources) parse(path string) *ast.File {
@@ -71,26 +94,27 @@ func (s *sources) around(file *ast.File, line int) (path []ast.Stmt) {
 	return path
 }
 
-// atTopOfLoop looks at the statements around a wait, or around a call that leads to one.
-func (s *sources) atTopOfLoop(path []ast.Stmt, line int, wait string, call bool) (idle, decided bool) {
+// atTopOfLoop looks at the statements around a wait, or around a call that leads to one. It returns the statement that
+// decides, nil if the caller's do.
+func (s *sources) atTopOfLoop(path []ast.Stmt, line int, wait string, call bool) (idle bool, decides ast.Stmt) {
 	for _, statement := range slices.Backward(path) {
 		switch n := statement.(type) {
 		case *ast.CommClause:
 			if n.Comm != nil && line > s.line(n.Colon) {
-				return false, true // it handles what it has received
+				return false, n // it handles what it has received
 			}
 		case *ast.RangeStmt:
-			return line <= s.line(n.Body.Lbrace), true
+			return line <= s.line(n.Body.Lbrace), n
 		case *ast.ForStmt:
 			counts := n.Cond != nil && n.Post != nil
 			inHeader := line <= s.line(n.Body.Lbrace)
 			if counts || n.Cond != nil && wait == "cond" && !call && !inHeader {
 				continue // it waits for a number of results, or for a condition
 			}
-			return inHeader || s.waitsFirst(n.Body, line, call), true
+			return inHeader || s.waitsFirst(n.Body, line, call), n
 		}
 	}
-	return false, false
+	return false, nil
 }
 
 // waitsFirst reports whether a line has the first wait of a loop's body. A call must be near the top.

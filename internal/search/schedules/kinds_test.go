@@ -24,7 +24,7 @@ var failures = map[string]struct {
 	"TestReadLockTwice":                {Deadlock, `A cycle.*to read-lock a sync.RWMutex.*is being locked for writing.*locked for reading`},
 	"TestForgetsToUnlock":              {Deadlock, `locked at stuck_test.go:\d+ by the goroutine started at \S+, which has ended`},
 	"TestMissedSignalBesideTicker":     {Hang, `<-ready\n +to receive from a chan struct {} with a capacity of 1\n`},
-	"TestSpinsForEver":                 {Hang, `TestSpinsForEver\n +(runs|waits) at stuck_test.go`},
+	"TestSpinsForEver":                 {Hang, `TestSpinsForEver\n +runs at stuck_test.go`},
 
 	"TestLeaksSometimes":          {Leak, `answer <- 42.*to send to an unbuffered chan int`},
 	"TestLeaksBesideTicker":       {Leak, `answer <- 42`},
@@ -32,19 +32,22 @@ var failures = map[string]struct {
 	"TestWorkerMissesStop":        {Leak, `select {`},
 	"TestWorkerStuckInJob":        {Leak, `<-job\n`},
 
-	"TestFailsInTestMain":  {Error, `TestMain has found a leak`},
-	"TestAtomicFunctions":  {Error, `got 1, want 2`},
-	"TestMap":              {Error, `got 1, want 2`},
-	"TestTwoLoads":         {Error, `it has changed`},
-	"TestTryLock":          {Error, `it is locked`},
-	"TestInsideOnce":       {Error, `half done`},
-	"TestParallelSubtests": {Error, `both at once`},
-	"TestRegistersOnce":    {Error, `got 1, want 2`},
-	"TestFirstUse":         {Error, `not filled`},
-	"TestGoroutineOfInit":  {Error, `got 1, want 2`},
-	"TestSockets":          {Error, `b came first`},
-	"Example":              {Error, `got:\nb\na`},
-	"FuzzSeeds":            {Error, `got 1, want 2`},
+	"TestBesideOwnBubble":          {Error, `/plain.*got 1, want 2`},
+	"TestOwnBubbleBesideGoroutine": {Error, `got 1, want 2`},
+	"TestRandomNumber":             {Error, `unlucky`},
+	"TestFailsInTestMain":          {Error, `TestMain has found a leak`},
+	"TestAtomicFunctions":          {Error, `got 1, want 2`},
+	"TestMap":                      {Error, `got 1, want 2`},
+	"TestTwoLoads":                 {Error, `it has changed`},
+	"TestTryLock":                  {Error, `it is locked`},
+	"TestInsideOnce":               {Error, `half done`},
+	"TestParallelSubtests":         {Error, `both at once`},
+	"TestRegistersOnce":            {Error, `got 1, want 2`},
+	"TestFirstUse":                 {Error, `not filled`},
+	"TestGoroutineOfInit":          {Error, `got 1, want 2`},
+	"TestSockets":                  {Error, `b came first`},
+	"Example":                      {Error, `got:\nb\na`},
+	"FuzzSeeds":                    {Error, `got 1, want 2`},
 }
 
 func TestOneSearchFindsEachKindOfFailureAndNoOther(t *testing.T) {
@@ -60,6 +63,9 @@ func TestOneSearchFindsEachKindOfFailureAndNoOther(t *testing.T) {
 			t.Errorf("%s: got a %s, want a %s with %q and at most 3 choices:\n%s\n%s", name, f.Kind, want.kind, want.report,
 				f.Output, f.Schedule.Format())
 		}
+		if f.Random != (name == "TestRandomNumber") {
+			t.Errorf("%s: Random is %t", name, f.Random)
+		}
 		if output, failed := runWith(t, b, name, f.Schedule); !failed {
 			t.Errorf("%s passes with its schedule:\n%s%s", name, f.Schedule.Format(), output)
 		}
@@ -70,7 +76,7 @@ func TestOneSearchFindsEachKindOfFailureAndNoOther(t *testing.T) {
 		}
 		if test.Failure != nil {
 			t.Errorf("%s: false alarm:\n%s\n%s", name, test.Failure.Output, test.Failure.Schedule.Format())
-		} else if test.Runs != 300 || test.LeftOut != "" || (test.Leak != "") != (name == "TestLeaksAlways") {
+		} else if test.Runs != 300 || test.LeftOut != "" || (test.Leak != "") != strings.HasPrefix(name, "TestLeaksAlways") {
 			t.Errorf("got %+v, want 300 runs, and a note only for a leak in every order", test)
 		}
 	}
@@ -97,17 +103,41 @@ func TestEveryLeakFailsOnRequestButNoPool(t *testing.T) {
 			t.Errorf("got %+v with the failure %+v", test, test.Failure)
 		}
 	}
-	if len(tests) != 5 {
-		t.Errorf("%d tests, want 5", len(tests))
+	if len(tests) != 9 {
+		t.Errorf("%d tests, want 9", len(tests))
 	}
 }
 
-func TestSearchBeginsNothingWhenItsTimeIsOver(t *testing.T) {
+func TestSearchMakesOneRunWhenItsTimeIsOver(t *testing.T) {
 	b := build(t, "kinds")
 	b.Args = []string{"-test.run=TestCorrectDate"}
-	test := searchAll(t, &Search{Binary: b, Until: time.Unix(1, 0)})["TestCorrectDate"]
-	if test.Runs != 0 || !strings.Contains(test.LeftOut, "ended before its turn") {
-		t.Errorf("got %+v, want a test that is left out", test)
+	test := searchAll(t, &Search{Binary: b, Until: time.Unix(1, 0), Workers: 1})["TestCorrectDate"]
+	if test.Runs != 1 || test.LeftOut != "" {
+		t.Errorf("got %+v, want one run", test)
+	}
+}
+
+func TestFailFastReportsOneFailure(t *testing.T) {
+	b := build(t, "kinds")
+	b.Args = []string{"-test.run=TestMap|TestTryLock|TestTwoLoads"}
+	reported := 0
+	searchAll(t, &Search{Binary: b, Seeds: 300, FailFast: true, Failed: func(*Test) { reported++ }})
+	if reported != 1 {
+		t.Errorf("%d failures, want 1", reported)
+	}
+}
+
+// The limit of work must not turn a long test into a hang, nor what its expired deadline does into a deadlock.
+func TestLongTestAndSkips(t *testing.T) {
+	tests := searchAll(t, &Search{Binary: build(t, "unusual"), Seeds: 3})
+	if test := tests["TestLongWithDeadline"]; test.Failure != nil || test.Runs != 3 || test.LeftOut != "" {
+		t.Errorf("got %+v, want 3 runs", test)
+	}
+	if test := tests["TestSkipsAfterItsFirstRun"]; test.Runs != 3 || test.LeftOut != "" || len(test.Skipped) > 0 {
+		t.Errorf("got %+v, want 3 runs, each in a new process", test)
+	}
+	if test := tests["FuzzSkips"]; !strings.HasPrefix(test.LeftOut, skipsItself) {
+		t.Errorf("got %+v, want it left out", test)
 	}
 }
 

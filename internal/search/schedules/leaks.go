@@ -14,6 +14,7 @@ type leftover struct {
 	lost      bool   // nothing can wake it any more
 	idle      bool   // it waits for work, at the top of a loop
 	pool      bool   // and it has had work, or has colleagues
+	stoppable bool   // and only what it waits for can end its loop
 	signature string // how it waits: see [Schedule]
 }
 
@@ -21,14 +22,21 @@ type leftover struct {
 type ending struct {
 	seed       uint64
 	draw       draw
+	cut        bool     // its goroutines were stopped early, and might have started others
 	starts     []string // the go statements that have run
 	goroutines []leftover
 }
 
-// lacks reports whether the run shows that a leak can be avoided. An idle worker is avoided only if it ends: a pool
-// that starts its workers on demand may need none.
+// lacks reports whether the run shows that a leak can be avoided. An idle worker is avoided only if it is told to stop:
+// a pool that starts its workers on demand may need none, and one with too many may let some go.
 func (e *ending) lacks(leak leftover) bool {
-	return (!leak.idle || slices.Contains(e.starts, leak.start)) && !slices.ContainsFunc(e.goroutines, func(g leftover) bool {
+	if leak.idle && !leak.stoppable {
+		return false
+	}
+	if !slices.Contains(e.starts, leak.start) {
+		return !leak.idle && !e.cut
+	}
+	return !slices.ContainsFunc(e.goroutines, func(g leftover) bool {
 		return g.start == leak.start && (leak.idle || !g.idle)
 	})
 }
@@ -43,7 +51,7 @@ type leftovers struct {
 // add reads the notes of a process. Those of its first run alone are enough if all had the same choices.
 func (l *leftovers) add(r *result, sources *sources, firstOnly bool) {
 	for _, e := range readEndings(r, sources) {
-		if key := fmt.Sprint(e.starts, e.goroutines); !l.known[key] {
+		if key := fmt.Sprint(e.cut, e.starts, e.goroutines); !l.known[key] {
 			if l.known == nil {
 				l.known = make(map[string]bool)
 			}
@@ -58,17 +66,20 @@ func (l *leftovers) add(r *result, sources *sources, firstOnly bool) {
 func readEndings(r *result, sources *sources) (endings []*ending) {
 	for _, note := range r.notes {
 		switch {
-		case note[0] == "left" && len(note) >= 2:
+		case note[0] == "left" && len(note) >= 3:
 			seed, _ := strconv.ParseUint(note[1], 10, 64)
-			endings = append(endings, &ending{seed: seed, draw: r.draw, starts: slices.Sorted(slices.Values(note[2:]))})
+			starts := slices.Sorted(slices.Values(note[3:]))
+			endings = append(endings, &ending{seed: seed, draw: r.draw, cut: note[2] == "true", starts: starts})
 		case note[0] == "goroutine" && len(note) >= 7 && len(endings) > 0:
 			e := endings[len(endings)-1]
 			wait, busy, stack := note[2], note[4] == "true", note[7:]
 			g := leftover{start: note[1], lost: note[3] == "true", signature: note[6]}
-			g.idle = !busy && slices.Contains([]string{"receive", "select", "cond"}, wait) && sources.idles(wait, stack)
+			if !busy && slices.Contains([]string{"receive", "select", "cond", "send", "lock"}, wait) {
+				g.idle, g.stoppable = sources.idles(wait, stack)
+			}
 			g.pool = g.idle && (note[5] == "true" || len(stack) == 0)
 			for i := range e.goroutines {
-				if other := &e.goroutines[i]; g.idle && other.idle && other.start == g.start {
+				if other := &e.goroutines[i]; g.idle && other.idle && (other.start == g.start || other.signature == g.signature) {
 					other.pool, g.pool = true, true
 				}
 			}
@@ -96,7 +107,7 @@ func (t *testSearch) judgeLeftovers(ctx context.Context) error {
 			if j := slices.IndexFunc(others, func(other *ending) bool { return other.lacks(leak) }); j >= 0 {
 				without = others[j]
 			}
-			if without != nil || t.Leaks && !leak.pool {
+			if without != nil || t.Leaks && !leak.idle && !t.nested {
 				return t.confirmLeak(ctx, e, leak, without)
 			}
 		}
@@ -139,24 +150,30 @@ func (t *testSearch) leaking(ctx context.Context, e *ending, leak leftover) (*re
 	return t.attempt(ctx, r)
 }
 
-// noteLeaks adds the report of the leaks that every order has.
-func (t *testSearch) noteLeaks(ctx context.Context) error {
+// concludeLeaks reports a leak that every order has. Whether a worker is part of a pool may show only in some orders.
+func (t *testSearch) concludeLeaks(ctx context.Context) error {
+	pools := make(map[string]bool)
 	for _, e := range t.left.endings {
-		i := slices.IndexFunc(e.goroutines, func(g leftover) bool { return g.lost && !g.pool })
-		if i < 0 || slices.ContainsFunc(t.left.endings, func(other *ending) bool {
-			return slices.ContainsFunc(other.goroutines, func(g leftover) bool { return g.start == e.goroutines[i].start && g.pool })
-		}) && e.goroutines[i].idle {
+		for _, g := range e.goroutines {
+			pools[g.start] = pools[g.start] || g.pool
+		}
+	}
+	for _, e := range t.left.endings {
+		i := slices.IndexFunc(e.goroutines, func(g leftover) bool { return g.lost && !(g.idle && pools[g.start]) })
+		if i < 0 {
 			continue
 		}
 		failed, err := t.leaking(ctx, e, e.goroutines[i])
 		if err != nil {
 			return err
 		}
-		if _, report, ok := strings.Cut(failed.output, leakMessage); ok {
-			_, report, _ = strings.Cut(report, "\n")
-			report, _, _ = strings.Cut(report, "\nFAIL\n")
-			t.Leak = strings.Trim(tidy(report), "\n")
+		_, report, leaks := strings.Cut(failed.output, leakMessage)
+		if leaks && t.Leaks {
+			return t.explain(ctx, failed)
 		}
+		_, report, _ = strings.Cut(report, "\n")
+		report, _, _ = strings.Cut(report, "\nFAIL\n")
+		t.Leak = strings.Trim(tidy(report), "\n")
 		break
 	}
 	return nil

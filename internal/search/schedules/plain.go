@@ -107,7 +107,7 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 	default:
 		return false, nil
 	}
-	p.Failed, p.Output = append(p.Failed, failed...), p.Output+t.failures()+ending+"\n"
+	p.Failed, p.Output = append(p.Failed, failed...), p.Output+strings.TrimPrefix(s.stacks(t.failures())+"\n", "\n")+ending+"\n"
 	return !t.ended && cause == nil && len(failed) > 0, nil
 }
 
@@ -120,7 +120,7 @@ func watch(tests []*Test, stop context.CancelCauseFunc) func(string, bool) {
 		if timer := timers[name]; timer != nil {
 			timer.Stop()
 		}
-		i := slices.IndexFunc(tests, func(t *Test) bool { return t.Name == name && t.stuck != nil })
+		i := slices.IndexFunc(tests, func(t *Test) bool { return t.Name == name && t.stuck != nil && !t.long })
 		if !running || i < 0 {
 			return
 		}

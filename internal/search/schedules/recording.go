@@ -29,6 +29,10 @@ type header struct {
 	Hurried uint64 // 1 if its clock was put forward
 	Work    uint64 // of the longest run that has ended, in nanoseconds
 	Notes   uint64 // their length
+	Skipped uint64 // 1 if the test has skipped itself in the last run
+	Nested  uint64 // 1 if the test has called synctest.Test, which did nothing
+	Company uint64 // 1 if a run has started a goroutine or a timer
+	Spins   uint64 // 1 if it is stuck, and has only been reading variables or the clock
 }
 
 // The phases of a process.
@@ -52,11 +56,12 @@ type recording struct {
 
 // An event is a choice whose answer was not 0, or, if its answer is 0, the creation of a goroutine.
 type event struct {
-	goroutine, parent uint64
-	index             uint64 // for a new goroutine: how many the parent has created with this function, from 1
-	kind              kind
-	answer            uint32
-	stack             []uint64 // for a new goroutine: its function, and then the stack of the one that created it
+	goroutine uint64
+	parent    uint64 // for a select: which of the ready cases it has taken
+	index     uint64 // for a new goroutine: how many the parent has created with this function, from 1
+	kind      kind
+	answer    uint32
+	stack     []uint64 // for a new goroutine: its function, and then the stack of the one that created it
 }
 
 func readRecording(file io.ReaderAt) (r recording, err error) {

@@ -23,9 +23,9 @@ func (r *result) passed() bool {
 	return r.success && r.Phase == between && r.Failed == 0 && (r.Passed > 0 || r.test == "")
 }
 
-// void reports whether the last run has reached the limit of work without being stuck. Its clock was put forward to
+// void reports whether the last run has reached the limit of work and has not stayed busy. Its clock was put forward to
 // find that out, so the run says nothing about the test.
-func (r *result) void() bool { return r.Hurried != 0 && r.Stuck == 0 }
+func (r *result) void() bool { return r.Hurried != 0 && r.Stuck != atLimit && !r.slow }
 
 // testFailed reports whether the process failed because the test did.
 func (r *result) testFailed() bool { return !r.passed() && !r.void() && r.obstacle() == "" }
@@ -51,11 +51,6 @@ func (r *result) obstacle() string {
 		return "init or TestMain fails before it"
 	}
 	return ""
-}
-
-// nested reports whether the test has failed because it has bubbles of its own.
-func (r *result) nested() bool {
-	return !r.passed() && strings.Contains(r.output, "synctest.Run called from within a synctest bubble")
 }
 
 func (r *result) raced() bool { return strings.Contains(r.output, raceWarning) }
@@ -93,7 +88,8 @@ func (r *result) kind() Kind {
 func (r *result) failure() string {
 	switch kind := r.kind(); kind {
 	case Panic:
-		return numbers.ReplaceAllString(crash.FindString(r.output), "#")
+		message, _, _ := strings.Cut(crash.FindString(r.output), " [recovered") // in the goroutine of a test
+		return numbers.ReplaceAllString(message, "#")
 	case Error:
 		if found := position.FindStringSubmatch(r.output); found != nil {
 			return found[1]

@@ -35,7 +35,10 @@ func FindSaved() []string {
 // environment returns that of a process that runs tests as go test does.
 func (s *Saved) environment() []string {
 	env := append(os.Environ(), DirectoryVariable+"="+s.Directory)
-	if len(s.Paths) > 0 {
+	if slices.ContainsFunc(s.Paths, func(path string) bool { // an old schedule runs in this process
+		text, _ := os.ReadFile(path)
+		return !strings.Contains(string(text), fmt.Sprint("version ", version))
+	}) {
 		env = append(env, bubbleTimers())
 	}
 	return env

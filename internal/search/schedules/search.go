@@ -6,6 +6,7 @@ import (
 	"math"
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -16,7 +17,7 @@ type Search struct {
 	Binary   *Binary
 	From     uint64
 	Seeds    uint64        // for each test; 0 for as many as there is time for
-	Until    time.Time     // no more runs are begun after it, unless it is zero
+	Until    time.Time     // unless it is zero, only tests that have had no run begin one after it
 	Timeout  time.Duration // that of go test; 0 means its default, and below 0 none
 	Leaks    bool          // a leak fails a test even if every order has it
 	FailFast bool          // the first failure ends the search
@@ -45,6 +46,7 @@ type Test struct {
 	Skipped map[string]string // its subtests that skip themselves, with the reason
 
 	stuck *Failure // if it does not end in any order that was tried
+	long  bool     // but is busy, so that it might with more time
 }
 
 // AllTests is the name of a [Test] that stands for all those of a binary, if their names are not known.
@@ -55,6 +57,7 @@ type Failure struct {
 	Kind     Kind
 	Output   string        // the part of the test's output that shows it
 	Schedule *Schedule     // the order with which it fails
+	Random   bool          // it needs no choice, but the random numbers of its seed
 	Always   bool          // it has passed in no order
 	Before   int           // choices before the schedule was shrunk
 	Took     time.Duration // to shrink it
@@ -157,21 +160,35 @@ var errUnselected = errors.New("none of the subtests is selected")
 func (s *Search) search(ctx context.Context, test *Test, schedule Schedule) error {
 	defer s.done.Add(1)
 	t := &testSearch{Search: s, Test: test, base: schedule}
+	err := t.complete(ctx)
+	if err == nil && t.nested && t.Failure == nil {
+		outside := t.LeftOut
+		*test, schedule.Bubble = Test{Name: test.Name}, OfItsOwn
+		err = (&testSearch{Search: s, Test: test, base: schedule}).complete(ctx)
+		if outside != "" && test.LeftOut == "" && !strings.HasPrefix(outside, skipsItself) {
+			test.LeftOut = "only its synctest bubbles were searched, since without them " + outside
+		}
+	}
+	if test.Failure != nil {
+		s.fail(test)
+	}
+	return err
+}
+
+// complete searches a test in one way.
+func (t *testSearch) complete(ctx context.Context) error {
 	searchable, err := t.examine(ctx)
 	if err == nil && searchable {
 		err = t.searchSeeds(ctx)
 	}
-	if errors.Is(err, errOver) {
-		if err = nil; t.Failure == nil && t.Runs == 0 {
-			t.LeftOut = "the search ended before its turn"
-		}
+	if (err == nil || err == errOver) && t.Failure == nil && t.LeftOut == "" && !t.nested {
+		err = t.concludeLeaks(ctx)
 	}
-	if err == nil && t.Failure == nil && t.LeftOut == "" {
-		err = t.noteLeaks(ctx)
+	if err == errOver {
+		err = nil
 	}
-	if t.Failure != nil {
-		t.LeftOut, t.Output = "", ""
-		s.fail(test)
+	if t.Failure == nil && t.FailFast && t.failures.Load() > 0 {
+		t.LeftOut, t.Output = "-failfast has ended the search", ""
 	}
 	return err
 }
@@ -179,6 +196,11 @@ func (s *Search) search(ctx context.Context, test *Test, schedule Schedule) erro
 func (s *Search) fail(t *Test) {
 	s.failing.Lock()
 	defer s.failing.Unlock()
+	if s.FailFast && s.failures.Load() > 0 {
+		t.Failure, t.LeftOut = nil, "-failfast has ended the search"
+		return
+	}
+	t.LeftOut, t.Output = "", ""
 	if s.failures.Add(1); s.Failed != nil {
 		s.Failed(t)
 	}
@@ -187,7 +209,7 @@ func (s *Search) fail(t *Test) {
 // errOver says that the time is over, or that another test has failed and ended the search.
 var errOver = errors.New("the search is over")
 
-// run runs a process when a slot is free. One that only looks for failures is not begun when the search is over.
+// run runs a process when a slot is free. One that only looks for failures is not begun when the time is over.
 func (s *Search) run(ctx context.Context, r request, looks bool) (*result, error) {
 	select {
 	case s.slots <- struct{}{}:
@@ -195,7 +217,7 @@ func (s *Search) run(ctx context.Context, r request, looks bool) (*result, error
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	if looks && (!s.Until.IsZero() && time.Now().After(s.Until) || s.FailFast && s.failures.Load() > 0) {
+	if looks && !s.Until.IsZero() && time.Now().After(s.Until) || s.FailFast && s.failures.Load() > 0 {
 		return nil, errOver
 	}
 	return s.Binary.run(ctx, r)

@@ -13,7 +13,7 @@ import (
 )
 
 // build compiles the tests of a package in testdata with the overlay.
-func build(t *testing.T, name string, flags ...string) *Binary {
+func build(t testing.TB, name string, flags ...string) *Binary {
 	t.Helper()
 	toolchain, err := overlay.Prepare(t.Context(), ".")
 	if err != nil {
@@ -28,7 +28,7 @@ func build(t *testing.T, name string, flags ...string) *Binary {
 }
 
 // searchAll returns the tests of a search by their names.
-func searchAll(t *testing.T, s *Search) map[string]*Test {
+func searchAll(t testing.TB, s *Search) map[string]*Test {
 	t.Helper()
 	tests, err := s.Run(t.Context())
 	if err != nil {

@@ -18,30 +18,37 @@ func (t *testSearch) searchSeeds(ctx context.Context) error {
 	}
 	most := uint64(5000) // runs of a process
 	for t.Runs < end && t.LeftOut == "" {
-		results, err := t.runAll(ctx, t.batches(from, end, most), true)
+		results, err := t.runAll(ctx, t.batches(from, end, most), t.Runs > 0)
 		var failed *result
 		for _, r := range results {
-			t.Took += r.took
+			t.Took, t.nested = t.Took+r.took, t.nested || r.Nested != 0
 			if t.count(r); !r.passed() {
 				failed = r
 				break
 			}
-			if t.learn(r); r.Passed < uint64(r.count) {
+			if t.learn(r); r.Skipped != 0 {
+				t.skipped(r)
+				break
+			}
+			if r.Passed < uint64(r.count) {
 				most = r.Passed // what the runs leave behind slows the process down
 				break
 			}
 		}
-		if err != nil && failed == nil {
+		if err != nil && err != errOver {
 			return err
 		}
-		before := t.Failure
+		before, next := t.Failure, t.Runs
 		if err := t.judgeLeftovers(ctx); err != nil {
 			return err
 		}
-		if failed != nil && t.Failure == before {
+		if failed != nil && t.Failure == before && t.Runs == next {
 			if err := t.confirm(ctx, failed); err != nil {
 				return err
 			}
+		}
+		if err != nil {
+			return err
 		}
 		if t.Failure == before {
 			continue
@@ -63,9 +70,24 @@ func (t *testSearch) searchSeeds(ctx context.Context) error {
 	return nil
 }
 
+// skipped handles a process that has ended because the test has skipped itself.
+func (t *testSearch) skipped(r *result) {
+	if r.Seed != r.schedule.Seed { // earlier runs may be the cause
+		t.apart = true
+		t.Runs--
+		t.runs.Add(-1)
+	} else if t.Skipped[t.Name] == "" {
+		t.Skipped[t.Name] = fmt.Sprintf("it skips itself with some seeds, such as %d", r.Seed)
+	}
+}
+
 // batches returns requests for the next seeds.
 func (t *testSearch) batches(from draw, end, most uint64) (requests []request) {
-	size := max(1, min(uint64(slice/max(t.each, 1)), most))
+	long := slice
+	if !t.Until.IsZero() { // the other tests must get their turns
+		long = min(long, max(time.Until(t.Until), 0)/time.Duration(2*max(t.tests.Load()-t.done.Load(), 1)))
+	}
+	size := max(1, min(uint64(long/max(t.each, 1)), most))
 	if t.apart {
 		size = 1
 	}
@@ -114,8 +136,6 @@ func (t *testSearch) confirm(ctx context.Context, failed *result) error {
 		t.apart = true
 	case again.passed():
 		t.LeftOut = fmt.Sprintf("it failed with seed %d, but not again in the same order", seed)
-	case again.nested():
-		t.LeftOut = fmt.Sprintf("it starts a bubble of its own with seed %d, but not with every seed", seed)
 	case again.obstacle() != "":
 		t.LeftOut = fmt.Sprintf("with seed %d %s", seed, again.obstacle())
 	case len(beyond) > 0:

@@ -39,6 +39,13 @@ func (t *testSearch) explain(ctx context.Context, failed *result) error {
 	if err := t.Binary.describe(ctx, f.Schedule, last.events); err != nil {
 		return err
 	}
+	if len(f.Schedule.Choices) == 0 && t.passing != nil {
+		other, err := t.attempt(ctx, t.request(t.passing.schedule.Seed, listed))
+		if err != nil {
+			return err
+		}
+		f.Random = other.passed() && failed.schedule.leak == ""
+	}
 	t.Failure = f
 	return nil
 }

@@ -75,7 +75,8 @@ func (t *transcript) frame(line string) {
 		t.latest[name] = &entry{name: name}
 		t.tests = append(t.tests, t.latest[name])
 	}
-	if t.current = t.latest[name]; t.current != nil && verdict != "" {
+	// A fuzz target reports twice in a search, the second time as the test that runs it.
+	if t.current = t.latest[name]; t.current != nil && verdict != "" && t.current.verdict != "SKIP" {
 		t.current.verdict, t.current.line = verdict, line
 		if verdict == "PASS" {
 			t.current.output.Reset()
@@ -97,12 +98,14 @@ func (t *transcript) failed() (names []string) {
 	return names
 }
 
+const skipsItself = "it skips itself"
+
 // skips returns the tests and subtests that have skipped themselves, each with a reason.
 func (t *transcript) skips() map[string]string {
 	reasons := make(map[string]string)
 	for _, e := range t.tests {
 		if e.verdict == "SKIP" {
-			reasons[e.name] = "it skips itself"
+			reasons[e.name] = skipsItself
 			text := strings.TrimSpace(e.output.String())
 			if last := strings.TrimSpace(text[strings.LastIndexByte(text, '\n')+1:]); last != "" {
 				reasons[e.name] += " (" + last + ")"

@@ -42,6 +42,7 @@ type packageTest struct {
 	session *Session
 	binary  *schedules.Binary
 	saved   schedules.Saved
+	found   []string // the paths of new schedules
 }
 
 // RunPackage does the work of [Command], with its arguments. It reports whether a test has failed.
@@ -77,7 +78,10 @@ func RunPackage(ctx context.Context, program Program, args []string, out io.Writ
 		err = p.judgeSaved(ctx)
 	}
 	if ctx.Err() != nil {
-		p.note(Unknown, "%s: interrupted before there was a result", p.Package)
+		p.note(Unknown, "%s: interrupted before all tests had a result", p.Package)
+		for _, path := range p.found { // go test drops the output that it has held back
+			p.note(Violated, "%s: a failure was saved, and %s test repeats it", path, program.Name)
+		}
 	} else if err != nil {
 		p.note(Error, "%s: %v", p.Package, err)
 	}

@@ -105,6 +105,7 @@ func (p *packageTest) save(t *schedules.Test, path string) error {
 		return err
 	})
 	if err == nil {
+		p.found = append(p.found, p.session.relative(path))
 		p.attribute(t.Name, "schedule", p.session.relative(path))
 		fmt.Fprintf(p.out, "Saved: %s (%s test runs it first from now on)\n\n", p.session.relative(path), p.program.Name)
 	}

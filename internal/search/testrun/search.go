@@ -47,6 +47,9 @@ func (p *packageTest) printSearch(tests []*schedules.Test, plain *schedules.Plai
 		switch {
 		case t.Failure != nil || slices.Contains(plain.Failed, t.Name):
 			p.Failed++
+		case t.Skipped[t.Name] != "":
+			p.LeftOut++
+			p.leftOut(t.Name, t.Skipped[t.Name], "")
 		case t.LeftOut != "":
 			p.LeftOut++
 			p.leftOut(t.Name, t.LeftOut, t.Output)
@@ -110,6 +113,7 @@ func (p *packageTest) leftOut(name, reason, output string) {
 		p.attribute(name, "unknown", reason)
 	}
 	fmt.Fprintf(p.out, "%s is left out: %s\n", name, reason)
+	output = strings.ReplaceAll(output, "--- FAIL: ", "in a bubble, ") // tools that read the log would count it
 	if output != "" {
 		fmt.Fprintf(p.out, "    %s\n", strings.ReplaceAll(output, "\n", "\n    "))
 	}
@@ -129,6 +133,8 @@ func (p *packageTest) failed(t *schedules.Test, path string) error {
 	case f.Always:
 		fmt.Fprintf(p.out, "%s fails in every order that was tried, and does not end without a search either.\n", t.Name)
 		return p.save(t, path)
+	case f.Random:
+		fmt.Fprintf(p.out, "%s fails without any delay, with the random numbers and the order of maps of this seed.\n", t.Name)
 	case len(f.Schedule.Choices) == 0:
 		fmt.Fprintf(p.out, "%s fails if no goroutine is delayed: the one that has waited longest runs first.\n", t.Name)
 	default:

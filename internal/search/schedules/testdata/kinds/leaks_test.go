@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"os"
 	"sync"
 	"testing"
 	"time"
@@ -121,3 +122,52 @@ func TestCorrectLateWatchdog(t *testing.T) {
 		panic("timeout")
 	}()
 }
+
+func TestLeaksAlwaysFromTimer(t *testing.T) {
+	time.AfterFunc(5*time.Millisecond, func() { make(chan int) <- 1 })
+	early()
+}
+
+// Surplus workers leave, and in some orders none is left.
+func TestCorrectPoolThatShrinks(t *testing.T) {
+	jobs := make(chan func())
+	go func() {
+		for job := range jobs {
+			if job(); early() {
+				return
+			}
+		}
+	}()
+	jobs <- func() {}
+}
+
+func TestCorrectPoolWithDispatcher(t *testing.T) {
+	idle := make(chan chan func())
+	work := func() {
+		for own := make(chan func()); ; {
+			idle <- own
+			(<-own)()
+		}
+	}
+	go work()
+	go work()
+	<-idle <- func() {}
+}
+
+func TestCorrectPoolThatSharesAMutex(t *testing.T) {
+	var mu sync.Mutex
+	jobs := make(chan func())
+	for range 3 {
+		go func() {
+			for {
+				mu.Lock()
+				job := <-jobs
+				mu.Unlock()
+				job()
+			}
+		}()
+	}
+	jobs <- func() {}
+}
+
+func TestCorrectLateExit(t *testing.T) { time.AfterFunc(time.Minute, func() { os.Exit(1) }) }

@@ -5,6 +5,7 @@ import (
 	"expvar"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net"
 	"os"
 	"os/signal"
@@ -64,6 +65,12 @@ func TestMap(t *testing.T) {
 	var m sync.Map
 	m.Store("n", 0)
 	increments(t, func() int { n, _ := m.Load("n"); return n.(int) }, func(x int) { m.Store("n", x) })
+}
+
+func TestRandomNumber(t *testing.T) {
+	if rand.IntN(20) == 7 {
+		t.Error("unlucky")
+	}
 }
 
 func TestTwoLoads(t *testing.T) {
@@ -160,7 +167,6 @@ func TestCorrectDate(t *testing.T) {
 func TestCorrectSignalHandler(t *testing.T) {
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, syscall.SIGHUP)
-	time.Sleep(time.Second)
 	signal.Stop(signals)
 }
 

@@ -155,3 +155,29 @@ func TestCorrectFinalizer(t *testing.T) {
 	runtime.GC()
 	<-done
 }
+
+// Each goroutine has one select, and must not always take the same case.
+func TestCorrectSelectTakesBoth(t *testing.T) {
+	ready := make(chan int)
+	close(ready)
+	for first, second := false, false; !first || !second; {
+		together(func() {
+			select {
+			case <-ready:
+				first = true
+			case <-ready:
+				second = true
+			}
+		})
+	}
+}
+
+func TestBesideOwnBubble(t *testing.T) {
+	t.Run("bubble", func(t *testing.T) { synctest.Test(t, func(*testing.T) {}) })
+	t.Run("plain", lostUpdate)
+}
+
+func TestOwnBubbleBesideGoroutine(t *testing.T) {
+	together(func() {})
+	synctest.Test(t, lostUpdate)
+}
