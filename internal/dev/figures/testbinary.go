@@ -40,7 +40,10 @@ func (b *testBinary) build(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		command = toolchain.Command(ctx, "test", append(overlay.TestFlags(nil), args...)...)
+		if b.dir == "" { // the others have machines, which need no flags
+			args = append(overlay.TestFlags(nil), args...)
+		}
+		command = toolchain.Command(ctx, "test", args...)
 	}
 	command.Dir = b.dir
 	command.Env = append(command.Environ(), b.env...)
