@@ -113,7 +113,8 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 		{"seed 8\nbubble\n1 1 0 4294967296\n", 2, `0.schedule:3: answer "4294967296": want a number from 0 to 19`},
 	} {
 		if test.code == 2 && !slow.Enabled {
-			damaged[fmt.Sprint(i, "0.schedule")], refusals = test.text, append(refusals, fmt.Sprint(i, test.want))
+			number := fmt.Sprintf("%02d", i)
+			damaged[number+"0.schedule"], refusals = test.text, append(refusals, number+test.want)
 			continue
 		}
 		m.write(savedSchedule, test.text)

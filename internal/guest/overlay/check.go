@@ -13,7 +13,7 @@ import (
 	"slices"
 )
 
-//go:embed testdata/repeatable/repeatable_test.go
+//go:embed repeatable.go.txt
 var repeatable string
 
 const platform = runtime.GOOS + "/" + runtime.GOARCH
