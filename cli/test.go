@@ -60,7 +60,8 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	more, args := takeFlag(args, "gcflags")
 	args = withFlags(args, overlay.TestFlags(append(given, more...))...)
 	if search.For > 0 {
-		search.Packages = testrun.CountPackages(toolchain.Command(c.Context(), "test", withFlags(args, testrun.CountFlags...)...))
+		search.Packages = testrun.CountPackages(toolchain.Command(c.Context(), "test",
+			withFlags(args, testrun.CountFlags...)...))
 	}
 	session, err := testrun.NewSession(search.Options)
 	if err != nil {

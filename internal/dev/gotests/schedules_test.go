@@ -167,6 +167,18 @@ func TestSavedSchedulesAreFixedRenewedOrUnknown(t *testing.T) {
 	m.want(0, "ok", test)
 }
 
+func TestScheduleIsNotFixedIfItCouldNotHaveFailed(t *testing.T) {
+	m := newCounterModule(t, "counter")
+	m.write("counter_test.go", strings.Replace(lostUpdate, "value = old + 1", "value += 1 + 0*old", 1))
+	m.write(savedSchedule, "version 3\nseed 0\nprocess 2026-01-01\nrace\nend\n")
+	m.want(3, "unknown: it is for a data race, so it needs -race", "seedbed test -vet=off .")
+
+	// Without a choice, nothing shows whether the file still applies.
+	m.write("counter_test.go", lostUpdate)
+	m.write(savedSchedule, "version 3\nseed 0\nprocess 2026-01-01\nend\n")
+	m.want(1, "got 1, want 2", "seedbed test -vet=off .")
+}
+
 func TestPathsMayHaveSpacesAndQuotes(t *testing.T) {
 	m := newCounterModule(t, `my "module's" directory`)
 	m.want(1, "Saved: "+savedSchedule, `cp "$(command -v seedbed)" . && ./seedbed test -vet=off -seeds 200`)

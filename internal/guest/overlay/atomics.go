@@ -98,7 +98,8 @@ func atomicFiles() map[string]string {
 		race += original(raw)
 		switch {
 		case f.suffix != "Pointer":
-			plain += original("original"+name) + fmt.Sprintf("\nfunc %s%s { %s }\n", raw, signature, f.body(f.instruction()))
+			plain += original("original"+name) + fmt.Sprintf("\nfunc %s%s { %s }\n", raw, signature,
+				f.body(f.instruction()))
 		case f.operation == "Load":
 			plain += original("original"+name) +
 				fmt.Sprintf("\nfunc %s%s { return runtime.Loadp(unsafe.Pointer(addr)) }\n", raw, signature)

@@ -55,7 +55,8 @@ func (t *Toolchain) check(ctx context.Context, source string) error {
 	defer os.RemoveAll(dir)
 	write := func(name, text string) error { return os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666) }
 	const schedule = "version 3\nseed %d\nprocess 2026-01-01\nend\n"
-	if err := errors.Join(write("go.mod", fmt.Sprintf("module repeatable\n\ngo 1.%d\n", oldest)), write("a_test.go", source),
+	if err := errors.Join(write("go.mod", fmt.Sprintf("module repeatable\n\ngo 1.%d\n", oldest)),
+		write("a_test.go", source),
 		write("1", fmt.Sprintf(schedule, 1)), write("2", fmt.Sprintf(schedule, 2))); err != nil {
 		return err
 	}
@@ -65,7 +66,8 @@ func (t *Toolchain) check(ctx context.Context, source string) error {
 	if output, err := build.CombinedOutput(); err != nil {
 		return fmt.Errorf("the test of that does not compile: %w\n%s", err, output)
 	}
-	for test, variable := range map[string]string{"TestOwnBubble": "SEEDBED_SEED=", "TestProcess": "SEEDBED_SCHEDULE="} {
+	for test, variable := range map[string]string{"TestOwnBubble": "SEEDBED_SEED=",
+		"TestProcess": "SEEDBED_SCHEDULE="} {
 		run := func(env ...string) (string, error) {
 			cmd := exec.CommandContext(ctx, binary, "-test.run="+test, "-test.timeout=1m")
 			cmd.Dir, cmd.Env = dir, env
@@ -87,7 +89,8 @@ func sameForOneSeed(test, variable string, run func(env ...string) (string, erro
 	const processes = 12
 	var results []string
 	for i := range processes {
-		result, err := run(variable+"1", fmt.Sprint("GOMAXPROCS=", []int{1, 2, 8}[i%3]), fmt.Sprint("GOGC=", []int{100, 5}[i%2]))
+		result, err := run(variable+"1", fmt.Sprint("GOMAXPROCS=", []int{1, 2, 8}[i%3]),
+			fmt.Sprint("GOGC=", []int{100, 5}[i%2]))
 		if err != nil {
 			return err
 		}

@@ -27,7 +27,8 @@ func TestFirstUseChecksThatRunsRepeat(t *testing.T) {
 
 	varying := strings.NewReplacer("seen.Sum64()", "os.Getpid()", `"fmt"`, `"fmt"; "os"`).Replace(repeatable)
 	err = toolchain.checkOnce(t.Context(), varying, begins)
-	if err == nil || !strings.Contains(err.Error(), "12 different results") || !strings.Contains(err.Error(), "docker run") {
+	if err == nil || !strings.Contains(err.Error(), "12 different results") ||
+		!strings.Contains(err.Error(), "docker run") {
 		t.Errorf("with runs that differ: got %v, want a refusal with a line for a container", err)
 	}
 	for range 2 {

@@ -96,7 +96,8 @@ var edits = []edit{
 
 	// What the runtime does for itself in a goroutine of a bubble does not move the token.
 	{file: "runtime/proc.go", anchor: "	goschedImpl(gp, false)\n}\n\nfunc gopreempt_m", instead: "	goschedImpl(gp, true)\n}\n\nfunc gopreempt_m"},
-	{file: "runtime/mgc.go", anchor: "func GC() {\n", after: "	if b := sbDetach(); b != nil {\n		defer sbCollected(b)\n	}\n"},
+	{file: "runtime/mgc.go", anchor: "func GC() {\n",
+		after: "	if b := sbDetach(); b != nil {\n		defer sbCollected(b)\n	}\n"},
 	{file: "runtime/mgcmark.go", anchor: "			Gosched()\n", instead: "			b := sbDetach()\n			Gosched()\n			sbAttach(b)\n"},
 
 	// Scheduling points: operations on channels, mutexes, wait groups and, except on machines, atomic variables. The
@@ -113,19 +114,25 @@ var edits = []edit{
 	{file: "sync/mutex.go", anchor: "func (m *Mutex) TryLock() bool {\n", after: "	m.seedbedLocks()\n"},
 
 	{file: "sync/atomic/type.go", anchor: " { Store", instead: " { " + atomicPoint + "; SeedbedStore", every: true},
-	{file: "sync/atomic/type.go", anchor: " { return Swap", instead: " { " + atomicPoint + "; return SeedbedSwap", every: true},
-	{file: "sync/atomic/type.go", anchor: " { return (*T)(Swap", instead: " { " + atomicPoint + "; return (*T)(SeedbedSwap"},
-	{file: "sync/atomic/type.go", anchor: " { return Add", instead: " { " + atomicPoint + "; return SeedbedAdd", every: true},
+	{file: "sync/atomic/type.go", anchor: " { return Swap",
+		instead: " { " + atomicPoint + "; return SeedbedSwap", every: true},
+	{file: "sync/atomic/type.go", anchor: " { return (*T)(Swap",
+		instead: " { " + atomicPoint + "; return (*T)(SeedbedSwap"},
+	{file: "sync/atomic/type.go", anchor: " { return Add",
+		instead: " { " + atomicPoint + "; return SeedbedAdd", every: true},
 	{file: "sync/atomic/type.go", anchor: "	return CompareAndSwap", every: true,
 		instead: "	" + atomicPoint + "\n	return SeedbedCompareAndSwap"},
 	{file: "sync/atomic/value.go", anchor: "func (v *Value) Store(val any) {\n", after: "	runtime_seedbedPoint(uintptr(unsafe.Pointer(v)))\n"},
 	{file: "sync/atomic/value.go", anchor: "func (v *Value) CompareAndSwap(old, new any) (swapped bool) {\n", after: "	runtime_seedbedPoint(uintptr(unsafe.Pointer(v)))\n"},
 
 	// Tests have further scheduling points, so that there is one at every synchronization.
-	{file: "sync/atomic/type.go", anchor: " { return And", instead: " { " + finePoint + "; return SeedbedAnd", every: true},
-	{file: "sync/atomic/type.go", anchor: " { return Or", instead: " { " + finePoint + "; return SeedbedOr", every: true},
+	{file: "sync/atomic/type.go", anchor: " { return And",
+		instead: " { " + finePoint + "; return SeedbedAnd", every: true},
+	{file: "sync/atomic/type.go", anchor: " { return Or",
+		instead: " { " + finePoint + "; return SeedbedOr", every: true},
 	{file: "sync/atomic/value.go", anchor: "func (v *Value) Load() (val any) {\n", after: "	" + finePoint + "\n"},
-	{file: "sync/atomic/value.go", anchor: "func (v *Value) Swap(new any) (old any) {\n", after: "	" + finePoint + "\n"},
+	{file: "sync/atomic/value.go", anchor: "func (v *Value) Swap(new any) (old any) {\n",
+		after: "	" + finePoint + "\n"},
 	{file: "sync/atomic/value.go", anchor: ":= LoadPointer(", instead: ":= SeedbedLoadPointer(", every: true},
 	{file: "sync/atomic/value.go", anchor: "StorePointer(", before: "Seedbed", every: true},
 	{file: "sync/atomic/value.go", anchor: "CompareAndSwapPointer(", before: "Seedbed", every: true},
@@ -135,19 +142,26 @@ var edits = []edit{
 	{file: "sync/map.go", anchor: "	return m.m.", before: "	" + finePoint + "\n", every: true},
 	{file: "runtime/chan.go", anchor: "func chanlen(c *hchan) int {\n", after: "	sbFinePoint()\n"},
 	{file: "runtime/time.go", anchor: "	return t.stop()\n", before: "	sbFinePoint()\n"},
-	{file: "runtime/time.go", anchor: "func resetTimer(t *timeTimer, when, period int64) bool {\n", after: "	sbFinePoint()\n"},
-	{file: "runtime/proc.go", anchor: "			wakep()\n		}\n	})\n}\n\n// Create a new g in state", instead: "			wakep()\n		}\n	})\n	sbFinePoint()\n}\n\n// Create a new g in state"},
+	{file: "runtime/time.go", anchor: "func resetTimer(t *timeTimer, when, period int64) bool {\n",
+		after: "	sbFinePoint()\n"},
+	{file: "runtime/proc.go", anchor: "			wakep()\n		}\n	})\n}\n\n// Create a new g in state",
+		instead: "			wakep()\n		}\n	})\n	sbFinePoint()\n}\n\n// Create a new g in state"},
 
 	// The implementations of locks and pools have no points inside.
-	{file: "internal/sync/mutex.go", anchor: "atomic.CompareAndSwapInt32(", instead: "atomic.SeedbedCompareAndSwapInt32(", every: true},
+	{file: "internal/sync/mutex.go", anchor: "atomic.CompareAndSwapInt32(",
+		instead: "atomic.SeedbedCompareAndSwapInt32(", every: true},
 	{file: "internal/sync/mutex.go", anchor: "atomic.AddInt32(", instead: "atomic.SeedbedAddInt32(", every: true},
-	{file: "internal/poll/fd_mutex.go", anchor: "atomic.LoadUint64(", instead: "atomic.SeedbedLoadUint64(", every: true},
-	{file: "internal/poll/fd_mutex.go", anchor: "atomic.CompareAndSwapUint64(", instead: "atomic.SeedbedCompareAndSwapUint64(", every: true},
+	{file: "internal/poll/fd_mutex.go", anchor: "atomic.LoadUint64(",
+		instead: "atomic.SeedbedLoadUint64(", every: true},
+	{file: "internal/poll/fd_mutex.go", anchor: "atomic.CompareAndSwapUint64(",
+		instead: "atomic.SeedbedCompareAndSwapUint64(", every: true},
 	{file: "sync/cond.go", anchor: "atomic.CompareAndSwapUintptr(", instead: "atomic.SeedbedCompareAndSwapUintptr("},
 
 	// A goroutine that looks again and again whether another is ready gives way after some time.
-	{file: "sync/atomic/type.go", anchor: " { return Load", instead: " { " + atomicLoad + "; return SeedbedLoad", every: true},
-	{file: "sync/atomic/type.go", anchor: " { return (*T)(Load", instead: " { " + atomicLoad + "; return (*T)(SeedbedLoad"},
+	{file: "sync/atomic/type.go", anchor: " { return Load",
+		instead: " { " + atomicLoad + "; return SeedbedLoad", every: true},
+	{file: "sync/atomic/type.go", anchor: " { return (*T)(Load",
+		instead: " { " + atomicLoad + "; return (*T)(SeedbedLoad"},
 	{file: "runtime/proc.go", anchor: "func Gosched() {\n", after: "	getg().sb.idle.yields++\n	sbSpin()\n"},
 
 	{file: "runtime/time.go", anchor: "		sec = bubble.now / (1000 * 1000 * 1000)\n		nsec = int32(bubble.now % (1000 * 1000 * 1000))\n",
@@ -223,35 +237,52 @@ var edits = []edit{
 	// Package testing begins each bubble, and first runs the schedules with which a test has failed.
 	{file: "testing/testing.go", anchor: "	go tRunner(t2, f)\n	if !<-t2.signal {", before: "	seed := seedbedBegin(t.name, false)\n"},
 	{file: "testing/testing.go", anchor: "	return !t2.failed\n", before: "	t2.seedbedEnd(seed)\n"},
-	{file: "testing/testing.go", anchor: "				for _, test := range tests {\n					t.Run(test.Name, test.F)\n", instead: "				for _, test := range tests {\n					t.seedbedRun(test, i)\n"},
+	{file: "testing/testing.go", anchor: "				for _, test := range tests {\n" +
+		"					t.Run(test.Name, test.F)\n",
+		instead: "				for _, test := range tests {\n					t.seedbedRun(test, i)\n"},
 	{file: "testing/testing.go", anchor: "	parseCpuList()\n", before: "	m.seedbedPrepare()\n"},
 
 	// A test that was not written for a bubble can run in one. There it may call t.Run and t.Parallel,
 	// and goroutines may be left at its end. It can't use what is outside.
-	{file: "testing/testing.go", anchor: "	isSynctest  bool\n", after: "	inBubble, inSequence bool // and was not written for it; its subtests are not parallel\n"},
-	{file: "testing/testing.go", anchor: "	if t.isSynctest {\n		panic(\"testing: t.Parallel", before: "	if t.seedbedSequential() {\n		return\n	}\n"},
+	{file: "testing/testing.go", anchor: "	isSynctest  bool\n",
+		after: "	inBubble, inSequence bool // and was not written for it; its subtests are not parallel\n" +
+			"	lacksBubble bool // see SeedbedNested\n"},
+	{file: "testing/testing.go", anchor: "	if t.isSynctest {\n		panic(\"testing: t.Parallel",
+		before: "	if t.seedbedSequential() {\n		return\n	}\n"},
 	{file: "testing/testing.go", anchor: "	if t.isSynctest {\n		panic(\"testing: t.Run", instead: "	if t.isSynctest && !t.inBubble {\n		panic(\"testing: t.Run"},
-	{file: "testing/testing.go", anchor: "	if t.isSynctest {\n		// There's no point", before: "	if t.seedbedAdopted() != nil {\n		return time.Time{}, false\n	}\n"},
-	{file: "runtime/synctest.go", anchor: "	if total != 1 {\n", instead: "	if total != 1 && !(bubble.done && bubble.sb.adopted) {\n		bubble.sbFails()\n"},
-	{file: "testing/testing.go", anchor: "func (c *common) Fail() {\n", after: "	if runtime.SeedbedLate() {\n		return\n	}\n"},
-	{file: "runtime/netpoll.go", anchor: "		gopark(netpollblockcommit, ", before: "		sbOutside(\"a socket or pipe that is not simulated\")\n"},
+	{file: "testing/testing.go", anchor: "	if t.isSynctest {\n		// There's no point",
+		before: "	if t.seedbedAdopted() != nil {\n		return time.Time{}, false\n	}\n"},
+	{file: "runtime/synctest.go", anchor: "	if total != 1 {\n",
+		instead: "	if total != 1 && !(bubble.done && bubble.sb.adopted) {\n		bubble.sbFails()\n"},
+	{file: "testing/testing.go", anchor: "!root.isSynctest && root.parent != nil; root = root.parent {\n",
+		// after a panic
+		instead: "(!root.isSynctest || root.inBubble && runtime.SeedbedWhole()) && root.parent != nil; " +
+			"root = root.parent {\n				if root.inBubble {\n					continue\n				}\n"},
+	{file: "testing/testing.go", anchor: "func (c *common) Fail() {\n",
+		after: "	if runtime.SeedbedLate() {\n		return\n	}\n	c.seedbedFails()\n"},
+	{file: "runtime/netpoll.go", anchor: "		gopark(netpollblockcommit, ",
+		before: "		sbOutside(\"a socket or pipe that is not simulated\")\n"},
 	{file: "syscall/exec_unix.go", anchor: "func forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {\n", after: "	if err := seedbedExec(argv0); err != nil {\n		return 0, err\n	}\n"},
 
 	// Bubbles don't nest. The search runs such a test twice: its bubbles, and all the rest.
 	{file: "testing/synctest/synctest.go", anchor: "func Test(t *testing.T, f func(*testing.T)) {\n",
-		after: "	if testing.SeedbedNested() {\n		return\n	}\n"},
+		after: "	if testing.SeedbedNested(t) {\n		return\n	}\n"},
 
 	// The root of a bubble looks for hangs. Time also passes while goroutines work, so a timer may be overdue.
-	{file: "runtime/synctest.go", anchor: "		systemstack(func() {\n			// Clear gp.m.curg", before: "		bubble.sbRests()\n"},
-	{file: "runtime/synctest.go", anchor: "			throw(\"time went backwards\")\n", instead: "			next = bubble.now\n"},
+	{file: "runtime/synctest.go", anchor: "		systemstack(func() {\n			// Clear gp.m.curg",
+		before: "		bubble.sbRests()\n"},
+	{file: "runtime/synctest.go", anchor: "			throw(\"time went backwards\")\n",
+		instead: "			next = bubble.now\n"},
 	{file: "runtime/mgc.go", anchor: "		casgstatus(gp, _Gwaiting, _Gleaked)\n", instead: "		sbLost(gp)\n"},
-	{file: "runtime/traceback.go", anchor: "		if !showf(gp) {\n", instead: "		if !showf(gp) || gp.sb.hidden {\n"},
+	{file: "runtime/traceback.go", anchor: "		if !showf(gp) {\n",
+		instead: "		if !showf(gp) || gp.sb.hidden {\n"},
 	{file: "sync/rwmutex.go", anchor: "		if rw.readerCount.CompareAndSwap(c, c+1) {\n",
 		after: "			runtime_seedbedLocked(unsafe.Pointer(rw), 'r')\n"},
 
 	// The whole process can be one bubble. Only finalizers and the delivery of signals are outside of it.
 	{file: "runtime/proc.go", anchor: "	// Run the initializing tasks. ", before: "	sbEnclose()\n"},
-	{file: "runtime/synctest.go", anchor: "gp.waitreason.isIdleInSynctest()", instead: "bubble.sbDurable(gp.waitreason)", every: true},
+	{file: "runtime/synctest.go", anchor: "gp.waitreason.isIdleInSynctest()",
+		instead: "bubble.sbDurable(gp.waitreason)", every: true},
 	{file: "runtime/chan.go", anchor: "	if b := getg().bubble; b != nil {\n		c.bubble = b\n",
 		instead: "	if b := getg().bubble; sbWhole != nil {\n	} else if b != nil {\n		c.bubble = b\n"},
 	{file: "runtime/time.go", anchor: "c.bubble", instead: "c.sbBubble()", every: true},
@@ -261,9 +292,11 @@ var edits = []edit{
 	{file: "runtime/sigqueue.go", anchor: "func signal_disable(s uint32) {\n", after: aside},
 	{file: "runtime/sigqueue.go", anchor: "func signal_ignore(s uint32) {\n", after: aside},
 	{file: "runtime/sigqueue.go", anchor: "func signalWaitUntilIdle() {\n", after: aside},
-	{file: "runtime/debug.go", anchor: "func NumCPU() int {\n", after: "	if sbInWhole() {\n		return sbWholeCPUs\n	}\n"},
+	{file: "runtime/debug.go", anchor: "func NumCPU() int {\n",
+		after: "	if sbInWhole() {\n		return sbWholeCPUs\n	}\n"},
 	{file: "runtime/debug.go", anchor: "func GOMAXPROCS(n int) int {\n",
-		after: "	if old := sbWholeProcs; sbInWhole() {\n		if n > 0 {\n			sbWholeProcs = n\n		}\n		return old\n	}\n"},
+		after: "	if old := sbWholeProcs; sbInWhole() {\n		if n > 0 {\n			sbWholeProcs = n\n		}\n" +
+			"		return old\n	}\n"},
 
 	// Maps hash the identities of pointers, not their addresses.
 	{file: "internal/runtime/maps/map.go", anchor: "typ.Hasher(", instead: "seedbedHash(typ, ", every: true},
@@ -278,11 +311,21 @@ var edits = []edit{
 	{file: "runtime/mheap.go", anchor: "	default:\n		throw(\"bad special kind\")\n", before: "	case _KindSpecialSeedbed:\n		sbFreeSpecial(s)\n"},
 
 	// Simulated machines: their system calls, their poller, and the ways in which a program ends.
-	{file: "syscall/syscall_linux.go", anchor: "func Syscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n", after: "	if seedbedSimulates(trap, a1, a2, a3) {\n		return seedbedCall(trap, a1, a2, a3, 0, 0, 0)\n	}\n"},
-	{file: "syscall/syscall_linux.go", anchor: "func Syscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {\n", after: "	if seedbedSimulates(trap, a1, a2, a3) {\n		return seedbedCall(trap, a1, a2, a3, a4, a5, a6)\n	}\n"},
+	{file: "syscall/syscall_linux.go", anchor: "func Syscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n",
+		after: "	if seedbedSimulates(trap, a1, a2, a3) {\n		return seedbedCall(trap, a1, a2, a3, 0, 0, 0)\n" +
+			"	}\n"},
+	{file: "syscall/syscall_linux.go", anchor: "func Syscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, " +
+		"err Errno) {\n",
+		after: "	if seedbedSimulates(trap, a1, a2, a3) {\n" +
+			"		return seedbedCall(trap, a1, a2, a3, a4, a5, a6)\n" +
+			"	}\n"},
 	{file: "syscall/syscall_linux.go", anchor: "func RawSyscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n",
 		after: "	if trap == seedbedSimulation {\n		return seedbedConnect(a1)\n	}\n"},
-	{file: "syscall/syscall_linux.go", anchor: "func RawSyscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err Errno) {\n", after: "	if seedbedSimulates(trap, a1, a2, a3) {\n		return seedbedCall(trap, a1, a2, a3, a4, a5, a6)\n	}\n"},
+	{file: "syscall/syscall_linux.go", anchor: "func RawSyscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 " +
+		"uintptr, err Errno) {\n",
+		after: "	if seedbedSimulates(trap, a1, a2, a3) {\n" +
+			"		return seedbedCall(trap, a1, a2, a3, a4, a5, a6)\n" +
+			"	}\n"},
 	{file: "syscall/zsyscall_linux_amd64.go", anchor: ":= rawSyscallNoError(", instead: ":= seedbedNoError(", every: true},
 	{file: "syscall/zsyscall_linux_arm64.go", anchor: ":= rawSyscallNoError(", instead: ":= seedbedNoError(", every: true},
 	{file: "internal/poll/fd_poll_runtime.go", anchor: ":= runtime_pollOpen(", instead: ":= pollOpen("},
@@ -292,9 +335,12 @@ var edits = []edit{
 	{file: "internal/poll/fd_poll_runtime.go", anchor: ":= runtime_pollWait(", instead: ":= pollWait("},
 	{file: "internal/poll/fd_poll_runtime.go", anchor: "	runtime_pollWaitCanceled(", instead: "	pollWaitCanceled("},
 	{file: "internal/poll/fd_poll_runtime.go", anchor: "	runtime_pollSetDeadline(", instead: "	pollSetDeadline("},
-	{file: "internal/syscall/unix/fcntl_unix.go", anchor: "func Fcntl(fd int, cmd int, arg int) (int, error) {\n", after: "	if runtime_seedbedMachine() || runtime_seedbedSimulated(uintptr(fd)) {\n		return seedbedFcntl(fd, cmd, arg)\n	}\n"},
+	{file: "internal/syscall/unix/fcntl_unix.go", anchor: "func Fcntl(fd int, cmd int, arg int) (int, error) {\n",
+		after: "	if runtime_seedbedMachine() || runtime_seedbedSimulated(uintptr(fd)) {\n" +
+			"		return seedbedFcntl(fd, cmd, arg)\n	}\n"},
 	{file: "internal/poll/splice_linux.go", anchor: "func Splice(dst, src *FD, remain int64) (written int64, handled bool, err error) {\n",
-		after: "	if runtime_seedbedMachine() || runtime_seedbedWhole() {\n		return 0, false, nil // its pipes belong to all kernels\n	}\n"},
+		after: "	if runtime_seedbedMachine() || runtime_seedbedWhole() {\n" +
+			"		return 0, false, nil // its pipes belong to all kernels\n	}\n"},
 	{file: "internal/testlog/log.go", anchor: "func Logger() Interface {\n", after: "	if runtime_seedbedMachine() {\n		return nil // its files don't exist outside\n	}\n"},
 	{file: "os/proc.go", anchor: "func Exit(code int) {\n", after: "	runtime_seedbedExit(code)\n"},
 	{file: "runtime/runtime.go", anchor: "func syscall_Exit(code int) {\n", after: "	sbProgramEnds(code, nil)\n"},
@@ -473,7 +519,8 @@ var edits = []edit{
 	// simulation unlocks those of a machine that crashes.
 	{file: "runtime/synctest.go", anchor: "func synctest_associate(p unsafe.Pointer) int {\n",
 		after: "	if sbInMachine() || sbWhole != nil {\n		return bubbleAssocUnbubbled\n	}\n"},
-	{file: "runtime/sema.go", anchor: "getg().bubble != s.g.bubble", after: " && !s.g.bubble.sb.machine.on && sbWhole == nil", every: true},
+	{file: "runtime/sema.go", anchor: "getg().bubble != s.g.bubble",
+		after: " && !s.g.bubble.sb.machine.on && sbWhole == nil", every: true},
 	{file: "sync/mutex.go", anchor: "	m.mu.Lock()\n", after: "	m.seedbedLocked(true)\n"},
 	{file: "sync/mutex.go", anchor: "m.mu.TryLock()\n", instead: "m.seedbedLocked(m.mu.TryLock())\n"},
 	{file: "sync/mutex.go", anchor: "	m.mu.Unlock()\n", before: "	m.seedbedUnlocks()\n"},

@@ -8,7 +8,8 @@ import (
 	"testing"
 )
 
-// It compiles the standard library twice, so it has a tag of its own. Nothing can run these binaries here: see [Toolchain.Check].
+// It compiles the standard library twice, so it has a tag of its own. Nothing can run these binaries here:
+// see [Toolchain.Check].
 func TestOverlayCompilesAndLinksForMacOS(t *testing.T) {
 	toolchain, err := Prepare(t.Context(), ".")
 	if err != nil {

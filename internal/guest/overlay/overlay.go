@@ -58,6 +58,8 @@ var addedFiles = map[string]string{
 	"internal/seedbed/loopback/loopback.go": "added/kernel.go.txt",
 	"testing/internal/testdeps/seedbed.go":  "added/testdeps.go.txt",
 	"testing/seedbed_search.go":             "added/testing_search.go.txt",
+	"runtime/seedbed_settle.go":             "added/settle.go.txt",
+	"testing/seedbed_report.go":             "added/testing_report.go.txt",
 	"testing/seedbed_left.go":               "added/testing_left.go.txt",
 	"testing/seedbed_stuck.go":              "added/testing_stuck.go.txt",
 	"testing/seedbed_apart.go":              "added/testing_apart.go.txt",

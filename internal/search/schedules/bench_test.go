@@ -15,7 +15,8 @@ import (
 func BenchmarkSeed(b *testing.B) {
 	const runs = 1000
 	searched, stock := build(b, "ordinary"), filepath.Join(b.TempDir(), "stock.test")
-	if output, err := exec.Command("go", "test", "-c", "-o="+stock, "./testdata/ordinary").CombinedOutput(); err != nil {
+	if output, err := exec.Command("go", "test", "-c", "-o="+stock,
+		"./testdata/ordinary").CombinedOutput(); err != nil {
 		b.Fatalf("%v\n%s", err, output)
 	}
 	for _, name := range []string{"Pool", "Cache", "HTTP"} {
@@ -29,7 +30,8 @@ func BenchmarkSeed(b *testing.B) {
 					}
 				})
 				baseline += cpuOf(b, func() {
-					if err := exec.Command(stock, "-test.run="+name, "-test.count="+strconv.Itoa(runs)).Run(); err != nil {
+					if err := exec.Command(stock, "-test.run="+name,
+						"-test.count="+strconv.Itoa(runs)).Run(); err != nil {
 						b.Fatal(err)
 					}
 				})

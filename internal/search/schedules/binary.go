@@ -29,9 +29,9 @@ const stuckAfter = 10 * time.Second
 type draw string
 
 const (
-	listed     draw = ""       // from the schedule
-	order      draw = "order"  // from its seed
-	withPauses draw = "pauses" // the same, and delays may take time
+	listed        draw = ""               // from the schedule
+	seeds         draw = "seeds"          // from its seed
+	withoutPauses draw = "without-pauses" // the same, but a seed whose delays take time passes without a run
 )
 
 // A request is what a process is to do.

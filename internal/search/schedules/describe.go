@@ -55,9 +55,11 @@ func (d *describer) nameGoroutines(events []event) {
 		creator := e.stack[min(1, len(e.stack)-1):] // a timer has no stack, so its function is the place
 		at, ok := d.find(creator, outsideOfSync)
 		if ok && !(at.Standard && strings.HasPrefix(at.Function, "testing")) {
-			started["goroutine started at "+at.String()] = append(started["goroutine started at "+at.String()], e.goroutine)
+			what := "goroutine started at " + at.String()
+			started[what] = append(started[what], e.goroutine)
 		} else if run, ok := d.find(creator, ofUser); ok && at.Function == "testing.(*T).Run" {
-			started["subtest started at "+run.String()] = append(started["subtest started at "+run.String()], e.goroutine)
+			what := "subtest started at " + run.String()
+			started[what] = append(started[what], e.goroutine)
 		} else {
 			d.names[e.goroutine] = "the test"
 		}
@@ -117,7 +119,8 @@ func (d *describer) text(e event) string {
 	case e.kind == wake:
 		return fmt.Sprintf("%s\n      here %s could continue, but waits until the others have run", at, goroutine)
 	case e.kind == choose:
-		return fmt.Sprintf("%s\n      of the cases that are ready, %s takes the %s", at, goroutine, ordinal(int(e.parent)+1))
+		return fmt.Sprintf("%s\n      of the cases that are ready, %s takes the %s", at, goroutine,
+			ordinal(int(e.parent)+1))
 	case e.kind == last:
 		return goroutine + " runs only when no other goroutine can"
 	default:

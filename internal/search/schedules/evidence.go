@@ -40,11 +40,13 @@ func (s *Search) evidence(output string) string {
 }
 
 var (
-	failedTest    = regexp.MustCompile(`(?m)^--- FAIL: `)
-	noise         = regexp.MustCompile(`(?m)^(FAIL|PASS|=== (RUN|PAUSE|CONT|NAME) .*|coverage: .*)\n| +$|, synctest bubble \d+`)
+	failedTest = regexp.MustCompile(`(?m)^--- FAIL: `)
+	noise      = regexp.MustCompile(`(?m)^(FAIL|PASS|=== (RUN|PAUSE|CONT|NAME) .*|coverage: .*)\n| +$|, synctest ` +
+		`bubble \d+`)
 	uninformative = regexp.MustCompile(`^(testing\.|panic$|runtime\.race)`)
 	// A call is a function and its place, in the stack of a panic or of the race detector.
-	call = regexp.MustCompile(`(?m)^( *)(created by )?(\S+?)(?:\([^()\n]*\)| in goroutine \d+)?\n\s+(\S.*:\d+)(?: \+0x.*)?\n`)
+	call = regexp.MustCompile(`(?m)^( *)(created by )?(\S+?)(?:\([^()\n]*\)| in goroutine \d+)?\n\s+(\S.*:\d+)(?: ` +
+		`\+0x.*)?\n`)
 )
 
 func tidy(output string) string { return noise.ReplaceAllString(output, "") }

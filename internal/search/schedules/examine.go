@@ -58,7 +58,9 @@ func (t *testSearch) again(ctx context.Context, seed uint64, from draw) (*result
 // learn takes the measure of the test from runs that have passed.
 func (t *testSearch) learn(r *result) {
 	t.base.limit = max(t.base.limit, leastWork+20*time.Duration(r.Work))
-	t.each = r.took / time.Duration(r.Passed)
+	if r.draw != withoutPauses {
+		t.each = r.took / time.Duration(r.Passed)
+	}
 	if t.passing == nil {
 		t.passing = r
 	}
@@ -149,7 +151,8 @@ func (t *testSearch) examineFailing(ctx context.Context, natural *result) (bool,
 		case !longer.slow:
 			natural = longer
 		case natural.Spins == 0: // it may only be a long test, so go test's timeout decides
-			t.LeftOut, t.stuck = longer.obstacle(), &Failure{Kind: Hang, Output: t.evidence(natural.output), Always: true}
+			t.LeftOut, t.stuck = longer.obstacle(), &Failure{Kind: Hang, Output: t.evidence(natural.output),
+				Always: true}
 			t.stuck.Schedule, t.long = saved(natural), true
 			return false, nil
 		}
@@ -176,12 +179,8 @@ func (t *testSearch) examineFailing(ctx context.Context, natural *result) (bool,
 // findPassing tries some seeds until the test passes. It returns how many orders have failed.
 func (t *testSearch) findPassing(ctx context.Context, natural *result) (orders int, err error) {
 	const least, most, patience = 2, 100, time.Second
-	from := order
 	for spent := time.Duration(0); orders < most && (orders < least || spent < patience) && !natural.raced(); orders++ {
-		if t.base.Bubble != OfItsOwn {
-			from = withPauses
-		}
-		other, err := t.attempt(ctx, t.request(t.From+uint64(orders), from))
+		other, err := t.attempt(ctx, t.request(t.From+uint64(orders), seeds))
 		if err != nil {
 			return 0, err
 		}

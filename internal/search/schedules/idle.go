@@ -1,6 +1,7 @@
 package schedules
 
 import (
+	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -38,26 +39,63 @@ func (s *sources) idles(wait string, stack []string) (idle, stoppable bool) {
 	return len(stack) == 0, false
 }
 
-// endsOnlyByWaiting reports whether a loop ends when its channel is closed or in a case of a select, and in no other way.
+// endsOnlyByWaiting reports whether a loop ends when its channel is closed or in a case of a select, and in no other
+// way.
 func endsOnlyByWaiting(loop ast.Stmt) bool {
-	leaves := func(n ast.Node) bool {
-		_, returns := n.(*ast.ReturnStmt)
-		branch, branches := n.(*ast.BranchStmt)
-		return returns || branches && branch.Tok != token.CONTINUE
+	exits, atWait := make(map[ast.Node]bool), make(map[ast.Node]bool)
+	open := make(map[string]bool) // the names of the second results of receives
+	last := func(list []ast.Stmt) {
+		if len(list) > 0 {
+			atWait[list[len(list)-1]] = true
+		}
 	}
-	exits, inCases := 0, 0
-	ast.Inspect(loop, func(n ast.Node) bool {
-		if clause, ok := n.(*ast.CommClause); ok && len(clause.Body) > 0 && leaves(clause.Body[len(clause.Body)-1]) {
-			inCases++
+	ast.PreorderStack(loop, nil, func(n ast.Node, around []ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.FuncLit:
+			return false
+		case *ast.ReturnStmt:
+			exits[n] = true
+		case *ast.BranchStmt:
+			inner := slices.ContainsFunc(around[1:], breakable)
+			exits[n] = n.Tok == token.GOTO || n.Tok == token.BREAK && (n.Label != nil || !inner)
+		case *ast.CommClause:
+			last(n.Body)
+		case *ast.AssignStmt:
+			open[secondResult(n)] = true
+		case *ast.IfStmt:
+			open[secondResult(n.Init)] = true
+			if not, ok := n.Cond.(*ast.UnaryExpr); ok && not.Op == token.NOT && open[fmt.Sprint(not.X)] {
+				last(n.Body.List)
+			}
 		}
-		if leaves(n) {
-			exits++
-		}
-		_, function := n.(*ast.FuncLit)
-		return !function
+		return true
 	})
-	_, ranges := loop.(*ast.RangeStmt)
-	return exits == inCases && (ranges || exits > 0)
+	_, ends := loop.(*ast.RangeStmt)
+	for n, leaves := range exits {
+		if leaves && !atWait[n] {
+			return false
+		}
+		ends = ends || leaves
+	}
+	return ends
+}
+
+// secondResult returns the name that a statement such as "job, ok := <-jobs" gives it, "" for any other.
+func secondResult(n ast.Stmt) string {
+	if assign, ok := n.(*ast.AssignStmt); ok && len(assign.Lhs) == 2 {
+		if receive, ok := assign.Rhs[0].(*ast.UnaryExpr); ok && receive.Op == token.ARROW {
+			return fmt.Sprint(assign.Lhs[1])
+		}
+	}
+	return ""
+}
+
+func breakable(n ast.Node) bool {
+	switch n.(type) {
+	case *ast.ForStmt, *ast.RangeStmt, *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
+		return true
+	}
+	return false
 }
 
 func (s *sources) parse(path string) *ast.File {
@@ -129,7 +167,8 @@ func (s *sources) waitsFirst(body *ast.BlockStmt, line int, call bool) bool {
 		ast.Inspect(earlier, func(n ast.Node) bool {
 			switch n := n.(type) {
 			case *ast.SelectStmt:
-				polls := slices.ContainsFunc(n.Body.List, func(c ast.Stmt) bool { return c.(*ast.CommClause).Comm == nil })
+				polls := slices.ContainsFunc(n.Body.List,
+					func(c ast.Stmt) bool { return c.(*ast.CommClause).Comm == nil })
 				first = first && polls
 				return false
 			case *ast.UnaryExpr:

@@ -15,39 +15,45 @@ var failures = map[string]struct {
 	kind   Kind
 	report string
 }{
-	"TestPackageMutexes": {Deadlock, `A cycle of locks:\n +\+-> the 1st goroutine started at stuck_test.go:16\n` +
-		`.*waits at stuck_test.go:23: b.Lock\(\).*for a sync.Mutex\n.*locked at stuck_test.go:22 by\n.*the 2nd.*\+---\+` +
+	"TestPackageMutexes": {Deadlock, `A cycle of locks:\n +\+-> the 1st goroutine started at stuck_test.go:17\n` +
+		`.*waits at stuck_test.go:24: b.Lock\(\).*for a sync.Mutex\n.*locked at stuck_test.go:23 by\n.*the ` +
+		`2nd.*\+---\+` +
 		`.*wg.Wait\(\).*counter is 2`},
 	"TestPackageMutexesInOwnBubble":    {Deadlock, `A cycle of locks`},
 	"TestCycleBesideFastTicker":        {Deadlock, `some goroutines go on.*A cycle of locks`},
 	"TestCycleBesideTickerInOwnBubble": {Deadlock, `some goroutines go on.*A cycle of locks`},
-	"TestReadLockTwice":                {Deadlock, `A cycle.*to read-lock a sync.RWMutex.*is being locked for writing.*locked for reading`},
-	"TestForgetsToUnlock":              {Deadlock, `locked at stuck_test.go:\d+ by the goroutine started at \S+, which has ended`},
-	"TestMissedSignalBesideTicker":     {Hang, `<-ready\n +to receive from a chan struct {} with a capacity of 1\n`},
-	"TestSpinsForEver":                 {Hang, `TestSpinsForEver\n +runs at stuck_test.go`},
+	"TestReadLockTwice": {Deadlock,
+		`A cycle.*to read-lock a sync.RWMutex.*is being locked for writing.*locked for reading`},
+	"TestForgetsToUnlock": {Deadlock,
+		`locked at stuck_test.go:\d+ by the goroutine started at \S+, which has ended`},
+	"TestMissedSignalBesideTicker": {Hang, `<-ready\n +to receive from a chan struct {} with a capacity of 1\n`},
+	"TestSpinsForEver":             {Hang, `TestSpinsForEver\n +runs at stuck_test.go`},
 
 	"TestLeaksSometimes":          {Leak, `answer <- 42.*to send to an unbuffered chan int`},
 	"TestLeaksBesideTicker":       {Leak, `answer <- 42`},
 	"TestLeaksAlwaysAndSometimes": {Leak, `run again.\n\n[^\n]*\n[^\n]*answer <- 42`},
 	"TestWorkerMissesStop":        {Leak, `select {`},
+	"TestWorkerMissesClose":       {Leak, `<-jobs; !ok`},
 	"TestWorkerStuckInJob":        {Leak, `<-job\n`},
 
 	"TestBesideOwnBubble":          {Error, `/plain.*got 1, want 2`},
 	"TestOwnBubbleBesideGoroutine": {Error, `got 1, want 2`},
-	"TestRandomNumber":             {Error, `unlucky`},
-	"TestFailsInTestMain":          {Error, `TestMain has found a leak`},
-	"TestAtomicFunctions":          {Error, `got 1, want 2`},
-	"TestMap":                      {Error, `got 1, want 2`},
-	"TestTwoLoads":                 {Error, `it has changed`},
-	"TestTryLock":                  {Error, `it is locked`},
-	"TestInsideOnce":               {Error, `half done`},
-	"TestParallelSubtests":         {Error, `both at once`},
-	"TestRegistersOnce":            {Error, `got 1, want 2`},
-	"TestFirstUse":                 {Error, `not filled`},
-	"TestGoroutineOfInit":          {Error, `got 1, want 2`},
-	"TestSockets":                  {Error, `b came first`},
-	"Example":                      {Error, `got:\nb\na`},
-	"FuzzSeeds":                    {Error, `got 1, want 2`},
+	"TestLogsAndPanics": {Panic,
+		`what came before\npanic: too early.*\[running\]:\n  \S+TestLogsAndPanics\n`},
+	"TestRandomNumber":     {Error, `unlucky`},
+	"TestFailsInTestMain":  {Error, `TestMain has found a leak`},
+	"TestAtomicFunctions":  {Error, `got 1, want 2`},
+	"TestMap":              {Error, `got 1, want 2`},
+	"TestTwoLoads":         {Error, `it has changed`},
+	"TestTryLock":          {Error, `it is locked`},
+	"TestInsideOnce":       {Error, `half done`},
+	"TestParallelSubtests": {Error, `both at once`},
+	"TestRegistersOnce":    {Error, `got 1, want 2`},
+	"TestFirstUse":         {Error, `not filled`},
+	"TestGoroutineOfInit":  {Error, `got 1, want 2`},
+	"TestSockets":          {Error, `b came first`},
+	"Example":              {Error, `got:\nb\na`},
+	"FuzzSeeds":            {Error, `got 1, want 2`},
 }
 
 func TestOneSearchFindsEachKindOfFailureAndNoOther(t *testing.T) {
@@ -59,8 +65,10 @@ func TestOneSearchFindsEachKindOfFailureAndNoOther(t *testing.T) {
 			t.Errorf("got %+v, want a failure", tests[name])
 			continue
 		}
-		if f.Kind != want.kind || !regexp.MustCompile("(?s)"+want.report).MatchString(f.Output+"\n") || len(f.Schedule.Choices) > 3 {
-			t.Errorf("%s: got a %s, want a %s with %q and at most 3 choices:\n%s\n%s", name, f.Kind, want.kind, want.report,
+		if f.Kind != want.kind || !regexp.MustCompile("(?s)"+want.report).MatchString(f.Output+"\n") ||
+			len(f.Schedule.Choices) > 3 {
+			t.Errorf("%s: got a %s, want a %s with %q and at most 3 choices:\n%s\n%s", name, f.Kind, want.kind,
+				want.report,
 				f.Output, f.Schedule.Format())
 		}
 		if f.Random != (name == "TestRandomNumber") {
@@ -76,7 +84,8 @@ func TestOneSearchFindsEachKindOfFailureAndNoOther(t *testing.T) {
 		}
 		if test.Failure != nil {
 			t.Errorf("%s: false alarm:\n%s\n%s", name, test.Failure.Output, test.Failure.Schedule.Format())
-		} else if test.Runs != 300 || test.LeftOut != "" || (test.Leak != "") != strings.HasPrefix(name, "TestLeaksAlways") {
+		} else if test.Runs != 300 || test.LeftOut != "" ||
+			(test.Leak != "") != strings.HasPrefix(name, "TestLeaksAlways") {
 			t.Errorf("got %+v, want 300 runs, and a note only for a leak in every order", test)
 		}
 	}
@@ -91,7 +100,7 @@ func runWith(t *testing.T, b *Binary, test string, s *Schedule) (output string, 
 	cmd := exec.CommandContext(t.Context(), b.Path, "-test.run=^"+test+"$")
 	cmd.Env = append(os.Environ(), "SEEDBED_SCHEDULE="+path)
 	text, _ := cmd.CombinedOutput()
-	return string(text), cmd.ProcessState.ExitCode() == 1
+	return string(text), !cmd.ProcessState.Success() && !strings.HasPrefix(string(text), "seedbed:")
 }
 
 func TestEveryLeakFailsOnRequestButNoPool(t *testing.T) {
@@ -135,6 +144,10 @@ func TestLongTestAndSkips(t *testing.T) {
 	}
 	if test := tests["TestSkipsAfterItsFirstRun"]; test.Runs != 3 || test.LeftOut != "" || len(test.Skipped) > 0 {
 		t.Errorf("got %+v, want 3 runs, each in a new process", test)
+	}
+	if test := tests["TestWaitsInItsBubble"]; test.Failure != nil ||
+		!strings.HasPrefix(test.LeftOut, "only its synctest") {
+		t.Errorf("got %+v, want only its bubble searched", test)
 	}
 	if test := tests["FuzzSkips"]; !strings.HasPrefix(test.LeftOut, skipsItself) {
 		t.Errorf("got %+v, want it left out", test)

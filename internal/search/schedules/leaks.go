@@ -63,6 +63,13 @@ func (l *leftovers) add(r *result, sources *sources, firstOnly bool) {
 	}
 }
 
+// always reports whether each run has left a goroutine from the same go statement.
+func (l *leftovers) always(g leftover) bool {
+	return !slices.ContainsFunc(l.endings, func(e *ending) bool {
+		return !slices.ContainsFunc(e.goroutines, func(other leftover) bool { return other.start == g.start })
+	})
+}
+
 func readEndings(r *result, sources *sources) (endings []*ending) {
 	for _, note := range r.notes {
 		switch {
@@ -79,7 +86,8 @@ func readEndings(r *result, sources *sources) (endings []*ending) {
 			}
 			g.pool = g.idle && (note[5] == "true" || len(stack) == 0)
 			for i := range e.goroutines {
-				if other := &e.goroutines[i]; g.idle && other.idle && (other.start == g.start || other.signature == g.signature) {
+				if other := &e.goroutines[i]; g.idle && other.idle &&
+					(other.start == g.start || other.signature == g.signature) {
 					other.pool, g.pool = true, true
 				}
 			}
@@ -107,7 +115,7 @@ func (t *testSearch) judgeLeftovers(ctx context.Context) error {
 			if j := slices.IndexFunc(others, func(other *ending) bool { return other.lacks(leak) }); j >= 0 {
 				without = others[j]
 			}
-			if without != nil || t.Leaks && !leak.idle && !t.nested {
+			if !t.nested && (without != nil || t.Leaks && !leak.idle) {
 				return t.confirmLeak(ctx, e, leak, without)
 			}
 		}
@@ -135,7 +143,8 @@ func (t *testSearch) confirmLeak(ctx context.Context, with *ending, leak leftove
 		t.Runs = max(1, min(t.Runs, with.seed-t.From+1))
 		return t.explain(ctx, failed)
 	case t.apart:
-		t.LeftOut = fmt.Sprintf("it leaked a goroutine with seed %d, but what it leaves depends on more than the order", with.seed)
+		t.LeftOut = fmt.Sprintf("it leaked a goroutine with seed %d, but what it leaves depends on more than the "+
+			"order", with.seed)
 	default: // earlier runs have made the difference
 		t.runs.Add(-int64(t.Runs))
 		t.apart, t.Runs, t.left = true, 0, leftovers{}
@@ -159,9 +168,17 @@ func (t *testSearch) concludeLeaks(ctx context.Context) error {
 		}
 	}
 	for _, e := range t.left.endings {
-		i := slices.IndexFunc(e.goroutines, func(g leftover) bool { return g.lost && !(g.idle && pools[g.start]) })
+		i := slices.IndexFunc(e.goroutines, func(g leftover) bool {
+			return g.lost && !(g.idle && (pools[g.start] || !t.left.always(g)))
+		})
 		if i < 0 {
 			continue
+		}
+		if t.nested { // the bubbles that are left out might have ended it
+			if t.Leaks {
+				t.LeftOut = "it leaks a goroutine"
+			}
+			break
 		}
 		failed, err := t.leaking(ctx, e, e.goroutines[i])
 		if err != nil {

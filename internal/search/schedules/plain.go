@@ -18,6 +18,7 @@ const afterFailure = 30 * time.Second
 type Plain struct {
 	Failed     []string // the names of tests
 	Output     string   // of what has failed; "" if nothing has
+	Partial    bool     // tests that had failed before were left out of that
 	Unfinished string   // why not all tests have run, if none has failed
 }
 
@@ -74,7 +75,7 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 		flags = append(flags, "-test.skip="+strings.TrimPrefix(pattern, "|"))
 		defer time.AfterFunc(afterFailure, func() { stop(errEnough) }).Stop()
 	}
-	t := &transcript{running: watch(tests, stop)}
+	t := &transcript{running: s.watch(tests, stop)}
 	cmd := s.Binary.command(limited, flags...)
 	cmd.Env, cmd.Stdout, cmd.Stderr = saved.environment(), t, t
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGQUIT) } // it prints the goroutines
@@ -82,20 +83,21 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 	failed, cause := t.failed(), context.Cause(limited)
 	var exit *exec.ExitError
 	var stuck errStuck
-	if i := slices.IndexFunc(tests, func(test *Test) bool { return test.stuck != nil && slices.Contains(failed, test.Name) }); i >= 0 && !t.ended {
+	ended := func(test *Test) bool { return test.stuck != nil && slices.Contains(failed, test.Name) } // the process
+	if i := slices.IndexFunc(tests, ended); i >= 0 && !t.ended {
 		stuck.Test = tests[i]
 	}
 	ending := ""
 	switch {
 	case ctx.Err() != nil:
 		return false, ctx.Err()
+	case cause == errEnough:
+		p.Unfinished = cause.Error()
+		return false, nil
 	case errors.As(cause, &stuck) || stuck.Test != nil:
 		stuck.Failure, stuck.LeftOut, stuck.Output, stuck.Runs = stuck.stuck, "", "", 1
 		s.fail(stuck.Test)
 		return true, nil
-	case cause == errEnough:
-		p.Unfinished = cause.Error()
-		return false, nil
 	case err != nil && cause != nil:
 		ending = cause.Error()
 	case errors.As(err, &exit):
@@ -107,26 +109,33 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 	default:
 		return false, nil
 	}
-	p.Failed, p.Output = append(p.Failed, failed...), p.Output+strings.TrimPrefix(s.stacks(t.failures())+"\n", "\n")+ending+"\n"
+	p.Partial = p.Partial || len(skip) > 0
+	p.Failed = append(p.Failed, failed...)
+	p.Output += strings.TrimPrefix(s.stacks(t.failures())+"\n", "\n") + ending + "\n"
 	return !t.ended && cause == nil && len(failed) > 0, nil
 }
 
 // watch returns a function for [transcript.running] that stops the run if one of the tests that are stuck in every
 // bubble hangs outside of it too. A ticker or C code hides that from the runtime. A deadlock is proven, and only what
 // other tests leave behind could avoid it, so it gets less time than a hang.
-func watch(tests []*Test, stop context.CancelCauseFunc) func(string, bool) {
+func (s *Search) watch(tests []*Test, stop context.CancelCauseFunc) func(string, bool) {
 	timers := make(map[string]*time.Timer)
 	return func(name string, running bool) {
 		if timer := timers[name]; timer != nil {
 			timer.Stop()
 		}
-		i := slices.IndexFunc(tests, func(t *Test) bool { return t.Name == name && t.stuck != nil && !t.long })
+		i := slices.IndexFunc(tests, func(t *Test) bool { return t.Name == name && t.stuck != nil })
 		if !running || i < 0 {
 			return
 		}
 		patience := 2 * stuckAfter
 		if tests[i].stuck.Kind != Hang {
 			patience = time.Second
+		} else if s.Suspected != nil {
+			s.Suspected(name)
+		}
+		if tests[i].long {
+			return
 		}
 		timers[name] = time.AfterFunc(patience, func() { stop(errStuck{tests[i]}) })
 	}

@@ -31,6 +31,7 @@ type header struct {
 	Notes   uint64 // their length
 	Skipped uint64 // 1 if the test has skipped itself in the last run
 	Nested  uint64 // 1 if the test has called synctest.Test, which did nothing
+	Intact  uint64 // 1 if a test or subtest has failed that has not
 	Company uint64 // 1 if a run has started a goroutine or a timer
 	Spins   uint64 // 1 if it is stuck, and has only been reading variables or the clock
 }

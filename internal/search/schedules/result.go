@@ -45,6 +45,8 @@ func (r *result) obstacle() string {
 		return "it shares a channel or timer with a goroutine outside of its bubble"
 	case r.slow:
 		return fmt.Sprintf("a run takes more than %v of real time", r.limit.Round(time.Second)/time.Duration(r.count))
+	case r.Nested != 0 && r.Intact == 0:
+		return "it fails"
 	case r.success && r.Failed == 0:
 		return "the process exits with code 0 before the test has ended"
 	case r.Phase == starting:

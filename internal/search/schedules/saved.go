@@ -72,7 +72,7 @@ type Outcome struct {
 	Path, Test string
 	State      State
 	Detail     string // why it is damaged, stale or skipped
-	// Unsure is set if it is fixed, but of version 1, in which lines that are lost at the end leave no trace.
+	// Unsure is set if it is fixed, but the file can't show whether it still applies.
 	Unsure bool
 }
 
@@ -100,12 +100,18 @@ func (s *Saved) Outcomes() ([]Outcome, error) {
 		if !ok {
 			o = Outcome{Path: file, State: Missing}
 		}
-		o.Test, o.Unsure = path.Base(path.Dir(file)), o.State == Fixed && o.Detail == "1"
+		o.Test, o.Unsure = path.Base(path.Dir(file)), o.State == Fixed && o.Detail == "unsure"
 		if o.State != unselected {
 			outcomes = append(outcomes, o)
 		}
 	}
 	return outcomes, nil
+}
+
+// ForLeak reports whether a saved schedule is that of a leak.
+func ForLeak(path string) bool {
+	text, _ := os.ReadFile(path) // the test binary has read it
+	return strings.Contains(string(text), "\nleak ")
 }
 
 // The limits of the search that renews a schedule.

@@ -14,6 +14,7 @@ type Schedule struct {
 
 	date           string        // at which the clock starts, unless the test has its own bubbles
 	limit, timeout time.Duration // of work, 0 for none, and of virtual time
+	race           bool          // only the race detector sees its failure
 	leak           string        // how a goroutine waits that the test must not leave behind
 }
 
@@ -82,6 +83,9 @@ func (s *Schedule) Format() string {
 	}
 	if s.limit != 0 || s.timeout != defaultTimeout {
 		fmt.Fprintf(&b, "limit %v %v\n", s.limit, s.timeout)
+	}
+	if s.race {
+		b.WriteString("race\n")
 	}
 	if s.leak != "" {
 		fmt.Fprintf(&b, "leak %s\n", s.leak)

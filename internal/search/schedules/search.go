@@ -23,6 +23,8 @@ type Search struct {
 	FailFast bool          // the first failure ends the search
 	Workers  int           // processes at the same time; 0 means one per core
 	Failed   func(*Test)   // if not nil, it is called for each failing test as soon as that is known, one at a time
+	// Suspected is called, if not nil, when a test that hangs in every order begins to run as with go test.
+	Suspected func(test string)
 
 	only    string // the name of the only test, if not ""
 	root    string // of the standard library's source; "" if it is not known
@@ -106,7 +108,8 @@ func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 	}
 	var tests []*Test
 	for _, name := range list.noted("test") {
-		if (s.only == "" || name == s.only) && !slices.ContainsFunc(tests, func(t *Test) bool { return t.Name == name }) {
+		if (s.only == "" || name == s.only) &&
+			!slices.ContainsFunc(tests, func(t *Test) bool { return t.Name == name }) {
 			tests = append(tests, &Test{Name: name})
 		}
 	}
@@ -181,7 +184,7 @@ func (t *testSearch) complete(ctx context.Context) error {
 	if err == nil && searchable {
 		err = t.searchSeeds(ctx)
 	}
-	if (err == nil || err == errOver) && t.Failure == nil && t.LeftOut == "" && !t.nested {
+	if (err == nil || err == errOver) && t.Failure == nil && t.LeftOut == "" {
 		err = t.concludeLeaks(ctx)
 	}
 	if err == errOver {

@@ -67,7 +67,8 @@ func search(t *testing.T, b *Binary, name, failure string, choices ...string) {
 
 func TestSearchFindsOrderOfGoroutines(t *testing.T) {
 	b := build(t, "bugs")
-	const waits = `(the test|the .*goroutine started at bugs_test.go:\d+) waits until (the others have run|all others are blocked)`
+	const waits = `(the test|the .*goroutine started at bugs_test.go:\d+) waits until (the others have run|all ` +
+		`others are blocked)`
 	search(t, b, "TestLostUpdate", "got 1, want 2", waits, waits)
 	search(t, b, "TestDeadlock", "deadlock", waits, waits)
 	search(t, b, "TestMissedWakeup", "deadlock", `<-wake\n.*the test waits`)
@@ -113,5 +114,6 @@ func TestSearchSaysWhichTestsCanNotRunInABubble(t *testing.T) {
 
 // Goroutines may also be slow, if the test was not written for a bubble.
 func TestSearchFindsSleepsThatAreTooShort(t *testing.T) {
-	search(t, build(t, "plain"), "TestSleepsTooShort", "not done", `this, the goroutine started at plain_test.go:\d+ is delayed for 1\.024ms`)
+	search(t, build(t, "plain"), "TestSleepsTooShort", "not done",
+		`this, the goroutine started at plain_test.go:\d+ is delayed for 1\.024ms`)
 }

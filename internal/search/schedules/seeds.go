@@ -12,12 +12,13 @@ const slice = 300 * time.Millisecond
 
 // searchSeeds runs the test with its seeds, until it has a failure that repeats.
 func (t *testSearch) searchSeeds(ctx context.Context) error {
-	from, end := withPauses, t.Seeds
-	if t.base.Bubble == OfItsOwn {
-		from = order // in such a test nothing takes time except sleeping
-	}
+	from, end := seeds, t.Seeds
 	most := uint64(5000) // runs of a process
+	half := time.Now().Add(time.Until(t.Until) / 2)
 	for t.Runs < end && t.LeftOut == "" {
+		if t.nested && t.Runs > 0 && !t.Until.IsZero() && time.Now().After(half) {
+			return nil // the other half is for its bubbles
+		}
 		results, err := t.runAll(ctx, t.batches(from, end, most), t.Runs > 0)
 		var failed *result
 		for _, r := range results {
@@ -59,7 +60,7 @@ func (t *testSearch) searchSeeds(ctx context.Context) error {
 			return nil
 		}
 		const further = 1000
-		from, end = order, min(end, t.Runs+further)
+		from, end = withoutPauses, min(end, t.Runs+further)
 		defer func(found *Failure, runs uint64, took time.Duration) {
 			if t.Failure == found {
 				t.Runs, t.Took = runs, took
@@ -139,7 +140,8 @@ func (t *testSearch) confirm(ctx context.Context, failed *result) error {
 	case again.obstacle() != "":
 		t.LeftOut = fmt.Sprintf("with seed %d %s", seed, again.obstacle())
 	case len(beyond) > 0:
-		t.leaveOut(fmt.Sprintf("with seed %d it %s, which is not on the simulated network, and fails", seed, beyond[0]), again)
+		t.leaveOut(fmt.Sprintf("with seed %d it %s, which is not on the simulated network, and fails", seed,
+			beyond[0]), again)
 	default:
 		t.Runs++
 		return t.explain(ctx, again)

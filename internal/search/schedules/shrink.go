@@ -35,7 +35,8 @@ func (t *testSearch) explain(ctx context.Context, failed *result) error {
 		t.leaveOut(fmt.Sprintf("it failed with seed %d, but not again in the same order", failed.Seed), failed)
 		return nil
 	}
-	f := &Failure{Kind: last.kind(), Output: t.evidence(last.output), Schedule: saved(last), Before: len(recorded), Took: s.took}
+	f := &Failure{Kind: last.kind(), Output: t.evidence(last.output), Schedule: saved(last), Before: len(recorded),
+		Took: s.took}
 	if err := t.Binary.describe(ctx, f.Schedule, last.events); err != nil {
 		return err
 	}
@@ -53,6 +54,7 @@ func (t *testSearch) explain(ctx context.Context, failed *result) error {
 // saved returns the schedule of a recorded run. It has a limit of work only if it needs one, since a test may grow.
 func saved(r *result) *Schedule {
 	s := r.schedule
+	s.race = r.raced()
 	if s.Choices = r.choices(); r.Stuck != atLimit {
 		s.limit = 0
 	}
@@ -147,7 +149,8 @@ func (s *shrinker) single(choices []Choice) []Choice {
 		involved := slices.ContainsFunc(choices, func(other Choice) bool { return other.goroutine == c.goroutine })
 		switch {
 		case e.kind < zero:
-		case c.kind == delay && slices.ContainsFunc(places, func(stack []uint64) bool { return slices.Equal(stack, e.stack) }):
+		case c.kind == delay && slices.ContainsFunc(places,
+			func(stack []uint64) bool { return slices.Equal(stack, e.stack) }):
 			candidates[0] = append(candidates[0], []Choice{c})
 		case c.kind == delay && involved:
 			candidates[1] = append(candidates[1], []Choice{c})

@@ -73,6 +73,10 @@ func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, err
 		p.note(Violated, "%s: renewed: it no longer applied (%s), and %s fails with another schedule.",
 			path, o.Detail, o.Test)
 		return true, p.failed(test, o.Path)
+	case o.Unsure && test.Leak != "" && schedules.ForLeak(o.Path):
+		p.note(Unknown, "%s: unknown: its leak is gone from its line, but %s leaks in every order:\n%s\n"+
+			"  If that is another leak, delete the file: rm %s", path, o.Test, test.Leak, prose.Quote(path))
+		return false, nil
 	case o.Unsure:
 		p.noteFixed(o)
 		return false, nil
@@ -107,7 +111,8 @@ func (p *packageTest) save(t *schedules.Test, path string) error {
 	if err == nil {
 		p.found = append(p.found, p.session.relative(path))
 		p.attribute(t.Name, "schedule", p.session.relative(path))
-		fmt.Fprintf(p.out, "Saved: %s (%s test runs it first from now on)\n\n", p.session.relative(path), p.program.Name)
+		fmt.Fprintf(p.out, "Saved: %s (%s test runs it first from now on)\n\n", p.session.relative(path),
+			p.program.Name)
 	}
 	return err
 }

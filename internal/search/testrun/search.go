@@ -26,6 +26,10 @@ func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 				p.note(Error, "%s: the schedule was not saved: %v", t.Name, err)
 			}
 		},
+		Suspected: func(test string) {
+			fmt.Fprintf(p.out, "%s hangs in every order that was tried. It gets some time to end without a "+
+				"search.\n", test)
+		},
 	}
 	defer p.reportProgress(s)()
 	tests, err := s.Run(ctx)
@@ -88,6 +92,9 @@ func (p *packageTest) printSearch(tests []*schedules.Test, plain *schedules.Plai
 
 func (p *packageTest) printPlain(plain *schedules.Plain) {
 	fmt.Fprintf(p.out, "%s\nThis fails without a search, when the tests run as with go test.\n", plain.Output)
+	if plain.Partial {
+		fmt.Fprintln(p.out, "The tests that had failed before did not run then.")
+	}
 }
 
 func (p *packageTest) passed(t *schedules.Test) {
@@ -131,10 +138,12 @@ func (p *packageTest) failed(t *schedules.Test, path string) error {
 	fmt.Fprintf(p.out, "%s\n\n", f.Output)
 	switch {
 	case f.Always:
-		fmt.Fprintf(p.out, "%s fails in every order that was tried, and does not end without a search either.\n", t.Name)
+		fmt.Fprintf(p.out, "%s fails in every order that was tried, and does not end without a search either.\n",
+			t.Name)
 		return p.save(t, path)
 	case f.Random:
-		fmt.Fprintf(p.out, "%s fails without any delay, with the random numbers and the order of maps of this seed.\n", t.Name)
+		fmt.Fprintf(p.out, "%s fails without any delay, with the random numbers and the order of maps of this "+
+			"seed.\n", t.Name)
 	case len(f.Schedule.Choices) == 0:
 		fmt.Fprintf(p.out, "%s fails if no goroutine is delayed: the one that has waited longest runs first.\n", t.Name)
 	default:
@@ -143,7 +152,8 @@ func (p *packageTest) failed(t *schedules.Test, path string) error {
 	const most = 20
 	for i, choice := range f.Schedule.Choices {
 		if i == most {
-			fmt.Fprintf(p.out, "  and %s, which the saved file has\n", prose.LargeCount(len(f.Schedule.Choices)-i, "further choice"))
+			fmt.Fprintf(p.out, "  and %s, which the saved file has\n",
+				prose.LargeCount(len(f.Schedule.Choices)-i, "further choice"))
 			break
 		}
 		fmt.Fprintf(p.out, "  %s\n", choice.Text)

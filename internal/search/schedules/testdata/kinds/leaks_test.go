@@ -50,6 +50,20 @@ func TestWorkerMissesStop(t *testing.T) {
 	}
 }
 
+func TestWorkerMissesClose(t *testing.T) {
+	jobs := make(chan int)
+	go func() {
+		for {
+			if _, ok := <-jobs; !ok {
+				return
+			}
+		}
+	}()
+	if jobs <- 1; !early() {
+		close(jobs)
+	}
+}
+
 func TestWorkerStuckInJob(t *testing.T) {
 	jobs := make(chan chan int)
 	go func() {

@@ -40,7 +40,8 @@ func TestCorrectSeesNoGoroutineOfSeedbed(t *testing.T) {
 	dump := make([]byte, 1<<20)
 	dump = dump[:runtime.Stack(dump, true)]
 	for _, stack := range strings.Split(string(dump), "\n\n")[1:] {
-		if lines := strings.Split(stack, "\n"); !strings.Contains(stack, "kinds.init") && !strings.HasPrefix(lines[1], "testing.(*T).Run(") {
+		if lines := strings.Split(stack, "\n"); !strings.Contains(stack, "kinds.init") &&
+			!strings.HasPrefix(lines[1], "testing.(*T).Run(") {
 			t.Errorf("unexpected %s", stack)
 		}
 	}
@@ -70,6 +71,13 @@ func TestMap(t *testing.T) {
 func TestRandomNumber(t *testing.T) {
 	if rand.IntN(20) == 7 {
 		t.Error("unlucky")
+	}
+}
+
+func TestLogsAndPanics(t *testing.T) {
+	if early() {
+		t.Log("what came before")
+		panic("too early")
 	}
 }
 

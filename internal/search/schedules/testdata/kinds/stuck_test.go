@@ -1,7 +1,8 @@
-// Package kinds has a test for each way in which a search can end. Those whose names begin with TestCorrect have no bug.
+// Package kinds has a test for each way in which a search can end. Those named TestCorrect... have no bug.
 package kinds
 
 import (
+	"math/rand/v2"
 	"runtime"
 	"sync"
 	"sync/atomic"
@@ -134,10 +135,10 @@ func TestCorrectBusyPairInOwnBubble(t *testing.T) {
 	})
 }
 
-// In some orders it waits much longer than in others, beside a busy heartbeat.
+// With some seeds it waits much longer than in others, beside a busy heartbeat.
 func TestCorrectLongWait(t *testing.T) {
 	heartbeat(t, 100*time.Microsecond, func() {})
-	for start, long := time.Now(), early() && early() && early(); long && time.Since(start) < 20*time.Second; {
+	for start, long := time.Now(), rand.IntN(50) == 0; long && time.Since(start) < 20*time.Second; {
 		time.Sleep(time.Second)
 	}
 }

@@ -3,7 +3,9 @@ package unusual
 
 import (
 	"context"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -20,6 +22,20 @@ func TestLongWithDeadline(t *testing.T) {
 		done <- true
 	}()
 	<-done
+}
+
+// Without its bubble, nothing would make the test wait for the goroutine.
+func TestWaitsInItsBubble(t *testing.T) {
+	var n atomic.Int32
+	ready := make(chan bool)
+	go func() {
+		n.Store(1)
+		close(ready)
+	}()
+	synctest.Test(t, func(*testing.T) { <-ready })
+	if n.Load() != 1 {
+		t.Error("not stored")
+	}
 }
 
 var runs int
