@@ -509,11 +509,12 @@ var edits = []edit{
 	{file: "runtime/sema.go", anchor: "func notifyListNotifyOne(l *notifyList) {\n", after: usesCond},
 
 	// Outside of bubbles, small objects don't share a block. If package variables led to one, all would be exchanged.
-	{file: "runtime/malloc.go", anchor: "c.tiny != 0 {", instead: "c.tiny != 0 && getg().bubble != nil {"},
-	{file: "runtime/malloc.go", anchor: "|| c.tiny == 0)", after: " && getg().bubble != nil"},
+	// Nor do they in the bubble of a process: a neighbor would keep a mutex reachable, and so hide a deadlock.
+	{file: "runtime/malloc.go", anchor: "c.tiny != 0 {", instead: "c.tiny != 0 && sbSharesBlocks() {"},
+	{file: "runtime/malloc.go", anchor: "|| c.tiny == 0)", after: " && sbSharesBlocks()"},
 	{file: "runtime/malloc_generated.go", anchor: "c.tiny != 0 {", every: true,
-		instead: "c.tiny != 0 && getg().bubble != nil {"},
-	{file: "runtime/malloc_generated.go", anchor: "|| c.tiny == 0)", after: " && getg().bubble != nil", every: true},
+		instead: "c.tiny != 0 && sbSharesBlocks() {"},
+	{file: "runtime/malloc_generated.go", anchor: "|| c.tiny == 0)", after: " && sbSharesBlocks()", every: true},
 
 	// Machines and the test can share wait groups, conditions and mutexes that are not in package variables. The
 	// simulation unlocks those of a machine that crashes.

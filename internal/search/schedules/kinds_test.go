@@ -30,6 +30,7 @@ var failures = map[string]struct {
 	"TestSpinsForEver":             {Hang, `TestSpinsForEver\n +runs at stuck_test.go`},
 
 	"TestLeaksSometimes":          {Leak, `answer <- 42.*to send to an unbuffered chan int`},
+	"TestLeaksBehindSmallMutex":   {Leak, `<-stop`},
 	"TestLeaksBesideTicker":       {Leak, `answer <- 42`},
 	"TestLeaksAlwaysAndSometimes": {Leak, `run again.\n\n[^\n]*\n[^\n]*answer <- 42`},
 	"TestWorkerMissesStop":        {Leak, `select {`},

@@ -23,6 +23,26 @@ func TestLeaksBesideTicker(t *testing.T) {
 	TestLeaksSometimes(t)
 }
 
+var neighbors [2]*int32
+
+// The allocator could put the mutex into one block with a small object that is still in use.
+func TestLeaksBehindSmallMutex(t *testing.T) {
+	neighbors[0] = new(int32)
+	mu, stop := new(sync.Mutex), make(chan int)
+	neighbors[1] = new(int32)
+	for range 2 {
+		go func() {
+			mu.Lock()
+			defer mu.Unlock()
+			<-stop
+		}()
+	}
+	go func() { time.Sleep(time.Hour) }()
+	if !early() {
+		close(stop)
+	}
+}
+
 func TestLeaksAlways(t *testing.T) {
 	go func() { make(chan int) <- 1 }()
 }
