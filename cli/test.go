@@ -58,7 +58,7 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	}
 	given, _ := takeFlag(testrun.GoWords(toolchain.Flags), "gcflags")
 	more, args := takeFlag(args, "gcflags")
-	args = withFlags(args, overlay.TestFlags(append(given, more...))...)
+	args = withFlags(args, toolchain.TestFlags(append(given, more...))...)
 	if search.For > 0 {
 		search.Packages = testrun.CountPackages(toolchain.Command(c.Context(), "test",
 			withFlags(args, testrun.CountFlags...)...))
@@ -207,7 +207,7 @@ sync/atomic: build with seedbed test -c to keep them.
 			}
 			flags := strings.TrimSpace(t.Flags + " " + flag)
 			given, _ := takeFlag(testrun.GoWords(t.Flags), "gcflags")
-			for _, flag := range overlay.TestFlags(given) {
+			for _, flag := range t.TestFlags(given) {
 				if flag, err = testrun.GoWord(flag); err != nil {
 					return err
 				}

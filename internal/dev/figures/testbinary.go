@@ -41,7 +41,7 @@ func (b *testBinary) build(ctx context.Context) error {
 			return err
 		}
 		if b.dir == "" { // the others have machines, which need no flags
-			args = append(overlay.TestFlags(nil), args...)
+			args = append(toolchain.TestFlags(nil), args...)
 		}
 		command = toolchain.Command(ctx, "test", args...)
 	}

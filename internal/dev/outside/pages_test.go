@@ -240,5 +240,17 @@ func TestExistingGoTests(t *testing.T) {
 		p.run(t, dir, "seedbed test -seeds 1000 -from 50000 ./...", 1, "got 1, want 2")
 		run(t, dir, "rm -r queue/testdata", 0)
 		p.run(t, dir, "seedbed test -seeds 1000 -leaks ./...", 1, "got 1, want 2")
+		run(t, dir, p.bounded(t, "seedbed test -c *", "all=-N", "-N",
+			"the standard library takes a minute to compile"), 0)
+		run(t, dir, p.bounded(t, "cd queue *", "dlv exec ../queue.test --", "../queue.test", "it needs no debugger"), 1,
+			"got 1, want 2")
+		run(t, dir, "rm -r queue/testdata; "+p.bounded(t, "seedbed test -for *", " -race", "",
+			"the standard library takes a minute to compile"), 1, "got 1, want 2")
 	})
+
+	locks := emptyDirectory(t)
+	if err := os.CopyFS(locks, os.DirFS("testdata/locks")); err != nil {
+		t.Fatal(err)
+	}
+	p.shows(t, "A cycle of locks", run(t, locks, "go mod init example.com/store; seedbed test -seeds 1000", 1))
 }

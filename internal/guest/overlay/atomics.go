@@ -2,6 +2,8 @@ package overlay
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 )
@@ -78,7 +80,7 @@ func atomicFunctions() (all []atomicFunction) {
 // atomicFiles returns the files that give the functions of package sync/atomic a scheduling point.
 //
 // Each gets a body and another symbol. The original keeps its own, to which the runtime and the race detector refer,
-// and there is a version without a point whose name begins with Seedbed. See also [TestFlags].
+// and there is a version without a point whose name begins with Seedbed. See also [Toolchain.TestFlags].
 func atomicFiles() map[string]string {
 	const head = "package atomic\n\nimport \"unsafe\"\n"
 	functions, race := head, "//go:build race\n\n"+head
@@ -117,8 +119,8 @@ const noIntrinsics = "-d=ssa/intrinsics/off"
 
 // TestFlags returns the flags with which the go command compiles those scheduling points into all packages but the
 // standard library, whose runtime needs its instructions. Given are the user's values of -gcflags, which they replace.
-func TestFlags(given []string) []string {
-	flags := []string{"-gcflags=all=" + noIntrinsics, "-gcflags=std="}
+func (t *Toolchain) TestFlags(given []string) []string {
+	flags := append([]string{"-gcflags=all=" + noIntrinsics}, t.forLibrary("")...)
 	for _, value := range given {
 		pattern, rest, ok := strings.Cut(value, "=")
 		if !ok || strings.HasPrefix(value, "-") {
@@ -127,11 +129,26 @@ func TestFlags(given []string) []string {
 		first, _, _ := strings.Cut(pattern, "/")
 		switch {
 		case pattern == "all" || pattern == "...":
-			flags = append(flags, "-gcflags=all="+rest+" "+noIntrinsics, "-gcflags=std="+rest)
+			flags = append(append(flags, "-gcflags=all="+rest+" "+noIntrinsics), t.forLibrary(rest)...)
 		case pattern == "" || pattern == "work" || strings.Contains(first, "."):
 			flags = append(flags, "-gcflags="+value+" "+noIntrinsics)
 		default:
 			flags = append(flags, "-gcflags="+value)
+		}
+	}
+	return flags
+}
+
+// forLibrary returns flags that give the standard library other -gcflags. In Go 1.27 the pattern std misses the
+// packages
+// that only tests import, so there each directory is named too.
+func (t *Toolchain) forLibrary(gcflags string) []string {
+	flags := []string{"-gcflags=std=" + gcflags}
+	entries, _ := os.ReadDir(filepath.Join(t.Root, "src")) // the overlay was made from it
+	for _, entry := range entries {
+		if t.Minor >= 27 && entry.IsDir() && entry.Name() != "cmd" {
+			name := strings.Replace(entry.Name(), "vendor", "vendor/golang.org", 1) // "vendor/..." matches nothing
+			flags = append(flags, "-gcflags="+name+"/...="+gcflags)
 		}
 	}
 	return flags

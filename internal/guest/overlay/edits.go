@@ -147,6 +147,11 @@ var edits = []edit{
 	{file: "runtime/proc.go", anchor: "			wakep()\n		}\n	})\n}\n\n// Create a new g in state",
 		instead: "			wakep()\n		}\n	})\n	sbFinePoint()\n}\n\n// Create a new g in state"},
 
+	// Tests are compiled without intrinsics, and may inline this one, which has no body.
+	{file: "crypto/internal/constanttime/constant_time.go",
+		anchor:  "	panic(\"unreachable; must be intrinsicified\")\n",
+		instead: "	if b {\n		return 1\n	}\n	return 0\n"},
+
 	// The implementations of locks and pools have no points inside.
 	{file: "internal/sync/mutex.go", anchor: "atomic.CompareAndSwapInt32(",
 		instead: "atomic.SeedbedCompareAndSwapInt32(", every: true},

@@ -18,7 +18,8 @@ func TestOverlayCompilesAndLinksForMacOS(t *testing.T) {
 	const tests = "../../search/schedules/testdata/kinds" // they use sockets and signals
 	for arch, cpu := range map[string]macho.Cpu{"amd64": macho.CpuAmd64, "arm64": macho.CpuArm64} {
 		binary := filepath.Join(t.TempDir(), arch)
-		cmd := toolchain.Command(t.Context(), "test", append(TestFlags(nil), "-c", "-vet=off", "-o="+binary, tests)...)
+		cmd := toolchain.Command(t.Context(), "test",
+			append(toolchain.TestFlags(nil), "-c", "-vet=off", "-o="+binary, tests)...)
 		cmd.Env = append(cmd.Env, "GOOS=darwin", "GOARCH="+arch)
 		if output, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%s: %v\n%s", arch, err, output)

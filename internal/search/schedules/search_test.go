@@ -20,7 +20,7 @@ func build(t testing.TB, name string, flags ...string) *Binary {
 		t.Fatal(err)
 	}
 	path := filepath.Join(t.TempDir(), name+".test")
-	args := append(overlay.TestFlags(nil), append(flags, "-c", "-vet=off", "-o="+path)...)
+	args := append(toolchain.TestFlags(nil), append(flags, "-c", "-vet=off", "-o="+path)...)
 	if output, err := toolchain.Command(t.Context(), "test", append(args, "./testdata/"+name)...).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
 	}

@@ -1,10 +1,13 @@
 package kinds
 
 import (
+	"crypto/subtle"
 	"errors"
 	"expvar"
 	"fmt"
 	"io"
+	"math"
+	"math/bits"
 	"math/rand/v2"
 	"net"
 	"os"
@@ -164,6 +167,14 @@ func init() {
 func TestGoroutineOfInit(t *testing.T) {
 	stores <- 0
 	increments(t, func() int { return <-loads }, func(n int) { stores <- n })
+}
+
+// The compiler inlines functions here that it would otherwise replace by instructions.
+func TestCorrectWithoutIntrinsics(t *testing.T) {
+	one := byte(len(os.Args[:1]))
+	if subtle.ConstantTimeByteEq(one, 1) != 1 || math.Sqrt(float64(4*one)) != 2 || bits.Len8(one) != 1 {
+		t.Error("wrong results")
+	}
 }
 
 func TestCorrectDate(t *testing.T) {
