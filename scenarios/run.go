@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/models"
@@ -74,6 +75,7 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	ctx, _ = child.With(ctx, children)
 	var sequences []*Replicas
 	ctx = context.WithValue(ctx, madeReplicas{}, &sequences)
+	ctx = context.WithValue(ctx, friend.ScenarioKey{}, s.ID)
 	w := NewWorld(sim.Options{
 		Choices: source, Record: config.Record, Calls: config.Calls, Cover: config.Cover, Guard: config.Guard, EventLimit: config.EventLimit,
 		Context: context.WithValue(ctx, usedModel{}, &model), Monitor: config.Monitor,
@@ -196,6 +198,7 @@ func (r *run) shape() faults.Shape {
 	for _, id := range r.servers {
 		shape.Versions = append(shape.Versions, r.world.Versions(id))
 	}
+	shape.Databases = r.databases()
 	return shape
 }
 
@@ -231,6 +234,8 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 		return nil, nil, nil
 	case profile.ID == "deploy" && !slices.ContainsFunc(shape.Versions, func(n int) bool { return n > 0 }):
 		profile, _ = faults.FindProfile("crash") // only a crash stops other servers, and each profile fits each world
+	case profile.ID == "database" && len(shape.Databases) == 0:
+		profile, _ = faults.FindProfile("connection")
 	case profile.ID == "deploy" && len(profile.Kinds(shape)) == 0:
 		return nil, nil, errors.New(`the profile "deploy" has no fault for this world: Setup.Without has all its kinds`)
 	}
@@ -316,7 +321,7 @@ func omitRepeatedLines(found []checkers.Violation) {
 // every client must finish in time.
 func (r *run) recover() {
 	w, s := r.world, &r.setup
-	core := r.injector.Core(r.source, s.core(len(r.servers)))
+	core := r.drawCore()
 	r.core = core
 	r.injector.Heal(core)
 	r.watchReplicas(r.delaysEnd())

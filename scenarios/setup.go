@@ -48,6 +48,11 @@ type Setup struct {
 	Points       []string // the names that servers pass to [sim.Env.Point]
 	Alternatives []string // the names that servers pass to [sim.Env.Buggify]
 
+	// Reliable lists servers that stand in for a managed service, such as a fake of Kafka or S3 that keeps its data in
+	// memory. They get only pauses and faults of the network: no crash, kill or stop, and no fault of a disk or clock.
+	// Like databases, they are always healed, and the default of Core is a majority of the other servers.
+	Reliable []sim.NodeID
+
 	// RestDown says that the servers outside the core are down for good after the fault phase. Otherwise
 	// they stay as they are, which may be half cut off.
 	RestDown bool
@@ -132,6 +137,12 @@ func (s *Setup) check(servers []sim.NodeID) error {
 			return fmt.Errorf("node %v is a server and was added after a client: add the servers first", id)
 		}
 	}
+	for i, id := range s.Reliable {
+		if !slices.Contains(servers, id) || slices.Contains(s.Reliable[:i], id) {
+			return fmt.Errorf("scenarios.Setup.Reliable has node %v: want servers from 1 to %d, each at most once",
+				id, len(servers))
+		}
+	}
 	l := &s.Workload
 	if s.Core < 0 || s.Span < 0 || s.Bound < 0 || l.Clients < 0 || l.Operations < 0 || l.Keys < 0 || l.Hot < 0 || l.Retries < 0 {
 		return fmt.Errorf("scenarios.Setup has a negative field: Core %d, Span %v, Bound %v, Workload{Clients: %d, Operations: %d, Keys: %d, Hot: %d, Retries: %d}",
@@ -187,7 +198,7 @@ func (s *Setup) core(n int) int {
 func (s *Setup) shape(servers int) faults.Shape {
 	return faults.Shape{
 		Nodes: servers, Span: s.Span, Kinds: s.Kinds, Points: s.Points, Alternatives: s.Alternatives, Without: s.Without,
-		With:      s.With,
+		With: s.With, Reliable: s.Reliable,
 		AllNeeded: s.core(servers) == servers,
 		MaxDown:   s.MaxDown, MaxDrift: cmp.Or(s.MaxDrift, faults.DefaultMaxDrift), MaxOffset: s.MaxOffset,
 	}

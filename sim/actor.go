@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/sim/choice"
@@ -26,6 +27,8 @@ type actor struct {
 	process *Process
 	program program // of a machine, or of a process that has called Run
 	lives   *lives  // of the programs of a machine
+
+	database friend.Database // nil unless it is one
 
 	commands []Command // the versions of its program, if it has any
 	version  int       // that starts next

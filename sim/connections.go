@@ -153,6 +153,8 @@ func (w *World) resetConnection(ref uint32) {
 	if g, ok := p.message.(*tcp.Segment); ok {
 		if receiver.program != nil {
 			receiver.program.reset(g)
+		} else if receiver.database != nil {
+			receiver.database.Reset(g)
 		}
 		return
 	}

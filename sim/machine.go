@@ -12,6 +12,7 @@ import (
 	"time"
 	"unsafe"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/network/tcp"
 )
@@ -203,8 +204,9 @@ func (w *World) endMachines() {
 }
 
 // Repeat reports, after [World.Close], whether the run must be repeated to be the same as later ones
-// with the same choices. That happens only if there are machines: in the first run of a process, and when a
-// change of a package variable was found too late to keep it from other machines.
+// with the same choices. That happens only if there are machines: in the first run of a process, when a
+// change of a package variable was found too late to keep it from other machines, and when a run turns out to need a
+// PostgreSQL server that no other run has used.
 func (w *World) Repeat() bool { return w.again }
 
 // Points returns the points that the programs of machines reach, for faults: see [Env.Point].
@@ -216,6 +218,9 @@ func (w *World) Points() []string {
 	var points []string
 	for _, call := range []string{"create", "write", "truncate", "sync", "rename", "remove"} {
 		points = append(points, call, call+" done")
+	}
+	if slices.ContainsFunc(w.actors[1:], func(a *actor) bool { return a.database != nil }) {
+		points = append(points, friend.DatabasePoints...)
 	}
 	return points
 }

@@ -367,6 +367,7 @@ func (w *World) Close() {
 	}
 	w.queue.heap = nil
 	w.endMachines()
+	w.closeDatabases()
 	if w.releaseChildren != nil {
 		w.releaseChildren()
 	}

@@ -34,8 +34,8 @@ func (in *Injector) prepare(f Fault) {
 
 // NotInjected returns the entries of the plan that had no effect: the run ended before them, a [Point] was not
 // reached, no message of their types was sent while they lasted, no node offered the alternative of a [Buggify], their
-// disks were not used, or a [ReadError] or [WriteError] met no call. A [Reset], [Stall], [Lookup] or [Preempt] may
-// have met nothing to affect.
+// disks were not used, or a [ReadError] or [WriteError] met no call. A [Reset], [Stall], [Lookup], [Preempt] or a
+// fault of a database may have met nothing to affect.
 func (in *Injector) NotInjected() Plan {
 	var missed Plan
 	for i, e := range in.plan {

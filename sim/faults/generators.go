@@ -193,4 +193,5 @@ func (d *draw) offset() Duration {
 }
 
 var allGenerators = slices.Concat(networkGenerators, crashGenerators, []generator{buggified}, diskGenerators,
-	clockGenerators, deployGenerators, recoveryGenerators(false), connectionGenerators(false), []generator{preemptions})
+	clockGenerators, deployGenerators, recoveryGenerators(false), connectionGenerators(false), []generator{preemptions},
+	databaseGenerators)

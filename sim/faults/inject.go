@@ -207,7 +207,12 @@ func (in *Injector) Heal(core []sim.NodeID) {
 // again, and nodes that have halted, which may halt again, are included only if
 // there are not enough others.
 func (in *Injector) Core(source choice.Source, size int) []sim.NodeID {
-	core := slices.Clone(in.nodes)
+	return in.CoreAmong(source, in.nodes, size)
+}
+
+// CoreAmong is like [Injector.Core], but draws only from some nodes.
+func (in *Injector) CoreAmong(source choice.Source, nodes []sim.NodeID, size int) []sim.NodeID {
+	core := slices.Clone(nodes)
 	slices.SortStableFunc(core, func(a, b sim.NodeID) int { return in.risk(a) - in.risk(b) })
 	for len(core) > size && in.risk(core[len(core)-1]) > 0 {
 		core = core[:len(core)-1]

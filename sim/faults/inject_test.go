@@ -400,6 +400,9 @@ func TestFaultsHaveTheirEffectWhileTheyLast(t *testing.T) {
 		if kind.ID == "upgrade" || kind.ID == "rollback" || kind.ID == "lookup" || kind.ID == "preempt" {
 			continue // they need programs: see package machinetest
 		}
+		if kind.Family == "databases" {
+			continue // they need PostgreSQL: see integrations/postgres
+		}
 		if kind.ID == "place" {
 			continue // it aims the others: see place_test.go
 		}

@@ -11,7 +11,7 @@ import (
 // A Kind describes one type of fault, such as [Crash].
 type Kind struct {
 	ID         string      `json:"id"`        // its name in plan files: "crash"
-	Family     string      `json:"family"`    // what it affects: links, machines, clocks or disks
+	Family     string      `json:"family"`    // what it affects: links, machines, clocks, disks or databases
 	Summary    string      `json:"summary"`   // what happens
 	StandsFor  string      `json:"standsFor"` // what causes it in real systems
 	Parameters []Parameter `json:"parameters"`
@@ -79,6 +79,14 @@ var kinds = []Kind{
 	kind("disks", "unreadable", "unreadable sectors, until they are written again", "latent sector error", Unreadable{}),
 	kind("disks", "misdirect", "misdirected writes: a sector overwrites another one, visible after a crash", "firmware bug", Misdirect{}),
 	kind("disks", "powerloss", "crashes lose only some of the unsynced writes, and may tear or reorder them", "power failure while the disk writes its cache", PowerLoss{}),
+	kind("databases", "dbcommit", "a connection is lost just before or just after a commit",
+		"failover, proxy that restarts", DBCommit{}),
+	kind("databases", "dbslow", "slow statements and commits", "bad query plan, checkpoint, lagging synchronous replica",
+		DBSlow{}),
+	kind("databases", "dbfull", "too many connections: new ones are refused", "another client that leaks connections",
+		DBFull{}),
+	kind("databases", "dbrestart", "a database is shut down, and starts when the fault ends",
+		"minor upgrade, change of a setting", DBRestart{}),
 }
 
 func kind(family, id, summary, standsFor string, sample Fault) Kind {

@@ -13,10 +13,12 @@ import (
 const DefaultMaxDrift = 100_000
 
 // Limit returns the plan without the entries that exceed [Shape.MaxDown], [Shape.MaxDrift] or
-// [Shape.MaxOffset], or need a version that [Shape.Versions] lacks. The plan must be sorted.
+// [Shape.MaxOffset], or need a version that [Shape.Versions] lacks. It also spares the nodes of [Shape.Reliable].
+// The plan must be sorted.
 func (p Plan) Limit(s Shape) Plan {
 	var kept Plan
 	for _, e := range p {
+		e = e.sparing(s)
 		if with := append(kept, e); with.checkLimits(e, s) == nil {
 			kept = with
 		}
@@ -27,7 +29,7 @@ func (p Plan) Limit(s Shape) Plan {
 // checkLimits returns an error if the plan exceeds a limit when e, which is one of its entries,
 // begins. Faults that end earlier don't matter then.
 func (p Plan) checkLimits(e Entry, s Shape) error {
-	if err := cmp.Or(e.checkVersions(s), p.checkDown(e, s)); err != nil {
+	if err := cmp.Or(e.checkReliable(s), e.checkVersions(s), p.checkDown(e, s)); err != nil {
 		return err
 	}
 	node, _, _ := e.clockError(s.Span)
@@ -115,6 +117,8 @@ func (e Entry) down(servers int) []sim.NodeID {
 	case Pause:
 		return []sim.NodeID{f.Node}
 	case Stop:
+		return []sim.NodeID{f.Node}
+	case DBRestart:
 		return []sim.NodeID{f.Node}
 	case Isolate:
 		return []sim.NodeID{f.Node}

@@ -15,6 +15,7 @@ type style struct {
 	weight   int
 	machines bool   // it is only for worlds with machines, whose goroutines race without any fault
 	versions bool   // it is only for programs that can be upgraded
+	database bool   // it is only for worlds with a database
 	needs    string // a kind of fault without which it would be calm
 	pct      int    // how many of four runs are PCT runs, in addition
 	profile  func(d *choice.Stream, s Shape) Profile
@@ -36,6 +37,7 @@ var styles = []style{
 	}},
 	{weight: 2, machines: true, profile: named("calm")},
 	{weight: 8, versions: true, needs: "upgrade", profile: named("deploy")},
+	{weight: 10, database: true, profile: named("database")},
 }
 
 // Pick returns the profile that draws the plan of one run. That is p itself, unless p is "mix", which chooses another
@@ -49,7 +51,8 @@ func (p Profile) Pick(source choice.Source, shape Shape) (picked Profile, mode c
 	var weighted []*style
 	for i := range styles {
 		s := &styles[i]
-		if (shape.Machines || !s.machines) && (len(shape.having(1)) > 0 || !s.versions) && shape.draws(s.needs) {
+		if (shape.Machines || !s.machines) && (len(shape.having(1)) > 0 || !s.versions) && shape.draws(s.needs) &&
+			(len(shape.Databases) > 0 || !s.database) {
 			weighted = append(weighted, slices.Repeat([]*style{s}, s.weight)...)
 		}
 	}
@@ -132,7 +135,7 @@ func haste(d *choice.Stream, s Shape) int {
 // crash or change of leader would end.
 func machineStyle(d *choice.Stream, s Shape) Profile {
 	nodes := s
-	nodes.Machines, nodes.Versions, nodes.With = false, nil, nil
+	nodes.Machines, nodes.Versions, nodes.With, nodes.Databases = false, nil, nil, nil
 	return oneOf(d, slices.DeleteFunc(fitting(s), func(g generator) bool { return g.fits(nodes) }))
 }
 

@@ -18,7 +18,7 @@ import (
 )
 
 var shape = faults.Shape{Nodes: 5, Span: 5 * time.Second, Kinds: []string{"Ask", "Answer"}, Points: []string{"asked", "answered"}, Alternatives: []string{"ask twice", "answer late"},
-	Versions: []int{3, 3, 2, 1, 0}, Machines: true}
+	Versions: []int{3, 3, 2, 1, 0}, Machines: true, Databases: []sim.NodeID{5}}
 
 func TestReadPlanReadsWhatWriteJSONWrites(t *testing.T) {
 	for _, profile := range faults.Profiles() {

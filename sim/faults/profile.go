@@ -32,6 +32,10 @@ type Shape struct {
 	// Versions has [sim.World.Versions] of each node, beginning with node 1. Only nodes with a version are stopped, and
 	// only those with several are upgraded.
 	Versions []int
+	// Databases are the nodes that package postgres has added. Only they get the faults of databases.
+	Databases []sim.NodeID
+	// Reliable are nodes that get only pauses and faults of the network.
+	Reliable []sim.NodeID
 
 	Without []string // kinds of fault that are not drawn
 	// With requests some of the kinds "kill", "writeerror", "readerror" and "disklimit". Otherwise they are drawn only
@@ -63,6 +67,8 @@ type generator struct {
 	programs bool
 	// machines says the same of machines, which programs are too.
 	machines bool
+	// databases says the same of databases.
+	databases bool
 	// requested says that the profile draws the kind as if [Shape.With] had it.
 	requested bool
 	brief     bool // its entries last for a moment
@@ -105,6 +111,9 @@ func Profiles() []Profile {
 			generators: slices.Concat(recoveryGenerators(true), crashGenerators[:3], diskGenerators[:1])},
 		{ID: "connection", Summary: "single connections that are reset or stall, for nodes too; failing name lookups",
 			generators: connectionGenerators(true)},
+		{ID: "database", Summary: "connections lost at a commit, slow statements, too many connections and restarts " +
+			"of a database; the faults of the profile connection",
+			generators: slices.Concat(databaseGenerators, connectionGenerators(true))},
 		{ID: "mix", Summary: "each run in another style: swarm, chaos, faults in turn, one kind of fault, " +
 			"late messages, PCT, or for machines no fault", generators: allGenerators, mix: true},
 	}
@@ -151,7 +160,7 @@ func (g *generator) excluded(shape Shape) bool {
 		shape.With = []string{g.kind}
 	}
 	return !shape.draws(g.kind) || g.programs && len(shape.having(0)) == 0 || g.machines && !shape.Machines ||
-		g.kind == "rollback" && slices.Contains(shape.Without, "upgrade")
+		g.databases && len(shape.Databases) == 0 || g.kind == "rollback" && slices.Contains(shape.Without, "upgrade")
 }
 
 // entries draws entries that begin at random times.
@@ -221,6 +230,9 @@ func (g *generator) fits(shape Shape) bool {
 		return false
 	}
 	f := g.make(&draw{Stream: choice.NewStream(choice.Zero{}, "plan", g.kind), shape: shape, tempo: 1, badDisk: 1})
+	if len(shape.Reliable) < shape.Nodes { // the fault is for the first node, and another one may be drawn
+		shape.Reliable = nil
+	}
 	return f != nil && len(Plan{{Fault: f}}.Limit(shape)) > 0
 }
 

@@ -5,7 +5,7 @@ import "time"
 // WorldOf is set by package sim. Its argument is a *sim.World.
 var WorldOf func(world any) World
 
-// A World has the methods of a sim.World that only packages faults and scenarios call. Nodes are their numbers. A fault
+// A World has the methods of a sim.World that only packages of this module call. Nodes are their numbers. A fault
 // calls hit whenever it has an effect, and lasts until the function that it has returned is called.
 type World interface {
 	// Reset loses a message, and resets its connection.
@@ -33,6 +33,18 @@ type World interface {
 
 	// Life returns a number that changes whenever a node goes down.
 	Life(node int) uint32
+
+	// Prepare makes this a world with machines, and calls f, which may take long. After an error the world can't run.
+	Prepare(f func() error)
+	// SetDatabase says that a node is a database, and Database returns it, or nil.
+	SetDatabase(node int, d Database)
+	Database(node int) Database
+	// Note adds a note about another node to the trace, and returns its ID.
+	Note(node, peer int, name, text string) uint64
+	// NoteEffect adds what a fault does to a node. Text continues a sentence that begins with the node's name.
+	NoteEffect(node int, kind, text string)
+	// HashBytes adds data to the hash of the run.
+	HashBytes(data []byte)
 }
 
 // A Message selects one of the messages that are sent from now on. Of a machine, only TCP segments with data count.

@@ -10,7 +10,7 @@ import (
 const maxEffects = 6
 
 // aimed are the kinds of fault whose entry in the plan does not say what they hit.
-var aimed = []string{"reset", "stall", "lookup", "preempt"}
+var aimed = []string{"reset", "stall", "lookup", "preempt", "dbcommit", "dbfull"}
 
 // addEffects adds the latest connections that were reset or stalled, lookups that failed and goroutines that paused.
 // What a node does again and again has one line.
@@ -22,7 +22,7 @@ func (x *explainer) addEffects() {
 			continue
 		}
 		text := x.name(e.Node) + " " + e.Detail
-		if e.Name != "lookup" || !slices.ContainsFunc(lines, func(l line) bool { return l.Text == text }) {
+		if e.Name != "lookup" && e.Name != "dbfull" || !slices.ContainsFunc(lines, func(l line) bool { return l.Text == text }) {
 			lines = append(lines, line{Line{At: e.At, Text: text}, e.ID})
 		}
 	}

@@ -117,6 +117,8 @@ func whyMissed(f faults.Fault) string {
 		return "no machine looked up the name while the entry lasted"
 	case faults.Preempt:
 		return "no goroutine of a machine was paused while the entry lasted"
+	case faults.DBCommit, faults.DBSlow, faults.DBFull, faults.DBRestart:
+		return "the node is no database, or no request met the fault while the entry lasted"
 	default:
 		return "the run ended before it"
 	}

@@ -1,0 +1,40 @@
+package friend
+
+import "time"
+
+// A Database is a server of a world that package postgres has added. Its faults are like those of a [World].
+type Database interface {
+	// LoseCommit resets the connection of a transaction that has written, just before or just after its commit. Times
+	// counts such transactions from 1.
+	LoseCommit(after bool, times int, hit func()) (end func())
+	// Slow makes statements and commits take up to longest, at a rate in parts per million. None of them ends after the
+	// virtual time until.
+	Slow(rate uint32, longest, until time.Duration, hit func()) (end func())
+	// LimitSessions refuses connections while so many sessions are open.
+	LimitSessions(most int, hit func()) (end func())
+	// ShutDown ends all sessions and refuses new ones.
+	ShutDown() (end func())
+
+	// Reset resets the connection of a *tcp.Segment that the server does not receive.
+	Reset(lost any)
+	// Transactions returns those of a recorded run, in the order in which they began.
+	Transactions() []*Transaction
+	// Close is called when the world is closed. It reports whether the run must be repeated: see sim.World.Repeat.
+	Close() (again bool)
+}
+
+// A Transaction is what one session has done from a BEGIN to its end, or in one request outside of such a block.
+type Transaction struct {
+	Events   []uint64 // of the trace, each of them a note with the name [SQL]
+	Wrote    bool     // it has changed or locked rows
+	Troubled bool     // it has waited for a lock, failed, or lost its connection
+}
+
+// SQL is the name of the notes of a database.
+const SQL = "sql"
+
+// DatabasePoints are the points that a database reaches for each transaction that has written.
+var DatabasePoints = []string{"commit", "commit done"}
+
+// ScenarioKey is the key of the scenario's ID in the context of a world.
+type ScenarioKey struct{}

@@ -1,0 +1,67 @@
+package faults
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+
+	"seedbed.example/sim"
+)
+
+// harms returns the nodes whose memory, disk or clock a fault may change. The others only lose time or messages.
+func harms(f Fault) []sim.NodeID {
+	switch f := f.(type) {
+	case Pause, Preempt, Slow, Buggify:
+		return nil
+	case Point:
+		if f.Then == "pause" {
+			return nil
+		}
+		return f.Nodes
+	case Place:
+		if a := f.aim(); a != nil {
+			return harms(a.fault(f))
+		}
+		return nil
+	}
+	if k, ok := FindKind(KindOf(f)); !ok || k.Family == "links" {
+		return nil
+	}
+	fields := reflect.ValueOf(f)
+	if one := fields.FieldByName("Node"); one.IsValid() {
+		return []sim.NodeID{one.Interface().(sim.NodeID)}
+	}
+	if several := fields.FieldByName("Nodes"); several.IsValid() {
+		return several.Interface().([]sim.NodeID)
+	}
+	return nil
+}
+
+// checkReliable returns an error if the fault harms a node of [Shape.Reliable].
+func (e Entry) checkReliable(s Shape) error {
+	if len(s.Reliable) == 0 {
+		return nil
+	}
+	for _, node := range harms(e.Fault) {
+		if slices.Contains(s.Reliable, node) {
+			return fmt.Errorf("node %v is reliable, so it has only pauses and faults of the network: want another node",
+				node)
+		}
+	}
+	return nil
+}
+
+// sparing returns the entry without the nodes of [Shape.Reliable], if it harms others too.
+func (e Entry) sparing(s Shape) Entry {
+	if e.checkReliable(s) == nil {
+		return e
+	}
+	reliable := func(node sim.NodeID) bool { return slices.Contains(s.Reliable, node) }
+	if others := slices.DeleteFunc(slices.Clone(harms(e.Fault)), reliable); len(others) > 0 {
+		changed := reflect.New(reflect.TypeOf(e.Fault)).Elem()
+		changed.Set(reflect.ValueOf(e.Fault))
+		changed.FieldByName("Nodes").Set(reflect.ValueOf(others))
+		e.Fault = changed.Interface().(Fault)
+	}
+	return e
+}
