@@ -1,6 +1,10 @@
 package sim
 
-import "seedbed.example/internal/base/friend"
+import (
+	"time"
+
+	"seedbed.example/internal/base/friend"
+)
 
 // Prepare implements [friend.World].
 func (w friendWorld) Prepare(f func() error) {
@@ -32,6 +36,20 @@ func (w friendWorld) NoteEffect(node int, kind, text string) {
 
 // HashBytes implements [friend.World].
 func (w friendWorld) HashBytes(data []byte) { w.hash.addBytes(data) }
+
+// Clock implements [friend.World].
+func (w friendWorld) Clock(node int) (time.Time, time.Duration) {
+	a := w.actor(NodeID(node))
+	return a.clock.Wall(a.localNow()), a.clock.Monotonic(a.localNow())
+}
+
+// RecordsCalls implements [friend.World].
+func (w friendWorld) RecordsCalls() bool { return w.options.Calls }
+
+// InProgram implements [friend.World].
+func (w friendWorld) InProgram() bool {
+	return w.handling != nil && w.handling.program != nil && w.handling.program.busy()
+}
 
 // closeDatabases is called when the world is closed.
 func (w *World) closeDatabases() {

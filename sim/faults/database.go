@@ -79,7 +79,7 @@ func (f DBCommit) inject(in *Injector) func() {
 
 func (f DBSlow) inject(in *Injector) func() {
 	return atDatabase(in, f.Node, func(d friend.Database, hit func()) func() {
-		return d.Slow(uint32(f.Rate), time.Duration(f.By), in.ends, hit)
+		return d.Slow(uint32(f.Rate), time.Duration(f.By), hit)
 	})
 }
 

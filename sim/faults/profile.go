@@ -112,8 +112,8 @@ func Profiles() []Profile {
 		{ID: "connection", Summary: "single connections that are reset or stall, for nodes too; failing name lookups",
 			generators: connectionGenerators(true)},
 		{ID: "database", Summary: "connections lost at a commit, slow statements, too many connections and restarts " +
-			"of a database; the faults of the profile connection",
-			generators: slices.Concat(databaseGenerators, connectionGenerators(true))},
+			"of a database; connections that are reset or stall, and failing name lookups",
+			generators: slices.Concat(databaseGenerators, connectionGenerators(false))},
 		{ID: "mix", Summary: "each run in another style: swarm, chaos, faults in turn, one kind of fault, " +
 			"late messages, PCT, or for machines no fault", generators: allGenerators, mix: true},
 	}

@@ -7,9 +7,8 @@ type Database interface {
 	// LoseCommit resets the connection of a transaction that has written, just before or just after its commit. Times
 	// counts such transactions from 1.
 	LoseCommit(after bool, times int, hit func()) (end func())
-	// Slow makes statements and commits take up to longest, at a rate in parts per million. None of them ends after the
-	// virtual time until.
-	Slow(rate uint32, longest, until time.Duration, hit func()) (end func())
+	// Slow makes statements and commits take up to longest, at a rate in parts per million.
+	Slow(rate uint32, longest time.Duration, hit func()) (end func())
 	// LimitSessions refuses connections while so many sessions are open.
 	LimitSessions(most int, hit func()) (end func())
 	// ShutDown ends all sessions and refuses new ones.

@@ -45,6 +45,12 @@ type World interface {
 	NoteEffect(node int, kind, text string)
 	// HashBytes adds data to the hash of the run.
 	HashBytes(data []byte)
+	// Clock returns the wall clock and the monotonic clock of a node.
+	Clock(node int) (time.Time, time.Duration)
+	// RecordsCalls reports whether the trace has system calls, as it has for the doctor.
+	RecordsCalls() bool
+	// InProgram reports whether the caller is a goroutine of a machine.
+	InProgram() bool
 }
 
 // A Message selects one of the messages that are sent from now on. Of a machine, only TCP segments with data count.

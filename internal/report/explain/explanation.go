@@ -39,6 +39,7 @@ func Run(r *scenarios.Result) *Explanation {
 	x.addDiskErrors()
 	x.addRoles()
 	x.addViolation()
+	x.addTransactions()
 	x.addNotes()
 	slices.SortStableFunc(x.lines, func(a, b line) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.event, b.event))

@@ -29,7 +29,7 @@ func (x *explainer) latestNotes() (notes []repeatedNote) {
 	index := make(map[string]int)
 	for i := len(x.events) - 1; i >= 0; i-- {
 		e := &x.events[i]
-		if e.Kind != sim.NoteEvent || e.At < x.from || e.At > x.to || x.explained[e.ID] || !x.relevant(e) {
+		if e.Kind != sim.NoteEvent || isSQL(e) || e.At < x.from || e.At > x.to || x.explained[e.ID] || !x.relevant(e) {
 			continue
 		}
 		text := x.name(e.Node) + ": " + e.Detail
@@ -90,8 +90,10 @@ func (x *explainer) notes(handler *sim.TraceEvent) string {
 func (x *explainer) join(notes []*sim.TraceEvent) string {
 	var details []string
 	for _, note := range notes {
-		x.explained[note.ID] = true
-		details = append(details, note.Detail)
+		if !isSQL(note) { // which has lines of its own
+			x.explained[note.ID] = true
+			details = append(details, note.Detail)
+		}
 	}
 	return strings.Join(details, "; ")
 }

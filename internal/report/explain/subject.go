@@ -25,7 +25,7 @@ func (x *explainer) subjectLines() []line {
 		e := &x.events[i]
 		text := ""
 		switch {
-		case e.At > x.to:
+		case e.At > x.to || isSQL(e):
 		case (e.Kind == sim.NoteEvent || e.Kind == sim.RoleEvent) && mentions(e.Detail, x.violation.About):
 			text = fmt.Sprintf("%s: %s", x.name(e.Node), e.Detail)
 		case e.Kind == sim.InvokeEvent && mentions(e.Name, x.violation.About):

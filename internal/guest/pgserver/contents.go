@@ -1,0 +1,164 @@
+package pgserver
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"syscall"
+
+	"seedbed.example/internal/guest/pgwire"
+)
+
+// contents are what a run starts with, as far as that can be put back without a restart: rows and sequences.
+type contents struct {
+	tables    []table
+	sequences string // the statement that sets them
+	counting  string // the query for the changes of the catalog, and then of each table
+	counts    [][]string
+	verifiers map[string]string
+	unlogged  []string
+	firstXID  int64 // on a server that has just started
+	laterXID  int64 // in this run
+}
+
+type table struct {
+	oid, name string
+	rows      []byte // as messages for COPY
+}
+
+// firstUserOID is FirstNormalObjectId.
+const firstUserOID = "16384"
+
+// saveContents remembers the rows and sequences, and saves the files of the server.
+func (s *Server) saveContents() (err error) {
+	s.SetClock(prepared, 0)
+	c := &contents{verifiers: s.verifiers(), unlogged: s.unlogged()}
+	s.start = c
+	var sequences, catalog, oids []string
+	for _, row := range s.Ask(`select oid, ` + qualifiedName + `, relkind, oid >= ` + firstUserOID + `
+		from pg_catalog.pg_class where relkind in ('r', 'S') and relpersistence <> 't' order by oid`) {
+		switch oid, name := row[0], row[1]; {
+		case row[3] == "f":
+			catalog = append(catalog, oid)
+		case row[2] == "r":
+			c.tables, oids = append(c.tables, table{oid, name, s.copyOut(name)}), append(oids, oid)
+		default:
+			for _, state := range s.Ask("select last_value, is_called from " + name) {
+				sequences = append(sequences, fmt.Sprintf("(%s, '%s'::int8, '%s'::bool)", oid, state[0], state[1]))
+			}
+		}
+	}
+	if len(sequences) > 0 {
+		c.sequences = "select pg_catalog.count(pg_catalog.setval(o, v, c)) from (values " +
+			strings.Join(sequences, ", ") + ") s (o, v, c);"
+	}
+	const changes = `pg_stat_get_tuples_inserted(o) + pg_stat_get_tuples_updated(o) + pg_stat_get_tuples_deleted(o) +
+		pg_stat_get_vacuum_count(o) + pg_stat_get_analyze_count(o)`
+	c.counting = fmt.Sprintf(`select sum(%[1]s) from unnest('{%[2]s}'::oid[]) o; select %[1]s from unnest('{%[3]s}'::oid[]) o`,
+		changes, strings.Join(catalog, ","), strings.Join(oids, ","))
+	// Rows then lie where later runs will find them. If they can't be put back, each run starts the server again.
+	if s.schemaNeedsOwn() || s.reload(c.tables) != nil {
+		setNeedsOwn(s.key)
+	}
+	if s.adminSession().End(); s.err != nil {
+		return s.err
+	}
+	postmaster := s.postmaster
+	if s.shutDown(syscall.SIGINT); !postmaster.ProcessState.Success() {
+		return fmt.Errorf("the server has not shut down cleanly: %s", s.log())
+	}
+	s.saved, err = s.home.save()
+	return err
+}
+
+func (s *Server) copyOut(table string) (rows []byte) {
+	answers, err := s.adminSession().exchange(query(portableText + "copy " + table + " to stdout"))
+	if err != nil {
+		s.fail(fmt.Errorf("reading %s: %w", table, err))
+	}
+	for _, m := range answers {
+		if m.Type() == 'd' {
+			rows = append(rows, m...)
+		}
+	}
+	return rows
+}
+
+// portableText makes values survive their conversion to text and back, whatever the settings of the database are.
+const portableText = "set local datestyle = iso; set local extra_float_digits = 3; set local intervalstyle = postgres;"
+
+// reload empties some tables and those that refer to them, and puts their rows back. It also sets all sequences.
+func (s *Server) reload(tables []table) error {
+	c, admin := s.start, s.adminSession()
+	sql := "begin;" + asReplica + portableText + c.sequences
+	var names, filled []string
+	for _, t := range tables {
+		names = append(names, "only "+t.name)
+	}
+	for _, t := range c.tables {
+		if len(t.rows) > 0 {
+			filled = append(filled, t.oid)
+		}
+	}
+	if len(names) > 0 {
+		sql += "truncate " + strings.Join(names, ", ") + " cascade;"
+	}
+	if _, err := admin.exchange(query(sql)); err != nil {
+		s.Ask("rollback")
+		return err
+	}
+	emptied := make(map[string]bool)
+	for _, row := range s.Ask("select o from pg_catalog.unnest('{" + strings.Join(filled, ",") + "}'::oid[]) o " +
+		"where pg_catalog.pg_relation_size(o) = 0") {
+		emptied[row[0]] = true
+	}
+	var requests [][]byte
+	for _, t := range c.tables {
+		if emptied[t.oid] {
+			requests = append(requests, query("copy "+t.name+" from stdin"), t.rows, pgwire.New('c'))
+		}
+	}
+	_, err := admin.exchange(append(requests, query("commit"), query(flushStatistics))...)
+	return err
+}
+
+// noteStart notes the state from which a run begins.
+func (s *Server) noteStart() {
+	c := s.start
+	rows := s.Ask("select pg_catalog.pg_snapshot_xmax(pg_catalog.pg_current_snapshot());" + c.counting)
+	if len(rows) == 0 {
+		return
+	}
+	c.laterXID, _ = strconv.ParseInt(rows[0][0], 10, 64)
+	if c.counts = rows[1:]; s.runs == 0 {
+		c.firstXID = c.laterXID
+	}
+}
+
+// RepeatableXID returns the ID that a transaction would have on a server that no other run has used.
+func (s *Server) RepeatableXID(xid int64) int64 { return xid - s.start.laterXID + s.start.firstXID }
+
+// undo undoes the changes of a run whose sessions have ended. It reports false if the run has changed the catalog, even
+// in a transaction that was rolled back.
+func (s *Server) undo() bool {
+	c := s.start
+	s.SetClock(prepared, 0)
+	s.Ask(flushStatistics)
+	counts := s.Ask(c.counting)
+	if s.err != nil {
+		return true
+	}
+	if counts[0][0] != c.counts[0][0] {
+		return false
+	}
+	var changed []table
+	for i, t := range c.tables {
+		if counts[1+i][0] != c.counts[1+i][0] {
+			changed = append(changed, t)
+		}
+	}
+	if err := s.reload(changed); err != nil {
+		s.fail(fmt.Errorf("restoring the rows: %w", err))
+	}
+	return true
+}

@@ -1,0 +1,93 @@
+//seedbed:allow a run does not depend on which server it gets
+
+package pgserver
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"syscall"
+)
+
+const (
+	// mostIdle limits the servers that wait for another run.
+	mostIdle = 3
+	// mostRuns limits the dead rows of the catalog and the files that reloading tables leaves.
+	mostRuns = 300
+)
+
+var pool struct {
+	sync.Mutex
+	idle     []*Server // the latest last
+	needsOwn map[key]bool
+}
+
+func setNeedsOwn(k key) {
+	pool.Lock()
+	defer pool.Unlock()
+	if pool.needsOwn == nil {
+		pool.needsOwn = make(map[key]bool)
+	}
+	pool.needsOwn[k] = true
+}
+
+// Acquire returns a server for one run. Its database is as the configuration describes it.
+func Acquire(ctx context.Context, c Config) (s *Server, err error) {
+	k := c.key()
+	pool.Lock()
+	if i := slices.IndexFunc(pool.idle, func(s *Server) bool { return s.key == k }); i >= 0 {
+		s, pool.idle = pool.idle[i], slices.Delete(pool.idle, i, i+1)
+	}
+	pool.Unlock()
+	if s == nil {
+		if s, err = newServer(ctx, c, k); err != nil {
+			return nil, err
+		}
+	}
+	pool.Lock()
+	s.ctx, s.own, s.needsOwn = ctx, pool.needsOwn[k], false
+	pool.Unlock()
+	if s.postmaster == nil || s.own || s.runs >= mostRuns {
+		s.shutDown(syscall.SIGQUIT)
+		if s.fail(s.saved.restore()); s.err == nil {
+			s.fail(s.boot())
+		}
+	}
+	if s.noteStart(); s.err == nil {
+		s.fail(s.adminSession().renew(1))
+	}
+	if s.err != nil {
+		s.remove()
+		return nil, s.err
+	}
+	s.runs++
+	return s, nil
+}
+
+// Own reports whether the run has a server that no other run has used.
+func (s *Server) Own() bool { return s.own }
+
+// Connects is called with the database of each session. Only the configured one is put back without a restart.
+func (s *Server) Connects(database string) {
+	s.needsOwn = s.needsOwn || !s.own && database != s.Database
+}
+
+// Release ends a run, whose sessions must have ended unless it has its own server. It reports whether the run has
+// turned out to need one, and must be repeated.
+func (s *Server) Release() (again bool) {
+	s.ctx = context.Background() // the end of a hunt is no reason to give up the server
+	if again = !s.own && (s.needsOwn || !s.undo()); again {
+		setNeedsOwn(s.key)
+	}
+	if s.err != nil {
+		s.remove()
+		return again
+	}
+	pool.Lock()
+	defer pool.Unlock()
+	if pool.idle = append(pool.idle, s); len(pool.idle) > mostIdle {
+		pool.idle[0].remove()
+		pool.idle = slices.Delete(pool.idle, 0, 1)
+	}
+	return again
+}

@@ -1,0 +1,259 @@
+//seedbed:allow it runs a real server
+
+package pgserver
+
+import (
+	"bytes"
+	"context"
+	_ "embed"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+)
+
+//go:embed shim/shim.c
+var shim string
+
+// prepared is the time at which the database is made: a day before the clocks of a world start.
+var prepared = time.Date(2019, 12, 31, 0, 0, 0, 0, time.UTC)
+
+// A Server is a real server with its database. One run uses it at a time.
+type Server struct {
+	Config
+	installation
+	key    key
+	home   *home
+	memory []byte
+	page   *page
+	slots  []slot
+	saved  *snapshot
+	start  *contents // of the database, when a run begins
+
+	ctx        context.Context // of the run
+	postmaster *exec.Cmd       // nil while the server is down
+	ended      chan struct{}
+	backends   []*Backend // by slot; nil for a free one
+	spare      []*Backend // whose sessions have ended, the latest last
+	admin      *Backend
+	forks      int32
+	runs       int   // since the server has started
+	own        bool  // the run has a server that no other run has used, and a new backend for each session
+	needsOwn   bool  // it has turned out to need that
+	err        error // after which the server is of no use
+}
+
+// newServer makes a database, and leaves its server running.
+func newServer(ctx context.Context, c Config, k key) (_ *Server, err error) {
+	s := &Server{Config: c, key: k, ctx: ctx}
+	if s.installation, err = findInstallation(); err != nil {
+		return nil, err
+	}
+	compiler, err := findCompiler()
+	if err != nil {
+		return nil, err
+	}
+	if s.home, err = newHome(); err != nil {
+		return nil, err
+	}
+	for _, step := range []func() error{
+		func() error { return s.compileShim(compiler) }, s.mapPage, s.initialize, s.boot, s.migrate, s.saveContents,
+	} {
+		if err := step(); err != nil {
+			s.remove()
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+func (s *Server) compileShim(compiler []string) error {
+	library := s.home.path("shim.so")
+	if strings.ContainsAny(library, " :") {
+		return fmt.Errorf("the temporary directory %q has a space or colon, which LD_PRELOAD can't: set TMPDIR to another",
+			os.TempDir())
+	}
+	flags := []string{"-O2", "-shared", "-fPIC", "-o", library, "-x", "c", "-", "-ldl"}
+	cc := s.home.command(s.ctx, false, compiler[0], slices.Concat(compiler[1:], flags)...)
+	cc.Stdin, cc.Env = strings.NewReader(shim), append(os.Environ(), "TMPDIR="+s.home.dir)
+	if err := s.home.run(cc); err != nil {
+		return fmt.Errorf("the C compiler fails; it needs the headers of libc and Linux, as in libc6-dev: %w", err)
+	}
+	return os.Chmod(library, 0o755)
+}
+
+func (s *Server) mapPage() error {
+	file, err := os.OpenFile(s.home.path("page"), os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	slots := s.Config.backends()
+	if _, err := file.Write(make([]byte, pageSize(slots))); err != nil {
+		return err
+	}
+	if s.memory, err = mapFile(file, pageSize(slots)); err != nil {
+		return err
+	}
+	s.page, s.slots = pageIn(s.memory, slots)
+	s.page.ignoredTimeout.Store(s.statisticsTimeout())
+	return file.Chown(s.home.uid, s.home.gid)
+}
+
+func (s *Server) initialize() error {
+	data := s.home.path("data")
+	if err := errors.Join(os.Mkdir(data, 0o700), os.Chown(data, s.home.uid, s.home.gid)); err != nil {
+		return err
+	}
+	return s.home.run(s.home.command(s.ctx, true, filepath.Join(s.dir, "initdb"), "--pgdata="+data, "--auth=trust",
+		"--username="+s.User, "--no-sync", "--no-locale", "--encoding=UTF8", "--wal-segsize=1"))
+}
+
+// boot starts the server, and waits until it accepts connections.
+func (s *Server) boot() error {
+	clear(s.slots)
+	s.page.used.Store(0)
+	s.page.offered.Store(0)
+	s.SetClock(prepared, 0)
+	s.backends, s.forks, s.runs = make([]*Backend, len(s.slots)), 0, 0
+	log, err := os.Create(s.home.path("log"))
+	if err != nil {
+		return err
+	}
+	defer log.Close()
+	args := append([]string{"-D", s.home.path("data")}, s.flags(s.major)...)
+	cmd := s.home.command(context.Background(), true, filepath.Join(s.dir, "postgres"), args...)
+	cmd.Env = append(cmd.Env, "LD_PRELOAD="+s.home.path("shim.so"), "SEEDBED_INTERNAL_PAGE="+s.home.path("page"))
+	cmd.Stderr = log
+	if s.ended, err = s.home.start(cmd); err != nil {
+		return err
+	}
+	s.postmaster = cmd
+	for limit := time.After(time.Minute); ; {
+		if status, _ := os.ReadFile(s.home.path("data/postmaster.pid")); bytes.Contains(status, []byte("\nready")) {
+			break
+		}
+		select {
+		case <-s.ended:
+			return fmt.Errorf("the server does not start: %s", s.log())
+		case <-limit:
+			return fmt.Errorf("the server has not started within a minute: %s", s.log())
+		case <-s.ctx.Done():
+			return s.ctx.Err()
+		case <-time.After(time.Millisecond):
+		}
+	}
+	if strings.Contains(s.log(), "LD_PRELOAD") {
+		return fmt.Errorf("%s\nIf %s is mounted with noexec, set TMPDIR to another directory", s.log(), os.TempDir())
+	}
+	return nil
+}
+
+// log returns the end of what the server has printed.
+func (s *Server) log() string {
+	text, _ := os.ReadFile(s.home.path("log"))
+	lines := strings.Split(strings.TrimSpace(string(text)), "\n")
+	return strings.Join(lines[max(0, len(lines)-8):], "\n")
+}
+
+// shutDown ends the server: cleanly with SIGINT, or at once with SIGQUIT.
+func (s *Server) shutDown(signal syscall.Signal) {
+	if s.postmaster != nil {
+		_ = s.postmaster.Process.Signal(signal) // it may have ended
+		<-s.ended
+	}
+	for _, b := range s.backends {
+		if b != nil {
+			b.forget()
+		}
+	}
+	s.postmaster, s.admin = nil, nil
+}
+
+// migrate makes the database and its schema. These sessions don't take turns.
+func (s *Server) migrate() error {
+	setup := "select 1;"
+	if s.Password != "" {
+		setup += fmt.Sprintf("alter role current_user password %s;", quoteText(s.Password))
+	}
+	if s.Database != "postgres" {
+		setup += fmt.Sprintf(`create database "%s";`, strings.ReplaceAll(s.Database, `"`, `""`))
+	}
+	if err := s.psql("postgres", Script{"making the database", setup}); err != nil {
+		return err
+	}
+	for _, script := range s.Scripts {
+		if err := s.psql(s.Database, script); err != nil {
+			return err
+		}
+	}
+	if s.Migrate != nil {
+		if err := s.Migrate(s.url(s.Database)); err != nil {
+			return fmt.Errorf("Options.Migrate: %w", err)
+		}
+	}
+	s.Migrate = nil // the server outlives its test
+	return nil
+}
+
+func (s *Server) url(database string) string {
+	query := url.Values{"host": {s.home.socketDir()}, "port": {"5432"}, "sslmode": {"disable"}}
+	u := url.URL{Scheme: "postgres", User: url.User(s.User), Path: "/" + database, RawQuery: query.Encode()}
+	return u.String()
+}
+
+// psql runs a script with the program of that name, which knows the dumps of pg_dump, and the lines of errors.
+func (s *Server) psql(database string, script Script) error {
+	cmd := s.home.command(s.ctx, false, filepath.Join(s.dir, "psql"), "--no-psqlrc", "--quiet", "--no-password",
+		"--set=ON_ERROR_STOP=1", "--file=-", "--dbname="+s.url(database))
+	cmd.Env = append(cmd.Env, "PGCLIENTENCODING=UTF8", "PGOPTIONS=-c client_min_messages=error")
+	cmd.Stdin = strings.NewReader(script.Text)
+	err := s.home.run(cmd)
+	if err == nil {
+		return nil
+	}
+	if _, message, found := strings.Cut(err.Error(), "psql:<stdin>"); found {
+		return errors.New(script.Name + strings.ReplaceAll(message, "psql:<stdin>", script.Name))
+	}
+	return fmt.Errorf("%s: %w", script.Name, err)
+}
+
+func quoteText(text string) string {
+	return "E'" + strings.NewReplacer(`'`, `''`, `\`, `\\`).Replace(text) + "'"
+}
+
+// remove ends the server for good.
+func (s *Server) remove() {
+	s.shutDown(syscall.SIGQUIT)
+	s.home.remove()
+	if s.memory != nil {
+		unmap(s.memory)
+	}
+}
+
+// Version returns that of PostgreSQL, such as "15.18".
+func (s *Server) Version() string { return s.version }
+
+// SetClock sets what backends see of the time from their next turn on.
+func (s *Server) SetClock(wall time.Time, elapsed time.Duration) {
+	s.page.wall.Store(wall.UnixMicro())
+	s.page.monotonic.Store(monotonicOrigin + elapsed.Microseconds())
+}
+
+// monotonicOrigin keeps the monotonic clock from 0, which means "no time".
+const monotonicOrigin = 1_000_000
+
+// Err returns why the server is of no use any more. All its backends then count as ended.
+func (s *Server) Err() error { return s.err }
+
+func (s *Server) fail(err error) {
+	if s.err == nil {
+		s.err = err
+	}
+}

@@ -1,0 +1,136 @@
+package postgres
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/sim"
+)
+
+// A Database is a PostgreSQL server in one run.
+type Database struct {
+	world   *sim.World
+	friend  friend.World
+	id      sim.NodeID
+	address address
+	server  *pgserver.Server // nil when the world is closed
+	node    *node            // its latest life
+
+	boots    uint64
+	sessions []*session    // in the order of their connections
+	begun    int           // sessions that have had a backend
+	numbers  map[int32]int // of the latest session of each backend, by its process ID
+	refused  bool          // the run has ended as unknown
+
+	faults       faults
+	invariants   []invariant
+	unchecked    bool // they have not been checked since the last commit
+	transactions []*friend.Transaction
+}
+
+// Add adds a server to a world, and starts it. The URL is the one that its clients use, such as
+// "postgres://shop:secret@postgres:5432/shop". Its host is the name of the server, and its user is a superuser who owns
+// the database. Without a password, none is asked for. Parameters of the URL are ignored.
+//
+// If the server can't be started, the run ends with an error that says why.
+func Add(w *sim.World, url string, o Options) *Database {
+	d := &Database{world: w, friend: friend.WorldOf(w), numbers: make(map[int32]int)}
+	d.friend.Prepare(func() error {
+		if err := d.prepare(url, &o); err != nil {
+			return fmt.Errorf("postgres: %w", err)
+		}
+		return nil
+	})
+	d.id = w.AddNode(d.address.host, func() sim.Node { return &node{Database: d} })
+	d.friend.SetDatabase(int(d.id), friendDatabase{d})
+	return d
+}
+
+func (d *Database) prepare(url string, o *Options) (err error) {
+	if d.address, err = parseURL(url); err != nil {
+		return err
+	}
+	if slices.ContainsFunc(d.world.Servers(), func(id sim.NodeID) bool { return d.world.Name(id) == d.address.host }) {
+		return fmt.Errorf("the world has a server called %s already: want another host in the URL", d.address.host)
+	}
+	scenario, _ := d.world.Context().Value(friend.ScenarioKey{}).(string)
+	config, err := o.config(d.address, scenario)
+	if err != nil {
+		return err
+	}
+	d.server, err = pgserver.Acquire(d.world.Context(), config) //seedbed:allow each run finds the same database
+	return err
+}
+
+// ID returns the address of the server, for plans and scripts.
+func (d *Database) ID() sim.NodeID { return d.id }
+
+// A friendDatabase implements [friend.Database].
+type friendDatabase struct{ *Database }
+
+// Transactions implements [friend.Database].
+func (d friendDatabase) Transactions() []*friend.Transaction { return d.transactions }
+
+// Close implements [friend.Database].
+func (d friendDatabase) Close() (again bool) {
+	if d.server == nil {
+		return false
+	}
+	if !d.server.Own() { // which is restarted anyway
+		d.endBackends()
+	}
+	server := d.server
+	d.server, d.sessions = nil, nil
+	return server.Release() //seedbed:allow the run is over
+}
+
+var errClosed = errors.New("the world is closed")
+
+// endBackends ends all sessions at once, as a crash does. Those that wait end first, and none of them may run before
+// all have their signal: it would get the locks of another one, and could commit.
+func (d *Database) endBackends() {
+	for _, s := range d.sessions {
+		if s.backend != nil && !s.atRest() {
+			s.backend.Signal(sigterm)
+		}
+	}
+	for _, busy := range []bool{true, false} {
+		for _, s := range d.sessions {
+			if s.backend != nil && s.atRest() != busy {
+				d.endBackend(s)
+			}
+		}
+	}
+}
+
+// endBackend rolls back what a session has not committed, and gives up its backend.
+func (d *Database) endBackend(s *session) {
+	// A notification that waits for the end of a listener's transaction names the process that has sent it.
+	delayed := slices.ContainsFunc(d.sessions, func(other *session) bool {
+		return other != s && other.listens && other.backend != nil && !(other.atRest() && other.status == 'I')
+	})
+	if s.atRest() && !delayed {
+		d.server.Finish(s.backend, s.status != 'I')
+	} else {
+		s.backend.End()
+	}
+	s.backend, s.over = nil, true
+}
+
+// checkServer ends the run as unknown if the real server is of no use any more.
+func (d *Database) checkServer(during string) {
+	if err := d.server.Err(); err != nil && d.world.Context().Err() == nil {
+		d.refuse(err.Error() + during)
+	}
+}
+
+// refuse ends the run as unknown.
+func (d *Database) refuse(why string) {
+	if !d.refused {
+		d.refused = true
+		d.world.Violate("unsupported", "postgres", "%s: %s", d.address.host, why)
+	}
+}

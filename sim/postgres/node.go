@@ -1,0 +1,146 @@
+package postgres
+
+import (
+	"net/netip"
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/network/tcp"
+	"seedbed.example/sim"
+)
+
+// A node is one life of the server's machine: a TCP stack, and a relay between its connections and real backends. A
+// crash may interrupt it wherever it calls its Env, so at these places no backend is in the middle of a turn.
+type node struct {
+	*Database
+	env      sim.Env
+	stack    *tcp.Stack
+	listener *tcp.Listener // nil while the server is shut down
+	peers    map[netip.Addr]sim.NodeID
+	timer    sim.Timer
+	salt     uint64
+	ready    time.Duration // until then it says that it is starting
+}
+
+// startTime is how long a server that starts again refuses connections with an error.
+const startTime = 20 * time.Millisecond
+
+// Start implements [sim.Node].
+func (n *node) Start(env sim.Env) {
+	n.env, n.peers, n.node = env, make(map[netip.Addr]sim.NodeID), n
+	n.timer = env.NewTimer(n.serve)
+	n.setClock()
+	n.endBackends()
+	for _, s := range n.sessions {
+		n.noteEnd(s, "has ended with the server")
+	}
+	n.sessions = nil
+	if n.boots++; n.boots > 1 {
+		n.server.Recover()
+	}
+	env.Log("PostgreSQL %s starts", n.server.Version())
+	n.salt = env.Rand("sessions").N(1 << 62)
+	n.stack = tcp.New(host{n}, n.boots*golden)
+	if n.boots == 1 && n.faults.shutDowns == 0 {
+		n.listen(0)
+	}
+	n.serve()
+}
+
+const golden = 0x9e3779b97f4a7c15
+
+func (n *node) listen(startTime time.Duration) {
+	n.listener = n.stack.Listen(netip.AddrPortFrom(netip.Addr{}, n.address.port), 4096)
+	n.ready = n.env.Elapsed() + startTime
+}
+
+// Receive implements [sim.Node].
+func (n *node) Receive(from sim.NodeID, m sim.Message) {
+	if segment, ok := m.(*tcp.Segment); ok {
+		n.peers[segment.From.Addr()] = from.Node()
+		n.stack.Receive(segment)
+		n.serve()
+	}
+}
+
+// A host implements [tcp.Host].
+type host struct{ n *node }
+
+func (h host) Send(s *tcp.Segment)    { h.n.env.Send(h.n.peers[s.To.Addr()], s) }
+func (h host) Elapsed() time.Duration { return h.n.env.Elapsed() }
+func (h host) NewTimer(f func()) tcp.Timer {
+	return h.n.env.NewTimer(func() {
+		f()
+		h.n.serve()
+	})
+}
+
+// Reset implements [friend.Database].
+func (d friendDatabase) Reset(lost any) {
+	kernel := friend.TCP.(interface {
+		Reset(*tcp.Stack, *tcp.Segment)
+	}) //seedbed:allow it never changes
+	n, segment := d.node, lost.(*tcp.Segment)
+	if _, known := n.peers[segment.From.Addr()]; known {
+		host{n}.NewTimer(func() { kernel.Reset(n.stack, segment) }).Reset(0)
+	}
+}
+
+// soon makes the node look at its state, from outside of its handlers.
+func (n *node) soon() { n.timer.Reset(0) }
+
+func (n *node) setClock() { n.server.SetClock(n.env.Now(), n.env.Elapsed()) }
+
+// serve does all that can be done now.
+func (n *node) serve() {
+	n.setClock()
+	switch down := n.faults.shutDowns > 0; {
+	case down && n.listener != nil:
+		n.shutDown()
+	case !down && n.listener == nil:
+		n.listen(startTime)
+	}
+	for n.listener != nil && n.listener.Ready() {
+		conn := n.listener.Accept()
+		peer := n.peers[conn.Remote().Addr()]
+		n.sessions = append(n.sessions, &session{conn: conn, peer: peer, life: n.friend.Life(int(peer))})
+		n.keepAlive(conn, nil)
+	}
+	n.checkInvariants()
+	for again := true; again && len(n.world.Violations()) == 0; {
+		again = slices.ContainsFunc(n.sessions, n.advance)
+	}
+	n.checkServer("")
+	next := never
+	for _, s := range n.sessions {
+		s.flush()
+		next = min(next, s.due())
+	}
+	n.sessions = slices.DeleteFunc(n.sessions, func(s *session) bool { return s.over && s.conn == nil })
+	if n.timer.Stop(); next != never {
+		n.timer.Reset(next - n.env.Elapsed())
+	}
+	n.stack.Flush()
+}
+
+// shutDown is PostgreSQL's fast shutdown.
+func (n *node) shutDown() {
+	n.listener.Close()
+	n.listener = nil
+	open := slices.DeleteFunc(slices.Clone(n.sessions), func(s *session) bool { return s.backend == nil })
+	n.endBackends()
+	for _, s := range open {
+		n.noteEnd(s, "ends, because the server shuts down")
+		n.send(s, pgwire.Fatal("57P01", "terminating connection due to administrator command"))
+	}
+	for _, s := range n.sessions {
+		s.over = true
+	}
+}
+
+// signaled reports whether a backend has something to do.
+func (d *Database) signaled() bool {
+	return slices.ContainsFunc(d.sessions, func(s *session) bool { return s.backend != nil && s.backend.Signaled() })
+}

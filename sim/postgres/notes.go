@@ -1,0 +1,142 @@
+package postgres
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/internal/guest/pgwire"
+)
+
+// nameOf returns a name such as "api1 (session 3)".
+func (d *Database) nameOf(s *session) string {
+	if s.number == 0 {
+		return d.world.Name(s.peer)
+	}
+	return fmt.Sprintf("%s (session %d)", d.world.Name(s.peer), s.number)
+}
+
+// note adds a line about a session to the trace and to its transaction.
+func (d *Database) note(s *session, wrote, troubled bool, text string) {
+	if s.transaction == nil {
+		s.transaction = new(friend.Transaction)
+		d.transactions = append(d.transactions, s.transaction)
+	}
+	t := s.transaction
+	t.Events = append(t.Events, d.friend.Note(int(d.id), int(s.peer), friend.SQL, d.nameOf(s)+": "+text))
+	t.Wrote, t.Troubled = t.Wrote || wrote, t.Troubled || troubled
+}
+
+// noteStatements notes those that a backend has answered in one turn.
+func (d *Database) noteStatements(s *session, lines []string, wrote, troubled, committed bool) {
+	if last := len(lines) - 1; committed && last < 0 {
+		lines = []string{"commits"}
+	} else if committed && !strings.EqualFold(strings.TrimSuffix(lines[last], ";"), "commit") && !troubled {
+		lines[last] += " (committed)"
+	}
+	for _, line := range lines {
+		d.note(s, wrote, troubled, line)
+		s.waitedFor = ""
+	}
+	if wrote && len(lines) == 0 && s.backend.State() != pgserver.Ended && s.transaction == nil {
+		s.transaction = &friend.Transaction{Wrote: true}
+		d.transactions = append(d.transactions, s.transaction)
+	}
+	if s.atRest() && s.status == 'I' {
+		s.transaction = nil
+	}
+}
+
+// noteEnd notes the end of a session, if that matters to its transaction.
+func (d *Database) noteEnd(s *session, how string) {
+	if s.transcript != nil && s.transaction != nil {
+		d.note(s, false, true, how+", and what it has not committed is rolled back")
+		s.transaction = nil
+	}
+}
+
+// noteWait notes that a session waits for a lock or a time.
+func (n *node) noteWait(s *session) {
+	if s.transcript == nil || s.backend.Idle() {
+		return
+	}
+	if wait := n.describeWait(s); wait != s.waitedFor {
+		s.waitedFor = wait
+		n.note(s, false, true, s.running()+" "+wait)
+	}
+}
+
+// running returns the statement that a session is working on.
+func (s *session) running() string {
+	if s.transcript == nil {
+		return pgwire.OneLine(s.backend.Statement())
+	}
+	return s.transcript.Running(s.backend.Statement())
+}
+
+// locks has the words for the wait events of locks. A session that waits for a row waits for its holder's transaction.
+var locks = map[string]string{
+	"transactionid": "a row", "tuple": "a row", "spectoken": "a row", "relation": "a table", "advisory": "an advisory lock",
+	"virtualxid": "a transaction", "object": "an object",
+}
+
+// describeWait returns a text such as "waits for a row that api2 (session 4) has locked".
+func (d *Database) describeWait(s *session) string {
+	event := s.backend.Wait()
+	what, isLock := locks[event]
+	switch {
+	case event == "PgSleep":
+		return "sleeps"
+	case !isLock:
+		return "waits for " + event
+	}
+	var holders []string
+	blocking := d.server.Ask(fmt.Sprintf("select pg_catalog.unnest(pg_catalog.pg_blocking_pids(%d))", s.backend.PID()))
+	for _, other := range d.sessions {
+		for _, row := range blocking {
+			if other.backend != nil && row[0] == strconv.Itoa(int(other.backend.PID())) {
+				holders = append(holders, d.nameOf(other))
+				break
+			}
+		}
+	}
+	if len(holders) == 0 {
+		return "waits for " + what
+	}
+	return fmt.Sprintf("waits for %s, behind %s", what, strings.Join(holders, " and "))
+}
+
+// Status describes the sessions that hold others up or wait, for pages and the reports of runs without progress.
+func (n *node) Status() string {
+	if n.server == nil {
+		return "closed"
+	}
+	if n.listener == nil {
+		return "shut down"
+	}
+	open, parts := 0, []string{""}
+	for _, s := range n.sessions {
+		if s.backend == nil {
+			continue
+		}
+		switch open++; {
+		case s.backend.State() != pgserver.Waits:
+		case !s.backend.Idle():
+			parts = append(parts, n.nameOf(s)+" "+strings.ReplaceAll(n.describeWait(s), ",", ""))
+		case s.status != 'I':
+			parts = append(parts, n.nameOf(s)+" is idle in a transaction"+n.abandoned(s))
+		}
+	}
+	parts[0] = fmt.Sprint("sessions ", open)
+	return strings.Join(parts, ", ")
+}
+
+// abandoned explains a transaction whose client has gone without a word.
+func (n *node) abandoned(s *session) string {
+	if n.friend.Life(int(s.peer)) == s.life || s.due() != never {
+		return ""
+	}
+	return " of a client that has crashed (only idle_in_transaction_session_timeout or tcp_keepalives_idle would end it)"
+}

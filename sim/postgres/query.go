@@ -1,0 +1,115 @@
+package postgres
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/internal/guest/pgwire"
+)
+
+// Query runs one statement for a check, and returns its rows as psql prints them. NULL is "". Arguments are sent as
+// text; they can be nil, strings, numbers, booleans, times and bytes.
+//
+// The query sees what is committed, takes no virtual time, and works while the server is down. It can't write. If it
+// would have to wait for a lock, it fails instead. Call it in Setup.Check or Setup.Done, in a function of
+// [sim.World.AfterEach] or [sim.World.At], or in a client outside of Run.
+func (d *Database) Query(sql string, args ...any) ([][]string, error) {
+	_, values, err := d.query(sql, args)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", pgwire.OneLine(sql), err)
+	}
+	rows := make([][]string, len(values))
+	for i, row := range values {
+		for _, value := range row {
+			rows[i] = append(rows[i], string(value))
+		}
+	}
+	return rows, nil
+}
+
+func (d *Database) query(sql string, args []any) (columns []string, rows [][][]byte, err error) {
+	if d.server == nil {
+		return nil, nil, errClosed
+	}
+	if d.friend.InProgram() {
+		return nil, nil, errors.New("Query was called on a machine, which must use a driver: call it outside of Run")
+	}
+	texts := make([][]byte, len(args))
+	for i, arg := range args {
+		switch arg := arg.(type) {
+		case nil:
+		case []byte:
+			texts[i] = fmt.Appendf(nil, `\x%x`, arg)
+		case time.Time:
+			texts[i] = []byte(arg.Format(time.RFC3339Nano))
+		default:
+			texts[i] = fmt.Append([]byte{}, arg)
+		}
+	}
+	if !d.world.Up(d.id) {
+		d.endBackends() // and their locks
+	}
+	d.server.SetClock(d.friend.Clock(int(d.id)))
+	d.server.Examine([]byte(sql))
+	columns, rows, err = d.server.Query(sql, texts...)
+	d.checkServer("")
+	if d.node != nil && d.signaled() { // the query has waited for a lock, and so may have been in the way of another
+		d.node.soon()
+	}
+	return columns, rows, err
+}
+
+// An invariant is a query that must have no rows.
+type invariant struct{ what, sql string }
+
+// Never asserts that a query never has a row. It is run at the start and after each commit, and a row is a violation:
+//
+//	db.Never("negative stock", "select item, stock from items where stock < 0")
+//
+// The explanation of the failure shows the transactions that mention the first value of the first row. If the query
+// fails, the verdict is unknown.
+func (d *Database) Never(what, sql string) {
+	d.invariants, d.unchecked = append(d.invariants, invariant{what, sql}), true
+}
+
+// checkInvariants checks them if something was committed.
+func (d *Database) checkInvariants() {
+	if !d.unchecked || len(d.world.Violations()) > 0 {
+		return
+	}
+	d.unchecked = false
+	for _, v := range d.invariants {
+		switch columns, rows, err := d.query(v.sql, nil); {
+		case errors.Is(err, pgserver.ErrWaits):
+			d.unchecked = true
+		case err != nil:
+			d.refuse(fmt.Sprintf("the query of Never(%q) fails: %v", v.what, err))
+		case len(rows) > 0:
+			about := ""
+			if len(rows[0]) > 0 {
+				about = string(rows[0][0])
+			}
+			d.world.ViolateAbout(about, "postgres", v.what, "%s: %s", v.what, describeRows(columns, rows))
+			return
+		}
+	}
+}
+
+func describeRows(columns []string, rows [][][]byte) string {
+	const shown = 3
+	var texts []string
+	for _, row := range rows[:min(len(rows), shown)] {
+		var values []string
+		for i, value := range row {
+			values = append(values, columns[i]+" = "+pgwire.Plain(value))
+		}
+		texts = append(texts, strings.Join(values, ", "))
+	}
+	if len(rows) > shown {
+		texts = append(texts, fmt.Sprint("and ", len(rows)-shown, " more"))
+	}
+	return strings.Join(texts, "; ")
+}
