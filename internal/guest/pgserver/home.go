@@ -35,8 +35,9 @@ func newHome() (_ *home, err error) {
 	if h.uid, h.gid, err = serverAccount(); err != nil {
 		return nil, err
 	}
-	removeAbandonedHomes()
-	if h.dir, err = os.MkdirTemp("", homePrefix); err != nil {
+	parent := tempDir()
+	removeAbandonedHomes(parent)
+	if h.dir, err = os.MkdirTemp(parent, homePrefix); err != nil {
 		return nil, err
 	}
 	defer func() {
@@ -73,8 +74,8 @@ func newHome() (_ *home, err error) {
 }
 
 // removeAbandonedHomes removes those whose keeper was killed together with the test.
-func removeAbandonedHomes() {
-	entries, _ := os.ReadDir(os.TempDir())
+func removeAbandonedHomes(parent string) {
+	entries, _ := os.ReadDir(parent)
 	for _, entry := range entries {
 		digits, ours := strings.CutPrefix(entry.Name(), homePrefix)
 		if !ours || strings.Trim(digits, "0123456789") != "" || !entry.IsDir() {
@@ -84,7 +85,7 @@ func removeAbandonedHomes() {
 		if info, err := entry.Info(); err != nil || !isOwn(info) || info.Mode().Perm() != 0o711 {
 			continue
 		}
-		if dir, err := os.Open(filepath.Join(os.TempDir(), entry.Name())); err == nil {
+		if dir, err := os.Open(filepath.Join(parent, entry.Name())); err == nil {
 			if tryLock(dir) {
 				os.RemoveAll(dir.Name())
 			}
@@ -132,7 +133,7 @@ func (h *home) start(cmd *exec.Cmd) (ended chan struct{}, err error) {
 	}()
 	if err = <-started; errors.Is(err, os.ErrPermission) && h.uid != os.Geteuid() {
 		err = fmt.Errorf("%w. PostgreSQL does not run as root, so it runs as the user nobody, who must be able to reach "+
-			"its installation and the temporary directory %s", err, os.TempDir())
+			"its installation and the temporary directory %s", err, filepath.Dir(h.dir))
 	}
 	return ended, err
 }

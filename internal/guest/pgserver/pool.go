@@ -36,7 +36,8 @@ func Acquire(ctx context.Context, c Config) (s *Server, err error) {
 	k := c.key()
 	pool.Lock()
 	if i := slices.IndexFunc(pool.idle, func(s *Server) bool { return s.key == k }); i >= 0 {
-		s, pool.idle = pool.idle[i], slices.Delete(pool.idle, i, i+1)
+		s = pool.idle[i]
+		pool.idle = slices.Delete(pool.idle, i, i+1)
 	}
 	pool.Unlock()
 	if s == nil {

@@ -77,7 +77,7 @@ func (s *Server) compileShim(compiler []string) error {
 	library := s.home.path("shim.so")
 	if strings.ContainsAny(library, " :") {
 		return fmt.Errorf("the temporary directory %q has a space or colon, which LD_PRELOAD can't: set TMPDIR to another",
-			os.TempDir())
+			tempDir())
 	}
 	flags := []string{"-O2", "-shared", "-fPIC", "-o", library, "-x", "c", "-", "-ldl"}
 	cc := s.home.command(s.ctx, false, compiler[0], slices.Concat(compiler[1:], flags)...)
@@ -150,7 +150,7 @@ func (s *Server) boot() error {
 		}
 	}
 	if strings.Contains(s.log(), "LD_PRELOAD") {
-		return fmt.Errorf("%s\nIf %s is mounted with noexec, set TMPDIR to another directory", s.log(), os.TempDir())
+		return fmt.Errorf("%s\nIf %s is mounted with noexec, set TMPDIR to another directory", s.log(), tempDir())
 	}
 	return nil
 }

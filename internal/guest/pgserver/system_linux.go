@@ -44,6 +44,17 @@ func tryLock(f *os.File) bool {
 	return syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == nil
 }
 
+// tempDir returns where a server keeps its files. Each run makes and removes some, which is much faster in memory.
+func tempDir() string {
+	const inMemory, noExec, writable = "/dev/shm", 8, 2
+	var fs syscall.Statfs_t
+	if os.Getenv("TMPDIR") == "" && syscall.Statfs(inMemory, &fs) == nil && syscall.Access(inMemory, writable) == nil &&
+		fs.Flags&noExec == 0 && fs.Bavail*uint64(fs.Bsize) > 2<<30 {
+		return inMemory
+	}
+	return os.TempDir()
+}
+
 func isOwn(file os.FileInfo) bool { return int(file.Sys().(*syscall.Stat_t).Uid) == os.Geteuid() }
 
 func exists(pid int) bool { return syscall.Kill(pid, 0) == nil }

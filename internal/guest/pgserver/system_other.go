@@ -17,6 +17,7 @@ var errLinux = errors.New("a real PostgreSQL in a simulation needs Linux")
 func serverAccount() (uid, gid int, err error)   { return 0, 0, errLinux }
 func inGroup(int, int, int) *syscall.SysProcAttr { return nil }
 func tryLock(*os.File) bool                      { return false }
+func tempDir() string                            { return "" }
 func isOwn(os.FileInfo) bool                     { return false }
 func exists(int) bool                            { return false }
 func mapFile(*os.File, int) ([]byte, error)      { return nil, errLinux }
