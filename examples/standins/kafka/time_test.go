@@ -70,8 +70,8 @@ func TestTransactionTimeout(t *testing.T) {
 		start := time.Now()
 		slow := connect(kgo.TransactionalID("slow"), kgo.TransactionTimeout(time.Minute))
 		consumer := connect(kgo.ConsumeTopics("events"), kgo.FetchIsolationLevel(kgo.ReadCommitted()))
-		err := errors.Join(slow.BeginTransaction(), send(slow, "events", "aborted"), send(connect(), "events", "later"),
-			expect(consumer, "later", start.Add(time.Minute)))
+		err := errors.Join(slow.BeginTransaction(), send(slow, "events", "aborted"),
+			send(connect(), "events", "later"), expect(consumer, "later", start.Add(time.Minute)))
 		if err != nil {
 			return err
 		}
@@ -90,7 +90,7 @@ func TestRetention(t *testing.T) {
 			Topic: "brief", NumPartitions: 1, ReplicationFactor: 1,
 			Configs: []kmsg.CreateTopicsRequestTopicConfig{{Name: "retention.ms", Value: new("60000")}},
 		}}
-		oldest := func(value string) error { return expect(connect(kgo.ConsumeTopics("brief")), value, time.Now()) }
+		oldest := func(v string) error { return expect(connect(kgo.ConsumeTopics("brief")), v, time.Now()) }
 		_, err := create.RequestWith(context.Background(), producer)
 		err = errors.Join(err, send(producer, "brief", "old"))
 		time.Sleep(59 * time.Second)

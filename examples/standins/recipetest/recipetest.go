@@ -23,7 +23,8 @@ func Script(t *testing.T, add func(w *sim.World) sim.NodeID, script func() error
 			p.Sleep(time.Second)
 			p.Run(func() { err = script() })
 		})
-		return scenarios.Setup{Faults: "calm", Bound: 48 * time.Hour, Check: Check("script", func() error { return err })}
+		check := Check("script", func() error { return err })
+		return scenarios.Setup{Faults: "calm", Bound: 48 * time.Hour, Check: check}
 	})
 }
 

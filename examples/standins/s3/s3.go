@@ -1,0 +1,38 @@
+// Package s3 adds a stand-in for Amazon S3 to a world: gofakes3, with its objects in memory.
+package s3
+
+import (
+	"net/http"
+	"time"
+
+	"github.com/johannesboyne/gofakes3"
+	"github.com/johannesboyne/gofakes3/backend/s3mem"
+
+	"seedbed.example/sim"
+)
+
+// Add adds a server at http://s3:9000, with these buckets. List it in Setup.Reliable.
+func Add(w *sim.World, buckets ...string) sim.NodeID {
+	return w.Machine("s3", func() {
+		objects := s3mem.New()
+		for _, name := range buckets {
+			if err := objects.CreateBucket(name); err != nil {
+				panic(err)
+			}
+		}
+		panic(http.ListenAndServe(":9000", refuseExpired(gofakes3.New(objects).Server())))
+	})
+}
+
+// refuseExpired refuses presigned URLs that have expired, which gofakes3 would accept for ever.
+func refuseExpired(next http.Handler) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		signed, _ := time.Parse("20060102T150405Z", r.URL.Query().Get("X-Amz-Date"))
+		valid, err := time.ParseDuration(r.URL.Query().Get("X-Amz-Expires") + "s")
+		if err == nil && time.Since(signed) > valid {
+			http.Error(w, "<Error><Code>AccessDenied</Code><Message>Request has expired</Message></Error>", 403)
+			return
+		}
+		next.ServeHTTP(w, r)
+	}
+}
