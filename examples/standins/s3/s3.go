@@ -30,7 +30,8 @@ func refuseExpired(next http.Handler) http.HandlerFunc {
 		signed, _ := time.Parse("20060102T150405Z", r.URL.Query().Get("X-Amz-Date"))
 		valid, err := time.ParseDuration(r.URL.Query().Get("X-Amz-Expires") + "s")
 		if err == nil && time.Since(signed) > valid {
-			http.Error(w, "<Error><Code>AccessDenied</Code><Message>Request has expired</Message></Error>", 403)
+			const body = "<Error><Code>AccessDenied</Code><Message>Request has expired</Message></Error>"
+			http.Error(w, body, http.StatusForbidden)
 			return
 		}
 		next.ServeHTTP(w, r)
