@@ -18,6 +18,7 @@ import (
 	"syscall"
 	"testing"
 	"time"
+	"unsafe"
 
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -165,6 +166,22 @@ func TestLimitsAndSocketPairsAreSimulated(t *testing.T) {
 		})
 	})
 	equal(t, lines, "-1 1 <nil>", "the program has ended")
+}
+
+// An allocator that trims its mappings to an alignment makes the same calls in each run.
+func TestAnonymousMappingsAreAligned(t *testing.T) {
+	lines := run(t, time.Minute, func(w *sim.World) sim.NodeID {
+		return w.Machine("allocator", func() {
+			var offsets uintptr
+			for pages := 17; pages < 32; pages++ {
+				memory, _ := syscall.Mmap(-1, 0, pages*4096, syscall.PROT_WRITE, syscall.MAP_ANON|syscall.MAP_PRIVATE)
+				memory[0], memory[len(memory)-1] = 1, 1
+				offsets |= uintptr(unsafe.Pointer(&memory[0])) % (64 << 10)
+			}
+			fmt.Println(offsets)
+		})
+	})
+	equal(t, lines, "0", "the program has ended")
 }
 
 // A crash while a goroutine waits for a lock, whose file is closed but still mapped.

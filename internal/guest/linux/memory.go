@@ -164,7 +164,13 @@ func (k *Kernel) mmap(c *Call) (uintptr, syscall.Errno) {
 	}
 	flags &^= syscall.MAP_POPULATE // a program may map far more than the file has
 	args := [6]uintptr{c.Args[0], length, uintptr(protection), uintptr(flags), descriptor, uintptr(offset)}
-	address, errno := c.real(syscall.SYS_MMAP, args, m.file != nil)
+	var address uintptr
+	var errno syscall.Errno
+	if m.file == nil && !m.remote && args[0] == 0 && flags&syscall.MAP_FIXED == 0 {
+		address, errno = mapAligned(args)
+	} else {
+		address, errno = c.real(syscall.SYS_MMAP, args, m.file != nil)
+	}
 	if errno == 0 {
 		m.from, m.to = address, address+pages(length)
 		k.forget(m.from, m.to) // if the program gave a fixed address
@@ -176,6 +182,28 @@ func (k *Kernel) mmap(c *Call) (uintptr, syscall.Errno) {
 	}
 	k.releaseUnmapped()
 	return address, errno
+}
+
+// mapAligned makes an anonymous mapping at a multiple of the largest power of two that fits into it. Allocators map too
+// much and unmap what is not aligned, so otherwise the real kernel's address would decide how many calls they make.
+func mapAligned(a [6]uintptr) (uintptr, syscall.Errno) {
+	const largest = 64 << 20
+	length, alignment := pages(a[1]), uintptr(pageSize)
+	for alignment < largest && 2*alignment <= length {
+		alignment *= 2
+	}
+	extra := alignment - pageSize
+	if extra == 0 || length+extra < length {
+		return real(syscall.SYS_MMAP, a[0], a[1], a[2], a[3], a[4], a[5])
+	}
+	from, errno := real(syscall.SYS_MMAP, 0, length+extra, a[2], a[3], a[4], a[5])
+	if errno != 0 {
+		return from, errno
+	}
+	address := (from + extra) &^ (alignment - 1)
+	real(syscall.SYS_MUNMAP, from, address-from, 0, 0, 0, 0) // one of the two may be empty, and fail
+	real(syscall.SYS_MUNMAP, address+length, from+extra-address, 0, 0, 0, 0)
+	return address, 0
 }
 
 func (k *Kernel) mprotect(c *Call) (uintptr, syscall.Errno) {
