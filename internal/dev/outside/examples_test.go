@@ -5,6 +5,7 @@ package outside
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -18,7 +19,7 @@ func TestCopiedExamples(t *testing.T) {
 	}
 	for _, example := range examples {
 		name := filepath.Base(example)
-		if testing.Short() && (name == "etcd" || name == "service") {
+		if testing.Short() && slices.Contains([]string{"etcd", "service", "postgres", "standins"}, name) {
 			continue // they take minutes to compile
 		}
 		t.Run(name, func(t *testing.T) {
@@ -40,6 +41,8 @@ func TestCopiedExamples(t *testing.T) {
 				run(t, dir, "go vet ./...; go test", 1, "upgrade kv", "Run again: .* "+module)
 			case "etcd": // a run takes up to a second
 				run(t, dir, "SEEDBED_SEEDS=1 "+test+" -v -run TestCluster", 0, "1 seeds hold", passes)
+			case "standins":
+				run(t, dir, test, 0, "ok  \t"+module+"/kafka", "!no tests to run")
 			default:
 				run(t, dir, test, 0, passes, "!no tests to run")
 			}
