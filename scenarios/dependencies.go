@@ -21,14 +21,7 @@ func (r *run) databases() (found []sim.NodeID) {
 // are always among them.
 func (r *run) drawCore() []sim.NodeID {
 	needed := slices.Compact(slices.Sorted(slices.Values(append(r.databases(), r.setup.Reliable...))))
-	if len(needed) == 0 {
-		return r.injector.Core(r.source, r.setup.core(len(r.servers)))
-	}
 	others := slices.DeleteFunc(slices.Clone(r.servers), func(id sim.NodeID) bool { return slices.Contains(needed, id) })
-	size := len(others)/2 + 1
-	if r.setup.Core > 0 {
-		size = max(r.setup.Core-len(needed), 0)
-	}
-	core := r.injector.CoreAmong(r.source, others, size)
+	core := r.injector.CoreAmong(r.source, others, r.setup.core(len(others)))
 	return slices.Sorted(slices.Values(append(core, needed...)))
 }

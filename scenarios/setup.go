@@ -50,7 +50,7 @@ type Setup struct {
 
 	// Reliable lists servers that stand in for a managed service, such as a fake of Kafka or S3 that keeps its data in
 	// memory. They get only pauses and faults of the network: no crash, kill or stop, and no fault of a disk or clock.
-	// Like databases, they are always healed, and the default of Core is a majority of the other servers.
+	// Like databases, they are always healed, and Core counts only the other servers.
 	Reliable []sim.NodeID
 
 	// RestDown says that the servers outside the core are down for good after the fault phase. Otherwise

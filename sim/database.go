@@ -1,3 +1,5 @@
+//seedbed:allow the monitor is for other goroutines
+
 package sim
 
 import (

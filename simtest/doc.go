@@ -59,6 +59,7 @@
 //	SEEDBED_STRATEGY=pct     choose the runs by this strategy: sweep, pct, guided, exhaustive, any, random, swarm or none
 //	SEEDBED_TRACE=FILE       write the trace of the reported failure, in the format that the end of the name asks for:
 //	                         .jsonl, .csv, .otlp.json, .perfetto.json, .shiviz, .edn or .prom, otherwise text
+//	SEEDBED_POSTGRES=DIR     use the programs of PostgreSQL in this directory, for package postgres
 //	SEEDBED_DEBUG=api1       open Delve on the last start of this Program in the first failure, or in the run of
 //	                         SEEDBED_SEED; api1:2 is its second start
 //	SEEDBED_HUNTS=30         measure instead how many runs and how much time it takes to find a failure: hunt

@@ -84,7 +84,7 @@ func (d friendDatabase) Close() (again bool) {
 	}
 	server := d.server
 	d.server, d.sessions = nil, nil
-	return server.Release() //seedbed:allow the run is over
+	return server.Release()
 }
 
 var errClosed = errors.New("the world is closed")

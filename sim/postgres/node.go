@@ -81,7 +81,7 @@ func (h host) NewTimer(f func()) tcp.Timer {
 func (d friendDatabase) Reset(lost any) {
 	kernel := friend.TCP.(interface {
 		Reset(*tcp.Stack, *tcp.Segment)
-	}) //seedbed:allow it never changes
+	})
 	n, segment := d.node, lost.(*tcp.Segment)
 	if _, known := n.peers[segment.From.Addr()]; known {
 		host{n}.NewTimer(func() { kernel.Reset(n.stack, segment) }).Reset(0)

@@ -7,7 +7,6 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/guest/pgwire"
 )
 
 // nameOf returns a name such as "api1 (session 3)".
@@ -68,13 +67,8 @@ func (n *node) noteWait(s *session) {
 	}
 }
 
-// running returns the statement that a session is working on.
-func (s *session) running() string {
-	if s.transcript == nil {
-		return pgwire.OneLine(s.backend.Statement())
-	}
-	return s.transcript.Running(s.backend.Statement())
-}
+// running returns the statement that a session of a recorded run is working on.
+func (s *session) running() string { return s.transcript.Running(s.backend.Statement()) }
 
 // locks has the words for the wait events of locks. A session that waits for a row waits for its holder's transaction.
 var locks = map[string]string{

@@ -53,7 +53,7 @@ func (d *Database) query(sql string, args []any) (columns []string, rows [][][]b
 		d.endBackends() // and their locks
 	}
 	d.server.SetClock(d.friend.Clock(int(d.id)))
-	d.server.Examine([]byte(sql))
+	d.server.Examine(sql)
 	columns, rows, err = d.server.Query(sql, texts...)
 	d.checkServer("")
 	if d.node != nil && d.signaled() { // the query has waited for a lock, and so may have been in the way of another

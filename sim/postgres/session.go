@@ -38,8 +38,10 @@ type session struct {
 	status   byte // of the last ReadyForQuery: I, or in a transaction T or E
 	copies   bool // COPY FROM is running, during which the server ignores Sync
 	listens  bool
-	held     time.Duration // when it leaves the state BeginsStatement or Commits; 0 in other states
-	slowed   bool          // a fault has chosen that time
+	sql      string            // that it was sent last
+	prepared map[string]string // statements by their names
+	held     time.Duration     // when it leaves the state BeginsStatement or Commits; 0 in other states
+	slowed   bool              // a fault has chosen that time
 	timeouts [pgserver.Timeouts]timeout
 	losing   *commitLoss // its connection is reset when it has committed
 
@@ -130,7 +132,9 @@ func (n *node) advance(s *session) bool {
 		for i, t := range s.timeouts {
 			if t.at != 0 && t.due <= now {
 				b.Expire(i)
-				s.timeouts[i].at = 0
+				if s.timeouts[i].at = 0; s.gone && len(s.in) == 0 {
+					b.HangUp() // for client_connection_check_interval
+				}
 			}
 		}
 		if s.held != 0 && s.held <= now {
@@ -166,13 +170,18 @@ func (n *node) forward(s *session) (any bool) {
 		if s.transcript != nil {
 			s.transcript.Sent(m)
 		}
-		switch m.Type() {
-		case 'Q', 'P':
-			f := m.Fields()
-			if m.Type() == 'P' {
-				f.Text() // its name
-			}
-			n.server.Examine([]byte(f.Text()))
+		switch f := m.Fields(); m.Type() {
+		case 'Q':
+			s.sql = f.Text()
+			n.server.Examine(s.sql)
+		case 'P':
+			name := f.Text()
+			s.sql = f.Text()
+			s.prepared[name] = s.sql
+			n.server.Examine(s.sql)
+		case 'B':
+			f.Text() // the portal
+			s.sql = s.prepared[f.Text()]
 		case 'd', 'c', 'f', 'H':
 			continue
 		}
@@ -192,7 +201,7 @@ func (n *node) run(s *session) {
 	b := s.backend
 	b.Run()
 	if n.server.Err() != nil {
-		n.checkServer("\nThe last request of " + n.nameOf(s) + " was: " + s.running())
+		n.checkServer("\nThe last request of " + n.nameOf(s) + " was: " + pgwire.OneLine(s.sql))
 		return
 	}
 	wrote, committed := b.TakeWrites()

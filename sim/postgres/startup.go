@@ -102,7 +102,7 @@ func (n *node) open(s *session) {
 		s.transcript = &pgwire.Transcript{Checksums: n.friend.RecordsCalls()}
 	}
 	n.keepAlive(s.conn, p)
-	s.pending = 1
+	s.pending, s.prepared = 1, make(map[string]string)
 	n.run(s)
 }
 

@@ -1,3 +1,5 @@
+//seedbed:allow what it remembers only saves time
+
 package pgserver
 
 import (
@@ -33,24 +35,24 @@ var verdicts struct {
 	of map[string]bool
 }
 
-func reveals(sql []byte) bool {
+func reveals(sql string) bool {
 	verdicts.Lock()
 	defer verdicts.Unlock()
-	verdict, known := verdicts.of[string(sql)]
+	verdict, known := verdicts.of[sql]
 	if !known {
-		verdict = revealing.MatchString(upserted.ReplaceAllString(strings.ToLower(string(sql)), ""))
+		verdict = revealing.MatchString(upserted.ReplaceAllString(strings.ToLower(sql), ""))
 		if len(verdicts.of) > 10_000 || verdicts.of == nil {
 			verdicts.of = make(map[string]bool)
 		}
 		if len(sql) < 10_000 {
-			verdicts.of[string(sql)] = verdict
+			verdicts.of[sql] = verdict
 		}
 	}
 	return verdict
 }
 
 // Examine is called with all SQL of a run.
-func (s *Server) Examine(sql []byte) { s.needsOwn = s.needsOwn || !s.own && reveals(sql) }
+func (s *Server) Examine(sql string) { s.needsOwn = s.needsOwn || !s.own && reveals(sql) }
 
 // schemaNeedsOwn reports whether the schema has such SQL, or something else that depends on the server's past.
 func (s *Server) schemaNeedsOwn() bool {
@@ -68,5 +70,5 @@ func (s *Server) schemaNeedsOwn() bool {
 		union all select 'database' from pg_database where datname <> current_database() and` + ofUser + `
 		union all select 'trigger' from pg_trigger where tgenabled in ('A', 'R')
 		union all select 'trigger' from pg_event_trigger where evtevent = 'login'`)
-	return len(others) > 0 || slices.ContainsFunc(sources, func(row []string) bool { return reveals([]byte(row[0])) })
+	return len(others) > 0 || slices.ContainsFunc(sources, func(row []string) bool { return reveals(row[0]) })
 }

@@ -1,3 +1,5 @@
+//seedbed:allow a backend shares its signals with the test
+
 package pgserver
 
 import (

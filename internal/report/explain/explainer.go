@@ -169,7 +169,7 @@ func (x *explainer) handled(handler *sim.TraceEvent, kind sim.TraceEventKind) []
 			caused = append(caused, e)
 		}
 	}
-	return caused
+	return slices.DeleteFunc(caused, isSQL) // which has lines of its own
 }
 
 func (x *explainer) add(at time.Duration, event uint64, text string) {

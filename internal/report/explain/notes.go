@@ -90,10 +90,8 @@ func (x *explainer) notes(handler *sim.TraceEvent) string {
 func (x *explainer) join(notes []*sim.TraceEvent) string {
 	var details []string
 	for _, note := range notes {
-		if !isSQL(note) { // which has lines of its own
-			x.explained[note.ID] = true
-			details = append(details, note.Detail)
-		}
+		x.explained[note.ID] = true
+		details = append(details, note.Detail)
 	}
 	return strings.Join(details, "; ")
 }

@@ -16,6 +16,7 @@ func (x *explainer) addViolation() {
 		x.addOperations()
 	case x.stalled():
 		x.addWaiting()
+	case x.violation.Checker == "postgres": // its transactions say more than the packets
 	case x.detected != nil:
 		x.addChain(x.detected)
 		x.addDuplicates()
