@@ -5,7 +5,9 @@ import (
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/scenarios"
+	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -46,6 +48,9 @@ func (sh *shrinker) resampleLongPlan() {
 
 // resample minimizes several random small runs and keeps the smallest result.
 func (sh *shrinker) resample() {
+	if sh.hasDatabase() && sh.shrunk.After.small() {
+		return
+	}
 	start, smallest := sh.state, sh.state
 	for _, s := range []sampler{sh.remainingFaults(), sh.originalFaults()} {
 		for next, n := uint64(0), 0; n < maxMinimized; n++ {
@@ -78,7 +83,16 @@ func (sh *shrinker) trySamples(s sampler, from uint64) (next uint64) {
 // as long as the best run.
 func (sh *shrinker) maxSamples() uint64 {
 	const totalEvents, atLeast = 40_000_000, 50
+	if sh.hasDatabase() {
+		return atLeast
+	}
 	return max(totalEvents/max(sh.shrunk.Result.Counts.Events, 1), atLeast)
+}
+
+// hasDatabase reports whether the runs have a real server, with which even a small one is not cheap.
+func (sh *shrinker) hasDatabase() bool {
+	w := sh.shrunk.Result.World
+	return slices.ContainsFunc(w.Servers(), func(id sim.NodeID) bool { return friend.WorldOf(w).Database(int(id)) != nil })
 }
 
 // remainingFaults draws from the faults of the best run.
