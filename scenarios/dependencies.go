@@ -17,11 +17,16 @@ func (r *run) databases() (found []sim.NodeID) {
 	return found
 }
 
-// drawCore draws the servers whose faults end. No service can do without its database or a reliable server, so those
-// are always among them.
+// dependencies divides the servers into databases and reliable ones, without which no service can do, and the others.
+func (r *run) dependencies() (needed, others []sim.NodeID) {
+	needed = slices.Compact(slices.Sorted(slices.Values(append(r.databases(), r.setup.Reliable...))))
+	isNeeded := func(id sim.NodeID) bool { return slices.Contains(needed, id) }
+	return needed, slices.DeleteFunc(slices.Clone(r.servers), isNeeded)
+}
+
+// drawCore draws the servers whose faults end.
 func (r *run) drawCore() []sim.NodeID {
-	needed := slices.Compact(slices.Sorted(slices.Values(append(r.databases(), r.setup.Reliable...))))
-	others := slices.DeleteFunc(slices.Clone(r.servers), func(id sim.NodeID) bool { return slices.Contains(needed, id) })
+	needed, others := r.dependencies()
 	core := r.injector.CoreAmong(r.source, others, r.setup.core(len(others)))
 	return slices.Sorted(slices.Values(append(core, needed...)))
 }

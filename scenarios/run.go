@@ -198,7 +198,8 @@ func (r *run) shape() faults.Shape {
 	for _, id := range r.servers {
 		shape.Versions = append(shape.Versions, r.world.Versions(id))
 	}
-	shape.Databases = r.databases()
+	_, others := r.dependencies()
+	shape.Databases, shape.AllNeeded = r.databases(), r.setup.core(len(others)) == len(others)
 	return shape
 }
 

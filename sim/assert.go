@@ -42,6 +42,11 @@ func (w *World) Eventually(property string, ok bool) {
 // violation already. Call it at the end of a run. It reports whether the run
 // has no violation.
 func (w *World) End() bool {
+	for _, a := range w.actors[1:] {
+		if a.database != nil {
+			a.database.End()
+		}
+	}
 	if len(w.violations) > 0 {
 		return false
 	}

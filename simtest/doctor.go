@@ -90,4 +90,5 @@ func (p *property) doctor(t *testing.T) {
 			return
 		}
 	}
+	t.Logf("the doctor has run each of %d seeds three times in this process, with the same result", p.settings.doctor)
 }

@@ -69,6 +69,25 @@ func TestNever(t *testing.T) {
 	}
 }
 
+func TestNeverMissesNoCommit(t *testing.T) {
+	options := postgres.Options{Schema: shop.Schema, Settings: map[string]string{"max_prepared_transactions": "5"}}
+	for _, statements := range [][2]string{
+		{"begin; lock cache", "update t set v = -1"},
+		{"begin; update t set v = -1; prepare transaction 'x'", "commit prepared 'x'"},
+	} {
+		_, result, err := play{client: func(s *script) {
+			s.db.Never("a negative value", "select k from t where v < 0 union all select k from cache")
+			s.Run(func() {
+				s.do(connect(), statements[0])
+				s.do(connect(), statements[1])
+			})
+		}}.with(options).once(t, scenarios.Config{})
+		if err != nil || result.Verdict != checkers.Violated {
+			t.Errorf("%v: got %v, %+v", statements, err, result)
+		}
+	}
+}
+
 // firstFailure returns the explanation of the first seed that fails.
 func firstFailure(t *testing.T, b bank) string {
 	scenario := scenarios.New("bank", b.world())

@@ -125,6 +125,15 @@ func TestDatabaseSQL(t *testing.T) {
 	}
 }
 
+// The index can be found only with the value of the parameter.
+func TestPartialIndexWithAParameter(t *testing.T) {
+	onMachine(func(s *script) {
+		_, err := must(sql.Open("postgres", scriptURL+"?sslmode=disable")).
+			Exec("insert into log (k) values (1) on conflict (k) where text = $1 do nothing", "unique")
+		s.say(err)
+	}).want(t, "<nil>")
+}
+
 func TestCopyAndListenerOfPq(t *testing.T) {
 	onMachine(func(s *script) {
 		const url = scriptURL + "?sslmode=disable"

@@ -96,7 +96,7 @@ func TestTooManyConnections(t *testing.T) {
 // interrupted has a committed write, an open transaction, and a statement that waits for it, when a fault comes.
 func interrupted(s *script) {
 	a, b := connect(), connect()
-	s.do(a, "insert into cache values (1); update t set v = 1")
+	s.do(a, "insert into cache default values; update t set v = 1")
 	s.do(a, "begin; update t set v = 2")
 	wait := s.beside(b, "update t set v = 3")
 	time.Sleep(1200 * time.Millisecond)
@@ -105,7 +105,7 @@ func interrupted(s *script) {
 	s.tryToConnect()
 	time.Sleep(time.Second)
 	s.do(a, "commit")
-	s.do(connect(), "select max(v), (select count(*) from cache) from t")
+	s.do(connect(), "select max(v), (select count(*) from cache), nextval('cache_k_seq') from t")
 	b.PgConn().Conn().Close()
 	wait()
 }
@@ -115,13 +115,13 @@ const starting = "FATAL: the database system is starting up (SQLSTATE 57P03)"
 func TestRestart(t *testing.T) {
 	const ended = "FATAL: terminating connection due to administrator command (SQLSTATE 57P01)"
 	onMachine(interrupted).under(faults.Entry{At: time.Second, For: 3 * time.Second, Fault: faults.DBRestart{Node: 1}}).
-		want(t, ended+" after …", "connection refused", starting, ended, "[1 1]")
+		want(t, ended+" after …", "connection refused", starting, ended, "[1 1 2]")
 }
 
 func TestCrash(t *testing.T) {
 	crash := faults.Crash{Nodes: []sim.NodeID{1}}
 	onMachine(interrupted).under(faults.Entry{At: time.Second, For: 3 * time.Second, Fault: crash}).
-		want(t, "i/o timeout", starting, "conn closed", "[1 0]", "conn closed after …")
+		want(t, "i/o timeout", starting, "conn closed", "[1 0 1]", "conn closed after …")
 }
 
 func TestCrashAtCommit(t *testing.T) {

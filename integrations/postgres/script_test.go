@@ -24,7 +24,8 @@ var shop = postgres.Options{Schema: `
 	create table t (k int primary key, v int);
 	insert into t values (1, 0), (2, 0);
 	create table log (n serial primary key, k int references t, text text);
-	create unlogged table cache (k int);
+	create unlogged table cache (k serial);
+	create unique index on log (k) where text = 'unique';
 	create role reader login password 'other'; grant select on t to reader;`}
 
 // A script is a client that notes what it sees.

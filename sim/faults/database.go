@@ -20,7 +20,7 @@ type DBCommit struct {
 }
 
 // DBSlow makes statements and commits of a database take longer. A statement waits when it has taken its snapshot, and
-// a commit while it holds its locks. Timeouts and cancel requests end the wait, and so does the end of the fault.
+// a commit while it holds its locks. The wait ends with the fault at the latest.
 type DBSlow struct {
 	Node sim.NodeID  `json:"node" doc:"the database"`
 	Rate choice.Rate `json:"rate" doc:"how many requests and commits are slow"`

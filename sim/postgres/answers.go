@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"strconv"
+	"strings"
 
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
@@ -25,13 +26,22 @@ func (n *node) deliver(s *session, wrote, committed bool) {
 		case 'G':
 			s.copies = true
 		case 'C':
-			s.listens = s.listens || f.Text() == "LISTEN"
+			tag := f.Text()
+			s.listens, n.unchecked = s.listens || tag == "LISTEN", n.unchecked || tag == "COMMIT PREPARED"
 		case 'K':
 			m = s.identify(m)
 		case 'A':
 			m = pgwire.New('A', n.repeatablePID(f.Int32()), f.Rest)
 		case 'E', 'N':
-			m, troubled = pgwire.New(m.Type(), n.repeatableText(f.Rest)), troubled || m.Type() == 'E'
+			switch e := pgwire.ReadError(m); e.Code {
+			case "40001", "40P01":
+				m = pgwire.New(m.Type(), n.repeatableText(f.Rest))
+			case "53100", "58030": // the real disk is full, or fails
+				if strings.HasPrefix(e.Message, "could not ") { // and no function has raised it
+					n.refuse("the real server lacks something of this computer: " + e.Error())
+				}
+			}
+			troubled = troubled || m.Type() == 'E'
 		}
 		n.send(s, m)
 		if s.transcript == nil {
@@ -57,7 +67,7 @@ func (d *Database) repeatablePID(pid int32) int32 {
 // identifiers matches those in the details of deadlocks and serialization failures.
 var identifiers = regexp.MustCompile(`([Pp]rocess|(?:on|of|old committed|prepared) transaction|pivot) (\d+)\b(/?)`)
 
-// repeatableText replaces them in the fields of an error or a notice.
+// repeatableText replaces them in the fields of such an error.
 func (d *Database) repeatableText(fields []byte) (replaced []byte) {
 	for f := (pgwire.Fields{Rest: fields}); len(f.Rest) > 0; {
 		text := f.Text()

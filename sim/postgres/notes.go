@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -28,11 +29,13 @@ func (d *Database) note(s *session, wrote, troubled bool, text string) {
 	t.Wrote, t.Troubled = t.Wrote || wrote, t.Troubled || troubled
 }
 
+var endsWithCommit = regexp.MustCompile(`(?i)^commit;?$`)
+
 // noteStatements notes those that a backend has answered in one turn.
 func (d *Database) noteStatements(s *session, lines []string, wrote, troubled, committed bool) {
 	if last := len(lines) - 1; committed && last < 0 {
 		lines = []string{"commits"}
-	} else if committed && !strings.EqualFold(strings.TrimSuffix(lines[last], ";"), "commit") && !troubled {
+	} else if committed && s.atRest() && s.status == 'I' && !troubled && !endsWithCommit.MatchString(lines[last]) {
 		lines[last] += " (committed)"
 	}
 	for _, line := range lines {

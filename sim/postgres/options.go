@@ -88,7 +88,7 @@ func (o *Options) config(a address, scenario string) (c pgserver.Config, err err
 }
 
 var (
-	undoFile    = regexp.MustCompile(`(?i:[._]down\.sql$|^down\.sql$)|^U[\d._]+__`)
+	undoFile    = regexp.MustCompile(`(?i:(^|\.)down\.sql$)|^U[\d._]+__`)
 	undoSection = regexp.MustCompile(
 		`(?im)^\s*--\s*(\+goose\s+down|\+migrate\s+down|migrate:down|-- create above / drop below ----)`)
 	number = regexp.MustCompile(`\d+`)
@@ -105,6 +105,11 @@ func readMigrations(files fs.FS) (scripts []pgserver.Script, err error) {
 			return fs.SkipDir
 		case hidden || entry.IsDir() || !strings.EqualFold(path.Ext(name), ".sql") || undoFile.MatchString(base):
 			return nil
+		}
+		if up, ok := strings.CutSuffix(name, "_down.sql"); ok { // or it is such as add_thumbs_down.sql
+			if _, err := fs.Stat(files, up+"_up.sql"); err == nil {
+				return nil
+			}
 		}
 		text, err := fs.ReadFile(files, name)
 		if slices.Contains(text, 0) {

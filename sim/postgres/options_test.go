@@ -12,12 +12,13 @@ import (
 func TestOrderOfMigrations(t *testing.T) {
 	for _, want := range [][]string{
 		{"1_a.up.sql", "2_b.up.sql", "10_c.up.sql"},
+		{"1_a_up.sql", "2_add_thumbs_down.sql"},
 		{"V1__a.sql", "V1.1__b.sql", "V2__c.sql", "V10__d.sql", "R__views.sql"},
 		{"20240101_a/up.sql", "20240102_b/migration.SQL"},
 	} {
 		files := fstest.MapFS{"2_b.down.sql": {}, "U2__c.sql": {}, "20240101_a/down.sql": {}, ".git/1.sql": {}, "._1.sql": {}}
 		for _, name := range want {
-			files[name] = new(fstest.MapFile)
+			files[name], files[strings.Replace(name, "_up.", "_down.", 1)] = new(fstest.MapFile), new(fstest.MapFile)
 		}
 		scripts, err := readMigrations(files)
 		var got []string

@@ -98,13 +98,27 @@ func (d *Database) checkInvariants() {
 	}
 }
 
+// End implements [friend.Database]. It checks the invariants that a lock has kept from being checked.
+func (d friendDatabase) End() {
+	if d.server == nil || len(d.invariants) == 0 {
+		return
+	}
+	if d.checkInvariants(); d.unchecked && len(d.world.Violations()) == 0 {
+		d.endBackends()
+		d.checkInvariants()
+	}
+	if d.unchecked && len(d.world.Violations()) == 0 {
+		d.refuse("a query of Never still has to wait when all sessions have ended")
+	}
+}
+
 func describeRows(columns []string, rows [][][]byte) string {
 	const shown = 3
 	var texts []string
 	for _, row := range rows[:min(len(rows), shown)] {
 		var values []string
 		for i, value := range row {
-			values = append(values, columns[i]+" = "+pgwire.Plain(value))
+			values = append(values, strings.TrimPrefix(columns[i]+" = "+pgwire.Plain(value), "?column? = "))
 		}
 		texts = append(texts, strings.Join(values, ", "))
 	}

@@ -18,6 +18,8 @@ type Database interface {
 	Reset(lost any)
 	// Transactions returns those of a recorded run, in the order in which they began.
 	Transactions() []*Transaction
+	// End is called by sim.World.End.
+	End()
 	// Close is called when the world is closed. It reports whether the run must be repeated: see sim.World.Repeat.
 	Close() (again bool)
 }

@@ -224,7 +224,7 @@ func (s *Server) fork(pid int32, startup []byte) *Backend {
 
 // End ends the process. What it has not committed is rolled back.
 func (b *Backend) End() {
-	b.input = nil
+	b.input, b.slot.holdCommits, b.slot.holdStatements = nil, 0, 0 // it commits when it drops its temporary tables
 	b.Signal(syscall.SIGTERM)
 	if b.Run(); b.State() == Ended {
 		return

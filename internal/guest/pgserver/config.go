@@ -43,10 +43,10 @@ var fixedSettings = map[string]string{
 	"logging_collector": "off", "password_encryption": "scram-sha-256", "io_method": "sync",
 }
 
-// defaultSettings are those that differ from PostgreSQL's own. With custom plans, the plan of a statement in a function
+// defaultSettings are those that differ from PostgreSQL's own. By default, the plan of a statement in a function
 // would depend on how often the backend has run it in earlier sessions.
 var defaultSettings = map[string]string{
-	"plan_cache_mode": "force_generic_plan", "shared_buffers": "16MB", "wal_level": "minimal", "full_page_writes": "off",
+	"plan_cache_mode": "force_custom_plan", "shared_buffers": "16MB", "wal_level": "minimal", "full_page_writes": "off",
 	"wal_init_zero": "off", "checkpoint_timeout": "1d", "bgwriter_lru_maxpages": "0", "update_process_title": "off",
 	"log_min_messages": "fatal", "log_checkpoints": "off", "dynamic_shared_memory_type": "mmap", "timezone": "UTC",
 	"huge_pages": "off",

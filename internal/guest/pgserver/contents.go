@@ -16,7 +16,7 @@ type contents struct {
 	counting  string // the query for the changes of the catalog, and then of each table
 	counts    [][]string
 	verifiers map[string]string
-	unlogged  []string
+	recovery  string
 	firstXID  int64 // on a server that has just started
 	laterXID  int64 // in this run
 }
@@ -32,7 +32,7 @@ const firstUserOID = "16384"
 // saveContents remembers the rows and sequences, and saves the files of the server.
 func (s *Server) saveContents() (err error) {
 	s.SetClock(prepared, 0)
-	c := &contents{verifiers: s.verifiers(), unlogged: s.unlogged()}
+	c := &contents{verifiers: s.verifiers(), recovery: s.recovery()}
 	s.start = c
 	var sequences, catalog, oids []string
 	for _, row := range s.Ask(`select oid, ` + qualifiedName + `, relkind, oid >= ` + firstUserOID + `

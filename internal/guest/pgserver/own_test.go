@@ -9,6 +9,7 @@ func TestSQLThatNeedsItsOwnServer(t *testing.T) {
 		"SELECT pg_current_xact_id()":                      true,
 		"select xmin, * from t":                            true,
 		"SET LOCAL app.tenant = 'a'":                       true,
+		`set app."user" = 'a'`:                             true,
 		`set "app.tenant" to 'a'`:                          true,
 		"insert into t values (1) returning (xmax != 0)":   false,
 		"update t set a = t.b, set_at = now() where t.k=1": false,

@@ -5,6 +5,7 @@ package pgserver
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"syscall"
 
 	"seedbed.example/internal/guest/pgwire"
@@ -25,6 +26,7 @@ const mostSpare = 32
 // has ended.
 func (s *Server) Begin(n int, startup *pgwire.Startup, random uint64) *Backend {
 	message := startup.Bytes()
+	s.Examine(string(message))
 	var b *Backend
 	for _, spare := range slices.Backward(s.spare) {
 		if spare.startup == string(message) {
@@ -90,6 +92,7 @@ func (s *Server) adminSession() *Backend {
 		s.admin = s.fork(FirstPID, (&pgwire.Startup{Code: pgwire.Version3, Parameters: map[string]string{
 			"user": s.User, "database": s.Database, "application_name": "seedbed", "client_encoding": "UTF8",
 			"default_transaction_isolation": "read committed", "default_transaction_read_only": "off",
+			"track_activities": "off", // or pg_stat_activity would show what only a recorded run asks
 		}}).Bytes())
 		if m, _ := pgwire.Cut(s.admin.greeting); s.admin.State() == Ended && m != nil {
 			s.fail(fmt.Errorf("the test can't connect to its database: %q", s.admin.greeting))
@@ -110,7 +113,7 @@ func (s *Server) Query(sql string, args ...[]byte) (columns []string, rows [][][
 	}
 	answers, err := s.adminSession().exchange(query("begin read only"), pgwire.New('P', "", sql, int16(0)),
 		pgwire.New('B', append(bind, int16(0))...), pgwire.New('D', byte('P'), ""), pgwire.New('E', "", int32(0)),
-		pgwire.New('S'), query("rollback"))
+		pgwire.New('S'), query(endOfQuery(sql)))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -126,6 +129,14 @@ func (s *Server) Query(sql string, args ...[]byte) (columns []string, rows [][][
 		}
 	}
 	return columns, rows, nil
+}
+
+// endOfQuery returns what undoes a query, and has no rows.
+func endOfQuery(sql string) string {
+	if strings.Contains(strings.ToLower(sql), "advisory") {
+		return "rollback; do $$ begin perform pg_catalog.pg_advisory_unlock_all(); end $$"
+	}
+	return "rollback"
 }
 
 // Ask runs SQL of Seedbed itself, and returns the rows of all its statements. After an error the server is of no use.
@@ -157,7 +168,8 @@ func (s *Server) Verifier(role string) (verifier string, exists bool) {
 
 func (s *Server) verifiers() map[string]string {
 	all := make(map[string]string)
-	for _, row := range s.Ask("select rolname, rolpassword from pg_catalog.pg_authid") {
+	for _, row := range s.Ask(`select rolname, case when rolvaliduntil < pg_catalog.now() and rolpassword is not null
+		then 'expired' else rolpassword end from pg_catalog.pg_authid`) {
 		all[row[0]] = row[1]
 	}
 	return all
@@ -165,28 +177,31 @@ func (s *Server) verifiers() map[string]string {
 
 // Recover does what the recovery after a crash does that sessions can see. None may be open.
 func (s *Server) Recover() {
-	tables := s.start.unlogged
+	sql := s.start.recovery
 	if s.own {
-		tables = s.unlogged()
+		sql = s.recovery()
 	}
-	sql := asReplica
-	for _, table := range tables {
-		sql += "delete from only " + table + ";" // TRUNCATE would count as a change of the catalog
-	}
-	if len(tables) > 0 {
-		s.Ask(sql)
+	if sql != "" {
+		s.Ask(asReplica + sql)
 	}
 }
 
 // asReplica turns off triggers and foreign keys for the rest of a transaction.
 const asReplica = "set local session_replication_role = replica;"
 
-func (s *Server) unlogged() (tables []string) {
-	for _, row := range s.Ask(`select ` + qualifiedName + ` from pg_catalog.pg_class
-		where relkind = 'r' and relpersistence = 'u' order by oid`) {
-		tables = append(tables, row[0])
+// recovery returns the statements that empty unlogged tables and restart unlogged sequences. TRUNCATE would count as a
+// change of the catalog.
+func (s *Server) recovery() (sql string) {
+	for _, row := range s.Ask(`select ` + qualifiedName + `, seqrelid, seqstart
+		from pg_catalog.pg_class left join pg_catalog.pg_sequence on seqrelid = oid
+		where relkind in ('r', 'S') and relpersistence = 'u' order by oid`) {
+		if row[1] == "" {
+			sql += "delete from only " + row[0] + ";"
+		} else {
+			sql += fmt.Sprintf("select pg_catalog.setval(%s, '%s', false);", row[1], row[2])
+		}
 	}
-	return tables
+	return sql
 }
 
 const qualifiedName = "pg_catalog.format('%s.%I', relnamespace::pg_catalog.regnamespace, relname)"

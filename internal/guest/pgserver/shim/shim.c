@@ -54,6 +54,8 @@ OF_POSTGRES uint32_t GetTopTransactionIdIfAny(void);
 OF_POSTGRES void RegisterXactCallback(void (*)(int, void *), void *);
 OF_POSTGRES void ProcessInterrupts(void);
 OF_POSTGRES void smgrreleaseall(void);
+OF_POSTGRES uint32_t GetOldestNonRemovableTransactionId(void *);
+OF_POSTGRES void RelationCacheInvalidate(bool);
 enum { XACT_EVENT_COMMIT = 0, XACT_EVENT_ABORT = 2, XACT_EVENT_PRE_COMMIT = 5 };
 static const int64_t POSTGRES_EPOCH = 946684800000000;
 
@@ -179,6 +181,10 @@ static void await_turn(void) {
 	}
 }
 
+// A backend prunes dead rows by what it last knew of the oldest transaction. That decides where new rows lie, and must
+// not depend on its earlier sessions.
+static void refresh_horizon(void) { GetOldestNonRemovableTransactionId(NULL); }
+
 static void pass(uint32_t state, const char *wait, int64_t wake_at) {
 	snprintf(me->wait, sizeof me->wait, "%s", wait);
 	strncpy(me->query, debug_query_string ? debug_query_string : "", sizeof me->query - 1);
@@ -190,9 +196,11 @@ static void pass(uint32_t state, const char *wait, int64_t wake_at) {
 	me->wrote |= GetTopTransactionIdIfAny() != 0;
 	end_turn(state);
 	await_turn();
+	if (me->hold_commits) refresh_horizon();
 
 	if (me->renew) { // forget what DISCARD ALL does not
 		me->renew = 0;
+		RelationCacheInvalidate(false); // the heights of indexes, which the planner reads
 		smgrreleaseall(); // the blocks that it has inserted into last
 		pg_global_prng_state[0] = draw();
 		pg_global_prng_state[1] = draw();
@@ -229,6 +237,7 @@ static void on_statement(void *query, int flags) {
 		me->hold_statements--;
 		hold(BEGINS_STATEMENT);
 	}
+	refresh_horizon();
 	next_hook(query, flags);
 }
 
