@@ -99,8 +99,8 @@ func (a gooseApp) world(w *sim.World) scenarios.Setup {
 		compare(versions, "select version_id from goose_db_version where version_id > 0 order by id")
 	}
 	return scenarios.Setup{
-		Core:  instances, // an instance that stays cut off may keep the lock
-		Bound: time.Minute,
+		Core:  instances,       // an instance that stays cut off may keep the lock
+		Bound: 3 * time.Minute, // pg_sleep follows the wall clock, which may be set back by a minute
 		Workload: scenarios.Workload{Clients: instances, Client: func(c *scenarios.Client) {
 			op := c.Invoke(fmt.Sprint("wait for app", c.Number))
 			for !post(c, fmt.Sprintf("http://app%d:8080/", c.Number)) {
