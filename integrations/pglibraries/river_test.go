@@ -2,6 +2,9 @@ package pglibraries
 
 import (
 	"context"
+	"log"
+	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -37,9 +40,28 @@ type ship struct{ Order string }
 
 func (ship) Kind() string { return "ship" }
 
+// A closedWatch recognizes a defect of River. If a statement with which a queue starts fails with "conn closed",
+// Client.Start takes that for a shutdown: it returns nil, and leaves the queue stopped.
+type closedWatch struct{ seen atomic.Bool }
+
+type startsQueue struct{}
+
+func (*closedWatch) TraceQueryStart(ctx context.Context, _ *pgx.Conn, q pgx.TraceQueryStartData) context.Context {
+	listens := q.SQL == `LISTEN "public.river_insert"` || q.SQL == `LISTEN "public.river_control"`
+	return context.WithValue(ctx, startsQueue{}, listens || strings.Contains(q.SQL, "INSERT INTO river_queue"))
+}
+
+func (c *closedWatch) TraceQueryEnd(ctx context.Context, _ *pgx.Conn, q pgx.TraceQueryEndData) {
+	if ctx.Value(startsQueue{}) == true && q.Err != nil && strings.HasSuffix(q.Err.Error(), "conn closed") {
+		c.seen.Store(true)
+	}
+}
+
 func (s riverShop) main() {
 	ctx := context.Background()
-	pool := must(pgxpool.New(ctx, url+"&pool_max_conns=5"))
+	config, watch := must(pgxpool.ParseConfig(url+"&pool_max_conns=5")), &closedWatch{}
+	config.ConnConfig.Tracer = watch
+	pool := must(pgxpool.NewWithConfig(ctx, config))
 	workers := river.NewWorkers()
 	river.AddWorker(workers, river.WorkFunc(func(ctx context.Context, job *river.Job[ship]) error {
 		time.Sleep(100 * time.Millisecond) // the work, so that faults meet running jobs
@@ -56,6 +78,9 @@ func (s riverShop) main() {
 		JobTimeout: 3 * time.Second, RescueStuckJobsAfter: 10 * time.Second, FetchPollInterval: 5 * time.Second,
 	}))
 	must(0, client.Start(ctx))
+	if watch.seen.Load() {
+		log.Fatal("known defect of River: Start has ignored a closed connection, and may never fetch a job")
+	}
 	options := &river.InsertOpts{UniqueOpts: river.UniqueOpts{ByArgs: !s.notUnique}}
 	serveOrders(func(ctx context.Context, id string) error {
 		err := pgx.BeginFunc(ctx, pool, func(tx pgx.Tx) (err error) {
