@@ -39,6 +39,9 @@ var preemptions = generator{kind: "preempt", machines: true, series: (*draw).pre
 // preempt draws the fault for as many nodes as may be paused.
 func (d *draw) preempt() Fault {
 	nodes := d.others(0)
+	if len(d.shape.Databases) < len(nodes) { // they have no goroutines
+		nodes = slices.DeleteFunc(nodes, func(node sim.NodeID) bool { return slices.Contains(d.shape.Databases, node) })
+	}
 	if most := d.shape.MaxDown; 0 < most && most < len(nodes) {
 		nodes = slices.Sorted(slices.Values(d.shuffled(nodes)[:most]))
 	}
