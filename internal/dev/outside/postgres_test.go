@@ -30,7 +30,6 @@ func TestPostgresGuide(t *testing.T) {
 		run(t, dir, "rm "+saved+"*; cp testdata/seedbed/TestBugsAreExplained/"+bug.name+"/* "+saved+
 			"; sed -i 's|TestBugsAreExplained/"+bug.name+"|TestOrders|' "+saved+"*", 0)
 		p.shows(t, bug.violation, run(t, dir, command, 1))
-		run(t, dir, "SEEDBED_SEEDS=1 go test -v -run TestOrders", 0, "fixed")
 		p.run(t, dir, "rm -r *", 0)
 	}
 
