@@ -31,6 +31,7 @@ func TestSameSeedIsSameRunInEveryProcess(t *testing.T) {
 		undrawn := []string{"syncignored", "stop", "upgrade", "rollback"}         // by all profiles, or without programs
 		undrawn = append(undrawn, "kill", "disklimit", "writeerror", "readerror") // or without machines
 		undrawn = append(undrawn, "reset", "stall", "lookup", "preempt", "place")
+		undrawn = append(undrawn, "dbcommit", "dbslow", "dbfull", "dbrestart") // or without a database
 		if first.Injected[kind.ID] == 0 && !slices.Contains(undrawn, kind.ID) {
 			t.Errorf("no run has a fault of kind %s, so it is not tested", kind.ID)
 		}

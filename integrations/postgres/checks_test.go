@@ -117,11 +117,17 @@ func TestAbandonedTransactionIsExplained(t *testing.T) {
 			must(connect().Exec(ctx, "begin; update t set v = 1"))
 			select {}
 		})
+		w.Machine("poller", func() { // whose statements must not crowd out the others
+			time.Sleep(time.Second)
+			for c := connect(); ; time.Sleep(time.Second / 2) {
+				must(c.Exec(ctx, "insert into log (text) values ($1)", time.Now().String()))
+			}
+		})
 		w.Go("client", func(p *sim.Process) {
 			p.Sleep(time.Second / 2)
-			p.Run(func() { must(connect().Exec(ctx, "delete from t")) })
+			p.Run(func() { must(connect().Exec(ctx, "update t set v = 2")) })
 		})
-		return scenarios.Setup{}
+		return scenarios.Setup{Core: 2}
 	})
 	plan := faults.Plan{{At: time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{2}}}}
 	result := must(scenario.Run(t.Context(), scenarios.Config{Plan: plan, Record: true}))
@@ -131,7 +137,7 @@ func TestAbandonedTransactionIsExplained(t *testing.T) {
 	checkOrder(t, result.Violations[0].Message, "api (session 1) is idle in a transaction of a client that has crashed",
 		"client (session 2) waits for a row behind api (session 1)")
 	checkOrder(t, explain.Run(result).String(), "api (session 1): begin; update t set v = 1 -> UPDATE 2",
-		"client (session 2): delete from t waits for a row, behind api (session 1)", "api (2) crashes")
+		"client (session 2): update t set v = 2 waits for a row, behind api (session 1)", "api (2) crashes")
 }
 
 func TestDoctorNamesTheStatement(t *testing.T) {

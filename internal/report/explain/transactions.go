@@ -42,24 +42,31 @@ func (x *explainer) addTransactions() {
 	}
 }
 
-// session matches the beginning of a note that says whose it is.
-var session = regexp.MustCompile(` \(session \d+\)`)
+var (
+	session = regexp.MustCompile(` \(session \d+\)`)
+	value   = regexp.MustCompile(`'[^']*'|\d+`)
+)
 
-// transactionsThatMatter leaves out all but the first and the last of those that a client repeats without writing.
+// transactionsThatMatter leaves out all but the first and the last of those that a client repeats without writing. In a
+// run without progress that goes for writes too, whatever their values are: they are heartbeats.
 func (x *explainer) transactionsThatMatter(all []*friend.Transaction) (about, others []*friend.Transaction) {
 	texts, first, final := make([]string, len(all)), make(map[string]int), make(map[string]int)
+	shapes := make([]string, len(all))
 	for i, t := range all {
 		for _, e := range x.statements(t) {
 			texts[i] += session.ReplaceAllString(e.Detail, "") + "\n"
 		}
-		if _, seen := first[texts[i]]; !seen {
-			first[texts[i]] = i
+		if shapes[i] = texts[i]; x.stalled() {
+			shapes[i] = value.ReplaceAllString(texts[i], "")
 		}
-		final[texts[i]] = i
+		if _, seen := first[shapes[i]]; !seen {
+			first[shapes[i]] = i
+		}
+		final[shapes[i]] = i
 	}
 	for i, t := range all {
 		switch {
-		case !t.Wrote && first[texts[i]] != i && final[texts[i]] != i:
+		case (!t.Wrote || x.stalled()) && first[shapes[i]] != i && final[shapes[i]] != i:
 		case x.violation != nil && x.violation.About != "" && mentions(texts[i], x.violation.About):
 			about = append(about, t)
 		case t.Wrote || t.Troubled || x.duringCounterexample(t):

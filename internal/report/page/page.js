@@ -199,6 +199,11 @@ function drawEvent(id, y, marks, front) {
     at = end + (left ? -10 : 10)
     room = Math.abs(from - x) - 20
     if (room < 150) room = left ? at - GUTTER : width - at
+  } else if (k === 'note' && e[PEER]) { // a statement of SQL, which stands for its packets
+    const from = laneX(e[PEER]), d = from < x ? -7 : 7
+    marks.push(`<g class="${classes}"><path d="M${from} ${y + 5} L${x} ${y + 5} m${d} -3 l${-d} 3 l${d} 3"/></g>`)
+    at = Math.min(from, x) + 6
+    room = width - at - 4
   } else if (room < 150) { // the last lane
     anchor = 'end'
     at = x - 12

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 )
 
@@ -62,6 +63,9 @@ func (p *run) story(events []sim.TraceEvent, violations []checkers.Violation) []
 		first, most := uint64(1), max(1, depth[e.Kind])
 		if e.Kind == sim.NoteEvent && about { // it says what happened to one transaction, say
 			most = 5
+		}
+		if e.Name == friend.SQL && e.Kind == sim.NoteEvent || e.Name == "postgres" && e.Kind == sim.ViolationEvent {
+			most = 1 // statements say more than their packets
 		}
 		if call := calls[e.ID]; call != 0 {
 			first = call
