@@ -72,7 +72,7 @@ var lossy = []string{"partition", "isolate", "oneway", "bridge", "ring", "mute",
 func TestClustersRecoverFromTheWorstFaults(t *testing.T) {
 	for _, kind := range faults.Kinds() {
 		if slices.Contains([]string{"syncignored", "bitrot", "unreadable", "misdirect", "stop", "upgrade", "rollback",
-			"lookup", "preempt"},
+			"lookup", "preempt", "dbcommit", "dbslow", "dbfull", "dbrestart"},
 			kind.ID) {
 			continue // worst has none
 		}

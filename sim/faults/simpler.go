@@ -23,7 +23,9 @@ func (e Entry) Simpler() []Entry {
 	for _, at := range rounder(e.At) {
 		simpler = append(simpler, Entry{at, e.For, e.Fault})
 	}
-	if e.For > 0 {
+	if _, once := e.Fault.(DBCommit); once && e.For > 0 { // without an end it still hits a commit that a fix delays
+		simpler = append(simpler, Entry{e.At, 0, e.Fault})
+	} else if e.For > 0 {
 		for _, length := range append([]time.Duration{round(e.For/2, time.Millisecond)}, rounder(e.For)...) {
 			if length > 0 && length < e.For {
 				simpler = append(simpler, Entry{e.At, length, e.Fault})
