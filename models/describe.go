@@ -26,7 +26,7 @@ func Describe(input, output any) string {
 		return in.String() + " -> ?"
 	}
 	switch in.F {
-	case history.Read, history.Propose, history.Dequeue:
+	case history.Read, history.Propose, history.Dequeue, history.Drain, history.Generate:
 		if out.Found {
 			return fmt.Sprintf("%v -> %q", in, out.Value)
 		}
@@ -36,7 +36,9 @@ func Describe(input, output any) string {
 			return fmt.Sprintf("%v -> token %s", in, out.Value)
 		}
 		return in.String()
-	case history.Txn:
+	case history.Poll, history.SendPoll:
+		return fmt.Sprintf("%v -> [%s]", in, out.Value)
+	case history.Txn, history.Send:
 		in.Value = out.Value
 		return in.String()
 	case history.CAS, history.Transfer:

@@ -83,6 +83,14 @@
 //	acquire   value             found, value  acquire a lock, get a fencing token
 //	release   value                           release a lock
 //	txn       value             value         read, write and append to several objects
+//	insert    value                           add an element to a set
+//	drain                       found, value  remove all values from a queue: [a b]
+//	generate                    found, value  get a unique ID
+//	send      value             value         append to logs: x=a, y=b; with offsets: x=a@0, y=b@7
+//	poll                        value         get the next records of logs: x=a@0, x=c@1
+//	send-poll value             value         both in one transaction; the records sent come first
+//	assign    value                           choose the logs to poll: [x y]
+//	subscribe value                           the same, but the server may move the positions
 //
 // All these fields are required, with one exception: if found is false, because
 // there was no value, value is left out. Their types:

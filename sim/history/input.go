@@ -7,7 +7,7 @@ import (
 )
 
 // An Input is a request to the key-value pair, list, consensus, queue, counter,
-// bank, lock or database named Key. For a single object, Key may be "".
+// bank, lock, set or database named Key. For a single object, Key may be "".
 type Input struct {
 	F        Function
 	Key      string
@@ -43,6 +43,15 @@ const (
 	Acquire  // acquire a lock; the answer may have a fencing token
 	Release  // release a lock
 	Txn      // read, write and append to several keys in one transaction: see [Transaction]
+
+	Insert    // add a value to a set; a Read of the set answers with [Elements]
+	Drain     // remove all values from a queue; the answer is [Elements]
+	Generate  // generate a unique ID, which is the answer
+	Send      // append records to logs: see [SendRecords]; the answer is [Records]
+	Poll      // get the client's next records from logs; the answer is [Records]
+	SendPoll  // a Send and a Poll in one transaction
+	Assign    // choose the logs to poll, as [Elements]; the client loses its positions in all others
+	Subscribe // like Assign, but the server may move the client's positions between any two polls
 )
 
 // functions has the name of each [Function] and the fields of [Input] and
@@ -67,6 +76,15 @@ var functions = [...]struct {
 	Acquire:  {"acquire", []string{"value"}, "found"},
 	Release:  {"release", []string{"value"}, ""},
 	Txn:      {"txn", []string{"value"}, "value"},
+
+	Insert:    {"insert", []string{"value"}, ""},
+	Drain:     {"drain", nil, "found"},
+	Generate:  {"generate", nil, "found"},
+	Send:      {"send", []string{"value"}, "value"},
+	Poll:      {"poll", nil, "value"},
+	SendPoll:  {"send-poll", []string{"value"}, "value"},
+	Assign:    {"assign", []string{"value"}, ""},
+	Subscribe: {"subscribe", []string{"value"}, ""},
 }
 
 // Functions returns all functions.
@@ -162,8 +180,10 @@ func (in Input) String() string {
 		call = fmt.Sprintf("%s from %q", call, in.From)
 	}
 	switch {
-	case in.F == Txn:
+	case in.F == Txn, in.F == Send, in.F == SendPoll:
 		return fmt.Sprintf("%s [%s]", call, in.Value)
+	case in.F == Assign, in.F == Subscribe:
+		return call + " " + in.Value
 	case in.Value == "" && (in.F == Acquire || in.F == Release): // a lock without owners
 		return call
 	case in.F.uses("to"):
