@@ -37,18 +37,25 @@ func (h *histogram) add(d time.Duration) {
 	h.sum += d
 }
 
+// labelEscapes are the only escape sequences of the text format: any other makes Prometheus refuse the whole file.
+var labelEscapes = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`)
+
+func label(name, value string) string {
+	return name + `="` + labelEscapes.Replace(validUTF8(value)) + `"`
+}
+
 // writeMetrics writes metrics of a run in the text format of Prometheus, as they are at its end.
 func writeMetrics(out io.Writer, r *scenarios.Result) error {
 	w := r.World
 	operations, requests := make(map[string]*histogram), make(map[string]*histogram)
 	starts, dropped, open := make(map[string]int), make(map[string]int), make(map[string]int)
 	for _, s := range spansOf(w.Trace().Events) {
-		all, labels := requests, fmt.Sprintf("service=%q,request=%q", w.Name(s.node), s.name)
+		all, labels := requests, label("service", w.Name(s.node))+","+label("request", s.name)
 		if s.parent == nil {
-			all, labels = operations, fmt.Sprintf("client=%q,outcome=%q", w.Name(s.node), s.outcome)
+			all, labels = operations, label("client", w.Name(s.node))+","+label("outcome", s.outcome)
 		}
 		if !s.ended { // its duration is not known
-			open[fmt.Sprintf("node=%q,request=%q", w.Name(s.node), s.name)]++
+			open[label("node", w.Name(s.node))+","+label("request", s.name)]++
 			continue
 		}
 		if all[labels] == nil {
@@ -59,9 +66,9 @@ func writeMetrics(out io.Writer, r *scenarios.Result) error {
 	for i := range w.Trace().Events {
 		switch e := &w.Trace().Events[i]; e.Kind {
 		case sim.BootEvent:
-			starts[fmt.Sprintf("service=%q", w.Name(e.Node))]++
+			starts[label("service", w.Name(e.Node))]++
 		case sim.DropEvent:
-			dropped[fmt.Sprintf("message=%q", e.Name)]++
+			dropped[label("message", e.Name)]++
 		}
 	}
 	var b strings.Builder

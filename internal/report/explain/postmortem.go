@@ -23,15 +23,15 @@ func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, 
 	v := r.Violations[0]
 	var b strings.Builder
 	title, rest, _ := strings.Cut(v.Message, "\n")
-	fmt.Fprintf(&b, "# Post-mortem: %s\n\n%s\n", s.ID, title)
+	fmt.Fprintf(&b, "# Post-mortem: %s\n\n%s\n", markdownText(s.ID), markdownText(title))
 	if rest != "" {
-		fmt.Fprintf(&b, "\n%s\n", indent(rest))
+		fmt.Fprintf(&b, "\n%s\n", markdownBlock(rest))
 	}
 	unanswered := writeImpact(&b, r)
 	b.WriteString("\n## Timeline\n\n| time | what happened |\n|---|---|\n")
 	for _, l := range Run(r).Lines {
-		text := strings.ReplaceAll(strings.ReplaceAll(l.Text, "|", "\\|"), "\n", "<br>")
-		if l.Violation {
+		text := markdownText(l.Text)
+		if l.Violation && text != "" {
 			text = "**" + text + "**"
 		}
 		fmt.Fprintf(&b, "| %v | %s |\n", l.At.Round(time.Microsecond), text)
@@ -42,12 +42,13 @@ func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, 
 	b.WriteString("\n## Conditions\n\n")
 	for _, m := range s.Mistakes {
 		if m.ID == r.Config.Mistake {
-			fmt.Fprintf(&b, "- The code has a mistake (`%s`): %s. Source: %s.\n", m.ID, m.Summary, m.Source)
+			fmt.Fprintf(&b, "- The code has a mistake (%s): %s. Source: %s.\n",
+				markdownCode(m.ID), markdownText(m.Summary), markdownText(m.Source))
 		}
 	}
 	for _, p := range s.Parameters {
 		if value := r.Values[p.ID]; value != "" && value != p.Default && p.ID != "faults" {
-			fmt.Fprintf(&b, "- %s: %s (usually %s)\n", p.ID, value, p.Default)
+			fmt.Fprintf(&b, "- %s: %s (usually %s)\n", markdownText(p.ID), markdownText(value), markdownText(p.Default))
 		}
 	}
 	fmt.Fprintf(&b, "- %d servers, %s of clients\n", r.Servers, prose.Count(r.Operations, "operation"))
@@ -55,15 +56,14 @@ func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, 
 	if held := slices.DeleteFunc(slices.Clone(s.Checkers), func(id string) bool {
 		return slices.ContainsFunc(r.Violations, func(v checkers.Violation) bool { return v.Checker == id })
 	}); len(held) > 0 {
-		fmt.Fprintf(&b, "- These checks found nothing: %s.\n", strings.Join(held, ", "))
+		fmt.Fprintf(&b, "- These checks found nothing: %s.\n", markdownText(strings.Join(held, ", ")))
 	}
 	fmt.Fprintf(&b, "- %d of %d operations were answered.\n", r.Operations-unanswered, r.Operations)
-	fmt.Fprintf(&b, "\n## What would have caught it\n\nThe check `%s` in a test that runs many seeds with faults. This failure, as a test, takes milliseconds: keep its repro file.\n", v.Checker)
+	fmt.Fprintf(&b, "\n## What would have caught it\n\nThe check %s in a test that runs many seeds with faults. "+
+		"This failure, as a test, takes milliseconds: keep its repro file.\n", markdownCode(v.Checker))
 	_, err := io.WriteString(out, b.String())
 	return err
 }
-
-func indent(text string) string { return "    " + strings.ReplaceAll(text, "\n", "\n    ") }
 
 // writeImpact writes what clients noticed, and returns how many operations were not answered.
 func writeImpact(b *strings.Builder, r *scenarios.Result) (unanswered int) {
@@ -79,7 +79,7 @@ func writeImpact(b *strings.Builder, r *scenarios.Result) (unanswered int) {
 	}
 	fmt.Fprintf(b, "- %d of %d operations failed, or had no answer.\n- The slowest answer took %v.\n", unanswered, r.Operations, slowest.Round(time.Microsecond))
 	for _, v := range r.Violations {
-		fmt.Fprintf(b, "- Violated: %s.\n", v.Checker)
+		fmt.Fprintf(b, "- Violated: %s.\n", markdownText(v.Checker))
 	}
 	return unanswered
 }
@@ -103,7 +103,7 @@ func writeTrigger(b *strings.Builder, r *scenarios.Result, again func(faults.Pla
 				needed = ": without it, the run holds"
 			}
 		}
-		fmt.Fprintf(b, "- %s%s\n", Named(r, fault), needed)
+		fmt.Fprintf(b, "- %s%s\n", markdownText(Named(r, fault)), needed)
 	}
 	return nil
 }

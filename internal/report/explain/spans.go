@@ -1,15 +1,8 @@
 package explain
 
 import (
-	"encoding/json"
-	"fmt"
-	"io"
-	"slices"
-	"strconv"
 	"time"
 
-	"seedbed.example/clock"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -94,91 +87,4 @@ func spansOf(events []sim.TraceEvent) (all []*requestSpan) {
 		}
 	}
 	return all
-}
-
-// The parts of OTLP in JSON that are needed: see opentelemetry.io/docs/specs/otlp.
-type (
-	otlpTraces struct {
-		ResourceSpans []otlpResource `json:"resourceSpans"`
-	}
-	otlpResource struct {
-		Resource struct {
-			Attributes []otlpAttribute `json:"attributes"`
-		} `json:"resource"`
-		ScopeSpans []otlpScope `json:"scopeSpans"`
-	}
-	otlpScope struct {
-		Scope struct {
-			Name string `json:"name"`
-		} `json:"scope"`
-		Spans []otlpSpan `json:"spans"`
-	}
-	otlpSpan struct {
-		TraceID  string      `json:"traceId"`
-		SpanID   string      `json:"spanId"`
-		ParentID string      `json:"parentSpanId,omitempty"`
-		Name     string      `json:"name"`
-		Kind     int         `json:"kind"`
-		Begin    string      `json:"startTimeUnixNano"`
-		End      string      `json:"endTimeUnixNano"`
-		Notes    []otlpEvent `json:"events,omitempty"`
-		Status   otlpStatus  `json:"status"`
-	}
-	otlpEvent struct {
-		At   string `json:"timeUnixNano"`
-		Name string `json:"name"`
-	}
-	otlpStatus struct {
-		Code    int    `json:"code,omitempty"`
-		Message string `json:"message,omitempty"`
-	}
-	otlpAttribute struct {
-		Key   string `json:"key"`
-		Value struct {
-			Text string `json:"stringValue"`
-		} `json:"value"`
-	}
-)
-
-func attribute(key, value string) otlpAttribute {
-	a := otlpAttribute{Key: key}
-	a.Value.Text = value
-	return a
-}
-
-// writeSpans writes the spans of a run as OTLP in JSON, which Jaeger, Tempo and others read. Each operation of a client
-// is a trace. Times are virtual, from [clock.Epoch].
-func writeSpans(out io.Writer, r *scenarios.Result) error {
-	const server, client, failed = 2, 3, 2
-	at := func(d time.Duration) string { return strconv.FormatInt(clock.Epoch.Add(d).UnixNano(), 10) }
-	byNode := make(map[sim.NodeID][]otlpSpan)
-	var nodes []sim.NodeID
-	for _, s := range spansOf(r.World.Trace().Events) {
-		x := otlpSpan{TraceID: fmt.Sprintf("%032x", s.operation), SpanID: fmt.Sprintf("%016x", s.id), Name: s.name, Kind: server, Begin: at(s.begin), End: at(s.end)}
-		if s.parent == nil {
-			x.Kind = client
-			if s.outcome != "ok" {
-				x.Status = otlpStatus{failed, s.outcome}
-			}
-		} else {
-			x.ParentID = fmt.Sprintf("%016x", s.parent.id)
-		}
-		for _, e := range s.notes {
-			x.Notes = append(x.Notes, otlpEvent{at(e.At), e.String()})
-		}
-		if byNode[s.node] == nil {
-			nodes = append(nodes, s.node)
-		}
-		byNode[s.node] = append(byNode[s.node], x)
-	}
-	slices.Sort(nodes)
-	traces := otlpTraces{ResourceSpans: []otlpResource{}}
-	for _, id := range nodes {
-		scope := otlpScope{Spans: byNode[id]}
-		scope.Scope.Name = "seedbed"
-		resource := otlpResource{ScopeSpans: []otlpScope{scope}}
-		resource.Resource.Attributes = []otlpAttribute{attribute("service.name", r.World.Name(id))}
-		traces.ResourceSpans = append(traces.ResourceSpans, resource)
-	}
-	return json.NewEncoder(out).Encode(traces)
 }
