@@ -21,6 +21,9 @@ const (
 	lostUpdate            = "lost update"
 	writeConflict         = "write conflict" // Elle has no name for these two
 	noOrder               = "no order"
+	lostInitialValue      = "lost initial value"
+	fracturedRead         = "fractured read" // Bailis et al., "Scalable atomic visibility with RAMP transactions", 2014
+	causalityViolation    = "causality violation"
 )
 
 // An anomaly is something that some levels exclude.
@@ -67,6 +70,13 @@ func (d *database) report(kind string, f *finding) {
 	case garbageRead:
 		a.level = ReadUncommitted
 		say("%s, which nobody had written")
+	case lostInitialValue:
+		a.level = ReadUncommitted
+		initial := o.initial
+		if o.isList {
+			initial = history.List(initial)
+		}
+		say("%s, although its initial value is " + strings.ReplaceAll(initial, "%", "%%"))
 	case internalInconsistency:
 		a.level = ParallelSnapshotIsolation
 		say("%s, which contradicts what it had read or written before")

@@ -157,7 +157,12 @@ func TestJudgeLongHistories(t *testing.T) {
 // BenchmarkComponents compares the two ways to find out that a graph has no cycle: see docs/decisions/0019-isolation.md.
 func BenchmarkComponents(b *testing.B) {
 	for _, transactions := range []int{200, 100_000} {
-		g := newDatabase(simulate(databases[0].store, transactions, min(50, transactions/20)).Operations()).graph()
+		d := &database{clock: &clock{ctx: b.Context()}}
+		h := simulate(databases[0].store, transactions, min(50, transactions/20))
+		if err := d.read(h.Operations(), nil); err != nil {
+			b.Fatal(err)
+		}
+		g := d.graph()
 		all, _ := g.sorted()
 		b.Run(fmt.Sprintf("sorted, %d", transactions), func(b *testing.B) {
 			for b.Loop() {

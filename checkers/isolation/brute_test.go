@@ -105,6 +105,14 @@ func possible(l Level, all []history.Operation) bool {
 				committed = append(committed, t)
 			}
 		}
+		if !l.isMain() {
+			if anyOrderOf(committed, func(order []*txn) bool {
+				return l == RepeatableRead && isRepeatable(order) || l != RepeatableRead && isVisible(l, order)
+			}) {
+				return true
+			}
+			continue
+		}
 		if l == ReadCommitted && anyOrderOf(committed, isReadCommitted) || l == ParallelSnapshotIsolation && anyOrderOf(committed, isParallel) ||
 			l > ParallelSnapshotIsolation && (&run{level: l, now: naive{}, changed: make(map[string]int), open: make(map[*txn]snapshot)}).finish(committed, 0) {
 			return true
@@ -384,8 +392,11 @@ func TestJudgeMatchesDefinitions(t *testing.T) {
 		}
 		var holds [len(levels)]bool
 		for _, l := range slices.Backward(Levels()[ReadCommitted:]) {
+			if !l.isMain() && seed%16 != 0 { // their definitions are slow, and have another test
+				continue
+			}
 			implied := slices.ContainsFunc(Levels(), func(m Level) bool { return holds[m] && m.Implies(l) })
-			holds[l] = implied || possible(l, h.Operations())
+			holds[l] = implied && l != RepeatableRead || possible(l, h.Operations())
 			want := checkers.Violated
 			if holds[l] {
 				want = checkers.Holds
@@ -406,6 +417,7 @@ func TestJudgeMatchesDefinitions(t *testing.T) {
 	}
 	for _, l := range Levels()[ReadCommitted:] {
 		t.Logf("%v: %v", l, count[l])
+		number := count[l][checkers.Holds] + count[l][checkers.Violated] + count[l][checkers.Unknown]
 		if n := count[l]; min(n[checkers.Holds], n[checkers.Violated]) < number/50 || n[checkers.Unknown] > number/100 {
 			t.Errorf("%v: %v, want at least 5%% of each verdict, and at most 1%% unknown", l, n)
 		}

@@ -1,15 +1,19 @@
 package isolation
 
 import (
+	"fmt"
 	"slices"
 	"sort"
 	"strings"
 
+	"seedbed.example/checkers"
 	"seedbed.example/sim/history"
 )
 
 // A database is the transactions of a history, and what they say about its objects.
 type database struct {
+	*clock
+	verdicts     [len(levels)]checkers.Verdict
 	transactions []transaction
 	objects      []*object
 	writes       []write
@@ -50,6 +54,9 @@ type object struct {
 	ends    []int32          // where its elements end
 	order   []int32          // the transactions that appended them; none for those that were not committed
 
+	initial    string // its value before all transactions; of a list, without the brackets
+	hasInitial bool
+
 	local // what the transaction that is being examined has done with the object
 }
 
@@ -69,13 +76,14 @@ type write struct {
 	position int32 // in the longest list, from 1; 0 if it was not read
 }
 
-// newDatabase reads the transactions of one database.
-func newDatabase(operations []history.Operation) *database {
-	d := &database{transactions: make([]transaction, len(operations))}
+// read reads the transactions of one database. Initial is [Options.Initial].
+func (d *database) read(operations []history.Operation, initial func(string) (string, bool)) error {
+	d.transactions = make([]transaction, len(operations))
 	named := make(map[string]int32)
 	for i := range operations {
 		t := &d.transactions[i]
 		t.Operation = &operations[i]
+		d.tick()
 		if t.Outcome == history.OK {
 			t.steps, t.committed = t.Output.(history.Output).Steps(), true
 		} else {
@@ -94,14 +102,63 @@ func newDatabase(operations []history.Operation) *database {
 		}
 		d.addWrites(int32(i))
 	}
+	if err := d.setInitial(initial); err != nil {
+		return err
+	}
 	for i := range d.transactions {
-		if d.transactions[i].Outcome == history.OK {
+		if d.tick(); d.transactions[i].Outcome == history.OK {
 			d.addFindings(int32(i))
 		}
 	}
 	d.orderLists()
 	d.findWriters()
-	return d
+	return nil
+}
+
+// setInitial gives the objects their initial values.
+func (d *database) setInitial(initial func(string) (string, bool)) error {
+	if initial == nil {
+		return nil
+	}
+	for _, o := range d.objects {
+		value, ok := initial(o.name)
+		if !ok || value == history.List() {
+			continue
+		}
+		if o.isList {
+			if !strings.HasPrefix(value, "[") || !strings.HasSuffix(value, "]") {
+				return fmt.Errorf("the initial value of %s is %q, but transactions append to it: "+
+					"want a list such as [1 2]", o.name, value)
+			}
+			value = strings.Join(strings.Fields(value[1:len(value)-1]), " ")
+		}
+		o.initial, o.hasInitial = value, value != "" || !o.isList
+	}
+	return nil
+}
+
+// withoutInitial changes a finding to what it would be if the object had no initial value. It reports whether
+// the finding is of any use.
+func (d *database) withoutInitial(o *object, f *finding) bool {
+	switch {
+	case o.isList:
+		rest, begins := strings.CutPrefix(f.value, o.initial)
+		if begins && (rest == "" || rest[0] == ' ') {
+			f.value = strings.TrimPrefix(rest, " ")
+			return true
+		}
+	case f.found && f.value == o.initial:
+		if at, written := o.written[f.value]; written && d.transactions[d.writes[at].by].Outcome != history.Failed {
+			d.unclear = f.value + " is the initial value of " + o.name + ", and was written too"
+			return false
+		}
+		f.found, f.value = false, ""
+		return true
+	case f.found:
+		return true
+	}
+	d.report(lostInitialValue, f)
+	return false
 }
 
 // addWrites records what a transaction writes.
@@ -186,7 +243,10 @@ func (d *database) addFinding(o *object, f finding) {
 			d.report(garbageRead, &f)
 			return
 		}
-		f.list, f.value = elements, elements
+		if f.value = elements; o.hasInitial && !d.withoutInitial(o, &f) {
+			return
+		}
+		f.list = f.value
 		if len(f.list) > len(o.longest) {
 			o.longest = f.list
 		}
@@ -202,6 +262,9 @@ func (d *database) addFinding(o *object, f finding) {
 			return
 		}
 		consistent = false
+	}
+	if !o.isList && o.hasInitial && !d.withoutInitial(o, &f) {
+		return
 	}
 	version := f.value
 	if !f.found {
@@ -231,6 +294,7 @@ func (d *database) orderLists() {
 		o.ends = append(o.ends, int32(len(o.longest)))
 	}
 	for i := range d.found {
+		d.tick()
 		f := &d.found[i]
 		o := d.objects[f.object]
 		if _, ok := o.length(f.list); o.isList && !ok {
@@ -242,6 +306,7 @@ func (d *database) orderLists() {
 		if !o.broken {
 			o.order = make([]int32, len(o.ends))
 			for position := range o.ends {
+				d.tick()
 				o.order[position] = d.appender(int32(i), position)
 			}
 		}
@@ -305,6 +370,7 @@ func (d *database) appender(object int32, position int) int32 {
 // findWriters finds out who wrote what was read.
 func (d *database) findWriters() {
 	for i := range d.found {
+		d.tick()
 		f := &d.found[i]
 		o, r := d.objects[f.object], read{object: f.object, writer: none}
 		value := f.value

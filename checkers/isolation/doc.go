@@ -10,6 +10,8 @@
 // a register, or append the same element to a list. Lists show more: a read of [1 2 3] tells in
 // which order three transactions came.
 //
+// [JudgeContext] can be stopped, and takes initial values.
+//
 // # How it works
 //
 // As Elle does (Kingsbury and Alvaro, "Elle: inferring isolation anomalies from experimental observations", 2020), it finds
@@ -37,6 +39,9 @@
 // Without an anomaly, a level may still not hold: the order of writes to registers is not visible. So package isolation then
 // searches for an order of all transactions that the level allows. If it finds one, the level holds. If there is none, it is violated, and if
 // the search takes too long, the level is unknown. The search is limited in steps, not in time, so each machine finds the same.
+//
+// Read atomic and causal consistency need no search. What a transaction sees follows from what it read, and the
+// order of writes from that. Their anomalies are the fractured read and the causality violation.
 //
 // A transaction of unknown outcome is committed if something that it wrote was read. Otherwise it has no effect.
 package isolation

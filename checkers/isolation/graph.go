@@ -85,7 +85,7 @@ type reader struct {
 
 // add adds an edge, unless it is from a transaction to itself.
 func (g *graph) add(e edge) {
-	if e.from != e.to {
+	if g.tick(); e.from != e.to {
 		g.edges = append(g.edges, e)
 	}
 }
@@ -371,6 +371,7 @@ func (g *graph) sort() {
 	}
 	at, sorted := slices.Clone(g.begin), make([]edge, len(g.edges))
 	for _, e := range g.edges {
+		g.tick()
 		sorted[at[e.from]] = e
 		at[e.from]++
 	}
@@ -378,4 +379,7 @@ func (g *graph) sort() {
 }
 
 // from returns the edges that leave a node.
-func (g *graph) from(node int32) []edge { return g.edges[g.begin[node]:g.begin[node+1]] }
+func (g *graph) from(node int32) []edge {
+	g.tick() // each walk through the graph comes here
+	return g.edges[g.begin[node]:g.begin[node+1]]
+}

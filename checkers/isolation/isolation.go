@@ -1,6 +1,7 @@
 package isolation
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -15,7 +16,7 @@ import (
 //	Check: isolation.Check(w.History(), isolation.StrictSerializable),
 func Check(h *history.History, want Level) func() (checkers.Verdict, []checkers.Violation) {
 	return func() (checkers.Verdict, []checkers.Violation) {
-		r := Judge(h)
+		r := mustJudge(h, Options{Want: want})
 		return r.Verdict(want), r.Violations(want)
 	}
 }
@@ -25,6 +26,7 @@ type Result struct {
 	verdicts  [len(levels)]checkers.Verdict
 	anomalies []excluded
 	unclear   string
+	named     []Level // those that Strongest and String choose from
 }
 
 // An excluded violation is one that a level and all stronger ones exclude.
@@ -35,41 +37,90 @@ type excluded struct {
 
 // Judge finds out which levels hold for the transactions of a history, operations with the function [history.Txn]. It panics if
 // there are others, or if the model "transactions" does not accept them.
-func Judge(h *history.History) *Result {
-	model, _ := models.Find("transactions")
-	if err := model.Accepts(h); err != nil {
+func Judge(h *history.History) *Result { return mustJudge(h, Options{}) }
+
+func mustJudge(h *history.History, o Options) *Result {
+	r, err := JudgeContext(context.Background(), h, o)
+	if err != nil {
 		panic("isolation: " + err.Error())
 	}
-	r := &Result{}
-	for l := range r.verdicts {
-		r.verdicts[l] = checkers.Holds
+	return r
+}
+
+// Options are the settings of [JudgeContext].
+type Options struct {
+	// Want is the level that the caller asks about. If it is ReadAtomic, CausalCerone or Causal, its check has
+	// no limit of steps. If it is one of these or RepeatableRead, [Result.Strongest] chooses from all levels.
+	Want Level
+	// Initial returns the value that a key has before all transactions, such as 0 for a register or [1 2] for
+	// a list. If it is nil or ok is false, the key has none.
+	Initial func(key string) (value string, ok bool)
+}
+
+// JudgeContext is like [Judge], but returns an error where that panics, and stops soon after ctx ends. The
+// levels that are not decided by then are unknown.
+func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, error) {
+	r := &Result{named: mainLevels}
+	if !o.Want.isMain() {
+		r.named = Levels()
 	}
+	r.verdicts = every(checkers.Holds)
+	model, _ := models.Find("transactions")
+	if err := model.Accepts(h); err != nil {
+		return nil, err
+	}
+	clock := &clock{ctx: ctx}
 	for _, operations := range models.Partition(h) {
-		d := newDatabase(operations)
-		verdicts := d.judge()
-		for l, verdict := range verdicts {
-			if verdict == checkers.Violated || verdict == checkers.Unknown && r.verdicts[l] == checkers.Holds {
-				r.verdicts[l] = verdict
+		d := &database{clock: clock, verdicts: every(checkers.Unknown)}
+		var err error
+		finished := clock.run(func() {
+			if err = d.read(operations, o.Initial); err == nil {
+				d.judge(o.Want)
 			}
+		})
+		if err != nil {
+			return nil, err
 		}
-		for i := range d.anomalies {
-			r.anomalies = append(r.anomalies, excluded{d.anomalies[i].level, d.violation(&d.anomalies[i])})
+		if !finished {
+			d.unclear = "out of time"
 		}
-		if d.unclear != "" {
-			r.unclear = d.unclear
-		}
+		d.conclude()
+		r.add(d)
 	}
 	slices.SortStableFunc(r.anomalies, func(a, b excluded) int { return int(a.by) - int(b.by) })
-	return r
+	return r, nil
+}
+
+func every(v checkers.Verdict) (verdicts [len(levels)]checkers.Verdict) {
+	for l := range verdicts {
+		verdicts[l] = v
+	}
+	return verdicts
+}
+
+// add adds what was found out about one of the independent databases of a history.
+func (r *Result) add(d *database) {
+	for l, verdict := range d.verdicts {
+		if verdict == checkers.Violated || verdict == checkers.Unknown && r.verdicts[l] == checkers.Holds {
+			r.verdicts[l] = verdict
+		}
+	}
+	for i := range d.anomalies {
+		r.anomalies = append(r.anomalies, excluded{d.anomalies[i].level, d.violation(&d.anomalies[i])})
+	}
+	if d.unclear != "" {
+		r.unclear = d.unclear
+	}
 }
 
 // Verdict returns whether a level holds.
 func (r *Result) Verdict(l Level) checkers.Verdict { return r.verdicts[l] }
 
-// Strongest returns the levels that hold, except those that others of them imply.
+// Strongest returns the levels that hold, except those that others of them imply. It leaves out
+// RepeatableRead, ReadAtomic, CausalCerone and Causal, unless [Options.Want] was one of them.
 func (r *Result) Strongest() []Level {
 	var all []Level
-	for _, l := range slices.Backward(Levels()) {
+	for _, l := range slices.Backward(r.named) {
 		if r.verdicts[l] == checkers.Holds && !slices.ContainsFunc(all, func(m Level) bool { return m.Implies(l) }) {
 			all = append(all, l)
 		}
@@ -79,11 +130,18 @@ func (r *Result) Strongest() []Level {
 
 // Violations returns the anomalies that a level excludes, the worst one first.
 func (r *Result) Violations(l Level) []checkers.Violation {
-	var all []checkers.Violation
+	var all, others []checkers.Violation
 	for _, a := range r.anomalies {
-		if l.Implies(a.by) {
+		switch {
+		case !l.Implies(a.by):
+		case a.by.isMain() || !l.isMain():
 			all = append(all, a.violation)
+		case a.by != RepeatableRead:
+			others = append(others, a.violation)
 		}
+	}
+	if all == nil { // otherwise the others mostly repeat one of them
+		return others
 	}
 	return all
 }
@@ -93,7 +151,7 @@ func (r *Result) Violations(l Level) []checkers.Violation {
 //	snapshot isolation holds; unknown: serializable
 func (r *Result) String() string {
 	var unknown []Level
-	for _, l := range Levels() {
+	for _, l := range r.named {
 		if r.verdicts[l] == checkers.Unknown && !slices.ContainsFunc(unknown, l.Implies) {
 			unknown = append(unknown, l)
 		}
@@ -126,32 +184,79 @@ func (d *database) excludes(l Level) bool {
 	return slices.ContainsFunc(d.anomalies, func(a anomaly) bool { return l.Implies(a.level) })
 }
 
-// judge returns for each level whether it holds.
-func (d *database) judge() (verdicts [len(levels)]checkers.Verdict) {
-	g := d.graph()
-	tangled := g.findCycles()
-	for _, l := range slices.Backward(Levels()) {
-		switch {
-		case d.excludes(l):
-			verdicts[l] = checkers.Violated
-		case slices.ContainsFunc(Levels(), func(m Level) bool { return m != l && m.Implies(l) && verdicts[m] == checkers.Holds }):
-			verdicts[l] = checkers.Holds
-		case d.unclear != "", l == ReadUncommitted && slices.ContainsFunc(d.objects, func(o *object) bool { return o.broken }):
-			verdicts[l] = checkers.Unknown
-		case l <= ReadCommitted, g.isExact(l, tangled[l.order()]):
-			verdicts[l] = checkers.Holds
-		case l == ParallelSnapshotIsolation:
-			verdicts[l] = checkers.Unknown
-		default:
-			verdicts[l] = g.search(l)
+// isImplied reports whether a level is known to hold that implies l.
+func (d *database) isImplied(l Level) bool {
+	for m, verdict := range d.verdicts {
+		if verdict == checkers.Holds && Level(m).Implies(l) {
+			return true
 		}
 	}
-	for _, l := range Levels() { // those that no order allows, although no cycle shows it
-		if verdicts[l] == checkers.Violated && !d.excludes(l) {
+	return false
+}
+
+// judge finds the anomalies, and the levels that hold.
+func (d *database) judge(want Level) {
+	g := d.graph()
+	tangled := g.findCycles()
+	for _, l := range slices.Backward(mainLevels) {
+		switch {
+		case d.excludes(l):
+			d.verdicts[l] = checkers.Violated
+		case d.isImplied(l):
+			d.verdicts[l] = checkers.Holds
+		case d.unclear != "", l == ReadUncommitted && slices.ContainsFunc(d.objects, func(o *object) bool { return o.broken }):
+		case l <= ReadCommitted, g.isExact(l, tangled[l.order()]):
+			d.verdicts[l] = checkers.Holds
+		case l != ParallelSnapshotIsolation:
+			d.verdicts[l] = g.search(l)
+		}
+	}
+	for _, l := range mainLevels { // those that no order allows, although no cycle shows it
+		if d.verdicts[l] == checkers.Violated && !d.excludes(l) {
 			d.anomalies = append(d.anomalies, g.unschedulable(l))
 		}
 	}
-	return verdicts
+	g.judgeVisibility(want)
+}
+
+// conclude sets the verdicts that follow from the anomalies and from the levels that hold, also if the check
+// was stopped. No level is violated without an anomaly that shows it.
+func (d *database) conclude() {
+	for _, a := range d.anomalies {
+		if a.kind == internalInconsistency && !d.excludes(ReadAtomic) {
+			atomic := a
+			atomic.level = ReadAtomic
+			d.anomalies = append(d.anomalies, atomic)
+		}
+		if a.level.isMain() && Serializable.Implies(a.level) && !RepeatableRead.Implies(a.level) {
+			d.anomalies = append(d.anomalies, d.ofRepeatableRead(a))
+		}
+	}
+	if d.excludes(Serializable) && !d.excludes(RepeatableRead) { // only a level between the main ones showed it
+		at := slices.IndexFunc(d.anomalies, func(a anomaly) bool { return Serializable.Implies(a.level) })
+		d.anomalies = append(d.anomalies, d.ofRepeatableRead(d.anomalies[at]))
+	}
+	for l := range Level(len(levels)) {
+		switch {
+		case d.excludes(l):
+			d.verdicts[l] = checkers.Violated
+		case d.isImplied(l):
+			d.verdicts[l] = checkers.Holds
+		default:
+			d.verdicts[l] = checkers.Unknown
+		}
+	}
+}
+
+// ofRepeatableRead returns an anomaly that serializability excludes as one of repeatable read.
+func (d *database) ofRepeatableRead(a anomaly) anomaly {
+	a.level = RepeatableRead
+	if d.isImplied(SnapshotIsolation) {
+		a.reasons = append(slices.Clip(a.reasons), func(func(int32) string) string {
+			return "snapshot isolation, which PostgreSQL calls repeatable read, allows this"
+		})
+	}
+	return a
 }
 
 func (l Level) order() order {
@@ -165,4 +270,4 @@ func (l Level) order() order {
 	}
 }
 
-func (l Level) isSerial() bool { return l >= Serializable }
+func (l Level) isSerial() bool { return l.Implies(Serializable) }

@@ -58,9 +58,21 @@ func parse(t *testing.T, text string) *history.History {
 
 func TestPublishedHistories(t *testing.T) {
 	datadriven.RunTest(t, "testdata/published.txt", func(t *testing.T, d *datadriven.TestData) string {
-		r := Judge(parse(t, d.Input))
+		r, want := Judge(parse(t, d.Input)), StrictSerializable
+		if len(d.CmdArgs) > 0 {
+			var name, initial string
+			d.ScanArgs(t, "level", &name)
+			d.MaybeScanArgs(t, "x", &initial)
+			want, _ = Find(name)
+			var err error
+			r, err = JudgeContext(t.Context(), parse(t, d.Input), Options{Want: want,
+				Initial: func(key string) (string, bool) { return initial, key == "x" && initial != "" }})
+			if err != nil {
+				return err.Error()
+			}
+		}
 		text := r.String() + "\n"
-		for _, v := range r.Violations(StrictSerializable) {
+		for _, v := range r.Violations(want) {
 			text += v.Message + "\n"
 		}
 		return text

@@ -14,6 +14,7 @@ import (
 // What is certainly right is done first. What is left to try is which of several
 // transactions writes an object next, if no read shows it.
 type schedule struct {
+	*clock
 	needs  order
 	serial bool
 
@@ -87,7 +88,7 @@ func (s *state) change(e event) {
 
 // newSchedule returns a search for an order of some transactions. What they read of others is ignored.
 func (g *graph) newSchedule(transactions []int32, needs order, serial bool, steps int) *schedule {
-	s := &schedule{needs: needs, serial: serial, plans: make([]plan, len(transactions)), objects: make([]plannedObject, len(g.objects)), left: len(transactions), steps: steps, failed: make(map[state]bool)}
+	s := &schedule{clock: g.clock, needs: needs, serial: serial, plans: make([]plan, len(transactions)), objects: make([]plannedObject, len(g.objects)), left: len(transactions), steps: steps, failed: make(map[state]bool)}
 	index := make(map[int32]int32, len(transactions))
 	s.versions = make([]plannedVersion, len(g.objects)) // the initial ones
 	versions := make(map[[2]int32]int32)                // by object and writer
@@ -97,6 +98,7 @@ func (g *graph) newSchedule(transactions []int32, needs order, serial bool, step
 		versions[[2]int32{int32(i), none}] = int32(i)
 	}
 	for i, t := range transactions {
+		g.tick()
 		index[t] = int32(i)
 		for _, object := range g.transactions[t].writes {
 			versions[[2]int32{object, t}] = int32(len(s.versions))
@@ -106,6 +108,7 @@ func (g *graph) newSchedule(transactions []int32, needs order, serial bool, step
 	replaced := g.replaced(index)
 	last := make(map[int]int32)
 	for i, t := range transactions {
+		g.tick()
 		from, p := &g.transactions[t], &s.plans[i]
 		p.invoked, p.returned, p.after = from.Invoked, math.MaxUint64, none
 		if before, ok := last[from.Client]; ok {
@@ -167,6 +170,7 @@ func (g *graph) replaced(among map[int32]int32) map[[2]int32]predecessor {
 		}
 		last := int32(none)
 		for _, t := range o.order {
+			g.tick()
 			if _, ok := among[t]; ok && t != last {
 				all[[2]int32{int32(i), t}] = predecessor{last, true}
 				last = t
@@ -256,6 +260,7 @@ func (s *schedule) choices() (choices []int32) {
 func (s *schedule) settle() (changed bool) {
 	s.candidates(func(i int32) bool {
 		s.steps--
+		s.tick()
 		p := &s.plans[i]
 		switch {
 		case p.started && s.canCommit(i):
@@ -380,7 +385,7 @@ func (g *graph) isExact(l Level, tangled []component) bool {
 		object, first := int32(i), 0
 		unread := make(map[int]bool) // components with a transaction whose appends were not read
 		for _, t := range o.writers {
-			if !o.isList {
+			if g.tick(); !o.isList {
 				at := slices.IndexFunc(g.transactions[t].reads, func(r read) bool { return r.object == object })
 				if at < 0 || g.transactions[t].reads[at].writer == none {
 					first++
