@@ -62,24 +62,24 @@ func Recording(ctx context.Context, r *history.Recording, model models.Model, wa
 	}
 }
 
-// isolationWithin is [isolation.Judge], which can't be stopped, with a limit. It returns nil when that is
-// reached or ctx ends. The command is then about to exit.
-func isolationWithin(ctx context.Context, h *history.History, budget time.Duration) *isolation.Result {
+// isolationWithin is [isolation.JudgeContext] with a limit. It returns nil if the time has ended before it
+// could decide the level.
+func isolationWithin(
+	ctx context.Context, h *history.History, want isolation.Level, budget time.Duration,
+) *isolation.Result {
 	if budget > 0 {
 		var stop context.CancelFunc
 		ctx, stop = context.WithTimeout(ctx, budget)
 		defer stop()
 	}
-	done := make(chan *isolation.Result, 1)
-	if ctx.Err() == nil {
-		go func() { done <- isolation.Judge(h) }()
+	r, err := isolation.JudgeContext(ctx, h, isolation.Options{Want: want})
+	if err != nil {
+		panic("judge: " + err.Error()) // the model has accepted the history
 	}
-	select {
-	case r := <-done:
-		return r
-	case <-ctx.Done():
+	if ctx.Err() != nil && r.Verdict(want) == checkers.Unknown {
 		return nil
 	}
+	return r
 }
 
 // judge checks transactions for an isolation level, and other operations for linearizability.
@@ -94,7 +94,7 @@ func judge(
 	if model.ID != "transactions" {
 		return linearizable()
 	}
-	r := isolationWithin(ctx, h, budget)
+	r := isolationWithin(ctx, h, want, budget)
 	if r == nil {
 		return Judgement{
 			Verdict: checkers.Unknown, Keys: len(models.Partition(h)), Level: want.String(),
