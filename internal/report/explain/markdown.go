@@ -9,7 +9,7 @@ import (
 var (
 	// markup matches what ends with a character that CommonMark or GitHub's extensions may take for markup: anywhere,
 	// as the beginning of a block, or in an address that would become a link.
-	markup = regexp.MustCompile("[\\\\`*_~\\[<&|#$@]" + `|^[-+>]|^\d+[.)](?:\s|$)|(?i:www)\.|:/`)
+	markup = regexp.MustCompile("[\\\\`*_~\\[<&|#$]" + `|^[-+>]|^\d+[.)](?:\s|$)|(?i:www)\.|:/`)
 	// Markdown drops spaces at either end, or takes them for indentation or a line break.
 	outerSpace = regexp.MustCompile(`^[\t\pZ]|[\t\pZ]$`)
 )
@@ -23,7 +23,8 @@ func markdownText(text string) string {
 	text = outerSpace.ReplaceAllStringFunc(text, func(space string) string {
 		return fmt.Sprintf("&#%d;", []rune(space)[0])
 	})
-	return strings.ReplaceAll(text, "\n", "<br>")
+	// GitHub makes links of mail addresses and mentions even if they are escaped, but not across a comment.
+	return strings.ReplaceAll(strings.ReplaceAll(text, "@", "@<!-- -->"), "\n", "<br>")
 }
 
 // markdownCode returns a code span, or ordinary text for what a simple code span can't show.

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"io"
@@ -94,7 +95,13 @@ func writeChromeTrace(out io.Writer, r *scenarios.Result) error {
 		}
 		events = append(events, arrow("s", "", sliceOf[s.parent]), arrow("f", "e", sliceOf[s]))
 	}
-	return json.NewEncoder(out).Encode(map[string]any{"traceEvents": events, "displayTimeUnit": "ms"})
+	text, err := json.Marshal(map[string]any{"traceEvents": events, "displayTimeUnit": "ms"})
+	if err != nil {
+		return err
+	}
+	// JSON allows a plain DEL in a string, but Perfetto refuses the file.
+	_, err = out.Write(append(bytes.ReplaceAll(text, []byte("\x7f"), []byte(`\u007f`)), '\n'))
+	return err
 }
 
 // assignThreads gives each track as many threads as it has slices at one time, because the slices of a thread must

@@ -1,0 +1,109 @@
+package readers
+
+import (
+	"bytes"
+	"html"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/extension"
+	renderer "github.com/yuin/goldmark/renderer/html"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/protocols/mistake"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+func TestGoldmarkGivesPostMortemBack(t *testing.T) {
+	markdown := goldmark.New(goldmark.WithExtensions(extension.GFM, extension.Footnote),
+		goldmark.WithRendererOptions(renderer.WithUnsafe()))
+	forHostileTexts(t, postMortemShowsText(func(t reporter, file []byte) []byte {
+		var page bytes.Buffer
+		if err := markdown.Convert(file, &page); err != nil {
+			t.Fatalf("%v", err)
+		}
+		return page.Bytes()
+	}))
+}
+
+var (
+	tag = regexp.MustCompile(`<[^>]*>`)
+	// A post-mortem has these elements, and no others.
+	ownTag = regexp.MustCompile(`^</?(h1|h2|p|pre|code|ul|li|table|thead|tbody|tr|th|td|strong|br|!-- --)>$`)
+	block  = regexp.MustCompile(`(?s)<(h1|h2|p|pre|li|td)>(.*?)</(?:h1|h2|p|pre|li|td)>`)
+)
+
+// postMortemShowsText returns the property that each text of a user is shown as it is, in the element that it belongs
+// to. Render must let HTML through.
+func postMortemShowsText(render func(t reporter, file []byte) []byte) func(t reporter, a, b string) {
+	return func(t reporter, a, b string) {
+		title, _, _ := strings.Cut(a, "\n")
+		rest := "begin\n" + b + "end"
+		r := run(t, func(w *sim.World) {
+			w.Serve(a, func(p *sim.Process) { p.Role("%s", b) })
+			w.Go(b, func(p *sim.Process) {
+				p.Sleep(time.Second)
+				w.Violate(b, "", "%s\n%s", title, rest)
+			})
+		})
+		s := &scenarios.Scenario{
+			ID: a, Checkers: []string{a + "!"}, Parameters: []scenarios.Parameter{{ID: a, Default: b}},
+			Mistakes: []mistake.Mistake{{ID: a, Summary: b, Source: a}},
+		}
+		r.Violations[0].Message = title + "\n" + rest // without the time before it
+		r.Config.Mistake, r.Values = a, scenarios.Values{a: b + "!"}
+		r.Plan = faults.Plan{{Fault: faults.Crash{Nodes: []sim.NodeID{server}}}}
+		var file bytes.Buffer
+		holds := func(faults.Plan) (checkers.Verdict, error) { return checkers.Holds, nil }
+		if err := explain.WritePostMortem(&file, s, r, holds); err != nil {
+			t.Fatalf("%v", err)
+		}
+
+		page := string(render(t, file.Bytes()))
+		for _, found := range tag.FindAllString(page, -1) {
+			if !ownTag.MatchString(found) {
+				t.Fatalf("%s in the page of\n%s", found, &file)
+			}
+		}
+		var got []string
+		for _, m := range block.FindAllStringSubmatch(page, -1) {
+			text := tag.ReplaceAllString(strings.ReplaceAll(m[2], "<br>", "\n"), "")
+			got = append(got, m[1]+" "+html.UnescapeString(text))
+		}
+		want := []string{
+			"li Violated: " + b + ".",
+			"li " + explain.Named(r, r.Plan[0]) + ": without it, the run holds",
+			"li The code has a mistake (" + a + "): " + b + ". Source: " + a + ".",
+			"li " + a + ": " + b + "! (usually " + b + ")",
+			"p The check " + b + " in a test that runs many seeds with faults. This failure, as a test, takes " +
+				"milliseconds: keep its repro file.",
+		}
+		if a != "" {
+			want = append(want, "h1 Post-mortem: "+a)
+		}
+		if title != "" {
+			want = append(want, "p "+title)
+		}
+		if a+"!" != b {
+			want = append(want, "li These checks found nothing: "+a+"!.")
+		}
+		for _, line := range explain.Run(r).Lines {
+			want = append(want, "td "+line.Text)
+		}
+		for _, text := range want {
+			if !slices.Contains(got, shown(text, tabsAndNewlines)) {
+				t.Fatalf("want %q in %q, from\n%s", text, got, &file)
+			}
+		}
+		if text := "pre " + shown(rest, tabsAndNewlines) + "\n"; !slices.Contains(got, text) {
+			t.Fatalf("want %q in %q, from\n%s", text, got, &file)
+		}
+	}
+}
