@@ -5,6 +5,7 @@
 //   - [Linearizable] checks it against a model of package models. This is the
 //     strongest check.
 //   - Package isolation finds the isolation level of transactions.
+//   - Package workload checks the properties of Jepsen's counters, sets, queues, banks and logs.
 //   - [Durable] finds acknowledged writes that were lost.
 //   - [Sessions] finds violations of session guarantees, and [MeasureStaleness]
 //     measures how far reads are behind, for stores that may return old values.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/checkers/workload"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 )
@@ -30,6 +31,27 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 		return result.Verdict, result.Violations()
 	}
 }
+
+// Satisfies returns a [Setup.Check] that the history of w has a property of package workload:
+//
+//	Check: scenarios.Satisfies(w, workload.Set{}),
+//
+// The check panics if the history has an operation that the property is not about.
+func Satisfies(w *sim.World, p workload.Property) func() (checkers.Verdict, []checkers.Violation) {
+	return func() (checkers.Verdict, []checkers.Violation) {
+		result, err := workload.Check(w.Context(), w.History(), p)
+		if err != nil {
+			panic(err.Error())
+		}
+		if reason, ok := w.Context().Value(undecidedReason{}).(*string); ok {
+			*reason = result.Reason
+		}
+		return result.Verdict, result.Violations
+	}
+}
+
+// undecidedReason is the key of a context's value: the address at which a check says why it could not decide.
+type undecidedReason struct{}
 
 // usedModel is the key of a context's value: the address of [Result.Model].
 type usedModel struct{}

@@ -76,6 +76,8 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	var sequences []*Replicas
 	ctx = context.WithValue(ctx, madeReplicas{}, &sequences)
 	ctx = context.WithValue(ctx, friend.ScenarioKey{}, s.ID)
+	var undecided string
+	ctx = context.WithValue(ctx, undecidedReason{}, &undecided)
 	w := NewWorld(sim.Options{
 		Choices: source, Record: config.Record, Calls: config.Calls, Cover: config.Cover, Guard: config.Guard, EventLimit: config.EventLimit,
 		Context: context.WithValue(ctx, usedModel{}, &model), Monitor: config.Monitor,
@@ -114,7 +116,7 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	}
 	switch result.Verdict, result.Violations = r.judge(plan); result.Verdict {
 	case checkers.Unknown:
-		result.Reason = cmp.Or(r.gaveUp, outOfTime)
+		result.Reason = cmp.Or(r.gaveUp, undecided, outOfTime)
 	case checkers.Violated:
 		result.Reason = cmp.Or(r.untestable(result.Violations), r.excuse(result.Violations[0]))
 		if result.Reason != "" {

@@ -24,7 +24,7 @@ type Setup struct {
 	Workload Workload // clients besides those that were added with [sim.World.Go]
 
 	// Check judges the run after it has ended without a violation; by default it
-	// holds. See [Linearizable].
+	// holds. See [Linearizable] and [Satisfies].
 	Check func() (checkers.Verdict, []checkers.Violation)
 
 	Faults  string        // the profile that draws faults; default "mix", or "swarm" without [Config.Mixed]
