@@ -10,10 +10,10 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
+	"seedbed.example/checkers/workload"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/search/judge"
-	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
 
@@ -22,25 +22,44 @@ type checkObject struct {
 	File        string               `json:"file"`
 	Input       history.Format       `json:"input"`
 	Model       string               `json:"model"`
+	Checker     string               `json:"checker"`             // of the property that the verdict is about
 	Level       string               `json:"level,omitempty"`     // of transactions: the one that is required
 	Strongest   []string             `json:"strongest,omitempty"` // of transactions: the strongest that hold
 	Verdict     checkers.Verdict     `json:"verdict"`
 	Violations  []checkers.Violation `json:"violations"`
 	Operations  int                  `json:"operations"`
 	Keys        int                  `json:"keys"`
-	Undecided   []string             `json:"undecided"`        // keys for which time ran out
-	Reason      string               `json:"reason,omitempty"` // why the verdict is unknown
+	Undecided   []string             `json:"undecided"`           // keys for which time ran out
+	Reason      string               `json:"reason,omitempty"`    // why the verdict is unknown
+	Counts      map[string]int       `json:"counts,omitempty"`    // of a workload: how often each thing occurred, by its name
+	Latencies   []latencyObject      `json:"latencies,omitempty"` // of set-full: the times until elements were stable or lost
 	WallSeconds float64              `json:"wallSeconds"`
 	Error       string               `json:"error,omitempty"` // a file that could not be written
 }
 
+// latencyObject is the distribution of a time as JSON.
+type latencyObject struct {
+	Until  string  `json:"until"`         // stable or lost
+	Min    float64 `json:"minSeconds"`    // the shortest time
+	Median float64 `json:"medianSeconds"` // the 50th percentile
+	P95    float64 `json:"p95Seconds"`    // the 95th percentile
+	P99    float64 `json:"p99Seconds"`    // the 99th percentile
+	Max    float64 `json:"maxSeconds"`    // the longest time
+}
+
+func newLatencyObject(l workload.Latency) latencyObject {
+	return latencyObject{l.Name, l.Min.Seconds(), l.Median.Seconds(), l.P95.Seconds(), l.P99.Seconds(), l.Max.Seconds()}
+}
+
 func (a *app) checkCommand() *cobra.Command {
 	var modelID, input, level string
+	var settings judge.Settings
+	var total int64
 	var outputs outputs
 	var budget time.Duration
 	c := &cobra.Command{
 		Use:   "check FILE",
-		Short: "check a recorded history for linearizability or isolation",
+		Short: "check a recorded history for linearizability, isolation or a workload's property",
 		Long: `Check decides whether a recorded history is linearizable: whether there is an
 order in which each operation takes effect at one moment between its call and its
 return. If there is none, it prints a few operations that prove it.
@@ -48,11 +67,17 @@ return. If there is none, it prints a few operations that prove it.
 Of transactions, check finds the strongest isolation level that holds, and anomalies
 that stronger ones exclude. The verdict is about the level that --level names.
 
+Models such as set, set-full, total-queue and kafka stand for the properties that
+Jepsen checks. So do counter, queue and bank for a file in one of Jepsen's formats,
+unless you pass --linearizable.
+
 It reads Jepsen's logs and EDN histories, Porcupine's key-value logs, and JSON
 lines (see the documentation of package history). FILE - is standard input.`,
 		Example: `  seedbed check history.edn --model cas-register
   seedbed check history.jsonl --model kv --budget 1m
-  seedbed check transactions.edn --level serializable`,
+  seedbed check transactions.edn --level serializable
+  seedbed check history.edn --model bank --total-amount 100
+  seedbed check history.edn --model cas-register --initial 0`,
 		Args: one("a file", "seedbed check FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := outputs.check(args[0]); err != nil {
@@ -66,31 +91,40 @@ lines (see the documentation of package history). FILE - is standard input.`,
 			if err != nil {
 				return err
 			}
-			model, err := modelFor(recording, modelID)
-			if err != nil {
+			if settings.Model, err = modelFor(recording, modelID); err != nil {
 				return err
 			}
-			if err := model.Accepts(recording.History); err != nil {
+			if settings.Level, err = levelNamed(level); err != nil {
+				return err
+			}
+			if c.Flags().Changed("total-amount") {
+				settings.Total = &total
+			}
+			q, err := judge.Ask(recording, settings)
+			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			}
-			want, err := levelNamed(level)
-			if err != nil {
-				return err
+			if q.Property != nil && outputs.html != "" {
+				return fmt.Errorf("--html draws the search for a linearization, which the model %s does not make", q.Name)
 			}
-			if model.ID != "transactions" && want != isolation.StrictSerializable { // which is linearizability
-				return fmt.Errorf("--level %s is for transactions: the model %s is checked for linearizability",
-					level, model.ID)
+			left := budget
+			if budget > 0 {
+				left = max(budget-time.Since(began), 1) // 0 would be no limit
 			}
-			j, err := judge.Recording(c.Context(), recording, model, want, budget)
+			j, err := judge.Recording(c.Context(), recording, q, left)
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			}
 			wall := time.Since(began)
-			unwritten := writeOutput("--html", &outputs.html, func(w io.Writer) error { return page.WriteHistory(w, recording.History, model) })
+			unwritten := writeOutput("--html", &outputs.html, func(w io.Writer) error {
+				return page.WriteHistory(w, q.Prepared(recording.History), q.Model)
+			})
 			a.exitWith(j.Verdict)
 			if a.json() {
 				a.print(checkObject{
-					File: args[0], Input: recording.Format, Model: model.ID, Level: j.Level, Strongest: j.Strongest,
+					File: args[0], Input: recording.Format, Model: q.Name, Checker: q.Checker(),
+					Level: j.Level, Strongest: j.Strongest,
+					Counts: countsByName(j.Counts), Latencies: each(j.Latencies, newLatencyObject),
 					Verdict:    j.Verdict,
 					Violations: emptyNotNull(j.Violations), Operations: recording.History.Len(),
 					Keys: j.Keys, Undecided: emptyNotNull(j.Undecided), WallSeconds: wall.Seconds(),
@@ -100,8 +134,12 @@ lines (see the documentation of package history). FILE - is standard input.`,
 				return unwritten
 			}
 			fmt.Fprintf(a.out, "%s: %s as %s\n", args[0], a.paint.verdict(j.Verdict),
-				strings.TrimSpace(j.Level+" "+model.ID))
+				strings.TrimSpace(j.Level+" "+q.Name))
+			if q.Property != nil {
+				fmt.Fprintf(a.out, "Property: %s\n", q.Summary)
+			}
 			a.printViolations(j.Violations)
+			a.printBlock(figures(j))
 			a.printBlock(outputs.lines())
 			fmt.Fprintf(a.out, "\n%s, %s, in %s\n", prose.LargeCount(recording.History.Len(), "operation"), j.Summary,
 				short(wall))
@@ -113,7 +151,38 @@ lines (see the documentation of package history). FILE - is standard input.`,
 	c.Flags().StringVar(&input, "input", "", "`FORMAT` of the file: json, jepsen-log, jepsen-edn or porcupine-kv (default: detected)")
 	c.Flags().StringVar(&outputs.html, "html", "", "write a page to `FILE` that shows the operations on a timeline")
 	c.Flags().DurationVar(&budget, "budget", time.Minute, "stop with the verdict unknown after a real `DURATION`; 0 for no limit")
+	c.Flags().StringArrayVar(&settings.Initial, "initial", nil,
+		"the initial `VALUE` of all keys, or KEY=VALUE of one key or account, spelled as in the file; may be repeated")
+	c.Flags().BoolVar(&settings.Linearizable, "linearizable", false,
+		"check Jepsen's counter, queue or bank for linearizability; for set-full, allow no stale element")
+	c.Flags().Int64Var(&total, "total-amount", 0,
+		"the `AMOUNT` that the balances of a bank add up to (default: that of the first read)")
+	c.Flags().BoolVar(&settings.NegativeBalances, "allow-negative-balances", false,
+		"allow negative balances in a bank")
+	c.Flags().StringSliceVar(&settings.Accounts, "accounts", nil,
+		"the `NAMES` of all accounts of a bank, separated by commas (default: any)")
 	return c
+}
+
+func countsByName(counts []workload.Count) map[string]int {
+	byName := make(map[string]int)
+	for _, c := range counts {
+		byName[c.Name] = c.Count
+	}
+	return byName
+}
+
+// figures returns the lines with the counts and times of a workload.
+func figures(j judge.Judgement) (lines []string) {
+	for _, c := range j.Counts {
+		lines = append(lines, fmt.Sprintf("%s: %d", c.Name, c.Count))
+	}
+	for _, l := range j.Latencies {
+		at := func(d time.Duration) time.Duration { return d.Round(time.Microsecond) }
+		lines = append(lines, fmt.Sprintf("time until %s: min %v, median %v, p95 %v, p99 %v, max %v", l.Name,
+			at(l.Min), at(l.Median), at(l.P95), at(l.P99), at(l.Max)))
+	}
+	return lines
 }
 
 func levelNamed(name string) (isolation.Level, error) {
@@ -124,21 +193,20 @@ func levelNamed(name string) (isolation.Level, error) {
 	return l, nil
 }
 
-// modelFor returns the model with this ID, or if it is "" the one that the
-// recording names.
-func modelFor(recording *history.Recording, id string) (models.Model, error) {
+// modelFor returns id, or if it is "" the model that the recording names.
+func modelFor(recording *history.Recording, id string) (string, error) {
 	if id == "" {
 		id = recording.Model
 	}
 	unknown := &unknownName{What: "model", Name: id}
-	for _, m := range models.All() {
+	for _, m := range judge.Names() {
 		if m.ID == id {
-			return m, nil
+			return id, nil
 		}
 		unknown.Known = append(unknown.Known, m.ID)
 	}
 	if id == "" {
-		return models.Model{}, fmt.Errorf("the file names no model: want --model with one of %s", strings.Join(unknown.Known, ", "))
+		return "", fmt.Errorf("the file names no model: want --model with one of %s", strings.Join(unknown.Known, ", "))
 	}
-	return models.Model{}, unknown
+	return "", unknown
 }

@@ -9,9 +9,9 @@ import (
 
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/judge"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
-	"seedbed.example/models"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
@@ -185,7 +185,7 @@ func strategyNames([]string) []row {
 }
 
 func modelNames([]string) []row {
-	return each(models.All(), func(m models.Model) row { return row{m.ID, m.Summary} })
+	return each(judge.Names(), func(m judge.Name) row { return row{m.ID, m.Summary} })
 }
 
 func levelNames([]string) []row {

@@ -10,7 +10,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/models"
+	"seedbed.example/internal/search/judge"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
@@ -75,10 +75,10 @@ func (a *app) sections() []section {
 		},
 		{
 			id: "models", title: "Models", use: programName() + " check FILE --model NAME",
-			objects:  each(models.All(), func(m models.Model) listedModel { return listedModel{m.ID, m.Summary} }),
-			overview: func() { a.printNames(each(models.All(), func(m models.Model) string { return m.ID })) },
+			objects:  each(judge.Names(), func(m judge.Name) listedModel { return listedModel{m.ID, m.Summary} }),
+			overview: func() { a.printNames(each(judge.Names(), func(m judge.Name) string { return m.ID })) },
 			details: func() {
-				a.printRows(each(models.All(), func(m models.Model) row { return row{m.ID, m.Summary} }))
+				a.printRows(each(judge.Names(), func(m judge.Name) row { return row{m.ID, m.Summary} }))
 			},
 		},
 		{

@@ -5,20 +5,28 @@ package history
 //
 //	h.After(history.Input{F: history.Write, Key: "x", Value: "0"})
 //
-// A transaction among them may only write and append. Isolation levels below strict serializability need not put
-// it first, so package isolation has its own option for initial values.
+// If the history begins with such operations, the new ones follow them. A transaction among them may only write
+// and append. Isolation levels below strict serializability need not put it first, so package isolation has its
+// own option for initial values.
 func (h *History) After(initial ...Input) *History {
+	const client = -1
 	longer := &History{operations: make([]Operation, 0, len(initial)+h.Len())}
+	rest := h.operations
+	for len(rest) > 0 && rest[0].Client == client && rest[0].Return == 0 && rest[0].Returned == longer.sequence+2 {
+		longer.operations, rest = append(longer.operations, rest[0]), rest[1:]
+		longer.sequence += 2
+	}
 	for _, in := range initial {
 		out := Output{Value: in.Value, Found: in.F == Propose, Applied: true}.used(in.F)
-		longer.Return(longer.Invoke(-1, 0, in), 0, OK, out)
+		longer.Return(longer.Invoke(client, 0, in), 0, OK, out)
 	}
-	for _, op := range h.operations {
-		if op.Invoked += longer.sequence; op.Returned != 0 {
-			op.Returned += longer.sequence
+	added := 2 * uint64(len(initial))
+	for _, op := range rest {
+		if op.Invoked += added; op.Returned != 0 {
+			op.Returned += added
 		}
 		longer.operations = append(longer.operations, op)
 	}
-	longer.sequence += h.sequence
+	longer.sequence = h.sequence + added
 	return longer
 }

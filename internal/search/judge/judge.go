@@ -1,4 +1,5 @@
-// Package judge gives the verdict on a recorded history: its linearizability, or its level of isolation.
+// Package judge gives the verdict on a recorded history: its linearizability, its level of isolation, or a
+// property of package workload.
 package judge
 
 import (
@@ -9,6 +10,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
+	"seedbed.example/checkers/workload"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -22,6 +25,8 @@ type Judgement struct {
 	Level      string
 	Strongest  []string
 	Summary    string
+	Counts     []workload.Count
+	Latencies  []workload.Latency
 }
 
 // Reason returns why the verdict is unknown; "" if it is not.
@@ -34,10 +39,11 @@ func (j Judgement) Reason() string {
 
 // Recording judges the history of a file. If its times and its lines are in different orders, it
 // judges both, and returns an error if they disagree.
-func Recording(ctx context.Context, r *history.Recording, model models.Model, want isolation.Level,
-	budget time.Duration,
-) (Judgement, error) {
-	j := judge(ctx, r.History, model, want, budget)
+func Recording(ctx context.Context, r *history.Recording, q *Question, budget time.Duration) (Judgement, error) {
+	j, err := q.judge(ctx, r.History, budget)
+	if err != nil {
+		return j, err
+	}
 	answered := func(op history.Operation) bool { return op.Outcome == history.OK }
 	if j.Verdict == checkers.Holds && !slices.ContainsFunc(r.History.Operations(), answered) {
 		j.Verdict, j.Strongest, j.Summary = checkers.Unknown, nil, "none of which succeeded: there is nothing to check"
@@ -45,13 +51,20 @@ func Recording(ctx context.Context, r *history.Recording, model models.Model, wa
 	if r.ByTime == nil || j.Verdict == checkers.Unknown {
 		return j, nil
 	}
-	switch other := judge(ctx, r.ByTime, model, want, budget); other.Verdict {
+	other, err := q.judge(ctx, r.ByTime, budget)
+	if err != nil {
+		return j, err
+	}
+	switch other.Verdict {
 	case j.Verdict:
 		if !slices.Equal(j.Strongest, other.Strongest) {
 			j.Summary += "; with the events in the order of their times, " + other.Summary
 		}
 		return j, nil
 	case checkers.Unknown:
+		if j.Verdict == checkers.Violated && q.Property != nil {
+			other.Summary = "violated in the order of the lines; " + other.Summary
+		}
 		other.Summary += ", with the events in the order of their times, which is not that of the lines"
 		return other, nil
 	default:
@@ -65,36 +78,57 @@ func Recording(ctx context.Context, r *history.Recording, model models.Model, wa
 // isolationWithin is [isolation.JudgeContext] with a limit. It returns nil if the time has ended before it
 // could decide the level.
 func isolationWithin(
-	ctx context.Context, h *history.History, want isolation.Level, budget time.Duration,
+	ctx context.Context, h *history.History, options isolation.Options, budget time.Duration,
 ) *isolation.Result {
 	if budget > 0 {
 		var stop context.CancelFunc
 		ctx, stop = context.WithTimeout(ctx, budget)
 		defer stop()
 	}
-	r, err := isolation.JudgeContext(ctx, h, isolation.Options{Want: want})
+	r, err := isolation.JudgeContext(ctx, h, options)
 	if err != nil {
 		panic("judge: " + err.Error()) // the model has accepted the history
 	}
-	if ctx.Err() != nil && r.Verdict(want) == checkers.Unknown {
+	if ctx.Err() != nil && r.Verdict(options.Want) == checkers.Unknown {
 		return nil
 	}
 	return r
 }
 
-// judge checks transactions for an isolation level, and other operations for linearizability.
-func judge(
-	ctx context.Context, h *history.History, model models.Model, want isolation.Level, budget time.Duration,
-) Judgement {
+func (q *Question) judge(ctx context.Context, h *history.History, budget time.Duration) (Judgement, error) {
+	if q.Property == nil {
+		return q.byModel(ctx, h, budget), nil
+	}
+	if budget > 0 {
+		var stop context.CancelFunc
+		ctx, stop = context.WithTimeout(ctx, budget)
+		defer stop()
+	}
+	r, err := workload.Check(ctx, q.Prepared(h), q.Property)
+	j := Judgement{Verdict: r.Verdict, Violations: r.Violations, Keys: r.Keys, Summary: r.Reason, Counts: r.Counts,
+		Latencies: r.Latencies}
+	if r.Verdict != checkers.Unknown {
+		j.Summary = prose.Count(r.Keys, "key")
+	}
+	return j, err
+}
+
+// byModel checks transactions for an isolation level, and other operations for linearizability.
+func (q *Question) byModel(ctx context.Context, h *history.History, budget time.Duration) Judgement {
+	model, want := q.Model, q.level
 	linearizable := func() Judgement {
-		r := checkers.Linearizable(ctx, h, model, budget)
+		r := checkers.Linearizable(ctx, q.Prepared(h), model, budget)
 		return Judgement{Verdict: r.Verdict, Violations: r.Violations(), Keys: r.Keys, Undecided: r.Undecided,
 			Summary: r.String()}
 	}
 	if model.ID != "transactions" {
 		return linearizable()
 	}
-	r := isolationWithin(ctx, h, want, budget)
+	options := isolation.Options{Want: want}
+	if len(q.initial.operations) > 0 {
+		options.Initial = q.initial.single
+	}
+	r := isolationWithin(ctx, h, options, budget)
 	if r == nil {
 		return Judgement{
 			Verdict: checkers.Unknown, Keys: len(models.Partition(h)), Level: want.String(),
