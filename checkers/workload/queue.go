@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"cmp"
 	"fmt"
 
 	"seedbed.example/internal/base/prose"
@@ -22,12 +23,17 @@ func (Queue) functions() []history.Function {
 
 func (Queue) check(c *check, operations []*operation) {
 	q := newQueue(c, operations)
-	q.deliver(func(m *message, op *operation) {
-		if c.found("duplicate") {
-			c.show("duplicate", fmt.Sprintf("%q was dequeued %d times after %s", abridge(m.value), m.delivered+1,
-				prose.Count(m.delivered, "enqueue")), op, m.latest, m.attempt)
+	for _, m := range each(c, q.messages) {
+		left := m.match(func(*operation) bool { return true })
+		if left.deliveries == 0 {
+			continue
 		}
-	})
+		if extra := left.firstDelivery; c.found("duplicate") {
+			c.show("duplicate", fmt.Sprintf("%q was dequeued %d times after %s", abridge(m.value), extra+1,
+				prose.Count(extra, "enqueue")), m.deliveries[extra], m.deliveries[extra-1], m.attempt)
+		}
+		c.count("duplicate", left.deliveries-1)
+	}
 }
 
 // TotalQueue is the property that a queue delivers at least once, in any order: the value of each acknowledged
@@ -47,26 +53,15 @@ func (TotalQueue) functions() []history.Function { return Queue{}.functions() }
 
 func (TotalQueue) check(c *check, operations []*operation) {
 	q := newQueue(c, operations)
-	duplicated := 0
-	q.deliver(func(*message, *operation) { duplicated++ })
-	c.count("duplicated", duplicated)
 	var example *operation
-	missing, overdue := 0, 0
+	duplicated, missing, overdue := 0, 0, 0
 	for _, m := range each(c, q.messages) {
-		acknowledged, due := 0, 0
-		for _, op := range m.enqueues {
-			if op.Outcome == history.OK {
-				acknowledged++
-			}
-			if precedes(op, q.emptied) {
-				if due++; due > m.delivered && example == nil {
-					example = op
-				}
-			}
-		}
-		missing += max(acknowledged-m.delivered, 0)
-		overdue += max(due-m.delivered, 0)
+		duplicated += max(len(m.deliveries)-len(m.enqueues), 0)
+		missing += m.match(func(op *operation) bool { return op.Outcome == history.OK }).enqueues
+		due := m.match(func(op *operation) bool { return precedes(op, q.emptied) })
+		overdue, example = overdue+due.enqueues, cmp.Or(example, due.firstEnqueue)
 	}
+	c.count("duplicated", duplicated)
 	switch {
 	case overdue > q.unknownDequeues && !q.unknownDrain:
 		if c.found("lost") {
@@ -104,11 +99,45 @@ type queue struct {
 
 // A message is a value that clients have tried to enqueue.
 type message struct {
-	value     string
-	attempt   *operation   // the enqueue that can take effect first
-	enqueues  []*operation // that did not fail, in the order of their calls
-	delivered int
-	latest    *operation // the last to deliver it
+	value      string
+	attempt    *operation   // the enqueue that can take effect first
+	enqueues   []*operation // that did not fail, in the order of their calls
+	deliveries []*operation // that an enqueue can explain, in the order of their returns
+}
+
+// A remainder is the enqueues and the deliveries of a message that have no partner.
+type remainder struct {
+	enqueues, deliveries int
+	firstEnqueue         *operation
+	firstDelivery        int // an index
+}
+
+// match pairs as many deliveries as possible with the selected enqueues: the earliest with the earliest.
+func (m *message) match(selected func(*operation) bool) (left remainder) {
+	next := 0
+	skip := func() {
+		if left.deliveries++; left.deliveries == 1 {
+			left.firstDelivery = next
+		}
+		next++
+	}
+	for _, enqueue := range m.enqueues {
+		if !selected(enqueue) {
+			continue
+		}
+		for next < len(m.deliveries) && !mayAffect(enqueue, m.deliveries[next]) {
+			skip()
+		}
+		if next < len(m.deliveries) {
+			next++
+		} else {
+			left.enqueues, left.firstEnqueue = left.enqueues+1, cmp.Or(left.firstEnqueue, enqueue)
+		}
+	}
+	for next < len(m.deliveries) {
+		skip()
+	}
+	return left
 }
 
 func newQueue(c *check, operations []*operation) *queue {
@@ -134,6 +163,7 @@ func newQueue(c *check, operations []*operation) *queue {
 	}
 	c.count("attempted", len(operations)-len(q.removals))
 	c.count("acknowledged", acknowledged)
+	q.deliver()
 	return q
 }
 
@@ -149,9 +179,8 @@ func (q *queue) addRemoval(op *operation, drain bool) {
 	}
 }
 
-// deliver matches the values that came out with their enqueues, the earliest with the earliest. It reports
-// unexpected values, and calls again for one that has come out more often than it went in.
-func (q *queue) deliver(again func(*message, *operation)) {
+// deliver notes the values that came out, and reports those that are unexpected.
+func (q *queue) deliver() {
 	c, dequeued := q.c, 0
 	for _, op := range each(c, byReturn(c, q.removals)) {
 		var values []string
@@ -173,11 +202,7 @@ func (q *queue) deliver(again func(*message, *operation)) {
 				}
 				continue
 			}
-			if m.delivered >= len(m.enqueues) || !mayAffect(m.enqueues[m.delivered], op) {
-				again(m, op)
-				continue
-			}
-			m.delivered, m.latest = m.delivered+1, op
+			m.deliveries = append(m.deliveries, op)
 		}
 	}
 	c.count("dequeued", dequeued)

@@ -62,9 +62,6 @@ func Recording(ctx context.Context, r *history.Recording, q *Question, budget ti
 		}
 		return j, nil
 	case checkers.Unknown:
-		if j.Verdict == checkers.Violated && q.Property != nil {
-			other.Summary = "violated in the order of the lines; " + other.Summary
-		}
 		other.Summary += ", with the events in the order of their times, which is not that of the lines"
 		return other, nil
 	default:
