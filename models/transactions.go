@@ -101,17 +101,25 @@ func validateTransaction(in history.Input, out history.Output, known bool) strin
 			return fmt.Sprintf("it reads %s with the value %q: want only the answer to have one", s.Key, s.Value)
 		}
 	}
-	if !known {
-		return ""
-	}
-	same := func(call, answer history.Step) bool {
-		if call.F == history.Read {
-			call.Value, call.Found = answer.Value, answer.Found
-		}
-		return call == answer
-	}
-	if answered, err := history.ParseSteps(out.Value); err != nil || !slices.EqualFunc(called, answered, same) {
+	if known && !answers(out.Value, in.Value) {
 		return fmt.Sprintf("the answer is [%s]: want the same steps, with the values read", out.Value)
 	}
 	return ""
+}
+
+// answers reports whether a text has the steps of a valid call, and at most a value more in each read. It parses
+// neither, because answers can be long.
+func answers(answer, call string) bool {
+	for {
+		step, calls, more := strings.Cut(call, ", ")
+		answered, rest, moreAnswers := strings.Cut(answer, ", ")
+		value, same := strings.CutPrefix(answered, step)
+		if !same || more != moreAnswers || value != "" && (value[0] != ' ' || !strings.HasPrefix(step, "r ")) {
+			return false
+		}
+		if !more {
+			return true
+		}
+		call, answer = calls, rest
+	}
 }

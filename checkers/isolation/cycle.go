@@ -140,6 +140,9 @@ func (w walk) components(nodes []int32) []component {
 			}
 		}
 	}
+	if w.needs != anyOrder { // from the first node, gonum would recurse along the whole history
+		slices.Reverse(v.positions)
+	}
 	var all []component
 	for _, nodes := range topo.TarjanSCC(v) {
 		if len(nodes) == 1 {

@@ -2,7 +2,6 @@ package isolation
 
 import (
 	"fmt"
-	"slices"
 	"sort"
 	"strings"
 
@@ -56,6 +55,7 @@ type object struct {
 
 	initial    string // its value before all transactions; of a list, without the brackets
 	hasInitial bool
+	changedBy  int32 // the latest transaction whose writes were recorded
 
 	local // what the transaction that is being examined has done with the object
 }
@@ -80,6 +80,7 @@ type write struct {
 func (d *database) read(operations []history.Operation, initial func(string) (string, bool)) error {
 	d.transactions = make([]transaction, len(operations))
 	named := make(map[string]int32)
+	reads, writes := 0, 0
 	for i := range operations {
 		t := &d.transactions[i]
 		t.Operation = &operations[i]
@@ -96,10 +97,18 @@ func (d *database) read(operations []history.Operation, initial func(string) (st
 			if !known {
 				o = int32(len(d.objects))
 				named[name] = o
-				d.objects = append(d.objects, &object{name: name, local: local{by: none}})
+				d.objects = append(d.objects, &object{name: name, changedBy: none, local: local{by: none}})
 			}
-			t.objects[s] = o
+			if t.objects[s] = o; t.steps[s].F == history.Read {
+				reads++
+			} else {
+				writes++
+			}
 		}
+	}
+	d.writes, d.found = make([]write, 0, writes), make([]finding, 0, reads)
+	for i := range d.transactions {
+		d.tick()
 		d.addWrites(int32(i))
 	}
 	if err := d.setInitial(initial); err != nil {
@@ -169,8 +178,9 @@ func (d *database) addWrites(by int32) {
 		if s.F == history.Read {
 			continue
 		}
-		o, last := d.objects[object], !slices.Contains(t.writes, object)
-		if last {
+		o := d.objects[object]
+		last := o.changedBy != by
+		if o.changedBy = by; last {
 			t.writes = append(t.writes, object)
 			if t.Outcome != history.Failed {
 				o.writers = append(o.writers, by)
@@ -201,9 +211,9 @@ func (d *database) addWrites(by int32) {
 type finding struct {
 	by, step, object int32
 	found            bool
+	known            bool // it had found the same before
 	value            string
 	list             string // the elements that it read; value is without those that it had appended itself
-	known            bool   // it had found the same before
 }
 
 // addFindings records what a transaction has read, and whether it contradicts itself.

@@ -52,6 +52,8 @@ const (
 
 func (d *database) graph() *graph {
 	g := &graph{database: d, nodes: int32(len(d.transactions))}
+	// In histories of lists, that is enough for the edges of each read, each write, the client and real time.
+	g.edges = make([]edge, 0, 2*len(d.found)+len(d.writes)+7*len(d.transactions)/2)
 	byObject := make([][]reader, len(d.objects))
 	for i := range d.transactions {
 		for _, r := range d.transactions[i].reads {
@@ -324,7 +326,7 @@ func (g *graph) addOrders() {
 		at uint64
 		t  int32
 	}
-	var events []event
+	events := make([]event, 0, 2*len(g.transactions))
 	last := make(map[int]int32) // the latest transaction of each client
 	for i := range g.transactions {
 		t := &g.transactions[i]

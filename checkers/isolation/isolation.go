@@ -65,12 +65,15 @@ func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, 
 		r.named = Levels()
 	}
 	r.verdicts = every(checkers.Holds)
-	model, _ := models.Find("transactions")
-	if err := model.Accepts(h); err != nil {
+	if err := accept(ctx, h); err != nil {
 		return nil, err
 	}
+	if ctx.Err() != nil {
+		r.verdicts, r.unclear = every(checkers.Unknown), outOfTime
+		return r, nil
+	}
 	clock := &clock{ctx: ctx}
-	for _, operations := range models.Partition(h) {
+	for _, operations := range databasesOf(h) {
 		d := &database{clock: clock, verdicts: every(checkers.Unknown)}
 		var err error
 		finished := clock.run(func() {
@@ -82,13 +85,52 @@ func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, 
 			return nil, err
 		}
 		if !finished {
-			d.unclear = "out of time"
+			d.unclear = outOfTime
 		}
 		d.conclude()
-		r.add(d)
+		if r.add(d); !finished && len(operations) < h.Len() { // others may be left
+			r.add(&database{verdicts: every(checkers.Unknown)})
+			break
+		}
 	}
 	slices.SortStableFunc(r.anomalies, func(a, b excluded) int { return int(a.by) - int(b.by) })
 	return r, nil
+}
+
+const outOfTime = "out of time"
+
+// accept returns an error if the model of transactions does not accept a history. Because that takes a second for
+// a million of them, it asks about a part at a time, and returns nil when ctx ends.
+func accept(ctx context.Context, h *history.History) error {
+	const size = 10_000
+	model, _ := models.Find("transactions")
+	if ctx.Done() == nil || h.Len() <= size {
+		return model.Accepts(h)
+	}
+	for operations := range slices.Chunk(h.Operations(), size) {
+		if ctx.Err() != nil {
+			break
+		}
+		var part history.History
+		for _, op := range operations {
+			part.Return(part.Invoke(op.Client, op.Call, op.Input), op.Return, op.Outcome, op.Output)
+		}
+		if model.Accepts(&part) != nil {
+			return model.Accepts(h) // which has the number of the operation
+		}
+	}
+	return nil
+}
+
+// databasesOf is [models.Partition], but does not copy the operations if they are of one database.
+func databasesOf(h *history.History) [][]history.Operation {
+	all := h.Operations()
+	for i := range all {
+		if all[i].Input.(history.Input).Key != all[0].Input.(history.Input).Key {
+			return models.Partition(h)
+		}
+	}
+	return [][]history.Operation{all}
 }
 
 func every(v checkers.Verdict) (verdicts [len(levels)]checkers.Verdict) {
