@@ -333,7 +333,7 @@ func knownAt(h *history.History, key string, at uint64) []history.Operation {
 func TestMinimizedOperationsAreAllNeeded(t *testing.T) {
 	forEachKnownModel(t, func(t *rapid.T, model models.Model, h *history.History) Verdict {
 		s := newSearch(unlimited(t.Context()), model)
-		f, _ := s.decideAll(model.Porcupine.Partition(forPorcupine(h.Operations())), 1<<20)
+		f, _ := s.decideAll(h.Operations(), byKey(h.Operations()), 1<<20)
 		if f == nil {
 			return Holds
 		}
@@ -367,6 +367,16 @@ func TestLinearizableWithoutOperationsThatHaveNoEffect(t *testing.T) {
 		}
 		return Holds
 	})
+}
+
+// forPorcupine converts the operations that matter.
+func forPorcupine(operations []history.Operation) (all []porcupine.Operation) {
+	for i := range operations {
+		if matters(&operations[i]) {
+			all = append(all, converted(&operations[i]))
+		}
+	}
+	return all
 }
 
 // fromPorcupine is the inverse of forPorcupine.

@@ -19,7 +19,11 @@ func (s *search) decide(operations []porcupine.Operation, steps int) (failure, p
 	switch found.result {
 	case porcupine.Illegal:
 		if found.steps == 0 {
-			return s.firstConflict(operations), porcupine.Illegal
+			f := s.firstConflict(operations)
+			if s.ctx.Err() != nil && len(f.operations) > longestLateFailure {
+				return failure{}, porcupine.Unknown
+			}
+			return f, porcupine.Illegal
 		}
 		return failure{operations, found.reached}, porcupine.Illegal
 	case porcupine.Unknown:
@@ -28,6 +32,9 @@ func (s *search) decide(operations []porcupine.Operation, steps int) (failure, p
 		return failure{}, porcupine.Ok
 	}
 }
+
+// longestLateFailure is the most operations that are still minimized to a counterexample when the time is over.
+const longestLateFailure = 10_000
 
 // firstConflict returns the failure that the direct check finds: the operations that show
 // it after the first return after which the history is not linearizable. If the check can't
@@ -40,7 +47,7 @@ func (s *search) firstConflict(operations []porcupine.Operation) failure {
 	all, decided := returns(operations), true
 	linear, broken := -1, len(all) // the first is before the failure, the second after it
 	var few []porcupine.Operation  // that conflict at broken
-	for next, probes := broken-1, 1; linear < broken-1; probes++ {
+	for next, probes := broken-1, 1; linear < broken-1 && s.ctx.Err() == nil; probes++ {
 		result, conflicting := s.direct.decide(until(operations, all[next]))
 		switch result {
 		case porcupine.Illegal:
@@ -50,7 +57,7 @@ func (s *search) firstConflict(operations []porcupine.Operation) failure {
 		case porcupine.Ok:
 			linear, f.prefix = next, all[next]
 		default:
-			linear, decided = next, false
+			linear, decided = next, decided && s.ctx.Err() != nil // what it has found so far is still a conflict
 		}
 		next = min(next, broken-1)
 		if next <= linear || probes%3 == 0 {

@@ -39,7 +39,7 @@ func checkGenerally(ctx context.Context, a *allowance, h *history.History, model
 	return result
 }
 
-// withOutcomes converts operations as forPorcupine does, but keeps all that may have
+// withOutcomes converts operations as [converted] does, but keeps all that may have
 // taken effect, and marks unknown outcomes as [models.New] describes.
 func withOutcomes(operations []history.Operation) []porcupine.Operation {
 	var converted []porcupine.Operation

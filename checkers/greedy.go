@@ -10,7 +10,10 @@ import "github.com/anishathalye/porcupine"
 func linearizeGreedily(model porcupine.Model, operations []porcupine.Operation, a *allowance) bool {
 	l := newLinearization(operations, model.Init())
 	defer func() { a.spend(l.visits/4, 0) }() // most visits take no step of the model
-	for from := l.first(); ; {
+	for from, turns := l.first(), 1; ; turns++ {
+		if turns%4096 == 0 && a.ctx.Err() != nil {
+			return false
+		}
 		end, complete := l.end()
 		if complete || l.visits > maxVisits*len(operations) {
 			return complete

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -72,21 +73,21 @@ func checkWithin(ctx context.Context, a *allowance, h *history.History, model mo
 	if model.General() {
 		return checkGenerally(ctx, a, h, model)
 	}
-	left := model.Porcupine.Partition(forPorcupine(h.Operations()))
+	left := byKey(h.Operations())
 	result := LinearizabilityResult{Verdict: Holds, Keys: len(left)}
 	// One key may be extremely hard and another one easy. So each key gets a few
 	// steps, and the remaining keys get ten times as many in each further round.
 	for s, steps := newSearch(a, model), firstSteps; len(left) > 0 && !a.expired(); steps = times(steps, 10) {
-		shortest, undecided := s.decideAll(left, steps)
+		shortest, undecided := s.decideAll(h.Operations(), left, steps)
 		if shortest != nil {
 			result.Verdict, result.Counterexample = Violated, minimize(ctx, model, *shortest, h.Operations())
 			return result
 		}
 		left = undecided
 	}
-	for _, operations := range left {
+	for _, indexes := range left {
 		result.Verdict = Unknown
-		result.Undecided = append(result.Undecided, keyOf(operations))
+		result.Undecided = append(result.Undecided, input(&h.Operations()[indexes[0]]).Key)
 	}
 	return result
 }
@@ -94,17 +95,55 @@ func checkWithin(ctx context.Context, a *allowance, h *history.History, model mo
 // decideAll checks each key with the given steps per operation. It returns the
 // failure with the fewest operations, nil if there is none, and the keys that
 // it could not decide.
-func (s *search) decideAll(keys [][]porcupine.Operation, steps int) (shortest *failure, undecided [][]porcupine.Operation) {
-	for _, operations := range keys {
+func (s *search) decideAll(all []history.Operation, keys [][]int32, steps int) (shortest *failure, undecided [][]int32) {
+	var operations []porcupine.Operation // of one key at a time, since those of all take much memory
+	for _, indexes := range keys {
+		if s.expired() {
+			undecided = append(undecided, indexes)
+			continue
+		}
+		operations = slices.Grow(operations[:0], len(indexes))
+		for _, i := range indexes {
+			operations = append(operations, converted(&all[i]))
+		}
 		f, result := s.decide(operations, times(steps, len(operations)))
 		switch {
 		case result == porcupine.Unknown:
-			undecided = append(undecided, operations)
+			undecided = append(undecided, indexes)
 		case result == porcupine.Illegal && (shortest == nil || len(operations) < len(shortest.operations)):
-			shortest = &f
+			shortest, operations = &f, nil // the failure may keep them
 		}
 	}
 	return shortest, undecided
+}
+
+// byKey returns for each key the indexes of its operations that matter, with the keys in the order of their first use.
+func byKey(operations []history.Operation) [][]int32 {
+	var sizes []int
+	numbers, numberOf := make(map[string]int32), make([]int32, len(operations))
+	for i := range operations {
+		if numberOf[i] = none; !matters(&operations[i]) {
+			continue
+		}
+		key := input(&operations[i]).Key
+		number, known := numbers[key]
+		if !known {
+			number = int32(len(sizes))
+			numbers[key], sizes = number, append(sizes, 0)
+		}
+		numberOf[i] = number
+		sizes[number]++
+	}
+	all, keys := make([]int32, len(operations)), make([][]int32, len(sizes))
+	for number, size := range sizes {
+		keys[number], all = all[:0:size], all[size:]
+	}
+	for i, number := range numberOf {
+		if number != none {
+			keys[number] = append(keys[number], int32(i))
+		}
+	}
+	return keys
 }
 
 // Violations returns the counterexample as a violation; nil if there is none.

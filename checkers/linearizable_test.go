@@ -71,7 +71,7 @@ func TestNothingIsDecidedAfterTheDeadline(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	stop()
 	s := newSearch(unlimited(ctx), kv())
-	if _, undecided := s.decideAll(s.model.Partition(forPorcupine(h.Operations())), firstSteps); len(undecided) != 1 {
+	if _, undecided := s.decideAll(h.Operations(), byKey(h.Operations()), firstSteps); len(undecided) != 1 {
 		t.Error("a search decided a key after its deadline")
 	}
 }

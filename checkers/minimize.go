@@ -2,7 +2,6 @@ package checkers
 
 import (
 	"context"
-	"slices"
 
 	"github.com/anishathalye/porcupine"
 
@@ -36,7 +35,12 @@ func minimize(ctx context.Context, model models.Model, f failure, all []history.
 	kept, at := m.firstFailure(f)
 	kept = m.reduce(kept, at)
 	key := keyOf(kept)
-	onKey := slices.DeleteFunc(slices.Clone(all), func(op history.Operation) bool { return input(&op).Key != key })
+	var onKey []history.Operation
+	for i := range all {
+		if input(&all[i]).Key == key {
+			onKey = append(onKey, all[i])
+		}
+	}
 	return newCounterexample(onKey, kept, at)
 }
 

@@ -56,7 +56,8 @@ func waste() {
 func TestMinimizerWithFewStepsIsCorrect(t *testing.T) {
 	s := newSearch(unlimited(t.Context()), kv())
 	s.direct = nil
-	f, _ := s.decideAll(s.model.Partition(forPorcupine(stale(1, 100, 20*choice.Percent).Operations())), 1<<20)
+	all := stale(1, 100, 20*choice.Percent).Operations()
+	f, _ := s.decideAll(all, byKey(all), 1<<20)
 	for _, steps := range []int{0, 1, 10, 100, 300} {
 		m := newMinimizer(t.Context(), kv())
 		m.left, m.direct = steps, nil

@@ -52,6 +52,9 @@ type search struct {
 
 func newSearch(a *allowance, model models.Model) *search {
 	s := &search{allowance: a, direct: directFor(model), model: model.Porcupine, counting: model.Porcupine}
+	if z, ok := s.direct.(*zones); ok {
+		z.ctx = a.ctx
+	}
 	s.counting.Partition = nil // the operations are on one key already
 	s.counting.Step, s.counting.Equal = s.step, s.equal
 	return s
@@ -184,25 +187,21 @@ func (s *search) checkAll(operations []porcupine.Operation, steps int) searchRes
 // never is the return time of an operation of unknown outcome.
 const never = math.MaxInt64
 
-// forPorcupine converts operations. Times are the positions of events in the
-// history, because virtual times can be equal. Failed operations did not happen
-// and are left out, and so are reads of unknown outcome. Other operations of
-// unknown outcome never return: they may take effect at any time after their
-// call.
-func forPorcupine(operations []history.Operation) []porcupine.Operation {
-	converted := make([]porcupine.Operation, 0, len(operations))
-	for i := range operations {
-		op := &operations[i]
-		c := porcupine.Operation{ClientId: op.Client, Input: op.Input, Call: int64(op.Invoked), Return: never}
-		switch {
-		case op.Outcome == history.OK:
-			c.Output, c.Return = op.Output, int64(op.Returned)
-		case op.Outcome == history.Failed, function(op.Input) == history.Read:
-			continue
-		}
-		converted = append(converted, c)
+// matters reports whether an operation says anything about linearizability. Failed
+// operations did not happen, and reads of unknown outcome show nothing.
+func matters(op *history.Operation) bool {
+	return op.Outcome == history.OK || op.Outcome != history.Failed && function(op.Input) != history.Read
+}
+
+// converted converts an operation that matters. Times are the positions of events in the
+// history, because virtual times can be equal. Operations of unknown outcome never
+// return: they may take effect at any time after their call.
+func converted(op *history.Operation) porcupine.Operation {
+	c := porcupine.Operation{ClientId: op.Client, Input: op.Input, Call: int64(op.Invoked), Return: never}
+	if op.Outcome == history.OK {
+		c.Output, c.Return = op.Output, int64(op.Returned)
 	}
-	return converted
+	return c
 }
 
 func function(input any) history.Function { return input.(history.Input).F }

@@ -15,7 +15,13 @@ import (
 // until returns the history as it was known when an operation returned at the
 // time at. Operations that had not returned by then have an unknown outcome.
 func until(operations []porcupine.Operation, at int64) []porcupine.Operation {
-	var begun []porcupine.Operation
+	called := 0
+	for i := range operations {
+		if operations[i].Call < at {
+			called++
+		}
+	}
+	begun := make([]porcupine.Operation, 0, called)
 	for i := range operations {
 		op := &operations[i]
 		if op.Return <= at {

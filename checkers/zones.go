@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"cmp"
+	"context"
 	"math"
 	"slices"
 	"sort"
@@ -26,38 +27,41 @@ import (
 // it. Otherwise all its operations can take effect at any one moment in the zone, unless a
 // forward zone contains it. If no zones conflict, the history is linearizable.
 type zones struct {
+	ctx       context.Context
 	separator string // between the elements of a list
 
 	// The current question:
 	operations []porcupine.Operation
-	writes     map[string]int // writes and compare-and-swaps by their value
-	appends    map[string]int // by the value appended
-	lengths    []int          // the different lengths of these values
-	refused    []int          // compare-and-swaps that found another value
-	repeated   bool           // an operation was repeated after an unknown outcome
-	states     []state        // after each operation; the last one is the initial state
-	swaps      []int          // compare-and-swaps that took effect, while their conditions are not examined
+	writes     map[string]int32 // writes and compare-and-swaps by their value
+	appends    map[string]int32 // by the value appended
+	lengths    []int            // the different lengths of these values
+	refused    []int32          // compare-and-swaps that found another value
+	repeated   bool             // an operation was repeated after an unknown outcome
+	states     []state          // after each operation; the last one is the initial state
+	swaps      []int32          // compare-and-swaps that took effect, while their conditions are not examined
+	blocks     []zone           // the memory of the next two
 	forward    []zone
 	backward   []zone
 
 	result   porcupine.CheckResult // if there is no answer yet or no linearization
-	conflict []int                 // operations that are not linearizable
+	conflict []int32               // operations that are not linearizable
 }
 
 // A state is what a write, compare-and-swap or append left behind.
 type state struct {
-	occurred      bool
 	text          string // "" if no operation has shown it
-	shownBy       int    // the first operation that has
-	before, after int    // the states that certainly came directly before and after; none if unknown
-	first, last   int    // of its reads, the first to return and the last to be called; or none
-	placed        bool   // in a block
+	shownBy       int32  // the first operation that has
+	before, after int32  // the states that certainly came directly before and after; none if unknown
+	first, last   int32  // of its reads, the first to return and the last to be called; or none
+	occurred      bool
+	placed        bool // in a block
 }
 
 const none = -1
 
 func newZones(separator string) *zones {
-	return &zones{separator: separator, writes: make(map[string]int), appends: make(map[string]int)}
+	return &zones{ctx: context.Background(), separator: separator,
+		writes: make(map[string]int32), appends: make(map[string]int32)}
 }
 
 // decide decides whether operations on one key are linearizable. If they are not, it
@@ -91,7 +95,10 @@ func (z *zones) index() bool {
 		z.states[i] = state{before: none, after: none, first: none, last: none}
 	}
 	z.states[z.initial()].occurred = true
-	for i := range z.operations {
+	for i := range z.initial() {
+		if z.stopped(i) {
+			return false
+		}
 		op := &z.operations[i]
 		in := op.Input.(history.Input)
 		written := z.writes
@@ -127,12 +134,18 @@ func (z *zones) index() bool {
 }
 
 // initial is the index of the initial state.
-func (z *zones) initial() int { return len(z.operations) }
+func (z *zones) initial() int32 { return int32(len(z.operations)) }
+
+// stopped reports, at every few thousandth index, whether the context has ended.
+func (z *zones) stopped(i int32) bool { return i%4096 == 4095 && z.ctx.Err() != nil }
 
 // observe finds out from the answers which operations took effect, and which of them
 // directly after which other.
 func (z *zones) observe() bool {
-	for i := range z.operations {
+	for i := range z.initial() {
+		if z.stopped(i) {
+			return false
+		}
 		op := &z.operations[i]
 		if !known(op.Output) || refused(op.Input, op.Output) {
 			continue
@@ -167,7 +180,7 @@ func (z *zones) observe() bool {
 }
 
 // occur notes that an operation took effect.
-func (z *zones) occur(i int) {
+func (z *zones) occur(i int32) {
 	if s := &z.states[i]; !s.occurred {
 		s.occurred = true
 		if function(z.operations[i].Input) == history.CAS {
@@ -177,9 +190,9 @@ func (z *zones) occur(i int) {
 }
 
 // find returns the state with a text, which an operation has shown.
-func (z *zones) find(text string, shownBy int) (at int, ok bool) {
+func (z *zones) find(text string, shownBy int32) (at int32, ok bool) {
 	at = none
-	for next := none; ; {
+	for next := int32(none); ; {
 		i, rest, ways := z.lastWrite(text)
 		if ways > 1 {
 			return none, false
@@ -213,7 +226,7 @@ func (z *zones) find(text string, shownBy int) (at int, ok bool) {
 
 // lastWrite returns the operation that completes a text, the text before it, and in how
 // many ways the text may end.
-func (z *zones) lastWrite(text string) (last int, before string, ways int) {
+func (z *zones) lastWrite(text string) (last int32, before string, ways int) {
 	if z.separator != "" {
 		cut := strings.LastIndex(text, z.separator)
 		if i, ok := z.appends[text[cut+1:]]; ok && cut != 0 { // no element is empty
@@ -236,7 +249,7 @@ func (z *zones) lastWrite(text string) (last int, before string, ways int) {
 
 // follow notes that the state after one operation came directly after another state. It
 // reports whether that is possible.
-func (z *zones) follow(before, after, shownBy int) bool {
+func (z *zones) follow(before, after, shownBy int32) bool {
 	b := &z.states[before]
 	if b.after != none && b.after != after {
 		return z.contradict(shownBy, b.after, after)
@@ -247,9 +260,9 @@ func (z *zones) follow(before, after, shownBy int) bool {
 
 // contradict notes that the answers of some operations contradict each other. It returns
 // false.
-func (z *zones) contradict(operations ...int) bool {
+func (z *zones) contradict(operations ...int32) bool {
 	z.result, z.conflict = porcupine.Illegal, nil
-	needed := make(map[int]bool)
+	needed := make(map[int32]bool)
 	for len(operations) > 0 {
 		last := len(operations) - 1
 		i := operations[last]
@@ -277,10 +290,10 @@ func (z *zones) contradict(operations ...int) bool {
 
 // A zone is the time between the first return and the last call of a block's operations.
 type zone struct {
-	first, last int // these operations; none for the initial state
+	first, last int32 // these operations; none for the initial state
 	returned    int64
 	called      int64
-	start       int // the first state
+	start       int32 // the first state
 }
 
 // always is the time of the initial state.
@@ -289,8 +302,18 @@ const always = math.MinInt64
 // formBlocks computes the zones. It reports whether the operations of each block can take
 // effect in their order.
 func (z *zones) formBlocks() bool {
-	z.forward, z.backward = z.forward[:0], z.backward[:0]
-	for start := range z.states {
+	blocks := 0
+	for i := range z.states {
+		if s := &z.states[i]; s.occurred && s.before == none {
+			blocks++
+		}
+	}
+	all := slices.Grow(z.blocks[:0], blocks)[:blocks] // the forward ones from its beginning, the others from its end
+	z.blocks, z.forward, z.backward = all, all[:0], all[blocks:]
+	for start := range z.initial() + 1 {
+		if z.stopped(start) {
+			return false
+		}
 		if s := &z.states[start]; !s.occurred || s.before != none {
 			continue
 		}
@@ -310,10 +333,12 @@ func (z *zones) formBlocks() bool {
 		if block.returned < block.called {
 			z.forward = append(z.forward, block)
 		} else if start != z.initial() {
-			z.backward = append(z.backward, block)
+			z.backward = all[blocks-len(z.backward)-1:]
+			z.backward[0] = block
 		}
 	}
-	for i := range z.states {
+	slices.Reverse(z.backward)
+	for i := range z.initial() + 1 {
 		if s := &z.states[i]; s.occurred && !s.placed { // compare-and-swaps that need each other's value
 			for range z.states {
 				i = z.states[i].before
@@ -326,7 +351,7 @@ func (z *zones) formBlocks() bool {
 
 // extend adds operations to the end of a block, of which one is the first to return and
 // one the last to be called. It reports whether they can take effect after the others.
-func (z *zones) extend(block *zone, first, last int) bool {
+func (z *zones) extend(block *zone, first, last int32) bool {
 	returned, called := z.operations[first].Return, z.operations[last].Call
 	if returned < block.called {
 		return z.contradict(first, block.last)
