@@ -2,6 +2,7 @@
 //
 //	go run ./internal/dev/figures speed             benchmarks with their baselines and budgets
 //	go run ./internal/dev/figures growth            CPU time and memory of each scenario at three sizes
+//	go run ./internal/dev/figures histories         CPU time and memory to read and check long histories
 //	go run ./internal/dev/figures mistakes          runs needed to find each planted mistake
 //	go run ./internal/dev/figures strategies        the same for each search strategy
 //	go run ./internal/dev/figures shrinks           sizes of shrunk runs
@@ -37,6 +38,13 @@ import (
 )
 
 func main() {
+	if setting := os.Getenv(porcupineVariable); setting != "" {
+		if err := porcupineAlone(setting); err != nil {
+			fmt.Fprintln(os.Stderr, "figures:", err)
+			os.Exit(1)
+		}
+		return
+	}
 	write := flag.Bool("write", false, "write the tables into docs instead of printing them")
 	starts := flag.Int("starts", 30, "hunts for each mistake, each from another first seed")
 	count := flag.Int("count", 5, "runs of each benchmark; the table has the median")
@@ -53,13 +61,13 @@ func main() {
 	}
 }
 
-const known = "speed, growth, mistakes, strategies, shrinks, survival, repeatability, schedules, bubblecosts, machines, programs, bugs or systems"
+const known = "speed, growth, histories, mistakes, strategies, shrinks, survival, repeatability, schedules, bubblecosts, machines, programs, bugs or systems"
 
 // selectable lists the tables with rows for each mistake or program.
-var selectable = []string{"growth", "mistakes", "strategies", "shrinks", "machines", "programs", "bugs", "systems"}
+var selectable = []string{"growth", "histories", "mistakes", "strategies", "shrinks", "machines", "programs", "bugs", "systems"}
 
 // timed lists the tables whose figures depend on the computer.
-var timed = []string{"speed", "growth", "bubblecosts", "machines", "programs", "bugs"}
+var timed = []string{"speed", "growth", "histories", "bubblecosts", "machines", "programs", "bugs"}
 
 // computer names the CPU, if the system tells, and the number of cores.
 func computer() string {
@@ -83,6 +91,8 @@ func run(ctx context.Context, tables []string, write bool, starts, count, proces
 			text, err = speed(ctx, count)
 		case "growth":
 			text, err = growth(ctx, match)
+		case "histories":
+			text, err = histories(ctx, match)
 		case "mistakes":
 			text, err = mistakes(ctx, starts, maxRuns, match)
 		case "strategies":
@@ -132,7 +142,7 @@ var measurements = filepath.Join("docs", "measurements")
 // fileOf returns the file that contains a table.
 func fileOf(name string) string {
 	switch name {
-	case "growth":
+	case "growth", "histories":
 		return filepath.Join(measurements, "speed.md")
 	case "mistakes":
 		return filepath.Join(measurements, "zoo.md")
