@@ -68,9 +68,27 @@ type broker struct {
 
 type log struct {
 	key      string
-	slots    []*slot
-	byOffset map[int64]*slot
+	slots    []*slot // in the order in which they were found, until check sorts them
+	rising   []int64 // the offsets that were the highest when they were found, as most are
+	atRising []*slot
+	others   map[int64]*slot
 	byValue  map[string]*logValue
+}
+
+// at returns the slot at an offset; nil if none is known.
+func (l *log) at(offset int64) *slot {
+	if i, found := slices.BinarySearch(l.rising, offset); found {
+		return l.atRising[i]
+	}
+	return l.others[offset]
+}
+
+func (l *log) insert(s *slot) {
+	if l.slots = append(l.slots, s); len(l.rising) == 0 || s.offset > l.rising[len(l.rising)-1] {
+		l.rising, l.atRising = append(l.rising, s.offset), append(l.atRising, s)
+	} else {
+		l.others[s.offset] = s
+	}
 }
 
 // A slot is an offset that is known to have a record.
@@ -161,8 +179,13 @@ func (b *broker) addAnswer(op *operation, sent []history.Record) {
 func (b *broker) find(r history.Record) (*log, *logValue) {
 	l := b.byKey[r.Key]
 	if l == nil {
-		l = &log{key: r.Key, byOffset: make(map[int64]*slot), byValue: make(map[string]*logValue)}
+		l = &log{key: r.Key, others: make(map[int64]*slot), byValue: make(map[string]*logValue)}
 		b.byKey[r.Key], b.logs = l, append(b.logs, l)
+	}
+	if r.Offset >= 0 {
+		if s := l.at(r.Offset); s != nil && s.value.text == r.Value { // faster than the map
+			return l, s.value
+		}
 	}
 	v := l.byValue[r.Value]
 	if v == nil {
@@ -175,10 +198,10 @@ func (b *broker) find(r history.Record) (*log, *logValue) {
 // place notes the offset of a record.
 func (b *broker) place(s *step, offset int64) {
 	l, v := s.log, s.value
-	at := l.byOffset[offset]
+	at := l.at(offset)
 	if at == nil {
 		at = &slot{offset: offset, value: v, witness: s.op}
-		l.byOffset[offset], l.slots = at, append(l.slots, at)
+		l.insert(at)
 		v.first, v.offsets = cmp.Or(v.first, at), v.offsets+1
 	}
 	if s.slot = at; at.value != v {

@@ -21,7 +21,8 @@ func (LongFork) Checker() string { return "long-fork" }
 func (LongFork) functions() []history.Function { return []history.Function{history.Txn} }
 
 func (LongFork) check(c *check, operations []*operation) {
-	f := forks{c: c, keys: make(map[string]*writtenKey)}
+	n := len(operations)
+	f := forks{c: c, keys: make(map[string]*writtenKey, n/2), txns: make([]*operation, 0, n)}
 	for _, op := range each(c, operations) {
 		if op.Outcome != history.Failed {
 			f.addWrites(op)

@@ -67,6 +67,10 @@ type element struct {
 	acknowledged *operation // the successful insert that returned first; nil if there is none
 	seenBy       *operation // the last read given to [set.observe] that has it
 
+	// Reads mostly list elements in the same order, and a look at the one that followed last time is much
+	// faster than a search of a large map.
+	follower *element
+
 	// For [SetFull]: the first operation to return that proves its presence, and the last reads to be called
 	// with and without it.
 	known, lastPresent, lastAbsent *operation
@@ -89,6 +93,9 @@ func newSet(c *check, operations []*operation) *set {
 		e := s.byValue[in.Value]
 		if e == nil {
 			e = &element{value: in.Value}
+			if n := len(s.elements); n > 0 {
+				s.elements[n-1].follower = e
+			}
 			s.byValue[in.Value], s.elements = e, append(s.elements, e)
 		}
 		e.attempt = earliestAttempt(e.attempt, op)
@@ -110,11 +117,15 @@ func (s *set) observe(read *operation, distinct bool) []*element {
 	c := s.c
 	values := c.elementsOf(read)
 	seen := make([]*element, 0, len(values))
+	previous := new(element)
 	for _, value := range each(c, values) {
-		e := s.byValue[value]
+		e := previous.follower
+		if e == nil || e.value != value {
+			e = s.byValue[value]
+		}
 		var attempt *operation
 		if e != nil {
-			attempt = e.attempt
+			previous.follower, previous, attempt = e, e, e.attempt
 		}
 		switch {
 		case !mayAffect(attempt, read):
