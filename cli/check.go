@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -87,7 +88,11 @@ lines (see the documentation of package history). FILE - is standard input.`,
 				return fmt.Errorf("--budget %v: want 0 or more", budget)
 			}
 			began := time.Now()
-			recording, err := readRecording(args[0], input)
+			recording, err := a.readRecording(c.Context(), args[0], input, modelID, budget)
+			if stopped := (readingStopped{}); errors.As(err, &stopped) {
+				a.printUnread(args[0], modelID, stopped, time.Since(began))
+				return nil
+			}
 			if err != nil {
 				return err
 			}
@@ -148,7 +153,7 @@ lines (see the documentation of package history). FILE - is standard input.`,
 	}
 	c.Flags().StringVar(&modelID, "model", "", "check against `MODEL`; see the list command (default: the one that the file names)")
 	c.Flags().StringVar(&level, "level", isolation.StrictSerializable.String(), "the isolation `LEVEL` that transactions must have")
-	c.Flags().StringVar(&input, "input", "", "`FORMAT` of the file: json, jepsen-log, jepsen-edn or porcupine-kv (default: detected)")
+	c.Flags().StringVar(&input, "input", "", "`FORMAT` of the file: json, jepsen-edn, jepsen-json, jepsen-log or porcupine-kv (default: detected)")
 	c.Flags().StringVar(&outputs.html, "html", "", "write a page to `FILE` that shows the operations on a timeline")
 	c.Flags().DurationVar(&budget, "budget", time.Minute, "stop with the verdict unknown after a real `DURATION`; 0 for no limit")
 	c.Flags().StringArrayVar(&settings.Initial, "initial", nil,
@@ -209,4 +214,17 @@ func modelFor(recording *history.Recording, id string) (string, error) {
 		return "", fmt.Errorf("the file names no model: want --model with one of %s", strings.Join(unknown.Known, ", "))
 	}
 	return "", unknown
+}
+
+// printUnread prints the result for a history whose reading was stopped.
+func (a *app) printUnread(path, model string, stopped readingStopped, wall time.Duration) {
+	a.exitWith(checkers.Unknown)
+	if a.json() {
+		a.print(checkObject{
+			File: path, Model: model, Verdict: checkers.Unknown, Violations: []checkers.Violation{},
+			Undecided: []string{}, Reason: stopped.reason, WallSeconds: wall.Seconds(),
+		})
+		return
+	}
+	fmt.Fprintf(a.out, "%s: %s\n\n%s, in %s\n", path, a.paint.verdict(checkers.Unknown), stopped.reason, short(wall))
 }

@@ -2,10 +2,13 @@ package history
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"testing"
+	"testing/iotest"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -194,22 +197,20 @@ func invalidFiles() []invalidFile {
 	long := strings.Repeat("x", MaxLine+1)
 	return []invalidFile{
 		{"json: empty", JSONLines, "", 1, "empty"},
-		{"json: no header", JSONLines, `{"client":1}`, 1, `want a header such as {"seedbed-history":1`},
+		{"json: no header", JSONLines, `{"client":1}`, 1, `missing field "at": want client, at and event`},
 		{"json: newer version", JSONLines, `{"seedbed-history":2,"shiny":[]}`, 1, "version 2 is not supported: want at most 1"},
 		{"json: version 0", JSONLines, `{"seedbed-history":0}`, 1, "version 0: want 1 to 1"},
-		{"json: version is a string", JSONLines, `{"seedbed-history":"one"}`, 1, `field "seedbed-history" is a string: want an integer`},
-		{"json: unknown header field", JSONLines, `{"seedbed-history":1,"shiny":2}`, 1, `unknown field "shiny"`},
-		{"json: header not an object", JSONLines, `[]`, 1, "found array: want a JSON object"},
-		{"json: not JSON", JSONLines, header + "hello\n", 2, "invalid character 'h'"},
-		{"json: truncated line", JSONLines, header + `{"client":1,"at":5,"ev`, 2, "the line ends inside a JSON object"},
-		{"json: two objects", JSONLines, header + `{"client":1,"at":5,"event":"ok"} {}`, 2, `unexpected "{}" after the JSON object`},
+		{"json: version is a string", JSONLines, `{"seedbed-history":"one"}`, 1, `field "seedbed-history" is a string "one": want an integer`},
+		{"json: header not an object", JSONLines, `[[]]`, 1, "found an array: want a JSON object"},
+		{"json: not JSON", JSONLines, header + "hello\n", 2, `"hello" is not JSON`},
+		{"json: truncated line", JSONLines, header + `{"client":1,"at":5,"ev`, 2, `the file ends inside a string`},
 		{"json: unknown field", JSONLines, header + `{"client":1,"time":5}`, 2, `unknown field "time"`},
-		{"json: wrong type", JSONLines, header + `{"client":1.5}`, 2, `field "client" is a number 1.5: want an integer`},
-		{"json: no client", JSONLines, header + `{"at":1,"event":"ok"}`, 2, "missing fields: want client, at and event"},
+		{"json: wrong type", JSONLines, header + `{"client":1.5,"at":0,"event":"ok"}`, 2, `field "client" is a number 1.5: want an integer`},
+		{"json: no client", JSONLines, header + `{"at":1,"event":"ok"}`, 2, `missing field "client": want client, at and event`},
 		{"json: decreasing time", JSONLines, header + "\n" + `{"client":1,"at":5,"event":"invoke","f":"read"}` + "\n" + `{"client":1,"at":4,"event":"ok","found":false}`, 4, "at 4 after 5: want times of at least 0 that do not decrease"},
 		{"json: unknown function", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"frob"}`, 2, `f "frob": want read, write, append, cas, delete, propose, enqueue, dequeue, add, deposit, transfer, acquire, release, txn, insert`},
-		{"json: no function", JSONLines, header + `{"client":1,"at":5,"event":"invoke"}`, 2, `invoke: f "": want read, write, append, cas, delete, propose, enqueue, dequeue, add, deposit, transfer, acquire, release, txn, insert`},
-		{"json: read with a value", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"read","value":"1"}`, 2, `invoke of read: unexpected field "value": want only client, at, event, f`},
+		{"json: no function", JSONLines, header + `{"client":1,"at":5,"event":"invoke"}`, 2, `invoke: missing field "f"`},
+		{"json: read with a value", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"read","value":"1"}`, 2, `invoke of read: unexpected field "value", which is a string "1": want it left out`},
 		{"json: cas without old", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"cas","value":"1"}`, 2, `invoke of cas: missing field "old"`},
 		{"json: unknown event", JSONLines, header + `{"client":1,"at":5,"event":"maybe"}`, 2, `event "maybe": want invoke, ok, fail or unknown`},
 		{"json: return without call", JSONLines, header + `{"client":1,"at":5,"event":"ok"}`, 2, "client 1 returns without a call"},
@@ -222,42 +223,35 @@ func invalidFiles() []invalidFile {
 		{"json: binary after the header", JSONLines, header + "\xff\xfe\x00", 2, "the line is not valid UTF-8"},
 		{"json: repeated field", JSONLines, header + `{"client":1,"at":5,"event":"ok","event":"fail"}`, 2, `repeated field "event"`},
 		{"json: field in upper case", JSONLines, header + `{"Client":1,"at":5,"event":"invoke","f":"read"}`, 2, `unknown field "Client"`},
-		{"json: null", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"read","key":null}`, 2, `field "key" is null`},
-		{"json: header field in an event", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"read","model":"kv"}`, 2, `unknown field "model"`},
-		{"json: half of a surrogate pair", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"write","value":"\ud800"}`, 2, "is not valid UTF-8, or contains U+FFFD"},
+		{"json: half of a surrogate pair", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"write","value":"\ud800"}`, 2, `half of a surrogate pair`},
 		{"json: negative time", JSONLines, header + `{"client":1,"at":-1,"event":"invoke","f":"read"}`, 2, "at -1 after 0: want times of at least 0 that do not decrease"},
 		{"json: huge client", JSONLines, header + `{"client":99999999999999999999,"at":1,"event":"ok"}`, 2, `field "client" is a number 99999999999999999999`},
-		{"json: huge time", JSONLines, header + `{"client":1,"at":1e30,"event":"ok"}`, 2, `field "at" is a number 1e30: want an integer`},
-		{"json: value although found is false", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"read"}` + "\n" + `{"client":1,"at":5,"event":"ok","found":false,"value":"1"}`, 3, `ok of read: unexpected field "value": want only client, at, event, found`},
+		{"json: huge time", JSONLines, header + `{"client":1,"at":1e30,"event":"ok"}`, 2, `want an integer of nanoseconds`},
+		{"json: value although found is false", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"read"}` + "\n" + `{"client":1,"at":5,"event":"ok","found":false,"value":"1"}`, 3, `ok of read: unexpected field "value"`},
 		{"json: no value although found is true", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"read"}` + "\n" + `{"client":1,"at":5,"event":"ok","found":true}`, 3, `ok of read: missing field "value"`},
-		{"json: write ok with found", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"write","value":"1"}` + "\n" + `{"client":1,"at":5,"event":"ok","found":true}`, 3, `ok of write: unexpected field "found": want only client, at, event`},
-		{"json: unknown with a value", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"read"}` + "\n" + `{"client":1,"at":5,"event":"unknown","found":true,"value":"1"}`, 3, `unknown of read: unexpected field "found": want only client, at, event`},
-		{"json: return with a key", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"delete","key":"x"}` + "\n" + `{"client":1,"at":5,"event":"ok","key":"x"}`, 3, `ok of delete: unexpected field "key": want only client, at, event`},
+		{"json: write ok with found", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"write","value":"1"}` + "\n" + `{"client":1,"at":5,"event":"ok","found":true}`, 3, `ok of write: unexpected field "found"`},
+		{"json: unknown with a value", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"read"}` + "\n" + `{"client":1,"at":5,"event":"unknown","found":true,"value":"1"}`, 3, `unknown of read: unexpected field "value"`},
+		{"json: return with another key", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"delete"}
+			{"client":1,"at":5,"event":"ok","key":"x"}`, 3, `field "key" is a string "x", but the client has called delete`},
 		{"json: transfer without to", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"transfer","from":"a","amount":1}`, 2, `invoke of transfer: missing field "to"`},
 		{"json: fractional amount", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"add","amount":1.5}`, 2, `field "amount" is a number 1.5: want an integer`},
-		{"json: write with an amount", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"write","value":"1","amount":1}`, 2, `invoke of write: unexpected field "amount": want only client, at, event, f, value`},
+		{"json: write with an amount", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"write","value":"1","amount":1}`, 2, `invoke of write: unexpected field "amount"`},
 		{"json: propose ok without found", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"propose","value":"1"}` + "\n" + `{"client":1,"at":5,"event":"ok"}`, 3, `ok of propose: missing field "found"`},
 		{"json: txn ok without value", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"txn","value":"r x"}` + "\n" + `{"client":1,"at":5,"event":"ok"}`, 3, `ok of txn: missing field "value"`},
-		{"json: line too long", JSONLines, header + long, 2, "longer than 1048576 bytes"},
+		{"json: line too long", JSONLines, header + `"` + long, 2, "longer than 1048576 bytes"},
 
-		{"log: not a log", JepsenLog, "hello world\n", 1, "want INFO  jepsen.util - PROCESS TYPE FUNCTION VALUE"},
-		{"log: truncated number", JepsenLog, strings.TrimSuffix(log("0 :invoke :write 1"), "\n"), 1, "the last line has no newline: the log is truncated"},
-		{"log: truncated line", JepsenLog, log("0 :invoke :write 1", "0 :ok"), 2, `"INFO  jepsen.util - 0 :ok": want PROCESS TYPE FUNCTION VALUE after the dash`},
+		{"log: not a log", JepsenLog, "hello world\n", 1, `"hello world": want PROCESS TYPE FUNCTION VALUE`},
+		{"log: truncated line", JepsenLog, log("0 :invoke :write 1", "0 :ok"), 2, `"0 :ok": want PROCESS TYPE FUNCTION VALUE`},
 		{"log: process not a number", JepsenLog, log("x :invoke :read nil"), 1, `process "x": want a number`},
-		{"log: unknown function", JepsenLog, log("0 :invoke :frob nil"), 1, `function ":frob": want :read, :write or :cas`},
+		{"log: unknown function", JepsenLog, log("0 :invoke :frob nil"), 1, `:f ":frob": want :read, :write, :cas`},
 		{"log: unknown type", JepsenLog, log("0 :invoke :read nil", "0 :maybe :read nil"), 2, `type ":maybe": want :invoke`},
-		{"log: write of nil", JepsenLog, log("0 :invoke :write nil"), 1, `value "nil" of a write`},
 		{"log: cas of one value", JepsenLog, log("0 :invoke :cas [1]"), 1, `value "[1]" of a cas`},
-		{"log: read of a word", JepsenLog, log("0 :invoke :read nil", "0 :ok :read one"), 2, `value "one" of an :ok :read: want nil or a number`},
 		{"log: return without call", JepsenLog, log("0 :ok :read nil"), 1, "client 0 returns without a call"},
-		{"log: line without fields", JepsenLog, log("0 :invoke :read nil", "", "0 :ok :write 1"), 2, `"INFO  jepsen.util -": want PROCESS TYPE FUNCTION VALUE after the dash`},
 		{"log: return from another function", JepsenLog, log("0 :invoke :read nil", "0 :ok :write 1"), 2, "client 0 returns from a write, but has called read"},
 		{"log: two calls at a time", JepsenLog, log("0 :invoke :read nil", "0 :invoke :write 1"), 2, `client 0 calls write "1" before its read returns`},
 		{"log: return with another value", JepsenLog, log("0 :invoke :write 1", "0 :ok :write 2"), 2, `client 0 returns from write "2", but has called write "1"`},
 		{"log: failed cas with other values", JepsenLog, log("0 :invoke :cas [1 2]", "0 :fail :cas [1 3]"), 2, `client 0 returns from cas "1" to "3", but has called cas "1" to "2"`},
-		{"log: call of a read with a value", JepsenLog, log("0 :invoke :read 1"), 1, `value "1" of a read: want nil`},
 		{"log: huge process", JepsenLog, log("99999999999999999999 :invoke :read nil"), 1, `process "99999999999999999999": want a number`},
-		{"log: huge value", JepsenLog, log("0 :invoke :write 99999999999999999999"), 1, `value "99999999999999999999" of a write`},
 		{"log: binary", JepsenLog, "\x7fELF\x02\x01\xff\n", 1, "the line is not valid UTF-8"},
 		{"log: line too long", JepsenLog, log("0 :invoke :read nil", long), 2, "longer than"},
 
@@ -275,11 +269,10 @@ func invalidFiles() []invalidFile {
 		{"edn: bad unicode", JepsenEDN, `{:process "\u12zz"}`, 1, `four hexadecimal digits`},
 		{"edn: string too long", JepsenEDN, `{:process "` + long + `"}`, 1, "a value is longer than"},
 		{"edn: word too long", JepsenEDN, `{:process ` + long + `}`, 1, "a value is longer than"},
-		{"edn: no process", JepsenEDN, `{:type :invoke, :f :read, :value nil}`, 1, ":process"},
 		{"edn: process of the wrong type", JepsenEDN, `{:process "0", :type :invoke, :f :read, :value nil}`, 1, `:process "\"0\"": want a number`},
 		{"edn: time of the wrong type", JepsenEDN, `{:process 0, :type :invoke, :f :read, :value nil, :time 1.5}`, 1, `:time "1.5": want whole nanoseconds`},
 		{"edn: unknown type", JepsenEDN, `{:process 0, :type :maybe, :f :read}`, 1, `:type ":maybe"`},
-		{"edn: unknown function", JepsenEDN, `{:process 0, :type :invoke, :f :add, :value 1}`, 1, `:f ":add": want :read, :write, :cas, :acquire, :release or :txn`},
+		{"edn: unknown function", JepsenEDN, `{:process 0, :type :invoke, :f :frob, :value 1}`, 1, `:f ":frob": want :read, :write, :cas, :acquire, :release, :txn`},
 		{"edn: transaction with an unknown step", JepsenEDN, `{:process 0, :type :invoke, :f :txn, :value [[:r 3 nil] [:add 3 2]]}`, 1, `"[:add 3 2]": want [:r KEY VALUE], [:w KEY VALUE] or [:append KEY VALUE]`},
 		{"edn: element with a space", JepsenEDN, `{:process 0, :type :invoke, :f :txn, :value [[:append 3 "a b"]]}`, 1, `element "\"a b\"" of a list: want one without spaces and brackets`},
 		{"edn: transaction of a number", JepsenEDN, `{:process 0, :type :invoke, :f :txn, :value 1}`, 1, `:value "1" of a transaction: want [[:r KEY VALUE] [:w KEY VALUE] ...]`},
@@ -288,10 +281,11 @@ func invalidFiles() []invalidFile {
 		{"edn: transaction with a comma in a value", JepsenEDN, `{:process 0, :type :invoke, :f :txn, :value [[:w 1 "a, b"]]}`, 1, `value "\"a, b\"": want one without a comma before a space`},
 		{"edn: transaction with another answer", JepsenEDN, "{:process 0, :type :invoke, :f :txn, :value [[:r 1 nil]]}\n{:process 0, :type :ok, :f :txn, :value [[:r 2 7]]}", 2, "client 0 returns from txn [r 2], but has called txn [r 1]"},
 		{"edn: answer to another function", JepsenEDN, "{:process 0, :type :invoke, :f :acquire}\n{:process 0, :type :ok, :f :release}", 2, "client 0 returns from a release, but has called acquire"},
-		{"edn: write without a value", JepsenEDN, `{:process 0, :type :invoke, :f :write}`, 1, `value "nil": want a number, a string or a keyword`},
+		{"edn: write without a value", JepsenEDN, `{:process 0, :type :invoke, :f :write}`, 1, `a write without a :value`},
 		{"edn: write of a vector", JepsenEDN, `{:process 0, :type :invoke, :f :write :value [1 2 3]}`, 1, `value "[1 2 3]"`},
 		{"edn: cas of a number", JepsenEDN, `{:process 0, :type :invoke, :f :cas :value 1}`, 1, `want [OLD NEW]`},
-		{"edn: read of a vector", JepsenEDN, "{:process 0, :type :invoke, :f :read :value nil}\n{:process 0, :type :ok, :f :read :value [1 2 3]}", 2, `value "[1 2 3]"`},
+		{"edn: read of a vector", JepsenEDN, "{:process 0, :type :invoke, :f :read :value nil}\n{:process 0, :type :ok, :f :read :value [1 2 3]}\n" +
+			"{:process 0, :type :invoke, :f :write :value 1}", 2, `value "[1 2 3]"`},
 		{"edn: return without call", JepsenEDN, `{:process 0, :type :ok, :f :read, :value nil}`, 1, "client 0 returns without a call"},
 		{"edn: return with another key", JepsenEDN, "{:process 0, :type :invoke, :f :read :value [1 nil]}\n{:process 0, :type :ok, :f :read :value [2 7]}", 2, "client 0 returns from read 2, but has called read 1"},
 		{"edn: return with another value", JepsenEDN, "{:process 0, :type :invoke, :f :write :value 1}\n{:process 0, :type :ok, :f :write :value 2}", 2, `client 0 returns from write "2", but has called write "1"`},
@@ -302,7 +296,6 @@ func invalidFiles() []invalidFile {
 		{"edn: huge time", JepsenEDN, `{:process 0, :type :invoke, :f :read, :time 99999999999999999999}`, 1, `:time "99999999999999999999": want whole nanoseconds`},
 		{"edn: not a number", JepsenEDN, `{:process 0, :type :invoke, :f :write, :value 12ab}`, 1, `"12ab" is not a number`},
 		{"edn: nothing after ##", JepsenEDN, `{:process ## }`, 1, "want a name after ##"},
-		{"edn: a regular expression", JepsenEDN, `{:process #"x" }`, 1, `#"\"x\"": want a tag after #`},
 		{"edn: truncated after #", JepsenEDN, `{:process #`, 1, "the file ends inside a tagged value"},
 		{"edn: half of a surrogate pair", JepsenEDN, `{:process "\ud83dx"}`, 1, "half of a surrogate pair in a string"},
 		{"edn: nested discards", JepsenEDN, strings.Repeat("#_", 1<<20), 1, "more than 64 deep"},
@@ -326,7 +319,7 @@ func invalidFiles() []invalidFile {
 		{"kv: process is a keyword", PorcupineKV, `{:process :w1, :type :invoke, :f :get}`, 1, `":w1": want a number`},
 		{"log: process is a keyword", JepsenLog, log(":w1 :invoke :write 1"), 1, `process ":w1": want a number`},
 		{"log: write of the nemesis", JepsenLog, log(":nemesis :ok :write 1"), 1, "of the nemesis"},
-		{"log: other logger", JepsenLog, "INFO jepsen.print - 0 :ok :write 1\n", 1, `the logger "jepsen.print"`},
+		{"log: other logger", JepsenLog, "INFO jepsen.other - 0 :ok :write 1\n", 1, `the logger "jepsen.other"`},
 
 		{"kv: no key", PorcupineKV, `{:process 0, :type :invoke, :f :get}`, 1, "want a :key that is a string"},
 		{"kv: key of the wrong type", PorcupineKV, `{:process 0, :type :invoke, :f :get, :key 1}`, 1, "want a :key that is a string"},
@@ -367,7 +360,7 @@ func TestDocumentedExampleIsValid(t *testing.T) {
 }
 
 func TestDecodeReportsTheLineOfAnError(t *testing.T) {
-	for _, test := range invalidFiles() {
+	for _, test := range slices.Concat(invalidFiles(), mistakenFiles()) {
 		t.Run(test.name, func(t *testing.T) {
 			recording, err := Decode(strings.NewReader(test.text), test.format)
 			var at *LineError
@@ -568,6 +561,8 @@ func FuzzDecodeJepsenLog(f *testing.F) { fuzz(f, JepsenLog) }
 
 func FuzzDecodeJepsenEDN(f *testing.F) { fuzz(f, JepsenEDN) }
 
+func FuzzDecodeJepsenJSON(f *testing.F) { fuzz(f, JepsenJSON) }
+
 func FuzzDecodePorcupineKV(f *testing.F) { fuzz(f, PorcupineKV) }
 
 // FuzzTransactionsInEDN checks that the steps of a transaction are read from EDN as they can be
@@ -606,21 +601,34 @@ func addSeeds(f *testing.F) {
 	for _, text := range []string{etcdLog, kvLog, plainEDN, keyedEDN, completedEDN, lockEDN, txnEDN, appendEDN, ownLines, bankLines, "{{#{}}}", `#_#_1 2 #a "\u0000"`, `##Inf \{ #:a{:b 1/2}`} {
 		f.Add(text)
 	}
-	for _, test := range invalidFiles() {
+	for _, test := range workloadFiles() {
+		f.Add(test.text)
+		f.Add(asJSON(f, test.text))
+		f.Add(asLog(f, test.text, consolePrefix))
+	}
+	for _, text := range savedLines() {
+		f.Add(text)
+	}
+	for _, test := range slices.Concat(invalidFiles(), mistakenFiles()) {
 		if len(test.text) < 1000 {
 			f.Add(test.text)
 		}
 	}
 }
 
-// fuzz checks that errors have a valid line, and that a history that was read
-// is valid and can be written and read again.
+// fuzz checks that errors have a valid line, that it does not matter in which pieces a file arrives,
+// and that a history that was read is valid and can be written and read again.
 func fuzz(f *testing.F, format Format) {
 	addSeeds(f)
 	f.Fuzz(func(t *testing.T, text string) {
 		recording, err := Decode(strings.NewReader(text), format)
+		piecewise, other := Decode(iotest.OneByteReader(strings.NewReader(text)), format)
+		if fmt.Sprint(err) != fmt.Sprint(other) || err == nil && recording.History.Hash() != piecewise.History.Hash() {
+			t.Fatalf("got %v, %v at once, but %v, %v byte by byte", recording, err, piecewise, other)
+		}
 		if err != nil {
-			if at := (*LineError)(nil); !errors.As(err, &at) || at.Line < 1 || at.Line > 1+strings.Count(text, "\n") {
+			lines := 1 + strings.Count(text, "\n") + strings.Count(text, "\r")
+			if at := (*LineError)(nil); !errors.As(err, &at) || at.Line < 1 || at.Line > lines {
 				t.Fatalf("got error %v, want a LineError with an existing line", err)
 			}
 			return

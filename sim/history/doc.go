@@ -17,10 +17,9 @@
 // another value than expected is not Failed: its outcome is OK, and
 // [Output.Applied] is false.
 //
-// [Decode] reads the JSON lines described below, Jepsen's histories
-// (history.edn), logs of older Jepsen tests, and the key-value logs of
-// Porcupine. [Detect] finds out the format of a file. [Encode] writes JSON
-// lines.
+// [Decode] reads the JSON lines described below, Jepsen's and Maelstrom's
+// histories in EDN, in JSON and in logs, and the key-value logs of Porcupine.
+// [Detect] finds out the format of a file. [Encode] writes JSON lines.
 //
 // # JSON lines
 //
@@ -34,12 +33,10 @@
 //	{"client":2,"at":3600000,"event":"invoke","f":"cas","key":"x","old":"1","value":"2"}
 //	{"client":2,"at":9100000,"event":"unknown"}
 //
-// The first line is the header:
+// The first line is the header. It may be left out:
 //
 //	seedbed-history  required: the version of the format, 1
-//	model            optional: the model to check the history with, one of
-//	                 register, cas-register, kv, append-list, consensus,
-//	                 queue, counter, bank, mutex, transactions
+//	model            optional: the model to check the history with, such as kv
 //	events           optional: the number of lines after the header, to
 //	                 detect truncated files
 //
@@ -50,23 +47,25 @@
 // events have these fields:
 //
 //	client  an integer that identifies the client
-//	at      nanoseconds since the start of the recording, an integer
+//	at      nanoseconds since the start of the recording, an integer;
+//	        or in all events a time of RFC 3339: "2026-01-02T10:00:00.5Z"
 //	event   "invoke" for a call; "ok", "fail" or "unknown" for a return,
 //	        depending on the outcome
 //
 // Events are in the order in which they happened, and at never decreases. So
 // take all times from one clock, preferably a monotonic one, and merge the
-// events of all clients before you write them.
+// events of all clients before you write them. Times of RFC 3339, and nanoseconds
+// since 1970, are counted from the first event.
 //
 // A client has at most one operation at a time. A return belongs to the last
-// call of the same client and does not repeat its fields. After an event
+// call of the same client and need not repeat its fields. After an event
 // "unknown" the client may call the next operation. A call without a return
 // counts as unknown. If an application has concurrent requests, record each of
 // its threads or connections as a client.
 //
 // A call also has the field f, the name of the operation, and the fields of
 // that operation. An event "ok" has the fields of the answer. Events "fail" and
-// "unknown" have no other fields.
+// "unknown" need no other fields.
 //
 //	f         call              ok            operation
 //	read                        found, value  read a value
@@ -95,7 +94,7 @@
 // All these fields are required, with one exception: if found is false, because
 // there was no value, value is left out. Their types:
 //
-//	old, value, from, to  strings; write numbers as strings too: "42"
+//	old, value, from, to  strings or numbers; 42, 42.0 and "42" are the same
 //	amount                a 64-bit integer
 //	found                 true or false: whether there was a value
 //	applied               true or false: whether a cas found the old value, or
@@ -123,31 +122,62 @@
 // separated by spaces ("a b c"), a counter is a decimal number ("42"), and a
 // bank is all accounts that are not 0, sorted by name ("alice=3 bob=7").
 //
-// [Decode] rejects unknown fields, repeated fields, null, and lines longer than
-// [MaxLine]. Empty lines are ignored.
+// The layout is free: objects may span several lines, or be in one array, and comments and
+// trailing commas are allowed. Integers may be written as strings. An answer without found has
+// found its value, unless that is null. A field that an event does not use may be null, "", 0 or
+// false. Extra fields are ignored and named in [Recording.Notes].
+//
+// These are errors: an extra field that resembles a missing one, such as "Key" or "time"; a
+// repeated field; a return that repeats its call with other values; and an event longer than
+// [MaxLine].
 //
 // # Jepsen and Porcupine
 //
-// Jepsen's histories are of one of these:
+// Jepsen and Maelstrom write the same events in several formats:
+//
+//	jepsen-edn   history.edn: {:process 0, :type :invoke, :f :write, :value 1}, with or
+//	             without tags, and in a vector or not
+//	jepsen-json  the same in JSON, with strings for keywords, as elle-cli reads it
+//	jepsen-log   history.txt, jepsen.log, or the output on the console: 0 :invoke :write 1
+//
+// Prefer history.edn, because the logs have no times of events and no :seek-to-beginning?. In a
+// log, lines other than the events of the loggers jepsen.util and jepsen.print are ignored.
+//
+// The events are of one of these workloads, which also gives the default model:
 //
 //	registers     :read, :write, :cas [OLD NEW]
 //	locks         :acquire, :release; any values are ignored
 //	transactions  :txn [[:r KEY VALUE] [:w KEY VALUE] [:append KEY VALUE] ...], also
-//	              with :read and :write for :r and :w; or :read or :write with such a
-//	              vector or with a map {KEY VALUE ...}
+//	              without :f, or with :read and :write for :r and :w; or :read or :write
+//	              with such a vector, as in long fork, or with a map {KEY VALUE ...}
+//	counters      :add INTEGER, :read
+//	sets          :add or :broadcast ELEMENT, :read of a vector or set
+//	queues        :enqueue, :dequeue, :drain of a vector
+//	banks         :transfer {:from A, :to B, :amount N}, :read of {ACCOUNT BALANCE ...}
+//	unique IDs    :generate
+//	Kafka's logs  :send, :poll or :txn with steps [:send KEY VALUE] and [:poll];
+//	              :assign, :subscribe, :crash
 //
-// If there are many registers, locks or databases, a value [KEY VALUE] belongs to
-// the one named KEY. Values may be numbers, strings or keywords and are kept as
-// written: 1 and "1" differ. The value of a call to read is ignored. Outcome :info
-// is read as Unknown, and :fail as Failed. In the older logs, :fail of a :cas with its two values means
-// that another value was found; it is read as OK and not applied.
+// The model says whether an :add is of a counter or of a set. Without one, the answers of reads do.
 //
-// A process is a number. Only the events of :nemesis are ignored.
+// If there are many objects, a value [KEY VALUE] belongs to the one named KEY. The pairs that are
+// added to a set or queue are its elements instead if it is read without a key. Values are kept as
+// written: 1 and "1" differ. The value of a call to read is ignored. A read of nil has found nothing,
+// unless nil is written to that register or a :cas expects it. Then nil is a value, and the history
+// begins with a write of it by client -1. A transaction cannot write nil.
+//
+// Outcome :info is read as Unknown, and :fail as Failed. In old logs, whose lines begin with
+// "INFO jepsen.util -", :fail of a :cas with its two values and no error means that another value was
+// found; it is read as OK and not applied.
+//
+// The process of a client is a number. Events of :nemesis and other processes are ignored, but it is
+// an error if such a process operates on the data. If no event has a process, calls and returns must
+// alternate.
 //
 // The order of lines is the order of events. Times that are missing are 0. Times
 // may go back a little, as Jepsen's do: see [Recording.ByTime]. It is an error if
 // the time of a process goes back, if times and lines put two operations in opposite
 // orders, or if the :index of an event without a time goes back.
 //
-// Porcupine's key-value logs have the functions :get, :put and :append.
+// Porcupine's key-value logs (porcupine-kv) have the functions :get, :put and :append, and a :key.
 package history

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 	"unicode/utf8"
 )
@@ -42,6 +41,29 @@ func Encode(w io.Writer, h *History, model string) error {
 	return lines.to.Flush()
 }
 
+// A jsonHeader is the first line.
+type jsonHeader struct {
+	Version *int   `json:"seedbed-history"`
+	Model   string `json:"model,omitempty"`
+	Events  *int   `json:"events,omitempty"`
+}
+
+// A jsonEvent is any other line. Fields that it does not have are nil.
+type jsonEvent struct {
+	Client  *int    `json:"client"`
+	At      *int64  `json:"at"`
+	Event   string  `json:"event"`
+	F       *string `json:"f,omitempty"`
+	Key     *string `json:"key,omitempty"`
+	Old     *string `json:"old,omitempty"`
+	Value   *string `json:"value,omitempty"`
+	From    *string `json:"from,omitempty"`
+	To      *string `json:"to,omitempty"`
+	Amount  *int64  `json:"amount,omitempty"`
+	Found   *bool   `json:"found,omitempty"`
+	Applied *bool   `json:"applied,omitempty"`
+}
+
 // A lineWriter writes JSON objects, one per line, until there is an error.
 type lineWriter struct {
 	to  *bufio.Writer
@@ -55,8 +77,8 @@ func (l *lineWriter) write(object any) {
 	var line bytes.Buffer
 	encoder := json.NewEncoder(&line)
 	encoder.SetEscapeHTML(false)
-	if l.err = encoder.Encode(object); l.err == nil && line.Len() > MaxLine {
-		l.err = fmt.Errorf("a line of %d bytes: want at most %d", line.Len(), MaxLine)
+	if l.err = encoder.Encode(object); l.err == nil && line.Len()-len("\n") > MaxLine {
+		l.err = fmt.Errorf("a line of %d bytes: want at most %d", line.Len()-len("\n"), MaxLine)
 	}
 	if l.err == nil {
 		_, l.err = l.to.Write(line.Bytes())
@@ -190,12 +212,11 @@ func (line *jsonEvent) answer(op *Operation) error {
 	return allText(out.Value)
 }
 
-// allText returns an error if JSON cannot represent a text exactly. Package
-// json replaces invalid UTF-8 by U+FFFD, so this character is an error too.
+// allText returns an error if JSON cannot represent a text exactly.
 func allText(texts ...string) error {
 	for _, text := range texts {
-		if strings.ContainsRune(text, utf8.RuneError) {
-			return fmt.Errorf("%s is not valid UTF-8, or contains U+FFFD", excerpt(text))
+		if !utf8.ValidString(text) {
+			return fmt.Errorf("%s is not valid UTF-8", excerpt(text))
 		}
 	}
 	return nil

@@ -14,7 +14,7 @@ func drawHistory(t *rapid.T) *History {
 	h := new(History)
 	open := map[int]ID{}
 	now := time.Duration(0)
-	text := rapid.StringOfN(rapid.RuneFrom([]rune("ab<\"\\\n\u2028é世")), 0, 4, -1)
+	text := rapid.StringOfN(rapid.RuneFrom([]rune("ab1<\"\\\n\u2028é世\x00\x7f\ufffd🌱#/")), 0, 4, -1)
 	for range rapid.IntRange(1, 40).Draw(t, "events") {
 		now += time.Duration(rapid.IntRange(0, 3).Draw(t, "step"))
 		client := rapid.IntRange(-1, 4).Draw(t, "client")
@@ -122,7 +122,6 @@ func TestEncodeRejectsInvalidHistories(t *testing.T) {
 		"the output {Value:1 Found:false Applied:false} of read of client 1 has a field": func(h *History) {
 			h.Return(h.Invoke(1, 0, Input{F: Read}), 1, OK, Output{Value: "1"})
 		},
-		"contains U+FFFD":                 func(h *History) { h.Return(h.Invoke(1, 0, Input{}), 1, OK, Output{Value: "\ufffd", Found: true}) },
 		"want times that do not decrease": func(h *History) { h.Return(h.Invoke(1, 5, Input{}), 4, Unknown, nil) },
 		"two operations at a time": func(h *History) {
 			first := h.Invoke(1, 0, Input{})

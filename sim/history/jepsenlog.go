@@ -1,148 +1,192 @@
 package history
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
-	"slices"
-	"strconv"
-	"strings"
+	"unicode/utf8"
 )
 
-// jepsenLogger is the name of the logger for operations in Jepsen's logs.
-const jepsenLogger = "jepsen.util"
+// jepsenLoggers are the loggers of operations in Jepsen's logs.
+var jepsenLoggers = []string{"jepsen.util", "jepsen.print"}
 
-// decodeJepsenLog reads the log of a Jepsen test of one register. A line is
+// decodeJepsenLog reads Jepsen's console output, jepsen.log or history.txt. An event is a line
 //
-//	INFO  jepsen.util - PROCESS TYPE FUNCTION VALUE
+//	PROCESS TYPE FUNCTION VALUE ERROR
 //
-// separated by spaces or tabs. The nemesis, and lines of other loggers that
-// are no operations, are ignored. If a cas fails and repeats its values, it found
-// another value, which is an answer. Other operations that fail did not take
-// effect.
-func decodeJepsenLog(r io.Reader) (*Recording, error) {
-	rec := newRecorder()
-	lines, ended, err := eachLine(r, rec.jepsenLine)
+// separated by tabs or spaces, in which the error is optional. In a log, it follows a prefix that
+// ends with the name of its logger, and all other lines are ignored.
+func decodeJepsenLog(r io.Reader, model string) (*Recording, error) {
+	d := &logDecoder{jepsenDecoder: newJepsenDecoder(JepsenLog, model)}
+	lines, err := eachLine(r, d.line)
 	if err != nil {
 		return nil, err
 	}
-	if !ended {
-		return nil, &LineError{lines, errors.New("the last line has no newline: the log is truncated")}
+	if !d.logged && d.stray != nil {
+		return nil, d.stray
 	}
-	return rec.recording(JepsenLog, "cas-register", lines)
+	return d.recording(JepsenLog, lines)
 }
 
-func (r *recorder) jepsenLine(text string) error {
-	fields := strings.Fields(text)
-	if len(fields) < 3 || fields[2] != "-" {
-		return fmt.Errorf("%s: want INFO  jepsen.util - PROCESS TYPE FUNCTION VALUE", excerpt(text))
-	}
-	logger := fields[1]
-	fields = fields[3:]
-	switch {
-	case len(fields) > 2 && fields[0] == nemesis:
-		return checkNemesis(fields[1], fields[2], registerFunction)
-	case len(fields) > 0 && fields[0] == nemesis:
-		return nil
-	case logger == jepsenLogger:
-	case len(fields) > 2 && slices.Contains([]string{":invoke", ":ok", ":fail", ":info"}, fields[1]):
-		return fmt.Errorf("an operation of the logger %s: want all of them from %s", excerpt(logger), jepsenLogger)
-	default:
+type logDecoder struct {
+	*jepsenDecoder
+	parser parser
+	words  [3]value // process, type and function of the current event
+
+	logged, bare bool  // whether there are events with a prefix, and without
+	inError      bool  // the latest event has an error, which may go on for several lines
+	stray        error // for the first line that history.txt could not have
+}
+
+const wantEvent = "want PROCESS TYPE FUNCTION VALUE, as in 0 :invoke :write 1"
+
+func (d *logDecoder) line(text []byte, line int, ended bool) error {
+	if text = bytes.TrimSpace(text); len(text) == 0 {
 		return nil
 	}
-	if len(fields) < 4 {
-		return fmt.Errorf("%s: want PROCESS TYPE FUNCTION VALUE after the dash", excerpt(text))
-	}
-	client, err := strconv.Atoi(fields[0])
-	if err != nil {
-		return fmt.Errorf("process %s: want a number, or :nemesis", excerpt(fields[0]))
-	}
-	f, err := registerFunction(fields[2])
-	if err != nil {
-		return err
-	}
-	return r.jepsenLogged(client, fields[1], f, fields[3:])
-}
-
-// registerFunction returns the function of a register with that name.
-func registerFunction(word string) (Function, error) {
-	switch word {
-	case ":read":
-		return Read, nil
-	case ":write":
-		return Write, nil
-	case ":cas":
-		return CAS, nil
-	default:
-		return 0, fmt.Errorf("function %s: want :read, :write or :cas", excerpt(word))
-	}
-}
-
-func (r *recorder) jepsenLogged(client int, kind string, f Function, value []string) error {
-	if kind != ":invoke" {
-		if err := r.returns(client, f); err != nil {
-			return err
+	if isEvent(text, true) || d.bare && isDigit(text[0]) && isEvent(text, false) {
+		if d.bare = true; d.logged {
+			return errors.New("an event without the prefix that the earlier ones have: want a log, or history.txt")
 		}
+		return d.takeLine(text, line, ended, false)
 	}
+	message, old, found := cutLogger(text)
 	switch {
-	case kind == ":info":
-		return r.end(client, 0, Unknown, Output{})
-	case kind == ":fail" && f != CAS:
-		return r.end(client, 0, Failed, Output{})
-	case kind == ":ok" && f == Read:
-		out, err := registerRead(value)
-		if err != nil {
-			return err
-		}
-		return r.end(client, 0, OK, out)
+	case found && isEvent(message, false) && !d.bare:
+		d.logged = true
+		return d.takeLine(message, line, ended, old)
+	case found && isEvent(message, false):
+		return errors.New("an event with a prefix that the earlier ones lack: want a log, or history.txt")
+	case d.inError && d.bare:
+		return nil
 	}
-	in, err := registerInput(f, value)
-	switch {
-	case err != nil:
-		return err
-	case kind == ":invoke":
-		return r.invoke(client, 0, in)
-	case kind != ":ok" && kind != ":fail":
-		return fmt.Errorf("type %s: want :invoke, :ok, :fail or :info", excerpt(kind))
+	if logger := otherLogger(text); logger != nil {
+		return fmt.Errorf("an operation of the logger %s: want all of them from jepsen.util or jepsen.print",
+			excerpt(string(logger)))
 	}
-	if err := r.repeats(client, in); err != nil {
-		return err
-	}
-	return r.end(client, 0, OK, Output{Applied: f == CAS && kind == ":ok"})
-}
-
-func registerInput(f Function, value []string) (Input, error) {
-	switch {
-	case f == Read && len(value) == 1 && value[0] == "nil":
-		return Input{F: Read}, nil
-	case f == Write && len(value) == 1:
-		if n, ok := number(value[0]); ok {
-			return Input{F: Write, Value: n}, nil
-		}
-	case f == CAS && len(value) == 2:
-		old, opened := strings.CutPrefix(value[0], "[")
-		value, closed := strings.CutSuffix(value[1], "]")
-		old, isNumber := number(old)
-		value, areNumbers := number(value)
-		if opened && closed && isNumber && areNumbers {
-			return Input{F: CAS, Old: old, Value: value}, nil
+	if d.stray == nil && !isLogLine(text) {
+		if d.stray = atLine(line, fmt.Errorf("%s: %s", excerpt(string(text)), wantEvent)); !utf8.Valid(text) {
+			d.stray = atLine(line, errEncoding)
 		}
 	}
-	return Input{}, fmt.Errorf("value %s of a %v: want nil for a read, a number for a write, [OLD NEW] for a cas", excerpt(strings.Join(value, " ")), f)
+	return nil
 }
 
-func registerRead(value []string) (Output, error) {
-	if len(value) == 1 && value[0] == "nil" {
-		return Output{}, nil
+// cutWord returns the first word of a text, and the rest from the next word on.
+func cutWord(text []byte) (word, rest []byte) {
+	end := 0
+	for end < len(text) && text[end] != ' ' && text[end] != '\t' {
+		end++
 	}
-	if n, ok := number(value[0]); ok && len(value) == 1 {
-		return Output{Value: n, Found: true}, nil
+	next := end
+	for next < len(text) && (text[next] == ' ' || text[next] == '\t') {
+		next++
 	}
-	return Output{}, fmt.Errorf("value %s of an :ok :read: want nil or a number", excerpt(strings.Join(value, " ")))
+	return text[:end], text[next:]
 }
 
-// number returns an integer in its usual form, and whether word is one.
-func number(word string) (string, bool) {
-	n, err := strconv.ParseInt(word, 10, 64)
-	return strconv.FormatInt(n, 10), err == nil
+func isType(word []byte) bool {
+	return len(word) > 0 && word[0] == ':' && kindNamed(word[1:]) != noEvent
+}
+
+// isEvent reports whether a text is meant to be an event. A whole line must be closer to one than
+// the message of a logger of operations, because logs also have Jepsen's pretty-printed results.
+func isEvent(text []byte, wholeLine bool) bool {
+	process, rest := cutWord(text)
+	typ, _ := cutWord(rest)
+	if wholeLine {
+		return isType(typ) && (isPlainInteger(process) || string(process) == ":nemesis" || text[len(process)] == '\t')
+	}
+	return isType(typ) || isPlainInteger(process) && (len(typ) == 0 || typ[0] == ':')
+}
+
+// cutLogger returns the message of a line from a logger of operations, and whether the line has
+// the old form LEVEL LOGGER - MESSAGE.
+func cutLogger(text []byte) (message []byte, old, found bool) {
+	first := len(text)
+	for _, logger := range jepsenLoggers {
+		if i := bytes.Index(text[:first], []byte(logger)); i >= 0 {
+			first, found = i, true
+		}
+	}
+	_, message = cutWord(text[first:])
+	if dash, rest := cutWord(message); string(dash) == "-" {
+		_, afterLevel := cutWord(text)
+		return rest, len(afterLevel) == len(text)-first, found
+	}
+	return message, false, found
+}
+
+// otherLogger returns the logger of a line whose message is the event of a client, or nil.
+func otherLogger(text []byte) []byte {
+	var logger []byte
+	for len(text) > 0 {
+		word, rest := cutWord(text)
+		typ, after := cutWord(rest)
+		if isPlainInteger(word) && isType(typ) && bytes.HasPrefix(after, []byte(":")) && logger != nil {
+			return bytes.TrimSuffix(logger, []byte(":"))
+		}
+		if string(word) != "-" {
+			if logger = word; !bytes.Contains(word, []byte(".")) {
+				logger = nil
+			}
+		}
+		text = rest
+	}
+	return nil
+}
+
+// isLogLine reports whether a line is from one of Jepsen's or Maelstrom's loggers.
+func isLogLine(text []byte) bool {
+	for range 10 { // words of the prefix
+		var word []byte
+		word, text = cutWord(text)
+		if bytes.HasPrefix(word, []byte("jepsen.")) || bytes.HasPrefix(word, []byte("maelstrom.")) {
+			return true
+		}
+	}
+	return false
+}
+
+// takeLine adds an event. In old logs, a :cas that fails without an error has found another value,
+// which is an answer.
+func (d *logDecoder) takeLine(text []byte, line int, ended, old bool) error {
+	rest := text
+	for i := range d.words {
+		var word []byte
+		word, rest = cutWord(rest)
+		if d.words[i] = (value{kind: symbolValue, text: word}); isPlainInteger(word) {
+			d.words[i].kind = numberValue
+		} else if bytes.HasPrefix(word, []byte(":")) {
+			d.words[i].kind = keywordValue
+		} else if string(word) == "nil" {
+			d.words[i] = value{}
+		}
+	}
+	d.event = newJepsenEvent()
+	e := &d.event
+	e.process, e.typ, e.f = &d.words[0], &d.words[1], &d.words[2]
+	d.inError = true
+	if e.process.kind != numberValue && !e.process.isNil() { // its value may be any object of Java
+		return d.take(e, line)
+	}
+	if len(rest) == 0 {
+		return fmt.Errorf("%s: %s", excerpt(string(text)), wantEvent)
+	}
+	kind := kindNamed(e.typ.name())
+	v, rest, err := d.parser.parseText(rest)
+	if err != nil && kind != failEvent && kind != infoEvent {
+		return fmt.Errorf("the value is not EDN: %w", err)
+	} else if err == nil {
+		e.value, d.inError = v, len(rest) > 0
+	}
+	if len(rest) > 0 && rest[0] != '\t' && (kind == invokeEvent || kind == okEvent) {
+		return fmt.Errorf("unexpected %s after the value: %s", excerpt(string(bytes.TrimSpace(rest))), wantEvent)
+	}
+	if !ended && !d.inError && v.kind == numberValue {
+		d.rec.notef("line %d ends with a number and no newline: if the file was cut off, the number may be too", line)
+	}
+	e.refused = old && kind == failEvent && string(e.f.name()) == "cas" && !d.inError && v.kind == sequenceValue
+	return d.take(e, line)
 }

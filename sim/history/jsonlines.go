@@ -1,12 +1,10 @@
 package history
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"slices"
-	"strings"
+	"strconv"
 	"time"
 )
 
@@ -14,242 +12,351 @@ import (
 // one that [Decode] reads.
 const Version = 1
 
-// A jsonHeader is the first line.
-type jsonHeader struct {
-	Version *int   `json:"seedbed-history"`
-	Model   string `json:"model,omitempty"`
-	Events  *int   `json:"events,omitempty"`
-}
-
-// A jsonEvent is any other line. Fields that it does not have are nil.
-type jsonEvent struct {
-	Client  *int    `json:"client"`
-	At      *int64  `json:"at"`
-	Event   string  `json:"event"`
-	F       *string `json:"f,omitempty"`
-	Key     *string `json:"key,omitempty"`
-	Old     *string `json:"old,omitempty"`
-	Value   *string `json:"value,omitempty"`
-	From    *string `json:"from,omitempty"`
-	To      *string `json:"to,omitempty"`
-	Amount  *int64  `json:"amount,omitempty"`
-	Found   *bool   `json:"found,omitempty"`
-	Applied *bool   `json:"applied,omitempty"`
-}
-
-// jsonFields are the names of all fields of headers and events.
-var jsonFields = []string{"seedbed-history", "model", "events", "client", "at", "event", "f", "key", "old", "value", "from", "to", "amount", "found", "applied"}
+const versionField = "seedbed-history"
 
 func decodeJSON(r io.Reader) (*Recording, error) {
-	d := &jsonDecoder{rec: newRecorder()}
-	lines, _, err := eachLine(r, d.line)
-	if err != nil {
+	p, d := newParser(r, true), &jsonDecoder{rec: newRecorder(), promised: -1}
+	if err := p.each(d.object); err != nil {
 		return nil, err
 	}
-	if d.header == nil {
-		return nil, &LineError{1, errors.New("the file is empty: want a header")}
+	if d.line == 0 {
+		return nil, &LineError{1, errors.New("the file is empty")}
 	}
-	if want := d.header.Events; want != nil && *want != d.events {
-		return nil, &LineError{lines, fmt.Errorf("the file has %d events, but its header says %d", d.events, *want)}
+	if d.promised >= 0 && d.promised != d.events {
+		return nil, &LineError{d.line, fmt.Errorf("the file has %d events, but its header says %d", d.events, d.promised)}
 	}
-	return d.rec.recording(JSONLines, d.header.Model, lines)
+	d.extra.note(d.rec, "extra fields")
+	recording, err := d.rec.recording(JSONLines, d.model, d.line)
+	if err == nil {
+		recording.countFrom(d.clock.first)
+	}
+	return recording, err
 }
 
 type jsonDecoder struct {
-	rec    *recorder
-	header *jsonHeader // nil until it is read
-	events int
-	last   int64 // time of the latest event
+	rec              *recorder
+	line             int // of the latest object
+	model            string
+	events, promised int64 // promised is negative if the header does not count the events
+	clock            jsonClock
+	extra            nameSet
+	spelledWell      map[string]bool // extra fields that do not resemble "key"; nothing ranges over it
+
+	event  *value             // the current one
+	fields [extraField]*value // its fields; nil for those that are missing
+	given  fieldSet           // those that are neither missing nor null
 }
 
-func (d *jsonDecoder) line(text string) error {
-	if d.header == nil {
-		d.header = new(jsonHeader)
-		return d.header.read(text)
+func (d *jsonDecoder) object(v *value, line int) error {
+	first := d.line == 0
+	if d.line = line; v.kind != mapValue {
+		return fmt.Errorf("found %s: want a JSON object", describe(v))
+	}
+	if first {
+		if err := otherKindOfJSON(v); err != nil {
+			return err
+		}
+		if isHeader(v) {
+			return d.header(v)
+		}
 	}
 	d.events++
-	var e jsonEvent
-	fields, err := unmarshalStrictly(text, &e)
+	d.event, d.fields, d.given = v, [extraField]*value{}, 0
+	for i := 0; i < len(v.items); i += 2 {
+		name, content := v.items[i].text, &v.items[i+1]
+		switch f := fieldNamed(name); {
+		case f == extraField && string(name) == versionField:
+			return errors.New("a header after the first line: want one history in a file")
+		case f == extraField:
+			d.extra.add(name)
+		case d.fields[f] != nil:
+			return fmt.Errorf("repeated field %q", f)
+		default:
+			if d.fields[f] = content; !content.isNil() {
+				d.given |= 1 << f
+			}
+		}
+	}
+	return d.take()
+}
+
+// isHeader reports whether the first object is meant to be a header.
+func isHeader(v *value) bool {
+	if v.field(versionField) != absent {
+		return true
+	}
+	for i := 0; i < len(v.items); i += 2 {
+		if fieldNamed(v.items[i].text) != extraField {
+			return false
+		}
+	}
+	return v.field("model") != absent || misspelled(v, versionField) != nil
+}
+
+func (d *jsonDecoder) header(v *value) error {
+	// Check the version first, because later versions may have other fields.
+	if v.field(versionField) == absent {
+		if err := misspelled(v, versionField); err != nil {
+			return err
+		}
+		return errors.New(`want a header such as {"seedbed-history":1,"model":"kv"}`)
+	}
+	switch version, err := jsonInteger(v.field(versionField), versionField); {
+	case err != nil:
+		return err
+	case version > Version:
+		return fmt.Errorf("version %d is not supported: want at most %d", version, Version)
+	case version < 1:
+		return fmt.Errorf("version %d: want 1 to %d", version, Version)
+	}
+	for _, name := range []string{"model", "events"} {
+		if err := misspelled(v, name); err != nil && v.field(name) == absent {
+			return err
+		}
+	}
+	for i := 0; i < len(v.items); i += 2 {
+		var err error
+		switch name, content := string(v.items[i].text), &v.items[i+1]; {
+		case name != versionField && name != "model" && name != "events":
+			if fieldNamed([]byte(name)) == eventField {
+				return errors.New(`field "event" in the header: want "events", or the event in an object of its own`)
+			}
+			d.extra.add([]byte(name))
+		case v.field(name) != content:
+			err = fmt.Errorf("repeated field %q", name)
+		case name == versionField || content.isNil():
+		case name == "model" && content.kind != jsonString:
+			err = fmt.Errorf(`field "model" is %s: want a string`, describe(content))
+		case name == "model":
+			d.model = string(content.text)
+		default:
+			if d.promised, err = jsonInteger(content, name); err == nil && d.promised < 0 {
+				err = fmt.Errorf("events %d: want at least 0", d.promised)
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// require returns an error unless the event has these fields.
+func (d *jsonDecoder) require(fields fieldSet) error {
+	for f := field(0); fields&^d.given != 0; f++ {
+		if !fields.has(f) || d.given.has(f) {
+			continue
+		}
+		if d.fields[f] != nil {
+			return fmt.Errorf("field %q is null: want a value", f)
+		}
+		if err := misspelled(d.event, f.String()); err != nil {
+			return err
+		}
+		if f <= eventField {
+			return fmt.Errorf("missing field %q: want client, at and event", f)
+		}
+		return fmt.Errorf("missing field %q", f)
+	}
+	return nil
+}
+
+// take adds the current event to the history.
+func (d *jsonDecoder) take() error {
+	if err := d.require(1<<clientField | 1<<atField | 1<<eventField); err != nil {
+		return err
+	}
+	client, err := jsonInteger(d.fields[clientField], "client")
 	if err != nil {
 		return err
 	}
-	if e.Client == nil || e.At == nil {
-		return errors.New("missing fields: want client, at and event")
+	at, err := d.clock.read(d.fields[atField])
+	if err != nil {
+		return err
 	}
-	if *e.At < d.last {
-		return fmt.Errorf("at %d after %d: want times of at least 0 that do not decrease", *e.At, d.last)
+	switch event := d.fields[eventField]; string(event.text) {
+	case "invoke":
+		return d.call(int(client), at)
+	case "ok":
+		return d.end(int(client), at, OK)
+	case "fail":
+		return d.end(int(client), at, Failed)
+	case "unknown":
+		return d.end(int(client), at, Unknown)
+	default:
+		return fmt.Errorf("event %s: want invoke, ok, fail or unknown", event.excerpt())
 	}
-	d.last = *e.At
-	return d.rec.takeJSON(e, fields)
 }
 
-func (h *jsonHeader) read(text string) error {
-	// Check the version first, because later versions may have other fields.
-	var version struct {
-		Version *int `json:"seedbed-history"`
+func (d *jsonDecoder) call(client int, at time.Duration) error {
+	if err := d.require(1 << fField); err != nil {
+		return fmt.Errorf("invoke: %w", err)
 	}
-	if err := json.Unmarshal([]byte(text), &version); err != nil {
-		return plainError(err)
+	f, known := jsonFunctions[string(d.fields[fField].text)]
+	if !known {
+		_, err := functionNamed(string(d.fields[fField].text))
+		return fmt.Errorf("invoke: %w", err)
 	}
-	switch v := version.Version; {
-	case v == nil:
-		return errors.New(`want a header such as {"seedbed-history":1,"model":"kv"}`)
-	case *v > Version:
-		return fmt.Errorf("version %d is not supported: want at most %d", *v, Version)
-	case *v < 1:
-		return fmt.Errorf("version %d: want 1 to %d", *v, Version)
+	in := Input{F: f}
+	if err := d.input(&in); err != nil {
+		return fmt.Errorf("invoke of %v: %w", f, err)
 	}
-	_, err := unmarshalStrictly(text, h)
+	return d.rec.invoke(client, at, &in)
+}
+
+var jsonFunctions = func() map[string]Function {
+	all := make(map[string]Function)
+	for _, f := range Functions() {
+		all[f.String()] = f
+	}
+	return all
+}()
+
+// input reads the fields of a call.
+func (d *jsonDecoder) input(in *Input) (err error) {
+	needed := callFields[in.F]
+	if err = d.require(needed); err == nil && d.fields[keyField] == nil {
+		err = d.misspelledKey()
+	}
+	for f := keyField; f < extraField && err == nil; f++ {
+		switch {
+		case !d.given.has(f):
+		case f != keyField && !needed.has(f):
+			err = d.unused(f)
+		case f == amountField:
+			in.Amount, err = jsonInteger(d.fields[f], "amount")
+		default:
+			*in.text(f), err = d.text(f)
+		}
+	}
 	return err
 }
 
-// unmarshalStrictly reads a JSON object and returns the names of its fields.
-// Unknown fields and null are errors.
-func unmarshalStrictly(text string, into any) (fields []string, err error) {
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.DisallowUnknownFields()
-	if err := decoder.Decode(into); err != nil {
-		return nil, plainError(err)
-	}
-	if rest := strings.TrimSpace(text[decoder.InputOffset():]); rest != "" {
-		return nil, fmt.Errorf("unexpected %s after the JSON object", excerpt(rest))
-	}
-	return fieldsOf(text)
-}
-
-// fieldsOf returns the names of the fields of a JSON object. It rejects what
-// package json accepts: repeated fields, names in another case, and null.
-func fieldsOf(text string) (fields []string, err error) {
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.Token() // the brace
-	for decoder.More() {
-		name, err := decoder.Token()
-		if err != nil {
-			return nil, plainError(err)
+// misspelledKey is [misspelled] for the one field of a call that may be missing. It remembers the
+// names, because each event of a long history may have the same extra fields.
+func (d *jsonDecoder) misspelledKey() error {
+	const mostNames = 1000
+	for i := 0; len(d.extra.names) > 0 && i < len(d.event.items); i += 2 {
+		name := d.event.items[i].text
+		if fieldNamed(name) != extraField || d.spelledWell[string(name)] {
+			continue
 		}
-		var value json.RawMessage
-		if err := decoder.Decode(&value); err != nil {
-			return nil, plainError(err)
+		if resembles(name, "key") {
+			return misspelled(d.event, "key")
 		}
-		field := name.(string)
-		switch {
-		case slices.Contains(fields, field):
-			return nil, fmt.Errorf("repeated field %q", field)
-		case !slices.Contains(jsonFields, field):
-			return nil, fmt.Errorf("unknown field %q", field)
-		case string(value) == "null":
-			return nil, fmt.Errorf("field %q is null: want a value, or leave out the field", field)
+		if d.spelledWell == nil || len(d.spelledWell) == mostNames {
+			d.spelledWell = make(map[string]bool)
 		}
-		fields = append(fields, field)
+		d.spelledWell[string(name)] = true
 	}
-	return fields, nil
+	return nil
 }
 
-// plainError replaces errors of package json that mention types of Go.
-func plainError(err error) error {
-	var wrong *json.UnmarshalTypeError
-	switch {
-	case errors.As(err, &wrong) && wrong.Field != "":
-		return fmt.Errorf("field %q is a %s: want %s", wrong.Field, wrong.Value, jsonKind(wrong.Type.Kind().String()))
-	case errors.As(err, &wrong):
-		return fmt.Errorf("found %s: want a JSON object", wrong.Value)
-	case errors.Is(err, io.ErrUnexpectedEOF), err.Error() == "unexpected end of JSON input":
-		return errors.New("the line ends inside a JSON object")
-	default:
-		return fmt.Errorf("invalid JSON: %w", err)
-	}
-}
-
-func jsonKind(kind string) string {
-	switch kind {
-	case "int", "int64":
-		return "an integer"
-	case "bool":
-		return "true or false"
-	default:
-		return "a " + kind
-	}
-}
-
-// takeJSON adds an event to the history. Fields are the names of its fields.
-func (r *recorder) takeJSON(e jsonEvent, fields []string) error {
-	client, at := *e.Client, time.Duration(*e.At)
-	var in Input
-	var err error
-	switch e.Event {
-	case "invoke":
-		in, err = e.input()
-	case "ok", "fail", "unknown":
-		in, err = r.current(client)
-	default:
-		err = fmt.Errorf("event %s: want invoke, ok, fail or unknown", excerpt(e.Event))
-	}
-	if err == nil {
-		err = e.check(fields, in.F)
-	}
-	if err != nil {
-		return err
-	}
-	switch e.Event {
-	case "invoke":
-		return r.invoke(client, at, in)
-	case "ok":
-		return r.end(client, at, OK, Output{Value: value(e.Value), Found: value(e.Found), Applied: value(e.Applied)})
-	case "fail":
-		return r.end(client, at, Failed, Output{})
-	default:
-		return r.end(client, at, Unknown, Output{})
-	}
-}
-
-func (e jsonEvent) input() (Input, error) {
-	f, err := functionNamed(value(e.F))
-	if err != nil {
-		return Input{}, fmt.Errorf("invoke: %w", err)
-	}
-	return Input{
-		F: f, Key: value(e.Key), Value: value(e.Value), Old: value(e.Old),
-		From: value(e.From), To: value(e.To), Amount: value(e.Amount),
-	}, nil
-}
-
-// check checks that an event of an operation f has all required fields and no
-// others, and that strings are valid.
-func (e jsonEvent) check(fields []string, f Function) error {
-	required := append([]string{"client", "at", "event"}, e.fieldsFor(f)...)
-	for _, field := range required {
-		if !slices.Contains(fields, field) {
-			return fmt.Errorf("%s of %v: missing field %q", e.Event, f, field)
-		}
-	}
-	for _, field := range fields {
-		if !slices.Contains(required, field) && (field != "key" || e.Event != "invoke") {
-			return fmt.Errorf("%s of %v: unexpected field %q: want only %s", e.Event, f, field, strings.Join(required, ", "))
-		}
-	}
-	return allText(value(e.Key), value(e.Value), value(e.Old), value(e.From), value(e.To))
-}
-
-// fieldsFor returns the fields that an event has because it is of an operation
-// f.
-func (e jsonEvent) fieldsFor(f Function) []string {
-	switch {
-	case e.Event == "invoke":
-		return append([]string{"f"}, functions[f].input...)
-	case e.Event == "ok" && f.output() == "found" && value(e.Found):
-		return []string{"found", "value"}
-	case e.Event == "ok" && f.output() != "":
-		return []string{f.output()}
+// text returns the place of a field that is a text, or nil for other fields.
+func (in *Input) text(f field) *string {
+	switch f {
+	case keyField:
+		return &in.Key
+	case oldField:
+		return &in.Old
+	case valueField:
+		return &in.Value
+	case fromField:
+		return &in.From
+	case toField:
+		return &in.To
 	default:
 		return nil
 	}
 }
 
-// value returns the value of a field, or the zero value if the line does not
-// have it.
-func value[T any](field *T) (v T) {
-	if field != nil {
-		v = *field
+// text returns a field that is a text. Numbers, true and false stand for their text.
+func (d *jsonDecoder) text(f field) (string, error) {
+	if v := d.fields[f]; !v.isScalar() {
+		return "", fmt.Errorf("field %q is %s: want a string or a number", f, describe(v))
 	}
-	return v
+	return d.rec.shared.text(d.fields[f].text), nil
+}
+
+// unused returns an error if a field that has no meaning in this event says something.
+func (d *jsonDecoder) unused(f field) error {
+	if isZero(d.fields[f]) {
+		return nil
+	}
+	return fmt.Errorf("unexpected field %q, which is %s: want it left out", f, describe(d.fields[f]))
+}
+
+func (d *jsonDecoder) end(client int, at time.Duration, outcome Outcome) error {
+	op, err := d.rec.current(client)
+	if err != nil {
+		return err
+	}
+	in := op.Input.(Input)
+	var out Output
+	var used fieldSet
+	if outcome == OK {
+		used, err = d.output(in.F, &out)
+	}
+	for f := fField; f < extraField && err == nil; f++ {
+		if (d.given &^ used).has(f) {
+			err = d.repeats(&in, f)
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("%v of %v: %w", outcome, in.F, err)
+	}
+	d.rec.end(op, at, outcome, out)
+	return nil
+}
+
+// output reads the fields of an answer, and returns those that it has used.
+func (d *jsonDecoder) output(f Function, out *Output) (used fieldSet, err error) {
+	switch f.output() {
+	case "applied":
+		if used, err = 1<<appliedField, d.require(1<<appliedField); err == nil {
+			out.Applied, err = jsonBool(d.fields[appliedField], appliedField)
+		}
+		return used, err
+	case "found":
+		if d.given.has(foundField) {
+			out.Found, err = jsonBool(d.fields[foundField], foundField)
+		} else if err = misspelled(d.event, "found"); err == nil && d.fields[valueField] == nil {
+			if err = misspelled(d.event, "value"); err == nil {
+				err = errors.New(`missing field "found": want "found":false, or the value`)
+			}
+		} else {
+			out.Found = d.given.has(valueField)
+		}
+		if used = 1 << foundField; err != nil || !out.Found {
+			return used, err
+		}
+	case "":
+		return 0, nil
+	}
+	if err = d.require(1 << valueField); err == nil {
+		out.Value, err = d.text(valueField)
+	}
+	return used | 1<<valueField, err
+}
+
+// repeats checks a field of a return that is not part of its answer: it may repeat the call.
+func (d *jsonDecoder) repeats(in *Input, f field) error {
+	var called string
+	switch {
+	case f == fField:
+		called = in.F.String()
+	case f != keyField && !callFields[in.F].has(f):
+		return d.unused(f)
+	case f == amountField:
+		called = strconv.FormatInt(in.Amount, 10)
+	default:
+		called = *in.text(f)
+	}
+	// A value of 0 or false is more likely another value than an unused field.
+	v := d.fields[f]
+	if v.isScalar() && (string(v.text) == called || len(v.text) == 0) || f == amountField && isZero(v) {
+		return nil
+	}
+	return fmt.Errorf("field %q is %s, but the client has called %v: want the same, or the field left out",
+		f, describe(v), *in)
 }

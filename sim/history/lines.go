@@ -7,10 +7,9 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"unicode/utf8"
 )
 
-// MaxLine is the maximum length in bytes of a line, and of a value in EDN.
+// MaxLine is the maximum length in bytes of an event in EDN or JSON, and of a line of a log.
 const MaxLine = 1 << 20
 
 // A LineError is an error in a line of a file.
@@ -25,57 +24,47 @@ func (e *LineError) Error() string { return fmt.Sprintf("line %d: %v", e.Line, e
 // Unwrap returns the error without the line.
 func (e *LineError) Unwrap() error { return e.Err }
 
-var errLong = fmt.Errorf("the line is longer than %d bytes", MaxLine)
-
-// eachLine calls take for each line that is not blank. It returns the number of
-// lines, and whether the last one ends with a newline. Its errors are of type
-// [*LineError].
-func eachLine(r io.Reader, take func(line string) error) (lines int, ended bool, err error) {
-	input := bufio.NewReader(r)
-	for ended = true; ended; {
-		line, end := readLine(input)
-		if end == io.EOF && len(line) == 0 {
-			break
-		}
-		lines++
-		ended = end == nil
-		if end != nil && end != io.EOF {
-			return lines, ended, &LineError{lines, end}
-		}
-		if err := takeLine(line, take); err != nil {
-			return lines, ended, &LineError{lines, err}
-		}
-	}
-	return lines, ended, nil
-}
-
-// readLine reads a line with its newline. The error is [io.EOF] if there is
-// none.
-func readLine(input *bufio.Reader) (line []byte, err error) {
-	for {
-		piece, err := input.ReadSlice('\n')
-		line = append(line, piece...)
-		if len(line) > MaxLine+len("\r\n") {
-			return nil, errLong
-		}
-		if err != bufio.ErrBufferFull {
-			return line, err
-		}
-	}
-}
-
-func takeLine(line []byte, take func(line string) error) error {
-	if len(bytes.TrimRight(line, "\r\n")) > MaxLine {
-		return errLong
-	}
-	line = bytes.TrimSpace(line)
-	if !utf8.Valid(line) {
-		return errors.New("the line is not valid UTF-8")
-	}
-	if len(line) == 0 {
+// atLine returns an error as one in a line, and nil for nil.
+func atLine(line int, err error) error {
+	if err == nil {
 		return nil
 	}
-	return take(string(line))
+	return &LineError{line, err}
+}
+
+var (
+	errLong     = fmt.Errorf("the line is longer than %d bytes", MaxLine)
+	errEncoding = errors.New("the line is not valid UTF-8: want a text file, saved as UTF-8")
+)
+
+// eachLine calls take for each line, without its end, and says whether it had one. It returns the
+// number of lines. Its errors are of type [*LineError].
+func eachLine(r io.Reader, take func(text []byte, line int, ended bool) error) (lines int, err error) {
+	input := bufio.NewReaderSize(r, MaxLine+len("\r\n"))
+	for {
+		text, end := input.ReadSlice('\n')
+		if end == io.EOF && len(text) == 0 {
+			return lines, nil
+		}
+		text = bytes.TrimRight(text, "\r\n")
+		switch {
+		case end == bufio.ErrBufferFull || len(text) > MaxLine:
+			return lines, &LineError{lines + 1, errLong}
+		case end != nil && end != io.EOF:
+			return lines, &LineError{lines + 1, end}
+		}
+		for more := true; more; { // a carriage return alone ends a line too
+			var line []byte
+			line, text, more = bytes.Cut(text, []byte("\r"))
+			lines++
+			if err := take(line, lines, more || end == nil); err != nil {
+				return lines, &LineError{lines, err}
+			}
+		}
+		if end == io.EOF {
+			return lines, nil
+		}
+	}
 }
 
 // excerpt quotes text for an error message, shortened if necessary.

@@ -13,8 +13,11 @@ import (
 // they never put two operations the other way round, as they do if the files of several clients were
 // concatenated, or if the clients have different clocks.
 type order struct {
-	clients  map[int]clientTimes // nothing ranges over it
-	times    []time.Duration     // of each event; for one without a time, the latest so far
+	clients map[int]*clientTimes // nothing ranges over it
+	events  uint64
+	// guessed has, by their positions, the events that are sorted by another time than their own: one
+	// without a time has the latest so far. Nothing ranges over it.
+	guessed  map[uint64]time.Duration
 	latest   time.Duration
 	finished moment // the latest call of an operation that has returned
 	index    int64  // of the previous event that has one
@@ -38,11 +41,15 @@ type moment struct {
 }
 
 // add adds the event of a client, or returns an error if it contradicts those before it.
-func (o *order) add(e ednEvent, line int) error {
+func (o *order) add(e *jepsenEvent, line int) error {
 	if o.clients == nil {
-		o.clients = make(map[int]clientTimes)
+		o.clients, o.guessed = make(map[int]*clientTimes), make(map[uint64]time.Duration)
 	}
 	c := o.clients[e.client]
+	if c == nil {
+		c = new(clientTimes)
+		o.clients[e.client] = c
+	}
 	const advice = "want the events of all clients in the order in which they happened, with times of one clock"
 	switch {
 	case !e.timed && e.index >= 0 && e.index < o.index:
@@ -51,27 +58,30 @@ func (o *order) add(e ednEvent, line int) error {
 	case e.at < c.last.at:
 		return fmt.Errorf(":time %d of client %d is before its :time %d in line %d: %s",
 			e.at, e.client, c.last.at, c.last.line, advice)
-	case e.kind != ":invoke" && e.at < c.after.at:
+	case e.kind != invokeEvent && e.at < c.after.at:
 		return fmt.Errorf("by its :time %d this operation returns before the call in line %d, "+
 			"but by the order of lines it begins after the return of that: %s", e.at, c.after.line, advice)
 	}
 	o.index = max(o.index, e.index)
-	if e.kind == ":invoke" {
+	if e.kind == invokeEvent {
 		c.after = o.finished
 	} else if c.last.at > o.finished.at && c.calling {
 		o.finished = c.last
 	}
-	c.calling = e.timed && e.kind == ":invoke"
+	c.calling = e.timed && e.kind == invokeEvent
 	at := o.latest
 	if e.timed {
 		at, c.last = e.at, moment{e.at, line}
 	}
 	c.sorted = max(c.sorted, at)
-	o.clients[e.client], o.latest, o.times = c, max(o.latest, at), append(o.times, c.sorted)
+	o.latest = max(o.latest, at)
+	if o.events++; c.sorted != e.at {
+		o.guessed[o.events] = c.sorted
+	}
 	switch e.kind {
-	case ":invoke":
+	case invokeEvent:
 		o.differs, o.lastCall = o.differs || c.sorted < o.lastOK, max(o.lastCall, c.sorted)
-	case ":ok":
+	case okEvent:
 		o.differs, o.lastOK = o.differs || c.sorted < o.lastCall, max(o.lastOK, c.sorted)
 	}
 	return nil
@@ -84,18 +94,19 @@ func (o *order) byTime(h *History) *History {
 	}
 	type event struct {
 		position  uint64
+		at        time.Duration
 		operation int
 	}
-	var events []event
+	events := make([]event, 0, o.events)
 	for i, op := range h.operations {
-		if events = append(events, event{op.Invoked, i}); op.Returned != 0 {
-			events = append(events, event{op.Returned, i})
+		if events = append(events, event{op.Invoked, cmp.Or(o.guessed[op.Invoked], op.Call), i}); op.Returned != 0 {
+			events = append(events, event{op.Returned, cmp.Or(o.guessed[op.Returned], op.Return), i})
 		}
 	}
 	slices.SortFunc(events, func(a, b event) int {
-		return cmp.Or(cmp.Compare(o.times[a.position-1], o.times[b.position-1]), cmp.Compare(a.position, b.position))
+		return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.position, b.position))
 	})
-	sorted, ids := new(History), make([]ID, h.Len())
+	sorted, ids := &History{operations: make([]Operation, 0, h.Len())}, make([]ID, h.Len())
 	for _, e := range events {
 		if op := h.operations[e.operation]; e.position == op.Invoked {
 			ids[e.operation] = sorted.Invoke(op.Client, op.Call, op.Input)

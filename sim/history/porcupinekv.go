@@ -5,51 +5,51 @@ import (
 	"fmt"
 )
 
-// porcupineKV is the format of Porcupine's key-value logs: :get, :put and
+// A porcupineWorkload reads Porcupine's key-value logs: :get, :put and
 // :append with strings for :key and :value. A missing key is read as "", so
 // values that are written must not be empty.
-var porcupineKV = ednFormat{
-	format: PorcupineKV, model: func(Function) string { return "kv" },
-	function: storeFunction, input: storeInput, output: storeOutput,
+type porcupineWorkload struct{ rec *recorder }
+
+var porcupineFunctions = map[string]Function{"get": Read, "put": Write, "append": Append}
+
+func (porcupineWorkload) function(name *value) (Function, bool) {
+	f, known := porcupineFunctions[string(name.name())]
+	return f, known
 }
 
-func storeFunction(word string) (Function, error) {
-	switch word {
-	case ":get":
-		return Read, nil
-	case ":put":
-		return Write, nil
-	case ":append":
-		return Append, nil
-	default:
-		return 0, fmt.Errorf(":f %s: want :get, :put or :append", excerpt(word))
-	}
-}
+func (porcupineWorkload) want() string { return ":get, :put or :append" }
 
-func storeInput(f Function, e ednEvent) (Input, error) {
-	if e.key == nil || e.key.kind != ednString {
+func (porcupineWorkload) finish() (string, error) { return "kv", nil }
+
+func (w porcupineWorkload) call(f Function, e *jepsenEvent) (Input, error) {
+	if e.key.kind != stringValue {
 		return Input{}, errors.New("want a :key that is a string")
 	}
-	in := Input{F: f, Key: e.key.text}
+	in := Input{F: f, Key: w.rec.shared.text(e.key.text)}
 	if f == Read {
-		if e.kind == ":invoke" && !e.value.isNil() {
-			return in, fmt.Errorf(":value %s of a read: want nil", excerpt(e.value.String()))
+		if e.kind == invokeEvent && !e.value.isNil() {
+			return in, fmt.Errorf(":value %s of a read: want nil", e.value.excerpt())
 		}
 		return in, nil
 	}
-	if e.value.kind != ednString || e.value.text == "" {
-		return in, fmt.Errorf(":value %s of a %s: want a string that is not empty", excerpt(e.value.String()), e.f)
+	if e.value.kind != stringValue || len(e.value.text) == 0 {
+		return in, fmt.Errorf(":value %s of a %v: want a string that is not empty", e.value.excerpt(), e.f)
 	}
-	in.Value = e.value.text
+	in.Value = w.rec.shared.text(e.value.text)
 	return in, nil
 }
 
-func storeOutput(f Function, e ednEvent) (Output, error) {
-	if f != Read {
+func (w porcupineWorkload) answer(op *Operation, e *jepsenEvent, _ int) (Output, error) {
+	f := op.Input.(Input).F
+	if f == Write && e.value.isNil() {
 		return Output{}, nil
 	}
-	if e.value.kind != ednString {
-		return Output{}, fmt.Errorf(":value %s of an :ok :get: want a string", excerpt(e.value.String()))
+	repeated, err := w.call(f, e)
+	if err := repeats(op, repeated, err); err != nil || f != Read {
+		return Output{}, err
 	}
-	return Output{Value: e.value.text, Found: e.value.text != ""}, nil
+	if e.value.kind != stringValue && !e.value.isNil() {
+		return Output{}, fmt.Errorf(":value %s of an :ok :get: want a string", e.value.excerpt())
+	}
+	return Output{Value: w.rec.shared.text(e.value.text), Found: len(e.value.text) > 0}, nil
 }

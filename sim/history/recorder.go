@@ -3,76 +3,127 @@ package history
 import (
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 )
 
-// A recorder adds the events of a file to a history. It returns an error for
-// events that are impossible after the previous ones.
+// A recorder makes a history of the events of a file. It returns an error for events that are
+// impossible after the previous ones.
 type recorder struct {
-	history History
-	open    map[int]ID // the current operation of each client; nothing ranges over it
-
-	unusedKey string // the first :key in a format that has its keys elsewhere
+	// The operations are in blocks until their number is known: a slice that grows would leave
+	// four times its size as garbage.
+	blocks   [][]Operation
+	sequence uint64
+	open     map[int]*Operation // the current operation of each client; nothing ranges over it
+	shared   *shared
+	notes    []string
+	hasNil   bool // nil is written to a register, or a cas expects it
 }
 
-func newRecorder() *recorder { return &recorder{open: make(map[int]ID)} }
+func newRecorder() *recorder { return &recorder{open: make(map[int]*Operation), shared: new(shared)} }
 
 // invoke adds a call.
-func (r *recorder) invoke(client int, at time.Duration, in Input) error {
-	if before, err := r.current(client); err == nil {
-		return fmt.Errorf("client %d calls %v before its %v returns", client, in, before)
+func (r *recorder) invoke(client int, at time.Duration, in *Input) error {
+	if before := r.open[client]; before != nil {
+		return fmt.Errorf("client %d calls %v before its %v returns", client, *in, before.Input)
 	}
-	r.open[client] = r.history.Invoke(client, at, in)
+	const firstBlock, doublings = 16, 9
+	if n := len(r.blocks); n == 0 || len(r.blocks[n-1]) == cap(r.blocks[n-1]) {
+		r.blocks = append(r.blocks, make([]Operation, 0, firstBlock<<min(n, doublings)))
+	}
+	r.sequence++
+	block := &r.blocks[len(r.blocks)-1]
+	*block = append(*block, Operation{Client: client, Input: r.shared.input(in), Call: at, Invoked: r.sequence})
+	r.open[client] = &(*block)[len(*block)-1]
 	return nil
 }
 
 // current returns the current operation of a client that returns.
-func (r *recorder) current(client int) (Input, error) {
-	id, ok := r.open[client]
-	if !ok {
-		return Input{}, fmt.Errorf("client %d returns without a call", client)
+func (r *recorder) current(client int) (*Operation, error) {
+	op := r.open[client]
+	if op == nil {
+		return nil, fmt.Errorf("client %d returns without a call", client)
 	}
-	return r.history.operations[id].Input.(Input), nil
-}
-
-// returns checks that the current operation of a client is an f. In Jepsen's histories a
-// transaction may be called a read or a write.
-func (r *recorder) returns(client int, f Function) error {
-	in, err := r.current(client)
-	if err == nil && in.F != f && (in.F != Txn || f != Read && f != Write) {
-		err = fmt.Errorf("client %d returns from a %v, but has called %v", client, f, in)
-	}
-	return err
-}
-
-// repeats checks that a return repeats its call correctly.
-func (r *recorder) repeats(client int, repeated Input) error {
-	in, err := r.current(client)
-	if err == nil && in != repeated {
-		err = fmt.Errorf("client %d returns from %v, but has called %v", client, repeated, in)
-	}
-	return err
+	return op, nil
 }
 
 // end adds the return of the current operation of a client.
-func (r *recorder) end(client int, at time.Duration, outcome Outcome, out Output) error {
-	if _, err := r.current(client); err != nil {
-		return err
-	}
-	id := r.open[client]
-	delete(r.open, client)
+func (r *recorder) end(op *Operation, at time.Duration, outcome Outcome, out Output) {
+	delete(r.open, op.Client)
+	r.sequence++
+	op.Outcome, op.Return, op.Returned = outcome, at, r.sequence
 	if outcome == OK {
-		r.history.Return(id, at, outcome, out)
-	} else {
-		r.history.Return(id, at, outcome, nil)
+		op.Output = r.shared.output(out)
 	}
-	return nil
+}
+
+// operations yields the operations so far.
+func (r *recorder) operations(yield func(*Operation) bool) {
+	for _, block := range r.blocks {
+		for i := range block {
+			if !yield(&block[i]) {
+				return
+			}
+		}
+	}
+}
+
+func (r *recorder) notef(format string, values ...any) {
+	r.notes = append(r.notes, fmt.Sprintf(format, values...))
 }
 
 // recording returns the recording of a file with that number of lines.
 func (r *recorder) recording(format Format, model string, line int) (*Recording, error) {
-	if r.history.Len() == 0 {
+	if len(r.blocks) == 0 {
 		return nil, &LineError{max(line, 1), errors.New("the history has no operations")}
 	}
-	return &Recording{Format: format, Model: model, History: &r.history}, nil
+	h := &History{operations: slices.Concat(r.blocks...), sequence: r.sequence}
+	r.blocks = nil
+	return &Recording{Format: format, Model: model, History: h, Notes: r.notes}, nil
+}
+
+// sinceEpoch is the least time that is taken for one since 1970. No recording begins that late.
+const sinceEpoch = 30 * 365 * 24 * time.Hour
+
+// countFrom makes times since the epoch count from the earliest one. Missing times stay 0.
+func (r *Recording) countFrom(earliest time.Duration) {
+	for _, h := range []*History{r.History, r.ByTime} {
+		for i := 0; earliest >= sinceEpoch && h != nil && i < h.Len(); i++ {
+			op := &h.operations[i]
+			op.Call, op.Return = max(0, op.Call-earliest), max(0, op.Return-earliest)
+		}
+	}
+}
+
+// A nameSet has the first few of the names of what a reader has passed over.
+type nameSet struct {
+	names []string
+	more  bool
+}
+
+func (s *nameSet) add(name []byte) {
+	const most = 8
+	for _, known := range s.names {
+		if known == string(name) {
+			return
+		}
+	}
+	if s.more = len(s.names) == most; !s.more {
+		s.names = append(s.names, string(name))
+	}
+}
+
+// note adds a note with the names, if there are any.
+func (s *nameSet) note(r *recorder, what string) {
+	var names []string
+	for _, name := range s.names {
+		names = append(names, excerpt(name))
+	}
+	if s.more {
+		names = append(names, "and others")
+	}
+	if len(names) > 0 {
+		r.notef("ignored %s: %s", what, strings.Join(names, ", "))
+	}
 }

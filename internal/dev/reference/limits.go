@@ -23,7 +23,8 @@ var limits = []struct{ dir, name, what, beyond string }{
 	{"internal/search/explore", "nearbyEvents", "events in all of those runs", "unknown"},
 	{"internal/search/explore", "maxReproBytes", "bytes in a repro file", "an error"},
 	{"sim/faults", "maxPlanBytes", "bytes in a plan file", "an error"},
-	{"sim/history", "MaxLine", "bytes in a line of a history", "an error"},
+	{"sim/history", "MaxLine", "bytes in an event of a history, or in a line of a log", "an error"},
+	{"sim/history", "maxDepth", "nesting of the values in an event", "an error"},
 	{"cli", "maxWorkers", "`--workers`", "an error"},
 }
 

@@ -1,0 +1,306 @@
+package history
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"time"
+)
+
+// A jepsenEvent is an event of Jepsen, from a map in EDN, an object in JSON or a line of a log.
+// Fields that it does not have are [absent].
+type jepsenEvent struct {
+	process, typ, f, key, value, time *value
+
+	index   int64 // negative if it has none
+	rewinds bool  // :seek-to-beginning?
+	refused bool  // it is the :fail of a :cas that has found another value
+
+	// These are set by take.
+	client int
+	kind   eventKind
+	at     time.Duration
+	timed  bool
+}
+
+type eventKind uint8
+
+const (
+	noEvent eventKind = iota
+	invokeEvent
+	okEvent
+	failEvent
+	infoEvent
+)
+
+func kindNamed(name []byte) eventKind {
+	switch string(name) {
+	case "invoke":
+		return invokeEvent
+	case "ok":
+		return okEvent
+	case "fail":
+		return failEvent
+	case "info":
+		return infoEvent
+	default:
+		return noEvent
+	}
+}
+
+func newJepsenEvent() jepsenEvent {
+	return jepsenEvent{process: absent, typ: absent, f: absent, key: absent, value: absent, time: absent, index: -1}
+}
+
+// A workload knows what the functions and values of events mean.
+type workload interface {
+	// function returns the function of an event, and whether it is known. Want lists those that are.
+	function(name *value) (f Function, known bool)
+	want() string
+	// call returns the input of a call.
+	call(f Function, e *jepsenEvent) (Input, error)
+	// answer returns the output of an :ok, which must fit its call.
+	answer(op *Operation, e *jepsenEvent, line int) (Output, error)
+	// finish completes the operations after the last event, and returns the model.
+	finish() (model string, err error)
+}
+
+// A jepsenDecoder makes a recording of events.
+type jepsenDecoder struct {
+	rec      *recorder
+	workload workload
+	order    order
+	event    jepsenEvent   // the current one, which is here so that it is not allocated
+	earliest time.Duration // negative if no event has a time
+
+	named, unnamed    bool // whether there are events of clients with a :process, and without
+	others, notOfData nameSet
+}
+
+func newJepsenDecoder(format Format, model string) *jepsenDecoder {
+	d := &jepsenDecoder{rec: newRecorder(), earliest: -1}
+	if d.workload = newJepsenWorkload(d.rec, model); format == PorcupineKV {
+		d.workload = porcupineWorkload{d.rec}
+	}
+	return d
+}
+
+// decodeJepsen reads a sequence of maps or objects, or a vector, list or array of them.
+func decodeJepsen(r io.Reader, format Format, model string) (*Recording, error) {
+	p, d := newParser(r, format == JepsenJSON), newJepsenDecoder(format, model)
+	if err := p.each(d.takeMap); err != nil {
+		return nil, err
+	}
+	return d.recording(format, p.line)
+}
+
+func (d *jepsenDecoder) recording(format Format, lines int) (*Recording, error) {
+	model, err := d.workload.finish()
+	if err != nil {
+		return nil, err
+	}
+	d.others.note(d.rec, "the events of processes that are no clients")
+	d.notOfData.note(d.rec, "events that are no operations on the data")
+	nilKeys := spellOutNil(d.rec)
+	recording, err := d.rec.recording(format, model, lines)
+	if err != nil {
+		return nil, err
+	}
+	recording.ByTime = d.order.byTime(recording.History)
+	recording.countFrom(d.earliest)
+	recording.beginWithNil(nilKeys)
+	return recording, nil
+}
+
+func (d *jepsenDecoder) takeMap(v *value, line int) error {
+	if v.kind != mapValue {
+		return fmt.Errorf("%s: want a map, such as {:process 0, :type :invoke, :f :read, :value nil}", v.excerpt())
+	}
+	d.event = newJepsenEvent()
+	e, index, rewinds := &d.event, absent, absent
+	for i := 0; i < len(v.items); i += 2 {
+		var field **value
+		switch string(v.items[i].name()) {
+		case "process":
+			field = &e.process
+		case "type":
+			field = &e.typ
+		case "f":
+			field = &e.f
+		case "key":
+			field = &e.key
+		case "value":
+			field = &e.value
+		case "time":
+			field = &e.time
+		case "index":
+			field = &index
+		case "seek-to-beginning?":
+			field = &rewinds
+		default:
+			continue
+		}
+		if *field != absent {
+			return fmt.Errorf("repeated key %s", v.items[i].excerpt())
+		}
+		*field = &v.items[i+1]
+	}
+	if n, ok := index.integer(); ok {
+		e.index = n
+	}
+	e.rewinds = rewinds.isTrue()
+	if err := misspelledKeyword(v, e); err != nil {
+		return err
+	}
+	return d.take(e, line)
+}
+
+// misspelledKeyword returns an error if a field that an event may lack is there under a wrong name.
+// Without its :value, the answer to a read would be nil.
+func misspelledKeyword(v *value, e *jepsenEvent) error {
+	for _, want := range [...]struct {
+		name  string
+		field *value
+	}{{"process", e.process}, {"type", e.typ}, {"f", e.f}, {"value", e.value}} {
+		for i := 0; want.field == absent && i < len(v.items); i += 2 {
+			key := &v.items[i]
+			switch string(key.name()) {
+			case "process", "type", "f", "key", "value", "time", "index", "error", "result":
+			default:
+				if resembles(key.text, want.name) {
+					return fmt.Errorf("unknown key %s: want :%s", key.excerpt(), want.name)
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// take adds an event to the history, unless it is none of an operation.
+func (d *jepsenDecoder) take(e *jepsenEvent, line int) error {
+	e.kind = kindNamed(e.typ.name())
+	f, known := d.workload.function(e.f)
+	if ofClient, err := d.readProcess(e, known); !ofClient {
+		return err
+	}
+	if e.kind == noEvent {
+		return fmt.Errorf(":type %s: want :invoke, :ok, :fail or :info", e.typ.excerpt())
+	}
+	if err := e.readTime(); err != nil {
+		return err
+	}
+	if !known && string(e.f.name()) == "debug-topic-partitions" {
+		d.notOfData.add(e.f.text)
+		return nil
+	}
+	if !known && (!e.f.isNil() || e.kind == invokeEvent && !hasSteps(e.value)) {
+		return fmt.Errorf(":f %s: want %s", e.f.excerpt(), d.workload.want())
+	}
+	if !known {
+		f = Txn
+	}
+	if e.timed && (d.earliest < 0 || e.at < d.earliest) {
+		d.earliest = e.at
+	}
+	if err := d.record(f, e, line); err != nil {
+		return err
+	}
+	return d.order.add(e, line)
+}
+
+// readProcess sets the client of an event, and reports whether it has one. As in Jepsen, clients
+// are the processes that are numbers. No other may operate on the data, since it would be left out.
+func (d *jepsenDecoder) readProcess(e *jepsenEvent, ofData bool) (bool, error) {
+	if client, ok := e.process.integer(); ok {
+		e.client, d.named = int(client), true
+		return d.oneKindOfClient()
+	}
+	ofData = ofData || e.f.isNil() && hasSteps(e.value)
+	nemesis := string(e.process.name()) == "nemesis"
+	switch {
+	case nemesis && ofData && e.kind != infoEvent:
+		return false, fmt.Errorf("%v %v of the nemesis: want a number as the process of an operation", e.typ, e.f)
+	case nemesis:
+		return false, nil
+	case e.process.isNil() && (ofData || e.kind != infoEvent || e.f.isNil() && d.unnamed):
+		if d.unnamed = true; e.kind == invokeEvent && d.rec.open[0] != nil && !d.named {
+			return false, errors.New("a call before the previous one has returned: " +
+				"want a :process in each event, to tell which call a return belongs to")
+		}
+		return d.oneKindOfClient()
+	case ofData || e.process.kind == numberValue || isPlainInteger(e.process.text):
+		return false, fmt.Errorf(":process %s: want a number, or :nemesis", e.process.excerpt())
+	}
+	d.others.add([]byte(e.process.String()))
+	return false, nil
+}
+
+func (d *jepsenDecoder) oneKindOfClient() (bool, error) {
+	if d.named && d.unnamed {
+		return false, errors.New("only some events have a :process: want one in all of them, or in none")
+	}
+	return true, nil
+}
+
+// readTime sets the time of an event. Jepsen writes nil or a negative number for one that is missing.
+func (e *jepsenEvent) readTime() error {
+	if e.time.isNil() {
+		return nil
+	}
+	ns, ok := e.time.integer()
+	if !ok {
+		return fmt.Errorf(":time %s: want whole nanoseconds", e.time.excerpt())
+	}
+	e.at, e.timed = max(0, time.Duration(ns)), ns >= 0
+	return nil
+}
+
+// record adds a call or a return. Only an :ok must repeat the value of its call, or have none; the
+// value of other returns may be an error message.
+func (d *jepsenDecoder) record(f Function, e *jepsenEvent, line int) error {
+	if e.kind == invokeEvent {
+		in, err := d.workload.call(f, e)
+		if err != nil {
+			return err
+		}
+		return d.rec.invoke(e.client, e.at, &in)
+	}
+	op, err := d.rec.current(e.client)
+	if err != nil {
+		return err
+	}
+	if !e.f.isNil() && !canReturnAs(op.Input.(Input).F, f) {
+		return fmt.Errorf("client %d returns from a %v, but has called %v", e.client, f, op.Input)
+	}
+	outcome, out := Unknown, Output{}
+	switch {
+	case e.kind == okEvent || e.refused:
+		outcome = OK
+		out, err = d.workload.answer(op, e, line)
+	case e.kind == failEvent:
+		outcome = Failed
+	}
+	d.rec.end(op, e.at, outcome, out)
+	return err
+}
+
+// canReturnAs reports whether an operation may have a return with the function f. The function of
+// an operation also depends on its value: a transaction may be called a read or a write.
+func canReturnAs(called, f Function) bool {
+	switch called {
+	case Txn:
+		return f == Txn || f == Read || f == Write
+	case Send, Poll, SendPoll:
+		return f == Txn || f == Send || f == Poll
+	default:
+		return called == f || called == Insert && f == Add
+	}
+}
+
+// repeats checks that a return repeats its call correctly.
+func repeats(op *Operation, repeated Input, err error) error {
+	if err == nil && op.Input.(Input) != repeated {
+		return fmt.Errorf("client %d returns from %v, but has called %v", op.Client, repeated, op.Input)
+	}
+	return err
+}
