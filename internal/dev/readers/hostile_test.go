@@ -26,7 +26,7 @@ var fragments = []string{
 	"<script>alert(1)</script>", "<!--", "&amp;", "&#60;", "|", `\|`, "`", "```", "*a*", "**", "_a_", "~~a~~", "$a$",
 	"[a](b)", "![a](b)", "[ ] ", "[^1]", "[a]: b", "# ", " #", "> ", "- ", "+ ", "1. ", "1)", "---", "===",
 	"https://example.com/a_b", "www.example.com", "a@example.com", "mailto:a@example.com", "{", "}", `a {"a":1}`,
-	"[1 2]", "nil", ":ok", "%s", "__proto__", "constructor", "hasOwnProperty", "a b", "a-b",
+	"3@2", "a@1_b.com", "[1 2]", "nil", ":ok", "%s", "__proto__", "constructor", "hasOwnProperty", "a b", "a-b",
 }
 
 // long exceeds the buffers of most readers of lines.

@@ -10,6 +10,9 @@ var (
 	// markup matches what ends with a character that CommonMark or GitHub's extensions may take for markup: anywhere,
 	// as the beginning of a block, or in an address that would become a link.
 	markup = regexp.MustCompile("[\\\\`*_~\\[<&|#$]" + `|^[-+>]|^\d+[.)](?:\s|$)|(?i:www)\.|:/`)
+	// GitHub makes links of mail addresses and mentions even if they are escaped, but not across a comment. An entry of
+	// a log, such as 3@2, is neither.
+	address = regexp.MustCompile(`@(\d*[-.\\A-Za-z])`)
 	// Markdown drops spaces at either end, or takes them for indentation or a line break.
 	outerSpace = regexp.MustCompile(`^[\t\pZ]|[\t\pZ]$`)
 )
@@ -23,8 +26,8 @@ func markdownText(text string) string {
 	text = outerSpace.ReplaceAllStringFunc(text, func(space string) string {
 		return fmt.Sprintf("&#%d;", []rune(space)[0])
 	})
-	// GitHub makes links of mail addresses and mentions even if they are escaped, but not across a comment.
-	return strings.ReplaceAll(strings.ReplaceAll(text, "@", "@<!-- -->"), "\n", "<br>")
+	text = address.ReplaceAllString(text, "@<!-- -->$1")
+	return strings.ReplaceAll(text, "\n", "<br>")
 }
 
 // markdownCode returns a code span, or ordinary text for what a simple code span can't show.
