@@ -165,14 +165,14 @@ func TestSetAgreesWithBruteForce(t *testing.T) {
 			return checkers.Unknown
 		}
 		final := reads[len(reads)-1]
-		return verdict(explains(inserts, final, true), !slices.ContainsFunc(succeeded(inserts), func(op operation) bool {
-			return !slices.Contains(elements(final), in(op).Value)
-		}))
+		missing := func(op operation) bool { return !slices.Contains(elements(final), in(op).Value) }
+		return verdict(explains(inserts, final, true), !slices.ContainsFunc(succeeded(inserts), missing))
 	}, "lost", "unexpected")
 }
 
 func TestSetFullAgreesWithBruteForce(t *testing.T) {
-	for p, kind := range map[SetFull]string{{}: "duplicate", {Linearizable: true}: "stale", {Duplicates: true}: "lost"} {
+	kinds := map[SetFull]string{{}: "duplicate", {Linearizable: true}: "stale", {Duplicates: true}: "lost"}
+	for p, kind := range kinds {
 		agree(t, p, randomSet, func(all []operation) checkers.Verdict {
 			reads, legal, stable := succeeded(with(all, history.Read)), true, false
 			for i, read := range reads {
@@ -298,8 +298,8 @@ func TestQueueAgreesWithBruteForce(t *testing.T) {
 
 func TestTotalQueueAgreesWithBruteForce(t *testing.T) {
 	agree(t, TotalQueue{}, randomQueue, func(all []operation) checkers.Verdict {
-		enqueues, came, removals := with(all, history.Enqueue), deliveries(all), with(all, history.Dequeue, history.Drain)
-		legal := true
+		enqueues, removals := with(all, history.Enqueue), with(all, history.Dequeue, history.Drain)
+		came, legal := deliveries(all), true
 		for _, op := range came {
 			legal = legal && paired([]operation{op}, enqueues, delivers)
 		}

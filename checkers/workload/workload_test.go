@@ -21,7 +21,7 @@ func (s *serial) do(client int, in history.Input, out history.Output) {
 	s.Return(s.Invoke(client, now, in), now+time.Millisecond, history.OK, out)
 }
 
-// parse returns a history from lines such as "read -> [1 2]". The key may come first: "x: insert 1".
+// parse returns a history from lines such as "read -> [1 2]" and "poll -> ?". The key may come first: "x: insert 1".
 func parse(lines ...string) *history.History {
 	var s serial
 	for _, line := range lines {
@@ -38,12 +38,17 @@ func parse(lines ...string) *history.History {
 		} else {
 			in.Value = value
 		}
-		s.do(1, in, history.Output{Value: answer, Found: found})
+		if answer == "?" {
+			s.Return(s.Invoke(1, 0, in), 0, history.Unknown, nil)
+		} else {
+			s.do(1, in, history.Output{Value: answer, Found: found})
+		}
 	}
 	return &s.History
 }
 
 func TestResults(t *testing.T) {
+	const three = "send x=a, x=b, x=c -> x=a@0, x=b@2, x=c@4"
 	const most = "add 9223372036854775807"
 	for _, test := range []struct {
 		p     Property
@@ -78,6 +83,9 @@ func TestResults(t *testing.T) {
 		{Kafka{}, []string{"send x=a, y=b -> x=a@0, y=b@0", "poll -> x=a@0, y=b@0", "assign [y]", "poll -> x=a@0"},
 			"holds"},
 		{Kafka{}, []string{"send x=a -> x=a", "send x=b -> x=b", "poll -> x=b@0, x=a@1"}, "nonmonotonic send"},
+		{Kafka{}, []string{three, "poll -> x=a@0", "poll -> x=c@4"}, `offset 0 and then 4, although offset 2 has "b"`},
+		{Kafka{}, []string{three, "poll -> x=a@0", "poll -> ?", "poll -> x=c@4"}, "unknown no poll has 1"},
+		{Kafka{}, []string{three, "poll -> ?", "poll -> x=a@0, x=c@4"}, "violated lost write"},
 		{Kafka{}, []string{"send x=a -> x=a"}, "unknown no poll has 1 acknowledged record"},
 		{Kafka{}, []string{"send x=a -> x=b@0"}, "want the same records"},
 		{Kafka{}, []string{"poll -> x=a"}, "a polled record has no offset"},

@@ -56,13 +56,17 @@ func parseInitial(flags []string, q *Question, h *history.History) (v initialVal
 	v.byName = make(map[string][]string)
 	for _, flag := range flags {
 		name, value, named := strings.Cut(flag, "=")
-		values := append(v.byName[name], value)
-		if !named {
+		var values []string
+		switch {
+		case !named:
 			values = append(v.others, flag)
 			v.others = values
-		} else if v.byName[name] = values; !slices.ContainsFunc(objects, func(o object) bool { return o.name == name }) {
-			return v, fmt.Errorf("--initial %s: the history has no key %q: want one of its keys, such as %s", flag, name,
-				examples(objects))
+		case slices.ContainsFunc(objects, func(o object) bool { return o.name == name }):
+			values = append(v.byName[name], value)
+			v.byName[name] = values
+		default:
+			return v, fmt.Errorf("--initial %s: the history has no key %q: want one of its keys, such as %s",
+				flag, name, examples(objects))
 		}
 		if len(values) > 1 && f != history.Append && f != history.Enqueue && f != history.Insert {
 			return v, fmt.Errorf("--initial %s: the initial value is already %s: want only one", flag, values[0])
