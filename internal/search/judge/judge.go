@@ -12,7 +12,6 @@ import (
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/checkers/workload"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
 
@@ -38,9 +37,10 @@ func (j Judgement) Reason() string {
 }
 
 // Recording judges the history of a file. If its times and its lines are in different orders, it
-// judges both, and returns an error if they disagree.
+// judges both, and returns an error if they disagree. All checks together have the budget, unless that is 0.
 func Recording(ctx context.Context, r *history.Recording, q *Question, budget time.Duration) (Judgement, error) {
-	j, err := q.judge(ctx, r.History, budget)
+	limit := limit{time.Now(), budget}
+	j, err := q.judge(ctx, r.History, limit)
 	if err != nil {
 		return j, err
 	}
@@ -51,7 +51,7 @@ func Recording(ctx context.Context, r *history.Recording, q *Question, budget ti
 	if r.ByTime == nil || j.Verdict == checkers.Unknown {
 		return j, nil
 	}
-	other, err := q.judge(ctx, r.ByTime, budget)
+	other, err := q.judge(ctx, r.ByTime, limit)
 	if err != nil {
 		return j, err
 	}
@@ -72,35 +72,43 @@ func Recording(ctx context.Context, r *history.Recording, q *Question, budget ti
 	}
 }
 
-// isolationWithin is [isolation.JudgeContext] with a limit. It returns nil if the time has ended before it
-// could decide the level.
-func isolationWithin(
-	ctx context.Context, h *history.History, options isolation.Options, budget time.Duration,
-) *isolation.Result {
-	if budget > 0 {
-		var stop context.CancelFunc
-		ctx, stop = context.WithTimeout(ctx, budget)
-		defer stop()
-	}
-	r, err := isolation.JudgeContext(ctx, h, options)
-	if err != nil {
-		panic("judge: " + err.Error()) // the model has accepted the history
-	}
-	if ctx.Err() != nil && r.Verdict(options.Want) == checkers.Unknown {
-		return nil
-	}
-	return r
+// A limit is a budget of real time that began at some moment.
+type limit struct {
+	began  time.Time
+	budget time.Duration // 0 for none
 }
 
-func (q *Question) judge(ctx context.Context, h *history.History, budget time.Duration) (Judgement, error) {
+// left returns what is left of the budget. It is 0 only if there is no limit.
+func (l limit) left() time.Duration {
+	if l.budget == 0 {
+		return 0
+	}
+	return max(l.budget-time.Since(l.began), 1)
+}
+
+// context returns a context that also ends with the budget.
+func (l limit) context(ctx context.Context) (context.Context, context.CancelFunc) {
+	if l.budget == 0 {
+		return context.WithCancel(ctx)
+	}
+	return context.WithDeadline(ctx, l.began.Add(l.budget))
+}
+
+// countKeys returns the number of keys of a history, without the copy that models.Partition makes.
+func countKeys(h *history.History) int {
+	keys := make(map[string]bool)
+	for _, op := range h.Operations() {
+		keys[inputOf(op).Key] = true
+	}
+	return len(keys)
+}
+
+func (q *Question) judge(ctx context.Context, h *history.History, limit limit) (Judgement, error) {
 	if q.Property == nil {
-		return q.byModel(ctx, h, budget), nil
+		return q.byModel(ctx, h, limit)
 	}
-	if budget > 0 {
-		var stop context.CancelFunc
-		ctx, stop = context.WithTimeout(ctx, budget)
-		defer stop()
-	}
+	ctx, stop := limit.context(ctx)
+	defer stop()
 	r, err := workload.Check(ctx, q.Prepared(h), q.Property)
 	j := Judgement{Verdict: r.Verdict, Violations: r.Violations, Keys: r.Keys, Summary: r.Reason, Counts: r.Counts,
 		Latencies: r.Latencies}
@@ -111,28 +119,33 @@ func (q *Question) judge(ctx context.Context, h *history.History, budget time.Du
 }
 
 // byModel checks transactions for an isolation level, and other operations for linearizability.
-func (q *Question) byModel(ctx context.Context, h *history.History, budget time.Duration) Judgement {
+func (q *Question) byModel(ctx context.Context, h *history.History, limit limit) (Judgement, error) {
 	model, want := q.Model, q.level
 	linearizable := func() Judgement {
-		r := checkers.Linearizable(ctx, q.Prepared(h), model, budget)
+		r := checkers.Linearizable(ctx, q.Prepared(h), model, limit.left())
 		return Judgement{Verdict: r.Verdict, Violations: r.Violations(), Keys: r.Keys, Undecided: r.Undecided,
 			Summary: r.String()}
 	}
 	if model.ID != "transactions" {
-		return linearizable()
+		return linearizable(), nil
 	}
 	options := isolation.Options{Want: want}
 	if len(q.initial.operations) > 0 {
 		options.Initial = q.initial.single
 	}
-	r := isolationWithin(ctx, h, options, budget)
-	if r == nil {
-		return Judgement{
-			Verdict: checkers.Unknown, Keys: len(models.Partition(h)), Level: want.String(),
-			Summary: "undecided: out of time",
-		}
+	within, stop := limit.context(ctx)
+	defer stop()
+	r, err := isolation.JudgeContext(within, h, options)
+	if err != nil {
+		return Judgement{}, err
 	}
-	j := Judgement{Verdict: r.Verdict(want), Violations: r.Violations(want), Keys: len(models.Partition(h)),
+	if within.Err() != nil && r.Verdict(want) == checkers.Unknown {
+		return Judgement{
+			Verdict: checkers.Unknown, Keys: countKeys(h), Level: want.String(),
+			Summary: "undecided: out of time",
+		}, nil
+	}
+	j := Judgement{Verdict: r.Verdict(want), Violations: r.Violations(want), Keys: countKeys(h),
 		Summary: r.String()}
 	strongest := r.Strongest()
 	if j.Verdict == checkers.Unknown { // linearizability of the whole database is to be strict serializable
@@ -148,5 +161,5 @@ func (q *Question) byModel(ctx context.Context, h *history.History, budget time.
 	for _, level := range strongest {
 		j.Strongest = append(j.Strongest, level.String())
 	}
-	return j
+	return j, nil
 }
