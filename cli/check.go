@@ -105,20 +105,33 @@ lines (see the documentation of package history). FILE - is standard input.`,
 			if c.Flags().Changed("total-amount") {
 				settings.Total = &total
 			}
-			q, err := judge.Ask(recording, settings)
+			var q *judge.Question
+			var j judge.Judgement
+			err = a.awaitCheck(c.Context(), recording.History, began, budget, func() (err error) {
+				if q, err = judge.Ask(recording, settings); err != nil {
+					return fmt.Errorf("%s: %w", args[0], err)
+				}
+				if q.Property != nil && outputs.html != "" {
+					return fmt.Errorf("--html draws the search for a linearization, which the model %s does not make", q.Name)
+				}
+				left := budget
+				if budget > 0 {
+					left = max(budget-time.Since(began), 1) // 0 would be no limit
+				}
+				if j, err = judge.Recording(c.Context(), recording, q, left); err != nil {
+					return fmt.Errorf("%s: %w", args[0], err)
+				}
+				return nil
+			})
+			if stopped := (readingStopped{}); errors.As(err, &stopped) {
+				a.printUnread(args[0], settings.Model, stopped, time.Since(began))
+				return nil
+			}
 			if err != nil {
-				return fmt.Errorf("%s: %w", args[0], err)
+				return err
 			}
-			if q.Property != nil && outputs.html != "" {
-				return fmt.Errorf("--html draws the search for a linearization, which the model %s does not make", q.Name)
-			}
-			left := budget
-			if budget > 0 {
-				left = max(budget-time.Since(began), 1) // 0 would be no limit
-			}
-			j, err := judge.Recording(c.Context(), recording, q, left)
-			if err != nil {
-				return fmt.Errorf("%s: %w", args[0], err)
+			if c.Context().Err() != nil {
+				j.Summary = strings.Replace(j.Summary, "out of time", "interrupted", 1)
 			}
 			wall := time.Since(began)
 			unwritten := writeOutput("--html", &outputs.html, func(w io.Writer) error {

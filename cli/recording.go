@@ -18,7 +18,7 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// readingStopped says why a history was not read to its end.
+// readingStopped says why a history was not read or checked to its end.
 type readingStopped struct{ reason string }
 
 func (s readingStopped) Error() string { return s.reason }

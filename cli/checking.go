@@ -1,0 +1,54 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"runtime/debug"
+	"time"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/sim/history"
+)
+
+// checkGrace is how long a check may go on after its time is over, to report what it has found.
+const checkGrace = 500 * time.Millisecond
+
+// awaitCheck calls a function that checks a history, and shows that it goes on. The budget began earlier, and is
+// 0 if there is no limit. Some steps can't be stopped and take seconds for millions of operations, so it does not
+// wait for more than [checkGrace] after ctx or the budget has ended. Then the error is a [readingStopped].
+func (a *app) awaitCheck(ctx context.Context, h *history.History, began time.Time, budget time.Duration,
+	check func() error,
+) error {
+	progress, ticker, done := a.newSpinner(), time.NewTicker(redraw), make(chan error, 1)
+	defer progress.end()
+	defer ticker.Stop()
+	what, stop := prose.LargeCount(h.Len(), "operation"), context.CancelFunc(func() {})
+	limited := ctx
+	if budget > 0 {
+		limited, stop = context.WithDeadline(ctx, began.Add(budget))
+	}
+	defer stop()
+	// Most of the heap is the history, so the default of letting it double would waste hundreds of megabytes.
+	if h.Len() >= 500_000 && os.Getenv("GOGC") == "" {
+		defer debug.SetGCPercent(debug.SetGCPercent(25))
+	}
+	go func() { done <- check() }()
+	var late <-chan time.Time
+	for ended := limited.Done(); ; {
+		select {
+		case err := <-done:
+			return err
+		case <-ticker.C:
+			progress.show(func() string { return "checking " + what })
+		case <-ended:
+			ended, late = nil, time.After(checkGrace)
+		case <-late:
+			why := "out of time"
+			if ctx.Err() != nil {
+				why = "interrupted"
+			}
+			return readingStopped{fmt.Sprintf("%s while checking %s", why, what)}
+		}
+	}
+}
