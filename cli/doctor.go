@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 
 	"github.com/schollz/progressbar/v3"
@@ -50,7 +51,10 @@ the tests failed for another reason.`,
 			if isPath(args[0]) {
 				return a.doctorTests(c, args[0], seeds)
 			}
-			scenario, config, err := r.resolve(a.scenarios, args[0])
+			if r.faults == "-" || slices.Contains(r.set, "faults=-") {
+				return errors.New("--faults -: the doctor's other processes can't read the standard input: want a file")
+			}
+			scenario, config, err := r.resolve(a, args[0])
 			if err != nil {
 				return err
 			}

@@ -23,7 +23,7 @@ func (a *app) doctorRunsCommand() *cobra.Command {
 		Hidden: true,
 		Args:   one("a scenario", "seedbed "+doctorRuns+" raft"),
 		RunE: func(c *cobra.Command, args []string) error {
-			scenario, config, err := r.resolve(a.scenarios, args[0])
+			scenario, config, err := r.resolve(a, args[0])
 			if err != nil {
 				return err
 			}

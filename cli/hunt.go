@@ -53,7 +53,7 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
   seedbed hunt raft --seeds 1e9 --fleet nats://localhost:4222`,
 		Args: one("a scenario", "seedbed hunt raft"),
 		RunE: func(c *cobra.Command, args []string) error {
-			scenario, config, err := flags.resolve(a.scenarios, args[0])
+			scenario, config, err := flags.resolve(a, args[0])
 			if err != nil {
 				return err
 			}

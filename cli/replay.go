@@ -41,7 +41,7 @@ with go test.`,
 				}
 				return a.replayTest(c, file, outputs)
 			}
-			repro, err := explore.OpenRepro(args[0])
+			repro, err := a.openRepro(args[0])
 			if err != nil {
 				return err
 			}

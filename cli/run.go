@@ -26,7 +26,7 @@ trace hash on every machine.`,
   seedbed run raft --seed 0 --mistake raft.staleLeaderRead --explain --html run.html`,
 		Args: one("a scenario", "seedbed run raft"),
 		RunE: func(c *cobra.Command, args []string) error {
-			scenario, config, err := flags.resolve(a.scenarios, args[0])
+			scenario, config, err := flags.resolve(a, args[0])
 			if err != nil {
 				return err
 			}

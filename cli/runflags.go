@@ -25,13 +25,14 @@ type request struct {
 
 func (r *request) flags(c *cobra.Command) {
 	c.Flags().StringArrayVar(&r.mistakes, "mistake", nil, "inject mistake `ID`, a documented bug; see the list command")
-	c.Flags().StringVar(&r.faults, "faults", "", "inject the faults of `PROFILE`, or of the plan in a file (default: the scenario's profile)")
+	c.Flags().StringVar(&r.faults, "faults", "", "inject the faults of `PROFILE`, or of the plan in a file; - is standard input (default: the scenario's profile)")
 	c.Flags().StringVar(&r.nodes, "nodes", "", "run `N` servers; short for --set nodes=N")
 	c.Flags().StringArrayVar(&r.set, "set", nil, "set parameter `NAME=VALUE` of the scenario; repeatable")
 }
 
 // resolve finds the scenario and turns the flags into a configuration.
-func (r *request) resolve(all []*scenarios.Scenario, id string) (*scenarios.Scenario, scenarios.Config, error) {
+func (r *request) resolve(a *app, id string) (*scenarios.Scenario, scenarios.Config, error) {
+	all := a.scenarios
 	scenario, err := scenarios.Find(all, id)
 	if err != nil {
 		return nil, scenarios.Config{}, err
@@ -43,7 +44,13 @@ func (r *request) resolve(all []*scenarios.Scenario, id string) (*scenarios.Scen
 	if r.faults != "" {
 		assignments = append(assignments, "faults="+r.faults)
 	}
-	config, err := explore.ReadParameters(assignments)
+	config, err := interruptible(a.ctx, func() (scenarios.Config, error) {
+		config, notes, err := explore.ReadParameters(assignments)
+		for _, note := range notes {
+			fmt.Fprintln(a.err, "seedbed:", note)
+		}
+		return config, err
+	})
 	if err != nil {
 		return nil, config, err
 	}

@@ -63,7 +63,7 @@ Ctrl-C ends it and keeps the smallest run found so far.`,
 		Example: `  seedbed shrink repros/raft-staleLeaderRead-2-b8cc317d.repro.json`,
 		Args:    one("a repro file", "seedbed shrink FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			repro, err := explore.OpenRepro(args[0])
+			repro, err := a.openRepro(args[0])
 			if err != nil {
 				return err
 			}

@@ -31,7 +31,7 @@ The page is one file, which can be mailed or attached to a CI run.`,
 		RunE: func(c *cobra.Command, args []string) error {
 			inner := run
 			if _, err := scenarios.Find(a.scenarios, args[0]); err != nil {
-				if _, missing := os.Stat(args[0]); missing != nil {
+				if _, missing := os.Stat(args[0]); missing != nil && args[0] != "-" {
 					return err
 				}
 				inner = replay

@@ -133,8 +133,8 @@ func (s *settings) addParameters(parameters map[string]string, scenario *scenari
 	for _, name := range slices.Sorted(maps.Keys(parameters)) {
 		assignments = append(assignments, name+"="+parameters[name])
 	}
-	config, err := explore.ReadParameters(assignments)
-	if err == nil {
+	config, notes, err := explore.ReadParameters(assignments)
+	if s.notes = append(s.notes, notes...); err == nil {
 		err = scenario.Check(config)
 	}
 	if err != nil {

@@ -55,6 +55,9 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	if err := settings.addOptions(o, p.scenario); err != nil {
 		t.Fatal(err)
 	}
+	for _, note := range settings.notes {
+		t.Log(note)
+	}
 	settings.config.Mixed = true
 	p.settings, p.served, p.wantsFaults = settings, nextRun(t), o.wantFaults()
 	switch served := explore.Served(); {

@@ -25,7 +25,7 @@ func saved(test string) ([]string, error) {
 	}
 	var files []string
 	for _, e := range entries {
-		if !e.IsDir() && strings.HasSuffix(e.Name(), ".json") {
+		if !e.IsDir() && strings.HasSuffix(strings.TrimSuffix(e.Name(), ".gz"), ".json") {
 			files = append(files, filepath.Join(dir, e.Name()))
 		}
 	}

@@ -36,6 +36,7 @@ const (
 
 // settings are the values of these variables, and the [Options] of a test.
 type settings struct {
+	notes     []string         // about the plan in a file
 	one       bool             // run only one seed
 	seed      uint64           // that seed
 	from      uint64           // the first seed
@@ -106,7 +107,7 @@ func readSettings(getenv func(string) string) (settings, error) {
 	}
 	var err error
 	if s.set = getenv(setVariable); s.set != "" {
-		if s.config, err = explore.ReadParameters(strings.Fields(s.set)); err != nil {
+		if s.config, s.notes, err = explore.ReadParameters(strings.Fields(s.set)); err != nil {
 			bad = append(bad, fmt.Errorf("%s: %w", setVariable, withKnownNames(err)))
 		}
 	}

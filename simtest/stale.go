@@ -90,7 +90,7 @@ func orphans() (dirs []string) {
 
 func hasRepros(dir string) (found bool) {
 	_ = filepath.WalkDir(dir, func(path string, _ fs.DirEntry, _ error) error {
-		found = found || strings.HasSuffix(path, ".repro.json")
+		found = found || strings.HasSuffix(strings.TrimSuffix(path, ".gz"), ".repro.json")
 		return nil
 	})
 	return found

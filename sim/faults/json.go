@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/base/textfile"
 )
 
 // A wireEntry has the JSON fields that all entries share.
@@ -43,6 +44,13 @@ func (e Entry) MarshalJSON() ([]byte, error) {
 // UnmarshalJSON reads what [Entry.MarshalJSON] writes. Unknown faults, and
 // unknown or repeated fields, are errors.
 func (e *Entry) UnmarshalJSON(data []byte) error {
+	var fields map[string]json.RawMessage
+	if err := json.Unmarshal(data, &fields); err != nil {
+		return jsonfile.Explain(err)
+	}
+	if err := checkTimes(fields); err != nil {
+		return err
+	}
 	var head wireEntry
 	if err := json.Unmarshal(data, &head); err != nil {
 		return jsonfile.Explain(err)
@@ -64,12 +72,11 @@ func (e *Entry) UnmarshalJSON(data []byte) error {
 	if !ok {
 		return fmt.Errorf("fault: unknown fault %q: want one of %s", head.Fault, strings.Join(kindIDs(), ", "))
 	}
-	var fields map[string]json.RawMessage
-	if err := json.Unmarshal(data, &fields); err != nil {
-		return err
-	}
 	for _, name := range []string{"at", "for", "fault"} {
 		delete(fields, name)
+	}
+	if err := kind.checkFields(fields); err != nil {
+		return fmt.Errorf("%s: %w", head.Fault, err)
 	}
 	rest, err := json.Marshal(fields)
 	if err != nil {
@@ -96,19 +103,22 @@ const planVersion = 1
 //	{"at":"2s","fault":"loss","rate":"20%"}
 //	]
 //
-// [Kinds] describes the fields of each fault. Errors name the line.
+// [Kinds] describes the fields of each fault. Errors name the line. The text may have comments and trailing
+// commas, a byte order mark, and be UTF-16 or compressed with gzip.
 //
 // Such an array is version 1 of the format. A file can also state its version, and
 // is refused if that is newer:
 //
 //	{"seedbed-plan": 1, "faults": [...]}
 func ReadPlan(in io.Reader) (Plan, error) {
-	data, err := io.ReadAll(io.LimitReader(in, maxPlanBytes+1))
+	data, err := textfile.ReadAll(in, "the plan", maxPlanBytes)
 	if err != nil {
 		return nil, err
 	}
-	if len(data) > maxPlanBytes {
-		return nil, fmt.Errorf("the plan is longer than %d bytes", maxPlanBytes)
+	jsonfile.Standardize(data)
+	// A decoder that reads entry by entry has no true offset for a syntax error.
+	if err := json.NewDecoder(bytes.NewReader(data)).Decode(new(json.RawMessage)); err != nil {
+		return nil, jsonfile.At(data, int64(len(data)), err)
 	}
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	read := readEntries

@@ -124,7 +124,7 @@ func TestReadPlanReportsTheLineOfAnError(t *testing.T) {
 		"unknown fault":         {"[\n\n{\"at\":\"1s\",\"fault\":\"tsunami\"}]", `line 3: entry 1: fault: unknown fault "tsunami": want one of partition, `},
 		"unknown field":         {"[{\"at\":\"1s\",\"fault\":\"pause\",\"nod\":1}]", `line 1: entry 1: pause: unknown field "nod"`},
 		"field of wrong type":   {"[\n{\"at\":\"1s\",\"fault\":\"pause\",\"node\":\"one\"}]", "line 2: entry 1: pause: node is a string: "},
-		"time of wrong type":    {"[{\"at\":1,\"fault\":\"pause\",\"node\":1}]", "line 1: entry 1: at is a number: "},
+		"time of wrong type":    {"[{\"at\":1,\"fault\":\"pause\",\"node\":1}]", "line 1: entry 1: at is 1: want a string with a unit"},
 		"not a duration":        {"[{\"at\":\"soon\",\"fault\":\"pause\",\"node\":1}]", `line 1: entry 1: at: "soon" is not a duration`},
 		"rate above 100%":       {"[{\"at\":\"1s\",\"fault\":\"loss\",\"rate\":\"101%\"}]", "line 1: entry 1: loss: "},
 		"repeated field":        {"[\n{\"at\":\"1s\",\n\"fault\":\"pause\",\"node\":1,\"Node\":2}]", "line 2: entry 1: Node: repeated field"},

@@ -4,6 +4,7 @@ package jsonfile
 
 import (
 	"bytes"
+	"cmp"
 	"encoding"
 	"encoding/json"
 	"errors"
@@ -23,6 +24,8 @@ func At(data []byte, offset int64, err error) error {
 		offset = syntax.Offset
 		if syntax.Error() == "unexpected end of JSON input" {
 			err = io.ErrUnexpectedEOF
+		} else if at := offset - 1; at >= 0 && at < int64(len(data)) {
+			err = cmp.Or(mistyped(data[at:], syntax.Error()), err)
 		}
 		if wrong := CheckEncoding(data); wrong != nil {
 			err = wrong

@@ -3,6 +3,7 @@
 package gotests
 
 import (
+	"compress/gzip"
 	"errors"
 	"fmt"
 	"os"
@@ -91,6 +92,10 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 	text := m.search()
 	const first = "seed 8\nbubble\n8926615512924965023 1 0 1\n" // as version 1 has it
 	wide := "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") + "\x00"
+	var zipped strings.Builder
+	z := gzip.NewWriter(&zipped)
+	fmt.Fprint(z, text)
+	z.Close()
 	const fails = "got 1, want 2"
 	damaged := make(map[string]string) // files that one command reads together
 	var refusals []string
@@ -101,7 +106,8 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 	}{
 		{"\ufeff" + strings.ReplaceAll(text, "\n", " \r\n"), 1, fails},
 		{strings.ReplaceAll(first, "\n", "\r\n"), 1, fails},
-		{wide, 2, `0.schedule:1: .*UTF-16`},
+		{wide, 1, fails},
+		{zipped.String(), 1, fails},
 		{"", 2, `0.schedule:1: the file is empty`},
 		{strings.TrimSuffix(text, "end\n"), 2, `0.schedule:4: the file is truncated`},
 		{"seed 8\nbubble\n", 1, fails}, // version 1, truncated

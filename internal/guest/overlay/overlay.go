@@ -9,6 +9,8 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+
+	"seedbed.example/internal/base/textfile"
 )
 
 //go:embed added
@@ -156,6 +158,13 @@ func (t *Toolchain) changed() (map[string]string, error) {
 			return nil, err
 		}
 		files[name] = string(text)
+	}
+	for _, name := range []string{"textfile.go", "utf16.go"} {
+		text, err := textfile.Source.ReadFile(name)
+		if err != nil {
+			return nil, err
+		}
+		files["internal/seedbed/textfile/"+name] = string(text)
 	}
 	maps.Copy(files, atomicFiles())
 	return files, addKernel(files)

@@ -43,7 +43,7 @@ func OpenCorpus(dir string, scenario *scenarios.Scenario) (*Corpus, error) {
 	}
 	c := &Corpus{}
 	for _, file := range files {
-		if !strings.HasSuffix(file.Name(), reproSuffix) {
+		if !strings.HasSuffix(strings.TrimSuffix(file.Name(), ".gz"), reproSuffix) {
 			if strings.HasSuffix(file.Name(), ".json") {
 				c.OtherFiles = append(c.OtherFiles, file.Name())
 			}

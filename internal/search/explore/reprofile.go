@@ -14,6 +14,7 @@ import (
 	"seedbed.example/internal/base/atomicfile"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/base/textfile"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -30,27 +31,25 @@ const maxReproBytes = 16 << 20
 
 // OpenRepro reads a repro file. Errors include the path and the line.
 func OpenRepro(path string) (*Repro, error) {
-	file, err := os.Open(path)
+	file, err := textfile.Open(path)
 	if err != nil {
 		return nil, err
 	}
 	defer file.Close()
 	repro, err := ReadRepro(file)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+		return nil, fmt.Errorf("%s: %w", textfile.Name(path), err)
 	}
 	return repro, nil
 }
 
 // ReadRepro reads a repro. Errors include the line.
 func ReadRepro(in io.Reader) (*Repro, error) {
-	data, err := io.ReadAll(io.LimitReader(in, maxReproBytes+1))
+	data, err := textfile.ReadAll(in, "the repro file", maxReproBytes)
 	if err != nil {
 		return nil, err
 	}
-	if len(data) > maxReproBytes {
-		return nil, fmt.Errorf("repro is larger than %d bytes", maxReproBytes)
-	}
+	jsonfile.Standardize(data)
 	data = module.Translate(data)
 	if err := checkVersion(data); err != nil {
 		return nil, err

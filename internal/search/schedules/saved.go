@@ -14,6 +14,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"seedbed.example/internal/base/textfile"
 )
 
 // DirectoryVariable is the environment variable that names a directory in which a test binary notes
@@ -29,15 +31,26 @@ type Saved struct {
 // FindSaved returns the paths of the saved schedules of the package in the current directory.
 func FindSaved() []string {
 	paths, _ := filepath.Glob("testdata/seedbed/*/*.schedule") // the pattern is valid
-	return paths
+	zipped, _ := filepath.Glob("testdata/seedbed/*/*.schedule.gz")
+	return append(paths, zipped...)
+}
+
+// textOf returns that of a schedule. The test binary reports one that can't be read.
+func textOf(path string) string {
+	file, err := textfile.Open(path)
+	if err != nil {
+		return ""
+	}
+	defer file.Close()
+	text, _ := io.ReadAll(io.LimitReader(file, 1<<16)) // the choices come last
+	return strings.ReplaceAll(string(text), "\r", "\n")
 }
 
 // environment returns that of a process that runs tests as go test does.
 func (s *Saved) environment() []string {
 	env := append(os.Environ(), DirectoryVariable+"="+s.Directory)
 	if slices.ContainsFunc(s.Paths, func(path string) bool { // an old schedule runs in this process
-		text, _ := os.ReadFile(path)
-		return !strings.Contains(string(text), fmt.Sprint("version ", version))
+		return !strings.Contains(textOf(path), fmt.Sprint("version ", version))
 	}) {
 		env = append(env, bubbleTimers())
 	}
@@ -109,10 +122,7 @@ func (s *Saved) Outcomes() ([]Outcome, error) {
 }
 
 // ForLeak reports whether a saved schedule is that of a leak.
-func ForLeak(path string) bool {
-	text, _ := os.ReadFile(path) // the test binary has read it
-	return strings.Contains(string(text), "\nleak ")
-}
+func ForLeak(path string) bool { return strings.Contains(textOf(path), "\nleak ") }
 
 // The limits of the search that renews a schedule.
 const (
