@@ -113,7 +113,7 @@ func (q *Question) judge(ctx context.Context, h *history.History, limit limit) (
 	j := Judgement{Verdict: r.Verdict, Violations: r.Violations, Keys: r.Keys, Summary: r.Reason, Counts: r.Counts,
 		Latencies: r.Latencies}
 	if r.Verdict != checkers.Unknown {
-		j.Summary = prose.Count(r.Keys, "key")
+		j.Summary = "on " + prose.Count(r.Keys, "object") // one database or broker has many keys
 	}
 	return j, err
 }
