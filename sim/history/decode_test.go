@@ -290,7 +290,7 @@ func invalidFiles() []invalidFile {
 		{"edn: return with another key", JepsenEDN, "{:process 0, :type :invoke, :f :read :value [1 nil]}\n{:process 0, :type :ok, :f :read :value [2 7]}", 2, "client 0 returns from read 2, but has called read 1"},
 		{"edn: return with another value", JepsenEDN, "{:process 0, :type :invoke, :f :write :value 1}\n{:process 0, :type :ok, :f :write :value 2}", 2, `client 0 returns from write "2", but has called write "1"`},
 		{"edn: type is a string", JepsenEDN, `{:process 0, :type ":invoke", :f :read}`, 1, `:type "\":invoke\"": want :invoke`},
-		{"edn: no type", JepsenEDN, `{:process 0, :f :read}`, 1, `:type "nil"`},
+		{"edn: no type", JepsenEDN, `{:process 0, :f :read}`, 1, "an event without a :type"},
 		{"edn: repeated key", JepsenEDN, `{:process 0, :type :invoke, :f :read, :type :ok}`, 1, `repeated key ":type"`},
 		{"edn: huge process", JepsenEDN, `{:process 99999999999999999999, :type :invoke, :f :read}`, 1, `:process "99999999999999999999": want a number`},
 		{"edn: huge time", JepsenEDN, `{:process 0, :type :invoke, :f :read, :time 99999999999999999999}`, 1, `:time "99999999999999999999": want whole nanoseconds`},
@@ -507,7 +507,7 @@ func TestUnknownFormatsAreErrors(t *testing.T) {
 	if _, err := Decode(strings.NewReader(""), "xml"); err == nil || !strings.Contains(err.Error(), "jepsen-log") {
 		t.Errorf("got error %v, want one that lists the formats", err)
 	}
-	for _, text := range []string{"", " \n", "<history/>", "\x00\x01"} {
+	for _, text := range []string{"", " \n", "<history/>", "```json\n{}", "JEPSEN\x00", "\x00\x01"} {
 		var at *LineError
 		if format, err := Detect([]byte(text)); !errors.As(err, &at) {
 			t.Errorf("%q was detected as %q, %v; want a LineError", text, format, err)

@@ -19,6 +19,8 @@ func Detect(prefix []byte) (Format, error) {
 		return "", &LineError{1, errors.New("the file is empty")}
 	case bytes.HasPrefix(text, []byte("JEPSEN\x00")):
 		return "", &LineError{1, errors.New("it is Jepsen's binary test.jepsen: want the history.edn beside it")}
+	case bytes.HasPrefix(text, []byte("```")):
+		return "", &LineError{1, errors.New("the file begins with a code fence of Markdown: remove the lines with ```")}
 	case firstKey(prefix, true) == '"':
 		return detectJSON(prefix)
 	case firstKey(prefix, false) == ':':

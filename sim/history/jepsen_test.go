@@ -177,6 +177,8 @@ func TestJepsensFilesAsTheyAreWritten(t *testing.T) {
 		{"other processes", `{:process :checker, :type :invoke, :f :snapshot} {:process 0, :type :invoke, :f :read}
 			{:process :nemesis, :type :info, :f :kill, :value [#"\d+\"" #'a/b "\b\f"]}`,
 			[]string{"read unknown"}, `no clients: ":checker"`},
+		{"numbers as strings", `{"process":"0","time":"5","type":"invoke","f":"read"}
+			{"process":0,"type":"ok","f":"read","value":{"1":"10"}}`, []string{"read = 1=10"}, ""},
 		{"a seek", "{:process 0, :type :invoke, :f :assign, :value [1], :seek-to-beginning? true}",
 			[]string{"assign [] unknown"}, ""},
 		{"a text that looks like a key", `{:process 0, :type :invoke, :f :write, :value ":key 1"}`,

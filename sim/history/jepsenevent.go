@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 )
 
@@ -89,6 +90,9 @@ func newJepsenDecoder(format Format, model string) *jepsenDecoder {
 func decodeJepsen(r io.Reader, format Format, model string) (*Recording, error) {
 	p, d := newParser(r, format == JepsenJSON), newJepsenDecoder(format, model)
 	if err := p.each(d.takeMap); err != nil {
+		if format == JepsenJSON && strings.Contains(err.Error(), " :") {
+			err = fmt.Errorf(`%w (in JSON, keywords are strings: "ok" for :ok)`, err)
+		}
 		return nil, err
 	}
 	return d.recording(format, p.line)
@@ -145,7 +149,7 @@ func (d *jepsenDecoder) takeMap(v *value, line int) error {
 		}
 		*field = &v.items[i+1]
 	}
-	if n, ok := index.integer(); ok {
+	if n, ok := index.unquoted().integer(); ok {
 		e.index = n
 	}
 	e.rewinds = rewinds.isTrue()
@@ -158,6 +162,9 @@ func (d *jepsenDecoder) takeMap(v *value, line int) error {
 // misspelledKeyword returns an error if a field that an event may lack is there under a wrong name.
 // Without its :value, the answer to a read would be nil.
 func misspelledKeyword(v *value, e *jepsenEvent) error {
+	if string(e.process.name()) == "nemesis" {
+		return nil
+	}
 	for _, want := range [...]struct {
 		name  string
 		field *value
@@ -183,7 +190,9 @@ func (d *jepsenDecoder) take(e *jepsenEvent, line int) error {
 	if ofClient, err := d.readProcess(e, known); !ofClient {
 		return err
 	}
-	if e.kind == noEvent {
+	if e.typ.isNil() {
+		return errors.New("an event without a :type: want :invoke, :ok, :fail or :info")
+	} else if e.kind == noEvent {
 		return fmt.Errorf(":type %s: want :invoke, :ok, :fail or :info", e.typ.excerpt())
 	}
 	if err := e.readTime(); err != nil {
@@ -211,7 +220,7 @@ func (d *jepsenDecoder) take(e *jepsenEvent, line int) error {
 // readProcess sets the client of an event, and reports whether it has one. As in Jepsen, clients
 // are the processes that are numbers. No other may operate on the data, since it would be left out.
 func (d *jepsenDecoder) readProcess(e *jepsenEvent, ofData bool) (bool, error) {
-	if client, ok := e.process.integer(); ok {
+	if client, ok := e.process.unquoted().integer(); ok {
 		e.client, d.named = int(client), true
 		return d.oneKindOfClient()
 	}
@@ -247,7 +256,7 @@ func (e *jepsenEvent) readTime() error {
 	if e.time.isNil() {
 		return nil
 	}
-	ns, ok := e.time.integer()
+	ns, ok := e.time.unquoted().integer()
 	if !ok {
 		return fmt.Errorf(":time %s: want whole nanoseconds", e.time.excerpt())
 	}

@@ -21,7 +21,7 @@ func (w *jepsenWorkload) assignment(f Function, e *jepsenEvent) (Input, error) {
 		return Input{}, fmt.Errorf(":value %s of %v: want a vector of keys", e.value.excerpt(), f)
 	default:
 		for i := range e.value.items {
-			keys = append(keys, w.textOf(e.value.items[i].asKey()))
+			keys = append(keys, w.textOf(e.value.items[i].unquoted()))
 		}
 	}
 	return Input{F: f, Value: Elements(keys...).Value}, nil
@@ -73,7 +73,7 @@ func (w *jepsenWorkload) logRecord(key, v *value) (r Record, ok bool) {
 		}
 		v = &v.items[1]
 	}
-	r.Key, r.Value = w.textOf(key.asKey()), w.textOf(v)
+	r.Key, r.Value = w.textOf(key.unquoted()), w.textOf(v)
 	return r, ok && key.isScalar() && (v.isScalar() || v.isNil())
 }
 

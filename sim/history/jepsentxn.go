@@ -37,7 +37,7 @@ func (w *jepsenWorkload) transaction(name, v *value, answer bool) (string, error
 	switch _, ofMap := stepFunction(name); {
 	case v.kind == mapValue && ofMap != "":
 		for _, pair := range slices.SortedStableFunc(slices.Chunk(v.items, 2), func(a, b []value) int {
-			return cmp.Compare(a[0].asKey().String(), b[0].asKey().String())
+			return cmp.Compare(a[0].unquoted().String(), b[0].unquoted().String())
 		}) {
 			if err := w.step(name, &pair[0], &pair[1], answer); err != nil {
 				return "", err
@@ -72,7 +72,7 @@ func (w *jepsenWorkload) step(name, key, v *value, answer bool) error {
 	if len(w.text) > 0 {
 		w.text = append(w.text, ", "...)
 	}
-	w.text = key.asKey().appendTo(append(w.text, begin...))
+	w.text = key.unquoted().appendTo(append(w.text, begin...))
 	if !isSimple(key) {
 		if err := (Step{Key: key.String()}).check(); err != nil {
 			return err

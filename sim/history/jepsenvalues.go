@@ -88,7 +88,7 @@ func (w *jepsenWorkload) input(f Function, e *jepsenEvent) (in Input, err error)
 	if in.F = f; f == Assign || f == Subscribe {
 		return w.assignment(f, e)
 	}
-	if w.hasKey(f, v) {
+	if w.hunquoted(f, v) {
 		in.Key, v = w.textOf(&v.items[0]), &v.items[1]
 	}
 	switch {
@@ -116,8 +116,8 @@ func (w *jepsenWorkload) input(f Function, e *jepsenEvent) (in Input, err error)
 	return in, err
 }
 
-// hasKey reports whether the value of a call is [KEY VALUE].
-func (w *jepsenWorkload) hasKey(f Function, v *value) bool {
+// hunquoted reports whether the value of a call is [KEY VALUE].
+func (w *jepsenWorkload) hunquoted(f Function, v *value) bool {
 	switch {
 	case !v.isPair():
 		return false
@@ -201,11 +201,11 @@ func amountAsElement(in Input) Input {
 
 func (w *jepsenWorkload) transfer(in *Input, v *value) error {
 	from, to := v.field("from"), v.field("to")
-	amount, ok := v.field("amount").integer()
+	amount, ok := v.field("amount").unquoted().integer()
 	if !ok || !from.isScalar() || !to.isScalar() {
 		return fmt.Errorf(":value %s of a transfer: want {:from ACCOUNT, :to ACCOUNT, :amount INTEGER}", v.excerpt())
 	}
-	in.From, in.To, in.Amount = w.textOf(from.asKey()), w.textOf(to.asKey()), amount
+	in.From, in.To, in.Amount = w.textOf(from.unquoted()), w.textOf(to.unquoted()), amount
 	return nil
 }
 
@@ -319,10 +319,10 @@ func (w *jepsenWorkload) accounts(v *value) Output {
 	for i := 0; i < len(v.items); i++ {
 		name := strconv.Itoa(i)
 		if v.kind == mapValue {
-			name = w.textOf(v.items[i].asKey())
+			name = w.textOf(v.items[i].unquoted())
 			i++
 		}
-		accounts = append(accounts, Account{name, w.textOf(&v.items[i])})
+		accounts = append(accounts, Account{name, w.textOf(v.items[i].unquoted())})
 	}
 	slices.SortStableFunc(accounts, func(a, b Account) int { // the order of a map has no meaning
 		return cmp.Or(cmp.Compare(len(a.Name), len(b.Name)), cmp.Compare(a.Name, b.Name))

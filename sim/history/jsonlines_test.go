@@ -121,6 +121,8 @@ func mistakenFiles() []invalidFile {
 		edn("send", events([3]string{"send", "[[:send 1]]", "nil"}), 1, "want [:send KEY VALUE]"),
 		edn("poll", events([3]string{"poll", "[[:poll]]", "[[:poll {1 [5]}]]"}), 2, "want [:poll {KEY"),
 
+		{"jepsen-json: type", JepsenJSON, `{"process":0,"type":"OK"}`, 1, `keywords are strings: "ok" for :ok`},
+
 		{"log: stray line", JepsenLog, "0 :invoke :read nil\nok\n0 :ok :read 1\n", 2, `"ok": want PROCESS`},
 		{"log: type after an error", JepsenLog, ":nemesis :info :a nil\n0 :invok :read nil\n", 2, `:type ":invok"`},
 		{"log: two values", JepsenLog, "0 :invoke :write 1 2\n", 1, `unexpected "2" after the value`},

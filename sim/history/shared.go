@@ -4,15 +4,26 @@ package history
 // repeat an earlier call, and return what was written shortly before. Its tables have a fixed
 // size, because a history may as well have a million different values.
 type shared struct {
-	texts   [sharedSize]string
-	inputs  [sharedSize]any
-	outputs [sharedSize]any
+	texts   table[string]
+	inputs  table[any]
+	queries table[any] // inputs without a value, which new values would displace
+	outputs table[any]
 }
 
-const (
-	sharedSize   = 1 << 12
-	sharedLength = 40 // longer texts rarely repeat
-)
+// A table has the hash beside each entry, because to look at a wrong one is a cache miss.
+type table[T any] [1 << 12]struct {
+	hash  uint32
+	entry T
+}
+
+// find returns the place for a hash, and whether its entry has that hash.
+func (t *table[T]) find(hash uint32) (entry *T, likely bool) {
+	slot := &t[hash%uint32(len(t))]
+	likely, slot.hash = slot.hash == hash, hash
+	return &slot.entry, likely
+}
+
+const sharedLength = 40 // longer texts rarely repeat
 
 // mix adds the end of a text to an FNV-1a hash.
 func mix[T string | []byte](hash uint32, text T) uint32 {
@@ -26,8 +37,8 @@ func (s *shared) text(text []byte) string {
 	if len(text) < 2 || len(text) > sharedLength {
 		return string(text)
 	}
-	known := &s.texts[mix(1, text)%sharedSize]
-	if *known != string(text) {
+	known, likely := s.texts.find(mix(1, text))
+	if !likely || *known != string(text) {
 		*known = string(text)
 	}
 	return *known
@@ -35,9 +46,12 @@ func (s *shared) text(text []byte) string {
 
 func (s *shared) input(in *Input) any {
 	hash := mix(mix(uint32(in.F)<<8+uint32(in.Amount), in.Key), in.Value)
-	hash = mix(mix(mix(hash, in.Old), in.From), in.To)
-	known := &s.inputs[hash%sharedSize]
-	if earlier, ok := (*known).(Input); !ok || earlier != *in {
+	inputs := &s.inputs
+	if in.Value == "" {
+		inputs = &s.queries
+	}
+	known, likely := inputs.find(mix(mix(mix(hash, in.Old), in.From), in.To))
+	if !likely || *known != any(*in) {
 		*known = *in
 	}
 	return *known
@@ -48,8 +62,8 @@ func (s *shared) output(out Output) any {
 	if out.Found || out.Applied {
 		hash = 1
 	}
-	known := &s.outputs[mix(hash, out.Value)%sharedSize]
-	if earlier, ok := (*known).(Output); !ok || earlier != out {
+	known, likely := s.outputs.find(mix(hash, out.Value))
+	if !likely || *known != any(out) {
 		*known = out
 	}
 	return *known

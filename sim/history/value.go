@@ -119,9 +119,9 @@ func isPlainInteger(text []byte) bool {
 	return len(digits) > 0 && (digits[0] != '0' || len(text) == 1)
 }
 
-// asKey returns the value as the name of an object. Keys of JSON objects are always strings, so
-// there "1" is the same name as 1.
-func (v *value) asKey() *value {
+// unquoted returns the value as the name of an object, or as an integer. Keys of JSON objects are
+// always strings, so there "1" is the same as 1.
+func (v *value) unquoted() *value {
 	if v.kind == jsonString && isPlainInteger(v.text) {
 		return &value{kind: numberValue, text: v.text}
 	}
