@@ -2,6 +2,7 @@ package history
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -231,6 +232,27 @@ func TestAModelWithoutCollectionsRefusesThem(t *testing.T) {
 		_, err := DecodeAs(strings.NewReader(test.text), JepsenEDN, test.model)
 		if err == nil || !strings.Contains(err.Error(), test.want) {
 			t.Errorf("got error %v, want %s", err, test.want)
+		}
+	}
+}
+
+// A long history is kept in blocks, shares equal values, and crosses the buffers of the readers.
+func TestLongHistoriesKeepEachValue(t *testing.T) {
+	var operations [][3]string
+	var want []string
+	for i := range 1500 {
+		key, value := i%7, fmt.Sprintf(":%d%s", i%300, strings.Repeat("x", i%2*sharedLength))
+		if i == 1000 {
+			value += strings.Repeat("x", 100_000)
+		}
+		pair := fmt.Sprintf("[%d %s]", key, value)
+		operations = append(operations, [3]string{"write", pair, pair}, [3]string{"read", fmt.Sprintf("[%d nil]", key), pair})
+		want = append(want, fmt.Sprintf("write %d %q", key, value), fmt.Sprintf("read %d = %s", key, value))
+	}
+	edn := events(operations...)
+	for _, text := range []string{edn, asLog(t, edn, "")} {
+		if got := summary(detectAndDecode(t, text, "").History); !slices.Equal(got, want) {
+			t.Errorf("the operations differ from those in the file that begins with %s", excerpt(text))
 		}
 	}
 }

@@ -40,9 +40,17 @@ var (
 // eachLine calls take for each line, without its end, and says whether it had one. It returns the
 // number of lines. Its errors are of type [*LineError].
 func eachLine(r io.Reader, take func(text []byte, line int, ended bool) error) (lines int, err error) {
-	input := bufio.NewReaderSize(r, MaxLine+len("\r\n"))
+	input := bufio.NewReaderSize(r, 16<<10)
+	var long []byte
 	for {
 		text, end := input.ReadSlice('\n')
+		for long = long[:0]; end == bufio.ErrBufferFull && len(long) <= MaxLine; text = long {
+			if len(long) == 0 {
+				long = append(long, text...)
+			}
+			text, end = input.ReadSlice('\n')
+			long = append(long, text...)
+		}
 		if end == io.EOF && len(text) == 0 {
 			return lines, nil
 		}

@@ -16,21 +16,24 @@ type recorder struct {
 	blocks   [][]Operation
 	sequence uint64
 	open     map[int]*Operation // the current operation of each client; nothing ranges over it
-	shared   *shared
+	shared   *shared            // nil while the history is smaller than its tables
 	notes    []string
 	hasNil   bool // nil is written to a register, or a cas expects it
 }
 
-func newRecorder() *recorder { return &recorder{open: make(map[int]*Operation), shared: new(shared)} }
+func newRecorder() *recorder { return &recorder{open: make(map[int]*Operation)} }
 
 // invoke adds a call.
 func (r *recorder) invoke(client int, at time.Duration, in *Input) error {
 	if before := r.open[client]; before != nil {
 		return fmt.Errorf("client %d calls %v before its %v returns", client, *in, before.Input)
 	}
-	const firstBlock, doublings = 16, 9
+	const firstBlock, doublings, blocksUnshared = 16, 9, 6
 	if n := len(r.blocks); n == 0 || len(r.blocks[n-1]) == cap(r.blocks[n-1]) {
 		r.blocks = append(r.blocks, make([]Operation, 0, firstBlock<<min(n, doublings)))
+		if n == blocksUnshared {
+			r.shared = new(shared)
+		}
 	}
 	r.sequence++
 	block := &r.blocks[len(r.blocks)-1]

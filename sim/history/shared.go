@@ -2,7 +2,8 @@ package history
 
 // A shared has recent texts, inputs and outputs, so that equal ones take memory once. Most reads
 // repeat an earlier call, and return what was written shortly before. Its tables have a fixed
-// size, because a history may as well have a million different values.
+// size, because a history may as well have a million different values. A nil one
+// shares nothing.
 type shared struct {
 	texts   table[string]
 	inputs  table[any]
@@ -34,7 +35,7 @@ func mix[T string | []byte](hash uint32, text T) uint32 {
 }
 
 func (s *shared) text(text []byte) string {
-	if len(text) < 2 || len(text) > sharedLength {
+	if s == nil || len(text) < 2 || len(text) > sharedLength {
 		return string(text)
 	}
 	known, likely := s.texts.find(mix(1, text))
@@ -45,6 +46,9 @@ func (s *shared) text(text []byte) string {
 }
 
 func (s *shared) input(in *Input) any {
+	if s == nil {
+		return *in
+	}
 	hash := mix(mix(uint32(in.F)<<8+uint32(in.Amount), in.Key), in.Value)
 	inputs := &s.inputs
 	if in.Value == "" {
@@ -58,6 +62,9 @@ func (s *shared) input(in *Input) any {
 }
 
 func (s *shared) output(out Output) any {
+	if s == nil {
+		return out
+	}
 	var hash uint32
 	if out.Found || out.Applied {
 		hash = 1
