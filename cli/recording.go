@@ -1,9 +1,8 @@
 package cli
 
 import (
-	"bufio"
+	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -111,17 +110,16 @@ func decodeFile(source *countingReader, path string, format history.Format, mode
 	defer file.Close()
 	source.text = file
 	const enough = 64 * history.DetectionLength // a build tool may print much before Jepsen's first line
-	text := bufio.NewReaderSize(source, enough)
+	var beginning []byte
 	if format == "" {
-		beginning, err := text.Peek(enough)
-		if err == nil || errors.Is(err, io.EOF) {
+		if beginning, err = io.ReadAll(io.LimitReader(source, enough)); err == nil {
 			format, err = history.Detect(beginning)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", textfile.Name(path), err)
 		}
 	}
-	recording, err := history.DecodeAs(text, format, model)
+	recording, err := history.DecodeAs(io.MultiReader(bytes.NewReader(beginning), source), format, model)
 	if err != nil {
 		return nil, fmt.Errorf("%s, read as %s: %w", textfile.Name(path), format, err)
 	}

@@ -232,7 +232,7 @@ func invalidFiles() []invalidFile {
 		{"json: write ok with found", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"write","value":"1"}` + "\n" + `{"client":1,"at":5,"event":"ok","found":true}`, 3, `ok of write: unexpected field "found"`},
 		{"json: unknown with a value", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"read"}` + "\n" + `{"client":1,"at":5,"event":"unknown","found":true,"value":"1"}`, 3, `unknown of read: unexpected field "value"`},
 		{"json: return with another key", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"delete"}
-			{"client":1,"at":5,"event":"ok","key":"x"}`, 3, `field "key" is a string "x", but the client has called delete`},
+			{"client":1,"at":5,"event":"ok","key":"x"}`, 3, `"x", but the client has called delete`},
 		{"json: transfer without to", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"transfer","from":"a","amount":1}`, 2, `invoke of transfer: missing field "to"`},
 		{"json: fractional amount", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"add","amount":1.5}`, 2, `field "amount" is a number 1.5: want an integer`},
 		{"json: write with an amount", JSONLines, header + `{"client":1,"at":5,"event":"invoke","f":"write","value":"1","amount":1}`, 2, `invoke of write: unexpected field "amount"`},

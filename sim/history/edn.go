@@ -56,6 +56,7 @@ func (p *parser) discard(inside string) error {
 func (p *parser) ednCollection(kind valueKind, closing byte) error {
 	base, line := len(p.stack), p.line
 	p.at++
+	p.collections++
 	err := p.descend()
 	for err == nil {
 		for p.at < len(p.window) && (p.window[p.at] == ' ' || p.window[p.at] == ',') {

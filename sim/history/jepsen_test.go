@@ -44,14 +44,16 @@ func workloadFiles() []workloadFile {
 			"set", []string{`insert 7 "1"`, "read 7 = [1]", `insert 8 "1"`}},
 		{"set of pairs", "set", events(op{"add", "[7 1]", "[7 1]"}, op{"read", "nil", "#{[7 1]}"}),
 			"set", []string{`insert "[7 1]"`, "read = ['[7 1]']"}},
-		{"set whose answers have no key", "set-full", events(op{"add", "[0 1]", "[0 1]"}, op{"read", "[0 nil]", "[0 1 2]"}),
+		{"set whose answers have no key", "set-full",
+			events(op{"add", "[0 1]", "[0 1]"}, op{"read", "[0 nil]", "[0 1 2]"}),
 			"set", []string{`insert "[0 1]"`, "read = [0 1 2]"}},
 		{"sequential", "sequential", events(op{"read", "4", "[4 [2 nil]]"}), "set", []string{"read = [2 nil]"}},
 		{"queue", "", events(op{"enqueue", "1", "1"}, op{"dequeue", "nil", "1"}, op{"dequeue", "nil", "nil"}),
 			"queue", []string{`enqueue "1"`, "dequeue = 1", "dequeue"}},
 		{"queue with a drain", "", events(op{"enqueue", "[1 2]", "[1 2]"}, op{"drain", "nil", "[[1 2] 3]"}),
 			"total-queue", []string{`enqueue "[1 2]"`, "drain = ['[1 2]' 3]"}},
-		{"bank", "", events(op{"read", "nil", "{10 nil, 0 5, 9 0}"}, op{"transfer", "{:from 0, :to 9, :amount 2}", "nil"}),
+		{"bank", "",
+			events(op{"read", "nil", "{10 nil, 0 5, 9 0}"}, op{"transfer", "{:from 0, :to 9, :amount 2}", "nil"}),
 			"bank", []string{"read = 0=5 9=0 10=nil", `transfer 2 from "0" to "9" = applied`}},
 		{"bank of vectors", "bank", events(op{"read", "nil", "[3 4]"}), "bank", []string{"read = 0=3 1=4"}},
 		{"unique ids", "", events(op{"generate", "nil", `["n1" 4]`}), "unique-ids", []string{`generate = ["n1" 4]`}},
@@ -110,7 +112,8 @@ const consolePrefix = "INFO [2024-05-01 10:00:00,123] jepsen worker 0 - jepsen.u
 
 func asLog(t testing.TB, edn, prefix string) string {
 	return strings.Join(convert(t, edn, func(v *value) string {
-		return fmt.Sprintf("%s%v\t%v\t%v\t%v\n", prefix, v.field("process"), v.field("type"), v.field("f"), v.field("value"))
+		return fmt.Sprintf("%s%v\t%v\t%v\t%v\n", prefix,
+			v.field("process"), v.field("type"), v.field("f"), v.field("value"))
 	}), "")
 }
 
@@ -171,7 +174,8 @@ func TestJepsensFilesAsTheyAreWritten(t *testing.T) {
 		want       []string
 		note       string
 	}{
-		{"without :f", "{:process 0, :type :invoke, :value [[:append 7 1]]} {:process 0, :type :ok, :value [[:append 7 1]]}",
+		{"without :f",
+			"{:process 0, :type :invoke, :value [[:append 7 1]]} {:process 0, :type :ok, :value [[:append 7 1]]}",
 			[]string{"txn [append 7 1] = append 7 1"}, ""},
 		{"without :process", "{:type :invoke, :f :read} {:type :info, :f :read} {:type :invoke, :f :read} {:type :ok}",
 			[]string{"read unknown", "read"}, ""},
@@ -188,10 +192,12 @@ func TestJepsensFilesAsTheyAreWritten(t *testing.T) {
 			[]string{"read x unknown"}, ""},
 		{"a long first event", `[{"type":"invoke","f":"read","error":"` + strings.Repeat("x", DetectionLength) + `"}]`,
 			[]string{"read unknown"}, ""},
-		{"console output", "[main] Compiling\nINFO [2024-05-01 10:00:00,1] jepsen test runner - jepsen.core Running test:\n" +
+		{"console output", "[main] Compiling\n" +
+			"INFO [2024-05-01 10:00:00,1] jepsen test runner - jepsen.core Running test:\n" +
 			"{:name \"a\"\n :type :ok}\n" + consolePrefix + "0\t:invoke\t:cas\t[1 2]\n" + consolePrefix + "retrying\n" +
 			consolePrefix + ":nemesis\t:info\t:start\t#<Thing>\n" + consolePrefix + "0\t:fail\t:cas\t[1 2]\n" +
-			"java.lang.Exception: 1 :ok\n\tat a.b.c\n{:op {:process 0,\n :type :ok,\n :f :read}}\nEverything looks good!",
+			"java.lang.Exception: 1 :ok\n\tat a.b.c\n" +
+			"{:op {:process 0,\n :type :ok,\n :f :read}}\nEverything looks good!",
 			[]string{`cas "1" to "2" fail`}, ""},
 		{"an error of several lines", "0\t:invoke\t:write\t1\n0\t:info\t:write\t1\tERROR: timeout\n  Hint: retry\n" +
 			"1\t:invoke\t:read\tnil\n1\t:ok\t:read\t1",
@@ -246,7 +252,8 @@ func TestLongHistoriesKeepEachValue(t *testing.T) {
 			value += strings.Repeat("x", 100_000)
 		}
 		pair := fmt.Sprintf("[%d %s]", key, value)
-		operations = append(operations, [3]string{"write", pair, pair}, [3]string{"read", fmt.Sprintf("[%d nil]", key), pair})
+		operations = append(operations, [3]string{"write", pair, pair},
+			[3]string{"read", fmt.Sprintf("[%d nil]", key), pair})
 		want = append(want, fmt.Sprintf("write %d %q", key, value), fmt.Sprintf("read %d = %s", key, value))
 	}
 	edn := events(operations...)

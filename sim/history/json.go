@@ -49,6 +49,7 @@ var jsonLetters = allBut(" \t\r\n,:{}[]\"/#")
 func (p *parser) jsonCollection(kind valueKind, closing byte) error {
 	base, line := len(p.stack), p.line
 	p.at++
+	p.collections++
 	if err := p.descend(); err != nil {
 		return err
 	}
@@ -89,7 +90,10 @@ func (p *parser) jsonName(c byte, line int) error {
 			`: want the name of a field in straight double quotes, as in "client"`)
 	}
 	err := p.quoted(jsonString)
-	if err == nil {
+	if rest := p.window[p.at:]; err == nil && len(rest) > 1 && rest[0] == ':' && plainStart[rest[1]] {
+		p.at++
+		return nil
+	} else if err == nil {
 		c, err = p.inside('}', line)
 	}
 	if err != nil {

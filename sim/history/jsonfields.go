@@ -33,8 +33,11 @@ var fieldNames = [extraField]string{
 func (f field) String() string { return fieldNames[f] }
 
 func fieldNamed(name []byte) field {
+	if len(name) == 0 {
+		return extraField
+	}
 	for f := range extraField {
-		if fieldNames[f] == string(name) {
+		if known := fieldNames[f]; len(known) == len(name) && known[0] == name[0] && known == string(name) {
 			return f
 		}
 	}

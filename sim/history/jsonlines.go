@@ -23,7 +23,7 @@ func decodeJSON(r io.Reader) (*Recording, error) {
 		return nil, &LineError{1, errors.New("the file is empty")}
 	}
 	if d.promised >= 0 && d.promised != d.events {
-		return nil, &LineError{d.line, fmt.Errorf("the file has %d events, but its header says %d", d.events, d.promised)}
+		return nil, atLine(d.line, fmt.Errorf("the file has %d events, but its header says %d", d.events, d.promised))
 	}
 	d.extra.note(d.rec, "extra fields")
 	recording, err := d.rec.recording(JSONLines, d.model, d.line)

@@ -171,7 +171,8 @@ func sameJSON(v *value, want any) bool {
 	case bool:
 		return v.kind == symbolValue && v.isTrue() == want
 	case []any:
-		return v.kind == sequenceValue && slices.EqualFunc(v.items, want, func(a value, b any) bool { return sameJSON(&a, b) })
+		return v.kind == sequenceValue &&
+			slices.EqualFunc(v.items, want, func(a value, b any) bool { return sameJSON(&a, b) })
 	case map[string]any:
 		fields := make(map[string]value)
 		for i := 0; i < len(v.items); i += 2 {

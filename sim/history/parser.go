@@ -27,7 +27,8 @@ type parser struct {
 	window         []byte
 	at, line       int
 	mark, markLine int // the beginning of the outermost value
-	depth          int
+	depth          int // of collections and tags
+	collections    int // those that are open
 
 	stack []value // the values that were parsed and are not in a collection yet
 	items []value // the items of collections
@@ -92,7 +93,7 @@ func (p *parser) each(take func(v *value, line int) error) error {
 		}
 		line := p.line
 		if err = p.retry(p.value); err == nil {
-			err = atLine(line, take(&p.stack[0], line))
+			err = atLine(line, take(p.top(), line))
 		}
 	}
 	switch {
@@ -117,7 +118,8 @@ func (p *parser) peek() (c byte, err error) {
 func (p *parser) retry(parse func() error) error {
 	p.mark, p.markLine = p.at, p.line
 	for {
-		p.depth, p.stack, p.items, p.texts = 0, p.stack[:0], p.items[:0], p.texts[:0]
+		p.depth, p.collections = 0, 0
+		p.stack, p.items, p.texts = p.stack[:0], p.items[:0], p.texts[:0]
 		err := parse()
 		switch {
 		case p.at-p.mark > MaxLine, err == errWindow && len(p.window)-p.mark > MaxLine:
@@ -156,7 +158,7 @@ func (p *parser) parseText(text []byte) (v *value, rest []byte, err error) {
 	if err != nil {
 		return nil, nil, errors.Unwrap(err)
 	}
-	return &p.stack[0], text[p.at:], nil
+	return p.top(), text[p.at:], nil
 }
 
 // skip skips whitespace and comments. It returns the next byte without consuming it, or [io.EOF].
@@ -265,16 +267,30 @@ func allBut(members string) (set [256]bool) {
 }
 
 func (p *parser) push(kind valueKind, text []byte) {
-	p.stack = append(p.stack, value{kind: kind, text: text})
+	if len(p.stack) == cap(p.stack) {
+		p.stack = slices.Grow(p.stack, 16)
+	}
+	// Setting the fields in place is faster than appending a value.
+	p.stack = p.stack[:len(p.stack)+1]
+	v := p.top()
+	v.kind, v.text, v.items = kind, text, nil
 }
+
+// top returns the value that was parsed last.
+func (p *parser) top() *value { return &p.stack[len(p.stack)-1] }
 
 // collect consumes a closing bracket, and replaces the values above base by a collection of them.
 func (p *parser) collect(kind valueKind, base int) {
 	p.at++
 	p.depth--
-	first := len(p.items)
-	p.items = append(p.items, p.stack[base:]...)
-	p.stack = append(p.stack[:base], value{kind: kind, items: p.items[first:]})
+	items := p.stack[base:]
+	if p.collections--; p.collections > 0 { // the items of the outermost one can stay where they are
+		first := len(p.items)
+		p.items = append(p.items, items...)
+		items, p.stack = p.items[first:], p.stack[:base]
+	}
+	p.push(kind, nil)
+	p.top().items = items
 }
 
 // plainText has the bytes of a string that need no attention.

@@ -7,12 +7,13 @@ package history
 type shared struct {
 	texts   table[string]
 	inputs  table[any]
-	queries table[any] // inputs without a value, which new values would displace
+	queries [4]table[any] // inputs without a value, which new values would displace
 	outputs table[any]
 }
 
-// A table has the hash beside each entry, because to look at a wrong one is a cache miss.
-type table[T any] [1 << 12]struct {
+// A table is small enough to stay in the processor's cache. It has the hash beside each entry,
+// because to look at a wrong one is a cache miss.
+type table[T any] [1 << 9]struct {
 	hash  uint32
 	entry T
 }
@@ -50,11 +51,12 @@ func (s *shared) input(in *Input) any {
 		return *in
 	}
 	hash := mix(mix(uint32(in.F)<<8+uint32(in.Amount), in.Key), in.Value)
+	hash = mix(mix(mix(hash, in.Old), in.From), in.To)
 	inputs := &s.inputs
 	if in.Value == "" {
-		inputs = &s.queries
+		inputs = &s.queries[hash>>30]
 	}
-	known, likely := inputs.find(mix(mix(mix(hash, in.Old), in.From), in.To))
+	known, likely := inputs.find(hash)
 	if !likely || *known != any(*in) {
 		*known = *in
 	}
