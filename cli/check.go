@@ -72,8 +72,9 @@ Models such as set, set-full, total-queue and kafka stand for the properties tha
 Jepsen checks. So do counter, queue and bank for a file in one of Jepsen's formats,
 unless you pass --linearizable.
 
-It reads Jepsen's logs and EDN histories, Porcupine's key-value logs, and JSON
-lines (see the documentation of package history). FILE - is standard input.`,
+It reads Jepsen's and Maelstrom's histories in EDN, JSON and logs, Porcupine's
+key-value logs, and JSON lines (see the documentation of package history). FILE may
+be a directory of Jepsen's store, or - for standard input.`,
 		Example: `  seedbed check history.edn --model cas-register
   seedbed check history.jsonl --model kv --budget 1m
   seedbed check transactions.edn --level serializable
