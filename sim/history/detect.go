@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 )
 
 // DetectionLength is the number of bytes that [Detect] needs.
@@ -21,6 +22,8 @@ func Detect(prefix []byte) (Format, error) {
 		return "", &LineError{1, errors.New("it is Jepsen's binary test.jepsen: want the history.edn beside it")}
 	case bytes.HasPrefix(text, []byte("```")):
 		return "", &LineError{1, errors.New("the file begins with a code fence of Markdown: remove the lines with ```")}
+	case traceText.Match(text):
+		return "", &LineError{1, errTrace}
 	case firstKey(prefix, true) == '"':
 		return detectJSON(prefix)
 	case firstKey(prefix, false) == ':':
@@ -41,6 +44,12 @@ func Detect(prefix []byte) (Format, error) {
 	line := 1 + bytes.Count(prefix[:len(prefix)-len(text)], []byte("\n"))
 	return "", &LineError{line, fmt.Errorf("%s: unknown format: want one of %v", excerpt(string(first)), Formats())}
 }
+
+// traceText matches the beginning of the trace of a run as text or CSV.
+var traceText = regexp.MustCompile(`^(0s +[0-9]+ +boot |id,cause,seconds,)`)
+
+var errTrace = errors.New("the file is a trace, not a history: to get the history of a run, " +
+	"end the name after --trace with .edn")
 
 // prefixParser returns a parser of the beginning of a file.
 func prefixParser(prefix []byte, json bool) *parser {
@@ -122,9 +131,8 @@ func otherKindOfJSON(v *value) error {
 	switch {
 	case has(versionField) || has("client") || has("process"):
 		return nil
-	case has("kind") && has("id") && has("at"), has("traceEvents"), has("resourceSpans"):
-		return errors.New("the file is a trace, not a history: to get the history of a run, " +
-			"end the name after --trace with .edn")
+	case has("seedbed-trace"), has("kind") && has("id") && has("at"), has("traceEvents"), has("resourceSpans"):
+		return errTrace
 	case has("seedbed-repro"):
 		return errors.New("the file is a repro file, not a history: give it to seedbed replay")
 	case has("seedbed-plan") || has("fault"):

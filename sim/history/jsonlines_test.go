@@ -109,6 +109,7 @@ func mistakenFiles() []invalidFile {
 		lines("deep", `"x"`, strings.Repeat("[", 100), 2, "nested more than 64 deep"),
 		{"json: two files", JSONLines, cleanLines + cleanLines, 8, "a header after the first line"},
 		{"json: a trace", JSONLines, `{"id":1,"at":0,"kind":"boot","node":1}`, 1, "is a trace"},
+		{"json: the header of a trace", JSONLines, `{"seedbed-trace":1,"events":160}`, 1, "is a trace"},
 		{"json: a repro file", JSONLines, `{"seedbed-repro":2}`, 1, "is a repro file"},
 
 		edn("misspelled value", call+"{:process 0, :type :ok, :f :read, :vaule 1}", 2, `":vaule": want :value`),
