@@ -34,8 +34,6 @@ func (v *value) isNil() bool { return v.kind == nilValue }
 
 func (v *value) isScalar() bool { return v.kind != nilValue && v.kind < sequenceValue }
 
-func (v *value) isString() bool { return v.kind == stringValue || v.kind == jsonString }
-
 func (v *value) isTrue() bool { return v.kind == symbolValue && string(v.text) == "true" }
 
 // isPair reports whether the value can be [KEY VALUE].
