@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"context"
+	"slices"
 
 	"github.com/anishathalye/porcupine"
 
@@ -34,14 +35,20 @@ func minimize(ctx context.Context, model models.Model, f failure, all []history.
 	m := newMinimizer(ctx, model)
 	kept, at := m.firstFailure(f)
 	kept = m.reduce(kept, at)
-	key := keyOf(kept)
-	var onKey []history.Operation
+	return newCounterexample(onKey(all, keyOf(kept)), kept, at)
+}
+
+// onKey returns the operations on a key. It makes no copy of a history that has only this key.
+func onKey(all []history.Operation, key string) (some []history.Operation) {
+	if !slices.ContainsFunc(all, func(op history.Operation) bool { return input(&op).Key != key }) {
+		return all
+	}
 	for i := range all {
 		if input(&all[i]).Key == key {
-			onKey = append(onKey, all[i])
+			some = append(some, all[i])
 		}
 	}
-	return newCounterexample(onKey, kept, at)
+	return some
 }
 
 // fails reports whether operations are certainly not linearizable. Questions
