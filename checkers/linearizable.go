@@ -95,7 +95,9 @@ func checkWithin(ctx context.Context, a *allowance, h *history.History, model mo
 // decideAll checks each key with the given steps per operation. It returns the
 // failure with the fewest operations, nil if there is none, and the keys that
 // it could not decide.
-func (s *search) decideAll(all []history.Operation, keys [][]int32, steps int) (shortest *failure, undecided [][]int32) {
+func (s *search) decideAll(
+	all []history.Operation, keys [][]int32, steps int,
+) (shortest *failure, undecided [][]int32) {
 	var operations []porcupine.Operation // of one key at a time, since those of all take much memory
 	for _, indexes := range keys {
 		if s.expired() {

@@ -113,7 +113,8 @@ be a directory of Jepsen's store, or - for standard input.`,
 					return fmt.Errorf("%s: %w", args[0], err)
 				}
 				if q.Property != nil && outputs.html != "" {
-					return fmt.Errorf("--html draws the search for a linearization, which the model %s does not make", q.Name)
+					return fmt.Errorf("--html draws the search for a linearization, which the model %s does not make",
+						q.Name)
 				}
 				left := budget
 				if budget > 0 {

@@ -45,7 +45,8 @@ func (v *visibility) reportCycle(cycle []*edge) {
 // joined returns a cycle with one edge for each run of edges along one client or one list.
 func (v *visibility) joined(cycle []*edge) []edge {
 	continues := func(a, b *edge) bool {
-		return a.kind == b.kind && (a.kind == session || a.kind == ww && a.object == b.object && v.objects[a.object].isList)
+		sameList := a.kind == ww && a.object == b.object && v.objects[a.object].isList
+		return a.kind == b.kind && (a.kind == session || sameList)
 	}
 	var edges []edge
 	for _, e := range cycle {
