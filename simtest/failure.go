@@ -47,6 +47,9 @@ func (p *property) fail(t testing.TB, config scenarios.Config, what, command str
 		}
 	}
 	again(result)
+	if testing.Verbose() && result.World.HasMachines() {
+		t.Logf("%s (%s), and is shrunk for up to a minute", what, result.Violations[0].Checker)
+	}
 	shrunk, err := explore.Shrink{Scenario: p.scenario, Ignore: p.settings.ignore}.Run(shrinkContext(t), config)
 	if err != nil {
 		t.Fatal(withKnownNames(err))

@@ -88,6 +88,25 @@ func TestNeverMissesNoCommit(t *testing.T) {
 	}
 }
 
+func TestClientsThatCannotLogIn(t *testing.T) {
+	for url, want := range map[string]string{
+		"postgres://app:wrong@db:6543/shop": `the password of the user "app" was wrong`,
+		scriptURL + "?sslmode=require":      "add sslmode=disable",
+	} {
+		_, result, err := play{client: func(s *script) {
+			for failed := true; failed; s.Sleep(10 * time.Minute) {
+				s.Run(func() {
+					_, err := pgx.Connect(ctx, url)
+					failed = err != nil
+				})
+			}
+		}}.once(t, scenarios.Config{})
+		if err != nil || result.Verdict != checkers.Unknown || !strings.Contains(result.Reason, want) {
+			t.Errorf("%s: got %v, %+v", url, err, result)
+		}
+	}
+}
+
 // firstFailure returns the explanation of the first seed that fails.
 func firstFailure(t *testing.T, b bank) string {
 	scenario := scenarios.New("bank", b.world())

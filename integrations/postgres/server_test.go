@@ -40,7 +40,7 @@ func TestErrorsSayWhatToDo(t *testing.T) {
 		"no compiler": {variable: "CC", value: "missing-cc", want: `missing-cc is missing…"apt-get install gcc libc6-dev"`},
 		"syntax": {options: postgres.Options{Migrations: fstest.MapFS{"1.sql": {Data: []byte("select 1;\n\nselec 2;")}}},
 			want: `1.sql:3: ERROR:  syntax error at or near "selec"`},
-		"no directory": {options: postgres.Options{Migrations: os.DirFS("missing")}, want: "relative to the directory of the test"},
+		"no directory": {options: postgres.Options{Migrations: os.DirFS("missing")}, want: "no directory missing: a path is relative"},
 		"function":     {options: postgres.Options{Migrate: func(string) error { return errors.New("broken") }}, want: "Migrate: broken"},
 		"setting": {options: postgres.Options{Settings: map[string]string{"lock_timout": "1s"}},
 			want: `unrecognized configuration parameter "lock_timout"`},

@@ -23,7 +23,8 @@ type Database struct {
 	sessions []*session    // in the order of their connections
 	begun    int           // sessions that have had a backend
 	numbers  map[int32]int // of the latest session of each backend, by its process ID
-	refused  bool          // the run has ended as unknown
+	logins   logins
+	refused  bool // the run has ended as unknown
 
 	faults       faults
 	invariants   []invariant

@@ -1,6 +1,6 @@
 // Package postgres adds a real PostgreSQL server to a world.
 //
-//	const url = "postgres://shop:secret@postgres:5432/shop"
+//	const url = "postgres://shop:secret@postgres:5432/shop?sslmode=disable"
 //	db := postgres.Add(w, url, postgres.Options{Migrations: os.DirFS("migrations")})
 //	w.Program("api", sim.Command{Package: "./cmd/api", Env: []string{"DATABASE_URL=" + url}})
 //

@@ -122,6 +122,9 @@ func readMigrations(files fs.FS) (scripts []pgserver.Script, err error) {
 		return err
 	})
 	if errors.Is(err, fs.ErrNotExist) {
+		if dir := reflect.ValueOf(files); dir.Kind() == reflect.String { // as that of os.DirFS is
+			err = fmt.Errorf("there is no directory %s", dir)
+		}
 		return nil, fmt.Errorf("%w: a path is relative to the directory of the test", err)
 	}
 	if err == nil && len(scripts) == 0 {

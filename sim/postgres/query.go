@@ -98,9 +98,9 @@ func (d *Database) checkInvariants() {
 	}
 }
 
-// End implements [friend.Database]. It checks the invariants that a lock has kept from being checked.
+// End implements [friend.Database]. It also checks the invariants that a lock has kept from being checked.
 func (d friendDatabase) End() {
-	if d.server == nil || len(d.invariants) == 0 {
+	if d.checkLogins(); d.server == nil || len(d.invariants) == 0 {
 		return
 	}
 	if d.checkInvariants(); d.unchecked && len(d.world.Violations()) == 0 {

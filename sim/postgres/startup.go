@@ -25,6 +25,7 @@ func (n *node) begin(s *session) bool {
 		}
 		answer, done, err := s.login.Answer(m)
 		if err != nil {
+			n.logins.wrongPassword = strconv.Quote(s.startup.Parameters["user"])
 			n.turnAway(s, "28P01", fmt.Sprintf(`%v for user "%s"`, err, s.startup.Parameters["user"]))
 		} else if n.send(s, answer); done {
 			n.open(s)
@@ -32,6 +33,11 @@ func (n *node) begin(s *session) bool {
 		return true
 	}
 	startup, rest, err := pgwire.CutStartup(s.in)
+	if startup != nil && startup.Code == pgwire.TLSRequest {
+		n.logins.tls++
+	} else if startup != nil {
+		n.logins.startups++
+	}
 	switch s.in, s.startup = rest, startup; {
 	case startup == nil:
 		s.over = s.gone || err != nil

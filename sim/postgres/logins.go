@@ -1,0 +1,29 @@
+package postgres
+
+import (
+	"slices"
+
+	"seedbed.example/sim/history"
+)
+
+// logins are what the server has seen of clients that did not get a session.
+type logins struct {
+	tls, startups int    // requests for TLS, and messages that begin a login
+	wrongPassword string // the user who has last sent one
+}
+
+// checkLogins ends a run as unknown if the clients are configured so that none can log in. Otherwise that would be
+// shrunk and reported as a lack of progress.
+func (d *Database) checkLogins() {
+	operations := d.world.History().Operations()
+	answered := slices.ContainsFunc(operations, func(op history.Operation) bool { return op.Outcome == history.OK })
+	fails := len(d.world.Violations()) > 0 || len(operations) > 0 && !answered
+	switch l := d.logins; {
+	case d.begun > 0 || !fails:
+	case l.wrongPassword != "":
+		d.refuse("no client has logged in, and the password of the user " + l.wrongPassword + " was wrong: want the " +
+			"user and password of the URL in postgres.Add, or those of a role that a migration creates")
+	case l.tls >= 3 && l.startups == 0:
+		d.refuse("the clients give up when the server declines TLS: add sslmode=disable to their URL")
+	}
+}
