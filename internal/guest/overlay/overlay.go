@@ -164,7 +164,7 @@ func (t *Toolchain) changed() (map[string]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		files["internal/seedbed/textfile/"+name] = string(text)
+		files["testing/internal/"+name] = string(text) // go vet needs a directory that exists
 	}
 	maps.Copy(files, atomicFiles())
 	return files, addKernel(files)

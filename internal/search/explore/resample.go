@@ -92,7 +92,8 @@ func (sh *shrinker) maxSamples() uint64 {
 // hasDatabase reports whether the runs have a real server, with which even a small one is not cheap.
 func (sh *shrinker) hasDatabase() bool {
 	w := sh.shrunk.Result.World
-	return slices.ContainsFunc(w.Servers(), func(id sim.NodeID) bool { return friend.WorldOf(w).Database(int(id)) != nil })
+	isDatabase := func(id sim.NodeID) bool { return friend.WorldOf(w).Database(int(id)) != nil }
+	return w != nil && slices.ContainsFunc(w.Servers(), isDatabase)
 }
 
 // remainingFaults draws from the faults of the best run.
