@@ -179,7 +179,7 @@ be a directory of Jepsen's store, or - for standard input.`,
 		"the `AMOUNT` that the balances of a bank add up to (default: that of the first read)")
 	c.Flags().BoolVar(&settings.NegativeBalances, "allow-negative-balances", false,
 		"allow negative balances in a bank")
-	c.Flags().StringSliceVar(&settings.Accounts, "accounts", nil,
+	c.Flags().StringArrayVar(&settings.Accounts, "accounts", nil,
 		"the `NAMES` of all accounts of a bank, separated by commas (default: any)")
 	return c
 }

@@ -45,7 +45,7 @@ func TestCompletion(t *testing.T) {
 		"check ":                               files,
 		"check x --model cas":                  "cas-register" + done,
 		"check x --level strict":               "strict-serializable" + done,
-		"check x --input jepsen":               "jepsen-log jepsen-edn" + done,
+		"check x --input jepsen":               "jepsen-log jepsen-edn jepsen-json" + done,
 		"list --format ":                       "text json" + done,
 		"learn check pro":                      "promise protocol" + done,
 		"compare pac":                          "pacelc" + done,

@@ -354,6 +354,14 @@ func TestLongForkAgreesWithBruteForce(t *testing.T) {
 				reads, tested = append(reads, out(op).Steps()), tested || len(out(op).Steps()) > 1
 			}
 		}
+		for _, op := range all {
+			for _, w := range in(op).Steps() {
+				if op.Outcome == history.Failed && w.F == history.Write && slices.Contains(slices.Concat(reads...),
+					history.Step{F: history.Read, Key: w.Key, Value: w.Value, Found: true}) {
+					return checkers.Violated
+				}
+			}
+		}
 		// explain tries each order of the writes, and drops the reads that a state on the way explains.
 		var explain func(written string, writes []string, reads [][]history.Step) bool
 		explain = func(written string, writes []string, reads [][]history.Step) bool {
@@ -370,5 +378,5 @@ func TestLongForkAgreesWithBruteForce(t *testing.T) {
 			return len(reads) == 0
 		}
 		return verdict(explain("", writes, reads), tested)
-	}, "long fork")
+	}, "long fork", "aborted read")
 }

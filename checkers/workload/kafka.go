@@ -16,8 +16,8 @@ import (
 //
 // A client has no position in a log before its first poll, after an [history.Assign] without that log, and from a
 // [history.Subscribe] to the next assign. It then begins at the first record or at one that a poll has reached.
-// After a poll of unknown outcome it may be further ahead. The verdict is unknown if an acknowledged record was
-// never polled, and nothing proves that it is lost.
+// After a poll of unknown outcome it may be further ahead. Within one poll, the records of a log always follow each
+// other. The verdict is unknown if an acknowledged record was never polled, and nothing proves that it is lost.
 //
 // Kinds:
 //   - "inconsistent offsets": two records have the same offset.

@@ -123,9 +123,10 @@ func (g guess) explains(client int, all []operation) bool {
 					return false
 				}
 			}
-			if next, mayBeAhead = r.Offset+1, false; subscribed {
-				next = -1
-			}
+			next, mayBeAhead = r.Offset+1, false
+		}
+		if subscribed {
+			next = -1
 		}
 	}
 	return true

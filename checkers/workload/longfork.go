@@ -12,7 +12,7 @@ import (
 // so a [history.Txn] that finds one key and not another one shows which was written first. The writes need not be
 // in the history. The verdict is unknown if a key is written twice, or is read with different values.
 //
-// Kind: "long fork".
+// Kinds: "long fork", and "aborted read" for a value whose writes have all failed.
 type LongFork struct{}
 
 // Checker implements [Property].
@@ -28,6 +28,7 @@ func (LongFork) check(c *check, operations []*operation) {
 			f.addWrites(op)
 		}
 	}
+	f.findAbortedReads(operations)
 	reads := 0
 	for _, op := range each(c, operations) {
 		if op.Outcome == history.OK && f.addSnapshot(op) {
@@ -84,6 +85,43 @@ func (f *forks) addWrites(op *operation) {
 				node = f.newNode(op)
 			}
 			f.keys[s.Key] = &writtenKey{node: node, value: s.Value, hasValue: true}
+		}
+	}
+}
+
+// findAbortedReads reports the reads of values that only failed transactions have written.
+func (f *forks) findAbortedReads(operations []*operation) {
+	type write struct{ key, value string }
+	aborted := make(map[write]*operation)
+	for _, op := range each(f.c, operations) {
+		if op.Outcome != history.Failed {
+			continue
+		}
+		for _, s := range f.steps(op, input(op).Value) {
+			if s.F == history.Write {
+				aborted[write{s.Key, s.Value}] = op
+			}
+		}
+	}
+	if len(aborted) == 0 {
+		return
+	}
+	for _, op := range each(f.c, operations) {
+		for _, s := range f.steps(op, input(op).Value) {
+			if s.F == history.Write && op.Outcome != history.Failed {
+				delete(aborted, write{s.Key, s.Value})
+			}
+		}
+	}
+	for _, op := range each(f.c, operations) {
+		if op.Outcome != history.OK {
+			continue
+		}
+		for _, s := range f.steps(op, output(op).Value) {
+			if failed := aborted[write{s.Key, s.Value}]; s.Found && failed != nil && f.c.found("aborted read") {
+				f.c.show("aborted read", fmt.Sprintf("client %d read %s in %s, although its write failed", op.Client,
+					abridge(s.Value), s.Key), op, failed)
+			}
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 // A logClient is the last records that a client has sent to each log, and polled from it.
 type logClient struct {
 	sent, polled map[*log]*step
+	inPoll       map[*log]*step // polled as a subscriber, whose position lasts only until the poll ends
 	subscribed   bool
 	unknownPoll  uint64 // the call of its last poll of unknown outcome
 }
@@ -22,7 +23,7 @@ func (b *broker) followClients() {
 		s := &b.steps[i]
 		client := clients[s.op.Client]
 		if client == nil {
-			client = &logClient{sent: make(map[*log]*step), polled: make(map[*log]*step)}
+			client = &logClient{sent: map[*log]*step{}, polled: map[*log]*step{}, inPoll: map[*log]*step{}}
 			clients[s.op.Client] = client
 		}
 		switch {
@@ -36,7 +37,12 @@ func (b *broker) followClients() {
 			}
 			client.sent[s.log] = s
 		case client.subscribed:
-			unordered++
+			if last := client.inPoll[s.log]; last != nil && last.op == s.op {
+				b.checkPoll(last, s, false)
+			} else {
+				unordered++
+			}
+			client.inPoll[s.log] = s
 		default:
 			if last := client.polled[s.log]; last != nil {
 				b.checkPoll(last, s, client.unknownPoll > last.op.Invoked)

@@ -140,8 +140,10 @@
 //	jepsen-json  the same in JSON, with strings for keywords, as elle-cli reads it
 //	jepsen-log   history.txt, jepsen.log, or the output on the console: 0 :invoke :write 1
 //
-// Prefer history.edn, because the logs have no times of events and no :seek-to-beginning?. In a
-// log, lines other than the events of the loggers jepsen.util and jepsen.print are ignored.
+// Prefer history.edn, because the logs have no times of events and no :seek-to-beginning?, so
+// that each :assign resets the positions of its client. In a log, lines other than the events of the
+// loggers jepsen.util and jepsen.print are ignored. In history.txt, so are the further lines of an
+// error, with a note, unless they begin with an integer and a type.
 //
 // The events are of one of these workloads, which also gives the default model:
 //
@@ -162,7 +164,8 @@
 //
 // If there are many objects, a value [KEY VALUE] belongs to the one named KEY. The pairs that are
 // added to a set or queue are its elements instead if it is read without a key. Values are kept as
-// written: 1 and "1" differ. The value of a call to read is ignored. A read of nil has found nothing,
+// written: 1 and "1" differ, but the order in maps and sets has no meaning. An answer under :result
+// instead of :value is an error. The value of a call to read is ignored. A read of nil has found nothing,
 // unless nil is written to that register or a :cas expects it. Then nil is a value, and the history
 // begins with a write of it by client -1. A transaction cannot write nil.
 //
@@ -171,8 +174,9 @@
 // found; it is read as OK and not applied.
 //
 // The process of a client is a number. Events of :nemesis and other processes are ignored, but it is
-// an error if such a process operates on the data. If no event has a process, calls and returns must
-// alternate.
+// an error if such a process operates on the data. For the nemesis, that means the functions of
+// registers, locks and transactions, since faults may have names such as :crash and :add. If no event
+// has a process, calls and returns must alternate.
 //
 // The order of lines is the order of events. Times that are missing are 0. Times
 // may go back a little, as Jepsen's do: see [Recording.ByTime]. It is an error if

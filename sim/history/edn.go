@@ -85,7 +85,11 @@ func (p *parser) dispatch() error {
 	}
 	switch c := p.window[p.at]; {
 	case c == '{':
-		return p.ednCollection(sequenceValue, '}')
+		err := p.ednCollection(sequenceValue, '}')
+		if err == nil {
+			p.top().set = true
+		}
+		return err
 	case c == '"':
 		return p.pattern()
 	case c == '#' || c == '\'':

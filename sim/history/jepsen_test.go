@@ -56,6 +56,22 @@ func workloadFiles() []workloadFile {
 			events(op{"read", "nil", "{10 nil, 0 5, 9 0}"}, op{"transfer", "{:from 0, :to 9, :amount 2}", "nil"}),
 			"bank", []string{"read = 0=5 9=0 10=nil", `transfer 2 from "0" to "9" = applied`}},
 		{"bank of vectors", "bank", events(op{"read", "nil", "[3 4]"}), "bank", []string{"read = 0=3 1=4"}},
+		{"maps in any order", "",
+			events(op{"generate", "nil", `{"b" 2, "a" 1}`}, op{"generate", "nil", `{"a" 1, "b" 2}`}),
+			"unique-ids", []string{`generate = {"a" 1 "b" 2}`, `generate = {"a" 1 "b" 2}`}},
+		{"set with answers filled in", "", events(op{"add", "1", "1"}, op{"read", "#{1 2}", "#{1 2}"}),
+			"set", []string{`insert "1"`, "read = [1 2]"}},
+		{"set with a vector filled in", "", events(op{"read", "[1 2]", "[1 2]"}, op{"add", "1", "1"}),
+			"set-full", []string{"read = [1 2]", `insert "1"`}},
+		{"counters with answers filled in", "", events(op{"read", "[7 0]", "[7 0]"}, op{"add", "[7 2]", "[7 2]"}),
+			"counter", []string{"read 7 = 0", "add 7 2"}},
+		{"bank with answers filled in", "", events(op{"read", "{10 nil, 9 5}", "{10 nil, 9 5}"},
+			op{"read", "[3 4]", "[3 4]"}, op{"transfer", "{:from 0, :to 9, :amount 2}", "nil"},
+			op{"read", "{9 7}", "{9 7}"}, op{"read", "[1 6]", "[1 6]"}),
+			"bank", []string{
+				"read = 9=5 10=nil", "read = 0=3 1=4", `transfer 2 from "0" to "9" = applied`, "read = 9=7",
+				"read = 0=1 1=6",
+			}},
 		{"unique ids", "", events(op{"generate", "nil", `["n1" 4]`}), "unique-ids", []string{`generate = ["n1" 4]`}},
 		{"long fork", "long-fork", events(op{"read", "[[:r 0 nil] [:r 1 nil]]", "[[:r 0 1] [:r 1 nil]]"}),
 			"transactions", []string{"txn [r 0, r 1] = r 0 1, r 1"}},
@@ -160,7 +176,11 @@ func TestWorkloadsAreTheSameInEachOfJepsensFormats(t *testing.T) {
 				asLog(t, test.text, "2026-02-26 11:42:48,921{GMT}\tINFO\t[jepsen worker 0] jepsen.util: "),
 			} {
 				recording := detectAndDecode(t, text, test.hint)
-				if diff := cmp.Diff(test.want, summary(recording.History)); diff != "" || recording.Model != test.model {
+				want := slices.Clone(test.want)
+				if i := slices.Index(want, "assign [1 2]"); i >= 0 && recording.Format == JepsenLog {
+					want[i] = "assign []" // it may have sought the beginning
+				}
+				if diff := cmp.Diff(want, summary(recording.History)); diff != "" || recording.Model != test.model {
 					t.Errorf("model %q, want %q; (-want +got):\n%s\n%s", recording.Model, test.model, diff, text)
 				}
 			}
@@ -184,6 +204,24 @@ func TestJepsensFilesAsTheyAreWritten(t *testing.T) {
 			[]string{"read unknown"}, `no clients: ":checker"`},
 		{"numbers as strings", `{"process":"0","time":"5","type":"invoke","f":"read"}
 			{"process":0,"type":"ok","f":"read","value":{"1":"10"}}`, []string{"read = 1=10"}, ""},
+		{"sets in any order", events([3]string{"generate", "nil", "[#{10 9 {:b 1 :a 2}} 2 1]"}),
+			[]string{"generate = [#{9 10 {:a 2 :b 1}} 2 1]"}, ""},
+		{"a crash of the nemesis", "{:process :nemesis, :type :invoke, :f :crash} {:process 0, :type :invoke, :f :read}",
+			[]string{"read unknown"}, ""},
+		{"a crash by another process", "{:process :killer, :type :ok, :f :crash} {:process 0, :type :invoke, :f :read}",
+			[]string{"read unknown"}, `":killer"`},
+		{"an add of the nemesis", "{:process 0, :type :invoke, :f :read} {:process :nemesis, :type :ok, :f :add}",
+			[]string{"read unknown"}, `":nemesis :add"`},
+		{"a result of a write", "{:type :invoke, :f :write, :value 1} {:type :ok, :f :write, :result :done}",
+			[]string{`write "1"`}, ""},
+		{"a result beside nil", "{:type :invoke, :f :read} {:type :ok, :f :read, :value nil, :result 7}",
+			[]string{"read"}, "ignored the :result"},
+		{"an assign in a log", "0\t:invoke\t:assign\t[1]\n", []string{"assign [] unknown"}, "each :assign resets"},
+		{"lines after an error", "0\t:invoke\t:read\tnil\n0\t:fail\t:read\tnil\tERROR\n3 tries\nHint\n",
+			[]string{"read fail"}, "2, from line 3 on"},
+		{"two polls of a subscriber", events([3]string{"subscribe", "[1]", "[1]"},
+			[3]string{"txn", "[[:poll] [:poll]]", "[[:poll {1 [[0 5]]}] [:poll {1 [[1 6]]}]]"}),
+			[]string{"subscribe [1]", "poll = 1=5@0, 1=6@1"}, "a rebalance between them"},
 		{"a seek", "{:process 0, :type :invoke, :f :assign, :value [1], :seek-to-beginning? true}",
 			[]string{"assign [] unknown"}, ""},
 		{"a text that looks like a key", `{:process 0, :type :invoke, :f :write, :value ":key 1"}`,
@@ -225,6 +263,25 @@ func TestTimesSinceTheEpochCountFromTheEarliest(t *testing.T) {
 	} {
 		if op := detectAndDecode(t, text, "").History.Operations()[0]; op.Call != 0 || op.Return != 5*time.Nanosecond {
 			t.Errorf("got [%v, %v], want [0s, 5ns]", op.Call, op.Return)
+		}
+	}
+}
+
+func TestAnswersAreNotDropped(t *testing.T) {
+	const call = "0\t:invoke\t:read\tnil\n"
+	for _, test := range []struct {
+		format     Format
+		text, want string
+	}{
+		{JepsenEDN, "{:type :invoke, :f :read} {:type :ok, :f :read, :result 7}", `":result": want :value`},
+		{JepsenJSON, `{"type":"invoke","f":"dequeue"} {"type":"ok","f":"dequeue","result":7}`, "want :value"},
+		{JepsenLog, call + ":nemesis\t:info\t:start\tnil\n0 ok :read 2\n", "line 3: "},
+		{JepsenLog, call + "0\t:fail\t:read\tnil\tno\n1 INVOKE read nil\n", "line 3: "},
+		{JepsenLog, consolePrefix + call + consolePrefix + "0 ok :read 2\n", "line 2: "},
+	} {
+		_, err := Decode(strings.NewReader(test.text), test.format)
+		if err == nil || !strings.Contains(err.Error(), test.want) {
+			t.Errorf("got error %v, want %s\n%s", err, test.want, test.text)
 		}
 	}
 }

@@ -76,6 +76,7 @@ type jepsenDecoder struct {
 
 	named, unnamed    bool // whether there are events of clients with a :process, and without
 	others, notOfData nameSet
+	results           nameSet // functions whose answer nil has a :result beside it
 }
 
 func newJepsenDecoder(format Format, model string) *jepsenDecoder {
@@ -105,6 +106,7 @@ func (d *jepsenDecoder) recording(format Format, lines int) (*Recording, error) 
 	}
 	d.others.note(d.rec, "the events of processes that are no clients")
 	d.notOfData.note(d.rec, "events that are no operations on the data")
+	d.results.note(d.rec, "the :result beside :value nil in answers to")
 	nilKeys := spellOutNil(d.rec)
 	recording, err := d.rec.recording(format, model, lines)
 	if err != nil {
@@ -156,7 +158,20 @@ func (d *jepsenDecoder) takeMap(v *value, line int) error {
 	if err := misspelledKeyword(v, e); err != nil {
 		return err
 	}
+	if e.value.isNil() && e.isAnswer() && !v.field("result").isNil() {
+		d.results.add([]byte(e.f.String()))
+	}
 	return d.take(e, line)
+}
+
+// isAnswer reports whether an event may be the :ok of an operation that reads something.
+func (e *jepsenEvent) isAnswer() bool {
+	switch string(e.f.name()) {
+	case "read", "get", "dequeue", "drain", "generate", "poll", "txn", "":
+		return kindNamed(e.typ.name()) == okEvent
+	default:
+		return false
+	}
 }
 
 // misspelledKeyword returns an error if a field that an event may lack is there under a wrong name.
@@ -172,7 +187,11 @@ func misspelledKeyword(v *value, e *jepsenEvent) error {
 		for i := 0; want.field == absent && i < len(v.items); i += 2 {
 			key := &v.items[i]
 			switch string(key.name()) {
-			case "process", "type", "f", "key", "value", "time", "index", "error", "result":
+			case "process", "type", "f", "key", "value", "time", "index", "error":
+			case "result":
+				if want.name == "value" && e.isAnswer() {
+					return fmt.Errorf("unknown key %s: want :value", key.excerpt())
+				}
 			default:
 				if resembles(key.text, want.name) {
 					return fmt.Errorf("unknown key %s: want :%s", key.excerpt(), want.name)
@@ -227,9 +246,12 @@ func (d *jepsenDecoder) readProcess(e *jepsenEvent, ofData bool) (bool, error) {
 	ofData = ofData || e.f.isNil() && hasSteps(e.value)
 	nemesis := string(e.process.name()) == "nemesis"
 	switch {
-	case nemesis && ofData && e.kind != infoEvent:
+	case nemesis && e.kind != infoEvent && d.isNeverAFault(e.f):
 		return false, fmt.Errorf("%v %v of the nemesis: want a number as the process of an operation", e.typ, e.f)
 	case nemesis:
+		if ofData && e.kind != infoEvent && string(e.f.name()) != "crash" {
+			d.others.add([]byte(e.process.String() + " " + e.f.String()))
+		}
 		return false, nil
 	case e.process.isNil() && (ofData || e.kind != infoEvent || e.f.isNil() && d.unnamed):
 		if d.unnamed = true; e.kind == invokeEvent && d.rec.open[0] != nil && !d.named {
@@ -237,11 +259,24 @@ func (d *jepsenDecoder) readProcess(e *jepsenEvent, ofData bool) (bool, error) {
 				"want a :process in each event, to tell which call a return belongs to")
 		}
 		return d.oneKindOfClient()
+	case e.process.kind == keywordValue && !d.isNeverAFault(e.f) && !e.f.isNil() &&
+		(e.kind == infoEvent || string(e.f.name()) == "crash"): // a nemesis under another name
 	case ofData || e.process.kind == numberValue || isPlainInteger(e.process.text):
 		return false, fmt.Errorf(":process %s: want a number, or :nemesis", e.process.excerpt())
 	}
 	d.others.add([]byte(e.process.String()))
 	return false, nil
+}
+
+// isNeverAFault reports whether a function is certain to operate on the data. A nemesis may well
+// :crash, :drain or :add a node.
+func (d *jepsenDecoder) isNeverAFault(name *value) bool {
+	switch f, known := d.workload.function(name); f {
+	case Read, Write, Append, CAS, Acquire, Release, Txn:
+		return known
+	default:
+		return false
+	}
 }
 
 func (d *jepsenDecoder) oneKindOfClient() (bool, error) {

@@ -82,10 +82,16 @@ func (w *jepsenWorkload) logOutput(steps *value) (Output, error) {
 	if err != nil {
 		return Output{}, err
 	}
+	polls := 0
 	for i := range steps.items {
 		s := &steps.items[i]
 		if string(s.item(0).name()) != "poll" {
 			continue
+		}
+		if polls++; polls == 2 && w.called[Subscribe] && !w.joinedPolls {
+			w.joinedPolls = true
+			w.rec.notef("the polls of one transaction count as one, " +
+				"so a rebalance between them may show as a violation")
 		}
 		polled := s.item(1)
 		ok := polled.kind == mapValue || polled.isNil()

@@ -26,6 +26,14 @@ func decodeJepsenLog(r io.Reader, model string) (*Recording, error) {
 	if !d.logged && d.stray != nil {
 		return nil, d.stray
 	}
+	if d.skipped > 0 {
+		d.rec.notef("ignored lines that seem to continue an error or an event of the nemesis: %d, from line %d on",
+			d.skipped, d.firstSkipped)
+	}
+	if d.assigns {
+		d.rec.notef("a log has no :seek-to-beginning?, so each :assign resets the positions of its client; " +
+			"history.edn allows a stricter check")
+	}
 	return d.recording(JepsenLog, lines)
 }
 
@@ -37,6 +45,9 @@ type logDecoder struct {
 	logged, bare bool  // whether there are events with a prefix, and without
 	inError      bool  // the latest event has an error, which may go on for several lines
 	stray        error // for the first line that history.txt could not have
+
+	skipped, firstSkipped int  // the number of lines that went on with an error, and the first of them
+	assigns               bool // whether a client has an :assign
 }
 
 const wantEvent = "want PROCESS TYPE FUNCTION VALUE, as in 0 :invoke :write 1"
@@ -58,7 +69,12 @@ func (d *logDecoder) line(text []byte, line int, ended bool) error {
 		return d.takeLine(message, line, ended, old)
 	case found && isEvent(message, false):
 		return errors.New("an event with a prefix that the earlier ones lack: want a log, or history.txt")
+	case found && resemblesEvent(message), d.bare && resemblesEvent(text):
+		return fmt.Errorf("%s: %s", excerpt(string(text)), wantEvent)
 	case d.inError && d.bare:
+		if d.skipped++; d.skipped == 1 {
+			d.firstSkipped = line
+		}
 		return nil
 	}
 	if logger := otherLogger(text); logger != nil {
@@ -99,6 +115,13 @@ func isEvent(text []byte, wholeLine bool) bool {
 		return isType(typ) && (isPlainInteger(process) || string(process) == ":nemesis" || text[len(process)] == '\t')
 	}
 	return isType(typ) || isPlainInteger(process) && (len(typ) == 0 || typ[0] == ':')
+}
+
+// resemblesEvent reports whether a text begins with an integer and the name of a type, however that is written.
+func resemblesEvent(text []byte) bool {
+	process, rest := cutWord(text)
+	typ, _ := cutWord(rest)
+	return isPlainInteger(process) && kindNamed([]byte(letters(string(typ)))) != noEvent
 }
 
 // cutLogger returns the message of a line from a logger of operations, and whether the line has
@@ -186,6 +209,9 @@ func (d *logDecoder) takeLine(text []byte, line int, ended, old bool) error {
 	}
 	if !ended && !d.inError && v.kind == numberValue {
 		d.rec.notef("line %d ends with a number and no newline: if the file was cut off, the number may be too", line)
+	}
+	if string(e.f.name()) == "assign" {
+		e.rewinds, d.assigns = true, true
 	}
 	e.refused = old && kind == failEvent && string(e.f.name()) == "cas" && !d.inError && v.kind == sequenceValue
 	return d.take(e, line)

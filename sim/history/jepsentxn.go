@@ -81,10 +81,11 @@ func (w *jepsenWorkload) step(name, key, v *value, answer bool) error {
 	if f == Read && (!answer || v.isNil()) {
 		return nil
 	}
-	w.text = v.appendTo(append(w.text, ' '))
-	if f != Read || v.kind != sequenceValue {
+	if w.text = append(w.text, ' '); f != Read || v.kind != sequenceValue {
+		w.text = v.appendTo(w.text)
 		return checkStepValue(f, "value", v)
 	}
+	w.text = appendVector(w.text, v.items)
 	for i := range v.items {
 		if err := checkStepValue(Append, "element", &v.items[i]); err != nil {
 			return err

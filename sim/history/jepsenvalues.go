@@ -27,6 +27,9 @@ type jepsenWorkload struct {
 	number       bool  // a read has returned a scalar
 	set, bank    error // for the first read of a collection and of a map, in case the model has none
 
+	steps       bool // a transaction was called that cannot be a read of a bank
+	joinedPolls bool // a transaction has several polls, after a client has subscribed
+
 	text, scratch []byte
 	repeated      string // the value of the call that is being answered
 }
@@ -62,12 +65,17 @@ func (w *jepsenWorkload) modelIsSet() bool {
 	}
 }
 
-func (w *jepsenWorkload) modelIsBank() bool { return w.model == "bank" || w.model == "bank-total" }
+func (w *jepsenWorkload) modelIsBank() bool {
+	return w.model == "bank" || w.model == "bank-total" || w.model == "" && w.called[Transfer]
+}
 
 func (w *jepsenWorkload) call(f Function, e *jepsenEvent) (Input, error) {
 	in, err := w.input(f, e)
 	if err != nil {
 		return in, err
+	}
+	if in.F == Transfer && w.model == "" && !w.called[Transfer] {
+		w.readsAreOfABank(in.Key != "")
 	}
 	w.called[in.F] = true
 	if in.Key == "" && (in.F == Read || in.F == Dequeue || in.F == Drain) {
@@ -96,7 +104,7 @@ func (w *jepsenWorkload) input(f Function, e *jepsenEvent) (in Input, err error)
 		err = w.logInput(&in, v)
 	case f == Txn, f == Write && v.kind == mapValue, (f == Read || f == Write) && hasSteps(v),
 		f == Read && v.kind == mapValue && !w.modelIsBank():
-		in.F = Txn
+		in.F, w.steps = Txn, w.steps || string(e.f.name()) != "read" || v.kind != mapValue
 		in.Value, err = w.transaction(e.f, v, false)
 	case f == Write && e.value == absent:
 		err = errors.New("a write without a :value: want a number, a string, a keyword or nil")
@@ -125,6 +133,8 @@ func (w *jepsenWorkload) hunquoted(f Function, v *value) bool {
 		return v.items[1].kind == sequenceValue
 	case f == Add || f == Insert || f == Enqueue:
 		return !w.plain
+	case f == Read && w.modelIsBank():
+		return !v.items[1].isScalar() // or it is an answer of two balances
 	case f == Drain || f == Read && (w.modelIsSet() || w.called[Insert]):
 		return !v.items[1].isScalar() && (!w.plain || w.keyed) // or it is an answer of two elements
 	default:
@@ -324,6 +334,10 @@ func (w *jepsenWorkload) accounts(v *value) Output {
 		}
 		accounts = append(accounts, Account{name, w.textOf(v.items[i].unquoted())})
 	}
+	return sortedAccounts(accounts)
+}
+
+func sortedAccounts(accounts []Account) Output {
 	slices.SortStableFunc(accounts, func(a, b Account) int { // the order of a map has no meaning
 		return cmp.Or(cmp.Compare(len(a.Name), len(b.Name)), cmp.Compare(a.Name, b.Name))
 	})
@@ -331,6 +345,9 @@ func (w *jepsenWorkload) accounts(v *value) Output {
 }
 
 func (w *jepsenWorkload) finish() (string, error) {
+	if w.model == "" && (w.called[Add] || w.called[Insert]) {
+		w.readsAreOfOneSet()
+	}
 	model := w.likelyModel()
 	isSet := model == "set" || model == "set-full"
 	if w.set != nil && !w.modelIsSet() && (w.model != "" || !isSet) {

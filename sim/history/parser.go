@@ -273,7 +273,7 @@ func (p *parser) push(kind valueKind, text []byte) {
 	// Setting the fields in place is faster than appending a value.
 	p.stack = p.stack[:len(p.stack)+1]
 	v := p.top()
-	v.kind, v.text, v.items = kind, text, nil
+	v.kind, v.set, v.text, v.items = kind, false, text, nil
 }
 
 // top returns the value that was parsed last.

@@ -2,7 +2,9 @@ package history
 
 import (
 	"bytes"
+	"cmp"
 	"math"
+	"slices"
 	"strconv"
 )
 
@@ -10,6 +12,7 @@ import (
 // parser, so it is valid only until the next event is read.
 type value struct {
 	kind  valueKind
+	set   bool    // of a sequence: whether its order has no meaning
 	text  []byte  // of a scalar: the contents of a string, a normalized number, a keyword with its colon
 	items []value // of a list, vector, set or map, with the keys and values of a map alternating
 }
@@ -38,7 +41,7 @@ func (v *value) isTrue() bool { return v.kind == symbolValue && string(v.text) =
 
 // isPair reports whether the value can be [KEY VALUE].
 func (v *value) isPair() bool {
-	return v.kind == sequenceValue && len(v.items) == 2 && v.items[0].isScalar()
+	return v.kind == sequenceValue && !v.set && len(v.items) == 2 && v.items[0].isScalar()
 }
 
 // item returns an item of a collection, or nil if it is too short.
@@ -126,11 +129,11 @@ func (v *value) unquoted() *value {
 	return v
 }
 
-// String returns the value in the notation of EDN. Sets and lists become vectors.
+// String returns the value in the notation of EDN. Lists become vectors, and maps and sets are
+// sorted, so that equal values have the same text.
 func (v *value) String() string { return string(v.appendTo(nil)) }
 
 func (v *value) appendTo(text []byte) []byte {
-	brackets := "[]"
 	switch v.kind {
 	case nilValue:
 		return append(text, "nil"...)
@@ -140,19 +143,39 @@ func (v *value) appendTo(text []byte) []byte {
 		}
 		return append(append(append(text, '"'), v.text...), '"')
 	case mapValue:
-		brackets = "{}"
+		return appendSorted(text, v.items, 2)
 	case sequenceValue:
+		if v.set {
+			return appendSorted(append(text, '#'), v.items, 1)
+		}
+		return appendVector(text, v.items)
 	default:
 		return append(text, v.text...)
 	}
-	text = append(text, brackets[0])
-	for i := range v.items {
+}
+
+func appendVector(text []byte, items []value) []byte {
+	return append(appendItems(append(text, '['), items), ']')
+}
+
+func appendItems(text []byte, items []value) []byte {
+	for i := range items {
 		if i > 0 {
 			text = append(text, ' ')
 		}
-		text = v.items[i].appendTo(text)
+		text = items[i].appendTo(text)
 	}
-	return append(text, brackets[1])
+	return text
+}
+
+// appendSorted appends the entries of a map or a set, each of which is a number of items.
+func appendSorted(text []byte, items []value, perEntry int) []byte {
+	var entries [][]byte
+	for entry := range slices.Chunk(items, perEntry) {
+		entries = append(entries, appendItems(nil, entry))
+	}
+	slices.SortFunc(entries, func(a, b []byte) int { return cmp.Or(cmp.Compare(len(a), len(b)), bytes.Compare(a, b)) })
+	return append(append(append(text, '{'), bytes.Join(entries, []byte(" "))...), '}')
 }
 
 // excerpt quotes the value for an error message.

@@ -41,7 +41,7 @@ var setters = map[string]history.Function{
 	"set": history.Insert, "set-full": history.Insert, "comments": history.Insert,
 }
 
-func parseInitial(flags []string, q *Question, h *history.History) (v initialValues, err error) {
+func parseInitial(flags []string, q *Question, r *history.Recording) (v initialValues, err error) {
 	if len(flags) == 0 {
 		return v, nil
 	}
@@ -52,24 +52,35 @@ func parseInitial(flags []string, q *Question, h *history.History) (v initialVal
 	if !ok {
 		return v, fmt.Errorf("--initial: the model %s has no initial values", q.Name)
 	}
-	objects := objectsOf(h, f)
+	objects := objectsOf(r.History, f)
 	v.byName = make(map[string][]string)
+	type target struct {
+		name  string
+		named bool
+	}
+	given := make(map[target]string)
 	for _, flag := range flags {
-		name, value, named := strings.Cut(flag, "=")
-		var values []string
-		switch {
-		case !named:
-			values = append(v.others, flag)
-			v.others = values
-		case slices.ContainsFunc(objects, func(o object) bool { return o.name == name }):
-			values = append(v.byName[name], value)
-			v.byName[name] = values
-		default:
-			return v, fmt.Errorf("--initial %s: the history has no key %q: want one of its keys, such as %s",
-				flag, name, examples(objects))
+		key, text, named := strings.Cut(flag, "=")
+		if _, err := strconv.Unquote(flag); err == nil || !named {
+			key, text, named = "", flag, false
 		}
-		if len(values) > 1 && f != history.Append && f != history.Enqueue && f != history.Insert {
-			return v, fmt.Errorf("--initial %s: the initial value is already %s: want only one", flag, values[0])
+		name, found := objectNamed(key, objects, r.Format)
+		if named && !found {
+			return v, fmt.Errorf("--initial %s: the history has no key %q: want one of its keys, such as %s",
+				flag, key, examples(objects))
+		}
+		if earlier, ok := given[target{name, named}]; ok && !addsElement(f) {
+			return v, fmt.Errorf("--initial %s: the initial value is already %s: want only one", flag, earlier)
+		}
+		given[target{name, named}] = text
+		values, err := valuesOf(text, f, r.Format)
+		if err != nil {
+			return v, fmt.Errorf("--initial %s: %w", flag, err)
+		}
+		if named {
+			v.byName[name] = append(v.byName[name], values...)
+		} else {
+			v.others = append(v.others, values...)
 		}
 	}
 	for _, o := range objects {
@@ -87,6 +98,44 @@ func parseInitial(flags []string, q *Question, h *history.History) (v initialVal
 		}
 	}
 	return v, nil
+}
+
+func addsElement(f history.Function) bool {
+	return f == history.Append || f == history.Enqueue || f == history.Insert
+}
+
+// valuesOf returns the values that the setter f gets for the text of a flag, as the history spells them.
+func valuesOf(text string, f history.Function, format history.Format) ([]string, error) {
+	l, err := format.ParseLiteral(text)
+	ofJepsen := format != history.JSONLines && format != history.PorcupineKV
+	switch {
+	case err != nil || l.Nil:
+		return nil, err
+	case l.Elements != nil && addsElement(f):
+		return l.Elements, nil
+	case l.Elements != nil && f == history.Txn:
+		return []string{l.Text}, nil
+	case ofJepsen && !addsElement(f) && (l.Elements != nil || strings.HasPrefix(l.Text, "{")):
+		return nil, errors.New("want a number, a string, a keyword or nil")
+	case format == history.JSONLines && (l.Elements != nil || f == history.Txn):
+		return []string{text}, nil // in the file, it is a string or a part of one
+	default:
+		return []string{l.Text}, nil
+	}
+}
+
+// objectNamed returns the name that the history has for a key.
+func objectNamed(key string, objects []object, format history.Format) (name string, found bool) {
+	names := []string{key}
+	if l, err := format.ParseLiteral(key); err == nil && !l.Nil {
+		names = append(names, l.Text)
+	}
+	for _, name := range append(names, withAndWithoutQuotes(key)...) {
+		if slices.ContainsFunc(objects, func(o object) bool { return o.name == name }) {
+			return name, true
+		}
+	}
+	return key, false
 }
 
 // An object is something that can have an initial value. Its name is its key, except for an account of a bank

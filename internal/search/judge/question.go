@@ -23,7 +23,7 @@ type Settings struct {
 	Linearizable     bool
 	Total            *int64
 	NegativeBalances bool
-	Accounts         []string
+	Accounts         []string // each has names, separated by commas
 }
 
 // A Name is something that a history can be checked as.
@@ -105,7 +105,7 @@ func Ask(r *history.Recording, s Settings) (*Question, error) {
 		return nil, errors.New("--linearizable needs the first balances of a bank: want --initial ACCOUNT=AMOUNT")
 	}
 	var err error
-	q.initial, err = parseInitial(s.Initial, q, r.History)
+	q.initial, err = parseInitial(s.Initial, q, r)
 	return q, err
 }
 
@@ -130,7 +130,11 @@ func (q *Question) apply(s Settings) error {
 		if s.Total != nil && len(s.Initial) > 0 {
 			return errors.New("--total-amount and --initial both give the total: want only one of them")
 		}
-		q.Property = workload.Bank{Total: s.Total, NegativeBalances: s.NegativeBalances, Accounts: s.Accounts}
+		accounts, err := accountsIn(s.Accounts)
+		if err != nil {
+			return err
+		}
+		q.Property = workload.Bank{Total: s.Total, NegativeBalances: s.NegativeBalances, Accounts: accounts}
 		if s.NegativeBalances {
 			q.Summary = strings.TrimSuffix(q.Summary, ", and none is negative")
 		}

@@ -1,0 +1,65 @@
+package history
+
+import "strings"
+
+// A call that has its answer filled in may look like another one: a map of balances like a
+// transaction, and two balances or elements like [KEY VALUE]. Without a model, the functions in
+// this file correct such reads once the other operations have shown the workload.
+
+// readsAreOfABank corrects the reads before the first transfer, which may have a key.
+func (w *jepsenWorkload) readsAreOfABank(keyed bool) {
+	if w.steps {
+		return
+	}
+	w.called[Txn] = false
+	for op := range w.rec.operations {
+		in := op.Input.(Input)
+		out, answered := op.Output.(Output)
+		var accounts []Account
+		switch {
+		case in.F == Txn:
+			for _, s := range out.Steps() {
+				if !s.Found {
+					s.Value = nilText
+				} else if digits := strings.Trim(s.Value, `"`); isPlainInteger([]byte(digits)) {
+					s.Value = digits
+				}
+				accounts = append(accounts, Account{s.Key, s.Value})
+			}
+			op.Input = Input{F: Read, Key: in.Key}
+		case !keyed && hasTwoScalars(op):
+			accounts, op.Input = []Account{{"0", in.Key}, {"1", out.Value}}, Input{F: Read}
+		default:
+			continue
+		}
+		if answered {
+			op.Output = sortedAccounts(accounts)
+		}
+	}
+}
+
+// readsAreOfOneSet corrects the reads of two elements, unless another operation has a key.
+func (w *jepsenWorkload) readsAreOfOneSet() {
+	for op := range w.rec.operations {
+		if op.Input.(Input).Key != "" && !hasTwoScalars(op) {
+			return
+		}
+	}
+	for op := range w.rec.operations {
+		if !hasTwoScalars(op) {
+			continue
+		}
+		if out, answered := op.Output.(Output); answered {
+			op.Output, w.called[Insert] = Elements(op.Input.(Input).Key, out.Value), true
+		}
+		op.Input = Input{F: Read}
+	}
+}
+
+// hasTwoScalars reports whether an operation is a read with a key, whose answer is a scalar if it has one.
+func hasTwoScalars(op *Operation) bool {
+	in := op.Input.(Input)
+	out, answered := op.Output.(Output)
+	isScalar := out.Found && (out.Value[0] == '"' || !strings.ContainsAny(out.Value, "[="))
+	return in.F == Read && in.Key != "" && (!answered || isScalar)
+}

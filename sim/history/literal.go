@@ -1,0 +1,69 @@
+package history
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+)
+
+// A Literal is a value from outside a file, such as from a flag, spelled as the operations of a
+// [Recording] have it.
+type Literal struct {
+	Text     string   // of a sequence, as [List] formats it
+	Nil      bool     // whether it is nil or null, which is no value
+	Elements []string // not nil if it is a vector, list, set or array
+}
+
+// ParseLiteral reads a value that is written as in a file of the format. Strings need their quotes
+// only in EDN and in Jepsen's logs.
+func (f Format) ParseLiteral(text string) (Literal, error) {
+	v, err := parseWhole(text, f == JSONLines || f == JepsenJSON)
+	if err != nil && f == JepsenJSON {
+		v, err = parseWhole(text, false)
+	}
+	plain := f == JSONLines || f == PorcupineKV // their strings lose the quotes
+	switch {
+	case err != nil && f == JSONLines:
+		elements, _ := ParseElements(text) // or it is a string without quotes
+		return Literal{Text: text, Elements: elements}, nil
+	case err != nil && !plain:
+		return Literal{}, err
+	case err == nil && v.isNil():
+		return Literal{Nil: true}, nil
+	case err != nil, f == PorcupineKV && v.kind != stringValue, plain && v.kind == mapValue:
+		return Literal{Text: text}, nil
+	}
+	spell := func(v *value) string {
+		switch {
+		case plain && v.isScalar():
+			return string(v.text)
+		case f == JepsenJSON && v.kind == keywordValue:
+			v = &value{kind: jsonString, text: v.name()}
+		case f == JepsenJSON && v.kind == symbolValue && !v.isTrue() && string(v.text) != "false":
+			v = &value{kind: jsonString, text: v.text}
+		}
+		return v.String()
+	}
+	if v.kind != sequenceValue {
+		return Literal{Text: spell(v)}, nil
+	}
+	elements := make([]string, len(v.items))
+	for i := range v.items {
+		elements[i] = spell(&v.items[i])
+	}
+	return Literal{Text: List(elements...), Elements: elements}, nil
+}
+
+// parseWhole parses a text that is one value.
+func parseWhole(text string, json bool) (*value, error) {
+	v, rest, err := newParser(nil, json).parseText([]byte(text))
+	switch rest = bytes.TrimSpace(rest); {
+	case err != nil:
+		return nil, fmt.Errorf("want a value as the file has them: %w", err)
+	case v == nil || v == absent:
+		return nil, errors.New("want a value, or nil for none")
+	case len(rest) > 0:
+		return nil, fmt.Errorf("unexpected %s: want one value, and a string in double quotes", excerpt(string(rest)))
+	}
+	return v, nil
+}
