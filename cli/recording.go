@@ -60,7 +60,7 @@ func (a *app) readRecording(ctx context.Context, path, input, model string, budg
 		}
 		return nil, readingStopped{fmt.Sprintf("%s after reading %s of the history", why, source.size())}
 	}
-	for _, note := range recording.Notes {
+	for _, note := range recording.Notes() {
 		fmt.Fprintf(a.err, "%s: %s\n", textfile.Name(path), note)
 	}
 	return recording, nil

@@ -30,8 +30,15 @@ type Recording struct {
 	// same operations in the order of the times. A verdict is certain only if both histories have it.
 	ByTime *History
 
-	// Notes say what was ignored or assumed, such as extra fields. Show them to the user.
-	Notes []string
+	notes *[]string // a slice would keep programs from comparing recordings
+}
+
+// Notes returns what was ignored or assumed, such as extra fields. Show them to the user.
+func (r *Recording) Notes() []string {
+	if r.notes == nil {
+		return nil
+	}
+	return *r.notes
 }
 
 // Decode reads a history until the end of r. If the file is invalid or

@@ -246,7 +246,7 @@ func TestJepsensFilesAsTheyAreWritten(t *testing.T) {
 			if diff := cmp.Diff(test.want, summary(recording.History)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
-			if notes := strings.Join(recording.Notes, "\n"); !strings.Contains(notes, test.note) ||
+			if notes := strings.Join(recording.Notes(), "\n"); !strings.Contains(notes, test.note) ||
 				(notes == "") != (test.note == "") {
 				t.Errorf("notes %q, want %q", notes, test.note)
 			}

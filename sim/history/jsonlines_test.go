@@ -67,7 +67,7 @@ func TestOrdinaryJSONGivesTheSameHistoryAsCleanLines(t *testing.T) {
 			if name == "extra fields" {
 				notes = []string{`ignored extra fields: "by", "node", "round"`}
 			}
-			if diff := cmp.Diff(notes, recording.Notes); diff != "" {
+			if diff := cmp.Diff(notes, recording.Notes()); diff != "" {
 				t.Errorf("notes (-want +got):\n%s", diff)
 			}
 		})

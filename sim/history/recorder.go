@@ -83,7 +83,8 @@ func (r *recorder) recording(format Format, model string, line int) (*Recording,
 	}
 	h := &History{operations: slices.Concat(r.blocks...), sequence: r.sequence}
 	r.blocks = nil
-	return &Recording{Format: format, Model: model, History: h, Notes: r.notes}, nil
+	notes := r.notes // without the recorder, which is large
+	return &Recording{Format: format, Model: model, History: h, notes: &notes}, nil
 }
 
 // sinceEpoch is the least time that is taken for one since 1970. No recording begins that late.
