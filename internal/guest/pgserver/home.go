@@ -27,8 +27,8 @@ type home struct {
 const homePrefix = "seedbed-postgres-"
 
 // keeperScript leads the process group of the server. SIGQUIT is PostgreSQL's immediate shutdown, which also removes
-// its shared memory.
-const keeperScript = `trap '' HUP INT TERM QUIT PIPE; read _; kill -QUIT 0; read _ <&3; exec rm -rf -- "$0"`
+// its shared memory. The shell outlives rm, which closes its standard error before it has ended.
+const keeperScript = `trap '' HUP INT TERM QUIT PIPE; read _; kill -QUIT 0; read _ <&3; rm -rf -- "$0"; exit`
 
 func newHome() (_ *home, err error) {
 	h := new(home)
