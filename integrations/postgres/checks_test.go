@@ -160,7 +160,7 @@ func TestAbandonedTransactionIsExplained(t *testing.T) {
 }
 
 func TestDoctorNamesTheStatement(t *testing.T) {
-	const sql = "select n, case n when 9 then pg_read_file('/proc/self/stat') end from generate_series(1, 9) n"
+	const sql = "select n, case n when 9 then pg_read_file('/proc/sys/kernel/random/uuid') end from generate_series(1, 9) n"
 	examine := func(sql string) *doctor.Finding {
 		scenario := scenarios.New("doctor", func(w *sim.World) scenarios.Setup {
 			postgres.Add(w, scriptURL, shop)
