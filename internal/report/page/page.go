@@ -7,6 +7,7 @@ import (
 	"html/template"
 	"io"
 
+	"seedbed.example/internal/report/chart"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
@@ -23,8 +24,10 @@ var script template.JS
 var page = template.Must(template.New("page").Parse(layout))
 
 // Write writes the page of a recorded run. If the run has a planted mistake, the page compares it with the same run without the mistake.
-func Write(ctx context.Context, out io.Writer, scenario *scenarios.Scenario, r *scenarios.Result) error {
+func Write(ctx context.Context, out io.Writer, scenario *scenarios.Scenario, r *scenarios.Result,
+	sections ...chart.Section) error {
 	runs := []*run{newRun(scenario, r)}
+	runs[0].Sections = append(runs[0].Sections, sections...)
 	if r.Config.Mistake != "" {
 		correct := r.Config
 		correct.Mistake, correct.Plan, correct.Record = "", append(faults.Plan{}, r.Plan...), true

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/models"
 	"seedbed.example/scenarios"
@@ -17,20 +18,21 @@ import (
 
 // A run is what the script of a page knows about a run. Page.js reads it.
 type run struct {
-	Title      string         `json:"title"`
-	Verdict    string         `json:"verdict"`
-	Violation  string         `json:"violation"`
-	About      string         `json:"about"` // the planted mistake in words, and the builds of programs
-	Lanes      []lane         `json:"lanes"` // by ID, from 1
-	Texts      []string       `json:"texts"`
-	Events     [][]int64      `json:"events"` // at, kind, node, peer, cause, name, detail, effect; the texts are indexes
-	Story      []uint64       `json:"story"`  // IDs of the events that matter
-	Lines      []explain.Line `json:"lines"`
-	Spans      []span         `json:"spans"`
-	Operations []operation    `json:"operations"`
-	Statuses   [][]int64      `json:"statuses"` // event, node, text
-	Plan       []string       `json:"plan"`
-	Orders     string         `json:"orders"` // the page of the operations' orders, "" if there is none
+	Title      string          `json:"title"`
+	Verdict    string          `json:"verdict"`
+	Violation  string          `json:"violation"`
+	About      string          `json:"about"` // the planted mistake in words, and the builds of programs
+	Lanes      []lane          `json:"lanes"` // by ID, from 1
+	Texts      []string        `json:"texts"`
+	Events     [][]int64       `json:"events"` // at, kind, node, peer, cause, name, detail, effect; the texts are indexes
+	Story      []uint64        `json:"story"`  // IDs of the events that matter
+	Lines      []explain.Line  `json:"lines"`
+	Spans      []span          `json:"spans"`
+	Operations []operation     `json:"operations"`
+	Statuses   [][]int64       `json:"statuses"` // event, node, text
+	Plan       []string        `json:"plan"`
+	Orders     string          `json:"orders"` // the page of the operations' orders, "" if there is none
+	Sections   []chart.Section `json:"sections"`
 
 	indexes map[string]int64 // of Texts
 }
