@@ -37,8 +37,8 @@ func Objectives(h *history.History, objectives ...Objective) (found []Violation)
 				}
 			}
 		}
-		if bad := all - good; bad > max(o.Allowed, 1, all*(1000-o.PerMille)/1000) {
-			found = append(found, Violation{Checker: "objectives", Message: fmt.Sprintf(
+		if tooMany := all - good - max(o.Allowed, 1, all*(1000-o.PerMille)/1000); tooMany > 0 {
+			found = append(found, Violation{Checker: "objectives", Excess: tooMany * 1000 / all, Message: fmt.Sprintf(
 				"%d of %d operations were answered within %v, %s; want %s", good, all, o.Within, percent(good*1000/all), percent(o.PerMille))})
 		}
 	}

@@ -21,6 +21,9 @@ type Violation struct {
 	// Counterexample has the operations that show the violation; nil if it is not
 	// about operations. Reports print them below a Message of one line.
 	Counterexample *Counterexample `json:"-"`
+	// Excess says how far a measured property is beyond its limit, in any unit that does not grow with the length of
+	// the run; 0 if the property is not measured. Shrinking keeps most of it, so that an overload stays one.
+	Excess int `json:"-"`
 }
 
 // SameKind reports whether v is a violation like want: from the same checker and,

@@ -121,6 +121,7 @@ func (a *app) printFirstFailure(r *explore.Report, found *firstFailure, original
 		a.printViolations(first.Violations)
 	} else {
 		result := a.recorded(found.result)
+		a.printLead(result)
 		a.printViolations(result.Violations)
 		a.printFaults(result)
 	}

@@ -100,6 +100,7 @@ func title(scenario, mistake string) string {
 // printRun prints a run: first what failed and why, last the numbers.
 func (a *app) printRun(r *scenarios.Result, o outputs) {
 	a.printRunTitle(r)
+	a.printLead(r)
 	if o.explain {
 		a.printExplanation(r)
 		return
@@ -123,6 +124,13 @@ func (a *app) verdict(v checkers.Verdict, reason string) string {
 func (a *app) printRunNumbers(r *scenarios.Result, wall time.Duration) {
 	fmt.Fprintf(a.out, "\n%s events, %s messages, %s operations, %s simulated in %s, trace hash %v\n",
 		comma(r.Counts.Events), comma(r.Counts.Messages), comma(uint64(r.Operations)), short(r.Simulated), short(wall), r.Hash)
+}
+
+// printLead prints the cause of a failure whose violation is only a symptom.
+func (a *app) printLead(r *scenarios.Result) {
+	if lead := explain.Lead(r); lead != "" {
+		fmt.Fprintf(a.out, "\n%s\n", indent(lead))
+	}
 }
 
 func (a *app) printViolations(violations []checkers.Violation) {

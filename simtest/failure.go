@@ -129,6 +129,9 @@ func (p *property) writeTrace(r *scenarios.Result) error {
 func described(r *scenarios.Result) string {
 	first := r.Violations[0]
 	var b strings.Builder
+	if lead := explain.Lead(r); lead != "" {
+		b.WriteString(indented(lead) + "\n\n    ")
+	}
 	fmt.Fprintf(&b, "%s: %s", first.Checker, indented(prose.Abridge(first.Message, maxViolationLines)))
 	if n := len(r.Violations); n > 1 {
 		fmt.Fprintf(&b, "\n    (the first of %d violations)", n)

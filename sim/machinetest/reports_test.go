@@ -52,8 +52,9 @@ func TestReportOfACrashLoopShowsTheOutputOnlyWithExits(t *testing.T) {
 		})
 		return scenarios.Setup{Faults: "calm"}
 	})
-	if exits := strings.Count(report, "halts"); exits == 0 || strings.Count(report, "Its last output") != exits {
-		t.Errorf("want the last output once for each exit:\n%s", report)
+	exits := strings.Count(report, "halts")
+	if exits < 2 || strings.Count(report, "no token") != 1 || strings.Count(report, "with the same output") != exits-1 {
+		t.Errorf("want the last output once, and a reference to it for each further exit:\n%s", report)
 	}
 }
 

@@ -88,7 +88,9 @@ func (x *explainer) restart(e *Episode) []line {
 		}
 		if boot := &x.events[i]; boot.Kind == sim.BootEvent && boot.Node == e.Node && boot.At == e.Ended {
 			text += x.newVersion(boot)
-			notes := slices.DeleteFunc(x.handled(boot, sim.NoteEvent), func(e *sim.TraceEvent) bool { return changesRole(e) || !x.relevant(e) })
+			notes := slices.DeleteFunc(x.handled(boot, sim.NoteEvent), func(e *sim.TraceEvent) bool {
+				return changesRole(e) || !x.relevant(e) || x.explained[e.ID]
+			})
 			if notes := x.join(notes); notes != "" {
 				text += ": " + notes
 			}

@@ -32,18 +32,22 @@ type Line struct {
 // violation.
 func Run(r *scenarios.Result) *Explanation {
 	x := newExplainer(r)
+	x.explainLastWords()
 	x.addSettings()
 	x.addFaults()
 	x.addEffects()
 	x.addCrashes()
 	x.addDiskErrors()
 	x.addRoles()
+	x.addOverload()
 	x.addViolation()
 	x.addTransactions()
 	x.addNotes()
 	slices.SortStableFunc(x.lines, func(a, b line) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.event, b.event))
 	})
+	x.omitRepeatedOutput()
+	x.shortenPaths()
 	e := &Explanation{Omitted: x.omitted}
 	for _, l := range x.lines {
 		switch {

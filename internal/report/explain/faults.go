@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"seedbed.example/internal/base/prose"
@@ -12,9 +13,30 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// Named returns a fault, an entry or a plan as text, with the names that the nodes of a run have.
-func Named(r *scenarios.Result, faults fmt.Stringer) string {
-	return prose.NameNodes(faults.String(), r.World.Servers(), r.World.Name)
+// Named returns a fault, an entry or a plan as text, with the names that the nodes of a run have. An entry that the end
+// of all faults has cut short says when it really ended, if the run is recorded.
+func Named(r *scenarios.Result, what fmt.Stringer) string {
+	var plan faults.Plan
+	switch what := what.(type) {
+	case faults.Entry:
+		plan = faults.Plan{what}
+	case faults.Plan:
+		plan = what
+	default:
+		return prose.NameNodes(what.String(), r.World.Servers(), r.World.Name)
+	}
+	var x explainer
+	if trace := r.World.Trace(); trace != nil {
+		x.events = trace.Events
+	}
+	lines, healed := make([]string, len(plan)), x.healed()
+	for i, e := range plan {
+		lines[i] = e.String()
+		if e.At < healed && healed < e.At+e.For {
+			lines[i] = fmt.Sprintf("at %v, until the faults end at %v: %v", e.At, healed, e.Fault)
+		}
+	}
+	return prose.NameNodes(strings.Join(lines, "\n"), r.World.Servers(), r.World.Name)
 }
 
 // maxFaults is how many faults have lines.

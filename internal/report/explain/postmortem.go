@@ -27,6 +27,9 @@ func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, 
 	if rest != "" {
 		fmt.Fprintf(&b, "\n%s\n", markdownBlock(rest))
 	}
+	if lead := Lead(r); lead != "" {
+		fmt.Fprintf(&b, "\n%s\n", markdownBlock(lead))
+	}
 	unanswered := writeImpact(&b, r)
 	b.WriteString("\n## Timeline\n\n| time | what happened |\n|---|---|\n")
 	for _, l := range Run(r).Lines {

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -29,15 +30,36 @@ func (x *explainer) halt(e *Episode) line {
 // ended is the note that the simulation itself makes when a program exits with code 0.
 const ended = "the program has ended"
 
-// lastOutput returns what a program has printed last before its exit, and marks that as explained. For an exit with
-// code 0, only what it printed after a signal is of interest.
+// lastOutput returns what a program has printed last before its exit, and marks that as explained.
 func (x *explainer) lastOutput(halt *sim.TraceEvent) string {
-	if !x.result.World.HasMachines() {
+	for _, note := range x.lastNotes(halt) {
+		x.explained[note.ID] = true
+	}
+	lines := x.printedBefore(halt)
+	if len(lines) == 0 {
 		return ""
 	}
-	var lines []string
-	clean := false
-	for i := int(halt.ID) - 1; i >= 0 && len(lines) < maxOutput; i-- {
+	return "\n" + outputHeading + "\n  " + strings.Join(lines, "\n  ")
+}
+
+// printedBefore returns the last lines that a program has printed before its exit.
+func (x *explainer) printedBefore(halt *sim.TraceEvent) (lines []string) {
+	for _, note := range x.lastNotes(halt) {
+		if note.Detail != ended {
+			lines = append(lines, note.Detail)
+		}
+	}
+	return lines
+}
+
+// lastNotes returns the last notes of a program before its exit. For an exit with code 0, only those after a signal
+// are of interest.
+func (x *explainer) lastNotes(halt *sim.TraceEvent) (notes []*sim.TraceEvent) {
+	if !x.result.World.HasMachines() {
+		return nil
+	}
+	printed, clean := 0, false
+	for i := int(halt.ID) - 1; i >= 0 && printed < maxOutput; i-- {
 		e := &x.events[i]
 		if e.Node != halt.Node {
 			continue
@@ -46,18 +68,63 @@ func (x *explainer) lastOutput(halt *sim.TraceEvent) string {
 			break
 		}
 		if e.Kind == sim.NoteEvent {
-			if x.explained[e.ID] = true; e.Detail == ended {
+			if notes = append(notes, e); e.Detail == ended {
 				clean = true
 			} else {
-				lines = append(lines, e.Detail)
+				printed++
 			}
 		}
 	}
-	if len(lines) == 0 {
-		return ""
+	slices.Reverse(notes)
+	return notes
+}
+
+// An utterance is a line that a program has printed, without the time before it.
+type utterance struct {
+	node sim.NodeID
+	text string
+}
+
+// logTime matches what the packages log and slog print before a message.
+var logTime = regexp.MustCompile(`(?m)^ *(time=\S+ |\d{4}[/-]\d\d[/-]\d\d[ T]\d\d:\d\d:\d\d\S* )`)
+
+func uttered(node sim.NodeID, line string) utterance {
+	return utterance{node, logTime.ReplaceAllString(line, "")}
+}
+
+// explainLastWords marks the notes as explained that a program prints again and again before it exits: the lines about
+// its exits have them.
+func (x *explainer) explainLastWords() {
+	times := make(map[utterance]int)
+	for i := range x.events {
+		if e := &x.events[i]; e.Kind == sim.HaltEvent && e.At <= x.to && e.Name != "kill" && e.Name != "stop" {
+			for _, line := range x.printedBefore(e) {
+				times[uttered(e.Node, line)]++
+			}
+		}
 	}
-	slices.Reverse(lines)
-	return "\n" + outputHeading + "\n  " + strings.Join(lines, "\n  ")
+	for i := 0; i < len(x.events) && len(times) > 0; i++ {
+		if e := &x.events[i]; e.Kind == sim.NoteEvent && times[uttered(e.Node, e.Detail)] > 1 {
+			x.explained[e.ID] = true
+		}
+	}
+}
+
+// omitRepeatedOutput shortens the lines about exits that only repeat the output of an earlier one.
+func (x *explainer) omitRepeatedOutput() {
+	shown := make(map[utterance]bool)
+	for i := range x.lines {
+		l := &x.lines[i]
+		text, output, ok := strings.Cut(l.Text, "\n"+outputHeading)
+		if !ok || l.event == 0 || l.event > uint64(len(x.events)) {
+			continue
+		}
+		u := uttered(x.event(l.event).Node, output)
+		if shown[u] {
+			l.Text = text + ", with the same output"
+		}
+		shown[u] = true
+	}
 }
 
 // newVersion says with which version a program starts, if it was given one since its last start.

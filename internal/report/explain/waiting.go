@@ -2,6 +2,7 @@ package explain
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -30,8 +31,11 @@ func (x *explainer) addWaiting() {
 	if rest == "" || x.violation.Kind == "a program keeps exiting" { // the line of its exit has its output
 		return
 	}
-	x.add(x.to, last-1, prose.FirstLines(rest, maxWaiting))
+	x.add(x.to, last-1, prose.FirstLines(outputs.ReplaceAllString(rest, ""), maxWaiting))
 }
+
+// outputs matches the last output of programs, which the lines about their exits have.
+var outputs = regexp.MustCompile(`\n` + outputHeading + `(\n  .*)*`)
 
 // A flow counts the messages from one node to another.
 type flow struct {

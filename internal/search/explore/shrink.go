@@ -275,6 +275,10 @@ func fingerprintOf(c *scenarios.Config) fingerprint {
 	return sha256.Sum256(text)
 }
 
+// keptExcess is how many percent of [checkers.Violation.Excess] a smaller run must have. Without such a limit, the
+// smallest run is always one that barely misses an objective, and no longer shows why.
+const keptExcess = 90
+
 // reproduces runs a candidate and returns its result if it has the wanted kind
 // of violation, otherwise nil.
 func (sh *shrinker) reproduces(config scenarios.Config) *scenarios.Result {
@@ -283,6 +287,8 @@ func (sh *shrinker) reproduces(config scenarios.Config) *scenarios.Result {
 	case err != nil, result.Verdict != checkers.Violated: // err: the plan does not fit the parameters, for example
 		return nil
 	case !result.Violations[0].SameKind(&sh.want), Known(sh.Ignore, result.Violations):
+		return nil
+	case result.Violations[0].Excess*100 < sh.want.Excess*keptExcess:
 		return nil
 	}
 	return result

@@ -418,3 +418,28 @@ func TestShrinkMovesFaultsInTime(t *testing.T) {
 		t.Errorf("%v, minimal: %v\n%v", s.After, s.Minimal, s.Result.Plan)
 	}
 }
+
+// Each operation fails unless its choice is benign, so the smallest run that misses the objective barely misses it.
+func TestShrinkKeepsAnOverloadSevere(t *testing.T) {
+	s := scenarios.New("overload", func(w *sim.World) scenarios.Setup {
+		w.Go("client 1", func(p *sim.Process) {
+			for range 40 {
+				if op := p.Invoke("page"); p.Rand("load").N(1000) == 0 {
+					op.OK(nil)
+				} else {
+					op.Failed()
+				}
+			}
+		})
+		return scenarios.Setup{Faults: "calm", Check: func() (checkers.Verdict, []checkers.Violation) {
+			return checkers.VerdictOf(checkers.Objectives(w.History(), checkers.Objective{PerMille: 500}))
+		}}
+	})
+	shrunk, err := explore.Shrink{Scenario: s, Runs: 500}.Run(t.Context(), scenarios.Config{Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := shrunk.Result.Violations[0].Message; !strings.HasPrefix(got, "2 of 40 ") {
+		t.Errorf("%s; want 2 of 40, as it began with 0 and 20 are enough", got)
+	}
+}
