@@ -88,3 +88,46 @@ func (g *graph) cycleThrough(c *check, start int) []int {
 	}
 	return cycle
 }
+
+// onCycles returns the number of nodes that lie on a cycle. It finds the strongly connected components by their
+// paths (Gabow, "Path-based depth-first search for strong and biconnected components", 2000).
+func (g *graph) onCycles(c *check) (n int) {
+	const unvisited, done = 0, -1
+	position, next := make([]int32, len(g.first)), slices.Clone(g.first) // in open, from 1
+	var path, open, roots []int32
+	visit := func(node int32) {
+		path, open = append(path, node), append(open, node)
+		position[node] = int32(len(open))
+		roots = append(roots, position[node])
+	}
+	for start := range each(c, g.first) {
+		if position[start] == unvisited {
+			visit(int32(start))
+		}
+		for len(path) > 0 {
+			top := path[len(path)-1]
+			if next[top] >= 0 {
+				e := g.edges[next[top]]
+				if next[top] = e.next; position[e.from] == unvisited {
+					visit(e.from)
+				}
+				for position[e.from] != done && roots[len(roots)-1] > position[e.from] {
+					roots = roots[:len(roots)-1]
+				}
+				continue
+			}
+			if path = path[:len(path)-1]; roots[len(roots)-1] != position[top] {
+				continue
+			}
+			component := open[position[top]-1:]
+			open, roots = open[:position[top]-1], roots[:len(roots)-1]
+			for _, node := range component {
+				position[node] = done
+			}
+			if len(component) > 1 {
+				n += len(component)
+			}
+		}
+	}
+	return n
+}

@@ -27,6 +27,11 @@ import (
 //   - "nonmonotonic send": a client gets an offset that is not above its last one.
 //   - "aborted read", "precommitted read" and "unexpected": a poll has a value whose send failed, is in the same
 //     transaction, or was not called.
+//   - "G1c": transactions have polled each other's records in a cycle, of which a step may also be that one was called
+//     after another had returned.
+//
+// Kafka does not isolate the sends of transactions, so cycles through the order of offsets, such as G0, are no
+// violations. As in Jepsen, they are only counted.
 type Kafka struct{}
 
 // Checker implements [Property].
@@ -53,6 +58,7 @@ func (Kafka) check(c *check, operations []*operation) {
 	}
 	b.followClients()
 	b.findLost()
+	b.findCycles()
 }
 
 // A broker is what a history shows of all logs.
@@ -64,6 +70,7 @@ type broker struct {
 
 	unknownPoll          *operation // the first; nil if there is none
 	acknowledged, polled int
+	transactions         bool // whether an operation does more than send one record, or poll
 }
 
 type log struct {
@@ -118,6 +125,7 @@ type step struct {
 	value  *logValue
 	slot   *slot // nil if the offset is not known
 	polled bool
+	poll   int32 // of those in its transaction
 }
 
 func (b *broker) records(op *operation, text string) []history.Record {
@@ -134,6 +142,7 @@ func (b *broker) add(op *operation) {
 	if in.F == history.Send || in.F == history.SendPoll {
 		sent = b.records(op, in.Value)
 	}
+	b.transactions = b.transactions || in.F == history.SendPoll || len(sent) > 1
 	for _, r := range each(b.c, sent) {
 		_, v := b.find(r)
 		if v.attempt = earliestAttempt(v.attempt, op); op.Outcome != history.Failed {
@@ -159,8 +168,12 @@ func (b *broker) addAnswer(op *operation, sent []history.Record) {
 		b.c.refuse(op, fmt.Errorf("the answer is [%s]: want the same records, with their offsets",
 			abridge(output(op).Value)))
 	}
+	poll := int32(0)
 	for i, r := range each(b.c, answer) {
-		s := step{op: op, polled: i >= len(sent)}
+		if r.NextPoll {
+			poll++
+		}
+		s := step{op: op, polled: i >= len(sent), poll: poll}
 		s.log, s.value = b.find(r)
 		if s.polled {
 			b.polled, s.value.polled = b.polled+1, true

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"seedbed.example/checkers"
@@ -21,7 +22,7 @@ func randomLog(r *rand.Rand) system {
 		log = append(log, record)
 		return record
 	}
-	poll := func(client int) []history.Record {
+	pollOnce := func(client int) []history.Record {
 		from := min(max(positions[client]+slip(), 0), len(log))
 		positions[client] = min(from+1+r.IntN(3), len(log))
 		records := slices.Clone(log[from:positions[client]])
@@ -33,6 +34,20 @@ func randomLog(r *rand.Rand) system {
 			}
 		}
 		return records
+	}
+	poll := func(client int) []history.Record {
+		first := pollOnce(client)
+		if r.IntN(4) > 0 {
+			return first
+		}
+		if r.IntN(2) == 0 { // a rebalance
+			positions[client] = 0
+		}
+		second := pollOnce(client)
+		if len(first) > 0 && len(second) > 0 {
+			second[0].NextPoll = true
+		}
+		return append(first, second...)
 	}
 	return func(client int) (history.Input, func() history.Output) {
 		record := history.Record{Key: "x", Value: fmt.Sprint(sent)}
@@ -112,6 +127,9 @@ func (g guess) explains(client int, all []operation) bool {
 			lastSent = offset
 		}
 		for _, r := range polled(op) {
+			if r.NextPoll && subscribed {
+				next = -1
+			}
 			send := g[r.Offset]
 			if send == nil || records(in(*send).Value)[0].Value != r.Value || before(op, *send) || *send == op ||
 				r.Offset < next {
@@ -140,17 +158,127 @@ func consumed(offset int, op operation, all []operation) bool {
 	})
 }
 
+// canCommit reports whether operations can commit in some order, each after those that it has polled from, and after
+// those that had returned.
+func canCommit(left []operation) bool {
+	for i, op := range left {
+		others := slices.Delete(slices.Clone(left), i, i+1)
+		if !slices.ContainsFunc(others, func(other operation) bool {
+			return before(other, op) || slices.ContainsFunc(polled(op), func(r history.Record) bool {
+				return in(other).Value == "x="+r.Value
+			})
+		}) {
+			return canCommit(others)
+		}
+	}
+	return len(left) == 0
+}
+
+// uncommittedLog is a log whose transactions append when they are called, and whose polls have all that is there.
+func uncommittedLog(r *rand.Rand) system {
+	var log []history.Record
+	var positions [3]int
+	return func(client int) (history.Input, func() history.Output) {
+		call, sent := history.Input{F: history.Poll}, []history.Record(nil)
+		if len(log) < 4 && r.IntN(4) > 0 {
+			sent = []history.Record{{Key: "x", Value: fmt.Sprint(len(log)), Offset: int64(len(log))}}
+			log, call = append(log, sent...), history.SendRecords(sent...)
+			call.F = history.SendPoll
+		}
+		return call, func() history.Output {
+			from := min(positions[client], len(log))
+			if sent != nil && from <= int(sent[0].Offset) && r.IntN(2) == 0 {
+				from = int(sent[0].Offset) + 1
+			}
+			positions[client] = min(from+1, len(log))
+			return history.Records(append(sent, log[from:positions[client]]...)...)
+		}
+	}
+}
+
 func TestKafkaAgreesWithBruteForce(t *testing.T) {
-	agree(t, Kafka{}, randomLog, func(all []operation) checkers.Verdict {
+	oracle := func(all []operation) checkers.Verdict {
 		var seen []history.Record
 		for _, op := range all {
-			seen = append(seen, polled(op)...)
+			for _, r := range polled(op) {
+				r.NextPoll = false
+				seen = append(seen, r)
+			}
 		}
 		sends := with(all, history.Send, history.SendPoll)
 		unseen := slices.ContainsFunc(succeeded(sends), func(op operation) bool {
 			return !slices.Contains(seen, records(out(op).Value)[0])
 		})
-		return verdict(guess{}.anyLog(sends, all), len(seen) > 0 && !unseen)
-	}, "inconsistent offsets", "duplicate", "lost write", "poll skip", "nonmonotonic poll", "nonmonotonic send",
-		"aborted read", "precommitted read", "unexpected")
+		return verdict(guess{}.anyLog(sends, all) && canCommit(slices.Concat(sends, with(all, history.Poll))),
+			len(seen) > 0 && !unseen)
+	}
+	agree(t, Kafka{}, randomLog, oracle, "inconsistent offsets", "duplicate", "lost write", "poll skip",
+		"nonmonotonic poll", "nonmonotonic send", "aborted read", "precommitted read", "unexpected")
+	agree(t, Kafka{}, uncommittedLog, oracle, "G1c")
+}
+
+func TestKafkaFindsCycles(t *testing.T) {
+	const g0 = "transactions whose sends interleave (G0), which is allowed"
+	for _, test := range []struct {
+		events  []string // of the client with that number: its records in a call, and then in the answer
+		reason  string
+		writers int
+	}{
+		{[]string{"0 x=a", "1 y=b", "0 x=a@0, y=b@0", "1 y=b@0, x=a@0"},
+			`client 0 polled "b" from the log y, which client 1 sent`, 0},
+		// Each poll overlaps with the send that it has read.
+		{[]string{"0 x=a", "1 y=b", "0 x=a@0, y=b@0", "2 z=c", "1 y=b@0, z=c@0", "2 z=c@0", "3 ", "3 x=a@0"},
+			"client 2 called after client 0 had returned", 0},
+		{[]string{"0 x=a, y=a", "1 x=b, y=b", "0 x=a@0, y=a@1", "1 x=b@1, y=b@0", "2 x=c", "2 x=c@2",
+			"3 ", "3 x=a@0, x=b@1, x=c@2, y=b@0, y=a@1"}, "", 2},
+		// The second has sent first, and committed last.
+		{[]string{"0 x=a", "1 x=b", "0 x=a@1", "1 x=b@0, x=a@1", "2 ", "2 x=b@0, x=a@1"}, "", 0},
+	} {
+		h, open := new(history.History), make(map[int]history.ID)
+		for _, event := range test.events {
+			client, text := int(event[0]-'0'), event[2:]
+			if id, called := open[client]; called {
+				h.Return(id, 0, history.OK, history.Output{Value: text})
+			} else {
+				open[client] = h.Invoke(client, 0, history.Input{F: history.SendPoll, Value: text})
+			}
+		}
+		got, err := Check(t.Context(), h, Kafka{})
+		right := got.Verdict == checkers.Holds
+		if test.reason != "" {
+			right = len(got.Violations) == 1 && got.Violations[0].Kind == "G1c" &&
+				strings.Contains(got.Violations[0].Message, test.reason)
+		}
+		if err != nil || !right || test.writers > 0 != slices.Contains(got.Counts, Count{g0, test.writers}) {
+			t.Errorf("got %+v, %v for %+v", got, err, test)
+		}
+	}
+}
+
+func TestNodesOnCyclesAreThoseThatReachThemselves(t *testing.T) {
+	for seed := range uint64(500) {
+		const n = 7
+		r, g, reaches, want := rand.New(rand.NewPCG(seed, 1)), new(graph), [n][n]bool{}, 0
+		for range n {
+			g.add()
+		}
+		for range r.IntN(14) {
+			if from, to := r.IntN(n), r.IntN(n); from != to {
+				g.link(from, to)
+				reaches[from][to] = true
+			}
+		}
+		for i := range n * n * n {
+			over, from, to := i/n/n, i/n%n, i%n
+			reaches[from][to] = reaches[from][to] || reaches[from][over] && reaches[over][to]
+		}
+		for i := range n {
+			if reaches[i][i] {
+				want++
+			}
+		}
+		if got := g.onCycles(&check{ctx: t.Context()}); got != want {
+			t.Fatalf("seed %d: got %d, want %d", seed, got, want)
+		}
+	}
 }

@@ -37,7 +37,7 @@ func (b *broker) followClients() {
 			}
 			client.sent[s.log] = s
 		case client.subscribed:
-			if last := client.inPoll[s.log]; last != nil && last.op == s.op {
+			if last := client.inPoll[s.log]; last != nil && last.op == s.op && last.poll == s.poll {
 				b.checkPoll(last, s, false)
 			} else {
 				unordered++

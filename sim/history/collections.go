@@ -66,6 +66,8 @@ type Record struct {
 	Key    string
 	Value  string
 	Offset int64 // negative if it is not known
+
+	NextPoll bool // it is the first record of a further poll in the same transaction
 }
 
 // SendRecords returns the request to send records, all or none. It ignores their offsets.
@@ -74,13 +76,18 @@ func SendRecords(records ...Record) Input {
 }
 
 // Records returns the answer to a [Send], a [Poll] or a [SendPoll], such as x=a@0, y=b@7: the
-// records that were sent, in the order of the request, and then those that were polled.
+// records that were sent, in the order of the request, and then those that were polled. A bar
+// precedes each further poll of a transaction: x=a@0, x=b@1 | x=a@0.
 func Records(records ...Record) Output { return Output{Value: formatRecords(records, true)} }
+
+const pollSeparator = " | "
 
 func formatRecords(records []Record, offsets bool) string {
 	var text []byte
 	for i, r := range records {
-		if i > 0 {
+		if i > 0 && offsets && r.NextPoll {
+			text = append(text, pollSeparator...)
+		} else if i > 0 {
 			text = append(text, ", "...)
 		}
 		text = appendWord(append(appendWord(text, r.Key), '='), r.Value)
@@ -95,8 +102,14 @@ func formatRecords(records []Record, offsets bool) string {
 // offset that is not known is -1.
 func ParseRecords(text string) ([]Record, error) {
 	records := make([]Record, 0, strings.Count(text, "="))
-	if !eachItem(text, ", ", func(w *words) {
-		r := Record{Key: w.next(), Offset: -1}
+	if !eachItem(text, "", func(w *words) {
+		r := Record{Offset: -1, NextPoll: len(records) > 0 && strings.HasPrefix(w.rest, pollSeparator)}
+		if r.NextPoll {
+			w.expect(pollSeparator)
+		} else if len(records) > 0 {
+			w.expect(", ")
+		}
+		r.Key = w.next()
 		w.expect("=")
 		r.Value = w.next()
 		if strings.HasPrefix(w.rest, "@") {

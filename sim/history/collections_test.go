@@ -8,14 +8,14 @@ import (
 )
 
 func TestCollectionsKeepAnyText(t *testing.T) {
-	word := rapid.StringOfN(rapid.RuneFrom([]rune("a1 ,=@[]'\"\né")), 0, 4, -1)
+	word := rapid.StringOfN(rapid.RuneFrom([]rune("a1 ,=@|[]'\"\né")), 0, 4, -1)
 	rapid.Check(t, func(t *rapid.T) {
 		elements := rapid.SliceOfN(word, 0, 4).Draw(t, "elements")
 		var accounts []Account
 		var records []Record
 		for i, element := range elements {
 			accounts = append(accounts, Account{element, word.Draw(t, "balance")})
-			records = append(records, Record{word.Draw(t, "key"), element, int64(i - 1)})
+			records = append(records, Record{word.Draw(t, "key"), element, int64(i - 1), i == 2})
 		}
 		if got, err := ParseElements(Elements(elements...).Value); err != nil || !slices.Equal(got, elements) {
 			t.Errorf("got %q, %v; want %q", got, err, elements)

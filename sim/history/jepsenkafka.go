@@ -82,17 +82,13 @@ func (w *jepsenWorkload) logOutput(steps *value) (Output, error) {
 	if err != nil {
 		return Output{}, err
 	}
-	polls := 0
+	sent := len(records)
 	for i := range steps.items {
 		s := &steps.items[i]
 		if string(s.item(0).name()) != "poll" {
 			continue
 		}
-		if polls++; polls == 2 && w.called[Subscribe] && !w.joinedPolls {
-			w.joinedPolls = true
-			w.rec.notef("the polls of one transaction count as one, " +
-				"so a rebalance between them may show as a violation")
-		}
+		first := len(records)
 		polled := s.item(1)
 		ok := polled.kind == mapValue || polled.isNil()
 		for k := 0; ok && k < len(polled.items); k += 2 {
@@ -101,6 +97,7 @@ func (w *jepsenWorkload) logOutput(steps *value) (Output, error) {
 			for j := 0; ok && j < len(pairs.items); j++ {
 				var r Record
 				r, ok = w.logRecord(&polled.items[k], &pairs.items[j])
+				r.NextPoll = len(records) == first && first > sent
 				records, ok = append(records, r), ok && r.Offset >= 0
 			}
 		}
