@@ -189,7 +189,7 @@ func modelNames([]string) []row {
 }
 
 func levelNames([]string) []row {
-	return each(isolation.Levels(), func(l isolation.Level) row {
+	return each(isolation.AllLevels(), func(l isolation.Level) row {
 		return row{strings.ReplaceAll(l.String(), " ", "-"), l.Summary()} // one word for the shell
 	})
 }

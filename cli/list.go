@@ -83,10 +83,10 @@ func (a *app) sections() []section {
 		},
 		{
 			id: "levels", title: "Isolation levels", use: programName() + " check FILE --level LEVEL",
-			objects:  each(isolation.Levels(), func(l isolation.Level) listedModel { return listedModel{l.String(), l.Summary()} }),
-			overview: func() { a.printNames(each(isolation.Levels(), isolation.Level.String)) },
+			objects:  each(isolation.AllLevels(), func(l isolation.Level) listedModel { return listedModel{l.String(), l.Summary()} }),
+			overview: func() { a.printNames(each(isolation.AllLevels(), isolation.Level.String)) },
 			details: func() {
-				a.printRows(each(isolation.Levels(), func(l isolation.Level) row { return row{l.String(), l.Summary()} }))
+				a.printRows(each(isolation.AllLevels(), func(l isolation.Level) row { return row{l.String(), l.Summary()} }))
 			},
 		},
 	}

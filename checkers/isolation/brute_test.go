@@ -391,11 +391,11 @@ func TestJudgeMatchesDefinitions(t *testing.T) {
 			kinds[v.Kind]++
 		}
 		var holds [len(levels)]bool
-		for _, l := range slices.Backward(Levels()[ReadCommitted:]) {
+		for _, l := range slices.Backward(AllLevels()[ReadCommitted:]) {
 			if !l.isMain() && seed%16 != 0 { // their definitions are slow, and have another test
 				continue
 			}
-			implied := slices.ContainsFunc(Levels(), func(m Level) bool { return holds[m] && m.Implies(l) })
+			implied := slices.ContainsFunc(AllLevels(), func(m Level) bool { return holds[m] && m.Implies(l) })
 			holds[l] = implied && l != RepeatableRead || possible(l, h.Operations())
 			want := checkers.Violated
 			if holds[l] {
@@ -415,7 +415,7 @@ func TestJudgeMatchesDefinitions(t *testing.T) {
 	if n := kinds[noOrder]; n > number/500 {
 		t.Errorf("%d histories are violated without a cycle, want at most 0.2%%", n)
 	}
-	for _, l := range Levels()[ReadCommitted:] {
+	for _, l := range AllLevels()[ReadCommitted:] {
 		t.Logf("%v: %v", l, count[l])
 		number := count[l][checkers.Holds] + count[l][checkers.Violated] + count[l][checkers.Unknown]
 		if n := count[l]; min(n[checkers.Holds], n[checkers.Violated]) < number/50 || n[checkers.Unknown] > number/100 {

@@ -62,7 +62,7 @@ type Options struct {
 func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, error) {
 	r := &Result{named: mainLevels}
 	if !o.Want.isMain() {
-		r.named = Levels()
+		r.named = AllLevels()
 	}
 	r.verdicts = every(checkers.Holds)
 	if err := accept(ctx, h); err != nil {

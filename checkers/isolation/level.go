@@ -75,8 +75,13 @@ var levels = [...]struct {
 		"the same, and each between its call and its return"},
 }
 
-// Levels returns all levels, each after those that it implies.
-func Levels() []Level {
+// Levels returns the main levels, from [ReadUncommitted] to [StrictSerializable]. Each is at the index of its value,
+// and after those that it implies.
+func Levels() []Level { return slices.Clone(mainLevels) }
+
+// AllLevels returns these and [RepeatableRead], [ReadAtomic], [CausalCerone] and [Causal], each after those that it
+// implies.
+func AllLevels() []Level {
 	return []Level{
 		ReadUncommitted, ReadCommitted, ReadAtomic, CausalCerone, Causal, ParallelSnapshotIsolation,
 		SnapshotIsolation, StrongSessionSnapshotIsolation, StrongSnapshotIsolation, RepeatableRead, Serializable,
@@ -101,7 +106,7 @@ var otherNames = map[string]Level{
 // It also knows the spellings of Elle, such as :strong-serializable and PL-2.99.
 func Find(name string) (Level, bool) {
 	name = strings.NewReplacer("-", " ", "_", " ").Replace(strings.ToLower(strings.TrimPrefix(name, ":")))
-	for _, l := range Levels() {
+	for _, l := range AllLevels() {
 		if l.String() == name {
 			return l, true
 		}

@@ -12,7 +12,12 @@ import (
 )
 
 func TestLevels(t *testing.T) {
-	all := Levels()
+	for i, l := range Levels() {
+		if l != Level(i) || len(Levels()) != int(StrictSerializable)+1 {
+			t.Errorf("%v is at index %d of %d, want the main levels in the order of their values", l, i, len(Levels()))
+		}
+	}
+	all := AllLevels()
 	if len(all) != len(levels) {
 		t.Errorf("%d levels, want %d", len(all), len(levels))
 	}
@@ -91,7 +96,7 @@ func TestAStoppedCheckSaysOnlyWhatItKnows(t *testing.T) {
 		if err != nil || ctx.left != -1 || !strings.HasSuffix(r.String(), "(out of time)") {
 			t.Fatalf("after %d of %d looks: %v, %v, and %d more looks", left, asked, r, err, -1-ctx.left)
 		}
-		for _, l := range Levels() {
+		for _, l := range AllLevels() {
 			if got := r.Verdict(l); got != checkers.Unknown && got != full.Verdict(l) {
 				t.Errorf("after %d of %d looks: %v %v, want %v or unknown", left, asked, l, got, full.Verdict(l))
 			}
