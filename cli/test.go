@@ -68,7 +68,11 @@ func (a *app) test(c *cobra.Command, args []string) error {
 		return err
 	}
 	defer session.Close()
-	toolchain.Env = append(toolchain.Env, session.Setting())
+	schedule, err := session.GivenSchedule()
+	if err != nil {
+		return err
+	}
+	toolchain.Env = append(append(toolchain.Env, session.Setting()), schedule...)
 	if search.seeds > 0 {
 		run, err := session.ExecFlag(programName(), search.from, search.seeds)
 		if err != nil {
