@@ -113,8 +113,9 @@ be a directory of Jepsen's store, or - for standard input.`,
 					return fmt.Errorf("%s: %w", args[0], err)
 				}
 				if q.Property != nil && outputs.html != "" {
-					return fmt.Errorf("--html draws the search for a linearization, which the model %s does not make",
-						q.Name)
+					return fmt.Errorf("--html needs a sequential model such as kv: its page shows one order of all "+
+						"operations, and %s does not require one. Leave out --html: the report lists the operations "+
+						"of each violation, and so does --format json", q.Name)
 				}
 				left := budget
 				if budget > 0 {
@@ -137,7 +138,9 @@ be a directory of Jepsen's store, or - for standard input.`,
 			}
 			wall := time.Since(began)
 			unwritten := writeOutput("--html", &outputs.html, func(w io.Writer) error {
-				return page.WriteHistory(w, q.Prepared(recording.History), q.Model)
+				return a.awaitPage(c.Context(), w, func(w io.Writer) error {
+					return page.WriteHistory(w, q.Prepared(recording.History), q.Model)
+				})
 			})
 			a.exitWith(j.Verdict)
 			if a.json() {
@@ -208,7 +211,7 @@ func figures(j judge.Judgement) (lines []string) {
 func levelNamed(name string) (isolation.Level, error) {
 	l, ok := isolation.Find(name)
 	if !ok {
-		return 0, &unknownName{What: "isolation level", Name: name, Known: each(isolation.Levels(), isolation.Level.String)}
+		return 0, &unknownName{What: "isolation level", Name: name, Known: each(isolation.AllLevels(), isolation.Level.String)}
 	}
 	return l, nil
 }

@@ -1,8 +1,11 @@
 package cli
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"os"
 	"runtime/debug"
 	"time"
@@ -49,6 +52,31 @@ func (a *app) awaitCheck(ctx context.Context, h *history.History, began time.Tim
 				why = "interrupted"
 			}
 			return readingStopped{fmt.Sprintf("%s while checking %s", why, what)}
+		}
+	}
+}
+
+// awaitPage calls a function that draws a page, and shows that it goes on. Porcupine's search for the order on the
+// page can't be stopped, so it is abandoned when ctx ends, and nothing is written.
+func (a *app) awaitPage(ctx context.Context, out io.Writer, draw func(io.Writer) error) error {
+	progress, ticker, done := a.newSpinner(), time.NewTicker(redraw), make(chan error, 1)
+	defer progress.end()
+	defer ticker.Stop()
+	var page bytes.Buffer
+	if ctx.Err() == nil {
+		go func() { done <- draw(&page) }()
+	}
+	for {
+		select {
+		case err := <-done:
+			if err == nil {
+				_, err = page.WriteTo(out)
+			}
+			return err
+		case <-ticker.C:
+			progress.show(func() string { return "drawing the page" })
+		case <-ctx.Done():
+			return errors.New("interrupted before the page was drawn")
 		}
 	}
 }

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"io"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -34,6 +35,27 @@ func TestACheckThatDoesNotStopIsAbandoned(t *testing.T) {
 				t.Errorf("%+v: got %v after %v", c, err, took)
 			}
 			time.Sleep(c.takes) // the bubble must be empty at its end
+		})
+	}
+}
+
+func TestAPageIsAbandonedWhenItsContextEnds(t *testing.T) {
+	for interrupt, want := range map[time.Duration]string{time.Second: "", time.Hour: "page"} {
+		synctest.Test(t, func(t *testing.T) {
+			ctx, stop := context.WithTimeout(t.Context(), interrupt)
+			defer stop()
+			var out strings.Builder
+			began := time.Now()
+			err := (&app{err: io.Discard}).awaitPage(ctx, &out, func(w io.Writer) error {
+				_, err := io.WriteString(w, "page")
+				time.Sleep(time.Minute)
+				return err
+			})
+			took := time.Since(began)
+			if took != min(interrupt, time.Minute) || out.String() != want || (err == nil) != (want != "") {
+				t.Errorf("interrupted after %v: got %q and %v after %v", interrupt, out.String(), err, took)
+			}
+			time.Sleep(time.Minute) // the bubble must be empty at its end
 		})
 	}
 }
