@@ -27,6 +27,6 @@ func (r *run) dependencies() (needed, others []sim.NodeID) {
 // drawCore draws the servers whose faults end.
 func (r *run) drawCore() []sim.NodeID {
 	needed, others := r.dependencies()
-	core := r.injector.CoreAmong(r.source, others, r.setup.core(len(others)))
+	core := friend.CoreAmong(r.injector, r.source, others, r.setup.core(len(others))).([]sim.NodeID)
 	return slices.Sorted(slices.Values(append(core, needed...)))
 }

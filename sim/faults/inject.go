@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/network"
 	"seedbed.example/sim"
@@ -207,11 +208,17 @@ func (in *Injector) Heal(core []sim.NodeID) {
 // again, and nodes that have halted, which may halt again, are included only if
 // there are not enough others.
 func (in *Injector) Core(source choice.Source, size int) []sim.NodeID {
-	return in.CoreAmong(source, in.nodes, size)
+	return in.coreAmong(source, in.nodes, size)
 }
 
-// CoreAmong is like [Injector.Core], but draws only from some nodes.
-func (in *Injector) CoreAmong(source choice.Source, nodes []sim.NodeID, size int) []sim.NodeID {
+func init() {
+	friend.CoreAmong = func(in, source, nodes any, size int) any { //seedbed:allow it never changes
+		return in.(*Injector).coreAmong(source.(choice.Source), nodes.([]sim.NodeID), size)
+	}
+}
+
+// coreAmong is like [Injector.Core], but draws only from some nodes.
+func (in *Injector) coreAmong(source choice.Source, nodes []sim.NodeID, size int) []sim.NodeID {
 	core := slices.Clone(nodes)
 	slices.SortStableFunc(core, func(a, b sim.NodeID) int { return in.risk(a) - in.risk(b) })
 	for len(core) > size && in.risk(core[len(core)-1]) > 0 {

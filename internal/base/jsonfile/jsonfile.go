@@ -27,7 +27,7 @@ func At(data []byte, offset int64, err error) error {
 		} else if at := offset - 1; at >= 0 && at < int64(len(data)) {
 			err = cmp.Or(mistyped(data[at:], syntax.Error()), err)
 		}
-		if wrong := CheckEncoding(data); wrong != nil {
+		if wrong := checkEncoding(data); wrong != nil {
 			err = wrong
 		}
 	case errors.As(err, &field) && err == error(field):
@@ -37,9 +37,9 @@ func At(data []byte, offset int64, err error) error {
 	return fmt.Errorf("line %d: %w", line, Explain(err))
 }
 
-// CheckEncoding returns an error if data begins with a byte order mark, as some editors
+// checkEncoding returns an error if data begins with a byte order mark, as some editors
 // and shells write it.
-func CheckEncoding(data []byte) error {
+func checkEncoding(data []byte) error {
 	for _, mark := range []string{"\xef\xbb\xbf", "\xff\xfe", "\xfe\xff"} {
 		if bytes.HasPrefix(data, []byte(mark)) {
 			return errors.New("the file begins with a byte order mark: save it as UTF-8 without one")

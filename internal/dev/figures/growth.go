@@ -33,16 +33,11 @@ func growth(ctx context.Context, match string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	dir, err := os.MkdirTemp("", "growth")
+	program, err := buildCommand(ctx)
 	if err != nil {
 		return "", err
 	}
-	defer os.RemoveAll(dir)
-	program := filepath.Join(dir, "seedbed")
-	build := exec.CommandContext(ctx, "go", "build", "-o", program, "./cmd/seedbed")
-	if output, err := build.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("go build: %w\n%s", err, output)
-	}
+	defer os.RemoveAll(filepath.Dir(program))
 	rows := table{{"scenario", "2,000 operations", "20,000", "its limit: 100,000"}}
 	for _, s := range builtin.All() {
 		if !matching.MatchString(s.ID) {
@@ -77,4 +72,19 @@ func costOfRun(ctx context.Context, program, scenario, parameters string) (strin
 	}
 	state := command.ProcessState
 	return fmt.Sprintf("%.2f s, %s", (state.UserTime() + state.SystemTime()).Seconds(), peakMemory(state)), nil
+}
+
+// buildCommand builds the command in a temporary directory, which the caller removes.
+func buildCommand(ctx context.Context) (program string, err error) {
+	dir, err := os.MkdirTemp("", "figures")
+	if err != nil {
+		return "", err
+	}
+	program = filepath.Join(dir, "seedbed")
+	build := exec.CommandContext(ctx, "go", "build", "-o", program, "./cmd/seedbed")
+	if output, err := build.CombinedOutput(); err != nil {
+		os.RemoveAll(dir)
+		return "", fmt.Errorf("go build: %w\n%s", err, output)
+	}
+	return program, nil
 }

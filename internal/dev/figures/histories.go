@@ -25,16 +25,12 @@ func histories(ctx context.Context, match string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	dir, err := os.MkdirTemp("", "histories")
+	program, err := buildCommand(ctx)
 	if err != nil {
 		return "", err
 	}
+	dir := filepath.Dir(program)
 	defer os.RemoveAll(dir)
-	program := filepath.Join(dir, "seedbed")
-	build := exec.CommandContext(ctx, "go", "build", "-o", program, "./cmd/seedbed")
-	if output, err := build.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("go build: %w\n%s", err, output)
-	}
 	rows := table{{"history", "from JSON lines", "from EDN", "Porcupine alone, without reading"}}
 	for i, w := range workloads {
 		for _, operations := range []int{100_000, 1_000_000} {

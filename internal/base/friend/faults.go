@@ -1,0 +1,5 @@
+package friend
+
+// CoreAmong is set by package faults. It is like Injector.Core, but draws only from some nodes. Its arguments are a
+// *faults.Injector, a choice.Source and a []sim.NodeID, which is also the type of its result.
+var CoreAmong func(injector, source, nodes any, size int) any
