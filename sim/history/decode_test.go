@@ -304,22 +304,8 @@ func invalidFiles() []invalidFile {
 		{"edn: binary", JepsenEDN, "\x00\xff\x00\xff", 1, "want a map"},
 		{"edn: two calls at a time", JepsenEDN, "[{:process 0, :type :invoke, :f :read}\n{:process 0, :type :invoke, :f :read}]", 2, "client 0 calls read before its read returns"},
 
-		{"edn: process is a keyword", JepsenEDN, `{:process :w1, :type :invoke, :f :read}`, 1, `":w1": want a number`},
-		{"edn: write of the nemesis", JepsenEDN, `{:process :nemesis, :type :ok, :f :write}`, 1, "of the nemesis"},
-		{"edn: keys that would be dropped", JepsenEDN, `{:process 0, :type :invoke, :f :read, :key 1}
-			{:process 1, :type :invoke, :f :read, :key 2}`, 2, `:key "2": want the key in the value`},
-		{"edn: return before its call", JepsenEDN, `{:process 0, :type :invoke, :f :read, :time 5}
-			{:process 0, :type :ok, :f :read, :time 0}`, 2, ":time 0 of client 0 is before its :time 5 in line 1"},
-		{"edn: index goes back", JepsenEDN, `{:process 0, :type :invoke, :f :read, :index 2}
-			{:process 1, :type :invoke, :f :read, :index 0}`, 2, ":index 0 after 2"},
-		{"kv: concatenated clients", PorcupineKV, `{:process 0, :type :invoke, :f :get, :key "x", :time 5}
-			{:process 0, :type :ok, :f :get, :key "x", :value "", :time 6}
-			{:process 1, :type :invoke, :f :put, :key "x", :value "1", :time 3}
-			{:process 1, :type :ok, :f :put, :key "x", :value "1", :time 4}`, 4, "returns before the call in line 1"},
-		{"kv: process is a keyword", PorcupineKV, `{:process :w1, :type :invoke, :f :get}`, 1, `":w1": want a number`},
-		{"log: process is a keyword", JepsenLog, log(":w1 :invoke :write 1"), 1, `process ":w1": want a number`},
-		{"log: write of the nemesis", JepsenLog, log(":nemesis :ok :write 1"), 1, "of the nemesis"},
-		{"log: other logger", JepsenLog, "INFO jepsen.other - 0 :ok :write 1\n", 1, `the logger "jepsen.other"`},
+		{"edn: only keywords", JepsenEDN, `{:process :w1, :type :invoke, :f :read}`, 1,
+			`no operations (line 1: ignored :invoke :read of the process ":w1": want a number`},
 
 		{"kv: no key", PorcupineKV, `{:process 0, :type :invoke, :f :get}`, 1, "want a :key that is a string"},
 		{"kv: key of the wrong type", PorcupineKV, `{:process 0, :type :invoke, :f :get, :key 1}`, 1, "want a :key that is a string"},

@@ -118,6 +118,8 @@
 // have no spaces, values no comma before a space, and elements neither spaces nor brackets.
 // [Transaction] and [Answer] return such values.
 //
+// In the answer of a transaction with several polls, a bar precedes each further one: "x=a@0 | x=b@1".
+//
 // Reads of some models return composed values: a list is its elements,
 // separated by spaces ("a b c"), a counter is a decimal number ("42"), and a
 // bank is all accounts that are not 0, sorted by name ("alice=3 bob=7").
@@ -164,24 +166,32 @@
 //
 // If there are many objects, a value [KEY VALUE] belongs to the one named KEY. The pairs that are
 // added to a set or queue are its elements instead if it is read without a key. Values are kept as
-// written: 1 and "1" differ, but the order in maps and sets has no meaning. An answer under :result
-// instead of :value is an error. The value of a call to read is ignored. A read of nil has found nothing,
-// unless nil is written to that register or a :cas expects it. Then nil is a value, and the history
-// begins with a write of it by client -1. A transaction cannot write nil.
+// written: 1 and "1" differ, but the order in maps and sets has no meaning. The value of a call
+// to read is ignored. A read of nil has found nothing, unless nil is written to that register or a
+// :cas expects it. Then nil is a value, and the history begins with a write of it by client -1. A
+// transaction cannot write nil.
 //
 // Outcome :info is read as Unknown, and :fail as Failed. In old logs, whose lines begin with
 // "INFO jepsen.util -", :fail of a :cas with its two values and no error means that another value was
 // found; it is read as OK and not applied.
 //
-// The process of a client is a number. Events of :nemesis and other processes are ignored, but it is
-// an error if such a process operates on the data. For the nemesis, that means the functions of
-// registers, locks and transactions, since faults may have names such as :crash and :add. If no event
-// has a process, calls and returns must alternate.
+// The process of a client is a number. Events of :nemesis and other keywords are ignored, with a note
+// unless they are faults of the nemesis. If no event has a process, calls and returns must alternate.
 //
-// The order of lines is the order of events. Times that are missing are 0. Times
-// may go back a little, as Jepsen's do: see [Recording.ByTime]. It is an error if
-// the time of a process goes back, if times and lines put two operations in opposite
-// orders, or if the :index of an event without a time goes back.
+// The order of lines is the order of events. Times that are missing are 0. Times may go back, as
+// Jepsen's do a little: see [Recording.ByTime]. There is a note if the time of a process goes back, or
+// if times and lines put two operations in opposite orders.
+//
+// With the following, the history may differ from what the file means. [Recording.Notes] names the
+// first line of each kind, and the verdict of "seedbed check" is unknown:
+//
+//   - A process that is a keyword operates on the data, in an event other than an :info. If it only
+//     reads, a violation still counts. For the nemesis this is about changes of registers, locks and
+//     transactions, since faults may have names such as :crash and :add.
+//   - An answer has no :value, but a key such as :result or :val.
+//   - Operations have different values for :key, which only Porcupine's logs use.
+//   - The :index of an event without a time goes back.
+//   - A log has operations of another logger.
 //
 // Porcupine's key-value logs (porcupine-kv) have the functions :get, :put and :append, and a :key.
 package history

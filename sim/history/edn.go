@@ -100,6 +100,11 @@ func (p *parser) dispatch() error {
 		}
 		p.push(symbolValue, name)
 		return err
+	case c == ' ' || c == '\t' || c == ',' || c == '\r' || c == '\n': // Clojure allows these before a tag
+		if err := p.discard("a tag"); err != nil {
+			return err
+		}
+		return p.required("a tagged value")
 	case !ednLetters[c] || isDigit(c):
 		return p.unexpected(": want a tag after #")
 	}

@@ -3,6 +3,8 @@ package history
 import (
 	"fmt"
 	"io"
+
+	"seedbed.example/internal/base/friend"
 )
 
 // A Format is a file format of histories.
@@ -30,15 +32,21 @@ type Recording struct {
 	// same operations in the order of the times. A verdict is certain only if both histories have it.
 	ByTime *History
 
-	notes *[]string // a slice would keep programs from comparing recordings
+	remarks *remarks // a slice would keep programs from comparing recordings
+}
+
+// remarks are what a reader has to say about a file that it accepts.
+type remarks struct {
+	notes  []string
+	doubts friend.Doubts
 }
 
 // Notes returns what was ignored or assumed, such as extra fields. Show them to the user.
 func (r *Recording) Notes() []string {
-	if r.notes == nil {
+	if r.remarks == nil {
 		return nil
 	}
-	return *r.notes
+	return r.remarks.notes
 }
 
 // Decode reads a history until the end of r. If the file is invalid or

@@ -221,7 +221,7 @@ func TestJepsensFilesAsTheyAreWritten(t *testing.T) {
 			[]string{"read fail"}, "2, from line 3 on"},
 		{"two polls of a subscriber", events([3]string{"subscribe", "[1]", "[1]"},
 			[3]string{"txn", "[[:poll] [:poll]]", "[[:poll {1 [[0 5]]}] [:poll {1 [[1 6]]}]]"}),
-			[]string{"subscribe [1]", "poll = 1=5@0, 1=6@1"}, "a rebalance between them"},
+			[]string{"subscribe [1]", "poll = 1=5@0 | 1=6@1"}, ""},
 		{"a seek", "{:process 0, :type :invoke, :f :assign, :value [1], :seek-to-beginning? true}",
 			[]string{"assign [] unknown"}, ""},
 		{"a text that looks like a key", `{:process 0, :type :invoke, :f :write, :value ":key 1"}`,
@@ -273,8 +273,6 @@ func TestAnswersAreNotDropped(t *testing.T) {
 		format     Format
 		text, want string
 	}{
-		{JepsenEDN, "{:type :invoke, :f :read} {:type :ok, :f :read, :result 7}", `":result": want :value`},
-		{JepsenJSON, `{"type":"invoke","f":"dequeue"} {"type":"ok","f":"dequeue","result":7}`, "want :value"},
 		{JepsenLog, call + ":nemesis\t:info\t:start\tnil\n0 ok :read 2\n", "line 3: "},
 		{JepsenLog, call + "0\t:fail\t:read\tnil\tno\n1 INVOKE read nil\n", "line 3: "},
 		{JepsenLog, consolePrefix + call + consolePrefix + "0 ok :read 2\n", "line 2: "},

@@ -13,6 +13,7 @@ import (
 type jepsenEvent struct {
 	process, typ, f, key, value, time *value
 
+	line    int
 	index   int64 // negative if it has none
 	rewinds bool  // :seek-to-beginning?
 	refused bool  // it is the :fail of a :cas that has found another value
@@ -76,6 +77,7 @@ type jepsenDecoder struct {
 
 	named, unnamed    bool // whether there are events of clients with a :process, and without
 	others, notOfData nameSet
+	forValue          nameSet // keys that resemble a missing :value
 	results           nameSet // functions whose answer nil has a :result beside it
 }
 
@@ -107,6 +109,7 @@ func (d *jepsenDecoder) recording(format Format, lines int) (*Recording, error) 
 	d.others.note(d.rec, "the events of processes that are no clients")
 	d.notOfData.note(d.rec, "events that are no operations on the data")
 	d.results.note(d.rec, "the :result beside :value nil in answers to")
+	d.forValue.note(d.rec, "these keys in events without a :value")
 	nilKeys := spellOutNil(d.rec)
 	recording, err := d.rec.recording(format, model, lines)
 	if err != nil {
@@ -155,7 +158,7 @@ func (d *jepsenDecoder) takeMap(v *value, line int) error {
 		e.index = n
 	}
 	e.rewinds = rewinds.isTrue()
-	if err := misspelledKeyword(v, e); err != nil {
+	if err := d.misspelledKeyword(v, e, line); err != nil {
 		return err
 	}
 	if e.value.isNil() && e.isAnswer() && !v.field("result").isNil() {
@@ -174,28 +177,38 @@ func (e *jepsenEvent) isAnswer() bool {
 	}
 }
 
-// misspelledKeyword returns an error if a field that an event may lack is there under a wrong name.
-// Without its :value, the answer to a read would be nil.
-func misspelledKeyword(v *value, e *jepsenEvent) error {
-	if string(e.process.name()) == "nemesis" {
+// misspelledKeyword looks for the fields that an event lacks under a wrong name. That is an error, except for the
+// :value, which many events don't need. Without it, the answer to a read is nil.
+func (d *jepsenDecoder) misspelledKeyword(v *value, e *jepsenEvent, line int) error {
+	if e.process.kind == keywordValue || isNemesis(e.process) {
 		return nil
 	}
-	for _, want := range [...]struct {
-		name  string
-		field *value
-	}{{"process", e.process}, {"type", e.typ}, {"f", e.f}, {"value", e.value}} {
-		for i := 0; want.field == absent && i < len(v.items); i += 2 {
-			key := &v.items[i]
-			switch string(key.name()) {
-			case "process", "type", "f", "key", "value", "time", "index", "error":
-			case "result":
-				if want.name == "value" && e.isAnswer() {
-					return fmt.Errorf("unknown key %s: want :value", key.excerpt())
-				}
-			default:
-				if resembles(key.text, want.name) {
-					return fmt.Errorf("unknown key %s: want :%s", key.excerpt(), want.name)
-				}
+	for i, field := range [...]*value{e.process, e.typ, e.f, e.value} {
+		if field != absent {
+			continue
+		}
+		name := [...]string{"process", "type", "f", "value"}[i]
+		switch key := keyResembling(v, name); {
+		case key == nil:
+		case name == "value" && e.isAnswer():
+			d.rec.doubt("value", line, "unknown key %s: want :value", key.excerpt())
+		case name != "value":
+			return fmt.Errorf("unknown key %s: want :%s", key.excerpt(), name)
+		case string(key.name()) != "result":
+			d.forValue.add(key.text)
+		}
+	}
+	return nil
+}
+
+// keyResembling returns the unknown key of a map that was probably meant to have a name, or nil.
+func keyResembling(v *value, name string) *value {
+	for i := 0; i < len(v.items); i += 2 {
+		switch key := &v.items[i]; string(key.name()) {
+		case "process", "type", "f", "key", "value", "time", "index", "error":
+		default:
+			if resembles(key.text, name) {
+				return key
 			}
 		}
 	}
@@ -204,9 +217,9 @@ func misspelledKeyword(v *value, e *jepsenEvent) error {
 
 // take adds an event to the history, unless it is none of an operation.
 func (d *jepsenDecoder) take(e *jepsenEvent, line int) error {
-	e.kind = kindNamed(e.typ.name())
+	e.kind, e.line = kindNamed(e.typ.name()), line
 	f, known := d.workload.function(e.f)
-	if ofClient, err := d.readProcess(e, known); !ofClient {
+	if ofClient, err := d.readProcess(e, known, line); !ofClient {
 		return err
 	}
 	if e.typ.isNil() {
@@ -233,25 +246,21 @@ func (d *jepsenDecoder) take(e *jepsenEvent, line int) error {
 	if err := d.record(f, e, line); err != nil {
 		return err
 	}
-	return d.order.add(e, line)
+	d.order.add(d.rec, e, line)
+	return nil
 }
 
 // readProcess sets the client of an event, and reports whether it has one. As in Jepsen, clients
-// are the processes that are numbers. No other may operate on the data, since it would be left out.
-func (d *jepsenDecoder) readProcess(e *jepsenEvent, ofData bool) (bool, error) {
+// are the processes that are numbers.
+func (d *jepsenDecoder) readProcess(e *jepsenEvent, ofData bool, line int) (bool, error) {
 	if client, ok := e.process.unquoted().integer(); ok {
 		e.client, d.named = int(client), true
 		return d.oneKindOfClient()
 	}
 	ofData = ofData || e.f.isNil() && hasSteps(e.value)
-	nemesis := string(e.process.name()) == "nemesis"
 	switch {
-	case nemesis && e.kind != infoEvent && d.isNeverAFault(e.f):
-		return false, fmt.Errorf("%v %v of the nemesis: want a number as the process of an operation", e.typ, e.f)
-	case nemesis:
-		if ofData && e.kind != infoEvent && string(e.f.name()) != "crash" {
-			d.others.add([]byte(e.process.String() + " " + e.f.String()))
-		}
+	case e.process.kind == keywordValue || isNemesis(e.process):
+		d.ignore(e, ofData && string(e.f.name()) != "crash", line)
 		return false, nil
 	case e.process.isNil() && (ofData || e.kind != infoEvent || e.f.isNil() && d.unnamed):
 		if d.unnamed = true; e.kind == invokeEvent && d.rec.open[0] != nil && !d.named {
@@ -259,13 +268,31 @@ func (d *jepsenDecoder) readProcess(e *jepsenEvent, ofData bool) (bool, error) {
 				"want a :process in each event, to tell which call a return belongs to")
 		}
 		return d.oneKindOfClient()
-	case e.process.kind == keywordValue && !d.isNeverAFault(e.f) && !e.f.isNil() &&
-		(e.kind == infoEvent || string(e.f.name()) == "crash"): // a nemesis under another name
 	case ofData || e.process.kind == numberValue || isPlainInteger(e.process.text):
 		return false, fmt.Errorf(":process %s: want a number, or :nemesis", e.process.excerpt())
 	}
 	d.others.add([]byte(e.process.String()))
 	return false, nil
+}
+
+func isNemesis(process *value) bool { return string(process.name()) == "nemesis" }
+
+// ignore notes the event of a process that is a keyword. Faults have the type :info, and any name.
+func (d *jepsenDecoder) ignore(e *jepsenEvent, ofData bool, line int) {
+	nemesis := isNemesis(e.process)
+	if ofData {
+		d.others.add([]byte(e.process.String() + " " + e.f.String()))
+	} else if !nemesis {
+		d.others.add([]byte(e.process.String()))
+	}
+	kind := "write"
+	if f, known := d.workload.function(e.f); known && f == Read {
+		kind = ignoredRead
+	}
+	if ofData && e.kind != infoEvent && (!nemesis || kind != ignoredRead && d.isNeverAFault(e.f)) {
+		d.rec.doubt(kind, line, "ignored %v %v of the process %s: want a number as the process of an operation",
+			e.typ, e.f, e.process.excerpt())
+	}
 }
 
 // isNeverAFault reports whether a function is certain to operate on the data. A nemesis may well

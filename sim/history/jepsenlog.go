@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strconv"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -53,7 +55,7 @@ type logDecoder struct {
 const wantEvent = "want PROCESS TYPE FUNCTION VALUE, as in 0 :invoke :write 1"
 
 func (d *logDecoder) line(text []byte, line int, ended bool) error {
-	if text = bytes.TrimSpace(text); len(text) == 0 {
+	if text = withPlainSpaces(bytes.TrimSpace(text)); len(text) == 0 {
 		return nil
 	}
 	if isEvent(text, true) || d.bare && isDigit(text[0]) && isEvent(text, false) {
@@ -78,8 +80,9 @@ func (d *logDecoder) line(text []byte, line int, ended bool) error {
 		return nil
 	}
 	if logger := otherLogger(text); logger != nil {
-		return fmt.Errorf("an operation of the logger %s: want all of them from jepsen.util or jepsen.print",
-			excerpt(string(logger)))
+		d.rec.doubt("logger", line, "ignored an operation of the logger %s: want all of them from jepsen.util or "+
+			"jepsen.print", excerpt(string(logger)))
+		return nil
 	}
 	if d.stray == nil && !isLogLine(text) {
 		if d.stray = atLine(line, fmt.Errorf("%s: %s", excerpt(string(text)), wantEvent)); !utf8.Valid(text) {
@@ -87,6 +90,20 @@ func (d *logDecoder) line(text []byte, line int, ended bool) error {
 		}
 	}
 	return nil
+}
+
+// withPlainSpaces replaces other spaces before the first string of a line, such as those that a web page has put in
+// to keep it from breaking.
+func withPlainSpaces(text []byte) []byte {
+	before, _, _ := bytes.Cut(text, []byte(`"`))
+	if !bytes.ContainsFunc(before, isUnusualSpace) {
+		return text
+	}
+	return append(bytes.Join(bytes.FieldsFunc(before, isUnusualSpace), []byte(" ")), text[len(before):]...)
+}
+
+func isUnusualSpace(r rune) bool {
+	return r == '\f' || r == '\v' || r >= utf8.RuneSelf && unicode.IsSpace(r)
 }
 
 // cutWord returns the first word of a text, and the rest from the next word on.
@@ -185,6 +202,8 @@ func (d *logDecoder) takeLine(text []byte, line int, ended, old bool) error {
 			d.words[i].kind = keywordValue
 		} else if string(word) == "nil" {
 			d.words[i] = value{}
+		} else if n, err := strconv.Atoi(string(word)); err == nil { // such as 01
+			d.words[i] = value{kind: numberValue, text: strconv.AppendInt(nil, int64(n), 10)}
 		}
 	}
 	d.event = newJepsenEvent()
@@ -198,6 +217,7 @@ func (d *logDecoder) takeLine(text []byte, line int, ended, old bool) error {
 		return fmt.Errorf("%s: %s", excerpt(string(text)), wantEvent)
 	}
 	kind := kindNamed(e.typ.name())
+	d.parser.line = line
 	v, rest, err := d.parser.parseText(rest)
 	if err != nil && kind != failEvent && kind != infoEvent {
 		return fmt.Errorf("the value is not EDN: %w", err)

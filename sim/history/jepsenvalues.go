@@ -27,8 +27,7 @@ type jepsenWorkload struct {
 	number       bool  // a read has returned a scalar
 	set, bank    error // for the first read of a collection and of a map, in case the model has none
 
-	steps       bool // a transaction was called that cannot be a read of a bank
-	joinedPolls bool // a transaction has several polls, after a client has subscribed
+	steps bool // a transaction was called that cannot be a read of a bank
 
 	text, scratch []byte
 	repeated      string // the value of the call that is being answered
@@ -82,9 +81,10 @@ func (w *jepsenWorkload) call(f Function, e *jepsenEvent) (Input, error) {
 		w.pairsAreElements()
 	}
 	if e.key != absent && in.Key == "" {
-		// The operations on all these objects would be taken for those on one.
+		// The operations on all these objects are taken for those on one.
 		if w.unusedKey = cmp.Or(w.unusedKey, e.key.String()); w.unusedKey != e.key.String() {
-			return in, fmt.Errorf(":key %s: want the key in the value, as in :value [KEY VALUE]", e.key.excerpt())
+			w.rec.doubt("key", e.line, "ignored :key %s: want the key in the value, as in :value [KEY VALUE]",
+				e.key.excerpt())
 		}
 	}
 	return in, nil

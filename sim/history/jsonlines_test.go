@@ -112,7 +112,7 @@ func mistakenFiles() []invalidFile {
 		{"json: the header of a trace", JSONLines, `{"seedbed-trace":1,"events":160}`, 1, "is a trace"},
 		{"json: a repro file", JSONLines, `{"seedbed-repro":2}`, 1, "is a repro file"},
 
-		edn("misspelled value", call+"{:process 0, :type :ok, :f :read, :vaule 1}", 2, `":vaule": want :value`),
+		edn("misspelled type", call+"{:process 0, :tpye :ok, :f :read, :value 1}", 2, `":tpye": want :type`),
 		edn("some without a process", call+"{:type :ok, :f :read}", 2, "only some events have a :process"),
 		edn("concurrent without a process", strings.Repeat("{:type :invoke, :f :read}\n", 2), 2, "want a :process"),
 		edn("no function and no steps", "{:process 0, :type :invoke, :value 1}", 1, `:f "nil": want :read`),

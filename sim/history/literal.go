@@ -4,19 +4,13 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+
+	"seedbed.example/internal/base/friend"
 )
 
-// A Literal is a value from outside a file, such as from a flag, spelled as the operations of a
-// [Recording] have it.
-type Literal struct {
-	Text     string   // of a sequence, as [List] formats it
-	Nil      bool     // whether it is nil or null, which is no value
-	Elements []string // not nil if it is a vector, list, set or array
-}
-
-// ParseLiteral reads a value that is written as in a file of the format. Strings need their quotes
-// only in EDN and in Jepsen's logs.
-func (f Format) ParseLiteral(text string) (Literal, error) {
+// parseLiteral is [friend.ParseLiteral].
+func parseLiteral(format, text string) (friend.Literal, error) {
+	f := Format(format)
 	v, err := parseWhole(text, f == JSONLines || f == JepsenJSON)
 	if err != nil && f == JepsenJSON {
 		v, err = parseWhole(text, false)
@@ -25,13 +19,13 @@ func (f Format) ParseLiteral(text string) (Literal, error) {
 	switch {
 	case err != nil && f == JSONLines:
 		elements, _ := ParseElements(text) // or it is a string without quotes
-		return Literal{Text: text, Elements: elements}, nil
+		return friend.Literal{Text: text, Elements: elements}, nil
 	case err != nil && !plain:
-		return Literal{}, err
+		return friend.Literal{}, err
 	case err == nil && v.isNil():
-		return Literal{Nil: true}, nil
+		return friend.Literal{Nil: true}, nil
 	case err != nil, f == PorcupineKV && v.kind != stringValue, plain && v.kind == mapValue:
-		return Literal{Text: text}, nil
+		return friend.Literal{Text: text}, nil
 	}
 	spell := func(v *value) string {
 		switch {
@@ -45,13 +39,13 @@ func (f Format) ParseLiteral(text string) (Literal, error) {
 		return v.String()
 	}
 	if v.kind != sequenceValue {
-		return Literal{Text: spell(v)}, nil
+		return friend.Literal{Text: spell(v)}, nil
 	}
 	elements := make([]string, len(v.items))
 	for i := range v.items {
 		elements[i] = spell(&v.items[i])
 	}
-	return Literal{Text: List(elements...), Elements: elements}, nil
+	return friend.Literal{Text: List(elements...), Elements: elements}, nil
 }
 
 // parseWhole parses a text that is one value.

@@ -2,7 +2,6 @@ package history
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 )
@@ -24,6 +23,7 @@ type order struct {
 
 	lastCall, lastOK time.Duration
 	differs          bool // the times and the lines put a call and an answer in different orders
+	contradicts      bool // they differ by more than Jepsen's do, which was noted
 }
 
 type clientTimes struct {
@@ -40,8 +40,8 @@ type moment struct {
 	line int
 }
 
-// add adds the event of a client, or returns an error if it contradicts those before it.
-func (o *order) add(e *jepsenEvent, line int) error {
+// add adds the event of a client, and tells the recorder if it contradicts those before it.
+func (o *order) add(r *recorder, e *jepsenEvent, line int) {
 	if o.clients == nil {
 		o.clients, o.guessed = make(map[int]*clientTimes), make(map[uint64]time.Duration)
 	}
@@ -53,14 +53,16 @@ func (o *order) add(e *jepsenEvent, line int) error {
 	const advice = "want the events of all clients in the order in which they happened, with times of one clock"
 	switch {
 	case !e.timed && e.index >= 0 && e.index < o.index:
-		return fmt.Errorf(":index %d after %d: want the events in the order of their indexes", e.index, o.index)
-	case !e.timed:
+		r.doubt("index", line, ":index %d after %d: want the events in the order of their indexes", e.index, o.index)
+	case !e.timed || o.contradicts:
 	case e.at < c.last.at:
-		return fmt.Errorf(":time %d of client %d is before its :time %d in line %d: %s",
-			e.at, e.client, c.last.at, c.last.line, advice)
+		o.contradicts = true
+		r.notef("line %d: :time %d of client %d is before its :time %d in line %d: %s",
+			line, e.at, e.client, c.last.at, c.last.line, advice)
 	case e.kind != invokeEvent && e.at < c.after.at:
-		return fmt.Errorf("by its :time %d this operation returns before the call in line %d, "+
-			"but by the order of lines it begins after the return of that: %s", e.at, c.after.line, advice)
+		o.contradicts = true
+		r.notef("line %d: by its :time %d this operation returns before the call in line %d, "+
+			"but by the order of lines it begins after the return of that: %s", line, e.at, c.after.line, advice)
 	}
 	o.index = max(o.index, e.index)
 	if e.kind == invokeEvent {
@@ -84,7 +86,6 @@ func (o *order) add(e *jepsenEvent, line int) error {
 	case okEvent:
 		o.differs, o.lastOK = o.differs || c.sorted < o.lastCall, max(o.lastOK, c.sorted)
 	}
-	return nil
 }
 
 // byTime returns a history with its events in the order of their times; nil if that makes no difference.

@@ -197,6 +197,15 @@ func (p *parser) skip() (byte, error) {
 			default:
 				return c, nil
 			}
+		case p.json && p.depth == 0 && (c < ' ' || c >= utf8.RuneSelf):
+			if !utf8.FullRune(p.window[p.at:]) && p.end != io.EOF {
+				return 0, errWindow
+			}
+			r, size := utf8.DecodeRune(p.window[p.at:])
+			if !isUnusualSpace(r) {
+				return c, nil
+			}
+			p.at += size
 		default:
 			return c, nil
 		}

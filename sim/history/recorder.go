@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -17,8 +18,9 @@ type recorder struct {
 	sequence uint64
 	open     map[int]*Operation // the current operation of each client; nothing ranges over it
 	shared   *shared            // nil while the history is smaller than its tables
-	notes    []string
-	hasNil   bool // nil is written to a register, or a cas expects it
+	remarks
+	doubted []string // the kinds
+	hasNil  bool     // nil is written to a register, or a cas expects it
 }
 
 func newRecorder() *recorder { return &recorder{open: make(map[int]*Operation)} }
@@ -76,15 +78,34 @@ func (r *recorder) notef(format string, values ...any) {
 	r.notes = append(r.notes, fmt.Sprintf(format, values...))
 }
 
+// doubt notes, once for each kind, that something in a line was left out or may be misread, so that no verdict is
+// certain.
+func (r *recorder) doubt(kind string, line int, format string, values ...any) {
+	if slices.Contains(r.doubted, kind) {
+		return
+	}
+	reason := atLine(line, fmt.Errorf(format, values...)).Error()
+	r.doubted, r.notes = append(r.doubted, kind), append(r.notes, reason)
+	if r.doubts.Holds = cmp.Or(r.doubts.Holds, reason); kind != ignoredRead {
+		r.doubts.Violated = cmp.Or(r.doubts.Violated, reason)
+	}
+}
+
+// ignoredRead is the kind of doubt that leaves a violation certain, because a read changes nothing.
+const ignoredRead = "read"
+
 // recording returns the recording of a file with that number of lines.
 func (r *recorder) recording(format Format, model string, line int) (*Recording, error) {
 	if len(r.blocks) == 0 {
+		if r.doubts.Holds != "" {
+			return nil, atLine(max(line, 1), fmt.Errorf("the history has no operations (%s)", r.doubts.Holds))
+		}
 		return nil, &LineError{max(line, 1), errors.New("the history has no operations")}
 	}
 	h := &History{operations: slices.Concat(r.blocks...), sequence: r.sequence}
 	r.blocks = nil
-	notes := r.notes // without the recorder, which is large
-	return &Recording{Format: format, Model: model, History: h, notes: &notes}, nil
+	remarks := r.remarks // without the recorder, which is large
+	return &Recording{Format: format, Model: model, History: h, remarks: &remarks}, nil
 }
 
 // sinceEpoch is the least time that is taken for one since 1970. No recording begins that late.

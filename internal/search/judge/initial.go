@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/history"
 )
 
@@ -106,7 +107,7 @@ func addsElement(f history.Function) bool {
 
 // valuesOf returns the values that the setter f gets for the text of a flag, as the history spells them.
 func valuesOf(text string, f history.Function, format history.Format) ([]string, error) {
-	l, err := format.ParseLiteral(text)
+	l, err := friend.ParseLiteral(string(format), text)
 	ofJepsen := format != history.JSONLines && format != history.PorcupineKV
 	switch {
 	case err != nil || l.Nil:
@@ -127,7 +128,7 @@ func valuesOf(text string, f history.Function, format history.Format) ([]string,
 // objectNamed returns the name that the history has for a key.
 func objectNamed(key string, objects []object, format history.Format) (name string, found bool) {
 	names := []string{key}
-	if l, err := format.ParseLiteral(key); err == nil && !l.Nil {
+	if l, err := friend.ParseLiteral(string(format), key); err == nil && !l.Nil {
 		names = append(names, l.Text)
 	}
 	for _, name := range append(names, withAndWithoutQuotes(key)...) {

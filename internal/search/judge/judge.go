@@ -11,6 +11,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/checkers/workload"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim/history"
 )
@@ -38,8 +39,19 @@ func (j Judgement) Reason() string {
 
 // Recording judges the history of a file. If its times and its lines are in different orders, it
 // judges both, and returns an error if they disagree. All checks together have the budget, unless that is 0.
+// A verdict that depends on what the reader has left out becomes unknown.
 func Recording(ctx context.Context, r *history.Recording, q *Question, budget time.Duration) (Judgement, error) {
-	limit := limit{time.Now(), budget}
+	j, err := inBothOrders(ctx, r, q, limit{time.Now(), budget})
+	doubts := friend.DoubtsOf(r)
+	doubt := map[checkers.Verdict]string{checkers.Holds: doubts.Holds, checkers.Violated: doubts.Violated}[j.Verdict]
+	if err == nil && doubt != "" {
+		j = Judgement{Verdict: checkers.Unknown, Keys: j.Keys, Level: j.Level,
+			Summary: fmt.Sprintf("with the verdict %q, but they may not be what the file means (%s)", j.Verdict, doubt)}
+	}
+	return j, err
+}
+
+func inBothOrders(ctx context.Context, r *history.Recording, q *Question, limit limit) (Judgement, error) {
 	j, err := q.judge(ctx, r.History, limit)
 	if err != nil {
 		return j, err
