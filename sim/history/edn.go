@@ -59,9 +59,7 @@ func (p *parser) ednCollection(kind valueKind, closing byte) error {
 	p.collections++
 	err := p.descend()
 	for err == nil {
-		for p.at < len(p.window) && (p.window[p.at] == ' ' || p.window[p.at] == ',') {
-			p.at++
-		}
+		p.plainWords()
 		var c byte
 		switch c, err = p.inside(closing, line); {
 		case err != nil:
@@ -75,6 +73,32 @@ func (p *parser) ednCollection(kind valueKind, closing byte) error {
 		}
 	}
 	return err
+}
+
+// plainWords parses the next keywords and plain integers in a collection, which are most of a history. It leaves
+// all else to [parser.ednValue], and is faster because it keeps the state in registers.
+func (p *parser) plainWords() {
+	window, at, stack := p.window, p.at, p.stack
+	for at < len(window) && len(stack) < cap(stack) {
+		c, end, kind := window[at], at+1, numberValue
+		if c == ' ' || c == ',' {
+			at++
+			continue
+		} else if c == ':' {
+			for kind = keywordValue; end < len(window) && ednLetters[window[end]]; {
+				end++
+			}
+		} else if end = integerEnd(window, at); end == at {
+			break
+		}
+		if end == len(window) || ednLetters[window[end]] {
+			break
+		}
+		stack = stack[:len(stack)+1]
+		stack[len(stack)-1].become(kind, window[at:end])
+		at = end
+	}
+	p.at, p.stack = at, p.stack[:len(stack)]
 }
 
 // dispatch parses a value that starts with #: a set, a number such as ##Inf, a regular expression,

@@ -37,16 +37,15 @@ func newJepsenWorkload(rec *recorder, model string) *jepsenWorkload {
 	return &jepsenWorkload{rec: rec, model: model}
 }
 
-var jepsenFunctions = map[string]Function{
+var jepsenFunctions = newFunctionNames(map[string]Function{
 	"read": Read, "write": Write, "cas": CAS, "acquire": Acquire, "release": Release, "txn": Txn,
 	"add": Add, "broadcast": Insert, "enqueue": Enqueue, "dequeue": Dequeue, "drain": Drain,
 	"transfer": Transfer, "generate": Generate,
 	"send": Send, "poll": Poll, "assign": Assign, "subscribe": Subscribe, "crash": Assign,
-}
+})
 
 func (*jepsenWorkload) function(name *value) (Function, bool) {
-	f, known := jepsenFunctions[string(name.name())]
-	return f, known
+	return jepsenFunctions.find(name.name())
 }
 
 func (*jepsenWorkload) want() string {

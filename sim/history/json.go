@@ -1,6 +1,7 @@
 package history
 
 import (
+	"bytes"
 	"regexp"
 	"strconv"
 	"strings"
@@ -54,6 +55,10 @@ func (p *parser) jsonCollection(kind valueKind, closing byte) error {
 		return err
 	}
 	for {
+		if kind == mapValue && p.plainFields() {
+			p.collect(kind, base)
+			return nil
+		}
 		c, err := p.inside(closing, line)
 		if err != nil {
 			return err
@@ -81,6 +86,62 @@ func (p *parser) jsonCollection(kind valueKind, closing byte) error {
 				" for the bracket in line " + strconv.Itoa(line))
 		}
 	}
+}
+
+// plainFields parses the next fields of an object while they have no escapes and no spaces but one after the colon
+// or comma, and their values are strings, plain integers or booleans. It reports whether the closing brace is next.
+// It leaves all else to [parser.jsonCollection], and is faster because it keeps the state in registers.
+func (p *parser) plainFields() (closed bool) {
+	window, at, stack := p.window, p.at, p.stack
+	for !closed && len(stack)+2 <= cap(stack) && at < len(window) {
+		name := at
+		if window[name] == ' ' {
+			name++
+		}
+		colon := plainStringEnd(window, name)
+		if colon+2 >= len(window) || window[colon] != ':' {
+			break
+		}
+		begin := colon + 1
+		if window[begin] == ' ' {
+			begin++
+		}
+		kind, end, quotes := symbolValue, begin, 0
+		switch rest := window[begin:]; {
+		case rest[0] == '"':
+			kind, end, quotes = jsonString, plainStringEnd(window, begin), 1
+		case isDigit(rest[0]):
+			kind, end = numberValue, integerEnd(window, begin)
+		case bytes.HasPrefix(rest, []byte("true")):
+			end += len("true")
+		case bytes.HasPrefix(rest, []byte("false")):
+			end += len("false")
+		}
+		if end == begin || end == len(window) || window[end] != ',' && window[end] != '}' {
+			break
+		}
+		stack = stack[:len(stack)+2]
+		stack[len(stack)-2].become(jsonString, window[name+1:colon-1])
+		stack[len(stack)-1].become(kind, window[begin+quotes:end-quotes])
+		if at, closed = end, window[end] == '}'; !closed {
+			at++
+		}
+	}
+	p.at, p.stack = at, p.stack[:len(stack)]
+	return closed
+}
+
+// plainStringEnd returns the index after a string without escapes that begins at an index, or else the length.
+func plainStringEnd(text []byte, at int) int {
+	if at < len(text) && text[at] == '"' {
+		for at++; at < len(text) && plainText[text[at]]; {
+			at++
+		}
+		if at < len(text) && text[at] == '"' {
+			return at + 1
+		}
+	}
+	return len(text)
 }
 
 // jsonName parses the name of a field, which begins with c, and all up to its value.

@@ -32,16 +32,36 @@ var fieldNames = [extraField]string{
 
 func (f field) String() string { return fieldNames[f] }
 
+// fieldNamed is a switch, since that is faster than a map or a loop.
 func fieldNamed(name []byte) field {
-	if len(name) == 0 {
+	switch string(name) {
+	case "client":
+		return clientField
+	case "at":
+		return atField
+	case "event":
+		return eventField
+	case "f":
+		return fField
+	case "key":
+		return keyField
+	case "old":
+		return oldField
+	case "value":
+		return valueField
+	case "from":
+		return fromField
+	case "to":
+		return toField
+	case "amount":
+		return amountField
+	case "found":
+		return foundField
+	case "applied":
+		return appliedField
+	default:
 		return extraField
 	}
-	for f := range extraField {
-		if known := fieldNames[f]; len(known) == len(name) && known[0] == name[0] && known == string(name) {
-			return f
-		}
-	}
-	return extraField
 }
 
 // A fieldSet has a bit for each field.

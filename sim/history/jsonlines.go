@@ -192,7 +192,7 @@ func (d *jsonDecoder) call(client int, at time.Duration) error {
 	if err := d.require(1 << fField); err != nil {
 		return fmt.Errorf("invoke: %w", err)
 	}
-	f, known := jsonFunctions[string(d.fields[fField].text)]
+	f, known := jsonFunctions.find(d.fields[fField].text)
 	if !known {
 		_, err := functionNamed(string(d.fields[fField].text))
 		return fmt.Errorf("invoke: %w", err)
@@ -204,12 +204,12 @@ func (d *jsonDecoder) call(client int, at time.Duration) error {
 	return d.rec.invoke(client, at, &in)
 }
 
-var jsonFunctions = func() map[string]Function {
+var jsonFunctions = func() *functionNames {
 	all := make(map[string]Function)
 	for _, f := range Functions() {
 		all[f.String()] = f
 	}
-	return all
+	return newFunctionNames(all)
 }()
 
 // input reads the fields of a call.
@@ -218,7 +218,7 @@ func (d *jsonDecoder) input(in *Input) (err error) {
 	if err = d.require(needed); err == nil && d.fields[keyField] == nil {
 		err = d.misspelledKey()
 	}
-	for f := keyField; f < extraField && err == nil; f++ {
+	for f := keyField; d.given>>f != 0 && err == nil; f++ {
 		switch {
 		case !d.given.has(f):
 		case f != keyField && !needed.has(f):
@@ -291,19 +291,20 @@ func (d *jsonDecoder) end(client int, at time.Duration, outcome Outcome) error {
 	if err != nil {
 		return err
 	}
-	in := op.Input.(Input)
+	function := op.Input.(Input).F
 	var out Output
 	var used fieldSet
 	if outcome == OK {
-		used, err = d.output(in.F, &out)
+		used, err = d.output(function, &out)
 	}
-	for f := fField; f < extraField && err == nil; f++ {
+	for f := fField; (d.given&^used)>>f != 0 && err == nil; f++ {
 		if (d.given &^ used).has(f) {
+			in := op.Input.(Input)
 			err = d.repeats(&in, f)
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("%v of %v: %w", outcome, in.F, err)
+		return fmt.Errorf("%v of %v: %w", outcome, function, err)
 	}
 	d.rec.end(op, at, outcome, out)
 	return nil

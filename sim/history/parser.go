@@ -80,7 +80,9 @@ func (p *parser) each(take func(v *value, line int) error) error {
 		p.at++
 	}
 	for err == nil {
-		if c, err = p.peek(); err != nil {
+		if rest := p.window[p.at:]; len(rest) > 1 && rest[0] == '\n' && rest[1] == '{' { // as in most files
+			c, p.at, p.line = '{', p.at+1, p.line+1
+		} else if c, err = p.peek(); err != nil {
 			break
 		}
 		if c == closing && closing != 0 {
@@ -279,10 +281,24 @@ func (p *parser) push(kind valueKind, text []byte) {
 	if len(p.stack) == cap(p.stack) {
 		p.stack = slices.Grow(p.stack, 16)
 	}
-	// Setting the fields in place is faster than appending a value.
 	p.stack = p.stack[:len(p.stack)+1]
-	v := p.top()
+	p.top().become(kind, text)
+}
+
+// become sets the fields in place, which is faster than assigning a value.
+func (v *value) become(kind valueKind, text []byte) {
 	v.kind, v.set, v.text, v.items = kind, false, text, nil
+}
+
+// integerEnd returns the end of the digits that begin at an index. A leading zero ends them.
+func integerEnd(text []byte, at int) int {
+	if text[at] == '0' {
+		return at + 1
+	}
+	for at < len(text) && isDigit(text[at]) {
+		at++
+	}
+	return at
 }
 
 // top returns the value that was parsed last.

@@ -16,18 +16,18 @@ type recorder struct {
 	// four times its size as garbage.
 	blocks   [][]Operation
 	sequence uint64
-	open     map[int]*Operation // the current operation of each client; nothing ranges over it
-	shared   *shared            // nil while the history is smaller than its tables
+	open     perClient[Operation] // the current operation of each client
+	shared   *shared              // nil while the history is smaller than its tables
 	remarks
 	doubted []string // the kinds
 	hasNil  bool     // nil is written to a register, or a cas expects it
 }
 
-func newRecorder() *recorder { return &recorder{open: make(map[int]*Operation)} }
+func newRecorder() *recorder { return new(recorder) }
 
 // invoke adds a call.
 func (r *recorder) invoke(client int, at time.Duration, in *Input) error {
-	if before := r.open[client]; before != nil {
+	if before := r.open.get(client); before != nil {
 		return fmt.Errorf("client %d calls %v before its %v returns", client, *in, before.Input)
 	}
 	const firstBlock, doublings, blocksUnshared = 16, 9, 6
@@ -40,13 +40,13 @@ func (r *recorder) invoke(client int, at time.Duration, in *Input) error {
 	r.sequence++
 	block := &r.blocks[len(r.blocks)-1]
 	*block = append(*block, Operation{Client: client, Input: r.shared.input(in), Call: at, Invoked: r.sequence})
-	r.open[client] = &(*block)[len(*block)-1]
+	r.open.set(client, &(*block)[len(*block)-1])
 	return nil
 }
 
 // current returns the current operation of a client that returns.
 func (r *recorder) current(client int) (*Operation, error) {
-	op := r.open[client]
+	op := r.open.get(client)
 	if op == nil {
 		return nil, fmt.Errorf("client %d returns without a call", client)
 	}
@@ -55,7 +55,7 @@ func (r *recorder) current(client int) (*Operation, error) {
 
 // end adds the return of the current operation of a client.
 func (r *recorder) end(op *Operation, at time.Duration, outcome Outcome, out Output) {
-	delete(r.open, op.Client)
+	r.open.set(op.Client, nil)
 	r.sequence++
 	op.Outcome, op.Return, op.Returned = outcome, at, r.sequence
 	if outcome == OK {
