@@ -12,11 +12,15 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/checkers/workload"
+	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/search/judge"
 	"seedbed.example/sim/history"
 )
+
+// checkHeap is the size of the heap at which a check begins to save memory instead of time.
+const checkHeap = 300 << 20
 
 // checkObject is the result of checking a history as JSON.
 type checkObject struct {
@@ -88,6 +92,7 @@ be a directory of Jepsen's store, or - for standard input.`,
 			if budget < 0 {
 				return fmt.Errorf("--budget %v: want 0 or more", budget)
 			}
+			defer garbage.CollectNear(checkHeap)()
 			began := time.Now()
 			recording, err := a.readRecording(c.Context(), args[0], input, modelID, budget)
 			if stopped := (readingStopped{}); errors.As(err, &stopped) {

@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"runtime/debug"
 	"time"
 
 	"seedbed.example/internal/base/prose"
@@ -32,10 +30,6 @@ func (a *app) awaitCheck(ctx context.Context, h *history.History, began time.Tim
 		limited, stop = context.WithDeadline(ctx, began.Add(budget))
 	}
 	defer stop()
-	// Most of the heap is the history, so the default of letting it double would waste hundreds of megabytes.
-	if h.Len() >= 500_000 && os.Getenv("GOGC") == "" {
-		defer debug.SetGCPercent(debug.SetGCPercent(25))
-	}
 	go func() { done <- check() }()
 	var late <-chan time.Time
 	for ended := limited.Done(); ; {
