@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"slices"
+	"sort"
 
 	"github.com/anishathalye/porcupine"
 )
@@ -48,7 +49,7 @@ func (s *search) firstConflict(operations []porcupine.Operation) failure {
 	linear, broken := -1, len(all) // the first is before the failure, the second after it
 	var few []porcupine.Operation  // that conflict at broken
 	for next, probes := broken-1, 1; linear < broken-1 && s.ctx.Err() == nil; probes++ {
-		result, conflicting := s.direct.decide(until(operations, all[next]))
+		result, conflicting := s.decideUntil(operations, all[next])
 		switch result {
 		case porcupine.Illegal:
 			few, broken = conflicting, next
@@ -70,6 +71,23 @@ func (s *search) firstConflict(operations []porcupine.Operation) failure {
 		f.operations = few
 	}
 	return f
+}
+
+// decideUntil asks the direct check about the history that [until] returns. The operations are in the order of their
+// calls. To save a copy of a long history, it changes the few that had not returned, and then restores them.
+func (s *search) decideUntil(operations []porcupine.Operation, at int64) (porcupine.CheckResult, []porcupine.Operation) {
+	z, ok := s.direct.(*zones) // which ignores reads of unknown outcome, and returns copies
+	if !ok {
+		return s.direct.decide(until(operations, at))
+	}
+	begun := operations[:sort.Search(len(operations), func(i int) bool { return operations[i].Call >= at })]
+	for i := range begun {
+		if op := &begun[i]; op.Return > at && known(op.Output) {
+			defer func(answered porcupine.Operation) { *op = answered }(*op)
+			*op = withUnknownOutcome(op)
+		}
+	}
+	return z.decide(begun)
 }
 
 // stepsPerRead limits the steps for one answer in [search.decideByReads], per
@@ -102,7 +120,7 @@ func (s *search) decideByReads(operations []porcupine.Operation, steps int) (fai
 
 // returns lists the times at which operations returned, in order.
 func returns(operations []porcupine.Operation) []int64 {
-	var times []int64
+	times := make([]int64, 0, len(operations))
 	for i := range operations {
 		if op := &operations[i]; known(op.Output) {
 			times = append(times, op.Return)

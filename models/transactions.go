@@ -92,19 +92,56 @@ func appended(list, element string) string {
 
 // validateTransaction requires steps that have a meaning, and the same ones in an answer.
 func validateTransaction(in history.Input, out history.Output, known bool) string {
-	called, err := history.ParseSteps(in.Value)
-	if err != nil {
-		return err.Error()
-	}
-	for _, s := range called {
-		if s.Found {
-			return fmt.Sprintf("it reads %s with the value %q: want only the answer to have one", s.Key, s.Value)
+	if !isPlainCall(in.Value) {
+		called, err := history.ParseSteps(in.Value)
+		if err != nil {
+			return err.Error()
+		}
+		for _, s := range called {
+			if s.Found {
+				return fmt.Sprintf("it reads %s with the value %q: want only the answer to have one", s.Key, s.Value)
+			}
 		}
 	}
 	if known && !answers(out.Value, in.Value) {
 		return fmt.Sprintf("the answer is [%s]: want the same steps, with the values read", out.Value)
 	}
 	return ""
+}
+
+// isPlainCall reports whether a text is certain to be a valid call. It saves parsing the usual ones.
+func isPlainCall(text string) bool {
+	for {
+		name, rest := cutWord(text)
+		words := 2
+		if name == "r" {
+			words = 1
+		} else if name != "w" && name != "append" {
+			return false
+		}
+		for range words {
+			var word string
+			if !strings.HasPrefix(rest, " ") {
+				return false
+			} else if word, rest = cutWord(rest[1:]); word == "" {
+				return false
+			}
+		}
+		var more bool
+		if text, more = strings.CutPrefix(rest, ", "); !more {
+			return rest == ""
+		}
+	}
+}
+
+// cutWord cuts a text before its first space, comma or bracket.
+func cutWord(text string) (word, rest string) {
+	for i := range len(text) {
+		if c := text[i]; c == ' ' || c == ',' || c == '[' || c == ']' {
+			return text[:i], text[i:]
+		}
+	}
+	return text, ""
 }
 
 // answers reports whether a text has the steps of a valid call, and at most a value more in each read. It parses

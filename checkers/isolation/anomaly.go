@@ -253,7 +253,7 @@ const nothing = "nothing"
 // value returns what a transaction first read of an object.
 func (d *database) value(t, object int32) string {
 	for i := range d.transactions[t].steps {
-		if d.transactions[t].objects[i] == object && d.transactions[t].steps[i].F == history.Read {
+		if d.transactions[t].steps[i].object == object && d.transactions[t].steps[i].f == history.Read {
 			return d.valueOf(t, int32(i))
 		}
 	}
@@ -262,11 +262,11 @@ func (d *database) value(t, object int32) string {
 
 func (d *database) valueOf(t, step int32) string {
 	switch s := d.transactions[t].steps[step]; {
-	case s.Found && d.objects[d.transactions[t].objects[step]].isList:
-		return shortened(s.Value)
-	case s.Found:
-		return s.Value
-	case d.objects[d.transactions[t].objects[step]].isList:
+	case s.found && d.objects[s.object].isList:
+		return shortened(d.transactions[t].value(&s))
+	case s.found:
+		return d.transactions[t].value(&s)
+	case d.objects[s.object].isList:
 		return history.List()
 	default:
 		return nothing
@@ -276,9 +276,9 @@ func (d *database) valueOf(t, step int32) string {
 // change returns what a transaction wrote to a register, or appended to a list.
 func (d *database) change(t, object int32) string {
 	var all []string
-	for i, s := range d.transactions[t].steps {
-		if d.transactions[t].objects[i] == object && s.F != history.Read {
-			all = append(all, s.Value)
+	for _, s := range d.transactions[t].steps {
+		if s.object == object && s.f != history.Read {
+			all = append(all, d.transactions[t].value(&s))
 		}
 	}
 	if !d.objects[object].isList {

@@ -78,8 +78,14 @@ func (w walk) follow(p position, e *edge) (next position, ok bool) {
 // sorted returns the nodes in an order in which no edge leads back. Nodes that are on a cycle, or behind one, are left.
 func (g *graph) sorted() (sorted, left []int32) {
 	before := make([]int32, g.nodes) // how many edges lead to a node
+	// Only the ends of the edges are sorted here, since a copy of all of them is the largest part of the memory.
+	end, successors := g.beginnings(), make([]int32, len(g.edges))
 	for i := range g.edges {
-		before[g.edges[i].to]++
+		g.tick()
+		e := &g.edges[i]
+		before[e.to]++
+		successors[end[e.from]] = e.to
+		end[e.from]++
 	}
 	sorted = make([]int32, 0, g.nodes)
 	for node, n := range before {
@@ -88,9 +94,14 @@ func (g *graph) sorted() (sorted, left []int32) {
 		}
 	}
 	for i := 0; i < len(sorted); i++ {
-		for _, e := range g.from(sorted[i]) {
-			if before[e.to]--; before[e.to] == 0 {
-				sorted = append(sorted, e.to)
+		g.tick()
+		begin := int32(0)
+		if sorted[i] > 0 {
+			begin = end[sorted[i]-1]
+		}
+		for _, to := range successors[begin:end[sorted[i]]] {
+			if before[to]--; before[to] == 0 {
+				sorted = append(sorted, to)
 			}
 		}
 	}

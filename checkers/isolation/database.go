@@ -25,8 +25,8 @@ type database struct {
 // A transaction has an effect if it is committed: if it was answered, or if something that it wrote was read.
 type transaction struct {
 	*history.Operation
-	steps     []history.Step
-	objects   []int32 // of the steps
+	text      string // of the answer, or of the call if there is none
+	steps     []step
 	committed bool
 	reads     []read  // the versions that it found, except its own
 	writes    []int32 // the objects that it changes
@@ -55,6 +55,7 @@ type object struct {
 
 	initial    string // its value before all transactions; of a list, without the brackets
 	hasInitial bool
+	changes    int32 // steps that write or append to it
 	changedBy  int32 // the latest transaction whose writes were recorded
 
 	local // what the transaction that is being examined has done with the object
@@ -80,31 +81,42 @@ type write struct {
 func (d *database) read(operations []history.Operation, initial func(string) (string, bool)) error {
 	d.transactions = make([]transaction, len(operations))
 	named := make(map[string]int32)
+	objectNamed := func(name string) int32 {
+		o, known := named[name]
+		if !known {
+			o = int32(len(d.objects))
+			named[name] = o
+			d.objects = append(d.objects, &object{name: name, changedBy: none, local: local{by: none}})
+		}
+		return o
+	}
+	var (
+		steps     []step
+		stepPool  pool[step]
+		readPool  pool[read]
+		writePool pool[int32]
+	)
 	reads, writes := 0, 0
 	for i := range operations {
 		t := &d.transactions[i]
 		t.Operation = &operations[i]
 		d.tick()
 		if t.Outcome == history.OK {
-			t.steps, t.committed = t.Output.(history.Output).Steps(), true
+			t.text, t.committed = t.Output.(history.Output).Value, true
 		} else {
-			t.steps = t.Input.(history.Input).Steps()
+			t.text = t.Input.(history.Input).Value
 		}
-		t.objects = make([]int32, len(t.steps))
-		for s := range t.steps {
-			name := t.steps[s].Key
-			o, known := named[name]
-			if !known {
-				o = int32(len(d.objects))
-				named[name] = o
-				d.objects = append(d.objects, &object{name: name, changedBy: none, local: local{by: none}})
-			}
-			if t.objects[s] = o; t.steps[s].F == history.Read {
-				reads++
-			} else {
-				writes++
+		steps = appendSteps(steps[:0], t.text, objectNamed)
+		changes := 0
+		for _, s := range steps {
+			if s.f != history.Read {
+				changes++
+				d.objects[s.object].changes++
 			}
 		}
+		t.steps = append(stepPool.take(len(steps)), steps...)
+		t.reads, t.writes = readPool.take(len(steps)-changes), writePool.take(changes)
+		reads, writes = reads+len(steps)-changes, writes+changes
 	}
 	d.writes, d.found = make([]write, 0, writes), make([]finding, 0, reads)
 	for i := range d.transactions {
@@ -174,27 +186,28 @@ func (d *database) withoutInitial(o *object, f *finding) bool {
 func (d *database) addWrites(by int32) {
 	t := &d.transactions[by]
 	for i := len(t.steps) - 1; i >= 0; i-- {
-		s, object := &t.steps[i], t.objects[i]
-		if s.F == history.Read {
+		s := &t.steps[i]
+		if s.f == history.Read {
 			continue
 		}
-		o := d.objects[object]
+		o, value := d.objects[s.object], t.value(s)
+		if o.written == nil {
+			o.written, o.isList = make(map[string]int32, o.changes), s.f == history.Append
+			o.writers = make([]int32, 0, o.changes)
+		}
 		last := o.changedBy != by
 		if o.changedBy = by; last {
-			t.writes = append(t.writes, object)
+			t.writes = append(t.writes, s.object)
 			if t.Outcome != history.Failed {
 				o.writers = append(o.writers, by)
 			}
 		}
-		if o.written == nil {
-			o.written, o.isList = make(map[string]int32), s.F == history.Append
-		}
-		if o.isList != (s.F == history.Append) {
+		if o.isList != (s.f == history.Append) {
 			d.unclear = o.name + " is both a register and a list"
 			o.broken = true
 		}
 		w := write{by: by, step: int32(i), last: last}
-		if at, twice := o.written[s.Value]; twice {
+		if at, twice := o.written[value]; twice {
 			switch other := &d.writes[at]; {
 			case other.by == by && !o.isList, t.Outcome == history.Failed:
 				continue
@@ -202,7 +215,7 @@ func (d *database) addWrites(by int32) {
 				w.repeated = true
 			}
 		}
-		o.written[s.Value] = int32(len(d.writes))
+		o.written[value] = int32(len(d.writes))
 		d.writes = append(d.writes, w)
 	}
 }
@@ -220,20 +233,20 @@ type finding struct {
 func (d *database) addFindings(by int32) {
 	t := &d.transactions[by]
 	for i := range t.steps {
-		s, o := &t.steps[i], d.objects[t.objects[i]]
+		s, o := &t.steps[i], d.objects[t.steps[i].object]
 		if o.by != by {
 			o.local = local{by: by}
 		}
 		switch {
 		case o.broken:
-		case s.F == history.Read:
-			d.addFinding(o, finding{by: by, step: int32(i), object: t.objects[i], found: s.Found, value: s.Value})
+		case s.f == history.Read:
+			d.addFinding(o, finding{by: by, step: int32(i), object: s.object, found: s.found, value: t.value(s)})
 		case o.isList && o.own != "":
-			o.own += " " + s.Value
+			o.own += " " + t.value(s)
 		default:
-			o.own = s.Value
+			o.own = t.value(s)
 		}
-		o.hasWrite = o.hasWrite || s.F != history.Read
+		o.hasWrite = o.hasWrite || s.f != history.Read
 	}
 }
 
@@ -296,6 +309,7 @@ func (d *database) orderLists() {
 		if !o.isList || o.longest == "" {
 			continue
 		}
+		o.ends = make([]int32, 0, 1+strings.Count(o.longest, " "))
 		for i := range len(o.longest) {
 			if o.longest[i] == ' ' {
 				o.ends = append(o.ends, int32(i))
@@ -365,8 +379,8 @@ func (d *database) appender(object int32, position int) int32 {
 	}
 	w.position = int32(position) + 1
 	for i := w.step - 1; i >= 0; i-- { // the element that the transaction had appended before must be there
-		if t.objects[i] == object && t.steps[i].F == history.Append {
-			if d.writes[o.written[t.steps[i].Value]].position == 0 {
+		if t.steps[i].object == object && t.steps[i].f == history.Append {
+			if d.writes[o.written[t.value(&t.steps[i])]].position == 0 {
 				d.reportElement(incompatibleOrders, object, position)
 				o.broken = true
 			}
@@ -427,8 +441,8 @@ func (d *database) findWriters() {
 func (d *database) isUnread(by, object int32) bool {
 	t := &d.transactions[by]
 	for i := len(t.steps) - 1; ; i-- {
-		if t.objects[i] == object && t.steps[i].F == history.Append {
-			return d.writes[d.objects[object].written[t.steps[i].Value]].position == 0
+		if t.steps[i].object == object && t.steps[i].f == history.Append {
+			return d.writes[d.objects[object].written[t.value(&t.steps[i])]].position == 0
 		}
 	}
 }

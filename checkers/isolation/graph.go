@@ -15,8 +15,8 @@ import (
 type graph struct {
 	*database
 	nodes int32
-	edges []edge  // in the order of from
-	begin []int32 // where the edges of a node begin, and at its end the number of edges
+	edges []edge  // in the order of from, once they are sorted
+	begin []int32 // where the edges of a node begin, and at its end the number of edges; nil until then
 }
 
 type edge struct {
@@ -54,7 +54,15 @@ func (d *database) graph() *graph {
 	g := &graph{database: d, nodes: int32(len(d.transactions))}
 	// In histories of lists, that is enough for the edges of each read, each write, the client and real time.
 	g.edges = make([]edge, 0, 2*len(d.found)+len(d.writes)+7*len(d.transactions)/2)
-	byObject := make([][]reader, len(d.objects))
+	byObject, readers := make([][]reader, len(d.objects)), make([]int32, len(d.objects))
+	for i := range d.transactions {
+		for _, r := range d.transactions[i].reads {
+			readers[r.object]++
+		}
+	}
+	for i, n := range readers {
+		byObject[i] = make([]reader, 0, n)
+	}
 	for i := range d.transactions {
 		for _, r := range d.transactions[i].reads {
 			byObject[r.object] = append(byObject[r.object], reader{int32(i), r.writer, r.length})
@@ -77,7 +85,6 @@ func (d *database) graph() *graph {
 		}
 	}
 	g.addOrders()
-	g.sort()
 	return g
 }
 
@@ -326,30 +333,25 @@ func (g *graph) addOrders() {
 		at uint64
 		t  int32
 	}
-	events := make([]event, 0, 2*len(g.transactions))
+	returns := make([]event, 0, len(g.transactions))
 	last := make(map[int]int32) // the latest transaction of each client
 	for i := range g.transactions {
 		t := &g.transactions[i]
 		if !t.committed {
 			continue
 		}
-		events = append(events, event{t.Invoked, int32(i)})
 		if before, ok := last[t.Client]; ok {
 			g.add(edge{from: before, to: int32(i), kind: session, needs: sessionOrder})
 		}
 		if t.Outcome == history.OK { // otherwise it may take effect later
-			events = append(events, event{t.Returned, int32(i)})
+			returns = append(returns, event{t.Returned, int32(i)})
 			last[t.Client] = int32(i)
 		}
 	}
-	slices.SortFunc(events, func(a, b event) int { return cmp.Compare(a.at, b.at) })
+	slices.SortFunc(returns, func(a, b event) int { return cmp.Compare(a.at, b.at) })
 	moment, used := int32(none), true
-	for _, e := range events {
-		switch called := e.at == g.transactions[e.t].Invoked; {
-		case called && moment != none:
-			g.add(edge{from: moment, to: e.t, kind: link, needs: realtimeOrder})
-			used = true
-		case !called:
+	returnBefore := func(at uint64) {
+		for ; len(returns) > 0 && returns[0].at < at; returns = returns[1:] {
 			if used {
 				next := g.node()
 				if moment != none {
@@ -357,20 +359,35 @@ func (g *graph) addOrders() {
 				}
 				moment, used = next, false
 			}
-			g.add(edge{from: e.t, to: moment, kind: realtime, needs: realtimeOrder})
+			g.add(edge{from: returns[0].t, to: moment, kind: realtime, needs: realtimeOrder})
 		}
 	}
+	for i := range g.transactions { // which are in the order of their calls
+		if t := &g.transactions[i]; t.committed {
+			if returnBefore(t.Invoked); moment != none {
+				g.add(edge{from: moment, to: int32(i), kind: link, needs: realtimeOrder})
+				used = true
+			}
+		}
+	}
+	returnBefore(math.MaxUint64)
+}
+
+// beginnings returns where the edges of each node begin when they are sorted, and then the number of edges.
+func (g *graph) beginnings() []int32 {
+	begin := make([]int32, g.nodes+1)
+	for i := range g.edges {
+		begin[g.edges[i].from+1]++
+	}
+	for i := range g.nodes {
+		begin[i+1] += begin[i]
+	}
+	return begin
 }
 
 // sort brings the edges in the order of the nodes that they leave.
 func (g *graph) sort() {
-	g.begin = make([]int32, g.nodes+1)
-	for i := range g.edges {
-		g.begin[g.edges[i].from+1]++
-	}
-	for i := range g.nodes {
-		g.begin[i+1] += g.begin[i]
-	}
+	g.begin = g.beginnings()
 	at, sorted := slices.Clone(g.begin), make([]edge, len(g.edges))
 	for _, e := range g.edges {
 		g.tick()
@@ -382,6 +399,9 @@ func (g *graph) sort() {
 
 // from returns the edges that leave a node.
 func (g *graph) from(node int32) []edge {
-	g.tick() // each walk through the graph comes here
+	g.tick()            // each walk through the graph comes here
+	if g.begin == nil { // most graphs have no cycle, and are never walked
+		g.sort()
+	}
 	return g.edges[g.begin[node]:g.begin[node+1]]
 }

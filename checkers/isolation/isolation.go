@@ -65,7 +65,8 @@ func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, 
 		r.named = AllLevels()
 	}
 	r.verdicts = every(checkers.Holds)
-	if err := accept(ctx, h); err != nil {
+	model, _ := models.Find("transactions")
+	if err := model.Accepts(h); err != nil {
 		return nil, err
 	}
 	if ctx.Err() != nil {
@@ -98,29 +99,6 @@ func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, 
 }
 
 const outOfTime = "out of time"
-
-// accept returns an error if the model of transactions does not accept a history. Because that takes a second for
-// a million of them, it asks about a part at a time, and returns nil when ctx ends.
-func accept(ctx context.Context, h *history.History) error {
-	const size = 10_000
-	model, _ := models.Find("transactions")
-	if ctx.Done() == nil || h.Len() <= size {
-		return model.Accepts(h)
-	}
-	for operations := range slices.Chunk(h.Operations(), size) {
-		if ctx.Err() != nil {
-			break
-		}
-		var part history.History
-		for _, op := range operations {
-			part.Return(part.Invoke(op.Client, op.Call, op.Input), op.Return, op.Outcome, op.Output)
-		}
-		if model.Accepts(&part) != nil {
-			return model.Accepts(h) // which has the number of the operation
-		}
-	}
-	return nil
-}
 
 // databasesOf is [models.Partition], but does not copy the operations if they are of one database.
 func databasesOf(h *history.History) [][]history.Operation {
