@@ -42,6 +42,7 @@ func (n *Network) Impose(c Condition) Handle {
 	n.conditions = append(n.conditions, imposed{n.handles, c})
 	if c.Cut {
 		n.cuts++
+		n.noteCut(n.handles, c, true)
 	}
 	n.changed(c)
 	return n.handles
@@ -57,6 +58,7 @@ func (n *Network) Remove(h Handle) {
 	n.conditions = slices.Delete(n.conditions, i, i+1)
 	if c.Cut {
 		n.cuts--
+		n.noteCut(h, c, false)
 	}
 	n.changed(c)
 }

@@ -22,6 +22,8 @@ type Network struct {
 	handles    Handle
 	cuts       int           // number of conditions that cut links
 	delaysEnd  time.Duration // set by EndDelays, or 0
+
+	watcher func(handle uint64, from, to []int, begins bool) // of cuts, in a recorded run
 }
 
 // Regions is a matrix of latencies between regions, which are numbered from 0:

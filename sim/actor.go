@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/clock"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/sim/choice"
@@ -52,6 +53,8 @@ type actor struct {
 	haltReason  error
 	role        string // its current role, in a recorded run
 	status      string // what its method Status has returned last, in a recorded run
+
+	draw func(*sketch.Sketch) // see [sketch.Attach]
 
 	lookups     lookups     // of its name
 	preemptions preemptions // of its goroutines
@@ -198,6 +201,7 @@ func (a *actor) end() {
 	}
 	if a.world.trace != nil && a.ending == running {
 		a.world.trace.status(a)
+		a.recordSketch()
 	}
 }
 

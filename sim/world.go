@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/network"
 	"seedbed.example/sim/choice"
@@ -70,6 +71,7 @@ type World struct {
 	timers    slab[*timer]
 	actions   slab[action]
 	trace     *Trace
+	sketches  *sketch.Recording  // nil like trace
 	describer func(v any) string // set by DescribeWith, or nil
 	coverage  *coverage          // nil unless Options.Cover is set
 	cause     uint64             // the ID of the trace event that is being handled
@@ -142,6 +144,7 @@ func NewWorld(options Options) *World {
 	}
 	if options.Record {
 		w.trace = &Trace{}
+		w.recordSketches()
 	}
 	if options.Cover {
 		w.coverage = newCoverage()

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
 )
@@ -44,6 +45,7 @@ func NewBroker(o Options) *Broker { return &Broker{options: o.withDefaults()} }
 
 // Start implements [sim.Node]. All consumers have to join their groups again.
 func (b *Broker) Start(env sim.Env) {
+	sketch.Attach(env, b.sketch)
 	b.env, b.last = env, make(map[uint64]uint64)
 	b.flush, b.expire = env.NewTimer(b.onFlush), env.NewTimer(b.onExpire)
 	log, entries, err := wal.Open(env.Disk(), "log")

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -72,6 +73,7 @@ func NewServer(o Options) *Server { return &Server{options: o.withDefaults()} }
 
 // Start implements [sim.Node].
 func (s *Server) Start(env sim.Env) {
+	sketch.Attach(env, s.sketch)
 	s.env, s.requests, s.scans = env, make(map[sim.NodeID]uint64), make(map[sim.NodeID]uint64)
 	var err error
 	if s.store, err = open(env.Disk(), &s.options, env.Point); err != nil {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/protocols/wal"
@@ -116,6 +117,7 @@ func New(options Options) *Node {
 
 // Start implements [sim.Node].
 func (n *Node) Start(env sim.Env) {
+	sketch.Attach(env, n.sketch)
 	n.env, n.id = env, env.ID()
 	n.jitter = env.Rand("catch up")
 	n.decrees = make(map[string]*decree)

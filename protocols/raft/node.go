@@ -6,6 +6,7 @@ import (
 	"math"
 	"time"
 
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"
@@ -118,6 +119,7 @@ func New(options Options) *Node {
 // Start implements [sim.Node]. The server recovers its persistent state and
 // starts as a follower.
 func (n *Node) Start(env sim.Env) {
+	sketch.Attach(env, n.sketch)
 	n.env, n.id = env, env.ID()
 	n.jitter = env.Rand("election timeout")
 	n.electionTimer = env.NewTimer(n.onElectionTimeout)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/protocols/rpc"
@@ -50,6 +51,7 @@ type orchestrator struct {
 
 func start(p *sim.Process, options Options) *orchestrator {
 	o := &orchestrator{Process: p, options: options, sagas: newSagas()}
+	sketch.Attach(p, o.sketch)
 	o.database = outbox.OpenDatabase(p, o.sagas, options.Rules, options.Compacts)
 	if options.Watch != nil {
 		options.Watch(o.sagas)

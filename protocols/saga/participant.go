@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/sim"
 )
@@ -29,6 +30,7 @@ func NewParticipant(name string, accounts map[string]int64, rules *Rules, o outb
 
 // Start implements [sim.Node].
 func (s *Participant) Start(env sim.Env) {
+	sketch.Attach(env, s.sketch)
 	s.env = env
 	s.Endpoint = outbox.Open(env, s.Ledger, s.effect, s.options)
 }

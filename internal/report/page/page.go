@@ -36,7 +36,12 @@ func Write(ctx context.Context, out io.Writer, scenario *scenarios.Scenario, r *
 		}
 	}
 	runs[0].Orders = orders(r)
-	return write(out, runs[0].Title, runs, "")
+	return Viewer(runs[0].Title, runs).Write(out)
+}
+
+// Viewer returns the document that shows one run or compares two. Runs is a list of what [Data] returns.
+func Viewer(title string, runs any) Document {
+	return Document{Title: title, Body: `<div id="viewer"></div>`, Main: "main.js", Data: runs}
 }
 
 // WritePlayground writes the page of the playground, which is without a run at first. Its second script is below package playground.

@@ -197,7 +197,7 @@ func TestPageEscapesTexts(t *testing.T) {
 		t.Fatal(err)
 	}
 	text, runs := write(t, scenario, r)
-	if strings.Contains(text, bad) || strings.Count(text, "</script>") != 2 {
+	if strings.Contains(text, bad) || strings.Count(text, "</script>") != 3 {
 		t.Error("a name ends the script element")
 	}
 	if !strings.HasPrefix(runs[0].Title, bad+", seed 7") || !strings.Contains(runs[0].told(), bad) {

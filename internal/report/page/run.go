@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
-	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/models"
@@ -16,12 +14,11 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// A run is what the script of a page knows about a run. Page.js reads it.
+// A run is what the scripts of a page know about a run. Its type there is Data, in web/run.js.
 type run struct {
-	Title      string          `json:"title"`
-	Verdict    string          `json:"verdict"`
-	Violation  string          `json:"violation"`
-	About      string          `json:"about"` // the planted mistake in words, and the builds of programs
+	heading
+	picture
+	End        time.Duration   `json:"end"`
 	Lanes      []lane          `json:"lanes"` // by ID, from 1
 	Texts      []string        `json:"texts"`
 	Events     [][]int64       `json:"events"` // at, kind, node, peer, cause, name, detail, effect; the texts are indexes
@@ -52,34 +49,21 @@ type span struct {
 }
 
 type operation struct {
-	Call   uint64 `json:"call"`   // ID of the event
-	Return uint64 `json:"return"` // 0 if there is none
-	Text   string `json:"text"`
-	Answer string `json:"answer"`
-	Wrong  bool   `json:"wrong"` // no order of the operations explains its answer
+	Call     uint64 `json:"call"`   // ID of the event
+	Return   uint64 `json:"return"` // 0 if there is none
+	Text     string `json:"text"`
+	Answer   string `json:"answer"`
+	Wrong    bool   `json:"wrong"` // no order of the operations explains its answer
+	Outcome  string `json:"outcome"`
+	Evidence bool   `json:"evidence,omitempty"` // it is one of those that show the violation
 }
 
 func newRun(s *scenarios.Scenario, r *scenarios.Result) *run {
 	p := &run{ // the script wants [] and not null
-		Verdict: string(r.Verdict), indexes: make(map[string]int64), Lanes: []lane{}, Texts: []string{}, Events: [][]int64{},
+		heading: newHeading(s, r), picture: newPicture(r.World), End: r.Simulated,
+		indexes: make(map[string]int64), Lanes: []lane{}, Texts: []string{}, Events: [][]int64{},
 		Spans: []span{}, Operations: []operation{}, Statuses: [][]int64{}, Plan: []string{},
 	}
-	p.Title = r.Scenario
-	if r.Config.Mistake != "" {
-		p.Title += " with mistake " + r.Config.Mistake
-	}
-	p.Title = fmt.Sprintf("%s, seed %d: %s", p.Title, r.Config.Seed, r.Verdict)
-	if m, ok := s.Mistake(r.Config.Mistake); ok && r.Config.Mistake != "" {
-		p.About = "Planted bug: " + m.Summary
-	}
-	for _, program := range child.Of(r.World.Context()).Descriptions() {
-		p.About = strings.TrimSpace(p.About + "\n" + program)
-	}
-	var violations []string
-	for _, v := range r.Violations[:min(len(r.Violations), 2)] {
-		violations = append(violations, v.Checker+": "+v.Message)
-	}
-	p.Violation = strings.Join(violations, "\n")
 	for id := range sim.NodeID(len(r.World.Servers()) + len(r.World.Clients())) {
 		p.Lanes = append(p.Lanes, lane{r.World.Name(id + 1), r.World.Client(id+1) > 0})
 	}
@@ -94,6 +78,7 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result) *run {
 		p.Statuses = append(p.Statuses, []int64{int64(s.Event), int64(s.Node), p.text(s.Text)})
 	}
 	p.addOperations(r)
+	p.Sections = explain.Sections(r)
 	p.Lines = explain.Run(r).Lines
 	for i, line := range p.Lines {
 		if line.Violation && line.Event > 0 {
@@ -140,8 +125,12 @@ func (p *run) text(s string) int64 {
 func (p *run) addOperations(r *scenarios.Result) {
 	operations := r.World.History().Operations()
 	var wrong uint64 // the number of the call with the wrong answer
+	evidence := make(map[uint64]bool)
 	if len(r.Violations) > 0 && r.Violations[0].Counterexample != nil {
 		wrong = r.Violations[0].Counterexample.Unexplained.Invoked
+		for _, op := range r.Violations[0].Counterexample.Operations {
+			evidence[op.Invoked] = true
+		}
 	}
 	var returned []int // indexes of operations
 	for i := range operations {
@@ -155,7 +144,10 @@ func (p *run) addOperations(r *scenarios.Result) {
 		switch e := &events[i]; {
 		case e.Kind == sim.InvokeEvent && len(p.Operations) < len(operations):
 			op := &operations[len(p.Operations)]
-			p.Operations = append(p.Operations, operation{Call: e.ID, Text: fmt.Sprint(op.Input), Wrong: wrong != 0 && op.Invoked == wrong})
+			p.Operations = append(p.Operations, operation{
+				Call: e.ID, Text: fmt.Sprint(op.Input), Outcome: op.Outcome.String(),
+				Wrong: wrong != 0 && op.Invoked == wrong, Evidence: evidence[op.Invoked],
+			})
 		case e.Kind == sim.ReturnEvent && len(returned) > 0 && returned[0] < len(p.Operations):
 			op, to := &operations[returned[0]], &p.Operations[returned[0]]
 			returned = returned[1:]

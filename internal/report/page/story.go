@@ -81,6 +81,9 @@ func (p *run) story(events []sim.TraceEvent, violations []checkers.Violation) []
 			e = &events[e.Cause-1]
 		}
 	}
+	if len(violations) == 0 {
+		p.tellAll(events, told)
+	}
 	for _, o := range p.Operations {
 		if told[o.Call] {
 			p.lost(events, o, told)
@@ -92,6 +95,22 @@ func (p *run) story(events []sim.TraceEvent, violations []checkers.Violation) []
 	ids := slices.AppendSeq([]uint64{}, maps.Keys(told))
 	slices.Sort(ids)
 	return ids
+}
+
+// tellAll adds the story of a run without a violation: its faults and roles, and each operation with the messages that
+// led to its answer.
+func (p *run) tellAll(events []sim.TraceEvent, told map[uint64]bool) {
+	for i := range events {
+		switch e := &events[i]; e.Kind {
+		case sim.FaultEvent, sim.FaultEndEvent, sim.CrashEvent, sim.HaltEvent, sim.RoleEvent, sim.InvokeEvent:
+			told[e.ID] = true
+		}
+	}
+	for _, o := range p.Operations {
+		for id, left := o.Return, depth[sim.ReturnEvent]; id > o.Call && left > 0; id, left = events[id-1].Cause, left-1 {
+			told[id] = true
+		}
+	}
 }
 
 // lost adds the last messages of an operation's client that were lost.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/sim"
 )
@@ -58,6 +59,7 @@ func New(options Options) *Replica {
 // Start implements [sim.Node]. The replica continues in the view that it was
 // in, also as primary: a primary sends only durable entries.
 func (n *Replica) Start(env sim.Env) {
+	sketch.Attach(env, n.sketch)
 	n.env, n.id = env, env.ID()
 	n.waiting = make(map[uint64]waiting)
 	for _, id := range n.options.Replicas {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"
 )
@@ -79,6 +80,7 @@ func New(options Options) *Replica {
 
 // Start implements [sim.Node].
 func (r *Replica) Start(env sim.Env) {
+	sketch.Attach(env, r.sketch)
 	r.env = env
 	var err error
 	if r.data, err = openStore(env.Disk()); err != nil {

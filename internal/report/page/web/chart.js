@@ -49,7 +49,12 @@ function scale(axis, values, from, to, gap) {
 
 const byValue = (/** @type {number} */ a, /** @type {number} */ b) => a - b
 const pointsOf = (/** @type {Series} */ s) => (s.points ?? []).filter(p => p !== null)
-const titleOf = (/** @type {Axis} */ a) => (a.label && a.unit ? `${a.label} (${a.unit})` : a.label || a.unit || '')
+
+/** @param {Axis} axis */
+function titleOf({ label = '', unit = '' }) {
+  return !label || !unit || unit.startsWith('/') ? label + unit : `${label} (${unit})`
+}
+
 const withUnit = (/** @type {Axis} */ a, /** @type {number} */ v) => a.names?.[v] ?? `${number(v)} ${a.unit ?? ''}`.trim()
 
 /**
@@ -103,7 +108,7 @@ export function drawChart(chart, { height = 170, bands = [], onPick } = {}) {
     html('figcaption', {}, html('strong', {}, chart.title), html('span', { class: 'muted' }, titleOf(chart.y))),
     legend(entries), html('div', { class: 'plot' }, plot, readout))
 
-  const top = 8, floor = height - 32
+  const top = 8, floor = height - (chart.x.run ? 18 : 32)
   /** @type {Scale | undefined} */
   let x
   /** @type {number | undefined} */
@@ -114,7 +119,7 @@ export function drawChart(chart, { height = 170, bands = [], onPick } = {}) {
   }
 
   onResize(element, () => {
-    const y = scale(chart.y, [...points.map(p => p[1]), ...(target ? [target.value] : [])], floor, top, 32)
+    const y = scale(chart.y, [...points.map(p => p[1]), ...(target ? [target.value] : [])], floor, top, 26)
     const left = Math.max(34, 12 + 6.5 * Math.max(...y.ticks.map(v => y.label(v).length)))
     const right = element.clientWidth - 14
     const across = x = scale(chart.x, points.map(p => p[0]), left, right, 70)
@@ -130,8 +135,9 @@ export function drawChart(chart, { height = 170, bands = [], onPick } = {}) {
         svg('path', { class: 'grid', d: `M${left} ${Math.round(y.place(v)) + 0.5}H${right}` }),
         svg('text', { x: left - 6, y: y.place(v) + 4, 'text-anchor': 'end' }, y.label(v)),
       ]),
-      across.ticks.map(v => svg('text', { x: across.place(v), y: floor + 15, 'text-anchor': 'middle' }, across.label(v))),
-      svg('text', { x: (left + right) / 2, y: height - 3, 'text-anchor': 'middle' }, titleOf(chart.x)),
+      across.ticks.map(v => svg('text', { x: across.place(v), y: floor + 15, 'text-anchor': 'middle' },
+        chart.x.run ? withUnit(chart.x, v) : across.label(v))),
+      !chart.x.run && svg('text', { x: (left + right) / 2, y: height - 3, 'text-anchor': 'middle' }, titleOf(chart.x)),
       all.map(s => svg('path', {
         ...look(s), d: outline(s, across, y, { offset: (bars.indexOf(s) - bars.length / 2) * width, width, floor }),
       })),

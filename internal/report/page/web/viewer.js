@@ -1,47 +1,228 @@
-// The viewer of runs. This is its frame and its interface; the panels follow.
+// The viewer of runs. It puts the panels together and keeps the cursor, which all of them follow.
 
-import { fill, html } from './dom.js'
+import { Cluster } from './cluster.js'
+import { counterpart, firstDifference } from './compare.js'
+import { Details } from './details.js'
+import { fill, html, icon } from './dom.js'
+import { drawHeading } from './heading.js'
+import { Operations } from './operations.js'
+import { neighbor, Player } from './player.js'
+import { Run } from './run.js'
+import { Sections } from './sections.js'
+import { Sequence } from './sequence.js'
+import { Story } from './story.js'
+import { Timeline } from './timeline.js'
 
 /**
- * @typedef {{at: number, event: number}} Cursor the time in ns, and the ID of the chosen event or 0
+ * @typedef {import('./run.js').Cursor} Cursor
+ *
  * @typedef {object} Events
- * @property {Cursor} cursor
- * @property {{index: number}} run another of the runs is shown
- * @property {{node: number, element: Element}} node
+ * @property {Cursor} cursor it has moved
+ * @property {{index: number}} run one of the runs is shown
+ * @property {{node: number, element: Element}} node it was pressed, like the next two
  * @property {{from: number, to: number, element: Element}} link
  * @property {{send: number, from: number, to: number, name: string, element: Element}} message
- * @property {{layer: SVGGElement, x: (at: number) => number, timeAt: (clientX: number) => number}} timeline
+ * @property {{layer: SVGGElement, x: (at: number) => number, timeAt: (clientX: number) => number}} timeline it was
+ *   drawn, and the layer above it is empty
+ *
+ * @typedef {<K extends keyof Events>(name: K, detail: Events[K]) => void} Emit
+ * @typedef {'Sequence' | 'Operations' | 'Charts'} Tab
  */
 
+/**
+ * @param {import('./dom.js').Icon} name
+ * @param {string} title
+ * @param {() => void} onclick
+ */
+const iconButton = (name, title, onclick) => html('button', {
+  type: 'button', class: 'button square quiet', 'data-action': name, title, 'aria-label': title, onclick,
+}, icon(name))
+
 export class Viewer {
-  slots = { header: html('div'), side: html('div'), tools: html('div') }
+  /** Empty elements for whoever mounts the viewer: in the header, above the steps, and above the cluster. */
+  slots = { header: html('div', { class: 'slot' }), side: html('div', { class: 'slot' }), tools: html('div', { class: 'slot' }) }
   /** @type {Cursor} */
   cursor = { at: 0, event: 0 }
+  /** @type {Run[]} */
+  #runs = []
+  #index = 0
+  #difference = 0
   #events = new EventTarget()
-  #title = html('h1')
+  /** @type {Emit} */
+  #emit = (name, detail) => { this.#events.dispatchEvent(new CustomEvent(name, { detail })) }
+
+  #story = new Story(cursor => this.#go(cursor))
+  #views = {
+    Sequence: new Sequence(id => this.select(id)),
+    Operations: new Operations(id => this.select(id)),
+    Charts: new Sections(at => this.seek(at)),
+  }
+  #timeline = new Timeline(at => this.seek(at), this.#emit)
+  #details = new Details()
+  #player = new Player(() => this.#position, cursor => this.#move(cursor), () => this.#showPlaying())
+  #cluster
+
+  #heading = html('div', { class: 'heading' })
+  #switch = html('div', { class: 'switch' })
+  #tabs = html('div', { class: 'segments', role: 'group', 'aria-label': 'View' }, Object.keys(this.#views).map(name =>
+    html('button', { type: 'button', 'data-tab': name, onclick: () => this.open(/** @type {Tab} */ (name)) }, name)))
+  #main = html('main')
+  #play = html('button', { type: 'button', class: 'button primary', id: 'play', onclick: () => this.#toggle() })
+  #cause = iconButton('cause', 'Go to the cause of this event (c)', () => this.select(this.#event?.cause ?? 0))
 
   /**
-   * @param {HTMLElement} parent
-   * @param {{heading?: boolean, interactive?: boolean}} options
+   * @param {HTMLElement} parent is filled, and needs a height
+   * @param {{heading?: boolean, interactive?: boolean}} options interactive lets links and messages be pressed, and
+   *   leaves it to the listeners what a press on a node does
    */
-  constructor(parent, { heading = true } = {}) {
-    fill(parent, html('header', {}, heading && this.#title, this.slots.header),
-      html('main', {}, this.slots.side, this.slots.tools))
+  constructor(parent, { heading = true, interactive = false } = {}) {
+    this.#cluster = new Cluster(this.#emit, interactive)
+    if (!interactive) this.on('node', ({ node }) => this.#details.openNode(node))
+    /** @type {(name: string, title: string, bar: import('./dom.js').Child[], ...content: Node[]) => HTMLElement} */
+    const panel = (name, title, bar, ...content) => html('section', { class: `panel ${name}`, 'aria-label': title },
+      html('div', { class: 'titlebar' }, html('h2', { class: name === 'views' ? 'unseen' : '' }, title), bar), content)
+    const widen = (/** @type {string} */ name) => iconButton('widen', 'Widen or narrow this panel', () => {
+      this.#main.dataset.wide = this.#main.dataset.wide === name ? '' : name
+    })
+    fill(this.#main,
+      panel('side', 'What happened', [], html('div', { class: 'scroller' }, this.slots.side, this.#story.element)),
+      panel('picture', 'Cluster', [widen('picture')], this.slots.tools, this.#cluster.element),
+      panel('views', 'The run in detail', [this.#tabs, this.#views.Sequence.tools, widen('views')],
+        ...Object.values(this.#views).map(view => view.element)))
+    parent.classList.add('viewer')
+    fill(parent, html('header', {}, heading && this.#heading, this.slots.header, this.#switch), this.#main,
+      html('footer', {}, this.#transport(), this.#details.element, this.#timeline.element))
+    this.open('Sequence')
+    this.#showPlaying()
+    document.addEventListener('keydown', key => parent.offsetWidth && this.#press(key))
+  }
+
+  #transport() {
+    const speed = html('button', { type: 'button', class: 'button quiet speed', title: 'Speed', onclick: () => {
+      this.#player.speed = this.#player.speed >= 16 ? 1 : this.#player.speed * 4
+      speed.textContent = `${this.#player.speed}×`
+    } }, '1×')
+    return html('div', { class: 'transport' }, this.#play,
+      iconButton('previous', 'Previous event (← or k)', () => this.step(-1)),
+      iconButton('next', 'Next event (→ or j)', () => this.step(1)), this.#cause, speed)
+  }
+
+  /** The run that is shown. */
+  get run() { return this.#runs[this.#index] }
+  get #event() { return this.run?.event(this.cursor.event) }
+  get #position() { return { run: this.run, events: this.#views.Sequence.events, cursor: this.cursor } }
+
+  /**
+   * Shows a run, which can be compared with a second one.
+   * @param {import('./run.js').Data[]} runs
+   * @param {{names?: string[], at?: number}} options without a time, the cursor goes to the violation
+   */
+  show(runs, { names = ['With the bug', 'Without the bug'], at } = {}) {
+    this.#runs = runs.map(data => new Run(data))
+    fill(this.#switch, runs.length > 1 && [
+      html('div', { class: 'segments', role: 'group', 'aria-label': 'Run' }, runs.map((_, i) =>
+        html('button', { type: 'button', 'data-run': i, onclick: () => this.#turnTo(i) }, names[i]))),
+      html('button', { type: 'button', class: 'button quiet', id: 'difference', onclick: () => this.select(this.#difference) },
+        'First difference'),
+    ])
+    if (this.#runs[0].explanation && at === undefined) this.open('Charts')
+    this.#turnTo(0, at)
   }
 
   /**
-   * @param {any[]} runs as page.Data returns them
-   * @param {{names?: string[], at?: number}} options
+   * @param {number} index
+   * @param {number} [at]
    */
-  show(runs, { at = 0 } = {}) {
-    this.#title.textContent = runs[0].title
-    this.seek(at)
+  #turnTo(index, at) {
+    this.pause()
+    this.#index = index
+    const { run } = this, other = this.#runs[1 - index]
+    this.#difference = other ? firstDifference(run, other) : 0
+    this.#switch.querySelector('#difference')?.toggleAttribute('disabled', !this.#difference)
+    this.#switch.querySelectorAll('[data-run]').forEach((b, i) => b.setAttribute('aria-pressed', String(i === index)))
+    fill(this.#heading, drawHeading(run, other))
+    for (const part of this.#parts) part.show(run)
+    const same = !run.data.violation && other && counterpart(run, other)
+    if (at !== undefined) this.seek(at)
+    else if (same) this.select(same.return || same.call)
+    else this.#go(run.climax)
+    this.#emit('run', { index })
   }
 
-  /** @param {number} at */
+  get #parts() { return [this.#story, this.#cluster, this.#timeline, ...Object.values(this.#views)] }
+
+  /**
+   * Opens one of the views of the third panel.
+   * @param {Tab} tab
+   */
+  open(tab) {
+    for (const [name, view] of Object.entries(this.#views)) view.element.hidden = name !== tab
+    for (const button of this.#tabs.children) button.setAttribute('aria-pressed', String(button.textContent === tab))
+    this.#views.Sequence.tools.hidden = tab !== 'Sequence'
+    if (this.run) this.#views[tab].update(this.cursor)
+  }
+
+  /** @param {Cursor} cursor */
+  #move(cursor) {
+    this.cursor = cursor
+    for (const part of this.#parts) part.update(cursor)
+    this.#details.update(this.run, cursor, cursor.event === this.#difference, this.#player.playing)
+    this.#cause.disabled = !this.#event?.cause
+    this.#emit('cursor', cursor)
+  }
+
+  /** @param {Cursor} cursor */
+  #go({ at, event }) {
+    if (event) this.select(event)
+    else this.seek(at)
+  }
+
+  /** @param {number} at in ns */
   seek(at) {
-    this.cursor = { at, event: 0 }
-    this.#events.dispatchEvent(new CustomEvent('cursor', { detail: this.cursor }))
+    this.pause()
+    if (this.run) this.#move({ at: Math.max(0, Math.min(this.run.end, Math.round(at))), event: 0 })
+  }
+
+  /** @param {number} id of an event */
+  select(id) {
+    this.pause()
+    const e = this.run?.event(id)
+    if (e) this.#move({ at: e.at, event: id })
+  }
+
+  /** @param {1 | -1} direction */
+  step(direction) { if (this.run) this.select(neighbor(this.#position, direction)?.id ?? 0) }
+
+  play() { if (this.run) this.#player.play() }
+  pause() { this.#player.pause() }
+
+  #toggle() {
+    if (this.#player.playing) this.pause()
+    else this.play()
+  }
+
+  #showPlaying() {
+    const { playing } = this.#player
+    fill(this.#play, icon(playing ? 'pause' : 'play'), playing ? 'Pause' : 'Play')
+  }
+
+  /** @param {KeyboardEvent} key */
+  #press(key) {
+    const target = key.target instanceof Element ? key.target : document.body
+    const own = 'input, select, textarea, dialog, [popover], [role=menu]' + (key.key === ' ' ? ', button, summary' : '')
+    if (key.defaultPrevented || key.ctrlKey || key.metaKey || key.altKey || target.closest(own)) return
+    const next = () => this.step(1), previous = () => this.step(-1)
+    const action = /** @type {Record<string, () => void>} */ ({
+      'j': next, 'ArrowRight': next, 'k': previous, 'ArrowLeft': previous, 'c': () => this.#cause.click(),
+      ' ': () => this.#toggle(),
+      '/': () => {
+        this.open('Sequence')
+        this.#views.Sequence.search.focus()
+      },
+    })[key.key]
+    if (!action) return
+    key.preventDefault()
+    action()
   }
 
   /**

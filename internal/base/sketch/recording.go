@@ -1,0 +1,72 @@
+package sketch
+
+import (
+	"slices"
+	"time"
+)
+
+// These are set by packages sim and network, which have the types of the arguments and do not export the means.
+var (
+	// Attach makes draw describe a server after each of its handlers, until it goes down. Env is its sim.Env. Draw
+	// must not change the server. It is called only in recorded runs of a simulation.
+	Attach func(env any, draw func(*Sketch))
+	// Of returns the recording of a *sim.World, or nil if its run is not recorded.
+	Of func(world any) *Recording
+	// WatchCuts makes a *network.Network call f when it begins or ceases to cut links. Empty lists mean all nodes.
+	WatchCuts func(network any, f func(handle uint64, from, to []int, begins bool))
+)
+
+// A Recording has the sketches and the cut links of a run.
+type Recording struct {
+	Frames []Frame
+	Cuts   []Cut
+
+	last map[int][]Part // by node
+	open map[uint64]int // indexes of Cuts, by their handles
+}
+
+// A Frame is the sketch of a server after a handler that has changed it.
+type Frame struct {
+	Event uint64 // the ID of the last event of the trace at that time
+	Node  int
+	Parts []Part
+}
+
+// A Cut is a period in which all messages from some nodes to others were lost.
+type Cut struct {
+	From  []int         `json:"from"` // empty for all
+	To    []int         `json:"to"`
+	Began time.Duration `json:"began"`
+	Ended time.Duration `json:"ended"` // -1 if it lasted until the end of the run
+}
+
+// Add adds a frame unless the node's last one is the same.
+func (r *Recording) Add(f Frame) {
+	if slices.EqualFunc(r.last[f.Node], f.Parts, equal) {
+		return
+	}
+	if r.last == nil {
+		r.last = make(map[int][]Part)
+	}
+	r.last[f.Node] = f.Parts
+	r.Frames = append(r.Frames, f)
+}
+
+func equal(a, b Part) bool {
+	return a.Kind == b.Kind && a.Text == b.Text && a.Value == b.Value && a.Most == b.Most &&
+		slices.Equal(a.Cells, b.Cells)
+}
+
+// Cut records that a cut begins or ends now.
+func (r *Recording) Cut(now time.Duration, handle uint64, from, to []int, begins bool) {
+	if !begins {
+		r.Cuts[r.open[handle]].Ended = now
+		delete(r.open, handle)
+		return
+	}
+	if r.open == nil {
+		r.open = make(map[uint64]int)
+	}
+	r.open[handle] = len(r.Cuts)
+	r.Cuts = append(r.Cuts, Cut{append([]int{}, from...), append([]int{}, to...), now, -1})
+}

@@ -1,0 +1,59 @@
+package page
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+)
+
+// A heading says which run a page shows, and how it ended.
+type heading struct {
+	Title     string `json:"title"`
+	Scenario  string `json:"scenario"`
+	Seed      string `json:"seed"` // numbers of JavaScript have only 53 bits
+	Verdict   string `json:"verdict"`
+	Property  string `json:"property"`  // that is violated
+	Headline  string `json:"headline"`  // what went wrong, or why the verdict is unknown, in one sentence
+	Cause     string `json:"cause"`     // why, in one sentence, if that is known
+	Violation string `json:"violation"` // the full messages of the first violations
+	Mistake   string `json:"mistake"`   // the planted mistake in words
+	About     string `json:"about"`     // the builds of programs
+}
+
+// timeOfViolation begins the messages of the engine. The page shows it elsewhere.
+var timeOfViolation = regexp.MustCompile(`^at [0-9][0-9.hmsµn]*: `)
+
+func newHeading(s *scenarios.Scenario, r *scenarios.Result) heading {
+	h := heading{
+		Title: r.Scenario, Scenario: r.Scenario, Seed: fmt.Sprint(r.Config.Seed), Verdict: string(r.Verdict),
+		Headline: r.Reason, About: strings.Join(child.Of(r.World.Context()).Descriptions(), "\n"),
+	}
+	if r.Config.Mistake != "" {
+		h.Title += " with mistake " + r.Config.Mistake
+		if m, ok := s.Mistake(r.Config.Mistake); ok {
+			h.Mistake = m.Summary
+		}
+	}
+	h.Title = fmt.Sprintf("%s, seed %s: %s", h.Title, h.Seed, r.Verdict)
+	if len(r.Violations) == 0 {
+		return h
+	}
+	var messages []string
+	for _, v := range r.Violations[:min(len(r.Violations), 2)] {
+		messages = append(messages, v.Checker+": "+v.Message)
+	}
+	h.Violation = strings.Join(messages, "\n")
+	v := r.Violations[0]
+	h.Property = v.Checker
+	if v.Kind != "" && v.Kind != v.Checker {
+		h.Property += ": " + v.Kind
+	}
+	h.Headline, _, _ = strings.Cut(v.Message, "\n")
+	h.Headline = timeOfViolation.ReplaceAllString(h.Headline, "")
+	h.Cause = explain.Cause(r)
+	return h
+}

@@ -1,0 +1,158 @@
+// The picture of the cluster at the cursor.
+
+import { conditionOf } from './condition.js'
+import { fill, html, icon, legend, onResize, svg } from './dom.js'
+import { arrange } from './layout.js'
+import { cross } from './shapes.js'
+import { drawCell, drawPart, greatest, linesOf } from './state.js'
+import { drawChosen, drawLinks, drawMessages } from './traffic.js'
+
+/**
+ * @typedef {import('./run.js').Run} Run
+ * @typedef {import('./run.js').Cursor} Cursor
+ * @typedef {import('./condition.js').Condition} Condition
+ * @typedef {import('./state.js').Room} Room
+ */
+
+const MOST_LINES = 7
+
+export class Cluster {
+  #links = svg('svg', { class: 'links', role: 'group', 'aria-label': 'Links' })
+  #traffic = svg('svg', { class: 'traffic', role: 'group', 'aria-label': 'Messages on their way' })
+  #nodes = html('div')
+  #stage = html('div', { class: 'stage' }, this.#links, this.#nodes, this.#traffic)
+  #list = html('div', { class: 'cards' })
+  #scroller = html('div', { class: 'scroller' }, this.#stage, this.#list)
+  #legend = html('div', { class: 'key' })
+  element = html('div', { class: 'cluster' }, this.#scroller, this.#legend)
+
+  /** @type {{run: Run, lines: number, peaks: Room['peaks']} | undefined} */
+  #shown
+  /** @type {import('./traffic.js').Scene | undefined} */
+  #scene
+  /** @type {{node: number, button: HTMLElement, dot: boolean, drawn: string}[]} */
+  #cards = []
+  #cells = 6
+  /** @type {Cursor} */
+  #cursor = { at: 0, event: 0 }
+  #emit
+  #interactive
+
+  /**
+   * @param {import('./viewer.js').Emit} emit
+   * @param {boolean} interactive whether links and messages can be pressed
+   */
+  constructor(emit, interactive) {
+    this.#emit = emit
+    this.#interactive = interactive
+    onResize(this.#scroller, () => this.#arrange())
+  }
+
+  /** @param {Run} run */
+  show(run) {
+    const { parts, frames } = run.data
+    let lines = run.nodes.some(n => !n.client && !run.framesOf[n.id].length && run.notesOf[n.id].length) ? 2 : 0
+    let roles = run.spans.some(s => s.kind === 'role') || run.livesOf.flat().some(e => e.kind === 'fault')
+    for (const [, node, ...indexes] of frames) {
+      const own = indexes.map(i => parts[i])
+      roles ||= own.some(p => p.kind === 'role')
+      if (!run.nodes[node - 1].client) lines = Math.max(lines, linesOf(own.filter(p => p.kind !== 'role')))
+    }
+    this.#shown = { run, lines: Math.min(MOST_LINES, lines + Number(roles)), peaks: greatest(parts, 'gauge') }
+    this.#cursor = { at: 0, event: 0 }
+    fill(this.#legend, drawLegend(run))
+    this.#arrange()
+  }
+
+  #arrange() {
+    if (!this.#shown) return
+    const { run, lines } = this.#shown, width = this.#scroller.clientWidth
+    const servers = run.nodes.filter(n => !n.client), clients = run.nodes.filter(n => n.client)
+    const places = arrange(servers.length, clients.length, lines, width, this.#scroller.clientHeight)
+    const boxes = new Map([...servers, ...clients].map((n, i) => [n.id, [...places.servers, ...places.clients][i]]))
+    this.#scene = { run, boxes, width, dots: places.dots, emit: this.#interactive ? this.#emit : undefined }
+    this.#stage.style.height = `${places.height}px`
+    this.#stage.classList.toggle('dots', places.dots)
+    this.#cells = Math.min(8, Math.floor(((places.dots ? 132 : places.servers[0]?.width ?? 0) - 38) / 16))
+    /** @type {(node: number, dot: boolean, style?: string) => {node: number, button: HTMLElement, dot: boolean, drawn: string}} */
+    const card = (node, dot, style) => ({ node, dot, drawn: '', button: html('button', {
+      type: 'button', style, 'data-node': node, 'data-key': `n${node}${dot}`,
+      onclick: event => this.#emit('node', { node, element: event.currentTarget }),
+    }) })
+    const placed = [...boxes].map(([node, b]) => card(node, run.nodes[node - 1].client ? places.clientDots : places.dots,
+      `left: ${b.x - b.width / 2}px; top: ${b.y - b.height / 2}px; width: ${b.width}px; height: ${b.height}px`))
+    const listed = places.dots ? servers.map(n => card(n.id, false)) : []
+    this.#cards = [...placed, ...listed]
+    keepingFocus(this.element, () => {
+      fill(this.#nodes, placed.map(c => c.button))
+      fill(this.#list, listed.map(c => c.button))
+    })
+    this.update(this.#cursor)
+  }
+
+  /** @param {Cursor} cursor */
+  update(cursor) {
+    this.#cursor = cursor
+    const scene = this.#scene
+    if (!scene || !this.#shown) return
+    const { run } = scene, conditions = run.nodes.map(n => conditionOf(run, n.id, cursor))
+    const room = { cells: this.#cells, peaks: this.#shown.peaks, ends: greatest(conditions.flatMap(c => c.parts), 'log') }
+    for (const card of this.#cards) {
+      const c = conditions[card.node - 1], node = run.nodes[card.node - 1], drawn = JSON.stringify([c, [...room.ends]])
+      if (drawn !== card.drawn) drawNode(card.button, node, c, card.dot ? undefined : room)
+      card.drawn = drawn
+      card.button.classList.toggle('active', run.event(cursor.event)?.node === card.node)
+    }
+    keepingFocus(this.element, () => {
+      fill(this.#links, drawLinks(scene, cursor.at))
+      fill(this.#traffic, drawMessages(scene, cursor), drawChosen(scene, cursor))
+    })
+  }
+}
+
+/**
+ * @param {Element} parent
+ * @param {() => void} redraw replaces elements by others with the same data-key
+ */
+function keepingFocus(parent, redraw) {
+  const key = parent.contains(document.activeElement) && document.activeElement?.getAttribute('data-key')
+  redraw()
+  if (key) /** @type {HTMLElement | null} */ (parent.querySelector(`[data-key="${key}"]`))?.focus({ preventScroll: true })
+}
+
+/**
+ * @param {HTMLElement} button
+ * @param {{id: number, name: string, client: boolean}} node
+ * @param {Condition} c
+ * @param {Room | undefined} room none for a dot
+ */
+function drawNode(button, node, c, room) {
+  button.className = [
+    'node', room ? 'card' : 'dot', node.client && 'client', c.leads && 'leads', c.wrong && 'wrong',
+    c.trouble.replace(' ', '-'),
+  ].filter(Boolean).join(' ')
+  button.title = [node.name, c.role, c.trouble].filter(Boolean).join(', ')
+  if (!room) {
+    button.setAttribute('aria-label', button.title)
+    return fill(button, /\d+$/.exec(node.name)?.[0] ?? node.name.slice(0, 2))
+  }
+  fill(button,
+    html('span', { class: 'inside' },
+      html('span', { class: 'name' }, node.client && icon('person'), html('span', {}, node.name)),
+      c.role && html('span', { class: 'role' }, c.role),
+      c.parts.map(part => drawPart(part, room))),
+    (c.trouble || c.past) && html('span', { class: `tag ${c.trouble ? '' : 'past'}` }, c.trouble || c.past))
+}
+
+/** @param {Run} run */
+function drawLegend(run) {
+  const list = legend([[svg('g', { class: 'message' }, svg('circle', { cx: 9, cy: 5, r: 4.5 })), 'message']])
+  if (run.cuts.length) {
+    list.append(...legend([[svg('g', { class: 'link cut' }, svg('path', { class: 'wire', d: 'M-2 5h22' }),
+      svg('path', { class: 'mark', d: cross({ x: 9, y: 5 }) })), 'cut link']]).children)
+  }
+  for (const { kind, cells = [], text } of run.data.parts) {
+    if (kind === 'legend') list.append(html('li', {}, cells.map(drawCell), text))
+  }
+  return list
+}

@@ -1,0 +1,27 @@
+// Relates two runs that differ in one thing, such as a planted bug.
+
+/** @typedef {import('./run.js').Run} Run */
+
+/**
+ * The ID of the first event that the other run does not have, 0 if there is none.
+ * @param {Run} run
+ * @param {Run} other
+ */
+export function firstDifference(run, other) {
+  const fields = /** @type {const} */ (['at', 'kind', 'node', 'peer', 'name', 'detail'])
+  return run.events.find((e, i) => fields.some(field => e[field] !== other.events[i]?.[field]))?.id ?? 0
+}
+
+/**
+ * The operation of a run that stands for the one with the wrong answer in the other: the same request of the same
+ * client, at the nearest time.
+ * @param {Run} run
+ * @param {Run} other
+ */
+export function counterpart(run, other) {
+  const { wrong } = other
+  if (!wrong) return undefined
+  const call = other.event(wrong.call)
+  const distance = (/** @type {{call: number}} */ o) => Math.abs(run.event(o.call).at - call.at)
+  return run.callsOf[call.node]?.filter(o => o.text === wrong.text).sort((a, b) => distance(a) - distance(b))[0]
+}

@@ -1,0 +1,112 @@
+// Decides which events the sequence diagram shows, and where.
+
+import { countWhile } from './run.js'
+
+/**
+ * @typedef {import('./run.js').Run} Run
+ * @typedef {import('./run.js').RunEvent} RunEvent
+ * @typedef {'story' | 'messages' | 'all'} Level
+ *
+ * @typedef {object} Row one event, a gap that stands for events that are left out, or the verdict
+ * @property {number} y of its top
+ * @property {number} height
+ * @property {number} at
+ * @property {RunEvent} [event]
+ * @property {RunEvent[]} [packets] that it stands for, of which its event is the last
+ * @property {{hidden: RunEvent[], lasts: number}} [gap]
+ */
+
+/** These events show how a node works, and not what happens between nodes. */
+const inner = new Set(['timer', 'disk', 'point', 'call'])
+
+/** @param {RunEvent} e */
+export const isInner = e => inner.has(e.kind) || e.kind === 'send'
+
+/**
+ * Whether an event is drawn as an arrow from its peer. A note with a peer is a statement of SQL.
+ * @param {RunEvent} e
+ */
+export const isArrow = e => ['deliver', 'drop', 'note'].includes(e.kind) && e.peer > 0 && e.peer !== e.node
+
+/**
+ * Single packets between two programs say little, so the key events have one row for those that follow each other.
+ * @type {(a: RunEvent, b: RunEvent) => boolean}
+ */
+const areOneExchange = (a, b) => [a, b].every(e => e.kind === 'deliver' && e.name === 'Segment') &&
+  ((a.node === b.node && a.peer === b.peer) || (a.node === b.peer && a.peer === b.node))
+
+export class Rows {
+  /** @type {Row[]} */
+  all = []
+  /** @type {Map<number, Row>} */
+  byEvent = new Map()
+  /** The events that have rows, from top to bottom. @type {RunEvent[]} */
+  events = []
+  height = 8
+
+  /**
+   * @param {Run} run
+   * @param {Level} level
+   * @param {Set<number>} opened the IDs of events that are shown at any level
+   */
+  constructor(run, level, opened) {
+    /** @type {RunEvent[]} */
+    let hidden = []
+    let last = 0
+    const gap = (/** @type {number} */ until) => {
+      const lasts = until - last
+      if (hidden.length > 20 || lasts > Math.max(run.end / 50, run.latency * 10)) this.#add({ at: last, height: 22, gap: { hidden, lasts } })
+      hidden = []
+    }
+    for (const e of run.sorted) {
+      const inLevel = level === 'all' ? e.kind !== 'send' : !isInner(e) && (level === 'messages' || run.story.has(e.id))
+      if (!inLevel && !opened.has(e.id)) {
+        if (!isInner(e)) hidden.push(e)
+        continue
+      }
+      gap(e.at)
+      last = e.at
+      const before = this.all.at(-1), previous = before?.event
+      if (level === 'story' && before && previous && !opened.has(previous.id) && !opened.has(e.id) &&
+        areOneExchange(previous, e) && !run.isWrong(e.id)) {
+        this.byEvent.delete(previous.id)
+        this.byEvent.set(e.id, Object.assign(before, { at: e.at, event: e, packets: before.packets ?? [previous] }))
+        before.packets?.push(e)
+        this.events[this.events.length - 1] = e
+        continue
+      }
+      this.byEvent.set(e.id, this.#add({ at: e.at, height: isArrow(e) ? 27 : 25, event: e }))
+      this.events.push(e)
+    }
+    gap(run.end)
+    const told = run.wrong || this.events.some(e => e.kind === 'violation')
+    if (run.data.violation && !told) this.#add({ at: run.end, height: 27 })
+    this.height += 8
+  }
+
+  /** @param {Omit<Row, 'y'>} row */
+  #add(row) {
+    this.all.push({ ...row, y: this.height })
+    this.height += row.height
+    return this.all[this.all.length - 1]
+  }
+
+  /**
+   * The place of a time: that of the first event that is not earlier, or that of the gap which it is in.
+   * @param {number} at
+   */
+  yAt(at) {
+    const i = countWhile(this.all, row => row.at < at), row = this.all[i], before = this.all[i - 1]
+    if (before?.gap && at < before.at + before.gap.lasts) return before.y + before.height / 2
+    return row ? row.y + (row.at === at ? row.height / 2 : 0) : this.height
+  }
+
+  /**
+   * The rows between two places.
+   * @param {number} top
+   * @param {number} bottom
+   */
+  between(top, bottom) {
+    return this.all.slice(countWhile(this.all, r => r.y + r.height < top), countWhile(this.all, r => r.y <= bottom))
+  }
+}

@@ -1,0 +1,70 @@
+// Draws the sketch of a server: cells, gauges and text.
+
+import { html } from './dom.js'
+import { number } from './format.js'
+
+/**
+ * @typedef {import('./run.js').Part} Part
+ * @typedef {import('./run.js').Cell} Cell
+ * @typedef {object} Room what the sketches of all servers have in common
+ * @property {number} cells how many cells of a log fit
+ * @property {Map<string, number>} ends the last index of the longest log, by its label
+ * @property {Map<string, number>} peaks the highest value of a gauge in the run, by its label
+ */
+
+/** @param {Cell} cell */
+export function drawCell({ t, l, c = 0, d }) {
+  return html('span', { class: `cell ${l ?? 'solid'}`, style: `--color: var(--series-${(c + 5) % 6})`, title: d }, t)
+}
+
+/**
+ * The greatest value of the parts of one kind, by their labels.
+ * @param {Part[]} parts
+ * @param {string} kind
+ */
+export function greatest(parts, kind) {
+  const values = /** @type {Map<string, number>} */ (new Map())
+  for (const p of parts) if (p.kind === kind) values.set(p.text, Math.max(values.get(p.text) ?? 0, p.value ?? 0))
+  return values
+}
+
+/**
+ * Entries with one index are below each other on all servers, unless a log is too far behind for that.
+ * @param {Part} log
+ * @param {Room} room
+ */
+function logCells({ text, cells = [], value: last = 0 }, room) {
+  const end = Math.max(room.cells, Math.min(room.ends.get(text) ?? 0, last + room.cells - 2))
+  return Array.from({ length: room.cells }, (_, i) => {
+    const index = end - room.cells + 1 + i, cell = cells[cells.length - 1 - (last - index)]
+    return drawCell(cell ? { ...cell, d: [`entry ${index}`, cell.d].filter(Boolean).join(': ') } : { l: 'empty' })
+  })
+}
+
+/**
+ * @param {Part} part
+ * @param {Room} room
+ */
+export function drawPart(part, room) {
+  const { kind, text, cells = [], value = 0 } = part, label = text && html('span', { class: 'label' }, text)
+  switch (kind) {
+    case 'log': return html('span', { class: 'part log' }, label, logCells(part, room))
+    case 'row': return html('span', { class: 'part' }, label, cells.map(drawCell))
+    case 'gauge': {
+      const share = Math.min(1, value / (part.most || room.peaks.get(text) || 1))
+      return html('span', { class: 'part gauge' }, label,
+        html('span', { class: `meter ${share >= 0.8 && value > 1 ? 'full' : ''}`, style: `--share: ${share}` }),
+        html('span', { class: 'amount' }, number(value) + (part.most ? `/${number(part.most)}` : '')))
+    }
+    default: return html('span', { class: `words ${kind}` }, text)
+  }
+}
+
+/**
+ * How many lines some parts want.
+ * @param {Part[]} parts
+ */
+export function linesOf(parts) {
+  const lines = (/** @type {Part} */ p) => (p.kind === 'text' ? Math.min(4, Math.ceil(p.text.length / 22)) : 1)
+  return parts.reduce((sum, p) => sum + lines(p), 0)
+}

@@ -1,0 +1,108 @@
+// The whole run to scale, with its faults and the cursor.
+
+import { fill, html, onResize, svg } from './dom.js'
+import { ticks, time } from './format.js'
+import { fit } from './shapes.js'
+
+/**
+ * @typedef {import('./run.js').Run} Run
+ * @typedef {import('./run.js').Cursor} Cursor
+ */
+
+const EDGE = 10, TRACK = 16, AXIS = 25, HEIGHT = 42
+
+export class Timeline {
+  #thumb = svg('g', { class: 'thumb', role: 'slider', tabindex: 0, 'aria-label': 'Time', 'aria-valuemin': 0 },
+    svg('path', { d: `M0 0V${AXIS}` }), svg('circle', { cy: AXIS, r: 5.5 }))
+  #scale = svg('g', { class: 'scale' })
+  #layer = svg('g')
+  #picture = svg('svg', { id: 'overview', height: HEIGHT, role: 'group', 'aria-label': 'Timeline' },
+    this.#scale, this.#thumb, this.#layer)
+  element = html('div', { class: 'timeline' }, this.#picture)
+  /** @type {Run | undefined} */
+  #run
+  #at = 0
+  #emit
+
+  /**
+   * @param {(at: number) => void} seek
+   * @param {import('./viewer.js').Emit} emit
+   */
+  constructor(seek, emit) {
+    this.#emit = emit
+    onResize(this.element, () => this.#draw())
+    for (const grip of [this.#scale, this.#thumb]) {
+      grip.onpointerdown = event => {
+        grip.setPointerCapture(event.pointerId)
+        seek(this.#timeAt(event.clientX))
+      }
+      grip.onpointermove = event => grip.hasPointerCapture(event.pointerId) && seek(this.#timeAt(event.clientX))
+    }
+    this.#thumb.onkeydown = key => {
+      const shares = /** @type {Record<string, number>} */ ({
+        ArrowLeft: -0.01, ArrowDown: -0.01, ArrowRight: 0.01, ArrowUp: 0.01, PageDown: -0.1, PageUp: 0.1, Home: -1, End: 1,
+      })
+      if (!shares[key.key] || key.altKey) return
+      key.preventDefault()
+      seek(this.#at + shares[key.key] * this.#end)
+    }
+  }
+
+  get #end() { return this.#run?.end ?? 1 }
+  get #width() { return Math.max(1, this.element.clientWidth - 2 * EDGE) }
+  #x = (/** @type {number} */ at) => EDGE + (Math.min(at, this.#end) / this.#end) * this.#width
+  #timeAt = (/** @type {number} */ clientX) =>
+    Math.max(0, Math.min(1, (clientX - this.#picture.getBoundingClientRect().left - EDGE) / this.#width)) * this.#end
+
+  /** @param {Run} run */
+  show(run) {
+    this.#run = run
+    this.#draw()
+  }
+
+  #draw() {
+    const run = this.#run, x = this.#x
+    if (!run) return
+    const troubles = run.spans.filter(s => s.kind !== 'role').sort((a, b) => a.began - b.began)
+    // Of those that begin at nearly the same time, the first has the name.
+    let taken = -Infinity
+    const named = troubles.filter(s => x(s.began) > taken + 30 && (taken = x(s.began)))
+    const bars = troubles.map(s => {
+      const i = named.indexOf(s), left = x(s.began), right = Math.max(left + 3, x(s.ended)), next = named[i + 1]
+      const text = s.kind === 'fault' ? s.text : `${run.name(s.node)} is ${s.kind === 'down' ? 'down' : 'paused'}`
+      // A name runs on until the next fault. The first one may stand before its bar instead.
+      const after = x(next?.began ?? run.end) - left, before = i === 0 && left - EDGE > after && right - left < 200
+      const inset = right - left < 24 ? right - left + 4 : 4
+      const name = i < 0 ? '' : fit(text, before ? left - EDGE - 4 : after - inset - 4, 11)
+      return svg('g', {}, svg('title', {}, text),
+        svg('rect', { class: 'trouble', x: left, y: 1, width: right - left, height: TRACK, rx: 3 }),
+        name.length > 8 && svg('text', {
+          class: 'name', x: before ? left - 4 : left + inset, y: 13, 'text-anchor': before ? 'end' : 'start',
+        }, name))
+    })
+    const marks = (/** @type {number[]} */ times) => [...new Set(times.map(at => `M${Math.round(x(at))} ${AXIS}h0`))].join('')
+    const { lines, operations, violation } = run.data
+    const steps = [...lines.map(l => l.at), ...(violation ? [] : operations.map(o => run.event(o.call).at))]
+    const wrong = lines.find(l => l.violation)
+    fill(this.#scale,
+      svg('rect', { class: 'area', width: '100%', height: HEIGHT }), bars,
+      svg('path', { class: 'axis', d: `M${x(0)} ${AXIS}H${x(run.end)}` }),
+      ticks(0, run.end, this.#width / 90).filter(at => at <= run.end).map(at => svg('text', {
+        x: x(at), y: HEIGHT - 1, 'text-anchor': at === 0 ? 'start' : x(at) > this.#width - 14 ? 'end' : 'middle',
+      }, time(at))),
+      svg('path', { class: 'step', d: marks(steps) }),
+      wrong && svg('path', { class: 'step wrong', d: marks([wrong.at]) }))
+    this.#thumb.setAttribute('aria-valuemax', String(run.end))
+    this.update({ at: this.#at, event: 0 })
+    fill(this.#layer)
+    this.#emit('timeline', { layer: this.#layer, x, timeAt: this.#timeAt })
+  }
+
+  /** @param {Cursor} cursor */
+  update({ at }) {
+    this.#at = at
+    this.#thumb.setAttribute('transform', `translate(${this.#x(at)})`)
+    this.#thumb.setAttribute('aria-valuenow', String(Math.round(at)))
+    this.#thumb.setAttribute('aria-valuetext', time(at))
+  }
+}

@@ -1,0 +1,95 @@
+// Events in words.
+
+import { time } from './format.js'
+
+/**
+ * @typedef {import('./run.js').Run} Run
+ * @typedef {import('./run.js').RunEvent} RunEvent
+ * @typedef {import('./run.js').Operation} Operation
+ */
+
+/** @param {Operation} o */
+export function answer(o) {
+  if (!o.return) return `${o.text}: no answer`
+  return o.outcome === 'ok' ? o.answer : `${o.text}: ${o.outcome === 'fail' ? 'failed' : 'outcome unknown'}`
+}
+
+/**
+ * A line of a program's output without the date of package log, since the page has the time.
+ * @param {string} line
+ */
+export const undated = line => line.replace(/\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(\.\d+)? /g, '')
+
+/**
+ * The type and the content of a message. The lanes stand for the addresses of a packet.
+ * @param {RunEvent} send
+ * @returns {[name: string, content: string]}
+ */
+export function message({ name, detail }) {
+  const packet = name === 'Segment' && /^\S+ > \S+ (?:ACK (?=\d))?(.*)$/s.exec(detail)
+  return packet ? ['TCP', packet[1]] : [name, detail === '{}' ? '' : detail]
+}
+
+/**
+ * What an event is, for a reader who sees where it happened.
+ * @param {Run} run
+ * @param {RunEvent} e
+ * @returns {[strong: string, rest: string]}
+ */
+export function label(run, e) {
+  const { name, detail } = e, operation = run.operations.get(e.id)
+  switch (e.kind) {
+    case 'send': return message(e)
+    case 'deliver': return e.cause ? message(run.event(e.cause)) : [name, '']
+    case 'drop': return [`${e.cause ? message(run.event(e.cause))[0] : name} is lost`, detail === 'lost' ? '' : detail]
+    case 'invoke': return [operation?.text ?? name, '']
+    case 'return': return [operation ? answer(operation) : name, '']
+    case 'note': return ['', undated(detail || name)]
+    case 'violation': case 'role': case 'fault': return [detail || name, '']
+    case 'fault end': return ['ends:', detail]
+    case 'boot': return [e.at > 0 ? 'restarts' : 'starts', '']
+    case 'crash': return ['crashes', '']
+    case 'halt': return name === 'kill' ? ['is killed', ''] : [name === 'stop' ? 'stops' : 'halts', detail]
+    case 'timer': return ['', 'a timer fires']
+    default: return ['', [e.kind, name, detail].filter(Boolean).join(' ')]
+  }
+}
+
+/**
+ * An event as a sentence.
+ * @param {Run} run
+ * @param {RunEvent} e
+ */
+export function sentence(run, e) {
+  const [strong, rest] = label(run, e), who = run.name(e.node), peer = run.name(e.peer)
+  const content = rest ? `: ${rest}` : '', send = run.event(e.cause)
+  switch (e.kind) {
+    case 'send': return `${who} sends ${strong} to ${peer}${content}`
+    case 'deliver': {
+      const how = send ? ` (sent at ${[time(send.at), send.effect].filter(Boolean).join(', ')})` : ''
+      return `${who} receives ${strong} from ${peer}${content}${how}`
+    }
+    case 'drop': return `${strong} on its way from ${peer} to ${who}${content}`
+    case 'invoke': return `${who} begins: ${strong}`
+    case 'return': return `${who} finishes: ${strong}`
+    case 'boot': case 'crash': case 'halt': case 'role': return `${who} ${strong}${content}`
+    default: return (e.node ? `${who}: ` : '') + [strong, rest].filter(Boolean).join(' ')
+  }
+}
+
+/**
+ * A text without the numbers that reports put after names, as in "payment (3)".
+ * @param {Run} run
+ * @param {string} text
+ */
+export const unnumbered = (run, text) => run.nodes.reduce((t, n) => t.split(`${n.name} (${n.id})`).join(n.name), text)
+
+/**
+ * A text with a capital, unless it begins with something that may be a name.
+ * @param {Run} run
+ * @param {string} text
+ */
+export function capitalized(run, text) {
+  const word = /^[a-z]+(?= )/.exec(text)?.[0]
+  return word && !run.nodes.some(n => n.name === word) ? text[0].toUpperCase() + text.slice(1) : text
+}
