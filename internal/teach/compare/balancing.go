@@ -9,7 +9,7 @@ import (
 	"seedbed.example/sim"
 )
 
-func balancingExperiment() Experiment {
+func balancingExperiment(set Settings) Experiment {
 	e := Experiment{
 		ID: "balancing", Question: "what does one slow replica cost?",
 		Setup: `Four gateways send 1,600 requests a second to ten replicas, each of which can answer 400. From 5 s
@@ -34,9 +34,9 @@ to 15 s, the first replica answers only 100.`,
 					return []service.Caller{service.Balance(env, pick(), callers, ejection, rules)}
 				}))
 			}
-			w.Go("users", service.Load{Servers: gateways, Pause: constantRate(1600), Until: e.Length, Patience: e.Patience}.Run)
+			w.Go("users", service.Load{Servers: gateways, Pause: constantRate(set.of(balancingLoad)), Until: e.Length, Patience: e.Patience}.Run)
 			resize := func(workers int) func() { return func() { w.Node(replicas[0]).(*service.Server).Resize(workers) } }
-			w.At(e.Events[0].From, resize(1))
+			w.At(e.Events[0].From, resize(set.of(balancingCapacity)/100))
 			w.At(e.Events[0].To, resize(4))
 			return replicas
 		}}

@@ -9,7 +9,7 @@ import (
 	"seedbed.example/sim"
 )
 
-func bulkheadExperiment() Experiment {
+func bulkheadExperiment(set Settings) Experiment {
 	e := Experiment{
 		ID: "bulkhead", Question: "how does a slow neighbour take me down?",
 		Setup: `A gateway with 100 workers passes requests on to two services, 200 a second to each. From 5 s to
@@ -35,13 +35,13 @@ func bulkheadExperiment() Experiment {
 			w.Go("users", service.Load{
 				Servers: []sim.NodeID{gateway}, Pause: constantRate(400), Until: e.Length, Patience: e.Patience, Key: either("A", "B"),
 			}.Run)
-			slow(w, b, e.Events[0], 3*time.Second)
+			slow(w, b, e.Events[0], set.duration(bulkheadDelay))
 			return []sim.NodeID{gateway}
 		}}
 	}
 	e.Variants = []Variant{
 		variant("shared", "all workers serve both services", 0),
-		variant("own", "at most 50 workers for each service", 50),
+		variant("own", "at most 50 workers for each service", set.of(bulkheadLimit)),
 	}
 	e.Lesson = func(r []Result) string {
 		return fmt.Sprintf("Requests for the slow service occupy all workers, and only %d%% of the requests for A are answered in time. With a limit for each service, A is not affected: %d%%.", r[0].During[0], r[1].During[0])

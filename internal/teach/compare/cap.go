@@ -44,16 +44,15 @@ type Stale struct {
 const (
 	capReplicas   = 5
 	partitionedAt = 2 * time.Second
-	healedAt      = 5 * time.Second
 	clientsEndAt  = 6 * time.Second
 	capEndsAt     = 9 * time.Second // replicas have had time to converge
-	capDeadline   = 300 * time.Millisecond
 	capPace       = 40 * time.Millisecond
 )
 
 // CAP runs a design through a partition. The minority is the leader and one
 // more replica, or the first two replicas if there is no leader.
-func CAP(d Design, seed uint64) CAPRow {
+func CAP(d Design, seed uint64, set Settings) CAPRow {
+	healedAt, capDeadline := partitionedAt+set.duration(capPartition), set.duration(capTimeout)
 	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
 	deployment := d.Deploy(w, capReplicas, 10*time.Millisecond)

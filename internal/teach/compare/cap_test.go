@@ -15,7 +15,7 @@ func TestNoDesignIsLinearizableAndAnswersOnBothSides(t *testing.T) {
 	consistent, available := 0, 0
 	for _, d := range Designs() {
 		for seed := range sweep.Or[uint64](2, 5) {
-			row := CAP(d, seed)
+			row := CAP(d, seed, nil)
 			if row.Minority.Writes == 0 || row.Minority.Reads == 0 || row.Majority.Writes == 0 || row.Acknowledged == 0 {
 				t.Fatalf("%s, seed %d: some clients sent no requests: %+v", d.ID, seed, row)
 			}
@@ -43,7 +43,7 @@ func TestNoDesignIsLinearizableAndAnswersOnBothSides(t *testing.T) {
 
 func TestMajorityMakesProgress(t *testing.T) {
 	for _, d := range Designs() {
-		if row := CAP(d, 3); d.MajoritySuffices && (row.Majority.WritesAnswered < row.Majority.Writes*9/10 || row.Majority.ReadsAnswered < row.Majority.Reads*9/10) {
+		if row := CAP(d, 3, nil); d.MajoritySuffices && (row.Majority.WritesAnswered < row.Majority.Writes*9/10 || row.Majority.ReadsAnswered < row.Majority.Reads*9/10) {
 			t.Errorf("%s: %+v", d.ID, row.Majority)
 		}
 	}
@@ -51,13 +51,13 @@ func TestMajorityMakesProgress(t *testing.T) {
 
 func TestSameSeedGivesTheSameRow(t *testing.T) {
 	for i, d := range Designs() {
-		if diff := cmp.Diff(CAP(d, 7), CAP(d, 7)); diff != "" {
+		if diff := cmp.Diff(CAP(d, 7, nil), CAP(d, 7, nil)); diff != "" {
 			t.Errorf("CAP of %s:\n%s", d.ID, diff)
 		}
 		if i%4 != 0 && !sweep.Enabled { // it takes three times as long
 			continue
 		}
-		if diff := cmp.Diff(PACELC(d, 7), PACELC(d, 7)); diff != "" {
+		if diff := cmp.Diff(PACELC(d, 7, nil), PACELC(d, 7, nil)); diff != "" {
 			t.Errorf("PACELC of %s:\n%s", d.ID, diff)
 		}
 	}

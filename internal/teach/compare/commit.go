@@ -33,18 +33,16 @@ type CommitResult struct {
 	Others   int           `json:"others"`            // transactions of other coordinators that were committed during the outage
 }
 
-// The schedule of [RunCommit].
-const (
-	coordinatorDown = time.Second
-	coordinatorUp   = coordinatorDown + 10*time.Second
-)
+// coordinatorDown is when the outage of [RunCommit] begins.
+const coordinatorDown = time.Second
 
 // RunCommit lets two clients of each of three coordinators execute transactions, and crashes the first coordinator until about ten
 // seconds later.
-func RunCommit(protocol CommitProtocol, seed uint64) CommitResult {
+func RunCommit(protocol CommitProtocol, seed uint64, set Settings) CommitResult {
+	coordinatorUp := coordinatorDown + set.duration(commitOutage)
 	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
-	observed := &outage{now: w.Now, clients: make(map[sim.NodeID]bool), others: make(map[transaction.ID]bool)}
+	observed := &outage{now: w.Now, end: coordinatorUp, clients: make(map[sim.NodeID]bool), others: make(map[transaction.ID]bool)}
 	o := transaction.Options{Coordinators: []sim.NodeID{1, 2, 3}, Shards: []sim.NodeID{4, 5, 6}, Paxos: protocol.paxos, Observer: observed}
 	for i := range o.Coordinators {
 		w.AddNode(fmt.Sprintf("coordinator %d", i+1), func() sim.Node { return transaction.NewCoordinator(o) })
@@ -98,6 +96,7 @@ func appendToTwo(draw *choice.Stream, element string) history.Input {
 type outage struct {
 	now     func() time.Duration
 	clients map[sim.NodeID]bool     // whether they use that coordinator
+	end     time.Duration           // when it is up again
 	crash   time.Duration           // 0 before it
 	locked  time.Duration           // from the crash until a shard has last ended a transaction of that coordinator
 	others  map[transaction.ID]bool // of the other coordinators, committed meanwhile
@@ -109,7 +108,7 @@ func (o *outage) Ended(_ sim.NodeID, id transaction.ID, committed bool) {
 	case o.crash == 0:
 	case o.clients[id.Client]:
 		o.locked = o.now() - o.crash
-	case committed && o.now() < coordinatorUp:
+	case committed && o.now() < o.end:
 		o.others[id] = true
 	}
 }
@@ -127,7 +126,7 @@ func commitComparison() Comparison {
 	const setup = `Each of three coordinators has two clients, whose transactions append to two of twelve lists in three shards. After a second the first
 coordinator crashes when it has just asked the shards for their votes, and it is down for ten seconds.`
 	return tableComparison("commit", "how long are locks held when a coordinator fails?", setup, func(seed uint64) compared {
-		results := each(CommitProtocols, func(p CommitProtocol) CommitResult { return RunCommit(p, seed) })
+		results := each(CommitProtocols, func(p CommitProtocol) CommitResult { return RunCommit(p, seed, nil) })
 		return compared{
 			results: results, lesson: CommitLesson(results), rows: each(CommitProtocols, func(p CommitProtocol) Row { return Row{p.Name, p.Summary} }),
 			table: func(table io.Writer) {

@@ -11,7 +11,7 @@ import (
 
 func TestOnlyTwoPhaseCommitWaitsForTheCoordinator(t *testing.T) {
 	for seed := range sweep.Or[uint64](2, 5) {
-		blocking, other := RunCommit(CommitProtocols[0], seed), RunCommit(CommitProtocols[1], seed)
+		blocking, other := RunCommit(CommitProtocols[0], seed, nil), RunCommit(CommitProtocols[1], seed, nil)
 		if blocking.Locked < 9*time.Second || other.Locked < 500*time.Millisecond || other.Locked > 2*time.Second {
 			t.Errorf("seed %d: locks are held for %v with two-phase commit, and for %v with Paxos Commit", seed, blocking.Locked, other.Locked)
 		}
@@ -28,7 +28,7 @@ func TestOnlyTwoPhaseCommitWaitsForTheCoordinator(t *testing.T) {
 func TestOutageBeginsWithTheCrash(t *testing.T) {
 	const own, other = 7, 8
 	now := coordinatorDown
-	o := &outage{now: func() time.Duration { return now }, clients: map[sim.NodeID]bool{own: true}, others: make(map[transaction.ID]bool)}
+	o := &outage{end: coordinatorDown + 10*time.Second, now: func() time.Duration { return now }, clients: map[sim.NodeID]bool{own: true}, others: make(map[transaction.ID]bool)}
 	end := func(at time.Duration, client sim.NodeID, number uint64, committed bool) {
 		now = at
 		for shard := range sim.NodeID(2) {
@@ -41,7 +41,7 @@ func TestOutageBeginsWithTheCrash(t *testing.T) {
 	end(o.crash+time.Second, other, 2, true)
 	end(o.crash+2*time.Second, own, 2, true)
 	end(o.crash+3*time.Second, other, 3, false)
-	end(coordinatorUp+time.Millisecond, other, 4, true)
+	end(o.end+time.Millisecond, other, 4, true)
 	if len(o.others) != 1 || o.locked != 2*time.Second {
 		t.Errorf("the others have committed %d transactions, want 1; locks were held for %v, want 2s", len(o.others), o.locked)
 	}

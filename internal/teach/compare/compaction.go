@@ -59,14 +59,17 @@ const (
 )
 
 // RunPolicy runs a storage engine under a load of writes, and then of reads.
-func RunPolicy(p Policy, seed uint64) PolicyResult {
+func RunPolicy(p Policy, seed uint64, set Settings) PolicyResult {
 	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
 	disk := w.BaseDisk()
 	disk.ReadLatency = storage.Latency{Min: 50 * time.Microsecond, Extra: 50 * time.Microsecond}
 	w.SetBaseDisk(disk)
 	server := w.AddNode("server", func() sim.Node {
-		return lsm.NewServer(lsm.Options{Compaction: p.compaction, Memtable: 8 << 10, Block: 1 << 10, Bandwidth: 1 << 20})
+		return lsm.NewServer(lsm.Options{
+			Compaction: p.compaction, Block: 1 << 10,
+			Memtable: set.of(compactionMemtable) << 10, Bandwidth: set.of(compactionBandwidth) << 10,
+		})
 	})
 	for i := range policyClients {
 		w.Go(fmt.Sprint("client ", i+1), func(p *sim.Process) { usePolicy(p, lsm.NewClient(p, server)) })
@@ -157,7 +160,7 @@ func compactionComparison() Comparison {
 operations are on 2,000 keys with values of 100 bytes: for ten seconds 90% of them are writes, and then 10% for five seconds. The others read a key or, one in
 five, scan ten rows. Tables are compacted at 1 MB a second.`
 	return tableComparison("compaction", "what does it cost to keep a storage engine sorted?", setup, func(seed uint64) compared {
-		results := each(Policies, func(p Policy) PolicyResult { return RunPolicy(p, seed) })
+		results := each(Policies, func(p Policy) PolicyResult { return RunPolicy(p, seed, nil) })
 		return compared{
 			results: results, lesson: PoliciesLesson(results), rows: each(Policies, func(p Policy) Row { return Row{p.Name, p.Summary} }),
 			table: func(table io.Writer) {

@@ -22,7 +22,7 @@ const (
 	lowLoad    = 200
 )
 
-func costExperiment() Experiment {
+func costExperiment(set Settings) Experiment {
 	e := Experiment{
 		ID: "cost", Question: "what does reliability cost?",
 		Setup: fmt.Sprintf(`A day, in 80 seconds: the load rises from %d requests a second to %d, and falls again. A worker answers %d a second, and
@@ -30,10 +30,10 @@ takes 3 s to start. Noon is at 40 s. From 45 s to 55 s, the first region is down
 		Patience: time.Second, Within: 500 * time.Millisecond, Events: []Event{{Name: "noon", From: 30 * time.Second, To: 45 * time.Second}, {Name: "outage", From: 45 * time.Second, To: 55 * time.Second}}, Length: 80 * time.Second, Costs: true,
 	}
 	variant := func(name, summary string, f fleet) Variant {
-		return Variant{Name: name, Summary: summary, Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return f.build(w, &e, began) }}
+		return Variant{Name: name, Summary: summary, Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return f.build(w, &e, began, set) }}
 	}
 	const peak = peakLoad * 5 / 4 / eachWorker
-	byBusy := func(busy, _ int) int { return max(busy*5/3, 4) }
+	byBusy := func(busy, _ int) int { return max(busy*100/set.of(costBusy), 4) }
 	byAnswers := func(_, answers int) int { return max(answers*5/4/eachWorker, 4) }
 	e.Variants = []Variant{
 		variant("mean", "always enough for the mean load, and a quarter more", fleet{regions: 1, workers: peak * 6 / 10}),
@@ -50,10 +50,10 @@ takes 3 s to start. Noon is at 40 s. From 45 s to 55 s, the first region is down
 	return e
 }
 
-func (f fleet) build(w *sim.World, e *Experiment, began func(*service.Request)) []sim.NodeID {
+func (f fleet) build(w *sim.World, e *Experiment, began func(*service.Request), set Settings) []sim.NodeID {
 	rules, scaling := service.Correct(), service.Scaling{}
 	if f.scale != nil {
-		rules.Workers, scaling = f.scale, service.Scaling{Every: time.Second, Start: 3 * time.Second}
+		rules.Workers, scaling = f.scale, service.Scaling{Every: time.Second, Start: set.duration(costStart)}
 	}
 	var regions []sim.NodeID
 	for i := range f.regions {

@@ -9,7 +9,7 @@ import (
 	"seedbed.example/sim"
 )
 
-func deadlinesExperiment() Experiment {
+func deadlinesExperiment(set Settings) Experiment {
 	e := Experiment{
 		ID: "deadlines", Question: "how much work is done for callers who have left?",
 		Setup: `Each request goes through three servers: shop, stock and database. Users wait for 500 ms. The
@@ -35,7 +35,7 @@ database can answer 500 requests a second. It gets 300, and 800 from 5 s to 10 s
 			shop := hop("shop", hop("stock", database))
 			rate := func(now time.Duration) time.Duration {
 				if now >= e.Events[0].From && now < e.Events[0].To {
-					return time.Second / 800
+					return time.Second / time.Duration(set.of(deadlinesLoad))
 				}
 				return time.Second / 300
 			}
@@ -46,7 +46,7 @@ database can answer 500 requests a second. It gets 300, and 800 from 5 s to 10 s
 	e.Variants = []Variant{
 		variant("fixed timeouts", "each server waits for up to 5 s, whatever its caller does", false, 0),
 		variant("deadlines", "each request says how much longer its caller waits, and no server begins it later", true, 0),
-		variant("load shedding", "also, the database refuses requests that have waited for 100 ms", true, 100*time.Millisecond),
+		variant("load shedding", "also, the database refuses requests that have waited for 100 ms", true, set.duration(deadlinesShedding)),
 	}
 	e.Lesson = func(r []Result) string {
 		return fmt.Sprintf("With fixed timeouts, the database begins to work on %d requests of users who have left, and the system %v. If requests carry their deadline, it begins %d, and %v. During the overload most requests still fail, unless the database refuses those that have waited too long: %d%% are good then, instead of %d%%.",

@@ -31,7 +31,7 @@ var Deliveries = []Delivery{
 // A DeliveryFault is what happens while records are delivered.
 type DeliveryFault struct {
 	Name   string
-	inject func(w *sim.World)
+	inject func(w *sim.World, set Settings)
 }
 
 // The servers of a run.
@@ -44,22 +44,24 @@ const (
 
 // DeliveryFaults are the faults that are compared, each in a run of its own.
 var DeliveryFaults = []DeliveryFault{
-	{"no fault", func(*sim.World) {}},
+	{"no fault", func(*sim.World, Settings) {}},
 	{"producer crashes", crashes(deliveryProducer)},
 	{"broker crashes", crashes(deliveryBroker)},
 	{"consumer crashes", crashes(deliveryConsumer)},
-	{"messages are lost", func(w *sim.World) { w.Network().Impose(network.Condition{Loss: 5 * choice.Percent}) }},
-	{"rebalances", func(w *sim.World) { // a group waits 300 ms for a consumer
+	{"messages are lost", func(w *sim.World, set Settings) {
+		w.Network().Impose(network.Condition{Loss: choice.Rate(set.of(deliveryLoss)) * choice.Percent})
+	}},
+	{"rebalances", func(w *sim.World, _ Settings) { // a group waits 300 ms for a consumer
 		repeat(w, time.Second, 500*time.Millisecond, func() { w.Pause(deliveryConsumer) }, func() { w.Resume(deliveryConsumer) })
 	}},
 }
 
 const deliveryEnd = 10 * time.Second
 
-// crashes returns a fault: a server crashes five times a second.
-func crashes(id sim.NodeID) func(w *sim.World) {
-	return func(w *sim.World) {
-		repeat(w, 200*time.Millisecond, 20*time.Millisecond, func() { w.Crash(id) }, func() { w.Restart(id) })
+// crashes returns a fault: a server crashes at regular intervals.
+func crashes(id sim.NodeID) func(*sim.World, Settings) {
+	return func(w *sim.World, set Settings) {
+		repeat(w, set.duration(deliveryCrashes), 20*time.Millisecond, func() { w.Crash(id) }, func() { w.Restart(id) })
 	}
 }
 
@@ -88,10 +90,10 @@ type DeliveryErrors struct {
 }
 
 // RunDelivery runs a broker, two producers and two consumers for ten seconds with each fault.
-func RunDelivery(d Delivery, seed uint64) DeliveryResult {
+func RunDelivery(d Delivery, seed uint64, set Settings) DeliveryResult {
 	r := DeliveryResult{Guarantee: d.Guarantee.String()}
 	for i, fault := range DeliveryFaults {
-		run := deliver(d, fault, seed)
+		run := deliver(d, fault, seed, set)
 		e := DeliveryErrors{Fault: fault.Name}
 		for text := range run.written {
 			switch effects := run.effects[text]; {
@@ -119,7 +121,7 @@ type deliveryRun struct {
 	messages int
 }
 
-func deliver(d Delivery, fault DeliveryFault, seed uint64) *deliveryRun {
+func deliver(d Delivery, fault DeliveryFault, seed uint64, set Settings) *deliveryRun {
 	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
 	w.Network().Impose(network.Condition{Ordered: true}) // as with TCP
@@ -148,7 +150,7 @@ func deliver(d Delivery, fault DeliveryFault, seed uint64) *deliveryRun {
 			}
 		})
 	}
-	fault.inject(w)
+	fault.inject(w, set)
 	w.RunUntil(deliveryEnd + 5*time.Second)
 	r.messages = int(w.Counts().Messages)
 	return r
@@ -172,7 +174,7 @@ func deliveryComparison() Comparison {
 fault, or none: a producer, the broker or a consumer crashes five times a second, for 20 ms; 5% of all messages are lost; or a consumer pauses every second for so long
 that its partitions are given to the other one.`
 	return tableComparison("delivery", "how often does a message take effect?", setup, func(seed uint64) compared {
-		results := each(Deliveries, func(d Delivery) DeliveryResult { return RunDelivery(d, seed) })
+		results := each(Deliveries, func(d Delivery) DeliveryResult { return RunDelivery(d, seed, nil) })
 		return compared{
 			results: results, lesson: DeliveryLesson(results), rows: each(Deliveries, func(d Delivery) Row { return Row{d.Guarantee.String(), d.Summary} }),
 			table: func(table io.Writer) {

@@ -44,7 +44,7 @@ with a lease answers reads until the lease expires. Designs that answer on both 
 return stale reads. They also lose acknowledged writes, unless replicas exchange them
 later. Even then, the last writer wins: of two writes to the same key, one is dropped.`,
 		run: func(designs []Design, seed uint64) comparedRows {
-			return capRows(each(designs, func(d Design) CAPRow { return CAP(d, seed) }))
+			return capRows(each(designs, func(d Design) CAPRow { return CAP(d, seed, nil) }))
 		},
 	},
 	{
@@ -64,7 +64,7 @@ to a leader with a lease. Reads that are fast in every region may be stale. The 
 replicas a write waits for, the faster it is, and the easier it is lost in a failure:
 see the comparison cap.`,
 		run: func(designs []Design, seed uint64) comparedRows {
-			return pacelcRows(each(designs, func(d Design) PACELCRow { return PACELC(d, seed) }))
+			return pacelcRows(each(designs, func(d Design) PACELCRow { return PACELC(d, seed, nil) }))
 		},
 	},
 }

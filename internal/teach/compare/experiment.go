@@ -203,6 +203,8 @@ func share(seconds []Second) int {
 // Experiments returns all experiments.
 func Experiments() []Experiment {
 	return []Experiment{
-		retriesExperiment(), breakerExperiment(), bulkheadExperiment(), deadlinesExperiment(), herdExperiment(), balancingExperiment(), rolloutExperiment(), identityExperiment(), costExperiment(),
+		retriesExperiment(nil), breakerExperiment(nil), bulkheadExperiment(nil), deadlinesExperiment(nil),
+		herdExperiment(nil), balancingExperiment(nil), rolloutExperiment(nil), identityExperiment(nil),
+		costExperiment(nil),
 	}
 }

@@ -73,7 +73,7 @@ func TestAlerts(t *testing.T) {
 func TestMigrations(t *testing.T) {
 	differ := 0
 	for seed := range uint64(10) {
-		dual, captured := RunMigration(Migrations[0], seed), RunMigration(Migrations[1], seed)
+		dual, captured := RunMigration(Migrations[0], seed, nil), RunMigration(Migrations[1], seed, nil)
 		if differ += dual.Differ; captured.Differ > 0 || dual.Writes < 1000 || captured.Writes < 1000 {
 			t.Errorf("seed %d: %+v, %+v", seed, dual, captured)
 		}

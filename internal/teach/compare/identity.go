@@ -18,16 +18,16 @@ type certificates struct {
 	list    time.Duration // how often servers fetch the list of revoked ones; 0 is never
 }
 
-func identityExperiment() Experiment {
+func identityExperiment(set Settings) Experiment {
 	e := Experiment{
 		ID: "identity", Question: "what do certificates and clocks do to each other?",
 		Setup: `A gateway calls five servers, which check its certificate. Their clocks are up to 2 s slow or fast. From 28 s to 33 s nobody can
 issue certificates. At 40 s the key of the gateway is stolen, and its certificate revoked. From then on the requests are those of a thief,
 and should not be answered.`,
-		Patience: time.Second, Within: time.Second, Events: []Event{{Name: "outage", From: 28 * time.Second, To: 33 * time.Second}, {Name: "thief", From: 40 * time.Second, To: 55 * time.Second, Attack: true}}, Length: 55 * time.Second,
+		Patience: time.Second, Within: time.Second, Events: []Event{{Name: "outage", From: 28 * time.Second, To: 28*time.Second + set.duration(identityOutage)}, {Name: "thief", From: 40 * time.Second, To: 55 * time.Second, Attack: true}}, Length: 55 * time.Second,
 	}
 	variant := func(name, summary string, c certificates) Variant {
-		return Variant{Name: name, Summary: summary, Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return c.build(w, &e, began) }}
+		return Variant{Name: name, Summary: summary, Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return c.build(w, &e, began, set) }}
 	}
 	e.Variants = []Variant{
 		variant("just in time", "valid for 10 s from now, renewed when it has expired", certificates{life: 10 * time.Second, renewed: 10 * time.Second}),
@@ -42,7 +42,7 @@ and should not be answered.`,
 	return e
 }
 
-func (c certificates) build(w *sim.World, e *Experiment, began func(*service.Request)) []sim.NodeID {
+func (c certificates) build(w *sim.World, e *Experiment, began func(*service.Request), set Settings) []sim.NodeID {
 	outage, stolen := e.Events[0], e.Events[1].From
 	var from, to time.Time // of the gateway's certificate
 	revoked := func(server int, now time.Duration) bool {
@@ -66,7 +66,9 @@ func (c certificates) build(w *sim.World, e *Experiment, began func(*service.Req
 					}}
 				}})
 		})
-		w.AdjustClock(id, func(clock *clock.Clock, now time.Duration) { clock.Jump(now, time.Duration(i-2)*time.Second) })
+		w.AdjustClock(id, func(clock *clock.Clock, now time.Duration) {
+			clock.Jump(now, time.Duration(i-2)*set.duration(identitySkew)/2)
+		})
 		servers = append(servers, id)
 	}
 	gateway := w.AddNode("gateway", func() sim.Node {

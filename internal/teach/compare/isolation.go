@@ -46,13 +46,13 @@ type IsolationRow struct {
 // Isolation counts the runs in which transactions with an isolation level, one of [transaction.Levels], show each anomaly. In
 // a run three clients send two transactions each, at nearly the same time, to two shards. There are no
 // faults, but some transactions are aborted.
-func Isolation(level string, seed uint64) IsolationRow {
+func Isolation(level string, seed uint64, set Settings) IsolationRow {
 	const runs = 1000
 	promised, _ := isolation.Find(level)
 	row := IsolationRow{Level: level, Runs: runs, Found: make(map[string]int)}
 	var found []checkers.Violation
 	scenario := scenarios.New("isolation", func(w *sim.World) scenarios.Setup {
-		setup := transactions(w, level)
+		setup := transactions(w, level, set)
 		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
 			found = isolation.Judge(w.History()).Violations(isolation.StrictSerializable)
 			return checkers.Holds, nil
@@ -81,7 +81,7 @@ func (a Anomaly) is(v checkers.Violation) bool {
 }
 
 // transactions adds a coordinator and two shards with two lists.
-func transactions(w *sim.World, level string) scenarios.Setup {
+func transactions(w *sim.World, level string, set Settings) scenarios.Setup {
 	o := transaction.Options{Coordinators: []sim.NodeID{1}, Shards: []sim.NodeID{2, 3}, Rules: transaction.Correct()}
 	o.Rules.Isolate(level)
 	w.AddNode("coordinator", func() sim.Node { return transaction.NewCoordinator(o) })
@@ -94,7 +94,8 @@ func transactions(w *sim.World, level string) scenarios.Setup {
 	return scenarios.Setup{
 		Workload: scenarios.Workload{
 			Store: func(p *sim.Process) scenarios.Store { return transaction.NewClient(p, o.Coordinators) },
-			Keys:  2, Clients: 3, Operations: 6, Functions: []history.Function{history.Txn}, Failed: transaction.ErrAborted,
+			Keys:  set.of(isolationLists), Clients: set.of(isolationClients), Operations: 2 * set.of(isolationClients),
+			Functions: []history.Function{history.Txn}, Failed: transaction.ErrAborted,
 		},
 		Faults: "calm", Span: 10 * time.Millisecond,
 	}
@@ -110,7 +111,7 @@ func isolationComparison() Comparison {
 	const setup = `Three clients send two transactions each to a store with two shards, at nearly the same time. A transaction reads and appends to two lists,
 in up to four steps. There are no faults, but some transactions are aborted. Each level has 1,000 runs.`
 	return tableComparison("isolation", "which anomalies does each isolation level let through?", setup, func(seed uint64) compared {
-		rows := each(transaction.Levels(), func(level string) IsolationRow { return Isolation(level, seed) })
+		rows := each(transaction.Levels(), func(level string) IsolationRow { return Isolation(level, seed, nil) })
 		return compared{
 			results: rows, lesson: IsolationLesson, rows: each(Anomalies, func(anomaly Anomaly) Row { return Row{anomaly.Name, anomaly.Summary} }),
 			table: func(table io.Writer) {

@@ -60,10 +60,11 @@ func (d *database) serve(p *sim.Process) {
 
 // RunMigration runs a migration for ten seconds. Two application servers write, and one of them crashes five times a
 // second. Databases don't fail, and nothing is lost on the network.
-func RunMigration(m Migration, seed uint64) MigrationResult {
+func RunMigration(m Migration, seed uint64, set Settings) MigrationResult {
 	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
-	const rows, end, up = 2000, 10 * time.Second, 200 * time.Millisecond
+	const end = 10 * time.Second
+	rows, up := uint64(set.of(migrationRows)), set.duration(migrationCrashes)
 	before, after := &database{rows: make(map[string]string)}, &database{rows: make(map[string]string)}
 	old, successor := w.Serve("old database", before.serve), w.Serve("new database", after.serve)
 	captured := m.Name == "change capture"
@@ -135,7 +136,7 @@ func migrationComparison() Comparison {
 	const setup = `Two application servers write to a database that is to be replaced by another one. One of them crashes five times a second. After ten
 seconds the rows of both databases are compared.`
 	return tableComparison("migration", "how do two databases stay the same while users write?", setup, func(seed uint64) compared {
-		results := each(Migrations, func(m Migration) MigrationResult { return RunMigration(m, seed) })
+		results := each(Migrations, func(m Migration) MigrationResult { return RunMigration(m, seed, nil) })
 		return compared{
 			results: results, lesson: MigrationLesson(results), rows: each(Migrations, func(m Migration) Row { return Row{m.Name, m.Summary} }),
 			table: func(table io.Writer) {

@@ -52,14 +52,15 @@ const (
 )
 
 // PACELC runs a design in three regions, without faults.
-func PACELC(d Design, seed uint64) PACELCRow {
+func PACELC(d Design, seed uint64, set Settings) PACELCRow {
+	percent := time.Duration(set.of(pacelcDistance))
 	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
 	w.Network().SetLatency(network.Constant(0)) // until all nodes have a region
-	deployment := d.Deploy(w, len(Regions), pacelcRoundTrip)
+	deployment := d.Deploy(w, len(Regions), pacelcRoundTrip*percent/100)
 	c := &clients{deployment: deployment, deadline: pacelcDeadline, pace: pacelcPace, from: measuredFrom, until: measuredUntil}
 	c.start(w)
-	setRegions(w, deployment)
+	setRegions(w, deployment, percent)
 	if deployment.TransferLeadership != nil {
 		w.Go("operator", func(p *sim.Process) {
 			for deployment.Leader() != deployment.Replicas[0] {
@@ -82,11 +83,14 @@ func PACELC(d Design, seed uint64) PACELCRow {
 }
 
 // setRegions places each replica with its client in a region of its own, and
-// all other nodes in the first.
-func setRegions(w *sim.World, d Deployment) {
+// all other nodes in the first. It scales the distances between regions.
+func setRegions(w *sim.World, d Deployment, percent time.Duration) {
 	latencies := make(network.Regions, len(oneWay))
 	for i, row := range oneWay {
-		for _, shortest := range row {
+		for j, shortest := range row {
+			if i != j {
+				shortest = shortest * percent / 100
+			}
 			latencies[i] = append(latencies[i], network.Uniform(shortest, shortest+shortest/10))
 		}
 	}

@@ -16,7 +16,7 @@ func TestFreshReadsCostARoundTrip(t *testing.T) {
 	fast, fresh := 0, 0
 	for _, d := range Designs() {
 		for seed := range sweep.Or[uint64](1, 3) {
-			row := PACELC(d, seed)
+			row := PACELC(d, seed, nil)
 			slowest := time.Duration(0)
 			for i, region := range row.Reads {
 				if region.Count < 30 || row.Writes[i].Count < 30 {
@@ -48,7 +48,7 @@ func TestFreshReadsCostARoundTrip(t *testing.T) {
 func TestLeaseMakesReadsNextToTheLeaderLocal(t *testing.T) {
 	rows := make(map[string]PACELCRow)
 	for _, d := range raftDesigns() {
-		rows[d.ID] = PACELC(d, 1)
+		rows[d.ID] = PACELC(d, 1, nil)
 	}
 	lease, index := rows["raft/lease"], rows["raft/index"]
 	if lease.Reads[0].Median > 5*time.Millisecond || index.Reads[0].Median < interregional {

@@ -26,7 +26,7 @@ const (
 	stepTime        = 4 * time.Second // for one replica after the other
 )
 
-func rolloutExperiment() Experiment {
+func rolloutExperiment(set Settings) Experiment {
 	e := Experiment{
 		ID: "rollout", Question: "how does a deployment fail requests?",
 		Setup: fmt.Sprintf(`A service has %d replicas, and gets 500 requests a second. From 5 s on, a new version replaces them one by one. A new
@@ -34,7 +34,7 @@ replica needs 2 s until it can answer.`, rolloutReplicas),
 		Patience: time.Second, Within: 500 * time.Millisecond, Events: []Event{{Name: "deployment", From: 5 * time.Second, To: 25 * time.Second}}, Length: 35 * time.Second,
 	}
 	variant := func(name, summary string, r rollout) Variant {
-		return Variant{Name: name, Summary: summary, Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return r.build(w, &e, began) }}
+		return Variant{Name: name, Summary: summary, Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return r.build(w, &e, began, set) }}
 	}
 	e.Variants = []Variant{
 		variant("abrupt", "a replica is replaced while it works, and the new one gets requests at once", rollout{together: 1}),
@@ -73,7 +73,7 @@ func (s *starting) Receive(from sim.NodeID, m sim.Message) {
 	}
 }
 
-func (r rollout) build(w *sim.World, e *Experiment, began func(*service.Request)) []sim.NodeID {
+func (r rollout) build(w *sim.World, e *Experiment, began func(*service.Request), set Settings) []sim.NodeID {
 	version := make([]int, rolloutReplicas) // of each replica: 0 or 1
 	open := make([]bool, rolloutReplicas)   // it gets requests
 	sessions := make(map[string]int)        // the version that has written each
@@ -97,7 +97,7 @@ func (r rollout) build(w *sim.World, e *Experiment, began func(*service.Request)
 	for i := range rolloutReplicas {
 		open[i] = true
 		replicas = append(replicas, w.AddNode(fmt.Sprint("replica ", i+1), func() sim.Node {
-			return &starting{Server: service.NewServer(service.Options{Workers: 4, Queue: 100, Work: network.Exponential(0, 20*time.Millisecond), Began: began,
+			return &starting{Server: service.NewServer(service.Options{Workers: 4, Queue: 100, Work: network.Exponential(0, set.duration(rolloutWork)), Began: began,
 				Calls: func(sim.Env, *service.Client) []service.Caller { return []service.Caller{handle(i)} }})}
 		}))
 	}
@@ -109,7 +109,7 @@ func (r rollout) build(w *sim.World, e *Experiment, began func(*service.Request)
 			c.To(replicas[next%rolloutReplicas])(call, done)
 		}}
 	})
-	w.Go("users", service.Load{Servers: []sim.NodeID{gateway}, Pause: constantRate(500), Until: e.Length, Patience: e.Patience,
+	w.Go("users", service.Load{Servers: []sim.NodeID{gateway}, Pause: constantRate(set.of(rolloutLoad)), Until: e.Length, Patience: e.Patience,
 		Key: func(random func(int) int) string { return fmt.Sprint("session ", random(100)) }}.Run)
 
 	replace := func(i, to int, at time.Duration) {

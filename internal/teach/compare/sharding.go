@@ -54,8 +54,8 @@ const (
 )
 
 // RunSharding runs a store whose clients use all keys equally, and adds a server. Then it runs the store with popular keys.
-func RunSharding(s Sharding, seed uint64) ShardingResult {
-	c := newShardedCluster(s, seed)
+func RunSharding(s Sharding, seed uint64, set Settings) ShardingResult {
+	c := newShardedCluster(s, seed, set)
 	defer c.Close()
 	begins := c.Now()
 	c.use(func(random *choice.Stream) string { return shardedKey(int(random.N(shardedKeys))) })
@@ -80,7 +80,7 @@ func RunSharding(s Sharding, seed uint64) ShardingResult {
 	}
 	r.Moved /= shardedKeys
 
-	hot := newShardedCluster(s, seed)
+	hot := newShardedCluster(s, seed, set)
 	defer hot.Close()
 	begins = hot.Now()
 	hot.use(zipf())
@@ -98,7 +98,7 @@ type shardedCluster struct {
 	coordinator *sharded.Coordinator
 }
 
-func newShardedCluster(s Sharding, seed uint64) *shardedCluster {
+func newShardedCluster(s Sharding, seed uint64, set Settings) *shardedCluster {
 	c := &shardedCluster{World: scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})}
 	o := sharded.Options{Coordinator: 1, First: shardedServers, Assignment: s.assignment, SplitOver: s.splitOver, Retry: 200 * time.Millisecond}
 	if s.stop {
@@ -130,7 +130,7 @@ func newShardedCluster(s Sharding, seed uint64) *shardedCluster {
 	for _, id := range o.Servers {
 		c.Disk(id).SetConditions(storage.Conditions{SyncLatency: storage.Latency{Min: 2 * time.Millisecond, Extra: 4 * time.Millisecond}})
 	}
-	c.Network().Impose(network.Condition{From: servers, To: servers, Bandwidth: 1_000_000})
+	c.Network().Impose(network.Condition{From: servers, To: servers, Bandwidth: 1000 * int64(set.of(shardingBandwidth))})
 	return c
 }
 
@@ -211,7 +211,7 @@ func shardingComparison() Comparison {
 from the others. They copy up to 1 MB a second, which is 1,000 keys. A write takes 2 to 6 ms. Then the same without a new server, but with popular keys: one gets 11% of all
 operations, the second half as many, the third a third, and so on.`
 	return tableComparison("sharding", "how are keys divided among servers, and what moves when one is added?", setup, func(seed uint64) compared {
-		results := each(Shardings, func(s Sharding) ShardingResult { return RunSharding(s, seed) })
+		results := each(Shardings, func(s Sharding) ShardingResult { return RunSharding(s, seed, nil) })
 		return compared{
 			results: results, lesson: ShardingLesson(results), rows: each(Shardings, func(s Sharding) Row { return Row{s.Name, s.Summary} }),
 			table: func(table io.Writer) {
