@@ -14,7 +14,8 @@ func (a *app) browserCommands() []*cobra.Command {
 		Use: "playground", Hidden: true, Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			js.Global().Set("seedbed", js.FuncOf(func(_ js.Value, args []js.Value) any {
-				return string(playground.Answer(c.Context(), a.scenarios, []byte(args[0].String())))
+				progress := func(answer []byte) { args[1].Invoke(string(answer)) }
+				return string(playground.Answer(c.Context(), a.scenarios, []byte(args[0].String()), progress))
 			}))
 			js.Global().Call("seedbedReady")
 			<-c.Context().Done()

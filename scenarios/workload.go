@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/base/steer"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -98,7 +99,8 @@ type Client struct {
 	Number int // from 1
 
 	workload  *clients
-	operation int // from 1, while [Client.Each] sends it; otherwise 0
+	operation int            // from 1, while [Client.Each] sends it; otherwise 0
+	request   *steer.Request // of the script, while it is sent
 }
 
 // clients is the workload of one run.
@@ -108,12 +110,15 @@ type clients struct {
 	faultTime time.Duration // the length of the fault phase
 	recovered bool          // the faults have ended
 
+	script *steer.Script // replaces the drawn operations, if it is not nil
+
 	progressed time.Duration // when a client last called Progressed
 	appends    map[int]int   // how many were drawn for each key, if lists have a limit
 }
 
 // start adds the clients to a world that has its servers.
 func (l *clients) start() {
+	l.script = steer.Of(l.world.Context())
 	if l.ListLength > 0 {
 		l.appends = make(map[int]int)
 	}
@@ -147,7 +152,7 @@ func (c *Client) Each(send func(i int)) {
 	const seeds = 1 << 62 // one seed in this many leaves the operation out
 	sent := c.Rand("operation")
 	c.each(func(i int) {
-		if sent.N(seeds) == 0 {
+		if c.request == nil && sent.N(seeds) == 0 {
 			return
 		}
 		c.operation = i + 1
@@ -160,6 +165,9 @@ func (c *Client) Each(send func(i int)) {
 // [Client.Each] they belong to the current operation: if another one is left out,
 // they stay the same.
 func (c *Client) Rand(purpose string) *choice.Stream {
+	if draws := scriptedDraws(c.request, purpose); draws != nil {
+		return draws
+	}
 	if c.operation > 0 {
 		purpose = fmt.Sprintf("%s of operation %d", purpose, c.operation)
 	}
@@ -168,6 +176,10 @@ func (c *Client) Rand(purpose string) *choice.Stream {
 
 func (c *Client) each(send func(i int)) {
 	l := c.workload
+	if l.script != nil {
+		c.follow(send)
+		return
+	}
 	share := l.share(c.Number)
 	when := schedule{burst: c.Rand("burst"), pause: c.Rand("pause"), pace: l.faultTime / time.Duration(share+1), end: l.faultTime}
 	if l.Contend {
@@ -202,6 +214,10 @@ type storeClient struct {
 
 func (c *Client) useStore() {
 	s := &storeClient{Client: c, store: c.workload.Store(c.Process), read: make(map[string]string)}
+	if c.workload.script != nil {
+		s.followScript()
+		return
+	}
 	draw, sent := c.Rand("operation"), false
 	c.each(func(i int) {
 		if in, ok := s.draw(draw, i); ok {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/steer"
 	"seedbed.example/protocols/replication/dynamo"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -75,6 +76,9 @@ func buildDynamo(w *sim.World, values scenarios.Values, planted string) scenario
 // key until it gets an answer.
 func (c *dynamoCluster) client(p *scenarios.Client, client *dynamo.Client, retries int) {
 	p.Each(func(i int) {
+		if server := steer.Of(c.world.Context()).Server(p.Number); server != 0 {
+			client.Prefer(sim.NodeID(server))
+		}
 		draw := p.Rand("operation")
 		in := history.Input{Key: c.keys[draw.N(uint64(len(c.keys)))]}
 		in.F = []history.Function{history.Read, history.Write, history.Write, history.Read, history.Delete}[draw.N(5)]

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/steer"
 	"seedbed.example/protocols/raft"
 	"seedbed.example/protocols/raft/kv"
 	"seedbed.example/scenarios"
@@ -42,6 +43,9 @@ func buildRaft(w *sim.World, values scenarios.Values, planted string) scenarios.
 	w.DescribeWith(kv.Describe)
 	rules := raft.Correct()
 	raft.Mistakes().Plant(planted, rules)
+	if script := steer.Of(w.Context()); script != nil && script.NoCheckQuorum {
+		rules.StepDownWithoutQuorum = false
+	}
 	c.addServers(rules, raft.NewInvariants(violates(w)))
 	timeouts, retries := clientTimeouts(w, values)
 	if values["membership"] == "yes" {

@@ -154,7 +154,7 @@ type playgroundAnswer struct {
 
 func askPlayground(t *testing.T, experiment string) playgroundAnswer {
 	request := []byte(`{"run": ` + experiment + `}`)
-	return unmarshal[playgroundAnswer](t, string(playground.Answer(t.Context(), builtin.All(), request)))
+	return unmarshal[playgroundAnswer](t, string(playground.Answer(t.Context(), builtin.All(), request, nil)))
 }
 
 // Each address shows a violation. The tests in internal/dev/browser also open them in the page.

@@ -1,6 +1,8 @@
 package dynamo
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -59,7 +61,12 @@ func (c *Client) session(key string) *session {
 
 // Prefer makes the client ask this node first for all keys that it stores, for example because
 // it is near.
-func (c *Client) Prefer(node sim.NodeID) { c.near = node }
+func (c *Client) Prefer(node sim.NodeID) {
+	c.near = node
+	for _, key := range slices.Sorted(maps.Keys(c.keys)) {
+		c.keys[key].Prefer(node)
+	}
+}
 
 // Get returns the values of a key: none if there is no value, and several if clients have
 // written at the same time.

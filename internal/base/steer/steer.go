@@ -1,0 +1,83 @@
+// Package steer lets the playground decide what the clients of a run send, and what becomes of single messages. The
+// packages that do so are public, and users need none of it.
+package steer
+
+import (
+	"context"
+	"time"
+)
+
+// A Script replaces the operations that the workload of one run would draw.
+type Script struct {
+	Requests []*Request // in the order of their times
+
+	// NoCheckQuorum keeps a leader of the scenario raft from stepping down when it hears from no quorum, as in the
+	// original paper. Otherwise there is hardly a moment with two leaders at which a person could send a request.
+	NoCheckQuorum bool
+
+	// The run sets these.
+	Followed bool // a client has asked for its requests
+	Prefers  bool // the store lets a client choose the server that it tries first
+}
+
+// A Request is an operation that a client begins at a time, or as soon as it has finished the one before.
+type Request struct {
+	At     time.Duration
+	Client int // from 1
+	Server int // that the client tries first, or 0
+
+	Input any                 // for a workload with a store: a history.Input
+	Draws map[string][]uint64 // for other workloads: the first answers of Client.Rand, by purpose
+
+	// The run sets these: whether the client has begun it, and the length of the history before and after it.
+	Begun         bool
+	Before, After int
+}
+
+type scriptKey struct{}
+
+// With returns a context in which runs follow a script.
+func With(ctx context.Context, s *Script) context.Context {
+	return context.WithValue(ctx, scriptKey{}, s)
+}
+
+// Of returns the script of a context, or nil.
+func Of(ctx context.Context) *Script {
+	s, _ := ctx.Value(scriptKey{}).(*Script)
+	return s
+}
+
+// Server returns the server for the request that a client has begun last, or 0. The script may be nil.
+func (s *Script) Server(client int) (server int) {
+	if s == nil {
+		return 0
+	}
+	for _, r := range s.Requests {
+		if r.Begun && r.Client == client {
+			server = r.Server
+		}
+	}
+	return server
+}
+
+// A Message selects a message that has been sent, and neither delivered nor dropped.
+type Message struct {
+	From, To int
+	Name     string        // of its type
+	Sent     time.Duration // 0 for any time
+	Skip     int           // how many older ones that fit are passed over
+}
+
+// Messages changes what becomes of messages now. An error says why nothing has changed.
+type Messages interface {
+	Drop(Message) error
+	Deliver(Message) error
+	Delay(m Message, by time.Duration) error
+}
+
+// MessagesOf is set by package sim. Its argument is a *sim.World that records a trace.
+var MessagesOf func(world any) Messages
+
+// Ordered is set by package network. It reports whether a *network.Network keeps the order of a type of messages on a
+// link.
+var Ordered func(network any, from, to, kind int) bool

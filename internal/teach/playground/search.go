@@ -1,0 +1,85 @@
+package playground
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+)
+
+// hunt runs seeds for a moment, so that the page can show how far it is.
+func (a *answer) hunt(ctx context.Context, known []*scenarios.Scenario, e *Experiment) error {
+	const moment = 200 * time.Millisecond
+	s, err := e.scenario(known)
+	if err != nil {
+		return err
+	}
+	if e.steered() {
+		return errors.New("a hunt draws its operations and faults: want no script and no actions")
+	}
+	config := e.config()
+	for began := time.Now(); time.Since(began) < moment; config.Seed++ {
+		result, err := s.Run(ctx, config)
+		if err != nil {
+			return err
+		}
+		if result.Verdict == checkers.Violated {
+			found := *e
+			found.Seed = config.Seed
+			a.Failed, a.Run = true, found.planned(result)
+			break
+		}
+	}
+	a.Next = config.Seed
+	return nil
+}
+
+// shrink finds a smaller run that fails like the experiment.
+func (a *answer) shrink(ctx context.Context, known []*scenarios.Scenario, e *Experiment) error {
+	const runs, most = 3000, 5 * time.Second
+	if e.steered() {
+		return a.shrinkActions(ctx, known, e)
+	}
+	s, err := e.scenario(known)
+	if err != nil {
+		return err
+	}
+	ctx, stop := context.WithTimeout(ctx, most)
+	defer stop()
+	shrunk, err := explore.Shrink{Scenario: s, Workers: 1, Runs: runs}.Run(ctx, e.config())
+	if err != nil {
+		return err
+	}
+	r := explore.NewRepro(shrunk.Result)
+	a.Failed = true
+	a.Run = &Experiment{
+		Scenario: r.Scenario, Parameters: r.Parameters, Mistake: r.Mistake, Seed: r.Seed, Choices: r.Choices,
+		Overrides: r.Overrides, Plan: r.Plan, Linearizable: e.Linearizable,
+	}
+	return nil
+}
+
+// shrinkActions leaves out actions, one at a time, until the violation needs all that are left.
+func (a *answer) shrinkActions(ctx context.Context, known []*scenarios.Scenario, e *Experiment) error {
+	first, err := try(ctx, known, e)
+	if err != nil {
+		return err
+	}
+	if first.Verdict != checkers.Violated {
+		return errors.New("the run has no violation, so there is nothing to shrink")
+	}
+	for i := len(e.Actions) - 1; i >= 0; i-- {
+		fewer := *e
+		fewer.Actions = slices.Delete(slices.Clone(e.Actions), i, i+1)
+		t, err := try(ctx, known, &fewer)
+		if err == nil && t.Verdict == checkers.Violated && t.Violations[0].Checker == first.Violations[0].Checker {
+			e, i = &fewer, len(fewer.Actions)
+		}
+	}
+	a.Failed, a.Run = true, e
+	return ctx.Err()
+}
