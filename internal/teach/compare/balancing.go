@@ -34,7 +34,8 @@ to 15 s, the first replica answers only 100.`,
 					return []service.Caller{service.Balance(env, pick(), callers, ejection, rules)}
 				}))
 			}
-			w.Go("users", service.Load{Servers: gateways, Pause: constantRate(set.of(balancingLoad)), Until: e.Length, Patience: e.Patience}.Run)
+			w.Go("users", service.Load{Servers: gateways, Pause: constantRate(set.of(balancingLoad)), Until: e.Length,
+				Patience: e.Patience}.Run)
 			resize := func(workers int) func() { return func() { w.Node(replicas[0]).(*service.Server).Resize(workers) } }
 			w.At(e.Events[0].From, resize(set.of(balancingCapacity)/100))
 			w.At(e.Events[0].To, resize(4))

@@ -41,16 +41,20 @@ The figures are those of the pages without reviews.`,
 				return service.NewServer(service.Options{Workers: 10, Queue: 1000, Work: network.Exponential(0, 10*time.Millisecond)})
 			})
 			shop := w.AddNode("shop", func() sim.Node {
-				return service.NewServer(service.Options{Workers: set.of(breakerWorkers), Began: began, Queue: 200, Work: network.Constant(5 * time.Millisecond), Calls: func(env sim.Env, c *service.Client) []service.Caller {
-					call := service.Timeout(env, c.To(reviews), time.Second)
-					if breaker {
-						call = service.Break(env, call, service.Breaks{Last: 20, Bad: 10, Pause: set.duration(breakerPause)}, rules)
-					}
-					return []service.Caller{only("page with reviews", call)}
-				}})
+				return service.NewServer(service.Options{Workers: set.of(breakerWorkers), Began: began, Queue: 200,
+					Work: network.Constant(5 * time.Millisecond),
+					Calls: func(env sim.Env, c *service.Client) []service.Caller {
+						call := service.Timeout(env, c.To(reviews), time.Second)
+						if breaker {
+							call = service.Break(env, call,
+								service.Breaks{Last: 20, Bad: 10, Pause: set.duration(breakerPause)}, rules)
+						}
+						return []service.Caller{only("page with reviews", call)}
+					}})
 			})
 			w.Go("visitors", service.Load{
-				Servers: []sim.NodeID{shop}, Pause: constantRate(set.of(breakerLoad)), Until: e.Length, Key: either("page", "page with reviews"),
+				Servers: []sim.NodeID{shop}, Pause: constantRate(set.of(breakerLoad)), Until: e.Length,
+				Key: either("page", "page with reviews"),
 			}.Run)
 			pause(w, reviews, e.Events[0])
 			return []sim.NodeID{shop}

@@ -43,7 +43,9 @@ func TestNoDesignIsLinearizableAndAnswersOnBothSides(t *testing.T) {
 
 func TestMajorityMakesProgress(t *testing.T) {
 	for _, d := range Designs() {
-		if row := CAP(d, 3, nil); d.MajoritySuffices && (row.Majority.WritesAnswered < row.Majority.Writes*9/10 || row.Majority.ReadsAnswered < row.Majority.Reads*9/10) {
+		row := CAP(d, 3, nil)
+		if d.MajoritySuffices && (row.Majority.WritesAnswered < row.Majority.Writes*9/10 ||
+			row.Majority.ReadsAnswered < row.Majority.Reads*9/10) {
 			t.Errorf("%s: %+v", d.ID, row.Majority)
 		}
 	}

@@ -42,7 +42,8 @@ func RunCommit(protocol CommitProtocol, seed uint64, set Settings) CommitResult 
 	coordinatorUp := coordinatorDown + set.duration(commitOutage)
 	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
-	observed := &outage{now: w.Now, end: coordinatorUp, clients: make(map[sim.NodeID]bool), others: make(map[transaction.ID]bool)}
+	observed := &outage{now: w.Now, end: coordinatorUp, clients: make(map[sim.NodeID]bool),
+		others: make(map[transaction.ID]bool)}
 	o := transaction.Options{Coordinators: []sim.NodeID{1, 2, 3}, Shards: []sim.NodeID{4, 5, 6}, Paxos: protocol.paxos, Observer: observed}
 	for i := range o.Coordinators {
 		w.AddNode(fmt.Sprintf("coordinator %d", i+1), func() sim.Node { return transaction.NewCoordinator(o) })

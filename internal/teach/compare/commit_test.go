@@ -28,7 +28,8 @@ func TestOnlyTwoPhaseCommitWaitsForTheCoordinator(t *testing.T) {
 func TestOutageBeginsWithTheCrash(t *testing.T) {
 	const own, other = 7, 8
 	now := coordinatorDown
-	o := &outage{end: coordinatorDown + 10*time.Second, now: func() time.Duration { return now }, clients: map[sim.NodeID]bool{own: true}, others: make(map[transaction.ID]bool)}
+	o := &outage{end: coordinatorDown + 10*time.Second, now: func() time.Duration { return now },
+		clients: map[sim.NodeID]bool{own: true}, others: make(map[transaction.ID]bool)}
 	end := func(at time.Duration, client sim.NodeID, number uint64, committed bool) {
 		now = at
 		for shard := range sim.NodeID(2) {

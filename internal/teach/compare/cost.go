@@ -30,7 +30,8 @@ takes 3 s to start. Noon is at 40 s. From 45 s to 55 s, the first region is down
 		Patience: time.Second, Within: 500 * time.Millisecond, Events: []Event{{Name: "noon", From: 30 * time.Second, To: 45 * time.Second}, {Name: "outage", From: 45 * time.Second, To: 55 * time.Second}}, Length: 80 * time.Second, Costs: true,
 	}
 	variant := func(name, summary string, f fleet) Variant {
-		return Variant{Name: name, Summary: summary, Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return f.build(w, &e, began, set) }}
+		return Variant{Name: name, Summary: summary,
+			Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return f.build(w, &e, began, set) }}
 	}
 	const peak = peakLoad * 5 / 4 / eachWorker
 	byBusy := func(busy, _ int) int { return max(busy*100/set.of(costBusy), 4) }

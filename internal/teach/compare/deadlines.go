@@ -46,7 +46,8 @@ database can answer 500 requests a second. It gets 300, and 800 from 5 s to 10 s
 	e.Variants = []Variant{
 		variant("fixed timeouts", "each server waits for up to 5 s, whatever its caller does", false, 0),
 		variant("deadlines", "each request says how much longer its caller waits, and no server begins it later", true, 0),
-		variant("load shedding", "also, the database refuses requests that have waited for 100 ms", true, set.duration(deadlinesShedding)),
+		variant("load shedding", "also, the database refuses requests that have waited for 100 ms", true,
+			set.duration(deadlinesShedding)),
 	}
 	e.Lesson = func(r []Result) string {
 		return fmt.Sprintf("With fixed timeouts, the database begins to work on %d requests of users who have left, and the system %v. If requests carry their deadline, it begins %d, and %v. During the overload most requests still fail, unless the database refuses those that have waited too long: %d%% are good then, instead of %d%%.",

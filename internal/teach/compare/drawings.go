@@ -104,15 +104,16 @@ func drawCAP(seed uint64, set Settings, show func(Figure)) {
 func drawPACELC(seed uint64, set Settings, show func(Figure)) {
 	type q = quantity[PACELCRow]
 	name := func(r PACELCRow) string { return r.Design }
-	drawDesigns("pacelc", func(d Design) PACELCRow { return PACELC(d, seed, set) }, func(all []PACELCRow) []chart.Chart {
-		return []chart.Chart{
-			bars("Median latency, mean of the regions", "ms", all, name,
-				q{"reads", func(r PACELCRow) float64 { return inMilliseconds(Mean(r.Reads)) }},
-				q{"writes", func(r PACELCRow) float64 { return inMilliseconds(Mean(r.Writes)) }}),
-			bars("Stale reads", "%", all, name,
-				q{"reads", func(r PACELCRow) float64 { return ratio(100*r.Staleness.Stale, r.Staleness.Reads) }}),
-		}
-	}, show)
+	drawDesigns("pacelc", func(d Design) PACELCRow { return PACELC(d, seed, set) },
+		func(all []PACELCRow) []chart.Chart {
+			return []chart.Chart{
+				bars("Median latency, mean of the regions", "ms", all, name,
+					q{"reads", func(r PACELCRow) float64 { return inMilliseconds(Mean(r.Reads)) }},
+					q{"writes", func(r PACELCRow) float64 { return inMilliseconds(Mean(r.Writes)) }}),
+				bars("Stale reads", "%", all, name,
+					q{"reads", func(r PACELCRow) float64 { return ratio(100*r.Staleness.Stale, r.Staleness.Reads) }}),
+			}
+		}, show)
 }
 
 func drawAlerts(seed uint64, set Settings, show func(Figure)) {

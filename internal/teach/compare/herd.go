@@ -28,15 +28,17 @@ make 100 pages a second. The cache is full at first, so its pages expire after 1
 				rules.Expiry = func(_ service.Random, d time.Duration) time.Duration { return d }
 			}
 			server := w.AddNode("server", func() sim.Node {
-				return service.NewServer(service.Options{Workers: set.of(herdCapacity) / 10, Began: began, Queue: 1000, Work: network.Constant(100 * time.Millisecond)})
+				return service.NewServer(service.Options{Workers: set.of(herdCapacity) / 10, Began: began, Queue: 1000,
+					Work: network.Constant(100 * time.Millisecond)})
 			})
 			caching.Filled = pages
 			cache := frontend(w, "cache", func(env sim.Env, c *service.Client) []service.Caller {
 				defer func() { caching.Filled = nil }() // when it restarts
 				return []service.Caller{service.Cache(env, c.To(server), caching, rules)}
 			})
-			w.Go("users", service.Load{Servers: []sim.NodeID{cache}, Pause: constantRate(set.of(herdLoad)), Until: e.Length,
-				Key: func(random func(int) int) string { return fmt.Sprint("page ", random(number)) }}.Run)
+			w.Go("users", service.Load{Servers: []sim.NodeID{cache}, Pause: constantRate(set.of(herdLoad)),
+				Until: e.Length,
+				Key:   func(random func(int) int) string { return fmt.Sprint("page ", random(number)) }}.Run)
 			w.At(e.Events[1].From, func() {
 				w.Crash(cache)
 				w.Restart(cache)

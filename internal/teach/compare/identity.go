@@ -24,10 +24,13 @@ func identityExperiment(set Settings) Experiment {
 		Setup: `A gateway calls five servers, which check its certificate. Their clocks are up to 2 s slow or fast. From 28 s to 33 s nobody can
 issue certificates. At 40 s the key of the gateway is stolen, and its certificate revoked. From then on the requests are those of a thief,
 and should not be answered.`,
-		Patience: time.Second, Within: time.Second, Events: []Event{{Name: "outage", From: 28 * time.Second, To: 28*time.Second + set.duration(identityOutage)}, {Name: "thief", From: 40 * time.Second, To: 55 * time.Second, Attack: true}}, Length: 55 * time.Second,
+		Patience: time.Second, Within: time.Second, Events: []Event{{Name: "outage", From: 28 * time.Second,
+			To: 28*time.Second + set.duration(identityOutage)},
+			{Name: "thief", From: 40 * time.Second, To: 55 * time.Second, Attack: true}}, Length: 55 * time.Second,
 	}
 	variant := func(name, summary string, c certificates) Variant {
-		return Variant{Name: name, Summary: summary, Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return c.build(w, &e, began, set) }}
+		return Variant{Name: name, Summary: summary,
+			Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return c.build(w, &e, began, set) }}
 	}
 	e.Variants = []Variant{
 		variant("just in time", "valid for 10 s from now, renewed when it has expired", certificates{life: 10 * time.Second, renewed: 10 * time.Second}),

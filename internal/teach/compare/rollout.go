@@ -34,7 +34,8 @@ replica needs 2 s until it can answer.`, rolloutReplicas),
 		Patience: time.Second, Within: 500 * time.Millisecond, Events: []Event{{Name: "deployment", From: 5 * time.Second, To: 25 * time.Second}}, Length: 35 * time.Second,
 	}
 	variant := func(name, summary string, r rollout) Variant {
-		return Variant{Name: name, Summary: summary, Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return r.build(w, &e, began, set) }}
+		return Variant{Name: name, Summary: summary,
+			Build: func(w *sim.World, began func(*service.Request)) []sim.NodeID { return r.build(w, &e, began, set) }}
 	}
 	e.Variants = []Variant{
 		variant("abrupt", "a replica is replaced while it works, and the new one gets requests at once", rollout{together: 1}),
@@ -97,7 +98,8 @@ func (r rollout) build(w *sim.World, e *Experiment, began func(*service.Request)
 	for i := range rolloutReplicas {
 		open[i] = true
 		replicas = append(replicas, w.AddNode(fmt.Sprint("replica ", i+1), func() sim.Node {
-			return &starting{Server: service.NewServer(service.Options{Workers: 4, Queue: 100, Work: network.Exponential(0, set.duration(rolloutWork)), Began: began,
+			return &starting{Server: service.NewServer(service.Options{Workers: 4, Queue: 100,
+				Work: network.Exponential(0, set.duration(rolloutWork)), Began: began,
 				Calls: func(sim.Env, *service.Client) []service.Caller { return []service.Caller{handle(i)} }})}
 		}))
 	}
@@ -109,7 +111,8 @@ func (r rollout) build(w *sim.World, e *Experiment, began func(*service.Request)
 			c.To(replicas[next%rolloutReplicas])(call, done)
 		}}
 	})
-	w.Go("users", service.Load{Servers: []sim.NodeID{gateway}, Pause: constantRate(set.of(rolloutLoad)), Until: e.Length, Patience: e.Patience,
+	w.Go("users", service.Load{Servers: []sim.NodeID{gateway}, Pause: constantRate(set.of(rolloutLoad)),
+		Until: e.Length, Patience: e.Patience,
 		Key: func(random func(int) int) string { return fmt.Sprint("session ", random(100)) }}.Run)
 
 	replace := func(i, to int, at time.Duration) {

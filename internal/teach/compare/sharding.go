@@ -130,7 +130,8 @@ func newShardedCluster(s Sharding, seed uint64, set Settings) *shardedCluster {
 	for _, id := range o.Servers {
 		c.Disk(id).SetConditions(storage.Conditions{SyncLatency: storage.Latency{Min: 2 * time.Millisecond, Extra: 4 * time.Millisecond}})
 	}
-	c.Network().Impose(network.Condition{From: servers, To: servers, Bandwidth: 1000 * int64(set.of(shardingBandwidth))})
+	c.Network().Impose(network.Condition{From: servers, To: servers,
+		Bandwidth: 1000 * int64(set.of(shardingBandwidth))})
 	return c
 }
 

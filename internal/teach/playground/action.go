@@ -151,7 +151,8 @@ func (t *trial) scheduleMessage(w *sim.World, i int) {
 	t.effects[i].missed = notReached
 	w.At(time.Duration(a.At), func() {
 		t.effects[i].missed = ""
-		m := steer.Message{From: int(a.Node), To: int(a.Peer), Name: a.Message, Sent: time.Duration(a.Sent), Skip: a.Skip}
+		m := steer.Message{From: int(a.Node), To: int(a.Peer), Name: a.Message, Sent: time.Duration(a.Sent),
+			Skip: a.Skip}
 		if err := do(m); err != nil {
 			t.effects[i].missed = err.Error()
 		}

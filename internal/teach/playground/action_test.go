@@ -159,7 +159,7 @@ func TestActionsOnMessages(t *testing.T) {
 
 func TestImpossibleActionsAreRefused(t *testing.T) {
 	for actions, want := range map[string]string{
-		`{"do": "explode"}`:                                                   `action 1: do: "explode": want one of request`,
+		`{"do": "explode"}`:                                                   `action 1: do: "explode": want one`,
 		`{"at": "-1s", "do": "crash", "node": 1}`:                             "want 0s or more",
 		`{"at": "2s", "do": "crash", "node": 1}`:                              "want less than 2s",
 		`{"do": "crash", "node": 9}`:                                          "9",

@@ -71,7 +71,8 @@ func TestComparisonsReportTheirProgress(t *testing.T) {
 		}
 		done = append(done, a.Figure.Done)
 	}
-	note(playground.Answer(t.Context(), nil, []byte(`{"compare": {"id": "migration", "settings": {"rows": 100}}}`), note))
+	note(playground.Answer(t.Context(), nil, []byte(`{"compare": {"id": "migration", "settings": {"rows": 100}}}`),
+		note))
 	if !slices.Equal(done, []int{0, 1, 2}) {
 		t.Errorf("the answers have %v runs, want 0, 1 and 2", done)
 	}
@@ -112,7 +113,8 @@ func FuzzAnswer(f *testing.F) {
 	f.Add(`[`)
 	f.Fuzz(func(t *testing.T, request string) {
 		var a answer
-		if err := json.Unmarshal(playground.Answer(t.Context(), builtin.All()[6:7], []byte(request), nil), &a); err != nil {
+		if err := json.Unmarshal(playground.Answer(t.Context(), builtin.All()[6:7], []byte(request), nil),
+			&a); err != nil {
 			t.Fatal(err)
 		}
 		if a.Error == "" && a.Page == nil && a.Run == nil && a.File == "" && a.Figure == nil &&

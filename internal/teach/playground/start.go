@@ -97,7 +97,8 @@ func (s *start) fits(scenario *scenarios.Scenario) bool {
 func (s *start) experiment(scenario string, v variant) *Experiment {
 	e := &Experiment{
 		Scenario: scenario, Parameters: maps.Clone(s.parameters), Mistake: v.mistake, Seed: 1,
-		Script:       &Script{Latency: faults.Duration(s.latency), Requests: s.requests, NoCheckQuorum: v.noCheckQuorum},
+		Script: &Script{Latency: faults.Duration(s.latency), Requests: s.requests,
+			NoCheckQuorum: v.noCheckQuorum},
 		Linearizable: v.linearizable,
 	}
 	maps.Copy(e.Parameters, v.parameters)
@@ -142,7 +143,8 @@ func opening(ctx context.Context, known []*scenarios.Scenario, scenario, id stri
 		write := all[max(0, slices.IndexFunc(all, func(o operation) bool { return o.Writes }))]
 		e.Script.Requests = []Action{
 			{At: faults.Duration(idle.span / 10), Do: "request", Client: 1, Operation: write.Name, Value: "A"},
-			{At: faults.Duration(idle.span / 5), Do: "request", Client: len(idle.menu.Clients), Operation: all[0].Name, Value: "B"},
+			{At: faults.Duration(idle.span / 5), Do: "request", Client: len(idle.menu.Clients), Operation: all[0].Name,
+				Value: "B"},
 		}
 	}
 	return e, nil

@@ -34,7 +34,8 @@ func settings(text string) map[string]string {
 }
 
 func send(at time.Duration, client int, operation, value string, server sim.NodeID) Action {
-	return Action{At: faults.Duration(at), Do: "request", Client: client, Operation: operation, Value: value, Node: server}
+	return Action{At: faults.Duration(at), Do: "request", Client: client, Operation: operation, Value: value,
+		Node: server}
 }
 
 func on(at time.Duration, do string, node sim.NodeID) Action {

@@ -10,26 +10,26 @@ func raftStart() start {
 		variants: []variant{{
 			id: "staleLeaderRead", name: "The leader answers reads alone", mistake: "raft.staleLeaderRead",
 			noCheckQuorum: true,
-			hint: "Isolate the leader and wait until the others have elected a new one. Write there, and then read at " +
-				"the old leader.",
+			hint: "Isolate the leader and wait until the others have elected a new one. Write there, and then read " +
+				"at the old leader.",
 			solution: []Action{
 				on(550*ms, "isolate", 1), send(780*ms, 1, "write x", "B", 2), send(850*ms, 2, "read x", "", 1),
 			},
-			why: "A leader can't know by itself that it still leads. This one answered from its own state, although a " +
-				"newer write was committed. Correct Raft first has a majority confirm its term.",
+			why: "A leader can't know by itself that it still leads. This one answered from its own state, " +
+				"although a newer write was committed. Correct Raft first has a majority confirm its term.",
 		}, {
 			id: "noUpToDateCheck", name: "Servers vote without comparing logs", mistake: "raft.noUpToDateCheck",
 			claim: claim{"A committed entry is never lost.", []string{
 				"invariants/leader completeness", "durability",
 			}},
-			hint: "Isolate a follower so that it misses a write. Then crash the leader and reconnect the follower. If " +
-				"the other follower asks for votes first, drop its PreVote.",
+			hint: "Isolate a follower so that it misses a write. Then crash the leader and reconnect the follower. " +
+				"If the other follower asks for votes first, drop its PreVote.",
 			solution: []Action{
 				on(550*ms, "isolate", 3), send(560*ms, 1, "write x", "B", 1), on(600*ms, "crash", 1),
 				on(610*ms, "reconnect", 3), onMessage(864*ms, "drop", "PreVote", 2, 3),
 			},
-			why: "A server without a committed entry became leader, and will overwrite it on the others. In correct " +
-				"Raft a server refuses to vote for a candidate whose log is behind its own.",
+			why: "A server without a committed entry became leader, and will overwrite it on the others. In " +
+				"correct Raft a server refuses to vote for a candidate whose log is behind its own.",
 		}},
 	}
 }
@@ -43,14 +43,16 @@ func paxosStart() start {
 		parameters: settings("nodes=3 clients=2 keys=1 span=1s tuning=fixed"),
 		latency:    3 * ms, cursor: 55 * ms, requests: []Action{send(50*ms, 1, "propose x", "A", 1)},
 		variants: []variant{{
-			id: "ownValueAfterPromise", name: "A proposer ignores what was accepted", mistake: "paxos.ownValueAfterPromise",
+			id: "ownValueAfterPromise", name: "A proposer ignores what was accepted",
+			mistake:  "paxos.ownValueAfterPromise",
 			hint:     "Let client 2 propose at another server before that one has learned that A is chosen.",
 			solution: []Action{send(60*ms, 2, "propose x", "B", 2)},
 			why: "A promise told the proposer of an accepted value, which might be chosen, and it proposed its own " +
 				"anyway. In correct Paxos it takes over the accepted value with the highest ballot.",
 		}, {
 			id: "acceptNoCheck", name: "An acceptor breaks its promise", mistake: "paxos.acceptNoCheck",
-			hint: "Start a higher ballot at node 3 while the first one is under way, and keep node 1 from hearing of it.",
+			hint: "Start a higher ballot at node 3 while the first one is under way, and keep node 1 from hearing " +
+				"of it.",
 			solution: []Action{
 				send(55*ms, 2, "propose x", "B", 3), {At: 60e6, Do: "cut", Node: 1, Peer: 3},
 			},
@@ -67,14 +69,14 @@ func primaryBackupStart() start {
 		requests: []Action{send(200*ms, 1, "write x", "A", 2), send(300*ms, 2, "read x", "", 2)},
 		variants: []variant{{
 			id: "async", name: "Asynchronous replication", parameters: settings("mode=async"), linearizable: true,
-			hint: "Cut the link between the primary and its backup, and write. When the write is acknowledged, crash " +
-				"the primary. Read when the backup has taken over.",
+			hint: "Cut the link between the primary and its backup, and write. When the write is acknowledged, " +
+				"crash the primary. Read when the backup has taken over.",
 			solution: []Action{
 				{At: 350e6, Do: "cut", Node: 2, Peer: 3}, send(360*ms, 1, "write x", "B", 2), on(380*ms, "crash", 2),
 				send(600*ms, 2, "read x", "", 3),
 			},
-			why: "The primary acknowledged a write that the backup did not have, and then the backup took over. That " +
-				"is the price of asynchronous replication. A synchronous primary waits for the backup.",
+			why: "The primary acknowledged a write that the backup did not have, and then the backup took over. " +
+				"That is the price of asynchronous replication. A synchronous primary waits for the backup.",
 		}, {
 			id: "readsAny", name: "Any replica answers reads", parameters: settings("reads=any"), linearizable: true,
 			hint: "Isolate the backup, and write: the primary goes on when the view service has removed the backup. " +
@@ -86,12 +88,13 @@ func primaryBackupStart() start {
 				"primary may answer, after it has confirmed its view.",
 		}, {
 			id: "unaskedRead", name: "The primary answers reads alone", mistake: "primarybackup.unaskedRead",
-			hint: "Isolate the primary and wait until the backup has taken over. Write there, and read at the old primary.",
+			hint: "Isolate the primary and wait until the backup has taken over. Write there, and read at the old " +
+				"primary.",
 			solution: []Action{
 				on(350*ms, "isolate", 2), send(550*ms, 1, "write x", "B", 3), send(650*ms, 2, "read x", "", 2),
 			},
-			why: "A primary that had been replaced answered from its own state. A correct one first confirms that its " +
-				"view is still the current one.",
+			why: "A primary that had been replaced answered from its own state. A correct one first confirms that " +
+				"its view is still the current one.",
 		}},
 	}
 }
@@ -107,8 +110,8 @@ func quorumStart() start {
 			solution: []Action{
 				on(200*ms, "isolate", 1), send(210*ms, 1, "write x", "B", 1), send(300*ms, 2, "read x", "", 3),
 			},
-			why: "The quorum of the read had no replica in common with that of the write. They always have one only " +
-				"if R + W is more than the number of replicas.",
+			why: "The quorum of the read had no replica in common with that of the write. They always have one " +
+				"only if R + W is more than the number of replicas.",
 		}, {
 			id: "noWriteBack", name: "Reads don't write back", mistake: "quorum.noWriteBack",
 			claim: claim{"When a read has returned a value, no later read returns an older one.", latestWrite.by},
@@ -119,8 +122,8 @@ func quorumStart() start {
 				onMessage(234*ms, "drop", "Put", 1, 3), send(235*ms, 2, "read x", "", 1), on(265*ms, "isolate", 1),
 				send(266*ms, 2, "read x", "", 3),
 			},
-			why: "A read returned a value that only a minority had, and the next read missed it. A correct read first " +
-				"stores what it has found on a quorum.",
+			why: "A read returned a value that only a minority had, and the next read missed it. A correct read " +
+				"first stores what it has found on a quorum.",
 		}},
 	}
 }
@@ -140,8 +143,8 @@ func dynamoStart() start {
 			id: "falseOverwrite", name: "A write replaces all that its server has", mistake: "dynamo.falseOverwrite",
 			hint:     "Let both clients write at the same server, one after the other, without reading in between.",
 			solution: []Action{send(200*ms, 1, "write key1", "", 1), send(250*ms, 2, "write key1", "", 1)},
-			why: "The later client had not seen the earlier write, so the two are concurrent and both must be kept as " +
-				"siblings. A correct server replaces only what the context of a write covers.",
+			why: "The later client had not seen the earlier write, so the two are concurrent and both must be kept " +
+				"as siblings. A correct server replaces only what the context of a write covers.",
 		}},
 	}
 }
@@ -157,14 +160,14 @@ func crdtStart() start {
 		latency: 8 * ms, cursor: 105 * ms, requests: []Action{send(50*ms, 1, "add the tag red", "", 0)},
 		variants: []variant{{
 			id: "removeUnseen", name: "A removal applies to the element", mistake: "crdt.removeUnseen",
-			hint: "Each client uses the server with its number. Isolate node 1. Add the tag there again, and remove it " +
-				"at node 2.",
+			hint: "Each client uses the server with its number. Isolate node 1. Add the tag there again, and remove " +
+				"it at node 2.",
 			solution: []Action{
 				on(200*ms, "isolate", 1), send(210*ms, 1, "add the tag red", "", 0),
 				send(220*ms, 2, "remove the tag red", "", 0),
 			},
-			why: "The removal also erased an addition that its replica had not seen. In an observed-remove set each " +
-				"addition has a tag of its own, and a removal names those that it has seen.",
+			why: "The removal also erased an addition that its replica had not seen. In an observed-remove set " +
+				"each addition has a tag of its own, and a removal names those that it has seen.",
 		}, {
 			id: "countedTwice", name: "A merge adds up counters", mistake: "crdt.countedTwice",
 			claim:    claim{"Replicas with the same updates have the same state.", []string{"convergence"}},

@@ -3,24 +3,28 @@ package playground
 func outboxStart() start {
 	const transfer = "transfer 5 from bank 1 to bank 2"
 	return start{
-		title:      "Outbox",
-		claim:      claim{"Money that leaves one bank arrives at the other, once.", []string{"effects", "conservation"}},
+		title: "Outbox",
+		claim: claim{"Money that leaves one bank arrives at the other, once.",
+			[]string{"effects", "conservation"}},
 		parameters: settings("nodes=3 clients=1 span=1s tuning=fixed"), servers: noChoice,
 		operations: []operation{
 			drawn(transfer, "transfer", 0, 0, 5), drawn("transfer 3 from bank 2 to bank 1", "transfer", 1, 0, 3),
 		},
 		latency: 5 * ms, cursor: 58 * ms, requests: []Action{send(50*ms, 1, transfer, "", 0)},
 		variants: []variant{{
-			id: "deleteBeforeAck", name: "A message leaves the outbox when it is sent", mistake: "outbox.deleteBeforeAck",
+			id: "deleteBeforeAck", name: "A message leaves the outbox when it is sent",
+			mistake:  "outbox.deleteBeforeAck",
 			hint:     "Drop the message from bank 1 to the broker.",
 			solution: []Action{onMessage(59*ms, "drop", "Publish", 2, 1)},
-			why: "The bank removed the message from its outbox before the broker had it, so nobody sent it again. A " +
-				"correct outbox keeps it until the broker has acknowledged it.",
+			why: "The bank removed the message from its outbox before the broker had it, so nobody sent it again. " +
+				"A correct outbox keeps it until the broker has acknowledged it.",
 		}, {
 			id: "dualWrite", name: "No outbox: commit, then send", mistake: "outbox.dualWrite",
-			hint:     "Keep the message of bank 1 from reaching the broker, and crash the bank before it sends it again.",
+			hint: "Keep the message of bank 1 from reaching the broker, and crash the bank before it sends it " +
+				"again.",
 			solution: []Action{onMessage(59*ms, "drop", "Publish", 2, 1), on(65*ms, "crash", 2)},
-			why:      "The debit was on disk, but its message was only in memory. An outbox stores both in one transaction.",
+			why: "The debit was on disk, but its message was only in memory. An outbox stores both in one " +
+				"transaction.",
 		}},
 	}
 }
@@ -53,8 +57,8 @@ func deliveryStart() start {
 			claim:      claim{"Each record takes effect at least once.", []string{"effects"}},
 			hint:       "Crash the consumer when it has sent its commit, before the answer reaches it.",
 			solution:   []Action{on(114*ms, "crash", 3)},
-			why: "The offset was committed for a record that had not taken effect, so no consumer gets it again. For " +
-				"at-least-once delivery a consumer acts first, and then commits.",
+			why: "The offset was committed for a record that had not taken effect, so no consumer gets it again. " +
+				"For at-least-once delivery a consumer acts first, and then commits.",
 		}},
 	}
 }
@@ -65,23 +69,24 @@ func sagaStart() start {
 		claim:      claim{"An order is either completed or completely undone.", []string{"compensation"}},
 		parameters: settings("nodes=5 clients=1 span=2s tuning=fixed"), servers: noChoice,
 		operations: []operation{
-			drawn("order a lamp", "order", 5, 0, 0, 0, 0), drawn("order a chair, without money", "order", 5, 2, 0, 1, 0),
+			drawn("order a lamp", "order", 5, 0, 0, 0, 0),
+			drawn("order a chair, without money", "order", 5, 2, 0, 1, 0),
 		},
 		latency: 4 * ms, cursor: 80 * ms, requests: []Action{send(50*ms, 1, "order a lamp", "", 0)},
 		variants: []variant{{
 			id: "compLost", name: "The orchestrator keeps its progress in memory", mistake: "saga.compLost",
 			hint:     "Crash the orchestrator between two steps of the order, and restart it.",
 			solution: []Action{on(90*ms, "crash", 5), on(150*ms, "restart", 5)},
-			why: "The orchestrator forgot an order of which some steps were done, so nobody finished or compensated " +
-				"them. A correct one logs each step before it requests it.",
+			why: "The orchestrator forgot an order of which some steps were done, so nobody finished or " +
+				"compensated them. A correct one logs each step before it requests it.",
 		}, {
 			id: "compNotIdempotent", name: "A repeated compensation runs again", mistake: "saga.compNotIdempotent",
 			claim: claim{"A step is compensated at most once, and only if it was done.", []string{"compensation"}},
-			hint: "Isolate the shipping service before its step, so that the orchestrator gives up and has to repeat " +
-				"its compensation.",
+			hint: "Isolate the shipping service before its step, so that the orchestrator gives up and has to " +
+				"repeat its compensation.",
 			solution: []Action{on(85*ms, "isolate", 4)},
-			why: "The orchestrator repeats a compensation until it is answered, and the service executed each copy. " +
-				"A correct service makes its compensations idempotent.",
+			why: "The orchestrator repeats a compensation until it is answered, and the service executed each " +
+				"copy. A correct service makes its compensations idempotent.",
 		}},
 	}
 }
@@ -95,7 +100,8 @@ func serviceStart() start {
 			hint:     "Pause a catalog server for two seconds, and watch the queues after it has resumed.",
 			solution: []Action{on(600*ms, "pause", 3), on(2600*ms, "resume", 3)},
 			why: "Requests that timed out were sent again, until the retries alone were more than the catalog can " +
-				"answer. The overload now sustains itself. A retry budget limits retries to a share of the requests.",
+				"answer. The overload now sustains itself. A retry budget limits retries to a share of the " +
+				"requests.",
 		}, {
 			id: "neverHalfOpens", name: "An open breaker stays open", mistake: "service.neverHalfOpens",
 			hint: "Crash both catalog servers for two seconds, so that the breakers of the gateways open.",
