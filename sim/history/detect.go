@@ -30,7 +30,7 @@ func Detect(prefix []byte) (Format, error) {
 		return detectEDN(prefix), nil
 	}
 	for line := range bytes.Lines(text) {
-		if line = withPlainSpaces(bytes.TrimSpace(line)); isEvent(line, true) || isLogLine(line) {
+		if line = plainLine(line); isEvent(line, true) || isLogLine(line) {
 			return JepsenLog, nil
 		}
 	}

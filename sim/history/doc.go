@@ -145,7 +145,7 @@
 // Prefer history.edn, because the logs have no times of events and no :seek-to-beginning?, so
 // that each :assign resets the positions of its client. In a log, lines other than the events of the
 // loggers jepsen.util and jepsen.print are ignored. In history.txt, so are the further lines of an
-// error, with a note, unless they begin with an integer and a type.
+// error, with a note, unless they begin with an integer and a type. The colors of a terminal are removed.
 //
 // The events are of one of these workloads, which also gives the default model:
 //

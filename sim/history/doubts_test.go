@@ -65,9 +65,9 @@ func TestQuestionableEventsAreNoted(t *testing.T) {
 	}
 }
 
-// The release opened these too.
-func TestUnusualSpacesAndNumbersAreRead(t *testing.T) {
+func TestColorsAndUnusualSpacesAreRead(t *testing.T) {
 	for _, text := range []string{
+		"\x1b[1;34mINFO\x1b[0m jepsen.util - 7 :invoke :write \x1b[32m1\x1b[m\n",
 		"INFO\u00a0\u00a0jepsen.util\u00a0-\u00a007\u00a0:invoke\f:write\u00a01\n",
 		"# op {:process 7, :type :invoke, :f :write, :value 1}",
 		`{"seedbed-history":1}` + "\u00a0\n\f\n" + `{"client":7,"at":0,"event":"invoke","f":"write","value":"1"}`,

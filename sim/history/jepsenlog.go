@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"strconv"
 	"unicode"
 	"unicode/utf8"
@@ -55,7 +56,7 @@ type logDecoder struct {
 const wantEvent = "want PROCESS TYPE FUNCTION VALUE, as in 0 :invoke :write 1"
 
 func (d *logDecoder) line(text []byte, line int, ended bool) error {
-	if text = withPlainSpaces(bytes.TrimSpace(text)); len(text) == 0 {
+	if text = plainLine(text); len(text) == 0 {
 		return nil
 	}
 	if isEvent(text, true) || d.bare && isDigit(text[0]) && isEvent(text, false) {
@@ -92,9 +93,16 @@ func (d *logDecoder) line(text []byte, line int, ended bool) error {
 	return nil
 }
 
-// withPlainSpaces replaces other spaces before the first string of a line, such as those that a web page has put in
-// to keep it from breaking.
-func withPlainSpaces(text []byte) []byte {
+// colors matches the codes with which a terminal colors text.
+var colors = regexp.MustCompile("\x1b\\[[0-9;]*m")
+
+// plainLine returns a line without colors and the spaces around it. Before its first string it replaces unusual
+// spaces, such as those that a web page has put in to keep it from breaking.
+func plainLine(text []byte) []byte {
+	if bytes.IndexByte(text, '\x1b') >= 0 {
+		text = colors.ReplaceAll(text, nil)
+	}
+	text = bytes.TrimSpace(text)
 	before, _, _ := bytes.Cut(text, []byte(`"`))
 	if !bytes.ContainsFunc(before, isUnusualSpace) {
 		return text
