@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/workload"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 )
@@ -43,15 +44,12 @@ func Satisfies(w *sim.World, p workload.Property) func() (checkers.Verdict, []ch
 		if err != nil {
 			panic(err.Error())
 		}
-		if reason, ok := w.Context().Value(undecidedReason{}).(*string); ok {
-			*reason = result.Reason
+		if run, ok := w.Context().Value(friend.RunKey{}).(*friend.Run); ok {
+			run.Undecided = result.Reason
 		}
 		return result.Verdict, result.Violations
 	}
 }
-
-// undecidedReason is the key of a context's value: the address at which a check says why it could not decide.
-type undecidedReason struct{}
 
 // usedModel is the key of a context's value: the address of [Result.Model].
 type usedModel struct{}

@@ -76,8 +76,8 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	var sequences []*Replicas
 	ctx = context.WithValue(ctx, madeReplicas{}, &sequences)
 	ctx = context.WithValue(ctx, friend.ScenarioKey{}, s.ID)
-	var undecided string
-	ctx = context.WithValue(ctx, undecidedReason{}, &undecided)
+	var own friend.Run
+	ctx = context.WithValue(ctx, friend.RunKey{}, &own)
 	w := NewWorld(sim.Options{
 		Choices: source, Record: config.Record, Calls: config.Calls, Cover: config.Cover, Guard: config.Guard, EventLimit: config.EventLimit,
 		Context: context.WithValue(ctx, usedModel{}, &model), Monitor: config.Monitor,
@@ -88,7 +88,10 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 		w.Close()
 		return nil, err
 	}
-	r.servers = w.Servers()
+	if r.servers = w.Servers(); own.Faulty > 0 {
+		r.servers = r.servers[:own.Faulty]
+	}
+	r.ownPlan, _ = own.Plan.(faults.Plan)
 	err = errors.Join(r.setup.applyParameters(values, config.defaultProfile()), r.setup.check(r.servers))
 	if err != nil {
 		w.Close()
@@ -116,7 +119,7 @@ func (s *Scenario) run(ctx context.Context, config Config) (*Result, error) {
 	}
 	switch result.Verdict, result.Violations = r.judge(plan); result.Verdict {
 	case checkers.Unknown:
-		result.Reason = cmp.Or(r.gaveUp, undecided, outOfTime)
+		result.Reason = cmp.Or(r.gaveUp, own.Undecided, outOfTime)
 	case checkers.Violated:
 		result.Reason = cmp.Or(r.untestable(result.Violations), r.excuse(result.Violations[0]))
 		if result.Reason != "" {
@@ -170,7 +173,8 @@ type run struct {
 	open     *openMode // the part of source that the profile may change; nil if there is none
 	setup    Setup
 	servers  []sim.NodeID
-	clients  *clients // nil without a workload
+	ownPlan  faults.Plan // see [friend.Run]
+	clients  *clients    // nil without a workload
 	injector *faults.Injector
 	core     []sim.NodeID // the servers that were healed
 
@@ -231,6 +235,8 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 	}
 	profile, ok := faults.FindProfile(r.setup.Faults)
 	switch {
+	case r.ownPlan != nil:
+		return r.ownPlan, nil, nil
 	case !ok:
 		return nil, nil, &UnknownError{What: "profile", Name: r.setup.Faults, Known: profileIDs()}
 	case len(r.servers) == 0:

@@ -24,7 +24,10 @@ type inChild struct {
 }
 
 // build builds the binary of a command, unless this process has done so.
-func (w *World) build(c *Command) *child.Binary {
+func (w *World) build(c *Command) *child.Binary { return w.buildWith(c, false) }
+
+// buildWith is build with the race detector, if race is set.
+func (w *World) buildWith(c *Command, race bool) *child.Binary {
 	if w.children == nil {
 		w.children, w.releaseChildren = child.Of(w.Context()), child.Keep()
 	}
@@ -32,7 +35,8 @@ func (w *World) build(c *Command) *child.Binary {
 	programBuilds.Add(1)
 	defer programBuilds.Add(-1)
 	w.monitor.builds.Store(w.children.Debug != "") // nor is a run stuck that waits for a debugger
-	binary, err := w.children.Build(w.Context(), child.Source{Package: c.Package, Dir: c.Dir, Tags: c.Tags, LDFlags: c.LDFlags})
+	source := child.Source{Package: c.Package, Dir: c.Dir, Tags: c.Tags, LDFlags: c.LDFlags, Race: race}
+	binary, err := w.children.Build(w.Context(), source)
 	if err != nil {
 		w.cannotRun(fmt.Errorf("building a program: %w", err))
 	}
@@ -40,9 +44,10 @@ func (w *World) build(c *Command) *child.Binary {
 }
 
 // startChild starts the binary of a command on the machine of an actor.
-func startChild(a *actor, c *Command) program {
+func startChild(a *actor, c *Command) program { return startBinary(a, c, a.world.build(c)) }
+
+func startBinary(a *actor, c *Command, binary *child.Binary) *inChild {
 	w := a.world
-	binary := w.build(c)
 	p := &inChild{linuxProgram: bootKernel(a, c), code: -1}
 	arguments := append([]string{binary.Name}, c.Args...)
 	p.kernel.SetArguments(arguments)

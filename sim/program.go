@@ -5,6 +5,7 @@
 package sim
 
 import (
+	"bytes"
 	"encoding/binary"
 	"fmt"
 	"io"
@@ -46,6 +47,8 @@ type linuxProgram struct {
 	printed lastLines // of all descriptors
 	stdout  io.Writer // see Command
 	orphan  bool      // it has sent a packet to a program that has ended
+
+	piped *pipedNode // takes its standard output, if it is not nil
 
 	signaled bool // it has been sent a signal from outside
 }
@@ -111,6 +114,11 @@ func (p *linuxProgram) prepare(c *Command) {
 // receive implements program.
 func (p *linuxProgram) receive(from NodeID, packet Message) {
 	p.kernel.Receive(int(from.Node()), packet)
+	p.arrived(from)
+}
+
+// arrived lets the program go on after its kernel has got something from another node.
+func (p *linuxProgram) arrived(from NodeID) {
 	sender := p.world.actor(from)
 	p.pauses.step = 0
 	if sender.process != nil {
@@ -302,6 +310,10 @@ func (p *linuxProgram) reset(lost *tcp.Segment) {
 
 // Output implements [linux.Host]. Each line is a message of the trace.
 func (p *linuxProgram) Output(descriptor int, text []byte) {
+	if descriptor == syscall.Stdout && p.piped != nil {
+		p.piped.output(text)
+		return
+	}
 	if descriptor == syscall.Stdout && p.stdout != nil {
 		_, _ = p.stdout.Write(text) // the program's own write has succeeded
 	}
@@ -311,14 +323,16 @@ func (p *linuxProgram) Output(descriptor int, text []byte) {
 // print adds output to the trace and to the last lines.
 func (p *linuxProgram) print(descriptor int, text []byte) {
 	line := &p.output[descriptor]
-	for _, c := range text {
-		if c == '\n' {
-			p.Log("%s", *line)
-			p.printed.add(*line)
-			*line = (*line)[:0]
-		} else {
-			*line = append(*line, c)
+	for piece := range bytes.Lines(text) {
+		piece, whole := bytes.CutSuffix(piece, []byte("\n"))
+		if *line = append(*line, piece...); !whole {
+			return
 		}
+		if p.piped == nil || p.world.trace != nil && p.piped.Traced(*line) {
+			p.Log("%s", *line)
+		}
+		p.printed.add(*line)
+		*line = (*line)[:0]
 	}
 }
 

@@ -2,6 +2,12 @@
 
 package sim
 
+import (
+	"errors"
+
+	"seedbed.example/internal/base/friend"
+)
+
 func newProgram(*actor) program { panic("sim: machines need Linux on amd64 or arm64") }
 
 func startChild(*actor, *Command) program { panic("sim: programs need Linux on amd64 or arm64") }
@@ -11,3 +17,9 @@ func (w *World) build(*Command) {}
 func (p *Process) exec(*Command) error { return nil }
 
 func isPacket(Message) bool { return false }
+
+// AddPiped implements [friend.World].
+func (w friendWorld) AddPiped(string, friend.Piped) int {
+	w.cannotRun(errors.New("programs need Linux on amd64 or arm64"))
+	return 0
+}

@@ -94,6 +94,9 @@ func (p *linuxProgram) settleExit() {
 			p.endExec(reason)
 			return
 		}
+		if p.piped != nil {
+			p.piped.exited(reason)
+		}
 		if killed != nil && p.process != nil {
 			panic(processPanic{fmt.Sprintf("a signal has ended a function passed to Process.Run (%v)", killed), nil})
 		}

@@ -34,6 +34,9 @@ type World interface {
 	// Life returns a number that changes whenever a node goes down.
 	Life(node int) uint32
 
+	// AddPiped adds a server, and returns its number.
+	AddPiped(name string, p Piped) int
+
 	// Prepare makes this a world with machines, and calls f, which may take long. After an error the world can't run.
 	Prepare(f func() error)
 	// SetDatabase says that a node is a database, and Database returns it, or nil.

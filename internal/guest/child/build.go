@@ -29,7 +29,10 @@ import (
 )
 
 // A Source is a main package and how it is built: see sim.Command.
-type Source struct{ Package, Dir, Tags, LDFlags string }
+type Source struct {
+	Package, Dir, Tags, LDFlags string
+	Race                        bool // use the race detector even if the test does not
+}
 
 // A Binary is a program that was built to run as a child.
 type Binary struct {
@@ -118,6 +121,9 @@ func build(ctx context.Context, key buildKey) (*Binary, error) {
 	flags, err := b.testFlags(binary)
 	if err != nil {
 		return nil, err
+	}
+	if key.Race && !slices.Contains(flags, "-race") {
+		flags = append(flags, "-race")
 	}
 	binary.Flags = strings.Join(append(slices.Clip(flags), "-tags="+tags), " ")
 	if key.LDFlags != "" {

@@ -167,6 +167,7 @@ func (k *Kernel) openStreams() {
 		s := &stream{kernel: k, number: i, events: poller{host: k.host}}
 		k.descriptors.standard[i] = slot{&descriptor{object: s, flags: flags, copies: 1}, true}
 	}
+	k.process.input = k.descriptor(syscall.Stdin).object.(*stream)
 }
 
 var _ = register(table{

@@ -49,12 +49,13 @@ func (v *device) stat(s *syscall.Stat_t) { fillStat(s, v.node) }
 
 func (v *device) close() {}
 
-// A stream is the program's standard input, output or error: a pipe whose other end is the simulation. That has written
-// all input before the start, and takes all output at once. So the Go runtime need not wait for it.
+// A stream is the program's standard input, output or error: a pipe whose other end is the simulation. That takes all
+// output at once, and has written all input before the start unless it has called [Kernel.AddInput].
 type stream struct {
 	kernel *Kernel
 	number int
 	unread string // of the standard input
+	open   bool   // more input may come
 	events poller
 	inode  uint64 // see statSpecial
 }
@@ -62,13 +63,25 @@ type stream struct {
 // SetInput sets what the process reads from its standard input.
 func (k *Kernel) SetInput(text string) { k.descriptor(syscall.Stdin).object.(*stream).unread = text }
 
+// AddInput adds to the standard input, which from then on has no end.
+func (k *Kernel) AddInput(text string) {
+	s := k.process.input
+	s.unread, s.open = s.unread+text, true
+	s.events.changed(reading)
+}
+
 func (s *stream) read(d *descriptor, p []byte) (int, syscall.Errno) {
 	if !d.readable() {
 		return 0, syscall.EBADF
 	}
-	n := copy(p, s.unread)
-	s.unread = s.unread[n:]
-	return n, 0
+	return s.events.retry(d.blocks(), reading, func() (int, syscall.Errno) {
+		if len(p) > 0 && s.unread == "" && s.open {
+			return 0, syscall.EAGAIN
+		}
+		n := copy(p, s.unread)
+		s.unread = s.unread[n:]
+		return n, 0
+	})
 }
 
 func (s *stream) write(d *descriptor, p []byte) (int, syscall.Errno) {
@@ -90,7 +103,7 @@ func (s *stream) poller() *poller { return &s.events }
 
 func (s *stream) conditions() conditions {
 	if s.number == syscall.Stdin {
-		return canRead.when(s.unread != "") | hungUp
+		return canRead.when(s.unread != "") | hungUp.when(!s.open)
 	}
 	return canWrite
 }

@@ -13,6 +13,8 @@ import (
 
 // A process is what the kernel knows of the program, besides its descriptors, memory and signals.
 type process struct {
+	input *stream // its standard input at the start
+
 	started     time.Duration // after the boot
 	arguments   []string
 	name        string // if it has set one

@@ -1,0 +1,29 @@
+package friend
+
+// A Piped is a server that runs the binary of a main package, and has its messages on its standard input and output.
+// Unlike other programs, it needs no changed Go runtime in the process of the simulation.
+type Piped struct {
+	Package, Dir string // see sim.Command
+	Args         []string
+	Race         bool // build it with the race detector
+	// After is when it starts, in nanoseconds of virtual time. Messages that arrive earlier are lost.
+	After int64
+
+	// Input returns the line for a message that has arrived, with its end.
+	Input func(message any) string
+	// Output is called for each line of the standard output, which is valid only during the call. It returns the
+	// message to send, or nil.
+	Output func(line []byte) (to int, message any)
+	// Traced reports whether a line of the standard error belongs in the trace.
+	Traced func(line []byte) bool
+}
+
+// RunKey is the key of a *[Run] in the context of a scenario's world.
+type RunKey struct{}
+
+// A Run is what a scenario can say about its run beyond its Setup.
+type Run struct {
+	Faulty    int    // if it is not 0, only so many of the first servers get faults
+	Plan      any    // a faults.Plan that replaces the one which the profile would draw
+	Undecided string // why the check could not decide
+}
