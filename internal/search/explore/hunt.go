@@ -33,6 +33,9 @@ type Hunt struct {
 	// scenario has machines, of which a process can run one world at a time.
 	Process func(ctx context.Context) *exec.Cmd
 
+	// Observe, if not nil, is called with the result of each run that this process makes, from any goroutine.
+	Observe func(*scenarios.Result)
+
 	// Progress, if not nil, is called after every run, in the order of the runs
 	// and from a single goroutine.
 	Progress func(*Report)

@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/scenarios"
 )
 
 // Program returns the hash of this program's executable file. Other programs may give other results for the same
@@ -44,3 +45,6 @@ func (h *Hunt) Builds(ctx context.Context) (string, error) {
 	}
 	return "", nil
 }
+
+// hasPrograms reports whether a run has child processes.
+func hasPrograms(r *scenarios.Result) bool { return len(child.Of(r.World.Context()).Builds()) > 0 }

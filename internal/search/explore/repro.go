@@ -51,7 +51,7 @@ func NewRepro(r *scenarios.Result) *Repro {
 func currentVersions(r *scenarios.Result) Versions {
 	v := Versions{Go: runtime.Version(), Code: CodeVersion(), Disk: diskVersion}
 	info, ok := debug.ReadBuildInfo()
-	if ok && r.World.HasMachines() {
+	if ok && (r.World.HasMachines() || hasPrograms(r)) {
 		modules := make([]string, len(info.Deps))
 		for i, m := range info.Deps {
 			modules[i] = m.Path + "@" + m.Version

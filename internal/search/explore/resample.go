@@ -48,7 +48,7 @@ func (sh *shrinker) resampleLongPlan() {
 
 // resample minimizes several random small runs and keeps the smallest result.
 func (sh *shrinker) resample() {
-	if sh.hasDatabase() && sh.shrunk.After.small() {
+	if (sh.hasDatabase() || hasPrograms(sh.shrunk.Result)) && sh.shrunk.After.small() {
 		return
 	}
 	start, smallest := sh.state, sh.state
@@ -85,6 +85,9 @@ func (sh *shrinker) maxSamples() uint64 {
 	const totalEvents, atLeast = 40_000_000, 50
 	if sh.hasDatabase() {
 		return atLeast
+	}
+	if hasPrograms(sh.shrunk.Result) {
+		return samplesOfSmall
 	}
 	return max(totalEvents/max(sh.shrunk.Result.Counts.Events, 1), atLeast)
 }

@@ -1,6 +1,8 @@
 package explore
 
 import (
+	"math"
+
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
@@ -14,6 +16,7 @@ const reseeds = 16
 func (sh *shrinker) reseed() {
 	sh.reseedParameters()
 	sh.removeFaults(nil)
+	sh.reseedPrograms()
 	sh.resampleLongPlan()
 	sh.reseedFaults()
 	sh.resampleLongPlan()
@@ -30,6 +33,20 @@ func (sh *shrinker) reseedParameters() {
 				break
 			}
 		}
+	}
+}
+
+// reseedPrograms makes a run with child processes as small as other seeds can. There is time for only a few thousand
+// such runs, which are not enough to minimize a large one.
+func (sh *shrinker) reseedPrograms() {
+	if !hasPrograms(sh.shrunk.Result) {
+		return
+	}
+	for before := math.MaxInt; sh.shrunk.Result.Operations < before; sh.reseedParameters() {
+		before = sh.shrunk.Result.Operations
+	}
+	if _, sh.shrunk.After = sh.measure(); !sh.shrunk.After.small() {
+		sh.trySamples(sh.remainingFaults(), 0)
 	}
 }
 

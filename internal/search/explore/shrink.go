@@ -106,7 +106,7 @@ func (s Shrink) Run(ctx context.Context, config scenarios.Config) (*Shrunk, erro
 	if result.Verdict != checkers.Violated {
 		return nil, fmt.Errorf("%w: the run %s", ErrNothing, result.Verdict)
 	}
-	if result.World.HasMachines() {
+	if result.World.HasMachines() || hasPrograms(result) {
 		var stop context.CancelFunc
 		ctx, stop = context.WithTimeout(ctx, shrinkTime)
 		defer stop()

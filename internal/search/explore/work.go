@@ -82,6 +82,9 @@ func (h Hunt) work(ctx context.Context, jobs <-chan job, outcomes chan<- outcome
 		if failedElsewhere && result.Verdict == checkers.Holds {
 			result.Verdict, result.Reason = checkers.Unknown, notRepeated
 		}
+		if h.Observe != nil {
+			h.Observe(result)
+		}
 		outcomes <- outcome{job: job, summary: summaryOf(result), violations: result.Violations, places: result.Places}
 		if !here && elsewhere == nil && result.World.HasMachines() {
 			if here = !shared.machines.Swap(true); here {
