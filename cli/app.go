@@ -195,7 +195,7 @@ Exit codes: 0 holds, 1 violated, 2 error, 3 unknown.`,
 	root.AddCommand(
 		a.listCommand(), a.viewCommand(), a.serveCommand(), a.runCommand(), a.huntCommand(), a.replayCommand(), a.shrinkCommand(), a.checkCommand(), a.vetCommand(),
 		a.testCommand(), a.searchTestsCommand(), a.envCommand(), a.doctorCommand(), a.doctorRunsCommand(), a.zooCommand(), a.compareCommand(), a.learnCommand(),
-		a.workCommand(), a.findingsCommand(), a.cacheCommand(),
+		a.workCommand(), a.findingsCommand(), a.cacheCommand(), a.maelstromCommand(),
 	)
 	root.AddCommand(a.browserCommands()...)
 	a.addVersion(root)

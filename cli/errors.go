@@ -22,6 +22,7 @@ type unknownName = scenarios.UnknownError
 var flagTypes = map[string]string{
 	"uint64":   "an integer, 0 or more",
 	"int":      "an integer",
+	"float64":  "a number",
 	"bool":     "true or false",
 	"duration": "a duration, such as 90s or 10m",
 }

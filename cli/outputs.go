@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/base/atomicfile"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
@@ -69,7 +70,7 @@ func (a *app) writePage(w io.Writer, r *scenarios.Result) error {
 	if err != nil {
 		return err
 	}
-	return page.Write(a.ctx, w, scenario, r)
+	return page.Write(a.ctx, w, scenario, r, maelstrom.Sections(r)...)
 }
 
 func (a *app) writePostMortem(w io.Writer, r *scenarios.Result) error {

@@ -10,6 +10,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -141,6 +142,10 @@ func (a *app) printViolations(violations []checkers.Violation) {
 
 // printExplanation prints how a run happened, and the mistake planted in it.
 func (a *app) printExplanation(r *scenarios.Result) {
+	if maelstrom.Ran(r) {
+		a.printStory(r)
+		return
+	}
 	fmt.Fprintln(a.out)
 	if _, err := explain.Run(r).WriteTo(a.out); err != nil {
 		fmt.Fprintf(a.err, "seedbed: %v\n", err)

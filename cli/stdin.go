@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/teach/maelstrom"
+	"seedbed.example/scenarios"
 )
 
 // interruptible calls read, which may wait for a terminal or a pipe, and returns early after Ctrl-C. The command is
@@ -28,5 +30,14 @@ func interruptible[T any](ctx context.Context, read func() (T, error)) (T, error
 }
 
 func (a *app) openRepro(path string) (*explore.Repro, error) {
-	return interruptible(a.ctx, func() (*explore.Repro, error) { return explore.OpenRepro(path) })
+	repro, err := interruptible(a.ctx, func() (*explore.Repro, error) { return explore.OpenRepro(path) })
+	if err != nil {
+		return nil, err
+	}
+	if _, unknown := scenarios.Find(a.scenarios, repro.Scenario); unknown != nil && repro.Scenario == maelstrom.ID {
+		if _, err := a.addMaelstrom(repro.Parameters); err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
+		}
+	}
+	return repro, nil
 }

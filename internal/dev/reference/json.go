@@ -22,6 +22,7 @@ var printers = map[string]string{
 	"hunt.go": "`hunt`", "replay.go": "`replay`", "replaytest.go": "`replay` of a Go test's file",
 	"run.go": "`run`, `view`", "shrink.go": "`shrink`", "version.go": "`version`", "vet.go": "`vet`",
 	"zoo.go": "`zoo`", "list.go": "", "compare.go": "", "services.go": "",
+	"maelstromreport.go": "`maelstrom test`",
 }
 
 // A schema collects the struct types that JSON output refers to.

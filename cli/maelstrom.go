@@ -1,0 +1,225 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/teach/maelstrom"
+	"seedbed.example/scenarios"
+)
+
+// By default a test makes so many runs, or as many as fit in the time that Maelstrom needs for one.
+const (
+	maelstromSeeds = 100
+	maelstromTime  = 30 * time.Second
+)
+
+// A maelstromTest is a test of a program that speaks Maelstrom's protocol.
+type maelstromTest struct {
+	parameters scenarios.Values // without the program
+	bin        string
+	args       []string
+	race       bool
+
+	hunt   explore.Hunt  // its seeds and workers
+	length time.Duration // of real time, 0 for no limit
+	shrink bool
+	repros string
+
+	challenge *maelstrom.Challenge // whose target is a part of the verdict
+	outputs   outputs
+	log       maelstrom.Log
+}
+
+// newMaelstromTest returns a test with the defaults of the command.
+func newMaelstromTest() *maelstromTest {
+	return &maelstromTest{hunt: explore.Hunt{Seeds: maelstromSeeds}, length: maelstromTime, shrink: true, repros: "repros"}
+}
+
+func (a *app) maelstromCommand() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "maelstrom",
+		Short: "test Go programs that are written for Maelstrom, such as solutions of Gossip Glomers",
+		RunE:  a.printHelp,
+		Args: func(c *cobra.Command, args []string) error {
+			if len(args) > 0 {
+				return &unknownName{What: "command of maelstrom", Name: args[0], Known: []string{"test"}}
+			}
+			return nil
+		},
+	}
+	c.AddCommand(a.maelstromTestCommand())
+	return c
+}
+
+func (a *app) maelstromTestCommand() *cobra.Command {
+	var flags maelstromFlags
+	t := newMaelstromTest()
+	c := &cobra.Command{
+		Use:   "test -w WORKLOAD --bin PROGRAM [-- ARGUMENT...]",
+		Short: "run a workload of Maelstrom with many seeds",
+		Long: fmt.Sprintf(`Test takes the command line of "maelstrom test". It builds the nodes from their Go
+source, and runs them unchanged on simulated time: %d seeds, or as many as fit in
+%v. It shrinks the first failure, explains it with the nodes' messages, and saves
+it in a repro file for the replay and view commands. If all runs hold, it prints
+the messages per operation and the latency.`, maelstromSeeds, maelstromTime),
+		Example: `  seedbed maelstrom test -w echo --bin . --node-count 1 --time-limit 10
+  seedbed maelstrom test -w broadcast --bin ~/go/bin/maelstrom-broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition
+  seedbed maelstrom test -w broadcast --bin . --node-count 25 --time-limit 20 --rate 100 --latency 100 --html run.html`,
+		Args: func(c *cobra.Command, args []string) error {
+			if len(args) > 0 && c.ArgsLenAtDash() != 0 {
+				return strayWord(args[0])
+			}
+			return nil
+		},
+		RunE: func(c *cobra.Command, args []string) (err error) {
+			if t.parameters, err = flags.parameters(); err != nil {
+				return err
+			}
+			if t.bin == "" {
+				return errors.New("--bin is missing: want the program of the nodes, as in --bin . or --bin ./cmd/node")
+			}
+			if err := errors.Join(checkHunt(c, t.hunt, t.length), t.outputs.check(t.bin)); err != nil {
+				return err
+			}
+			switch changed := c.Flags().Changed; {
+			case changed("for"):
+				t.hunt.Seeds = 0
+			case changed("seeds"), changed("test-count"):
+				t.length = 0
+			}
+			t.args = args
+			_, err = a.testMaelstrom(c.Context(), t)
+			return err
+		},
+	}
+	f := c.Flags()
+	flags.define(f)
+	f.StringVar(&t.bin, "bin", "", "run `PROGRAM` as each node: a Go package, its directory, or a binary built from it")
+	f.BoolVar(&t.log.Sent, "log-net-send", false, "print each message of the failing or first run when it is sent")
+	f.BoolVar(&t.log.Received, "log-net-recv", false, "print each message of that run when it is received")
+	f.BoolVar(&t.log.Stderr, "log-stderr", false, "print what the nodes log in that run")
+	f.StringVar(&t.outputs.html, "html", "", "write a page of that run to `FILE`")
+	f.StringVar(&t.outputs.trace, "trace", "", "write the events of that run to `FILE`, as the run command does")
+	f.BoolVar(&t.race, "race", false, "build the nodes with the race detector")
+	f.Var((*wholeNumber)(&t.hunt.Seeds), "seeds", "run `N` seeds, however long that takes")
+	f.Var((*wholeNumber)(&t.hunt.Seeds), "test-count", "Maelstrom's name for --seeds `N`")
+	f.DurationVar(&t.length, "for", t.length, "run for a real `DURATION`, such as 10m, with any number of seeds")
+	f.Var((*wholeNumber)(&t.hunt.From), "from", "start with seed `N`")
+	f.IntVar(&t.hunt.Workers, "workers", 0, workersUsage)
+	f.BoolVar(&t.shrink, "shrink", t.shrink, "shrink the failing run; --shrink=false saves it as found")
+	f.StringVar(&t.repros, "repros", t.repros, "write repro files to `DIRECTORY`")
+	c.MarkFlagsMutuallyExclusive("seeds", "test-count", "for")
+	return c
+}
+
+// testChallenge tests a program with the published command of a challenge, and against its target.
+func (a *app) testChallenge(ctx context.Context, c maelstrom.Challenge, bin, repros string) (checkers.Verdict, error) {
+	t := newMaelstromTest()
+	t.parameters, t.challenge, t.bin, t.repros = challengeParameters(c), &c, bin, repros
+	return a.testMaelstrom(ctx, t)
+}
+
+// testMaelstrom makes a test, prints its report, and sets the exit code.
+func (a *app) testMaelstrom(ctx context.Context, t *maelstromTest) (checkers.Verdict, error) {
+	source, binary, err := maelstrom.FindSource(ctx, t.bin)
+	if err != nil {
+		return "", err
+	}
+	hunt := t.hunt
+	hunt.Config.Parameters = withProgram(t.parameters, source, t.args, t.race)
+	if hunt.Scenario, err = a.addMaelstrom(hunt.Config.Parameters); err != nil {
+		return "", err
+	}
+	if binary {
+		fmt.Fprintf(a.err, "seedbed: %s was built from %v, so the nodes run what is there now\n", t.bin, source)
+	}
+	if _, err := hunt.Builds(ctx); err != nil { // so that the time of the hunt is that of its runs
+		return "", err
+	}
+	result := &maelstromResult{test: t}
+	if result.report, result.figures, err = a.huntWithFigures(ctx, hunt, t.length); err != nil {
+		return "", err
+	}
+	result.found, err = a.saveFirst(ctx, result.report, hunt, t.shrink, t.repros)
+	if ctx.Err() == nil || result.found != nil && result.found.result != nil {
+		err = errors.Join(err, a.showRun(hunt, result))
+	}
+	a.exitWith(result.verdict())
+	a.printMaelstrom(result, err)
+	return result.verdict(), err
+}
+
+// addMaelstrom makes the scenario with these parameters known.
+func (a *app) addMaelstrom(parameters scenarios.Values) (*scenarios.Scenario, error) {
+	s, err := maelstrom.Scenario(parameters)
+	if err == nil {
+		a.scenarios = append([]*scenarios.Scenario{s}, a.scenarios...)
+	}
+	return s, err
+}
+
+// huntWithFigures hunts for a real time, but makes one run in any case. It also returns the figures of the runs.
+func (a *app) huntWithFigures(ctx context.Context, hunt explore.Hunt, length time.Duration,
+) (*explore.Report, []maelstrom.Figures, error) {
+	var mu sync.Mutex
+	bySeed := make(map[uint64]maelstrom.Figures)
+	hunt.Observe = func(r *scenarios.Result) {
+		if f, ok := maelstrom.FiguresOf(r); ok {
+			mu.Lock()
+			defer mu.Unlock()
+			bySeed[r.Config.Seed] = f
+		}
+	}
+	limited, stop := context.WithCancel(ctx)
+	defer stop()
+	if length > 0 {
+		limited, stop = context.WithTimeout(limited, length)
+		defer stop()
+	}
+	report, err := a.ownHunt(limited, hunt, length, "")
+	if err == nil && report.Runs == 0 && ctx.Err() == nil {
+		hunt.Seeds = 1
+		report, err = a.ownHunt(ctx, hunt, 0, "")
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	var figures []maelstrom.Figures
+	for _, seed := range slices.Sorted(maps.Keys(bySeed)) {
+		if seed-hunt.From < report.Runs { // other workers may have been ahead
+			figures = append(figures, bySeed[seed])
+		}
+	}
+	return report, figures, nil
+}
+
+// showRun records the run that the report is about, and writes its files. That is the failure, or else the first run
+// without a verdict, or the first of all.
+func (a *app) showRun(hunt explore.Hunt, r *maelstromResult) (err error) {
+	t, config := r.test, hunt.Config
+	switch config.Seed = hunt.From; {
+	case r.found != nil && r.found.result != nil:
+		config = r.found.result.Config
+	case r.found != nil || !t.outputs.needTrace() && t.log == (maelstrom.Log{}):
+		t.outputs = outputs{}
+		return nil
+	case len(r.report.Unknown) > 0:
+		config.Seed = r.report.Unknown[0]
+	}
+	config.Record = true
+	if r.shown, err = explore.Repeat(a.ctx, hunt.Scenario, config); err != nil {
+		t.outputs = outputs{}
+		return err
+	}
+	return a.writeOutputs(&t.outputs, r.shown)
+}

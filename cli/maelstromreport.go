@@ -1,0 +1,157 @@
+package cli
+
+import (
+	"fmt"
+	"maps"
+	"strings"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/teach/maelstrom"
+	"seedbed.example/scenarios"
+)
+
+// A maelstromResult is what a [maelstromTest] has found.
+type maelstromResult struct {
+	test    *maelstromTest
+	report  *explore.Report
+	figures []maelstrom.Figures // of each run
+	found   *firstFailure
+	shown   *scenarios.Result // a recorded run, or nil
+}
+
+// measured reports whether there are figures that mean something.
+func (r *maelstromResult) measured() bool { return r.found == nil && len(r.figures) > 0 }
+
+// missed describes how the median run misses the target of a challenge.
+func (r *maelstromResult) missed(c *maelstrom.Challenge) []string {
+	if c == nil || !r.measured() {
+		return nil
+	}
+	median, _ := maelstrom.Summarize(r.figures)
+	return c.Missed(median)
+}
+
+func (r *maelstromResult) verdict() checkers.Verdict {
+	if len(r.missed(r.test.challenge)) > 0 {
+		return checkers.Violated
+	}
+	return r.report.Verdict()
+}
+
+// maelstromObject is a test as JSON.
+type maelstromObject struct {
+	huntObject
+	Workload  string         `json:"workload"`            // its name
+	MedianRun *figuresObject `json:"medianRun,omitempty"` // the median of each figure over the runs
+	WorstRun  *figuresObject `json:"worstRun,omitempty"`  // the worst of each
+	Story     []string       `json:"story,omitempty"`     // the lines of the report about the messages of the failure
+}
+
+type figuresObject struct {
+	MessagesPerOperation float64 `json:"messagesPerOperation"` // between nodes and services
+	MedianLatencySeconds float64 `json:"medianLatencySeconds"` // of operations; for sets the stable latency
+	MaxLatencySeconds    float64 `json:"maxLatencySeconds"`    // the maximum of the same
+	Succeeded            float64 `json:"succeeded"`            // the share of the operations
+}
+
+func newFiguresObject(f maelstrom.Figures) *figuresObject {
+	return &figuresObject{f.MessagesPerOperation, f.Median.Seconds(), f.Max.Seconds(), f.Succeeded}
+}
+
+func (a *app) printMaelstrom(r *maelstromResult, err error) {
+	t := r.test
+	if r.shown != nil {
+		for _, line := range t.log.Lines(r.shown) {
+			fmt.Fprintln(a.err, line)
+		}
+	}
+	if a.json() {
+		a.print(newMaelstromObject(r, err))
+		return
+	}
+	fmt.Fprintf(a.out, "%s: %s\n", t.parameters["workload"], a.verdict(r.verdict(), r.report.Reason()))
+	if r.found != nil {
+		a.printMaelstromFailure(r)
+	}
+	if r.measured() {
+		a.printFigures(r)
+	}
+	a.printBlock(t.outputs.lines())
+	fmt.Fprintf(a.out, "\n%s in %s, %s simulated, %s, %s\n", runs(r.report.Runs), short(r.report.Wall()),
+		short(r.report.Simulated), prose.LargeCount(r.report.Operations, "operation"),
+		prose.LargeCount(r.report.Injected["partition"]+r.report.Injected["ring"], "partition"))
+	if len(r.report.Unknown) > 0 {
+		fmt.Fprintf(a.out, "Not decided: seeds %s. To see the first, add --html FILE or --log-net-send.\n",
+			joinSeeds(r.report.Unknown))
+	}
+}
+
+func newMaelstromObject(r *maelstromResult, err error) maelstromObject {
+	object := maelstromObject{huntObject: newHuntObject(r.report, nil, r.found), Workload: r.test.parameters["workload"]}
+	object.Verdict, object.Error = r.verdict(), errorText(err)
+	if r.measured() {
+		median, worst := maelstrom.Summarize(r.figures)
+		object.MedianRun, object.WorstRun = newFiguresObject(median), newFiguresObject(worst)
+	}
+	if r.found != nil && r.shown != nil {
+		object.Violations = r.shown.Violations
+		object.Story, _ = maelstrom.Story(r.shown)
+	}
+	return object
+}
+
+func (a *app) printMaelstromFailure(r *maelstromResult) {
+	if r.shown == nil {
+		a.printViolations(r.report.Failures[0].Violations)
+	} else {
+		a.printStory(r.shown)
+	}
+	lines := []string{fmt.Sprintf("Seed %d failed first.", r.found.Seed)}
+	if r.found.shrunk != nil {
+		lines[0] += " " + r.found.shrunk.String()
+	}
+	if file := quote(r.found.Repro); r.found.Repro != "" {
+		lines = append(lines, "Replay:   "+self()+" replay "+file+" --explain", "Picture:  "+self()+" view "+file)
+	}
+	a.printBlock(lines)
+}
+
+// printStory prints the violation of a recorded run, and the messages that have led to it.
+func (a *app) printStory(r *scenarios.Result) {
+	a.printViolations(r.Violations[:min(len(r.Violations), 1)])
+	lines, omitted := maelstrom.Story(r)
+	if len(lines) > 0 {
+		fmt.Fprintf(a.out, "\n%s\n%s\n", a.paint.bold.Sprint("What happened:"), strings.Join(lines, "\n"))
+	}
+	if omitted > 0 {
+		fmt.Fprintf(a.out, "  (%s not shown; the picture has all)\n", prose.LargeCount(omitted, "other message"))
+	}
+	if len(r.Plan) == 0 && len(r.Violations) > 0 {
+		fmt.Fprintln(a.out, "\nThis run has no partition.")
+	}
+}
+
+// printFigures prints the figures of the runs, and what they mean for the challenges that have this command line.
+func (a *app) printFigures(r *maelstromResult) {
+	median, worst := maelstrom.Summarize(r.figures)
+	const row = "%-24s %12s %12s\n"
+	fmt.Fprintf(a.out, "\n"+row, "", "median run", "worst run")
+	for i, f := range median.Rows() {
+		fmt.Fprintf(a.out, row, f.Name, f.Value, worst.Rows()[i].Value)
+	}
+	var lines []string
+	for _, c := range maelstrom.Challenges() {
+		asked := r.test.challenge == nil || r.test.challenge.ID == c.ID
+		if c.Target == nil || !asked || !maps.Equal(challengeParameters(c), r.test.parameters) {
+			continue
+		}
+		text := "meets the targets of challenge " + c.ID
+		if missed := r.missed(&c); len(missed) > 0 {
+			text = "misses the targets of challenge " + c.ID + ": " + strings.Join(missed, "; ")
+		}
+		lines = append(lines, "The median run "+text+".")
+	}
+	a.printBlock(lines)
+}

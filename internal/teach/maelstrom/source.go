@@ -1,0 +1,143 @@
+package maelstrom
+
+import (
+	"context"
+	"debug/buildinfo"
+	"debug/elf"
+	"debug/gosym"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+// A Source is the code of a node.
+type Source struct {
+	Directory string // in which the go command runs
+	Package   string // as the go command takes it there
+}
+
+// String returns the source as a user would name it.
+func (s Source) String() string {
+	if s.Package == "." || strings.HasSuffix(s.Package, ".go") {
+		return filepath.Join(s.Directory, s.Package)
+	}
+	return s.Package
+}
+
+const wantSource = "want the directory or import path of a Go main package, or a Go binary whose source is on this " +
+	"machine. Seedbed builds the nodes itself, with a Go runtime that runs on simulated time"
+
+// FindSource returns the source that the flag --bin names, and whether that was a binary.
+func FindSource(ctx context.Context, bin string) (s Source, binary bool, err error) {
+	if _, err := exec.LookPath("go"); err != nil {
+		return s, false, fmt.Errorf("--bin %s: the go command is needed to build the nodes: %w", bin, err)
+	}
+	info, missing := os.Stat(bin)
+	switch {
+	case missing == nil && info.IsDir():
+		return inDirectory(bin, "."), false, nil
+	case missing == nil && strings.HasSuffix(bin, ".go"):
+		return inDirectory(filepath.Split(bin)), false, nil
+	case missing == nil && info.Mode().IsRegular():
+		s, err = ofBinary(ctx, bin)
+		return s, true, err
+	case strings.HasPrefix(bin, "-") || strings.HasPrefix(bin, ".") || filepath.IsAbs(bin):
+	case strings.Contains(bin, "@"):
+		return Source{".", bin}, false, nil
+	default:
+		if directory := packageDirectory(ctx, bin); directory != "" {
+			return inDirectory(directory, "."), false, nil
+		}
+		if path, err := exec.LookPath(bin); err == nil {
+			s, err = ofBinary(ctx, path)
+			return s, true, err
+		}
+	}
+	return s, false, fmt.Errorf("--bin %s: there is no such file, directory or package: %s", bin, wantSource)
+}
+
+// inDirectory returns a source whose directory is relative if it is below this one, so that repro files work in
+// another checkout.
+func inDirectory(directory, pkg string) Source {
+	if here, err := os.Getwd(); err == nil {
+		if relative, err := filepath.Rel(here, directory); err == nil && filepath.IsLocal(relative) {
+			directory = relative
+		}
+	}
+	return Source{filepath.Clean(directory), pkg}
+}
+
+// packageDirectory returns the directory of a package of the module here, "" if there is none.
+func packageDirectory(ctx context.Context, importPath string) string {
+	output, _ := exec.CommandContext(ctx, "go", "list", "-find", "-f", "{{if .Module.Main}}{{.Dir}}{{end}}", "--",
+		importPath).Output()
+	return strings.TrimSpace(string(output))
+}
+
+// ofBinary finds the source from which a binary was built.
+func ofBinary(ctx context.Context, path string) (Source, error) {
+	info, err := buildinfo.ReadFile(path)
+	if err != nil {
+		return Source{}, fmt.Errorf("--bin %s is not a Go binary: %s. Nodes in other languages need Maelstrom itself",
+			path, wantSource)
+	}
+	if info.Main.Sum != "" {
+		return Source{".", info.Path + "@" + info.Main.Version}, nil
+	}
+	main := mainFile(path)
+	if _, err := os.Stat(main); err == nil && filepath.IsAbs(main) {
+		if info.Path == "command-line-arguments" && isOneOfSeveral(main) {
+			return inDirectory(filepath.Split(main)), nil
+		}
+		return inDirectory(filepath.Dir(main), "."), nil
+	}
+	if directory := packageDirectory(ctx, info.Path); directory != "" {
+		return inDirectory(directory, "."), nil
+	}
+	return Source{}, fmt.Errorf("--bin %s was built from the package %s, whose source is neither where it was then nor "+
+		"in the module here: pass the directory of that package", path, info.Path)
+}
+
+// mainFile returns the file that had the main function of a binary, "" if that is not known.
+func mainFile(path string) string {
+	f, err := elf.Open(path)
+	if err != nil {
+		return ""
+	}
+	defer f.Close()
+	lines, text := f.Section(".gopclntab"), f.Section(".text")
+	if lines == nil || text == nil {
+		return ""
+	}
+	data, err := lines.Data()
+	if err != nil {
+		return ""
+	}
+	table, err := gosym.NewTable(nil, gosym.NewLineTable(data, text.Addr))
+	if err != nil || table.LookupFunc("main.main") == nil {
+		return ""
+	}
+	file, _, _ := table.PCToLine(table.LookupFunc("main.main").Entry)
+	return file
+}
+
+// isOneOfSeveral reports whether a file must be built alone: it is in no module, or others beside it have a main
+// function too.
+func isOneOfSeveral(file string) bool {
+	cmd := exec.Command("go", "env", "GOMOD")
+	cmd.Dir = filepath.Dir(file)
+	if module, _ := cmd.Output(); strings.TrimSpace(string(module)) == os.DevNull {
+		return true
+	}
+	others, _ := os.ReadDir(filepath.Dir(file))
+	for _, other := range others {
+		if name := other.Name(); strings.HasSuffix(name, ".go") && name != filepath.Base(file) {
+			if text, _ := os.ReadFile(filepath.Join(filepath.Dir(file), name)); strings.Contains(string(text), "\nfunc main()") {
+				return true
+			}
+		}
+	}
+	return false
+}
