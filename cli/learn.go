@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/internal/teach/source"
 )
@@ -26,6 +26,8 @@ func (a *app) learnCommand() *cobra.Command {
 		Long: `Learn lists the lessons. Each begins with a claim that sounds right and code that
 believes it. "learn start" writes the code into the directory lessons, "learn check"
 tries it in worlds that get worse and worse, and shows the smallest run that fails.
+A lesson is "finished" if its last check has passed, and "changed" if the code is
+another one since.
 
 It needs Go, and works in any directory. Outside a module that has Seedbed, the
 directory lessons becomes a module that requires the version of this command.`,
@@ -35,10 +37,7 @@ directory lessons becomes a module that requires the version of this command.`,
   seedbed learn hint`,
 		Args: cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
-			for i, l := range course.Lessons() {
-				fmt.Fprintf(a.out, "%2d  %-32s %s\n", i+1, l.Title(), l.Claim())
-			}
-			fmt.Fprintf(a.out, "\nTo begin: %s learn start 1\n", self())
+			a.listCourse()
 			return nil
 		},
 	}
@@ -154,66 +153,63 @@ func (a *app) hintLesson(_ *cobra.Command, l course.Lesson, dir string) error {
 	return os.WriteFile(file, bytes.Repeat([]byte("."), given), 0o666)
 }
 
-var (
-	worldLine = regexp.MustCompile(`^\s*--- (PASS|FAIL): TestWorlds/([^/ ]+) `)
-	// These lines of a test's report are for other tests.
-	otherLines = regexp.MustCompile(`^\s*(Run again|Saved|Shrunk from|=== |---|FAIL|PASS|ok|exit status)|^\s*\w+_test\.go:\d+: (seed|\d+ seeds hold)`)
-)
-
 // checkLesson runs the worlds of the lesson with the learner's code, until one fails.
 func (a *app) checkLesson(c *cobra.Command, l course.Lesson, dir string) error {
 	place, err := a.lessonsModule(c)
 	if err != nil {
 		return err
 	}
-	output, passed, err := l.Check(c.Context(), place, dir)
+	outcome, err := l.Check(c.Context(), place, dir)
 	if err != nil {
 		return err
 	}
+	a.exitWith(outcome.Verdict)
 	fmt.Fprintf(a.out, "%s (%s)\n\n", l.Title(), dir)
-	if passed && (!strings.Contains(output, "--- PASS: TestWorlds ") ||
-		strings.Contains(output, "--- SKIP: ")) {
-		a.code = exitUnknown
-		fmt.Fprintf(a.out, "unknown: go test has passed without running all worlds:\n\n%s", output)
-		return nil
+	for _, world := range outcome.Held {
+		fmt.Fprintln(a.out, "holds:", world)
 	}
-	a.printWorlds(output, passed)
-	if passed {
-		fmt.Fprintf(a.out, "\nWhat to remember:\n\n%s\n", l.Remember())
-	}
-	all := course.Lessons()
-	if next := slices.Index(all, l) + 1; passed && next < len(all) {
-		fmt.Fprintf(a.out, "Next: %s learn start %d\n", self(), next+1)
+	switch outcome.Verdict {
+	case checkers.Unknown:
+		fmt.Fprintln(a.out, "unknown:", outcome.Report)
+	case checkers.Violated:
+		fmt.Fprintf(a.out, "FAILS: %s\n\n%s\n", outcome.Failed, outcome.Report)
+	default:
+		fmt.Fprintf(a.out, "\nAll worlds hold. Well done.\n\nWhat to remember:\n\n%s\n", l.Remember())
+		all := course.Lessons()
+		if next := slices.Index(all, l) + 1; next < len(all) {
+			fmt.Fprintf(a.out, "Next: %s learn start %d\n", self(), next+1)
+		}
 	}
 	return nil
 }
 
-// printWorlds prints which worlds hold, and the report of the first one that fails.
-func (a *app) printWorlds(output string, ok bool) {
-	passed, world := 0, ""
-	for line := range strings.Lines(output) {
-		if found := worldLine.FindStringSubmatch(line); found != nil {
-			name := strings.ReplaceAll(found[2], "_", " ")
-			if found[1] == "PASS" {
-				passed++
-				fmt.Fprintln(a.out, "holds:", name)
-			} else {
-				world = name
-			}
+// listCourse prints the lessons with the learner's progress, and what to do next.
+func (a *app) listCourse() {
+	next, finished, begun := "", 0, false
+	row := func(name, title, dir, about string) {
+		progress := course.ProgressIn(dir)
+		fmt.Fprintln(a.out, strings.TrimRight(fmt.Sprintf("%s  %-34s %-8s  %s", name, title, progress, about), " "))
+		begun = begun || progress != course.NotStarted
+		switch {
+		case progress == course.Finished:
+			finished++
+		case next != "":
+		case progress == course.NotStarted:
+			next = "start " + strings.TrimSpace(name)
+		default:
+			next = "check " + strings.TrimSpace(name)
 		}
 	}
-	if ok {
-		fmt.Fprintln(a.out, "\nAll worlds hold. Well done.")
-		return
+	lessons := course.Lessons()
+	for i, l := range lessons {
+		row(fmt.Sprintf("%2d", i+1), l.Title(), filepath.Join(lessonsDir, l.ID), l.Claim())
 	}
-	a.code = exitViolated
-	if world != "" {
-		fmt.Fprintln(a.out, "FAILS:", world)
-	}
-	fmt.Fprintln(a.out)
-	for line := range strings.Lines(output) {
-		if !otherLines.MatchString(line) {
-			fmt.Fprint(a.out, strings.TrimPrefix(line, "        "))
-		}
+	switch {
+	case !begun:
+		fmt.Fprintf(a.out, "\nTo begin: %s learn start 1\n", self())
+	case next == "":
+		fmt.Fprintln(a.out, "\nAll are finished.")
+	default:
+		fmt.Fprintf(a.out, "\nFinished: %d of %d. Next: %s learn %s\n", finished, len(lessons), self(), next)
 	}
 }

@@ -81,6 +81,11 @@ func report(shrunk *explore.Shrunk, what, command, page, path string) string {
 
 // shrinkContext ends before the go command kills the test.
 func shrinkContext(t testing.TB) context.Context {
+	if os.Getenv("SEEDBED_INTERNAL_NO_SHRINKING") != "" { // for the tests of the lessons, which have many failures
+		ctx, stop := context.WithCancel(t.Context())
+		stop()
+		return ctx
+	}
 	test, ok := t.(*testing.T) // a fuzz test does not tell its deadline
 	if !ok {
 		return t.Context()

@@ -57,7 +57,7 @@ func Lead(r *scenarios.Result) string {
 	if cause := Cause(r); cause != "" {
 		lines = append(lines, "Cause: "+cause)
 	}
-	if o := newOverload(r); o != nil && o.missed {
+	if o := newOverload(r); o != nil && o.missed && (lines != nil || o.queue != nil) {
 		if lines == nil {
 			lines = append(lines, "Load:")
 		}

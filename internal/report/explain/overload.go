@@ -18,7 +18,7 @@ import (
 type overload struct {
 	*load
 	*pool                  // the bottleneck
-	end      time.Duration // of the last request of a client
+	end      time.Duration // of the last request
 	from, to time.Duration // the period that the figures describe
 	latency  time.Duration // the median of its successful operations
 	faulty   bool          // there were faults before from
@@ -38,6 +38,9 @@ func newOverload(r *scenarios.Result) *overload {
 		return nil
 	}
 	o := &overload{load: l, pool: p, end: slices.Max(l.offered), missed: missed}
+	if last := slices.Max(p.sent); last > o.end+o.end/4 { // clients that only repeat requests begin no operations
+		o.end = last
+	}
 	if o.end == 0 {
 		return nil
 	}
@@ -94,7 +97,9 @@ func (o *overload) cause() string {
 	switch factor := sent / (sent - o.rate(o.retries)); {
 	case !o.missed:
 		return ""
-	case o.storms() && !math.IsInf(factor, 0):
+	case o.storms() && factor > 100:
+		return fmt.Sprintf("a retry storm: retries alone keep the queue of %s full%s", o.name, after)
+	case o.storms():
 		return fmt.Sprintf("a retry storm: retries multiply the load on %s by %.1f, and keep the queue full%s",
 			o.name, factor, after)
 	case mean >= float64(len(o.servers)):

@@ -1,6 +1,8 @@
 package compare
 
 import (
+	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -15,7 +17,7 @@ func TestLessonsAreTrueForAnySeed(t *testing.T) {
 	within := func(r Result, d time.Duration) bool { return r.Recovered != nil && *r.Recovered <= d }
 	truths := map[string]func(r []Result) bool{
 		"retries": func(r []Result) bool {
-			return never(r[1]) && never(r[2]) && r[1].Requests > 380 && r[1].Requests <= 400 && within(r[0], 3*time.Second) && within(r[3], 3*time.Second) && r[3].Before > r[0].Before+1
+			return lessonAgrees(t, r) && never(r[1]) && never(r[2]) && r[1].Requests > 380 && r[1].Requests <= 400 && within(r[0], 3*time.Second) && within(r[3], 3*time.Second) && r[3].Before > r[0].Before+1
 		},
 		"breaker": func(r []Result) bool {
 			return r[0].During[0] < 30 && r[1].During[0] > r[2].During[0]+10 && r[2].During[0] > 50
@@ -91,4 +93,26 @@ func TestSameSeedGivesTheSameSeries(t *testing.T) {
 			t.Errorf("%s:\n%s", e.ID, diff)
 		}
 	}
+}
+
+// lessonAgrees reports whether the lesson on retry storms says what the comparison "retries" has shown.
+func lessonAgrees(t *testing.T, r []Result) bool {
+	text, err := os.ReadFile("../course/storm/lesson.md")
+	if err != nil {
+		t.Error(err)
+	}
+	agrees, lesson := true, strings.Join(strings.Fields(string(text)), " ")
+	for i, subject := range map[int]string{
+		1: "With three retries", 2: "With random waits (jitter)", 3: "With a budget of 10 retries for 100 requests",
+	} {
+		claim := subject + " it recovers"
+		if r[i].Recovered == nil {
+			claim = subject + " it never recovers"
+		}
+		if !strings.Contains(lesson, claim) {
+			t.Errorf("the lesson does not say: %s", claim)
+			agrees = false
+		}
+	}
+	return agrees
 }

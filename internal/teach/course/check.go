@@ -2,41 +2,70 @@ package course
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strings"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/teach/source"
 )
 
-// Check runs the worlds with the learner's code in a directory, until one fails. It returns what go test prints.
-func (l Lesson) Check(ctx context.Context, place source.Place, dir string) (output string, passed bool, err error) {
+// Check runs the worlds with the learner's code in a directory, until one fails, and records there whether the lesson
+// is finished.
+func (l Lesson) Check(ctx context.Context, place source.Place, dir string) (Outcome, error) {
+	code, err := codeDigest(dir)
+	if err != nil {
+		return Outcome{}, err
+	}
+	broken, notes, err := l.Inspect(dir)
+	if err != nil {
+		return Outcome{}, err
+	}
+	o := Outcome{Verdict: checkers.Violated, Failed: "the rules of the lesson", Report: strings.Join(broken, "\n")}
+	if len(broken) == 0 {
+		if o, err = l.runWorlds(ctx, place, dir); err != nil {
+			return o, err
+		}
+	}
+	if o.Verdict != checkers.Holds && len(notes) > 0 {
+		o.Report += "\n\n" + strings.Join(notes, "\n")
+	}
+	return o, recordProgress(dir, code, o.Verdict == checkers.Holds)
+}
+
+func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string) (Outcome, error) {
 	// Saved failures of the worlds would run first. The rest of testdata is the learner's.
 	if err := os.RemoveAll(filepath.Join(dir, "testdata", "seedbed", "TestWorlds")); err != nil {
-		return "", false, err
+		return Outcome{}, err
 	}
 	temporary, err := os.MkdirTemp("", "seedbed")
 	if err != nil {
-		return "", false, err
+		return Outcome{}, err
 	}
 	defer os.RemoveAll(temporary)
 	if place.Dir, err = filepath.Abs(dir); err != nil {
-		return "", false, err
+		return Outcome{}, err
 	}
 	overlay, err := l.writeOverlay(place.Dir, temporary)
 	if err != nil {
-		return "", false, err
+		return Outcome{}, err
 	}
-	text, err := place.Command(ctx, "test", "-overlay", overlay, "-count=1", "-v", "-failfast",
-		"-artifacts", "-outputdir", place.Dir, "-run=^TestWorlds$", ".").CombinedOutput()
-	if failed := new(exec.ExitError); errors.As(err, &failed) {
-		return string(text), false, ctx.Err()
+	test := place.Command(ctx, "test", "-overlay", overlay, "-count=1", "-v", "-failfast", "-short=false",
+		"-artifacts", "-outputdir", place.Dir, "-run=^TestWorlds$", ".")
+	// Variables that are left from other tests would select fewer runs, or ignore failures.
+	test.Env = slices.DeleteFunc(test.Env, func(v string) bool { return strings.HasPrefix(v, "SEEDBED_") })
+	text, err := test.CombinedOutput()
+	if failed := new(exec.ExitError); err != nil && (!errors.As(err, &failed) || ctx.Err() != nil) {
+		return Outcome{}, cmp.Or(ctx.Err(), err)
 	}
-	return string(text), err == nil, err
+	return ReadOutcome(string(text), err == nil), nil
 }
 
 // writeOverlay writes a file for the flag -overlay that adds the worlds to the code in a directory. In code that was

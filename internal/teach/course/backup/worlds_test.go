@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/checkers"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -14,23 +15,34 @@ import (
 func TestWorlds(t *testing.T) {
 	for _, world := range []struct {
 		name   string
-		crash  bool     // of the primary
-		faults []string // of the profile "chaos"
+		crash  sim.NodeID // for good
+		faults []string   // of the profile "chaos"
 	}{
-		{"no fault", false, nil},
-		{"the primary crashes", true, nil},
-		{"a server is paused", false, []string{"pause"}},
-		{"a server is cut off", false, []string{"isolate", "oneway", "partition"}},
-		{"messages are lost or late", false, []string{"loss", "delay", "reorder", "clog"}},
-		{"everything", false, []string{"pause", "slow", "isolate", "oneway", "partition", "loss", "delay", "reorder", "clog"}},
+		{"no fault", 0, nil},
+		{"the primary crashes", 2, nil},
+		{"the backup crashes", 3, nil},
+		{"a server is paused", 0, []string{"pause"}},
+		{"a server is cut off", 0, []string{"isolate", "oneway", "partition"}},
+		{"messages are lost or late", 0, []string{"loss", "delay", "reorder", "clog"}},
+		{"everything", 0, []string{"pause", "slow", "isolate", "oneway", "partition", "loss", "delay", "reorder", "clog"}},
 	} {
 		t.Run(world.name, func(t *testing.T) {
 			simtest.Run(t, 1000, func(w *sim.World) scenarios.Setup { return setup(w, world.crash, world.faults) })
 		})
 	}
+	t.Run("prompt answers when nothing fails", func(t *testing.T) { // so that waiting out the faults is no solution
+		simtest.Run(t, 50, func(w *sim.World) scenarios.Setup {
+			s := setup(w, 0, nil)
+			s.Check = func() (checkers.Verdict, []checkers.Violation) {
+				promised := checkers.Objective{PerMille: 900, Within: time.Second}
+				return checkers.VerdictOf(checkers.Objectives(w.History(), promised))
+			}
+			return s
+		})
+	})
 }
 
-func setup(w *sim.World, crash bool, kinds []string) scenarios.Setup {
+func setup(w *sim.World, crash sim.NodeID, kinds []string) scenarios.Setup {
 	const service, a, b = 1, 2, 3
 	first := View{Number: 1, Primary: a, Backup: b}
 	w.AddNode("view service", func() sim.Node { return &ViewService{View: first} })
@@ -49,9 +61,9 @@ func setup(w *sim.World, crash bool, kinds []string) scenarios.Setup {
 	} else {
 		w.Network().SetLatency(network.Exponential(time.Millisecond, 3*time.Millisecond))
 	}
-	if crash {
-		w.At(time.Second, func() { w.Crash(a) })
-		s.Heal = func([]sim.NodeID) { w.Crash(a) } // it stays down
+	if crash != 0 {
+		w.At(time.Second, func() { w.Crash(crash) })
+		s.Heal = func([]sim.NodeID) { w.Crash(crash) } // it stays down
 	}
 	return s
 }

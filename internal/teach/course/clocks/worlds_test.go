@@ -20,21 +20,26 @@ func TestWorlds(t *testing.T) {
 		faults []string // of the profile "clock"
 	}{
 		{"clocks agree", nil},
+		{"a holder crashes", nil},
 		{"clocks start with a wrong time", []string{"clockoffset"}},
 		{"clocks jump", []string{"clockjump", "clockfreeze"}},
 		{"clocks run fast or slow", []string{"clockdrift"}},
 		{"everything", []string{"clockoffset", "clockjump", "clockfreeze", "clockdrift"}},
 	} {
 		t.Run(world.name, func(t *testing.T) {
-			simtest.Run(t, 500, func(w *sim.World) scenarios.Setup { return setup(w, world.faults) })
+			simtest.Run(t, 500, func(w *sim.World) scenarios.Setup {
+				return setup(w, world.faults, world.name == "a holder crashes")
+			})
 		})
 	}
 }
 
-func setup(w *sim.World, kinds []string) scenarios.Setup {
+func setup(w *sim.World, kinds []string, crash bool) scenarios.Setup {
 	server := w.AddNode("lock server", func() sim.Node { return &Server{} })
-	holder := ""                // who got the lock last
-	longest := time.Duration(0) // time that a worker has held it
+	holder := ""                  // who got the lock last
+	grantedAt := time.Duration(0) // when that was
+	longest := time.Duration(0)   // time that a worker has held it
+	var gone sim.NodeID           // the holder that has crashed
 	near, far := network.Constant(200*time.Microsecond), network.Constant(40*time.Millisecond)
 	w.Network().SetRegions([]int{0, 1}, network.Regions{{near, far}, {near, near}}) // answers to the first worker take long
 	for i := range 3 {
@@ -48,6 +53,10 @@ func setup(w *sim.World, kinds []string) scenarios.Setup {
 				}
 				p.Role("holder of the lock")
 				got := w.Now()
+				if grantedAt = got; crash && gone == 0 {
+					gone = p.ID()
+					w.At(got+120*time.Millisecond, func() { w.Crash(gone) })
+				}
 				for holder = name; client.Holds(); p.Sleep(5 * time.Millisecond) {
 					if holder != name {
 						w.Violate("lock", "two holders", "%s has got the lock, and %s still believes that it holds it", holder, name)
@@ -58,11 +67,21 @@ func setup(w *sim.World, kinds []string) scenarios.Setup {
 			}
 		})
 	}
+	w.AfterEach(func() {
+		switch {
+		case w.Now()-grantedAt < 1500*time.Millisecond:
+		case holder == "":
+			w.Violate("lock", "never free", "no worker has got the lock for 1.5s, although it is free")
+		default:
+			w.Violate("lock", "never free", "no worker has got the lock since %s did at %v: want it free again after "+
+				"200ms", holder, grantedAt)
+		}
+	})
 	s := scenarios.Setup{Faults: "clock", Without: faults.KindsExcept(kinds...), Span: 3 * time.Second, Core: 4, Check: func() (checkers.Verdict, []checkers.Violation) {
-		if longest >= 100*time.Millisecond {
+		if longest >= 100*time.Millisecond || w.Now() < 2*time.Second { // shrinking tries runs that are too short to tell
 			return checkers.Holds, nil
 		}
-		return checkers.Violated, []checkers.Violation{{Checker: "lock", Message: fmt.Sprintf("no worker has held the lock for longer than %v: want 100ms", longest)}}
+		return checkers.Violated, []checkers.Violation{{Checker: "lock", Kind: "too short", Message: fmt.Sprintf("no worker has held the lock for longer than %v: want 100ms", longest)}}
 	}}
 	if slices.Contains(kinds, "clockdrift") { // the worst that is allowed
 		wrong := faults.Plan{{Fault: faults.ClockDrift{Node: 1, PPM: 100_000}}, {Fault: faults.ClockDrift{Node: 2, PPM: -100_000}}}
@@ -70,6 +89,11 @@ func setup(w *sim.World, kinds []string) scenarios.Setup {
 	}
 	if kinds == nil {
 		s.Faults = "calm"
+	}
+	s.Heal = func([]sim.NodeID) {
+		if gone != 0 {
+			w.Crash(gone) // it stays down
+		}
 	}
 	return s
 }

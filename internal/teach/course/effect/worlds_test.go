@@ -26,6 +26,13 @@ func TestWorlds(t *testing.T) {
 			simtest.Run(t, 1000, func(w *sim.World) scenarios.Setup { return setup(w, world.faults) })
 		})
 	}
+	t.Run("prompt answers when nothing fails", func(t *testing.T) { // so that waiting out the faults is no solution
+		simtest.Run(t, 50, func(w *sim.World) scenarios.Setup {
+			s := setup(w, nil)
+			s.Span, s.Bound = time.Millisecond, time.Second
+			return s
+		})
+	})
 }
 
 func setup(w *sim.World, kinds []string) scenarios.Setup {
@@ -44,12 +51,13 @@ func setup(w *sim.World, kinds []string) scenarios.Setup {
 	return s
 }
 
-// use deposits 1 several times, and reads the balance when the faults have ended.
+// use deposits amounts, often equal ones, and reads the balance when the faults have ended.
 func use(c *scenarios.Client, account sim.NodeID) {
 	client := &Client{Process: c.Process, Account: account}
 	c.Each(func(int) {
-		op := c.Invoke(history.Input{F: history.Add, Amount: 1})
-		client.Deposit(1)
+		amount := 1 + int(c.Rand("amount").N(3))
+		op := c.Invoke(history.Input{F: history.Add, Amount: int64(amount)})
+		client.Deposit(amount)
 		op.OK(history.Output{})
 	})
 	c.AwaitHeal()

@@ -8,6 +8,7 @@ import (
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 	"seedbed.example/simtest"
 )
@@ -17,7 +18,7 @@ func TestWorlds(t *testing.T) {
 		name   string
 		faults []string
 	}{
-		{"no fault", nil},
+		{"servers start one after the other", nil},
 		{"the leader crashes", nil},
 		{"late messages", []string{"delay", "reorder", "clog"}},
 		{"power failures", []string{"crash", "point", "crashloop"}},
@@ -27,6 +28,15 @@ func TestWorlds(t *testing.T) {
 		t.Run(world.name, func(t *testing.T) {
 			simtest.Run(t, 2000, func(w *sim.World) scenarios.Setup {
 				s := setup(w, world.faults)
+				if world.name == "servers start one after the other" {
+					led := false
+					w.AfterEach(func() { led = led || worldHasLeader(w) })
+					w.At(2*time.Second, func() {
+						if !led {
+							w.Violate("election", "no leader", "all servers are up, and none has led after 2s")
+						}
+					})
+				}
 				if world.name == "the leader crashes" {
 					w.At(time.Second, func() {
 						for _, id := range w.Servers() {
@@ -40,6 +50,32 @@ func TestWorlds(t *testing.T) {
 			})
 		})
 	}
+	t.Run("a server is alone", func(t *testing.T) {
+		simtest.Run(t, 100, func(w *sim.World) scenarios.Setup {
+			servers := []sim.NodeID{1, 2, 3}
+			alone := servers[choice.NewStream(w.Choices(), "world", "alone").N(3)]
+			for _, id := range servers {
+				w.AddNode(fmt.Sprint("server ", id), func() sim.Node { return &Server{Servers: servers} })
+			}
+			faults.Inject(w, servers, faults.Plan{{Fault: faults.Isolate{Node: alone}}})
+			w.AfterEach(func() {
+				if s, up := w.Node(alone).(*Server); up && s.leads {
+					w.Violate("election", "no majority", "server %d leads term %d, although no other server can have "+
+						"voted for it", alone, s.term)
+				}
+			})
+			return scenarios.Setup{Faults: "calm"}
+		})
+	})
+}
+
+func worldHasLeader(w *sim.World) bool {
+	for _, id := range w.Servers() {
+		if s, up := w.Node(id).(*Server); up && s.leads {
+			return true
+		}
+	}
+	return false
 }
 
 // setup adds servers that start one after the other. After the faults, two of them are up and must elect a leader.

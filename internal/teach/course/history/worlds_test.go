@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,15 +38,20 @@ func TestWorlds(t *testing.T) {
 		{name: "everything", clients: []string{"??", "??", "?", ".r"}, lost: true, repeated: true},
 	} {
 		t.Run(world.name, func(t *testing.T) {
-			const seeds = 5000
+			const enoughFailures = 50 // to find a small one
+			seeds := 5000
+			if testing.Short() {
+				seeds /= 10
+			}
 			var smallest []Operation
 			linearizable, failed, example := 0, 0, choice.Seed(0)
-			for seed := range choice.Seed(seeds) {
+			for seed := choice.Seed(0); int(seed) < seeds && failed < enoughFailures; seed++ {
 				h := world.run(seed)
-				if ok, _ := judge(h); ok {
+				right, _ := judge(h)
+				if right {
 					linearizable++
 				}
-				if !wrong(h) {
+				if answer, panicked := learnersAnswer(h); answer == right && panicked == nil {
 					continue
 				}
 				failed++
@@ -53,11 +59,11 @@ func TestWorlds(t *testing.T) {
 					smallest, example = h, seed
 				}
 			}
+			if failed > 0 {
+				t.Fatalf("seed %d failed\n%s", example, report(smallest))
+			}
 			if linearizable < seeds/20 || linearizable > seeds*19/20 {
 				t.Errorf("%d of %d histories are linearizable: want both kinds", linearizable, seeds)
-			}
-			if failed > 0 {
-				t.Errorf("seed %d and %d others\n%s", example, failed-1, report(smallest))
 			}
 		})
 	}
@@ -183,7 +189,19 @@ func events(operations []Operation) (all []event) {
 // wrong reports whether the learner's judge is wrong about a history.
 func wrong(operations []Operation) bool {
 	linearizable, _ := judge(operations)
-	return Linearizable(slices.Clone(operations)) != linearizable
+	answer, panicked := learnersAnswer(operations)
+	return answer != linearizable || panicked != nil
+}
+
+// learnersAnswer calls the learner's judge. If that does not return, the test ends: nothing else can stop it.
+func learnersAnswer(operations []Operation) (linearizable bool, panicked any) {
+	watchdog := time.AfterFunc(10*time.Second, func() {
+		fmt.Printf("Your function has not returned after 10s for these answers:\n\n%s", draw(operations, nil))
+		os.Exit(1)
+	})
+	defer watchdog.Stop()
+	defer func() { panicked = recover() }()
+	return Linearizable(slices.Clone(operations)), nil
 }
 
 // shrink removes operations about which the learner's judge need not know to be wrong.
@@ -198,6 +216,9 @@ func shrink(operations []Operation) []Operation {
 
 // report draws a history about which the learner's judge is wrong, and says what is right.
 func report(operations []Operation) string {
+	if _, panicked := learnersAnswer(operations); panicked != nil {
+		return fmt.Sprintf("Your function panics for these answers:\n\n%s\n%v\n", draw(operations, nil), panicked)
+	}
 	linearizable, reason := judge(operations)
 	if !linearizable {
 		return fmt.Sprintf("Your function says that these answers can be right:\n\n%s\nThey can't: %s.\n", draw(operations, nil), cmp.Or(reason, "no order explains them all"))

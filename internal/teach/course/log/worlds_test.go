@@ -20,6 +20,7 @@ func TestWorlds(t *testing.T) {
 	}{
 		{"no fault", nil},
 		{"power failures", []string{"crash", "point", "crashloop"}},
+		{"a server is gone", nil},
 		{"late messages", []string{"delay", "reorder", "clog"}},
 		{"servers are cut off", []string{"isolate", "partition", "oneway"}},
 		{"figure 8", nil},
@@ -32,6 +33,9 @@ func TestWorlds(t *testing.T) {
 			}
 			simtest.Run(t, seeds, func(w *sim.World) scenarios.Setup {
 				s := setup(w, world.faults)
+				if world.name == "a server is gone" {
+					s.Span, s.Core, s.RestDown = time.Millisecond, 2, true // any of them, from the beginning
+				}
 				if world.name == "figure 8" {
 					s.Workload.Client = func(c *scenarios.Client) { figure8(w, c) }
 					s.Workload.Clients, s.Span = 1, 4*time.Second
@@ -59,6 +63,13 @@ func setup(w *sim.World, kinds []string) scenarios.Setup {
 			for i, e := range s.Log[:min(s.committed, len(s.Log))] {
 				if i == len(committed) {
 					committed = append(committed, e)
+					lacks := func(other sim.NodeID) bool {
+						o, up := w.Node(other).(*Server)
+						return other == id || up && (len(o.Log) <= i || o.Log[i] != e)
+					}
+					if lacks(1) && lacks(2) && lacks(3) {
+						w.ViolateAbout(e.Value, "log", "one copy", "server %d commits %v, which no other server has", id, e)
+					}
 				}
 				if e != committed[i] {
 					w.ViolateAbout(committed[i].Value, "log", "lost entry", "%v was committed as entry %d, and server %d has %v there", committed[i], i+1, id, e)
@@ -85,7 +96,7 @@ func (s *Server) Status() string {
 	if s.leads {
 		does = "leads"
 	}
-	return fmt.Sprintf("%s in term %d, has %v, %d committed", does, s.Term, s.Log, s.committed)
+	return fmt.Sprintf("%s in term %d, has %d entries, %d committed", does, s.Term, len(s.Log), s.committed)
 }
 
 // A client adds values.
@@ -100,8 +111,23 @@ func use(w *sim.World, process *scenarios.Client) {
 	value := rune('a' + 12*(c.Number-1))
 	c.Each(func(i int) { c.add(value + rune(i)) })
 	c.AwaitHeal()
-	for value += 11; !c.add(value); {
-		c.Sleep(50 * time.Millisecond)
+	c.insist(w, value+11)
+}
+
+// insist adds a value again and again, until it is committed. Refusals count as progress for the check of liveness, so
+// it has a limit of its own.
+func (c *client) insist(w *sim.World, letter rune) {
+	for began := w.Now(); !c.add(letter); c.Sleep(50 * time.Millisecond) {
+		if w.Now()-began > 10*time.Second {
+			report := fmt.Sprintf("client %d has tried to add %c for 10s, and it is not committed", c.Number, letter)
+			for _, id := range w.Servers() {
+				if s, up := w.Node(id).(*Server); up {
+					report += fmt.Sprintf("\nserver %d: %s", id, s.Status())
+				}
+			}
+			w.Violate("liveness", "", "%s", report)
+			return
+		}
 	}
 }
 
@@ -145,9 +171,7 @@ func figure8(w *sim.World, process *scenarios.Client) {
 	separate("b")
 	separate("")
 	c.AwaitHeal()
-	for !c.add('c') {
-		c.Sleep(50 * time.Millisecond)
-	}
+	c.insist(w, 'c')
 }
 
 // latestLeader returns the leader of the latest term, or 0.

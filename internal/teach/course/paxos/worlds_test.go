@@ -25,13 +25,28 @@ func TestWorlds(t *testing.T) {
 		{"two proposers", 2, nil},
 		{"messages are lost or late", 3, []string{"loss", "delay", "reorder", "clog"}},
 		{"acceptors are cut off", 3, []string{"isolate", "oneway", "partition"}},
+		{"an acceptor is gone", 2, nil},
 		{"acceptors crash", 3, []string{"point"}},
 		{"everything", 3, []string{"loss", "duplicate", "delay", "reorder", "clog", "isolate", "oneway", "partition", "pause", "slow", "crash", "point", "crashloop"}},
 	} {
 		t.Run(world.name, func(t *testing.T) {
-			simtest.Run(t, 2000, func(w *sim.World) scenarios.Setup { return setup(w, world.proposers, world.faults) })
+			simtest.Run(t, 2000, func(w *sim.World) scenarios.Setup {
+				s := setup(w, world.proposers, world.faults)
+				if world.name == "an acceptor is gone" {
+					s.Span, s.Core, s.RestDown = time.Millisecond, 2, true // any of them, from the beginning
+				}
+				return s
+			})
 		})
 	}
+	t.Run("prompt answers when nothing fails", func(t *testing.T) { // so that waiting out the faults is no solution
+		simtest.Run(t, 50, func(w *sim.World) scenarios.Setup {
+			s := setup(w, 1, nil)
+			w.Network().SetLatency(network.Constant(time.Millisecond))
+			s.Span, s.Bound = time.Millisecond, 250*time.Millisecond
+			return s
+		})
+	})
 }
 
 func setup(w *sim.World, proposers int, kinds []string) scenarios.Setup {
@@ -46,8 +61,8 @@ func setup(w *sim.World, proposers int, kinds []string) scenarios.Setup {
 	s := scenarios.Setup{
 		Faults: "chaos", Without: faults.KindsExcept(kinds...), Kinds: []string{"promise"}, Span: 300 * time.Millisecond,
 		Workload: scenarios.Workload{Clients: proposers, Operations: 2 * proposers, Contend: true, Client: func(c *scenarios.Client) {
-			p := &Proposer{Process: c.Process, Number: c.Number, Acceptors: acceptors}
-			value := string(rune('A' - 1 + c.Number))
+			p := &Proposer{Process: c.Process, Number: 3 - proposers + c.Number, Acceptors: acceptors}
+			value := string(rune('A' - 1 + c.Number + 3*int(c.Rand("value").N(8))))
 			propose := func(int) {
 				op := c.Invoke(history.Input{F: history.Propose, Value: value})
 				op.OK(history.Output{Value: p.Propose(value), Found: true})

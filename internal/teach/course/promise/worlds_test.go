@@ -1,6 +1,7 @@
 package promise
 
 import (
+	"slices"
 	"strconv"
 	"testing"
 	"time"
@@ -28,6 +29,13 @@ func TestWorlds(t *testing.T) {
 			simtest.Run(t, 500, func(w *sim.World) scenarios.Setup { return setup(w, world.faults) })
 		})
 	}
+	t.Run("prompt answers when nothing fails", func(t *testing.T) { // so that waiting out the faults is no solution
+		simtest.Run(t, 50, func(w *sim.World) scenarios.Setup {
+			s := setup(w, nil)
+			s.Span, s.Bound = time.Millisecond, time.Second
+			return s
+		})
+	})
 }
 
 func setup(w *sim.World, kinds []string) scenarios.Setup {
@@ -39,12 +47,14 @@ func setup(w *sim.World, kinds []string) scenarios.Setup {
 	}
 	if kinds == nil {
 		s.Faults = "calm"
+	}
+	if !slices.Contains(kinds, "delay") {
 		w.Network().SetLatency(network.Constant(time.Millisecond)) // nothing overtakes
 	}
 	return s
 }
 
-// use adds 1 several times, and reads the total sometimes, and when the faults have ended.
+// use adds numbers, often equal ones. It reads the total sometimes, and when the faults have ended.
 func use(c *scenarios.Client, server sim.NodeID) {
 	client := &Client{Process: c.Process, Server: server}
 	c.Each(func(i int) {
@@ -53,8 +63,9 @@ func use(c *scenarios.Client, server sim.NodeID) {
 			op.OK(history.Output{Value: strconv.Itoa(client.Total()), Found: true})
 			return
 		}
-		op := c.Invoke(history.Input{F: history.Add, Amount: 1})
-		client.Add(1)
+		number := 1 + int(c.Rand("number").N(3))
+		op := c.Invoke(history.Input{F: history.Add, Amount: int64(number)})
+		client.Add(number)
 		op.OK(history.Output{})
 	})
 	c.AwaitHeal()

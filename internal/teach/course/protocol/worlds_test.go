@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	worldclock "seedbed.example/clock" // learners may have a clock of their own
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -33,6 +34,13 @@ func TestWorlds(t *testing.T) {
 			simtest.Run(t, 500, func(w *sim.World) scenarios.Setup { return numbersWorld(w, world.core, world.faults) })
 		})
 	}
+	t.Run("prompt answers when nothing fails", func(t *testing.T) { // so that waiting out the faults is no solution
+		simtest.Run(t, 50, func(w *sim.World) scenarios.Setup {
+			s := numbersWorld(w, 3, nil)
+			s.Span, s.Bound = time.Millisecond, 1500*time.Millisecond
+			return s
+		})
+	})
 }
 
 func numbersWorld(w *sim.World, core int, kinds []string) scenarios.Setup {
@@ -44,6 +52,10 @@ func numbersWorld(w *sim.World, core int, kinds []string) scenarios.Setup {
 		Faults: "chaos", Without: faults.KindsExcept(kinds...), Span: 2 * time.Second, Core: core, RestDown: true,
 		Workload: scenarios.Workload{Operations: 30, Client: func(c *scenarios.Client) {
 			client := &Client{Process: c.Process, Servers: servers}
+			if c.Number == 1 && slices.Contains(kinds, "clockdrift") { // faults change only the clocks of servers
+				w.NoteFault("clockdrift", "make the clocks of client 1 run 10% fast")
+				w.AdjustClock(c.ID(), func(c *worldclock.Clock, now time.Duration) { _ = c.SetDrift(now, 100_000) })
+			}
 			take := func(int) {
 				op := c.Invoke("next number")
 				op.OK(client.Next())

@@ -31,6 +31,13 @@ func TestWorlds(t *testing.T) {
 			simtest.Run(t, 3000, func(w *sim.World) scenarios.Setup { return setup(w, world.clients, world.faults) })
 		})
 	}
+	t.Run("prompt answers when nothing fails", func(t *testing.T) { // so that waiting out the faults is no solution
+		simtest.Run(t, 50, func(w *sim.World) scenarios.Setup {
+			s := setup(w, 2, nil)
+			s.Span, s.Bound = time.Millisecond, time.Second
+			return s
+		})
+	})
 }
 
 func setup(w *sim.World, clients int, kinds []string) scenarios.Setup {
@@ -50,8 +57,7 @@ func setup(w *sim.World, clients int, kinds []string) scenarios.Setup {
 		w.Network().SetLatency(network.Exponential(time.Millisecond, 5*time.Millisecond))
 	}
 	if slices.Equal(kinds, []string{"crash"}) {
-		s.Faults, s.Core = "calm", 2
-		w.Crash(replicas[2])
+		s.Faults, s.Span, s.Core, s.RestDown = "calm", time.Millisecond, 2, true // any of them, from the beginning
 	}
 	return s
 }

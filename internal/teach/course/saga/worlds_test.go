@@ -19,6 +19,7 @@ func TestWorlds(t *testing.T) {
 		faults []string
 	}{
 		{"no fault", nil},
+		{"lamps are sold out instead of chairs", nil},
 		{"messages get lost", []string{"loss"}},
 		{"messages are late", []string{"delay", "reorder", "clog"}},
 		{"servers crash", []string{"crash", "point"}},
@@ -26,24 +27,40 @@ func TestWorlds(t *testing.T) {
 		{"everything", []string{"crash", "point", "crashloop", "powerloss", "loss", "duplicate", "delay", "reorder", "clog", "isolate", "oneway", "partition"}},
 	} {
 		t.Run(world.name, func(t *testing.T) {
-			simtest.Run(t, 1000, func(w *sim.World) scenarios.Setup { return setup(w, world.faults) })
+			simtest.Run(t, 1000, func(w *sim.World) scenarios.Setup {
+				if world.name == "lamps are sold out instead of chairs" {
+					return setup(w, nil, "chair")
+				}
+				return setup(w, world.faults, "lamp")
+			})
 		})
 	}
+	t.Run("prompt answers when nothing fails", func(t *testing.T) { // so that waiting out the faults is no solution
+		simtest.Run(t, 50, func(w *sim.World) scenarios.Setup {
+			s := setup(w, nil, "lamp")
+			s.Workload.Clients = 1
+			s.Check = func() (checkers.Verdict, []checkers.Violation) {
+				promised := checkers.Objective{PerMille: 900, Within: time.Second}
+				return checkers.VerdictOf(checkers.Objectives(w.History(), promised))
+			}
+			return s
+		})
+	})
 }
 
-// left is what there is in the beginning. Lamps can be sold, chairs are sold out, and nobody has the money for a piano.
-func left() map[string]int { return map[string]int{"money": 1000, "lamp": 100, "piano": 1} }
+// left is what there is in the beginning. Lamps or chairs can be sold, and nobody has the money for a piano.
+func left(sold string) map[string]int { return map[string]int{"money": 1000, sold: 100, "piano": 1} }
 
 var items = []Order{{Item: "lamp", Price: 20}, {Item: "chair", Price: 50}, {Item: "lamp", Price: 20}, {Item: "piano", Price: 5000}}
 
-func setup(w *sim.World, kinds []string) scenarios.Setup {
+func setup(w *sim.World, kinds []string, sold string) scenarios.Setup {
 	slow := w.BaseDisk() // so that servers often crash in the middle of an order
 	slow.SyncLatency.Min = 5 * time.Millisecond
 	w.SetBaseDisk(slow)
 	const shop, payment, stock = 1, 2, 3
 	w.Serve("shop", func(p *sim.Process) { (&Shop{Process: p, Payment: payment, Stock: stock}).Run() })
-	w.AddNode("payment", func() sim.Node { return &Service{Left: left()} })
-	w.AddNode("stock", func() sim.Node { return &Service{Left: left()} })
+	w.AddNode("payment", func() sim.Node { return &Service{Left: left(sold)} })
+	w.AddNode("stock", func() sim.Node { return &Service{Left: left(sold)} })
 	s := scenarios.Setup{
 		Faults: "chaos", Without: faults.KindsExcept(kinds...), Core: 3, Span: 2 * time.Second,
 		Workload: scenarios.Workload{Clients: 2, Operations: 12, Client: func(c *scenarios.Client) {
@@ -61,7 +78,7 @@ func setup(w *sim.World, kinds []string) scenarios.Setup {
 			c.Sleep(5 * time.Second)
 		}},
 		Check: func() (checkers.Verdict, []checkers.Violation) {
-			return checkers.VerdictOf(judge(w.History(), w.Node(payment).(*Service), w.Node(stock).(*Service)))
+			return checkers.VerdictOf(judge(w.History(), w.Node(payment).(*Service), w.Node(stock).(*Service), sold))
 		},
 	}
 	if kinds == nil {
@@ -71,7 +88,7 @@ func setup(w *sim.World, kinds []string) scenarios.Setup {
 }
 
 // judge finds an order that is neither carried out nor without effect.
-func judge(h *history.History, payment, stock *Service) (found []checkers.Violation) {
+func judge(h *history.History, payment, stock *Service, sold string) (found []checkers.Violation) {
 	for _, op := range h.Operations() {
 		order := op.Input.(Order)
 		paid, reserved, wrong := payment.Has(order.ID), stock.Has(order.ID), ""
@@ -80,8 +97,15 @@ func judge(h *history.History, payment, stock *Service) (found []checkers.Violat
 			wrong = fmt.Sprintf("order %s is paid, but no %s is reserved", order.ID, order.Item)
 		case reserved && !paid:
 			wrong = fmt.Sprintf("a %s is reserved for order %s, but it is not paid", order.Item, order.ID)
-		case !paid && op.Outcome == history.OK && order.Item == "lamp":
-			wrong = fmt.Sprintf("order %s was accepted, and there are lamps and money, but it is neither paid nor reserved", order.ID)
+		case !paid && op.Outcome == history.OK && order.Item == sold:
+			wrong = fmt.Sprintf("order %s was accepted, and there are %ss and money, but it is neither paid nor reserved",
+				order.ID, sold)
+		case paid && payment.Orders[order.ID].Amount != order.Price:
+			wrong = fmt.Sprintf("order %s costs %d, but %d was charged", order.ID, order.Price, payment.Orders[order.ID].Amount)
+		case reserved && stock.Orders[order.ID].What != order.Item:
+			wrong = fmt.Sprintf("order %s is for a %s, but a %s is reserved", order.ID, order.Item, stock.Orders[order.ID].What)
+		case paid && order.Item != sold:
+			wrong = fmt.Sprintf("order %s is carried out, but nobody can have bought a %s", order.ID, order.Item)
 		default:
 			continue
 		}

@@ -10,7 +10,7 @@ func (g *Gateway) Ask() bool {
 		if g.try() {
 			return true
 		}
-		g.Process.Sleep(g.Process.Rand("wait").Between(wait, 2*wait))
+		g.Process.Sleep(wait) // also after the last try, since the next user's request is load too
 	}
 	return false
 }

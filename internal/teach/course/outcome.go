@@ -1,0 +1,77 @@
+package course
+
+import (
+	"regexp"
+	"strings"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
+)
+
+// An Outcome is the result of a check.
+type Outcome struct {
+	Verdict checkers.Verdict
+	Held    []string // names of worlds
+	Failed  string   // what has failed, usually a world
+	Report  string   // why; never empty unless all worlds hold
+}
+
+var (
+	worldBegins = regexp.MustCompile(`(?m)^=== RUN +TestWorlds/([^/\s]+)\n`)
+	// testLines are those of go test, and those of a report that only help with other tests.
+	testLines = regexp.MustCompile(`(?m)^(=== .*| *--- (PASS|FAIL): .*|FAIL(\s.*)?|PASS|exit status \d+|` +
+		` *(Run again|Saved): .*| *Shrunk from .*| *The run has \d+ .*|` +
+		` *\w+\.go:\d+: (seed \d+ failed( \(run \d+\))?|\d+ (of \d+ )?seeds( hold:| so far,|, because of) .*))\n`)
+	logPrefix   = regexp.MustCompile(`(?m)^    (\w+\.go:\d+: |    )`)
+	blankLines  = regexp.MustCompile(`\n\s*\n`)
+	hadFaults   = regexp.MustCompile(`Shrunk from [1-9]\d* (planned )?faults`)
+	faultsEnded = regexp.MustCompile(`faults ended at \S+ on [^;\n]+; ((?:[^;\n]+; )?)(\S+) later some (\w+) still had not finished`)
+	noFaultsEnd = regexp.MustCompile(`(?m)^.* the faults end on .*\n`)
+)
+
+// noFault is how a report says that its run has no fault.
+const noFault = "No fault is needed: it fails on a healthy network."
+
+// maxReportLines limits what a crash of the test prints, such as the stack of an endless recursion.
+const maxReportLines = 70
+
+// ReadOutcome reads what go test -v -failfast has printed for the worlds.
+func ReadOutcome(output string, passed bool) Outcome {
+	o, last := Outcome{Verdict: checkers.Violated}, output
+	for _, at := range worldBegins.FindAllStringSubmatchIndex(output, -1) {
+		o.Held = append(o.Held, strings.ReplaceAll(output[at[2]:at[3]], "_", " "))
+		last = output[at[1]:]
+	}
+	switch n := len(o.Held); {
+	case passed && strings.Contains(output, "--- PASS: TestWorlds ") && !strings.Contains(output, "--- SKIP: "):
+		o.Verdict = checkers.Holds
+		return o
+	case passed:
+		return Outcome{Verdict: checkers.Unknown, Report: "go test has passed without running all worlds:\n\n" + output}
+	case n > 0:
+		o.Held, o.Failed = o.Held[:n-1], o.Held[n-1]
+	case strings.Contains(output, "[build failed]") || strings.Contains(output, "[setup failed]"):
+		o.Failed = "the build"
+	default:
+		o.Failed = "the start of the test"
+	}
+	o.Report = prose.Abridge(readable(last), maxReportLines)
+	if o.Report == "" {
+		o.Report = "The test has ended without a report. Does your code end the process?\n\n" + strings.TrimSpace(last)
+	}
+	return o
+}
+
+// readable returns the report of a failing world for a learner. It doesn't speak of faults that the run does not have.
+func readable(output string) string {
+	report := logPrefix.ReplaceAllString(testLines.ReplaceAllString(output, ""), "")
+	if strings.Contains(report, noFault) {
+		report = faultsEnded.ReplaceAllString(report, "${1}some $3 have not finished after waiting for $2")
+		report = noFaultsEnd.ReplaceAllString(report, "")
+	}
+	if hadFaults.MatchString(output) {
+		report = strings.Replace(report, noFault,
+			"This run was found with the faults of this world, but fails without them too, so they are left out.", 1)
+	}
+	return strings.TrimSpace(blankLines.ReplaceAllString(report, "\n\n"))
+}

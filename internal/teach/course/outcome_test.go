@@ -1,0 +1,57 @@
+package course_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/teach/course"
+)
+
+func TestNoReportIsEmpty(t *testing.T) {
+	const second = "=== RUN   TestWorlds\n=== RUN   TestWorlds/calm\n=== RUN   TestWorlds/lost_messages\n"
+	for _, test := range []struct{ output, failed, report string }{
+		{second + "    worlds_test.go:9: seed 3 failed (run 4), and holds when it runs again\n--- FAIL: TestWorlds (1s)\n",
+			"lost messages", "holds when it runs again"},
+		{second + "exit status 1\nFAIL\tc\t1s\n", "lost messages", "ended without a report"},
+		{second + "fatal error: stack overflow\n" + strings.Repeat("f()\n", 500), "lost messages", "stack overflow"},
+		{"# c\n./a.go:3:1: undefined: x\nFAIL\tc [build failed]\nFAIL\n", "the build", "a.go:3:1: undefined: x"},
+		{"panic: in init\n", "the start of the test", "panic: in init"},
+		{second + "    worlds_test.go:9: seed 3 failed (run 4)\n        No fault is needed: it fails on a healthy network.\n" +
+			"        Shrunk from 2 faults and 9 operations to 0 and 2, in 80 runs.\n",
+			"lost messages", "found with the faults of this world, but fails without them too"},
+	} {
+		o := course.ReadOutcome(test.output, false)
+		if o.Verdict != checkers.Violated || o.Failed != test.failed || !strings.Contains(o.Report, test.report) ||
+			strings.Count(o.Report, "\n") > 70 {
+			t.Errorf("%+v, want %q and %q", o, test.failed, test.report)
+		}
+	}
+}
+
+func TestOnlyPackageVariablesThatChangeAreRefused(t *testing.T) {
+	for code, refused := range map[string]bool{
+		"var v = 3 * time.Second; func f() float64 { return v.Seconds() }":       false,
+		`var v = errors.New("no"); func f() error { _ = v.Error(); return v }`:   false,
+		"var v = []int{1}; func f() { for range v { _ = v[0] + len(v) } }":       false,
+		"var v = map[int]int{}; func init() { v[1] = 1 }; func f() { _ = v[1] }": false,
+		"var v int; func f(v int) { v++ }":                                       false,
+		"var v struct{ n [2]int }; func f() { v.n[1]++ }":                        true,
+		"var v int; func f() *int { return &v }":                                 true,
+		"var v = map[int]int{}; func f() { delete(v, 1) }":                       true,
+		"var v = [][]int{{1}}; func f() []int { return v[0] }":                   true,
+		"var v sync.Map; func f() { v.Store(1, 1) }":                             true,
+		"var v = g(); func g() func() { return nil }; func f() { v() }":          true,
+	} {
+		dir := t.TempDir()
+		code = `package disk; import ("errors"; "sync"; "time"); ` + code
+		if err := os.WriteFile(filepath.Join(dir, "a.go"), []byte(code), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		if broken, _, err := (course.Lesson{ID: "disk"}).Inspect(dir); err != nil || (len(broken) > 0) != refused {
+			t.Errorf("%s: %q, %v", code, broken, err)
+		}
+	}
+}

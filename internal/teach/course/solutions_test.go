@@ -1,0 +1,98 @@
+package course_test
+
+import (
+	"os"
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/teach/course"
+)
+
+// Wrong and cheating solutions fail for the right reason, and correct ones that differ from ours hold. The tests of the
+// lessons' own packages show that ours do.
+func TestSolutions(t *testing.T) {
+	var all []*variant
+	for _, l := range course.Lessons() {
+		variants, run, correct := readVariants(t, l), 0, 0
+		for _, v := range variants {
+			switch {
+			case v.fails == "":
+				correct++
+			case v.fails != rules && v.name != "the skeleton":
+				run++
+			}
+		}
+		if run < 4 || correct < 1 || variants[0].name != "the skeleton" {
+			t.Errorf("%s has %d wrong solutions that fail in a world and %d correct ones: want the skeleton, 4 and 1",
+				l.ID, run, correct)
+		}
+		all = append(all, variants...)
+	}
+	program := buildVariants(t, all)
+	for _, v := range all {
+		t.Run(v.id(), func(t *testing.T) {
+			o := v.check(t, program)
+			t.Logf("holds in %q, fails in %q:\n%s", o.Held, o.Failed, o.Report)
+			if v.fails == "" {
+				if o.Verdict != checkers.Holds {
+					t.Error("want all worlds to hold")
+				}
+				return
+			}
+			if o.Verdict != checkers.Violated || o.Failed != v.fails {
+				t.Fatalf("want it to fail in %q", v.fails)
+			}
+			if v.because == "" || !regexp.MustCompile("(?s)"+v.because).MatchString(o.Report) {
+				t.Errorf("want a report that matches %q", v.because)
+			}
+			checkAgreement(t, o)
+		})
+	}
+}
+
+// check does what learn check does. Without the tag slow it shrinks nothing, runs only the world in which a wrong
+// solution fails, and few seeds with a correct one.
+func (v *variant) check(t *testing.T, program string) course.Outcome {
+	broken, _, err := v.lesson.Inspect(v.dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(broken) > 0 || v.fails == rules {
+		return course.Outcome{Verdict: checkers.Violated, Failed: rules, Report: strings.Join(broken, "\n")}
+	}
+	test := exec.CommandContext(t.Context(), program, "-test.v", "-test.failfast")
+	test.Dir, test.Env = v.dir, append(os.Environ(), "VARIANT="+v.id())
+	switch {
+	case slow.Enabled:
+	case v.fails == "":
+		test.Args, test.Env = append(test.Args, "-test.short"), append(test.Env, "SEEDBED_SEEDS=10")
+	default:
+		test.Args = append(test.Args, "-test.run=/^"+strings.ReplaceAll(v.fails, " ", "_")+"$")
+		test.Env = append(test.Env, "SEEDBED_INTERNAL_NO_SHRINKING=1")
+	}
+	output, err := test.CombinedOutput()
+	return course.ReadOutcome(string(output), err == nil)
+}
+
+var faultless = regexp.MustCompile(`no fault|perfect|nothing fails|quiet|clocks agree|one proposer|two proposers|sold out`)
+
+// checkAgreement checks that a report agrees with itself, and with the name of its world, on whether there are faults.
+func checkAgreement(t *testing.T, o course.Outcome) {
+	t.Helper()
+	listed, needless := strings.Contains(o.Report, "\nFaults:"), strings.Contains(o.Report, "No fault is needed")
+	switch calm := faultless.MatchString(o.Failed); {
+	case calm && listed:
+		t.Error("the world has no faults, and the report lists some")
+	case !calm && needless && slow.Enabled:
+		t.Error("the world has faults, and the report says only that none is needed")
+	case needless && regexp.MustCompile(`faults end`).MatchString(o.Report):
+		t.Error("the report says that there are no faults, and when they end")
+	}
+	if regexp.MustCompile(`(?m)^(---|===|FAIL)|_test\.go:\d+: `).MatchString(o.Report) {
+		t.Error("the report has lines of go test")
+	}
+}
