@@ -2,6 +2,7 @@ package maelstrom
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -19,13 +20,33 @@ type kafka struct {
 	keys      *keys
 	positions []offsets // of each client: what it polls next
 	highest   offsets   // that was acknowledged
+	committed offsets   // one more than the highest that a client has asked to commit
+	sends     map[string][]sent
+	jumps     []jump
+}
+
+// A sent is an acknowledged record.
+type sent struct {
+	offset    int64
+	operation int // as an index in the history
+}
+
+// A jump is a reply that lets a client pass over some offsets. It is wrong if one of them has a record.
+type jump struct {
+	key       string
+	from, to  int64
+	operation int
+	committed bool // it is the reply to list_committed_offsets, and not to poll
 }
 
 // offsets has one for each key.
 type offsets map[string]int64
 
 func newKafka(c *cluster) workload {
-	return &kafka{c, newKeys(c), make([]offsets, c.values.Int("clients")), offsets{}}
+	return &kafka{
+		cluster: c, keys: newKeys(c), positions: make([]offsets, c.values.Int("clients")),
+		highest: offsets{}, committed: offsets{}, sends: map[string][]sent{},
+	}
 }
 
 func (k *kafka) operate(c *client) {
@@ -51,6 +72,7 @@ func (k *kafka) send(c *client) {
 		if r.outcome == history.OK {
 			record.Offset, _ = integer(r.object["offset"])
 			k.highest[record.Key] = max(k.highest[record.Key], record.Offset)
+			k.sends[record.Key] = append(k.sends[record.Key], sent{record.Offset, c.operation})
 		}
 		return r, history.Records(record)
 	})
@@ -85,6 +107,7 @@ func (k *kafka) assign(c *client) bool {
 			} else {
 				position, _ = integer(committed[name])
 				positions[name] = max(position, 0)
+				k.jump(jump{name, k.committed[name], position, c.operation, true})
 			}
 		}
 		k.positions[c.index] = positions
@@ -127,10 +150,14 @@ func (k *kafka) poll(c *client) {
 		for _, name := range names {
 			var pairs [][2]json.RawMessage
 			_ = json.Unmarshal(logs[name], &pairs) // the reply was checked
-			for _, pair := range pairs {
+			for i, pair := range pairs {
 				offset, _ := integer(pair[0])
+				if i == 0 {
+					k.jump(jump{name, positions[name], offset, c.operation, false})
+				}
 				records = append(records, history.Record{Key: name, Value: canonical(pair[1]), Offset: offset})
 				polled[name], positions[name] = max(polled[name], offset), max(positions[name], offset+1)
+				k.committed[name] = max(k.committed[name], offset+1)
 			}
 		}
 		return r, history.Records(records...)
@@ -157,6 +184,33 @@ func (k *kafka) finish(c *client) {
 	}
 }
 
+func (k *kafka) jump(j jump) {
+	if j.from < j.to {
+		k.jumps = append(k.jumps, j)
+	}
+}
+
+// check adds to the property of logs what only the requests show: where a client was to begin.
 func (k *kafka) check() (checkers.Verdict, []checkers.Violation) {
-	return scenarios.Satisfies(k.cluster.world, properties.Kafka{})()
+	verdict, found := scenarios.Satisfies(k.cluster.world, properties.Kafka{})()
+	if verdict == checkers.Violated {
+		return verdict, found
+	}
+	operations := k.cluster.world.History().Operations()
+	for _, j := range k.jumps {
+		i := slices.IndexFunc(k.sends[j.key], func(s sent) bool { return j.from <= s.offset && s.offset < j.to })
+		if i < 0 {
+			continue
+		}
+		op, skipped := &operations[j.operation], k.sends[j.key][i]
+		node := k.cluster.nodeOf(op.Client)
+		kind, reason := "poll skip", fmt.Sprintf("%s answered a poll of the log %s from offset %d with offset %d, "+
+			"although offset %d has a record", node, j.key, j.from, j.to, skipped.offset)
+		if j.committed {
+			kind, reason = "uncommitted offset", fmt.Sprintf("%s says that the log %s is committed up to offset %d, "+
+				"but no client has committed the record at %d", node, j.key, j.to, skipped.offset)
+		}
+		return verdictOf([]checkers.Violation{violation("kafka", kind, reason, op, &operations[skipped.operation])})
+	}
+	return verdict, found
 }

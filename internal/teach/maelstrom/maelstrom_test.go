@@ -1,0 +1,170 @@
+//go:build linux && (amd64 || arm64)
+
+package maelstrom
+
+import (
+	"encoding/json"
+	"maps"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+)
+
+func TestMain(m *testing.M) {
+	release := child.Keep()
+	code := m.Run()
+	release()
+	os.Exit(code)
+}
+
+// hunt returns a hunt of the bundled solution. Settings are pairs such as "nodes=3".
+func hunt(t testing.TB, workload, bug, settings string) explore.Hunt {
+	arguments, _ := json.Marshal(strings.Fields(workload + " " + bug))
+	values := scenarios.Values{
+		"directory": "solution", "package": ".", "arguments": string(arguments), "workload": workload,
+		"consistency-models": "strict-serializable", "nodes": "3", "clients": "6", "span": "5s", "operations": "60",
+	}
+	for _, setting := range strings.Fields(settings) {
+		name, value, _ := strings.Cut(setting, "=")
+		values[name] = value
+	}
+	s, err := Scenario(values)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return explore.Hunt{Scenario: s, Config: scenarios.Config{Parameters: maps.Clone(values)}}
+}
+
+func run(t testing.TB, h explore.Hunt, seed uint64, record bool) *scenarios.Result {
+	h.Config.Seed, h.Config.Record = seed, record
+	r, err := h.Scenario.Run(t.Context(), h.Config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+const partitions = "nemesis=partition nemesis-interval=2s "
+
+func TestCorrectSolutionsHold(t *testing.T) {
+	for workload, settings := range map[string]string{
+		"echo": "", "unique-ids": "availability=total", "broadcast": "latency=50ms latency-dist=exponential",
+		"g-set": "latency=20ms latency-dist=uniform", "g-counter": "", "pn-counter": "", "kafka": "max-writes-per-key=4",
+		"lin-kv": "", "txn-list-append": "",
+		"txn-rw-register": "availability=total consistency-models=read-uncommitted,read-committed",
+	} {
+		t.Run(workload, func(t *testing.T) {
+			h := hunt(t, workload, "", partitions+settings)
+			h.Seeds = slow.Or[uint64](2, 300)
+			report, err := h.Run(t.Context())
+			if err != nil {
+				t.Fatal(err)
+			}
+			if report.Verdict() != checkers.Holds || report.Injected["partition"] == 0 || report.Answered < 50*h.Seeds {
+				t.Errorf("%s %s %v, after %d answers and %v", report.Verdict(), report.Reason(), report.Failures,
+					report.Answered, report.Injected)
+			}
+		})
+	}
+}
+
+func TestBugsAreFound(t *testing.T) {
+	for _, c := range []struct{ workload, bug, settings, want string }{
+		{"echo", "wrong-echo", "", `echo: wrong echo: n`},
+		{"echo", "extra-field", "", `has the field "from", which Maelstrom does not allow in echo_ok`},
+		{"echo", "log-on-stdout", "", "logs on the standard error.\ngot an echo"},
+		{"echo", "wrong-dest", "", `its "dest" is "n99": want a node from n0 to n2`},
+		{"echo", "panic", "", "panicked: assignment to entry in nil map"},
+		{"echo", "exit", "", "exit status 1\nIts last output:\n  2020/01/01 00:00:00 out of ideas"},
+		{"echo", "deadlock", "", "waits in sync.Mutex.Lock"},
+		{"unique-ids", "clock", "", "duplicate"},
+		{"unique-ids", "needs-a-peer", partitions + "availability=total", "availability: too few succeed"},
+		{"broadcast", "no-retry", partitions, "still lacks it after 10s without faults"},
+		{"g-set", "invents", "", "unexpected"},
+		{"g-counter", "no-cas", "", "counter: too low"},
+		{"pn-counter", "stale-read", "", "the acknowledged adds amount to"},
+		{"kafka", "no-cas", "", "inconsistent offsets"},
+		{"kafka", "only-the-last", "", "although offset"},
+		{"kafka", "commits-too-much", "", "uncommitted offset"},
+		{"lin-kv", "seq-kv", "", "linearizability"},
+		{"lin-kv", "lww-kv", "", "linearizability"},
+		{"lin-kv", "lin-tso", "", "availability: none succeeds"},
+		{"txn-list-append", "no-cas", "", "isolation"},
+		{"txn-rw-register", "", "consistency-models=serializable", "isolation"},
+		{"txn-rw-register", "unlocks", "consistency-models=read-committed", "isolation"},
+	} {
+		t.Run(c.workload+" "+c.bug, func(t *testing.T) {
+			h := hunt(t, c.workload, c.bug, c.settings)
+			h.Seeds, h.Workers = 30, 1
+			report, err := h.Run(t.Context())
+			if err != nil || len(report.Failures) == 0 {
+				t.Fatalf("no failure: %v", err)
+			}
+			if v := report.Failures[0].Violations[0]; !strings.Contains(v.Checker+": "+v.Message, c.want) {
+				t.Errorf("%s: %s\nwant %q", v.Checker, v.Message, c.want)
+			}
+		})
+	}
+}
+
+func TestASeedIsOneRun(t *testing.T) {
+	h := hunt(t, "kafka", "", partitions)
+	first, recorded, other := run(t, h, 1, false), run(t, h, 1, true), run(t, h, 2, false)
+	if first.Hash != recorded.Hash || first.Hash == other.Hash {
+		t.Errorf("seed 1 has the hashes %v and %v, and seed 2 has %v", first.Hash, recorded.Hash, other.Hash)
+	}
+}
+
+// The solution sends an element to n0 after 100 ms, and that to the others after another 100 ms.
+func TestFigures(t *testing.T) {
+	r := run(t, hunt(t, "broadcast", "", "latency=100ms operations=400 span=4s"), 0, true)
+	f, _ := FiguresOf(r)
+	sent := r.World.Network().Sent()
+	if want := float64(sent["gossip"]+sent["gossip_ok"]) / 406; f.MessagesPerOperation-want > 1e-9 || want-f.MessagesPerOperation > 1e-9 {
+		t.Errorf("%v messages per operation, want %v", f.MessagesPerOperation, want)
+	}
+	if !f.Stable || f.Median < 100*time.Millisecond || f.Max < 300*time.Millisecond || f.Max > 450*time.Millisecond {
+		t.Errorf("%+v: want a stable latency of up to about 400 ms", f)
+	}
+	if s := Sections(r); len(s) != 1 || len(s[0].Charts) != 3 || len(s[0].Charts[2].Series) != 2 {
+		t.Errorf("the page has %+v", s)
+	}
+	tight := Challenge{Target: &Figures{MessagesPerOperation: 30, Median: time.Second, Max: 100 * time.Millisecond}}
+	if missed := tight.Missed(f); len(missed) != 1 || !strings.HasPrefix(missed[0], "maximum stable latency") {
+		t.Errorf("missed %q", missed)
+	}
+}
+
+func TestNoOperationIsUnknown(t *testing.T) {
+	if r := run(t, hunt(t, "echo", "", "operations=0"), 0, false); r.Verdict != checkers.Unknown || !strings.Contains(r.Reason, "--rate") {
+		t.Errorf("%s: %s", r.Verdict, r.Reason)
+	}
+}
+
+// BenchmarkChallenges makes runs with the sizes of three challenges. Maelstrom needs their virtual time for one.
+func BenchmarkChallenges(b *testing.B) {
+	for _, c := range []struct{ id, workload, settings string }{
+		{"3c", "broadcast", "nodes=5 clients=5 span=20s operations=200 nemesis=partition"},
+		{"3d", "broadcast", "nodes=25 clients=25 span=20s operations=2000 latency=100ms"},
+		{"5b", "kafka", "nodes=2 clients=4 span=20s operations=20000"},
+	} {
+		b.Run(c.id, func(b *testing.B) {
+			h := hunt(b, c.workload, "", c.settings)
+			if _, err := h.Builds(b.Context()); err != nil {
+				b.Fatal(err)
+			}
+			var simulated time.Duration
+			for seed := uint64(0); b.Loop(); seed++ {
+				simulated += run(b, h, seed, false).Simulated
+			}
+			b.ReportMetric(simulated.Seconds()/b.Elapsed().Seconds(), "times-real-time")
+		})
+	}
+}
