@@ -73,7 +73,7 @@ source, and runs them unchanged on simulated time: %d seeds, or as many as fit i
 it in a repro file for the replay and view commands. If all runs hold, it prints
 the messages per operation and the latency.`, maelstromSeeds, maelstromTime),
 		Example: `  seedbed maelstrom test -w echo --bin . --node-count 1 --time-limit 10
-  seedbed maelstrom test -w broadcast --bin ~/go/bin/maelstrom-broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition
+  seedbed maelstrom test -w broadcast --bin ~/go/bin/maelstrom-broadcast --time-limit 20 --rate 10 --nemesis partition
   seedbed maelstrom test -w broadcast --bin . --node-count 25 --time-limit 20 --rate 100 --latency 100 --html run.html`,
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 && c.ArgsLenAtDash() != 0 {

@@ -50,6 +50,8 @@ func runScripts(t *testing.T, directory string) {
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("GOCACHE", goCache(t)) // for scripts that run the go command
 			env.Setenv("REPROS", repros)
+			cache, _ := os.UserCacheDir()
+			env.Setenv("USER_CACHE", cache) // with another one, programs would compile the standard library again
 			env.Setenv("SLOW", strconv.FormatBool(slow.Enabled))
 			return nil
 		},

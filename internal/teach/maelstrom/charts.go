@@ -55,7 +55,8 @@ func (c *cluster) stableChart() chart.Chart {
 // latencyChart has a dot for each operation that has not succeeded, and for an even sample of the others.
 func latencyChart(operations []history.Operation) chart.Chart {
 	const dots = 2000
-	c := chart.Chart{Title: "Latency of operations", X: chart.RunTime(), Y: chart.Axis{Label: "latency", Unit: "ms", Log: true}}
+	c := chart.Chart{Title: "Latency of operations", X: chart.RunTime()}
+	c.Y = chart.Axis{Label: "latency", Unit: "ms", Log: true}
 	for i, op := range operations {
 		series := chart.Series{Name: "echo", Style: chart.Dots}
 		if in, ok := op.Input.(history.Input); ok {

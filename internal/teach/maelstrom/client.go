@@ -121,7 +121,7 @@ func (c *client) send(node, kind string, body fields) (id int64) {
 	return c.lastID
 }
 
-// receive returns the next reply to one of the requests from first on, and the ID of that. It is nil after the deadline.
+// receive returns the next reply to a request from first on, and the ID of that. It is nil after the deadline.
 func (c *client) receive(first int64, deadline time.Duration) (*message, int64) {
 	for {
 		_, received, err := c.Receive(max(deadline-c.cluster.world.Now(), 0))

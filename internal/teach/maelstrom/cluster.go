@@ -147,7 +147,8 @@ func (c *cluster) setLatencies() {
 func (c *cluster) initialize(p *sim.Process) {
 	p.Sleep(lastStart)
 	first := &client{cluster: c, Process: p, name: "c0"}
-	if !first.tellAll("init", initTimeout, func(node string) fields { return fields{"node_id": node, "node_ids": c.nodes} }) {
+	names := func(node string) fields { return fields{"node_id": node, "node_ids": c.nodes} }
+	if !first.tellAll("init", initTimeout, names) {
 		return
 	}
 	if c.values["workload"] == "broadcast" {

@@ -5,6 +5,7 @@ package maelstrom
 import (
 	"encoding/json"
 	"maps"
+	"math"
 	"os"
 	"strings"
 	"testing"
@@ -127,7 +128,7 @@ func TestFigures(t *testing.T) {
 	r := run(t, hunt(t, "broadcast", "", "latency=100ms operations=400 span=4s"), 0, true)
 	f, _ := FiguresOf(r)
 	sent := r.World.Network().Sent()
-	if want := float64(sent["gossip"]+sent["gossip_ok"]) / 406; f.MessagesPerOperation-want > 1e-9 || want-f.MessagesPerOperation > 1e-9 {
+	if want := float64(sent["gossip"]+sent["gossip_ok"]) / 406; math.Abs(f.MessagesPerOperation-want) > 1e-9 {
 		t.Errorf("%v messages per operation, want %v", f.MessagesPerOperation, want)
 	}
 	if !f.Stable || f.Median < 100*time.Millisecond || f.Max < 300*time.Millisecond || f.Max > 450*time.Millisecond {
@@ -143,7 +144,8 @@ func TestFigures(t *testing.T) {
 }
 
 func TestNoOperationIsUnknown(t *testing.T) {
-	if r := run(t, hunt(t, "echo", "", "operations=0"), 0, false); r.Verdict != checkers.Unknown || !strings.Contains(r.Reason, "--rate") {
+	r := run(t, hunt(t, "echo", "", "operations=0"), 0, false)
+	if r.Verdict != checkers.Unknown || !strings.Contains(r.Reason, "--rate") {
 		t.Errorf("%s: %s", r.Verdict, r.Reason)
 	}
 }
