@@ -199,5 +199,6 @@ func designNames([]string) []row {
 }
 
 func lessonNames([]string) []row {
-	return each(course.Lessons(), func(l course.Lesson) row { return row{l.ID, l.Title()} })
+	return append(each(course.Lessons(), func(l course.Lesson) row { return row{l.ID, l.Title()} }),
+		each(course.Challenges(), func(c course.Challenge) row { return row{c.Name(), c.Title} })...)
 }

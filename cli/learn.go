@@ -29,6 +29,9 @@ tries it in worlds that get worse and worse, and shows the smallest run that fai
 A lesson is "finished" if its last check has passed, and "changed" if the code is
 another one since.
 
+After the lessons come the challenges of Fly.io's Gossip Glomers, with names such as
+c1 and c3b. Their check is "maelstrom test" with the published flags.
+
 It needs Go, and works in any directory. Outside a module that has Seedbed, the
 directory lessons becomes a module that requires the version of this command.`,
 		Example: `  seedbed learn
@@ -53,6 +56,9 @@ directory lessons becomes a module that requires the version of this command.`,
 		c.AddCommand(&cobra.Command{
 			Use: sub.name + " [LESSON]", Short: sub.short, Args: cobra.MaximumNArgs(1),
 			RunE: func(c *cobra.Command, args []string) error {
+				if challenge, ok := challenge(args, sub.name == "start"); ok {
+					return a.learnChallenge(c, challenge)
+				}
 				l, err := lesson(args, sub.name == "start")
 				if err != nil {
 					return err
@@ -77,20 +83,13 @@ func lesson(args []string, begins bool) (course.Lesson, error) {
 	if len(args) == 1 {
 		l, ok := course.Find(args[0])
 		if !ok {
-			return l, fmt.Errorf("there is no lesson %q: want 1 to %d, see: %s learn", args[0], len(course.Lessons()), self())
+			return l, fmt.Errorf("there is no lesson %q: want 1 to %d or a challenge such as c1, see: %s learn",
+				args[0], len(course.Lessons()), self())
 		}
 		return l, nil
 	}
-	var latest course.Lesson
-	var changed int64
-	for _, l := range course.Lessons() {
-		files, _ := filepath.Glob(filepath.Join(lessonsDir, l.ID, "*"))
-		for _, file := range files {
-			if info, err := os.Stat(file); err == nil && info.ModTime().UnixNano() > changed {
-				latest, changed = l, info.ModTime().UnixNano()
-			}
-		}
-	}
+	name, changed := lastWorkedOn()
+	latest, _ := course.Find(name)
 	switch {
 	case begins && changed == 0:
 		return course.Lessons()[0], nil
@@ -100,15 +99,39 @@ func lesson(args []string, begins bool) (course.Lesson, error) {
 	return latest, nil
 }
 
+// exerciseDirs returns the names of the directories of all lessons and challenges.
+func exerciseDirs() (names []string) {
+	for _, l := range course.Lessons() {
+		names = append(names, l.ID)
+	}
+	for _, c := range course.Challenges() {
+		names = append(names, c.Name())
+	}
+	return names
+}
+
+// lastWorkedOn returns the lesson or challenge in which a file has changed last, and when; 0 if none is started.
+func lastWorkedOn() (name string, changed int64) {
+	for _, dir := range exerciseDirs() {
+		files, _ := filepath.Glob(filepath.Join(lessonsDir, dir, "*"))
+		for _, file := range files {
+			if info, err := os.Stat(file); err == nil && info.ModTime().UnixNano() > changed {
+				name, changed = dir, info.ModTime().UnixNano()
+			}
+		}
+	}
+	return name, changed
+}
+
 // insideLessons returns an error if the current directory is that of the started lessons, or of one of them.
 func insideLessons() error {
 	here, _ := os.Getwd()
 	for _, dir := range []string{here, filepath.Dir(here)} {
-		started := func(l course.Lesson) bool {
-			_, err := os.Stat(filepath.Join(dir, l.ID))
+		started := func(name string) bool {
+			_, err := os.Stat(filepath.Join(dir, name))
 			return err == nil
 		}
-		if filepath.Base(dir) == lessonsDir && slices.ContainsFunc(course.Lessons(), started) {
+		if filepath.Base(dir) == lessonsDir && slices.ContainsFunc(exerciseDirs(), started) {
 			return fmt.Errorf("run this in the directory that contains %s: cd %s", lessonsDir, quote(filepath.Dir(dir)))
 		}
 	}
@@ -178,12 +201,14 @@ func (a *app) checkLesson(c *cobra.Command, l course.Lesson, dir string) error {
 		all := course.Lessons()
 		if next := slices.Index(all, l) + 1; next < len(all) {
 			fmt.Fprintf(a.out, "Next: %s learn start %d\n", self(), next+1)
+		} else {
+			fmt.Fprintf(a.out, "Next: %s learn start %s\n", self(), course.Challenges()[0].Name())
 		}
 	}
 	return nil
 }
 
-// listCourse prints the lessons with the learner's progress, and what to do next.
+// listCourse prints the lessons and challenges with the learner's progress, and what to do next.
 func (a *app) listCourse() {
 	next, finished, begun := "", 0, false
 	row := func(name, title, dir, about string) {
@@ -204,12 +229,16 @@ func (a *app) listCourse() {
 	for i, l := range lessons {
 		row(fmt.Sprintf("%2d", i+1), l.Title(), filepath.Join(lessonsDir, l.ID), l.Claim())
 	}
+	fmt.Fprint(a.out, "\nThe challenges of Gossip Glomers:\n\n")
+	for _, c := range course.Challenges() {
+		row(fmt.Sprintf("%-3s", c.Name()), c.Title, filepath.Join(lessonsDir, c.Name()), "")
+	}
 	switch {
 	case !begun:
 		fmt.Fprintf(a.out, "\nTo begin: %s learn start 1\n", self())
 	case next == "":
 		fmt.Fprintln(a.out, "\nAll are finished.")
 	default:
-		fmt.Fprintf(a.out, "\nFinished: %d of %d. Next: %s learn %s\n", finished, len(lessons), self(), next)
+		fmt.Fprintf(a.out, "\nFinished: %d of %d. Next: %s learn %s\n", finished, len(exerciseDirs()), self(), next)
 	}
 }

@@ -1,0 +1,53 @@
+package course_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/teach/course"
+)
+
+func TestAStageBeginsWithTheCodeOfTheOneBefore(t *testing.T) {
+	lessons := t.TempDir()
+	for _, c := range course.Challenges() {
+		dir := filepath.Join(lessons, c.Name())
+		from, err := c.Start(dir, "seedbed")
+		code, _ := os.ReadFile(filepath.Join(dir, "main.go"))
+		text, _ := os.ReadFile(filepath.Join(dir, "README.md"))
+		later := len(c.ID) > 1 && c.ID[1] != 'a'
+		if err != nil || (from != "") != later || strings.Contains(string(code), "// mine") != later ||
+			!strings.Contains(string(code), "n.Handle(") || strings.Contains(string(text), "%!") {
+			t.Fatalf("%s: from %q, %v:\n%s\n%s", c.ID, from, err, code, text)
+		}
+		if err := os.WriteFile(filepath.Join(dir, "main.go"), append(code, "// mine\n"...), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		for verdict, want := range map[checkers.Verdict]course.Progress{
+			checkers.Holds: course.Finished, checkers.Violated: course.Started, checkers.Unknown: course.Started,
+		} {
+			_, err := c.Check(dir, func() (checkers.Verdict, error) { return verdict, nil })
+			if got := course.ProgressIn(dir); err != nil || got != want {
+				t.Errorf("%s %s: %q, %v, want %q", c.ID, verdict, got, err, want)
+			}
+		}
+	}
+}
+
+func TestSkeletonOfAChallengeAnswers(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "c5a")
+	c, _ := course.FindChallenge("5a")
+	if _, err := c.Start(dir, "seedbed"); err != nil {
+		t.Fatal(err)
+	}
+	node := exec.CommandContext(t.Context(), "go", "run", "-ldflags=-w", "main.go", "node.go")
+	node.Dir = dir
+	node.Stdin = strings.NewReader(`{"src":"c1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1"]}}`)
+	const want = `{"src":"n1","dest":"c1","body":{"in_reply_to":1,"type":"init_ok"}}` + "\n"
+	if got, err := node.CombinedOutput(); err != nil || string(got) != want {
+		t.Errorf("got %s, %v, want %s", got, err, want)
+	}
+}
