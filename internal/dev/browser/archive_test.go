@@ -16,6 +16,7 @@ var room string // the directory that archive makes
 
 func TestMain(m *testing.M) {
 	code := m.Run()
+	stopBrowser()
 	os.RemoveAll(room)
 	os.Exit(code)
 }

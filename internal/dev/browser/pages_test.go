@@ -1,240 +1,273 @@
 package browser
 
 import (
-	"context"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
+	"math"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/network"
-	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/report/chart"
 	pages "seedbed.example/internal/report/page"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
+	"seedbed.example/sim"
 )
 
-// chromium starts the browser without network access.
-func chromium(t *testing.T) context.Context {
+func bundled(t *testing.T, id string) *scenarios.Scenario {
 	t.Helper()
-	path, err := exec.LookPath("chromium")
+	s, err := builtin.Find(id)
 	if err != nil {
-		t.Fatalf("%v: these tests need a browser (apt-get install chromium)", err)
-	}
-	allocator, stop := chromedp.NewExecAllocator(context.Background(),
-		chromedp.ExecPath(path), chromedp.Headless, chromedp.NoSandbox, chromedp.DisableGPU, chromedp.NoFirstRun,
-		chromedp.WindowSize(1400, 900), chromedp.UserDataDir(t.TempDir()),
-		chromedp.Flag("disable-quic", true), chromedp.Flag("disable-background-networking", true),
-		chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-sync", true),
-	)
-	t.Cleanup(stop)
-	ctx, end := chromedp.NewContext(allocator)
-	t.Cleanup(end)
-	if err := chromedp.Do(ctx); err != nil { // the browser ends with the first context that uses it
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
-	t.Cleanup(cancel)
-	return ctx
+	return s
 }
 
-// page writes the page of a run that fails because of a mistake, and returns its
-// address.
-func page(t *testing.T, mistake string) string {
-	t.Helper()
-	repro, err := explore.OpenRepro(filepath.Join("..", "..", "search", "explore", "testdata", "repros", mistake+".repro.json"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	scenario, err := builtin.Find(repro.Scenario)
-	if err != nil {
-		t.Fatal(err)
-	}
-	replay, err := repro.Replay(t.Context(), scenario, true)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return write(t, scenario, replay.Result)
-}
-
-func write(t *testing.T, s *scenarios.Scenario, r *scenarios.Result) string {
-	t.Helper()
-	path := filepath.Join(t.TempDir(), "run.html")
-	file, err := os.Create(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := pages.Write(t.Context(), file, s, r); err != nil {
-		t.Fatal(err)
-	}
-	if err := file.Close(); err != nil {
-		t.Fatal(err)
-	}
-	return "file://" + path
-}
-
-// visit opens a page and then evaluates expressions, one after the other. It returns their values as text. Exceptions and
-// requests of the page fail the test.
-func visit(t *testing.T, ctx context.Context, address string, expressions ...string) []string {
-	t.Helper()
-	ctx, closeTab := chromedp.NewContext(ctx)
-	defer closeTab()
-	wrong := make(chan string, 100)
-	err := chromedp.Listen(ctx, func(event any) {
-		switch e := event.(type) {
-		case *runtime.EventExceptionThrown:
-			wrong <- fmt.Sprint("exception: ", e.ExceptionDetails)
-		case *network.EventRequestWillBeSent:
-			if e.Request.URL != address && !strings.HasPrefix(e.Request.URL, "about:") {
-				wrong <- "request: " + e.Request.URL
-			}
-		}
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := chromedp.Do(ctx, chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("#diagram"))); err != nil {
-		t.Fatal(err)
-	}
-	var values []string
-	for _, expression := range expressions {
-		value, err := chromedp.Run(ctx, chromedp.Evaluate[string]("String("+expression+")"))
-		if err != nil {
-			t.Fatalf("%s: %v", expression, err)
-		}
-		values = append(values, value)
-	}
-	if len(wrong) > 0 {
-		t.Error(<-wrong)
-	}
-	return values
-}
-
-// Expressions for [visit].
+// Expressions about the sequence diagram.
 const (
-	diagram = "document.querySelector('#diagram').textContent"
-	event   = "document.querySelector('#event').innerText"
+	namesAreOverLifelines = `all('.lanes span').every((name, i) => {
+		const a = name.getBoundingClientRect(), b = all('#diagram .lifeline')[i].getBoundingClientRect()
+		return Math.abs(a.x + a.width / 2 - b.x) < 2
+	})`
+	noLabelCoversAnArrow = `all('#diagram text').every(label => all('#diagram .shaft').every(arrow => {
+		const a = label.getBoundingClientRect(), b = arrow.getBoundingClientRect()
+		return a.bottom <= b.top || a.top >= b.bottom || a.right <= b.left || a.left >= b.right
+	}))`
+	noLabelIsCutOff = `all('#diagram text').every(label =>
+		label.getBoundingClientRect().right <= all('#diagram')[0].getBoundingClientRect().right)`
+	violationIsInView = `(box => all('#diagram g.wrong').some(mark => {
+		const r = mark.getBoundingClientRect()
+		return r.top >= box.top && r.bottom <= box.bottom
+	}))(all('.sequence .scroller')[0].getBoundingClientRect())`
 )
-
-func click(selector string) string { return "document.querySelector('" + selector + "').click()" }
-
-func press(key string) string {
-	return "document.dispatchEvent(new KeyboardEvent('keydown', {key: '" + key + "', bubbles: true}))"
-}
-
-func expect(t *testing.T, what, got string, wanted ...string) {
-	t.Helper()
-	for _, want := range wanted {
-		if !strings.Contains(got, want) {
-			t.Errorf("%s: want %q in %q", what, want, got)
-		}
-	}
-}
 
 func TestPageShowsWhatLedToTheViolation(t *testing.T) {
-	ctx := chromium(t)
-	for mistake, want := range map[string]struct{ diagram, violation string }{
-		"raft.leaseClock":           {"leader of term", "stale value"},
-		"quorum.noWriteBack":        {"read x -> nothing", "stale value"},
-		"paxos.acceptKeepsPromise":  {"P2b", "P2b"},
-		"primarybackup.unaskedRead": {"read x", "linearizability"},
-		"outbox.dualWrite":          {"transfer", "lost effect"},
-		"saga.compOvertakes":        {"Publish", "half done"},
-		"service.retryStorm":        {"Request: page 1, within 200ms", "objectives"},
+	for mistake, want := range map[string]struct{ heading, diagram, state string }{
+		"raft.leaseClock":           {"stale value", "read x", "leader of term"},
+		"quorum.noWriteBack":        {"stale value", "read x -> nothing", "x"},
+		"paxos.acceptKeepsPromise":  {"P2b", "Promise", "promised"},
+		"primarybackup.unaskedRead": {"linearizability", "read x", "primary of view"},
+		"outbox.dualWrite":          {"lost effect", "transfer", "balance"},
+		"saga.compOvertakes":        {"half done", "Publish", "compensated"},
 	} {
 		t.Run(mistake, func(t *testing.T) {
-			got := visit(t, ctx, page(t, mistake), "document.title", diagram, "document.querySelector('#lines').innerText",
-				"document.querySelector('#overview').getBoundingClientRect().height > 50 && document.querySelector('#run').getBoundingClientRect().height > 300")
-			expect(t, "title", got[0], "with mistake "+mistake+", seed ")
-			expect(t, "diagram", got[1], want.diagram, "\u2717")
-			expect(t, "lines", got[2], want.violation)
-			expect(t, "room for the diagram", got[3], "true")
+			tab := openRun(t, reproPage(t, mistake))
+			expect(t, "title", tab.value("document.title"), "with mistake "+mistake+", seed ")
+			tab.shows("header", "Violated", want.heading, "Planted bug")
+			tab.shows("#diagram", want.diagram)
+			tab.shows(".stage", want.state)
+			tab.holds("all('#lines .wrong').length > 0")
+			tab.holds("all('.sequence .scroller')[0].clientHeight > 380")
+			for _, check := range []string{namesAreOverLifelines, noLabelCoversAnArrow, noLabelIsCutOff, violationIsInView} {
+				tab.holds(check)
+			}
 		})
 	}
 }
 
 // Two primaries at the same time have bars beside each other, and the violation is below what led to it.
 func TestPageDrawsOverlappingRoles(t *testing.T) {
-	got := visit(t, chromium(t), page(t, "primarybackup.splitBrainFailover"), `(() => {
-		const bars = [...document.querySelectorAll('#diagram rect.role')].filter(r => r.textContent.includes('primary')).map(r => r.getBoundingClientRect())
-		return bars.some(a => bars.some(b => a.x !== b.x && a.top < b.bottom && b.top < a.bottom))
-	})()`, `(() => {
-		const top = marks => Math.max(...[...document.querySelectorAll(marks)].map(m => m.getBoundingClientRect().top))
-		return top('#diagram .wrong') >= top('#diagram .story')
-	})()`)
-	expect(t, "the bars overlap", got[0], "true")
-	expect(t, "the violation is last", got[1], "true")
+	tab := openRun(t, reproPage(t, "primarybackup.splitBrainFailover"))
+	tab.holds(`(bars => bars.some(a => bars.some(b => a.x !== b.x && a.top < b.bottom && b.top < a.bottom)))(
+		all('#diagram rect.role').filter(r => r.textContent.includes('primary')).map(r => r.getBoundingClientRect()))`)
+	tab.holds("all('#diagram [data-event]').at(-1).matches('.wrong')")
 }
 
-func TestPageGoesFromEventToEvent(t *testing.T) {
-	got := visit(t, chromium(t), page(t, "quorum.noWriteBack"), event, press("c"), event, press("c"), event, press("k"), event, press("j"), event)
-	expect(t, "first", got[0], "client 1: return", "because of")
-	expect(t, "its cause", got[2], "client 1: deliver", "sent by node 2")
-	expect(t, "the cause of that", got[4], "node 2: send")
-	if got[8] == got[6] {
-		t.Errorf("j and k stay at %q", got[8])
+func TestPageWorksByKeyboard(t *testing.T) {
+	tab := openRun(t, reproPage(t, "quorum.noWriteBack"))
+	tab.shows("#event", "client 1 finishes")
+	tab.keys("c")
+	tab.shows("#event", "client 1 receives", "from node 2")
+	tab.keys("c")
+	tab.shows("#event", "node 2 sends")
+	sending := tab.value("viewer.cursor.event")
+	tab.keys("k")
+	tab.holds("viewer.cursor.event !== " + sending)
+	tab.keys(kb.ArrowRight)
+	tab.holds("viewer.cursor.event === " + sending)
+
+	tab.keys("/Propagate" + kb.Enter)
+	tab.shows("#event", "Propagate")
+
+	for range 6 { // from the search past the diagram and the buttons
+		tab.keys(kb.Tab)
+		if tab.value("document.activeElement.id") == "play" {
+			break
+		}
 	}
+	tab.keys(kb.Enter)
+	tab.shows("#play", "Pause")
+	tab.keys(kb.Enter)
+	tab.shows("#play", "Play")
+
+	tab.value("all('[role=slider]')[0].focus()")
+	tab.keys(kb.Home + kb.PageUp)
+	tab.holds("viewer.cursor.at === Math.round(viewer.run.end / 10)")
+
+	tab.value("all('[data-node]')[0].focus()")
+	tab.keys(kb.Enter)
+	tab.shows(".sheet:popover-open", "node 1 at", "incarnation 1")
+	tab.keys(kb.Escape)
+	tab.holds("document.activeElement.dataset.node === '1'")
 }
 
-func TestPageUnfoldsEventsAndFindsWords(t *testing.T) {
-	count := "document.querySelectorAll('#diagram [data-event]').length"
-	got := visit(t, chromium(t), page(t, "quorum.noWriteBack"),
-		count, "document.querySelector('.fold').dispatchEvent(new MouseEvent('click', {bubbles: true}))", count,
-		"search('Propagate')", event, "document.querySelector('#all').click()", count)
-	var first, unfolded, all int
-	fmt.Sscan(got[0], &first)
-	fmt.Sscan(got[2], &unfolded)
-	fmt.Sscan(got[6], &all)
-	if first == 0 || unfolded <= first || all <= unfolded {
-		t.Errorf("%d events at first, %d with those of a fold, %d in all", first, unfolded, all)
+func TestPageUnfoldsEvents(t *testing.T) {
+	tab := openRun(t, reproPage(t, "README"))
+	const rows = "all('.paper')[0].offsetHeight"
+	first := tab.value(rows)
+	tab.value("all('.fold').at(-1).id = 'fold'")
+	tab.click("#fold text")
+	unfolded := tab.value(rows)
+	tab.value("all('.tools select')[0].focus()")
+	tab.keys(kb.ArrowDown)
+	tab.holds(fmt.Sprintf("%s < %s && %[2]s < %s", first, unfolded, rows))
+}
+
+func TestRunWithoutTheBugShowsItsOperations(t *testing.T) {
+	tab := openRun(t, reproPage(t, "README"))
+	tab.shows("h1", `client 2 read nothing after client 1's write of "1.6"`)
+	tab.click("[data-run='1']")
+	tab.shows("header", "Holds", `client 2 sees read x -> "1.6"`)
+	tab.shows("#lines", `write x "1.6"`, `read x -> "1.6"`)
+	tab.shows("#diagram .current", `read x -> "1.6"`)
+	tab.click("#difference")
+	tab.shows("#event", "The first event that the other run does not have")
+
+	tab.click("[data-run='0']")
+	tab.click("[data-tab=Operations]")
+	tab.shows(".operations .wrong", "client 2", "read x -> nothing")
+	tab.click("#orders")
+	tab.do(chromedp.Poll[chromedp.Void](
+		"document.querySelector('dialog iframe').contentDocument.querySelector('svg text')?.isConnected || false"))
+}
+
+func TestOverloadOpensOnChartsWithScales(t *testing.T) {
+	tab := openRun(t, reproPage(t, "service.retryStorm"))
+	tab.shows("h1", "retries", "queue")
+	tab.shows(".story", "goodput")
+	tab.shows(".chart", "retries", "requests/s", "10 s")
+	tab.holds(`(box => all('.chart').slice(0, 3).every(c => c.getBoundingClientRect().bottom < box.bottom + 10))(
+		all('.sections')[0].getBoundingClientRect())`)
+	tab.holds("all('.stage .meter.full').length >= 2") // the queue and the workers of the overloaded server
+	before := tab.value("viewer.cursor.at")
+	tab.click(".chart .plot")
+	tab.holds("viewer.cursor.at < " + before)
+}
+
+// A teller shows its text wherever a node can.
+type teller struct{ text string }
+
+func (n *teller) Start(env sim.Env)               { env.Role("%s", n.text) }
+func (n *teller) Receive(sim.NodeID, sim.Message) {}
+func (n *teller) Status() string                  { return n.text }
+
+func TestUsersTextStaysText(t *testing.T) {
+	const text = `</script><b id="made">"&amp;%20#`
+	scenario := &scenarios.Scenario{ID: text, Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+		server := w.AddNode(text, func() sim.Node { return &teller{text} })
+		w.Go(text+"2", func(p *sim.Process) {
+			p.Send(server, text)
+			p.Sleep(time.Second)
+			p.Log("%s", text)
+			p.Always(text, false)
+		})
+		return scenarios.Setup{Faults: "calm"}
+	}}
+	tab := openRun(t, runPage(t, scenario, scenarios.Config{}, chart.Section{
+		Title: text, Text: text, Figures: []chart.Figure{{Name: text, Value: text}},
+		Charts: []chart.Chart{{Title: text, X: chart.Axis{Names: []string{text}}, Series: []chart.Series{{Name: text}}}},
+	}))
+	tab.click("[data-node='1']")
+	for _, where := range []string{"header", "#lines", ".stage", ".sheet", ".lanes"} {
+		tab.shows(where, text)
 	}
-	expect(t, "found", got[4], "Propagate")
+	tab.value("viewer.open('Charts')")
+	tab.do(Settle())
+	tab.shows(".chart", text)
+	tab.holds("all('#made').length === 0")
 }
 
-func TestPageShowsStatesAndTheRunWithoutTheBug(t *testing.T) {
-	got := visit(t, chromium(t), page(t, "raft.staleLeaderRead"), "document.querySelector('#lanes').innerText", click("#other"), "document.querySelector('h1').innerText",
-		"(choose(run.differs), "+event+")")
-	expect(t, "states", got[0], "leader of term", "commit")
-	expect(t, "title", got[2], ": holds")
-	expect(t, "difference", got[3], "the first event that the other run does not have")
+func TestChartsHaveScalesForAnyValues(t *testing.T) {
+	points := func(ys ...float64) []chart.Series {
+		s := chart.Series{Name: "y"}
+		for x, y := range ys {
+			s.Points = append(s.Points, chart.Point{float64(x), y})
+		}
+		return []chart.Series{s}
+	}
+	bars := points(3, 7)
+	bars[0].Style = chart.Bars
+	section := chart.Section{Title: "Values", Charts: []chart.Chart{
+		{Title: "gap", Series: points(1, math.NaN(), 37), Target: &chart.Target{Name: "limit", Value: 90}},
+		{Title: "logarithmic", Y: chart.Axis{Log: true}, Series: points(0, 0.5, 700)},
+		{Title: "categories", X: chart.Axis{Names: []string{"one", "other"}}, Series: bars},
+		{Title: "negative", Series: points(-12, -3)},
+		{Title: "zero", Series: points(0)},
+		{Title: "nothing", Y: chart.Axis{Log: true}},
+	}}
+	config := scenarios.Config{Parameters: map[string]string{"operations": "2", "faults": "calm"}}
+	tab := openRun(t, runPage(t, bundled(t, "quorum"), config, section))
+	tab.click("[data-tab=Charts]")
+	for i, want := range []string{"0 20 40 60 80 100", "0.1 1 10 100 1,000", "one other", "-10", "0 1", "1 10"} {
+		labels := fmt.Sprintf("[...all('.plot')[%d].querySelectorAll('text')].map(t => t.textContent).join(' ')", i)
+		expect(t, section.Charts[i].Title, tab.value(labels), want)
+	}
+	tab.holds("!/NaN|Infinity/.test(all('.sections')[0].innerHTML)")
+	tab.holds("all('.plot .series')[0].getAttribute('d').match(/M/g).length === 2")
+}
+
+// A database notes each statement with the client that has sent it.
+func TestStatementsAreArrows(t *testing.T) {
+	scenario := scenarios.New("sql", func(w *sim.World) scenarios.Setup {
+		database := w.AddNode("database", func() sim.Node { return new(teller) })
+		w.Go("api", func(p *sim.Process) {
+			friend.WorldOf(w).Note(int(database), int(p.ID()), friend.SQL, "api (session 1): select 1")
+		})
+		return scenarios.Setup{Faults: "calm"}
+	})
+	tab := openRun(t, runPage(t, scenario, scenarios.Config{}))
+	tab.value("all('.tools select')[0].focus()")
+	tab.keys(kb.ArrowDown)
+	tab.shows("#diagram .arrow:has(.shaft)", "select 1")
+}
+
+func TestPageOfAHistoryIsDrawn(t *testing.T) {
+	config := scenarios.Config{Parameters: map[string]string{"operations": "6", "faults": "calm"}}
+	r, err := bundled(t, "quorum").Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var text strings.Builder
+	if err := pages.WriteHistory(&text, r.World.History(), r.Model); err != nil {
+		t.Fatal(err)
+	}
+	tab := openTab(t, savePage(t, text.String()))
+	expect(t, "drawing", tab.value("document.querySelector('#canvas').textContent"), "client 1", "read")
 }
 
 // The page draws only what can be seen, so a long run is no slower than a short one.
-func TestPageOfALongRunIsFast(t *testing.T) {
-	scenario, err := builtin.Find("raft")
-	if err != nil {
-		t.Fatal(err)
-	}
-	r, err := scenario.Run(t.Context(), scenarios.Config{Seed: 1, Record: true, Parameters: map[string]string{"operations": "10000", "span": "20s"}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if n := len(r.World.Trace().Events); n < 100_000 {
-		t.Fatalf("%d events, want 100,000 for this test", n)
-	}
-	got := visit(t, chromium(t), write(t, scenario, r), "document.querySelector('#all').click()", `(() => {
-		const box = document.querySelector('#run'), parts = []
-		for (let i = 0; i < 50; i++) {
-			box.scrollTop = box.scrollHeight * i / 50
-			draw()
-			parts.push(document.querySelectorAll('#diagram *').length)
+func TestPageOfALongRunDrawsLittle(t *testing.T) {
+	config := scenarios.Config{Seed: 1, Parameters: map[string]string{"operations": "10000", "span": "20s"}}
+	tab := openRun(t, runPage(t, bundled(t, "raft"), config))
+	tab.holds("viewer.run.events.length > 100000")
+	tab.value("all('.tools select')[0].focus()")
+	tab.keys(kb.ArrowDown + kb.ArrowDown)
+	var most int
+	var ms float64
+	fmt.Sscan(tab.value(`(() => {
+		const began = performance.now(), { sorted } = viewer.run, elements = []
+		for (let i = 0; i < 20; i++) {
+			viewer.select(sorted.slice(Math.floor(sorted.length * i / 20)).find(e => e.kind === 'deliver').id)
+			elements.push(all('#diagram .current').length ? all('body *').length : Infinity)
 		}
-		return Math.max(...parts)
-	})()`, `(() => {
-		const began = performance.now()
-		for (let i = 0; i < 50; i++) draw()
-		return (performance.now() - began) / 50
-	})()`)
-	var drawn int
-	fmt.Sscan(got[1], &drawn)
-	if drawn == 0 || drawn > 5000 {
-		t.Errorf("%d elements are drawn at once", drawn)
+		return [Math.max(...elements), (performance.now() - began) / 20].join(' ')
+	})()`), &most, &ms)
+	if most == 0 || most > 5000 {
+		t.Errorf("%d elements are drawn at once", most)
 	}
-	t.Logf("%d events: %d elements, %s ms to draw them", len(r.World.Trace().Events), drawn, got[2])
+	t.Logf("%s events: %d elements, %.1f ms to move the cursor", tab.value("viewer.run.events.length"), most, ms)
 }

@@ -26,13 +26,13 @@ export class Cluster {
   #legend = html('div', { class: 'key' })
   element = html('div', { class: 'cluster' }, this.#scroller, this.#legend)
 
-  /** @type {{run: Run, lines: number, peaks: Room['peaks']} | undefined} */
+  /** @type {{run: Run, lines: number[], peaks: Room['peaks']} | undefined} */
   #shown
   /** @type {import('./traffic.js').Scene | undefined} */
   #scene
   /** @type {{node: number, button: HTMLElement, dot: boolean, drawn: string}[]} */
   #cards = []
-  #cells = 6
+  #width = 0
   /** @type {Cursor} */
   #cursor = { at: 0, event: 0 }
   #emit
@@ -50,15 +50,8 @@ export class Cluster {
 
   /** @param {Run} run */
   show(run) {
-    const { parts, frames } = run.data
-    let lines = run.nodes.some(n => !n.client && !run.framesOf[n.id].length && run.notesOf[n.id].length) ? 2 : 0
-    let roles = run.spans.some(s => s.kind === 'role') || run.livesOf.flat().some(e => e.kind === 'fault')
-    for (const [, node, ...indexes] of frames) {
-      const own = indexes.map(i => parts[i])
-      roles ||= own.some(p => p.kind === 'role')
-      if (!run.nodes[node - 1].client) lines = Math.max(lines, linesOf(own.filter(p => p.kind !== 'role')))
-    }
-    this.#shown = { run, lines: Math.min(MOST_LINES, lines + Number(roles)), peaks: greatest(parts, 'gauge') }
+    const lines = run.nodes.filter(n => !n.client).map(n => Math.min(MOST_LINES, linesWanted(run, n.id)))
+    this.#shown = { run, lines, peaks: greatest(run.data.parts, 'gauge') }
     this.#cursor = { at: 0, event: 0 }
     fill(this.#legend, drawLegend(run))
     this.#arrange()
@@ -68,12 +61,12 @@ export class Cluster {
     if (!this.#shown) return
     const { run, lines } = this.#shown, width = this.#scroller.clientWidth
     const servers = run.nodes.filter(n => !n.client), clients = run.nodes.filter(n => n.client)
-    const places = arrange(servers.length, clients.length, lines, width, this.#scroller.clientHeight)
+    const places = arrange(lines, clients.length, width, this.#scroller.clientHeight)
     const boxes = new Map([...servers, ...clients].map((n, i) => [n.id, [...places.servers, ...places.clients][i]]))
     this.#scene = { run, boxes, width, dots: places.dots, emit: this.#interactive ? this.#emit : undefined }
     this.#stage.style.height = `${places.height}px`
     this.#stage.classList.toggle('dots', places.dots)
-    this.#cells = Math.min(8, Math.floor(((places.dots ? 132 : places.servers[0]?.width ?? 0) - 38) / 16))
+    this.#width = (places.dots ? 132 : places.servers[0]?.width ?? 0) - 15
     /** @type {(node: number, dot: boolean, style?: string) => {node: number, button: HTMLElement, dot: boolean, drawn: string}} */
     const card = (node, dot, style) => ({ node, dot, drawn: '', button: html('button', {
       type: 'button', style, 'data-node': node, 'data-key': `n${node}${dot}`,
@@ -96,7 +89,7 @@ export class Cluster {
     const scene = this.#scene
     if (!scene || !this.#shown) return
     const { run } = scene, conditions = run.nodes.map(n => conditionOf(run, n.id, cursor))
-    const room = { cells: this.#cells, peaks: this.#shown.peaks, ends: greatest(conditions.flatMap(c => c.parts), 'log') }
+    const room = { width: this.#width, peaks: this.#shown.peaks, ends: greatest(conditions.flatMap(c => c.parts), 'log') }
     for (const card of this.#cards) {
       const c = conditions[card.node - 1], node = run.nodes[card.node - 1], drawn = JSON.stringify([c, [...room.ends]])
       if (drawn !== card.drawn) drawNode(card.button, node, c, card.dot ? undefined : room)
@@ -108,6 +101,18 @@ export class Cluster {
       fill(this.#traffic, drawMessages(scene, cursor), drawChosen(scene, cursor))
     })
   }
+}
+
+/**
+ * The most lines that a server has below its name at any time, so that its card keeps its size.
+ * @param {Run} run
+ * @param {number} node
+ */
+function linesWanted(run, node) {
+  const frames = run.framesOf[node].map(f => f.values.map(i => run.data.parts[i]))
+  const hasRole = run.versioned || run.spansOf[node].some(s => s.kind === 'role') || frames.flat().some(p => p.kind === 'role')
+  const lines = frames.reduce((most, parts) => Math.max(most, linesOf(parts.filter(p => p.kind !== 'role'))), 1)
+  return (!frames.length && run.notesOf[node].length ? 2 : lines) + Number(hasRole)
 }
 
 /**

@@ -1,6 +1,6 @@
 // The condition of a node at the cursor: its role, its troubles and its sketch.
 
-import { time } from './format.js'
+import { count, time } from './format.js'
 import { countWhile } from './run.js'
 import { answer, undated } from './words.js'
 
@@ -60,7 +60,7 @@ export function conditionOf(run, node, cursor) {
 }
 
 /**
- * What a program, or any server without a sketch, has logged last.
+ * What a program, or any server without a sketch, has logged last, or else how many messages it has received.
  * @param {Run} run
  * @param {number} node
  * @param {number} rank
@@ -69,7 +69,9 @@ export function conditionOf(run, node, cursor) {
 function outputOf(run, node, rank) {
   const notes = run.notesOf[node], end = countWhile(notes, e => run.ranks[e.id] <= rank)
   const note = notes.slice(Math.max(0, end - 2), end).filter(e => e.detail !== 'the program has ended').at(-1)
-  return note ? [{ kind: 'output', text: undated(note.detail) }] : []
+  if (note) return [{ kind: 'output', text: undated(note.detail) }]
+  const received = countWhile(run.receivedOf[node], e => run.ranks[e.id] <= rank)
+  return [{ kind: 'text', text: `${count(received, 'message')} in` }]
 }
 
 /**
@@ -79,7 +81,7 @@ function outputOf(run, node, rank) {
  * @param {number} rank
  */
 function versionOf(run, node, rank) {
-  if (!run.livesOf.some(events => events.some(e => e.kind === 'fault'))) return ''
+  if (!run.versioned) return ''
   let next = FIRST_VERSION, running = next
   for (const e of run.livesOf[node]) {
     if (run.ranks[e.id] > rank) break

@@ -54,7 +54,7 @@ export class Details {
   openNode(node) {
     if (!this.#shown) return
     const { run, cursor } = this.#shown, c = conditionOf(run, node, cursor), status = statusOf(run, node, cursor)
-    const room = { cells: 8, ends: new Map(), peaks: greatest(run.data.parts, 'gauge') }
+    const room = { width: 300, ends: new Map(), peaks: greatest(run.data.parts, 'gauge') }
     this.#open(`${run.name(node)} at ${time(cursor.at)}`, [
       html('p', { class: 'muted' }, [`node ${node}`, c.role, c.trouble || c.past].filter(Boolean).join(', ')),
       ...c.parts.map(p => drawPart(p, room)),

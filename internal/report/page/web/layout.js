@@ -43,40 +43,41 @@ function spread(points, stage, width, height) {
  * @param {number} gap
  */
 const apart = (boxes, gap) => boxes.every((a, i) => boxes.slice(i + 1).every(b =>
-  Math.abs(a.x - b.x) >= a.width + gap || Math.abs(a.y - b.y) >= a.height + gap))
+  Math.abs(a.x - b.x) >= a.width + gap || Math.abs(a.y - b.y) >= (a.height + b.height) / 2 + gap))
 
 /**
  * Gives the servers the largest cards that fit, or dots if none do.
- * @param {number} servers
+ * @param {number[]} lines that the card of each server wants below its name
  * @param {number} clients
- * @param {number} lines that the card of a server wants below its name
  * @param {number} width
  * @param {number} height
- * @returns {{servers: Box[], clients: Box[], dots: boolean, clientDots: boolean, lines: number, height: number}}
+ * @returns {{servers: Box[], clients: Box[], dots: boolean, clientDots: boolean, height: number}}
  */
-export function arrange(servers, clients, lines, width, height) {
-  const inner = width - 2 * MARGIN, clientDots = clients * 92 > inner
+export function arrange(lines, clients, width, height) {
+  const servers = lines.length, inner = width - 2 * MARGIN, clientDots = clients * 92 > inner
   const perRow = clientDots ? Math.max(1, Math.floor(inner / (DOT + 4))) : clients
   const rowHeight = clientDots ? DOT + 4 : CLIENT, rows = clients ? Math.ceil(clients / perRow) : 0
   const stage = { x: width, y: Math.max(220, height - rows * rowHeight - (rows ? MARGIN + 14 : 0)) }
   const below = Array.from({ length: clients }, (_, i) => {
     const row = Math.floor(i / perRow), inRow = Math.min(perRow, clients - row * perRow)
-    const step = clientDots ? DOT + 4 : Math.min(170, inner / clients)
+    const step = clientDots ? DOT + 4 : Math.min(230, inner / clients)
     return {
       x: width / 2 + ((i % perRow) - (inRow - 1) / 2) * step, y: stage.y + 14 + (row + 0.5) * rowHeight,
       width: clientDots ? DOT : step - 8, height: clientDots ? DOT : CLIENT,
     }
   })
   const rest = { clients: below, clientDots, height: stage.y + (rows ? rows * rowHeight + MARGIN + 14 : 0) }
-  for (let fitting = lines; fitting >= Math.min(lines, 1); fitting--) {
+  const tall = (/** @type {number} */ n) => HEAD + n * LINE + 3
+  for (let fitting = Math.max(1, ...lines); fitting >= 1; fitting--) {
     for (const cardWidth of [servers === 1 ? 260 : 176, 156, 144, 132, 120, 108]) {
-      const tall = HEAD + fitting * LINE + (fitting ? 3 : 0), boxes = spread(ring(servers, 0.6), stage, cardWidth, tall)
-      const gap = cardWidth > 132 ? 24 : 12
-      if (tall + 2 * MARGIN <= stage.y && apart(boxes, gap)) return { ...rest, servers: boxes, dots: false, lines: fitting }
+      const boxes = spread(ring(servers, 0.6), stage, cardWidth, tall(fitting))
+        .map((box, i) => ({ ...box, height: tall(Math.min(fitting, lines[i])) }))
+      const fits = tall(fitting) + 2 * MARGIN <= stage.y && cardWidth <= inner && apart(boxes, cardWidth > 132 ? 24 : 12)
+      if (fits) return { ...rest, servers: boxes, dots: false }
     }
   }
   const size = Math.max(8, Math.min(DOT, (2.4 * Math.min(stage.x, stage.y)) / servers))
-  return { ...rest, servers: spread(ring(servers, 1), stage, size, size), dots: true, lines }
+  return { ...rest, servers: spread(ring(servers, 1), stage, size, size), dots: true }
 }
 
 /**

@@ -102,6 +102,15 @@ export class Rows {
   }
 
   /**
+   * The place between the events up to a time and the later ones.
+   * @param {number} at
+   */
+  yAfter(at) {
+    const row = this.all[countWhile(this.all, r => r.at <= at) - 1]
+    return row ? row.y + (row.gap && at === row.at ? 0 : row.height) : 1
+  }
+
+  /**
    * The rows between two places.
    * @param {number} top
    * @param {number} bottom

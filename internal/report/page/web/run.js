@@ -107,6 +107,8 @@ export class Run {
     this.callsOf = byNode(data.operations, o => this.event(o.call).node, nodes)
     this.notesOf = byNode(this.sorted.filter(e => e.kind === 'note' && !e.peer), e => e.node, nodes)
     this.livesOf = byNode(this.sorted.filter(e => e.kind === 'boot' || e.name === 'version'), e => e.node, nodes)
+    this.versioned = this.livesOf.flat().some(e => e.kind === 'fault')
+    this.receivedOf = byNode(this.sorted.filter(e => e.kind === 'deliver'), e => e.node, nodes)
     this.framesOf = this.#changes(data.frames)
     this.statusesOf = this.#changes(data.statuses)
   }

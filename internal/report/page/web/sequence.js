@@ -124,7 +124,7 @@ export class Sequence {
 
   #cursorY() {
     const rows = this.#sheet?.rows
-    return rows?.byEvent.get(this.#cursor.event)?.y ?? rows?.yAt(this.#cursor.at) ?? 0
+    return rows?.byEvent.get(this.#cursor.event)?.y ?? rows?.yAfter(this.#cursor.at) ?? 0
   }
 
   #reveal() {

@@ -2,19 +2,20 @@
 
 import { html } from './dom.js'
 import { number } from './format.js'
+import { widthOf } from './shapes.js'
 
 /**
  * @typedef {import('./run.js').Part} Part
  * @typedef {import('./run.js').Cell} Cell
  * @typedef {object} Room what the sketches of all servers have in common
- * @property {number} cells how many cells of a log fit
+ * @property {number} width in pixels
  * @property {Map<string, number>} ends the last index of the longest log, by its label
  * @property {Map<string, number>} peaks the highest value of a gauge in the run, by its label
  */
 
 /** @param {Cell} cell */
 export function drawCell({ t, l, c = 0, d }) {
-  return html('span', { class: `cell ${l ?? 'solid'}`, style: `--color: var(--series-${(c + 5) % 6})`, title: d }, t)
+  return html('span', { class: `cell ${l ?? 'solid'}`, style: `--color: var(--series-${Math.max(0, c - 1) % 6})`, title: d }, t)
 }
 
 /**
@@ -34,9 +35,10 @@ export function greatest(parts, kind) {
  * @param {Room} room
  */
 function logCells({ text, cells = [], value: last = 0 }, room) {
-  const end = Math.max(room.cells, Math.min(room.ends.get(text) ?? 0, last + room.cells - 2))
-  return Array.from({ length: room.cells }, (_, i) => {
-    const index = end - room.cells + 1 + i, cell = cells[cells.length - 1 - (last - index)]
+  const length = Math.max(3, Math.min(8, Math.floor((room.width - widthOf(text, 11) - 3) / 16)))
+  const end = Math.max(length, Math.min(room.ends.get(text) ?? 0, last + length - 2))
+  return Array.from({ length }, (_, i) => {
+    const index = end - length + 1 + i, cell = cells[cells.length - 1 - (last - index)]
     return drawCell(cell ? { ...cell, d: [`entry ${index}`, cell.d].filter(Boolean).join(': ') } : { l: 'empty' })
   })
 }

@@ -19,9 +19,14 @@ const MOST_OPERATIONS = 100
  * @returns {Line[]}
  */
 function linesOf(run) {
-  const { lines, operations, violation } = run.data
-  // If an answer reveals the violation, the last line only repeats the heading.
-  if (violation) return run.wrong && lines.filter(l => l.violation).length > 1 ? lines.slice(0, -1) : lines
+  const { lines, operations, violation, headline, property } = run.data
+  if (violation) {
+    // The last line has the verdict. As far as it repeats the heading, an answer that is wrong or a few words will do.
+    const last = lines.at(-1), before = lines.slice(0, -1)
+    if (run.wrong && before.some(l => l.violation)) return before
+    const repeats = last?.violation && last.text.endsWith(headline) && !run.data.cause
+    return repeats ? [...before, { ...last, text: `violated: ${property}` }] : lines
+  }
   const answers = operations.slice(0, MOST_OPERATIONS).map(o => {
     const e = run.event(o.return || o.call)
     return { at: e.at, event: e.id, text: `${run.name(e.node)}: ${answer(o)}` }

@@ -17,6 +17,10 @@ import { message } from './words.js'
 
 const MOST_MESSAGES = 150, MOST_LABELS = 3
 
+/** @type {(boxes: Map<number, Box>, p: Point, margin: number) => boolean} */
+const isCovered = (boxes, p, margin) => [...boxes.values()].some(box =>
+  Math.abs(p.x - box.x) < box.width / 2 + 3 * margin && Math.abs(p.y - box.y) < box.height / 2 + margin)
+
 /**
  * The attributes that make a shape a button.
  * @param {string} key by which it keeps the focus when it is drawn again
@@ -42,14 +46,17 @@ function pressable(key, name, press) {
  */
 export function drawLinks({ run, boxes, dots, emit }, at) {
   const isCut = run.cutAt(at), links = []
-  const few = run.links.size <= boxes.size // then those of the clients can be drawn too
+  // The links of clients are drawn if there are few, unless they would seem to end at a card on their way.
+  const few = run.links.size <= boxes.size
+  const isFree = (/** @type {(share: number) => Point} */ point) =>
+    [0.2, 0.4, 0.6, 0.8].every(share => !isCovered(boxes, point(share), 0))
   for (const [from, a] of boxes) {
     for (const [to, b] of boxes) {
       const there = isCut(from, to), back = isCut(to, from)
       const amongServers = !run.nodes[from - 1].client && !run.nodes[to - 1].client
       // Any link may be pressed, but otherwise only those that are used say something.
       const matters = run.links.has(`${from}-${to}`) || (emit && amongServers && !dots)
-      if (from >= to || !matters || !(there || back || amongServers || few)) continue
+      if (from >= to || !matters || !(there || back || amongServers || (few && isFree(between(a, b))))) continue
       const point = there || !back ? between(a, b) : between(b, a), whole = line(point(0), point(1))
       const state = there && back ? 'cut' : there || back ? 'oneway' : ''
       const [sender, receiver] = (there || !back ? [from, to] : [to, from]).map(n => run.name(n))
@@ -101,9 +108,7 @@ export function drawChosen({ run, boxes, width }, cursor) {
   const point = between(a, b), lost = e.kind === 'drop', end = point(lost ? 0.8 : 1)
   const name = e.kind === 'note' ? 'SQL' : message(e.kind === 'send' ? e : run.event(e.cause) ?? e)[0]
   const long = Math.hypot(end.x - point(0).x, end.y - point(0).y) > widthOf(name, 11, 600) + 40
-  const covered = (/** @type {Point} */ p) =>
-    [...boxes.values()].some(c => Math.abs(p.x - c.x) < c.width / 2 + 24 && Math.abs(p.y - c.y) < c.height / 2 + 8)
-  const place = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map(point).find(p => !covered(p)) ?? point(0.5)
+  const place = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map(point).find(p => !isCovered(boxes, p, 8)) ?? point(0.5)
   const wrong = run.isWrong(cursor.event)
   return svg('g', { class: `chosen ${wrong ? 'wrong' : lost ? 'lost' : ''}`, 'aria-hidden': 'true' },
     svg('path', { d: line(point(0), end) + (lost ? cross(end) : arrowhead(point(0), end)) }),
