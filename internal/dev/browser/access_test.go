@@ -84,7 +84,9 @@ func TestPagesFitAndAreAccessible(t *testing.T) {
 					tab.value("viewer.open('" + view + "')")
 					tab.do(Settle())
 					fits(t, tab.ctx, screen)
-					accessible(t, tab.ctx)
+					if slow.Or(i == 1 || i == 2, true) { // the tests of the cluster check the other screens
+						accessible(t, tab.ctx)
+					}
 				}
 			}
 		})

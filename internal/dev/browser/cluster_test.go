@@ -12,7 +12,8 @@ import (
 
 const nodesAreApart = `(boxes => boxes.every((a, i) => boxes.slice(i + 1).every(b =>
 	a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top ||
-	(a.width < 30 && Math.hypot(a.x - b.x, a.y - b.y) >= a.width))))(all('.stage .node').map(n => n.getBoundingClientRect()))`
+	(a.width < 30 && Math.hypot(a.x - b.x, a.y - b.y) >= a.width))))(
+	all('.stage .node').map(n => n.getBoundingClientRect()))`
 
 func (tab runTab) seek(at time.Duration) {
 	tab.t.Helper()
@@ -33,9 +34,14 @@ func TestClusterShowsAStaleRead(t *testing.T) {
 	tab.shows(".node.cut-off", "node 5")
 	tab.holds("all('.stage .link.cut').length === 4 && all('.node.wrong').length === 0")
 
-	const where = "viewer.seek(m.sent + (m.arrives - m.sent) * share), all('.stage .message circle')[0].getAttribute('cy')"
-	tab.holds(`(m => (y => y(0.2) < y(0.8))(share => +(` + where + `)))(viewer.run.messages.find(m => m.name === 'Reply' &&
-		m.from === 1))`)
+	tab.holds(`(() => {
+		const m = viewer.run.messages.find(m => m.name === 'Propose') // from a client below to the server on top
+		const y = share => {
+			viewer.seek(m.sent + (m.arrives - m.sent) * share)
+			return all('.stage .message').find(e => e.textContent.includes('Propose')).querySelector('circle').cy.baseVal.value
+		}
+		return y(0.2) > y(0.8) + 50
+	})()`)
 }
 
 func TestClusterPlaysToTheEnd(t *testing.T) {

@@ -90,7 +90,9 @@ func TestPageWorksByKeyboard(t *testing.T) {
 	tab.keys(kb.ArrowRight)
 	tab.holds("viewer.cursor.event === " + sending)
 
-	tab.keys("/Propagate" + kb.Enter)
+	tab.keys("/")
+	tab.value("document.activeElement.select()") // unlike a keyboard, chromedp also types the key that was handled
+	tab.keys("Propagate" + kb.Enter)
 	tab.shows("#event", "Propagate")
 
 	for range 6 { // from the search past the diagram and the buttons
@@ -212,7 +214,7 @@ func TestChartsHaveScalesForAnyValues(t *testing.T) {
 	config := scenarios.Config{Parameters: map[string]string{"operations": "2", "faults": "calm"}}
 	tab := openRun(t, runPage(t, bundled(t, "quorum"), config, section))
 	tab.click("[data-tab=Charts]")
-	for i, want := range []string{"0 20 40 60 80 100", "0.1 1 10 100 1,000", "one other", "-10", "0 1", "1 10"} {
+	for i, want := range []string{"0 20 40 60 80 100", "0.1 1 10 100 1,000", "one other", "-10", "0.8 1", "1 10"} {
 		labels := fmt.Sprintf("[...all('.plot')[%d].querySelectorAll('text')].map(t => t.textContent).join(' ')", i)
 		expect(t, section.Charts[i].Title, tab.value(labels), want)
 	}

@@ -102,7 +102,12 @@ func (p *run) story(events []sim.TraceEvent, violations []checkers.Violation) []
 func (p *run) tellAll(events []sim.TraceEvent, told map[uint64]bool) {
 	for i := range events {
 		switch e := &events[i]; e.Kind {
-		case sim.FaultEvent, sim.FaultEndEvent, sim.CrashEvent, sim.HaltEvent, sim.RoleEvent, sim.InvokeEvent:
+		case sim.FaultEvent, sim.FaultEndEvent:
+			// A crash or a pause has an event on its node too.
+			if e.Node != 0 || !slices.Contains([]string{"crash", "kill", "pause"}, e.Name) {
+				told[e.ID] = true
+			}
+		case sim.CrashEvent, sim.HaltEvent, sim.RoleEvent, sim.InvokeEvent:
 			told[e.ID] = true
 		}
 	}

@@ -35,8 +35,10 @@ function scale(axis, values, from, to, gap) {
   const usable = log ? values.filter(v => v > 0).map(Math.log10) : [0, ...values]
   let low = usable.reduce((a, b) => Math.min(a, b), usable[0] ?? 0)
   let high = usable.reduce((a, b) => Math.max(a, b), low)
+  if (high === low && !log) high++
   let marks = ticks(low, high, log ? Math.min(wanted, Math.ceil(high - low)) : wanted)
-  if (log) marks = [...new Set([Math.floor(low), ...marks.filter(Number.isInteger), Math.floor(high) + 1])].sort(byValue)
+  if (log) marks = [...new Set([Math.floor(low), ...marks.filter(Number.isInteger),
+    Math.floor(high) + 1])].sort(byValue)
   low = marks[0]
   if (axis.run && high > low) marks = marks.filter(v => v <= high)
   else high = marks[marks.length - 1]
@@ -55,7 +57,8 @@ function titleOf({ label = '', unit = '' }) {
   return !label || !unit || unit.startsWith('/') ? label + unit : `${label} (${unit})`
 }
 
-const withUnit = (/** @type {Axis} */ a, /** @type {number} */ v) => a.names?.[v] ?? `${number(v)} ${a.unit ?? ''}`.trim()
+const withUnit = (/** @type {Axis} */ a, /** @type {number} */ v) =>
+  a.names?.[v] ?? `${number(v)} ${a.unit ?? ''}`.trim()
 
 /**
  * One path for each series, so that 100,000 points are no more elements than ten.

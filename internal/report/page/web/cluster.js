@@ -12,6 +12,7 @@ import { drawChosen, drawLinks, drawMessages } from './traffic.js'
  * @typedef {import('./run.js').Cursor} Cursor
  * @typedef {import('./condition.js').Condition} Condition
  * @typedef {import('./state.js').Room} Room
+ * @typedef {{node: number, button: HTMLElement, dot: boolean, drawn: string}} Card
  */
 
 const MOST_LINES = 7
@@ -30,7 +31,7 @@ export class Cluster {
   #shown
   /** @type {import('./traffic.js').Scene | undefined} */
   #scene
-  /** @type {{node: number, button: HTMLElement, dot: boolean, drawn: string}[]} */
+  /** @type {Card[]} */
   #cards = []
   #width = 0
   /** @type {Cursor} */
@@ -61,18 +62,22 @@ export class Cluster {
     if (!this.#shown) return
     const { run, lines } = this.#shown, width = this.#scroller.clientWidth
     const servers = run.nodes.filter(n => !n.client), clients = run.nodes.filter(n => n.client)
-    const places = arrange(lines, clients.length, width, this.#scroller.clientHeight)
+    const height = this.#scroller.clientHeight
+    let places = arrange(lines, clients.length, width, height)
+    // The cards below a ring of dots begin in view, so that one knows of them.
+    if (places.dots) places = arrange(lines, clients.length, width, height - 44)
     const boxes = new Map([...servers, ...clients].map((n, i) => [n.id, [...places.servers, ...places.clients][i]]))
     this.#scene = { run, boxes, width, dots: places.dots, emit: this.#interactive ? this.#emit : undefined }
     this.#stage.style.height = `${places.height}px`
     this.#stage.classList.toggle('dots', places.dots)
     this.#width = (places.dots ? 132 : places.servers[0]?.width ?? 0) - 15
-    /** @type {(node: number, dot: boolean, style?: string) => {node: number, button: HTMLElement, dot: boolean, drawn: string}} */
+    /** @type {(node: number, dot: boolean, style?: string) => Card} */
     const card = (node, dot, style) => ({ node, dot, drawn: '', button: html('button', {
       type: 'button', style, 'data-node': node, 'data-key': `n${node}${dot}`,
       onclick: event => this.#emit('node', { node, element: event.currentTarget }),
     }) })
-    const placed = [...boxes].map(([node, b]) => card(node, run.nodes[node - 1].client ? places.clientDots : places.dots,
+    const placed = [...boxes].map(([node, b]) => card(node, run.nodes[node - 1].client ? places.clientDots :
+      places.dots,
       `left: ${b.x - b.width / 2}px; top: ${b.y - b.height / 2}px; width: ${b.width}px; height: ${b.height}px`))
     const listed = places.dots ? servers.map(n => card(n.id, false)) : []
     this.#cards = [...placed, ...listed]
@@ -89,7 +94,8 @@ export class Cluster {
     const scene = this.#scene
     if (!scene || !this.#shown) return
     const { run } = scene, conditions = run.nodes.map(n => conditionOf(run, n.id, cursor))
-    const room = { width: this.#width, peaks: this.#shown.peaks, ends: greatest(conditions.flatMap(c => c.parts), 'log') }
+    const room = { width: this.#width, peaks: this.#shown.peaks,
+      ends: greatest(conditions.flatMap(c => c.parts), 'log') }
     for (const card of this.#cards) {
       const c = conditions[card.node - 1], node = run.nodes[card.node - 1], drawn = JSON.stringify([c, [...room.ends]])
       if (drawn !== card.drawn) drawNode(card.button, node, c, card.dot ? undefined : room)
@@ -110,7 +116,8 @@ export class Cluster {
  */
 function linesWanted(run, node) {
   const frames = run.framesOf[node].map(f => f.values.map(i => run.data.parts[i]))
-  const hasRole = run.versioned || run.spansOf[node].some(s => s.kind === 'role') || frames.flat().some(p => p.kind === 'role')
+  const hasRole = run.versioned || run.spansOf[node].some(s => s.kind === 'role') ||
+    frames.flat().some(p => p.kind === 'role')
   const lines = frames.reduce((most, parts) => Math.max(most, linesOf(parts.filter(p => p.kind !== 'role'))), 1)
   return (!frames.length && run.notesOf[node].length ? 2 : lines) + Number(hasRole)
 }
@@ -122,7 +129,8 @@ function linesWanted(run, node) {
 function keepingFocus(parent, redraw) {
   const key = parent.contains(document.activeElement) && document.activeElement?.getAttribute('data-key')
   redraw()
-  if (key) /** @type {HTMLElement | null} */ (parent.querySelector(`[data-key="${key}"]`))?.focus({ preventScroll: true })
+  const same = /** @type {HTMLElement | null} */ (key ? parent.querySelector(`[data-key="${key}"]`) : null)
+  same?.focus({ preventScroll: true })
 }
 
 /**
@@ -138,8 +146,9 @@ function drawNode(button, node, c, room) {
   ].filter(Boolean).join(' ')
   button.title = [node.name, c.role, c.trouble].filter(Boolean).join(', ')
   if (!room) {
-    button.setAttribute('aria-label', button.title)
-    return fill(button, /\d+$/.exec(node.name)?.[0] ?? node.name.slice(0, 2))
+    const short = /\d+$/.exec(node.name)?.[0] ?? node.name.slice(0, 2)
+    button.setAttribute('aria-label', `${short} (${button.title})`)
+    return fill(button, short)
   }
   fill(button,
     html('span', { class: 'inside' },

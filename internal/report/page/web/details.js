@@ -15,7 +15,8 @@ export class Details {
   #now = html('strong', { class: 'now' })
   #event = html('span', { id: 'event' })
   #sheet = html('div', { class: 'sheet', popover: 'auto', role: 'dialog', 'aria-label': 'Details', tabindex: 0 })
-  #line = html('button', { type: 'button', title: 'Show all of it', onclick: () => this.#openEvent() }, this.#now, this.#event)
+  #line = html('button', { type: 'button', title: 'Show all of it', onclick: () => this.#openEvent() }, this.#now,
+    this.#event)
   element = html('div', { class: 'details' }, this.#line, this.#sheet)
   /** @type {{run: Run, cursor: Cursor, differs: boolean} | undefined} */
   #shown
@@ -32,7 +33,8 @@ export class Details {
     this.#event.setAttribute('aria-live', playing || !e ? 'off' : 'polite')
     this.#now.textContent = time(cursor.at)
     const flying = e ? 0 : run.inFlight(cursor).length
-    const between = cursor.at >= run.end ? 'the run ends' : `${flying ? count(flying, 'message') : 'no message'} on the way`
+    const between = cursor.at >= run.end ? 'the run ends' :
+      `${flying ? count(flying, 'message') : 'no message'} on the way`
     this.#event.textContent = !e ? between :
       (differs ? 'The first event that the other run does not have: ' : '') + sentence(run, e)
   }

@@ -72,7 +72,8 @@ export function arrange(lines, clients, width, height) {
     for (const cardWidth of [servers === 1 ? 260 : 176, 156, 144, 132, 120, 108]) {
       const boxes = spread(ring(servers, 0.6), stage, cardWidth, tall(fitting))
         .map((box, i) => ({ ...box, height: tall(Math.min(fitting, lines[i])) }))
-      const fits = tall(fitting) + 2 * MARGIN <= stage.y && cardWidth <= inner && apart(boxes, cardWidth > 132 ? 24 : 12)
+      const fits = tall(fitting) + 2 * MARGIN <= stage.y && cardWidth <= inner &&
+        apart(boxes, cardWidth > 132 ? 24 : 12)
       if (fits) return { ...rest, servers: boxes, dots: false }
     }
   }

@@ -84,7 +84,8 @@ function arrow(sheet, e, row) {
  * @param {Row} row
  */
 export function drawWait({ run, rows, xs }, { event: e, y, packets }) {
-  const sent = e && isArrow(e) && e.kind !== 'note' && !packets && run.event(e.cause), before = rows.between(y - 1, y - 1)[0]
+  const sent = e && isArrow(e) && e.kind !== 'note' && !packets && run.event(e.cause),
+    before = rows.between(y - 1, y - 1)[0]
   if (!sent || !before || sent.at >= before.at) return undefined
   const from = xs.get(e.peer) ?? 0, side = from + Math.sign((xs.get(e.node) ?? 0) - from) * 7
   return svg('path', { class: 'wait', d: `M${from} ${rows.yAt(sent.at)}H${side}V${y + SHAFT}` })
@@ -109,7 +110,8 @@ export function drawRow(sheet, row) {
   const { run, xs, left, right } = sheet, { event: e, gap, y, height } = row, middle = (left + right) / 2
   const area = svg('rect', { class: 'area', x: 0, y, width: right, height })
   if (gap) {
-    const words = [gap.lasts > 0 && `${time(gap.lasts)} later`, gap.hidden.length && `show ${count(gap.hidden.length, 'event')}`]
+    const words = [gap.lasts > 0 && `${time(gap.lasts)} later`, gap.hidden.length &&
+      `show ${count(gap.hidden.length, 'event')}`]
     const { x, width, element } = text(sheet, ['', words.filter(Boolean).join(' · ')], middle, y + 15)
     return svg('g', { class: gap.hidden.length ? 'gap fold' : 'gap', 'data-fold': gap.hidden[0]?.id }, area,
       svg('path', { d: `M${left} ${y + 11}H${right}` }),
@@ -131,7 +133,8 @@ export function drawRow(sheet, row) {
  * @param {number} bottom
  */
 export function drawLifelines({ run, rows, xs }, top, bottom) {
-  /** @type {(kind: string, node: number, from: number, to: number, width: number, title: string) => SVGElement | false} */
+  /** @type {(kind: string, node: number, from: number, to: number, width: number, title: string) =>
+   *   SVGElement | false} */
   const bar = (kind, node, from, to, width, title) => {
     const x = xs.get(node), y = Math.max(from, top)
     return x !== undefined && from < bottom && to > top && svg('rect', {

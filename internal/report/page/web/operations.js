@@ -43,7 +43,8 @@ export class Operations {
       return html('tr', { class: o.wrong ? 'wrong' : o.outcome },
         html('td', {}, time(call.at)), html('td', {}, run.name(call.node)),
         html('td', {}, html('button', { type: 'button', onclick: () => this.#select(o.return || o.call) }, answer(o)),
-          (o.wrong || o.evidence) && html('span', { class: `badge ${o.wrong ? 'bad' : ''}` }, o.wrong ? 'wrong' : 'evidence')),
+          (o.wrong || o.evidence) &&
+            html('span', { class: `badge ${o.wrong ? 'bad' : ''}` }, o.wrong ? 'wrong' : 'evidence')),
         html('td', {}, o.return ? time(run.event(o.return).at - call.at) : '–'))
     }))
     const paged = operations.length > PAGE
@@ -58,7 +59,8 @@ export class Operations {
     const range = paged ? `${number(first + 1)} to ${number(Math.min(first + PAGE, operations.length))} of ` : ''
     fill(this.#footer, html('span', { class: 'muted' }, range + count(operations.length, 'operation')),
       turn('Earlier', first - PAGE), turn('Later', first + PAGE),
-      orders && html('button', { type: 'button', class: 'button', id: 'orders', onclick: () => this.#openOrders(orders) },
+      orders && html('button',
+        { type: 'button', class: 'button', id: 'orders', onclick: () => this.#openOrders(orders) },
         'Possible orders'))
   }
 
@@ -77,7 +79,8 @@ export class Operations {
     const run = this.#run
     if (!run) return
     const { operations } = run.data, chosen = run.operations.get(cursor.event)
-    const index = chosen ? operations.indexOf(chosen) : countWhile(operations, o => run.event(o.call).at <= cursor.at) - 1
+    const index = chosen ? operations.indexOf(chosen) :
+      countWhile(operations, o => run.event(o.call).at <= cursor.at) - 1
     const first = Math.floor(Math.max(0, index) / PAGE) * PAGE
     if (first !== this.#first) this.#turnTo(first)
     const rows = [...this.#body.rows], row = rows[index - first], box = this.#scroller

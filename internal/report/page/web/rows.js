@@ -55,7 +55,8 @@ export class Rows {
     let last = 0
     const gap = (/** @type {number} */ until) => {
       const lasts = until - last
-      if (hidden.length > 20 || lasts > Math.max(run.end / 50, run.latency * 10)) this.#add({ at: last, height: 22, gap: { hidden, lasts } })
+      const long = lasts > Math.max(run.end / 50, run.latency * 10)
+      if (hidden.length > 20 || long) this.#add({ at: last, height: 22, gap: { hidden, lasts } })
       hidden = []
     }
     for (const e of run.sorted) {

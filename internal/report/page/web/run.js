@@ -176,7 +176,9 @@ export class Run {
     const cut = new Set(), all = this.nodes.map(n => n.id), size = all.length + 1
     for (const c of this.cuts) {
       if (c.began > at || c.ended <= at) continue
-      for (const from of c.from.length ? c.from : all) for (const to of c.to.length ? c.to : all) cut.add(from * size + to)
+      for (const from of c.from.length ? c.from : all) {
+        for (const to of c.to.length ? c.to : all) cut.add(from * size + to)
+      }
     }
     return (from, to) => cut.has(from * size + to)
   }

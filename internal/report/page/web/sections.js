@@ -22,8 +22,10 @@ function traffic(run) {
     for (const m of messages) points[Math.min(BINS - 1, Math.floor(m.sent / 1e9 / step))][1] += 1 / step
     return points
   }
-  const latencies = (/** @type {boolean} */ ok) => run.data.operations.filter(o => o.return && (o.outcome === 'ok') === ok)
-    .map(o => /** @type {Point} */ ([run.event(o.call).at / 1e9, (run.event(o.return).at - run.event(o.call).at) / 1e6]))
+  const latencies = (/** @type {boolean} */ ok) => run.data.operations.filter(o => o.return &&
+    (o.outcome === 'ok') === ok)
+    .map(o => /** @type {Point} */ ([run.event(o.call).at / 1e9,
+      (run.event(o.return).at - run.event(o.call).at) / 1e6]))
   // A message that was duplicated arrives twice.
   const sent = run.messages.filter((m, i) => m.send !== run.messages[i - 1]?.send), lost = sent.filter(m => m.lost)
   const charts = [{
@@ -33,7 +35,8 @@ function traffic(run) {
     ].filter(s => s.points.length),
   }, {
     title: 'Messages', x, y: { unit: 'per second' },
-    series: [{ name: 'sent', points: rate(sent) }, ...(lost.length ? [{ name: 'lost', tone: 'fault', points: rate(lost) }] : [])],
+    series: [{ name: 'sent', points: rate(sent) },
+      ...(lost.length ? [{ name: 'lost', tone: 'fault', points: rate(lost) }] : [])],
   }]
   const figures = Object.entries({ Operations: run.data.operations, Messages: sent, Lost: lost, Events: run.events })
     .map(([name, all]) => ({ name, value: number(all.length) }))

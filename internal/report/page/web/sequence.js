@@ -16,7 +16,8 @@ const GUTTER = 62, AHEAD = 200
 export class Sequence {
   #lanes = html('div', { class: 'lanes' })
   #diagram = svg('svg', {
-    id: 'diagram', role: 'img', 'aria-label': 'Messages between the nodes, from top to bottom. The steps say the same in words.',
+    id: 'diagram', role: 'img',
+      'aria-label': 'Messages between the nodes, from top to bottom. The steps say the same in words.',
   })
   #paper = html('div', { class: 'paper' }, this.#diagram)
   #scroller = html('div', { class: 'scroller', tabindex: 0, role: 'group', 'aria-label': 'Sequence diagram' },
@@ -133,7 +134,9 @@ export class Sequence {
     if (y < top + margin / 2) box.scrollTop = (y - margin / 2) / this.#gear
     else if (y > top + visible - margin) box.scrollTop = (y - visible + margin) / this.#gear
     const x = this.#sheet?.xs.get(this.#run?.event(this.#cursor.event)?.node ?? 0)
-    if (x && (x < box.scrollLeft + 20 || x > box.scrollLeft + box.clientWidth - 20)) box.scrollLeft = x - box.clientWidth / 2
+    if (x && (x < box.scrollLeft + 20 || x > box.scrollLeft + box.clientWidth - 20)) {
+      box.scrollLeft = x - box.clientWidth / 2
+    }
   }
 
   #draw() {
@@ -144,7 +147,8 @@ export class Sequence {
     const visible = box.clientHeight - this.#lanes.offsetHeight
     const bottom = Math.min(Math.max(rows.height, visible), scrolled + visible + AHEAD)
     this.#diagram.setAttribute('viewBox', `0 ${top} ${right} ${bottom - top}`)
-    this.#diagram.style.cssText = `top: ${box.scrollTop - (scrolled - top)}px; width: ${right}px; height: ${bottom - top}px`
+    this.#diagram.style.cssText =
+      `top: ${box.scrollTop - (scrolled - top)}px; width: ${right}px; height: ${bottom - top}px`
     const marks = rows.between(top, bottom).map(row => {
       const mark = drawRow(sheet, row)
       mark.classList.toggle('current', row === chosen)

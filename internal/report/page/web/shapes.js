@@ -11,7 +11,8 @@ export const cross = p => `M${p.x - 4} ${p.y - 4}l8 8m0 -8l-8 8`
 /** @type {(from: Point, tip: Point) => string} */
 export function arrowhead(from, tip) {
   const angle = Math.atan2(tip.y - from.y, tip.x - from.x)
-  const barb = (/** @type {number} */ turn) => `${tip.x - 7 * Math.cos(angle + turn)} ${tip.y - 7 * Math.sin(angle + turn)}`
+  const barb = (/** @type {number} */ turn) =>
+    `${tip.x - 7 * Math.cos(angle + turn)} ${tip.y - 7 * Math.sin(angle + turn)}`
   return `M${barb(0.5)}L${tip.x} ${tip.y}L${barb(-0.5)}`
 }
 

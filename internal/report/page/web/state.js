@@ -15,7 +15,8 @@ import { widthOf } from './shapes.js'
 
 /** @param {Cell} cell */
 export function drawCell({ t, l, c = 0, d }) {
-  return html('span', { class: `cell ${l ?? 'solid'}`, style: `--color: var(--series-${Math.max(0, c - 1) % 6})`, title: d }, t)
+  return html('span', { class: `cell ${l ?? 'solid'}`, style: `--color: var(--series-${Math.max(0, c - 1) % 6})`,
+    title: d }, t)
 }
 
 /**

@@ -86,15 +86,18 @@ export class Story {
       const onclick = () => this.#go({ at: line.at, event: line.event ?? 0 })
       return { line, button: html('button', { type: 'button', class: tone, onclick },
         html('span', { class: 'when' }, time(line.at)), icon(name),
-        html('span', {}, withSubject(run, first), rest.length > 0 && html('span', { class: 'output' }, rest.join('\n')))) }
+        html('span', {}, withSubject(run, first), rest.length > 0 &&
+          html('span', { class: 'output' }, rest.join('\n')))) }
     })
     fill(this.#list, this.#steps.map(step => html('li', {}, step.button)))
     const { text, figures } = run.explanation ?? {}
     fill(this.#summary, figures && drawFigures(figures), text && html('p', {}, text))
     const { plan, violation, about } = run.data
     /** @type {(title: string, text: string) => HTMLElement | ''} */
-    const folded = (title, text) => text && html('details', {}, html('summary', {}, title), html('p', { class: 'output' }, text))
-    fill(this.#more, folded('The whole report', violation), folded(count(plan.length, 'planned fault'), plan.join('\n')),
+    const folded = (title, text) => text &&
+      html('details', {}, html('summary', {}, title), html('p', { class: 'output' }, text))
+    fill(this.#more, folded('The whole report', violation),
+      folded(count(plan.length, 'planned fault'), plan.join('\n')),
       folded('Programs', about))
   }
 
@@ -103,7 +106,8 @@ export class Story {
     const run = this.#run
     if (!run) return
     const rank = run.rank(cursor)
-    const isPast = (/** @type {Line} */ l) => (l.event && l.at === cursor.at ? run.ranks[l.event] <= rank : l.at <= cursor.at)
+    const isPast = (/** @type {Line} */ l) => (l.event && l.at === cursor.at ? run.ranks[l.event] <= rank :
+      l.at <= cursor.at)
     const current = this.#steps.find(s => cursor.event && s.line.event === cursor.event) ??
       this.#steps.filter(s => isPast(s.line)).at(-1)
     for (const step of this.#steps) step.button.setAttribute('aria-current', step === current ? 'step' : 'false')

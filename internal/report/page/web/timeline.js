@@ -40,7 +40,8 @@ export class Timeline {
     }
     this.#thumb.onkeydown = key => {
       const shares = /** @type {Record<string, number>} */ ({
-        ArrowLeft: -0.01, ArrowDown: -0.01, ArrowRight: 0.01, ArrowUp: 0.01, PageDown: -0.1, PageUp: 0.1, Home: -1, End: 1,
+        ArrowLeft: -0.01, ArrowDown: -0.01, ArrowRight: 0.01, ArrowUp: 0.01, PageDown: -0.1, PageUp: 0.1, Home: -1,
+          End: 1,
       })
       if (!shares[key.key] || key.altKey) return
       key.preventDefault()
@@ -74,18 +75,21 @@ export class Timeline {
       const after = x(next?.began ?? run.end) - left, before = i === 0 && left - EDGE > after && right - left < 200
       const inset = right - left < 24 ? right - left + 4 : 4
       const name = i < 0 ? '' : fit(text, before ? left - EDGE - 4 : after - inset - 4, 11)
-      return svg('g', {}, svg('title', {}, text),
-        svg('rect', { class: 'trouble', x: left, y: 1, width: right - left, height: TRACK, rx: 3 }),
+      return [
+        svg('rect', { class: 'trouble', x: left, y: 1, width: right - left, height: TRACK, rx: 3 },
+          svg('title', {}, text)),
         name.length > 8 && svg('text', {
           class: 'name', x: before ? left - 4 : left + inset, y: 13, 'text-anchor': before ? 'end' : 'start',
-        }, name))
+        }, name),
+      ]
     })
-    const marks = (/** @type {number[]} */ times) => [...new Set(times.map(at => `M${Math.round(x(at))} ${AXIS}h0`))].join('')
+    const marks = (/** @type {number[]} */ times) =>
+      [...new Set(times.map(at => `M${Math.round(x(at))} ${AXIS}h0`))].join('')
     const { lines, operations, violation } = run.data
     const steps = [...lines.map(l => l.at), ...(violation ? [] : operations.map(o => run.event(o.call).at))]
     const wrong = lines.find(l => l.violation)
     fill(this.#scale,
-      svg('rect', { class: 'area', width: '100%', height: HEIGHT }), bars,
+      svg('rect', { class: 'area', width: '100%', height: HEIGHT }), bars.map(b => b[0]), bars.map(b => b[1]),
       svg('path', { class: 'axis', d: `M${x(0)} ${AXIS}H${x(run.end)}` }),
       ticks(0, run.end, this.#width / 90).filter(at => at <= run.end).map(at => svg('text', {
         x: x(at), y: HEIGHT - 1, 'text-anchor': at === 0 ? 'start' : x(at) > this.#width - 14 ? 'end' : 'middle',

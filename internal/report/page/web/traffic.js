@@ -65,7 +65,8 @@ export function drawLinks({ run, boxes, dots, emit }, at) {
       const middle = point(0.5), length = Math.hypot(point(1).x - point(0).x, point(1).y - point(0).y)
       const tip = point(Math.max(0.1, 0.5 - 8 / length))
       links.push(svg('g', {
-        class: `link ${state}`, ...(emit && pressable(`${from}-${to}`, name, element => emit('link', { from, to, element }))),
+        class: `link ${state}`,
+          ...(emit && pressable(`${from}-${to}`, name, element => emit('link', { from, to, element }))),
       },
       svg('title', {}, name),
       emit && svg('path', { class: 'grip', d: whole }),

@@ -40,7 +40,8 @@ const iconButton = (name, title, onclick) => html('button', {
 
 export class Viewer {
   /** Empty elements for whoever mounts the viewer: in the header, above the steps, and above the cluster. */
-  slots = { header: html('div', { class: 'slot' }), side: html('div', { class: 'slot' }), tools: html('div', { class: 'slot' }) }
+  slots = { header: html('div', { class: 'slot' }), side: html('div', { class: 'slot' }),
+    tools: html('div', { class: 'slot' }) }
   /** @type {Cursor} */
   cursor = { at: 0, event: 0 }
   /** @type {Run[]} */
@@ -122,7 +123,8 @@ export class Viewer {
     fill(this.#switch, runs.length > 1 && [
       html('div', { class: 'segments', role: 'group', 'aria-label': 'Run' }, runs.map((_, i) =>
         html('button', { type: 'button', 'data-run': i, onclick: () => this.#turnTo(i) }, names[i]))),
-      html('button', { type: 'button', class: 'button quiet', id: 'difference', onclick: () => this.select(this.#difference) },
+      html('button', { type: 'button', class: 'button quiet', id: 'difference',
+        onclick: () => this.select(this.#difference) },
         'First difference'),
     ])
     if (this.#runs[0].explanation && at === undefined) this.open('Charts')

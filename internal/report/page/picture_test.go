@@ -1,0 +1,57 @@
+package page_test
+
+import (
+	"encoding/json"
+	"io"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"seedbed.example/internal/report/page"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/builtin"
+)
+
+// Servers are drawn after each handler, also under faults, and that must not change the run.
+func TestEachScenarioHasAPictureAndKeepsItsHash(t *testing.T) {
+	for _, s := range builtin.All() {
+		t.Run(s.ID, func(t *testing.T) {
+			config := scenarios.Config{Seed: 3}
+			plain, err := s.Run(t.Context(), config)
+			if err != nil {
+				t.Fatal(err)
+			}
+			config.Record = true
+			recorded, err := s.Run(t.Context(), config)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if plain.Hash != recorded.Hash || plain.Verdict != recorded.Verdict {
+				t.Errorf("%v with hash %v, but recorded %v with %v", plain.Verdict, plain.Hash, recorded.Verdict, recorded.Hash)
+			}
+			text, err := page.Data(s, recorded)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var data struct{ Frames, Story []json.RawMessage }
+			if err := json.Unmarshal(text, &data); err != nil {
+				t.Fatal(err)
+			}
+			if len(data.Frames) == 0 || len(data.Story) < recorded.Operations {
+				t.Errorf("%d states, and %d key events for %d operations", len(data.Frames), len(data.Story), recorded.Operations)
+			}
+		})
+	}
+}
+
+func TestDocumentNamesModulesThatAreMissingOrDouble(t *testing.T) {
+	for want, sources := range map[string]fstest.MapFS{
+		"no module lost.js": {"own.js": {Data: []byte("import { x } from './lost.js'\n")}},
+		"are called dom.js": {"own.js": {}, "dom.js": {}},
+	} {
+		err := page.Document{Main: "own.js", Sources: sources}.Write(io.Discard)
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
