@@ -65,7 +65,7 @@ export class Cluster {
     const height = this.#scroller.clientHeight
     let places = arrange(lines, clients.length, width, height)
     // The cards below a ring of dots begin in view, so that one knows of them.
-    if (places.dots) places = arrange(lines, clients.length, width, height - 44)
+    if (places.dots) places = arrange(lines, clients.length, width, height - 28)
     const boxes = new Map([...servers, ...clients].map((n, i) => [n.id, [...places.servers, ...places.clients][i]]))
     this.#scene = { run, boxes, width, dots: places.dots, emit: this.#interactive ? this.#emit : undefined }
     this.#stage.style.height = `${places.height}px`
