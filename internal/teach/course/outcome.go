@@ -69,6 +69,9 @@ func readable(output string) string {
 		report = faultsEnded.ReplaceAllString(report, "${1}some $3 have not finished after waiting for $2")
 		report = noFaultsEnd.ReplaceAllString(report, "")
 	}
+	// For a learner that is a wrong solution, and no weakness of the test.
+	report = strings.Replace(report, "unknown: no operation of a client was ever answered, so nothing was tested",
+		"No request of a client was ever answered.", 1)
 	if hadFaults.MatchString(output) {
 		report = strings.Replace(report, noFault,
 			"This run was found with the faults of this world, but fails without them too, so they are left out.", 1)

@@ -18,6 +18,8 @@ func TestNoReportIsEmpty(t *testing.T) {
 		{second + "exit status 1\nFAIL\tc\t1s\n", "lost messages", "ended without a report"},
 		{second + "fatal error: stack overflow\n" + strings.Repeat("f()\n", 500), "lost messages", "stack overflow"},
 		{"# c\n./a.go:3:1: undefined: x\nFAIL\tc [build failed]\nFAIL\n", "the build", "a.go:3:1: undefined: x"},
+		{second + "    worlds_test.go:9: unknown: no operation of a client was ever answered, so nothing was tested\n",
+			"lost messages", "No request of a client was ever answered."},
 		{"panic: in init\n", "the start of the test", "panic: in init"},
 		{second + "    worlds_test.go:9: seed 3 failed (run 4)\n        No fault is needed: it fails on a healthy network.\n" +
 			"        Shrunk from 2 faults and 9 operations to 0 and 2, in 80 runs.\n",

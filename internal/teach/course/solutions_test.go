@@ -78,7 +78,8 @@ func (v *variant) check(t *testing.T, program string) course.Outcome {
 	return course.ReadOutcome(string(output), err == nil)
 }
 
-var faultless = regexp.MustCompile(`no fault|perfect|nothing fails|quiet|clocks agree|one proposer|two proposers|sold out`)
+var faultless = regexp.MustCompile(
+	`no fault|perfect|nothing fails|quiet|clocks agree|one proposer|two proposers|sold out|one after the other`)
 
 // checkAgreement checks that a report agrees with itself, and with the name of its world, on whether there are faults.
 func checkAgreement(t *testing.T, o course.Outcome) {
