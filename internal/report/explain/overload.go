@@ -143,8 +143,14 @@ func number(n float64) string {
 
 // addOverload adds when retries began to matter, and when the queue was longest.
 func (x *explainer) addOverload() {
+	if x.violation == nil || x.violation.Checker != "objectives" {
+		return
+	}
 	o := newOverload(x.result)
-	if o == nil || !o.missed {
+	if o == nil || o.queue == nil {
+		x.addUnanswered()
+	}
+	if o == nil {
 		return
 	}
 	step := o.step()
@@ -161,6 +167,19 @@ func (x *explainer) addOverload() {
 		i := slices.IndexFunc(o.queue, func(q queueLength) bool { return q.length == longest })
 		x.add(o.queue[i].at, last-1, fmt.Sprintf("the queue of %s is at its longest: %d requests wait", o.name, longest))
 	}
+}
+
+// addUnanswered adds the last operations that have not succeeded.
+func (x *explainer) addUnanswered() {
+	const most = 3
+	var lines []line
+	for _, op := range x.result.World.History().Operations() {
+		if op.Outcome != history.OK && op.Call <= x.to {
+			text := fmt.Sprintf("client %d has no success with: %v", op.Client, op.Input)
+			lines = append(lines, line{Line{At: op.Call, Text: text}, last - 1})
+		}
+	}
+	x.addLatest(lines, most)
 }
 
 // step returns a round time in which clients make about ten requests or more, and of which a run has at most 100.
