@@ -2,26 +2,13 @@ package page
 
 import (
 	"context"
-	_ "embed"
 	"encoding/json"
-	"html/template"
 	"io"
 
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
-
-//go:embed page.html
-var layout string
-
-//go:embed page.css
-var styles template.CSS
-
-//go:embed page.js
-var script template.JS
-
-var page = template.Must(template.New("page").Parse(layout))
 
 // Write writes the page of a recorded run. If the run has a planted mistake, the page compares it with the same run without the mistake.
 func Write(ctx context.Context, out io.Writer, scenario *scenarios.Scenario, r *scenarios.Result,
@@ -42,25 +29,6 @@ func Write(ctx context.Context, out io.Writer, scenario *scenarios.Scenario, r *
 // Viewer returns the document that shows one run or compares two. Runs is a list of what [Data] returns.
 func Viewer(title string, runs any) Document {
 	return Document{Title: title, Body: `<div id="viewer"></div>`, Main: "main.js", Data: runs}
-}
-
-// WritePlayground writes the page of the playground, which is without a run at first. Its second script is below package playground.
-func WritePlayground(out io.Writer, script string) error {
-	return write(out, "Seedbed", []*run{}, script)
-}
-
-func write(out io.Writer, title string, runs []*run, playground string) error {
-	data, err := json.Marshal(runs) // it escapes <, > and &, so no text can end the script element
-	if err != nil {
-		return err
-	}
-	return page.Execute(out, struct {
-		Title      string
-		Styles     template.CSS
-		Script     template.JS
-		Data       template.JS
-		Playground template.JS
-	}{title, styles, script, template.JS(data), template.JS(playground)})
 }
 
 // Data returns a recorded run as the script of a page reads it.

@@ -2,21 +2,27 @@ package playground
 
 import (
 	"bytes"
-	_ "embed"
+	"embed"
+	"io/fs"
 
 	"seedbed.example/internal/report/page"
 )
 
-//go:embed playground.js
-var script string
+//go:embed web/*.js web/*.css
+var web embed.FS
 
 //go:embed worker.js
 var worker []byte
 
 // Files returns the files of the playground by their names, without the simulator itself.
 func Files() (map[string][]byte, error) {
+	sources, err := fs.Sub(web, "web")
+	if err != nil {
+		return nil, err
+	}
 	var index bytes.Buffer
-	if err := page.WritePlayground(&index, script); err != nil {
+	err = page.Document{Title: "Seedbed playground", Main: "playground.js", Sources: sources}.Write(&index)
+	if err != nil {
 		return nil, err
 	}
 	return map[string][]byte{"index.html": index.Bytes(), "worker.js": worker}, nil

@@ -10,8 +10,8 @@ func raftStart() start {
 		variants: []variant{{
 			id: "staleLeaderRead", name: "The leader answers reads alone", mistake: "raft.staleLeaderRead",
 			noCheckQuorum: true,
-			hint: "Isolate the leader and wait until the others have elected a new one. Write there, and then read " +
-				"at the old leader.",
+			hint: "Isolate the leader and wait until the others have elected a new one. Write there, wait for the " +
+				"answer, and then read at the old leader.",
 			solution: []Action{
 				on(550*ms, "isolate", 1), send(780*ms, 1, "write x", "B", 2), send(850*ms, 2, "read x", "", 1),
 			},

@@ -13,10 +13,12 @@ async function start() {
   const program = new Response(file.body.pipeThrough(new DecompressionStream('gzip')), { headers: { 'Content-Type': 'application/wasm' } })
   const { instance } = await WebAssembly.instantiateStreaming(program, go.importObject)
   await go.run(instance)
+  throw new Error('the program has ended')
 }
 start().catch(error => postMessage({ broken: String(error) }))
 
 onmessage = async ({ data }) => {
   await ready
-  postMessage({ id: data.id, answer: self.seedbed(data.request) })
+  const progress = answer => postMessage({ id: data.id, answer, unfinished: true })
+  postMessage({ id: data.id, answer: self.seedbed(data.request, progress) })
 }

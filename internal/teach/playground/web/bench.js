@@ -1,0 +1,178 @@
+// Keeps the experiment. Each change runs it again, and goes into the address, so the browser's Back undoes it too.
+
+import { Canceled, duration, nanoseconds } from './simulator.js'
+
+/**
+ * @typedef {import('./simulator.js').Experiment} Experiment
+ * @typedef {import('./simulator.js').Action} Action
+ * @typedef {import('./simulator.js').Answer} Answer
+ * @typedef {{at?: number | 'start', compare?: boolean, remember?: boolean}} Options at is where the cursor goes,
+ *   unless the run has begun to fail
+ */
+
+export class Bench {
+  /** @type {Answer | undefined} the run that is shown */
+  now
+  /** @type {(() => void)[]} are called when another one is shown */
+  listeners = []
+  hunting = false
+  #last = Promise.resolve()
+  #simulator
+
+  /**
+   * @param {import('./simulator.js').Simulator} simulator
+   * @param {import('../../../report/page/web/viewer.js').Viewer} viewer
+   * @param {(words: string) => void} say
+   */
+  constructor(simulator, viewer, say) {
+    this.#simulator = simulator
+    this.viewer = viewer
+    this.say = say
+  }
+
+  /** Resolves when all that was asked for is done. */
+  get idle() { return this.#last }
+
+  /** The time of the next action. What has happened at the cursor is the past. */
+  get time() { return Math.round(this.viewer.cursor.at) + 1 }
+
+  /** Why nothing can be done at the cursor, or ''. */
+  get obstacle() {
+    if (!this.now || this.viewer.run.data !== this.now.page) return 'This is the run before the change.'
+    return this.time < Math.min(this.now.stage.span, this.viewer.run.end) ? '' : 'Too late to act: go back in time.'
+  }
+
+  /**
+   * Does one thing after the other, since each change begins with the result of the one before. A hunt makes way.
+   * @param {() => Promise<unknown>} work
+   */
+  inTurn(work) {
+    if (this.hunting) this.#simulator.cancel()
+    return this.#last = this.#last.then(async () => {
+      this.say('')
+      const slow = setTimeout(() => document.body.classList.add('working'), 200)
+      try {
+        await work()
+      } catch (error) {
+        this.#notify() // forms show again what is the case
+        if (!(error instanceof Canceled)) this.say(error instanceof Error ? error.message : String(error))
+      }
+      clearTimeout(slow)
+      document.body.classList.remove('working')
+    })
+  }
+
+  #notify() { if (this.now) for (const listener of this.listeners) listener() }
+
+  /**
+   * @param {Experiment} experiment
+   * @param {Options} options
+   */
+  async run(experiment, { at, compare = false, remember = true } = {}) {
+    const before = this.now, now = this.now = await this.#simulator.ask({ run: experiment })
+    const address = `#${encodeURIComponent(JSON.stringify(now.run))}`
+    if (!remember) history.replaceState(null, '', address)
+    else if (address !== location.hash) history.pushState(null, '', address)
+    if (at === 'start') at = now.run.script && !now.failed ? now.stage.cursor : undefined
+    else if (now.failed && !before?.failed) at = undefined
+    const runs = compare && before ? [now.page, before.page] : [now.page]
+    this.viewer.show(runs, { names: ['After the change', 'Before'], at })
+    this.#notify()
+  }
+
+  /**
+   * @param {string} scenario
+   * @param {string} [variant]
+   */
+  async opening(scenario, variant) { return (await this.#simulator.ask({ start: { scenario, variant } })).run }
+
+  /**
+   * Opens the start of a scenario.
+   * @param {string} scenario
+   * @param {string} [variant]
+   * @param {Action[]} [actions] that are done in it
+   */
+  start(scenario, variant, actions) {
+    return this.inTurn(async () => {
+      const at = actions?.length && !this.now?.failed ? this.viewer.cursor.at : 'start'
+      await this.run({ ...await this.opening(scenario, variant), actions }, { at })
+    })
+  }
+
+  /**
+   * @param {(experiment: Experiment) => void} how
+   * @param {Options} options
+   */
+  change(how, options = {}) {
+    return this.inTurn(async () => {
+      if (!this.now) return
+      const next = structuredClone(this.now.run), kept = { at: this.viewer.cursor.at, ...options }
+      how(next)
+      try {
+        await this.run(next, kept)
+      } catch (error) { // there are fewer servers now, for example
+        if (next.script || next.actions?.length || !String(error).includes('plan entry')) throw error
+        await this.run({ ...next, plan: undefined, drawn: true }, kept)
+        this.say('The faults did not fit, so others were drawn.')
+      }
+    })
+  }
+
+  /** @param {Omit<Action, 'at'>} action is done at the cursor */
+  act(action) {
+    const at = this.time
+    this.viewer.pause()
+    return this.change(e => { e.actions = [...e.actions ?? [], { at: duration(at), ...action }] }, { at })
+  }
+
+  /** @param {number} [index] of the action that is taken back; by default the last */
+  undo(index = (this.now?.run.actions?.length ?? 0) - 1) {
+    const action = this.now?.run.actions?.[index]
+    if (action) return this.change(e => e.actions?.splice(index, 1), { at: Math.max(0, nanoseconds(action.at) - 1) })
+  }
+
+  /** Tries one seed after the other, with drawn operations and faults, until a run fails. */
+  hunt() {
+    return this.inTurn(async () => {
+      if (!this.now) return
+      const { scenario, mistake, linearizable, script, seed } = this.now.run
+      const parameters = { ...this.now.run.parameters }
+      if (script) delete parameters.tuning // which a start fixes
+      const hunt = { scenario, mistake, linearizable, parameters, drawn: true, seed: seed + 1 }
+      this.hunting = true
+      this.#notify()
+      try {
+        let answer
+        while (!(answer = await this.#simulator.ask({ hunt })).failed) {
+          hunt.seed = answer.next
+          this.say(`${hunt.seed - seed - 1} runs hold so far…`)
+        }
+        this.say(`Seed ${answer.run.seed} fails. Looking for a smaller run…`)
+        const found = answer, smaller = await this.#simulator.ask({ shrink: found.run }).catch(error => {
+          if (error instanceof Canceled) throw error
+          return found
+        })
+        this.hunting = false
+        await this.run(smaller.run)
+        this.say(`Seed ${found.run.seed} fails.`)
+      } finally {
+        this.hunting = false
+      }
+    })
+  }
+
+  shrink() { return this.inTurn(async () => this.run((await this.#simulator.ask({ shrink: this.now?.run })).run)) }
+
+  /**
+   * @param {'page' | 'repro'} kind
+   * @param {string} name of the file
+   */
+  download(kind, name) {
+    return this.inTurn(async () => {
+      const { file } = await this.#simulator.ask({ [kind]: this.now?.run })
+      const href = URL.createObjectURL(new Blob([file]))
+      Object.assign(document.createElement('a'), { href, download: name }).click()
+      setTimeout(() => URL.revokeObjectURL(href), 60_000)
+    })
+  }
+}

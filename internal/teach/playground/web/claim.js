@@ -1,0 +1,85 @@
+// The claim, what has become of it, and the list of what the user has done.
+
+import { fill, html, icon } from '../../../report/page/web/dom.js'
+import { time } from '../../../report/page/web/format.js'
+import { capitalized, unnumbered } from '../../../report/page/web/words.js'
+import { button } from './controls.js'
+import { nanoseconds } from './simulator.js'
+
+const OUTCOMES = /** @type {const} */ ({
+  holds: ['good', 'check', 'Holds in this run'],
+  broken: ['bad', 'cross', 'Claim broken'],
+  other: ['bad', 'cross', 'Another check fails'],
+  unknown: ['fault', 'question', 'Undecided'],
+})
+
+/** @param {import('./bench.js').Bench} bench */
+export function mountClaim(bench) {
+  const { viewer } = bench, words = html('div', { class: 'words-of-claim', 'aria-live': 'polite' })
+  const offers = html('div', { class: 'offers' })
+  fill(viewer.slots.header, html('div', { class: 'claim' }, words, offers))
+  let hinted = ''
+  const draw = () => {
+    if (!bench.now) return
+    const { stage, run, page, failed } = bench.now, [tone, sign, verdict] = OUTCOMES[stage.outcome]
+    const key = `${run.scenario}/${stage.variant}`, { solution } = stage
+    const invitation = stage.menu.operations?.length ? 'Send requests, and press' : 'Press'
+    const below = failed ? capitalized(viewer.run, unnumbered(viewer.run, page.cause || page.headline)) :
+      stage.why || (hinted === key ? stage.hint : `${invitation} a server, a link or a message to make it fail.`)
+    fill(words,
+      html('div', { class: 'line' },
+        html('h1', {}, html('q', {}, stage.claim), !failed && html('span', { class: 'dare' }, ' Can you break it?')),
+        html('span', { id: 'verdict', class: `badge ${tone}` }, icon(sign), verdict)),
+      html('p', { id: 'below', class: failed ? 'wrong' : hinted === key ? '' : 'muted' }, below))
+    const focused = offers.contains(document.activeElement)
+    const hint = () => {
+      hinted = key
+      draw()
+    }
+    fill(offers,
+      !failed && hinted !== key && button('hint', 'Hint', hint),
+      !failed && hinted === key && solution &&
+        button('solve', 'Show me', () => bench.start(run.scenario, stage.variant, solution)),
+      failed && run.script && stage.variant !== 'correct' &&
+        button('correct', 'Try the same without the bug', () => bench.start(run.scenario, 'correct', run.actions),
+          'primary'))
+    if (focused) offers.querySelector('button')?.focus()
+  }
+  bench.listeners.push(draw)
+}
+
+/** @param {import('./bench.js').Bench} bench */
+export function mountDeeds(bench) {
+  const { viewer } = bench, why = html('div'), list = html('ol', { id: 'deeds' })
+  const undo = button('undo', 'Undo', () => bench.undo())
+  const reset = button('reset', 'Start over', () => {
+    if (bench.now) bench.start(bench.now.run.scenario, bench.now.stage.variant)
+  }, 'quiet')
+  fill(viewer.slots.side, why, html('div', { class: 'deeds' },
+    html('div', { class: 'bar' }, html('h3', {}, 'What you did'), reset, undo), list))
+  bench.listeners.push(() => {
+    if (!bench.now) return
+    const { stage, run, failed } = bench.now, actions = run.actions ?? []
+    fill(why, failed && stage.why && html('p', { id: 'why' }, html('strong', {}, 'Why: '), stage.why))
+    undo.disabled = !actions.length
+    fill(list, stage.deeds.map((deed, i) => {
+      const at = nanoseconds(actions[i].at), result = deed.missed ? `No effect: ${deed.missed}` : deed.answer
+      const answer = result?.includes(' -> ') ? result.slice(result.indexOf(' -> ') + 4) : result
+      return html('li', {},
+        html('button', { type: 'button', class: 'deed', onclick: () => viewer.seek(at) },
+          html('span', { class: 'when' }, time(at)),
+          html('span', {}, deed.text, answer && html('span', { class: 'muted' },
+            ` → ${deed.text.includes(answer) && !result?.includes(' -> ') ? 'done' : answer}`))),
+        html('button', {
+          type: 'button', class: 'button square quiet', 'aria-label': `Take back: ${deed.text}`,
+          onclick: () => bench.undo(i),
+        }, icon('cross')))
+    }), !actions.length && html('li', { class: 'muted' }, 'Nothing yet. You act at the time of the cursor.'))
+    const box = viewer.slots.side.parentElement
+    if (box) box.scrollTop = 0 // the viewer has scrolled to its own step
+  })
+  document.addEventListener('keydown', key => {
+    const typing = key.target instanceof Element && key.target.closest('input, dialog')
+    if (key.key === 'z' && (key.ctrlKey || key.metaKey) && !typing && undo.offsetWidth) bench.undo()
+  })
+}

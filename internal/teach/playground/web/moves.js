@@ -1,0 +1,146 @@
+// What can be done at the cursor: requests, waiting, and the menus of servers, links and messages.
+
+import { fill, html } from '../../../report/page/web/dom.js'
+import { time } from '../../../report/page/web/format.js'
+import { button, chooser, offer } from './controls.js'
+import { duration } from './simulator.js'
+
+/**
+ * @typedef {import('./bench.js').Bench} Bench
+ * @typedef {[verb: string, text: string, choose: () => unknown]} Item
+ * @typedef {(anchor: Element, title: string, items: Item[]) => void} Open
+ */
+
+/**
+ * The first of A to Z, AA and so on that no request of an experiment writes.
+ * @param {import('./simulator.js').Experiment} experiment
+ */
+function freshValue({ script, actions = [] }) {
+  const used = new Set([...script?.requests ?? [], ...actions].map(a => a.value))
+  /** @type {(n: number) => string} */
+  const name = n => (n < 26 ? '' : name(Math.floor(n / 26) - 1)) + String.fromCharCode(65 + n % 26)
+  let n = 0
+  while (used.has(name(n))) n++
+  return name(n)
+}
+
+/**
+ * @param {Bench} bench
+ * @returns {[HTMLElement, Open]}
+ */
+function newMenu(bench) {
+  const menu = html('div', { id: 'menu', popover: 'auto', role: 'dialog', 'aria-labelledby': 'subject' })
+  menu.onkeydown = key => {
+    const all = [...menu.querySelectorAll('button')], step = { ArrowDown: 1, ArrowUp: -1 }[key.key]
+    if (!step) return
+    key.preventDefault()
+    all.at((all.findIndex(b => b === document.activeElement) + step) % all.length)?.focus()
+  }
+  return [menu, (anchor, title, items) => {
+    const box = anchor.getBoundingClientRect(), { obstacle } = bench
+    bench.viewer.pause()
+    menu.hidePopover()
+    const note = obstacle || (items.length ? '' : 'There is nothing to do here now.')
+    fill(menu, html('p', { id: 'subject' }, title), note ? html('p', { class: 'muted' }, note) :
+      items.map(([verb, text, choose]) => html('button', { type: 'button', 'data-do': verb, onclick: () => {
+        menu.hidePopover()
+        choose()
+      } }, text)))
+    menu.showPopover()
+    const { clientWidth, clientHeight } = document.documentElement
+    menu.style.left = `${Math.max(4, Math.min(box.x + box.width / 2, clientWidth - menu.offsetWidth - 4))}px`
+    menu.style.top = `${Math.max(4, Math.min(box.y + box.height / 2 + 12, clientHeight - menu.offsetHeight - 4))}px`
+    menu.querySelector('button')?.focus({ preventScroll: true })
+  }]
+}
+
+/** @param {Bench} bench */
+export function mountMoves(bench) {
+  const { viewer } = bench, [menu, open] = newMenu(bench)
+  const client = chooser('client', 'Client'), operation = chooser('operation', 'Operation')
+  const server = chooser('server', 'Server that the client tries first')
+  const send = button('send', 'Send', () => {
+    if (!bench.now) return
+    const { run, stage } = bench.now, writes = stage.menu.operations?.find(o => o.name === operation.value)?.writes
+    bench.act({
+      do: 'request', client: Number(client.value), operation: operation.value, node: Number(server.value),
+      value: writes ? freshValue(run) : undefined,
+    })
+  }, 'primary')
+  const request = html('div', { class: 'request' }, client, operation, server, send)
+  const name = (/** @type {number} */ node) => viewer.run.name(node)
+
+  /** @type {(begin: string[], end: string[], node: number, peer?: number) => Item} */
+  const toggle = (begin, end, node, peer = 0) => {
+    const [verb, text] = isHeld(begin[0], node, peer) ? end : begin
+    return [verb, text, () => bench.act({ do: verb, node, peer })]
+  }
+  const isHeld = (/** @type {string} */ verb, /** @type {number} */ node, peer = 0) => bench.now?.stage.holds.some(h =>
+    h.do === verb && h.node === node && h.peer === peer && h.from < bench.time && bench.time < h.until)
+
+  viewer.on('node', ({ node, element }) => {
+    if (viewer.run.nodes[node - 1].client) {
+      const number = String((bench.now?.stage.menu.clients?.indexOf(node) ?? -1) + 1)
+      if (number === '0' || request.hidden) return open(element, name(node), [])
+      client.value = number
+      return operation.focus()
+    }
+    open(element, name(node), [
+      toggle(['crash', 'Crash'], ['restart', 'Restart'], node),
+      toggle(['pause', 'Pause'], ['resume', 'Resume'], node),
+      toggle(['isolate', 'Isolate from the other servers'], ['reconnect', 'Reconnect'], node),
+    ])
+  })
+
+  viewer.on('link', ({ from, to, element }) => {
+    const isolated = [from, to].filter(node => isHeld('isolate', node))
+    open(element, `Link between ${name(from)} and ${name(to)}`,
+      [from, to].some(node => viewer.run.nodes[node - 1].client) ? [] : [
+        toggle(['cut', 'Cut'], ['heal', 'Heal'], Math.min(from, to), Math.max(from, to)),
+        ...isolated.map(node => toggle(['isolate', ''], ['reconnect', `Reconnect ${name(node)}`], node)),
+      ])
+  })
+
+  // The picture also shows, for a moment, messages that were lost as they were sent.
+  const flying = () => viewer.run.inFlight(viewer.cursor).filter(m =>
+    m.from !== m.to && (!m.end || viewer.run.event(m.end).at >= bench.time))
+  const label = (/** @type {{name: string, from: number, to: number}} */ m) =>
+    `${m.name} from ${name(m.from)} to ${name(m.to)}`
+  const openMessage = (/** @type {Element} */ anchor, /** @type {number} */ id) => {
+    const { name: message, node, peer, at, detail } = viewer.run.event(id)
+    const skip = flying().filter(m => m.name === message && m.from === node && m.to === peer && m.sent === at)
+      .findIndex(m => m.send === id)
+    const items = [['deliver', 'Deliver next'], ['delay', 'Delay by 200 ms'], ['drop', 'Drop']]
+    open(anchor, label({ name: message, from: node, to: peer }) + (detail ? `: ${detail}` : ''), skip < 0 ? [] :
+      items.map(([verb, text]) =>
+        [verb, text, () => bench.act({ do: verb, node, peer, message, sent: duration(at), skip })]))
+  }
+  viewer.on('message', ({ send, element }) => openMessage(element, send))
+  const messages = button('messages', '', () => open(messages, 'Messages in flight', flying().map(m =>
+    ['choose', `${label(m)}, sent at ${time(m.sent)}`, () => openMessage(messages, m.send)])), 'quiet')
+
+  const nextAnswer = () => viewer.run.data.operations
+    .filter(o => o.return && viewer.run.event(o.call).at <= bench.time && viewer.run.event(o.return).at >= bench.time)
+    .at(-1)?.return
+  const answer = button('answer', 'for the answer', () => viewer.select(nextAnswer() ?? 0))
+  const waits = [10, 100].map(ms => button(`wait${ms}`, `${ms} ms`, () => viewer.seek(viewer.cursor.at + ms * 1e6)))
+  fill(viewer.slots.tools, html('div', { class: 'moves' }, request,
+    html('div', { class: 'wait', role: 'group', 'aria-label': 'Wait' },
+      html('span', { class: 'muted' }, 'Wait'), waits, answer, messages), menu))
+
+  const follow = () => {
+    send.disabled = Boolean(send.title = bench.obstacle)
+    answer.disabled = !nextAnswer()
+    messages.textContent = `${flying().length} in flight`
+  }
+  viewer.on('cursor', follow)
+  bench.listeners.push(() => {
+    const { clients, operations, servers } = bench.now?.stage.menu ?? {}
+    request.hidden = !operations?.length
+    server.hidden = !servers?.length
+    offer(client, (clients ?? []).map((node, i) => [String(i + 1), name(node)]))
+    offer(operation, (operations ?? []).map(o => [o.name, o.name]))
+    offer(server, [['0', 'at any server'], ...(servers ?? []).map(node => [String(node), `at ${name(node)}`])])
+    follow()
+  })
+}

@@ -1,0 +1,97 @@
+// Puts the playground together, and opens what its address names.
+
+import { fill, html } from '../../../report/page/web/dom.js'
+import { Viewer } from '../../../report/page/web/viewer.js'
+import { Bench } from './bench.js'
+import { mountClaim, mountDeeds } from './claim.js'
+import { Comparisons } from './comparisons.js'
+import { button, chooser, offer } from './controls.js'
+import { mountHandles } from './handles.js'
+import { mountMoves } from './moves.js'
+import { newSettings } from './settings.js'
+import { Simulator } from './simulator.js'
+
+const status = html('output', { id: 'status', class: 'said' }, 'Loading the simulator…')
+const brand = html('strong', { class: 'brand' }, 'Seedbed'), nav = html('nav', {}, brand, status)
+const room = html('div', { id: 'room', hidden: true })
+document.body.append(nav, room)
+
+/** @param {string} words */
+function say(words) { for (const output of document.querySelectorAll('.said')) output.textContent = words }
+
+const simulator = new Simulator()
+export const viewer = new Viewer(room, { heading: false, interactive: true })
+export const bench = new Bench(simulator, viewer, say)
+for (const mount of [mountClaim, mountDeeds, mountMoves, mountHandles]) mount(bench)
+
+bench.inTurn(async () => {
+  say('Loading the simulator…')
+  const { scenarios = [], comparisons: known } = await simulator.ask({ list: true })
+  if (!scenarios.length) throw new Error('This program has no scenarios.')
+  const comparisons = new Comparisons(known), settings = newSettings(bench, scenarios)
+  const scenario = chooser('scenario', 'System'), variant = chooser('variant', 'Implementation')
+  const more = button('more', 'Settings and search', () => settings.showModal(), 'quiet')
+  const first = () => bench.opening((scenarios.find(s => s.id === 'raft') ?? scenarios[0]).id)
+  const compare = () => {
+    history.pushState(null, '', location.hash)
+    turnTo(true)
+    comparisons.open({ comparison: comparisons.chooser.value })
+  }
+  const tabs = [
+    html('button', { type: 'button', id: 'to-claims', onclick: () => bench.inTurn(async () => {
+      turnTo(false)
+      await bench.run(bench.now?.run ?? await first(), { at: bench.now ? viewer.cursor.at : 'start' })
+    }) }, 'Break a claim'),
+    html('button', { type: 'button', id: 'to-comparisons', onclick: compare }, 'Compare designs'),
+  ]
+  /** @param {boolean} comparing */
+  function turnTo(comparing) {
+    for (const element of [room, scenario, variant, more]) element.hidden = comparing
+    comparisons.element.hidden = comparisons.chooser.hidden = !comparing
+    tabs.forEach((tab, i) => tab.setAttribute('aria-pressed', String(Boolean(i) === comparing)))
+    if (!comparing) comparisons.cancel()
+  }
+  fill(nav, brand, html('div', { class: 'segments' }, tabs), scenario, variant, comparisons.chooser, status, more)
+  document.body.append(comparisons.element, settings)
+
+  comparisons.chooser.onchange = compare
+  scenario.onchange = () => bench.start(scenario.value)
+  variant.onchange = () => {
+    const run = bench.now?.run
+    bench.start(scenario.value, variant.value, run?.script && run.actions)
+  }
+  bench.listeners.push(() => {
+    if (!bench.now) return
+    const { run, stage } = bench.now, variants = scenarios.find(s => s.id === run.scenario)?.variants ?? []
+    const own = run.script ? stage.variant : ''
+    offer(scenario, scenarios.map(s => [s.id, s.title]), run.scenario)
+    offer(variant, [
+      ...(own ? [] : [['', `${run.mistake || 'Your settings'}, seed ${run.seed}`]]), ...variants.map(v => [v.id, v.name]),
+    ], own)
+  })
+
+  async function openAddress() {
+    say('')
+    let problem = ''
+    try {
+      const wanted = location.hash.length > 1 ? JSON.parse(decodeURIComponent(location.hash.slice(1))) : undefined
+      if (wanted?.comparison && !(wanted['seedbed-playground'] > 2)) {
+        turnTo(true)
+        return comparisons.open(wanted)
+      }
+      turnTo(false)
+      // The simulator checks the version, and a newer one may have other fields.
+      if (wanted?.scenario || wanted?.['seedbed-playground']) {
+        return await bench.run(wanted, { at: 'start', remember: false })
+      }
+      if (wanted !== undefined) throw new Error('it names no scenario')
+    } catch (error) {
+      problem = `The address can't be opened: ${error instanceof Error ? error.message : error}`
+    }
+    turnTo(false)
+    await bench.run(await first(), { at: 'start', remember: Boolean(problem) })
+    say(problem)
+  }
+  addEventListener('popstate', () => bench.inTurn(openAddress))
+  await openAddress()
+})

@@ -1,0 +1,88 @@
+// The dialog with what a first visit doesn't need: all bugs, seeds, parameters, the plan, hunting and downloads.
+
+import { fill, html, icon } from '../../../report/page/web/dom.js'
+import { button, chooser, offer } from './controls.js'
+
+/**
+ * @param {import('./bench.js').Bench} bench
+ * @param {import('./simulator.js').Scenario[]} scenarios
+ */
+export function newSettings(bench, scenarios) {
+  const mistake = chooser('mistake', 'Injected bug'), about = html('p', { class: 'muted' })
+  const seed = html('input', { id: 'seed', class: 'field', type: 'number', min: 0 })
+  const parameters = html('div', { id: 'parameters', class: 'fields' }), plan = html('ul', { id: 'plan' })
+  const scenario = () => scenarios.find(s => s.id === bench.now?.run.scenario)
+  /** @type {(how: (e: import('./simulator.js').Experiment) => void) => unknown} */
+  const change = how => bench.change(how, { compare: true })
+  /** @type {(fields: Partial<import('./simulator.js').Experiment>) => unknown} */
+  const draw = fields => bench.inTurn(async () => {
+    if (!bench.now) return
+    const { scenario, mistake, seed, parameters, linearizable } = { ...bench.now.run, ...fields }
+    await bench.run({ scenario, mistake, seed, parameters, linearizable, drawn: true }, { at: 'start' })
+  })
+
+  mistake.onchange = () => change(e => {
+    e.mistake = mistake.value
+    if (!e.script) return
+    e.script.noCheckQuorum = false
+    for (const need of scenario()?.mistakes.find(m => m.id === e.mistake)?.needs ?? []) {
+      e.parameters = { ...e.parameters, [need.parameter]: need.value }
+    }
+  })
+  seed.onchange = () => {
+    const value = Math.max(0, Math.floor(Number(seed.value)) || 0)
+    if (bench.now?.run.script) change(e => { e.seed = value })
+    else draw({ seed: value })
+  }
+  const hunt = button('hunt', '', () => (bench.hunting ? bench.inTurn(async () => bench.say('Stopped.')) :
+    bench.hunt().then(() => bench.now?.failed && dialog.close())), 'primary')
+  const shrink = button('shrink', 'Shrink this failure', () => bench.shrink())
+  const repro = button('repro', 'Download the repro file', () =>
+    bench.download('repro', `${scenario()?.id}.repro.json`))
+  const status = html('output', { class: 'said' })
+  const dialog = html('dialog', { id: 'settings', 'aria-labelledby': 'settings-title' },
+    html('div', { class: 'bar' }, html('h2', { id: 'settings-title' }, 'Settings and search'),
+      button('close', 'Close', () => dialog.close())),
+    html('div', { class: 'fields' },
+      html('label', {}, 'Injected bug', mistake), html('label', {}, 'Seed', seed)), about,
+    html('h3', {}, 'Let the simulator search'),
+    html('div', { class: 'offers' }, hunt, button('draw', 'Draw operations and faults', () => draw({})), shrink),
+    status, html('h3', {}, 'Parameters'), parameters, plan,
+    html('h3', {}, 'Keep this run'), html('p', { class: 'muted' }, 'The address of this page has the whole run.'),
+    html('div', { class: 'offers' },
+      button('download', 'Download its page', () => bench.download('page', `${scenario()?.id}.html`)), repro))
+
+  bench.listeners.push(() => {
+    const known = scenario()
+    if (!bench.now || !known) return
+    const { run, page, failed } = bench.now, focused = dialog.contains(document.activeElement) && document.activeElement
+    offer(mistake, [['', 'none'], ...known.mistakes.map(m => [m.id, m.id])], run.mistake ?? '')
+    about.textContent = known.mistakes.find(m => m.id === run.mistake)?.summary ?? known.summary
+    seed.value = String(run.seed)
+    hunt.textContent = bench.hunting ? 'Stop' : 'Find a failure'
+    shrink.disabled = !failed
+    repro.hidden = Boolean(run.script || run.actions || run.linearizable)
+    fill(parameters, known.parameters.map(p => {
+      const id = `parameter-${p.id}`, value = run.parameters?.[p.id] ?? ''
+      const input = p.oneOf ? chooser(id, p.id) : html('input', { id, class: 'field', value, placeholder: p.default })
+      if (input instanceof HTMLSelectElement) {
+        const words = (p.oneOf ?? []).filter(word => word !== 'deploy') // a browser runs no programs
+        offer(input, [['', 'default'], ...words.map(word => [word, word])], value)
+      }
+      input.title = p.summary
+      input.onchange = () => {
+        const next = { ...bench.now?.run.parameters, [p.id]: input.value }
+        if (!input.value) delete next[p.id]
+        if (p.id === 'faults') draw({ parameters: next })
+        else change(e => { e.parameters = next })
+      }
+      return html('label', {}, p.id, input)
+    }))
+    fill(plan, (run.plan ?? []).map((_, i) => html('li', {}, html('button', {
+      type: 'button', class: 'button square quiet', 'aria-label': `Remove the fault ${page.plan[i]}`,
+      onclick: () => change(e => e.plan?.splice(i, 1)),
+    }, icon('cross')), page.plan[i])))
+    if (focused && focused.id) document.getElementById(focused.id)?.focus()
+  })
+  return dialog
+}
