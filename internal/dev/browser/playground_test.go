@@ -1,188 +1,273 @@
 package browser
 
 import (
-	"context"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"seedbed.example/internal/dev/slow"
 )
 
-// playground serves the playground. It returns a function that evaluates expressions in its page, each of which may be a promise, and
-// one that loads the page again, with the address that an expression returns.
-func playground(t *testing.T) (evaluate func(expression string) string, reload func(address string)) {
+// A playTab shows the playground of the archive. Expressions can use its bench and its viewer.
+type playTab struct{ runTab }
+
+func openPlayground(t *testing.T) playTab {
 	t.Helper()
 	if err := archive(); err != nil {
 		t.Fatal(err)
 	}
 	server := httptest.NewServer(http.FileServer(http.Dir(filepath.Join(room, "playground"))))
 	t.Cleanup(server.Close)
-	ctx, closeTab := chromedp.NewContext(chromium(t))
-	t.Cleanup(closeTab)
-	if err := chromedp.Do(ctx, chromedp.Navigate(server.URL)); err != nil {
-		t.Fatal(err)
-	}
-	evaluate = func(expression string) string {
-		t.Helper()
-		text, err := chromedp.Run(ctx, chromedp.Evaluate[string]("(async () => String(await ("+expression+")))()", chromedp.EvalAwaitPromise))
-		if err != nil {
-			t.Fatalf("%s: %v", expression, err)
+	tab := playTab{runTab{t, chromium(t)}}
+	thrown := make(chan string, 100)
+	err := chromedp.Listen(tab.ctx, func(event any) {
+		if e, ok := event.(*runtime.EventExceptionThrown); ok && len(thrown) < cap(thrown) {
+			thrown <- fmt.Sprint(e.ExceptionDetails.Exception)
 		}
-		return text
-	}
-	reload = func(address string) {
-		t.Helper()
-		evaluate("location.href = " + address)
-		if err := chromedp.Do(ctx, chromedp.Reload()); err != nil {
-			t.Fatal(err)
-		}
-		waitFor(t, evaluate, "self.loaded > 0")
-	}
-	waitFor(t, evaluate, "self.loaded > 0")
-	if path := os.Getenv("SCREENSHOTS"); path != "" {
-		t.Cleanup(func() { shoot(t, ctx, path+"/"+t.Name()+".png") })
-	}
-	return evaluate, reload
-}
-
-func shoot(t *testing.T, ctx context.Context, path string) {
-	picture, err := chromedp.Run(ctx, chromedp.CaptureScreenshot())
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(path, picture, 0o644); err != nil {
-		t.Fatal(err)
+	t.Cleanup(func() {
+		if len(thrown) > 0 {
+			t.Error("exception:", <-thrown)
+		}
+	})
+	tab.do(Screens[0].Emulate(), chromedp.Navigate(server.URL))
+	tab.attach()
+	return tab
+}
+
+func (tab playTab) attach() {
+	tab.t.Helper()
+	tab.value("Object.assign(self, await import('seedbed/playground.js'), {all: s => [...document.querySelectorAll(s)]})")
+	tab.rest()
+}
+
+// rest waits until the page has done what it was asked for.
+func (tab playTab) rest() {
+	tab.t.Helper()
+	tab.value("bench.idle")
+	tab.do(Settle())
+}
+
+func (tab playTab) until(condition string) {
+	tab.t.Helper()
+	tab.value("new Promise(done => { (function ask() { " + condition + " ? done() : requestAnimationFrame(ask) })() })")
+}
+
+// press clicks on elements in turn.
+func (tab playTab) press(selectors ...string) {
+	tab.t.Helper()
+	for _, selector := range selectors {
+		tab.click(selector)
+		tab.rest()
 	}
 }
 
-// waitFor waits until a condition in the page holds.
-func waitFor(t *testing.T, evaluate func(string) string, condition string) {
-	t.Helper()
-	evaluate("new Promise(done => { (function ask() { " + condition + " ? done() : setTimeout(ask, 5) })() })")
+// set gives a field a value.
+func (tab playTab) set(selector, value string) {
+	tab.t.Helper()
+	tab.holds(fmt.Sprintf(`(e => {
+		e.value = %[2]q
+		const possible = e.value === %[2]q
+		for (const type of ['input', 'change']) e.dispatchEvent(new Event(type))
+		return possible
+	})(all(%[1]q)[0])`, selector, value))
+	tab.rest()
 }
 
-const (
-	title  = "document.querySelector('h1').innerText"
-	status = "document.querySelector('#status').innerText"
-	faults = "run.plan.join('; ')"
-)
-
-// afterwards does something, and waits until the page shows another run.
-func afterwards(t *testing.T, evaluate func(string) string, do string) {
-	t.Helper()
-	evaluate("self.shown = run")
-	evaluate(do)
-	waitFor(t, evaluate, "run !== self.shown")
+func (tab playTab) send(client, operation, server string) {
+	tab.t.Helper()
+	tab.set("#client", client)
+	tab.set("#operation", operation)
+	tab.set("#server", server)
+	tab.press("#send")
 }
 
-func TestPlayground(t *testing.T) {
-	evaluate, reload := playground(t)
-	t.Logf("the simulator loads in %s ms", evaluate("Math.round(self.loaded)"))
-	expect(t, "first run", evaluate(title), ": violated")
-
-	afterwards(t, evaluate, "document.querySelector('#plan button').click()")
-	expect(t, "without its fault", evaluate(title), ": holds")
-	t.Logf("a change takes %s", evaluate(status))
-	expect(t, "comparison", evaluate("document.querySelector('#other').innerText"), "before the change")
-
-	pointer := func(kind, n string) string {
-		return "(at => document.querySelector('#lanes').dispatchEvent(new PointerEvent('pointer" + kind + "', {clientX: at.x + 5, clientY: at.y + 5})))(" +
-			"document.querySelectorAll('#lanes strong')[" + n + " - 1].getBoundingClientRect())"
-	}
-	afterwards(t, evaluate, pointer("down", "2")+", "+pointer("up", "2"))
-	expect(t, "click on a server", evaluate(faults), "crash node 2")
-	afterwards(t, evaluate, pointer("down", "1")+", "+pointer("up", "3"))
-	expect(t, "from one server to another", evaluate(faults), "node 1 to node 3", "node 3 to node 1")
-
-	drag := func(side string) string {
-		return `(() => {
-			const handle = document.querySelector('.handle[data-side="` + side + `"]'), at = handle.getBoundingClientRect()
-			const pointer = (kind, x) => handle.dispatchEvent(new PointerEvent('pointer' + kind, {bubbles: true, pointerId: 1, clientX: at.x + x, clientY: at.y + 5}))
-			document.querySelector('#overview').setPointerCapture = () => {}
-			pointer('down', 5), pointer('move', 45), pointer('up', 45)
-		})()`
-	}
-	span := "experiment.plan[0].at + ', for ' + experiment.plan[0].for"
-	before := evaluate(span)
-	afterwards(t, evaluate, drag("end"))
-	longer := evaluate(span)
-	afterwards(t, evaluate, drag("beginning"))
-	if later := evaluate(span); longer == before || later == longer {
-		t.Errorf("the first fault lasts from %s; after its end was dragged, from %s; after its beginning, from %s", before, longer, later)
-	}
-	afterwards(t, evaluate, "history.go(-2)")
-
-	afterwards(t, evaluate, "history.back()")
-	expect(t, "after Back", evaluate(faults), "crash node 2")
-	if got := evaluate(faults); strings.Contains(got, "node 1 to node 3") {
-		t.Errorf("after Back the link is still cut: %s", got)
-	}
-	afterwards(t, evaluate, "history.forward()")
-
-	address := evaluate("location.href")
-	afterwards(t, evaluate, "(document.querySelector('#mistake').value = '', document.querySelector('#mistake').onchange())")
-	expect(t, "without the bug", evaluate(title), "raft, seed")
-	reload("'" + address + "'")
-	expect(t, "the address has the experiment", evaluate(title)+evaluate(faults), "staleLeaderRead", "crash node 2", "node 3 to node 1")
+// navigate evaluates an expression that changes the address.
+func (tab playTab) navigate(expression string) {
+	tab.t.Helper()
+	tab.value("new Promise(done => { addEventListener('popstate', done, {once: true}); " + expression + " })")
+	tab.rest()
 }
 
-func TestPlaygroundSaysWhatIsWrongWithAnAddress(t *testing.T) {
-	evaluate, reload := playground(t)
+// inspect checks the page on each screen. With SCREENSHOTS set to a directory, it leaves pictures there.
+func (tab playTab) inspect(name string) {
+	tab.t.Helper()
+	dir := os.Getenv("SCREENSHOTS")
+	for i, screen := range Screens {
+		if dir == "" && !slow.Enabled && i%3 != 0 { // these two have each size and each scheme
+			continue
+		}
+		tab.do(screen.Emulate(), Settle())
+		tab.value("scrollTo(0, 0)")
+		if dir != "" {
+			picture, err := chromedp.Run(tab.ctx, chromedp.CaptureScreenshot())
+			if err == nil {
+				err = os.WriteFile(filepath.Join(dir, "playground-"+name+"-"+screen.Name+".png"), picture, 0o644)
+			}
+			if err != nil {
+				tab.t.Fatal(err)
+			}
+		}
+		fits(tab.t, tab.ctx, screen)
+		accessible(tab.t, tab.ctx)
+	}
+	tab.do(Screens[0].Emulate(), Settle())
+}
+
+func TestPlaygroundBreaksRaftByClicking(t *testing.T) {
+	tab := openPlayground(t)
+	tab.shows("header", "A read always returns the latest write.", "Can you break it?", "Holds in this run")
+	tab.inspect("first")
+	tab.press("#hint")
+	tab.shows("#below", "Isolate the leader")
+
+	tab.press("#wait100", ".node.leads", "[data-do=isolate]", "#wait100", "#wait100", "#wait100")
+	tab.holds("all('.node.leads').length === 2")
+	tab.send("1", "write x", tab.value("all('.node.leads')[1].dataset.node"))
+	tab.press("#answer")
+	tab.shows("#verdict", "Holds")
+	tab.send("2", "read x", "1")
+	tab.shows("header", "Claim broken", `read "A" after client 1's write of "B"`)
+	tab.shows("#why", "A leader can't know")
+	tab.shows("#deeds", "isolate node 1", `write x "B"`, `read x at node 1 → "A"`)
+	tab.inspect("broken")
+
+	tab.do(chromedp.Reload())
+	tab.attach()
+	tab.shows("#verdict", "Claim broken")
+	tab.press("#undo")
+	tab.shows("#verdict", "Holds")
+	tab.navigate("history.back()")
+	tab.shows("#verdict", "Claim broken")
+	tab.press("#correct")
+	tab.shows("#verdict", "Holds")
+	tab.shows("#deeds", `read x at node 1 → "B"`)
+}
+
+func TestPlaygroundActions(t *testing.T) {
+	tab := openPlayground(t)
+	tab.set("#scenario", "outbox")
+	tab.shows("header", "Money that leaves one bank", "Holds")
+	const publish = `.message[aria-label^="Publish from"] .grip`
+	tab.press(publish, "[data-do=drop]")
+	tab.shows("header", "Claim broken")
+	tab.press("#undo", publish, "[data-do=delay]", "#wait100", "#messages", "[data-do=choose]", "[data-do=deliver]")
+	tab.shows("#deeds", "delay Publish from bank 1 to broker", "deliver Publish from bank 1 to broker")
+	tab.holds("viewer.run.messages.find(m => m.name === 'Publish').arrives === viewer.cursor.at")
+
+	tab.press("#reset")
+	for _, pair := range [][3]string{
+		{"crash", "restart", "down"}, {"pause", "resume", "paused"}, {"isolate", "reconnect", "cut-off"},
+	} {
+		tab.press("[data-node='3']", "[data-do="+pair[0]+"]", "#wait10")
+		tab.holds("all('.node." + pair[2] + "').length === 1")
+		tab.press("[data-node='3']", "[data-do="+pair[1]+"]", "#wait10")
+		tab.holds("all('.node." + pair[2] + "').length === 0")
+	}
+
+	tab.value(`all('.link[data-key="1-3"]')[0].focus()`)
+	tab.keys(kb.Enter + kb.Enter)
+	tab.rest()
+	tab.holds("all('.stage .link.cut').length === 1")
+	tab.press("#wait100", ".stage .link.cut .mark", "[data-do=heal]")
+	tab.holds("all('.stage .link.cut').length === 0")
+	tab.holds("bench.now.stage.deeds.length === 8 && !bench.now.stage.deeds.some(d => d.missed)")
+
+	tab.set("#scenario", "saga")
+	tab.press("#hint", "#solve")
+	tab.shows("header", "Claim broken", "incomplete")
+	tab.press("[data-node='1']")
+	tab.shows("#menu", "Too late to act")
+}
+
+func TestPlaygroundAddresses(t *testing.T) {
+	tab := openPlayground(t)
 	for address, want := range map[string]string{
-		"nonsense":                          "no experiment",
-		"null":                              "no experiment",
-		`{"scenario":"nothing"}`:            "there is no scenario",
-		`{"seedbed-playground":2}`:          "version 2 is too new",
-		`{"scenario":"raft","seed":-5}`:     "impossible",
-		`{"scenario":"raft","mistake":"x"}`: "impossible",
+		"nonsense":                          "can't be opened",
+		"null":                              "names no scenario",
+		`{"scenario":"<b>nothing</b>"}`:     `there is no scenario "<b>nothing</b>"`,
+		`{"comparison":"nothing"}`:          "there is no comparison",
+		`{"seedbed-playground":3}`:          "version 3 is too new",
+		`{"scenario":"raft","mistake":"x"}`: "there is no mistake",
 	} {
-		reload("'#' + encodeURIComponent('" + address + "')")
-		expect(t, address, evaluate(status), want)
-		expect(t, address, evaluate(title), "raft with mistake")
+		tab.navigate(fmt.Sprintf("location.hash = %q", url.PathEscape(address)))
+		tab.shows("#status", want)
+		tab.shows("header", "Can you break it?")
 	}
-}
-
-// A scenario's own number of servers is not that of the run before.
-func TestPlaygroundDrawsOtherFaultsIfTheyDoNotFit(t *testing.T) {
-	evaluate, _ := playground(t)
-	afterwards(t, evaluate, "begin({parameters: {nodes: '5', faults: 'chaos'}, mistake: ''})")
-	afterwards(t, evaluate, "change(e => { e.parameters.nodes = '3' })")
-	expect(t, "with fewer servers", evaluate("run.lanes.filter(l => !l.client).length"), "3")
-	expect(t, "with fewer servers", evaluate(status), "did not fit")
-}
-
-func TestPlaygroundFindsAFailure(t *testing.T) {
-	evaluate, _ := playground(t)
-	afterwards(t, evaluate, "(document.querySelector('#scenario').value = 'lock', document.querySelector('#scenario').onchange())")
-	afterwards(t, evaluate, "(document.querySelector('#mistake').value = 'lock.noFence', document.querySelector('#mistake').onchange())")
-	afterwards(t, evaluate, "void document.querySelector('#hunt').click()")
-	expect(t, "after the hunt", evaluate(title), "lock.noFence", ": violated")
-	if faults := evaluate("run.plan.length"); len(faults) != 1 {
-		t.Errorf("the smallest run has %s faults", faults)
-	}
-}
-
-func TestPlaygroundOpensAddressesOfTheRelease(t *testing.T) {
-	evaluate, reload := playground(t)
-	for name, want := range map[string][]string{
-		"first":  {"raft.staleLeaderRead", "seed 1244", ": violated", "node 1"},
-		"shrunk": {"lock.noFence", "seed 250", ": violated", "isolate resource"},
+	for _, released := range [][]string{
+		{"shrunk", "lock.noFence", "seed 250", ": violated", "isolate resource"},
+		{"first", "raft.staleLeaderRead", "seed 1244", ": violated", "node 1"},
 	} {
-		address, err := os.ReadFile("../../../testdata/released/ebdbc4f/playground/" + name + ".url")
+		address, err := os.ReadFile("../../../testdata/released/ebdbc4f/playground/" + released[0] + ".url")
 		if err != nil {
 			t.Fatal(err)
 		}
 		_, fragment, _ := strings.Cut(strings.TrimSpace(string(address)), "#")
-		reload("'#" + fragment + "'")
-		expect(t, name, evaluate(title)+evaluate(faults), want...)
-		if got := evaluate(status); strings.Contains(got, "The address") {
-			t.Errorf("%s: %s", name, got)
-		}
+		tab.navigate("location.hash = '" + fragment + "'")
+		expect(t, released[0], tab.value("bench.now.page.title + bench.now.page.plan"), released[1:]...)
 	}
-	afterwards(t, evaluate, "document.querySelector('#plan button').click()")
-	expect(t, "the address after a change", evaluate("decodeURIComponent(location.hash)"), `"seedbed-playground":1`)
+
+	tab.value("all('#handle-0-end')[0].focus()")
+	tab.keys(kb.ArrowRight)
+	tab.rest()
+	tab.holds("bench.now.run.plan[0].for === '510ms'")
+	tab.press("#more", "#plan button", "#close")
+	tab.shows("header", "Holds", "Before")
+	expect(t, "the address", tab.value("decodeURIComponent(location.hash)"), `"seedbed-playground":1`)
+}
+
+func TestPlaygroundSettings(t *testing.T) {
+	tab := openPlayground(t)
+	tab.press("#more")
+	accessible(t, tab.ctx)
+	tab.set("#parameter-nodes", "99")
+	tab.shows("#settings .said", "want a number from 1 to 9")
+	tab.set("#parameter-nodes", "5")
+	tab.set("#parameter-faults", "chaos")
+	tab.set("#parameter-nodes", "3")
+	tab.shows("#settings .said", "did not fit")
+
+	tab.press("#close")
+	tab.set("#scenario", "outbox")
+	tab.press("#more", "#hunt")
+	tab.shows("#verdict", "Claim broken")
+	tab.holds("!bench.now.run.script && bench.now.run.plan.length < 5 && !all('#settings')[0].open")
+}
+
+func TestPlaygroundComparisons(t *testing.T) {
+	tab := openPlayground(t)
+	const done = "all('#computing')[0].value.startsWith('Simulated')"
+	tab.press("#to-comparisons")
+	tab.shows("#comparisons h1", "Why does an outage outlive its cause?")
+	if os.Getenv("SCREENSHOTS") != "" || slow.Enabled {
+		tab.until(done)
+		tab.inspect("lines")
+	}
+
+	tab.set("#comparison", "migration") // which cancels the other one
+	tab.until(done)
+	tab.shows("#lesson", "After dual writes")
+	tab.inspect("bars")
+	before := tab.value("all('#charts')[0].innerText")
+	tab.set("#slider-crashes", "2000")
+	tab.set("#slider-crashes", "50")
+	tab.until(done)
+	tab.shows(".sliders", "50 ms (default 200)")
+	tab.holds(fmt.Sprintf("all('#charts')[0].innerText !== %q && !all('#lesson')[0].innerText", before))
+	expect(t, "the address", tab.value("decodeURIComponent(location.hash)"), `"settings":{"crashes":50}`)
+
+	tab.press("#to-claims")
+	tab.shows("header", "Can you break it?")
 }

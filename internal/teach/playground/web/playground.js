@@ -66,7 +66,8 @@ bench.inTurn(async () => {
     const own = run.script ? stage.variant : ''
     offer(scenario, scenarios.map(s => [s.id, s.title]), run.scenario)
     offer(variant, [
-      ...(own ? [] : [['', `${run.mistake || 'Your settings'}, seed ${run.seed}`]]), ...variants.map(v => [v.id, v.name]),
+      ...(own ? [] : [['', `${run.mistake || 'Your settings'}, seed ${run.seed}`]]),
+      ...variants.map(v => [v.id, v.name]),
     ], own)
   })
 

@@ -40,6 +40,7 @@ export function newSettings(bench, scenarios) {
   const repro = button('repro', 'Download the repro file', () =>
     bench.download('repro', `${scenario()?.id}.repro.json`))
   const status = html('output', { class: 'said' })
+  /** @type {HTMLDialogElement} */
   const dialog = html('dialog', { id: 'settings', 'aria-labelledby': 'settings-title' },
     html('div', { class: 'bar' }, html('h2', { id: 'settings-title' }, 'Settings and search'),
       button('close', 'Close', () => dialog.close())),
