@@ -1,6 +1,8 @@
 package scenarios
 
 import (
+	"time"
+
 	"seedbed.example/internal/base/steer"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -42,6 +44,9 @@ func (c *storeClient) followScript() {
 		}
 		c.do(in)
 	})
+	// Without a pause these reads would race with the healing, and could do what the script is meant to do.
+	c.AwaitHeal()
+	c.Sleep(200 * time.Millisecond)
 	c.readOnceMore()
 }
 

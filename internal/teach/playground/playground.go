@@ -139,7 +139,7 @@ func (a *answer) list(known []*scenarios.Scenario) {
 			ID: s.ID, Title: start.title, Summary: s.Summary,
 			Parameters: append([]scenarios.Parameter{}, s.Parameters...),
 			Mistakes:   append([]mistake.Mistake{}, s.Mistakes...),
-			Variants:   each(start.variants, func(v variant) named { return named{v.id, v.name} }),
+			Variants:   each(start.variants, func(v variant) named { return named{v.id, v.label()} }),
 		}
 	})
 	a.Comparisons = each(compare.All(), func(c compare.Comparison) comparison {

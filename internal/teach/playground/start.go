@@ -49,6 +49,17 @@ type variant struct {
 	why      string   // it breaks
 }
 
+// label returns the name of the variant, after what kind it is.
+func (v variant) label() string {
+	switch {
+	case v.mistake != "":
+		return "Bug: " + v.name
+	case v.id != correctVariant:
+		return "Weaker: " + v.name
+	}
+	return v.name
+}
+
 // correctVariant is the ID of the variant without a bug.
 const correctVariant = "correct"
 
@@ -57,7 +68,7 @@ func startOf(s *scenarios.Scenario) *start {
 	if bundled, ok := starts()[s.ID]; ok && bundled.fits(s) {
 		bundled.bundled = true
 		bundled.variants = append(bundled.variants, variant{
-			id: correctVariant, name: "No bug",
+			id: correctVariant, name: "Correct",
 			hint: "This implementation is meant to keep its promise whatever you do. Try what broke the others.",
 		})
 		return &bundled

@@ -30,7 +30,8 @@ export function mountClaim(bench) {
       html('div', { class: 'line' },
         html('h1', {}, html('q', {}, stage.claim), !failed && html('span', { class: 'dare' }, ' Can you break it?')),
         html('span', { id: 'verdict', class: `badge ${tone}` }, icon(sign), verdict)),
-      html('p', { id: 'below', class: failed ? 'wrong' : hinted === key ? '' : 'muted' }, below))
+      html('p', { id: 'below', class: failed ? 'wrong' : hinted === key ? '' : 'muted' }, below),
+      failed && stage.why && html('p', { id: 'why' }, html('strong', {}, 'Why: '), stage.why))
     const focused = offers.contains(document.activeElement)
     const hint = () => {
       hinted = key
@@ -41,8 +42,8 @@ export function mountClaim(bench) {
       !failed && hinted === key && solution &&
         button('solve', 'Show me', () => bench.start(run.scenario, stage.variant, solution)),
       failed && run.script && stage.variant !== 'correct' &&
-        button('correct', 'Try the same without the bug', () => bench.start(run.scenario, 'correct', run.actions),
-          'primary'))
+        button('correct', run.mistake ? 'Try the same without the bug' : 'Try the same with safe settings',
+          () => bench.start(run.scenario, 'correct', run.actions), 'primary'))
     if (focused) offers.querySelector('button')?.focus()
   }
   bench.listeners.push(draw)
@@ -50,17 +51,18 @@ export function mountClaim(bench) {
 
 /** @param {import('./bench.js').Bench} bench */
 export function mountDeeds(bench) {
-  const { viewer } = bench, why = html('div'), list = html('ol', { id: 'deeds' })
+  const { viewer } = bench, list = html('ol', { id: 'deeds' })
   const undo = button('undo', 'Undo', () => bench.undo())
   const reset = button('reset', 'Start over', () => {
     if (bench.now) bench.start(bench.now.run.scenario, bench.now.stage.variant)
   }, 'quiet')
-  fill(viewer.slots.side, why, html('div', { class: 'deeds' },
-    html('div', { class: 'bar' }, html('h3', {}, 'What you did'), reset, undo), list))
+  // The steps below follow the cursor, and would scroll this list away if it were in their box.
+  viewer.slots.side.closest('.panel')?.prepend(viewer.slots.side)
+  fill(viewer.slots.side, html('div', { class: 'deeds' },
+    html('div', { class: 'bar' }, html('h2', {}, 'What you did'), reset, undo), list))
   bench.listeners.push(() => {
     if (!bench.now) return
-    const { stage, run, failed } = bench.now, actions = run.actions ?? []
-    fill(why, failed && stage.why && html('p', { id: 'why' }, html('strong', {}, 'Why: '), stage.why))
+    const { stage, run } = bench.now, actions = run.actions ?? []
     undo.disabled = !actions.length
     fill(list, stage.deeds.map((deed, i) => {
       const at = nanoseconds(actions[i].at), result = deed.missed ? `No effect: ${deed.missed}` : deed.answer
@@ -75,8 +77,7 @@ export function mountDeeds(bench) {
           onclick: () => bench.undo(i),
         }, icon('cross')))
     }), !actions.length && html('li', { class: 'muted' }, 'Nothing yet. You act at the time of the cursor.'))
-    const box = viewer.slots.side.parentElement
-    if (box) box.scrollTop = 0 // the viewer has scrolled to its own step
+    list.scrollTop = list.scrollHeight
   })
   document.addEventListener('keydown', key => {
     const typing = key.target instanceof Element && key.target.closest('input, dialog')

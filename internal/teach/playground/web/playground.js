@@ -30,7 +30,7 @@ bench.inTurn(async () => {
   if (!scenarios.length) throw new Error('This program has no scenarios.')
   const comparisons = new Comparisons(known), settings = newSettings(bench, scenarios)
   const scenario = chooser('scenario', 'System'), variant = chooser('variant', 'Implementation')
-  const more = button('more', 'Settings and search', () => settings.showModal(), 'quiet')
+  const more = button('more', 'Settings', () => settings.showModal(), 'quiet')
   const first = () => bench.opening((scenarios.find(s => s.id === 'raft') ?? scenarios[0]).id)
   const compare = () => {
     history.pushState(null, '', location.hash)
