@@ -121,7 +121,10 @@ func (tab playTab) inspect(name string) {
 			}
 		}
 		fits(tab.t, tab.ctx, screen)
+		// On a phone the footer covers a part of whatever has been scrolled under it, which is no small target.
+		tab.value("all('footer')[0].style.position = 'static'")
 		accessible(tab.t, tab.ctx)
+		tab.value("all('footer')[0].style.position = ''")
 	}
 	tab.do(Screens[0].Emulate(), Settle())
 }
@@ -178,7 +181,7 @@ func TestPlaygroundActions(t *testing.T) {
 	}
 
 	tab.value(`all('.link[data-key="1-3"]')[0].focus()`)
-	tab.keys(kb.Enter + kb.Enter)
+	tab.keys(" " + kb.Enter)
 	tab.rest()
 	tab.holds("all('.stage .link.cut').length === 1")
 	tab.press("#wait100", ".stage .link.cut .mark", "[data-do=heal]")

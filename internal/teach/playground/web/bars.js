@@ -6,7 +6,7 @@ import { number, ticks } from '../../../report/page/web/format.js'
 /** @param {import('../../../report/page/web/chart.js').Chart} chart */
 export function drawBars({ title, x, y, series }) {
   const all = series ?? [], color = (/** @type {number} */ i) => `--color: var(--series-${(i * 3 + (i >> 1)) % 6})`
-  const scale = ticks(0, Math.max(0, ...all.flatMap(s => (s.points ?? []).map(p => p?.[1] ?? 0))), 4)
+  const scale = ticks(0, Math.max(0, ...all.flatMap(s => (s.points ?? []).map(p => p?.[1] ?? 0))), 3)
   const share = (/** @type {number} */ value) => `${100 * value / scale[scale.length - 1]}%`
   return html('figure', { class: 'chart bars' },
     html('figcaption', {}, html('strong', {}, title), html('span', { class: 'muted' }, y.unit)),

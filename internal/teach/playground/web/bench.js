@@ -78,6 +78,8 @@ export class Bench {
     const runs = compare && before ? [now.page, before.page] : [now.page]
     this.viewer.show(runs, { names: ['After the change', 'Before'], at })
     this.#notify()
+    // The listeners have changed the sizes of panels, which scroll to the cursor when it is set.
+    if (this.viewer.cursor.event) this.viewer.select(this.viewer.cursor.event)
   }
 
   /**
