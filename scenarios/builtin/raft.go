@@ -43,7 +43,7 @@ func buildRaft(w *sim.World, values scenarios.Values, planted string) scenarios.
 	w.DescribeWith(kv.Describe)
 	rules := raft.Correct()
 	raft.Mistakes().Plant(planted, rules)
-	if script := steer.Of(w.Context()); script != nil && script.NoCheckQuorum {
+	if script := steer.Of(w.Context()); script != nil && script.NoCheckQuorum && planted != "" {
 		rules.StepDownWithoutQuorum = false
 	}
 	c.addServers(rules, raft.NewInvariants(violates(w)))

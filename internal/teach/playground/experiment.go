@@ -48,7 +48,7 @@ type Script struct {
 	Latency  faults.Duration `json:"latency,omitzero"`
 	Requests []Action        `json:"requests,omitempty"`
 
-	// NoCheckQuorum is a part of the injected bug, and has no effect without one: see [steer.Script].
+	// NoCheckQuorum is a part of the injected bug: see [steer.Script].
 	NoCheckQuorum bool `json:"noCheckQuorum,omitempty"`
 }
 
@@ -151,7 +151,7 @@ func try(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (*tria
 	}
 	t := &trial{Experiment: e, start: startOf(s), effects: make([]effect, len(e.Actions))}
 	if e.Script != nil {
-		t.script = &steer.Script{NoCheckQuorum: e.Script.NoCheckQuorum && e.Mistake != ""}
+		t.script = &steer.Script{NoCheckQuorum: e.Script.NoCheckQuorum}
 	}
 	t.scenario = extended(s, t.prepare)
 	config := e.config()
