@@ -189,6 +189,8 @@ func TestPlaygroundActions(t *testing.T) {
 	tab.holds("bench.now.stage.deeds.length === 8 && !bench.now.stage.deeds.some(d => d.missed)")
 
 	tab.set("#scenario", "saga")
+	tab.press("[data-action=next]")
+	tab.shows("#event", "broker receives")
 	tab.press("#hint", "#solve")
 	tab.shows("header", "Claim broken", "incomplete")
 	tab.press("[data-node='1']")

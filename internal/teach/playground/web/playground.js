@@ -24,6 +24,18 @@ export const viewer = new Viewer(room, { heading: false, interactive: true })
 export const bench = new Bench(simulator, viewer, say)
 for (const mount of [mountClaim, mountDeeds, mountMoves, mountHandles]) mount(bench)
 
+// A run that holds has hardly any key events, so stepping would skip the messages that one wants to act on. The
+// heartbeats of a longer run would hide its operations instead.
+const FEW_MESSAGES = 120
+let level = 'story'
+bench.listeners.push(() => {
+  const wanted = !bench.now?.failed && viewer.run.messages.length < FEW_MESSAGES ? 'messages' : 'story'
+  const select = /** @type {HTMLSelectElement | null} */ (room.querySelector('.tools select'))
+  if (!select || wanted === level) return
+  select.value = level = wanted
+  select.dispatchEvent(new Event('change'))
+})
+
 bench.inTurn(async () => {
   say('Loading the simulator…')
   const { scenarios = [], comparisons: known } = await simulator.ask({ list: true })

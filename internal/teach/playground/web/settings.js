@@ -65,10 +65,13 @@ export function newSettings(bench, scenarios) {
     repro.hidden = Boolean(run.script || run.actions || run.linearizable)
     fill(parameters, known.parameters.map(p => {
       const id = `parameter-${p.id}`, value = run.parameters?.[p.id] ?? ''
-      const input = p.oneOf ? chooser(id, p.id) : html('input', { id, class: 'field', value, placeholder: p.default })
+      const needs = known.mistakes.find(m => m.id === run.mistake)?.needs
+      const placeholder = needs?.find(n => n.parameter === p.id)?.value ?? p.default
+      const input = p.oneOf ? chooser(id, p.id) : html('input', { id, class: 'field', value, placeholder })
       if (input instanceof HTMLSelectElement) {
         const words = (p.oneOf ?? []).filter(word => word !== 'deploy') // a browser runs no programs
-        offer(input, [['', 'default'], ...words.map(word => [word, word])], value)
+        offer(input, [['', placeholder && p.id !== 'faults' ? `(${placeholder})` : '(default)'],
+          ...words.map(word => [word, word])], value)
       }
       input.title = p.summary
       input.onchange = () => {
