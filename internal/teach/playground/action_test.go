@@ -19,10 +19,12 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// past returns the events before a time. Their IDs are left out, since a crash can cut a handler short.
+// past returns the events before a time. Their IDs are left out, since a crash can cut a handler short. So are the
+// messages that arrive during such a handler's fsync: they would have waited, and are recorded as lost at once.
 func past(run *trial, at time.Duration) (lines []string) {
 	for _, e := range run.World.Trace().Events {
-		if e.At < at {
+		waited := e.Kind == sim.DropEvent && e.Detail == "receiver is down" && e.At > at-ms
+		if e.At < at && !waited {
 			lines = append(lines, e.String())
 		}
 	}
