@@ -153,6 +153,8 @@ func (a *app) testMaelstrom(ctx context.Context, t *maelstromTest) (checkers.Ver
 	result.found, err = a.saveFirst(ctx, result.report, hunt, t.shrink, t.repros)
 	if ctx.Err() == nil || result.found != nil && result.found.result != nil {
 		err = errors.Join(err, a.showRun(hunt, result))
+	} else {
+		t.outputs = outputs{}
 	}
 	a.exitWith(result.verdict())
 	a.printMaelstrom(result, err)
@@ -168,13 +170,31 @@ func (a *app) addMaelstrom(parameters scenarios.Values) (*scenarios.Scenario, er
 	return s, err
 }
 
+// addMaelstromOf makes the scenario of a repro file known.
+func (a *app) addMaelstromOf(repro *explore.Repro, file string) error {
+	source := maelstrom.Source{Directory: repro.Parameters["directory"], Package: repro.Parameters["package"]}
+	importPath := ""
+	if source.Package == "" {
+		return errors.New(`missing parameter "package"`)
+	}
+	if programs := repro.Versions.Programs; len(programs) > 0 {
+		importPath = programs[0].Package
+	}
+	directory, err := maelstrom.Relocate(a.ctx, source, importPath, file)
+	if err == nil {
+		repro.Parameters["directory"] = directory
+		_, err = a.addMaelstrom(repro.Parameters)
+	}
+	return err
+}
+
 // huntWithFigures hunts for a real time, but makes one run in any case. It also returns the figures of the runs.
 func (a *app) huntWithFigures(ctx context.Context, hunt explore.Hunt, length time.Duration,
 ) (*explore.Report, []maelstrom.Figures, error) {
 	var mu sync.Mutex
 	bySeed := make(map[uint64]maelstrom.Figures)
 	hunt.Observe = func(r *scenarios.Result) {
-		if f, ok := maelstrom.FiguresOf(r); ok {
+		if f, ok := maelstrom.FiguresOf(r); ok && r.Verdict == checkers.Holds {
 			mu.Lock()
 			defer mu.Unlock()
 			bySeed[r.Config.Seed] = f

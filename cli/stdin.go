@@ -35,7 +35,7 @@ func (a *app) openRepro(path string) (*explore.Repro, error) {
 		return nil, err
 	}
 	if _, unknown := scenarios.Find(a.scenarios, repro.Scenario); unknown != nil && repro.Scenario == maelstrom.ID {
-		if _, err := a.addMaelstrom(repro.Parameters); err != nil {
+		if err := a.addMaelstromOf(repro, path); err != nil {
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}
 	}

@@ -46,6 +46,7 @@ func (c *client) run() {
 	for i := range uint64(share) {
 		slot := firstOperation + time.Duration(i)*width
 		if !c.begin(i) {
+			cl.leftOut++
 			continue
 		}
 		c.sleepUntil(slot + c.offset(i, width))

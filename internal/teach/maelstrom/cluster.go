@@ -61,6 +61,7 @@ func newCluster(w *sim.World, values scenarios.Values, f fixed) *cluster {
 	}
 	c.addresses["c0"] = w.Go("c0", c.initialize)
 	c.setLatencies()
+	c.watchForLoops(0, 0)
 	return c
 }
 
@@ -113,7 +114,9 @@ func (c *cluster) route(m *message) sim.NodeID {
 	c.lastID++
 	m.id = c.lastID
 	from, to := c.addresses[m.src], c.addresses[m.dest]
-	c.countMessage(c.world.Now(), int(from) <= c.servers && int(to) <= c.servers)
+	if int(from) <= c.servers && int(to) <= c.servers && c.countMessage(c.world.Now()) == mostMessages {
+		c.flood(m)
+	}
 	return to
 }
 
@@ -164,8 +167,8 @@ func (c *cluster) initialize(p *sim.Process) {
 func (c *cluster) check() (checkers.Verdict, []checkers.Violation) {
 	verdict, found := c.workload.check()
 	if verdict != checkers.Violated {
-		if v := c.unavailable(); v != nil {
-			return checkers.Violated, []checkers.Violation{*v}
+		if available, found := c.available(); available != checkers.Holds {
+			return available, found
 		}
 	}
 	if verdict == checkers.Holds && c.operations == 0 {

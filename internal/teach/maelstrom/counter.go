@@ -76,5 +76,5 @@ func (k *counter) check() (checkers.Verdict, []checkers.Violation) {
 		evidence := append([]*history.Operation{read}, adds[max(len(adds)-shown, 0):]...)
 		return checkers.Violated, []checkers.Violation{violation("counter", kind, reason, evidence...)}
 	}
-	return k.finals.verdict(k.cluster)
+	return k.finals.verdict(k.cluster, len(adds) > 0)
 }

@@ -86,7 +86,8 @@ func TestBugsAreFound(t *testing.T) {
 		{"echo", "exit", "", "exit status 1\nIts last output:\n  2020/01/01 00:00:00 out of ideas"},
 		{"echo", "deadlock", "", "waits in sync.Mutex.Lock"},
 		{"unique-ids", "clock", "", "duplicate"},
-		{"unique-ids", "needs-a-peer", partitions + "availability=total", "availability: too few succeed"},
+		{"unique-ids", "needs-a-peer", partitions + "availability=total", "all must succeed, but n"},
+		{"unique-ids", "needs-a-peer", partitions + "availability=0.99", "99% of"},
 		{"broadcast", "no-retry", partitions, "still lacks it after 10s without faults"},
 		{"g-set", "invents", "", "unexpected"},
 		{"g-counter", "no-cas", "", "counter: too low"},
@@ -96,7 +97,7 @@ func TestBugsAreFound(t *testing.T) {
 		{"kafka", "commits-too-much", "", "uncommitted offset"},
 		{"lin-kv", "seq-kv", "", "linearizability"},
 		{"lin-kv", "lww-kv", "", "linearizability"},
-		{"lin-kv", "lin-tso", "", "availability: none succeeds"},
+		{"lin-kv", "lin-tso", "span=10s", "no read succeeds"},
 		{"txn-list-append", "no-cas", "", "isolation"},
 		{"txn-rw-register", "", "consistency-models=serializable", "isolation"},
 		{"txn-rw-register", "unlocks", "consistency-models=read-committed", "isolation"},
@@ -143,10 +144,28 @@ func TestFigures(t *testing.T) {
 	}
 }
 
-func TestNoOperationIsUnknown(t *testing.T) {
-	r := run(t, hunt(t, "echo", "", "operations=0"), 0, false)
-	if r.Verdict != checkers.Unknown || !strings.Contains(r.Reason, "--rate") {
-		t.Errorf("%s: %s", r.Verdict, r.Reason)
+func TestRunsThatShowNothingAreUnknown(t *testing.T) {
+	cases := []struct{ workload, bug, settings, want string }{
+		{"echo", "", "operations=0", "no operation was sent"},
+		{"broadcast", "", "operations=0", "nothing was added"},
+		{"g-counter", "", "operations=0", "nothing was added"},
+		{"lin-kv", "lin-tso", "operations=6", "too few to tell why"},
+		{"txn-rw-register", "forgets", "consistency-models=read-committed", "no read has found a value"},
+		{"echo", "flood", "nodes=2", "100,000 messages within one second"},
+		{"echo", "loop", "nodes=1", "n0 computes without a pause"},
+	}
+	for _, c := range cases[:len(cases)-slow.Or(1, 0)] { // the last takes seconds
+		r := run(t, hunt(t, c.workload, c.bug, c.settings), 0, false)
+		if r.Verdict != checkers.Unknown || !strings.Contains(r.Reason, c.want) {
+			t.Errorf("%v: %s: %s", c, r.Verdict, r.Reason)
+		}
+	}
+}
+
+// A node may hand a request to a service as it is, and a field in_reply_to of 0 does not make that a reply.
+func TestAServiceAnswersAClient(t *testing.T) {
+	if r := run(t, hunt(t, "lin-kv", "forwards", "availability=total"), 0, false); r.Verdict != checkers.Holds {
+		t.Errorf("%s: %s %v", r.Verdict, r.Reason, r.Violations)
 	}
 }
 

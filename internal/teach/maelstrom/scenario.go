@@ -40,6 +40,9 @@ func Scenario(parameters scenarios.Values) (*scenarios.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
+	// A share of fewer operations would say something else, so shrinking only leaves out those that succeed.
+	operations := scenarios.Int("operations", "", 300, 0, MaxOperations)
+	operations.Size = fixed.availability == 0 || fixed.availability == 1
 	return &scenarios.Scenario{
 		ID:      ID,
 		Summary: "a program that speaks Maelstrom's protocol",
@@ -47,7 +50,7 @@ func Scenario(parameters scenarios.Values) (*scenarios.Scenario, error) {
 			text("directory"), text("package"), text("arguments"), text("availability"), text("consistency-models"),
 			scenarios.OneOf("race", "", "no", "yes"),
 			scenarios.OneOf("workload", "", Workloads()...),
-			scenarios.Size("operations", "", 300, 0, MaxOperations),
+			operations,
 			// A program may be written for one number of nodes, so shrinking leaves that alone.
 			scenarios.Int("nodes", "", 5, 1, MaxNodes),
 			scenarios.Int("clients", "", 5, 1, MaxClients),

@@ -41,14 +41,22 @@ func (s *service) Start(env sim.Env) { s.env = env }
 // Receive implements [sim.Node].
 func (s *service) Receive(_ sim.NodeID, received sim.Message) {
 	m, ok := received.(*message)
-	if !ok || m.fields["in_reply_to"] != nil { // two services must not keep answering each other
+	if !ok || s.cluster.isService(m.src) { // two of them must not keep answering each other
 		return
 	}
 	kind, body := s.handle(m)
 	body["in_reply_to"] = json.RawMessage(canonical(m.fields["msg_id"]))
 	answer := newMessage(m.dest, m.src, kind, body)
-	answer.fields = object{"in_reply_to": json.RawMessage("null")} // only nodes read more of it
-	s.env.Send(s.cluster.route(answer), answer)
+	to := s.cluster.route(answer)
+	if int(to) > s.cluster.servers { // a node has passed on the request of a client
+		answer.fields, _, _ = members(answer.body)
+	}
+	s.env.Send(to, answer)
+}
+
+func (c *cluster) isService(name string) bool {
+	id := int(c.addresses[name])
+	return len(c.nodes) < id && id <= c.servers
 }
 
 func failure(code int, format string, args ...any) (string, fields) {

@@ -15,6 +15,7 @@ type set struct {
 	cluster           *cluster
 	add, element, all string // the type of a request, its field, and that of the reply to a read
 	next              int
+	acknowledged      bool // any element
 	finals            finalReads
 }
 
@@ -25,9 +26,10 @@ func (s *set) operate(c *client) {
 	}
 	element := s.next
 	s.next++
-	c.do(s.add, history.Input{F: history.Insert, Value: strconv.Itoa(element)}, func() (reply, history.Output) {
+	r := c.do(s.add, history.Input{F: history.Insert, Value: strconv.Itoa(element)}, func() (reply, history.Output) {
 		return c.call(s.add, fields{s.element: element}), history.Output{}
 	})
+	s.acknowledged = s.acknowledged || r.outcome == history.OK
 }
 
 func (s *set) read(c *client) reply {
@@ -59,7 +61,7 @@ func (s *set) check() (checkers.Verdict, []checkers.Violation) {
 	if found = append(found, s.lost()...); len(found) > 0 {
 		return checkers.Violated, found
 	}
-	return s.finals.verdict(c)
+	return s.finals.verdict(c, s.acknowledged)
 }
 
 // lost returns a violation for the first element that a final read lacks, although it was known before the recovery.
@@ -90,9 +92,9 @@ func (s *set) lost() []checkers.Violation {
 		mark(read, has)
 		for element, witness := range witnesses {
 			if witness != nil && has[element] == nil {
-				v := violation("set-full", "lost", fmt.Sprintf("%s had %d, but %s still lacks it after %v without faults",
-					s.cluster.nodeOf(witness.Client), element, s.cluster.nodeOf(read.Client), recovery), read, witness)
-				return []checkers.Violation{v}
+				reason := fmt.Sprintf("%s had the %s %d, but %s still lacks it after %v without faults",
+					s.cluster.nodeOf(witness.Client), s.element, element, s.cluster.nodeOf(read.Client), recovery)
+				return []checkers.Violation{violation("set-full", "lost", reason, read, witness)}
 			}
 		}
 	}
@@ -119,13 +121,15 @@ func (f *finalReads) record(c *client, read func(*client) reply) {
 	}
 }
 
-// verdict is that of a run in which no final read was wrong.
-func (f *finalReads) verdict(c *cluster) (checkers.Verdict, []checkers.Violation) {
+// verdict is that of a run in which no final read was wrong. Changed says that there was something to read.
+func (f *finalReads) verdict(c *cluster, changed bool) (checkers.Verdict, []checkers.Violation) {
 	switch {
 	case f.unanswered != "":
 		return c.unknown("a final read is missing: " + f.unanswered)
 	case f.sent == 0:
 		return c.unknown("there was no final read")
+	case !changed:
+		return c.unknown("nothing was added, so the reads test nothing: raise --rate or --time-limit")
 	}
 	return checkers.Holds, nil
 }

@@ -1,6 +1,7 @@
 package maelstrom
 
 import (
+	"cmp"
 	"context"
 	"debug/buildinfo"
 	"debug/elf"
@@ -67,6 +68,29 @@ func inDirectory(directory, pkg string) Source {
 		}
 	}
 	return Source{filepath.Clean(directory), pkg}
+}
+
+// Relocate returns the directory of the program of a repro file, whose package had an import path. A relative one is
+// looked for from here, and then from the directories above the file.
+func Relocate(ctx context.Context, s Source, importPath, file string) (string, error) {
+	if strings.Contains(s.Package, "@") {
+		return s.Directory, nil
+	}
+	candidates := []string{s.Directory}
+	if above, err := filepath.Abs(file); err == nil && !filepath.IsAbs(s.Directory) {
+		for ; above != filepath.Dir(above); above = filepath.Dir(above) {
+			candidates = append(candidates, filepath.Join(filepath.Dir(above), s.Directory))
+		}
+	}
+	for _, directory := range candidates {
+		list := exec.CommandContext(ctx, "go", "list", "-find", "--", s.Package)
+		list.Dir = directory
+		if listed, err := list.Output(); err == nil && (importPath == "" || strings.TrimSpace(string(listed)) == importPath) {
+			return directory, nil
+		}
+	}
+	return "", cmp.Or(ctx.Err(), fmt.Errorf("its program, the package %s, is not at %v: run the command in the "+
+		"directory in which the test ran, or correct the parameter \"directory\" in the file", importPath, s))
 }
 
 // packageDirectory returns the directory of a package of the module here, "" if there is none.

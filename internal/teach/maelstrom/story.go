@@ -69,10 +69,11 @@ var logTime = regexp.MustCompile(`^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? `)
 // further messages there were.
 func Story(r *scenarios.Result) (lines []string, omitted int) {
 	const most = 40
-	all := storyLines(r, lost)
+	all := storyLines(r, other+1)
 	if len(all) > most {
-		all = storyLines(r, related)
+		all = storyLines(r, lost)
 	}
+	slices.Reverse(all) // what is nearer to the failure says more
 	slices.SortStableFunc(all, func(a, b *storyLine) int { return cmp.Compare(a.rank, b.rank) })
 	for _, l := range all[min(len(all), most):] {
 		if l.event.Kind == sim.SendEvent {
@@ -83,7 +84,7 @@ func Story(r *scenarios.Result) (lines []string, omitted int) {
 	slices.SortFunc(all, func(a, b *storyLine) int { return cmp.Compare(a.event.ID, b.event.ID) })
 	for _, l := range all {
 		if l.times > 1 {
-			l.text += fmt.Sprintf("  (%d times until %v)", l.times, l.latest.Round(time.Millisecond))
+			l.text += fmt.Sprintf("  (%d times until %v)", l.times, l.latest.Round(time.Microsecond))
 		}
 		lines = append(lines, stamp(l.event.At, l.text))
 	}

@@ -8,16 +8,15 @@ import (
 
 	"seedbed.example/checkers"
 	properties "seedbed.example/checkers/workload"
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim/history"
 )
 
 // A tally counts the messages and operations of a run.
 type tally struct {
 	operations, failures int
+	leftOut              int         // operations that shrinking has removed
 	requests             []*requests // by type, in the order of their first use
-	messages             int
-	serverMessages       []int // those without a client, for each second
+	serverMessages       []int       // those without a client, for each second
 
 	stable *properties.Latency // nil unless the workload is a set
 }
@@ -26,17 +25,16 @@ type tally struct {
 type requests struct {
 	kind      string
 	succeeded int
-	failed    int    // the first one that did not succeed, as an index in the history
-	problem   string // of that
+	failed    []int  // their operations, as indexes in the history
+	problem   string // of the last of those
 }
 
-func (t *tally) countMessage(at time.Duration, betweenServers bool) {
-	t.messages++
-	if betweenServers {
-		second := int(at / time.Second)
-		t.serverMessages = append(t.serverMessages, make([]int, max(second+1-len(t.serverMessages), 0))...)
-		t.serverMessages[second]++
-	}
+// countMessage counts one between servers, and returns how many there have been in its second.
+func (t *tally) countMessage(at time.Duration) int {
+	second := int(at / time.Second)
+	t.serverMessages = append(t.serverMessages, make([]int, max(second+1-len(t.serverMessages), 0))...)
+	t.serverMessages[second]++
+	return t.serverMessages[second]
 }
 
 // countRequest counts a request of the operation with an index in the history.
@@ -45,35 +43,44 @@ func (t *tally) countRequest(kind string, id int, r reply) {
 	if i < 0 {
 		i, t.requests = len(t.requests), append(t.requests, &requests{kind: kind})
 	}
-	of := t.requests[i]
-	if r.outcome == history.OK {
+	if of := t.requests[i]; r.outcome == history.OK {
 		of.succeeded++
-		return
-	}
-	if t.failures++; of.problem == "" {
-		of.failed, of.problem = id, r.problem
+	} else {
+		t.failures++
+		of.failed, of.problem = append(of.failed, id), r.problem
 	}
 }
 
-// unavailable returns a violation if too few operations have succeeded, or none of some type. Maelstrom requires both.
-func (c *cluster) unavailable() *checkers.Violation {
-	succeeded := c.operations - c.failures
-	tooFew := float64(succeeded) < c.availability*float64(c.operations)
+// available checks that enough operations have succeeded, and some of each type. Maelstrom requires both.
+func (c *cluster) available() (checkers.Verdict, []checkers.Violation) {
+	// A few requests in a row may all fail in an election or a partition, above all in a run that is being shrunk.
+	const enough, spread = 10, 5 * time.Second
+	all, operations := c.operations+c.leftOut, c.world.History().Operations()
+	tooMany := float64(all-c.failures) < c.availability*float64(all)
+	verdict := checkers.Holds
 	for _, of := range c.requests {
-		kind, reason := "too few succeed", fmt.Sprintf("%d of %s succeeded, but %.4g%% must", succeeded,
-			prose.Count(c.operations, "operation"), 100*c.availability)
-		if of.problem == "" || !tooFew && of.succeeded > 0 {
+		if len(of.failed) == 0 || !tooMany && of.succeeded > 0 {
 			continue
-		} else if !tooFew {
-			kind, reason = "none succeeds", fmt.Sprintf("no %s succeeded", of.kind)
 		}
-		op := &c.world.History().Operations()[of.failed]
-		node := c.nodeOf(op.Client)
-		v := violation("availability", kind, fmt.Sprintf("%s: %s %s", reason, node, of.problem), op)
+		first, last := &operations[of.failed[0]], &operations[of.failed[len(of.failed)-1]]
+		node := c.nodeOf(last.Client)
+		kind, reason := "no "+of.kind+" succeeds", fmt.Sprintf("%d failed, and in the last %s %s",
+			len(of.failed), node, of.problem)
+		switch {
+		case tooMany && c.availability == 1:
+			kind, reason = "an operation fails", fmt.Sprintf("all must succeed, but %s %s", node, of.problem)
+		case tooMany:
+			kind, reason = "too many fail", fmt.Sprintf("%.4g%% of %d operations must succeed, but %d failed; for example, "+
+				"%s %s", 100*c.availability, all, c.failures, node, of.problem)
+		case len(of.failed) < enough || last.Call-first.Call < spread:
+			verdict, _ = c.unknown(kind + ", but there were too few to tell why: " + reason)
+			continue
+		}
+		v := violation("availability", kind, reason, last)
 		v.Message += c.blocked(node)
-		return &v
+		return checkers.Violated, []checkers.Violation{v}
 	}
-	return nil
+	return verdict, nil
 }
 
 // blocked returns where goroutines of a node wait for a mutex, as further lines of a message.

@@ -16,6 +16,11 @@ type transactions struct {
 	cluster *cluster
 	keys    *keys
 	write   history.Function
+	seen    bool // a read has found a value
+}
+
+func newTransactions(c *cluster, write history.Function) workload {
+	return &transactions{cluster: c, keys: newKeys(c), write: write}
 }
 
 func (t *transactions) operate(c *client) {
@@ -60,6 +65,7 @@ func (t *transactions) complete(steps []history.Step, request [][3]any, raw json
 				return false
 			}
 		case isNull(value):
+		case t.write == history.Write && string(value) == "0": // nothing writes it, and Elle takes it for no value
 		case t.write == history.Write && isInteger(value):
 			s.Value, s.Found = string(value), true
 		case t.write == history.Append && eachElement(value, isInteger):
@@ -72,6 +78,7 @@ func (t *transactions) complete(steps []history.Step, request [][3]any, raw json
 		default:
 			return false
 		}
+		t.seen = t.seen || s.Found
 	}
 	return true
 }
@@ -91,6 +98,9 @@ func (t *transactions) check() (verdict checkers.Verdict, found []checkers.Viola
 			verdict, _ = c.unknown(fmt.Sprintf("no anomaly was found, but the search for an order that is %v ran out of "+
 				"steps: lower --rate or --time-limit", level))
 		}
+	}
+	if !t.seen { // the weak levels allow that
+		return c.unknown("no read has found a value, so the isolation of transactions was not tested")
 	}
 	return verdict, nil
 }

@@ -36,8 +36,8 @@ var workloads = []struct {
 		return &counter{cluster: c, deltas: []int64{1, -1, 2, -2, 3, -3, 4, -4, -5, 0}}
 	}},
 	{"kafka", newKafka},
-	{"txn-list-append", func(c *cluster) workload { return &transactions{c, newKeys(c), history.Append} }},
-	{"txn-rw-register", func(c *cluster) workload { return &transactions{c, newKeys(c), history.Write} }},
+	{"txn-list-append", func(c *cluster) workload { return newTransactions(c, history.Append) }},
+	{"txn-rw-register", func(c *cluster) workload { return newTransactions(c, history.Write) }},
 }
 
 // Workloads returns the names of the workloads. The first is the default.

@@ -5,6 +5,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"log"
 	"os"
@@ -48,6 +49,15 @@ func echo(n *node) {
 			seen[m.Src] = true
 		case "exit":
 			log.Fatal("out of ideas")
+		case "flood":
+			for range 50 {
+				n.send(n.others()[0], fields{"type": "echo"})
+			}
+		case "loop":
+			for {
+				_, cancel := context.WithTimeout(context.Background(), time.Second)
+				cancel()
+			}
 		case "deadlock":
 			n.Lock()
 			n.Lock()

@@ -95,10 +95,12 @@ func (n *node) answer(m *message) {
 	}
 }
 
-func (n *node) send(to string, body fields) {
+func (n *node) send(to string, body fields) { n.print(fields{"src": n.id, "dest": to, "body": body}) }
+
+func (n *node) print(m fields) {
 	n.io.Lock()
 	defer n.io.Unlock()
-	if err := json.NewEncoder(os.Stdout).Encode(fields{"src": n.id, "dest": to, "body": body}); err != nil {
+	if err := json.NewEncoder(os.Stdout).Encode(m); err != nil {
 		log.Fatal(err)
 	}
 }

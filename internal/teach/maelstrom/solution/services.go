@@ -35,7 +35,13 @@ func proxy(n *node) {
 	for _, kind := range []string{"read", "write", "cas"} {
 		n.handle(kind, func(m *message) fields {
 			b := m.Body
-			reply, ok := n.call(service, fields{"type": kind, "key": b.Key, "value": b.Value, "from": b.From, "to": b.To})
+			request := fields{"type": kind, "key": b.Key, "value": b.Value, "from": b.From, "to": b.To}
+			if bug == "forwards" { // which is none: the service answers the client
+				request["msg_id"], request["in_reply_to"], m.Body.MsgID = b.MsgID, 0, 0
+				n.print(fields{"src": m.Src, "dest": "lin-kv", "body": request})
+				return nil
+			}
+			reply, ok := n.call(service, request)
 			switch {
 			case !ok:
 				return failure(reply.Body.Code)

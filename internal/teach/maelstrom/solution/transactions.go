@@ -18,7 +18,7 @@ func availableTransactions(n *node) {
 		for i, step := range steps {
 			if step[0] == "r" {
 				steps[i][2] = registers[step[1]].value
-			} else if at >= registers[step[1]].at {
+			} else if at >= registers[step[1]].at && bug != "forgets" {
 				registers[step[1]] = register{step[2], at}
 			}
 			if bug == "unlocks" {

@@ -1,0 +1,43 @@
+package maelstrom
+
+import (
+	"strings"
+	"time"
+
+	"seedbed.example/internal/base/prose"
+)
+
+// Real nodes that send or compute without end are held back by their CPU, and Maelstrom's test ends on time. Simulated
+// ones would take hours. Their runs end as unknown, which the checker "unsupported" stands for.
+
+// mostMessages limits those between servers in one second.
+const mostMessages = 100_000
+
+func (c *cluster) flood(last *message) {
+	c.world.Violate("unsupported", "flood", "the nodes have sent %s within one second, more than Maelstrom could "+
+		"carry. Look for replies that are answered again, or retries without a pause. The last was %s -> %s %s",
+		prose.LargeCount(mostMessages, "message"), last.src, last.dest, clip(last.String(), longestText))
+}
+
+// watchForLoops ends the run if a goroutine keeps working without a pause. The runtime lets such a one sleep for a
+// moment again and again, so it shows as many events that are no messages. Before is their number so far, and strikes
+// that of the periods in a row that had too many.
+func (c *cluster) watchForLoops(before uint64, strikes int) {
+	const period, most, enough = 100 * time.Millisecond, 1000, 3
+	w := c.world
+	w.At(w.Now()+period, func() {
+		counts := w.Counts()
+		events := counts.Events - (counts.Messages - counts.Dropped)
+		if strikes++; int64(events-before) < most {
+			strikes = 0
+		}
+		for i := 0; strikes >= enough && i < len(c.nodes); i++ {
+			if in := w.Waiting(c.addresses[c.nodes[i]]); strings.Contains(in, "a busy loop") {
+				w.Violate("unsupported", "loop", "%s computes without a pause, so the run would take hours. It is in %s",
+					c.nodes[i], strings.TrimSpace(in))
+				return
+			}
+		}
+		c.watchForLoops(events, strikes)
+	})
+}
