@@ -25,7 +25,8 @@ var (
 	logPrefix   = regexp.MustCompile(`(?m)^    (\w+\.go:\d+: |    )`)
 	blankLines  = regexp.MustCompile(`\n\s*\n`)
 	hadFaults   = regexp.MustCompile(`Shrunk from [1-9]\d* (planned )?faults`)
-	faultsEnded = regexp.MustCompile(`faults ended at \S+ on [^;\n]+; ((?:[^;\n]+; )?)(\S+) later some (\w+) still had not finished`)
+	faultsEnded = regexp.MustCompile(`faults ended at \S+ on [^;\n]+; ((?:[^;\n]+; )?)` +
+		`(\S+) later some (\w+) still had not finished`)
 	noFaultsEnd = regexp.MustCompile(`(?m)^.* the faults end on .*\n`)
 )
 

@@ -25,12 +25,14 @@ func TestSolutions(t *testing.T) {
 			case v.fails != rules && v.name != "the skeleton":
 				run++
 			}
+			if slow.Enabled || v.fails == rules || v.fails != "" && run <= 4 { // each that runs must be compiled
+				all = append(all, v)
+			}
 		}
 		if run < 4 || correct < 1 || variants[0].name != "the skeleton" {
 			t.Errorf("%s has %d wrong solutions that fail in a world and %d correct ones: want the skeleton, 4 and 1",
 				l.ID, run, correct)
 		}
-		all = append(all, variants...)
 	}
 	program := buildVariants(t, all)
 	for _, v := range all {
@@ -54,8 +56,8 @@ func TestSolutions(t *testing.T) {
 	}
 }
 
-// check does what learn check does. Without the tag slow it shrinks nothing, runs only the world in which a wrong
-// solution fails, and few seeds with a correct one.
+// check does what learn check does. Without the tag slow it shrinks nothing, and runs only the world that must
+// fail.
 func (v *variant) check(t *testing.T, program string) course.Outcome {
 	broken, _, err := v.lesson.Inspect(v.dir)
 	if err != nil {
@@ -66,11 +68,7 @@ func (v *variant) check(t *testing.T, program string) course.Outcome {
 	}
 	test := exec.CommandContext(t.Context(), program, "-test.v", "-test.failfast")
 	test.Dir, test.Env = v.dir, append(os.Environ(), "VARIANT="+v.id())
-	switch {
-	case slow.Enabled:
-	case v.fails == "":
-		test.Args, test.Env = append(test.Args, "-test.short"), append(test.Env, "SEEDBED_SEEDS=10")
-	default:
+	if !slow.Enabled {
 		test.Args = append(test.Args, "-test.run=/^"+strings.ReplaceAll(v.fails, " ", "_")+"$")
 		test.Env = append(test.Env, "SEEDBED_INTERNAL_NO_SHRINKING=1")
 	}

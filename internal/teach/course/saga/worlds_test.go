@@ -101,9 +101,11 @@ func judge(h *history.History, payment, stock *Service, sold string) (found []ch
 			wrong = fmt.Sprintf("order %s was accepted, and there are %ss and money, but it is neither paid nor reserved",
 				order.ID, sold)
 		case paid && payment.Orders[order.ID].Amount != order.Price:
-			wrong = fmt.Sprintf("order %s costs %d, but %d was charged", order.ID, order.Price, payment.Orders[order.ID].Amount)
+			wrong = fmt.Sprintf("order %s costs %d, but %d was charged",
+				order.ID, order.Price, payment.Orders[order.ID].Amount)
 		case reserved && stock.Orders[order.ID].What != order.Item:
-			wrong = fmt.Sprintf("order %s is for a %s, but a %s is reserved", order.ID, order.Item, stock.Orders[order.ID].What)
+			wrong = fmt.Sprintf("order %s is for a %s, but a %s is reserved",
+				order.ID, order.Item, stock.Orders[order.ID].What)
 		case paid && order.Item != sold:
 			wrong = fmt.Sprintf("order %s is carried out, but nobody can have bought a %s", order.ID, order.Item)
 		default:
