@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sketch"
 )
 
 // AddPiped implements [friend.World].
@@ -29,6 +30,7 @@ type pipedNode struct {
 
 // Start implements [Node].
 func (n *pipedNode) Start(env Env) {
+	attachSketch(env, func(*sketch.Sketch) {}) // its fields are not the program's
 	env.After(time.Duration(n.After), func() {
 		a := env.(nodeEnv).actor
 		n.program = n.start(a)

@@ -14,6 +14,8 @@ type Section struct {
 	Charts  []Chart  `json:"charts,omitempty"`
 	// Explains says that the section explains the verdict, so that the page opens on it.
 	Explains bool `json:"explains,omitempty"`
+	// Leads makes the page open on the section although it explains no violation.
+	Leads bool `json:"leads,omitempty"`
 }
 
 // A Figure is a measured value.

@@ -15,7 +15,7 @@ func (x *explainer) name(id sim.NodeID) string {
 	if client := x.result.World.Client(id); client > 0 {
 		number = strconv.Itoa(client)
 	}
-	if !strings.HasSuffix(name, " "+number) {
+	if !strings.HasSuffix(name, " "+number) && name != "c"+number { // as Maelstrom calls clients
 		return fmt.Sprintf("%s (%s)", name, number)
 	}
 	return name

@@ -37,6 +37,7 @@ type run struct {
 type lane struct {
 	Name   string `json:"name"`
 	Client bool   `json:"client"`
+	Unused bool   `json:"unused,omitempty"` // a server that says so of itself, which the picture leaves out
 }
 
 // A span is a period in which a node had a role, was down or paused, or a fault lasted.
@@ -65,7 +66,8 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result) *run {
 		Spans: []span{}, Operations: []operation{}, Statuses: [][]int64{}, Plan: []string{},
 	}
 	for id := range sim.NodeID(len(r.World.Servers()) + len(r.World.Clients())) {
-		p.Lanes = append(p.Lanes, lane{r.World.Name(id + 1), r.World.Client(id+1) > 0})
+		server, ok := r.World.Node(id + 1).(interface{ Unused() bool })
+		p.Lanes = append(p.Lanes, lane{r.World.Name(id + 1), r.World.Client(id+1) > 0, ok && server.Unused()})
 	}
 	trace := r.World.Trace()
 	for i := range trace.Events {

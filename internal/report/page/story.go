@@ -87,6 +87,7 @@ func (p *run) story(events []sim.TraceEvent, violations []checkers.Violation) []
 	for _, o := range p.Operations {
 		if told[o.Call] {
 			p.lost(events, o, told)
+			p.lostLater(events, o, told)
 		}
 	}
 	if many {
@@ -129,6 +130,25 @@ func (p *run) lost(events []sim.TraceEvent, o operation, told map[uint64]bool) {
 		if e := &events[i-1]; e.Kind == sim.DropEvent && events[e.Cause-1].Node.Node() == client && e.Cause > o.Call {
 			told[e.ID], told[e.Cause] = true, true
 			found++
+		}
+	}
+}
+
+// lostLater adds the first messages that were lost when a server passed on an operation of the counterexample.
+func (p *run) lostLater(events []sim.TraceEvent, o operation, told map[uint64]bool) {
+	const most, steps = 3, 4
+	if !o.Evidence || o.Call >= uint64(len(events)) || events[o.Call].Kind != sim.SendEvent {
+		return
+	}
+	distance := map[uint64]int{o.Call + 1: 1} // from the request
+	for i, found := o.Call+1, 0; i < uint64(len(events)) && found < most; i++ {
+		switch e, d := &events[i], distance[events[i].Cause]; {
+		case d == 0:
+		case e.Kind == sim.DropEvent:
+			told[e.ID], told[e.Cause] = true, true
+			found++
+		case d < steps:
+			distance[e.ID] = d + 1
 		}
 	}
 }

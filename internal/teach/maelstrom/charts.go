@@ -19,7 +19,7 @@ func Sections(r *scenarios.Result) []chart.Section {
 		return nil
 	}
 	s := chart.Section{
-		Title: "Messages and latency", Figures: f.Rows(), Explains: len(r.Violations) == 0,
+		Title: "Messages and latency", Figures: f.Rows(), Leads: len(r.Violations) == 0,
 		Text: "Messages count if they are between nodes or services.",
 	}
 	if c.stable != nil {

@@ -14,6 +14,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
@@ -126,7 +127,8 @@ func TestASeedIsOneRun(t *testing.T) {
 
 // The solution sends an element to n0 after 100 ms, and that to the others after another 100 ms.
 func TestFigures(t *testing.T) {
-	r := run(t, hunt(t, "broadcast", "", "latency=100ms operations=400 span=4s"), 0, true)
+	h := hunt(t, "broadcast", "", "latency=100ms operations=400 span=4s")
+	r := run(t, h, 0, true)
 	f, _ := FiguresOf(r)
 	sent := r.World.Network().Sent()
 	if want := float64(sent["gossip"]+sent["gossip_ok"]) / 406; math.Abs(f.MessagesPerOperation-want) > 1e-9 {
@@ -137,6 +139,10 @@ func TestFigures(t *testing.T) {
 	}
 	if s := Sections(r); len(s) != 1 || len(s[0].Charts) != 3 || len(s[0].Charts[2].Series) != 2 {
 		t.Errorf("the page has %+v", s)
+	}
+	data, err := page.Data(h.Scenario, r)
+	if unused := strings.Count(string(data), `"unused":true`); err != nil || unused != 4 {
+		t.Errorf("the page leaves out %d servers, want the four services: %v", unused, err)
 	}
 	tight := Challenge{Target: &Figures{MessagesPerOperation: 30, Median: time.Second, Max: 100 * time.Millisecond}}
 	if missed := tight.Missed(f); len(missed) != 1 || !strings.HasPrefix(missed[0], "maximum stable latency") {

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -33,10 +34,17 @@ type service struct {
 	cluster *cluster
 	handle  func(*message) (string, fields)
 	env     sim.Env
+	used    bool
 }
 
 // Start implements [sim.Node].
-func (s *service) Start(env sim.Env) { s.env = env }
+func (s *service) Start(env sim.Env) {
+	s.env = env
+	sketch.Attach(env, func(picture *sketch.Sketch) { picture.Role("service") })
+}
+
+// Unused keeps a service out of the page of a run that does not need it.
+func (s *service) Unused() bool { return !s.used }
 
 // Receive implements [sim.Node].
 func (s *service) Receive(_ sim.NodeID, received sim.Message) {
@@ -44,6 +52,7 @@ func (s *service) Receive(_ sim.NodeID, received sim.Message) {
 	if !ok || s.cluster.isService(m.src) { // two of them must not keep answering each other
 		return
 	}
+	s.used = true
 	kind, body := s.handle(m)
 	body["in_reply_to"] = json.RawMessage(canonical(m.fields["msg_id"]))
 	answer := newMessage(m.dest, m.src, kind, body)

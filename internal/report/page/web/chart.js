@@ -9,7 +9,8 @@ import { number, ticks } from './format.js'
  * @typedef {{name: string, style?: string, tone?: string, points: (Point | null)[] | null}} Series
  * @typedef {{title: string, x: Axis, y: Axis, series: Series[] | null, target?: {name: string, value: number}}} Chart
  * @typedef {{name: string, value: string, note?: string, tone?: string}} Figure
- * @typedef {{title: string, text?: string, figures?: Figure[], charts?: Chart[], explains?: boolean}} Section
+ * @typedef {{title: string, text?: string, figures?: Figure[], charts?: Chart[], explains?: boolean,
+ *   leads?: boolean}} Section
  * @typedef {{place: (value: number) => number, ticks: number[], label: (value: number) => string}} Scale
  *
  * @typedef {object} ChartOptions

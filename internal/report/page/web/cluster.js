@@ -51,7 +51,7 @@ export class Cluster {
 
   /** @param {Run} run */
   show(run) {
-    const lines = run.nodes.filter(n => !n.client).map(n => Math.min(MOST_LINES, linesWanted(run, n.id)))
+    const lines = run.servers.map(n => Math.min(MOST_LINES, linesWanted(run, n.id)))
     this.#shown = { run, lines, peaks: greatest(run.data.parts, 'gauge') }
     this.#cursor = { at: 0, event: 0 }
     fill(this.#legend, drawLegend(run))
@@ -61,7 +61,7 @@ export class Cluster {
   #arrange() {
     if (!this.#shown) return
     const { run, lines } = this.#shown, width = this.#scroller.clientWidth
-    const servers = run.nodes.filter(n => !n.client), clients = run.nodes.filter(n => n.client)
+    const { servers } = run, clients = run.nodes.filter(n => n.client)
     const height = this.#scroller.clientHeight
     let places = arrange(lines, clients.length, width, height)
     // The cards below a ring of dots begin in view, so that one knows of them.

@@ -14,7 +14,7 @@
  * @property {string} mistake
  * @property {string} about
  * @property {number} end
- * @property {{name: string, client: boolean}[]} lanes
+ * @property {{name: string, client: boolean, unused?: boolean}[]} lanes
  * @property {string[]} texts
  * @property {number[][]} events
  * @property {number[]} story
@@ -90,6 +90,7 @@ export class Run {
     this.end = Math.max(1, data.end, this.sorted.at(-1)?.at ?? 0)
     this.story = new Set(data.story)
     this.nodes = data.lanes.map((lane, i) => ({ ...lane, id: i + 1 }))
+    this.servers = this.nodes.filter(n => !n.client && !n.unused)
     this.spans = data.spans.map(s => ({ ...s, ended: s.ended || Infinity }))
     this.cuts = data.cuts.map(c => ({ ...c, ended: c.ended < 0 ? Infinity : c.ended }))
     /** The operations by the IDs of their calls and returns. */
@@ -189,7 +190,7 @@ export class Run {
   /** The periods in which a server could neither reach another server nor be reached by one. */
   get isolations() {
     if (this.#isolations) return this.#isolations
-    const servers = this.nodes.filter(n => !n.client).map(n => n.id), spans = /** @type {Span[]} */ ([])
+    const servers = this.servers.map(n => n.id), spans = /** @type {Span[]} */ ([])
     const times = new Set(this.cuts.flatMap(c => [c.began, c.ended]).filter(Number.isFinite).sort((a, b) => a - b))
     /** @type {Map<number, Span>} */
     const open = new Map()
@@ -221,6 +222,9 @@ export class Run {
 
   /** The section that explains the violation, if one does. */
   get explanation() { return this.data.violation ? this.data.sections?.find(s => s.explains) : undefined }
+
+  /** Whether the charts say most about the run: they explain its violation, or what a run that holds has cost. */
+  get measured() { return !!this.explanation || !!this.data.sections?.some(s => s.leads) }
 
   /**
    * Where a reader should begin.

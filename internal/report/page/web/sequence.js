@@ -104,8 +104,8 @@ export class Sequence {
     const involved = new Set(rows.events.flatMap(e => (isArrow(e) ? [e.node, e.peer] : [e.node])))
     const room = this.#scroller.clientWidth - GUTTER - 4
     const least = Math.min(84, Math.max(40, ...run.nodes.map(n => widthOf(n.name, 11, 600) + 4)))
-    const few = run.nodes.filter(n => !n.client).length * least < room * 0.75
-    const lanes = run.nodes.filter(n => involved.has(n.id) || (few && !n.client))
+    const few = run.servers.length * least < room * 0.75
+    const lanes = run.nodes.filter(n => involved.has(n.id) || (few && run.servers.includes(n)))
     const lane = Math.max(Math.min(least, 44), room / Math.max(1, lanes.length)), right = GUTTER + lane * lanes.length
     const xs = new Map(lanes.map((n, i) => [n.id, Math.round(GUTTER + (i + 0.5) * lane) + 0.5]))
     this.#sheet = { run, rows, xs, left: GUTTER, right: Math.max(right, GUTTER + room) }

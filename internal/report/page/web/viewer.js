@@ -127,7 +127,7 @@ export class Viewer {
         onclick: () => this.select(this.#difference) },
         'First difference'),
     ])
-    if (this.#runs[0].explanation && at === undefined) this.open('Charts')
+    if (this.#runs[0].measured && at === undefined) this.open('Charts')
     this.#turnTo(0, at)
   }
 
