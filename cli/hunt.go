@@ -202,7 +202,12 @@ func (a *app) hunt(ctx context.Context, hunt explore.Hunt, length time.Duration,
 func (a *app) ownHunt(ctx context.Context, hunt explore.Hunt, length time.Duration, resume string) (*explore.Report, error) {
 	progress := a.newProgress(hunt, length)
 	defer progress.end()
-	hunt.Progress = progress.show
+	also := hunt.Progress
+	hunt.Progress = func(r *explore.Report) {
+		if progress.show(r); also != nil {
+			also(r)
+		}
+	}
 	hunt.Process = func(ctx context.Context) *exec.Cmd { return explore.Process(ctx, hunt.Scenario.ID) }
 	if resume != "" {
 		session, err := explore.OpenSession(resume, &hunt)

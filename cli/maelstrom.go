@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -202,18 +204,25 @@ func (a *app) huntWithFigures(ctx context.Context, hunt explore.Hunt, length tim
 	}
 	limited, stop := context.WithCancel(ctx)
 	defer stop()
+	var ran, late atomic.Bool
 	if length > 0 {
-		limited, stop = context.WithTimeout(limited, length)
-		defer stop()
+		defer time.AfterFunc(length, func() {
+			if late.Store(true); ran.Load() {
+				stop()
+			}
+		}).Stop()
+	}
+	hunt.Progress = func(r *explore.Report) {
+		// What no simulation supports would take as long with the other seeds, and end in the same way.
+		if ran.Store(true); late.Load() || len(r.Unknown) > 0 && strings.HasPrefix(r.Reason(), "unsupported") {
+			stop()
+		}
 	}
 	report, err := a.ownHunt(limited, hunt, length, "")
-	if err == nil && report.Runs == 0 && ctx.Err() == nil {
-		hunt.Seeds = 1
-		report, err = a.ownHunt(ctx, hunt, 0, "")
-	}
 	if err != nil {
 		return nil, nil, err
 	}
+	report.Interrupted = report.Interrupted && ctx.Err() != nil
 	var figures []maelstrom.Figures
 	for _, seed := range slices.Sorted(maps.Keys(bySeed)) {
 		if seed-hunt.From < report.Runs { // other workers may have been ahead

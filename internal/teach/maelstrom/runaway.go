@@ -20,24 +20,24 @@ func (c *cluster) flood(last *message) {
 }
 
 // watchForLoops ends the run if a goroutine keeps working without a pause. The runtime lets such a one sleep for a
-// moment again and again, so it shows as many events that are no messages. Before is their number so far, and strikes
-// that of the periods in a row that had too many.
-func (c *cluster) watchForLoops(before uint64, strikes int) {
-	const period, most, enough = 100 * time.Millisecond, 1000, 3
+// moment again and again, so it shows as many events that are no messages. Before is their number so far, and streak
+// that of the last periods which all had many.
+func (c *cluster) watchForLoops(before, streak int64) {
+	const period, many, enough = 10 * time.Millisecond, 100, 4000
 	w := c.world
 	w.At(w.Now()+period, func() {
 		counts := w.Counts()
-		events := counts.Events - (counts.Messages - counts.Dropped)
-		if strikes++; int64(events-before) < most {
-			strikes = 0
+		events := int64(counts.Events) - int64(counts.Messages-counts.Dropped)
+		if streak += events - before; events-before < many {
+			streak = 0
 		}
-		for i := 0; strikes >= enough && i < len(c.nodes); i++ {
+		for i := 0; streak >= enough && i < len(c.nodes); i++ {
 			if in := w.Waiting(c.addresses[c.nodes[i]]); strings.Contains(in, "a busy loop") {
 				w.Violate("unsupported", "loop", "%s computes without a pause, so the run would take hours. It is in %s",
 					c.nodes[i], strings.TrimSpace(in))
 				return
 			}
 		}
-		c.watchForLoops(events, strikes)
+		c.watchForLoops(events, streak%enough)
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"debug/elf"
 	"debug/gosym"
 	"fmt"
+	"go/build"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -38,6 +39,10 @@ func FindSource(ctx context.Context, bin string) (s Source, binary bool, err err
 	info, missing := os.Stat(bin)
 	switch {
 	case missing == nil && info.IsDir():
+		if mains := mainFiles(bin); len(mains) > 1 {
+			return s, false, fmt.Errorf("--bin %s has %d files with a main function: want one of them, such as %s",
+				bin, len(mains), filepath.Join(bin, mains[0]))
+		}
 		return inDirectory(bin, "."), false, nil
 	case missing == nil && strings.HasSuffix(bin, ".go"):
 		return inDirectory(filepath.Split(bin)), false, nil
@@ -155,13 +160,16 @@ func isOneOfSeveral(file string) bool {
 	if module, _ := cmd.Output(); strings.TrimSpace(string(module)) == os.DevNull {
 		return true
 	}
-	others, _ := os.ReadDir(filepath.Dir(file))
-	for _, other := range others {
-		if name := other.Name(); strings.HasSuffix(name, ".go") && name != filepath.Base(file) {
-			if text, _ := os.ReadFile(filepath.Join(filepath.Dir(file), name)); strings.Contains(string(text), "\nfunc main()") {
-				return true
-			}
+	return len(mainFiles(filepath.Dir(file))) > 1
+}
+
+// mainFiles returns the files of a directory that are built together and have a main function.
+func mainFiles(directory string) (names []string) {
+	p, _ := build.ImportDir(directory, 0) // the go command reports what else is wrong
+	for _, name := range p.GoFiles {
+		if text, _ := os.ReadFile(filepath.Join(directory, name)); strings.Contains(string(text), "\nfunc main()") {
+			names = append(names, name)
 		}
 	}
-	return false
+	return names
 }
