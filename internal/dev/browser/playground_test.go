@@ -193,8 +193,37 @@ func TestPlaygroundActions(t *testing.T) {
 	tab.shows("#event", "broker receives")
 	tab.press("#hint", "#solve")
 	tab.shows("header", "Claim broken", "incomplete")
-	tab.press("[data-node='1']")
-	tab.shows("#menu", "Too late to act")
+	tab.shows("[data-node='5']", "orchestrator 1", "node 5")
+	tab.holds(`all('#lines .wrong').at(-1).getBoundingClientRect().bottom <=
+		all('.side .scroller')[0].getBoundingClientRect().bottom + 1`)
+	tab.inspect("saga")
+	for _, target := range []string{"#send", "[data-node='1']"} {
+		tab.press(target)
+		tab.shows("#menu", "Too late to act")
+		tab.keys(kb.Escape)
+	}
+}
+
+func TestPlaygroundKeepsWhatTheUserHasChosen(t *testing.T) {
+	tab := openPlayground(t)
+	tab.set("#variant", "noUpToDateCheck")
+	tab.press("#hint", "#solve", "#correct")
+	tab.shows("header", "A committed entry is never lost.", "Holds")
+
+	tab.navigate("history.back()")
+	tab.set("#mistake", "")
+	tab.shows("#verdict", "Holds")
+	tab.press("[data-run='1']")
+	tab.shows("#verdict", "Claim broken")
+
+	tab.set("#parameter-nodes", "5")
+	tab.set("#seed", "2")
+	tab.set("#variant", "staleLeaderRead")
+	tab.press("#reset")
+	tab.holds("bench.now.run.seed === 2 && viewer.run.servers.length === 5 && !bench.now.run.actions")
+	tab.press("#hint", "#solve")
+	tab.shows("#status", "original seed and parameters")
+	tab.shows("#verdict", "Claim broken")
 }
 
 func TestPlaygroundAddresses(t *testing.T) {
@@ -211,6 +240,12 @@ func TestPlaygroundAddresses(t *testing.T) {
 		tab.shows("#status", want)
 		tab.shows("header", "Can you break it?")
 	}
+	tab.navigate("location.hash = 'garbled'")
+	tab.navigate("history.back()")
+	tab.holds("location.hash !== '#garbled'")
+	tab.navigate("history.forward()")
+	tab.holds("location.hash === '#garbled'")
+
 	for _, released := range [][]string{
 		{"shrunk", "lock.noFence", "seed 250", ": violated", "isolate resource"},
 		{"first", "raft.staleLeaderRead", "seed 1244", ": violated", "node 1"},
@@ -272,6 +307,11 @@ func TestPlaygroundComparisons(t *testing.T) {
 	tab.shows(".sliders", "50 ms (default 200)")
 	tab.holds(fmt.Sprintf("all('#charts')[0].innerText !== %q && !all('#lesson')[0].innerText", before))
 	expect(t, "the address", tab.value("decodeURIComponent(location.hash)"), `"settings":{"crashes":50}`)
+
+	tab.navigate(`location.hash = '{"comparison":"migration","settings":{"nothing":1}}'`)
+	tab.until("all('#computing')[0].value.includes('nothing')")
+	tab.set("#slider-crashes", "2000")
+	tab.until(done)
 
 	tab.press("#to-claims")
 	tab.shows("header", "Can you break it?")

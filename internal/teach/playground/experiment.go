@@ -50,6 +50,8 @@ type Script struct {
 
 	// NoCheckQuorum is a part of the injected bug: see [steer.Script].
 	NoCheckQuorum bool `json:"noCheckQuorum,omitempty"`
+	// ClaimOf is the ID of the variant whose claim the correct one makes, if it is not that of the start.
+	ClaimOf string `json:"claimOf,omitempty"`
 }
 
 // maxLatency keeps correct clusters live: no message is in flight for long after the faults.

@@ -48,8 +48,14 @@ func (t *trial) stage() *stage {
 	v := t.start.variantOf(t.Experiment)
 	if v != nil {
 		s.Variant, s.Hint, s.Solution, why = v.id, v.hint, v.solution, cmp.Or(v.why, why)
-		if v.claim.text != "" {
-			claim = v.claim
+		id := v.id
+		if id == correctVariant && t.Script != nil {
+			id = t.Script.ClaimOf
+		}
+		for _, other := range t.start.variants {
+			if other.id == id && other.claim.text != "" {
+				claim = other.claim
+			}
 		}
 	}
 	if t.checksOtherwise(v) {

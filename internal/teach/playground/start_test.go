@@ -62,8 +62,12 @@ func TestEachStartHoldsAndBreaksAsItsHintSays(t *testing.T) {
 						t.Errorf("%q has no effect (%s), or is before the cursor", d.Text, d.Missed)
 					}
 				}
-				if correct := played(t, known, s.ID, correctVariant, v.solution...); correct.Verdict != checkers.Holds {
+				correct := played(t, known, s.ID, correctVariant, v.solution...)
+				if correct.Verdict != checkers.Holds {
 					t.Errorf("the solution also breaks the correct variant: %v", correct.Violations)
+				}
+				if correct.Script.ClaimOf = v.id; correct.stage().Claim != shown.Claim {
+					t.Errorf("the correct variant claims %q, want %q", correct.stage().Claim, shown.Claim)
 				}
 			})
 		}

@@ -16,6 +16,7 @@ import { number, ticks } from './format.js'
  * @typedef {object} ChartOptions
  * @property {number} [height] of the plot with its axes, in pixels
  * @property {[from: number, to: number][]} [bands] ranges of x in which there were faults
+ * @property {number[]} [covers] values that the x axis includes, besides those of the points
  * @property {(x: number) => void} [onPick] is called with the x of the point that is nearest to a click
  */
 
@@ -89,7 +90,7 @@ function outline(series, x, y, bar) {
  * @param {ChartOptions} options
  * @returns {{element: HTMLElement, mark: (x: number | undefined) => void}} mark moves a vertical line
  */
-export function drawChart(chart, { height = 170, bands = [], onPick } = {}) {
+export function drawChart(chart, { height = 170, bands = [], covers = [], onPick } = {}) {
   const all = chart.series ?? [], points = all.flatMap(pointsOf), { target } = chart
   const look = (/** @type {Series} */ s) => ({
     class: `series ${s.style || 'line'}`, style: `--color: var(--${s.tone || `series-${all.indexOf(s) % 6}`})`,
@@ -126,7 +127,7 @@ export function drawChart(chart, { height = 170, bands = [], onPick } = {}) {
     const y = scale(chart.y, [...points.map(p => p[1]), ...(target ? [target.value] : [])], floor, top, 26)
     const left = Math.max(34, 12 + 6.5 * Math.max(...y.ticks.map(v => y.label(v).length)))
     const right = element.clientWidth - 14
-    const across = x = scale(chart.x, points.map(p => p[0]), left, right, 70)
+    const across = x = scale(chart.x, [...points.map(p => p[0]), ...covers], left, right, 70)
     const bars = all.filter(s => s.style === 'bars')
     const slots = chart.x.names?.length ?? Math.max(1, ...bars.map(s => pointsOf(s).length))
     const width = Math.min(36, (0.7 * (right - left)) / slots / Math.max(1, bars.length))

@@ -27,7 +27,7 @@ export class Cluster {
   #legend = html('div', { class: 'key' })
   element = html('div', { class: 'cluster' }, this.#scroller, this.#legend)
 
-  /** @type {{run: Run, lines: number[], peaks: Room['peaks']} | undefined} */
+  /** @type {{run: Run, lines: number[], peaks: Room['peaks'], numbered: boolean} | undefined} */
   #shown
   /** @type {import('./traffic.js').Scene | undefined} */
   #scene
@@ -52,7 +52,7 @@ export class Cluster {
   /** @param {Run} run */
   show(run) {
     const lines = run.servers.map(n => Math.min(MOST_LINES, linesWanted(run, n.id)))
-    this.#shown = { run, lines, peaks: greatest(run.data.parts, 'gauge') }
+    this.#shown = { run, lines, peaks: greatest(run.data.parts, 'gauge'), numbered: usesNumbers(run) }
     this.#cursor = { at: 0, event: 0 }
     fill(this.#legend, drawLegend(run))
     this.#arrange()
@@ -98,7 +98,7 @@ export class Cluster {
       ends: greatest(conditions.flatMap(c => c.parts), 'log') }
     for (const card of this.#cards) {
       const c = conditions[card.node - 1], node = run.nodes[card.node - 1], drawn = JSON.stringify([c, [...room.ends]])
-      if (drawn !== card.drawn) drawNode(card.button, node, c, card.dot ? undefined : room)
+      if (drawn !== card.drawn) drawNode(card.button, node, c, card.dot ? undefined : room, this.#shown.numbered)
       card.drawn = drawn
       card.button.classList.toggle('active', run.event(cursor.event)?.node === card.node)
     }
@@ -107,6 +107,19 @@ export class Cluster {
       fill(this.#traffic, drawMessages(scene, cursor), drawChosen(scene, cursor))
     })
   }
+}
+
+/**
+ * Whether the texts of a run speak of a server as "node 2", although it has another name. They are the protocol's own
+ * words, so they stay, and the cards get the numbers.
+ * @param {Run} run
+ */
+function usesNumbers({ data, nodes, servers }) {
+  if (nodes.some(n => /^node \d/.test(n.name))) return false
+  return [data.headline, ...data.texts].some(text => {
+    const id = Number(/\bnodes? (\d+)/.exec(text)?.[1])
+    return id && servers.some(n => n.id === id)
+  })
 }
 
 /**
@@ -138,13 +151,15 @@ function keepingFocus(parent, redraw) {
  * @param {{id: number, name: string, client: boolean}} node
  * @param {Condition} c
  * @param {Room | undefined} room none for a dot
+ * @param {boolean} numbered
  */
-function drawNode(button, node, c, room) {
+function drawNode(button, node, c, room, numbered) {
   button.className = [
     'node', room ? 'card' : 'dot', node.client && 'client', c.leads && 'leads', c.wrong && 'wrong',
     c.trouble.replace(' ', '-'),
   ].filter(Boolean).join(' ')
-  button.title = [node.name, c.role, c.trouble].filter(Boolean).join(', ')
+  const number = numbered && !node.client && `node ${node.id}`
+  button.title = [node.name, number, c.role, c.trouble].filter(Boolean).join(', ')
   if (!room) {
     const short = /\d+$/.exec(node.name)?.[0] ?? node.name.slice(0, 2)
     button.setAttribute('aria-label', `${short} (${button.title})`)
@@ -155,6 +170,7 @@ function drawNode(button, node, c, room) {
       html('span', { class: 'name' }, node.client && icon('person'), html('span', {}, node.name)),
       c.role && html('span', { class: 'role' }, c.role),
       c.parts.map(part => drawPart(part, room))),
+    number && html('span', { class: 'tag number' }, number),
     (c.trouble || c.past) && html('span', { class: `tag ${c.trouble ? '' : 'past'}` }, c.trouble || c.past))
 }
 

@@ -6,13 +6,15 @@ import { Canceled, duration, nanoseconds } from './simulator.js'
  * @typedef {import('./simulator.js').Experiment} Experiment
  * @typedef {import('./simulator.js').Action} Action
  * @typedef {import('./simulator.js').Answer} Answer
- * @typedef {{at?: number | 'start', compare?: boolean, remember?: boolean}} Options at is where the cursor goes,
- *   unless the run has begun to fail
+ * @typedef {{at?: number | 'start', compare?: boolean, address?: 'push' | 'replace' | 'keep'}} Options at is where the
+ *   cursor goes, unless the run has begun to fail
  */
 
 export class Bench {
-  /** @type {Answer | undefined} the run that is shown */
+  /** @type {Answer | undefined} the latest run */
   now
+  /** @type {Answer | undefined} the one before it, which the viewer may offer for comparison */
+  #before
   /** @type {(() => void)[]} are called when another one is shown */
   listeners = []
   hunting = false
@@ -33,12 +35,15 @@ export class Bench {
   /** Resolves when all that was asked for is done. */
   get idle() { return this.#last }
 
+  /** The run that the viewer shows. */
+  get shown() { return this.#before && this.viewer.run.data === this.#before.page ? this.#before : this.now }
+
   /** The time of the next action. What has happened at the cursor is the past. */
   get time() { return Math.round(this.viewer.cursor.at) + 1 }
 
   /** Why nothing can be done at the cursor, or ''. */
   get obstacle() {
-    if (!this.now || this.viewer.run.data !== this.now.page) return 'This is the run before the change.'
+    if (!this.now || this.shown !== this.now) return 'This is the run before the change.'
     return this.time < Math.min(this.now.stage.span, this.viewer.run.end) ? '' : 'Too late to act: go back in time.'
   }
 
@@ -68,11 +73,12 @@ export class Bench {
    * @param {Experiment} experiment
    * @param {Options} options
    */
-  async run(experiment, { at, compare = false, remember = true } = {}) {
+  async run(experiment, { at, compare = false, address = 'push' } = {}) {
     const before = this.now, now = this.now = await this.#simulator.ask({ run: experiment })
-    const address = `#${encodeURIComponent(JSON.stringify(now.run))}`
-    if (!remember) history.replaceState(null, '', address)
-    else if (address !== location.hash) history.pushState(null, '', address)
+    this.#before = before
+    const hash = `#${encodeURIComponent(JSON.stringify(now.run))}`
+    if (address === 'replace') history.replaceState(null, '', hash)
+    else if (address === 'push' && hash !== location.hash) history.pushState(null, '', hash)
     if (at === 'start') at = now.run.script && !now.failed ? now.stage.cursor : undefined
     else if (now.failed && !before?.failed) at = undefined
     const runs = compare && before ? [now.page, before.page] : [now.page]
@@ -80,6 +86,7 @@ export class Bench {
     this.#notify()
     // The listeners have changed the sizes of panels, which scroll to the cursor when it is set.
     if (this.viewer.cursor.event) this.viewer.select(this.viewer.cursor.event)
+    else this.viewer.seek(this.viewer.cursor.at)
   }
 
   /**
@@ -92,13 +99,51 @@ export class Bench {
    * Opens the start of a scenario.
    * @param {string} scenario
    * @param {string} [variant]
-   * @param {Action[]} [actions] that are done in it
    */
-  start(scenario, variant, actions) {
+  start(scenario, variant) {
+    return this.inTurn(async () => this.run(await this.opening(scenario, variant), { at: 'start' }))
+  }
+
+  /**
+   * Turns to another implementation. In a start, the user's actions, seed and parameters stay.
+   * @param {string} variant
+   */
+  vary(variant) {
     return this.inTurn(async () => {
-      const at = actions?.length && !this.now?.failed ? this.viewer.cursor.at : 'start'
-      await this.run({ ...await this.opening(scenario, variant), actions }, { at })
+      if (!this.now) return
+      const { run, stage, failed } = this.now, next = await this.opening(run.scenario, variant)
+      if (!run.script || !next.script) return this.run(next, { at: 'start' })
+      const [old, correct] = await Promise.all([stage.variant || 'correct', 'correct'].map(async id =>
+        (await this.opening(run.scenario, id)).parameters ?? {}))
+      const parameters = { ...next.parameters }
+      for (const [id, value] of Object.entries(run.parameters ?? {})) {
+        const needed = parameters[id] !== correct[id]
+        if (value !== old[id] && !needed) parameters[id] = value
+      }
+      // The correct implementation is put to the test that the other one has failed.
+      if (variant === 'correct') next.script.claimOf = run.script.claimOf ?? stage.variant
+      const { seed, actions } = run, at = actions?.length && !failed ? this.viewer.cursor.at : 'start'
+      await this.run({ ...next, parameters, seed, actions }, { at })
     })
+  }
+
+  /** Does what the hint says, in the start for which its times were chosen. */
+  solve() {
+    return this.inTurn(async () => {
+      if (!this.now) return
+      const { run, stage } = this.now, start = await this.opening(run.scenario, stage.variant)
+      await this.run({ ...start, actions: stage.solution ?? [] }, { at: 'start' })
+      if (run.seed !== start.seed || JSON.stringify(run.parameters) !== JSON.stringify(start.parameters)) {
+        this.say('The solution uses the original seed and parameters. Back returns to yours.')
+      }
+    })
+  }
+
+  /** Takes back all actions. A run whose operations were drawn gives way to the start. */
+  startOver() {
+    if (!this.now) return
+    const { run, stage } = this.now
+    return run.script ? this.change(e => { e.actions = [] }, { at: 'start' }) : this.start(run.scenario, stage.variant)
   }
 
   /**

@@ -20,8 +20,8 @@ export function mountClaim(bench) {
   fill(viewer.slots.header, html('div', { class: 'claim' }, words, offers))
   let hinted = ''
   const draw = () => {
-    if (!bench.now) return
-    const { stage, run, page, failed } = bench.now, [tone, sign, verdict] = OUTCOMES[stage.outcome]
+    if (!bench.shown) return
+    const { stage, run, page, failed } = bench.shown, [tone, sign, verdict] = OUTCOMES[stage.outcome]
     const key = `${run.scenario}/${stage.variant}`, { solution } = stage
     const invitation = stage.menu.operations?.length ? 'Send requests, and press' : 'Press'
     const below = failed ? capitalized(viewer.run, unnumbered(viewer.run, page.cause || page.headline)) :
@@ -37,32 +37,32 @@ export function mountClaim(bench) {
       hinted = key
       draw()
     }
-    fill(offers,
+    fill(offers, bench.shown === bench.now && [
       !failed && hinted !== key && button('hint', 'Hint', hint),
       !failed && hinted === key && solution &&
-        button('solve', 'Show me', () => bench.start(run.scenario, stage.variant, solution)),
+        button('solve', 'Show me', () => bench.solve()),
       failed && run.script && stage.variant !== 'correct' &&
         button('correct', run.mistake ? 'Try the same without the bug' : 'Try the same with safe settings',
-          () => bench.start(run.scenario, 'correct', run.actions), 'primary'))
+          () => bench.vary('correct'), 'primary'),
+    ])
     if (focused) offers.querySelector('button')?.focus()
   }
   bench.listeners.push(draw)
+  viewer.on('run', draw)
 }
 
 /** @param {import('./bench.js').Bench} bench */
 export function mountDeeds(bench) {
   const { viewer } = bench, list = html('ol', { id: 'deeds' })
   const undo = button('undo', 'Undo', () => bench.undo())
-  const reset = button('reset', 'Start over', () => {
-    if (bench.now) bench.start(bench.now.run.scenario, bench.now.stage.variant)
-  }, 'quiet')
+  const reset = button('reset', 'Start over', () => bench.startOver(), 'quiet')
   // The steps below follow the cursor, and would scroll this list away if it were in their box.
   viewer.slots.side.closest('.panel')?.prepend(viewer.slots.side)
   fill(viewer.slots.side, html('div', { class: 'deeds' },
     html('div', { class: 'bar' }, html('h2', {}, 'What you did'), reset, undo), list))
-  bench.listeners.push(() => {
-    if (!bench.now) return
-    const { stage, run } = bench.now, actions = run.actions ?? []
+  viewer.on('run', () => {
+    if (!bench.shown) return
+    const { stage, run } = bench.shown, actions = run.actions ?? []
     undo.disabled = !actions.length
     fill(list, stage.deeds.map((deed, i) => {
       const at = nanoseconds(actions[i].at), result = deed.missed ? `No effect: ${deed.missed}` : deed.answer

@@ -36,7 +36,8 @@ export class Comparisons {
 
   /** @param {Address} address */
   open({ comparison, settings }) {
-    const c = this.#known.find(c => c.id === comparison), values = { ...settings }
+    const c = this.#known.find(c => c.id === comparison)
+    let values = { ...settings }
     if (!c) throw new Error(`there is no comparison "${comparison}"`)
     this.chooser.value = c.id
     this.#question.textContent = sentence(c.question)
@@ -54,7 +55,10 @@ export class Comparisons {
         this.cancel()
       }
       input.onchange = () => {
-        values[s.id] = input.valueAsNumber
+        // The address may have had settings that no slider has or can show.
+        const inputs = [...this.#sliders.querySelectorAll('input')]
+        values = Object.fromEntries(c.sliders.flatMap(({ id, default: usual }, i) =>
+          (inputs[i].valueAsNumber === usual ? [] : [[id, inputs[i].valueAsNumber]])))
         this.#compute(c.id, values)
       }
       // A slider that is dragged back to where it was does not change, but has canceled the runs.
@@ -97,9 +101,14 @@ export class Comparisons {
     fill(this.#terms, terms.map(t => html('div', {}, html('dt', {}, t.Name), html('dd', {}, t.Text))))
     if (!done) return
     this.#charts.classList.remove('stale')
+    // A line ends early if there is nothing to measure, such as latency without answers. Its axis must not.
+    const covers = (/** @type {string | undefined} */ label) => charts.filter(c => c.x.label === label)
+      .flatMap(c => c.series ?? []).flatMap(s => s.points ?? []).flatMap(p => (p ? [p[0]] : []))
     fill(this.#charts, charts.map(chart => {
       if (chart.x.names) return drawBars(chart)
-      const { element } = drawChart(chart, { height: 185, bands: periods.map(p => [p.from, p.to]) })
+      const { element } = drawChart(chart, {
+        height: 185, bands: periods.map(p => [p.from, p.to]), covers: covers(chart.x.label),
+      })
       // The legend calls each band a fault, but these have names.
       const band = element.querySelector('.legend .band')?.closest('li')?.lastChild
       if (band) band.textContent = periods.map(p => p.name).join(', then ')

@@ -60,7 +60,7 @@ export function mountMoves(bench) {
   const client = chooser('client', 'Client'), operation = chooser('operation', 'Operation')
   const server = chooser('server', 'Server that the client tries first')
   const send = button('send', 'Send', () => {
-    if (!bench.now) return
+    if (!bench.now || bench.obstacle) return open(send, 'Send a request', [])
     const { run, stage } = bench.now, writes = stage.menu.operations?.find(o => o.name === operation.value)?.writes
     bench.act({
       do: 'request', client: Number(client.value), operation: operation.value, node: Number(server.value),
@@ -129,7 +129,7 @@ export function mountMoves(bench) {
       html('span', { class: 'muted' }, 'Wait'), waits, answer, messages), menu))
 
   const follow = () => {
-    send.disabled = Boolean(send.title = bench.obstacle)
+    send.classList.toggle('primary', !bench.obstacle)
     answer.disabled = !nextAnswer()
     messages.textContent = `${flying().length} in flight`
   }

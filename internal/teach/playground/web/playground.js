@@ -68,10 +68,7 @@ bench.inTurn(async () => {
 
   comparisons.chooser.onchange = compare
   scenario.onchange = () => bench.start(scenario.value)
-  variant.onchange = () => {
-    const run = bench.now?.run
-    bench.start(scenario.value, variant.value, run?.script && run.actions)
-  }
+  variant.onchange = () => bench.vary(variant.value)
   bench.listeners.push(() => {
     if (!bench.now) return
     const { run, stage } = bench.now, variants = scenarios.find(s => s.id === run.scenario)?.variants ?? []
@@ -95,14 +92,15 @@ bench.inTurn(async () => {
       turnTo(false)
       // The simulator checks the version, and a newer one may have other fields.
       if (wanted?.scenario || wanted?.['seedbed-playground']) {
-        return await bench.run(wanted, { at: 'start', remember: false })
+        return await bench.run(wanted, { at: 'start', address: 'replace' })
       }
       if (wanted !== undefined) throw new Error('it names no scenario')
     } catch (error) {
       problem = `The address can't be opened: ${error instanceof Error ? error.message : error}`
     }
     turnTo(false)
-    await bench.run(await first(), { at: 'start', remember: Boolean(problem) })
+    // A wrong address stays, so that it can be corrected. A new entry in the history would keep Back from passing it.
+    await bench.run(await first(), { at: 'start', address: problem ? 'keep' : 'replace' })
     say(problem)
   }
   addEventListener('popstate', () => bench.inTurn(openAddress))

@@ -5,8 +5,8 @@
  *   value?: string, message?: string, sent?: string, skip?: number}} Action
  * @typedef {{at?: string, for?: string, fault: string}} Fault
  * @typedef {{scenario: string, parameters?: Record<string, string>, mistake?: string, seed: number, plan?: Fault[],
- *   drawn?: boolean, script?: {requests?: Action[], noCheckQuorum?: boolean}, actions?: Action[],
- *   linearizable?: boolean}} Experiment
+ *   drawn?: boolean, script?: {requests?: Action[], noCheckQuorum?: boolean, claimOf?: string},
+ *   actions?: Action[], linearizable?: boolean}} Experiment
  * @typedef {{clients: number[] | null, servers: number[] | null,
  *   operations: {name: string, writes: boolean}[] | null}} Menu
  * @typedef {{claim: string, outcome: 'holds' | 'broken' | 'other' | 'unknown', why: string, variant: string,
