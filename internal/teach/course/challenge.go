@@ -72,20 +72,17 @@ func (c Challenge) Start(dir, command string) (from string, err error) {
 	}
 	if from != "" {
 		clear(files)
-		paths, err := codeFiles(from)
-		for _, path := range paths {
-			text, readErr := os.ReadFile(path)
-			files[filepath.Base(path)], err = text, errors.Join(err, readErr)
-		}
-		if err != nil {
-			return "", err
-		}
 	}
 	files["README.md"] = fmt.Appendf(nil, challengeText, c.ID, c.Title,
 		strings.Join(prose.Wrap(strings.Fields(c.Task), 120), "\n"), command, c.Name(), filepath.ToSlash(dir),
 		strings.Join(c.Flags, " "))
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return "", err
+	}
+	if from != "" {
+		if err := copyStage(from, dir); err != nil { // half a copy would count as started
+			return "", errors.Join(fmt.Errorf("copying %s: %w", from, err), os.RemoveAll(dir))
+		}
 	}
 	for name, text := range files {
 		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), text, 0o666))

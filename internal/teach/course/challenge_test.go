@@ -1,6 +1,7 @@
 package course_test
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -49,5 +50,49 @@ func TestSkeletonOfAChallengeAnswers(t *testing.T) {
 	const want = `{"src":"n1","dest":"c1","body":{"in_reply_to":1,"type":"init_ok"}}` + "\n"
 	if got, err := node.CombinedOutput(); err != nil || string(got) != want {
 		t.Errorf("got %s, %v, want %s", got, err, want)
+	}
+}
+
+func TestAStageKeepsAllFilesOfTheOneBefore(t *testing.T) {
+	for goMod, store := range map[string]string{"go.mod": "mine/%s/store", "c3a/go.mod": "mine/store"} {
+		lessons := t.TempDir()
+		write := func(name, text string) {
+			path := filepath.Join(lessons, name)
+			err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, []byte(text), 0o666))
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		program := func(stage string) string {
+			return "package main\nimport _ \"" + strings.ReplaceAll(store, "%s", stage) + "\"\n"
+		}
+		write(goMod, "module mine\n")
+		write("c3a/main.go", program("c3a"))
+		kept := []string{"store/s.go", "main_test.go", "go.sum", "notes/README.md"}
+		for _, name := range append(kept, "repros/a.json", ".finished") {
+			write("c3a/"+name, name)
+		}
+		c, _ := course.FindChallenge("c3b")
+		dir := filepath.Join(lessons, "c3b")
+		if _, err := c.Start(dir, "seedbed"); err != nil {
+			t.Fatal(err)
+		}
+		want := map[string]string{"main.go": program("c3b"), "repros/a.json": "", ".finished": ""}
+		for _, name := range kept {
+			want[name] = name
+		}
+		if goMod != "go.mod" {
+			want["go.mod"] = "module mine\n"
+		}
+		for name, text := range want {
+			if got, _ := os.ReadFile(filepath.Join(dir, name)); string(got) != text {
+				t.Errorf("with %s, %s has %q, want %q", goMod, name, got, text)
+			}
+		}
+		_, err := c.Check(dir, func() (checkers.Verdict, error) { return checkers.Holds, nil })
+		write("c3b/store/s.go", "package store")
+		if got := course.ProgressIn(dir); err != nil || got != course.Changed {
+			t.Errorf("after a change of a package: %q, %v", got, err)
+		}
 	}
 }

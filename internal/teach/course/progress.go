@@ -63,13 +63,30 @@ func codeFiles(dir string) (paths []string, err error) {
 	return paths, err
 }
 
-func codeDigest(dir string) (string, error) {
+// programFiles returns the code in a directory and in the packages below it, and their go.mod.
+func programFiles(dir string) ([]string, error) {
 	paths, err := codeFiles(dir)
+	entries, _ := os.ReadDir(dir)
+	for _, e := range entries {
+		switch name := e.Name(); {
+		case name == "go.mod":
+			paths = append(paths, filepath.Join(dir, name))
+		case e.IsDir() && name[0] != '.' && name[0] != '_' && name != "testdata" && name != "solution":
+			below, _ := programFiles(filepath.Join(dir, name)) // what can't be read is no part of the program
+			paths = append(paths, below...)
+		}
+	}
+	return paths, err
+}
+
+func codeDigest(dir string) (string, error) {
+	paths, err := programFiles(dir)
 	digest := sha256.New()
 	for _, path := range paths {
 		text, readErr := os.ReadFile(path)
 		err = errors.Join(err, readErr)
-		fmt.Fprintf(digest, "%q %q\n", filepath.Base(path), text)
+		name, _ := filepath.Rel(dir, path)
+		fmt.Fprintf(digest, "%q %q\n", filepath.ToSlash(name), text)
 	}
 	return fmt.Sprintf("%x", digest.Sum(nil)), err
 }
