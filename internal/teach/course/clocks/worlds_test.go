@@ -14,6 +14,8 @@ import (
 	"seedbed.example/simtest"
 )
 
+const slowHolder = "clocks agree and a holder is slow"
+
 func TestWorlds(t *testing.T) {
 	for _, world := range []struct {
 		name   string
@@ -24,17 +26,18 @@ func TestWorlds(t *testing.T) {
 		{"clocks start with a wrong time", []string{"clockoffset"}},
 		{"clocks jump", []string{"clockjump", "clockfreeze"}},
 		{"clocks run fast or slow", []string{"clockdrift"}},
+		{slowHolder, nil},
 		{"everything", []string{"clockoffset", "clockjump", "clockfreeze", "clockdrift"}},
 	} {
 		t.Run(world.name, func(t *testing.T) {
 			simtest.Run(t, 500, func(w *sim.World) scenarios.Setup {
-				return setup(w, world.faults, world.name == "a holder crashes")
+				return setup(w, world.faults, world.name == "a holder crashes", world.name == slowHolder)
 			})
 		})
 	}
 }
 
-func setup(w *sim.World, kinds []string, crash bool) scenarios.Setup {
+func setup(w *sim.World, kinds []string, crash, slow bool) scenarios.Setup {
 	server := w.AddNode("lock server", func() sim.Node { return &Server{} })
 	holder := ""                  // who got the lock last
 	grantedAt := time.Duration(0) // when that was
@@ -62,6 +65,9 @@ func setup(w *sim.World, kinds []string, crash bool) scenarios.Setup {
 						w.Violate("lock", "two holders", "%s has got the lock, and %s still believes that it holds it", holder, name)
 					}
 					longest = max(longest, w.Now()-got)
+					if slow && p.Rand("slow").N(40) == 0 { // so that counting the calls of Holds is no clock
+						p.Sleep(p.Rand("work").Between(50*time.Millisecond, 300*time.Millisecond))
+					}
 				}
 				p.Role("")
 			}
