@@ -46,6 +46,27 @@ func TestOnlyPackageVariablesThatChangeAreRefused(t *testing.T) {
 		"var v = [][]int{{1}}; func f() []int { return v[0] }":                   true,
 		"var v sync.Map; func f() { v.Store(1, 1) }":                             true,
 		"var v = g(); func g() func() { return nil }; func f() { v() }":          true,
+
+		"var v = []int{1}; func g(t []int) int { return t[0] }; func f() { g(v) }":                               false,
+		"var v = []time.Duration{1}; func g(t []time.Duration) time.Duration { return t[0] }; func f() { g(v) }": false,
+		"var v = []int{1}; func g(t []int) { t = t[1:]; g(t) }; func f() { w := v; g(w) }":                       false,
+		"var v = []int{1}; func g[T any](t []T) T { return t[0] }; func f() { g(v) }":                            false,
+		"type T []int; var v = T{1}; func (t T) at() int { return t[0] }; func f() { v.at() }":                   false,
+		"var v = [][]int{{1}}; func f() { for _, row := range v { _ = row[0] } }":                                false,
+		"var v = []int{1}; func f() []int { return append([]int{}, v...) }":                                      false,
+		"var v error = errors.New(`no`); func f() error { return v }":                                            false,
+		"var v = []any{1, 2}; func f() any { return v[0] }":                                                      false,
+		"var v = map[int]func(){1: func() {}}; func f() { v[1]() }":                                              false,
+		"var v = []int{1}; func g(t []int) { h(t) }; func h(t []int) { t[0]++ }; func f() { g(v) }":              true,
+		"var v = []int{1}; func g(t []int) (r []int) { r = t; return }; func f() { g(v)[0]++ }":                  true,
+		"type T struct{ n int }; var v T; func (t *T) up() { t.n++ }; func f() { v.up() }":                       true,
+		"var v any = map[int]int{}; func f() { v.(map[int]int)[1]++ }":                                           true,
+		"var v any; func init() { v = new(int) }; func f() { w := v; *w.(*int)++ }":                              true,
+		"var v = struct{ a any }{map[int]int{}}; func f() any { return v.a }":                                    true,
+		"var v = &sync.Map{}; func f() { w := v; w.Store(1, 1) }":                                                true,
+		"var v = g(); func g() func() { return nil }; func f() { w := v; w() }":                                  true,
+		"var v = []map[int]int{{}}; func f() { for _, m := range v { m[1]++ } }":                                 true,
+		"var v [1]int; func f() { w := v[:]; w[0]++ }":                                                           true,
 	} {
 		dir := t.TempDir()
 		code = `package disk; import ("errors"; "sync"; "time"); ` + code

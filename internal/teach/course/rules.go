@@ -74,7 +74,8 @@ type inspection struct {
 	info          types.Info
 	scope         *types.Scope
 	values        map[types.Object]ast.Expr // with which package variables begin
-	seen          map[string]bool           // each mistake is reported once
+	uses          map[types.Object][]use
+	seen          map[string]bool // each mistake is reported once
 	broken, notes []string
 }
 
@@ -89,12 +90,22 @@ func (emptyPackages) Import(importPath string) (*types.Package, error) {
 
 // resolve finds what each name means.
 func (in *inspection) resolve(files []*ast.File) {
-	in.info = types.Info{Uses: make(map[*ast.Ident]types.Object)}
+	in.info = types.Info{Uses: make(map[*ast.Ident]types.Object), Defs: make(map[*ast.Ident]types.Object),
+		Types: make(map[ast.Expr]types.TypeAndValue)}
 	config := types.Config{Importer: emptyPackages{}, Error: func(error) {}}
 	p, _ := config.Check(in.lesson.ID, in.positions, append(slices.Clone(files), in.worlds), &in.info)
 	in.scope, in.values = p.Scope(), make(map[types.Object]ast.Expr)
 	for _, initializer := range in.info.InitOrder {
 		in.values[initializer.Lhs[0]] = initializer.Rhs
+	}
+	in.uses = make(map[types.Object][]use)
+	for _, file := range files {
+		ast.PreorderStack(file, nil, func(n ast.Node, parents []ast.Node) bool {
+			if name, ok := n.(*ast.Ident); ok && in.info.Uses[name] != nil {
+				in.uses[in.info.Uses[name]] = append(in.uses[in.info.Uses[name]], use{name, slices.Clone(parents)})
+			}
+			return true
+		})
 	}
 }
 
