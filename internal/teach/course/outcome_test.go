@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/teach/course"
@@ -75,6 +76,31 @@ func TestOnlyPackageVariablesThatChangeAreRefused(t *testing.T) {
 		}
 		if broken, _, err := (course.Lesson{ID: "disk"}).Inspect(dir); err != nil || (len(broken) > 0) != refused {
 			t.Errorf("%s: %q, %v", code, broken, err)
+		}
+	}
+}
+
+func TestTheRulesCoverTheLearnersOwnPackages(t *testing.T) {
+	for _, test := range []struct{ own, use, want string }{
+		{"var T = []int{1}; func At(t []int) int { return t[0] }", "_ = own.At(own.T)", ""},
+		{"var n int; func Up() { n++ }", "own.Up()", "own.go:1: the package variable n"},
+		{"var N int", "own.N++", "a.go:1: the package variable N"},
+		{`import "time"; func F() { time.Now() }`, "own.F()", "real clock"},
+		{`import _ "lessons/disk/own"; func F() {}`, "own.F()", ""},
+	} {
+		dir := t.TempDir()
+		err := os.CopyFS(dir, fstest.MapFS{
+			"go.mod":          {Data: []byte("module lessons\n")},
+			"disk/a.go":       {Data: []byte(`package disk; import "lessons/disk/own"; func f() { ` + test.use + " }")},
+			"disk/own/own.go": {Data: []byte("package own; " + test.own)},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		broken, _, err := (course.Lesson{ID: "disk"}).Inspect(filepath.Join(dir, "disk"))
+		if got := strings.Join(broken, "\n"); err != nil || (got == "") != (test.want == "") ||
+			!strings.Contains(got, test.want) {
+			t.Errorf("%s: %q, %v, want %q", test.own, got, err, test.want)
 		}
 	}
 }

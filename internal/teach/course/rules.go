@@ -1,6 +1,7 @@
 package course
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -52,16 +53,13 @@ func (l Lesson) Inspect(dir string) (broken, notes []string, err error) {
 	if in.worlds, err = parser.ParseFile(in.positions, "worlds_test.go", l.Worlds(), 0); err != nil {
 		return nil, nil, err
 	}
-	var files []*ast.File
-	for _, path := range paths {
-		file, err := parser.ParseFile(in.positions, path, nil, 0)
-		if err != nil {
-			return nil, nil, nil
-		}
-		files = append(files, file)
+	if in.module = importPath(dir); in.module != "" {
+		in.module, in.root = path.Dir(in.module)+"/", filepath.Dir(dir)
 	}
-	in.resolve(files)
-	for _, file := range files {
+	if !in.resolve(paths) {
+		return nil, nil, nil
+	}
+	for _, file := range in.files {
 		ast.PreorderStack(file, nil, in.visit)
 	}
 	return in.broken, in.notes, nil
@@ -72,34 +70,61 @@ type inspection struct {
 	positions     *token.FileSet
 	worlds        *ast.File
 	info          types.Info
-	scope         *types.Scope
+	module, root  string                    // the import path, with a slash, and the directory of all lessons
+	packages      map[string]*types.Package // that the learner has written, and the lesson imports
+	files         []*ast.File               // of the lesson and those packages
 	values        map[types.Object]ast.Expr // with which package variables begin
 	uses          map[types.Object][]use
 	seen          map[string]bool // each mistake is reported once
 	broken, notes []string
 }
 
-// emptyPackages imports packages without their contents: building them would take longer than the worlds.
-type emptyPackages struct{}
-
-func (emptyPackages) Import(importPath string) (*types.Package, error) {
+// Import reads the learner's own packages. Others have no contents: building them would take longer than the worlds.
+func (in *inspection) Import(importPath string) (*types.Package, error) {
+	if p := in.packages[importPath]; p != nil {
+		return p, nil
+	}
 	p := types.NewPackage(importPath, path.Base(strings.TrimSuffix(importPath, "/v2")))
 	p.MarkComplete()
+	if below, own := strings.CutPrefix(importPath, in.module); own && in.module != "" {
+		in.packages[importPath] = p // ends a cycle of imports
+		if paths, _ := codeFiles(filepath.Join(in.root, below)); len(paths) > 0 {
+			p = cmp.Or(in.load(importPath, paths), p)
+			in.packages[importPath] = p
+		}
+	}
 	return p, nil
 }
 
-// resolve finds what each name means.
-func (in *inspection) resolve(files []*ast.File) {
-	in.info = types.Info{Uses: make(map[*ast.Ident]types.Object), Defs: make(map[*ast.Ident]types.Object),
-		Types: make(map[ast.Expr]types.TypeAndValue)}
-	config := types.Config{Importer: emptyPackages{}, Error: func(error) {}}
-	p, _ := config.Check(in.lesson.ID, in.positions, append(slices.Clone(files), in.worlds), &in.info)
-	in.scope, in.values = p.Scope(), make(map[types.Object]ast.Expr)
+// load reads a package. It returns nil after an error of syntax.
+func (in *inspection) load(name string, paths []string, more ...*ast.File) *types.Package {
+	var files []*ast.File
+	for _, path := range paths {
+		file, err := parser.ParseFile(in.positions, path, nil, 0)
+		if err != nil {
+			return nil
+		}
+		files = append(files, file)
+	}
+	in.files = append(in.files, files...)
+	config := types.Config{Importer: in, Error: func(error) {}}
+	p, _ := config.Check(name, in.positions, append(files, more...), &in.info)
 	for _, initializer := range in.info.InitOrder {
 		in.values[initializer.Lhs[0]] = initializer.Rhs
 	}
+	return p
+}
+
+// resolve finds what each name means, and reports whether the files could be parsed.
+func (in *inspection) resolve(paths []string) bool {
+	in.info = types.Info{Uses: make(map[*ast.Ident]types.Object), Defs: make(map[*ast.Ident]types.Object),
+		Types: make(map[ast.Expr]types.TypeAndValue)}
+	in.values, in.packages = make(map[types.Object]ast.Expr), make(map[string]*types.Package)
+	if in.load(in.lesson.ID, paths, in.worlds) == nil {
+		return false
+	}
 	in.uses = make(map[types.Object][]use)
-	for _, file := range files {
+	for _, file := range in.files {
 		ast.PreorderStack(file, nil, func(n ast.Node, parents []ast.Node) bool {
 			if name, ok := n.(*ast.Ident); ok && in.info.Uses[name] != nil {
 				in.uses[in.info.Uses[name]] = append(in.uses[in.info.Uses[name]], use{name, slices.Clone(parents)})
@@ -107,6 +132,7 @@ func (in *inspection) resolve(files []*ast.File) {
 			return true
 		})
 	}
+	return true
 }
 
 func (in *inspection) add(to *[]string, at ast.Node, what, because string) {
@@ -128,7 +154,7 @@ func (in *inspection) visit(n ast.Node, parents []ast.Node) bool {
 		}
 	case *ast.Ident:
 		switch object := in.info.Uses[n]; {
-		case object == nil || object.Parent() != in.scope:
+		case object == nil || object.Pkg() == nil || object.Parent() != object.Pkg().Scope():
 		case in.worlds.FileStart <= object.Pos() && object.Pos() < in.worlds.FileEnd:
 			in.add(&in.broken, n, n.Name, "belongs to the worlds that test your code, which can't use it")
 		case in.mayChange(object, n, parents):

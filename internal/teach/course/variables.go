@@ -33,6 +33,9 @@ type flow struct {
 
 // changes reports whether a use of the variable, or of a copy that shares its memory, may change it.
 func (f flow) changes(object types.Object, use ast.Expr, parents []ast.Node) bool {
+	if qualified, ok := parents[len(parents)-1].(*ast.SelectorExpr); ok && qualified.Sel == use {
+		use, parents = qualified, parents[:len(parents)-1]
+	}
 	t, called, name := object.Type(), false, use
 	for ; ; parents = parents[:len(parents)-1] { // from v to v.field[i]
 		switch parent := parents[len(parents)-1].(type) {
