@@ -57,8 +57,9 @@ func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string) (
 	if err != nil {
 		return Outcome{}, err
 	}
+	// With optimizations, the stack of an endless loop can lack the learner's function, or have a wrong line.
 	test := place.Command(ctx, "test", "-overlay", overlay, "-count=1", "-v", "-failfast", "-short=false",
-		"-artifacts", "-outputdir", place.Dir, "-run=^TestWorlds$", ".")
+		"-gcflags=-N -l", "-artifacts", "-outputdir", place.Dir, "-run=^TestWorlds$", ".")
 	// Variables that are left from other tests would select fewer runs, or ignore failures.
 	test.Env = slices.DeleteFunc(test.Env, func(v string) bool { return strings.HasPrefix(v, "SEEDBED_") })
 	text, err := test.CombinedOutput()

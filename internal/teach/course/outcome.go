@@ -27,6 +27,8 @@ var (
 	hadFaults   = regexp.MustCompile(`Shrunk from [1-9]\d* (planned )?faults`)
 	faultsEnded = regexp.MustCompile(`faults ended at \S+ on [^;\n]+; ((?:[^;\n]+; )?)` +
 		`(\S+) later some (\w+) still had not finished`)
+	// stuck is the stack of a run that never ends, up to where the worlds have called the learner's code.
+	stuck       = regexp.MustCompile(`(never ends:\n)\s*goroutine .*\n((?:.+\n.+\n)+?).+\n.*/worlds_test\.go:(?s:.*)`)
 	noFaultsEnd = regexp.MustCompile(`(?m)^.* the faults end on .*\n`)
 )
 
@@ -69,6 +71,9 @@ func readable(output string) string {
 	if strings.Contains(report, noFault) {
 		report = faultsEnded.ReplaceAllString(report, "${1}some $3 have not finished after waiting for $2")
 		report = noFaultsEnd.ReplaceAllString(report, "")
+	}
+	if found := stuck.FindStringSubmatch(report); found != nil && !strings.Contains(found[2], "worlds_test.go") {
+		report = stuck.ReplaceAllString(report, "$1$2")
 	}
 	// For a learner that is a wrong solution, and no weakness of the test.
 	report = strings.Replace(report, "unknown: no operation of a client was ever answered, so nothing was tested",

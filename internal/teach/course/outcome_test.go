@@ -104,3 +104,17 @@ func TestTheRulesCoverTheLearnersOwnPackages(t *testing.T) {
 		}
 	}
 }
+
+func TestTheStackOfAnEndlessLoopEndsWithTheLearnersCode(t *testing.T) {
+	const (
+		begin  = "=== RUN   TestWorlds/calm\nit never ends:\ngoroutine 7 [runnable]:\n"
+		own    = "c.Add()\n\t/c/counter.go:41 +0x1"
+		worlds = "c.use()\n\t/c/worlds_test.go:68 +0x17\nscenarios.Each()\n\t/s/workload.go:159 +0x88\n"
+	)
+	if got := course.ReadOutcome(begin+own+"\n"+worlds, false).Report; got != "it never ends:\n"+own {
+		t.Errorf("got %q", got)
+	}
+	if got := course.ReadOutcome(begin+worlds+worlds, false).Report; !strings.Contains(got, "goroutine 7") {
+		t.Errorf("a stack without the learner's code is cut: %q", got)
+	}
+}
