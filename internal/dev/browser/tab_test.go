@@ -55,7 +55,7 @@ func reproPage(t *testing.T, mistake string) string {
 	t.Helper()
 	path := "../../search/explore/testdata/repros/" + mistake + ".repro.json"
 	if mistake == "README" {
-		path = "screenshots/stale-read.repro.json"
+		path = "testdata/stale-read.repro.json"
 	}
 	repro, err := explore.OpenRepro(path)
 	if err != nil {

@@ -54,7 +54,7 @@ func run(ctx context.Context, dir string, files []string) error {
 		}
 		const repros = "../../search/explore/testdata/repros/"
 		files = []string{
-			"screenshots/stale-read.repro.json", repros + "saga.compOvertakes.repro.json",
+			"testdata/stale-read.repro.json", repros + "saga.compOvertakes.repro.json",
 			repros + "service.retryStorm.repro.json", service,
 		}
 	}
