@@ -212,7 +212,7 @@ func TestPlaygroundKeepsWhatTheUserHasChosen(t *testing.T) {
 
 	tab.navigate("history.back()")
 	tab.set("#mistake", "")
-	tab.shows("#verdict", "Holds")
+	tab.shows("header", "A committed entry is never lost.", "Holds")
 	tab.press("[data-run='1']")
 	tab.shows("#verdict", "Claim broken")
 

@@ -25,6 +25,7 @@ export function newSettings(bench, scenarios) {
     e.mistake = mistake.value
     if (!e.script) return
     e.script.noCheckQuorum = false
+    e.script.claimOf = e.mistake ? undefined : bench.now?.stage.variant
     for (const need of scenario()?.mistakes.find(m => m.id === e.mistake)?.needs ?? []) {
       e.parameters = { ...e.parameters, [need.parameter]: need.value }
     }
