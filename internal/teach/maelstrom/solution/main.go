@@ -68,10 +68,14 @@ func echo(n *node) {
 
 func uniqueIDs(n *node) {
 	var last atomic.Int64
+	unguarded := 0
 	n.handle("generate", func(*message) fields {
 		switch bug {
 		case "clock":
 			return fields{"id": time.Now().UnixMilli()}
+		case "race":
+			unguarded++
+			return fields{"id": fmt.Sprint(n.id, "-", unguarded)}
 		case "needs-a-peer":
 			if _, ok := n.call(n.others()[0], fields{"type": "ping"}); !ok {
 				return failure(temporarilyUnavailable)
