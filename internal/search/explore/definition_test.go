@@ -109,7 +109,7 @@ func TestSpecsHaveEveryField(t *testing.T) {
 		{reflect.TypeFor[scenarios.Config](), reflect.TypeFor[RunSpec](),
 			"Source Record Calls Cover Decisions Monitor Sweep"},
 		{reflect.TypeFor[Hunt](), reflect.TypeFor[HuntSpec](),
-			"Config Seeds Corpus Workers KeepGoing StuckAfter Process Progress"},
+			"Config Seeds Corpus Workers KeepGoing StuckAfter Process Observe Progress"},
 	} {
 		for f := range c.of.Fields() {
 			if _, has := c.spec.FieldByName(f.Name); has == slices.Contains(strings.Fields(c.others), f.Name) {

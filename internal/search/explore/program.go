@@ -47,4 +47,6 @@ func (h *Hunt) Builds(ctx context.Context) (string, error) {
 }
 
 // hasPrograms reports whether a run has child processes.
-func hasPrograms(r *scenarios.Result) bool { return len(child.Of(r.World.Context()).Builds()) > 0 }
+func hasPrograms(r *scenarios.Result) bool {
+	return r.World != nil && len(child.Of(r.World.Context()).Builds()) > 0
+}
