@@ -75,6 +75,8 @@ func TestREADME(t *testing.T) {
 	run(t, clone(), p.bounded(t, "go test ./...", "./...", "./clock ./examples/register",
 		"CI runs all tests anyway, and they take minutes"), 0, "ok")
 	p.run(t, clone(), "go install ./cmd/seedbed", 0)
+	run(t, clone(), p.take(t, "seedbed maelstrom test")+
+		" -w echo --bin internal/teach/maelstrom/solution --node-count 1 --time-limit 10 --seeds 3 -- echo", 0, "echo: holds")
 	t.Run("serve", func(t *testing.T) {
 		getPage(t, p.bounded(t, "go run ./cmd/seedbed serve", "serve", "serve --address 127.0.0.1:0",
 			"its port may be taken; it is stopped after one request"))
