@@ -44,14 +44,17 @@ func (n *Network) Impose(c Condition) Handle {
 		n.cuts++
 		n.noteCut(n.handles, c, true)
 	}
-	n.changed(c)
+	n.changed(c.From, c.To)
 	return n.handles
 }
 
 // Remove removes a condition. It does nothing if the condition is not imposed.
 func (n *Network) Remove(h Handle) {
-	i := slices.IndexFunc(n.conditions, func(c imposed) bool { return c.handle == h })
-	if i < 0 {
+	i := 0
+	for i < len(n.conditions) && n.conditions[i].handle != h {
+		i++
+	}
+	if i == len(n.conditions) {
 		return
 	}
 	c := n.conditions[i].Condition
@@ -60,19 +63,18 @@ func (n *Network) Remove(h Handle) {
 		n.cuts--
 		n.noteCut(h, c, false)
 	}
-	n.changed(c)
+	n.changed(c.From, c.To)
 }
 
-// changed makes every flow that c affects update its state when it is next
-// used.
-func (n *Network) changed(c Condition) {
-	for from := range n.links {
-		if !among(from, c.From) {
+// changed makes the flows from some endpoints to others update their state when they are next used.
+func (n *Network) changed(from, to []int) {
+	for sender, links := range n.links {
+		if !among(sender, from) {
 			continue
 		}
-		for to := range n.links[from] {
-			if among(to, c.To) {
-				n.links[from][to].changes++
+		for receiver, l := range links {
+			if l != nil && among(receiver, to) {
+				l.changes++
 			}
 		}
 	}
@@ -85,36 +87,72 @@ func among(endpoint int, named []int) bool {
 
 // update combines all conditions that apply to a flow, so that sending a
 // message need not look at them.
-func (n *Network) update(f *flow) {
-	f.linkState = linkState{latency: n.baseLatency(f.from, f.to)}
+func (n *Network) update(l *link, f *flow, kind string) {
+	if l.updated != l.changes {
+		l.selects, l.updated = n.combine(&l.state, l, nil), l.changes
+	}
+	f.updated = l.changes
+	if !l.selects || !n.selected(kind) {
+		f.linkState = &l.state
+		return
+	}
+	if f.linkState == nil || f.linkState == &l.state {
+		f.linkState = new(linkState)
+	}
+	n.combine(f.linkState, l, &kind)
+}
+
+// selected reports whether a condition names a message type.
+func (n *Network) selected(kind string) bool {
 	for i := range n.conditions {
-		c := &n.conditions[i].Condition
-		if !among(f.from, c.From) || !among(f.to, c.To) || (len(c.Kinds) > 0 && !slices.Contains(c.Kinds, n.kinds[f.kind])) {
-			continue
-		}
-		f.cut = f.cut || c.Cut
-		f.loss = max(f.loss, c.Loss)
-		f.duplicate = max(f.duplicate, c.Duplicate)
-		f.corrupt = max(f.corrupt, c.Corrupt)
-		f.ordered = f.ordered || c.Ordered
-		f.reorder = max(f.reorder, c.Reorder)
-		f.delay = max(f.delay, min(c.Delay, choice.Always))
-		f.delayBy = max(f.delayBy, min(c.DelayBy, maxDelay))
-		f.holdUntil = max(f.holdUntil, c.HoldUntil)
-		if c.Bandwidth > 0 && (f.bandwidth == 0 || c.Bandwidth < f.bandwidth) {
-			f.bandwidth = c.Bandwidth
-		}
-		if c.Latency != nil {
-			f.latency = *c.Latency
+		if slices.Contains(n.conditions[i].Kinds, kind) {
+			return true
 		}
 	}
-	f.impaired = f.duplicate > 0 || f.corrupt > 0 || f.ordered || f.reorder > 0 || f.delay > 0 || f.holdUntil > 0 || f.bandwidth > 0 || f.latency != n.baseLatency(f.from, f.to)
+	return false
+}
+
+// combine sets s to the state of a link for one message type or, if kind is nil, for those that no condition names. It
+// reports whether the link has conditions for other types.
+func (n *Network) combine(s *linkState, l *link, kind *string) (others bool) {
+	base := n.baseLatency(l.from, l.to)
+	*s = linkState{latency: base}
+	for i := range n.conditions {
+		c := &n.conditions[i].Condition
+		if !among(l.from, c.From) || !among(l.to, c.To) {
+			continue
+		}
+		if len(c.Kinds) > 0 && (kind == nil || !slices.Contains(c.Kinds, *kind)) {
+			others = true
+			continue
+		}
+		s.cut = s.cut || c.Cut
+		s.loss = max(s.loss, c.Loss)
+		s.duplicate = max(s.duplicate, c.Duplicate)
+		s.corrupt = max(s.corrupt, c.Corrupt)
+		s.ordered = s.ordered || c.Ordered
+		s.reorder = max(s.reorder, c.Reorder)
+		s.delay = max(s.delay, min(c.Delay, choice.Always))
+		s.delayBy = max(s.delayBy, min(c.DelayBy, maxDelay))
+		s.holdUntil = max(s.holdUntil, c.HoldUntil)
+		if c.Bandwidth > 0 && (s.bandwidth == 0 || c.Bandwidth < s.bandwidth) {
+			s.bandwidth = c.Bandwidth
+		}
+		if c.Latency != nil {
+			s.latency = *c.Latency
+		}
+	}
+	s.impaired = s.duplicate > 0 || s.corrupt > 0 || s.ordered || s.reorder > 0 || s.delay > 0 || s.holdUntil > 0 ||
+		s.bandwidth > 0 || s.latency != base
+	s.intact = !s.impaired && !s.cut && s.loss <= 0
+	return others
 }
 
 // linkState is how a link treats one type of message.
 type linkState struct {
 	cut, ordered                             bool
 	impaired                                 bool // by more than cuts, losses and latency
+	intact                                   bool // neither impaired nor cut, and without losses
 	loss, duplicate, corrupt, reorder, delay choice.Rate
 	delayBy, holdUntil                       time.Duration
 	bandwidth                                int64

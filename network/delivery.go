@@ -66,6 +66,17 @@ func (n *Network) Send(now time.Duration, from, to, kind, bytes int) Delivery {
 	return d
 }
 
+// SendIntact is a faster [Network.Send] for a message that no condition affects, and returns the time until it
+// arrives. For any other message it does nothing, and ok is false.
+func (n *Network) SendIntact(from, to, kind int) (delay time.Duration, ok bool) {
+	_, f := n.flow(from, to, kind)
+	if !f.intact {
+		return 0, false
+	}
+	f.count++
+	return f.latency.sample(n.source.Choose(&f.latencyTopic, f.count-1, quantiles)), true
+}
+
 func (n *Network) occurs(f *flow, domain rareDomain, index uint64, rate choice.Rate) bool {
 	return choice.Occurs(n.source, f.topic(domain), index, rate)
 }
@@ -84,7 +95,7 @@ func (n *Network) impair(l *link, f *flow, now time.Duration, index uint64, byte
 		n.inOrder(l, f, now, d)
 	}
 	if n.delaysEnd > 0 {
-		n.endDelay(l, f, now, d)
+		n.endDelay(l, now, d)
 	}
 }
 
@@ -94,8 +105,11 @@ func (n *Network) EndDelays(at time.Duration) { n.delaysEnd = at }
 
 // endDelay makes a message arrive no later than delays end, or than it may arrive without
 // conditions.
-func (n *Network) endDelay(l *link, f *flow, now time.Duration, d *Delivery) {
-	latest := max(n.delaysEnd, now+n.baseLatency(f.from, f.to).sample(quantiles-1))
+func (n *Network) endDelay(l *link, now time.Duration, d *Delivery) {
+	if max(now+d.Delay[0], now+d.Delay[1], l.free, l.last) <= n.delaysEnd {
+		return
+	}
+	latest := max(n.delaysEnd, now+n.baseLatency(l.from, l.to).sample(quantiles-1))
 	for i := range d.Copies {
 		d.Delay[i] = min(d.Delay[i], latest-now)
 	}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 )
 
@@ -13,7 +14,7 @@ import (
 // concurrent use.
 type Network struct {
 	source     choice.Source
-	links      [][]link // by sender and receiver, extended as needed
+	links      [][]*link // by sender and receiver, extended as needed; nil until first used
 	kinds      []string
 	latency    Latency
 	region     []int // by endpoint - 1
@@ -33,19 +34,29 @@ type Regions [][]Latency
 // A link is one direction between two endpoints.
 type link struct {
 	flows   []*flow       // by message type; nil until first used
-	changes uint64        // number of changes of conditions that affect the link
+	changes uint64        // number of changes of conditions that affect the link, from 1
+	updated uint64        // value of changes for which state and selects are valid
+	state   linkState     // under the conditions for all message types
+	selects bool          // it has conditions for only some message types
 	free    time.Duration // when all messages so far will have been sent, with limited bandwidth
 	last    time.Duration // when the last message arrives that must keep its order
+
+	from, to int
+	room     [16]*flow // for flows
 }
 
 // A flow is all messages of one type on one link.
 type flow struct {
-	linkState
-	from, to, kind int
-	updated        uint64 // value of link.changes for which linkState is valid
-	count          uint64 // number of messages so far, which is the index of the next one's choices
-	latencyTopic   choice.Topic
-	rareTopics     [len(rareDomains)]*choice.Topic // nil until first used
+	*linkState          // that of the link, unless a condition selects this type
+	updated      uint64 // value of link.changes for which linkState is valid
+	count        uint64 // number of messages so far, which is the index of the next one's choices
+	latencyTopic choice.Topic
+	rareTopics   []rareTopic // those used so far
+}
+
+type rareTopic struct {
+	domain rareDomain
+	topic  choice.Topic
 }
 
 // A rareDomain is a choice that is made only for messages under some
@@ -72,20 +83,24 @@ var rareDomains = [...]string{
 
 // topic returns the topic of a rare choice for f.
 func (f *flow) topic(d rareDomain) *choice.Topic {
-	if f.rareTopics[d] == nil {
-		topic := choice.NewTopic(rareDomains[d], f.latencyTopic.Subject)
-		f.rareTopics[d] = &topic
+	for i := range f.rareTopics {
+		if f.rareTopics[i].domain == d {
+			return &f.rareTopics[i].topic
+		}
 	}
-	return f.rareTopics[d]
+	f.rareTopics = append(f.rareTopics, rareTopic{d, choice.NewTopic(rareDomains[d], f.latencyTopic.Subject)})
+	return &f.rareTopics[len(f.rareTopics)-1].topic
 }
 
 // New returns a network without endpoints, conditions and latency.
-func New(source choice.Source) *Network { return &Network{source: source, links: make([][]link, 1)} }
+func New(source choice.Source) *Network {
+	return &Network{source: source, links: make([][]*link, 1, 16)}
+}
 
 // Grow adds endpoints until there are that many.
 func (n *Network) Grow(endpoints int) {
 	if more := endpoints + 1 - len(n.links); more > 0 {
-		n.links = append(n.links, make([][]link, more)...)
+		n.links = append(n.links, make([][]*link, more)...)
 	}
 }
 
@@ -107,10 +122,10 @@ func (n *Network) Sent(from ...int) map[string]uint64 {
 		if !among(sender, from) {
 			continue
 		}
-		for to := range links {
-			for _, f := range links[to].flows {
-				if f != nil && f.count > 0 {
-					sent[n.kinds[f.kind]] += f.count
+		for _, l := range links {
+			for kind, name := range n.kinds {
+				if count := l.sent(kind); count > 0 {
+					sent[name] += count
 				}
 			}
 		}
@@ -118,11 +133,39 @@ func (n *Network) Sent(from ...int) map[string]uint64 {
 	return sent
 }
 
+func init() {
+	friend.Sent = func(n any, kind string, from []int) uint64 { //seedbed:allow it never changes
+		return n.(*Network).sent(kind, from)
+	}
+}
+
+// sent returns one entry of [Network.Sent].
+func (n *Network) sent(name string, from []int) (count uint64) {
+	kind := slices.Index(n.kinds, name)
+	for sender, links := range n.links {
+		if kind < 0 || !among(sender, from) {
+			continue
+		}
+		for _, l := range links {
+			count += l.sent(kind)
+		}
+	}
+	return count
+}
+
+// sent returns how many messages of a type were sent on the link, which may be nil.
+func (l *link) sent(kind int) uint64 {
+	if l == nil || kind >= len(l.flows) || l.flows[kind] == nil {
+		return 0
+	}
+	return l.flows[kind].count
+}
+
 // SetLatency sets the latency of all links, unless regions or conditions
 // determine it.
 func (n *Network) SetLatency(l Latency) {
 	n.latency = l
-	n.changed(Condition{})
+	n.changed(nil, nil)
 }
 
 // SetRegions puts endpoint i+1 in region of[i], and all other endpoints in
@@ -140,7 +183,7 @@ func (n *Network) SetRegions(of []int, latencies Regions) error {
 		}
 	}
 	n.region, n.regions = of, latencies
-	n.changed(Condition{})
+	n.changed(nil, nil)
 	return nil
 }
 
@@ -160,32 +203,38 @@ func (n *Network) regionOf(endpoint int) int {
 
 // flow returns a flow with its current state.
 func (n *Network) flow(from, to, kind int) (*link, *flow) {
-	if to >= len(n.links[from]) {
-		n.links[from] = append(n.links[from], make([]link, to+1-len(n.links[from]))...)
+	if links := n.links[from]; to < len(links) {
+		if l := links[to]; l != nil && kind < len(l.flows) {
+			if f := l.flows[kind]; f != nil && f.updated == l.changes {
+				return l, f
+			}
+		}
 	}
-	l := &n.links[from][to]
+	return n.renewFlow(from, to, kind)
+}
+
+// renewFlow is flow for one that is new or outdated.
+func (n *Network) renewFlow(from, to, kind int) (*link, *flow) {
+	if to >= len(n.links[from]) {
+		n.links[from] = append(n.links[from], make([]*link, to/16*16+16-len(n.links[from]))...) // in steps of 16
+	}
+	l := n.links[from][to]
+	if l == nil {
+		l = &link{from: from, to: to, changes: 1}
+		l.flows, n.links[from][to] = l.room[:], l
+	}
 	if kind >= len(l.flows) {
-		l.flows = append(l.flows, make([]*flow, kind/16*16+16-len(l.flows))...) // in steps of 16
+		l.flows = append(l.flows, make([]*flow, kind+1-len(l.flows))...)
 	}
 	f := l.flows[kind]
 	if f == nil {
-		f = n.newFlow(from, to, kind)
+		subject := strconv.Itoa(from) + "->" + strconv.Itoa(to) + " " + n.kinds[kind]
+		f = &flow{latencyTopic: choice.NewTopic("network latency", subject)}
 		l.flows[kind] = f
 	}
-	if f.updated != l.changes {
-		n.update(f)
-		f.updated = l.changes
-	}
+	n.update(l, f, n.kinds[kind])
 	return l, f
 }
-
-func (n *Network) newFlow(from, to, kind int) *flow {
-	subject := strconv.Itoa(from) + "->" + strconv.Itoa(to) + " " + n.kinds[kind]
-	return &flow{from: from, to: to, kind: kind, updated: never, latencyTopic: choice.NewTopic("network latency", subject)}
-}
-
-// never is a value that link.changes does not reach.
-const never = ^uint64(0)
 
 // Arrives reports whether a message that is due now arrives. It is lost if its
 // link is cut.

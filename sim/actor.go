@@ -61,9 +61,10 @@ type actor struct {
 
 	clock   clock.Clock
 	disk    *storage.Simulated
-	outcome uint64                       // see [friend.World.RedrawCrashes]
-	cached  bool                         // it was killed and is no machine, so only its page cache is left
-	streams map[[2]string]*choice.Stream // by domain and purpose
+	outcome uint64                    // see [friend.World.RedrawCrashes]
+	cached  bool                      // it was killed and is no machine, so only its page cache is left
+	streams map[string]*choice.Stream // of Rand, by purpose
+	order   *choice.Stream            // of interleave; nil until first used
 }
 
 // A nodeEnv is the [Env] of a state machine. It adds timers, which a [Process]
@@ -224,20 +225,19 @@ func (a *actor) Elapsed() time.Duration {
 // Drawing for one purpose does not change the numbers of another.
 func (a *actor) Rand(purpose string) *choice.Stream {
 	a.enter()
-	return a.stream("rand", purpose)
-}
-
-func (a *actor) stream(domain, purpose string) *choice.Stream {
-	key := [2]string{domain, purpose}
-	stream := a.streams[key]
+	stream := a.streams[purpose]
 	if stream == nil {
-		stream = choice.NewStream(a.world.options.Choices, domain, a.name+" "+purpose)
+		stream = a.newStream("rand", purpose)
 		if a.streams == nil {
-			a.streams = make(map[[2]string]*choice.Stream)
+			a.streams = make(map[string]*choice.Stream)
 		}
-		a.streams[key] = stream
+		a.streams[purpose] = stream
 	}
 	return stream
+}
+
+func (a *actor) newStream(domain, purpose string) *choice.Stream {
+	return choice.NewStream(a.world.options.Choices, domain, a.name+" "+purpose)
 }
 
 // Disk returns the local disk. Synced data survives crashes; other writes may be

@@ -2,32 +2,55 @@ package sim
 
 import "seedbed.example/sim/choice"
 
+// An unusual is an alternative that [World.Buggify] has named.
+type unusual struct {
+	name    string
+	rate    choice.Rate
+	streams []*choice.Stream // by node number; nil until a node has offered it
+}
+
+// alternative returns the alternative with a name, or nil. There are so few that a map would be slower.
+func (w *World) alternative(name string) *unusual {
+	for i := range w.alternatives {
+		if w.alternatives[i].name == name {
+			return &w.alternatives[i]
+		}
+	}
+	return nil
+}
+
 // Buggify sets how often [Env.Buggify] returns true for an alternative, from now
 // on. The default is 0, never.
 func (w *World) Buggify(alternative string, rate choice.Rate) {
-	if w.alternatives == nil {
-		w.alternatives, w.offered = make(map[string]choice.Rate), make(map[string]bool)
+	if known := w.alternative(alternative); known != nil {
+		known.rate = rate
+	} else {
+		w.alternatives = append(w.alternatives, unusual{name: alternative, rate: rate})
 	}
-	w.alternatives[alternative] = rate
 }
 
 // HasOffered reports whether a node has called [Env.Buggify] with an alternative while its rate was above 0.
-func (w *World) HasOffered(alternative string) bool { return w.offered[alternative] }
+func (w *World) HasOffered(alternative string) bool {
+	known := w.alternative(alternative)
+	return known != nil && known.streams != nil
+}
 
 // Buggify reports whether to take a correct but unusual alternative. See
 // [Env.Buggify].
 func (a *actor) Buggify(alternative string) bool {
 	a.enter()
 	w := a.world
-	if len(w.alternatives) == 0 {
+	known := w.alternative(alternative)
+	if known == nil || known.rate == 0 {
 		return false
 	}
-	rate := w.alternatives[alternative]
-	if rate == 0 {
-		return false
+	if int(a.id) >= len(known.streams) {
+		known.streams = append(known.streams, make([]*choice.Stream, len(w.actors)-len(known.streams))...)
 	}
-	w.offered[alternative] = true
-	if !a.stream("buggify", alternative).Occurs(rate) {
+	if known.streams[a.id] == nil {
+		known.streams[a.id] = a.newStream("buggify", alternative)
+	}
+	if !known.streams[a.id].Occurs(known.rate) {
 		return false
 	}
 	if w.trace != nil {

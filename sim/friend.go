@@ -7,6 +7,17 @@ type friendWorld struct{ *World }
 
 func init() {
 	friend.WorldOf = func(w any) friend.World { return friendWorld{w.(*World)} } //seedbed:allow it never changes
+	friend.Unheard = unheard                                                     //seedbed:allow it never changes
+}
+
+func unheard(env any) bool {
+	switch env := env.(type) {
+	case nodeEnv:
+		return env.world.trace == nil
+	case *Process:
+		return env.world.trace == nil
+	}
+	return false
 }
 
 // Life implements [friend.World].

@@ -35,7 +35,7 @@ func (g *guard) send(m Message, kind string, from, to *actor) *guarded {
 		return nil
 	}
 	sent := &guarded{
-		message: m, fingerprint: print, text: describe(m), stack: callers(3),
+		message: m, fingerprint: print, text: describe(m), stack: callers(4),
 		route: fmt.Sprintf("the %s that %s sent to %s at %v", kind, from.name, to.name, from.localNow()),
 	}
 	g.addRecent(sent)

@@ -33,7 +33,10 @@ next:
 	if n == 1 {
 		return 0
 	}
-	draw := a.stream("interleave", "")
+	if a.order == nil {
+		a.order = a.newStream("interleave", "")
+	}
+	draw := a.order
 	a.inbox.first(choices[draw.N(uint64(n))])
 	return draw.Between(0, a.world.interleave)
 }

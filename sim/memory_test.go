@@ -111,7 +111,7 @@ func (n *busyNode) Receive(from NodeID, m Message) {
 // footprint returns the sizes of the engine's data structures.
 func footprint(w *World) map[string]int {
 	sizes := map[string]int{
-		"events queued": cap(w.queue.heap), "messages in flight": cap(w.inFlight.values),
+		"events queued": cap(w.queue.heap) + cap(w.agenda.heap), "messages in flight": cap(w.inFlight.values),
 		"timers": cap(w.timers.values), "actions": cap(w.actions.values), "kinds": len(w.kinds.table),
 	}
 	for _, a := range w.actors[1:] {

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"time"
+
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/network"
 )
@@ -26,6 +28,39 @@ func (a *actor) send(from, to NodeID, m Message) {
 	w := a.world
 	receiver := w.actor(to)
 	kind := w.kinds.of(m, w.register)
+	if receiver == a || a.observed() {
+		a.sendAny(from, to, m, kind)
+		return
+	}
+	delay, ok := w.network.SendIntact(int(a.id), int(receiver.id), w.kinds.all[kind].network)
+	if !ok {
+		a.sendAny(from, to, m, kind)
+		return
+	}
+	now := a.localNow()
+	w.counts.Messages++
+	a.hashSend(now, receiver, kind, 1)
+	ref, packet := w.inFlight.place()
+	packet.message, packet.from, packet.to = m, from, to // one by one, which is faster than copying a packet
+	packet.kind, packet.spoiled, packet.reset, packet.sent = int32(kind), false, notReset, 0
+	w.queue.replace(event{at: now + delay, kind: deliverEvent, ref: ref})
+}
+
+// observed reports whether anything but the network has to know of the messages that a sends.
+func (a *actor) observed() bool {
+	w := a.world
+	return w.watched || w.trace != nil || w.guard != nil || len(w.connections.taps) > 0 || len(a.hooks) > 0
+}
+
+func (a *actor) hashSend(now time.Duration, receiver *actor, kind, copies int) {
+	w := a.world
+	w.hash.add(uint64(now)<<2|uint64(copies), uint64(a.id)<<48^uint64(receiver.id)<<32^w.kinds.all[kind].hash)
+}
+
+// sendAny is the general case of send, with all faults and observers.
+func (a *actor) sendAny(from, to NodeID, m Message, kind int) {
+	w := a.world
+	receiver := w.actors[to.Node()]
 	var pass *friend.Pass
 	if w.watched {
 		pass = a.passMessage(receiver, m, w.kinds.all[kind].name)
@@ -35,7 +70,7 @@ func (a *actor) send(from, to NodeID, m Message) {
 	delivery := network.Delivery{Copies: 1} // messages to oneself arrive at once
 	if receiver != a {
 		delivery = w.network.Send(now, int(a.id), int(receiver.id), w.kinds.all[kind].network, sizeOf(m))
-		w.hash.add(uint64(now)<<2|uint64(delivery.Copies), uint64(a.id)<<48^uint64(receiver.id)<<32^w.kinds.all[kind].hash)
+		a.hashSend(now, receiver, kind, delivery.Copies)
 	}
 	arrives, spoiled := m, false
 	if delivery.Corruption != 0 {
@@ -58,12 +93,12 @@ func (a *actor) send(from, to NodeID, m Message) {
 	}
 	for i := range delivery.Copies {
 		ref, packet := w.inFlight.place()
-		packet.message, packet.from, packet.to = arrives, from, to // one by one, which is faster than copying a packet
+		packet.message, packet.from, packet.to = arrives, from, to
 		packet.kind, packet.spoiled, packet.reset, packet.sent = int32(kind), spoiled, fate, sent
 		if watched != nil {
 			w.guard.inFlight[ref] = watched
 		}
-		w.queue.push(event{at: now + delivery.Delay[i], kind: deliverEvent, ref: ref})
+		w.queue.replace(event{at: now + delivery.Delay[i], kind: deliverEvent, ref: ref})
 	}
 	if len(a.hooks) > 0 {
 		a.runHooks(trigger{onSend, w.kinds.all[kind].name})
@@ -128,12 +163,14 @@ func (w *World) drop(ref uint32, reason string) {
 
 // deliver calls the handler for a message.
 func (w *World) deliver(ref uint32) {
-	packet := w.inFlight.take(ref)
+	packet := &w.inFlight.values[ref]
+	w.inFlight.release(ref)
+	from, to, message := packet.from, packet.to, packet.message // the handler may reuse its memory
 	kind := &w.kinds.all[packet.kind]
-	a := w.actors[packet.to.Node()]
-	w.hash.add(uint64(w.now), uint64(packet.from.Node())<<48^uint64(a.id)<<32^kind.hash)
+	a := w.actors[to.Node()]
+	w.hash.add(uint64(w.now), uint64(from.Node())<<48^uint64(a.id)<<32^kind.hash)
 	if w.trace != nil {
-		w.cause = w.trace.add(w.now, DeliverEvent, packet.sent, a.id, packet.from.Node(), kind.name, "")
+		w.cause = w.trace.add(w.now, DeliverEvent, packet.sent, a.id, from.Node(), kind.name, "")
 	}
 	w.tick(a, kind.name)
 	if w.guard != nil {
@@ -141,11 +178,11 @@ func (w *World) deliver(ref uint32) {
 	}
 	a.begin(kind.name)
 	if a.node != nil {
-		a.node.Receive(packet.from, packet.message)
-	} else if w.machines && (a.process == nil || isPacket(packet.message)) {
-		a.startProgram().receive(packet.from, packet.message)
+		a.node.Receive(from, message)
+	} else if w.machines && (a.process == nil || isPacket(message)) {
+		a.startProgram().receive(from, message)
 	} else {
-		a.process.receive(packet.to.Port(), packet.from, packet.message)
+		a.process.receive(to.Port(), from, message)
 	}
 	a.end()
 }

@@ -34,8 +34,9 @@ func (e *event) before(other *event) int {
 // queue is a 4-ary heap. It is half as deep as a binary heap, and four siblings
 // fit in one or two cache lines.
 type queue struct {
-	heap []event
-	seq  uint64
+	heap  []event
+	seq   uint64
+	spent bool // heap[0] has been returned by next, and its place is free
 }
 
 func (q *queue) len() int { return len(q.heap) }
@@ -80,6 +81,50 @@ func (q *queue) pop() event {
 	}
 	rise(heap, hole, moved)
 	return first
+}
+
+// next returns the earliest event, like pop, but leaves it in its place until replace or discard is called. Most
+// handlers send a message, which is due soon and so belongs near that place. No earlier event may be pushed meanwhile.
+func (q *queue) next() event {
+	q.spent = true
+	return q.heap[0]
+}
+
+// discard removes the event that next has returned, if it is still there.
+func (q *queue) discard() {
+	if q.spent {
+		q.spent = false
+		q.pop()
+	}
+}
+
+// replace pushes e, in place of the event that next has returned if that is still there.
+func (q *queue) replace(e event) {
+	if !q.spent {
+		q.push(e)
+		return
+	}
+	q.spent, e.seq = false, q.seq
+	q.seq++
+	heap, hole := q.heap, 0
+	for child := 1; child < len(heap); child = 4*hole + 1 {
+		least := child
+		if child+3 < len(heap) {
+			four := (*[4]event)(heap[child:])
+			left, right := four[1].before(&four[0]), 2+four[3].before(&four[2])
+			least += left + (right-left)*four[right&3].before(&four[left&3])
+		} else {
+			for c := child + 1; c < len(heap); c++ {
+				least += (c - least) * heap[c].before(&heap[least])
+			}
+		}
+		if e.at < heap[least].at { // at the same time, e comes last
+			break
+		}
+		heap[hole] = heap[least]
+		hole = least
+	}
+	heap[hole] = e
 }
 
 // rise puts e into its place on the path from hole to the root.

@@ -59,3 +59,30 @@ func TestRing(t *testing.T) {
 		}
 	})
 }
+
+func TestReplaceAndDiscardOrderAsPopAndPushDo(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		var q, model queue
+		var now time.Duration
+		for i, delay := range rapid.SliceOfN(rapid.IntRange(-8, 20), 50, 300).Draw(t, "operations") {
+			e := event{at: now + time.Duration(delay/2), ref: uint32(i)}
+			switch {
+			case delay >= 0 && delay%2 == 0:
+				q.replace(e)
+				model.push(e)
+			case delay >= 0:
+				q.push(e)
+				model.push(e)
+			case model.len() > 0:
+				q.discard()
+				got, want := q.next(), model.pop()
+				if now = want.at; got != want {
+					t.Fatalf("next is %+v, want %+v", got, want)
+				}
+			}
+		}
+		if q.discard(); q.len() != model.len() {
+			t.Fatalf("%d events, want %d", q.len(), model.len())
+		}
+	})
+}

@@ -23,6 +23,12 @@ func (s *slab[T]) place() (ref uint32, value *T) {
 // take removes and returns the value with the given number. It does not clear the
 // memory, so what the value points to stays reachable until that is reused.
 func (s *slab[T]) take(ref uint32) T {
-	s.free = append(s.free, ref)
+	s.release(ref)
 	return s.values[ref]
 }
+
+// release is like take, for a caller that reads the value in place before it calls place again.
+func (s *slab[T]) release(ref uint32) { s.free = append(s.free, ref) }
+
+// reserve makes room for the first values, so that a short run need not grow the slab in many small steps.
+func (s *slab[T]) reserve(n int) { s.values, s.free = make([]T, 0, n), make([]uint32, 0, n) }

@@ -95,6 +95,7 @@ func (w steered) onLink(m steer.Message) []event {
 	if m.To < 1 || m.To >= len(w.actors) {
 		return nil
 	}
+	w.queue.discard()
 	events, inbox := slices.Clone(w.queue.heap), &w.actors[m.To].inbox
 	for i := range inbox.len() {
 		events = append(events, inbox.at(i))
@@ -115,6 +116,7 @@ func (w steered) onLink(m steer.Message) []event {
 
 // withdraw takes a delivery out of the queue, or out of the inbox of its receiver.
 func (w steered) withdraw(e event) {
+	w.queue.discard()
 	if i := slices.Index(w.queue.heap, e); i >= 0 {
 		rise(w.queue.heap, i, event{}) // which comes before all others
 		w.queue.pop()

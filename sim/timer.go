@@ -60,13 +60,13 @@ func (t *timer) enqueue(now time.Duration) {
 	}
 	t.queuedAt = at
 	t.queued++
-	w.queue.push(event{at: at, kind: timerEvent, ref: t.ref})
+	w.queue.replace(event{at: at, kind: timerEvent, ref: t.ref})
 }
 
 // done is called when an event of the timer has been removed.
 func (t *timer) done() {
 	if t.queued--; t.queued == 0 {
-		t.actor.world.timers.take(t.ref)
+		t.actor.world.timers.release(t.ref)
 	}
 }
 

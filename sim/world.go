@@ -61,6 +61,7 @@ type World struct {
 	options   Options
 	now       time.Duration
 	queue     queue
+	agenda    queue // the actions; most are far ahead, and would make queue deeper
 	hash      Hash
 	delaysEnd time.Duration // set by EndDelays, or 0
 	network   *network.Network
@@ -83,10 +84,9 @@ type World struct {
 	eventually   map[string]bool // whether each property has held
 	interleave   time.Duration   // see [World.Interleave]
 	violations   []Violation
-	alternatives map[string]choice.Rate // set by Buggify
-	offered      map[string]bool        // see HasOffered
-	handling     *actor                 // whose handler is running
-	guard        *guard                 // nil when messages are not guarded
+	alternatives []unusual // set by Buggify
+	handling     *actor    // whose handler is running
+	guard        *guard    // nil when messages are not guarded
 	monitor      *Monitor
 	unwatch      func() bool           // stops watching Options.Context
 	afterEach    []func()              // added by AfterEach
@@ -139,6 +139,10 @@ func NewWorld(options Options) *World {
 	}
 	w.unwatch = w.monitor.stopWith(options.Context)
 	w.register = w.network.Kind
+	w.queue.heap, w.agenda.heap, w.kinds.all = make([]event, 0, 32), make([]event, 0, 64), make([]kind, 0, 16)
+	w.inFlight.reserve(32)
+	w.timers.reserve(32)
+	w.actions.reserve(64)
 	if options.Guard {
 		w.guard = newGuard()
 	}
@@ -230,7 +234,9 @@ func (w *World) Choices() choice.Source { return w.options.Choices }
 func (w *World) At(at time.Duration, f func()) {
 	ref, place := w.actions.place()
 	*place = action{f, w.cause}
-	w.queue.push(event{at: max(at, w.now), kind: actionEvent, ref: ref})
+	w.agenda.seq = w.queue.seq // both have one order
+	w.queue.seq++
+	w.agenda.push(event{at: max(at, w.now), kind: actionEvent, ref: ref})
 }
 
 // RunFor runs the simulation for d of virtual time, or until the first
@@ -279,12 +285,14 @@ func (w *World) run(waiting func() bool, limit time.Duration) (finished bool) {
 			w.handlePanic(thrown)
 		}
 	}()
+	w.queue.discard() // after a panic
 	w.wakeMachines()
-	for len(w.violations) == 0 && waiting() && w.queue.len() > 0 && w.queue.heap[0].at <= limit {
-		if w.monitor.stopped() {
+	for len(w.violations) == 0 && waiting() {
+		q := w.earlierQueue()
+		if q.len() == 0 || q.heap[0].at > limit || w.monitor.stopped() {
 			return true
 		}
-		e := w.queue.pop()
+		e := q.next()
 		w.now = e.at
 		switch e.kind {
 		case deliverEvent:
@@ -298,6 +306,7 @@ func (w *World) run(waiting func() bool, limit time.Duration) (finished bool) {
 		case wakeEvent:
 			w.wake(w.actors[e.ref])
 		case actionEvent:
+			q.discard()
 			a := w.actions.take(e.ref)
 			w.tick(nil, "function passed to World.At")
 			w.cause = a.cause
@@ -306,8 +315,17 @@ func (w *World) run(waiting func() bool, limit time.Duration) (finished bool) {
 		if w.machines {
 			w.wakeMachines()
 		}
+		w.queue.discard()
 	}
 	return true
+}
+
+// earlierQueue returns the queue that has the next event, if there is one.
+func (w *World) earlierQueue() *queue {
+	if w.queue.len() == 0 || w.agenda.len() > 0 && w.agenda.heap[0].before(&w.queue.heap[0]) == 1 {
+		return &w.agenda
+	}
+	return &w.queue
 }
 
 // runFunction runs a function of a test. What describes it, for reports.
@@ -368,7 +386,7 @@ func (w *World) Close() {
 			a.program = nil
 		}
 	}
-	w.queue.heap = nil
+	w.queue, w.agenda = queue{}, queue{}
 	w.endMachines()
 	w.closeDatabases()
 	if w.releaseChildren != nil {
