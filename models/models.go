@@ -57,9 +57,12 @@ func generally(m Model) Model {
 	return m
 }
 
+// all is what Find searches, which each run calls.
+var all = All()
+
 // Find returns the model with an ID.
 func Find(id string) (Model, bool) {
-	for _, m := range All() {
+	for _, m := range all {
 		if m.ID == id {
 			return m, true
 		}

@@ -30,6 +30,7 @@ type Overridden struct {
 	base      Source
 	overrides []Override
 	answers   map[hashedKey]*answer
+	filter    [64]uint64 // a Bloom filter of their keys, since most choices have no override
 }
 
 type answer struct {
@@ -44,18 +45,30 @@ type hashedKey struct{ topic, index uint64 }
 // counts. If a value is too high for a choice, the answer is the highest one
 // possible.
 func WithOverrides(base Source, overrides []Override) *Overridden {
-	answers := make(map[hashedKey]*answer, len(overrides))
-	for _, o := range overrides {
-		answers[hashed(o.Key)] = &answer{value: o.Value}
+	o := &Overridden{base: base, overrides: overrides, answers: make(map[hashedKey]*answer, len(overrides))}
+	for _, override := range overrides {
+		key := hashed(override.Key)
+		o.answers[key] = &answer{value: override.Value}
+		word, bit := key.inFilter()
+		o.filter[word] |= bit
 	}
-	return &Overridden{base, overrides, answers}
+	return o
+}
+
+func (k hashedKey) inFilter() (word, bit uint64) {
+	h := (k.topic + k.index) * 0x9e3779b97f4a7c15
+	return h >> 58, 1 << (h >> 52 & 63)
 }
 
 func hashed(k Key) hashedKey { return hashedKey{hashNames(k.Domain, k.Subject), k.Index} }
 
 // Choose implements [Source].
 func (o *Overridden) Choose(topic *Topic, index, n uint64) uint64 {
-	if a := o.answers[hashedKey{topic.hash, index}]; a != nil {
+	key := hashedKey{topic.hash, index}
+	if word, bit := key.inFilter(); o.filter[word]&bit == 0 {
+		return o.base.Choose(topic, index, n)
+	}
+	if a := o.answers[key]; a != nil {
 		a.used = true
 		return min(a.value, max(n, 1)-1)
 	}

@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"slices"
 	"time"
 
 	"seedbed.example/sim"
@@ -49,13 +50,13 @@ func (d *draw) node() sim.NodeID { return sim.NodeID(1 + d.N(uint64(d.shape.Node
 
 // others returns all nodes except one.
 func (d *draw) others(one sim.NodeID) []sim.NodeID {
-	var others []sim.NodeID
+	others := make([]sim.NodeID, 0, d.shape.Nodes)
 	for n := range d.shape.Nodes {
 		if id := sim.NodeID(n + 1); id != one {
 			others = append(others, id)
 		}
 	}
-	return others
+	return slices.Clip(others)
 }
 
 // victims draws nodes that crash together: mostly one, sometimes several or

@@ -3,6 +3,7 @@ package faults
 import (
 	"slices"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/sim"
 )
@@ -102,9 +103,8 @@ func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 	if len(kinds) == 0 {
 		return in.world.Counts().Messages, true
 	}
-	sent := in.world.Network().Sent(from...)
 	for _, kind := range kinds {
-		messages += sent[kind]
+		messages += friend.Sent(in.world.Network(), kind, from)
 	}
 	return messages, true
 }

@@ -26,9 +26,9 @@ type Injector struct {
 	late    int            // faults that began when all clients had finished
 
 	// Faults may overlap, so their combined effect is kept here.
-	held    map[string]int                  // number of faults that keep a node crashed, paused, ...
+	held    map[holding]int                 // number of faults that keep a node crashed, paused, ...
 	sums    map[string]int64                // sum of drifts, rates, ... that are added
-	cuts    map[link]int                    // number of faults that cut a link
+	cuts    []*[]link                       // the links that each active fault cuts
 	disks   map[sim.NodeID][]*diskCondition // faults of each disk
 	damaged []sim.NodeID                    // nodes whose disks may have lost synced data
 }
@@ -52,7 +52,7 @@ func Inject(w *sim.World, nodes []sim.NodeID, plan Plan) *Injector {
 	in := &Injector{
 		world: w, nodes: nodes,
 		plan: plan, effects: make([]effect, len(plan)), counts: make(map[string]int),
-		held: make(map[string]int), sums: make(map[string]int64), cuts: make(map[link]int),
+		held: make(map[holding]int), sums: make(map[string]int64),
 		disks: make(map[sim.NodeID][]*diskCondition),
 	}
 	for i, e := range plan {
@@ -96,14 +96,15 @@ func (in *Injector) begin(i int) {
 	_, point := e.Fault.(Point)
 	_, place := e.Fault.(Place)
 	in.effects[i].begun = !point && !place
-	in.counts[KindOf(e.Fault)]++
+	kind := KindOf(e.Fault)
+	in.counts[kind]++
 	if len(in.world.Clients()) > 0 && in.world.ClientsFinished() {
 		in.late++
 	}
 	if node := DamagedDisk(e.Fault); node != 0 && !slices.Contains(in.damaged, node) {
 		in.damaged = append(in.damaged, node)
 	}
-	ended := in.note(e)
+	ended := in.note(kind, e)
 	in.ends = sim.MaxTime
 	if e.For > 0 {
 		in.ends = e.At + e.For
@@ -140,12 +141,12 @@ const Heal = "heal"
 
 // note records in the trace that a fault begins. The function that it returns
 // records its end.
-func (in *Injector) note(e Entry) (ended func()) {
+func (in *Injector) note(kind string, e Entry) (ended func()) {
 	detail := ""
 	if in.world.Trace() != nil {
 		detail = in.named(e.Fault.String())
 	}
-	return in.world.NoteFault(KindOf(e.Fault), detail)
+	return in.world.NoteFault(kind, detail)
 }
 
 // named puts the names of the nodes into the text of a fault.
@@ -171,14 +172,14 @@ func (in *Injector) Heal(core []sim.NodeID) {
 	}
 	outside := func(node sim.NodeID) bool { return !slices.Contains(core, node) }
 	lasting := in.links(func(from, to sim.NodeID) bool {
-		return in.cuts[link{from, to}] > 0 && (outside(from) || outside(to))
+		return in.isCut(link{from, to}) && (outside(from) || outside(to))
 	})
 	var down, paused []sim.NodeID
 	for _, node := range in.nodes {
 		switch {
 		case outside(node) && !in.world.Up(node):
 			down = append(down, node)
-		case outside(node) && in.held[holdKey("pause", node)] > 0:
+		case outside(node) && in.held[holding{"pause", node}] > 0:
 			paused = append(paused, node)
 		}
 	}
@@ -248,7 +249,7 @@ func (in *Injector) risk(node sim.NodeID) int {
 // hold keeps a node in a state, such as crashed. The first fault that does so
 // calls begin, and the last one that ends calls end.
 func (in *Injector) hold(state string, node sim.NodeID, begin, end func()) (heal func()) {
-	key := holdKey(state, node)
+	key := holding{state, node}
 	if in.held[key]++; in.held[key] == 1 {
 		begin()
 	}
@@ -259,7 +260,11 @@ func (in *Injector) hold(state string, node sim.NodeID, begin, end func()) (heal
 	}
 }
 
-func holdKey(state string, node sim.NodeID) string { return state + " " + node.String() }
+// A holding is a node and a state that faults keep it in.
+type holding struct {
+	state string
+	node  sim.NodeID
+}
 
 // add adds amount to the sum with that name until healed. It calls set with
 // each new sum.
@@ -287,18 +292,35 @@ func (in *Injector) impose(conditions ...network.Condition) (heal func()) {
 
 // cut cuts links until healed.
 func (in *Injector) cut(links []link) (heal func()) {
-	conditions := make([]network.Condition, len(links))
-	for i, l := range links {
-		in.cuts[l]++
-		conditions[i] = network.Condition{From: []int{int(l.from)}, To: []int{int(l.to)}, Cut: true}
-	}
-	uncut := in.impose(conditions...)
+	in.cuts = append(in.cuts, &links)
+	uncut := in.impose(cutting(links)...)
 	return func() {
-		for _, l := range links {
-			in.cuts[l]--
-		}
+		in.cuts = slices.DeleteFunc(in.cuts, func(other *[]link) bool { return other == &links })
 		uncut()
 	}
+}
+
+func (in *Injector) isCut(l link) bool {
+	return slices.ContainsFunc(in.cuts, func(links *[]link) bool { return slices.Contains(*links, l) })
+}
+
+// cutting returns few conditions that cut the links: senders with the same receivers share one.
+func cutting(links []link) []network.Condition {
+	conditions, receivers := make([]network.Condition, 0, 2), make([]int, 0, len(links))
+	for i, l := range links {
+		receivers = append(receivers, int(l.to))
+		if i+1 < len(links) && links[i+1].from == l.from {
+			continue
+		}
+		to := slices.Clip(receivers)
+		receivers = receivers[len(to):]
+		same := slices.IndexFunc(conditions, func(c network.Condition) bool { return slices.Equal(c.To, to) })
+		if same < 0 {
+			same, conditions = len(conditions), append(conditions, network.Condition{To: to, Cut: true})
+		}
+		conditions[same].From = append(conditions[same].From, int(l.from))
+	}
+	return conditions
 }
 
 // changeDisk changes the conditions of a node's disk until healed.

@@ -16,12 +16,15 @@ const DefaultMaxDrift = 100_000
 // [Shape.MaxOffset], or need a version that [Shape.Versions] lacks. It also spares the nodes of [Shape.Reliable].
 // The plan must be sorted.
 func (p Plan) Limit(s Shape) Plan {
-	var kept Plan
+	kept := make(Plan, 0, len(p))
 	for _, e := range p {
 		e = e.sparing(s)
 		if with := append(kept, e); with.checkLimits(e, s) == nil {
 			kept = with
 		}
+	}
+	if len(kept) == 0 {
+		return nil
 	}
 	return kept
 }

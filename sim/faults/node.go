@@ -82,7 +82,7 @@ func (in *Injector) kill(node sim.NodeID, now time.Duration) (heal func()) {
 
 // restart starts a node, unless another fault keeps it down.
 func (in *Injector) restart(node sim.NodeID) {
-	if in.held[holdKey("crash", node)]+in.held[holdKey("stop", node)]+in.held[holdKey("kill", node)] == 0 {
+	if in.held[holding{"crash", node}]+in.held[holding{"stop", node}]+in.held[holding{"kill", node}] == 0 {
 		in.world.Restart(node)
 	}
 }

@@ -119,7 +119,7 @@ func (f Ring) inject(in *Injector) func() {
 
 // links returns the links between nodes for which cut returns true.
 func (in *Injector) links(cut func(from, to sim.NodeID) bool) []link {
-	var links []link
+	links := make([]link, 0, 4*len(in.nodes))
 	for _, from := range in.nodes {
 		for _, to := range in.nodes {
 			if from != to && cut(from, to) {

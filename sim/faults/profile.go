@@ -3,6 +3,7 @@ package faults
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"seedbed.example/sim"
@@ -79,7 +80,7 @@ var (
 	wholeCluster = func(Shape) []string { return []string{"all"} }
 	eachNode     = func(s Shape) (nodes []string) {
 		for n := range s.Nodes {
-			nodes = append(nodes, fmt.Sprint("node ", n+1))
+			nodes = append(nodes, "node "+strconv.Itoa(n+1))
 		}
 		return nodes
 	}
@@ -87,7 +88,11 @@ var (
 )
 
 // Profiles returns all profiles.
-func Profiles() []Profile {
+func Profiles() []Profile { return slices.Clone(profiles) }
+
+var profiles = newProfiles()
+
+func newProfiles() []Profile {
 	return []Profile{
 		{ID: "calm", Summary: "no faults"},
 		{ID: "network", Summary: "partitions of all kinds; lost, duplicate, corrupt, reordered and delayed messages; bad latency and bandwidth; " +
@@ -121,7 +126,7 @@ func Profiles() []Profile {
 
 // FindProfile returns the profile with that ID.
 func FindProfile(id string) (Profile, bool) {
-	for _, p := range Profiles() {
+	for _, p := range profiles {
 		if p.ID == id {
 			return p, true
 		}
@@ -135,15 +140,17 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 	var plan Plan
 	tempo := tempos[choice.NewStream(source, "plan", "tempo").N(uint64(len(tempos)))]
 	badDisk := sim.NodeID(1 + choice.NewStream(source, "plan", "rotten").N(uint64(shape.Nodes)))
-	for _, g := range p.generators {
-		d := &draw{Stream: choice.NewStream(source, "plan", g.kind), shape: shape, tempo: tempo, badDisk: badDisk}
+	d := &draw{Stream: new(choice.Stream), shape: shape, tempo: tempo, badDisk: badDisk}
+	for i := range p.generators {
+		g := &p.generators[i]
+		*d.Stream, d.index = *choice.NewStream(source, "plan", g.kind), 0
 		switch {
 		case g.excluded(shape):
 		case p.swarm && d.N(2) == 0:
 		case g.series != nil:
 			plan = append(plan, g.series(d)...)
 		case g.each != nil:
-			plan = append(plan, g.wholeRun(source, *d)...)
+			plan = append(plan, g.wholeRun(source, d)...)
 		case g.max > 0:
 			plan = append(plan, g.entries(d)...)
 		}
@@ -196,13 +203,13 @@ func (g *generator) entry(d *draw) Entry {
 
 // wholeRun draws entries that last for the whole run. Whether there is one is a
 // separate choice for each name in g.each.
-func (g *generator) wholeRun(source choice.Source, d draw) (plan Plan) {
+func (g *generator) wholeRun(source choice.Source, d *draw) (plan Plan) {
 	for i, subject := range g.each(d.shape) {
-		d.Stream, d.index = choice.NewStream(source, "plan", g.kind+" "+subject), i
+		*d.Stream, d.index = *choice.NewStream(source, "plan", g.kind+" "+subject), i
 		if d.N(2) == 0 {
 			continue
 		}
-		if f := g.make(&d); f != nil {
+		if f := g.make(d); f != nil {
 			plan = append(plan, Entry{Fault: f})
 		}
 	}
@@ -213,8 +220,9 @@ func (g *generator) wholeRun(source choice.Source, d draw) (plan Plan) {
 // shape, in the order of [Kinds].
 func (p Profile) Kinds(shape Shape) []string {
 	var ids []string
-	for _, g := range p.generators {
-		if g.fits(shape) {
+	d := benignDraw(shape)
+	for i := range p.generators {
+		if g := &p.generators[i]; g.fitsDraw(d) {
 			ids = append(ids, g.kind)
 		}
 	}
@@ -222,14 +230,23 @@ func (p Profile) Kinds(shape Shape) []string {
 }
 
 // fits reports whether the shape allows faults of this kind.
-func (g *generator) fits(shape Shape) bool {
+func (g *generator) fits(shape Shape) bool { return g.fitsDraw(benignDraw(shape)) }
+
+// benignDraw returns a draw whose choices are all 0.
+func benignDraw(shape Shape) *draw {
+	return &draw{Stream: choice.NewStream(choice.Zero{}, "plan", ""), shape: shape, tempo: 1, badDisk: 1}
+}
+
+// fitsDraw is like fits, for the result of benignDraw.
+func (g *generator) fitsDraw(d *draw) bool {
+	shape := d.shape
 	if shape.Nodes == 0 || g.excluded(shape) {
 		return false
 	}
 	if g.each != nil && len(g.each(shape)) == 0 {
 		return false
 	}
-	f := g.make(&draw{Stream: choice.NewStream(choice.Zero{}, "plan", g.kind), shape: shape, tempo: 1, badDisk: 1})
+	f := g.make(d)
 	if len(shape.Reliable) < shape.Nodes { // the fault is for the first node, and another one may be drawn
 		shape.Reliable = nil
 	}
