@@ -2,11 +2,11 @@ package outbox
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/plainjson"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/wal"
@@ -34,6 +34,8 @@ type Broker struct {
 	options BrokerOptions
 	env     sim.Env
 	log     *wal.Log
+	codec   plainjson.Codec
+	coded   brokerRecord // what codec writes or reads, which would otherwise be allocated
 	records int
 	queues  []*queue
 	next    uint64 // number of the next message
@@ -92,11 +94,10 @@ func (b *Broker) Start(env sim.Env) {
 	b.must(err)
 	b.log, b.records = log, len(payloads)
 	for i, payload := range payloads {
-		var r brokerRecord
-		if err := json.Unmarshal(payload, &r); err != nil {
+		if err := plainjson.Unmarshal(&b.codec, string(payload), &b.coded, (*brokerRecord).code); err != nil {
 			env.Halt(fmt.Errorf("record %d: %w", i+1, err))
 		}
-		b.apply(r)
+		b.apply(b.coded)
 	}
 	for _, q := range b.queues {
 		b.deliver(q)
@@ -106,7 +107,7 @@ func (b *Broker) Start(env sim.Env) {
 func (b *Broker) addQueue(consumer sim.NodeID) {
 	q := &queue{
 		consumer: consumer,
-		waits:    backoff.New(b.env.Rand(fmt.Sprintf("redelivery to %v", consumer)), b.options.Redelivery, 20*b.options.Redelivery),
+		waits:    backoff.New(b.env.Rand("redelivery to "+consumer.String()), b.options.Redelivery, 20*b.options.Redelivery),
 	}
 	q.timer = b.env.NewTimer(func() { b.redeliver(q) })
 	b.queues = append(b.queues, q)
@@ -241,9 +242,8 @@ func (b *Broker) append(r brokerRecord) {
 
 // logRecord appends a record to the log's buffer.
 func (b *Broker) logRecord(r brokerRecord) {
-	payload, err := json.Marshal(r)
-	b.must(err)
-	b.log.Append(payload)
+	b.coded = r
+	b.log.Append(plainjson.Marshal(&b.codec, &b.coded, (*brokerRecord).code))
 	b.records++
 }
 

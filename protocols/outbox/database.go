@@ -1,10 +1,10 @@
 package outbox
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 
+	"seedbed.example/internal/base/plainjson"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
 	"seedbed.example/storage"
@@ -70,6 +70,8 @@ type Database struct {
 	rules *Rules
 	state State
 	log   *wal.Log
+	codec plainjson.Codec
+	coded Record // what codec writes or reads, which would otherwise be allocated
 
 	inbox        inbox
 	rows         []Message // the outbox, in order
@@ -96,11 +98,10 @@ func OpenDatabase(host Host, state State, rules *Rules, compacts int) *Database 
 	}
 	d.log, d.records = log, len(payloads)
 	for i, payload := range payloads {
-		var r Record
-		if err := json.Unmarshal(payload, &r); err != nil {
+		if err := plainjson.Unmarshal(&d.codec, string(payload), &d.coded, (*Record).code); err != nil {
 			host.Halt(fmt.Errorf("record %d: %w", i+1, err))
 		}
-		d.apply(r)
+		d.apply(d.coded)
 	}
 	return d
 }
@@ -224,9 +225,8 @@ func (d *Database) append(r Record) {
 
 // record appends a record to the log's buffer.
 func (d *Database) record(r Record) {
-	payload, err := json.Marshal(r)
-	d.must(err)
-	d.log.Append(payload)
+	d.coded = r
+	d.log.Append(plainjson.Marshal(&d.codec, &d.coded, (*Record).code))
 	d.records++
 }
 

@@ -28,9 +28,9 @@ type Command struct {
 // String returns the text of the command.
 func (c Command) String() string {
 	if c.Action == Do {
-		return fmt.Sprintf("%s %s %s %s %d", c.Action, c.Saga, c.From, c.To, c.Amount)
+		return string(Do) + " " + c.Saga + " " + c.From + " " + c.To + " " + strconv.FormatInt(c.Amount, 10)
 	}
-	return fmt.Sprintf("%s %s", c.Action, c.Saga)
+	return string(c.Action) + " " + c.Saga
 }
 
 func parseCommand(text string) (Command, error) {
@@ -65,7 +65,7 @@ func (r Reply) String() string {
 	if r.OK {
 		result = "ok"
 	}
-	return fmt.Sprintf("%s: %s %s %s", r.Service, r.Action, r.Saga, result)
+	return r.Service + ": " + string(r.Action) + " " + r.Saga + " " + result
 }
 
 func parseReply(text string) (Reply, error) {

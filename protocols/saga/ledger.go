@@ -1,11 +1,12 @@
 package saga
 
 import (
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/plainjson"
 )
 
 // A Ledger is the state of a participant: its accounts, and what each saga has
@@ -167,19 +168,22 @@ func (l *Ledger) Executed() (sagas []string) {
 
 // Overdrawn returns an account with a negative balance, or "".
 func (l *Ledger) Overdrawn() string {
-	for _, account := range slices.Sorted(maps.Keys(l.Accounts)) {
-		if l.Accounts[account] < 0 {
-			return account
+	first, found := "", false
+	//seedbed:allow the smallest name does not depend on the order
+	for account, balance := range l.Accounts {
+		if balance < 0 && (!found || account < first) {
+			first, found = account, true
 		}
 	}
-	return ""
+	return first
 }
 
 // Snapshot implements [outbox.State].
-func (l *Ledger) Snapshot() string { return encodeJSON(l) }
+func (l *Ledger) Snapshot() string {
+	return string(plainjson.Marshal(new(plainjson.Codec), l, (*Ledger).code))
+}
 
 // Restore implements [outbox.State].
 func (l *Ledger) Restore(snapshot string) error {
-	*l = Ledger{}
-	return json.Unmarshal([]byte(snapshot), l)
+	return plainjson.Unmarshal(new(plainjson.Codec), snapshot, l, (*Ledger).code)
 }

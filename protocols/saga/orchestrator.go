@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/outbox"
@@ -135,8 +136,10 @@ func (o *orchestrator) requestUntilAnswered(s *Saga) {
 func (o *orchestrator) advance(s *Saga, phase Phase, step int) {
 	next := *s
 	next.Phase, next.Step = phase, step
-	o.Log("%s", next.note())
-	tx := outbox.Transaction{Change: next.encode()}
+	if !friend.Unheard(o.Process) {
+		o.Log("%s", next.note())
+	}
+	tx := outbox.Transaction{Change: o.sagas.encode(&next)}
 	if !next.Ended() {
 		tx.Messages = []outbox.Draft{{Topic: next.service(), Body: next.command().String()}}
 	}
@@ -213,7 +216,7 @@ func (o *orchestrator) receiveReply(s *Saga, timeout time.Duration) (Reply, bool
 	case *Place:
 		if o.sagas.find(m.ID) == nil {
 			o.Log("accepts %s", m.Order)
-			o.commit(outbox.Transaction{Change: Saga{Order: m.Order, Phase: Placed}.encode()})
+			o.commit(outbox.Transaction{Change: o.sagas.encode(&Saga{Order: m.Order, Phase: Placed})})
 		}
 		o.answer(from, m.ID)
 	case *Read:

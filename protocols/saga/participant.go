@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/sim"
@@ -56,7 +57,9 @@ func (s *Participant) effect(m outbox.Message) outbox.Transaction {
 	s.env.Sometimes("a compensation was repeated", c.Action == Undo && stage == undone)
 	change, ok := s.Ledger.decide(c, s.rules)
 	reply := Reply{s.name, c.Action, c.Saga, ok}
-	s.env.Log("%v", outcome{s, c, change, ok})
+	if !friend.Unheard(s.env) {
+		s.env.Log("%v", outcome{s, c, change, ok})
+	}
 	if change != "" {
 		change += " " + c.String()
 	}
@@ -107,7 +110,7 @@ func (o outcome) String() string {
 }
 
 // replyTopic returns the topic of the replies to an orchestrator.
-func replyTopic(orchestrator sim.NodeID) string { return fmt.Sprintf("node %v", orchestrator) }
+func replyTopic(orchestrator sim.NodeID) string { return "node " + orchestrator.String() }
 
 // Bindings returns the bindings for a broker. The services must have the order
 // of [Services].

@@ -1,8 +1,9 @@
 package saga
 
 import (
-	"encoding/json"
 	"fmt"
+
+	"seedbed.example/internal/base/plainjson"
 )
 
 // Sagas is the state of an orchestrator: the sagas of all orders that it has
@@ -11,6 +12,7 @@ type Sagas struct {
 	all   []*Saga          // in the order in which they were accepted
 	byID  map[string]*Saga // the same by the ID of the order
 	ended int              // how many of the first ones have ended, at least
+	codec plainjson.Codec
 }
 
 func newSagas() *Sagas { return &Sagas{byID: make(map[string]*Saga)} }
@@ -39,7 +41,15 @@ const (
 
 // action returns the action that services execute in a phase.
 func (p Phase) action() Action {
-	return map[Phase]Action{Doing: Do, Undoing: Undo, Confirming: Confirm}[p]
+	switch p {
+	case Doing:
+		return Do
+	case Undoing:
+		return Undo
+	case Confirming:
+		return Confirm
+	}
+	return ""
 }
 
 // Ended reports whether the saga has ended.
@@ -95,13 +105,15 @@ func (s *Sagas) Unfinished() *Saga {
 	return nil
 }
 
-// encode returns the change that stores the saga.
-func (s Saga) encode() string { return encodeJSON(s) }
+// encode returns the change that stores a saga.
+func (s *Sagas) encode(saga *Saga) string {
+	return string(plainjson.Marshal(&s.codec, saga, (*Saga).code))
+}
 
 // Apply implements [outbox.State].
 func (s *Sagas) Apply(change string) error {
 	var saga Saga
-	if err := json.Unmarshal([]byte(change), &saga); err != nil {
+	if err := plainjson.Unmarshal(&s.codec, change, &saga, (*Saga).code); err != nil {
 		return fmt.Errorf("%q: %w", change, err)
 	}
 	if old := s.find(saga.ID); old != nil {
@@ -118,12 +130,12 @@ func (s *Sagas) add(saga *Saga) {
 }
 
 // Snapshot implements [outbox.State].
-func (s *Sagas) Snapshot() string { return encodeJSON(s.all) }
+func (s *Sagas) Snapshot() string { return string(plainjson.Marshal(&s.codec, &s.all, codeSagas)) }
 
 // Restore implements [outbox.State].
 func (s *Sagas) Restore(snapshot string) error {
 	var all []*Saga
-	if err := json.Unmarshal([]byte(snapshot), &all); err != nil {
+	if err := plainjson.Unmarshal(&s.codec, snapshot, &all, codeSagas); err != nil {
 		return err
 	}
 	*s = *newSagas()
@@ -131,12 +143,4 @@ func (s *Sagas) Restore(snapshot string) error {
 		s.add(saga)
 	}
 	return nil
-}
-
-func encodeJSON(v any) string {
-	text, err := json.Marshal(v)
-	if err != nil {
-		panic(err) // impossible: only maps, numbers and strings
-	}
-	return string(text)
 }
