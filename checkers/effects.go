@@ -23,9 +23,9 @@ type Effect struct {
 //
 // Effects takes linear time.
 func Effects(committed, undecided []string, effects []Effect) []Violation {
-	count := make(map[string]int) // effects by intent
-	first := make(map[string]Effect)
-	known := make(map[string]bool)
+	count := make(map[string]int, len(effects)) // effects by intent
+	first := make(map[string]Effect, len(effects))
+	known := make(map[string]bool, len(committed)+len(undecided))
 	for _, intents := range [][]string{committed, undecided} {
 		for _, intent := range intents {
 			known[intent] = true

@@ -123,7 +123,7 @@ func (l *clients) start() {
 		l.appends = make(map[int]int)
 	}
 	for i := range l.Clients {
-		l.world.Go(fmt.Sprintf("client %d", len(l.world.Clients())+1), func(p *sim.Process) {
+		l.world.Go("client "+strconv.Itoa(len(l.world.Clients())+1), func(p *sim.Process) {
 			c := &Client{Process: p, Number: i + 1, workload: l}
 			if l.Client != nil {
 				l.Client(c)
@@ -169,7 +169,7 @@ func (c *Client) Rand(purpose string) *choice.Stream {
 		return draws
 	}
 	if c.operation > 0 {
-		purpose = fmt.Sprintf("%s of operation %d", purpose, c.operation)
+		purpose = purpose + " of operation " + strconv.Itoa(c.operation)
 	}
 	return c.Process.Rand(purpose)
 }
@@ -244,14 +244,14 @@ func (c *storeClient) draw(draw *choice.Stream, i int) (in history.Input, ok boo
 		key = 0
 	}
 	in = history.Input{F: l.Functions[(drawn-1)/keys], Key: l.key(c.key(i, key))}
-	value := fmt.Sprintf("%d.%d", c.Number, i+1)
+	value := func() string { return strconv.Itoa(c.Number) + "." + strconv.Itoa(i+1) }
 	switch in.F {
 	case history.Write, history.Propose:
-		in.Value = value
+		in.Value = value()
 	case history.Append:
-		in.Value = "+" + value
+		in.Value = "+" + value()
 	case history.CAS:
-		in.Old, in.Value = c.read[in.Key], value
+		in.Old, in.Value = c.read[in.Key], value()
 	case history.Add:
 		in.Amount = int64(i + 1)
 	case history.Txn:
@@ -262,14 +262,14 @@ func (c *storeClient) draw(draw *choice.Stream, i int) (in history.Input, ok boo
 
 // transaction draws the steps of the client's i-th operation, a transaction: up to four reads and appends.
 func (c *storeClient) transaction(i int) history.Input {
-	l, draw := c.workload, c.Process.Rand(fmt.Sprintf("steps of operation %d", i+1))
+	l, draw := c.workload, c.Process.Rand("steps of operation "+strconv.Itoa(i+1))
 	steps := make([]history.Step, 1+draw.N(4))
 	for j := range steps {
 		s := &steps[j]
 		key := int(draw.N(uint64(max(l.Keys, 1))))
 		s.Key = listName(key, l.replaced(key))
 		if draw.N(2) == 1 {
-			s.F, s.Value = history.Append, fmt.Sprintf("%d.%d.%d", c.Number, i+1, j+1)
+			s.F, s.Value = history.Append, strconv.Itoa(c.Number)+"."+strconv.Itoa(i+1)+"."+strconv.Itoa(j+1)
 			if l.ListLength > 0 {
 				l.appends[key]++
 			}
@@ -310,20 +310,20 @@ func (l *Workload) key(i int) string {
 
 func keyName(i int) string {
 	if i < 3 {
-		return string(rune('x' + i))
+		return "xyz"[i : i+1]
 	}
 	return "key" + strconv.Itoa(i+1)
 }
 
 // do carries out one operation and records it in the history.
 func (c *storeClient) do(in history.Input) {
-	steps := in.Steps()
+	first := in
 	for tries := 0; ; tries++ {
 		if in.F == history.Txn && tries > 0 { // it appends other elements, so that a read shows which try it saw
-			again := slices.Clone(steps)
+			again := first.Steps()
 			for i := range again {
 				if again[i].F == history.Append {
-					again[i].Value += fmt.Sprintf(".%d", tries+1)
+					again[i].Value += "." + strconv.Itoa(tries+1)
 				}
 			}
 			in = history.Transaction(again...)

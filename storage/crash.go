@@ -106,7 +106,7 @@ func (c *fileCrash) drawTear(w *unsyncedWrite, f *fate) {
 		}
 		return
 	}
-	eachSector(w.offset, w.end(), func(int, int, int) { f.sectors = append(f.sectors, s.sector.N(2) == 0) })
+	eachSector(w.offset, w.end(), func(int, int, int) { f.sectors = append(f.sectors, s.rare("disk torn sector").N(2) == 0) })
 	if w.newSize == w.oldSize || c.portable && !c.disk.conditions.UnorderedData {
 		return
 	}
@@ -218,7 +218,7 @@ func drawResult(s *subject, c Conditions) crashResult {
 	if lose+tear == 0 {
 		return kept
 	}
-	answer := choice.Rate(s.crash.N(uint64(choice.Always)))
+	answer := choice.Rate(s.rare("disk crash").N(uint64(choice.Always)))
 	switch {
 	case answer >= choice.Always-lose:
 		return gone

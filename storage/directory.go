@@ -112,7 +112,9 @@ func (n *Inode) Rename(from string, directory *Inode, to string) error {
 			node.flushForRename()
 		}
 	}
-	d.report("rename", n.prefix()+from+" to "+directory.prefix()+to, 0, err)
+	if d.observe != nil {
+		d.report("rename", n.prefix()+from+" to "+directory.prefix()+to, 0, err)
+	}
 	return err
 }
 

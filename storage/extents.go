@@ -47,6 +47,10 @@ func (s *extents) add(e extent) (added int) {
 	if s.covers(e) {
 		return 0
 	}
+	if len(*s) == 0 {
+		*s = append(*s, e)
+		return e.to - e.from
+	}
 	first := s.after(e.from - 1)
 	last := first
 	for ; last < len(*s) && (*s)[last].from <= e.to; last++ {

@@ -235,7 +235,7 @@ func (d *Simulated) crashNames() (least, most int) {
 	for _, c := range d.unsynced {
 		if lost == nil || !d.conditions.journaled() && !directories.concerned(&c) {
 			s := c.directories()[0].subject()
-			if !s.crash.Occurs(d.conditions.Lose) {
+			if !s.rare("disk crash").Occurs(d.conditions.Lose) {
 				least = c.number + 1
 				continue
 			}

@@ -18,9 +18,9 @@ func (n *Inode) rot(s *subject, from, to int) {
 		return
 	}
 	for at := from; at < to; at = (at/SectorSize + 1) * SectorSize {
-		if s.rot.Occurs(rate) {
+		if s.rare("disk bit rot").Occurs(rate) {
 			end := min((at/SectorSize+1)*SectorSize, to)
-			bit := s.bit.N(uint64(end-at) * 8)
+			bit := s.rare("disk rotten bit").N(uint64(end-at) * 8)
 			n.flip(at+int(bit/8), 1<<(bit%8))
 			n.disk.corrupt = true
 			n.disk.report("rot", s.name, 1, nil)
@@ -51,7 +51,7 @@ func (n *Inode) readable(s *subject, from, to int) bool {
 	good := true
 	for sector := from / SectorSize; sector*SectorSize < to; sector++ {
 		bad := slices.Contains(n.bad, sector)
-		if !bad && s.unreadable.Occurs(rate) {
+		if !bad && s.rare("disk unreadable sector").Occurs(rate) {
 			bad, n.bad = true, append(n.bad, sector)
 		}
 		good = good && !bad
@@ -92,7 +92,7 @@ func (n *Inode) misdirect(s *subject, count, from, to int) {
 		}
 		first, last := w.offset/SectorSize, (w.offset+w.length-1)/SectorSize
 		n.misplaced = slices.DeleteFunc(n.misplaced, func(m misplacedSector) bool { return m.sector >= first && m.sector <= last })
-		if s.misdirect.Occurs(rate) {
+		if s.rare("disk misdirected write").Occurs(rate) {
 			n.misplace(s, i, first, last)
 		}
 	}
@@ -106,8 +106,8 @@ func (n *Inode) misplace(s *subject, i, first, last int) {
 	if others <= 0 {
 		return
 	}
-	sector := first + int(s.astray.N(uint64(last-first+1)))
-	victim := int(s.astray.N(uint64(others)))
+	sector := first + int(s.rare("disk misdirected sector").N(uint64(last-first+1)))
+	victim := int(s.rare("disk misdirected sector").N(uint64(others)))
 	if victim >= first {
 		victim += last - first + 1
 	}

@@ -81,14 +81,14 @@ const rootName = "directory"
 
 // A subject makes the choices about files with one path.
 type subject struct {
-	name                                                                          string
-	latency, sync, ignore, rot, bit, crash, sector, unreadable, misdirect, astray choice.Stream
+	name                  string
+	latency, sync, ignore choice.Stream
 
 	disk   *Simulated
 	others map[string]*choice.Stream // by domain
 }
 
-// rare returns the choices of a domain that most files never need.
+// rare returns the choices of a domain that most files never need, or only in a crash.
 func (s *subject) rare(domain string) *choice.Stream {
 	if s.others[domain] == nil {
 		if s.others == nil {
@@ -112,9 +112,6 @@ func (d *Simulated) subject(file string) *subject {
 	s := &subject{
 		name: file, disk: d,
 		latency: stream("disk latency"), sync: stream("disk sync failure"), ignore: stream("disk ignored sync"),
-		rot: stream("disk bit rot"), bit: stream("disk rotten bit"),
-		crash: stream("disk crash"), sector: stream("disk torn sector"),
-		unreadable: stream("disk unreadable sector"), misdirect: stream("disk misdirected write"), astray: stream("disk misdirected sector"),
 	}
 	d.subjects[file] = s
 	return s

@@ -39,7 +39,9 @@ func (n *Node) accept(from sim.NodeID, m *Accept) {
 			d.promised, d.accepted = n.rules.PromiseAfterAccept(m.Ballot, d.promised), p
 			n.save(d)
 		}
-		n.env.Log("%s: accepts %q in ballot %v", d.name, m.Value, m.Ballot)
+		if n.heard {
+			n.env.Log("%s: accepts %q in ballot %v", d.name, m.Value, m.Ballot)
+		}
 		n.persist(n.rules.SyncBeforeAccepted)
 		n.observer.Accepted(n.id, d.name, m.Ballot, m.Value)
 		n.env.Send(from, &Accepted{d.name, m.Ballot})

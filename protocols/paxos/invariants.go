@@ -130,7 +130,8 @@ func (v *Invariants) Learned(node sim.NodeID, decree string, value string) {
 		v.report(decree, "agreement", fmt.Sprintf("agreement (§2.1): decree %s: node %v has learned %q, but node %v learns %q", decree, o.learner, *o.learned, node, value))
 	}
 	if o.learned == nil {
-		o.learned, o.learner = &value, node
+		first := value // allocated only this once
+		o.learned, o.learner = &first, node
 	}
 	for _, seen := range o.ballots {
 		if seen.value == value && seen.accepted.Len() >= tally.Majority(v.servers) {

@@ -20,9 +20,10 @@ func (n *Node) announce(d *decree) {
 	if n.env.Buggify(tellNobody) {
 		return
 	}
+	chosen := &Chosen{d.name, d.chosenValue}
 	for _, id := range n.options.Servers {
 		if id != n.id {
-			n.env.Send(id, &Chosen{d.name, d.chosenValue})
+			n.env.Send(id, chosen)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/tally"
@@ -51,6 +52,7 @@ type Node struct {
 	observer Observer
 	env      sim.Env
 	id       sim.NodeID
+	heard    bool           // env keeps what is logged
 	jitter   *choice.Stream // for CatchUp
 	log      *wal.Log
 	record   []byte // scratch
@@ -66,14 +68,14 @@ type decree struct {
 
 	// As a proposer.
 	phase        phase
-	ballot       Ballot      // the last one begun
-	highestRound uint64      // the highest round in a Nack
-	own          *string     // proposed by a client of this server; nil if there is none
-	reported     []Proposal  // by the promises of this ballot, in the order of their arrival
-	value        string      // proposed in this ballot
-	request      sim.Message // of this phase
-	answers      tally.Set   // to it
-	retries      *backoff.Backoff
+	ballot       Ballot           // the last one begun
+	highestRound uint64           // the highest round in a Nack
+	own          *string          // proposed by a client of this server; nil if there is none
+	reported     []Proposal       // by the promises of this ballot, in the order of their arrival
+	value        string           // proposed in this ballot
+	request      sim.Message      // of this phase
+	answers      tally.Set        // to it
+	retries      *backoff.Backoff // nil until it is needed, like duels
 	duels        *backoff.Backoff
 	timer        sim.Timer
 
@@ -118,7 +120,7 @@ func New(options Options) *Node {
 // Start implements [sim.Node].
 func (n *Node) Start(env sim.Env) {
 	sketch.Attach(env, n.sketch)
-	n.env, n.id = env, env.ID()
+	n.env, n.id, n.heard = env, env.ID(), !friend.Unheard(env)
 	n.jitter = env.Rand("catch up")
 	n.decrees = make(map[string]*decree)
 	if err := n.recover(); err != nil {
@@ -128,9 +130,12 @@ func (n *Node) Start(env sim.Env) {
 
 // decree returns the state of a decree, and creates it if necessary.
 func (n *Node) decree(name string) *decree {
+	if n.latest != nil && n.latest.name == name {
+		return n.latest
+	}
 	d := n.decrees[name]
 	if d == nil {
-		d = &decree{name: name, retries: n.backoff("retry " + name), duels: n.backoff("duel " + name)}
+		d = &decree{name: name}
 		d.timer = n.env.NewTimer(func() { n.timeout(d) })
 		n.decrees[name] = d
 	}

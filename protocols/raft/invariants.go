@@ -141,7 +141,7 @@ func (r *ring[T]) get(index uint64) (value T, ok bool) {
 // the oldest values.
 func (r *ring[T]) set(index uint64, value T) {
 	if index >= uint64(len(r.slots)) && len(r.slots) < window {
-		grown := make([]slot[T], min(window, max(256, 2*index)))
+		grown := make([]slot[T], min(window, max(64, 4*index)))
 		for _, s := range r.slots {
 			if s.index == 0 {
 				continue

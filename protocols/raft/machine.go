@@ -90,10 +90,13 @@ func (m *machine) command(e *Entry) Reply {
 // encode returns the data of a snapshot: the configuration, the sessions and the
 // state machine. The last commands of sessions are included if commands is true.
 func (m *machine) encode(c Configuration, commands bool) []byte {
-	b := encoding.AppendBytes(nil, c.encode())
+	state := m.state.Snapshot()
+	b := encoding.AppendBytes(make([]byte, 0, 32+16*len(m.sessions)+len(state)), c.encode())
 	b = encoding.AppendUvarint(b, m.digest)
 	b = encoding.AppendUvarint(b, uint64(len(m.sessions)))
-	for _, id := range slices.Sorted(maps.Keys(m.sessions)) {
+	ids := slices.AppendSeq(make([]uint64, 0, 16), maps.Keys(m.sessions))
+	slices.Sort(ids)
+	for _, id := range ids {
 		s := *m.sessions[id]
 		if !commands {
 			s = session{used: s.used}
@@ -101,7 +104,7 @@ func (m *machine) encode(c Configuration, commands bool) []byte {
 		b = encoding.AppendUvarint(b, id, s.sequence, s.used)
 		b = encoding.AppendBytes(b, s.result)
 	}
-	return append(b, m.state.Snapshot()...)
+	return append(b, state...)
 }
 
 // decode restores the data of a snapshot, and returns its configuration and the

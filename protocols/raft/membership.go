@@ -46,8 +46,11 @@ func (c Configuration) isVoter(id sim.NodeID) bool {
 	return slices.Contains(c.Voters, id) || slices.Contains(c.Outgoing, id)
 }
 
-// members returns the servers that receive the log, sorted.
+// members returns the servers that receive the log, sorted. The caller must not change them.
 func (c Configuration) members() []sim.NodeID {
+	if len(c.Outgoing)+len(c.Learners) == 0 && slices.IsSorted(c.Voters) {
+		return c.Voters
+	}
 	all := slices.Concat(c.Voters, c.Outgoing, c.Learners)
 	slices.Sort(all)
 	return slices.Compact(all)
@@ -95,7 +98,7 @@ func (c Configuration) valid() error {
 }
 
 func (c Configuration) encode() []byte {
-	var b []byte
+	b := make([]byte, 0, 16)
 	for _, ids := range [][]sim.NodeID{c.Voters, c.Outgoing, c.Learners} {
 		b = encoding.AppendList(b, ids)
 	}

@@ -6,6 +6,7 @@ import (
 	"math"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/protocols/tally"
@@ -72,7 +73,7 @@ type Node struct {
 	lastContact   time.Duration // when a leader was last heard from
 	timeout       time.Duration // the current election timeout
 	incoming      incoming
-	replies       []AppendEntriesReply // allocated, but not used yet
+	replies       batch[AppendEntriesReply]
 	electionTimer sim.Timer
 
 	// Volatile state on candidates.
@@ -83,12 +84,13 @@ type Node struct {
 	responded      tally.Set   // servers that have answered since the last quorum check
 	quorumCheck    time.Duration
 	latest         *AppendEntries // the last one sent
+	requests       batch[AppendEntries]
 	heartbeatTimer sim.Timer
 	flushTimer     sim.Timer
-	flushing       bool   // flushTimer is set
-	noopIndex      uint64 // of the entry with which the term began
-	round          uint64 // number of the current round of heartbeats
-	sentAt         [rounds]Reading
+	flushing       bool             // flushTimer is set
+	noopIndex      uint64           // of the entry with which the term began
+	round          uint64           // number of the current round of heartbeats
+	sentAt         *[rounds]Reading // only for ReadLease
 	lease          lease
 	waiting        map[uint64]sim.NodeID // clients, by the index of their entry
 	reads          []read
@@ -134,7 +136,7 @@ func (n *Node) Start(env sim.Env) {
 	if n.options.Reads == ReadLease {
 		// Before a crash this server may have answered a heartbeat. The leader's
 		// lease relies on it not to vote for an election timeout.
-		n.lastContact = env.Elapsed()
+		n.lastContact, n.sentAt = env.Elapsed(), new([rounds]Reading)
 	}
 	n.resetElectionTimer()
 }
@@ -168,6 +170,9 @@ func (n *Node) recover() (err error) {
 	if torn := n.log.Torn(); torn > 0 {
 		n.env.Sometimes("a torn write was cut off", true)
 		n.env.Log("discards %d bytes of a torn write", torn)
+	}
+	if friend.Unheard(n.env) {
+		return nil
 	}
 	vote := "no vote"
 	if n.votedFor != 0 {

@@ -202,7 +202,8 @@ func (n *Node) sendEntries(p *progress, next uint64, limit int) uint64 {
 	if m := n.latest; m == nil || m.PrevLogIndex != next-1 || len(m.Entries) != len(entries) ||
 		m.LeaderCommit != n.commitIndex || m.Round != n.round {
 		prevLogTerm, _ := n.log.Term(next - 1)
-		n.latest = &AppendEntries{
+		n.latest = n.requests.next()
+		*n.latest = AppendEntries{
 			Term: n.currentTerm, PrevLogIndex: next - 1, PrevLogTerm: prevLogTerm,
 			Entries: entries, LeaderCommit: n.commitIndex, Round: n.round,
 		}
@@ -219,7 +220,7 @@ func (n *Node) appendEntries(from sim.NodeID, m *AppendEntries) {
 		return
 	}
 	n.followLeader(from, m.Term)
-	reply := n.newReply()
+	reply := n.replies.next()
 	reply.Term, reply.PrevLogIndex, reply.Round = n.currentTerm, m.PrevLogIndex, m.Round
 	if !n.matchesAt(m.PrevLogIndex, m.PrevLogTerm) { // 2.
 		reply.ConflictTerm, reply.ConflictIndex = n.conflictAt(m.PrevLogIndex)
@@ -239,15 +240,17 @@ func (n *Node) appendEntries(from sim.NodeID, m *AppendEntries) {
 	}
 }
 
-// newReply returns an empty reply. It allocates several at once, because replies
-// are most of what an idle cluster allocates.
-func (n *Node) newReply() *AppendEntriesReply {
-	if len(n.replies) == 0 {
-		n.replies = make([]AppendEntriesReply, 16)
+// A batch allocates several messages at once. Heartbeats and their replies are most of what a cluster allocates.
+type batch[M any] []M
+
+// next returns an empty message.
+func (b *batch[M]) next() *M {
+	if len(*b) == 0 {
+		*b = make([]M, 16)
 	}
-	reply := &n.replies[0]
-	n.replies = n.replies[1:]
-	return reply
+	m := &(*b)[0]
+	*b = (*b)[1:]
+	return m
 }
 
 // matchesAt reports whether the log contains an entry with this index and term.

@@ -78,6 +78,14 @@ func (e *Entry) encode(b []byte) []byte {
 func readEntry(r *encoding.Reader) Entry {
 	return Entry{
 		Index: r.Uvarint(), Term: r.Uvarint(), Kind: uint8(r.Uvarint()),
-		Session: r.Uvarint(), Sequence: r.Uvarint(), Command: r.Bytes(),
+		Session: r.Uvarint(), Sequence: r.Uvarint(), Command: command(r),
 	}
+}
+
+// command reads the command of an entry. It shares the memory of the record, which nobody changes.
+func command(r *encoding.Reader) []byte {
+	if b := r.Shared(); len(b) > 0 {
+		return b
+	}
+	return nil
 }

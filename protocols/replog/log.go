@@ -151,6 +151,10 @@ func (l *Log) truncate(index uint64) {
 // compact deletes the entries up to p. If the log has no entry at p, it deletes
 // all entries.
 func (l *Log) compact(p Position, digest uint64) {
+	if p == l.base { // as after each start
+		l.baseDigest = digest
+		return
+	}
 	var rest []Entry
 	if l.Has(p) {
 		rest = l.entries[p.Index-l.base.Index:]

@@ -37,7 +37,7 @@ type Store struct {
 // Open opens the store on a disk, or creates an empty one with this metadata. What
 // it returns is durable. It returns an error if data is missing or corrupt.
 func Open(disk storage.Disk, metadata []byte) (*Store, error) {
-	s := &Store{disk: disk}
+	s := &Store{disk: disk, record: make([]byte, 0, 64)}
 	var err error
 	if s.snapshot, err = loadSnapshot(disk); err != nil {
 		return nil, err
@@ -49,7 +49,7 @@ func Open(disk storage.Disk, metadata []byte) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.wal = log
+	s.wal, s.entries = log, make([]Entry, 0, len(records)+14)
 	for i, record := range records {
 		if err := s.replay(record); err != nil {
 			return nil, fmt.Errorf("record %d of the write-ahead log: %w", i+1, err)

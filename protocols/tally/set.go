@@ -17,7 +17,13 @@ func (s *Set) Add(id sim.NodeID) bool {
 	if found {
 		return false
 	}
-	s.members = slices.Insert(s.members, at, id)
+	if s.members == nil {
+		s.members = make([]sim.NodeID, 0, 6)
+	}
+	s.members = append(s.members, id)
+	for i := len(s.members) - 1; i > at; i-- { // so few that slices.Insert is slower
+		s.members[i], s.members[i-1] = s.members[i-1], id
+	}
 	return true
 }
 

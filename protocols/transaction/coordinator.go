@@ -48,6 +48,8 @@ type participant struct {
 	voted bool  // yes
 	acked bool
 
+	prepare *Prepare // nil until it is first sent
+
 	acceptors tally.Set // Paxos Commit: those that have accepted its vote
 }
 
@@ -119,12 +121,13 @@ func (c *Coordinator) execute(client sim.NodeID, m *Execute) {
 }
 
 // participants returns the shards of a transaction, in the order of its steps.
-func (c *Coordinator) participants(steps []history.Step) (all []*participant) {
+func (c *Coordinator) participants(steps []history.Step) []*participant {
+	all := make([]*participant, 0, min(len(steps), len(c.options.Shards)))
 	for i, step := range steps {
 		shard := c.options.shardOf(step.Key)
 		at := slices.IndexFunc(all, func(p *participant) bool { return p.shard == shard })
 		if at < 0 {
-			at, all = len(all), append(all, &participant{shard: shard})
+			at, all = len(all), append(all, &participant{shard: shard, steps: make([]int, 0, len(steps)-i)})
 		}
 		all[at].steps = append(all[at].steps, i)
 	}
@@ -137,12 +140,20 @@ func (c *Coordinator) sendPrepare(t *transaction) {
 		if p.voted {
 			continue
 		}
-		m := &Prepare{ID: t.id, Snapshot: t.request.Snapshot, Age: t.request.Age, Participants: t.shards()}
-		for _, i := range p.steps {
-			m.Steps = append(m.Steps, t.request.Steps[i])
+		if p.prepare == nil {
+			p.prepare = t.prepare(p)
 		}
-		c.env.Send(p.shard, m)
+		c.env.Send(p.shard, p.prepare)
 	}
+}
+
+// prepare returns the request to a participant.
+func (t *transaction) prepare(p *participant) *Prepare {
+	steps := make([]history.Step, len(p.steps))
+	for i, step := range p.steps {
+		steps[i] = t.request.Steps[step]
+	}
+	return &Prepare{ID: t.id, Snapshot: t.request.Snapshot, Age: t.request.Age, Steps: steps, Participants: t.shards()}
 }
 
 // vote counts a vote. If all participants have voted yes, the transaction is committed.
@@ -173,7 +184,9 @@ func (c *Coordinator) vote(m *Vote) {
 // commit commits a transaction. In two-phase commit, the record in the log is the decision. In Paxos Commit, the acceptors
 // have it.
 func (c *Coordinator) commit(t *transaction) {
-	c.env.Log("commits %v", t.id)
+	if c.heard {
+		c.env.Log("commits %v", t.id)
+	}
 	t.outcome = &Outcome{Committed, t.answers}
 	if t.isMissingVotes() { // another leader has learned them, but not what was read
 		t.outcome = &Outcome{Result: Unknown}
@@ -215,11 +228,14 @@ func (c *Coordinator) sendCommit(t *transaction) {
 // abort aborts a transaction. That needs no record and no acknowledgement: whoever asks later learns the same, because the
 // coordinator doesn't know the transaction any more.
 func (c *Coordinator) abort(t *transaction) {
-	c.env.Log("aborts %v", t.id)
+	if c.heard {
+		c.env.Log("aborts %v", t.id)
+	}
 	t.outcome = &Outcome{Result: Aborted}
 	c.answer(t)
+	abort := &Abort{t.id}
 	for _, p := range t.participants {
-		c.env.Send(p.shard, &Abort{t.id})
+		c.env.Send(p.shard, abort)
 	}
 	c.forget(t)
 }
@@ -308,9 +324,10 @@ func (t *transaction) isMissingVotes() bool {
 	return slices.ContainsFunc(t.participants, func(p *participant) bool { return !p.voted })
 }
 
-func (t *transaction) shards() (all []sim.NodeID) {
-	for _, p := range t.participants {
-		all = append(all, p.shard)
+func (t *transaction) shards() []sim.NodeID {
+	all := make([]sim.NodeID, len(t.participants))
+	for i, p := range t.participants {
+		all[i] = p.shard
 	}
 	return all
 }

@@ -32,7 +32,9 @@ func (s *Shard) inquire(b *branch) {
 
 // refuse votes no.
 func (s *Shard) refuse(coordinator sim.NodeID, id ID, reason string) {
-	s.env.Log("votes no for %v: %s", id, reason)
+	if s.heard {
+		s.env.Log("votes no for %v: %s", id, reason)
+	}
 	s.env.Send(coordinator, &Vote{ID: id, Shard: s.env.ID(), Time: s.clock})
 }
 
@@ -43,7 +45,9 @@ func (s *Shard) commit(from sim.NodeID, m *Commit) {
 		s.saveCommitted(m)
 		s.env.Point(commitLogged)
 		s.apply(b, m.Time)
-		s.env.Log("commits %v", b.ID)
+		if s.heard {
+			s.env.Log("commits %v", b.ID)
+		}
 		s.end(b, true)
 	}
 	s.env.Send(from, &Ack{m.ID})
@@ -53,7 +57,9 @@ func (s *Shard) commit(from sim.NodeID, m *Commit) {
 func (s *Shard) abort(b *branch) {
 	if b.prepared {
 		s.saveAborted(b.ID)
-		s.env.Log("aborts %v", b.ID)
+		if s.heard {
+			s.env.Log("aborts %v", b.ID)
+		}
 	}
 	s.end(b, false)
 }
@@ -89,15 +95,19 @@ func (s *Shard) await() {
 	if !s.Idle() {
 		s.retry.after(s.options.Retry)
 	}
-	doubt := ""
+	var doubt ID
 	for _, b := range s.branches {
 		if b.prepared && s.env.Elapsed()-b.arrived >= s.options.Timeout {
-			doubt = fmt.Sprintf("participant in doubt about %v", b.ID)
+			doubt = b.ID
 			break
 		}
 	}
-	if doubt != s.doubt {
-		s.env.Role("%s", doubt)
-		s.doubt = doubt
+	switch doubt {
+	case s.doubt:
+	case ID{}:
+		s.env.Role("")
+	default:
+		s.env.Role("participant in doubt about %v", doubt)
 	}
+	s.doubt = doubt
 }

@@ -19,7 +19,7 @@ type Shard struct {
 	journal
 	store
 	branches []*branch // in the order of their arrival
-	doubt    string    // the role that it has reported
+	doubt    ID        // of the role that it has reported, if any
 }
 
 // A branch is the part of a transaction that one shard executes.
@@ -135,7 +135,7 @@ func (s *Shard) answer(b *branch, step history.Step) {
 		}
 		step.Value, step.Found = history.List(append(elements, own...)...), true
 	}
-	b.answers = append(b.answers, step)
+	b.answers = append(slices.Grow(b.answers, len(b.Steps)-len(b.answers)), step)
 }
 
 // appended returns the elements that a branch has appended to a list.

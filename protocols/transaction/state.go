@@ -11,7 +11,7 @@ func (s *Shard) State() sim.State {
 		}
 	}
 	own := uint64(min(prepared, 3))<<2 | uint64(min(len(s.branches)-prepared, 3))
-	if s.doubt != "" {
+	if s.doubt != (ID{}) {
 		own |= 16
 	}
 	return sim.State{Own: own, Compared: [...]uint64{s.clock, 0, 0}}

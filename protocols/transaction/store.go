@@ -132,7 +132,7 @@ func (s *Shard) redo(r *encoding.Reader) error {
 
 // checkpoint encodes the store.
 func (s *store) checkpoint() []byte {
-	b := encoding.AppendUvarint(nil, checkpointRecord, s.clock, uint64(len(s.last)))
+	b := encoding.AppendUvarint(make([]byte, 0, 512), checkpointRecord, s.clock, uint64(len(s.last)))
 	for _, client := range slices.Sorted(maps.Keys(s.last)) {
 		b = encoding.AppendUvarint(b, uint64(client), s.last[client])
 	}
@@ -162,8 +162,10 @@ func (s *store) readCheckpoint(r *encoding.Reader) {
 }
 
 func (b *branch) encode() []byte {
-	record := encoding.AppendUvarint(nil, preparedRecord, uint64(b.ID.Client), b.ID.Number, b.Age, b.Snapshot, b.time, uint64(b.coordinator))
-	return encoding.AppendText(encoding.AppendList(record, b.Participants), history.Transaction(b.Steps...).Value)
+	steps := history.Transaction(b.Steps...).Value
+	record := encoding.AppendUvarint(make([]byte, 0, 24+len(steps)), preparedRecord,
+		uint64(b.ID.Client), b.ID.Number, b.Age, b.Snapshot, b.time, uint64(b.coordinator))
+	return encoding.AppendText(encoding.AppendList(record, b.Participants), steps)
 }
 
 func readBranch(r *encoding.Reader) (b *branch, err error) {

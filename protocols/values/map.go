@@ -1,7 +1,6 @@
 package values
 
 import (
-	"maps"
 	"slices"
 
 	"seedbed.example/protocols/encoding"
@@ -33,7 +32,13 @@ func (m Map) Apply(in history.Input) (out history.Output) {
 
 // Append appends the encoding of the map to b. Equal maps have equal encodings.
 func (m Map) Append(b []byte) []byte {
-	for _, key := range slices.Sorted(maps.Keys(m)) {
+	keys, size := make([]string, 0, 16), 0
+	for key, value := range m { //seedbed:allow the keys are sorted
+		keys, size = append(keys, key), size+len(key)+len(value)+3
+	}
+	slices.Sort(keys)
+	b = slices.Grow(b, size)
+	for _, key := range keys {
 		b = encoding.AppendText(encoding.AppendText(b, key), m[key])
 	}
 	return b

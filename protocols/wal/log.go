@@ -3,6 +3,7 @@ package wal
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"seedbed.example/storage"
 )
@@ -23,7 +24,7 @@ type Log struct {
 // torn write at its end. If there is no log, it creates one with the initial
 // records. The returned records are durable.
 func Open(disk storage.Disk, name string, initial ...[]byte) (*Log, [][]byte, error) {
-	l := &Log{disk: disk, name: name, synced: true}
+	l := &Log{disk: disk, name: name, synced: true, buffer: make([]byte, 0, 256)}
 	if err := syncInherited(disk); err != nil {
 		return nil, nil, l.failed(err)
 	}
@@ -117,6 +118,7 @@ func (l *Log) failed(err error) error { return fmt.Errorf("log %s: %w", l.name, 
 // parse returns the records up to the end of data or a torn record, and the offset
 // after the last one.
 func parse(data []byte) (records [][]byte, end int, err error) {
+	records = slices.Grow(records, len(data)/32)
 	for offset := 0; offset < len(data); {
 		payload, next, err := readRecord(data, offset)
 		if errors.Is(err, errTorn) {

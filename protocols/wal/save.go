@@ -11,7 +11,8 @@ import (
 // Save atomically replaces the file with this name by one that contains a single
 // record, and makes it durable.
 func Save(disk storage.Disk, name string, payload []byte) error {
-	if _, err := storage.ReplaceFile(disk, name, appendRecord(nil, 0, payload)); err != nil {
+	record := appendRecord(make([]byte, 0, len(payload)+len(payload)/32+2*headerSize), 0, payload)
+	if _, err := storage.ReplaceFile(disk, name, record); err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	return nil

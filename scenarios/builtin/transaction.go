@@ -105,18 +105,20 @@ func (c *transactionCluster) idle() bool {
 func (c *transactionCluster) check(level isolation.Level) (checkers.Verdict, []checkers.Violation) {
 	var committed, undecided []string
 	for _, op := range c.world.History().Operations() {
+		if op.Outcome == history.Failed {
+			continue
+		}
 		for _, step := range op.Input.(history.Input).Steps() {
-			element := step.Value + " in " + step.Key
 			switch {
-			case step.F != history.Append || op.Outcome == history.Failed:
+			case step.F != history.Append:
 			case op.Outcome == history.OK:
-				committed = append(committed, element)
+				committed = append(committed, step.Value+" in "+step.Key)
 			default:
-				undecided = append(undecided, element)
+				undecided = append(undecided, step.Value+" in "+step.Key)
 			}
 		}
 	}
-	var effects []checkers.Effect
+	effects := make([]checkers.Effect, 0, len(committed)+len(undecided))
 	for _, id := range c.Shards {
 		lists := c.world.Node(id).(*transaction.Shard).Lists()
 		for _, key := range slices.Sorted(maps.Keys(lists)) {

@@ -2,6 +2,7 @@ package history
 
 import (
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -55,6 +56,9 @@ type ID int
 // Invoke records the call of an operation.
 func (h *History) Invoke(client int, now time.Duration, input any) ID {
 	h.sequence++
+	if n := len(h.operations); n == cap(h.operations) && n < 256 { // in fewer steps than append takes
+		h.operations = slices.Grow(h.operations, max(3*n, 16))
+	}
 	h.operations = append(h.operations, Operation{Client: client, Input: input, Call: now, Invoked: h.sequence})
 	return ID(len(h.operations) - 1)
 }

@@ -14,7 +14,7 @@ type Step struct {
 }
 
 // stepNames are the functions of steps, as they begin in the text of a transaction.
-var stepNames = map[Function]string{Read: "r", Write: "w", Append: "append"}
+var stepNames = [...]string{Read: "r", Write: "w", Append: "append"}
 
 // Transaction returns the request for a transaction. It panics if a key has a space, a value a
 // comma before a space, or an element of a list a space or a bracket.
@@ -43,7 +43,23 @@ func mustParse(text string) []Step {
 }
 
 // List formats a list as transactions read it, such as [1 2].
-func List(elements ...string) string { return "[" + strings.Join(elements, " ") + "]" }
+func List(elements ...string) string {
+	var b strings.Builder
+	size := 2
+	for _, element := range elements {
+		size += len(element) + 1
+	}
+	b.Grow(size)
+	b.WriteByte('[')
+	for i, element := range elements {
+		if i > 0 {
+			b.WriteByte(' ')
+		}
+		b.WriteString(element)
+	}
+	b.WriteByte(']')
+	return b.String()
+}
 
 func mustFormat(steps []Step) string {
 	text, err := formatSteps(steps)
@@ -56,6 +72,11 @@ func mustFormat(steps []Step) string {
 // formatSteps returns the text that [ParseSteps] reads.
 func formatSteps(steps []Step) (string, error) {
 	var b strings.Builder
+	size := 0
+	for i := range steps {
+		size += len(", append  ") + len(steps[i].Key) + len(steps[i].Value)
+	}
+	b.Grow(size)
 	for i, s := range steps {
 		if err := s.check(); err != nil {
 			return "", err
@@ -77,7 +98,7 @@ func formatSteps(steps []Step) (string, error) {
 // check returns an error if the step has no text that can be parsed again.
 func (s Step) check() error {
 	switch {
-	case stepNames[s.F] == "":
+	case int(s.F) >= len(stepNames):
 		return fmt.Errorf("%v in a transaction: want read, write or append", s.F)
 	case s.Key == "" || strings.Contains(s.Key, " "):
 		return fmt.Errorf("key %s: want one without spaces", excerpt(s.Key))
@@ -89,7 +110,14 @@ func (s Step) check() error {
 	return nil
 }
 
-func isElement(value string) bool { return value != "" && !strings.ContainsAny(value, " []") }
+func isElement(value string) bool {
+	for i := range len(value) { // elements are so short that strings.ContainsAny is slower
+		if b := value[i]; b == ' ' || b == '[' || b == ']' {
+			return false
+		}
+	}
+	return value != ""
+}
 
 // ParseSteps returns the steps of a transaction from the value of its [Input] or [Output]:
 // "r x, w y 1, append z 2" reads x, writes 1 to y and appends 2 to z. In an answer, "r x 7" has

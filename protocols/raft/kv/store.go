@@ -70,7 +70,7 @@ func encodeOutput(out history.Output) []byte {
 	if out.Applied {
 		flags |= 2
 	}
-	return append([]byte{flags}, out.Value...)
+	return append(append(make([]byte, 0, 1+len(out.Value)), flags), out.Value...)
 }
 
 func decodeOutput(b []byte) history.Output {
