@@ -20,7 +20,8 @@ import (
 // BenchmarkEtcd measures a cluster of three servers that answers 600 operations of three clients,
 // while one of the servers crashes and starts again. The budget is 250 ms of CPU.
 func BenchmarkEtcd(b *testing.B) {
-	runCluster(b) // the first run of a process also finds out which package variables programs change
+	for runCluster(b) { // the first runs of a process also find out which package variables programs change
+	}
 	before := cpu(b)
 	for b.Loop() {
 		runCluster(b)
@@ -77,8 +78,10 @@ func runOutside(b *testing.B) time.Duration {
 	running.Wait()
 	used := cpu(b) - before
 	for _, s := range servers {
-		s.Close()
+		s.Server.HardStop() // else it would wait for seconds to hand over the leadership
+		running.Go(s.Close)
 	}
+	running.Wait()
 	return used
 }
 
@@ -91,7 +94,8 @@ func cpu(b *testing.B) time.Duration {
 	return time.Duration(used.Utime.Nano() + used.Stime.Nano())
 }
 
-func runCluster(b *testing.B) {
+// runCluster reports whether a test would repeat the run.
+func runCluster(b *testing.B) bool {
 	w := sim.NewWorld(sim.Options{Choices: choice.Seed(1)})
 	names := []string{"etcd1", "etcd2", "etcd3"}
 	for _, name := range names {
@@ -122,4 +126,5 @@ func runCluster(b *testing.B) {
 	}
 	b.ReportMetric(w.Now().Seconds(), "simulated-s/op")
 	w.Close()
+	return w.Repeat()
 }

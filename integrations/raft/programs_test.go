@@ -23,9 +23,9 @@ func TestCrashesOfPrograms(t *testing.T) {
 }
 
 // BenchmarkPrograms measures the CPU time of runs whose servers are binaries, beside that of the same seeds with machines
-// in the test's process. An operation is 100 seeds of each.
+// in the test's process. An operation is 20 seeds of each.
 func BenchmarkPrograms(b *testing.B) {
-	const seeds = 100
+	const seeds = 20
 	for _, faults := range []string{"crash", "network"} {
 		b.Run(faults, func(b *testing.B) {
 			var used [2]time.Duration
