@@ -5,8 +5,9 @@
 // the simulation. The kernel stays in the parent, with the disk, the network and the choices.
 //
 // Only one of the two processes runs at a time. They write records into shared memory, and wake each other through a
-// pair of pipes, which also tell each that the other has died. Such a round trip costs far more than the kernel's work,
-// so there are few:
+// pair of pipes, which also tell each that the other has died. From its second life on, a process is woken by a
+// notification of seccomp if Linux allows that, which keeps both on one core. Either way a round trip costs far more
+// than the kernel's work, so there are few:
 //
 //   - A call has the memory that it needs attached, by rules that the parent gives. The parent asks for the rest.
 //   - The poller is in the child. The parent only tells it what has become ready.

@@ -69,6 +69,10 @@ func (r *Run) Start(s Start) (l *Life, err error) {
 	if !r.New && !l.debugged {
 		l.process = takeIdle(s.Binary)
 	}
+	if p := l.process; p != nil && p.lives == 1 && handsOverCores() && !p.shareCore() { // one life would not repay it
+		p.close()
+		l.process = nil
+	}
 	if l.process != nil {
 		r.reused.Store(true)
 	} else if l.process, err = spawn(s.Binary); err != nil {

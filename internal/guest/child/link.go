@@ -5,8 +5,6 @@ package child
 import (
 	"encoding/binary"
 	"runtime"
-	"syscall"
-	"time"
 	"unsafe"
 )
 
@@ -56,7 +54,8 @@ type shared struct {
 	address uintptr // of it in the child
 	used    uintptr // bytes of up that have whole records
 	passed  passed
-	_       [30*8 - unsafe.Sizeof(passed{})]byte
+	filter  filter
+	_       [30*8 - unsafe.Sizeof(passed{}) - unsafe.Sizeof(filter{})]byte
 	rules   [512][3]rule
 	up      [linkSize]byte
 	down    [linkSize]byte
@@ -71,8 +70,8 @@ type shared struct {
 // A link is the parent's end of the connection to a child.
 type link struct {
 	*shared
-	to, from int // the pipes
-	filled   int // bytes of down
+	bell
+	filled int // bytes of down
 
 	rare func(site, pass uint64) int64 // of the current life
 }
@@ -120,11 +119,18 @@ func flag(set bool) uintptr {
 // exchange lets the child work on the records, and returns its own. They are valid until the next exchange. If the child
 // dies, they are those that it had completed.
 func (l *link) exchange() (m message, alive bool) {
-	l.used, l.filled = 0, 0
-	for q := &l.question; ; q.pause, q.pass = l.rare(q.site, q.pass), 0 {
-		alive = ring(syscall.SYS_WRITE, l.to, false) && ring(syscall.SYS_READ, l.from, !l.answersSoon())
-		if !alive || q.pass == 0 {
-			return l.up[:l.used], alive
+	const untouched = ^uintptr(0) // a child that has run has set used, or asks a question
+	l.filled = 0
+	for q := &l.question; ; {
+		l.used = untouched
+		alive = l.ring()
+		if l.used != untouched {
+			m = l.up[:l.used]
+		}
+		if alive && q.pass != 0 {
+			q.pause, q.pass = l.rare(q.site, q.pass), 0
+		} else if !alive || l.used != untouched {
+			return m, alive
 		}
 	}
 }
@@ -137,37 +143,6 @@ func (l *link) ask() message {
 		panic(gone{})
 	}
 	return m
-}
-
-// answersSoon waits a moment for the child, without telling the Go scheduler. That would keep its monitor thread busy.
-// Unlike read, ppoll returns when the scheduler wants to preempt this goroutine.
-func (l *link) answersSoon() bool {
-	const readable = 1
-	wanted := struct {
-		fd               int32
-		events, happened int16
-	}{fd: int32(l.from), events: readable}
-	moment := syscall.NsecToTimespec(int64(50 * time.Millisecond))
-	n, _, errno := syscall.RawSyscall6(syscall.SYS_PPOLL,
-		uintptr(unsafe.Pointer(&wanted)), 1, uintptr(unsafe.Pointer(&moment)), 0, 0, 0)
-	return errno == 0 && n == 1
-}
-
-// ring writes or reads one byte, and reports whether the other end of the pipe is open.
-func ring(call uintptr, fd int, blocks bool) bool {
-	var bell byte
-	for {
-		var n uintptr
-		var errno syscall.Errno
-		if blocks {
-			n, _, errno = syscall.Syscall(call, uintptr(fd), uintptr(unsafe.Pointer(&bell)), 1)
-		} else {
-			n, _, errno = syscall.RawSyscall(call, uintptr(fd), uintptr(unsafe.Pointer(&bell)), 1)
-		}
-		if errno != syscall.EINTR {
-			return errno == 0 && n == 1
-		}
-	}
 }
 
 // A message is what is left of the child's records.

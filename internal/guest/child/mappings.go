@@ -98,7 +98,7 @@ func (p *process) unmapAll() {
 	p.mapped = nil
 }
 
-// passed is where the child receives a descriptor: a struct msghdr, and what it points to.
+// passed is where the child sends or receives a descriptor: a struct msghdr, and what it points to.
 type passed struct {
 	header  [7]uintptr
 	vector  [2]uintptr
@@ -114,12 +114,19 @@ func (p *process) pass(fd int) (uintptr, syscall.Errno) {
 	if err := syscall.Sendmsg(p.socket, []byte{0}, syscall.UnixRights(fd), nil, syscall.MSG_NOSIGNAL); err != nil {
 		return 0, err.(syscall.Errno)
 	}
+	_, errno := p.real(syscall.SYS_RECVMSG, childSocket, p.envelope(0))
+	return uintptr(p.passed.control.descriptor), errno
+}
+
+// envelope fills in passed, and returns its address in the child.
+func (p *process) envelope(descriptor uintptr) uintptr {
 	m := &p.passed
 	at := p.address + unsafe.Offsetof(p.shared.passed)
 	m.vector = [2]uintptr{at + unsafe.Offsetof(m.data), 1}
 	m.header = [7]uintptr{
 		2: at + unsafe.Offsetof(m.vector), 3: 1, 4: at + unsafe.Offsetof(m.control), 5: unsafe.Sizeof(m.control),
 	}
-	_, errno := p.real(syscall.SYS_RECVMSG, childSocket, at)
-	return uintptr(m.control.descriptor), errno
+	m.control.Cmsghdr = syscall.Cmsghdr{Len: uint64(syscall.CmsgLen(4)), Level: syscall.SOL_SOCKET, Type: syscall.SCM_RIGHTS}
+	m.control.descriptor = int32(descriptor)
+	return at
 }

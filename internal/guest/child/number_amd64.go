@@ -2,4 +2,4 @@
 
 package child
 
-const numberFstatat, numberMemfdCreate = 262, 319
+const numberFstatat, numberMemfdCreate, numberSeccomp = 262, 319, 317

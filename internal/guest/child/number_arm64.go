@@ -2,4 +2,4 @@
 
 package child
 
-const numberFstatat, numberMemfdCreate = 79, 279
+const numberFstatat, numberMemfdCreate, numberSeccomp = 79, 279, 277

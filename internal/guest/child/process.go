@@ -39,8 +39,8 @@ func (b *Binary) executable() string {
 	return "/proc/self/fd/7"
 }
 
-// childSocket is the child's descriptor of that socket. It has the pipes at 3 and 4, and the shared memory at 6.
-const childSocket = 5
+// The child's descriptors of the pipes and of that socket. It has the shared memory at 6.
+const childReads, childWrites, childSocket = 3, 4, 5
 
 // runtimeEnvironment is for the Go runtime of a child, and the program does not see it. The child relies on having one
 // processor and no preemption by signals: the stack of a goroutine must not move while the parent's results are written
@@ -65,7 +65,7 @@ var forks = sync.OnceValue(func() chan<- func() {
 
 // spawn starts a process. It waits for its first records before it initializes any package.
 func spawn(b *Binary) (p *process, err error) {
-	p = &process{binary: b, link: link{to: -1, from: -1}, socket: -1}
+	p = &process{binary: b, link: link{bell: bell{to: -1, from: -1, listener: -1}}, socket: -1}
 	theirs, err := p.connect()
 	defer func() {
 		for _, f := range theirs {
@@ -155,7 +155,7 @@ func (p *process) close() {
 		_ = p.os.Kill() // it may have ended
 		p.wait()
 	}
-	for _, fd := range []int{p.to, p.from, p.socket} {
+	for _, fd := range []int{p.to, p.from, p.listener, p.socket} {
 		syscall.Close(fd)
 	}
 	p.stderr.Close()

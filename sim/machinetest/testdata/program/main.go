@@ -91,6 +91,10 @@ func main() {
 	case "allocate":
 		fmt.Println("about to allocate")
 		fmt.Println(len(make([]byte, lives<<47)))
+	case "ticks":
+		for now := range time.Tick(10 * time.Millisecond) {
+			check(os.WriteFile("/now", []byte(now.String()), 0o644))
+		}
 	case "spin":
 		spin()
 	case "yield":
