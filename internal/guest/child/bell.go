@@ -3,6 +3,9 @@
 package child
 
 import (
+	"os"
+	"os/signal"
+	"strings"
 	"syscall"
 	"time"
 	"unsafe"
@@ -56,6 +59,9 @@ func (b *bell) control(request uintptr, argument unsafe.Pointer) (errno syscall.
 	return errno
 }
 
+// neverPreempts says that the Go scheduler sends no SIGURG to a goroutine that runs for long.
+var neverPreempts = strings.Contains(os.Getenv("GODEBUG"), "asyncpreemptoff")
+
 // await waits until a descriptor is readable, or reports false if the child has died. For the first moment it does not
 // tell the Go scheduler, since that would keep its monitor thread busy. Unlike read and ioctl, ppoll returns when the
 // scheduler wants to preempt this goroutine.
@@ -69,9 +75,12 @@ func (b *bell) await(fd int) bool {
 	if fd != b.from { // before Linux 6.11, a listener hangs up only when the child has been collected
 		count = 2
 	}
-	moment := syscall.NsecToTimespec(int64(50 * time.Millisecond))
+	var moment *syscall.Timespec
+	if neverPreempts || signal.Ignored(syscall.SIGURG) { // else this saves a timer in each exchange
+		moment = &syscall.Timespec{Nsec: int64(50 * time.Millisecond)}
+	}
 	n, _, errno := syscall.RawSyscall6(syscall.SYS_PPOLL,
-		uintptr(unsafe.Pointer(&wanted)), 1, uintptr(unsafe.Pointer(&moment)), 0, 0, 0)
+		uintptr(unsafe.Pointer(&wanted)), 1, uintptr(unsafe.Pointer(moment)), 0, 0, 0)
 	for n == 0 || errno == syscall.EINTR {
 		n, _, errno = syscall.Syscall6(syscall.SYS_PPOLL, uintptr(unsafe.Pointer(&wanted)), count, 0, 0, 0, 0)
 	}

@@ -126,7 +126,7 @@ func (p *process) envelope(descriptor uintptr) uintptr {
 	m.header = [7]uintptr{
 		2: at + unsafe.Offsetof(m.vector), 3: 1, 4: at + unsafe.Offsetof(m.control), 5: unsafe.Sizeof(m.control),
 	}
-	m.control.Cmsghdr = syscall.Cmsghdr{Len: uint64(syscall.CmsgLen(4)), Level: syscall.SOL_SOCKET, Type: syscall.SCM_RIGHTS}
-	m.control.descriptor = int32(descriptor)
+	m.control.SetLen(syscall.CmsgLen(4))
+	m.control.Level, m.control.Type, m.control.descriptor = syscall.SOL_SOCKET, syscall.SCM_RIGHTS, int32(descriptor)
 	return at
 }

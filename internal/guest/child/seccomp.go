@@ -71,7 +71,7 @@ func (p *process) shareCore() (usable bool) {
 	if !p.receive() {
 		return false
 	}
-	// The child's writes must fail from now on, or they would fill the pipe. It stays open, to tell of the child's death.
+	// From now on the child's writes must fail, or they would fill the pipe. That stays open, to tell of its death.
 	p.recordReal(syscall.SYS_DUP3, childWrites, listener)
 	_, errno = p.real(syscall.SYS_DUP3, childReads, childWrites)
 	return errno == 0
