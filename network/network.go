@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
+	"seedbed.example/internal/base/batch"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 )
@@ -23,6 +25,9 @@ type Network struct {
 	handles    Handle
 	cuts       int           // number of conditions that cut links
 	delaysEnd  time.Duration // set by EndDelays, or 0
+
+	flows    batch.Of[flow]
+	subjects *strings.Builder // of the latest flows, which share its memory
 
 	watcher func(handle uint64, from, to []int, begins bool) // of cuts, in a recorded run
 }
@@ -42,7 +47,7 @@ type link struct {
 	last    time.Duration // when the last message arrives that must keep its order
 
 	from, to int
-	room     [16]*flow // for flows
+	room     [12]*flow // for flows
 }
 
 // A flow is all messages of one type on one link.
@@ -94,7 +99,7 @@ func (f *flow) topic(d rareDomain) *choice.Topic {
 
 // New returns a network without endpoints, conditions and latency.
 func New(source choice.Source) *Network {
-	return &Network{source: source, links: make([][]*link, 1, 16)}
+	return &Network{source: source, links: make([][]*link, 1, 16), subjects: new(strings.Builder)}
 }
 
 // Grow adds endpoints until there are that many.
@@ -228,12 +233,26 @@ func (n *Network) renewFlow(from, to, kind int) (*link, *flow) {
 	}
 	f := l.flows[kind]
 	if f == nil {
-		subject := strconv.Itoa(from) + "->" + strconv.Itoa(to) + " " + n.kinds[kind]
-		f = &flow{latencyTopic: choice.NewTopic("network latency", subject)}
+		f = n.flows.Zero()
+		f.latencyTopic = choice.NewTopic("network latency", n.subject(from, to, kind))
 		l.flows[kind] = f
 	}
 	n.update(l, f, n.kinds[kind])
 	return l, f
+}
+
+// subject returns the subject of the choices about a flow, such as "1->3 Vote".
+func (n *Network) subject(from, to, kind int) string {
+	b := n.subjects
+	if b.Cap()-b.Len() < 64 {
+		b.Reset()
+		b.Grow(1024)
+	}
+	start := b.Len()
+	for _, part := range [...]string{strconv.Itoa(from), "->", strconv.Itoa(to), " ", n.kinds[kind]} {
+		b.WriteString(part)
+	}
+	return b.String()[start:]
 }
 
 // Arrives reports whether a message that is due now arrives. It is lost if its

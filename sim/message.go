@@ -27,7 +27,10 @@ func (a *actor) send(from, to NodeID, m Message) {
 	a.enter()
 	w := a.world
 	receiver := w.actor(to)
-	kind := w.kinds.of(m, w.register)
+	kind, known := w.kinds.usual(m)
+	if !known {
+		kind = w.kinds.of(m, w.register)
+	}
 	if receiver == a || a.observed() {
 		a.sendAny(from, to, m, kind)
 		return

@@ -60,7 +60,7 @@ func (t *timer) enqueue(now time.Duration) {
 	}
 	t.queuedAt = at
 	t.queued++
-	w.queue.replace(event{at: at, kind: timerEvent, ref: t.ref})
+	w.schedule(event{at: at, kind: timerEvent, ref: t.ref})
 }
 
 // done is called when an event of the timer has been removed.

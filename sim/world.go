@@ -61,7 +61,7 @@ type World struct {
 	options   Options
 	now       time.Duration
 	queue     queue
-	agenda    queue // the actions; most are far ahead, and would make queue deeper
+	agenda    queue // timers and actions; most are far ahead, and would make queue deeper
 	hash      Hash
 	delaysEnd time.Duration // set by EndDelays, or 0
 	network   *network.Network
@@ -140,6 +140,7 @@ func NewWorld(options Options) *World {
 	w.unwatch = w.monitor.stopWith(options.Context)
 	w.register = w.network.Kind
 	w.queue.heap, w.agenda.heap, w.kinds.all = make([]event, 0, 32), make([]event, 0, 64), make([]kind, 0, 16)
+	w.kinds.grow()
 	w.inFlight.reserve(32)
 	w.timers.reserve(32)
 	w.actions.reserve(64)
@@ -234,9 +235,14 @@ func (w *World) Choices() choice.Source { return w.options.Choices }
 func (w *World) At(at time.Duration, f func()) {
 	ref, place := w.actions.place()
 	*place = action{f, w.cause}
+	w.schedule(event{at: max(at, w.now), kind: actionEvent, ref: ref})
+}
+
+// schedule adds an event to the agenda.
+func (w *World) schedule(e event) {
 	w.agenda.seq = w.queue.seq // both have one order
 	w.queue.seq++
-	w.agenda.push(event{at: max(at, w.now), kind: actionEvent, ref: ref})
+	w.agenda.replace(e)
 }
 
 // RunFor runs the simulation for d of virtual time, or until the first
@@ -286,6 +292,7 @@ func (w *World) run(waiting func() bool, limit time.Duration) (finished bool) {
 		}
 	}()
 	w.queue.discard() // after a panic
+	w.agenda.discard()
 	w.wakeMachines()
 	for len(w.violations) == 0 && waiting() {
 		q := w.earlierQueue()
@@ -306,7 +313,6 @@ func (w *World) run(waiting func() bool, limit time.Duration) (finished bool) {
 		case wakeEvent:
 			w.wake(w.actors[e.ref])
 		case actionEvent:
-			q.discard()
 			a := w.actions.take(e.ref)
 			w.tick(nil, "function passed to World.At")
 			w.cause = a.cause
@@ -315,7 +321,7 @@ func (w *World) run(waiting func() bool, limit time.Duration) (finished bool) {
 		if w.machines {
 			w.wakeMachines()
 		}
-		w.queue.discard()
+		q.discard()
 	}
 	return true
 }

@@ -72,6 +72,7 @@ type Attributes struct {
 func (d *Simulated) NewInode(a Attributes) *Inode {
 	d.inodes++
 	n := &Inode{Attributes: a, number: d.inodes, disk: d, stamped: d.now()}
+	n.taken, n.written, n.filled = n.first[0:0:1], n.first[1:1:2], n.first[2:2:3]
 	if a.Mode.IsDir() {
 		n.entries = make(map[string]*Inode)
 	}

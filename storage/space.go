@@ -8,11 +8,12 @@ import (
 
 // An allocation says which blocks a file has.
 type allocation struct {
-	taken    extents // those that take space: the written and the reserved ones
-	written  extents // those with data, in the page cache or on the disk
-	reserved extents // those that were allocated in advance
-	filled   extents // those with data on the disk, before the pending writes
-	blocks   int     // the number of taken ones
+	taken    extents   // those that take space: the written and the reserved ones
+	written  extents   // those with data, in the page cache or on the disk
+	reserved extents   // those that were allocated in advance
+	filled   extents   // those with data on the disk, before the pending writes
+	blocks   int       // the number of taken ones
+	first    [3]extent // for taken, written and filled, since most files have one extent
 
 	opens     int       // see [vfs.Inode]
 	installed int       // 1 + the number of blocks that it had when it was installed, which don't count; else 0

@@ -8,7 +8,7 @@ func (n *Node) prepare(from sim.NodeID, m *Prepare) {
 	d := n.decree(m.Decree)
 	switch {
 	case d.chosen:
-		n.env.Send(from, &Chosen{d.name, d.chosenValue})
+		n.env.Send(from, d.news)
 	case !n.rules.MayPromise(m.Ballot, d.promised):
 		n.env.Send(from, &Nack{d.name, m.Ballot, d.promised})
 	default:
@@ -21,7 +21,7 @@ func (n *Node) prepare(from sim.NodeID, m *Prepare) {
 			n.save(d)
 		}
 		n.persist(n.rules.SyncBeforePromise)
-		n.env.Send(from, &Promise{d.name, m.Ballot, accepted})
+		n.env.Send(from, n.promises.New(Promise{d.name, m.Ballot, accepted}))
 	}
 }
 
@@ -31,7 +31,7 @@ func (n *Node) accept(from sim.NodeID, m *Accept) {
 	d := n.decree(m.Decree)
 	switch {
 	case d.chosen:
-		n.env.Send(from, &Chosen{d.name, d.chosenValue})
+		n.env.Send(from, d.news)
 	case !n.rules.MayAccept(m.Ballot, d.promised):
 		n.env.Send(from, &Nack{d.name, m.Ballot, d.promised})
 	default:

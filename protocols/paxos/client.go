@@ -18,9 +18,11 @@ func NewClient(p *sim.Process, servers []sim.NodeID) *Client {
 // Do carries out a [history.Propose] or a [history.Read]. The key is the decree.
 // The error is [rpc.ErrUnknown]: the proposed value may be chosen, now or later.
 func (c *Client) Do(in history.Input) (history.Output, error) {
-	var m sim.Message = &Read{Decree: in.Key}
+	var m sim.Message
 	if in.F == history.Propose {
 		m = &Propose{Decree: in.Key, Value: in.Value}
+	} else {
+		m = &Read{Decree: in.Key}
 	}
 	reply, err := c.Ask(m, c.Begin())
 	if err != nil {

@@ -7,9 +7,10 @@ func (n *Node) learn(d *decree, value string) {
 		return
 	}
 	d.chosen, d.chosenValue, d.phase = true, value, idle
+	d.reply, d.news = &Reply{Chosen: true, Value: value}, &Chosen{d.name, value}
 	d.timer.Stop()
 	for _, c := range d.clients {
-		n.env.Send(c.address, &Reply{Chosen: true, Value: value})
+		n.env.Send(c.address, d.reply)
 	}
 	d.clients, d.own, d.reported, d.request = nil, nil, nil, nil
 }
@@ -20,10 +21,9 @@ func (n *Node) announce(d *decree) {
 	if n.env.Buggify(tellNobody) {
 		return
 	}
-	chosen := &Chosen{d.name, d.chosenValue}
 	for _, id := range n.options.Servers {
 		if id != n.id {
-			n.env.Send(id, chosen)
+			n.env.Send(id, d.news)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/batch"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/backoff"
@@ -59,6 +60,8 @@ type Node struct {
 
 	decrees map[string]*decree
 	latest  *decree // the decree of the last message
+
+	promises batch.Of[Promise]
 }
 
 // A decree is the state of one instance of the protocol.
@@ -82,6 +85,8 @@ type decree struct {
 	// As a learner.
 	chosen      bool
 	chosenValue string
+	reply       *Reply // with chosenValue, like news
+	news        *Chosen
 	clients     []client
 }
 
@@ -202,7 +207,7 @@ func (n *Node) read(from sim.NodeID, m *Read) {
 // a ballot begins unless one is in progress.
 func (n *Node) await(d *decree, c client) {
 	if d.chosen {
-		n.env.Send(c.address, &Reply{Chosen: true, Value: d.chosenValue})
+		n.env.Send(c.address, d.reply)
 		return
 	}
 	d.clients = append(d.clients, c)

@@ -67,12 +67,15 @@ func (c Configuration) quorum(majority func(n int) int, servers *tally.Set) bool
 // function reached returns the number of one server: its matchIndex, or a round.
 func (c Configuration) reachedByQuorum(majority func(n int) int, reached func(sim.NodeID) uint64) uint64 {
 	of := func(voters []sim.NodeID) uint64 {
-		var room [16]uint64
+		var room [9]uint64
 		all := room[:0]
-		for _, id := range voters {
-			all = append(all, reached(id))
+		for _, id := range voters { // an insertion sort without branches, which would be mispredicted
+			number := reached(id)
+			for i, other := range all {
+				all[i], number = min(other, number), max(other, number)
+			}
+			all = append(all, number)
 		}
-		slices.Sort(all)
 		return all[len(all)-majority(len(all))]
 	}
 	if !c.isJoint() {
@@ -167,7 +170,7 @@ func (n *Node) configUpTo(index uint64) Configuration {
 			last = i
 		}
 	}
-	n.configs = append([]configAt{}, n.configs[last:]...)
+	n.configs = n.configs[last:]
 	return n.configs[0].Configuration
 }
 

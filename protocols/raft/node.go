@@ -6,6 +6,7 @@ import (
 	"math"
 	"time"
 
+	"seedbed.example/internal/base/batch"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/replog"
@@ -55,6 +56,7 @@ type Node struct {
 	observer Observer
 	env      sim.Env
 	id       sim.NodeID
+	heard    bool // env keeps what is logged
 	jitter   *choice.Stream
 
 	// Persistent state on all servers.
@@ -73,7 +75,8 @@ type Node struct {
 	lastContact   time.Duration // when a leader was last heard from
 	timeout       time.Duration // the current election timeout
 	incoming      incoming
-	replies       batch[AppendEntriesReply]
+	replies       batch.Of[AppendEntriesReply]
+	answers       batch.Of[Reply]
 	electionTimer sim.Timer
 
 	// Volatile state on candidates.
@@ -84,7 +87,7 @@ type Node struct {
 	responded      tally.Set   // servers that have answered since the last quorum check
 	quorumCheck    time.Duration
 	latest         *AppendEntries // the last one sent
-	requests       batch[AppendEntries]
+	requests       batch.Of[AppendEntries]
 	heartbeatTimer sim.Timer
 	flushTimer     sim.Timer
 	flushing       bool             // flushTimer is set
@@ -122,7 +125,7 @@ func New(options Options) *Node {
 // starts as a follower.
 func (n *Node) Start(env sim.Env) {
 	sketch.Attach(env, n.sketch)
-	n.env, n.id = env, env.ID()
+	n.env, n.id, n.heard = env, env.ID(), !friend.Unheard(env)
 	n.jitter = env.Rand("election timeout")
 	n.electionTimer = env.NewTimer(n.onElectionTimeout)
 	n.heartbeatTimer = env.NewTimer(n.onHeartbeat)
@@ -171,7 +174,7 @@ func (n *Node) recover() (err error) {
 		n.env.Sometimes("a torn write was cut off", true)
 		n.env.Log("discards %d bytes of a torn write", torn)
 	}
-	if friend.Unheard(n.env) {
+	if !n.heard {
 		return nil
 	}
 	vote := "no vote"
@@ -284,8 +287,7 @@ func (n *Node) apply() {
 		}
 		if from, ok := n.waiting[e.Index]; ok {
 			delete(n.waiting, e.Index)
-			answer := reply // allocated only if a client waits for it
-			n.env.Send(from, &answer)
+			n.env.Send(from, n.answers.New(reply))
 		}
 	}
 	n.takeSnapshot()
@@ -293,7 +295,7 @@ func (n *Node) apply() {
 
 // redirect answers a client with the ID of the leader.
 func (n *Node) redirect(client sim.NodeID) {
-	n.env.Send(client, &Reply{Status: NotLeader, Leader: n.leader})
+	n.env.Send(client, n.answers.New(Reply{Status: NotLeader, Leader: n.leader}))
 }
 
 // Machine returns the state machine.

@@ -202,11 +202,10 @@ func (n *Node) sendEntries(p *progress, next uint64, limit int) uint64 {
 	if m := n.latest; m == nil || m.PrevLogIndex != next-1 || len(m.Entries) != len(entries) ||
 		m.LeaderCommit != n.commitIndex || m.Round != n.round {
 		prevLogTerm, _ := n.log.Term(next - 1)
-		n.latest = n.requests.next()
-		*n.latest = AppendEntries{
+		n.latest = n.requests.New(AppendEntries{
 			Term: n.currentTerm, PrevLogIndex: next - 1, PrevLogTerm: prevLogTerm,
 			Entries: entries, LeaderCommit: n.commitIndex, Round: n.round,
-		}
+		})
 	}
 	n.env.Send(p.id, n.latest)
 	return uint64(len(entries))
@@ -220,7 +219,7 @@ func (n *Node) appendEntries(from sim.NodeID, m *AppendEntries) {
 		return
 	}
 	n.followLeader(from, m.Term)
-	reply := n.replies.next()
+	reply := n.replies.Zero()
 	reply.Term, reply.PrevLogIndex, reply.Round = n.currentTerm, m.PrevLogIndex, m.Round
 	if !n.matchesAt(m.PrevLogIndex, m.PrevLogTerm) { // 2.
 		reply.ConflictTerm, reply.ConflictIndex = n.conflictAt(m.PrevLogIndex)
@@ -238,19 +237,6 @@ func (n *Node) appendEntries(from sim.NodeID, m *AppendEntries) {
 		n.commitIndex = commitIndex
 		n.apply()
 	}
-}
-
-// A batch allocates several messages at once. Heartbeats and their replies are most of what a cluster allocates.
-type batch[M any] []M
-
-// next returns an empty message.
-func (b *batch[M]) next() *M {
-	if len(*b) == 0 {
-		*b = make([]M, 16)
-	}
-	m := &(*b)[0]
-	*b = (*b)[1:]
-	return m
 }
 
 // matchesAt reports whether the log contains an entry with this index and term.

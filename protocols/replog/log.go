@@ -137,6 +137,9 @@ func (l *Log) LastOfTerm(term uint64) uint64 {
 func (l *Log) append(e Entry) *Entry {
 	before, _ := l.Digest(l.LastIndex())
 	e.digest = e.chain(before)
+	if n := len(l.entries); n == cap(l.entries) && n < 24 { // in fewer steps than append takes
+		l.entries = append(make([]Entry, 0, 42), l.entries...)
+	}
 	l.entries = append(l.entries, e)
 	return &l.entries[len(l.entries)-1]
 }
@@ -151,14 +154,9 @@ func (l *Log) truncate(index uint64) {
 // compact deletes the entries up to p. If the log has no entry at p, it deletes
 // all entries.
 func (l *Log) compact(p Position, digest uint64) {
-	if p == l.base { // as after each start
-		l.baseDigest = digest
-		return
-	}
-	var rest []Entry
+	rest := l.entries[len(l.entries):] // the next append that finds no room frees the deleted ones
 	if l.Has(p) {
 		rest = l.entries[p.Index-l.base.Index:]
 	}
-	entries := append(make([]Entry, 0, len(l.entries)), rest...) // it will probably grow to the same length
-	*l = Log{base: p, baseDigest: digest, entries: entries}
+	*l = Log{base: p, baseDigest: digest, entries: rest}
 }

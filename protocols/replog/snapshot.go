@@ -24,7 +24,7 @@ func (l *Log) SnapshotAt(index uint64, data []byte) *Snapshot {
 
 // Encode returns the encoding that [DecodeSnapshot] decodes.
 func (s *Snapshot) Encode() []byte {
-	return encoding.AppendBytes(encoding.AppendUvarint(nil, s.Index, s.Term, s.Digest), s.Data)
+	return encoding.AppendBytes(encoding.AppendUvarint(make([]byte, 0, 24+len(s.Data)), s.Index, s.Term, s.Digest), s.Data)
 }
 
 // DecodeSnapshot decodes a snapshot.

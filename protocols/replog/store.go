@@ -49,7 +49,7 @@ func Open(disk storage.Disk, metadata []byte) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.wal, s.entries = log, make([]Entry, 0, len(records)+14)
+	s.wal, s.entries = log, make([]Entry, 0, len(records)+8)
 	for i, record := range records {
 		if err := s.replay(record); err != nil {
 			return nil, fmt.Errorf("record %d of the write-ahead log: %w", i+1, err)

@@ -1,10 +1,6 @@
 package tally
 
-import (
-	"slices"
-
-	"seedbed.example/sim"
-)
+import "seedbed.example/sim"
 
 // A Set is a set of members that have answered. The zero Set is empty.
 type Set struct {
@@ -13,7 +9,7 @@ type Set struct {
 
 // Add adds a member, and reports whether it was not in the set before.
 func (s *Set) Add(id sim.NodeID) bool {
-	at, found := slices.BinarySearch(s.members, id)
+	at, found := s.find(id)
 	if found {
 		return false
 	}
@@ -38,8 +34,18 @@ func (s *Set) Reset(members ...sim.NodeID) {
 
 // Has reports whether a member is in the set.
 func (s *Set) Has(id sim.NodeID) bool {
-	_, found := slices.BinarySearch(s.members, id)
+	_, found := s.find(id)
 	return found
+}
+
+// find returns where a member is or belongs. Sets are so small that a binary search is slower.
+func (s *Set) find(id sim.NodeID) (at int, found bool) {
+	for _, member := range s.members {
+		if member < id {
+			at++
+		}
+	}
+	return at, at < len(s.members) && s.members[at] == id
 }
 
 // Len returns the number of members in the set.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/batch"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -27,6 +28,9 @@ type Coordinator struct {
 
 	accepted map[ID]*acceptance // Paxos Commit: as an acceptor
 	ballots  []*ballot          // Paxos Commit: as a leader
+
+	newParticipants batch.Of[participant]
+	newPrepares     batch.Of[Prepare]
 }
 
 // A transaction is open until it is aborted, or all participants have acknowledged that it is committed.
@@ -44,8 +48,9 @@ type transaction struct {
 // A participant is a shard in which a transaction reads or changes something.
 type participant struct {
 	shard sim.NodeID
-	steps []int // indices in the transaction
-	voted bool  // yes
+	steps []int  // indices in the transaction
+	room  [4]int // for steps
+	voted bool   // yes
 	acked bool
 
 	prepare *Prepare // nil until it is first sent
@@ -127,7 +132,8 @@ func (c *Coordinator) participants(steps []history.Step) []*participant {
 		shard := c.options.shardOf(step.Key)
 		at := slices.IndexFunc(all, func(p *participant) bool { return p.shard == shard })
 		if at < 0 {
-			at, all = len(all), append(all, &participant{shard: shard, steps: make([]int, 0, len(steps)-i)})
+			at, all = len(all), append(all, c.newParticipants.Zero())
+			all[at].shard, all[at].steps = shard, all[at].room[:0]
 		}
 		all[at].steps = append(all[at].steps, i)
 	}
@@ -141,19 +147,23 @@ func (c *Coordinator) sendPrepare(t *transaction) {
 			continue
 		}
 		if p.prepare == nil {
-			p.prepare = t.prepare(p)
+			p.prepare = c.newPrepares.New(t.prepare(p))
 		}
 		c.env.Send(p.shard, p.prepare)
 	}
 }
 
 // prepare returns the request to a participant.
-func (t *transaction) prepare(p *participant) *Prepare {
-	steps := make([]history.Step, len(p.steps))
-	for i, step := range p.steps {
-		steps[i] = t.request.Steps[step]
+func (t *transaction) prepare(p *participant) Prepare {
+	first, end := p.steps[0], p.steps[len(p.steps)-1]+1
+	steps := t.request.Steps[first:end:end]
+	if len(steps) > len(p.steps) { // others are between them
+		steps = make([]history.Step, len(p.steps))
+		for i, step := range p.steps {
+			steps[i] = t.request.Steps[step]
+		}
 	}
-	return &Prepare{ID: t.id, Snapshot: t.request.Snapshot, Age: t.request.Age, Steps: steps, Participants: t.shards()}
+	return Prepare{ID: t.id, Snapshot: t.request.Snapshot, Age: t.request.Age, Steps: steps, Participants: t.shards()}
 }
 
 // vote counts a vote. If all participants have voted yes, the transaction is committed.
@@ -218,9 +228,10 @@ func (c *Coordinator) giveUp(t *transaction) {
 
 // sendCommit sends the decision to the participants that have not acknowledged it.
 func (c *Coordinator) sendCommit(t *transaction) {
+	commit := &Commit{t.id, t.time}
 	for _, p := range t.participants {
 		if !p.acked {
-			c.env.Send(p.shard, &Commit{t.id, t.time})
+			c.env.Send(p.shard, commit)
 		}
 	}
 }

@@ -51,7 +51,7 @@ type diskCondition struct {
 func Inject(w *sim.World, nodes []sim.NodeID, plan Plan) *Injector {
 	in := &Injector{
 		world: w, nodes: nodes,
-		plan: plan, effects: make([]effect, len(plan)), counts: make(map[string]int),
+		plan: plan, effects: make([]effect, len(plan)), counts: make(map[string]int, len(kinds)),
 		held: make(map[holding]int), sums: make(map[string]int64),
 		disks: make(map[sim.NodeID][]*diskCondition),
 	}

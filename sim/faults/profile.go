@@ -137,7 +137,7 @@ func FindProfile(id string) (Profile, bool) {
 // Draw draws a plan. If source answers 0 to all choices, the plan is empty.
 func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 	p, _ = p.Pick(source, shape)
-	var plan Plan
+	plan := make(Plan, 0, 64)
 	tempo := tempos[choice.NewStream(source, "plan", "tempo").N(uint64(len(tempos)))]
 	badDisk := sim.NodeID(1 + choice.NewStream(source, "plan", "rotten").N(uint64(shape.Nodes)))
 	d := &draw{Stream: new(choice.Stream), shape: shape, tempo: tempo, badDisk: badDisk}

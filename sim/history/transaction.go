@@ -128,9 +128,9 @@ func ParseSteps(text string) ([]Step, error) {
 	}
 	steps := make([]Step, 0, 1+strings.Count(text, ", "))
 	for part := range strings.SplitSeq(text, ", ") {
-		name, rest, _ := strings.Cut(part, " ")
+		name, rest, _ := cutAtSpace(part)
 		var s Step
-		s.Key, s.Value, s.Found = strings.Cut(rest, " ")
+		s.Key, s.Value, s.Found = cutAtSpace(rest)
 		switch name {
 		case "r":
 			s.F = Read
@@ -148,4 +148,14 @@ func ParseSteps(text string) ([]Step, error) {
 		steps = append(steps, s)
 	}
 	return steps, nil
+}
+
+// cutAtSpace is strings.Cut at a space, but faster for short words.
+func cutAtSpace(text string) (word, rest string, found bool) {
+	for i := range len(text) {
+		if text[i] == ' ' {
+			return text[:i], text[i+1:], true
+		}
+	}
+	return text, "", false
 }
