@@ -69,7 +69,10 @@ func (n *Network) Send(now time.Duration, from, to, kind, bytes int) Delivery {
 // SendIntact is a faster [Network.Send] for a message that no condition affects, and returns the time until it
 // arrives. For any other message it does nothing, and ok is false.
 func (n *Network) SendIntact(from, to, kind int) (delay time.Duration, ok bool) {
-	_, f := n.flow(from, to, kind)
+	f := n.current(from, to, kind)
+	if f == nil {
+		_, f = n.renewFlow(from, to, kind)
+	}
 	if !f.intact {
 		return 0, false
 	}

@@ -26,7 +26,10 @@ func (a *actor) Send(to NodeID, m Message) { a.send(a.id, to, m) }
 func (a *actor) send(from, to NodeID, m Message) {
 	a.enter()
 	w := a.world
-	receiver := w.actor(to)
+	if n := int(to.Node()); n == 0 || n >= len(w.actors) {
+		w.actor(to) // which panics, but is not inlined
+	}
+	receiver := w.actors[to.Node()]
 	kind, known := w.kinds.usual(m)
 	if !known {
 		kind = w.kinds.of(m, w.register)
@@ -125,6 +128,33 @@ func sizeOf(m Message) int {
 	return DefaultMessageSize
 }
 
+// deliverPlain is a faster arrives and deliver for the usual case: a state machine that is waiting gets an intact
+// message, and nothing observes that. It reports whether this was the case.
+func (w *World) deliverPlain(ref uint32) bool {
+	packet := &w.inFlight.values[ref]
+	from, a, kind := packet.from, w.actors[packet.to.Node()], &w.kinds.all[packet.kind]
+	if a.node == nil || !a.free() || a.perEvent > 0 || packet.spoiled || packet.reset != notReset ||
+		w.trace != nil || w.guard != nil || w.machines || len(w.connections.stalls) > 0 {
+		return false
+	}
+	if from.Node() != a.id {
+		if ok, _ := w.network.Arrives(int(from.Node()), int(a.id), kind.network); !ok {
+			return false
+		}
+	}
+	w.inFlight.release(ref)
+	w.hashDelivery(from, a, kind)
+	w.tick(a, kind.name)
+	a.calls, w.handling = 0, a
+	a.node.Receive(from, packet.message)
+	a.end()
+	return true
+}
+
+func (w *World) hashDelivery(from NodeID, to *actor, kind *kind) {
+	w.hash.add(uint64(w.now), uint64(from.Node())<<48^uint64(to.id)<<32^kind.hash)
+}
+
 // arrives reports whether a message that has arrived can be handled now. If not,
 // it drops the message or puts it into the receiver's inbox.
 func (w *World) arrives(e event) bool {
@@ -171,7 +201,7 @@ func (w *World) deliver(ref uint32) {
 	from, to, message := packet.from, packet.to, packet.message // the handler may reuse its memory
 	kind := &w.kinds.all[packet.kind]
 	a := w.actors[to.Node()]
-	w.hash.add(uint64(w.now), uint64(from.Node())<<48^uint64(a.id)<<32^kind.hash)
+	w.hashDelivery(from, a, kind)
 	if w.trace != nil {
 		w.cause = w.trace.add(w.now, DeliverEvent, packet.sent, a.id, from.Node(), kind.name, "")
 	}

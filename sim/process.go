@@ -50,6 +50,9 @@ type delivery struct {
 //
 //go:noinline
 func reserveStack(i int) byte {
+	if i == 0 { // always, so the frame is not cleared
+		return 0
+	}
 	var frame [8 << 10]byte
 	return frame[i]
 }

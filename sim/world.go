@@ -303,7 +303,7 @@ func (w *World) run(waiting func() bool, limit time.Duration) (finished bool) {
 		w.now = e.at
 		switch e.kind {
 		case deliverEvent:
-			if w.arrives(e) {
+			if !w.deliverPlain(e.ref) && w.arrives(e) {
 				w.deliver(e.ref)
 			}
 		case timerEvent:
