@@ -1,9 +1,6 @@
 package checkers
 
-import (
-	"fmt"
-	"slices"
-)
+import "fmt"
 
 // A Decision records that a participant learned a decided value.
 type Decision struct {
@@ -34,15 +31,17 @@ func Agreement(proposed []string, decisions []Decision) []Violation {
 
 // disagreements finds the values that differ from the first one of their slot.
 func disagreements(decisions []Decision) []Violation {
-	firsts := make(map[uint64]Decision) // by slot
-	reported := make(map[Decision]bool) // without Who
+	firsts := make(map[uint64]Decision)     // by slot
+	learnedFirst := make(map[Decision]bool) // decisions for the first value
+	reported := make(map[Decision]bool)     // without Who
 	var found []Violation
-	for i, d := range decisions {
+	for _, d := range decisions {
 		first, decided := firsts[d.Slot]
 		if !decided {
 			first, firsts[d.Slot] = d, d
 		}
 		if d.Value == first.Value {
+			learnedFirst[d] = true
 			continue
 		}
 		other := Decision{Slot: d.Slot, Value: d.Value}
@@ -51,7 +50,7 @@ func disagreements(decisions []Decision) []Violation {
 		}
 		reported[other] = true
 		kind, message := "two values decided", fmt.Sprintf("%s%s learned %q, but %s learned %q", inSlot(d.Slot), first.Who, first.Value, d.Who, d.Value)
-		if slices.Contains(decisions[:i], Decision{d.Who, d.Slot, first.Value}) {
+		if learnedFirst[Decision{d.Who, d.Slot, first.Value}] {
 			kind, message = "changed decision", fmt.Sprintf("%s%s learned %q, and later %q", inSlot(d.Slot), d.Who, first.Value, d.Value)
 		}
 		found = append(found, Violation{Checker: "agreement", Kind: kind, Message: message})
@@ -61,7 +60,7 @@ func disagreements(decisions []Decision) []Violation {
 
 // unproposed finds the decided values that were not proposed.
 func unproposed(proposed []string, decisions []Decision) []Violation {
-	known := make(map[string]bool, len(proposed))
+	known := make(map[string]bool)
 	for _, value := range proposed {
 		known[value] = true
 	}

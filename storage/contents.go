@@ -113,7 +113,7 @@ func (c *contents) write(p []byte, offset int) {
 
 func (c *contents) writeHead(p []byte, offset int) {
 	if end := offset + len(p); end > cap(c.head) && len(c.head) > 0 { // a log, which append would copy more often
-		c.head = slices.Grow(c.head, min(max(2*end, 1024), headSize)-len(c.head))
+		c.head = slices.Grow(c.head, min(3*end, headSize)-len(c.head))
 	}
 	if offset == len(c.head) {
 		c.head = append(c.head, p...)

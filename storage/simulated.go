@@ -39,6 +39,7 @@ type Simulated struct {
 	subjects  map[string]*subject
 	order     *uint64 // see [vfs.Disk]; nil until it is drawn
 	used      vfs.Space
+	spare     []unsyncedWrite // the memory of an empty Inode.pending, for the next file that is written
 
 	mapped    []*Inode
 	ran       time.Duration // when a program last began to run

@@ -81,6 +81,9 @@ func (n *Inode) record(p []byte, offset int, now time.Duration, mapped bool) {
 	if now-n.stamped >= tick {
 		n.stamped, n.changedAt = now, n.disk.changes
 	}
+	if n.pending == nil {
+		n.pending, n.disk.spare = n.disk.spare, nil
+	}
 	n.pending = append(n.pending, unsyncedWrite{
 		serial: n.writes, offset: offset, length: len(p), oldSize: oldSize, newSize: n.size, old: replaced,
 		due: now + writeBackAfter, needs: n.disk.changes,
@@ -213,6 +216,9 @@ func (n *Inode) settle() {
 	}
 	if count == len(n.pending) {
 		n.pending, n.old, n.removed = n.pending[:0], n.old[:0], nil
+		if n.disk.spare == nil {
+			n.pending, n.disk.spare = nil, n.pending
+		}
 		return
 	}
 	n.pending = append(n.pending[:0], n.pending[count:]...)

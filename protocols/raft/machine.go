@@ -91,7 +91,7 @@ func (m *machine) command(e *Entry) Reply {
 // state machine. The last commands of sessions are included if commands is true.
 func (m *machine) encode(c Configuration, commands bool) []byte {
 	state := m.state.Snapshot()
-	b := encoding.AppendBytes(make([]byte, 0, 32+16*len(m.sessions)+len(state)), c.encode())
+	b := encoding.AppendBytes(make([]byte, 0, 32+16*len(m.sessions)+len(state)), c.appendTo(make([]byte, 0, 32)))
 	b = encoding.AppendUvarint(b, m.digest)
 	b = encoding.AppendUvarint(b, uint64(len(m.sessions)))
 	ids := slices.AppendSeq(make([]uint64, 0, 16), maps.Keys(m.sessions))

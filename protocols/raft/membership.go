@@ -100,8 +100,9 @@ func (c Configuration) valid() error {
 	return nil
 }
 
-func (c Configuration) encode() []byte {
-	b := make([]byte, 0, 16)
+func (c Configuration) encode() []byte { return c.appendTo(nil) }
+
+func (c Configuration) appendTo(b []byte) []byte {
 	for _, ids := range [][]sim.NodeID{c.Voters, c.Outgoing, c.Learners} {
 		b = encoding.AppendList(b, ids)
 	}

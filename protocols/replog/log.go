@@ -11,6 +11,9 @@ type Log struct {
 	entries    []Entry // entries[0].Index == base.Index+1
 }
 
+// shortLog is the number of entries for which a log gets memory at once, and keeps it when they are deleted.
+const shortLog = 42
+
 // NewLog returns a log with these entries, which must have the indices 1, 2, ...
 func NewLog(entries ...Entry) *Log {
 	l := &Log{}
@@ -137,8 +140,8 @@ func (l *Log) LastOfTerm(term uint64) uint64 {
 func (l *Log) append(e Entry) *Entry {
 	before, _ := l.Digest(l.LastIndex())
 	e.digest = e.chain(before)
-	if n := len(l.entries); n == cap(l.entries) && n < 24 { // in fewer steps than append takes
-		l.entries = append(make([]Entry, 0, 42), l.entries...)
+	if n := len(l.entries); n == cap(l.entries) && n < shortLog/2 { // in fewer steps than append takes
+		l.entries = append(make([]Entry, 0, shortLog), l.entries...)
 	}
 	l.entries = append(l.entries, e)
 	return &l.entries[len(l.entries)-1]
@@ -154,9 +157,12 @@ func (l *Log) truncate(index uint64) {
 // compact deletes the entries up to p. If the log has no entry at p, it deletes
 // all entries.
 func (l *Log) compact(p Position, digest uint64) {
-	rest := l.entries[len(l.entries):] // the next append that finds no room frees the deleted ones
+	rest := l.entries[len(l.entries):]
 	if l.Has(p) {
 		rest = l.entries[p.Index-l.base.Index:]
+	}
+	if cap(l.entries) > shortLog {
+		rest = append(make([]Entry, 0, len(l.entries)), rest...) // it will probably grow to the same length
 	}
 	*l = Log{base: p, baseDigest: digest, entries: rest}
 }

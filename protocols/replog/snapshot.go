@@ -23,8 +23,10 @@ func (l *Log) SnapshotAt(index uint64, data []byte) *Snapshot {
 }
 
 // Encode returns the encoding that [DecodeSnapshot] decodes.
-func (s *Snapshot) Encode() []byte {
-	return encoding.AppendBytes(encoding.AppendUvarint(make([]byte, 0, 24+len(s.Data)), s.Index, s.Term, s.Digest), s.Data)
+func (s *Snapshot) Encode() []byte { return s.encode(nil) }
+
+func (s *Snapshot) encode(b []byte) []byte {
+	return encoding.AppendBytes(encoding.AppendUvarint(b, s.Index, s.Term, s.Digest), s.Data)
 }
 
 // DecodeSnapshot decodes a snapshot.

@@ -155,7 +155,8 @@ func (s *Store) Save(snapshot *Snapshot) error {
 			return err
 		}
 	}
-	if err := wal.Save(s.disk, SnapshotName, snapshot.Encode()); err != nil {
+	s.record = snapshot.encode(s.record[:0])
+	if err := wal.Save(s.disk, SnapshotName, s.record); err != nil {
 		return err
 	}
 	s.snapshot = snapshot

@@ -171,9 +171,13 @@ func (in *Injector) Heal(core []sim.NodeID) {
 		in.world.CancelCrashes(node)
 	}
 	outside := func(node sim.NodeID) bool { return !slices.Contains(core, node) }
-	lasting := in.links(func(from, to sim.NodeID) bool {
-		return in.isCut(link{from, to}) && (outside(from) || outside(to))
-	})
+	isCut := make(map[link]bool)
+	for _, links := range in.cuts {
+		for _, l := range *links {
+			isCut[l] = outside(l.from) || outside(l.to)
+		}
+	}
+	lasting := in.links(func(from, to sim.NodeID) bool { return isCut[link{from, to}] })
 	var down, paused []sim.NodeID
 	for _, node := range in.nodes {
 		switch {
@@ -298,10 +302,6 @@ func (in *Injector) cut(links []link) (heal func()) {
 		in.cuts = slices.DeleteFunc(in.cuts, func(other *[]link) bool { return other == &links })
 		uncut()
 	}
-}
-
-func (in *Injector) isCut(l link) bool {
-	return slices.ContainsFunc(in.cuts, func(links *[]link) bool { return slices.Contains(*links, l) })
 }
 
 // cutting returns few conditions that cut the links: senders with the same receivers share one.
