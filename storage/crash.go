@@ -106,7 +106,8 @@ func (c *fileCrash) drawTear(w *unsyncedWrite, f *fate) {
 		}
 		return
 	}
-	eachSector(w.offset, w.end(), func(int, int, int) { f.sectors = append(f.sectors, s.rare("disk torn sector").N(2) == 0) })
+	torn := s.rare("disk torn sector")
+	eachSector(w.offset, w.end(), func(int, int, int) { f.sectors = append(f.sectors, torn.N(2) == 0) })
 	if w.newSize == w.oldSize || c.portable && !c.disk.conditions.UnorderedData {
 		return
 	}

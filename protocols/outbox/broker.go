@@ -105,10 +105,8 @@ func (b *Broker) Start(env sim.Env) {
 }
 
 func (b *Broker) addQueue(consumer sim.NodeID) {
-	q := &queue{
-		consumer: consumer,
-		waits:    backoff.New(b.env.Rand("redelivery to "+consumer.String()), b.options.Redelivery, 20*b.options.Redelivery),
-	}
+	random := b.env.Rand("redelivery to " + consumer.String())
+	q := &queue{consumer: consumer, waits: backoff.New(random, b.options.Redelivery, 20*b.options.Redelivery)}
 	q.timer = b.env.NewTimer(func() { b.redeliver(q) })
 	b.queues = append(b.queues, q)
 }

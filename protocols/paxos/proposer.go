@@ -74,7 +74,8 @@ func (n *Node) promise(from sim.NodeID, m *Promise) {
 	n.env.Sometimes("a proposer proposed a value that was already accepted", len(d.reported) > 0)
 	n.env.Sometimes("promises reported different values", differ(d.reported))
 	if n.heard {
-		n.env.Log("%s: proposes %q in ballot %v; the promises report %v", d.name, d.value, d.ballot, proposals(d.reported))
+		n.env.Log("%s: proposes %q in ballot %v; the promises report %v",
+			d.name, d.value, d.ballot, proposals(d.reported))
 	}
 	n.env.Point(valuePicked)
 	n.observer.Proposed(n.id, d.name, d.ballot, d.value)

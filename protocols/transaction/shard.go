@@ -81,7 +81,8 @@ func (s *Shard) prepare(from sim.NodeID, m *Prepare) {
 	case s.env.Buggify(refusal):
 		s.refuse(from, m.ID, "the shard has refused it")
 	default:
-		s.branches = append(s.branches, s.newBranches.New(branch{Prepare: m, coordinator: from, arrived: s.env.Elapsed()}))
+		b = s.newBranches.New(branch{Prepare: m, coordinator: from, arrived: s.env.Elapsed()})
+		s.branches = append(s.branches, b)
 		s.executeAll()
 	}
 }

@@ -1,8 +1,9 @@
 // Package plainjson writes and reads JSON without reflection, for simulated services that would otherwise spend a third
 // of a run in package encoding/json. One function lists the fields of a type for both directions.
 //
-// It writes the same bytes as encoding/json, since the sizes of records decide which of them a crash tears. It reads only
-// what it writes, and leaves all other text and all errors to encoding/json.
+// It writes the same bytes as encoding/json, since the sizes of records decide which of them a crash tears. It reads
+// only what it writes, and leaves all other text and all errors to encoding/json. Libraries that are as fast generate
+// code or would be a new module for all users.
 package plainjson
 
 import (
@@ -85,16 +86,26 @@ func (c *Codec) Key(name string) *Codec {
 
 // Optional is like Key for a member with the option omitempty. It reports whether the value follows.
 func (c *Codec) Optional(name string, present bool) bool {
-	opening, before := `,"`, c.in
-	if c.first {
-		opening = `"`
+	if !c.reading {
+		if present {
+			out := c.out
+			if !c.first {
+				out = append(out, ',')
+			}
+			c.out, c.first = append(append(append(out, '"'), name...), '"', ':'), false
+		}
+		return present
 	}
-	if c.maybe(opening, present) && c.maybe(name, true) && c.maybe(`":`, true) {
-		c.first = false
-		return true
+	rest, separated := c.in, c.first
+	if !separated {
+		rest, separated = strings.CutPrefix(rest, ",")
 	}
-	c.in = before
-	return false
+	end := 1 + len(name)
+	if !separated || len(rest) < end+2 || rest[0] != '"' || rest[1:end] != name || rest[end:end+2] != `":` {
+		return false
+	}
+	c.in, c.first = rest[end+2:], false
+	return true
 }
 
 // True passes a boolean member with the option omitempty.
@@ -129,17 +140,17 @@ func (c *Codec) Text(s *string) {
 		return
 	}
 	out := append(c.out, '"')
-	for i := range len(*s) {
-		switch b := (*s)[i]; {
-		case plain[b]:
-			out = append(out, b)
-		case b == '"' || b == '\\':
-			out = append(out, '\\', b)
-		default:
+	for rest := *s; ; {
+		n := plainPrefix(rest)
+		if out = append(out, rest[:n]...); n == len(rest) {
+			break
+		}
+		if rest[n] != '"' && rest[n] != '\\' {
 			quoted, _ := json.Marshal(*s) // which can't fail for a string
 			c.out = append(c.out, quoted...)
 			return
 		}
+		out, rest = append(out, '\\', rest[n]), rest[n+1:]
 	}
 	c.out = append(out, '"')
 }
