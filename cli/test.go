@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/guest/overlay"
 	"seedbed.example/internal/search/testrun"
 )
@@ -56,8 +57,8 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	given, _ := takeFlag(testrun.GoWords(toolchain.Flags), "gcflags")
-	more, args := takeFlag(args, "gcflags")
+	given, _ := goflags.Take(goflags.Words(toolchain.Flags), "gcflags")
+	more, args := goflags.Take(args, "gcflags")
 	args = withFlags(args, toolchain.TestFlags(append(given, more...))...)
 	if search.For > 0 {
 		search.Packages = testrun.CountPackages(toolchain.Command(c.Context(), "test",
@@ -96,7 +97,7 @@ func (a *app) test(c *cobra.Command, args []string) error {
 		a.code, err = exit.ExitCode(), nil
 	}
 	summary := a.out
-	if hasFlag(args, "json") || hasFlag(strings.Fields(toolchain.Flags), "json") {
+	if goflags.Has(args, "json") || goflags.Has(strings.Fields(toolchain.Flags), "json") {
 		summary = a.err
 	}
 	return errors.Join(err, a.concludeTests(summary, session, search.seeds > 0 && err == nil))
@@ -210,7 +211,7 @@ sync/atomic: build with seedbed test -c to keep them.
 				return fmt.Errorf("%w: set XDG_CACHE_HOME to another directory", err)
 			}
 			flags := strings.TrimSpace(t.Flags + " " + flag)
-			given, _ := takeFlag(testrun.GoWords(t.Flags), "gcflags")
+			given, _ := goflags.Take(goflags.Words(t.Flags), "gcflags")
 			for _, flag := range t.TestFlags(given) {
 				if flag, err = testrun.GoWord(flag); err != nil {
 					return err

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/search/testrun"
 )
 
@@ -23,51 +24,13 @@ type search struct {
 // goTimeout is the default of go test's -timeout.
 const goTimeout = 10 * time.Minute
 
-// flagName returns the name of a flag of go test, "" if the argument is none.
-func flagName(arg string) string {
-	if !strings.HasPrefix(arg, "-") {
-		return ""
-	}
-	name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
-	return strings.TrimPrefix(name, "test.")
-}
-
-// hasFlag reports whether the arguments of go test have a flag. Those after -args are the tests'.
-func hasFlag(args []string, name string) bool {
-	i := slices.IndexFunc(args, func(arg string) bool {
-		arg = strings.TrimLeft(arg, `"'`) // as in GOFLAGS
-		return flagName(arg) == name || flagName(arg) == "args"
-	})
-	return i >= 0 && flagName(args[i]) != "args"
-}
-
-// takeFlag removes a flag with a value from the arguments, and returns each value that it had.
-func takeFlag(args []string, name string) (values, rest []string) {
-	for i := 0; i < len(args); i++ {
-		switch flagName(args[i]) {
-		case "args":
-			return values, append(rest, args[i:]...)
-		case name:
-			_, value, has := strings.Cut(args[i], "=")
-			if !has && i+1 < len(args) {
-				i++
-				value = args[i]
-			}
-			values = append(values, value)
-		default:
-			rest = append(rest, args[i])
-		}
-	}
-	return values, rest
-}
-
 // withFlags puts flags before the arguments of go test.
 func withFlags(args []string, flags ...string) []string { return slices.Concat(flags, args) }
 
 // takeSwitch removes a flag without a value from the arguments, and reports whether it is set.
 func takeSwitch(args []string, name string) (set bool, rest []string, err error) {
 	for i, arg := range args {
-		switch flagName(arg) {
+		switch goflags.Name(arg) {
 		case "args":
 			return set, append(rest, args[i:]...), nil
 		case name:
@@ -86,12 +49,12 @@ func takeSwitch(args []string, name string) (set bool, rest []string, err error)
 
 // searchFlags takes the command's own flags from those of go test.
 func searchFlags(args []string) (s search, rest []string, err error) {
-	if hasFlag(args, "overlay") {
+	if goflags.Has(args, "overlay") {
 		return s, nil, errors.New("-overlay is not possible here: the command uses this flag itself")
 	}
 	number := func(name string, least uint64) (n uint64) {
 		var values []string
-		values, args = takeFlag(args, name)
+		values, args = goflags.Take(args, name)
 		for _, value := range values {
 			var wrong error
 			if n, wrong = strconv.ParseUint(value, 10, 64); wrong != nil || n < least {
@@ -103,7 +66,7 @@ func searchFlags(args []string) (s search, rest []string, err error) {
 	if s.seeds, s.from = number("seeds", 1), number("from", 0); err != nil {
 		return s, nil, err
 	}
-	times, args := takeFlag(args, "for")
+	times, args := goflags.Take(args, "for")
 	for _, value := range times {
 		if s.For, err = time.ParseDuration(value); err != nil || s.For <= 0 {
 			return s, nil, fmt.Errorf("-for %q: want a duration, such as 90s or 5m", value)
@@ -123,17 +86,17 @@ func searchFlags(args []string) (s search, rest []string, err error) {
 		return s, args, nil
 	}
 	s.Parallel = runtime.GOMAXPROCS(0)
-	if values, _ := takeFlag(args, "p"); len(values) > 0 {
+	if values, _ := goflags.Take(args, "p"); len(values) > 0 {
 		n, _ := strconv.Atoi(values[len(values)-1]) // go test reports a wrong one
 		s.Parallel = max(n, 1)
 	}
 	for _, name := range []string{"exec", "c", "list", "fuzz", "bench"} {
-		if hasFlag(args, name) {
+		if goflags.Has(args, name) {
 			return s, nil, fmt.Errorf("-%s is not possible with -seeds: run it without a search", name)
 		}
 	}
 	s.Timeout = goTimeout
-	timeouts, args := takeFlag(args, "timeout")
+	timeouts, args := goflags.Take(args, "timeout")
 	for _, value := range timeouts {
 		if s.Timeout, err = time.ParseDuration(value); err != nil {
 			return s, nil, fmt.Errorf("-timeout %q: want a duration, such as 90s or 10m", value)

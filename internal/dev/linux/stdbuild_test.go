@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "seedbed.example/internal/guest/linux" // the overlay has a copy of it
 	"seedbed.example/internal/guest/overlay"
 )
 

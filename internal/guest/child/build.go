@@ -48,7 +48,7 @@ type Binary struct {
 
 // defaultTags keep the C library out of packages net and os/user, and enable the assertions of the Antithesis SDK in its
 // versions that are off by default.
-const defaultTags = "netgo,osusergo,enable_antithesis_sdk"
+const defaultTags = overlay.MachineTags + ",enable_antithesis_sdk"
 
 // A test may change its directory and environment before it needs a program.
 var (
@@ -99,9 +99,6 @@ func build(ctx context.Context, key buildKey) (*Binary, error) {
 	if key.Package == "" || strings.HasPrefix(key.Package, "-") {
 		return nil, fmt.Errorf(`Command.Package is %q: want a main package, such as "./cmd/server"`, key.Package)
 	}
-	defer time.AfterFunc(5*time.Second, func() {
-		fmt.Fprintf(os.Stderr, "seedbed: building %s for simulated machines\n", key.Package)
-	}).Stop()
 	b, err := newBuilder(ctx, key.Dir)
 	if err != nil {
 		return nil, err
@@ -131,6 +128,9 @@ func build(ctx context.Context, key buildKey) (*Binary, error) {
 	}
 	// The symbols say where the package variables are, and their addresses must be fixed.
 	flags = append(flags, "-buildvcs=false", "-buildmode=exe", fmt.Sprintf("-ldflags=%s -s=false -w=%v", key.LDFlags, !key.debug))
+	if !key.debug {
+		flags = append(flags, overlay.NoDebugInformation)
+	}
 	place := crc32.ChecksumIEEE(fmt.Append(nil, b.directory, b.toolchain.Version, binary.Package, flags, tags))
 	binary.path = filepath.Join(b.cache, "binaries", fmt.Sprintf("%08x-%s", place, binary.Name))
 	if binary.file, err = b.link(binary.path, target, flags, tags); err != nil {
@@ -154,7 +154,7 @@ func newBuilder(ctx context.Context, directory string) (b *builder, err error) {
 	if b.cache, err = overlay.Cache(firstEnvironment); err != nil {
 		return nil, err
 	}
-	b.toolchain, err = overlay.PrepareWith(ctx, b.directory, append(slices.Clip(firstEnvironment), "PWD="+b.directory))
+	b.toolchain, err = overlay.ForMachines(ctx, b.directory, append(slices.Clip(firstEnvironment), "PWD="+b.directory))
 	return b, err
 }
 
@@ -220,6 +220,7 @@ func (b *builder) link(name, target string, flags []string, tags string) (*os.Fi
 	try := func(cgo string) error {
 		cmd := b.toolchain.Command(b.ctx, "build", slices.Concat(flags, []string{"-tags=" + tags, "-o", name, target})...)
 		cmd.Env = append(cmd.Env, "CGO_ENABLED="+cgo)
+		defer overlay.ShowProgress(cmd, os.Stderr, target)()
 		_, err := b.output(cmd, b.directory, "build "+target)
 		return err
 	}

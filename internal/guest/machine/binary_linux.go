@@ -13,6 +13,8 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/guest/overlay"
 )
 
 // A binaryFile is what a Go binary says about itself, even without symbols.
@@ -21,6 +23,8 @@ type binaryFile struct {
 	id        []byte // its build ID, a hash of all that it was built from
 	lineTable []byte
 	tests     []string // the functions that package testing runs, with their packages
+
+	debuggable bool // it has debug information
 }
 
 func readBinary(name string) (*binaryFile, error) {
@@ -33,7 +37,7 @@ func readBinary(name string) (*binaryFile, error) {
 		return nil, err
 	}
 	defer file.Close()
-	b := &binaryFile{info: info}
+	b := &binaryFile{info: info, debuggable: file.Section(".debug_info") != nil}
 	for section, data := range map[string]*[]byte{".note.go.buildid": &b.id, ".gopclntab": &b.lineTable} {
 		if s := file.Section(section); s != nil {
 			if *data, err = s.Data(); err != nil {
@@ -57,11 +61,33 @@ func readBinary(name string) (*binaryFile, error) {
 }
 
 // setting returns a setting of the build, "" if it is not recorded.
-func (b *binaryFile) setting(key string) string {
-	if i := slices.IndexFunc(b.info.Settings, func(s debug.BuildSetting) bool { return s.Key == key }); i >= 0 {
-		return b.info.Settings[i].Value
+func (b *binaryFile) setting(key string) string { return setting(b.info, key) }
+
+func setting(info *debug.BuildInfo, key string) string {
+	if i := slices.IndexFunc(info.Settings, func(s debug.BuildSetting) bool { return s.Key == key }); i >= 0 {
+		return info.Settings[i].Value
 	}
 	return ""
+}
+
+// isFirstBuild reports whether the command simtest has built a binary.
+func isFirstBuild(info *debug.BuildInfo) bool {
+	return slices.Contains(strings.Split(setting(info, "-tags"), ","), overlay.FirstBuildTag)
+}
+
+// isSanitized reports whether a binary has a sanitizer, which needs cgo.
+func isSanitized(info *debug.BuildInfo) bool {
+	return setting(info, "-race")+setting(info, "-msan")+setting(info, "-asan") != ""
+}
+
+// mayDoWithoutC reports whether this binary has C code although no build without it has been tried.
+func mayDoWithoutC(executable *elf.File) bool {
+	info, ok := debug.ReadBuildInfo()
+	if !ok || !isFirstBuild(info) || isSanitized(info) {
+		return false
+	}
+	symbols, _ := executable.Symbols()
+	return slices.ContainsFunc(symbols, func(s elf.Symbol) bool { return s.Name == "x_cgo_init" })
 }
 
 // packagePath returns the import path of the package that the binary runs or tests. The go command adds ".test" to

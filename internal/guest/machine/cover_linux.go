@@ -5,6 +5,8 @@ package machine
 import (
 	"os"
 	"strings"
+
+	"seedbed.example/internal/base/goflags"
 )
 
 // CoverPatterns returns the patterns of the flag -coverpkg of the go command that runs this test, and the directory to
@@ -15,7 +17,7 @@ func CoverPatterns() (patterns []string, directory string) {
 		return nil, ""
 	}
 	given, _ := parseCommand(command.args)
-	if value := lastValue(append(buildFlags(splitFlags(os.Getenv("GOFLAGS"))), given...), "-coverpkg"); value != "" {
+	if value := lastValue(append(buildFlags(goflags.Words(os.Getenv("GOFLAGS"))), given...), "-coverpkg"); value != "" {
 		patterns = strings.Split(value, ",")
 	}
 	return patterns, command.directory

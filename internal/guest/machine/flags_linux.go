@@ -3,7 +3,6 @@
 package machine
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -51,15 +50,6 @@ func parseCommand(args []string) (flags, files []string) {
 // buildFlags returns the build flags in a list of flags, each as -name=value.
 func buildFlags(all []string) []string {
 	flags, _ := parseCommand(append([]string{"test"}, all...))
-	return flags
-}
-
-// splitFlags splits the value of GOFLAGS.
-func splitFlags(text string) (flags []string) {
-	quotedOrPlain := regexp.MustCompile(`'([^']*)'|"([^"]*)"|(\S+)`)
-	for _, m := range quotedOrPlain.FindAllStringSubmatch(text, -1) {
-		flags = append(flags, m[1]+m[2]+m[3])
-	}
 	return flags
 }
 

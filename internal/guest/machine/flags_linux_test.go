@@ -5,6 +5,8 @@ package machine
 import (
 	"fmt"
 	"testing"
+
+	"seedbed.example/internal/base/goflags"
 )
 
 func TestFlagsOfTheGoCommand(t *testing.T) {
@@ -16,7 +18,7 @@ func TestFlagsOfTheGoCommand(t *testing.T) {
 		"run -race a.go b.go -mod=x c.go":                     "[-race=true] [a.go b.go]",
 		"tool name -race":                                     "[] []",
 	} {
-		if got := fmt.Sprint(parseCommand(splitFlags(command))); got != want {
+		if got := fmt.Sprint(parseCommand(goflags.Words(command))); got != want {
 			t.Errorf("go %s: got %s, want %s", command, got, want)
 		}
 	}

@@ -49,6 +49,8 @@ var fit = sync.OnceValue(func() error {
 		return restart("the symbols")
 	case executable.Type != elf.ET_EXEC: // the symbols of a position-independent one don't say where variables are
 		return restart("fixed addresses")
+	case mayDoWithoutC(executable):
+		return restart("pure Go packages")
 	}
 	return nil
 })

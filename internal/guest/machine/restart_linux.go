@@ -19,6 +19,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/guest/overlay"
 )
 
@@ -126,10 +127,14 @@ func newBuild(ctx context.Context, s *start) (*build, error) {
 		}
 	}
 	env := append(slices.Clip(s.environment), "PWD="+b.directory)
-	if b.toolchain, err = overlay.PrepareWith(ctx, b.directory, env); err != nil {
+	prepare := overlay.ForMachines
+	if changed, _ := greetRuntime(); changed && !isFirstBuild(original.info) { // the test command has built it
+		prepare = overlay.PrepareWith
+	}
+	if b.toolchain, err = prepare(ctx, b.directory, env); err != nil {
 		return nil, err
 	}
-	b.flags = slices.Concat(buildFlags(splitFlags(b.toolchain.Flags)), b.flags, given)
+	b.flags = slices.Concat(buildFlags(goflags.Words(b.toolchain.Flags)), b.flags, given)
 	if file := lastValue(b.flags, "-overlay"); file != "" && !isOurOverlay(b.directory, file) {
 		return nil, fmt.Errorf("the flag -overlay is needed for the changed runtime: build without -overlay=%s", file)
 	}
@@ -148,8 +153,13 @@ func isOurOverlay(directory, file string) bool {
 
 // forMachines builds a binary for machines in a directory, and makes sure that it is the same program or test.
 func (b *build) forMachines(directory string) (binary string, err error) {
-	tags := strings.TrimSuffix("netgo,osusergo,"+b.original.setting("-tags"), ",") // not the C library
-	flags := append(withSymbols(b.flags), "-tags="+tags)
+	tags := slices.DeleteFunc(strings.Split(overlay.MachineTags+","+b.original.setting("-tags"), ","),
+		func(tag string) bool { return tag == "" || tag == overlay.FirstBuildTag })
+	flags := b.flags
+	if !b.original.debuggable {
+		flags = slices.Concat([]string{overlay.NoDebugInformation, "-ldflags=-w"}, flags)
+	}
+	flags = append(withSymbols(flags), "-tags="+strings.Join(tags, ","))
 	if b.original.setting("-buildmode") == "pie" {
 		flags = append(flags, "-buildmode=exe")
 	}
@@ -165,8 +175,7 @@ func (b *build) forMachines(directory string) (binary string, err error) {
 		}
 	}
 	// No machine can call C, and many packages do without it if cgo is off. So cgo stays only if the binary needs it.
-	sanitized := b.original.setting("-race")+b.original.setting("-msan")+b.original.setting("-asan") != ""
-	if b.original.setting("CGO_ENABLED") == "1" && !sanitized {
+	if b.original.setting("CGO_ENABLED") == "1" && !isSanitized(b.original.info) {
 		err := b.rebuild(binary, flags, append(slices.Clip(b.environment), "CGO_ENABLED=0"))
 		if err == nil || overlay.Killed(err) {
 			return binary, err
@@ -213,7 +222,9 @@ func (b *build) run(binary string, flags, env []string) (*binaryFile, error) {
 	}
 	cmd := b.toolchain.Command(b.ctx, command, args...)
 	cmd.Dir, cmd.Env = b.directory, append(cmd.Env, env...)
+	stop := overlay.ShowProgress(cmd, os.Stderr, "this binary")
 	output, err := cmd.CombinedOutput()
+	stop()
 	output = []byte(strings.TrimSpace(string(output)))
 	if err == nil && strings.Contains(string(output), "[no test files]") { // an older binary may be there
 		err = errors.New("no tests")

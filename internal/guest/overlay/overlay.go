@@ -167,5 +167,9 @@ func (t *Toolchain) changed() (map[string]string, error) {
 		files["testing/internal/"+name] = string(text) // go vet needs a directory that exists
 	}
 	maps.Copy(files, atomicFiles())
+	if t.onlyMachines {
+		withoutSchedules(files)
+		return files, nil
+	}
 	return files, addKernel(files)
 }

@@ -33,7 +33,8 @@ type Toolchain struct {
 	// Env has the settings with which the go command uses Root; nil if it does so anyway.
 	Env []string
 
-	environment environment // of the go command, besides Env
+	environment  environment // of the go command, besides Env
+	onlyMachines bool        // see ForMachines
 }
 
 // Prepare returns a toolchain for the go command in dir, whose Overlay is set. It keeps files in
@@ -44,6 +45,10 @@ func Prepare(ctx context.Context, dir string) (*Toolchain, error) {
 
 // PrepareWith is [Prepare] with another environment than that of the process.
 func PrepareWith(ctx context.Context, dir string, env []string) (*Toolchain, error) {
+	return prepare(ctx, dir, env, false)
+}
+
+func prepare(ctx context.Context, dir string, env []string, onlyMachines bool) (*Toolchain, error) {
 	if runtime.GOOS != "linux" && runtime.GOOS != "darwin" {
 		return nil, fmt.Errorf("the scheduler for Go tests needs Linux, for example in a container, or macOS, not %s",
 			runtime.GOOS)
@@ -57,6 +62,7 @@ func PrepareWith(ctx context.Context, dir string, env []string) (*Toolchain, err
 	if err != nil {
 		return nil, err
 	}
+	t.onlyMachines = onlyMachines
 	return t, t.write(cache)
 }
 

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -189,14 +188,4 @@ func GoWord(word string) (string, error) {
 	default:
 		return "", fmt.Errorf("%s: the go command can't be given a path with a space and both kinds of quotes", word)
 	}
-}
-
-var goWord = regexp.MustCompile(`"([^"]*)"|'([^']*)'|(\S+)`)
-
-// GoWords splits GOFLAGS into its words.
-func GoWords(text string) (words []string) {
-	for _, found := range goWord.FindAllStringSubmatch(text, -1) {
-		words = append(words, found[1]+found[2]+found[3])
-	}
-	return words
 }

@@ -1,0 +1,116 @@
+// Command simtest is go test for packages whose tests have simulated machines or programs.
+//
+//	go run seedbed.example/cmd/simtest [FLAGS OF go test] [PACKAGES]
+//
+// Such tests need a patched Go runtime. With go test they are built without it, and then build themselves again.
+// Simtest builds them with it at once, and prints its progress. It runs go vet only if the flag -vet asks for it.
+//
+// It imports as little as it can, since it is compiled before anything else.
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/signal"
+	"runtime"
+	"slices"
+	"strings"
+	"syscall"
+
+	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/guest/overlay"
+)
+
+const usage = `usage: go run seedbed.example/cmd/simtest [FLAGS OF go test] [PACKAGES]
+
+Simtest is go test for tests with simulated machines or programs. It builds them once, with the
+patched Go runtime, where go test builds them twice. For the flags, run: go help testflag
+`
+
+func main() {
+	args := os.Args[1:]
+	if len(args) > 0 && slices.Contains([]string{"h", "help"}, goflags.Name(args[0])) {
+		fmt.Print(usage)
+		return
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	var exit *exec.ExitError
+	switch err := run(ctx, args); {
+	case ctx.Err() != nil:
+		os.Exit(130)
+	case errors.As(err, &exit) && exit.ExitCode() > 0:
+		os.Exit(exit.ExitCode())
+	case err != nil:
+		fmt.Fprintln(os.Stderr, "simtest:", err)
+		os.Exit(2)
+	}
+}
+
+func run(ctx context.Context, args []string) error {
+	directories, args := goflags.Take(args, "C")
+	for _, directory := range directories {
+		if err := os.Chdir(directory); err != nil {
+			return fmt.Errorf("-C: %w", err)
+		}
+	}
+	cmd, err := goTest(ctx, args)
+	if err != nil {
+		return err
+	}
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+	defer overlay.ShowProgress(cmd, os.Stderr, "the tests")()
+	return cmd.Run()
+}
+
+// goTest returns the go command. Where there can be no machines, or -overlay is taken, that is plain go test: the
+// other tests run, and those with machines say what they lack.
+func goTest(ctx context.Context, args []string) (*exec.Cmd, error) {
+	plain := exec.CommandContext(ctx, "go", append([]string{"test"}, args...)...)
+	plain.Env = os.Environ()
+	if runtime.GOOS != "linux" {
+		return plain, nil
+	}
+	toolchain, err := overlay.ForMachines(ctx, ".", os.Environ())
+	if err != nil {
+		return nil, err
+	}
+	defaults := goflags.Words(toolchain.Flags)
+	if goflags.Has(slices.Concat(defaults, args), "overlay") {
+		return plain, nil
+	}
+	return toolchain.Command(ctx, "test", forMachines(defaults, args)...), nil
+}
+
+// forMachines adds what machines need to the arguments of go test. Defaults are the flags of GOFLAGS.
+func forMachines(defaults, args []string) []string {
+	take := func(name string) []string {
+		values, _ := goflags.Take(defaults, name)
+		more, rest := goflags.Take(args, name)
+		args = rest
+		return append(values, more...)
+	}
+	tags := overlay.MachineTags + "," + overlay.FirstBuildTag
+	if given := take("tags"); len(given) > 0 { // the last one counts
+		tags += "," + given[len(given)-1]
+	}
+	separates := func(c rune) bool { return c == ',' || c == ' ' }
+	flags := []string{"-tags=" + strings.Join(strings.FieldsFunc(tags, separates), ","), "-ldflags=-s=false"}
+	for _, value := range take("ldflags") {
+		flags = append(flags, "-ldflags="+value+" -s=false")
+	}
+	if !goflags.Has(args, "c") { // such a binary may be for a debugger
+		flags = append(flags, overlay.NoDebugInformation)
+	}
+	for _, value := range take("gcflags") {
+		flags = append(flags, "-gcflags="+value)
+	}
+	if !goflags.Has(slices.Concat(defaults, args), "vet") { // it would analyze all dependencies once more
+		flags = append(flags, "-vet=off")
+	}
+	return append(flags, args...)
+}

@@ -1,0 +1,55 @@
+// Package goflags reads the arguments of the go command, for commands that pass them on with changes.
+package goflags
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Words splits the value of GOFLAGS into its words.
+func Words(text string) (words []string) {
+	quotedOrPlain := regexp.MustCompile(`"([^"]*)"|'([^']*)'|(\S+)`)
+	for _, found := range quotedOrPlain.FindAllStringSubmatch(text, -1) {
+		words = append(words, found[1]+found[2]+found[3])
+	}
+	return words
+}
+
+// Name returns the name of a flag of go test, "" if the argument is none.
+func Name(arg string) string {
+	if !strings.HasPrefix(arg, "-") {
+		return ""
+	}
+	name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
+	return strings.TrimPrefix(name, "test.")
+}
+
+// Has reports whether the arguments of go test have a flag. Those after -args are the tests'.
+func Has(args []string, name string) bool {
+	i := slices.IndexFunc(args, func(arg string) bool {
+		arg = strings.TrimLeft(arg, `"'`) // as in GOFLAGS
+		return Name(arg) == name || Name(arg) == "args"
+	})
+	return i >= 0 && Name(args[i]) != "args"
+}
+
+// Take removes a flag with a value from the arguments, and returns each value that it had.
+func Take(args []string, name string) (values, rest []string) {
+	for i := 0; i < len(args); i++ {
+		switch Name(args[i]) {
+		case "args":
+			return values, append(rest, args[i:]...)
+		case name:
+			_, value, has := strings.Cut(args[i], "=")
+			if !has && i+1 < len(args) {
+				i++
+				value = args[i]
+			}
+			values = append(values, value)
+		default:
+			rest = append(rest, args[i])
+		}
+	}
+	return values, rest
+}

@@ -1,0 +1,27 @@
+package overlay
+
+import "context"
+
+// The flags of the go command that all binaries with machines have in common, so that they share the build cache.
+const (
+	// MachineTags keep the C library out of packages net and os/user.
+	MachineTags = "netgo,osusergo"
+	// NoDebugInformation saves about a sixth of the time to compile. Only a debugger needs what it leaves out.
+	NoDebugInformation = "-gcflags=all=-dwarf=false"
+)
+
+// FirstBuildTag marks a test that the command simtest has built for machines, without knowing whether it needs cgo.
+const FirstBuildTag = "seedbed_simtest"
+
+// ForMachines is like [PrepareWith], but leaves out what only the test command needs: saved schedules are not
+// replayed, and the binary has no second copy of the simulated Linux.
+func ForMachines(ctx context.Context, dir string, env []string) (*Toolchain, error) {
+	return prepare(ctx, dir, env, true)
+}
+
+// withoutSchedules changes the files of an overlay for [ForMachines].
+func withoutSchedules(files map[string]string) {
+	delete(files, "testing/internal/testdeps/seedbed.go")
+	delete(files, "internal/seedbed/loopback/loopback.go")
+	files["testing/seedbed_machines.go"] = "package testing\n\nfunc init() { seedbedIgnoreSaved = true }\n"
+}
