@@ -40,7 +40,8 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 	spinner := a.newSpinner()
 	defer spinner.end()
 	grouping := explore.Grouping{
-		Shrink: explore.Shrink{Scenario: hunt.Scenario, Workers: hunt.Workers, Ignore: hunt.Ignore},
+		Shrink: explore.Shrink{Scenario: hunt.Scenario, Workers: hunt.Workers, Ignore: hunt.Ignore,
+			Process: workerProcess(hunt.Scenario)},
 		Progress: func(done, all int) {
 			spinner.show(func() string { return fmt.Sprintf("grouping failures: %d of %d shrunk", done, all) })
 		},

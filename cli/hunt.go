@@ -208,7 +208,7 @@ func (a *app) ownHunt(ctx context.Context, hunt explore.Hunt, length time.Durati
 			also(r)
 		}
 	}
-	hunt.Process = func(ctx context.Context) *exec.Cmd { return explore.Process(ctx, hunt.Scenario.ID) }
+	hunt.Process = workerProcess(hunt.Scenario)
 	if resume != "" {
 		session, err := explore.OpenSession(resume, &hunt)
 		if err != nil {
@@ -235,6 +235,11 @@ func (a *app) ownHunt(ctx context.Context, hunt explore.Hunt, length time.Durati
 	}
 	report.Doubt(hunt.Corpus.Doubt())
 	return report, nil
+}
+
+// workerProcess returns the command for other processes that run a scenario with machines.
+func workerProcess(s *scenarios.Scenario) func(context.Context) *exec.Cmd {
+	return func(ctx context.Context) *exec.Cmd { return explore.Process(ctx, s.ID) }
 }
 
 // A firstFailure is the first failure of a hunt.

@@ -115,6 +115,12 @@ Ctrl-C ends it and keeps the smallest run found so far.`,
 func (a *app) shrink(ctx context.Context, shrink explore.Shrink, config scenarios.Config) (*scenarios.Result, *shrunkObject, error) {
 	began := time.Now()
 	spinner := a.newSpinner()
+	shrink.Process = workerProcess(shrink.Scenario)
+	shrink.Slow = func(r *scenarios.Result) {
+		first := r.Violations[0]
+		fmt.Fprintf(a.err, "Seed %d fails, and is shrunk for up to a minute. Ctrl-C keeps the smallest run so far.\n"+
+			"    %s: %s\n", r.Config.Seed, first.Checker, prose.FirstLines(first.Message, 1))
+	}
 	shrink.Progress = func(s *explore.Shrunk) {
 		spinner.show(func() string {
 			return fmt.Sprintf("shrinking: %s, %s and %s left", runs(uint64(s.Runs)),

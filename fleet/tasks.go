@@ -196,7 +196,8 @@ func (h *hunt) shrink(ctx context.Context, runs explore.Hunt, data []byte, log f
 	if err := h.unpack(ctx, data, &failure); err != nil {
 		return err
 	}
-	shrunk, err := explore.Shrink{Scenario: runs.Scenario, Workers: runs.Workers, Ignore: runs.Ignore}.Run(ctx, failure.Config())
+	shrink := explore.Shrink{Scenario: runs.Scenario, Workers: runs.Workers, Ignore: runs.Ignore, Process: runs.Process}
+	shrunk, err := shrink.Run(ctx, failure.Config())
 	if errors.Is(err, explore.ErrNothing) {
 		return fmt.Errorf("seed %d has failed, and now it holds: something outside of the simulation has an influence; see the doctor command", failure.Seed)
 	}

@@ -47,10 +47,12 @@ func (p *property) fail(t testing.TB, config scenarios.Config, what, command str
 		}
 	}
 	again(result)
-	if testing.Verbose() && result.World.HasMachines() {
-		t.Logf("%s (%s), and is shrunk for up to a minute", what, result.Violations[0].Checker)
+	shrink := explore.Shrink{Scenario: p.scenario, Ignore: p.settings.ignore}
+	shrink.Slow = func(r *scenarios.Result) { announce(t, firstReport(r, what, command)) }
+	if p.served != "" { // a fuzz test has no worker processes
+		shrink.Process = p.worker
 	}
-	shrunk, err := explore.Shrink{Scenario: p.scenario, Ignore: p.settings.ignore}.Run(shrinkContext(t), config)
+	shrunk, err := shrink.From(shrinkContext(t), result)
 	if err != nil {
 		t.Fatal(withKnownNames(err))
 	}
@@ -71,6 +73,22 @@ func (p *property) fail(t testing.TB, config scenarios.Config, what, command str
 	t.Error(report(shrunk, what, command+p.debugLine(shrunk.Result),
 		p.page(t, shrunk.Result, path), path))
 	p.debug(t, recorded)
+}
+
+// firstReport is what is known about a failure before it is shrunk.
+func firstReport(r *scenarios.Result, what, command string) string {
+	first := r.Violations[0]
+	return fmt.Sprintf("%s, and is shrunk for up to a minute\n    %s: %s\n    To repeat it: %s",
+		what, first.Checker, prose.FirstLines(first.Message, 1), command)
+}
+
+// announce prints a text at once. Without -v, the log of a test appears only when the test ends.
+func announce(t testing.TB, text string) {
+	if t.Helper(); testing.Verbose() {
+		t.Log(text)
+	} else {
+		fmt.Printf("seedbed: %s: %s\n", t.Name(), text)
+	}
 }
 
 // report returns everything that is printed about a failure, in about 50 lines.

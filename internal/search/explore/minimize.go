@@ -43,12 +43,9 @@ func (sh *shrinker) pass(choices []choice.Override) (smaller bool) {
 // ddmin removes as many items as possible. With returns the candidate that has only the
 // remaining items.
 func ddmin[T any](sh *shrinker, items []T, with func(remaining []T) scenarios.Config) (smaller bool) {
-	_, smaller = delta.Minimize(items, sh.Workers, sh.running, func(candidates [][]T) (int, bool) {
-		configs := make([]scenarios.Config, len(candidates))
-		for i, remaining := range candidates {
-			configs[i] = with(remaining)
-		}
-		return sh.try(configs)
+	const batch = 4 // for each worker. At the end of a batch some of them wait
+	_, smaller = delta.Minimize(items, batch*sh.Workers, sh.running, func(candidates [][]T) (int, bool) {
+		return sh.tryEach(len(candidates), func(i int) scenarios.Config { return with(candidates[i]) }, sh.running)
 	})
 	return smaller
 }
@@ -167,6 +164,9 @@ func (sh *shrinker) lowerChoices(choices []choice.Override) (smaller bool) {
 		config := sh.best
 		config.Choices, config.Overrides = choice.Mode{Benign: true}, choices
 		_, smaller = sh.try([]scenarios.Config{config})
+	}
+	if sh.programs || sh.database { // it would double their time, and removes no fault or operation
+		return smaller
 	}
 	for i := 0; i < len(sh.best.Overrides) && sh.running(); {
 		var candidates []scenarios.Config

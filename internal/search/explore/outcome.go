@@ -34,6 +34,26 @@ type summary struct {
 	States  []uint64 // abstract states, if the search asked for them
 
 	Unreached bool // the run of a sweep did not come to its place
+
+	Failure *sentFailure `json:",omitempty"` // only from a worker process
+}
+
+// A sentFailure is what a shrink needs to know of a run that has failed in another process.
+type sentFailure struct {
+	Values     scenarios.Values
+	Violations []checkers.Violation
+	Excess     int // of the first, whose JSON lacks it
+}
+
+// result returns what a worker process has sent as a result without a world.
+func (o *outcome) result() *scenarios.Result {
+	r := &scenarios.Result{Config: o.config, Verdict: o.Verdict, Plan: o.Plan, Counts: o.Counts, Servers: o.Nodes,
+		Operations: int(o.Operations)}
+	if f := o.Failure; f != nil {
+		r.Values, r.Violations = f.Values, f.Violations
+		r.Violations[0].Excess = f.Excess
+	}
+	return r
 }
 
 // stuckOutcome is the outcome of a run that did not end.
@@ -48,5 +68,5 @@ func stuckOutcome(j job, err *StuckError) outcome {
 }
 
 func summaryOf(r *scenarios.Result) summary {
-	return summary{tallyOf(r), r.Verdict, r.Reason, r.Plan, r.Servers, r.Hash, r.World.States(), unreached(r)}
+	return summary{tallyOf(r), r.Verdict, r.Reason, r.Plan, r.Servers, r.Hash, r.World.States(), unreached(r), nil}
 }

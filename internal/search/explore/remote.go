@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"strings"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
 )
@@ -17,6 +18,7 @@ import (
 // Programs on simulated machines share their package variables' addresses, so a process runs one
 // world with machines at a time. To use all cores, a hunt starts further processes: see
 // [Hunt.Process]. They only look for failures. What they find runs again in the hunt's own process.
+// A shrink does the same.
 
 // ServedVariable names the variable of the environment that tells a process to call [Serve]. Its value is the
 // process ID of the hunt, a space, and what [Served] returns.
@@ -133,7 +135,9 @@ func Serve(ctx context.Context, s *scenarios.Scenario) error {
 		config.Cover = j.Cover
 		var answer summary // without a verdict after an error, which the hunt gets by making the run itself
 		if r, err := Run(ctx, s, config); err == nil {
-			answer = summaryOf(r)
+			if answer = summaryOf(r); r.Verdict == checkers.Violated {
+				answer.Failure = &sentFailure{r.Values, r.Violations, r.Violations[0].Excess}
+			}
 		}
 		if err := results.Encode(answer); err != nil {
 			return err

@@ -25,8 +25,15 @@ const (
 	samplesOfOriginal = 4000 // with the faults of the original run, of which there are more
 )
 
-// maxMinimized is the number of failing samples of each kind that are minimized.
-const maxMinimized = 6
+// The number of failing samples of each kind that are minimized.
+const (
+	maxMinimized         = 6
+	maxMinimizedMachines = 2
+)
+
+// patience is the number of events after which sampling gives up, if no sample has failed and the best run is small
+// already.
+const patience = 800_000
 
 // A sampler describes how to draw random small runs.
 type sampler struct {
@@ -37,23 +44,28 @@ type sampler struct {
 
 // resampleLongPlan replaces the best run by a random small one if it still has
 // many faults.
-func (sh *shrinker) resampleLongPlan() {
+func (sh *shrinker) resampleLongPlan(samples uint64) {
 	if len(sh.best.Plan) <= fewFaults {
 		return
 	}
-	if _, sh.shrunk.After = sh.measure(); sh.trySamples(sh.remainingFaults(), 0) > 0 {
+	_, sh.shrunk.After = sh.measure()
+	s := sh.remainingFaults()
+	if s.samples = samples; sh.trySamples(s, 0) > 0 {
 		sh.removeFaults(nil)
 	}
 }
 
 // resample minimizes several random small runs and keeps the smallest result.
 func (sh *shrinker) resample() {
-	if (sh.hasDatabase() || hasPrograms(sh.shrunk.Result)) && sh.shrunk.After.small() {
+	if (sh.database || sh.programs) && sh.shrunk.After.small() {
 		return
 	}
-	start, smallest := sh.state, sh.state
+	start, smallest, most := sh.state, sh.state, maxMinimized
+	if sh.machines {
+		most = maxMinimizedMachines
+	}
 	for _, s := range []sampler{sh.remainingFaults(), sh.originalFaults()} {
-		for next, n := uint64(0), 0; n < maxMinimized; n++ {
+		for next, n := uint64(0), 0; n < most; n++ {
 			sh.restore(start)
 			if next = sh.trySamples(s, next); next == 0 {
 				break
@@ -69,11 +81,10 @@ func (sh *shrinker) resample() {
 // trySamples tries the samples from number from on. It returns the number after
 // the first that reproduces the violation, or 0 if none does.
 func (sh *shrinker) trySamples(s sampler, from uint64) (next uint64) {
-	var candidates []scenarios.Config
-	for n := from; n < min(s.samples, sh.maxSamples()) && sh.running(); n++ {
-		candidates = append(candidates, sh.sample(s, n))
-	}
-	if i, ok := sh.try(candidates); ok {
+	n, giveUp := int(min(s.samples, sh.maxSamples()))-int(from), sh.events+patience
+	sample := func(i int) scenarios.Config { return sh.sample(s, from+uint64(i)) }
+	more := func() bool { return sh.running() && (sh.events < giveUp || !sh.shrunk.After.small()) }
+	if i, ok := sh.tryEach(max(n, 0), sample, more); ok {
 		next = from + uint64(i) + 1
 	}
 	return next
@@ -83,18 +94,18 @@ func (sh *shrinker) trySamples(s sampler, from uint64) (next uint64) {
 // as long as the best run.
 func (sh *shrinker) maxSamples() uint64 {
 	const totalEvents, atLeast = 40_000_000, 50
-	if sh.hasDatabase() {
+	if sh.database {
 		return atLeast
 	}
-	if hasPrograms(sh.shrunk.Result) {
+	if sh.programs || sh.machines && sh.shrunk.After.small() {
 		return samplesOfSmall
 	}
 	return max(totalEvents/max(sh.shrunk.Result.Counts.Events, 1), atLeast)
 }
 
-// hasDatabase reports whether the runs have a real server, with which even a small one is not cheap.
-func (sh *shrinker) hasDatabase() bool {
-	w := sh.shrunk.Result.World
+// hasDatabase reports whether a run has a real server.
+func hasDatabase(r *scenarios.Result) bool {
+	w := r.World
 	isDatabase := func(id sim.NodeID) bool { return friend.WorldOf(w).Database(int(id)) != nil }
 	return w != nil && slices.ContainsFunc(w.Servers(), isDatabase)
 }

@@ -14,12 +14,14 @@ const reseeds = 16
 // seeds. Minimizing alone ends in local minima: the last faults and operations
 // are often needed only because of the timing of this particular run.
 func (sh *shrinker) reseed() {
+	sh.shrunk.Minimal = false
 	sh.reseedParameters()
 	sh.removeFaults(nil)
 	sh.reseedPrograms()
-	sh.resampleLongPlan()
+	sh.resampleLongPlan(samplesOfSmall) // more samples of a long plan rarely succeed
 	sh.reseedFaults()
-	sh.resampleLongPlan()
+	sh.resampleLongPlan(samplesOfLarge)
+	sh.aimFault()
 	_, sh.shrunk.After = sh.measure()
 }
 
@@ -39,7 +41,7 @@ func (sh *shrinker) reseedParameters() {
 // reseedPrograms makes a run with child processes as small as other seeds can. There is time for only a few thousand
 // such runs, which are not enough to minimize a large one.
 func (sh *shrinker) reseedPrograms() {
-	if !hasPrograms(sh.shrunk.Result) {
+	if !sh.programs {
 		return
 	}
 	for before := math.MaxInt; sh.shrunk.Result.Operations < before; sh.reseedParameters() {

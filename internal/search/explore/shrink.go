@@ -2,14 +2,12 @@ package explore
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
+	"os/exec"
 	"regexp"
 	"runtime"
 	"slices"
-	"sync"
 	"time"
 
 	"seedbed.example/checkers"
@@ -31,7 +29,14 @@ type Shrink struct {
 	Ignore     *regexp.Regexp // failures that are not the wanted one, as [Hunt.Ignore]
 	StuckAfter time.Duration  // real time without an event after which a run is abandoned; 0 means [DefaultStuckAfter]
 
-	// Progress, if not nil, is called for every smaller run that is found.
+	// Process is as [Hunt.Process]. Without it, runs with machines are made on one core.
+	Process func(context.Context) *exec.Cmd
+
+	// Slow, if not nil, is called with the failing run before it is shrunk, if it has machines, programs or a database.
+	// Then the shrink may take a minute.
+	Slow func(*scenarios.Result)
+
+	// Progress, if not nil, is called for every smaller run that is found. Its result may lack the world.
 	Progress func(*Shrunk)
 }
 
@@ -103,10 +108,19 @@ func (s Shrink) Run(ctx context.Context, config scenarios.Config) (*Shrunk, erro
 	if err != nil {
 		return nil, err
 	}
+	return s.From(ctx, result)
+}
+
+// From is like [Shrink.Run] for a run that has just been made.
+func (s Shrink) From(ctx context.Context, result *scenarios.Result) (_ *Shrunk, err error) {
 	if result.Verdict != checkers.Violated {
 		return nil, fmt.Errorf("%w: the run %s", ErrNothing, result.Verdict)
 	}
-	if result.World.HasMachines() || hasPrograms(result) {
+	machines := result.World.HasMachines()
+	if machines || hasPrograms(result) || hasDatabase(result) {
+		if s.Slow != nil {
+			s.Slow(result)
+		}
 		var stop context.CancelFunc
 		ctx, stop = context.WithTimeout(ctx, shrinkTime)
 		defer stop()
@@ -120,40 +134,27 @@ func (s Shrink) Run(ctx context.Context, config scenarios.Config) (*Shrunk, erro
 	if s.Runs == 0 {
 		s.Runs = int(min(DefaultShrinkRuns, max(shrinkEvents/max(result.Counts.Events, 1), 100)))
 	}
+	config := result.Config
 	config.Plan, config.LimitPlan = append(faults.Plan{}, result.Plan...), false // never nil: that would draw a plan
-	config.Choices = result.Config.Choices                                       // which the profile may have chosen
+	config.Monitor = nil
 	sh := &shrinker{Shrink: s, ctx: unconfirmed(ctx), want: result.Violations[0], failed: make(map[fingerprint]bool)}
 	sh.best, sh.shrunk = config, Shrunk{Result: result, Runs: 1}
 	if sh.want.Checker != "event limit" {
 		sh.best.EventLimit = 4*result.Counts.Events + 100_000 // smaller runs are not longer
 	}
-	sh.start, sh.servers = sh.best, result.Values["nodes"]
+	sh.start, sh.servers, sh.kinds = sh.best, result.Values["nodes"], result.Injected
+	sh.machines, sh.programs, sh.database = machines, hasPrograms(result), hasDatabase(result)
+	sh.impatient = (machines || sh.programs) && sh.want.Checker == "liveness" && result.Values["bound"] != ""
+	sh.runners = startRunners(sh.ctx, s, machines)
 	_, sh.shrunk.Before = sh.measure()
-	sh.reduce()
-	for n := range uint64(restarts) {
-		if sh.shrunk.After.small() {
-			break
-		}
-		smallest := sh.state
-		sh.best = sh.start
-		if sh.tryAnySeed(sh.start, 1+n*restartSeeds, (1+n)*restartSeeds) {
-			sh.reduce()
-		}
-		if !sh.shrunk.After.less(smallest.shrunk.After) {
-			sh.restore(smallest)
-		}
-	}
-	if !sh.shrunk.Minimal {
-		sh.minimize()
-	}
-	sh.resample()
-	for sh.removeOperationsWithMessages() {
-		sh.minimize()
-	}
+	sh.withShorterBound(sh.reseed)
+	sh.withShorterBound(sh.finish)
+	sh.runners.close()
 	smallest, late := sh.shrunk, errors.Is(ctx.Err(), context.DeadlineExceeded)
-	if smallest.Result != result && child.Of(smallest.Result.World.Context()).Reused() {
-		again, err := Run(context.WithoutCancel(ctx), s.Scenario, smallest.Result.Config) // which confirms a failure
-		if err != nil || again.Verdict != checkers.Violated {
+	if w := smallest.Result.World; smallest.Result != result && (w == nil || child.Of(w.Context()).Reused()) {
+		// This confirms a failure of another process, or of programs that had run before.
+		smallest.Result, err = Run(context.WithoutCancel(ctx), s.Scenario, smallest.Result.Config)
+		if err != nil || smallest.Result.Verdict != checkers.Violated {
 			smallest = Shrunk{Result: result, Runs: smallest.Runs, Before: smallest.Before, After: smallest.Before}
 		}
 	}
@@ -172,14 +173,52 @@ type shrinker struct {
 	want    checkers.Violation // every smaller run must have the same kind of violation
 	start   scenarios.Config   // the run to shrink
 	servers string             // its parameter "nodes"
+	kinds   map[string]int     // how often each kind of fault occurs in it
 	failed  map[fingerprint]bool
+	runners *runners
+	events  uint64 // of all candidates so far
+
+	machines, programs, database bool // the runs have them, and so even small ones are not cheap
+	impatient                    bool // see withShorterBound
+
 	state
+}
+
+// finish makes a run that has been reseeded as small as it can.
+func (sh *shrinker) finish() {
+	sh.minimizeShortPlan()
+	for n := range uint64(restarts) {
+		if sh.shrunk.After.small() {
+			break
+		}
+		smallest := sh.state
+		if sh.tryAnySeed(sh.start, 1+n*restartSeeds, (1+n)*restartSeeds) {
+			sh.reseed()
+			sh.minimizeShortPlan()
+		}
+		if !sh.shrunk.After.less(smallest.shrunk.After) {
+			sh.restore(smallest)
+		}
+	}
+	if !sh.shrunk.Minimal {
+		sh.minimize()
+	}
+	sh.resample()
+	for sh.removeOperationsWithMessages() {
+		sh.minimize()
+	}
 }
 
 // A state is the smallest run found so far.
 type state struct {
-	best   scenarios.Config
-	shrunk Shrunk
+	best     scenarios.Config
+	shrunk   Shrunk
+	measured *measurement // nil until the best run has been measured
+}
+
+type measurement struct {
+	choices []choice.Override
+	size    Size
 }
 
 // restore returns to an earlier state, but keeps the number of runs.
@@ -188,11 +227,9 @@ func (sh *shrinker) restore(s state) {
 	sh.state = s
 }
 
-// reduce makes the best run smaller. It minimizes the run only if few faults are
-// left; otherwise another seed is likely to give a smaller run sooner.
-func (sh *shrinker) reduce() {
-	sh.shrunk.Minimal = false
-	sh.reseed()
+// minimizeShortPlan minimizes the best run only if few faults are left. Otherwise another seed is likely to give a
+// smaller run sooner.
+func (sh *shrinker) minimizeShortPlan() {
 	if len(sh.best.Plan) <= fewFaults {
 		sh.minimize()
 	}
@@ -204,6 +241,9 @@ func (sh *shrinker) running() bool { return sh.ctx.Err() == nil && sh.shrunk.Run
 // measure repeats the best run, and returns its size and the choices with
 // another than the benign answer. If there is no time left, it returns no choices.
 func (sh *shrinker) measure() ([]choice.Override, Size) {
+	if m := sh.measured; m != nil {
+		return m.choices, m.size
+	}
 	config := sh.best
 	config.Decisions = new(choice.Recorder)
 	result, err := sh.Scenario.Run(sh.ctx, config)
@@ -216,80 +256,7 @@ func (sh *shrinker) measure() ([]choice.Override, Size) {
 		sh.best.Overrides = choices // drops overrides that the run does not use
 		sh.shrunk.Result.Config.Overrides = choices
 	}
-	return choices, Size{Nodes: result.Servers, Faults: len(config.Plan), Operations: result.Operations, Choices: len(choices)}
-}
-
-// try runs candidates, several at a time, until one reproduces the violation.
-// That one, the first in order, becomes the best run. Candidates that failed to
-// reproduce it before are skipped.
-func (sh *shrinker) try(candidates []scenarios.Config) (index int, ok bool) {
-	if !sh.running() {
-		return 0, false
-	}
-	var untried []int // indexes of candidates
-	fingerprints := make([]fingerprint, len(candidates))
-	for i := range candidates {
-		if fingerprints[i] = fingerprintOf(&candidates[i]); !sh.failed[fingerprints[i]] {
-			untried = append(untried, i)
-		}
-	}
-	for len(untried) > 0 && sh.running() {
-		batch := untried[:min(sh.Workers, sh.Runs-sh.shrunk.Runs, len(untried))]
-		results := make([]*scenarios.Result, len(batch))
-		var running sync.WaitGroup
-		for i, candidate := range batch {
-			running.Go(func() { results[i] = sh.reproduces(candidates[candidate]) })
-		}
-		running.Wait()
-		for i, result := range results {
-			if sh.failed[fingerprints[batch[i]]] {
-				continue // duplicate within the batch
-			}
-			sh.shrunk.Runs++ // as a single worker would count, so that the budget does not depend on workers
-			if result != nil {
-				sh.best, sh.shrunk.Result = candidates[batch[i]], result
-				if sh.Progress != nil {
-					sh.Progress(&sh.shrunk)
-				}
-				return batch[i], true
-			}
-			sh.failed[fingerprints[batch[i]]] = true
-		}
-		untried = untried[len(batch):]
-	}
-	return 0, false
-}
-
-// A fingerprint identifies a configuration by everything that shrinking changes.
-type fingerprint [sha256.Size]byte
-
-func fingerprintOf(c *scenarios.Config) fingerprint {
-	seed := c.Seed
-	if c.Choices.Benign {
-		seed = 0 // not used
-	}
-	text, err := json.Marshal([]any{seed, c.Choices, c.Parameters, c.Plan, c.Overrides})
-	if err != nil {
-		panic(err) // repro files have the same values
-	}
-	return sha256.Sum256(text)
-}
-
-// keptExcess is how many percent of [checkers.Violation.Excess] a smaller run must have. Without such a limit, the
-// smallest run is always one that barely misses an objective, and no longer shows why.
-const keptExcess = 90
-
-// reproduces runs a candidate and returns its result if it has the wanted kind
-// of violation, otherwise nil.
-func (sh *shrinker) reproduces(config scenarios.Config) *scenarios.Result {
-	result, err := run(sh.ctx, sh.Scenario, config, sh.StuckAfter)
-	switch {
-	case err != nil, result.Verdict != checkers.Violated: // err: the plan does not fit the parameters, for example
-		return nil
-	case !result.Violations[0].SameKind(&sh.want), Known(sh.Ignore, result.Violations):
-		return nil
-	case result.Violations[0].Excess*100 < sh.want.Excess*keptExcess:
-		return nil
-	}
-	return result
+	size := Size{Nodes: result.Servers, Faults: len(config.Plan), Operations: result.Operations, Choices: len(choices)}
+	sh.measured = &measurement{choices, size}
+	return choices, size
 }
