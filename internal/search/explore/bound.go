@@ -2,6 +2,7 @@ package explore
 
 import (
 	"context"
+	"time"
 
 	"seedbed.example/scenarios"
 )
@@ -9,22 +10,38 @@ import (
 // A run that violates liveness goes on until its parameter "bound" has passed, while clients retry and servers
 // restart. With machines or programs that is most of its cost, and each smaller run that still fails pays it again.
 
-// shorterBound is how many times shorter the bound is while such a run is shrunk.
-const shorterBound = 10
+// findShorterBounds divides the bound again and again, as long as the run still fails and has half of the events.
+func (sh *shrinker) findShorterBounds() {
+	const divisor, shortest = 5, time.Second // below that, most timeouts of clients would look like the violation
+	before := sh.state
+	if !sh.machines && !sh.programs || sh.want.Checker != "liveness" || before.shrunk.Result.Values["bound"] == "" {
+		return
+	}
+	for bound := before.shrunk.Result.Values.Duration("bound") / divisor; bound >= shortest; bound /= divisor {
+		events := sh.shrunk.Result.Counts.Events
+		if !sh.tryBound(bound) || sh.shrunk.Result.Counts.Events > events/2 {
+			break
+		}
+		sh.bounds = append(sh.bounds, bound)
+	}
+	sh.restore(before)
+}
 
-// withShorterBound does a step of the shrink with a shorter bound, and then repeats the result with the full one. If
-// that holds, the system was only slow. Then this step and all later ones are done with the full bound.
+func (sh *shrinker) tryBound(bound time.Duration) bool {
+	_, ok := sh.try([]scenarios.Config{withParameter(sh.best, "bound", bound.String())})
+	return ok
+}
+
+// withShorterBound does a step of the shrink with the shortest bound, and then repeats the result with the full one.
+// If that holds, the system was only slow. Then this step and all later ones are done with the next longer bound.
 func (sh *shrinker) withShorterBound(step func()) {
-	if sh.impatient && sh.running() {
-		before, values := sh.state, sh.shrunk.Result.Values
-		shorter := withParameter(sh.best, "bound", (values.Duration("bound") / shorterBound).String())
-		if _, ok := sh.try([]scenarios.Config{shorter}); ok {
-			if step(); sh.confirm(withParameter(sh.best, "bound", values["bound"])) {
+	for before := sh.state; len(sh.bounds) > 0 && sh.running(); sh.bounds = sh.bounds[:len(sh.bounds)-1] {
+		if sh.tryBound(sh.bounds[len(sh.bounds)-1]) {
+			if step(); sh.confirm(withParameter(sh.best, "bound", before.shrunk.Result.Values["bound"])) {
 				return
 			}
 		}
 		sh.restore(before)
-		sh.impatient = false
 	}
 	step()
 }

@@ -144,9 +144,9 @@ func (s Shrink) From(ctx context.Context, result *scenarios.Result) (_ *Shrunk, 
 	}
 	sh.start, sh.servers, sh.kinds = sh.best, result.Values["nodes"], result.Injected
 	sh.machines, sh.programs, sh.database = machines, hasPrograms(result), hasDatabase(result)
-	sh.impatient = (machines || sh.programs) && sh.want.Checker == "liveness" && result.Values["bound"] != ""
 	sh.runners = startRunners(sh.ctx, s, machines)
 	_, sh.shrunk.Before = sh.measure()
+	sh.findShorterBounds()
 	sh.withShorterBound(sh.reseed)
 	sh.withShorterBound(sh.finish)
 	sh.runners.close()
@@ -176,10 +176,10 @@ type shrinker struct {
 	kinds   map[string]int     // how often each kind of fault occurs in it
 	failed  map[fingerprint]bool
 	runners *runners
-	events  uint64 // of all candidates so far
+	events  uint64          // of all candidates so far
+	bounds  []time.Duration // see withShorterBound; the shortest is the last
 
 	machines, programs, database bool // the runs have them, and so even small ones are not cheap
-	impatient                    bool // see withShorterBound
 
 	state
 }
