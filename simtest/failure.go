@@ -217,7 +217,7 @@ func size(s *explore.Shrunk) string {
 	switch {
 	case s.Before.Faults+s.Before.Operations == 0:
 		return late
-	case s.Before == s.After:
+	case s.Before.Faults == s.After.Faults && s.Before.Operations == s.After.Operations:
 		return fmt.Sprintf("\n\nThe run has %d %s and %d operations.",
 			s.Before.Faults, faults, s.Before.Operations) + late
 	}

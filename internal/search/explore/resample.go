@@ -31,8 +31,8 @@ const (
 	maxMinimizedMachines = 2
 )
 
-// patience is the number of events after which sampling gives up, if no sample has failed and the best run is small
-// already.
+// patience is the number of events after which sampling gives up, if no sample has failed and there is little to
+// gain: the best run is tiny, or it is small and has machines.
 const patience = 800_000
 
 // A sampler describes how to draw random small runs.
@@ -83,7 +83,8 @@ func (sh *shrinker) resample() {
 func (sh *shrinker) trySamples(s sampler, from uint64) (next uint64) {
 	n, giveUp := int(min(s.samples, sh.maxSamples()))-int(from), sh.events+patience
 	sample := func(i int) scenarios.Config { return sh.sample(s, from+uint64(i)) }
-	more := func() bool { return sh.running() && (sh.events < giveUp || !sh.shrunk.After.small()) }
+	enough := sh.shrunk.After.tiny() || sh.machines && sh.shrunk.After.small()
+	more := func() bool { return sh.running() && !(enough && sh.events >= giveUp) }
 	if i, ok := sh.tryEach(max(n, 0), sample, more); ok {
 		next = from + uint64(i) + 1
 	}

@@ -86,6 +86,9 @@ const (
 
 func (s Size) small() bool { return s.Faults <= fewFaults && s.Operations <= fewOperations }
 
+// tiny reports whether a run takes no more effort than one fault and four operations.
+func (s Size) tiny() bool { return !(Size{Faults: 1, Operations: 4}).less(s) }
+
 // less compares the effort to understand a run. A fault counts as much as four
 // operations.
 func (s Size) less(other Size) bool {
@@ -108,11 +111,16 @@ func (s Shrink) Run(ctx context.Context, config scenarios.Config) (*Shrunk, erro
 	if err != nil {
 		return nil, err
 	}
-	return s.From(ctx, result)
+	return s.shrink(ctx, result, true)
 }
 
-// From is like [Shrink.Run] for a run that has just been made.
-func (s Shrink) From(ctx context.Context, result *scenarios.Result) (_ *Shrunk, err error) {
+// From is like [Shrink.Run] for a run that has just been made. It does not repeat that run, which is the costliest of
+// all, and so [Shrunk.Before] has no number of choices.
+func (s Shrink) From(ctx context.Context, result *scenarios.Result) (*Shrunk, error) {
+	return s.shrink(ctx, result, false)
+}
+
+func (s Shrink) shrink(ctx context.Context, result *scenarios.Result, countChoices bool) (_ *Shrunk, err error) {
 	if result.Verdict != checkers.Violated {
 		return nil, fmt.Errorf("%w: the run %s", ErrNothing, result.Verdict)
 	}
@@ -145,7 +153,10 @@ func (s Shrink) From(ctx context.Context, result *scenarios.Result) (_ *Shrunk, 
 	sh.start, sh.servers, sh.kinds = sh.best, result.Values["nodes"], result.Injected
 	sh.machines, sh.programs, sh.database = machines, hasPrograms(result), hasDatabase(result)
 	sh.runners = startRunners(sh.ctx, s, machines)
-	_, sh.shrunk.Before = sh.measure()
+	sh.shrunk.Before = Size{Nodes: result.Servers, Faults: len(result.Plan), Operations: result.Operations}
+	if countChoices {
+		_, sh.shrunk.Before = sh.measure()
+	}
 	sh.findShorterBounds()
 	sh.withShorterBound(sh.reseed)
 	sh.withShorterBound(sh.finish)
