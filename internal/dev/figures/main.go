@@ -1,6 +1,8 @@
 // Command figures measures the tables of docs.
 //
-//	go run ./internal/dev/figures speed             benchmarks with their baselines and budgets
+//	go run ./internal/dev/figures speed             the time from go test to an explained failure, and its goals
+//	go run ./internal/dev/figures hunts             memory and runs of long hunts, on one core and on two
+//	go run ./internal/dev/figures engine            benchmarks with their baselines and budgets
 //	go run ./internal/dev/figures growth            CPU time and memory of each scenario at three sizes
 //	go run ./internal/dev/figures histories         CPU time and memory to read and check long histories
 //	go run ./internal/dev/figures mistakes          runs needed to find each planted mistake
@@ -22,6 +24,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -50,8 +53,9 @@ func main() {
 	count := flag.Int("count", 5, "runs of each benchmark; the table has the median")
 	maxRuns := flag.Uint64("max-runs", 20_000, "mistakes, strategies: maximum number of runs per hunt")
 	processes := flag.Int("processes", 200, "repeatability: processes that run the components; machines: a quarter of those of each program; programs: a tenth")
-	hunt := flag.Duration("hunt", time.Hour, "systems: CPU time of the hunts in each, with those of earlier calls")
-	match := flag.String("match", "", "only mistakes whose ID, or programs and scenarios whose name matches this regular expression")
+	hunt := flag.Duration("hunt", 0, "systems: CPU time of the hunts in each, with those of earlier calls (default 1h); "+
+		"hunts: the length of each (default 10m)")
+	match := flag.String("match", "", "only mistakes whose ID, or programs, scenarios and goals whose name matches this regular expression")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
@@ -61,13 +65,13 @@ func main() {
 	}
 }
 
-const known = "speed, growth, histories, mistakes, strategies, shrinks, survival, repeatability, schedules, bubblecosts, machines, programs, bugs or systems"
+const known = "speed, hunts, engine, growth, histories, mistakes, strategies, shrinks, survival, repeatability, schedules, bubblecosts, machines, programs, bugs or systems"
 
 // selectable lists the tables with rows for each mistake or program.
-var selectable = []string{"growth", "histories", "mistakes", "strategies", "shrinks", "machines", "programs", "bugs", "systems"}
+var selectable = []string{"speed", "hunts", "growth", "histories", "mistakes", "strategies", "shrinks", "machines", "programs", "bugs", "systems"}
 
 // timed lists the tables whose figures depend on the computer.
-var timed = []string{"speed", "growth", "histories", "bubblecosts", "machines", "programs", "bugs"}
+var timed = []string{"speed", "hunts", "engine", "growth", "histories", "bubblecosts", "machines", "programs", "bugs"}
 
 // computer names the CPU, if the system tells, and the number of cores.
 func computer() string {
@@ -88,7 +92,11 @@ func run(ctx context.Context, tables []string, write bool, starts, count, proces
 		var err error
 		switch name {
 		case "speed":
-			text, err = speed(ctx, count)
+			text, err = speed(ctx, count, match)
+		case "hunts":
+			text, err = longHunts(ctx, cmp.Or(hunt, 10*time.Minute), match)
+		case "engine":
+			text, err = engine(ctx, count)
 		case "growth":
 			text, err = growth(ctx, match)
 		case "histories":
@@ -114,7 +122,7 @@ func run(ctx context.Context, tables []string, write bool, starts, count, proces
 		case "bugs":
 			text, err = knownBugs(ctx, starts, match, write)
 		case "systems":
-			text, err = currentReleases(ctx, hunt, match)
+			text, err = currentReleases(ctx, cmp.Or(hunt, time.Hour), match)
 		default:
 			err = fmt.Errorf("unknown table %q: want %s", name, known)
 		}
@@ -142,7 +150,7 @@ var measurements = filepath.Join("docs", "measurements")
 // fileOf returns the file that contains a table.
 func fileOf(name string) string {
 	switch name {
-	case "growth", "histories":
+	case "hunts", "engine", "growth", "histories":
 		return filepath.Join(measurements, "speed.md")
 	case "mistakes":
 		return filepath.Join(measurements, "zoo.md")

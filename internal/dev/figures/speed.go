@@ -1,175 +1,112 @@
 package main
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
-	"slices"
-	"strings"
+	"regexp"
 
 	"golang.org/x/exp/stats"
-	"golang.org/x/perf/benchfmt"
 )
 
-// A figure is one row of the table: a benchmark, the benchmark that is its
-// floor if there is one, and its budget.
-type figure struct {
-	what, benchmark, floor, unit string
-	budget                       float64 // in unit; 0 if there is none
-	ratio                        float64 // the budget as a multiple of the floor; 0 if there is none
+// A goal is a row of the table of speed: two things that are measured in turn, and a limit for their ratio.
+type goal struct {
+	what, baseline string
+	unit           string
+	limit          float64
+	atLeast        bool // more is better
+	prepare        func(*workspace) (pair, error)
 }
 
-// figures names benchmarks without the prefix Benchmark and without the number
-// of threads.
-var figures = []figure{
-	{what: "deliver one message: network, queue, hash, dispatch", benchmark: "Deliver", floor: "DeliverFloor", unit: "sec/op", budget: 100e-9},
-	{what: "queue, push and pop with 100 events pending", benchmark: "Queue/100", floor: "Queue/100-floor", unit: "sec/op", ratio: 1.3},
-	{what: "queue, push and pop with 100,000 events pending", benchmark: "Queue/100000", floor: "Queue/100000-floor", unit: "sec/op", ratio: 1.3},
-	{what: "one choice", benchmark: "Choose", floor: "ChooseFloor", unit: "sec/op", budget: 5e-9},
-	{what: "switch to a process and back", benchmark: "ProcessSwitch", floor: "ProcessSwitchFloor", unit: "sec/op", budget: 120e-9},
-	{what: "disk, write 100 bytes and fsync", benchmark: "DiskWriteSync", floor: "DiskWriteSyncFloor", unit: "sec/op"},
-	{what: "idle Raft with five nodes, a heartbeat every 100 ms", benchmark: "Idle/100ms", floor: "EtcdIdle/100ms", unit: "sim-s/wall-s", budget: 50_000},
-	{what: "the same with a heartbeat every 50 ms", benchmark: "Idle/50ms", floor: "EtcdIdle/50ms", unit: "sim-s/wall-s"},
-	{what: "the same with 100 commits per second", benchmark: "HundredCommitsPerSecond", floor: "EtcdHundredCommitsPerSecond", unit: "sim-s/wall-s", budget: 3_000},
-	{what: "a run of `raft` with 5 nodes, 5 clients, 200 operations and faults, one core", benchmark: "Hunt/1-worker", unit: "runs/s"},
-	{what: "the same on all cores", benchmark: "Hunt/all-cores", unit: "runs/s", budget: 1000.0 / 3},
+// A pair measures today's code and then the baseline, once each.
+type pair func() (value, baseline float64, err error)
+
+// inTurn makes a pair of two measurements.
+func inTurn(today, baseline func() (float64, error)) pair {
+	return func() (value, base float64, err error) {
+		if value, err = today(); err == nil {
+			base, err = baseline()
+		}
+		return value, base, err
+	}
 }
 
-// benchmarkPackages have the benchmarks of the main module.
-var benchmarkPackages = []string{"./sim/choice", "./sim", "./storage", "./protocols/raft", "./internal/search/explore"}
+var goals = []goal{
+	{"deliver one message", "a bare loop", "ns", 2, false, delivery},
+	{"runs of `raft`", "the release", "per CPU s", 1.5, true, runsOf("raft", 400)},
+	{"runs of `paxos`", "the release", "per CPU s", 1.5, true, runsOf("paxos", 1000)},
+	{"runs of `saga`", "the release", "per CPU s", 1.5, true, runsOf("saga", 200)},
+	{"runs of `transaction`", "the release", "per CPU s", 1.5, true, runsOf("transaction", 300)},
+	{"three etcd servers on machines", "the real kernel", "CPU ms", 0.6, false, etcdOnMachines},
+	{"hashicorp/raft as programs", "as machines", "CPU ms", 2, false, raftAsPrograms},
+	{"shrink the README's stale read", "the release", "s", 1.0 / 3, false, shrinkStaleRead},
+	{"shrink a lost write of a machine", "the release", "s", 1.0 / 3, false, shrinkLostWrite},
+	{"shrink a dual write with PostgreSQL", "commit " + beforeWorkers, "s", 1.0 / 3, false, shrinkDualWrite},
+	{"first test with a machine, empty caches", "the release", "CPU s", 2.0 / 3, false, firstTest},
+	{"change a line of a machine, `simtest`", "a plain build and test", "s", 2, false, change(simtest, false)},
+	{"change a line of a machine, `go test`", "a plain build and test", "s", 2, false, change(goTest, false)},
+	{"change a line of a program, `simtest`", "a plain build and test", "s", 2, false, change(simtest, true)},
+	{"change a line of a program, `go test`", "a plain build and test", "s", 2, false, change(goTest, true)},
+	{"the README's first command, empty caches", "that of the release", "CPU s", 0.7, false, firstCommand},
+}
 
-// floorsModule has the floors that need another library.
-const floorsModule = "internal/dev/floors"
-
-// speed runs the benchmarks and makes the table of their medians.
-func speed(ctx context.Context, count int) (string, error) {
-	main, err := runBenchmarks(ctx, ".", count, benchmarkPackages...)
+// speed measures each goal count times, and makes the table of the medians.
+func speed(ctx context.Context, count int, match string) (string, error) {
+	matching, err := regexp.Compile(match)
 	if err != nil {
 		return "", err
 	}
-	floors, err := runBenchmarks(ctx, floorsModule, count, ".")
+	w, err := newWorkspace(ctx)
 	if err != nil {
 		return "", err
 	}
-	measured, err := medians(append(main, floors...))
-	if err != nil {
-		return "", err
-	}
-	rows := table{{"what", "measured", "baseline", "ratio", "budget"}}
-	for _, f := range figures {
-		row, err := f.row(measured)
+	defer w.remove()
+	rows := table{{"what", "measured", "baseline", "ratio (range)", "goal"}}
+	for _, g := range goals {
+		if !matching.MatchString(g.what) {
+			continue
+		}
+		row, err := g.measure(w, count)
 		if err != nil {
-			return "", err
+			return rows.String(), fmt.Errorf("%s: %w", g.what, err)
 		}
 		rows = append(rows, row)
+		fmt.Fprintln(os.Stderr, row)
 	}
-	one, all := measured[key{"Hunt/1-worker", "runs/s"}], measured[key{"Hunt/all-cores", "runs/s"}]
-	speedup, allocations := all/one, measured[key{"Deliver", "allocs/op"}]
-	rows = append(rows,
-		[]string{"speedup of a hunt on all cores", fmt.Sprintf("%.2f", speedup), "", "", "1.8" + verdict(speedup >= 1.8)},
-		[]string{"allocations of the engine per message", fmt.Sprint(allocations), "", "", "0" + verdict(allocations == 0)})
 	return rows.String(), nil
 }
 
-// functions returns the names of the benchmark functions in the table.
-func functions() []string {
-	var names []string
-	for _, f := range figures {
-		for _, name := range []string{f.benchmark, f.floor} {
-			if name, _, _ = strings.Cut(name, "/"); name != "" && !slices.Contains(names, name) {
-				names = append(names, name)
-			}
-		}
-	}
-	return names
-}
-
-// runBenchmarks runs the benchmarks of the table that the packages have, in the
-// module of a directory.
-func runBenchmarks(ctx context.Context, module string, count int, packages ...string) ([]byte, error) {
-	pattern := "^Benchmark(" + strings.Join(functions(), "|") + ")$"
-	command := exec.CommandContext(ctx, "go", append([]string{"test", "-run", "^$", "-bench", pattern, "-count", fmt.Sprint(count), "-p", "1"}, packages...)...)
-	command.Dir, command.Stderr = module, os.Stderr
-	out, err := command.Output()
+// measure returns the row of a goal. Its ratio is the median of the ratios of the pairs, so that a drift of the
+// computer's speed cancels out.
+func (g goal) measure(w *workspace, count int) ([]string, error) {
+	next, err := g.prepare(w)
 	if err != nil {
-		return nil, fmt.Errorf("%w\n%s", err, out)
-	}
-	return out, nil
-}
-
-type key struct{ benchmark, unit string }
-
-// medians parses the output of go test.
-func medians(out []byte) (map[key]float64, error) {
-	values := make(map[key][]float64)
-	reader := benchfmt.NewReader(bytes.NewReader(out), "go test")
-	for reader.Scan() {
-		result, ok := reader.Result().(*benchfmt.Result)
-		if !ok {
-			continue
-		}
-		name := string(result.Name.Full())
-		if i := strings.LastIndexByte(name, '-'); i >= 0 && strings.Trim(name[i+1:], "0123456789") == "" {
-			name = name[:i] // the number of threads
-		}
-		for _, v := range result.Values {
-			k := key{name, v.Unit}
-			values[k] = append(values[k], v.Value)
-		}
-	}
-	if err := reader.Err(); err != nil {
 		return nil, err
 	}
-	medians := make(map[key]float64)
-	for k, all := range values {
-		medians[k] = stats.Median(all)
-	}
-	return medians, nil
-}
-
-func (f figure) row(measured map[key]float64) ([]string, error) {
-	value, ok := measured[key{f.benchmark, f.unit}]
-	if !ok {
-		return nil, fmt.Errorf("no benchmark %s printed a value in %s", f.benchmark, f.unit)
-	}
-	row := []string{f.what, f.format(value), "", "", ""}
-	if f.floor != "" {
-		floor, ok := measured[key{f.floor, f.unit}]
-		if !ok {
-			return nil, fmt.Errorf("no benchmark %s printed a value in %s", f.floor, f.unit)
+	var values, baselines, ratios []float64
+	for i := range max(count, 1) {
+		value, baseline, err := next()
+		if err != nil {
+			return nil, err
 		}
-		row[2], row[3] = f.format(floor), fmt.Sprintf("%.2f", value/floor)
+		fmt.Fprintf(os.Stderr, "%s, %d of %d: %.4g against %.4g %s\n", g.what, i+1, count, value, baseline, g.unit)
+		values, baselines, ratios = append(values, value), append(baselines, baseline), append(ratios, value/baseline)
 	}
-	switch {
-	case f.budget > 0:
-		row[4] = f.format(f.budget)
-	case f.ratio > 0:
-		row[4] = fmt.Sprintf("%.1f times the baseline", f.ratio)
+	ratio := stats.Quantiles(ratios, 0.5, 0, 1)
+	limit := fmt.Sprintf("at most %.2f%s", g.limit, verdict(ratio[0] <= g.limit))
+	if g.atLeast {
+		limit = fmt.Sprintf("at least %.2f%s", g.limit, verdict(ratio[0] >= g.limit))
 	}
-	if budget := cmp.Or(f.budget, f.ratio*measured[key{f.floor, f.unit}]); budget > 0 {
-		row[4] += verdict(f.unit == "sec/op" && value <= budget || f.unit != "sec/op" && value >= budget)
-	}
-	return row, nil
+	return []string{
+		g.what, threeDigits(stats.Median(values)) + " " + g.unit,
+		g.baseline + ": " + threeDigits(stats.Median(baselines)),
+		fmt.Sprintf("%.2f (%.2f to %.2f)", ratio[0], ratio[1], ratio[2]), limit,
+	}, nil
 }
 
-// verdict is what follows a budget in the table.
-func verdict(met bool) string {
-	if met {
-		return ": met"
+func threeDigits(value float64) string {
+	if value >= 100 {
+		return fmt.Sprintf("%.0f", value)
 	}
-	return ": **missed**"
-}
-
-func (f figure) format(value float64) string {
-	switch {
-	case f.unit != "sec/op":
-		return fmt.Sprintf("%.0f %s", value, strings.ReplaceAll(f.unit, "sim-s/wall-s", "s/s"))
-	case value < 1e-8:
-		return fmt.Sprintf("%.1f ns", value*1e9)
-	default:
-		return fmt.Sprintf("%.0f ns", value*1e9)
-	}
+	return fmt.Sprintf("%#.3g", value)
 }
