@@ -4,7 +4,11 @@ import (
 	"flag"
 	"fmt"
 	"regexp"
+	"runtime/debug"
 	"strings"
+
+	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/guest/overlay"
 )
 
 // testPattern returns the pattern that selects one test or subtest.
@@ -18,7 +22,11 @@ func testPattern(test string) string {
 
 // testCommand returns the command that runs one test or subtest.
 func testCommand(test string) string {
-	return "go test -run " + quote(testPattern(test)) + " " + packagePath() + ownFlags(flag.CommandLine)
+	command := "go test"
+	if info, ok := debug.ReadBuildInfo(); ok && overlay.IsFirstBuild(info) { // go test would compile it all again
+		command = "go run " + module.Path + "/cmd/simtest"
+	}
+	return command + " -run " + quote(testPattern(test)) + " " + packagePath() + ownFlags(flag.CommandLine)
 }
 
 // ownFlags returns the flags that were given and are not those of go test. The world can depend on them.

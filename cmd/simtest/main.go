@@ -1,6 +1,7 @@
 // Command simtest is go test for packages whose tests have simulated machines or programs.
 //
-//	go run seedbed.example/cmd/simtest [FLAGS OF go test] [PACKAGES]
+//	go mod edit -tool seedbed.example/cmd/simtest
+//	go tool simtest [FLAGS OF go test] [PACKAGES]
 //
 // Such tests need a patched Go runtime. With go test they are built without it, and then build themselves again.
 // Simtest builds them with it at once, and prints its progress. It runs go vet only if the flag -vet asks for it.
@@ -24,7 +25,7 @@ import (
 	"seedbed.example/internal/guest/overlay"
 )
 
-const usage = `usage: go run seedbed.example/cmd/simtest [FLAGS OF go test] [PACKAGES]
+const usage = `usage: go tool simtest [FLAGS OF go test] [PACKAGES]
 
 Simtest is go test for tests with simulated machines or programs. It builds them once, with the
 patched Go runtime, where go test builds them twice. For the flags, run: go help testflag
@@ -54,36 +55,25 @@ func run(ctx context.Context, args []string) error {
 	directories, args := goflags.Take(args, "C")
 	for _, directory := range directories {
 		if err := os.Chdir(directory); err != nil {
-			return fmt.Errorf("-C: %w", err)
+			return fmt.Errorf("-C needs a directory: %w", err)
 		}
 	}
-	cmd, err := goTest(ctx, args)
-	if err != nil {
-		return err
+	// Where there can be no machines, or -overlay is taken, the other tests run, and those with machines say what
+	// they lack.
+	cmd := exec.CommandContext(ctx, "go", append([]string{"test"}, args...)...)
+	if runtime.GOOS == "linux" {
+		toolchain, err := overlay.ForMachines(ctx, ".", os.Environ())
+		if err != nil {
+			return err
+		}
+		if defaults := goflags.Words(toolchain.Flags); !goflags.Has(slices.Concat(defaults, args), "overlay") {
+			cmd = toolchain.Command(ctx, "test", forMachines(defaults, args)...)
+			defer toolchain.ShowProgress(cmd, os.Stderr, "the tests")()
+		}
 	}
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	defer overlay.ShowProgress(cmd, os.Stderr, "the tests")()
 	return cmd.Run()
-}
-
-// goTest returns the go command. Where there can be no machines, or -overlay is taken, that is plain go test: the
-// other tests run, and those with machines say what they lack.
-func goTest(ctx context.Context, args []string) (*exec.Cmd, error) {
-	plain := exec.CommandContext(ctx, "go", append([]string{"test"}, args...)...)
-	plain.Env = os.Environ()
-	if runtime.GOOS != "linux" {
-		return plain, nil
-	}
-	toolchain, err := overlay.ForMachines(ctx, ".", os.Environ())
-	if err != nil {
-		return nil, err
-	}
-	defaults := goflags.Words(toolchain.Flags)
-	if goflags.Has(slices.Concat(defaults, args), "overlay") {
-		return plain, nil
-	}
-	return toolchain.Command(ctx, "test", forMachines(defaults, args)...), nil
 }
 
 // forMachines adds what machines need to the arguments of go test. Defaults are the flags of GOFLAGS.

@@ -73,3 +73,5 @@ require (
 )
 
 replace seedbed.example => ../..
+
+tool seedbed.example/cmd/simtest

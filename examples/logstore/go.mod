@@ -21,3 +21,5 @@ require (
 )
 
 replace seedbed.example => ../..
+
+tool seedbed.example/cmd/simtest

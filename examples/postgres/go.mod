@@ -27,3 +27,5 @@ require (
 )
 
 replace seedbed.example => ../..
+
+tool seedbed.example/cmd/simtest

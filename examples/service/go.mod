@@ -25,3 +25,5 @@ require (
 )
 
 replace seedbed.example => ../..
+
+tool seedbed.example/cmd/simtest

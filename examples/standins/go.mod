@@ -50,3 +50,5 @@ require (
 )
 
 replace seedbed.example => ../..
+
+tool seedbed.example/cmd/simtest

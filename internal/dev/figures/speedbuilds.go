@@ -7,8 +7,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-
-	"seedbed.example/internal/base/module"
 )
 
 // This file measures the goals for builds.
@@ -16,7 +14,7 @@ import (
 // The two ways to run tests with machines.
 var (
 	goTest  = []string{"go", "test"}
-	simtest = []string{"go", "run", module.Path + "/cmd/simtest"}
+	simtest = []string{"go", "tool", "simtest"}
 )
 
 // firstSeed makes a test of examples/logstore hold, and take little more than its build.
@@ -78,7 +76,7 @@ func change(command []string, asProgram bool) func(*workspace) (pair, error) {
 		}
 		plain := []string{"go", "test", "-run=^$"}
 		if asProgram {
-			plain = []string{"sh", "-c", "go build ./server && go test -run='^$'"}
+			plain = []string{"sh", "-c", "go build -o binary ./server && go test -run='^$'"}
 		}
 		port := `ListenAndServe(":8080"`
 		after := func(args []string) func() (float64, error) {

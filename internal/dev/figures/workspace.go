@@ -106,7 +106,7 @@ func (w *workspace) commands(names ...string) (paths []string, err error) {
 // tests builds the tests of a directory of this repository for machines, and returns the path of the binary.
 func (w *workspace) tests(dir string) (string, error) {
 	binary := filepath.Join(w.root, filepath.Base(dir)+".test")
-	_, err := w.run(".", 0, nil, "go", "run", "./cmd/simtest", "-C", dir, "-c", "-o", binary, "-gcflags=all=-dwarf=false")
+	_, err := w.run(".", 0, nil, "go", "tool", "simtest", "-C", dir, "-c", "-o", binary, "-gcflags=all=-dwarf=false")
 	return binary, err
 }
 

@@ -27,6 +27,8 @@ const (
 
 	sameVersion = "(?s)building this binary again.*version 7" // the first binary prints it too
 
+	simtest = "go run seedbed.example/cmd/simtest "
+
 	withC = `export CGO_ENABLED=1; mkdir c
 		printf 'package c\n// static void f(void) {}\nimport "C"\nfunc F() { C.f() }' >c/c.go
 		echo 'package main; import ("testing"; "example.com/p/c"; "seedbed.example/scenarios"
@@ -96,6 +98,16 @@ func TestSecondBuild(t *testing.T) {
 			{ read -r building; kill $!; cat; } <err; wait $!`, 143, "interrupted while building"},
 		"built in a repository": {`git init -q; git add .; git -c user.name=a -c user.email=a@example.com commit -qm a
 			export GOFLAGS=-buildvcs=true; go build -o x; ./x simulate`, 0, "year 2020"},
+
+		"simtest": {simtest + "-run Fails 2>&1 | tee out; ! grep 'binary again' out", 0,
+			"(?s)" + fails + ".*Run again: SEEDBED_SEED=0 go run seedbed.example/cmd/simtest -run"},
+		"simtest with flags": {simtest + "-ldflags '-s -X example.com/p.version=7' -run 'Holds|Version' | tee out\n" +
+			"! grep 'binary again' out", 0, "version 7"},
+		"simtest with C code": {withC + simtest + "-run CallsC", 1,
+			"(?s)binary again, with pure Go packages.*unknown: .*server calls C code"},
+		"simtest, compiled": {simtest + "-c -o x; mkdir d; cd d; PATH= ../x -test.run Fails", 1, fails},
+		"simtest, own overlay": {`echo '{"Replace": {}}' >o.json; ` + simtest + "-overlay o.json -run Holds", 1,
+			refused + ".*-overlay=o.json"},
 
 		"seedbed test":     {"seedbed test -run Fails", 1, fails},
 		"seedbed env":      {`eval "$(seedbed env)"; go test -count=1 -run Holds .`, 0, "ok"},

@@ -50,15 +50,16 @@ func ownTests(t *testing.T, dir string, adapt func(string)) {
 func TestREADME(t *testing.T) {
 	p := readPage(t, "README.md")
 
-	found := p.run(t, clone(), "go test -C examples/logstore", 1, "log corrupt")
+	found := p.run(t, clone(), "go tool simtest -C examples/logstore", 1, "log corrupt", "!binary again",
+		`(?s)shrunk for up to a minute\n +liveness: .*--- FAIL`)
 	// A busy computer stops shrinking early, so the steps are compared with those of a run that was shrunk to its end.
 	const saved = "examples/logstore/testdata/seedbed/TestStore/"
 	run(t, clone(), "rm "+saved+"*; cp internal/dev/outside/testdata/logstore.repro.json "+saved, 0)
-	p.shows(t, "log corrupt", found+p.run(t, clone(), "go test -C examples/logstore", 1))
+	p.shows(t, "log corrupt", found+p.run(t, clone(), "go tool simtest -C examples/logstore", 1))
 
 	service := filepath.Join(clone(), "examples", "service")
 	checkExcerpt(t, p, only(t, p.code(), 1)[0], read(t, service+"/service_test.go"))
-	if command := p.take(t, "go test -C examples/service"); !testing.Short() { // SQLite takes minutes to compile
+	if command := p.take(t, "go tool simtest -C examples/service"); !testing.Short() { // SQLite takes minutes to compile
 		p.shows(t, "upgrade kv", failService(t, service, "cd ../..; "+command))
 		run(t, service, "rm -r testdata", 0)
 	}
@@ -193,7 +194,7 @@ func TestMachines(t *testing.T) {
 	code := only(t, p.code(), 4)
 
 	// This replays the failure that TestREADME has saved, if that has run.
-	run(t, clone(), p.take(t, "cd examples/logstore")+"\n"+p.take(t, "go test"), 1, "log corrupt")
+	run(t, clone(), p.take(t, "cd examples/logstore")+"\n"+p.take(t, "go tool simtest"), 1, "log corrupt")
 
 	run(t, clone(), "rm -r examples/logstore/testdata", 0)
 
@@ -203,6 +204,8 @@ func TestMachines(t *testing.T) {
 	ownStore(t, dir, code[0]+withCommand+strings.NewReplacer("// client", code[2], "// disk", code[3]).Replace(fragments))
 	makeMain(t, dir)
 	run(t, dir, "go mod edit -require seedbed.example@v0.0.0 -replace seedbed.example=../seedbed; go mod tidy", 0)
+	p.run(t, dir, "go mod edit -tool *", 0)
+	p.run(t, dir, "go tool simtest", 1, "FAIL: TestStore", "log corrupt", "!binary again")
 	p.run(t, dir, "go test", 1, "FAIL: TestStore", "log corrupt", "!FAIL: TestFragments")
 	p.run(t, dir, "seedbed test", 1, "log corrupt")
 	p.run(t, dir, "seedbed test -ldflags=-s=false", 1, "log corrupt", "!building this binary again")

@@ -16,7 +16,7 @@ func TestPostgresGuide(t *testing.T) {
 		checkExcerpt(t, p, fix, service)
 	}
 
-	p.run(t, dir, "go test", 0, "PASS")
+	p.run(t, dir, "go tool simtest", 0, "PASS")
 
 	const saved = "testdata/seedbed/TestOrders/"
 	for _, bug := range []struct{ name, violation string }{

@@ -44,7 +44,7 @@ func fixService(t *testing.T, dir string) {
 
 // The planted bug needs both releases to run at the same time, and the service has no other.
 func TestServiceFailsOnlyInARollingUpgrade(t *testing.T) {
-	const seeds, hold = "SEEDBED_SEEDS=500 go test -v -timeout 0", "500 seeds hold"
+	const seeds, hold = "SEEDBED_SEEDS=500 go tool simtest -v -timeout 0", "500 seeds hold"
 	for _, release := range []string{"old", "next"} {
 		t.Run(release+" alone", func(t *testing.T) {
 			dir := ownService(t)
@@ -57,13 +57,13 @@ func TestServiceFailsOnlyInARollingUpgrade(t *testing.T) {
 		write(t, dir+"/plan.json", `[
 			{"at": "2s", "for": "1s", "fault": "crash", "nodes": [1, 2, 3]},
 			{"at": "2.5s", "fault": "upgrade", "nodes": [1, 2, 3], "version": 1, "every": "2ms", "grace": "1ms"}]`)
-		run(t, dir, "SEEDBED_SET=faults=plan.json SEEDBED_SEEDS=100 go test -v", 0, "100 seeds hold")
+		run(t, dir, "SEEDBED_SET=faults=plan.json SEEDBED_SEEDS=100 go tool simtest -v", 0, "100 seeds hold")
 	})
 	t.Run("fixed", func(t *testing.T) {
 		dir := ownService(t)
 		fixService(t, dir)
 		run(t, dir, seeds, 0, hold)
-		run(t, dir, "SEEDBED_SET=faults=deploy SEEDBED_SEEDS=200 go test -v -timeout 0", 0, "200 seeds hold")
+		run(t, dir, "SEEDBED_SET=faults=deploy SEEDBED_SEEDS=200 go tool simtest -v -timeout 0", 0, "200 seeds hold")
 	})
 }
 
@@ -78,31 +78,32 @@ func TestServiceGuide(t *testing.T) {
 	}
 
 	run(t, dir, `rm service_test.go; go mod edit -droprequire seedbed.example -dropreplace seedbed.example
+		go mod edit -droptool seedbed.example/cmd/simtest
 		go mod tidy; ! grep seedbed go.mod`, 0)
 	write(t, dir+"/start_test.go", start)
 	run(t, dir, p.take(t, "go mod edit *")+"\n"+p.take(t, "go mod tidy"), 0)
-	p.shows(t, "keeps exiting", p.run(t, dir, "go test -run TestStart", 1))
+	p.shows(t, "keeps exiting", p.run(t, dir, "go tool simtest -run TestStart", 1))
 	run(t, dir, "rm -r start_test.go testdata", 0)
 
 	write(t, dir+"/service_test.go", test)
 	run(t, dir, "go mod tidy", 0)
-	p.shows(t, "How it happened", failService(t, dir, p.take(t, "go test")))
+	p.shows(t, "How it happened", failService(t, dir, p.take(t, "go tool simtest")))
 	fixService(t, dir)
-	run(t, dir, "SEEDBED_SEEDS=1 go test -v", 0, "fixed")
+	run(t, dir, "SEEDBED_SEEDS=1 go tool simtest -v", 0, "fixed")
 	run(t, dir, "rm -r testdata", 0)
 
 	const few, why = "SEEDBED_SEEDS=50 ", "another test runs hundreds of seeds"
 	run(t, dir, p.bounded(t, "SEEDBED_SEEDS=*", "5000", "50", why), 0, `50 seeds hold.* \d+ operations`)
 	run(t, dir, p.bounded(t, "SEEDBED_SET=*", "", few, why), 0, "PASS")
 	p.run(t, dir, "SEEDBED_DOCTOR=*", 0, "PASS")
-	run(t, dir, p.bounded(t, "go test -cover *", "", few, why), 0, `coverage: [6-9]\d`)
+	run(t, dir, p.bounded(t, "go tool simtest -cover *", "", few, why), 0, `coverage: [6-9]\d`)
 
 	const setup = "\t\treturn scenarios.Setup{"
 	replace(t, dir+"/service_test.go", setup, smokeTest+setup)
 	replace(t, dir+"/service_test.go", `"testing"`, `"testing"; "time"`)
-	run(t, dir, few+"go test", 0, "PASS")
+	run(t, dir, few+"go tool simtest", 0, "PASS")
 
 	write(t, dir+"/service_test.go", test)
 	replace(t, dir+"/cmd/server/database.go", "synchronous(FULL)", "synchronous(OFF)")
-	run(t, dir, "go test", 1, "(?s)Faults:.*crash")
+	run(t, dir, "go tool simtest", 1, "(?s)Faults:.*crash")
 }

@@ -220,7 +220,7 @@ func (b *builder) link(name, target string, flags []string, tags string) (*os.Fi
 	try := func(cgo string) error {
 		cmd := b.toolchain.Command(b.ctx, "build", slices.Concat(flags, []string{"-tags=" + tags, "-o", name, target})...)
 		cmd.Env = append(cmd.Env, "CGO_ENABLED="+cgo)
-		defer overlay.ShowProgress(cmd, os.Stderr, target)()
+		defer b.toolchain.ShowProgress(cmd, os.Stderr, target)()
 		_, err := b.output(cmd, b.directory, "build "+target)
 		return err
 	}

@@ -70,11 +70,6 @@ func setting(info *debug.BuildInfo, key string) string {
 	return ""
 }
 
-// isFirstBuild reports whether the command simtest has built a binary.
-func isFirstBuild(info *debug.BuildInfo) bool {
-	return slices.Contains(strings.Split(setting(info, "-tags"), ","), overlay.FirstBuildTag)
-}
-
 // isSanitized reports whether a binary has a sanitizer, which needs cgo.
 func isSanitized(info *debug.BuildInfo) bool {
 	return setting(info, "-race")+setting(info, "-msan")+setting(info, "-asan") != ""
@@ -83,7 +78,7 @@ func isSanitized(info *debug.BuildInfo) bool {
 // mayDoWithoutC reports whether this binary has C code although no build without it has been tried.
 func mayDoWithoutC(executable *elf.File) bool {
 	info, ok := debug.ReadBuildInfo()
-	if !ok || !isFirstBuild(info) || isSanitized(info) {
+	if !ok || !overlay.IsFirstBuild(info) || isSanitized(info) {
 		return false
 	}
 	symbols, _ := executable.Symbols()

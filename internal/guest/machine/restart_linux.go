@@ -128,7 +128,7 @@ func newBuild(ctx context.Context, s *start) (*build, error) {
 	}
 	env := append(slices.Clip(s.environment), "PWD="+b.directory)
 	prepare := overlay.ForMachines
-	if changed, _ := greetRuntime(); changed && !isFirstBuild(original.info) { // the test command has built it
+	if changed, _ := greetRuntime(); changed && !overlay.IsFirstBuild(original.info) { // the test command has built it
 		prepare = overlay.PrepareWith
 	}
 	if b.toolchain, err = prepare(ctx, b.directory, env); err != nil {
@@ -222,7 +222,7 @@ func (b *build) run(binary string, flags, env []string) (*binaryFile, error) {
 	}
 	cmd := b.toolchain.Command(b.ctx, command, args...)
 	cmd.Dir, cmd.Env = b.directory, append(cmd.Env, env...)
-	stop := overlay.ShowProgress(cmd, os.Stderr, "this binary")
+	stop := b.toolchain.ShowProgress(cmd, os.Stderr, "this binary")
 	output, err := cmd.CombinedOutput()
 	stop()
 	output = []byte(strings.TrimSpace(string(output)))

@@ -1,6 +1,11 @@
 package overlay
 
-import "context"
+import (
+	"context"
+	"runtime/debug"
+	"slices"
+	"strings"
+)
 
 // The flags of the go command that all binaries with machines have in common, so that they share the build cache.
 const (
@@ -12,6 +17,13 @@ const (
 
 // FirstBuildTag marks a test that the command simtest has built for machines, without knowing whether it needs cgo.
 const FirstBuildTag = "seedbed_simtest"
+
+// IsFirstBuild reports whether the command simtest has built a binary.
+func IsFirstBuild(info *debug.BuildInfo) bool {
+	return slices.ContainsFunc(info.Settings, func(s debug.BuildSetting) bool {
+		return s.Key == "-tags" && slices.Contains(strings.Split(s.Value, ","), FirstBuildTag)
+	})
+}
 
 // ForMachines is like [PrepareWith], but leaves out what only the test command needs: saved schedules are not
 // replayed, and the binary has no second copy of the simulated Linux.

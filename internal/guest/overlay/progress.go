@@ -19,8 +19,8 @@ const progressInterval = 5 * time.Second
 // setting cmd.Env, and before starting cmd.
 //
 // The go command reports no progress for tests, but it keeps each package that it compiles in its work directory.
-func ShowProgress(cmd *exec.Cmd, out io.Writer, what string) (stop func()) {
-	work, err := os.MkdirTemp(environment(cmd.Env).get("GOTMPDIR"), "sb")
+func (t *Toolchain) ShowProgress(cmd *exec.Cmd, out io.Writer, what string) (stop func()) {
+	work, err := os.MkdirTemp(t.temporary, "sb")
 	if err != nil { // the go command will say what is wrong with that directory
 		return func() {}
 	}

@@ -1,0 +1,149 @@
+//go:build linux && (amd64 || arm64)
+
+package machinetest
+
+import (
+	"context"
+	"net"
+	"os"
+	"os/exec"
+	"reflect"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+// fragile is a world whose client needs the server after the faults. The server listens after a delay, and never
+// again once it has restarted this many times.
+func fragile(restarts int, delay time.Duration, builds *atomic.Int64) *scenarios.Scenario {
+	return scenarios.New("fragile", func(w *sim.World) scenarios.Setup {
+		builds.Add(1)
+		starts := 0
+		w.Machine("server", func() {
+			if starts++; starts > restarts {
+				select {}
+			} else if starts > 1 {
+				time.Sleep(delay)
+			}
+			listener, _ := net.Listen("tcp", ":80")
+			for {
+				listener.Accept()
+			}
+		})
+		client := func(c *scenarios.Client) {
+			c.AwaitHeal()
+			for connected := false; !connected; c.Sleep(50 * time.Millisecond) {
+				c.Run(func() {
+					_, err := net.DialTimeout("tcp", "server:80", time.Second)
+					connected = err == nil
+				})
+			}
+		}
+		return scenarios.Setup{Span: time.Second, Workload: scenarios.Workload{Clients: 1, Client: client}}
+	})
+}
+
+func crashes(n int) (plan faults.Plan) {
+	for i := range n {
+		at := time.Duration(i+1) * 100 * time.Millisecond
+		plan = append(plan, faults.Entry{At: at, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}})
+	}
+	return plan
+}
+
+func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
+	var builds atomic.Int64
+	s := explore.Shrink{Scenario: fragile(1, 0, &builds), Workers: 1, Runs: 60}
+	if explore.Served() == "fragile" {
+		if err := explore.Serve(t.Context(), s.Scenario); err != nil {
+			t.Fatal(err)
+		}
+		return
+	}
+	config := scenarios.Config{Plan: crashes(6)}
+	alone, err := s.Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	here := builds.Swap(0)
+	s.Workers, s.Process = 2, func(ctx context.Context) *exec.Cmd {
+		return explore.Process(ctx, "fragile", "-test.run=^"+t.Name()+"$")
+	}
+	shared, err := s.Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want, got := explore.NewRepro(alone.Result), explore.NewRepro(shared.Result)
+	if !reflect.DeepEqual(got, want) || shared.Runs != alone.Runs || shared.After.Faults != 1 {
+		t.Errorf("got %+v after %d runs, want one fault and %+v after %d", got, shared.Runs, want, alone.Runs)
+	}
+	if builds.Load() >= here {
+		t.Errorf("this process made %d runs beside a worker, and %d alone", builds.Load(), here)
+	}
+}
+
+// With a shorter bound, one crash looks like the violation, although the server is only slow to start.
+func TestShrinkTellsSlowFromStuck(t *testing.T) {
+	for delay, fewer := range map[time.Duration]bool{0: true, 10 * time.Second: false} {
+		announced, shortened := false, false
+		shrunk, err := explore.Shrink{
+			Scenario: fragile(2, delay, new(atomic.Int64)), Workers: 1, Runs: 150,
+			Slow:     func(*scenarios.Result) { announced = true },
+			Progress: func(s *explore.Shrunk) { shortened = s.Result.Values["bound"] != "30s" },
+		}.Run(t.Context(), scenarios.Config{Plan: crashes(4)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := shrunk.Result
+		if r.Verdict != checkers.Violated || r.Values["bound"] != "30s" || len(r.Plan) != 2 || !announced {
+			t.Errorf("delay %v: %s with the bound %s and the plan %v, announced %t; want two crashes and 30s",
+				delay, r.Verdict, r.Values["bound"], r.Plan, announced)
+		}
+		if shortened != fewer {
+			t.Errorf("delay %v: the last smaller run had a shorter bound: %t, want %t", delay, shortened, fewer)
+		}
+	}
+}
+
+// The first crash only moves the write to the time of the second.
+func TestShrinkAimsOneFaultInsteadOfTwoTimedOnes(t *testing.T) {
+	s := scenarios.New("halves", func(w *sim.World) scenarios.Setup {
+		w.Machine("server", func() {
+			if text, _ := os.ReadFile("/file"); string(text) == "half" {
+				panic("half a record")
+			}
+			time.Sleep(123456 * time.Microsecond)
+			file, _ := os.Create("/file")
+			file.WriteString("half")
+			file.Sync()
+			time.Sleep(time.Microsecond)
+			file.WriteString(" and the rest")
+			file.Sync()
+			select {}
+		})
+		return scenarios.Setup{Span: time.Second, Faults: "crash"}
+	})
+	config := scenarios.Config{Choices: choice.Mode{Benign: true}, Plan: crashes(2)}
+	for config.Plan[1].At = 224456 * time.Microsecond; ; config.Plan[1].At += 20 * time.Microsecond {
+		if r, err := s.Run(t.Context(), config); err != nil || config.Plan[1].At > 226*time.Millisecond {
+			t.Fatalf("no crash between the writes was found: %v", err)
+		} else if r.Verdict == checkers.Violated {
+			break
+		}
+	}
+	shrunk, err := explore.Shrink{Scenario: s, Workers: 1, Runs: 100}.Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if plan := shrunk.Result.Plan; len(plan) != 1 || !strings.Contains(plan.String(), ", just ") {
+		t.Errorf("got the plan %v, want one aimed crash", plan)
+	}
+}
