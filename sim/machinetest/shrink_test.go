@@ -7,9 +7,9 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"reflect"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -21,11 +21,16 @@ import (
 	"seedbed.example/sim/faults"
 )
 
+// markVariable names a file that a worker process creates when it makes a run.
+const markVariable = "MARK"
+
 // fragile is a world whose client needs the server after the faults. The server listens after a delay, and never
 // again once it has restarted this many times.
-func fragile(restarts int, delay time.Duration, builds *atomic.Int64) *scenarios.Scenario {
+func fragile(restarts int, delay time.Duration) *scenarios.Scenario {
 	return scenarios.New("fragile", func(w *sim.World) scenarios.Setup {
-		builds.Add(1)
+		if explore.Served() != "" {
+			os.WriteFile(os.Getenv(markVariable), nil, 0o666)
+		}
 		starts := 0
 		w.Machine("server", func() {
 			if starts++; starts > restarts {
@@ -60,20 +65,19 @@ func crashes(n int) (plan faults.Plan) {
 }
 
 func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
-	var builds atomic.Int64
-	s := explore.Shrink{Scenario: fragile(1, 0, &builds), Workers: 1, Runs: 60}
+	s := explore.Shrink{Scenario: fragile(1, 0), Workers: 1, Runs: 60}
 	if explore.Served() == "fragile" {
 		if err := explore.Serve(t.Context(), s.Scenario); err != nil {
 			t.Fatal(err)
 		}
 		return
 	}
+	t.Setenv(markVariable, filepath.Join(t.TempDir(), "mark"))
 	config := scenarios.Config{Plan: crashes(6)}
 	alone, err := s.Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}
-	here := builds.Swap(0)
 	s.Workers, s.Process = 2, func(ctx context.Context) *exec.Cmd {
 		return explore.Process(ctx, "fragile", "-test.run=^"+t.Name()+"$")
 	}
@@ -85,8 +89,8 @@ func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
 	if !reflect.DeepEqual(got, want) || shared.Runs != alone.Runs || shared.After.Faults != 1 {
 		t.Errorf("got %+v after %d runs, want one fault and %+v after %d", got, shared.Runs, want, alone.Runs)
 	}
-	if builds.Load() >= here {
-		t.Errorf("this process made %d runs beside a worker, and %d alone", builds.Load(), here)
+	if _, err := os.Stat(os.Getenv(markVariable)); err != nil {
+		t.Errorf("the worker process made no run: %v", err)
 	}
 }
 
@@ -95,7 +99,7 @@ func TestShrinkTellsSlowFromStuck(t *testing.T) {
 	for delay, fewer := range map[time.Duration]bool{0: true, 10 * time.Second: false} {
 		announced, shortened := false, false
 		shrunk, err := explore.Shrink{
-			Scenario: fragile(2, delay, new(atomic.Int64)), Workers: 1, Runs: 150,
+			Scenario: fragile(2, delay), Workers: 1, Runs: 150,
 			Slow:     func(*scenarios.Result) { announced = true },
 			Progress: func(s *explore.Shrunk) { shortened = s.Result.Values["bound"] != "30s" },
 		}.Run(t.Context(), scenarios.Config{Plan: crashes(4)})

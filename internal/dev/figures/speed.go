@@ -40,7 +40,7 @@ var goals = []goal{
 	{"three etcd servers on machines", "the real kernel", "CPU ms", 0.6, false, etcdOnMachines},
 	{"hashicorp/raft as programs", "as machines", "CPU ms", 2, false, raftAsPrograms},
 	{"shrink the README's stale read", "the release", "s", 1.0 / 3, false, shrinkStaleRead},
-	{"shrink a lost write of a machine", "the release", "s", 1.0 / 3, false, shrinkLostWrite},
+	{"shrink a panic of hashicorp/raft on machines", "the release", "s", 1.0 / 3, false, shrinkLostFile},
 	{"shrink a dual write with PostgreSQL", "commit " + beforeWorkers, "s", 1.0 / 3, false, shrinkDualWrite},
 	{"first test with a machine, empty caches", "the release", "CPU s", 2.0 / 3, false, firstTest},
 	{"change a line of a machine, `simtest`", "a plain build and test", "s", 2, false, change(simtest, false)},

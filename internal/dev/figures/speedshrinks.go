@@ -1,7 +1,6 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -45,34 +44,29 @@ func shrinkStaleRead(w *workspace) (pair, error) {
 }
 
 // shrinkInTest runs a test that fails. The subtest of the failing seed lasts from the end of the hunt to the report.
-func (w *workspace) shrinkInTest(dir, test string, env ...string) ([]float64, error) {
+func (w *workspace) shrinkInTest(dir, test string, env []string, flags ...string) ([]float64, error) {
 	if err := os.RemoveAll(filepath.Join(dir, "testdata", "seedbed", test)); err != nil {
 		return nil, err
 	}
-	f, err := w.run(dir, 1, env, "go", "test", "-vet=off", "-run=^"+test+"$")
+	f, err := w.run(dir, 1, env, append([]string{"go", "test", "-vet=off", "-run=^" + test + "$"}, flags...)...)
 	if err != nil {
 		return nil, err
 	}
 	return f.numbers(`(?s)/seed=\d+ \(([\d.]+)s\).*Shrunk from \d+ faults and \d+ operations to (\d+) and (\d+)`)
 }
 
-// shrinkLostWrite gives both trees today's examples/logstore, changed so that it does not sync its log.
-func shrinkLostWrite(w *workspace) (pair, error) {
+// shrinkLostFile shrinks a known failure of hashicorp/raft: it panics if a crash loses the name of a new file.
+func shrinkLostFile(w *workspace) (pair, error) {
 	trees, err := w.trees(today, released)
-	var dirs []string
-	for _, tree := range trees {
-		dir := filepath.Join(tree, "examples", "nosync")
-		dirs = append(dirs, dir)
-		err = errors.Join(err, os.CopyFS(dir, os.DirFS(filepath.Join(trees[0], "examples", "logstore"))),
-			replaceIn(filepath.Join(dir, "store.go"), `store", nil)`, `store", &wal.Options{NoSync: true})`),
-			replaceIn(filepath.Join(dir, "store_test.go"), `"crash",`, `"crash", Without: []string{"powerloss"},`))
-	}
-	return shrinkPair(func(side int) ([]float64, error) { return w.shrinkInTest(dirs[side], "TestStore") }), err
+	return shrinkPair(func(side int) ([]float64, error) {
+		return w.shrinkInTest(filepath.Join(trees[side], "integrations", "raft"), "TestCrashes", nil, "-strict")
+	}), err
 }
 
 func shrinkDualWrite(w *workspace) (pair, error) {
 	trees, err := w.trees(today, beforeWorkers)
 	return shrinkPair(func(side int) ([]float64, error) {
-		return w.shrinkInTest(filepath.Join(trees[side], "examples", "postgres"), "TestOrders", "BUG=dualwrite")
+		dir := filepath.Join(trees[side], "examples", "postgres")
+		return w.shrinkInTest(dir, "TestOrders", []string{"BUG=dualwrite"})
 	}), err
 }
