@@ -32,7 +32,7 @@ const (
 )
 
 // patience is the number of events after which sampling gives up, if no sample has failed and there is little to
-// gain: the best run is tiny, or it is small and has machines.
+// gain: the best run is tiny, or it has machines and few faults.
 const patience = 800_000
 
 // A sampler describes how to draw random small runs.
@@ -83,7 +83,7 @@ func (sh *shrinker) resample() {
 func (sh *shrinker) trySamples(s sampler, from uint64) (next uint64) {
 	n, giveUp := int(min(s.samples, sh.maxSamples()))-int(from), sh.events+patience
 	sample := func(i int) scenarios.Config { return sh.sample(s, from+uint64(i)) }
-	enough := sh.shrunk.After.tiny() || sh.machines && sh.shrunk.After.small()
+	enough := sh.shrunk.After.tiny() || sh.machines && sh.shrunk.After.Faults <= fewFaults
 	more := func() bool { return sh.running() && !(enough && sh.events >= giveUp) }
 	if i, ok := sh.tryEach(max(n, 0), sample, more); ok {
 		next = from + uint64(i) + 1
@@ -98,7 +98,7 @@ func (sh *shrinker) maxSamples() uint64 {
 	if sh.database {
 		return atLeast
 	}
-	if sh.programs || sh.machines && sh.shrunk.After.small() {
+	if sh.programs || sh.machines && sh.shrunk.After.Faults <= fewFaults {
 		return samplesOfSmall
 	}
 	return max(totalEvents/max(sh.shrunk.Result.Counts.Events, 1), atLeast)

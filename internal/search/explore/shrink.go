@@ -203,12 +203,17 @@ func (sh *shrinker) finish() {
 			break
 		}
 		smallest := sh.state
-		if sh.tryAnySeed(sh.start, 1+n*restartSeeds, (1+n)*restartSeeds) {
-			sh.reseed()
-			sh.minimizeShortPlan()
+		if !sh.tryAnySeed(sh.start, 1+n*restartSeeds, (1+n)*restartSeeds) {
+			continue
 		}
-		if !sh.shrunk.After.less(smallest.shrunk.After) {
-			sh.restore(smallest)
+		sh.reseed()
+		sh.minimizeShortPlan()
+		if sh.shrunk.After.less(smallest.shrunk.After) {
+			continue
+		}
+		same := !smallest.shrunk.After.less(sh.shrunk.After)
+		if sh.restore(smallest); same && sh.machines { // two seeds agree, and a third would be costly
+			break
 		}
 	}
 	if !sh.shrunk.Minimal {
