@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
@@ -124,6 +125,7 @@ func (s Shrink) shrink(ctx context.Context, result *scenarios.Result, countChoic
 	if result.Verdict != checkers.Violated {
 		return nil, fmt.Errorf("%w: the run %s", ErrNothing, result.Verdict)
 	}
+	garbage.CollectRarely()
 	machines := result.World.HasMachines()
 	if machines || hasPrograms(result) || hasDatabase(result) {
 		if s.Slow != nil {
