@@ -139,6 +139,9 @@ func (n *Network) Sent(from ...int) map[string]uint64 {
 }
 
 func init() {
+	friend.SendIntact = func(n any) func(from, to, kind int) (time.Duration, bool) { //seedbed:allow it never changes
+		return n.(*Network).sendIntact
+	}
 	friend.Sent = func(n any, kind string, from []int) uint64 { //seedbed:allow it never changes
 		return n.(*Network).sent(kind, from)
 	}

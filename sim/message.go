@@ -38,7 +38,7 @@ func (a *actor) send(from, to NodeID, m Message) {
 		a.sendAny(from, to, m, kind)
 		return
 	}
-	delay, ok := w.network.SendIntact(int(a.id), int(receiver.id), w.kinds.all[kind].network)
+	delay, ok := w.sendIntact(int(a.id), int(receiver.id), w.kinds.all[kind].network)
 	if !ok {
 		a.sendAny(from, to, m, kind)
 		return

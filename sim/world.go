@@ -79,6 +79,8 @@ type World struct {
 	history   history.History
 	register  func(name string) int // network.Kind, bound once
 
+	sendIntact func(from, to, kind int) (time.Duration, bool) // see friend.SendIntact
+
 	counts       Counts
 	situations   map[string]*Situation
 	eventually   map[string]bool // whether each property has held
@@ -138,7 +140,7 @@ func NewWorld(options Options) *World {
 		w.monitor = new(Monitor)
 	}
 	w.unwatch = w.monitor.stopWith(options.Context)
-	w.register = w.network.Kind
+	w.register, w.sendIntact = w.network.Kind, friend.SendIntact(w.network)
 	w.queue.heap, w.agenda.heap, w.kinds.all = make([]event, 0, 32), make([]event, 0, 64), make([]kind, 0, 16)
 	w.kinds.grow()
 	w.inFlight.reserve(32)
