@@ -43,7 +43,7 @@ func (machineRunner) Wake(w *linux.Waiter) { machine.Wake(w.Goroutine.(machine.G
 
 // forgetHost removes the variables from a machine's environment that name places of the real computer.
 func forgetHost() {
-	for _, name := range []string{"TMPDIR", "GOTMPDIR", "TZ", "ZONEINFO"} {
+	for _, name := range []string{"TMPDIR", "TZ", "ZONEINFO"} {
 		if _, set := syscall.Getenv(name); set {
 			_ = syscall.Unsetenv(name)
 		}

@@ -26,6 +26,7 @@ import (
 // The maximum number of lines of each part of a report.
 const (
 	maxViolationLines = 14
+	maxFirstLines     = 6 // of the violation, before it is shrunk
 	maxPlanLines      = 8
 	maxOperations     = 5
 	maxReportLines    = 40 // of all of these and the explanation
@@ -79,7 +80,7 @@ func (p *property) fail(t testing.TB, config scenarios.Config, what, command str
 func firstReport(r *scenarios.Result, what, command string) string {
 	first := r.Violations[0]
 	return fmt.Sprintf("%s, and is shrunk for up to a minute\n    %s: %s\n    To repeat it: %s",
-		what, first.Checker, prose.FirstLines(first.Message, 1), command)
+		what, first.Checker, indented(prose.Abridge(first.Message, maxFirstLines)), command)
 }
 
 // announce prints a text at once. Without -v, the log of a test appears only when the test ends.

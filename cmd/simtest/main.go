@@ -37,12 +37,8 @@ func main() {
 		fmt.Print(usage)
 		return
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
 	var exit *exec.ExitError
-	switch err := run(ctx, args); {
-	case ctx.Err() != nil:
-		os.Exit(130)
+	switch err := run(context.Background(), args); {
 	case errors.As(err, &exit) && exit.ExitCode() > 0:
 		os.Exit(exit.ExitCode())
 	case err != nil:
@@ -68,12 +64,20 @@ func run(ctx context.Context, args []string) error {
 		}
 		if defaults := goflags.Words(toolchain.Flags); !goflags.Has(slices.Concat(defaults, args), "overlay") {
 			cmd = toolchain.Command(ctx, "test", forMachines(defaults, args)...)
-			defer toolchain.ShowProgress(cmd, os.Stderr, "the tests")()
 		}
 	}
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
-	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	return cmd.Run()
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	go func() {
+		for s := range signals {
+			cmd.Process.Signal(s)
+		}
+	}()
+	return overlay.WaitWithProgress(cmd, os.Stderr, "the tests")
 }
 
 // forMachines adds what machines need to the arguments of go test. Defaults are the flags of GOFLAGS.

@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"reflect"
 	"strings"
+	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -19,6 +21,7 @@ import (
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
 )
 
 // markVariable names a file that a worker process creates when it makes a run.
@@ -46,6 +49,7 @@ func fragile(restarts int, delay time.Duration) *scenarios.Scenario {
 		client := func(c *scenarios.Client) {
 			c.AwaitHeal()
 			for connected := false; !connected; c.Sleep(50 * time.Millisecond) {
+				c.Invoke(history.Input{F: history.Read}).Unknown() // so a run with a shorter bound has fewer operations
 				c.Run(func() {
 					_, err := net.DialTimeout("tcp", "server:80", time.Second)
 					connected = err == nil
@@ -67,6 +71,7 @@ func crashes(n int) (plan faults.Plan) {
 func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
 	s := explore.Shrink{Scenario: fragile(1, 0), Workers: 1, Runs: 60}
 	if explore.Served() == "fragile" {
+		os.WriteFile(os.Getenv(markVariable)+".started", nil, 0)
 		if err := explore.Serve(t.Context(), s.Scenario); err != nil {
 			t.Fatal(err)
 		}
@@ -81,6 +86,12 @@ func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
 	s.Workers, s.Process = 2, func(ctx context.Context) *exec.Cmd {
 		return explore.Process(ctx, "fragile", "-test.run=^"+t.Name()+"$")
 	}
+	started := os.Getenv(markVariable) + ".started"
+	if err := syscall.Mkfifo(started, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	wait := sync.OnceFunc(func() { os.ReadFile(started) }) // or the shrink may end before the worker has started
+	s.Progress = func(*explore.Shrunk) { wait() }
 	shared, err := s.Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
@@ -91,6 +102,28 @@ func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
 	}
 	if _, err := os.Stat(os.Getenv(markVariable)); err != nil {
 		t.Errorf("the worker process made no run: %v", err)
+	}
+}
+
+func TestShrinkDoesNotWaitForAWorkerThatNeverServes(t *testing.T) {
+	silent := func(ctx context.Context) *exec.Cmd { return exec.CommandContext(ctx, "tail", "-f", os.DevNull) }
+	s := explore.Shrink{Scenario: fragile(1, 0), Workers: 2, Runs: 30, Process: silent}
+	shrunk, err := s.Run(t.Context(), scenarios.Config{Plan: crashes(6)})
+	if err != nil || shrunk.Late || shrunk.After.Faults != 1 {
+		t.Errorf("got %+v, %v, want one fault in time", shrunk, err)
+	}
+}
+
+// The budget ends with one crash, which fails only with the shorter bound.
+func TestShrinkKeepsTheLastRunThatFailsWithTheFullBound(t *testing.T) {
+	s := explore.Shrink{Scenario: fragile(2, 10*time.Second), Workers: 1, Runs: 10}
+	shrunk, err := s.Run(t.Context(), scenarios.Config{Plan: crashes(9)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r := shrunk.Result; len(r.Plan) < 2 || len(r.Plan) > 5 || shrunk.After.Faults != len(r.Plan) ||
+		shrunk.After.Operations != r.Operations || r.Values["bound"] != "30s" {
+		t.Errorf("got %v for the plan %v and the bound %s, want 2 to 5 faults", shrunk.After, r.Plan, r.Values["bound"])
 	}
 }
 

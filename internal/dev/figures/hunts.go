@@ -61,30 +61,38 @@ func (h longHunt) measure(w *workspace, length time.Duration) ([]string, error) 
 	if err != nil {
 		return nil, err
 	}
-	var runs [4]float64
+	const beginning = 5 * time.Second // whose runs don't count for the rate, since processes start in it
+	if length/10 <= beginning {
+		return nil, fmt.Errorf("-hunt %v: want more than %v", length, 10*beginning)
+	}
+	var runs [6]float64
 	var memory []float64
 	for i, part := range []struct {
 		cores  string
 		length time.Duration
-	}{{"0,1", 5 * time.Second}, {"0", length / 10}, {"0,1", length}, {"0", length / 10}} { // the first fills caches
+	}{
+		{"0,1", beginning}, // fills caches, and may have no time for a run
+		{"0", beginning}, {"0,1", beginning}, {"0", length / 10}, {"0,1", length}, {"0", length / 10},
+	} {
 		fmt.Fprintf(os.Stderr, "%s: %v on the cores %s\n", h.what, part.length, part.cores)
-		stop := watchMemory(part.length / 300)
+		stop := watchMemory(length / 300)
 		runs[i], err = h.run(w, binary, part.cores, part.length)
-		if samples := stop(); i == 2 {
+		if samples := stop(); part.length == length {
 			memory = samples
 		}
 		if err != nil && i > 0 {
 			return nil, err
 		}
 	}
-	one, two := (runs[1]+runs[3])/(length/5).Seconds(), runs[2]/length.Seconds()
+	one := ((runs[3]+runs[5])/2 - runs[1]) / (length/10 - beginning).Seconds()
+	two := (runs[4] - runs[2]) / (length - beginning).Seconds()
 	tenth := len(memory) / 10
 	if tenth == 0 {
 		return nil, fmt.Errorf("only %d samples of the memory were taken: use a longer -hunt", len(memory))
 	}
 	early, late := slices.Max(memory[tenth:2*tenth]), slices.Max(memory[len(memory)-tenth:])
 	return []string{
-		h.what, count(uint64(runs[2])), threeDigits(one), threeDigits(two),
+		h.what, count(uint64(runs[4])), threeDigits(one), threeDigits(two),
 		fmt.Sprintf("%.2f%s", two/one, verdict(two/one >= leastSpeedup)),
 		fmt.Sprintf("%.0f MB", early), fmt.Sprintf("%.0f MB%s", late, verdict(late <= mostGrowth*early)),
 	}, nil

@@ -11,9 +11,9 @@ import (
 
 // This file measures the goals for builds.
 
-// The two ways to run tests with machines.
+// The two ways to run tests with machines. Neither they nor their baselines run vet checks.
 var (
-	goTest  = []string{"go", "test"}
+	goTest  = []string{"go", "test", "-vet=off"}
 	simtest = []string{"go", "tool", "simtest"}
 )
 
@@ -74,9 +74,9 @@ func change(command []string, asProgram bool) func(*workspace) (pair, error) {
 		if err != nil {
 			return nil, err
 		}
-		plain := []string{"go", "test", "-run=^$"}
+		plain := []string{"go", "test", "-vet=off", "-run=^$"}
 		if asProgram {
-			plain = []string{"sh", "-c", "go build -o binary ./server && go test -run='^$'"}
+			plain = []string{"sh", "-c", "go build -o binary ./server && go test -vet=off -run='^$'"}
 		}
 		port := `ListenAndServe(":8080"`
 		after := func(args []string) func() (float64, error) {

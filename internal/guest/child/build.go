@@ -167,15 +167,15 @@ func (b *builder) run(directory string, args ...string) (string, error) {
 
 func (b *builder) output(cmd *exec.Cmd, directory, what string) (string, error) {
 	cmd.Dir, cmd.Env = directory, slices.Concat(cmd.Env, b.env, []string{"PWD=" + directory})
-	var problems strings.Builder
+	var output, problems strings.Builder
+	cmd.Stdout = &output
 	cmd.Stderr, cmd.SysProcAttr = &problems, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	runtime.LockOSThread() // the signal comes when this thread ends
 	defer runtime.UnlockOSThread()
-	output, err := cmd.Output()
-	if err != nil {
+	if err := overlay.RunWithProgress(cmd, strings.TrimPrefix(what, "build ")); err != nil {
 		return "", fmt.Errorf("go %s in %s: %w\n%s", what, directory, err, strings.TrimSpace(problems.String()))
 	}
-	return strings.TrimSpace(string(output)), nil
+	return strings.TrimSpace(output.String()), nil
 }
 
 // executableName returns the last element of an import path that is no major version.
@@ -220,7 +220,6 @@ func (b *builder) link(name, target string, flags []string, tags string) (*os.Fi
 	try := func(cgo string) error {
 		cmd := b.toolchain.Command(b.ctx, "build", slices.Concat(flags, []string{"-tags=" + tags, "-o", name, target})...)
 		cmd.Env = append(cmd.Env, "CGO_ENABLED="+cgo)
-		defer b.toolchain.ShowProgress(cmd, os.Stderr, target)()
 		_, err := b.output(cmd, b.directory, "build "+target)
 		return err
 	}

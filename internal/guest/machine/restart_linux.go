@@ -222,11 +222,11 @@ func (b *build) run(binary string, flags, env []string) (*binaryFile, error) {
 	}
 	cmd := b.toolchain.Command(b.ctx, command, args...)
 	cmd.Dir, cmd.Env = b.directory, append(cmd.Env, env...)
-	stop := b.toolchain.ShowProgress(cmd, os.Stderr, "this binary")
-	output, err := cmd.CombinedOutput()
-	stop()
-	output = []byte(strings.TrimSpace(string(output)))
-	if err == nil && strings.Contains(string(output), "[no test files]") { // an older binary may be there
+	var printed strings.Builder
+	cmd.Stdout, cmd.Stderr = &printed, &printed
+	err := overlay.RunWithProgress(cmd, "this binary")
+	output := strings.TrimSpace(printed.String())
+	if err == nil && strings.Contains(output, "[no test files]") { // an older binary may be there
 		err = errors.New("no tests")
 	}
 	if err != nil {

@@ -5,7 +5,8 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"path/filepath"
+	"regexp"
+	"strings"
 	"sync"
 	"time"
 
@@ -15,28 +16,29 @@ import (
 // progressInterval is the time between two lines of progress. A build from a warm cache prints none.
 const progressInterval = 5 * time.Second
 
-// ShowProgress prints how many packages a go command has compiled for what, until stop is called. Call it after
-// setting cmd.Env, and before starting cmd.
+// WaitWithProgress waits for a go command that has been started, and prints how many packages it has compiled for what.
 //
 // The go command reports no progress for tests, but it keeps each package that it compiles in its work directory.
-func (t *Toolchain) ShowProgress(cmd *exec.Cmd, out io.Writer, what string) (stop func()) {
-	work, err := os.MkdirTemp(t.temporary, "sb")
-	if err != nil { // the go command will say what is wrong with that directory
-		return func() {}
-	}
-	cmd.Env = append(cmd.Env, "GOTMPDIR="+work)
+func WaitWithProgress(cmd *exec.Cmd, out io.Writer, what string) error {
 	ticker, done := time.NewTicker(progressInterval), make(chan struct{})
+	defer ticker.Stop()
 	var reporting sync.WaitGroup
-	reporting.Go(func() { reportProgress(work, out, what, ticker.C, done) })
-	return func() {
-		ticker.Stop()
-		close(done)
-		reporting.Wait()
-		os.RemoveAll(work)
-	}
+	defer reporting.Wait()
+	defer close(done)
+	compiled := func() int { return countPackages(workDirectory(cmd.Process.Pid)) }
+	reporting.Go(func() { reportProgress(compiled, out, what, ticker.C, done) })
+	return cmd.Wait()
 }
 
-func reportProgress(work string, out io.Writer, what string, ticks <-chan time.Time, done <-chan struct{}) {
+// RunWithProgress starts a go command, and waits for it with progress on the standard error.
+func RunWithProgress(cmd *exec.Cmd, what string) error {
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	return WaitWithProgress(cmd, os.Stderr, what)
+}
+
+func reportProgress(compiled func() int, out io.Writer, what string, ticks <-chan time.Time, done <-chan struct{}) {
 	const few = 5 // packages, which any change of a test compiles
 	for reported := few; ; {
 		select {
@@ -44,23 +46,35 @@ func reportProgress(work string, out io.Writer, what string, ticks <-chan time.T
 			return
 		case <-ticks:
 		}
-		entries, _ := os.ReadDir(work)
-		compiled := 0
-		for _, entry := range entries {
-			compiled += countPackages(filepath.Join(work, entry.Name()))
-		}
-		if compiled > reported {
-			reported = compiled
-			fmt.Fprintf(out, "seedbed: building %s: %s compiled\n", what, prose.Count(compiled, "package"))
+		if n := compiled(); n > reported {
+			reported = n
+			fmt.Fprintf(out, "seedbed: building %s: %s compiled\n", what, prose.Count(n, "package"))
 		}
 	}
 }
 
-// countPackages counts the compiled packages in the work directory of one go command.
+// workDirectory returns that of a go command, which the arguments of its tools name. It is "" if none is running.
+func workDirectory(process int) string {
+	inWork := regexp.MustCompile(`\x00(/[^\x00]*/go-build\d+)/b\d+/`)
+	tasks := fmt.Sprintf("/proc/%d/task/", process)
+	threads, _ := os.ReadDir(tasks)
+	for _, thread := range threads {
+		children, _ := os.ReadFile(tasks + thread.Name() + "/children")
+		for _, child := range strings.Fields(string(children)) {
+			arguments, _ := os.ReadFile("/proc/" + child + "/cmdline")
+			if found := inWork.FindSubmatch(arguments); found != nil {
+				return string(found[1])
+			}
+		}
+	}
+	return ""
+}
+
+// countPackages counts the compiled packages in the work directory of a go command.
 func countPackages(work string) (n int) {
 	actions, _ := os.ReadDir(work)
 	for _, action := range actions {
-		if _, err := os.Stat(filepath.Join(work, action.Name(), "_pkg_.a")); err == nil {
+		if _, err := os.Stat(work + "/" + action.Name() + "/_pkg_.a"); err == nil {
 			n++
 		}
 	}

@@ -34,7 +34,6 @@ type Toolchain struct {
 	Env []string
 
 	environment  environment // of the go command, besides Env
-	temporary    string      // GOTMPDIR
 	onlyMachines bool        // see ForMachines
 }
 
@@ -82,7 +81,7 @@ func find(ctx context.Context, dir, cache string, e environment) (*Toolchain, er
 	if err != nil {
 		return nil, err
 	}
-	cmd := exec.CommandContext(ctx, program, "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS", "GOTMPDIR")
+	cmd := exec.CommandContext(ctx, program, "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS")
 	cmd.Dir, cmd.Env = dir, e
 	output, err := cmd.Output()
 	if err != nil {
@@ -92,12 +91,11 @@ func find(ctx context.Context, dir, cache string, e environment) (*Toolchain, er
 		}
 		return nil, err
 	}
-	var env struct{ GOROOT, GOVERSION, GOMODCACHE, GOFLAGS, GOTMPDIR string }
+	var env struct{ GOROOT, GOVERSION, GOMODCACHE, GOFLAGS string }
 	if err := json.Unmarshal(output, &env); err != nil {
 		return nil, fmt.Errorf("go env: %w", err)
 	}
-	t := &Toolchain{Root: env.GOROOT, Version: env.GOVERSION, Flags: env.GOFLAGS, environment: e,
-		temporary: env.GOTMPDIR}
+	t := &Toolchain{Root: env.GOROOT, Version: env.GOVERSION, Flags: env.GOFLAGS, environment: e}
 	if _, err := fmt.Sscanf(env.GOVERSION, "go1.%d", &t.Minor); err != nil || t.Minor < oldest || t.Minor > newest {
 		return nil, fmt.Errorf("%s is not supported: use %s, for example with GOTOOLCHAIN=go1.%d.0", env.GOVERSION, supported, newest)
 	}

@@ -2,6 +2,7 @@ package explore
 
 import (
 	"context"
+	"sort"
 	"time"
 
 	"seedbed.example/scenarios"
@@ -33,25 +34,38 @@ func (sh *shrinker) tryBound(bound time.Duration) bool {
 }
 
 // withShorterBound does a step of the shrink with the shortest bound, and then repeats the result with the full one.
-// If that holds, the system was only slow. Then this step and all later ones are done with the next longer bound.
+// If that holds, the system was only slow. Then the step goes on from the last run that really fails, and from there on
+// the next longer bound is used.
 func (sh *shrinker) withShorterBound(step func()) {
-	for before := sh.state; len(sh.bounds) > 0 && sh.running(); sh.bounds = sh.bounds[:len(sh.bounds)-1] {
-		if sh.tryBound(sh.bounds[len(sh.bounds)-1]) {
-			if step(); sh.confirm(withParameter(sh.best, "bound", before.shrunk.Result.Values["bound"])) {
-				return
-			}
+	full, start := sh.shrunk.Result.Values["bound"], sh.start
+	for ; len(sh.bounds) > 0 && sh.running(); sh.bounds = sh.bounds[:len(sh.bounds)-1] {
+		before, bound := sh.state, sh.bounds[len(sh.bounds)-1]
+		if sh.trail = nil; !sh.tryBound(bound) {
+			continue
+		}
+		sh.start = withParameter(start, "bound", bound.String())
+		step()
+		if sh.start = start; sh.confirm(sh.best, full) {
+			return
 		}
 		sh.restore(before)
+		sort.Search(len(sh.trail)-1, func(i int) bool { // the first is the run before the step
+			return len(sh.trail[i+1].Plan) > len(before.best.Plan) || !sh.confirm(sh.trail[i+1], full)
+		})
+		sh.shrunk.Minimal = false
 	}
 	step()
 }
 
-// confirm makes a configuration the best run if it reproduces the violation, even if no time is left.
-func (sh *shrinker) confirm(config scenarios.Config) bool {
+// confirm makes a configuration the best run if it reproduces the violation with a bound, even if no time is left.
+func (sh *shrinker) confirm(config scenarios.Config, bound string) bool {
+	config = withParameter(config, "bound", bound)
 	result, _ := run(context.WithoutCancel(sh.ctx), sh.Scenario, config, sh.StuckAfter)
 	if sh.shrunk.Runs++; !sh.reproduces(result) {
 		return false
 	}
 	sh.best, sh.shrunk.Result, sh.measured = config, result, nil
+	after := &sh.shrunk.After // clients may have made more attempts than with the shorter bound
+	after.Nodes, after.Faults, after.Operations = result.Servers, len(config.Plan), result.Operations
 	return true
 }

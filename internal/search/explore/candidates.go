@@ -67,6 +67,9 @@ func (sh *shrinker) count(a *attempt) bool {
 		return false
 	}
 	sh.best, sh.shrunk.Result, sh.measured = a.config, a.result, nil
+	if len(sh.bounds) > 0 {
+		sh.trail = append(sh.trail, a.config)
+	}
 	if sh.Progress != nil {
 		sh.Progress(&sh.shrunk)
 	}

@@ -52,6 +52,7 @@ func Process(ctx context.Context, served string, args ...string) *exec.Cmd {
 type remoteJob struct {
 	RunSpec
 	Cover bool // as in [scenarios.Config]
+	Ping  bool // it is no run, and only asks for an answer
 }
 
 // remotable reports whether another process can do a run: whether all that matters of it can be
@@ -92,13 +93,18 @@ func startRemote(process *exec.Cmd) (*remote, error) {
 	return r, err
 }
 
+// ready waits until the process serves, and reports false if it ends instead.
+func (r *remote) ready() bool {
+	return r.jobs.Encode(remoteJob{Ping: true}) == nil && r.results.Decode(new(summary)) == nil
+}
+
 // run does a run. It reports false if the run cannot be sent, or has no verdict.
 func (r *remote) run(scenario string, j job) (o outcome, ok bool, err error) {
 	if !remotable(&j.config) {
 		return o, false, nil
 	}
 	o.job = j
-	err = r.jobs.Encode(remoteJob{SpecOf(scenario, j.config), j.config.Cover})
+	err = r.jobs.Encode(remoteJob{SpecOf(scenario, j.config), j.config.Cover, false})
 	if err == nil {
 		err = r.results.Decode(&o.summary)
 	}
@@ -131,16 +137,23 @@ func Serve(ctx context.Context, s *scenarios.Scenario) error {
 			}
 			return err
 		}
-		config := j.Config()
-		config.Cover = j.Cover
-		var answer summary // without a verdict after an error, which the hunt gets by making the run itself
-		if r, err := Run(ctx, s, config); err == nil {
-			if answer = summaryOf(r); r.Verdict == checkers.Violated {
-				answer.Failure = &sentFailure{r.Values, r.Violations, r.Violations[0].Excess}
-			}
-		}
-		if err := results.Encode(answer); err != nil {
+		if err := results.Encode(j.answer(ctx, s)); err != nil {
 			return err
 		}
 	}
+}
+
+// answer makes the run. After an error the answer has no verdict, and the other process makes the run itself.
+func (j *remoteJob) answer(ctx context.Context, s *scenarios.Scenario) (answer summary) {
+	if j.Ping {
+		return answer
+	}
+	config := j.Config()
+	config.Cover = j.Cover
+	if r, err := Run(ctx, s, config); err == nil {
+		if answer = summaryOf(r); r.Verdict == checkers.Violated {
+			answer.Failure = &sentFailure{r.Values, r.Violations, r.Violations[0].Excess}
+		}
+	}
+	return answer
 }

@@ -31,9 +31,11 @@ const (
 	maxMinimizedMachines = 2
 )
 
-// patience is the number of events after which sampling gives up, if no sample has failed and there is little to
-// gain: the best run is tiny, or it has machines and few faults.
-const patience = 800_000
+// Sampling gives up after both of these without a failure if the best run is tiny, since there is little to gain.
+const (
+	patienceInSamples = 1000
+	patienceInEvents  = 400_000
+)
 
 // A sampler describes how to draw random small runs.
 type sampler struct {
@@ -81,10 +83,10 @@ func (sh *shrinker) resample() {
 // trySamples tries the samples from number from on. It returns the number after
 // the first that reproduces the violation, or 0 if none does.
 func (sh *shrinker) trySamples(s sampler, from uint64) (next uint64) {
-	n, giveUp := int(min(s.samples, sh.maxSamples()))-int(from), sh.events+patience
+	n := int(min(s.samples, sh.maxSamples())) - int(from)
 	sample := func(i int) scenarios.Config { return sh.sample(s, from+uint64(i)) }
-	enough := sh.shrunk.After.tiny() || sh.machines && sh.shrunk.After.Faults <= fewFaults
-	more := func() bool { return sh.running() && !(enough && sh.events >= giveUp) }
+	runs, events, tiny := sh.shrunk.Runs+patienceInSamples, sh.events+patienceInEvents, sh.shrunk.After.tiny()
+	more := func() bool { return sh.running() && (!tiny || sh.shrunk.Runs < runs || sh.events < events) }
 	if i, ok := sh.tryEach(max(n, 0), sample, more); ok {
 		next = from + uint64(i) + 1
 	}

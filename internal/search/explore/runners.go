@@ -3,6 +3,7 @@ package explore
 import (
 	"context"
 	"sync"
+	"time"
 
 	"seedbed.example/scenarios"
 )
@@ -24,26 +25,40 @@ type finishedAttempt struct {
 // startRunners starts one runner for each worker. A process runs one world with machines at a time, so then all
 // runners but the first have a process of their own.
 func startRunners(ctx context.Context, s Shrink, machines bool) *runners {
-	r := &runners{free: s.Workers}
-	if machines && s.Process == nil {
-		r.free = 1
-	}
-	r.attempts, r.finished = make(chan *attempt, r.free), make(chan finishedAttempt, r.free)
+	r := &runners{attempts: make(chan *attempt, s.Workers), finished: make(chan finishedAttempt, s.Workers)}
 	ctx, r.stop = context.WithCancel(ctx)
-	for i := range r.free {
-		r.working.Go(func() { r.work(ctx, s, machines && i > 0) })
+	for i := range s.Workers {
+		if !machines || i == 0 {
+			r.free++
+			r.working.Go(func() { r.work(ctx, s, nil) })
+		} else if s.Process != nil {
+			r.working.Go(func() { r.workApart(ctx, s) })
+		}
 	}
 	return r
 }
 
-func (r *runners) work(ctx context.Context, s Shrink, apart bool) {
-	var elsewhere *remote
-	if apart {
-		elsewhere, _ = startRemote(s.Process(ctx)) // without it the shrink is only slower
+// workApart starts a process, and takes part when that is ready. Without it the shrink is only slower.
+func (r *runners) workApart(ctx context.Context, s Shrink) {
+	alive, kill := context.WithCancel(context.WithoutCancel(ctx))
+	defer kill()
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(stopTime, kill) })() // a test has to clean up
+	elsewhere, err := startRemote(s.Process(alive))
+	if err != nil {
+		return
 	}
+	defer elsewhere.close()
+	if elsewhere.ready() {
+		r.finished <- finishedAttempt{attempt: new(attempt)}
+		r.work(ctx, s, elsewhere)
+	}
+}
+
+// work makes runs in another process, or in this one if that is nil or gives no verdict.
+func (r *runners) work(ctx context.Context, s Shrink, elsewhere *remote) {
 	for a := range r.attempts {
 		var result *scenarios.Result
-		if elsewhere != nil {
+		if elsewhere != nil && ctx.Err() == nil {
 			if o, ok, err := elsewhere.run(s.Scenario.ID, job{config: a.config}); ok {
 				result = o.result()
 			} else if err != nil {
@@ -55,9 +70,6 @@ func (r *runners) work(ctx context.Context, s Shrink, apart bool) {
 		}
 		r.finished <- finishedAttempt{a, result}
 	}
-	if elsewhere != nil {
-		elsewhere.close()
-	}
 }
 
 func (r *runners) idle() bool { return r.free > 0 }
@@ -68,7 +80,7 @@ func (r *runners) begin(a *attempt) {
 	r.attempts <- a
 }
 
-// await waits until any attempt is done. It may be one that is no longer needed.
+// await waits until a runner becomes free. Its attempt may be one that is no longer needed.
 func (r *runners) await() {
 	f := <-r.finished
 	f.attempt.result, f.done = f.result, true

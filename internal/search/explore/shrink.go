@@ -167,7 +167,7 @@ func (s Shrink) shrink(ctx context.Context, result *scenarios.Result, countChoic
 	if w := smallest.Result.World; smallest.Result != result && (w == nil || child.Of(w.Context()).Reused()) {
 		// This confirms a failure of another process, or of programs that had run before.
 		smallest.Result, err = Run(context.WithoutCancel(ctx), s.Scenario, smallest.Result.Config)
-		if err != nil || smallest.Result.Verdict != checkers.Violated {
+		if err != nil || !sh.reproduces(smallest.Result) {
 			smallest = Shrunk{Result: result, Runs: smallest.Runs, Before: smallest.Before, After: smallest.Before}
 		}
 	}
@@ -189,8 +189,9 @@ type shrinker struct {
 	kinds   map[string]int     // how often each kind of fault occurs in it
 	failed  map[fingerprint]bool
 	runners *runners
-	events  uint64          // of all candidates so far
-	bounds  []time.Duration // see withShorterBound; the shortest is the last
+	events  uint64             // of all candidates so far
+	bounds  []time.Duration    // see withShorterBound; the shortest is the last
+	trail   []scenarios.Config // the best runs since the bound was shortened
 
 	machines, programs, database bool // the runs have them, and so even small ones are not cheap
 

@@ -1,0 +1,53 @@
+package overlay
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestProgressIsPrintedOnlyWhileManyPackagesAreCompiled(t *testing.T) {
+	counts := []int{3, 8, 8, 0, 9}
+	ticks, done := make(chan time.Time), make(chan struct{})
+	go func(n int) {
+		for range n {
+			ticks <- time.Time{}
+		}
+		close(done)
+	}(len(counts))
+	var out strings.Builder
+	reportProgress(func() (n int) { n, counts = counts[0], counts[1:]; return n }, &out, "it", ticks, done)
+	if want := "seedbed: building it: 8 packages compiled\nseedbed: building it: 9 packages compiled\n"; out.String() != want {
+		t.Errorf("got %q, want %q", out.String(), want)
+	}
+}
+
+// This process stands for the go command, and a shell for its compiler.
+func TestPackagesAreCountedWhereTheToolsWrite(t *testing.T) {
+	work := filepath.Join(t.TempDir(), "with space", "go-build1")
+	for i, name := range []string{"_pkg_.a", "_pkg_.a", "importcfg"} {
+		dir := filepath.Join(work, fmt.Sprint("b", i))
+		if err := os.MkdirAll(dir, 0o777); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	tool := exec.Command("sh", "-c", "echo; read line", "-o", work+"/b2/_pkg_.a")
+	input, _ := tool.StdinPipe()
+	output, _ := tool.StdoutPipe()
+	if err := tool.Start(); err != nil {
+		t.Fatal(err)
+	}
+	defer tool.Wait()
+	defer input.Close()
+	output.Read(make([]byte, 1)) // it has started
+	if got := countPackages(workDirectory(os.Getpid())); got != 2 {
+		t.Errorf("got %d packages, want 2", got)
+	}
+}
