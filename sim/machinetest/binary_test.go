@@ -278,13 +278,14 @@ func storeBinary(args ...string) *scenarios.Scenario {
 
 // children returns the IDs of the child processes of this one.
 func children(t *testing.T) (ids []string) {
-	lists, _ := filepath.Glob("/proc/[0-9]*/stat")
+	lists, _ := filepath.Glob("/proc/[0-9]*/stat") //seedbed:allow tests disturb real processes
 	if len(lists) == 0 {
 		t.Fatal("there is no /proc")
 	}
 	for _, list := range lists {
-		text, _ := os.ReadFile(list)
+		text, _ := os.ReadFile(list) //seedbed:allow tests disturb real processes
 		_, rest, _ := strings.Cut(string(text), ") ")
+		//seedbed:allow tests disturb real processes
 		if fields := strings.Fields(rest); len(fields) > 1 && fields[1] == fmt.Sprint(os.Getpid()) {
 			ids = append(ids, filepath.Base(filepath.Dir(list)))
 		}

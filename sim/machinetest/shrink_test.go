@@ -31,8 +31,8 @@ const markVariable = "MARK"
 // again once it has restarted this many times.
 func fragile(restarts int, delay time.Duration) *scenarios.Scenario {
 	return scenarios.New("fragile", func(w *sim.World) scenarios.Setup {
-		if explore.Served() != "" {
-			os.WriteFile(os.Getenv(markVariable), nil, 0o666)
+		if explore.Served() != "" { //seedbed:allow it does not change the run
+			os.WriteFile(os.Getenv(markVariable), nil, 0o666) //seedbed:allow it does not change the run
 		}
 		starts := 0
 		w.Machine("server", func() {

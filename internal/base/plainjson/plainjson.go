@@ -227,7 +227,7 @@ func Map[T any](m *map[string]T, c *Codec, code func(*T, *Codec)) {
 	if c.maybe("null", *m == nil) {
 		return
 	}
-	keys := slices.AppendSeq(make([]string, 0, len(*m)), maps.Keys(*m)) //seedbed:allow they are sorted
+	keys := slices.AppendSeq(make([]string, 0, len(*m)), maps.Keys(*m))
 	slices.Sort(keys)
 	if c.expect('{'); c.reading {
 		*m = make(map[string]T)

@@ -33,10 +33,10 @@ func inTurn(today, baseline func() (float64, error)) pair {
 
 var goals = []goal{
 	{"deliver one message", "a bare loop", "ns", 2, false, delivery},
-	{"runs of `raft`", "the release", "per CPU s", 1.5, true, runsOf("raft", 400)},
-	{"runs of `paxos`", "the release", "per CPU s", 1.5, true, runsOf("paxos", 1000)},
-	{"runs of `saga`", "the release", "per CPU s", 1.5, true, runsOf("saga", 200)},
-	{"runs of `transaction`", "the release", "per CPU s", 1.5, true, runsOf("transaction", 300)},
+	{"runs of `raft`", "the release", "per CPU s", 1.5, true, runsOf("raft", 800)},
+	{"runs of `paxos`", "the release", "per CPU s", 1.5, true, runsOf("paxos", 3000)},
+	{"runs of `saga`", "the release", "per CPU s", 1.5, true, runsOf("saga", 1000)},
+	{"runs of `transaction`", "the release", "per CPU s", 1.5, true, runsOf("transaction", 1000)},
 	{"three etcd servers on machines", "the real kernel", "CPU ms", 0.6, false, etcdOnMachines},
 	{"hashicorp/raft as programs", "as machines", "CPU ms", 2, false, raftAsPrograms},
 	{"shrink the README's stale read", "the release", "s", 1.0 / 3, false, shrinkStaleRead},

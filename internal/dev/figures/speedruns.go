@@ -52,15 +52,15 @@ func raftAsPrograms(w *workspace) (pair, error) {
 	}, err
 }
 
-// runsOf measures the runs per CPU second of a hunt with one worker. Today's runs must not have fewer events.
+// runsOf measures the runs per CPU second of a hunt. Today's runs must not have fewer events.
 func runsOf(scenario string, seeds int) func(*workspace) (pair, error) {
 	return func(w *workspace) (pair, error) {
 		commands, err := w.commands(today, released)
 		return func() (float64, float64, error) {
 			var rates, events [2]float64
 			for i, command := range commands {
-				f, err := w.run(w.root, 0, nil, command, "hunt", scenario, "--faults=swarm", "--workers=1",
-					"--format=json", fmt.Sprint("--seeds=", seeds))
+				f, err := w.run(w.root, 0, nil, command, "hunt", scenario, "--faults=swarm", "--format=json",
+					fmt.Sprint("--seeds=", seeds))
 				if err != nil {
 					return 0, 0, err
 				}

@@ -71,8 +71,8 @@ var table = []mutation{
 		[]tests{{explore, "Fixed|Versions|Replay"}, {"cli", "TestReplay"}},
 	},
 	{
-		"shrink-to-other-kind", explore + "/shrink.go",
-		"!result.Violations[0].SameKind(&sh.want),", "result.Violations[0].Checker != sh.want.Checker,",
+		"shrink-to-other-kind", explore + "/candidates.go",
+		"r.Violations[0].SameKind(&sh.want)", "r.Violations[0].Checker == sh.want.Checker",
 		[]tests{{explore, "ShrinkRemoves|ShrinkKeepsTheViolated"}},
 	},
 	{

@@ -154,7 +154,7 @@ func TestRunIsTheSameInAWorkerProcessAndFromItsReproFile(t *testing.T) {
 		if err != nil || !ok {
 			rt.Fatalf("the worker has no verdict: %v", err)
 		}
-		sameSpec(rt, "worker process", viaJSON(rt, summaryOf(here)), there.summary)
+		sameSpec(rt, "worker process", viaJSON(rt, sentSummaryOf(here)), there.summary)
 
 		var file bytes.Buffer
 		if err := NewRepro(here).WriteJSON(&file); err != nil {

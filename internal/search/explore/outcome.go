@@ -70,3 +70,12 @@ func stuckOutcome(j job, err *StuckError) outcome {
 func summaryOf(r *scenarios.Result) summary {
 	return summary{tallyOf(r), r.Verdict, r.Reason, r.Plan, r.Servers, r.Hash, r.World.States(), unreached(r), nil}
 }
+
+// sentSummaryOf is the summary that a worker process sends.
+func sentSummaryOf(r *scenarios.Result) summary {
+	s := summaryOf(r)
+	if r.Verdict == checkers.Violated {
+		s.Failure = &sentFailure{r.Values, r.Violations, r.Violations[0].Excess}
+	}
+	return s
+}

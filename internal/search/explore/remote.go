@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"strings"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
 )
@@ -151,9 +150,7 @@ func (j *remoteJob) answer(ctx context.Context, s *scenarios.Scenario) (answer s
 	config := j.Config()
 	config.Cover = j.Cover
 	if r, err := Run(ctx, s, config); err == nil {
-		if answer = summaryOf(r); r.Verdict == checkers.Violated {
-			answer.Failure = &sentFailure{r.Values, r.Violations, r.Violations[0].Excess}
-		}
+		answer = sentSummaryOf(r)
 	}
 	return answer
 }
