@@ -41,7 +41,7 @@ func (sh *shrinker) tryEach(n int, candidate func(int) scenarios.Config, more fu
 		case next < n && sh.runners.idle() && !slices.ContainsFunc(begun, sh.succeeded):
 			a := &attempt{index: next, config: candidate(next)}
 			next++
-			if a.fingerprint = fingerprintOf(&a.config); !sh.failed[a.fingerprint] {
+			if a.fingerprint = sh.fingerprint(&a.config); !sh.failed[a.fingerprint] {
 				begun = append(begun, a)
 				sh.runners.begin(a)
 			}
@@ -91,12 +91,20 @@ func (sh *shrinker) reproduces(r *scenarios.Result) bool {
 // A fingerprint identifies a configuration by everything that shrinking changes.
 type fingerprint [sha256.Size]byte
 
-func fingerprintOf(c *scenarios.Config) fingerprint {
+func (sh *shrinker) fingerprint(c *scenarios.Config) fingerprint {
 	seed := c.Seed
 	if c.Choices.Benign {
 		seed = 0 // not used
 	}
-	text, err := json.Marshal([]any{seed, c.Choices, c.Parameters, c.Plan, c.Overrides})
+	// Most candidates share their plan with the one before, and encoding a long one costs a tenth of a run.
+	if last := &sh.lastPlan; len(c.Plan) == 0 || len(c.Plan) != len(last.Plan) || &c.Plan[0] != &last.Plan[0] {
+		last.Plan, last.fingerprint = c.Plan, hashOf(c.Plan)
+	}
+	return hashOf([]any{seed, c.Choices, c.Parameters, sh.lastPlan.fingerprint[:], c.Overrides})
+}
+
+func hashOf(v any) fingerprint {
+	text, err := json.Marshal(v)
 	if err != nil {
 		panic(err) // repro files have the same values
 	}

@@ -20,6 +20,7 @@ import (
 
 // Numbers of samples.
 const (
+	samplesAtFirst    = 100  // with a long plan, before it has been reseeded; more of those rarely succeed
 	samplesOfSmall    = 300  // with the remaining faults, if the best run is small
 	samplesOfLarge    = 1000 // with the remaining faults, otherwise
 	samplesOfOriginal = 4000 // with the faults of the original run, of which there are more

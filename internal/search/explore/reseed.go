@@ -18,7 +18,7 @@ func (sh *shrinker) reseed() {
 	sh.reseedParameters()
 	sh.removeFaults(nil)
 	sh.reseedPrograms()
-	sh.resampleLongPlan(samplesOfSmall) // more samples of a long plan rarely succeed
+	sh.resampleLongPlan(samplesAtFirst)
 	sh.reseedFaults()
 	sh.resampleLongPlan(samplesOfLarge)
 	sh.aimFault()

@@ -193,6 +193,11 @@ type shrinker struct {
 	bounds  []time.Duration    // see withShorterBound; the shortest is the last
 	trail   []scenarios.Config // the best runs since the bound was shortened
 
+	lastPlan struct { // of the last candidate
+		faults.Plan
+		fingerprint
+	}
+
 	machines, programs, database bool // the runs have them, and so even small ones are not cheap
 
 	state
