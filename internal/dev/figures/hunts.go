@@ -116,7 +116,8 @@ func (h longHunt) run(w *workspace, binary, cores string, length time.Duration) 
 	if h.test == "" {
 		args, pattern = []string{"hunt", "raft", "--faults=swarm", "--format=json", "--for=" + length.String()}, `"runs": *(\d+)`
 	}
-	f, err := w.run(h.dir, 0, []string{"SEEDBED_FOR=" + length.String()},
+	const anyFailure = "SEEDBED_IGNORE=." // a long hunt finds bugs of the library, and must go on
+	f, err := w.run(h.dir, 0, []string{"SEEDBED_FOR=" + length.String(), anyFailure},
 		append([]string{"taskset", "-c", cores, binary}, args...)...)
 	if err != nil {
 		return 0, err
