@@ -25,10 +25,7 @@ func (sh *shrinker) minimize() {
 // reports whether it made the best run smaller.
 func (sh *shrinker) pass(choices []choice.Override) (smaller bool) {
 	before := sh.shrunk.Runs
-	for _, reduction := range []func([]choice.Override) bool{
-		sh.removeFaults, sh.removeDomains, sh.removeOperations, sh.removeTopics, sh.removeChoices,
-		sh.lowerParameters, sh.simplifyFaults, sh.lowerChoices,
-	} {
+	for _, reduction := range sh.reductions() {
 		if !sh.running() {
 			return smaller
 		}
@@ -38,6 +35,21 @@ func (sh *shrinker) pass(choices []choice.Override) (smaller bool) {
 		}
 	}
 	return smaller && sh.shrunk.Runs > before
+}
+
+// reductions returns the steps of a pass. Removing single choices takes the most runs, and is repeated after any other
+// change, so it comes late if runs are costly.
+func (sh *shrinker) reductions() []func([]choice.Override) bool {
+	if sh.programs || sh.database {
+		return []func([]choice.Override) bool{
+			sh.removeFaults, sh.removeDomains, sh.removeOperations, sh.lowerParameters, sh.simplifyFaults,
+			sh.removeTopics, sh.removeChoices, sh.lowerChoices,
+		}
+	}
+	return []func([]choice.Override) bool{
+		sh.removeFaults, sh.removeDomains, sh.removeOperations, sh.removeTopics, sh.removeChoices,
+		sh.lowerParameters, sh.simplifyFaults, sh.lowerChoices,
+	}
 }
 
 // ddmin removes as many items as possible. With returns the candidate that has only the

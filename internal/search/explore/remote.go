@@ -92,9 +92,9 @@ func startRemote(process *exec.Cmd) (*remote, error) {
 	return r, err
 }
 
-// ready waits until the process serves, and reports false if it ends instead.
-func (r *remote) ready() bool {
-	return r.jobs.Encode(remoteJob{Ping: true}) == nil && r.results.Decode(new(summary)) == nil
+// ready waits until the process has done a job, and reports false if it ends instead.
+func (r *remote) ready(first remoteJob) bool {
+	return r.jobs.Encode(first) == nil && r.results.Decode(new(summary)) == nil
 }
 
 // run does a run. It reports false if the run cannot be sent, or has no verdict.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
 )
 
 // runners make the runs of a shrink. Only the goroutine of the shrink calls their methods.
@@ -24,7 +25,7 @@ type finishedAttempt struct {
 
 // startRunners starts one runner for each worker. A process runs one world with machines at a time, so then all
 // runners but the first have a process of their own.
-func startRunners(ctx context.Context, s Shrink, machines bool) *runners {
+func startRunners(ctx context.Context, s Shrink, machines bool, warmUp remoteJob) *runners {
 	r := &runners{attempts: make(chan *attempt, s.Workers), finished: make(chan finishedAttempt, s.Workers)}
 	ctx, r.stop = context.WithCancel(ctx)
 	for i := range s.Workers {
@@ -32,14 +33,14 @@ func startRunners(ctx context.Context, s Shrink, machines bool) *runners {
 			r.free++
 			r.working.Go(func() { r.work(ctx, s, nil) })
 		} else if s.Process != nil {
-			r.working.Go(func() { r.workApart(ctx, s) })
+			r.working.Go(func() { r.workApart(ctx, s, warmUp) })
 		}
 	}
 	return r
 }
 
-// workApart starts a process, and takes part when that is ready. Without it the shrink is only slower.
-func (r *runners) workApart(ctx context.Context, s Shrink) {
+// workApart starts a process, and takes part when that has done a first job. Without it the shrink is only slower.
+func (r *runners) workApart(ctx context.Context, s Shrink, warmUp remoteJob) {
 	alive, kill := context.WithCancel(context.WithoutCancel(ctx))
 	defer kill()
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(stopTime, kill) })() // a test has to clean up
@@ -48,7 +49,7 @@ func (r *runners) workApart(ctx context.Context, s Shrink) {
 		return
 	}
 	defer elsewhere.close()
-	if elsewhere.ready() {
+	if elsewhere.ready(warmUp) {
 		r.finished <- finishedAttempt{attempt: new(attempt)}
 		r.work(ctx, s, elsewhere)
 	}
@@ -70,6 +71,17 @@ func (r *runners) work(ctx context.Context, s Shrink, elsewhere *remote) {
 		}
 		r.finished <- finishedAttempt{a, result}
 	}
+}
+
+// warmUp returns the first job of another process. Its first run with programs or a database takes seconds, in which
+// the shrink would wait for that candidate, so it makes one whose result nobody needs.
+func (sh *shrinker) warmUp() remoteJob {
+	if !sh.programs && !sh.database {
+		return remoteJob{Ping: true}
+	}
+	config := sh.best
+	config.Plan = faults.Plan{}
+	return remoteJob{RunSpec: SpecOf(sh.Scenario.ID, config)}
 }
 
 func (r *runners) idle() bool { return r.free > 0 }

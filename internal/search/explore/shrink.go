@@ -154,7 +154,7 @@ func (s Shrink) shrink(ctx context.Context, result *scenarios.Result, countChoic
 	}
 	sh.start, sh.servers, sh.kinds = sh.best, result.Values["nodes"], result.Injected
 	sh.machines, sh.programs, sh.database = machines, hasPrograms(result), hasDatabase(result)
-	sh.runners = startRunners(sh.ctx, s, machines)
+	sh.runners = startRunners(sh.ctx, s, machines, sh.warmUp())
 	sh.shrunk.Before = Size{Nodes: result.Servers, Faults: len(result.Plan), Operations: result.Operations}
 	if countChoices {
 		_, sh.shrunk.Before = sh.measure()
