@@ -128,6 +128,18 @@ func TestSecondBuild(t *testing.T) {
 	}
 }
 
+// The schedule is one of the first release, which replayed it after go test in a package with machines.
+func TestSavedScheduleBesideMachines(t *testing.T) {
+	dir := program(t, "example.com/p")
+	const test = "go test -count=1 -run 'Holds|Counter' ."
+	run(t, dir, `from=../seedbed/testdata/released/ebdbc4f/schedules
+		sed 's/^package counter/package main/' $from/counter_test.go >z_test.go
+		`+test, 0)
+	run(t, dir, `mkdir -p testdata/seedbed
+		cp -r ../seedbed/testdata/released/ebdbc4f/schedules/testdata/seedbed/TestCounter testdata/seedbed
+		`+test, 1, "got 1, want 2", "8.schedule")
+}
+
 func TestPathThatEndsLikeATest(t *testing.T) {
 	dir := program(t, "example.com/p.test")
 	run(t, dir, "go test -run Fails", 1, fails)

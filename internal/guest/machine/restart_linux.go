@@ -128,7 +128,8 @@ func newBuild(ctx context.Context, s *start) (*build, error) {
 	}
 	env := append(slices.Clip(s.environment), "PWD="+b.directory)
 	prepare := overlay.ForMachines
-	if changed, _ := greetRuntime(); changed && !overlay.IsFirstBuild(original.info) { // the test command has built it
+	changed, _ := greetRuntime() // by the test command, unless this is a first build
+	if !overlay.IsFirstBuild(original.info) && (changed || overlay.HasSchedules(s.directory)) {
 		prepare = overlay.PrepareWith
 	}
 	if b.toolchain, err = prepare(ctx, b.directory, env); err != nil {

@@ -2,6 +2,8 @@ package overlay
 
 import (
 	"context"
+	"io/fs"
+	"os"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -29,6 +31,12 @@ func IsFirstBuild(info *debug.BuildInfo) bool {
 // replayed, and the binary has no second copy of the simulated Linux.
 func ForMachines(ctx context.Context, dir string, env []string) (*Toolchain, error) {
 	return prepare(ctx, dir, env, true)
+}
+
+// HasSchedules reports whether the tests of the package in a directory have saved schedules.
+func HasSchedules(dir string) bool {
+	saved, _ := fs.Glob(os.DirFS(dir), "testdata/seedbed/*/*.schedule*") // the pattern is valid
+	return len(saved) > 0
 }
 
 // withoutSchedules changes the files of an overlay for [ForMachines].
