@@ -34,7 +34,7 @@ func TestPostgresGuide(t *testing.T) {
 	}
 
 	const why = "the example's own test has run more seeds"
-	run(t, dir, p.bounded(t, "SEEDBED_SEEDS=*", "2000", "20", why), 0, `20 seeds hold.* \d+ answered`)
+	run(t, dir, p.bounded(t, "SEEDBED_SEEDS=*", "2000", "20", why), 0, `20 seeds hold.* \(\d+ answered`)
 	run(t, dir, p.bounded(t, "SEEDBED_SET=*", "", "SEEDBED_SEEDS=20 ", why), 0, "PASS")
 	p.run(t, dir, "SEEDBED_DOCTOR=*", 0, "PASS")
 }
