@@ -53,6 +53,9 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 	result := &failureGroups{Groups: []groupObject{}, Ungrouped: []ungroupedCount{}}
 	var unwritten []error
 	for _, group := range groups {
+		if err := group.Smallest.Abandoned; err != nil {
+			fmt.Fprintf(a.err, "seedbed: seed %d: %v\n", group.Smallest.Result.Config.Seed, err)
+		}
 		path, err := saveRepro(group.Smallest.Result, dir)
 		unwritten = append(unwritten, err)
 		result.Groups = append(result.Groups, groupObject{group, group.Smallest.After, path, group.Smallest.Late})

@@ -132,6 +132,9 @@ func (a *app) shrink(ctx context.Context, shrink explore.Shrink, config scenario
 	if err != nil {
 		return nil, nil, err
 	}
+	if shrunk.Abandoned != nil {
+		fmt.Fprintf(a.err, "seedbed: %v\n", shrunk.Abandoned)
+	}
 	return shrunk.Result, &shrunkObject{
 		shrunk.Before, shrunk.After, shrunk.Runs, shrunk.Minimal, time.Since(began).Seconds(), shrunk.Late,
 	}, nil

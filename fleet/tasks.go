@@ -207,6 +207,9 @@ func (h *hunt) shrink(ctx context.Context, runs explore.Hunt, data []byte, log f
 	if shrunk.Late {
 		log("%s: the time for shrinking seed %d ran out, so a smaller run may fail too", h.Scenario, failure.Seed)
 	}
+	if shrunk.Abandoned != nil {
+		log("%s: seed %d: %v", h.Scenario, failure.Seed, shrunk.Abandoned)
+	}
 	found, err := explore.NewFinding(shrunk, failure.Seed, h.sighting())
 	if err != nil {
 		return err

@@ -3,6 +3,7 @@ package simtest
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -36,6 +37,7 @@ const (
 // the report, and command runs the original run again.
 func (p *property) fail(t testing.TB, config scenarios.Config, what, command string) {
 	t.Helper()
+	began := time.Now()
 	result, err := explore.Run(t.Context(), p.scenario, config)
 	if err != nil {
 		t.Fatal(withKnownNames(err))
@@ -53,13 +55,17 @@ func (p *property) fail(t testing.TB, config scenarios.Config, what, command str
 	if p.served != "" { // a fuzz test has no worker processes
 		shrink.Process = p.worker
 	}
-	shrunk, err := shrink.From(shrinkContext(t), result)
+	shrunk, err := shrink.From(shrinkContext(t, time.Since(began)), result)
 	if err != nil {
 		t.Fatal(withKnownNames(err))
 	}
 	path := filepath.Join(savedDir(p.test), reproName(shrunk.Result))
 	if err := explore.NewRepro(shrunk.Result).SaveAs(path); err != nil {
 		t.Errorf("this failure could not be saved: %v", err)
+	}
+	if stuck := new(explore.StuckError); errors.As(shrunk.Abandoned, &stuck) { // so the run can't be recorded
+		t.Fatalf("%s\n    %s%s\n\nRun again: %s\nSaved:     %s (runs first from now on)",
+			what, described(shrunk.Result), size(shrunk), command, fromRoot(path))
 	}
 	recorded := shrunk.Result.Config
 	recorded.Record = true
@@ -98,8 +104,9 @@ func report(shrunk *explore.Shrunk, what, command, page, path string) string {
 		what, explained(shrunk.Result), size(shrunk), command, page, fromRoot(path))
 }
 
-// shrinkContext ends before the go command kills the test.
-func shrinkContext(t testing.TB) context.Context {
+// shrinkContext ends before the go command kills the test. It leaves time for the runs that confirm and record the
+// result, which are no longer than the failing run.
+func shrinkContext(t testing.TB, run time.Duration) context.Context {
 	if os.Getenv("SEEDBED_INTERNAL_NO_SHRINKING") != "" { // for the tests of the lessons, which have many failures
 		ctx, stop := context.WithCancel(t.Context())
 		stop()
@@ -113,7 +120,7 @@ func shrinkContext(t testing.TB) context.Context {
 	if !ok {
 		return t.Context()
 	}
-	ctx, stop := context.WithDeadline(t.Context(), deadline.Add(-time.Second))
+	ctx, stop := context.WithDeadline(t.Context(), deadline.Add(-time.Second-5*run))
 	t.Cleanup(stop)
 	return ctx
 }
@@ -216,6 +223,8 @@ func size(s *explore.Shrunk) string {
 		late = "\nThe time for shrinking ran out before it was done, so a smaller run may fail too."
 	}
 	switch {
+	case s.Abandoned != nil:
+		return "\n\nNote: " + prose.Abridge(s.Abandoned.Error(), maxViolationLines)
 	case s.Before.Faults+s.Before.Operations == 0:
 		return late
 	case s.Before.Faults == s.After.Faults && s.Before.Operations == s.After.Operations:

@@ -83,11 +83,7 @@ func (p *property) newHunt() explore.Hunt {
 
 // worker returns the command for a worker process of the hunt.
 func (p *property) worker(ctx context.Context) *exec.Cmd {
-	process := explore.Process(ctx, p.served, flagsFor(p.test)...)
-	if testing.CoverMode() != "" { // it writes its counters when it ends, so it is not killed at once
-		process.Cancel, process.WaitDelay = nil, 10*time.Second
-	}
-	return process
+	return explore.Process(ctx, p.served, flagsFor(p.test)...)
 }
 
 // flagsFor returns the arguments with which another process of this binary runs a test: the flags of

@@ -90,23 +90,31 @@ func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
 	if err := syscall.Mkfifo(started, 0o666); err != nil {
 		t.Fatal(err)
 	}
-	wait := sync.OnceFunc(func() { os.ReadFile(started) }) // or the shrink may end before the worker has started
-	s.Progress = func(*explore.Shrunk) { wait() }
-	shared, err := s.Run(t.Context(), config)
-	if err != nil {
-		t.Fatal(err)
+	const attempts = 20 // on a busy computer, a shrink may end before its worker serves
+	for range attempts {
+		wait := sync.OnceFunc(func() { os.ReadFile(started) })
+		s.Progress = func(*explore.Shrunk) { wait() }
+		shared, err := s.Run(t.Context(), config)
+		if err != nil {
+			t.Fatal(err)
+		}
+		want, got := explore.NewRepro(alone.Result), explore.NewRepro(shared.Result)
+		if !reflect.DeepEqual(got, want) || shared.Runs != alone.Runs || shared.After.Faults != 1 {
+			t.Fatalf("got %+v after %d runs, want one fault and %+v after %d", got, shared.Runs, want, alone.Runs)
+		}
+		if _, err := os.Stat(os.Getenv(markVariable)); err == nil {
+			return
+		}
 	}
-	want, got := explore.NewRepro(alone.Result), explore.NewRepro(shared.Result)
-	if !reflect.DeepEqual(got, want) || shared.Runs != alone.Runs || shared.After.Faults != 1 {
-		t.Errorf("got %+v after %d runs, want one fault and %+v after %d", got, shared.Runs, want, alone.Runs)
-	}
-	if _, err := os.Stat(os.Getenv(markVariable)); err != nil {
-		t.Errorf("the worker process made no run: %v", err)
-	}
+	t.Error("no worker process made a run")
 }
 
 func TestShrinkDoesNotWaitForAWorkerThatNeverServes(t *testing.T) {
-	silent := func(ctx context.Context) *exec.Cmd { return exec.CommandContext(ctx, "tail", "-f", os.DevNull) }
+	silent := func(ctx context.Context) *exec.Cmd {
+		process := exec.CommandContext(ctx, "tail", "-f", os.DevNull)
+		process.WaitDelay = time.Millisecond
+		return process
+	}
 	s := explore.Shrink{Scenario: fragile(1, 0), Workers: 2, Runs: 30, Process: silent}
 	shrunk, err := s.Run(t.Context(), scenarios.Config{Plan: crashes(6)})
 	if err != nil || shrunk.Late || shrunk.After.Faults != 1 {

@@ -16,7 +16,7 @@ func (sh *shrinker) aimFault() {
 	if !sh.machines || len(sh.best.Plan) < len(config.Plan)+2 || !sh.running() {
 		return
 	}
-	swept, err := run(sh.ctx, sh.Scenario, config, sh.StuckAfter)
+	swept, err := sh.run(sh.ctx, config)
 	if sh.shrunk.Runs++; err != nil {
 		return
 	}

@@ -50,7 +50,8 @@ func (sh *shrinker) withShorterBound(step func()) {
 		}
 		sh.restore(before)
 		sort.Search(len(sh.trail)-1, func(i int) bool { // the first is the run before the step
-			return len(sh.trail[i+1].Plan) > len(before.best.Plan) || !sh.confirm(sh.trail[i+1], full)
+			config := sh.trail[i+1]
+			return sh.caller.Err() != nil || len(config.Plan) > len(before.best.Plan) || !sh.confirm(config, full)
 		})
 		sh.shrunk.Minimal = false
 	}
@@ -60,7 +61,7 @@ func (sh *shrinker) withShorterBound(step func()) {
 // confirm makes a configuration the best run if it reproduces the violation with a bound, even if no time is left.
 func (sh *shrinker) confirm(config scenarios.Config, bound string) bool {
 	config = withParameter(config, "bound", bound)
-	result, _ := run(context.WithoutCancel(sh.ctx), sh.Scenario, config, sh.StuckAfter)
+	result, _ := sh.run(context.WithoutCancel(sh.ctx), config)
 	if sh.shrunk.Runs++; !sh.reproduces(result) {
 		return false
 	}

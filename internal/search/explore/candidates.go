@@ -1,8 +1,10 @@
 package explore
 
 import (
+	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"slices"
 
 	"seedbed.example/checkers"
@@ -52,6 +54,19 @@ func (sh *shrinker) tryEach(n int, candidate func(int) scenarios.Config, more fu
 		}
 	}
 	return 0, false
+}
+
+// run makes a run in this process. Any goroutine may call it. A run whose machine never blocks can't be ended, and
+// keeps all further runs with machines from starting, so it ends the shrink.
+func (sh *shrinker) run(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+	if stuck := sh.stuck.Load(); stuck != nil {
+		return nil, stuck
+	}
+	result, err := run(ctx, sh.Scenario, config, sh.StuckAfter)
+	if stuck, ok := errors.AsType[*StuckError](err); ok && sh.machines && !stuck.ended {
+		sh.stuck.CompareAndSwap(nil, stuck)
+	}
+	return result, err
 }
 
 // count adds a finished attempt to the shrink, and reports whether it has become the best run.

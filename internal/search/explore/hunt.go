@@ -66,9 +66,9 @@ func (h Hunt) Run(ctx context.Context) (*Report, error) {
 	failed := make(chan error, workers)
 	var working sync.WaitGroup
 	var shared sharedByWorkers
-	for range workers {
+	for _, process := range commands(ctx, h.Process, workers) {
 		working.Go(func() {
-			if err := h.work(ctx, jobs, outcomes, &shared); err != nil {
+			if err := h.work(ctx, process, jobs, outcomes, &shared); err != nil {
 				failed <- err
 				stop()
 			}

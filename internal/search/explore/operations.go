@@ -85,8 +85,8 @@ func renumbered(o choice.Override, owners []choice.Key, removed map[choice.Key]b
 func (sh *shrinker) messageOwners() map[string][]choice.Key {
 	config := sh.best
 	config.Decisions = new(choice.Recorder)
-	result, err := sh.Scenario.Run(sh.ctx, config)
-	if err != nil { // only because ctx has ended, since it has run before
+	result, err := sh.run(sh.ctx, config)
+	if err != nil { // only because the shrink has ended, since it has run before
 		return nil
 	}
 	clients := make(map[string]int) // numbers of nodes by the subject of their operations

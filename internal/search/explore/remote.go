@@ -1,6 +1,8 @@
 package explore
 
 import (
+	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -9,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+	"time"
 
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
@@ -47,6 +50,16 @@ func Process(ctx context.Context, served string, args ...string) *exec.Cmd {
 	return process
 }
 
+// commands returns n commands for worker processes, which are nil if process is. Call it before any run begins: while
+// a machine runs, the environment and the flags of this process are those of the machine.
+func commands(ctx context.Context, process func(context.Context) *exec.Cmd, n int) []*exec.Cmd {
+	all := make([]*exec.Cmd, n)
+	for i := 0; process != nil && i < n; i++ {
+		all[i] = process(ctx)
+	}
+	return all
+}
+
 // A remoteJob is a run for another process.
 type remoteJob struct {
 	RunSpec
@@ -72,7 +85,11 @@ type remote struct {
 	answered bool // at least once
 }
 
-// startRemote starts a process with pipes as its descriptors 3 and 4.
+// cleanUpTime is how long a process may take to end by itself: a test has cleanups, and may write coverage counters.
+const cleanUpTime = 10 * time.Second
+
+// startRemote starts a process with pipes as its descriptors 3 and 4. They are closed when the context of the command
+// ends, which tells the process to end.
 func startRemote(process *exec.Cmd) (*remote, error) {
 	theirInput, jobs, err := os.Pipe()
 	if err != nil {
@@ -85,6 +102,8 @@ func startRemote(process *exec.Cmd) (*remote, error) {
 	r := &remote{process: process, jobs: json.NewEncoder(jobs), results: json.NewDecoder(results), input: jobs, output: results}
 	process.ExtraFiles = []*os.File{theirInput, theirOutput}
 	process.Stdout, process.Stderr = &r.errors, &r.errors
+	process.Cancel = func() error { return errors.Join(jobs.Close(), results.Close()) }
+	process.WaitDelay = cmp.Or(process.WaitDelay, cleanUpTime)
 	err = errors.Join(process.Start(), theirInput.Close(), theirOutput.Close())
 	if err != nil {
 		err = errors.Join(err, jobs.Close(), results.Close())
@@ -126,20 +145,30 @@ func (r *remote) close() {
 // Serve runs a scenario for a hunt in another process, until that has no more jobs.
 func Serve(ctx context.Context, s *scenarios.Scenario) error {
 	defer child.Keep()()
-	ctx = unconfirmed(ctx) // the hunt repeats a run that fails
-	jobs, results := json.NewDecoder(os.NewFile(3, "jobs")), json.NewEncoder(os.NewFile(4, "results"))
-	for {
-		var j remoteJob
-		if err := jobs.Decode(&j); err != nil {
-			if errors.Is(err, io.EOF) {
-				return nil
+	ctx, stop := context.WithCancel(unconfirmed(ctx)) // the hunt repeats a run that fails
+	defer stop()
+	jobs, results := make(chan []byte, 1), json.NewEncoder(os.NewFile(4, "results"))
+	go func() { // the end of the input also ends the current run
+		defer close(jobs)
+		defer stop()
+		for input := bufio.NewReader(os.NewFile(3, "jobs")); ; {
+			line, err := input.ReadBytes('\n')
+			if err != nil {
+				return
 			}
+			jobs <- line
+		}
+	}()
+	for line := range jobs {
+		var j remoteJob
+		if err := json.Unmarshal(line, &j); err != nil {
 			return err
 		}
-		if err := results.Encode(j.answer(ctx, s)); err != nil {
+		if err := results.Encode(j.answer(ctx, s)); err != nil && ctx.Err() == nil {
 			return err
 		}
 	}
+	return nil
 }
 
 // answer makes the run. After an error the answer has no verdict, and the other process makes the run itself.

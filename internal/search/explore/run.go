@@ -26,6 +26,8 @@ type StuckError struct {
 	// Outside says that it is the check that does not end, or the function that builds the world. That is no
 	// violation: it may only be slow.
 	Outside bool
+
+	ended bool // it was a program that was stuck, and that has been killed
 }
 
 // Error implements error.
@@ -101,9 +103,9 @@ func run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config, st
 			if silent += stuckAfter / looks; config.Monitor.Advanced() {
 				silent = 0
 			} else if silent >= limit {
-				stuck := &StuckError{config.Seed, silent, stacksOfRuns(), !config.Monitor.Running()}
-				stuck.Stacks = cmp.Or(children.Interrupt(), stuck.Stacks)
-				return nil, stuck
+				stacks, outside := stacksOfRuns(), !config.Monitor.Running()
+				program := children.Interrupt()
+				return nil, &StuckError{config.Seed, silent, cmp.Or(program, stacks), outside, program != ""}
 			}
 		}
 	}

@@ -2,8 +2,8 @@ package explore
 
 import (
 	"context"
+	"os/exec"
 	"sync"
-	"time"
 
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
@@ -11,6 +11,7 @@ import (
 
 // runners make the runs of a shrink. Only the goroutine of the shrink calls their methods.
 type runners struct {
+	shrinker *shrinker
 	attempts chan *attempt
 	finished chan finishedAttempt
 	free     int
@@ -25,49 +26,48 @@ type finishedAttempt struct {
 
 // startRunners starts one runner for each worker. A process runs one world with machines at a time, so then all
 // runners but the first have a process of their own.
-func startRunners(ctx context.Context, s Shrink, machines bool, warmUp remoteJob) *runners {
-	r := &runners{attempts: make(chan *attempt, s.Workers), finished: make(chan finishedAttempt, s.Workers)}
-	ctx, r.stop = context.WithCancel(ctx)
-	for i := range s.Workers {
-		if !machines || i == 0 {
+func (sh *shrinker) startRunners() *runners {
+	r := &runners{attempts: make(chan *attempt, sh.Workers), finished: make(chan finishedAttempt, sh.Workers)}
+	ctx, stop := context.WithCancel(sh.ctx)
+	r.shrinker, r.stop = sh, stop
+	warmUp := sh.warmUp()
+	for i, process := range commands(ctx, sh.Process, sh.Workers) {
+		if !sh.machines || i == 0 {
 			r.free++
-			r.working.Go(func() { r.work(ctx, s, nil) })
-		} else if s.Process != nil {
-			r.working.Go(func() { r.workApart(ctx, s, warmUp) })
+			r.working.Go(func() { r.work(ctx, nil) })
+		} else if process != nil {
+			r.working.Go(func() { r.workApart(ctx, process, warmUp) })
 		}
 	}
 	return r
 }
 
 // workApart starts a process, and takes part when that has done a first job. Without it the shrink is only slower.
-func (r *runners) workApart(ctx context.Context, s Shrink, warmUp remoteJob) {
-	alive, kill := context.WithCancel(context.WithoutCancel(ctx))
-	defer kill()
-	defer context.AfterFunc(ctx, func() { time.AfterFunc(stopTime, kill) })() // a test has to clean up
-	elsewhere, err := startRemote(s.Process(alive))
+func (r *runners) workApart(ctx context.Context, process *exec.Cmd, warmUp remoteJob) {
+	elsewhere, err := startRemote(process)
 	if err != nil {
 		return
 	}
 	defer elsewhere.close()
 	if elsewhere.ready(warmUp) {
 		r.finished <- finishedAttempt{attempt: new(attempt)}
-		r.work(ctx, s, elsewhere)
+		r.work(ctx, elsewhere)
 	}
 }
 
 // work makes runs in another process, or in this one if that is nil or gives no verdict.
-func (r *runners) work(ctx context.Context, s Shrink, elsewhere *remote) {
+func (r *runners) work(ctx context.Context, elsewhere *remote) {
 	for a := range r.attempts {
 		var result *scenarios.Result
 		if elsewhere != nil && ctx.Err() == nil {
-			if o, ok, err := elsewhere.run(s.Scenario.ID, job{config: a.config}); ok {
+			if o, ok, err := elsewhere.run(r.shrinker.Scenario.ID, job{config: a.config}); ok {
 				result = o.result()
 			} else if err != nil {
 				elsewhere = nil
 			}
 		}
 		if result == nil && ctx.Err() == nil {
-			result, _ = run(ctx, s.Scenario, a.config, s.StuckAfter) // the plan may not fit the parameters
+			result, _ = r.shrinker.run(ctx, a.config) // the plan may not fit the parameters
 		}
 		r.finished <- finishedAttempt{a, result}
 	}

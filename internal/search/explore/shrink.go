@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"runtime"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"seedbed.example/checkers"
@@ -25,7 +26,7 @@ import (
 // keyed, removing one leaves the rest of the run in place.
 type Shrink struct {
 	Scenario   *scenarios.Scenario
-	Workers    int            // concurrent runs; 0 means one per core. The result does not depend on it
+	Workers    int            // concurrent runs; 0 means one per core. It changes only a result that is late
 	Runs       int            // max number of runs; 0 means [DefaultShrinkRuns]
 	Ignore     *regexp.Regexp // failures that are not the wanted one, as [Hunt.Ignore]
 	StuckAfter time.Duration  // real time without an event after which a run is abandoned; 0 means [DefaultStuckAfter]
@@ -62,7 +63,14 @@ type Shrunk struct {
 	Late    bool              // its time ran out before it was done
 	Before  Size
 	After   Size
+
+	// Abandoned, if not nil, says why the result is the run as it was given, although a smaller one may have failed.
+	// If it wraps a [StuckError], this process can make no further run with machines.
+	Abandoned error
 }
+
+var errNotConfirmed = errors.New("the run was not shrunk: a smaller run failed, and held when it was repeated, " +
+	"so it depends on something outside of its world")
 
 // A Size is the size of a run for a person who wants to understand it.
 type Size struct {
@@ -121,12 +129,12 @@ func (s Shrink) From(ctx context.Context, result *scenarios.Result) (*Shrunk, er
 	return s.shrink(ctx, result, false)
 }
 
-func (s Shrink) shrink(ctx context.Context, result *scenarios.Result, countChoices bool) (_ *Shrunk, err error) {
+func (s Shrink) shrink(ctx context.Context, result *scenarios.Result, countChoices bool) (*Shrunk, error) {
 	if result.Verdict != checkers.Violated {
 		return nil, fmt.Errorf("%w: the run %s", ErrNothing, result.Verdict)
 	}
 	garbage.CollectRarely()
-	machines := result.World.HasMachines()
+	caller, machines := ctx, result.World.HasMachines()
 	if machines || hasPrograms(result) || hasDatabase(result) {
 		if s.Slow != nil {
 			s.Slow(result)
@@ -148,13 +156,13 @@ func (s Shrink) shrink(ctx context.Context, result *scenarios.Result, countChoic
 	config.Plan, config.LimitPlan = append(faults.Plan{}, result.Plan...), false // never nil: that would draw a plan
 	config.Monitor = nil
 	sh := &shrinker{Shrink: s, ctx: unconfirmed(ctx), want: result.Violations[0], failed: make(map[fingerprint]bool)}
-	sh.best, sh.shrunk = config, Shrunk{Result: result, Runs: 1}
+	sh.caller, sh.best, sh.shrunk = caller, config, Shrunk{Result: result, Runs: 1}
 	if sh.want.Checker != "event limit" {
 		sh.best.EventLimit = 4*result.Counts.Events + 100_000 // smaller runs are not longer
 	}
 	sh.start, sh.servers, sh.kinds = sh.best, result.Values["nodes"], result.Injected
 	sh.machines, sh.programs, sh.database = machines, hasPrograms(result), hasDatabase(result)
-	sh.runners = startRunners(sh.ctx, s, machines, sh.warmUp())
+	sh.runners = sh.startRunners()
 	sh.shrunk.Before = Size{Nodes: result.Servers, Faults: len(result.Plan), Operations: result.Operations}
 	if countChoices {
 		_, sh.shrunk.Before = sh.measure()
@@ -163,14 +171,8 @@ func (s Shrink) shrink(ctx context.Context, result *scenarios.Result, countChoic
 	sh.withShorterBound(sh.reseed)
 	sh.withShorterBound(sh.finish)
 	sh.runners.close()
-	smallest, late := sh.shrunk, errors.Is(ctx.Err(), context.DeadlineExceeded)
-	if w := smallest.Result.World; smallest.Result != result && (w == nil || child.Of(w.Context()).Reused()) {
-		// This confirms a failure of another process, or of programs that had run before.
-		smallest.Result, err = Run(context.WithoutCancel(ctx), s.Scenario, smallest.Result.Config)
-		if err != nil || !sh.reproduces(smallest.Result) {
-			smallest = Shrunk{Result: result, Runs: smallest.Runs, Before: smallest.Before, After: smallest.Before}
-		}
-	}
+	late := errors.Is(ctx.Err(), context.DeadlineExceeded)
+	smallest := sh.confirmed(result)
 	smallest.Late = late
 	smallest.Result.Config.EventLimit = config.EventLimit
 	if smallest.Result.Config.Choices.Benign {
@@ -179,10 +181,27 @@ func (s Shrink) shrink(ctx context.Context, result *scenarios.Result, countChoic
 	return &smallest, nil
 }
 
+// confirmed returns the smallest run, if it fails in this process with programs that have not run before. Otherwise
+// it returns the given run.
+func (sh *shrinker) confirmed(given *scenarios.Result) Shrunk {
+	smallest := sh.shrunk
+	if w := smallest.Result.World; smallest.Result != given && (w == nil || child.Of(w.Context()).Reused()) {
+		smallest.Result, _ = sh.run(context.WithoutCancel(sh.caller), smallest.Result.Config)
+	}
+	why := errNotConfirmed
+	if stuck := sh.stuck.Load(); stuck != nil {
+		why = fmt.Errorf("the run was not shrunk, because a smaller run does not end: %w", stuck)
+	} else if smallest.Result == given || sh.reproduces(smallest.Result) {
+		return smallest
+	}
+	return Shrunk{Result: given, Runs: smallest.Runs, Before: smallest.Before, After: smallest.Before, Abandoned: why}
+}
+
 // A shrinker is a shrink in progress.
 type shrinker struct {
 	Shrink
-	ctx     context.Context
+	caller  context.Context
+	ctx     context.Context    // also ends with the time for the shrink
 	want    checkers.Violation // every smaller run must have the same kind of violation
 	start   scenarios.Config   // the run to shrink
 	servers string             // its parameter "nodes"
@@ -192,6 +211,8 @@ type shrinker struct {
 	events  uint64             // of all candidates so far
 	bounds  []time.Duration    // see withShorterBound; the shortest is the last
 	trail   []scenarios.Config // the best runs since the bound was shortened
+
+	stuck atomic.Pointer[StuckError] // see run
 
 	lastPlan struct { // of the last candidate
 		faults.Plan
@@ -260,7 +281,9 @@ func (sh *shrinker) minimizeShortPlan() {
 }
 
 // running reports whether there is time and budget left.
-func (sh *shrinker) running() bool { return sh.ctx.Err() == nil && sh.shrunk.Runs < sh.Runs }
+func (sh *shrinker) running() bool {
+	return sh.ctx.Err() == nil && sh.shrunk.Runs < sh.Runs && sh.stuck.Load() == nil
+}
 
 // measure repeats the best run, and returns its size and the choices with
 // another than the benign answer. If there is no time left, it returns no choices.
@@ -270,8 +293,8 @@ func (sh *shrinker) measure() ([]choice.Override, Size) {
 	}
 	config := sh.best
 	config.Decisions = new(choice.Recorder)
-	result, err := sh.Scenario.Run(sh.ctx, config)
-	if err != nil { // only because ctx has ended, since it has run before
+	result, err := sh.run(sh.ctx, config)
+	if err != nil { // only because the shrink has ended, since it has run before
 		best := sh.shrunk.Result
 		return nil, Size{Nodes: best.Servers, Faults: len(best.Plan), Operations: best.Operations, Choices: sh.shrunk.After.Choices}
 	}

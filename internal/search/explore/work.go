@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"os/exec"
 	"strings"
 	"sync/atomic"
 
@@ -32,10 +33,12 @@ const notRepeated = "the run failed in a worker process, and held when it was re
 	"it depends on something outside of its world"
 
 // work executes jobs until there are no more. If the scenario has machines, only one worker
-// runs it in this process.
-func (h Hunt) work(ctx context.Context, jobs <-chan job, outcomes chan<- outcome, shared *sharedByWorkers) error {
+// runs it in this process, and the others start theirs.
+func (h Hunt) work(ctx context.Context, process *exec.Cmd, jobs <-chan job, outcomes chan<- outcome,
+	shared *sharedByWorkers,
+) error {
 	var elsewhere *remote
-	here := h.Process == nil // no matter whether there are machines
+	here := process == nil // no matter whether there are machines
 	defer func() {
 		if elsewhere != nil {
 			elsewhere.close()
@@ -90,7 +93,7 @@ func (h Hunt) work(ctx context.Context, jobs <-chan job, outcomes chan<- outcome
 			if here = !shared.machines.Swap(true); here {
 				continue
 			}
-			if elsewhere, err = startRemote(h.Process(ctx)); err != nil {
+			if elsewhere, err = startRemote(process); err != nil {
 				if ctx.Err() != nil { // the hunt has ended
 					return nil
 				}

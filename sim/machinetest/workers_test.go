@@ -1,0 +1,127 @@
+//go:build linux && (amd64 || arm64)
+
+package machinetest
+
+import (
+	"context"
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+// restarting returns a scenario whose server calls f with the number of its start, once it has been up for 400 ms.
+func restarting(f func(start int)) *scenarios.Scenario {
+	return scenarios.New("restarting", func(w *sim.World) scenarios.Setup {
+		starts := 0
+		w.Machine("server", func() {
+			starts++
+			time.Sleep(400 * time.Millisecond)
+			f(starts)
+			select {}
+		})
+		return scenarios.Setup{Span: time.Second}
+	})
+}
+
+// While a machine runs, the process has its environment. A worker that inherited that would test another world.
+func TestCommandsOfWorkersAreMadeBeforeAnyRun(t *testing.T) {
+	var ran, late atomic.Bool
+	scenario := restarting(func(int) { ran.Store(true); panic("on purpose") })
+	process := func(ctx context.Context) *exec.Cmd {
+		late.CompareAndSwap(false, ran.Load())
+		return exec.CommandContext(ctx, "false")
+	}
+	hunt := explore.Hunt{Scenario: scenario, Workers: 8, Seeds: 30, KeepGoing: true, Process: process}
+	if _, err := hunt.Run(t.Context()); err != nil || late.Load() {
+		t.Errorf("hunt: got the error %v, and a late command: %t", err, late.Load())
+	}
+	result, err := explore.Run(t.Context(), scenario, scenarios.Config{Plan: crashes(2)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ran.Store(false)
+	shrink := explore.Shrink{Scenario: scenario, Workers: 8, Runs: 10, Process: process}
+	if _, err := shrink.From(t.Context(), result); err != nil || late.Load() {
+		t.Errorf("shrink: got the error %v, and a late command: %t", err, late.Load())
+	}
+}
+
+// The hunt ends while the run of its worker never would.
+func TestWorkerCleansUpWhenItsHuntEnds(t *testing.T) {
+	served := explore.Served() == "endless"
+	if !served {
+		t.Setenv(markVariable, filepath.Join(t.TempDir(), "mark"))
+	}
+	mark := os.Getenv(markVariable)
+	scenario := scenarios.New("endless", func(w *sim.World) scenarios.Setup {
+		if served {
+			os.WriteFile(mark+".began", nil, 0) //seedbed:allow it does not change the run
+			<-w.Context().Done()                //seedbed:allow only the end of the hunt ends this run
+		}
+		w.Machine("server", unsynced)
+		return scenarios.Setup{Span: time.Second, Faults: "calm"}
+	})
+	if served {
+		t.Cleanup(func() { os.WriteFile(mark, []byte("cleaned up"), 0o666) })
+		if err := explore.Serve(t.Context(), scenario); err != nil {
+			t.Fatal(err)
+		}
+		return
+	}
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	if err := syscall.Mkfifo(mark+".began", 0o666); err != nil {
+		t.Fatal(err)
+	}
+	go func() {
+		os.ReadFile(mark + ".began")
+		stop()
+	}()
+	hunt := explore.Hunt{Scenario: scenario, Workers: 2}
+	hunt.Process = func(ctx context.Context) *exec.Cmd {
+		return explore.Process(ctx, "endless", "-test.run=^"+t.Name()+"$")
+	}
+	if _, err := hunt.Run(ctx); err != nil {
+		t.Fatal(err)
+	}
+	if text, err := os.ReadFile(mark); string(text) != "cleaned up" {
+		t.Errorf("the worker has left %q, %v", text, err)
+	}
+}
+
+// The machine spins for as long as its process lives, so the test has a process of its own.
+func TestShrinkEndsWhenAMachineSpins(t *testing.T) {
+	if explore.Served() != "spins" {
+		process := explore.Process(t.Context(), "spins", "-test.run=^"+t.Name()+"$", "-test.v", "-test.timeout=2m")
+		output, err := process.CombinedOutput()
+		if err != nil || !strings.Contains(string(output), "--- PASS") {
+			t.Errorf("%v:\n%s", err, output)
+		}
+		return
+	}
+	scenario := restarting(func(start int) {
+		for n := 0; start == 2; n++ {
+		}
+		if start == 3 {
+			panic("on purpose")
+		}
+	})
+	shrink := explore.Shrink{Scenario: scenario, Workers: 1, StuckAfter: time.Second}
+	shrunk, err := shrink.Run(t.Context(), scenarios.Config{Plan: crashes(2)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if stuck := new(explore.StuckError); !errors.As(shrunk.Abandoned, &stuck) || len(shrunk.Result.Plan) != 2 {
+		t.Errorf("got the plan %v because of %v, want the given run", shrunk.Result.Plan, shrunk.Abandoned)
+	}
+}
