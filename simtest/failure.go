@@ -40,7 +40,7 @@ func (p *property) fail(t testing.TB, config scenarios.Config, what, command str
 	began := time.Now()
 	result, err := explore.Run(t.Context(), p.scenario, config)
 	if err != nil {
-		t.Fatal(withKnownNames(err))
+		t.Fatalf("%s, and can't be repeated: %v\n\nRun again: %s", what, withKnownNames(err), command)
 	}
 	again := func(r *scenarios.Result) {
 		t.Helper()

@@ -110,11 +110,7 @@ func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
 }
 
 func TestShrinkDoesNotWaitForAWorkerThatNeverServes(t *testing.T) {
-	silent := func(ctx context.Context) *exec.Cmd {
-		process := exec.CommandContext(ctx, "tail", "-f", os.DevNull)
-		process.WaitDelay = time.Millisecond
-		return process
-	}
+	silent := func(ctx context.Context) *exec.Cmd { return exec.CommandContext(ctx, "tail", "-f", os.DevNull) }
 	s := explore.Shrink{Scenario: fragile(1, 0), Workers: 2, Runs: 30, Process: silent}
 	shrunk, err := s.Run(t.Context(), scenarios.Config{Plan: crashes(6)})
 	if err != nil || shrunk.Late || shrunk.After.Faults != 1 {

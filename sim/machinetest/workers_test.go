@@ -99,14 +99,40 @@ func TestWorkerCleansUpWhenItsHuntEnds(t *testing.T) {
 	}
 }
 
-// The machine spins for as long as its process lives, so the test has a process of its own.
-func TestShrinkEndsWhenAMachineSpins(t *testing.T) {
-	if explore.Served() != "spins" {
-		process := explore.Process(t.Context(), "spins", "-test.run=^"+t.Name()+"$", "-test.v", "-test.timeout=2m")
-		output, err := process.CombinedOutput()
-		if err != nil || !strings.Contains(string(output), "--- PASS") {
-			t.Errorf("%v:\n%s", err, output)
+// inOwnProcess runs a test again in a new process, and returns true there. A machine spins as long as its process lives.
+func inOwnProcess(t *testing.T) bool {
+	if explore.Served() == t.Name() {
+		return true
+	}
+	process := explore.Process(t.Context(), t.Name(), "-test.run=^"+t.Name()+"$", "-test.v", "-test.timeout=1m")
+	if output, err := process.CombinedOutput(); err != nil || !strings.Contains(string(output), "--- PASS") {
+		t.Errorf("%v:\n%s", err, output)
+	}
+	return false
+}
+
+// The hunt ends before its run counts as stuck.
+func TestRunDoesNotWaitForAnInterruptedOneThatSpins(t *testing.T) {
+	if !inOwnProcess(t) {
+		return
+	}
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	hunt := explore.Hunt{Workers: 1, StuckAfter: time.Second, Scenario: restarting(func(int) {
+		for stop(); ; {
 		}
+	})}
+	if _, err := hunt.Run(ctx); err != nil {
+		t.Fatal(err)
+	}
+	_, err := explore.Run(t.Context(), restarting(func(int) {}), scenarios.Config{})
+	if err == nil || !strings.Contains(err.Error(), "an earlier one does not end") {
+		t.Errorf("the next run has the error %v", err)
+	}
+}
+
+func TestShrinkEndsWhenAMachineSpins(t *testing.T) {
+	if !inOwnProcess(t) {
 		return
 	}
 	scenario := restarting(func(start int) {
@@ -123,5 +149,9 @@ func TestShrinkEndsWhenAMachineSpins(t *testing.T) {
 	}
 	if stuck := new(explore.StuckError); !errors.As(shrunk.Abandoned, &stuck) || len(shrunk.Result.Plan) != 2 {
 		t.Errorf("got the plan %v because of %v, want the given run", shrunk.Result.Plan, shrunk.Abandoned)
+	}
+	_, err = explore.Hunt{Scenario: restarting(func(int) {}), Seeds: 1}.Run(t.Context())
+	if err == nil || !strings.Contains(err.Error(), "an earlier one does not end") {
+		t.Errorf("a later hunt has the error %v", err)
 	}
 }

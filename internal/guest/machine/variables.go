@@ -81,17 +81,21 @@ func Building() (done func()) {
 // runs have ended: call [End] for each run. Objects returns the world and its processes, which programs share
 // even if a package variable points to them.
 func Begin(ctx context.Context, objects func() []unsafe.Pointer) {
-	v := &variables
+	v, claim := &variables, claimOf(ctx)
 	if !v.world.TryLock() {
+		claim.waits.Store(true)
 		before := builds.Load()
 		warning := time.AfterFunc(10*time.Second, func() {
-			if before%2 == 0 && builds.Load() == before {
+			if before%2 == 0 && builds.Load() == before && Stuck() == nil {
 				fmt.Fprintln(os.Stderr, "seedbed: a world with machines waits until another one in this process is closed")
 			}
 		})
 		v.world.Lock()
 		warning.Stop()
+		claim.waits.Store(false)
 	}
+	claim.stuck.Store(nil) // it may have been given up while it waited
+	holder.Store(claim)
 	v.makers, v.objects = makers(), objects
 	switch {
 	case v.repeated || ctx.Value(thoroughKey{}) != nil:
@@ -109,6 +113,7 @@ func Begin(ctx context.Context, objects func() []unsafe.Pointer) {
 func End() (again bool) {
 	v := &variables
 	defer v.world.Unlock()
+	defer holder.Store(nil)
 	v.objects = nil
 	if v.simulation == nil {
 		return false

@@ -1,13 +1,14 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
-	"errors"
 	"slices"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/scenarios"
 )
 
@@ -56,17 +57,20 @@ func (sh *shrinker) tryEach(n int, candidate func(int) scenarios.Config, more fu
 	return 0, false
 }
 
-// run makes a run in this process. Any goroutine may call it. A run whose machine never blocks can't be ended, and
-// keeps all further runs with machines from starting, so it ends the shrink.
+// run makes a run in this process. Any goroutine may call it.
 func (sh *shrinker) run(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
-	if stuck := sh.stuck.Load(); stuck != nil {
-		return nil, stuck
+	if err := cmp.Or(sh.stuck(), ctx.Err()); err != nil && sh.machines { // it might wait for another run
+		return nil, err
 	}
-	result, err := run(ctx, sh.Scenario, config, sh.StuckAfter)
-	if stuck, ok := errors.AsType[*StuckError](err); ok && sh.machines && !stuck.ended {
-		sh.stuck.CompareAndSwap(nil, stuck)
+	return run(ctx, sh.Scenario, config, sh.StuckAfter)
+}
+
+// stuck returns the error of a run that does not end, if it keeps all further runs of the shrink from beginning.
+func (sh *shrinker) stuck() error {
+	if !sh.machines {
+		return nil
 	}
-	return result, err
+	return machine.Stuck()
 }
 
 // count adds a finished attempt to the shrink, and reports whether it has become the best run.

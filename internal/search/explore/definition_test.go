@@ -224,7 +224,7 @@ func TestOnlyAChildOfTheHuntServes(t *testing.T) {
 }
 
 func TestWorkerProcessThatEndsIsAnError(t *testing.T) {
-	worker, err := startRemote(exec.Command(os.Args[0], "-test.run=^$"))
+	worker, err := startRemote(exec.CommandContext(t.Context(), os.Args[0], "-test.run=^$"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -60,9 +60,10 @@ func (g Grouping) Groups(ctx context.Context, failures []Failure) (groups []*Gro
 		selected = append(selected, some...)
 		ungrouped = addUngrouped(ungrouped, same[0].Violations[0], len(same)-len(some))
 	}
+	stuck := false // so no further run can begin
 	for i, f := range selected {
 		var shrunk *Shrunk
-		if ctx.Err() == nil {
+		if ctx.Err() == nil && !stuck {
 			shrunk, err = g.Shrink.Run(ctx, f.Config())
 			switch {
 			case ctx.Err() != nil:
@@ -73,13 +74,14 @@ func (g Grouping) Groups(ctx context.Context, failures []Failure) (groups []*Gro
 				return nil, nil, err
 			}
 		}
-		if ctx.Err() != nil { // the shrink may be incomplete
+		if ctx.Err() != nil || stuck { // the shrink may be incomplete
 			for _, rest := range selected[i:] {
 				ungrouped = addUngrouped(ungrouped, rest.Violations[0], 1)
 			}
 			break
 		}
 		groups = addToGroup(groups, f, shrunk)
+		_, stuck = errors.AsType[*StuckError](shrunk.Abandoned)
 		if g.Progress != nil {
 			g.Progress(i+1, len(selected))
 		}

@@ -82,13 +82,11 @@ func (h Hunt) Run(ctx context.Context) (*Report, error) {
 	stop()
 	for range outcomes { // wait for the current runs, which end early
 	}
-	select {
-	case err := <-failed:
-		return nil, err
-	default:
-		report.Notes = append(report.Notes, shared.notes()...)
-		return report, nil
+	if len(failed) > 0 && !report.Stuck { // a stuck run makes those fail that wait for it
+		return nil, <-failed
 	}
+	report.Notes = append(report.Notes, shared.notes()...)
+	return report, nil
 }
 
 // coordinate sends jobs to the workers and processes their outcomes. Outcomes

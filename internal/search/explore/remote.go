@@ -2,7 +2,6 @@ package explore
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"seedbed.example/internal/guest/child"
@@ -82,7 +82,8 @@ type remote struct {
 	output  io.Closer
 	errors  strings.Builder
 
-	answered bool // at least once
+	serves   atomic.Bool // it has called Serve
+	answered bool        // it has made a run
 }
 
 // cleanUpTime is how long a process may take to end by itself: a test has cleanups, and may write coverage counters.
@@ -102,8 +103,12 @@ func startRemote(process *exec.Cmd) (*remote, error) {
 	r := &remote{process: process, jobs: json.NewEncoder(jobs), results: json.NewDecoder(results), input: jobs, output: results}
 	process.ExtraFiles = []*os.File{theirInput, theirOutput}
 	process.Stdout, process.Stderr = &r.errors, &r.errors
-	process.Cancel = func() error { return errors.Join(jobs.Close(), results.Close()) }
-	process.WaitDelay = cmp.Or(process.WaitDelay, cleanUpTime)
+	process.WaitDelay, process.Cancel = cleanUpTime, func() error {
+		if !r.serves.Load() { // it would first finish the set-up of its test, however long that takes
+			time.AfterFunc(stopTime, func() { _ = process.Process.Kill() })
+		}
+		return errors.Join(jobs.Close(), results.Close())
+	}
 	err = errors.Join(process.Start(), theirInput.Close(), theirOutput.Close())
 	if err != nil {
 		err = errors.Join(err, jobs.Close(), results.Close())
@@ -111,9 +116,21 @@ func startRemote(process *exec.Cmd) (*remote, error) {
 	return r, err
 }
 
-// ready waits until the process has done a job, and reports false if it ends instead.
-func (r *remote) ready(first remoteJob) bool {
-	return r.jobs.Encode(first) == nil && r.results.Decode(new(summary)) == nil
+// await waits until the process serves.
+func (r *remote) await() error {
+	if r.serves.Load() {
+		return nil
+	}
+	err := r.ask(remoteJob{Ping: true}, new(summary))
+	r.serves.Store(err == nil)
+	return err
+}
+
+func (r *remote) ask(j remoteJob, answer *summary) error {
+	if err := r.jobs.Encode(j); err != nil {
+		return err
+	}
+	return r.results.Decode(answer)
 }
 
 // run does a run. It reports false if the run cannot be sent, or has no verdict.
@@ -122,9 +139,8 @@ func (r *remote) run(scenario string, j job) (o outcome, ok bool, err error) {
 		return o, false, nil
 	}
 	o.job = j
-	err = r.jobs.Encode(remoteJob{SpecOf(scenario, j.config), j.config.Cover, false})
-	if err == nil {
-		err = r.results.Decode(&o.summary)
+	if err = r.await(); err == nil {
+		err = r.ask(remoteJob{SpecOf(scenario, j.config), j.config.Cover, false}, &o.summary)
 	}
 	if err != nil {
 		r.close()

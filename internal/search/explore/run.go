@@ -2,7 +2,6 @@ package explore
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +10,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -26,8 +26,6 @@ type StuckError struct {
 	// Outside says that it is the check that does not end, or the function that builds the world. That is no
 	// violation: it may only be slow.
 	Outside bool
-
-	ended bool // it was a program that was stuck, and that has been killed
 }
 
 // Error implements error.
@@ -73,42 +71,74 @@ func Repeat(ctx context.Context, s *scenarios.Scenario, config scenarios.Config)
 // run is [Run] with another limit than [DefaultStuckAfter].
 func run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config, stuckAfter time.Duration) (*scenarios.Result, error) {
 	config.Monitor = new(sim.Monitor)
-	ctx, children := child.With(ctx, child.Of(ctx).Options)
+	w := &watch{seed: config.Seed, monitor: config.Monitor, stuckAfter: stuckAfter, done: make(chan struct{})}
+	ctx, w.children = child.With(ctx, child.Of(ctx).Options)
+	ctx, w.claim = machine.WithClaim(ctx)
 	result, err := (*scenarios.Result)(nil), errGoexit
-	done := make(chan struct{})
 	go func() {
-		defer close(done)
+		defer close(w.done)
 		result, err = s.Run(ctx, config)
 	}()
+	if err := w.await(ctx); err != nil {
+		return nil, err
+	}
+	return result, err
+}
+
+// A watch looks at a run in progress.
+type watch struct {
+	seed       uint64
+	monitor    *sim.Monitor
+	children   *child.Run
+	claim      *machine.Claim
+	done       chan struct{}
+	stuckAfter time.Duration
+	silent     time.Duration // since its last event
+}
+
+// await returns nil when the run has ended, or why it waits no longer.
+func (w *watch) await(ctx context.Context) error {
 	const looks = 10 // at the monitor, before a run counts as stuck
-	tick := time.NewTicker(max(stuckAfter/looks, 1))
+	tick := time.NewTicker(max(w.stuckAfter/looks, 1))
 	defer tick.Stop()
-	for silent := time.Duration(0); ; {
+	for {
 		select {
-		case <-done:
-			return result, err
+		case <-w.done:
+			return nil
 		case <-ctx.Done():
 			select {
-			case <-done:
-				return result, err
+			case <-w.done:
+				return nil
 			case <-time.After(stopTime):
-				children.Interrupt()
-				return nil, ctx.Err()
+				w.children.Interrupt()
+				go w.await(context.WithoutCancel(ctx)) // later runs must learn if it never ends
+				return ctx.Err()
 			}
 		case <-tick.C:
-			limit := stuckAfter
-			if !config.Monitor.Running() {
+			if err := w.claim.Blocked(); err != nil {
+				return err
+			}
+			limit := w.stuckAfter
+			if !w.monitor.Running() {
 				limit *= checkFactor
 			}
-			if silent += stuckAfter / looks; config.Monitor.Advanced() {
-				silent = 0
-			} else if silent >= limit {
-				stacks, outside := stacksOfRuns(), !config.Monitor.Running()
-				program := children.Interrupt()
-				return nil, &StuckError{config.Seed, silent, cmp.Or(program, stacks), outside, program != ""}
+			if w.silent += w.stuckAfter / looks; w.monitor.Advanced() {
+				w.silent = 0
+			} else if w.silent >= limit {
+				return w.giveUp()
 			}
 		}
 	}
+}
+
+func (w *watch) giveUp() *StuckError {
+	stuck := &StuckError{w.seed, w.silent, stacksOfRuns(), !w.monitor.Running()}
+	if program := w.children.Interrupt(); program != "" { // without it, the run ends
+		stuck.Stacks = program
+	} else {
+		w.claim.GiveUp(stuck)
+	}
+	return stuck
 }
 
 // stacksOfRuns returns the stacks of all goroutines that are inside of a run and don't wait

@@ -49,7 +49,7 @@ func (r *runners) workApart(ctx context.Context, process *exec.Cmd, warmUp remot
 		return
 	}
 	defer elsewhere.close()
-	if elsewhere.ready(warmUp) {
+	if elsewhere.await() == nil && elsewhere.ask(warmUp, new(summary)) == nil {
 		r.finished <- finishedAttempt{attempt: new(attempt)}
 		r.work(ctx, elsewhere)
 	}

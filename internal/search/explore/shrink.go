@@ -8,7 +8,6 @@ import (
 	"regexp"
 	"runtime"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"seedbed.example/checkers"
@@ -26,7 +25,7 @@ import (
 // keyed, removing one leaves the rest of the run in place.
 type Shrink struct {
 	Scenario   *scenarios.Scenario
-	Workers    int            // concurrent runs; 0 means one per core. It changes only a result that is late
+	Workers    int            // concurrent runs; 0 means one per core. It matters only if the shrink ends early
 	Runs       int            // max number of runs; 0 means [DefaultShrinkRuns]
 	Ignore     *regexp.Regexp // failures that are not the wanted one, as [Hunt.Ignore]
 	StuckAfter time.Duration  // real time without an event after which a run is abandoned; 0 means [DefaultStuckAfter]
@@ -189,7 +188,7 @@ func (sh *shrinker) confirmed(given *scenarios.Result) Shrunk {
 		smallest.Result, _ = sh.run(context.WithoutCancel(sh.caller), smallest.Result.Config)
 	}
 	why := errNotConfirmed
-	if stuck := sh.stuck.Load(); stuck != nil {
+	if stuck := sh.stuck(); stuck != nil {
 		why = fmt.Errorf("the run was not shrunk, because a smaller run does not end: %w", stuck)
 	} else if smallest.Result == given || sh.reproduces(smallest.Result) {
 		return smallest
@@ -211,8 +210,6 @@ type shrinker struct {
 	events  uint64             // of all candidates so far
 	bounds  []time.Duration    // see withShorterBound; the shortest is the last
 	trail   []scenarios.Config // the best runs since the bound was shortened
-
-	stuck atomic.Pointer[StuckError] // see run
 
 	lastPlan struct { // of the last candidate
 		faults.Plan
@@ -282,7 +279,7 @@ func (sh *shrinker) minimizeShortPlan() {
 
 // running reports whether there is time and budget left.
 func (sh *shrinker) running() bool {
-	return sh.ctx.Err() == nil && sh.shrunk.Runs < sh.Runs && sh.stuck.Load() == nil
+	return sh.ctx.Err() == nil && sh.shrunk.Runs < sh.Runs && sh.stuck() == nil
 }
 
 // measure repeats the best run, and returns its size and the choices with

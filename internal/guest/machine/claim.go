@@ -1,0 +1,53 @@
+package machine
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+)
+
+// A Claim says whether a run has or awaits the machines of this process. A run that never ends keeps them, and the others
+// would wait for it in vain. Any goroutine may call its methods.
+type Claim struct {
+	waits atomic.Bool
+	stuck atomic.Pointer[error]
+}
+
+type claimKey struct{}
+
+// holder is the claim of the run between [Begin] and [End].
+var holder atomic.Pointer[Claim]
+
+// WithClaim returns the context for a run, and its claim.
+func WithClaim(ctx context.Context) (context.Context, *Claim) {
+	c := new(Claim)
+	return context.WithValue(ctx, claimKey{}, c), c
+}
+
+func claimOf(ctx context.Context) *Claim {
+	if c, ok := ctx.Value(claimKey{}).(*Claim); ok {
+		return c
+	}
+	return new(Claim)
+}
+
+// GiveUp says why the run is not expected to end.
+func (c *Claim) GiveUp(why error) { c.stuck.Store(&why) }
+
+// Blocked returns an error if the run waits for one that has been given up. It does not wrap the other run's error.
+func (c *Claim) Blocked() error {
+	if why := Stuck(); why != nil && c.waits.Load() {
+		return fmt.Errorf("no run with machines can begin in this process, because an earlier one does not end: %v", why)
+	}
+	return nil
+}
+
+// Stuck returns why the run that has the machines was given up, or nil.
+func Stuck() error {
+	if c := holder.Load(); c != nil {
+		if why := c.stuck.Load(); why != nil {
+			return *why
+		}
+	}
+	return nil
+}
