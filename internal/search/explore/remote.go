@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"seedbed.example/internal/guest/child"
@@ -163,6 +164,10 @@ func Serve(ctx context.Context, s *scenarios.Scenario) error {
 	defer child.Keep()()
 	ctx, stop := context.WithCancel(unconfirmed(ctx)) // the hunt repeats a run that fails
 	defer stop()
+	// A blocking read would keep the only processor from each run, until the runtime takes it away 10 ms later.
+	if err := syscall.SetNonblock(3, true); err != nil {
+		return fmt.Errorf("the pipe of jobs: %w", err)
+	}
 	jobs, results := make(chan []byte, 1), json.NewEncoder(os.NewFile(4, "results"))
 	go func() { // the end of the input also ends the current run
 		defer close(jobs)
