@@ -63,9 +63,10 @@ func (p *property) fail(t testing.TB, config scenarios.Config, what, command str
 	if err := explore.NewRepro(shrunk.Result).SaveAs(path); err != nil {
 		t.Errorf("this failure could not be saved: %v", err)
 	}
+	brief := fmt.Sprintf("%s\n    %s%s\n\nRun again: %s\nSaved:     %s (runs first from now on)",
+		what, described(shrunk.Result), size(shrunk), command, fromRoot(path))
 	if stuck := new(explore.StuckError); errors.As(shrunk.Abandoned, &stuck) { // so the run can't be recorded
-		t.Fatalf("%s\n    %s%s\n\nRun again: %s\nSaved:     %s (runs first from now on)",
-			what, described(shrunk.Result), size(shrunk), command, fromRoot(path))
+		t.Fatal(brief)
 	}
 	recorded := shrunk.Result.Config
 	recorded.Record = true
@@ -74,7 +75,7 @@ func (p *property) fail(t testing.TB, config scenarios.Config, what, command str
 		err = p.writeTrace(shrunk.Result)
 	}
 	if err != nil {
-		t.Error(err)
+		t.Errorf("%s\n\nThe run could not be recorded: %v", brief, err)
 		return
 	}
 	t.Error(report(shrunk, what, command+p.debugLine(shrunk.Result),

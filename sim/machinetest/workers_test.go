@@ -17,6 +17,7 @@ import (
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 )
 
 // restarting returns a scenario whose server calls f with the number of its start, once it has been up for 400 ms.
@@ -153,5 +154,36 @@ func TestShrinkEndsWhenAMachineSpins(t *testing.T) {
 	_, err = explore.Hunt{Scenario: restarting(func(int) {}), Seeds: 1}.Run(t.Context())
 	if err == nil || !strings.Contains(err.Error(), "an earlier one does not end") {
 		t.Errorf("a later hunt has the error %v", err)
+	}
+}
+
+// Seed 0 waits for the machines, which seed 1 never gives back.
+func TestHuntReportsASpinningSeedForWhichAnEarlierOneWaits(t *testing.T) {
+	if !inOwnProcess(t) {
+		return
+	}
+	spinning, spin := context.WithCancel(t.Context())
+	defer spin()
+	scenario := scenarios.New("spinning", func(w *sim.World) scenarios.Setup {
+		topic := choice.NewTopic("test", "which seed")
+		if w.Choices().Choose(&topic, 0, 1<<62) == choice.Seed(0).Choose(&topic, 0, 1<<62) {
+			<-spinning.Done() //seedbed:allow it only orders the runs
+		}
+		w.Machine("server", func() {
+			for spin(); ; {
+			}
+		})
+		return scenarios.Setup{Span: time.Second, Faults: "calm"}
+	})
+	report, err := explore.Hunt{Scenario: scenario, Workers: 2, Seeds: 2, StuckAfter: time.Second}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !report.Stuck || report.Failures[0].Seed != 1 || len(report.Unknown) != 1 {
+		t.Errorf("got the failures %v and the unknown seeds %v", report.Failures, report.Unknown)
+	}
+	groups, ungrouped, err := explore.Grouping{Shrink: explore.Shrink{Scenario: scenario}}.Groups(t.Context(), report.Failures)
+	if err != nil || len(groups) != 0 || len(ungrouped) != 1 {
+		t.Errorf("got the groups %v, the other failures %v and the error %v", groups, ungrouped, err)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
@@ -70,6 +71,8 @@ func (g Grouping) Groups(ctx context.Context, failures []Failure) (groups []*Gro
 			case errors.Is(err, ErrNothing): // from a resumed session; fixed since then
 				ungrouped = addUngrouped(ungrouped, f.Violations[0], 1)
 				continue
+			case err != nil && machine.Stuck() != nil: // a candidate that outlasted an earlier shrink
+				stuck = true
 			case err != nil:
 				return nil, nil, err
 			}

@@ -82,7 +82,7 @@ func (h Hunt) Run(ctx context.Context) (*Report, error) {
 	stop()
 	for range outcomes { // wait for the current runs, which end early
 	}
-	if len(failed) > 0 && !report.Stuck { // a stuck run makes those fail that wait for it
+	if len(failed) > 0 {
 		return nil, <-failed
 	}
 	report.Notes = append(report.Notes, shared.notes()...)

@@ -26,6 +26,14 @@ type StuckError struct {
 	// Outside says that it is the check that does not end, or the function that builds the world. That is no
 	// violation: it may only be slow.
 	Outside bool
+
+	owner context.Context // with which the run was started
+}
+
+// stuckWith reports whether a run that was started with ctx keeps the machines of this process and does not end.
+func stuckWith(ctx context.Context) bool {
+	stuck, ok := errors.AsType[*StuckError](machine.Stuck())
+	return ok && stuck.owner == ctx
 }
 
 // Error implements error.
@@ -71,7 +79,7 @@ func Repeat(ctx context.Context, s *scenarios.Scenario, config scenarios.Config)
 // run is [Run] with another limit than [DefaultStuckAfter].
 func run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config, stuckAfter time.Duration) (*scenarios.Result, error) {
 	config.Monitor = new(sim.Monitor)
-	w := &watch{seed: config.Seed, monitor: config.Monitor, stuckAfter: stuckAfter, done: make(chan struct{})}
+	w := &watch{owner: ctx, seed: config.Seed, monitor: config.Monitor, stuckAfter: stuckAfter, done: make(chan struct{})}
 	ctx, w.children = child.With(ctx, child.Of(ctx).Options)
 	ctx, w.claim = machine.WithClaim(ctx)
 	result, err := (*scenarios.Result)(nil), errGoexit
@@ -87,6 +95,7 @@ func run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config, st
 
 // A watch looks at a run in progress.
 type watch struct {
+	owner      context.Context
 	seed       uint64
 	monitor    *sim.Monitor
 	children   *child.Run
@@ -132,7 +141,7 @@ func (w *watch) await(ctx context.Context) error {
 }
 
 func (w *watch) giveUp() *StuckError {
-	stuck := &StuckError{w.seed, w.silent, stacksOfRuns(), !w.monitor.Running()}
+	stuck := &StuckError{w.seed, w.silent, stacksOfRuns(), !w.monitor.Running(), w.owner}
 	if program := w.children.Interrupt(); program != "" { // without it, the run ends
 		stuck.Stacks = program
 	} else {

@@ -47,7 +47,7 @@ func (h Hunt) work(ctx context.Context, process *exec.Cmd, jobs <-chan job, outc
 	for job := range jobs {
 		config := job.config
 		config.Guard = config.Guard || job.number-h.From < h.Guarded
-		failedElsewhere := false
+		var failedElsewhere *outcome
 		if elsewhere != nil {
 			sent := job
 			sent.config = config
@@ -66,7 +66,10 @@ func (h Hunt) work(ctx context.Context, process *exec.Cmd, jobs <-chan job, outc
 			case !remotable(&config):
 				shared.unsent.Store(true)
 			}
-			failedElsewhere = ok && o.Verdict == checkers.Violated
+			if ok && o.Verdict == checkers.Violated {
+				o.job, o.violations = job, o.result().Violations
+				failedElsewhere = &o
+			}
 		}
 		result, err := run(ctx, h.Scenario, config, cmp.Or(h.StuckAfter, DefaultStuckAfter))
 		var stuck *StuckError
@@ -76,13 +79,17 @@ func (h Hunt) work(ctx context.Context, process *exec.Cmd, jobs <-chan job, outc
 			continue
 		case ctx.Err() != nil: // the run may have ended early
 			return nil
+		case err != nil && stuckWith(ctx): // the stuck run is reported only after all earlier ones
+			unknown := summary{Tally: Tally{Runs: 1}, Verdict: checkers.Unknown, Reason: err.Error()}
+			outcomes <- *cmp.Or(failedElsewhere, &outcome{job: job, summary: unknown})
+			continue
 		case err != nil:
 			return err
 		}
 		if len(result.Violations) > 0 && result.Violations[0].Guarded() {
 			job.config.Guard = true
 		}
-		if failedElsewhere && result.Verdict == checkers.Holds {
+		if failedElsewhere != nil && result.Verdict == checkers.Holds {
 			result.Verdict, result.Reason = checkers.Unknown, notRepeated
 		}
 		if h.Observe != nil {
