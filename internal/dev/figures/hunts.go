@@ -2,8 +2,10 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"regexp"
 	"slices"
 	"strconv"
@@ -29,12 +31,15 @@ const (
 	mostGrowth   = 1.1 // of the memory, from the second tenth of the time to the last
 )
 
-// longHunts makes the table of hunts on two cores. The same hunt runs on one core before and afterwards, for a tenth of
-// the time each.
+// longHunts makes the table of hunts on two cores. Each takes turns with the same hunt on one core, which gets a
+// quarter as much time.
 func longHunts(ctx context.Context, length time.Duration, match string) (string, error) {
 	matching, err := regexp.Compile(match)
 	if err != nil {
 		return "", err
+	}
+	if length < 2*time.Minute {
+		return "", fmt.Errorf("-hunt %v: want at least 2m", length)
 	}
 	w, err := newWorkspace(ctx)
 	if err != nil {
@@ -61,38 +66,46 @@ func (h longHunt) measure(w *workspace, length time.Duration) ([]string, error) 
 	if err != nil {
 		return nil, err
 	}
-	const beginning = 5 * time.Second // whose runs don't count for the rate, since processes start in it
-	if length/10 <= beginning {
-		return nil, fmt.Errorf("-hunt %v: want more than %v", length, 10*beginning)
+	other := binary + ".copy" // a process that shared its pages would lower the proportional set sizes
+	if _, err := w.run(".", 0, nil, "cp", binary, other); err != nil {
+		return nil, err
 	}
-	var runs [6]float64
 	var memory []float64
-	for i, part := range []struct {
-		cores  string
-		length time.Duration
-	}{
-		{"0,1", beginning}, // fills caches, and may have no time for a run
-		{"0", beginning}, {"0,1", beginning}, {"0", length / 10}, {"0,1", length}, {"0", length / 10},
-	} {
-		fmt.Fprintf(os.Stderr, "%s: %v on the cores %s\n", h.what, part.length, part.cores)
-		stop := watchMemory(length / 300)
-		runs[i], err = h.run(w, binary, part.cores, part.length)
-		if samples := stop(); part.length == length {
-			memory = samples
-		}
-		if err != nil && i > 0 {
+	both := length + length/4
+	sides := []*turnTaker{
+		{command: h.command(w, other, "0", both), turn: time.Second},
+		{command: h.command(w, binary, "0,1", both), turn: time.Second, after: func(processes []string) {
+			if memory = append(memory, memoryOf(processes)); len(memory)%60 == 0 {
+				fmt.Fprintf(os.Stderr, "%s: %.0f MB after %d min\n", h.what, memory[len(memory)-1], len(memory)/60)
+			}
+		}},
+	}
+	// Processes start in the first seconds, so short hunts are subtracted. The first only fills caches.
+	var short []*turnTaker
+	for _, cores := range []string{"0,1", "0", "0,1"} {
+		short = append(short, &turnTaker{command: h.command(w, binary, cores, 15*time.Second), turn: time.Hour})
+	}
+	_ = takeTurns(short[0]) // it may have no time for a run
+	if err := takeTurns(short[1], short[2], sides[0], sides[1], sides[1], sides[1], sides[1]); err != nil {
+		return nil, err
+	}
+	var runs, rates [2]float64
+	for i, long := range sides {
+		first, errFirst := h.runs(short[1+i].output.String())
+		runs[i], err = h.runs(long.output.String())
+		if err := errors.Join(errFirst, err); err != nil {
 			return nil, err
 		}
+		rates[i] = (runs[i] - first) / (long.active - short[1+i].active).Seconds()
 	}
-	one := ((runs[3]+runs[5])/2 - runs[1]) / (length/10 - beginning).Seconds()
-	two := (runs[4] - runs[2]) / (length - beginning).Seconds()
+	one, two := rates[0], rates[1]
 	tenth := len(memory) / 10
 	if tenth == 0 {
 		return nil, fmt.Errorf("only %d samples of the memory were taken: use a longer -hunt", len(memory))
 	}
 	early, late := slices.Max(memory[tenth:2*tenth]), slices.Max(memory[len(memory)-tenth:])
 	return []string{
-		h.what, count(uint64(runs[4])), threeDigits(one), threeDigits(two),
+		h.what, count(uint64(runs[1])), threeDigits(one), threeDigits(two),
 		fmt.Sprintf("%.2f%s", two/one, verdict(two/one >= leastSpeedup)),
 		fmt.Sprintf("%.0f MB", early), fmt.Sprintf("%.0f MB%s", late, verdict(late <= mostGrowth*early)),
 	}, nil
@@ -109,24 +122,29 @@ func (h longHunt) build(w *workspace) (string, error) {
 	return commands[0], nil
 }
 
-// run hunts on a list of cores, and returns the number of runs.
-func (h longHunt) run(w *workspace, binary, cores string, length time.Duration) (float64, error) {
+// command returns the command that hunts on a list of cores.
+func (h longHunt) command(w *workspace, binary, cores string, length time.Duration) *exec.Cmd {
 	args := []string{"-test.run=^" + h.test + "$", "-test.v", "-test.timeout=0"}
+	if h.test == "" {
+		args = []string{"hunt", "raft", "--faults=swarm", "--format=json", "--for=" + length.String()}
+	}
+	command := exec.CommandContext(w.ctx, "taskset", append([]string{"-c", cores, binary}, args...)...)
+	command.Dir = h.dir
+	const anyFailure = "SEEDBED_IGNORE=." // a long hunt finds bugs of the library, and must go on
+	command.Env = append(command.Environ(), "SEEDBED_FOR="+length.String(), anyFailure)
+	return command
+}
+
+// runs returns the number of runs in the output of the command.
+func (h longHunt) runs(output string) (runs float64, err error) {
 	pattern := `(?s)(?:seeds that fail as [^\n]*: (\d+)\n.*?)?(\d+) seeds hold`
 	if h.test == "" {
-		args, pattern = []string{"hunt", "raft", "--faults=swarm", "--format=json", "--for=" + length.String()}, `"runs": *(\d+)`
+		pattern = `"runs": *(\d+)`
 	}
-	const anyFailure = "SEEDBED_IGNORE=." // a long hunt finds bugs of the library, and must go on
-	f, err := w.run(h.dir, 0, []string{"SEEDBED_FOR=" + length.String(), anyFailure},
-		append([]string{"taskset", "-c", cores, binary}, args...)...)
-	if err != nil {
-		return 0, err
-	}
-	groups := regexp.MustCompile(pattern).FindStringSubmatch(f.output)
+	groups := regexp.MustCompile(pattern).FindStringSubmatch(output)
 	if groups == nil {
-		return 0, fmt.Errorf("the output has no number of runs:\n%s", f.output)
+		return 0, fmt.Errorf("the output has no number of runs:\n%s", output)
 	}
-	runs := 0.0
 	for _, group := range groups[1:] {
 		n, _ := strconv.ParseFloat(group, 64) // there may be no known failures
 		runs += n
@@ -134,40 +152,14 @@ func (h longHunt) run(w *workspace, binary, cores string, length time.Duration) 
 	return runs, nil
 }
 
-// watchMemory takes samples of the megabytes that the descendants of this process use, until stop is called.
-func watchMemory(interval time.Duration) (stop func() []float64) {
-	ticker, done, result := time.NewTicker(max(interval, time.Second)), make(chan struct{}), make(chan []float64)
-	go func() {
-		for samples := []float64(nil); ; {
-			select {
-			case <-ticker.C:
-				samples = append(samples, memoryBelow(strconv.Itoa(os.Getpid())))
-			case <-done:
-				result <- samples
-				return
-			}
-		}
-	}()
-	return func() []float64 {
-		ticker.Stop()
-		close(done)
-		return <-result
-	}
-}
-
-// memoryBelow adds up the proportional set sizes of the descendants of a process, so that shared pages count once. A
-// process may end while it is looked at.
-func memoryBelow(process string) (megabytes float64) {
-	threads, _ := os.ReadDir("/proc/" + process + "/task")
-	for _, thread := range threads {
-		children, _ := os.ReadFile("/proc/" + process + "/task/" + thread.Name() + "/children")
-		for _, child := range strings.Fields(string(children)) {
-			text, _ := os.ReadFile("/proc/" + child + "/smaps_rollup")
-			_, rest, _ := strings.Cut(string(text), "\nPss:")
-			var kilobytes float64
-			fmt.Sscan(rest, &kilobytes)
-			megabytes += kilobytes/1024 + memoryBelow(child)
-		}
+// memoryOf adds up the proportional set sizes of processes, so that shared pages count once. A process may have ended.
+func memoryOf(processes []string) (megabytes float64) {
+	for _, process := range processes {
+		text, _ := os.ReadFile("/proc/" + process + "/smaps_rollup")
+		_, rest, _ := strings.Cut(string(text), "\nPss:")
+		var kilobytes float64
+		fmt.Sscan(rest, &kilobytes)
+		megabytes += kilobytes / 1024
 	}
 	return megabytes
 }

@@ -37,6 +37,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 )
 
@@ -57,7 +58,7 @@ func main() {
 		"hunts: the length of each (default 10m)")
 	match := flag.String("match", "", "only mistakes whose ID, or programs, scenarios and goals whose name matches this regular expression")
 	flag.Parse()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err := run(ctx, flag.Args(), *write, *starts, *count, *processes, *maxRuns, *hunt, *match); err != nil {
 		fmt.Fprintln(os.Stderr, "figures:", err)
