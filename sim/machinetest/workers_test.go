@@ -5,10 +5,12 @@ package machinetest
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"testing"
@@ -185,5 +187,72 @@ func TestHuntReportsASpinningSeedForWhichAnEarlierOneWaits(t *testing.T) {
 	groups, ungrouped, err := explore.Grouping{Shrink: explore.Shrink{Scenario: scenario}}.Groups(t.Context(), report.Failures)
 	if err != nil || len(groups) != 0 || len(ungrouped) != 1 {
 		t.Errorf("got the groups %v, the other failures %v and the error %v", groups, ungrouped, err)
+	}
+}
+
+// A failure counts only when the hunt's own process has repeated it, and a later seed spins there.
+func TestHuntNotesAFailureThatASpinningSeedKeepsUnconfirmed(t *testing.T) {
+	served := explore.Served() == "unconfirmed"
+	if !served {
+		if !inOwnProcess(t) {
+			return
+		}
+		t.Setenv(markVariable, t.TempDir())
+	}
+	marks := os.Getenv(markVariable)
+	bothBegan, repeating, spinning := make(chan bool), make(chan bool), make(chan bool)
+	var begun sync.Map    // the marks of seeds, since the first runs with machines are made twice
+	var runs atomic.Int32 // in the hunt's process, without the repetition
+	scenario := scenarios.New("unconfirmed", func(w *sim.World) scenarios.Setup {
+		topic := choice.NewTopic("test", "which seed")
+		mark := filepath.Join(marks, fmt.Sprint(w.Choices().Choose(&topic, 0, 1<<62)))
+		_, unmarked := os.Stat(mark) //seedbed:allow it only orders the runs
+		server := func() { select {} }
+		switch _, again := begun.LoadOrStore(mark, true); {
+		case served:
+			os.WriteFile(mark, nil, 0o666) //seedbed:allow it only orders the runs
+			server = func() { panic("on purpose") }
+		case again:
+		case unmarked == nil:
+			close(repeating)
+			<-spinning //seedbed:allow it only orders the runs
+		default:
+			switch runs.Add(1) {
+			case 1:
+				<-bothBegan //seedbed:allow each worker must see a machine, so that one of them starts its process
+			case 2:
+				close(bothBegan)
+			case 3:
+				<-repeating //seedbed:allow the next seed must come after the one that is repeated
+			default:
+				server = func() {
+					for close(spinning); ; {
+					}
+				}
+			}
+		}
+		w.Machine("server", server)
+		return scenarios.Setup{Span: time.Second, Faults: "calm"}
+	})
+	if served {
+		if err := explore.Serve(t.Context(), scenario); err != nil {
+			t.Fatal(err)
+		}
+		return
+	}
+	hunt := explore.Hunt{Scenario: scenario, Workers: 2, StuckAfter: time.Second}
+	hunt.Process = func(ctx context.Context) *exec.Cmd {
+		return explore.Process(ctx, "unconfirmed", "-test.run=^"+t.Name()+"$")
+	}
+	report, err := hunt.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !report.Stuck || len(report.Failures) != 1 || len(report.Unknown) != 1 {
+		t.Fatalf("got the failures %v and the unknown seeds %v", report.Failures, report.Unknown)
+	}
+	notes, want := strings.Join(report.Notes, "\n"), fmt.Sprintf("Run seed %d alone", report.Unknown[0])
+	if !strings.Contains(notes, want) || !strings.Contains(notes, "on purpose") {
+		t.Errorf("got the notes %q", notes)
 	}
 }

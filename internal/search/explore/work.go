@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"os/exec"
 	"strings"
 	"sync/atomic"
@@ -16,6 +17,8 @@ type sharedByWorkers struct {
 	machines  atomic.Bool            // this process runs worlds with machines
 	unstarted atomic.Pointer[string] // why a worker process could not start
 	unsent    atomic.Bool            // a run could not be given to a worker process
+
+	unconfirmed atomic.Pointer[string] // a note about a failure in a worker process that could not be repeated
 }
 
 func (s *sharedByWorkers) notes() (notes []string) {
@@ -24,6 +27,9 @@ func (s *sharedByWorkers) notes() (notes []string) {
 	}
 	if s.unsent.Load() {
 		notes = append(notes, "Runs with machines whose choices the strategy records were made on one core.")
+	}
+	if note := s.unconfirmed.Load(); note != nil {
+		notes = append(notes, *note)
 	}
 	return notes
 }
@@ -47,7 +53,7 @@ func (h Hunt) work(ctx context.Context, process *exec.Cmd, jobs <-chan job, outc
 	for job := range jobs {
 		config := job.config
 		config.Guard = config.Guard || job.number-h.From < h.Guarded
-		var failedElsewhere *outcome
+		var failedElsewhere *checkers.Violation
 		if elsewhere != nil {
 			sent := job
 			sent.config = config
@@ -67,8 +73,7 @@ func (h Hunt) work(ctx context.Context, process *exec.Cmd, jobs <-chan job, outc
 				shared.unsent.Store(true)
 			}
 			if ok && o.Verdict == checkers.Violated {
-				o.job, o.violations = job, o.result().Violations
-				failedElsewhere = &o
+				failedElsewhere = &o.result().Violations[0]
 			}
 		}
 		result, err := run(ctx, h.Scenario, config, cmp.Or(h.StuckAfter, DefaultStuckAfter))
@@ -81,7 +86,12 @@ func (h Hunt) work(ctx context.Context, process *exec.Cmd, jobs <-chan job, outc
 			return nil
 		case err != nil && stuckWith(ctx): // the stuck run is reported only after all earlier ones
 			unknown := summary{Tally: Tally{Runs: 1}, Verdict: checkers.Unknown, Reason: err.Error()}
-			outcomes <- *cmp.Or(failedElsewhere, &outcome{job: job, summary: unknown})
+			if failedElsewhere != nil {
+				shared.unconfirmed.CompareAndSwap(nil, new(fmt.Sprintf(
+					"Run seed %d alone: it failed in a worker process, and could not be repeated here. %s: %s",
+					config.Seed, failedElsewhere.Checker, failedElsewhere.Message)))
+			}
+			outcomes <- outcome{job: job, summary: unknown}
 			continue
 		case err != nil:
 			return err
