@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -50,15 +51,20 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 	if err != nil {
 		return nil, err
 	}
+	stuck := machine.Stuck()
 	result := &failureGroups{Groups: []groupObject{}, Ungrouped: []ungroupedCount{}}
 	var unwritten []error
 	for _, group := range groups {
 		if err := group.Smallest.Abandoned; err != nil {
 			fmt.Fprintf(a.err, "seedbed: seed %d: %v\n", group.Smallest.Result.Config.Seed, err)
+			stuck = nil // it has been said
 		}
 		path, err := saveRepro(group.Smallest.Result, dir)
 		unwritten = append(unwritten, err)
 		result.Groups = append(result.Groups, groupObject{group, group.Smallest.After, path, group.Smallest.Late})
+	}
+	if stuck != nil {
+		fmt.Fprintf(a.err, "seedbed: not all failures were grouped: %v\n", stuck)
 	}
 	for _, u := range unsorted {
 		result.Ungrouped = append(result.Ungrouped, ungroupedCount{u.Checker, u.Kind, u.Count})
@@ -91,6 +97,11 @@ func (a *app) printGroups(g *failureGroups) {
 			if group.Repro != "" {
 				fmt.Fprintf(a.out, "    %s replay %s\n", self(), quote(group.Repro))
 			}
+		}
+	}
+	for _, u := range g.Ungrouped {
+		if violated := property(u.Checker, u.Kind); !printed[violated] {
+			fmt.Fprintf(a.out, "%s: %s, not shrunk\n", a.paint.bad.Sprint(violated), runs(uint64(u.Count)))
 		}
 	}
 }

@@ -1,0 +1,22 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"seedbed.example/internal/search/explore"
+)
+
+// A grouping can end early, for example when a machine spins.
+func TestGroupsNameThePropertiesThatWereNotShrunk(t *testing.T) {
+	var out strings.Builder
+	a := &app{out: &out, paint: newPalette(&out)}
+	a.printGroups(&failureGroups{
+		Groups:    []groupObject{{Group: &explore.Group{Checker: "panic", Count: 1}}},
+		Ungrouped: []ungroupedCount{{"panic", "", 2}, {"linearizability", "stale read", 4}},
+	})
+	const first, last = "panic: 3 runs, of which 1 were shrunk:\n", "\nlinearizability, stale read: 4 runs, not shrunk\n"
+	if got := out.String(); !strings.HasPrefix(got, first) || !strings.HasSuffix(got, last) || strings.Count(got, "\n") != 3 {
+		t.Errorf("got:\n%s", got)
+	}
+}
