@@ -70,33 +70,35 @@ func (h longHunt) measure(w *workspace, length time.Duration) ([]string, error) 
 	if _, err := w.run(".", 0, nil, "cp", binary, other); err != nil {
 		return nil, err
 	}
+	// inTurns returns the hunts on one core and on two, which has run for about a length of time.
+	inTurns := func(length time.Duration, after func(processes []string)) ([]*turnTaker, error) {
+		one := &turnTaker{command: h.command(w, other, "0", length+length/4), turn: time.Second}
+		two := &turnTaker{command: h.command(w, binary, "0,1", length+length/4), turn: time.Second, after: after}
+		return []*turnTaker{one, two}, takeTurns(one, two, two, two, two)
+	}
+	_ = h.command(w, binary, "0,1", 15*time.Second).Run() // it only fills caches, and may have no time for a run
+
+	short, err := inTurns(time.Minute, nil) // is subtracted, because processes start in the first seconds
+	if err != nil {
+		return nil, err
+	}
 	var memory []float64
-	both := length + length/4
-	sides := []*turnTaker{
-		{command: h.command(w, other, "0", both), turn: time.Second},
-		{command: h.command(w, binary, "0,1", both), turn: time.Second, after: func(processes []string) {
-			if memory = append(memory, memoryOf(processes)); len(memory)%60 == 0 {
-				fmt.Fprintf(os.Stderr, "%s: %.0f MB after %d min\n", h.what, memory[len(memory)-1], len(memory)/60)
-			}
-		}},
-	}
-	// Processes start in the first seconds, so short hunts are subtracted. The first only fills caches.
-	var short []*turnTaker
-	for _, cores := range []string{"0,1", "0", "0,1"} {
-		short = append(short, &turnTaker{command: h.command(w, binary, cores, 15*time.Second), turn: time.Hour})
-	}
-	_ = takeTurns(short[0]) // it may have no time for a run
-	if err := takeTurns(short[1], short[2], sides[0], sides[1], sides[1], sides[1], sides[1]); err != nil {
+	sides, err := inTurns(length, func(processes []string) {
+		if memory = append(memory, memoryOf(processes)); len(memory)%60 == 0 {
+			fmt.Fprintf(os.Stderr, "%s: %.0f MB after %d min\n", h.what, memory[len(memory)-1], len(memory)/60)
+		}
+	})
+	if err != nil {
 		return nil, err
 	}
 	var runs, rates [2]float64
 	for i, long := range sides {
-		first, errFirst := h.runs(short[1+i].output.String())
+		first, errFirst := h.runs(short[i].output.String())
 		runs[i], err = h.runs(long.output.String())
 		if err := errors.Join(errFirst, err); err != nil {
 			return nil, err
 		}
-		rates[i] = (runs[i] - first) / (long.active - short[1+i].active).Seconds()
+		rates[i] = (runs[i] - first) / (long.active - short[i].active).Seconds()
 	}
 	one, two := rates[0], rates[1]
 	tenth := len(memory) / 10
