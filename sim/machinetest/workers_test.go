@@ -208,25 +208,25 @@ func TestHuntNotesAFailureThatASpinningSeedKeepsUnconfirmed(t *testing.T) {
 		mark := filepath.Join(marks, fmt.Sprint(w.Choices().Choose(&topic, 0, 1<<62)))
 		_, unmarked := os.Stat(mark) //seedbed:allow it only orders the runs
 		server := func() { select {} }
-		switch _, again := begun.LoadOrStore(mark, true); {
+		switch _, again := begun.LoadOrStore(mark, true); { //seedbed:allow it only orders the runs
 		case served:
 			os.WriteFile(mark, nil, 0o666) //seedbed:allow it only orders the runs
 			server = func() { panic("on purpose") }
 		case again:
 		case unmarked == nil:
-			close(repeating)
-			<-spinning //seedbed:allow it only orders the runs
+			close(repeating) //seedbed:allow it only orders the runs
+			<-spinning       //seedbed:allow it only orders the runs
 		default:
-			switch runs.Add(1) {
+			switch runs.Add(1) { //seedbed:allow it only orders the runs
 			case 1:
 				<-bothBegan //seedbed:allow each worker must see a machine, so that one of them starts its process
 			case 2:
-				close(bothBegan)
+				close(bothBegan) //seedbed:allow it only orders the runs
 			case 3:
 				<-repeating //seedbed:allow the next seed must come after the one that is repeated
 			default:
 				server = func() {
-					for close(spinning); ; {
+					for close(spinning); ; { //seedbed:allow it only orders the runs
 					}
 				}
 			}
