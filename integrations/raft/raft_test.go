@@ -7,6 +7,8 @@ import (
 	"errors"
 	"net"
 	"net/rpc"
+	"os"
+	"slices"
 	"testing"
 	"time"
 
@@ -41,6 +43,13 @@ func TestMembers(t *testing.T) {
 }
 
 var transfers = cluster{faults: "clock", repair: true, changes: "Transfer"}.world
+
+// With this seed a follower stays paused, and a client that asks the servers in random order meets it before the leader
+// for 30 seconds in a row.
+func TestClientAvoidsAPausedServer(t *testing.T) {
+	t.Setenv("SEEDBED_SEED", "2419")
+	run(t, world("crash"))
+}
 
 func TestIgnoredSyncsAreNoticed(t *testing.T) { released.IgnoredSyncs(t, world("")) }
 
@@ -120,6 +129,7 @@ type client struct {
 	method string         // that makes the change
 	often  uint64         // of 100 operations, so many have one
 	since  time.Duration  // of the first answer in a row that a transfer is in progress; 0 after another answer
+	silent string         // the server at which the last operation has timed out, if it has
 }
 
 func connect(p *sim.Process, changes string) scenarios.Store {
@@ -136,6 +146,12 @@ func connect(p *sim.Process, changes string) scenarios.Store {
 // Do implements [scenarios.Store].
 func (c *client) Do(in history.Input) (out history.Output, err error) {
 	first, change := int(c.first.N(uint64(len(servers)))), uint64(0)
+	if c.silent != "" {
+		// That server may stay paused, so it is asked last. The operation that timed out could not go on to the next
+		// server, since it might have taken effect twice.
+		first = slices.Index(servers, c.silent) + 1
+		c.silent = ""
+	}
 	if c.change != nil {
 		change = c.change.N(100)
 	}
@@ -149,7 +165,11 @@ func (c *client) Do(in history.Input) (out history.Output, err error) {
 			if 0 < change && change <= c.often {
 				call(name, c.method, argument, new(struct{})) // may fail
 			}
-			if err = call(name, "Server.Do", in, &out); !errors.Is(err, errNotLeader) {
+			err = call(name, "Server.Do", in, &out)
+			if errors.Is(err, os.ErrDeadlineExceeded) {
+				c.silent = name
+			}
+			if !errors.Is(err, errNotLeader) {
 				return
 			}
 		}
