@@ -43,5 +43,5 @@ func TestCommandsAndFlagsOfTheReleaseRemain(t *testing.T) {
 		}
 	}
 	describe(root)
-	compatibility.Offers(t, "../testdata/released/ebdbc4f/interface/flags.txt", facts)
+	compatibility.Offers(t, "..", "flags.txt", facts)
 }

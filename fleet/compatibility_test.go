@@ -15,14 +15,19 @@ import (
 	"seedbed.example/internal/dev/compatibility"
 )
 
-// The fleet's command runs with the store of an embedded server in which the release has saved two findings.
-func TestWhatTheReleaseOfferedAndStoredRemains(t *testing.T) {
-	const frozen = "../testdata/released/ebdbc4f/fleet"
-	dir := t.TempDir()
-	program := filepath.Join(dir, "seedbed.exe")
+func TestWhatTheReleasesOfferedAndStoredRemains(t *testing.T) {
+	program := filepath.Join(t.TempDir(), "seedbed.exe")
 	if output, err := exec.Command("go", "build", "-o", program, "./seedbed").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
 	}
+	for _, release := range compatibility.Releases(t, "..") {
+		t.Run(release, func(t *testing.T) { useStore(t, program, filepath.Join("../testdata/released", release, "fleet")) })
+	}
+}
+
+// useStore runs the fleet's command with the store of a server in which a release has saved two findings.
+func useStore(t *testing.T, program, frozen string) {
+	dir := t.TempDir()
 	for _, variable := range []string{"XDG_CACHE_HOME", "HOME", "LocalAppData"} {
 		t.Setenv(variable, filepath.Join(dir, "cache"))
 	}
@@ -69,23 +74,21 @@ func TestWhatTheReleaseOfferedAndStoredRemains(t *testing.T) {
 	})
 
 	t.Run("JSON", func(t *testing.T) {
-		hunt := seedbed(t, 1, "hunt outbox --mistake outbox.dualWrite --set operations=20 --seeds 1 "+
+		// Without --ignore, the code of the release would take this for the very hunt that saved the finding.
+		hunt := seedbed(t, 1, "hunt outbox --mistake outbox.dualWrite --set operations=20 --seeds 1 --ignore ^liveness "+
 			"--fleet embedded://127.0.0.1:0 --workers 1 --format json")
 		if !strings.Contains(hunt, `"status": "known"`) {
 			t.Errorf("the hunt does not know the finding of the release:\n%s", hunt)
 		}
 		findings := seedbed(t, 0, "findings embedded --repros found --format json")
 		facts := append(compatibility.Fields(t, "hunt", hunt), compatibility.Fields(t, "findings", findings)...)
-		compatibility.Offers(t, "../testdata/released/ebdbc4f/interface/fleet.txt", facts)
+		compatibility.Offers(t, "..", "fleet.txt", facts)
 	})
 
 	// The flags are those of package cli, whose test compares their types and defaults.
 	t.Run("flags", func(t *testing.T) {
-		text, err := os.ReadFile("../testdata/released/ebdbc4f/interface/flags.txt")
-		if err != nil {
-			t.Fatal(err)
-		}
-		flags := regexp.MustCompile(`(?m)^seedbed ([a-z ]*)(--[a-z-]+) `).FindAllStringSubmatch(string(text), -1)
+		text := strings.Join(compatibility.Promised(t, "..", "flags.txt"), "\n")
+		flags := regexp.MustCompile(`(?m)^seedbed ([a-z ]*)(--[a-z-]+) `).FindAllStringSubmatch(text, -1)
 		if len(flags) < 100 {
 			t.Fatalf("only %d flags", len(flags))
 		}

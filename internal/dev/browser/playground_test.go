@@ -250,12 +250,7 @@ func TestPlaygroundAddresses(t *testing.T) {
 		{"shrunk", "lock.noFence", "seed 250", ": violated", "isolate resource"},
 		{"first", "raft.staleLeaderRead", "seed 1244", ": violated", "node 1"},
 	} {
-		address, err := os.ReadFile("../../../testdata/released/ebdbc4f/playground/" + released[0] + ".url")
-		if err != nil {
-			t.Fatal(err)
-		}
-		_, fragment, _ := strings.Cut(strings.TrimSpace(string(address)), "#")
-		tab.navigate("location.hash = '" + fragment + "'")
+		tab.openFrozen("ebdbc4f", released[0])
 		expect(t, released[0], tab.value("bench.now.page.title + bench.now.page.plan"), released[1:]...)
 	}
 
@@ -266,6 +261,28 @@ func TestPlaygroundAddresses(t *testing.T) {
 	tab.press("#more", "#plan button", "#close")
 	tab.shows("header", "Holds", "Before")
 	expect(t, "the address", tab.value("decodeURIComponent(location.hash)"), `"seedbed-playground":1`)
+}
+
+// openFrozen goes to an address that a release has written.
+func (tab playTab) openFrozen(release, name string) {
+	tab.t.Helper()
+	address, err := os.ReadFile("../../../testdata/released/" + release + "/playground/" + name + ".url")
+	if err != nil {
+		tab.t.Fatal(err)
+	}
+	_, fragment, _ := strings.Cut(strings.TrimSpace(string(address)), "#")
+	tab.navigate("location.hash = '" + fragment + "'")
+}
+
+func TestPlaygroundOpensAddressesOfVersion2(t *testing.T) {
+	tab := openPlayground(t)
+	for _, scenario := range []string{"lock", "outbox", "quorum", "raft", "saga"} {
+		tab.openFrozen("723366e1", scenario)
+		tab.holds("bench.now.run.scenario === '" + scenario + "'")
+		tab.shows("#verdict", "Claim broken")
+	}
+	tab.openFrozen("723366e1", "comparison")
+	tab.shows(".sliders", "50 ms (default 200)")
 }
 
 func TestPlaygroundSettings(t *testing.T) {

@@ -3,6 +3,7 @@ package compatibility_test
 import (
 	"errors"
 	"os/exec"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -22,6 +23,9 @@ func TestMain(m *testing.M) {
 		cli.Main(append(builtin.All(), own...)...)
 	}})
 }
+
+// hasPrograms says whether this platform can simulate unmodified programs.
+const hasPrograms = runtime.GOOS == "linux" && (runtime.GOARCH == "amd64" || runtime.GOARCH == "arm64")
 
 // own has scenarios that bring out fields of the output which the bundled ones do not, or only slowly.
 var own = []*scenarios.Scenario{

@@ -5,28 +5,64 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 )
 
-// Offers checks that today's facts about an interface include each line of a frozen description. If the file does
-// not exist, Offers writes it and fails: that is how the description of a new release is made.
-func Offers(t *testing.T, file string, facts []string) {
+// Releases returns the released commits, the oldest first. Root is the path of the repository.
+func Releases(t *testing.T, root string) []string {
 	t.Helper()
-	facts = slices.Compact(slices.Sorted(slices.Values(facts)))
-	text, err := os.ReadFile(file)
-	if errors.Is(err, fs.ErrNotExist) && !t.Failed() {
-		if err = os.WriteFile(file, []byte(strings.Join(facts, "\n")+"\n"), 0o644); err == nil {
-			t.Fatalf("%s did not exist, and has been written", file)
-		}
-	}
+	text, err := os.ReadFile(filepath.Join(root, "testdata", "releases.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, fact := range strings.Split(strings.TrimSpace(string(text)), "\n") {
-		if _, found := slices.BinarySearch(facts, fact); !found {
-			t.Errorf("the release has this, which is gone or has changed: %s", fact)
+	return strings.Fields(string(text))
+}
+
+// description returns the path of a file that describes a part of a release's interface, with a fact in each line.
+func description(root, release, name string) string {
+	return filepath.Join(root, "testdata", "released", release, "interface", name)
+}
+
+// Promised returns the facts that any release has in its description with a name, such as "flags.txt".
+func Promised(t *testing.T, root, name string) []string {
+	t.Helper()
+	var facts []string
+	for _, release := range Releases(t, root) {
+		text, err := os.ReadFile(description(root, release, name))
+		if errors.Is(err, fs.ErrNotExist) {
+			continue // an older release has fewer descriptions, and the checksums notice one that is lost
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		facts = append(facts, strings.Split(strings.TrimSpace(string(text)), "\n")...)
+	}
+	if len(facts) == 0 {
+		t.Fatalf("no release has a description %s", name)
+	}
+	slices.Sort(facts)
+	return slices.Compact(facts)
+}
+
+// Offers checks that today's facts about an interface include all that are [Promised]. If the latest release lacks
+// this description, Offers writes it and fails: that is how a new release is described.
+func Offers(t *testing.T, root, name string, facts []string) {
+	t.Helper()
+	facts = slices.Compact(slices.Sorted(slices.Values(facts)))
+	releases := Releases(t, root)
+	latest := description(root, releases[len(releases)-1], name)
+	if _, err := os.Stat(latest); errors.Is(err, fs.ErrNotExist) && !t.Failed() {
+		if err := os.WriteFile(latest, []byte(strings.Join(facts, "\n")+"\n"), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		t.Errorf("%s did not exist, and has been written", latest)
+	}
+	for _, fact := range Promised(t, root, name) {
+		if _, ok := slices.BinarySearch(facts, fact); !ok {
+			t.Errorf("a release has this, which is gone or has changed: %s", fact)
 		}
 	}
 }

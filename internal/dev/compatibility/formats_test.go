@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -16,9 +17,11 @@ import (
 
 	seedbedmodule "seedbed.example/internal/base/module"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/internal/teach/playground"
 	"seedbed.example/scenarios/builtin"
+	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
@@ -62,8 +65,14 @@ func openPlan(t *testing.T, file string) faults.Plan {
 
 // The entries of this plan were drawn for different runs, so each is possible, but not all together.
 func openPlanOfEveryKind(t *testing.T, file string) {
+	shape := faults.Shape{Nodes: 5, Span: 5 * time.Second}
+	if !strings.Contains(file, "bfadf2d") && !strings.Contains(file, "ebdbc4f") { // which have no programs or databases
+		shape.Machines = true
+		shape.Versions = []int{2, 2, 2, 2, 0}
+		shape.Databases = []sim.NodeID{5}
+	}
 	for _, entry := range openPlan(t, file) {
-		if err := (faults.Plan{entry}).Check(faults.Shape{Nodes: 5, Span: 5 * time.Second}); err != nil {
+		if err := (faults.Plan{entry}).Check(shape); err != nil {
 			t.Error(err)
 		}
 	}
@@ -112,6 +121,7 @@ func resumeHunt(t *testing.T, dir string) {
 		flags string
 		runs  uint64
 	}{
+		"lsm":    {"--mistake lsm.ackBeforeSync --ignore ^liveness --set operations=30", 10},
 		"outbox": {"--mistake outbox.dualWrite", 6},
 		"raft": {"--mistake raft.staleLeaderRead --faults plan.json --from 1240 " +
 			"--nodes 3 --set clients=2 --set operations=20 --set span=1s", 8},
@@ -134,16 +144,17 @@ func resumeHunt(t *testing.T, dir string) {
 	}
 }
 
-// Both tests of the directory pass without their schedules.
-func runSchedules(t *testing.T, dir string) {
-	work := copyOf(t, dir)
-	out, _ := seedbed(t, work, 1, "test", "-count=1", ".")
-	contains(t, out, "--- FAIL: TestCounter", "got 1, want 2", "TestCounter/8.schedule",
-		"--- FAIL: TestAnswerComesBeforeTimeout", "although the answer is there", "Timeout/1.schedule")
-	if err := os.RemoveAll(filepath.Join(work, "testdata")); err != nil {
-		t.Fatal(err)
+// replayMaelstrom replays the failure of a node that forwards each message only once.
+func replayMaelstrom(t *testing.T, dir string) {
+	files, err := filepath.Glob(dir + "/repros/*")
+	if err != nil || len(files) != 1 {
+		t.Fatalf("want one repro file: %v, %v", files, err)
 	}
-	seedbed(t, work, 0, "test", "-count=1", ".")
+	if !hasPrograms {
+		return
+	}
+	out, _ := seedbed(t, dir, 1, "replay", "--exact", "repros/"+filepath.Base(files[0]))
+	contains(t, out, "set-full: lost", "Reproduced")
 }
 
 type playgroundAnswer struct {
@@ -157,17 +168,35 @@ func askPlayground(t *testing.T, experiment string) playgroundAnswer {
 	return unmarshal[playgroundAnswer](t, string(playground.Answer(t.Context(), builtin.All(), request, nil)))
 }
 
-// Each address shows a violation. The tests in internal/dev/browser also open them in the page.
-func openAddress(t *testing.T, file string) {
+// fragmentOf returns what follows the # in a file with an address of the playground.
+func fragmentOf(t *testing.T, file string) string {
 	address, err := url.Parse(strings.TrimSpace(string(read(t, file))))
 	if err != nil {
 		t.Fatal(err)
 	}
-	answer := askPlayground(t, address.Fragment)
+	return address.Fragment
+}
+
+// Each address shows a violation. The tests in internal/dev/browser also open them in the page.
+func openAddress(t *testing.T, file string) {
+	experiment := fragmentOf(t, file)
+	answer := askPlayground(t, experiment)
 	if answer.Error != "" || !answer.Failed {
 		t.Fatalf("got the error %q and failed=%v, want a violation", answer.Error, answer.Failed)
 	}
-	checkWhole(t, "", decode(t, []byte(address.Fragment)), decode(t, answer.Run))
+	checkWhole(t, "", decode(t, []byte(experiment)), decode(t, answer.Run))
+}
+
+// The page itself reads the address of a comparison. Here its name and its settings must still exist.
+func openComparison(t *testing.T, file string) {
+	address := unmarshal[struct {
+		Comparison string
+		Settings   compare.Settings
+	}](t, fragmentOf(t, file))
+	figure, err := compare.Draw(address.Comparison, 1, address.Settings, func(compare.Figure) {})
+	if err != nil || len(figure.Charts) == 0 {
+		t.Errorf("got %d charts and the error %v", len(figure.Charts), err)
+	}
 }
 
 // learnerModule returns the directory of a module that requires today's Seedbed.
@@ -192,6 +221,11 @@ func continueLessons(t *testing.T, dir string) {
 	if err := os.CopyFS(lessons, os.DirFS(dir)); err != nil {
 		t.Fatal(err)
 	}
+	finished, _ := filepath.Glob(dir + "/*/.finished")
+	list, _ := seedbed(t, module, 0, "learn")
+	if got := strings.Count(list, "  finished  "); got != len(finished) {
+		t.Errorf("%d lessons are finished, want %d:\n%s", got, len(finished), list)
+	}
 	out, _ := seedbed(t, module, 0, "learn", "hint", "promise")
 	contains(t, out, "Hint 2 of")
 	out, _ = seedbed(t, module, 1, "learn", "check", "promise")
@@ -207,8 +241,11 @@ func continueLessons(t *testing.T, dir string) {
 	}
 	for _, entry := range started {
 		lesson, ok := course.Find(entry.Name())
-		if !ok {
-			t.Fatalf("the lesson %s is gone", entry.Name())
+		if !ok { // a challenge, which is a program without worlds
+			if !regexp.MustCompile(`(?m)^` + entry.Name() + ` .* started`).MatchString(list) {
+				t.Errorf("%s is no started lesson or challenge:\n%s", entry.Name(), list)
+			}
+			continue
 		}
 		code, _ := filepath.Glob(filepath.Join(lessons, lesson.ID, "*.go"))
 		solution, _ := filepath.Glob(filepath.Join(lessons, lesson.ID, "solution", "*.go"))
@@ -234,4 +271,28 @@ func openFindings(t *testing.T, dir string) {
 	for _, f := range findings {
 		checkRepro(t, []byte(f.Repro))
 	}
+}
+
+// runSchedules checks that each test of a directory fails with its schedule, and passes without it.
+func runSchedules(t *testing.T, dir string) {
+	failures := map[string]string{
+		"TestCounter":                  "got 1, want 2",
+		"TestAnswerComesBeforeTimeout": "although the answer is there",
+		"TestLeak":                     "leak: ",
+		"TestHang":                     "hang: ",
+	}
+	saved, err := filepath.Glob(dir + "/testdata/seedbed/*/*.schedule")
+	if err != nil || len(saved) == 0 {
+		t.Fatalf("no schedules: %v", err)
+	}
+	work := copyOf(t, dir)
+	out, _ := seedbed(t, work, 1, "test", "-vet=off", "-count=1", ".")
+	for _, file := range saved {
+		test := filepath.Base(filepath.Dir(file))
+		contains(t, out, "--- FAIL: "+test, failures[test], test+"/"+filepath.Base(file))
+	}
+	if err := os.RemoveAll(filepath.Join(work, "testdata")); err != nil {
+		t.Fatal(err)
+	}
+	seedbed(t, work, 0, "test", "-vet=off", "-count=1", ".")
 }

@@ -17,6 +17,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"seedbed.example/internal/dev/compatibility"
 )
 
 const root = "../../../"
@@ -24,35 +26,49 @@ const root = "../../../"
 // frozen has files of every stored format, as earlier commits wrote them.
 const frozen = root + "testdata/released"
 
-// openers has the test of each frozen file, by its path below the directory of its commit. The first group of a
-// pattern is what the test opens: a file, or a directory whose files belong together.
-var openers = []struct {
+// An opener tests the frozen files whose paths below the directory of their commit match a pattern. Its first group is
+// what the test opens: a file, or a directory whose files belong together.
+type opener struct {
 	files string
 	open  func(t *testing.T, path string)
-}{
+}
+
+// buildingOpeners run the go command, so only a test with the tag "long" calls them.
+var buildingOpeners = []opener{
+	{`(maelstrom)/(go\.mod|node/main\.go|repros/.*)`, replayMaelstrom},
+	{`(schedules)/(go\.mod|\w+_test\.go|testdata/seedbed/\w+/\d+\.schedule)`, runSchedules},
+	{`(lessons)/\w+/(README\.md|\.(hints|version|finished)|(solution/)?\w+\.go)`, continueLessons},
+}
+
+var openers = []opener{
 	{`(.*\.repro\.json)`, openRepro},
 	{`(plans/every-kind\.plan\.json)`, openPlanOfEveryKind},
 	{`(plans/primarybackup\.catchup\.plan\.json)`, runPlan},
 	{`(histories/\w+\.(holds|violated)\.jsonl)`, checkHistory},
 	{`(hunts/\w+)/(hunt\.json|results\.jsonl|lock)`, resumeHunt},
-	{`(schedules)/(go\.mod|\w+_test\.go|testdata/seedbed/\w+/\d+\.schedule)`, runSchedules},
+	{`(playground/comparison\.url)`, openComparison},
 	{`(playground/\w+\.url)`, openAddress},
-	{`(live/register)/value`, serveRegister},
-	{`(live/raft)/(wal|snapshot)`, serveRaft},
-	{`(lessons)/\w+/(README\.md|\.hints|(solution/)?\w+\.go)`, continueLessons},
-	{`(fleet)/(findings\.json|streams/KV_seedbed-findings/.*)`, openFindings},
+	{`(live/register)/(value|\.seedbed-live/version)`, serveRegister},
+	{`(live/raft)/(wal|snapshot|\.seedbed-live/version)`, serveRaft},
+	{`(fleet)/(findings\.json|streams/KV_seedbed-(findings|pieces)/.*)`, openFindings},
 	{`(interface/flags\.txt)`, testedBy("cli/compatibility_test.go")},
 	{`(interface/fleet\.txt)`, testedBy("fleet/compatibility_test.go")},
-	{`(interface/names\.txt)`, compareNames},
-	{`(interface/json\.txt)`, compareJSON},
-	{`(interface/variables\.txt)`, compareVariables},
+	{`(interface/schema\.txt)`, testedBy("internal/dev/reference/schema_test.go")},
+	{`(interface/json\.txt)`, testedBy("internal/dev/compatibility/json_test.go")},
+	{`(interface/names\.txt)`, testedBy("internal/dev/compatibility/interface_test.go")},
+	{`(interface/variables\.txt)`, testedBy("internal/dev/compatibility/variables_test.go")},
+	{`(interface/test\.txt)`, testedBy("internal/dev/compatibility/testcommand_test.go")},
 }
 
-// testedBy is for a file that only a test of another package or module can open.
-func testedBy(test string) func(t *testing.T, path string) {
-	return func(t *testing.T, path string) {
-		if !bytes.Contains(read(t, root+test), []byte(strings.TrimPrefix(path, root))) {
-			t.Errorf("%s does not open %s", test, path)
+// testedBy is for a file that another test opens by its name, in the directory of each release.
+func testedBy(test string) func(t *testing.T, file string) {
+	return func(t *testing.T, file string) {
+		commit, _, _ := strings.Cut(strings.TrimPrefix(file, frozen+"/"), "/")
+		if !slices.Contains(compatibility.Releases(t, root), commit) {
+			t.Errorf("testdata/releases.txt lacks %s", commit)
+		}
+		if !bytes.Contains(read(t, root+test), []byte(`"`+path.Base(file)+`"`)) {
+			t.Errorf("%s does not open %s", test, file)
 		}
 	}
 }
@@ -109,27 +125,39 @@ func TestFrozenFilesAreUnchanged(t *testing.T) {
 	}
 }
 
-func TestFrozenFilesOpen(t *testing.T) {
+func (o opener) pattern() *regexp.Regexp {
+	return regexp.MustCompile(`^(` + regexp.QuoteMeta(frozen) + `/\w+/)` + o.files + `$`)
+}
+
+func TestEachFrozenFileHasATest(t *testing.T) {
 	untested := frozenFiles(t)
-	for _, opener := range openers {
-		pattern := regexp.MustCompile(`^(` + regexp.QuoteMeta(frozen) + `/\w+/)` + opener.files + `$`)
+	for _, o := range slices.Concat(openers, buildingOpeners) {
+		untested = slices.DeleteFunc(untested, o.pattern().MatchString)
+	}
+	for _, file := range untested {
+		t.Errorf("no test opens %s", file)
+	}
+}
+
+func TestFrozenFilesOpen(t *testing.T) { openAll(t, openers) }
+
+func openAll(t *testing.T, openers []opener) {
+	files := frozenFiles(t)
+	for _, o := range openers {
+		pattern := o.pattern()
 		var paths []string
-		untested = slices.DeleteFunc(untested, func(file string) bool {
+		for _, file := range files {
 			found := pattern.FindStringSubmatch(file)
 			if found != nil {
 				paths = append(paths, found[1]+found[2])
 			}
-			return found != nil
-		})
+		}
 		if len(paths) == 0 {
-			t.Errorf("no frozen file matches %s", opener.files)
+			t.Errorf("no frozen file matches %s", o.files)
 		}
 		for _, path := range slices.Compact(paths) {
-			t.Run(strings.TrimPrefix(path, frozen+"/"), func(t *testing.T) { opener.open(t, path) })
+			t.Run(strings.TrimPrefix(path, frozen+"/"), func(t *testing.T) { o.open(t, path) })
 		}
-	}
-	for _, file := range untested {
-		t.Errorf("no test opens %s", file)
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -12,7 +11,7 @@ import (
 	"seedbed.example/simtest"
 )
 
-// compareVariables runs this test with each variable, and makes it fail for those that are about failures.
+// TestVariablesRemain runs this test with each variable, and makes it fail for those that are about failures.
 func TestIdleServer(t *testing.T) {
 	world := holding
 	if os.Getenv("IDLE_SERVER_FAILS") != "" {
@@ -21,8 +20,8 @@ func TestIdleServer(t *testing.T) {
 	simtest.Run(t, simtest.Seeds(2), world)
 }
 
-// compareVariables checks that each variable is still read: a good value is accepted, and a bad one is refused.
-func compareVariables(t *testing.T, file string) {
+// Each variable is still read: a good value is accepted, and a bad one is refused.
+func TestVariablesRemain(t *testing.T) {
 	dir := t.TempDir()
 	program, err := os.Executable()
 	if err != nil {
@@ -59,26 +58,13 @@ func compareVariables(t *testing.T, file string) {
 	// The test does not import the client of a fleet. The module fleet has a test that does.
 	contains(t, test(1, "SEEDBED_FLEET=embedded://127.0.0.1:0"), "seedbed.example/fleet")
 	names = append(names, "SEEDBED_DOCTOR_OUT", "SEEDBED_TRACE", "SEEDBED_HUNTS", "SEEDBED_FLEET")
-	compatibility.Offers(t, file, names)
-}
-
-// The command test parses its flags itself, so that they are not among those of interface/flags.txt.
-func TestFlagsAndVariableOfTheTestCommand(t *testing.T) {
-	dir := copyOf(t, frozen+"/ebdbc4f/schedules")
-	if err := os.RemoveAll(filepath.Join(dir, "testdata")); err != nil {
-		t.Fatal(err)
+	contains(t, test(1, "SEEDBED_SEED=7", "SEEDBED_DEBUG=server"), "SEEDBED_DEBUG=server: the world has no Program")
+	// These are only accepted here. The tests of the test command and those of integrations/postgres use them.
+	for _, name := range []string{"SEEDBED_SCHEDULE", "SEEDBED_POSTGRES"} {
+		if out := test(0, name+"=somewhere"); strings.Contains(out, name) {
+			t.Errorf("%s is not accepted:\n%s", name, out)
+		}
 	}
-	c := exec.CommandContext(t.Context(), "seedbed", "test", "-count=20", "-run", "TestAnswer", ".")
-	c.Dir, c.Env = dir, append(os.Environ(), "SEEDBED_SEED=7000")
-	out, _ := run(t, c, 1)
-	contains(t, out, "SEEDBED_SEED=70")
-
-	seedbed(t, dir, 1, "test", "-seeds", "1000", "--from=5000", "-run", "TestCounter", ".")
-	saved, _ := filepath.Glob(filepath.Join(dir, "testdata", "seedbed", "TestCounter", "*.schedule"))
-	if len(saved) != 1 {
-		t.Fatalf("the search has saved %v, want one schedule", saved)
-	}
-	if seed, _ := strconv.Atoi(strings.TrimSuffix(filepath.Base(saved[0]), ".schedule")); seed < 5000 || seed >= 6000 {
-		t.Errorf("the search has saved %s, want a seed from 5000 to 5999", saved[0])
-	}
+	names = append(names, "SEEDBED_DEBUG", "SEEDBED_SCHEDULE", "SEEDBED_POSTGRES")
+	compatibility.Offers(t, root, "variables.txt", names)
 }

@@ -4,11 +4,13 @@ import (
 	"os"
 	"reflect"
 	"regexp"
+	"runtime/debug"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/dev/compatibility"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
@@ -16,6 +18,7 @@ import (
 
 func TestMain(m *testing.M) {
 	beCommand()
+	debug.SetGCPercent(400) // nearly all that the type checker allocates stays in use
 	if err := os.Chdir("../../.."); err != nil {
 		panic(err)
 	}
@@ -43,13 +46,17 @@ func TestPageIsCurrent(t *testing.T) {
 
 // What the release offers is known from another source than that of the page: its description of itself.
 func TestPageHasWhatTheReleaseOffers(t *testing.T) {
-	text := read(t, page)
+	onPage := make(map[string]bool)
+	for _, match := range regexp.MustCompile("(?:`|, )([\\w-]+)[ =`]").FindAllStringSubmatch(read(t, page), -1) {
+		onPage[match[1]] = true
+	}
 	for file, name := range map[string]string{
 		"flags.txt":     `(?m)^seedbed [a-z ]+ (--[a-z-]+) `,
 		"variables.txt": `(SEEDBED_\w+)`,
 		"json.txt":      `(?m)^(?:run|view|hunt|replay|shrink|check|doctor|vet|zoo) \S*\.(\w+) `,
 	} {
-		found := regexp.MustCompile(name).FindAllStringSubmatch(read(t, "testdata/released/ebdbc4f/interface/"+file), -1)
+		promised := strings.Join(compatibility.Promised(t, ".", file), "\n")
+		found := regexp.MustCompile(name).FindAllStringSubmatch(promised, -1)
 		if len(found) < 10 {
 			t.Errorf("%s has only %d names", file, len(found))
 		}
@@ -61,7 +68,7 @@ func TestPageHasWhatTheReleaseOffers(t *testing.T) {
 				strings.Contains(match[0], ".parameters.") {
 				continue // the fields of faults and the parameters of scenarios
 			}
-			if !regexp.MustCompile("(`|, )" + match[1] + "[ =`]").MatchString(text) {
+			if !onPage[match[1]] {
 				t.Errorf("%s lacks %s", page, match[0])
 			}
 		}

@@ -3,7 +3,6 @@ package compare
 import (
 	"encoding/json"
 	"fmt"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -40,16 +39,13 @@ func printed[R any](t *testing.T, c Comparison, seed uint64, patterns ...string)
 // these comparisons a second time only with the tag "slow".
 func checkReleasedFields(t *testing.T, command string, report Report) {
 	t.Helper()
-	released, err := os.ReadFile("../../../testdata/released/ebdbc4f/interface/json.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
+	released := strings.Join(compatibility.Promised(t, "../../..", "json.txt"), "\n")
 	text, err := json.Marshal(report.JSON)
 	if err != nil {
 		t.Fatal(err)
 	}
 	facts := compatibility.Fields(t, command, string(text))
-	wanted := regexp.MustCompile("(?m)^"+command+" .*").FindAllString(string(released), -1)
+	wanted := regexp.MustCompile("(?m)^"+command+" .*").FindAllString(released, -1)
 	if len(wanted) == 0 {
 		t.Errorf("the release has no fields of %s", command)
 	}

@@ -1,0 +1,78 @@
+package main
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"seedbed.example/internal/dev/compatibility"
+)
+
+// The tables of JSON are generated from the types that the commands print, so they also have the fields that only rare
+// runs bring out. The facts name paths and no types, which may be renamed.
+func TestDeclaredJSONFieldsRemain(t *testing.T) {
+	_, text, _ := strings.Cut(read(t, page), "<!-- generated: json -->")
+	text, _, _ = strings.Cut(text, "<!-- end -->")
+	sections := strings.Split(strings.ReplaceAll(text, "`", ""), "\n#### ")
+	walk := schemaWalk{objects: make(map[string]table)}
+	for _, section := range sections[1:] {
+		name, _, _ := strings.Cut(section, " object\n")
+		walk.objects[name] = rowsOf(section)
+	}
+	for _, row := range rowsOf(sections[0]) {
+		for command := range strings.SplitSeq(row[0], ", ") {
+			for kind := range strings.SplitSeq(row[1], "<br>") {
+				walk.add(command+" $", kind, nil)
+			}
+		}
+	}
+	compatibility.Offers(t, ".", "schema.txt", walk.facts)
+}
+
+// rowsOf returns the first two cells of each row of a Markdown table, without its header.
+func rowsOf(text string) (rows table) {
+	for _, match := range regexp.MustCompile(`(?m)^\| (.*?) \| (.*?) \|`).FindAllStringSubmatch(text, -1) {
+		rows = append(rows, match[1:])
+	}
+	return rows[1:]
+}
+
+// A schemaWalk follows the links between the tables of objects.
+type schemaWalk struct {
+	objects map[string]table // the fields and their types, by the name of the object
+	facts   []string
+}
+
+var objectLink = regexp.MustCompile(`^\[(.*)]\(#.*-object\)$`)
+
+// add adds the facts about a value and its parts. It does not enter an enclosing object again.
+func (w *schemaWalk) add(path, kind string, enclosing []string) {
+	link := objectLink.FindStringSubmatch(kind)
+	switch {
+	case strings.HasPrefix(kind, "array of "):
+		w.add(path+"[]", strings.TrimPrefix(kind, "array of "), enclosing)
+	case strings.HasPrefix(kind, "map to "):
+		w.add(path+".*", strings.TrimPrefix(kind, "map to "), enclosing)
+	case strings.HasPrefix(kind, "{"):
+		for field := range strings.SplitSeq(strings.Trim(kind, "{}"), ", ") {
+			name, fieldKind, _ := strings.Cut(field, ": ")
+			w.add(path+"."+name, fieldKind, enclosing)
+		}
+	case strings.HasPrefix(kind, "[fault plan]"):
+		w.facts = append(w.facts, path+" plan")
+	case link == nil:
+		w.facts = append(w.facts, path+" "+kind)
+	case slices.Contains(enclosing, link[1]):
+		w.facts = append(w.facts, path+" object")
+	default:
+		for _, field := range w.objects[link[1]] {
+			fieldPath := path + "." + field[0]
+			fieldKind, optional := strings.CutSuffix(field[1], ", optional")
+			if !optional {
+				w.facts = append(w.facts, fieldPath+" is always there")
+			}
+			w.add(fieldPath, fieldKind, append(enclosing, link[1]))
+		}
+	}
+}
