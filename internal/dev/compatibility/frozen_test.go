@@ -152,6 +152,7 @@ func openAll(t *testing.T, openers []opener) {
 				paths = append(paths, found[1]+found[2])
 			}
 		}
+		files = slices.DeleteFunc(files, pattern.MatchString) // the first opener that matches counts
 		if len(paths) == 0 {
 			t.Errorf("no frozen file matches %s", o.files)
 		}

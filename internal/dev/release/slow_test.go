@@ -92,10 +92,10 @@ func TestRenamedModule(t *testing.T) {
 	test := func(name, script string) {
 		t.Run(name, func(t *testing.T) { shell{t, s.dir, s.env}.run(script, 0) })
 	}
-	tested := s.run(`go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...`, 0)
+	tested := s.run(`go list -tags long -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...`, 0)
 	for pkg := range strings.FieldsSeq(tested) {
 		dir := "." + strings.TrimPrefix(pkg, s.dir)
-		test(strings.ReplaceAll(dir, "/", "-"), "go test -vet=off "+dir)
+		test(strings.ReplaceAll(dir, "/", "-"), "go test -vet=off -tags long "+dir)
 	}
 	test("fleet", "go -C fleet test -vet=off -run Release .")
 	// The frozen repro files name their tests and the functions that panic by the former path.

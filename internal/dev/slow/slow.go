@@ -2,7 +2,8 @@
 //
 //	go test -tags slow ./...
 //
-// Only tests import it.
+// Only tests import it. A test that takes seconds even at its smallest belongs into a file with the constraint
+// "long || slow" instead, which go test ./... leaves out and .ci/run runs.
 package slow
 
 import "flag"

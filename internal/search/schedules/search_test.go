@@ -2,6 +2,8 @@ package schedules
 
 import (
 	"cmp"
+	"log"
+	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -12,14 +14,30 @@ import (
 	"seedbed.example/internal/guest/overlay"
 )
 
-// build compiles the tests of a package in testdata with the overlay.
+// binaries is the directory of the test binaries that build has made.
+var binaries string
+
+func TestMain(m *testing.M) {
+	var err error
+	binaries, err = os.MkdirTemp("", "schedules")
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer os.RemoveAll(binaries)
+	m.Run()
+}
+
+// build compiles the tests of a package in testdata with the overlay, unless another test has done so.
 func build(t testing.TB, name string, flags ...string) *Binary {
 	t.Helper()
+	path := filepath.Join(binaries, name+strings.Join(flags, "")+".test")
+	if _, err := os.Stat(path); err == nil {
+		return &Binary{Path: path}
+	}
 	toolchain, err := overlay.Prepare(t.Context(), ".")
 	if err != nil {
 		t.Fatal(err)
 	}
-	path := filepath.Join(t.TempDir(), name+".test")
 	args := append(toolchain.TestFlags(nil), append(flags, "-c", "-vet=off", "-o="+path)...)
 	if output, err := toolchain.Command(t.Context(), "test", append(args, "./testdata/"+name)...).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
