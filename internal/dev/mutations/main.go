@@ -1,18 +1,20 @@
-// Mutations checks that the tests notice small bugs. It plants each bug of its table with go's -overlay flag, so no
-// source file changes, and runs tests until one fails. Run it in the root of the module:
+// Mutations checks that the tests notice small bugs. It plants each bug of its table in a copy of the work tree,
+// and runs tests until one fails. Run it in the root of the module:
 //
 //	go run ./internal/dev/mutations [-rest=false] [NAME...]
 //
 // It exits with 1 if a mutation survives, does not compile, or is noticed only by a test that also fails without it.
-// Programs that a test builds with the go command don't have the mutation.
 package main
 
 import (
 	"context"
 	"flag"
 	"fmt"
+	"hash/crc32"
 	"os"
+	"os/exec"
 	"os/signal"
+	"path/filepath"
 	"slices"
 	"time"
 )
@@ -26,6 +28,11 @@ func main() {
 			os.Exit(2)
 		}
 	}
+	root, err := copyWorkTree()
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "mutations:", err)
+		os.Exit(2)
+	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	code := 0
 	for _, m := range table {
@@ -33,13 +40,35 @@ func main() {
 			continue
 		}
 		began := time.Now()
-		killer, err := m.try(ctx, ".", *rest)
+		killer, err := m.try(ctx, root, *rest)
 		result := "killed by " + killer
 		if err != nil {
 			result, code = "FAIL: "+err.Error(), 1
 		}
 		fmt.Printf("%-25s %4.0fs  %s\n", m.name, time.Since(began).Seconds(), result)
 	}
+	if ctx.Err() != nil { // not all were tried
+		code = 1
+	}
 	stop()
+	os.RemoveAll(root)
 	os.Exit(code)
+}
+
+// copyWorkTree returns the directory of a copy of the files that git does not ignore. The go command's -overlay flag
+// would need no copy, but tests with machines use that flag themselves.
+func copyWorkTree() (string, error) {
+	here, err := os.Getwd()
+	if err != nil {
+		return "", err
+	}
+	// The path is the same each time, for the build cache.
+	dir := filepath.Join(os.TempDir(), fmt.Sprintf("seedbed-mutations-%08x", crc32.ChecksumIEEE([]byte(here))))
+	const script = `rm -rf "$0"; mkdir "$0"
+		git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$0"`
+	output, err := exec.Command("bash", "-eo", "pipefail", "-c", script, dir).CombinedOutput()
+	if err != nil {
+		return "", fmt.Errorf("copying the work tree: %w\n%s", err, output)
+	}
+	return dir, nil
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -42,15 +41,6 @@ func (m mutation) apply(root string) (string, error) {
 // try returns the first test that fails with the mutation. It runs the expected tests and then, if rest is set, their
 // whole packages and all others.
 func (m mutation) try(ctx context.Context, root string, rest bool) (killer string, err error) {
-	scratch, err := os.MkdirTemp("", "mutation")
-	if err != nil {
-		return "", err
-	}
-	defer os.RemoveAll(scratch)
-	overlay, err := m.writeOverlay(root, scratch)
-	if err != nil {
-		return "", err
-	}
 	order := slices.Clone(m.expected)
 	var dirs []string
 	if rest {
@@ -69,7 +59,7 @@ func (m mutation) try(ctx context.Context, root string, rest bool) (killer strin
 		}
 	}
 	for _, t := range order {
-		failed, err := t.firstFailure(ctx, root, "-overlay", overlay)
+		failed, err := m.test(ctx, root, t)
 		if err != nil {
 			return "", err
 		}
@@ -84,21 +74,28 @@ func (m mutation) try(ctx context.Context, root string, rest bool) (killer strin
 	return "", errSurvived
 }
 
-// writeOverlay writes the mutated file into a directory, and returns the file for go's -overlay flag.
-func (m mutation) writeOverlay(root, dir string) (string, error) {
-	text, err := m.apply(root)
+// test runs tests while the file in the module at root is mutated, and returns their first failure.
+func (m mutation) test(ctx context.Context, root string, t tests) (*tests, error) {
+	file := filepath.Join(root, m.file)
+	original, err := os.ReadFile(file)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-	mutated, overlay := filepath.Join(dir, "mutated.go"), filepath.Join(dir, "overlay.json")
-	replace, err := json.Marshal(map[string]any{"Replace": map[string]string{m.file: mutated}})
-	return overlay, errors.Join(err, os.WriteFile(mutated, []byte(text), 0o666), os.WriteFile(overlay, replace, 0o666))
+	mutated, err := m.apply(root)
+	if err != nil {
+		return nil, err
+	}
+	if err := os.WriteFile(file, []byte(mutated), 0o666); err != nil {
+		return nil, err
+	}
+	failed, err := t.firstFailure(ctx, root)
+	return failed, errors.Join(err, os.WriteFile(file, original, 0o666))
 }
 
 // testedPackages returns the directories of the packages that have tests.
 func testedPackages(ctx context.Context, root string) (dirs []string, err error) {
 	const format = `{{if or .TestGoFiles .XTestGoFiles}}.{{slice .ImportPath (len .Module.Path)}}{{end}}`
-	list := exec.CommandContext(ctx, "go", "list", "-f", format, "./...")
+	list := exec.CommandContext(ctx, "go", "list", "-tags=long", "-f", format, "./...")
 	list.Dir, list.Stderr = root, os.Stderr
 	output, err := list.Output()
 	for _, dir := range strings.Fields(string(output)) {
@@ -115,7 +112,7 @@ var failedTest = regexp.MustCompile(`(?m)^--- FAIL: (\S+)`)
 
 // firstFailure runs the tests, and returns the one that has failed, or nil. If their process has crashed or timed
 // out, it returns all of them.
-func (t tests) firstFailure(ctx context.Context, root string, flags ...string) (*tests, error) {
+func (t tests) firstFailure(ctx context.Context, root string) (*tests, error) {
 	// simtest and rapid save failures here, and would replay them in later runs.
 	for _, dir := range []string{"testdata", "testdata/seedbed", "testdata/rapid"} {
 		dir = filepath.Join(root, t.dir, dir)
@@ -123,8 +120,8 @@ func (t tests) firstFailure(ctx context.Context, root string, flags ...string) (
 			defer os.RemoveAll(dir)
 		}
 	}
-	args := append([]string{"test", "-vet=off", "-failfast", "-run=" + t.run}, flags...)
-	test := exec.CommandContext(ctx, "go", append(args, "./"+t.dir)...)
+	test := exec.CommandContext(ctx, "go", "test", "-tags=long", "-vet=off", "-count=1", "-failfast",
+		"-run="+t.run, "./"+t.dir)
 	test.Dir = root
 	test.Cancel = func() error { return test.Process.Signal(os.Interrupt) } // so that it waits for the tests
 	output, err := test.CombinedOutput()

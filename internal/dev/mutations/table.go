@@ -1,13 +1,14 @@
 package main
 
 const (
-	builtin = "scenarios/builtin"
-	compare = "internal/teach/compare"
-	explore = "internal/search/explore"
+	builtin  = "scenarios/builtin"
+	compare  = "internal/teach/compare"
+	explore  = "internal/search/explore"
+	machines = "sim/machinetest"
 )
 
-// table has small, plausible bugs in code that sweeps over many seeds guard. They show whether the short sweeps of a
-// build without the tag "slow" are long enough.
+// table has small, plausible bugs. They show whether the tests of .ci/run are thorough enough, and their
+// sweeps over seeds long enough.
 var table = []mutation{
 	{
 		"mapped-pages-in-order", "storage/crash.go",
@@ -109,6 +110,56 @@ var table = []mutation{
 	{
 		"unknown-hides-failure", "internal/search/testrun/package.go",
 		"Unknown, Error, Violated}", "Violated, Unknown, Error}",
-		[]tests{{"cli", "^TestScripts$/^searchverdicts$"}},
+		[]tests{{"internal/dev/gotests", "^TestScripts$/^searchverdicts$"}},
+	},
+	{
+		"new-event-overtakes", "sim/queue.go",
+		"e.at < heap[least].at", "e.at <= heap[least].at",
+		[]tests{{"sim", ""}},
+	},
+	{
+		"timer-outlives-crash", "sim/timer.go",
+		"t.incarnation != a.incarnation || !t.armed", "!t.armed",
+		[]tests{{"sim", ""}},
+	},
+	{
+		"kill-keeps-restart", "sim/kill.go",
+		"\t\ta.incarnation++\n", "",
+		[]tests{{"sim", ""}},
+	},
+	{
+		"fsync-error-repeats", "internal/guest/linux/sync.go",
+		"f.failures, err = node.Failures(), storage.ErrIO", "err = storage.ErrIO",
+		[]tests{{"internal/guest/linux", ""}},
+	},
+	{
+		"invariant-is-excused", "internal/guest/assertion/assertion.go",
+		"len(words) == 0 || a.Kind != Unreachable", "len(words) == 0",
+		[]tests{{"internal/guest/assertion", ""}},
+	},
+	{
+		"machine-sees-old-test", "internal/guest/machine/snapshot.go",
+		"\t\t\tp.moved = p.pointers\n", "",
+		[]tests{{machines, "Copies|Variables"}},
+	},
+	{
+		"program-keeps-variables", "internal/guest/child/variables.go",
+		`{".noptrdata", ".data",`, `{".data",`,
+		[]tests{{machines, "EachStartOfABinary|ReusedProcesses"}},
+	},
+	{
+		"unknown-seed-passes", "simtest/run.go",
+		`t.Errorf("seed %d: unknown:`, `t.Logf("seed %d: unknown:`,
+		[]tests{{"simtest", ""}},
+	},
+	{
+		"late-hunt-passes", "simtest/hunt.go",
+		"r.Runs < r.Wanted && p.settings.length == 0", "r.Runs < r.Wanted && p.settings.length > 0",
+		[]tests{{"simtest", ""}},
+	},
+	{
+		"packed-failure-is-skipped", "simtest/saved.go",
+		`strings.TrimSuffix(e.Name(), ".gz")`, "e.Name()",
+		[]tests{{"simtest", ""}},
 	},
 }
