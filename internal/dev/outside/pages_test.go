@@ -59,10 +59,8 @@ func TestREADME(t *testing.T) {
 
 	service := filepath.Join(clone(), "examples", "service")
 	checkExcerpt(t, p, only(t, p.code(), 1)[0], read(t, service+"/service_test.go"))
-	if command := p.take(t, "go tool simtest -C examples/service"); !testing.Short() { // SQLite takes minutes to compile
-		p.shows(t, "upgrade kv", failService(t, service, "cd ../..; "+command))
-		run(t, service, "rm -r testdata", 0)
-	}
+	p.shows(t, "upgrade kv", failService(t, service, "cd ../..; "+p.take(t, "go tool simtest -C examples/service")))
+	run(t, service, "rm -r testdata", 0)
 
 	report := p.run(t, clone(), "go run ./cmd/seedbed hunt *", 1)
 	p.shows(t, "staleLeaderRead: violated", report)

@@ -1,0 +1,75 @@
+//go:build linux
+
+package seedbed_test
+
+import (
+	"os"
+	"os/exec"
+	"os/signal"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+)
+
+// checks is a script like .ci/slow. Each step notes that it has reached its end.
+const checks = `set -euo pipefail
+. .ci/steps
+first=(broken)
+rest=(good:a/b killed)
+# This presses Ctrl-C, and survives it as go test does.
+interrupt() { bash -c 'trap "exit 1" INT; kill -INT 0' || true; }
+step_broken() { ${BEFORE:-}; test -e .git/repaired; echo broken >>.git/ended; }
+step_good() { echo "$1" >>.git/ended; }
+step_killed() { test -e .git/repaired || { kill -KILL $$; exit; }; echo killed >>.git/ended; }
+main "$@"
+`
+
+func TestStepsOfCIGoOnAfterAFailureAndCanBeContinued(t *testing.T) {
+	// Children inherit that a signal is ignored, as it is in a background job, but not that it has a handler.
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, os.Interrupt)
+	defer signal.Stop(signals)
+
+	dir := t.TempDir()
+	steps, err := os.ReadFile(".ci/steps") // here, so that go test knows that the result depends on it
+	if err != nil {
+		t.Fatal(err)
+	}
+	const prepare = `cd "$0"; mkdir .ci; echo "$1" >.ci/checks; echo "$2" >.ci/steps
+		export GIT_CONFIG_GLOBAL=/dev/null
+		git init -q; git add .; git -c user.name=a -c user.email=a@example.com commit -qm a`
+	if output, err := exec.Command("bash", "-ec", prepare, dir, checks, string(steps)).CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, output)
+	}
+	for _, c := range []struct {
+		script string
+		code   int
+		ended  string
+		output string
+	}{
+		{"bash .ci/checks brokn", 2, "", `no step "brokn"`},
+		{"bash .ci/checks broken good:a/b", 1, "a/b", "FAILED: broken\n"},
+		{"bash .ci/checks", 1, "a/b", "Not finished: killed\nFAILED: broken\n"},
+		{"bash .ci/checks --continue", 1, "", "FAILED: broken\n"},
+		{"touch .git/repaired new; bash .ci/checks --continue", 0, "broken killed", "work tree has now: good:a/b\n"},
+		{"bash .ci/checks", 0, "a/b broken killed", "\n\nall checks passed"},
+		{"BEFORE=interrupt exec bash .ci/checks", 130, "", "Not finished: broken good:a/b killed\n"},
+		{"BEFORE=interrupt exec bash .ci/checks broken good:a/b", 130, "", ""},
+	} {
+		cmd := exec.CommandContext(t.Context(), "bash", "-c", ": >.git/ended; "+c.script)
+		cmd.Dir = dir
+		cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // the group that gets the signal
+		output, _ := cmd.CombinedOutput()
+		text, err := os.ReadFile(filepath.Join(dir, ".git", "ended"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		ended := strings.Join(slices.Sorted(strings.FieldsSeq(string(text))), " ")
+		code := cmd.ProcessState.ExitCode()
+		if code != c.code || ended != c.ended || !strings.Contains(string(output), c.output) {
+			t.Errorf("got the exit code %d and the steps %q, want %+v:\n%s", code, ended, c, output)
+		}
+	}
+}
