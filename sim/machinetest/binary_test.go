@@ -10,13 +10,14 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/search/explore"
@@ -110,6 +111,10 @@ func contains(t *testing.T, text string, parts ...string) {
 }
 
 func TestFailuresOfABinary(t *testing.T) {
+	outOfMemory := "out of memory"
+	if info, ok := debug.ReadBuildInfo(); ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		outOfMemory = "too many address space collisions for -race mode" // as Go says without a simulation
+	}
 	for _, test := range []struct {
 		args    []string
 		checker string
@@ -118,7 +123,7 @@ func TestFailuresOfABinary(t *testing.T) {
 		{[]string{"exit", "0"}, "", nil},
 		{[]string{"exit", "7"}, "exit code", []string{"a has failed: exit status 7", "leaving with 7"}},
 		{[]string{"panic"}, "panic", []string{"assignment to entry in nil map", "main.main\n    main.go:", "about to fail"}},
-		{[]string{"allocate"}, "panic", []string{"fatal error: ", "out of memory", "main.main\n    main.go:", "about to allocate"}},
+		{[]string{"allocate"}, "panic", []string{"fatal error: ", outOfMemory, "main.main\n    main.go:", "about to allocate"}},
 		{[]string{"deadlock"}, "liveness", []string{"a waits in sync.Mutex.Lock:\n  main.main\n    main.go:"}},
 		{[]string{"yield"}, "liveness", []string{"a waits in a busy loop:\n  main.main\n    main.go:"}},
 		{[]string{"overflow"}, "panic", []string{"panicked: fatal error: stack overflow in main.descend at main.go:"}},
@@ -293,40 +298,6 @@ func children(t *testing.T) (ids []string) {
 	return ids
 }
 
-func TestReusedProcessesGiveTheSameRuns(t *testing.T) {
-	before := len(children(t))
-	release := child.Keep()
-	defer release()
-	s, hashes, seeds := storeBinary("serve"), make(map[sim.Hash]bool), slow.Or(6, 200)
-	for seed := range uint64(seeds) {
-		var runs [2]*scenarios.Result
-		for i := range runs {
-			var err error
-			if runs[i], err = s.Run(t.Context(), scenarios.Config{Seed: seed, Record: i == 1}); err != nil {
-				t.Fatal(err)
-			}
-			if runs[i].Verdict != checkers.Holds || runs[i].Answered == 0 {
-				t.Fatalf("seed %d: %v %v, %d answers", seed, runs[i].Verdict, runs[i].Violations, runs[i].Answered)
-			}
-			if reused := child.Of(runs[i].World.Context()).Reused(); reused != (i == 0) && seed > 0 {
-				t.Errorf("seed %d, recorded %v: processes were reused: %v", seed, i == 1, reused)
-			}
-		}
-		if hashes[runs[0].Hash] = true; runs[0].Hash != runs[1].Hash {
-			t.Errorf("seed %d: %v in reused processes, %v in new ones", seed, runs[0].Hash, runs[1].Hash)
-		}
-	}
-	if len(hashes) != seeds {
-		t.Errorf("%d seeds have %d hashes", seeds, len(hashes))
-	}
-	if n := len(children(t)) - before; n != 1 {
-		t.Errorf("%d processes wait for another life, want 1", n)
-	}
-	if release(); len(children(t)) != before {
-		t.Errorf("processes are left: %v", children(t))
-	}
-}
-
 func TestFailureOfABinaryIsConfirmedAndSaved(t *testing.T) {
 	defer child.Keep()()
 	s := storeBinary("serve", "careless")
@@ -354,20 +325,6 @@ func TestFailureOfABinaryIsConfirmedAndSaved(t *testing.T) {
 			t.Errorf("replay with other flags %v: %+v, %v", other, replay, err)
 		}
 	}
-}
-
-func TestFailureOfReusedProcessesAloneIsUnknown(t *testing.T) {
-	defer child.Keep()()
-	r, err := runBinary(t, func(w *sim.World) {
-		w.Go("a", func(p *sim.Process) {
-			p.Always("it works", errors.Join(p.Exec(binary("exit", "0")), p.Exec(binary("exit", "0"))) == nil)
-			p.Always("the process is new", !child.Of(w.Context()).Reused())
-		})
-	})
-	if err != nil || r.Verdict != checkers.Unknown {
-		t.Fatalf("got %v, %v", r, err)
-	}
-	contains(t, r.Reason, "holds in new ones", "the process is new")
 }
 
 func TestBinaryInAnEndlessLoop(t *testing.T) {

@@ -1,8 +1,11 @@
-//go:build linux && (amd64 || arm64)
+//go:build linux && (amd64 || arm64) && !race
+
+// With the race detector no process is reused, since its state can't be put back.
 
 package machinetest
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -12,7 +15,10 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -63,4 +69,52 @@ func TestStoppedProcessGoesOn(t *testing.T) {
 func TestReusedProcessIsKilled(t *testing.T) {
 	_, err := runBinary(t, inSecondLife(t, func(process int) { syscall.Kill(process, syscall.SIGKILL) }))
 	contains(t, fmt.Sprint(err), "has ended from outside of the simulation: signal: killed")
+}
+
+func TestReusedProcessesGiveTheSameRuns(t *testing.T) {
+	before := len(children(t))
+	release := child.Keep()
+	defer release()
+	s, hashes, seeds := storeBinary("serve"), make(map[sim.Hash]bool), slow.Or(6, 200)
+	for seed := range uint64(seeds) {
+		var runs [2]*scenarios.Result
+		for i := range runs {
+			var err error
+			if runs[i], err = s.Run(t.Context(), scenarios.Config{Seed: seed, Record: i == 1}); err != nil {
+				t.Fatal(err)
+			}
+			if runs[i].Verdict != checkers.Holds || runs[i].Answered == 0 {
+				t.Fatalf("seed %d: %v %v, %d answers", seed, runs[i].Verdict, runs[i].Violations, runs[i].Answered)
+			}
+			if reused := child.Of(runs[i].World.Context()).Reused(); reused != (i == 0) && seed > 0 {
+				t.Errorf("seed %d, recorded %v: processes were reused: %v", seed, i == 1, reused)
+			}
+		}
+		if hashes[runs[0].Hash] = true; runs[0].Hash != runs[1].Hash {
+			t.Errorf("seed %d: %v in reused processes, %v in new ones", seed, runs[0].Hash, runs[1].Hash)
+		}
+	}
+	if len(hashes) != seeds {
+		t.Errorf("%d seeds have %d hashes", seeds, len(hashes))
+	}
+	if n := len(children(t)) - before; n != 1 {
+		t.Errorf("%d processes wait for another life, want 1", n)
+	}
+	if release(); len(children(t)) != before {
+		t.Errorf("processes are left: %v", children(t))
+	}
+}
+
+func TestFailureOfReusedProcessesAloneIsUnknown(t *testing.T) {
+	defer child.Keep()()
+	r, err := runBinary(t, func(w *sim.World) {
+		w.Go("a", func(p *sim.Process) {
+			p.Always("it works", errors.Join(p.Exec(binary("exit", "0")), p.Exec(binary("exit", "0"))) == nil)
+			p.Always("the process is new", !child.Of(w.Context()).Reused())
+		})
+	})
+	if err != nil || r.Verdict != checkers.Unknown {
+		t.Fatalf("got %v, %v", r, err)
+	}
+	contains(t, r.Reason, "holds in new ones", "the process is new")
 }

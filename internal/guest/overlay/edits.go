@@ -90,7 +90,17 @@ var edits = []edit{
 
 	// A bubble counts its goroutines that are not blocked, to wake its root. A machine has no root.
 	{file: "runtime/proc.go", anchor: "	if gp.bubble != nil {\n		systemstack(func() {\n			gp.bubble.changegstatus(", instead: "	if gp.bubble != nil && gp.bubble.sbCounts() {\n		systemstack(func() {\n			gp.bubble.changegstatus("},
-	{file: "runtime/synctest.go", anchor: "func (bubble *synctestBubble) changegstatus(gp *g, oldval, newval uint32) {\n", after: "	if !bubble.sbCounts() {\n		return\n	}\n"},
+	{file: "runtime/synctest.go", anchor: "func (bubble *synctestBubble) changegstatus(gp *g, oldval, newval uint32) {\n", after: "	if !bubble.sbCounts() {\n		return\n	}\n	bubble.sbOrderTurn(gp, oldval, newval)\n"},
+	{file: "runtime/race0.go", anchor: "const raceenabled = false\n", after: "func sbRaceIgnoresSync(*g, bool) {}\n"},
+	{file: "runtime/race.go", anchor: "const raceenabled = true\n", after: `
+func sbRaceIgnoresSync(gp *g, ignores bool) {
+	if ignores {
+		racecall(&__tsan_go_ignore_sync_begin, gp.racectx, 0, 0, 0)
+	} else {
+		racecall(&__tsan_go_ignore_sync_end, gp.racectx, 0, 0, 0)
+	}
+}
+`},
 	{file: "runtime/synctest.go", anchor: "func (bubble *synctestBubble) incActive() {\n", after: "	if !bubble.sbCounts() {\n		return\n	}\n"},
 	{file: "runtime/synctest.go", anchor: "func (bubble *synctestBubble) decActive() {\n", after: "	if !bubble.sbCounts() {\n		return\n	}\n"},
 
@@ -357,6 +367,7 @@ var edits = []edit{
 	{file: "runtime/signal_unix.go", anchor: "		if inUserArenaChunk(gp.sigcode1) {\n", before: "		sbFatal(\"unexpected fault address\")\n"},
 	{file: "runtime/stack.go", anchor: "	if newsize > maxstacksize || newsize > maxstackceiling {",
 		instead: "	if !sbGrows(gp, newsize) && (newsize > maxstacksize || newsize > maxstackceiling) {"},
+	{file: "runtime/stack.go", anchor: "		if gp.preemptShrink {\n", before: "		sbPreempted(gp)\n"},
 	{file: "runtime/chan.go", anchor: "		fatal(\"send on synctest", before: "		sbStrayChannel()\n", every: true},
 	{file: "runtime/chan.go", anchor: "		fatal(\"receive on synctest", before: "		sbStrayChannel()\n", every: true},
 	{file: "runtime/chan.go", anchor: "		fatal(\"close of synctest", before: "		sbStrayChannel()\n"},
