@@ -51,6 +51,7 @@ func TestStepsOfCIGoOnAfterAFailureAndCanBeContinued(t *testing.T) {
 	}{
 		{"bash .ci/checks brokn", 2, "", `no step "brokn"`},
 		{"bash .ci/checks broken good:a/b", 1, "a/b", "FAILED: broken\n"},
+		{"bash .ci/checks broken", 1, "", "== broken took "},
 		{"bash .ci/checks", 1, "a/b", "Not finished: killed\nFAILED: broken\n"},
 		{"bash .ci/checks --continue", 1, "", "FAILED: broken\n"},
 		{"touch .git/repaired new; bash .ci/checks --continue", 0, "broken killed", "work tree has now: good:a/b\n"},
