@@ -74,3 +74,15 @@ func TestKillLeavesThePageCache(t *testing.T) {
 		}
 	}
 }
+
+func TestKillCancelsRestart(t *testing.T) {
+	w := sim.NewWorld(sim.Options{})
+	server, boots := bootTimes(w)
+	w.RunFor(0)
+	w.Kill(server)
+	w.Restart(server)
+	w.Kill(server)
+	w.RunFor(time.Second)
+	expect(t, "boots", *boots, []time.Duration{0})
+	expect(t, "up", w.Up(server), false)
+}
