@@ -120,7 +120,7 @@ var table = []mutation{
 	{
 		"timer-outlives-crash", "sim/timer.go",
 		"t.incarnation != a.incarnation || !t.armed", "!t.armed",
-		[]tests{{"sim", ""}},
+		[]tests{{"sim", "CrashLosesMemoryAndTimers"}},
 	},
 	{
 		"kill-keeps-restart", "sim/kill.go",
