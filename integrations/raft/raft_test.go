@@ -130,6 +130,8 @@ type client struct {
 	often  uint64         // of 100 operations, so many have one
 	since  time.Duration  // of the first answer in a row that a transfer is in progress; 0 after another answer
 	silent string         // the server at which the last operation has timed out, if it has
+
+	leaderless time.Duration // since when each attempt has found no leader; 0 if the last one has ended otherwise
 }
 
 func connect(p *sim.Process, changes string) scenarios.Store {
@@ -174,6 +176,7 @@ func (c *client) Do(in history.Input) (out history.Output, err error) {
 			}
 		}
 	})
+	c.backOff(err)
 	if err == nil || err.Error() != raft.ErrLeadershipTransferInProgress.Error() {
 		c.since = 0
 		return out, err
@@ -181,6 +184,19 @@ func (c *client) Do(in history.Input) (out history.Output, err error) {
 	c.since = cmp.Or(c.since, c.Elapsed())
 	c.Never(endlessTransfer, c.Elapsed()-c.since > 10*time.Second)
 	return out, err
+}
+
+// backOff makes a client wait between its attempts when it has found no leader for long. If it kept asking, a run that
+// has lost its leader for good would be ended as a busy loop, with the verdict unknown, before it violates liveness.
+func (c *client) backOff(err error) {
+	if !errors.Is(err, errNotLeader) {
+		c.leaderless = 0
+		return
+	}
+	c.leaderless = cmp.Or(c.leaderless, c.Elapsed())
+	if c.Elapsed()-c.leaderless > 5*time.Second {
+		c.Sleep(500 * time.Millisecond)
+	}
 }
 
 // See docs/findings/hashicorp-raft-endless-transfer.md.
