@@ -1,0 +1,8 @@
+//go:build long || slow
+
+package cli
+
+import "testing"
+
+// These scripts run the go command, which with an empty cache compiles the standard library for them.
+func TestScriptsThatBuild(t *testing.T) { runScripts(t, "testdata/building") }
