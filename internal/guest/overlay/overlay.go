@@ -25,6 +25,7 @@ var addedFiles = map[string]string{
 	"runtime/seedbed_pointers.go":           "added/pointers.go.txt",
 	"runtime/seedbed_record.go":             "added/record.go.txt",
 	"runtime/seedbed_image.go":              "added/image.go.txt",
+	"runtime/seedbed_racedetector.go":       "added/racedetector.go.txt",
 	"runtime/seedbed_kill.go":               "added/kill.go.txt",
 	"runtime/seedbed_sites.go":              "added/sites.go.txt",
 	"runtime/seedbed_assembly.go":           "added/assembly.go.txt",
