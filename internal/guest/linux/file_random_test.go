@@ -5,6 +5,7 @@ package linux_test
 import (
 	"fmt"
 	"strings"
+	"syscall"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -119,10 +120,19 @@ func sameAnswers(t testing.TB) func(*rapid.T) {
 			for line := range strings.SplitSeq(fill(rt, rapid.SampledFrom(randomLines).Draw(rt, "call")), "; ") {
 				want, got := real.run(line), simulation.run(line)
 				fmt.Fprintf(&transcript, "%s  -> %s\n", line, want)
-				if got != want {
+				if got != want && !dependsOnVersion(line, want, got) {
 					rt.Fatalf("%sthe simulated kernel answers %s", &transcript, got)
 				}
 			}
 		}
 	}
+}
+
+// dependsOnVersion reports whether versions of Linux give these two answers to a call. To rename the file a/b to "a/" is
+// wrong twice: the slash asks for a directory, and a is not empty. The simulation checks the slash first, as older
+// kernels do. Linux 7 checks it second.
+func dependsOnVersion(line, real, simulated string) bool {
+	hasSlash := strings.Contains(line+" ", "/ ")
+	return strings.HasPrefix(line, "renameat ") && hasSlash &&
+		real == syscall.ENOTEMPTY.Error() && simulated == syscall.ENOTDIR.Error()
 }
