@@ -3,7 +3,6 @@ package storage_test
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"io"
 	"strings"
 	"testing"
@@ -15,11 +14,6 @@ import (
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
-
-// A machine is a host that adds up the latencies of its disk.
-type machine struct{ spent time.Duration }
-
-func (m *machine) Spend(d time.Duration) { m.spent += d }
 
 func newDisk(source choice.Source, c storage.Conditions) *storage.Simulated {
 	d := storage.New(source, "node 1", &machine{})
@@ -346,23 +340,6 @@ func TestOperationsTakeTheLatencyOfTheDisk(t *testing.T) {
 	if want := 12 * time.Millisecond; m.spent != want {
 		t.Errorf("create, write and sync took %v, want %v", m.spent, want)
 	}
-}
-
-// A crash loses the write that was not synced.
-func Example() {
-	d := storage.New(choice.Seed(1), "node 1", &machine{})
-	d.SetConditions(storage.Conditions{Lose: choice.Always})
-	f, _ := d.Create("log")
-	_ = d.SyncDir()
-	_, _ = f.Write([]byte("synced "))
-	_ = f.Sync()
-	_, _ = f.Write([]byte("not synced"))
-	d.Crash()
-	f, _ = d.Open("log")
-	data := make([]byte, 32)
-	n, _ := f.ReadAt(data, 0)
-	fmt.Printf("%q\n", data[:n])
-	// Output: "synced "
 }
 
 // BenchmarkDiskWriteSync measures appending 100 bytes to a log and syncing it.
