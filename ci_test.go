@@ -56,6 +56,7 @@ func TestStepsOfCIGoOnAfterAFailureAndCanBeContinued(t *testing.T) {
 		{"bash .ci/checks --continue", 1, "", "FAILED: broken\n"},
 		{"touch .git/repaired new; bash .ci/checks --continue", 0, "broken killed", "work tree has now: good:a/b\n"},
 		{"bash .ci/checks", 0, "a/b broken killed", "\n\nall checks passed"},
+		{"BEFORE=false bash .ci/checks broken; bash .ci/checks --continue", 0, "broken", "\n\nall checks passed"},
 		{"BEFORE=interrupt exec bash .ci/checks", 130, "", "Not finished: broken good:a/b killed\n"},
 		{"BEFORE=interrupt exec bash .ci/checks broken good:a/b", 130, "", ""},
 	} {

@@ -7,7 +7,7 @@
 // A sample is "scenarios" or the name of a directory in examples; the default is all of them. The runs are made as users
 // make them, by the command and by go test, so the hashes also cover the defaults of those.
 //
-// It exits with 1 if a hash differs or a sample can't be run, and with 2 if an argument is wrong.
+// It fails if a hash differs or a sample can't be run.
 package main
 
 import (
