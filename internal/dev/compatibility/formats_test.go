@@ -294,5 +294,6 @@ func runSchedules(t *testing.T, dir string) {
 	if err := os.RemoveAll(filepath.Join(work, "testdata")); err != nil {
 		t.Fatal(err)
 	}
-	seedbed(t, work, 0, "test", "-vet=off", "-count=1", ".")
+	// On several threads the bugs could strike by chance.
+	seedbed(t, work, 0, "test", "-vet=off", "-count=1", "-cpu=1", ".")
 }

@@ -146,7 +146,8 @@ func TestSavedSchedulesAreFixedRenewedOrUnknown(t *testing.T) {
 	m.search()
 	const test = "seedbed test -vet=off ."
 
-	m.write("counter_test.go", strings.Replace(lostUpdate, "value = old + 1", "value += 1 + 0*old", 1))
+	fixed := strings.Replace(lostUpdate, "value = old + 1", "value += 1 + 0*old", 1)
+	m.write("counter_test.go", fixed)
 	m.want(0, "0.schedule: fixed", test)
 
 	m.write("counter_test.go", strings.Replace(lostUpdate, "if value != 2 {",
@@ -167,7 +168,8 @@ func TestSavedSchedulesAreFixedRenewedOrUnknown(t *testing.T) {
 	}
 	m.want(0, "ok", "seedbed test -vet=off -run Other .")
 
-	m.write("counter_test.go", strings.Replace(lostUpdate, "TestCounter", "TestRenamed", 1))
+	// Without a schedule the test runs on real threads, where the bug could strike by chance.
+	m.write("counter_test.go", strings.Replace(fixed, "TestCounter", "TestRenamed", 1))
 	m.want(3, "no test TestCounter has run", test)
 	m.write("tagged_test.go", "//go:build tagged\n\npackage counter\n\nfunc TestCounter(t *testing.T) {}\n")
 	m.want(0, "ok", test)

@@ -47,6 +47,9 @@ func ownTests(t *testing.T, dir string, adapt func(string)) {
 	adapt(queue)
 }
 
+// oneThread keeps TestCounter from failing by chance where it runs without a schedule.
+const oneThread = "GOMAXPROCS=1 "
+
 func TestREADME(t *testing.T) {
 	p := readPage(t, "README.md")
 
@@ -83,7 +86,7 @@ func TestREADME(t *testing.T) {
 
 	inBothPackages(t, func(t *testing.T, dir string, adapt func(string)) {
 		ownTests(t, dir, adapt)
-		run(t, dir, "rm queue/queue_test.go; cd queue; "+p.take(t, "seedbed test"), 0, "ok")
+		run(t, dir, "rm queue/queue_test.go; cd queue; "+oneThread+p.take(t, "seedbed test"), 0, "ok")
 		p.shows(t, "TestCounter fails if", p.run(t, dir, "seedbed test -seeds 1000 ./...", 1))
 	})
 }
@@ -235,7 +238,7 @@ func TestExistingGoTests(t *testing.T) {
 		run(t, dir, p.take(t, `eval "$(seedbed env)"`)+"; SEEDBED_SEED=17 go test ./queue", 1, wrong, "SEEDBED_SEED=17")
 
 		run(t, dir, "rm -rf queue/testdata queue/queue_test.go", 0)
-		p.run(t, dir, "seedbed test ./...", 0, "ok")
+		run(t, dir, oneThread+p.take(t, "seedbed test ./..."), 0, "ok")
 		output := p.run(t, dir, "seedbed test -seeds 1000 ./...", 1)
 		p.shows(t, "TestCounter fails if", strings.ReplaceAll(output, "queue/testdata", "testdata"))
 		p.run(t, dir, "seedbed test ./...", 1, "got 1, want 2")
