@@ -1,4 +1,4 @@
-package standins
+package seedbed_test
 
 import (
 	"os"
@@ -18,7 +18,7 @@ func read(t *testing.T, path string) string {
 
 // Each block of code in the documentation follows a link to the file that it is from.
 func TestPageShowsTheRecipes(t *testing.T) {
-	page := read(t, "../../docs/dependencies/stand-ins.md")
+	page := read(t, "docs/dependencies/stand-ins.md")
 	linkOrCode := regexp.MustCompile("(?s)\\(\\.\\./\\.\\./examples/standins/([\\w/]+\\.go)\\)|```go\n(.*?)```")
 	withoutIndent := strings.NewReplacer("\t", "").Replace
 	file, shown := "", make(map[string]bool)
@@ -27,7 +27,7 @@ func TestPageShowsTheRecipes(t *testing.T) {
 			file = match[1]
 			continue
 		}
-		if !strings.Contains(withoutIndent(read(t, file)), withoutIndent(match[2])) {
+		if !strings.Contains(withoutIndent(read(t, "examples/standins/"+file)), withoutIndent(match[2])) {
 			t.Errorf("%s does not have this code of the page:\n%s", file, match[2])
 		}
 		shown[file] = true
