@@ -34,9 +34,9 @@ func TestMisspelledVariables(t *testing.T) {
 func TestEveryVariableOfTheCodeIsKnown(t *testing.T) {
 	used := regexp.MustCompile(`"SEEDBED_([A-Z_]+)`)
 	found := 0
-	err := filepath.WalkDir("../../..", func(path string, _ fs.DirEntry, err error) error {
+	err := filepath.WalkDir("../../..", func(path string, entry fs.DirEntry, err error) error {
 		source := strings.HasSuffix(path, ".go") || strings.HasSuffix(path, ".go.txt")
-		if err != nil || !source || strings.HasSuffix(path, "_test.go") {
+		if err != nil || entry.IsDir() || !source || strings.HasSuffix(path, "_test.go") {
 			return err
 		}
 		text, err := os.ReadFile(path)

@@ -90,7 +90,9 @@ func TestSearchFindsOrderOfGoroutines(t *testing.T) {
 	search(t, b, "TestLostUpdate", "got 1, want 2", waits, waits)
 	search(t, b, "TestDeadlock", "deadlock", waits, waits)
 	search(t, b, "TestMissedWakeup", "deadlock", `<-wake\n.*the test waits`)
-	search(t, b, "TestSendOnClosedChannel", "send on closed channel", waits, waits)
+	// Either of these delays lets the sender begin before the test goes on. Which one is found depends on the module path.
+	const delayed = waits + `|the test runs only when no other goroutine can`
+	search(t, b, "TestSendOnClosedChannel", "send on closed channel", delayed, waits)
 	search(t, b, "TestDroppedValue", "want 3", waits)
 	search(t, b, "TestCloseTwice", "close of closed channel", `closed.Store\(true\)\n.*`+waits)
 }
