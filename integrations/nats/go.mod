@@ -2,6 +2,9 @@ module seedbed.example/integrations/nats
 
 go 1.27.0
 
+// The version of .ci/toolchains, whose builds it shares.
+toolchain go1.27.3
+
 require (
 	github.com/nats-io/nats-server/v2 v2.15.4
 	github.com/nats-io/nats.go v1.56.0
