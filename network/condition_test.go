@@ -308,7 +308,7 @@ func TestSendIntactDecidesAsSendDoes(t *testing.T) {
 		for _, n := range []*network.Network{fast, plain} {
 			n.SetLatency(network.Uniform(time.Millisecond, time.Second))
 		}
-		if _, ok := friend.SendIntact(fast)(2, 1, kind); !ok {
+		if _, ok := friend.Of(fast).SendIntact(2, 1, kind); !ok {
 			t.Fatal("a message is not intact without conditions")
 		}
 		plain.Send(0, 2, 1, kind, 100)
@@ -320,7 +320,7 @@ func TestSendIntactDecidesAsSendDoes(t *testing.T) {
 				fast.Remove(handle)
 				plain.Remove(handle)
 			}
-			delay, ok := friend.SendIntact(fast)(1, 2, kind)
+			delay, ok := friend.Of(fast).SendIntact(1, 2, kind)
 			got := network.Delivery{Copies: 1, Delay: [2]time.Duration{delay}}
 			if !ok {
 				got = fast.Send(0, 1, 2, kind, 100)

@@ -66,9 +66,9 @@ func (n *Network) Send(now time.Duration, from, to, kind, bytes int) Delivery {
 	return d
 }
 
-// sendIntact is a faster [Network.Send] for a message that no condition affects, and returns the time until it
+// SendIntact is a faster [Network.Send] for a message that no condition affects, and returns the time until it
 // arrives. For any other message it does nothing, and ok is false.
-func (n *Network) sendIntact(from, to, kind int) (delay time.Duration, ok bool) {
+func (n friendNetwork) SendIntact(from, to, kind int) (delay time.Duration, ok bool) {
 	f := n.current(from, to, kind)
 	if f == nil {
 		_, f = n.renewFlow(from, to, kind)

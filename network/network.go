@@ -8,13 +8,14 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/batch"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 )
 
 // A Network connects endpoints, which are numbered from 1. It is not safe for
 // concurrent use.
 type Network struct {
+	door
+
 	source     choice.Source
 	links      [][]*link // by sender and receiver, extended as needed; nil until first used
 	kinds      []string
@@ -138,17 +139,8 @@ func (n *Network) Sent(from ...int) map[string]uint64 {
 	return sent
 }
 
-func init() {
-	friend.SendIntact = func(n any) func(from, to, kind int) (time.Duration, bool) { //seedbed:allow it never changes
-		return n.(*Network).sendIntact
-	}
-	friend.Sent = func(n any, kind string, from []int) uint64 { //seedbed:allow it never changes
-		return n.(*Network).sent(kind, from)
-	}
-}
-
-// sent returns one entry of [Network.Sent].
-func (n *Network) sent(name string, from []int) (count uint64) {
+// SentOf returns one entry of [Network.Sent].
+func (n friendNetwork) SentOf(name string, from []int) (count uint64) {
 	kind := slices.Index(n.kinds, name)
 	for sender, links := range n.links {
 		if kind < 0 || !among(sender, from) {

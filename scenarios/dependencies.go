@@ -10,7 +10,7 @@ import (
 // databases returns the servers that package postgres has added.
 func (r *run) databases() (found []sim.NodeID) {
 	for _, id := range r.servers {
-		if friend.WorldOf(r.world).Database(int(id)) != nil {
+		if friend.Of(r.world).Database(int(id)) != nil {
 			found = append(found, id)
 		}
 	}
@@ -27,6 +27,6 @@ func (r *run) dependencies() (needed, others []sim.NodeID) {
 // drawCore draws the servers whose faults end.
 func (r *run) drawCore() []sim.NodeID {
 	needed, others := r.dependencies()
-	core := friend.CoreAmong(r.injector, r.source, others, r.setup.core(len(others))).([]sim.NodeID)
+	core := friend.Of(r.injector).CoreAmong(r.source, others, r.setup.core(len(others)))
 	return slices.Sorted(slices.Values(append(core, needed...)))
 }

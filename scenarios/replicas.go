@@ -152,7 +152,7 @@ func (r *Replicas) serverNames() (names []string) {
 	return names
 }
 
-func (r *Replicas) life(s *replica) uint32 { return friend.WorldOf(r.world).Life(int(s.id)) }
+func (r *Replicas) life(s *replica) uint32 { return friend.Of(r.world).Life(int(s.id)) }
 
 // current reports whether a replica has reported since it last started.
 func (r *Replicas) current(s *replica) bool { return s.reported && s.life == r.life(s) }

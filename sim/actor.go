@@ -6,8 +6,6 @@ import (
 
 	"seedbed.example/clock"
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/sketch"
-	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -29,7 +27,7 @@ type actor struct {
 	program program // of a machine, or of a process that has called Run
 	lives   *lives  // of the programs of a machine
 
-	database friend.Database // nil unless it is one
+	database database // nil unless it is one
 
 	commands []Command // the versions of its program, if it has any
 	version  int       // that starts next
@@ -54,14 +52,14 @@ type actor struct {
 	role        string // its current role, in a recorded run
 	status      string // what its method Status has returned last, in a recorded run
 
-	draw func(*sketch.Sketch) // see [sketch.Attach]
+	easel // see [sketch.Attach]
 
 	lookups     lookups     // of its name
 	preemptions preemptions // of its goroutines
 
 	clock   clock.Clock
 	disk    *storage.Simulated
-	outcome uint64                    // see [friend.World.RedrawCrashes]
+	outcome uint64                    // see [friendWorld.RedrawCrashes]
 	cached  bool                      // it was killed and is no machine, so only its page cache is left
 	streams map[string]*choice.Stream // of Rand, by purpose
 	order   *choice.Stream            // of interleave; nil until first used
@@ -254,7 +252,7 @@ func (a *actor) simulatedDisk() *storage.Simulated {
 	if a.disk == nil {
 		a.disk = storage.New(diskChoices{a}, a.name, diskHost{a})
 		a.disk.SetConditions(a.world.options.Disk)
-		vfs.DiskOf(a.disk).SetClock(a.localNow)
+		friend.Of(a.disk).SetClock(a.localNow)
 		if a.world.trace != nil {
 			a.disk.Observe(a.traceDisk)
 		}

@@ -58,12 +58,12 @@ const (
 	lostInReset       // it was on its way then
 )
 
-// Reset implements [friend.World].
+// Reset loses a message, and resets its connection.
 func (w friendWorld) Reset(m friend.Message, hit func()) (end func()) {
 	return enlist(&w.connections.taps, &tap{Message: m, hit: hit})
 }
 
-// Stall implements [friend.World].
+// Stall holds back a message and all others of its connection.
 func (w friendWorld) Stall(m friend.Message, hit func()) (end func()) {
 	s := new(stall)
 	untap := enlist(&w.connections.taps, &tap{Message: m, stall: s, hit: hit})

@@ -124,7 +124,7 @@ func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 	crash = w.trace.add(at, kind, w.cause, a.id, 0, name, reason)
 	a.state, a.paused, a.role, a.status = down, false, "", ""
 	a.suspended, a.stopping = false, notStopping
-	a.spent, a.busyUntil, a.node, a.draw = 0, at, nil, nil
+	a.spent, a.busyUntil, a.node, a.easel = 0, at, nil, easel{}
 	if a.isMachine() && kind == HaltEvent { // its kernel stays up, with its timers and packets
 		a.exits++
 		return crash

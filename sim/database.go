@@ -6,9 +6,17 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/network/tcp"
 )
 
-// Prepare implements [friend.World].
+// A database is a server that package postgres has added.
+type database interface {
+	friend.Database
+	// Reset resets the connection of a segment that the server does not receive.
+	Reset(lost *tcp.Segment)
+}
+
+// Prepare makes this a world with machines, and calls f, which may take long. After an error the world can't run.
 func (w friendWorld) Prepare(f func() error) {
 	w.addMachine()
 	w.leaveMachines()
@@ -19,36 +27,36 @@ func (w friendWorld) Prepare(f func() error) {
 	}
 }
 
-// SetDatabase implements [friend.World].
-func (w friendWorld) SetDatabase(node int, d friend.Database) { w.actor(NodeID(node)).database = d }
+// SetDatabase says that a node is a database.
+func (w friendWorld) SetDatabase(node int, d database) { w.actor(NodeID(node)).database = d }
 
-// Database implements [friend.World].
+// Database returns the database that a node is, or nil.
 func (w friendWorld) Database(node int) friend.Database { return w.actor(NodeID(node)).database }
 
-// Note implements [friend.World].
+// Note adds a note about another node to the trace, and returns its ID.
 func (w friendWorld) Note(node, peer int, name, text string) uint64 {
 	a := w.actor(NodeID(node))
 	return w.trace.add(a.localNow(), NoteEvent, w.cause, a.id, NodeID(peer), name, text)
 }
 
-// NoteEffect implements [friend.World].
+// NoteEffect adds what a fault does to a node. Text continues a sentence that begins with the node's name.
 func (w friendWorld) NoteEffect(node int, kind, text string) {
 	w.actor(NodeID(node)).noteEffect(kind, text)
 }
 
-// HashBytes implements [friend.World].
+// HashBytes adds data to the hash of the run.
 func (w friendWorld) HashBytes(data []byte) { w.hash.addBytes(data) }
 
-// Clock implements [friend.World].
+// Clock returns the wall clock and the monotonic clock of a node.
 func (w friendWorld) Clock(node int) (time.Time, time.Duration) {
 	a := w.actor(NodeID(node))
 	return a.clock.Wall(a.localNow()), a.clock.Monotonic(a.localNow())
 }
 
-// RecordsCalls implements [friend.World].
+// RecordsCalls reports whether the trace has system calls, as it has for the doctor.
 func (w friendWorld) RecordsCalls() bool { return w.options.Calls }
 
-// InProgram implements [friend.World].
+// InProgram reports whether the caller is a goroutine of a machine.
 func (w friendWorld) InProgram() bool {
 	return w.handling != nil && w.handling.program != nil && w.handling.program.busy()
 }

@@ -2,12 +2,16 @@ package sim
 
 import "seedbed.example/internal/base/friend"
 
-// A friendWorld implements [friend.World].
+// A friendWorld has the methods of a [World] that only packages of this module call: see [friend.Of]. Nodes are their
+// numbers. A fault calls hit whenever it has an effect, and lasts until the function that it has returned is called.
 type friendWorld struct{ *World }
 
+type door = friend.Door[friendWorld]
+
+func (friendWorld) For(w *World) friendWorld { return friendWorld{w} }
+
 func init() {
-	friend.WorldOf = func(w any) friend.World { return friendWorld{w.(*World)} } //seedbed:allow it never changes
-	friend.Unheard = unheard                                                     //seedbed:allow it never changes
+	friend.Unheard = unheard //seedbed:allow it never changes
 }
 
 func unheard(env any) bool {
@@ -20,7 +24,7 @@ func unheard(env any) bool {
 	return false
 }
 
-// Life implements [friend.World].
+// Life returns a number that changes whenever a node goes down.
 func (w friendWorld) Life(node int) uint32 { return w.actor(NodeID(node)).life() }
 
 // noteEffect adds to the trace what a fault of some kind does to the actor now. Text continues a sentence that begins

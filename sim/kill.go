@@ -3,7 +3,7 @@ package sim
 import (
 	"time"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 )
 
 // killEvent is recorded as a [HaltEvent] with this name.
@@ -40,7 +40,7 @@ func (a *actor) kill(at time.Duration) {
 	w := a.world
 	event := a.die(at, killEvent, "SIGKILL")
 	if a.disk != nil {
-		vfs.DiskOf(a.disk).Kill()
+		friend.Of(a.disk).Kill()
 	}
 	if a.program != nil {
 		cause := w.cause

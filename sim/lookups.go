@@ -13,10 +13,10 @@ type lookupFault struct {
 	hit    func()
 }
 
-// UseNameServer implements [friend.World].
+// UseNameServer leaves the name of a node out of /etc/hosts of the other machines that boot from now on.
 func (w friendWorld) UseNameServer(node int) { w.actor(NodeID(node)).lookups.byServer = true }
 
-// FailLookups implements [friend.World].
+// FailLookups makes the name server fail for such a name, with an error or in silence.
 func (w friendWorld) FailLookups(node int, silent bool, hit func()) (end func()) {
 	return enlist(&w.actor(NodeID(node)).lookups.faults, &lookupFault{silent, hit})
 }

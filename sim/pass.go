@@ -9,7 +9,8 @@ import (
 	"seedbed.example/internal/base/friend"
 )
 
-// AtPasses implements [friend.World].
+// AtPasses calls f before each operation of a server. F, and the functions that it adds to [friend.Pass.Done], run inside
+// the handler: if they plan a crash for now, it is interrupted. The first call must precede the run.
 func (w friendWorld) AtPasses(f func(*friend.Pass)) (cancel func()) {
 	w.watched = true
 	w.watchers = append(w.watchers, &f)

@@ -8,7 +8,7 @@ import (
 	"seedbed.example/storage"
 )
 
-// A watchedDisk is the disk of a node or process in a world with [friend.World.AtPasses].
+// A watchedDisk is the disk of a node or process in a world with [friendWorld.AtPasses].
 type watchedDisk struct {
 	storage.Disk
 	a *actor
@@ -87,7 +87,8 @@ func (f watchedFile) Sync() (err error) {
 	return err
 }
 
-// RedrawCrashes implements [friend.World].
+// RedrawCrashes gives other keys to the choices of what crashes leave on the disk of a node, so that runs with one
+// seed can differ in nothing else. Outcome 0 has the usual keys.
 func (w friendWorld) RedrawCrashes(node, outcome int) {
 	w.actor(NodeID(node)).outcome = uint64(outcome)
 }

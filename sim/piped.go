@@ -10,7 +10,7 @@ import (
 	"seedbed.example/internal/base/sketch"
 )
 
-// AddPiped implements [friend.World].
+// AddPiped adds a server, and returns its number.
 func (w friendWorld) AddPiped(name string, p friend.Piped) int {
 	c := &Command{Package: p.Package, Dir: p.Dir, Args: p.Args}
 	w.check(name, c)
@@ -30,7 +30,7 @@ type pipedNode struct {
 
 // Start implements [Node].
 func (n *pipedNode) Start(env Env) {
-	attachSketch(env, func(*sketch.Sketch) {}) // its fields are not the program's
+	sketch.Attach(env, func(*sketch.Sketch) {}) // its fields are not the program's
 	env.After(time.Duration(n.After), func() {
 		a := env.(nodeEnv).actor
 		n.program = n.start(a)

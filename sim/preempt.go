@@ -13,10 +13,10 @@ type preemption struct {
 	hit            func()
 }
 
-// CountSites implements [friend.World].
+// CountSites makes the programs of a node count the passes of their call sites from now on.
 func (w friendWorld) CountSites(node int) { w.actor(NodeID(node)).preemptions.counted = true }
 
-// Preempt implements [friend.World].
+// Preempt lets their goroutines pause at the rare ones. No pause ends after the virtual time until.
 func (w friendWorld) Preempt(node int, longest, until time.Duration, hit func()) (end func()) {
 	w.CountSites(node)
 	return enlist(&w.actor(NodeID(node)).preemptions.faults, &preemption{longest, until, hit})

@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/network/tcp"
@@ -165,7 +164,7 @@ func (p *linuxProgram) run(what string) {
 	turn.OneIn, turn.Salt = p.rareSites()
 	p.pause = time.Duration(turn.Pause)
 	if p.disk != nil {
-		vfs.DiskOf(p.disk).Run()
+		friend.Of(p.disk).Run()
 	}
 	p.turn.Store(true)
 	next, points := p.running.Run(turn)

@@ -18,7 +18,7 @@ func (p *Process) exec(*Command) error { return nil }
 
 func isPacket(Message) bool { return false }
 
-// AddPiped implements [friend.World].
+// AddPiped adds a server, and returns its number.
 func (w friendWorld) AddPiped(string, friend.Piped) int {
 	w.cannotRun(errors.New("programs need Linux on amd64 or arm64"))
 	return 0

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"syscall"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/linux"
 )
 
@@ -69,7 +69,7 @@ func (p *linuxProgram) checkStores(call *linux.Call) {
 
 // overdrawn reports whether a store of a server has found no space, which counts as a failure of its disk.
 func (p *linuxProgram) overdrawn() bool {
-	if p.disk == nil || p.process != nil || !vfs.DiskOf(p.disk).Overdrawn() {
+	if p.disk == nil || p.process != nil || !friend.Of(p.disk).Overdrawn() {
 		return false
 	}
 	p.failed, p.lives.diskFailed = true, true

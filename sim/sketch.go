@@ -1,25 +1,20 @@
 package sim
 
-import "seedbed.example/internal/base/sketch"
+import (
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sketch"
+)
 
-func init() {
-	sketch.Of = func(w any) *sketch.Recording { return w.(*World).sketches } //seedbed:allow it never changes
-	sketch.Attach = attachSketch                                             //seedbed:allow it never changes
-}
+// An actor embeds an easel under this name, which keeps it out of the API of [Process].
+type easel = sketch.Easel
 
-func attachSketch(env any, draw func(*sketch.Sketch)) {
-	switch env := env.(type) {
-	case nodeEnv:
-		env.draw = draw
-	case *Process:
-		env.draw = draw
-	}
-}
+// Sketches returns the recording for the picture of the cluster, or nil if the run is not recorded.
+func (w friendWorld) Sketches() *sketch.Recording { return w.sketches }
 
 // recordSketches begins the recording for the picture of the cluster.
 func (w *World) recordSketches() {
 	w.sketches = new(sketch.Recording)
-	sketch.WatchCuts(w.network, func(handle uint64, from, to []int, begins bool) {
+	friend.Of(w.network).WatchCuts(func(handle uint64, from, to []int, begins bool) {
 		w.sketches.Cut(w.now, handle, from, to, begins)
 	})
 }
@@ -27,9 +22,10 @@ func (w *World) recordSketches() {
 // recordSketch records the state of a server after a handler, and after its status.
 func (a *actor) recordSketch() {
 	var s sketch.Sketch
+	draw := sketch.Attached(a.easel)
 	switch {
-	case a.draw != nil:
-		a.draw(&s)
+	case draw != nil:
+		draw(&s)
 	case a.status != "":
 		s.Text("%s", a.status)
 	case a.node != nil:

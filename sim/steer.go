@@ -7,15 +7,15 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steer"
 )
 
 // steered implements [steer.Messages].
 type steered struct{ *World }
 
-func init() {
-	steer.MessagesOf = func(w any) steer.Messages { return steered{w.(*World)} } //seedbed:allow it never changes
-}
+// Messages lets the playground steer the messages of a world that records a trace.
+func (w friendWorld) Messages() steer.Messages { return steered(w) }
 
 // Drop implements [steer.Messages].
 func (w steered) Drop(m steer.Message) error {
@@ -73,7 +73,7 @@ func (w steered) note(m steer.Message, kind, format string) {
 
 func (w steered) keepsOrder(e event) bool {
 	p := &w.inFlight.values[e.ref]
-	return steer.Ordered(w.network, int(p.from.Node()), int(p.to.Node()), w.kinds.all[p.kind].network)
+	return friend.Of(w.network).Ordered(int(p.from.Node()), int(p.to.Node()), w.kinds.all[p.kind].network)
 }
 
 // find returns the event that delivers a message.

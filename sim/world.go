@@ -58,6 +58,8 @@ const (
 // disks, in virtual time. It is not safe for concurrent use. To use several
 // cores, run one World on each.
 type World struct {
+	door
+
 	options   Options
 	now       time.Duration
 	queue     queue
@@ -79,7 +81,7 @@ type World struct {
 	history   history.History
 	register  func(name string) int // network.Kind, bound once
 
-	sendIntact func(from, to, kind int) (time.Duration, bool) // see friend.SendIntact
+	sendIntact func(from, to, kind int) (time.Duration, bool) // of the network, bound once
 
 	counts       Counts
 	situations   map[string]*Situation
@@ -140,7 +142,7 @@ func NewWorld(options Options) *World {
 		w.monitor = new(Monitor)
 	}
 	w.unwatch = w.monitor.stopWith(options.Context)
-	w.register, w.sendIntact = w.network.Kind, friend.SendIntact(w.network)
+	w.register, w.sendIntact = w.network.Kind, friend.Of(w.network).SendIntact
 	w.queue.heap, w.agenda.heap, w.kinds.all = make([]event, 0, 32), make([]event, 0, 64), make([]kind, 0, 16)
 	w.kinds.grow()
 	w.inFlight.reserve(32)

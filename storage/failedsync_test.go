@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -18,7 +18,7 @@ func TestPagesOfAFailedSyncMayBeEvictedLater(t *testing.T) {
 		for seed := range choice.Seed(30) {
 			var now time.Duration
 			d := newDisk(seed, storage.Conditions{SyncFailure: choice.Always})
-			vfs.DiskOf(d).SetClock(func() time.Duration { return now })
+			friend.Of(d).SetClock(func() time.Duration { return now })
 			n := newFile(d)
 			n.Fill([]byte("old"))
 			if _, err := n.WriteAt([]byte("new"), 0); err != nil || !errors.Is(n.Sync(), storage.ErrIO) {

@@ -14,6 +14,8 @@ import (
 // Its methods take the disk's time and have its faults. Other goroutines may use
 // the disk in this time.
 type Inode struct {
+	inodeDoor
+
 	Attributes
 	number uint64
 	disk   *Simulated

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -18,7 +18,7 @@ func synced(t *testing.T, seed choice.Seed, c storage.Conditions, data []byte) (
 	*storage.Simulated, *storage.Inode, *time.Duration,
 ) {
 	d, now := newDisk(seed, c), new(time.Duration)
-	vfs.DiskOf(d).SetClock(func() time.Duration { return *now })
+	friend.Of(d).SetClock(func() time.Duration { return *now })
 	n := newFile(d)
 	_, err := n.WriteAt(data, 0)
 	check(t, errors.Join(err, n.Sync()))
@@ -28,12 +28,12 @@ func synced(t *testing.T, seed choice.Seed, c storage.Conditions, data []byte) (
 func TestAFileThatIsRewrittenIsWrittenBackWhenItIsClosed(t *testing.T) {
 	for closed, want := range map[bool]string{false: "", true: "new"} {
 		d, n, now := synced(t, 1, storage.Conditions{Lose: choice.Always}, []byte("old"))
-		vfs.InodeOf(n).Open()
+		friend.Of(n).Open()
 		check(t, n.Truncate(0))
 		_, err := n.WriteAt([]byte("new"), 0)
 		check(t, err)
 		if closed {
-			vfs.InodeOf(n).Close()
+			friend.Of(n).Close()
 		}
 		*now = 6 * time.Second
 		if d.Crash(); string(bytesOf(t, n)) != want {
@@ -66,7 +66,7 @@ func TestAHoleIsAChangeOfTheJournal(t *testing.T) {
 		for seed := range choice.Seed(300) {
 			d, n, now := synced(t, seed, anyFate, bytes.Repeat([]byte{1}, 2*block))
 			check(t, d.Root().Rename("file", d.Root(), "renamed"))
-			check(t, vfs.InodeOf(n).Punch(0, block, false))
+			check(t, friend.Of(n).Punch(0, block, false))
 			test.then(d, n, now)
 			d.Crash()
 			got := bytesOf(t, n)
@@ -95,12 +95,12 @@ func TestAPinnedFileMeetsNoFault(t *testing.T) {
 	d := newDisk(choice.Seed(1), storage.Conditions{ReadFailure: choice.Always})
 	n := newFile(d)
 	n.Fill([]byte("hosts"))
-	vfs.InodeOf(n).Pin()
-	if string(bytesOf(t, n)) != "hosts" || !vfs.DiskOf(d).Idle() {
+	friend.Of(n).Pin()
+	if string(bytesOf(t, n)) != "hosts" || !friend.Of(d).Idle() {
 		t.Error("reading it has used the disk")
 	}
 	n.WriteAt([]byte("H"), 0)
-	if _, err := n.ReadAt(make([]byte, 1), 0); !errors.Is(err, storage.ErrIO) || vfs.DiskOf(d).Idle() {
+	if _, err := n.ReadAt(make([]byte, 1), 0); !errors.Is(err, storage.ErrIO) || friend.Of(d).Idle() {
 		t.Errorf("after a write: %v", err)
 	}
 }

@@ -17,6 +17,8 @@ type Host interface {
 
 // Simulated is a simulated [Disk]. It is not safe for concurrent use.
 type Simulated struct {
+	diskDoor
+
 	source     choice.Source
 	owner      string
 	host       Host

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -33,7 +34,7 @@ func TestADiskHoldsWhatItsCapacitySays(t *testing.T) {
 	check(t, d.Remove("b"))
 	write(t, create(t, d, "c"), strings.Repeat("x", 2*block))
 	d.Crash()
-	if got := vfs.DiskOf(d).Used(); got != (vfs.Space{Blocks: 2, Inodes: 3}) {
+	if got := friend.Of(d).Used(); got != (vfs.Space{Blocks: 2, Inodes: 3}) {
 		t.Errorf("after a crash has left a byte in a, and b empty, the disk uses %+v", got)
 	}
 }
@@ -54,9 +55,9 @@ func TestFilesTakeTheBlocksThatAreWrittenOrReserved(t *testing.T) {
 			case "write":
 				_, err = n.WriteAt(make([]byte, (to-from)*block-2), int64(from*block+1))
 			case "reserve":
-				err = vfs.InodeOf(n).Allocate(int64(from*block), int64(to*block), true)
+				err = friend.Of(n).Allocate(int64(from*block), int64(to*block), true)
 			case "punch":
-				err = vfs.InodeOf(n).Punch(int64(from*block), int64(to*block), false)
+				err = friend.Of(n).Punch(int64(from*block), int64(to*block), false)
 			case "truncate":
 				err, to = n.Truncate(int64(from*block)), 100
 			case "crash":
@@ -68,7 +69,7 @@ func TestFilesTakeTheBlocksThatAreWrittenOrReserved(t *testing.T) {
 					delete(taken, i)
 				}
 			}
-			used, want := vfs.DiskOf(d).Used(), int64(len(taken))
+			used, want := friend.Of(d).Used(), int64(len(taken))
 			if err != nil || n.Stored() != want*block || used.Blocks != want+1 {
 				rt.Fatalf("%v; the file takes %d bytes of %+v, want %d blocks", err, n.Stored(), used, want)
 			}
@@ -80,12 +81,12 @@ func TestAnOpenFileKeepsItsSpace(t *testing.T) {
 	d := newDisk(choice.Zero{}, storage.Conditions{})
 	n := d.NewInode(storage.Attributes{})
 	check(t, d.Root().Link("file", n))
-	vfs.InodeOf(n).Open()
+	friend.Of(n).Open()
 	_, err := n.Append([]byte("x"))
 	check(t, errors.Join(err, d.Remove("file")))
-	open := vfs.DiskOf(d).Used()
-	vfs.InodeOf(n).Close()
-	closed := vfs.DiskOf(d).Used()
+	open := friend.Of(d).Used()
+	friend.Of(n).Close()
+	closed := friend.Of(d).Used()
 	if open != (vfs.Space{Blocks: 2, Inodes: 2}) || closed != (vfs.Space{Blocks: 1, Inodes: 1}) {
 		t.Errorf("the disk uses %+v while it is open, and then %+v", open, closed)
 	}

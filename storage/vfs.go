@@ -4,23 +4,28 @@ import (
 	"math"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/vfs"
 )
 
-// These types have the methods that only the engine and its kernel may call.
+// These types have the methods that only the engine and its kernel may call: see [friend.Of].
 type (
 	vfsDisk  Simulated
 	vfsInode Inode
+
+	diskDoor  = friend.Door[*vfsDisk]
+	inodeDoor = friend.Door[*vfsInode]
 )
 
-func init() {
-	vfs.DiskOf = func(d any) vfs.Disk { return (*vfsDisk)(d.(*Simulated)) }
-	vfs.InodeOf = func(n any) vfs.Inode { return (*vfsInode)(n.(*Inode)) }
-	vfs.Settled = func(disk any) bool {
-		d, ok := disk.(*Simulated)
-		return ok && (len(d.unsynced) == 0 || d.unsynced[0].number >= d.inherited)
-	}
-}
+var (
+	_ vfs.Disk  = (*vfsDisk)(nil)
+	_ vfs.Inode = (*vfsInode)(nil)
+)
+
+func (*vfsDisk) For(d *Simulated) *vfsDisk { return (*vfsDisk)(d) }
+func (*vfsInode) For(n *Inode) *vfsInode   { return (*vfsInode)(n) }
+
+func (d *vfsDisk) Settled() bool { return len(d.unsynced) == 0 || d.unsynced[0].number >= d.inherited }
 
 func (d *vfsDisk) SetClock(now func() time.Duration) { d.clock = now }
 func (d *vfsDisk) OnFailure(f func(class string))    { d.onFailure = f }
@@ -76,8 +81,10 @@ func (n *vfsInode) Evict(from, to int64, advised bool) {
 	(*Inode)(n).evict(bounded(from), bounded(to), advised)
 }
 
-func (n *vfsInode) Exchange(from string, directory any, to string) error {
-	return (*Inode)(n).exchange(from, directory.(*Inode), to)
+// Exchange swaps an entry of this directory with one of another. After a crash, both have their old names or both their
+// new ones.
+func (n *vfsInode) Exchange(from string, directory *Inode, to string) error {
+	return (*Inode)(n).exchange(from, directory, to)
 }
 
 func (n *vfsInode) Failures() int     { return n.failures }

@@ -2,13 +2,24 @@ package tcp
 
 import "seedbed.example/internal/base/friend"
 
-// kernel has what only the simulated kernel needs: see [friend.TCP].
-type kernel struct{}
+// These views have the methods that only the simulated kernel calls: see [friend.Of].
+type (
+	friendConn     struct{ conn *Conn }
+	friendListener struct{ listener *Listener }
+	friendStack    struct{ stack *Stack }
 
-func init() { friend.TCP = kernel{} }
+	connDoor     = friend.Door[friendConn]
+	listenerDoor = friend.Door[friendListener]
+	stackDoor    = friend.Door[friendStack]
+)
+
+func (friendConn) For(c *Conn) friendConn             { return friendConn{c} }
+func (friendListener) For(l *Listener) friendListener { return friendListener{l} }
+func (friendStack) For(s *Stack) friendStack          { return friendStack{s} }
 
 // Info describes a connection.
-func (kernel) Info(c *Conn) friend.TCPInfo {
+func (f friendConn) Info() friend.TCPInfo {
+	c := f.conn
 	now := c.stack.host.Elapsed()
 	i := friend.TCPInfo{
 		State: stateNames[c.state], Options: c.options, Failed: c.err != nil,
@@ -26,7 +37,8 @@ func (kernel) Info(c *Conn) friend.TCPInfo {
 }
 
 // Conns returns the connections that have a local port, also those in TIME-WAIT.
-func (kernel) Conns(s *Stack, port uint16) []*Conn {
+func (f friendStack) Conns(port uint16) []*Conn {
+	s := f.stack
 	s.forget()
 	var conns []*Conn
 	for _, c := range s.conns.buckets {
@@ -40,7 +52,8 @@ func (kernel) Conns(s *Stack, port uint16) []*Conn {
 }
 
 // Reset handles a segment that something on the way has taken, to send a reset to both ends instead.
-func (kernel) Reset(s *Stack, g *Segment) {
+func (f friendStack) Reset(g *Segment) {
+	s := f.stack
 	s.forget()
 	c := s.conns.find(g.To, g.From)
 	if c == nil || c.state == synSent { // then the segment is one of an earlier connection

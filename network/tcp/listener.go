@@ -9,6 +9,8 @@ import (
 
 // A Listener accepts the connections to an address.
 type Listener struct {
+	listenerDoor
+
 	// Changed is called when a connection can be accepted.
 	Changed func()
 

@@ -13,11 +13,12 @@ const (
 	loopbackBuffer = 2626560
 )
 
-// SetListenerOptions sets the options with which new connections begin.
-func (kernel) SetListenerOptions(l *Listener, o friend.TCPOptions) { l.options = o }
+// SetOptions sets the options with which new connections begin.
+func (f friendListener) SetOptions(o friend.TCPOptions) { f.listener.options = o }
 
 // SetOptions changes the options. What is in a buffer stays there, even if the buffer becomes too small for it.
-func (kernel) SetOptions(c *Conn, o friend.TCPOptions) {
+func (f friendConn) SetOptions(o friend.TCPOptions) {
+	c := f.conn
 	if o == c.options {
 		return
 	}

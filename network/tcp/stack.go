@@ -10,6 +10,8 @@ import (
 
 // A Stack is the TCP of one boot of a machine.
 type Stack struct {
+	stackDoor
+
 	host      Host
 	conns     table
 	listeners []*Listener

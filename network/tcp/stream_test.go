@@ -152,7 +152,7 @@ func TestStreams(t *testing.T) {
 			for i, client := range clients {
 				for _, p := range []*program{client, servers[address(0, 1000+i).String()]} {
 					if p.conn != nil && rapid.Bool().Draw(t, "options") {
-						tcp.Kernel.SetOptions(p.conn, friend.TCPOptions{
+						friend.Of(p.conn).SetOptions(friend.TCPOptions{
 							ReceiveBuffer: buffer.Draw(t, "receive"), SendBuffer: buffer.Draw(t, "send"),
 							Nagle: rapid.Bool().Draw(t, "nagle"), Cork: rapid.Bool().Draw(t, "cork"),
 						})

@@ -63,23 +63,23 @@ func (f Reset) selects() friend.Message {
 }
 
 func (f Reset) inject(in *Injector) func() {
-	return friend.WorldOf(in.world).Reset(f.selects(), in.awaitHit())
+	return friend.Of(in.world).Reset(f.selects(), in.awaitHit())
 }
 
 func (f Stall) inject(in *Injector) func() {
-	return friend.WorldOf(in.world).Stall(Reset(f).selects(), in.awaitHit())
+	return friend.Of(in.world).Stall(Reset(f).selects(), in.awaitHit())
 }
 
 func (f Lookup) prepare(in *Injector) {
 	for _, node := range f.Nodes {
-		friend.WorldOf(in.world).UseNameServer(int(node))
+		friend.Of(in.world).UseNameServer(int(node))
 	}
 }
 
 func (f Lookup) inject(in *Injector) func() {
 	hit := in.awaitHit()
 	return each(f.Nodes, func(node sim.NodeID) (heal func()) {
-		return friend.WorldOf(in.world).FailLookups(int(node), f.Silent, hit)
+		return friend.Of(in.world).FailLookups(int(node), f.Silent, hit)
 	})
 }
 

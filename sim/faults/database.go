@@ -65,7 +65,7 @@ func (s Shape) checkDatabase(node sim.NodeID) error {
 // atDatabase injects a fault. It has no effect on a node that is no database.
 func atDatabase(in *Injector, node sim.NodeID, inject func(d friend.Database, hit func()) func()) func() {
 	hit := in.awaitHit()
-	if d := friend.WorldOf(in.world).Database(int(node)); d != nil {
+	if d := friend.Of(in.world).Database(int(node)); d != nil {
 		return inject(d, hit)
 	}
 	return func() {}

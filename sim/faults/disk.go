@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -133,7 +134,7 @@ func (f DiskFull) inject(in *Injector) func() {
 	return in.changeDisk(f.Node, func(c *storage.Conditions) { c.Full = true })
 }
 func (f DiskLimit) inject(in *Injector) func() {
-	used := vfs.DiskOf(in.world.Disk(f.Node)).Used()
+	used := friend.Of(in.world.Disk(f.Node)).Used()
 	return in.changeDisk(f.Node, func(c *storage.Conditions) {
 		limit, to := &c.Capacity, max(used.Blocks*vfs.BlockSize+f.Free, 1) // 0 would be no limit
 		if f.Unit == "inodes" {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/vfs"
 	"seedbed.example/sim"
 )
 
@@ -56,7 +55,7 @@ func (in *Injector) matched(f Fault, e *effect) bool {
 	}
 	if len(e.disks) > 0 {
 		return slices.ContainsFunc(e.disks, func(node sim.NodeID) bool {
-			return !vfs.DiskOf(in.world.Disk(node)).Idle()
+			return !friend.Of(in.world.Disk(node)).Idle()
 		})
 	}
 	selected, selects := in.selected(f)
@@ -104,7 +103,7 @@ func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 		return in.world.Counts().Messages, true
 	}
 	for _, kind := range kinds {
-		messages += friend.Sent(in.world.Network(), kind, from)
+		messages += friend.Of(in.world.Network()).SentOf(kind, from)
 	}
 	return messages, true
 }

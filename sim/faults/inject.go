@@ -14,6 +14,8 @@ import (
 
 // An Injector injects the faults of a plan into a world, and ends them.
 type Injector struct {
+	door
+
 	world   *sim.World
 	nodes   []sim.NodeID
 	plan    Plan
@@ -213,17 +215,18 @@ func (in *Injector) Heal(core []sim.NodeID) {
 // again, and nodes that have halted, which may halt again, are included only if
 // there are not enough others.
 func (in *Injector) Core(source choice.Source, size int) []sim.NodeID {
-	return in.coreAmong(source, in.nodes, size)
+	return friend.Of(in).CoreAmong(source, in.nodes, size)
 }
 
-func init() {
-	friend.CoreAmong = func(in, source, nodes any, size int) any { //seedbed:allow it never changes
-		return in.(*Injector).coreAmong(source.(choice.Source), nodes.([]sim.NodeID), size)
-	}
-}
+// A friendInjector has the methods of an [Injector] that only package scenarios calls: see [friend.Of].
+type friendInjector struct{ *Injector }
 
-// coreAmong is like [Injector.Core], but draws only from some nodes.
-func (in *Injector) coreAmong(source choice.Source, nodes []sim.NodeID, size int) []sim.NodeID {
+type door = friend.Door[friendInjector]
+
+func (friendInjector) For(in *Injector) friendInjector { return friendInjector{in} }
+
+// CoreAmong is like [Injector.Core], but draws only from some nodes.
+func (in friendInjector) CoreAmong(source choice.Source, nodes []sim.NodeID, size int) []sim.NodeID {
 	core := slices.Clone(nodes)
 	slices.SortStableFunc(core, func(a, b sim.NodeID) int { return in.risk(a) - in.risk(b) })
 	for len(core) > size && in.risk(core[len(core)-1]) > 0 {

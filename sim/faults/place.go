@@ -140,11 +140,11 @@ func (f Place) String() string {
 }
 
 // prepare lets disks and kernels be watched from their start.
-func (f Place) prepare(in *Injector) { friend.WorldOf(in.world).AtPasses(func(*friend.Pass) {})() }
+func (f Place) prepare(in *Injector) { friend.Of(in.world).AtPasses(func(*friend.Pass) {})() }
 
 func (f Place) inject(in *Injector) (cancel func()) {
 	entry, left := in.current, f.Times
-	cancel = friend.WorldOf(in.world).AtPasses(func(p *friend.Pass) {
+	cancel = friend.Of(in.world).AtPasses(func(p *friend.Pass) {
 		if p.Node != int(f.Node) || p.Operation != f.Operation {
 			return
 		}
@@ -175,7 +175,7 @@ func (f Place) strike(in *Injector, entry int, now time.Duration) (end func()) {
 	a := new(activeFault)
 	switch fault := f.aim().fault(f); fault.(type) {
 	case Crash:
-		friend.WorldOf(in.world).RedrawCrashes(int(f.Node), f.Outcome)
+		friend.Of(in.world).RedrawCrashes(int(f.Node), f.Outcome)
 		a.heal = in.hold("crash", f.Node, func() { in.world.CrashAt(now, f.Node) }, func() { in.restart(f.Node) })
 	case Kill:
 		a.heal = in.kill(f.Node, now)

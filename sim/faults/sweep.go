@@ -31,7 +31,7 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 	}
 	var sites []*site
 	known, counts := make(map[key]*site), make(map[Place]int) // only looked up
-	friend.WorldOf(w).AtPasses(func(p *friend.Pass) {
+	friend.Of(w).AtPasses(func(p *friend.Pass) {
 		if p.Now >= shape.Span {
 			return
 		}

@@ -57,7 +57,7 @@ func TestQuestionableEventsAreNoted(t *testing.T) {
 			t.Errorf("%v\n%s", err, test.text)
 			continue
 		}
-		notes, doubts := strings.Join(r.Notes(), "\n"), friend.DoubtsOf(r)
+		notes, doubts := strings.Join(r.Notes(), "\n"), friend.Of(r).Doubts()
 		if !strings.Contains(notes, test.note) || r.History.Len() != test.operations ||
 			(doubts.Holds != "") != (test.doubts != certain) || (doubts.Violated != "") != (test.doubts == uncertain) {
 			t.Errorf("got %d operations, the notes %q and %+v for %+v", r.History.Len(), notes, doubts, test)

@@ -2,14 +2,17 @@ package history
 
 import "seedbed.example/internal/base/friend"
 
-func init() {
-	friend.ParseLiteral = parseLiteral //seedbed:allow it never changes
-	friend.DoubtsOf = doubtsOf         //seedbed:allow it never changes
-}
+// A friendRecording has the methods of a [Recording] that only packages of this module call: see [friend.Of].
+type friendRecording struct{ *Recording }
 
-func doubtsOf(recording any) friend.Doubts {
-	if r := recording.(*Recording); r.remarks != nil {
-		return r.remarks.doubts
+type door = friend.Door[friendRecording]
+
+func (friendRecording) For(r *Recording) friendRecording { return friendRecording{r} }
+
+// Doubts returns why a verdict on the history may not be that on its file.
+func (r friendRecording) Doubts() friend.Doubts {
+	if r.remarks == nil {
+		return friend.Doubts{}
 	}
-	return friend.Doubts{}
+	return r.remarks.doubts
 }

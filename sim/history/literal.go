@@ -8,9 +8,9 @@ import (
 	"seedbed.example/internal/base/friend"
 )
 
-// parseLiteral is [friend.ParseLiteral].
-func parseLiteral(format, text string) (friend.Literal, error) {
-	f := Format(format)
+// ParseLiteral reads a value that is written as in the file. Strings need their quotes only in EDN and in Jepsen's logs.
+func (r friendRecording) ParseLiteral(text string) (friend.Literal, error) {
+	f := r.Format
 	v, err := parseWhole(text, f == JSONLines || f == JepsenJSON)
 	if err != nil && f == JepsenJSON {
 		v, err = parseWhole(text, false)

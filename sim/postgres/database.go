@@ -13,7 +13,6 @@ import (
 // A Database is a PostgreSQL server in one run.
 type Database struct {
 	world   *sim.World
-	friend  friend.World
 	id      sim.NodeID
 	address address
 	server  *pgserver.Server // nil when the world is closed
@@ -38,15 +37,15 @@ type Database struct {
 //
 // If the server can't be started, the run ends with an error that says why.
 func Add(w *sim.World, url string, o Options) *Database {
-	d := &Database{world: w, friend: friend.WorldOf(w), numbers: make(map[int32]int)}
-	d.friend.Prepare(func() error {
+	d := &Database{world: w, numbers: make(map[int32]int)}
+	friend.Of(d.world).Prepare(func() error {
 		if err := d.prepare(url, &o); err != nil {
 			return fmt.Errorf("postgres: %w", err)
 		}
 		return nil
 	})
 	d.id = w.AddNode(d.address.host, func() sim.Node { return &node{Database: d} })
-	d.friend.SetDatabase(int(d.id), friendDatabase{d})
+	friend.Of(d.world).SetDatabase(int(d.id), friendDatabase{d})
 	return d
 }
 

@@ -80,7 +80,7 @@ func (n *node) full(s *session, open int) bool {
 	i := slices.IndexFunc(n.faults.limits, func(l *limit) bool { return open >= l.most })
 	if i >= 0 {
 		n.faults.limits[i].hit()
-		n.friend.NoteEffect(int(n.id), "dbfull", "has too many clients, and refuses "+n.world.Name(s.peer))
+		friend.Of(n.world).NoteEffect(int(n.id), "dbfull", "has too many clients, and refuses "+n.world.Name(s.peer))
 	}
 	return i >= 0
 }
@@ -156,7 +156,7 @@ func (n *node) committed(s *session) {
 func (n *node) lose(s *session, f *commitLoss, when string) {
 	f.hit()
 	if s.transcript != nil {
-		n.friend.NoteEffect(int(n.id), "dbcommit", fmt.Sprintf("loses its connection to %s just %s", n.nameOf(s), when))
+		friend.Of(n.world).NoteEffect(int(n.id), "dbcommit", fmt.Sprintf("loses its connection to %s just %s", n.nameOf(s), when))
 	}
 	s.abort()
 }

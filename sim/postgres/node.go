@@ -77,14 +77,11 @@ func (h host) NewTimer(f func()) tcp.Timer {
 	})
 }
 
-// Reset implements [friend.Database].
-func (d friendDatabase) Reset(lost any) {
-	kernel := friend.TCP.(interface {
-		Reset(*tcp.Stack, *tcp.Segment)
-	})
-	n, segment := d.node, lost.(*tcp.Segment)
-	if _, known := n.peers[segment.From.Addr()]; known {
-		host{n}.NewTimer(func() { kernel.Reset(n.stack, segment) }).Reset(0)
+// Reset resets the connection of a segment that the server does not receive.
+func (d friendDatabase) Reset(lost *tcp.Segment) {
+	n := d.node
+	if _, known := n.peers[lost.From.Addr()]; known {
+		host{n}.NewTimer(func() { friend.Of(n.stack).Reset(lost) }).Reset(0)
 	}
 }
 
@@ -105,7 +102,7 @@ func (n *node) serve() {
 	for n.listener != nil && n.listener.Ready() {
 		conn := n.listener.Accept()
 		peer := n.peers[conn.Remote().Addr()]
-		n.sessions = append(n.sessions, &session{conn: conn, peer: peer, life: n.friend.Life(int(peer))})
+		n.sessions = append(n.sessions, &session{conn: conn, peer: peer, life: friend.Of(n.world).Life(int(peer))})
 		n.keepAlive(conn, nil)
 	}
 	n.checkInvariants()

@@ -25,7 +25,7 @@ func (d *Database) note(s *session, wrote, troubled bool, text string) {
 		d.transactions = append(d.transactions, s.transaction)
 	}
 	t := s.transaction
-	t.Events = append(t.Events, d.friend.Note(int(d.id), int(s.peer), friend.SQL, d.nameOf(s)+": "+text))
+	t.Events = append(t.Events, friend.Of(d.world).Note(int(d.id), int(s.peer), friend.SQL, d.nameOf(s)+": "+text))
 	t.Wrote, t.Troubled = t.Wrote || wrote, t.Troubled || troubled
 }
 
@@ -132,7 +132,7 @@ func (n *node) Status() string {
 
 // abandoned explains a transaction whose client has gone without a word.
 func (n *node) abandoned(s *session) string {
-	if n.friend.Life(int(s.peer)) == s.life || s.due() != never {
+	if friend.Of(n.world).Life(int(s.peer)) == s.life || s.due() != never {
 		return ""
 	}
 	return " of a client that has crashed (only idle_in_transaction_session_timeout or tcp_keepalives_idle would end it)"

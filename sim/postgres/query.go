@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
 )
@@ -34,7 +35,7 @@ func (d *Database) query(sql string, args []any) (columns []string, rows [][][]b
 	if d.server == nil {
 		return nil, nil, errClosed
 	}
-	if d.friend.InProgram() {
+	if friend.Of(d.world).InProgram() {
 		return nil, nil, errors.New("Query was called on a machine, which must use a driver: call it outside of Run")
 	}
 	texts := make([][]byte, len(args))
@@ -52,7 +53,7 @@ func (d *Database) query(sql string, args []any) (columns []string, rows [][][]b
 	if !d.world.Up(d.id) {
 		d.endBackends() // and their locks
 	}
-	d.server.SetClock(d.friend.Clock(int(d.id)))
+	d.server.SetClock(friend.Of(d.world).Clock(int(d.id)))
 	d.server.Examine(sql)
 	columns, rows, err = d.server.Query(sql, texts...)
 	d.checkServer("")

@@ -109,7 +109,7 @@ func (s *session) abort() {
 }
 
 func (n *node) send(s *session, m pgwire.Message) {
-	if n.friend.HashBytes(m); s.conn != nil {
+	if friend.Of(n.world).HashBytes(m); s.conn != nil {
 		s.out = append(s.out, m...)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
 	"seedbed.example/network/tcp"
@@ -105,7 +106,7 @@ func (n *node) open(s *session) {
 	s.backend, s.login = n.server.Begin(s.number, s.startup, random), nil
 	n.numbers[s.backend.PID()] = s.number
 	if n.world.Trace() != nil {
-		s.transcript = &pgwire.Transcript{Checksums: n.friend.RecordsCalls()}
+		s.transcript = &pgwire.Transcript{Checksums: friend.Of(n.world).RecordsCalls()}
 	}
 	n.keepAlive(s.conn, p)
 	s.pending, s.prepared = 1, make(map[string]string)

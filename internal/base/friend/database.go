@@ -2,7 +2,8 @@ package friend
 
 import "time"
 
-// A Database is a server of a world that package postgres has added. Its faults are like those of a [World].
+// A Database is a server of a world that package postgres has added. Each fault calls hit whenever it has
+// an effect, and lasts until the function that it has returned is called.
 type Database interface {
 	// LoseCommit resets the connection of a transaction that has written, just before or just after its commit. Times
 	// counts such transactions from 1.
@@ -14,8 +15,6 @@ type Database interface {
 	// ShutDown ends all sessions and refuses new ones.
 	ShutDown() (end func())
 
-	// Reset resets the connection of a *tcp.Segment that the server does not receive.
-	Reset(lost any)
 	// Transactions returns those of a recorded run, in the order in which they began.
 	Transactions() []*Transaction
 	// End is called by sim.World.End.

@@ -1,3 +1,19 @@
-// Package friend lets the packages of this module use parts of its public packages that are not exported. An exported
-// name has to stay for ever, and users need none of these.
+// Package friend lets the packages of this module use parts of its public types that are not exported. An exported name
+// has to stay for ever, and users need none of these.
+//
+// A public type declares such methods on an unexported view of itself, and embeds a [Door] that names the view:
+//
+//	type World struct {
+//		door
+//		...
+//	}
+//
+//	type door = friend.Door[friendWorld]
+//
+//	type friendWorld struct{ *World }
+//
+//	func (friendWorld) For(w *World) friendWorld { return friendWorld{w} }
+//
+// Other packages call them as in friend.Of(w).Life(node), which the compiler checks like any call. The rest of this
+// package has the types of their arguments.
 package friend

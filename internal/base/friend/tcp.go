@@ -2,10 +2,6 @@ package friend
 
 import "time"
 
-// TCP is set by package tcp. It has the methods that only the simulated kernel calls. Their signatures have types of
-// that package, so the kernel declares the interface.
-var TCP any
-
 // TCPOptions are the socket options that change what a connection does. The zero value has the defaults.
 type TCPOptions struct {
 	// ReceiveBuffer and SendBuffer are sizes in bytes. The default is 256 KB, and 2.5 MB to send within one host.

@@ -5,16 +5,26 @@ import (
 	"time"
 )
 
-// These are set by packages sim and network, which have the types of the arguments and do not export the means.
-var (
-	// Attach makes draw describe a server after each of its handlers, until it goes down. Env is its sim.Env. Draw
-	// must not change the server. It is called only in recorded runs of a simulation.
-	Attach func(env any, draw func(*Sketch))
-	// Of returns the recording of a *sim.World, or nil if its run is not recorded.
-	Of func(world any) *Recording
-	// WatchCuts makes a *network.Network call f when it begins or ceases to cut links. Empty lists mean all nodes.
-	WatchCuts func(network any, f func(handle uint64, from, to []int, begins bool))
-)
+// An Env is the sim.Env or the *sim.Process of a server.
+type Env interface {
+	Log(format string, args ...any)
+}
+
+// An Easel holds the function that draws a server. The environments of a simulation embed one, and others don't.
+type Easel struct{ draw func(*Sketch) }
+
+func (e *Easel) easel() *Easel { return e }
+
+// Attach makes draw describe a server after each of its handlers, until it goes down. Draw must not change the server.
+// It is called only in recorded runs of a simulation.
+func Attach(env Env, draw func(*Sketch)) {
+	if simulated, ok := env.(interface{ easel() *Easel }); ok {
+		simulated.easel().draw = draw
+	}
+}
+
+// Attached returns the function that was attached to an easel, or nil.
+func Attached(e Easel) func(*Sketch) { return e.draw }
 
 // A Recording has the sketches and the cut links of a run.
 type Recording struct {

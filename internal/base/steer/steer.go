@@ -75,10 +75,3 @@ type Messages interface {
 	Deliver(Message) error
 	Delay(m Message, by time.Duration) error
 }
-
-// MessagesOf is set by package sim. Its argument is a *sim.World that records a trace.
-var MessagesOf func(world any) Messages
-
-// Ordered is set by package network. It reports whether a *network.Network keeps the order of a type of messages on a
-// link.
-var Ordered func(network any, from, to, kind int) bool

@@ -9,7 +9,7 @@ const BlockSize = 4096
 // Space is an amount of what a disk can run out of.
 type Space struct{ Blocks, Inodes int64 }
 
-// A Disk is a *storage.Simulated.
+// A Disk is what friend.Of returns for a *storage.Simulated.
 type Disk interface {
 	// SetClock gives the disk the virtual time. Without it, nothing gets old enough to be written back or evicted.
 	SetClock(now func() time.Duration)
@@ -22,6 +22,8 @@ type Disk interface {
 	// OnFailure calls f for each operation that fails because of ReadFailure ("read"), WriteFailure ("write") or
 	// MetadataFailure ("metadata") of the conditions.
 	OnFailure(f func(class string))
+	// Settled reports whether the disk is known to have no unsynced names from an earlier process.
+	Settled() bool
 	// Idle reports whether nothing was ever changed on the disk, or read from it.
 	Idle() bool
 	// Used returns what the files and directories take.
@@ -32,7 +34,7 @@ type Disk interface {
 	Order() uint64
 }
 
-// An Inode is a *storage.Inode.
+// An Inode is what friend.Of returns for a *storage.Inode.
 type Inode interface {
 	// Open keeps the space of a file in use until Close, even if the file has no name.
 	Open()
@@ -55,9 +57,6 @@ type Inode interface {
 	Evict(from, to int64, advised bool)
 	// Failures returns how many syncs of the file's data have failed.
 	Failures() int
-	// Exchange swaps an entry of this directory with one of another, a *storage.Inode. After a crash, both have their
-	// old names or both their new ones.
-	Exchange(from string, directory any, to string) error
 	// Pin keeps a file in the page cache until it is written, so that no fault affects reading it.
 	Pin()
 	// Touch notes that attributes have changed, so that the next fsync commits the journal.
@@ -65,13 +64,3 @@ type Inode interface {
 	// Extended returns the extended attributes, as the kernel encodes them.
 	Extended() *string
 }
-
-// Settled reports whether a storage.Disk is known to have no unsynced names from an earlier process. Package storage
-// sets it.
-var Settled func(disk any) bool
-
-// These return the views of a *storage.Simulated and a *storage.Inode. Package storage sets them.
-var (
-	DiskOf  func(simulated any) Disk
-	InodeOf func(inode any) Inode
-)

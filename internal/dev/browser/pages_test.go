@@ -227,7 +227,7 @@ func TestStatementsAreArrows(t *testing.T) {
 	scenario := scenarios.New("sql", func(w *sim.World) scenarios.Setup {
 		database := w.AddNode("database", func() sim.Node { return new(teller) })
 		w.Go("api", func(p *sim.Process) {
-			friend.WorldOf(w).Note(int(database), int(p.ID()), friend.SQL, "api (session 1): select 1")
+			friend.Of(w).Note(int(database), int(p.ID()), friend.SQL, "api (session 1): select 1")
 		})
 		return scenarios.Setup{Faults: "calm"}
 	})

@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -200,7 +200,7 @@ func (k *Kernel) chmod(n *storage.Inode, mode uint32) syscall.Errno {
 // touch notes that attributes of a file have changed.
 func (k *Kernel) touch(n *storage.Inode) {
 	n.Changed = k.host.Now()
-	vfs.InodeOf(n).Touch()
+	friend.Of(n).Touch()
 }
 
 func (k *Kernel) fchmod(c *Call, n *storage.Inode) (uintptr, syscall.Errno) {
@@ -313,7 +313,7 @@ func (k *Kernel) statfs(c *Call) (uintptr, syscall.Errno) {
 		return 0, syscall.EBADF
 	}
 	const ext4 = 0xef53
-	size, free := vfs.DiskOf(k.host.Disk()).Space()
+	size, free := friend.Of(k.host.Disk()).Space()
 	*value[syscall.Statfs_t](c, 1) = syscall.Statfs_t{
 		Type: ext4, Bsize: blockSize, Frsize: blockSize, Namelen: longestName,
 		Blocks: uint64(size.Blocks), Bfree: uint64(free.Blocks), Bavail: uint64(free.Blocks),

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"syscall"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -62,7 +62,7 @@ func (k *Kernel) listed(directory *storage.Inode) []string {
 	if len(names) < 2 || directory.Target != "" { // which is in /proc
 		return names
 	}
-	seed := vfs.DiskOf(k.host.Disk()).Order()
+	seed := friend.Of(k.host.Disk()).Order()
 	if seed == 0 {
 		return names
 	}

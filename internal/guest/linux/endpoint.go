@@ -7,6 +7,7 @@ import (
 	"slices"
 	"syscall"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/network/tcp"
 )
 
@@ -145,8 +146,8 @@ func (k *Kernel) connected(wanted *endpoint) bool {
 	if wanted.transport != syscall.IPPROTO_TCP {
 		return false
 	}
-	return slices.ContainsFunc(tcpKernel.Conns(k.net.tcp, wanted.local.Port()), func(c *tcp.Conn) bool {
-		o := tcpKernel.Info(c).Options
+	return slices.ContainsFunc(friend.Of(k.net.tcp).Conns(wanted.local.Port()), func(c *tcp.Conn) bool {
+		o := friend.Of(c).Info().Options
 		return wanted.conflicts(&endpoint{transport: wanted.transport, local: c.Local(),
 			reuse: o.ReuseAddress, reusePort: o.ReusePort})
 	})

@@ -16,7 +16,7 @@ import (
 	"syscall"
 	"testing"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -234,7 +234,7 @@ func (st *state) simulate(source choice.Source) (o outcome) {
 			s.run("sync")
 			o.answers = nil
 		case "leave":
-			if used, free := vfs.DiskOf(host.disk).Used(), int64(words[1][0]-'0'); words[2] == "inodes" {
+			if used, free := friend.Of(host.disk).Used(), int64(words[1][0]-'0'); words[2] == "inodes" {
 				conditions.Inodes = used.Inodes + free
 			} else {
 				conditions.Capacity = (used.Blocks + free) * block

@@ -8,7 +8,7 @@ import (
 	"math"
 	"syscall"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -106,7 +106,7 @@ func (f *file) readAt(d *descriptor, p []byte, offset int64) (int, syscall.Errno
 		return 0, syscall.EINVAL
 	}
 	if d.flags&syscall.O_DIRECT != 0 {
-		vfs.InodeOf(f.node).Evict(offset, offset+int64(len(p)), false)
+		friend.Of(f.node).Evict(offset, offset+int64(len(p)), false)
 	}
 	n, err := f.node.ReadAt(p, offset)
 	return n, failure(err)
@@ -145,7 +145,7 @@ func (f *file) writeAt(d *descriptor, p []byte, offset int64) (n int, end int64,
 	if d.flags&syscall.O_APPEND != 0 {
 		offset = -1 // others may append while this waits for the disk
 	}
-	n, end, err := vfs.InodeOf(f.node).Write(p, offset)
+	n, end, err := friend.Of(f.node).Write(p, offset)
 	if n > 0 { // a short write has no error
 		f.kernel.modified(f.node)
 		err = f.syncWritten(d, end-int64(n), end)
@@ -170,7 +170,7 @@ func (f *file) syncWritten(d *descriptor, from, to int64) error {
 
 func (f *file) stat(s *syscall.Stat_t) { fillStat(s, f.node) }
 
-func (f *file) close() { vfs.InodeOf(f.node).Close() }
+func (f *file) close() { friend.Of(f.node).Close() }
 
 // modified notes that the contents of a file or directory have changed.
 func (k *Kernel) modified(n *storage.Inode) {

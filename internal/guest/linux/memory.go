@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"unsafe"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -343,6 +343,6 @@ func (k *Kernel) Close() {
 	k.mappings = nil
 	k.releaseUnmapped()
 	if k.working != nil {
-		vfs.DiskOf(k.host.Disk()).Overdrawn() // the next process is not to blame
+		friend.Of(k.host.Disk()).Overdrawn() // the next process is not to blame
 	}
 }

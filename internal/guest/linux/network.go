@@ -11,15 +11,6 @@ import (
 	"seedbed.example/network/tcp"
 )
 
-// tcpKernel has the parts of package tcp that are not exported.
-var tcpKernel = friend.TCP.(interface {
-	SetOptions(*tcp.Conn, friend.TCPOptions)
-	SetListenerOptions(*tcp.Listener, friend.TCPOptions)
-	Info(*tcp.Conn) friend.TCPInfo
-	Conns(s *tcp.Stack, port uint16) []*tcp.Conn
-	Reset(*tcp.Stack, *tcp.Segment)
-})
-
 // A network has the addresses, ports and sockets of the machine.
 type network struct {
 	v4, v6 netip.Addr // of eth0
@@ -80,7 +71,7 @@ func (k *Kernel) Receive(from int, packet any) {
 }
 
 // Reset resets the connection of a segment that has not arrived, at both ends. It may wake goroutines.
-func (k *Kernel) Reset(lost *tcp.Segment) { tcpKernel.Reset(k.net.tcp, lost) }
+func (k *Kernel) Reset(lost *tcp.Segment) { friend.Of(k.net.tcp).Reset(lost) }
 
 func (k *Kernel) receive(packet any) {
 	switch p := packet.(type) {

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"syscall"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -101,7 +101,7 @@ func (k *Kernel) createUnnamed(directory *storage.Inode, flags int, mode uint32)
 	if errno := k.permitName(directory, nil); errno != 0 {
 		return nil, errno
 	}
-	if _, free := vfs.DiskOf(k.host.Disk()).Space(); free.Inodes == 0 {
+	if _, free := friend.Of(k.host.Disk()).Space(); free.Inodes == 0 {
 		return nil, syscall.ENOSPC
 	}
 	node := k.newInode(k.permissions(mode))
@@ -191,8 +191,8 @@ func (k *Kernel) descriptorOf(node *storage.Inode, flags int) *descriptor {
 	case node.Mode.IsRegular() && node.Target != "":
 		return &descriptor{object: &generated{strings.NewReader(k.generate(node.Target)), node}, flags: flags}
 	}
-	vfs.InodeOf(node).Open()
-	return &descriptor{object: &file{kernel: k, node: node, failures: vfs.InodeOf(node).Failures()}, flags: flags}
+	friend.Of(node).Open()
+	return &descriptor{object: &file{kernel: k, node: node, failures: friend.Of(node).Failures()}, flags: flags}
 }
 
 // newInode returns a file without a name that belongs to the program.

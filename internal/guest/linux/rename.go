@@ -6,7 +6,7 @@ import (
 	"cmp"
 	"syscall"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -40,7 +40,7 @@ func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
 	if flags == exchange {
 		errno = mayExchange(from, to)
 		move = func(name string, directory *storage.Inode, other string) error {
-			return vfs.InodeOf(from.directory).Exchange(name, directory, other)
+			return friend.Of(from.directory).Exchange(name, directory, other)
 		}
 	}
 	if flags == noReplace && from.node != nil && !from.special() && (to.node != nil || to.special()) {

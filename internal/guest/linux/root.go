@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -66,7 +66,7 @@ func (k *Kernel) format() {
 // fillPinned fills a file of the system. Faults of the disk are meant for the program's own.
 func fillPinned(file *storage.Inode, text string) {
 	file.Fill([]byte(text))
-	vfs.InodeOf(file).Pin()
+	friend.Of(file).Pin()
 }
 
 // install returns the file with an absolute path. If that is missing, it makes it for root, and the directories above.

@@ -14,7 +14,7 @@ import (
 	"time"
 	"unsafe"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/network/tcp"
 	"seedbed.example/sim/choice"
@@ -34,7 +34,7 @@ type diskHost struct {
 func newDiskHost(source choice.Source) *diskHost {
 	m := &diskHost{}
 	m.disk = storage.New(source, "node 1", m)
-	vfs.DiskOf(m.disk).SetClock(m.Elapsed)
+	friend.Of(m.disk).SetClock(m.Elapsed)
 	return m
 }
 

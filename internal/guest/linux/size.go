@@ -6,7 +6,7 @@ import (
 	"cmp"
 	"syscall"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -74,7 +74,7 @@ func (k *Kernel) fallocate(c *Call, d *descriptor, f *file) (uintptr, syscall.Er
 	case offset > largestFile-length:
 		return 0, syscall.EFBIG
 	}
-	node, end := vfs.InodeOf(f.node), offset+length
+	node, end := friend.Of(f.node), offset+length
 	if mode&(punchHole|zeroRange) != 0 {
 		k.host.Point("write")
 		err := node.Punch(offset, end, mode&punchHole == 0)

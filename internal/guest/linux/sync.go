@@ -7,7 +7,7 @@ import (
 	"math"
 	"syscall"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -31,7 +31,7 @@ func (k *Kernel) fsync(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno)
 // sync syncs the bytes [from, to) of a file, with all its metadata or only what they need. Linux reports a failure to
 // write data once to each open file of the inode.
 func (f *file) sync(from, to int64, all bool) (err error) {
-	node := vfs.InodeOf(f.node)
+	node := friend.Of(f.node)
 	switch {
 	case f.node.Mode.IsDir():
 		return f.node.Sync()
@@ -84,7 +84,7 @@ func (k *Kernel) syncRange(c *Call, _ *descriptor, f *file) (uintptr, syscall.Er
 		return 0, syscall.EINVAL
 	}
 	if c.Args[3]&write != 0 {
-		vfs.InodeOf(f.node).Flush(offset, offset+cmp.Or(length, math.MaxInt64-offset))
+		friend.Of(f.node).Flush(offset, offset+cmp.Or(length, math.MaxInt64-offset))
 	}
 	return 0, 0
 }
@@ -98,7 +98,7 @@ func (k *Kernel) fadvise(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errn
 	}
 	if advice == dontNeed { // of whole pages only
 		end := offset + min(cmp.Or(length, math.MaxInt64), math.MaxInt64-offset)
-		vfs.InodeOf(f.node).Evict((min(offset, largestFile)+pageSize-1)&^(pageSize-1), end&^(pageSize-1), true)
+		friend.Of(f.node).Evict((min(offset, largestFile)+pageSize-1)&^(pageSize-1), end&^(pageSize-1), true)
 	}
 	return 0, 0
 }

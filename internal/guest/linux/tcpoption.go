@@ -23,7 +23,7 @@ func (s *tcpSocket) optionSet(o option) syscall.Errno {
 	if o == tcpNoDelay && s.on(o) && s.on(tcpCork) && s.conn != nil { // it sends what the cork holds back, once
 		uncorked := s.connOptions()
 		uncorked.Cork = false
-		tcpKernel.SetOptions(s.conn, uncorked)
+		friend.Of(s.conn).SetOptions(uncorked)
 	}
 	s.tune()
 	if s.conn != nil && (o == soSndBuf || o == soRcvLowat) {
@@ -44,12 +44,12 @@ func (s *tcpSocket) connOptions() friend.TCPOptions {
 // tune tells the connection or the listener what the options say.
 func (s *tcpSocket) tune() {
 	if s.listener != nil {
-		tcpKernel.SetListenerOptions(s.listener, s.connOptions())
+		friend.Of(s.listener).SetOptions(s.connOptions())
 	}
 	if s.conn == nil {
 		return
 	}
-	tcpKernel.SetOptions(s.conn, s.connOptions())
+	friend.Of(s.conn).SetOptions(s.connOptions())
 	seconds := func(o option) time.Duration { return time.Duration(s.options[o]*s.options[soKeepAlive]) * time.Second }
 	s.conn.KeepAlive(seconds(tcpKeepIdle), seconds(tcpKeepIntvl), s.options[tcpKeepCnt])
 	s.conn.SetUserTimeout(time.Duration(s.options[tcpUserTimeout]) * time.Millisecond)
@@ -63,16 +63,16 @@ func (s *tcpSocket) buffer(o option) int {
 	case s.conn == nil:
 		return cmp.Or(s.options[o], tcpBuffer)
 	case o == soRcvBuf:
-		return tcpKernel.Info(s.conn).Options.ReceiveBuffer
+		return friend.Of(s.conn).Info().Options.ReceiveBuffer
 	}
-	return tcpKernel.Info(s.conn).Options.SendBuffer
+	return friend.Of(s.conn).Info().Options.SendBuffer
 }
 
 func (s *tcpSocket) queues() []int {
 	if s.conn == nil {
 		return []int{0, 0, 0}
 	}
-	i := tcpKernel.Info(s.conn)
+	i := friend.Of(s.conn).Info()
 	return []int{s.conn.Buffered(), i.Queued, i.Unsent}
 }
 
@@ -84,7 +84,7 @@ var tcpStates = []string{"", "ESTABLISHED", "SYN-SENT", "SYN-RECEIVED", "FIN-WAI
 func (s *tcpSocket) info() []byte {
 	i := friend.TCPInfo{State: "CLOSED", RTO: time.Second, MSS: 536}
 	if s.conn != nil {
-		i = tcpKernel.Info(s.conn)
+		i = friend.Of(s.conn).Info()
 	}
 	if s.listener != nil {
 		i.State = "LISTEN"
@@ -118,6 +118,6 @@ func (s *tcpSocket) info() []byte {
 func (s *tcpSocket) linger() {
 	s.conn.Changed = func() { s.events.tellObservers(writing) }
 	timeout := time.Duration(s.options[soLinger]) * time.Second
-	s.kernel.await(timeout, func() bool { return tcpKernel.Info(s.conn).Queued == 0 }, &s.events)
+	s.kernel.await(timeout, func() bool { return friend.Of(s.conn).Info().Queued == 0 }, &s.events)
 	s.conn.Changed = nil
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"syscall"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/network/tcp"
 )
 
@@ -81,7 +82,7 @@ func (s *tcpSocket) conditions() conditions {
 	case s.conn == nil:
 		return canWrite | hungUp
 	}
-	i := tcpKernel.Info(s.conn)
+	i := friend.Of(s.conn).Info()
 	read, write := s.deaf, false
 	switch i.State {
 	case "CLOSE-WAIT":

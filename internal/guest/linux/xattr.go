@@ -8,7 +8,7 @@ import (
 	"strings"
 	"syscall"
 
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -53,7 +53,7 @@ type attribute struct{ name, value string }
 // attributesOf decodes the extended attributes of a file. Each is its name, a zero byte, the length of its value in two
 // bytes, and the value.
 func attributesOf(n *storage.Inode) (list []attribute) {
-	for text := *vfs.InodeOf(n).Extended(); text != ""; {
+	for text := *friend.Of(n).Extended(); text != ""; {
 		name, rest, _ := strings.Cut(text, "\x00")
 		end := 2 + int(rest[0])<<8 + int(rest[1])
 		list, text = append(list, attribute{name, rest[2:end]}), rest[end:]
@@ -69,7 +69,7 @@ func (k *Kernel) storeAttributes(n *storage.Inode, list []attribute) syscall.Err
 	if len(text) > blockSize { // ext4 keeps them in one block
 		return syscall.ENOSPC
 	}
-	*vfs.InodeOf(n).Extended() = text
+	*friend.Of(n).Extended() = text
 	k.touch(n)
 	return 0
 }

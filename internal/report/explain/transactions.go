@@ -24,7 +24,7 @@ func isSQL(e *sim.TraceEvent) bool { return e.Kind == sim.NoteEvent && e.Name ==
 func (x *explainer) addTransactions() {
 	var all []*friend.Transaction
 	for _, id := range x.result.World.Servers() {
-		if d := friend.WorldOf(x.result.World).Database(int(id)); d != nil {
+		if d := friend.Of(x.result.World).Database(int(id)); d != nil {
 			all = append(all, d.Transactions()...)
 		}
 	}

@@ -3,6 +3,7 @@ package page
 import (
 	"fmt"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/sim"
 )
@@ -16,7 +17,7 @@ type picture struct {
 }
 
 func newPicture(w *sim.World) picture {
-	recording := sketch.Of(w)
+	recording := friend.Of(w).Sketches()
 	p := picture{Parts: []sketch.Part{}, Frames: [][]int64{}, Cuts: append([]sketch.Cut{}, recording.Cuts...)}
 	indexes := make(map[string]int)
 	for _, f := range recording.Frames {

@@ -110,7 +110,7 @@ func (sh *shrinker) maxSamples() uint64 {
 // hasDatabase reports whether a run has a real server.
 func hasDatabase(r *scenarios.Result) bool {
 	w := r.World
-	isDatabase := func(id sim.NodeID) bool { return friend.WorldOf(w).Database(int(id)) != nil }
+	isDatabase := func(id sim.NodeID) bool { return friend.Of(w).Database(int(id)) != nil }
 	return w != nil && slices.ContainsFunc(w.Servers(), isDatabase)
 }
 

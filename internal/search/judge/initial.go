@@ -65,7 +65,7 @@ func parseInitial(flags []string, q *Question, r *history.Recording) (v initialV
 		if _, err := strconv.Unquote(flag); err == nil || !named {
 			key, text, named = "", flag, false
 		}
-		name, found := objectNamed(key, objects, r.Format)
+		name, found := objectNamed(key, objects, r)
 		if named && !found {
 			return v, fmt.Errorf("--initial %s: the history has no key %q: want one of its keys, such as %s",
 				flag, key, examples(objects))
@@ -74,7 +74,7 @@ func parseInitial(flags []string, q *Question, r *history.Recording) (v initialV
 			return v, fmt.Errorf("--initial %s: the initial value is already %s: want only one", flag, earlier)
 		}
 		given[target{name, named}] = text
-		values, err := valuesOf(text, f, r.Format)
+		values, err := valuesOf(text, f, r)
 		if err != nil {
 			return v, fmt.Errorf("--initial %s: %w", flag, err)
 		}
@@ -106,9 +106,9 @@ func addsElement(f history.Function) bool {
 }
 
 // valuesOf returns the values that the setter f gets for the text of a flag, as the history spells them.
-func valuesOf(text string, f history.Function, format history.Format) ([]string, error) {
-	l, err := friend.ParseLiteral(string(format), text)
-	ofJepsen := format != history.JSONLines && format != history.PorcupineKV
+func valuesOf(text string, f history.Function, r *history.Recording) ([]string, error) {
+	l, err := friend.Of(r).ParseLiteral(text)
+	ofJepsen := r.Format != history.JSONLines && r.Format != history.PorcupineKV
 	switch {
 	case err != nil || l.Nil:
 		return nil, err
@@ -118,7 +118,7 @@ func valuesOf(text string, f history.Function, format history.Format) ([]string,
 		return []string{l.Text}, nil
 	case ofJepsen && !addsElement(f) && (l.Elements != nil || strings.HasPrefix(l.Text, "{")):
 		return nil, errors.New("want a number, a string, a keyword or nil")
-	case format == history.JSONLines && (l.Elements != nil || f == history.Txn):
+	case r.Format == history.JSONLines && (l.Elements != nil || f == history.Txn):
 		return []string{text}, nil // in the file, it is a string or a part of one
 	default:
 		return []string{l.Text}, nil
@@ -126,9 +126,9 @@ func valuesOf(text string, f history.Function, format history.Format) ([]string,
 }
 
 // objectNamed returns the name that the history has for a key.
-func objectNamed(key string, objects []object, format history.Format) (name string, found bool) {
+func objectNamed(key string, objects []object, r *history.Recording) (name string, found bool) {
 	names := []string{key}
-	if l, err := friend.ParseLiteral(string(format), key); err == nil && !l.Nil {
+	if l, err := friend.Of(r).ParseLiteral(key); err == nil && !l.Nil {
 		names = append(names, l.Text)
 	}
 	for _, name := range append(names, withAndWithoutQuotes(key)...) {

@@ -42,7 +42,7 @@ func (j Judgement) Reason() string {
 // A verdict that depends on what the reader has left out becomes unknown.
 func Recording(ctx context.Context, r *history.Recording, q *Question, budget time.Duration) (Judgement, error) {
 	j, err := inBothOrders(ctx, r, q, limit{time.Now(), budget})
-	doubts := friend.DoubtsOf(r)
+	doubts := friend.Of(r).Doubts()
 	doubt := map[checkers.Verdict]string{checkers.Holds: doubts.Holds, checkers.Violated: doubts.Violated}[j.Verdict]
 	if err == nil && doubt != "" {
 		j = Judgement{Verdict: checkers.Unknown, Keys: j.Keys, Level: j.Level,

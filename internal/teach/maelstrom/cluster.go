@@ -77,7 +77,7 @@ func (c *cluster) addNode(i int) {
 	const turn = lastStart / MaxNodes
 	start := time.Duration(i)*turn + choice.NewStream(c.world.Choices(), "start", name).Between(0, turn/2)
 	c.nodes = append(c.nodes, name)
-	c.addresses[name] = sim.NodeID(friend.WorldOf(c.world).AddPiped(name, friend.Piped{
+	c.addresses[name] = sim.NodeID(friend.Of(c.world).AddPiped(name, friend.Piped{
 		Package: c.values["package"], Dir: c.values["directory"], Args: c.arguments, Race: c.values["race"] == "yes",
 		After:  int64(start),
 		Input:  func(m any) string { return m.(*message).line() },

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steer"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -140,7 +141,7 @@ func (t *trial) withFaults(plan faults.Plan) faults.Plan {
 
 // scheduleMessage schedules the action with this index, if it is about a message.
 func (t *trial) scheduleMessage(w *sim.World, i int) {
-	a, messages := t.Actions[i], steer.MessagesOf(w)
+	a, messages := t.Actions[i], friend.Of(w).Messages()
 	do := map[string]func(steer.Message) error{
 		"drop": messages.Drop, "deliver": messages.Deliver,
 		"delay": func(m steer.Message) error { return messages.Delay(m, delayedBy) },
