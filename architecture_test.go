@@ -23,6 +23,7 @@ var layers = [][]string{
 	{"checkers", "protocols"},
 	{"scenarios"},
 	{"internal/report"},
+	{"internal/pipeline"},
 	{"internal/search"},
 	{"internal/teach"},
 	{"simtest", "cli"},

@@ -11,8 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/guest/child"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/search/vet"
 	"seedbed.example/scenarios"
 )
@@ -42,10 +41,10 @@ func execute(ctx context.Context, known []*scenarios.Scenario, args []string, ou
 	if vet.CalledByGo(args) {
 		vet.ServeGo()
 	}
-	defer child.Keep()()
+	defer executor.KeepProcesses()()
 	for _, s := range known {
-		if s.ID == explore.Served() { // for the hunt of another process
-			if err := explore.Serve(ctx, s); err != nil {
+		if s.ID == executor.Served() { // for the hunt of another process
+			if err := executor.Serve(ctx, s); err != nil {
 				fmt.Fprintln(errOut, err)
 				return exitError
 			}
@@ -84,7 +83,7 @@ func execute(ctx context.Context, known []*scenarios.Scenario, args []string, ou
 
 // exitCode returns the exit code for an error.
 func exitCode(err error) int {
-	var stuck *explore.StuckError
+	var stuck *executor.StuckError
 	switch {
 	case errors.As(err, &stuck) && stuck.Outside:
 		return exitUnknown

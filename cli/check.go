@@ -15,7 +15,7 @@ import (
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/internal/search/judge"
+	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/sim/history"
 )
 
@@ -58,7 +58,7 @@ func newLatencyObject(l workload.Latency) latencyObject {
 
 func (a *app) checkCommand() *cobra.Command {
 	var modelID, input, level string
-	var settings judge.Settings
+	var settings historycheck.Settings
 	var total int64
 	var outputs outputs
 	var budget time.Duration
@@ -111,10 +111,10 @@ be a directory of Jepsen's store, or - for standard input.`,
 			if c.Flags().Changed("total-amount") {
 				settings.Total = &total
 			}
-			var q *judge.Question
-			var j judge.Judgement
+			var q *historycheck.Question
+			var j historycheck.Judgement
 			err = a.awaitCheck(c.Context(), recording.History, began, budget, func() (err error) {
-				if q, err = judge.Ask(recording, settings); err != nil {
+				if q, err = historycheck.Ask(recording, settings); err != nil {
 					return fmt.Errorf("%s: %w", args[0], err)
 				}
 				if q.Property != nil && outputs.html != "" {
@@ -126,7 +126,7 @@ be a directory of Jepsen's store, or - for standard input.`,
 				if budget > 0 {
 					left = max(budget-time.Since(began), 1) // 0 would be no limit
 				}
-				if j, err = judge.Recording(c.Context(), recording, q, left); err != nil {
+				if j, err = historycheck.Recording(c.Context(), recording, q, left); err != nil {
 					return fmt.Errorf("%s: %w", args[0], err)
 				}
 				return nil
@@ -201,7 +201,7 @@ func countsByName(counts []workload.Count) map[string]int {
 }
 
 // figures returns the lines with the counts and times of a workload.
-func figures(j judge.Judgement) (lines []string) {
+func figures(j historycheck.Judgement) (lines []string) {
 	for _, c := range j.Counts {
 		lines = append(lines, fmt.Sprintf("%s: %d", c.Name, c.Count))
 	}
@@ -227,7 +227,7 @@ func modelFor(recording *history.Recording, id string) (string, error) {
 		id = recording.Model
 	}
 	unknown := &unknownName{What: "model", Name: id}
-	for _, m := range judge.Names() {
+	for _, m := range historycheck.Names() {
 		if m.ID == id {
 			return id, nil
 		}

@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/search/judge"
+	"seedbed.example/internal/pipeline/strategy"
+	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/scenarios"
@@ -31,7 +31,7 @@ func (a *app) addCompletions(root *cobra.Command) {
 	}
 	flags := map[string]cobra.CompletionFunc{
 		"mistake": names(a.mistakeNames), "faults": namesOrFiles(profileNames), "set": a.completeSetting,
-		"strategy": names(strategyNames), "domains": names(words(explore.DefaultDomains...)),
+		"strategy": names(strategyNames), "domains": names(words(strategy.DefaultDomains...)),
 		"model": names(modelNames), "level": names(levelNames), "design": names(designNames),
 		"format": names(words("text", "json")), "input": names(words(history.Formats()...)),
 		"fleet": names(words("embedded")),
@@ -181,11 +181,11 @@ func profileNames([]string) []row {
 }
 
 func strategyNames([]string) []row {
-	return each(explore.Strategies(), func(s explore.Strategy) row { return row{s.ID, s.Summary} })
+	return each(strategy.All(), func(s strategy.Strategy) row { return row{s.ID, s.Summary} })
 }
 
 func modelNames([]string) []row {
-	return each(judge.Names(), func(m judge.Name) row { return row{m.ID, m.Summary} })
+	return each(historycheck.Names(), func(m historycheck.Name) row { return row{m.ID, m.Summary} })
 }
 
 func levelNames([]string) []row {

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/replayer"
 )
 
 // corpusObject is a repro file of a corpus as JSON, with the result of its run.
@@ -19,7 +19,7 @@ type corpusObject struct {
 	Renewal       string              `json:"renewal,omitempty"`
 }
 
-func newCorpusObjects(c *explore.Corpus) []corpusObject {
+func newCorpusObjects(c *replayer.Corpus) []corpusObject {
 	objects := []corpusObject{}
 	if c == nil {
 		return objects
@@ -34,7 +34,7 @@ func newCorpusObjects(c *explore.Corpus) []corpusObject {
 }
 
 // printCorpus prints the results of the repro files that ran first.
-func (a *app) printCorpus(c *explore.Corpus) {
+func (a *app) printCorpus(c *replayer.Corpus) {
 	if c == nil {
 		return
 	}
@@ -52,7 +52,7 @@ func (a *app) printCorpus(c *explore.Corpus) {
 	fmt.Fprintln(a.out)
 }
 
-func corpusResult(k *explore.CorpusEntry) string {
+func corpusResult(k *replayer.CorpusEntry) string {
 	same, other := "still holds", "no longer holds"
 	if v := k.Repro.Violation; v != nil {
 		same, other = "still violates "+v.Checker, "no longer violates "+v.Checker

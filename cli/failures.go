@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"strings"
 
-	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -18,9 +20,9 @@ type failureGroups struct {
 }
 
 type groupObject struct {
-	*explore.Group
-	Smallest explore.Size `json:"smallest"`
-	Repro    string       `json:"repro"` // file of the smallest failure; "" if it could not be written
+	*shrinker.Group
+	Smallest shrinker.Size `json:"smallest"`
+	Repro    string        `json:"repro"` // file of the smallest failure; "" if it could not be written
 
 	OutOfTime bool `json:"outOfTime,omitempty"` // as in [shrunkObject]
 }
@@ -40,9 +42,8 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 	}
 	spinner := a.newSpinner()
 	defer spinner.end()
-	grouping := explore.Grouping{
-		Shrink: explore.Shrink{Scenario: hunt.Scenario, Workers: hunt.Workers, Ignore: hunt.Ignore,
-			Process: workerProcess(hunt.Scenario)},
+	grouping := shrinker.Grouping{
+		Shrink: hunt.Shrink(),
 		Progress: func(done, all int) {
 			spinner.show(func() string { return fmt.Sprintf("grouping failures: %d of %d shrunk", done, all) })
 		},
@@ -51,7 +52,7 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 	if err != nil {
 		return nil, err
 	}
-	stuck := machine.Stuck()
+	stuck := executor.Blocked()
 	result := &failureGroups{Groups: []groupObject{}, Ungrouped: []ungroupedCount{}}
 	var unwritten []error
 	for _, group := range groups {
@@ -59,7 +60,7 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 			fmt.Fprintf(a.err, "seedbed: seed %d: %v\n", group.Smallest.Result.Config.Seed, err)
 			stuck = nil // it has been said
 		}
-		path, err := saveRepro(group.Smallest.Result, dir)
+		path, err := triage.Save(group.Smallest.Result, triage.In(dir))
 		unwritten = append(unwritten, err)
 		result.Groups = append(result.Groups, groupObject{group, group.Smallest.After, path, group.Smallest.Late})
 	}

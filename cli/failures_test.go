@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/shrinker"
 )
 
 // A grouping can end early, for example when a machine spins.
@@ -12,7 +12,7 @@ func TestGroupsNameThePropertiesThatWereNotShrunk(t *testing.T) {
 	var out strings.Builder
 	a := &app{out: &out, paint: newPalette(&out)}
 	a.printGroups(&failureGroups{
-		Groups:    []groupObject{{Group: &explore.Group{Checker: "panic", Count: 1}}},
+		Groups:    []groupObject{{Group: &shrinker.Group{Checker: "panic", Count: 1}}},
 		Ungrouped: []ungroupedCount{{"panic", "", 2}, {"linearizability", "stale read", 4}},
 	})
 	const first, last = "panic: 3 runs, of which 1 were shrunk:\n", "\nlinearizability, stale read: 4 runs, not shrunk\n"

@@ -11,6 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
@@ -93,22 +97,22 @@ func (a *app) firstFinding(ctx context.Context, report *explore.Report, hunt exp
 	if shown == nil {
 		return found, nil
 	}
-	repro, err := explore.ReadRepro(strings.NewReader(shown.Repro))
+	repro, err := store.ReadRepro(strings.NewReader(shown.Repro))
 	if err != nil {
 		return found, err
 	}
-	replay, err := repro.Replay(ctx, hunt.Scenario, false)
+	replay, err := replayer.Exact(ctx, repro, hunt.Scenario, false)
 	if err != nil || !replay.SameViolation { // another program has found it
 		return found, err
 	}
 	found.result = replay.Result
-	found.Repro, err = saveRepro(found.result, dir)
+	found.Repro, err = triage.Save(found.result, triage.In(dir))
 	return found, err
 }
 
 // findingOf returns the finding of a failure. If this failure was not shrunk, that is another one of the same property. A
 // finding that is fixed shows nothing.
-func findingOf(failure *explore.Failure, findings []findingObject) (of *explore.Finding) {
+func findingOf(failure *store.Failure, findings []findingObject) (of *store.Finding) {
 	v := &failure.Violations[0]
 	for i := range findings {
 		f := &findings[i].Finding
@@ -136,7 +140,7 @@ func (a *app) cancelHunt(ctx context.Context, hunt explore.Hunt, address string)
 func (a *app) worker(workers int, log func(string, ...any)) *explore.Worker {
 	return &explore.Worker{
 		Scenarios: a.scenarios, Workers: workers, Log: log,
-		Process: func(ctx context.Context, scenario string) *exec.Cmd { return explore.Process(ctx, scenario) },
+		Process: func(ctx context.Context, scenario string) *exec.Cmd { return executor.Process(ctx, scenario) },
 	}
 }
 
@@ -176,7 +180,7 @@ With Ctrl-C it gives back what it is doing.`,
 type findingObject struct {
 	Status string `json:"status"`
 	File   string `json:"file,omitempty"` // with its repro, if that was written
-	explore.Finding
+	store.Finding
 }
 
 func (a *app) findingsCommand() *cobra.Command {
@@ -224,8 +228,8 @@ known, fixed or back again: a hunt first repeats what earlier ones have found.`,
 }
 
 // saveFinding writes the repro file of a finding and returns its path.
-func saveFinding(f *explore.Finding, dir string) (string, error) {
-	repro, err := explore.ReadRepro(strings.NewReader(f.Repro))
+func saveFinding(f *store.Finding, dir string) (string, error) {
+	repro, err := store.ReadRepro(strings.NewReader(f.Repro))
 	if err != nil {
 		return "", err
 	}
@@ -261,14 +265,14 @@ func (a *app) status(status string) string {
 	return a.paint.bad.Sprint(status)
 }
 
-func later(a, b explore.Sighting) explore.Sighting {
+func later(a, b store.Sighting) store.Sighting {
 	if b.Time.After(a.Time) {
 		return b
 	}
 	return a
 }
 
-func sighted(s explore.Sighting) string {
+func sighted(s store.Sighting) string {
 	text := s.Time.Local().Format("2006-01-02 15:04")
 	if s.Code != "" && s.Code != "(devel)" {
 		text += " in " + s.Code

@@ -13,6 +13,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/strategy"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
@@ -58,6 +63,7 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 				return err
 			}
 			hunt.Scenario, hunt.Config = scenario, config
+			hunt.Process = workerProcess(scenario)
 			if hunt.Strategy == "sweep" && !c.Flags().Changed("seeds") {
 				hunt.Seeds = math.MaxUint64 // it ends by itself
 			}
@@ -70,7 +76,7 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 				return err
 			}
 			if corpus != "" {
-				if hunt.Corpus, err = explore.OpenCorpus(corpus, scenario); err != nil {
+				if hunt.Corpus, err = replayer.OpenCorpus(corpus, scenario); err != nil {
 					return err
 				}
 			}
@@ -89,7 +95,7 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 			}
 			if domain, ok := unusedDomain(hunt.Domains, report); ok {
 				return fmt.Errorf("--domains %s: no run makes a choice in this domain; common ones are %s",
-					domain, strings.Join(explore.DefaultDomains, ", "))
+					domain, strings.Join(strategy.DefaultDomains, ", "))
 			}
 			var found *firstFailure
 			var unwritten error
@@ -131,7 +137,7 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 	c.Flags().StringVar(&hunt.Strategy, "strategy", "", strategyUsage)
 	c.Flags().IntVar(&hunt.Depth, "depth", 0, "for pct, make `N` changes of priority per run (default 3); for exhaustive, vary up to N choices (default 2); "+
 		"for sweep, try N passes of each place (default 2)")
-	c.Flags().StringSliceVar(&hunt.Domains, "domains", nil, "for exhaustive, vary choices in `DOMAINS` (default \""+strings.Join(explore.DefaultDomains, ",")+"\")")
+	c.Flags().StringSliceVar(&hunt.Domains, "domains", nil, "for exhaustive, vary choices in `DOMAINS` (default \""+strings.Join(strategy.DefaultDomains, ",")+"\")")
 	c.Flags().StringVar(&corpus, "corpus", "", "first run the repro files in `DIRECTORY`, and hunt only if none of them fails")
 	c.Flags().StringVar(&resume, "resume", "", "keep the state of the hunt in `DIRECTORY` and continue from there next time; implies --keep-going")
 	c.Flags().StringVar(&repros, "repros", "repros", "write repro files to `DIRECTORY`")
@@ -196,19 +202,12 @@ func (a *app) hunt(ctx context.Context, hunt explore.Hunt, length time.Duration,
 	return report, nil, err
 }
 
-// ownHunt resumes a session or, without one, runs the corpus and then hunts. If a
-// repro of the corpus fails, the hunt is over unless it is to keep going. If a session
-// can't be written, hunt returns an error and the report.
+// ownHunt hunts on this computer, in a session if resume names one. If that can't be written, it returns an error and
+// the report.
 func (a *app) ownHunt(ctx context.Context, hunt explore.Hunt, length time.Duration, resume string) (*explore.Report, error) {
 	progress := a.newProgress(hunt, length)
 	defer progress.end()
-	also := hunt.Progress
-	hunt.Progress = func(r *explore.Report) {
-		if progress.show(r); also != nil {
-			also(r)
-		}
-	}
-	hunt.Process = workerProcess(hunt.Scenario)
+	hunt.Progress = progress.show
 	if resume != "" {
 		session, err := explore.OpenSession(resume, &hunt)
 		if err != nil {
@@ -216,30 +215,12 @@ func (a *app) ownHunt(ctx context.Context, hunt explore.Hunt, length time.Durati
 		}
 		return session.Run(ctx, hunt)
 	}
-	if hunt.Corpus == nil {
-		return hunt.Run(ctx)
-	}
-	first := hunt
-	first.Strategy, first.Seeds, first.KeepGoing = "replay", 0, true
-	saved, err := first.Run(ctx)
-	if err != nil || hunt.Strategy == "replay" || len(saved.Failures) > 0 && !hunt.KeepGoing {
-		return saved, err
-	}
-	report, err := hunt.Run(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if len(report.Failures) == 0 && len(saved.Failures) > 0 {
-		saved.Notes = append(saved.Notes, "The hunt after the repro files found no failure in "+runs(report.Runs)+".")
-		return saved, nil
-	}
-	report.Doubt(hunt.Corpus.Doubt())
-	return report, nil
+	return hunt.Run(ctx)
 }
 
 // workerProcess returns the command for other processes that run a scenario with machines.
 func workerProcess(s *scenarios.Scenario) func(context.Context) *exec.Cmd {
-	return func(ctx context.Context) *exec.Cmd { return explore.Process(ctx, s.ID) }
+	return func(ctx context.Context) *exec.Cmd { return executor.Process(ctx, s.ID) }
 }
 
 // A firstFailure is the first failure of a hunt.
@@ -269,15 +250,10 @@ func (a *app) saveFirst(ctx context.Context, report *explore.Report, hunt explor
 		found.Repro = hunt.Corpus.Entries[first.AfterRuns-1].Path
 		return found, nil
 	}
-	var err error
-	if shrink {
-		found.result, found.shrunk, err = a.shrink(ctx,
-			explore.Shrink{Scenario: hunt.Scenario, Workers: hunt.Workers, Ignore: hunt.Ignore}, first.Config())
-	} else {
-		found.result, err = explore.Repeat(ctx, hunt.Scenario, first.Config())
-	}
+	how := triage.Triage{Shrink: hunt.Shrink(), Unshrunk: !shrink, Path: triage.In(dir)}
+	c, shrunk, err := a.triage(ctx, how, report.FirstFailure())
 	switch {
-	case errors.Is(err, explore.ErrNothing):
+	case errors.Is(err, shrinker.ErrNothing):
 		found.fixed = true
 		return found, nil
 	case errors.Is(err, context.Canceled):
@@ -285,21 +261,6 @@ func (a *app) saveFirst(ctx context.Context, report *explore.Report, hunt explor
 	case err != nil:
 		return found, err
 	}
-	found.Repro, err = saveRepro(found.result, dir)
-	return found, err
-}
-
-// saveRepro writes the repro file of a run to a directory. If it can't, the error has
-// the content of the file.
-func saveRepro(r *scenarios.Result, dir string) (path string, err error) {
-	repro := explore.NewRepro(r)
-	path, err = repro.Save(dir)
-	if err == nil {
-		return path, nil
-	}
-	var content strings.Builder
-	if e := repro.WriteJSON(&content); e != nil {
-		return "", errors.Join(err, e)
-	}
-	return "", fmt.Errorf("the repro file of seed %d could not be written: %w\nTo replay this run, save the following text in a file:\n%s", r.Config.Seed, err, strings.TrimSpace(content.String()))
+	found.result, found.shrunk, found.Repro = c.Result, shrunk, c.Path
+	return found, c.SaveErr
 }

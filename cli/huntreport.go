@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -40,14 +42,14 @@ type huntObject struct {
 	WallSeconds      float64              `json:"wallSeconds"`
 	Injected         map[string]int       `json:"injected"`        // how often each kind of fault was injected
 	Situations       []sim.Situation      `json:"situations"`      // and how often each occurred
-	Figures          []explore.Figure     `json:"figures"`         // of the strategy
-	Sweep            *explore.Coverage    `json:"sweep,omitempty"` // how far it has come
+	Figures          []strategy.Figure    `json:"figures"`         // of the strategy
+	Sweep            *strategy.Coverage   `json:"sweep,omitempty"` // how far it has come
 	Corpus           []corpusObject       `json:"corpus"`          // repro files that ran first
 	Notes            []string             `json:"notes,omitempty"` // what the hunt did otherwise than it was asked to
 	Error            string               `json:"error,omitempty"` // files that could not be written
 }
 
-func newHuntObject(r *explore.Report, corpus *explore.Corpus, found *firstFailure) huntObject {
+func newHuntObject(r *explore.Report, corpus *replayer.Corpus, found *firstFailure) huntObject {
 	object := huntObject{
 		Scenario: r.Scenario, Seed: r.From, Mistake: r.Mistake, Strategy: r.Strategy, Verdict: r.Verdict(), Reason: r.Reason(), Violations: []checkers.Violation{},
 		Runs: r.Runs, Failures: len(r.Failures), Ignored: r.IgnoredRuns(), Notes: r.Notes,
@@ -177,8 +179,8 @@ func (a *app) mistakeParameters(config scenarios.Config) string {
 }
 
 // joinFigures lists figures: "states seen 1,234, runs kept 56".
-func joinFigures(figures []explore.Figure) string {
-	return strings.Join(each(figures, func(f explore.Figure) string { return f.Name + " " + comma(f.Value) }), ", ")
+func joinFigures(figures []strategy.Figure) string {
+	return strings.Join(each(figures, func(f strategy.Figure) string { return f.Name + " " + comma(f.Value) }), ", ")
 }
 
 // joinSeeds lists the first seeds and the number of the others.

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios/builtin"
 )
 
@@ -62,7 +62,7 @@ var firstFailures = map[string]uint64{
 // far. That saves the runs before it.
 func failsWithStoredSeed(t *testing.T, args []string) bool {
 	mistake := args[slices.Index(args, "--mistake")+1]
-	repro, err := explore.OpenRepro(filepath.Join(storedRepros, mistake+".repro.json"))
+	repro, err := store.OpenRepro(filepath.Join(storedRepros, mistake+".repro.json"))
 	if err != nil {
 		t.Fatal(err)
 	}

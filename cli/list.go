@@ -9,8 +9,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/search/judge"
+	"seedbed.example/internal/pipeline/strategy"
+	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
@@ -50,9 +50,9 @@ func (a *app) sections() []section {
 		a.scenarioSection(),
 		a.mistakeSection(),
 		{
-			id: "strategies", title: "Strategies", use: programName() + " hunt SCENARIO --strategy NAME", objects: explore.Strategies(),
+			id: "strategies", title: "Strategies", use: programName() + " hunt SCENARIO --strategy NAME", objects: strategy.All(),
 			overview: func() {
-				a.printRows(each(explore.Strategies(), func(s explore.Strategy) row { return row{s.ID, s.Summary} }))
+				a.printRows(each(strategy.All(), func(s strategy.Strategy) row { return row{s.ID, s.Summary} }))
 			},
 		},
 		{
@@ -75,10 +75,10 @@ func (a *app) sections() []section {
 		},
 		{
 			id: "models", title: "Models", use: programName() + " check FILE --model NAME",
-			objects:  each(judge.Names(), func(m judge.Name) listedModel { return listedModel{m.ID, m.Summary} }),
-			overview: func() { a.printNames(each(judge.Names(), func(m judge.Name) string { return m.ID })) },
+			objects:  each(historycheck.Names(), func(m historycheck.Name) listedModel { return listedModel{m.ID, m.Summary} }),
+			overview: func() { a.printNames(each(historycheck.Names(), func(m historycheck.Name) string { return m.ID })) },
 			details: func() {
-				a.printRows(each(judge.Names(), func(m judge.Name) row { return row{m.ID, m.Summary} }))
+				a.printRows(each(historycheck.Names(), func(m historycheck.Name) row { return row{m.ID, m.Summary} }))
 			},
 		},
 		{

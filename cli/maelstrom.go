@@ -6,14 +6,14 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/scenarios"
@@ -173,7 +173,7 @@ func (a *app) addMaelstrom(parameters scenarios.Values) (*scenarios.Scenario, er
 }
 
 // addMaelstromOf makes the scenario of a repro file known.
-func (a *app) addMaelstromOf(repro *explore.Repro, file string) error {
+func (a *app) addMaelstromOf(repro *store.Repro, file string) error {
 	source := maelstrom.Source{Directory: repro.Parameters["directory"], Package: repro.Parameters["package"]}
 	importPath := ""
 	if source.Package == "" {
@@ -202,27 +202,11 @@ func (a *app) huntWithFigures(ctx context.Context, hunt explore.Hunt, length tim
 			bySeed[r.Config.Seed] = f
 		}
 	}
-	limited, stop := context.WithCancel(ctx)
-	defer stop()
-	var ran, late atomic.Bool
-	if length > 0 {
-		defer time.AfterFunc(length, func() {
-			if late.Store(true); ran.Load() {
-				stop()
-			}
-		}).Stop()
-	}
-	hunt.Progress = func(r *explore.Report) {
-		// What no simulation supports would take as long with the other seeds, and end in the same way.
-		if ran.Store(true); late.Load() || len(r.Unknown) > 0 && strings.HasPrefix(r.Reason(), "unsupported") {
-			stop()
-		}
-	}
-	report, err := a.ownHunt(limited, hunt, length, "")
+	hunt.Enough, hunt.StopIfUnsupported = length, true
+	report, err := a.ownHunt(ctx, hunt, length, "")
 	if err != nil {
 		return nil, nil, err
 	}
-	report.Interrupted = report.Interrupted && ctx.Err() != nil
 	var figures []maelstrom.Figures
 	for _, seed := range slices.Sorted(maps.Keys(bySeed)) {
 		if seed-hunt.From < report.Runs { // other workers may have been ahead
@@ -246,7 +230,7 @@ func (a *app) showRun(hunt explore.Hunt, r *maelstromResult) (err error) {
 		config.Seed = r.report.Unknown[0]
 	}
 	config.Record = true
-	if r.shown, err = explore.Repeat(a.ctx, hunt.Scenario, config); err != nil {
+	if r.shown, err = executor.Repeat(a.ctx, hunt.Scenario, config); err != nil {
 		t.outputs = outputs{}
 		return err
 	}

@@ -7,7 +7,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/testrun"
 	"seedbed.example/scenarios"
 )
@@ -50,16 +51,13 @@ with go test.`,
 				return fmt.Errorf("%s: %w", args[0], err)
 			}
 			began := time.Now()
-			how := explore.Renew{Scenario: scenario, Record: outputs.needTrace(), Exact: exact}
+			how := replayer.Options{Scenario: scenario, Record: outputs.needTrace(), Exact: exact}
 			replay, err := a.replay(repro, how, correct)
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			}
 			wall := time.Since(began)
-			repeats := replay.SameTrace || a.repeats(scenario, replay.Result)
-			if !repeats && replay.Result.Verdict == checkers.Holds {
-				replay.Result.Verdict, replay.Result.Reason = checkers.Unknown, "the code is not deterministic"
-			}
+			repeats := replay.CheckRepeats(c.Context(), scenario)
 			unwritten := a.writeOutputs(&outputs, replay.Result)
 			a.exitWith(replay.Result.Verdict)
 			if a.json() {
@@ -97,20 +95,20 @@ with go test.`,
 }
 
 // replay runs a repro, and renews it if it must. If correct is set, it returns that run without the planted mistake.
-func (a *app) replay(repro *explore.Repro, how explore.Renew, correct bool) (*explore.Replay, error) {
+func (a *app) replay(repro *store.Repro, how replayer.Options, correct bool) (*replayer.Replay, error) {
 	spinner := a.newSpinner()
 	defer spinner.end()
 	how.Progress = func(n int) {
 		spinner.show(func() string { return "hunting near the saved run: " + runs(uint64(n)) })
 	}
 	if correct && repro.Mistake != "" {
-		return repro.WithoutMistake(a.ctx, how)
+		return replayer.WithoutMistake(a.ctx, repro, how)
 	}
-	return repro.Renew(a.ctx, how)
+	return replayer.Renew(a.ctx, repro, how)
 }
 
 // replayResult says whether the replay shows what the file expects.
-func replayResult(repro *explore.Repro, replay *explore.Replay) string {
+func replayResult(repro *store.Repro, replay *replayer.Replay) string {
 	expected := "the saved run held"
 	if repro.Violation != nil {
 		expected = "the saved run violated " + repro.Violation.Checker
@@ -137,13 +135,4 @@ func replayResult(repro *explore.Repro, replay *explore.Replay) string {
 	default:
 		return fmt.Sprintf("Not reproduced: %s. That failure is %s.", expected, replay.Conclusion())
 	}
-}
-
-// repeats reports whether a run is the same when it is made again. If not, nothing is known
-// about changes of the code or the file.
-func (a *app) repeats(scenario *scenarios.Scenario, first *scenarios.Result) bool {
-	config := first.Config
-	config.Record = false
-	again, err := explore.Run(a.ctx, scenario, config)
-	return err != nil || again.Hash == first.Hash
 }

@@ -8,8 +8,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -74,16 +74,14 @@ func emptyNotNull[S ~[]E, E any](s S) S {
 // recorded returns a violated run with its trace: it runs again if it was not
 // recorded. Other runs are returned as they are.
 func (a *app) recorded(r *scenarios.Result) *scenarios.Result {
-	if r.Verdict != checkers.Violated || r.World.Trace() != nil {
+	if r.Verdict != checkers.Violated {
 		return r
 	}
 	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
 	if err != nil {
 		return r
 	}
-	config := r.Config
-	config.Record = true
-	again, err := explore.Repeat(a.ctx, scenario, config)
+	again, err := triage.Record(a.ctx, scenario, r)
 	if err != nil || again.Hash != r.Hash { // the scenario is not deterministic
 		return r
 	}

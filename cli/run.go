@@ -7,7 +7,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
 )
 
 func (a *app) runCommand() *cobra.Command {
@@ -35,12 +36,12 @@ trace hash on every machine.`,
 			}
 			config.Seed, config.Record = seed, outputs.needTrace()
 			began := time.Now()
-			result, err := explore.Run(c.Context(), scenario, config)
+			result, err := executor.Run(c.Context(), scenario, config)
 			if err != nil {
 				return err
 			}
 			wall := time.Since(began)
-			explore.JudgeAlone(result)
+			judge.Alone(result)
 			unwritten := a.writeOutputs(&outputs, result)
 			a.exitWith(result.Verdict)
 			if a.json() {

@@ -8,6 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
@@ -45,7 +47,7 @@ func (r *request) resolve(a *app, id string) (*scenarios.Scenario, scenarios.Con
 		assignments = append(assignments, "faults="+r.faults)
 	}
 	config, err := interruptible(a.ctx, func() (scenarios.Config, error) {
-		config, notes, err := explore.ReadParameters(assignments)
+		config, notes, err := runspec.ReadParameters(assignments)
 		for _, note := range notes {
 			fmt.Fprintln(a.err, "seedbed:", note)
 		}
@@ -55,7 +57,7 @@ func (r *request) resolve(a *app, id string) (*scenarios.Scenario, scenarios.Con
 		return nil, config, err
 	}
 	config.Mixed = true
-	config.Plan, _ = explore.TranslatePlan(scenario.ID, config.Plan)
+	config.Plan, _ = store.TranslatePlan(scenario.ID, config.Plan)
 	if config.Mistake, err = r.mistake(all, scenario); err != nil {
 		return nil, config, err
 	}

@@ -9,18 +9,20 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/scenarios"
 )
 
 // shrunkObject is the result of shrinking a run as JSON.
 type shrunkObject struct {
-	Before      explore.Size `json:"before"`
-	After       explore.Size `json:"after"`
-	Runs        int          `json:"runs"`
-	Minimal     bool         `json:"minimal"` // no single thing can be removed: see [explore.Shrunk]
-	WallSeconds float64      `json:"wallSeconds"`
-	OutOfTime   bool         `json:"outOfTime,omitempty"` // its time limit ended it
+	Before      shrinker.Size `json:"before"`
+	After       shrinker.Size `json:"after"`
+	Runs        int           `json:"runs"`
+	Minimal     bool          `json:"minimal"` // no single thing can be removed
+	WallSeconds float64       `json:"wallSeconds"`
+	OutOfTime   bool          `json:"outOfTime,omitempty"` // its time limit ended it
 }
 
 // String says how much smaller the run has become.
@@ -44,12 +46,12 @@ const (
 	fewOperations = 10
 )
 
-func size(s explore.Size) string {
+func size(s shrinker.Size) string {
 	return prose.LargeCount(s.Faults, "fault") + " and " + prose.LargeCount(s.Operations, "operation")
 }
 
 func (a *app) shrinkCommand() *cobra.Command {
-	var shrink explore.Shrink
+	var shrink shrinker.Shrink
 	var repros string
 	c := &cobra.Command{
 		Use:   "shrink FILE",
@@ -76,18 +78,20 @@ Ctrl-C ends it and keeps the smallest run found so far.`,
 			case shrink.Workers < 0 || shrink.Workers > maxWorkers:
 				return fmt.Errorf("--workers %d: want 1 to %d", shrink.Workers, maxWorkers)
 			}
-			replay, err := a.replay(repro, explore.Renew{Scenario: shrink.Scenario}, false)
+			replay, err := a.replay(repro, replayer.Options{Scenario: shrink.Scenario}, false)
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			}
 			if replay.Result.Verdict == checkers.Unknown {
-				return fmt.Errorf("%s: %w: %s", args[0], explore.ErrNothing, replay.Conclusion())
+				return fmt.Errorf("%s: %w: %s", args[0], shrinker.ErrNothing, replay.Conclusion())
 			}
-			result, shrunk, err := a.shrink(c.Context(), shrink, replay.Result.Config)
+			shrink.Process = workerProcess(shrink.Scenario)
+			how := triage.Triage{Shrink: shrink, Path: triage.In(repros)}
+			smallest, shrunk, err := a.triage(c.Context(), how, triage.Failure{Config: replay.Result.Config})
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			}
-			path, unwritten := saveRepro(result, repros)
+			result, path, unwritten := smallest.Result, smallest.Path, smallest.SaveErr
 			a.exitWith(result.Verdict)
 			if a.json() {
 				object := newRunObject(result, 0, outputs{})
@@ -105,37 +109,38 @@ Ctrl-C ends it and keeps the smallest run found so far.`,
 			return unwritten
 		},
 	}
-	c.Flags().IntVar(&shrink.Runs, "runs", explore.DefaultShrinkRuns, "stop after `N` runs")
+	c.Flags().IntVar(&shrink.Runs, "runs", shrinker.DefaultShrinkRuns, "stop after `N` runs")
 	c.Flags().IntVar(&shrink.Workers, "workers", 0, workersUsage)
 	c.Flags().StringVar(&repros, "repros", "repros", "write the smaller run to `DIRECTORY`")
 	return c
 }
 
-// shrink shrinks a failing run and shows its progress on a terminal.
-func (a *app) shrink(ctx context.Context, shrink explore.Shrink, config scenarios.Config) (*scenarios.Result, *shrunkObject, error) {
+// triage has a failure shrunk and saved, and shows the progress. The object is nil if it was not to be shrunk.
+func (a *app) triage(ctx context.Context, how triage.Triage, f triage.Failure) (*triage.Case, *shrunkObject, error) {
 	began := time.Now()
 	spinner := a.newSpinner()
-	shrink.Process = workerProcess(shrink.Scenario)
-	shrink.Slow = func(r *scenarios.Result) {
+	how.Shrink.CountChoices = true
+	how.Shrink.Slow = func(r *scenarios.Result) {
 		first := r.Violations[0]
 		fmt.Fprintf(a.err, "Seed %d fails, and is shrunk for up to a minute. Ctrl-C keeps the smallest run so far.\n"+
 			"    %s: %s\n", r.Config.Seed, first.Checker, prose.FirstLines(first.Message, 1))
 	}
-	shrink.Progress = func(s *explore.Shrunk) {
+	how.Shrink.Progress = func(s *shrinker.Shrunk) {
 		spinner.show(func() string {
 			return fmt.Sprintf("shrinking: %s, %s and %s left", runs(uint64(s.Runs)),
 				prose.LargeCount(len(s.Result.Plan), "fault"), prose.LargeCount(s.Result.Operations, "operation"))
 		})
 	}
-	shrunk, err := shrink.Run(ctx, config)
+	c, err := how.Run(ctx, f)
 	spinner.end()
-	if err != nil {
-		return nil, nil, err
+	if err != nil || c.Shrunk == nil {
+		return c, nil, err
 	}
+	shrunk := c.Shrunk
 	if shrunk.Abandoned != nil {
 		fmt.Fprintf(a.err, "seedbed: %v\n", shrunk.Abandoned)
 	}
-	return shrunk.Result, &shrunkObject{
+	return c, &shrunkObject{
 		shrunk.Before, shrunk.After, shrunk.Runs, shrunk.Minimal, time.Since(began).Seconds(), shrunk.Late,
 	}, nil
 }

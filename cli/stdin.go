@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/scenarios"
 )
@@ -29,8 +29,8 @@ func interruptible[T any](ctx context.Context, read func() (T, error)) (T, error
 	}
 }
 
-func (a *app) openRepro(path string) (*explore.Repro, error) {
-	repro, err := interruptible(a.ctx, func() (*explore.Repro, error) { return explore.OpenRepro(path) })
+func (a *app) openRepro(path string) (*store.Repro, error) {
+	repro, err := interruptible(a.ctx, func() (*store.Repro, error) { return store.OpenRepro(path) })
 	if err != nil {
 		return nil, err
 	}

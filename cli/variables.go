@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/base/variables"
 )
 
 // flagsForVariables are the flags that do for a command what these variables do for a Go test.
@@ -23,7 +23,7 @@ func (a *app) checkVariables(c *cobra.Command) error {
 	if c.Hidden { // another command has started it
 		return nil
 	}
-	notes, err := explore.CheckVariables(os.Environ())
+	notes, err := variables.Check(os.Environ())
 	if err != nil && !slices.Contains([]string{"test", "doctor", "replay"}, c.Name()) { // only these run Go tests
 		notes, err = append(notes, err.Error()), nil
 	}

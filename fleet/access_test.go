@@ -120,7 +120,7 @@ func TestConnectWithCredentials(t *testing.T) {
 		if name == accountName {
 			claims.Limits.JetStreamLimits = jwt.JetStreamLimits{MemoryStorage: jwt.NoLimit, DiskStorage: jwt.NoLimit, Streams: jwt.NoLimit, Consumer: jwt.NoLimit}
 		}
-		store(t, accounts, name, encode(t, claims, operator))
+		storeAccount(t, accounts, name, encode(t, claims, operator))
 	}
 	port := serveWith(t, &server.Options{
 		TrustedOperators: []*jwt.OperatorClaims{jwt.NewOperatorClaims(operatorName)}, AccountResolver: accounts, SystemAccount: systemName,
@@ -170,7 +170,7 @@ func encode(t *testing.T, claims jwt.Claims, signer nkeys.KeyPair) string {
 	return text
 }
 
-func store(t *testing.T, accounts server.AccountResolver, name, text string) {
+func storeAccount(t *testing.T, accounts server.AccountResolver, name, text string) {
 	t.Helper()
 	if err := accounts.Store(name, text); err != nil {
 		t.Fatal(err)

@@ -11,6 +11,8 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -21,20 +23,20 @@ func short(text string) string {
 }
 
 // Findings implements [explore.Fleet].
-func (c *client) Findings(ctx context.Context) ([]explore.Finding, error) {
+func (c *client) Findings(ctx context.Context) ([]store.Finding, error) {
 	all, err := c.all(ctx)
 	findings := slices.Concat(slices.Collect(maps.Values(all))...)
-	slices.SortFunc(findings, func(a, b explore.Finding) int { return a.Compare(&b) })
+	slices.SortFunc(findings, func(a, b store.Finding) int { return a.Compare(&b) })
 	return findings, err
 }
 
 // all returns the findings by the key of their property.
-func (c *client) all(ctx context.Context) (map[string][]explore.Finding, error) {
+func (c *client) all(ctx context.Context) (map[string][]store.Finding, error) {
 	keys, err := try(ctx, func(ctx context.Context) ([]string, error) { return c.findings.Keys(ctx) })
 	if err != nil && !errors.Is(err, jetstream.ErrNoKeysFound) {
 		return nil, err
 	}
-	found := make(map[string][]explore.Finding)
+	found := make(map[string][]store.Finding)
 	for _, key := range keys {
 		s, err := c.load(ctx, key)
 		if err != nil {
@@ -66,17 +68,17 @@ func (h *hunt) replay(ctx context.Context, runs explore.Hunt, key string) error 
 	}
 	fails, fixed := make(map[string]bool), make(map[string]bool) // by file
 	for _, f := range s.findings {
-		repro, err := explore.ReadRepro(strings.NewReader(f.Repro))
+		repro, err := store.ReadRepro(strings.NewReader(f.Repro))
 		if err != nil {
 			return err
 		}
-		replay, err := repro.Renew(ctx, explore.Renew{Scenario: runs.Scenario, Ignore: runs.Ignore})
+		replay, err := replayer.Renew(ctx, repro, replayer.Options{Scenario: runs.Scenario, Ignore: runs.Ignore})
 		if err != nil { // it has parameters that this program doesn't know, for example
 			continue
 		}
 		fails[f.Repro], fixed[f.Repro] = replay.SameViolation, replay.Fixed()
 	}
-	return h.change(ctx, key, func(all []explore.Finding) []explore.Finding {
+	return h.change(ctx, key, func(all []store.Finding) []store.Finding {
 		for i := range all {
 			switch f := &all[i]; {
 			case fails[f.Repro]:
@@ -90,6 +92,6 @@ func (h *hunt) replay(ctx context.Context, runs explore.Hunt, key string) error 
 }
 
 // save stores a new finding, or adds it to the one of the same bug.
-func (h *hunt) save(ctx context.Context, found explore.Finding) error {
-	return h.change(ctx, short(found.Property()), func(all []explore.Finding) []explore.Finding { return explore.AddFinding(all, found) })
+func (h *hunt) save(ctx context.Context, found store.Finding) error {
+	return h.change(ctx, short(found.Property()), func(all []store.Finding) []store.Finding { return store.AddFinding(all, found) })
 }

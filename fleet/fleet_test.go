@@ -16,6 +16,8 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"seedbed.example/examples/register"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
@@ -180,7 +182,7 @@ func TestSharedTest(t *testing.T) {
 func TestFindings(t *testing.T) {
 	fleet := embedded(t)
 	w := &explore.Worker{Scenarios: builtin.All(), Log: t.Logf}
-	hunt := func(from uint64) *explore.Finding {
+	hunt := func(from uint64) *store.Finding {
 		h := explore.Hunt{Scenario: builtin.CRDT(), Config: scenarios.Config{Mistake: "crdt.mergeNotCommutative"}, From: from, Seeds: 4}
 		alone := h
 		alone.KeepGoing = true
@@ -195,11 +197,11 @@ func TestFindings(t *testing.T) {
 		if err != nil || len(findings) == 0 {
 			t.Fatal(findings, err)
 		}
-		repro, err := explore.ReadRepro(strings.NewReader(findings[0].Repro))
+		repro, err := store.ReadRepro(strings.NewReader(findings[0].Repro))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if replay, err := repro.Replay(t.Context(), h.Scenario, false); err != nil || !replay.SameTrace {
+		if replay, err := replayer.Exact(t.Context(), repro, h.Scenario, false); err != nil || !replay.SameTrace {
 			t.Errorf("the file of the finding gives another run: %v", err)
 		}
 		return &findings[0]

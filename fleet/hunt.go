@@ -12,13 +12,15 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
 
 // An order is all that a worker must know of a hunt.
 type order struct {
-	explore.HuntSpec
+	store.HuntSpec
 	Seeds   uint64 `json:"seeds"`
 	Program string `json:"program"`          // hash of the executable file
 	Code    string `json:"code"`             // its version, if known
@@ -51,8 +53,8 @@ func (h *hunt) subject(state, kind, name string) string {
 	return fmt.Sprintf("seedbed.%s.%s.%s.%s", h.id, state, kind, name)
 }
 
-func (h *hunt) sighting() explore.Sighting {
-	return explore.Sighting{Hunt: h.id, Code: h.Code, Time: time.Now().UTC()}
+func (h *hunt) sighting() store.Sighting {
+	return store.Sighting{Hunt: h.id, Code: h.Code, Time: time.Now().UTC()}
 }
 
 // define returns a hunt, which may not have started.
@@ -63,9 +65,9 @@ func (c *client) define(ctx context.Context, h *explore.Hunt) (*hunt, error) {
 	if h.Seeds == 0 {
 		return nil, errors.New("a fleet's hunt has a number of seeds, not a duration")
 	}
-	o := order{HuntSpec: h.Define(), Seeds: h.Seeds, Code: explore.CodeVersion()}
+	o := order{HuntSpec: h.Define(), Seeds: h.Seeds, Code: store.CodeVersion()}
 	var err error
-	if o.Program, err = explore.Program(); err != nil {
+	if o.Program, err = executor.Program(); err != nil {
 		return nil, err
 	}
 	if o.Builds, err = h.Builds(ctx); err != nil {
@@ -269,7 +271,7 @@ func (h *hunt) get(ctx context.Context, subject string) (*jetstream.RawStreamMsg
 
 // runs returns the hunt for one of the known scenarios.
 func (h *hunt) runs(known []*scenarios.Scenario) (explore.Hunt, error) {
-	runs, err := h.Hunt(known)
+	runs, err := explore.HuntOf(h.HuntSpec, known)
 	runs.KeepGoing = true
 	return runs, err
 }

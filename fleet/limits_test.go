@@ -11,6 +11,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -83,7 +84,7 @@ func TestValuesLargerThanAMessage(t *testing.T) {
 			if err != nil || len(findings) != 1 || findings[0].Message != want[0].Message {
 				t.Fatalf("%d findings, %v; want one with the whole message", len(findings), err)
 			}
-			if _, err := explore.ReadRepro(strings.NewReader(findings[0].Repro)); err != nil {
+			if _, err := store.ReadRepro(strings.NewReader(findings[0].Repro)); err != nil {
 				t.Error(err)
 			}
 		})
@@ -112,7 +113,7 @@ func TestManyFindingsOfAProperty(t *testing.T) {
 	c := embedded(t).(*client)
 	h := &hunt{client: c}
 	for i := range 5 {
-		found := explore.Finding{Checker: "one", Families: []string{fmt.Sprint(i)}, Repro: strings.Repeat("x", 400_000)}
+		found := store.Finding{Checker: "one", Families: []string{fmt.Sprint(i)}, Repro: strings.Repeat("x", 400_000)}
 		if err := h.save(t.Context(), found); err != nil {
 			t.Fatal(err)
 		}
@@ -247,7 +248,7 @@ func TestWorkersGetTheWholeHunt(t *testing.T) {
 		{Config: scenarios.Config{EventLimit: 1000}},
 		{Config: scenarios.Config{Parameters: map[string]string{"span": "1s"}}},
 	}
-	want := make(map[string]explore.HuntSpec)
+	want := make(map[string]store.HuntSpec)
 	for _, h := range hunts {
 		h.Scenario, h.Seeds = s, 2
 		joined, _ := mustJoin(t, c, h)

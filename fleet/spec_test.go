@@ -7,6 +7,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
@@ -19,8 +21,8 @@ func TestAnyHuntReachesAWorker(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		draw := choice.NewStream(choice.Seed(rapid.Uint64().Draw(rt, "faults")), "test", "plan")
 		plans := []faults.Plan{nil, {}, faults.DrawAny(draw, faults.Shape{Nodes: 1, Span: time.Second})}
-		want := explore.HuntSpec{
-			RunSpec: explore.RunSpec{
+		want := store.HuntSpec{
+			RunSpec: runspec.RunSpec{
 				Scenario:   known[0].ID,
 				Parameters: rapid.SampledFrom([]scenarios.Values{nil, {"span": "1s"}}).Draw(rt, "parameters"),
 				Choices:    rapid.SampledFrom([]choice.Mode{{}, {Benign: true}}).Draw(rt, "choices"),
@@ -35,7 +37,7 @@ func TestAnyHuntReachesAWorker(t *testing.T) {
 			Guarded:  rapid.Uint64().Draw(rt, "guarded"),
 			Ignore:   rapid.SampledFrom([]string{"", `<"a">|b`}).Draw(rt, "ignore"),
 		}
-		h, err := want.Hunt(known)
+		h, err := explore.HuntOf(want, known)
 		if err != nil {
 			rt.Fatal(err)
 		}

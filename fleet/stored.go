@@ -11,7 +11,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"seedbed.example/internal/base/jsonfile"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/store"
 )
 
 // The findings of a property are one value of the bucket. In version 1 of the format it is their list.
@@ -25,7 +25,7 @@ const (
 type (
 	storedFinding struct {
 		Version int `json:"seedbed-finding"`
-		explore.Finding
+		store.Finding
 	}
 	storedReference struct {
 		Version int `json:"seedbed-finding"`
@@ -35,7 +35,7 @@ type (
 
 // A stored is the findings of a property as they were read.
 type stored struct {
-	findings []explore.Finding
+	findings []store.Finding
 	revision uint64    // 0 if there are none
 	large    reference // if they are in pieces
 }
@@ -89,7 +89,7 @@ func (c *client) decode(ctx context.Context, value []byte, s *stored) error {
 	if err := json.Unmarshal(value, &list); err != nil {
 		return fmt.Errorf("want a list of findings: %w", err)
 	}
-	s.findings = make([]explore.Finding, len(list))
+	s.findings = make([]store.Finding, len(list))
 	for i, text := range list {
 		err := jsonfile.CheckVersion(text, findingFormat, largeVersion)
 		if err == nil {
@@ -103,7 +103,7 @@ func (c *client) decode(ctx context.Context, value []byte, s *stored) error {
 }
 
 // encode returns the value for findings. If they are large, it stores their pieces.
-func (c *client) encode(ctx context.Context, findings []explore.Finding) ([]byte, error) {
+func (c *client) encode(ctx context.Context, findings []store.Finding) ([]byte, error) {
 	list := make([]storedFinding, len(findings))
 	for i, f := range findings {
 		list[i] = storedFinding{listVersion, f}
@@ -128,7 +128,7 @@ func (c *client) encode(ctx context.Context, findings []explore.Finding) ([]byte
 }
 
 // change changes the findings of a property, which others may be changing too.
-func (c *client) change(ctx context.Context, key string, how func([]explore.Finding) []explore.Finding) error {
+func (c *client) change(ctx context.Context, key string, how func([]store.Finding) []store.Finding) error {
 	for {
 		old, err := c.load(ctx, key)
 		if err != nil {

@@ -10,6 +10,11 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -99,7 +104,9 @@ func (h *hunt) seeds(ctx context.Context, runs explore.Hunt, m jetstream.Msg, _ 
 
 // undecided returns the result of seeds that could not be run.
 func undecided(from, n uint64, why string) *explore.Part {
-	return &explore.Part{From: from, Tally: explore.Tally{Runs: n}, Unknown: []uint64{from}, Undecided: why}
+	return &explore.Part{
+		From: from, Tally: judge.Tally{Runs: n}, Unknown: []uint64{from}, Undecided: reason.New(reason.Incomplete, why),
+	}
 }
 
 // run runs seeds. There is more than one part if a run does not end: it stops a hunt.
@@ -192,25 +199,24 @@ func (h *hunt) finding(ctx context.Context, runs explore.Hunt, m jetstream.Msg, 
 
 // shrink shrinks a failure and adds it to the findings.
 func (h *hunt) shrink(ctx context.Context, runs explore.Hunt, data []byte, log func(string, ...any)) error {
-	var failure explore.Failure
+	var failure store.Failure
 	if err := h.unpack(ctx, data, &failure); err != nil {
 		return err
 	}
-	shrink := explore.Shrink{Scenario: runs.Scenario, Workers: runs.Workers, Ignore: runs.Ignore, Process: runs.Process}
-	shrunk, err := shrink.Run(ctx, failure.Config())
-	if errors.Is(err, explore.ErrNothing) {
+	c, err := triage.Triage{Shrink: runs.Shrink()}.Run(ctx, triage.Failure{Config: failure.Config()})
+	if errors.Is(err, shrinker.ErrNothing) {
 		return fmt.Errorf("seed %d has failed, and now it holds: something outside of the simulation has an influence; see the doctor command", failure.Seed)
 	}
 	if err != nil {
 		return err
 	}
-	if shrunk.Late {
+	if c.Shrunk.Late {
 		log("%s: the time for shrinking seed %d ran out, so a smaller run may fail too", h.Scenario, failure.Seed)
 	}
-	if shrunk.Abandoned != nil {
-		log("%s: seed %d: %v", h.Scenario, failure.Seed, shrunk.Abandoned)
+	if c.Shrunk.Abandoned != nil {
+		log("%s: seed %d: %v", h.Scenario, failure.Seed, c.Shrunk.Abandoned)
 	}
-	found, err := explore.NewFinding(shrunk, failure.Seed, h.sighting())
+	found, err := c.Finding(h.sighting())
 	if err != nil {
 		return err
 	}

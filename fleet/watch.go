@@ -10,6 +10,7 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
+	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -52,24 +53,24 @@ func (c *client) Run(ctx context.Context, h explore.Hunt, w *explore.Worker) (*e
 
 // conclude adds to a report why watching or working has ended, or returns that as an error.
 func conclude(ctx context.Context, report *explore.Report, err error) error {
-	reason := ""
+	why := ""
 	switch abandoned := new(abandonedError); {
 	case err == nil, errors.Is(err, context.Canceled), errors.Is(err, ctx.Err()):
 		return nil
 	case errors.Is(err, jetstream.ErrStreamNotFound):
 		return errors.New("the hunt was canceled")
 	case errors.As(err, &abandoned):
-		reason = err.Error()
+		why = err.Error()
 	case errors.Is(err, context.DeadlineExceeded): // of a request
-		reason = fmt.Sprintf("the server of the fleet does not answer: %v", err)
+		why = fmt.Sprintf("the server of the fleet does not answer: %v", err)
 	default:
 		return err
 	}
 	if report.Runs < report.Wanted {
-		report.Doubt(reason)
+		report.Doubt(reason.New(reason.Incomplete, why))
 	}
-	if report.Reason() != reason {
-		report.Notes = append(report.Notes, reason)
+	if report.Reason() != why {
+		report.Notes = append(report.Notes, why)
 	}
 	return nil
 }

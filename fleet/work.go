@@ -11,6 +11,7 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
@@ -68,7 +69,7 @@ func (c *client) Work(ctx context.Context, w explore.Worker) error {
 
 // open returns the hunts of this program that are not over.
 func (c *client) open(ctx context.Context, w explore.Worker, known map[string]bool) (hunts []*hunt, err error) {
-	own, err := explore.Program()
+	own, err := executor.Program()
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/workload"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 )
@@ -23,8 +22,8 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 	if !own {
 		m = builtInModel(any(model).(string))
 	}
-	if used, ok := w.Context().Value(usedModel{}).(*models.Model); ok {
-		*used = m
+	if run, ok := runOf(w); ok {
+		run.model = m
 	}
 	return func() (checkers.Verdict, []checkers.Violation) {
 		steps := checkSteps + stepsPerOperation*int64(w.History().Len())
@@ -44,15 +43,12 @@ func Satisfies(w *sim.World, p workload.Property) func() (checkers.Verdict, []ch
 		if err != nil {
 			panic(err.Error())
 		}
-		if run, ok := w.Context().Value(friend.RunKey{}).(*friend.Run); ok {
-			run.Undecided = result.Reason
+		if run, ok := runOf(w); ok {
+			run.Undecided(result.Reason)
 		}
 		return result.Verdict, result.Violations
 	}
 }
-
-// usedModel is the key of a context's value: the address of [Result.Model].
-type usedModel struct{}
 
 func builtInModel(id string) models.Model {
 	m, ok := models.Find(id)

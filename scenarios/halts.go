@@ -65,3 +65,15 @@ func (r *run) awaitStarts(heal func()) {
 		}
 	}
 }
+
+// awaitPrograms reports a program that exits with an error at every start, even if no client needs it. It may wait
+// for any other server, so all of them are healed first.
+func (r *run) awaitPrograms() {
+	heal := func() { r.injector.Heal(r.servers) }
+	// A program is right to refuse damaged data, and what Build has imposed on the servers outside the core remains.
+	if len(r.injector.DamagedDisks()) > 0 || r.setup.Heal != nil && len(r.core) < len(r.servers) {
+		heal = nil
+	}
+	r.awaitStarts(heal)
+	r.world.AwaitPrograms(r.setup.Bound, heal, r.setup.MayExit...)
+}

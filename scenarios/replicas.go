@@ -71,14 +71,11 @@ func NewReplicas(w *sim.World, sequence string, replicas ...string) *Replicas {
 	r := &Replicas{
 		world: w, sequence: sequence, names: slices.Clone(replicas), first: make(map[uint64]report), calm: sim.MaxTime,
 	}
-	if all, ok := w.Context().Value(madeReplicas{}).(*[]*Replicas); ok {
-		*all = append(*all, r)
+	if run, ok := runOf(w); ok {
+		run.sequences = append(run.sequences, r)
 	}
 	return r
 }
-
-// madeReplicas is the key of a context's value: the address of the list of all [Replicas] of a run.
-type madeReplicas struct{}
 
 // noteComparisons makes a test fail whose replicas are never compared in any run. Those that only have to catch up
 // need no values.

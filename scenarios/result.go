@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/reason"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -12,6 +13,8 @@ import (
 
 // A Result is the outcome of one run.
 type Result struct {
+	resultDoor
+
 	Scenario   string
 	Config     Config
 	Values     Values // every parameter
@@ -36,6 +39,8 @@ type Result struct {
 
 	injector   *faults.Injector
 	overridden *choice.Overridden // nil without overrides
+	reasonKind reason.Kind        // of Reason
+	confirmed  bool               // the run repeats one that has failed
 }
 
 // NotInjected returns the entries of the plan that did not occur.

@@ -16,6 +16,8 @@ import (
 // planted. [Scenario.Run] runs it once. [New] returns a scenario for a function that
 // builds a world.
 type Scenario struct {
+	scenarioDoor
+
 	ID         string
 	Summary    string
 	Model      string            // the sequential model that its history is checked against, "" for none

@@ -21,6 +21,8 @@ import (
 // Faults are injected into all servers, which must be added to the world before any
 // client. All clients must finish, or the run violates liveness.
 type Setup struct {
+	setupDoor
+
 	Workload Workload // clients besides those that were added with [sim.World.Go]
 
 	// Check judges the run after it has ended without a violation; by default it
@@ -70,6 +72,10 @@ type Setup struct {
 	// the servers outside the core end too, and each replica must reach the highest position that any has reported by
 	// then. It violates liveness if none of those behind gets further within Bound, or if one keeps restoring snapshots.
 	CatchUp []*Replicas
+
+	// See [friendSetup.SetFaults].
+	faulty  int
+	ownPlan faults.Plan
 }
 
 // applyParameters sets the fields from the parameters of the run, or to their defaults. Values
@@ -202,54 +208,4 @@ func (s *Setup) shape(servers int) faults.Shape {
 		AllNeeded: s.core(servers) == servers,
 		MaxDown:   s.MaxDown, MaxDrift: cmp.Or(s.MaxDrift, faults.DefaultMaxDrift), MaxOffset: s.MaxOffset,
 	}
-}
-
-// waiting describes the clients that have not finished, a line for each call that they
-// wait in, and then each server.
-func waiting(w *sim.World) string {
-	var calls []string // in the order of the clients
-	clients := make(map[string][]string)
-	for _, id := range w.Clients() {
-		if in := w.Waiting(id); in != "" {
-			if clients[in] == nil {
-				calls = append(calls, in)
-			}
-			clients[in] = append(clients[in], w.Name(id))
-		}
-	}
-	var lines []string
-	for _, in := range calls {
-		verb := "waits"
-		if len(clients[in]) > 1 {
-			verb = "wait"
-		}
-		lines = append(lines, fmt.Sprintf("%s %s in %s", strings.Join(clients[in], ", "), verb, in))
-	}
-	for _, id := range w.Servers() {
-		lines = append(lines, fmt.Sprintf("%s: %s", w.Name(id), status(w, id)))
-	}
-	return strings.Join(lines, "\n")
-}
-
-// status describes a server: by its own method Status, if it has one.
-func status(w *sim.World, id sim.NodeID) string {
-	if !w.Up(id) {
-		if reason := w.HaltReason(id); reason != nil {
-			if program, ok := reason.(interface{ LastOutput() string }); ok {
-				return fmt.Sprintf("down, it halted: %v\n%s", reason, program.LastOutput())
-			}
-			return "down, it halted: " + reason.Error()
-		}
-		return "down"
-	}
-	if node, ok := w.Node(id).(interface{ Status() string }); ok {
-		return node.Status()
-	}
-	if program, ok := w.Node(id).(interface{ Ended() string }); ok && w.HasMachines() && program.Ended() != "" {
-		return program.Ended()
-	}
-	if in := w.Waiting(id); in != "" {
-		return "waits in " + in
-	}
-	return "up"
 }

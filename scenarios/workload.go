@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steer"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -118,7 +119,7 @@ type clients struct {
 
 // start adds the clients to a world that has its servers.
 func (l *clients) start() {
-	l.script = steer.Of(l.world.Context())
+	l.script = friend.Of(l.world).Surroundings().Script
 	if l.ListLength > 0 {
 		l.appends = make(map[int]int)
 	}

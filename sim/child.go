@@ -11,6 +11,7 @@ import (
 	"strings"
 	"syscall"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/machine"
@@ -29,7 +30,9 @@ func (w *World) build(c *Command) *child.Binary { return w.buildWith(c, false) }
 // buildWith is build with the race detector, if race is set.
 func (w *World) buildWith(c *Command, race bool) *child.Binary {
 	if w.children == nil {
-		w.children, w.releaseChildren = child.Of(w.Context()), child.Keep()
+		w.children = &child.Run{Options: w.surroundings.Processes}
+		w.watch().Children.Store(w.children)
+		w.releaseChildren = child.Keep()
 	}
 	defer machine.Building()()
 	programBuilds.Add(1)
@@ -158,7 +161,7 @@ func (p *inChild) Died(d child.Death) {
 
 // Unsupported implements [child.System].
 func (p *inChild) Unsupported(what string, stack []runtime.Frame) {
-	p.world.Violate("unsupported", what, "%s %s, which no simulated machine can: %s\n%s",
+	friend.Of(p.world).Unsupported(what, "%s %s, which no simulated machine can: %s\n%s",
 		p.name, what, ownLineOf(stack), formatFrames(stack))
 	p.kill()
 }

@@ -1,6 +1,9 @@
 package sim
 
-import "seedbed.example/internal/base/friend"
+import (
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/reason"
+)
 
 // A friendWorld has the methods of a [World] that only packages of this module call: see [friend.Of]. Nodes are their
 // numbers. A fault calls hit whenever it has an effect, and lasts until the function that it has returned is called.
@@ -31,4 +34,9 @@ func (w friendWorld) Life(node int) uint32 { return w.actor(NodeID(node)).life()
 // with the actor's name.
 func (a *actor) noteEffect(kind, text string) uint64 {
 	return a.world.trace.add(a.localNow(), FaultEvent, a.world.cause, a.id, 0, kind, text)
+}
+
+// Unsupported ends the run because its code needs something that the simulation does not have. Its verdict is unknown.
+func (w friendWorld) Unsupported(what, format string, args ...any) {
+	w.Violate(string(reason.Unsupported), what, format, args...)
 }

@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/machine"
 )
@@ -197,12 +198,12 @@ func (p *inProcess) MayPause(long int64) bool {
 // Unsupported implements [machine.System].
 func (p *inProcess) Unsupported(what string) {
 	stack := callers(1)
-	p.world.Violate("unsupported", what, "%s %s, which no simulated machine can: %s\n%s", p.name, what, ownLine(stack), handlerFrames(stack))
+	friend.Of(p.world).Unsupported(what, "%s %s, which no simulated machine can: %s\n%s", p.name, what, ownLine(stack), handlerFrames(stack))
 	machine.Leave()
 }
 
 // Shares implements [machine.System].
 func (p *inProcess) Shares(kind, what string) {
 	stack := callers(1)
-	p.world.Violate("unsupported", kind, "%s %s.\n%s\n%s", p.name, what, machine.Advice, handlerFrames(stack))
+	friend.Of(p.world).Unsupported(kind, "%s %s.\n%s\n%s", p.name, what, machine.Advice, handlerFrames(stack))
 }

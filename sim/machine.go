@@ -13,6 +13,7 @@ import (
 	"unsafe"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/network/tcp"
 )
@@ -85,11 +86,8 @@ func (w *World) addMachine() {
 		w.cannotRun(fmt.Errorf("no machines: %w", err))
 	}
 	w.machines = true
-	ctx := w.options.Context
-	if w.trace != nil { // somebody will read this run
-		ctx = machine.Thorough(ctx)
-	}
-	machine.Begin(ctx, func() []unsafe.Pointer {
+	thorough := w.surroundings.Thorough || w.trace != nil // somebody will read a recorded run
+	machine.Begin(&w.watch().Claim, thorough, func() []unsafe.Pointer {
 		objects := []unsafe.Pointer{unsafe.Pointer(w)}
 		for _, a := range w.actors[1:] {
 			if objects = append(objects, unsafe.Pointer(a)); a.process != nil {
@@ -187,9 +185,9 @@ func (w *World) wakeMachines() {
 
 // doubt returns a violation, or why it proves nothing about the programs of machines.
 func (w *World) doubt(v Violation) Violation {
-	if w.machines && !w.ended && v.Checker != "unsupported" {
+	if w.machines && !w.ended && v.Checker != string(reason.Unsupported) {
 		if why := machine.Doubt(v.Checker + ": " + v.Message); why != "" {
-			return Violation{Checker: "unsupported", Kind: "needs a goroutine of the test", Message: why, At: v.At}
+			return Violation{Checker: string(reason.Unsupported), Kind: "needs a goroutine of the test", Message: why, At: v.At}
 		}
 	}
 	return v

@@ -8,6 +8,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/network"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -103,7 +104,8 @@ type World struct {
 	again        bool // see Repeat
 	noMachines   error
 
-	connections connections
+	connections  connections
+	surroundings surroundings.Run
 
 	children        *child.Run // nil if there is no Program
 	releaseChildren func()

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/guest/child"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 )
 
@@ -29,12 +29,11 @@ func (p *property) debug(t testing.TB, config scenarios.Config) {
 		}
 	}
 	run := func(start int) (map[string]int, error) {
-		ctx, _ := child.With(t.Context(), child.Options{New: true, Debug: name, DebugStart: start})
-		result, err := explore.Run(ctx, p.scenario, config)
+		result, err := executor.Executor{Scenario: p.scenario}.Debug(t.Context(), config, name, start)
 		if err != nil {
 			return nil, err
 		}
-		return child.Of(result.World.Context()).Starts(), nil
+		return friend.Of(result.World).Children().Starts(), nil
 	}
 	starts, err := run(0)
 	switch {
@@ -58,7 +57,7 @@ func (p *property) debug(t testing.TB, config scenarios.Config) {
 // debugLine returns the line of a report that says how to debug the program which a violation names first, or "".
 // The command needs no seed, since the saved failure runs first.
 func (p *property) debugLine(r *scenarios.Result) string {
-	names := slices.Sorted(maps.Keys(child.Of(r.World.Context()).Starts()))
+	names := slices.Sorted(maps.Keys(friend.Of(r.World).Children().Starts()))
 	if len(names) == 0 {
 		return ""
 	}

@@ -2,23 +2,19 @@ package simtest
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 	"unicode"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/base/atomicfile"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/models"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/history"
@@ -32,56 +28,6 @@ const (
 	maxOperations     = 5
 	maxReportLines    = 40 // of all of these and the explanation
 )
-
-// fail shrinks a failing run, saves it, and fails the test with a report. What begins
-// the report, and command runs the original run again.
-func (p *property) fail(t testing.TB, config scenarios.Config, what, command string) {
-	t.Helper()
-	began := time.Now()
-	result, err := explore.Run(t.Context(), p.scenario, config)
-	if err != nil {
-		t.Fatalf("%s, and can't be repeated: %v\n\nRun again: %s", what, withKnownNames(err), command)
-	}
-	again := func(r *scenarios.Result) {
-		t.Helper()
-		if r.Verdict != checkers.Violated {
-			t.Fatalf("%s, and holds when it runs again: the run depends on something outside of its world, "+
-				"such as the order of a map or a package variable\n\nRun again: %s", what, command)
-		}
-	}
-	again(result)
-	shrink := explore.Shrink{Scenario: p.scenario, Ignore: p.settings.ignore}
-	shrink.Slow = func(r *scenarios.Result) { announce(t, firstReport(r, what, command)) }
-	if p.served != "" { // a fuzz test has no worker processes
-		shrink.Process = p.worker
-	}
-	shrunk, err := shrink.From(shrinkContext(t, time.Since(began)), result)
-	if err != nil {
-		t.Fatal(withKnownNames(err))
-	}
-	path := filepath.Join(savedDir(p.test), reproName(shrunk.Result))
-	if err := explore.NewRepro(shrunk.Result).SaveAs(path); err != nil {
-		t.Errorf("this failure could not be saved: %v", err)
-	}
-	brief := fmt.Sprintf("%s\n    %s%s\n\nRun again: %s\nSaved:     %s (runs first from now on)",
-		what, described(shrunk.Result), size(shrunk), command, fromRoot(path))
-	if stuck := new(explore.StuckError); errors.As(shrunk.Abandoned, &stuck) { // so the run can't be recorded
-		t.Fatal(brief)
-	}
-	recorded := shrunk.Result.Config
-	recorded.Record = true
-	if shrunk.Result, err = explore.Run(t.Context(), p.scenario, recorded); err == nil {
-		again(shrunk.Result)
-		err = p.writeTrace(shrunk.Result)
-	}
-	if err != nil {
-		t.Errorf("%s\n\nThe run could not be recorded: %v", brief, err)
-		return
-	}
-	t.Error(report(shrunk, what, command+p.debugLine(shrunk.Result),
-		p.page(t, shrunk.Result, path), path))
-	p.debug(t, recorded)
-}
 
 // firstReport is what is known about a failure before it is shrunk.
 func firstReport(r *scenarios.Result, what, command string) string {
@@ -100,30 +46,17 @@ func announce(t testing.TB, text string) {
 }
 
 // report returns everything that is printed about a failure, in about 50 lines.
-func report(shrunk *explore.Shrunk, what, command, page, path string) string {
-	return fmt.Sprintf("%s\n    %s%s\n\nRun again: %s\nPage:      %s\nSaved:     %s (runs first from now on)",
-		what, explained(shrunk.Result), size(shrunk), command, page, fromRoot(path))
+func report(c *triage.Case, what, command, page string) string {
+	return fmt.Sprintf("%s\n    %s%s\n\nRun again: %s\nPage:      %s%s",
+		what, explained(c.Result), size(c), command, page, savedLine(c))
 }
 
-// shrinkContext ends before the go command kills the test. It leaves time for the runs that confirm and record the
-// result, which are no longer than the failing run.
-func shrinkContext(t testing.TB, run time.Duration) context.Context {
-	if os.Getenv("SEEDBED_INTERNAL_NO_SHRINKING") != "" { // for the tests of the lessons, which have many failures
-		ctx, stop := context.WithCancel(t.Context())
-		stop()
-		return ctx
+// savedLine returns the last line of a report, or "" if the failure could not be saved.
+func savedLine(c *triage.Case) string {
+	if c.Path == "" {
+		return ""
 	}
-	test, ok := t.(*testing.T) // a fuzz test does not tell its deadline
-	if !ok {
-		return t.Context()
-	}
-	deadline, ok := test.Deadline()
-	if !ok {
-		return t.Context()
-	}
-	ctx, stop := context.WithDeadline(t.Context(), deadline.Add(-time.Second-5*run))
-	t.Cleanup(stop)
-	return ctx
+	return "\nSaved:     " + fromRoot(c.Path) + " (runs first from now on)"
 }
 
 // explained describes a failing run that was recorded, and how it happened. If there is no room for
@@ -214,9 +147,13 @@ func operation(op *history.Operation) string {
 }
 
 // size compares the shrunk run with the original one.
-func size(s *explore.Shrunk) string {
+func size(c *triage.Case) string {
+	s := c.Shrunk
+	if s == nil {
+		return ""
+	}
 	faults := "faults"
-	if len(explain.UnplannedFaults(s.Result)) > 0 { // the report lists them too
+	if len(explain.UnplannedFaults(c.Result)) > 0 { // the report lists them too
 		faults = "planned faults"
 	}
 	late := ""
@@ -237,18 +174,18 @@ func size(s *explore.Shrunk) string {
 }
 
 // reproName returns a file name for a failing run: the violation, the seed, the hash.
-func reproName(r *scenarios.Result) string {
+func reproName(r *store.Repro) string {
 	const maxLength = 40
 	what := strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {
 			return unicode.ToLower(r)
 		}
 		return '-'
-	}, strings.TrimSpace(r.Violations[0].Checker+" "+r.Violations[0].Kind))
+	}, strings.TrimSpace(r.Violation.Checker+" "+r.Violation.Kind))
 	if runes := []rune(what); len(runes) > maxLength {
 		what = string(runes[:maxLength])
 	}
-	return fmt.Sprintf("%s-%d-%v.repro.json", what, r.Config.Seed, r.Hash.String()[:8])
+	return fmt.Sprintf("%s-%d-%v.repro.json", what, r.Seed, r.TraceHash.String()[:8])
 }
 
 // indented indents all lines but the first by four spaces.

@@ -8,7 +8,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -16,7 +19,7 @@ import (
 )
 
 // longFailure is a failing run with far too much to report.
-func longFailure() *explore.Shrunk {
+func longFailure() *triage.Case {
 	w := sim.NewWorld(sim.Options{})
 	r := &scenarios.Result{World: w, Violations: []checkers.Violation{
 		{Checker: "panic", Message: "node 1 panicked" + strings.Repeat("\n  a frame", 200)},
@@ -30,11 +33,12 @@ func longFailure() *explore.Shrunk {
 		}
 	}
 	r.Operations = 100
-	return &explore.Shrunk{Result: r, Runs: 321, Minimal: true, Before: explore.Size{Faults: 100, Operations: 100}, After: explore.Size{Faults: 7, Operations: 12}}
+	shrunk := &shrinker.Shrunk{Result: r, Runs: 321, Minimal: true, Before: shrinker.Size{Faults: 100, Operations: 100}, After: shrinker.Size{Faults: 7, Operations: 12}}
+	return &triage.Case{Result: r, Shrunk: shrunk, Path: "file"}
 }
 
 func TestReportHasLessThanFiftyLines(t *testing.T) {
-	text := report(longFailure(), "seed 7 failed", "command", "page", "file")
+	text := report(longFailure(), "seed 7 failed", "command", "page")
 	if n := strings.Count(text, "\n") + 1; n >= 50 || n < 20 {
 		t.Errorf("%d lines:\n%s", n, text)
 	}
@@ -66,14 +70,14 @@ func TestLastOperationsIncludeThatOfEachClient(t *testing.T) {
 }
 
 func TestSavedFileIsNamedAfterItsViolation(t *testing.T) {
-	r := &scenarios.Result{Config: scenarios.Config{Seed: 42}, Hash: 0xfedcba9876543210}
+	r := &store.Repro{RunSpec: runspec.RunSpec{Seed: 42}, TraceHash: 0xfedcba9876543210}
 	for _, c := range []struct{ checker, kind, want string }{
 		{"linearizability", "", "linearizability-42-fedcba98.repro.json"},
 		{"event limit", "", "event-limit-42-fedcba98.repro.json"},
 		{"always", "a/../b: Überlauf", "always-a----b--überlauf-42-fedcba98.repro.json"},
 		{"always", strings.Repeat("ü", 100), "always-" + strings.Repeat("ü", 33) + "-42-fedcba98.repro.json"},
 	} {
-		r.Violations = []checkers.Violation{{Checker: c.checker, Kind: c.kind}}
+		r.Violation = &checkers.Violation{Checker: c.checker, Kind: c.kind}
 		if diff := cmp.Diff(c.want, reproName(r)); diff != "" {
 			t.Error(diff)
 		}

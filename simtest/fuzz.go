@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/guest/child"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -28,7 +28,7 @@ import (
 func Fuzz(f *testing.F, world World) {
 	f.Helper()
 	checkVariables(f)
-	defer child.Keep()()
+	defer executor.KeepProcesses()()
 	p := newProperty(f.Name(), world)
 	if fuzzing() {
 		limitMinimizing(flag.CommandLine)
@@ -106,7 +106,7 @@ func randomInput(seed choice.Seed) fuzzInput {
 // fuzz runs the world with one input.
 func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	source := newByteSource(plan, choices)
-	result, err := explore.Run(t.Context(), p.scenario, scenarios.Config{Source: source})
+	result, err := executor.Run(t.Context(), p.scenario, scenarios.Config{Source: source})
 	switch {
 	case err != nil:
 		t.Fatal(withKnownNames(err))
@@ -117,7 +117,7 @@ func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	case fuzzing(): // the go command minimizes the input and saves it
 		t.Fatal(described(result))
 	default:
-		p.fail(t, source.config(result), "this input failed", testCommand(t.Name()))
+		p.fail(t, triage.Failure{Config: source.config(result)}, "this input failed", testCommand(t.Name()))
 	}
 }
 

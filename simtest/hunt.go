@@ -13,6 +13,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
@@ -83,7 +84,7 @@ func (p *property) newHunt() explore.Hunt {
 
 // worker returns the command for a worker process of the hunt.
 func (p *property) worker(ctx context.Context) *exec.Cmd {
-	return explore.Process(ctx, p.served, flagsFor(p.test)...)
+	return executor.Process(ctx, p.served, flagsFor(p.test)...)
 }
 
 // flagsFor returns the arguments with which another process of this binary runs a test: the flags of
@@ -166,14 +167,15 @@ func progress(t testing.TB, interval time.Duration) func(*explore.Report) {
 // late if its time was up before it ended.
 func (p *property) judge(t *testing.T, r *explore.Report, late bool) {
 	t.Helper()
-	for _, f := range r.Failures {
+	if len(r.Failures) > 0 {
+		f := r.Failures[0]
 		t.Run(seedTest(f.Seed), func(t *testing.T) {
 			t.Helper()
 			command := p.commandFor(f.Seed, f.AfterRuns)
 			if r.Stuck {
 				t.Fatalf("%s\n\nRun again: %s", prose.Abridge(f.Violations[0].Message, maxViolationLines), command)
 			}
-			p.fail(t, f.Config(), fmt.Sprintf("seed %d failed (run %d)", f.Seed, f.AfterRuns), command)
+			p.fail(t, r.FirstFailure(), fmt.Sprintf("seed %d failed (run %d)", f.Seed, f.AfterRuns), command)
 		})
 	}
 	for _, note := range r.Notes {

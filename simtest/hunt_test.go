@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/sim"
 )
@@ -25,7 +26,7 @@ func (l *logger) Logf(format string, args ...any) {
 func (l *logger) Errorf(format string, args ...any) { l.Logf(format, args...) }
 
 func TestMissingCoverageFailsTheTest(t *testing.T) {
-	report := &explore.Report{Tally: explore.Tally{
+	report := &explore.Report{Tally: judge.Tally{
 		Runs: coverageRuns, Injected: map[string]int{"crash": 7, "pause": 0, "slow": 0},
 		Missed:     map[string]int{"pause": coverageRuns, "slow": 3}, // few runs had a profile with slow nodes
 		Situations: []sim.Situation{{Name: "a snapshot", Asked: 9}, {Name: "a leader", Asked: 9, Held: 1}},
@@ -47,8 +48,8 @@ func TestProgressIsLoggedOncePerInterval(t *testing.T) {
 	often, seldom := &logger{}, &logger{}
 	logOften, logSeldom := progress(often, 0), progress(seldom, time.Hour)
 	for runs := range uint64(3) {
-		logOften(&explore.Report{Tally: explore.Tally{Runs: runs}})
-		logSeldom(&explore.Report{Tally: explore.Tally{Runs: runs}})
+		logOften(&explore.Report{Tally: judge.Tally{Runs: runs}})
+		logSeldom(&explore.Report{Tally: judge.Tally{Runs: runs}})
 	}
 	var got []string
 	for _, line := range often.lines {

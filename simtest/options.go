@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
@@ -133,7 +134,7 @@ func (s *settings) addParameters(parameters map[string]string, scenario *scenari
 	for _, name := range slices.Sorted(maps.Keys(parameters)) {
 		assignments = append(assignments, name+"="+parameters[name])
 	}
-	config, notes, err := explore.ReadParameters(assignments)
+	config, notes, err := runspec.ReadParameters(assignments)
 	if s.notes = append(s.notes, notes...); err == nil {
 		err = scenario.Check(config)
 	}

@@ -1,16 +1,16 @@
 package simtest
 
 import (
-	"context"
 	"fmt"
 	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/guest/child"
-	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/guest/surroundings"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -26,11 +26,12 @@ import (
 func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	t.Helper()
 	checkVariables(t)
-	defer child.Keep()()
+	defer executor.KeepProcesses()()
 	rapid.Check(t, func(rt *rapid.T) {
 		source := newRapidSource(rt)
+		w := scenarios.NewWorld(sim.Options{Choices: source})
 		// A property can't be repeated, so its machines must be kept apart at the first attempt.
-		w := scenarios.NewWorld(sim.Options{Choices: source, Context: machine.Thorough(context.Background())})
+		friend.Of(w).SetSurroundings(surroundings.Run{Thorough: true})
 		defer w.Close()
 		defer source.rethrow()
 		property(rt, w)

@@ -10,8 +10,9 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/guest/child"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -47,7 +48,7 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	if seeds == 0 {
 		t.Fatal("simtest.Seeds(0) tests nothing: want at least 1")
 	}
-	defer child.Keep()()
+	defer executor.KeepProcesses()()
 	p := newProperty(t.Name(), world)
 	if err := p.scenario.Check(settings.config); err != nil {
 		t.Fatalf("%s: %v", setVariable, withKnownNames(err))
@@ -60,9 +61,9 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	}
 	settings.config.Mixed = true
 	p.settings, p.served, p.wantsFaults = settings, nextRun(t), o.wantFaults()
-	switch served := explore.Served(); {
+	switch served := executor.Served(); {
 	case served == p.served: // for the hunt of another process
-		if err := explore.Serve(t.Context(), p.scenario); err != nil {
+		if err := executor.Serve(t.Context(), p.scenario); err != nil {
 			t.Fatal(err)
 		}
 	case served != "":
@@ -129,15 +130,15 @@ func (p *property) runOne(t *testing.T) {
 	seed := p.settings.seed
 	config := p.firstRun(t, seed)
 	config.Record, config.Guard = true, true
-	result, err := explore.Run(t.Context(), p.scenario, config)
+	result, err := executor.Run(t.Context(), p.scenario, config)
 	if err != nil {
 		t.Fatal(withKnownNames(err))
 	}
-	explore.JudgeAlone(result)
+	judge.Alone(result)
 	if testing.Verbose() {
 		t.Logf("trace of seed %d:\n%v", seed, result.World.Trace())
 	}
-	known := result.Verdict == checkers.Violated && explore.Known(p.settings.known, result.Violations)
+	known := result.Verdict == checkers.Violated && judge.Known(p.settings.known, result.Violations)
 	if result.Verdict != checkers.Violated || known { // otherwise that of the shrunk run is written
 		if err := p.writeTrace(result); err != nil {
 			t.Error(err)
@@ -151,7 +152,7 @@ func (p *property) runOne(t *testing.T) {
 		config.Guard = result.Violations[0].Guarded()
 		t.Run(seedTest(seed), func(t *testing.T) {
 			t.Helper()
-			p.fail(t, config, fmt.Sprintf("seed %d failed", seed), p.commandFor(seed, 1))
+			p.fail(t, triage.Failure{Config: config}, fmt.Sprintf("seed %d failed", seed), p.commandFor(seed, 1))
 		})
 	case result.Verdict == checkers.Unknown:
 		t.Errorf("seed %d: unknown: %s", seed, result.Reason)

@@ -13,7 +13,11 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
 )
 
 // saved returns the repro files of a test, sorted by name.
@@ -66,7 +70,7 @@ func (p *property) runSaved(t *testing.T) (hunt bool) {
 // the file no longer applies, rerun returns a message for the caller to report.
 func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale string) {
 	t.Helper()
-	repro, err := explore.OpenRepro(file)
+	repro, err := store.OpenRepro(file)
 	if err != nil {
 		t.Error(err)
 		return true, ""
@@ -75,9 +79,9 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Errorf("%s: %v", fromRoot(file), withKnownNames(err))
 		return true, ""
 	}
-	replay, err := repro.Renew(t.Context(), explore.Renew{Scenario: p.scenario, Record: true,
+	replay, err := replayer.Renew(t.Context(), repro, replayer.Options{Scenario: p.scenario, Record: true,
 		Ignore: p.settings.ignore})
-	if stuck := (*explore.StuckError)(nil); errors.As(err, &stuck) {
+	if stuck := (*executor.StuckError)(nil); errors.As(err, &stuck) {
 		t.Errorf("%s: %v", fromRoot(file), err)
 		return true, ""
 	}
@@ -90,8 +94,8 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		}
 	}
 	switch {
-	case replay.Result.Verdict == checkers.Violated && explore.Known(p.settings.ignore, replay.Result.Violations):
-		if own := repro.Violation; own != nil && !explore.Known(p.settings.ignore, []checkers.Violation{*own}) {
+	case replay.Result.Verdict == checkers.Violated && judge.Known(p.settings.ignore, replay.Result.Violations):
+		if own := repro.Violation; own != nil && !judge.Known(p.settings.ignore, []checkers.Violation{*own}) {
 			return false, staleMessage(file, fmt.Sprintf("unknown: its run ends with another failure, which %s hides: %s",
 				p.settings.ignoredBy, prose.FirstLines(replay.Result.Violations[0].Message, 1)))
 		}
@@ -101,7 +105,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 			"Keep the new file in its place: rm %s", fromRoot(file), replay.Renewal, quote(fromRoot(file)))
 		config := replay.Result.Config
 		config.Record = false
-		p.fail(t, config, what, command)
+		p.fail(t, triage.Failure{Config: config}, what, command)
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated:
 		t.Errorf("%s still fails\n    %s\n\nRun again: %s\nPage:      %s",

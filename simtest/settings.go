@@ -12,8 +12,10 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/variables"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/search/doctor"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
 
@@ -62,7 +64,7 @@ type settings struct {
 // checkVariables ends the test if a variable is misspelled: it would test something else than it was asked to.
 func checkVariables(t testing.TB) {
 	t.Helper()
-	notes, err := explore.CheckVariables(os.Environ())
+	notes, err := variables.Check(os.Environ())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +109,7 @@ func readSettings(getenv func(string) string) (settings, error) {
 	}
 	var err error
 	if s.set = getenv(setVariable); s.set != "" {
-		if s.config, s.notes, err = explore.ReadParameters(strings.Fields(s.set)); err != nil {
+		if s.config, s.notes, err = runspec.ReadParameters(strings.Fields(s.set)); err != nil {
 			bad = append(bad, fmt.Errorf("%s: %w", setVariable, withKnownNames(err)))
 		}
 	}
@@ -134,7 +136,7 @@ func readSettings(getenv func(string) string) (settings, error) {
 // go first with each.
 func strategies() []string {
 	var ids []string
-	for _, s := range explore.Strategies() {
+	for _, s := range strategy.All() {
 		if s.ID != "replay" {
 			ids = append(ids, s.ID)
 		}

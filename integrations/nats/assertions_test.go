@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -32,7 +32,7 @@ func TestAssertionsAreReported(t *testing.T) {
 	})
 	const seeds = 20
 	for seed := range uint64(seeds) {
-		result, err := explore.Run(t.Context(), scenario, scenarios.Config{Seed: seed})
+		result, err := executor.Run(t.Context(), scenario, scenarios.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,7 +13,7 @@ import (
 	"testing/fstest"
 	"time"
 
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/simtest"
@@ -49,7 +49,7 @@ func TestNATSAssertions(t *testing.T) {
 	})
 	excused := make(map[string]int)
 	for seed := range uint64(*diskSeeds) {
-		result, err := explore.Run(t.Context(), scenario, scenarios.Config{Seed: seed, Record: true})
+		result, err := executor.Run(t.Context(), scenario, scenarios.Config{Seed: seed, Record: true})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,7 +13,8 @@ import (
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/guest/child"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -38,11 +39,11 @@ func BenchmarkHunts(b *testing.B) {
 	for hunt := uint64(1); b.Loop(); hunt++ {
 		began, found := cpuTime(b), make(map[string]time.Duration)
 		for seed := hunt * 1_000_000; len(found) < len(bugs) && cpuTime(b)-began < limit; seed++ {
-			r, err := explore.Run(b.Context(), s, scenarios.Config{Seed: seed})
+			r, err := executor.Run(b.Context(), s, scenarios.Config{Seed: seed})
 			if err != nil {
 				b.Fatalf("seed %d: %v", seed, err)
 			}
-			if runs++; r.Verdict == checkers.Holds || explore.Known(others, r.Violations) {
+			if runs++; r.Verdict == checkers.Holds || judge.Known(others, r.Violations) {
 				continue
 			}
 			bug, message := "", r.Reason

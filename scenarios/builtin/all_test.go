@@ -10,7 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
@@ -129,7 +129,7 @@ func TestMistakesAreDetected(t *testing.T) {
 // seedsToDetect returns the first thousand seeds. Without the tag "slow", the one of the stored run of the mistake
 // goes first.
 func seedsToDetect(t *testing.T, mistake string) (seeds []uint64) {
-	repro, err := explore.OpenRepro("../../internal/search/explore/testdata/repros/" + mistake + ".repro.json")
+	repro, err := store.OpenRepro("../../internal/search/explore/testdata/repros/" + mistake + ".repro.json")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/protocols/replication/dynamo"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -76,7 +76,7 @@ func buildDynamo(w *sim.World, values scenarios.Values, planted string) scenario
 // key until it gets an answer.
 func (c *dynamoCluster) client(p *scenarios.Client, client *dynamo.Client, retries int) {
 	p.Each(func(i int) {
-		if server := steer.Of(c.world.Context()).Server(p.Number); server != 0 {
+		if server := friend.Of(c.world).Surroundings().Script.Server(p.Number); server != 0 {
 			client.Prefer(sim.NodeID(server))
 		}
 		draw := p.Rand("operation")

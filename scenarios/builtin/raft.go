@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/protocols/raft"
 	"seedbed.example/protocols/raft/kv"
 	"seedbed.example/scenarios"
@@ -43,7 +43,7 @@ func buildRaft(w *sim.World, values scenarios.Values, planted string) scenarios.
 	w.DescribeWith(kv.Describe)
 	rules := raft.Correct()
 	raft.Mistakes().Plant(planted, rules)
-	if script := steer.Of(w.Context()); script != nil && script.NoCheckQuorum && planted != "" {
+	if script := friend.Of(w).Surroundings().Script; script != nil && script.NoCheckQuorum && planted != "" {
 		rules.StepDownWithoutQuorum = false
 	}
 	c.addServers(rules, raft.NewInvariants(violates(w)))

@@ -18,7 +18,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
@@ -95,7 +99,7 @@ func TestFilesOfVersions(t *testing.T) {
 
 // runBinary runs a world without faults.
 func runBinary(t *testing.T, build func(w *sim.World)) (*scenarios.Result, error) {
-	return explore.Run(t.Context(), scenarios.New("binary", func(w *sim.World) scenarios.Setup {
+	return executor.Run(t.Context(), scenarios.New("binary", func(w *sim.World) scenarios.Setup {
 		build(w)
 		return scenarios.Setup{Faults: "calm"}
 	}), scenarios.Config{})
@@ -308,10 +312,10 @@ func TestFailureOfABinaryIsConfirmedAndSaved(t *testing.T) {
 	if err != nil || r.Verdict != checkers.Violated {
 		t.Fatalf("got %v, %v", r, err)
 	}
-	if child.Of(r.World.Context()).Reused() {
+	if friend.Of(r.World).Children().Reused() {
 		t.Error("the failure is that of reused processes")
 	}
-	repro := explore.NewRepro(r)
+	repro := store.NewRepro(r)
 	builds := repro.Versions.Programs
 	if len(builds) != 1 || !strings.HasSuffix(builds[0].Package, "/testdata/program") || builds[0].Sources == "" {
 		t.Fatalf("the repro names %+v", builds)
@@ -320,7 +324,7 @@ func TestFailureOfABinaryIsConfirmedAndSaved(t *testing.T) {
 		if other {
 			builds[0].Flags += " -race"
 		}
-		replay, err := repro.Replay(t.Context(), s, false)
+		replay, err := replayer.Exact(t.Context(), repro, s, false)
 		if err != nil || !replay.SameTrace || replay.OtherVersions != other {
 			t.Errorf("replay with other flags %v: %+v, %v", other, replay, err)
 		}

@@ -11,8 +11,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -118,7 +118,7 @@ func TestBugOfANewVersionShrinksToOneUpgrade(t *testing.T) {
 		`{"at":"0.2s","for":"100ms","fault":"stop","node":2,"grace":"1s"}`,
 		`{"at":"1s","fault":"upgrade","nodes":[2,1],"version":1,"every":"1s","grace":"500ms","down":"10ms"}`,
 		`{"at":"4s","fault":"rollback","nodes":[1,2],"every":"100ms","grace":"50ms"}`)}
-	shrunk, err := explore.Shrink{Scenario: s}.Run(t.Context(), config)
+	shrunk, err := shrinker.Shrink{Scenario: s}.Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}

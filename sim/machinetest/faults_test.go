@@ -13,8 +13,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -150,14 +152,14 @@ func TestRepeatedRequestIsFoundAndExplained(t *testing.T) {
 func huntAndShrink(t *testing.T, s *scenarios.Scenario, seeds uint64) *scenarios.Result {
 	t.Helper()
 	for seed := range seeds {
-		shrunk, err := explore.Shrink{Scenario: s, Workers: 1, Runs: 60}.Run(t.Context(), scenarios.Config{Seed: seed})
-		if errors.Is(err, explore.ErrNothing) {
+		shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1, Runs: 60}.Run(t.Context(), scenarios.Config{Seed: seed})
+		if errors.Is(err, shrinker.ErrNothing) {
 			continue
 		}
 		if err != nil {
 			t.Fatal(err)
 		}
-		replay, err := explore.NewRepro(shrunk.Result).Replay(t.Context(), s, true)
+		replay, err := replayer.Exact(t.Context(), store.NewRepro(shrunk.Result), s, true)
 		if err != nil || !replay.SameViolation || !replay.SameTrace {
 			t.Fatalf("the replay is %+v, error %v", replay, err)
 		}

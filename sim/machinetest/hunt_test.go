@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -20,8 +21,8 @@ func TestHuntDoesNotDependOnWorkerProcesses(t *testing.T) {
 		w.Machine("server", unsynced)
 		return scenarios.Setup{Span: 2 * time.Second, Faults: "crash"}
 	})
-	if explore.Served() == "idle" {
-		if err := explore.Serve(t.Context(), scenario); err != nil {
+	if executor.Served() == "idle" {
+		if err := executor.Serve(t.Context(), scenario); err != nil {
 			t.Fatal(err)
 		}
 		return
@@ -33,7 +34,7 @@ func TestHuntDoesNotDependOnWorkerProcesses(t *testing.T) {
 			t.Fatal(err)
 		}
 		h.Workers = 3
-		h.Process = func(ctx context.Context) *exec.Cmd { return explore.Process(ctx, "idle", "-test.run=^"+t.Name()+"$") }
+		h.Process = func(ctx context.Context) *exec.Cmd { return executor.Process(ctx, "idle", "-test.run=^"+t.Name()+"$") }
 		shared, err := h.Run(t.Context())
 		if err != nil {
 			t.Fatal(err)

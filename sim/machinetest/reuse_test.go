@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
@@ -32,7 +33,7 @@ func inSecondLife(t *testing.T, f func(process int)) func(*sim.World) {
 			w.At(time.Duration(i+1)*15*time.Millisecond, func() {
 				ids := slices.DeleteFunc(children(t), func(id string) bool { return slices.Contains(before, id) })
 				process, err := strconv.Atoi(strings.Join(ids, " "))
-				if err != nil || !child.Of(w.Context()).Reused() {
+				if err != nil || !friend.Of(w).Children().Reused() {
 					t.Errorf("the children are %q, want one that is reused", ids)
 					return
 				}
@@ -86,7 +87,7 @@ func TestReusedProcessesGiveTheSameRuns(t *testing.T) {
 			if runs[i].Verdict != checkers.Holds || runs[i].Answered == 0 {
 				t.Fatalf("seed %d: %v %v, %d answers", seed, runs[i].Verdict, runs[i].Violations, runs[i].Answered)
 			}
-			if reused := child.Of(runs[i].World.Context()).Reused(); reused != (i == 0) && seed > 0 {
+			if reused := friend.Of(runs[i].World).Children().Reused(); reused != (i == 0) && seed > 0 {
 				t.Errorf("seed %d, recorded %v: processes were reused: %v", seed, i == 1, reused)
 			}
 		}
@@ -110,7 +111,7 @@ func TestFailureOfReusedProcessesAloneIsUnknown(t *testing.T) {
 	r, err := runBinary(t, func(w *sim.World) {
 		w.Go("a", func(p *sim.Process) {
 			p.Always("it works", errors.Join(p.Exec(binary("exit", "0")), p.Exec(binary("exit", "0"))) == nil)
-			p.Always("the process is new", !child.Of(w.Context()).Reused())
+			p.Always("the process is new", !friend.Of(w).Children().Reused())
 		})
 	})
 	if err != nil || r.Verdict != checkers.Unknown {

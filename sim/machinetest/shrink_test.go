@@ -16,7 +16,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -31,7 +33,7 @@ const markVariable = "MARK"
 // again once it has restarted this many times.
 func fragile(restarts int, delay time.Duration) *scenarios.Scenario {
 	return scenarios.New("fragile", func(w *sim.World) scenarios.Setup {
-		if explore.Served() != "" { //seedbed:allow it does not change the run
+		if executor.Served() != "" { //seedbed:allow it does not change the run
 			os.WriteFile(os.Getenv(markVariable), nil, 0o666) //seedbed:allow it does not change the run
 		}
 		starts := 0
@@ -69,10 +71,10 @@ func crashes(n int) (plan faults.Plan) {
 }
 
 func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
-	s := explore.Shrink{Scenario: fragile(1, 0), Workers: 1, Runs: 60}
-	if explore.Served() == "fragile" {
+	s := shrinker.Shrink{Scenario: fragile(1, 0), Workers: 1, Runs: 60}
+	if executor.Served() == "fragile" {
 		os.WriteFile(os.Getenv(markVariable)+".started", nil, 0)
-		if err := explore.Serve(t.Context(), s.Scenario); err != nil {
+		if err := executor.Serve(t.Context(), s.Scenario); err != nil {
 			t.Fatal(err)
 		}
 		return
@@ -84,7 +86,7 @@ func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.Workers, s.Process = 2, func(ctx context.Context) *exec.Cmd {
-		return explore.Process(ctx, "fragile", "-test.run=^"+t.Name()+"$")
+		return executor.Process(ctx, "fragile", "-test.run=^"+t.Name()+"$")
 	}
 	started := os.Getenv(markVariable) + ".started"
 	if err := syscall.Mkfifo(started, 0o666); err != nil {
@@ -93,12 +95,12 @@ func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
 	const attempts = 20 // on a busy computer, a shrink may end before its worker serves
 	for range attempts {
 		wait := sync.OnceFunc(func() { os.ReadFile(started) })
-		s.Progress = func(*explore.Shrunk) { wait() }
+		s.Progress = func(*shrinker.Shrunk) { wait() }
 		shared, err := s.Run(t.Context(), config)
 		if err != nil {
 			t.Fatal(err)
 		}
-		want, got := explore.NewRepro(alone.Result), explore.NewRepro(shared.Result)
+		want, got := store.NewRepro(alone.Result), store.NewRepro(shared.Result)
 		if !reflect.DeepEqual(got, want) || shared.Runs != alone.Runs || shared.After.Faults != 1 {
 			t.Fatalf("got %+v after %d runs, want one fault and %+v after %d", got, shared.Runs, want, alone.Runs)
 		}
@@ -111,7 +113,7 @@ func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
 
 func TestShrinkDoesNotWaitForAWorkerThatNeverServes(t *testing.T) {
 	silent := func(ctx context.Context) *exec.Cmd { return exec.CommandContext(ctx, "tail", "-f", os.DevNull) }
-	s := explore.Shrink{Scenario: fragile(1, 0), Workers: 2, Runs: 30, Process: silent}
+	s := shrinker.Shrink{Scenario: fragile(1, 0), Workers: 2, Runs: 30, Process: silent}
 	shrunk, err := s.Run(t.Context(), scenarios.Config{Plan: crashes(6)})
 	if err != nil || shrunk.Late || shrunk.After.Faults != 1 {
 		t.Errorf("got %+v, %v, want one fault in time", shrunk, err)
@@ -120,7 +122,7 @@ func TestShrinkDoesNotWaitForAWorkerThatNeverServes(t *testing.T) {
 
 // The budget ends with one crash, which fails only with the shorter bound.
 func TestShrinkKeepsTheLastRunThatFailsWithTheFullBound(t *testing.T) {
-	s := explore.Shrink{Scenario: fragile(2, 10*time.Second), Workers: 1, Runs: 10}
+	s := shrinker.Shrink{Scenario: fragile(2, 10*time.Second), Workers: 1, Runs: 10}
 	shrunk, err := s.Run(t.Context(), scenarios.Config{Plan: crashes(9)})
 	if err != nil {
 		t.Fatal(err)
@@ -135,10 +137,10 @@ func TestShrinkKeepsTheLastRunThatFailsWithTheFullBound(t *testing.T) {
 func TestShrinkTellsSlowFromStuck(t *testing.T) {
 	for delay, fewer := range map[time.Duration]bool{0: true, 10 * time.Second: false} {
 		announced, shortened := false, false
-		shrunk, err := explore.Shrink{
+		shrunk, err := shrinker.Shrink{
 			Scenario: fragile(2, delay), Workers: 1, Runs: 150,
 			Slow:     func(*scenarios.Result) { announced = true },
-			Progress: func(s *explore.Shrunk) { shortened = s.Result.Values["bound"] != "30s" },
+			Progress: func(s *shrinker.Shrunk) { shortened = s.Result.Values["bound"] != "30s" },
 		}.Run(t.Context(), scenarios.Config{Plan: crashes(4)})
 		if err != nil {
 			t.Fatal(err)
@@ -180,7 +182,7 @@ func TestShrinkAimsOneFaultInsteadOfTwoTimedOnes(t *testing.T) {
 			break
 		}
 	}
-	shrunk, err := explore.Shrink{Scenario: s, Workers: 1, Runs: 100}.Run(t.Context(), config)
+	shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1, Runs: 100}.Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}

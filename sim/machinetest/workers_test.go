@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -48,12 +50,12 @@ func TestCommandsOfWorkersAreMadeBeforeAnyRun(t *testing.T) {
 	if _, err := hunt.Run(t.Context()); err != nil || late.Load() {
 		t.Errorf("hunt: got the error %v, and a late command: %t", err, late.Load())
 	}
-	result, err := explore.Run(t.Context(), scenario, scenarios.Config{Plan: crashes(2)})
+	result, err := executor.Run(t.Context(), scenario, scenarios.Config{Plan: crashes(2)})
 	if err != nil {
 		t.Fatal(err)
 	}
 	ran.Store(false)
-	shrink := explore.Shrink{Scenario: scenario, Workers: 8, Runs: 10, Process: process}
+	shrink := shrinker.Shrink{Scenario: scenario, Workers: 8, Runs: 10, Process: process}
 	if _, err := shrink.From(t.Context(), result); err != nil || late.Load() {
 		t.Errorf("shrink: got the error %v, and a late command: %t", err, late.Load())
 	}
@@ -61,7 +63,7 @@ func TestCommandsOfWorkersAreMadeBeforeAnyRun(t *testing.T) {
 
 // The hunt ends while the run of its worker never would.
 func TestWorkerCleansUpWhenItsHuntEnds(t *testing.T) {
-	served := explore.Served() == "endless"
+	served := executor.Served() == "endless"
 	if !served {
 		t.Setenv(markVariable, filepath.Join(t.TempDir(), "mark"))
 	}
@@ -76,7 +78,7 @@ func TestWorkerCleansUpWhenItsHuntEnds(t *testing.T) {
 	})
 	if served {
 		t.Cleanup(func() { os.WriteFile(mark, []byte("cleaned up"), 0o666) })
-		if err := explore.Serve(t.Context(), scenario); err != nil {
+		if err := executor.Serve(t.Context(), scenario); err != nil {
 			t.Fatal(err)
 		}
 		return
@@ -92,7 +94,7 @@ func TestWorkerCleansUpWhenItsHuntEnds(t *testing.T) {
 	}()
 	hunt := explore.Hunt{Scenario: scenario, Workers: 2}
 	hunt.Process = func(ctx context.Context) *exec.Cmd {
-		return explore.Process(ctx, "endless", "-test.run=^"+t.Name()+"$")
+		return executor.Process(ctx, "endless", "-test.run=^"+t.Name()+"$")
 	}
 	if _, err := hunt.Run(ctx); err != nil {
 		t.Fatal(err)
@@ -104,10 +106,10 @@ func TestWorkerCleansUpWhenItsHuntEnds(t *testing.T) {
 
 // inOwnProcess runs a test again in a new process, and returns true there. A machine spins as long as its process lives.
 func inOwnProcess(t *testing.T) bool {
-	if explore.Served() == t.Name() {
+	if executor.Served() == t.Name() {
 		return true
 	}
-	process := explore.Process(t.Context(), t.Name(), "-test.run=^"+t.Name()+"$", "-test.v", "-test.timeout=1m")
+	process := executor.Process(t.Context(), t.Name(), "-test.run=^"+t.Name()+"$", "-test.v", "-test.timeout=1m")
 	if output, err := process.CombinedOutput(); err != nil || !strings.Contains(string(output), "--- PASS") {
 		t.Errorf("%v:\n%s", err, output)
 	}
@@ -128,7 +130,7 @@ func TestRunDoesNotWaitForAnInterruptedOneThatSpins(t *testing.T) {
 	if _, err := hunt.Run(ctx); err != nil {
 		t.Fatal(err)
 	}
-	_, err := explore.Run(t.Context(), restarting(func(int) {}), scenarios.Config{})
+	_, err := executor.Run(t.Context(), restarting(func(int) {}), scenarios.Config{})
 	if err == nil || !strings.Contains(err.Error(), "an earlier one does not end") {
 		t.Errorf("the next run has the error %v", err)
 	}
@@ -145,12 +147,12 @@ func TestShrinkEndsWhenAMachineSpins(t *testing.T) {
 			panic("on purpose")
 		}
 	})
-	shrink := explore.Shrink{Scenario: scenario, Workers: 1, StuckAfter: time.Second}
+	shrink := shrinker.Shrink{Scenario: scenario, Workers: 1, StuckAfter: time.Second}
 	shrunk, err := shrink.Run(t.Context(), scenarios.Config{Plan: crashes(2)})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if stuck := new(explore.StuckError); !errors.As(shrunk.Abandoned, &stuck) || len(shrunk.Result.Plan) != 2 {
+	if stuck := new(executor.StuckError); !errors.As(shrunk.Abandoned, &stuck) || len(shrunk.Result.Plan) != 2 {
 		t.Errorf("got the plan %v because of %v, want the given run", shrunk.Result.Plan, shrunk.Abandoned)
 	}
 	_, err = explore.Hunt{Scenario: restarting(func(int) {}), Seeds: 1}.Run(t.Context())
@@ -184,7 +186,7 @@ func TestHuntReportsASpinningSeedForWhichAnEarlierOneWaits(t *testing.T) {
 	if !report.Stuck || report.Failures[0].Seed != 1 || len(report.Unknown) != 1 {
 		t.Errorf("got the failures %v and the unknown seeds %v", report.Failures, report.Unknown)
 	}
-	groups, ungrouped, err := explore.Grouping{Shrink: explore.Shrink{Scenario: scenario}}.Groups(t.Context(), report.Failures)
+	groups, ungrouped, err := shrinker.Grouping{Shrink: shrinker.Shrink{Scenario: scenario}}.Groups(t.Context(), report.Failures)
 	if err != nil || len(groups) != 0 || len(ungrouped) != 1 {
 		t.Errorf("got the groups %v, the other failures %v and the error %v", groups, ungrouped, err)
 	}
@@ -192,7 +194,7 @@ func TestHuntReportsASpinningSeedForWhichAnEarlierOneWaits(t *testing.T) {
 
 // A failure counts only when the hunt's own process has repeated it, and a later seed spins there.
 func TestHuntNotesAFailureThatASpinningSeedKeepsUnconfirmed(t *testing.T) {
-	served := explore.Served() == "unconfirmed"
+	served := executor.Served() == "unconfirmed"
 	if !served {
 		if !inOwnProcess(t) {
 			return
@@ -235,14 +237,14 @@ func TestHuntNotesAFailureThatASpinningSeedKeepsUnconfirmed(t *testing.T) {
 		return scenarios.Setup{Span: time.Second, Faults: "calm"}
 	})
 	if served {
-		if err := explore.Serve(t.Context(), scenario); err != nil {
+		if err := executor.Serve(t.Context(), scenario); err != nil {
 			t.Fatal(err)
 		}
 		return
 	}
 	hunt := explore.Hunt{Scenario: scenario, Workers: 2, StuckAfter: time.Second}
 	hunt.Process = func(ctx context.Context) *exec.Cmd {
-		return explore.Process(ctx, "unconfirmed", "-test.run=^"+t.Name()+"$")
+		return executor.Process(ctx, "unconfirmed", "-test.run=^"+t.Name()+"$")
 	}
 	report, err := hunt.Run(t.Context())
 	if err != nil {

@@ -56,7 +56,10 @@ func (d *Database) prepare(url string, o *Options) (err error) {
 	if slices.ContainsFunc(d.world.Servers(), func(id sim.NodeID) bool { return d.world.Name(id) == d.address.host }) {
 		return fmt.Errorf("the world has a server called %s already: want another host in the URL", d.address.host)
 	}
-	scenario, _ := d.world.Context().Value(friend.ScenarioKey{}).(string)
+	scenario := ""
+	if driver := friend.Of(d.world).Surroundings().Driver; driver != nil {
+		scenario = driver.ScenarioID()
+	}
 	config, err := o.config(d.address, scenario)
 	if err != nil {
 		return err
@@ -131,6 +134,6 @@ func (d *Database) checkServer(during string) {
 func (d *Database) refuse(why string) {
 	if !d.refused {
 		d.refused = true
-		d.world.Violate("unsupported", "postgres", "%s: %s", d.address.host, why)
+		friend.Of(d.world).Unsupported("postgres", "%s: %s", d.address.host, why)
 	}
 }

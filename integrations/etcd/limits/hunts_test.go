@@ -12,7 +12,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -28,7 +28,7 @@ func BenchmarkHunts(b *testing.B) {
 	s := scenarios.New("limits", world(&seen))
 	hunt := func(from uint64) time.Duration {
 		for seed, began := from, cpuTime(b); cpuTime(b)-began < limit; seed++ {
-			r, err := explore.Run(b.Context(), s, scenarios.Config{Seed: seed})
+			r, err := executor.Run(b.Context(), s, scenarios.Config{Seed: seed})
 			switch {
 			case err != nil:
 				b.Fatalf("seed %d: %v", seed, err)

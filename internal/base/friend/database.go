@@ -35,6 +35,3 @@ const SQL = "sql"
 
 // DatabasePoints are the points that a database reaches for each transaction that has written.
 var DatabasePoints = []string{"commit", "commit done"}
-
-// ScenarioKey is the key of the scenario's ID in the context of a world.
-type ScenarioKey struct{}

@@ -17,13 +17,3 @@ type Piped struct {
 	// Traced reports whether a line of the standard error belongs in the trace.
 	Traced func(line []byte) bool
 }
-
-// RunKey is the key of a *[Run] in the context of a scenario's world.
-type RunKey struct{}
-
-// A Run is what a scenario can say about its run beyond its Setup.
-type Run struct {
-	Faulty    int    // if it is not 0, only so many of the first servers get faults
-	Plan      any    // a faults.Plan that replaces the one which the profile would draw
-	Undecided string // why the check could not decide
-}

@@ -78,3 +78,16 @@ func Rate(rate float64) string {
 	}
 	return fmt.Sprintf("%.*f", decimals, rate)
 }
+
+// List returns an indented line for each of the first items. Each begins with a newline and what.
+func List(what string, items []string) string {
+	const shown = 10
+	text := ""
+	for _, item := range items[:min(shown, len(items))] {
+		text += "\n  " + what + item
+	}
+	if more := len(items) - shown; more > 0 {
+		text += fmt.Sprintf("\n  %s%d more", what, more)
+	}
+	return text
+}

@@ -3,7 +3,6 @@
 package steer
 
 import (
-	"context"
 	"time"
 )
 
@@ -33,19 +32,6 @@ type Request struct {
 	// The run sets these: whether the client has begun it, and the length of the history before and after it.
 	Begun         bool
 	Before, After int
-}
-
-type scriptKey struct{}
-
-// With returns a context in which runs follow a script.
-func With(ctx context.Context, s *Script) context.Context {
-	return context.WithValue(ctx, scriptKey{}, s)
-}
-
-// Of returns the script of a context, or nil.
-func Of(ctx context.Context) *Script {
-	s, _ := ctx.Value(scriptKey{}).(*Script)
-	return s
 }
 
 // Server returns the server for the request that a client has begun last, or 0. The script may be nil.

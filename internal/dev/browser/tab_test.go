@@ -14,9 +14,10 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/chart"
 	pages "seedbed.example/internal/report/page"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 )
@@ -57,7 +58,7 @@ func reproPage(t *testing.T, mistake string) string {
 	if mistake == "README" {
 		path = "testdata/stale-read.repro.json"
 	}
-	repro, err := explore.OpenRepro(path)
+	repro, err := store.OpenRepro(path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +66,7 @@ func reproPage(t *testing.T, mistake string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	replay, err := repro.Replay(t.Context(), scenario, true)
+	replay, err := replayer.Exact(t.Context(), repro, scenario, true)
 	if err != nil {
 		t.Fatal(err)
 	}

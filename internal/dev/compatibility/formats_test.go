@@ -16,7 +16,7 @@ import (
 	"time"
 
 	seedbedmodule "seedbed.example/internal/base/module"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/internal/teach/playground"
@@ -37,7 +37,7 @@ func unmarshal[T any](t *testing.T, text string) (value T) {
 func openRepro(t *testing.T, file string) { checkRepro(t, read(t, file)) }
 
 func checkRepro(t *testing.T, text []byte) {
-	repro, err := explore.ReadRepro(bytes.NewReader(text))
+	repro, err := store.ReadRepro(bytes.NewReader(text))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,9 @@ import (
 
 	"golang.org/x/exp/stats"
 
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
@@ -20,14 +23,14 @@ import (
 func shrinks(ctx context.Context, starts int, match string) (string, error) {
 	rows := table{{"bug", "faults", "shrunk", "operations", "shrunk", "scripted", "runs", "minimal"}}
 	err := eachMistake(match, func(scenario *scenarios.Scenario, m mistake.Mistake) error {
-		var all []*explore.Shrunk
+		var all []*shrinker.Shrunk
 		minimal := 0
 		for start := range uint64(starts) {
 			config, err := failing(ctx, scenario, m.ID, start*explore.SeedDistance)
 			if err != nil {
 				return err
 			}
-			s, err := explore.Shrink{Scenario: scenario}.Run(ctx, config)
+			s, err := shrinker.Shrink{Scenario: scenario}.Run(ctx, config)
 			if err != nil {
 				return err
 			}
@@ -42,12 +45,12 @@ func shrinks(ctx context.Context, starts int, match string) (string, error) {
 		}
 		row := []string{
 			"`" + m.ID + "`",
-			medianAndRange(all, func(s *explore.Shrunk) int { return s.Before.Faults }),
-			medianAndRange(all, func(s *explore.Shrunk) int { return s.After.Faults }),
-			medianAndRange(all, func(s *explore.Shrunk) int { return s.Before.Operations }),
-			medianAndRange(all, func(s *explore.Shrunk) int { return s.After.Operations }),
+			medianAndRange(all, func(s *shrinker.Shrunk) int { return s.Before.Faults }),
+			medianAndRange(all, func(s *shrinker.Shrunk) int { return s.After.Faults }),
+			medianAndRange(all, func(s *shrinker.Shrunk) int { return s.Before.Operations }),
+			medianAndRange(all, func(s *shrinker.Shrunk) int { return s.After.Operations }),
 			script,
-			count(uint64(stats.Median(collect(all, func(s *explore.Shrunk) int { return s.Runs })))),
+			count(uint64(stats.Median(collect(all, func(s *shrinker.Shrunk) int { return s.Runs })))),
 			fmt.Sprintf("%d of %d", minimal, starts),
 		}
 		rows = append(rows, row)
@@ -76,14 +79,14 @@ const scripted = "internal/search/explore/testdata/scripted"
 
 // scriptedSize formats the faults and operations of the scripted repro of a mistake, if there is one.
 func scriptedSize(ctx context.Context, s *scenarios.Scenario, mistake string) (string, error) {
-	repro, err := explore.OpenRepro(filepath.Join(filepath.FromSlash(scripted), mistake+".repro.json"))
+	repro, err := store.OpenRepro(filepath.Join(filepath.FromSlash(scripted), mistake+".repro.json"))
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", nil
 	}
 	if err != nil {
 		return "", err
 	}
-	replay, err := repro.Replay(ctx, s, false)
+	replay, err := replayer.Exact(ctx, repro, s, false)
 	if err != nil {
 		return "", err
 	}

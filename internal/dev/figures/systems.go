@@ -34,7 +34,7 @@ type system struct {
 
 const ignoredSyncs = "TestIgnoredSyncsAreNoticed"
 
-func store(name, module, test, file string) system {
+func storeSystem(name, module, test, file string) system {
 	return system{
 		name: name, release: release{dir: stores, module: module}, tests: []string{test}, strict: []string{test}, names: name != "pebble",
 		control: ignoredSyncs + "/" + name, files: file + "_test.go",
@@ -42,13 +42,13 @@ func store(name, module, test, file string) system {
 }
 
 var systems = []system{
-	store("badger", "github.com/dgraph-io/badger/v4", "TestBadger", "badger"),
-	store("bbolt", "go.etcd.io/bbolt", "TestBbolt", "bbolt"),
-	store("buntdb", "github.com/tidwall/buntdb", "TestBuntDB", "buntdb"),
-	store("goleveldb", "github.com/syndtr/goleveldb", "TestGoleveldb", "goleveldb"),
-	store("pebble", "github.com/cockroachdb/pebble/v2", "TestPebble", "pebble"),
-	store("rosedb-wal", "github.com/rosedblabs/wal", "TestRosedbWAL", "rosedbwal"),
-	store("tidwall-wal", "github.com/tidwall/wal", "TestWAL", "wal"),
+	storeSystem("badger", "github.com/dgraph-io/badger/v4", "TestBadger", "badger"),
+	storeSystem("bbolt", "go.etcd.io/bbolt", "TestBbolt", "bbolt"),
+	storeSystem("buntdb", "github.com/tidwall/buntdb", "TestBuntDB", "buntdb"),
+	storeSystem("goleveldb", "github.com/syndtr/goleveldb", "TestGoleveldb", "goleveldb"),
+	storeSystem("pebble", "github.com/cockroachdb/pebble/v2", "TestPebble", "pebble"),
+	storeSystem("rosedb-wal", "github.com/rosedblabs/wal", "TestRosedbWAL", "rosedbwal"),
+	storeSystem("tidwall-wal", "github.com/tidwall/wal", "TestWAL", "wal"),
 	{
 		name: "etcd's Raft", release: release{dir: etcdraft + "raft37", module: "go.etcd.io/raft/v3"},
 		tests: []string{"TestRaft"}, control: ignoredSyncs, files: "../*.go *.go",

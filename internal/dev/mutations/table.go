@@ -4,6 +4,7 @@ const (
 	builtin  = "scenarios/builtin"
 	compare  = "internal/teach/compare"
 	explore  = "internal/search/explore"
+	shrinker = "internal/pipeline/shrinker"
 	machines = "sim/machinetest"
 )
 
@@ -62,25 +63,25 @@ var table = []mutation{
 		[]tests{{"protocols/transaction", ""}, {builtin, "CorrectProtocolsHold/^transaction"}},
 	},
 	{
-		"fixed-without-failure", explore + "/replay.go",
+		"fixed-without-failure", "internal/pipeline/replayer/replay.go",
 		"checkers.Holds && !r.SameViolation }", "checkers.Holds }",
 		[]tests{{explore, "Fixed"}},
 	},
 	{
-		"versions-without-machines", explore + "/replay.go",
+		"versions-without-machines", "internal/pipeline/replayer/replay.go",
 		`OtherVersions: now.Modules != "" && (`, "OtherVersions: (",
 		[]tests{{explore, "Fixed|Versions|Replay"}, {"cli", "TestReplay"}},
 	},
 	{
-		"shrink-to-other-kind", explore + "/candidates.go",
+		"shrink-to-other-kind", shrinker + "/candidates.go",
 		"r.Violations[0].SameKind(&sh.want)", "r.Violations[0].Checker == sh.want.Checker",
-		[]tests{{explore, "ShrinkRemoves|ShrinkKeepsTheViolated"}},
+		[]tests{{shrinker, "ShrinkRemoves|ShrinkKeepsTheViolated"}},
 	},
 	{
-		"shrink-makes-one-pass", explore + "/minimize.go",
+		"shrink-makes-one-pass", shrinker + "/minimize.go",
 		"sh.shrunk.Minimal = !sh.pass(choices) && sh.running()",
 		"sh.pass(choices)\n\t\tsh.shrunk.Minimal = sh.running()",
-		[]tests{{explore, "ShrinkRepeats"}},
+		[]tests{{shrinker, "ShrinkRepeats"}},
 	},
 	{
 		"cap-counts-after-heal", compare + "/cap.go",

@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/internal/dev/compatibility"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
@@ -78,7 +78,7 @@ func TestPageHasWhatTheReleaseOffers(t *testing.T) {
 func TestEachFieldOfReproFilesIsDescribed(t *testing.T) {
 	_, text, _ := strings.Cut(read(t, page), "\n### Repro files\n")
 	text, _, _ = strings.Cut(text, "\n#### ")
-	for _, f := range reflect.VisibleFields(reflect.TypeFor[explore.Repro]()) {
+	for _, f := range reflect.VisibleFields(reflect.TypeFor[store.Repro]()) {
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 		if f.IsExported() && !f.Anonymous && !strings.Contains(text, code(name)) {
 			t.Errorf("the field %s is not described", name)

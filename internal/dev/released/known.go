@@ -7,8 +7,9 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -45,14 +46,14 @@ func KnownFailures(t *testing.T, world func(w *sim.World) scenarios.Setup, patte
 }
 
 func stillFails(t *testing.T, world func(w *sim.World) scenarios.Setup, file string) {
-	repro, err := explore.OpenRepro(file)
+	repro, err := store.OpenRepro(file)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if repro.Violation == nil {
 		t.Fatalf("%s has no violation", file)
 	}
-	replay, err := repro.Replay(t.Context(), scenarios.New(repro.Scenario, world), testing.Verbose())
+	replay, err := replayer.Exact(t.Context(), repro, scenarios.New(repro.Scenario, world), testing.Verbose())
 	if err != nil {
 		t.Fatalf("%s: %v", file, err)
 	}

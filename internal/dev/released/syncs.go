@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -26,7 +26,7 @@ func IgnoredSyncs(t *testing.T, world func(w *sim.World) scenarios.Setup) {
 			faults.Inject(w, w.Servers(), crashes(w.Servers(), cmp.Or(setup.Span, 5*time.Second), ignored))
 			return setup
 		})
-		result, err := explore.Run(t.Context(), scenario, scenarios.Config{Seed: seed})
+		result, err := executor.Run(t.Context(), scenario, scenarios.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -166,9 +166,6 @@ func (p *process) close() {
 // Interrupt ends the program that the run is waiting for, and returns its name and the stack of its running goroutine.
 // It returns "" if there is none. Any goroutine may call it.
 func (r *Run) Interrupt() string {
-	if inner := r.inner.Load(); inner != nil {
-		return inner.Interrupt()
-	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	p := r.waiting.Swap(nil)

@@ -3,7 +3,6 @@
 package child
 
 import (
-	"context"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -14,7 +13,6 @@ type Run struct {
 	Options
 
 	reused  atomic.Bool
-	inner   atomic.Pointer[Run]
 	waiting atomic.Pointer[process] // whose turn it is
 
 	mu     sync.Mutex
@@ -28,8 +26,6 @@ type Run struct {
 type Options struct {
 	// New gives each life a new process.
 	New bool
-	// Unconfirmed says that a failure need not be repeated in new processes, because it will not be reported.
-	Unconfirmed bool
 	// Debug is the name of a program, and DebugStart the start of it, from 1, that runs under a debugger.
 	Debug      string
 	DebugStart int
@@ -45,34 +41,11 @@ type Build struct {
 	Sources string `json:"sources"`           // a hash of its files that are in no released module
 }
 
-type runKey struct{}
-
-// With returns a context for a world, and the run that it has. If the given context has a run too, that one stands for
-// the new one in [Run.Interrupt] and [Run.Builds].
-func With(ctx context.Context, o Options) (context.Context, *Run) {
-	r := &Run{Options: o}
-	if outer, ok := ctx.Value(runKey{}).(*Run); ok {
-		outer.inner.Store(r)
-	}
-	return context.WithValue(ctx, runKey{}, r), r
-}
-
-// Of returns the run of a context. If there is none, it returns a new one.
-func Of(ctx context.Context) *Run {
-	if r, ok := ctx.Value(runKey{}).(*Run); ok {
-		return r
-	}
-	return new(Run)
-}
-
 // Reused reports whether a life has had the process of an earlier one.
 func (r *Run) Reused() bool { return r.reused.Load() }
 
 // Builds returns the binaries that the run could start.
 func (r *Run) Builds() []Build {
-	if inner := r.inner.Load(); inner != nil {
-		return inner.Builds()
-	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.Clone(r.builds)

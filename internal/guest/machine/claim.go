@@ -1,7 +1,6 @@
 package machine
 
 import (
-	"context"
 	"fmt"
 	"sync/atomic"
 )
@@ -13,23 +12,8 @@ type Claim struct {
 	stuck atomic.Pointer[error]
 }
 
-type claimKey struct{}
-
 // holder is the claim of the run between [Begin] and [End].
 var holder atomic.Pointer[Claim]
-
-// WithClaim returns the context for a run, and its claim.
-func WithClaim(ctx context.Context) (context.Context, *Claim) {
-	c := new(Claim)
-	return context.WithValue(ctx, claimKey{}, c), c
-}
-
-func claimOf(ctx context.Context) *Claim {
-	if c, ok := ctx.Value(claimKey{}).(*Claim); ok {
-		return c
-	}
-	return new(Claim)
-}
 
 // GiveUp says why the run is not expected to end.
 func (c *Claim) GiveUp(why error) { c.stuck.Store(&why) }

@@ -1,7 +1,6 @@
 package machine
 
 import (
-	"context"
 	"fmt"
 	"math"
 	"os"
@@ -60,13 +59,6 @@ type images struct {
 // The credit of a run, and how much it gets in addition if it is the first of the process, or a change is found.
 const someCredit, firstCredit, moreCredit = 16, 1000, 200
 
-type thoroughKey struct{}
-
-// Thorough returns a context for [Begin] with which no change of a variable is found too late.
-func Thorough(ctx context.Context) context.Context {
-	return context.WithValue(ctx, thoroughKey{}, true)
-}
-
 // builds counts the beginnings and ends of builds.
 var builds atomic.Int64
 
@@ -80,8 +72,9 @@ func Building() (done func()) {
 // Begin is called before the first program of a run starts. It waits until the programs of other
 // runs have ended: call [End] for each run. Objects returns the world and its processes, which programs share
 // even if a package variable points to them.
-func Begin(ctx context.Context, objects func() []unsafe.Pointer) {
-	v, claim := &variables, claimOf(ctx)
+// In a thorough run, no change of a variable is found too late.
+func Begin(claim *Claim, thorough bool, objects func() []unsafe.Pointer) {
+	v := &variables
 	if !v.world.TryLock() {
 		claim.waits.Store(true)
 		before := builds.Load()
@@ -98,7 +91,7 @@ func Begin(ctx context.Context, objects func() []unsafe.Pointer) {
 	holder.Store(claim)
 	v.makers, v.objects = makers(), objects
 	switch {
-	case v.repeated || ctx.Value(thoroughKey{}) != nil:
+	case v.repeated || thorough:
 		v.credit = math.MaxInt / 2
 	case v.runs == 0:
 		v.credit = firstCredit

@@ -11,8 +11,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim/faults"
@@ -25,7 +26,7 @@ const repros = "../../search/explore/testdata/repros"
 
 func replay(t *testing.T, mistake string) *scenarios.Result {
 	t.Helper()
-	repro, err := explore.OpenRepro(filepath.Join(repros, mistake+".repro.json"))
+	repro, err := store.OpenRepro(filepath.Join(repros, mistake+".repro.json"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +34,7 @@ func replay(t *testing.T, mistake string) *scenarios.Result {
 	if err != nil {
 		t.Fatal(err)
 	}
-	replay, err := repro.Replay(t.Context(), scenario, true)
+	replay, err := replayer.Exact(t.Context(), repro, scenario, true)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 )
@@ -30,7 +30,7 @@ var timeOfViolation = regexp.MustCompile(`^at [0-9][0-9.hmsµn]*: `)
 func newHeading(s *scenarios.Scenario, r *scenarios.Result) heading {
 	h := heading{
 		Title: r.Scenario, Scenario: r.Scenario, Seed: fmt.Sprint(r.Config.Seed), Verdict: string(r.Verdict),
-		Headline: r.Reason, About: strings.Join(child.Of(r.World.Context()).Descriptions(), "\n"),
+		Headline: r.Reason, About: strings.Join(friend.Of(r.World).Children().Descriptions(), "\n"),
 	}
 	if r.Config.Mistake != "" {
 		h.Title += " with mistake " + r.Config.Mistake

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"io"
 
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
@@ -18,7 +20,9 @@ func Write(ctx context.Context, out io.Writer, scenario *scenarios.Scenario, r *
 	if r.Config.Mistake != "" {
 		correct := r.Config
 		correct.Mistake, correct.Plan, correct.Record = "", append(faults.Plan{}, r.Plan...), true
-		if other, err := scenario.Run(ctx, correct); err == nil { // there is no such run if only the mistake allows its parameters
+		around := surroundings.Run{Script: friend.Of(r.World).Surroundings().Script}
+		other, err := friend.Of(scenario).RunIn(ctx, correct, around)
+		if err == nil { // there is no such run if only the mistake allows its parameters
 			runs = append(runs, newRun(scenario, other))
 		}
 	}

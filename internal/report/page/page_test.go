@@ -10,8 +10,9 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
@@ -59,7 +60,7 @@ func write(t *testing.T, s *scenarios.Scenario, r *scenarios.Result) (text strin
 // replay returns the page of a run that fails because of a mistake.
 func replay(t *testing.T, mistake string) []runData {
 	t.Helper()
-	repro, err := explore.OpenRepro(filepath.Join("..", "..", "search", "explore", "testdata", "repros", mistake+".repro.json"))
+	repro, err := store.OpenRepro(filepath.Join("..", "..", "search", "explore", "testdata", "repros", mistake+".repro.json"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,7 +68,7 @@ func replay(t *testing.T, mistake string) []runData {
 	if err != nil {
 		t.Fatal(err)
 	}
-	replay, err := repro.Replay(t.Context(), scenario, true)
+	replay, err := replayer.Exact(t.Context(), repro, scenario, true)
 	if err != nil {
 		t.Fatal(err)
 	}

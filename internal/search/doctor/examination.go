@@ -6,7 +6,7 @@ import (
 	"os/exec"
 
 	"seedbed.example/internal/guest/machine"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -64,7 +64,7 @@ func (e Examination) compareInProcess(ctx context.Context, report *Report) (firs
 		if err != nil {
 			return nil, err
 		}
-		plain, err := explore.Run(ctx, e.Scenario, config)
+		plain, err := executor.Run(ctx, e.Scenario, config)
 		if err != nil {
 			return nil, err
 		}
@@ -171,7 +171,7 @@ func (e Examination) examine(ctx context.Context, config scenarios.Config, where
 // alwaysUnrecorded reports whether all runs that are not recorded have this hash.
 func (e Examination) alwaysUnrecorded(ctx context.Context, config scenarios.Config, hash sim.Hash) bool {
 	for range sampleRuns {
-		result, err := explore.Run(ctx, e.Scenario, config)
+		result, err := executor.Run(ctx, e.Scenario, config)
 		if err != nil || result.Hash != hash {
 			return false
 		}

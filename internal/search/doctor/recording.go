@@ -6,7 +6,7 @@ import (
 	"hash/fnv"
 	"regexp"
 
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -23,7 +23,7 @@ type recording struct {
 
 func record(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (*recording, error) {
 	config.Record, config.Calls = true, true
-	result, err := explore.Run(ctx, s, config)
+	result, err := executor.Run(ctx, s, config)
 	if err != nil {
 		return nil, err
 	}
@@ -70,7 +70,7 @@ func (r *recording) digest() sim.Hash {
 // runs have equal hashes in every process.
 func Hash(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (sim.Hash, error) {
 	config.Record, config.Calls = true, true
-	result, err := s.Run(ctx, config) // not explore.Run, whose timers need the real clock
+	result, err := s.Run(ctx, config) // not executor.Run, whose timers need the real clock
 	if err != nil {
 		return 0, err
 	}

@@ -9,18 +9,20 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
 
 // saveRepro writes the repro of a run of the scenario coin to dir, after change.
-func saveRepro(t *testing.T, dir, name string, seed uint64, change func(r *explore.Repro)) {
+func saveRepro(t *testing.T, dir, name string, seed uint64, change func(r *store.Repro)) {
 	t.Helper()
 	result, err := coin(nil).Run(t.Context(), scenarios.Config{Seed: seed})
 	if err != nil {
 		t.Fatal(err)
 	}
-	repro := explore.NewRepro(result)
+	repro := store.NewRepro(result)
 	if change != nil {
 		change(repro)
 	}
@@ -46,13 +48,13 @@ func TestCorpusReportsWhichReprosStillFail(t *testing.T) {
 	good := bad[0] + 1
 	saveRepro(t, dir, "a-fails.repro.json", bad[0], nil)
 	saveRepro(t, dir, "b-fixed.repro.json", good,
-		func(r *explore.Repro) { r.Violation = &checkers.Violation{Checker: "gone"} })
-	saveRepro(t, dir, "c-other-trace.repro.json", bad[1], func(r *explore.Repro) { r.TraceHash++ })
+		func(r *store.Repro) { r.Violation = &checkers.Violation{Checker: "gone"} })
+	saveRepro(t, dir, "c-other-trace.repro.json", bad[1], func(r *store.Repro) { r.TraceHash++ })
 	saveRepro(t, dir, "d-holds.repro.json", good, nil)
-	saveRepro(t, dir, "e-held-before.repro.json", bad[2], func(r *explore.Repro) { r.Violation = nil })
-	saveRepro(t, dir, "f-other-scenario.repro.json", good, func(r *explore.Repro) { r.Scenario = "raft" })
-	saveRepro(t, dir, "notes.json", good, func(r *explore.Repro) { r.Scenario = "" })
-	corpus, err := explore.OpenCorpus(dir, coin(nil))
+	saveRepro(t, dir, "e-held-before.repro.json", bad[2], func(r *store.Repro) { r.Violation = nil })
+	saveRepro(t, dir, "f-other-scenario.repro.json", good, func(r *store.Repro) { r.Scenario = "raft" })
+	saveRepro(t, dir, "notes.json", good, func(r *store.Repro) { r.Scenario = "" })
+	corpus, err := replayer.OpenCorpus(dir, coin(nil))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -91,7 +93,7 @@ func TestOpenCorpusErrorsNameTheFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	for path, want := range map[string]string{dir: "cut.repro.json: line 1: ", filepath.Join(dir, "missing"): "missing"} {
-		if _, err := explore.OpenCorpus(path, coin(nil)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := replayer.OpenCorpus(path, coin(nil)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: the error is %v, want %q", path, err, want)
 		}
 	}
@@ -105,7 +107,7 @@ func TestStrategyReplayNeedsACorpus(t *testing.T) {
 }
 
 func TestVerdictOfAnEmptyCorpusIsUnknown(t *testing.T) {
-	corpus, err := explore.OpenCorpus(t.TempDir(), coin(nil))
+	corpus, err := replayer.OpenCorpus(t.TempDir(), coin(nil))
 	if err != nil {
 		t.Fatal(err)
 	}

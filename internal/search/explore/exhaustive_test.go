@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -105,7 +106,7 @@ func TestExhaustiveSearchMakesEachSetOfDeviationsOnce(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +made):\n%s", diff)
 	}
-	if diff := cmp.Diff([]explore.Figure{{Name: "complete up to depth", Value: 2}, {Name: "duplicate runs"}, {Name: "network loss", Value: 5}}, report.Figures); diff != "" {
+	if diff := cmp.Diff([]strategy.Figure{{Name: "complete up to depth", Value: 2}, {Name: "duplicate runs"}, {Name: "network loss", Value: 5}}, report.Figures); diff != "" {
 		t.Errorf("figures (-want +got):\n%s", diff)
 	}
 }
@@ -133,14 +134,14 @@ func TestExhaustiveSearchDoesNotExtendDuplicates(t *testing.T) {
 // deviate, runs with equal hashes may differ.
 func TestExhaustiveSearchExtendsAllRunsIfContentsMayDiffer(t *testing.T) {
 	_, report := exhaust(t, 1, "network delay", "rand")
-	want := []explore.Figure{{Name: "complete up to depth", Value: 1}, {Name: "duplicate runs"}, {Name: "network delay", Value: 5}, {Name: "rand"}}
+	want := []strategy.Figure{{Name: "complete up to depth", Value: 1}, {Name: "duplicate runs"}, {Name: "network delay", Value: 5}, {Name: "rand"}}
 	if diff := cmp.Diff(want, report.Figures); diff != "" {
 		t.Errorf("figures (-want +got):\n%s", diff)
 	}
 }
 
 func TestExhaustiveSearchCrashesServersAfterEachMessage(t *testing.T) {
-	got, _ := exhaust(t, 1, explore.CrashDomain)
+	got, _ := exhaust(t, 1, strategy.CrashDomain)
 	want := []string{
 		"",
 		"crash node 1 for 100ms when node 1 sends its 1st letter",

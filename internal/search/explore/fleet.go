@@ -2,8 +2,10 @@ package explore
 
 import (
 	"context"
+	"errors"
 	"os/exec"
 
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 )
 
@@ -17,7 +19,7 @@ type Fleet interface {
 	// Cancel ends a hunt for all. It forgets its results, but not its findings.
 	Cancel(ctx context.Context, h Hunt) error
 	// Findings returns what all hunts have found, one for each bug.
-	Findings(ctx context.Context) ([]Finding, error)
+	Findings(ctx context.Context) ([]store.Finding, error)
 	// Address returns how other programs can connect.
 	Address() string
 	Close()
@@ -30,3 +32,14 @@ type Worker struct {
 	Process   func(ctx context.Context, scenario string) *exec.Cmd // as in [Hunt]
 	Log       func(format string, arguments ...any)                // for what it does
 }
+
+// ConnectFleet connects to a fleet. Package seedbed.example/fleet sets it, so that other programs don't need its modules.
+var ConnectFleet = func(ctx context.Context, address string) (Fleet, error) {
+	return nil, ErrNoFleet
+}
+
+// HasFleet reports whether [ConnectFleet] has been set.
+var HasFleet bool
+
+// ErrNoFleet is what [ConnectFleet] returns unless it has been set.
+var ErrNoFleet = errors.New(`this program has no NATS client: it does not import "seedbed.example/fleet"`)

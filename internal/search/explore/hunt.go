@@ -3,13 +3,16 @@ package explore
 import (
 	"cmp"
 	"context"
+	"iter"
 	"os/exec"
 	"regexp"
-	"runtime"
-	"sync"
 	"time"
 
-	"seedbed.example/internal/base/garbage"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/scenarios"
 )
 
@@ -19,17 +22,24 @@ type Hunt struct {
 	Config     scenarios.Config // of every run; the strategy sets the rest, such as the seed
 	From       uint64           // first seed
 	Seeds      uint64           // number of seeds, or max runs of a strategy; 0 means no limit
-	Strategy   string           // ID of one of [Strategies]; "" runs one seed after another
+	Strategy   string           // ID of one of [strategy.All]; "" runs one seed after another
 	Depth      int              // priority changes (pct), deviations (exhaustive) or passes (sweep); 0 means the default
-	Domains    []string         // domains of choices that exhaustive varies; nil means [DefaultDomains]
-	Corpus     *Corpus          // repros that the strategy replay runs
+	Domains    []string         // domains of choices that exhaustive varies; nil means [strategy.DefaultDomains]
+	Corpus     *replayer.Corpus // repros that run first; the strategy replay runs nothing else
 	Workers    int              // concurrent runs; 0 means one per core
 	KeepGoing  bool             // continue after the first failure
 	Ignore     *regexp.Regexp   // go on after failures whose violations all match: as "CHECKER: MESSAGE"; nil ignores none
 	Guarded    uint64           // number of first runs with [scenarios.Config.Guard]
-	StuckAfter time.Duration    // real time without an event after which a run counts as stuck; 0 means [DefaultStuckAfter]
+	StuckAfter time.Duration    // as [executor.Executor.StuckAfter]
 
-	// Process, if not nil, returns a command that calls [Serve] with the scenario. It is used if the
+	// Enough, unless it is 0, is the real time after which the hunt is done, though not before its first run is.
+	Enough time.Duration
+
+	// StopIfUnsupported ends the hunt at a run that needs what the simulation does not have. It is for slow runs, of
+	// which the others would end in the same way.
+	StopIfUnsupported bool
+
+	// Process, if not nil, returns a command that calls [executor.Serve] with the scenario. It is used if the
 	// scenario has machines, of which a process can run one world at a time.
 	Process func(ctx context.Context) *exec.Cmd
 
@@ -45,106 +55,130 @@ type Hunt struct {
 // ctx ends, and returns what it found so far. An error means that the hunt is
 // not possible as configured.
 func (h Hunt) Run(ctx context.Context) (*Report, error) {
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	garbage.CollectRarely()
-	workers := h.Workers
-	if workers == 0 {
-		workers = runtime.GOMAXPROCS(0)
+	if h.Corpus != nil {
+		return h.runAfterCorpus(ctx)
 	}
+	return h.runStrategy(ctx)
+}
+
+// runAfterCorpus runs all repro files of the corpus, and then hunts, unless one of them has failed.
+func (h Hunt) runAfterCorpus(ctx context.Context) (*Report, error) {
+	if err := h.Corpus.Renew(ctx, replayer.Options{Scenario: h.Scenario, Ignore: h.Ignore}); err != nil {
+		return nil, err
+	}
+	replays := h
+	replays.Strategy, replays.Seeds, replays.KeepGoing = "replay", 0, true
+	saved, err := replays.runStrategy(ctx)
+	if err != nil || h.Strategy == "replay" || len(saved.Failures) > 0 && !h.KeepGoing {
+		return saved, err
+	}
+	report, err := h.runStrategy(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if len(report.Failures) == 0 && len(saved.Failures) > 0 { // the report must be one that has a failure
+		saved.Notes = append(saved.Notes,
+			"The hunt after the repro files found no failure in "+prose.LargeCount(report.Runs, "run")+".")
+		return saved, nil
+	}
+	report.Doubt(h.Corpus.Doubt())
+	return report, nil
+}
+
+// runStrategy makes the runs that the strategy chooses.
+func (h Hunt) runStrategy(ctx context.Context) (*Report, error) {
 	search, err := h.search()
 	if err != nil {
 		return nil, err
 	}
-	if h.Strategy == "replay" {
-		if err := h.Corpus.renew(ctx, Renew{Scenario: h.Scenario, Ignore: h.Ignore}); err != nil {
-			return nil, err
+	running, stop := context.WithCancel(ctx)
+	defer stop()
+	report := newReport(h)
+	pool := h.executor().Start(running)
+	defer pool.Close()
+
+	for o := range h.outcomes(running, search, pool) {
+		if o.Err != nil {
+			return nil, o.Err
+		}
+		h.count(o, report, search)
+		if h.endsAt(o, report) {
+			break
+		}
+		if h.Enough > 0 && report.Runs == 1 {
+			timer := time.AfterFunc(h.Enough-report.Wall(), stop)
+			defer timer.Stop()
 		}
 	}
-	jobs := make(chan job)
-	outcomes := make(chan outcome, workers)
-	failed := make(chan error, workers)
-	var working sync.WaitGroup
-	var shared sharedByWorkers
-	for _, process := range commands(ctx, h.Process, workers) {
-		working.Go(func() {
-			if err := h.work(ctx, process, jobs, outcomes, &shared); err != nil {
-				failed <- err
-				stop()
-			}
-		})
-	}
-	go func() {
-		working.Wait()
-		close(outcomes)
-	}()
-	report := h.coordinate(ctx, search, jobs, outcomes)
-	stop()
-	for range outcomes { // wait for the current runs, which end early
-	}
-	if len(failed) > 0 {
-		return nil, <-failed
-	}
-	report.Notes = append(report.Notes, shared.notes()...)
+
+	report.finish(ctx) // before the wait for worker processes, which is no part of the hunt's time
+	report.conclude(search)
+	pool.Close()
+	report.Notes = append(report.Notes, pool.Notes()...)
 	return report, nil
 }
 
-// coordinate sends jobs to the workers and processes their outcomes. Outcomes
-// are processed in the order of the jobs, so that the first failure is that of
-// the first failing job.
-func (h Hunt) coordinate(ctx context.Context, search search, jobs chan<- job, outcomes <-chan outcome) *Report {
-	report := newReport(h)
-	scheduler := newScheduler(search, h.From, h.Seeds)
-	defer func() {
-		scheduler.stop()
-		close(jobs)
-		report.finish(ctx)
-		report.Figures = search.figures()
-		if s, ok := search.(concluder); ok && report.Runs > 0 {
-			s.conclude(report)
-		}
-	}()
-	early := make(map[uint64]outcome) // by job number, until the jobs before are done; never iterated
-	for !scheduler.done() && ctx.Err() == nil {
-		var ready chan<- job // nil, which blocks, if no job is ready
-		var next job
-		if j := scheduler.next(); j != nil {
-			ready, next = jobs, *j
-		}
-		select {
-		case ready <- next:
-			scheduler.started()
-		case o := <-outcomes:
-			early[o.number] = o
-			if h.process(report, scheduler, early) {
-				return report
+// outcomes yields those of all runs of the hunt, in order. It asks the search for a generation only when the caller has
+// seen all outcomes of the one before, so the choice of runs does not depend on the speed of the workers.
+func (h *Hunt) outcomes(ctx context.Context, search strategy.Search, pool *executor.Pool) iter.Seq[*executor.Outcome] {
+	return func(yield func(*executor.Outcome) bool) {
+		for made := uint64(0); h.wants(made) && ctx.Err() == nil; {
+			generation := search.Generation()
+			if generation == nil {
+				return
 			}
-		case <-ctx.Done():
+			for o := range pool.Run(h.limited(generation, made), nil) {
+				made++
+				if !yield(o) {
+					return
+				}
+			}
 		}
 	}
-	return report
 }
 
-// process adds to the report the outcomes whose turn it is, and reports whether
-// the hunt is over.
-func (h Hunt) process(report *Report, scheduler *scheduler, early map[uint64]outcome) (over bool) {
-	for {
-		next, ok := early[h.From+report.Runs]
-		if !ok {
-			return false
+// wants reports whether the hunt has a run with this number, counted from 0.
+func (h *Hunt) wants(number uint64) bool { return h.Seeds == 0 || number < h.Seeds }
+
+// limited yields those runs of a generation that the hunt wants, and guards its first ones. Number is that of the
+// generation's first run.
+func (h *Hunt) limited(generation iter.Seq[scenarios.Config], number uint64) iter.Seq[scenarios.Config] {
+	return func(yield func(scenarios.Config) bool) {
+		for config := range generation {
+			config.Guard = config.Guard || number < h.Guarded
+			number++
+			if !yield(config) || !h.wants(number) {
+				return
+			}
 		}
-		delete(early, next.number)
-		report.add(next)
-		scheduler.learn(&next)
-		if s, ok := scheduler.search.(*sweep); ok {
-			report.Sweep = s.coverage()
-			report.Wanted = min(cmp.Or(h.Seeds, report.Sweep.Runs), report.Sweep.Runs)
-		}
-		if h.Progress != nil {
-			h.Progress(report)
-		}
-		if next.stuck || len(report.Failures) > 0 && !h.KeepGoing {
-			return true
-		}
+	}
+}
+
+// count gives the next outcome to the report and the search.
+func (h *Hunt) count(o *executor.Outcome, report *Report, search strategy.Search) {
+	if report.Runs < h.Guarded {
+		// The guard makes runs many times slower, so a failure keeps it only if it is what has found the violation.
+		o.Config.Guard = h.Config.Guard || len(o.Violations) > 0 && o.Violations[0].Guarded()
+	}
+	report.add(o)
+	search.Learn(o)
+	report.Sweep = strategy.CoverageOf(search)
+	if report.Sweep != nil { // it knows how many runs it needs
+		report.Wanted = min(cmp.Or(h.Seeds, report.Sweep.Runs), report.Sweep.Runs)
+	}
+	if h.Progress != nil {
+		h.Progress(report)
+	}
+}
+
+// endsAt reports whether an outcome that has been counted is the last one.
+func (h *Hunt) endsAt(o *executor.Outcome, report *Report) bool {
+	switch {
+	case o.Stuck: // it keeps its core, and so would each further one
+		return true
+	case o.Reason.Kind == reason.Unsupported:
+		return h.StopIfUnsupported
+	default:
+		return len(report.Failures) > 0 && !h.KeepGoing
 	}
 }

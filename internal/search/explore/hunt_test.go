@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
@@ -30,7 +31,7 @@ func run(t *testing.T, h explore.Hunt) *explore.Report {
 // finding is the part of a report that must not depend on the workers.
 type finding struct {
 	Runs     uint64
-	Failures []explore.Failure
+	Failures []store.Failure
 	Digest   sim.Hash
 	Counts   sim.Counts
 }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -63,11 +65,11 @@ func TestFaultThatMatchesNothingMakesTheVerdictUnknown(t *testing.T) {
 		{faults.Entry{Fault: faults.Partition{Groups: [][]sim.NodeID{{1}}}}, ""},
 	} {
 		config := scenarios.Config{Plan: faults.Plan{c.entry}}
-		one, err := explore.Run(t.Context(), pinger(), config)
+		one, err := executor.Run(t.Context(), pinger(), config)
 		if err != nil {
 			t.Fatal(err)
 		}
-		explore.JudgeAlone(one)
+		judge.Alone(one)
 		check := func(how string, verdict checkers.Verdict, reason string) {
 			if (c.want == "") != (verdict == checkers.Holds) || !strings.Contains(reason, c.want) {
 				t.Errorf("%v, %s: %s: %s\nwant %q", c.entry, how, verdict, reason, c.want)

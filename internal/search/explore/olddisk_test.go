@@ -4,25 +4,26 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios/builtin"
 )
 
 func TestAReplaySaysWhatAnEarlierDiskCouldDo(t *testing.T) {
 	lsm, _ := builtin.Find("lsm")
-	repro, err := explore.OpenRepro("testdata/repros/lsm.syncAgain.repro.json")
+	repro, err := store.OpenRepro("testdata/repros/lsm.syncAgain.repro.json")
 	if err != nil {
 		t.Fatal(err)
 	}
-	repro.Mistake, repro.Versions = "", explore.Versions{}
+	repro.Mistake, repro.Versions = "", store.Versions{}
 	for _, old := range []bool{true, false} {
-		replay, err := repro.Replay(t.Context(), lsm, false)
+		replay, err := replayer.Exact(t.Context(), repro, lsm, false)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if text := replay.Conclusion(); !replay.Fixed() || strings.Contains(text, "its page was written again") != old {
 			t.Errorf("from an earlier disk %v: %s", old, text)
 		}
-		repro.Versions = explore.NewRepro(replay.Result).Versions
+		repro.Versions = store.NewRepro(replay.Result).Versions
 	}
 }

@@ -5,15 +5,19 @@ import (
 	"context"
 	"slices"
 	"time"
+
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/pipeline/store"
 )
 
 // A Part is the report of a range of seeds, as JSON. Parts of one hunt can be added up in any order.
 type Part struct {
 	From uint64 `json:"from"`
-	Tally
-	Failures  []Failure `json:"failures,omitempty"`
-	Unknown   []uint64  `json:"unknown,omitempty"`
-	Undecided string    `json:"undecided,omitempty"` // why the first of them is unknown
+	judge.Tally
+	Failures  []store.Failure `json:"failures,omitempty"`
+	Unknown   []uint64        `json:"unknown,omitempty"`
+	Undecided reason.Reason   `json:"undecided,omitzero"` // why the first of them is unknown
 
 	Workers int  `json:"-"` // programs that are making runs now; 0 if that is not known
 	Earlier bool `json:"-"` // made before somebody began to collect the parts
@@ -48,7 +52,7 @@ func (h Hunt) Collect(ctx context.Context, parts <-chan *Part) *Report {
 
 // addPart adds the report of other seeds. Failures stay in the order of their seeds.
 func (r *Report) addPart(h *Hunt, p *Part) {
-	r.Tally.add(&p.Tally)
+	r.Tally.Add(&p.Tally)
 	if len(p.Unknown) > 0 && (len(r.Unknown) == 0 || p.Unknown[0] < r.Unknown[0]) {
 		r.undecided = p.Undecided
 	}
@@ -56,7 +60,7 @@ func (r *Report) addPart(h *Hunt, p *Part) {
 	slices.Sort(r.Unknown)
 	for _, f := range p.Failures {
 		f.AfterRuns = f.Seed - h.From + 1
-		at, _ := slices.BinarySearchFunc(r.Failures, f, func(a, b Failure) int { return cmp.Compare(a.AfterRuns, b.AfterRuns) })
+		at, _ := slices.BinarySearchFunc(r.Failures, f, func(a, b store.Failure) int { return cmp.Compare(a.AfterRuns, b.AfterRuns) })
 		r.Failures = slices.Insert(r.Failures, at, f)
 		r.Stuck = r.Failures[0].Stuck
 	}

@@ -8,6 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
@@ -28,7 +30,7 @@ func TestPartsAddUpToTheWholeHunt(t *testing.T) {
 		copied := throughJSON(t, &definition)
 		parts := make(chan *explore.Part, 3)
 		for _, from := range []uint64{1040, 1000, 1020} {
-			part, err := copied.Hunt(builtin.All())
+			part, err := explore.HuntOf(*copied, builtin.All())
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -40,7 +42,7 @@ func TestPartsAddUpToTheWholeHunt(t *testing.T) {
 		type summary struct {
 			Runs, Operations, Answered uint64
 			Digest                     sim.Hash
-			Failures                   []explore.Failure
+			Failures                   []store.Failure
 			Injected, Missed           map[string]int
 			Situations                 []sim.Situation
 		}
@@ -51,7 +53,7 @@ func TestPartsAddUpToTheWholeHunt(t *testing.T) {
 			t.Errorf("strategy %q (-whole +parts):\n%s", strategy, diff)
 		}
 		last := got.Failures[len(got.Failures)-1]
-		if again, err := explore.Repeat(t.Context(), whole.Scenario, last.Config()); err != nil ||
+		if again, err := executor.Repeat(t.Context(), whole.Scenario, last.Config()); err != nil ||
 			again.Hash != last.Hash {
 			t.Errorf("strategy %q: seed %d gives another run: %v", strategy, last.Seed, err)
 		}
@@ -82,19 +84,19 @@ func throughJSON[T any](t *testing.T, v *T) *T {
 
 // A failure belongs to a finding of the same property whose faults it includes, unless that one is fixed.
 func TestAddFinding(t *testing.T) {
-	day := func(n int) explore.Sighting {
-		return explore.Sighting{Hunt: fmt.Sprint(n), Time: time.Unix(int64(n)*86400, 0)}
+	day := func(n int) store.Sighting {
+		return store.Sighting{Hunt: fmt.Sprint(n), Time: time.Unix(int64(n)*86400, 0)}
 	}
-	finding := func(seed uint64, size, at int, families ...string) explore.Finding {
-		return explore.Finding{Seeds: []uint64{seed}, Size: size, Repro: fmt.Sprint(seed), Families: families, First: day(at), Last: day(at)}
+	finding := func(seed uint64, size, at int, families ...string) store.Finding {
+		return store.Finding{Seeds: []uint64{seed}, Size: size, Repro: fmt.Sprint(seed), Families: families, First: day(at), Last: day(at)}
 	}
-	all := explore.AddFinding(nil, finding(1, 9, 1, "disks", "links"))
-	all = explore.AddFinding(all, finding(2, 5, 1, "links"))           // needs less: it replaces the file
-	all = explore.AddFinding(all, finding(3, 7, 2, "clocks", "links")) // needs more
-	all = explore.AddFinding(all, finding(4, 7, 2, "machines"))
+	all := store.AddFinding(nil, finding(1, 9, 1, "disks", "links"))
+	all = store.AddFinding(all, finding(2, 5, 1, "links"))           // needs less: it replaces the file
+	all = store.AddFinding(all, finding(3, 7, 2, "clocks", "links")) // needs more
+	all = store.AddFinding(all, finding(4, 7, 2, "machines"))
 	all[0].Held = day(3)
-	all = explore.AddFinding(all, finding(5, 8, 4, "links", "machines")) // the first one is fixed, so this is the other
-	all = explore.AddFinding(all, finding(6, 8, 4, "links"))             // it is not
+	all = store.AddFinding(all, finding(5, 8, 4, "links", "machines")) // the first one is fixed, so this is the other
+	all = store.AddFinding(all, finding(6, 8, 4, "links"))             // it is not
 	var got []string
 	for _, f := range all {
 		got = append(got, fmt.Sprintf("%s: seeds %v, file of %s, needs %v", f.Status(), f.Seeds, f.Repro, f.Families))

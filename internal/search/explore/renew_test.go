@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
@@ -15,9 +17,9 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-func renew(t *testing.T, r *explore.Repro, s *scenarios.Scenario) *explore.Replay {
+func renew(t *testing.T, r *store.Repro, s *scenarios.Scenario) *replayer.Replay {
 	t.Helper()
-	replay, err := r.Renew(t.Context(), explore.Renew{Scenario: s})
+	replay, err := replayer.Renew(t.Context(), r, replayer.Options{Scenario: s})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,7 +73,7 @@ func TestRealFixesAreFixed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if replay, err := repro.Replay(t.Context(), scenario, false); err != nil || !replay.Fixed() {
+		if replay, err := replayer.Exact(t.Context(), repro, scenario, false); err != nil || !replay.Fixed() {
 			t.Errorf("%s: %v, %+v", path, err, replay)
 		}
 	}
@@ -104,7 +106,7 @@ func (l ledger) scenario() *scenarios.Scenario {
 
 func TestSavedFailureIsReproducedRenewedFixedOrUnknown(t *testing.T) {
 	crash := faults.Point{Node: 1, Times: 1, Passes: "half", Then: "crash", Nodes: []sim.NodeID{1}, Lasts: 1000}
-	saved, err := explore.Run(t.Context(), ledger{point: "half", purpose: "move"}.scenario(), scenarios.Config{
+	saved, err := executor.Run(t.Context(), ledger{point: "half", purpose: "move"}.scenario(), scenarios.Config{
 		Plan: faults.Plan{{Fault: crash}}, Choices: choice.Mode{Benign: true},
 		Overrides: []choice.Override{{Key: choice.Key{Domain: "rand", Subject: "server move"}, Value: 1}},
 	})
@@ -125,7 +127,7 @@ func TestSavedFailureIsReproducedRenewedFixedOrUnknown(t *testing.T) {
 		"fixed, declared, renamed": {ledger{"middle", "move", true, true}, `unknown name "half": want one of middle`},
 		"fixed, choice renamed":    {ledger{"half", "transfer", false, true}, "not used: rand, server move, #0"},
 	} {
-		replay := renew(t, explore.NewRepro(saved), c.now.scenario())
+		replay := renew(t, store.NewRepro(saved), c.now.scenario())
 		got := string(replay.Result.Verdict) + " " + replay.Renewal
 		if replay.Result.Verdict != checkers.Violated {
 			got += replay.Conclusion()
@@ -140,7 +142,7 @@ func TestSavedFailureIsReproducedRenewedFixedOrUnknown(t *testing.T) {
 func TestPlantedMistakeThatNoLongerShowsIsNotFixed(t *testing.T) {
 	repro := readRepro(t, mistakesDir+"/raft.staleLeaderRead.repro.json")
 	repro.Plan, repro.Overrides = nil, nil
-	if replay, err := repro.Replay(t.Context(), builtin.Raft(), false); err != nil ||
+	if replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false); err != nil ||
 		replay.Result.Verdict != checkers.Unknown {
 		t.Errorf("%v, %+v", err, replay)
 	}
@@ -156,11 +158,11 @@ func TestOldNamesOfPointsAreTranslated(t *testing.T) {
 		}
 		point := faults.Point{Node: 1, Times: 1, Passes: old, Then: "pause", Nodes: []sim.NodeID{1}, Lasts: 1000}
 		plan := faults.Plan{{Fault: point}}
-		if _, err := explore.Run(t.Context(), scenario, scenarios.Config{Plan: plan}); err == nil {
+		if _, err := executor.Run(t.Context(), scenario, scenarios.Config{Plan: plan}); err == nil {
 			t.Errorf("%s still has the point %q", id, old)
 		}
-		plan, _ = explore.TranslatePlan(id, plan)
-		if _, err := explore.Run(t.Context(), scenario, scenarios.Config{Plan: plan}); err != nil {
+		plan, _ = store.TranslatePlan(id, plan)
+		if _, err := executor.Run(t.Context(), scenario, scenarios.Config{Plan: plan}); err != nil {
 			t.Errorf("%s: %v", id, err)
 		}
 	}
@@ -177,14 +179,14 @@ func TestLostChoiceCountsAlsoIfTheTraceIsTheSame(t *testing.T) {
 			}}
 		})
 	}
-	saved, err := explore.Run(t.Context(), guess("old"), scenarios.Config{
+	saved, err := executor.Run(t.Context(), guess("old"), scenarios.Config{
 		Choices:   choice.Mode{Benign: true},
 		Overrides: []choice.Override{{Key: choice.Key{Domain: "rand", Subject: "client old"}, Value: 1}},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if replay, err := explore.NewRepro(saved).Replay(t.Context(), guess("new"), false); err != nil ||
+	if replay, err := replayer.Exact(t.Context(), store.NewRepro(saved), guess("new"), false); err != nil ||
 		!replay.SameTrace || !replay.Stale {
 		t.Errorf("%v, %+v", err, replay)
 	}
@@ -207,12 +209,12 @@ func TestFailureThatHasMovedInTimeIsNotFixed(t *testing.T) {
 	}
 	crash := faults.Entry{At: 100 * time.Millisecond, For: time.Millisecond,
 		Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
-	saved, err := explore.Run(t.Context(), late(0),
+	saved, err := executor.Run(t.Context(), late(0),
 		scenarios.Config{Plan: faults.Plan{crash}, Choices: choice.Mode{Benign: true}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if replay := renew(t, explore.NewRepro(saved), late(15*time.Millisecond)); replay.Renewal == "" {
+	if replay := renew(t, store.NewRepro(saved), late(15*time.Millisecond)); replay.Renewal == "" {
 		t.Errorf("not renewed: %s", replay.Conclusion())
 	}
 }

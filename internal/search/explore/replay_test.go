@@ -4,27 +4,28 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios/builtin"
 )
 
 func TestOnlyAFailureThatIsGoneIsFixed(t *testing.T) {
 	for name, c := range map[string]struct {
-		edit    func(r *explore.Repro)
+		edit    func(r *store.Repro)
 		verdict checkers.Verdict
 		fixed   bool
 	}{
-		"still fails":   {func(*explore.Repro) {}, checkers.Violated, false},
-		"holds now":     {func(r *explore.Repro) { r.Mistake = "" }, checkers.Holds, true},
-		"never failed":  {func(r *explore.Repro) { r.Mistake, r.Violation = "", nil }, checkers.Holds, false},
-		"not triggered": {func(r *explore.Repro) { r.Plan, r.Overrides = nil, nil }, checkers.Unknown, false},
+		"still fails":   {func(*store.Repro) {}, checkers.Violated, false},
+		"holds now":     {func(r *store.Repro) { r.Mistake = "" }, checkers.Holds, true},
+		"never failed":  {func(r *store.Repro) { r.Mistake, r.Violation = "", nil }, checkers.Holds, false},
+		"not triggered": {func(r *store.Repro) { r.Plan, r.Overrides = nil, nil }, checkers.Unknown, false},
 		"fails otherwise": {
-			func(r *explore.Repro) { r.Violation.Checker = "sessions" }, checkers.Violated, false,
+			func(r *store.Repro) { r.Violation.Checker = "sessions" }, checkers.Violated, false,
 		},
 	} {
 		repro := readRepro(t, mistakesDir+"/raft.staleLeaderRead.repro.json")
 		c.edit(repro)
-		replay, err := repro.Replay(t.Context(), builtin.Raft(), false)
+		replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -38,8 +39,8 @@ func TestOnlyAFailureThatIsGoneIsFixed(t *testing.T) {
 // Nodes and processes run the same with every version of Go and of modules.
 func TestVersionsDoNotMatterWithoutMachines(t *testing.T) {
 	repro := readRepro(t, mistakesDir+"/raft.staleLeaderRead.repro.json")
-	repro.Mistake, repro.Versions = "", explore.Versions{Go: "go1.0", Modules: "example.com/log@v1.0.0"}
-	replay, err := repro.Replay(t.Context(), builtin.Raft(), false)
+	repro.Mistake, repro.Versions = "", store.Versions{Go: "go1.0", Modules: "example.com/log@v1.0.0"}
+	replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,13 +4,18 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
 	"math/bits"
 	"regexp"
-	"slices"
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/strategy"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -23,27 +28,28 @@ type Report struct {
 	Wanted   uint64 // number of runs requested; 0 means no limit
 	Strategy string // as in [Hunt]
 
-	Tally                 // of the runs made now
-	Earlier     uint64    // runs made before the hunt was resumed
-	Failures    []Failure // in the order of the runs, without those that are ignored
-	Figures     []Figure  // state of the strategy's search at the end
-	Sweep       *Coverage // nil for other strategies
-	Unknown     []uint64  // seeds whose verdict is unknown
-	Notes       []string  // what the hunt did otherwise than it was asked to, without a change of the verdict
-	Workers     int       // programs of a fleet that make runs, while it hunts
-	Interrupted bool      // canceled before it was done, without a failure
-	Stuck       bool      // the last failure of a hunt here, or the first one of a fleet, is a run that did not end
+	judge.Tally                    // of the runs made now
+	Earlier     uint64             // runs made before the hunt was resumed
+	Failures    []store.Failure    // in the order of the runs, without those that are ignored
+	Figures     []strategy.Figure  // state of the strategy's search at the end
+	Sweep       *strategy.Coverage // nil for other strategies
+	Unknown     []uint64           // seeds whose verdict is unknown
+	Notes       []string           // what the hunt did otherwise than it was asked to, without a change of the verdict
+	Workers     int                // programs of a fleet that make runs, while it hunts
+	Interrupted bool               // canceled before it was done, without a failure
+	Stuck       bool               // the last failure of a hunt here, or the first one of a fleet, is a run that did not end
 
 	Idle time.Duration // for how long a fleet has had no worker for the hunt
 
 	ignore       *regexp.Regexp
 	plan         faults.Plan // that the hunt was given
 	entries      []string    // the same as text
-	earlier      Basis       // of the runs before the hunt was resumed
+	earlier      judge.Basis // of the runs before the hunt was resumed
 	before       uint64      // those of Runs that others had made before this hunt joined them
 	began, ended time.Time
-	undecided    string // the reason of the first run whose verdict is unknown
-	doubt        string // see Doubt
+	confirmed    *executor.Outcome // of the first failure, if that has been repeated
+	undecided    reason.Reason     // of the first run whose verdict is unknown
+	doubt        reason.Reason     // see Doubt
 }
 
 // maxMessages is the number of failures whose messages are kept. Of further
@@ -56,43 +62,63 @@ func newReport(h Hunt) *Report {
 	}
 	return &Report{
 		Scenario: h.Scenario.ID, Mistake: h.Config.Mistake, From: h.From, Wanted: h.Seeds, Strategy: h.Strategy,
-		Tally:  Tally{Injected: make(map[string]int), Missed: make(map[string]int)},
-		ignore: h.Ignore, plan: h.Config.Plan, entries: texts(h.Config.Plan), began: time.Now(),
+		Tally:  judge.Tally{Injected: make(map[string]int), Missed: make(map[string]int)},
+		ignore: h.Ignore, plan: h.Config.Plan, entries: runspec.Texts(h.Config.Plan), began: time.Now(),
 	}
 }
 
-// add adds the outcome of one run.
-func (r *Report) add(o outcome) {
-	high, low := bits.Mul64(uint64(o.Hash)^0x9e3779b97f4a7c15, o.number^0xe7037ed1a0b428db)
-	o.Digest = sim.Hash(high ^ low)
-	o.Matches.keep(r.entries)
-	r.Tally.add(&o.Tally)
+// add adds the outcome of the next run.
+func (r *Report) add(o *executor.Outcome) {
+	// Digests are combined by XOR. With the number of the run mixed in, two equal runs don't cancel each other.
+	number := r.From + r.Runs
+	high, low := bits.Mul64(uint64(o.Hash)^0x9e3779b97f4a7c15, number^0xe7037ed1a0b428db)
+	o.Tally.Digest = sim.Hash(high ^ low)
+	o.Tally.Keep(r.entries)
+	r.Tally.Add(&o.Tally)
 	switch o.Verdict {
 	case checkers.Violated:
-		if !o.stuck && Known(r.ignore, o.violations) {
-			r.Ignored++
-			return
-		}
-		if len(r.Failures) >= maxMessages {
-			for i := range o.violations {
-				o.violations[i].Message = ""
-			}
-		}
-		r.Stuck = o.stuck
-		r.Failures = append(r.Failures, Failure{SpecOf(r.Scenario, o.config), r.Runs, o.violations, o.Hash, o.stuck})
+		r.addFailure(o)
 	case checkers.Unknown:
-		if r.undecided == "" {
-			r.undecided = o.Reason
-		}
-		r.Unknown = append(r.Unknown, o.config.Seed)
+		r.undecided = cmp.Or(r.undecided, o.Reason)
+		r.Unknown = append(r.Unknown, o.Config.Seed)
 	}
 }
 
-// Known reports whether all violations match pattern, as text of the form "CHECKER: MESSAGE". Pattern may be nil.
-func Known(pattern *regexp.Regexp, violations []checkers.Violation) bool {
-	return pattern != nil && !slices.ContainsFunc(violations, func(v checkers.Violation) bool {
-		return !pattern.MatchString(v.Checker + ": " + v.Message)
+func (r *Report) addFailure(o *executor.Outcome) {
+	if !o.Stuck && judge.Known(r.ignore, o.Violations) {
+		r.Ignored++
+		return
+	}
+	if len(r.Failures) == 0 && o.Confirmed {
+		r.confirmed = o
+	}
+	if len(r.Failures) >= maxMessages {
+		for i := range o.Violations {
+			o.Violations[i].Message = ""
+		}
+	}
+	r.Stuck = o.Stuck
+	r.Failures = append(r.Failures, store.Failure{
+		RunSpec: runspec.Of(r.Scenario, o.Config), AfterRuns: r.Runs, Violations: o.Violations, Hash: o.Hash, Stuck: o.Stuck,
 	})
+}
+
+// FirstFailure returns the first of the failures, of which there must be one.
+func (r *Report) FirstFailure() triage.Failure {
+	return triage.Failure{Config: r.Failures[0].Config(), Confirmed: r.confirmed}
+}
+
+// conclude adds what the search has to say at the end.
+func (r *Report) conclude(search strategy.Search) {
+	r.Figures = search.Figures()
+	if r.Runs == 0 {
+		return
+	}
+	conclusion := strategy.Conclude(search, len(r.Failures) > 0)
+	r.Doubt(conclusion.Doubt)
+	if conclusion.Note != "" {
+		r.Notes = append(r.Notes, conclusion.Note)
+	}
 }
 
 // finish closes the report. A hunt that reached its deadline is done, but one
@@ -102,41 +128,33 @@ func (r *Report) finish(ctx context.Context) {
 	r.Interrupted = len(r.Failures) == 0 && errors.Is(ctx.Err(), context.Canceled) && (r.Wanted == 0 || r.Runs < r.Wanted)
 }
 
-// Verdict returns the verdict over all runs: violated if any run was; otherwise
-// unknown if there is a [Report.Reason] for that.
+// Judge returns the verdict over all runs, and the reason if it is unknown.
+func (r *Report) Judge() (checkers.Verdict, reason.Reason) {
+	facts := judge.Facts{
+		Runs: r.Earlier + r.Runs, Failures: len(r.Failures), Basis: r.earlier, Plan: r.plan,
+		Interrupted: r.Interrupted, Doubt: r.doubt,
+	}
+	if len(r.Unknown) > 0 { // version 1 of a saved hunt has such seeds without a reason
+		facts.Unknown = cmp.Or(r.undecided, reason.New(reason.Undecided, "an earlier session could not decide it"))
+	}
+	facts.Basis.Add(&r.Basis)
+	return facts.Verdict()
+}
+
+// Verdict returns only the verdict.
 func (r *Report) Verdict() checkers.Verdict {
-	switch {
-	case len(r.Failures) > 0:
-		return checkers.Violated
-	case r.Reason() != "":
-		return checkers.Unknown
-	default:
-		return checkers.Holds
-	}
+	verdict, _ := r.Judge()
+	return verdict
 }
 
-// Reason returns why the verdict of a hunt without failures is unknown, "" if it is not.
+// Reason returns only the text of the reason, or "".
 func (r *Report) Reason() string {
-	all := r.earlier
-	all.add(&r.Basis)
-	switch {
-	case len(r.Unknown) > 0:
-		return cmp.Or(r.undecided, "an earlier session could not decide it")
-	case r.Interrupted:
-		return "interrupted before all runs were done"
-	case r.Runs+r.Earlier == 0:
-		return "no run was done"
-	case all.Ignored == r.Runs+r.Earlier:
-		return "each run had a failure that is ignored, so nothing was tested"
-	case len(r.Failures) > 0:
-		return ""
-	default:
-		return cmp.Or(r.doubt, all.doubt(r.plan))
-	}
+	_, why := r.Judge()
+	return why.Text
 }
 
-// Doubt makes the verdict unknown for a reason, unless there is a failure or reason is "".
-func (r *Report) Doubt(reason string) { r.doubt = cmp.Or(r.doubt, reason) }
+// Doubt makes the verdict unknown, unless there is a failure or why is the zero value.
+func (r *Report) Doubt(why reason.Reason) { r.doubt = cmp.Or(r.doubt, why) }
 
 // IgnoredRuns returns the number of failures that were ignored, also before the hunt was resumed.
 func (r *Report) IgnoredRuns() uint64 { return r.earlier.Ignored + r.Ignored }
@@ -155,37 +173,4 @@ func (r *Report) RunsPerSecond() float64 {
 		return float64(r.Runs-r.before) / wall
 	}
 	return 0
-}
-
-// NeverHeld returns the situations that nodes asked about with Sometimes and
-// that never occurred. The hunt has not tested them.
-func (r *Report) NeverHeld() []string {
-	var names []string
-	for _, s := range r.Situations {
-		if s.Held == 0 {
-			names = append(names, s.Name)
-		}
-	}
-	return names
-}
-
-// MostlyLate returns how many faults there were, if more than half of them began when all
-// clients had finished, and so tested little.
-func (r *Report) MostlyLate() (faults uint64, ok bool) {
-	for _, kind := range slices.Sorted(maps.Keys(r.Injected)) {
-		faults += uint64(r.Injected[kind])
-	}
-	return faults, 2*r.Late > faults
-}
-
-// NeverInjected returns the kinds of fault that were never injected, although at least
-// this many runs could have drawn them. The hunt has not tested them.
-func (r *Report) NeverInjected(runs int) []string {
-	var kinds []string
-	for _, kind := range slices.Sorted(maps.Keys(r.Injected)) {
-		if r.Injected[kind] == 0 && r.Missed[kind] >= runs {
-			kinds = append(kinds, kind)
-		}
-	}
-	return kinds
 }

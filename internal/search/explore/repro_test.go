@@ -15,6 +15,10 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
@@ -43,7 +47,7 @@ func TestReprosOfPlantedMistakes(t *testing.T) {
 					renewRepro(t, scenario, scenarios.Config{Mistake: mistake.ID}, true, path)
 				}
 				repro := readRepro(t, path)
-				replay, err := repro.Replay(t.Context(), scenario, false)
+				replay, err := replayer.Exact(t.Context(), repro, scenario, false)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -55,7 +59,7 @@ func TestReprosOfPlantedMistakes(t *testing.T) {
 				}
 				correct := *repro
 				correct.Mistake = ""
-				replay, err = correct.Replay(t.Context(), scenario, false)
+				replay, err = replayer.Exact(t.Context(), &correct, scenario, false)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -78,12 +82,12 @@ func TestScriptedRepros(t *testing.T) {
 			renewRepro(t, builtin.Raft(), scenarios.Config{Mistake: repro.Mistake, Parameters: repro.Parameters, Plan: repro.Plan}, false, path)
 			repro = readRepro(t, path)
 		}
-		replay, err := repro.Replay(t.Context(), builtin.Raft(), false)
+		replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false)
 		if err != nil || !replay.SameViolation {
 			t.Errorf("%s: %v, %+v", path, err, replay)
 		}
 		repro.Mistake = ""
-		if correct, err := repro.Replay(t.Context(), builtin.Raft(), false); err != nil || correct.Result.Verdict != checkers.Holds {
+		if correct, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false); err != nil || correct.Result.Verdict != checkers.Holds {
 			t.Errorf("%s, without the mistake: %v, %v", path, err, correct.Result.Violations)
 		}
 	}
@@ -101,7 +105,7 @@ func TestFixedBugsStayFixed(t *testing.T) {
 		if err != nil {
 			t.Fatal(path, err)
 		}
-		replay, err := repro.Replay(t.Context(), scenario, false)
+		replay, err := replayer.Exact(t.Context(), repro, scenario, false)
 		if err != nil || replay.Result.Verdict != checkers.Holds {
 			t.Errorf("%s: %v, %+v", path, err, replay)
 		}
@@ -118,11 +122,11 @@ func TestExampleInDocumentationReplays(t *testing.T) {
 	if !ok {
 		t.Fatal("docs/reference.md has no example")
 	}
-	repro, err := explore.ReadRepro(strings.NewReader("{" + example + "}"))
+	repro, err := store.ReadRepro(strings.NewReader("{" + example + "}"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if replay, err := repro.Replay(t.Context(), builtin.Raft(), false); err != nil || !replay.SameViolation {
+	if replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false); err != nil || !replay.SameViolation {
 		t.Errorf("error %v, replay %+v", err, replay)
 	}
 }
@@ -136,27 +140,31 @@ func renewRepro(t *testing.T, scenario *scenarios.Scenario, config scenarios.Con
 	}
 	config = report.Failures[0].Config()
 	if shrink {
-		config = shrunk(t, explore.Shrink{Scenario: scenario}, config).Result.Config
+		shrunk, err := shrinker.Shrink{Scenario: scenario}.Run(t.Context(), config)
+		if err != nil {
+			t.Fatal(err)
+		}
+		config = shrunk.Result.Config
 	}
 	result, err := scenario.Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}
-	repro := explore.NewRepro(result)
-	repro.Versions = explore.Versions{} // so that the file does not depend on the machine
+	repro := store.NewRepro(result)
+	repro.Versions = store.Versions{} // so that the file does not depend on the machine
 	if err := repro.SaveAs(path); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func readRepro(t *testing.T, path string) *explore.Repro {
+func readRepro(t *testing.T, path string) *store.Repro {
 	t.Helper()
 	file, err := os.Open(path)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	repro, err := explore.ReadRepro(file)
+	repro, err := store.ReadRepro(file)
 	if err != nil {
 		t.Fatalf("%s: %v", path, err)
 	}
@@ -164,10 +172,10 @@ func readRepro(t *testing.T, path string) *explore.Repro {
 }
 
 // example returns a repro with all fields set.
-func example() *explore.Repro {
-	return &explore.Repro{
-		Version: explore.ReproVersion,
-		RunSpec: explore.RunSpec{
+func example() *store.Repro {
+	return &store.Repro{
+		Version: store.ReproVersion,
+		RunSpec: runspec.RunSpec{
 			Scenario: "raft", Parameters: scenarios.Values{"nodes": "3", "reads": "log"}, Mistake: "raft.commitOldTerm",
 			Seed: 1<<63 + 7, Choices: choice.Mode{Benign: true},
 			Overrides: []choice.Override{{Key: choice.Key{Domain: "network loss", Subject: "1->2 AppendEntries",
@@ -180,7 +188,7 @@ func example() *explore.Repro {
 	}
 }
 
-func text(t testing.TB, r *explore.Repro) string {
+func text(t testing.TB, r *store.Repro) string {
 	t.Helper()
 	var b bytes.Buffer
 	if err := r.WriteJSON(&b); err != nil {
@@ -192,8 +200,8 @@ func text(t testing.TB, r *explore.Repro) string {
 func TestReadReproReadsWhatWriteJSONWrites(t *testing.T) {
 	without := example()
 	without.Plan, without.Violation, without.Overrides, without.Mistake = nil, nil, nil, ""
-	for _, want := range []*explore.Repro{example(), without} {
-		got, err := explore.ReadRepro(strings.NewReader(text(t, want)))
+	for _, want := range []*store.Repro{example(), without} {
+		got, err := store.ReadRepro(strings.NewReader(text(t, want)))
 		if err != nil {
 			t.Fatalf("%v\n%s", err, text(t, want))
 		}
@@ -227,7 +235,7 @@ func TestReadReproErrorsNameTheLine(t *testing.T) {
 		"text at the end":     {good + "{}", "after top-level value"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			repro, err := explore.ReadRepro(strings.NewReader(bad.text))
+			repro, err := store.ReadRepro(strings.NewReader(bad.text))
 			if err == nil {
 				t.Fatalf("read as %+v", repro)
 			}
@@ -239,15 +247,15 @@ func TestReadReproErrorsNameTheLine(t *testing.T) {
 }
 
 func TestReplayOfImpossibleRunReturnsError(t *testing.T) {
-	for want, change := range map[string]func(*explore.Repro){
-		`there is no mistake "raft.no"`: func(r *explore.Repro) { r.Mistake = "raft.no" },
-		`there is no parameter "size"`:  func(r *explore.Repro) { r.Parameters["size"] = "1" },
-		`parameter nodes: "many": want`: func(r *explore.Repro) { r.Parameters["nodes"] = "many" },
-		`node: 9: want 1 to 3`:          func(r *explore.Repro) { r.Plan[0].Fault = faults.Isolate{Node: 9} },
+	for want, change := range map[string]func(*store.Repro){
+		`there is no mistake "raft.no"`: func(r *store.Repro) { r.Mistake = "raft.no" },
+		`there is no parameter "size"`:  func(r *store.Repro) { r.Parameters["size"] = "1" },
+		`parameter nodes: "many": want`: func(r *store.Repro) { r.Parameters["nodes"] = "many" },
+		`node: 9: want 1 to 3`:          func(r *store.Repro) { r.Plan[0].Fault = faults.Isolate{Node: 9} },
 	} {
 		repro := example()
 		change(repro)
-		if _, err := repro.Replay(t.Context(), builtin.Raft(), false); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("the error is %v, want %q", err, want)
 		}
 	}
@@ -281,14 +289,14 @@ func FuzzReadRepro(f *testing.F) {
 	f.Add(text(f, example()))
 	f.Add(`{"seedbed-repro":1,"scenario":"raft","plan":[],"traceHash":"0000000000000001"}`)
 	f.Fuzz(func(t *testing.T, in string) {
-		repro, err := explore.ReadRepro(strings.NewReader(in))
+		repro, err := store.ReadRepro(strings.NewReader(in))
 		if err != nil {
 			if !strings.HasPrefix(err.Error(), "line ") {
 				t.Fatalf("no line number in %q", err)
 			}
 			return
 		}
-		again, err := explore.ReadRepro(strings.NewReader(text(t, repro)))
+		again, err := store.ReadRepro(strings.NewReader(text(t, repro)))
 		if err != nil {
 			t.Fatalf("%v\nread again: %s", err, text(t, repro))
 		}

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -81,7 +82,7 @@ func TestRunStopsWithItsContext(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	events := 0
-	result, err := explore.Run(ctx, busy(func() {
+	result, err := executor.Run(ctx, busy(func() {
 		if events++; events == 1000 {
 			stop()
 		}

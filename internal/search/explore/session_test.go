@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
@@ -31,7 +32,7 @@ func runSession(t *testing.T, dir string, h explore.Hunt, ctx context.Context) (
 
 // normalized returns the failures without what may differ between a single hunt
 // and a resumed one.
-func normalized(r *explore.Report) []explore.Failure {
+func normalized(r *explore.Report) []store.Failure {
 	for i := range r.Failures {
 		r.Failures[i].Parameters = nil           // nil or empty
 		r.Failures[i].Violations[0].Message = "" // kept for the first failures of each hunt only

@@ -1,8 +1,6 @@
 package explore
 
 import (
-	"slices"
-	"strings"
 	"testing"
 
 	"seedbed.example/scenarios"
@@ -21,7 +19,7 @@ func TestSessionStopsWhenResultsCannotBeWritten(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.results.Close()
+	s.Close()
 	report, err := s.Run(t.Context(), h)
 	if err == nil || runs >= h.Seeds {
 		t.Errorf("error %v after %d runs, want an error after the first", err, runs)
@@ -29,24 +27,4 @@ func TestSessionStopsWhenResultsCannotBeWritten(t *testing.T) {
 	if report == nil || report.Runs != runs {
 		t.Errorf("report %+v, want one of %d runs", report, runs)
 	}
-}
-
-// What a session removes when it is opened has no influence on its results.
-func FuzzReadResults(f *testing.F) {
-	f.Add(`{"failure":{"seed":3,"afterRuns":4,"violations":[{"checker":"coin"}],"traceHash":"0000000000000001"}}` + "\n" + `{"unknown":5}` + "\n" + `{"runs":9}` + "\n" + `{"ru`)
-	f.Add(`{"runs":9}` + "\n" + `{"unknown":5}` + "\n" + `{"runs":7}` + "\n" + `{"unknown":0}` + "\n")
-	f.Fuzz(func(t *testing.T, text string) {
-		var all, counted Session
-		n, err := all.read(strings.NewReader(text), &Hunt{Scenario: echo()})
-		if err != nil {
-			return
-		}
-		if again, err := counted.read(strings.NewReader(text[:n]), &Hunt{Scenario: echo()}); err != nil || again != n {
-			t.Fatalf("%d bytes, and then %d, %v", n, again, err)
-		}
-		if all.Runs != counted.Runs || len(all.Failures) != len(counted.Failures) || !slices.Equal(all.Unknown, counted.Unknown) {
-			t.Errorf("%d runs, %d failures, unknown %v, and then %d runs, %d failures, unknown %v",
-				all.Runs, len(all.Failures), all.Unknown, counted.Runs, len(counted.Failures), counted.Unknown)
-		}
-	})
 }

@@ -9,6 +9,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
@@ -69,14 +71,14 @@ func TestFailuresOfAllStrategiesReplay(t *testing.T) {
 				t.Fatal(err)
 			}
 			var file bytes.Buffer
-			if err := explore.NewRepro(result).WriteJSON(&file); err != nil {
+			if err := store.NewRepro(result).WriteJSON(&file); err != nil {
 				t.Fatal(err)
 			}
-			repro, err := explore.ReadRepro(&file)
+			repro, err := store.ReadRepro(&file)
 			if err != nil {
 				t.Fatal(err)
 			}
-			replay, err := repro.Replay(t.Context(), hunt.Scenario, false)
+			replay, err := replayer.Exact(t.Context(), repro, hunt.Scenario, false)
 			if err != nil {
 				t.Fatal(err)
 			}

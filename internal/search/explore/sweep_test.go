@@ -9,6 +9,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -99,19 +102,19 @@ func TestFailureOfASweepIsShrunkAndReplayed(t *testing.T) {
 	if len(report.Failures) != 1 || report.Sweep.Tried == report.Sweep.Places {
 		t.Fatalf("%d failures, and %v", len(report.Failures), report.Sweep)
 	}
-	shrunk, err := explore.Shrink{Scenario: scenario, Runs: 100}.Run(t.Context(), report.Failures[0].Config())
+	shrunk, err := shrinker.Shrink{Scenario: scenario, Runs: 100}.Run(t.Context(), report.Failures[0].Config())
 	if err != nil || shrunk.After.Choices >= shrunk.Before.Choices || shrunk.Late {
 		t.Fatalf("%+v, %v", shrunk, err)
 	}
-	path, err := explore.NewRepro(shrunk.Result).Save(t.TempDir())
+	path, err := store.NewRepro(shrunk.Result).Save(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	repro, err := explore.OpenRepro(path)
+	repro, err := store.OpenRepro(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if again, err := explore.Run(t.Context(), scenario, repro.Config()); err != nil || again.Hash != shrunk.Result.Hash {
+	if again, err := executor.Run(t.Context(), scenario, repro.Config()); err != nil || again.Hash != shrunk.Result.Hash {
 		t.Errorf("the replay is another run: %v", err)
 	}
 }
@@ -182,7 +185,7 @@ func TestShrinkSaysThatItsTimeRanOut(t *testing.T) {
 	failure := run(t, sweepOf(scenario)).Failures[0]
 	ctx, stop := context.WithDeadline(t.Context(), time.Time{})
 	defer stop()
-	if shrunk, err := (explore.Shrink{Scenario: scenario}).Run(ctx, failure.Config()); err != nil || !shrunk.Late {
+	if shrunk, err := (shrinker.Shrink{Scenario: scenario}).Run(ctx, failure.Config()); err != nil || !shrunk.Late {
 		t.Errorf("%+v, %v", shrunk, err)
 	}
 }

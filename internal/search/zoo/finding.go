@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/protocols/mistake"
 )
@@ -15,8 +16,8 @@ type Finding struct {
 	mistake.Mistake
 	Scenario string `json:"scenario"`
 	explore.Effort
-	Detections map[string]int `json:"detections"`       // successful hunts by the checker that detected the mistake
-	Shrunk     []explore.Size `json:"shrunk,omitempty"` // sizes of the shrunk runs, smallest first
+	Detections map[string]int  `json:"detections"`       // successful hunts by the checker that detected the mistake
+	Shrunk     []shrinker.Size `json:"shrunk,omitempty"` // sizes of the shrunk runs, smallest first
 
 	// Runs of the correct version: all, those that failed, and those without a
 	// verdict.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
@@ -19,7 +20,7 @@ type Survey struct {
 	CorrectRuns uint64        // minimum number of runs of the correct version
 	Shrinks     int           // failing runs to shrink for each mistake
 
-	Strategy string // one of [explore.Strategies]; "" means the default
+	Strategy string // one of [strategy.All]; "" means the default
 	MaxRuns  uint64 // runs after which a hunt stops, at most [explore.SeedDistance]; 0 means that
 	Workers  int    // runs at a time; 0 means one for each core
 
@@ -110,13 +111,13 @@ func (s Survey) runCorrect(ctx context.Context, scenario *scenarios.Scenario, f 
 // shrink shrinks the first failing runs and records their sizes.
 func (s Survey) shrink(ctx context.Context, scenario *scenarios.Scenario, f *Finding, failing []scenarios.Config) error {
 	for _, config := range failing[:min(s.Shrinks, len(failing))] {
-		shrunk, err := explore.Shrink{Scenario: scenario, Workers: s.Workers}.Run(ctx, config)
+		shrunk, err := shrinker.Shrink{Scenario: scenario, Workers: s.Workers}.Run(ctx, config)
 		if err != nil || ctx.Err() != nil {
 			return err
 		}
 		f.Shrunk = append(f.Shrunk, shrunk.After)
 	}
-	slices.SortFunc(f.Shrunk, func(a, b explore.Size) int {
+	slices.SortFunc(f.Shrunk, func(a, b shrinker.Size) int {
 		if a.Faults != b.Faults {
 			return a.Faults - b.Faults
 		}

@@ -31,7 +31,6 @@ type cluster struct {
 	fixed
 	world  *sim.World
 	values scenarios.Values
-	own    *friend.Run
 	span   time.Duration
 
 	nodes     []string
@@ -47,7 +46,6 @@ type cluster struct {
 
 func newCluster(w *sim.World, values scenarios.Values, f fixed) *cluster {
 	c := &cluster{fixed: f, world: w, values: values, span: values.Duration("span"), addresses: map[string]sim.NodeID{}}
-	c.own = w.Context().Value(friend.RunKey{}).(*friend.Run)
 	for i := range values.Int("nodes") {
 		c.addNode(i)
 	}
@@ -66,9 +64,10 @@ func newCluster(w *sim.World, values scenarios.Values, f fixed) *cluster {
 }
 
 func (c *cluster) setup() scenarios.Setup {
-	c.own.Faulty, c.own.Plan = len(c.nodes), c.partitions()
 	// Each request has a timeout, so clients finish by themselves.
-	return scenarios.Setup{Check: c.check, Faults: "calm", Core: len(c.nodes), Bound: MaxTimeLimit}
+	setup := scenarios.Setup{Check: c.check, Faults: "calm", Core: len(c.nodes), Bound: MaxTimeLimit}
+	friend.Of(&setup).SetFaults(len(c.nodes), c.partitions())
+	return setup
 }
 
 func (c *cluster) addNode(i int) {
@@ -179,7 +178,7 @@ func (c *cluster) check() (checkers.Verdict, []checkers.Violation) {
 
 // unknown is the result of a check that could not decide.
 func (c *cluster) unknown(reason string) (checkers.Verdict, []checkers.Violation) {
-	c.own.Undecided = reason
+	friend.Of(c.world).Surroundings().Driver.Undecided(reason)
 	return checkers.Unknown, nil
 }
 

@@ -4,17 +4,18 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 )
 
 // Real nodes that send or compute without end are held back by their CPU, and Maelstrom's test ends on time. Simulated
-// ones would take hours. Their runs end as unknown, which the checker "unsupported" stands for.
+// ones would take hours. Their runs end as unknown.
 
 // mostMessages limits those between servers in one second.
 const mostMessages = 100_000
 
 func (c *cluster) flood(last *message) {
-	c.world.Violate("unsupported", "flood", "the nodes have sent %s within one second, more than Maelstrom could "+
+	friend.Of(c.world).Unsupported("flood", "the nodes have sent %s within one second, more than Maelstrom could "+
 		"carry. Look for replies that are answered again, or retries without a pause. The last was %s -> %s %s",
 		prose.LargeCount(mostMessages, "message"), last.src, last.dest, clip(last.String(), longestText))
 }
@@ -33,7 +34,7 @@ func (c *cluster) watchForLoops(before, streak int64) {
 		}
 		for i := 0; streak >= enough && i < len(c.nodes); i++ {
 			if in := w.Waiting(c.addresses[c.nodes[i]]); strings.Contains(in, "a busy loop") {
-				w.Violate("unsupported", "loop", "%s computes without a pause, so the run would take hours. It is in %s",
+				friend.Of(w).Unsupported("loop", "%s computes without a pause, so the run would take hours. It is in %s",
 					c.nodes[i], strings.TrimSpace(in))
 				return
 			}

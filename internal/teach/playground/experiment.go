@@ -9,8 +9,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -161,7 +163,7 @@ func try(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (*tria
 	if len(e.Actions) > 0 { // a fault of the user that exceeds a limit is refused, and not left out
 		config.Plan, config.LimitPlan = t.withFaults(config.Plan), false
 	}
-	t.Result, err = t.scenario.Run(steer.With(ctx, t.script), config)
+	t.Result, err = friend.Of(t.scenario).RunIn(ctx, config, surroundings.Run{Script: t.script})
 	if t.invalid != nil {
 		return nil, t.invalid
 	}

@@ -12,9 +12,8 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
@@ -163,7 +162,7 @@ func pageFile(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (
 		return "", err
 	}
 	var file strings.Builder
-	err = page.Write(steer.With(ctx, t.script), &file, t.scenario, t.Result)
+	err = page.Write(ctx, &file, t.scenario, t.Result)
 	return file.String(), err
 }
 
@@ -176,6 +175,6 @@ func reproFile(ctx context.Context, known []*scenarios.Scenario, e *Experiment) 
 		return "", err
 	}
 	var file bytes.Buffer
-	err = explore.NewRepro(t.Result).WriteJSON(&file)
+	err = store.NewRepro(t.Result).WriteJSON(&file)
 	return file.String(), err
 }

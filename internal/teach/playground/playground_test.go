@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/teach/playground"
 	"seedbed.example/scenarios/builtin"
 )
@@ -92,7 +92,7 @@ func TestFilesHaveTheRun(t *testing.T) {
 	if err := os.WriteFile(file, []byte(ask(t, map[string]any{"repro": drawn}).File), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	repro, err := explore.OpenRepro(file)
+	repro, err := store.OpenRepro(file)
 	if err != nil {
 		t.Fatal(err)
 	}

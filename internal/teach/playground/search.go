@@ -7,7 +7,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 )
 
@@ -50,11 +51,11 @@ func (a *answer) shrink(ctx context.Context, known []*scenarios.Scenario, e *Exp
 	}
 	ctx, stop := context.WithTimeout(ctx, most)
 	defer stop()
-	shrunk, err := explore.Shrink{Scenario: s, Workers: 1, Runs: runs}.Run(ctx, e.config())
+	shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1, Runs: runs}.Run(ctx, e.config())
 	if err != nil {
 		return err
 	}
-	r := explore.NewRepro(shrunk.Result)
+	r := store.NewRepro(shrunk.Result)
 	a.Failed = true
 	a.Run = &Experiment{
 		Scenario: r.Scenario, Parameters: r.Parameters, Mistake: r.Mistake, Seed: r.Seed, Choices: r.Choices,

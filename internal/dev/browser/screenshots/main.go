@@ -24,8 +24,9 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"seedbed.example/internal/dev/browser"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios/builtin"
 )
 
@@ -105,7 +106,7 @@ func pageOf(ctx context.Context, file string) ([]byte, error) {
 		err = page.Viewer(filepath.Base(file), json.RawMessage(data[1])).Write(&out)
 		return out.Bytes(), err
 	}
-	repro, err := explore.OpenRepro(file)
+	repro, err := store.OpenRepro(file)
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +114,7 @@ func pageOf(ctx context.Context, file string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	replay, err := repro.Replay(ctx, scenario, true)
+	replay, err := replayer.Exact(ctx, repro, scenario, true)
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,88 @@
+// Package variables knows the names of Seedbed's variables of the environment, and notices misspelled ones.
+package variables
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+const variablePrefix = "SEEDBED_"
+
+// userVariables are the variables of the environment that users set, without the prefix. Package simtest describes
+// them.
+var userVariables = []string{
+	"SEED", "SEEDS", "FROM", "FOR", "SET", "STRATEGY", "IGNORE", "FLEET", "TRACE", "HUNTS", "DOCTOR", "DOCTOR_OUT",
+	"SCHEDULE", "DEBUG", "POSTGRES",
+}
+
+// internalPrefix follows variablePrefix in the variables that Seedbed sets for its own processes.
+const internalPrefix = "INTERNAL_"
+
+// Check looks for variables that begin like Seedbed's and are none. One that is nearly the name of a variable
+// is an error. Others only get a note, since they may be the user's own, such as SEEDBED_VERSION in a CI script.
+func Check(environment []string) (notes []string, err error) {
+	for _, setting := range environment {
+		name, value, _ := strings.Cut(setting, "=")
+		rest, prefixed := strings.CutPrefix(strings.ToUpper(name), variablePrefix)
+		known := slices.Contains(userVariables, rest) || strings.HasPrefix(rest, internalPrefix)
+		if value == "" || known && strings.HasPrefix(name, variablePrefix+rest) {
+			continue
+		}
+		if meant := meantVariable(strings.ToUpper(name)); meant != "" {
+			err = errors.Join(err, fmt.Errorf("%s is no variable of Seedbed: did you mean %s?", name, meant))
+		} else if prefixed {
+			notes = append(notes, fmt.Sprintf("%s is no variable of Seedbed, and has no effect. There are %s%s.",
+				name, variablePrefix, strings.Join(userVariables, ", "+variablePrefix)))
+		}
+	}
+	return notes, err
+}
+
+// meantVariable returns the variable for users of which name is likely a misspelling, or "".
+func meantVariable(name string) (meant string) {
+	best := len(name)
+	for _, v := range userVariables {
+		full := variablePrefix + v
+		allowed := 1 + len(v)/6 // among short names, two letters make another word: FOR and PORT
+		d := editDistance(name, full)
+		sameLetters := slices.Equal(slices.Sorted(slices.Values([]byte(name))),
+			slices.Sorted(slices.Values([]byte(full))))
+		if d == 2 && sameLetters {
+			d = 1 // two letters are exchanged
+		}
+		if rest, ok := strings.CutPrefix(name, variablePrefix); ok && rest != "" {
+			if rest[0] != v[0] && !sameLetters { // RACE and NET are words of their own
+				continue
+			}
+			if len(rest) >= 3 && strings.HasPrefix(v, rest) { // abbreviated
+				d = min(d, allowed)
+			}
+		}
+		if d <= allowed && d < best {
+			meant, best = full, d
+		}
+	}
+	return meant
+}
+
+// editDistance returns the Levenshtein distance in bytes. The library that package cli uses is not imported here,
+// because modules that use simtest do not have it in their go.sum, and would stop compiling.
+func editDistance(a, b string) int {
+	row := make([]int, len(b)+1)
+	for j := range row {
+		row[j] = j
+	}
+	for i := range len(a) {
+		diagonal := row[0]
+		row[0] = i + 1
+		for j := range len(b) {
+			if a[i] != b[j] {
+				diagonal++
+			}
+			diagonal, row[j+1] = row[j+1], min(diagonal, row[j+1]+1, row[j]+1)
+		}
+	}
+	return row[len(b)]
+}

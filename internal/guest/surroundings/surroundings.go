@@ -1,0 +1,47 @@
+// Package surroundings has what a run needs from the code that starts it, beyond its configuration. The executor passes
+// it to the scenario, and that to its world.
+package surroundings
+
+import (
+	"sync/atomic"
+
+	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/machine"
+)
+
+// Run is the surroundings of one run. A run that a user starts through the public API has the zero value.
+type Run struct {
+	// Thorough compares all package variables at each switch between machines, which is slow. Otherwise one machine
+	// may see a brief change that another has made.
+	Thorough bool
+
+	// Processes says in which processes programs run.
+	Processes child.Options
+
+	// Tentative says that a failure of this run will not be reported, so it need not be repeated in new processes.
+	Tentative bool
+
+	// Script replaces the operations that clients would draw, unless it is nil.
+	Script *steer.Script
+
+	// Watch is nil if no watchdog looks after the run.
+	Watch *Watch
+
+	// Driver is nil if no scenario has made the world.
+	Driver Driver
+}
+
+// A Watch is what a run shares with its watchdog. Any goroutine may use it.
+type Watch struct {
+	Claim    machine.Claim
+	Children atomic.Pointer[child.Run] // nil until a world has a program; those of the latest, if the run is repeated
+}
+
+// A Driver takes a world through the phases of a scenario. Package scenarios has the only implementation.
+type Driver interface {
+	// ScenarioID returns the ID of the scenario.
+	ScenarioID() string
+	// Undecided gives the reason for a check that is about to return the verdict unknown.
+	Undecided(why string)
+}

@@ -1,0 +1,112 @@
+// Package executor makes runs. It alone knows about workers, their processes and the watchdog: the other stages of the
+// pipeline give it configurations, and get outcomes back in the same order.
+//
+// An [Executor] makes one run at a time, and a [Pool] many on all cores. Machines share the package variables of their
+// process, so a process runs one world with machines at a time. For such worlds, all workers of a pool but the first
+// start this program again as a worker process, which calls [Serve].
+package executor
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os/exec"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/surroundings"
+	"seedbed.example/scenarios"
+)
+
+// An Executor says how the runs of a scenario are made. None of its settings changes a run that ends.
+type Executor struct {
+	Scenario   *scenarios.Scenario
+	Workers    int           // concurrent runs of a pool; 0 means one per core
+	StuckAfter time.Duration // real time without an event after which a run is given up; 0 means [DefaultStuckAfter]
+
+	// Process returns a command that calls [Serve] with the scenario: see the function [Process]. If it is nil, runs
+	// with machines are made on one core.
+	Process func(context.Context) *exec.Cmd
+
+	// Observe, if not nil, is called with each result that a pool gets in this process, from any goroutine.
+	Observe func(*scenarios.Result)
+
+	pool *Pool // that makes its runs with this executor, or nil
+}
+
+// Run makes one run with the default settings.
+func Run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (*scenarios.Result, error) {
+	return Executor{Scenario: s}.Run(ctx, config)
+}
+
+// Repeat makes a run again that has failed, in order to report it. If ctx has ended already, it still takes up to a
+// second: a command that was interrupted reports what it has found.
+func Repeat(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (*scenarios.Result, error) {
+	if ctx.Err() != nil {
+		last, stop := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
+		defer stop()
+		ctx = last
+	}
+	return Executor{Scenario: s}.run(ctx, config, inNewProcesses)
+}
+
+// inNewProcesses is for a run that is expected to fail. In used processes it would have to be made twice.
+var inNewProcesses = surroundings.Run{Processes: child.Options{New: true}}
+
+// Run makes one run, like [scenarios.Scenario.Run]. It returns a [StuckError] if the run does not end, and returns
+// soon after ctx has ended in any case.
+func (e Executor) Run(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+	return e.run(ctx, config, surroundings.Run{})
+}
+
+// Try is a cheaper [Executor.Run]. Its failure must pass [Executor.Confirm] before it is reported.
+func (e Executor) Try(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+	return e.run(ctx, config, surroundings.Run{Tentative: true})
+}
+
+// Confirm returns a result of [Executor.Try] or of a pool for trials in the form that may be reported. It repeats the
+// run if that was made in a worker process, or if a program had the process of an earlier start.
+func (e Executor) Confirm(ctx context.Context, tried *scenarios.Result) (*scenarios.Result, error) {
+	if tried.World != nil && !friend.Of(tried.World).Children().Reused() {
+		return tried, nil
+	}
+	return e.run(ctx, tried.Config, inNewProcesses)
+}
+
+// Debug makes a run in which one start of a program, counted from 1, is under a debugger. With start 0 none is.
+func (e Executor) Debug(ctx context.Context, config scenarios.Config, program string, start int) (*scenarios.Result, error) {
+	around := inNewProcesses
+	around.Processes.Debug, around.Processes.DebugStart = program, start
+	return e.run(ctx, config, around)
+}
+
+// errGoexit is the error of a run that has ended its goroutine.
+var errGoexit = errors.New("a run ended its goroutine, as t.Fatal and t.FailNow do: " +
+	"inside a run, report failures with Always or World.Violate")
+
+// run makes a run in this process, on a goroutine of its own so that the watchdog can leave it behind.
+func (e Executor) run(ctx context.Context, config scenarios.Config, around surroundings.Run) (*scenarios.Result, error) {
+	if around.Watch == nil {
+		around.Watch = new(surroundings.Watch)
+	}
+	dog := &watchdog{
+		pool: e.pool, seed: config.Seed, watch: around.Watch,
+		stuckAfter: cmp.Or(e.StuckAfter, DefaultStuckAfter), done: make(chan struct{}),
+	}
+	config.Monitor = &dog.monitor
+
+	var result *scenarios.Result
+	runErr := errGoexit // unless the call returns
+	go func() {
+		defer close(dog.done)
+		result, runErr = friend.Of(e.Scenario).RunIn(ctx, config, around)
+	}()
+	if err := dog.await(ctx); err != nil {
+		return nil, err
+	}
+	return result, runErr
+}
+
+// KeepProcesses lets later runs use the processes of programs again, until release is called.
+func KeepProcesses() (release func()) { return child.Keep() }

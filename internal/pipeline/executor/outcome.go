@@ -1,0 +1,103 @@
+package executor
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// An Outcome is what a [Pool] returns of a run. It is small, so that many can wait for a slow run before them, and a
+// worker process sends it as JSON.
+type Outcome struct {
+	Config scenarios.Config `json:"-"` // as the pool has got it
+	Err    error            `json:"-"` // why there is no verdict; then the other fields are empty
+
+	Verdict    checkers.Verdict
+	Reason     reason.Reason // why the verdict is unknown
+	Violations []checkers.Violation
+	Excess     int // of the first violation, whose JSON lacks it
+
+	Values     scenarios.Values
+	Plan       faults.Plan
+	Nodes      int // servers that can have faults
+	Operations int
+	Counts     sim.Counts
+	Hash       sim.Hash
+
+	// These are for the judge and the strategy. Trials lack them.
+	Tally     judge.Tally
+	States    []uint64        // see [scenarios.Config.Cover]
+	Places    [][]faults.Plan `json:"-"` // see [scenarios.Config.Sweep]
+	Unreached bool            // the run of a sweep did not come to its place
+	Stuck     bool            // the run did not end
+
+	// Confirmed says that the run has failed twice, and that [Outcome.Result] can be shrunk as it is.
+	Confirmed bool          `json:"-"`
+	Took      time.Duration `json:"-"` // real time, in this process
+
+	result *scenarios.Result // with its world, which is large; only of failures that the caller will need
+}
+
+// Result returns the run. Unless it is a confirmed failure, the result may have only the fields that the outcome has, and
+// no world. It is nil after an error.
+func (o *Outcome) Result() *scenarios.Result {
+	if o.result != nil || o.Err != nil {
+		return o.result
+	}
+	return &scenarios.Result{
+		Config: o.Config, Values: o.Values, Plan: o.Plan, Verdict: o.Verdict, Violations: o.Violations,
+		Counts: o.Counts, Servers: o.Nodes, Operations: o.Operations,
+	}
+}
+
+func outcomeOf(r *scenarios.Result, trial bool) *Outcome {
+	o := &Outcome{
+		Verdict: r.Verdict, Reason: friend.Of(r).WhyUnknown(), Violations: r.Violations,
+		Values: r.Values, Plan: r.Plan, Nodes: r.Servers, Operations: r.Operations, Counts: r.Counts, Hash: r.Hash,
+	}
+	if len(r.Violations) > 0 {
+		o.Excess = r.Violations[0].Excess
+	}
+	if !trial { // a trial can be so short that the tally would be a large part of its cost
+		o.Tally = judge.TallyOf(r)
+		o.States = r.World.States()
+		o.Places = r.Places
+		o.Unreached = unreached(r)
+	}
+	return o
+}
+
+// unknownOutcome is that of a run which counts, although it has no result.
+func unknownOutcome(why reason.Reason) *Outcome {
+	return &Outcome{Tally: judge.Tally{Runs: 1}, Verdict: checkers.Unknown, Reason: why}
+}
+
+// stuckOutcome is that of a run which did not end.
+func stuckOutcome(err *StuckError) *Outcome {
+	o := &Outcome{Tally: judge.Tally{Runs: 1}, Stuck: true}
+	if err.Outside {
+		o.Verdict = checkers.Unknown
+		o.Reason = reason.New(reason.Endless, err.Error())
+	} else {
+		o.Verdict = checkers.Violated
+		o.Violations = []checkers.Violation{{Checker: "event limit", Message: err.Error()}}
+	}
+	return o
+}
+
+// unreached reports whether a run did not come to the place of the fault that a sweep has added.
+func unreached(r *scenarios.Result) bool {
+	f := runspec.Aimed(r.Config.Plan)
+	return f.Node != 0 && slices.ContainsFunc(r.NotInjected(), func(e faults.Entry) bool {
+		other, ok := e.Fault.(faults.Place)
+		return ok && other == f
+	})
+}

@@ -1,0 +1,192 @@
+package executor
+
+import (
+	"cmp"
+	"context"
+	"iter"
+	"runtime"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"seedbed.example/internal/base/garbage"
+	"seedbed.example/scenarios"
+)
+
+// A Pool makes runs on several workers. Only one goroutine may call its methods.
+//
+// Both channels have no buffer. So a worker gets its next task only after the caller has had the chance to see its
+// last outcome, and with one worker no run is made in vain.
+type Pool struct {
+	executor Executor
+	trials   bool // see [Executor.StartTrials]
+
+	ctx      context.Context
+	stop     context.CancelFunc
+	tasks    chan *task
+	finished chan *task
+	workers  sync.WaitGroup
+
+	// The workers share these.
+	machines atomic.Bool // a run has had machines
+	repeated atomic.Bool // a failure of a worker process has been repeated here
+	notes    [noteKinds]atomic.Pointer[string]
+}
+
+// A task belongs to a worker from when it is sent to Pool.tasks until it is received from Pool.finished. Meanwhile the
+// caller reads only the field done, which no worker uses.
+type task struct {
+	config  scenarios.Config
+	outcome *Outcome
+	done    bool
+}
+
+// Start returns a pool for a hunt, whose outcomes can be judged and reported. Close it when it is no longer needed.
+func (e Executor) Start(ctx context.Context) *Pool {
+	p := e.newPool(ctx)
+	for _, w := range p.newWorkers() {
+		p.workers.Go(w.work)
+	}
+	return p
+}
+
+// StartTrials returns a pool for variations of a run, of which the caller only wants to know whether they fail. It makes
+// them as [Executor.Try] does, and a run that does not end is an error.
+func (e Executor) StartTrials(ctx context.Context, original *scenarios.Result) *Pool {
+	p := e.newPool(ctx)
+	p.trials = true
+	machines := original.World.HasMachines()
+	p.machines.Store(machines)
+	first := warmUp(original)
+	for i, w := range p.newWorkers() {
+		switch {
+		case i == 0 || !machines:
+			p.workers.Go(w.work)
+		case w.command != nil: // without a process, it could only wait for the first worker
+			p.workers.Go(func() { w.joinWhenReady(first) })
+		}
+	}
+	return p
+}
+
+func (e Executor) newPool(ctx context.Context) *Pool {
+	garbage.CollectRarely()
+	p := &Pool{executor: e, tasks: make(chan *task), finished: make(chan *task)}
+	p.executor.pool = p
+	p.executor.Workers = cmp.Or(e.Workers, runtime.GOMAXPROCS(0))
+	p.ctx, p.stop = context.WithCancel(ctx)
+	return p
+}
+
+// newWorkers must be called before any run begins. While a machine runs, the environment and the flags of this process
+// are those of the machine, and the command for a worker process would inherit them.
+func (p *Pool) newWorkers() []*worker {
+	workers := make([]*worker, p.Workers())
+	for i := range workers {
+		workers[i] = &worker{pool: p}
+		if i > 0 && p.executor.Process != nil {
+			workers[i].command = p.executor.Process(p.ctx)
+		}
+	}
+	return workers
+}
+
+// Workers returns how many runs the pool makes at a time, at most.
+func (p *Pool) Workers() int { return p.executor.Workers }
+
+// Run makes runs, and yields their outcomes in the order of the configurations. So the caller sees the same whatever the
+// number of workers and their speed. The sequence ends early only if the context of the pool does.
+//
+// Workers run ahead of the outcome that is due. If last is not nil, it reports whether the caller will stop at an
+// outcome, and no run begins while such a one waits for its turn.
+func (p *Pool) Run(configs iter.Seq[scenarios.Config], last func(*Outcome) bool) iter.Seq[*Outcome] {
+	return func(yield func(*Outcome) bool) {
+		s := sequence{pool: p, last: last, yield: yield}
+		for config := range configs {
+			s.begin(&task{config: config})
+			if s.over {
+				return
+			}
+		}
+		for len(s.begun) > 0 && !s.over {
+			s.step(nil)
+		}
+	}
+}
+
+// A sequence is a call of [Pool.Run] in progress.
+type sequence struct {
+	pool  *Pool
+	last  func(*Outcome) bool
+	yield func(*Outcome) bool
+	begun []*task // whose outcomes have not been yielded, in order
+	over  bool    // yield must not be called again
+}
+
+// begin waits until a worker has taken a task, and yields the outcomes that become due meanwhile.
+func (s *sequence) begin(next *task) {
+	for taken := false; !taken && !s.over; {
+		taken = s.step(next)
+	}
+}
+
+// step waits until a worker takes the next task, which may be nil, or finishes one.
+func (s *sequence) step(next *task) (taken bool) {
+	tasks := s.pool.tasks
+	if next == nil || s.endIsKnown() {
+		tasks = nil // a send on which is never chosen
+	}
+	select {
+	case tasks <- next:
+		s.begun = append(s.begun, next)
+		return true
+	case t := <-s.pool.finished: // it may be left from an earlier sequence
+		t.done = true
+	case <-s.pool.ctx.Done():
+	}
+	s.yieldDue()
+	return false
+}
+
+func (s *sequence) endIsKnown() bool {
+	return s.last != nil && slices.ContainsFunc(s.begun, func(t *task) bool { return t.done && s.last(t.outcome) })
+}
+
+func (s *sequence) yieldDue() {
+	s.over = s.pool.ctx.Err() != nil // then a run may have ended early, and its outcome says nothing
+	for !s.over && len(s.begun) > 0 && s.begun[0].done {
+		due := s.begun[0]
+		s.begun = s.begun[1:]
+		s.over = !s.yield(due.outcome)
+	}
+}
+
+// Close ends the runs in progress and the worker processes.
+func (p *Pool) Close() {
+	p.stop()
+	p.workers.Wait()
+}
+
+// A noteKind is something that a pool may do otherwise than it was asked to. It keeps the first note of each kind.
+type noteKind int
+
+const (
+	processNotStarted noteKind = iota
+	runNotSent
+	failureNotRepeated
+	noteKinds
+)
+
+func (p *Pool) note(kind noteKind, text string) { p.notes[kind].CompareAndSwap(nil, &text) }
+
+// Notes returns what the pool has done otherwise than it was asked to, as sentences. Call it after [Pool.Close].
+func (p *Pool) Notes() []string {
+	var notes []string
+	for kind := range noteKinds {
+		note := p.notes[kind].Load()
+		if note != nil {
+			notes = append(notes, *note)
+		}
+	}
+	return notes
+}

@@ -1,0 +1,107 @@
+package judge
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
+)
+
+// Matches is what the faults of a given plan have met in some runs. A fault with a misspelled name meets nothing, and
+// runs that hold then say nothing about it.
+type Matches struct {
+	Entries []string `json:"matched,omitempty"` // of the plan that had an effect, as text; sorted
+	Sent    []string `json:"sent,omitempty"`    // types of the messages; sorted
+}
+
+// matchesOf returns the matches of a run, if it was given a plan.
+func matchesOf(r *scenarios.Result) (m Matches) {
+	if len(r.Config.Plan) == 0 {
+		return m
+	}
+	missed := runspec.Texts(r.NotInjected())
+	for _, entry := range runspec.Texts(r.Plan) {
+		if !slices.Contains(missed, entry) {
+			m.Entries = append(m.Entries, entry)
+		}
+	}
+	// The run has a plan in which partitions name all nodes, and a hunt knows the one that it gave.
+	for i, entry := range runspec.Texts(r.Config.Plan.WithAllNodes(r.Servers)) {
+		if slices.Contains(m.Entries, entry) {
+			m.Entries = append(m.Entries, r.Config.Plan[i].String())
+		}
+	}
+	m.Entries = union(m.Entries, nil)
+	m.Sent = slices.Sorted(maps.Keys(r.World.Network().Sent()))
+	return m
+}
+
+func (m *Matches) add(other *Matches) {
+	m.Entries, m.Sent = union(m.Entries, other.Entries), union(m.Sent, other.Sent)
+}
+
+// Keep forgets the entries that are not in plan: those that a strategy has added or changed.
+func (m *Matches) Keep(plan []string) {
+	m.Entries = slices.DeleteFunc(m.Entries, func(entry string) bool { return !slices.Contains(plan, entry) })
+}
+
+func union(a, b []string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
+}
+
+// untested returns why runs with these matches have not tested all of a plan, or "".
+func (m *Matches) untested(plan faults.Plan) string {
+	var lines []string
+	misspelled := false
+	for i, e := range plan {
+		unsent := slices.DeleteFunc(runspec.MessageTypes(e.Fault),
+			func(kind string) bool { return slices.Contains(m.Sent, kind) })
+		why := whyMissed(e.Fault)
+		if len(unsent) > 0 {
+			why, misspelled = "no message of type "+strings.Join(unsent, " or ")+" was sent", true
+		} else if slices.Contains(m.Entries, e.String()) {
+			continue
+		}
+		lines = append(lines, fmt.Sprintf("entry %d (%v): %s", i+1, e, why))
+	}
+	if len(lines) == 0 {
+		return ""
+	}
+	text := "the plan has faults that matched nothing, so they were not tested:" + prose.List("", lines)
+	if misspelled && len(m.Sent) > 0 {
+		text += "\n  The types that were sent are " + strings.Join(m.Sent, ", ") + "."
+	}
+	return text
+}
+
+// whyMissed says why a fault is among those that were not injected.
+func whyMissed(f faults.Fault) string {
+	switch f.(type) {
+	case faults.Point, faults.Place:
+		return "the node did not get there while the entry lasted"
+	case faults.Buggify:
+		return "no node called Buggify with this name while the entry lasted"
+	case faults.DiskSlow, faults.SyncFailure, faults.SyncIgnored, faults.DiskFull, faults.BitRot, faults.Unreadable,
+		faults.Misdirect, faults.PowerLoss, faults.DiskLimit:
+		return "the disk was not used"
+	case faults.ReadError, faults.WriteError:
+		return "no call failed while the entry lasted"
+	case faults.Mute, faults.Loss, faults.Duplicate, faults.Corrupt, faults.Reorder, faults.Delay:
+		return "no such message was sent while the entry lasted"
+	case faults.Reset, faults.Stall:
+		return "its message did not pass between the node and one that was up while the entry lasted"
+	case faults.Lookup:
+		return "no machine looked up the name while the entry lasted"
+	case faults.Preempt:
+		return "no goroutine of a machine was paused while the entry lasted"
+	case faults.DBCommit, faults.DBSlow, faults.DBFull, faults.DBRestart:
+		return "the node is no database, or no request met the fault while the entry lasted"
+	default:
+		return "the run ended before it"
+	}
+}

@@ -1,0 +1,99 @@
+package judge
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+// A Tally is what runs have tested. That of one run, of a part of a hunt and of a whole hunt have the same type, and
+// they add up in any order.
+type Tally struct {
+	Runs uint64 `json:"runs"`
+	Basis
+	// Digest combines the trace hashes of all runs. It is the same for two hunts of the same seeds only if every
+	// run was the same.
+	Digest     sim.Hash        `json:"digest"`
+	Counts     sim.Counts      `json:"counts"`
+	Late       uint64          `json:"late"` // faults that began when all clients had finished
+	Simulated  time.Duration   `json:"simulated"`
+	Situations []sim.Situation `json:"situations,omitempty"` // what nodes reported with Sometimes, sorted by name
+	Injected   map[string]int  `json:"injected,omitempty"`   // faults by kind; 0 for kinds that could have been drawn
+	Missed     map[string]int  `json:"missed,omitempty"`     // runs that could have drawn a kind of fault, and had none
+}
+
+// A Basis is the part of a [Tally] that decides whether runs without a failure have tested anything.
+type Basis struct {
+	Ignored    uint64 `json:"ignored,omitempty"` // failures that are [Known]
+	Operations uint64 `json:"operations,omitempty"`
+	Answered   uint64 `json:"answered,omitempty"` // operations whose outcome is known
+	Failed     uint64 `json:"failed,omitempty"`   // those of them that had no effect
+	Matches
+}
+
+// Add adds the basis of other runs.
+func (b *Basis) Add(other *Basis) {
+	b.Ignored += other.Ignored
+	b.Operations += other.Operations
+	b.Answered += other.Answered
+	b.Failed += other.Failed
+	b.Matches.add(&other.Matches)
+}
+
+func basisOf(r *scenarios.Result) Basis {
+	b := Basis{Operations: uint64(r.Operations), Answered: uint64(r.Answered), Matches: matchesOf(r)}
+	for _, op := range r.World.History().Operations() {
+		if op.Outcome == history.Failed {
+			b.Failed++
+		}
+	}
+	return b
+}
+
+// TallyOf returns the tally of one run, without a digest: that depends on its place in a hunt.
+func TallyOf(r *scenarios.Result) Tally {
+	t := Tally{
+		Runs: 1, Basis: basisOf(r),
+		Counts: r.Counts, Late: uint64(r.Late), Simulated: r.Simulated, Situations: r.World.Situations(),
+		Injected: r.Injected, Missed: make(map[string]int),
+	}
+	for _, kind := range slices.Sorted(maps.Keys(r.Injected)) {
+		if r.Injected[kind] == 0 {
+			t.Missed[kind] = 1
+		}
+	}
+	return t
+}
+
+// Add adds the tally of other runs. The maps of t must not be nil.
+func (t *Tally) Add(other *Tally) {
+	t.Runs += other.Runs
+	t.Basis.Add(&other.Basis)
+	t.Digest ^= other.Digest
+	t.Counts.Events += other.Counts.Events
+	t.Counts.Messages += other.Counts.Messages
+	t.Counts.Dropped += other.Counts.Dropped
+	t.Late += other.Late
+	t.Simulated += other.Simulated
+	for kind, n := range other.Injected {
+		t.Injected[kind] += n
+	}
+	for kind, n := range other.Missed {
+		t.Missed[kind] += n
+	}
+	for _, s := range other.Situations {
+		at, known := slices.BinarySearchFunc(t.Situations, s.Name, func(s sim.Situation, name string) int {
+			return strings.Compare(s.Name, name)
+		})
+		if !known {
+			t.Situations = slices.Insert(t.Situations, at, sim.Situation{Name: s.Name})
+		}
+		t.Situations[at].Asked += s.Asked
+		t.Situations[at].Held += s.Held
+	}
+}

@@ -1,0 +1,229 @@
+package replayer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"runtime/debug"
+	"slices"
+	"strings"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+// A Replay is the result of running a repro again.
+type Replay struct {
+	// Result is the run. Its verdict is unknown if it held without having tested what the repro describes.
+	Result        *scenarios.Result
+	SameTrace     bool // the trace hash is that of the repro: it is exactly the same run
+	SameViolation bool // the run has the expected violation, or none if none is expected
+	OtherVersions bool // the run has machines, whose programs were built with other versions of Go or of modules
+
+	Stale   bool   // the run held, but that says nothing about the saved failure, so its verdict is unknown
+	Renewal string // how [Renew] came to a run that fails again; "" if Result is the run of the file
+	Nearby  int    // number of runs near that of the file that [Renew] has tried
+
+	oldDisk []string // see [savedRun.oldDiskStates]
+}
+
+// A savedRun is a repro that is being replayed.
+type savedRun struct{ *store.Repro }
+
+// Exact runs the repro again, with a structured trace if record is set. It
+// returns an error if the run is not possible, for example because the scenario
+// does not have a parameter or the planted mistake.
+func Exact(ctx context.Context, repro *store.Repro, scenario *scenarios.Scenario, record bool) (*Replay, error) {
+	r := savedRun{repro}
+	config := r.Config()
+	config.Record, config.Decisions = record, new(choice.Recorder)
+	result, err := executor.Run(ctx, scenario, config)
+	if err != nil {
+		return r.replayRefused(ctx, scenario, record, err)
+	}
+	result.Config.Decisions = nil
+	replay := r.compare(result)
+	if result.Verdict != checkers.Holds {
+		return replay, nil
+	}
+	missed := result.NotInjected()
+	if len(missed) > 0 && (replay.SameTrace || r.drawsItsPlan(ctx, scenario)) { // then the saved run missed some too
+		missed = nil
+	}
+	if why := r.whyStale(replay, missed, config.Decisions.Decisions()); why != "" {
+		friend.Of(result).SetUnknown(reason.New(reason.Stale, why))
+		replay.Stale, replay.SameViolation = true, false
+	}
+	return replay, nil
+}
+
+// replayRefused returns a stale replay if the scenario has refused the run only because of the name of a point or an
+// alternative that it no longer declares. Otherwise it returns refusal.
+func (r savedRun) replayRefused(ctx context.Context, s *scenarios.Scenario, record bool, refusal error) (*Replay, error) {
+	config := r.Config()
+	config.Record, config.Plan = record, withoutNames(config.Plan)
+	if stuck := (*executor.StuckError)(nil); errors.As(refusal, &stuck) || len(config.Plan) == len(r.Plan) ||
+		s.Check(r.Config()) != nil {
+		return nil, refusal
+	}
+	result, err := executor.Run(ctx, s, config)
+	if err != nil {
+		return nil, refusal
+	}
+	if result.Verdict == checkers.Violated {
+		return r.compare(result), nil
+	}
+	friend.Of(result).SetUnknown(reason.New(reason.Stale, noLongerApply+"\n  "+refusal.Error()))
+	replay := r.compare(result)
+	replay.Stale = true
+	return replay, nil
+}
+
+// withoutNames returns a plan without the faults that name a point or an alternative of the code.
+func withoutNames(plan faults.Plan) faults.Plan {
+	return slices.DeleteFunc(slices.Clone(plan), func(e faults.Entry) bool {
+		point, _ := e.Fault.(faults.Point)
+		_, buggify := e.Fault.(faults.Buggify)
+		return buggify || point.Passes != ""
+	})
+}
+
+const noLongerApply = "faults or choices of the saved run no longer apply"
+
+// compare compares a run with the saved one.
+func (r savedRun) compare(result *scenarios.Result) *Replay {
+	now := store.VersionsOf(result)
+	return &Replay{
+		Result: result, SameTrace: result.Hash == r.TraceHash,
+		SameViolation: r.matches(result.Verdict, result.Violations),
+		OtherVersions: now.Modules != "" && (now.Go != r.Versions.Go || now.Modules != r.Versions.Modules) ||
+			!now.SamePrograms(r.Versions),
+		oldDisk: r.oldDiskStates(result.World.HasMachines()),
+	}
+}
+
+// matches reports whether a run ended as the repro expects.
+func (r savedRun) matches(verdict checkers.Verdict, violations []checkers.Violation) bool {
+	if r.Violation == nil {
+		return verdict == checkers.Holds
+	}
+	return slices.ContainsFunc(violations, func(v checkers.Violation) bool {
+		return v.SameKind(r.Violation)
+	})
+}
+
+// drawsItsPlan reports whether the plan is the one that the scenario draws from the seed today, as in a run that was
+// not shrunk. Such a plan has only names that exist, and some of its faults had no effect in the saved run either.
+func (r savedRun) drawsItsPlan(ctx context.Context, s *scenarios.Scenario) bool {
+	config := r.Config()
+	config.Plan = nil
+	drawn, err := executor.Run(ctx, s, config)
+	return err == nil && slices.Equal(runspec.Texts(drawn.Plan), runspec.Texts(r.Plan))
+}
+
+// whyStale returns why a replay that holds has not tested what the repro describes, or "". The run has missed
+// these faults, and made these choices.
+func (r savedRun) whyStale(replay *Replay, missed faults.Plan, made []choice.Decision) string {
+	details := prose.List("not injected: ", runspec.Texts(missed)) + prose.List("not used: ", lostChoices(replay.Result, made))
+	switch {
+	case r.Violation != nil && r.Mistake != "":
+		return fmt.Sprintf("mistake %s is still planted, but the saved run no longer triggers it", r.Mistake) + details
+	case r.Violation != nil && r.Violation.Kind == "calls C code" && !hasCgo():
+		return "the saved run called C code, and this binary was built without cgo"
+	case details != "":
+		return noLongerApply + details
+	default:
+		return ""
+	}
+}
+
+// lostChoices returns the keys of the overrides that no longer apply to a run.
+//
+// A fix changes what a run does after its faults, so it often leaves overrides unused: data that is synced now can't
+// be torn, and a message that is no longer sent can't be slow. If there are faults, an override is therefore lost only
+// if the run has nothing that it could be about. Without faults, the overrides are all that made the run fail.
+func lostChoices(r *scenarios.Result, made []choice.Decision) (lost []string) {
+	for _, o := range r.UnusedOverrides() {
+		applies := false
+		switch _, kind, _ := strings.Cut(o.Subject, " "); {
+		case len(r.Plan) == 0:
+		case strings.HasPrefix(o.Domain, "disk "), o.Domain == "machine pause":
+			applies = true
+		case runspec.IsNetwork(o.Domain):
+			applies = r.World.HasSent(kind)
+		default:
+			applies = slices.ContainsFunc(made, func(d choice.Decision) bool {
+				return d.Domain == o.Domain && d.Subject == o.Subject
+			})
+		}
+		if !applies {
+			lost = append(lost, o.Key.String())
+		}
+	}
+	return lost
+}
+
+// CheckRepeats reports whether the run is the same when it is made again. If not, its difference from the saved one says
+// nothing about changes of the code, and so it no longer holds.
+func (r *Replay) CheckRepeats(ctx context.Context, scenario *scenarios.Scenario) bool {
+	if r.SameTrace {
+		return true
+	}
+	config := r.Result.Config
+	config.Record = false
+	again, err := executor.Run(ctx, scenario, config)
+	if err != nil || again.Hash == r.Result.Hash {
+		return true
+	}
+	if r.Result.Verdict == checkers.Holds {
+		friend.Of(r.Result).SetUnknown(reason.New(reason.NotRepeatable, "the code is not deterministic"))
+	}
+	return false
+}
+
+// Fixed reports whether the expected violation is gone: the faults of the file have occurred, and the run holds.
+func (r *Replay) Fixed() bool { return r.Result.Verdict == checkers.Holds && !r.SameViolation }
+
+// Conclusion says what is known about the saved failure if the replay has no violation. It begins with "fixed" or
+// "unknown".
+func (r *Replay) Conclusion() string {
+	if r.Result.Verdict == checkers.Unknown {
+		return "unknown: " + r.Result.Reason + r.aboutOldDisk("\n  ")
+	}
+	text := "fixed: its faults occurred, and the run holds"
+	if len(r.Result.Plan) == 0 {
+		text = "fixed: it needed no faults, and the run holds"
+	}
+	if r.Nearby > 0 {
+		text += fmt.Sprintf(". None of %d runs near it has the violation either", r.Nearby)
+	}
+	if r.OtherVersions {
+		text += ". Its machines have other versions of Go or of modules than the file names, " +
+			"and may run in another order"
+	}
+	return text + r.aboutOldDisk(". ")
+}
+
+// aboutOldDisk returns a separator and why the saved failure may be gone without a fix, or "".
+func (r *Replay) aboutOldDisk(separator string) string {
+	if len(r.oldDisk) == 0 {
+		return ""
+	}
+	return separator + "If the code is unchanged, the failure rested on a state that ext4 can't have: the file was " +
+		"saved with an earlier model of the disk, which could " + strings.Join(r.oldDisk, ", and could ")
+}
+
+// hasCgo reports whether this program was built with cgo. The second build for machines has none, so it can have other
+// code than the first.
+func hasCgo() bool {
+	info, ok := debug.ReadBuildInfo()
+	return ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "CGO_ENABLED", Value: "1"})
+}

@@ -1,0 +1,78 @@
+package runspec
+
+import (
+	"reflect"
+	"slices"
+
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// Texts returns the entries of a plan as text, by which they can be compared.
+func Texts(plan faults.Plan) []string {
+	all := make([]string, len(plan))
+	for i, e := range plan {
+		all[i] = e.String()
+	}
+	return all
+}
+
+// MessageTypes returns a copy of the types of messages that a fault names.
+func MessageTypes(f faults.Fault) []string {
+	if p, ok := f.(faults.Point); ok && p.Sends != "" {
+		return []string{p.Sends}
+	}
+	if kinds := reflect.ValueOf(f).FieldByName("Kinds"); kinds.IsValid() {
+		return slices.Clone(kinds.Interface().([]string))
+	}
+	return nil
+}
+
+// DefaultPasses is how many passes of each place a sweep tries by default: the first, and one in the middle.
+const DefaultPasses = 2
+
+// Aimed returns the fault that a sweep has added to a plan.
+func Aimed(plan faults.Plan) (last faults.Place) {
+	for _, e := range plan {
+		if f, ok := e.Fault.(faults.Place); ok && e.At == 0 {
+			last = f
+		}
+	}
+	return last
+}
+
+// SwapNodes returns the fault with nodes a and b exchanged.
+func SwapNodes(f faults.Fault, a, b sim.NodeID) faults.Fault {
+	return mapNodes(reflect.ValueOf(f), func(node sim.NodeID) sim.NodeID {
+		switch node {
+		case a:
+			return b
+		case b:
+			return a
+		default:
+			return node
+		}
+	}).Interface().(faults.Fault)
+}
+
+// mapNodes returns a deep copy of v with every node ID replaced by to(ID).
+func mapNodes(v reflect.Value, to func(sim.NodeID) sim.NodeID) reflect.Value {
+	mapped := reflect.New(v.Type()).Elem()
+	mapped.Set(v)
+	switch {
+	case v.Type() == reflect.TypeFor[sim.NodeID]():
+		mapped.Set(reflect.ValueOf(to(v.Interface().(sim.NodeID))))
+	case v.Kind() == reflect.Slice && !v.IsNil():
+		mapped.Set(reflect.MakeSlice(v.Type(), v.Len(), v.Len()))
+		for i := range v.Len() {
+			mapped.Index(i).Set(mapNodes(v.Index(i), to))
+		}
+	case v.Kind() == reflect.Struct:
+		for i := range v.NumField() {
+			if v.Type().Field(i).IsExported() {
+				mapped.Field(i).Set(mapNodes(v.Field(i), to))
+			}
+		}
+	}
+	return mapped
+}

@@ -1,0 +1,55 @@
+// Package runspec describes a run as data, and has the edits of that description which several stages of the pipeline make.
+package runspec
+
+import (
+	"maps"
+
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+// MaxBytes is the largest file with a run or a plan that is read.
+const MaxBytes = 16 << 20
+
+// A RunSpec is everything that determines a run, as JSON. Repro files, the state of hunts, worker processes and
+// fleets describe runs with it and with nothing else.
+type RunSpec struct {
+	Scenario   string            `json:"scenario"`
+	Parameters scenarios.Values  `json:"parameters"`
+	Mistake    string            `json:"mistake,omitempty"`
+	Seed       uint64            `json:"seed"`
+	Choices    choice.Mode       `json:"choices,omitzero"`
+	Overrides  []choice.Override `json:"overrides,omitempty"`
+	Plan       faults.Plan       `json:"plan"` // null draws a plan, and an empty one has no faults
+	LimitPlan  bool              `json:"limitPlan,omitempty"`
+	Guard      bool              `json:"guard,omitempty"`
+	EventLimit uint64            `json:"eventLimit,omitempty"`
+	Mixed      bool              `json:"mixed,omitempty"`
+}
+
+// Of returns the description of a run. It has the fields of config that determine the run, not those that
+// observe it. It can't describe config.Source.
+func Of(scenario string, c scenarios.Config) RunSpec {
+	return RunSpec{scenario, c.Parameters, c.Mistake, c.Seed, c.Choices, c.Overrides, c.Plan, c.LimitPlan, c.Guard,
+		c.EventLimit, c.Mixed}
+}
+
+// Config returns the configuration of the run.
+func (s *RunSpec) Config() scenarios.Config {
+	return scenarios.Config{
+		Parameters: s.Parameters, Mistake: s.Mistake, Seed: s.Seed, Choices: s.Choices, Overrides: s.Overrides,
+		Plan: s.Plan, LimitPlan: s.LimitPlan, Guard: s.Guard, EventLimit: s.EventLimit, Mixed: s.Mixed,
+	}
+}
+
+// WithParameter returns the configuration with a parameter set. It does not
+// modify config.Parameters.
+func WithParameter(config scenarios.Config, id, value string) scenarios.Config {
+	config.Parameters = maps.Clone(config.Parameters)
+	if config.Parameters == nil {
+		config.Parameters = make(map[string]string)
+	}
+	config.Parameters[id] = value
+	return config
+}

@@ -1,0 +1,73 @@
+package shrinker
+
+import (
+	"context"
+	"sort"
+	"time"
+
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/scenarios"
+)
+
+// A run that violates liveness goes on until its parameter "bound" has passed, while clients retry and servers
+// restart. With machines or programs that is most of its cost, and each smaller run that still fails pays it again.
+
+// findShorterBounds divides the bound again and again, as long as the run still fails and has half of the events.
+func (sh *shrinker) findShorterBounds() {
+	const divisor, shortest = 5, time.Second // below that, most timeouts of clients would look like the violation
+	before := sh.state
+	if !sh.machines && !sh.programs || sh.want.Checker != "liveness" || before.shrunk.Result.Values["bound"] == "" {
+		return
+	}
+	for bound := before.shrunk.Result.Values.Duration("bound") / divisor; bound >= shortest; bound /= divisor {
+		events := sh.shrunk.Result.Counts.Events
+		if !sh.tryBound(bound) || sh.shrunk.Result.Counts.Events > events/2 {
+			break
+		}
+		sh.bounds = append(sh.bounds, bound)
+	}
+	sh.restore(before)
+}
+
+func (sh *shrinker) tryBound(bound time.Duration) bool {
+	_, ok := sh.try([]scenarios.Config{runspec.WithParameter(sh.best, "bound", bound.String())})
+	return ok
+}
+
+// withShorterBound does a step of the shrink with the shortest bound, and then repeats the result with the full one.
+// If that holds, the system was only slow. Then the step goes on from the last run that really fails, and from there on
+// the next longer bound is used.
+func (sh *shrinker) withShorterBound(step func()) {
+	full, start := sh.shrunk.Result.Values["bound"], sh.start
+	for ; len(sh.bounds) > 0 && sh.running(); sh.bounds = sh.bounds[:len(sh.bounds)-1] {
+		before, bound := sh.state, sh.bounds[len(sh.bounds)-1]
+		if sh.trail = nil; !sh.tryBound(bound) {
+			continue
+		}
+		sh.start = runspec.WithParameter(start, "bound", bound.String())
+		step()
+		if sh.start = start; sh.confirm(sh.best, full) {
+			return
+		}
+		sh.restore(before)
+		sort.Search(len(sh.trail)-1, func(i int) bool { // the first is the run before the step
+			config := sh.trail[i+1]
+			return sh.caller.Err() != nil || len(config.Plan) > len(before.best.Plan) || !sh.confirm(config, full)
+		})
+		sh.shrunk.Minimal = false
+	}
+	step()
+}
+
+// confirm makes a configuration the best run if it reproduces the violation with a bound, even if no time is left.
+func (sh *shrinker) confirm(config scenarios.Config, bound string) bool {
+	config = runspec.WithParameter(config, "bound", bound)
+	result, _ := sh.run(context.WithoutCancel(sh.ctx), config)
+	if sh.shrunk.Runs++; !sh.reproduces(result) {
+		return false
+	}
+	sh.best, sh.shrunk.Result, sh.measured = config, result, nil
+	after := &sh.shrunk.After // clients may have made more attempts than with the shorter bound
+	after.Nodes, after.Faults, after.Operations = result.Servers, len(config.Plan), result.Operations
+	return true
+}

@@ -1,0 +1,133 @@
+package shrinker
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/scenarios"
+)
+
+// try runs candidates, several at a time, until one reproduces the violation.
+// That one, the first in order, becomes the best run. Candidates that failed to
+// reproduce it before are skipped.
+func (sh *shrinker) try(candidates []scenarios.Config) (index int, ok bool) {
+	return sh.tryEach(len(candidates), func(i int) scenarios.Config { return candidates[i] }, sh.running)
+}
+
+// An attempt is a candidate that has been given to the pool.
+type attempt struct {
+	index       int
+	fingerprint fingerprint
+}
+
+// tryEach is like try for n candidates that are made when they are needed, as long as more returns true.
+//
+// A worker that is free takes the next candidate, although an earlier one may yet succeed. The outcomes count in the
+// order of the candidates, so the number of workers changes neither the result nor what is left of the budget.
+func (sh *shrinker) tryEach(n int, candidate func(int) scenarios.Config, more func() bool) (index int, ok bool) {
+	var pending []attempt // whose outcomes are still to come, in that order
+	untried := func(yield func(scenarios.Config) bool) {
+		for i := 0; i < n && more(); i++ {
+			config := candidate(i)
+			a := attempt{i, sh.fingerprint(&config)}
+			if sh.failed[a.fingerprint] {
+				continue
+			}
+			pending = append(pending, a)
+			if !yield(config) {
+				return
+			}
+		}
+	}
+	for o := range sh.pool.Run(untried, sh.succeeded) {
+		a := pending[0]
+		pending = pending[1:]
+		best := sh.count(a, o)
+		if best {
+			return a.index, true
+		}
+		if !more() {
+			break
+		}
+	}
+	return 0, false
+}
+
+// run makes a run in this process, for a step that needs more of it than an outcome has.
+func (sh *shrinker) run(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+	if err := cmp.Or(sh.stuck(), ctx.Err()); err != nil && sh.machines { // it might wait for another run
+		return nil, err
+	}
+	return sh.executor().Try(ctx, config)
+}
+
+// stuck returns the error of a run that does not end, if it keeps all further runs of the shrink from beginning.
+func (sh *shrinker) stuck() error {
+	if !sh.machines {
+		return nil
+	}
+	return executor.Blocked()
+}
+
+// count adds the outcome of an attempt to the shrink, and reports whether it has become the best run.
+func (sh *shrinker) count(a attempt, o *executor.Outcome) bool {
+	if sh.failed[a.fingerprint] { // an equal candidate ran at the same time
+		return false
+	}
+	sh.shrunk.Runs++
+	sh.events += o.Counts.Events
+	if !sh.succeeded(o) {
+		sh.failed[a.fingerprint] = true
+		return false
+	}
+	sh.best, sh.shrunk.Result, sh.measured = o.Config, o.Result(), nil
+	if len(sh.bounds) > 0 {
+		sh.trail = append(sh.trail, o.Config)
+	}
+	if sh.Progress != nil {
+		sh.Progress(&sh.shrunk)
+	}
+	return true
+}
+
+func (sh *shrinker) succeeded(o *executor.Outcome) bool {
+	return o.Verdict == checkers.Violated && sh.reproduces(o.Result())
+}
+
+// keptExcess is how many percent of [checkers.Violation.Excess] a smaller run must have. Without such a limit, the
+// smallest run is always one that barely misses an objective, and no longer shows why.
+const keptExcess = 90
+
+// reproduces reports whether a result has the wanted kind of violation.
+func (sh *shrinker) reproduces(r *scenarios.Result) bool {
+	return r != nil && r.Verdict == checkers.Violated && r.Violations[0].SameKind(&sh.want) &&
+		!judge.Known(sh.Ignore, r.Violations) && r.Violations[0].Excess*100 >= sh.want.Excess*keptExcess
+}
+
+// A fingerprint identifies a configuration by everything that shrinking changes.
+type fingerprint [sha256.Size]byte
+
+func (sh *shrinker) fingerprint(c *scenarios.Config) fingerprint {
+	seed := c.Seed
+	if c.Choices.Benign {
+		seed = 0 // not used
+	}
+	// Most candidates share their plan with the one before, and encoding a long one costs a tenth of a run.
+	if last := &sh.lastPlan; len(c.Plan) == 0 || len(c.Plan) != len(last.Plan) || &c.Plan[0] != &last.Plan[0] {
+		last.Plan, last.fingerprint = c.Plan, hashOf(c.Plan)
+	}
+	return hashOf([]any{seed, c.Choices, c.Parameters, sh.lastPlan.fingerprint[:], c.Overrides})
+}
+
+func hashOf(v any) fingerprint {
+	text, err := json.Marshal(v)
+	if err != nil {
+		panic(err) // repro files have the same values
+	}
+	return sha256.Sum256(text)
+}

@@ -1,0 +1,86 @@
+package shrinker
+
+import (
+	"math"
+
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
+)
+
+// reseeds is the number of seeds with which a smaller configuration is tried.
+const reseeds = 16
+
+// reseed makes the best run smaller by trying smaller configurations with other
+// seeds. Minimizing alone ends in local minima: the last faults and operations
+// are often needed only because of the timing of this particular run.
+func (sh *shrinker) reseed() {
+	sh.shrunk.Minimal = false
+	sh.reseedParameters()
+	sh.removeFaults(nil)
+	sh.reseedPrograms()
+	sh.resampleLongPlan(samplesAtFirst)
+	sh.reseedFaults()
+	sh.resampleLongPlan(samplesOfLarge)
+	sh.aimFault()
+	_, sh.shrunk.After = sh.measure()
+}
+
+// reseedParameters divides the parameters that are sizes by up to 32, as long as
+// the run has many operations.
+func (sh *shrinker) reseedParameters() {
+	for _, p := range sh.sizes() {
+		current := sh.shrunk.Result.Values.Int(p.ID)
+		for divisor := 32; divisor > 1 && sh.shrunk.Result.Operations > fewOperations && sh.running(); divisor /= 2 {
+			if n := max(current/divisor, p.Int.Min); n < current && sh.tryAnySeed(sh.withSize(p.ID, n), 0, reseeds) {
+				break
+			}
+		}
+	}
+}
+
+// reseedPrograms makes a run with child processes as small as other seeds can. There is time for only a few thousand
+// such runs, which are not enough to minimize a large one.
+func (sh *shrinker) reseedPrograms() {
+	if !sh.programs {
+		return
+	}
+	for before := math.MaxInt; sh.shrunk.Result.Operations < before; sh.reseedParameters() {
+		before = sh.shrunk.Result.Operations
+	}
+	if _, sh.shrunk.After = sh.measure(); !sh.shrunk.After.small() {
+		sh.trySamples(sh.remainingFaults(), 0)
+	}
+}
+
+// reseedFaults removes faults from a long plan: half of them at a time, then a
+// quarter, down to single ones.
+func (sh *shrinker) reseedFaults() {
+	for size := len(sh.best.Plan) / 2; size > 0; size = min(size, len(sh.best.Plan)) / 2 {
+		for at := 0; at < len(sh.best.Plan); {
+			if len(sh.best.Plan) <= fewFaults || !sh.running() {
+				return
+			}
+			config := sh.best
+			config.Plan = append(faults.Plan{}, sh.best.Plan[:at]...) // never nil: that would draw a plan
+			config.Plan = append(config.Plan, sh.best.Plan[min(at+size, len(sh.best.Plan)):]...)
+			if sh.tryAnySeed(config, 0, reseeds) {
+				sh.removeFaults(nil)
+			} else {
+				at += size
+			}
+		}
+	}
+}
+
+// tryAnySeed tries a configuration with the seeds at the distances from to to-1
+// from its own.
+func (sh *shrinker) tryAnySeed(config scenarios.Config, from, to uint64) bool {
+	var candidates []scenarios.Config
+	for i := from; i < to; i++ {
+		other := config
+		other.Seed += i
+		candidates = append(candidates, other)
+	}
+	_, ok := sh.try(candidates)
+	return ok
+}

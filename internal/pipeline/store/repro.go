@@ -1,0 +1,107 @@
+package store
+
+import (
+	"runtime"
+	"runtime/debug"
+	"slices"
+	"strings"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// A Repro describes one run so that it can be repeated: its scenario,
+// parameters, choices and faults, and the expected violation.
+type Repro struct {
+	Version         int                 `json:"seedbed-repro"`
+	runspec.RunSpec                     // with its plan, and all parameters: new defaults must not change the run
+	Violation       *checkers.Violation `json:"violation"` // nil for a run without violation
+	TraceHash       sim.Hash            `json:"traceHash"`
+	Versions        Versions            `json:"versions"`
+}
+
+// Versions identifies the compiler and the code that created a repro. It matters only
+// for runs with machines, whose programs do the same only with the same Go version and
+// modules.
+type Versions struct {
+	Go      string `json:"go,omitempty"`      // such as "go1.26.0"
+	Code    string `json:"code,omitempty"`    // version or revision of the main module, if known
+	Modules string `json:"modules,omitempty"` // of a run with machines, such as "example.com/log@v1.2.1 example.com/tree@v0.3.0"
+	Disk    int    `json:"disk,omitempty"`    // of the model of the disk; none before 2
+
+	Programs []child.Build `json:"programs,omitempty"` // the binaries of a run with programs
+}
+
+// NewRepro returns the repro of a run.
+func NewRepro(r *scenarios.Result) *Repro {
+	repro := &Repro{Version: ReproVersion, RunSpec: runspec.Of(r.Scenario, r.Config), TraceHash: r.Hash,
+		Versions: VersionsOf(r)}
+	repro.Parameters, repro.Plan, repro.LimitPlan = r.Values, r.Plan, false
+	repro.Mixed = false // the parameters name the profile
+	repro.Guard = false // the violation says whether the run needs it
+	if len(r.Violations) > 0 {
+		repro.Violation = &r.Violations[0]
+	}
+	return repro
+}
+
+// VersionsOf returns the versions with which a run was made.
+func VersionsOf(r *scenarios.Result) Versions {
+	v := Versions{Go: runtime.Version(), Code: CodeVersion(), Disk: DiskVersion}
+	info, ok := debug.ReadBuildInfo()
+	if ok && (r.World.HasMachines() || len(friend.Of(r.World).Children().Builds()) > 0) {
+		modules := make([]string, len(info.Deps))
+		for i, m := range info.Deps {
+			modules[i] = m.Path + "@" + m.Version
+		}
+		v.Modules = strings.Join(modules, " ")
+		v.Programs = friend.Of(r.World).Children().Builds()
+	}
+	return v
+}
+
+// SamePrograms reports whether the programs are built from the same versions and with the same flags. Their own code
+// may differ, as it does after a fix.
+func (v Versions) SamePrograms(other Versions) bool {
+	return slices.EqualFunc(v.Programs, other.Programs, func(a, b child.Build) bool {
+		a.Sources = b.Sources
+		return a == b
+	})
+}
+
+// CodeVersion returns the version or revision of the main module, "" if it is not known.
+func CodeVersion() string {
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return ""
+	}
+	version := info.Main.Version
+	for _, setting := range info.Settings {
+		switch {
+		case setting.Key == "vcs.revision":
+			version = setting.Value[:min(12, len(setting.Value))]
+		case setting.Key == "vcs.modified" && setting.Value == "true":
+			version += " (modified)"
+		}
+	}
+	return version
+}
+
+// Config returns the configuration of the run.
+func (r *Repro) Config() scenarios.Config {
+	config := r.RunSpec.Config()
+	if config.Plan == nil {
+		config.Plan = faults.Plan{} // no faults; nil would draw a plan
+	}
+	config.Guard = config.Guard || r.Violation != nil && r.Violation.Guarded()
+	return config
+}
+
+// DiskVersion is that of the model of the disk. Files without one are from version 1, which could leave states that
+// ext4 can't.
+const DiskVersion = 2

@@ -1,0 +1,173 @@
+package store
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+
+	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/base/textfile"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// ReproVersion is the version of the repro format that [Repro.WriteJSON] writes.
+// [ReadRepro] reads this and all earlier versions.
+const ReproVersion = 2
+
+// ReproSuffix is the end of the name of every repro file.
+const ReproSuffix = ".repro.json"
+
+// OpenRepro reads a repro file. Errors include the path and the line.
+func OpenRepro(path string) (*Repro, error) {
+	file, err := textfile.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	repro, err := ReadRepro(file)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", textfile.Name(path), err)
+	}
+	return repro, nil
+}
+
+// ReadRepro reads a repro. Errors include the line.
+func ReadRepro(in io.Reader) (*Repro, error) {
+	data, err := textfile.ReadAll(in, "the repro file", runspec.MaxBytes)
+	if err != nil {
+		return nil, err
+	}
+	jsonfile.Standardize(data)
+	data = module.Translate(data)
+	if err := checkVersion(data); err != nil {
+		return nil, err
+	}
+	var file struct {
+		Repro
+		Plan      *json.RawMessage `json:"plan"` // decoded by faults.ReadPlan
+		TraceHash *sim.Hash        `json:"traceHash"`
+	}
+	decoder := json.NewDecoder(bytes.NewReader(data))
+	decoder.DisallowUnknownFields()
+	if err := decoder.Decode(&file); err != nil {
+		return nil, jsonfile.At(data, decoder.InputOffset(), err)
+	}
+	if name, offset := jsonfile.RepeatedField(data); name != "" {
+		return nil, jsonfile.At(data, offset, fmt.Errorf("%s: repeated field", name))
+	}
+	switch {
+	case file.Scenario == "":
+		return nil, jsonfile.At(data, 0, errors.New(`missing field "scenario"`))
+	case file.Plan == nil:
+		return nil, jsonfile.At(data, 0, errors.New(`missing field "plan": want an array of faults, which may be empty`))
+	case file.TraceHash == nil:
+		return nil, jsonfile.At(data, 0, errors.New(`missing field "traceHash"`))
+	}
+	file.Repro.TraceHash = *file.TraceHash
+	before := bytes.Index(data, *file.Plan)
+	lines := bytes.Repeat([]byte("\n"), bytes.Count(data[:before], []byte("\n"))) // for the line numbers of errors
+	if file.Repro.Plan, err = faults.ReadPlan(bytes.NewReader(append(lines, *file.Plan...))); err != nil {
+		return nil, err
+	}
+	return &file.Repro, nil
+}
+
+// checkVersion checks that data is JSON with a known version. It ignores all
+// other fields, because those of a newer version may have other types.
+func checkVersion(data []byte) error {
+	var header struct {
+		Version *int `json:"seedbed-repro"`
+	}
+	err := json.Unmarshal(data, &header)
+	switch {
+	case bytes.HasPrefix(bytes.TrimSpace(data), []byte("[")):
+		return jsonfile.At(data, 0, errors.New("not a repro file but an array; to run a plan of faults, use: seedbed run SCENARIO --faults FILE"))
+	case err != nil:
+		return jsonfile.At(data, int64(len(data)), err)
+	case header.Version == nil:
+		return jsonfile.At(data, 0, errors.New(`not a repro file: missing field "seedbed-repro"`))
+	case *header.Version > ReproVersion:
+		return jsonfile.At(data, 0, fmt.Errorf("repro format version %d is too new: this program reads versions up to %d", *header.Version, ReproVersion))
+	case *header.Version < 1:
+		return jsonfile.At(data, 0, fmt.Errorf("repro format version %d: want 1 to %d", *header.Version, ReproVersion))
+	}
+	return nil
+}
+
+// WriteJSON writes the repro in the format that [ReadRepro] reads, with each
+// override and each fault on a line of its own.
+func (r *Repro) WriteJSON(out io.Writer) error {
+	short := *r
+	short.Plan, short.Overrides = nil, nil
+	var text bytes.Buffer
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false)
+	encoder.SetIndent("", "  ")
+	if err := encoder.Encode(&short); err != nil {
+		return err
+	}
+	fields, err := arrayField("plan", r.Plan)
+	if err != nil {
+		return err
+	}
+	if len(r.Overrides) > 0 {
+		overrides, err := arrayField("overrides", r.Overrides)
+		if err != nil {
+			return err
+		}
+		fields = overrides + ",\n  " + fields
+	}
+	_, err = out.Write(bytes.Replace(text.Bytes(), []byte(`"plan": null`), []byte(fields), 1))
+	return err
+}
+
+// arrayField formats a field of an object with each item on a line of its own.
+func arrayField[T any](name string, items []T) (string, error) {
+	if len(items) == 0 {
+		return fmt.Sprintf("%q: []", name), nil
+	}
+	var text bytes.Buffer
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false) // subjects such as "1->2 Vote" stay readable
+	for _, item := range items {
+		if err := encoder.Encode(item); err != nil {
+			return "", err
+		}
+	}
+	lines := strings.ReplaceAll(strings.TrimSuffix(text.String(), "\n"), "\n", ",\n    ")
+	return fmt.Sprintf("%q: [\n    %s\n  ]", name, lines), nil
+}
+
+// Save writes the repro to its file in dir, and returns the path.
+func (r *Repro) Save(dir string) (file string, err error) {
+	file = r.PathIn(dir)
+	return file, r.SaveAs(file)
+}
+
+// PathIn returns the path of the repro's file in dir. The name is made of the scenario, the mistake, the seed and the
+// trace hash, so that saving the same run again does not create another file.
+func (r *Repro) PathIn(dir string) string {
+	name := path.Base(r.Scenario) // that of a Go test begins with the path of its package
+	if _, mistake, ok := strings.Cut(r.Mistake, "."); ok {
+		name += "-" + mistake
+	}
+	return filepath.Join(dir, fmt.Sprintf("%s-%d-%v%s", name, r.Seed, r.TraceHash.String()[:8], ReproSuffix))
+}
+
+// SaveAs writes the repro to a file and creates its directory if needed.
+func (r *Repro) SaveAs(path string) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		return err
+	}
+	return atomicfile.Write(path, r.WriteJSON)
+}

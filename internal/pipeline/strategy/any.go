@@ -1,0 +1,77 @@
+package strategy
+
+import (
+	"iter"
+	"slices"
+	"strconv"
+	"time"
+
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+// anyInput draws for each seed the parameters of the run, and either a profile or a plan of
+// faults, from all that are allowed. Parameters that the hunt sets stay as they are.
+type anyInput struct {
+	hunt *Options
+	seeds
+}
+
+func newAnyInput(h *Options) (Search, error) { return anyInput{h, seeds{h.Config, h.From}}, nil }
+
+func (a anyInput) Generation() iter.Seq[scenarios.Config] {
+	return func(yield func(scenarios.Config) bool) {
+		for config := range a.seeds.Generation() {
+			if !yield(a.draw(config)) {
+				return
+			}
+		}
+	}
+}
+
+// draw returns the configuration of one run.
+func (a anyInput) draw(config scenarios.Config) scenarios.Config {
+	for _, p := range a.hunt.Scenario.Parameters {
+		if p.Default == "" && p.OneOf == nil {
+			continue // a Setup decides this size, and nothing says which others its world can bear
+		}
+		config = withDefault(a.hunt.Scenario, config, p.ID, anyValue(p, config.Seed))
+	}
+	d := choice.NewStream(choice.Seed(config.Seed), "any input", "plan")
+	if _, set := a.hunt.Config.Parameters["faults"]; set || config.Plan != nil || d.N(2) == 0 {
+		return config
+	}
+	if shape, ok := a.hunt.Scenario.Shape(config); ok {
+		config.Plan, config.LimitPlan = faults.DrawAny(d, shape), true
+	}
+	return config
+}
+
+// anyValue draws a value of a parameter. Values that make a run larger are at most eight
+// times the default, so that most runs are short.
+func anyValue(p scenarios.Parameter, seed uint64) string {
+	const largest = 8
+	d := choice.NewStream(choice.Seed(seed), "any input", p.ID)
+	switch {
+	case p.Int != nil:
+		high := p.Int.Max
+		if standard, err := strconv.Atoi(p.Default); err == nil && p.Size {
+			high = min(high, largest*standard)
+		}
+		return strconv.FormatInt(faults.AnyInt(d, int64(p.Int.Min), int64(high)), 10)
+	case p.Duration != nil:
+		high := p.Duration.Max
+		if standard, err := time.ParseDuration(p.Default); err == nil {
+			high = min(high, largest*standard)
+		}
+		return time.Duration(faults.AnyInt(d, int64(p.Duration.Min), int64(high))).String()
+	default:
+		words := p.OneOf
+		if p.ID == "faults" { // nothing says whether the world has programs, and the mix is made of the others
+			left := []string{"deploy", "mix"}
+			words = slices.DeleteFunc(slices.Clone(words), func(word string) bool { return slices.Contains(left, word) })
+		}
+		return words[d.N(uint64(len(words)))]
+	}
+}

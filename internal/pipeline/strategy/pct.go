@@ -1,0 +1,57 @@
+package strategy
+
+import (
+	"iter"
+	"slices"
+
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+// defaultChanges is the approximate number of priority changes per run. It is
+// small because most bugs need only a few delays.
+const defaultChanges = 3
+
+// pct is probabilistic concurrency testing; see [choice.PCT]. It needs the
+// number of steps of a run, which it takes from a first, ordinary run.
+type pct struct {
+	base    scenarios.Config
+	from    uint64 // next seed
+	changes uint64
+	steps   uint64 // 0 before the first run
+}
+
+func newPCT(h *Options) (Search, error) {
+	p := &pct{base: h.Config, from: h.From, changes: uint64(h.Depth)}
+	p.base.Mixed = false // the mix has PCT runs of its own, with other parameters
+	if h.Depth == 0 {
+		p.changes = defaultChanges
+	}
+	return p, nil
+}
+
+func (p *pct) Generation() iter.Seq[scenarios.Config] {
+	config := p.base
+	config.Seed = p.from
+	if p.steps == 0 {
+		return slices.Values([]scenarios.Config{config})
+	}
+	config.Choices = choice.Mode{Changes: p.changes, Steps: p.steps}
+	if config.Plan != nil {
+		config.Plan = append(faults.Plan{scenarios.DelayAll}, config.Plan...)
+	}
+	return seeds{config, p.from}.Generation()
+}
+
+// Learn takes the number of messages as the number of steps: nearly all steps
+// deliver one.
+func (p *pct) Learn(o *executor.Outcome) {
+	if p.steps == 0 {
+		p.steps = max(o.Counts.Messages, 1)
+		p.from++
+	}
+}
+
+func (p *pct) Figures() []Figure { return []Figure{{"steps of the first run", p.steps}} }

@@ -1,0 +1,135 @@
+package strategy
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"maps"
+	"slices"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
+)
+
+// A Coverage is how far a sweep has come.
+type Coverage struct {
+	Places int    `json:"places"` // that the first run came to, and at which a fault applies
+	Tried  int    `json:"tried"`  // those of them at which each fault has happened
+	Runs   uint64 `json:"runs"`   // of the whole sweep
+}
+
+// String returns a sentence without its period.
+func (c *Coverage) String() string {
+	switch {
+	case c.Tried < c.Places && c.Tried == 1:
+		return "1 of " + prose.LargeCount(c.Places, "place") + " was tried"
+	case c.Tried < c.Places:
+		return fmt.Sprintf("%d of %s were tried", c.Tried, prose.LargeCount(c.Places, "place"))
+	case c.Places == 0:
+		return "no place was tried"
+	case c.Places == 1:
+		return "the only place was tried"
+	default:
+		return "all " + prose.LargeCount(c.Places, "place") + " were tried"
+	}
+}
+
+// sweep makes the run of the first seed without faults, and then again with each fault at each of its places: see
+// [faults.Profile.Sweep]. All runs have that seed, so each is like the first until its fault begins.
+type sweep struct {
+	base   scenarios.Config
+	passes int
+
+	first  *executor.Outcome // nil until the first run has ended
+	chosen bool              // all runs are
+	Coverage
+
+	place, plan int               // of the next outcome
+	incomplete  bool              // a fault at that place has not happened
+	missed      []faults.Plan     // whose place was not reached
+	kinds       map[string]uint64 // runs, by their fault
+}
+
+func newSweep(h *Options) (Search, error) {
+	s := &sweep{base: h.Config, passes: cmp.Or(h.Depth, runspec.DefaultPasses), kinds: make(map[string]uint64)}
+	s.base.Seed, s.base.Plan = h.From, append(faults.Plan{}, h.Config.Plan...) // never nil: that would draw a plan
+	return s, nil
+}
+
+func (s *sweep) Generation() iter.Seq[scenarios.Config] {
+	config := s.base
+	if s.first == nil {
+		config.Sweep = s.passes
+		return slices.Values([]scenarios.Config{config})
+	}
+	if s.chosen || s.first.Verdict != checkers.Holds {
+		return nil
+	}
+	s.chosen = true
+	return func(yield func(scenarios.Config) bool) {
+		for _, config.Plan = range slices.Concat(s.first.Places...) {
+			if !yield(config) {
+				return
+			}
+		}
+	}
+}
+
+func (s *sweep) Learn(o *executor.Outcome) {
+	if s.first == nil {
+		s.first = o
+		s.Places, s.Runs = len(o.Places), uint64(1+len(slices.Concat(o.Places...)))
+		return
+	}
+	if o.Unreached && o.Verdict != checkers.Violated {
+		s.incomplete, s.missed = true, append(s.missed, o.Config.Plan)
+	}
+	s.kinds[runspec.Aimed(o.Config.Plan).Then]++
+	if s.plan++; s.plan == len(s.first.Places[s.place]) {
+		if !s.incomplete {
+			s.Tried++
+		}
+		s.place, s.plan, s.incomplete = s.place+1, 0, false
+	}
+}
+
+// Figures returns the number of runs with each kind of fault.
+func (s *sweep) Figures() []Figure {
+	var all []Figure
+	for _, kind := range slices.Sorted(maps.Keys(s.kinds)) {
+		all = append(all, Figure{kind, s.kinds[kind]})
+	}
+	return all
+}
+
+// CoverageOf returns how far a search has come if it is a sweep, and otherwise nil.
+func CoverageOf(search Search) *Coverage {
+	if s, ok := search.(*sweep); ok {
+		return new(s.Coverage)
+	}
+	return nil
+}
+
+func (s *sweep) conclude(bool) (c Conclusion) {
+	switch {
+	case s.first.Verdict != checkers.Holds:
+		c.Doubt = reason.New(reason.Untested, "the run without faults does not hold, so no place was tried")
+	case s.Places == 0:
+		c.Doubt = reason.New(reason.Untested,
+			"the sweep found no place to try: no server used its disk or the network in the fault phase, "+
+				"or the profile and Setup.Without leave no fault for that")
+	case len(s.missed) > 0:
+		c.Doubt = reason.Newf(reason.NotRepeatable,
+			"%s did not come to the place of the fault, so the runs depend on something outside of "+
+				"their world. The first was to %v", prose.Count(len(s.missed), "run"), runspec.Aimed(s.missed[0]))
+	case s.Tried < s.Places:
+		c.Doubt = reason.Newf(reason.Incomplete, "the sweep was ended early: %v. It needs %s", &s.Coverage,
+			prose.LargeCount(s.Runs, "run"))
+	}
+	return c
+}

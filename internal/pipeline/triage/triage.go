@@ -1,0 +1,144 @@
+// Package triage takes a failure from a hunt to its report: it reproduces the failure, shrinks it, saves it, and records
+// the trace that explains it. Each front end only says where files go, and prints the result.
+package triage
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/scenarios"
+)
+
+// A Triage says what is done with a failure.
+type Triage struct {
+	Shrink   shrinker.Shrink
+	Unshrunk bool // keep the run as it was found
+
+	// Deadline, unless it is zero, is when this process will be killed. The shrink ends early enough for a report.
+	Deadline time.Time
+
+	// Path returns the file for the repro of a run. If it is nil, none is written.
+	Path func(*store.Repro) string
+}
+
+// A Failure is a run that has failed.
+type Failure struct {
+	Config scenarios.Config
+
+	// Confirmed is its outcome if the executor has repeated it already, and otherwise nil.
+	Confirmed *executor.Outcome
+}
+
+// A Case is a failure that is ready to be reported.
+type Case struct {
+	Seed    uint64            // with which it was found
+	Result  *scenarios.Result // the smallest run that has it
+	Shrunk  *shrinker.Shrunk  // nil with [Triage.Unshrunk]
+	Path    string            // of its repro file; "" if there is none
+	SaveErr error             // why that could not be written, with the text that it would have had
+}
+
+// Run returns the case of a failure. The error wraps [shrinker.ErrNothing] if the run does not fail again. When ctx ends,
+// the case has the smallest run so far.
+func (t Triage) Run(ctx context.Context, f Failure) (*Case, error) {
+	result, took, err := t.reproduce(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	if result.Verdict != checkers.Violated {
+		return nil, fmt.Errorf("%w: the run %s", shrinker.ErrNothing, result.Verdict)
+	}
+	c := &Case{Seed: f.Config.Seed, Result: result}
+	if !t.Unshrunk {
+		c.Shrunk, err = t.shrink(ctx, result, took)
+		if err != nil {
+			return nil, err
+		}
+		c.Result = c.Shrunk.Result
+	}
+	if t.Path != nil {
+		c.Path, c.SaveErr = Save(c.Result, t.Path)
+	}
+	return c, nil
+}
+
+// reproduce returns a second run of the failure, and the real time that it took. A failure that does not repeat can't
+// be shrunk, and the report has to say so.
+func (t Triage) reproduce(ctx context.Context, f Failure) (*scenarios.Result, time.Duration, error) {
+	if f.Confirmed == nil {
+		began := time.Now()
+		result, err := executor.Repeat(ctx, t.Shrink.Scenario, f.Config)
+		return result, time.Since(began), err
+	}
+	// The hunt has watched that run in ways that the shrink must not inherit, such as the guard of its first runs. Only
+	// the mode of the choices is the run's own decision.
+	result := *f.Confirmed.Result()
+	f.Config.Choices = result.Config.Choices
+	result.Config = f.Config
+	return &result, f.Confirmed.Took, nil
+}
+
+func (t Triage) shrink(ctx context.Context, result *scenarios.Result, took time.Duration) (*shrinker.Shrunk, error) {
+	if !t.Deadline.IsZero() {
+		// The runs that confirm and record the result are no longer than the failing one.
+		reserve := time.Second + 5*took
+		limited, stop := context.WithDeadline(ctx, t.Deadline.Add(-reserve))
+		defer stop()
+		ctx = limited
+	}
+	return t.Shrink.From(ctx, result)
+}
+
+// Save writes the repro file of a run, and returns its path. If it can't, the error has the content of the file, so that
+// the failure is not lost.
+func Save(r *scenarios.Result, pathOf func(*store.Repro) string) (string, error) {
+	repro := store.NewRepro(r)
+	path := pathOf(repro)
+	saveErr := repro.SaveAs(path)
+	if saveErr == nil {
+		return path, nil
+	}
+	var content strings.Builder
+	if err := repro.WriteJSON(&content); err != nil {
+		return "", errors.Join(saveErr, err)
+	}
+	return "", fmt.Errorf("the repro file of seed %d could not be written: %w\n"+
+		"To replay this run, save the following text in a file:\n%s",
+		r.Config.Seed, saveErr, strings.TrimSpace(content.String()))
+}
+
+// In returns a [Triage.Path] for the usual names of repro files in a directory.
+func In(dir string) func(*store.Repro) string {
+	return func(r *store.Repro) string { return r.PathIn(dir) }
+}
+
+// Record returns a run with its trace, for which it is made again unless it has one. If the code is not deterministic,
+// that is another run.
+func Record(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) (*scenarios.Result, error) {
+	if r.World.Trace() != nil {
+		return r, nil
+	}
+	config := r.Config
+	config.Record = true
+	return executor.Repeat(ctx, s, config)
+}
+
+// Finding returns a case that was shrunk as the finding of a fleet.
+func (c *Case) Finding(at store.Sighting) (store.Finding, error) {
+	r, v := c.Result, c.Result.Violations[0]
+	var repro strings.Builder
+	err := store.NewRepro(r).WriteJSON(&repro)
+	return store.Finding{
+		Scenario: r.Scenario, Mistake: r.Config.Mistake,
+		Checker: v.Checker, Kind: v.Kind, Message: v.Message, Families: shrinker.FamiliesOf(r),
+		Seeds: []uint64{c.Seed}, Size: c.Shrunk.After.Faults + c.Shrunk.After.Operations, Repro: repro.String(),
+		First: at, Last: at,
+	}, err
+}

@@ -1,0 +1,51 @@
+package scenarios
+
+import (
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// These views have the methods that only packages of this module call: see [friend.Of].
+type (
+	friendScenario struct{ *Scenario }
+	friendSetup    struct{ *Setup }
+	friendResult   struct{ *Result }
+
+	scenarioDoor = friend.Door[friendScenario]
+	setupDoor    = friend.Door[friendSetup]
+	resultDoor   = friend.Door[friendResult]
+)
+
+func (friendScenario) For(s *Scenario) friendScenario { return friendScenario{s} }
+func (friendSetup) For(s *Setup) friendSetup          { return friendSetup{s} }
+func (friendResult) For(r *Result) friendResult       { return friendResult{r} }
+
+// SetFaults limits the faults to the first servers, and replaces the plan that the profile would draw.
+func (s friendSetup) SetFaults(servers int, plan faults.Plan) { s.faulty, s.ownPlan = servers, plan }
+
+// WhyUnknown returns [Result.Reason] with its kind.
+func (r friendResult) WhyUnknown() reason.Reason { return reason.New(r.reasonKind, r.Reason) }
+
+// SetUnknown replaces the verdict by unknown.
+func (r friendResult) SetUnknown(why reason.Reason) {
+	r.Verdict, r.Violations = checkers.Unknown, nil
+	r.reasonKind, r.Reason = why.Kind, why.Text
+}
+
+// Confirmed reports whether the run has been made twice, and has failed both times.
+func (r friendResult) Confirmed() bool { return r.confirmed && r.Verdict == checkers.Violated }
+
+// ScenarioID implements [surroundings.Driver].
+func (r *run) ScenarioID() string { return r.scenario.ID }
+
+// Undecided implements [surroundings.Driver].
+func (r *run) Undecided(why string) { r.undecided = why }
+
+// runOf returns the run that drives a world. There is none if a test has made the world itself.
+func runOf(w *sim.World) (r *run, ok bool) {
+	r, ok = friend.Of(w).Surroundings().Driver.(*run)
+	return r, ok
+}

@@ -1,0 +1,80 @@
+package scenarios
+
+import (
+	"errors"
+	"slices"
+
+	"seedbed.example/sim/faults"
+)
+
+// shape describes the world that was built.
+func (r *run) shape() faults.Shape {
+	shape := r.setup.shape(len(r.servers))
+	shape.Points = append(slices.Clip(shape.Points), r.world.Points()...)
+	shape.Machines = r.world.HasMachines()
+	for _, id := range r.servers {
+		shape.Versions = append(shape.Versions, r.world.Versions(id))
+	}
+	_, others := r.dependencies()
+	shape.Databases, shape.AllNeeded = r.databases(), r.setup.core(len(others)) == len(others)
+	return shape
+}
+
+// sweep returns a function that returns [Result.Places] when the run has ended.
+func (r *run) sweep(plan faults.Plan, passes int) (places func() [][]faults.Plan, err error) {
+	if passes <= 0 || len(r.servers) == 0 {
+		return func() [][]faults.Plan { return nil }, nil
+	}
+	profile, ok := faults.FindProfile(r.setup.Faults)
+	if !ok {
+		return nil, &UnknownError{What: "profile", Name: r.setup.Faults, Known: profileIDs()}
+	}
+	return profile.Sweep(r.world, r.shape(), plan, passes), nil
+}
+
+// plan returns the plan given, or one that the profile draws, with the kinds of
+// fault that the profile might have drawn. If the profile makes the run a PCT run, plan notes that in config.
+func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error) {
+	shape := r.shape()
+	if plan = config.Plan; plan != nil {
+		if config.LimitPlan {
+			plan = slices.Clone(plan)
+			plan.Sort()
+			plan = plan.Limit(shape)
+		}
+		return plan.WithAllNodes(shape.Nodes), nil, plan.Check(shape)
+	}
+	profile, ok := faults.FindProfile(r.setup.Faults)
+	switch {
+	case r.setup.ownPlan != nil:
+		return r.setup.ownPlan, nil, nil
+	case !ok:
+		return nil, nil, &UnknownError{What: "profile", Name: r.setup.Faults, Known: profileIDs()}
+	case len(r.servers) == 0:
+		return nil, nil, nil
+	case profile.ID == "deploy" && !slices.ContainsFunc(shape.Versions, func(n int) bool { return n > 0 }):
+		profile, _ = faults.FindProfile("crash") // only a crash stops other servers, and each profile fits each world
+	case profile.ID == "database" && len(shape.Databases) == 0:
+		profile, _ = faults.FindProfile("connection")
+	case profile.ID == "deploy" && len(profile.Kinds(shape)) == 0:
+		return nil, nil, errors.New(`the profile "deploy" has no fault for this world: Setup.Without has all its kinds`)
+	}
+	profile, mode := profile.Pick(r.source, shape)
+	// If Build has run the world, it has had answers that a replay with the new mode would not get.
+	if mode.IsPCT() && r.open != nil && r.world.Counts().Events == 0 {
+		config.Choices, r.open.pct = mode, mode.Source(config.Seed)
+	}
+	plan = profile.Draw(r.source, shape)
+	if config.Choices.IsPCT() {
+		plan = slices.Insert(plan, 0, DelayAll)
+	}
+	kinds = profile.Kinds(shape)
+	if config.Parameters["faults"] == "" { // so that a request that the setup's own profile can't meet is reported
+		kinds = append(kinds, shape.With...)
+	}
+	return plan, kinds, nil
+}
+
+func profileIDs() []string {
+	return ids(faults.Profiles(), func(p faults.Profile) string { return p.ID })
+}

@@ -1,0 +1,133 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+// recover runs the recovery phase: the faults among a core of the servers end, and
+// every client must finish in time.
+func (r *run) recover() {
+	w, s := r.world, &r.setup
+	core := r.drawCore()
+	r.core = core
+	r.injector.Heal(core)
+	r.watchReplicas(r.delaysEnd())
+	for _, id := range r.servers {
+		if s.RestDown && !slices.Contains(core, id) {
+			w.Crash(id)
+		}
+	}
+	if s.Heal != nil {
+		w.CatchPanic("Setup.Heal", func() { s.Heal(core) })
+	}
+	if r.clients != nil {
+		r.clients.recovered = true
+	}
+	if len(w.Clients()) == 0 && s.Done == nil {
+		return
+	}
+	if !r.await(s.Span, r.done, r.lastAnswer) && !r.over() {
+		since := max(s.Span, r.lastAnswer())
+		who, report := "clients", ""
+		if r.world.ClientsFinished() {
+			who = "servers"
+		}
+		w.CatchPanic("the status of servers", func() { report = waiting(w) })
+		last := ""
+		if since > s.Span {
+			last = fmt.Sprintf("the last progress was at %v; ", since)
+		} else if w.History().Len() > 0 && r.lastAnswer() == 0 {
+			last = "no operation was ever answered; "
+		}
+		w.Violate("liveness", "", "faults ended at %v on %s; %s%v later some %s still had not finished.\n%s",
+			s.Span, r.names(r.core), last, s.Bound, who, report)
+	}
+}
+
+// names returns the names of servers, or "nodes [1 2]" if they are named by their numbers.
+func (r *run) names(servers []sim.NodeID) string {
+	var names []string
+	numbered := true
+	for _, id := range servers {
+		name := r.world.Name(id)
+		names, numbered = append(names, name), numbered && name == "node "+id.String()
+	}
+	if numbered {
+		return fmt.Sprint("nodes ", servers)
+	}
+	return strings.Join(names, ", ")
+}
+
+// lastAnswer returns when the last operation was answered, or a client progressed without one.
+func (r *run) lastAnswer() (last time.Duration) {
+	if r.clients != nil {
+		last = r.clients.progressed
+	}
+	for _, op := range r.world.History().Operations() {
+		if op.Outcome != history.Unknown {
+			last = max(last, op.Return)
+		}
+	}
+	return last
+}
+
+// done reports whether all clients have finished, and then the servers.
+func (r *run) done() bool {
+	return r.world.ClientsFinished() && (r.setup.Done == nil || r.setup.Done())
+}
+
+// waiting describes the clients that have not finished, a line for each call that they
+// wait in, and then each server.
+func waiting(w *sim.World) string {
+	var calls []string // in the order of the clients
+	clients := make(map[string][]string)
+	for _, id := range w.Clients() {
+		if in := w.Waiting(id); in != "" {
+			if clients[in] == nil {
+				calls = append(calls, in)
+			}
+			clients[in] = append(clients[in], w.Name(id))
+		}
+	}
+	var lines []string
+	for _, in := range calls {
+		verb := "waits"
+		if len(clients[in]) > 1 {
+			verb = "wait"
+		}
+		lines = append(lines, fmt.Sprintf("%s %s in %s", strings.Join(clients[in], ", "), verb, in))
+	}
+	for _, id := range w.Servers() {
+		lines = append(lines, fmt.Sprintf("%s: %s", w.Name(id), status(w, id)))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// status describes a server: by its own method Status, if it has one.
+func status(w *sim.World, id sim.NodeID) string {
+	if !w.Up(id) {
+		if reason := w.HaltReason(id); reason != nil {
+			if program, ok := reason.(interface{ LastOutput() string }); ok {
+				return fmt.Sprintf("down, it halted: %v\n%s", reason, program.LastOutput())
+			}
+			return "down, it halted: " + reason.Error()
+		}
+		return "down"
+	}
+	if node, ok := w.Node(id).(interface{ Status() string }); ok {
+		return node.Status()
+	}
+	if program, ok := w.Node(id).(interface{ Ended() string }); ok && w.HasMachines() && program.Ended() != "" {
+		return program.Ended()
+	}
+	if in := w.Waiting(id); in != "" {
+		return "waits in " + in
+	}
+	return "up"
+}

@@ -1,0 +1,75 @@
+package simtest
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/scenarios"
+)
+
+// fail has a failure shrunk and saved, and fails the test with its report. What begins the report, and command runs the
+// original run again.
+func (p *property) fail(t testing.TB, failure triage.Failure, what, command string) {
+	t.Helper()
+	notRepeated := fmt.Sprintf("%s, and holds when it runs again: the run depends on something outside of its world, "+
+		"such as the order of a map or a package variable\n\nRun again: %s", what, command)
+
+	how := p.triage(t)
+	how.Shrink.Slow = func(r *scenarios.Result) { announce(t, firstReport(r, what, command)) }
+	c, err := how.Run(t.Context(), failure)
+	if errors.Is(err, shrinker.ErrNothing) {
+		t.Fatal(notRepeated)
+	}
+	if err != nil {
+		t.Fatalf("%s, and can't be repeated: %v\n\nRun again: %s", what, withKnownNames(err), command)
+	}
+	if c.SaveErr != nil {
+		t.Errorf("this failure could not be saved: %v", c.SaveErr)
+	}
+
+	// The explanation needs one more run. If that is impossible, the report goes without it.
+	brief := fmt.Sprintf("%s\n    %s%s\n\nRun again: %s%s", what, described(c.Result), size(c), command, savedLine(c))
+	if c.Result.World.HasMachines() && executor.Blocked() != nil {
+		t.Fatal(brief)
+	}
+	name := reproName(store.NewRepro(c.Result))
+	c.Result, err = triage.Record(t.Context(), p.scenario, c.Result)
+	if err == nil && c.Result.Verdict != checkers.Violated {
+		t.Fatal(notRepeated)
+	}
+	if err == nil {
+		err = p.writeTrace(c.Result)
+	}
+	if err != nil {
+		t.Errorf("%s\n\nThe run could not be recorded: %v", brief, err)
+		return
+	}
+	page := p.page(t, c.Result, name)
+	t.Error(report(c, what, command+p.debugLine(c.Result), page))
+	p.debug(t, c.Result.Config)
+}
+
+// triage returns what is done with the failures of a test.
+func (p *property) triage(t testing.TB) triage.Triage {
+	h := p.newHunt()
+	how := triage.Triage{
+		Shrink:   h.Shrink(),
+		Unshrunk: os.Getenv("SEEDBED_INTERNAL_NO_SHRINKING") != "", // for the many failures in the tests of the lessons
+		Path:     func(r *store.Repro) string { return filepath.Join(savedDir(p.test), reproName(r)) },
+	}
+	if p.served == "" { // a fuzz test has no worker processes
+		how.Shrink.Process = nil
+	}
+	if test, ok := t.(*testing.T); ok { // and does not tell its deadline
+		how.Deadline, _ = test.Deadline()
+	}
+	return how
+}
