@@ -12,6 +12,8 @@ import (
 
 	"github.com/gofrs/flock"
 	"github.com/nats-io/nats-server/v2/server"
+
+	"seedbed.example/internal/base/cachedir"
 )
 
 // embed starts a server in this program, and sets the address of the client. Whoever wants to connect needs its token. The
@@ -37,11 +39,11 @@ func (c *client) embed(at string) error {
 	if options.Port == 0 {
 		options.Port = server.RANDOM_PORT
 	}
-	cache, err := os.UserCacheDir()
+	cache, err := cachedir.Dir()
 	if err != nil {
 		return err
 	}
-	options.StoreDir = filepath.Join(cache, "seedbed", "fleet")
+	options.StoreDir = filepath.Join(cache, cachedir.Fleet)
 	if err := os.MkdirAll(options.StoreDir, 0o700); err != nil {
 		return err
 	}

@@ -4,24 +4,43 @@
 package cachedir
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"time"
 )
 
 // Dir returns Seedbed's directory in the user's cache directory. It may not exist.
-func Dir() (string, error) {
-	dir, err := os.UserCacheDir()
-	if err != nil {
-		return "", fmt.Errorf("there is no cache directory: %w", err)
+func Dir() (string, error) { return DirWith(os.Getenv) }
+
+// DirWith is [Dir] for another environment. A test may have changed HOME since it was started.
+func DirWith(getenv func(string) string) (string, error) {
+	// These are the rules of os.UserCacheDir.
+	dir, variables := getenv("XDG_CACHE_HOME"), "$XDG_CACHE_HOME or $HOME"
+	switch {
+	case runtime.GOOS == "windows":
+		dir, variables = getenv("LocalAppData"), "%LocalAppData%"
+	case runtime.GOOS == "darwin":
+		dir, variables = filepath.Join(getenv("HOME"), "Library", "Caches"), "$HOME"
+	case dir == "":
+		dir = filepath.Join(getenv("HOME"), ".cache")
+	}
+	if !filepath.IsAbs(dir) {
+		return "", fmt.Errorf("there is no cache directory: set %s to an absolute path", variables)
 	}
 	return filepath.Join(dir, "seedbed"), nil
 }
+
+// The directories in it.
+const (
+	Binaries  = "binaries"
+	Variables = "variables"
+	Fleet     = "fleet"
+)
 
 // A Kind is a kind of entry.
 type Kind struct {
@@ -57,16 +76,24 @@ type Entry struct {
 // lockName is the file that [Use] and [Trim] lock. It stays, since two files of that name would be two locks.
 const lockName = "lock"
 
+// binaryLock matches the files of [LockBinary].
+var binaryLock = regexp.MustCompile(`^binaries/[0-9a-f]{8}-[^/]+\.lock$`)
+
+func isLock(name string) bool { return name == lockName || binaryLock.MatchString(name) }
+
 // List returns the entries of a cache directory. Those that disappear meanwhile are left out.
-func List(dir string) ([]Entry, error) {
+func List(dir string) ([]Entry, error) { return listBelow(dir, ".") }
+
+// listBelow returns the entries in one part of it.
+func listBelow(dir, part string) ([]Entry, error) {
 	kinds := Kinds()
 	patterns := make([]*regexp.Regexp, len(kinds))
 	for i, k := range kinds {
 		patterns[i] = regexp.MustCompile("^(" + k.path + ")$")
 	}
 	var entries []Entry
-	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
-		if err != nil || name == "." || name == lockName || d.IsDir() && (name == "binaries" || name == "variables") {
+	err := fs.WalkDir(os.DirFS(dir), part, func(name string, d fs.DirEntry, err error) error {
+		if err != nil || name == "." || isLock(name) || d.IsDir() && (name == Binaries || name == Variables) {
 			return unlessMissing(err)
 		}
 		i := 0
@@ -116,47 +143,4 @@ func (e *Entry) measure() error {
 		}
 		return nil
 	})
-}
-
-// Trim removes the entries that can be made again and were last used before a time, or all of those if the time is
-// zero. It leaves binaries that are running, and returns them too.
-//
-// It first waits for all processes that have called [Use], and calls waiting if there are any. Those that call Use
-// meanwhile wait for it.
-func Trim(ctx context.Context, dir string, before time.Time, waiting func()) (removed, running []Entry, err error) {
-	unlock, err := lock(ctx, dir, waiting)
-	if err != nil {
-		return nil, nil, unlessMissing(err)
-	}
-	defer unlock()
-	entries, err := List(dir)
-	failures := []error{err}
-	for _, e := range entries {
-		switch {
-		case ctx.Err() != nil:
-			return removed, running, ctx.Err()
-		case !e.Kind.Trimmed || !before.IsZero() && !e.Used.Before(before):
-		case e.Kind.ID == "binaries" && isRunning(e.Path): // it starts itself again for its workers
-			running = append(running, e)
-		default:
-			if err := e.remove(); err != nil {
-				failures = append(failures, err)
-			} else {
-				removed = append(removed, e)
-			}
-		}
-	}
-	return removed, running, errors.Join(failures...)
-}
-
-func (e Entry) remove() error {
-	if e.Kind.types != fs.ModeDir {
-		return unlessMissing(os.Remove(e.Path))
-	}
-	// A part of an overlay must never stay under its name, where it would be taken for the whole.
-	trash, err := os.MkdirTemp(filepath.Dir(e.Path), "new-*")
-	if err != nil {
-		return err
-	}
-	return errors.Join(os.Rename(e.Path, filepath.Join(trash, "old")), os.RemoveAll(trash))
 }

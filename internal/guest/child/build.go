@@ -7,23 +7,18 @@ import (
 	"context"
 	"debug/buildinfo"
 	"debug/elf"
-	"errors"
 	"fmt"
-	"hash/crc32"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
-	"time"
 
+	"seedbed.example/internal/guest/gobuild"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/guest/overlay"
 )
@@ -88,11 +83,8 @@ func (r *Run) Build(ctx context.Context, s Source) (*Binary, error) {
 
 // A builder runs the go command for a program.
 type builder struct {
-	ctx       context.Context
-	toolchain *overlay.Toolchain
-	cache     string
-	directory string
-	env       []string // besides that of the toolchain
+	gobuild.Builder
+	ctx context.Context
 }
 
 func build(ctx context.Context, key buildKey) (*Binary, error) {
@@ -131,12 +123,12 @@ func build(ctx context.Context, key buildKey) (*Binary, error) {
 	if !key.debug {
 		flags = append(flags, overlay.NoDebugInformation)
 	}
-	place := crc32.ChecksumIEEE(fmt.Append(nil, b.directory, b.toolchain.Version, binary.Package, flags, tags))
-	binary.path = filepath.Join(b.cache, "binaries", fmt.Sprintf("%08x-%s", place, binary.Name))
-	if binary.file, err = b.link(binary.path, target, flags, tags); err != nil {
+	flags = append(flags, "-tags="+tags)
+	binary.file, err = b.link(gobuild.Target{Name: binary.Name, About: target, Packages: []string{target}, Flags: flags})
+	if err != nil {
 		return nil, err
 	}
-	trimBinaries(filepath.Dir(binary.path), keptBytes, time.Now().Add(-time.Hour))
+	binary.path = binary.file.Name()
 	if err := binary.read(); err != nil {
 		return nil, fmt.Errorf("%s: %w", binary.path, err)
 	}
@@ -144,38 +136,20 @@ func build(ctx context.Context, key buildKey) (*Binary, error) {
 }
 
 func newBuilder(ctx context.Context, directory string) (b *builder, err error) {
-	b = &builder{ctx: ctx, directory: directory}
+	b = &builder{ctx: ctx, Builder: gobuild.Builder{Dir: directory}}
 	if !filepath.IsAbs(directory) {
-		b.directory = filepath.Join(firstDirectory, directory)
+		b.Dir = filepath.Join(firstDirectory, directory)
 	}
-	if info, err := os.Stat(b.directory); err != nil || !info.IsDir() {
-		return nil, fmt.Errorf("Command.Dir: %s is no directory: want one with the sources of a module", b.directory)
+	if info, err := os.Stat(b.Dir); err != nil || !info.IsDir() {
+		return nil, fmt.Errorf("Command.Dir: %s is no directory: want one with the sources of a module", b.Dir)
 	}
-	if b.cache, err = overlay.Cache(firstEnvironment); err != nil {
-		return nil, err
-	}
-	b.toolchain, err = overlay.ForMachines(ctx, b.directory, append(slices.Clip(firstEnvironment), "PWD="+b.directory))
+	b.Toolchain, err = overlay.ForMachines(ctx, b.Dir, append(slices.Clip(firstEnvironment), "PWD="+b.Dir))
 	return b, err
 }
 
 // run runs the go command without the overlay, and returns its output.
 func (b *builder) run(directory string, args ...string) (string, error) {
-	cmd := b.toolchain.Command(b.ctx, args[0])
-	cmd.Args = append(cmd.Args[:1], args...)
-	return b.output(cmd, directory, args[0])
-}
-
-func (b *builder) output(cmd *exec.Cmd, directory, what string) (string, error) {
-	cmd.Dir, cmd.Env = directory, slices.Concat(cmd.Env, b.env, []string{"PWD=" + directory})
-	var output, problems strings.Builder
-	cmd.Stdout = &output
-	cmd.Stderr, cmd.SysProcAttr = &problems, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	runtime.LockOSThread() // the signal comes when this thread ends
-	defer runtime.UnlockOSThread()
-	if err := overlay.RunWithProgress(cmd, strings.TrimPrefix(what, "build ")); err != nil {
-		return "", fmt.Errorf("go %s in %s: %w\n%s", what, directory, err, strings.TrimSpace(problems.String()))
-	}
-	return strings.TrimSpace(output.String()), nil
+	return b.In(directory).Go(b.ctx, args...)
 }
 
 // executableName returns the last element of an import path that is no major version.
@@ -210,51 +184,24 @@ func (b *builder) testFlags(binary *Binary) (flags []string, err error) {
 	return flags, nil
 }
 
-// link builds a binary and opens it. Other tests may do the same at the same time.
-func (b *builder) link(name, target string, flags []string, tags string) (*os.File, error) {
-	unlock, err := lock(name + ".lock")
-	if err != nil {
-		return nil, err
-	}
-	defer unlock()
-	try := func(cgo string) error {
-		cmd := b.toolchain.Command(b.ctx, "build", slices.Concat(flags, []string{"-tags=" + tags, "-o", name, target})...)
-		cmd.Env = append(cmd.Env, "CGO_ENABLED="+cgo)
-		_, err := b.output(cmd, b.directory, "build "+target)
-		return err
+// link builds a binary, without cgo if it can, and opens it.
+func (b *builder) link(t gobuild.Target) (*os.File, error) {
+	withCgo := b.With("CGO_ENABLED=1")
+	if slices.Contains(t.Flags, "-race") {
+		return withCgo.Build(b.ctx, t)
 	}
 	// Many packages do without C if they must. Others only link it, as old versions of the Antithesis SDK do.
-	if slices.Contains(flags, "-race") {
-		err = try("1")
-	} else if err = try("0"); err != nil && !overlay.Killed(err) {
-		if try("1") == nil {
-			err = nil
-		} else if strings.Contains(err.Error(), "antithesis-sdk-go") {
-			err = fmt.Errorf("%w\nThe Antithesis SDK before v0.5.0 needs a C compiler: install one, or upgrade it", err)
-		}
+	file, err := b.With("CGO_ENABLED=0").Build(b.ctx, t)
+	if err == nil || overlay.Killed(err) {
+		return file, err
 	}
-	if err != nil {
-		return nil, err
+	if file, err := withCgo.Build(b.ctx, t); err == nil {
+		return file, nil
 	}
-	return os.Open(name)
-}
-
-func lock(name string) (unlock func(), err error) {
-	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
-		return nil, err
+	if strings.Contains(err.Error(), "antithesis-sdk-go") {
+		err = fmt.Errorf("%w\nThe Antithesis SDK before v0.5.0 needs a C compiler: install one, or upgrade it", err)
 	}
-	f, err := os.OpenFile(name, os.O_CREATE|os.O_RDWR, 0o666)
-	if err != nil {
-		return nil, err
-	}
-	for err = syscall.EINTR; errors.Is(err, syscall.EINTR); {
-		err = syscall.Flock(int(f.Fd()), syscall.LOCK_EX)
-	}
-	if err != nil {
-		f.Close()
-		return nil, fmt.Errorf("locking %s: %w", name, err)
-	}
-	return func() { f.Close() }, nil
+	return nil, err
 }
 
 // read reads what a binary says about itself.

@@ -26,12 +26,12 @@ func (b *builder) useRelease(target, version, givenDirectory string) error {
 	case !exactVersion.MatchString(version):
 		return fmt.Errorf("%s can mean other code tomorrow: want a version such as v1.2.3, or a commit", release)
 	}
-	b.env = append(b.env, "GOFLAGS=-mod=mod", "GOWORK=off", "GOTOOLCHAIN=local")
-	b.directory = filepath.Join(b.cache, fmt.Sprintf("release-%.8x", sha256.Sum256([]byte(release+b.toolchain.Version))))
-	if _, err := os.Stat(filepath.Join(b.directory, "go.mod")); err == nil {
+	b.Env = append(b.Env, "GOFLAGS=-mod=mod", "GOWORK=off", "GOTOOLCHAIN=local")
+	b.Dir = filepath.Join(b.Toolchain.Cache, fmt.Sprintf("release-%.8x", sha256.Sum256([]byte(release+b.Toolchain.Version))))
+	if _, err := os.Stat(filepath.Join(b.Dir, "go.mod")); err == nil {
 		return nil
 	}
-	temporary, err := os.MkdirTemp(b.cache, "new-*")
+	temporary, err := os.MkdirTemp(b.Toolchain.Cache, "new-*")
 	if err != nil {
 		return err
 	}
@@ -39,8 +39,8 @@ func (b *builder) useRelease(target, version, givenDirectory string) error {
 	if err := b.require(temporary, target, version); err != nil {
 		return fmt.Errorf("%s: %w", release, err)
 	}
-	err = os.Rename(temporary, b.directory)
-	if _, missing := os.Stat(filepath.Join(b.directory, "go.mod")); missing == nil {
+	err = os.Rename(temporary, b.Dir)
+	if _, missing := os.Stat(filepath.Join(b.Dir, "go.mod")); missing == nil {
 		return nil // another process may have been faster
 	}
 	return err

@@ -58,7 +58,7 @@ func TestReleaseIsBuiltAsItsOwnMainModule(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		b.cache, b.env = t.TempDir(), []string{"GOPROXY=file://" + proxy, "GOSUMDB=off", "GOMODCACHE=" + modules}
+		b.Toolchain.Cache, b.Env = t.TempDir(), []string{"GOPROXY=file://" + proxy, "GOSUMDB=off", "GOMODCACHE=" + modules}
 		return b, b.useRelease(target, "v1.0.0", "")
 	}
 	b, err := use("app.example/server/cmd")
@@ -66,7 +66,7 @@ func TestReleaseIsBuiltAsItsOwnMainModule(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	listed, err := b.run(b.directory, "list", "-deps", "-f={{.Module}} {{.DefaultGODEBUG}}", "app.example/server/cmd")
+	listed, err := b.run(b.Dir, "list", "-deps", "-f={{.Module}} {{.DefaultGODEBUG}}", "app.example/server/cmd")
 	for _, want := range []string{"gone.example/a v0.0.0 => fork.example/a v1.0.0", "panicnil=1", "randseednop=0"} {
 		if err != nil || !strings.Contains(listed, want) {
 			t.Errorf("got %v, and no %q in:\n%s", err, want, listed)

@@ -36,11 +36,10 @@ type listedModule struct {
 func (b *builder) readSources(target, tags string) (importPath, hash string, err error) {
 	const fields = "-json=Name,ImportPath,Dir,DepOnly,Standard,Module," +
 		"GoFiles,CgoFiles,IgnoredGoFiles,SFiles,CFiles,HFiles,EmbedFiles"
-	pure := *b // like the first attempt to build it
-	pure.env = append(slices.Clip(b.env), "CGO_ENABLED=0")
-	listed, err := pure.run(b.directory, "list", "-deps", "-tags="+tags, fields, target)
+	pure := b.With("CGO_ENABLED=0") // like the first attempt to build it
+	listed, err := pure.Go(b.ctx, "list", "-deps", "-tags="+tags, fields, target)
 	if err != nil {
-		listed, err = b.run(b.directory, "list", "-deps", "-tags="+tags, fields, target)
+		listed, err = b.run(b.Dir, "list", "-deps", "-tags="+tags, fields, target)
 	}
 	if err != nil {
 		return "", "", err

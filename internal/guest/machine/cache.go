@@ -9,12 +9,14 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/cachedir"
 )
 
 // cacheFile returns the path of the file with the names of the parts that change, "" if there
 // is no place for it. It has the build ID of the binary.
 func cacheFile(executable *elf.File) string {
-	dir, err := os.UserCacheDir()
+	dir, err := cachedir.Dir()
 	section := executable.Section(".note.go.buildid")
 	if err != nil || section == nil {
 		return ""
@@ -23,7 +25,7 @@ func cacheFile(executable *elf.File) string {
 	if err != nil {
 		return ""
 	}
-	return filepath.Join(dir, "seedbed", "variables", fmt.Sprintf("%x", sha256.Sum256(id))[:16])
+	return filepath.Join(dir, cachedir.Variables, fmt.Sprintf("%x", sha256.Sum256(id))[:16])
 }
 
 // hints name the parts that were exchanged in earlier regions and processes. They only save repeating runs, so it does

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"os"
 	"os/signal"
 	"path"
@@ -19,7 +18,9 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/cachedir"
 	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/guest/gobuild"
 	"seedbed.example/internal/guest/overlay"
 )
 
@@ -37,7 +38,7 @@ func replace(lacks string) error {
 	if err != nil {
 		return err
 	}
-	binaries := filepath.Join(cache, "binaries")
+	binaries := filepath.Join(cache, cachedir.Binaries)
 	if real, err := filepath.EvalSymlinks(binaries); err == nil && real == filepath.Dir(start.executable) {
 		return errors.New("it is the result of such a build: remove the flags that prevent it from GOFLAGS and -ldflags")
 	}
@@ -46,7 +47,7 @@ func replace(lacks string) error {
 		fmt.Fprintf(os.Stderr, "seedbed: building this binary again, with %s for simulated machines\n", lacks)
 		b, err := newBuild(ctx, start)
 		if err == nil {
-			binary, err = b.forMachines(binaries)
+			binary, err = b.forMachines()
 		}
 		return err
 	})
@@ -95,14 +96,12 @@ func interruptibly(f func(context.Context) error) error {
 
 // A build is how the go command has built this binary.
 type build struct {
-	toolchain   *overlay.Toolchain
-	ctx         context.Context
-	original    *binaryFile
-	directory   string
-	environment []string // besides that of the toolchain
-	flags       []string // each as -name=value, without -tags
-	targets     []string // a package, or its files
-	fresh       bool     // the go command that built it is running it, so the sources are those of the binary
+	gobuild.Builder
+	ctx      context.Context
+	original *binaryFile
+	flags    []string // each as -name=value, without -tags
+	targets  []string // a package, or its files
+	fresh    bool     // the go command that built it is running it, so the sources are those of the binary
 }
 
 func newBuild(ctx context.Context, s *start) (*build, error) {
@@ -110,15 +109,15 @@ func newBuild(ctx context.Context, s *start) (*build, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &build{ctx: ctx, original: original, directory: s.directory, fresh: s.command != nil}
-	b.flags, b.environment = recordedSettings(original.info)
+	b := &build{ctx: ctx, original: original, Builder: gobuild.Builder{Dir: s.directory}, fresh: s.command != nil}
+	b.flags, b.Env = recordedSettings(original.info)
 	if mode := testing.CoverMode(); mode != "" {
 		b.flags = append(b.flags, "-covermode="+mode)
 	}
 	b.targets = []string{original.packagePath(testing.Testing())}
 	var given, files []string
 	if b.fresh {
-		b.directory = s.command.directory
+		b.Dir = s.command.directory
 		given, files = parseCommand(s.command.args)
 	}
 	if b.targets[0] == "command-line-arguments" {
@@ -126,17 +125,17 @@ func newBuild(ctx context.Context, s *start) (*build, error) {
 			return nil, errors.New("it was built from a list of files, which it does not record: build its package")
 		}
 	}
-	env := append(slices.Clip(s.environment), "PWD="+b.directory)
+	env := append(slices.Clip(s.environment), "PWD="+b.Dir)
 	prepare := overlay.ForMachines
 	changed, _ := greetRuntime() // by the test command, unless this is a first build
 	if !overlay.IsFirstBuild(original.info) && (changed || overlay.HasSchedules(s.directory)) {
 		prepare = overlay.PrepareWith
 	}
-	if b.toolchain, err = prepare(ctx, b.directory, env); err != nil {
+	if b.Toolchain, err = prepare(ctx, b.Dir, env); err != nil {
 		return nil, err
 	}
-	b.flags = slices.Concat(buildFlags(goflags.Words(b.toolchain.Flags)), b.flags, given)
-	if file := lastValue(b.flags, "-overlay"); file != "" && !isOurOverlay(b.directory, file) {
+	b.flags = slices.Concat(buildFlags(goflags.Words(b.Toolchain.Flags)), b.flags, given)
+	if file := lastValue(b.flags, "-overlay"); file != "" && !isOurOverlay(b.Dir, file) {
 		return nil, fmt.Errorf("the flag -overlay is needed for the changed runtime: build without -overlay=%s", file)
 	}
 	b.flags = slices.DeleteFunc(b.flags, func(flag string) bool { return strings.HasPrefix(flag, "-overlay=") })
@@ -152,8 +151,8 @@ func isOurOverlay(directory, file string) bool {
 	return err == nil
 }
 
-// forMachines builds a binary for machines in a directory, and makes sure that it is the same program or test.
-func (b *build) forMachines(directory string) (binary string, err error) {
+// forMachines builds a binary for machines, and makes sure that it is the same program or test.
+func (b *build) forMachines() (binary string, err error) {
 	tags := slices.DeleteFunc(strings.Split(overlay.MachineTags+","+b.original.setting("-tags"), ","),
 		func(tag string) bool { return tag == "" || tag == overlay.FirstBuildTag })
 	flags := b.flags
@@ -164,35 +163,43 @@ func (b *build) forMachines(directory string) (binary string, err error) {
 	if b.original.setting("-buildmode") == "pie" {
 		flags = append(flags, "-buildmode=exe")
 	}
-	// There may be several copies of a package.
-	place := crc32.ChecksumIEEE(fmt.Append(nil, b.directory, b.toolchain.Version, b.targets, flags, b.environment))
-	binary = filepath.Join(directory, fmt.Sprintf("%08x-%s", place, path.Base(b.original.info.Path)))
-	if testing.Testing() && !strings.HasSuffix(binary, ".test") {
-		binary += ".test" // the test of a package main has the same path as its program
-	}
+	target := b.target(flags)
 	if !b.fresh {
-		if err := b.checkSources(fmt.Sprintf("%s.%d", binary, os.Getpid())); err != nil {
+		if err := b.checkSources(fmt.Sprintf("%s.%d", b.Path(target), os.Getpid())); err != nil {
 			return "", err
 		}
 	}
 	// No machine can call C, and many packages do without it if cgo is off. So cgo stays only if the binary needs it.
 	if b.original.setting("CGO_ENABLED") == "1" && !isSanitized(b.original.info) {
-		err := b.rebuild(binary, flags, append(slices.Clip(b.environment), "CGO_ENABLED=0"))
+		binary, err := b.rebuild(b.With("CGO_ENABLED=0"), target)
 		if err == nil || overlay.Killed(err) {
 			return binary, err
 		}
-		binary = filepath.Join(directory, strings.Replace(filepath.Base(binary), "-", "-cgo-", 1))
 	}
-	return binary, b.rebuild(binary, flags, b.environment)
+	return b.rebuild(b.Builder, target)
+}
+
+// target describes this binary with other flags.
+func (b *build) target(flags []string) gobuild.Target {
+	name := path.Base(b.original.info.Path)
+	if testing.Testing() && !strings.HasSuffix(name, ".test") {
+		name += ".test" // the test of a package main has the same path as its program
+	}
+	return gobuild.Target{Name: name, About: "this binary", Test: testing.Testing(), Packages: b.targets, Flags: flags}
 }
 
 // rebuild builds a binary, and makes sure that it is the same program or test.
-func (b *build) rebuild(binary string, flags, env []string) error {
-	rebuilt, err := b.run(binary, flags, env)
+func (b *build) rebuild(builder gobuild.Builder, t gobuild.Target) (binary string, err error) {
+	file, err := builder.Build(b.ctx, t)
 	if err != nil {
-		return err
+		return "", err
 	}
-	return b.original.checkRebuilt(rebuilt)
+	defer file.Close()
+	rebuilt, err := readBinary(file.Name())
+	if err != nil {
+		return "", err
+	}
+	return file.Name(), b.original.checkRebuilt(rebuilt)
 }
 
 // checkSources makes sure that the sources and flags at hand give this binary, by building it once more in a
@@ -204,36 +211,18 @@ func (b *build) checkSources(temporary string) error {
 	if changed, _ := greetRuntime(); !changed {
 		flags = append(flags, "-overlay=")
 	}
-	twin, err := b.run(temporary, flags, b.environment)
-	if err != nil {
+	if err := b.BuildAs(b.ctx, b.target(flags), temporary); err != nil {
 		return fmt.Errorf("%w\n%s", err, advice)
+	}
+	twin, err := readBinary(temporary)
+	if err != nil {
+		return err
 	}
 	if !b.original.sameSources(twin) {
 		return fmt.Errorf("the sources of %s, as seen from %s, or the flags of the go command give another binary. %s",
-			b.targets[0], b.directory, advice)
+			b.targets[0], b.Dir, advice)
 	}
 	return nil
-}
-
-// run runs the go command.
-func (b *build) run(binary string, flags, env []string) (*binaryFile, error) {
-	command, args := "build", slices.Concat(flags, []string{"-o", binary}, b.targets)
-	if testing.Testing() {
-		command, args = "test", append([]string{"-c", "-vet=off"}, args...)
-	}
-	cmd := b.toolchain.Command(b.ctx, command, args...)
-	cmd.Dir, cmd.Env = b.directory, append(cmd.Env, env...)
-	var printed strings.Builder
-	cmd.Stdout, cmd.Stderr = &printed, &printed
-	err := overlay.RunWithProgress(cmd, "this binary")
-	output := strings.TrimSpace(printed.String())
-	if err == nil && strings.Contains(output, "[no test files]") { // an older binary may be there
-		err = errors.New("no tests")
-	}
-	if err != nil {
-		return nil, fmt.Errorf("go %s %s in %s: %w\n%s", command, strings.Join(b.targets, " "), b.directory, err, output)
-	}
-	return readBinary(binary)
 }
 
 // recordedSettings returns the flags and variables of the go command that a binary records.

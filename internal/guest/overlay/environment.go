@@ -4,9 +4,10 @@ import (
 	"errors"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/cachedir"
 )
 
 // An environment is a list like [os.Environ]. A test that builds itself again needs the one with which it was
@@ -34,14 +35,5 @@ func (e environment) goCommand() (string, error) {
 
 // Cache returns Seedbed's directory in the user's cache directory, for an environment.
 func Cache(env []string) (string, error) {
-	dir := environment(env).get("XDG_CACHE_HOME")
-	if home := environment(env).get("HOME"); runtime.GOOS == "darwin" { // as in os.UserCacheDir
-		dir = filepath.Join(home, "Library", "Caches")
-	} else if dir == "" && home != "" {
-		dir = filepath.Join(home, ".cache")
-	}
-	if !filepath.IsAbs(dir) {
-		return "", errors.New("there is no cache directory: set $XDG_CACHE_HOME or $HOME to an absolute path")
-	}
-	return filepath.Join(dir, "seedbed"), nil
+	return cachedir.DirWith(environment(env).get)
 }

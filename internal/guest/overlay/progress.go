@@ -30,14 +30,6 @@ func WaitWithProgress(cmd *exec.Cmd, out io.Writer, what string) error {
 	return cmd.Wait()
 }
 
-// RunWithProgress starts a go command, and waits for it with progress on the standard error.
-func RunWithProgress(cmd *exec.Cmd, what string) error {
-	if err := cmd.Start(); err != nil {
-		return err
-	}
-	return WaitWithProgress(cmd, os.Stderr, what)
-}
-
 func reportProgress(compiled func() int, out io.Writer, what string, ticks <-chan time.Time, done <-chan struct{}) {
 	const few = 5 // packages, which any change of a test compiles
 	for reported := few; ; {

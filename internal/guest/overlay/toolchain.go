@@ -28,6 +28,7 @@ type Toolchain struct {
 	Version string // such as "go1.26.8"
 	Minor   int    // 26
 	Flags   string // GOFLAGS
+	Cache   string // Seedbed's cache directory, which is kept from being trimmed while this process runs
 	Overlay string // path of the file for the flag -overlay of the go command
 	New     bool   // the overlay was written just now: the next build compiles the standard library
 	// Env has the settings with which the go command uses Root; nil if it does so anyway.
@@ -62,7 +63,7 @@ func prepare(ctx context.Context, dir string, env []string, onlyMachines bool) (
 	if err != nil {
 		return nil, err
 	}
-	t.onlyMachines = onlyMachines
+	t.Cache, t.onlyMachines = cache, onlyMachines
 	return t, t.write(cache)
 }
 

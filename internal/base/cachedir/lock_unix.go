@@ -1,3 +1,5 @@
+//go:build linux || darwin
+
 package cachedir
 
 import (
@@ -21,9 +23,9 @@ func Use(dir string) {
 	}
 }
 
-// lock waits until no process uses a cache directory.
-func lock(ctx context.Context, dir string, waiting func()) (unlock func() error, err error) {
-	file, err := os.OpenFile(filepath.Join(dir, lockName), os.O_RDWR|os.O_CREATE, 0o666)
+// lock waits until no other process has locked a file. It tries once even if ctx has ended.
+func lock(ctx context.Context, path string, waiting func()) (unlock func() error, err error) {
+	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o666)
 	if err != nil {
 		return nil, err
 	}
@@ -44,17 +46,4 @@ func lock(ctx context.Context, dir string, waiting func()) (unlock func() error,
 		case <-time.After(50 * time.Millisecond):
 		}
 	}
-}
-
-// isRunning reports whether a process executes a file. Linux refuses to open such a file for writing.
-func isRunning(path string) bool {
-	file, err := os.OpenFile(path, os.O_WRONLY, 0)
-	if err == nil {
-		file.Close()
-	}
-	return errors.Is(err, syscall.ETXTBSY)
-}
-
-func accessed(info fs.FileInfo) time.Time {
-	return time.Unix(info.Sys().(*syscall.Stat_t).Atim.Unix())
 }

@@ -1,0 +1,115 @@
+package gobuild
+
+import (
+	"context"
+	"fmt"
+	"hash/crc32"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/guest/overlay"
+)
+
+// A Builder runs the go command.
+type Builder struct {
+	Toolchain *overlay.Toolchain
+	Dir       string
+	Env       []string // besides that of the toolchain
+}
+
+// A Target is what a binary is built from.
+type Target struct {
+	Name     string   // the end of the name of its file
+	About    string   // what lines of progress call it
+	Test     bool     // it is the test of the package
+	Packages []string // one, or its files
+	Flags    []string
+}
+
+// In returns the builder for another directory.
+func (b Builder) In(dir string) Builder {
+	b.Dir = dir
+	return b
+}
+
+// With returns the builder with further variables.
+func (b Builder) With(env ...string) Builder {
+	b.Env = slices.Concat(b.Env, env)
+	return b
+}
+
+// keptBytes is how large the cache of binaries may stay. Linking one again takes seconds.
+const keptBytes = 1 << 30
+
+// Build brings the binary of a target in the cache up to date, and opens it. Other processes may do the same at the
+// same time, and the open file stays what it is even if they replace it.
+func (b Builder) Build(ctx context.Context, t Target) (*os.File, error) {
+	path := b.Path(t)
+	unlock, err := cachedir.LockBinary(ctx, path)
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	if err := b.BuildAs(ctx, t, path); err != nil {
+		return nil, err
+	}
+	// The go command sets the time of a binary even if it is up to date, so those of running tests count as recent.
+	cachedir.LimitBinaries(b.Toolchain.Cache, keptBytes, time.Now().Add(-time.Hour))
+	return os.Open(path)
+}
+
+// Path returns where the cache has the binary of a target. It depends on how that is built, but not on the sources: the
+// go command knows whether they have changed, and a new binary should replace the old one.
+func (b Builder) Path(t Target) string {
+	how := crc32.ChecksumIEEE(fmt.Append(nil, b.Dir, b.Env, b.Toolchain.Version, t.Packages, t.Flags))
+	return filepath.Join(b.Toolchain.Cache, cachedir.Binaries, fmt.Sprintf("%08x-%s", how, t.Name))
+}
+
+// BuildAs builds a target into a file that no other process uses.
+func (b Builder) BuildAs(ctx context.Context, t Target, path string) error {
+	verb, args := "build", slices.Concat(t.Flags, []string{"-o", path}, t.Packages)
+	if t.Test {
+		verb, args = "test", slices.Concat([]string{"-c", "-vet=off"}, args)
+	}
+	what := verb + " " + strings.Join(t.Packages, " ")
+	output, err := b.run(b.Toolchain.Command(ctx, verb, args...), what, t.About)
+	if err == nil && strings.Contains(output, "[no test files]") { // which leaves an older binary in its place
+		return fmt.Errorf("go %s in %s: no tests\n%s", what, b.Dir, output)
+	}
+	return err
+}
+
+// Go runs the go command without the changed runtime, and returns its standard output.
+func (b Builder) Go(ctx context.Context, args ...string) (string, error) {
+	cmd := b.Toolchain.Command(ctx, args[0])
+	cmd.Args = append(cmd.Args[:1], args...)
+	return b.run(cmd, args[0], args[0])
+}
+
+func (b Builder) run(cmd *exec.Cmd, what, about string) (string, error) {
+	var output, problems strings.Builder
+	cmd.Dir = b.Dir
+	cmd.Env = slices.Concat(cmd.Env, b.Env, []string{"PWD=" + b.Dir})
+	cmd.Stdout, cmd.Stderr = &output, &problems
+
+	// A build must not outlive a test that is killed. The signal comes when the thread ends that has started it.
+	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+
+	err := cmd.Start()
+	if err == nil {
+		err = overlay.WaitWithProgress(cmd, os.Stderr, about)
+	}
+	if err != nil {
+		return "", fmt.Errorf("go %s in %s: %w\n%s", what, b.Dir, err, strings.TrimSpace(problems.String()))
+	}
+	return strings.TrimSpace(output.String()), nil
+}
