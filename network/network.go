@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/batch"
 	"seedbed.example/sim/choice"
 )
 
@@ -27,7 +26,6 @@ type Network struct {
 	cuts       int           // number of conditions that cut links
 	delaysEnd  time.Duration // set by EndDelays, or 0
 
-	flows    batch.Of[flow]
 	subjects *strings.Builder // of the latest flows, which share its memory
 
 	watcher func(handle uint64, from, to []int, begins bool) // of cuts, in a recorded run
@@ -139,20 +137,6 @@ func (n *Network) Sent(from ...int) map[string]uint64 {
 	return sent
 }
 
-// SentOf returns one entry of [Network.Sent].
-func (n friendNetwork) SentOf(name string, from []int) (count uint64) {
-	kind := slices.Index(n.kinds, name)
-	for sender, links := range n.links {
-		if kind < 0 || !among(sender, from) {
-			continue
-		}
-		for _, l := range links {
-			count += l.sent(kind)
-		}
-	}
-	return count
-}
-
 // sent returns how many messages of a type were sent on the link, which may be nil.
 func (l *link) sent(kind int) uint64 {
 	if l == nil || kind >= len(l.flows) || l.flows[kind] == nil {
@@ -236,7 +220,7 @@ func (n *Network) renewFlow(from, to, kind int) (*link, *flow) {
 	}
 	f := l.flows[kind]
 	if f == nil {
-		f = n.flows.Zero()
+		f = new(flow)
 		f.latencyTopic = choice.NewTopic("network latency", n.subject(from, to, kind))
 		l.flows[kind] = f
 	}

@@ -13,20 +13,6 @@ type door = friend.Door[friendWorld]
 
 func (friendWorld) For(w *World) friendWorld { return friendWorld{w} }
 
-func init() {
-	friend.Unheard = unheard //seedbed:allow it never changes
-}
-
-func unheard(env any) bool {
-	switch env := env.(type) {
-	case nodeEnv:
-		return env.world.trace == nil
-	case *Process:
-		return env.world.trace == nil
-	}
-	return false
-}
-
 // Life returns a number that changes whenever a node goes down.
 func (w friendWorld) Life(node int) uint32 { return w.actor(NodeID(node)).life() }
 

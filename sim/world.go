@@ -82,8 +82,6 @@ type World struct {
 	history   history.History
 	register  func(name string) int // network.Kind, bound once
 
-	sendIntact func(from, to, kind int) (time.Duration, bool) // of the network, bound once
-
 	counts       Counts
 	situations   map[string]*Situation
 	eventually   map[string]bool // whether each property has held
@@ -144,7 +142,7 @@ func NewWorld(options Options) *World {
 		w.monitor = new(Monitor)
 	}
 	w.unwatch = w.monitor.stopWith(options.Context)
-	w.register, w.sendIntact = w.network.Kind, friend.Of(w.network).SendIntact
+	w.register = w.network.Kind
 	w.queue.heap, w.agenda.heap, w.kinds.all = make([]event, 0, 32), make([]event, 0, 64), make([]kind, 0, 16)
 	w.kinds.grow()
 	w.inFlight.reserve(32)
@@ -309,7 +307,7 @@ func (w *World) run(waiting func() bool, limit time.Duration) (finished bool) {
 		w.now = e.at
 		switch e.kind {
 		case deliverEvent:
-			if !w.deliverPlain(e.ref) && w.arrives(e) {
+			if w.arrives(e) {
 				w.deliver(e.ref)
 			}
 		case timerEvent:

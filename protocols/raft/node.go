@@ -6,8 +6,6 @@ import (
 	"math"
 	"time"
 
-	"seedbed.example/internal/base/batch"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/protocols/tally"
@@ -56,7 +54,6 @@ type Node struct {
 	observer Observer
 	env      sim.Env
 	id       sim.NodeID
-	heard    bool // env keeps what is logged
 	jitter   *choice.Stream
 
 	// Persistent state on all servers.
@@ -75,8 +72,6 @@ type Node struct {
 	lastContact   time.Duration // when a leader was last heard from
 	timeout       time.Duration // the current election timeout
 	incoming      incoming
-	replies       batch.Of[AppendEntriesReply]
-	answers       batch.Of[Reply]
 	electionTimer sim.Timer
 
 	// Volatile state on candidates.
@@ -87,7 +82,6 @@ type Node struct {
 	responded      tally.Set   // servers that have answered since the last quorum check
 	quorumCheck    time.Duration
 	latest         *AppendEntries // the last one sent
-	requests       batch.Of[AppendEntries]
 	heartbeatTimer sim.Timer
 	flushTimer     sim.Timer
 	flushing       bool             // flushTimer is set
@@ -125,7 +119,7 @@ func New(options Options) *Node {
 // starts as a follower.
 func (n *Node) Start(env sim.Env) {
 	sketch.Attach(env, n.sketch)
-	n.env, n.id, n.heard = env, env.ID(), !friend.Unheard(env)
+	n.env, n.id = env, env.ID()
 	n.jitter = env.Rand("election timeout")
 	n.electionTimer = env.NewTimer(n.onElectionTimeout)
 	n.heartbeatTimer = env.NewTimer(n.onHeartbeat)
@@ -173,9 +167,6 @@ func (n *Node) recover() (err error) {
 	if torn := n.log.Torn(); torn > 0 {
 		n.env.Sometimes("a torn write was cut off", true)
 		n.env.Log("discards %d bytes of a torn write", torn)
-	}
-	if !n.heard {
-		return nil
 	}
 	vote := "no vote"
 	if n.votedFor != 0 {
@@ -287,7 +278,7 @@ func (n *Node) apply() {
 		}
 		if from, ok := n.waiting[e.Index]; ok {
 			delete(n.waiting, e.Index)
-			n.env.Send(from, n.answers.New(reply))
+			n.env.Send(from, new(reply))
 		}
 	}
 	n.takeSnapshot()
@@ -295,7 +286,7 @@ func (n *Node) apply() {
 
 // redirect answers a client with the ID of the leader.
 func (n *Node) redirect(client sim.NodeID) {
-	n.env.Send(client, n.answers.New(Reply{Status: NotLeader, Leader: n.leader}))
+	n.env.Send(client, &Reply{Status: NotLeader, Leader: n.leader})
 }
 
 // Machine returns the state machine.

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/outbox"
@@ -136,9 +135,7 @@ func (o *orchestrator) requestUntilAnswered(s *Saga) {
 func (o *orchestrator) advance(s *Saga, phase Phase, step int) {
 	next := *s
 	next.Phase, next.Step = phase, step
-	if !friend.Unheard(o.Process) {
-		o.Log("%s", next.note())
-	}
+	o.Log("%s", next.note())
 	tx := outbox.Transaction{Change: o.sagas.encode(&next)}
 	if !next.Ended() {
 		tx.Messages = []outbox.Draft{{Topic: next.service(), Body: next.command().String()}}

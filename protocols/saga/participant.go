@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/sim"
@@ -57,9 +56,7 @@ func (s *Participant) effect(m outbox.Message) outbox.Transaction {
 	s.env.Sometimes("a compensation was repeated", c.Action == Undo && stage == undone)
 	change, ok := s.Ledger.decide(c, s.rules)
 	reply := Reply{s.name, c.Action, c.Saga, ok}
-	if !friend.Unheard(s.env) {
-		s.env.Log("%v", outcome{s, c, change, ok})
-	}
+	s.env.Log("%v", outcome{s, c, change, ok})
 	if change != "" {
 		change += " " + c.String()
 	}

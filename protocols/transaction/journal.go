@@ -3,7 +3,6 @@ package transaction
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
@@ -14,7 +13,6 @@ type journal struct {
 	log     *wal.Log
 	records int // since the log was compacted
 	host    sim.Env
-	heard   bool // host keeps what is logged
 }
 
 // replay opens the log, and calls redo with each record.
@@ -23,7 +21,7 @@ func (j *journal) replay(host sim.Env, redo func(*encoding.Reader) error) {
 	if err != nil {
 		host.Halt(err)
 	}
-	j.log, j.records, j.host, j.heard = log, len(records), host, !friend.Unheard(host)
+	j.log, j.records, j.host = log, len(records), host
 	for i, record := range records {
 		r := encoding.Reader{Data: record}
 		if err = redo(&r); err == nil {

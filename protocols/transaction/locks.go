@@ -25,9 +25,7 @@ func (s *Shard) lock(b *branch, step history.Step) bool {
 		if b.isOlder(holder) && !holder.wounded {
 			holder.wounded = true
 			reason := ""
-			if s.heard {
-				reason = fmt.Sprintf("%v is older, and waits for %s", b.ID, step.Key)
-			}
+			reason = fmt.Sprintf("%v is older, and waits for %s", b.ID, step.Key)
 			s.refuse(holder.coordinator, holder.ID, reason)
 		}
 		free = false

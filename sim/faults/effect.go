@@ -102,8 +102,9 @@ func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 	if len(kinds) == 0 {
 		return in.world.Counts().Messages, true
 	}
+	sent := in.world.Network().Sent(from...)
 	for _, kind := range kinds {
-		messages += friend.Of(in.world.Network()).SentOf(kind, from)
+		messages += sent[kind]
 	}
 	return messages, true
 }

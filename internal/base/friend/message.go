@@ -7,7 +7,3 @@ type Message struct {
 	Clients bool // the other one is a client
 	Times   int  // counted from 1
 }
-
-// Unheard reports whether env is a sim.Env or a *sim.Process that discards its log. The arguments of Log are allocated
-// before it can discard them, so protocols leave out frequent calls then.
-var Unheard func(env any) bool
