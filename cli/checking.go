@@ -8,6 +8,7 @@ import (
 	"io"
 	"time"
 
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim/history"
 )
@@ -21,10 +22,10 @@ const checkGrace = 500 * time.Millisecond
 func (a *app) awaitCheck(ctx context.Context, h *history.History, began time.Time, budget time.Duration,
 	check func() error,
 ) error {
-	progress, ticker, done := a.newSpinner(), time.NewTicker(redraw), make(chan error, 1)
-	defer progress.end()
-	defer ticker.Stop()
+	done := make(chan error, 1)
 	what, stop := prose.LargeCount(h.Len(), "operation"), context.CancelFunc(func() {})
+	hide := a.newDisplay().Follow(func() progress.Status { return progress.Textf("checking %s", what) })
+	defer hide()
 	limited := ctx
 	if budget > 0 {
 		limited, stop = context.WithDeadline(ctx, began.Add(budget))
@@ -36,8 +37,6 @@ func (a *app) awaitCheck(ctx context.Context, h *history.History, began time.Tim
 		select {
 		case err := <-done:
 			return err
-		case <-ticker.C:
-			progress.show(func() string { return "checking " + what })
 		case <-ended:
 			ended, late = nil, time.After(checkGrace)
 		case <-late:
@@ -53,24 +52,20 @@ func (a *app) awaitCheck(ctx context.Context, h *history.History, began time.Tim
 // awaitPage calls a function that draws a page, and shows that it goes on. Porcupine's search for the order on the
 // page can't be stopped, so it is abandoned when ctx ends, and nothing is written.
 func (a *app) awaitPage(ctx context.Context, out io.Writer, draw func(io.Writer) error) error {
-	progress, ticker, done := a.newSpinner(), time.NewTicker(redraw), make(chan error, 1)
-	defer progress.end()
-	defer ticker.Stop()
+	done := make(chan error, 1)
+	hide := a.newDisplay().Follow(func() progress.Status { return progress.Textf("drawing the page") })
+	defer hide()
 	var page bytes.Buffer
 	if ctx.Err() == nil {
 		go func() { done <- draw(&page) }()
 	}
-	for {
-		select {
-		case err := <-done:
-			if err == nil {
-				_, err = page.WriteTo(out)
-			}
-			return err
-		case <-ticker.C:
-			progress.show(func() string { return "drawing the page" })
-		case <-ctx.Done():
-			return errors.New("interrupted before the page was drawn")
+	select {
+	case err := <-done:
+		if err == nil {
+			_, err = page.WriteTo(out)
 		}
+		return err
+	case <-ctx.Done():
+		return errors.New("interrupted before the page was drawn")
 	}
 }

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/doctor"
 )
@@ -58,12 +58,15 @@ the tests failed for another reason.`,
 			if err != nil {
 				return err
 			}
-			progress := a.newDoctorProgress(seeds)
+			display := a.newDisplay()
+			show := func(done, all uint64) {
+				display.Update(func() progress.Status { return progress.Status{Done: int64(done), Total: int64(all)} })
+			}
 			report, err := doctor.Examination{
 				Scenario: scenario, Config: config, From: from, Seeds: seeds,
-				Command: r.runsCommand(args[0]), Progress: progress.show,
+				Command: r.runsCommand(args[0]), Progress: show,
 			}.Run(c.Context())
-			progress.end()
+			display.Clear()
 			if err != nil {
 				return err
 			}
@@ -128,31 +131,4 @@ func descriptions(processes []doctor.Conditions) []string {
 		names = append(names, c.String())
 	}
 	return names
-}
-
-// doctorProgress shows the progress on a terminal.
-type doctorProgress struct {
-	bar *progressbar.ProgressBar // nil if there is no terminal
-}
-
-func (a *app) newDoctorProgress(seeds uint64) doctorProgress {
-	if !isTerminal(a.err) {
-		return doctorProgress{}
-	}
-	return doctorProgress{progressbar.NewOptions64(int64(seeds),
-		progressbar.OptionSetWriter(a.err), progressbar.OptionClearOnFinish(), progressbar.OptionSetWidth(20),
-		progressbar.OptionThrottle(redraw), progressbar.OptionSetElapsedTime(true))}
-}
-
-func (p doctorProgress) show(done, all uint64) {
-	if p.bar != nil {
-		p.bar.ChangeMax64(int64(all))
-		_ = p.bar.Set64(int64(done))
-	}
-}
-
-func (p doctorProgress) end() {
-	if p.bar != nil {
-		_ = p.bar.Finish()
-	}
 }

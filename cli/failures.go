@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
@@ -40,12 +41,14 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 	if len(report.Failures) < 2 || report.Stuck || report.Strategy == "replay" {
 		return nil, nil
 	}
-	spinner := a.newSpinner()
-	defer spinner.end()
+	display := a.newDisplay()
+	defer display.Clear()
 	grouping := shrinker.Grouping{
 		Shrink: hunt.Shrink(),
 		Progress: func(done, all int) {
-			spinner.show(func() string { return fmt.Sprintf("grouping failures: %d of %d shrunk", done, all) })
+			display.Update(func() progress.Status {
+				return progress.Textf("grouping failures: %d of %d shrunk", done, all)
+			})
 		},
 	}
 	groups, unsorted, err := grouping.Groups(ctx, report.Failures)

@@ -24,12 +24,13 @@ const fleetExample = "nats://localhost:4222"
 // fleetHunt has the machines of a fleet make the runs of a hunt. This program does so too if workers is not 0, or if it
 // has the server.
 func (a *app) fleetHunt(ctx context.Context, hunt explore.Hunt, address string) (*explore.Report, []findingObject, error) {
-	progress := a.newProgress(hunt, 0)
-	defer progress.end()
+	display := a.newDisplay()
+	defer display.Clear()
+	show := showHunt(display, 0)
 	announce := a.announceIdle()
 	hunt.Progress = func(r *explore.Report) {
 		announce(r.Idle)
-		progress.show(r)
+		show(r)
 	}
 	fleet, err := explore.ConnectFleet(ctx, address)
 	if err != nil {

@@ -205,9 +205,9 @@ func (a *app) hunt(ctx context.Context, hunt explore.Hunt, length time.Duration,
 // ownHunt hunts on this computer, in a session if resume names one. If that can't be written, it returns an error and
 // the report.
 func (a *app) ownHunt(ctx context.Context, hunt explore.Hunt, length time.Duration, resume string) (*explore.Report, error) {
-	progress := a.newProgress(hunt, length)
-	defer progress.end()
-	hunt.Progress = progress.show
+	display := a.newDisplay()
+	defer display.Clear()
+	hunt.Progress = showHunt(display, length)
 	if resume != "" {
 		session, err := explore.OpenSession(resume, &hunt)
 		if err != nil {

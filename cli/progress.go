@@ -1,65 +1,87 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
+	"math"
 	"time"
 
 	"github.com/schollz/progressbar/v3"
 
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/explore"
 )
 
-// redraw is the real time between two updates of the terminal.
-const redraw = 100 * time.Millisecond
-
-// progress shows the progress of a hunt on a terminal.
-type progress struct {
-	bar    *progressbar.ProgressBar // nil if standard error is not a terminal
-	length time.Duration            // of a hunt with a time limit
-	drawn  time.Time
-}
-
-func (a *app) newProgress(h explore.Hunt, length time.Duration) *progress {
+// newDisplay returns a display of progress on the standard error, which shows nothing unless that is a terminal.
+func (a *app) newDisplay() *progress.Display {
 	if !isTerminal(a.err) {
-		return &progress{}
+		return nil
 	}
-	return &progress{bar: newBar(a.err, h, length), length: length}
+	return progress.New(&terminalScreen{out: a.err}, progress.TerminalInterval)
 }
 
-func newBar(out io.Writer, h explore.Hunt, length time.Duration) *progressbar.ProgressBar {
-	total := int64(h.Seeds)
-	if length > 0 {
-		total = length.Milliseconds()
+// searchScreen returns where and how often the test command shows its progress. Go test can be silent for minutes, so
+// this goes to a log too.
+func (a *app) searchScreen() (progress.Screen, time.Duration) {
+	if isTerminal(a.err) {
+		return &terminalScreen{out: a.err}, 250 * time.Millisecond
 	}
-	return progressbar.NewOptions64(total,
-		progressbar.OptionSetWriter(out), progressbar.OptionClearOnFinish(), progressbar.OptionSetWidth(20),
-		progressbar.OptionSetPredictTime(true), progressbar.OptionSetElapsedTime(true))
+	return progress.Log(func(line string) { fmt.Fprintln(a.err, line) }), 15 * time.Second
 }
 
-func (p *progress) show(r *explore.Report) {
-	if p.bar == nil || time.Since(p.drawn) < redraw {
+// A terminalScreen draws a bar, or a spinner if the length of the work is not known.
+type terminalScreen struct {
+	out io.Writer
+	bar *progressbar.ProgressBar // nil while nothing is drawn
+}
+
+// Draw implements [progress.Screen].
+func (t *terminalScreen) Draw(s progress.Status) {
+	const spinner = -1 // as a length
+	if t.bar == nil {
+		t.bar = progressbar.NewOptions64(cmp.Or(s.Total, spinner),
+			progressbar.OptionSetWriter(t.out), progressbar.OptionClearOnFinish(), progressbar.OptionSetWidth(20),
+			progressbar.OptionSetSpinnerChangeInterval(0)) // or it would draw from a goroutine of its own
+	}
+	t.bar.Describe(s.Text)
+	if s.Total == 0 {
+		_ = t.bar.Add(1)
 		return
 	}
-	p.drawn = time.Now()
-	text := fmt.Sprintf("%s, %s runs/s, %s simulated, %d failed",
-		runs(r.Runs), rate(r), short(r.Simulated), len(r.Failures))
+	t.bar.ChangeMax64(s.Total)
+	_ = t.bar.Set64(min(s.Done, s.Total))
+}
+
+// Clear implements [progress.Screen].
+func (t *terminalScreen) Clear() {
+	if t.bar != nil {
+		_ = t.bar.Finish()
+		t.bar = nil
+	}
+}
+
+// showHunt returns an [explore.Hunt.Progress]. Length is the hunt's limit of real time, or 0.
+func showHunt(display *progress.Display, length time.Duration) func(*explore.Report) {
+	return func(r *explore.Report) {
+		display.Update(func() progress.Status { return huntStatus(r, length) })
+	}
+}
+
+func huntStatus(r *explore.Report, length time.Duration) progress.Status {
+	s := progress.Textf("%s, %s runs/s, %s simulated, %d failed", runs(r.Runs), rate(r), short(r.Simulated), len(r.Failures))
 	if r.Workers > 0 {
-		text += ", " + prose.LargeCount(r.Workers, "worker")
+		s.Text += ", " + prose.LargeCount(r.Workers, "worker")
 	}
 	if r.Sweep != nil {
-		text = fmt.Sprintf("%d of %d places, %s", r.Sweep.Tried, r.Sweep.Places, text)
-		if p.length == 0 {
-			p.bar.ChangeMax64(int64(r.Wanted))
-		}
+		s.Text = fmt.Sprintf("%d of %d places, %s", r.Sweep.Tried, r.Sweep.Places, s.Text)
 	}
-	p.bar.Describe(text)
-	done := int64(r.Runs)
-	if p.length > 0 {
-		done = min(r.Wall().Milliseconds(), p.length.Milliseconds())
+	s.Done, s.Total = int64(r.Runs), int64(min(r.Wanted, math.MaxInt64))
+	if length > 0 {
+		s.Done, s.Total = r.Wall().Milliseconds(), length.Milliseconds()
 	}
-	p.bar.Set64(done)
+	return s
 }
 
 // rate returns the runs per second of a hunt.
@@ -68,38 +90,4 @@ func rate(r *explore.Report) string {
 		return comma(uint64(perSecond))
 	}
 	return prose.Rate(r.RunsPerSecond())
-}
-
-func (p *progress) end() {
-	if p.bar != nil {
-		p.bar.Finish()
-	}
-}
-
-// spinner shows on a terminal that work of unknown length goes on.
-type spinner struct {
-	bar   *progressbar.ProgressBar // nil if standard error is not a terminal
-	drawn time.Time
-}
-
-func (a *app) newSpinner() *spinner {
-	if !isTerminal(a.err) {
-		return &spinner{}
-	}
-	return &spinner{bar: progressbar.NewOptions(-1, progressbar.OptionSetWriter(a.err), progressbar.OptionClearOnFinish())}
-}
-
-func (s *spinner) show(text func() string) {
-	if s.bar == nil || time.Since(s.drawn) < redraw {
-		return
-	}
-	s.drawn = time.Now()
-	s.bar.Describe(text())
-	s.bar.Add(1)
-}
-
-func (s *spinner) end() {
-	if s.bar != nil {
-		s.bar.Finish()
-	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/dustin/go-humanize"
 
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/textfile"
 	"seedbed.example/sim/history"
 )
@@ -68,18 +69,15 @@ func (a *app) readRecording(ctx context.Context, path, input, model string, budg
 
 // awaitReading shows the progress until the result is there or the context of the source ends.
 func (a *app) awaitReading(source *countingReader, path string, done <-chan error) error {
-	progress, ticker := a.newSpinner(), time.NewTicker(2*redraw)
-	defer progress.end()
-	defer ticker.Stop()
-	for {
-		select {
-		case err := <-done:
-			return err
-		case <-source.ctx.Done():
-			return source.ctx.Err()
-		case <-ticker.C:
-			progress.show(func() string { return fmt.Sprintf("reading %s: %s", textfile.Name(path), source.size()) })
-		}
+	hide := a.newDisplay().Follow(func() progress.Status {
+		return progress.Textf("reading %s: %s", textfile.Name(path), source.size())
+	})
+	defer hide()
+	select {
+	case err := <-done:
+		return err
+	case <-source.ctx.Done():
+		return source.ctx.Err()
 	}
 }
 

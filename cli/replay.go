@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/testrun"
@@ -96,10 +97,12 @@ with go test.`,
 
 // replay runs a repro, and renews it if it must. If correct is set, it returns that run without the planted mistake.
 func (a *app) replay(repro *store.Repro, how replayer.Options, correct bool) (*replayer.Replay, error) {
-	spinner := a.newSpinner()
-	defer spinner.end()
+	display := a.newDisplay()
+	defer display.Clear()
 	how.Progress = func(n int) {
-		spinner.show(func() string { return "hunting near the saved run: " + runs(uint64(n)) })
+		display.Update(func() progress.Status {
+			return progress.Textf("hunting near the saved run: %s", runs(uint64(n)))
+		})
 	}
 	if correct && repro.Mistake != "" {
 		return replayer.WithoutMistake(a.ctx, repro, how)

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
@@ -118,7 +119,7 @@ Ctrl-C ends it and keeps the smallest run found so far.`,
 // triage has a failure shrunk and saved, and shows the progress. The object is nil if it was not to be shrunk.
 func (a *app) triage(ctx context.Context, how triage.Triage, f triage.Failure) (*triage.Case, *shrunkObject, error) {
 	began := time.Now()
-	spinner := a.newSpinner()
+	display := a.newDisplay()
 	how.Shrink.CountChoices = true
 	how.Shrink.Slow = func(r *scenarios.Result) {
 		first := r.Violations[0]
@@ -126,13 +127,13 @@ func (a *app) triage(ctx context.Context, how triage.Triage, f triage.Failure) (
 			"    %s: %s\n", r.Config.Seed, first.Checker, prose.FirstLines(first.Message, 1))
 	}
 	how.Shrink.Progress = func(s *shrinker.Shrunk) {
-		spinner.show(func() string {
-			return fmt.Sprintf("shrinking: %s, %s and %s left", runs(uint64(s.Runs)),
+		display.Update(func() progress.Status {
+			return progress.Textf("shrinking: %s, %s and %s left", runs(uint64(s.Runs)),
 				prose.LargeCount(len(s.Result.Plan), "fault"), prose.LargeCount(s.Result.Operations, "operation"))
 		})
 	}
 	c, err := how.Run(ctx, f)
-	spinner.end()
+	display.Clear()
 	if err != nil || c.Shrunk == nil {
 		return c, nil, err
 	}

@@ -86,7 +86,7 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	cmd := toolchain.Command(c.Context(), "test", args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, out, a.err
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	stop := out.ShowProgress(a.err, isTerminal(a.err))
+	stop := out.ShowProgress(a.searchScreen())
 	err = cmd.Run()
 	stop()
 	err = errors.Join(err, out.Flush())

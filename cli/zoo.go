@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/zoo"
 )
@@ -71,12 +72,12 @@ it and prints the results so far.`,
 
 // zoo hunts for one mistake after another, and prints the result of each.
 func (a *app) zoo(ctx context.Context, survey zoo.Survey, mistakes []zoo.Planted) (*zoo.Result, error) {
-	spinner := a.newSpinner()
-	defer func() { spinner.end() }()
+	display := a.newDisplay()
+	defer display.Clear()
 	scenario, done := "", 0
 	survey.Progress = func(doing string, r *explore.Report) {
-		spinner.show(func() string {
-			return fmt.Sprintf("%d of %d: %s, %s from seed %s", done+1, len(mistakes), doing, runs(r.Runs),
+		display.Update(func() progress.Status {
+			return progress.Textf("%d of %d: %s, %s from seed %s", done+1, len(mistakes), doing, runs(r.Runs),
 				comma(r.From))
 		})
 	}
@@ -84,8 +85,7 @@ func (a *app) zoo(ctx context.Context, survey zoo.Survey, mistakes []zoo.Planted
 		if done++; a.json() {
 			return
 		}
-		spinner.end()
-		spinner = a.newSpinner()
+		display.Clear()
 		if scenario != found.Scenario {
 			scenario = found.Scenario
 			fmt.Fprintf(a.out, "%s\n", a.paint.bold.Sprint(scenario))

@@ -11,15 +11,13 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
-
-// progressInterval is the real time between two progress messages.
-const progressInterval = 5 * time.Second
 
 // guarded is the number of first seeds whose messages are guarded against changes after
 // they were sent. A guarded run takes many times longer, and nearly every one detects
@@ -36,7 +34,7 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	h := p.newHunt()
 	h.Seeds, h.Guarded = p.numberOfSeeds(t, seeds), guarded
 	if testing.Verbose() {
-		h.Progress = progress(t, progressInterval)
+		h.Progress = logProgress(t, progress.LogInterval)
 	}
 	ctx, stop := huntContext(t, p.settings.length)
 	defer stop()
@@ -146,21 +144,20 @@ func huntContext(t *testing.T, length time.Duration) (context.Context, context.C
 	return context.WithTimeout(t.Context(), length)
 }
 
-// progress returns a function that logs the progress of a hunt, at most once in each
-// interval.
-func progress(t testing.TB, interval time.Duration) func(*explore.Report) {
-	last := time.Now()
+// logProgress returns a function that logs the progress of a hunt, at most once in each interval.
+func logProgress(t testing.TB, interval time.Duration) func(*explore.Report) {
+	display := progress.New(progress.Log(func(line string) { t.Logf("%s", line) }), interval)
 	return func(r *explore.Report) {
-		if time.Since(last) >= interval {
-			last = time.Now()
-			done := fmt.Sprint(r.Runs, " seeds")
-			if r.Sweep != nil {
-				done = fmt.Sprintf("%d of %d places and %d of %d runs",
-					r.Sweep.Tried, r.Sweep.Places, r.Runs, r.Sweep.Runs)
-			}
-			t.Logf("%s so far, %s/s", done, prose.Rate(r.RunsPerSecond()))
-		}
+		display.Update(func() progress.Status { return huntStatus(r) })
 	}
+}
+
+func huntStatus(r *explore.Report) progress.Status {
+	done := fmt.Sprint(r.Runs, " seeds")
+	if r.Sweep != nil {
+		done = fmt.Sprintf("%d of %d places and %d of %d runs", r.Sweep.Tried, r.Sweep.Places, r.Runs, r.Sweep.Runs)
+	}
+	return progress.Textf("%s so far, %s/s", done, prose.Rate(r.RunsPerSecond()))
 }
 
 // judge fails the test if a hunt has found a failure, or has tested too little. The hunt was

@@ -46,7 +46,7 @@ func TestMissingCoverageFailsTheTest(t *testing.T) {
 
 func TestProgressIsLoggedOncePerInterval(t *testing.T) {
 	often, seldom := &logger{}, &logger{}
-	logOften, logSeldom := progress(often, 0), progress(seldom, time.Hour)
+	logOften, logSeldom := logProgress(often, 0), logProgress(seldom, time.Hour)
 	for runs := range uint64(3) {
 		logOften(&explore.Report{Tally: judge.Tally{Runs: runs}})
 		logSeldom(&explore.Report{Tally: judge.Tally{Runs: runs}})

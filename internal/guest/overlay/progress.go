@@ -7,41 +7,33 @@ import (
 	"os/exec"
 	"regexp"
 	"strings"
-	"sync"
-	"time"
 
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 )
-
-// progressInterval is the time between two lines of progress. A build from a warm cache prints none.
-const progressInterval = 5 * time.Second
 
 // WaitWithProgress waits for a go command that has been started, and prints how many packages it has compiled for what.
 //
 // The go command reports no progress for tests, but it keeps each package that it compiles in its work directory.
 func WaitWithProgress(cmd *exec.Cmd, out io.Writer, what string) error {
-	ticker, done := time.NewTicker(progressInterval), make(chan struct{})
-	defer ticker.Stop()
-	var reporting sync.WaitGroup
-	defer reporting.Wait()
-	defer close(done)
 	compiled := func() int { return countPackages(workDirectory(cmd.Process.Pid)) }
-	reporting.Go(func() { reportProgress(compiled, out, what, ticker.C, done) })
+	log := progress.Log(func(line string) { fmt.Fprintln(out, line) })
+	stop := progress.New(log, progress.LogInterval).Follow(buildStatus(what, compiled))
+	defer stop()
 	return cmd.Wait()
 }
 
-func reportProgress(compiled func() int, out io.Writer, what string, ticks <-chan time.Time, done <-chan struct{}) {
+// buildStatus has a status only when more packages have been compiled, so it has none while the tests run.
+func buildStatus(what string, compiled func() int) func() progress.Status {
 	const few = 5 // packages, which any change of a test compiles
-	for reported := few; ; {
-		select {
-		case <-done:
-			return
-		case <-ticks:
+	reported := few
+	return func() progress.Status {
+		n := compiled()
+		if n <= reported {
+			return progress.Status{}
 		}
-		if n := compiled(); n > reported {
-			reported = n
-			fmt.Fprintf(out, "seedbed: building %s: %s compiled\n", what, prose.Count(n, "package"))
-		}
+		reported = n
+		return progress.Textf("seedbed: building %s: %s compiled", what, prose.Count(n, "package"))
 	}
 }
 

@@ -5,24 +5,20 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
+	"slices"
 	"testing"
-	"time"
 )
 
 func TestProgressIsPrintedOnlyWhileManyPackagesAreCompiled(t *testing.T) {
-	counts := []int{3, 8, 8, 0, 9}
-	ticks, done := make(chan time.Time), make(chan struct{})
-	go func(n int) {
-		for range n {
-			ticks <- time.Time{}
-		}
-		close(done)
-	}(len(counts))
-	var out strings.Builder
-	reportProgress(func() (n int) { n, counts = counts[0], counts[1:]; return n }, &out, "it", ticks, done)
-	if want := "seedbed: building it: 8 packages compiled\nseedbed: building it: 9 packages compiled\n"; out.String() != want {
-		t.Errorf("got %q, want %q", out.String(), want)
+	var count int
+	var got []string
+	status := buildStatus("it", func() int { return count })
+	for _, count = range []int{3, 8, 8, 0, 9} {
+		got = append(got, status().Text)
+	}
+	want := []string{"", "seedbed: building it: 8 packages compiled", "", "", "seedbed: building it: 9 packages compiled"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

@@ -5,6 +5,8 @@ import (
 	"io"
 	"strings"
 	"sync"
+
+	"seedbed.example/internal/base/progress"
 )
 
 // A VerdictWriter passes on the output of go test. It corrects the "ok" of a package whose verdict is
@@ -15,9 +17,8 @@ type VerdictWriter struct {
 	held    []byte // the beginning of a line that may have to be corrected
 	inLine  bool   // the beginning of the line has been passed on
 
-	mu    sync.Mutex
-	shown bool // the terminal has a line of progress
-	erase func()
+	mu     sync.Mutex
+	screen progress.Screen // nil unless progress is shown
 }
 
 // Writer returns a writer for the output of go test in this session.
@@ -28,7 +29,9 @@ const okLine = "ok  \t"
 func (w *VerdictWriter) Write(p []byte) (int, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.clear()
+	if w.screen != nil {
+		w.screen.Clear()
+	}
 	for piece := range bytes.Lines(p) {
 		w.held = append(w.held, piece...)
 		whole := piece[len(piece)-1] == '\n'

@@ -1,13 +1,10 @@
 package testrun
 
 import (
-	"context"
-	"fmt"
-	"io"
 	"path/filepath"
-	"sync"
 	"time"
 
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/schedules"
 )
@@ -16,37 +13,18 @@ import (
 // and the command shows it.
 const progressFile = "progress.json"
 
-// every calls f at intervals, until the returned function is called.
-func every(interval time.Duration, f func()) (stop func()) {
-	ctx, cancel := context.WithCancel(context.Background())
-	var running sync.WaitGroup
-	running.Go(func() {
-		for ticks := time.Tick(interval); ; f() {
-			select {
-			case <-ticks:
-			case <-ctx.Done():
-				return
-			}
-		}
-	})
-	return func() {
-		cancel()
-		running.Wait()
-	}
-}
-
 func (p *packageTest) reportProgress(s *schedules.Search) (stop func()) {
 	// If this fails, so does writing the result, which is reported.
 	store := func() { _ = storeJSON(filepath.Join(p.saved.Directory, progressFile), s.Progress()) }
-	end := every(250*time.Millisecond, store)
+	end := progress.Every(250*time.Millisecond, store)
 	return func() {
 		end()
 		store()
 	}
 }
 
-// progress says how far the searches of the session have come; "" if none has begun.
-func (s *Session) progress() string {
+// status says how far the searches of the session have come, if any has begun.
+func (s *Session) status() progress.Status {
 	var sum schedules.Progress
 	for _, directory := range s.packages() {
 		var one schedules.Progress
@@ -56,41 +34,31 @@ func (s *Session) progress() string {
 		}
 	}
 	if sum.Tests == 0 {
-		return ""
+		return progress.Status{}
 	}
-	return fmt.Sprintf("searching: %d of %s done, %s, %s", sum.Done, prose.LargeCount(sum.Tests, "test"),
+	return progress.Textf("searching: %d of %s done, %s, %s", sum.Done, prose.LargeCount(sum.Tests, "test"),
 		prose.LargeCount(sum.Runs, "run"), prose.LargeCount(sum.Failures, "failure"))
 }
 
-// ShowProgress writes it to a terminal, on a line that it erases before other output, or else now and then to a log.
-func (w *VerdictWriter) ShowProgress(to io.Writer, terminal bool) (stop func()) {
-	interval := 15 * time.Second
-	if terminal {
-		interval = 250 * time.Millisecond
-		w.erase = func() { fmt.Fprint(to, "\r\x1b[K") }
-	}
-	end := every(interval, func() {
-		text := w.session.progress()
-		w.mu.Lock()
-		defer w.mu.Unlock()
-		switch {
-		case text == "":
-		case !terminal:
-			fmt.Fprintln(to, text)
-		case !w.inLine:
-			w.shown = true
-			fmt.Fprint(to, "\r\x1b[K", text)
-		}
-	})
-	return func() {
-		end()
-		w.clear()
+// ShowProgress shows it on a screen that may also get the output of go test.
+func (w *VerdictWriter) ShowProgress(screen progress.Screen, interval time.Duration) (stop func()) {
+	w.screen = screen
+	return progress.New(betweenLines{w}, interval).Follow(w.session.status)
+}
+
+// betweenLines is a screen that keeps progress out of the lines of a [VerdictWriter].
+type betweenLines struct{ *VerdictWriter }
+
+func (w betweenLines) Draw(s progress.Status) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if !w.inLine {
+		w.screen.Draw(s)
 	}
 }
 
-func (w *VerdictWriter) clear() {
-	if w.shown {
-		w.shown = false
-		w.erase()
-	}
+func (w betweenLines) Clear() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.screen.Clear()
 }
