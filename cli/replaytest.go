@@ -42,11 +42,11 @@ func (a *app) replayTest(c *cobra.Command, file testrun.File, outputs outputs) e
 	if !a.json() {
 		test.Stdout, test.Stderr = io.MultiWriter(a.out, &output), a.err
 	}
-	err := test.Run()
-	object := testObject{Test: file.Test, Dir: file.Dir, Output: output.String()}
-	if object.Verdict, err = file.Verdict(object.Output, err); err != nil {
+	verdict, err := file.Run(test, &output)
+	if err != nil {
 		return err
 	}
+	object := testObject{Test: file.Test, Dir: file.Dir, Verdict: verdict, Output: output.String()}
 	a.exitWith(object.Verdict)
 	if a.json() {
 		a.print(object)

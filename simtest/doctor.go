@@ -7,7 +7,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/search/doctor"
+	"seedbed.example/internal/search/testverdict"
 	"seedbed.example/scenarios"
 )
 
@@ -86,9 +88,11 @@ func (p *property) doctor(t *testing.T) {
 		case err != nil:
 			t.Fatal(withKnownNames(err))
 		case report.Finding != nil:
+			sendVerdict(t, testverdict.Determinism, checkers.Violated)
 			t.Error(report.Finding)
 			return
 		}
 	}
+	sendVerdict(t, testverdict.Determinism, checkers.Holds)
 	t.Logf("the doctor has run each of %d seeds three times in this process, with the same result", p.settings.doctor)
 }

@@ -3,6 +3,7 @@ package simtest
 import (
 	"encoding/binary"
 	"flag"
+	"path"
 	"path/filepath"
 	"testing"
 
@@ -107,9 +108,11 @@ func randomInput(seed choice.Seed) fuzzInput {
 func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	source := newByteSource(plan, choices)
 	result, err := executor.Run(t.Context(), p.scenario, scenarios.Config{Source: source})
-	switch {
-	case err != nil:
+	if err != nil {
 		t.Fatal(withKnownNames(err))
+	}
+	sendVerdict(t, path.Base(t.Name()), result.Verdict)
+	switch {
 	case result.Verdict == checkers.Unknown:
 		t.Errorf("this input is unknown: %s", result.Reason)
 	case result.Verdict == checkers.Holds:

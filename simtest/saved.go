@@ -70,6 +70,8 @@ func (p *property) runSaved(t *testing.T) (hunt bool) {
 // the file no longer applies, rerun returns a message for the caller to report.
 func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale string) {
 	t.Helper()
+	verdict := checkers.Unknown
+	defer func() { sendVerdict(t, filepath.Base(file), verdict) }() // also after t.Fatal
 	repro, err := store.OpenRepro(file)
 	if err != nil {
 		t.Error(err)
@@ -82,13 +84,17 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	replay, err := replayer.Renew(t.Context(), repro, replayer.Options{Scenario: p.scenario, Record: true,
 		Ignore: p.settings.ignore})
 	if stuck := (*executor.StuckError)(nil); errors.As(err, &stuck) {
+		if !stuck.Outside {
+			verdict = checkers.Violated
+		}
 		t.Errorf("%s: %v", fromRoot(file), err)
 		return true, ""
 	}
 	if err != nil {
 		return false, staleMessage(file, "unknown: it does not fit the world: "+withKnownNames(err).Error())
 	}
-	if replay.Result.Verdict == checkers.Violated {
+	verdict = replay.Result.Verdict
+	if verdict == checkers.Violated {
 		if err := p.writeTrace(replay.Result); err != nil {
 			t.Error(err)
 		}
@@ -96,6 +102,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	switch {
 	case replay.Result.Verdict == checkers.Violated && judge.Known(p.settings.ignore, replay.Result.Violations):
 		if own := repro.Violation; own != nil && !judge.Known(p.settings.ignore, []checkers.Violation{*own}) {
+			verdict = checkers.Unknown
 			return false, staleMessage(file, fmt.Sprintf("unknown: its run ends with another failure, which %s hides: %s",
 				p.settings.ignoredBy, prose.FirstLines(replay.Result.Violations[0].Message, 1)))
 		}

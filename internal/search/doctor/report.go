@@ -43,13 +43,10 @@ type Finding struct {
 	Samples    []Sample    `json:"samples"`    // the results of the experiments
 }
 
-// findingPhrase is in the text of each finding.
-const findingPhrase = "is not deterministic: a run"
-
 // String returns the finding as text with several lines.
 func (f *Finding) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "Seed %d %s %s was different.\n", f.Seed, findingPhrase, f.Where)
+	fmt.Fprintf(&b, "Seed %d is not deterministic: a run %s was different.\n", f.Seed, f.Where)
 	switch {
 	case f.Cause == Unknown:
 		b.WriteString("Unknown cause. ")

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/search/testverdict"
 	"seedbed.example/sim"
 )
 
@@ -60,7 +61,8 @@ type TestsReport struct {
 // another reason.
 type Failed struct {
 	Conditions
-	Output string `json:"output"`
+	Output  string `json:"output"`
+	Finding bool   `json:"-"`
 }
 
 // A Mismatch is a seed whose runs differ between two processes.
@@ -75,7 +77,7 @@ type Mismatch struct {
 // Verdict returns whether the tests are deterministic. It is unknown if they fail without a [Finding].
 func (r *TestsReport) Verdict() checkers.Verdict {
 	switch {
-	case r.Mismatch != nil, r.Failed != nil && strings.Contains(r.Failed.Output, findingPhrase):
+	case r.Mismatch != nil, r.Failed != nil && r.Failed.Finding:
 		return checkers.Violated
 	case r.Interrupted, r.Failed != nil:
 		return checkers.Unknown
@@ -122,7 +124,7 @@ func (t Tests) Run(ctx context.Context) (*TestsReport, error) {
 		case len(runs) == 0:
 			return nil, fmt.Errorf("%w\n%s", ErrNoRuns, strings.TrimSpace(output.text))
 		case output.failed:
-			report.Failed = &Failed{c, output.text}
+			report.Failed = &Failed{c, output.text, output.finding}
 			return report, nil
 		case i == 0:
 			first = runs
@@ -199,8 +201,9 @@ func mismatch(a, b testRuns) *Mismatch {
 }
 
 type testOutput struct {
-	text   string
-	failed bool
+	text    string
+	failed  bool
+	finding bool
 }
 
 // run runs the tests in another process and reads the lines that they append.
@@ -220,10 +223,15 @@ func (t Tests) run(ctx context.Context, c Conditions) (testRuns, testOutput, err
 	}
 	command.Env = append(c.environment(command.Env),
 		"SEEDBED_SEED=", SeedsVariable+"="+strconv.FormatUint(t.Seeds, 10), OutVariable+"="+file.Name())
-	output, err := command.CombinedOutput()
-	var exit *exec.ExitError
-	if err != nil && !errors.As(err, &exit) {
+	var printed strings.Builder
+	command.Stdout, command.Stderr = &printed, &printed
+	result, err := testverdict.Run(command, testverdict.Determinism)
+	if err != nil {
 		return nil, testOutput{}, err
+	}
+	output := testOutput{text: printed.String(), failed: result.Failed, finding: result.Verdict == checkers.Violated}
+	if result.Verdict == "" { // the tests may have a release of Seedbed that sends none, and says this instead
+		output.finding = strings.Contains(output.text, "is not deterministic: a run")
 	}
 	runs := make(testRuns)
 	readError := ReadLines(file, func(l Line) {
@@ -233,5 +241,5 @@ func (t Tests) run(ctx context.Context, c Conditions) (testRuns, testOutput, err
 	for _, hashes := range runs {
 		slices.Sort(hashes)
 	}
-	return runs, testOutput{string(output), err != nil}, readError
+	return runs, output, readError
 }

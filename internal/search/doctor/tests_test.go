@@ -88,7 +88,8 @@ func TestTestsThatFail(t *testing.T) {
 	if diff := cmp.Diff(want, report.Failed); diff != "" || report.Verdict() != checkers.Unknown {
 		t.Fatalf("%v (-want +got):\n%s", report.Verdict(), diff)
 	}
-	if report.Failed.Output += new(doctor.Finding).String(); report.Verdict() != checkers.Violated {
+	report.Failed.Finding = true
+	if report.Verdict() != checkers.Violated {
 		t.Errorf("with a finding: %v, want violated", report.Verdict())
 	}
 }

@@ -1,8 +1,8 @@
 package testrun
 
 import (
+	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"os/exec"
 	"path/filepath"
@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/search/testverdict"
 )
 
 // A File is a failure that a Go test saved: an input of a fuzz test, or a repro file of package simtest.
@@ -48,22 +49,30 @@ func (f File) Command(ctx context.Context) *exec.Cmd {
 	return test
 }
 
-// Verdict returns the verdict for the output and the error of [File.Command].
-func (f File) Verdict(output string, err error) (checkers.Verdict, error) {
+// Run runs a [File.Command], whose output must also go to the buffer, and returns the verdict of the file.
+func (f File) Run(test *exec.Cmd, output *bytes.Buffer) (checkers.Verdict, error) {
 	name := filepath.Base(f.Path)
-	var failed *exec.ExitError
-	switch {
-	case err != nil && !errors.As(err, &failed):
+	result, err := testverdict.Run(test, name)
+	if err != nil {
 		return checkers.Unknown, err
-	case err != nil && strings.Contains(output, name+" is unknown: "):
+	}
+	if result.Verdict != "" {
+		return result.Verdict, nil
+	}
+
+	// The test is an ordinary fuzz test, has not come to the file, or has a release of Seedbed that sends no verdict.
+	// The two phrases after the name are those of these releases.
+	printed := func(text string) bool { return bytes.Contains(output.Bytes(), []byte(text)) }
+	switch {
+	case result.Failed && printed(name+" is unknown: "):
 		return checkers.Unknown, nil
-	case err != nil && strings.Contains(output, "--- FAIL: "):
+	case result.Failed && printed("--- FAIL: "):
 		return checkers.Violated, nil
-	case err != nil:
-		return checkers.Unknown, fmt.Errorf("go test in %s did not run the test: %w", f.Dir, err)
-	case !strings.Contains(output, name):
+	case result.Failed:
+		return checkers.Unknown, fmt.Errorf("go test in %s did not run the test: %v", f.Dir, test.ProcessState)
+	case !printed(name):
 		return checkers.Unknown, fmt.Errorf("go test in %s found no test %s: it was renamed or removed", f.Dir, f.Test)
-	case strings.Contains(output, name+" still fails"): // and the test ignores that
+	case printed(name + " still fails"): // and the test ignores that
 		return checkers.Violated, nil
 	}
 	return checkers.Holds, nil
