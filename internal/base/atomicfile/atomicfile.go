@@ -3,8 +3,10 @@ package atomicfile
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 )
@@ -16,7 +18,7 @@ func Write(path string, write func(io.Writer) error) error {
 	if info, err := os.Stat(path); err == nil && !info.IsDir() && !info.Mode().IsRegular() {
 		return writeDevice(path, write)
 	}
-	mode := fs.FileMode(0o644)
+	var replaced fs.FileInfo
 	target, err := filepath.EvalSymlinks(path)
 	if _, missing := os.Lstat(path); missing != nil {
 		target = path
@@ -30,13 +32,13 @@ func Write(path string, write func(io.Writer) error) error {
 		if err := checkWritable(target); err != nil {
 			return named(path, err)
 		}
-		mode = info.Mode().Perm()
+		replaced = info
 	}
-	temp, err := os.CreateTemp(filepath.Dir(target), ".seedbed-*")
+	temp, err := createBeside(target, replaced)
 	if err != nil {
 		return named(path, err)
 	}
-	err = errors.Join(write(temp), temp.Chmod(mode), temp.Sync(), temp.Close())
+	err = errors.Join(write(temp), temp.Sync(), temp.Close())
 	if err == nil {
 		err = os.Rename(temp.Name(), target)
 	}
@@ -45,6 +47,24 @@ func Write(path string, write func(io.Writer) error) error {
 		return named(path, err)
 	}
 	return nil
+}
+
+// createBeside creates a temporary file with the permissions of the one that it will replace. If that is nil, it has those
+// that the umask leaves, which os.CreateTemp would not tell.
+func createBeside(target string, replaced fs.FileInfo) (*os.File, error) {
+	const flags = os.O_WRONLY | os.O_CREATE | os.O_EXCL
+	name := filepath.Join(filepath.Dir(target), fmt.Sprintf(".seedbed-%x", rand.Uint64()))
+	if replaced == nil {
+		return os.OpenFile(name, flags, 0o666)
+	}
+	temp, err := os.OpenFile(name, flags, 0o600)
+	if err != nil {
+		return nil, err
+	}
+	if err := temp.Chmod(replaced.Mode().Perm()); err != nil {
+		return nil, errors.Join(err, temp.Close(), os.Remove(name))
+	}
+	return temp, nil
 }
 
 // checkWritable returns an error if a file is write-protected. Renaming would replace it.
