@@ -117,11 +117,7 @@ func (h longHunt) build(w *workspace) (string, error) {
 	if h.test != "" {
 		return w.tests(h.dir)
 	}
-	commands, err := w.commands(today)
-	if err != nil {
-		return "", err
-	}
-	return commands[0], nil
+	return w.command()
 }
 
 // command returns the command that hunts on a list of cores.

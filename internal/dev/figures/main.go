@@ -1,6 +1,6 @@
 // Command figures measures the tables of docs.
 //
-//	go run ./internal/dev/figures speed             the time from go test to an explained failure, and its goals
+//	go run ./internal/dev/figures speed             runs and builds beside their baselines
 //	go run ./internal/dev/figures hunts             memory and runs of long hunts, on one core and on two
 //	go run ./internal/dev/figures engine            benchmarks with their baselines and budgets
 //	go run ./internal/dev/figures growth            CPU time and memory of each scenario at three sizes
@@ -56,7 +56,7 @@ func main() {
 	processes := flag.Int("processes", 200, "repeatability: processes that run the components; machines: a quarter of those of each program; programs: a tenth")
 	hunt := flag.Duration("hunt", 0, "systems: CPU time of the hunts in each, with those of earlier calls (default 1h); "+
 		"hunts: the length of each (default 10m)")
-	match := flag.String("match", "", "only mistakes whose ID, or programs, scenarios and goals whose name matches this regular expression")
+	match := flag.String("match", "", "only mistakes whose ID, or programs, scenarios and rows whose name matches this regular expression")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

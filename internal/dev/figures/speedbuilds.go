@@ -2,14 +2,11 @@ package main
 
 import (
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
-	"strings"
 )
 
-// This file measures the goals for builds.
+// This file measures builds.
 
 // The two ways to run tests with machines. Neither they nor their baselines run vet checks.
 var (
@@ -19,52 +16,6 @@ var (
 
 // firstSeed makes a test of examples/logstore hold, and take little more than its build.
 const firstSeed = "SEEDBED_SEED=0"
-
-// cold runs a command with empty caches of the go command and of Seedbed. The modules are downloaded already.
-func (w *workspace) cold(dir string, code int, env []string, args ...string) (finished, error) {
-	caches, err := os.MkdirTemp(w.root, "caches")
-	if err != nil {
-		return finished{}, err
-	}
-	defer os.RemoveAll(caches)
-	env = append(env, "GOCACHE="+filepath.Join(caches, "go"), "XDG_CACHE_HOME="+caches)
-	return w.run(dir, code, env, args...)
-}
-
-func firstTest(w *workspace) (pair, error) {
-	trees, err := w.trees(today, released)
-	return inTurn(func() (float64, error) {
-		f, err := w.cold(filepath.Join(trees[0], "examples", "logstore"), 0, []string{firstSeed}, simtest...)
-		if err == nil && (strings.Contains(f.output, "binary again") || !strings.Contains(f.output, " compiled")) {
-			err = fmt.Errorf("want one build that shows its progress, got:\n%s", f.output)
-		}
-		return f.cpu, err
-	}, func() (float64, error) {
-		f, err := w.cold(filepath.Join(trees[1], "examples", "logstore"), 0, []string{firstSeed}, goTest...)
-		return f.cpu, err
-	}), err
-}
-
-// firstCommand runs the first command that the README of each tree has. It finds a bug.
-func firstCommand(w *workspace) (pair, error) {
-	trees, err := w.trees(today, released)
-	measure := func(side int) func() (float64, error) {
-		return func() (float64, error) {
-			readme, err := os.ReadFile(filepath.Join(trees[side], "README.md"))
-			if err != nil {
-				return 0, err
-			}
-			defer os.RemoveAll(filepath.Join(trees[side], "examples", "logstore", "testdata"))
-			command := regexp.MustCompile(`(?m)^    go [^#\n]*`).Find(readme)
-			f, err := w.cold(trees[side], 1, nil, append([]string{"env"}, strings.Fields(string(command))...)...)
-			if err == nil && !strings.Contains(f.output, "Shrunk") {
-				err = fmt.Errorf("want a shrunk failure, got:\n%s", f.output)
-			}
-			return f.cpu, err
-		}
-	}
-	return inTurn(measure(0), measure(1)), err
-}
 
 // change measures the real time of a test of one seed after a line of the server has changed. The baseline builds the
 // same packages with the go command alone, and runs no simulation.
@@ -96,15 +47,15 @@ func change(command []string, asProgram bool) func(*workspace) (pair, error) {
 
 // changingStore makes a copy of examples/logstore. It returns its directory, and the file of its server.
 func (w *workspace) changingStore(asProgram bool) (dir, server string, err error) {
-	trees, err := w.trees(today)
+	tree, err := w.tree()
 	if err != nil {
 		return "", "", err
 	}
-	if dir, err = os.MkdirTemp(filepath.Join(trees[0], "examples"), "store"); err != nil {
+	if dir, err = os.MkdirTemp(filepath.Join(tree, "examples"), "store"); err != nil {
 		return "", "", err
 	}
 	server = filepath.Join(dir, "store.go")
-	if err = os.CopyFS(dir, os.DirFS(filepath.Join(trees[0], "examples", "logstore"))); err != nil || !asProgram {
+	if err = os.CopyFS(dir, os.DirFS(filepath.Join(tree, "examples", "logstore"))); err != nil || !asProgram {
 		return dir, server, err
 	}
 	moved := filepath.Join(dir, "server", "main.go")

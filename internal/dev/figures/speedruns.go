@@ -1,11 +1,10 @@
 package main
 
 import (
-	"fmt"
 	"path/filepath"
 )
 
-// This file measures the goals for runs.
+// This file measures runs.
 
 // benchmark returns a function that runs a benchmark of a test binary, and returns the numbers of a pattern.
 func (w *workspace) benchmark(dir, binary, name, length, pattern string) func() ([]float64, error) {
@@ -50,30 +49,4 @@ func raftAsPrograms(w *workspace) (pair, error) {
 		machines, programs, err := reversed()
 		return programs, machines, err
 	}, err
-}
-
-// runsOf measures the runs per CPU second of a hunt. Today's runs must not have fewer events.
-func runsOf(scenario string, seeds int) func(*workspace) (pair, error) {
-	return func(w *workspace) (pair, error) {
-		commands, err := w.commands(today, released)
-		return func() (float64, float64, error) {
-			var rates, events [2]float64
-			for i, command := range commands {
-				f, err := w.run(w.root, 0, nil, command, "hunt", scenario, "--faults=swarm", "--format=json",
-					fmt.Sprint("--seeds=", seeds))
-				if err != nil {
-					return 0, 0, err
-				}
-				numbers, err := f.numbers(`"events": *(\d+)`)
-				if err != nil {
-					return 0, 0, err
-				}
-				rates[i], events[i] = float64(seeds)/f.cpu, numbers[0]
-			}
-			if events[0] < 0.99*events[1] {
-				return 0, 0, fmt.Errorf("the runs have %.0f events, and %.0f in the release", events[0], events[1])
-			}
-			return rates[0], rates[1], nil
-		}, err
-	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,14 +14,7 @@ import (
 	"time"
 )
 
-// The trees that are measured.
-const (
-	today         = "today"    // the files of the working tree
-	released      = "ebdbc4f"  // the release
-	beforeWorkers = "29b74be4" // the last commit that shrank in one process; the release has no PostgreSQL
-)
-
-// A workspace is a temporary directory with copies of the repository, in which tests can save their failures.
+// A workspace is a temporary directory with a copy of the repository, in which tests can save their failures.
 type workspace struct {
 	ctx  context.Context
 	root string
@@ -33,28 +27,25 @@ func newWorkspace(ctx context.Context) (*workspace, error) {
 
 func (w *workspace) remove() { os.RemoveAll(w.root) }
 
-// trees copies trees unless they are there, and returns their directories.
-func (w *workspace) trees(names ...string) (dirs []string, err error) {
-	for _, name := range names {
-		dir := filepath.Join(w.root, name)
-		if dirs = append(dirs, dir); os.Mkdir(dir, 0o777) != nil {
-			continue
-		}
-		archive := "git archive " + name
-		if name == today {
-			archive = "git ls-files -z --cached --others --exclude-standard | tar -c --null -T - --ignore-failed-read"
-		}
-		if _, err := w.run(".", 0, nil, "sh", "-c", archive+` | tar -x -C "$0"`, dir); err != nil {
-			return nil, err
-		}
+// tree copies the working tree unless it is there, and returns the directory of the copy.
+func (w *workspace) tree() (string, error) {
+	dir := filepath.Join(w.root, "tree")
+	err := os.Mkdir(dir, 0o777)
+	if errors.Is(err, fs.ErrExist) {
+		return dir, nil
 	}
-	return dirs, nil
+	if err != nil {
+		return "", err
+	}
+	const archive = "git ls-files -z --cached --others --exclude-standard | tar -c --null -T - --ignore-failed-read"
+	_, err = w.run(".", 0, nil, "sh", "-c", archive+` | tar -x -C "$0"`, dir)
+	return dir, err
 }
 
-// A finished command has what it printed, and its times in seconds. The CPU time includes that of its children.
+// A finished command has what it printed, and its real time in seconds.
 type finished struct {
-	output    string
-	cpu, wall float64
+	output string
+	wall   float64
 }
 
 // run runs a command with additional variables. It must end with the given exit code.
@@ -69,7 +60,7 @@ func (w *workspace) run(dir string, code int, env []string, args ...string) (fin
 		return finished{}, errors.Join(w.ctx.Err(),
 			fmt.Errorf("%s in %s: %v, want exit code %d\n%s", strings.Join(args, " "), dir, err, code, output))
 	}
-	return finished{string(output), (state.UserTime() + state.SystemTime()).Seconds(), time.Since(began).Seconds()}, nil
+	return finished{string(output), time.Since(began).Seconds()}, nil
 }
 
 // numbers returns the groups of the first match of a pattern in the output.
@@ -88,19 +79,11 @@ func (f finished) numbers(pattern string) (all []float64, err error) {
 	return all, nil
 }
 
-// commands builds the command of each tree, and returns their paths.
-func (w *workspace) commands(names ...string) (paths []string, err error) {
-	dirs, err := w.trees(names...)
-	if err != nil {
-		return nil, err
-	}
-	for _, dir := range dirs {
-		paths = append(paths, filepath.Join(dir, "seedbed"))
-		if _, err := w.run(dir, 0, nil, "go", "build", "./cmd/seedbed"); err != nil {
-			return nil, err
-		}
-	}
-	return paths, nil
+// command builds the command, and returns its path.
+func (w *workspace) command() (string, error) {
+	binary := filepath.Join(w.root, "seedbed")
+	_, err := w.run(".", 0, nil, "go", "build", "-o", binary, "./cmd/seedbed")
+	return binary, err
 }
 
 // tests builds the tests of a directory of this repository for machines, and returns the path of the binary.
