@@ -23,7 +23,7 @@ func loadSource() (*source, error) {
 		packages.NeedTypesInfo | packages.NeedImports
 	loaded, err := packages.Load(&packages.Config{Mode: mode}, "./cli", "./simtest", "./checkers/...", "./clock",
 		"./models", "./scenarios", "./sim/...", "./protocols/mistake",
-		"./internal/base/...", "./internal/report/...", "./internal/search/...")
+		"./internal/base/...", "./internal/report/...", "./internal/pipeline/...", "./internal/search/...")
 	if err != nil {
 		return nil, err
 	}
