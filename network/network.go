@@ -122,16 +122,18 @@ func (n *Network) Kind(name string) int {
 // endpoints it counts those of all.
 func (n *Network) Sent(from ...int) map[string]uint64 {
 	sent := make(map[string]uint64)
-	for sender, links := range n.links {
-		if !among(sender, from) {
-			continue
-		}
-		for _, l := range links {
-			for kind, name := range n.kinds {
-				if count := l.sent(kind); count > 0 {
-					sent[name] += count
-				}
+	for kind, name := range n.kinds {
+		var count uint64
+		for sender, links := range n.links {
+			if !among(sender, from) {
+				continue
 			}
+			for _, l := range links {
+				count += l.sent(kind)
+			}
+		}
+		if count > 0 {
+			sent[name] += count
 		}
 	}
 	return sent

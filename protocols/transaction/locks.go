@@ -2,7 +2,6 @@ package transaction
 
 import (
 	"cmp"
-	"fmt"
 
 	"seedbed.example/sim/history"
 )
@@ -24,9 +23,8 @@ func (s *Shard) lock(b *branch, step history.Step) bool {
 		}
 		if b.isOlder(holder) && !holder.wounded {
 			holder.wounded = true
-			reason := ""
-			reason = fmt.Sprintf("%v is older, and waits for %s", b.ID, step.Key)
-			s.refuse(holder.coordinator, holder.ID, reason)
+			s.env.Log("votes no for %v: %v is older, and waits for %s", holder.ID, b.ID, step.Key)
+			s.voteNo(holder.coordinator, holder.ID)
 		}
 		free = false
 	}

@@ -30,9 +30,13 @@ func (s *Shard) inquire(b *branch) {
 	s.env.Send(to, &Inquire{b.ID, b.Participants})
 }
 
-// refuse votes no.
+// refuse votes no, and logs why.
 func (s *Shard) refuse(coordinator sim.NodeID, id ID, reason string) {
 	s.env.Log("votes no for %v: %s", id, reason)
+	s.voteNo(coordinator, id)
+}
+
+func (s *Shard) voteNo(coordinator sim.NodeID, id ID) {
 	s.env.Send(coordinator, &Vote{ID: id, Shard: s.env.ID(), Time: s.clock})
 }
 
