@@ -7,6 +7,9 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
+
+	"github.com/gofrs/flock"
 
 	"seedbed.example/internal/base/module"
 )
@@ -21,6 +24,15 @@ func ForLessons(ctx context.Context, dir string, making func(Source)) (Place, er
 	if err := NeedGo("a lesson"); err != nil {
 		return Place{}, err
 	}
+	// Two commands at once would both make the module, and the one that fails would remove the other's. The directory
+	// may not exist yet, so the lock is on its parent. Where that can't be locked, one command at a time still works.
+	lock := flock.New(filepath.Dir(dir), flock.SetFlag(os.O_RDONLY))
+	_, _ = lock.TryLockContext(ctx, 50*time.Millisecond)
+	defer lock.Close()
+	if err := ctx.Err(); err != nil {
+		return Place{}, err
+	}
+
 	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
 	p := Place{Dir: dir, Alone: true}
 	s, lost := Seedbed()
