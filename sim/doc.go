@@ -21,6 +21,22 @@
 // event, on every operating system, architecture and Go version. [World.Hash]
 // identifies the run.
 //
+// # Where to begin
+//
+// Most tests don't make a World themselves. They pass a function to
+// [seedbed.example/simtest.Run], which calls it with an empty world for each seed,
+// injects faults, and shrinks a failure. Such a function needs few methods:
+//
+//   - [World.Program] adds a server that runs the binary of a main package, unchanged.
+//   - [World.Machine] adds one that runs an ordinary Go function, such as a library.
+//   - [World.AddNode] and [World.Serve] add servers that are written for this package.
+//   - [World.Go] adds a client, which can use real libraries within [Process.Run].
+//   - [World.Always], [World.Eventually] and [World.Sometimes] assert properties,
+//     and [World.AfterEach] calls a function that does so after each event.
+//   - [World.History] has the operations of the clients, for a check at the end.
+//
+// Most other methods inject single faults, or run a world that a test drives itself.
+//
 // # Time in handlers
 //
 // A handler is the code that a Node runs for one event: its Start or Receive

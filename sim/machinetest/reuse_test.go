@@ -19,6 +19,8 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -118,4 +120,28 @@ func TestFailureOfReusedProcessesAloneIsUnknown(t *testing.T) {
 		t.Fatalf("got %v, %v", r, err)
 	}
 	contains(t, r.Reason, "holds in new ones", "the process is new")
+}
+
+func TestFailureOfAProgramRunsTwiceBeforeItIsShrunk(t *testing.T) {
+	defer child.Keep()()
+	var worlds []*sim.World
+	hunt := explore.Hunt{Seeds: 1, Workers: 1, Scenario: scenarios.New(t.TempDir(), func(w *sim.World) scenarios.Setup {
+		worlds = append(worlds, w) //seedbed:allow it only counts the runs
+		w.Go("a", func(p *sim.Process) {
+			p.Always("it works", errors.Join(p.Exec(binary("exit", "0")), p.Exec(binary("exit", "1"))) == nil)
+		})
+		return scenarios.Setup{Faults: "calm"}
+	})}
+	report, err := hunt.Run(t.Context())
+	if err != nil || len(report.Failures) != 1 {
+		t.Fatalf("got %+v, %v", report, err)
+	}
+	c, err := triage.Triage{Shrink: hunt.Shrink(), Unshrunk: true}.Run(t.Context(), report.FirstFailure())
+	if err != nil {
+		t.Fatal(err)
+	}
+	worlds = slices.DeleteFunc(worlds, (*sim.World).Repeat) // the first run of a process, whatever its verdict
+	if reused := friend.Of(c.Result.World).Children().Reused(); len(worlds) != 2 || reused {
+		t.Errorf("it ran %d times, and the last time in used processes: %t", len(worlds), reused)
+	}
 }
