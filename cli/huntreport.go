@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/search/explore"
@@ -42,6 +44,7 @@ type huntObject struct {
 	WallSeconds      float64              `json:"wallSeconds"`
 	Injected         map[string]int       `json:"injected"`        // how often each kind of fault was injected
 	Situations       []sim.Situation      `json:"situations"`      // and how often each occurred
+	Evidence         []evidence.Item      `json:"evidence"`        // what the checks have examined, and what was excused
 	Figures          []strategy.Figure    `json:"figures"`         // of the strategy
 	Sweep            *strategy.Coverage   `json:"sweep,omitempty"` // how far it has come
 	Corpus           []corpusObject       `json:"corpus"`          // repro files that ran first
@@ -57,7 +60,7 @@ func newHuntObject(r *explore.Report, corpus *replayer.Corpus, found *firstFailu
 		RunsPerSecond: r.RunsPerSecond(), TraceHash: r.Digest, Events: r.Counts.Events, Messages: r.Counts.Messages,
 		Operations: r.Operations, Answered: r.Answered, LateFaults: r.Late, SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: r.Wall().Seconds(),
 		EarlierRuns: r.Earlier, Injected: r.Injected, Situations: emptyNotNull(r.Situations), Figures: emptyNotNull(r.Figures), Corpus: newCorpusObjects(corpus),
-		Sweep: r.Sweep,
+		Sweep: r.Sweep, Evidence: emptyNotNull(r.Facts().Basis.Evidence.Items),
 	}
 	if len(r.Failures) > 0 {
 		object.Violations = r.Failures[0].Violations
@@ -107,11 +110,17 @@ func (a *app) printHunt(r *explore.Report, found *firstFailure, config scenarios
 	if len(r.Unknown) > 0 {
 		fmt.Fprintf(a.out, "Not decided: seeds %s\n", joinSeeds(r.Unknown))
 	}
-	if faults, late := r.MostlyLate(); late {
-		fmt.Fprintf(a.out, "%s\n", a.paint.doubtful.Sprintf("%s of %s faults began when all clients had finished: make the fault phase (span) shorter.", comma(r.Late), comma(faults)))
+	if r.Verdict() == checkers.Holds && r.Strategy != "replay" {
+		a.printShown(r.Facts())
 	}
-	if silent := r.NeverHeld(); len(silent) > 0 && len(r.Failures) == 0 { // a hunt that fails early has tested little anyway
-		fmt.Fprintf(a.out, "%s\n  %s\n", a.paint.doubtful.Sprint("Not tested, because no run came to it:"), strings.Join(silent, "\n  "))
+}
+
+// printShown prints what runs that hold have tested, and what they have not.
+func (a *app) printShown(facts *judge.Facts) {
+	fmt.Fprintf(a.out, "Shown: %s.\n", facts.Basis.Evidence.Summary())
+	gaps := facts.NotTested()
+	if len(gaps) > 0 {
+		fmt.Fprintf(a.out, "%s\n  %s\n", a.paint.doubtful.Sprint("Not tested:"), strings.Join(gaps, "\n  "))
 	}
 }
 

@@ -57,6 +57,9 @@ trace hash on every machine.`,
 			}
 			a.printBlock(append(lines, outputs.lines()...))
 			a.printRunNumbers(result, wall)
+			if result.Verdict == checkers.Holds {
+				a.printShown(judge.FactsOf(result))
+			}
 			return unwritten
 		},
 	}

@@ -1,7 +1,10 @@
 package scenarios
 
 import (
+	"time"
+
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/sim"
@@ -23,6 +26,19 @@ func (friendScenario) For(s *Scenario) friendScenario { return friendScenario{s}
 func (friendSetup) For(s *Setup) friendSetup          { return friendSetup{s} }
 func (friendResult) For(r *Result) friendResult       { return friendResult{r} }
 
+// SetGeneral says that the scenario is meant to be run with any parameters and profile, as the bundled ones are. Then a
+// hunt is not expected to come to all its situations and faults.
+func (s friendScenario) SetGeneral() { s.general = true }
+
+// General reports whether that is so.
+func (s friendScenario) General() bool { return s.general }
+
+// Evidence returns what the checks of the run have examined.
+func (r friendResult) Evidence() evidence.Evidence { return r.evidence }
+
+// Span returns the length of the fault phase.
+func (r friendResult) Span() time.Duration { return r.span }
+
 // SetFaults limits the faults to the first servers, and replaces the plan that the profile would draw.
 func (s friendSetup) SetFaults(servers int, plan faults.Plan) { s.faulty, s.ownPlan = servers, plan }
 
@@ -37,9 +53,6 @@ func (r friendResult) SetUnknown(why reason.Reason) {
 
 // Confirmed reports whether the run has been made twice, and has failed both times.
 func (r friendResult) Confirmed() bool { return r.confirmed && r.Verdict == checkers.Violated }
-
-// ScenarioID implements [surroundings.Driver].
-func (r *run) ScenarioID() string { return r.scenario.ID }
 
 // Undecided implements [surroundings.Driver].
 func (r *run) Undecided(why string) { r.undecided = why }

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 )
@@ -181,6 +182,9 @@ func (r *Replicas) move(to report) {
 func (r *Replicas) compare(now report) {
 	first, known := r.first[now.position]
 	r.valued, r.overlapped = r.valued || now.value != "", r.overlapped || known
+	if known && now.value != "" {
+		friend.Of(r.world).Count("", evidence.Comparisons, 1)
+	}
 	if !known {
 		r.first[now.position] = now
 	} else if first.value != now.value && len(r.world.Violations()) == 0 {

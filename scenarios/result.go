@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/models"
 	"seedbed.example/sim"
@@ -40,7 +41,9 @@ type Result struct {
 	injector   *faults.Injector
 	overridden *choice.Overridden // nil without overrides
 	reasonKind reason.Kind        // of Reason
-	confirmed  bool               // the run repeats one that has failed
+	evidence   evidence.Evidence
+	span       time.Duration // of the fault phase
+	confirmed  bool          // the run repeats one that has failed
 }
 
 // NotInjected returns the entries of the plan that did not occur.

@@ -57,6 +57,7 @@ func (s *Scenario) runOnce(ctx context.Context, config Config, around surroundin
 	for _, replicas := range r.sequences {
 		replicas.noteComparisons(slices.Contains(r.setup.CatchUp, replicas))
 	}
+	result.evidence = r.evidence()
 	r.world.Close() // ends processes that still wait
 
 	if err := r.world.NoMachines(); err != nil { // a client was the first to need one
@@ -82,7 +83,7 @@ func (s *Scenario) newRun(ctx context.Context, config *Config, around surroundin
 		Choices: r.source, Record: config.Record, Calls: config.Calls, Cover: config.Cover, Guard: config.Guard,
 		EventLimit: config.EventLimit, Context: ctx, Monitor: config.Monitor,
 	})
-	around.Driver = r
+	around.Driver, around.Origin = r, s.ID+s.origin
 	friend.Of(r.world).SetSurroundings(around)
 	return r
 }
@@ -99,6 +100,7 @@ func (r *run) prepare(result *Result) error {
 	if r.setup.faulty > 0 {
 		r.servers = r.servers[:r.setup.faulty]
 	}
+	r.wantsFaults = r.setup.Faults != "calm" // before a parameter, which may be set for all tests at once, replaces it
 	err := r.setup.applyParameters(result.Values, config.defaultProfile())
 	err = errors.Join(err, r.setup.check(r.servers))
 	if err != nil {
@@ -146,6 +148,7 @@ func (r *run) summarize(result *Result) {
 	result.Simulated = w.Now()
 	result.Servers = len(r.servers)
 	result.Model = r.model
+	result.span = r.setup.Span
 	result.Places = r.places()
 	result.overridden = r.overridden
 
@@ -198,9 +201,11 @@ type run struct {
 
 	unstarted []sim.NodeID // see start
 
-	catchingUp bool   // the clients have finished, and the run waits for Setup.CatchUp
-	stopsEarly bool   // the run is one of a search, and no saved one
-	gaveUp     string // why it was ended early, without a verdict
+	wantsFaults bool   // its own Setup does
+	checked     bool   // Setup.Check has been called
+	catchingUp  bool   // the clients have finished, and the run waits for Setup.CatchUp
+	stopsEarly  bool   // the run is one of a search, and no saved one
+	gaveUp      string // why it was ended early, without a verdict
 }
 
 // delaysEnd returns when the last messages arrive that faults have delayed. They may be late, but not by hours.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -31,6 +32,9 @@ type Scenario struct {
 
 	// Build adds servers, and clients if it has its own, to an empty world.
 	Build func(w *sim.World, values Values, mistake string) Setup
+
+	origin  string // tells apart the results of New that have one ID
+	general bool   // see [friendScenario.SetGeneral]
 }
 
 // New returns a scenario that runs world, the same function that simtest.Run takes.
@@ -40,6 +44,7 @@ func New(id string, world func(w *sim.World) Setup) *Scenario {
 		ID:         id,
 		Parameters: clientParameters(),
 		Build:      func(w *sim.World, _ Values, _ string) Setup { return world(w) },
+		origin:     surroundings.NewOrigin(),
 	}
 }
 

@@ -39,6 +39,7 @@ func (r *run) check() (verdict checkers.Verdict, found []checkers.Violation) {
 	w := r.world
 	if r.setup.Check != nil && len(w.Violations()) == 0 {
 		w.CatchPanic("the check", func() { verdict, found = r.setup.Check() })
+		r.checked = true
 	}
 	verdict, found = reconcile(verdict, found)
 

@@ -11,6 +11,7 @@ import (
 
 // Always asserts that a property holds now. If ok is false, that is a violation.
 func (w *World) Always(property string, ok bool) {
+	w.countAssertion()
 	if !ok {
 		w.violateProperty("always", property, "does not hold", nil)
 	}
@@ -19,6 +20,7 @@ func (w *World) Always(property string, ok bool) {
 // Never asserts that something, such as "two leaders", is not the case now. If bad
 // is true, that is a violation.
 func (w *World) Never(what string, bad bool) {
+	w.countAssertion()
 	if bad {
 		w.violateProperty("never", what, "happened", nil)
 	}
@@ -28,6 +30,7 @@ func (w *World) Never(what string, bad bool) {
 // false in all calls for the property, [World.End] reports a violation. It does
 // not report properties for which Eventually was never called.
 func (w *World) Eventually(property string, ok bool) {
+	w.countAssertion()
 	held, asked := w.eventually[property]
 	if held || asked && !ok {
 		return
@@ -75,6 +78,7 @@ func (w *World) violateProperty(checker, property, how string, a *actor) {
 // Always asserts that a property holds now. If ok is false, that is a violation.
 func (a *actor) Always(property string, ok bool) {
 	a.enter()
+	a.world.countAssertion()
 	if !ok {
 		a.world.violateProperty("always", property, "does not hold", a)
 	}
@@ -83,6 +87,7 @@ func (a *actor) Always(property string, ok bool) {
 // Never is like [World.Never].
 func (p *Process) Never(what string, bad bool) {
 	p.enter()
+	p.world.countAssertion()
 	if bad {
 		p.world.violateProperty("never", what, "happened", p.actor)
 	}

@@ -149,7 +149,7 @@ func (p *inChild) Died(d child.Death) {
 	case d.Race:
 		p.world.Violate("data race", panicFunction(frames), "%s has a data race:\n%s", p.name, d.Text)
 	case p.mayPanic():
-		p.exited = fmt.Errorf("panic: %s\n%s", d.Text, frames)
+		p.excusePanic(d.Text, frames)
 		return
 	default:
 		p.world.Violate("panic", panicFunction(frames), "%s (node %v) panicked: %s\n%s%s",

@@ -23,6 +23,10 @@ func (w *World) boot(a *actor) {
 		if w.trace != nil {
 			w.cause = w.trace.add(w.now, BootEvent, w.cause, a.id, 0, a.name, "")
 		}
+		if life > 0 && a.client == 0 {
+			w.passMark(&w.examined.firstFault) // a test may have crashed it without a plan
+			w.passMark(&w.examined.firstRestart)
+		}
 		a.begin("Start")
 		if a.newNode != nil {
 			a.node = a.newNode()

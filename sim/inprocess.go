@@ -179,7 +179,7 @@ func (p *inProcess) Exit(code int, panicked any) {
 		case panicked != nil && !p.mayPanic():
 			p.thrown = processPanic{panicked, callers(0)}
 		case panicked != nil:
-			p.exited = fmt.Errorf("panic: %v\n%s", panicked, handlerFrames(callers(1)))
+			p.excusePanic(panicked, handlerFrames(callers(1)))
 		default:
 			p.exit(code)
 		}

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/assertion"
 )
 
@@ -42,6 +44,9 @@ func (p *linuxProgram) readAssertion(line []byte) {
 		if checked := a.Message + " is checked"; !a.Reached && a.Required || w.situations[checked] != nil {
 			w.Sometimes(checked, a.Reached)
 		}
+		if a.Reached {
+			w.countAssertion()
+		}
 		if a.Reached && !a.Holds {
 			p.failAssertion(a)
 		}
@@ -53,6 +58,7 @@ func (p *linuxProgram) readAssertion(line []byte) {
 func (p *linuxProgram) failAssertion(a *assertion.Assertion) {
 	if a.AboutError() && p.hasBadDisk() {
 		p.Log("the assertion %q has failed, which the faults of the disk excuse", a.Message)
+		friend.Of(p.world).Count("", evidence.ExcusedAssertions, 1)
 		return
 	}
 	checker, how := "always", "does not hold"

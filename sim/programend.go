@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"syscall"
 
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/linux"
 )
@@ -78,6 +79,12 @@ func (p *linuxProgram) overdrawn() bool {
 
 // mayPanic reports whether a panic is no violation: many programs panic on purpose when their disk fails.
 func (p *linuxProgram) mayPanic() bool { return p.process == nil && p.hasBadDisk() }
+
+// excusePanic makes such a panic an ordinary exit with an error.
+func (p *linuxProgram) excusePanic(value any, frames string) {
+	p.exited = fmt.Errorf("panic: %v\n%s", value, frames)
+	friend.Of(p.world).Count("", evidence.ExcusedPanics, 1)
+}
 
 // hasBadDisk reports whether the disk has returned an error to this process, or may have returned wrong data.
 func (p *linuxProgram) hasBadDisk() bool { return p.failed || p.simulatedDisk().Corrupt() }

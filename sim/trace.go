@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/network"
 )
 
@@ -198,6 +199,9 @@ func (e TraceEvent) String() string {
 // NoteFault records in the trace that a fault begins now. Detail describes it
 // for people. The function that it returns records that the fault has ended.
 func (w *World) NoteFault(name, detail string) (ended func()) {
+	if name != friend.Heal {
+		w.passMark(&w.examined.firstFault)
+	}
 	w.hash.add(uint64(w.now), hashText(name))
 	began := w.trace.add(w.now, FaultEvent, 0, 0, 0, name, detail)
 	return func() {

@@ -83,6 +83,7 @@ type World struct {
 	register  func(name string) int // network.Kind, bound once
 
 	counts       Counts
+	examined     examination
 	situations   map[string]*Situation
 	eventually   map[string]bool // whether each property has held
 	interleave   time.Duration   // see [World.Interleave]

@@ -6,12 +6,9 @@ import (
 	"regexp"
 	"runtime/debug"
 	"strings"
-	"testing"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/guest/overlay"
-	"seedbed.example/internal/search/testverdict"
 )
 
 // testPattern returns the pattern that selects one test or subtest.
@@ -63,12 +60,4 @@ func (p *property) commandFor(seed, runs uint64) string {
 		variables = setVariable + "=" + quote(s.set) + " " + variables
 	}
 	return variables + " " + testCommand(p.test)
-}
-
-// sendVerdict tells the command of Seedbed a verdict, if that has started the test.
-func sendVerdict(t testing.TB, subject string, verdict checkers.Verdict) {
-	t.Helper()
-	if err := testverdict.Send(subject, verdict); err != nil {
-		t.Errorf("the verdict could not be passed on: %v", err)
-	}
 }

@@ -37,9 +37,12 @@
 // violation, and saves it in a new file. If there is none, the saved failure is unknown:
 // it fails the test until its file is removed.
 //
-// After a hundred runs a test also fails if it tests less than it seems to: if a
-// condition passed to Sometimes was never true, or a kind of fault that plans may
-// have never occurred.
+// # Tests that test nothing
+//
+// A test that passes logs what its checks have examined. If one of them has examined nothing in
+// any run, the verdict is unknown and the test fails: see [sim.World.Examined]. After a hundred
+// runs that is also so if a condition passed to Sometimes was never true, or a kind of fault that
+// plans may have never occurred. [Run], [Rapid], [Fuzz] and the command all judge in this way.
 //
 // # Flags and environment
 //

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"context"
 	"encoding/binary"
 	"flag"
 	"path"
@@ -9,7 +10,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -25,6 +28,8 @@ import (
 // go test. It is then saved like a failure of [Run] too: as a repro file that names the
 // choices, which works after changes of the code that shift the bytes.
 //
+// A few ordinary seeds run first. If they show that the world tests nothing, its verdict is unknown, as with [Run].
+//
 // The default of -fuzzminimizetime is 10x here.
 func Fuzz(f *testing.F, world World) {
 	f.Helper()
@@ -36,10 +41,47 @@ func Fuzz(f *testing.F, world World) {
 	} else {
 		p.rerunSaved(f)
 	}
+	if !f.Failed() && subtestPattern(p.test) == nil && !isFuzzWorker() {
+		p.probe(f)
+	}
 	for _, input := range seedCorpus() {
 		f.Add(input.plan, input.choices)
 	}
 	f.Fuzz(p.fuzz)
+}
+
+// probeSeeds is the most seeds that run before the inputs.
+const probeSeeds = 20
+
+// probe fails the test if the world tests nothing. The inputs can't show that: the go command runs each one alone, and
+// many are meant to do little.
+func (p *property) probe(f *testing.F) {
+	f.Helper()
+	ctx, stop := context.WithCancel(f.Context())
+	defer stop()
+	var facts *judge.Facts
+	hunt := explore.Hunt{Scenario: p.scenario, Seeds: probeSeeds, Workers: 1}
+	hunt.Progress = func(r *explore.Report) {
+		facts = r.Facts()
+		if r.Verdict() == checkers.Holds && len(facts.NotTested()) == 0 {
+			stop()
+		}
+	}
+	report, err := hunt.Run(ctx)
+	switch {
+	case err != nil:
+		f.Fatal(withKnownNames(err))
+	case len(report.Failures) > 0: // then it does test something, and the verdict is that of the inputs
+		f.Logf("seed %d of this world fails: simtest.Run shrinks and explains such a failure", report.Failures[0].Seed)
+	default:
+		conclude(f, facts)
+	}
+}
+
+// isFuzzWorker reports whether this process only runs inputs for another one.
+func isFuzzWorker() bool {
+	worker := flag.Lookup("test.fuzzworker")
+	return worker != nil && worker.Value.String() == "true"
 }
 
 // fuzzing reports whether the go command generates inputs, and doesn't just run the
@@ -116,7 +158,6 @@ func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	case result.Verdict == checkers.Unknown:
 		t.Errorf("this input is unknown: %s", result.Reason)
 	case result.Verdict == checkers.Holds:
-		p.checkSetup(t)
 	case fuzzing(): // the go command minimizes the input and saves it
 		t.Fatal(described(result))
 	default:

@@ -24,10 +24,6 @@ import (
 // such a bug.
 const guarded = 20
 
-// coverageRuns is the number of runs after which something that never happened fails
-// the test.
-const coverageRuns = 100
-
 // hunt runs seeds until one fails.
 func (p *property) hunt(t *testing.T, seeds Seeds) {
 	t.Helper()
@@ -46,7 +42,7 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	if err != nil {
 		t.Fatal(withKnownNames(err))
 	}
-	p.judge(t, report, ctx.Err() != nil)
+	p.printHunt(t, report, ctx.Err() != nil)
 }
 
 // shared makes the runs of a hunt together with the processes on other machines that run the same test. The report has
@@ -158,100 +154,4 @@ func huntStatus(r *explore.Report) progress.Status {
 		done = fmt.Sprintf("%d of %d places and %d of %d runs", r.Sweep.Tried, r.Sweep.Places, r.Runs, r.Sweep.Runs)
 	}
 	return progress.Textf("%s so far, %s/s", done, prose.Rate(r.RunsPerSecond()))
-}
-
-// judge fails the test if a hunt has found a failure, or has tested too little. The hunt was
-// late if its time was up before it ended.
-func (p *property) judge(t *testing.T, r *explore.Report, late bool) {
-	t.Helper()
-	if len(r.Failures) > 0 {
-		f := r.Failures[0]
-		t.Run(seedTest(f.Seed), func(t *testing.T) {
-			t.Helper()
-			command := p.commandFor(f.Seed, f.AfterRuns)
-			if r.Stuck {
-				t.Fatalf("%s\n\nRun again: %s", prose.Abridge(f.Violations[0].Message, maxViolationLines), command)
-			}
-			p.fail(t, r.FirstFailure(), fmt.Sprintf("seed %d failed (run %d)", f.Seed, f.AfterRuns), command)
-		})
-	}
-	for _, note := range r.Notes {
-		t.Log(note)
-	}
-	unit := "seeds"
-	if r.Sweep != nil { // all its runs have one seed
-		unit = "runs"
-		t.Logf("sweep: %v", r.Sweep)
-	}
-	if len(r.Failures) > 0 {
-		return
-	}
-	if r.Ignored > 0 {
-		t.Logf("%s that fail as %s says: %d", unit, p.settings.ignoredBy, r.Ignored)
-	}
-	operations := fmt.Sprint(r.Operations, " operations")
-	if r.Answered < r.Operations {
-		operations += fmt.Sprintf(" (%d answered)", r.Answered)
-	}
-	t.Logf("%d %s hold: %s/s, %v simulated, %s, trace hash %v",
-		r.Runs-r.Ignored-uint64(len(r.Unknown)), unit, prose.Rate(r.RunsPerSecond()), r.Simulated.Round(time.Second),
-		operations, r.Digest)
-	if len(r.Unknown) > 0 {
-		t.Errorf("seed %d (the first of %d): unknown: %s\nRun again: %s", r.Unknown[0], len(r.Unknown), r.Reason(), p.commandFor(r.Unknown[0], r.Runs))
-	} else if reason := r.Reason(); reason != "" {
-		t.Error("unknown: " + reason)
-	}
-	if late && r.Runs < r.Wanted && p.settings.length == 0 {
-		t.Errorf("out of time after %d of %d seeds, which held: run fewer seeds, or add -timeout 0", r.Runs, r.Wanted)
-	}
-	p.checkCoverage(t, r)
-}
-
-// checkSetup fails the test if its faults had nothing to hit, and notes what else its setup leaves out.
-func (p *property) checkSetup(t testing.TB) {
-	t.Helper()
-	if p.noServer.Load() {
-		t.Error(`no fault was injected: the world has no server. Add one with AddNode or Serve, or set Faults: "calm"`)
-	}
-	if p.idleWorkload.Load() {
-		t.Error("the Workload has neither Store nor Client, so it sent no operation: set one of them")
-	}
-	if p.noCheck.Load() {
-		t.Log("not tested: the answers of the store, because the Setup has no Check")
-	}
-	for _, name := range []string{"clients", "operations", "keys"} {
-		if p.noClients.Load() && p.settings.config.Parameters[name] != "" {
-			t.Logf("%s: %s has no effect, because the Setup has no Workload", p.settings.setBy(name), name)
-		}
-	}
-}
-
-// checkCoverage fails the test if a situation or a kind of fault never occurred.
-func (p *property) checkCoverage(t testing.TB, r *explore.Report) {
-	t.Helper()
-	p.checkSetup(t)
-	if r.Runs < coverageRuns {
-		for _, situation := range r.NeverHeld() {
-			t.Logf("not tested: Sometimes(%q) was never true. After %d runs that fails the test", situation,
-				coverageRuns)
-		}
-		return
-	}
-	for _, situation := range r.NeverHeld() {
-		if machine, ok := strings.CutSuffix(situation, " stays up"); ok && p.machines.Load() {
-			t.Errorf("unknown: the program of %s keeps exiting in each of %d runs. It may lack a peer that has ended: "+
-				"see its output with %s=0 -v. If that is intended, list it in Setup.MayExit", machine, r.Runs, seedVariable)
-			continue
-		}
-		t.Errorf("Sometimes(%q) was never true in %d runs. "+
-			"Let clients do more, choose a harsher fault profile or a longer Setup.Span; or remove the call", situation, r.Runs)
-	}
-	if faults, late := r.MostlyLate(); late {
-		t.Errorf("%d of %d faults began when all clients had finished, and tested little. "+
-			"Let clients do more, or make Setup.Span shorter", r.Late, faults)
-	}
-	for _, kind := range r.NeverInjected(coverageRuns) {
-		t.Errorf("no %s fault occurred in %d runs, although the profile may draw it or Setup.With has it. "+
-			"Make Setup.Span longer, or choose another profile as Setup.Faults", kind, r.Missed[kind])
-	}
 }

@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -27,19 +28,19 @@ func (l *logger) Errorf(format string, args ...any) { l.Logf(format, args...) }
 
 func TestMissingCoverageFailsTheTest(t *testing.T) {
 	report := &explore.Report{Tally: judge.Tally{
-		Runs: coverageRuns, Injected: map[string]int{"crash": 7, "pause": 0, "slow": 0},
-		Missed:     map[string]int{"pause": coverageRuns, "slow": 3}, // few runs had a profile with slow nodes
+		Runs: judge.CoverageRuns, Injected: map[string]int{"crash": 7, "pause": 0, "slow": 0},
+		Missed:     map[string]int{"pause": judge.CoverageRuns, "slow": 3}, // few runs had a profile with slow nodes
 		Situations: []sim.Situation{{Name: "a snapshot", Asked: 9}, {Name: "a leader", Asked: 9, Held: 1}},
 	}}
 	log := &logger{}
-	newProperty("TestX", fairWorld).checkCoverage(log, report)
-	if len(log.lines) != 2 || !strings.HasPrefix(log.lines[0], `Sometimes("a snapshot") was never true in 100 runs`) ||
-		!strings.HasPrefix(log.lines[1], "no pause fault occurred in 100 runs") {
-		t.Error(strings.Join(log.lines, "\n"))
+	conclude(log, report.Facts())
+	const want = `^unknown: Sometimes\("a snapshot"\) was never true in 100 runs.*\n  no pause fault occurred in 100 runs.*$`
+	if got := strings.Join(log.lines, "\n"); !regexp.MustCompile(want).MatchString(got) {
+		t.Error(got)
 	}
-	log.lines, report.Runs = nil, coverageRuns-1
-	if newProperty("TestX", fairWorld).checkCoverage(log, report); len(log.lines) != 1 ||
-		!strings.HasPrefix(log.lines[0], "not tested: ") {
+	log.lines, report.Runs, report.Missed = nil, judge.CoverageRuns-1, nil
+	conclude(log, report.Facts())
+	if len(log.lines) != 2 || !strings.HasPrefix(log.lines[1], "not tested: ") {
 		t.Errorf("after fewer runs: %v", log.lines)
 	}
 }

@@ -9,8 +9,10 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -19,7 +21,7 @@ import (
 // Rapid checks a property of worlds whose choices are drawn and shrunk by rapid. The
 // property adds nodes to an empty world, runs it and checks the result. Every violation of the
 // world fails the property too. Rapid saves failures under testdata/rapid and runs them
-// first the next time.
+// first the next time. As with [Run], the test also fails if all its worlds together have tested nothing.
 //
 // Draw from rt between runs of the world, never inside a node or process: these have a
 // Rand of their own, which rapid draws as well.
@@ -27,11 +29,13 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	t.Helper()
 	checkVariables(t)
 	defer executor.KeepProcesses()()
+	var tally judge.Tally
+	hasNodes, origin := false, surroundings.NewOrigin()
 	rapid.Check(t, func(rt *rapid.T) {
 		source := newRapidSource(rt)
 		w := scenarios.NewWorld(sim.Options{Choices: source})
 		// A property can't be repeated, so its machines must be kept apart at the first attempt.
-		friend.Of(w).SetSurroundings(surroundings.Run{Thorough: true})
+		friend.Of(w).SetSurroundings(surroundings.Run{Thorough: true, Origin: origin})
 		defer w.Close()
 		defer source.rethrow()
 		property(rt, w)
@@ -39,7 +43,16 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 		if !w.End() {
 			rt.Fatalf("%s", source.describe(w))
 		}
+		tally.Add(new(judge.TallyOfWorld(w)))
+		hasNodes = hasNodes || len(w.Servers())+len(w.Clients()) > 0
 	})
+	if t.Failed() {
+		return
+	}
+	if hasNodes && tally.Counts.Events == 0 {
+		tally.Evidence.Flaws = []string{"the property never ran its world: call World.RunFor or World.RunWhile in it"}
+	}
+	conclude(t, &judge.Facts{Runs: tally.Runs, Basis: tally.Basis, Covered: tally})
 }
 
 // A rapidSource answers the choices of a world with what rapid draws.
@@ -101,6 +114,9 @@ func (s *rapidSource) describe(w *sim.World) string {
 	for i, v := range w.Violations() {
 		if i > 0 {
 			b.WriteByte('\n')
+		}
+		if reason.Kind(v.Checker) == reason.Unsupported {
+			b.WriteString("unknown: ")
 		}
 		fmt.Fprintf(&b, "%s: at %v: %s", v.Checker, v.At, prose.Abridge(v.Message, maxViolationLines))
 	}

@@ -80,33 +80,23 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 
 // A property is a test's world as a scenario.
 type property struct {
-	test         string // full name of the test
-	scenario     *scenarios.Scenario
-	settings     settings
-	served       string      // see nextRun
-	wantsFaults  bool        // its options do
-	debugged     bool        // a debugger has been opened
-	noServer     atomic.Bool // faults were to be injected, and there was no server
-	noCheck      atomic.Bool // clients used a store, and nothing checked its answers
-	noClients    atomic.Bool // the setup had no workload
-	idleWorkload atomic.Bool // it had the sizes of one, and no client
-	machines     atomic.Bool // the world had some
+	test        string // full name of the test
+	scenario    *scenarios.Scenario
+	settings    settings
+	served      string      // see nextRun
+	wantsFaults bool        // its options do
+	debugged    bool        // a debugger has been opened
+	noClients   atomic.Bool // the setup had no workload
 }
 
 func newProperty(test string, world World) *property {
 	p := &property{test: test}
 	p.scenario = scenarios.New(packagePath()+"."+test, func(w *sim.World) scenarios.Setup {
 		setup := world(w)
-		if len(w.Servers()) == 0 && (setup.Faults != "calm" || p.wantsFaults) {
-			p.noServer.Store(true) //seedbed:allow the same for all seeds
+		if len(w.Servers()) == 0 && p.wantsFaults {
+			setup.Faults = "" // the options belong to the test as much as its Setup does, and there is nothing to hit
 		}
-		p.noCheck.Store(setup.Workload.Store != nil && setup.Check == nil)             //seedbed:allow only for a note
 		p.noClients.Store(setup.Workload.Store == nil && setup.Workload.Client == nil) //seedbed:allow only for a note
-		if l := &setup.Workload; l.Store == nil && l.Client == nil &&
-			l.Clients+l.Operations+l.Keys+len(l.Functions) > 0 {
-			p.idleWorkload.Store(true) //seedbed:allow the same for all seeds
-		}
-		p.machines.Store(w.HasMachines()) //seedbed:allow only for a message
 		return setup
 	})
 	return p
@@ -143,7 +133,7 @@ func (p *property) runOne(t *testing.T) {
 		if err := p.writeTrace(result); err != nil {
 			t.Error(err)
 		}
-		p.checkSetup(t)
+		p.noteUnusedParameters(t)
 	}
 	switch config.Record = false; {
 	case known:
@@ -159,6 +149,7 @@ func (p *property) runOne(t *testing.T) {
 	default:
 		t.Logf("seed %d holds: %d events, %d operations, %v simulated, trace hash %v",
 			seed, result.Counts.Events, result.Operations, result.Simulated, result.Hash)
+		logShown(t, judge.FactsOf(result))
 		p.debug(t, config)
 	}
 }

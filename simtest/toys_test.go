@@ -76,6 +76,9 @@ var toys = []testing.InternalTest{
 	{Name: "TestSame", F: func(t *testing.T) { SameRun(t, fairWorld, 42) }},
 	{Name: "TestNotSame", F: func(t *testing.T) { SameRun(t, globalWorld(), 42) }},
 	{Name: "TestRapid", F: func(t *testing.T) { Rapid(t, registerProperty(false)) }},
+	{Name: "TestRapidNeverRuns", F: func(t *testing.T) {
+		Rapid(t, func(_ *rapid.T, w *sim.World) { w.Go("client", func(p *sim.Process) { p.Always("it ran", false) }) })
+	}},
 	{Name: "TestRapidChoices", F: func(t *testing.T) { Rapid(t, coinProperty) }},
 	{Name: "FuzzUnsynced", F: func(t *testing.T) {
 		input := randomInput(3)

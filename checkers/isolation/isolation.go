@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -16,6 +17,7 @@ import (
 //	Check: isolation.Check(w.History(), isolation.StrictSerializable),
 func Check(h *history.History, want Level) func() (checkers.Verdict, []checkers.Violation) {
 	return func() (checkers.Verdict, []checkers.Violation) {
+		friend.Of(h).NoteCheck(friend.HistoryCheck{Name: "isolation"})
 		r := mustJudge(h, Options{Want: want})
 		return r.Verdict(want), r.Violations(want)
 	}

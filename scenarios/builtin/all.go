@@ -1,6 +1,9 @@
 package builtin
 
-import "seedbed.example/scenarios"
+import (
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/scenarios"
+)
 
 // All returns every bundled scenario.
 func All() []*scenarios.Scenario {
@@ -11,3 +14,9 @@ func All() []*scenarios.Scenario {
 
 // Find returns the bundled scenario with this ID.
 func Find(id string) (*scenarios.Scenario, error) { return scenarios.Find(All(), id) }
+
+// general marks a scenario whose situations need parameters and faults that no single hunt has all at once.
+func general(s *scenarios.Scenario) *scenarios.Scenario {
+	friend.Of(s).SetGeneral()
+	return s
+}

@@ -15,7 +15,7 @@ import (
 // CRDT returns the scenario of a document whose replicas are changed while they are cut off from
 // each other.
 func CRDT() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "crdt",
 		Summary:  "counters, sets and registers that replicas change without asking each other (CRDTs): they converge, nothing is lost or counted twice",
 		Checkers: []string{"convergence", "conservation", "effects", "liveness"},
@@ -24,7 +24,7 @@ func CRDT() *scenarios.Scenario {
 		),
 		Mistakes: crdt.Mistakes().Mistakes(),
 		Build:    buildCRDT,
-	}
+	})
 }
 
 // crdtCluster is the cluster of one run, with what the answers to clients promise.

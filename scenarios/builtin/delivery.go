@@ -19,7 +19,7 @@ func Delivery() *scenarios.Scenario {
 	for _, g := range guarantees {
 		names = append(names, g.String())
 	}
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "delivery",
 		Summary:  "a message broker with partitions, consumer groups and offsets: records take effect as often as promised, and in order",
 		Checkers: []string{"effects", "invariants", "liveness"},
@@ -30,7 +30,7 @@ func Delivery() *scenarios.Scenario {
 		),
 		Mistakes: delivery.Mistakes().Mistakes(),
 		Build:    buildDelivery,
-	}
+	})
 }
 
 // The topic that producers write to, and the group that processes it.

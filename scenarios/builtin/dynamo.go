@@ -15,7 +15,7 @@ import (
 
 // Dynamo returns the scenario of a store that is always writable.
 func Dynamo() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "dynamo",
 		Summary:  "an eventually consistent store (Dynamo): no acknowledged write is lost, what is deleted stays deleted, and replicas converge",
 		Checkers: []string{"siblings", "convergence", "invariants", "liveness"},
@@ -29,7 +29,7 @@ func Dynamo() *scenarios.Scenario {
 		),
 		Mistakes: dynamo.Mistakes().Mistakes(),
 		Build:    buildDynamo,
-	}
+	})
 }
 
 // dynamoCluster is the cluster of one run.

@@ -13,7 +13,7 @@ import (
 // Lock returns the scenario of a key-value store whose workers hold a lock for each
 // operation. A worker can be paused, or its message delayed, until the lock has expired.
 func Lock() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "lock",
 		Summary:  "a store protected by a lock service with leases and fencing tokens: linearizable although locks expire",
 		Model:    "kv",
@@ -23,7 +23,7 @@ func Lock() *scenarios.Scenario {
 		),
 		Mistakes: lock.Mistakes().Mistakes(),
 		Build:    buildLock,
-	}
+	})
 }
 
 // buildLock adds the lock server, the resource and the workers, in this order.

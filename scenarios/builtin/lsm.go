@@ -16,7 +16,7 @@ import (
 
 // LSM returns the scenario of a storage engine: one server with one disk.
 func LSM() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "lsm",
 		Summary:  "a log-structured merge-tree on one disk: linearizable, scans included, durable, and it opens after every crash",
 		Checkers: []string{"linearizability", "durability", "always", "liveness"},
@@ -28,7 +28,7 @@ func LSM() *scenarios.Scenario {
 		),
 		Mistakes: lsm.Mistakes().Mistakes(),
 		Build:    buildLSM,
-	}
+	})
 }
 
 func buildLSM(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {

@@ -16,7 +16,7 @@ import (
 
 // Outbox returns the scenario of banks that transfer money to each other through a broker.
 func Outbox() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "outbox",
 		Summary:  "services with a transactional outbox and inbox over an at-least-once broker: each message takes effect exactly once",
 		Checkers: []string{"effects", "conservation", "liveness"},
@@ -25,7 +25,7 @@ func Outbox() *scenarios.Scenario {
 		),
 		Mistakes: outbox.Mistakes().Mistakes(),
 		Build:    buildOutbox,
-	}
+	})
 }
 
 // deposit is the initial amount of each bank.

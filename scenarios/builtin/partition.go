@@ -12,7 +12,7 @@ import (
 // Partition returns the scenario of a sharded key-value store. An operator removes and adds
 // servers while clients use it.
 func Partition() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "partition",
 		Summary:  "a key-value store in shards that move between servers: linearizable, durable, and live after faults",
 		Model:    "kv",
@@ -26,7 +26,7 @@ func Partition() *scenarios.Scenario {
 		Mistakes:     partition.Mistakes().Mistakes(),
 		ExtraServers: 1,
 		Build:        buildPartition,
-	}
+	})
 }
 
 func buildPartition(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {

@@ -15,7 +15,7 @@ import (
 // Paxos returns the scenario of single-decree Paxos: one decree for each key, for which
 // clients propose values.
 func Paxos() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "paxos",
 		Summary:  "single-decree Paxos, a decree for each key: one proposed value is chosen, and never changes",
 		Model:    "consensus",
@@ -25,7 +25,7 @@ func Paxos() *scenarios.Scenario {
 		),
 		Mistakes: paxos.Mistakes().Mistakes(),
 		Build:    buildPaxos,
-	}
+	})
 }
 
 // paxosCluster is the cluster of one run.

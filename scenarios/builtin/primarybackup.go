@@ -14,7 +14,7 @@ import (
 // PrimaryBackup returns the scenario of a key-value store on a primary and its backups.
 // The view service is a server too, and has faults like the others.
 func PrimaryBackup() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "primarybackup",
 		Summary:  "a key-value store on a primary and backups, with a view service: linearizable and durable in the default mode",
 		Model:    "kv",
@@ -28,7 +28,7 @@ func PrimaryBackup() *scenarios.Scenario {
 		Mistakes:     primarybackup.Mistakes().Mistakes(),
 		ExtraServers: 1,
 		Build:        buildPrimaryBackup,
-	}
+	})
 }
 
 // viewService is the address of the view service. The replicas follow it.

@@ -11,7 +11,7 @@ import (
 
 // Quorum returns the scenario of registers on replicas without a leader.
 func Quorum() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "quorum",
 		Summary:  "registers on replicas without a leader (ABD): linearizable, durable and live if quorums overlap",
 		Model:    "register",
@@ -24,7 +24,7 @@ func Quorum() *scenarios.Scenario {
 		),
 		Mistakes: quorum.Mistakes().Mistakes(),
 		Build:    buildQuorum,
-	}
+	})
 }
 
 func buildQuorum(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {

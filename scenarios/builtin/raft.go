@@ -14,7 +14,7 @@ import (
 
 // Raft returns the scenario of a replicated key-value store on Raft.
 func Raft() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "raft",
 		Summary:  "a replicated key-value store on Raft: linearizable, durable and live under every fault",
 		Model:    "kv",
@@ -27,7 +27,7 @@ func Raft() *scenarios.Scenario {
 		),
 		Mistakes: raft.Mistakes().Mistakes(),
 		Build:    buildRaft,
-	}
+	})
 }
 
 // raftCluster is the cluster of one run.

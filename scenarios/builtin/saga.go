@@ -17,7 +17,7 @@ import (
 
 // Saga returns the scenario of orders that three services carry out as sagas.
 func Saga() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "saga",
 		Summary:  "orders as sagas over stock, payment and shipping: each is completed or compensated",
 		Checkers: []string{"compensation", "conservation", "effects", "always", "liveness"},
@@ -26,7 +26,7 @@ func Saga() *scenarios.Scenario {
 		),
 		Mistakes: saga.Mistakes().Mistakes(),
 		Build:    buildSaga,
-	}
+	})
 }
 
 // sagaCluster is the cluster of one run: the broker is node 1, then come the services, and

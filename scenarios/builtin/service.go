@@ -14,7 +14,7 @@ import (
 // Service returns the scenario of a shop under load: gateways call the replicas of a catalog through all policies of
 // package service.
 func Service() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "service",
 		Summary:  "a shop under load, with retries, breakers and bulkheads: it recovers when the faults have ended",
 		Checkers: []string{"objectives", "always", "liveness"},
@@ -26,7 +26,7 @@ func Service() *scenarios.Scenario {
 		),
 		Mistakes: service.Mistakes().Mistakes(),
 		Build:    buildService,
-	}
+	})
 }
 
 // Times of the scenario. Together they are less than the shortest bound, since clients may have nothing to do.

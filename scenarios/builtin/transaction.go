@@ -16,7 +16,7 @@ import (
 
 // Transaction returns the scenario of transactions that read and append to lists in several shards.
 func Transaction() *scenarios.Scenario {
-	return &scenarios.Scenario{
+	return general(&scenarios.Scenario{
 		ID:       "transaction",
 		Summary:  "transactions over shards, with two-phase commit and locks: atomic, durable and strict serializable",
 		Model:    "transactions",
@@ -30,7 +30,7 @@ func Transaction() *scenarios.Scenario {
 		),
 		Mistakes: transaction.Mistakes().Mistakes(),
 		Build:    buildTransaction,
-	}
+	})
 }
 
 // transactionCluster is the cluster of one run.

@@ -139,7 +139,7 @@ func (in *Injector) end(a *activeFault) bool {
 func (in *Injector) Late() int { return in.late }
 
 // Heal is the name of the trace event that [Injector.Heal] records.
-const Heal = "heal"
+const Heal = friend.Heal
 
 // note records in the trace that a fault begins. The function that it returns
 // records its end.

@@ -4,13 +4,18 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"seedbed.example/internal/base/friend"
 )
 
 // A History is a list of operations in the order of their calls. The zero value
 // is an empty history.
 type History struct {
+	historyDoor
+
 	operations []Operation
 	sequence   uint64
+	check      friend.HistoryCheck
 }
 
 // An Operation is a request of a client and its outcome.

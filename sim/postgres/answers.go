@@ -28,6 +28,9 @@ func (n *node) deliver(s *session, wrote, committed bool) {
 		case 'C':
 			tag := f.Text()
 			s.listens, n.unchecked = s.listens || tag == "LISTEN", n.unchecked || tag == "COMMIT PREPARED"
+			if tag == "COMMIT PREPARED" {
+				n.countCommits(1)
+			}
 		case 'K':
 			m = s.identify(m)
 		case 'A':

@@ -56,11 +56,7 @@ func (d *Database) prepare(url string, o *Options) (err error) {
 	if slices.ContainsFunc(d.world.Servers(), func(id sim.NodeID) bool { return d.world.Name(id) == d.address.host }) {
 		return fmt.Errorf("the world has a server called %s already: want another host in the URL", d.address.host)
 	}
-	scenario := ""
-	if driver := friend.Of(d.world).Surroundings().Driver; driver != nil {
-		scenario = driver.ScenarioID()
-	}
-	config, err := o.config(d.address, scenario)
+	config, err := o.config(d.address, friend.Of(d.world).Surroundings().Origin)
 	if err != nil {
 		return err
 	}

@@ -145,6 +145,7 @@ func (n *node) loseCommit(s *session) {
 // committed is called when a session has committed a transaction that has written.
 func (n *node) committed(s *session) {
 	n.unchecked = true
+	n.countCommits(1)
 	if f := s.losing; f != nil {
 		s.losing = nil
 		n.lose(s, f, "after its commit: the client does not learn of it")

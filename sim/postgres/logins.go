@@ -13,13 +13,14 @@ type logins struct {
 }
 
 // checkLogins ends a run as unknown if the clients are configured so that none can log in. Otherwise that would be
-// shrunk and reported as a lack of progress.
+// shrunk and reported as a lack of progress, or the queries of Never would hold for a database that nobody has used.
 func (d *Database) checkLogins() {
 	operations := d.world.History().Operations()
 	answered := slices.ContainsFunc(operations, func(op history.Operation) bool { return op.Outcome == history.OK })
 	fails := len(d.world.Violations()) > 0 || len(operations) > 0 && !answered
+	matters := fails || len(d.invariants) > 0
 	switch l := d.logins; {
-	case d.begun > 0 || !fails:
+	case d.begun > 0 || !matters:
 	case l.wrongPassword != "":
 		d.refuse("no client has logged in, and the password of the user " + l.wrongPassword + " was wrong: want the " +
 			"user and password of the URL in postgres.Add, or those of a role that a migration creates")

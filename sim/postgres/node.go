@@ -39,6 +39,7 @@ func (n *node) Start(env sim.Env) {
 	n.sessions = nil
 	if n.boots++; n.boots > 1 {
 		n.server.Recover()
+		n.unchecked = true // recovery empties unlogged tables
 	}
 	env.Log("PostgreSQL %s starts", n.server.Version())
 	n.salt = env.Rand("sessions").N(1 << 62)

@@ -65,8 +65,8 @@ func parseURL(text string) (a address, err error) {
 	return a, nil
 }
 
-// config returns the configuration of the server. Scenario tells apart closures of one function in different tests.
-func (o *Options) config(a address, scenario string) (c pgserver.Config, err error) {
+// config returns the configuration of the server. Origin tells apart closures of one function in different tests.
+func (o *Options) config(a address, origin string) (c pgserver.Config, err error) {
 	c = pgserver.Config{User: a.user, Password: a.password, Database: a.database, Migrate: o.Migrate}
 	c.Settings = make(map[string]string)
 	for _, name := range slices.Sorted(maps.Keys(o.Settings)) {
@@ -82,7 +82,7 @@ func (o *Options) config(a address, scenario string) (c pgserver.Config, err err
 	}
 	if o.Migrate != nil {
 		function := runtime.FuncForPC(reflect.ValueOf(o.Migrate).Pointer()) //seedbed:allow only its name is used
-		c.MigrateID = fmt.Sprint(scenario, " ", a.host, " ", function.Name())
+		c.MigrateID = fmt.Sprint(origin, " ", a.host, " ", function.Name())
 	}
 	return c, c.Check()
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
@@ -66,7 +67,7 @@ func (d *Database) query(sql string, args []any) (columns []string, rows [][][]b
 // An invariant is a query that must have no rows.
 type invariant struct{ what, sql string }
 
-// Never asserts that a query never has a row. It is run at the start and after each commit, and a row is a violation:
+// Never asserts that a query never has a row. It is run after each start and each commit, and a row is a violation:
 //
 //	db.Never("negative stock", "select item, stock from items where stock < 0")
 //
@@ -74,6 +75,14 @@ type invariant struct{ what, sql string }
 // fails, the verdict is unknown.
 func (d *Database) Never(what, sql string) {
 	d.invariants, d.unchecked = append(d.invariants, invariant{what, sql}), true
+	d.countCommits(0)
+}
+
+// countCommits adds to the evidence of the invariants. Without a commit, they have only seen what the migrations made.
+func (d *Database) countCommits(n uint64) {
+	if len(d.invariants) > 0 {
+		friend.Of(d.world).Count("Never of "+d.address.host, evidence.Commits, n)
+	}
 }
 
 // checkInvariants checks them if something was committed.

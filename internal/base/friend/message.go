@@ -7,3 +7,6 @@ type Message struct {
 	Clients bool // the other one is a client
 	Times   int  // counted from 1
 }
+
+// Heal is the name with which package faults tells a world that the faults end.
+const Heal = "heal"

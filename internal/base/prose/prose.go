@@ -21,8 +21,14 @@ func Count[N integer](n N, noun string) string {
 
 // LargeCount is [Count] with commas between thousands: "1,200 runs".
 func LargeCount[N integer](n N, noun string) string {
-	text := Count(n, noun)
-	for i := strings.IndexByte(text, ' ') - 3; i > 0 && text[i-1] != '-'; i -= 3 {
+	_, counted, _ := strings.Cut(Count(n, noun), " ")
+	return Large(n) + " " + counted
+}
+
+// Large returns a number with commas between thousands.
+func Large[N integer](n N) string {
+	text := fmt.Sprintf("%d", n)
+	for i := len(text) - 3; i > 0 && text[i-1] != '-'; i -= 3 {
 		text = text[:i] + "," + text[i:]
 	}
 	return text

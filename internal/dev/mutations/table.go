@@ -99,7 +99,7 @@ var table = []mutation{
 		[]tests{{"internal/teach/course/paxos", ""}},
 	},
 	{
-		"corpus-failure-dropped", "cli/hunt.go",
+		"corpus-failure-dropped", explore + "/hunt.go",
 		"== 0 && len(saved.Failures) > 0 {", "== 0 && len(saved.Failures) > 1 {",
 		[]tests{{"cli", "^TestScripts$/^verdicts$"}},
 	},
@@ -154,7 +154,7 @@ var table = []mutation{
 		[]tests{{"simtest", ""}},
 	},
 	{
-		"late-hunt-passes", "simtest/hunt.go",
+		"late-hunt-passes", "simtest/verdict.go",
 		"r.Runs < r.Wanted && p.settings.length == 0", "r.Runs < r.Wanted && p.settings.length > 0",
 		[]tests{{"simtest", ""}},
 	},

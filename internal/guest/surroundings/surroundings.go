@@ -3,6 +3,7 @@
 package surroundings
 
 import (
+	"fmt"
 	"sync/atomic"
 
 	"seedbed.example/internal/base/steer"
@@ -25,12 +26,22 @@ type Run struct {
 	// Script replaces the operations that clients would draw, unless it is nil.
 	Script *steer.Script
 
+	// Origin is the same for the runs of one function that builds worlds, which may therefore share what is costly to
+	// prepare, such as a migrated database.
+	Origin string
+
 	// Watch is nil if no watchdog looks after the run.
 	Watch *Watch
 
 	// Driver is nil if no scenario has made the world.
 	Driver Driver
 }
+
+var origins atomic.Uint64
+
+// NewOrigin returns a [Run.Origin] that no other in this process has. Closures of one function can do different things, so
+// neither its name nor that of its test would do.
+func NewOrigin() string { return fmt.Sprint("#", origins.Add(1)) }
 
 // A Watch is what a run shares with its watchdog. Any goroutine may use it.
 type Watch struct {
@@ -40,8 +51,6 @@ type Watch struct {
 
 // A Driver takes a world through the phases of a scenario. Package scenarios has the only implementation.
 type Driver interface {
-	// ScenarioID returns the ID of the scenario.
-	ScenarioID() string
 	// Undecided gives the reason for a check that is about to return the verdict unknown.
 	Undecided(why string)
 }

@@ -1,8 +1,13 @@
 package judge
 
 import (
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/reason"
 )
 
 // NeverHeld returns the situations that nodes asked about with Sometimes and
@@ -36,4 +41,88 @@ func (t *Tally) NeverInjected(runs int) []string {
 		}
 	}
 	return kinds
+}
+
+// The numbers of runs after which it is no longer bad luck if something has not happened.
+const (
+	CoverageRuns = 100 // for a situation or a kind of fault
+	survivalRuns = 10  // for any operation to succeed under faults
+)
+
+// A gap is something that the runs were meant to test, and have not.
+type gap struct {
+	text    string
+	advice  string
+	certain bool // there were enough runs for it to make the verdict unknown
+}
+
+func (f *Facts) gaps() []gap {
+	t, b := &f.Covered, &f.Basis
+	enough := t.Runs >= CoverageRuns
+	var all []gap
+	if b.Tried > 0 && b.Survived == 0 && f.Plan == nil { // a given plan may stop the system on purpose
+		all = append(all, gap{
+			"no operation succeeded before the faults had ended",
+			"If the servers need that long to start, make Setup.Span longer" + b.errorHint(),
+			f.Runs >= survivalRuns,
+		})
+	}
+	for _, situation := range t.NeverHeld() {
+		all = append(all, situationGap(situation, t.Runs))
+	}
+	faults, late := t.MostlyLate()
+	if late {
+		all = append(all, gap{
+			fmt.Sprintf("%d of %d faults began when all clients had finished, and tested little", t.Late, faults),
+			"Let clients do more, or make Setup.Span shorter",
+			enough,
+		})
+	}
+	for _, kind := range t.NeverInjected(CoverageRuns) {
+		all = append(all, gap{
+			fmt.Sprintf("no %s fault occurred in %d runs, although the profile may draw it or Setup.With has it",
+				kind, t.Missed[kind]),
+			"Make Setup.Span longer, or choose another profile as Setup.Faults",
+			enough,
+		})
+	}
+	return all
+}
+
+func situationGap(situation string, runs uint64) gap {
+	g := gap{
+		fmt.Sprintf("Sometimes(%q) was never true in %s", situation, prose.Count(runs, "run")),
+		"Let clients do more, choose a harsher fault profile or a longer Setup.Span; or remove the call",
+		runs >= CoverageRuns,
+	}
+	if machine, ok := strings.CutSuffix(situation, " stays up"); ok { // see sim.World.AwaitPrograms
+		g.advice = fmt.Sprintf("If the program of %s keeps exiting, it may lack a peer that has ended: "+
+			"see its output in the trace of a seed. If that is intended, list it in Setup.MayExit", machine)
+	}
+	return g
+}
+
+// uncovered returns a reason with all gaps that are certain.
+func (f *Facts) uncovered() reason.Reason {
+	var lines []string
+	for _, g := range f.gaps() {
+		if g.certain && !f.General {
+			lines = append(lines, g.text+". "+g.advice)
+		}
+	}
+	if len(lines) == 0 {
+		return reason.Reason{}
+	}
+	return reason.New(reason.Untested, strings.Join(lines, "\n  "))
+}
+
+// NotTested returns what the runs have left out without a change of their verdict.
+func (f *Facts) NotTested() []string {
+	all := slices.Clone(f.Basis.Evidence.Omissions)
+	for _, g := range f.gaps() {
+		if !g.certain || f.General {
+			all = append(all, g.text)
+		}
+	}
+	return all
 }

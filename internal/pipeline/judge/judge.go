@@ -6,8 +6,10 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/scenarios"
@@ -21,6 +23,11 @@ type Facts struct {
 	Basis    Basis
 	Plan     faults.Plan // that the hunt was given; nil if each run has drawn its own
 
+	// Covered has the situations and faults of the runs. It lacks those of a session that has crashed.
+	Covered Tally
+	// General says that the scenario is meant for any parameters and faults, so that no hunt covers all of it.
+	General bool
+
 	Unknown     reason.Reason // of the first run whose own verdict is unknown
 	Interrupted bool
 	Doubt       reason.Reason // what the strategy, the saved hunt or the fleet could not do
@@ -33,7 +40,7 @@ func (f *Facts) Verdict() (checkers.Verdict, reason.Reason) {
 		return checkers.Violated, f.Unknown
 	}
 	// An earlier reason is usually the cause of the later ones, so only the first is given.
-	why := cmp.Or(f.Unknown, f.incomplete(), f.Doubt, f.untested())
+	why := cmp.Or(f.Unknown, f.incomplete(), f.Doubt, f.untested(), f.uncovered())
 	if why.Exists() {
 		return checkers.Unknown, why
 	}
@@ -56,17 +63,53 @@ func (f *Facts) incomplete() reason.Reason {
 // untested returns a reason if the runs have not tested the system, or not with the plan that they were given.
 func (f *Facts) untested() reason.Reason {
 	b := &f.Basis
+	lacking := b.Evidence.Lacking()
 	switch {
+	case len(b.Evidence.Flaws) > 0:
+		return reason.New(reason.Untested, strings.Join(b.Evidence.Flaws, "\n"))
 	case b.Operations > 0 && b.Answered == 0:
-		return reason.New(reason.Untested, "no operation of a client was ever answered, so nothing was tested")
+		return reason.New(reason.Untested, "no operation of a client was ever answered, so nothing was tested"+b.errorHint())
 	case b.Operations > 0 && b.Answered == b.Failed:
-		return reason.New(reason.Untested, "no operation of a client ever succeeded, so nothing was tested")
+		return reason.New(reason.Untested, "no operation of a client ever succeeded, so nothing was tested"+b.errorHint())
 	}
 	unmatched := b.untested(f.Plan)
 	if unmatched != "" {
 		return reason.New(reason.Untested, unmatched)
 	}
+	if len(lacking) > 0 {
+		return reason.New(reason.Untested, b.whyLacking(lacking[0])+b.errorHint())
+	}
 	return reason.Reason{}
+}
+
+// whyLacking says that a check has no evidence, and what is the likely cause.
+func (b *Basis) whyLacking(item evidence.Item) string {
+	text := "the check " + item.Check + " has examined nothing: "
+	switch {
+	case item.What == evidence.Commits:
+		return text + "no client has committed a change. See whether they reach the database"
+	case item.What != evidence.Reads:
+		return text + "all its calls of Examined add up to 0"
+	case b.Operations == 0:
+		return text + "the history is empty. Give the Workload a Store, or let clients record their operations with Invoke"
+	default:
+		return text + "no read returned what a write had written. " +
+			"See whether writes succeed, and whether reads follow them on the same keys"
+	}
+}
+
+// errorHint returns a line with the most common error of the clients, or "".
+func (b *Basis) errorHint() string {
+	common := b.Evidence.CommonError()
+	if common == "" {
+		return ""
+	}
+	return "\n  The most common error of the clients was in " + common
+}
+
+// FactsOf returns the facts of a single run that holds.
+func FactsOf(r *scenarios.Result) *Facts {
+	return &Facts{Runs: 1, Basis: basisOf(r), Plan: r.Config.Plan}
 }
 
 // Alone gives a run that holds the verdict of a hunt with only this run. It is for a run that a user has asked for.
@@ -74,8 +117,7 @@ func Alone(r *scenarios.Result) {
 	if r.Verdict != checkers.Holds {
 		return
 	}
-	facts := Facts{Runs: 1, Basis: basisOf(r), Plan: r.Config.Plan}
-	verdict, why := facts.Verdict()
+	verdict, why := FactsOf(r).Verdict()
 	if verdict == checkers.Unknown {
 		friend.Of(r).SetUnknown(why)
 	}

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -34,6 +36,12 @@ type Basis struct {
 	Answered   uint64 `json:"answered,omitempty"` // operations whose outcome is known
 	Failed     uint64 `json:"failed,omitempty"`   // those of them that had no effect
 	Matches
+
+	// Tried counts the operations that began in the fault phase of a run with faults, and Survived those that succeeded in it.
+	Tried    uint64 `json:"tried,omitempty"`
+	Survived uint64 `json:"survived,omitempty"`
+
+	Evidence evidence.Evidence `json:"evidence,omitzero"`
 }
 
 // Add adds the basis of other runs.
@@ -42,17 +50,48 @@ func (b *Basis) Add(other *Basis) {
 	b.Operations += other.Operations
 	b.Answered += other.Answered
 	b.Failed += other.Failed
+	b.Tried += other.Tried
+	b.Survived += other.Survived
+	b.Evidence.Add(&other.Evidence)
 	b.Matches.add(&other.Matches)
 }
 
 func basisOf(r *scenarios.Result) Basis {
-	b := Basis{Operations: uint64(r.Operations), Answered: uint64(r.Answered), Matches: matchesOf(r)}
-	for _, op := range r.World.History().Operations() {
+	var faultsEnd time.Duration
+	if len(r.Plan) > 0 {
+		faultsEnd = friend.Of(r).Span()
+	}
+	b := countOperations(r.World.History(), faultsEnd)
+	b.Matches = matchesOf(r)
+	b.Evidence = friend.Of(r).Evidence()
+	return b
+}
+
+func countOperations(h *history.History, faultsEnd time.Duration) Basis {
+	b := Basis{Operations: uint64(h.Len())}
+	for _, op := range h.Operations() {
+		if op.Outcome != history.Unknown {
+			b.Answered++
+		}
 		if op.Outcome == history.Failed {
 			b.Failed++
 		}
+		if op.Call >= faultsEnd {
+			continue
+		}
+		b.Tried++
+		if op.Outcome == history.OK && op.Return <= faultsEnd {
+			b.Survived++
+		}
 	}
 	return b
+}
+
+// TallyOfWorld returns the tally of a world that a test has run by itself, without a scenario.
+func TallyOfWorld(w *sim.World) Tally {
+	t := Tally{Runs: 1, Basis: countOperations(w.History(), 0), Counts: w.Counts(), Situations: w.Situations()}
+	t.Evidence = friend.Of(w).Evidence()
+	return t
 }
 
 // TallyOf returns the tally of one run, without a digest: that depends on its place in a hunt.
@@ -70,8 +109,11 @@ func TallyOf(r *scenarios.Result) Tally {
 	return t
 }
 
-// Add adds the tally of other runs. The maps of t must not be nil.
+// Add adds the tally of other runs.
 func (t *Tally) Add(other *Tally) {
+	if t.Injected == nil {
+		t.Injected, t.Missed = make(map[string]int), make(map[string]int)
+	}
 	t.Runs += other.Runs
 	t.Basis.Add(&other.Basis)
 	t.Digest ^= other.Digest

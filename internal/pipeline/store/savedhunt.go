@@ -34,6 +34,7 @@ type SavedHunt struct {
 	Unknown   []uint64 // seeds whose verdict is unknown
 	Undecided string   // why the first of them is
 	Basis     judge.Basis
+	Covered   judge.Tally       // of the sessions that came to their last checkpoint
 	MadeBy    map[string]uint64 // the number of runs by the hash of the program; version 1 has only ""
 	Mixed     bool              // see [scenarios.Config.Mixed]: a hunt goes on with the default profile that it began with
 
@@ -68,6 +69,8 @@ type resultLine struct {
 	Runs        *uint64 `json:"runs,omitempty"`    // total number so far
 	Program     string  `json:"program,omitempty"` // that made the runs since the line before; version 1 has none
 	judge.Basis         // of all runs so far
+
+	Session *judge.Tally `json:"session,omitempty"` // of the runs since the hunt was last opened
 }
 
 // OpenHunt opens the saved hunt in dir, or creates it. It returns an error if dir has a different hunt, or if another
@@ -172,6 +175,9 @@ func (s *SavedHunt) read(results io.Reader, h *HuntSpec) (counted int64, err err
 			s.MadeBy[r.Program] += *r.Runs - min(s.Runs, *r.Runs)
 			s.Runs, s.Failures, s.Unknown, counted = *r.Runs, failures, unknown, read
 			s.Basis, s.Undecided = r.Basis, undecided
+			if r.Session != nil {
+				s.Covered.Add(r.Session)
+			}
 		default:
 			return 0, fmt.Errorf(`line %d: want a "failure" with violations, "unknown", or "runs"`, line)
 		}
@@ -199,10 +205,14 @@ func (s *SavedHunt) AddUnknown(seed uint64, why string) {
 	s.write(resultLine{Unknown: &seed, Reason: why})
 }
 
-// Checkpoint records the runs that a program has made since the hunt was opened, and their basis.
-func (s *SavedHunt) Checkpoint(program string, runs uint64, basis *judge.Basis) {
-	line := resultLine{Runs: new(s.Runs + runs), Program: program, Basis: s.Basis}
-	line.Basis.Add(basis)
+// Checkpoint records the runs that a program has made since the hunt was opened. Their situations and faults take too much
+// room for a line that is written each second, so only the last checkpoint has those.
+func (s *SavedHunt) Checkpoint(program string, made *judge.Tally, last bool) {
+	line := resultLine{Runs: new(s.Runs + made.Runs), Program: program, Basis: s.Basis}
+	line.Basis.Add(&made.Basis)
+	if last {
+		line.Session = made
+	}
 	s.write(line)
 }
 

@@ -205,7 +205,7 @@ func TestStrategiesSayWhatTheyCouldNotDo(t *testing.T) {
 func TestHuntInWhichEveryOperationFailsIsUnknown(t *testing.T) {
 	refusing := scenarios.New("refusing", func(w *sim.World) scenarios.Setup {
 		w.Go("client", func(p *sim.Process) { p.Invoke("ping").Failed() })
-		return scenarios.Setup{}
+		return scenarios.Setup{Faults: "calm"}
 	})
 	if report := run(t, explore.Hunt{Scenario: refusing, Seeds: 2}); !strings.Contains(report.Reason(),
 		"ever succeeded") {

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
@@ -45,6 +47,8 @@ type Report struct {
 	plan         faults.Plan // that the hunt was given
 	entries      []string    // the same as text
 	earlier      judge.Basis // of the runs before the hunt was resumed
+	covered      judge.Tally // by those runs
+	general      bool        // as in [judge.Facts]
 	before       uint64      // those of Runs that others had made before this hunt joined them
 	began, ended time.Time
 	confirmed    *executor.Outcome // of the first failure, if that has been repeated
@@ -64,6 +68,7 @@ func newReport(h Hunt) *Report {
 		Scenario: h.Scenario.ID, Mistake: h.Config.Mistake, From: h.From, Wanted: h.Seeds, Strategy: h.Strategy,
 		Tally:  judge.Tally{Injected: make(map[string]int), Missed: make(map[string]int)},
 		ignore: h.Ignore, plan: h.Config.Plan, entries: runspec.Texts(h.Config.Plan), began: time.Now(),
+		general: friend.Of(h.Scenario).General(),
 	}
 }
 
@@ -128,28 +133,33 @@ func (r *Report) finish(ctx context.Context) {
 	r.Interrupted = len(r.Failures) == 0 && errors.Is(ctx.Err(), context.Canceled) && (r.Wanted == 0 || r.Runs < r.Wanted)
 }
 
-// Judge returns the verdict over all runs, and the reason if it is unknown.
-func (r *Report) Judge() (checkers.Verdict, reason.Reason) {
-	facts := judge.Facts{
+// Facts returns what the judge needs to know of all runs.
+func (r *Report) Facts() *judge.Facts {
+	facts := &judge.Facts{
 		Runs: r.Earlier + r.Runs, Failures: len(r.Failures), Basis: r.earlier, Plan: r.plan,
-		Interrupted: r.Interrupted, Doubt: r.doubt,
+		Interrupted: r.Interrupted, Doubt: r.doubt, General: r.general,
 	}
 	if len(r.Unknown) > 0 { // version 1 of a saved hunt has such seeds without a reason
 		facts.Unknown = cmp.Or(r.undecided, reason.New(reason.Undecided, "an earlier session could not decide it"))
 	}
 	facts.Basis.Add(&r.Basis)
-	return facts.Verdict()
+	facts.Covered.Add(&r.covered)
+	facts.Covered.Add(&r.Tally)
+	if r.Strategy == "replay" { // a shrunk run is only meant to show its own failure
+		facts.Basis.Evidence, facts.General = evidence.Evidence{}, true
+	}
+	return facts
 }
 
-// Verdict returns only the verdict.
+// Verdict returns the verdict over all runs.
 func (r *Report) Verdict() checkers.Verdict {
-	verdict, _ := r.Judge()
+	verdict, _ := r.Facts().Verdict()
 	return verdict
 }
 
-// Reason returns only the text of the reason, or "".
+// Reason returns why it is unknown, or "".
 func (r *Report) Reason() string {
-	_, why := r.Judge()
+	_, why := r.Facts().Verdict()
 	return why.Text
 }
 

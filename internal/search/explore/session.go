@@ -131,7 +131,7 @@ func (s *Session) addEarlier(r *Report, h *Hunt) *Report {
 	if len(s.Failures) > 0 {
 		r.confirmed = nil // it is no longer the first
 	}
-	r.Earlier, r.earlier = s.Runs, s.Basis
+	r.Earlier, r.earlier, r.covered = s.Runs, s.Basis, s.Covered
 	r.earlier.Add(&s.again)
 	r.Failures = slices.Concat(s.Failures, r.Failures)
 	r.Unknown = slices.Concat(s.Unknown, r.Unknown)
@@ -168,7 +168,7 @@ func (s *Session) save(r *Report, interval time.Duration) {
 		s.AddUnknown(r.Unknown[s.unknown], why)
 	}
 	if time.Since(s.saved) >= interval {
-		s.Checkpoint(s.program, r.Runs, &r.Basis)
+		s.Checkpoint(s.program, &r.Tally, interval == 0)
 		s.saved = time.Now()
 	}
 }

@@ -60,6 +60,10 @@ func inBothOrders(ctx context.Context, r *history.Recording, q *Question, limit 
 	if j.Verdict == checkers.Holds && !slices.ContainsFunc(r.History.Operations(), answered) {
 		j.Verdict, j.Strongest, j.Summary = checkers.Unknown, nil, "none of which succeeded: there is nothing to check"
 	}
+	if j.Verdict == checkers.Holds && nothingWritten(r.History) {
+		j.Verdict, j.Strongest = checkers.Unknown, nil
+		j.Summary = "but no update succeeded, and no read saw one: there is nothing to check"
+	}
 	if r.ByTime == nil || j.Verdict == checkers.Unknown {
 		return j, nil
 	}
@@ -82,6 +86,18 @@ func inBothOrders(ctx context.Context, r *history.Recording, q *Question, limit 
 			"the times (%s). Sort the events by :time, or remove the times if they are of different clocks",
 			j.Verdict, other.Verdict, proof.Message)
 	}
+}
+
+// nothingWritten reports whether a history can't be told from that of a system which refuses every update.
+func nothingWritten(h *history.History) bool {
+	tried, succeeded := friend.Of(h).Updates()
+	if !tried || succeeded {
+		return false
+	}
+	for range friend.Of(h).Telling(false) {
+		return false
+	}
+	return true
 }
 
 // A limit is a budget of real time that began at some moment.

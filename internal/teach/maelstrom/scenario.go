@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers/isolation"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -43,7 +44,7 @@ func Scenario(parameters scenarios.Values) (*scenarios.Scenario, error) {
 	// A share of fewer operations would say something else, so shrinking only leaves out those that succeed.
 	operations := scenarios.Int("operations", "", 300, 0, MaxOperations)
 	operations.Size = fixed.availability == 0 || fixed.availability == 1
-	return &scenarios.Scenario{
+	s := &scenarios.Scenario{
 		ID:      ID,
 		Summary: "a program that speaks Maelstrom's protocol",
 		Parameters: []scenarios.Parameter{
@@ -67,7 +68,9 @@ func Scenario(parameters scenarios.Values) (*scenarios.Scenario, error) {
 		Build: func(w *sim.World, values scenarios.Values, _ string) scenarios.Setup {
 			return newCluster(w, values, fixed).setup()
 		},
-	}, nil
+	}
+	friend.Of(s).SetGeneral()
+	return s, nil
 }
 
 // fixed has the parameters that are free text.

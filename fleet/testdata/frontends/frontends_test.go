@@ -1,0 +1,94 @@
+// This test binary gives the world that $WORLD names to each front end. With a command as its argument it is the command.
+package frontends
+
+import (
+	"os"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"seedbed.example/checkers"
+	"seedbed.example/cli"
+	_ "seedbed.example/fleet"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+	"seedbed.example/simtest"
+)
+
+var variant = os.Getenv("WORLD")
+
+func TestMain(m *testing.M) {
+	if !strings.HasPrefix(os.Args[1], "-") {
+		cli.Main(scenarios.New("world", world))
+		return
+	}
+	m.Run()
+}
+
+func TestRun(t *testing.T)   { simtest.Run(t, 100, world) }
+func FuzzWorld(f *testing.F) { simtest.Fuzz(f, world) }
+
+func TestRapid(t *testing.T) {
+	simtest.Rapid(t, func(rt *rapid.T, w *sim.World) {
+		check := world(w).Check
+		w.RunFor(time.Second)
+		if check == nil {
+			return
+		}
+		if verdict, found := check(); verdict == checkers.Violated {
+			rt.Fatal(found[0].Checker + ": " + found[0].Message)
+		}
+	})
+}
+
+func world(w *sim.World) scenarios.Setup {
+	w.Go("client", client)
+	setup := scenarios.Setup{Faults: "calm", Check: scenarios.Linearizable(w, "register")}
+	counts := map[string]int{"own check with evidence": 2, "own check without": 0}
+	if n, own := counts[variant]; own {
+		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
+			w.Examined("orders were paid", n)
+			return checkers.Holds, nil
+		}
+	}
+	switch variant {
+	case "no check":
+		setup.Check = nil
+	case "check that does not count":
+		setup.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.Holds, nil }
+	case "situation that never occurs":
+		w.Sometimes("pigs fly", false)
+	}
+	return setup
+}
+
+// client writes and reads a register, which is a variable of its own.
+func client(p *sim.Process) {
+	if variant == "empty history" {
+		return
+	}
+	var register history.Output
+	for i := range 3 {
+		value := strconv.Itoa(i)
+		write := p.Invoke(history.Input{F: history.Write, Value: value})
+		switch variant {
+		case "writes refused":
+			write.Failed()
+		case "no answers":
+			write.Unknown()
+			continue
+		case "writes lost":
+			write.OK(history.Output{})
+		default:
+			register = history.Output{Value: value, Found: true}
+			write.OK(history.Output{})
+		}
+		if variant != "no reads" {
+			p.Invoke(history.Input{F: history.Read}).OK(register)
+		}
+	}
+}

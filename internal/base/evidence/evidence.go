@@ -1,0 +1,174 @@
+// Package evidence counts what the checks of runs have examined. A check that finds nothing wrong holds only by that.
+package evidence
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"seedbed.example/internal/base/prose"
+)
+
+// Evidence is that of one run or of many. Its lists are sorted, so it adds up in any order.
+type Evidence struct {
+	Items []Item `json:"items,omitempty"`
+
+	// Errors are a sample of those that clients got in runs that lack evidence, and likely the cause.
+	Errors []Error `json:"errors,omitempty"`
+
+	// Flaws are mistakes in a set-up that leave it without meaning, and Omissions what it leaves out, perhaps on purpose.
+	Flaws     []string `json:"flaws,omitempty"`
+	Omissions []string `json:"omissions,omitempty"`
+}
+
+// An Item counts one kind of thing that was examined, or excused.
+type Item struct {
+	Check        string `json:"check,omitempty"`        // the check that does not hold if all its items count 0; none for other items
+	What         string `json:"what"`                   // the words that follow the count, such as "reads returned a written value"
+	Count        uint64 `json:"count"`                  // in all runs together
+	AfterFault   uint64 `json:"afterFault,omitempty"`   // how many of them came after the first fault of their run had begun
+	AfterRestart uint64 `json:"afterRestart,omitempty"` // and how many after a server had been started again
+}
+
+// The values of [Item.What] that Seedbed itself counts.
+const (
+	Reads             = "reads returned a written value"
+	Answers           = "other answers depended on earlier operations"
+	Assertions        = "assertions were evaluated"
+	Commits           = "commits were checked"
+	Comparisons       = "reports of replicas were compared"
+	OwnChecks         = "runs passed a Setup.Check that does not say what it has examined"
+	ExcusedPanics     = "panics were excused by faults of the disk"
+	ExcusedAssertions = "failed assertions were excused by faults of the disk"
+)
+
+var singular = map[string]string{
+	Reads:             "read returned a written value",
+	Answers:           "other answer depended on earlier operations",
+	Assertions:        "assertion was evaluated",
+	Commits:           "commit was checked",
+	Comparisons:       "report of a replica was compared",
+	OwnChecks:         "run passed a Setup.Check that does not say what it has examined",
+	ExcusedPanics:     "panic was excused by faults of the disk",
+	ExcusedAssertions: "failed assertion was excused by faults of the disk",
+}
+
+// String returns a clause such as "1,204 reads returned a written value (980 after a fault, 310 after a restart)".
+func (i Item) String() string {
+	what := i.What
+	if i.Count == 1 {
+		what = cmp.Or(singular[what], what)
+	}
+	text := prose.Large(i.Count) + " " + what
+	switch {
+	case i.Excused():
+		return text
+	case i.AfterFault == 0:
+		return text + " (none after a fault)"
+	default:
+		return fmt.Sprintf("%s (%s after a fault, %s after a restart)",
+			text, prose.Large(i.AfterFault), prose.Large(i.AfterRestart))
+	}
+}
+
+// Excused reports whether the item counts failures that were no violations.
+func (i Item) Excused() bool { return i.What == ExcusedPanics || i.What == ExcusedAssertions }
+
+// An Error is what an operation of a client has returned, and how often.
+type Error struct {
+	Text  string `json:"text"`
+	Count uint64 `json:"count"`
+}
+
+// mostErrors bounds the memory of a hunt whose errors all differ.
+const mostErrors = 16
+
+// Add adds other evidence. It changes no memory that a copy of e shares.
+func (e *Evidence) Add(other *Evidence) {
+	e.Items, e.Errors = slices.Clone(e.Items), slices.Clone(e.Errors)
+	for _, item := range other.Items {
+		e.AddItem(item)
+	}
+	for _, err := range other.Errors {
+		e.AddError(err)
+	}
+	e.Flaws = union(e.Flaws, other.Flaws)
+	e.Omissions = union(e.Omissions, other.Omissions)
+}
+
+func union(a, b []string) []string {
+	all := slices.Concat(a, b)
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// AddItem adds the counts of an item. One that counts 0 declares its check.
+func (e *Evidence) AddItem(item Item) {
+	at, known := slices.BinarySearchFunc(e.Items, item, func(a, b Item) int {
+		return cmp.Or(cmp.Compare(b.Check, a.Check), cmp.Compare(b.What, a.What)) // those without a check come last
+	})
+	if !known {
+		e.Items = slices.Insert(e.Items, at, item)
+		return
+	}
+	sum := &e.Items[at]
+	sum.Count += item.Count
+	sum.AfterFault += item.AfterFault
+	sum.AfterRestart += item.AfterRestart
+}
+
+// AddError counts an error. Those that differ only in numbers of four or more digits, such as ports, count as one.
+func (e *Evidence) AddError(err Error) {
+	shape := longNumber.ReplaceAllString(err.Text, "")
+	at, known := slices.BinarySearchFunc(e.Errors, shape, func(other Error, shape string) int {
+		return cmp.Compare(longNumber.ReplaceAllString(other.Text, ""), shape)
+	})
+	if known {
+		e.Errors[at].Count += err.Count
+		e.Errors[at].Text = min(e.Errors[at].Text, err.Text)
+	} else if len(e.Errors) < mostErrors {
+		e.Errors = slices.Insert(e.Errors, at, err)
+	}
+}
+
+var longNumber = regexp.MustCompile(`\d{4,}`)
+
+// Lacking returns the items of the checks that have examined nothing.
+func (e *Evidence) Lacking() []Item {
+	var lacking []Item
+	for _, item := range e.Items {
+		supports := func(other Item) bool { return other.Check == item.Check && other.Count > 0 }
+		if item.Check != "" && !slices.ContainsFunc(e.Items, supports) {
+			lacking = append(lacking, item)
+		}
+	}
+	return lacking
+}
+
+// CommonError returns the error that clients got most often, or "".
+func (e *Evidence) CommonError() string {
+	if len(e.Errors) == 0 {
+		return ""
+	}
+	return slices.MaxFunc(e.Errors, func(a, b Error) int { return cmp.Compare(a.Count, b.Count) }).Text
+}
+
+// Summary says in one line what runs that hold have shown.
+func (e *Evidence) Summary() string {
+	var examined, excused []string
+	for _, item := range e.Items {
+		switch {
+		case item.Count == 0:
+		case item.Excused():
+			excused = append(excused, item.String())
+		default:
+			examined = append(examined, item.String())
+		}
+	}
+	if len(examined) == 0 {
+		examined = []string{"only that the system kept running, since no check or assertion was evaluated"}
+	}
+	return strings.Join(slices.Concat(examined, excused), "; ")
+}

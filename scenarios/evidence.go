@@ -1,0 +1,66 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim/history"
+)
+
+// evidence returns what the run has examined, and what its setup kept it from examining.
+func (r *run) evidence() evidence.Evidence {
+	w, s := friend.Of(r.world), &r.setup
+	all := w.Evidence()
+	counts := slices.ContainsFunc(all.Items, func(item evidence.Item) bool { return item.Check != "" })
+	if r.checked && !counts && len(w.Violations()) == 0 {
+		w.Count("", evidence.OwnChecks, 1)
+		all = w.Evidence()
+	}
+
+	l := &s.Workload
+	if !l.used() && l.Clients+l.Operations+l.Keys+len(l.Functions) > 0 {
+		all.Flaws = append(all.Flaws, "the Workload has neither Store nor Client, so it sent no operation: set one of them")
+	}
+	if len(r.servers) == 0 && r.wantsFaults && s.Faults != "calm" {
+		all.Flaws = append(all.Flaws,
+			`no fault was injected: the world has no server. Add one with AddNode or Serve, or set Faults: "calm"`)
+	}
+	if l.Store != nil && s.Check == nil {
+		all.Omissions = append(all.Omissions, "the answers of the store, because the Setup has no Check")
+	}
+
+	// Errors are normal under faults, and their texts are worth making only if they may have to explain something.
+	if r.clients != nil && (len(all.Lacking()) > 0 || !r.succeededUnderFaults()) {
+		for _, e := range r.clients.errors {
+			all.AddError(evidence.Error{Text: e.String(), Count: 1})
+		}
+	}
+	return all
+}
+
+// succeededUnderFaults reports whether an operation has succeeded in the fault phase.
+func (r *run) succeededUnderFaults() bool {
+	return slices.ContainsFunc(r.world.History().Operations(), func(op history.Operation) bool {
+		return op.Outcome == history.OK && op.Return <= r.setup.Span
+	})
+}
+
+// A clientError is what a [Store] has returned for an operation.
+type clientError struct {
+	function history.Function
+	err      error
+}
+
+func (e clientError) String() string {
+	return fmt.Sprintf("%v: %.300q", e.function, fmt.Sprint(e.err))
+}
+
+// noteError keeps the first errors of a run. Err may be nil.
+func (l *clients) noteError(in history.Input, err error) {
+	const sample = 16
+	if err != nil && len(l.errors) < sample {
+		l.errors = append(l.errors, clientError{in.F, err})
+	}
+}

@@ -1,0 +1,110 @@
+package sim
+
+import (
+	"fmt"
+	"strconv"
+
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim/history"
+)
+
+// Examined says that a check of the test has examined n more things. What has the words that follow their number:
+//
+//	w.Examined("paid orders were compared with the ledger", len(paid))
+//
+// A test that passes prints the sum of all its runs. If that is 0, the check has tested nothing, and the verdict is
+// unknown. For a check that may never be reached, also call Examined with 0 when the world is built.
+func (w *World) Examined(what string, n int) {
+	if what == "" || n < 0 {
+		panic(fmt.Sprintf("sim: Examined(%q, %d): want words that say what was examined, and a number from 0", what, n))
+	}
+	friend.Of(w).Count(strconv.Quote(what), what, uint64(n))
+}
+
+// examination is what the checks of a world have examined so far.
+type examination struct {
+	evidence.Evidence
+	assertions               uint64 // apart from the items, since there may be one for each event
+	firstFault, firstRestart mark
+}
+
+// A mark divides what a run has examined into before and after.
+type mark struct {
+	passed     bool
+	operations int // that had been invoked by then
+	assertions uint64
+}
+
+// passMark sets a mark, unless it has been passed before.
+func (w *World) passMark(m *mark) {
+	if !m.passed {
+		*m = mark{passed: true, operations: w.history.Len(), assertions: w.examined.assertions}
+	}
+}
+
+// after returns n if the mark has been passed, and otherwise 0.
+func (m *mark) after(n uint64) uint64 {
+	if m.passed {
+		return n
+	}
+	return 0
+}
+
+// countAssertion may be called by the goroutines of machines. They run one at a time, which the detector can't know.
+//
+//go:norace
+func (w *World) countAssertion() { w.examined.assertions++ }
+
+// Count adds n things that were examined or excused now to an [evidence.Item].
+func (w friendWorld) Count(check, what string, n uint64) {
+	x := &w.examined
+	x.AddItem(evidence.Item{
+		Check: check, What: what, Count: n, AfterFault: x.firstFault.after(n), AfterRestart: x.firstRestart.after(n),
+	})
+}
+
+// Evidence returns what the checks of the world have examined.
+func (w friendWorld) Evidence() evidence.Evidence {
+	x := &w.examined
+	var all evidence.Evidence
+	all.Add(&x.Evidence)
+	if x.assertions > 0 {
+		all.AddItem(evidence.Item{
+			What:         evidence.Assertions,
+			Count:        x.assertions,
+			AfterFault:   x.firstFault.after(x.assertions - x.firstFault.assertions),
+			AfterRestart: x.firstRestart.after(x.assertions - x.firstRestart.assertions),
+		})
+	}
+	w.addAnswers(&all)
+	return all
+}
+
+// addAnswers adds the evidence in the history, if a built-in check has examined that.
+func (w *World) addAnswers(all *evidence.Evidence) {
+	h, x := friend.Of(&w.history), &w.examined
+	check := h.Check()
+	if check.Name == "" {
+		return
+	}
+	reads := evidence.Item{Check: check.Name, What: evidence.Reads}
+	others := evidence.Item{Check: check.Name, What: evidence.Answers}
+	for i := range h.Telling(check.Preloaded) {
+		item := &others
+		if in, ok := h.Operations()[i].Input.(history.Input); ok && (in.F == history.Read || in.F == history.Txn) {
+			item = &reads
+		}
+		item.Count++
+		if i >= x.firstFault.operations {
+			item.AfterFault += x.firstFault.after(1)
+		}
+		if i >= x.firstRestart.operations {
+			item.AfterRestart += x.firstRestart.after(1)
+		}
+	}
+	all.AddItem(reads)
+	if others.Count > 0 {
+		all.AddItem(others)
+	}
+}

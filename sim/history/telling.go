@@ -1,0 +1,126 @@
+package history
+
+import (
+	"iter"
+	"math"
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+)
+
+// A friendHistory has the methods of a [History] that only packages of this module call: see [friend.Of].
+type friendHistory struct{ *History }
+
+type historyDoor = friend.Door[friendHistory]
+
+func (friendHistory) For(h *History) friendHistory { return friendHistory{h} }
+
+// NoteCheck says that a check of a run has examined the history, so that the run needs evidence from it.
+func (h friendHistory) NoteCheck(c friend.HistoryCheck) { h.check = c }
+
+// Check returns the last such check, or the zero value.
+func (h friendHistory) Check() friend.HistoryCheck { return h.check }
+
+// Telling yields the index of each operation whose answer shows the effect of another one. A system that does nothing at
+// all can give every other answer, so these are what a check of the history rests on. Preloaded says that objects may have
+// values before any operation writes them.
+func (h friendHistory) Telling(preloaded bool) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		u := h.updates()
+		operations := h.Operations()
+		for i := range operations {
+			if u.showIn(&operations[i], preloaded) && !yield(i) {
+				return
+			}
+		}
+	}
+}
+
+// Updates reports whether an operation has tried to change an object, and whether one has succeeded.
+func (h friendHistory) Updates() (tried, succeeded bool) {
+	u := h.updates()
+	return u.tried, u.succeeded != never
+}
+
+// never is a position after all events of a history.
+const never = math.MaxUint64
+
+// updates sums up the operations of a history that change objects. Its numbers are values of [Operation.Invoked].
+type updates struct {
+	tried      bool
+	accumulate bool   // the objects are counters, sets or accounts, which have a value before the first update
+	transfers  bool   // they are accounts
+	succeeded  uint64 // the first that has
+	deleted    uint64 // the first successful delete after that
+}
+
+func (h *History) updates() updates {
+	u := updates{succeeded: never, deleted: never}
+	for _, op := range h.Operations() {
+		in, _ := op.Input.(Input)
+		succeeded := op.Outcome == OK
+		switch in.F {
+		case Read, Dequeue, Drain, Poll, Assign, Subscribe:
+			continue
+		case Delete:
+			if succeeded && u.succeeded != never {
+				u.deleted = min(u.deleted, op.Invoked)
+			}
+			continue
+		case Txn:
+			// Parsing steps is slow, and after the first success they change nothing here.
+			if u.succeeded != never || !hasStep(in.Value, func(s Step) bool { return s.F != Read }) {
+				continue
+			}
+		case CAS, Transfer:
+			out, _ := op.Output.(Output)
+			succeeded = out.Applied
+		}
+		u.tried = true
+		u.transfers = u.transfers || in.F == Deposit || in.F == Transfer
+		u.accumulate = u.accumulate || u.transfers || in.F == Add || in.F == Insert
+		if succeeded {
+			u.succeeded = min(u.succeeded, op.Invoked)
+		}
+	}
+	return u
+}
+
+// showIn reports whether the answer of an operation depends on the updates.
+func (u *updates) showIn(op *Operation, preloaded bool) bool {
+	if op.Outcome != OK {
+		return false
+	}
+	in, knownInput := op.Input.(Input)
+	out, knownOutput := op.Output.(Output)
+	if !knownInput || !knownOutput && op.Output != nil {
+		return true // only the user's model knows what it means
+	}
+	switch in.F {
+	case Read:
+		if u.accumulate {
+			// An update that has timed out shows in a counter or set that is not empty. Accounts never are.
+			empty := !out.Found || out.Value == "0" || out == Elements()
+			return u.succeeded < op.Returned || !empty && !u.transfers
+		}
+		return out.Found && (u.tried || preloaded) || u.deleted < op.Returned
+	case Txn:
+		return hasStep(out.Value, func(s Step) bool { return s.F == Read && s.Found && s.Value != "[]" })
+	case CAS, Transfer:
+		return out.Applied
+	case Propose, Dequeue, Generate:
+		return out.Found
+	case Drain, Poll, SendPoll:
+		return u.succeeded < op.Returned
+	case Acquire:
+		return true
+	default:
+		return out != Output{} // a user's model may let a write return the old value
+	}
+}
+
+// hasStep reports whether a transaction has such a step. One that can't be read has none, and the check says why.
+func hasStep(transaction string, such func(Step) bool) bool {
+	steps, _ := ParseSteps(transaction)
+	return slices.ContainsFunc(steps, such)
+}

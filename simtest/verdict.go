@@ -1,0 +1,97 @@
+package simtest
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/testverdict"
+)
+
+// printHunt fails the test if a hunt has found a failure, or has tested too little. The hunt was
+// late if its time was up before it ended.
+func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
+	t.Helper()
+	if len(r.Failures) > 0 {
+		f := r.Failures[0]
+		t.Run(seedTest(f.Seed), func(t *testing.T) {
+			t.Helper()
+			command := p.commandFor(f.Seed, f.AfterRuns)
+			if r.Stuck {
+				t.Fatalf("%s\n\nRun again: %s", prose.Abridge(f.Violations[0].Message, maxViolationLines), command)
+			}
+			p.fail(t, r.FirstFailure(), fmt.Sprintf("seed %d failed (run %d)", f.Seed, f.AfterRuns), command)
+		})
+	}
+	for _, note := range r.Notes {
+		t.Log(note)
+	}
+	unit := "seeds"
+	if r.Sweep != nil { // all its runs have one seed
+		unit = "runs"
+		t.Logf("sweep: %v", r.Sweep)
+	}
+	if len(r.Failures) > 0 {
+		return
+	}
+	if r.Ignored > 0 {
+		t.Logf("%s that fail as %s says: %d", unit, p.settings.ignoredBy, r.Ignored)
+	}
+	operations := fmt.Sprint(r.Operations, " operations")
+	if r.Answered < r.Operations {
+		operations += fmt.Sprintf(" (%d answered)", r.Answered)
+	}
+	t.Logf("%d %s hold: %s/s, %v simulated, %s, trace hash %v",
+		r.Runs-r.Ignored-uint64(len(r.Unknown)), unit, prose.Rate(r.RunsPerSecond()), r.Simulated.Round(time.Second),
+		operations, r.Digest)
+	if len(r.Unknown) > 0 {
+		t.Errorf("seed %d (the first of %d): unknown: %s\nRun again: %s", r.Unknown[0], len(r.Unknown), r.Reason(), p.commandFor(r.Unknown[0], r.Runs))
+	} else {
+		conclude(t, r.Facts())
+	}
+	if late && r.Runs < r.Wanted && p.settings.length == 0 {
+		t.Errorf("out of time after %d of %d seeds, which held: run fewer seeds, or add -timeout 0", r.Runs, r.Wanted)
+	}
+	p.noteUnusedParameters(t)
+}
+
+// noteUnusedParameters logs those that were set for a workload, if there is none.
+func (p *property) noteUnusedParameters(t testing.TB) {
+	t.Helper()
+	for _, name := range []string{"clients", "operations", "keys"} {
+		if p.noClients.Load() && p.settings.config.Parameters[name] != "" {
+			t.Logf("%s: %s has no effect, because the Setup has no Workload", p.settings.setBy(name), name)
+		}
+	}
+}
+
+// conclude fails the test if the verdict on runs without a failure is unknown, and otherwise logs what they have shown.
+func conclude(t testing.TB, facts *judge.Facts) {
+	t.Helper()
+	verdict, why := facts.Verdict()
+	if verdict == checkers.Unknown {
+		t.Errorf("unknown: %v", why)
+		return
+	}
+	logShown(t, facts)
+}
+
+func logShown(t testing.TB, facts *judge.Facts) {
+	t.Helper()
+	t.Logf("shown: %s", facts.Basis.Evidence.Summary())
+	for _, gap := range facts.NotTested() {
+		t.Logf("not tested: %s", gap)
+	}
+}
+
+// sendVerdict tells the command of Seedbed a verdict, if that has started the test.
+func sendVerdict(t testing.TB, subject string, verdict checkers.Verdict) {
+	t.Helper()
+	if err := testverdict.Send(subject, verdict); err != nil {
+		t.Errorf("the verdict could not be passed on: %v", err)
+	}
+}
