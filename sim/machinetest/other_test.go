@@ -21,9 +21,9 @@ func TestMachinesAreRefusedWhereTheyCannotRun(t *testing.T) {
 			add(w)
 			return scenarios.Setup{Faults: "calm"}
 		}).Run(t.Context(), scenarios.Config{})
-		want := "need Linux on amd64 or arm64, for example in a container, and this is " + runtime.GOOS
-		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: got the error %v, want %q", name, err, want)
+		want := "need Linux on amd64 or arm64, and this is " + runtime.GOOS + "/" + runtime.GOARCH
+		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "docker run") {
+			t.Errorf("%s: got the error %v, want %q and a command for a container", name, err, want)
 		}
 	}
 }
