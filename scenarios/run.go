@@ -120,6 +120,7 @@ func (r *run) prepare(result *Result) error {
 	}
 	w.EndDelays(r.delaysEnd())
 	r.injector = faults.Inject(w, r.servers, result.Plan)
+	r.startSabotage()
 	return nil
 }
 

@@ -53,6 +53,7 @@ type actor struct {
 	status      string // what its method Status has returned last, in a recorded run
 
 	easel // see [sketch.Attach]
+	saboteur
 
 	lookups     lookups     // of its name
 	preemptions preemptions // of its goroutines

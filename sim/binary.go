@@ -94,7 +94,11 @@ func (p *Process) Exec(c Command) error {
 	p.executes = true
 	p.world.addMachine()
 	p.world.check(p.name, &c)
-	return p.exec(&c)
+	err := p.exec(&c)
+	if p.repeatsRequest() {
+		_ = p.exec(&c) // the client goes by the first result
+	}
+	return err
 }
 
 const runAndExec = "sim: a client has called both Run and Exec, but its machine has only one program: use two clients"

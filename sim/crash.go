@@ -12,9 +12,10 @@ import (
 func (w *World) boot(a *actor) {
 	life := a.life()
 	w.At(a.busyUntil, func() {
-		if a.state == up || a.life() != life {
+		if a.state == up || a.life() != life || a.retired {
 			return
 		}
+		a.beforeBoot()
 		if a.program != nil { // the new process gets its kernel
 			a.lives.previous, a.program = a.program, nil
 		}

@@ -131,6 +131,9 @@ func (p *Process) Run(f func()) {
 	}
 	p.world.addMachine()
 	p.startProgram().call(f)
+	if p.repeatsRequest() {
+		p.startProgram().call(f)
+	}
 }
 
 // A program runs on the machine of a node or process.

@@ -189,6 +189,14 @@ const waitingForMessage = "Receive"
 // to the address that m came from. It returns [ErrTimeout] if there is no reply
 // within timeout on the process's monotonic clock.
 func (p *Process) Call(to NodeID, m Message, timeout time.Duration) (Message, error) {
+	answer, err := p.call(to, m, timeout)
+	if p.repeatsRequest() {
+		_, _ = p.call(to, m, timeout) // the client goes by the first answer
+	}
+	return answer, err
+}
+
+func (p *Process) call(to NodeID, m Message, timeout time.Duration) (Message, error) {
 	p.ports++
 	p.port = p.ports
 	p.send(p.id.WithPort(p.port), to, m)

@@ -65,6 +65,8 @@
 //	SEEDBED_POSTGRES=DIR     use the programs of PostgreSQL in this directory, for package postgres
 //	SEEDBED_DEBUG=api1       open Delve on the last start of this Program in the first failure, or in the run of
 //	                         SEEDBED_SEED; api1:2 is its second start
+//	SEEDBED_SABOTAGE=all     after the test has passed, say whether it would notice wiped disks, requests that take
+//	                         effect twice, an old disk, or servers that stay down; or some of wipe,twice,olddisk,down
 //	SEEDBED_HUNTS=30         measure instead how many runs and how much time it takes to find a failure: hunt
 //	                         this many times, each time from another first seed
 //	SEEDBED_DOCTOR=100       check instead that each of this many seeds gives the same run every time

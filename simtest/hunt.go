@@ -43,6 +43,9 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 		t.Fatal(withKnownNames(err))
 	}
 	p.printHunt(t, report, ctx.Err() != nil)
+
+	h.Seeds = report.Runs // also if the time has limited them
+	p.sabotage(t, h)
 }
 
 // shared makes the runs of a hunt together with the processes on other machines that run the same test. The report has

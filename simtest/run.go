@@ -76,6 +76,9 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	case p.runSaved(t):
 		p.hunt(t, seeds)
 	}
+	if t.Failed() && len(settings.sabotage) > 0 {
+		inform(t, "no sabotage was tried, since the test fails without it")
+	}
 }
 
 // A property is a test's world as a scenario.
@@ -151,6 +154,7 @@ func (p *property) runOne(t *testing.T) {
 			seed, result.Counts.Events, result.Operations, result.Simulated, result.Hash)
 		logShown(t, judge.FactsOf(result))
 		p.debug(t, config)
+		p.sabotageSeed(t, seed)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/base/variables"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/strategy"
@@ -30,6 +31,7 @@ const (
 	ignoreVariable    = "SEEDBED_IGNORE"
 	fleetVariable     = "SEEDBED_FLEET"
 	huntsVariable     = "SEEDBED_HUNTS"
+	sabotageVariable  = "SEEDBED_SABOTAGE"
 	doctorVariable    = doctor.SeedsVariable
 	doctorOutVariable = doctor.OutVariable
 	traceVariable     = "SEEDBED_TRACE"
@@ -53,6 +55,7 @@ type settings struct {
 	doctor    uint64           // number of seeds to check for determinism instead; 0 if not set
 	doctorOut string           // file for the results of that
 	debug     string           // the program to debug in the first failure; "" for none
+	sabotage  []sabotage.Kind  // with which to repeat the runs of a test that passes
 
 	// These are set by addOptions, which also adds the options to config, strategy and ignore.
 	strategyText string         // the value of the variable alone, for commands
@@ -119,6 +122,17 @@ func readSettings(getenv func(string) string) (settings, error) {
 	if text := getenv(ignoreVariable); text != "" {
 		if s.ignore, err = regexp.Compile(text); err != nil {
 			bad = append(bad, fmt.Errorf("%s: %w", ignoreVariable, err))
+		}
+	}
+	if text := getenv(sabotageVariable); text != "" {
+		s.sabotage, err = sabotage.Parse(text)
+		if err != nil {
+			bad = append(bad, fmt.Errorf("%s=%s: %w", sabotageVariable, text, err))
+		}
+		for _, other := range []string{doctorVariable, huntsVariable, fleetVariable} {
+			if getenv(other) != "" {
+				bad = append(bad, fmt.Errorf("%s and %s are both set: unset one of them", sabotageVariable, other))
+			}
 		}
 	}
 	if s.doctorOut = getenv(doctorOutVariable); s.doctorOut != "" && s.doctor == 0 {

@@ -42,6 +42,9 @@ var toys = []testing.InternalTest{
 	{Name: "TestMisspelt", F: func(t *testing.T) { Run(t, 1, misspeltWorld) }},
 	{Name: "TestPanics", F: func(t *testing.T) { Run(t, 1, func(*sim.World) scenarios.Setup { panic("no such thing") }) }},
 	{Name: "TestUnsynced", F: func(t *testing.T) { Run(t, 200, unsyncedWorld) }},
+	{Name: "TestSynced", F: func(t *testing.T) {
+		Run(t, 20, func(w *sim.World) scenarios.Setup { return registerWorld(w, true) })
+	}},
 	{Name: "TestTwoWorlds", F: func(t *testing.T) {
 		Run(t, 20, fairWorld)
 		Run(t, 200, unsyncedWorld)

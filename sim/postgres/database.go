@@ -73,6 +73,19 @@ type friendDatabase struct{ *Database }
 // Transactions implements [friend.Database].
 func (d friendDatabase) Transactions() []*friend.Transaction { return d.transactions }
 
+// Snapshot implements [friend.Database].
+func (d friendDatabase) Snapshot() (restore func()) {
+	d.server.SetClock(friend.Of(d.world).Clock(int(d.id)))
+	restoreRows := d.server.Snapshot()
+	if restoreRows == nil {
+		return nil
+	}
+	return func() {
+		d.endBackends() // a crash leaves that to the next start
+		restoreRows()
+	}
+}
+
 // Close implements [friend.Database].
 func (d friendDatabase) Close() (again bool) {
 	if d.server == nil {

@@ -40,8 +40,10 @@ const (
 	Commits           = "commits were checked"
 	Comparisons       = "reports of replicas were compared"
 	OwnChecks         = "runs passed a Setup.Check that does not say what it has examined"
+	Sabotaged         = "acts of sabotage took effect"
 	ExcusedPanics     = "panics were excused by faults of the disk"
 	ExcusedAssertions = "failed assertions were excused by faults of the disk"
+	ExcusedExits      = "programs that were down after an exit were excused by faults of the disk"
 )
 
 var singular = map[string]string{
@@ -53,6 +55,7 @@ var singular = map[string]string{
 	OwnChecks:         "run passed a Setup.Check that does not say what it has examined",
 	ExcusedPanics:     "panic was excused by faults of the disk",
 	ExcusedAssertions: "failed assertion was excused by faults of the disk",
+	ExcusedExits:      "program that was down after an exit was excused by faults of the disk",
 }
 
 // String returns a clause such as "1,204 reads returned a written value (980 after a fault, 310 after a restart)".
@@ -74,7 +77,9 @@ func (i Item) String() string {
 }
 
 // Excused reports whether the item counts failures that were no violations.
-func (i Item) Excused() bool { return i.What == ExcusedPanics || i.What == ExcusedAssertions }
+func (i Item) Excused() bool {
+	return i.What == ExcusedPanics || i.What == ExcusedAssertions || i.What == ExcusedExits
+}
 
 // An Error is what an operation of a client has returned, and how often.
 type Error struct {
@@ -134,6 +139,16 @@ func (e *Evidence) AddError(err Error) {
 }
 
 var longNumber = regexp.MustCompile(`\d{4,}`)
+
+// Count returns the sum of the items with these words.
+func (e *Evidence) Count(what string) (sum uint64) {
+	for _, item := range e.Items {
+		if item.What == what {
+			sum += item.Count
+		}
+	}
+	return sum
+}
 
 // Lacking returns the items of the checks that have examined nothing.
 func (e *Evidence) Lacking() []Item {

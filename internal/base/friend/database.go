@@ -15,6 +15,9 @@ type Database interface {
 	// ShutDown ends all sessions and refuses new ones.
 	ShutDown() (end func())
 
+	// Snapshot returns a function that puts back the rows that are committed now, while the server is down. It is nil
+	// if they can't be read.
+	Snapshot() (restore func())
 	// Transactions returns those of a recorded run, in the order in which they began.
 	Transactions() []*Transaction
 	// End is called by sim.World.End.

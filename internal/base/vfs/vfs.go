@@ -26,6 +26,9 @@ type Disk interface {
 	Settled() bool
 	// Idle reports whether nothing was ever changed on the disk, or read from it.
 	Idle() bool
+	// Snapshot returns a function that puts the disk back to the files that it has now, as if they had been synced. It may
+	// be called once, while the machine is off.
+	Snapshot() (restore func())
 	// Used returns what the files and directories take.
 	Used() Space
 	// Space returns the size of the disk and what is free, as statfs reports them.

@@ -34,30 +34,17 @@ func (s *Server) saveContents() (err error) {
 	s.SetClock(prepared, 0)
 	c := &contents{verifiers: s.verifiers(), recovery: s.recovery()}
 	s.start = c
-	var sequences, catalog, oids []string
-	for _, row := range s.Ask(`select oid, ` + qualifiedName + `, relkind, oid >= ` + firstUserOID + `
-		from pg_catalog.pg_class where relkind in ('r', 'S') and relpersistence <> 't' order by oid`) {
-		switch oid, name := row[0], row[1]; {
-		case row[3] == "f":
-			catalog = append(catalog, oid)
-		case row[2] == "r":
-			c.tables, oids = append(c.tables, table{oid, name, s.copyOut(name)}), append(oids, oid)
-		default:
-			for _, state := range s.Ask("select last_value, is_called from " + name) {
-				sequences = append(sequences, fmt.Sprintf("(%s, '%s'::int8, '%s'::bool)", oid, state[0], state[1]))
-			}
-		}
-	}
-	if len(sequences) > 0 {
-		c.sequences = "select pg_catalog.count(pg_catalog.setval(o, v, c)) from (values " +
-			strings.Join(sequences, ", ") + ") s (o, v, c);"
+	catalog := c.readRows(s)
+	var oids []string
+	for _, t := range c.tables {
+		oids = append(oids, t.oid)
 	}
 	const changes = `pg_stat_get_tuples_inserted(o) + pg_stat_get_tuples_updated(o) + pg_stat_get_tuples_deleted(o) +
 		pg_stat_get_vacuum_count(o) + pg_stat_get_analyze_count(o)`
 	c.counting = fmt.Sprintf(`select sum(%[1]s) from unnest('{%[2]s}'::oid[]) o; select %[1]s from unnest('{%[3]s}'::oid[]) o`,
 		changes, strings.Join(catalog, ","), strings.Join(oids, ","))
 	// Rows then lie where later runs will find them. If they can't be put back, each run starts the server again.
-	if s.schemaNeedsOwn() || s.reload(c.tables) != nil {
+	if s.schemaNeedsOwn() || c.reload(s, c.tables) != nil {
 		setNeedsOwn(s.key)
 	}
 	if s.adminSession().End(); s.err != nil {
@@ -69,6 +56,29 @@ func (s *Server) saveContents() (err error) {
 	}
 	s.saved, err = s.home.save()
 	return err
+}
+
+// readRows fills in the tables and sequences, and returns the IDs of the tables of the catalog.
+func (c *contents) readRows(s *Server) (catalog []string) {
+	var sequences []string
+	for _, row := range s.Ask(`select oid, ` + qualifiedName + `, relkind, oid >= ` + firstUserOID + `
+		from pg_catalog.pg_class where relkind in ('r', 'S') and relpersistence <> 't' order by oid`) {
+		switch oid, name := row[0], row[1]; {
+		case row[3] == "f":
+			catalog = append(catalog, oid)
+		case row[2] == "r":
+			c.tables = append(c.tables, table{oid, name, s.copyOut(name)})
+		default:
+			for _, state := range s.Ask("select last_value, is_called from " + name) {
+				sequences = append(sequences, fmt.Sprintf("(%s, '%s'::int8, '%s'::bool)", oid, state[0], state[1]))
+			}
+		}
+	}
+	if len(sequences) > 0 {
+		c.sequences = "select pg_catalog.count(pg_catalog.setval(o, v, c)) from (values " +
+			strings.Join(sequences, ", ") + ") s (o, v, c);"
+	}
+	return catalog
 }
 
 func (s *Server) copyOut(table string) (rows []byte) {
@@ -88,8 +98,8 @@ func (s *Server) copyOut(table string) (rows []byte) {
 const portableText = "set local datestyle = iso; set local extra_float_digits = 3; set local intervalstyle = postgres;"
 
 // reload empties some tables and those that refer to them, and puts their rows back. It also sets all sequences.
-func (s *Server) reload(tables []table) error {
-	c, admin := s.start, s.adminSession()
+func (c *contents) reload(s *Server, tables []table) error {
+	admin := s.adminSession()
 	sql := "begin;" + asReplica + portableText + c.sequences
 	var names, filled []string
 	for _, t := range tables {
@@ -157,7 +167,7 @@ func (s *Server) undo() bool {
 			changed = append(changed, t)
 		}
 	}
-	if err := s.reload(changed); err != nil {
+	if err := c.reload(s, changed); err != nil {
 		s.fail(fmt.Errorf("restoring the rows: %w", err))
 	}
 	return true

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"sync/atomic"
 
+	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/base/steer"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/guest/machine"
@@ -25,6 +26,9 @@ type Run struct {
 
 	// Script replaces the operations that clients would draw, unless it is nil.
 	Script *steer.Script
+
+	// Sabotage breaks the run on purpose, unless it is "".
+	Sabotage sabotage.Kind
 
 	// Origin is the same for the runs of one function that builds worlds, which may therefore share what is costly to
 	// prepare, such as a migrated database.

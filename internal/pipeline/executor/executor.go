@@ -14,16 +14,21 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/scenarios"
 )
 
-// An Executor says how the runs of a scenario are made. None of its settings changes a run that ends.
+// An Executor says how the runs of a scenario are made. Only Sabotage changes a run that ends.
 type Executor struct {
 	Scenario   *scenarios.Scenario
 	Workers    int           // concurrent runs of a pool; 0 means one per core
 	StuckAfter time.Duration // real time without an event after which a run is given up; 0 means [DefaultStuckAfter]
+
+	// Sabotage breaks each run on purpose, unless it is "". It is no part of a run's description, so that no such failure
+	// can be saved.
+	Sabotage sabotage.Kind
 
 	// Process returns a command that calls [Serve] with the scenario: see the function [Process]. If it is nil, runs
 	// with machines are made on one core.
@@ -87,6 +92,7 @@ var errGoexit = errors.New("a run ended its goroutine, as t.Fatal and t.FailNow 
 
 // run makes a run in this process, on a goroutine of its own so that the watchdog can leave it behind.
 func (e Executor) run(ctx context.Context, config scenarios.Config, around surroundings.Run) (*scenarios.Result, error) {
+	around.Sabotage = e.Sabotage
 	if around.Watch == nil {
 		around.Watch = new(surroundings.Watch)
 	}

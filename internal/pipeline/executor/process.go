@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
 )
@@ -32,6 +33,8 @@ type job struct {
 	Cover bool // as in [scenarios.Config]
 	Trial bool // see [Executor.StartTrials]
 	Ping  bool // it is no run, and only asks for an answer
+
+	Sabotage sabotage.Kind // as in [Executor]
 }
 
 // canSend reports whether a job and its outcome have all that matters of a run.

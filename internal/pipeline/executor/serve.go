@@ -68,7 +68,8 @@ func (j *job) answer(ctx context.Context, s *scenarios.Scenario) *Outcome {
 	}
 	config := j.Config()
 	config.Cover = j.Cover
-	result, err := Executor{Scenario: s}.Try(ctx, config) // the other process repeats a failure before it reports it
+	// The other process repeats a failure before it reports it.
+	result, err := Executor{Scenario: s, Sabotage: j.Sabotage}.Try(ctx, config)
 	if err != nil {
 		return new(Outcome)
 	}

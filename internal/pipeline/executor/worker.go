@@ -75,7 +75,9 @@ func (w *worker) execute(config scenarios.Config) *Outcome {
 		p.note(runNotSent, "Runs with machines whose choices the strategy records were made on one core.")
 		return w.runHere(config, nil)
 	}
-	sent, err := w.ask(job{RunSpec: runspec.Of(p.executor.Scenario.ID, config), Cover: config.Cover, Trial: p.trials})
+	sent, err := w.ask(job{
+		RunSpec: runspec.Of(p.executor.Scenario.ID, config), Cover: config.Cover, Trial: p.trials, Sabotage: p.executor.Sabotage,
+	})
 	switch {
 	case err != nil:
 		return w.afterLoss(config, err)

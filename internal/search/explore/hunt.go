@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/strategy"
@@ -31,6 +32,7 @@ type Hunt struct {
 	Ignore     *regexp.Regexp   // go on after failures whose violations all match: as "CHECKER: MESSAGE"; nil ignores none
 	Guarded    uint64           // number of first runs with [scenarios.Config.Guard]
 	StuckAfter time.Duration    // as [executor.Executor.StuckAfter]
+	Sabotage   sabotage.Kind    // as [executor.Executor.Sabotage]
 
 	// Enough, unless it is 0, is the real time after which the hunt is done, though not before its first run is.
 	Enough time.Duration
