@@ -85,6 +85,7 @@ func All() []Checker {
 		{"never", "a condition passed to Never is never true"},
 		{"eventually", "a condition passed to Eventually is true at least once in each run that evaluates it"},
 		{"panic", "no node, process or check panics"},
+		{"recovered panic", "no handler of an HTTP or gRPC server panics on a machine, even if the server recovers"},
 		{"event limit", "a run ends before it reaches the limit of events"},
 		{"aliasing", "no message changes after it was sent; detected in guarded runs"},
 	}

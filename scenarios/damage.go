@@ -8,7 +8,7 @@ import (
 )
 
 // aboutCode are the checkers whose violations are bugs whatever the disks have lost.
-var aboutCode = []string{"panic", "event limit", "aliasing"}
+var aboutCode = []string{"panic", "recovered panic", "event limit", "aliasing"}
 
 // excuse returns why a violation may not be a bug: disks have ignored syncs, or the plan has damaged the
 // disks of more servers than the system can lose. Otherwise there is no reason. Profiles draw no such plans.

@@ -70,10 +70,13 @@ func (r *run) awaitStarts(heal func()) {
 // for any other server, so all of them are healed first.
 func (r *run) awaitPrograms() {
 	heal := func() { r.injector.Heal(r.servers) }
-	// A program is right to refuse damaged data, and what Build has imposed on the servers outside the core remains.
-	if len(r.injector.DamagedDisks()) > 0 || r.setup.Heal != nil && len(r.core) < len(r.servers) {
+	// What Build has imposed on the servers outside the core remains.
+	if r.setup.Heal != nil && len(r.core) < len(r.servers) {
 		heal = nil
 	}
+	// A server is right to refuse damaged data. The world knows that of its programs by itself.
+	damaged := func(id sim.NodeID) bool { return slices.Contains(r.injector.DamagedDisks(), id) }
+	r.unstarted = slices.DeleteFunc(r.unstarted, damaged)
 	r.awaitStarts(heal)
 	r.world.AwaitPrograms(r.setup.Bound, heal, r.setup.MayExit...)
 }

@@ -139,6 +139,11 @@ func (p *inChild) Exited(code int) {
 	p.exit(code)
 }
 
+// Recovered implements [child.System].
+func (p *inChild) Recovered(thrown child.Panic) {
+	p.recovered(thrown.Text, thrown.OfRuntime, formatFrames(thrown.Stack))
+}
+
 // Died implements [child.System].
 func (p *inChild) Died(d child.Death) {
 	p.endOutput()
@@ -148,7 +153,7 @@ func (p *inChild) Died(d child.Death) {
 		p.world.cannotRun(fmt.Errorf("the process of %s has ended from outside of the simulation: %s", p.name, d.Text))
 	case d.Race:
 		p.world.Violate("data race", panicFunction(frames), "%s has a data race:\n%s", p.name, d.Text)
-	case p.mayPanic():
+	case p.mayPanic(d.OfRuntime):
 		p.excusePanic(d.Text, frames)
 		return
 	default:

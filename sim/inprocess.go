@@ -6,6 +6,7 @@ package sim
 
 import (
 	"fmt"
+	"runtime"
 	"sync"
 	"syscall"
 	"time"
@@ -27,6 +28,7 @@ func newProgram(a *actor) program {
 	p := &inProcess{linuxProgram: bootKernel(a, a.command())}
 	p.goroutines = machine.Start(p.draw(), p)
 	p.running = machineRunner{p.goroutines}
+	a.world.noteUnseenAssertions()
 	return p
 }
 
@@ -173,10 +175,11 @@ func (p *inProcess) Exit(code int, panicked any) {
 	code &= 0xff // as Linux reports it
 	p.inside(func() {
 		p.endOutput()
+		_, ofRuntime := panicked.(runtime.Error)
 		switch {
 		case panicked == nil && p.process != nil:
 			p.thrown = processPanic{fmt.Sprintf("a function passed to Process.Run has called os.Exit(%d): return instead", code), callers(0)}
-		case panicked != nil && !p.mayPanic():
+		case panicked != nil && !p.mayPanic(ofRuntime):
 			p.thrown = processPanic{panicked, callers(0)}
 		case panicked != nil:
 			p.excusePanic(panicked, handlerFrames(callers(1)))
@@ -185,6 +188,11 @@ func (p *inProcess) Exit(code int, panicked any) {
 		}
 	})
 	machine.Leave()
+}
+
+// Recovered implements [machine.System].
+func (p *inProcess) Recovered(text string, ofRuntime bool) {
+	p.recovered(text, ofRuntime, handlerFrames(callers(1)))
 }
 
 // MayPause implements [machine.System].

@@ -28,7 +28,9 @@ import (
 // exits with a nonzero code, it is started again after [Options.RestartAfter]: see [World.AwaitPrograms].
 //
 // A panic that ends the program is a violation, unless the disk has returned an error since the program
-// started, or is [storage.Simulated.Corrupt]. In these cases the program is started again.
+// started, or is [storage.Simulated.Corrupt]. In these cases the program is started again. Only a corrupt disk excuses
+// an error of the runtime, such as a nil dereference. The same holds for a panic of a handler that an HTTP or gRPC
+// server recovers, whose checker is "recovered panic".
 //
 // The program has the environment and the arguments of the test, without the flags of package testing. If it needs
 // something that it would share with the test, such as a goroutine that init has started, the run ends with the
@@ -154,6 +156,8 @@ type program interface {
 	proceed(what string)
 	// lastOutput returns what it has printed last.
 	lastOutput() *lastLines
+	// missingCalls returns the system calls that it has made, and that the simulated Linux lacks.
+	missingCalls() []string
 	// end ends its process at once, if it still runs. The kernel stays up.
 	end()
 	kill()
@@ -188,10 +192,16 @@ func (w *World) wakeMachines() {
 
 // doubt returns a violation, or why it proves nothing about the programs of machines.
 func (w *World) doubt(v Violation) Violation {
-	if w.machines && !w.ended && v.Checker != string(reason.Unsupported) {
-		if why := machine.Doubt(v.Checker + ": " + v.Message); why != "" {
-			return Violation{Checker: string(reason.Unsupported), Kind: "needs a goroutine of the test", Message: why, At: v.At}
-		}
+	if !w.machines || w.ended || v.Checker == string(reason.Unsupported) {
+		return v
+	}
+	why := machine.Doubt(v.Checker + ": " + v.Message)
+	if why != "" {
+		return Violation{Checker: string(reason.Unsupported), Kind: "needs a goroutine of the test", Message: why, At: v.At}
+	}
+	why = w.blameMissingCall(v)
+	if why != "" {
+		return Violation{Checker: string(reason.Unsupported), Kind: "needs a system call", Message: why, At: v.At}
 	}
 	return v
 }

@@ -47,6 +47,8 @@ type linuxProgram struct {
 	stdout  io.Writer // see Command
 	orphan  bool      // it has sent a packet to a program that has ended
 
+	nearBadDisk bool // it has sent a packet to a server whose disk has failed
+
 	piped *pipedNode // takes its standard output, if it is not nil
 
 	signaled bool // it has been sent a signal from outside
@@ -262,6 +264,7 @@ func (p *linuxProgram) Paused(long int64, stack []runtime.Frame) {
 func (p *linuxProgram) Send(to int, packet any) {
 	p.actor.Send(NodeID(to), packet)
 	p.orphan = p.world.reaches(p.actor, NodeID(to)) || p.orphan
+	p.nearBadDisk = p.nearBadDisk || p.world.actor(NodeID(to)).hurtByDisk()
 }
 
 // NewTimer implements [linux.Host].

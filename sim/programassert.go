@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/assertion"
+	"seedbed.example/internal/guest/machine"
 )
 
 // listenForAssertions serves the file to which the program writes its assertions. The command may be nil.
@@ -27,6 +29,16 @@ func (p *linuxProgram) listenForAssertions(c *Command) {
 		p.kernel.Listen(path, p.readAssertion)
 	}
 }
+
+// noteUnseenAssertions is called when a program starts in this process. If that has the SDK, it has opened its file
+// when the test was initialized, before there was any machine.
+func (w *World) noteUnseenAssertions() {
+	if testHasSDK() {
+		w.examined.Omissions = []string{"assertions of the Antithesis SDK on machines. Only those of a World.Program are checked"}
+	}
+}
+
+var testHasSDK = sync.OnceValue(func() bool { return machine.HasVariable(assertion.Tracker) }) //seedbed:allow it is constant
 
 func (p *linuxProgram) readAssertion(line []byte) {
 	w := p.world
@@ -59,6 +71,7 @@ func (p *linuxProgram) failAssertion(a *assertion.Assertion) {
 	if a.AboutError() && p.hasBadDisk() {
 		p.Log("the assertion %q has failed, which the faults of the disk excuse", a.Message)
 		friend.Of(p.world).Count("", evidence.ExcusedAssertions, 1)
+		p.rearmAssertions(a)
 		return
 	}
 	checker, how := "always", "does not hold"
@@ -70,6 +83,19 @@ func (p *linuxProgram) failAssertion(a *assertion.Assertion) {
 		where += ", " + a.Place
 	}
 	p.violateOnce(checker, a.Message, fmt.Sprintf("%q %s at %s%s", a.Message, how, where, a.Details()))
+}
+
+// rearmAssertions makes the program report the next failure of an assertion that was excused, which may be a real one.
+func (p *linuxProgram) rearmAssertions(excused *assertion.Assertion) {
+	binary, ok := p.program.(*inChild)
+	if !ok {
+		return // the SDK does not work on machines, so other code has written the line
+	}
+	if err := binary.life.RearmAssertions(); err != nil {
+		friend.Of(p.world).Unsupported("assertions",
+			"the faults of the disk excuse that %q has failed at %s, but a later failure would go unseen: %v",
+			excused.Message, p.name, err)
+	}
 }
 
 // violateOnce reports a violation, unless the program has done so earlier in its turn.

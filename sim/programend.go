@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"syscall"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/linux"
 )
@@ -41,6 +40,9 @@ func (p *linuxProgram) end() {
 
 // lastOutput implements program.
 func (p *linuxProgram) lastOutput() *lastLines { return &p.printed }
+
+// missingCalls implements program.
+func (p *linuxProgram) missingCalls() []string { return p.kernel.MissingCalls() }
 
 // exit notes that the program of a server has exited with a code. That takes effect when its turn is over.
 func (p *linuxProgram) exit(code int) {
@@ -77,18 +79,6 @@ func (p *linuxProgram) overdrawn() bool {
 	return true
 }
 
-// mayPanic reports whether a panic is no violation: many programs panic on purpose when their disk fails.
-func (p *linuxProgram) mayPanic() bool { return p.process == nil && p.hasBadDisk() }
-
-// excusePanic makes such a panic an ordinary exit with an error.
-func (p *linuxProgram) excusePanic(value any, frames string) {
-	p.exited = fmt.Errorf("panic: %v\n%s", value, frames)
-	friend.Of(p.world).Count("", evidence.ExcusedPanics, 1)
-}
-
-// hasBadDisk reports whether the disk has returned an error to this process, or may have returned wrong data.
-func (p *linuxProgram) hasBadDisk() bool { return p.failed || p.simulatedDisk().Corrupt() }
-
 var errExitedWell = errors.New("exit status 0")
 
 // settleExit ends the process if it has exited or a signal has killed it. The kernel stays up.
@@ -123,7 +113,10 @@ func (p *linuxProgram) countExit(reason error) {
 	switch {
 	case p.stopping != notStopping, p.signaled && p.kernel.Killed() != nil:
 	case reason != nil:
-		p.lives.fail(p.world, failedExit{at: p.world.now, reason: reason, printed: p.printed, orphan: p.orphan})
+		p.lives.fail(p.world, failedExit{
+			at: p.world.now, reason: reason, printed: p.printed,
+			orphan: p.orphan, nearBadDisk: p.nearBadDisk, missingCalls: p.missingCalls(),
+		})
 	default:
 		p.lives.ended, p.lives.failures = true, 0
 		if _, binary := p.program.(*inChild); binary && p.world.now == 0 && !p.failed && !p.signaled {

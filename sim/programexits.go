@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 )
 
@@ -29,9 +31,26 @@ type lives struct {
 // A failedExit is an exit of a program with an error.
 type failedExit struct {
 	at      time.Duration
+	lasted  time.Duration // since the start
 	reason  error
 	printed lastLines
 	orphan  bool // it has tried to reach a program that had ended, and may need that one
+
+	nearBadDisk  bool     // it has tried to reach a server that a disk has hurt, and may need that one
+	missingCalls []string // the system calls that it has made, and that the simulated Linux lacks
+}
+
+// hurtByDisk reports whether a disk may be the reason why a server does not work: its own has failed or is corrupt, or
+// its program has last exited after it has tried to reach such a server.
+func (a *actor) hurtByDisk() bool {
+	switch {
+	case a.disk != nil && a.disk.Corrupt():
+		return true
+	case a.lives == nil: // the errors of a node's disk are not recorded, but they are why nodes halt
+		return a.disk != nil && a.haltReason != nil
+	default:
+		return a.lives.diskFailed || a.lives.failures > 0 && a.lives.last.nearBadDisk
+	}
 }
 
 func (l *lives) fail(w *World, e failedExit) {
@@ -39,6 +58,7 @@ func (l *lives) fail(w *World, e failedExit) {
 		l.abandoned = l.client != 0 && w.Finished(l.client)
 	}
 	e.orphan = e.orphan || l.abandoned
+	e.lasted = e.at - l.began
 	l.failures++
 	l.last = e
 }
@@ -107,9 +127,11 @@ func (w *World) reaches(from *actor, to NodeID) (gone bool) {
 // the world until the program has stayed up for bound or has ended without an error. If the program exits with an error
 // later than bound after the call, that violates liveness.
 //
-// A program may be right to refuse to start after a disk has failed or is corrupt, or if it lacks a program that has
-// ended or a client that has finished. Those cases are no violation, and neither is any if heal is nil. But each
-// machine has a situation "NAME stays up", as of [World.Sometimes], which shows if that is so in all runs.
+// A program may be right to refuse to start if its disk has failed or is corrupt, or that of a server that it has tried
+// to reach, or if it lacks a program that has ended or a client that has finished. Those cases are no violation, and
+// neither is any if heal is nil. But each machine has a situation "NAME stays up", as of [World.Sometimes], which shows
+// if that is so in all runs. If a program keeps exiting after a system call that the simulated Linux lacks, the run ends
+// with the checker "unsupported".
 //
 // It also violates liveness if a server of [World.Program] exits with 0 at the very beginning of the run, as after
 // printing its usage. The machines in mayExit are not judged at all.
@@ -150,22 +172,26 @@ func (w *World) awaitFirstExit(actors []*actor, bound time.Duration) {
 
 // awaitStarts reports those of the programs that keep exiting after heal.
 func (w *World) awaitStarts(actors []*actor, bound time.Duration, heal func()) {
-	doubtful := func(a *actor) bool {
-		return a.lives != nil && a.lives.failures > 0 && (a.state == down || w.now-a.lives.began < bound)
+	unsettled := func(a *actor) bool { return a.lives.failures > 0 && (a.state == down || w.now-a.lives.began < bound) }
+	doubtful := func(a *actor) bool { return unsettled(a) && !a.hurtByDisk() }
+	for _, a := range actors {
+		if unsettled(a) && a.state == down && a.hurtByDisk() {
+			friend.Of(w).Count("", evidence.ExcusedExits, 1)
+		}
 	}
-	badDisk := func(a *actor) bool { return a.lives != nil && a.lives.diskFailed || a.disk != nil && a.disk.Corrupt() }
-	if !slices.ContainsFunc(actors, doubtful) || slices.ContainsFunc(w.actors[1:], badDisk) {
+	if !slices.ContainsFunc(actors, doubtful) {
 		return
 	}
+
 	heal()
 	healed := w.now
-	late := func(a *actor) bool { return a.lives != nil && a.lives.failures > 0 && a.lives.last.at > healed+bound }
-	fails := func(a *actor) bool { return late(a) && !a.lives.last.orphan }
+	fails := func(a *actor) bool { return doubtful(a) && a.lives.last.at > healed+bound && !a.lives.last.orphan }
 	waiting := func() bool { return slices.ContainsFunc(actors, doubtful) && !slices.ContainsFunc(actors, fails) }
 	w.RunWhile(waiting, healed+2*bound+w.options.RestartAfter)
-	if len(w.violations) > 0 || !slices.ContainsFunc(actors, fails) || slices.ContainsFunc(w.actors[1:], badDisk) {
+	if len(w.violations) > 0 || !slices.ContainsFunc(actors, fails) {
 		return
 	}
+
 	// One program may fail only because another one does, so the report has all of them.
 	var reports []string
 	for _, a := range actors {

@@ -78,6 +78,10 @@ func (w *World) handlePanic(thrown any) {
 	w.Violate("panic", panicFunction(frames), "%s panicked: %v\n%s%s", name, p.value, frames, who.printedLast())
 }
 
+// recoveredPanic is the checker of the panics that a server has recovered. Unlike other panics they may be how the
+// program is meant to work, so they have a name of their own, by which a test can ignore them.
+const recoveredPanic = "recovered panic"
+
 // panicFunction returns the function at the top of frames. Violations by panics
 // in the same function are of the same kind.
 func panicFunction(frames string) string {

@@ -20,6 +20,11 @@ import (
 // waits are the ways in which a program waits for at least d. Each returns the time at which it has ended.
 var waits = map[string]func(d time.Duration) time.Time{
 	"Sleep": func(d time.Duration) time.Time { time.Sleep(d); return time.Now() },
+	"sleeps in a row": func(d time.Duration) time.Time {
+		time.Sleep(d / 2)
+		<-time.NewTimer(d - d/2).C
+		return time.Now()
+	},
 	"After": func(d time.Duration) time.Time { return <-time.After(d) },
 	"Reset": func(d time.Duration) time.Time {
 		timer := time.NewTimer(time.Hour)

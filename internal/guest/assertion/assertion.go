@@ -17,6 +17,13 @@ import (
 	"seedbed.example/internal/base/jsonfile"
 )
 
+// Module is the path of the SDK's module. Tracker is the package variable in which it notes what it has written; a
+// binary has it unless its assertions do nothing.
+const (
+	Module  = "github.com/antithesishq/antithesis-sdk-go"
+	Tracker = Module + "/assert.assertTracker"
+)
+
 // Variable is the variable of the environment that names the file, and Path is its default.
 const (
 	Variable = "ANTITHESIS_SDK_LOCAL_OUTPUT"

@@ -39,6 +39,7 @@ type Binary struct {
 	reusable       bool      // its processes can have several lives
 	variables      []uintptr // see findVariables
 	coverDirectory string    // "" if it has no coverage counters
+	tracker        tracker   // of its assertions
 }
 
 // defaultTags keep the C library out of packages net and os/user, and enable the assertions of the Antithesis SDK in its
@@ -221,6 +222,9 @@ func (b *Binary) read() error {
 	b.Modules = strings.Join(modules, " ")
 	f, err := elf.NewFile(b.file)
 	if err != nil {
+		return err
+	}
+	if b.tracker, err = findTracker(f, info); err != nil {
 		return err
 	}
 	// The state of C code, such as the race detector, can't be put back.

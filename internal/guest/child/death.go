@@ -9,11 +9,17 @@ import (
 	"strings"
 )
 
+// A Panic is a panic or a fatal error of a program.
+type Panic struct {
+	Text      string
+	Stack     []runtime.Frame
+	OfRuntime bool // the runtime has raised it, as for a nil dereference, and not the program
+}
+
 // A Death is the end of a program that Go calls a panic, a fatal error or a data race.
 type Death struct {
-	Text  string
-	Stack []runtime.Frame
-	Race  bool
+	Panic
+	Race bool
 	// Outside says that it was not the program's doing: something has killed its process, such as a lack of memory.
 	Outside bool
 }
@@ -33,13 +39,13 @@ func (p *process) death() Death {
 	if _, report, ok := strings.Cut(text, "WARNING: DATA RACE\n"); ok {
 		report, _, _ = strings.Cut(report, "\n====")
 		first, _, _ := strings.Cut(report, "\n\n")
-		return Death{Text: offsets.ReplaceAllString(report, ""), Stack: parseStack(first), Race: true}
+		return Death{Panic: Panic{Text: offsets.ReplaceAllString(report, ""), Stack: parseStack(first)}, Race: true}
 	}
 	if why := reason.FindString(text); why != "" {
-		return Death{Text: why, Stack: parseStack(running.FindString(text))}
+		return Death{Panic: Panic{Text: why, Stack: parseStack(running.FindString(text)), OfRuntime: true}}
 	}
 	first, _, _ := strings.Cut(text, "\n\n")
-	return Death{Text: strings.TrimSpace(p.state.String() + "\n" + first), Outside: true}
+	return Death{Panic: Panic{Text: strings.TrimSpace(p.state.String() + "\n" + first)}, Outside: true}
 }
 
 // parseStack reads a stack that the runtime has printed.

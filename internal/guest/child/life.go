@@ -23,6 +23,8 @@ type System interface {
 	Rare(site, pass uint64) int64
 	// Paused is called when a goroutine makes a pause, if the life is traced. Long is as for [machine.System.MayPause].
 	Paused(long int64, stack []runtime.Frame)
+	// Recovered is that of [machine.System].
+	Recovered(Panic)
 
 	// After one of these the life must not run again.
 	Exited(code int)
@@ -45,6 +47,7 @@ type Start struct {
 type Life struct {
 	run     *Run
 	system  System
+	binary  *Binary
 	process *process // nil after its end
 	descriptors
 
@@ -65,6 +68,7 @@ func (r *Run) Start(s Start) (l *Life, err error) {
 	}
 	r.starts[s.Name]++
 	l = &Life{run: r, system: s.System, runnable: true, debugged: r.Debug == s.Name && r.DebugStart == r.starts[s.Name]}
+	l.binary = s.Binary
 	l.descriptors.init(s.Kernel)
 	if !r.New && !l.debugged {
 		l.process = takeIdle(s.Binary)
@@ -156,8 +160,10 @@ func (l *Life) serve() (points uint64, goesOn bool) {
 			case upExit:
 				l.system.Exited(int(m.word()) & 0xff)
 				return 0, false
+			case upRecovered:
+				l.system.Recovered(m.panic())
 			case upPanic:
-				l.system.Died(Death{Text: string(m.bytes()), Stack: m.stack()})
+				l.system.Died(Death{Panic: m.panic()})
 				return 0, false
 			case upUnsupported:
 				l.system.Unsupported(string(m.bytes()), m.stack())
@@ -194,7 +200,7 @@ func (l *Life) exchange() (m message, alive bool) {
 
 // died is called when the process has ended by itself.
 func (l *Life) died() {
-	death := Death{Text: "it was interrupted", Outside: true}
+	death := Death{Panic: Panic{Text: "it was interrupted"}, Outside: true}
 	if p := l.process; p != nil {
 		l.process, death = nil, p.death()
 		p.close()

@@ -22,8 +22,9 @@ const (
 	upGoroutine              // why it waits, its stack
 	upDone                   // when the next timer is due, the number of scheduling points
 	upExit                   // the exit code
-	upPanic                  // its text, a stack
+	upPanic                  // whether it is an error of the runtime, its text, a stack
 	upUnsupported            // what the program does, a stack
+	upRecovered              // as upPanic, but the program goes on
 )
 
 // The records of the parent. The last one of a message is downTurn, downGoOn or downAgain.
@@ -42,6 +43,7 @@ const (
 	downGoroutines            // asks for an upGoroutine for each
 	downCoverage              // the replies are the addresses and sizes of the counters, and of each package's metadata
 	downStack                 // the number of a call; the reply is the stack of its goroutine
+	downEmptyMap              // the address and the size of a package variable
 )
 
 const (
@@ -159,6 +161,14 @@ func (m *message) bytes() []byte {
 	b := (*m)[:n:n]
 	*m = (*m)[padded(n):]
 	return b
+}
+
+func (m *message) panic() Panic {
+	var p Panic
+	p.OfRuntime = m.word() != 0
+	p.Text = string(m.bytes())
+	p.Stack = m.stack()
+	return p
 }
 
 func (m *message) stack() (frames []runtime.Frame) {

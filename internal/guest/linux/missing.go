@@ -21,3 +21,6 @@ func (k *Kernel) reportMissing(name string) {
 		k.host.Output(syscall.Stderr, fmt.Appendf(nil, "linux: system call %s is not supported\n", name))
 	}
 }
+
+// MissingCalls returns the names of the calls that the program has made, and that are not in the table.
+func (k *Kernel) MissingCalls() []string { return slices.Clip(k.missing) }

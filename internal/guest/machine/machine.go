@@ -22,8 +22,12 @@ type System interface {
 	Call(c [8]uintptr) (result, errno uintptr)
 	// Poll does an operation of the runtime's poller.
 	Poll(operation, fd, mode int, delay int64) int
-	// Exit ends the program. If it has panicked, panicked is not nil. Exit must call [Leave].
+	// Exit ends the program. If it has panicked, panicked is not nil, and a [runtime.Error] if that was the cause. Exit
+	// must call [Leave].
 	Exit(code int, panicked any)
+	// Recovered is called when a server recovers a panic that has ended the handler of a request. The frames that
+	// panicked are still on the stack.
+	Recovered(text string, ofRuntime bool)
 	// Rare returns for how many nanoseconds a goroutine pauses at a pass of a call site, counted from 1: see [Turn].
 	Rare(site, pass uint64) int64
 	// MayPause is called before a goroutine makes a pause. If it returns false, there is none. Long is what Rare has
@@ -90,6 +94,8 @@ var toolchain struct {
 	counters  func() (from, to uintptr)
 
 	isolation isolation
+
+	recovered func(text string, ofRuntime bool)
 }
 
 // answerRuntime sets the functions of toolchain that the runtime calls.
@@ -97,6 +103,7 @@ func answerRuntime() {
 	toolchain.call = func(c [8]uintptr) (uintptr, uintptr) { return running.system.Call(c) }
 	toolchain.poll = func(operation, fd, mode int, delay int64) int { return running.system.Poll(operation, fd, mode, delay) }
 	toolchain.exit = func(code int, panicked any) { running.system.Exit(code, panicked) }
+	toolchain.recovered = func(text string, ofRuntime bool) { running.system.Recovered(text, ofRuntime) }
 	toolchain.wrong = func(what string) { running.system.Unsupported(what) }
 	toolchain.pause = func(long int64) bool { return !holdsSharedLock() && running.system.MayPause(long) }
 	toolchain.rare = func(site, pass uint64) int64 { return running.system.Rare(site, pass) }

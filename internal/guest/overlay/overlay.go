@@ -20,6 +20,7 @@ var added embed.FS
 var addedFiles = map[string]string{
 	"runtime/seedbed.go":                    "added/runtime.go.txt",
 	"runtime/seedbed_machine.go":            "added/machine.go.txt",
+	"runtime/seedbed_panics.go":             "added/panics.go.txt",
 	"runtime/seedbed_timers.go":             "added/timers.go.txt",
 	"runtime/seedbed_random.go":             "added/random.go.txt",
 	"runtime/seedbed_pointers.go":           "added/pointers.go.txt",

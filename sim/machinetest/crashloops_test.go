@@ -1,0 +1,91 @@
+//go:build linux && (amd64 || arm64)
+
+package machinetest
+
+import (
+	"log"
+	"net"
+	"os"
+	"syscall"
+	"testing"
+	"time"
+
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+func TestDiskExcusesOnlyTheCrashLoopsThatItCanCause(t *testing.T) {
+	// It never starts again once a sync has failed.
+	store := func() {
+		file, err := os.OpenFile("/lock", os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
+		if err != nil {
+			log.Fatal(err)
+		}
+		file.WriteString("x")
+		os.ReadFile("/lock")
+		log.Fatal(file.Sync())
+	}
+	needs := func(peer string) func() {
+		return func() {
+			time.Sleep(100 * time.Millisecond)
+			_, err := net.DialTimeout("tcp", peer+":1", time.Second)
+			log.Fatal(err)
+		}
+	}
+	rot := faults.Plan{{For: time.Second, Fault: faults.BitRot{Node: 1, Rate: choice.Always}}}
+	const loops = `^violated: liveness: at \S+ worker keeps exiting`
+	for name, test := range map[string]struct {
+		plan   faults.Plan
+		worker func()
+		want   string
+	}{
+		"its own mistake":         {failingSyncs, func() { os.Exit(2) }, loops},
+		"beside corrupt data":     {rot, func() { os.Exit(2) }, loops},
+		"it needs a sound server": {failingSyncs, needs("other"), loops},
+		"it needs the store":      {failingSyncs, needs("store"), `^holds: .*down after an exit \w+ excused`},
+		"it needs one that does":  {failingSyncs, needs("proxy"), `^holds: `},
+	} {
+		got := verdictOf(t, test.plan, func(w *sim.World) {
+			w.Machine("store", store)
+			w.Machine("proxy", needs("store"))
+			w.Machine("other", idle)
+			w.Machine("worker", test.worker)
+		})
+		matches(t, name, got, test.want)
+	}
+}
+
+func TestFailureAfterAMissingSystemCallIsUnknown(t *testing.T) {
+	missingCall := func() error {
+		_, _, errno := syscall.Syscall(499, 0, 0, 0)
+		return errno
+	}
+	waitsForServer := func(p *sim.Process) {
+		p.Run(func() {
+			for _, err := net.Dial("tcp", "server:1"); err != nil; _, err = net.Dial("tcp", "server:1") {
+				time.Sleep(time.Second)
+			}
+		})
+	}
+	nothing := func(*sim.Process) {}
+	const unknown = `^unknown: unsupported: .*server needs a system call that the simulated Linux lacks: 499\.`
+	for name, test := range map[string]struct {
+		server func()
+		client func(*sim.Process)
+		want   string
+	}{
+		"crash loop":           {func() { log.Fatal(missingCall()) }, nothing, unknown + ".*keeps exiting"},
+		"and a client waits":   {func() { log.Fatal(missingCall()) }, waitsForServer, unknown + ".*had not finished"},
+		"panic":                {func() { panic(missingCall()) }, nothing, unknown},
+		"another panic":        {func() { missingCall(); panic("a bug") }, nothing, "^violated: panic"},
+		"it does without":      {func() { missingCall(); idle() }, nothing, "^holds"},
+		"it forgets to listen": {func() { missingCall(); idle() }, waitsForServer, "^violated: liveness"},
+	} {
+		got := verdictOf(t, nil, func(w *sim.World) {
+			w.Machine("server", test.server)
+			w.Go("client", test.client)
+		})
+		matches(t, name, got, test.want)
+	}
+}

@@ -1,0 +1,108 @@
+//go:build linux && (amd64 || arm64)
+
+package machinetest
+
+import (
+	"fmt"
+	"net/http"
+	"os"
+	"regexp"
+	"testing"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/machinetest/testdata/web"
+)
+
+// verdictOf returns the verdict of a run with all that explains it.
+func verdictOf(t *testing.T, plan faults.Plan, build func(w *sim.World)) string {
+	t.Helper()
+	result, err := scenarios.New("outcome", func(w *sim.World) scenarios.Setup {
+		build(w)
+		return scenarios.Setup{Faults: "calm", Bound: 3 * time.Second}
+	}).Run(t.Context(), scenarios.Config{Plan: append(faults.Plan{}, plan...)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := fmt.Sprint(result.Verdict, ": ", result.Reason)
+	for _, v := range result.Violations {
+		text += v.Checker + ": " + v.Message + "\n"
+	}
+	shown := friend.Of(result).Evidence()
+	return text + shown.Summary()
+}
+
+func matches(t *testing.T, name, got, pattern string) {
+	t.Helper()
+	if !regexp.MustCompile("(?s)" + pattern).MatchString(got) {
+		t.Errorf("%s: got\n%s\nwant %s", name, got, pattern)
+	}
+}
+
+var failingSyncs = faults.Plan{{For: time.Second, Fault: faults.SyncFailure{Node: 1, Rate: choice.Always}}}
+
+func TestPanicsOfAMachine(t *testing.T) {
+	testPanics(t, func(w *sim.World) { w.Machine("web", web.Main) })
+}
+
+func testPanics(t *testing.T, addServer func(w *sim.World)) {
+	const (
+		nilMap    = `assignment to entry in nil map\n  \S+web.writeToNilMap\n    web.go:\d+\n`
+		recovered = `^violated: recovered panic: at \S+ a handler of web \(node 1\) panicked: `
+		died      = `^violated: panic: at \S+ web \(node 1\) panicked: `
+		silent    = `^holds: only that the system kept running[^;]*$`
+		excused   = `^holds: .*; 1 panic was excused`
+	)
+	for path, want := range map[string]string{
+		"/nil":        recovered + nilMap,
+		"/middleware": recovered + nilMap,
+		"/timeout":    recovered + nilMap,
+		"/itself":     recovered + nilMap,
+		"/framework":  recovered + nilMap,
+		"/error":      recovered + `out of order\n  \S+web.panicWithError\n`,
+		"/abort":      silent,
+		"/status":     silent,
+		"/libraries":  silent,
+		"/sync/panic": excused,
+		"/sync/exit":  excused,
+		"/sync/nil":   recovered + nilMap,
+		"/sync/die":   died + nilMap,
+		"/sync/again": died + "fatal: assignment to entry in nil map",
+	} {
+		for _, http2 := range []bool{false, true} {
+			got := verdictOf(t, failingSyncs, func(w *sim.World) {
+				addServer(w)
+				w.Go("client", func(p *sim.Process) { p.Run(func() { post("http://web"+path, http2) }) })
+			})
+			matches(t, fmt.Sprint(path, " with HTTP/2 ", http2), got, want)
+		}
+	}
+}
+
+func post(url string, http2 bool) {
+	transport := &http.Transport{Protocols: new(http.Protocols)}
+	transport.Protocols.SetHTTP1(!http2)
+	transport.Protocols.SetUnencryptedHTTP2(http2)
+	client := &http.Client{Transport: transport, Timeout: time.Second}
+	if response, err := client.Post(url, "", nil); err == nil {
+		response.Body.Close()
+	}
+}
+
+func TestCorruptDataExcusesAnErrorOfTheRuntime(t *testing.T) {
+	rot := faults.Plan{{For: time.Second, Fault: faults.BitRot{Node: 1, Rate: choice.Always}}}
+	got := verdictOf(t, rot, func(w *sim.World) {
+		w.Machine("reader", func() {
+			file, _ := os.Create("/index")
+			file.Write([]byte{0})
+			file.Sync()
+			index, _ := os.ReadFile("/index")
+			_ = []string{"the only entry"}[index[0]]
+		})
+	})
+	matches(t, "bit rot", got, `^holds: .*panics? \w+ excused`)
+}
