@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"net/url"
@@ -58,6 +59,9 @@ func (c *client) connect(ctx context.Context) error {
 		return err
 	}
 	options = append(options, nats.Name("seedbed"), nats.MaxReconnects(-1), nats.ReconnectWait(200*time.Millisecond))
+	// NATS names inboxes with a generator that is seeded when its package is initialized. In a build for machines that
+	// gives the same names in each process, so workers would get each other's tasks.
+	options = append(options, nats.CustomInboxPrefix(nats.InboxPrefix+rand.Text()))
 	if c.connection, err = nats.Connect(servers, options...); err != nil {
 		return fmt.Errorf("no connection to the NATS server at %s: %w", hosts(servers), err)
 	}

@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"strings"
@@ -88,6 +89,8 @@ func (h *hunt) watch(ctx context.Context, began time.Time, parts chan<- *explore
 	for left > 0 || !h.allTried(ctx, finished) {
 		results, err := try(ctx, func(ctx context.Context) (jetstream.Consumer, error) {
 			return h.stream.CreateConsumer(ctx, jetstream.ConsumerConfig{
+				// The name that NATS would choose can be that of another process: see [client.connect].
+				Name:          rand.Text(),
 				FilterSubject: h.subject("result", "*", "*"), DeliverPolicy: jetstream.DeliverByStartSequencePolicy, OptStartSeq: next,
 				AckPolicy: jetstream.AckNonePolicy, InactiveThreshold: time.Minute,
 			})
