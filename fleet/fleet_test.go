@@ -31,16 +31,15 @@ const (
 	addressVariable = "FLEET_TEST_ADDRESS"
 )
 
+// roles has the main function of each role. Files with build tags add their own.
+var roles = map[string]func(address string){"server": serve, "worker": work}
+
 func TestMain(m *testing.M) {
-	address := os.Getenv(addressVariable)
-	switch os.Getenv(roleVariable) {
-	case "server":
-		serve(address)
-	case "worker":
-		work(address)
-	default:
+	role, ok := roles[os.Getenv(roleVariable)]
+	if !ok {
 		os.Exit(m.Run())
 	}
+	role(os.Getenv(addressVariable))
 }
 
 // serve runs a server, which stores its data in the current directory.
