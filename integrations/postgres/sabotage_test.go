@@ -45,7 +45,9 @@ func TestSabotagePutsBackEarlierRows(t *testing.T) {
 	if got := ends(sabotage.Wipe, 3); !slices.Contains(got, "[[0 1 ]]") {
 		t.Errorf("no wipe has left only the schema's row: %q", got)
 	}
-	someLost := func(end string) bool { return slices.Contains([]string{"[[0 2 later]]", "[[0 3 later]]", "[[0 4 later]]"}, end) }
+	someLost := func(end string) bool {
+		return slices.Contains([]string{"[[0 2 later]]", "[[0 3 later]]", "[[0 4 later]]"}, end)
+	}
 	if got := ends(sabotage.OldDisk, 6); !slices.ContainsFunc(got, someLost) {
 		t.Errorf("no old disk has had some of the rows: %q", got)
 	}
