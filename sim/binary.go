@@ -64,7 +64,7 @@ func (n *programNode) Start(env Env) {
 
 // Ended says that the program has exited with 0, if so. It is for the reports of package scenarios.
 func (n *programNode) Ended() string {
-	if !n.actor.lives.ended {
+	if !n.actor.lives.Ended {
 		return ""
 	}
 	return "it has exited with status 0" + n.actor.printedLast()

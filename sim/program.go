@@ -47,8 +47,6 @@ type linuxProgram struct {
 	stdout  io.Writer // see Command
 	orphan  bool      // it has sent a packet to a program that has ended
 
-	nearBadDisk bool // it has sent a packet to a server whose disk has failed
-
 	piped *pipedNode // takes its standard output, if it is not nil
 
 	signaled bool // it has been sent a signal from outside
@@ -72,7 +70,7 @@ func bootKernel(a *actor, c *Command) *linuxProgram {
 	if a.lives == nil {
 		a.lives = new(lives)
 	}
-	a.lives.began, a.lives.ended = a.world.now, false
+	a.lives.Began, a.lives.Ended = a.world.now, false
 	p.alarm = a.newTimer(func() { p.event("timer") })
 	p.random = choice.NewStream(a.world.options.Choices, "machine random", fmt.Sprintf("%s, life %d", a.name, a.life()))
 	p.pauses.init(a)
@@ -222,7 +220,7 @@ func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.E
 	}
 	result, errno = p.kernel.Call(call)
 	if errno == syscall.EIO || errno == syscall.ENOSPC {
-		p.failed, p.lives.diskFailed = true, true
+		p.failed, p.lives.DiskFailed = true, true
 		p.slowRetries()
 	}
 	answer := result
@@ -263,8 +261,7 @@ func (p *linuxProgram) Paused(long int64, stack []runtime.Frame) {
 // Send implements [linux.Host].
 func (p *linuxProgram) Send(to int, packet any) {
 	p.actor.Send(NodeID(to), packet)
-	p.orphan = p.world.reaches(p.actor, NodeID(to)) || p.orphan
-	p.nearBadDisk = p.nearBadDisk || p.world.actor(NodeID(to)).hurtByDisk()
+	p.orphan = p.world.reaches(p.actor, p.world.actor(NodeID(to))) || p.orphan
 }
 
 // NewTimer implements [linux.Host].

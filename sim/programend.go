@@ -9,6 +9,7 @@ import (
 	"syscall"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/crashloop"
 	"seedbed.example/internal/guest/linux"
 )
 
@@ -75,7 +76,7 @@ func (p *linuxProgram) overdrawn() bool {
 	if p.disk == nil || p.process != nil || !friend.Of(p.disk).Overdrawn() {
 		return false
 	}
-	p.failed, p.lives.diskFailed = true, true
+	p.failed, p.lives.DiskFailed = true, true
 	return true
 }
 
@@ -113,14 +114,13 @@ func (p *linuxProgram) countExit(reason error) {
 	switch {
 	case p.stopping != notStopping, p.signaled && p.kernel.Killed() != nil:
 	case reason != nil:
-		p.lives.fail(p.world, failedExit{
-			at: p.world.now, reason: reason, printed: p.printed,
-			orphan: p.orphan, nearBadDisk: p.nearBadDisk, missingCalls: p.missingCalls(),
+		p.lives.fail(p.world, crashloop.Exit{
+			At: p.world.now, Reason: reason, Output: &p.printed, Orphan: p.orphan, MissingCalls: p.missingCalls(),
 		})
 	default:
-		p.lives.ended, p.lives.failures = true, 0
+		p.lives.Ended, p.lives.Failures = true, 0
 		if _, binary := p.program.(*inChild); binary && p.world.now == 0 && !p.failed && !p.signaled {
-			p.lives.brief = &p.printed
+			p.lives.Brief = &p.printed
 		}
 	}
 }

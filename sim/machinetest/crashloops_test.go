@@ -26,6 +26,14 @@ func TestDiskExcusesOnlyTheCrashLoopsThatItCanCause(t *testing.T) {
 		os.ReadFile("/lock")
 		log.Fatal(file.Sync())
 	}
+	cache := func() {
+		file, _ := os.Create("/cache")
+		file.WriteString("x")
+		if err := file.Sync(); err != nil {
+			log.Fatal(err)
+		}
+		idle()
+	}
 	needs := func(peer string) func() {
 		return func() {
 			time.Sleep(100 * time.Millisecond)
@@ -34,7 +42,11 @@ func TestDiskExcusesOnlyTheCrashLoopsThatItCanCause(t *testing.T) {
 		}
 	}
 	rot := faults.Plan{{For: time.Second, Fault: faults.BitRot{Node: 1, Rate: choice.Always}}}
-	const loops = `^violated: liveness: at \S+ worker keeps exiting`
+	failingCache := append(faults.Plan{{For: time.Second, Fault: faults.SyncFailure{Node: 2, Rate: choice.Always}}}, failingSyncs...)
+	const (
+		loops   = `^violated: liveness: at \S+ worker keeps exiting`
+		excused = `^holds: .*; 2 possible crash loops were excused`
+	)
 	for name, test := range map[string]struct {
 		plan   faults.Plan
 		worker func()
@@ -43,12 +55,14 @@ func TestDiskExcusesOnlyTheCrashLoopsThatItCanCause(t *testing.T) {
 		"its own mistake":         {failingSyncs, func() { os.Exit(2) }, loops},
 		"beside corrupt data":     {rot, func() { os.Exit(2) }, loops},
 		"it needs a sound server": {failingSyncs, needs("other"), loops},
-		"it needs the store":      {failingSyncs, needs("store"), `^holds: .*down after an exit \w+ excused`},
-		"it needs one that does":  {failingSyncs, needs("proxy"), `^holds: `},
+		"it needs the store":      {failingSyncs, needs("store"), excused},
+		"it needs one that does":  {failingSyncs, needs("gateway"), excused},
+		"its peer has recovered":  {failingCache, needs("cache"), loops},
 	} {
 		got := verdictOf(t, test.plan, func(w *sim.World) {
 			w.Machine("store", store)
-			w.Machine("proxy", needs("store"))
+			w.Machine("cache", cache)
+			w.Machine("gateway", func() { net.Dial("tcp", "store:1"); idle() })
 			w.Machine("other", idle)
 			w.Machine("worker", test.worker)
 		})
@@ -68,8 +82,14 @@ func TestFailureAfterAMissingSystemCallIsUnknown(t *testing.T) {
 			}
 		})
 	}
+	exitOnce := func() {
+		if os.Mkdir("/started", 0o755) == nil {
+			os.Exit(1)
+		}
+		idle()
+	}
 	nothing := func(*sim.Process) {}
-	const unknown = `^unknown: unsupported: .*server needs a system call that the simulated Linux lacks: 499\.`
+	const unknown = `^unknown: unsupported: .*server makes a system call that the simulated Linux lacks: 499\.`
 	for name, test := range map[string]struct {
 		server func()
 		client func(*sim.Process)
@@ -78,7 +98,8 @@ func TestFailureAfterAMissingSystemCallIsUnknown(t *testing.T) {
 		"crash loop":           {func() { log.Fatal(missingCall()) }, nothing, unknown + ".*keeps exiting"},
 		"and a client waits":   {func() { log.Fatal(missingCall()) }, waitsForServer, unknown + ".*had not finished"},
 		"panic":                {func() { panic(missingCall()) }, nothing, unknown},
-		"another panic":        {func() { missingCall(); panic("a bug") }, nothing, "^violated: panic"},
+		"another panic":        {func() { log.Print(missingCall()); panic("a bug") }, nothing, "^violated: panic"},
+		"it exits once":        {func() { missingCall(); exitOnce() }, waitsForServer, "^violated: liveness"},
 		"it does without":      {func() { missingCall(); idle() }, nothing, "^holds"},
 		"it forgets to listen": {func() { missingCall(); idle() }, waitsForServer, "^violated: liveness"},
 	} {

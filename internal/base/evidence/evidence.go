@@ -36,26 +36,29 @@ type Item struct {
 const (
 	Reads             = "reads returned a written value"
 	Answers           = "other answers depended on earlier operations"
+	Measured          = "operations were measured against objectives"
 	Assertions        = "assertions were evaluated"
 	Commits           = "commits were checked"
 	Comparisons       = "reports of replicas were compared"
 	OwnChecks         = "runs passed a Setup.Check that does not say what it has examined"
+	Answered          = "runs had a message from a server to a client"
 	Sabotaged         = "acts of sabotage took effect"
 	ExcusedPanics     = "panics were excused by faults of the disk"
 	ExcusedAssertions = "failed assertions were excused by faults of the disk"
-	ExcusedExits      = "programs that were down after an exit were excused by faults of the disk"
+	ExcusedExits      = "possible crash loops were excused by faults of the disk"
 )
 
 var singular = map[string]string{
 	Reads:             "read returned a written value",
 	Answers:           "other answer depended on earlier operations",
+	Measured:          "operation was measured against objectives",
 	Assertions:        "assertion was evaluated",
 	Commits:           "commit was checked",
 	Comparisons:       "report of a replica was compared",
 	OwnChecks:         "run passed a Setup.Check that does not say what it has examined",
 	ExcusedPanics:     "panic was excused by faults of the disk",
 	ExcusedAssertions: "failed assertion was excused by faults of the disk",
-	ExcusedExits:      "program that was down after an exit was excused by faults of the disk",
+	ExcusedExits:      "possible crash loop was excused by faults of the disk",
 }
 
 // String returns a clause such as "1,204 reads returned a written value (980 after a fault, 310 after a restart)".
@@ -103,6 +106,9 @@ func (e *Evidence) Add(other *Evidence) {
 	e.Omissions = union(e.Omissions, other.Omissions)
 }
 
+// Omit adds an omission.
+func (e *Evidence) Omit(what string) { e.Omissions = union(e.Omissions, []string{what}) }
+
 func union(a, b []string) []string {
 	all := slices.Concat(a, b)
 	slices.Sort(all)
@@ -140,6 +146,21 @@ func (e *Evidence) AddError(err Error) {
 
 var longNumber = regexp.MustCompile(`\d{4,}`)
 
+// Discount makes the checks count nothing, and leaves them declared. It changes no memory that a copy of e shares.
+func (e *Evidence) Discount() {
+	e.Items = slices.Clone(e.Items)
+	for i, item := range e.Items {
+		if item.Check != "" {
+			e.Items[i] = Item{Check: item.Check, What: item.What}
+		}
+	}
+}
+
+// Unanswered reports whether there were servers and clients, and no server has ever sent anything to a client.
+func (e *Evidence) Unanswered() bool {
+	return slices.ContainsFunc(e.Items, func(item Item) bool { return item.What == Answered && item.Count == 0 })
+}
+
 // Count returns the sum of the items with these words.
 func (e *Evidence) Count(what string) (sum uint64) {
 	for _, item := range e.Items {
@@ -175,7 +196,7 @@ func (e *Evidence) Summary() string {
 	var examined, excused []string
 	for _, item := range e.Items {
 		switch {
-		case item.Count == 0:
+		case item.Count == 0, item.What == Answered: // which only tells something if it is 0
 		case item.Excused():
 			excused = append(excused, item.String())
 		default:

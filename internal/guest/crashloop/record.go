@@ -1,0 +1,57 @@
+// Package crashloop decides whether a program keeps exiting, and whether something excuses that. The engine only keeps
+// a [Record] of each machine.
+package crashloop
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// A Record is what is known of the starts and exits of a machine's program.
+type Record struct {
+	Began    time.Duration // the last start
+	Ended    bool          // it has ended without an error
+	Failures int           // exits with an error since it last did so
+	Last     Exit          // the last of those
+
+	// Brief is the output of a binary that has ended without an error in the moment when the world began, and else nil.
+	Brief fmt.Stringer
+
+	DiskFailed bool  // the disk has returned an error in any start
+	HadClient  bool  // a client has sent it a packet
+	Peers      []int // the other servers to which it has sent packets, by their numbers
+}
+
+// An Exit is an exit of a program with an error.
+type Exit struct {
+	At     time.Duration
+	Reason error
+	Output fmt.Stringer // its last lines
+
+	Orphan       bool     // it has tried to reach a program that had ended, and may need that one
+	MissingCalls []string // the system calls that it has made, and that the simulated Linux lacks
+
+	lasted time.Duration // since the start
+}
+
+// Fail adds an exit with an error.
+func (r *Record) Fail(e Exit) {
+	e.lasted = e.At - r.Began
+	r.Failures++
+	r.Last = e
+}
+
+// Contact notes that the program has sent a packet to a server.
+func (r *Record) Contact(server int) {
+	if !slices.Contains(r.Peers, server) {
+		r.Peers = append(r.Peers, server)
+	}
+}
+
+// Looping reports whether the program is in a crash loop now: it has exited again and again, and the next exit is not
+// overdue. RestartAfter is how long it stays down after each.
+func (r *Record) Looping(now, restartAfter time.Duration) bool {
+	const leastExits = 3
+	return r.Failures >= leastExits && now-r.Last.At <= 2*(restartAfter+r.Last.lasted)
+}

@@ -1,0 +1,44 @@
+package sim
+
+import "strings"
+
+// lastLines are the last lines that a program has printed.
+type lastLines struct {
+	lines [10][]byte
+	count int
+}
+
+func (l *lastLines) add(line []byte) {
+	const longest = 1000
+	place := &l.lines[l.count%len(l.lines)]
+	*place = append((*place)[:0], line[:min(len(line), longest)]...)
+	l.count++
+}
+
+func (l *lastLines) String() string {
+	if l.count == 0 {
+		return "It printed nothing."
+	}
+	lines := []string{"Its last output:"}
+	for i := max(l.count-len(l.lines), 0); i < l.count; i++ {
+		lines = append(lines, string(l.lines[i%len(l.lines)]))
+	}
+	return strings.Join(lines, "\n  ")
+}
+
+// printedLast returns the last output of an actor's program as the end of a message, or "" if there is none.
+func (a *actor) printedLast() string {
+	if a == nil || a.program == nil || a.program.lastOutput().count == 0 {
+		return ""
+	}
+	return "\n" + a.program.lastOutput().String()
+}
+
+// An exitError is the [World.HaltReason] of a program.
+type exitError struct {
+	error
+	printed *lastLines
+}
+
+// LastOutput is for the reports of package scenarios.
+func (e exitError) LastOutput() string { return e.printed.String() }
