@@ -131,10 +131,12 @@ func TestProgramsEndAlone(t *testing.T) {
 				defer fmt.Println("not reached")
 				fmt.Println("started")
 				time.Sleep(10 * time.Millisecond)
-				os.Create("/tmp/file") // fails, so a panic is not a violation
+				file, _ := os.Create("/tmp/file")
+				file.WriteString("x")
+				file.Sync() // is ignored, so no panic is a violation
 				end()
 			})
-			w.Disk(server).SetConditions(storage.Conditions{Full: true})
+			w.Disk(server).SetConditions(storage.Conditions{SyncIgnored: choice.Always})
 			w.At(time.Millisecond, func() {
 				w.Crash(server)
 				w.Restart(server)

@@ -24,6 +24,9 @@ func Main() {
 		writeToNilMap(w, r)
 	})
 	mux.HandleFunc("/framework", func(w http.ResponseWriter, r *http.Request) { dispatch(func() { writeToNilMap(w, r) }) })
+	mux.HandleFunc("/deep", func(w http.ResponseWriter, r *http.Request) { descend(1000, func() { writeToNilMap(w, r) }) })
+	mux.HandleFunc("/limit", func(http.ResponseWriter, *http.Request) { panic(&http.MaxBytesError{}) })
+	mux.HandleFunc("/nilerror", func(http.ResponseWriter, *http.Request) { panic((*url.Error)(nil)) })
 
 	mux.HandleFunc("/abort", func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) })
 	mux.Handle("/status", recoverer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(&status{404}) })))
@@ -52,6 +55,14 @@ func writeToNilMap(http.ResponseWriter, *http.Request) {
 }
 
 func panicWithError(http.ResponseWriter, *http.Request) { panic(errors.New("out of order")) }
+
+func descend(depth int, f func()) {
+	if depth == 0 {
+		f()
+		return
+	}
+	descend(depth-1, f)
+}
 
 type status struct{ code int }
 
