@@ -17,6 +17,7 @@ import (
 // contains the lost one. It finds fewer errors than [Linearizable], and names
 // what is lost. It ignores operations that are not a [history.Input].
 func Durable(h *history.History) []Violation {
+	needEvidence(h, "durability")
 	var found []Violation
 	for _, operations := range models.Partition(h) {
 		for _, l := range losses(operations) {

@@ -67,6 +67,7 @@ func LinearizableInSteps(
 
 // checkWithin checks a history within an allowance. Minimizing a counterexample has its own, and ends with ctx.
 func checkWithin(ctx context.Context, a *allowance, h *history.History, model models.Model) LinearizabilityResult {
+	needEvidenceFor(h, model)
 	if err := model.Accepts(h); err != nil {
 		panic("checkers: " + err.Error())
 	}

@@ -26,6 +26,7 @@ func (o Objective) Good(op *history.Operation) bool {
 
 // Objectives finds the objectives that were not met. A time without operations meets every objective: clients that hang call none.
 func Objectives(h *history.History, objectives ...Objective) (found []Violation) {
+	needOperations(h, "objectives")
 	for _, o := range objectives {
 		all, good := 0, 0
 		operations := h.Operations()

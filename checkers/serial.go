@@ -11,6 +11,7 @@ import (
 //
 // If the result is false, another order may still explain the history.
 func SerialOrder(h *history.History, model models.Model, order []int) bool {
+	needEvidenceFor(h, model)
 	operations, state := h.Operations(), model.Porcupine.Init()
 	placed, called := make([]bool, len(operations)), uint64(0) // the latest call so far
 	for _, i := range order {

@@ -42,6 +42,7 @@ func Guarantees() []Guarantee {
 //
 // For n operations of c clients it takes time proportional to n·c·log n.
 func Sessions(h *history.History, guarantees ...Guarantee) []Violation {
+	needEvidence(h, "sessions")
 	keys := versionsOf(h)
 	s := newSessions(keys)
 	var all []*Counterexample

@@ -37,6 +37,7 @@ import (
 // read that seems wrong has the kind "value written twice". For n
 // operations of c clients it takes about n·c² steps, if answers have few values.
 func Siblings(h *history.History, since time.Duration, lastWriterWins bool) []Violation {
+	needEvidence(h, "siblings")
 	var found []Violation
 	for _, operations := range models.Partition(h) {
 		if slices.ContainsFunc(operations, hidesSiblings) {

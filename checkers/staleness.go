@@ -50,6 +50,7 @@ type StaleRead struct {
 //
 // For n operations it takes time proportional to n·log n.
 func MeasureStaleness(h *history.History) Staleness {
+	needEvidence(h, "staleness")
 	var s Staleness
 	for _, v := range versionsOf(h) {
 		s.measure(v)

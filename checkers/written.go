@@ -17,6 +17,7 @@ import (
 // other than those of registers and key-value stores. It takes time proportional
 // to the size of the history, unless many values are suffixes of others.
 func Written(h *history.History) []Violation {
+	needEvidence(h, "written")
 	var found []Violation
 	for _, operations := range models.Partition(h) {
 		w := newWrites(operations)

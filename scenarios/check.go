@@ -6,7 +6,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/workload"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 )
@@ -27,7 +26,6 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 		run.model = m
 	}
 	return func() (checkers.Verdict, []checkers.Violation) {
-		friend.Of(w.History()).NoteCheck(friend.HistoryCheck{Name: "linearizability", Preloaded: own})
 		steps := checkSteps + stepsPerOperation*int64(w.History().Len())
 		result := checkers.LinearizableInSteps(w.Context(), w.History(), m, steps)
 		return result.Verdict, result.Violations()
@@ -41,7 +39,6 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 // The check panics if the history has an operation that the property is not about.
 func Satisfies(w *sim.World, p workload.Property) func() (checkers.Verdict, []checkers.Violation) {
 	return func() (checkers.Verdict, []checkers.Violation) {
-		friend.Of(w.History()).NoteCheck(friend.HistoryCheck{Name: p.Checker()})
 		result, err := workload.Check(w.Context(), w.History(), p)
 		if err != nil {
 			panic(err.Error())

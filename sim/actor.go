@@ -27,6 +27,8 @@ type actor struct {
 	program program // of a machine, or of a process that has called Run
 	lives   *lives  // of the programs of a machine
 
+	lastNode Node // of its last start, also while it is down: see noteStart
+
 	database database // nil unless it is one
 
 	commands []Command // the versions of its program, if it has any

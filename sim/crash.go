@@ -31,6 +31,7 @@ func (w *World) boot(a *actor) {
 		a.begin("Start")
 		if a.newNode != nil {
 			a.node = a.newNode()
+			a.noteStart(a.node)
 			a.node.Start(nodeEnv{a})
 		} else {
 			a.process = newProcess(a)

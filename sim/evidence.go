@@ -2,10 +2,12 @@ package sim
 
 import (
 	"fmt"
+	"reflect"
 	"strconv"
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/network/tcp"
 	"seedbed.example/sim/history"
 )
 
@@ -26,7 +28,29 @@ func (w *World) Examined(what string, n int) {
 type examination struct {
 	evidence.Evidence
 	assertions               uint64 // apart from the items, since there may be one for each event
+	answered                 bool   // a server has sent something to a client
 	firstFault, firstRestart mark
+}
+
+// noteAnswer is called for each message from a server to a client. A kernel answers even if nobody listens, so of TCP
+// only data counts.
+func (w *World) noteAnswer(m Message) {
+	segment, ok := m.(*tcp.Segment)
+	if !ok || len(segment.Data) > 0 {
+		w.examined.answered = true
+	}
+}
+
+// noteStart is called with the new value of a node at each start. One that is returned again has all its memory.
+func (a *actor) noteStart(node Node) {
+	v := reflect.ValueOf(node)
+	if v.Kind() != reflect.Pointer || v.Type().Elem().Size() == 0 {
+		return
+	}
+	if node == a.lastNode {
+		a.world.examined.Omit("that a crash loses the memory of " + a.name + ", whose function returns the same node at each start")
+	}
+	a.lastNode = node
 }
 
 // A mark divides what a run has examined into before and after.
@@ -77,6 +101,13 @@ func (w friendWorld) Evidence() evidence.Evidence {
 			AfterRestart: x.firstRestart.after(x.assertions - x.firstRestart.assertions),
 		})
 	}
+	if len(w.clients) > 0 && len(w.clients) < len(w.actors)-1 {
+		answered := evidence.Item{What: evidence.Answered}
+		if x.answered {
+			answered.Count = 1
+		}
+		all.AddItem(answered)
+	}
 	w.addAnswers(&all)
 	return all
 }
@@ -88,6 +119,25 @@ func (w *World) addAnswers(all *evidence.Evidence) {
 	if check.Name == "" {
 		return
 	}
+	// count adds the operation with an index to an item.
+	count := func(item *evidence.Item, index int) {
+		item.Count++
+		if index >= x.firstFault.operations {
+			item.AfterFault += x.firstFault.after(1)
+		}
+		if index >= x.firstRestart.operations {
+			item.AfterRestart += x.firstRestart.after(1)
+		}
+	}
+	if check.Timing {
+		measured := evidence.Item{Check: check.Name, What: evidence.Measured}
+		for i := range h.Len() {
+			count(&measured, i)
+		}
+		all.AddItem(measured)
+		return
+	}
+
 	reads := evidence.Item{Check: check.Name, What: evidence.Reads}
 	others := evidence.Item{Check: check.Name, What: evidence.Answers}
 	for i := range h.Telling(check.Preloaded) {
@@ -95,13 +145,7 @@ func (w *World) addAnswers(all *evidence.Evidence) {
 		if in, ok := h.Operations()[i].Input.(history.Input); ok && (in.F == history.Read || in.F == history.Txn) {
 			item = &reads
 		}
-		item.Count++
-		if i >= x.firstFault.operations {
-			item.AfterFault += x.firstFault.after(1)
-		}
-		if i >= x.firstRestart.operations {
-			item.AfterRestart += x.firstRestart.after(1)
-		}
+		count(item, i)
 	}
 	all.AddItem(reads)
 	if others.Count > 0 {

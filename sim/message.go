@@ -34,6 +34,9 @@ func (a *actor) send(from, to NodeID, m Message) {
 	}
 	now := a.localNow()
 	w.counts.Messages++
+	if receiver.client != 0 && a.client == 0 {
+		w.noteAnswer(m)
+	}
 	delivery := network.Delivery{Copies: 1} // messages to oneself arrive at once
 	if receiver != a {
 		delivery = w.network.Send(now, int(a.id), int(receiver.id), w.kinds.all[kind].network, sizeOf(m))

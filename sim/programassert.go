@@ -34,7 +34,7 @@ func (p *linuxProgram) listenForAssertions(c *Command) {
 // when the test was initialized, before there was any machine.
 func (w *World) noteUnseenAssertions() {
 	if testHasSDK() {
-		w.examined.Omissions = []string{"assertions of the Antithesis SDK on machines. Only those of a World.Program are checked"}
+		w.examined.Omit("assertions of the Antithesis SDK on machines. Only those of a World.Program are checked")
 	}
 }
 

@@ -17,7 +17,6 @@ import (
 //	Check: isolation.Check(w.History(), isolation.StrictSerializable),
 func Check(h *history.History, want Level) func() (checkers.Verdict, []checkers.Violation) {
 	return func() (checkers.Verdict, []checkers.Violation) {
-		friend.Of(h).NoteCheck(friend.HistoryCheck{Name: "isolation"})
 		r := mustJudge(h, Options{Want: want})
 		return r.Verdict(want), r.Violations(want)
 	}
@@ -62,6 +61,7 @@ type Options struct {
 // JudgeContext is like [Judge], but returns an error where that panics, and stops soon after ctx ends. The
 // levels that are not decided by then are unknown.
 func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, error) {
+	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: "isolation"})
 	r := &Result{named: mainLevels}
 	if !o.Want.isMain() {
 		r.named = AllLevels()

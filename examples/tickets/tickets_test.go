@@ -75,6 +75,7 @@ func ticketWorld(w *sim.World) scenarios.Setup {
 				}
 				first[op.Output] = op
 			}
+			w.Examined("tickets were compared with the others", len(first))
 			return checkers.Holds, nil
 		},
 		Faults: "crash",

@@ -171,6 +171,7 @@ func (c *crdtCluster) check() (checkers.Verdict, []checkers.Violation) {
 			effects = append(effects, checkers.Effect{Intent: last, Where: at})
 		}
 	}
+	c.world.Examined("operations were compared with the document at the end", c.world.History().Len())
 	return checkers.VerdictOf(append(found, checkers.Effects(expected, nil, effects)...))
 }
 

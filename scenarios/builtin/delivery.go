@@ -156,6 +156,7 @@ func (c *deliveryCluster) check() (checkers.Verdict, []checkers.Violation) {
 		once[e.text] = true
 		effects = append(effects, checkers.Effect{Intent: e.text, Where: c.where(e)})
 	}
+	c.world.Examined("messages were compared with their effects", len(c.texts))
 	return checkers.VerdictOf(append(checkers.Effects(committed, undecided, effects), c.overtaken()...))
 }
 

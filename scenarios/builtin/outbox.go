@@ -142,6 +142,7 @@ func (c *outboxCluster) check() (checkers.Verdict, []checkers.Violation) {
 	}
 	committed = slices.DeleteFunc(committed, func(id string) bool { return c.refused[id] })
 	slices.Sort(committed)
+	c.world.Examined("debits and answers were compared with the credits", len(committed))
 	found := checkers.Effects(committed, nil, effects)
 	found = append(found, checkers.Conserved(int64(deposit*len(c.banks)), []checkers.Reading{reading})...)
 	return checkers.VerdictOf(found)

@@ -169,7 +169,9 @@ func (c *sagaCluster) left() (sagas, messages int) {
 
 // check compares what the servers have recorded after all sagas have ended.
 func (c *sagaCluster) check() (checkers.Verdict, []checkers.Violation) {
-	found := checkers.AllOrCompensated(c.declared(), c.records())
+	declared := c.declared()
+	c.world.Examined("sagas were compared with the records of the services", len(declared))
+	found := checkers.AllOrCompensated(declared, c.records())
 	for i, name := range saga.Services() {
 		total, reading := c.reading(i, name)
 		found = append(found, checkers.Conserved(total, []checkers.Reading{reading})...)

@@ -16,6 +16,7 @@ type History struct {
 	operations []Operation
 	sequence   uint64
 	check      friend.HistoryCheck
+	running    bool // see [friendHistory.SetRunning]
 }
 
 // An Operation is a request of a client and its outcome.

@@ -15,10 +15,19 @@ type historyDoor = friend.Door[friendHistory]
 
 func (friendHistory) For(h *History) friendHistory { return friendHistory{h} }
 
-// NoteCheck says that a check of a run has examined the history, so that the run needs evidence from it.
-func (h friendHistory) NoteCheck(c friend.HistoryCheck) { h.check = c }
+// SetRunning says whether the history is that of a world which has not been closed. Any other may be checked by several
+// goroutines at once, so checks must leave it as it is.
+func (h friendHistory) SetRunning(running bool) { h.running = running }
 
-// Check returns the last such check, or the zero value.
+// NoteCheck says that a check has examined the history, so that its run needs evidence from it.
+func (h friendHistory) NoteCheck(c friend.HistoryCheck) {
+	// All checks of answers need the same evidence, and with that a check of their times has some too.
+	if h.running && (h.check.Name == "" || h.check.Timing) {
+		h.check = c
+	}
+}
+
+// Check returns the first such check of answers, or else one of times, or the zero value.
 func (h friendHistory) Check() friend.HistoryCheck { return h.check }
 
 // Telling yields the index of each operation whose answer shows the effect of another one. A system that does nothing at
@@ -103,6 +112,9 @@ func (u *updates) showIn(op *Operation, preloaded bool) bool {
 			empty := !out.Found || out.Value == "0" || out == Elements()
 			return u.succeeded < op.Returned || !empty && !u.transfers
 		}
+		if preloaded && u.tried { // what it finds may be the initial value
+			return out.Found && u.succeeded < op.Returned || u.deleted < op.Returned
+		}
 		return out.Found && (u.tried || preloaded) || u.deleted < op.Returned
 	case Txn:
 		return hasStep(out.Value, func(s Step) bool { return s.F == Read && s.Found && s.Value != "[]" })
@@ -115,7 +127,7 @@ func (u *updates) showIn(op *Operation, preloaded bool) bool {
 	case Acquire:
 		return true
 	default:
-		return out != Output{} // a user's model may let a write return the old value
+		return out.Value != "" && out.Value != in.Value // a write may return the old value, but an echo shows nothing
 	}
 }
 

@@ -23,6 +23,8 @@ func TestOnlyAnAnswerThatShowsAnUpdateIsTelling(t *testing.T) {
 	}{
 		"a write that timed out is read": {Input{F: Write, Value: "1"}, Unknown, read, found("1"), true},
 		"a write is not read":            {Input{F: Write, Value: "1"}, Unknown, read, nothing, false},
+		"a write is echoed":              {read, Failed, Input{F: Write, Value: "1"}, found("1"), false},
+		"a write returns the old value":  {Input{F: Write, Value: "1"}, OK, Input{F: Write, Value: "2"}, found("1"), true},
 		"a counter is only read":         {read, Failed, read, found("0"), false},
 		"an add fails":                   {Input{F: Add, Amount: 1}, Failed, read, found("0"), false},
 		"an add that timed out is read":  {Input{F: Add, Amount: 1}, Unknown, read, found("1"), true},

@@ -17,4 +17,5 @@ type Doubts struct {
 type HistoryCheck struct {
 	Name      string // such as "linearizability"
 	Preloaded bool   // objects may have values that no operation has written
+	Timing    bool   // it examines when operations are answered, and not what
 }

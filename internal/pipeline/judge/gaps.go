@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 )
@@ -67,6 +68,9 @@ func (f *Facts) gaps() []gap {
 			f.Runs >= survivalRuns,
 		})
 	}
+	if b.Evidence.Unanswered() { // never certain, since a test may look at its servers directly
+		all = append(all, gap{text: "no server has ever sent anything to a client"})
+	}
 	for _, situation := range t.NeverHeld() {
 		all = append(all, situationGap(situation, t.Runs))
 	}
@@ -114,6 +118,12 @@ func (f *Facts) uncovered() reason.Reason {
 		return reason.Reason{}
 	}
 	return reason.New(reason.Untested, strings.Join(lines, "\n  "))
+}
+
+// Settled reports whether the runs hold, and have no gap that further runs could make certain.
+func (f *Facts) Settled() bool {
+	verdict, _ := f.Verdict()
+	return verdict == checkers.Holds && len(f.gaps()) == 0
 }
 
 // NotTested returns what the runs have left out without a change of their verdict.

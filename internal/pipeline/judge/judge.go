@@ -88,7 +88,7 @@ func (b *Basis) whyLacking(item evidence.Item) string {
 	switch {
 	case item.What == evidence.Commits:
 		return text + "no client has committed a change. See whether they reach the database"
-	case item.What != evidence.Reads:
+	case item.What != evidence.Reads && item.What != evidence.Measured:
 		return text + "all its calls of Examined add up to 0"
 	case b.Operations == 0:
 		return text + "the history is empty. Give the Workload a Store, or let clients record their operations with Invoke"

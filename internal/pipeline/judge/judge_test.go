@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"testing"
 	"time"
 
@@ -88,7 +89,7 @@ func TestServerThatIsReadyOnlyAfterTheFaultsIsNotTested(t *testing.T) {
 	expect(t, hunt(t, 10, starting), checkers.Unknown, "no operation succeeded before the faults had ended.*still starting")
 	few := hunt(t, 3, starting)
 	expect(t, few, checkers.Holds, "^$")
-	if len(few.NotTested()) != 1 {
+	if !slices.Contains(few.NotTested(), "no operation succeeded before the faults had ended") {
 		t.Errorf("not tested: %q", few.NotTested())
 	}
 }

@@ -3,6 +3,7 @@ package explore_test
 import (
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -210,5 +211,21 @@ func TestHuntInWhichEveryOperationFailsIsUnknown(t *testing.T) {
 	if report := run(t, explore.Hunt{Scenario: refusing, Seeds: 2}); !strings.Contains(report.Reason(),
 		"ever succeeded") {
 		t.Errorf("%s: %s", report.Verdict(), report.Reason())
+	}
+}
+
+func TestIgnoredFailuresAreNoEvidence(t *testing.T) {
+	s := scenarios.New("orders", func(w *sim.World) scenarios.Setup {
+		paid := sim.Choose(w, "paid orders", 0, 1)
+		w.Examined("orders were compared", paid)
+		w.Never("an order is lost", paid > 0)
+		return scenarios.Setup{Faults: "calm"}
+	})
+	report, err := explore.Hunt{Scenario: s, Seeds: 20, Ignore: regexp.MustCompile("lost")}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if report.Ignored == 0 || !strings.Contains(report.Reason(), "has examined nothing") {
+		t.Errorf("%d failures were ignored, and the verdict is %s: %s", report.Ignored, report.Verdict(), report.Reason())
 	}
 }

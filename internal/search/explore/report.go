@@ -79,6 +79,9 @@ func (r *Report) add(o *executor.Outcome) {
 	high, low := bits.Mul64(uint64(o.Hash)^0x9e3779b97f4a7c15, number^0xe7037ed1a0b428db)
 	o.Tally.Digest = sim.Hash(high ^ low)
 	o.Tally.Keep(r.entries)
+	if o.Verdict == checkers.Violated {
+		o.Tally.Evidence.Discount() // if the failure is ignored, the hunt must hold by what other runs have examined
+	}
 	r.Tally.Add(&o.Tally)
 	switch o.Verdict {
 	case checkers.Violated:

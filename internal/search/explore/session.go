@@ -100,7 +100,8 @@ const mostRepeated = 1000
 // repeatUnrecorded makes the runs of format version 1 again if they are few: nothing says which program made them, or
 // which failures it ignored. More of them count as those of another build.
 func (s *Session) repeatUnrecorded(ctx context.Context, h Hunt) error {
-	if h.Seeds, h.KeepGoing, h.Progress = s.MadeBy[""], true, nil; h.Seeds == 0 || h.Seeds > mostRepeated {
+	h.Seeds, h.KeepGoing, h.Progress = s.MadeBy[""], true, nil
+	if h.Seeds == 0 || h.Seeds > mostRepeated {
 		return nil
 	}
 	report, err := h.Run(ctx)

@@ -1,0 +1,24 @@
+package checkers
+
+import (
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/models"
+	"seedbed.example/sim/history"
+)
+
+// needEvidence says that a checker judges the answers in a history. If that belongs to a run, a hunt then holds only if
+// some answer has depended on another operation.
+func needEvidence(h *history.History, checker string) {
+	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: checker})
+}
+
+// needEvidenceFor is needEvidence for linearizability. A model of the user's may give objects an initial value.
+func needEvidenceFor(h *history.History, model models.Model) {
+	_, builtIn := models.Find(model.ID)
+	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: "linearizability", Preloaded: !builtIn})
+}
+
+// needOperations says that a checker judges only when the operations of a history were answered.
+func needOperations(h *history.History, checker string) {
+	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: checker, Timing: true})
+}
