@@ -220,7 +220,8 @@ func (a *app) huntWithFigures(ctx context.Context, hunt explore.Hunt, length tim
 // without a verdict, or the first of all.
 func (a *app) showRun(hunt explore.Hunt, r *maelstromResult) (err error) {
 	t, config := r.test, hunt.Config
-	switch config.Seed = hunt.From; {
+	config.Seed = hunt.From
+	switch {
 	case r.found != nil && r.found.result != nil:
 		config = r.found.result.Config
 	case r.found != nil || !t.outputs.needTrace() && t.log == (maelstrom.Log{}):

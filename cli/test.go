@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/guest/overlay"
 	"seedbed.example/internal/search/testrun"
 )
@@ -171,17 +172,14 @@ func (a *app) compileLibrary(c *cobra.Command, t *overlay.Toolchain) error {
 	if err := build.Start(); err != nil {
 		return err
 	}
+	display := a.newDisplay()
 	packages, last := 0, ""
 	for text := bufio.NewScanner(lines); text.Scan(); {
 		packages++
 		last = text.Text()
-		if isTerminal(a.err) {
-			fmt.Fprintf(a.err, "\r%d packages", packages)
-		}
+		display.Update(func() progress.Status { return progress.Textf("%d packages", packages) })
 	}
-	if isTerminal(a.err) {
-		fmt.Fprintln(a.err)
-	}
+	display.Clear()
 	if err := build.Wait(); err != nil {
 		return fmt.Errorf("go build: %w: %s", err, last)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/testverdict"
@@ -16,6 +17,8 @@ import (
 // late if its time was up before it ended.
 func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
 	t.Helper()
+	verdict, why := r.Facts().Verdict()
+	sendWithReason(t, testverdict.Seeds, verdict, why)
 	if len(r.Failures) > 0 {
 		f := r.Failures[0]
 		t.Run(seedTest(f.Seed), func(t *testing.T) {
@@ -80,18 +83,24 @@ func conclude(t testing.TB, facts *judge.Facts) {
 	logShown(t, facts)
 }
 
+// logShown says what runs that hold have tested. That is worth as much as the verdict, so it does not wait for -v.
 func logShown(t testing.TB, facts *judge.Facts) {
 	t.Helper()
-	t.Logf("shown: %s", facts.Basis.Evidence.Summary())
+	announce(t, "shown: "+facts.Basis.Evidence.Summary())
 	for _, gap := range facts.NotTested() {
-		t.Logf("not tested: %s", gap)
+		announce(t, "not tested: "+gap)
 	}
 }
 
 // sendVerdict tells the command of Seedbed a verdict, if that has started the test.
 func sendVerdict(t testing.TB, subject string, verdict checkers.Verdict) {
 	t.Helper()
-	if err := testverdict.Send(subject, verdict); err != nil {
+	sendWithReason(t, subject, verdict, reason.Reason{})
+}
+
+func sendWithReason(t testing.TB, subject string, verdict checkers.Verdict, why reason.Reason) {
+	t.Helper()
+	if err := testverdict.Send(subject, verdict, why.Kind); err != nil {
 		t.Errorf("the verdict could not be passed on: %v", err)
 	}
 }

@@ -3,6 +3,7 @@
 package testverdict
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"os/exec"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/reason"
 )
 
 // variable names the file to which tests append an entry for each verdict.
@@ -18,16 +20,20 @@ const variable = "SEEDBED_INTERNAL_VERDICTS"
 type entry struct {
 	Subject string           `json:"subject"`
 	Verdict checkers.Verdict `json:"verdict"`
+	Reason  reason.Kind      `json:"reason,omitempty"`
 }
 
-// Determinism is the subject of the doctor's verdicts. The other subjects are the names of saved files.
-const Determinism = "determinism"
+// The subjects of verdicts, besides the names of saved files.
+const (
+	Determinism = "determinism" // of the doctor
+	Seeds       = "seeds"       // of the hunts of a test
+)
 
 // file is read early, since the process has another environment while a machine runs.
 var file = os.Getenv(variable)
 
-// Send passes a verdict to the command, if there is one.
-func Send(subject string, verdict checkers.Verdict) error {
+// Send passes a verdict to the command, if there is one. Why may be "".
+func Send(subject string, verdict checkers.Verdict, why reason.Kind) error {
 	if file == "" {
 		return nil
 	}
@@ -35,7 +41,7 @@ func Send(subject string, verdict checkers.Verdict) error {
 	if err != nil {
 		return err
 	}
-	err = json.NewEncoder(out).Encode(entry{subject, verdict}) // in one write, as tests run in parallel
+	err = json.NewEncoder(out).Encode(entry{subject, verdict, why}) // in one write, as tests run in parallel
 	return errors.Join(err, out.Close())
 }
 
@@ -45,6 +51,7 @@ type Result struct {
 
 	// Verdict is "" if no test has sent one. Up to commit 723366e1, package simtest sends none.
 	Verdict checkers.Verdict
+	Reason  reason.Kind // the first that a test has sent, or ""
 }
 
 // Run runs go test. That it fails is no error.
@@ -63,6 +70,7 @@ func Run(test *exec.Cmd, subject string) (Result, error) {
 		return Result{}, err
 	}
 	sent := make(map[checkers.Verdict]bool)
+	var why reason.Kind
 	for entries := json.NewDecoder(in); entries.More(); {
 		var e entry
 		if err := entries.Decode(&e); err != nil {
@@ -70,9 +78,10 @@ func Run(test *exec.Cmd, subject string) (Result, error) {
 		}
 		if e.Subject == subject {
 			sent[e.Verdict] = true
+			why = cmp.Or(why, e.Reason)
 		}
 	}
-	return Result{Failed: failed, Verdict: combine(sent, failed)}, nil
+	return Result{Failed: failed, Verdict: combine(sent, failed), Reason: why}, nil
 }
 
 // combine returns one verdict for those of a test with several worlds. A saved file is unknown to the worlds that it does

@@ -5,15 +5,14 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/search/testverdict"
 	"seedbed.example/internal/teach/source"
 )
 
@@ -62,11 +61,13 @@ func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string) (
 		"-gcflags=-N -l", "-artifacts", "-outputdir", place.Dir, "-run=^TestWorlds$", ".")
 	// Variables that are left from other tests would select fewer runs, or ignore failures.
 	test.Env = slices.DeleteFunc(test.Env, func(v string) bool { return strings.HasPrefix(v, "SEEDBED_") })
-	text, err := test.CombinedOutput()
-	if failed := new(exec.ExitError); err != nil && (!errors.As(err, &failed) || ctx.Err() != nil) {
+	var output strings.Builder
+	test.Stdout, test.Stderr = &output, &output
+	result, err := testverdict.Run(test, testverdict.Seeds)
+	if err != nil || result.Failed && ctx.Err() != nil {
 		return Outcome{}, cmp.Or(ctx.Err(), err)
 	}
-	return ReadOutcome(string(text), err == nil), nil
+	return ReadOutcome(output.String(), result), nil
 }
 
 // writeOverlay writes a file for the flag -overlay that adds the worlds to the code in a directory. In code that was

@@ -6,6 +6,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/search/testverdict"
 )
 
 // An Outcome is the result of a check.
@@ -38,9 +40,14 @@ const noFault = "No fault is needed: it fails on a healthy network."
 // maxReportLines limits what a crash of the test prints, such as the stack of an endless recursion.
 const maxReportLines = 70
 
-// ReadOutcome reads what go test -v -failfast has printed for the worlds.
-func ReadOutcome(output string, passed bool) Outcome {
+// ReadOutcome returns the outcome of go test -v -failfast for the worlds. Its output has their names, and the report.
+func ReadOutcome(output string, result testverdict.Result) Outcome {
 	o, last := Outcome{Verdict: checkers.Violated}, output
+	passed := !result.Failed
+	// The worlds of a lesson test any solution that works, so if they have tested nothing, the solution is wrong.
+	if result.Verdict == checkers.Unknown && result.Reason != "" && result.Reason != reason.Untested {
+		o.Verdict = checkers.Unknown
+	}
 	for _, at := range worldBegins.FindAllStringSubmatchIndex(output, -1) {
 		o.Held = append(o.Held, strings.ReplaceAll(output[at[2]:at[3]], "_", " "))
 		last = output[at[1]:]

@@ -8,6 +8,8 @@ import (
 	"testing/fstest"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/search/testverdict"
 	"seedbed.example/internal/teach/course"
 )
 
@@ -26,7 +28,7 @@ func TestNoReportIsEmpty(t *testing.T) {
 			"        Shrunk from 2 faults and 9 operations to 0 and 2, in 80 runs.\n",
 			"lost messages", "found with the faults of this world, but fails without them too"},
 	} {
-		o := course.ReadOutcome(test.output, false)
+		o := course.ReadOutcome(test.output, testverdict.Result{Failed: true})
 		if o.Verdict != checkers.Violated || o.Failed != test.failed || !strings.Contains(o.Report, test.report) ||
 			strings.Count(o.Report, "\n") > 70 {
 			t.Errorf("%+v, want %q and %q", o, test.failed, test.report)
@@ -111,10 +113,20 @@ func TestTheStackOfAnEndlessLoopEndsWithTheLearnersCode(t *testing.T) {
 		own    = "c.Add()\n\t/c/counter.go:41 +0x1"
 		worlds = "c.use()\n\t/c/worlds_test.go:68 +0x17\nscenarios.Each()\n\t/s/workload.go:159 +0x88\n"
 	)
-	if got := course.ReadOutcome(begin+own+"\n"+worlds, false).Report; got != "it never ends:\n"+own {
+	if got := course.ReadOutcome(begin+own+"\n"+worlds, testverdict.Result{Failed: true}).Report; got != "it never ends:\n"+own {
 		t.Errorf("got %q", got)
 	}
-	if got := course.ReadOutcome(begin+worlds+worlds, false).Report; !strings.Contains(got, "goroutine 7") {
+	if got := course.ReadOutcome(begin+worlds+worlds, testverdict.Result{Failed: true}).Report; !strings.Contains(got, "goroutine 7") {
 		t.Errorf("a stack without the learner's code is cut: %q", got)
+	}
+}
+
+func TestOutcomeIsUnknownOnlyIfTheSolutionIsNotToBlame(t *testing.T) {
+	const output = "=== RUN   TestWorlds/calm\n    worlds_test.go:9: a report\n"
+	for why, want := range map[reason.Kind]checkers.Verdict{reason.Undecided: checkers.Unknown, reason.Untested: checkers.Violated} {
+		o := course.ReadOutcome(output, testverdict.Result{Failed: true, Verdict: checkers.Unknown, Reason: why})
+		if o.Verdict != want || o.Report != "a report" {
+			t.Errorf("%s: got %+v, want %s", why, o, want)
+		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/search/testverdict"
 	"seedbed.example/internal/teach/course"
 )
 
@@ -75,7 +76,7 @@ func (v *variant) check(t *testing.T, program string) course.Outcome {
 		test.Env = append(test.Env, "SEEDBED_INTERNAL_NO_SHRINKING=1")
 	}
 	output, err := test.CombinedOutput()
-	return course.ReadOutcome(string(output), err == nil)
+	return course.ReadOutcome(string(output), testverdict.Result{Failed: err != nil})
 }
 
 var faultless = regexp.MustCompile(
