@@ -22,7 +22,7 @@ func TestAllFrontEndsAgree(t *testing.T) {
 	}{
 		{"-test.v -test.run=TestRun", false},
 		{"-test.v -test.run=TestRapid", false},
-		{"-test.v -test.run=FuzzWorld", true},
+		{"-test.v -test.run=FuzzWorld", false},
 		{"run world", true},
 		{"hunt world --seeds 100", false},
 		{"hunt world --seeds 60 --resume saved", true},
@@ -45,6 +45,8 @@ func TestAllFrontEndsAgree(t *testing.T) {
 		{name: "no answers", want: checkers.Unknown, says: "no operation of a client was ever answered"},
 		{name: "writes refused", want: checkers.Unknown, says: "no read returned what a write had written"},
 		{name: "no reads", want: checkers.Unknown, says: "no read returned what a write had written"},
+		{name: "no reads for durability", want: checkers.Unknown, says: "the check durability has examined nothing"},
+		{name: "only an initial value", want: checkers.Unknown, says: "no read returned what a write had written"},
 		{name: "situation that never occurs", want: checkers.Unknown, says: `"pigs fly") was never`, needsRuns: true},
 		{name: "writes lost", want: checkers.Violated, says: "linearizability: "},
 	} {

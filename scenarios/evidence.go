@@ -28,7 +28,7 @@ func (r *run) evidence() evidence.Evidence {
 			`no fault was injected: the world has no server. Add one with AddNode or Serve, or set Faults: "calm"`)
 	}
 	if l.Store != nil && s.Check == nil {
-		all.Omissions = append(all.Omissions, "the answers of the store, because the Setup has no Check")
+		all.Omit("the answers of the store, because the Setup has no Check")
 	}
 
 	// Errors are normal under faults, and their texts are worth making only if they may have to explain something.
@@ -63,4 +63,12 @@ func (l *clients) noteError(in history.Input, err error) {
 	if err != nil && len(l.errors) < sample {
 		l.errors = append(l.errors, clientError{in.F, err})
 	}
+}
+
+// firstError returns a line with the first error that a client has got, or "". The clients may be nil.
+func (l *clients) firstError() string {
+	if l == nil || len(l.errors) == 0 {
+		return ""
+	}
+	return "\nThe first error of a client was in " + l.errors[0].String()
 }

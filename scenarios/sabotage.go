@@ -118,13 +118,14 @@ func (s *saboteur) retireServers() {
 
 // repeatRequests makes clients send some requests a second time, without recording that.
 func (s *saboteur) repeatRequests() {
+	others := s.world.Clients()
 	// A store makes a new request of each operation, which even a server that detects duplicates must carry out.
 	if s.clients != nil && s.clients.Client == nil {
 		connect := s.clients.Store
 		s.clients.Store = func(p *sim.Process) Store { return &repeatingStore{Store: connect(p), saboteur: s, client: p.ID()} }
-		return
+		others = others[:len(others)-s.clients.Clients] // those of the workload were added last
 	}
-	for _, id := range s.world.Clients() {
+	for _, id := range others {
 		friend.Of(s.world).SendTwice(id, func() bool { return s.repeats(id) })
 	}
 }

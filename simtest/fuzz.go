@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"flag"
+	"fmt"
 	"path"
 	"path/filepath"
 	"testing"
@@ -28,7 +29,8 @@ import (
 // go test. It is then saved like a failure of [Run] too: as a repro file that names the
 // choices, which works after changes of the code that shift the bytes.
 //
-// A few ordinary seeds run first. If they show that the world tests nothing, its verdict is unknown, as with [Run].
+// Ordinary seeds run first, until they have shown that the world tests something, and at most a hundred. They are judged
+// as those of [Run] are.
 //
 // The default of -fuzzminimizetime is 10x here.
 func Fuzz(f *testing.F, world World) {
@@ -42,6 +44,7 @@ func Fuzz(f *testing.F, world World) {
 		p.rerunSaved(f)
 	}
 	if !f.Failed() && subtestPattern(p.test) == nil && !isFuzzWorker() {
+		noteNoSabotage(f)
 		p.probe(f)
 	}
 	for _, input := range seedCorpus() {
@@ -50,20 +53,20 @@ func Fuzz(f *testing.F, world World) {
 	f.Fuzz(p.fuzz)
 }
 
-// probeSeeds is the most seeds that run before the inputs.
-const probeSeeds = 20
-
-// probe fails the test if the world tests nothing. The inputs can't show that: the go command runs each one alone, and
-// many are meant to do little.
+// probe runs ordinary seeds until they have shown that the world tests something, and otherwise fails the test. The
+// inputs can't show that: the go command runs each one alone, and many are meant to do little.
 func (p *property) probe(f *testing.F) {
 	f.Helper()
 	ctx, stop := context.WithCancel(f.Context())
 	defer stop()
-	var facts *judge.Facts
-	hunt := explore.Hunt{Scenario: p.scenario, Seeds: probeSeeds, Workers: 1}
+	var facts *judge.Facts // of the runs that were wanted, without the interruption
+	hunt := explore.Hunt{Scenario: p.scenario, Seeds: judge.CoverageRuns, Workers: 1}
 	hunt.Progress = func(r *explore.Report) {
+		if ctx.Err() != nil {
+			return
+		}
 		facts = r.Facts()
-		if r.Verdict() == checkers.Holds && len(facts.NotTested()) == 0 {
+		if facts.Settled() {
 			stop()
 		}
 	}
@@ -71,8 +74,9 @@ func (p *property) probe(f *testing.F) {
 	switch {
 	case err != nil:
 		f.Fatal(withKnownNames(err))
-	case len(report.Failures) > 0: // then it does test something, and the verdict is that of the inputs
-		f.Logf("seed %d of this world fails: simtest.Run shrinks and explains such a failure", report.Failures[0].Seed)
+	case len(report.Failures) > 0:
+		p.fail(f, report.FirstFailure(), fmt.Sprintf("seed %d failed", report.Failures[0].Seed), testCommand(p.test))
+		f.FailNow()
 	default:
 		conclude(f, facts)
 	}

@@ -44,7 +44,9 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	}
 	p.printHunt(t, report, ctx.Err() != nil)
 
-	h.Seeds = report.Runs // also if the time has limited them
+	if p.settings.length > 0 {
+		h.Seeds = report.Runs // for which there was time
+	}
 	p.sabotage(t, h)
 }
 

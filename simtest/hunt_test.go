@@ -38,11 +38,6 @@ func TestMissingCoverageFailsTheTest(t *testing.T) {
 	if got := strings.Join(log.lines, "\n"); !regexp.MustCompile(want).MatchString(got) {
 		t.Error(got)
 	}
-	log.lines, report.Runs, report.Missed = nil, judge.CoverageRuns-1, nil
-	conclude(log, report.Facts())
-	if len(log.lines) != 2 || !strings.HasPrefix(log.lines[1], "not tested: ") {
-		t.Errorf("after fewer runs: %v", log.lines)
-	}
 }
 
 func TestProgressIsLoggedOncePerInterval(t *testing.T) {

@@ -28,6 +28,7 @@ import (
 func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	t.Helper()
 	checkVariables(t)
+	noteNoSabotage(t)
 	defer executor.KeepProcesses()()
 	var tally judge.Tally
 	hasNodes, origin := false, surroundings.NewOrigin()

@@ -77,7 +77,7 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 		p.hunt(t, seeds)
 	}
 	if t.Failed() && len(settings.sabotage) > 0 {
-		inform(t, "no sabotage was tried, since the test fails without it")
+		announce(t, "no sabotage was tried, since the test fails without it")
 	}
 }
 
@@ -138,7 +138,8 @@ func (p *property) runOne(t *testing.T) {
 		}
 		p.noteUnusedParameters(t)
 	}
-	switch config.Record = false; {
+	config.Record = false
+	switch {
 	case known:
 		t.Logf("seed %d fails, as %s says\n    %s", seed, ignoreOption, explained(result))
 	case result.Verdict == checkers.Violated:

@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 
@@ -34,7 +35,7 @@ func (p *property) sabotage(t *testing.T, h explore.Hunt) {
 		default:
 			reaction = p.describeReaction(kind, report)
 		}
-		inform(t, fmt.Sprintf("sabotage %s (%s): %s", kind, kind.Describe().Effect, reaction))
+		announce(t, fmt.Sprintf("sabotage %s (%s): %s", kind, kind.Describe().Effect, indented(reaction)))
 	}
 }
 
@@ -51,29 +52,32 @@ func (p *property) sabotageSeed(t *testing.T, seed uint64) {
 }
 
 func (p *property) describeReaction(kind sabotage.Kind, r *explore.Report) string {
-	facts := r.Facts()
+	facts, runs := r.Facts(), prose.LargeCount(r.Runs, "run")
 	switch facts.Reaction() {
 	case judge.Noticed:
 		f := r.Failures[0]
 		v := f.Violations[0]
 		firstLine, _, _ := strings.Cut(v.Message, "\n")
-		return fmt.Sprintf("the test fails, at seed %d (run %d)\n%s: %.200s", f.Seed, f.AfterRuns, v.Checker, firstLine)
+		return fmt.Sprintf("NOTICED, the test would fail at seed %d (run %d)\n%s: %.200s", f.Seed, f.AfterRuns, v.Checker, firstLine)
 	case judge.Doubted:
 		_, why := facts.Verdict()
-		return "the test fails, but only as unknown\n" + why.Text
+		return "the test would fail, but only as unknown\n" + why.Text
 	case judge.NotApplied:
-		return "does not apply, since " + kind.Describe().Needs
-	default:
-		return fmt.Sprintf("the test STILL PASSES after %s\n%s", prose.LargeCount(r.Runs, "run"), kind.Describe().Missed)
+		return fmt.Sprintf("no effect in %s. It needs %s.", runs, kind.Describe().Needs)
 	}
+	why := kind.Describe().Missed
+	if r.Ignored > 0 {
+		why = fmt.Sprintf("%d of them fail, but as %s says.", r.Ignored, p.settings.ignoredBy)
+	} else if r.Runs < judge.CoverageRuns {
+		why += " So few runs can also miss it by chance."
+	}
+	return fmt.Sprintf("MISSED, the test would pass all %s\n%s", runs, why)
 }
 
-// inform prints what the user has asked for, also without -v.
-func inform(t testing.TB, text string) {
+// noteNoSabotage is for the front ends that don't choose their own runs, and so can't repeat them.
+func noteNoSabotage(t testing.TB) {
 	t.Helper()
-	if testing.Verbose() {
-		t.Log(text)
-		return
+	if os.Getenv(sabotageVariable) != "" {
+		announce(t, "no sabotage is tried, since only simtest.Run has it")
 	}
-	fmt.Printf("%s: %s\n", t.Name(), strings.ReplaceAll(text, "\n", "\n    "))
 }

@@ -8,11 +8,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/anishathalye/porcupine"
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
 	"seedbed.example/cli"
 	_ "seedbed.example/fleet"
+	"seedbed.example/models"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -60,6 +62,15 @@ func world(w *sim.World) scenarios.Setup {
 		setup.Check = nil
 	case "check that does not count":
 		setup.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.Holds, nil }
+	case "no reads for durability":
+		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
+			return checkers.VerdictOf(checkers.Durable(w.History()))
+		}
+	case "only an initial value":
+		setup.Check = scenarios.Linearizable(w, models.New("constant", porcupine.Model{
+			Init: func() any { return 0 },
+			Step: func(state, _, _ any) (bool, any) { return true, state },
+		}))
 	case "situation that never occurs":
 		w.Sometimes("pigs fly", false)
 	}
@@ -76,6 +87,9 @@ func client(p *sim.Process) {
 		value := strconv.Itoa(i)
 		write := p.Invoke(history.Input{F: history.Write, Value: value})
 		switch variant {
+		case "only an initial value":
+			register = history.Output{Value: "initial", Found: true}
+			write.Failed()
 		case "writes refused":
 			write.Failed()
 		case "no answers":
@@ -87,7 +101,7 @@ func client(p *sim.Process) {
 			register = history.Output{Value: value, Found: true}
 			write.OK(history.Output{})
 		}
-		if variant != "no reads" {
+		if !strings.HasPrefix(variant, "no reads") {
 			p.Invoke(history.Input{F: history.Read}).OK(register)
 		}
 	}

@@ -24,30 +24,30 @@ var all = []Kind{Wipe, Twice, OldDisk, Down}
 // A Description has the words for a kind.
 type Description struct {
 	Effect string // what happens
-	Missed string // what it means if a test passes all the same
-	Needs  string // what a world lacks if it never happens
+	Missed string // why a test may pass all the same
+	Needs  string // without which it has no effect
 }
 
 var descriptions = map[Kind]Description{
 	Wipe: {
 		"all disks are wiped",
-		"No check compares what the servers have after a restart with what they have acknowledged before.",
-		"the world has no server that may crash",
+		"Perhaps no check compares what the servers have after a restart with what they have acknowledged before.",
+		"a server that may crash",
 	},
 	Twice: {
 		"requests take effect twice",
-		"Either no check would see that, or the system makes a repeated request harmless.",
-		"no client has sent an update with a Store, or used Call, Run or Exec",
+		"Perhaps no check would see that, or the system makes a repeated request harmless.",
+		"a client that sends updates with a Store, or uses Call, Run or Exec",
 	},
 	OldDisk: {
 		"a server comes back with an old disk",
-		"Either no check would see the lost writes, or other servers still have them.",
-		"no server that may crash has used its disk",
+		"Perhaps no check would see the lost writes, or the system has another copy of them.",
+		"a server that may crash, and has used its disk by then",
 	},
 	Down: {
 		"every server stays down",
-		"No client insists on an answer after the faults have ended.",
-		"the world has no server",
+		"Perhaps no client calls AwaitHeal, and then repeats a request until it is answered.",
+		"a server",
 	},
 }
 
@@ -62,7 +62,9 @@ func Parse(text string) ([]Kind, error) {
 	}
 	var kinds []Kind
 	for _, name := range names {
-		kinds = append(kinds, Kind(name))
+		if !slices.Contains(kinds, Kind(name)) {
+			kinds = append(kinds, Kind(name))
+		}
 	}
 	unknown := func(k Kind) bool { return !slices.Contains(all, k) }
 	if len(kinds) == 0 || slices.ContainsFunc(kinds, unknown) {
