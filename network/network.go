@@ -13,7 +13,7 @@ import (
 // A Network connects endpoints, which are numbered from 1. It is not safe for
 // concurrent use.
 type Network struct {
-	door
+	door //lint:ignore U1000 only friend.Of uses it
 
 	source     choice.Source
 	links      [][]*link // by sender and receiver, extended as needed; nil until first used

@@ -14,7 +14,7 @@ import (
 
 // A Result is the outcome of one run.
 type Result struct {
-	resultDoor
+	resultDoor //lint:ignore U1000 only friend.Of uses it
 
 	Scenario   string
 	Config     Config

@@ -17,7 +17,7 @@ import (
 // planted. [Scenario.Run] runs it once. [New] returns a scenario for a function that
 // builds a world.
 type Scenario struct {
-	scenarioDoor
+	scenarioDoor //lint:ignore U1000 only friend.Of uses it
 
 	ID         string
 	Summary    string

@@ -21,7 +21,7 @@ import (
 // Faults are injected into all servers, which must be added to the world before any
 // client. All clients must finish, or the run violates liveness.
 type Setup struct {
-	setupDoor
+	setupDoor //lint:ignore U1000 only friend.Of uses it
 
 	Workload Workload // clients besides those that were added with [sim.World.Go]
 

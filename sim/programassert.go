@@ -38,7 +38,7 @@ func (w *World) noteUnseenAssertions() {
 	}
 }
 
-var testHasSDK = sync.OnceValue(func() bool { return machine.HasVariable(assertion.Tracker) }) //seedbed:allow it is constant
+var testHasSDK = sync.OnceValue(func() bool { return machine.HasVariable(assertion.Tracker) })
 
 func (p *linuxProgram) readAssertion(line []byte) {
 	w := p.world
@@ -91,6 +91,7 @@ func (p *linuxProgram) rearmAssertions(excused *assertion.Assertion) {
 	if !ok {
 		return // the SDK does not work on machines, so other code has written the line
 	}
+	//seedbed:allow it only changes the memory of the child
 	if err := binary.life.RearmAssertions(); err != nil {
 		friend.Of(p.world).Unsupported("assertions",
 			"the faults of the disk excuse that %q has failed at %s, but a later failure would go unseen: %v",

@@ -14,7 +14,7 @@ import (
 // Its methods take the disk's time and have its faults. Other goroutines may use
 // the disk in this time.
 type Inode struct {
-	inodeDoor
+	inodeDoor //lint:ignore U1000 only friend.Of uses it
 
 	Attributes
 	number uint64

@@ -17,7 +17,7 @@ type Host interface {
 
 // Simulated is a simulated [Disk]. It is not safe for concurrent use.
 type Simulated struct {
-	diskDoor
+	diskDoor //lint:ignore U1000 only friend.Of uses it
 
 	source     choice.Source
 	owner      string

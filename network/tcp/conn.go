@@ -23,7 +23,7 @@ var (
 
 // A Conn is one end of a connection.
 type Conn struct {
-	connDoor
+	connDoor //lint:ignore U1000 only friend.Of uses it
 
 	// Changed is called when the connection may have become readable or writable. It is not called
 	// during the program's own calls. Close clears it; if it is set again, it is also called when the peer has

@@ -9,7 +9,7 @@ import (
 
 // A Listener accepts the connections to an address.
 type Listener struct {
-	listenerDoor
+	listenerDoor //lint:ignore U1000 only friend.Of uses it
 
 	// Changed is called when a connection can be accepted.
 	Changed func()

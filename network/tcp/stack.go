@@ -10,7 +10,7 @@ import (
 
 // A Stack is the TCP of one boot of a machine.
 type Stack struct {
-	stackDoor
+	stackDoor //lint:ignore U1000 only friend.Of uses it
 
 	host      Host
 	conns     table

@@ -14,7 +14,7 @@ import (
 
 // An Injector injects the faults of a plan into a world, and ends them.
 type Injector struct {
-	door
+	door //lint:ignore U1000 only friend.Of uses it
 
 	world   *sim.World
 	nodes   []sim.NodeID

@@ -24,7 +24,7 @@ func Formats() []Format { return []Format{JSONLines, JepsenLog, JepsenEDN, Porcu
 
 // A Recording is a history that was read from a file.
 type Recording struct {
-	door
+	door //lint:ignore U1000 only friend.Of uses it
 
 	Format  Format
 	Model   string // ID of the model to check it with; "" if the file neither names nor suggests one

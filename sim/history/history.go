@@ -11,7 +11,7 @@ import (
 // A History is a list of operations in the order of their calls. The zero value
 // is an empty history.
 type History struct {
-	historyDoor
+	historyDoor //lint:ignore U1000 only friend.Of uses it
 
 	operations []Operation
 	sequence   uint64

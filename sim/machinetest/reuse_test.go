@@ -126,7 +126,7 @@ func TestFailureOfAProgramRunsTwiceBeforeItIsShrunk(t *testing.T) {
 	defer child.Keep()()
 	var worlds []*sim.World
 	hunt := explore.Hunt{Seeds: 1, Workers: 1, Scenario: scenarios.New(t.TempDir(), func(w *sim.World) scenarios.Setup {
-		worlds = append(worlds, w) //seedbed:allow it only counts the runs
+		worlds = append(worlds, w)
 		w.Go("a", func(p *sim.Process) {
 			p.Always("it works", errors.Join(p.Exec(binary("exit", "0")), p.Exec(binary("exit", "1"))) == nil)
 		})

@@ -2,6 +2,7 @@ package friend
 
 // A Door gives the type that embeds it a view. It takes no memory, and its method can be called only from this package.
 // Embed it as the first field, and under an unexported alias, so that it is no part of the type's API.
+// staticcheck does not see that [Of] uses the field, so that needs a directive.
 type Door[View any] struct{}
 
 // view is promoted to the embedding type, from which [Of] infers the type of the view.

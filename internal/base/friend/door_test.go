@@ -8,7 +8,7 @@ import (
 )
 
 type Counter struct {
-	door
+	door  //lint:ignore U1000 only friend.Of uses it
 	count int
 }
 
