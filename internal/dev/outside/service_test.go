@@ -97,6 +97,7 @@ func TestServiceGuide(t *testing.T) {
 	run(t, dir, p.bounded(t, "SEEDBED_SET=*", "", few, why), 0, "PASS")
 	p.run(t, dir, "SEEDBED_DOCTOR=*", 0, "PASS")
 	run(t, dir, p.bounded(t, "go tool simtest -cover *", "", few, why), 0, `coverage: [6-9]\d`)
+	run(t, dir, p.bounded(t, "SEEDBED_SABOTAGE=*", "", few, why), 0, "wipe .*: NOTICED", "down .*: NOTICED")
 
 	const setup = "\t\treturn scenarios.Setup{"
 	replace(t, dir+"/service_test.go", setup, smokeTest+setup)
