@@ -18,6 +18,7 @@ import (
 // Each comment names the page in docs/findings.
 func TestConcurrentBadger(t *testing.T) {
 	const lost, failingDisk = "^read: .*(does not find|returns version)", "(a full disk|failed writes|failed syncs)"
+	const failedMemtable = "While opening memtable|While trying to flush memtable" // in the last output
 	released.Run(t, 200, concurrentBadger,
 		"^read: .*its deletion was acknowledged.*after GC",              // badger-collected-deletion
 		"^read: .*an empty value.*after GC",                             // badger-collected-values
@@ -25,6 +26,7 @@ func TestConcurrentBadger(t *testing.T) {
 		"^open: .*Create a new file",                                    // badger-empty-file
 		lost+".*with "+failingDisk,                                      // badger-failed-compaction
 		"^read: .*after DropPrefix.*after a failed compaction",          // badger-failed-drop
+		"^panic: (?s).*nil pointer.*("+failedMemtable+")",               // badger-failed-memtable
 		"^read: .*an empty value.*after a failed sync of values",        // badger-failed-sync
 		"^open: .*(not exist for table|[Mm]anifest).*with failed syncs", // badger-manifest
 		lost+".*with power failures; ValueThreshold is 1",               // badger-small-threshold

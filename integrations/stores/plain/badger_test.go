@@ -241,3 +241,28 @@ func TestFailedDropKeepsKey(t *testing.T) {
 		t.Errorf("DropPrefix returned %v, and Get %v: the bug is fixed, so its page must change", dropErr, getErr)
 	}
 }
+
+// DropPrefix can't create the next memtable, as when the disk is full. The next read panics: see
+// docs/findings/badger-failed-memtable.md.
+func TestFailedMemtablePanics(t *testing.T) {
+	dir := t.TempDir()
+	db, err := badger.Open(badger.DefaultOptions(dir).WithLogger(nil))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := db.Update(func(tx *badger.Txn) error { return tx.Set([]byte("key"), []byte("value")) }); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Mkdir(filepath.Join(dir, "00002.mem"), 0o755); err != nil { // the name of the next memtable is taken
+		t.Fatal(err)
+	}
+	if err := db.DropPrefix([]byte("k")); err == nil {
+		t.Fatal("DropPrefix has not failed")
+	}
+	defer func() {
+		if thrown := recover(); !strings.Contains(fmt.Sprint(thrown), "nil pointer dereference") {
+			t.Errorf("Get has panicked with %v: the bug is fixed, so its page must change", thrown)
+		}
+	}()
+	_ = db.View(func(tx *badger.Txn) error { _, err := tx.Get([]byte("other")); return err })
+}
