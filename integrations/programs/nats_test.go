@@ -13,6 +13,7 @@ import (
 	"testing/fstest"
 	"time"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -60,7 +61,7 @@ func TestNATSAssertions(t *testing.T) {
 		}
 		for _, v := range result.Violations {
 			// After a failed write a stream takes no messages until its server is restarted.
-			if v.Checker == "liveness" {
+			if v.Checker == "liveness" || isFailedRecovery(v) {
 				t.Logf("seed %d: %s", seed, v.Message)
 			} else {
 				t.Errorf("seed %d: %s: %s", seed, v.Checker, v.Message)
@@ -73,6 +74,12 @@ func TestNATSAssertions(t *testing.T) {
 	if len(excused) == 0 {
 		t.Error("no assertion was reached")
 	}
+}
+
+// isFailedRecovery reports whether a violation is a bug that v2.15.4 no longer has: if a write fails while a file store
+// is recovered, a deferred function unlocks the store that is returned, which is nil.
+func isFailedRecovery(v checkers.Violation) bool {
+	return v.Checker == "panic" && strings.HasSuffix(v.Kind, "server.newFileStoreWithCreatedAndMode.func2")
 }
 
 var diskSeeds = flag.Int("disk-seeds", 10, "the number of seeds of TestNATSAssertions")
