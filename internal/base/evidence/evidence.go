@@ -132,9 +132,8 @@ func (e *Evidence) AddItem(item Item) {
 
 // AddError counts an error. Those that differ only in numbers of four or more digits, such as ports, count as one.
 func (e *Evidence) AddError(err Error) {
-	shape := longNumber.ReplaceAllString(err.Text, "")
-	at, known := slices.BinarySearchFunc(e.Errors, shape, func(other Error, shape string) int {
-		return cmp.Compare(longNumber.ReplaceAllString(other.Text, ""), shape)
+	at, known := slices.BinarySearchFunc(e.Errors, shapeOf(err.Text), func(other Error, shape string) int {
+		return cmp.Compare(shapeOf(other.Text), shape)
 	})
 	if known {
 		e.Errors[at].Count += err.Count
@@ -145,6 +144,15 @@ func (e *Evidence) AddError(err Error) {
 }
 
 var longNumber = regexp.MustCompile(`\d{4,}`)
+
+// shapeOf returns a text without its long numbers.
+func shapeOf(text string) string {
+	// The errors of nodes mostly have no digit, and their runs are so short that the regular expression would show.
+	if !strings.ContainsAny(text, "0123456789") {
+		return text
+	}
+	return longNumber.ReplaceAllString(text, "")
+}
 
 // Discount makes the checks count nothing, and leaves them declared. It changes no memory that a copy of e shares.
 func (e *Evidence) Discount() {
