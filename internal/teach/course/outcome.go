@@ -34,6 +34,12 @@ var (
 	noFaultsEnd = regexp.MustCompile(`(?m)^.* the faults end on .*\n`)
 )
 
+// These are reasons of the judge, with advice that is for the author of a test and not for a learner.
+var (
+	onlyAfterFaults = regexp.MustCompile(`unknown: no operation succeeded before the faults had ended.*`)
+	nothingRead     = regexp.MustCompile(`unknown: the check \S+ has examined nothing: no read returned.*`)
+)
+
 // noFault is how a report says that its run has no fault.
 const noFault = "No fault is needed: it fails on a healthy network."
 
@@ -85,6 +91,8 @@ func readable(output string) string {
 	// For a learner that is a wrong solution, and no weakness of the test.
 	report = strings.Replace(report, "unknown: no operation of a client was ever answered, so nothing was tested",
 		"No request of a client was ever answered.", 1)
+	report = onlyAfterFaults.ReplaceAllString(report, "No request succeeded while there were faults.")
+	report = nothingRead.ReplaceAllString(report, "No read returned what a write had written.")
 	if hadFaults.MatchString(output) {
 		report = strings.Replace(report, noFault,
 			"This run was found with the faults of this world, but fails without them too, so they are left out.", 1)

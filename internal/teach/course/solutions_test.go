@@ -40,7 +40,10 @@ func TestSolutions(t *testing.T) {
 	program := buildVariants(t, all)
 	for _, v := range all {
 		t.Run(v.id(), func(t *testing.T) {
-			o := v.check(t, program)
+			o := v.check(t, program, slow.Enabled)
+			if v.fails != "" && o.Failed != v.fails && doesTooLittle.MatchString(o.Report) {
+				o = v.check(t, program, false) // an earlier world has refused it, and so must the one that is meant to
+			}
 			t.Logf("holds in %q, fails in %q:\n%s", o.Held, o.Failed, o.Report)
 			if v.fails == "" {
 				if o.Verdict != checkers.Holds {
@@ -59,9 +62,12 @@ func TestSolutions(t *testing.T) {
 	}
 }
 
-// check does what learn check does. Without the tag slow it shrinks nothing, and runs only the world that must
-// fail.
-func (v *variant) check(t *testing.T, program string) course.Outcome {
+// doesTooLittle matches the report on a solution that leaves a world nothing to check.
+var doesTooLittle = regexp.MustCompile(`^No (request succeeded while there were faults|read returned what a write had written)\.`)
+
+// check does what learn check does. Without allWorlds it runs only the world that must fail, and without the tag slow it
+// shrinks nothing.
+func (v *variant) check(t *testing.T, program string, allWorlds bool) course.Outcome {
 	broken, _, err := v.lesson.Inspect(v.dir)
 	if err != nil {
 		t.Fatal(err)
@@ -71,8 +77,10 @@ func (v *variant) check(t *testing.T, program string) course.Outcome {
 	}
 	test := exec.CommandContext(t.Context(), program, "-test.v", "-test.failfast")
 	test.Dir, test.Env = v.dir, append(os.Environ(), "VARIANT="+v.id())
-	if !slow.Enabled {
+	if !allWorlds {
 		test.Args = append(test.Args, "-test.run=/^"+strings.ReplaceAll(v.fails, " ", "_")+"$")
+	}
+	if !slow.Enabled {
 		test.Env = append(test.Env, "SEEDBED_INTERNAL_NO_SHRINKING=1")
 	}
 	output, err := test.CombinedOutput()
