@@ -90,6 +90,8 @@ func TestSignalsHaveTheEffectThatTheyHaveOnLinux(t *testing.T) {
 		for _, number := range numbers {
 			process := exec.Command("/proc/self/exe")
 			process.Env = []string{fmt.Sprintf("%s=%s %d", raiseVariable, steps, number)}
+			// On a busy computer the runtime sends itself SIGURG to preempt a goroutine, which Notify would count.
+			process.Env = append(process.Env, "GODEBUG=asyncpreemptoff=1")
 			output, err := process.Output()
 			want := strings.TrimSpace(string(output))
 			if err != nil {
