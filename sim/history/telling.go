@@ -3,7 +3,7 @@ package history
 import (
 	"iter"
 	"math"
-	"slices"
+	"strings"
 
 	"seedbed.example/internal/base/friend"
 )
@@ -131,8 +131,14 @@ func (u *updates) showIn(op *Operation, preloaded bool) bool {
 	}
 }
 
-// hasStep reports whether a transaction has such a step. One that can't be read has none, and the check says why.
+// hasStep reports whether a transaction has such a step. It is asked about each operation of each run, so it reads no
+// further than it must. A step that can't be read is left to the check, which says why.
 func hasStep(transaction string, such func(Step) bool) bool {
-	steps, _ := ParseSteps(transaction)
-	return slices.ContainsFunc(steps, such)
+	for text := range strings.SplitSeq(transaction, ", ") {
+		step, ok := parseStep(text)
+		if ok && such(step) {
+			return true
+		}
+	}
+	return false
 }

@@ -128,26 +128,34 @@ func ParseSteps(text string) ([]Step, error) {
 	}
 	steps := make([]Step, 0, 1+strings.Count(text, ", "))
 	for part := range strings.SplitSeq(text, ", ") {
-		name, rest, _ := cutAtSpace(part)
-		var s Step
-		s.Key, s.Value, s.Found = cutAtSpace(rest)
-		switch name {
-		case "r":
-			s.F = Read
-		case "w":
-			s.F = Write
-		case "append":
-			s.F = Append
-		default:
-			s.Key = ""
-		}
-		if s.Key == "" || s.F != Read && !s.Found || s.F == Append && !isElement(s.Value) {
+		s, ok := parseStep(part)
+		if !ok {
 			return nil, fmt.Errorf(`%s: want steps such as "r x", "w y 1" and "append z 2", separated by a comma and a space`, excerpt(part))
 		}
-		s.Found = s.Found && s.F == Read
 		steps = append(steps, s)
 	}
 	return steps, nil
+}
+
+// parseStep reads one step, and reports whether it is well formed.
+func parseStep(text string) (s Step, ok bool) {
+	name, rest, _ := cutAtSpace(text)
+	s.Key, s.Value, s.Found = cutAtSpace(rest)
+	switch name {
+	case "r":
+		s.F = Read
+	case "w":
+		s.F = Write
+	case "append":
+		s.F = Append
+	default:
+		return s, false
+	}
+	if s.Key == "" || s.F != Read && !s.Found || s.F == Append && !isElement(s.Value) {
+		return s, false
+	}
+	s.Found = s.Found && s.F == Read
+	return s, true
 }
 
 // cutAtSpace is strings.Cut at a space, but faster for short words.
