@@ -77,7 +77,7 @@
 // unless go test prints a cached result; -count=1 prevents that.
 //
 // These variables are for [Run], and [Options] says how they combine with a test's options.
-// [Rapid] has the flags of rapid, such as -rapid.checks
+// [Rapid] has -artifacts, SEEDBED_TRACE and the flags of rapid, such as -rapid.checks
 // and -rapid.seed, and saves failures under testdata/rapid. [Fuzz] has the flags of go
 // test -fuzz.
 package simtest

@@ -1,27 +1,31 @@
 package simtest
 
 import (
+	"errors"
 	"fmt"
+	"reflect"
 	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
 )
 
 // Rapid checks a property of worlds whose choices are drawn and shrunk by rapid. The
 // property adds nodes to an empty world, runs it and checks the result. Every violation of the
 // world fails the property too. Rapid saves failures under testdata/rapid and runs them
-// first the next time. As with [Run], the test also fails if all its worlds together have tested nothing.
+// first the next time.
+//
+// As with [Run], the smallest failure is explained, and has a page with -artifacts and a trace with SEEDBED_TRACE. The
+// test also fails if a run does not end, or if all its worlds together have tested nothing.
 //
 // Draw from rt between runs of the world, never inside a node or process: these have a
 // Rand of their own, which rapid draws as well.
@@ -29,109 +33,127 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	t.Helper()
 	checkVariables(t)
 	noteNoSabotage(t)
-	defer executor.KeepProcesses()()
-	var tally judge.Tally
-	hasNodes, origin := false, surroundings.NewOrigin()
-	rapid.Check(t, func(rt *rapid.T) {
+	search := &rapidSearch{t: t, check: property, property: newProperty(t.Name(), nil)}
+	err := executor.Executor{}.Supervise(search.run)
+	if err != nil {
+		t.Fatalf("%s\n\nTo see its seed and what it has drawn: %s -rapid.v", notEnded(err), testCommand(t.Name()))
+	}
+
+	// If rapid or the property has stopped the test, that has ended only the goroutine of the search.
+	switch {
+	case t.Failed():
+		search.reportFailure()
+		t.FailNow()
+	case t.Skipped():
+		t.SkipNow()
+	}
+	conclude(t, search.facts())
+}
+
+// notEnded describes a run that the executor has given up.
+func notEnded(err error) string {
+	text := prose.Abridge(err.Error(), maxViolationLines)
+	stuck, ok := errors.AsType[*executor.StuckError](err)
+	if ok && !stuck.Outside {
+		return text
+	}
+	return "unknown: " + text
+}
+
+// A rapidSearch is one call of [Rapid].
+type rapidSearch struct {
+	t        *testing.T
+	check    func(*rapid.T, *sim.World)
+	property *property // names the runs; its scenario can't make them
+
+	tally    judge.Tally
+	hasNodes bool
+	smallest *scenarios.Result // the recorded run of the failure, or nil
+}
+
+func (s *rapidSearch) run(supervisor *executor.Supervisor) {
+	rapid.Check(s.t, func(rt *rapid.T) {
+		// Rapid fails the test when it has shrunk a failure, and then runs that once more to print it.
+		reported := s.t.Failed()
 		source := newRapidSource(rt)
-		w := scenarios.NewWorld(sim.Options{Choices: source})
-		// A property can't be repeated, so its machines must be kept apart at the first attempt.
-		friend.Of(w).SetSurroundings(surroundings.Run{Thorough: true, Origin: origin})
-		defer w.Close()
-		defer source.rethrow()
-		property(rt, w)
-		source.rethrow()
-		if !w.End() {
-			rt.Fatalf("%s", source.describe(w))
-		}
-		tally.Add(new(judge.TallyOfWorld(w)))
-		hasNodes = hasNodes || len(w.Servers())+len(w.Clients()) > 0
+		supervisor.Run(source, reported, func(w *sim.World) {
+			if reported {
+				defer s.keepFailure(rt, w)
+			}
+			s.drive(rt, w, source)
+		})
 	})
-	if t.Failed() {
-		return
-	}
-	if hasNodes && tally.Counts.Events == 0 {
-		tally.Evidence.Flaws = []string{"the property never ran its world: call World.RunFor or World.RunWhile in it"}
-	}
-	conclude(t, &judge.Facts{Runs: tally.Runs, Basis: tally.Basis, Covered: tally})
 }
 
-// A rapidSource answers the choices of a world with what rapid draws.
-type rapidSource struct {
-	*drawnSource
-	thrown any // the value of rapid's panic, when it has nothing left to draw
-}
+// drive runs the property in a world, and tells rapid the verdict.
+func (s *rapidSearch) drive(rt *rapid.T, w *sim.World, source *rapidSource) {
+	defer source.rethrow()
+	s.check(rt, w)
+	source.rethrow()
+	w.End()
 
-func newRapidSource(rt *rapid.T) *rapidSource {
-	quiet := withoutLog(rt)
-	s := &rapidSource{}
-	s.drawnSource = newDrawnSource(rapid.Uint64().Draw(quiet, ""), func(_ *choice.Topic, n uint64) uint64 { return s.drawOne(quiet, n) })
-	return s
-}
-
-// drawOne draws one answer. The engine would take a panic of rapid for one of the node
-// that made the choice. So the panic is kept for later, and the run goes on with benign
-// answers.
-func (s *rapidSource) drawOne(rt *rapid.T, n uint64) (answer uint64) {
-	if s.thrown != nil {
-		return 0
+	// Rapid shrinks a failure only to others at the same line, so a violation never becomes a run that is unknown.
+	r := s.resultOf(w)
+	switch r.Verdict {
+	case checkers.Unknown:
+		rt.Fatalf("unknown: %s%s", prose.Abridge(r.Reason, maxViolationLines), source.describe())
+	case checkers.Violated:
+		first := r.Violations[0]
+		headline, _, _ := strings.Cut(first.Message, "\n") // the report has the rest
+		rt.Fatalf("%s: %s%s", first.Checker, headline, source.describe())
 	}
-	defer func() {
-		if s.thrown = recover(); s.thrown != nil {
-			answer = 0
+	s.tally.Add(new(judge.TallyOf(r)))
+	s.hasNodes = s.hasNodes || len(w.Servers())+len(w.Clients()) > 0
+}
+
+func (s *rapidSearch) resultOf(w *sim.World) *scenarios.Result {
+	r := &scenarios.Result{Scenario: s.property.scenario.ID, Config: scenarios.Config{Source: w.Choices()}}
+	friend.Of(r).Adopt(w)
+	return r
+}
+
+// keepFailure keeps a recorded run for the report. It must be deferred, since a property fails by a panic.
+func (s *rapidSearch) keepFailure(rt *rapid.T, w *sim.World) {
+	thrown := recover()
+	// Rapid also panics to skip a run, with a type of its own.
+	crashed := thrown != nil && reflect.TypeOf(thrown).PkgPath() != reflect.TypeFor[rapid.T]().PkgPath()
+	if len(w.Violations()) == 0 && (rt.Failed() || crashed) {
+		message := "it has reported the errors above"
+		if thrown != nil {
+			message = fmt.Sprint(thrown)
 		}
-	}()
-	return uniform(rt, n)
-}
-
-// rethrow panics with the value that was kept.
-func (s *rapidSource) rethrow() {
-	if s.thrown != nil {
-		panic(s.thrown)
+		w.Violate("property", "", "%s", message)
+	}
+	s.smallest = s.resultOf(w)
+	if thrown != nil {
+		panic(thrown)
 	}
 }
 
-// withoutLog returns a T that draws from the same bits and logs nothing. A run has
-// hundreds of choices; those that matter are printed at the end.
-func withoutLog(rt *rapid.T) *rapid.T {
-	return rapid.Custom(func(inner *rapid.T) hidden {
-		bit.Draw(inner, "") // a generator must draw something
-		return hidden{inner}
-	}).Draw(rt, "choices of the world").T
+// reportFailure adds the report of Seedbed to that of rapid.
+func (s *rapidSearch) reportFailure() {
+	t, r := s.t, s.smallest
+	t.Helper()
+	switch {
+	case r == nil: // no run has failed, but rapid has found too few valid ones
+	case r.Verdict == checkers.Unknown:
+		t.Errorf("unknown: %s", prose.Abridge(r.Reason, maxViolationLines))
+	case r.Verdict == checkers.Holds:
+		t.Error("the last run holds, so there is nothing to explain: either the property has failed t where it " +
+			"should fail rt, or it depends on something outside of its world, such as the order of a map")
+	default:
+		if err := s.property.writeTrace(r); err != nil {
+			t.Error(err)
+		}
+		page := s.property.page(t, r, r.Hash.String())
+		t.Error(report(&triage.Case{Result: r}, "the smallest run that rapid has found", testCommand(t.Name()), page))
+	}
 }
 
-// hidden is a T that rapid logs as a short note.
-type hidden struct{ *rapid.T }
-
-// GoString implements [fmt.GoStringer].
-func (hidden) GoString() string { return "printed below, unless all are benign" }
-
-// maxChoices is the number of choices printed for a failing run.
-const maxChoices = 12
-
-// describe describes a failing run: its violations, and the choices that were not benign.
-func (s *rapidSource) describe(w *sim.World) string {
-	var b strings.Builder
-	for i, v := range w.Violations() {
-		if i > 0 {
-			b.WriteByte('\n')
-		}
-		if reason.Kind(v.Checker) == reason.Unsupported {
-			b.WriteString("unknown: ")
-		}
-		fmt.Fprintf(&b, "%s: at %v: %s", v.Checker, v.At, prose.Abridge(v.Message, maxViolationLines))
+// facts returns what the runs have shown, if all of them hold.
+func (s *rapidSearch) facts() *judge.Facts {
+	if s.hasNodes && s.tally.Counts.Events == 0 {
+		s.tally.Evidence.Flaws = []string{"the property never ran its world: call World.RunFor or World.RunWhile in it"}
 	}
-	count := 0
-	for _, o := range s.overrides() {
-		if o.Value == 0 {
-			continue
-		}
-		if count++; count <= maxChoices {
-			fmt.Fprintf(&b, "\n    choice %v: %d", o.Key, o.Value)
-		}
-	}
-	if count > maxChoices {
-		fmt.Fprintf(&b, "\n    (and %d more choices that were not benign)", count-maxChoices)
-	}
-	return b.String()
+	return &judge.Facts{Runs: s.tally.Runs, Basis: s.tally.Basis, Covered: s.tally}
 }

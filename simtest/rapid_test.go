@@ -83,6 +83,26 @@ func (m *registerMachine) Check(*rapid.T) {}
 
 func TestRegisterWithSyncPassesRapid(t *testing.T) { Rapid(t, registerProperty(true)) }
 
+// ownFailures has a subtest for each way in which a property can stop its test without a violation of its world.
+func ownFailures(t *testing.T) {
+	for name, stop := range map[string]func(*testing.T, *rapid.T){
+		"fatal": func(_ *testing.T, rt *rapid.T) { rt.Fatal("the model disagrees") },
+		"error": func(_ *testing.T, rt *rapid.T) { rt.Error("the model disagrees") },
+		"panic": func(*testing.T, *rapid.T) { panic([]string{"on purpose"}) },
+		"outer": func(t *testing.T, _ *rapid.T) { t.Fail() },
+		"skip":  func(t *testing.T, _ *rapid.T) { t.SkipNow() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			Rapid(t, func(rt *rapid.T, w *sim.World) {
+				fairWorld(w)
+				w.RunFor(time.Second)
+				stop(t, rt)
+			})
+			t.Log("the test goes on")
+		})
+	}
+}
+
 func TestPanicOfRapidIsRethrownOutsideTheWorld(t *testing.T) {
 	s := &rapidSource{}
 	s.drawnSource = newDrawnSource(0, func(_ *choice.Topic, n uint64) uint64 { return s.drawOne(nil, n) }) // panics: there is no T

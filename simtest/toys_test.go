@@ -82,6 +82,7 @@ var toys = []testing.InternalTest{
 	{Name: "TestRapidNeverRuns", F: func(t *testing.T) {
 		Rapid(t, func(_ *rapid.T, w *sim.World) { w.Go("client", func(p *sim.Process) { p.Always("it ran", false) }) })
 	}},
+	{Name: "TestRapidOwnFailure", F: ownFailures},
 	{Name: "TestRapidChoices", F: func(t *testing.T) { Rapid(t, coinProperty) }},
 	{Name: "FuzzUnsynced", F: func(t *testing.T) {
 		input := randomInput(3)

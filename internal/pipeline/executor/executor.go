@@ -97,8 +97,8 @@ func (e Executor) run(ctx context.Context, config scenarios.Config, around surro
 		around.Watch = new(surroundings.Watch)
 	}
 	dog := &watchdog{
-		pool: e.pool, seed: config.Seed, watch: around.Watch,
-		stuckAfter: cmp.Or(e.StuckAfter, DefaultStuckAfter), done: make(chan struct{}),
+		pool: e.pool, seed: &config.Seed, watch: around.Watch,
+		stuckAfter: e.stuckAfter(), done: make(chan struct{}),
 	}
 	config.Monitor = &dog.monitor
 
@@ -113,6 +113,8 @@ func (e Executor) run(ctx context.Context, config scenarios.Config, around surro
 	}
 	return result, runErr
 }
+
+func (e Executor) stuckAfter() time.Duration { return cmp.Or(e.StuckAfter, DefaultStuckAfter) }
 
 // KeepProcesses lets later runs use the processes of programs again, until release is called.
 func KeepProcesses() (release func()) { return child.Keep() }

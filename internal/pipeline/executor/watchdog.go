@@ -17,7 +17,7 @@ import (
 // too many events, but a server or client that waits for something outside of the
 // simulation, or computes forever, causes none.
 type StuckError struct {
-	Seed   uint64
+	Seed   *uint64       // nil for the run of a [Supervisor]
 	After  time.Duration // real time without an event
 	Stacks string        // of the goroutines inside of runs
 
@@ -30,12 +30,19 @@ type StuckError struct {
 
 // Error implements error.
 func (e *StuckError) Error() string {
-	if e.Outside {
-		return fmt.Sprintf("seed %d: the check, or the function that builds the world, "+
-			"has not returned for %v of real time:\n%s", e.Seed, e.After, e.Stacks)
+	if e.Seed == nil {
+		return e.describe()
 	}
-	return fmt.Sprintf("seed %d: a handler or client has not returned for %v of real time. "+
-		"It waits for something outside of the simulation, or never ends:\n%s", e.Seed, e.After, e.Stacks)
+	return fmt.Sprintf("seed %d: %s", *e.Seed, e.describe())
+}
+
+func (e *StuckError) describe() string {
+	if e.Outside {
+		return fmt.Sprintf("the check, or the function that builds the world, "+
+			"has not returned for %v of real time:\n%s", e.After, e.Stacks)
+	}
+	return fmt.Sprintf("a handler or client has not returned for %v of real time. "+
+		"It waits for something outside of the simulation, or never ends:\n%s", e.After, e.Stacks)
 }
 
 const (
@@ -50,7 +57,7 @@ const (
 // A watchdog looks after a run in progress. Go can't end a goroutine, so it can only stop waiting for one that is stuck.
 type watchdog struct {
 	pool       *Pool
-	seed       uint64
+	seed       *uint64
 	monitor    sim.Monitor
 	watch      *surroundings.Watch
 	done       chan struct{} // closed when the run has ended
@@ -149,7 +156,8 @@ func stacksOfRuns() string {
 		case runs && bytes.Contains(header, []byte("synctest bubble")): // a goroutine of a machine
 			inside = slices.Insert(inside, 0, stack)
 		case bytes.Contains(header, []byte("[coroutine")):
-		case bytes.Contains(stack, []byte("scenarios.(*Scenario).runOnce")), bytes.Contains(stack, []byte("sim.newProcess")):
+		case bytes.Contains(stack, []byte("scenarios.(*Scenario).runOnce")), bytes.Contains(stack, []byte("sim.newProcess")),
+			bytes.Contains(stack, []byte("executor.(*Supervisor).Run(")):
 			inside = append(inside, stack)
 		}
 	}

@@ -87,13 +87,6 @@ func countOperations(h *history.History, faultsEnd time.Duration) Basis {
 	return b
 }
 
-// TallyOfWorld returns the tally of a world that a test has run by itself, without a scenario.
-func TallyOfWorld(w *sim.World) Tally {
-	t := Tally{Runs: 1, Basis: countOperations(w.History(), 0), Counts: w.Counts(), Situations: w.Situations()}
-	t.Evidence = friend.Of(w).Evidence()
-	return t
-}
-
 // TallyOf returns the tally of one run, without a digest: that depends on its place in a hunt.
 func TallyOf(r *scenarios.Result) Tally {
 	t := Tally{

@@ -14,7 +14,7 @@ import (
 type heading struct {
 	Title     string `json:"title"`
 	Scenario  string `json:"scenario"`
-	Seed      string `json:"seed"` // numbers of JavaScript have only 53 bits
+	Seed      string `json:"seed"` // numbers of JavaScript have only 53 bits; "" if no seed gives the run
 	Verdict   string `json:"verdict"`
 	Property  string `json:"property"`  // that is violated
 	Headline  string `json:"headline"`  // what went wrong, or why the verdict is unknown, in one sentence
@@ -29,7 +29,7 @@ var timeOfViolation = regexp.MustCompile(`^at [0-9][0-9.hmsµn]*: `)
 
 func newHeading(s *scenarios.Scenario, r *scenarios.Result) heading {
 	h := heading{
-		Title: r.Scenario, Scenario: r.Scenario, Seed: fmt.Sprint(r.Config.Seed), Verdict: string(r.Verdict),
+		Title: r.Scenario, Scenario: r.Scenario, Verdict: string(r.Verdict),
 		Headline: r.Reason, About: strings.Join(friend.Of(r.World).Children().Descriptions(), "\n"),
 	}
 	if r.Config.Mistake != "" {
@@ -38,7 +38,11 @@ func newHeading(s *scenarios.Scenario, r *scenarios.Result) heading {
 			h.Mistake = m.Summary
 		}
 	}
-	h.Title = fmt.Sprintf("%s, seed %s: %s", h.Title, h.Seed, r.Verdict)
+	if r.Config.Source == nil {
+		h.Seed = fmt.Sprint(r.Config.Seed)
+		h.Title += ", seed " + h.Seed
+	}
+	h.Title += ": " + h.Verdict
 	if len(r.Violations) == 0 {
 		return h
 	}

@@ -34,7 +34,7 @@ export function drawHeading(run, other) {
   return [
     html('p', { class: 'verdict' },
       html('span', { class: `badge ${tone}` }, icon(name), verdict[0].toUpperCase() + verdict.slice(1)),
-      property && html('strong', {}, property), html('span', { class: 'muted' }, `${scenario}, seed ${seed}`)),
+      property && html('strong', {}, property), html('span', { class: 'muted' }, seed ? `${scenario}, seed ${seed}` : scenario)),
     html('h1', { class: text.length > 125 ? 'long' : '', title: text.length > 220 && text }, text),
     html('p', { class: 'reason muted' },
       cause && html('span', { class: 'result' }, html('strong', {}, 'Result: '),
