@@ -68,7 +68,7 @@ func (p *linuxProgram) readAssertion(line []byte) {
 // failAssertion reports an assertion that has failed. Programs assert that their disk works, for the same reason for
 // which they panic when it does not.
 func (p *linuxProgram) failAssertion(a *assertion.Assertion) {
-	if a.AboutError() && p.hasBadDisk() {
+	if a.AboutError() && p.diskFaults().Bad() {
 		p.Log("the assertion %q has failed, which the faults of the disk excuse", a.Message)
 		friend.Of(p.world).Count("", evidence.ExcusedAssertions, 1)
 		p.rearmAssertions(a)

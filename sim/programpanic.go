@@ -8,24 +8,18 @@ import (
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/crashloop"
 )
 
-// mayPanic reports whether a panic is no violation. Many programs panic on purpose when their disk fails. But an error
-// of the runtime, such as a nil dereference, is a bug in the handling of that failure, unless the disk has returned
-// wrong data without an error.
+// mayPanic reports whether a panic is no violation. The disks of clients have no faults.
 func (p *linuxProgram) mayPanic(ofRuntime bool) bool {
-	switch {
-	case p.process != nil:
-		return false // the disks of clients have no faults
-	case ofRuntime:
-		return p.simulatedDisk().Corrupt()
-	default:
-		return p.hasBadDisk()
-	}
+	return p.process == nil && p.diskFaults().ExcusesPanic(ofRuntime)
 }
 
-// hasBadDisk reports whether the disk has returned an error to this process, or may have returned wrong data.
-func (p *linuxProgram) hasBadDisk() bool { return p.failed || p.simulatedDisk().Corrupt() }
+// diskFaults returns what the disk has done to this process.
+func (p *linuxProgram) diskFaults() crashloop.Disk {
+	return crashloop.Disk{Failed: p.failed, Corrupt: p.simulatedDisk().Corrupt()}
+}
 
 // excusePanic makes a panic that is no violation an ordinary exit with an error.
 func (p *linuxProgram) excusePanic(value any, frames string) {

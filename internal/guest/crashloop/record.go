@@ -1,5 +1,5 @@
-// Package crashloop decides whether a program keeps exiting, and whether something excuses that. The engine only keeps
-// a [Record] of each machine.
+// Package crashloop decides whether a program keeps exiting, and whether something excuses that or a panic. The engine
+// only keeps a [Record] of each machine.
 package crashloop
 
 import (

@@ -142,7 +142,9 @@ func (w *Watch) countExcused() {
 }
 
 // hasBadDisk reports whether a program may be right to refuse its own data.
-func hasBadDisk(p Server) bool { return p.Record().DiskFailed || p.Corrupt() }
+func hasBadDisk(p Server) bool {
+	return Disk{Failed: p.Record().DiskFailed, Corrupt: p.Corrupt()}.Bad()
+}
 
 // needsBrokenPeer reports whether a program may depend on a server that a disk has broken: it has sent packets to that
 // one, or to a server that has, such as a gateway.

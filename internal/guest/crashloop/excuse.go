@@ -1,0 +1,20 @@
+package crashloop
+
+// A Disk is what may have gone wrong with the disk of a program.
+type Disk struct {
+	Failed  bool // it has returned an error
+	Corrupt bool // it may have returned wrong data
+}
+
+// Bad reports whether the program may be right to give up.
+func (d Disk) Bad() bool { return d.Failed || d.Corrupt }
+
+// ExcusesPanic reports whether a panic is no violation. Many programs panic on purpose when their disk fails. But an error
+// of the runtime, such as a nil dereference, is a bug in the handling of that failure, unless the disk has returned
+// wrong data without an error.
+func (d Disk) ExcusesPanic(ofRuntime bool) bool {
+	if ofRuntime {
+		return d.Corrupt
+	}
+	return d.Bad()
+}
