@@ -48,7 +48,7 @@ const maxDelay = 10 * 365 * 24 * time.Hour
 
 // Send decides what happens to a message that is sent now. Kind is the number
 // of its type, as returned by [Network.Kind], and bytes its size.
-func (n *Network) Send(now time.Duration, from, to, kind, bytes int) Delivery {
+func (n *Network) Send(now time.Duration, from, to, kind, bytes int) (d Delivery) {
 	l, f := n.flow(from, to, kind)
 	index := f.count
 	f.count++
@@ -58,7 +58,7 @@ func (n *Network) Send(now time.Duration, from, to, kind, bytes int) Delivery {
 	if f.loss > 0 && n.occurs(f, loss, index, f.loss) {
 		return Delivery{Effects: Lost}
 	}
-	d := Delivery{Copies: 1}
+	d.Copies = 1
 	d.Delay[0] = f.latency.sample(n.source.Choose(&f.latencyTopic, index, quantiles))
 	if f.impaired {
 		n.impair(l, f, now, index, bytes, &d)

@@ -39,6 +39,7 @@ type Regions [][]Latency
 type link struct {
 	flows   []*flow       // by message type; nil until first used
 	changes uint64        // number of changes of conditions that affect the link, from 1
+	room    [12]*flow     // for flows; each message reads these three fields, so they lie together
 	updated uint64        // value of changes for which state and selects are valid
 	state   linkState     // under the conditions for all message types
 	selects bool          // it has conditions for only some message types
@@ -46,7 +47,6 @@ type link struct {
 	last    time.Duration // when the last message arrives that must keep its order
 
 	from, to int
-	room     [12]*flow // for flows
 }
 
 // A flow is all messages of one type on one link.
@@ -121,30 +121,34 @@ func (n *Network) Kind(name string) int {
 // Sent returns how many messages of each type these endpoints have sent so far, lost ones included. Without
 // endpoints it counts those of all.
 func (n *Network) Sent(from ...int) map[string]uint64 {
-	sent := make(map[string]uint64)
-	for kind, name := range n.kinds {
-		var count uint64
-		for sender, links := range n.links {
-			if !among(sender, from) {
-				continue
-			}
-			for _, l := range links {
-				count += l.sent(kind)
-			}
+	counts := make([]uint64, len(n.kinds))
+	for sender, links := range n.links {
+		if !among(sender, from) {
+			continue
 		}
+		for _, l := range links {
+			l.addSent(counts)
+		}
+	}
+	sent := make(map[string]uint64)
+	for kind, count := range counts {
 		if count > 0 {
-			sent[name] += count
+			sent[n.kinds[kind]] = count
 		}
 	}
 	return sent
 }
 
-// sent returns how many messages of a type were sent on the link, which may be nil.
-func (l *link) sent(kind int) uint64 {
-	if l == nil || kind >= len(l.flows) || l.flows[kind] == nil {
-		return 0
+// addSent adds the messages of the link, which may be nil, to the counts of their types.
+func (l *link) addSent(counts []uint64) {
+	if l == nil {
+		return
 	}
-	return l.flows[kind].count
+	for kind, f := range l.flows {
+		if f != nil {
+			counts[kind] += f.count
+		}
+	}
 }
 
 // SetLatency sets the latency of all links, unless regions or conditions
@@ -189,22 +193,14 @@ func (n *Network) regionOf(endpoint int) int {
 
 // flow returns a flow with its current state.
 func (n *Network) flow(from, to, kind int) (*link, *flow) {
-	if f := n.current(from, to, kind); f != nil {
-		return n.links[from][to], f
-	}
-	return n.renewFlow(from, to, kind)
-}
-
-// current returns a flow if its state is up to date, or nil. Unlike flow, it is inlined.
-func (n *Network) current(from, to, kind int) *flow {
 	if links := n.links[from]; to < len(links) {
 		if l := links[to]; l != nil && kind < len(l.flows) {
 			if f := l.flows[kind]; f != nil && f.updated == l.changes {
-				return f
+				return l, f
 			}
 		}
 	}
-	return nil
+	return n.renewFlow(from, to, kind)
 }
 
 // renewFlow is flow for one that is new or outdated.
@@ -250,10 +246,7 @@ func (n *Network) Arrives(from, to, kind int) (bool, Effect) {
 	if n.cuts == 0 {
 		return true, 0
 	}
-	f := n.current(from, to, kind)
-	if f == nil {
-		_, f = n.renewFlow(from, to, kind)
-	}
+	_, f := n.flow(from, to, kind)
 	if f.cut {
 		return false, Cut
 	}

@@ -15,25 +15,11 @@ import (
 // code is a state machine or a process (a coroutine). The exported methods of
 // actor are those that [Env] and [Process] have in common.
 type actor struct {
-	world   *World
-	id      NodeID
-	name    string
-	newNode func() Node    // nil for a process
-	body    func(*Process) // nil for a state machine
-	client  int            // a client's number, from 1; 0 for a server
-
-	node    Node
-	process *Process
-	program program // of a machine, or of a process that has called Run
-	lives   *lives  // of the programs of a machine
-
-	lastNode Node // of its last start, also while it is down: see noteStart
-
-	database database // nil unless it is one
-
-	commands []Command // the versions of its program, if it has any
-	version  int       // that starts next
-
+	// Each event reads these fields, so they lie together.
+	world       *World
+	id          NodeID
+	client      int // a client's number, from 1; 0 for a server
+	node        Node
 	state       actorState
 	paused      bool
 	suspended   bool // only its program is paused, not the kernel of its machine
@@ -46,13 +32,29 @@ type actor struct {
 	perEvent    time.Duration // what each event costs on a slow machine
 	spent       time.Duration // time that the running handler has taken so far
 	busyUntil   time.Duration // when the last handler finishes or was interrupted
-	crashAt     time.Duration // the next planned crash, or never
-	planned     []plannedEnd  // all planned crashes and kills, in order
 	hooks       []*hook       // functions to call when it sends a message or reaches a point
 	inbox       ring[event]   // events that came due while it was paused or busy
-	haltReason  error
-	role        string // its current role, in a recorded run
-	status      string // what its method Status has returned last, in a recorded run
+
+	name    string
+	newNode func() Node    // nil for a process
+	body    func(*Process) // nil for a state machine
+
+	process *Process
+	program program // of a machine, or of a process that has called Run
+	lives   *lives  // of the programs of a machine
+
+	lastNode Node // of its last start, also while it is down: see noteStart
+
+	database database // nil unless it is one
+
+	commands []Command // the versions of its program, if it has any
+	version  int       // that starts next
+
+	crashAt    time.Duration // the next planned crash, or never
+	planned    []plannedEnd  // all planned crashes and kills, in order
+	haltReason error
+	role       string // its current role, in a recorded run
+	status     string // what its method Status has returned last, in a recorded run
 
 	easel // see [sketch.Attach]
 	saboteur
@@ -105,9 +107,19 @@ func (w *World) addActor(name string) *actor {
 func (w *World) actor(id NodeID) *actor {
 	number := int(id.Node())
 	if number == 0 || number >= len(w.actors) {
-		panic(fmt.Sprintf("sim: no node %v: want 1 to %d", id, len(w.actors)-1))
+		panic(noSuchNode{id, len(w.actors) - 1})
 	}
 	return w.actors[number]
+}
+
+// noSuchNode is the panic for a wrong ID. It makes its text later, so that [World.actor] can be inlined.
+type noSuchNode struct {
+	id    NodeID
+	nodes int
+}
+
+func (e noSuchNode) Error() string {
+	return fmt.Sprintf("sim: no node %v: want 1 to %d", e.id, e.nodes)
 }
 
 // localNow returns the virtual time at the current point of a running handler;

@@ -168,11 +168,11 @@ func (n *Node) recover() (err error) {
 		n.env.Sometimes("a torn write was cut off", true)
 		n.env.Log("discards %d bytes of a torn write", torn)
 	}
-	vote := "no vote"
-	if n.votedFor != 0 {
-		vote = fmt.Sprintf("vote for %v", n.votedFor)
+	if n.votedFor == 0 {
+		n.env.Log("recovered term %d, no vote, log %v", n.currentTerm, n.log)
+	} else {
+		n.env.Log("recovered term %d, vote for %v, log %v", n.currentTerm, n.votedFor, n.log)
 	}
-	n.env.Log("recovered term %d, %s, log %v", n.currentTerm, vote, n.log)
 	return nil
 }
 

@@ -219,8 +219,7 @@ func (n *Node) appendEntries(from sim.NodeID, m *AppendEntries) {
 		return
 	}
 	n.followLeader(from, m.Term)
-	reply := new(AppendEntriesReply)
-	reply.Term, reply.PrevLogIndex, reply.Round = n.currentTerm, m.PrevLogIndex, m.Round
+	reply := &AppendEntriesReply{Term: n.currentTerm, PrevLogIndex: m.PrevLogIndex, Round: m.Round}
 	if !n.matchesAt(m.PrevLogIndex, m.PrevLogTerm) { // 2.
 		reply.ConflictTerm, reply.ConflictIndex = n.conflictAt(m.PrevLogIndex)
 		n.persistAndSend(from, reply)

@@ -191,7 +191,7 @@ func (c *Coordinator) vote(m *Vote) {
 // commit commits a transaction. In two-phase commit, the record in the log is the decision. In Paxos Commit, the acceptors
 // have it.
 func (c *Coordinator) commit(t *transaction) {
-	c.env.Log("commits %v", t.id)
+	c.env.Log("commits %v", &t.id)
 	t.outcome = &Outcome{Committed, t.answers}
 	if t.isMissingVotes() { // another leader has learned them, but not what was read
 		t.outcome = &Outcome{Result: Unknown}
@@ -234,7 +234,7 @@ func (c *Coordinator) sendCommit(t *transaction) {
 // abort aborts a transaction. That needs no record and no acknowledgement: whoever asks later learns the same, because the
 // coordinator doesn't know the transaction any more.
 func (c *Coordinator) abort(t *transaction) {
-	c.env.Log("aborts %v", t.id)
+	c.env.Log("aborts %v", &t.id)
 	t.outcome = &Outcome{Result: Aborted}
 	c.answer(t)
 	abort := &Abort{t.id}

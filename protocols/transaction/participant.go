@@ -47,7 +47,7 @@ func (s *Shard) commit(from sim.NodeID, m *Commit) {
 		s.saveCommitted(m)
 		s.env.Point(commitLogged)
 		s.apply(b, m.Time)
-		s.env.Log("commits %v", b.ID)
+		s.env.Log("commits %v", &b.ID)
 		s.end(b, true)
 	}
 	s.env.Send(from, &Ack{m.ID})
@@ -57,7 +57,7 @@ func (s *Shard) commit(from sim.NodeID, m *Commit) {
 func (s *Shard) abort(b *branch) {
 	if b.prepared {
 		s.saveAborted(b.ID)
-		s.env.Log("aborts %v", b.ID)
+		s.env.Log("aborts %v", &b.ID)
 	}
 	s.end(b, false)
 }

@@ -77,7 +77,8 @@ func formatSteps(steps []Step) (string, error) {
 		size += len(", append  ") + len(steps[i].Key) + len(steps[i].Value)
 	}
 	b.Grow(size)
-	for i, s := range steps {
+	for i := range steps {
+		s := &steps[i]
 		if err := s.check(); err != nil {
 			return "", err
 		}
@@ -126,7 +127,7 @@ func ParseSteps(text string) ([]Step, error) {
 	if text == "" {
 		return nil, nil
 	}
-	steps := make([]Step, 0, 1+strings.Count(text, ", "))
+	steps := make([]Step, 0, 1+strings.Count(text, ","))
 	for part := range strings.SplitSeq(text, ", ") {
 		s, ok := parseStep(part)
 		if !ok {

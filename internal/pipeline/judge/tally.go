@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -92,10 +91,10 @@ func TallyOf(r *scenarios.Result) Tally {
 	t := Tally{
 		Runs: 1, Basis: basisOf(r),
 		Counts: r.Counts, Late: uint64(r.Late), Simulated: r.Simulated, Situations: r.World.Situations(),
-		Injected: r.Injected, Missed: make(map[string]int),
+		Injected: r.Injected, Missed: make(map[string]int, len(r.Injected)),
 	}
-	for _, kind := range slices.Sorted(maps.Keys(r.Injected)) {
-		if r.Injected[kind] == 0 {
+	for kind, n := range r.Injected {
+		if n == 0 {
 			t.Missed[kind] = 1
 		}
 	}

@@ -46,15 +46,15 @@ func encodeInput(in history.Input) []byte {
 	return values.AppendInput(make([]byte, 0, 4+len(in.Key)+len(in.Value)+len(in.Old)), in)
 }
 
-func decodeInput(b []byte) (history.Input, error) {
+func decodeInput(b []byte) (in history.Input, err error) {
 	r := encoding.Reader{Data: b}
-	in := values.ReadInput(&r)
+	in = values.ReadInput(&r)
 	return in, r.End()
 }
 
 // mustDecode decodes an operation. It panics if the encoding is invalid, because only
 // [Client] encodes operations.
-func mustDecode(b []byte) history.Input {
+func mustDecode(b []byte) (in history.Input) {
 	in, err := decodeInput(b)
 	if err != nil {
 		panic("kv: " + err.Error())
