@@ -102,6 +102,7 @@ func (r *release) newBuilder(sums string) (*builder, error) {
 		}
 	}
 	b.env = append(b.env, "GOENV=off", "GOWORK=off", "GOTOOLCHAIN=local", "CGO_ENABLED=0",
+		"GOGC=400", // the compiler is faster with more memory
 		"GOCACHE="+user.GOCACHE, "GOMODCACHE="+b.modules,
 		"GOPROXY="+fileURL(r.dir, "proxy")+","+fileURL(user.GOMODCACHE, "cache", "download"))
 	return b, nil
