@@ -86,6 +86,9 @@ func (a *app) printMaelstrom(r *maelstromResult, err error) {
 		fmt.Fprintf(a.out, "Not decided: seeds %s. To see the first, add --html FILE or --log-net-send.\n",
 			joinSeeds(r.report.Unknown))
 	}
+	if r.verdict() == checkers.Holds {
+		a.printShown(r.report.Facts())
+	}
 }
 
 func newMaelstromObject(r *maelstromResult, err error) maelstromObject {

@@ -1,21 +1,25 @@
 package fleet_test
 
 import (
+	"io/fs"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/search/testverdict"
+	"seedbed.example/internal/teach/course"
 )
 
 // This test is here because no other module has all front ends.
 func TestAllFrontEndsAgree(t *testing.T) {
 	program := filepath.Join(t.TempDir(), "frontends.exe")
-	build := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-w", "-o", program, "./testdata/frontends")
-	if output, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, output)
-	}
+	goCommand(t, "test", "-c", "-vet=off", "-ldflags=-w", "-o", program, "./testdata/frontends")
+	seedbed := filepath.Join(t.TempDir(), "seedbed.exe")
+	goCommand(t, "build", "-C", "..", "-o", seedbed, "./cmd/seedbed")
 	frontEnds := []struct {
 		args    string
 		fewRuns bool // too few to expect that a situation occurs
@@ -35,39 +39,89 @@ func TestAllFrontEndsAgree(t *testing.T) {
 		want      checkers.Verdict
 		says      string
 		needsRuns bool
+		hasNode   bool // Maelstrom has its own clients and checks, so only worlds that differ in the server have a node
 	}{
-		{name: "sound", want: checkers.Holds, says: "reads returned a written value (none after a fault)"},
+		{name: "sound", want: checkers.Holds, says: "reads returned a written value (none after a fault)", hasNode: true},
 		{name: "no check", want: checkers.Holds, says: "only that the system kept running"},
 		{name: "check that does not count", want: checkers.Holds, says: "hown: "},
 		{name: "own check with evidence", want: checkers.Holds, says: " orders were paid (none"},
 		{name: "own check without", want: checkers.Unknown, says: `"orders were paid" has examined nothing`},
 		{name: "empty history", want: checkers.Unknown, says: "the history is empty"},
-		{name: "no answers", want: checkers.Unknown, says: "no operation of a client was ever answered"},
-		{name: "writes refused", want: checkers.Unknown, says: "no read returned what a write had written"},
-		{name: "no reads", want: checkers.Unknown, says: "no read returned what a write had written"},
+		{name: "no answers", want: checkers.Unknown, says: "no operation of a client was ever answered", hasNode: true},
+		{name: "writes refused", want: checkers.Unknown, says: "no read returned what a write had written", hasNode: true},
+		{name: "no reads", want: checkers.Unknown, says: "no read returned what a write had written", hasNode: true},
 		{name: "no reads for durability", want: checkers.Unknown, says: "the check durability has examined nothing"},
 		{name: "only an initial value", want: checkers.Unknown, says: "no read returned what a write had written"},
 		{name: "situation that never occurs", want: checkers.Unknown, says: `"pigs fly") was never`, needsRuns: true},
-		{name: "writes lost", want: checkers.Violated, says: "linearizability: "},
+		{name: "writes lost", want: checkers.Violated, says: "linearizability: ", hasNode: true},
 	} {
 		t.Run(world.name, func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
+			command := func(args string) *exec.Cmd {
+				c := exec.CommandContext(t.Context(), program, strings.Fields(args)...)
+				c.Dir = dir
+				c.Env = append(c.Environ(), "WORLD="+world.name, "XDG_CACHE_HOME="+dir, "HOME="+dir, "LocalAppData="+dir)
+				return c
+			}
 			for _, frontEnd := range frontEnds {
 				want, says := world.want, world.says
 				if world.needsRuns && frontEnd.fewRuns {
 					want, says = checkers.Holds, ""
 				}
-				c := exec.CommandContext(t.Context(), program, strings.Fields(frontEnd.args)...)
-				c.Dir = dir
-				c.Env = append(c.Environ(), "WORLD="+world.name, "XDG_CACHE_HOME="+dir, "HOME="+dir, "LocalAppData="+dir)
-				printed, _ := c.CombinedOutput()
-				output := string(printed)
-				if got := verdictOf(c, output); got != want || !strings.Contains(output, says) {
-					t.Errorf("%s: got %q, want %q and %q:\n%s", frontEnd.args, got, want, says, output)
+				checkVerdict(t, command(frontEnd.args), want, says)
+			}
+			checkLesson(t, command("-test.v -test.run=TestWorlds"), world.want)
+			if world.want == checkers.Violated {
+				saved, _ := fs.Glob(os.DirFS(dir), "repros/*.json")
+				if len(saved) == 0 {
+					t.Fatal("no hunt has saved its failure")
 				}
+				checkVerdict(t, command("replay "+saved[0]), world.want, world.says)
+			}
+			if world.hasNode && hasPrograms {
+				const test = "maelstrom test -w lin-kv --bin testdata/frontends/node --node-count 1 --time-limit 2 --rate 20 --seeds 2"
+				args := append(strings.Fields(test), "--repros", dir, "--", world.name)
+				says := world.says
+				if world.want == checkers.Unknown {
+					says = " succeeds, but" // Maelstrom's own check that each kind of request succeeds comes first
+				}
+				checkVerdict(t, exec.CommandContext(t.Context(), seedbed, args...), world.want, says)
 			}
 		})
+	}
+}
+
+const hasPrograms = runtime.GOOS == "linux" && (runtime.GOARCH == "amd64" || runtime.GOARCH == "arm64")
+
+func goCommand(t *testing.T, args ...string) {
+	t.Helper()
+	if output, err := exec.Command("go", args...).CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, output)
+	}
+}
+
+func checkVerdict(t *testing.T, c *exec.Cmd, want checkers.Verdict, says string) {
+	t.Helper()
+	printed, _ := c.CombinedOutput()
+	output := string(printed)
+	if got := verdictOf(c, output); got != want || !strings.Contains(output, says) {
+		t.Errorf("%s: got %q, want %q and %q:\n%s", c.Args[1:], got, want, says, output)
+	}
+}
+
+// checkLesson reads a test as learn check does. A lesson is finished only if its worlds hold.
+func checkLesson(t *testing.T, test *exec.Cmd, want checkers.Verdict) {
+	t.Helper()
+	var output strings.Builder
+	test.Stdout, test.Stderr = &output, &output
+	result, err := testverdict.Run(test, testverdict.Seeds)
+	if err != nil {
+		t.Fatal(err)
+	}
+	finished := course.ReadOutcome(output.String(), result).Verdict == checkers.Holds
+	if result.Verdict != want || finished != (want == checkers.Holds) {
+		t.Errorf("learn: got %q and finished=%v, want %q:\n%s", result.Verdict, finished, want, &output)
 	}
 }
 

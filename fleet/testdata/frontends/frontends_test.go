@@ -34,6 +34,9 @@ func TestMain(m *testing.M) {
 func TestRun(t *testing.T)   { simtest.Run(t, 100, world) }
 func FuzzWorld(f *testing.F) { simtest.Fuzz(f, world) }
 
+// TestWorlds is what a lesson has.
+func TestWorlds(t *testing.T) { t.Run("world", TestRun) }
+
 func TestRapid(t *testing.T) {
 	simtest.Rapid(t, func(rt *rapid.T, w *sim.World) {
 		check := world(w).Check

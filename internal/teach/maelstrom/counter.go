@@ -76,5 +76,6 @@ func (k *counter) check() (checkers.Verdict, []checkers.Violation) {
 		evidence := append([]*history.Operation{read}, adds[max(len(adds)-shown, 0):]...)
 		return checkers.Violated, []checkers.Violation{violation("counter", kind, reason, evidence...)}
 	}
+	k.cluster.world.Examined("final reads were compared with the sum of the adds", len(k.finals.answered))
 	return k.finals.verdict(k.cluster, len(adds) > 0)
 }

@@ -7,11 +7,13 @@ import (
 	"maps"
 	"math"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/report/page"
@@ -72,6 +74,10 @@ func TestCorrectSolutionsHold(t *testing.T) {
 			if report.Verdict() != checkers.Holds || report.Injected["partition"] == 0 || report.Answered < 50*h.Seeds {
 				t.Errorf("%s %s %v, after %d answers and %v", report.Verdict(), report.Reason(), report.Failures,
 					report.Answered, report.Injected)
+			}
+			ofCheck := func(item evidence.Item) bool { return item.Check != "" }
+			if !slices.ContainsFunc(report.Evidence.Items, ofCheck) {
+				t.Errorf("the check does not say what it has examined: %s", report.Evidence.Summary())
 			}
 		})
 	}

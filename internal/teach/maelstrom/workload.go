@@ -74,6 +74,9 @@ func (e *echo) operate(c *client) {
 		r := c.call("echo", fields{"echo": text}, anyField("echo"))
 		return r, found(r.object["echo"])
 	})
+	if r.outcome == history.OK {
+		c.cluster.world.Examined("echoes were compared with their requests", 1)
+	}
 	if got := canonical(r.object["echo"]); r.outcome == history.OK && got != string(encode(text)) && e.wrong == nil {
 		e.wrong = append(e.wrong, violation("echo", "wrong echo", fmt.Sprintf("%s answered %q with %s", c.node, text, got),
 			&c.cluster.world.History().Operations()[c.operation]))
