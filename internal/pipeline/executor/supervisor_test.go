@@ -27,6 +27,24 @@ func TestSupervisedRunThatNeverEndsIsGivenUp(t *testing.T) {
 	}
 }
 
+func TestStuckRunHasOnlyItsOwnStack(t *testing.T) {
+	outside := make(chan struct{})
+	defer close(outside)
+	for _, name := range []string{"first", "second"} { // the first is still stuck during the second
+		t.Run(name, func(t *testing.T) {
+			err := Executor{StuckAfter: 200 * time.Millisecond}.Supervise(func(s *Supervisor) {
+				s.Run(choice.Zero{}, false, func(w *sim.World) {
+					w.Go("client", func(*sim.Process) { <-outside })
+					w.RunFor(time.Second)
+				})
+			})
+			if err == nil || strings.Count(err.Error(), "[chan receive") != 1 {
+				t.Errorf("want one stack: %v", err)
+			}
+		})
+	}
+}
+
 func TestSupervisedSearchSurvivesPanicsAndMayEndItsGoroutine(t *testing.T) {
 	var thrown any
 	var trace *sim.Trace

@@ -1,11 +1,8 @@
 package executor
 
 import (
-	"bytes"
 	"context"
 	"fmt"
-	"runtime"
-	"slices"
 	"time"
 
 	"seedbed.example/internal/guest/machine"
@@ -19,7 +16,7 @@ import (
 type StuckError struct {
 	Seed   *uint64       // nil for the run of a [Supervisor]
 	After  time.Duration // real time without an event
-	Stacks string        // of the goroutines inside of runs
+	Stacks string        // of the goroutines inside of the run
 
 	// Outside says that it is the check that does not end, or the function that builds the world. That is no
 	// violation: it may only be slow.
@@ -120,7 +117,7 @@ func (w *watchdog) look(sinceLast time.Duration) error {
 }
 
 func (w *watchdog) giveUp() *StuckError {
-	stuck := &StuckError{Seed: w.seed, After: w.silent, Stacks: stacksOfRuns(), Outside: !w.monitor.Running(), pool: w.pool}
+	stuck := &StuckError{Seed: w.seed, After: w.silent, Stacks: stacksOfRun(), Outside: !w.monitor.Running(), pool: w.pool}
 	program := w.interruptProgram()
 	if program != "" {
 		stuck.Stacks = program // without that program, the run ends and gives back the machines
@@ -142,24 +139,3 @@ func (w *watchdog) interruptProgram() string {
 // Blocked returns the [StuckError] of a run that keeps the machines of this process for ever, or nil. After that, no
 // further run with machines can begin here.
 func Blocked() error { return machine.Stuck() }
-
-// stacksOfRuns returns the stacks of all goroutines that are inside of a run and don't wait
-// for it to go on.
-func stacksOfRuns() string {
-	buffer := make([]byte, 1<<20)
-	buffer = buffer[:runtime.Stack(buffer, true)]
-	var inside [][]byte
-	for _, stack := range bytes.Split(buffer, []byte("\n\n")) {
-		header, _, _ := bytes.Cut(stack, []byte("\n"))
-		runs := bytes.Contains(header, []byte("[running")) || bytes.Contains(header, []byte("[runnable"))
-		switch {
-		case runs && bytes.Contains(header, []byte("synctest bubble")): // a goroutine of a machine
-			inside = slices.Insert(inside, 0, stack)
-		case bytes.Contains(header, []byte("[coroutine")):
-		case bytes.Contains(stack, []byte("scenarios.(*Scenario).runOnce")), bytes.Contains(stack, []byte("sim.newProcess")),
-			bytes.Contains(stack, []byte("executor.(*Supervisor).Run(")):
-			inside = append(inside, stack)
-		}
-	}
-	return string(bytes.Join(inside, []byte("\n\n")))
-}
