@@ -9,7 +9,7 @@ import (
 // needEvidence says that a checker judges the answers in a history. If that belongs to a run, a hunt then holds only if
 // some answer has depended on another operation.
 func needEvidence(h *history.History, checker string) {
-	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: checker})
+	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: checker, OnlyInputs: true})
 }
 
 // needEvidenceFor is needEvidence for linearizability. A model of the user's may give objects an initial value.
@@ -18,7 +18,11 @@ func needEvidenceFor(h *history.History, model models.Model) {
 	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: "linearizability", Preloaded: !builtIn})
 }
 
-// needOperations says that a checker judges only when the operations of a history were answered.
-func needOperations(h *history.History, checker string) {
-	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: checker, Timing: true})
+// needOperations says that each objective holds only if its time has had an operation.
+func needOperations(h *history.History, objectives []Objective) {
+	var windows []friend.Window
+	for _, o := range objectives {
+		windows = append(windows, friend.Window{Has: o.covers})
+	}
+	friend.Of(h).NoteWindows(windows)
 }

@@ -24,14 +24,18 @@ func (o Objective) Good(op *history.Operation) bool {
 	return op.Outcome == history.OK && op.Return-op.Call <= o.Within
 }
 
+func (o Objective) covers(call time.Duration) bool {
+	return call >= o.From && (o.To == 0 || call < o.To)
+}
+
 // Objectives finds the objectives that were not met. A time without operations meets every objective: clients that hang call none.
 func Objectives(h *history.History, objectives ...Objective) (found []Violation) {
-	needOperations(h, "objectives")
+	needOperations(h, objectives)
 	for _, o := range objectives {
 		all, good := 0, 0
 		operations := h.Operations()
 		for i := range operations {
-			if op := &operations[i]; op.Call >= o.From && (o.To == 0 || op.Call < o.To) {
+			if op := &operations[i]; o.covers(op.Call) {
 				all++
 				if o.Good(op) {
 					good++

@@ -27,6 +27,7 @@ func (w *World) Examined(what string, n int) {
 // examination is what the checks of a world have examined so far.
 type examination struct {
 	evidence.Evidence
+	history                  friend.HistoryChecks
 	assertions               uint64 // apart from the items, since there may be one for each event
 	answered                 bool   // a server has sent something to a client
 	firstFault, firstRestart mark
@@ -109,46 +110,58 @@ func (w friendWorld) Evidence() evidence.Evidence {
 		all.AddItem(answered)
 	}
 	w.addAnswers(&all)
+	w.addMeasured(&all)
 	return all
 }
 
-// addAnswers adds the evidence in the history, if a built-in check has examined that.
+// addAnswers adds the evidence in the part of the history that a built-in check has examined.
 func (w *World) addAnswers(all *evidence.Evidence) {
-	h, x := friend.Of(&w.history), &w.examined
-	check := h.Check()
+	check := w.examined.history.Answers
 	if check.Name == "" {
 		return
 	}
-	// count adds the operation with an index to an item.
-	count := func(item *evidence.Item, index int) {
-		item.Count++
-		if index >= x.firstFault.operations {
-			item.AfterFault += x.firstFault.after(1)
-		}
-		if index >= x.firstRestart.operations {
-			item.AfterRestart += x.firstRestart.after(1)
-		}
-	}
-	if check.Timing {
-		measured := evidence.Item{Check: check.Name, What: evidence.Measured}
-		for i := range h.Len() {
-			count(&measured, i)
-		}
-		all.AddItem(measured)
-		return
-	}
-
 	reads := evidence.Item{Check: check.Name, What: evidence.Reads}
 	others := evidence.Item{Check: check.Name, What: evidence.Answers}
-	for i := range h.Telling(check.Preloaded) {
-		item := &others
-		if in, ok := h.Operations()[i].Input.(history.Input); ok && (in.F == history.Read || in.F == history.Txn) {
-			item = &reads
+	for i := range friend.Of(&w.history).Telling(check.Preloaded) {
+		op := &w.history.Operations()[i]
+		in, isInput := op.Input.(history.Input)
+		switch {
+		case op.Returned > check.Seen:
+			all.Omit("the answers that came after the last call of the check " + check.Name)
+		case !isInput && check.OnlyInputs:
+			all.Omit("the operations that are no history.Input, which the check " + check.Name + " skips")
+		case isInput && (in.F == history.Read || in.F == history.Txn):
+			w.examined.countOperation(&reads, i)
+		default:
+			w.examined.countOperation(&others, i)
 		}
-		count(item, i)
 	}
 	all.AddItem(reads)
 	if others.Count > 0 {
 		all.AddItem(others)
+	}
+}
+
+// addMeasured adds the evidence of each objective.
+func (w *World) addMeasured(all *evidence.Evidence) {
+	for n, window := range w.examined.history.Windows {
+		measured := evidence.Item{Check: "objective " + strconv.Itoa(n+1), What: evidence.Measured}
+		for i, op := range w.history.Operations() {
+			if op.Invoked <= window.Seen && window.Has(op.Call) {
+				w.examined.countOperation(&measured, i)
+			}
+		}
+		all.AddItem(measured)
+	}
+}
+
+// countOperation adds the operation with an index to an item.
+func (x *examination) countOperation(item *evidence.Item, index int) {
+	item.Count++
+	if index >= x.firstFault.operations {
+		item.AfterFault += x.firstFault.after(1)
+	}
+	if index >= x.firstRestart.operations {
+		item.AfterRestart += x.firstRestart.after(1)
 	}
 }

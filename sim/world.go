@@ -143,7 +143,7 @@ func NewWorld(options Options) *World {
 		w.monitor = new(Monitor)
 	}
 	w.unwatch = w.monitor.stopWith(options.Context)
-	friend.Of(&w.history).SetRunning(true)
+	friend.Of(&w.history).SetChecks(&w.examined.history)
 	w.register = w.network.Kind
 	w.queue.heap, w.agenda.heap, w.kinds.all = make([]event, 0, 32), make([]event, 0, 64), make([]kind, 0, 16)
 	w.kinds.grow()
@@ -388,7 +388,7 @@ func (w *World) Violations() []Violation { return w.violations }
 // results can still be read.
 func (w *World) Close() {
 	w.unwatch()
-	friend.Of(&w.history).SetRunning(false)
+	friend.Of(&w.history).SetChecks(nil)
 	for _, a := range w.actors[1:] {
 		if p := a.process; p != nil {
 			a.process, a.state = nil, down

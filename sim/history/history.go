@@ -15,8 +15,8 @@ type History struct {
 
 	operations []Operation
 	sequence   uint64
-	check      friend.HistoryCheck
-	running    bool // see [friendHistory.SetRunning]
+	checks     *friend.HistoryChecks // nil unless it is the history of an open world, or a copy of that
+	initial    uint64                // the calls and returns that [History.After] has put before those of that world
 }
 
 // An Operation is a request of a client and its outcome.

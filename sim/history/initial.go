@@ -28,5 +28,8 @@ func (h *History) After(initial ...Input) *History {
 		longer.operations = append(longer.operations, op)
 	}
 	longer.sequence = h.sequence + added
+	if h.checks != nil {
+		longer.checks, longer.initial = h.checks, h.initial+added
+	}
 	return longer
 }

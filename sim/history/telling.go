@@ -15,20 +15,29 @@ type historyDoor = friend.Door[friendHistory]
 
 func (friendHistory) For(h *History) friendHistory { return friendHistory{h} }
 
-// SetRunning says whether the history is that of a world which has not been closed. Any other may be checked by several
-// goroutines at once, so checks must leave it as it is.
-func (h friendHistory) SetRunning(running bool) { h.running = running }
+// SetChecks says where checks are noted from now on. With nil they are not.
+func (h friendHistory) SetChecks(checks *friend.HistoryChecks) { h.checks = checks }
 
-// NoteCheck says that a check has examined the history, so that its run needs evidence from it.
+// NoteCheck says that a check has examined the history as it is now, so that its run needs evidence from that.
 func (h friendHistory) NoteCheck(c friend.HistoryCheck) {
-	// All checks of answers need the same evidence, and with that a check of their times has some too.
-	if h.running && (h.check.Name == "" || h.check.Timing) {
-		h.check = c
+	if h.checks == nil {
+		return
 	}
+	c.Seen = h.sequence - h.initial
+	c.Preloaded = c.Preloaded || h.initial > 0
+	h.checks.Add(c)
 }
 
-// Check returns the first such check of answers, or else one of times, or the zero value.
-func (h friendHistory) Check() friend.HistoryCheck { return h.check }
+// NoteWindows is NoteCheck for objectives.
+func (h friendHistory) NoteWindows(windows []friend.Window) {
+	if h.checks == nil {
+		return
+	}
+	for i := range windows {
+		windows[i].Seen = h.sequence - h.initial
+	}
+	h.checks.SetWindows(windows)
+}
 
 // Telling yields the index of each operation whose answer shows the effect of another one. A system that does nothing at
 // all can give every other answer, so these are what a check of the history rests on. Preloaded says that objects may have

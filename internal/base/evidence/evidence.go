@@ -212,7 +212,7 @@ func (e *Evidence) Summary() string {
 		}
 	}
 	if len(examined) == 0 {
-		examined = []string{"only that the system kept running, since no check or assertion was evaluated"}
+		examined = []string{"only that the system kept running, since no check or assertion of the world was evaluated"}
 	}
 	return strings.Join(slices.Concat(examined, excused), "; ")
 }

@@ -12,10 +12,3 @@ type Literal struct {
 type Doubts struct {
 	Holds, Violated string
 }
-
-// A HistoryCheck is a built-in check of the history of a run.
-type HistoryCheck struct {
-	Name      string // such as "linearizability"
-	Preloaded bool   // objects may have values that no operation has written
-	Timing    bool   // it examines when operations are answered, and not what
-}

@@ -77,7 +77,7 @@ func (f *Facts) untested() reason.Reason {
 		return reason.New(reason.Untested, unmatched)
 	}
 	if len(lacking) > 0 {
-		return reason.New(reason.Untested, b.whyLacking(lacking[0])+b.errorHint())
+		return reason.New(reason.Untested, b.whyLacking(lacking[0])+b.errorHint()+b.omissionHint())
 	}
 	return reason.Reason{}
 }
@@ -92,6 +92,8 @@ func (b *Basis) whyLacking(item evidence.Item) string {
 		return text + "all its calls of Examined add up to 0"
 	case b.Operations == 0:
 		return text + "the history is empty. Give the Workload a Store, or let clients record their operations with Invoke"
+	case item.What == evidence.Measured:
+		return text + "no operation was called between its From and To. See whether the clients have finished by then"
 	default:
 		return text + "no read returned what a write had written. " +
 			"See whether writes succeed, and whether reads follow them on the same keys"
@@ -105,6 +107,15 @@ func (b *Basis) errorHint() string {
 		return ""
 	}
 	return "\n  The most common error of the clients was in " + common
+}
+
+// omissionHint returns a line for each thing that the runs have left out, since the evidence may be there.
+func (b *Basis) omissionHint() string {
+	var lines strings.Builder
+	for _, omission := range b.Evidence.Omissions {
+		lines.WriteString("\n  Not tested: " + omission)
+	}
+	return lines.String()
 }
 
 // FactsOf returns the facts of a single run that holds.
