@@ -52,6 +52,12 @@ func TestAllFrontEndsAgree(t *testing.T) {
 		{name: "no reads", want: checkers.Unknown, says: "no read returned what a write had written", hasNode: true},
 		{name: "no reads for durability", want: checkers.Unknown, says: "the check durability has examined nothing"},
 		{name: "only an initial value", want: checkers.Unknown, says: "no read returned what a write had written"},
+		{name: "sound after initial values", want: checkers.Holds, says: "reads returned a written value"},
+		{name: "no reads after initial values", want: checkers.Unknown, says: "the check durability has examined nothing"},
+		{name: "no reads of known types", want: checkers.Unknown, says: "operations that are no history.Input"},
+		{name: "check before the run", want: checkers.Unknown, says: "answers that came after the last call of the check"},
+		{name: "objective after the end", want: checkers.Unknown, says: "objective 2 has examined nothing: no operation"},
+		{name: "violation dropped", want: checkers.Holds, says: "linearizability, because the test has dropped a violation"},
 		{name: "situation that never occurs", want: checkers.Unknown, says: `"pigs fly") was never`, needsRuns: true},
 		{name: "writes lost", want: checkers.Violated, says: "linearizability: ", hasNode: true},
 	} {

@@ -6,6 +6,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/workload"
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 )
@@ -22,13 +24,14 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 	if !own {
 		m = builtInModel(any(model).(string))
 	}
-	if run, ok := runOf(w); ok {
-		run.model = m
-	}
+	results := checkResultsOf(w)
+	results.model = m
+	found := results.add()
 	return func() (checkers.Verdict, []checkers.Violation) {
 		steps := checkSteps + stepsPerOperation*int64(w.History().Len())
 		result := checkers.LinearizableInSteps(w.Context(), w.History(), m, steps)
-		return result.Verdict, result.Violations()
+		*found = result.Violations()
+		return result.Verdict, *found
 	}
 }
 
@@ -38,14 +41,15 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 //
 // The check panics if the history has an operation that the property is not about.
 func Satisfies(w *sim.World, p workload.Property) func() (checkers.Verdict, []checkers.Violation) {
+	results := checkResultsOf(w)
+	found := results.add()
 	return func() (checkers.Verdict, []checkers.Violation) {
 		result, err := workload.Check(w.Context(), w.History(), p)
 		if err != nil {
 			panic(err.Error())
 		}
-		if run, ok := runOf(w); ok {
-			run.Undecided(result.Reason)
-		}
+		results.Undecided(result.Reason)
+		*found = result.Violations
 		return result.Verdict, result.Violations
 	}
 }
@@ -57,4 +61,54 @@ func builtInModel(id string) models.Model {
 		panic(fmt.Sprintf("there is no model %q: want one of %s", id, strings.Join(known, ", ")))
 	}
 	return m
+}
+
+// checkResults are what the checks of this package have learned about a world. It is the driver of a world that a test
+// runs by itself, and a part of the driver of any other.
+type checkResults struct {
+	model     models.Model
+	undecided string
+	found     []*[]checkers.Violation // by each check, in its last call
+}
+
+// Undecided implements [surroundings.Driver].
+func (c *checkResults) Undecided(why string) { c.undecided = why }
+
+func checkResultsOf(w *sim.World) *checkResults {
+	around := friend.Of(w).Surroundings()
+	switch driver := around.Driver.(type) {
+	case *run:
+		return &driver.checkResults
+	case *checkResults:
+		return driver
+	}
+	results := new(checkResults)
+	around.Driver = results
+	friend.Of(w).SetSurroundings(around)
+	return results
+}
+
+// add returns the place for the violations of a new check.
+func (c *checkResults) add() *[]checkers.Violation {
+	found := new([]checkers.Violation)
+	c.found = append(c.found, found)
+	return found
+}
+
+// violations returns those of the first check that has any.
+func (c *checkResults) violations() []checkers.Violation {
+	for _, found := range c.found {
+		if len(*found) > 0 {
+			return *found
+		}
+	}
+	return nil
+}
+
+// noteDropped is for a run that holds. A test may have its reasons to accept a violation, so that changes no verdict.
+func (c *checkResults) noteDropped(e *evidence.Evidence) {
+	found := c.violations()
+	if len(found) > 0 {
+		e.Omit(found[0].Checker + ", because the test has dropped a violation that this check returned")
+	}
 }

@@ -51,30 +51,8 @@ func (r friendResult) SetUnknown(why reason.Reason) {
 	r.reasonKind, r.Reason = why.Kind, why.Text
 }
 
-// Adopt fills in the result of a world that a test has run by itself, without a scenario. The world must still be open.
-func (r friendResult) Adopt(w *sim.World) {
-	own := &run{world: w, servers: w.Servers(), injector: new(faults.Injector)} // its faults are in no plan
-	own.places = func() [][]faults.Plan { return nil }
-	own.summarize(r.Result)
-	r.World = w
-	r.evidence = friend.Of(w).Evidence()
-	r.Violations = violationsOf(w)
-	if len(r.Violations) == 0 {
-		r.Verdict = checkers.Holds
-		return
-	}
-	r.Verdict = checkers.Violated
-	doubt := own.unsupported(r.Violations)
-	if doubt.Exists() {
-		r.SetUnknown(doubt)
-	}
-}
-
 // Confirmed reports whether the run has been made twice, and has failed both times.
 func (r friendResult) Confirmed() bool { return r.confirmed && r.Verdict == checkers.Violated }
-
-// Undecided implements [surroundings.Driver].
-func (r *run) Undecided(why string) { r.undecided = why }
 
 // runOf returns the run that drives a world. There is none if a test has made the world itself.
 func runOf(w *sim.World) (r *run, ok bool) {

@@ -58,6 +58,9 @@ func (s *Scenario) runOnce(ctx context.Context, config Config, around surroundin
 		replicas.noteComparisons(slices.Contains(r.setup.CatchUp, replicas))
 	}
 	result.evidence = r.evidence()
+	if result.Verdict == checkers.Holds {
+		r.noteDropped(&result.evidence)
+	}
 	r.world.Close() // ends processes that still wait
 
 	if err := r.world.NoMachines(); err != nil { // a client was the first to need one
@@ -196,9 +199,8 @@ type run struct {
 	places         func() [][]faults.Plan // see sweep
 
 	// The checks of the world set these: see [runOf].
-	model     models.Model
+	checkResults
 	sequences []*Replicas
-	undecided string
 
 	unstarted []sim.NodeID // see start
 

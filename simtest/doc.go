@@ -42,7 +42,8 @@
 // A test that passes logs what its checks have examined. If one of them has examined nothing in
 // any run, the verdict is unknown and the test fails: see [sim.World.Examined]. After a hundred
 // runs that is also so if a condition passed to Sometimes was never true, or a kind of fault that
-// plans may have never occurred. [Run], [Rapid], [Fuzz] and the command all judge in this way.
+// plans may have never occurred. [Run], [Rapid], [Fuzz] and the command all judge in this way. A property of
+// Rapid injects its own faults, so there only the counts "after a fault" show whether they took effect.
 //
 // # Flags and environment
 //

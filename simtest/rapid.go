@@ -1,10 +1,12 @@
 package simtest
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"reflect"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -27,16 +29,28 @@ import (
 // As with [Run], the smallest failure is explained, and has a page with -artifacts and a trace with SEEDBED_TRACE. The
 // test also fails if a run does not end, or if all its worlds together have tested nothing.
 //
+// The property must fail rt for what its checks return:
+//
+//	verdict, found := scenarios.Linearizable(w, "register")()
+//	if verdict != checkers.Holds {
+//		rt.Fatal(verdict, found)
+//	}
+//
+// If it compares answers by itself, it should count them with [sim.World.Examined].
+//
 // Draw from rt between runs of the world, never inside a node or process: these have a
 // Rand of their own, which rapid draws as well.
 func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	t.Helper()
 	checkVariables(t)
 	noteNoSabotage(t)
+	if t.Failed() {
+		t.Fatal("the property is not checked, since rapid needs a test that has not failed yet")
+	}
 	search := &rapidSearch{t: t, check: property, property: newProperty(t.Name(), nil)}
 	err := executor.Executor{}.Supervise(search.run)
 	if err != nil {
-		t.Fatalf("%s\n\nTo see its seed and what it has drawn: %s -rapid.v", notEnded(err), testCommand(t.Name()))
+		t.Fatal(search.describeStuck(err))
 	}
 
 	// If rapid or the property has stopped the test, that has ended only the goroutine of the search.
@@ -50,16 +64,6 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	conclude(t, search.facts())
 }
 
-// notEnded describes a run that the executor has given up.
-func notEnded(err error) string {
-	text := prose.Abridge(err.Error(), maxViolationLines)
-	stuck, ok := errors.AsType[*executor.StuckError](err)
-	if ok && !stuck.Outside {
-		return text
-	}
-	return "unknown: " + text
-}
-
 // A rapidSearch is one call of [Rapid].
 type rapidSearch struct {
 	t        *testing.T
@@ -69,6 +73,9 @@ type rapidSearch struct {
 	tally    judge.Tally
 	hasNodes bool
 	smallest *scenarios.Result // the recorded run of the failure, or nil
+
+	// firstFailure is atomic because a run that was given up may still end.
+	firstFailure atomic.Pointer[string]
 }
 
 func (s *rapidSearch) run(supervisor *executor.Supervisor) {
@@ -77,57 +84,78 @@ func (s *rapidSearch) run(supervisor *executor.Supervisor) {
 		reported := s.t.Failed()
 		source := newRapidSource(rt)
 		supervisor.Run(source, reported, func(w *sim.World) {
-			if reported {
-				defer s.keepFailure(rt, w)
-			}
-			s.drive(rt, w, source)
+			defer s.finish(rt, w, source)
+			s.check(rt, w)
+			source.rethrow()
+			w.End()
 		})
 	})
 }
 
-// drive runs the property in a world, and tells rapid the verdict.
-func (s *rapidSearch) drive(rt *rapid.T, w *sim.World, source *rapidSource) {
-	defer source.rethrow()
-	s.check(rt, w)
-	source.rethrow()
-	w.End()
-
-	// Rapid shrinks a failure only to others at the same line, so a violation never becomes a run that is unknown.
-	r := s.resultOf(w)
-	switch r.Verdict {
-	case checkers.Unknown:
-		rt.Fatalf("unknown: %s%s", prose.Abridge(r.Reason, maxViolationLines), source.describe())
-	case checkers.Violated:
-		first := r.Violations[0]
-		headline, _, _ := strings.Cut(first.Message, "\n") // the report has the rest
-		rt.Fatalf("%s: %s%s", first.Checker, headline, source.describe())
-	}
-	s.tally.Add(new(judge.TallyOf(r)))
-	s.hasNodes = s.hasNodes || len(w.Servers())+len(w.Clients()) > 0
-}
-
-func (s *rapidSearch) resultOf(w *sim.World) *scenarios.Result {
-	r := &scenarios.Result{Scenario: s.property.scenario.ID, Config: scenarios.Config{Source: w.Choices()}}
-	friend.Of(r).Adopt(w)
-	return r
-}
-
-// keepFailure keeps a recorded run for the report. It must be deferred, since a property fails by a panic.
-func (s *rapidSearch) keepFailure(rt *rapid.T, w *sim.World) {
+// finish judges a run, and tells rapid the verdict. It must be deferred, since a property fails and skips by a panic.
+func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 	thrown := recover()
-	// Rapid also panics to skip a run, with a type of its own.
-	crashed := thrown != nil && reflect.TypeOf(thrown).PkgPath() != reflect.TypeFor[rapid.T]().PkgPath()
-	if len(w.Violations()) == 0 && (rt.Failed() || crashed) {
-		message := "it has reported the errors above"
-		if thrown != nil {
-			message = fmt.Sprint(thrown)
-		}
-		w.Violate("property", "", "%s", message)
+	source.rethrow()
+	complaint := complaintOf(rt, thrown)
+	r := &scenarios.Result{Scenario: s.property.scenario.ID, Config: scenarios.Config{Source: source}}
+	friend.Of(r).Adopt(w, complaint)
+	if w.Trace() != nil {
+		s.smallest = r
 	}
-	s.smallest = s.resultOf(w)
+	if r.Verdict == checkers.Violated {
+		s.firstFailure.CompareAndSwap(nil, new(headline(r)))
+	}
+
+	// Rapid shrinks a failure only to others with the same stack, so each kind has its own line here. A violation
+	// counts even if the property has skipped the run, as it may do just because the violation has stopped the world.
+	switch {
+	case complaint != "":
+		rt.Logf("the property has failed%s", source.describe())
+	case r.Verdict == checkers.Unknown:
+		rt.Fatalf("unknown: %s%s", prose.Abridge(r.Reason, maxViolationLines), source.describe())
+	case r.Verdict == checkers.Violated:
+		rt.Fatalf("%s%s", headline(r), source.describe())
+	case thrown == nil:
+		s.tally.Add(new(judge.TallyOf(r)))
+		s.hasNodes = s.hasNodes || len(w.Servers())+len(w.Clients()) > 0
+	}
 	if thrown != nil {
 		panic(thrown)
 	}
+}
+
+// complaintOf returns the message with which a property has failed by itself, or "".
+func complaintOf(rt *rapid.T, thrown any) string {
+	// Rapid also panics to skip a run, with a type of its own.
+	crashed := thrown != nil && reflect.TypeOf(thrown).PkgPath() != reflect.TypeFor[rapid.T]().PkgPath()
+	switch {
+	case !crashed && !rt.Failed():
+		return ""
+	case thrown == nil:
+		return "it has reported the errors above"
+	}
+	return cmp.Or(fmt.Sprint(thrown), "it has panicked")
+}
+
+// headline returns the first line of a run's violation.
+func headline(r *scenarios.Result) string {
+	first := r.Violations[0]
+	line, _, _ := strings.Cut(first.Message, "\n")
+	return first.Checker + ": " + line
+}
+
+// describeStuck describes a search in which the executor has given up a run.
+func (s *rapidSearch) describeStuck(err error) string {
+	text := prose.Abridge(err.Error(), maxViolationLines)
+	stuck, ok := errors.AsType[*executor.StuckError](err)
+	if !ok || stuck.Outside {
+		text = "unknown: " + text
+	}
+	earlier := s.firstFailure.Load()
+	if earlier != nil {
+		text += "\n\nRapid was shrinking this failure, which -rapid.shrinktime=0 reports as it is:\n    " + *earlier
+	}
+	return text + "\n\nTo search again, and see the seed and the draws of each run: " + testCommand(s.t.Name()) + " -rapid.v"
 }
 
 // reportFailure adds the report of Seedbed to that of rapid.
@@ -139,8 +167,8 @@ func (s *rapidSearch) reportFailure() {
 	case r.Verdict == checkers.Unknown:
 		t.Errorf("unknown: %s", prose.Abridge(r.Reason, maxViolationLines))
 	case r.Verdict == checkers.Holds:
-		t.Error("the last run holds, so there is nothing to explain: either the property has failed t where it " +
-			"should fail rt, or it depends on something outside of its world, such as the order of a map")
+		t.Error("the last world holds, so there is nothing to explain: the property has failed t where it should fail rt, " +
+			"or has failed in a cleanup, or depends on something outside of its world, such as the order of a map")
 	default:
 		if err := s.property.writeTrace(r); err != nil {
 			t.Error(err)

@@ -7,7 +7,9 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/checkers"
 	"seedbed.example/network"
+	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -100,6 +102,26 @@ func ownFailures(t *testing.T) {
 			})
 			t.Log("the test goes on")
 		})
+	}
+}
+
+// skippingProperty skips just the runs that a violation has stopped.
+func skippingProperty(rt *rapid.T, w *sim.World) {
+	sound := rapid.Bool().Draw(rt, "sound")
+	w.Go("client", func(p *sim.Process) { p.Always("it is sound", sound) })
+	if !w.RunFor(time.Second) {
+		rt.Skip("the run is incomplete")
+	}
+}
+
+func lostWriteProperty(rt *rapid.T, w *sim.World) {
+	w.Go("client", func(p *sim.Process) {
+		p.Invoke(history.Input{F: history.Write, Value: "1"}).OK(history.Output{})
+		p.Invoke(history.Input{F: history.Read}).OK(history.Output{})
+	})
+	w.RunFor(time.Second)
+	if verdict, _ := scenarios.Linearizable(w, "register")(); verdict != checkers.Holds {
+		rt.Fatal(verdict)
 	}
 }
 

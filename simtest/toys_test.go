@@ -83,6 +83,12 @@ var toys = []testing.InternalTest{
 		Rapid(t, func(_ *rapid.T, w *sim.World) { w.Go("client", func(p *sim.Process) { p.Always("it ran", false) }) })
 	}},
 	{Name: "TestRapidOwnFailure", F: ownFailures},
+	{Name: "TestRapidSkips", F: func(t *testing.T) { Rapid(t, skippingProperty) }},
+	{Name: "TestRapidLostWrite", F: func(t *testing.T) { Rapid(t, lostWriteProperty) }},
+	{Name: "TestRapidAfterAnError", F: func(t *testing.T) {
+		t.Fail()
+		Rapid(t, coinProperty)
+	}},
 	{Name: "TestRapidChoices", F: func(t *testing.T) { Rapid(t, coinProperty) }},
 	{Name: "FuzzUnsynced", F: func(t *testing.T) {
 		input := randomInput(3)

@@ -69,6 +69,23 @@ func world(w *sim.World) scenarios.Setup {
 		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
 			return checkers.VerdictOf(checkers.Durable(w.History()))
 		}
+	case "check before the run":
+		verdict, found := setup.Check()
+		setup.Check = func() (checkers.Verdict, []checkers.Violation) { return verdict, found }
+	case "violation dropped":
+		check := setup.Check
+		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
+			check()
+			return checkers.Holds, nil
+		}
+	case "no reads after initial values", "sound after initial values", "no reads of known types":
+		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
+			return checkers.VerdictOf(checkers.Durable(w.History().After(history.Input{F: history.Write, Value: "initial"})))
+		}
+	case "objective after the end":
+		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
+			return checkers.VerdictOf(checkers.Objectives(w.History(), checkers.Objective{}, checkers.Objective{From: time.Hour}))
+		}
 	case "only an initial value":
 		setup.Check = scenarios.Linearizable(w, models.New("constant", porcupine.Model{
 			Init: func() any { return 0 },
@@ -98,6 +115,12 @@ func client(p *sim.Process) {
 		case "no answers":
 			write.Unknown()
 			continue
+		case "no reads of known types":
+			write.OK(history.Output{})
+			p.Invoke("get").OK(value)
+		case "violation dropped":
+			register = history.Output{Value: "0", Found: true}
+			write.OK(history.Output{})
 		case "writes lost":
 			write.OK(history.Output{})
 		default:

@@ -37,7 +37,7 @@ type Run struct {
 	// Watch is nil if no watchdog looks after the run.
 	Watch *Watch
 
-	// Driver is nil if no scenario has made the world.
+	// Driver is nil until package scenarios has made the world, or a check of it.
 	Driver Driver
 }
 
@@ -53,7 +53,7 @@ type Watch struct {
 	Children atomic.Pointer[child.Run] // nil until a world has a program; those of the latest, if the run is repeated
 }
 
-// A Driver takes a world through the phases of a scenario. Package scenarios has the only implementation.
+// A Driver takes a world through the phases of a scenario. Package scenarios has the only implementations.
 type Driver interface {
 	// Undecided gives the reason for a check that is about to return the verdict unknown.
 	Undecided(why string)
