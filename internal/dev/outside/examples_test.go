@@ -39,8 +39,8 @@ func TestCopiedExamples(t *testing.T) {
 					t.Errorf("the test has %d lines, and README.md promises 60", lines)
 				}
 				run(t, dir, "go vet ./...; go test", 1, "upgrade kv", "Run again: .* "+module)
-			case "etcd": // a run takes up to a second
-				run(t, dir, "SEEDBED_SEEDS=1 "+test+" -v -run TestCluster", 0, "1 seeds hold", passes)
+			case "etcd": // a run takes up to a second, and the faults of seed 0 leave nothing to examine
+				run(t, dir, "SEEDBED_SEEDS=3 "+test+" -v -run TestCluster", 0, "3 seeds hold", passes)
 			case "standins":
 				run(t, dir, test, 0, "ok  \t"+module+"/kafka", "!no tests to run")
 			default:
