@@ -16,7 +16,7 @@ func TestSupervisedRunThatNeverEndsIsGivenUp(t *testing.T) {
 	defer close(outside)
 	err := Executor{StuckAfter: 200 * time.Millisecond}.Supervise(func(s *Supervisor) {
 		s.Run(choice.Zero{}, false, func(w *sim.World) {
-			w.At(0, func() { <-outside })
+			w.At(0, func() { <-outside }) //seedbed:allow it is meant to get stuck
 			w.RunFor(time.Second)
 		})
 		panic("the search goes on after its test")
@@ -34,7 +34,7 @@ func TestStuckRunHasOnlyItsOwnStack(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			err := Executor{StuckAfter: 200 * time.Millisecond}.Supervise(func(s *Supervisor) {
 				s.Run(choice.Zero{}, false, func(w *sim.World) {
-					w.Go("client", func(*sim.Process) { <-outside })
+					w.Go("client", func(*sim.Process) { <-outside }) //seedbed:allow it is meant to get stuck
 					w.RunFor(time.Second)
 				})
 			})
