@@ -119,9 +119,23 @@ func run(name, directory string, files []file) (outcome, output string) {
 			}
 		}
 		for _, v := range w.Violations() {
+			if v.Checker == "recovered panic" && panicsOnPurpose[name] {
+				continue
+			}
 			outcome = "fails"
 			fmt.Fprintln(&b, v.Checker, v.Message)
 		}
 		return outcome, b.String()
 	}
+}
+
+// panicsOnPurpose has the tests of how a server recovers from the panic of a handler.
+var panicsOnPurpose = map[string]bool{
+	"net/http.TestHandlerPanic":                true,
+	"net/http.TestHandlerPanicNil":             true,
+	"net/http.TestHandlerPanicWithHijack":      true,
+	"net/http.TestInterruptWithPanic":          true,
+	"net/http.TestServerConnState":             true,
+	"net/http.TestTimeoutHandlerPanicRecovery": true,
+	"net/http.TestWriteHeader0":                true,
 }
