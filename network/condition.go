@@ -144,6 +144,7 @@ func (n *Network) combine(s *linkState, l *link, kind *string) (others bool) {
 	}
 	s.impaired = s.duplicate > 0 || s.corrupt > 0 || s.ordered || s.reorder > 0 || s.delay > 0 || s.holdUntil > 0 ||
 		s.bandwidth > 0 || s.latency != base
+	s.intact = !s.impaired && !s.cut && s.loss <= 0
 	return others
 }
 
@@ -151,6 +152,7 @@ func (n *Network) combine(s *linkState, l *link, kind *string) (others bool) {
 type linkState struct {
 	cut, ordered                             bool
 	impaired                                 bool // by more than cuts, losses and latency
+	intact                                   bool // neither impaired nor cut, and without losses
 	loss, duplicate, corrupt, reorder, delay choice.Rate
 	delayBy, holdUntil                       time.Duration
 	bandwidth                                int64

@@ -66,6 +66,20 @@ func (n *Network) Send(now time.Duration, from, to, kind, bytes int) (d Delivery
 	return d
 }
 
+// SendIntact is a faster [Network.Send] for a message that no condition affects, and returns the time until it
+// arrives. For any other message it does nothing, and ok is false.
+func (n friendNetwork) SendIntact(from, to, kind int) (delay time.Duration, ok bool) {
+	f := n.current(from, to, kind)
+	if f == nil {
+		_, f = n.renewFlow(from, to, kind)
+	}
+	if !f.intact {
+		return 0, false
+	}
+	f.count++
+	return f.latency.sample(n.source.Choose(&f.latencyTopic, f.count-1, quantiles)), true
+}
+
 func (n *Network) occurs(f *flow, domain rareDomain, index uint64, rate choice.Rate) bool {
 	return choice.Occurs(n.source, f.topic(domain), index, rate)
 }

@@ -193,14 +193,22 @@ func (n *Network) regionOf(endpoint int) int {
 
 // flow returns a flow with its current state.
 func (n *Network) flow(from, to, kind int) (*link, *flow) {
+	if f := n.current(from, to, kind); f != nil {
+		return n.links[from][to], f
+	}
+	return n.renewFlow(from, to, kind)
+}
+
+// current returns a flow if its state is up to date, or nil. Unlike flow, it is inlined.
+func (n *Network) current(from, to, kind int) *flow {
 	if links := n.links[from]; to < len(links) {
 		if l := links[to]; l != nil && kind < len(l.flows) {
 			if f := l.flows[kind]; f != nil && f.updated == l.changes {
-				return l, f
+				return f
 			}
 		}
 	}
-	return n.renewFlow(from, to, kind)
+	return nil
 }
 
 // renewFlow is flow for one that is new or outdated.

@@ -57,6 +57,7 @@ type actor struct {
 	status     string // what its method Status has returned last, in a recorded run
 
 	easel // see [sketch.Attach]
+	logSink
 	saboteur
 
 	lookups     lookups     // of its name
@@ -98,6 +99,7 @@ func (w *World) addActor(name string) *actor {
 		}
 	}
 	a := &actor{world: w, id: NodeID(number), name: name, crashAt: never}
+	a.logSink = friend.NewLogSink(w.trace != nil)
 	w.actors = append(w.actors, a)
 	w.network.Grow(number)
 	return a

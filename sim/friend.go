@@ -13,6 +13,9 @@ type door = friend.Door[friendWorld]
 
 func (friendWorld) For(w *World) friendWorld { return friendWorld{w} }
 
+// An actor embeds its sink under this name, which keeps it out of the API of [Process].
+type logSink = friend.LogSink
+
 // Life returns a number that changes whenever a node goes down.
 func (w friendWorld) Life(node int) uint32 { return w.actor(NodeID(node)).life() }
 

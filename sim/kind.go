@@ -39,6 +39,13 @@ const ownKind = -1
 // hash table may depend on it.
 func typeWord(m Message) uintptr { return *(*uintptr)(unsafe.Pointer(&m)) | 1 }
 
+// usual returns the number of m's kind if one look at the table finds it. Unlike of, it is inlined.
+func (k *kinds) usual(m Message) (kind int, ok bool) {
+	word := typeWord(m)
+	slot := &k.table[word>>5&uintptr(len(k.table)-1)]
+	return slot.kind, slot.typeWord == word && slot.kind != ownKind
+}
+
 // of returns the number of m's kind. It calls register for each new kind.
 func (k *kinds) of(m Message, register func(name string) int) int {
 	if len(k.table) > 0 {

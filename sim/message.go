@@ -27,16 +27,53 @@ func (a *actor) send(from, to NodeID, m Message) {
 	a.enter()
 	w := a.world
 	receiver := w.actor(to)
-	kind := w.kinds.of(m, w.register)
+	kind, known := w.kinds.usual(m)
+	if !known {
+		kind = w.kinds.of(m, w.register)
+	}
+	if receiver.client != 0 && a.client == 0 {
+		w.noteAnswer(m)
+	}
+	// Most messages are intact and unobserved, and take the short path below.
+	if receiver == a || a.observed() {
+		a.sendAny(from, to, m, kind)
+		return
+	}
+	delay, ok := w.sendIntact(int(a.id), int(receiver.id), w.kinds.all[kind].network)
+	if !ok {
+		a.sendAny(from, to, m, kind)
+		return
+	}
+	now := a.localNow()
+	w.counts.Messages++
+	a.hashSend(now, receiver, kind, 1)
+	ref, packet := w.inFlight.place()
+	packet.message, packet.from, packet.to = m, from, to // one by one, which is faster than copying a packet
+	packet.kind, packet.spoiled, packet.reset, packet.sent = int32(kind), false, notReset, 0
+	w.queue.replace(event{at: now + delay, kind: deliverEvent, ref: ref})
+}
+
+// observed reports whether anything but the network has to know of the messages that a sends.
+func (a *actor) observed() bool {
+	w := a.world
+	return w.watched || w.trace != nil || w.guard != nil || len(w.connections.taps) > 0 || len(a.hooks) > 0
+}
+
+func (a *actor) hashSend(now time.Duration, receiver *actor, kind, copies int) {
+	w := a.world
+	w.hash.add(uint64(now)<<2|uint64(copies), uint64(a.id)<<48^uint64(receiver.id)<<32^w.kinds.all[kind].hash)
+}
+
+// sendAny is the general case of send, with all faults and observers.
+func (a *actor) sendAny(from, to NodeID, m Message, kind int) {
+	w := a.world
+	receiver := w.actors[to.Node()]
 	var pass *friend.Pass
 	if w.watched {
 		pass = a.passMessage(receiver, m, w.kinds.all[kind].name)
 	}
 	now := a.localNow()
 	w.counts.Messages++
-	if receiver.client != 0 && a.client == 0 {
-		w.noteAnswer(m)
-	}
 	delivery := network.Delivery{Copies: 1} // messages to oneself arrive at once
 	if receiver != a {
 		delivery = w.network.Send(now, int(a.id), int(receiver.id), w.kinds.all[kind].network, sizeOf(m))
@@ -78,11 +115,6 @@ func (a *actor) send(from, to NodeID, m Message) {
 	}
 }
 
-func (a *actor) hashSend(now time.Duration, receiver *actor, kind, copies int) {
-	w := a.world
-	w.hash.add(uint64(now)<<2|uint64(copies), uint64(a.id)<<48^uint64(receiver.id)<<32^w.kinds.all[kind].hash)
-}
-
 // Sized is implemented by messages that have a size, in bytes, which matters on
 // links with limited bandwidth. Other messages have [DefaultMessageSize].
 type Sized interface{ Size() int }
@@ -95,6 +127,29 @@ func sizeOf(m Message) int {
 		return sized.Size()
 	}
 	return DefaultMessageSize
+}
+
+// deliverPlain is a faster arrives and deliver for the usual case: a state machine that is waiting gets an intact
+// message, and nothing observes that. It reports whether this was the case.
+func (w *World) deliverPlain(ref uint32) bool {
+	packet := &w.inFlight.values[ref]
+	from, a, kind := packet.from, w.actors[packet.to.Node()], &w.kinds.all[packet.kind]
+	if a.node == nil || !a.free() || a.perEvent > 0 || packet.spoiled || packet.reset != notReset ||
+		w.trace != nil || w.guard != nil || w.machines || len(w.connections.stalls) > 0 {
+		return false
+	}
+	if from.Node() != a.id {
+		if ok, _ := w.network.Arrives(int(from.Node()), int(a.id), kind.network); !ok {
+			return false
+		}
+	}
+	w.inFlight.release(ref)
+	w.hashDelivery(from, a, kind)
+	w.tick(a, kind.name)
+	a.calls, w.handling = 0, a
+	a.node.Receive(from, packet.message)
+	a.end()
+	return true
 }
 
 func (w *World) hashDelivery(from NodeID, to *actor, kind *kind) {

@@ -82,6 +82,8 @@ type World struct {
 	history   history.History
 	register  func(name string) int // network.Kind, bound once
 
+	sendIntact func(from, to, kind int) (time.Duration, bool) // of the network, bound once
+
 	counts       Counts
 	examined     examination
 	situations   map[string]*Situation
@@ -145,6 +147,7 @@ func NewWorld(options Options) *World {
 	w.unwatch = w.monitor.stopWith(options.Context)
 	friend.Of(&w.history).SetChecks(&w.examined.history)
 	w.register = w.network.Kind
+	w.sendIntact = friend.Of(w.network).SendIntact
 	w.queue.heap, w.agenda.heap, w.kinds.all = make([]event, 0, 32), make([]event, 0, 64), make([]kind, 0, 16)
 	w.kinds.grow()
 	w.inFlight.reserve(32)
@@ -309,7 +312,7 @@ func (w *World) run(waiting func() bool, limit time.Duration) (finished bool) {
 		w.now = e.at
 		switch e.kind {
 		case deliverEvent:
-			if w.arrives(e) {
+			if !w.deliverPlain(e.ref) && w.arrives(e) {
 				w.deliver(e.ref)
 			}
 		case timerEvent:

@@ -21,7 +21,7 @@ func (n *Node) prepare(from sim.NodeID, m *Prepare) {
 			n.save(d)
 		}
 		n.persist(n.rules.SyncBeforePromise)
-		n.env.Send(from, &Promise{d.name, m.Ballot, accepted})
+		n.env.Send(from, n.promises.New(Promise{d.name, m.Ballot, accepted}))
 	}
 }
 
@@ -39,7 +39,9 @@ func (n *Node) accept(from sim.NodeID, m *Accept) {
 			d.promised, d.accepted = n.rules.PromiseAfterAccept(m.Ballot, d.promised), p
 			n.save(d)
 		}
-		n.env.Log("%s: accepts %q in ballot %v", d.name, m.Value, m.Ballot)
+		if n.heard {
+			n.env.Log("%s: accepts %q in ballot %v", d.name, m.Value, m.Ballot)
+		}
 		n.persist(n.rules.SyncBeforeAccepted)
 		n.observer.Accepted(n.id, d.name, m.Ballot, m.Value)
 		n.env.Send(from, &Accepted{d.name, m.Ballot})

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/batch"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/tally"
@@ -51,6 +53,7 @@ type Node struct {
 	observer Observer
 	env      sim.Env
 	id       sim.NodeID
+	heard    bool           // env keeps what is logged
 	jitter   *choice.Stream // for CatchUp
 	log      *wal.Log
 	record   []byte // scratch
@@ -58,6 +61,7 @@ type Node struct {
 	decrees map[string]*decree
 	latest  *decree // the decree of the last message
 
+	promises batch.Of[Promise]
 }
 
 // A decree is the state of one instance of the protocol.
@@ -122,6 +126,7 @@ func New(options Options) *Node {
 func (n *Node) Start(env sim.Env) {
 	sketch.Attach(env, n.sketch)
 	n.env, n.id = env, env.ID()
+	n.heard = !friend.DiscardsLog(env)
 	n.jitter = env.Rand("catch up")
 	n.decrees = make(map[string]*decree)
 	if err := n.recover(); err != nil {

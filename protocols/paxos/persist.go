@@ -57,7 +57,9 @@ func (n *Node) recover() error {
 		n.decrees[name].durable = state
 	}
 	for _, d := range found {
-		n.env.Log("%s: recovers: last round %d, promised %v, %v", d.name, d.round, d.promised, d.accepted)
+		if n.heard {
+			n.env.Log("%s: recovers: last round %d, promised %v, %v", d.name, d.round, d.promised, d.accepted)
+		}
 		d.round = n.rules.RoundAfterRestart(d.round)
 		if d.accepted.Exists() {
 			n.scheduleCatchUp(d)

@@ -16,7 +16,9 @@ func (n *Node) begin(d *decree) {
 	n.persist(true)
 	d.ballot = Ballot{d.round, n.id}
 	d.reported = d.reported[:0]
-	n.env.Log("%s: begins ballot %v", d.name, d.ballot)
+	if n.heard {
+		n.env.Log("%s: begins ballot %v", d.name, d.ballot)
+	}
 	n.startPhase(d, preparing, &Prepare{d.name, d.ballot})
 }
 
@@ -71,8 +73,10 @@ func (n *Node) promise(from sim.NodeID, m *Promise) {
 	d.value = n.rules.Value(d.own, d.reported)
 	n.env.Sometimes("a proposer proposed a value that was already accepted", len(d.reported) > 0)
 	n.env.Sometimes("promises reported different values", differ(d.reported))
-	n.env.Log("%s: proposes %q in ballot %v; the promises report %v",
-		d.name, d.value, d.ballot, proposals(d.reported))
+	if n.heard {
+		n.env.Log("%s: proposes %q in ballot %v; the promises report %v",
+			d.name, d.value, d.ballot, proposals(d.reported))
+	}
 	n.env.Point(valuePicked)
 	n.observer.Proposed(n.id, d.name, d.ballot, d.value)
 	n.startPhase(d, accepting, &Accept{d.name, d.ballot, d.value})
@@ -134,7 +138,9 @@ func (n *Node) accepted(from sim.NodeID, m *Accepted) {
 	if !n.answered(d, accepting, m.Ballot, from) {
 		return
 	}
-	n.env.Log("%s: learns that %q is chosen in ballot %v", d.name, d.value, d.ballot)
+	if n.heard {
+		n.env.Log("%s: learns that %q is chosen in ballot %v", d.name, d.value, d.ballot)
+	}
 	n.env.Point(valueChosen)
 	n.learn(d, d.value)
 	n.announce(d)
@@ -150,7 +156,9 @@ func (n *Node) nack(m *Nack) {
 	}
 	n.env.Sometimes("a proposer was preempted between its phases", d.phase == accepting)
 	d.phase, d.highestRound = waiting, max(d.highestRound, m.Promised.Round)
-	n.env.Log("%s: abandons ballot %v, because %v is promised", d.name, d.ballot, m.Promised)
+	if n.heard {
+		n.env.Log("%s: abandons ballot %v, because %v is promised", d.name, d.ballot, m.Promised)
+	}
 	d.timer.Reset(n.duelDelay(d))
 }
 

@@ -13,7 +13,9 @@ func (n *Node) onElectionTimeout() {
 	}
 	n.role, n.leader = preCandidate, 0
 	n.votes.Reset(n.id)
-	n.env.Log("asks for pre-votes for term %d", n.currentTerm+1)
+	if n.heard {
+		n.env.Log("asks for pre-votes for term %d", n.currentTerm+1)
+	}
 	if n.hasQuorumOfVotes() {
 		n.startElection(false)
 		return
@@ -30,7 +32,9 @@ func (n *Node) startElection(transfer bool) {
 	n.persist(n.rules.PersistVote)
 	n.votes.Reset(n.id)
 	n.resetElectionTimer()
-	n.env.Log("starts an election for term %d", n.currentTerm)
+	if n.heard {
+		n.env.Log("starts an election for term %d", n.currentTerm)
+	}
 	if n.hasQuorumOfVotes() {
 		n.becomeLeader()
 		return

@@ -6,6 +6,8 @@ import (
 	"math"
 	"time"
 
+	"seedbed.example/internal/base/batch"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/protocols/tally"
@@ -54,6 +56,7 @@ type Node struct {
 	observer Observer
 	env      sim.Env
 	id       sim.NodeID
+	heard    bool // env keeps what is logged
 	jitter   *choice.Stream
 
 	// Persistent state on all servers.
@@ -72,6 +75,8 @@ type Node struct {
 	lastContact   time.Duration // when a leader was last heard from
 	timeout       time.Duration // the current election timeout
 	incoming      incoming
+	replies       batch.Of[AppendEntriesReply]
+	answers       batch.Of[Reply]
 	electionTimer sim.Timer
 
 	// Volatile state on candidates.
@@ -82,6 +87,7 @@ type Node struct {
 	responded      tally.Set   // servers that have answered since the last quorum check
 	quorumCheck    time.Duration
 	latest         *AppendEntries // the last one sent
+	requests       batch.Of[AppendEntries]
 	heartbeatTimer sim.Timer
 	flushTimer     sim.Timer
 	flushing       bool             // flushTimer is set
@@ -120,6 +126,7 @@ func New(options Options) *Node {
 func (n *Node) Start(env sim.Env) {
 	sketch.Attach(env, n.sketch)
 	n.env, n.id = env, env.ID()
+	n.heard = !friend.DiscardsLog(env)
 	n.jitter = env.Rand("election timeout")
 	n.electionTimer = env.NewTimer(n.onElectionTimeout)
 	n.heartbeatTimer = env.NewTimer(n.onHeartbeat)
@@ -168,11 +175,14 @@ func (n *Node) recover() (err error) {
 		n.env.Sometimes("a torn write was cut off", true)
 		n.env.Log("discards %d bytes of a torn write", torn)
 	}
-	if n.votedFor == 0 {
-		n.env.Log("recovered term %d, no vote, log %v", n.currentTerm, n.log)
-	} else {
-		n.env.Log("recovered term %d, vote for %v, log %v", n.currentTerm, n.votedFor, n.log)
+	if !n.heard {
+		return nil
 	}
+	vote := "no vote"
+	if n.votedFor != 0 {
+		vote = fmt.Sprintf("vote for %v", n.votedFor)
+	}
+	n.env.Log("recovered term %d, %s, log %v", n.currentTerm, vote, n.log)
 	return nil
 }
 
@@ -278,7 +288,7 @@ func (n *Node) apply() {
 		}
 		if from, ok := n.waiting[e.Index]; ok {
 			delete(n.waiting, e.Index)
-			n.env.Send(from, new(reply))
+			n.env.Send(from, n.answers.New(reply))
 		}
 	}
 	n.takeSnapshot()
@@ -286,7 +296,7 @@ func (n *Node) apply() {
 
 // redirect answers a client with the ID of the leader.
 func (n *Node) redirect(client sim.NodeID) {
-	n.env.Send(client, &Reply{Status: NotLeader, Leader: n.leader})
+	n.env.Send(client, n.answers.New(Reply{Status: NotLeader, Leader: n.leader}))
 }
 
 // Machine returns the state machine.

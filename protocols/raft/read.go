@@ -52,7 +52,7 @@ func (n *Node) read(from sim.NodeID, m *Read) {
 }
 
 func (n *Node) answer(from sim.NodeID, query []byte) {
-	n.env.Send(from, &Reply{Status: OK, Result: n.machine.state.Query(query)})
+	n.env.Send(from, n.answers.New(Reply{Status: OK, Result: n.machine.state.Query(query)}))
 }
 
 // committedInTerm reports whether the leader has committed an entry of its term.

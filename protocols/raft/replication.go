@@ -202,10 +202,10 @@ func (n *Node) sendEntries(p *progress, next uint64, limit int) uint64 {
 	if m := n.latest; m == nil || m.PrevLogIndex != next-1 || len(m.Entries) != len(entries) ||
 		m.LeaderCommit != n.commitIndex || m.Round != n.round {
 		prevLogTerm, _ := n.log.Term(next - 1)
-		n.latest = &AppendEntries{
+		n.latest = n.requests.New(AppendEntries{
 			Term: n.currentTerm, PrevLogIndex: next - 1, PrevLogTerm: prevLogTerm,
 			Entries: entries, LeaderCommit: n.commitIndex, Round: n.round,
-		}
+		})
 	}
 	n.env.Send(p.id, n.latest)
 	return uint64(len(entries))
@@ -219,7 +219,8 @@ func (n *Node) appendEntries(from sim.NodeID, m *AppendEntries) {
 		return
 	}
 	n.followLeader(from, m.Term)
-	reply := &AppendEntriesReply{Term: n.currentTerm, PrevLogIndex: m.PrevLogIndex, Round: m.Round}
+	reply := n.replies.Zero()
+	reply.Term, reply.PrevLogIndex, reply.Round = n.currentTerm, m.PrevLogIndex, m.Round
 	if !n.matchesAt(m.PrevLogIndex, m.PrevLogTerm) { // 2.
 		reply.ConflictTerm, reply.ConflictIndex = n.conflictAt(m.PrevLogIndex)
 		n.persistAndSend(from, reply)

@@ -15,7 +15,9 @@ func (n *Node) takeSnapshot() {
 		return
 	}
 	s := n.log.SnapshotAt(n.lastApplied, n.machine.encode(n.configUpTo(n.lastApplied), n.rules.SnapshotSessions))
-	n.env.Log("takes a snapshot up to entry %v", s.Position)
+	if n.heard {
+		n.env.Log("takes a snapshot up to entry %v", s.Position)
+	}
 	n.saveSnapshot(s)
 }
 

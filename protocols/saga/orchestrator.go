@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/outbox"
@@ -135,7 +136,9 @@ func (o *orchestrator) requestUntilAnswered(s *Saga) {
 func (o *orchestrator) advance(s *Saga, phase Phase, step int) {
 	next := *s
 	next.Phase, next.Step = phase, step
-	o.Log("%s", next.note())
+	if !friend.DiscardsLog(o.Process) {
+		o.Log("%s", next.note())
+	}
 	tx := outbox.Transaction{Change: o.sagas.encode(&next)}
 	if !next.Ended() {
 		tx.Messages = []outbox.Draft{{Topic: next.service(), Body: next.command().String()}}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/sim"
@@ -56,7 +57,9 @@ func (s *Participant) effect(m outbox.Message) outbox.Transaction {
 	s.env.Sometimes("a compensation was repeated", c.Action == Undo && stage == undone)
 	change, ok := s.Ledger.decide(c, s.rules)
 	reply := Reply{s.name, c.Action, c.Saga, ok}
-	s.env.Log("%v", outcome{s, c, change, ok})
+	if !friend.DiscardsLog(s.env) {
+		s.env.Log("%v", outcome{s, c, change, ok})
+	}
 	if change != "" {
 		change += " " + c.String()
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/batch"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -28,6 +29,8 @@ type Coordinator struct {
 	accepted map[ID]*acceptance // Paxos Commit: as an acceptor
 	ballots  []*ballot          // Paxos Commit: as a leader
 
+	newParticipants batch.Of[participant]
+	newPrepares     batch.Of[Prepare]
 }
 
 // A transaction is open until it is aborted, or all participants have acknowledged that it is committed.
@@ -129,7 +132,7 @@ func (c *Coordinator) participants(steps []history.Step) []*participant {
 		shard := c.options.shardOf(step.Key)
 		at := slices.IndexFunc(all, func(p *participant) bool { return p.shard == shard })
 		if at < 0 {
-			at, all = len(all), append(all, new(participant))
+			at, all = len(all), append(all, c.newParticipants.Zero())
 			all[at].shard, all[at].steps = shard, all[at].room[:0]
 		}
 		all[at].steps = append(all[at].steps, i)
@@ -144,7 +147,7 @@ func (c *Coordinator) sendPrepare(t *transaction) {
 			continue
 		}
 		if p.prepare == nil {
-			p.prepare = new(t.prepare(p))
+			p.prepare = c.newPrepares.New(t.prepare(p))
 		}
 		c.env.Send(p.shard, p.prepare)
 	}
@@ -191,7 +194,9 @@ func (c *Coordinator) vote(m *Vote) {
 // commit commits a transaction. In two-phase commit, the record in the log is the decision. In Paxos Commit, the acceptors
 // have it.
 func (c *Coordinator) commit(t *transaction) {
-	c.env.Log("commits %v", &t.id)
+	if c.heard {
+		c.env.Log("commits %v", t.id)
+	}
 	t.outcome = &Outcome{Committed, t.answers}
 	if t.isMissingVotes() { // another leader has learned them, but not what was read
 		t.outcome = &Outcome{Result: Unknown}
@@ -234,7 +239,9 @@ func (c *Coordinator) sendCommit(t *transaction) {
 // abort aborts a transaction. That needs no record and no acknowledgement: whoever asks later learns the same, because the
 // coordinator doesn't know the transaction any more.
 func (c *Coordinator) abort(t *transaction) {
-	c.env.Log("aborts %v", &t.id)
+	if c.heard {
+		c.env.Log("aborts %v", t.id)
+	}
 	t.outcome = &Outcome{Result: Aborted}
 	c.answer(t)
 	abort := &Abort{t.id}

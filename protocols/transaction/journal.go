@@ -3,6 +3,7 @@ package transaction
 import (
 	"fmt"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
@@ -13,6 +14,7 @@ type journal struct {
 	log     *wal.Log
 	records int // since the log was compacted
 	host    sim.Env
+	heard   bool // host keeps what is logged
 }
 
 // replay opens the log, and calls redo with each record.
@@ -22,6 +24,7 @@ func (j *journal) replay(host sim.Env, redo func(*encoding.Reader) error) {
 		host.Halt(err)
 	}
 	j.log, j.records, j.host = log, len(records), host
+	j.heard = !friend.DiscardsLog(host)
 	for i, record := range records {
 		r := encoding.Reader{Data: record}
 		if err = redo(&r); err == nil {

@@ -23,7 +23,9 @@ func (s *Shard) lock(b *branch, step history.Step) bool {
 		}
 		if b.isOlder(holder) && !holder.wounded {
 			holder.wounded = true
-			s.env.Log("votes no for %v: %v is older, and waits for %s", holder.ID, b.ID, step.Key)
+			if s.heard {
+				s.env.Log("votes no for %v: %v is older, and waits for %s", holder.ID, b.ID, step.Key)
+			}
 			s.voteNo(holder.coordinator, holder.ID)
 		}
 		free = false

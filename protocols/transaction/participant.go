@@ -11,7 +11,7 @@ import (
 func (s *Shard) vote(b *branch) {
 	vote := Vote{ID: b.ID, Shard: s.env.ID(), Yes: true, Time: b.time, Steps: b.answers}
 	if !s.options.Paxos {
-		s.env.Send(b.coordinator, new(vote))
+		s.env.Send(b.coordinator, s.newVotes.New(vote))
 		return
 	}
 	for _, acceptor := range s.options.Coordinators {
@@ -32,12 +32,14 @@ func (s *Shard) inquire(b *branch) {
 
 // refuse votes no, and logs why.
 func (s *Shard) refuse(coordinator sim.NodeID, id ID, reason string) {
-	s.env.Log("votes no for %v: %s", id, reason)
+	if s.heard {
+		s.env.Log("votes no for %v: %s", id, reason)
+	}
 	s.voteNo(coordinator, id)
 }
 
 func (s *Shard) voteNo(coordinator sim.NodeID, id ID) {
-	s.env.Send(coordinator, &Vote{ID: id, Shard: s.env.ID(), Time: s.clock})
+	s.env.Send(coordinator, s.newVotes.New(Vote{ID: id, Shard: s.env.ID(), Time: s.clock}))
 }
 
 // commit applies the changes of a transaction. If the shard doesn't know it, it has done so before.
@@ -47,17 +49,21 @@ func (s *Shard) commit(from sim.NodeID, m *Commit) {
 		s.saveCommitted(m)
 		s.env.Point(commitLogged)
 		s.apply(b, m.Time)
-		s.env.Log("commits %v", &b.ID)
+		if s.heard {
+			s.env.Log("commits %v", b.ID)
+		}
 		s.end(b, true)
 	}
-	s.env.Send(from, &Ack{m.ID})
+	s.env.Send(from, s.newAcks.New(Ack{m.ID}))
 }
 
 // abort forgets a transaction. The record need not be durable: after a crash the shard would ask, and learn the same.
 func (s *Shard) abort(b *branch) {
 	if b.prepared {
 		s.saveAborted(b.ID)
-		s.env.Log("aborts %v", &b.ID)
+		if s.heard {
+			s.env.Log("aborts %v", b.ID)
+		}
 	}
 	s.end(b, false)
 }

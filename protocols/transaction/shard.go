@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/batch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -21,6 +22,9 @@ type Shard struct {
 	branches []*branch // in the order of their arrival
 	doubt    ID        // of the role that it has reported, if any
 
+	newBranches batch.Of[branch]
+	newVotes    batch.Of[Vote]
+	newAcks     batch.Of[Ack]
 }
 
 // A branch is the part of a transaction that one shard executes.
@@ -77,7 +81,7 @@ func (s *Shard) prepare(from sim.NodeID, m *Prepare) {
 	case s.env.Buggify(refusal):
 		s.refuse(from, m.ID, "the shard has refused it")
 	default:
-		b = &branch{Prepare: m, coordinator: from, arrived: s.env.Elapsed()}
+		b = s.newBranches.New(branch{Prepare: m, coordinator: from, arrived: s.env.Elapsed()})
 		s.branches = append(s.branches, b)
 		s.executeAll()
 	}
