@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -78,6 +79,19 @@ func TestTimerIsCausedByHandlerThatSetIt(t *testing.T) {
 	w.Go("client", func(p *sim.Process) { p.Send(server, "later") })
 	w.RunFor(time.Hour)
 	expect(t, "causes", causes(w, sim.NoteEvent), []string{"note@1", "timer@1", "deliver@1", "send@2", "boot@2"})
+}
+
+func TestOnlyARunThatIsNotRecordedDiscardsItsLogs(t *testing.T) {
+	for _, record := range []bool{false, true} {
+		w := sim.NewWorld(sim.Options{Record: record})
+		discards := make(map[string]bool)
+		w.AddNode("server", func() sim.Node {
+			return &node{start: func(env sim.Env) { discards["server"] = friend.DiscardsLog(env) }}
+		})
+		w.Go("client", func(p *sim.Process) { discards["client"] = friend.DiscardsLog(p) })
+		w.RunFor(time.Second)
+		expect(t, "discarded logs", discards, map[string]bool{"server": !record, "client": !record})
+	}
 }
 
 // The disk operation itself must not become the cause.

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
@@ -233,6 +234,14 @@ func TestRecordingDoesNotChangeRun(t *testing.T) {
 			plain, recorded := runScenario(t, s, scenarios.Config{Seed: seed}), runScenario(t, s, scenarios.Config{Seed: seed, Record: true})
 			if plain.Hash != recorded.Hash || plain.World.History().Hash() != recorded.World.History().Hash() {
 				t.Errorf("%s, seed %d: hash %v, recorded %v", s.ID, seed, plain.Hash, recorded.Hash)
+			}
+			// Only the messages of a run that is not recorded take the short paths, which must count the same.
+			if plain.Counts != recorded.Counts {
+				t.Errorf("%s, seed %d: counts %+v, recorded %+v", s.ID, seed, plain.Counts, recorded.Counts)
+			}
+			diff := cmp.Diff(friend.Of(plain).Evidence(), friend.Of(recorded).Evidence())
+			if diff != "" {
+				t.Errorf("%s, seed %d: the evidence differs (-plain +recorded):\n%s", s.ID, seed, diff)
 			}
 		}
 	}
