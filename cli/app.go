@@ -28,12 +28,15 @@ const (
 type app struct {
 	ctx       context.Context // ends with Ctrl-C
 	scenarios []*scenarios.Scenario
-	out, err  io.Writer
-	width     int // of the terminal in columns, 0 if out is not one
+	out, err  io.Writer // for text: see [textWriter]
+	width     int       // of the terminal in columns, 0 if out is not one
 	format    string
 	paint     palette
 	code      int  // exit code for the result
 	printed   bool // a JSON object was printed
+
+	// These get what must stay as it is: JSON, scripts, the output of go test, and the display of progress.
+	rawOut, rawErr io.Writer
 }
 
 // execute runs the program for these scenarios and returns its exit code.
@@ -52,7 +55,11 @@ func execute(ctx context.Context, known []*scenarios.Scenario, args []string, ou
 		}
 	}
 	report := &reportWriter{out: out, rest: errOut}
-	a := &app{ctx: ctx, scenarios: known, out: report, err: errOut, width: terminalWidth(out), paint: newPalette(out)}
+	paint := newPalette(out)
+	a := &app{
+		ctx: ctx, scenarios: known, width: terminalWidth(out), paint: paint,
+		out: textWriter{report, paint}, err: textWriter{errOut, paint}, rawOut: report, rawErr: errOut,
+	}
 	root := a.rootCommand()
 	// cobra keeps completions in a package variable. Machines have copies of all that such variables lead to, which must
 	// not include the command and its context.
@@ -128,7 +135,7 @@ func (a *app) json() bool { return a.format == "json" }
 // print writes an object as JSON.
 func (a *app) print(object any) {
 	a.printed = true
-	encoder := json.NewEncoder(a.out)
+	encoder := json.NewEncoder(a.rawOut)
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", "  ")
 	if err := encoder.Encode(object); err != nil {

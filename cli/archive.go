@@ -19,7 +19,7 @@ playground.`,
 		Example: `  seedbed learn archive seedbed.zip`,
 		Args:    cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := archive.Write(c.Context(), args[0], platforms, a.err); err != nil {
+			if err := archive.Write(c.Context(), args[0], platforms, a.rawErr); err != nil {
 				return err
 			}
 			fmt.Fprintf(a.out, "%s is complete. START.txt in it says how to begin.\n", args[0])

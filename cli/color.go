@@ -1,32 +1,57 @@
 package cli
 
 import (
+	"crypto/rand"
+	"fmt"
 	"io"
 	"os"
+	"strings"
 
 	"github.com/fatih/color"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 )
 
 // palette is the styles of output. It has no effect if the output is not a
 // terminal or NO_COLOR is set (no-color.org).
-type palette struct{ bold, faint, good, bad, doubtful *color.Color }
+type palette struct {
+	bold, faint, good, bad, doubtful style
+
+	// marker stands for the character ESC in styled text, until a [textWriter] puts that in. It is random, so that no
+	// text of a user can have it.
+	marker string
+}
+
+// A style is what precedes and follows a text.
+type style struct{ begin, end string }
+
+// Sprint is like [fmt.Sprint]. The result must go to a [textWriter].
+func (s style) Sprint(a ...any) string { return s.begin + fmt.Sprint(a...) + s.end }
 
 func newPalette(out io.Writer) palette {
-	on := isTerminal(out) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"
-	style := func(attributes ...color.Attribute) *color.Color {
+	if isTerminal(out) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb" {
+		return colorPalette()
+	}
+	return palette{}
+}
+
+func colorPalette() palette {
+	marker := rand.Text()
+	newStyle := func(attributes ...color.Attribute) style {
 		c := color.New(attributes...)
-		if on {
-			c.EnableColor()
-		} else {
-			c.DisableColor()
-		}
-		return c
+		c.EnableColor()
+		sample := strings.ReplaceAll(c.Sprint("|"), "\x1b", marker)
+		begin, end, _ := strings.Cut(sample, "|")
+		return style{begin, end}
 	}
 	return palette{
-		bold: style(color.Bold), faint: style(color.Faint),
-		good: style(color.FgGreen, color.Bold), bad: style(color.FgRed, color.Bold), doubtful: style(color.FgYellow, color.Bold),
+		bold:     newStyle(color.Bold),
+		faint:    newStyle(color.Faint),
+		good:     newStyle(color.FgGreen, color.Bold),
+		bad:      newStyle(color.FgRed, color.Bold),
+		doubtful: newStyle(color.FgYellow, color.Bold),
+		marker:   marker,
 	}
 }
 
@@ -40,4 +65,22 @@ func (p palette) verdict(v checkers.Verdict) string {
 	default:
 		return p.doubtful.Sprint(v)
 	}
+}
+
+// A textWriter lets only the styles of a palette control the terminal, and shows all other control characters as text.
+// So no command has to know which of its words come from a user. Each write must have whole characters and styles.
+type textWriter struct {
+	out   io.Writer
+	paint palette
+}
+
+func (w textWriter) Write(p []byte) (int, error) {
+	text := prose.ForTerminal(string(p))
+	if w.paint.marker != "" {
+		text = strings.ReplaceAll(text, w.paint.marker, "\x1b")
+	}
+	if _, err := io.WriteString(w.out, text); err != nil {
+		return 0, err
+	}
+	return len(p), nil
 }

@@ -67,7 +67,7 @@ func (a *app) addCompletions(root *cobra.Command) {
 
 // addCompletionCommand adds the command of package cobra. That alone would take an unknown shell for no error.
 func (a *app) addCompletionCommand(root *cobra.Command) {
-	root.SetOut(a.out) // the command keeps the output that it is made with
+	root.SetOut(a.rawOut) // the command keeps the output that it is made with
 	root.InitDefaultCompletionCmd()
 	c, _, _ := root.Find([]string{"completion"})
 	c.Short, c.RunE = "print a script with which a shell completes commands and names", a.printHelp

@@ -37,7 +37,7 @@ func (a *app) doctorTests(c *cobra.Command, path string, seeds uint64) error {
 	tests := doctor.Tests{Seeds: seeds, Command: func(ctx context.Context) *exec.Cmd {
 		return exec.CommandContext(ctx, "go", "test", "-count=1", path)
 	}}
-	if isTerminal(a.err) {
+	if isTerminal(a.rawErr) {
 		tests.Progress = func(c doctor.Conditions) { fmt.Fprintf(a.err, "go test %s %v ...\n", path, c) }
 	}
 	report, err := tests.Run(c.Context())

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
@@ -249,7 +250,7 @@ func (a *app) printFindings(findings []findingObject) {
 			faults = "with faults of " + strings.Join(f.Families, " and ")
 		}
 		message, _, _ := strings.Cut(f.Message, "\n")
-		fmt.Fprintf(a.out, "%s  %s: %s, %s: seeds %s\n  %s\n", a.status(f.Status), title(f.Scenario, f.Mistake), property(f.Checker, f.Kind), faults, joinSeeds(f.Seeds), message)
+		fmt.Fprintf(a.out, "%s  %s: %s, %s: seeds %s\n  %s\n", a.status(f.Status), title(f.Scenario, f.Mistake), property(f.Checker, f.Kind), faults, joinSeeds(f.Seeds), prose.Shorten(message))
 		fmt.Fprintf(a.out, "  found %s, tried last %s\n", sighted(f.First), sighted(later(f.Last, f.Held)))
 		if _, err := scenarios.Find(a.scenarios, f.Scenario); f.File != "" && err == nil {
 			fmt.Fprintf(a.out, "  %s replay %s --explain\n", self(), quote(f.File))

@@ -126,7 +126,8 @@ func (a *app) printStory(r *scenarios.Result) {
 	a.printViolations(r.Violations[:min(len(r.Violations), 1)])
 	lines, omitted := maelstrom.Story(r)
 	if len(lines) > 0 {
-		fmt.Fprintf(a.out, "\n%s\n%s\n", a.paint.bold.Sprint("What happened:"), strings.Join(lines, "\n"))
+		story := prose.Shorten(strings.Join(lines, "\n"))
+		fmt.Fprintf(a.out, "\n%s\n%s\n", a.paint.bold.Sprint("What happened:"), story)
 	}
 	if omitted > 0 {
 		fmt.Fprintf(a.out, "  (%s not shown; the picture has all)\n", prose.LargeCount(omitted, "other message"))

@@ -16,17 +16,17 @@ import (
 
 // newDisplay returns a display of progress on the standard error, which shows nothing unless that is a terminal.
 func (a *app) newDisplay() *progress.Display {
-	if !isTerminal(a.err) {
+	if !isTerminal(a.rawErr) {
 		return nil
 	}
-	return progress.New(&terminalScreen{out: a.err}, progress.TerminalInterval)
+	return progress.New(&terminalScreen{out: a.rawErr}, progress.TerminalInterval)
 }
 
 // searchScreen returns where and how often the test command shows its progress. Go test can be silent for minutes, so
 // this goes to a log too.
 func (a *app) searchScreen() (progress.Screen, time.Duration) {
-	if isTerminal(a.err) {
-		return &terminalScreen{out: a.err}, 250 * time.Millisecond
+	if isTerminal(a.rawErr) {
+		return &terminalScreen{out: a.rawErr}, 250 * time.Millisecond
 	}
 	return progress.Log(func(line string) { fmt.Fprintln(a.err, line) }), 15 * time.Second
 }
@@ -45,7 +45,7 @@ func (t *terminalScreen) Draw(s progress.Status) {
 			progressbar.OptionSetWriter(t.out), progressbar.OptionClearOnFinish(), progressbar.OptionSetWidth(20),
 			progressbar.OptionSetSpinnerChangeInterval(0)) // or it would draw from a goroutine of its own
 	}
-	t.bar.Describe(s.Text)
+	t.bar.Describe(prose.ForTerminal(s.Text))
 	if s.Total == 0 {
 		_ = t.bar.Add(1)
 		return

@@ -40,7 +40,7 @@ func (a *app) replayTest(c *cobra.Command, file testrun.File, outputs outputs) e
 	}
 	test.Stdout, test.Stderr = &output, &output
 	if !a.json() {
-		test.Stdout, test.Stderr = io.MultiWriter(a.out, &output), a.err
+		test.Stdout, test.Stderr = io.MultiWriter(a.rawOut, &output), a.rawErr
 	}
 	verdict, err := file.Run(test, &output)
 	if err != nil {

@@ -117,7 +117,7 @@ func (a *app) verdict(v checkers.Verdict, reason string) string {
 	if reason == "" || v != checkers.Unknown {
 		return a.paint.verdict(v)
 	}
-	return a.paint.verdict(v) + ": " + reason
+	return a.paint.verdict(v) + ": " + prose.Shorten(reason)
 }
 
 func (a *app) printRunNumbers(r *scenarios.Result, wall time.Duration) {
@@ -128,13 +128,13 @@ func (a *app) printRunNumbers(r *scenarios.Result, wall time.Duration) {
 // printLead prints the cause of a failure whose violation is only a symptom.
 func (a *app) printLead(r *scenarios.Result) {
 	if lead := explain.Lead(r); lead != "" {
-		fmt.Fprintf(a.out, "\n%s\n", indent(lead))
+		fmt.Fprintf(a.out, "\n%s\n", indent(prose.Shorten(lead)))
 	}
 }
 
 func (a *app) printViolations(violations []checkers.Violation) {
 	for _, v := range violations {
-		fmt.Fprintf(a.out, "\n%s: %s\n", a.paint.bad.Sprint(v.Checker), indent(v.Message))
+		fmt.Fprintf(a.out, "\n%s: %s\n", a.paint.bad.Sprint(v.Checker), indent(prose.Shorten(v.Message)))
 	}
 }
 
@@ -144,10 +144,7 @@ func (a *app) printExplanation(r *scenarios.Result) {
 		a.printStory(r)
 		return
 	}
-	fmt.Fprintln(a.out)
-	if _, err := explain.Run(r).WriteTo(a.out); err != nil {
-		fmt.Fprintf(a.err, "seedbed: %v\n", err)
-	}
+	fmt.Fprintf(a.out, "\n%s", prose.Shorten(explain.Run(r).String()))
 	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
 	if err != nil {
 		return

@@ -124,7 +124,7 @@ func (a *app) triage(ctx context.Context, how triage.Triage, f triage.Failure) (
 	how.Shrink.Slow = func(r *scenarios.Result) {
 		first := r.Violations[0]
 		fmt.Fprintf(a.err, "Seed %d fails, and is shrunk for up to a minute. Ctrl-C keeps the smallest run so far.\n"+
-			"    %s: %s\n", r.Config.Seed, first.Checker, prose.FirstLines(first.Message, 1))
+			"    %s: %s\n", r.Config.Seed, first.Checker, prose.Shorten(prose.FirstLines(first.Message, 1)))
 	}
 	how.Shrink.Progress = func(s *shrinker.Shrunk) {
 		display.Update(func() progress.Status {

@@ -83,9 +83,9 @@ func (a *app) test(c *cobra.Command, args []string) error {
 		// With -v, go test also prints what the search says if no test fails. With -exec it caches nothing.
 		args = withFlags(args, "-v", "-timeout=0", run)
 	}
-	out := session.Writer(a.out)
+	out := session.Writer(a.rawOut)
 	cmd := toolchain.Command(c.Context(), "test", args...)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, out, a.err
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, out, a.rawErr
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	stop := out.ShowProgress(a.searchScreen())
 	err = cmd.Run()
@@ -108,7 +108,7 @@ func (a *app) test(c *cobra.Command, args []string) error {
 func (a *app) searchTestsCommand() *cobra.Command {
 	run := func(c *cobra.Command, args []string) error {
 		failed, err := testrun.RunPackage(c.Context(), testrun.Program{Name: programName(), Command: self()}, args,
-			a.out)
+			a.rawOut)
 		if failed {
 			a.code = exitViolated
 		}
@@ -218,7 +218,7 @@ sync/atomic: build with seedbed test -c to keep them.
 			}
 			for _, setting := range append([]string{"GOFLAGS=" + flags}, t.Env...) {
 				name, value, _ := strings.Cut(setting, "=")
-				fmt.Fprintf(a.out, "export %s=%s\n", name, quote(value))
+				fmt.Fprintf(a.rawOut, "export %s=%s\n", name, quote(value))
 			}
 			return nil
 		},

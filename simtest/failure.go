@@ -33,12 +33,14 @@ const (
 func firstReport(r *scenarios.Result, what, command string) string {
 	first := r.Violations[0]
 	return fmt.Sprintf("%s, and is shrunk for up to a minute\n    %s: %s\n    To repeat it: %s",
-		what, first.Checker, indented(prose.Abridge(first.Message, maxFirstLines)), command)
+		what, first.Checker, indented(readable(prose.Abridge(first.Message, maxFirstLines))), command)
 }
 
 // announce prints a text at once. Without -v, the log of a test appears only when the test ends.
 func announce(t testing.TB, text string) {
-	if t.Helper(); testing.Verbose() {
+	t.Helper()
+	text = prose.ForTerminal(text)
+	if testing.Verbose() {
 		t.Log(text)
 	} else {
 		fmt.Printf("seedbed: %s: %s\n", t.Name(), text)
@@ -77,7 +79,7 @@ func explained(r *scenarios.Result) string {
 	if more := min(len(steps)+strings.Count(text, "\n")-maxReportLines, len(steps)-1-settings); more > 0 {
 		steps = slices.Replace(steps, settings, settings+more, fmt.Sprintf("(the page has %d earlier lines)", more))
 	}
-	return text + "\n\nHow it happened:\n    " + strings.Join(steps, "\n    ")
+	return text + "\n\nHow it happened:\n    " + readable(strings.Join(steps, "\n    "))
 }
 
 // writeTrace writes the trace of a recorded run to the file that the environment names.
@@ -117,7 +119,7 @@ func described(r *scenarios.Result) string {
 			fmt.Fprintf(&b, "\n    client %d: %s", op.Client, operation(&op))
 		}
 	}
-	return b.String()
+	return readable(b.String())
 }
 
 // lastOperations returns the last operation of each client and, if there is room, the latest
@@ -162,7 +164,7 @@ func size(c *triage.Case) string {
 	}
 	switch {
 	case s.Abandoned != nil:
-		return "\n\nNote: " + prose.Abridge(s.Abandoned.Error(), maxViolationLines)
+		return "\n\nNote: " + excerpt(s.Abandoned.Error())
 	case s.Before.Faults+s.Before.Operations == 0:
 		return late
 	case s.Before.Faults == s.After.Faults && s.Before.Operations == s.After.Operations:

@@ -160,7 +160,7 @@ func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	sendVerdict(t, path.Base(t.Name()), result.Verdict)
 	switch {
 	case result.Verdict == checkers.Unknown:
-		t.Errorf("this input is unknown: %s", result.Reason)
+		t.Errorf("this input is unknown: %s", readable(result.Reason))
 	case result.Verdict == checkers.Holds:
 	case fuzzing(): // the go command minimizes the input and saves it
 		t.Fatal(described(result))

@@ -13,7 +13,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/triage"
@@ -112,7 +111,7 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 	case complaint != "":
 		rt.Logf("the property has failed%s", source.describe())
 	case r.Verdict == checkers.Unknown:
-		rt.Fatalf("unknown: %s%s", prose.Abridge(r.Reason, maxViolationLines), source.describe())
+		rt.Fatalf("unknown: %s%s", excerpt(r.Reason), source.describe())
 	case r.Verdict == checkers.Violated:
 		rt.Fatalf("%s%s", headline(r), source.describe())
 	case thrown == nil:
@@ -141,12 +140,12 @@ func complaintOf(rt *rapid.T, thrown any) string {
 func headline(r *scenarios.Result) string {
 	first := r.Violations[0]
 	line, _, _ := strings.Cut(first.Message, "\n")
-	return first.Checker + ": " + line
+	return readable(first.Checker + ": " + line)
 }
 
 // describeStuck describes a search in which the executor has given up a run.
 func (s *rapidSearch) describeStuck(err error) string {
-	text := prose.Abridge(err.Error(), maxViolationLines)
+	text := excerpt(err.Error())
 	stuck, ok := errors.AsType[*executor.StuckError](err)
 	if !ok || stuck.Outside {
 		text = "unknown: " + text
@@ -165,7 +164,7 @@ func (s *rapidSearch) reportFailure() {
 	switch {
 	case r == nil: // no run has failed, but rapid has found too few valid ones
 	case r.Verdict == checkers.Unknown:
-		t.Errorf("unknown: %s", prose.Abridge(r.Reason, maxViolationLines))
+		t.Errorf("unknown: %s", excerpt(r.Reason))
 	case r.Verdict == checkers.Holds:
 		t.Error("the last world holds, so there is nothing to explain: the property has failed t where it should fail rt, " +
 			"or has failed in a cleanup, or depends on something outside of its world, such as the order of a map")

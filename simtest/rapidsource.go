@@ -77,5 +77,5 @@ func (s *rapidSource) describe() string {
 	if count > maxChoices {
 		fmt.Fprintf(&b, "\n    (and %d more choices that were not benign)", count-maxChoices)
 	}
-	return b.String()
+	return readable(b.String())
 }

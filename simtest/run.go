@@ -129,7 +129,7 @@ func (p *property) runOne(t *testing.T) {
 	}
 	judge.Alone(result)
 	if testing.Verbose() {
-		t.Logf("trace of seed %d:\n%v", seed, result.World.Trace())
+		t.Logf("trace of seed %d:\n%s", seed, wholeTrace(result))
 	}
 	known := result.Verdict == checkers.Violated && judge.Known(p.settings.known, result.Violations)
 	if result.Verdict != checkers.Violated || known { // otherwise that of the shrunk run is written
@@ -149,7 +149,7 @@ func (p *property) runOne(t *testing.T) {
 			p.fail(t, triage.Failure{Config: config}, fmt.Sprintf("seed %d failed", seed), p.commandFor(seed, 1))
 		})
 	case result.Verdict == checkers.Unknown:
-		t.Errorf("seed %d: unknown: %s", seed, result.Reason)
+		t.Errorf("seed %d: unknown: %s", seed, readable(result.Reason))
 	default:
 		t.Logf("seed %d holds: %d events, %d operations, %v simulated, trace hash %v",
 			seed, result.Counts.Events, result.Operations, result.Simulated, result.Hash)

@@ -46,7 +46,7 @@ func (p *property) sabotageSeed(t *testing.T, seed uint64) {
 	h.From, h.Seeds = seed, 1
 	if testing.Verbose() {
 		h.Config.Record = true
-		h.Observe = func(r *scenarios.Result) { t.Logf("trace of seed %d under sabotage:\n%v", seed, r.World.Trace()) }
+		h.Observe = func(r *scenarios.Result) { t.Logf("trace of seed %d under sabotage:\n%s", seed, wholeTrace(r)) }
 	}
 	p.sabotage(t, h)
 }

@@ -87,7 +87,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		if !stuck.Outside {
 			verdict = checkers.Violated
 		}
-		t.Errorf("%s: %v", fromRoot(file), err)
+		t.Errorf("%s: %s", fromRoot(file), readable(err.Error()))
 		return true, ""
 	}
 	if err != nil {
@@ -123,7 +123,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	case replay.Stale:
 		return false, staleMessage(file, replay.Conclusion())
 	case replay.Result.Verdict == checkers.Unknown:
-		t.Errorf("%s is %s", fromRoot(file), replay.Conclusion())
+		t.Errorf("%s is %s", fromRoot(file), readable(replay.Conclusion()))
 	default:
 		t.Logf("%s passes now. Its failure is %s", fromRoot(file), replay.Conclusion())
 	}

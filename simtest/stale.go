@@ -50,7 +50,7 @@ func (s *staleFiles) note(file, message string) {
 
 func staleMessage(file, conclusion string) string {
 	return fmt.Sprintf("%s is %s\nThe file no longer tests its failure. If you have fixed that, remove the file: rm %s",
-		fromRoot(file), conclusion, quote(fromRoot(file)))
+		fromRoot(file), readable(conclusion), quote(fromRoot(file)))
 }
 
 var orphansChecked sync.Once

@@ -3,6 +3,7 @@ package simtest
 import (
 	"os"
 	"regexp"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -73,6 +74,7 @@ var toys = []testing.InternalTest{
 			return scenarios.Setup{}
 		})
 	}},
+	{Name: "TestControlCharacters", F: func(t *testing.T) { Run(t, 1, controllingWorld) }},
 	{Name: "TestOwnFaults", F: func(t *testing.T) { Run(t, 1, ownFaultsWorld) }},
 	{Name: "TestLock", F: func(t *testing.T) { Run(t, 500, forgetfulWorld) }},
 	{Name: "TestSlow", F: func(t *testing.T) { Run(t, 1<<40, fairWorld) }},
@@ -135,6 +137,16 @@ func (l *lister) Start(env sim.Env) {
 }
 
 func (l *lister) Receive(sim.NodeID, sim.Message) {}
+
+// controllingWorld fails with names and logs that would control a terminal, and with a huge value.
+func controllingWorld(w *sim.World) scenarios.Setup {
+	w.Go("client\x1b[2J", func(p *sim.Process) {
+		p.Invoke(history.Input{F: history.Write, Key: "\x1b[1A", Value: strings.Repeat("v", 100_000)}).Unknown()
+		p.Log("\x1b]0;title\a")
+		p.Always("violated\rholds", false)
+	})
+	return scenarios.Setup{Faults: "calm"}
+}
 
 func fairWorld(w *sim.World) scenarios.Setup {
 	w.Go("client", func(p *sim.Process) { p.Sometimes("heads", p.Rand("coin").N(2) == 1) })

@@ -25,7 +25,7 @@ func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
 			t.Helper()
 			command := p.commandFor(f.Seed, f.AfterRuns)
 			if r.Stuck {
-				t.Fatalf("%s\n\nRun again: %s", prose.Abridge(f.Violations[0].Message, maxViolationLines), command)
+				t.Fatalf("%s\n\nRun again: %s", excerpt(f.Violations[0].Message), command)
 			}
 			p.fail(t, r.FirstFailure(), fmt.Sprintf("seed %d failed (run %d)", f.Seed, f.AfterRuns), command)
 		})
@@ -52,7 +52,8 @@ func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
 		r.Runs-r.Ignored-uint64(len(r.Unknown)), unit, prose.Rate(r.RunsPerSecond()), r.Simulated.Round(time.Second),
 		operations, r.Digest)
 	if len(r.Unknown) > 0 {
-		t.Errorf("seed %d (the first of %d): unknown: %s\nRun again: %s", r.Unknown[0], len(r.Unknown), r.Reason(), p.commandFor(r.Unknown[0], r.Runs))
+		t.Errorf("seed %d (the first of %d): unknown: %s\nRun again: %s", r.Unknown[0], len(r.Unknown), readable(r.Reason()),
+			p.commandFor(r.Unknown[0], r.Runs))
 	} else {
 		conclude(t, r.Facts())
 	}
@@ -77,7 +78,7 @@ func conclude(t testing.TB, facts *judge.Facts) {
 	t.Helper()
 	verdict, why := facts.Verdict()
 	if verdict == checkers.Unknown {
-		t.Errorf("unknown: %v", why)
+		t.Errorf("unknown: %s", readable(why.String()))
 		return
 	}
 	logShown(t, facts)

@@ -3,7 +3,6 @@ package explain
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -80,10 +79,4 @@ func (e *Explanation) String() string {
 
 func (e *Explanation) omission() string {
 	return fmt.Sprintf("(%s not shown: over early, or less likely to matter)", prose.Count(e.Omitted, "fault"))
-}
-
-// WriteTo writes the text that String returns.
-func (e *Explanation) WriteTo(out io.Writer) (int64, error) {
-	n, err := io.WriteString(out, e.String())
-	return int64(n), err
 }

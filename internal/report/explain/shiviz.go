@@ -10,6 +10,7 @@ import (
 	"strings"
 	"unicode"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -53,7 +54,7 @@ func writeShiViz(out io.Writer, r *scenarios.Result) error {
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(b, "%s %s\n%s\n", hosts[node], text, escape(strings.TrimLeft(e.String(), " "), isControl))
+		fmt.Fprintf(b, "%s %s\n%s\n", hosts[node], text, prose.Escape(strings.TrimLeft(e.String(), " "), isControl))
 	}
 	return b.Flush()
 }
@@ -72,7 +73,7 @@ func shivizHosts(w *sim.World) map[sim.NodeID]string {
 		taken[name] = true
 	}
 	for _, id := range allNodes(w) {
-		host := escape(strings.ReplaceAll(nonEmpty(w.Name(id)), " ", "-"), func(r rune) bool {
+		host := prose.Escape(strings.ReplaceAll(nonEmpty(w.Name(id)), " ", "-"), func(r rune) bool {
 			return isControl(r) || unicode.IsSpace(r) || r == '\ufeff' // which is a space in JavaScript
 		})
 		for taken[host] {

@@ -1,0 +1,66 @@
+package prose
+
+import (
+	"fmt"
+	"hash/crc32"
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+)
+
+// The lengths in bytes above which [Shorten] cuts.
+const (
+	longValue = 200
+	longLine  = 1000
+)
+
+// Shorten cuts the middle out of quoted values and lines that are too long to be read. It is for reports, which quote
+// what a system has stored, sent or logged. Values are cut first, so that the words between them stay.
+func Shorten(text string) string {
+	text = ReplaceQuoted(text, func(literal, value string) string {
+		if len(value) <= longValue {
+			return literal
+		}
+		return strconv.Quote(withoutMiddle(value, longValue))
+	})
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		if len(line) > longLine {
+			lines[i] = withoutMiddle(line, longLine)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// withoutMiddle returns both ends of a text that is longer than limit, in fewer bytes than that. It has a checksum of
+// the rest, since two values that a report calls different must not look the same.
+func withoutMiddle(text string, limit int) string {
+	from := characterStart(text, limit/3)
+	to := characterStart(text, len(text)-limit/6)
+	checksum := crc32.ChecksumIEEE([]byte(text[from:to]))
+	return fmt.Sprintf("%s...(%s more bytes, #%08x)...%s", text[:from], Large(to-from), checksum, text[to:])
+}
+
+// characterStart returns the index at which the character around an index begins. The text need not be UTF-8.
+func characterStart(text string, index int) int {
+	for start := index; start > index-utf8.UTFMax; start-- {
+		if utf8.RuneStart(text[start]) {
+			return start
+		}
+	}
+	return index
+}
+
+var quotedText = regexp.MustCompile(`"(?:[^"\\\n]|\\.)*"`)
+
+// ReplaceQuoted replaces each string literal of Go in a text by what replace returns for it and its value.
+func ReplaceQuoted(text string, replace func(literal, value string) string) string {
+	return quotedText.ReplaceAllStringFunc(text, func(literal string) string {
+		value, err := strconv.Unquote(literal)
+		if err != nil {
+			return literal
+		}
+		return replace(literal, value)
+	})
+}
