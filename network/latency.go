@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/duration"
 	"seedbed.example/sim/choice"
 )
 
@@ -130,7 +131,8 @@ func ParseLatency(text string) (Latency, error) {
 	case "exponential":
 		separator = "+"
 	case "lognormal":
-		first, second, _ = strings.Cut(rest, " ")
+		lastSpace := max(0, strings.LastIndex(rest, " ")) // the median may have one too
+		first, second = rest[:lastSpace], strings.TrimSpace(rest[lastSpace:])
 		sigma, err := strconv.Atoi(strings.TrimSuffix(second, "%"))
 		if err != nil || sigma < 0 || sigma > 200 || !strings.HasSuffix(second, "%") {
 			return Latency{}, badLatency(text)
@@ -166,7 +168,7 @@ func ParseLatency(text string) (Latency, error) {
 }
 
 func parseTime(text string) (time.Duration, error) {
-	d, err := time.ParseDuration(text)
+	d, err := duration.Parse(text)
 	if err == nil && (d < 0 || d > MaxLatency) {
 		err = fmt.Errorf("want 0 to %v", MaxLatency)
 	}

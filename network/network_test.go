@@ -319,6 +319,19 @@ func TestParseLatencyReadsWhatStringReturns(t *testing.T) {
 	})
 }
 
+func TestLatenciesMayHaveSpacesBeforeUnits(t *testing.T) {
+	for text, want := range map[string]network.Latency{
+		"constant 1 ms":          network.Constant(time.Millisecond),
+		"uniform 1 ms .. 1 s":    network.Uniform(time.Millisecond, time.Second),
+		"exponential 1 ms + 1 s": network.Exponential(time.Millisecond, time.Second),
+		"lognormal 1 ms 50%":     network.LogNormal(time.Millisecond, 50),
+	} {
+		if got, err := network.ParseLatency(text); err != nil || got != want {
+			t.Errorf("%q: got %v and %v, want %v", text, got, err, want)
+		}
+	}
+}
+
 func FuzzParseLatency(f *testing.F) {
 	for _, text := range []string{"constant 1ms", "uniform 1ms..5ms", "exponential 1ms+4ms", "lognormal 2ms 50%", "uniform 5ms..1ms", "constant -1s", "", "lognormal 1h 200%", "exponential 1h+1h", "uniform 0s..1h", "lognormal 1ms +5%"} {
 		f.Add(text)

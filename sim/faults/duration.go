@@ -3,6 +3,8 @@ package faults
 import (
 	"fmt"
 	"time"
+
+	"seedbed.example/internal/base/duration"
 )
 
 // A Duration is a [time.Duration] that is written as text in JSON: "1.5s".
@@ -16,7 +18,7 @@ func (d Duration) MarshalText() ([]byte, error) { return []byte(d.String()), nil
 
 // UnmarshalText implements [encoding.TextUnmarshaler].
 func (d *Duration) UnmarshalText(text []byte) error {
-	parsed, err := time.ParseDuration(string(text))
+	parsed, err := duration.Parse(string(text))
 	if err != nil {
 		return fmt.Errorf("%q is not a duration such as 300ms", text)
 	}

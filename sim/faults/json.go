@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/duration"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/textfile"
 )
@@ -58,13 +59,13 @@ func (e *Entry) UnmarshalJSON(data []byte) error {
 	if name, _ := jsonfile.RepeatedField(data); name != "" {
 		return fmt.Errorf("%s: repeated field", name)
 	}
-	at, err := time.ParseDuration(head.At)
+	at, err := duration.Parse(head.At)
 	if err != nil {
 		return fmt.Errorf("at: %q is not a duration such as 1.5s", head.At)
 	}
 	var length time.Duration
 	if head.For != "" {
-		if length, err = time.ParseDuration(head.For); err != nil {
+		if length, err = duration.Parse(head.For); err != nil {
 			return fmt.Errorf("for: %q is not a duration such as 300ms", head.For)
 		}
 	}
