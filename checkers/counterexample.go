@@ -90,8 +90,9 @@ func (c *Counterexample) Lines() string {
 		last = last[hidden:]
 		fmt.Fprintf(&b, "\n  (%d earlier operations)", hidden)
 	}
+	unit := timeUnit(last)
 	for i := range last {
-		fmt.Fprintf(&b, "\n  %s", c.line(&last[i]))
+		fmt.Fprintf(&b, "\n  %s", c.line(&last[i], unit))
 	}
 	return b.String()
 }

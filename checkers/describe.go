@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"seedbed.example/sim/history"
@@ -11,10 +12,10 @@ import (
 //
 //	client 1: read x -> "1"  [2ms, 3ms]
 //
-// If the history has no times, it gives the positions of the call and the
+// The times are rounded to multiples of unit. If the history has no times, it gives the positions of the call and the
 // return among all events.
-func (c *Counterexample) line(op *history.Operation) string {
-	call, end := op.Call.Round(time.Microsecond).String(), op.Return.Round(time.Microsecond).String()
+func (c *Counterexample) line(op *history.Operation, unit time.Duration) string {
+	call, end := op.Call.Round(unit).String(), op.Return.Round(unit).String()
 	if op.Call == 0 && op.Return == 0 {
 		call, end = fmt.Sprint("event ", op.Invoked), fmt.Sprint("event ", op.Returned)
 	}
@@ -22,6 +23,26 @@ func (c *Counterexample) line(op *history.Operation) string {
 		end = "?"
 	}
 	return fmt.Sprintf("client %d: %s  [%s, %s]", op.Client, c.Describe(op), call, end)
+}
+
+// timeUnit returns to what the times of operations may be rounded: microseconds, unless different times would then look
+// the same. Their order is the proof of a violation, and a recorder with a logical clock counts in nanoseconds.
+func timeUnit(operations []history.Operation) time.Duration {
+	var times []time.Duration
+	for _, op := range operations {
+		times = append(times, op.Call)
+		if op.Outcome == history.OK {
+			times = append(times, op.Return)
+		}
+	}
+	slices.Sort(times)
+	times = slices.Compact(times)
+	for i := 1; i < len(times); i++ {
+		if times[i-1].Round(time.Microsecond) == times[i].Round(time.Microsecond) {
+			return time.Nanosecond
+		}
+	}
+	return time.Microsecond
 }
 
 // mention names an operation within a sentence: client 1's write of "1".

@@ -98,7 +98,7 @@ func scriptOutput(f history.Function, words []string) history.Output {
 func show(h *history.History) string {
 	var b strings.Builder
 	for _, op := range h.Operations() {
-		fmt.Fprintf(&b, "%d-%d %v %s\n", op.Invoked, op.Returned, op.Outcome, new(Counterexample).line(&op))
+		fmt.Fprintf(&b, "%d-%d %v %s\n", op.Invoked, op.Returned, op.Outcome, new(Counterexample).line(&op, time.Microsecond))
 	}
 	return b.String()
 }

@@ -3,6 +3,7 @@ package checkers
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -55,12 +56,12 @@ func TestSessionsMatchDefinitions(t *testing.T) {
 				n := newNaive(h.Operations())
 				for i := range n.all {
 					if n.violates(g, &n.all[i]) {
-						want = append(want, new(Counterexample).line(&n.all[i]))
+						want = append(want, new(Counterexample).line(&n.all[i], time.Microsecond))
 					}
 				}
 				found = Sessions(h, g)
 				for _, v := range found {
-					got = append(got, v.Counterexample.line(&v.Counterexample.Unexplained))
+					got = append(got, v.Counterexample.line(&v.Counterexample.Unexplained, time.Microsecond))
 					if v.Kind != string(g) {
 						t.Fatalf("got a violation of %s, want only %s", v.Kind, g)
 					}

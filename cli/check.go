@@ -206,7 +206,11 @@ func figures(j historycheck.Judgement) (lines []string) {
 		lines = append(lines, fmt.Sprintf("%s: %d", c.Name, c.Count))
 	}
 	for _, l := range j.Latencies {
-		at := func(d time.Duration) time.Duration { return d.Round(time.Microsecond) }
+		unit := time.Microsecond
+		if l.Max < time.Millisecond { // such as the times of a logical clock
+			unit = time.Nanosecond
+		}
+		at := func(d time.Duration) time.Duration { return d.Round(unit) }
 		lines = append(lines, fmt.Sprintf("time until %s: min %v, median %v, p95 %v, p99 %v, max %v", l.Name,
 			at(l.Min), at(l.Median), at(l.P95), at(l.P99), at(l.Max)))
 	}
