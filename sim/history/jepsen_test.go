@@ -197,6 +197,11 @@ func TestJepsensFilesAsTheyAreWritten(t *testing.T) {
 		{"without :f",
 			"{:process 0, :type :invoke, :value [[:append 7 1]]} {:process 0, :type :ok, :value [[:append 7 1]]}",
 			[]string{"txn [append 7 1] = append 7 1"}, ""},
+		{"strings with the separators of steps", events([3]string{"txn",
+			`[[:append "a b" "[c d]"] [:r "a b" nil] [:w "e\\x20" "f g, h"]]`,
+			`[[:append "a b" "[c d]"] [:r "a b" ["[c d]" 1]] [:w "e\\x20" "f g, h"]]`}),
+			[]string{`txn [append "a\x20b" "\x5bc\x20d\x5d", r "a\x20b", w "e\\x20" "f g,\x20h"] = ` +
+				`append "a\x20b" "\x5bc\x20d\x5d", r "a\x20b" ["\x5bc\x20d\x5d" 1], w "e\\x20" "f g,\x20h"`}, ""},
 		{"without :process", "{:type :invoke, :f :read} {:type :info, :f :read} {:type :invoke, :f :read} {:type :ok}",
 			[]string{"read unknown", "read"}, ""},
 		{"other processes", `{:process :checker, :type :invoke, :f :snapshot} {:process 0, :type :invoke, :f :read}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // hasSteps reports whether a value is a vector of vectors, with or without a key before it.
@@ -66,40 +67,72 @@ func (w *jepsenWorkload) transaction(name, v *value, answer bool) (string, error
 // step appends a step to the text of a transaction.
 func (w *jepsenWorkload) step(name, key, v *value, answer bool) error {
 	f, begin := stepFunction(name)
-	if err := scalar("key", key); err != nil {
-		return err
-	}
 	if len(w.text) > 0 {
 		w.text = append(w.text, ", "...)
 	}
-	w.text = key.unquoted().appendTo(append(w.text, begin...))
-	if !isSimple(key) {
-		if err := (Step{Key: key.String()}).check(); err != nil {
-			return err
-		}
+	w.text = append(w.text, begin...)
+	if err := w.stepPart(stepKey, key.unquoted()); err != nil {
+		return err
 	}
 	if f == Read && (!answer || v.isNil()) {
 		return nil
 	}
-	if w.text = append(w.text, ' '); f != Read || v.kind != sequenceValue {
-		w.text = v.appendTo(w.text)
-		return checkStepValue(f, "value", v)
+	w.text = append(w.text, ' ')
+	switch {
+	case f == Append:
+		return w.stepPart(stepElement, v)
+	case f == Read && v.kind == sequenceValue:
+		return w.stepList(v)
+	default:
+		return w.stepPart(stepValue, v)
 	}
-	w.text = appendVector(w.text, v.items)
-	for i := range v.items {
-		if err := checkStepValue(Append, "element", &v.items[i]); err != nil {
+}
+
+// stepList appends the list that a step has read.
+func (w *jepsenWorkload) stepList(list *value) error {
+	w.text = append(w.text, '[')
+	for i := range list.items {
+		if i > 0 {
+			w.text = append(w.text, ' ')
+		}
+		if err := w.stepPart(stepElement, &list.items[i]); err != nil {
 			return err
 		}
 	}
+	w.text = append(w.text, ']')
 	return nil
 }
 
-// isSimple reports whether a value is certain to have no spaces, commas or brackets.
-func isSimple(v *value) bool { return v.kind == numberValue || v.kind == keywordValue }
+// A stepPartKind is a place for a scalar in the text of a [Step].
+type stepPartKind struct {
+	name   string
+	escape *strings.Replacer      // hides what would end the part, if it is a string
+	step   func(text string) Step // has text in this place
+}
 
-func checkStepValue(f Function, what string, v *value) error {
-	if err := scalar(what, v); err != nil || isSimple(v) {
+// No string is otherwise spelled with these escape sequences, so different strings keep different texts.
+var (
+	stepKey = &stepPartKind{"key", strings.NewReplacer(" ", `\x20`),
+		func(text string) Step { return Step{Key: text} }}
+	stepValue = &stepPartKind{"value", strings.NewReplacer(", ", `,\x20`),
+		func(text string) Step { return Step{F: Write, Key: "any", Value: text} }}
+	stepElement = &stepPartKind{"element", strings.NewReplacer(" ", `\x20`, "[", `\x5b`, "]", `\x5d`),
+		func(text string) Step { return Step{F: Append, Key: "any", Value: text} }}
+)
+
+// stepPart appends a key, a value or an element to the text of a transaction.
+func (w *jepsenWorkload) stepPart(part *stepPartKind, v *value) error {
+	if err := scalar(part.name, v); err != nil {
 		return err
 	}
-	return Step{F: f, Key: "any", Value: v.String()}.check()
+	switch v.kind {
+	case numberValue, keywordValue: // which have no spaces, commas or brackets
+		w.text = v.appendTo(w.text)
+	case stringValue, jsonString:
+		w.text = append(w.text, part.escape.Replace(v.String())...)
+	default:
+		w.text = v.appendTo(w.text)
+		return part.step(v.String()).check()
+	}
+	return nil
 }

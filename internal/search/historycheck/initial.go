@@ -108,15 +108,17 @@ func addsElement(f history.Function) bool {
 // valuesOf returns the values that the setter f gets for the text of a flag, as the history spells them.
 func valuesOf(text string, f history.Function, r *history.Recording) ([]string, error) {
 	l, err := friend.Of(r).ParseLiteral(text)
-	ofJepsen := r.Format != history.JSONLines && r.Format != history.PorcupineKV
+	hasSeparator := func(element string) bool { return strings.ContainsAny(element, " []") }
 	switch {
 	case err != nil || l.Nil:
 		return nil, err
 	case l.Elements != nil && addsElement(f):
 		return l.Elements, nil
+	case ofJepsen(r) && f == history.Txn && slices.ContainsFunc(l.Elements, hasSeparator):
+		return nil, errors.New("want elements without spaces and brackets")
 	case l.Elements != nil && f == history.Txn:
 		return []string{l.Text}, nil
-	case ofJepsen && !addsElement(f) && (l.Elements != nil || strings.HasPrefix(l.Text, "{")):
+	case ofJepsen(r) && !addsElement(f) && (l.Elements != nil || strings.HasPrefix(l.Text, "{")):
 		return nil, errors.New("want a number, a string, a keyword or nil")
 	case r.Format == history.JSONLines && (l.Elements != nil || f == history.Txn):
 		return []string{text}, nil // in the file, it is a string or a part of one
@@ -134,6 +136,11 @@ func objectNamed(key string, objects []object, r *history.Recording) (name strin
 	for _, name := range append(names, withAndWithoutQuotes(key)...) {
 		if slices.ContainsFunc(objects, func(o object) bool { return o.name == name }) {
 			return name, true
+		}
+	}
+	for _, o := range objects { // in a transaction, the spaces of a key are escaped
+		if sameString(o.name, key) || sameString(o.name, strconv.Quote(key)) {
+			return o.name, true
 		}
 	}
 	return key, false

@@ -48,6 +48,12 @@ func Recording(ctx context.Context, r *history.Recording, q *Question, budget ti
 		j = Judgement{Verdict: checkers.Unknown, Keys: j.Keys, Level: j.Level,
 			Summary: fmt.Sprintf("with the verdict %q, but they may not be what the file means (%s)", j.Verdict, doubt)}
 	}
+	if ofJepsen(r) {
+		j.Summary = inFileNotation(j.Summary)
+		for i := range j.Violations {
+			j.Violations[i].Message = inFileNotation(j.Violations[i].Message)
+		}
+	}
 	return j, err
 }
 

@@ -1,0 +1,36 @@
+package historycheck
+
+import (
+	"strconv"
+	"strings"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/sim/history"
+)
+
+// ofJepsen reports whether the values of a recording are spelled as in EDN. Their strings then include the quotes, so
+// that "1" differs from 1.
+func ofJepsen(r *history.Recording) bool {
+	return r.Format != history.JSONLines && r.Format != history.PorcupineKV
+}
+
+// inFileNotation rewrites the message of a checker about a history of Jepsen. A checker quotes each value, which gives a
+// string a second pair of quotes that its file does not have.
+func inFileNotation(message string) string {
+	return prose.ReplaceQuoted(message, func(_, value string) string {
+		hasStrings := strings.Contains(value, `"`) && strings.ContainsAny(value[:1], `"[{#`)
+		// If the message has the number 1 too, the string must not look like it.
+		ambiguous := strings.Contains(message, value)
+		if hasStrings && !ambiguous {
+			return value
+		}
+		return strconv.Quote(value) // without the escape sequences that only the text of a transaction needs
+	})
+}
+
+// sameString reports whether two texts are literals of the same string.
+func sameString(a, b string) bool {
+	first, firstErr := strconv.Unquote(a)
+	second, secondErr := strconv.Unquote(b)
+	return firstErr == nil && secondErr == nil && first == second
+}
