@@ -132,7 +132,12 @@ func replayResult(repro *store.Repro, replay *replayer.Replay) string {
 	case replay.SameViolation:
 		return fmt.Sprintf("Reproduced, but it is a different run (trace hash was %v): the code or the file has changed.", repro.TraceHash)
 	case replay.Result.Verdict == checkers.Violated:
-		return fmt.Sprintf("Not reproduced: %s, and this run violates %s.", expected, replay.Result.Violations[0].Checker)
+		found := replay.Result.Violations[0]
+		if saved := repro.Violation; saved != nil && saved.Checker == found.Checker {
+			return fmt.Sprintf("Not reproduced: the saved run violated %s. This run violates %s.",
+				property(saved.Checker, saved.Kind), property(found.Checker, found.Kind))
+		}
+		return fmt.Sprintf("Not reproduced: %s, and this run violates %s.", expected, found.Checker)
 	case replay.Result.Verdict == checkers.Unknown: // the title has the reason
 		return fmt.Sprintf("Not reproduced: %s. This run does not show that it is fixed: hunt again.", expected)
 	default:
