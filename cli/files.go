@@ -25,6 +25,12 @@ func sameNewFile(a, b string) bool {
 	return filepath.Base(a) == filepath.Base(b) && sameFile(filepath.Dir(a), filepath.Dir(b))
 }
 
+// isRegularFile is false for the path -, whatever standard input is.
+func isRegularFile(path string) bool {
+	info, err := os.Stat(path)
+	return path != "-" && err == nil && info.Mode().IsRegular()
+}
+
 func stat(path string) (os.FileInfo, error) {
 	if path == "-" {
 		return os.Stdin.Stat()

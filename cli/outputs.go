@@ -7,13 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/scenarios"
-	"seedbed.example/sim/faults"
 )
 
 // outputs is what run and replay write about a run besides its verdict.
@@ -78,15 +77,7 @@ func (a *app) writePostMortem(w io.Writer, r *scenarios.Result) error {
 	if err != nil {
 		return err
 	}
-	return explain.WritePostMortem(w, scenario, r, func(plan faults.Plan) (checkers.Verdict, error) {
-		config := r.Config
-		config.Plan, config.Record, config.Guard = plan, false, false
-		other, err := scenario.Run(a.ctx, config)
-		if err != nil {
-			return "", err
-		}
-		return other.Verdict, nil
-	})
+	return triage.WritePostMortem(a.ctx, w, scenario, r)
 }
 
 // writeOutput writes the file that a flag names, if it does. After an error it clears

@@ -10,8 +10,6 @@ import (
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/search/testrun"
-	"seedbed.example/scenarios"
 )
 
 func (a *app) replayCommand() *cobra.Command {
@@ -27,8 +25,8 @@ If the code has changed since, the run may differ and still fail.
 If the run holds because its faults or choices no longer apply, replay hunts near
 the saved plan for the same violation. If it finds none, the verdict is unknown.
 
-Files in testdata/seedbed and testdata/fuzz belong to Go tests: replay runs them
-with go test.`,
+The file of a Go test is run with go test. If it is not in the test's directory
+testdata/seedbed or testdata/fuzz, run the command in the test's module.`,
 		Example: `  seedbed replay repros/raft-staleLeaderRead-2-b8cc317d.repro.json --explain
   seedbed replay repros/raft-staleLeaderRead-2-b8cc317d.repro.json --html run.html --trace run.txt
   seedbed replay repros/raft-staleLeaderRead-2-b8cc317d.repro.json --correct`,
@@ -37,20 +35,18 @@ with go test.`,
 			if err := outputs.check(args[0]); err != nil {
 				return err
 			}
-			if file, ok := testrun.FindFile(args[0]); ok {
-				if exact || correct || outputs.explain {
-					fmt.Fprintln(a.err, "seedbed: --exact, --correct and --explain have no effect on a test's file")
-				}
-				return a.replayTest(c, file, outputs)
-			}
-			repro, err := a.openRepro(args[0])
+			saved, err := a.openSaved(args[0])
 			if err != nil {
 				return err
 			}
-			scenario, err := scenarios.Find(a.scenarios, repro.Scenario)
-			if err != nil {
-				return fmt.Errorf("%s: %w", args[0], err)
+			if saved.test != nil {
+				if correct {
+					fmt.Fprintln(a.err, "seedbed: --correct has no effect on a test's file")
+				}
+				saved.test.Request.Exact = exact
+				return a.replayTest(saved, outputs)
 			}
+			repro, scenario := saved.repro, saved.scenario
 			began := time.Now()
 			how := replayer.Options{Scenario: scenario, Record: outputs.needTrace(), Exact: exact}
 			replay, err := a.replay(repro, how, correct)

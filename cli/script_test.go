@@ -21,7 +21,7 @@ func TestMain(m *testing.M) {
 }
 
 // TestScripts runs the scripts in testdata/script, which run the command and check its
-// output. $REPROS is a directory with a shrunk run for each mistake.
+// output. $REPROS is a directory with a shrunk run for each mistake, and $CHECKOUT the root of the module.
 func TestScripts(t *testing.T) { runScripts(t, "testdata/script") }
 
 // TestScriptsWithOwnScenario runs the command with a scenario that is very different
@@ -33,7 +33,11 @@ func runScripts(t *testing.T, directory string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	scripttest.Run(t, scripts(t, directory), "REPROS="+repros)
+	checkout, err := filepath.Abs("..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	scripttest.Run(t, scripts(t, directory), "REPROS="+repros, "CHECKOUT="+checkout)
 }
 
 // scripts lists the scripts in a directory; with -short, only the hunt.

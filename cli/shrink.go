@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -62,24 +63,28 @@ fail in the same way: faults, operations, clients, servers, and lost or delayed
 messages. It writes the smaller run to a new repro file. The hunt command shrinks
 what it finds by itself.
 
-Ctrl-C ends it and keeps the smallest run found so far.`,
+Ctrl-C ends it and keeps the smallest run found so far.
+
+The file of a Go test is shrunk by that test, which saves the smaller run in its
+testdata/seedbed unless you pass --repros. There Ctrl-C keeps nothing.`,
 		Example: `  seedbed shrink repros/raft-staleLeaderRead-2-b8cc317d.repro.json`,
 		Args:    one("a repro file", "seedbed shrink FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
-			repro, err := a.openRepro(args[0])
-			if err != nil {
-				return err
-			}
-			if shrink.Scenario, err = scenarios.Find(a.scenarios, repro.Scenario); err != nil {
-				return fmt.Errorf("%s: %w", args[0], err)
-			}
 			switch {
 			case shrink.Runs < 0:
 				return fmt.Errorf("--runs %d: want 0 or more", shrink.Runs)
 			case shrink.Workers < 0 || shrink.Workers > maxWorkers:
 				return fmt.Errorf("--workers %d: want 1 to %d", shrink.Workers, maxWorkers)
 			}
-			replay, err := a.replay(repro, replayer.Options{Scenario: shrink.Scenario}, false)
+			saved, err := a.openSaved(args[0])
+			if err != nil {
+				return err
+			}
+			if saved.test != nil {
+				return a.shrinkTest(c, saved, shrink, repros)
+			}
+			shrink.Scenario = saved.scenario
+			replay, err := a.replay(saved.repro, replayer.Options{Scenario: shrink.Scenario}, false)
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			}
@@ -114,6 +119,29 @@ Ctrl-C ends it and keeps the smallest run found so far.`,
 	c.Flags().IntVar(&shrink.Workers, "workers", 0, workersUsage)
 	c.Flags().StringVar(&repros, "repros", "repros", "write the smaller run to `DIRECTORY`")
 	return c
+}
+
+// shrinkTest has a Go test shrink one of its files. Flags that were not given are left to the test.
+func (a *app) shrinkTest(c *cobra.Command, saved savedFailure, shrink shrinker.Shrink, repros string) error {
+	request := &saved.test.Request
+	request.Shrink, request.Workers = true, shrink.Workers
+	if c.Flags().Changed("runs") {
+		request.Runs = shrink.Runs
+	}
+	if c.Flags().Changed("repros") {
+		absolute, err := filepath.Abs(repros)
+		if err != nil {
+			return err
+		}
+		request.Repros = absolute
+	}
+	if err := a.replayTest(saved, outputs{}); err != nil {
+		return err
+	}
+	if a.code != exitViolated {
+		return fmt.Errorf("%s: %w: the run does not fail", saved.test.Path, shrinker.ErrNothing)
+	}
+	return nil
 }
 
 // triage has a failure shrunk and saved, and shows the progress. The object is nil if it was not to be shrunk.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -57,6 +58,9 @@ func report(c *triage.Case, what, command, page string) string {
 func savedLine(c *triage.Case) string {
 	if c.Path == "" {
 		return ""
+	}
+	if filepath.IsAbs(c.Path) { // where the command wants it, and no test looks
+		return "\nSaved:     " + c.Path
 	}
 	return "\nSaved:     " + fromRoot(c.Path) + " (runs first from now on)"
 }

@@ -113,12 +113,8 @@ func limitMinimizing(flags *flag.FlagSet) {
 // of its own.
 func (p *property) rerunSaved(f *testing.F) {
 	f.Helper()
-	files, err := saved(p.test)
-	if err != nil {
-		f.Fatal(err)
-	}
 	selected := subtestPattern(p.test)
-	for _, file := range files {
+	for _, file := range saved(f) {
 		if name := filepath.Base(file); selected == nil || selected.MatchString(name) {
 			if _, stale := p.rerun(f, file, testCommand(p.test+"/"+name)); stale != "" {
 				f.Error(stale)

@@ -18,6 +18,9 @@ import (
 // are random.
 func (p *property) page(t testing.TB, r *scenarios.Result, repro string) string {
 	t.Helper()
+	if requested(t).Page != "" {
+		return "see below"
+	}
 	if artifacts := flag.Lookup("test.artifacts"); artifacts == nil || artifacts.Value.String() != "true" {
 		return "run it again with -artifacts"
 	}

@@ -40,8 +40,13 @@ func packageDir() string {
 	}
 }
 
-// fromRoot returns a path in the package's directory relative to the root of the module.
-func fromRoot(file string) string { return path.Join(packageDir(), filepath.ToSlash(file)) }
+// fromRoot returns a path in the package's directory relative to the root of the module. An absolute one stays.
+func fromRoot(file string) string {
+	if filepath.IsAbs(file) {
+		return file
+	}
+	return path.Join(packageDir(), filepath.ToSlash(file))
+}
 
 // maxElement is the maximum length of a directory made from a test's name. Most file
 // systems allow 255 bytes.

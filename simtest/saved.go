@@ -21,11 +21,15 @@ import (
 )
 
 // saved returns the repro files of a test, sorted by name.
-func saved(test string) ([]string, error) {
-	dir := savedDir(test)
+func saved(t testing.TB) []string {
+	t.Helper()
+	if file := requested(t).File; file != "" {
+		return []string{file}
+	}
+	dir := savedDir(t.Name())
 	entries, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, err
+		t.Fatal(err)
 	}
 	var files []string
 	for _, e := range entries {
@@ -33,7 +37,7 @@ func saved(test string) ([]string, error) {
 			files = append(files, filepath.Join(dir, e.Name()))
 		}
 	}
-	return files, nil
+	return files
 }
 
 // runSaved runs the saved failures, each as a subtest, and reports whether to run new
@@ -41,12 +45,9 @@ func saved(test string) ([]string, error) {
 // -run selects only saved ones.
 func (p *property) runSaved(t *testing.T) (hunt bool) {
 	t.Helper()
-	files, err := saved(p.test)
-	if err != nil {
-		t.Fatal(err)
-	}
+	files := saved(t)
 	checkOrphans(t)
-	hunt, fails, pending := true, false, staleFilesOf(t)
+	hunt, fails, pending := requested(t).File == "", false, staleFilesOf(t)
 	selected := subtestPattern(p.test)
 	for _, file := range files {
 		name := filepath.Base(file)
@@ -81,8 +82,12 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Errorf("%s: %v", fromRoot(file), withKnownNames(err))
 		return true, ""
 	}
-	replay, err := replayer.Renew(t.Context(), repro, replayer.Options{Scenario: p.scenario, Record: true,
-		Ignore: p.settings.ignore})
+	request := requested(t)
+	if request.File != "" { // go test alone would not find it
+		command = "seedbed replay " + prose.Quote(request.File)
+	}
+	how := replayer.Options{Scenario: p.scenario, Record: true, Ignore: p.settings.ignore, Exact: request.Exact}
+	replay, err := replayer.Renew(t.Context(), repro, how)
 	if stuck := (*executor.StuckError)(nil); errors.As(err, &stuck) {
 		if !stuck.Outside {
 			verdict = checkers.Violated
@@ -94,6 +99,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return false, staleMessage(file, "unknown: it does not fit the world: "+withKnownNames(err).Error())
 	}
 	verdict = replay.Result.Verdict
+	p.writeRequested(t, replay.Result)
 	if verdict == checkers.Violated {
 		if err := p.writeTrace(replay.Result); err != nil {
 			t.Error(err)
@@ -110,9 +116,10 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	case replay.Renewal != "":
 		what := fmt.Sprintf("%s still fails, renewed: its own run holds, but %s.\n"+
 			"Keep the new file in its place: rm %s", fromRoot(file), replay.Renewal, quote(fromRoot(file)))
-		config := replay.Result.Config
-		config.Record = false
-		p.fail(t, triage.Failure{Config: config}, what, command)
+		p.fail(t, failureOf(replay), what, command)
+		return true, ""
+	case replay.Result.Verdict == checkers.Violated && request.Shrink:
+		p.fail(t, failureOf(replay), fromRoot(file)+" still fails", command)
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated:
 		t.Errorf("%s still fails\n    %s\n\nRun again: %s\nPage:      %s",
@@ -128,6 +135,13 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Logf("%s passes now. Its failure is %s", fromRoot(file), replay.Conclusion())
 	}
 	return false, ""
+}
+
+// failureOf returns the failure of a replay, for a shrink. Its runs need no trace.
+func failureOf(replay *replayer.Replay) triage.Failure {
+	config := replay.Result.Config
+	config.Record = false
+	return triage.Failure{Config: config}
 }
 
 // subtestPattern returns the part of -run that selects subtests of a test, nil if there

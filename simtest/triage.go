@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -52,6 +53,7 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 		t.Errorf("%s\n\nThe run could not be recorded: %v", brief, err)
 		return
 	}
+	p.writeRequested(t, c.Result)
 	page := p.page(t, c.Result, name)
 	t.Error(report(c, what, command+p.debugLine(c.Result), page))
 	p.debug(t, c.Result.Config)
@@ -60,11 +62,14 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 // triage returns what is done with the failures of a test.
 func (p *property) triage(t testing.TB) triage.Triage {
 	h := p.newHunt()
+	request := requested(t)
+	dir := cmp.Or(request.Repros, savedDir(p.test))
 	how := triage.Triage{
 		Shrink:   h.Shrink(),
 		Unshrunk: os.Getenv("SEEDBED_INTERNAL_NO_SHRINKING") != "", // for the many failures in the tests of the lessons
-		Path:     func(r *store.Repro) string { return filepath.Join(savedDir(p.test), reproName(r)) },
+		Path:     func(r *store.Repro) string { return filepath.Join(dir, reproName(r)) },
 	}
+	how.Shrink.Runs, how.Shrink.Workers = request.Runs, request.Workers
 	if p.served == "" { // a fuzz test has no worker processes
 		how.Shrink.Process = nil
 	}

@@ -31,15 +31,20 @@ func Run(t *testing.T, files []string, variables ...string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	modules, err := exec.Command("go", "env", "GOMODCACHE").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
 	userCache, _ := os.UserCacheDir()
 	params := testscript.Params{
 		Files:         files,
 		UpdateScripts: os.Getenv("SCRIPT_UPDATE") != "",
 		Setup: func(env *testscript.Env) error {
 			env.Vars = append(env.Vars, variables...)
-			env.Setenv("SEEDBED", program)                            // vet runs the go command, which runs seedbed
-			env.Setenv("GOCACHE", strings.TrimSpace(string(goCache))) // for scripts that run the go command
-			env.Setenv("USER_CACHE", userCache)                       // with another one, programs would compile the standard library again
+			env.Setenv("SEEDBED", program)                                 // vet runs the go command, which runs seedbed
+			env.Setenv("GOCACHE", strings.TrimSpace(string(goCache)))      // for scripts that run the go command
+			env.Setenv("USER_CACHE", userCache)                            // with another one, programs would compile the standard library again
+			env.Setenv("USER_MODULES", strings.TrimSpace(string(modules))) // the GOMODCACHE for scripts that import Seedbed
 			env.Setenv("SLOW", strconv.FormatBool(slow.Enabled))
 			return nil
 		},

@@ -3,7 +3,9 @@ package testrun
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -19,10 +21,12 @@ type File struct {
 	Path string
 	Dir  string // of the package
 	Test string // full name of the subtest that runs the file
+
+	Request testverdict.Request // the zero value only runs the file
 }
 
-// FindFile reports whether path is in testdata/fuzz/FuzzName or testdata/seedbed/TestName, and which test it
-// belongs to.
+// FindFile reports whether path is in testdata/fuzz/FuzzName or testdata/seedbed/TestName of a package with tests, and
+// which test it belongs to.
 func FindFile(path string) (f File, ok bool) {
 	absolute, err := filepath.Abs(path)
 	if err != nil {
@@ -32,10 +36,53 @@ func FindFile(path string) (f File, ok bool) {
 	for i := len(elements) - 4; i > 0; i-- {
 		if elements[i] == "testdata" && slices.Contains([]string{"fuzz", "seedbed"}, elements[i+1]) {
 			dir := filepath.FromSlash(strings.Join(elements[:i], "/"))
-			return File{path, dir, strings.Join(elements[i+2:], "/")}, true
+			return File{Path: path, Dir: dir, Test: strings.Join(elements[i+2:], "/")}, hasTests(dir)
 		}
 	}
 	return f, false
+}
+
+// hasTests is false for a directory into which only the saved failures of a CI job were unpacked.
+func hasTests(dir string) bool {
+	entries, _ := os.ReadDir(dir)
+	return slices.ContainsFunc(entries, func(e os.DirEntry) bool { return strings.HasSuffix(e.Name(), "_test.go") })
+}
+
+// testScenario matches the name that package simtest gives to the scenario of a test: its package, a dot and its name.
+var testScenario = regexp.MustCompile(`^(.+?)\.((?:Test|Fuzz)[\pL\pN_]*(?:/.*)?)$`)
+
+// OfTest reports whether the scenario of a repro file is a Go test.
+func OfTest(scenario string) bool { return testScenario.MatchString(scenario) }
+
+// LocateTest returns a repro file that is not where its test saves them, with that test. It must be in the module or
+// workspace of the current directory: a file from elsewhere has no say in which other code is run.
+func LocateTest(ctx context.Context, path, scenario string) (File, error) {
+	match := testScenario.FindStringSubmatch(scenario)
+	if match == nil {
+		return File{}, fmt.Errorf("the scenario %q is no Go test", scenario)
+	}
+	pkg, test := match[1], match[2]
+	absolute, err := filepath.Abs(path)
+	if err != nil {
+		return File{}, err
+	}
+
+	// The go command also takes patterns and directories. Those differ from the path of the package that it finds.
+	const format = "{{if .Module}}{{if .Module.Main}}{{.ImportPath}} {{.Dir}}{{end}}{{end}}"
+	found, err := exec.CommandContext(ctx, "go", "list", "-e", "-find", "-f", format, "--", pkg).Output()
+	if ctx.Err() != nil {
+		return File{}, ctx.Err()
+	}
+	if errors.Is(err, exec.ErrNotFound) {
+		return File{}, fmt.Errorf("it is a failure of the test %s of package %s, which needs Go: %w", test, pkg, err)
+	}
+	dir, named := strings.CutPrefix(strings.TrimSpace(string(found)), pkg+" ")
+	if !named || !hasTests(dir) {
+		return File{}, fmt.Errorf("it is a failure of the test %s of package %s, which is not in the module of the "+
+			"current directory: run this command in that module", test, pkg)
+	}
+	name := test + "/" + filepath.Base(path)
+	return File{Path: path, Dir: dir, Test: name, Request: testverdict.Request{File: absolute}}, nil
 }
 
 // Command returns the go command that runs only this file.
@@ -46,6 +93,7 @@ func (f File) Command(ctx context.Context) *exec.Cmd {
 	}
 	test := exec.CommandContext(ctx, "go", "test", "-count=1", "-v", "-run", strings.Join(pattern, "/"), ".")
 	test.Dir = f.Dir
+	f.Request.AddTo(test)
 	return test
 }
 
@@ -63,7 +111,11 @@ func (f File) Run(test *exec.Cmd, output *bytes.Buffer) (checkers.Verdict, error
 	// The test is an ordinary fuzz test, has not come to the file, or has a release of Seedbed that sends no verdict.
 	// The two phrases after the name are those of these releases.
 	printed := func(text string) bool { return bytes.Contains(output.Bytes(), []byte(text)) }
+	built := !result.Failed || printed("--- FAIL: ")
 	switch {
+	case built && (f.Request.File != "" || f.Request.Shrink): // so whatever has failed was not what the request asks for
+		return checkers.Unknown, fmt.Errorf("go test in %s did not run %s: the test was renamed or removed, "+
+			"or its module requires an older Seedbed than this command is", f.Dir, f.Test)
 	case result.Failed && printed(name+" is unknown: "):
 		return checkers.Unknown, nil
 	case result.Failed && printed("--- FAIL: "):

@@ -1,5 +1,6 @@
 // Package testverdict carries verdicts from package simtest to a command that has started go test. A test can only pass
 // or fail, but it fails for an unknown verdict too, and passes with a violation that it ignores.
+// A [Request] goes the other way.
 package testverdict
 
 import (

@@ -1,0 +1,47 @@
+package simtest
+
+import (
+	"io"
+	"os"
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/search/testverdict"
+	"seedbed.example/scenarios"
+)
+
+// requested returns what the commands replay, view and shrink want of a test that they have started.
+func requested(t testing.TB) testverdict.Request {
+	t.Helper()
+	request, err := testverdict.Requested()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return request
+}
+
+// writeRequested writes the files that the command wants of a recorded run.
+func (p *property) writeRequested(t testing.TB, r *scenarios.Result) {
+	t.Helper()
+	request := requested(t)
+	violated := r.Verdict == checkers.Violated
+	write := func(path string, content func(io.Writer) error) {
+		t.Helper()
+		if path == "" {
+			return
+		}
+		// Each world of a test runs the file, and the one that fails must have the last word.
+		_, missing := os.Stat(path)
+		if missing == nil && !violated {
+			return
+		}
+		if err := atomicfile.Write(path, content); err != nil {
+			t.Log(err) // the command fails for a missing file, and the verdict stays what it is
+		}
+	}
+	write(request.Page, func(w io.Writer) error { return page.Write(t.Context(), w, p.scenario, r) })
+	write(request.PostMortem, func(w io.Writer) error { return triage.WritePostMortem(t.Context(), w, p.scenario, r) })
+}
