@@ -31,9 +31,6 @@ func (a *actor) send(from, to NodeID, m Message) {
 	if !known {
 		kind = w.kinds.of(m, w.register)
 	}
-	if receiver.client != 0 && a.client == 0 {
-		w.noteAnswer(m)
-	}
 	// Most messages are intact and unobserved, and take the short path below.
 	if receiver == a || a.observed() {
 		a.sendAny(from, to, m, kind)
@@ -45,7 +42,7 @@ func (a *actor) send(from, to NodeID, m Message) {
 		return
 	}
 	now := a.localNow()
-	w.counts.Messages++
+	a.countSend(receiver, m)
 	a.hashSend(now, receiver, kind, 1)
 	ref, packet := w.inFlight.place()
 	packet.message, packet.from, packet.to = m, from, to // one by one, which is faster than copying a packet
@@ -57,6 +54,14 @@ func (a *actor) send(from, to NodeID, m Message) {
 func (a *actor) observed() bool {
 	w := a.world
 	return w.watched || w.trace != nil || w.guard != nil || len(w.connections.taps) > 0 || len(a.hooks) > 0
+}
+
+// countSend counts a message that is certain to leave: a fault that is aimed at it may crash the sender first.
+func (a *actor) countSend(receiver *actor, m Message) {
+	a.world.counts.Messages++
+	if receiver.client != 0 && a.client == 0 {
+		a.world.noteAnswer(m)
+	}
 }
 
 func (a *actor) hashSend(now time.Duration, receiver *actor, kind, copies int) {
@@ -73,7 +78,7 @@ func (a *actor) sendAny(from, to NodeID, m Message, kind int) {
 		pass = a.passMessage(receiver, m, w.kinds.all[kind].name)
 	}
 	now := a.localNow()
-	w.counts.Messages++
+	a.countSend(receiver, m)
 	delivery := network.Delivery{Copies: 1} // messages to oneself arrive at once
 	if receiver != a {
 		delivery = w.network.Send(now, int(a.id), int(receiver.id), w.kinds.all[kind].network, sizeOf(m))
