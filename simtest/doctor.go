@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -89,7 +90,7 @@ func (p *property) doctor(t *testing.T) {
 			t.Fatal(withKnownNames(err))
 		case report.Finding != nil:
 			sendVerdict(t, testverdict.Determinism, checkers.Violated)
-			t.Error(report.Finding)
+			t.Error(readable(fmt.Sprint(report.Finding)))
 			return
 		}
 	}

@@ -30,7 +30,7 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 		t.Fatal(notRepeated)
 	}
 	if err != nil {
-		t.Fatalf("%s, and can't be repeated: %v\n\nRun again: %s", what, withKnownNames(err), command)
+		t.Fatalf("%s, and can't be repeated: %s\n\nRun again: %s", what, readable(withKnownNames(err).Error()), command)
 	}
 	if c.SaveErr != nil {
 		t.Errorf("this failure could not be saved: %v", c.SaveErr)
