@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"golang.org/x/term"
 )
@@ -25,10 +26,14 @@ func sameNewFile(a, b string) bool {
 	return filepath.Base(a) == filepath.Base(b) && sameFile(filepath.Dir(a), filepath.Dir(b))
 }
 
-// isRegularFile is false for the path -, whatever standard input is.
+// isRegularFile reports whether a path is a file that another process can read too. That is not so for -, /dev/stdin or
+// /proc/self/fd/0, whatever standard input is.
 func isRegularFile(path string) bool {
+	if path == "-" || path == "/dev/stdin" || strings.HasPrefix(path, "/dev/fd/") || strings.HasPrefix(path, "/proc/") {
+		return false
+	}
 	info, err := os.Stat(path)
-	return path != "-" && err == nil && info.Mode().IsRegular()
+	return err == nil && info.Mode().IsRegular()
 }
 
 func stat(path string) (os.FileInfo, error) {

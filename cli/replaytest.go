@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/textfile"
+	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/testrun"
 	"seedbed.example/scenarios"
@@ -24,28 +25,36 @@ type testObject struct {
 	Error   string           `json:"error,omitempty"` // files that could not be written
 }
 
-// A savedFailure is the file of a command. It belongs either to a Go test, or to a scenario of this program.
+// A savedFailure is the file of a command. It belongs to a Go test, to a scenario of this program, or to both if a user
+// has put it among the files of a test.
 type savedFailure struct {
-	test *testrun.File // nil for a scenario
-
-	repro    *store.Repro // nil if a test's file lies where the test finds it by itself
+	repro    *store.Repro // nil if only the test can read it, as it can the input of a fuzz test
+	test     *testrun.File
 	scenario *scenarios.Scenario
 }
 
 func (a *app) openSaved(path string) (savedFailure, error) {
+	var saved savedFailure
 	if file, ok := testrun.FindFile(path); ok {
-		_, err := os.Stat(path)
-		return savedFailure{test: &file}, err
+		saved.test = &file
 	}
 	repro, err := a.openRepro(path)
+	if err != nil && saved.test != nil && isRegularFile(path) {
+		return saved, nil
+	}
 	if err != nil {
 		return savedFailure{}, err
 	}
-	saved := savedFailure{repro: repro}
+	saved.repro = repro
 	saved.scenario, err = scenarios.Find(a.scenarios, repro.Scenario)
+	if saved.test != nil {
+		saved.test.RestoreNames(repro.Scenario)
+		return saved, nil
+	}
 	if err != nil && testrun.OfTest(repro.Scenario) {
 		saved.test = new(testrun.File)
 		*saved.test, err = testrun.LocateTest(a.ctx, path, repro.Scenario)
+		saved.test.Request.Command = self() + " replay " + quote(path)
 	}
 	if err != nil {
 		return savedFailure{}, fmt.Errorf("%s: %w", textfile.Name(path), err)
@@ -68,7 +77,7 @@ func (a *app) replayTest(saved savedFailure, outputs outputs) error {
 	if outputs.report != "" {
 		file.Request.PostMortem = filepath.Join(scratch, "post-mortem")
 	}
-	if saved.repro != nil && !isRegularFile(file.Path) { // a pipe, which can't be read again
+	if saved.repro != nil && !isRegularFile(file.Path) { // the test could not read it again
 		file.Request.File = filepath.Join(scratch, filepath.Base(file.Path))
 		if err := saved.repro.SaveAs(file.Request.File); err != nil {
 			return err
@@ -83,6 +92,9 @@ func (a *app) replayTest(saved savedFailure, outputs outputs) error {
 		writeOutput("--html", &outputs.html, copyFromTest(file.Request.Page)),
 		writeOutput("--postmortem", &outputs.report, copyFromTest(file.Request.PostMortem)),
 	)
+	if file.Request.Shrink && verdict == checkers.Holds {
+		unwritten = fmt.Errorf("%s: %w: the run holds", file.Path, shrinker.ErrNothing)
+	}
 	a.exitWith(verdict)
 	if a.json() {
 		a.print(testObject{Test: file.Test, Dir: file.Dir, Verdict: verdict, Output: output, Error: errorText(unwritten)})

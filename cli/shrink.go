@@ -80,7 +80,7 @@ testdata/seedbed unless you pass --repros. There Ctrl-C keeps nothing.`,
 			if err != nil {
 				return err
 			}
-			if saved.test != nil {
+			if saved.scenario == nil {
 				return a.shrinkTest(c, saved, shrink, repros)
 			}
 			shrink.Scenario = saved.scenario
@@ -135,13 +135,7 @@ func (a *app) shrinkTest(c *cobra.Command, saved savedFailure, shrink shrinker.S
 		}
 		request.Repros = absolute
 	}
-	if err := a.replayTest(saved, outputs{}); err != nil {
-		return err
-	}
-	if a.code != exitViolated {
-		return fmt.Errorf("%s: %w: the run does not fail", saved.test.Path, shrinker.ErrNothing)
-	}
-	return nil
+	return a.replayTest(saved, outputs{})
 }
 
 // triage has a failure shrunk and saved, and shows the progress. The object is nil if it was not to be shrunk.

@@ -149,7 +149,7 @@ func randomInput(seed choice.Seed) fuzzInput {
 // fuzz runs the world with one input.
 func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	source := newByteSource(plan, choices)
-	result, err := executor.Run(t.Context(), p.scenario, scenarios.Config{Source: source})
+	result, err := executor.Run(t.Context(), p.scenario, scenarios.Config{Source: source, Record: requested(t).Page != ""})
 	if err != nil {
 		t.Fatal(withKnownNames(err))
 	}
@@ -158,6 +158,7 @@ func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	case result.Verdict == checkers.Unknown:
 		t.Errorf("this input is unknown: %s", readable(result.Reason))
 	case result.Verdict == checkers.Holds:
+		p.writeRequested(t, result)
 	case fuzzing(): // the go command minimizes the input and saves it
 		t.Fatal(described(result))
 	default:

@@ -2,7 +2,8 @@ package simtest
 
 import (
 	"io"
-	"os"
+	"slices"
+	"sync"
 	"testing"
 
 	"seedbed.example/checkers"
@@ -23,19 +24,32 @@ func requested(t testing.TB) testverdict.Request {
 	return request
 }
 
+// shown is the verdict of the run whose files were written last. The command starts only one test.
+var shown struct {
+	sync.Mutex
+	verdict checkers.Verdict
+}
+
 // writeRequested writes the files that the command wants of a recorded run.
 func (p *property) writeRequested(t testing.TB, r *scenarios.Result) {
 	t.Helper()
 	request := requested(t)
-	violated := r.Verdict == checkers.Violated
+	if request.Page == "" && request.PostMortem == "" {
+		return
+	}
+
+	// Each world of a test runs the file. It belongs to one that fails, and least likely to one that it does not fit.
+	shown.Lock()
+	defer shown.Unlock()
+	likelihood := []checkers.Verdict{checkers.Unknown, checkers.Holds, checkers.Violated}
+	if slices.Index(likelihood, r.Verdict) < slices.Index(likelihood, shown.verdict) {
+		return
+	}
+	shown.verdict = r.Verdict
+
 	write := func(path string, content func(io.Writer) error) {
 		t.Helper()
 		if path == "" {
-			return
-		}
-		// Each world of a test runs the file, and the one that fails must have the last word.
-		_, missing := os.Stat(path)
-		if missing == nil && !violated {
 			return
 		}
 		if err := atomicfile.Write(path, content); err != nil {

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -83,9 +84,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return true, ""
 	}
 	request := requested(t)
-	if request.File != "" { // go test alone would not find it
-		command = "seedbed replay " + prose.Quote(request.File)
-	}
+	command = cmp.Or(request.Command, command)
 	how := replayer.Options{Scenario: p.scenario, Record: true, Ignore: p.settings.ignore, Exact: request.Exact}
 	replay, err := replayer.Renew(t.Context(), repro, how)
 	if stuck := (*executor.StuckError)(nil); errors.As(err, &stuck) {
@@ -113,6 +112,9 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 				p.settings.ignoredBy, prose.FirstLines(replay.Result.Violations[0].Message, 1)))
 		}
 		t.Logf("%s still fails, as %s says", fromRoot(file), p.settings.ignoredBy)
+		if request.Shrink {
+			t.Log("It is not shrunk, since the test ignores it.")
+		}
 	case replay.Renewal != "":
 		what := fmt.Sprintf("%s still fails, renewed: its own run holds, but %s.\n"+
 			"Keep the new file in its place: rm %s", fromRoot(file), replay.Renewal, quote(fromRoot(file)))

@@ -54,6 +54,28 @@ var testScenario = regexp.MustCompile(`^(.+?)\.((?:Test|Fuzz)[\pL\pN_]*(?:/.*)?)
 // OfTest reports whether the scenario of a repro file is a Go test.
 func OfTest(scenario string) bool { return testScenario.MatchString(scenario) }
 
+// hashedName matches the directory of a subtest whose name is not fit for a path.
+var hashedName = regexp.MustCompile(`-[0-9a-f]{8}$`)
+
+// RestoreNames takes the names of subtests from the scenario of the file, where its directories can't spell them. Other
+// names stay, since a user who renames a test renames the directory, and does not edit the file.
+func (f *File) RestoreNames(scenario string) {
+	match := testScenario.FindStringSubmatch(scenario)
+	if match == nil {
+		return
+	}
+	elements, names := strings.Split(f.Test, "/"), strings.Split(match[2], "/")
+	if len(elements) != len(names)+1 { // the last element is the file
+		return
+	}
+	for i, name := range names {
+		if hashedName.MatchString(elements[i]) {
+			elements[i] = name
+		}
+	}
+	f.Test = strings.Join(elements, "/")
+}
+
 // LocateTest returns a repro file that is not where its test saves them, with that test. It must be in the module or
 // workspace of the current directory: a file from elsewhere has no say in which other code is run.
 func LocateTest(ctx context.Context, path, scenario string) (File, error) {
@@ -89,9 +111,11 @@ func LocateTest(ctx context.Context, path, scenario string) (File, error) {
 func (f File) Command(ctx context.Context) *exec.Cmd {
 	var pattern []string
 	for element := range strings.SplitSeq(f.Test, "/") {
-		pattern = append(pattern, "^"+regexp.QuoteMeta(element)+"$")
+		pattern = append(pattern, "^"+regexp.QuoteMeta(element))
 	}
-	test := exec.CommandContext(ctx, "go", "test", "-count=1", "-v", "-run", strings.Join(pattern, "/"), ".")
+	// A file does not say which world of its test has saved it. Each runs it, and go test numbers the later subtests.
+	run := strings.Join(pattern, "$/") + `(#\d+)?$`
+	test := exec.CommandContext(ctx, "go", "test", "-count=1", "-v", "-run", run, ".")
 	test.Dir = f.Dir
 	f.Request.AddTo(test)
 	return test

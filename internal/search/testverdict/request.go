@@ -11,8 +11,9 @@ import (
 // the test has the world, so it must do the work. All paths are absolute.
 type Request struct {
 	// File, unless it is "", is the only repro file that the test runs, wherever it lies.
-	File  string `json:"file,omitempty"`
-	Exact bool   `json:"exact,omitempty"` // do not renew it
+	File    string `json:"file,omitempty"`
+	Command string `json:"command,omitempty"` // that runs File again, which go test alone would not find
+	Exact   bool   `json:"exact,omitempty"`   // do not renew it
 
 	Page       string `json:"page,omitempty"` // the file to write it to; "" for none
 	PostMortem string `json:"postMortem,omitempty"`
