@@ -19,7 +19,7 @@ import (
 var printers = map[string]string{
 	"app.go": "an error", "cache.go": "`cache`, `cache trim`", "check.go": "`check`",
 	"doctor.go": "`doctor SCENARIO`", "doctortests.go": "`doctor PACKAGE`", "fleet.go": "`findings`",
-	"hunt.go": "`hunt`", "replay.go": "`replay`", "replaytest.go": "`replay`, `view` or `shrink` of a Go test's file",
+	"hunt.go": "`hunt`", "replay.go": "`replay`", "replaytest.go": "`replay` of a Go test's file",
 	"run.go": "`run`, `view`", "shrink.go": "`shrink`", "version.go": "`version`", "vet.go": "`vet`",
 	"zoo.go": "`zoo`", "list.go": "", "compare.go": "", "services.go": "",
 	"maelstromreport.go": "`maelstrom test`",
