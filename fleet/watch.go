@@ -2,7 +2,6 @@ package fleet
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"strings"
@@ -79,71 +78,64 @@ func conclude(ctx context.Context, report *explore.Report, err error) error {
 // watch sends the results of a hunt until all are there. Some may be from before it began to watch. It calls
 // note with what has gone wrong with findings.
 func (h *hunt) watch(ctx context.Context, began time.Time, parts chan<- *explore.Part, note func(string)) error {
-	const batch, patience = 500, 200 * time.Millisecond
 	shared, err := h.tasks(ctx)
 	if err != nil {
 		return err
 	}
 	workers := presence{h, shared, time.Now()}
-	next, left, finished := uint64(1), h.Seeds, make(map[string]bool)
+	reader := resultReader{hunt: h}
+	left := h.Seeds
+	finished := make(map[string]bool) // the subjects of the findings' tasks that have a result
 	for left > 0 || !h.allTried(ctx, finished) {
-		results, err := try(ctx, func(ctx context.Context) (jetstream.Consumer, error) {
-			return h.stream.CreateConsumer(ctx, jetstream.ConsumerConfig{
-				// The name that NATS would choose can be that of another process: see [client.connect].
-				Name:          rand.Text(),
-				FilterSubject: h.subject("result", "*", "*"), DeliverPolicy: jetstream.DeliverByStartSequencePolicy, OptStartSeq: next,
-				AckPolicy: jetstream.AckNonePolicy, InactiveThreshold: time.Minute,
-			})
-		})
+		results, err := reader.read(ctx)
 		if err != nil {
 			return err
 		}
-		for expected, connected := uint64(1), true; connected && (left > 0 || !h.allTried(ctx, finished)); {
-			messages, err := results.Fetch(batch, jetstream.FetchMaxWait(patience))
-			if ctx.Err() != nil {
-				return ctx.Err()
-			}
-			if err != nil {
-				break
-			}
-			for m := range messages.Messages() {
-				about, err := m.Metadata()
-				if err != nil || about.Sequence.Consumer != expected { // messages were lost with the connection
-					connected = false
-					continue
-				}
-				expected, next = expected+1, about.Sequence.Stream+1
-				workers.seen = time.Now()
-				if !strings.HasPrefix(m.Subject(), h.subject("result", "seeds", "")) {
-					var problem string
-					if err := h.unpack(ctx, m.Data(), &problem); err != nil {
-						return err
-					}
-					if problem != "" {
-						note(problem)
-					}
-					finished[strings.Replace(m.Subject(), ".result.", ".task.", 1)] = true
-					continue
-				}
-				these, err := h.readResult(ctx, m.Data())
+		for _, m := range results {
+			workers.seen = time.Now()
+			if strings.HasPrefix(m.Subject(), h.subject("result", "seeds", "")) {
+				runs, err := h.sendParts(ctx, m, began, parts)
 				if err != nil {
 					return err
 				}
-				for _, p := range these {
-					left -= p.Runs
-					p.Earlier = about.Timestamp.Before(began)
-					send(ctx, parts, p)
-				}
+				left -= runs
+				continue
 			}
-			connected = connected && messages.Error() == nil
-			state, err := workers.look(ctx)
-			if err != nil {
+			var problem string
+			if err := h.unpack(ctx, m.Data(), &problem); err != nil {
 				return err
 			}
-			send(ctx, parts, state)
+			if problem != "" {
+				note(problem)
+			}
+			finished[strings.Replace(m.Subject(), ".result.", ".task.", 1)] = true
 		}
+		state, err := workers.look(ctx)
+		if err != nil {
+			return err
+		}
+		send(ctx, parts, state)
 	}
 	return nil
+}
+
+// sendParts sends the parts of a result, and returns the number of their runs.
+func (h *hunt) sendParts(ctx context.Context, m jetstream.Msg, began time.Time, to chan<- *explore.Part) (uint64, error) {
+	about, err := m.Metadata()
+	if err != nil {
+		return 0, err
+	}
+	parts, err := h.readResult(ctx, m.Data())
+	if err != nil {
+		return 0, err
+	}
+	var runs uint64
+	for _, p := range parts {
+		runs += p.Runs
+		p.Earlier = about.Timestamp.Before(began)
+		send(ctx, to, p)
+	}
+	return runs, nil
 }
 
 func send(ctx context.Context, parts chan<- *explore.Part, p *explore.Part) {
