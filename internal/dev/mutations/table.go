@@ -101,12 +101,12 @@ var table = []mutation{
 	{
 		"corpus-failure-dropped", explore + "/hunt.go",
 		"== 0 && len(saved.Failures) > 0 {", "== 0 && len(saved.Failures) > 1 {",
-		[]tests{{"cli", "^TestScripts$/^verdicts$"}},
+		[]tests{{"cli", "^TestLongScripts$/^verdicts$"}},
 	},
 	{
 		"resume-stops-at-failure", "cli/hunt.go",
 		"hunt.KeepGoing, repros = true, resume", "repros = resume",
-		[]tests{{"cli", "^TestScripts$/^resume$"}},
+		[]tests{{"cli", "^TestLongScripts$/^resume$"}},
 	},
 	{
 		"unknown-hides-failure", "internal/search/testrun/package.go",
