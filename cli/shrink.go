@@ -24,7 +24,8 @@ type shrunkObject struct {
 	Runs        int           `json:"runs"`
 	Minimal     bool          `json:"minimal"` // no single thing can be removed
 	WallSeconds float64       `json:"wallSeconds"`
-	OutOfTime   bool          `json:"outOfTime,omitempty"` // its time limit ended it
+	OutOfTime   bool          `json:"outOfTime,omitempty"` // a deadline ended it
+	OutOfRuns   bool          `json:"outOfRuns,omitempty"` // its budget ended it
 }
 
 // String says how much smaller the run has become.
@@ -35,6 +36,9 @@ func (s *shrunkObject) String() string {
 	}
 	if s.OutOfTime {
 		text += " Its time ran out before it was done."
+	}
+	if s.OutOfRuns {
+		text += " Its budget of runs was used up before it was done."
 	}
 	if s.OutOfTime || !s.Minimal || s.After.Faults > fewFaults || s.After.Operations > fewOperations {
 		text += " The command shrink may make it smaller."
@@ -66,7 +70,7 @@ what it finds by itself.
 Ctrl-C ends it and keeps the smallest run found so far.
 
 The file of a Go test is shrunk by that test, which saves the smaller run in its
-testdata/seedbed unless you pass --repros. There Ctrl-C keeps nothing.`,
+testdata/seedbed unless you pass --repros.`,
 		Example: `  seedbed shrink repros/raft-staleLeaderRead-2-b8cc317d.repro.json`,
 		Args:    one("a repro file", "seedbed shrink FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -75,6 +79,9 @@ testdata/seedbed unless you pass --repros. There Ctrl-C keeps nothing.`,
 				return fmt.Errorf("--runs %d: want 0 or more", shrink.Runs)
 			case shrink.Workers < 0 || shrink.Workers > maxWorkers:
 				return fmt.Errorf("--workers %d: want 1 to %d", shrink.Workers, maxWorkers)
+			}
+			if !c.Flags().Changed("runs") {
+				shrink.Runs = 0
 			}
 			saved, err := a.openSaved(args[0])
 			if err != nil {
@@ -115,7 +122,7 @@ testdata/seedbed unless you pass --repros. There Ctrl-C keeps nothing.`,
 			return unwritten
 		},
 	}
-	c.Flags().IntVar(&shrink.Runs, "runs", shrinker.DefaultShrinkRuns, "stop after `N` runs")
+	c.Flags().IntVar(&shrink.Runs, "runs", shrinker.DefaultShrinkRuns, "stop after `N` runs; without this flag, after fewer if they are long or have real code")
 	c.Flags().IntVar(&shrink.Workers, "workers", 0, workersUsage)
 	c.Flags().StringVar(&repros, "repros", "repros", "write the smaller run to `DIRECTORY`")
 	return c
@@ -124,10 +131,7 @@ testdata/seedbed unless you pass --repros. There Ctrl-C keeps nothing.`,
 // shrinkTest has a Go test shrink one of its files. Flags that were not given are left to the test.
 func (a *app) shrinkTest(c *cobra.Command, saved savedFailure, shrink shrinker.Shrink, repros string) error {
 	request := &saved.test.Request
-	request.Shrink, request.Workers = true, shrink.Workers
-	if c.Flags().Changed("runs") {
-		request.Runs = shrink.Runs
-	}
+	request.Shrink, request.Runs, request.Workers = true, shrink.Runs, shrink.Workers
 	if c.Flags().Changed("repros") {
 		absolute, err := filepath.Abs(repros)
 		if err != nil {
@@ -145,7 +149,7 @@ func (a *app) triage(ctx context.Context, how triage.Triage, f triage.Failure) (
 	how.Shrink.CountChoices = true
 	how.Shrink.Slow = func(r *scenarios.Result) {
 		first := r.Violations[0]
-		fmt.Fprintf(a.err, "Seed %d fails, and is shrunk for up to a minute. Ctrl-C keeps the smallest run so far.\n"+
+		fmt.Fprintf(a.err, "Seed %d fails, and is being shrunk. Ctrl-C keeps the smallest run so far.\n"+
 			"    %s: %s\n", r.Config.Seed, first.Checker, prose.Shorten(prose.FirstLines(first.Message, 1)))
 	}
 	how.Shrink.Progress = func(s *shrinker.Shrunk) {
@@ -164,6 +168,6 @@ func (a *app) triage(ctx context.Context, how triage.Triage, f triage.Failure) (
 		fmt.Fprintf(a.err, "seedbed: %v\n", shrunk.Abandoned)
 	}
 	return c, &shrunkObject{
-		shrunk.Before, shrunk.After, shrunk.Runs, shrunk.Minimal, time.Since(began).Seconds(), shrunk.Late,
+		shrunk.Before, shrunk.After, shrunk.Runs, shrunk.Minimal, time.Since(began).Seconds(), shrunk.Late, shrunk.Spent,
 	}, nil
 }

@@ -210,8 +210,8 @@ func (h *hunt) shrink(ctx context.Context, runs explore.Hunt, data []byte, log f
 	if err != nil {
 		return err
 	}
-	if c.Shrunk.Late {
-		log("%s: the time for shrinking seed %d ran out, so a smaller run may fail too", h.Scenario, failure.Seed)
+	if c.Shrunk.Spent {
+		log("%s: the budget for shrinking seed %d was used up, so a smaller run may fail too", h.Scenario, failure.Seed)
 	}
 	if c.Shrunk.Abandoned != nil {
 		log("%s: seed %d: %v", h.Scenario, failure.Seed, c.Shrunk.Abandoned)

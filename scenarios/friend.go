@@ -39,6 +39,9 @@ func (r friendResult) Evidence() evidence.Evidence { return r.evidence }
 // Span returns the length of the fault phase.
 func (r friendResult) Span() time.Duration { return r.span }
 
+// Struck returns, for each entry of the plan, when it met the event that it has waited for, or else 0.
+func (r friendResult) Struck() []time.Duration { return friend.Of(r.injector).Struck() }
+
 // SetFaults limits the faults to the first servers, and replaces the plan that the profile would draw.
 func (s friendSetup) SetFaults(servers int, plan faults.Plan) { s.faulty, s.ownPlan = servers, plan }
 

@@ -33,7 +33,7 @@ const (
 // firstReport is what is known about a failure before it is shrunk.
 func firstReport(r *scenarios.Result, what, command string) string {
 	first := r.Violations[0]
-	return fmt.Sprintf("%s, and is shrunk for up to a minute\n    %s: %s\n    To repeat it: %s",
+	return fmt.Sprintf("%s, and is being shrunk; the smallest run so far is always saved\n    %s: %s\n    To repeat it: %s",
 		what, first.Checker, indented(readable(prose.Abridge(first.Message, maxFirstLines))), command)
 }
 
@@ -165,6 +165,8 @@ func size(c *triage.Case) string {
 	late := ""
 	if s.Late {
 		late = "\nThe time for shrinking ran out before it was done, so a smaller run may fail too."
+	} else if s.Spent {
+		late = "\nThe budget for shrinking was used up, so a smaller run may fail too: seedbed shrink goes on with the file."
 	}
 	switch {
 	case s.Abandoned != nil:

@@ -2,6 +2,7 @@ package faults
 
 import (
 	"slices"
+	"time"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
@@ -13,6 +14,8 @@ type effect struct {
 	waits bool         // no call has failed yet that it may make fail
 	disks []sim.NodeID // whose conditions it has changed
 
+	struck time.Duration // when it met the event that it has waited for; 0 if it waits for none
+
 	// The number of messages that it selects, when it began and when it ended.
 	before, after uint64
 	ended         bool
@@ -22,7 +25,7 @@ type effect struct {
 func (in *Injector) awaitHit() (hit func()) {
 	e := &in.effects[in.current]
 	e.begun = false
-	return func() { e.begun = true }
+	return func() { e.begun, e.struck = true, in.world.Now() }
 }
 
 // prepare does what a fault needs before the machines boot.
@@ -107,4 +110,13 @@ func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 		messages += sent[kind]
 	}
 	return messages, true
+}
+
+// Struck returns, for each entry of the plan, when it met the event that it has waited for, or else 0.
+func (in friendInjector) Struck() []time.Duration {
+	times := make([]time.Duration, len(in.effects))
+	for i := range in.effects {
+		times[i] = in.effects[i].struck
+	}
+	return times
 }

@@ -182,7 +182,7 @@ func (f Place) strike(in *Injector, entry int, now time.Duration) (end func()) {
 	default:
 		a.heal = fault.inject(in)
 	}
-	in.effects[entry] = effect{begun: true}
+	in.effects[entry] = effect{begun: true, struck: now}
 	in.counts[f.Then]++
 	in.active = append(in.active, a)
 	if f.Lasts > 0 {

@@ -51,7 +51,7 @@ func (f Point) inject(in *Injector) func() {
 	}
 	entry := in.current
 	return wait(f.Node, f.Times, name, func(now time.Duration) {
-		in.effects[entry].begun = true
+		in.effects[entry].begun, in.effects[entry].struck = true, now
 		heal := each(f.Nodes, func(node sim.NodeID) (heal func()) {
 			switch f.Then {
 			case "pause":

@@ -54,7 +54,7 @@ func TestREADME(t *testing.T) {
 	p := readPage(t, "README.md")
 
 	found := p.run(t, clone(), "go tool simtest -C examples/logstore", 1, "log corrupt", "!binary again",
-		`(?s)shrunk for up to a minute\n +liveness: .*--- FAIL`)
+		`(?s)is being shrunk[^\n]*\n +liveness: .*--- FAIL`)
 	// A busy computer stops shrinking early, so the steps are compared with those of a run that was shrunk to its end.
 	const saved = "examples/logstore/testdata/seedbed/TestStore/"
 	run(t, clone(), "rm "+saved+"*; cp internal/dev/outside/testdata/logstore.repro.json "+saved, 0)

@@ -54,7 +54,7 @@ func (o *Outcome) Result() *scenarios.Result {
 	}
 	return &scenarios.Result{
 		Config: o.Config, Values: o.Values, Plan: o.Plan, Verdict: o.Verdict, Violations: o.Violations,
-		Counts: o.Counts, Servers: o.Nodes, Operations: o.Operations,
+		Hash: o.Hash, Counts: o.Counts, Servers: o.Nodes, Operations: o.Operations,
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 
 // aimFault replaces several timed faults of a run with machines by one that is aimed at an operation, as in a sweep.
 // Often all but one of them only shift the run so that the last hits a write. Random samples rarely find that, and
-// with machines there is no time for thousands of them.
+// with machines the budget does not allow thousands of them.
 func (sh *shrinker) aimFault() {
 	config := sh.best
 	config.Plan, config.Sweep = conditions(config.Plan), runspec.DefaultPasses

@@ -30,8 +30,7 @@ func (sh *shrinker) findShorterBounds() {
 }
 
 func (sh *shrinker) tryBound(bound time.Duration) bool {
-	_, ok := sh.try([]scenarios.Config{runspec.WithParameter(sh.best, "bound", bound.String())})
-	return ok
+	return sh.tryOne(runspec.WithParameter(sh.best, "bound", bound.String()))
 }
 
 // withShorterBound does a step of the shrink with the shortest bound, and then repeats the result with the full one.
@@ -52,14 +51,14 @@ func (sh *shrinker) withShorterBound(step func()) {
 		sh.restore(before)
 		sort.Search(len(sh.trail)-1, func(i int) bool { // the first is the run before the step
 			config := sh.trail[i+1]
-			return sh.caller.Err() != nil || len(config.Plan) > len(before.best.Plan) || !sh.confirm(config, full)
+			return sh.ctx.Err() != nil || len(config.Plan) > len(before.best.Plan) || !sh.confirm(config, full)
 		})
 		sh.shrunk.Minimal = false
 	}
 	step()
 }
 
-// confirm makes a configuration the best run if it reproduces the violation with a bound, even if no time is left.
+// confirm makes a configuration the best run if it reproduces the violation with a bound, even if the shrink has ended.
 func (sh *shrinker) confirm(config scenarios.Config, bound string) bool {
 	config = runspec.WithParameter(config, "bound", bound)
 	result, _ := sh.run(context.WithoutCancel(sh.ctx), config)
@@ -69,5 +68,6 @@ func (sh *shrinker) confirm(config scenarios.Config, bound string) bool {
 	sh.best, sh.shrunk.Result, sh.measured = config, result, nil
 	after := &sh.shrunk.After // clients may have made more attempts than with the shorter bound
 	after.Nodes, after.Faults, after.Operations = result.Servers, len(config.Plan), result.Operations
+	sh.keep()
 	return true
 }

@@ -19,6 +19,12 @@ func (sh *shrinker) try(candidates []scenarios.Config) (index int, ok bool) {
 	return sh.tryEach(len(candidates), func(i int) scenarios.Config { return candidates[i] }, sh.running)
 }
 
+// tryOne is try for one candidate.
+func (sh *shrinker) tryOne(candidate scenarios.Config) bool {
+	_, ok := sh.try([]scenarios.Config{candidate})
+	return ok
+}
+
 // An attempt is a candidate that has been given to the pool.
 type attempt struct {
 	index       int
@@ -85,9 +91,11 @@ func (sh *shrinker) count(a attempt, o *executor.Outcome) bool {
 		sh.failed[a.fingerprint] = true
 		return false
 	}
-	sh.best, sh.shrunk.Result, sh.measured = o.Config, o.Result(), nil
+	sh.best, sh.shrunk.Result, sh.measured = resolved(o.Config), o.Result(), nil
+	sh.shrunk.Result.Config = resolved(sh.shrunk.Result.Config)
+	sh.keep()
 	if len(sh.bounds) > 0 {
-		sh.trail = append(sh.trail, o.Config)
+		sh.trail = append(sh.trail, sh.best)
 	}
 	if sh.Progress != nil {
 		sh.Progress(&sh.shrunk)
@@ -121,7 +129,11 @@ func (sh *shrinker) fingerprint(c *scenarios.Config) fingerprint {
 	if last := &sh.lastPlan; len(c.Plan) == 0 || len(c.Plan) != len(last.Plan) || &c.Plan[0] != &last.Plan[0] {
 		last.Plan, last.fingerprint = c.Plan, hashOf(c.Plan)
 	}
-	return hashOf([]any{seed, c.Choices, c.Parameters, sh.lastPlan.fingerprint[:], c.Overrides})
+	parts := []any{seed, c.Choices, c.Parameters, sh.lastPlan.fingerprint[:], c.Overrides}
+	if f, ok := c.Source.(*follower); ok {
+		parts = append(parts, f.keyed, f.following)
+	}
+	return hashOf(parts)
 }
 
 func hashOf(v any) fingerprint {

@@ -37,8 +37,8 @@ type Grouping struct {
 // violated property.
 const DefaultPerProperty = 12
 
-// groupingRuns is the default limit of runs for shrinking one failure of many.
-const groupingRuns = 3000
+// groupingHaste is the [Shrink.Haste] for one failure of many.
+const groupingHaste = 10
 
 // Ungrouped counts failures that were not shrunk and so belong to no group.
 type Ungrouped struct {
@@ -53,9 +53,7 @@ func (g Grouping) Groups(ctx context.Context, failures []store.Failure) (groups 
 	if g.PerProperty == 0 {
 		g.PerProperty = DefaultPerProperty
 	}
-	if g.Shrink.Runs == 0 {
-		g.Shrink.Runs = groupingRuns
-	}
+	g.Shrink.Haste = groupingHaste
 	var selected []store.Failure
 	for _, same := range byProperty(failures) {
 		some := spread(same, g.PerProperty)

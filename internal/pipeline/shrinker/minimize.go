@@ -3,6 +3,7 @@ package shrinker
 import (
 	"slices"
 	"strconv"
+	"time"
 
 	"seedbed.example/internal/base/delta"
 	"seedbed.example/internal/pipeline/runspec"
@@ -43,12 +44,12 @@ func (sh *shrinker) pass(choices []choice.Override) (smaller bool) {
 func (sh *shrinker) reductions() []func([]choice.Override) bool {
 	if sh.programs || sh.database {
 		return []func([]choice.Override) bool{
-			sh.removeFaults, sh.removeDomains, sh.removeOperations, sh.lowerParameters, sh.simplifyFaults,
-			sh.removeTopics, sh.removeChoices, sh.lowerChoices,
+			sh.removeFaults, sh.cutHistory, sh.removeDomains, sh.removeOperations, sh.lowerParameters,
+			sh.simplifyFaults, sh.removeTopics, sh.removeChoices, sh.lowerChoices,
 		}
 	}
 	return []func([]choice.Override) bool{
-		sh.removeFaults, sh.removeDomains, sh.removeOperations, sh.removeTopics, sh.removeChoices,
+		sh.removeFaults, sh.cutHistory, sh.removeDomains, sh.removeOperations, sh.removeTopics, sh.removeChoices,
 		sh.lowerParameters, sh.simplifyFaults, sh.lowerChoices,
 	}
 }
@@ -61,6 +62,15 @@ func ddmin[T any](sh *shrinker, items []T, with func(remaining []T) scenarios.Co
 		return sh.tryEach(len(candidates), func(i int) scenarios.Config { return with(candidates[i]) }, sh.running)
 	})
 	return smaller
+}
+
+// cutPlan removes, in one run, the faults that begin after a time.
+func (sh *shrinker) cutPlan(after time.Duration) {
+	config := sh.best
+	config.Plan = slices.DeleteFunc(slices.Clone(config.Plan), func(e faults.Entry) bool { return e.At > after })
+	if len(config.Plan) < len(sh.best.Plan) {
+		sh.tryOne(config)
+	}
 }
 
 // removeFaults removes entries of the plan.

@@ -38,7 +38,7 @@ func (sh *shrinker) reseedParameters() {
 	}
 }
 
-// reseedPrograms makes a run with child processes as small as other seeds can. There is time for only a few thousand
+// reseedPrograms makes a run with child processes as small as other seeds can. The budget has only a few thousand
 // such runs, which are not enough to minimize a large one.
 func (sh *shrinker) reseedPrograms() {
 	if !sh.programs {

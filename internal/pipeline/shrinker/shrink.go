@@ -6,13 +6,12 @@ import (
 	"fmt"
 	"os/exec"
 	"regexp"
-	"slices"
 	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
-	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -23,7 +22,8 @@ import (
 type Shrink struct {
 	Scenario   *scenarios.Scenario
 	Workers    int            // concurrent runs; 0 means one per core. It matters only if the shrink ends early
-	Runs       int            // max number of runs; 0 means [DefaultShrinkRuns]
+	Runs       int            // max number of runs; 0 means a default for runs of this cost and length
+	Haste      int            // divides that default, for one of many failures
 	Ignore     *regexp.Regexp // failures that are not the wanted one: see [judge.Known]
 	StuckAfter time.Duration  // as [executor.Executor.StuckAfter]
 
@@ -34,32 +34,27 @@ type Shrink struct {
 	CountChoices bool
 
 	// Slow, if not nil, is called with the failing run before it is shrunk, if it has machines, programs or a database.
-	// Then the shrink may take a minute.
+	// Then the shrink may take long.
 	Slow func(*scenarios.Result)
 
 	// Progress, if not nil, is called for every smaller run that is found. Its result may lack the world.
 	Progress func(*Shrunk)
+
+	// Smaller, if not nil, is called with each run that has fewer faults and operations than all before it, and is fit
+	// to be saved. It may lack the world too.
+	Smaller func(*scenarios.Result)
 }
 
 // ErrNothing means that the run to shrink does not fail.
 var ErrNothing = errors.New("there is nothing to shrink")
-
-// DefaultShrinkRuns is the default limit of runs for one shrink. There are fewer if the runs are long.
-const DefaultShrinkRuns = 30_000
-
-// shrinkEvents limits the events of one shrink, so that it takes about a minute. With machines, whose events take
-// different times, the minute itself is the limit.
-const (
-	shrinkEvents = 120_000_000
-	shrinkTime   = time.Minute
-)
 
 // A Shrunk is the result of a shrink.
 type Shrunk struct {
 	Result  *scenarios.Result // smallest run found that violates the property
 	Minimal bool              // no single fault, operation or choice can be removed; those that a client makes in a loop of its own never can
 	Runs    int               // number of runs made
-	Late    bool              // its time ran out before it was done
+	Late    bool              // the deadline of its context came before it was done
+	Spent   bool              // its budget was used up before that
 	Before  Size
 	After   Size
 
@@ -96,27 +91,28 @@ func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, err
 		return nil, fmt.Errorf("%w: the run %s", ErrNothing, given.Verdict)
 	}
 	sh := s.newShrinker(ctx, given)
-	if sh.machines || sh.programs || sh.database {
-		if s.Slow != nil {
-			s.Slow(given)
-		}
-		limited, stop := context.WithTimeout(ctx, shrinkTime)
-		defer stop()
-		sh.ctx = limited
+	if s.Slow != nil && sh.costly() {
+		s.Slow(given)
 	}
 
 	sh.pool = s.executor().StartTrials(sh.ctx, given)
 	if s.CountChoices {
 		_, sh.shrunk.Before = sh.measure()
 	}
+	sh.cutPlan(explain.ViolatedAt(given))
 	sh.findShorterBounds()
 	sh.withShorterBound(sh.reseed)
 	sh.withShorterBound(sh.finish)
 	sh.pool.Close()
-	late := errors.Is(sh.ctx.Err(), context.DeadlineExceeded)
+	late := errors.Is(ctx.Err(), context.DeadlineExceeded)
+	if !sh.running() && sizeOf(sh.smallest.shrunk.Result).less(sizeOf(sh.shrunk.Result)) {
+		sh.restore(sh.smallest)
+	}
 
 	smallest := sh.confirmed(given)
+	smallest.After.Faults, smallest.After.Operations = len(smallest.Result.Plan), smallest.Result.Operations
 	smallest.Late = late
+	smallest.Spent = !smallest.Minimal && !sh.budget.allows(smallest.Runs, sh.events)
 	smallest.Result.Config.EventLimit = given.Config.EventLimit
 	if smallest.Result.Config.Choices.Benign {
 		smallest.Result.Config.Seed = given.Config.Seed // not used by the run; shows where it comes from
@@ -130,10 +126,6 @@ func (s Shrink) executor() executor.Executor {
 
 // newShrinker returns a shrinker whose best run is the given one.
 func (s Shrink) newShrinker(ctx context.Context, given *scenarios.Result) *shrinker {
-	if s.Runs == 0 {
-		affordable := shrinkEvents / max(given.Counts.Events, 1)
-		s.Runs = int(min(DefaultShrinkRuns, max(affordable, 100)))
-	}
 	want := given.Violations[0]
 	start := given.Config
 	start.Plan = append(faults.Plan{}, given.Plan...) // never nil: that would draw a plan
@@ -141,14 +133,15 @@ func (s Shrink) newShrinker(ctx context.Context, given *scenarios.Result) *shrin
 	if want.Checker != "event limit" {
 		start.EventLimit = 4*given.Counts.Events + 100_000 // smaller runs are not longer
 	}
-	before := Size{Nodes: given.Servers, Faults: len(given.Plan), Operations: given.Operations}
-	return &shrinker{
-		Shrink: s, caller: ctx, ctx: ctx,
+	sh := &shrinker{
+		Shrink: s, ctx: ctx,
 		want: want, start: start, servers: given.Values["nodes"], kinds: given.Injected,
 		machines: given.World.HasMachines(), programs: executor.HasPrograms(given), database: executor.HasDatabase(given),
 		failed: make(map[fingerprint]bool),
-		state:  state{best: start, shrunk: Shrunk{Result: given, Runs: 1, Before: before}},
+		state:  state{best: start, shrunk: Shrunk{Result: given, Runs: 1, Before: sizeOf(given)}},
 	}
+	sh.budget, sh.smallest = sh.newBudget(), sh.state
+	return sh
 }
 
 // confirmed returns the smallest run, if it fails in this process with programs that have not run before. Otherwise
@@ -156,7 +149,7 @@ func (s Shrink) newShrinker(ctx context.Context, given *scenarios.Result) *shrin
 func (sh *shrinker) confirmed(given *scenarios.Result) Shrunk {
 	smallest := sh.shrunk
 	if smallest.Result != given && sh.stuck() == nil {
-		smallest.Result, _ = sh.executor().Confirm(context.WithoutCancel(sh.caller), smallest.Result)
+		smallest.Result, _ = sh.executor().Confirm(context.WithoutCancel(sh.ctx), smallest.Result)
 	}
 	why := errNotConfirmed
 	if stuck := sh.stuck(); stuck != nil {
@@ -170,8 +163,8 @@ func (sh *shrinker) confirmed(given *scenarios.Result) Shrunk {
 // A shrinker is a shrink in progress.
 type shrinker struct {
 	Shrink
-	caller  context.Context
-	ctx     context.Context    // also ends with the time for the shrink
+	ctx     context.Context
+	budget  budget
 	want    checkers.Violation // every smaller run must have the same kind of violation
 	start   scenarios.Config   // the run to shrink
 	servers string             // its parameter "nodes"
@@ -190,13 +183,18 @@ type shrinker struct {
 	machines, programs, database bool // the runs have them, and so even small ones are not cheap
 
 	state
+	smallest state // see keep
 }
+
+// costly reports whether the runs have real code.
+func (sh *shrinker) costly() bool { return sh.machines || sh.programs || sh.database }
 
 // finish makes a run that has been reseeded as small as it can.
 func (sh *shrinker) finish() {
+	varied := sh.vary()
 	sh.minimizeShortPlan()
 	for n := range uint64(restarts) {
-		if sh.shrunk.After.small() {
+		if sh.shrunk.After.small() || varied { // another seed would have to come all that way again
 			break
 		}
 		smallest := sh.state
@@ -217,21 +215,36 @@ func (sh *shrinker) finish() {
 		sh.minimize()
 	}
 	sh.resample()
-	for sh.removeOperationsWithMessages() {
+	sh.isolateEffects()
+}
+
+// isolateEffects removes what the remaining faults and choices need only because they count events, and replaces faults
+// with many effects by those that matter.
+func (sh *shrinker) isolateEffects() {
+	if sh.splitFaults() {
+		sh.minimize()
+	}
+	if len(sh.measurement().operations()) > 1 {
+		before := sh.state
+		if sh.countFromLater() && sh.removeOperations(sh.measurement().choices) {
+			sh.minimize()
+		} else { // an entry that begins at a round time is easier to read
+			sh.restore(before)
+		}
+	}
+	for sh.removeOperationsBeforeCounts() {
+		sh.minimize()
+	}
+	if sh.splitFaults() { // fewer operations have fewer effects
 		sh.minimize()
 	}
 }
 
-// A state is the smallest run found so far.
+// A state is the run that the search goes on from.
 type state struct {
 	best     scenarios.Config
 	shrunk   Shrunk
 	measured *measurement // nil until the best run has been measured
-}
-
-type measurement struct {
-	choices []choice.Override
-	size    Size
 }
 
 // restore returns to an earlier state, but keeps the number of runs.
@@ -246,32 +259,4 @@ func (sh *shrinker) minimizeShortPlan() {
 	if len(sh.best.Plan) <= fewFaults {
 		sh.minimize()
 	}
-}
-
-// running reports whether there is time and budget left.
-func (sh *shrinker) running() bool {
-	return sh.ctx.Err() == nil && sh.shrunk.Runs < sh.Runs && sh.stuck() == nil
-}
-
-// measure repeats the best run, and returns its size and the choices with
-// another than the benign answer. If there is no time left, it returns no choices.
-func (sh *shrinker) measure() ([]choice.Override, Size) {
-	if m := sh.measured; m != nil {
-		return m.choices, m.size
-	}
-	config := sh.best
-	config.Decisions = new(choice.Recorder)
-	result, err := sh.run(sh.ctx, config)
-	if err != nil { // only because the shrink has ended, since it has run before
-		best := sh.shrunk.Result
-		return nil, Size{Nodes: best.Servers, Faults: len(best.Plan), Operations: best.Operations, Choices: sh.shrunk.After.Choices}
-	}
-	choices := slices.CompactFunc(config.Decisions.Overrides(), func(a, b choice.Override) bool { return a.Key == b.Key })
-	if sh.best.Choices.Benign {
-		sh.best.Overrides = choices // drops overrides that the run does not use
-		sh.shrunk.Result.Config.Overrides = choices
-	}
-	size := Size{Nodes: result.Servers, Faults: len(config.Plan), Operations: result.Operations, Choices: len(choices)}
-	sh.measured = &measurement{choices, size}
-	return choices, size
 }

@@ -4,7 +4,6 @@ package triage
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -24,7 +23,8 @@ type Triage struct {
 	// Deadline, unless it is zero, is when this process will be killed. The shrink ends early enough for a report.
 	Deadline time.Time
 
-	// Path returns the file for the repro of a run. If it is nil, none is written.
+	// Path returns the file for the repro of a run. If it is nil, none is written. While the run is shrunk, the smallest
+	// one so far has a file.
 	Path func(*store.Repro) string
 }
 
@@ -56,7 +56,12 @@ func (t Triage) Run(ctx context.Context, f Failure) (*Case, error) {
 		return nil, fmt.Errorf("%w: the run %s", shrinker.ErrNothing, result.Verdict)
 	}
 	c := &Case{Seed: f.Config.Seed, Result: result}
+	interim := draft{found: result, pathOf: t.Path}
 	if !t.Unshrunk {
+		if t.Path != nil {
+			interim.replace(result)
+			t.Shrink.Smaller = interim.replace
+		}
 		c.Shrunk, err = t.shrink(ctx, result, took)
 		if err != nil {
 			return nil, err
@@ -65,6 +70,9 @@ func (t Triage) Run(ctx context.Context, f Failure) (*Case, error) {
 	}
 	if t.Path != nil {
 		c.Path, c.SaveErr = Save(c.Result, t.Path)
+	}
+	if c.Path != "" {
+		interim.discardFor(c.Path)
 	}
 	return c, nil
 }
@@ -94,29 +102,6 @@ func (t Triage) shrink(ctx context.Context, result *scenarios.Result, took time.
 		ctx = limited
 	}
 	return t.Shrink.From(ctx, result)
-}
-
-// Save writes the repro file of a run, and returns its path. If it can't, the error has the content of the file, so that
-// the failure is not lost.
-func Save(r *scenarios.Result, pathOf func(*store.Repro) string) (string, error) {
-	repro := store.NewRepro(r)
-	path := pathOf(repro)
-	saveErr := repro.SaveAs(path)
-	if saveErr == nil {
-		return path, nil
-	}
-	var content strings.Builder
-	if err := repro.WriteJSON(&content); err != nil {
-		return "", errors.Join(saveErr, err)
-	}
-	return "", fmt.Errorf("the repro file of seed %d could not be written: %w\n"+
-		"To replay this run, save the following text in a file:\n%s",
-		r.Config.Seed, saveErr, strings.TrimSpace(content.String()))
-}
-
-// In returns a [Triage.Path] for the usual names of repro files in a directory.
-func In(dir string) func(*store.Repro) string {
-	return func(r *store.Repro) string { return r.PathIn(dir) }
 }
 
 // Record returns a run with its trace, for which it is made again unless it has one. If the code is not deterministic,

@@ -12,8 +12,8 @@ import (
 // explain sets the failure of the test from a recorded run, with the shortest schedule. It leaves the test out if the
 // same order does not always fail: then the test also depends on something else.
 func (t *testSearch) explain(ctx context.Context, failed *result) error {
-	s := &shrinker{testSearch: t, ctx: ctx, failed: failed}
 	recorded := failed.choices()
+	s := &shrinker{testSearch: t, ctx: ctx, failed: failed, runsLeft: shrinkBudget(len(recorded))}
 	best := s.shrink(recorded)
 	last := s.repeats(best)
 	if last == nil && len(best) < len(recorded) {
@@ -68,13 +68,24 @@ type shrinker struct {
 	failed *result
 	took   time.Duration // by its processes
 	err    error
+
+	runsLeft int
 }
 
-// How long the processes may take that shrink a schedule, and those that look for a single choice in its place.
+// The budget of a shrink counts runs, so that a busy computer gives the same schedule. A run with many choices is a long
+// one, of which there are fewer.
 const (
-	shrinkTime = 20 * time.Second
-	singleTime = time.Second
+	mostShrinkRuns  = 2000
+	leastShrinkRuns = 200
+	shrinkChoices   = 2_000_000 // the runs times the choices of the failing one
+	singleRuns      = 200       // of those, to look for a single choice
 )
+
+func shrinkBudget(choices int) int {
+	return min(max(shrinkChoices/max(choices, 1), leastShrinkRuns), mostShrinkRuns)
+}
+
+func (s *shrinker) running() bool { return s.err == nil && s.runsLeft > 0 }
 
 func (s *shrinker) with(choices []Choice) request {
 	r := s.request(s.failed.Seed, listed)
@@ -84,9 +95,10 @@ func (s *shrinker) with(choices []Choice) request {
 
 // try returns the first of some schedules with which the test fails in the same way.
 func (s *shrinker) try(candidates [][]Choice) (int, bool) {
-	if s.err != nil || s.took > shrinkTime {
+	if !s.running() {
 		return 0, false
 	}
+	candidates = candidates[:min(len(candidates), s.runsLeft)]
 	requests := make([]request, len(candidates))
 	for i, choices := range candidates {
 		requests[i] = s.with(choices)
@@ -102,7 +114,12 @@ func (s *shrinker) try(candidates [][]Choice) (int, bool) {
 		s.took += r.took
 	}
 	i := slices.IndexFunc(results, func(r *result) bool { return r.testFailed() && r.failure() == s.failed.failure() })
-	return i, i >= 0
+	if i < 0 {
+		s.runsLeft -= len(candidates)
+		return 0, false
+	}
+	s.runsLeft -= i + 1 // the later ones were made only because there were cores for them
+	return i, true
 }
 
 func (s *shrinker) fails(choices []Choice) bool {
@@ -120,7 +137,7 @@ func (s *shrinker) shrink(best []Choice) []Choice {
 			best = rest
 		}
 	}
-	best, _ = delta.Minimize(best, s.width(), func() bool { return s.err == nil && s.took < shrinkTime }, s.try)
+	best, _ = delta.Minimize(best, s.width(), s.running, s.try)
 	if len(best) > 1 || len(best) == 1 && best[0].kind == last {
 		best = s.single(best)
 	}
@@ -128,7 +145,7 @@ func (s *shrinker) shrink(best []Choice) []Choice {
 }
 
 // single looks for one delay with which the test fails, since that is easiest to understand. It
-// tries the scheduling points of the natural order for some time, those first whose places or goroutines
+// tries some scheduling points of the natural order, those first whose places or goroutines
 // have choices already. If it needs fewer choices, a goroutine that always runs last will do too.
 func (s *shrinker) single(choices []Choice) []Choice {
 	r := s.with(nil)
@@ -169,13 +186,10 @@ func (s *shrinker) single(choices []Choice) []Choice {
 			all = append(all, []Choice{short})
 		}
 	}
-	until := s.took + singleTime
+	all = all[:min(len(all), singleRuns)]
 	for some := range slices.Chunk(all, s.width()) {
 		if i, ok := s.try(some); ok {
 			return some[i]
-		}
-		if s.took > until {
-			break
 		}
 	}
 	return choices

@@ -1,0 +1,70 @@
+package shrinker
+
+import "seedbed.example/scenarios"
+
+// DefaultShrinkRuns is the most runs that a shrink makes by default. There are fewer if the runs are long or costly.
+const DefaultShrinkRuns = 30_000
+
+// A budget limits a shrink. It counts work and not time, so that a busy computer gives the same result.
+type budget struct {
+	runs   int
+	events uint64 // of all runs together
+}
+
+// The default budgets. Each is about a minute of one core, since an event of real code costs much more than one of a
+// state machine, and so does the start of a process or a database.
+var (
+	nodesBudget    = budget{runs: DefaultShrinkRuns, events: 100_000_000}
+	machinesBudget = budget{runs: 5000, events: 6_000_000}
+	programsBudget = budget{runs: 2000, events: 1_500_000}
+	databaseBudget = budget{runs: 300, events: 1_000_000}
+)
+
+// leastRuns are made however long they are. With fewer, a shrink could not even remove the faults of a long plan.
+const leastRuns = 50
+
+func (b budget) allows(runs int, events uint64) bool {
+	return runs < b.runs && (runs < leastRuns || events < b.events)
+}
+
+// newBudget returns the budget for the runs of this shrink.
+func (sh *shrinker) newBudget() budget {
+	b := nodesBudget
+	switch {
+	case sh.database:
+		b = databaseBudget
+	case sh.programs:
+		b = programsBudget
+	case sh.machines:
+		b = machinesBudget
+	}
+	if sh.Runs > 0 {
+		return budget{runs: sh.Runs, events: ^uint64(0)}
+	}
+	b.runs /= max(sh.Haste, 1)
+	b.events /= uint64(max(sh.Haste, 1))
+	return b
+}
+
+// running reports whether the shrink may make further runs.
+func (sh *shrinker) running() bool {
+	return sh.ctx.Err() == nil && sh.budget.allows(sh.shrunk.Runs, sh.events) && sh.stuck() == nil
+}
+
+// keep notes that the best run has changed. That may be a step back: the search starts again with other seeds, and tries
+// shorter bounds. So the smallest run that really fails is kept apart, for a shrink that ends in the middle of a step.
+func (sh *shrinker) keep() {
+	r, before := sh.shrunk.Result, sh.smallest.shrunk.Result
+	if r.Values["bound"] != before.Values["bound"] || !sizeOf(r).less(sizeOf(before)) {
+		return
+	}
+	sh.smallest = sh.state
+	if sh.Smaller != nil {
+		sh.Smaller(r)
+	}
+}
+
+// sizeOf returns the size of a run, without its choices.
+func sizeOf(r *scenarios.Result) Size {
+	return Size{Nodes: r.Servers, Faults: len(r.Plan), Operations: r.Operations}
+}

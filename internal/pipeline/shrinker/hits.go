@@ -1,0 +1,120 @@
+package shrinker
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+// A target says which operations of servers a fault with a rate can hit.
+type target struct {
+	rate       choice.Rate
+	domain     string     // of the choices that decide whether it does
+	operations []string   // as in [faults.Place]
+	node       sim.NodeID // 0 for any
+	kinds      []string   // of messages; nil for any
+}
+
+// targetOf returns the target of a fault whose single effects a [faults.Place] can name. Segments of TCP have no places.
+func targetOf(fault faults.Fault) (_ target, ok bool) {
+	messages := []string{"message", "incoming"}
+	switch f := fault.(type) {
+	case faults.Loss:
+		return target{rate: f.Rate, domain: "network loss", operations: messages, kinds: f.Kinds}, true
+	case faults.Duplicate:
+		return target{rate: f.Rate, domain: "network duplicate", operations: messages, kinds: f.Kinds}, true
+	case faults.Delay: // even at a rate of 100%, a choice says by how much
+		return target{domain: delayDomain, operations: messages, kinds: f.Kinds}, true
+	case faults.SyncFailure:
+		return target{rate: f.Rate, domain: "disk sync failure", operations: []string{"sync"}, node: f.Node}, true
+	case faults.WriteError:
+		return target{rate: f.Rate, domain: "disk write failure", operations: []string{"write"}, node: f.Node}, true
+	case faults.ReadError:
+		return target{rate: f.Rate, domain: "disk read failure", operations: []string{"read"}, node: f.Node}, true
+	}
+	return target{}, false
+}
+
+const delayDomain = "network delay"
+
+// hitsOf repeats the best run, and returns an entry for each operation that an entry with a rate hits in it.
+func (sh *shrinker) hitsOf(entry faults.Entry) (scenarios.Config, faults.Plan) {
+	t, ok := targetOf(entry.Fault)
+	if !ok || !sh.best.Choices.Benign {
+		return sh.best, nil
+	}
+	var finder *hitFinder
+	config, watched := sh.best, *sh.Scenario
+	config.Decisions = new(choice.Recorder)
+	watched.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+		// A run with machines may be made several times, and only the last one counts.
+		finder = &hitFinder{entry: entry, target: t, recorder: config.Decisions, passes: make(map[faults.Place]int)}
+		friend.Of(w).AtPasses(finder.watch)
+		return sh.Scenario.Build(w, values, mistake)
+	}
+	executor := sh.executor()
+	executor.Scenario = &watched
+	_, err := executor.Try(sh.ctx, config)
+	sh.shrunk.Runs++
+	if err != nil {
+		return sh.best, nil
+	}
+	return withPlacedDelays(sh.best, entry.Fault), finder.hits
+}
+
+// A hitFinder watches the operations of one run.
+type hitFinder struct {
+	entry    faults.Entry
+	target   target
+	recorder *choice.Recorder
+	passes   map[faults.Place]int // so far; Times is 0 in the keys
+	hits     faults.Plan
+}
+
+func (f *hitFinder) watch(p *friend.Pass) {
+	t, e := &f.target, &f.entry
+	if !slices.Contains(t.operations, p.Operation) || t.node != 0 && int(t.node) != p.Node {
+		return
+	}
+	in, _ := p.Where()
+	place := faults.Place{Node: sim.NodeID(p.Node), Operation: p.Operation, In: in, Then: faults.KindOf(e.Fault)}
+	f.passes[place]++
+	place.Times = f.passes[place]
+
+	active := p.Now >= e.At && (e.For == 0 || p.Now < e.At+e.For)
+	if !active || len(t.kinds) > 0 && !slices.Contains(t.kinds, in) {
+		return
+	}
+	before := len(f.recorder.Decisions())
+	p.Done = append(p.Done, func(time.Duration) {
+		chosen := func(d choice.Decision) bool { return d.Domain == t.domain && d.Value != 0 }
+		if t.rate == choice.Always || slices.ContainsFunc(f.recorder.Decisions()[before:], chosen) {
+			f.hits = append(f.hits, faults.Entry{Fault: place})
+		}
+	})
+}
+
+// withPlacedDelays returns a configuration whose choices give the same delays under a [faults.Place] as they did under a
+// fault, if that is a [faults.Delay]. A place delays by a share of one second.
+func withPlacedDelays(config scenarios.Config, fault faults.Fault) scenarios.Config {
+	f, ok := fault.(faults.Delay)
+	if !ok {
+		return config
+	}
+	spared := uint64(choice.Always - f.Rate) // so many of the lowest answers mean no delay
+	config.Overrides = slices.Clone(config.Overrides)
+	for i, o := range config.Overrides {
+		if o.Domain != delayDomain || o.Value < spared {
+			continue
+		}
+		delay := uint64(f.By) * (o.Value - spared + 1) / uint64(f.Rate)
+		shares := delay * uint64(choice.Always) / uint64(time.Second)
+		config.Overrides[i].Value = max(shares, 1) - 1
+	}
+	return config
+}

@@ -1,0 +1,78 @@
+package shrinker
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/choice"
+)
+
+// A measurement is what the reductions know of the best run beyond its outcome.
+type measurement struct {
+	choices []choice.Override // with another than the benign answer, sorted by key
+	size    Size
+
+	decisions []choice.Decision // in the order in which they were made
+	clients   map[string]int    // the numbers of their nodes, by the subject of their operations
+	struck    []time.Duration   // for each entry of the plan that counts events, when its count was reached
+	faultsEnd time.Duration     // no fault that begins later matters
+	invoked   int               // the number of operations that had begun at the violation
+}
+
+// measure repeats the best run, and returns its size and the choices with another than the benign answer. If the shrink
+// has ended, it returns no choices.
+func (sh *shrinker) measure() ([]choice.Override, Size) {
+	m := sh.measurement()
+	return m.choices, m.size
+}
+
+func (sh *shrinker) measurement() *measurement {
+	if sh.measured != nil {
+		return sh.measured
+	}
+	config := sh.best
+	config.Decisions = new(choice.Recorder)
+	result, err := sh.run(sh.ctx, config)
+	if err != nil { // only because the shrink has ended, since it has run before
+		size := sizeOf(sh.shrunk.Result)
+		size.Choices = sh.shrunk.After.Choices
+		return &measurement{size: size}
+	}
+	sh.measured = newMeasurement(result, config.Decisions)
+	if sh.best.Choices.Benign {
+		sh.best.Overrides = sh.measured.choices // drops overrides that the run does not use
+		sh.shrunk.Result.Config.Overrides = sh.measured.choices
+	}
+	return sh.measured
+}
+
+func newMeasurement(r *scenarios.Result, recorded *choice.Recorder) *measurement {
+	sameKey := func(a, b choice.Override) bool { return a.Key == b.Key }
+	m := &measurement{
+		choices:   slices.CompactFunc(recorded.Overrides(), sameKey),
+		size:      sizeOf(r),
+		decisions: recorded.Decisions(),
+		clients:   make(map[string]int),
+		struck:    friend.Of(r).Struck(),
+	}
+	m.size.Choices = len(m.choices)
+	for _, id := range r.World.Clients() {
+		m.clients[r.World.Name(id)+operationPurpose] = int(id)
+	}
+	violatedAt := explain.ViolatedAt(r)
+	m.faultsEnd = min(violatedAt, friend.Of(r).Span()-1)
+	for _, op := range r.World.History().Operations() {
+		if op.Call <= violatedAt {
+			m.invoked++
+		}
+	}
+	return m
+}
+
+// operations returns the choices that send operations.
+func (m *measurement) operations() []choice.Override {
+	return slices.DeleteFunc(slices.Clone(m.choices), func(o choice.Override) bool { return !isOperation(o.Key) })
+}
