@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"seedbed.example/checkers"
@@ -10,6 +11,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/models"
 	"seedbed.example/sim"
+	"seedbed.example/sim/history"
 )
 
 // The steps of work that the check of one history may take, and those that each operation adds.
@@ -26,6 +28,10 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 	}
 	results := checkResultsOf(w)
 	results.model = m
+	results.CheckEarly(func(h *history.History) bool {
+		steps := stepsPerOperation * int64(h.Len()) // a look that does not decide at once is not worth more
+		return checkers.LinearizableInSteps(w.Context(), h, m, steps).Verdict == checkers.Violated
+	})
 	found := results.add()
 	return func() (checkers.Verdict, []checkers.Violation) {
 		steps := checkSteps + stepsPerOperation*int64(w.History().Len())
@@ -42,6 +48,13 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 // The check panics if the history has an operation that the property is not about.
 func Satisfies(w *sim.World, p workload.Property) func() (checkers.Verdict, []checkers.Violation) {
 	results := checkResultsOf(w)
+	switch p.(type) {
+	case workload.Kafka, workload.UniqueIDs: // the others go by final reads
+		results.CheckEarly(func(h *history.History) bool {
+			result, err := workload.Check(w.Context(), h, p)
+			return err == nil && slices.ContainsFunc(result.Violations, isFinal)
+		})
+	}
 	found := results.add()
 	return func() (checkers.Verdict, []checkers.Violation) {
 		result, err := workload.Check(w.Context(), w.History(), p)
@@ -53,6 +66,10 @@ func Satisfies(w *sim.World, p workload.Property) func() (checkers.Verdict, []ch
 		return result.Verdict, result.Violations
 	}
 }
+
+// isFinal reports whether no later operation can mend a violation of a log or of unique IDs. A record that seems lost
+// may still be polled.
+func isFinal(v checkers.Violation) bool { return v.Kind != "lost write" }
 
 func builtInModel(id string) models.Model {
 	m, ok := models.Find(id)
@@ -69,6 +86,9 @@ type checkResults struct {
 	model     models.Model
 	undecided string
 	found     []*[]checkers.Violation // by each check, in its last call
+
+	early  []func(*history.History) bool // see CheckEarly
+	doomed bool                          // one of them has returned true
 }
 
 // Undecided implements [surroundings.Driver].

@@ -131,7 +131,7 @@ func (r *run) prepare(result *Result) error {
 // interrupted or given up, so that there is nothing to check.
 func (r *run) runPhases(plan faults.Plan) (complete bool) {
 	w := r.world
-	survived := r.start(plan) && w.RunUntil(r.setup.Span)
+	survived := r.start(plan) && r.runFaults()
 	if !survived {
 		return true
 	}
@@ -218,6 +218,6 @@ func (r *run) startClients() {
 	if !r.setup.Workload.used() {
 		return
 	}
-	r.clients = &clients{Workload: r.setup.Workload, world: r.world, faultTime: r.setup.Span}
+	r.clients = &clients{Workload: r.setup.Workload, world: r.world, faultTime: r.setup.Span, doomed: r.Doomed}
 	r.clients.start()
 }

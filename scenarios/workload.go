@@ -110,6 +110,7 @@ type clients struct {
 	world     *sim.World
 	faultTime time.Duration // the length of the fault phase
 	recovered bool          // the faults have ended
+	doomed    func() bool   // the run has failed already: see [checkResults.CheckEarly]
 
 	script *steer.Script // replaces the drawn operations, if it is not nil
 
@@ -190,6 +191,9 @@ func (c *Client) each(send func(i int)) {
 	for i := range share {
 		if wait := when.next(i) - c.Elapsed(); wait > 0 && !l.recovered {
 			c.Sleep(wait)
+		}
+		if l.doomed() {
+			return
 		}
 		c.Step(i + 1)
 		send(i)

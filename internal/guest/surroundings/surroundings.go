@@ -10,6 +10,7 @@ import (
 	"seedbed.example/internal/base/steer"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/guest/machine"
+	"seedbed.example/sim/history"
 )
 
 // Run is the surroundings of one run. A run that a user starts through the public API has the zero value.
@@ -57,4 +58,9 @@ type Watch struct {
 type Driver interface {
 	// Undecided gives the reason for a check that is about to return the verdict unknown.
 	Undecided(why string)
+
+	// CheckEarly adds a function that reports whether the beginning of a long history is wrong, whatever follows.
+	CheckEarly(wrong func(*history.History) bool)
+	// Doomed reports whether one of them has said so. Then clients leave out their remaining operations.
+	Doomed() bool
 }

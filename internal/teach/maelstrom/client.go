@@ -44,6 +44,9 @@ func (c *client) run() {
 	share := (operations + clients - 1 - c.index) / clients
 	width := (cl.span - firstOperation) / time.Duration(max((operations+clients-1)/clients, 1))
 	for i := range uint64(share) {
+		if cl.driver().Doomed() {
+			break
+		}
 		slot := firstOperation + time.Duration(i)*width
 		if !c.begin(i) {
 			cl.leftOut++

@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -178,9 +179,11 @@ func (c *cluster) check() (checkers.Verdict, []checkers.Violation) {
 
 // unknown is the result of a check that could not decide.
 func (c *cluster) unknown(reason string) (checkers.Verdict, []checkers.Violation) {
-	friend.Of(c.world).Surroundings().Driver.Undecided(reason)
+	c.driver().Undecided(reason)
 	return checkers.Unknown, nil
 }
+
+func (c *cluster) driver() surroundings.Driver { return friend.Of(c.world).Surroundings().Driver }
 
 // nodeOf returns the node that a client of the history uses.
 func (c *cluster) nodeOf(client int) string { return "n" + strconv.Itoa((client-1)%len(c.nodes)) }

@@ -23,6 +23,7 @@ type kafka struct {
 	committed offsets   // one more than the highest that a client has asked to commit
 	sends     map[string][]sent
 	jumps     []jump
+	satisfied func() (checkers.Verdict, []checkers.Violation)
 }
 
 // A sent is an acknowledged record.
@@ -46,6 +47,7 @@ func newKafka(c *cluster) workload {
 	return &kafka{
 		cluster: c, keys: newKeys(c), positions: make([]offsets, c.values.Int("clients")),
 		highest: offsets{}, committed: offsets{}, sends: map[string][]sent{},
+		satisfied: scenarios.Satisfies(c.world, properties.Kafka{}),
 	}
 }
 
@@ -192,7 +194,7 @@ func (k *kafka) jump(j jump) {
 
 // check adds to the property of logs what only the requests show: where a client was to begin.
 func (k *kafka) check() (checkers.Verdict, []checkers.Violation) {
-	verdict, found := scenarios.Satisfies(k.cluster.world, properties.Kafka{})()
+	verdict, found := k.satisfied()
 	if verdict == checkers.Violated {
 		return verdict, found
 	}

@@ -95,6 +95,9 @@ func Story(r *scenarios.Result) (lines []string, omitted int) {
 func storyLines(r *scenarios.Result, folded int) (all []*storyLine) {
 	w, events := r.World, r.World.Trace().Events
 	ranks, dropped := rankEvents(r), make(map[uint64]bool)
+	if evidence := explain.Evidence(r); len(evidence) > 0 { // what follows the last of it can't be the cause
+		events = events[:slices.Max(evidence)]
+	}
 	for _, e := range events {
 		if e.Kind == sim.DropEvent {
 			dropped[e.Cause] = true

@@ -20,6 +20,12 @@ type transactions struct {
 }
 
 func newTransactions(c *cluster, write history.Function) workload {
+	c.driver().CheckEarly(func(h *history.History) bool {
+		return slices.ContainsFunc(c.levels, func(level isolation.Level) bool {
+			result, err := isolation.JudgeContext(c.world.Context(), h, isolation.Options{Want: level})
+			return err == nil && result.Verdict(level) == checkers.Violated
+		})
+	})
 	return &transactions{cluster: c, keys: newKeys(c), write: write}
 }
 

@@ -26,7 +26,7 @@ var workloads = []struct {
 }{
 	{"lin-kv", newRegisters},
 	{"echo", newEcho},
-	{"unique-ids", func(c *cluster) workload { return uniqueIDs{c} }},
+	{"unique-ids", newUniqueIDs},
 	{"broadcast", func(c *cluster) workload {
 		return &set{cluster: c, add: "broadcast", element: "message", all: "messages"}
 	}},
@@ -65,7 +65,9 @@ type echo struct {
 
 func newEcho(c *cluster) workload {
 	c.availability = 1 // Maelstrom takes a missing reply for a wrong one
-	return &echo{cluster: c}
+	e := &echo{cluster: c}
+	c.driver().CheckEarly(func(*history.History) bool { return e.wrong != nil })
+	return e
 }
 
 func (e *echo) operate(c *client) {
@@ -93,7 +95,13 @@ func verdictOf(found []checkers.Violation) (checkers.Verdict, []checkers.Violati
 }
 
 // uniqueIDs is the workload in which nodes generate IDs.
-type uniqueIDs struct{ cluster *cluster }
+type uniqueIDs struct {
+	satisfied func() (checkers.Verdict, []checkers.Violation)
+}
+
+func newUniqueIDs(c *cluster) workload {
+	return uniqueIDs{scenarios.Satisfies(c.world, properties.UniqueIDs{})}
+}
 
 func (uniqueIDs) operate(c *client) {
 	c.do("generate", history.Input{F: history.Generate}, func() (reply, history.Output) {
@@ -102,9 +110,7 @@ func (uniqueIDs) operate(c *client) {
 	})
 }
 
-func (u uniqueIDs) check() (checkers.Verdict, []checkers.Violation) {
-	return scenarios.Satisfies(u.cluster.world, properties.UniqueIDs{})()
-}
+func (u uniqueIDs) check() (checkers.Verdict, []checkers.Violation) { return u.satisfied() }
 
 // keys are those of transactions and logs. Some are in use at a time, and each is replaced after a number of writes.
 type keys struct {
