@@ -51,6 +51,7 @@ type Report struct {
 	general      bool        // as in [judge.Facts]
 	before       uint64      // those of Runs that others had made before this hunt joined them
 	began, ended time.Time
+	firstEnded   time.Time         // of its own runs; zero in a fleet
 	confirmed    *executor.Outcome // of the first failure, if that has been repeated
 	undecided    reason.Reason     // of the first run whose verdict is unknown
 	doubt        reason.Reason     // see Doubt
@@ -74,6 +75,10 @@ func newReport(h Hunt) *Report {
 
 // add adds the outcome of the next run.
 func (r *Report) add(o *executor.Outcome) {
+	if r.firstEnded.IsZero() {
+		r.firstEnded = time.Now()
+	}
+
 	// Digests are combined by XOR. With the number of the run mixed in, two equal runs don't cancel each other.
 	number := r.From + r.Runs
 	high, low := bits.Mul64(uint64(o.Hash)^0x9e3779b97f4a7c15, number^0xe7037ed1a0b428db)
@@ -180,10 +185,16 @@ func (r *Report) Wall() time.Duration {
 	return r.ended.Sub(r.began)
 }
 
-// RunsPerSecond returns the number of runs per second of real time.
+// RunsPerSecond returns the number of runs per second of real time. A slow first run is left out, since it has
+// probably built the programs.
 func (r *Report) RunsPerSecond() float64 {
-	if wall := r.Wall().Seconds(); wall > 0 {
-		return float64(r.Runs-r.before) / wall
+	runs, wall := r.Runs-r.before, r.Wall()
+	first := r.firstEnded.Sub(r.began)
+	if runs > 1 && first > time.Second {
+		runs, wall = runs-1, wall-first
 	}
-	return 0
+	if wall <= 0 {
+		return 0
+	}
+	return float64(runs) / wall.Seconds()
 }
