@@ -149,7 +149,8 @@
 //
 // The events are of one of these workloads, which also gives the default model:
 //
-//	registers     :read, :write, :cas [OLD NEW]
+//	registers     :read, :write, :cas [OLD NEW]; in a key-value store of strings also
+//	              :append and :delete
 //	locks         :acquire, :release; any values are ignored
 //	transactions  :txn [[:r KEY VALUE] [:w KEY VALUE] [:append KEY VALUE] ...], also
 //	              without :f, or with :read and :write for :r and :w; or :read or :write

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // A jepsenWorkload reads the values of Jepsen's and Maelstrom's workloads.
@@ -39,6 +40,7 @@ func newJepsenWorkload(rec *recorder, model string) *jepsenWorkload {
 
 var jepsenFunctions = newFunctionNames(map[string]Function{
 	"read": Read, "write": Write, "cas": CAS, "acquire": Acquire, "release": Release, "txn": Txn,
+	"append": Append, "delete": Delete,
 	"add": Add, "broadcast": Insert, "enqueue": Enqueue, "dequeue": Dequeue, "drain": Drain,
 	"transfer": Transfer, "generate": Generate,
 	"send": Send, "poll": Poll, "assign": Assign, "subscribe": Subscribe, "crash": Assign,
@@ -50,7 +52,7 @@ func (*jepsenWorkload) function(name *value) (Function, bool) {
 
 func (*jepsenWorkload) want() string {
 	return ":read, :write, :cas, :acquire, :release, :txn, :add, :broadcast, :enqueue, :dequeue, :drain, " +
-		":transfer, :generate, :send, :poll, :assign, :subscribe or :crash"
+		":transfer, :generate, :send, :poll, :assign, :subscribe, :crash, :append or :delete"
 }
 
 // modelIsSet reports whether the reads of the model return collections of elements.
@@ -107,7 +109,9 @@ func (w *jepsenWorkload) input(f Function, e *jepsenEvent) (in Input, err error)
 		in.Value, err = w.transaction(e.f, v, false)
 	case f == Write && e.value == absent:
 		err = errors.New("a write without a :value: want a number, a string, a keyword or nil")
-	case f == Write:
+	case f == Append && v.kind != stringValue:
+		err = fmt.Errorf(":value %s of an :append: want a string, or a :txn for lists", v.excerpt())
+	case f == Write, f == Append:
 		in.Value, err = w.register(v)
 	case f == CAS && (v.kind != sequenceValue || len(v.items) != 2):
 		err = fmt.Errorf(":value %s of a cas: want [OLD NEW]", v.excerpt())
@@ -347,6 +351,9 @@ func (w *jepsenWorkload) finish() (string, error) {
 	if w.model == "" && (w.called[Add] || w.called[Insert]) {
 		w.readsAreOfOneSet()
 	}
+	if w.called[Append] {
+		w.unquoteValues()
+	}
 	model := w.likelyModel()
 	isSet := model == "set" || model == "set-full"
 	if w.set != nil && !w.modelIsSet() && (w.model != "" || !isSet) {
@@ -365,6 +372,20 @@ func (w *jepsenWorkload) finish() (string, error) {
 	return model, nil
 }
 
+// unquoteValues removes the quotes of the strings in registers, which would otherwise stand between the appended parts.
+func (w *jepsenWorkload) unquoteValues() {
+	unquoted := func(text string) string { return strings.TrimSuffix(strings.TrimPrefix(text, `"`), `"`) }
+	for op := range w.rec.operations {
+		in := op.Input.(Input)
+		in.Value, in.Old = unquoted(in.Value), unquoted(in.Old)
+		op.Input = in
+		if out, ok := op.Output.(Output); ok {
+			out.Value = unquoted(out.Value)
+			op.Output = out
+		}
+	}
+}
+
 // likelyModel returns the model that the operations suggest, or "".
 func (w *jepsenWorkload) likelyModel() string {
 	calls := func(all ...Function) bool {
@@ -377,6 +398,8 @@ func (w *jepsenWorkload) likelyModel() string {
 		return "transactions"
 	case calls(Acquire, Release):
 		return "mutex"
+	case calls(Append, Delete):
+		return "kv"
 	case calls(Write, CAS):
 		return "cas-register"
 	case calls(Generate):

@@ -14,8 +14,8 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// writeEDN writes the operations of a run as a Jepsen history: reads, writes and compare-and-sets of registers, each
-// with its key, or transactions, which Elle checks.
+// writeEDN writes the operations of a run as a Jepsen history: reads, writes, appends, deletes and compare-and-sets,
+// each with its key, or transactions, which Elle checks.
 func writeEDN(out io.Writer, r *scenarios.Result) error {
 	type event struct {
 		order uint64
@@ -24,17 +24,17 @@ func writeEDN(out io.Writer, r *scenarios.Result) error {
 	var events []event
 	operations := r.World.History().Operations()
 	values, processes := newEDNValues(operations), jepsenProcesses(operations, len(r.World.Clients()))
-	functions := []history.Function{history.Read, history.Write, history.CAS, history.Txn}
+	functions := []history.Function{history.Read, history.Write, history.Append, history.Delete, history.CAS, history.Txn}
 	outcomes := map[history.Outcome]string{history.OK: "ok", history.Failed: "fail", history.Unknown: "info"}
 	for i := range operations {
 		op := &operations[i]
 		in, ok := op.Input.(history.Input)
 		if !ok || !slices.Contains(functions, in.F) {
-			return fmt.Errorf("%v can't be written as EDN: want only read, write, cas and txn", op.Input)
+			return fmt.Errorf("%v can't be written as EDN: want only read, write, append, delete, cas and txn", op.Input)
 		}
 		asked := "nil"
 		switch in.F {
-		case history.Write:
+		case history.Write, history.Append:
 			asked = values.quote(in.Value)
 		case history.CAS:
 			asked = "[" + values.quote(in.Old) + " " + values.quote(in.Value) + "]"
