@@ -12,6 +12,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/search/vet"
 	"seedbed.example/scenarios"
 )
@@ -34,6 +35,11 @@ type app struct {
 	paint     palette
 	code      int  // exit code for the result
 	printed   bool // a JSON object was printed
+
+	explained struct { // see neighborsOf
+		run       *scenarios.Result
+		neighbors []explain.Neighbor
+	}
 
 	// These get what must stay as it is: JSON, scripts, the output of go test, and the display of progress.
 	rawOut, rawErr io.Writer

@@ -3,7 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 	"seedbed.example/checkers/workload"
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/textfile"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/sim/history"
@@ -57,7 +57,7 @@ func newLatencyObject(l workload.Latency) latencyObject {
 }
 
 func (a *app) checkCommand() *cobra.Command {
-	var modelID, input, level string
+	var modelID, input, level, porcupine string
 	var settings historycheck.Settings
 	var total int64
 	var outputs outputs
@@ -89,6 +89,9 @@ be a directory of Jepsen's store, or - for standard input.`,
 			if err := outputs.check(args[0]); err != nil {
 				return err
 			}
+			if sameFile(args[0], porcupine) || porcupine != "" && sameNewFile(porcupine, outputs.html) {
+				return fmt.Errorf("--porcupine %s: that is the input or the page: want another file", porcupine)
+			}
 			if budget < 0 {
 				return fmt.Errorf("--budget %v: want 0 or more", budget)
 			}
@@ -117,10 +120,9 @@ be a directory of Jepsen's store, or - for standard input.`,
 				if q, err = historycheck.Ask(recording, settings); err != nil {
 					return fmt.Errorf("%s: %w", args[0], err)
 				}
-				if q.Property != nil && outputs.html != "" {
-					return fmt.Errorf("--html needs a sequential model such as kv: its page shows one order of all "+
-						"operations, and %s does not require one. Leave out --html: the report lists the operations "+
-						"of each violation, and so does --format json", q.Name)
+				if q.Property != nil && porcupine != "" {
+					return fmt.Errorf("--porcupine needs a sequential model such as kv: its page shows one order of all "+
+						"operations, and %s does not require one. Use --html", q.Name)
 				}
 				left := budget
 				if budget > 0 {
@@ -142,11 +144,15 @@ be a directory of Jepsen's store, or - for standard input.`,
 				j.Summary = strings.Replace(j.Summary, "out of time", "interrupted", 1)
 			}
 			wall := time.Since(began)
-			unwritten := writeOutput("--html", &outputs.html, func(w io.Writer) error {
-				return a.awaitPage(c.Context(), w, func(w io.Writer) error {
-					return page.WriteHistory(w, q.Prepared(recording.History), q.Model)
-				})
-			})
+			checked := &page.Check{
+				File: textfile.Name(args[0]), Property: strings.TrimSpace(j.Level + " " + q.Name),
+				Verdict: j.Verdict, Summary: j.Summary, Violations: j.Violations,
+				Model: q.Model, Notation: historycheck.Notation(recording),
+			}
+			if outputs.html != "" || porcupine != "" {
+				checked.History = q.Prepared(recording.History)
+			}
+			unwritten := a.writeCheckPages(c.Context(), checked, &outputs.html, &porcupine)
 			a.exitWith(j.Verdict)
 			if a.json() {
 				a.print(checkObject{
@@ -168,7 +174,11 @@ be a directory of Jepsen's store, or - for standard input.`,
 			}
 			a.printViolations(j.Violations)
 			a.printBlock(figures(j))
-			a.printBlock(outputs.lines())
+			files := outputs.lines()
+			if porcupine != "" {
+				files = append(files, "Orders:  "+porcupine)
+			}
+			a.printBlock(files)
 			fmt.Fprintf(a.out, "\n%s, %s, in %s\n", prose.LargeCount(recording.History.Len(), "operation"), j.Summary,
 				short(wall))
 			return unwritten
@@ -177,7 +187,8 @@ be a directory of Jepsen's store, or - for standard input.`,
 	c.Flags().StringVar(&modelID, "model", "", "check against `MODEL`; see the list command (default: the one that the file names)")
 	c.Flags().StringVar(&level, "level", isolation.StrictSerializable.String(), "the isolation `LEVEL` that transactions must have")
 	c.Flags().StringVar(&input, "input", "", "`FORMAT` of the file: json, jepsen-edn, jepsen-json, jepsen-log or porcupine-kv (default: detected)")
-	c.Flags().StringVar(&outputs.html, "html", "", "write a page to `FILE` that shows the operations on a timeline")
+	c.Flags().StringVar(&outputs.html, "html", "", "write a page to `FILE` that shows the verdict, and the operations that prove it")
+	c.Flags().StringVar(&porcupine, "porcupine", "", "write Porcupine's picture of all operations and their orders to `FILE`")
 	c.Flags().DurationVar(&budget, "budget", time.Minute, "stop with the verdict unknown after a real `DURATION`; 0 for no limit")
 	c.Flags().StringArrayVar(&settings.Initial, "initial", nil,
 		"the initial `VALUE` of all keys, or KEY=VALUE of one key or account, spelled as in the file; may be repeated")

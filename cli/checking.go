@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/report/page"
 	"seedbed.example/sim/history"
 )
 
@@ -49,20 +50,29 @@ func (a *app) awaitCheck(ctx context.Context, h *history.History, began time.Tim
 	}
 }
 
+// writeCheckPages writes the pages of a check whose paths are not "". After an error it clears the path.
+func (a *app) writeCheckPages(ctx context.Context, checked *page.Check, own, porcupine *string) error {
+	orders := func(w io.Writer) error { return page.WriteOrders(w, checked.History, checked.Model) }
+	return errors.Join(
+		writeOutput("--html", own, func(w io.Writer) error { return a.awaitPage(ctx, w, checked.Write) }),
+		writeOutput("--porcupine", porcupine, func(w io.Writer) error { return a.awaitPage(ctx, w, orders) }),
+	)
+}
+
 // awaitPage calls a function that draws a page, and shows that it goes on. Porcupine's search for the order on the
 // page can't be stopped, so it is abandoned when ctx ends, and nothing is written.
 func (a *app) awaitPage(ctx context.Context, out io.Writer, draw func(io.Writer) error) error {
 	done := make(chan error, 1)
 	hide := a.newDisplay().Follow(func() progress.Status { return progress.Textf("drawing the page") })
 	defer hide()
-	var page bytes.Buffer
+	var drawn bytes.Buffer
 	if ctx.Err() == nil {
-		go func() { done <- draw(&page) }()
+		go func() { done <- draw(&drawn) }()
 	}
 	select {
 	case err := <-done:
 		if err == nil {
-			_, err = page.WriteTo(out)
+			_, err = drawn.WriteTo(out)
 		}
 		return err
 	case <-ctx.Done():

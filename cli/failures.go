@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"seedbed.example/internal/base/progress"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
@@ -31,27 +33,22 @@ type groupObject struct {
 type ungroupedCount struct {
 	Checker string `json:"checker"`
 	Kind    string `json:"kind,omitempty"`
+	Symptom string `json:"symptom,omitempty"` // as in a group
 	Count   int    `json:"count"`
+	First   uint64 `json:"first"`           // seed of the first of them
+	Repro   string `json:"repro,omitempty"` // its file as it was found, if no group has this symptom
+
+	alone bool // no group has this symptom
 }
 
-// groupFailures groups the failures of a hunt and writes a repro file for the
-// smallest in each group. If only a file could not be written, it also returns the
-// groups.
-func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt explore.Hunt, dir string) (*failureGroups, error) {
-	if len(report.Failures) < 2 || report.Stuck || report.Strategy == "replay" {
+// groupFailures groups the failures of a hunt and writes a repro file for the smallest in each group. Without shrinking,
+// each symptom gets the file of its first failure. If only a file could not be written, it also returns the groups.
+func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt explore.Hunt, shrink bool, dir string,
+) (*failureGroups, error) {
+	if len(report.Failures) < 2 || report.Strategy == "replay" {
 		return nil, nil
 	}
-	display := a.newDisplay()
-	defer display.Clear()
-	grouping := shrinker.Grouping{
-		Shrink: hunt.Shrink(),
-		Progress: func(done, all int) {
-			display.Update(func() progress.Status {
-				return progress.Textf("grouping failures: %d of %d shrunk", done, all)
-			})
-		},
-	}
-	groups, unsorted, err := grouping.Groups(ctx, report.Failures)
+	groups, others, err := a.shrinkToGroups(ctx, report, hunt, shrink)
 	if err != nil {
 		return nil, err
 	}
@@ -70,10 +67,37 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 	if stuck != nil {
 		fmt.Fprintf(a.err, "seedbed: not all failures were grouped: %v\n", stuck)
 	}
-	for _, u := range unsorted {
-		result.Ungrouped = append(result.Ungrouped, ungroupedCount{u.Checker, u.Kind, u.Count})
+	for _, u := range others {
+		count := ungroupedCount{Checker: u.Checker, Kind: u.Kind, Symptom: u.Detail, Count: u.Count, First: u.First.Seed}
+		count.alone = !slices.ContainsFunc(groups, func(g *shrinker.Group) bool { return g.Has(u.Symptom) })
+		if count.alone && !u.First.Stuck {
+			asFound := triage.Triage{Shrink: hunt.Shrink(), Unshrunk: true, Path: triage.In(dir)}
+			if c, err := asFound.Run(ctx, triage.Failure{Config: u.First.Config()}); err == nil { // otherwise it has its seed
+				count.Repro = c.Path
+				unwritten = append(unwritten, c.SaveErr)
+			}
+		}
+		result.Ungrouped = append(result.Ungrouped, count)
 	}
 	return result, errors.Join(unwritten...)
+}
+
+func (a *app) shrinkToGroups(ctx context.Context, report *explore.Report, hunt explore.Hunt, shrink bool,
+) ([]*shrinker.Group, []shrinker.Ungrouped, error) {
+	if !shrink || report.Stuck {
+		return nil, shrinker.BySymptom(report.Failures), nil
+	}
+	display := a.newDisplay()
+	defer display.Clear()
+	grouping := shrinker.Grouping{
+		Shrink: hunt.Shrink(),
+		Progress: func(done, all int) {
+			display.Update(func() progress.Status {
+				return progress.Textf("grouping failures: %d of %d shrunk", done, all)
+			})
+		},
+	}
+	return grouping.Groups(ctx, report.Failures)
 }
 
 // printGroups prints the groups by violation.
@@ -98,15 +122,26 @@ func (a *app) printGroups(g *failureGroups) {
 			if group.OutOfTime {
 				fmt.Fprintln(a.out, "    The time for shrinking it ran out before it was done.")
 			}
-			if group.Repro != "" {
-				fmt.Fprintf(a.out, "    %s replay %s\n", self(), quote(group.Repro))
-			}
+			a.printSymptom(group.Symptom, group.Repro)
 		}
 	}
 	for _, u := range g.Ungrouped {
-		if violated := property(u.Checker, u.Kind); !printed[violated] {
-			fmt.Fprintf(a.out, "%s: %s, not shrunk\n", a.paint.bad.Sprint(violated), runs(uint64(u.Count)))
+		if !u.alone {
+			continue
 		}
+		violated := property(u.Checker, u.Kind)
+		fmt.Fprintf(a.out, "%s: %s, not shrunk, first seed %d\n", a.paint.bad.Sprint(violated), runs(uint64(u.Count)), u.First)
+		a.printSymptom(u.Symptom, u.Repro)
+	}
+}
+
+// printSymptom prints what some failures have in common, and the command that replays one. Either may be "".
+func (a *app) printSymptom(symptom, repro string) {
+	if symptom != "" {
+		fmt.Fprintf(a.out, "    %s\n", prose.Shorten(symptom))
+	}
+	if repro != "" {
+		fmt.Fprintf(a.out, "    %s replay %s\n", self(), quote(repro))
 	}
 }
 

@@ -105,8 +105,8 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 				found, unwritten = a.saveFirst(c.Context(), report, hunt, shrink, repros)
 			}
 			err = errors.Join(err, unwritten)
-			if found != nil && hunt.KeepGoing && shrink && fleet == "" {
-				found.groups, unwritten = a.groupFailures(c.Context(), report, hunt, repros)
+			if found != nil && hunt.KeepGoing && fleet == "" {
+				found.groups, unwritten = a.groupFailures(c.Context(), report, hunt, shrink, repros)
 				err = errors.Join(err, unwritten)
 			}
 			a.exitWith(report.Verdict())

@@ -20,6 +20,7 @@ type outputs struct {
 	trace   string // file
 	html    string // file
 	report  string // file
+	disks   string // directory
 	explain bool
 }
 
@@ -27,6 +28,7 @@ func (o *outputs) flags(c *cobra.Command) {
 	c.Flags().StringVar(&o.trace, "trace", "", "write every event to `FILE`: "+explain.TraceFormats)
 	c.Flags().StringVar(&o.html, "html", "", "write a page to `FILE` that shows which messages and faults led to the result")
 	c.Flags().StringVar(&o.report, "postmortem", "", "write a post-mortem of the failure to `FILE`, in Markdown")
+	c.Flags().StringVar(&o.disks, "disks", "", "write the files of each server, and a dump of each database, to a new `DIRECTORY`")
 	c.Flags().BoolVar(&o.explain, "explain", false, "explain step by step how the violation happened")
 }
 
@@ -61,7 +63,23 @@ func (a *app) writeOutputs(o *outputs, r *scenarios.Result) error {
 		writeOutput("--trace", &o.trace, func(w io.Writer) error { return explain.WriteTrace(w, o.trace, r) }),
 		writeOutput("--html", &o.html, func(w io.Writer) error { return a.writePage(w, r) }),
 		writeOutput("--postmortem", &o.report, func(w io.Writer) error { return a.writePostMortem(w, r) }),
+		a.writeDisks(o, r),
 	)
+}
+
+func (a *app) writeDisks(o *outputs, r *scenarios.Result) error {
+	if o.disks == "" {
+		return nil
+	}
+	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
+	if err == nil {
+		err = triage.WriteDisks(a.ctx, scenario, r, o.disks)
+	}
+	if err != nil {
+		o.disks = ""
+		return fmt.Errorf("--disks: %w", err)
+	}
+	return nil
 }
 
 func (a *app) writePage(w io.Writer, r *scenarios.Result) error {
@@ -69,7 +87,7 @@ func (a *app) writePage(w io.Writer, r *scenarios.Result) error {
 	if err != nil {
 		return err
 	}
-	return page.Write(a.ctx, w, scenario, r, maelstrom.Sections(r)...)
+	return page.Page{Scenario: scenario, Run: r, Neighbors: a.neighborsOf(r), Sections: maelstrom.Sections(r)}.Write(a.ctx, w)
 }
 
 func (a *app) writePostMortem(w io.Writer, r *scenarios.Result) error {
@@ -104,6 +122,9 @@ func (o *outputs) lines() []string {
 	}
 	if o.report != "" {
 		lines = append(lines, "Report:  "+o.report)
+	}
+	if o.disks != "" {
+		lines = append(lines, "Disks:   "+o.disks)
 	}
 	return lines
 }

@@ -58,7 +58,7 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.`,
 			unwritten := a.writeOutputs(&outputs, replay.Result)
 			a.exitWith(replay.Result.Verdict)
 			if a.json() {
-				object := newRunObject(replay.Result, wall, outputs)
+				object := a.newRunObject(replay.Result, wall, outputs)
 				object.Error = errorText(unwritten)
 				object.Replay = &replayObject{
 					repro.Violation, replay.SameViolation, replay.SameTrace,

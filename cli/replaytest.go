@@ -84,7 +84,7 @@ func (a *app) replayTest(saved savedFailure, outputs outputs) error {
 		}
 	}
 
-	verdict, output, err := a.runTest(file, outputs.trace)
+	verdict, output, err := a.runTest(file, outputs)
 	if err != nil {
 		return err
 	}
@@ -100,20 +100,23 @@ func (a *app) replayTest(saved savedFailure, outputs outputs) error {
 		a.print(testObject{Test: file.Test, Dir: file.Dir, Verdict: verdict, Output: output, Error: errorText(unwritten)})
 		return unwritten
 	}
-	outputs.trace = "" // the test writes it only for a failure
+	outputs.trace, outputs.disks = "", "" // the test writes them only for a failure, and says where the disks are
 	a.printBlock(outputs.lines())
 	return unwritten
 }
 
-// runTest returns the verdict of a file and the output of go test. Trace is the file for that, or "".
-func (a *app) runTest(file testrun.File, trace string) (checkers.Verdict, string, error) {
+// runTest returns the verdict of a file and the output of go test. The test itself writes the trace and the disks.
+func (a *app) runTest(file testrun.File, o outputs) (checkers.Verdict, string, error) {
 	test := file.Command(a.ctx)
-	if trace != "" {
-		absolute, err := filepath.Abs(trace)
+	for variable, path := range map[string]string{"SEEDBED_TRACE": o.trace, "SEEDBED_DISKS": o.disks} {
+		if path == "" {
+			continue
+		}
+		absolute, err := filepath.Abs(path)
 		if err != nil {
 			return checkers.Unknown, "", err
 		}
-		test.Env = append(test.Environ(), "SEEDBED_TRACE="+absolute)
+		test.Env = append(test.Environ(), variable+"="+absolute)
 	}
 	var output bytes.Buffer
 	test.Stdout, test.Stderr = &output, &output

@@ -49,7 +49,7 @@ type replayObject struct {
 	Renewal         string              `json:"renewal,omitempty"` // how a run was found that fails again
 }
 
-func newRunObject(r *scenarios.Result, wall time.Duration, o outputs) runObject {
+func (a *app) newRunObject(r *scenarios.Result, wall time.Duration, o outputs) runObject {
 	object := runObject{
 		Scenario: r.Scenario, Seed: r.Config.Seed, Mistake: r.Config.Mistake, Parameters: r.Values,
 		Verdict: r.Verdict, Reason: r.Reason, Violations: emptyNotNull(r.Violations), TraceHash: r.Hash,
@@ -57,7 +57,7 @@ func newRunObject(r *scenarios.Result, wall time.Duration, o outputs) runObject 
 		SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: wall.Seconds(), Plan: emptyNotNull(r.Plan),
 	}
 	if o.explain {
-		object.Explanation = explain.Run(r)
+		object.Explanation = explain.Run(r, a.neighborsOf(r)...)
 	}
 	return object
 }
@@ -86,6 +86,19 @@ func (a *app) recorded(r *scenarios.Result) *scenarios.Result {
 		return r
 	}
 	return again
+}
+
+// neighborsOf returns the neighbors of a recorded failure. Its explanation and its page share them.
+func (a *app) neighborsOf(r *scenarios.Result) []explain.Neighbor {
+	if a.explained.run == r {
+		return a.explained.neighbors
+	}
+	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
+	if err != nil {
+		return nil
+	}
+	a.explained.run, a.explained.neighbors = r, triage.Neighbors(a.ctx, scenario, r)
+	return a.explained.neighbors
 }
 
 // title names what ran: "raft with mistake raft.leaseClock".
@@ -144,7 +157,7 @@ func (a *app) printExplanation(r *scenarios.Result) {
 		a.printStory(r)
 		return
 	}
-	fmt.Fprintf(a.out, "\n%s", prose.Shorten(explain.Run(r).String()))
+	fmt.Fprintf(a.out, "\n%s", prose.Shorten(explain.Run(r, a.neighborsOf(r)...).String()))
 	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
 	if err != nil {
 		return

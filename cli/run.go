@@ -45,7 +45,7 @@ trace hash on every machine.`,
 			unwritten := a.writeOutputs(&outputs, result)
 			a.exitWith(result.Verdict)
 			if a.json() {
-				object := newRunObject(result, wall, outputs)
+				object := a.newRunObject(result, wall, outputs)
 				object.Error = errorText(unwritten)
 				a.print(object)
 				return unwritten

@@ -107,7 +107,7 @@ testdata/seedbed unless you pass --repros.`,
 			result, path, unwritten := smallest.Result, smallest.Path, smallest.SaveErr
 			a.exitWith(result.Verdict)
 			if a.json() {
-				object := newRunObject(result, 0, outputs{})
+				object := a.newRunObject(result, 0, outputs{})
 				object.Shrunk, object.Repro, object.Error = shrunk, path, errorText(unwritten)
 				a.print(object)
 				return unwritten

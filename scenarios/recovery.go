@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -90,6 +91,7 @@ func waiting(w *sim.World) string {
 	clients := make(map[string][]string)
 	for _, id := range w.Clients() {
 		if in := w.Waiting(id); in != "" {
+			in += waitsAt(w, id)
 			if clients[in] == nil {
 				calls = append(calls, in)
 			}
@@ -110,6 +112,15 @@ func waiting(w *sim.World) string {
 	return strings.Join(lines, "\n")
 }
 
+// waitsAt returns the words that say in which line of the test a process waits, or "".
+func waitsAt(w *sim.World, id sim.NodeID) string {
+	lines := friend.Of(w).WaitsAt(int(id))
+	if lines == "" {
+		return ""
+	}
+	return ", at " + lines
+}
+
 // status describes a server: by its own method Status, if it has one.
 func status(w *sim.World, id sim.NodeID) string {
 	if !w.Up(id) {
@@ -128,7 +139,7 @@ func status(w *sim.World, id sim.NodeID) string {
 		return program.Ended()
 	}
 	if in := w.Waiting(id); in != "" {
-		return "waits in " + in
+		return "waits in " + in + waitsAt(w, id)
 	}
 	return "up"
 }

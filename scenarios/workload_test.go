@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"regexp"
 	"errors"
 	"fmt"
 	"math"
@@ -218,9 +219,10 @@ func TestLivenessViolationListsWaitingClients(t *testing.T) {
 	if err != nil || result.Verdict != checkers.Violated {
 		t.Fatal(err, result)
 	}
-	const want = "client 1, client 2 wait in Call to silent\nsilent: waits in Sleep\ngone: down\n" +
+	const want = "client 1, client 2 wait in Call to silent\nsilent: waits in Sleep, at workload_test.go:N\ngone: down\n" +
 		`The first error of a client was in read: "timed out"`
-	if got := result.Violations[0].Message; !strings.HasSuffix(got, "\n"+want) {
+	got := regexp.MustCompile(`\.go:\d+`).ReplaceAllString(result.Violations[0].Message, ".go:N")
+	if !strings.HasSuffix(got, "\n"+want) {
 		t.Errorf("the report is\n%s\nwant it to end with\n%s", got, want)
 	}
 }

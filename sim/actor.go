@@ -65,6 +65,7 @@ type actor struct {
 
 	clock   clock.Clock
 	disk    *storage.Simulated
+	remains *remains                  // see keptRemains
 	outcome uint64                    // see [friendWorld.RedrawCrashes]
 	cached  bool                      // it was killed and is no machine, so only its page cache is left
 	streams map[string]*choice.Stream // of Rand, by purpose

@@ -155,6 +155,9 @@ func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 		w.cause = crash
 		a.disk.Crash()
 		w.cause = cause
+		if kind == CrashEvent {
+			a.keepCrashedDisk(at)
+		}
 	}
 	if p := a.process; p != nil {
 		a.process = nil

@@ -36,7 +36,8 @@ type Process struct {
 	published State
 	finished  bool
 
-	stepNumber int // see Step
+	stepNumber int        // see Step
+	asked      *[]uintptr // not nil while it is resumed only to tell its stack
 }
 
 // A delivery is a message in the mailbox of a process.
@@ -102,8 +103,14 @@ func (p *Process) park(waiting string, target NodeID) {
 		panic(fmt.Sprintf("sim: a function passed to Process.Run called %s: use package time and the network there", waiting))
 	}
 	p.waiting, p.target, p.woken = waiting, target, false
-	if !p.yield(struct{}{}) {
-		p.leave(killed)
+	for {
+		if !p.yield(struct{}{}) {
+			p.leave(killed)
+		}
+		if p.asked == nil {
+			break
+		}
+		*p.asked = callers(0)
 	}
 	p.waiting, p.target = "", 0
 }

@@ -404,6 +404,7 @@ func (w *World) Close() {
 	}
 	w.queue, w.agenda = queue{}, queue{}
 	w.endMachines()
+	w.keepRemains()
 	w.closeDatabases()
 	if w.releaseChildren != nil {
 		w.releaseChildren()

@@ -22,8 +22,8 @@
 //
 // # Failures
 //
-// A failing seed becomes a subtest. It prints, in less than 40 lines, the violation,
-// the faults, how it happened and the command that runs it again. The run is saved
+// A failing seed becomes a subtest. It prints the violation, the faults, how it
+// happened in less than 40 lines, and the command that runs it again. The run is saved
 // beside the test:
 //
 //	testdata/seedbed/TestRegister/linearizability-42-3e08946b.repro.json
@@ -59,10 +59,13 @@
 //	                         set parameters of each run: clients, operations, keys, span, bound, and
 //	                         faults, which is a profile or a file with a plan
 //	SEEDBED_IGNORE=REGEXP    go on after known failures: those whose lines "CHECKER: MESSAGE" match
+//	SEEDBED_KEEP_GOING=1     go on after any failure, group the failures by their cause, and report one of each group
+//	SEEDBED_SUMMARY=FILE     append the result of each test in Markdown, such as to $GITHUB_STEP_SUMMARY
 //	SEEDBED_FLEET=ADDRESS    share the seeds with other machines: see docs/fleet.md
 //	SEEDBED_STRATEGY=pct     choose the runs by this strategy: sweep, pct, guided, exhaustive, any, random, swarm or none
 //	SEEDBED_TRACE=FILE       write the trace of the reported failure, in the format that the end of the name asks for:
 //	                         .jsonl, .csv, .otlp.json, .perfetto.json, .shiviz, .edn or .prom, otherwise text
+//	SEEDBED_DISKS=DIR        write the files and the database of each server of the reported failure to a new directory
 //	SEEDBED_POSTGRES=DIR     use the programs of PostgreSQL in this directory, for package postgres
 //	SEEDBED_DEBUG=api1       open Delve on the last start of this Program in the first failure, or in the run of
 //	                         SEEDBED_SEED; api1:2 is its second start

@@ -38,34 +38,19 @@ func longFailure() *triage.Case {
 }
 
 func TestReportHasLessThanFiftyLines(t *testing.T) {
-	text := report(longFailure(), "seed 7 failed", "command", "page")
+	c := longFailure()
+	text := report(c, recorded{Result: c.Result}, "seed 7 failed", "command", "page")
 	if n := strings.Count(text, "\n") + 1; n >= 50 || n < 20 {
 		t.Errorf("%d lines:\n%s", n, text)
 	}
 	for _, want := range []string{
 		"seed 7 failed\n    panic: node 1 panicked\n", "(188 more lines)", "(the first of 2 violations)", "from 6s on: pause node 1", "(93 more lines)",
-		`client 3: write "x"  [1m38s, 1m39s]`, `client 3: write "x" -> ?  [1m39s, ?]`,
 		"Shrunk from 100 faults and 100 operations to 7 and 12, in 321 runs.",
 		"Run again: command", "Page:      page", "Saved:     simtest/file",
 	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("missing: %s\n%s", want, text)
 		}
-	}
-}
-
-// Client 1 holds a lock that the others ask for again and again.
-func TestLastOperationsIncludeThatOfEachClient(t *testing.T) {
-	h := sim.NewWorld(sim.Options{}).History()
-	for i, client := range []int{2, 1, 2, 3, 2, 3, 2, 3, 2, 3} {
-		h.Invoke(client, time.Duration(i), i)
-	}
-	var got []any
-	for _, op := range lastOperations(h.Operations()) {
-		got = append(got, op.Input)
-	}
-	if diff := cmp.Diff([]any{1, 6, 7, 8, 9}, got); diff != "" {
-		t.Error(diff)
 	}
 }
 

@@ -50,7 +50,11 @@ func Fuzz(f *testing.F, world World) {
 	for _, input := range seedCorpus() {
 		f.Add(input.plan, input.choices)
 	}
+	before := fuzzFiles(p.test)
 	f.Fuzz(p.fuzz)
+	if fuzzing() && f.Failed() && !isFuzzWorker() {
+		p.reportFuzzed(f, before)
+	}
 }
 
 // probe runs ordinary seeds until they have shown that the world tests something, and otherwise fails the test. The
@@ -158,9 +162,9 @@ func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	case result.Verdict == checkers.Unknown:
 		t.Errorf("this input is unknown: %s", readable(result.Reason))
 	case result.Verdict == checkers.Holds:
-		p.writeRequested(t, result)
+		p.writeRequested(t, recorded{Result: result})
 	case fuzzing(): // the go command minimizes the input and saves it
-		t.Fatal(described(result))
+		t.Fatal(headline(result.Violations[0]))
 	default:
 		p.fail(t, triage.Failure{Config: source.config(result)}, "this input failed", testCommand(t.Name()))
 	}

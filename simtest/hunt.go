@@ -24,11 +24,12 @@ import (
 // such a bug.
 const guarded = 20
 
-// hunt runs seeds until one fails.
+// hunt runs seeds until one fails, or all of them if the test keeps going.
 func (p *property) hunt(t *testing.T, seeds Seeds) {
 	t.Helper()
 	h := p.newHunt()
 	h.Seeds, h.Guarded = p.numberOfSeeds(t, seeds), guarded
+	h.KeepGoing = p.settings.keepGoing
 	if testing.Verbose() {
 		h.Progress = logProgress(t, progress.LogInterval)
 	}
@@ -50,8 +51,8 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	p.sabotage(t, h)
 }
 
-// shared makes the runs of a hunt together with the processes on other machines that run the same test. The report has
-// the first failure only.
+// shared makes the runs of a hunt together with the processes on other machines that run the same test. Unless the test
+// keeps going, the report has the first failure only.
 func (p *property) shared(t *testing.T, ctx context.Context, h explore.Hunt) (*explore.Report, error) {
 	fleet, err := explore.ConnectFleet(ctx, p.settings.fleet)
 	if err != nil {
@@ -65,7 +66,7 @@ func (p *property) shared(t *testing.T, ctx context.Context, h explore.Hunt) (*e
 		Scenarios: []*scenarios.Scenario{p.scenario}, Log: t.Logf,
 		Process: func(ctx context.Context, _ string) *exec.Cmd { return h.Process(ctx) },
 	})
-	if err == nil && len(report.Failures) > 1 {
+	if err == nil && len(report.Failures) > 1 && !p.settings.keepGoing {
 		t.Logf("%d seeds fail; this is the first", len(report.Failures))
 		report.Failures = report.Failures[:1]
 	}

@@ -8,15 +8,13 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/report/page"
-	"seedbed.example/scenarios"
 )
 
 // page writes the page of a recorded run to the directory for the artifacts of the test, and
 // returns its path. Without the flag -artifacts it returns that this flag is missing. The page
 // has the name of the test and that of the repro file, because the names of such directories
 // are random.
-func (p *property) page(t testing.TB, r *scenarios.Result, repro string) string {
+func (p *property) page(t testing.TB, r recorded, repro string) string {
 	t.Helper()
 	if requested(t).Page != "" {
 		return "see below"
@@ -26,7 +24,7 @@ func (p *property) page(t testing.TB, r *scenarios.Result, repro string) string 
 	}
 	name := filepath.Base(savedDir(p.test)) + "-" + strings.TrimSuffix(filepath.Base(repro), ".repro.json") + ".html"
 	path := filepath.Join(t.ArtifactDir(), name)
-	if err := atomicfile.Write(path, func(w io.Writer) error { return page.Write(t.Context(), w, p.scenario, r) }); err != nil {
+	if err := atomicfile.Write(path, func(w io.Writer) error { return p.writePage(t.Context(), w, r) }); err != nil {
 		return err.Error()
 	}
 	return path

@@ -7,17 +7,14 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
-// maxEntries is the maximum number of entries of a drawn plan.
-const maxEntries = 20
-
 // Plan draws a plan of faults of these kinds, or of all kinds, for servers of this shape.
-// It shrinks towards fewer entries, and towards faults that affect fewer servers, begin
-// earlier and end sooner. [faults.Inject] injects it.
+// The plans are those of the profile "mix", which [Run] has by default. They shrink towards
+// fewer entries, and towards faults that affect fewer servers, begin earlier and end sooner.
+// [faults.Inject] injects one.
 func Plan(rt *rapid.T, shape faults.Shape, kinds ...string) faults.Plan {
 	chaos, _ := faults.FindProfile("chaos")
 	possible := chaos.Kinds(shape)
@@ -30,21 +27,80 @@ func Plan(rt *rapid.T, shape faults.Shape, kinds ...string) faults.Plan {
 		kinds = possible
 	}
 	return rapid.Custom(func(rt *rapid.T) printedPlan {
-		badDisk := sim.NodeID(rapid.IntRange(1, max(1, shape.Nodes)).Draw(rt, "bad disk"))
-		entry := rapid.Custom(func(rt *rapid.T) faults.Entry {
-			return chaos.DrawEntry(rapid.SampledFrom(kinds).Draw(rt, "kind"), entrySource{rt}, shape, badDisk)
-		})
-		plan := faults.Plan(rapid.SliceOfN(entry, 0, maxEntries).Draw(rt, "entries"))
+		// Most bugs need a series of faults that fit together, which independent entries hardly ever are. So one seed
+		// gives the whole plan, and rapid only decides what is left of each entry.
+		plan := faults.Plan{}
+		for _, entry := range partOf(rt, mixedPlan(planSeed(rt), shape, kinds)) {
+			if left, ok := leftOf(rt, entry); ok {
+				plan = append(plan, left)
+			}
+		}
 		plan.Sort()
 		return printedPlan{plan.Limit(shape)}
 	}).Draw(rt, "plan").Plan
 }
 
-// An entrySource answers the choices that make one entry. Each is made once.
-type entrySource struct{ rt *rapid.T }
+// planSeed draws a seed bit by bit. Rapid prefers small numbers, which would give the same plans again and again, and it
+// takes thousands of runs to shrink a large one.
+func planSeed(rt *rapid.T) (seed choice.Seed) {
+	const levels = 1 << maxBits
+	for range 4 {
+		seed = seed*levels + choice.Seed(uniform(rt, levels))
+	}
+	return seed
+}
 
-// Choose implements [choice.Source].
-func (s entrySource) Choose(_ *choice.Topic, _, n uint64) uint64 { return uniform(s.rt, n) }
+// mixedPlan returns the first plan with faults that the profile "mix" draws from a seed on, or none if that takes long.
+func mixedPlan(seed choice.Seed, shape faults.Shape, kinds []string) faults.Plan {
+	const tries = 20
+	mix, _ := faults.FindProfile("mix")
+	unwanted := func(e faults.Entry) bool { return !slices.Contains(kinds, faults.KindOf(e.Fault)) }
+	for i := range choice.Seed(tries) {
+		plan := slices.DeleteFunc(mix.Draw(seed+i, shape), unwanted)
+		if len(plan) > 0 {
+			return plan
+		}
+	}
+	return nil
+}
+
+// partOf draws a part of a plan, which is usually the whole. Without it, rapid would have to shrink a hundred entries one
+// by one.
+func partOf(rt *rapid.T, plan faults.Plan) faults.Plan {
+	atMost := func(n int) int { // the larger of two numbers is rarely small
+		return int(min(max(rapid.Uint64().Draw(rt, ""), rapid.Uint64().Draw(rt, "")), uint64(n)))
+	}
+	end := atMost(len(plan))
+	return plan[end-atMost(end) : end]
+}
+
+// leftOf draws whether an entry stays, and how simple it is. In nine of ten draws it stays as it is. Shrinking tries
+// the lowest numbers first.
+func leftOf(rt *rapid.T, entry faults.Entry) (_ faults.Entry, stays bool) {
+	switch rapid.Uint64().Draw(rt, "") {
+	case 0:
+		return entry, false
+	case 1:
+		return simplest(entry, func(faults.Entry) bool { return true }), true
+	case 2:
+		return simplest(entry, func(e faults.Entry) bool { return e.At == entry.At }), true
+	case 3:
+		return simplest(entry, func(e faults.Entry) bool { return e.At == entry.At && e.For == entry.For }), true
+	}
+	return entry, true
+}
+
+// simplest replaces an entry by a simpler one as long as there is one that is allowed.
+func simplest(entry faults.Entry, allowed func(faults.Entry) bool) faults.Entry {
+	for {
+		simpler := entry.Simpler()
+		i := slices.IndexFunc(simpler, allowed)
+		if i < 0 {
+			return entry
+		}
+		entry = simpler[i]
+	}
+}
 
 // A printedPlan is a plan that rapid logs in the format of [faults.Plan.String].
 type printedPlan struct{ faults.Plan }

@@ -46,7 +46,7 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	if t.Failed() {
 		t.Fatal("the property is not checked, since rapid needs a test that has not failed yet")
 	}
-	search := &rapidSearch{t: t, check: property, property: newProperty(t.Name(), nil)}
+	search := &rapidSearch{t: t, check: property, property: newProperty(t.Name(), nil), saved: rapidFiles(t.Name())}
 	err := executor.Executor{}.Supervise(search.run)
 	if err != nil {
 		t.Fatal(search.describeStuck(err))
@@ -68,6 +68,7 @@ type rapidSearch struct {
 	t        *testing.T
 	check    func(*rapid.T, *sim.World)
 	property *property // names the runs; its scenario can't make them
+	saved    []string  // the files of earlier failures
 
 	tally    judge.Tally
 	hasNodes bool
@@ -102,7 +103,7 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 		s.smallest = r
 	}
 	if r.Verdict == checkers.Violated {
-		s.firstFailure.CompareAndSwap(nil, new(headline(r)))
+		s.firstFailure.CompareAndSwap(nil, new(headline(r.Violations[0])))
 	}
 
 	// Rapid shrinks a failure only to others with the same stack, so each kind has its own line here. A violation
@@ -113,7 +114,7 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 	case r.Verdict == checkers.Unknown:
 		rt.Fatalf("unknown: %s%s", excerpt(r.Reason), source.describe())
 	case r.Verdict == checkers.Violated:
-		rt.Fatalf("%s%s", headline(r), source.describe())
+		rt.Fatalf("%s%s", headline(r.Violations[0]), source.describe())
 	case thrown == nil:
 		s.tally.Add(new(judge.TallyOf(r)))
 		s.hasNodes = s.hasNodes || len(w.Servers())+len(w.Clients()) > 0
@@ -136,11 +137,10 @@ func complaintOf(rt *rapid.T, thrown any) string {
 	return cmp.Or(fmt.Sprint(thrown), "it has panicked")
 }
 
-// headline returns the first line of a run's violation.
-func headline(r *scenarios.Result) string {
-	first := r.Violations[0]
-	line, _, _ := strings.Cut(first.Message, "\n")
-	return readable(first.Checker + ": " + line)
+// headline returns the first line of a violation.
+func headline(v checkers.Violation) string {
+	line, _, _ := strings.Cut(v.Message, "\n")
+	return readable(v.Checker + ": " + line)
 }
 
 // describeStuck describes a search in which the executor has given up a run.
@@ -172,8 +172,10 @@ func (s *rapidSearch) reportFailure() {
 		if err := s.property.writeTrace(r); err != nil {
 			t.Error(err)
 		}
-		page := s.property.page(t, r, r.Hash.String())
-		t.Error(report(&triage.Case{Result: r}, "the smallest run that rapid has found", testCommand(t.Name()), page))
+		run := recorded{Result: r}
+		page := s.property.page(t, run, r.Hash.String()) + s.property.writeDisks(t, r)
+		command := rapidCommand(t.Name(), s.saved)
+		t.Error(report(&triage.Case{Result: r}, run, "the smallest run that rapid has found", command, page))
 	}
 }
 

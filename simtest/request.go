@@ -9,9 +9,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/atomicfile"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/search/testverdict"
-	"seedbed.example/scenarios"
 )
 
 // requested returns what the commands replay, view and shrink want of a test that they have started.
@@ -31,7 +29,7 @@ var shown struct {
 }
 
 // writeRequested writes the files that the command wants of a recorded run.
-func (p *property) writeRequested(t testing.TB, r *scenarios.Result) {
+func (p *property) writeRequested(t testing.TB, r recorded) {
 	t.Helper()
 	request := requested(t)
 	if request.Page == "" && request.PostMortem == "" {
@@ -56,6 +54,6 @@ func (p *property) writeRequested(t testing.TB, r *scenarios.Result) {
 			t.Log(err) // the command fails for a missing file, and the verdict stays what it is
 		}
 	}
-	write(request.Page, func(w io.Writer) error { return page.Write(t.Context(), w, p.scenario, r) })
-	write(request.PostMortem, func(w io.Writer) error { return triage.WritePostMortem(t.Context(), w, p.scenario, r) })
+	write(request.Page, func(w io.Writer) error { return p.writePage(t.Context(), w, r) })
+	write(request.PostMortem, func(w io.Writer) error { return triage.WritePostMortem(t.Context(), w, p.scenario, r.Result) })
 }

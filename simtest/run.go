@@ -13,6 +13,7 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -61,7 +62,11 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	}
 	settings.config.Mixed = true
 	p.settings, p.served, p.wantsFaults = settings, nextRun(t), o.wantFaults()
-	switch served := executor.Served(); {
+	served := executor.Served()
+	if served == "" {
+		defer p.writeSummary(t)
+	}
+	switch {
 	case served == p.served: // for the hunt of another process
 		if err := executor.Serve(t.Context(), p.scenario); err != nil {
 			t.Fatal(err)
@@ -86,10 +91,11 @@ type property struct {
 	test        string // full name of the test
 	scenario    *scenarios.Scenario
 	settings    settings
-	served      string      // see nextRun
-	wantsFaults bool        // its options do
-	debugged    bool        // a debugger has been opened
-	noClients   atomic.Bool // the setup had no workload
+	served      string          // see nextRun
+	wantsFaults bool            // its options do
+	debugged    bool            // a debugger has been opened
+	summary     explain.Summary // of its results so far
+	noClients   atomic.Bool     // the setup had no workload
 }
 
 func newProperty(test string, world World) *property {
@@ -141,7 +147,7 @@ func (p *property) runOne(t *testing.T) {
 	config.Record = false
 	switch {
 	case known:
-		t.Logf("seed %d fails, as %s says\n    %s", seed, ignoreOption, explained(result))
+		t.Logf("seed %d fails, as %s says\n    %s", seed, ignoreOption, explained(recorded{Result: result}))
 	case result.Verdict == checkers.Violated:
 		config.Guard = result.Violations[0].Guarded()
 		t.Run(seedTest(seed), func(t *testing.T) {

@@ -42,8 +42,8 @@ func saved(t testing.TB) []string {
 }
 
 // runSaved runs the saved failures, each as a subtest, and reports whether to run new
-// seeds: not while one of the saved ones fails, which seeds would find again, and not if
-// -run selects only saved ones.
+// seeds: not while one of the saved ones fails, which seeds would find again, unless the
+// test keeps going, and not if -run selects only saved ones.
 func (p *property) runSaved(t *testing.T) (hunt bool) {
 	t.Helper()
 	files := saved(t)
@@ -60,9 +60,10 @@ func (p *property) runSaved(t *testing.T) (hunt bool) {
 				t.Skip("it does not apply to this world")
 			}
 		})
-		hunt = hunt && !fails && !only
+		hunt = hunt && !only
 	}
-	if fails {
+	if fails && !p.settings.keepGoing {
+		hunt = false
 		t.Log("No new seeds were run: first fix the saved failures, or remove their files.")
 	}
 	return hunt
@@ -98,7 +99,11 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return false, staleMessage(file, "unknown: it does not fit the world: "+withKnownNames(err).Error())
 	}
 	verdict = replay.Result.Verdict
-	p.writeRequested(t, replay.Result)
+	run := recorded{Result: replay.Result}
+	if !judge.Known(p.settings.ignore, run.Violations) && replay.Renewal == "" && !request.Shrink { // it is explained as it is
+		run = p.withNeighbors(t.Context(), replay.Result)
+	}
+	p.writeRequested(t, run)
 	if verdict == checkers.Violated {
 		if err := p.writeTrace(replay.Result); err != nil {
 			t.Error(err)
@@ -124,9 +129,10 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		p.fail(t, failureOf(replay), fromRoot(file)+" still fails", command)
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated:
-		t.Errorf("%s still fails\n    %s\n\nRun again: %s\nPage:      %s",
-			fromRoot(file), explained(replay.Result), command+p.debugLine(replay.Result),
-			p.page(t, replay.Result, file))
+		report := fmt.Sprintf("%s still fails\n    %s\n\nRun again: %s\nPage:      %s%s", fromRoot(file), explained(run),
+			command+p.debugLine(run.Result), p.page(t, run, file), p.writeDisks(t, run.Result))
+		t.Error(report)
+		p.noteFailure(run.Violations[0], "A saved failure that still fails", command, report)
 		p.debug(t, replay.Result.Config)
 		return true, ""
 	case replay.Stale:

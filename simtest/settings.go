@@ -35,6 +35,9 @@ const (
 	doctorVariable    = doctor.SeedsVariable
 	doctorOutVariable = doctor.OutVariable
 	traceVariable     = "SEEDBED_TRACE"
+	disksVariable     = "SEEDBED_DISKS"
+	keepGoingVariable = "SEEDBED_KEEP_GOING"
+	summaryVariable   = "SEEDBED_SUMMARY"
 	debugVariable     = "SEEDBED_DEBUG"
 )
 
@@ -54,6 +57,7 @@ type settings struct {
 	hunts     uint64           // number of hunts to measure instead; 0 if not set
 	doctor    uint64           // number of seeds to check for determinism instead; 0 if not set
 	doctorOut string           // file for the results of that
+	keepGoing bool             // after a failure
 	debug     string           // the program to debug in the first failure; "" for none
 	sabotage  []sabotage.Kind  // with which to repeat the runs of a test that passes
 
@@ -105,6 +109,13 @@ func readSettings(getenv func(string) string) (settings, error) {
 			bad = append(bad, fmt.Errorf("%s=%s: want a positive duration, such as 10m", lengthVariable, text))
 		}
 		s.length = d
+	}
+	if text := getenv(keepGoingVariable); text != "" {
+		keepGoing, err := strconv.ParseBool(text)
+		if err != nil {
+			bad = append(bad, fmt.Errorf("%s=%s: want 1 or 0", keepGoingVariable, text))
+		}
+		s.keepGoing = keepGoing
 	}
 	s.fleet = getenv(fleetVariable)
 	if s.fleet != "" && s.length > 0 {

@@ -28,6 +28,7 @@ func TestMain(m *testing.M) {
 }
 
 var toys = []testing.InternalTest{
+	{Name: "TestTwoBugs", F: func(t *testing.T) { Run(t, 60, twoBugsWorld) }},
 	{Name: "TestCoin", F: func(t *testing.T) { Run(t, 1000, coinWorld) }},
 	{Name: "TestFair", F: func(t *testing.T) { Run(t, 200, fairWorld) }},
 	{Name: "TestNeverTrue", F: func(t *testing.T) { Run(t, 150, neverTrueWorld) }},
@@ -263,4 +264,18 @@ func coinProperty(rt *rapid.T, w *sim.World) {
 		p.Always("fewer than two heads", heads < 2)
 	})
 	w.RunFor(time.Second)
+}
+
+// twoBugsWorld fails often with one message, and rarely with another one of the same checker.
+func twoBugsWorld(w *sim.World) scenarios.Setup {
+	w.Go("client", func(p *sim.Process) {
+		switch order := p.Rand("order").N(30); {
+		case order == 29:
+			w.Violate("ledger", "", "order %d is *missing*", order)
+		case order >= 10:
+			w.Violate("ledger", "", "order %d is charged twice", order)
+		}
+		p.Always("the client runs", true)
+	})
+	return scenarios.Setup{Faults: "calm"}
 }

@@ -17,8 +17,8 @@ import (
 )
 
 // fail has a failure shrunk and saved, and fails the test with its report. What begins the report, and command runs the
-// original run again.
-func (p *property) fail(t testing.TB, failure triage.Failure, what, command string) {
+// original run again. It returns the report.
+func (p *property) fail(t testing.TB, failure triage.Failure, what, command string) string {
 	t.Helper()
 	notRepeated := fmt.Sprintf("%s, and holds when it runs again: the run depends on something outside of its world, "+
 		"such as the order of a map or a package variable\n\nRun again: %s", what, command)
@@ -51,12 +51,18 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	}
 	if err != nil {
 		t.Errorf("%s\n\nThe run could not be recorded: %v", brief, err)
-		return
+		return brief
 	}
-	p.writeRequested(t, c.Result)
-	page := p.page(t, c.Result, name)
-	t.Error(report(c, what, command+p.debugLine(c.Result), page))
+	run := recorded{Result: c.Result}
+	if c.Shrunk != nil && !c.Shrunk.Late { // otherwise the test has no time for more runs
+		run = p.withNeighbors(t.Context(), c.Result)
+	}
+	p.writeRequested(t, run)
+	files := p.page(t, run, name) + p.writeDisks(t, c.Result)
+	text := report(c, run, what, command+p.debugLine(c.Result), files)
+	t.Error(text)
 	p.debug(t, c.Result.Config)
+	return text
 }
 
 // triage returns what is done with the failures of a test.
@@ -70,6 +76,7 @@ func (p *property) triage(t testing.TB) triage.Triage {
 		Path:     func(r *store.Repro) string { return filepath.Join(dir, reproName(r)) },
 	}
 	how.Shrink.Runs, how.Shrink.Workers = request.Runs, request.Workers
+	how.Shrink.KeepSymptom = p.settings.keepGoing
 	if p.served == "" { // a fuzz test has no worker processes
 		how.Shrink.Process = nil
 	}

@@ -19,16 +19,16 @@ func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
 	t.Helper()
 	verdict, why := r.Facts().Verdict()
 	sendWithReason(t, testverdict.Seeds, verdict, why)
-	if len(r.Failures) > 0 {
-		f := r.Failures[0]
-		t.Run(seedTest(f.Seed), func(t *testing.T) {
-			t.Helper()
-			command := p.commandFor(f.Seed, f.AfterRuns)
-			if r.Stuck {
-				t.Fatalf("%s\n\nRun again: %s", excerpt(f.Violations[0].Message), command)
-			}
-			p.fail(t, r.FirstFailure(), fmt.Sprintf("seed %d failed (run %d)", f.Seed, f.AfterRuns), command)
-		})
+	switch {
+	case len(r.Failures) > 1:
+		p.failGroups(t, r)
+	case len(r.Failures) == 1:
+		p.summary.Verdict = fmt.Sprintf("1 of %s fails.", prose.Count(r.Runs, "run"))
+		p.failSeed(t, r.Failures[0], r.FirstFailure(), "")
+	case verdict == checkers.Holds:
+		p.summary.Verdict = fmt.Sprintf("%s hold. Shown: %s.", prose.Count(r.Runs-r.Ignored, "new run"), r.Facts().Basis.Evidence.Summary())
+	default:
+		p.summary.Verdict = fmt.Sprintf("The verdict on %s is unknown: %v.", prose.Count(r.Runs, "run"), why)
 	}
 	for _, note := range r.Notes {
 		t.Log(note)

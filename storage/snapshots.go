@@ -16,6 +16,12 @@ func (d *vfsDisk) Snapshot() (restore func()) {
 	}
 }
 
+// CopyFiles returns a copy of the root directory and all below it, as the page cache has them.
+func (d *vfsDisk) CopyFiles() *Inode { return d.root.copyTree(nil, make(map[*Inode]*Inode)) }
+
+// EachPart calls f with the parts of a file that are no holes. No fault affects that, and it takes no time.
+func (n *vfsInode) EachPart(f func(offset int, data []byte)) { n.data.each(f) }
+
 // copyTree returns a durable copy of a file as the page cache has it, or of a directory and all below it. Copies has
 // those that were made so far, so that a file with several names stays one.
 func (n *Inode) copyTree(parent *Inode, copies map[*Inode]*Inode) *Inode {

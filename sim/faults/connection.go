@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim"
 )
 
@@ -47,7 +48,7 @@ func (f Lookup) String() string {
 
 // message describes the message of the fault: "of the 2nd message that node 1 sends to a client".
 func (f Reset) message() string {
-	text := fmt.Sprintf("of the %s message that node %v %s", ordinal(f.Times), f.Node, f.When)
+	text := fmt.Sprintf("of the %s message that node %v %s", prose.Ordinal(f.Times), f.Node, f.When)
 	switch {
 	case !f.Clients:
 		return text

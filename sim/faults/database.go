@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -40,7 +41,7 @@ type DBRestart struct {
 }
 
 func (f DBCommit) String() string {
-	return fmt.Sprintf("reset the connection to node %v just %s its %s commit", f.Node, f.When, ordinal(f.Times))
+	return fmt.Sprintf("reset the connection to node %v just %s its %s commit", f.Node, f.When, prose.Ordinal(f.Times))
 }
 func (f DBSlow) String() string {
 	return fmt.Sprintf("delay %v of the statements and commits of node %v by up to %v", f.Rate, f.Node, f.By)

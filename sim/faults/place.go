@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -111,7 +112,7 @@ func (f Place) aim() *aim {
 
 // String implements [Fault].
 func (f Place) String() string {
-	what, in := ordinal(f.Times)+" "+f.Operation, ""
+	what, in := prose.Ordinal(f.Times)+" "+f.Operation, ""
 	if f.Operation == "incoming" {
 		what += " message"
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim"
 )
 
@@ -28,20 +29,11 @@ var pointActions = []string{"crash", "pause"}
 
 // String implements [Fault].
 func (f Point) String() string {
-	when := fmt.Sprintf("sends its %s %s", ordinal(f.Times), f.Sends)
+	when := fmt.Sprintf("sends its %s %s", prose.Ordinal(f.Times), f.Sends)
 	if f.Passes != "" {
-		when = fmt.Sprintf("reaches %q for the %s time", f.Passes, ordinal(f.Times))
+		when = fmt.Sprintf("reaches %q for the %s time", f.Passes, prose.Ordinal(f.Times))
 	}
 	return fmt.Sprintf("%s %s for %v when node %v %s", f.Then, nodes(f.Nodes), f.Lasts, f.Node, when)
-}
-
-// ordinal returns 1st, 2nd, 3rd, 4th.
-func ordinal(n int) string {
-	ending := "th"
-	if tens := n / 10 % 10; tens != 1 && n%10 >= 1 && n%10 <= 3 {
-		ending = []string{"st", "nd", "rd"}[n%10-1]
-	}
-	return fmt.Sprintf("%d%s", n, ending)
 }
 
 func (f Point) inject(in *Injector) func() {

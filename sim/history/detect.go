@@ -117,7 +117,8 @@ func detectJSON(prefix []byte) (format Format, err error) {
 func detectEDN(prefix []byte) Format {
 	format := JepsenEDN
 	eachMap(prefix, false, func(v *value) bool {
-		if _, ofJepsen := jepsenFunctions.find(v.field("f").name()); !ofJepsen && v.field("key") != absent {
+		f, ofJepsen := jepsenFunctions.find(v.field("f").name())
+		if (!ofJepsen || f == Append) && v.field("key") != absent {
 			format = PorcupineKV
 		}
 		return string(v.field("process").name()) != "nemesis"

@@ -194,7 +194,7 @@ func TestPageNamesTheBuilds(t *testing.T) {
 		t.Fatal(err)
 	}
 	var html strings.Builder
-	if err := page.Write(t.Context(), &html, s, r); err != nil {
+	if err := (page.Page{Scenario: s, Run: r}).Write(t.Context(), &html); err != nil {
 		t.Fatal(err)
 	}
 	contains(t, html.String(), "a, b: version 0 is ./testdata/program; version 1 is ./testdata/program -ldflags=")

@@ -73,6 +73,15 @@ type friendDatabase struct{ *Database }
 // Transactions implements [friend.Database].
 func (d friendDatabase) Transactions() []*friend.Transaction { return d.transactions }
 
+// Dump implements [friend.Database].
+func (d friendDatabase) Dump() ([]byte, error) {
+	if d.server == nil {
+		return nil, errors.New("its server has not started")
+	}
+	d.endBackends() // they may hold locks
+	return d.server.Dump()
+}
+
 // Snapshot implements [friend.Database].
 func (d friendDatabase) Snapshot() (restore func()) {
 	d.server.SetClock(friend.Of(d.world).Clock(int(d.id)))

@@ -97,3 +97,12 @@ func List(what string, items []string) string {
 	}
 	return text
 }
+
+// Ordinal returns 1st, 2nd, 3rd, 4th.
+func Ordinal(n int) string {
+	ending := "th"
+	if tens := n / 10 % 10; tens != 1 && n%10 >= 1 && n%10 <= 3 {
+		ending = []string{"st", "nd", "rd"}[n%10-1]
+	}
+	return fmt.Sprintf("%d%s", n, ending)
+}

@@ -244,7 +244,7 @@ func TestPageOfAHistoryIsDrawn(t *testing.T) {
 		t.Fatal(err)
 	}
 	var text strings.Builder
-	if err := pages.WriteHistory(&text, r.World.History(), r.Model); err != nil {
+	if err := pages.WriteOrders(&text, r.World.History(), r.Model); err != nil {
 		t.Fatal(err)
 	}
 	tab := openTab(t, savePage(t, text.String()))

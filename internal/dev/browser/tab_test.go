@@ -87,7 +87,7 @@ func runPage(t *testing.T, s *scenarios.Scenario, c scenarios.Config, sections .
 func resultPage(t *testing.T, s *scenarios.Scenario, r *scenarios.Result, sections ...chart.Section) string {
 	t.Helper()
 	var text strings.Builder
-	if err := pages.Write(t.Context(), &text, s, r, sections...); err != nil {
+	if err := (pages.Page{Scenario: s, Run: r, Sections: sections}).Write(t.Context(), &text); err != nil {
 		t.Fatal(err)
 	}
 	return savePage(t, text.String())

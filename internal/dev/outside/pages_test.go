@@ -55,10 +55,8 @@ func TestREADME(t *testing.T) {
 
 	found := p.run(t, clone(), "go tool simtest -C examples/logstore", 1, "log corrupt", "!binary again",
 		`(?s)is being shrunk[^\n]*\n +liveness: .*--- FAIL`)
-	// A busy computer stops shrinking early, so the steps are compared with those of a run that was shrunk to its end.
-	const saved = "examples/logstore/testdata/seedbed/TestStore/"
-	run(t, clone(), "rm "+saved+"*; cp internal/dev/outside/testdata/logstore.repro.json "+saved, 0)
-	p.shows(t, "log corrupt", found+p.run(t, clone(), "go tool simtest -C examples/logstore", 1))
+	p.shows(t, "log corrupt", found)
+	confirmTornLog(t)
 
 	service := filepath.Join(clone(), "examples", "service")
 	checkExcerpt(t, p, only(t, p.code(), 1)[0], read(t, service+"/service_test.go"))
@@ -100,14 +98,10 @@ func checkExcerpt(t *testing.T, p *page, block, source string) {
 	}
 }
 
-// failService runs the test of examples/service, which must find the planted bug. As for logstore, the output ends with
-// the report of a run that was shrunk to its end.
+// failService runs the test of examples/service, which must find the planted bug.
 func failService(t *testing.T, dir, command string) string {
 	t.Helper()
-	found := run(t, dir, command, 1, "linearizability", `(?s)Faults:.*upgrade kv`)
-	const saved = "testdata/seedbed/TestUpgrade/"
-	run(t, dir, "rm "+saved+"*; cp "+clone()+"/internal/dev/outside/testdata/service.repro.json "+saved, 0)
-	return found + run(t, dir, command, 1)
+	return run(t, dir, command, 1, "linearizability", `(?s)Faults:.*upgrade kv`)
 }
 
 // only returns the blocks of code of a page, which must be as many as its test uses.

@@ -25,6 +25,9 @@ type Run struct {
 	// Tentative says that a failure of this run will not be reported, so it need not be repeated in new processes.
 	Tentative bool
 
+	// KeepRemains keeps what crashes leave on the disks, and a dump of each database, for the user to look at.
+	KeepRemains bool
+
 	// Script replaces the operations that clients would draw, unless it is nil.
 	Script *steer.Script
 

@@ -86,6 +86,13 @@ func (e Executor) Debug(ctx context.Context, config scenarios.Config, program st
 	return e.run(ctx, config, around)
 }
 
+// RunForRemains makes a run whose world keeps what its servers have stored.
+func (e Executor) RunForRemains(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+	around := inNewProcesses
+	around.Thorough, around.KeepRemains = true, true
+	return e.run(ctx, config, around)
+}
+
 // errGoexit is the error of a run that has ended its goroutine.
 var errGoexit = errors.New("a run ended its goroutine, as t.Fatal and t.FailNow do: " +
 	"inside a run, report failures with Always or World.Violate")

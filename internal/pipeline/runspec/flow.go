@@ -30,3 +30,13 @@ func ParseFlow(key choice.Key) (f Flow, ok bool) {
 	f.Kind = kind
 	return f, errFrom == nil && errTo == nil
 }
+
+// OperationPurpose is, by convention, the end of the subject for which a client draws each of its operations. The answer 0
+// means no operation.
+const OperationPurpose = " operation"
+
+// ClientOf returns the name of the client that draws an operation with a choice, if the choice is of that sort.
+func ClientOf(key choice.Key) (name string, ok bool) {
+	name, ok = strings.CutSuffix(key.Subject, OperationPurpose)
+	return name, ok && key.Domain == "rand"
+}

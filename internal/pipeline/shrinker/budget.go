@@ -9,6 +9,9 @@ const DefaultShrinkRuns = 30_000
 type budget struct {
 	runs   int
 	events uint64 // of all runs together
+
+	// enough, unless it is 0, replaces runs once few faults are left. The rest would go to single latencies.
+	enough int
 }
 
 // The default budgets. Each is about a minute of one core, since an event of real code costs much more than one of a
@@ -17,14 +20,19 @@ var (
 	nodesBudget    = budget{runs: DefaultShrinkRuns, events: 100_000_000}
 	machinesBudget = budget{runs: 5000, events: 6_000_000}
 	programsBudget = budget{runs: 2000, events: 1_500_000}
-	databaseBudget = budget{runs: 300, events: 1_000_000}
+	databaseBudget = budget{runs: 300, events: 1_000_000, enough: 90}
 )
 
 // leastRuns are made however long they are. With fewer, a shrink could not even remove the faults of a long plan.
 const leastRuns = 50
 
-func (b budget) allows(runs int, events uint64) bool {
-	return runs < b.runs && (runs < leastRuns || events < b.events)
+// spent reports whether the budget of the shrink is used up.
+func (sh *shrinker) spent() bool {
+	b, runs := &sh.budget, sh.shrunk.Runs
+	if b.enough > 0 && runs >= b.enough && sizeOf(sh.shrunk.Result).small() {
+		return true
+	}
+	return runs >= b.runs || runs >= leastRuns && sh.events >= b.events
 }
 
 // newBudget returns the budget for the runs of this shrink.
@@ -41,14 +49,14 @@ func (sh *shrinker) newBudget() budget {
 	if sh.Runs > 0 {
 		return budget{runs: sh.Runs, events: ^uint64(0)}
 	}
-	b.runs /= max(sh.Haste, 1)
+	b.runs = max(b.runs/max(sh.Haste, 1), leastRuns)
 	b.events /= uint64(max(sh.Haste, 1))
 	return b
 }
 
 // running reports whether the shrink may make further runs.
 func (sh *shrinker) running() bool {
-	return sh.ctx.Err() == nil && sh.budget.allows(sh.shrunk.Runs, sh.events) && sh.stuck() == nil
+	return sh.ctx.Err() == nil && !sh.spent() && sh.stuck() == nil
 }
 
 // keep notes that the best run has changed. That may be a step back: the search starts again with other seeds, and tries

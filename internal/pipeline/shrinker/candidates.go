@@ -113,8 +113,14 @@ const keptExcess = 90
 
 // reproduces reports whether a result has the wanted kind of violation.
 func (sh *shrinker) reproduces(r *scenarios.Result) bool {
-	return r != nil && r.Verdict == checkers.Violated && r.Violations[0].SameKind(&sh.want) &&
-		!judge.Known(sh.Ignore, r.Violations) && r.Violations[0].Excess*100 >= sh.want.Excess*keptExcess
+	if r == nil || r.Verdict != checkers.Violated {
+		return false
+	}
+	got := &r.Violations[0]
+	if sh.KeepSymptom && symptomOf(got) != symptomOf(&sh.want) {
+		return false
+	}
+	return got.SameKind(&sh.want) && !judge.Known(sh.Ignore, r.Violations) && got.Excess*100 >= sh.want.Excess*keptExcess
 }
 
 // A fingerprint identifies a configuration by everything that shrinking changes.

@@ -15,7 +15,7 @@ func TestShrinkSaysThatItsResultDoesNotRepeat(t *testing.T) {
 		return &scenarios.Result{Verdict: checkers.Violated, Violations: []checkers.Violation{{Checker: "test"}}}
 	}
 	given := fails()
-	sh := &shrinker{Shrink: Shrink{Scenario: holds}, caller: t.Context()}
+	sh := &shrinker{Shrink: Shrink{Scenario: holds}, ctx: t.Context()}
 	sh.want, sh.shrunk.Result = given.Violations[0], fails()
 	if got := sh.confirmed(given); got.Result != given || !errors.Is(got.Abandoned, errNotConfirmed) {
 		t.Errorf("got %+v, want the given run and the reason", got)

@@ -16,6 +16,19 @@ import (
 // sync fails" seems to need the twenty operations that sync before it. The reductions in this file count from a later
 // point instead, so that the choice or fault stays with its event when those operations are removed.
 
+// followCounts removes the operations that are needed only because something counts their events.
+func (sh *shrinker) followCounts() {
+	for len(sh.measurement().operations()) > 1 {
+		before := sh.state
+		removed := sh.countFromLater() && sh.removeOperations(sh.measurement().choices)
+		if !removed && !sh.removeOperationsBeforeCounts() {
+			sh.restore(before) // an entry that begins at a round time is easier to read
+			return
+		}
+		sh.minimize()
+	}
+}
+
 // isCounted reports whether the index of a choice counts events that operations cause.
 func isCounted(key choice.Key) bool {
 	return runspec.IsNetwork(key.Domain) || strings.HasPrefix(key.Domain, "disk ") || key.Domain == "buggify"

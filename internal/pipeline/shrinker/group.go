@@ -6,28 +6,30 @@ import (
 	"errors"
 	"slices"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
 
-// A Group is failures that are likely the same bug: when shrunk, they violate
-// the same property and need faults of the same families.
+// A Group is failures that are likely the same bug: they have the same symptom and, when shrunk, need faults of the same
+// families.
 type Group struct {
 	Checker  string   `json:"checker"`
-	Kind     string   `json:"kind,omitempty"` // of violation
-	Families []string `json:"families"`       // of faults that are needed: "links", "machines", ...
-	Count    int      `json:"count"`          // number of failures, among those that were shrunk
-	First    uint64   `json:"first"`          // seed of the first of them
-	Smallest *Shrunk  `json:"-"`              // the smallest of them
+	Kind     string   `json:"kind,omitempty"`    // of violation
+	Symptom  string   `json:"symptom,omitempty"` // what tells it from other groups with that checker and kind
+	Families []string `json:"families"`          // of faults that are needed: "links", "machines", ...
+	Count    int      `json:"count"`             // number of failures, among those that were shrunk
+	First    uint64   `json:"first"`             // seed of the first of them
+	Smallest *Shrunk  `json:"-"`                 // the smallest of them
+
+	Failure store.Failure `json:"-"` // that has become the smallest
 }
 
 // A Grouping shrinks the failures of a hunt and groups them.
 type Grouping struct {
-	Shrink      Shrink // options for each shrink; the default of Runs is lower here
-	PerProperty int    // max number of failures to shrink for each property; 0 means [DefaultPerProperty]
+	Shrink      Shrink // options for each shrink; the default budget is lower here
+	PerProperty int    // how many failures to shrink for each property, at least one of each symptom; 0 means [DefaultPerProperty]
 
 	// Progress, if not nil, is called after each shrink.
 	Progress func(done, total int)
@@ -40,116 +42,122 @@ const DefaultPerProperty = 12
 // groupingHaste is the [Shrink.Haste] for one failure of many.
 const groupingHaste = 10
 
-// Ungrouped counts failures that were not shrunk and so belong to no group.
+// Ungrouped is the failures with one symptom that were not shrunk, and so belong to no group.
 type Ungrouped struct {
-	Checker string
-	Kind    string
-	Count   int
+	Symptom
+	Count int
+	First store.Failure
+}
+
+// BySymptom returns all failures as ungrouped. That takes no run.
+func BySymptom(failures []store.Failure) (ungrouped []Ungrouped) {
+	for _, c := range classify(failures) {
+		ungrouped = append(ungrouped, Ungrouped{c.symptom, len(c.failures), c.failures[0]})
+	}
+	return ungrouped
 }
 
 // Groups returns the groups in the order of their first failures, and the
 // numbers of other failures. When ctx ends it returns the groups found so far.
 func (g Grouping) Groups(ctx context.Context, failures []store.Failure) (groups []*Group, ungrouped []Ungrouped, err error) {
-	if g.PerProperty == 0 {
-		g.PerProperty = DefaultPerProperty
-	}
-	g.Shrink.Haste = groupingHaste
-	var selected []store.Failure
-	for _, same := range byProperty(failures) {
-		some := spread(same, g.PerProperty)
-		selected = append(selected, some...)
-		ungrouped = addUngrouped(ungrouped, same[0].Violations[0], len(same)-len(some))
-	}
-	stuck := false // so no further run can begin
-	for i, f := range selected {
-		var shrunk *Shrunk
-		if ctx.Err() == nil && !stuck {
-			shrunk, err = g.Shrink.Run(ctx, f.Config())
-			switch {
-			case ctx.Err() != nil:
-			case errors.Is(err, ErrNothing): // from a resumed session; fixed since then
-				ungrouped = addUngrouped(ungrouped, f.Violations[0], 1)
-				continue
-			case err != nil && executor.Blocked() != nil: // a candidate that outlasted an earlier shrink
-				stuck = true
-			case err != nil:
-				return nil, nil, err
-			}
-		}
-		if ctx.Err() != nil || stuck { // the shrink may be incomplete
-			for _, rest := range selected[i:] {
-				ungrouped = addUngrouped(ungrouped, rest.Violations[0], 1)
-			}
+	g.Shrink.Haste, g.Shrink.KeepSymptom = groupingHaste, true
+	classes := classify(failures)
+	selected := selectSamples(classes, cmp.Or(g.PerProperty, DefaultPerProperty))
+	grouped := make(map[*store.Failure]bool)
+	for i, s := range selected {
+		if ctx.Err() != nil {
 			break
 		}
-		groups = addToGroup(groups, f, shrunk)
-		_, stuck = errors.AsType[*executor.StuckError](shrunk.Abandoned)
+		shrunk, err := g.Shrink.Run(ctx, s.failure.Config())
+		if errors.Is(err, ErrNothing) { // from a resumed session; fixed since then
+			continue
+		}
+		// After an interruption the shrink may be incomplete, and after a run that is stuck no other one can begin.
+		if ctx.Err() != nil || err != nil && executor.Blocked() != nil {
+			break
+		}
+		if err != nil {
+			return nil, nil, err
+		}
+		groups = addToGroup(groups, s, shrunk)
+		grouped[s.failure] = true
 		if g.Progress != nil {
 			g.Progress(i+1, len(selected))
 		}
+		if _, stuck := errors.AsType[*executor.StuckError](shrunk.Abandoned); stuck {
+			break
+		}
 	}
 	slices.SortStableFunc(groups, func(a, b *Group) int { return cmp.Compare(a.First, b.First) })
-	return groups, ungrouped, nil
+	return groups, others(classes, grouped), nil
 }
 
-// addUngrouped adds n failures with the property of v.
-func addUngrouped(ungrouped []Ungrouped, v checkers.Violation, n int) []Ungrouped {
-	if n == 0 {
-		return ungrouped
+// A sample is a failure that is to be shrunk.
+type sample struct {
+	symptom Symptom
+	failure *store.Failure
+}
+
+// selectSamples returns some failures of each class: the first, and others at equal distances. The classes take turns,
+// so that each has a group if the grouping is interrupted.
+func selectSamples(classes []*class, perProperty int) (samples []sample) {
+	sharing := make(map[Symptom]int) // the number of classes, by their property
+	for _, c := range classes {
+		sharing[c.symptom.property()]++
 	}
-	i := slices.IndexFunc(ungrouped, func(u Ungrouped) bool { return u.Checker == v.Checker && u.Kind == v.Kind })
-	if i < 0 {
-		return append(ungrouped, Ungrouped{v.Checker, v.Kind, n})
+	for turn := range perProperty {
+		for _, c := range classes {
+			share := max(perProperty/sharing[c.symptom.property()], 1)
+			share = min(share, len(c.failures))
+			if turn < share {
+				samples = append(samples, sample{c.symptom, &c.failures[turn*len(c.failures)/share]})
+			}
+		}
 	}
-	ungrouped[i].Count += n
+	return samples
+}
+
+// others counts the failures of each class that are in no group.
+func others(classes []*class, grouped map[*store.Failure]bool) (ungrouped []Ungrouped) {
+	for _, c := range classes {
+		u := Ungrouped{Symptom: c.symptom}
+		for i := range c.failures {
+			if grouped[&c.failures[i]] {
+				continue
+			}
+			if u.Count == 0 {
+				u.First = c.failures[i]
+			}
+			u.Count++
+		}
+		if u.Count > 0 {
+			ungrouped = append(ungrouped, u)
+		}
+	}
 	return ungrouped
 }
 
-// byProperty splits failures by the property that they violate, which is
-// identified by the checker and the kind of the violation.
-func byProperty(failures []store.Failure) [][]store.Failure {
-	type property struct{ checker, kind string }
-	index := make(map[property]int)
-	var split [][]store.Failure
-	for _, f := range failures {
-		p := property{f.Violations[0].Checker, f.Violations[0].Kind}
-		i, ok := index[p]
-		if !ok {
-			i = len(split)
-			index[p], split = i, append(split, nil)
-		}
-		split[i] = append(split[i], f)
-	}
-	return split
-}
-
-// spread returns at most n failures: the first, and others at equal distances.
-func spread(all []store.Failure, n int) []store.Failure {
-	if len(all) <= n {
-		return all
-	}
-	some := make([]store.Failure, n)
-	for i := range some {
-		some[i] = all[i*len(all)/n]
-	}
-	return some
-}
+// Has reports whether the failures of the group have a symptom.
+func (g *Group) Has(s Symptom) bool { return s == Symptom{g.Checker, g.Kind, g.Symptom} }
 
 // addToGroup adds a failure to its group, or to a new one.
-func addToGroup(groups []*Group, f store.Failure, shrunk *Shrunk) []*Group {
-	v := shrunk.Result.Violations[0]
+func addToGroup(groups []*Group, s sample, shrunk *Shrunk) []*Group {
 	families := FamiliesOf(shrunk.Result)
 	for _, g := range groups {
-		if g.Checker == v.Checker && g.Kind == v.Kind && slices.Equal(g.Families, families) {
-			g.Count++
-			g.First = min(g.First, f.Seed)
-			if shrunk.After.less(g.Smallest.After) {
-				g.Smallest = shrunk
-			}
-			return groups
+		if !g.Has(s.symptom) || !slices.Equal(g.Families, families) {
+			continue
 		}
+		g.Count++
+		g.First = min(g.First, s.failure.Seed)
+		if shrunk.After.less(g.Smallest.After) {
+			g.Smallest, g.Failure = shrunk, *s.failure
+		}
+		return groups
 	}
-	return append(groups, &Group{Checker: v.Checker, Kind: v.Kind, Families: families, Count: 1, First: f.Seed, Smallest: shrunk})
+	return append(groups, &Group{
+		Checker: s.symptom.Checker, Kind: s.symptom.Kind, Symptom: s.symptom.Detail, Families: families,
+		Count: 1, First: s.failure.Seed, Smallest: shrunk, Failure: *s.failure,
+	})
 }
 
 // FamiliesOf returns the sorted families of the faults of a run.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
@@ -60,7 +61,7 @@ func newMeasurement(r *scenarios.Result, recorded *choice.Recorder) *measurement
 	}
 	m.size.Choices = len(m.choices)
 	for _, id := range r.World.Clients() {
-		m.clients[r.World.Name(id)+operationPurpose] = int(id)
+		m.clients[r.World.Name(id)+runspec.OperationPurpose] = int(id)
 	}
 	violatedAt := explain.ViolatedAt(r)
 	m.faultsEnd = min(violatedAt, friend.Of(r).Span()-1)

@@ -44,8 +44,8 @@ func (sh *shrinker) pass(choices []choice.Override) (smaller bool) {
 func (sh *shrinker) reductions() []func([]choice.Override) bool {
 	if sh.programs || sh.database {
 		return []func([]choice.Override) bool{
-			sh.removeFaults, sh.cutHistory, sh.removeDomains, sh.removeOperations, sh.lowerParameters,
-			sh.simplifyFaults, sh.removeTopics, sh.removeChoices, sh.lowerChoices,
+			sh.removeFaults, sh.splitLoops, sh.cutHistory, sh.removeDomains, sh.removeOperations,
+			sh.lowerParameters, sh.simplifyFaults, sh.removeTopics, sh.removeChoices, sh.lowerChoices,
 		}
 	}
 	return []func([]choice.Override) bool{

@@ -2,17 +2,14 @@ package shrinker
 
 import (
 	"slices"
-	"strings"
 
+	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/sim/choice"
 )
 
-// operationPurpose is, by convention, the purpose for which a client draws each of its
-// operations. The answer 0 means no operation.
-const operationPurpose = " operation"
-
 func isOperation(key choice.Key) bool {
-	return key.Domain == "rand" && strings.HasSuffix(key.Subject, operationPurpose)
+	_, ok := runspec.ClientOf(key)
+	return ok
 }
 
 // removeOperations removes operations of clients.

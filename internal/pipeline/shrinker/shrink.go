@@ -30,6 +30,10 @@ type Shrink struct {
 	// Process is as [executor.Executor.Process]. Without it, runs with machines are made on one core.
 	Process func(context.Context) *exec.Cmd
 
+	// KeepSymptom accepts only runs with the [Symptom] of the given one. Otherwise the result may show a simpler bug that
+	// violates the same property, which is of no use if that one is known already.
+	KeepSymptom bool
+
 	// CountChoices gives [Shrunk.Before] its number of choices, which takes another run. [Shrink.Run] always does.
 	CountChoices bool
 
@@ -112,7 +116,7 @@ func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, err
 	smallest := sh.confirmed(given)
 	smallest.After.Faults, smallest.After.Operations = len(smallest.Result.Plan), smallest.Result.Operations
 	smallest.Late = late
-	smallest.Spent = !smallest.Minimal && !sh.budget.allows(smallest.Runs, sh.events)
+	smallest.Spent = !smallest.Minimal && sh.spent()
 	smallest.Result.Config.EventLimit = given.Config.EventLimit
 	if smallest.Result.Config.Choices.Benign {
 		smallest.Result.Config.Seed = given.Config.Seed // not used by the run; shows where it comes from
@@ -218,25 +222,12 @@ func (sh *shrinker) finish() {
 	sh.isolateEffects()
 }
 
-// isolateEffects removes what the remaining faults and choices need only because they count events, and replaces faults
-// with many effects by those that matter.
+// isolateEffects replaces faults with many effects by those that matter. With fewer operations they have fewer.
 func (sh *shrinker) isolateEffects() {
+	sh.followCounts()
 	if sh.splitFaults() {
 		sh.minimize()
-	}
-	if len(sh.measurement().operations()) > 1 {
-		before := sh.state
-		if sh.countFromLater() && sh.removeOperations(sh.measurement().choices) {
-			sh.minimize()
-		} else { // an entry that begins at a round time is easier to read
-			sh.restore(before)
-		}
-	}
-	for sh.removeOperationsBeforeCounts() {
-		sh.minimize()
-	}
-	if sh.splitFaults() { // fewer operations have fewer effects
-		sh.minimize()
+		sh.followCounts()
 	}
 }
 

@@ -6,36 +6,45 @@ import (
 
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
 // A crash loop or a rate says how a failure was found, and not what has caused it. Usually one of its crashes or lost
 // messages is enough, and the entry is replaced by that one.
 
-// mostEffects limits the single effects that an entry is split into. With more, too few are left to be likely.
+// mostEffects limits the single effects that an entry is split into. Of more, it is unlikely that only a few matter.
 const mostEffects = 128
 
 // splitFaults replaces entries of the plan by the few of their effects that are needed, and reports whether it did.
-func (sh *shrinker) splitFaults() (changed bool) {
+func (sh *shrinker) splitFaults() bool {
+	loops := sh.splitLoops(nil)
+	rates := sh.splitEach(sh.hitsOf)
+	return loops || rates
+}
+
+// splitLoops does so for crash loops.
+func (sh *shrinker) splitLoops([]choice.Override) bool {
+	return sh.splitEach(func(e faults.Entry) (scenarios.Config, faults.Plan) {
+		loop, ok := e.Fault.(faults.CrashLoop)
+		if !ok {
+			return sh.best, nil
+		}
+		until := sh.measurement().faultsEnd
+		return sh.best, crashesOf(e, loop, until)
+	})
+}
+
+// splitEach splits the entries for which effectsOf returns some, with the configuration in which they do the same.
+func (sh *shrinker) splitEach(effectsOf func(faults.Entry) (scenarios.Config, faults.Plan)) (changed bool) {
 	for i := 0; i < len(sh.best.Plan) && sh.running(); i++ {
-		config, effects := sh.effectsOf(i)
+		config, effects := effectsOf(sh.best.Plan[i])
 		if len(effects) > 0 && len(effects) <= mostEffects && sh.split(config, i, effects) {
 			changed = true
 			i = -1 // the plan is sorted again
 		}
 	}
 	return changed
-}
-
-// effectsOf returns an entry for each effect of an entry of the best run, and the configuration in which they have the
-// same effect. It returns none if the entry can't be split.
-func (sh *shrinker) effectsOf(i int) (scenarios.Config, faults.Plan) {
-	entry := sh.best.Plan[i]
-	loop, ok := entry.Fault.(faults.CrashLoop)
-	if ok {
-		return sh.best, crashesOf(entry, loop, sh.measurement().faultsEnd)
-	}
-	return sh.hitsOf(entry)
 }
 
 // split replaces an entry by as few of its effects as possible, if that leaves a short plan.

@@ -34,6 +34,9 @@ type Failure struct {
 
 	// Confirmed is its outcome if the executor has repeated it already, and otherwise nil.
 	Confirmed *executor.Outcome
+
+	// Began is the shrink that has made Config from the run that was found, or nil.
+	Began *shrinker.Shrunk
 }
 
 // A Case is a failure that is ready to be reported.
@@ -67,6 +70,10 @@ func (t Triage) Run(ctx context.Context, f Failure) (*Case, error) {
 			return nil, err
 		}
 		c.Result = c.Shrunk.Result
+		if f.Began != nil {
+			c.Shrunk.Before = f.Began.Before
+			c.Shrunk.Runs += f.Began.Runs
+		}
 	}
 	if t.Path != nil {
 		c.Path, c.SaveErr = Save(c.Result, t.Path)
@@ -95,8 +102,8 @@ func (t Triage) reproduce(ctx context.Context, f Failure) (*scenarios.Result, ti
 
 func (t Triage) shrink(ctx context.Context, result *scenarios.Result, took time.Duration) (*shrinker.Shrunk, error) {
 	if !t.Deadline.IsZero() {
-		// The runs that confirm and record the result are no longer than the failing one.
-		reserve := time.Second + 5*took
+		// The runs that confirm and record the result, and its neighbors, are no longer than the failing one.
+		reserve := time.Second + (5+fewEffects)*took
 		limited, stop := context.WithDeadline(ctx, t.Deadline.Add(-reserve))
 		defer stop()
 		ctx = limited

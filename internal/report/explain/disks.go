@@ -6,8 +6,6 @@ import (
 	"strings"
 
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
-	"seedbed.example/storage"
 )
 
 // maxChanges is how many changes of a disk a line lists.
@@ -87,49 +85,76 @@ func (x *explainer) lastChanges(crash *Episode, down []sim.NodeID) string {
 	if len(down) > 1 || !x.result.World.HasMachines() {
 		return ""
 	}
-	var changes []string
-	for i := int(crash.event) - 1; i >= 0 && len(changes) < maxChanges; i-- {
+	var all []*sim.TraceEvent // the latest first
+	for i := int(crash.event) - 1; i >= 0; i-- {
 		e := &x.events[i]
-		if e.Node != crash.Node {
-			continue
-		}
-		if e.Kind == sim.BootEvent {
+		if e.Node == crash.Node && e.Kind == sim.BootEvent {
 			break
 		}
-		if e.Kind == sim.DiskEvent && slices.Contains([]string{"create", "write", "truncate", "sync", "rename", "remove"}, e.Name) {
-			changes = append(changes, e.Name+" "+e.Detail)
+		if e.Node == crash.Node && changesDisk(e) {
+			all = append(all, e)
 		}
 	}
-	if len(changes) == 0 {
+	if len(all) == 0 {
 		return ""
 	}
+	text := "\nits last disk operations: " + changesText(all)
+
+	// A busy program has done much else since it wrote what the crash has lost.
+	lost := slices.Concat(x.damagedFiles(crash, down, "lose"), x.damagedFiles(crash, down, "tear"))
+	lost = slices.DeleteFunc(lost, func(file string) bool { return strings.Contains(text, file) })
+	theirs := slices.DeleteFunc(all, func(e *sim.TraceEvent) bool {
+		return !slices.ContainsFunc(lost, func(file string) bool { return strings.Contains(e.Detail, file) })
+	})
+	if len(theirs) > 0 {
+		text += "\nearlier, on what is lost: " + changesText(theirs)
+	}
+	return text
+}
+
+// changesText lists the last changes of a disk in their order. It gets the latest first.
+func changesText(events []*sim.TraceEvent) string {
+	var changes []string
+	for i, e := range events {
+		file, _ := fileOf(e)
+		if i > 0 && writesTo(e, file) && writesTo(events[i-1], file) {
+			changes[len(changes)-1] = "several writes to " + file
+			continue
+		}
+		if len(changes) == maxChanges {
+			break
+		}
+		changes = append(changes, e.Name+" "+e.Detail)
+	}
 	slices.Reverse(changes)
-	return "\nits last disk operations: " + strings.Join(changes, "; ")
+	return strings.Join(changes, "; ")
+}
+
+// writesTo reports whether an event is a write to a file that has succeeded.
+func writesTo(e *sim.TraceEvent, file string) bool {
+	written, failure := fileOf(e)
+	return e.Name == "write" && written == file && failure == ""
 }
 
 // maxDiskErrors is how many lines there are about failed calls, and as many about evicted pages.
 const maxDiskErrors = 3
 
-// addDiskErrors adds the first calls that fail because of a fault that strikes only some, and the evictions of pages
-// whose sync has failed.
+// addDiskErrors adds the first calls of programs that a fault makes fail, and the evictions of pages whose sync has failed.
+// The failed calls of a node are in the lines of its steps.
 func (x *explainer) addDiskErrors() {
-	selective := slices.ContainsFunc(x.result.Plan, func(e faults.Entry) bool {
-		return slices.Contains([]string{"readerror", "writeerror", "disklimit"}, faults.KindOf(e.Fault))
-	})
 	var failures, evictions []line
 	for i := range x.events {
 		e := &x.events[i]
 		if e.Kind != sim.DiskEvent || e.At < x.faultsFrom || e.At > x.to {
 			continue
 		}
-		failed := strings.HasSuffix(e.Detail, storage.ErrIO.Error()) ||
-			strings.HasSuffix(e.Detail, storage.ErrFull.Error())
-		switch file, _, _ := strings.Cut(e.Detail, ","); {
+		file, failure := fileOf(e)
+		switch {
 		case e.Name == "evict":
 			text := fmt.Sprintf("%s evicts pages of %s whose sync has failed, and has their old data again",
 				x.name(e.Node), file)
 			evictions = append(evictions, line{Line{At: e.At, Text: text}, e.ID})
-		case failed && selective && len(failures) < maxDiskErrors:
+		case failure != "" && diskFault(e) && x.hasPrograms() && len(failures) < maxDiskErrors:
 			text := fmt.Sprintf("%s fails to %s %s", x.name(e.Node), e.Name, e.Detail)
 			failures = append(failures, line{Line{At: e.At, Text: text}, e.ID})
 		}

@@ -7,6 +7,9 @@
 //	...
 //	fmt.Print(explain.Run(result))
 //
-// An [Explanation] is at most 40 lines. It leaves out events that the violation
-// does not depend on.
+// The lines about a node are its steps: whole handlers, with what they received, wrote and sent. Those in which a fault had
+// its effect are anchors, like those that led to the violation. A [Neighbor] is the same run without one effect. If it
+// passes, that effect is a cause, and the steps that it lacks are told too.
+//
+// An [Explanation] has fewer than 40 lines.
 package explain

@@ -2,6 +2,7 @@ package explain
 
 import (
 	"slices"
+	"strings"
 
 	"seedbed.example/sim"
 )
@@ -27,4 +28,19 @@ func (x *explainer) addEffects() {
 		}
 	}
 	x.addLatest(lines, maxEffects)
+	x.addPauses()
+}
+
+// addPauses adds where goroutines have let others go first, if shrinking has left few such places.
+func (x *explainer) addPauses() {
+	var lines []line
+	for i := range x.events {
+		e := &x.events[i]
+		if e.Kind == sim.FaultEvent && e.At <= x.to && strings.HasPrefix(e.Name, "a goroutine ") {
+			lines = append(lines, line{Line{At: e.At, Text: x.name(e.Node) + ": " + e.Name}, e.ID})
+		}
+	}
+	if len(lines) <= maxEffects {
+		x.lines = append(x.lines, lines...)
+	}
 }

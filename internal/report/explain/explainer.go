@@ -27,6 +27,13 @@ type explainer struct {
 	subject    []line              // about what the violation names
 	lines      []line
 	omitted    int
+
+	handlers  *steps            // see steps
+	contents  map[*step]string  // see content
+	renamed   map[uint64]string // see nameOfFile
+	told      map[*step]bool    // the steps that have lines
+	passing   []*comparison
+	contrasts []Contrast
 }
 
 // A line has the event that it describes, which orders events of the same time.
@@ -39,7 +46,10 @@ type line struct {
 const last = ^uint64(0)
 
 func newExplainer(r *scenarios.Result) *explainer {
-	x := &explainer{result: r, involved: make(map[sim.NodeID]bool), explained: make(map[uint64]bool), to: ViolatedAt(r)}
+	x := &explainer{
+		result: r, to: ViolatedAt(r), involved: make(map[sim.NodeID]bool), explained: make(map[uint64]bool),
+		contents: make(map[*step]string), told: make(map[*step]bool),
+	}
 	if trace := r.World.Trace(); trace != nil {
 		x.events = trace.Events
 	}
@@ -155,6 +165,14 @@ func (x *explainer) lastAnswer() time.Duration {
 		}
 	}
 	return at
+}
+
+// steps returns the steps of the run. Not every use of an explainer needs them.
+func (x *explainer) steps() *steps {
+	if x.handlers == nil {
+		x.handlers = newSteps(x.events)
+	}
+	return x.handlers
 }
 
 // event returns the event with this ID.

@@ -17,6 +17,10 @@ type Explanation struct {
 	// Omitted is the number of faults that began before the violation and have no
 	// line, because they ended early or others are more likely to matter.
 	Omitted int `json:"omitted"`
+	// Contrasts has a result for each fault or choice without which the run was repeated.
+	Contrasts []Contrast `json:"contrasts,omitempty"`
+
+	cut int // lines for which there was no room
 }
 
 // A Line describes one event.
@@ -27,10 +31,11 @@ type Line struct {
 	Event     uint64        `json:"event,omitempty"`     // the ID of the event in the trace, 0 if it describes several
 }
 
-// Run explains a recorded run. Without a recording, the explanation is only the
-// violation.
-func Run(r *scenarios.Result) *Explanation {
+// Run explains a recorded run. With neighbors, it also says which faults and choices are causes, and what differs without
+// them. Without a recording, the explanation is only the violation.
+func Run(r *scenarios.Result, neighbors ...Neighbor) *Explanation {
 	x := newExplainer(r)
+	x.compare(neighbors)
 	x.explainLastWords()
 	x.addSettings()
 	x.addFaults()
@@ -40,14 +45,15 @@ func Run(r *scenarios.Result) *Explanation {
 	x.addRoles()
 	x.addOverload()
 	x.addViolation()
+	x.addSteps()
 	x.addTransactions()
 	x.addNotes()
 	slices.SortStableFunc(x.lines, func(a, b line) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.event, b.event))
 	})
 	x.omitRepeatedOutput()
+	e := &Explanation{Omitted: x.omitted, Contrasts: x.contrasts, cut: x.cut()}
 	x.shortenPaths()
-	e := &Explanation{Omitted: x.omitted}
 	for _, l := range x.lines {
 		switch {
 		case l.event <= uint64(len(x.events)):
@@ -71,12 +77,25 @@ func (e *Explanation) String() string {
 		}
 		fmt.Fprintf(&b, "%12v %s %s\n", l.At.Round(time.Microsecond), mark, strings.ReplaceAll(l.Text, "\n", "\n"+strings.Repeat(" ", 18)))
 	}
-	if e.Omitted > 0 {
-		fmt.Fprintf(&b, "%s\n", e.omission())
+	if omission := e.omission(); omission != "" {
+		fmt.Fprintf(&b, "%s\n", omission)
+	}
+	for _, text := range e.Conclusions() {
+		fmt.Fprintf(&b, "%s\n", text)
 	}
 	return b.String()
 }
 
 func (e *Explanation) omission() string {
-	return fmt.Sprintf("(%s not shown: over early, or less likely to matter)", prose.Count(e.Omitted, "fault"))
+	var parts []string
+	if e.Omitted > 0 {
+		parts = append(parts, prose.Count(e.Omitted, "fault")+" not shown: over early, or less likely to matter")
+	}
+	if e.cut > 0 {
+		parts = append(parts, prose.Count(e.cut, "earlier line")+" left out: the trace has all")
+	}
+	if parts == nil {
+		return ""
+	}
+	return "(" + strings.Join(parts, "; ") + ")"
 }

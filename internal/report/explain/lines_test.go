@@ -130,15 +130,15 @@ func TestPanicIsExplainedFromTheTimerThatLedToIt(t *testing.T) {
 		return scenarios.Setup{Span: 2 * time.Second}
 	})
 	for _, want := range []string{
-		"          1s    node 1 handles a timer: starts an election; sends Ask to node 2 ({Round:3})\n",
-		"      1.001s    node 2 receives Ask from node 1\n",
+		"          1s    node 1 handles a timer: starts an election; sends Ask{Round:3} to node 2\n",
+		"      1.001s    node 2 receives Ask{Round:3} from node 1\n",
 		"      1.001s !! panic: ", "no such round",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no line %q in:\n%s", want, got)
 		}
 	}
-	if lines := strings.Count(got, "\n"); lines > 10 {
+	if lines := strings.Count(got, "\n"); lines > 12 {
 		t.Errorf("%d lines:\n%s", lines, got)
 	}
 }
@@ -173,14 +173,17 @@ func TestCrashesHaltsAndPauses(t *testing.T) {
 		return scenarios.Setup{Span: 5 * time.Second}
 	})
 	expectLines(t, got,
+		"          0s    node 3: starts for the 1. time",
 		"       100ms    nodes 1 and 2 crash",
 		"       200ms    node 2 restarts",
 		"       200ms    node 1 restarts",
 		"       500ms    node 1 is paused, until 1.5s",
 		"       700ms    drop 0.0001% of messages, until 800ms",
+		"          1s    node 3 handles a timer: sends Ask{Round:1} to node 1",
 		"          1s    node 3 crashes, as planned: crash node 3 for 50ms when node 3 sends its 1st Ask",
 		"       1.05s    node 3 restarts: starts for the 2. time",
 		"       1.15s    node 3 halts: the disk is gone",
+		"        1.5s    node 1 receives Ask{Round:1} from node 3, sent at 1s",
 		"       1.65s    node 3 restarts: starts for the 3. time",
 		"          2s !! test: deadline: it took too long")
 }
@@ -214,8 +217,10 @@ func TestOperationsOfCounterexample(t *testing.T) {
 	expectLines(t, got,
 		`          0s    server (1) became primary of view 1`,
 		`          0s    client 1 sends to silent (2) (2 times), then to server (1): write "1"`,
+		`         1ms    silent (2) receives Input (write "1") from client 1 (2 times until 11ms)`,
 		`        22ms    server (1), primary of view 1, answers client 1: write "1"`,
 		`        22ms    client 1 sends to silent (2) (2 times), then to server (1): read`,
+		`        23ms    silent (2) receives Input (read) from client 1 (2 times until 33ms)`,
 		`        44ms !! server (1), primary of view 1, answers client 1: read -> nothing`,
 		`        44ms !! linearizability: stale value: client 1 read nothing after its write of "1" had returned`)
 }
@@ -342,10 +347,10 @@ func TestFailedAssertionOfClientNamesOtherClients(t *testing.T) {
 		return scenarios.Setup{Span: 5 * time.Second}
 	})
 	for _, want := range []string{
-		"     1.002s    client 1 receives Answer from node 1 ({Yes:true Round:0})\n",
-		"     2.002s    client 2 receives Answer from node 1 ({Yes:false Round:0})\n",
-		"     3.002s    client 3 receives Answer from node 1\n",
-		"     3.002s !! never: two clients hold the lock",
+		"     1.002s    client 1 receives Answer{Yes:true Round:0} from node 1\n",
+		"     2.002s    client 2 receives Answer{Yes:false Round:0} from node 1\n",
+		"     3.002s    client 3 receives Answer{Yes:true Round:0} from node 1\n",
+		`     3.002s !! never: "two clients hold the lock"`,
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no line %q in:\n%s", want, got)
@@ -382,8 +387,8 @@ func TestFailedAssertionOfClientNamesOperationsOfOtherClients(t *testing.T) {
 		}
 		return scenarios.Setup{Span: 5 * time.Second}
 	})
-	if want := "       102ms    node 1 answers client 2: lock -> granted\n"; !strings.Contains(got, want) || strings.Contains(got, "free") {
-		t.Errorf("want the line %q, and no other message, in:\n%s", want, got)
+	if want := "       102ms    node 1 answers client 2: lock -> granted\n"; !strings.Contains(got, want) {
+		t.Errorf("want the line %q in:\n%s", want, got)
 	}
 }
 

@@ -75,14 +75,18 @@ func enumerate(words []string) string {
 // maxDetail limits the content of a message, in bytes.
 const maxDetail = 100
 
+// abridged returns the beginning of the content of a message.
+func abridged(detail string) string {
+	if len(detail) <= maxDetail {
+		return detail
+	}
+	return strings.ToValidUTF8(detail[:maxDetail], "") + "..."
+}
+
 // inParentheses returns the content of a message in parentheses.
 func inParentheses(detail string) string {
-	switch {
-	case detail == "" || detail == "{}":
+	if detail == "" || detail == "{}" {
 		return ""
-	case len(detail) > maxDetail:
-		return " (" + strings.ToValidUTF8(detail[:maxDetail], "") + "...)"
-	default:
-		return " (" + detail + ")"
 	}
+	return " (" + abridged(detail) + ")"
 }

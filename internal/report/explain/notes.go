@@ -61,6 +61,7 @@ func (x *explainer) addNotes() {
 				servers = append(servers, l)
 			}
 		case !x.involved[e.Node]:
+		case x.hasPrograms() && len(x.passing) > 0 && e.Node != x.asserter(): // what it always prints is no news
 		case e.Node == x.asserter():
 			asserter = append(asserter, l)
 		default:
@@ -70,7 +71,7 @@ func (x *explainer) addNotes() {
 	x.addLatest(servers, maxWaiting)
 	slices.Reverse(lines)
 	slices.Reverse(asserter)
-	x.addLatest(lines, maxNotes)
+	x.addLatest(lines, min(maxNotes, max(roomForAnchors-x.length(), 0)))
 	x.addLatest(asserter, maxAsserterNotes)
 }
 

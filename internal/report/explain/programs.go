@@ -92,6 +92,11 @@ func uttered(node sim.NodeID, line string) utterance {
 	return utterance{node, logTime.ReplaceAllString(line, "")}
 }
 
+// gistOf is [uttered] without any numbers, so that a line of JSON with a time is the same as the one before.
+func gistOf(node sim.NodeID, line string) utterance {
+	return utterance{node, numbers.ReplaceAllString(uttered(node, line).text, "")}
+}
+
 // explainLastWords marks the notes as explained that a program prints again and again before it exits: the lines about
 // its exits have them.
 func (x *explainer) explainLastWords() {
@@ -99,12 +104,12 @@ func (x *explainer) explainLastWords() {
 	for i := range x.events {
 		if e := &x.events[i]; e.Kind == sim.HaltEvent && e.At <= x.to && e.Name != "kill" && e.Name != "stop" {
 			for _, line := range x.printedBefore(e) {
-				times[uttered(e.Node, line)]++
+				times[gistOf(e.Node, line)]++
 			}
 		}
 	}
 	for i := 0; i < len(x.events) && len(times) > 0; i++ {
-		if e := &x.events[i]; e.Kind == sim.NoteEvent && times[uttered(e.Node, e.Detail)] > 1 {
+		if e := &x.events[i]; e.Kind == sim.NoteEvent && times[gistOf(e.Node, e.Detail)] > 1 {
 			x.explained[e.ID] = true
 		}
 	}
@@ -119,7 +124,7 @@ func (x *explainer) omitRepeatedOutput() {
 		if !ok || l.event == 0 || l.event > uint64(len(x.events)) {
 			continue
 		}
-		u := uttered(x.event(l.event).Node, output)
+		u := gistOf(x.event(l.event).Node, output)
 		if shown[u] {
 			l.Text = text + ", with the same output"
 		}

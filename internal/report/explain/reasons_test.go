@@ -121,7 +121,7 @@ func TestPanicHasEarlierNotesAndCountsRepeatedOnes(t *testing.T) {
 		})
 		return scenarios.Setup{}
 	})
-	expectParts(t, got, "2ms    node 1: leaves (2 times since 1ms)\n", "node 1: d\n")
+	expectParts(t, got, "1ms    node 1: leaves (2 times until 2ms)\n", "node 1: d\n")
 }
 
 func TestCrashNamesTornWrites(t *testing.T) {

@@ -11,10 +11,10 @@ import (
 	"seedbed.example/sim"
 )
 
-// How many lines there are about all transactions, and about one.
+// How many lines there are about one transaction, and about all that do not mention the subject of the violation if some do.
 const (
-	maxSQL         = 40
 	maxTransaction = 12
+	maxOtherSQL    = 10
 )
 
 func isSQL(e *sim.TraceEvent) bool { return e.Kind == sim.NoteEvent && e.Name == friend.SQL }
@@ -31,10 +31,10 @@ func (x *explainer) addTransactions() {
 	all = slices.DeleteFunc(all, func(t *friend.Transaction) bool { return len(x.statements(t)) == 0 })
 	slices.SortStableFunc(all, func(a, b *friend.Transaction) int { return cmp.Compare(a.Events[0], b.Events[0]) })
 	about, others := x.transactionsThatMatter(all)
-	room := maxSQL
+	room := max(maxLines-2-x.length()-maxNotes, maxTransaction)
 	omitted := x.addLatestTransactions(about, &room)
 	if len(about) > 0 {
-		room = min(room, maxSQL/4)
+		room = min(room, maxOtherSQL)
 	}
 	if omitted += x.addLatestTransactions(others, &room); omitted > 0 {
 		x.add(x.to, last, fmt.Sprintf("(%s not shown that wrote, waited or failed; the trace has all SQL)",
@@ -69,11 +69,17 @@ func (x *explainer) transactionsThatMatter(all []*friend.Transaction) (about, ot
 		case (!t.Wrote || x.stalled()) && first[shapes[i]] != i && final[shapes[i]] != i:
 		case x.violation != nil && x.violation.About != "" && mentions(texts[i], x.violation.About):
 			about = append(about, t)
-		case t.Wrote || t.Troubled || x.duringCounterexample(t):
+		case t.Wrote || t.Troubled && !x.asUsual(t) || x.duringCounterexample(t):
 			others = append(others, t)
 		}
 	}
 	return about, others
+}
+
+// asUsual reports whether all passing neighbors have the statements of a transaction too, with its waits and errors.
+func (x *explainer) asUsual(t *friend.Transaction) bool {
+	special := func(e *sim.TraceEvent) bool { return x.lacking(x.gist(e)) > 0 }
+	return len(x.passing) > 0 && !slices.ContainsFunc(x.statements(t), special)
 }
 
 // duringCounterexample reports whether a transaction began while one of the operations ran that prove the violation.

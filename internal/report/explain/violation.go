@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"strconv"
 	"strings"
 
 	"seedbed.example/internal/base/prose"
@@ -18,8 +19,6 @@ func (x *explainer) addViolation() {
 		x.addWaiting()
 	case x.violation.Checker == "postgres": // its transactions say more than the packets
 	case x.detected != nil:
-		x.addChain(x.detected)
-		x.addDuplicates()
 		x.addOtherClients()
 	}
 	x.addSubject()
@@ -41,7 +40,7 @@ func (x *explainer) describeViolation() string {
 	case x.detected != nil:
 		message = x.detected.Detail
 	}
-	if !strings.HasPrefix(message, x.violation.Kind) {
+	if !strings.HasPrefix(message, x.violation.Kind) && !strings.HasPrefix(message, strconv.Quote(x.violation.Kind)) {
 		message = x.violation.Kind + ": " + message
 	}
 	message, _, _ = strings.Cut(message, "\n"+outputHeading) // it would be cut off

@@ -27,12 +27,44 @@ func (x *explainer) addWaiting() {
 	if lost := x.lostLinks(); lost != "" {
 		x.add(x.to, last-2, prose.FirstLines(lost, maxLost))
 	}
+	if busy := x.busyClients(); busy != "" {
+		x.add(x.to, last-2, prose.FirstLines(busy, maxLost))
+	}
 	_, rest, _ := strings.Cut(x.detected.Detail, "\n")
 	if rest == "" || x.violation.Kind == "a program keeps exiting" { // the line of its exit has its output
 		return
 	}
 	x.add(x.to, last-1, prose.FirstLines(outputs.ReplaceAllString(rest, ""), maxWaiting))
 }
+
+// busyClients names the clients that have not finished although they keep sending. Such a client is not blocked: it
+// retries in vain, or has more work than fits into the bound.
+func (x *explainer) busyClients() string {
+	const often = 3
+	since := x.expectedSince()
+	sent := make(map[sim.NodeID][]*sim.TraceEvent)
+	for i := range x.events {
+		if e := &x.events[i]; e.Kind == sim.SendEvent && e.At >= since && (x.hasData(e) || opens(e)) {
+			sent[e.Node] = append(sent[e.Node], e)
+		}
+	}
+	var lines []string
+	for _, client := range x.result.World.Clients() {
+		own := sent[client]
+		if len(own) < often || x.result.World.Finished(client) {
+			continue
+		}
+		latest := own[len(own)-1]
+		if latest.At > (since+x.to)/2 {
+			lines = append(lines, fmt.Sprintf("%s is not blocked: it has sent %d messages since %v, the last to %s at %v",
+				x.name(client), len(own), since.Round(time.Microsecond), x.name(latest.Peer), latest.At.Round(time.Microsecond)))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// opens reports whether a segment of TCP asks for a connection.
+func opens(sent *sim.TraceEvent) bool { return strings.HasSuffix(sent.Detail, " SYN") }
 
 // outputs matches the last output of programs, which the lines about their exits have.
 var outputs = regexp.MustCompile(`\n` + outputHeading + `(\n  .*)*`)

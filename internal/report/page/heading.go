@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
@@ -43,21 +44,25 @@ func newHeading(s *scenarios.Scenario, r *scenarios.Result) heading {
 		h.Title += ", seed " + h.Seed
 	}
 	h.Title += ": " + h.Verdict
-	if len(r.Violations) == 0 {
-		return h
+	h.addViolations(r.Violations)
+	h.Cause = explain.Cause(r)
+	return h
+}
+
+func (h *heading) addViolations(violations []checkers.Violation) {
+	if len(violations) == 0 {
+		return
 	}
 	var messages []string
-	for _, v := range r.Violations[:min(len(r.Violations), 2)] {
+	for _, v := range violations[:min(len(violations), 2)] {
 		messages = append(messages, v.Checker+": "+v.Message)
 	}
 	h.Violation = strings.Join(messages, "\n")
-	v := r.Violations[0]
+	v := violations[0]
 	h.Property = v.Checker
 	if v.Kind != "" && v.Kind != v.Checker {
 		h.Property += ": " + v.Kind
 	}
 	h.Headline, _, _ = strings.Cut(v.Message, "\n")
 	h.Headline = timeOfViolation.ReplaceAllString(h.Headline, "")
-	h.Cause = explain.Cause(r)
-	return h
 }

@@ -1,157 +1,209 @@
 package page
 
 import (
-	"bytes"
+	"cmp"
 	"fmt"
-	"html"
 	"io"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
-	"github.com/anishathalye/porcupine"
-
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/models"
-	"seedbed.example/scenarios"
+	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
 
-// searchTime limits the real time to search for an order of the operations. After
-// that, the page shows the longest partial orders found.
-const searchTime = 5 * time.Second
+// A Check is the verdict on a recorded history. Its page is that of a run which has only clients.
+type Check struct {
+	File       string
+	Property   string // that was checked
+	History    *history.History
+	Verdict    checkers.Verdict
+	Summary    string // what the check has examined, or why its verdict is unknown
+	Violations []checkers.Violation
 
-// WriteHistory writes an HTML page with the operations of a history on a
-// timeline, and an order of them if the history is linearizable. The model must
-// accept the history.
-func WriteHistory(out io.Writer, h *history.History, model models.Model) error {
-	return newDrawing(h, 0, func(client int) string { return fmt.Sprint("client ", client) }).write(out, h, model)
+	Model    models.Model        // for Porcupine's picture; the zero value if the check has no sequential model
+	Notation func(string) string // respells the values in a text as the file has them
 }
 
-// orders returns the page of the history of a run, "" if it has none.
-func orders(r *scenarios.Result) string {
-	const most = 2000 // operations that a person may want to see
-	h, model := r.World.History(), r.Model
-	if model.Porcupine.Step == nil || h.Len() == 0 || h.Len() > most || model.Accepts(h) != nil {
-		return ""
+// mostOperations is how many operations of a history the page has, besides those that show its violation.
+const mostOperations = 2000
+
+// Write writes the page.
+func (c *Check) Write(out io.Writer) error {
+	p := &run{
+		heading: c.heading(), picture: picture{Parts: []sketch.Part{}, Frames: [][]int64{}, Cuts: []sketch.Cut{}},
+		indexes: make(map[string]int64), Lanes: []lane{}, Texts: []string{}, Events: [][]int64{}, Story: []uint64{},
+		Lines: []explain.Line{}, Spans: []span{}, Operations: []operation{}, Statuses: [][]int64{}, Plan: []string{},
+		Orders: ordersOf(c.History, c.Model, 0, clientName),
 	}
-	var text bytes.Buffer
-	d := newDrawing(h, r.Simulated, func(client int) string { return r.World.Name(r.World.Clients()[client-1]) })
-	if err := d.write(&text, h, model); err != nil {
-		return ""
+	shown := c.shownOperations()
+	p.Recorded = prose.LargeCount(c.History.Len(), "operation") + ", " + c.Summary
+	if len(shown) < c.History.Len() {
+		p.Recorded += fmt.Sprintf(". This page has %s of them", prose.Large(len(shown)))
 	}
-	return text.String()
+	c.addOperations(p, shown)
+	c.addStory(p)
+	return Viewer(p.Title, []*run{p}).Write(out)
 }
 
-// A drawing is the content of a page.
-type drawing struct {
-	name        func(client int) string
-	times       []int64 // of the calls and returns, in the order of the history
-	end         int64   // of the timeline
-	operations  []porcupine.Operation
-	annotations []porcupine.Annotation
+func (c *Check) heading() heading {
+	h := heading{
+		Title: c.File + ": " + string(c.Verdict), Scenario: c.File + " as " + c.Property, Verdict: string(c.Verdict),
+	}
+	if c.Verdict == checkers.Unknown {
+		h.Headline = c.Summary
+	}
+	h.addViolations(c.Violations)
+	return h
 }
 
-// newDrawing returns a drawing with the times of the history. Equal times are set a
-// nanosecond apart, since an operation that is called when another one returns comes
-// after it.
-func newDrawing(h *history.History, end time.Duration, name func(client int) string) *drawing {
-	d := &drawing{name: name}
-	operations := h.Operations()
-	var events uint64
-	for i := range operations {
-		events = max(events, operations[i].Invoked, operations[i].Returned)
+// counterexample returns that of the first violation. It is empty if there is none.
+func (c *Check) counterexample() *checkers.Counterexample {
+	if len(c.Violations) == 0 || c.Violations[0].Counterexample == nil {
+		return new(checkers.Counterexample)
 	}
-	d.times = make([]int64, events+1)
-	for i := range operations {
-		op := &operations[i]
-		d.times[op.Invoked], d.times[op.Returned] = int64(op.Call), int64(op.Return)
-	}
-	d.times[0] = 0 // for operations that did not return
-	for i := 1; i < len(d.times); i++ {
-		d.times[i] = max(d.times[i], d.times[i-1]+1)
-	}
-	d.end = max(int64(end), d.times[len(d.times)-1]) + 1
-	return d
+	return c.Violations[0].Counterexample
 }
 
-// write draws the operations and writes the page.
-func (d *drawing) write(out io.Writer, h *history.History, model models.Model) error {
-	d.clients(h.Operations())
-	m := model.Porcupine
-	m.DescribeOperationMetadata = func(client any) string { return html.EscapeString(client.(string)) }
-	m.DescribeState = func(state any) string { return html.EscapeString(model.Porcupine.DescribeState(state)) }
-	_, info := porcupine.CheckOperationsVerbose(m, d.operations, searchTime)
-	info.AddAnnotations(d.annotations)
-	return porcupine.Visualize(m, info, out)
+// same reports whether two operations are one. A checker may have numbered the calls of its history in another way.
+func same(a, b *history.Operation) bool {
+	return a.Client == b.Client && a.Call == b.Call && a.Return == b.Return && fmt.Sprint(a.Input) == fmt.Sprint(b.Input)
 }
 
-// clients draws the operations of each client in a row, or in several if they
-// overlap, with the name of the client at the beginning.
-func (d *drawing) clients(operations []history.Operation) {
-	of := make(map[int][]*history.Operation)
-	for i := range operations {
-		op := &operations[i]
-		of[op.Client] = append(of[op.Client], op)
-	}
-	row := 0
-	for _, client := range slices.Sorted(maps.Keys(of)) {
-		var taken lanes
-		for _, op := range of[client] {
-			call, end := d.times[op.Invoked], d.times[op.Returned]
-			if op.Returned == 0 || op.Outcome == history.Unknown && !d.isAnnotation(op) {
-				end = d.end
+// evidence returns the indexes of the operations of the counterexample in the history, and that of its wrong answer or -1.
+func (c *Check) evidence() (indexes map[int]bool, wrong int) {
+	all, proof := c.History.Operations(), c.counterexample()
+	find := func(wanted *history.Operation) int {
+		// Without times, a client's operations may look alike, and the nearest number decides.
+		best := -1
+		for i := range all {
+			if same(&all[i], wanted) && (best < 0 || apart(&all[i], wanted) < apart(&all[best], wanted)) {
+				best = i
 			}
-			d.operation(op, row+taken.place(call, end), call, end)
 		}
-		for range taken {
-			d.annotations = append(d.annotations, porcupine.Annotation{
-				ClientId: row, Start: beforeAll, End: beforeAll, Description: d.name(client),
-				Details: "operations of " + d.name(client), BackgroundColor: "#ffffff",
-			})
-			row++
+		return best
+	}
+	indexes = make(map[int]bool)
+	for i := range proof.Operations {
+		indexes[find(&proof.Operations[i])] = true
+	}
+	delete(indexes, -1)
+	if len(proof.Operations) == 0 {
+		return indexes, -1
+	}
+	return indexes, find(&proof.Unexplained)
+}
+
+func apart(a, b *history.Operation) uint64 {
+	return max(a.Invoked, b.Invoked) - min(a.Invoked, b.Invoked)
+}
+
+// A shownOperation is one that the page has.
+type shownOperation struct {
+	*history.Operation
+	evidence, wrong bool
+}
+
+// shownOperations returns those of the counterexample, and those around its wrong answer or else the first ones.
+func (c *Check) shownOperations() (shown []shownOperation) {
+	const after = 100
+	evidence, wrong := c.evidence()
+	from := max(wrong+after-mostOperations, 0)
+	all := c.History.Operations()
+	for i := range all {
+		if evidence[i] || i >= from && i < from+mostOperations {
+			shown = append(shown, shownOperation{&all[i], evidence[i], i == wrong})
 		}
 	}
+	return shown
 }
 
-// beforeAll is the time at which the names of clients are drawn.
-const beforeAll = -1
-
-// isAnnotation reports whether an operation is drawn without being checked, because
-// it says nothing about the state: it failed, or is a read without an answer.
-func (d *drawing) isAnnotation(op *history.Operation) bool {
-	in, ok := op.Input.(history.Input)
-	return op.Outcome == history.Failed || op.Outcome == history.Unknown && ok && in.F == history.Read
-}
-
-// operation draws an operation, which Porcupine checks unless it is an annotation.
-func (d *drawing) operation(op *history.Operation, row int, call, end int64) {
-	if d.isAnnotation(op) {
-		d.annotations = append(d.annotations, porcupine.Annotation{
-			ClientId: row, Start: call, End: end, Description: fmt.Sprintf("%v: %v", op.Input, op.Outcome),
-			Details: d.name(op.Client), BackgroundColor: "#eeeeee", TextColor: "#666666",
+// addOperations adds a lane for each client, and the events of the calls and returns.
+func (c *Check) addOperations(p *run, shown []shownOperation) {
+	type moment struct {
+		order     uint64
+		operation int // an index of shown
+		returns   bool
+	}
+	var moments []moment
+	lanes := make(map[int]int64) // by client
+	for i, op := range shown {
+		lanes[op.Client] = 0
+		moments = append(moments, moment{op.Invoked, i, false})
+		if op.Returned != 0 {
+			moments = append(moments, moment{op.Returned, i, true})
+		}
+		p.Operations = append(p.Operations, operation{
+			Text: c.Notation(fmt.Sprint(op.Input)), Outcome: op.Outcome.String(), Wrong: op.wrong, Evidence: op.evidence,
 		})
-		return
 	}
-	output := op.Output
-	if op.Outcome == history.Unknown {
-		output = history.Unknown
+	for _, client := range slices.Sorted(maps.Keys(lanes)) {
+		p.Lanes = append(p.Lanes, lane{Name: clientName(client), Client: true})
+		lanes[client] = int64(len(p.Lanes))
 	}
-	d.operations = append(d.operations, porcupine.Operation{
-		ClientId: row, Input: op.Input, Output: output, Call: call, Return: end, Metadata: d.name(op.Client),
-	})
+	slices.SortFunc(moments, func(a, b moment) int { return cmp.Compare(a.order, b.order) })
+	timed := slices.ContainsFunc(shown, func(op shownOperation) bool { return op.Call > 0 || op.Return > 0 })
+
+	for _, m := range moments {
+		op, drawn := shown[m.operation], &p.Operations[m.operation]
+		id := uint64(len(p.Events) + 1)
+		at, kind, name, cause := op.Call, sim.InvokeEvent, drawn.Text, uint64(0)
+		if m.returns {
+			at, kind, name, cause = op.Return, sim.ReturnEvent, drawn.Outcome, drawn.Call
+			drawn.Return, drawn.Answer = id, c.answer(op.Operation)
+		} else {
+			drawn.Call = id
+		}
+		// The order of the lines decides, as in the check, also if times go back or are missing.
+		if !timed {
+			at = time.Duration(m.order)
+		}
+		p.End = max(p.End, at)
+		none := p.text("")
+		p.Events = append(p.Events, []int64{
+			int64(p.End), p.text(string(kind)), lanes[op.Client], 0, int64(cause), p.text(name), none, none,
+		})
+	}
 }
 
-// lanes is when the last operation ends in each row of one client.
-type lanes []int64
+func (c *Check) answer(op *history.Operation) string {
+	if op.Outcome != history.OK {
+		return op.Outcome.String()
+	}
+	return c.Notation(c.counterexample().Describe(op))
+}
 
-// place returns the first row with room, and reserves it.
-func (l *lanes) place(start, end int64) int {
-	for i, taken := range *l {
-		if taken < start {
-			(*l)[i] = end
-			return i
+// addStory adds the lines about the operations of the counterexample. Without one, the diagram has all operations.
+func (c *Check) addStory(p *run) {
+	at := func(event uint64) time.Duration { return time.Duration(p.Events[event-1][0]) }
+	hasEvidence := slices.ContainsFunc(p.Operations, func(o operation) bool { return o.Evidence })
+	for _, o := range p.Operations {
+		if hasEvidence && !o.Evidence {
+			continue
+		}
+		p.Story = append(p.Story, o.Call)
+		if o.Return != 0 {
+			p.Story = append(p.Story, o.Return)
+		}
+		if !o.Evidence {
+			continue
+		}
+		client := p.Lanes[p.Events[o.Call-1][2]-1].Name
+		p.Lines = append(p.Lines, explain.Line{At: at(o.Call), Event: o.Call, Text: client + " invokes: " + o.Text})
+		if o.Return != 0 {
+			text := client + ": " + o.Answer
+			p.Lines = append(p.Lines, explain.Line{At: at(o.Return), Event: o.Return, Text: text, Violation: o.Wrong})
 		}
 	}
-	*l = append(*l, end)
-	return len(*l) - 1
+	slices.SortFunc(p.Lines, func(a, b explain.Line) int { return cmp.Compare(a.Event, b.Event) })
+	if len(c.Violations) > 0 {
+		sentence, _, _ := strings.Cut(c.Violations[0].Message, "\n")
+		p.Lines = append(p.Lines, explain.Line{At: p.End, Text: sentence, Violation: true})
+	}
 }

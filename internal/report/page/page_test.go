@@ -44,7 +44,7 @@ var embedded = regexp.MustCompile(`(?s)<script type="application/json" id="data"
 func write(t *testing.T, s *scenarios.Scenario, r *scenarios.Result) (text string, runs []runData) {
 	t.Helper()
 	var b bytes.Buffer
-	if err := page.Write(t.Context(), &b, s, r); err != nil {
+	if err := (page.Page{Scenario: s, Run: r}).Write(t.Context(), &b); err != nil {
 		t.Fatal(err)
 	}
 	found := embedded.FindSubmatch(b.Bytes())

@@ -18,6 +18,9 @@ import (
 type run struct {
 	heading
 	picture
+	Name       string          `json:"name,omitempty"`      // on the switch between the runs of a page
+	Recorded   string          `json:"recorded,omitempty"`  // of a history that no simulation has made: what was checked
+	Contrasts  []string        `json:"contrasts,omitempty"` // what its neighbors show
 	End        time.Duration   `json:"end"`
 	Lanes      []lane          `json:"lanes"` // by ID, from 1
 	Texts      []string        `json:"texts"`
@@ -59,7 +62,7 @@ type operation struct {
 	Evidence bool   `json:"evidence,omitempty"` // it is one of those that show the violation
 }
 
-func newRun(s *scenarios.Scenario, r *scenarios.Result) *run {
+func newRun(s *scenarios.Scenario, r *scenarios.Result, neighbors ...explain.Neighbor) *run {
 	p := &run{ // the script wants [] and not null
 		heading: newHeading(s, r), picture: newPicture(r.World), End: r.Simulated,
 		indexes: make(map[string]int64), Lanes: []lane{}, Texts: []string{}, Events: [][]int64{},
@@ -81,7 +84,8 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result) *run {
 	}
 	p.addOperations(r)
 	p.Sections = explain.Sections(r)
-	p.Lines = explain.Run(r).Lines
+	explanation := explain.Run(r, neighbors...)
+	p.Lines, p.Contrasts = explanation.Lines, explanation.Conclusions()
 	for i, line := range p.Lines {
 		if line.Violation && line.Event > 0 {
 			p.Lines[i].At = shownAt(trace.Events, int(line.Event-1))

@@ -34,3 +34,11 @@ func sameString(a, b string) bool {
 	second, secondErr := strconv.Unquote(b)
 	return firstErr == nil && secondErr == nil && first == second
 }
+
+// Notation returns a function that spells the values in a text about a recording as its file does.
+func Notation(r *history.Recording) func(string) string {
+	if ofJepsen(r) {
+		return inFileNotation
+	}
+	return func(text string) string { return text }
+}

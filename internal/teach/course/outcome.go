@@ -26,7 +26,7 @@ var (
 		` *\w+\.go:\d+: (seed \d+ failed( \(run \d+\))?|\d+ (of \d+ )?seeds( hold:| so far,|, because of) .*))\n`)
 	logPrefix   = regexp.MustCompile(`(?m)^    (\w+\.go:\d+: |    )`)
 	blankLines  = regexp.MustCompile(`\n\s*\n`)
-	hadFaults   = regexp.MustCompile(`Shrunk from [1-9]\d* (planned )?faults`)
+	hadFaults   = regexp.MustCompile(`Shrunk from [1-9]\d* (planned )?fault`)
 	faultsEnded = regexp.MustCompile(`faults ended at \S+ on [^;\n]+; ((?:[^;\n]+; )?)` +
 		`(\S+) later some (\w+) still had not finished`)
 	// stuck is the stack of a run that never ends, up to where the worlds have called the learner's code.

@@ -162,7 +162,7 @@ func pageFile(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (
 		return "", err
 	}
 	var file strings.Builder
-	err = page.Write(ctx, &file, t.scenario, t.Result)
+	err = page.Page{Scenario: t.scenario, Run: t.Result}.Write(ctx, &file)
 	return file.String(), err
 }
 

@@ -118,7 +118,7 @@ func pageOf(ctx context.Context, file string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = page.Write(ctx, &out, scenario, replay.Result)
+	err = page.Page{Scenario: scenario, Run: replay.Result}.Write(ctx, &out)
 	return out.Bytes(), err
 }
 

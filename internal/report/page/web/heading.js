@@ -15,6 +15,7 @@ function headline(run, other) {
   const { verdict, cause, headline, operations } = run.data
   if (cause) return `Cause: ${unnumbered(run, cause)}`
   if (verdict !== 'holds') return unnumbered(run, headline || 'the checks could not decide')
+  if (run.data.recorded) return run.data.recorded
   const same = other && counterpart(run, other)
   if (same) return `no check fails, and ${run.name(run.event(same.call).node)} sees ${answer(same)}`
   return `no check fails in ${operations.length ? `${count(operations.length, 'operation')} and ` : ''}${time(run.end)}`
@@ -25,7 +26,7 @@ function headline(run, other) {
  * @param {Run | undefined} other with which it is compared
  */
 export function drawHeading(run, other) {
-  const { verdict, property, scenario, seed, mistake, plan, cause } = run.data
+  const { verdict, property, scenario, seed, mistake, plan, cause, recorded } = run.data
   const [tone, name] = verdict === 'holds' ? ['good', /** @type {const} */ ('check')] :
     verdict === 'violated' ? ['bad', /** @type {const} */ ('cross')] : ['fault', /** @type {const} */ ('question')]
   const [why, reason] = mistake ? ['Planted bug', mistake] : plan.length === 1 ? ['Fault', plan[0]] :
@@ -39,6 +40,7 @@ export function drawHeading(run, other) {
     html('p', { class: 'reason muted' },
       cause && html('span', { class: 'result' }, html('strong', {}, 'Result: '),
         `${unnumbered(run, run.data.headline).replace(/\.$/, '')}. `),
-      (mistake || !cause) && [html('strong', {}, `${why}: `), reason]),
+      recorded && verdict === 'violated' && recorded,
+      !recorded && (mistake || !cause) && [html('strong', {}, `${why}: `), reason]),
   ]
 }

@@ -13,6 +13,9 @@
  * @property {string} violation
  * @property {string} mistake
  * @property {string} about
+ * @property {string} [name] on the switch between the runs of a page
+ * @property {string} [recorded] of a history that no simulation has made: what was checked
+ * @property {string[]} [contrasts] what the run does without each of its causes
  * @property {number} end
  * @property {{name: string, client: boolean, unused?: boolean}[]} lanes
  * @property {string[]} texts

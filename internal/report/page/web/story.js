@@ -92,11 +92,12 @@ export class Story {
     fill(this.#list, this.#steps.map(step => html('li', {}, step.button)))
     const { text, figures } = run.explanation ?? {}
     fill(this.#summary, figures && drawFigures(figures), text && html('p', {}, text))
-    const { plan, violation, about } = run.data
-    /** @type {(title: string, text: string) => HTMLElement | ''} */
-    const folded = (title, text) => text &&
-      html('details', {}, html('summary', {}, title), html('p', { class: 'output' }, text))
-    fill(this.#more, folded('The whole report', violation),
+    const { plan, violation, about, contrasts = [] } = run.data
+    /** @type {(title: string, text: string, open?: boolean) => HTMLElement | ''} */
+    const folded = (title, text, open = false) => text &&
+      html('details', { open }, html('summary', {}, title), html('p', { class: 'output' }, text))
+    fill(this.#more, contrasts.map(text => html('p', { class: 'contrast' }, unnumbered(run, text))),
+      folded('The whole report', violation, Boolean(run.data.recorded)),
       folded(count(plan.length, 'planned fault'), plan.join('\n')),
       folded('Programs', about))
   }

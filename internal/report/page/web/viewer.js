@@ -114,15 +114,17 @@ export class Viewer {
   get #position() { return { run: this.run, events: this.#views.Sequence.events, cursor: this.cursor } }
 
   /**
-   * Shows a run, which can be compared with a second one.
+   * Shows a run, which can be compared with others.
    * @param {import('./run.js').Data[]} runs
    * @param {{names?: string[], at?: number}} options without a time, the cursor goes to the violation
    */
   show(runs, { names = ['With the bug', 'Without the bug'], at } = {}) {
     this.#runs = runs.map(data => new Run(data))
+    this.#main.classList.toggle('clients-only', Boolean(runs[0].recorded))
     fill(this.#switch, runs.length > 1 && [
-      html('div', { class: 'segments', role: 'group', 'aria-label': 'Run' }, runs.map((_, i) =>
-        html('button', { type: 'button', 'data-run': i, onclick: () => this.#turnTo(i) }, names[i]))),
+      html('div', { class: 'segments', role: 'group', 'aria-label': 'Run' }, runs.map(({ name }, i) =>
+        html('button', { type: 'button', 'data-run': i, title: name, onclick: () => this.#turnTo(i) },
+          name ?? names[i]))),
       html('button', { type: 'button', class: 'button quiet', id: 'difference',
         onclick: () => this.select(this.#difference) },
         'First difference'),
@@ -138,7 +140,7 @@ export class Viewer {
   #turnTo(index, at) {
     this.pause()
     this.#index = index
-    const { run } = this, other = this.#runs[1 - index]
+    const { run } = this, other = this.#runs[index === 0 ? 1 : 0]
     this.#difference = other ? firstDifference(run, other) : 0
     this.#switch.querySelector('#difference')?.toggleAttribute('disabled', !this.#difference)
     this.#switch.querySelectorAll('[data-run]').forEach((b, i) => b.setAttribute('aria-pressed', String(i === index)))

@@ -55,7 +55,7 @@ func draw(t *testing.T, h *history.History) historyPage {
 	t.Helper()
 	kv, _ := models.Find("kv")
 	var text bytes.Buffer
-	if err := page.WriteHistory(&text, h, kv); err != nil {
+	if err := page.WriteOrders(&text, h, kv); err != nil {
 		t.Fatal(err)
 	}
 	return read(t, text.Bytes())

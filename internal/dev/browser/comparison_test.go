@@ -1,0 +1,75 @@
+package browser
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/triage"
+	pages "seedbed.example/internal/report/page"
+	"seedbed.example/models"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
+)
+
+func TestPageSwitchesBetweenAFailureAndItsNeighbors(t *testing.T) {
+	s := scenarios.New("pair", func(w *sim.World) scenarios.Setup {
+		a := w.Serve("a", func(p *sim.Process) { p.Sleep(sim.MaxTime) })
+		b := w.Serve("b", func(p *sim.Process) { p.Sleep(sim.MaxTime) })
+		w.At(2*time.Second, func() { w.Always("a server is up", w.Up(a) || w.Up(b)) })
+		return scenarios.Setup{}
+	})
+	plan := faults.Plan{{At: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1, 2}}}}
+	r, err := s.Run(t.Context(), scenarios.Config{Plan: plan, Record: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var text strings.Builder
+	page := pages.Page{Scenario: s, Run: r, Neighbors: triage.Neighbors(t.Context(), s, r)}
+	if err := page.Write(t.Context(), &text); err != nil {
+		t.Fatal(err)
+	}
+
+	tab := openRun(t, savePage(t, text.String()))
+	tab.shows("header", "Violated", "The failure", "Without the crash of a at 1s", "Without the crash of b at 1s")
+	tab.shows(".story", "The run passes without any one of these")
+	tab.click("[data-run='2']")
+	tab.shows("header", "Holds")
+	tab.holds("viewer.run.spans.filter(s => s.kind === 'down' && s.began === 1e9).map(s => s.node).join() === '1'")
+	tab.click("[data-run='0']")
+	tab.shows("header", "Violated")
+}
+
+func TestPageOfARecordedHistory(t *testing.T) {
+	var h history.History
+	for i, in := range []history.Input{{F: history.Write, Value: "<b>Berlin"}, {F: history.Write, Value: "Paris"}, {}} {
+		at := time.Duration(i) * time.Second
+		out := history.Output{}
+		if in.F == history.Read {
+			out = history.Output{Value: "<b>Berlin", Found: true}
+		}
+		h.Return(h.Invoke(7*i, at, in), at+time.Millisecond, history.OK, out)
+	}
+	model, _ := models.Find("register")
+	result := checkers.Linearizable(t.Context(), &h, model, 0)
+	check := pages.Check{
+		File: "h.jsonl", Property: "register", History: &h, Verdict: result.Verdict, Summary: "on 1 key",
+		Violations: result.Violations(), Model: model, Notation: func(text string) string { return text },
+	}
+	var text strings.Builder
+	if err := check.Write(&text); err != nil {
+		t.Fatal(err)
+	}
+
+	tab := openRun(t, savePage(t, text.String()))
+	tab.shows("header", "Violated", "h.jsonl as register", "had replaced it", "3 operations")
+	tab.shows("#lines .wrong", "client 14", "<b>Berlin")
+	tab.shows("#diagram", "Paris")
+	tab.holds("all('.picture')[0].offsetWidth === 0")
+	tab.click("[data-tab='Operations']")
+	tab.click("#orders")
+	tab.holds("all('dialog.orders')[0].open")
+}

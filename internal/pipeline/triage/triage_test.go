@@ -1,0 +1,166 @@
+package triage_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+	"seedbed.example/storage"
+)
+
+type (
+	Put    struct{ Value string }
+	Get    struct{}
+	Answer struct{ Value string }
+)
+
+// forgetful is a world whose server acknowledges the value "b" without a sync.
+var forgetful = scenarios.New("forgetful", func(w *sim.World) scenarios.Setup {
+	server := w.Serve("server", func(p *sim.Process) {
+		file, err := p.Disk().Open("../data")
+		if err != nil {
+			file, _ = p.Disk().Create("../data")
+			_ = p.Disk().SyncDir()
+		}
+		for {
+			from, m, _ := p.Receive(sim.MaxTime)
+			if put, ok := m.(Put); ok {
+				_, _ = file.WriteAt([]byte(put.Value), 0)
+			}
+			if m == (Put{"a"}) {
+				_ = file.Sync()
+			}
+			value, _ := storage.ReadAll(file)
+			p.Send(from, Answer{string(value)})
+		}
+	})
+	w.AddNode("bystander", func() sim.Node { return bystander{} })
+	w.Go("client 1", func(p *sim.Process) {
+		for _, m := range []sim.Message{Put{"a"}, Put{"b"}, Get{}, Put{"c"}} {
+			p.Sleep(time.Second)
+			answer, err := p.Call(server, m, time.Second)
+			if m == (Get{}) && err == nil && answer == (Answer{"a"}) {
+				_, _ = p.Call(server, Put{"d"}, time.Second)
+				p.Never("b is lost", true)
+			}
+		}
+	})
+	return scenarios.Setup{}
+})
+
+type bystander struct{}
+
+func (bystander) Start(sim.Env)                   {}
+func (bystander) Receive(sim.NodeID, sim.Message) {}
+
+// crashes returns a plan that crashes both servers at some times, in ms.
+func crashes(times ...time.Duration) (plan faults.Plan) {
+	for _, at := range times {
+		both := faults.Crash{Nodes: []sim.NodeID{1, 2}}
+		plan = append(plan, faults.Entry{At: at * time.Millisecond, For: time.Millisecond, Fault: both})
+	}
+	return plan
+}
+
+func record(t *testing.T, plan faults.Plan) *scenarios.Result {
+	t.Helper()
+	r, err := forgetful.Run(t.Context(), scenarios.Config{Plan: plan, Record: true})
+	if err != nil || r.Verdict != checkers.Violated {
+		t.Fatal(r, err)
+	}
+	return r
+}
+
+func TestStoryHasTheLostWriteAndOnlyTestedCauses(t *testing.T) {
+	r := record(t, crashes(500, 2500))
+	story := explain.Run(r, triage.Neighbors(t.Context(), forgetful, r)...).String()
+	for _, want := range []string{
+		"receives Put{Value:b} from client 1: writes ../data without a sync; sends Answer{Value:b} to client 1\n",
+		"The run passes without the crash of server at 2.5s.\n",
+		"The run fails too without any one of these:\n  the crash of server at 500ms\n  the crash of bystander at 500ms\n" +
+			"  the crash of bystander at 2.5s\n",
+		"receives Get from client 1: sends Answer{Value:b} to client 1\n",
+	} {
+		if !strings.Contains(story, want) {
+			t.Errorf("missing: %sin:\n%s", want, story)
+		}
+	}
+}
+
+func TestRunWithManyFaultsHasOneNeighbor(t *testing.T) {
+	r := record(t, crashes(100, 200, 300, 400, 500, 2500))
+	neighbors := triage.Neighbors(t.Context(), forgetful, r)
+	if len(neighbors) != 1 || neighbors[0].Without != "faults" || !neighbors[0].Passes() {
+		t.Errorf("got %+v, want the run without faults", neighbors)
+	}
+}
+
+// A process may be killed at any time.
+func TestTheSmallestRunSoFarAlwaysHasAFile(t *testing.T) {
+	dir := t.TempDir()
+	onlyFile := func() *store.Repro {
+		files, _ := filepath.Glob(filepath.Join(dir, "*"))
+		if len(files) != 1 {
+			t.Fatalf("the files are %q, want one", files)
+		}
+		repro, err := store.OpenRepro(files[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		return repro
+	}
+	sizes := make(map[int]bool)
+	how := triage.Triage{Path: triage.In(dir), Shrink: shrinker.Shrink{Scenario: forgetful, Progress: func(*shrinker.Shrunk) {
+		repro := onlyFile()
+		if sizes[len(repro.Plan)] {
+			return
+		}
+		sizes[len(repro.Plan)] = true
+		if replay, err := replayer.Exact(t.Context(), repro, forgetful, false); err != nil || !replay.SameTrace {
+			t.Errorf("the file with %d faults is another run: %v", len(repro.Plan), err)
+		}
+	}}}
+	c, err := how.Run(t.Context(), triage.Failure{Config: scenarios.Config{Plan: crashes(100, 200, 300, 400, 500, 2500)}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(sizes) < 2 || onlyFile().TraceHash != c.Result.Hash {
+		t.Errorf("the files had %v faults, and the last one is %v; want several, and the result", sizes, onlyFile().Plan)
+	}
+}
+
+func TestDisksAreWrittenAsTheCrashAndTheRunHaveLeftThem(t *testing.T) {
+	r, dir := record(t, crashes(2500)), filepath.Join(t.TempDir(), "disks")
+	if err := triage.WriteDisks(t.Context(), forgetful, r, dir); err != nil {
+		t.Fatal(err)
+	}
+	got := make(map[string]string)
+	files, _ := filepath.Glob(filepath.Join(dir, "*", "*", "*"))
+	for _, file := range files {
+		content, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got[filepath.ToSlash(strings.TrimPrefix(file, dir))] = string(content)
+	}
+	want := map[string]string{"/server/crash-2.5s/..%2Fdata": "a", "/server/end/..%2Fdata": "d"}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("-want +got:\n%s", diff)
+	}
+	if err := triage.WriteDisks(t.Context(), forgetful, r, dir); err == nil || !strings.Contains(err.Error(), "not empty") {
+		t.Errorf("a second time: %v, want an error", err)
+	}
+}

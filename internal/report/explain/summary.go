@@ -1,0 +1,35 @@
+package explain
+
+import (
+	"fmt"
+	"strings"
+)
+
+// A Summary is the result of one test, for the page of a CI job.
+type Summary struct {
+	Test     string
+	Verdict  string // a sentence
+	Failures []SummedFailure
+}
+
+// A SummedFailure stands for the failures of a test that are likely the same bug.
+type SummedFailure struct {
+	Violation string // its first line
+	Runs      string // which runs had it
+	Command   string // that repeats one
+	Report    string // as the test has printed it; "" if it has none
+}
+
+// Markdown returns the summary as a section of a page.
+func (s *Summary) Markdown() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "### %s\n\n%s\n\n", markdownText(s.Test), markdownText(s.Verdict))
+	for i, f := range s.Failures {
+		fmt.Fprintf(&b, "#### %d. %s\n\n", i+1, markdownText(f.Violation))
+		fmt.Fprintf(&b, "%s. To repeat it:\n\n%s\n\n", markdownText(f.Runs), markdownBlock(f.Command))
+		if f.Report != "" {
+			fmt.Fprintf(&b, "<details><summary>Report</summary>\n\n%s\n\n</details>\n\n", markdownBlock(f.Report))
+		}
+	}
+	return b.String()
+}

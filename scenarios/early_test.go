@@ -1,0 +1,40 @@
+package scenarios_test
+
+import (
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+func TestClientsStopWhenALongHistoryIsWrong(t *testing.T) {
+	const planned = 10_000
+	for wrongAt, want := range map[int]struct {
+		verdict    checkers.Verdict
+		operations int
+	}{
+		-1:   {checkers.Holds, planned},
+		3:    {checkers.Violated, 256},
+		300:  {checkers.Violated, 1024},
+		5000: {checkers.Violated, planned},
+	} {
+		s := scenarios.New("reads", func(w *sim.World) scenarios.Setup {
+			read := func(c *scenarios.Client) {
+				c.Each(func(i int) { c.Invoke(history.Input{}).OK(history.Output{Found: i == wrongAt}) })
+			}
+			return scenarios.Setup{
+				Workload: scenarios.Workload{Clients: 1, Operations: planned, Client: read},
+				Check:    scenarios.Linearizable(w, "register"),
+			}
+		})
+		r, err := s.Run(t.Context(), scenarios.Config{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.Verdict != want.verdict || r.Operations != want.operations {
+			t.Errorf("wrong at %d: %s after %d operations, want %+v", wrongAt, r.Verdict, r.Operations, want)
+		}
+	}
+}

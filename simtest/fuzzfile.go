@@ -1,0 +1,68 @@
+package simtest
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/scenarios"
+)
+
+// fuzzFiles returns the inputs that the go command has saved for a fuzz test.
+func fuzzFiles(test string) []string {
+	dir := filepath.Join("testdata", "fuzz", test)
+	entries, _ := os.ReadDir(dir) // there is none before the first failure
+	var files []string
+	for _, e := range entries {
+		files = append(files, filepath.Join(dir, e.Name()))
+	}
+	return files
+}
+
+// reportFuzzed gives the input that fuzzing has just saved the report of any other failure. The process that has found it
+// could not: the go command ends one that takes more than a few seconds for an input.
+func (p *property) reportFuzzed(f *testing.F, before []string) {
+	f.Helper()
+	for _, file := range fuzzFiles(p.test) {
+		if slices.Contains(before, file) {
+			continue
+		}
+		input, err := readFuzzInput(file)
+		if err != nil {
+			f.Fatal(err)
+		}
+		source := newByteSource(input.plan, input.choices)
+		result, err := executor.Run(f.Context(), p.scenario, scenarios.Config{Source: source})
+		if err == nil && result.Verdict == checkers.Violated { // otherwise the first message has said what is wrong
+			command := testCommand(p.test + "/" + filepath.Base(file))
+			p.fail(f, triage.Failure{Config: source.config(result)}, "this input failed", command)
+		}
+	}
+}
+
+// readFuzzInput reads a file of the go command, which has a header and then a line such as []byte("\x01") for each argument.
+func readFuzzInput(file string) (fuzzInput, error) {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return fuzzInput{}, err
+	}
+	var arguments [][]byte
+	for line := range strings.Lines(string(text)) {
+		literal, isBytes := strings.CutPrefix(strings.TrimSpace(line), "[]byte(")
+		value, err := strconv.Unquote(strings.TrimSuffix(literal, ")"))
+		if isBytes && err == nil {
+			arguments = append(arguments, []byte(value))
+		}
+	}
+	if len(arguments) != 2 {
+		return fuzzInput{}, fmt.Errorf("%s has %d byte strings: want a plan and choices", file, len(arguments))
+	}
+	return fuzzInput{arguments[0], arguments[1]}, nil
+}

@@ -1,0 +1,91 @@
+package simtest
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/search/explore"
+)
+
+// failGroups reports the failures of a hunt that has kept going: one of each group, each in a subtest.
+func (p *property) failGroups(t *testing.T, r *explore.Report) {
+	t.Helper()
+	groups, others := p.group(t, r)
+	distinct := len(groups)
+	for _, g := range groups {
+		runs := prose.Count(g.Count, "failing run") + " " + needs(g.Families)
+		for _, u := range others {
+			if g.Has(u.Symptom) {
+				runs += fmt.Sprintf(", besides %d with this symptom that were not shrunk", u.Count)
+			}
+		}
+		smaller := triage.Failure{Config: g.Smallest.Result.Config, Began: g.Smallest}
+		p.failSeed(t, g.Failure, smaller, runs)
+	}
+	for _, u := range others {
+		if !slices.ContainsFunc(groups, func(g *shrinker.Group) bool { return g.Has(u.Symptom) }) {
+			distinct++
+			p.failSeed(t, u.First, triage.Failure{Config: u.First.Config()}, prose.Count(u.Count, "failing run"))
+		}
+	}
+	p.summary.Verdict = fmt.Sprintf("%d of %d runs fail, in %s.", len(r.Failures), r.Runs, prose.Count(distinct, "distinct way"))
+	t.Error(p.summary.Verdict)
+}
+
+// group returns the groups of a hunt's failures, and the failures that it had no time or need to shrink.
+func (p *property) group(t *testing.T, r *explore.Report) ([]*shrinker.Group, []shrinker.Ungrouped) {
+	t.Helper()
+	how := p.triage(t)
+	if r.Stuck || how.Unshrunk {
+		return nil, shrinker.BySymptom(r.Failures)
+	}
+	ctx := t.Context()
+	if !how.Deadline.IsZero() { // the other half of the time is for the reports
+		limited, stop := context.WithTimeout(ctx, time.Until(how.Deadline)/2)
+		defer stop()
+		ctx = limited
+	}
+	announce(t, fmt.Sprintf("%d of %d runs have failed, and are being grouped", len(r.Failures), r.Runs))
+	groups, others, err := shrinker.Grouping{Shrink: how.Shrink}.Groups(ctx, r.Failures)
+	if err != nil {
+		t.Errorf("the failures could not be grouped by their faults: %s", readable(err.Error()))
+		return nil, shrinker.BySymptom(r.Failures)
+	}
+	return groups, others
+}
+
+func needs(families []string) string {
+	if len(families) == 0 {
+		return "without faults"
+	}
+	return "with faults of " + strings.Join(families, " and ")
+}
+
+// failSeed reports a failure of a hunt in the subtest of its seed. Runs says how many it stands for, or is "".
+func (p *property) failSeed(t *testing.T, found store.Failure, failure triage.Failure, runs string) {
+	t.Helper()
+	command := p.commandFor(found.Seed, found.AfterRuns)
+	what := fmt.Sprintf("seed %d failed (run %d)", found.Seed, found.AfterRuns)
+	if runs != "" {
+		what += ", and stands for " + runs
+	} else {
+		runs = fmt.Sprintf("Run %d is the first that fails", found.AfterRuns)
+	}
+	var report string
+	t.Run(seedTest(found.Seed), func(t *testing.T) {
+		t.Helper()
+		if found.Stuck {
+			t.Fatalf("%s\n\nRun again: %s", excerpt(found.Violations[0].Message), command)
+		}
+		report = p.fail(t, failure, what, command)
+	})
+	p.noteFailure(found.Violations[0], runs, command, report)
+}

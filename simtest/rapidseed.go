@@ -1,0 +1,45 @@
+package simtest
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// Rapid tells the seed of a failure only to its log and to the file in which it saves that failure. The file alone repeats
+// it here, but a command that is pasted from the log of a CI job needs the seed.
+
+// rapidFiles returns the files in which rapid has saved failures of a test.
+func rapidFiles(test string) []string {
+	name := strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) || r == '-' {
+			return r
+		}
+		return '_'
+	}, test)
+	files, _ := filepath.Glob(filepath.Join("testdata", "rapid", name, "*.fail")) // the name has no pattern in it
+	return files
+}
+
+// rapidHeader matches the line of such a file that has its version and its seed.
+var rapidHeader = regexp.MustCompile(`(?m)^v[\d.]+#([1-9]\d*)$`)
+
+// givenSeed matches the flag with the first seed of a search, as [ownFlags] repeats it.
+var givenSeed = regexp.MustCompile(` -rapid\.seed='\d+'`)
+
+// rapidCommand returns the command that repeats the failure of a test, which had some files before it began.
+func rapidCommand(test string, before []string) string {
+	for _, file := range rapidFiles(test) {
+		if slices.Contains(before, file) {
+			continue
+		}
+		text, _ := os.ReadFile(file) // without it, rapid's own line has the seed
+		if header := rapidHeader.FindSubmatch(text); header != nil {
+			return givenSeed.ReplaceAllString(testCommand(test), "") + " -rapid.seed=" + string(header[1])
+		}
+	}
+	return testCommand(test)
+}

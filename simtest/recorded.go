@@ -1,0 +1,45 @@
+package simtest
+
+import (
+	"context"
+	"io"
+	"os"
+	"testing"
+
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/page"
+	"seedbed.example/scenarios"
+)
+
+// A recorded run has a trace and, if it fails, the neighbors that its explanation and its page compare it with.
+type recorded struct {
+	*scenarios.Result
+	neighbors []explain.Neighbor
+}
+
+// withNeighbors makes the runs that explain a recorded one.
+func (p *property) withNeighbors(ctx context.Context, r *scenarios.Result) recorded {
+	return recorded{r, triage.Neighbors(ctx, p.scenario, r)}
+}
+
+func (p *property) writePage(ctx context.Context, w io.Writer, r recorded) error {
+	return page.Page{Scenario: p.scenario, Run: r.Result, Neighbors: r.neighbors}.Write(ctx, w)
+}
+
+// writeDisks writes the disks of a failing run to the directory that the environment names, and returns the line of the
+// report that says so, or "".
+func (p *property) writeDisks(t testing.TB, r *scenarios.Result) string {
+	t.Helper()
+	dir := os.Getenv(disksVariable)
+	if dir == "" {
+		return ""
+	}
+	if r.Config.Source != nil {
+		return "\nDisks:     not written, since only rapid can repeat this run"
+	}
+	if err := triage.WriteDisks(t.Context(), p.scenario, r, dir); err != nil {
+		return "\nDisks:     not written: " + readable(err.Error())
+	}
+	return "\nDisks:     " + dir
+}
