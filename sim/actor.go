@@ -56,6 +56,8 @@ type actor struct {
 	role       string // its current role, in a recorded run
 	status     string // what its method Status has returned last, in a recorded run
 
+	waitsForDisk bool // its process is blocked in a call of the disk
+
 	easel // see [sketch.Attach]
 	logSink
 	saboteur
@@ -293,8 +295,10 @@ func (h diskHost) Spend(d time.Duration) {
 	case a.program != nil && a.program.sleep(d):
 	case a.process != nil:
 		cause, now := a.world.cause, a.world.now
+		a.waitsForDisk = true
 		a.process.Sleep(a.clock.Monotonic(now+d) - a.clock.Monotonic(now)) // disks don't depend on clocks
 		a.world.cause = cause                                              // the disk does not cause what comes next
+		a.waitsForDisk = false
 	default:
 		a.spent = min(a.spent+min(d, MaxTime), MaxTime)
 		if a.localNow() >= a.crashAt {

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"slices"
 	"time"
+
+	"seedbed.example/internal/base/friend"
 )
 
 // boot queues the start of an actor. If the actor crashed within a handler, it
@@ -127,6 +129,10 @@ func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 	if killed {
 		kind = HaltEvent
 	}
+	if kind == CrashEvent && (a.ending == crashed || a.waitsForDisk) {
+		reason = friend.WithinHandler
+	}
+	a.waitsForDisk = false
 	crash = w.trace.add(at, kind, w.cause, a.id, 0, name, reason)
 	a.state, a.paused, a.role, a.status = down, false, "", ""
 	a.suspended, a.stopping = false, notStopping

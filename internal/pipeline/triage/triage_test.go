@@ -15,8 +15,10 @@ import (
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 	"seedbed.example/storage"
 )
@@ -162,5 +164,84 @@ func TestDisksAreWrittenAsTheCrashAndTheRunHaveLeftThem(t *testing.T) {
 	}
 	if err := triage.WriteDisks(t.Context(), forgetful, r, dir); err == nil || !strings.Contains(err.Error(), "not empty") {
 		t.Errorf("a second time: %v, want an error", err)
+	}
+}
+
+// hasty acknowledges a value before it saves it.
+type hasty struct{ env sim.Env }
+
+func (h *hasty) Start(env sim.Env) { h.env = env }
+
+func (h *hasty) Receive(from sim.NodeID, _ sim.Message) {
+	h.env.Send(from, Answer{"a"})
+	_, _ = storage.ReplaceFile(h.env.Disk(), "data", []byte("a"))
+}
+
+func TestCrashDuringASyncIsNotToldAsAMissingSync(t *testing.T) {
+	servers := map[string]func(*sim.World) sim.NodeID{
+		"node": func(w *sim.World) sim.NodeID { return w.AddNode("server", func() sim.Node { return &hasty{} }) },
+		"process": func(w *sim.World) sim.NodeID {
+			return w.Serve("server", func(p *sim.Process) {
+				from, _, _ := p.Receive(sim.MaxTime)
+				p.Send(from, Answer{"a"})
+				_, _ = storage.ReplaceFile(p.Disk(), "data", []byte("a"))
+			})
+		},
+	}
+	for name, add := range servers {
+		s := scenarios.New(name, func(w *sim.World) scenarios.Setup {
+			server := add(w)
+			w.Disk(server).SetConditions(storage.Conditions{SyncLatency: storage.Latency{Min: 10 * time.Millisecond}})
+			w.CrashAt(5*time.Millisecond, server)
+			w.Go("client 1", func(p *sim.Process) {
+				_, _ = p.Call(server, Put{"a"}, time.Second)
+				p.Sleep(time.Second)
+				p.Never("the server is down", !w.Up(server))
+			})
+			return scenarios.Setup{Faults: "calm"}
+		})
+		r, err := s.Run(t.Context(), scenarios.Config{Record: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		const want = "sends Answer{Value:a} to client 1; writes data.new; crashes before it has finished\n"
+		if story := explain.Run(r).String(); !strings.Contains(story, want) {
+			t.Errorf("%s: missing: %sin:\n%s", name, want, story)
+		}
+	}
+}
+
+func TestStoryHasALateMessageThatLooksLikeAllOthers(t *testing.T) {
+	s := scenarios.New("gossip", func(w *sim.World) scenarios.Setup {
+		replica := w.Serve("replica", func(p *sim.Process) {
+			value := ""
+			for {
+				_, m, _ := p.Receive(sim.MaxTime)
+				if put, ok := m.(Put); ok {
+					value = put.Value
+				} else {
+					p.Never("the value goes back", value == "old")
+				}
+			}
+		})
+		w.Go("client 1", func(p *sim.Process) {
+			for i := range 100 {
+				p.Send(replica, Put{map[bool]string{true: "old", false: "new"}[i < 50]})
+				p.Sleep(10 * time.Millisecond)
+			}
+			p.Sleep(2 * time.Second)
+			p.Send(replica, Get{})
+			p.Sleep(time.Second)
+		})
+		return scenarios.Setup{}
+	})
+	slow := faults.Entry{At: 200 * time.Millisecond, For: time.Millisecond, Fault: faults.Latency{Model: network.Constant(time.Second)}}
+	r, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{slow}, Record: true, Choices: choice.Mode{Benign: true}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = "replica (1) receives Put{Value:old} from client 1, sent at 200ms\n"
+	if story := explain.Run(r).String(); !strings.Contains(story, want) {
+		t.Errorf("missing: %sin:\n%s", want, story)
 	}
 }

@@ -16,6 +16,10 @@ const (
 	maxHit     = 6
 	maxLedTo   = 8
 	maxWriters = 4
+	maxLate    = 3
+
+	maxAnswering   = 2 // crashed nodes
+	maxBeforeCrash = 2 // for each of them
 )
 
 // chain returns the step in which the violation shows, and those whose messages have led to it, the latest first.
@@ -70,6 +74,20 @@ func (x *explainer) isHit(s *step) bool {
 	})
 }
 
+// lateSteps returns the last steps that have received a message long after it was sent, on the nodes of a chain. Such a step
+// often does nothing that can be seen, and only overwrites what is newer.
+func (x *explainer) lateSteps(chain []*step) []*step {
+	late := x.stepsWhere(func(s *step) bool {
+		onChain := slices.ContainsFunc(chain, func(other *step) bool { return other.Node == s.Node })
+		return x.isLate(s) && onChain
+	})
+	return lastOf(late, maxLate)
+}
+
+func (x *explainer) isLate(s *step) bool {
+	return s.Kind == sim.DeliverEvent && x.late(s.TraceEvent) != ""
+}
+
 // lostWriters returns, for each crash that has lost or torn writes, the first and the last step that made them.
 func (x *explainer) lostWriters() (writers []*step) {
 	unsynced := make(map[file][]*step)
@@ -101,6 +119,25 @@ func (x *explainer) lostWriters() (writers []*step) {
 		}
 	}
 	return lastOf(slices.Compact(writers), maxWriters)
+}
+
+// lastAnswers returns the last steps in which nodes have answered others before the latest crashes. What such a step has
+// promised may have been only in memory, and then no lost write points to it.
+func (x *explainer) lastAnswers() (answers []*step) {
+	var crashes []*sim.TraceEvent
+	for i := range x.events {
+		if e := &x.events[i]; isCrash(e) && e.At <= x.to {
+			crashes = append(crashes, e)
+		}
+	}
+	for _, crash := range lastOf(crashes, maxAnswering) {
+		before := x.stepsWhere(func(s *step) bool {
+			return s.Node == crash.Node && s.ID < crash.ID && s.sender != nil && s.has(sim.SendEvent)
+		})
+		const lookBack = 100 // enough to get past heartbeats
+		answers = append(answers, lastOf(x.withoutRepetitions(lastOf(before, lookBack)), maxBeforeCrash)...)
+	}
+	return answers
 }
 
 // ledTo returns the steps that have received the messages of others, up to the violation.

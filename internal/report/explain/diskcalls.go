@@ -19,6 +19,9 @@ func changesDisk(e *sim.TraceEvent) bool {
 	return e.Kind == sim.DiskEvent && slices.Contains(diskChanges, e.Name)
 }
 
+// isCrash matches the end of a step that was interrupted. What else its code would have done is not known.
+func isCrash(e *sim.TraceEvent) bool { return e.Kind == sim.CrashEvent }
+
 // diskFault reports whether a fault has made a call of the disk fail, or has damaged what it reads or syncs.
 func diskFault(e *sim.TraceEvent) bool {
 	if e.Kind != sim.DiskEvent {
@@ -89,7 +92,7 @@ func (x *explainer) diskCalls(calls, later []*sim.TraceEvent) string {
 			parts = append(parts, text)
 		}
 	}
-	return strings.Join(withIdioms(slices.Compact(parts)), ", ")
+	return strings.Join(slices.Compact(withIdioms(slices.Compact(parts))), ", ")
 }
 
 // diskCall describes one call, or returns "" if it says little, such as a read that succeeds.
@@ -107,7 +110,7 @@ func (x *explainer) diskCall(e *sim.TraceEvent, later []*sim.TraceEvent) string 
 		return "finds no file " + name
 	case failure != "" && failure != "EOF":
 		return fmt.Sprintf("fails to %s %s (%s)", e.Name, name, failure)
-	case e.Name == "write" && !slices.ContainsFunc(later, syncsFile):
+	case e.Name == "write" && !slices.ContainsFunc(later, syncsFile) && !slices.ContainsFunc(later, isCrash):
 		return "writes " + name + " without a sync"
 	case e.Name == "ignore":
 		return "the disk ignores a sync of " + name

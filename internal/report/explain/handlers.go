@@ -3,6 +3,7 @@ package explain
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"seedbed.example/sim"
@@ -29,15 +30,19 @@ func (x *explainer) addSteps() {
 	hit, writers := x.hitSteps(), x.lostWriters()
 	x.tell(slices.DeleteFunc(x.chain(), x.onlyAnswers), roomForAnchors)
 	x.tell(writers, roomForAnchors)
+	x.tell(x.lateSteps(x.chain()), roomForAnchors)
 	x.tell(hit, roomForAnchors)
 	x.tell(x.ledTo(slices.Concat(writers, hit)), roomForAnchors)
 	x.tell(x.operationSteps(), roomForOthers)
 	if len(x.events) > longestCompared {
 		return
 	}
+	if len(x.passing) > 0 { // otherwise nothing says that the crashes matter
+		x.tell(x.lastAnswers(), roomForOthers)
+	}
 
 	rest := x.withoutRepetitions(x.stepsWhere(func(s *step) bool { return !s.idle() }))
-	rest = slices.DeleteFunc(rest, func(s *step) bool { return x.told[s] || x.isTold(s) })
+	rest = slices.DeleteFunc(rest, func(s *step) bool { return x.told[s] || x.isTold(s) || x.isAside(s) })
 	logs := slices.ContainsFunc(x.steps().all, func(s *step) bool { return s.has(sim.NoteEvent) })
 	switch {
 	case logs && x.length()+len(rest) <= roomIfItLogs, !logs && x.length()+len(rest) <= roomForAnchors:
@@ -49,6 +54,27 @@ func (x *explainer) addSteps() {
 		slices.Reverse(rest)
 		x.tell(rest, roomForOthers)
 	}
+}
+
+// isAside reports whether a step is about something else than the violation: a client discards a duplicate, or another one
+// makes its last read at the same time as the one that fails.
+func (x *explainer) isAside(s *step) bool {
+	if x.result.World.Client(s.Node) > 0 && s.duplicate && len(s.did) == 0 {
+		return true
+	}
+	c := x.counterexample()
+	if c == nil {
+		return false
+	}
+	first := s
+	for first.sender != nil && first.At > c.Unexplained.Call {
+		first = first.sender
+	}
+	client := x.result.World.Client(first.Node)
+	together := client > 0 && client != c.Unexplained.Client && first.At == c.Unexplained.Call
+	return together && slices.ContainsFunc(first.did, func(e *sim.TraceEvent) bool {
+		return e.Kind == sim.InvokeEvent && strings.HasPrefix(e.Name, history.Read.String())
+	})
 }
 
 // differences returns those of some steps that passing neighbors lack, if a selection of them is short. The widest one
@@ -141,8 +167,11 @@ func (x *explainer) tell(steps []*step, room int) {
 		x.involved[s.Node] = true
 		text := x.stepText(s)
 		same := x.repetitionsOf(s)
-		if len(same) > 1 {
-			text += fmt.Sprintf(" (%d times until %v)", len(same), same[len(same)-1].At.Round(time.Microsecond))
+		last := same[len(same)-1]
+		if last.At > s.At {
+			text += fmt.Sprintf(" (%d times until %v)", len(same), last.At.Round(time.Microsecond))
+		} else if len(same) > 1 {
+			text += fmt.Sprintf(" (%d times)", len(same))
 		}
 		for _, covered := range same {
 			if covered == s || !x.told[covered] {

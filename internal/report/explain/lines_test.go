@@ -179,7 +179,7 @@ func TestCrashesHaltsAndPauses(t *testing.T) {
 		"       200ms    node 1 restarts",
 		"       500ms    node 1 is paused, until 1.5s",
 		"       700ms    drop 0.0001% of messages, until 800ms",
-		"          1s    node 3 handles a timer: sends Ask{Round:1} to node 1",
+		"          1s    node 3 handles a timer: sends Ask{Round:1} to node 1; crashes before it has finished",
 		"          1s    node 3 crashes, as planned: crash node 3 for 50ms when node 3 sends its 1st Ask",
 		"       1.05s    node 3 restarts: starts for the 2. time",
 		"       1.15s    node 3 halts: the disk is gone",

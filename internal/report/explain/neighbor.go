@@ -100,7 +100,11 @@ func (x *explainer) parting(c *comparison) string {
 	if instead == nil {
 		return ""
 	}
-	return fmt.Sprintf("at %v, %s", instead.At.Round(time.Microsecond), c.stepText(instead))
+	text := fmt.Sprintf("at %v, %s", instead.At.Round(time.Microsecond), c.stepText(instead))
+	if len(c.acts(instead, false)) == 0 {
+		text += ", and sends nothing"
+	}
+	return text
 }
 
 // fork returns the step of a neighbor that corresponds to the earliest step of the chain which it makes otherwise.

@@ -25,9 +25,10 @@ func (x *explainer) addProgramSteps() {
 	if x.counterexample() == nil && x.violation.Checker != "postgres" { // operations and transactions say more
 		chain = x.chain()
 	}
-	for _, s := range chain {
+	for i, s := range chain {
 		x.involved[s.Node] = true
-		if s.Kind == sim.DeliverEvent && s.Name != segment {
+		setsOff := i == 0 && x.violation.Checker == "panic"
+		if s.Kind == sim.DeliverEvent && (s.Name != segment || setsOff) {
 			x.add(s.At, s.ID, x.trigger(s))
 		}
 	}

@@ -1,6 +1,10 @@
 package explain
 
-import "fmt"
+import (
+	"fmt"
+
+	"seedbed.example/sim"
+)
 
 // withoutRepetitions returns the first of steps that are the same. Of many that differ only in numbers, as a retry with a
 // counter does, it returns the first two and the last.
@@ -41,9 +45,12 @@ func (x *explainer) lifeOf(s *step) (life int) {
 }
 
 // identity returns a text that only the repetitions of a step share with it. A step may mean something else in each life
-// of its node, and if a fault hits it.
+// of its node, and if a fault hits it. A change of role or an operation is never a mere repetition.
 func (x *explainer) identity(s *step) string {
-	return fmt.Sprint(x.content(s), x.lifeOf(s), x.isHit(s), s.duplicate)
+	if s.has(sim.RoleEvent, sim.InvokeEvent, sim.ReturnEvent) {
+		return fmt.Sprint(s.ID)
+	}
+	return fmt.Sprint(x.content(s), x.lifeOf(s), x.isHit(s), x.isLate(s), s.duplicate)
 }
 
 // repetitionsOf returns a step and, if it is the first of its kind, those that repeat it before the violation.

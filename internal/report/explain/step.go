@@ -3,6 +3,7 @@ package explain
 import (
 	"slices"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 )
 
@@ -43,6 +44,9 @@ func newSteps(events []sim.TraceEvent) *steps {
 		case sim.TimerEvent, sim.BootEvent:
 			s.begin(e)
 		case sim.CrashEvent, sim.HaltEvent:
+			if e.Kind == sim.CrashEvent && e.Detail == friend.WithinHandler {
+				cause = s.latestOf(e.Node)
+			}
 			// What a crash does to the disk names it as its cause, and is no part of the handler.
 			if cause != nil && cause.Node == e.Node {
 				cause.did = append(cause.did, e)
@@ -62,6 +66,16 @@ func (s *steps) begin(e *sim.TraceEvent) *step {
 	s.all = append(s.all, begun)
 	s.of[e.ID] = begun
 	return begun
+}
+
+// latestOf returns the latest step of a node, or nil.
+func (s *steps) latestOf(node sim.NodeID) *step {
+	for _, latest := range slices.Backward(s.all) {
+		if latest.Node == node {
+			return latest
+		}
+	}
+	return nil
 }
 
 // has reports whether the step has an event of one of these kinds.

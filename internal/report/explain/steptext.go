@@ -112,11 +112,14 @@ func (x *explainer) act(s *step, events []*sim.TraceEvent, fates bool) (text str
 			return e.Detail, 1
 		}
 	case sim.InvokeEvent:
+		if strings.HasPrefix(e.Name, "{") { // a request without a String method, which it sends next
+			return "begins an operation", 1
+		}
 		return "begins " + e.Name, 1
 	case sim.ReturnEvent:
 		return operationEnd(e), 1
 	case sim.CrashEvent:
-		return "crashes here", 1
+		return "crashes before it has finished", 1
 	case sim.HaltEvent:
 		return "halts", 1
 	case sim.FaultEvent:
@@ -165,7 +168,7 @@ func (x *explainer) sending(sent []*sim.TraceEvent, fates bool) string {
 	}
 	var groups []string
 	for _, fate := range order {
-		group := x.names(receivers[fate])
+		group := x.names(slices.Compact(receivers[fate]))
 		if fate != "" {
 			group += " [" + fate + "]"
 		}
