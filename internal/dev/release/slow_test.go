@@ -89,7 +89,7 @@ func TestRenamedModule(t *testing.T) {
 	s.run("scripts/rename-module example.com/Some-One/seedbed.go", 0)
 	s.run(`! git grep -lF "$MODULE/" -- . ':!`+frozen+`'; git diff --stat HEAD -- `+frozen, 0, "^$")
 	s.run(`git diff --name-only HEAD | grep '\.go$' | grep -v testdata/ | xargs gofmt -l`, 0, "^$")
-	// This key is a hash of the names of functions, which begin with the module path. See docs/releasing.md.
+	// This key is a hash of the names of functions, which begin with the module path. See scripts/README.md.
 	s.run("sed -i 's/site f559faaa435b7919/site cfe497935884c28b/' sim/machinetest/faults_test.go", 0)
 	test := func(name, script string) {
 		t.Run(name, func(t *testing.T) { shell{t, s.dir, s.env}.run(script, 0) })
