@@ -14,7 +14,9 @@ func TestEachExampleHasASample(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, example := range examples {
-		if example.Name() != "live" && samples[example.Name()] == nil {
+		// One runs on real sockets, and rapid draws the runs of the other.
+		hasSeeds := example.Name() != "live" && example.Name() != "statemachine"
+		if hasSeeds && samples[example.Name()] == nil {
 			t.Errorf("examples/%s has no sample", example.Name())
 		}
 	}

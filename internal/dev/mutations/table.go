@@ -74,7 +74,7 @@ var table = []mutation{
 	},
 	{
 		"shrink-to-other-kind", shrinker + "/candidates.go",
-		"r.Violations[0].SameKind(&sh.want)", "r.Violations[0].Checker == sh.want.Checker",
+		"got.SameKind(&sh.want)", "got.Checker == sh.want.Checker",
 		[]tests{{shrinker, "ShrinkRemoves|ShrinkKeepsTheViolated"}},
 	},
 	{
