@@ -23,7 +23,8 @@ type diskAtCrash struct {
 
 // Remains returns what a server has stored, after the world is closed.
 func (w friendWorld) Remains(server int) remains {
-	if kept := w.actor(NodeID(server)).remains; kept != nil {
+	kept := w.actor(NodeID(server)).remains
+	if kept != nil {
 		return *kept
 	}
 	return remains{}

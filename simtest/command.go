@@ -53,7 +53,10 @@ func (p *property) commandFor(seed, runs uint64) string {
 	if s.strategyText != "" {
 		variables = strategyVariable + "=" + s.strategyText + " " + variables
 	}
-	if s.strategy != "" && s.ignoreText != "" { // or the hunt would end at an earlier failure
+	if s.keepGoing { // or the hunt would end at an earlier failure, and the shrink might find a simpler bug
+		variables = keepGoingVariable + "=1 " + variables
+	}
+	if s.ignoreText != "" { // likewise
 		variables = ignoreVariable + "=" + quote(s.ignoreText) + " " + variables
 	}
 	if s.set != "" {

@@ -38,6 +38,9 @@ func Fuzz(f *testing.F, world World) {
 	checkVariables(f)
 	defer executor.KeepProcesses()()
 	p := newProperty(f.Name(), world)
+	if !isFuzzWorker() {
+		defer p.writeSummary(f)
+	}
 	if fuzzing() {
 		limitMinimizing(flag.CommandLine)
 	} else {
@@ -163,8 +166,8 @@ func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 		t.Errorf("this input is unknown: %s", readable(result.Reason))
 	case result.Verdict == checkers.Holds:
 		p.writeRequested(t, recorded{Result: result})
-	case fuzzing(): // the go command minimizes the input and saves it
-		t.Fatal(headline(result.Violations[0]))
+	case fuzzing(): // the go command minimizes a new input and saves it, and then it gets its whole report
+		t.Fatalf("%s\n\nRun again: %s", described(result), testCommand(p.test))
 	default:
 		p.fail(t, triage.Failure{Config: source.config(result)}, "this input failed", testCommand(t.Name()))
 	}

@@ -76,16 +76,37 @@ func (p *property) failSeed(t *testing.T, found store.Failure, failure triage.Fa
 	what := fmt.Sprintf("seed %d failed (run %d)", found.Seed, found.AfterRuns)
 	if runs != "" {
 		what += ", and stands for " + runs
-	} else {
-		runs = fmt.Sprintf("Run %d is the first that fails", found.AfterRuns)
 	}
-	var report string
+	noted := len(p.summary.Failures)
 	t.Run(seedTest(found.Seed), func(t *testing.T) {
 		t.Helper()
 		if found.Stuck {
 			t.Fatalf("%s\n\nRun again: %s", excerpt(found.Violations[0].Message), command)
 		}
-		report = p.fail(t, failure, what, command)
+		p.fail(t, failure, what, command)
 	})
-	p.noteFailure(found.Violations[0], runs, command, report)
+	if len(p.summary.Failures) == noted { // it could not be repeated
+		p.noteFailure(found.Violations[0], what, command, "")
+	}
+}
+
+// announceSymptoms returns a function that prints the first failure of each symptom as a hunt finds it, so that none is lost
+// if the test is killed. It then calls next, unless that is nil.
+func (p *property) announceSymptoms(t *testing.T, next func(*explore.Report)) func(*explore.Report) {
+	const most = 20
+	seen, looked := make(map[shrinker.Symptom]bool), 0
+	return func(r *explore.Report) {
+		for _, f := range r.Failures[looked:] {
+			symptom := shrinker.SymptomOf(&f.Violations[0])
+			if !seen[symptom] && len(seen) < most {
+				seen[symptom] = true
+				announce(t, fmt.Sprintf("seed %d fails: %s\n    To repeat it: %s",
+					f.Seed, headline(f.Violations[0]), p.commandFor(f.Seed, f.AfterRuns)))
+			}
+		}
+		looked = len(r.Failures)
+		if next != nil {
+			next(r)
+		}
+	}
 }

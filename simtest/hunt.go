@@ -33,6 +33,9 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	if testing.Verbose() {
 		h.Progress = logProgress(t, progress.LogInterval)
 	}
+	if h.KeepGoing && p.settings.fleet == "" { // a fleet stores its failures
+		h.Progress = p.announceSymptoms(t, h.Progress)
+	}
 	ctx, stop := huntContext(t, p.settings.length)
 	defer stop()
 	run := h.Run

@@ -47,6 +47,7 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 		t.Fatal("the property is not checked, since rapid needs a test that has not failed yet")
 	}
 	search := &rapidSearch{t: t, check: property, property: newProperty(t.Name(), nil), saved: rapidFiles(t.Name())}
+	defer search.property.writeSummary(t)
 	err := executor.Executor{}.Supervise(search.run)
 	if err != nil {
 		t.Fatal(search.describeStuck(err))
@@ -175,7 +176,10 @@ func (s *rapidSearch) reportFailure() {
 		run := recorded{Result: r}
 		page := s.property.page(t, run, r.Hash.String()) + s.property.writeDisks(t, r)
 		command := rapidCommand(t.Name(), s.saved)
-		t.Error(report(&triage.Case{Result: r}, run, "the smallest run that rapid has found", command, page))
+		const what = "the smallest run that rapid has found"
+		text := report(&triage.Case{Result: r}, run, what, command, page)
+		t.Error(text)
+		s.property.noteFailure(r.Violations[0], what, command, text)
 	}
 }
 

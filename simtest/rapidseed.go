@@ -32,12 +32,14 @@ var givenSeed = regexp.MustCompile(` -rapid\.seed='\d+'`)
 
 // rapidCommand returns the command that repeats the failure of a test, which had some files before it began.
 func rapidCommand(test string, before []string) string {
-	for _, file := range rapidFiles(test) {
-		if slices.Contains(before, file) {
+	files := rapidFiles(test)
+	for _, file := range files {
+		if slices.Contains(before, file) && len(files) > 1 { // of several old ones, any may be the one that has failed
 			continue
 		}
 		text, _ := os.ReadFile(file) // without it, rapid's own line has the seed
-		if header := rapidHeader.FindSubmatch(text); header != nil {
+		header := rapidHeader.FindSubmatch(text)
+		if header != nil {
 			return givenSeed.ReplaceAllString(testCommand(test), "") + " -rapid.seed=" + string(header[1])
 		}
 	}

@@ -2,9 +2,13 @@ package simtest
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"os"
+	"path/filepath"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
@@ -19,13 +23,23 @@ type recorded struct {
 }
 
 // withNeighbors makes the runs that explain a recorded one.
-func (p *property) withNeighbors(ctx context.Context, r *scenarios.Result) recorded {
+func (p *property) withNeighbors(t testing.TB, r *scenarios.Result) recorded {
+	ctx, deadline := t.Context(), deadlineOf(t)
+	if !deadline.IsZero() {
+		const forReport = 500 * time.Millisecond
+		limited, stop := context.WithDeadline(ctx, deadline.Add(-forReport))
+		defer stop()
+		ctx = limited
+	}
 	return recorded{r, triage.Neighbors(ctx, p.scenario, r)}
 }
 
 func (p *property) writePage(ctx context.Context, w io.Writer, r recorded) error {
 	return page.Page{Scenario: p.scenario, Run: r.Result, Neighbors: r.neighbors}.Write(ctx, w)
 }
+
+// exports counts the failures whose disks this process has written.
+var exports atomic.Int32
 
 // writeDisks writes the disks of a failing run to the directory that the environment names, and returns the line of the
 // report that says so, or "".
@@ -38,8 +52,13 @@ func (p *property) writeDisks(t testing.TB, r *scenarios.Result) string {
 	if r.Config.Source != nil {
 		return "\nDisks:     not written, since only rapid can repeat this run"
 	}
+	earlier := exports.Load()
+	if earlier > 0 {
+		dir = filepath.Join(dir, fmt.Sprint("failure-", earlier+1))
+	}
 	if err := triage.WriteDisks(t.Context(), p.scenario, r, dir); err != nil {
 		return "\nDisks:     not written: " + readable(err.Error())
 	}
+	exports.Add(1)
 	return "\nDisks:     " + dir
 }

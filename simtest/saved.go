@@ -101,7 +101,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	verdict = replay.Result.Verdict
 	run := recorded{Result: replay.Result}
 	if !judge.Known(p.settings.ignore, run.Violations) && replay.Renewal == "" && !request.Shrink { // it is explained as it is
-		run = p.withNeighbors(t.Context(), replay.Result)
+		run = p.withNeighbors(t, replay.Result)
 	}
 	p.writeRequested(t, run)
 	if verdict == checkers.Violated {

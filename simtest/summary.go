@@ -12,7 +12,7 @@ import (
 // noteFailure adds a failure to the summary of the test. Its report may be "".
 func (p *property) noteFailure(v checkers.Violation, runs, command, report string) {
 	p.summary.Failures = append(p.summary.Failures, explain.SummedFailure{
-		Violation: headline(v), Runs: runs, Command: command, Report: report,
+		Violation: headline(v), Runs: readable(runs), Command: command, Report: report,
 	})
 }
 
@@ -28,10 +28,11 @@ func (p *property) writeSummary(t testing.TB) {
 	switch {
 	case s.Verdict != "":
 	case t.Failed():
-		s.Verdict = "The test fails before it runs new seeds."
+		s.Verdict = "The test fails."
 	default:
-		s.Verdict = "The test passes, and has run no new seeds."
+		s.Verdict = "The test passes."
 	}
+	s.Verdict = excerpt(s.Verdict)
 	if t.Failed() && len(s.Failures) == 0 {
 		s.Verdict += " Its log says why it fails."
 	}

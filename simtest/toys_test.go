@@ -29,6 +29,8 @@ func TestMain(m *testing.M) {
 
 var toys = []testing.InternalTest{
 	{Name: "TestTwoBugs", F: func(t *testing.T) { Run(t, 60, twoBugsWorld) }},
+	{Name: "TestLateBug", F: func(t *testing.T) { Run(t, 1000, lateBugWorld) }},
+	{Name: "TestInterrupted", F: interruptedTest},
 	{Name: "TestCoin", F: func(t *testing.T) { Run(t, 1000, coinWorld) }},
 	{Name: "TestFair", F: func(t *testing.T) { Run(t, 200, fairWorld) }},
 	{Name: "TestNeverTrue", F: func(t *testing.T) { Run(t, 150, neverTrueWorld) }},

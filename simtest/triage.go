@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
@@ -17,15 +19,15 @@ import (
 )
 
 // fail has a failure shrunk and saved, and fails the test with its report. What begins the report, and command runs the
-// original run again. It returns the report.
-func (p *property) fail(t testing.TB, failure triage.Failure, what, command string) string {
+// original run again.
+func (p *property) fail(t testing.TB, failure triage.Failure, what, command string) {
 	t.Helper()
 	notRepeated := fmt.Sprintf("%s, and holds when it runs again: the run depends on something outside of its world, "+
 		"such as the order of a map or a package variable\n\nRun again: %s", what, command)
 
 	how := p.triage(t)
 	how.Shrink.Slow = func(r *scenarios.Result) { announce(t, firstReport(r, what, command)) }
-	c, err := how.Run(t.Context(), failure)
+	c, err := runInterruptibly(t, how, failure, what, command)
 	if errors.Is(err, shrinker.ErrNothing) {
 		t.Fatal(notRepeated)
 	}
@@ -51,18 +53,19 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	}
 	if err != nil {
 		t.Errorf("%s\n\nThe run could not be recorded: %v", brief, err)
-		return brief
+		p.noteFailure(c.Result.Violations[0], what, command, brief)
+		return
 	}
 	run := recorded{Result: c.Result}
 	if c.Shrunk != nil && !c.Shrunk.Late { // otherwise the test has no time for more runs
-		run = p.withNeighbors(t.Context(), c.Result)
+		run = p.withNeighbors(t, c.Result)
 	}
 	p.writeRequested(t, run)
 	files := p.page(t, run, name) + p.writeDisks(t, c.Result)
 	text := report(c, run, what, command+p.debugLine(c.Result), files)
 	t.Error(text)
+	p.noteFailure(c.Result.Violations[0], what, command, text)
 	p.debug(t, c.Result.Config)
-	return text
 }
 
 // triage returns what is done with the failures of a test.
@@ -80,8 +83,32 @@ func (p *property) triage(t testing.TB) triage.Triage {
 	if p.served == "" { // a fuzz test has no worker processes
 		how.Shrink.Process = nil
 	}
-	if test, ok := t.(*testing.T); ok { // and does not tell its deadline
-		how.Deadline, _ = test.Deadline()
-	}
+	how.Deadline = deadlineOf(t)
 	return how
+}
+
+// deadlineOf returns when the go command ends a test, or zero. A fuzz test does not tell that.
+func deadlineOf(t testing.TB) (deadline time.Time) {
+	if test, ok := t.(*testing.T); ok {
+		deadline, _ = test.Deadline()
+	}
+	return deadline
+}
+
+// runInterruptibly has a failure shrunk. On Ctrl-C it prints what is known, and ends the process as the signal would have.
+func runInterruptibly(t testing.TB, how triage.Triage, failure triage.Failure, what, command string) (*triage.Case, error) {
+	ctx, stop := signal.NotifyContext(t.Context(), os.Interrupt)
+	defer stop()
+	c, err := how.Run(ctx, failure)
+	if ctx.Err() == nil || t.Context().Err() != nil {
+		return c, err
+	}
+	text := what + ", and its shrink was interrupted"
+	if err == nil {
+		text += "\n    " + described(c.Result) + "\n" + savedLine(c)
+	}
+	fmt.Printf("seedbed: %s: %s\nRun again: %s\n", t.Name(), text, command)
+	const interrupted = 130
+	os.Exit(interrupted)
+	return nil, nil
 }

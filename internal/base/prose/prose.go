@@ -101,7 +101,8 @@ func List(what string, items []string) string {
 // Ordinal returns 1st, 2nd, 3rd, 4th.
 func Ordinal(n int) string {
 	ending := "th"
-	if tens := n / 10 % 10; tens != 1 && n%10 >= 1 && n%10 <= 3 {
+	tens := n / 10 % 10
+	if tens != 1 && n%10 >= 1 && n%10 <= 3 {
 		ending = []string{"st", "nd", "rd"}[n%10-1]
 	}
 	return fmt.Sprintf("%d%s", n, ending)

@@ -117,7 +117,8 @@ func (sh *shrinker) reproduces(r *scenarios.Result) bool {
 		return false
 	}
 	got := &r.Violations[0]
-	if sh.KeepSymptom && symptomOf(got) != symptomOf(&sh.want) {
+	isPanic := sh.want.Checker == "panic" // one with another message is another bug
+	if (sh.KeepSymptom || isPanic) && SymptomOf(got) != SymptomOf(&sh.want) {
 		return false
 	}
 	return got.SameKind(&sh.want) && !judge.Known(sh.Ignore, r.Violations) && got.Excess*100 >= sh.want.Excess*keptExcess

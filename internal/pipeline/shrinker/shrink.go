@@ -115,8 +115,9 @@ func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, err
 
 	smallest := sh.confirmed(given)
 	smallest.After.Faults, smallest.After.Operations = len(smallest.Result.Plan), smallest.Result.Operations
+	smallest.After.Nodes = smallest.Result.Servers
 	smallest.Late = late
-	smallest.Spent = !smallest.Minimal && sh.spent()
+	smallest.Spent = sh.spent() && !(smallest.Minimal && sh.isolated)
 	smallest.Result.Config.EventLimit = given.Config.EventLimit
 	if smallest.Result.Config.Choices.Benign {
 		smallest.Result.Config.Seed = given.Config.Seed // not used by the run; shows where it comes from
@@ -186,6 +187,8 @@ type shrinker struct {
 
 	machines, programs, database bool // the runs have them, and so even small ones are not cheap
 
+	isolated bool // the last step, isolateEffects, was completed
+
 	state
 	smallest state // see keep
 }
@@ -229,6 +232,7 @@ func (sh *shrinker) isolateEffects() {
 		sh.minimize()
 		sh.followCounts()
 	}
+	sh.isolated = sh.running()
 }
 
 // A state is the run that the search goes on from.

@@ -20,12 +20,13 @@ type Symptom struct {
 // property returns the symptom without its detail.
 func (s Symptom) property() Symptom { return Symptom{Checker: s.Checker, Kind: s.Kind} }
 
-func symptomOf(v *checkers.Violation) Symptom {
+// SymptomOf returns the symptom of a violation.
+func SymptomOf(v *checkers.Violation) Symptom {
 	s := Symptom{Checker: v.Checker, Kind: v.Kind}
-	line, _, _ := strings.Cut(v.Message, "\n")
+	line := firstLine(v.Message)
 	switch {
 	case v.Checker == "liveness": // whatever the cause is, clients wait
-		s.Detail = haltReason(v.Message)
+		s.Detail = firstLine(haltReason(v.Message))
 	case v.Checker == "panic": // it is the same bug on any node
 		_, s.Detail, _ = strings.Cut(line, " panicked: ")
 	case v.Kind == "" && v.Checker != "linearizability":
@@ -38,12 +39,35 @@ func symptomOf(v *checkers.Violation) Symptom {
 	return s
 }
 
+// Brief returns a short message with the same symptom, for one of a great many failures.
+func Brief(v *checkers.Violation) string {
+	brief := firstLine(v.Message)
+	reason := haltReason(v.Message)
+	if v.Checker == "liveness" && reason != "" {
+		brief += "\n" + halted + firstLine(reason)
+	}
+	return brief
+}
+
+// firstLine returns a copy of the first line of a text, or of its beginning if it is long.
+func firstLine(text string) string {
+	const longest = 400
+	line, _, _ := strings.Cut(text, "\n")
+	if len(line) > longest {
+		line = strings.ToValidUTF8(line[:longest], "")
+	}
+	return strings.Clone(line)
+}
+
+// halted is before the reason for which a node is down.
+const halted = "it halted: "
+
 // haltReason returns why the first server in a message does not stay up: the last line that its program has printed, or
 // the reason that its node has given. It returns "" if all are up.
 func haltReason(message string) (reason string) {
 	_, output, printed := strings.Cut(message, "Its last output:\n")
 	if !printed {
-		_, reason, _ = strings.Cut(message, "it halted: ")
+		_, reason, _ = strings.Cut(message, halted)
 		reason, _, _ = strings.Cut(reason, "\n")
 		return reason
 	}
@@ -85,7 +109,8 @@ type class struct {
 	failures []store.Failure
 }
 
-// mostDetails limits the classes of one property, in case its messages have names that all differ.
+// mostDetails limits the classes of one property, in case its messages have names that all differ. Further messages are told
+// apart by their first words, and as many further ones not at all.
 const mostDetails = 20
 
 // classify returns the classes of failures in the order of their first ones.
@@ -93,8 +118,12 @@ func classify(failures []store.Failure) (classes []*class) {
 	bySymptom := make(map[Symptom]*class)
 	details := make(map[Symptom]int) // by property
 	for _, f := range failures {
-		s := symptomOf(&f.Violations[0])
+		s := SymptomOf(&f.Violations[0])
 		if bySymptom[s] == nil && details[s.property()] >= mostDetails {
+			words := strings.Fields(s.Detail)
+			s.Detail = strings.Join(words[:min(len(words), 2)], " ") + " ..."
+		}
+		if bySymptom[s] == nil && details[s.property()] >= 2*mostDetails {
 			s.Detail = "other messages"
 		}
 		if bySymptom[s] == nil {

@@ -1,6 +1,7 @@
 package shrinker
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -27,6 +28,10 @@ func TestSymptomsTellBugsApartButNotValues(t *testing.T) {
 		{Checker: "liveness", Kind: exits, Message: "b keeps exiting\nIts last output:\n  log 13 is corrupt"},
 		{Checker: "liveness", Kind: exits, Message: "b keeps exiting\nIts last output:\n  starts\n  no time zone"},
 	} {
+		brief := checkers.Violation{Checker: v.Checker, Kind: v.Kind, Message: Brief(&v)}
+		if SymptomOf(&brief) != SymptomOf(&v) {
+			t.Errorf("%q has another symptom than %q", brief.Message, v.Message)
+		}
 		failures = append(failures, store.Failure{Violations: []checkers.Violation{v}})
 	}
 	got := make(map[Symptom]int)
@@ -46,5 +51,20 @@ func TestSymptomsTellBugsApartButNotValues(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("-want +got:\n%s", diff)
+	}
+}
+
+func TestManyNamesInOneMessageHideNoOtherBug(t *testing.T) {
+	var failures []store.Failure
+	add := func(message string) {
+		failures = append(failures, store.Failure{Violations: []checkers.Violation{{Checker: "ledger", Message: message}}})
+	}
+	for i := range 100 {
+		add("no account for " + strings.Repeat("x", 1+i))
+	}
+	add("money is lost")
+	classes := BySymptom(failures)
+	if last := classes[len(classes)-1]; last.Count != 1 || last.First.Violations[0].Message != "money is lost" {
+		t.Errorf("the last class is %+v", last)
 	}
 }

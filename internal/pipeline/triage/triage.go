@@ -102,7 +102,8 @@ func (t Triage) reproduce(ctx context.Context, f Failure) (*scenarios.Result, ti
 
 func (t Triage) shrink(ctx context.Context, result *scenarios.Result, took time.Duration) (*shrinker.Shrunk, error) {
 	if !t.Deadline.IsZero() {
-		// The runs that confirm and record the result, and its neighbors, are no longer than the failing one.
+		// The runs that confirm and record the result are no longer than the failing one. Its neighbors may be, and are
+		// left out when the deadline is near.
 		reserve := time.Second + (5+fewEffects)*took
 		limited, stop := context.WithDeadline(ctx, t.Deadline.Add(-reserve))
 		defer stop()

@@ -24,7 +24,8 @@ const (
 
 // chain returns the step in which the violation shows, and those whose messages have led to it, the latest first.
 func (x *explainer) chain() []*step {
-	switch c := x.counterexample(); {
+	c := x.counterexample()
+	switch {
 	case c != nil:
 		return x.handlersOf(&c.Unexplained)
 	case x.detected != nil && !x.stalled():
@@ -112,7 +113,8 @@ func (x *explainer) lostWriters() (writers []*step) {
 			f.name = rootDirectory
 			fallthrough
 		case e.Name == "lose" || e.Name == "tear":
-			if lost := unsynced[f]; len(lost) > 0 {
+			lost := unsynced[f]
+			if len(lost) > 0 {
 				writers = append(writers, lost[0], lost[len(lost)-1])
 			}
 			delete(unsynced, f)
@@ -126,7 +128,8 @@ func (x *explainer) lostWriters() (writers []*step) {
 func (x *explainer) lastAnswers() (answers []*step) {
 	var crashes []*sim.TraceEvent
 	for i := range x.events {
-		if e := &x.events[i]; isCrash(e) && e.At <= x.to {
+		e := &x.events[i]
+		if isCrash(e) && e.At <= x.to {
 			crashes = append(crashes, e)
 		}
 	}

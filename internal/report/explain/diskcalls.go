@@ -19,7 +19,6 @@ func changesDisk(e *sim.TraceEvent) bool {
 	return e.Kind == sim.DiskEvent && slices.Contains(diskChanges, e.Name)
 }
 
-// isCrash matches the end of a step that was interrupted. What else its code would have done is not known.
 func isCrash(e *sim.TraceEvent) bool { return e.Kind == sim.CrashEvent }
 
 // diskFault reports whether a fault has made a call of the disk fail, or has damaged what it reads or syncs.
@@ -69,7 +68,8 @@ func renamedFiles(events []sim.TraceEvent) map[uint64]string {
 		name, failure := fileOf(e)
 		switch e.Name {
 		case "rename":
-			if from, to, _ := strings.Cut(name, " to "); failure == "" {
+			from, to, _ := strings.Cut(name, " to ")
+			if failure == "" {
 				current[file{e.Node, from}] = to
 			}
 		case "create", "open":
@@ -83,11 +83,23 @@ func renamedFiles(events []sim.TraceEvent) map[uint64]string {
 	return names
 }
 
-// diskCalls describes calls of the disk that follow each other. Later are the events of the step after them.
-func (x *explainer) diskCalls(calls, later []*sim.TraceEvent) string {
+// diskCalls describes the first events of a step's rest, which are calls of the disk.
+func (x *explainer) diskCalls(rest []*sim.TraceEvent, calls int) string {
+	// What else the code would have done after a crash is not known, so no sync is missing then.
+	interrupted := slices.ContainsFunc(rest, isCrash)
+	lastSync := make(map[string]int) // by file: a handle has its name in the trace, and another one after a rename
+	for i, e := range rest {
+		if e.Kind == sim.DiskEvent && e.Name == "sync" {
+			opened, _ := fileOf(e)
+			lastSync[opened], lastSync[x.nameOfFile(e)] = i, i
+		}
+	}
 	var parts []string
-	for i, e := range calls {
-		text := x.diskCall(e, slices.Concat(calls[i+1:], later))
+	for i, e := range rest[:calls] {
+		text := x.diskCall(e)
+		if text == "writes "+x.nameOfFile(e) && lastSync[x.nameOfFile(e)] <= i && !interrupted {
+			text += " without a sync"
+		}
 		if text != "" {
 			parts = append(parts, text)
 		}
@@ -96,12 +108,9 @@ func (x *explainer) diskCalls(calls, later []*sim.TraceEvent) string {
 }
 
 // diskCall describes one call, or returns "" if it says little, such as a read that succeeds.
-func (x *explainer) diskCall(e *sim.TraceEvent, later []*sim.TraceEvent) string {
+func (x *explainer) diskCall(e *sim.TraceEvent) string {
 	_, failure := fileOf(e)
 	name := x.nameOfFile(e)
-	syncsFile := func(other *sim.TraceEvent) bool {
-		return other.Kind == sim.DiskEvent && other.Name == "sync" && x.nameOfFile(other) == name
-	}
 	if name == rootDirectory {
 		name = "the directory"
 	}
@@ -110,8 +119,6 @@ func (x *explainer) diskCall(e *sim.TraceEvent, later []*sim.TraceEvent) string 
 		return "finds no file " + name
 	case failure != "" && failure != "EOF":
 		return fmt.Sprintf("fails to %s %s (%s)", e.Name, name, failure)
-	case e.Name == "write" && !slices.ContainsFunc(later, syncsFile) && !slices.ContainsFunc(later, isCrash):
-		return "writes " + name + " without a sync"
 	case e.Name == "ignore":
 		return "the disk ignores a sync of " + name
 	case e.Name == "rot":

@@ -19,8 +19,8 @@ type Explanation struct {
 	Omitted int `json:"omitted"`
 	// Contrasts has a result for each fault or choice without which the run was repeated.
 	Contrasts []Contrast `json:"contrasts,omitempty"`
-
-	cut int // lines for which there was no room
+	// Cut is the number of lines for which there was no room.
+	Cut int `json:"cut,omitempty"`
 }
 
 // A Line describes one event.
@@ -52,7 +52,7 @@ func Run(r *scenarios.Result, neighbors ...Neighbor) *Explanation {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.event, b.event))
 	})
 	x.omitRepeatedOutput()
-	e := &Explanation{Omitted: x.omitted, Contrasts: x.contrasts, cut: x.cut()}
+	e := &Explanation{Omitted: x.omitted, Contrasts: x.contrasts, Cut: x.cut()}
 	x.shortenPaths()
 	for _, l := range x.lines {
 		switch {
@@ -77,7 +77,7 @@ func (e *Explanation) String() string {
 		}
 		fmt.Fprintf(&b, "%12v %s %s\n", l.At.Round(time.Microsecond), mark, strings.ReplaceAll(l.Text, "\n", "\n"+strings.Repeat(" ", 18)))
 	}
-	if omission := e.omission(); omission != "" {
+	if omission := e.Omission(); omission != "" {
 		fmt.Fprintf(&b, "%s\n", omission)
 	}
 	for _, text := range e.Conclusions() {
@@ -86,13 +86,14 @@ func (e *Explanation) String() string {
 	return b.String()
 }
 
-func (e *Explanation) omission() string {
+// Omission says what the lines leave out, or returns "".
+func (e *Explanation) Omission() string {
 	var parts []string
 	if e.Omitted > 0 {
 		parts = append(parts, prose.Count(e.Omitted, "fault")+" not shown: over early, or less likely to matter")
 	}
-	if e.cut > 0 {
-		parts = append(parts, prose.Count(e.cut, "earlier line")+" left out: the trace has all")
+	if e.Cut > 0 {
+		parts = append(parts, prose.Count(e.Cut, "earlier line")+" left out: the trace has all")
 	}
 	if parts == nil {
 		return ""

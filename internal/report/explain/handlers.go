@@ -189,7 +189,8 @@ func (x *explainer) absorbLines(s *step) {
 		if changesRole(e) || e.Kind == sim.NoteEvent && !isSQL(e) {
 			parts[e.ID], x.explained[e.ID] = true, true
 		}
-		if drop := x.steps().drops[e.ID]; drop != nil {
+		drop := x.steps().drops[e.ID]
+		if drop != nil {
 			parts[drop.ID] = true
 		}
 	}

@@ -63,7 +63,8 @@ func newComparison(r *scenarios.Result) *comparison {
 		}
 	}
 	for i := range c.events {
-		if e := &c.events[i]; e.Kind == sim.NoteEvent {
+		e := &c.events[i]
+		if e.Kind == sim.NoteEvent {
 			c.has[c.gist(e)] = true
 		}
 	}
@@ -138,10 +139,12 @@ func (x *explainer) firstOwnStep(c *comparison) *step {
 			first = append(first, s)
 		}
 	}
-	if i := slices.IndexFunc(first, (*step).loud); i >= 0 {
+	i := slices.IndexFunc(first, (*step).loud)
+	if i >= 0 {
 		return first[i]
 	}
-	if i := slices.IndexFunc(first, func(s *step) bool { return s.Kind == sim.DeliverEvent }); i >= 0 {
+	i = slices.IndexFunc(first, func(s *step) bool { return s.Kind == sim.DeliverEvent })
+	if i >= 0 {
 		return first[i]
 	}
 	return nil

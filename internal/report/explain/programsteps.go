@@ -74,7 +74,8 @@ func (x *explainer) addOwnOutput() {
 			lines = append(lines, line{Line{At: e.At, Text: x.name(e.Node) + ": " + e.Detail}, e.ID})
 		}
 	}
-	if more := len(lines) - maxOwnOutput; more > 0 {
+	more := len(lines) - maxOwnOutput
+	if more > 0 {
 		lines = slices.Delete(lines, maxOwnOutput/2, maxOwnOutput/2+more)
 	}
 	for _, l := range lines {

@@ -37,7 +37,8 @@ func (x *explainer) shape(s *step) string {
 // lifeOf returns how often the node of a step had gone down before it.
 func (x *explainer) lifeOf(s *step) (life int) {
 	for i := range x.episodes {
-		if e := &x.episodes[i]; e.Kind == DownEpisode && e.Node == s.Node && e.event < s.ID {
+		e := &x.episodes[i]
+		if e.Kind == DownEpisode && e.Node == s.Node && e.event < s.ID {
 			life++
 		}
 	}

@@ -42,7 +42,8 @@ func withActs(trigger string, acts []string) string {
 	if len(acts) == 0 {
 		return trigger
 	}
-	if more := len(acts) - maxActs; more > 0 {
+	more := len(acts) - maxActs
+	if more > 0 {
 		acts = slices.Replace(acts, maxActs/2, maxActs/2+more, fmt.Sprintf("(%d more)", more))
 	}
 	return trigger + ": " + strings.Join(acts, "; ")
@@ -98,7 +99,8 @@ func (x *explainer) acts(s *step, fates bool) (acts []string) {
 
 // act describes the first of some events of a step, together with those that belong to it, and returns their number.
 func (x *explainer) act(s *step, events []*sim.TraceEvent, fates bool) (text string, told int) {
-	switch e := events[0]; e.Kind {
+	e := events[0]
+	switch e.Kind {
 	case sim.SendEvent:
 		same := leading(events, func(other *sim.TraceEvent) bool {
 			return other.Kind == sim.SendEvent && other.Name == e.Name && other.Detail == e.Detail
@@ -106,7 +108,7 @@ func (x *explainer) act(s *step, events []*sim.TraceEvent, fates bool) (text str
 		return x.sending(same, fates), len(same)
 	case sim.DiskEvent:
 		calls := leading(events, func(other *sim.TraceEvent) bool { return other.Kind == sim.DiskEvent })
-		return x.diskCalls(calls, events[len(calls):]), len(calls)
+		return x.diskCalls(events, len(calls)), len(calls)
 	case sim.NoteEvent, sim.RoleEvent:
 		if !isSQL(e) {
 			return e.Detail, 1
@@ -179,7 +181,8 @@ func (x *explainer) sending(sent []*sim.TraceEvent, fates bool) string {
 
 // fate says what a fault has done to a message, or returns "".
 func (x *explainer) fate(sent *sim.TraceEvent) string {
-	if drop := x.steps().drops[sent.ID]; drop != nil {
+	drop := x.steps().drops[sent.ID]
+	if drop != nil {
 		return lostBecause(drop.Detail)
 	}
 	var effects []string
@@ -197,7 +200,8 @@ const noticeable = 3 * time.Millisecond
 
 // travelTime returns the time until a message was first delivered, or until the end of the run.
 func (x *explainer) travelTime(sent *sim.TraceEvent) time.Duration {
-	if sender := x.steps().of[sent.ID]; sender != nil {
+	sender := x.steps().of[sent.ID]
+	if sender != nil {
 		for _, r := range sender.receivers {
 			if r.Cause == sent.ID {
 				return r.At - sent.At

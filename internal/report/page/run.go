@@ -86,6 +86,9 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result, neighbors ...explain.Nei
 	p.Sections = explain.Sections(r)
 	explanation := explain.Run(r, neighbors...)
 	p.Lines, p.Contrasts = explanation.Lines, explanation.Conclusions()
+	if explanation.Cut > 0 {
+		p.Contrasts = append(p.Contrasts, explanation.Omission())
+	}
 	for i, line := range p.Lines {
 		if line.Violation && line.Event > 0 {
 			p.Lines[i].At = shownAt(trace.Events, int(line.Event-1))

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math/bits"
 	"regexp"
+	"runtime"
 	"time"
 
 	"seedbed.example/checkers"
@@ -15,6 +16,7 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/pipeline/triage"
@@ -57,8 +59,7 @@ type Report struct {
 	doubt        reason.Reason     // see Doubt
 }
 
-// maxMessages is the number of failures whose messages are kept. Of further
-// ones only the checker and the kind are kept.
+// maxMessages is the number of failures whose whole messages are kept. Further ones keep what tells bugs apart.
 const maxMessages = 100
 
 func newReport(h Hunt) *Report {
@@ -107,7 +108,7 @@ func (r *Report) addFailure(o *executor.Outcome) {
 	}
 	if len(r.Failures) >= maxMessages {
 		for i := range o.Violations {
-			o.Violations[i].Message = ""
+			o.Violations[i].Message = shrinker.Brief(&o.Violations[i])
 		}
 	}
 	r.Stuck = o.Stuck
@@ -190,7 +191,8 @@ func (r *Report) Wall() time.Duration {
 func (r *Report) RunsPerSecond() float64 {
 	runs, wall := r.Runs-r.before, r.Wall()
 	first := r.firstEnded.Sub(r.began)
-	if runs > 1 && first > time.Second {
+	together := uint64(runtime.GOMAXPROCS(0)) // so many runs may have ended with the first
+	if runs > 4*together && first > time.Second {
 		runs, wall = runs-1, wall-first
 	}
 	if wall <= 0 {

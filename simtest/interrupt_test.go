@@ -1,0 +1,38 @@
+package simtest
+
+import (
+	"os"
+	"os/signal"
+	"sync/atomic"
+	"testing"
+
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+// interruptedTest presses Ctrl-C in each run once its failure has a file.
+func interruptedTest(t *testing.T) {
+	arrived := make(chan os.Signal, 1)
+	signal.Notify(arrived, os.Interrupt)
+	self, _ := os.FindProcess(os.Getpid())
+	var sending atomic.Bool
+	Run(t, 200, func(w *sim.World) scenarios.Setup {
+		if len(saved(t)) > 0 && sending.CompareAndSwap(false, true) {
+			_ = self.Signal(os.Interrupt)
+			<-arrived
+			sending.Store(false)
+		}
+		return unsyncedWorld(w)
+	})
+}
+
+// lateBugWorld always panics in one function, but in few runs with another message.
+func lateBugWorld(w *sim.World) scenarios.Setup {
+	w.Go("client", func(p *sim.Process) {
+		if p.Rand("bug").N(400) == 200 {
+			panic("rare")
+		}
+		panic("frequent")
+	})
+	return scenarios.Setup{Faults: "calm"}
+}
