@@ -5,8 +5,6 @@ import (
 	"errors"
 	"slices"
 	"time"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // boot queues the start of an actor. If the actor crashed within a handler, it
@@ -120,6 +118,9 @@ func (w *World) CancelCrashes(id NodeID) {
 	a.planned, a.crashAt = nil, never
 }
 
+// Interruptions returns the IDs of the crash events that have come within a handler, mostly while it waited for the disk.
+func (w friendWorld) Interruptions() []uint64 { return w.interruptions }
+
 // die takes the actor down at virtual time at, and records that as an event of
 // the given kind. It returns the ID of the event.
 func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash uint64) {
@@ -129,11 +130,11 @@ func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 	if killed {
 		kind = HaltEvent
 	}
-	if kind == CrashEvent && (a.ending == crashed || a.waitsForDisk) {
-		reason = friend.WithinHandler
+	crash = w.trace.add(at, kind, w.cause, a.id, 0, name, reason)
+	if w.trace != nil && kind == CrashEvent && (a.ending == crashed || a.waitsForDisk) {
+		w.interruptions = append(w.interruptions, crash)
 	}
 	a.waitsForDisk = false
-	crash = w.trace.add(at, kind, w.cause, a.id, 0, name, reason)
 	a.state, a.paused, a.role, a.status = down, false, "", ""
 	a.suspended, a.stopping = false, notStopping
 	a.spent, a.busyUntil, a.node, a.easel = 0, at, nil, easel{}

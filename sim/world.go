@@ -61,26 +61,27 @@ const (
 type World struct {
 	door
 
-	options   Options
-	now       time.Duration
-	queue     queue
-	agenda    queue // timers and actions; most are far ahead, and would make queue deeper
-	hash      Hash
-	delaysEnd time.Duration // set by EndDelays, or 0
-	network   *network.Network
-	actors    []*actor // by node number; actors[0] is unused
-	clients   []NodeID // in the order in which they were added
-	kinds     kinds
-	inFlight  slab[packet]
-	timers    slab[*timer]
-	actions   slab[action]
-	trace     *Trace
-	sketches  *sketch.Recording  // nil like trace
-	describer func(v any) string // set by DescribeWith, or nil
-	coverage  *coverage          // nil unless Options.Cover is set
-	cause     uint64             // the ID of the trace event that is being handled
-	history   history.History
-	register  func(name string) int // network.Kind, bound once
+	options       Options
+	now           time.Duration
+	queue         queue
+	agenda        queue // timers and actions; most are far ahead, and would make queue deeper
+	hash          Hash
+	delaysEnd     time.Duration // set by EndDelays, or 0
+	network       *network.Network
+	actors        []*actor // by node number; actors[0] is unused
+	clients       []NodeID // in the order in which they were added
+	kinds         kinds
+	inFlight      slab[packet]
+	timers        slab[*timer]
+	actions       slab[action]
+	trace         *Trace
+	interruptions []uint64           // of a recorded run: see [friendWorld.Interruptions]
+	sketches      *sketch.Recording  // nil like trace
+	describer     func(v any) string // set by DescribeWith, or nil
+	coverage      *coverage          // nil unless Options.Cover is set
+	cause         uint64             // the ID of the trace event that is being handled
+	history       history.History
+	register      func(name string) int // network.Kind, bound once
 
 	sendIntact func(from, to, kind int) (time.Duration, bool) // of the network, bound once
 

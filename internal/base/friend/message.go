@@ -10,6 +10,3 @@ type Message struct {
 
 // Heal is the name with which package faults tells a world that the faults end.
 const Heal = "heal"
-
-// WithinHandler is the detail of the event of a crash that has interrupted a handler, mostly while it waited for the disk.
-const WithinHandler = "within a handler"

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -170,7 +171,7 @@ func (x *explainer) lastAnswer() time.Duration {
 // steps returns the steps of the run. Not every use of an explainer needs them.
 func (x *explainer) steps() *steps {
 	if x.handlers == nil {
-		x.handlers = newSteps(x.events)
+		x.handlers = newSteps(x.events, friend.Of(x.result.World).Interruptions())
 	}
 	return x.handlers
 }

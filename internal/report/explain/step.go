@@ -3,7 +3,6 @@ package explain
 import (
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 )
 
@@ -24,7 +23,7 @@ type steps struct {
 	drops map[uint64]*sim.TraceEvent // by the ID of the sending
 }
 
-func newSteps(events []sim.TraceEvent) *steps {
+func newSteps(events []sim.TraceEvent, interruptions []uint64) *steps {
 	s := &steps{of: make(map[uint64]*step), drops: make(map[uint64]*sim.TraceEvent)}
 	delivered := make(map[uint64]bool) // by the ID of the sending
 	for i := range events {
@@ -44,7 +43,7 @@ func newSteps(events []sim.TraceEvent) *steps {
 		case sim.TimerEvent, sim.BootEvent:
 			s.begin(e)
 		case sim.CrashEvent, sim.HaltEvent:
-			if e.Kind == sim.CrashEvent && e.Detail == friend.WithinHandler {
+			if slices.Contains(interruptions, e.ID) {
 				cause = s.latestOf(e.Node)
 			}
 			// What a crash does to the disk names it as its cause, and is no part of the handler.

@@ -60,11 +60,7 @@ func (t *timeline) add(e *sim.TraceEvent) {
 	case e.Kind == sim.CrashEvent || e.Kind == sim.HaltEvent:
 		t.end(PauseEpisode, e.Node, e.At)
 		t.end(DownEpisode, e.Node, e.At) // a machine can crash after its program has exited
-		down := Episode{Kind: DownEpisode, Node: e.Node}
-		if e.Kind == sim.HaltEvent {
-			down.Text = e.Detail
-		}
-		t.begin(down, e)
+		t.begin(Episode{Kind: DownEpisode, Node: e.Node, Text: e.Detail}, e)
 	case e.Kind == sim.BootEvent:
 		t.end(DownEpisode, e.Node, e.At)
 	case e.Kind == sim.FaultEvent && e.Node != 0:
