@@ -14,10 +14,10 @@ type budget struct {
 	enough int
 }
 
-// The default budgets. Each is about a minute of one core, since an event of real code costs much more than one of a
+// The default budgets. Each is a minute of one core at most, since an event of real code costs much more than one of a
 // state machine, and so does the start of a process or a database.
 var (
-	nodesBudget    = budget{runs: DefaultShrinkRuns, events: 100_000_000}
+	nodesBudget    = budget{runs: DefaultShrinkRuns, events: 50_000_000}
 	machinesBudget = budget{runs: 5000, events: 6_000_000}
 	programsBudget = budget{runs: 2000, events: 1_500_000}
 	databaseBudget = budget{runs: 300, events: 1_000_000, enough: 90}

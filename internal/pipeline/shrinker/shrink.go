@@ -204,6 +204,9 @@ func (sh *shrinker) finish() {
 		if sh.shrunk.After.small() || varied { // another seed would have to come all that way again
 			break
 		}
+		if len(sh.best.Plan) <= fewFaults && sh.events > sh.budget.events/5 { // much work, only for fewer operations
+			break
+		}
 		smallest := sh.state
 		if !sh.tryAnySeed(sh.start, 1+n*restartSeeds, (1+n)*restartSeeds) {
 			continue

@@ -19,13 +19,16 @@ const (
 	patienceInCostlyVariations = 50
 )
 
+// shortSeries is the number of faults that other seeds, and removing single ones, usually reduce at a lower cost.
+const shortSeries = 5
+
 // vary removes faults from a long plan by trying variations of the best run, and reports whether it did.
 func (sh *shrinker) vary() (smaller bool) {
 	patience := patienceInVariations
 	if sh.costly() {
 		patience = patienceInCostlyVariations
 	}
-	for len(sh.best.Plan) > fewFaults && sh.running() {
+	for len(sh.best.Plan) > shortSeries && sh.running() {
 		from, first := sh.best, uint64(sh.shrunk.Runs)
 		choices, _ := sh.measure()
 		variation := func(i int) scenarios.Config { return varied(from, choices, first+uint64(i)) }
