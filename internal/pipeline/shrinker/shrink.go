@@ -198,13 +198,12 @@ func (sh *shrinker) costly() bool { return sh.machines || sh.programs || sh.data
 
 // finish makes a run that has been reseeded as small as it can.
 func (sh *shrinker) finish() {
-	varied := sh.vary()
+	sh.vary()
 	sh.minimizeShortPlan()
 	for n := range uint64(restarts) {
-		if sh.shrunk.After.small() || varied { // another seed would have to come all that way again
-			break
-		}
-		if len(sh.best.Plan) <= fewFaults && sh.events > sh.budget.events/5 { // much work, only for fewer operations
+		// Another seed has to come all the way again. After much work, that is not worth a few operations less.
+		laborious := sh.events > sh.budget.events/5 && len(sh.best.Plan) <= fewFaults
+		if sh.shrunk.After.small() || laborious {
 			break
 		}
 		smallest := sh.state

@@ -22,8 +22,8 @@ const (
 // shortSeries is the number of faults that other seeds, and removing single ones, usually reduce at a lower cost.
 const shortSeries = 5
 
-// vary removes faults from a long plan by trying variations of the best run, and reports whether it did.
-func (sh *shrinker) vary() (smaller bool) {
+// vary removes faults from a long plan by trying variations of the best run.
+func (sh *shrinker) vary() {
 	patience := patienceInVariations
 	if sh.costly() {
 		patience = patienceInCostlyVariations
@@ -37,10 +37,8 @@ func (sh *shrinker) vary() (smaller bool) {
 			break
 		}
 		sh.removeFaults(nil)
-		smaller = true
 	}
 	_, sh.shrunk.After = sh.measure()
-	return smaller
 }
 
 // varied returns the n-th variation of a run, which has these choices. It has fewer faults.

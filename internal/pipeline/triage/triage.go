@@ -104,7 +104,7 @@ func (t Triage) shrink(ctx context.Context, result *scenarios.Result, took time.
 	if !t.Deadline.IsZero() {
 		// The runs that confirm and record the result are no longer than the failing one. Its neighbors may be, and are
 		// left out when the deadline is near.
-		reserve := time.Second + (5+fewEffects)*took
+		reserve := time.Second + 4*took
 		limited, stop := context.WithDeadline(ctx, t.Deadline.Add(-reserve))
 		defer stop()
 		ctx = limited
