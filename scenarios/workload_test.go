@@ -1,10 +1,10 @@
 package scenarios_test
 
 import (
-	"regexp"
 	"errors"
 	"fmt"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
