@@ -1,3 +1,5 @@
+//seedbed:allow a run sends a real signal, to interrupt the shrink that it is part of
+
 package simtest
 
 import (
@@ -16,8 +18,10 @@ func interruptedTest(t *testing.T) {
 	signal.Notify(arrived, os.Interrupt)
 	self, _ := os.FindProcess(os.Getpid())
 	var sending atomic.Bool
+	dir := savedDir(t.Name())
 	Run(t, 200, func(w *sim.World) scenarios.Setup {
-		if len(saved(t)) > 0 && sending.CompareAndSwap(false, true) {
+		files, _ := os.ReadDir(dir)
+		if len(files) > 0 && sending.CompareAndSwap(false, true) {
 			_ = self.Signal(os.Interrupt)
 			<-arrived
 			sending.Store(false)
