@@ -49,6 +49,10 @@ type actor struct {
 
 	commands []Command // the versions of its program, if it has any
 	version  int       // that starts next
+	tool     *tool     // runs in place of them, if it is not nil
+
+	booted  time.Duration // when its current start began; never if that has ended
+	endings []Ending      // of its earlier starts
 
 	crashAt    time.Duration // the next planned crash, or never
 	planned    []plannedEnd  // all planned crashes and kills, in order
@@ -64,6 +68,8 @@ type actor struct {
 
 	lookups     lookups     // of its name
 	preemptions preemptions // of its goroutines
+	slowStarts  []*slowStart
+	api         friend.API // nil unless it stands in for an outside API
 
 	clock   clock.Clock
 	disk    *storage.Simulated

@@ -170,3 +170,5 @@ func (p *inChild) Unsupported(what string, stack []runtime.Frame) {
 		p.name, what, ownLineOf(stack), formatFrames(stack))
 	p.kill()
 }
+
+func (p *inChild) exitCode() int { return p.code }

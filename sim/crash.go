@@ -12,7 +12,7 @@ import (
 func (w *World) boot(a *actor) {
 	life := a.life()
 	w.At(a.busyUntil, func() {
-		if a.state == up || a.life() != life || a.retired {
+		if a.state == up || a.life() != life || a.retired || a.tool.holdsBack() {
 			return
 		}
 		a.beforeBoot()
@@ -20,6 +20,7 @@ func (w *World) boot(a *actor) {
 			a.lives.previous, a.program = a.program, nil
 		}
 		a.state, a.haltReason, a.cached = up, nil, false
+		a.booted = w.now
 		w.hash.add(uint64(w.now), uint64(a.id)<<48|1)
 		if w.trace != nil {
 			w.cause = w.trace.add(w.now, BootEvent, w.cause, a.id, 0, a.name, "")
@@ -29,11 +30,15 @@ func (w *World) boot(a *actor) {
 			w.passMark(&w.examined.firstRestart)
 		}
 		a.begin("Start")
-		if a.newNode != nil {
+		switch {
+		case a.tool != nil:
+			a.node = new(toolNode)
+			a.node.Start(nodeEnv{a})
+		case a.newNode != nil:
 			a.node = a.newNode()
 			a.noteStart(a.node)
 			a.node.Start(nodeEnv{a})
-		} else {
+		default:
 			a.process = newProcess(a)
 			a.process.step()
 		}
@@ -126,6 +131,7 @@ func (w friendWorld) Interruptions() []uint64 { return w.interruptions }
 func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash uint64) {
 	w := a.world
 	w.hash.add(uint64(at), uint64(a.id)<<48|2)
+	a.noteDeath(at, kind)
 	name, killed := string(kind), kind == killEvent
 	if killed {
 		kind = HaltEvent

@@ -41,5 +41,8 @@ func (o Operation) end(outcome history.Outcome, output any) {
 		w.trace.add(w.now, ReturnEvent, w.cause, o.process.id, 0, outcome.String(), w.describe(output))
 	}
 	w.hash.add(uint64(w.now), uint64(o.process.id)<<48|4<<8|uint64(outcome))
+	if outcome != history.OK {
+		output = nil
+	}
 	w.history.Return(o.id, w.now, outcome, output)
 }

@@ -23,11 +23,17 @@ func (w friendWorld) AtPasses(f func(*friend.Pass)) (cancel func()) {
 // pass announces an operation that a is about to make, of its own or for another server. It returns the argument
 // for passed, which is nil if nobody waits for the end.
 func (a *actor) pass(server *actor, operation string, where func() (in, exact string)) *friend.Pass {
+	return a.announce(server, friend.Pass{Operation: operation, Where: where})
+}
+
+// announce is pass for an operation that is described in full, except for its node and time.
+func (a *actor) announce(server *actor, operation friend.Pass) *friend.Pass {
 	if server.client != 0 || a.world.handling != a {
 		return nil
 	}
 	a.crashIfDue() // after an earlier one
-	p := &friend.Pass{Node: int(server.id), Now: a.localNow(), Operation: operation, Where: where}
+	p := new(operation)
+	p.Node, p.Now = int(server.id), a.localNow()
 	for _, f := range a.world.watchers {
 		(*f)(p)
 	}
@@ -91,7 +97,7 @@ func describeCallers(stack []runtime.Frame) (in, lines string) {
 	if i := slices.IndexFunc(stack, callsHandler); i >= 0 {
 		stack = stack[:i]
 	}
-	asks := func(f runtime.Frame) bool { return f.Function == engine+"(*actor).pass" }
+	asks := func(f runtime.Frame) bool { return f.Function == engine+"(*actor).announce" }
 	stack = stack[slices.IndexFunc(stack, asks)+1:] // without the functions that want to know
 	var own, standard []string
 	var all []byte

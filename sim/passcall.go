@@ -23,5 +23,24 @@ func (p *linuxProgram) passCall(call *linux.Call) *friend.Pass {
 	if remote, ok := call.Remote.(interface{ Stack() []runtime.Frame }); ok {
 		stack = remote.Stack
 	}
-	return p.pass(server, o.Name, calledFrom(stack, reachOf(o.Offset, o.Length)))
+	where := calledFrom(stack, reachOf(o.Offset, o.Length))
+	answers := o.Name == "send" && p.world.actor(NodeID(o.Peer)).client != 0
+	return p.announce(server, friend.Pass{Operation: o.Name, Where: where, Answers: answers})
+}
+
+// delayStart lets a call that has succeeded take time, if the program is starting slowly.
+func (p *linuxProgram) delayStart(call *linux.Call) {
+	what := ""
+	switch call.Name() {
+	case "openat":
+		what = "open " + call.Description()
+	case "bind":
+		what = "bind a socket"
+	default:
+		return
+	}
+	delay := p.startDelay(what)
+	if delay > 0 {
+		p.Sleep(delay)
+	}
 }

@@ -19,6 +19,8 @@ var ErrTimeout = errors.New("timed out")
 // Go or Serve may call its methods. They are those of an [Env], except that Sleep
 // and timeouts replace timers.
 type Process struct {
+	processDoor //lint:ignore U1000 only friend.Of uses it
+
 	*actor
 	executes bool // it has called Exec
 	resume   func() (struct{}, bool)
@@ -35,6 +37,8 @@ type Process struct {
 	mailbox   ring[delivery]
 	published State
 	finished  bool
+
+	awaited func() bool // not nil while it is in await
 
 	stepNumber int        // see Step
 	asked      *[]uintptr // not nil while it is resumed only to tell its stack

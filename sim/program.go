@@ -84,6 +84,7 @@ func bootKernel(a *actor, c *Command) *linuxProgram {
 		p.kernel.WithholdPromises()
 	}
 	p.listenForAssertions(c)
+	p.installCertificates()
 	if c != nil {
 		p.prepare(c)
 	}
@@ -233,6 +234,9 @@ func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.E
 		p.world.trace.add(p.localNow(), CallEvent, p.world.cause, p.id, 0, call.Name(), text)
 	}
 	p.passed(pass)
+	if len(p.slowStarts) > 0 && errno == 0 {
+		p.delayStart(call)
+	}
 	return result, errno
 }
 

@@ -80,8 +80,6 @@ func (p *linuxProgram) overdrawn() bool {
 	return true
 }
 
-var errExitedWell = errors.New("exit status 0")
-
 // settleExit ends the process if it has exited or a signal has killed it. The kernel stays up.
 func (p *linuxProgram) settleExit() {
 	killed := p.kernel.Killed()
@@ -119,6 +117,7 @@ func (p *linuxProgram) countExit(reason error) {
 		})
 	default:
 		p.lives.Ended, p.lives.Failures = true, 0
+		p.noteEnding(p.world.now, endedByExit, nil)
 		if _, binary := p.program.(*inChild); binary && p.world.now == 0 && !p.failed && !p.signaled {
 			p.lives.Brief = &p.printed
 		}

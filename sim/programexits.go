@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/guest/crashloop"
+	"seedbed.example/sim/choice"
 )
 
 // lives is what is known of the starts of a machine's program.
@@ -14,6 +15,9 @@ type lives struct {
 	previous  program           // whose kernel the one that starts takes over
 	installer *Command          // whose files were copied to the disk last
 	installed map[string]string // see [linux.Kernel.Install]
+
+	delays   *choice.Stream // see [actor.startChoices]
+	delaysOf uint32         // the life that they are for
 
 	client    NodeID // that has last sent it a packet; 0 if none has
 	abandoned bool   // its first exit with an error came when that client had finished, and it may need that one

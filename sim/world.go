@@ -3,6 +3,7 @@ package sim
 import (
 	"context"
 	"fmt"
+	"io/fs"
 	"time"
 
 	"seedbed.example/internal/base/friend"
@@ -106,6 +107,7 @@ type World struct {
 	again        bool // see Repeat
 	noMachines   error
 
+	certificates []fs.FS // of outside APIs, for the disk of each machine
 	connections  connections
 	surroundings surroundings.Run
 

@@ -16,6 +16,9 @@ type Pass struct {
 	//     "datagram", which it sends
 	Operation string
 
+	// Answers says that a "send" goes to a client.
+	Answers bool
+
 	// Where returns the place of the operation. In is the type of a message, the name of a point, or the innermost
 	// functions of the caller, and stays the same when lines of the code move. Exact differs for any two call stacks,
 	// and between writes to one sector and to several. Where can be called only until the operation begins.

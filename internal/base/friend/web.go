@@ -1,0 +1,16 @@
+package friend
+
+import "time"
+
+// An API is a server that stands in for an outside HTTP API.
+type API interface {
+	// Fail makes the times-th request from now on fail, or all if times is 0. How and delay are as in faults.API. It
+	// calls hit for each such request, until the function that it returns is called.
+	Fail(how string, times int, delay time.Duration, hit func()) (end func())
+}
+
+// A Request is the input of an operation of an HTTP client, such as "GET http://shop/orders/1". Clients poll, so the
+// answer to a request is progress only the first time that it succeeds.
+type Request string
+
+func (r Request) String() string { return string(r) }

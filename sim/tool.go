@@ -1,0 +1,96 @@
+package sim
+
+import (
+	"fmt"
+	"time"
+)
+
+// toolGrace is the grace period of a server that is stopped for a tool. It is the default of Kubernetes.
+const toolGrace = 30 * time.Second
+
+// ExecOn is like [Process.Exec], but runs the binary on the machine of a server, with its disk, as an operator does for
+// an offline backup or a restore. A machine runs one program at a time, so the server is stopped gracefully first. It
+// starts again afterwards, unless the process calls ExecOn for it again at once. If a kill or a crash interrupts the
+// tool, it runs again when the machine is back.
+//
+// ExecOn panics if the server is no machine or program.
+func (p *Process) ExecOn(server NodeID, c Command) error {
+	p.enter()
+	w := p.world
+	a := w.actor(server)
+	if a.lives == nil || a.newNode == nil {
+		panic(fmt.Sprintf("sim: ExecOn(%v): %s has no simulated Linux: want a server of World.Program or World.Machine",
+			server, a.name))
+	}
+	w.check(a.name, &c)
+	w.build(&c)
+	waiting := "ExecOn for " + a.name
+	p.await(waiting, func() bool { return a.tool == nil || a.tool.caller == p })
+
+	t := &tool{command: c, caller: p}
+	a.tool = t
+	w.At(w.now, a.makeWayForTool)
+	p.await(waiting, func() bool { return t.ended })
+
+	// This comes after the caller has blocked again, perhaps in another call of ExecOn.
+	w.At(w.now, func() {
+		if a.tool == t {
+			a.tool = nil
+			w.Restart(server)
+			w.notify()
+		}
+	})
+	return t.err
+}
+
+// A tool is a call of [Process.ExecOn].
+type tool struct {
+	command Command
+	caller  *Process
+	running bool
+	ended   bool // by itself
+	err     error
+}
+
+// holdsBack reports whether the server must stay down, because the caller has not yet seen the result. T may be nil.
+func (t *tool) holdsBack() bool { return t != nil && t.ended }
+
+// makeWayForTool lets the machine start again. One that has no power does so when it is restarted.
+func (a *actor) makeWayForTool() {
+	if a.tool == nil || a.tool.running || !a.powered() {
+		return
+	}
+	if a.state == up {
+		a.world.Stop(a.id, toolGrace)
+	}
+	a.world.Restart(a.id)
+}
+
+// toolEnded is called when the machine goes down while its tool runs.
+func (a *actor) toolEnded(how string, err error) {
+	t := a.tool
+	t.running = false
+	if how != endedByStop {
+		return
+	}
+	t.ended = true
+	if err != nil {
+		code := a.program.(interface{ exitCode() int }).exitCode()
+		t.err = execError{err, code, a.program.lastOutput().String()}
+	}
+	a.world.notify()
+}
+
+// A toolNode is a machine while it runs a tool.
+type toolNode struct{ machineNode }
+
+// Start implements [Node].
+func (n *toolNode) Start(env Env) {
+	a := env.(nodeEnv).actor
+	a.Log("runs the tool %s", a.tool.command.Package)
+	n.program = startChild(a, &a.tool.command)
+	a.program = n.program
+	a.tool.running = true
+	a.stopping = startsAgain // so that its exit, with any status, is no failure of the server
+	n.program.call(nil)
+}
