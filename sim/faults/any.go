@@ -18,6 +18,9 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 	plan := Plan{}
 	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool {
 		ofPrograms := slices.ContainsFunc(deployGenerators, func(g generator) bool { return g.kind == k.ID })
+		if k.ID == "api" && !hasAPI(s) || k.ID == "action" || k.ID == "clockstep" && !s.draws(k.ID) {
+			return true
+		}
 		return ofPrograms && len(s.having(0)) == 0 || relatives[k.ID] != "" && !s.draws(k.ID) ||
 			k.ID == "place" // only a run tells which places there are
 	})

@@ -10,8 +10,15 @@ import (
 var stops = generator{kind: "stop", max: 2, programs: true, make: func(d *draw) Fault {
 	programs := d.shape.having(0)
 	longest := []time.Duration{time.Second, 50 * time.Millisecond, 30 * time.Second}[d.N(3)]
-	return Stop{programs[d.N(uint64(len(programs)))], Duration(d.between(time.Millisecond, longest))}
+	f := Stop{programs[d.N(uint64(len(programs)))], Duration(d.between(time.Millisecond, longest))}
+	if slices.Contains(d.shape.Without, "kill") && slices.Contains(d.shape.Without, "crash") {
+		f.Grace = fullGrace // a short one is a kill
+	}
+	return f
 }}
+
+// fullGrace is the grace period of a stop that is not meant to become a kill. It is the default of Kubernetes.
+const fullGrace = Duration(30 * time.Second)
 
 // deployGenerators draw the faults that only programs have. In a plan, rollbacks come from [draw.deployment].
 var deployGenerators = []generator{

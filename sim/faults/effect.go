@@ -41,7 +41,7 @@ func (in *Injector) prepare(f Fault) {
 // fault of a database may have met nothing to affect.
 func (in *Injector) NotInjected() Plan {
 	var missed Plan
-	for i, e := range in.plan {
+	for i, e := range in.given {
 		if !in.matched(e.Fault, &in.effects[i]) {
 			missed = append(missed, e)
 		}
@@ -112,11 +112,12 @@ func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 	return messages, true
 }
 
-// Struck returns, for each entry of the plan, when it met the event that it has waited for, or else 0.
+// Struck returns, for each entry of the plan, when it met the event that it has waited for, or else 0. The
+// times count from the origin, as those of the plan do.
 func (in friendInjector) Struck() []time.Duration {
 	times := make([]time.Duration, len(in.effects))
 	for i := range in.effects {
-		times[i] = in.effects[i].struck
+		times[i] = max(in.effects[i].struck-in.origin, 0)
 	}
 	return times
 }

@@ -194,4 +194,4 @@ func (d *draw) offset() Duration {
 
 var allGenerators = slices.Concat(networkGenerators, crashGenerators, []generator{buggified}, diskGenerators,
 	clockGenerators, deployGenerators, recoveryGenerators(false), connectionGenerators(false), []generator{preemptions},
-	databaseGenerators)
+	databaseGenerators, []generator{apiFailures})

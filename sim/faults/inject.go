@@ -18,7 +18,9 @@ type Injector struct {
 
 	world   *sim.World
 	nodes   []sim.NodeID
-	plan    Plan
+	given   Plan
+	origin  time.Duration // of the times of given
+	plan    Plan          // the same entries with the times of the world
 	effects []effect      // of the entries of the plan
 	current int           // the entry being injected
 	ends    time.Duration // when the current entry ends
@@ -26,6 +28,8 @@ type Injector struct {
 	active  []*activeFault
 	counts  map[string]int // how often each kind of fault was injected
 	late    int            // faults that began when all clients had finished
+
+	operator operator // nil if there is none
 
 	// Faults may overlap, so their combined effect is kept here.
 	held    map[holding]int                 // number of faults that keep a node crashed, paused, ...
@@ -51,29 +55,47 @@ type diskCondition struct {
 // of the world. Faults at time 0 begin before the nodes boot. Faults whose time
 // has passed begin immediately.
 func Inject(w *sim.World, nodes []sim.NodeID, plan Plan) *Injector {
-	in := &Injector{
-		world: w, nodes: nodes,
-		plan: plan, effects: make([]effect, len(plan)), counts: make(map[string]int, len(kinds)),
+	in := new(Injector)
+	friend.Of(in).Inject(w, nodes, plan, nil)
+	return in
+}
+
+// Inject is like the function of that name, for a new injector. The operator may be nil.
+func (in friendInjector) Inject(w *sim.World, nodes []sim.NodeID, plan Plan, o operator) {
+	in.init(w, nodes, plan, o)
+	for i := range plan {
+		in.schedule(i)
+	}
+}
+
+func (in *Injector) init(w *sim.World, nodes []sim.NodeID, plan Plan, o operator) {
+	*in = Injector{
+		world: w, nodes: nodes, operator: o,
+		given: plan, plan: plan, effects: make([]effect, len(plan)), counts: make(map[string]int, len(kinds)),
 		held: make(map[holding]int), sums: make(map[string]int64),
 		disks: make(map[sim.NodeID][]*diskCondition),
 	}
-	for i, e := range plan {
+	for _, e := range plan {
 		in.prepare(e.Fault)
-		for _, node := range e.crashes() {
-			w.CrashAt(e.At, node) // scheduled ahead, so that it can interrupt a handler
-		}
-		if kill, ok := e.Fault.(Kill); ok {
-			for _, node := range kill.Nodes {
-				w.KillAt(e.At, node)
-			}
-		}
-		if _, pause := e.Fault.(Pause); pause || e.At > w.Now() { // only a node that has booted can be paused
-			w.At(e.At, func() { in.begin(i) })
-		} else {
-			in.begin(i)
+	}
+}
+
+// schedule lets an entry begin at its time.
+func (in *Injector) schedule(i int) {
+	w, e := in.world, in.plan[i]
+	for _, node := range e.crashes() {
+		w.CrashAt(e.At, node) // scheduled ahead, so that it can interrupt a handler
+	}
+	if kill, ok := e.Fault.(Kill); ok {
+		for _, node := range kill.Nodes {
+			w.KillAt(e.At, node)
 		}
 	}
-	return in
+	if _, pause := e.Fault.(Pause); pause || e.At > w.Now() { // only a node that has booted can be paused
+		w.At(e.At, func() { in.begin(i) })
+	} else {
+		in.begin(i)
+	}
 }
 
 // crashes returns the nodes that crash when the entry begins.

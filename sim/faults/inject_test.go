@@ -321,6 +321,10 @@ var effects = map[string]effect{
 		fault: faults.ClockJump{Node: 2, By: faults.Duration(-time.Hour)}, off: faults.ClockJump{Node: 2},
 		shows: func(c *probes, s int) bool { return c.at(2, s).wallOff == -time.Hour },
 	},
+	"clockstep": {
+		fault: faults.ClockStep{Node: 2, By: faults.Duration(-time.Hour)}, off: faults.ClockStep{Node: 2},
+		shows: func(c *probes, s int) bool { return c.at(2, s).wallOff == -time.Hour }, lasts: andAfter,
+	},
 	"clockoffset": {
 		fault: faults.ClockOffset{Node: 2, By: faults.Duration(-time.Hour)}, off: faults.ClockOffset{Node: 2},
 		shows: func(c *probes, s int) bool { return c.at(2, s).wallOff == -time.Hour && c.at(1, s).wallOff == 0 }, lasts: fromTheStart,
@@ -397,7 +401,8 @@ func (e effect) plan(fault faults.Fault) faults.Plan {
 
 func TestFaultsHaveTheirEffectWhileTheyLast(t *testing.T) {
 	for _, kind := range faults.Kinds() {
-		if kind.ID == "upgrade" || kind.ID == "rollback" || kind.ID == "lookup" || kind.ID == "preempt" {
+		if kind.ID == "upgrade" || kind.ID == "rollback" || kind.ID == "lookup" || kind.ID == "preempt" ||
+			kind.ID == "api" || kind.ID == "slowstart" || kind.ID == "action" {
 			continue // they need programs: see package machinetest
 		}
 		if kind.Family == "databases" {

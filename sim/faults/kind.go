@@ -11,7 +11,7 @@ import (
 // A Kind describes one type of fault, such as [Crash].
 type Kind struct {
 	ID         string      `json:"id"`        // its name in plan files: "crash"
-	Family     string      `json:"family"`    // what it affects: links, machines, clocks, disks or databases
+	Family     string      `json:"family"`    // what it affects: links, machines, clocks, disks, databases or operations
 	Summary    string      `json:"summary"`   // what happens
 	StandsFor  string      `json:"standsFor"` // what causes it in real systems
 	Parameters []Parameter `json:"parameters"`
@@ -40,6 +40,8 @@ var kinds = []Kind{
 		Stall{}),
 	kind("links", "lookup", "name lookups of some machines fail or time out", "overloaded or restarting DNS server",
 		Lookup{}),
+	kind("links", "api", "an outside API answers 503 or 429, is slow, or carries out a request without an answer",
+		"outage or rate limit of a provider, gateway that times out", API{}),
 	kind("links", "bandwidth", "low bandwidth: messages queue", "saturated link", Bandwidth{}),
 	kind("links", "latency", "another latency distribution", "route through another region, congestion", Latency{}),
 	kind("links", "ordered", "in-order delivery: a delayed message blocks those behind it", "TCP instead of UDP", Ordered{}),
@@ -56,12 +58,16 @@ var kinds = []Kind{
 	kind("machines", "slow", "a node takes extra time for each event", "overloaded or throttled CPU", Slow{}),
 	kind("machines", "stop", "a program gets SIGTERM, and SIGKILL after a grace period; it starts when the fault ends",
 		"restart by a supervisor, drained host", Stop{}),
+	kind("machines", "slowstart", "the starts of a program take time, during which it may get requests and signals",
+		"cold page cache, much data to load", SlowStart{}),
 	kind("machines", "upgrade", "rolling upgrade: programs are stopped in turn, and started in a later version",
 		"deployment of a new release", Upgrade{}),
 	kind("machines", "rollback", "programs are stopped in turn, and started in an earlier version",
 		"deployment that is undone", Rollback{}),
 	kind("machines", "buggify", "nodes take rare code paths that they offer with Env.Buggify", "small batch, early timer", Buggify{}),
 	kind("clocks", "clockjump", "a wall clock jumps, and later jumps back", "bad NTP step", ClockJump{}),
+	kind("clocks", "clockstep", "a wall clock is stepped by seconds or by up to a year, and stays so",
+		"wrong time server, restored snapshot of a VM", ClockStep{}),
 	kind("clocks", "clockoffset", "a node boots with a wrong wall clock", "empty clock battery", ClockOffset{}),
 	kind("clocks", "clockdrift", "clock drift: the clocks of a node run fast or slow", "bad crystal, throttled VM", ClockDrift{}),
 	kind("clocks", "clockfreeze", "a wall clock stops, then catches up", "hung time service", ClockFreeze{}),
@@ -87,6 +93,8 @@ var kinds = []Kind{
 		DBFull{}),
 	kind("databases", "dbrestart", "a database is shut down, and starts when the fault ends",
 		"minor upgrade, change of a setting", DBRestart{}),
+	kind("operations", "action", "the operator carries out one of the actions of the world",
+		"backup, restore, removal of a member", Action{}),
 }
 
 func kind(family, id, summary, standsFor string, sample Fault) Kind {

@@ -78,7 +78,7 @@ func (e Entry) active(at time.Duration) bool {
 	switch f := e.Fault.(type) {
 	case Stop:
 		return e.At <= at && (e.For == 0 || at <= e.At+max(e.For, time.Duration(f.Grace)))
-	case Point, Place, SyncFailure, DiskFull, DiskLimit, ReadError, WriteError, BitRot, Unreadable, Misdirect:
+	case Point, Place, ClockStep, SyncFailure, DiskFull, DiskLimit, ReadError, WriteError, BitRot, Unreadable, Misdirect:
 		return e.At <= at
 	default:
 		return e.At <= at && (e.For == 0 || at <= e.At+e.For)
@@ -118,6 +118,8 @@ func (e Entry) down(servers int) []sim.NodeID {
 	case CrashLoop:
 		return []sim.NodeID{f.Node}
 	case Pause:
+		return []sim.NodeID{f.Node}
+	case SlowStart:
 		return []sim.NodeID{f.Node}
 	case Stop:
 		return []sim.NodeID{f.Node}
@@ -181,6 +183,8 @@ func (e Entry) clockError(span time.Duration) (node sim.NodeID, drift int, offse
 	switch f := e.Fault.(type) {
 	case ClockJump:
 		return f.Node, 0, time.Duration(f.By).Abs()
+	case ClockStep:
+		return f.Node, 0, time.Duration(f.By).Abs()
 	case ClockOffset:
 		return f.Node, 0, time.Duration(f.By).Abs()
 	case ClockFreeze:
@@ -191,4 +195,18 @@ func (e Entry) clockError(span time.Duration) (node sim.NodeID, drift int, offse
 	default:
 		return 0, 0, 0
 	}
+}
+
+// UndoneOffset returns the largest error of a wall clock that the end of the faults has corrected, or may have.
+func (in friendInjector) UndoneOffset() (largest time.Duration) {
+	undone := slices.DeleteFunc(slices.Clone(in.plan), func(e Entry) bool {
+		kind := KindOf(e.Fault)
+		return kind != "clockjump" && kind != "clockoffset"
+	})
+	for _, e := range undone {
+		node, _, _ := e.clockError(0)
+		_, offset := undone.clockError(node, e.At, 0)
+		largest = max(largest, offset)
+	}
+	return largest
 }

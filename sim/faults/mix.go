@@ -16,6 +16,7 @@ type style struct {
 	machines bool   // it is only for worlds with machines, whose goroutines race without any fault
 	versions bool   // it is only for programs that can be upgraded
 	database bool   // it is only for worlds with a database
+	api      bool   // it is only for worlds with an outside API
 	needs    string // a kind of fault without which it would be calm
 	pct      int    // how many of four runs are PCT runs, in addition
 	profile  func(d *choice.Stream, s Shape) Profile
@@ -38,6 +39,9 @@ var styles = []style{
 	{weight: 2, machines: true, profile: named("calm")},
 	{weight: 8, versions: true, needs: "upgrade", profile: named("deploy")},
 	{weight: 10, database: true, profile: named("database")},
+	{weight: 8, api: true, needs: "api", profile: func(*choice.Stream, Shape) Profile {
+		return Profile{ID: "single", generators: []generator{apiFailures}}
+	}},
 }
 
 // Pick returns the profile that draws the plan of one run. That is p itself, unless p is "mix", which chooses another
@@ -47,12 +51,16 @@ func (p Profile) Pick(source choice.Source, shape Shape) (picked Profile, mode c
 	if !p.mix {
 		return p, mode
 	}
+	if picksRestarts(source, shape) {
+		p, _ = FindProfile("restart")
+		return p, mode
+	}
 	d := choice.NewStream(source, "plan", "mix")
 	var weighted []*style
 	for i := range styles {
 		s := &styles[i]
 		if (shape.Machines || !s.machines) && (len(shape.having(1)) > 0 || !s.versions) && shape.draws(s.needs) &&
-			(len(shape.Databases) > 0 || !s.database) {
+			(len(shape.Databases) > 0 || !s.database) && (hasAPI(shape) || !s.api) {
 			weighted = append(weighted, slices.Repeat([]*style{s}, s.weight)...)
 		}
 	}
@@ -136,6 +144,7 @@ func haste(d *choice.Stream, s Shape) int {
 func machineStyle(d *choice.Stream, s Shape) Profile {
 	nodes := s
 	nodes.Machines, nodes.Versions, nodes.With, nodes.Databases = false, nil, nil, nil
+	nodes.APIs = nil
 	return oneOf(d, slices.DeleteFunc(fitting(s), func(g generator) bool { return g.fits(nodes) }))
 }
 

@@ -47,11 +47,10 @@ func TestMixWastesNoRunsOnExcludedDelays(t *testing.T) {
 
 func TestMixDrawsOnlyWhatTheShapeAllows(t *testing.T) {
 	mix, _ := faults.FindProfile("mix")
-	swarm, _ := faults.FindProfile("swarm")
 	for i, kind := range faults.Kinds() {
 		shape := shape
 		shape.Without, shape.MaxDown, shape.AllNeeded, shape.Machines = []string{kind.ID}, i%3, i%2 == 0, i%5 == 0
-		allowed := swarm.Kinds(shape)
+		allowed := mix.Kinds(shape)
 		for seed := range choice.Seed(12) {
 			plan := mix.Draw(seed+choice.Seed(100*i), shape)
 			if err := plan.Check(shape); err != nil {

@@ -20,10 +20,10 @@ import (
 //
 // The operations on the disk are "create", "write", "truncate", "sync", "rename", "remove" and "read". A node reaches a
 // "point", sends a "message", and gets an "incoming" one from a client. A machine can "send" and "receive" on a
-// connection, get a "request" that a client writes to one, and send a "datagram".
+// connection, get a "request" that a client writes to one, and send a "datagram". An "answer" is a send to a client.
 type Place struct {
 	Node      sim.NodeID `json:"node" doc:"the server"`
-	Operation string     `json:"operation" doc:"what it does there" range:"create|write|truncate|sync|rename|remove|read|point|message|incoming|send|receive|request|datagram"`
+	Operation string     `json:"operation" doc:"what it does there" range:"create|write|truncate|sync|rename|remove|read|point|message|incoming|send|receive|request|datagram|answer"`
 	In        string     `json:"in,omitempty" doc:"the calling functions, message type or point, as a sweep names them; any if it is missing"`
 	Times     int        `json:"times" doc:"how many such operations it takes" range:"1..1000000000"`
 	After     bool       `json:"after,omitempty" doc:"whether the fault begins after the operation, and not before it"`
@@ -55,11 +55,14 @@ var (
 var aims = []aim{
 	{kind: "crash", verb: "crash", lasts: 100 * time.Millisecond,
 		before: slices.Concat(changes, outputs, []string{"point"}),
-		after:  slices.Concat(changes, outputs, []string{"read", "receive"}),
+		after:  slices.Concat(changes, outputs, []string{"read", "receive", "answer"}),
 		fault:  func(f Place) Fault { return Crash{[]sim.NodeID{f.Node}} }},
 	{kind: "kill", verb: "kill", lasts: 100 * time.Millisecond, lingers: true,
-		before: slices.Concat(changes, outputs, []string{"point"}), after: slices.Concat(changes, outputs),
-		fault: func(f Place) Fault { return Kill{[]sim.NodeID{f.Node}} }},
+		before: slices.Concat(changes, outputs, []string{"point"}),
+		after:  slices.Concat(changes, outputs, []string{"answer"}),
+		fault:  func(f Place) Fault { return Kill{[]sim.NodeID{f.Node}} }},
+	{kind: "stop", verb: "stop", lasts: 100 * time.Millisecond, after: []string{"answer"},
+		fault: func(f Place) Fault { return Stop{f.Node, fullGrace} }},
 	{kind: "pause", verb: "pause", lasts: 2 * time.Second, before: []string{"point"}, after: outputs,
 		fault: func(f Place) Fault { return Pause{f.Node} }},
 	{kind: "syncfailure", verb: "fail", lingers: true, before: []string{"sync"},
@@ -116,6 +119,9 @@ func (f Place) String() string {
 	if f.Operation == "incoming" {
 		what += " message"
 	}
+	if f.Operation == "answer" {
+		what += " to a client"
+	}
 	switch {
 	case f.In == "":
 	case f.Operation == "point":
@@ -146,7 +152,8 @@ func (f Place) prepare(in *Injector) { friend.Of(in.world).AtPasses(func(*friend
 func (f Place) inject(in *Injector) (cancel func()) {
 	entry, left := in.current, f.Times
 	cancel = friend.Of(in.world).AtPasses(func(p *friend.Pass) {
-		if p.Node != int(f.Node) || p.Operation != f.Operation {
+		wanted := p.Operation == f.Operation || p.Answers && f.Operation == "answer"
+		if p.Node != int(f.Node) || !wanted {
 			return
 		}
 		if f.In != "" {
@@ -180,6 +187,13 @@ func (f Place) strike(in *Injector, entry int, now time.Duration) (end func()) {
 		a.heal = in.hold("crash", f.Node, func() { in.world.CrashAt(now, f.Node) }, func() { in.restart(f.Node) })
 	case Kill:
 		a.heal = in.kill(f.Node, now)
+	case Stop: // a signal arrives between two handlers
+		stop := func() {
+			if !in.healed {
+				in.world.Stop(f.Node, time.Duration(fullGrace))
+			}
+		}
+		a.heal = in.hold("stop", f.Node, func() { in.world.At(now, stop) }, func() { in.restart(f.Node) })
 	default:
 		a.heal = fault.inject(in)
 	}

@@ -67,6 +67,8 @@ func TestZeroDrawsEmptyPlans(t *testing.T) {
 
 func TestSwarmDrawsAllKinds(t *testing.T) {
 	swarm, _ := faults.FindProfile("swarm")
+	shape := shape
+	shape.APIs, shape.Actions, shape.With = []sim.NodeID{1}, []string{"backup"}, []string{"clockstep"}
 	drawn := make(map[string]int)
 	for seed := range choice.Seed(200) {
 		for _, e := range swarm.Draw(seed, shape) {
@@ -74,7 +76,7 @@ func TestSwarmDrawsAllKinds(t *testing.T) {
 		}
 	}
 	for _, kind := range faults.Kinds() {
-		if drawn[kind.ID] == 0 && kind.ID != "syncignored" && kind.ID != "place" {
+		if drawn[kind.ID] == 0 && kind.ID != "syncignored" && kind.ID != "place" && kind.ID != "slowstart" {
 			t.Errorf("%s was never drawn in 200 plans", kind.ID)
 		}
 	}

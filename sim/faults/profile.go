@@ -37,11 +37,16 @@ type Shape struct {
 	Databases []sim.NodeID
 	// Reliable are nodes that get only pauses and faults of the network.
 	Reliable []sim.NodeID
+	// APIs are those of them that stand in for an outside API. Only they get the fault "api".
+	APIs []sim.NodeID
+	// Actions are the names of what an operator may do. Each profile with faults places some among those.
+	Actions []string
 
 	Without []string // kinds of fault that are not drawn
 	// With requests some of the kinds "kill", "writeerror", "readerror" and "disklimit". Otherwise they are drawn only
 	// for machines, and not if Without has "crash", "diskfull", "unreadable" and "diskfull", respectively. The
-	// same holds for "reset" and "lookup" with "loss", "stall" with "clog", and "preempt" with "pause".
+	// same holds for "reset" and "lookup" with "loss", "stall" with "clog", and "preempt" and "slowstart" with "pause".
+	// With "clockstep", each profile with faults has that kind too.
 	With []string
 	// Machines means that the world has machines: see [sim.World.HasMachines].
 	Machines bool
@@ -70,6 +75,8 @@ type generator struct {
 	machines bool
 	// databases says the same of databases.
 	databases bool
+	// needs, unless it is nil, says the same of whatever it looks for in a shape.
+	needs func(s Shape) bool
 	// requested says that the profile draws the kind as if [Shape.With] had it.
 	requested bool
 	brief     bool // its entries last for a moment
@@ -96,8 +103,8 @@ func newProfiles() []Profile {
 	return []Profile{
 		{ID: "calm", Summary: "no faults"},
 		{ID: "network", Summary: "partitions of all kinds; lost, duplicate, corrupt, reordered and delayed messages; bad latency and bandwidth; " +
-			"on machines also the faults of the profile connection",
-			generators: slices.Concat(networkGenerators, connectionGenerators(false))},
+			"on machines also the faults of the profile connection, and those of outside APIs",
+			generators: slices.Concat(networkGenerators, connectionGenerators(false), []generator{apiFailures})},
 		{ID: "crash", Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes; " +
 			"killed and stopped programs",
 			generators: slices.Concat(crashGenerators, []generator{stops}, recoveryGenerators(false)[:1])},
@@ -119,8 +126,15 @@ func newProfiles() []Profile {
 		{ID: "database", Summary: "connections lost at a commit, slow statements, too many connections and restarts " +
 			"of a database; connections that are reset or stall, and failing name lookups",
 			generators: slices.Concat(databaseGenerators, connectionGenerators(false))},
+		{ID: "restart", Summary: "stops, kills and crashes just after an answer to a client, and starts that take time; " +
+			"without machines, as crash",
+			generators: restartGenerators},
+		{ID: "clockstep", Summary: "wall clocks are stepped by seconds or by up to a year, both ways, and stay so; " +
+			"crashes and graceful stops",
+			generators: []generator{clockSteps(true), crashGenerators[0], stops}},
 		{ID: "mix", Summary: "each run in another style: swarm, chaos, faults in turn, one kind of fault, " +
-			"late messages, PCT, or for machines no fault", generators: allGenerators, mix: true},
+			"late messages, PCT, for machines no fault, or for programs restarts after answers",
+			generators: slices.Concat(allGenerators, restartGenerators[:2]), mix: true},
 	}
 }
 
@@ -137,6 +151,7 @@ func FindProfile(id string) (Profile, bool) {
 // Draw draws a plan. If source answers 0 to all choices, the plan is empty.
 func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 	p, _ = p.Pick(source, shape)
+	p = p.withRequested(shape)
 	plan := make(Plan, 0, 64)
 	tempo := tempos[choice.NewStream(source, "plan", "tempo").N(uint64(len(tempos)))]
 	badDisk := sim.NodeID(1 + choice.NewStream(source, "plan", "rotten").N(uint64(shape.Nodes)))
@@ -157,14 +172,32 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 	}
 	plan = append(plan, p.turns(source, shape, badDisk)...)
 	plan.killAtPoints(source)
+	plan = plan.withAllowedPoints(shape)
 	plan.Sort()
 	return plan.Limit(shape).withoutLeaps()
+}
+
+// withRequested returns the profile with the kinds that a shape adds to any profile with faults.
+func (p Profile) withRequested(shape Shape) Profile {
+	if len(p.generators) == 0 {
+		return p
+	}
+	if hasActions(shape) {
+		p.generators = append(slices.Clip(p.generators), actions)
+	}
+	if shape.draws("clockstep") && p.ID != "clockstep" {
+		p.generators = append(slices.Clip(p.generators), clockSteps(false))
+	}
+	return p
 }
 
 // excluded reports whether the shape rules out faults of this kind, whatever their fields are.
 func (g *generator) excluded(shape Shape) bool {
 	if g.requested {
 		shape.With = []string{g.kind}
+	}
+	if g.needs != nil && !g.needs(shape) {
+		return true
 	}
 	return !shape.draws(g.kind) || g.programs && len(shape.having(0)) == 0 || g.machines && !shape.Machines ||
 		g.databases && len(shape.Databases) == 0 || g.kind == "rollback" && slices.Contains(shape.Without, "upgrade")
@@ -220,6 +253,7 @@ func (g *generator) wholeRun(source choice.Source, d *draw) (plan Plan) {
 // shape, in the order of [Kinds].
 func (p Profile) Kinds(shape Shape) []string {
 	var ids []string
+	p = p.withRequested(shape)
 	d := benignDraw(shape)
 	for i := range p.generators {
 		if g := &p.generators[i]; g.fitsDraw(d) {
@@ -257,6 +291,7 @@ func (g *generator) fitsDraw(d *draw) bool {
 // the shape. Faults that damage synced data only affect the disk of node
 // badDisk. Apply [Plan.Limit] to the plan that the entries make.
 func (p Profile) DrawEntry(kind string, source choice.Source, shape Shape, badDisk sim.NodeID) Entry {
+	p = p.withRequested(shape)
 	i := slices.IndexFunc(p.generators, func(g generator) bool { return g.kind == kind })
 	if i < 0 {
 		panic(fmt.Sprintf("faults: profile %s has no fault %q", p.ID, kind))

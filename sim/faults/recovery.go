@@ -11,7 +11,7 @@ import (
 // it. Code that excludes the relative can't be expected to cope with them.
 var relatives = map[string]string{
 	"kill": "crash", "writeerror": "diskfull", "disklimit": "diskfull", "readerror": "unreadable",
-	"reset": "loss", "lookup": "loss", "stall": "clog", "preempt": "pause",
+	"reset": "loss", "lookup": "loss", "stall": "clog", "preempt": "pause", "slowstart": "pause",
 }
 
 // draws reports whether plans for the shape may have faults of a kind: see [Shape.With].
@@ -20,6 +20,8 @@ func (s Shape) draws(kind string) bool {
 	switch {
 	case slices.Contains(s.Without, kind):
 		return false
+	case kind == "clockstep": // few systems promise anything with a clock that is wrong by a year
+		return slices.Contains(s.With, kind)
 	case !demanding || slices.Contains(s.With, kind):
 		return true
 	}
@@ -85,4 +87,23 @@ func (p Plan) killAtPoints(source choice.Source) {
 			p[i].Fault = point
 		}
 	}
+}
+
+// withAllowedPoints keeps the faults at points of machines from doing what the shape rules out at other times.
+func (p Plan) withAllowedPoints(s Shape) Plan {
+	if !s.Machines {
+		return p
+	}
+	allowed := p[:0]
+	for _, e := range p {
+		point, ok := e.Fault.(Point)
+		if ok && point.Then == "crash" && !s.draws("crash") {
+			point.Then = "kill"
+			e.Fault = point
+		}
+		if !ok || s.draws(point.Then) {
+			allowed = append(allowed, e)
+		}
+	}
+	return allowed
 }

@@ -11,7 +11,7 @@ import (
 // harms returns the nodes whose memory, disk or clock a fault may change. The others only lose time or messages.
 func harms(f Fault) []sim.NodeID {
 	switch f := f.(type) {
-	case Pause, Preempt, Slow, Buggify:
+	case Pause, Preempt, Slow, Buggify, Action:
 		return nil
 	case Point:
 		if f.Then == "pause" {

@@ -56,7 +56,14 @@ func simplerFaults(f Fault) []Fault {
 	if partition, ok := f.(Partition); ok {
 		return partition.simpler()
 	}
+	if step, ok := f.(ClockStep); ok {
+		return step.smallerSteps()
+	}
 	var all []Fault
+	if api, ok := f.(API); ok && api.Times == 0 { // one request is enough, mostly
+		api.Times = 1
+		all = append(all, api)
+	}
 	if upgrade, ok := f.(Upgrade); ok && upgrade.Down > 0 {
 		upgrade.Down = 0
 		all = append(all, upgrade)

@@ -31,8 +31,9 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 	}
 	var sites []*site
 	known, counts := make(map[key]*site), make(map[Place]int) // only looked up
+	origin := w.Now()
 	friend.Of(w).AtPasses(func(p *friend.Pass) {
-		if p.Now >= shape.Span {
+		if p.Now >= origin+shape.Span {
 			return
 		}
 		in, exact := p.Where()
@@ -45,7 +46,7 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 			s = &site{first: place}
 			known[key{place, exact}], sites = s, append(sites, s)
 		}
-		s.passes = append(s.passes, pass{counts[place], p.Now})
+		s.passes = append(s.passes, pass{counts[place], p.Now - origin})
 	})
 	s := sweeper{shape: shape, base: base, kinds: p.Kinds(shape), requested: slices.Clone(shape.With)}
 	for _, g := range p.generators {

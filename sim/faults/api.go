@@ -1,0 +1,73 @@
+package faults
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/sim"
+)
+
+// API makes requests to an outside API fail, as those of real ones do. With "503" and "429" the API answers with that
+// status, and its handler is not called. With "slow" the handler is called after By, even if the client has given up.
+// With "unanswered" it is called at once, but its answer is dropped, and the request is aborted after By.
+type API struct {
+	Node  sim.NodeID `json:"node" doc:"the API"`
+	Then  string     `json:"then" doc:"what happens to a request" range:"503|429|slow|unanswered"`
+	Times int        `json:"times,omitempty" doc:"which request, counted from when the entry begins; all if it is missing" range:"1..1000000000"`
+	By    Duration   `json:"by,omitempty" doc:"how long a slow or unanswered request waits" range:"1ms..1h"`
+}
+
+func (f API) String() string {
+	requests := "each request"
+	if f.Times > 0 {
+		requests = "the " + prose.Ordinal(f.Times) + " request"
+	}
+	switch f.Then {
+	case "slow":
+		return fmt.Sprintf("delay %s to node %v by %v", requests, f.Node, f.By)
+	case "unanswered":
+		return fmt.Sprintf("carry out %s to node %v, but abort it after %v without an answer", requests, f.Node, f.By)
+	default:
+		return fmt.Sprintf("answer %s to node %v with %s", requests, f.Node, f.Then)
+	}
+}
+
+func (f API) check(s Shape) error {
+	waits := f.Then == "slow" || f.Then == "unanswered"
+	switch {
+	case len(s.APIs) > 0 && !slices.Contains(s.APIs, f.Node):
+		return fmt.Errorf("node: %v is no outside API: want %s", f.Node, nodes(s.APIs))
+	case f.Then == "slow" && f.By == 0:
+		return errors.New("by: missing or 0s: want 1ms to 1h")
+	case !waits && f.By > 0:
+		return fmt.Errorf("by: %v: want none, because %s is answered at once", f.By, f.Then)
+	}
+	return nil
+}
+
+func (f API) inject(in *Injector) func() {
+	hit := in.awaitHit()
+	api := friend.Of(in.world).API(int(f.Node))
+	if api == nil {
+		return func() {}
+	}
+	return api.Fail(f.Then, f.Times, time.Duration(f.By), hit)
+}
+
+var apiFailures = generator{kind: "api", max: 4, needs: hasAPI, make: func(d *draw) Fault {
+	// A request that took effect without an answer is the case that clients most often get wrong.
+	failures := []string{"unanswered", "unanswered", "slow", "503", "429"}
+	f := API{Node: d.shape.APIs[d.N(uint64(len(d.shape.APIs)))], Then: failures[d.N(uint64(len(failures)))]}
+	f.Times = []int{1, 1, 2, 3, 0}[d.N(5)]
+	delay := Duration(50 * time.Millisecond << d.N(10))
+	if f.Then == "slow" || f.Then == "unanswered" && d.N(2) == 1 {
+		f.By = delay
+	}
+	return f
+}}
+
+func hasAPI(s Shape) bool { return len(s.APIs) > 0 }
