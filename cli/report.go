@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
@@ -170,7 +171,9 @@ func (a *app) printExplanation(r *scenarios.Result) {
 // printFaults prints the faults of a run that began before its violation.
 func (a *app) printFaults(r *scenarios.Result) {
 	violatedAt := explain.ViolatedAt(r)
-	begun := slices.DeleteFunc(slices.Clone(r.Plan), func(e faults.Entry) bool { return e.At > violatedAt })
+	begun := slices.DeleteFunc(slices.Clone(r.Plan), func(e faults.Entry) bool {
+		return friend.Of(r).Timed(e).At > violatedAt
+	})
 	others := explain.UnplannedFaults(r)
 	if len(begun) > 0 {
 		fmt.Fprintf(a.out, "\n%s\n  %s\n", a.paint.bold.Sprint("Faults in this run:"), indent(explain.Named(r, begun)))

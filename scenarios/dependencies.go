@@ -17,15 +17,29 @@ func (r *run) databases() (found []sim.NodeID) {
 	return found
 }
 
-// dependencies divides the servers into databases and reliable ones, without which no service can do, and the others.
+// apis returns the servers that stand in for outside APIs.
+func (r *run) apis() (found []sim.NodeID) {
+	for _, id := range r.servers {
+		if friend.Of(r.world).API(int(id)) != nil {
+			found = append(found, id)
+		}
+	}
+	return found
+}
+
+// dependencies divides the servers into databases, APIs and reliable ones, without which no service can do, and the
+// others.
 func (r *run) dependencies() (needed, others []sim.NodeID) {
-	needed = slices.Compact(slices.Sorted(slices.Values(append(r.databases(), r.setup.Reliable...))))
+	needed = slices.Compact(slices.Sorted(slices.Values(slices.Concat(r.databases(), r.apis(), r.setup.Reliable))))
 	isNeeded := func(id sim.NodeID) bool { return slices.Contains(needed, id) }
 	return needed, slices.DeleteFunc(slices.Clone(r.servers), isNeeded)
 }
 
 // drawCore draws the servers whose faults end.
 func (r *run) drawCore() []sim.NodeID {
+	if r.operator.acted { // an action needs particular servers, and may have changed which others can do without them
+		return r.servers
+	}
 	needed, others := r.dependencies()
 	core := friend.Of(r.injector).CoreAmong(r.source, others, r.setup.core(len(others)))
 	return slices.Sorted(slices.Values(append(core, needed...)))

@@ -30,7 +30,7 @@ func (c *checkResults) Doomed() bool { return c.doomed }
 // runFaults runs the world to the end of the fault phase, and reports whether it has had no violation.
 func (r *run) runFaults() bool {
 	if len(r.early) > 0 {
-		r.lookUntil(r.setup.Span / lookedPart)
+		r.lookUntil(r.origin + (r.setup.Span-r.origin)/lookedPart)
 	}
 	return r.world.RunUntil(r.setup.Span)
 }

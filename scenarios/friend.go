@@ -36,8 +36,24 @@ func (s friendScenario) General() bool { return s.general }
 // Evidence returns what the checks of the run have examined.
 func (r friendResult) Evidence() evidence.Evidence { return r.evidence }
 
-// Span returns the length of the fault phase.
+// Span returns when the fault phase ends.
 func (r friendResult) Span() time.Duration { return r.span }
+
+// Origin returns when the fault phase begins. The times of the plan count from then.
+func (r friendResult) Origin() time.Duration {
+	if r.injector == nil {
+		return 0
+	}
+	return friend.Of(r.injector).Origin()
+}
+
+// Timed returns an entry of the plan with the time of the run at which it begins.
+func (r friendResult) Timed(e faults.Entry) faults.Entry {
+	if r.injector == nil {
+		return e
+	}
+	return friend.Of(r.injector).Timed(e)
+}
 
 // Struck returns, for each entry of the plan, when it met the event that it has waited for, or else 0.
 func (r friendResult) Struck() []time.Duration { return friend.Of(r.injector).Struck() }

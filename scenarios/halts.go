@@ -16,7 +16,7 @@ const startTime = 100 * time.Millisecond
 // Machines are left to [sim.World.AwaitPrograms].
 func (r *run) start(plan faults.Plan) bool {
 	w := r.world
-	if !w.RunUntil(min(startTime, r.setup.Span)) {
+	if !w.RunUntil(min(r.origin+startTime, r.setup.Span)) {
 		return false
 	}
 	failsEarly := func(e faults.Entry) bool {

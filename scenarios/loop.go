@@ -3,6 +3,9 @@ package scenarios
 import (
 	"fmt"
 	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim"
 )
 
 // A run that loops is busy for all of [Setup.Bound], which can cost a minute of CPU time. These limits end it early.
@@ -19,16 +22,34 @@ const (
 	busyBatches = 5
 )
 
-// await runs the world until done returns true, and reports whether it did. It gives up [Setup.Bound] after since or
+// await runs the world until done returns true, and reports whether it did. It gives up [run.patience] after since or
 // after the time that progress returns, or when the run loops.
 func (r *run) await(since time.Duration, done func() bool, progress func() time.Duration) (finished bool) {
+	if r.awaitWithin(r.setup.Bound, since, done, progress) {
+		return true
+	}
+	longer := r.patience() // which is too costly to compute for each run
+	return longer > r.setup.Bound && r.awaitWithin(longer, max(since, progress()), done, progress)
+}
+
+// patience returns how long the system may take for an answer after the faults. A wall clock that was a minute ahead has
+// left deadlines that are now a minute further away, which is more than the default bound. A bound that the test has
+// chosen is taken as it is.
+func (r *run) patience() time.Duration {
+	if r.setup.Bound != defaultBound {
+		return r.setup.Bound
+	}
+	return min(defaultBound+friend.Of(r.injector).UndoneOffset(), sim.MaxTime)
+}
+
+func (r *run) awaitWithin(bound, since time.Duration, done func() bool, progress func() time.Duration) (finished bool) {
 	w, waiting := r.world, func() bool { return !done() }
 	if len(r.setup.CatchUp) > 0 || w.HasMachines() {
 		b := &busyness{next: w.Counts().Events + batchEvents, began: w.Now(), idleSince: w.Now()}
 		waiting = func() bool { return !done() && r.looping() == nil && !r.tooBusy(b, progress) }
 	}
-	for limit := since; since+r.setup.Bound > limit && !r.over(); since = max(since, progress()) {
-		limit = since + r.setup.Bound
+	for limit := since; since+bound > limit && !r.over(); since = max(since, progress()) {
+		limit = since + bound
 		for w.RunWhile(waiting, limit) && !r.over() {
 			if r.looping() == nil {
 				return true

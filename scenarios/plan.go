@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/faults"
 )
 
@@ -15,21 +16,27 @@ func (r *run) shape() faults.Shape {
 	for _, id := range r.servers {
 		shape.Versions = append(shape.Versions, r.world.Versions(id))
 	}
+	shape.APIs = r.apis()
+	shape.Reliable = slices.Concat(shape.Reliable, shape.APIs)
 	_, others := r.dependencies()
 	shape.Databases, shape.AllNeeded = r.databases(), r.setup.core(len(others)) == len(others)
 	return shape
 }
 
-// sweep returns a function that returns [Result.Places] when the run has ended.
-func (r *run) sweep(plan faults.Plan, passes int) (places func() [][]faults.Plan, err error) {
+// sweep arranges that the run collects its [Result.Places], if it has that many passes for each.
+func (r *run) sweep(plan faults.Plan, passes int) error {
+	r.places = func() [][]faults.Plan { return nil }
 	if passes <= 0 || len(r.servers) == 0 {
-		return func() [][]faults.Plan { return nil }, nil
+		return nil
 	}
 	profile, ok := faults.FindProfile(r.setup.Faults)
 	if !ok {
-		return nil, &UnknownError{What: "profile", Name: r.setup.Faults, Known: profileIDs()}
+		return &UnknownError{What: "profile", Name: r.setup.Faults, Known: profileIDs()}
 	}
-	return profile.Sweep(r.world, r.shape(), plan, passes), nil
+	shape := r.shape()
+	friend.Of(r.world).AtPasses(func(*friend.Pass) {})() // disks and kernels must be watched from their start
+	r.whenReady(func() { r.places = profile.Sweep(r.world, shape, plan, passes) })
+	return nil
 }
 
 // plan returns the plan given, or one that the profile draws, with the kinds of
@@ -54,6 +61,8 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 		return nil, nil, nil
 	case profile.ID == "deploy" && !slices.ContainsFunc(shape.Versions, func(n int) bool { return n > 0 }):
 		profile, _ = faults.FindProfile("crash") // only a crash stops other servers, and each profile fits each world
+	case profile.ID == "restart" && !shape.Machines:
+		profile, _ = faults.FindProfile("crash")
 	case profile.ID == "database" && len(shape.Databases) == 0:
 		profile, _ = faults.FindProfile("connection")
 	case profile.ID == "deploy" && len(profile.Kinds(shape)) == 0:
@@ -70,7 +79,7 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 	}
 	kinds = profile.Kinds(shape)
 	if config.Parameters["faults"] == "" { // so that a request that the setup's own profile can't meet is reported
-		kinds = append(kinds, shape.With...)
+		kinds = append(kinds, r.setup.With...)
 	}
 	return plan, kinds, nil
 }

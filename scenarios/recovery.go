@@ -48,7 +48,7 @@ func (r *run) recover() {
 			report += r.clients.firstError()
 		}
 		w.Violate("liveness", "", "faults ended at %v on %s; %s%v later some %s still had not finished.\n%s",
-			s.Span, r.names(r.core), last, s.Bound, who, report)
+			s.Span, r.names(r.core), last, r.patience(), who, report)
 	}
 }
 
@@ -71,8 +71,9 @@ func (r *run) lastAnswer() (last time.Duration) {
 	if r.clients != nil {
 		last = r.clients.progressed
 	}
+	var succeeded requests
 	for _, op := range r.world.History().Operations() {
-		if op.Outcome != history.Unknown {
+		if op.Outcome != history.Unknown && succeeded.isProgress(&op) {
 			last = max(last, op.Return)
 		}
 	}

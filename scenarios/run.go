@@ -110,31 +110,50 @@ func (r *run) prepare(result *Result) error {
 		return err
 	}
 	w.Interleave(r.setup.Interleave)
+	r.readiness.pending = r.setup.Ready != nil
 	r.startClients()
+	r.startProbe()
+	r.startOperator()
 
 	// Which faults are possible is known only now, since it depends on what Build has added.
 	result.Plan, r.possibleFaults, err = r.plan(config)
 	if err != nil {
 		return err
 	}
-	r.places, err = r.sweep(result.Plan, config.Sweep)
+	err = r.sweep(result.Plan, config.Sweep)
 	if err != nil {
 		return err
 	}
-	w.EndDelays(r.delaysEnd())
-	r.injector = faults.Inject(w, r.servers, result.Plan)
+	r.whenReady(func() { w.EndDelays(r.delaysEnd()) })
+	r.inject(result.Plan)
 	r.startSabotage()
 	return nil
+}
+
+// inject schedules the faults of a plan.
+func (r *run) inject(plan faults.Plan) {
+	r.injector = new(faults.Injector)
+	injector := friend.Of(r.injector)
+	if !r.readiness.pending {
+		injector.Inject(r.world, r.servers, plan, r.order)
+		return
+	}
+	injector.Prepare(r.world, r.servers, plan, r.order)
+	r.whenReady(injector.Begin)
 }
 
 // runPhases runs the fault phase and the recovery, up to the first violation. It reports false if the run was
 // interrupted or given up, so that there is nothing to check.
 func (r *run) runPhases(plan faults.Plan) (complete bool) {
 	w := r.world
+	if !r.awaitReady() {
+		return len(w.Violations()) > 0
+	}
 	survived := r.start(plan) && r.runFaults()
 	if !survived {
 		return true
 	}
+	r.dismissOperator()
 	r.recover()
 	r.catchUp()
 	if w.Context().Err() != nil || r.gaveUp != "" {
@@ -194,6 +213,10 @@ type run struct {
 	injector *faults.Injector
 	core     []sim.NodeID // the servers that were healed
 
+	readiness readiness
+	origin    time.Duration // when the fault phase began. From then on, setup.Span is the time at which it ends
+	operator  operator
+
 	overridden     *choice.Overridden     // the part of source that has the overrides; nil if there is none
 	possibleFaults []string               // the kinds that the profile might have drawn
 	places         func() [][]faults.Plan // see sweep
@@ -218,6 +241,6 @@ func (r *run) startClients() {
 	if !r.setup.Workload.used() {
 		return
 	}
-	r.clients = &clients{Workload: r.setup.Workload, world: r.world, faultTime: r.setup.Span, doomed: r.Doomed}
+	r.clients = &clients{Workload: r.setup.Workload, world: r.world, run: r, faultTime: r.setup.Span, doomed: r.Doomed}
 	r.clients.start()
 }

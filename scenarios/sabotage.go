@@ -18,6 +18,7 @@ type saboteur struct {
 	*run
 	kind sabotage.Kind
 	draw *choice.Stream
+	span time.Duration // the length of the fault phase
 }
 
 // startSabotage schedules the sabotage of the run, if it has any.
@@ -26,7 +27,7 @@ func (r *run) startSabotage() {
 	if kind == "" {
 		return
 	}
-	s := &saboteur{run: r, kind: kind, draw: choice.NewStream(r.source, "sabotage", string(kind))}
+	s := &saboteur{run: r, kind: kind, draw: choice.NewStream(r.source, "sabotage", string(kind)), span: r.setup.Span}
 	switch kind {
 	case sabotage.Wipe:
 		s.wipeDisks()
@@ -43,11 +44,16 @@ func (r *run) startSabotage() {
 // done the most, and only their last checks are left. The others are spread over several orders of magnitude, since
 // the clients of some tests finish within milliseconds.
 func (s *saboteur) moment() time.Duration {
-	last := s.setup.Span - s.setup.Span/100
+	last := s.span - s.span/100
 	if s.draw.N(2) == 0 {
 		return last
 	}
 	return s.draw.Between(0, last>>s.draw.N(8))
+}
+
+// at schedules f for a time after the beginning of the fault phase.
+func (s *saboteur) at(after time.Duration, f func()) {
+	s.whenReady(func() { s.world.At(s.origin+after, f) })
 }
 
 // strike records that the sabotage has had an effect. What continues a sentence that begins with the name of the node.
@@ -59,7 +65,9 @@ func (s *saboteur) strike(id sim.NodeID, what string) {
 
 // crashable returns the servers that are no stand-ins for a managed service.
 func (s *saboteur) crashable() []sim.NodeID {
-	reliable := func(id sim.NodeID) bool { return slices.Contains(s.setup.Reliable, id) }
+	reliable := func(id sim.NodeID) bool {
+		return slices.Contains(s.setup.Reliable, id) || slices.Contains(s.apis(), id)
+	}
 	return slices.DeleteFunc(slices.Clone(s.servers), reliable)
 }
 
@@ -68,7 +76,7 @@ func (s *saboteur) wipeDisks() {
 	at := s.moment()
 	for _, id := range s.crashable() {
 		restore := friend.Of(s.world).SnapshotDisk(id)
-		s.world.At(at, func() { s.reboot(id, restore, "comes back with a wiped disk") })
+		s.at(at, func() { s.reboot(id, restore, "comes back with a wiped disk") })
 	}
 }
 
@@ -80,18 +88,18 @@ func (s *saboteur) restoreOldDisk() {
 
 	// Which servers use their disks is known only later, so each gets a snapshot.
 	snapshots := make(map[sim.NodeID]func())
-	w.At(earlier, func() {
+	s.at(earlier, func() {
 		for _, id := range s.crashable() {
 			snapshots[id] = w.SnapshotDisk(id)
 		}
 	})
-	w.At(at, func() {
+	s.at(at, func() {
 		candidates := slices.DeleteFunc(s.crashable(), func(id sim.NodeID) bool { return !w.UsesDisk(id) })
 		if len(candidates) == 0 {
 			return
 		}
 		id := candidates[s.draw.N(uint64(len(candidates)))]
-		s.reboot(id, snapshots[id], "comes back with its disk of "+earlier.Round(time.Millisecond).String())
+		s.reboot(id, snapshots[id], "comes back with its disk of "+(s.origin+earlier).Round(time.Millisecond).String())
 	})
 }
 
@@ -108,7 +116,7 @@ func (s *saboteur) reboot(id sim.NodeID, restore func(), what string) {
 
 // retireServers takes all servers down for the rest of the run.
 func (s *saboteur) retireServers() {
-	s.world.At(s.moment(), func() {
+	s.at(s.moment(), func() {
 		for _, id := range s.world.Servers() {
 			s.strike(id, "goes down for good")
 			friend.Of(s.world).Retire(id)
@@ -123,7 +131,8 @@ func (s *saboteur) repeatRequests() {
 	if s.clients != nil && s.clients.Client == nil {
 		connect := s.clients.Store
 		s.clients.Store = func(p *sim.Process) Store { return &repeatingStore{Store: connect(p), saboteur: s, client: p.ID()} }
-		others = others[:len(others)-s.clients.Clients] // those of the workload were added last
+		ofWorkload := func(id sim.NodeID) bool { return slices.Contains(s.clients.ids, id) }
+		others = slices.DeleteFunc(slices.Clone(others), ofWorkload)
 	}
 	for _, id := range others {
 		friend.Of(s.world).SendTwice(id, func() bool { return s.repeats(id) })
@@ -133,7 +142,7 @@ func (s *saboteur) repeatRequests() {
 // repeats draws whether a client sends a request again.
 func (s *saboteur) repeats(client sim.NodeID) bool {
 	const oneIn = 3
-	if s.draw.N(oneIn) != 0 {
+	if s.readiness.pending || s.draw.N(oneIn) != 0 {
 		return false
 	}
 	s.strike(client, "sends a request again")

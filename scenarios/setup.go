@@ -25,6 +25,15 @@ type Setup struct {
 
 	Workload Workload // clients besides those that were added with [sim.World.Go]
 
+	// Ready, if it is not nil, is called by a client of its own until it returns nil, for at most Bound or 30 seconds,
+	// whichever is longer. The workload and the faults begin at the next full second, from which the times of plans count.
+	Ready func(p *sim.Process) error
+
+	// Actions are what an operator may do, such as a backup, a restore or the removal of a member. The search places them
+	// among the faults, one at a time. Each runs on a client of its own with that name, and must finish like any client:
+	// after an action, the faults end on all servers. See also [sim.Process.ExecOn].
+	Actions map[string]func(p *sim.Process)
+
 	// Check judges the run after it has ended without a violation; by default it
 	// holds. See [Linearizable] and [Satisfies].
 	Check func() (checkers.Verdict, []checkers.Violation)
@@ -76,14 +85,18 @@ type Setup struct {
 	// See [friendSetup.SetFaults].
 	faulty  int
 	ownPlan faults.Plan
+
+	allowed []string // see [friendSetup.Allow]
 }
+
+const defaultBound = 30 * time.Second
 
 // applyParameters sets the fields from the parameters of the run, or to their defaults. Values
 // then has every parameter that the run uses. The error says which parameter the setup can't
 // have.
 func (s *Setup) applyParameters(values Values, defaultProfile string) error {
 	applyDuration(values, "span", &s.Span, 5*time.Second)
-	applyDuration(values, "bound", &s.Bound, 30*time.Second)
+	applyDuration(values, "bound", &s.Bound, defaultBound)
 	if profile := values["faults"]; profile != "" {
 		s.Faults = profile
 	} else if s.Faults == "" {
@@ -173,6 +186,12 @@ func (s *Setup) check(servers []sim.NodeID) error {
 			}
 		}
 	}
+	for _, name := range s.actionNames() {
+		if name == "" || s.Actions[name] == nil {
+			return fmt.Errorf("scenarios.Setup.Actions[%q] has no name or is nil: want a name such as %q, and a function",
+				name, "backup")
+		}
+	}
 	for _, kind := range s.Without {
 		if _, ok := faults.FindKind(kind); !ok {
 			return fmt.Errorf("scenarios.Setup.Without has %q: want kinds of fault, such as %q", kind, "syncfailure")
@@ -204,7 +223,7 @@ func (s *Setup) core(n int) int {
 func (s *Setup) shape(servers int) faults.Shape {
 	return faults.Shape{
 		Nodes: servers, Span: s.Span, Kinds: s.Kinds, Points: s.Points, Alternatives: s.Alternatives, Without: s.Without,
-		With: s.With, Reliable: s.Reliable,
+		With: slices.Concat(s.With, s.allowed), Reliable: s.Reliable, Actions: s.actionNames(),
 		AllNeeded: s.core(servers) == servers,
 		MaxDown:   s.MaxDown, MaxDrift: cmp.Or(s.MaxDrift, faults.DefaultMaxDrift), MaxOffset: s.MaxOffset,
 	}

@@ -96,6 +96,8 @@ func (l *Workload) used() bool { return l.Store != nil || l.Client != nil }
 
 // A Client is one client of a [Workload].
 type Client struct {
+	clientDoor //lint:ignore U1000 only friend.Of uses it
+
 	*sim.Process
 	Number int // from 1
 
@@ -108,6 +110,8 @@ type Client struct {
 type clients struct {
 	Workload
 	world     *sim.World
+	run       *run
+	ids       []sim.NodeID
 	faultTime time.Duration // the length of the fault phase
 	recovered bool          // the faults have ended
 	doomed    func() bool   // the run has failed already: see [checkResults.CheckEarly]
@@ -126,7 +130,8 @@ func (l *clients) start() {
 		l.appends = make(map[int]int)
 	}
 	for i := range l.Clients {
-		l.world.Go("client "+strconv.Itoa(len(l.world.Clients())+1), func(p *sim.Process) {
+		id := l.world.Go("client "+strconv.Itoa(len(l.world.Clients())+1), func(p *sim.Process) {
+			friend.Of(l.world).Await(p, "a pause until the service is ready", func() bool { return !l.run.readiness.pending })
 			c := &Client{Process: p, Number: i + 1, workload: l}
 			if l.Client != nil {
 				l.Client(c)
@@ -134,6 +139,7 @@ func (l *clients) start() {
 				c.useStore()
 			}
 		})
+		l.ids = append(l.ids, id)
 	}
 }
 
@@ -189,7 +195,7 @@ func (c *Client) each(send func(i int)) {
 		when.burst = choice.NewStream(l.world.Choices(), "workload", "burst")
 	}
 	for i := range share {
-		if wait := when.next(i) - c.Elapsed(); wait > 0 && !l.recovered {
+		if wait := l.run.origin + when.next(i) - c.Elapsed(); wait > 0 && !l.recovered {
 			c.Sleep(wait)
 		}
 		if l.doomed() {
@@ -207,7 +213,7 @@ func (c *Client) Progressed() { c.workload.progressed = c.workload.world.Now() }
 // AwaitHeal waits until the faults have ended.
 func (c *Client) AwaitHeal() {
 	for !c.workload.recovered {
-		c.Sleep(max(c.workload.faultTime-c.Elapsed(), 0) + time.Millisecond) // its clock may be fast
+		c.Sleep(max(c.workload.run.setup.Span-c.Elapsed(), 0) + time.Millisecond) // its clock may be fast
 	}
 }
 

@@ -52,6 +52,7 @@ func worst(node sim.NodeID, message, alternative string) map[string]faults.Fault
 		"slow":        faults.Slow{Node: node, PerEvent: hour},
 		"buggify":     faults.Buggify{Name: alternative, Rate: choice.Always},
 		"clockjump":   faults.ClockJump{Node: node, By: century},
+		"clockstep":   faults.ClockStep{Node: node, By: century / 10},
 		"clockoffset": faults.ClockOffset{Node: node, By: -century},
 		"clockdrift":  faults.ClockDrift{Node: node, PPM: -100_000},
 		"clockfreeze": faults.ClockFreeze{Node: node},
@@ -72,7 +73,7 @@ var lossy = []string{"partition", "isolate", "oneway", "bridge", "ring", "mute",
 func TestClustersRecoverFromTheWorstFaults(t *testing.T) {
 	for _, kind := range faults.Kinds() {
 		if slices.Contains([]string{"syncignored", "bitrot", "unreadable", "misdirect", "stop", "upgrade", "rollback",
-			"lookup", "preempt", "dbcommit", "dbslow", "dbfull", "dbrestart"},
+			"lookup", "preempt", "dbcommit", "dbslow", "dbfull", "dbrestart", "api", "slowstart", "action"},
 			kind.ID) {
 			continue // worst has none
 		}

@@ -66,4 +66,7 @@ type Driver interface {
 	CheckEarly(wrong func(*history.History) bool)
 	// Doomed reports whether one of them has said so. Then clients leave out their remaining operations.
 	Doomed() bool
+
+	// RecordsRequests reports whether the requests of HTTP clients are operations of the history now.
+	RecordsRequests() bool
 }

@@ -97,6 +97,12 @@ func whyMissed(f faults.Fault) string {
 		return "its message did not pass between the node and one that was up while the entry lasted"
 	case faults.Lookup:
 		return "no machine looked up the name while the entry lasted"
+	case faults.API:
+		return "the node is no outside API, or did not get that request while the entry lasted"
+	case faults.Action:
+		return "the world has no such action, or the operator was busy until the faults ended"
+	case faults.SlowStart:
+		return "no call of a program that was starting was delayed while the entry lasted"
 	case faults.Preempt:
 		return "no goroutine of a machine was paused while the entry lasted"
 	case faults.DBCommit, faults.DBSlow, faults.DBFull, faults.DBRestart:

@@ -49,11 +49,14 @@ func (sh *shrinker) hitsOf(entry faults.Entry) (scenarios.Config, faults.Plan) {
 		return sh.best, nil
 	}
 	var finder *hitFinder
+	origin := sh.measurement().origin
 	config, watched := sh.best, *sh.Scenario
 	config.Decisions = new(choice.Recorder)
 	watched.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
 		// A run with machines may be made several times, and only the last one counts.
-		finder = &hitFinder{entry: entry, target: t, recorder: config.Decisions, passes: make(map[faults.Place]int)}
+		finder = &hitFinder{
+			entry: entry, origin: origin, target: t, recorder: config.Decisions, passes: make(map[faults.Place]int),
+		}
 		friend.Of(w).AtPasses(finder.watch)
 		return sh.Scenario.Build(w, values, mistake)
 	}
@@ -70,6 +73,7 @@ func (sh *shrinker) hitsOf(entry faults.Entry) (scenarios.Config, faults.Plan) {
 // A hitFinder watches the operations of one run.
 type hitFinder struct {
 	entry    faults.Entry
+	origin   time.Duration // of its times
 	target   target
 	recorder *choice.Recorder
 	passes   map[faults.Place]int // so far; Times is 0 in the keys
@@ -78,7 +82,8 @@ type hitFinder struct {
 
 func (f *hitFinder) watch(p *friend.Pass) {
 	t, e := &f.target, &f.entry
-	if !slices.Contains(t.operations, p.Operation) || t.node != 0 && int(t.node) != p.Node {
+	now := p.Now - f.origin
+	if now < 0 || !slices.Contains(t.operations, p.Operation) || t.node != 0 && int(t.node) != p.Node {
 		return
 	}
 	in, _ := p.Where()
@@ -86,7 +91,7 @@ func (f *hitFinder) watch(p *friend.Pass) {
 	f.passes[place]++
 	place.Times = f.passes[place]
 
-	active := p.Now >= e.At && (e.For == 0 || p.Now < e.At+e.For)
+	active := now >= e.At && (e.For == 0 || now < e.At+e.For)
 	if !active || len(t.kinds) > 0 && !slices.Contains(t.kinds, in) {
 		return
 	}

@@ -19,6 +19,7 @@ type measurement struct {
 	decisions []choice.Decision // in the order in which they were made
 	clients   map[string]int    // the numbers of their nodes, by the subject of their operations
 	struck    []time.Duration   // for each entry of the plan that counts events, when its count was reached
+	origin    time.Duration     // the time of the run from which those of the plan count, and the others here
 	faultsEnd time.Duration     // no fault that begins later matters
 	invoked   int               // the number of operations that had begun at the violation
 }
@@ -58,13 +59,14 @@ func newMeasurement(r *scenarios.Result, recorded *choice.Recorder) *measurement
 		decisions: recorded.Decisions(),
 		clients:   make(map[string]int),
 		struck:    friend.Of(r).Struck(),
+		origin:    friend.Of(r).Origin(),
 	}
 	m.size.Choices = len(m.choices)
 	for _, id := range r.World.Clients() {
 		m.clients[r.World.Name(id)+runspec.OperationPurpose] = int(id)
 	}
 	violatedAt := explain.ViolatedAt(r)
-	m.faultsEnd = min(violatedAt, friend.Of(r).Span()-1)
+	m.faultsEnd = min(violatedAt, friend.Of(r).Span()-1) - m.origin
 	for _, op := range r.World.History().Operations() {
 		if op.Call <= violatedAt {
 			m.invoked++

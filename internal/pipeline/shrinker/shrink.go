@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
@@ -103,7 +104,7 @@ func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, err
 	if s.CountChoices {
 		_, sh.shrunk.Before = sh.measure()
 	}
-	sh.cutPlan(explain.ViolatedAt(given))
+	sh.cutPlan(explain.ViolatedAt(given) - friend.Of(given).Origin())
 	sh.findShorterBounds()
 	sh.withShorterBound(sh.reseed)
 	sh.withShorterBound(sh.finish)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/report/explain"
@@ -76,7 +77,7 @@ func experiments(r *scenarios.Result) []experiment {
 func withoutEachFault(r *scenarios.Result, base scenarios.Config) (all []experiment) {
 	violatedAt := explain.ViolatedAt(r)
 	for i, entry := range base.Plan {
-		if entry.At > violatedAt {
+		if friend.Of(r).Timed(entry).At > violatedAt {
 			continue
 		}
 		crash, isCrash := entry.Fault.(faults.Crash)

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -106,11 +107,12 @@ func (x *explainer) point(e *Episode) string {
 	text, missed := "", x.result.NotInjected()
 	for _, entry := range x.result.Plan {
 		p, ok := entry.Fault.(faults.Point)
+		begins := friend.Of(x.result).Timed(entry).At
 		switch {
-		case !ok && entry.At == e.Began:
+		case !ok && begins == e.Began:
 			return ""
 		case ok && (p.Then == "pause") != (e.Kind == PauseEpisode) || slices.ContainsFunc(missed, func(m faults.Entry) bool { return reflect.DeepEqual(m, entry) }):
-		case ok && slices.Contains(p.Nodes, e.Node) && entry.At <= e.Began && (entry.For == 0 || e.Began <= entry.At+entry.For):
+		case ok && slices.Contains(p.Nodes, e.Node) && begins <= e.Began && (entry.For == 0 || e.Began <= begins+entry.For):
 			text = ", as planned: " + Named(x.result, p)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -31,6 +32,7 @@ func Named(r *scenarios.Result, what fmt.Stringer) string {
 	}
 	lines, healed := make([]string, len(plan)), x.healed()
 	for i, e := range plan {
+		e = friend.Of(r).Timed(e)
 		lines[i] = e.String()
 		if e.At < healed && healed < e.At+e.For {
 			lines[i] = fmt.Sprintf("at %v, until the faults end at %v: %v", e.At, healed, e.Fault)
@@ -66,7 +68,7 @@ func (x *explainer) addFaults() {
 		if e.Kind != FaultEpisode || e.Began > x.to {
 			continue
 		}
-		lasts := e.Fault == "upgrade" || e.Fault == "rollback" // the versions stay
+		lasts := e.Fault == "upgrade" || e.Fault == "rollback" || e.Fault == "clockstep" // what they change stays
 		if x.omitted++; lasts || e.overlaps(x.faultsFrom, x.to) {
 			active = append(active, e)
 		}
@@ -95,7 +97,7 @@ func (x *explainer) endsEpisode(heal *sim.TraceEvent) bool {
 // until says when an episode ends.
 func (x *explainer) until(e *Episode) string {
 	switch {
-	case e.Fault == "place": // its text says how long it lasts
+	case e.Fault == "place", e.Fault == "clockstep", e.Fault == "action": // its text says how long it lasts
 		return ""
 	case e.Ended == 0:
 		return ", from here on"

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -29,7 +30,7 @@ func UnplannedFaults(r *scenarios.Result) []string {
 	episodes := Episodes(r)
 	for i := range episodes {
 		e := &episodes[i]
-		if e.Kind == RoleEpisode || e.Began > end || planned(e, r.Plan) {
+		if e.Kind == RoleEpisode || e.Began > end || planned(e, r) {
 			continue
 		}
 		switch until := span(e); {
@@ -63,8 +64,9 @@ func UnplannedFaults(r *scenarios.Result) []string {
 }
 
 // planned reports whether an entry of the plan accounts for an episode.
-func planned(e *Episode, plan faults.Plan) bool {
-	return slices.ContainsFunc(plan, func(entry faults.Entry) bool {
+func planned(e *Episode, r *scenarios.Result) bool {
+	return slices.ContainsFunc(r.Plan, func(entry faults.Entry) bool {
+		entry = friend.Of(r).Timed(entry)
 		switch f := entry.Fault.(type) {
 		case faults.Crash:
 			return e.Kind == DownEpisode && entry.At == e.Began && slices.Contains(f.Nodes, e.Node)

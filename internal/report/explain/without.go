@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -19,6 +20,7 @@ func NameFault(r *scenarios.Result, e faults.Entry) string {
 	} else {
 		text = "the fault “" + text + "”"
 	}
+	e = friend.Of(r).Timed(e)
 	if e.At == 0 {
 		return text
 	}

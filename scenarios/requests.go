@@ -1,0 +1,60 @@
+package scenarios
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim/history"
+)
+
+// This file has what package web needs of a run.
+
+// RecordsRequests implements [surroundings.Driver]. A check of the history would not understand them.
+func (c *checkResults) RecordsRequests() bool { return len(c.found) == 0 }
+
+// RecordsRequests implements [surroundings.Driver]. Those of [Setup.Ready] are no part of the test.
+func (r *run) RecordsRequests() bool {
+	return !r.readiness.pending && r.checkResults.RecordsRequests()
+}
+
+// requests are those of HTTP clients that have succeeded.
+type requests map[friend.Request]bool
+
+// isProgress reports whether an operation that was answered shows progress. It must be called in their order.
+func (succeeded *requests) isProgress(op *history.Operation) bool {
+	request, ok := op.Input.(friend.Request)
+	if !ok {
+		return true
+	}
+	if op.Outcome != history.OK || (*succeeded)[request] {
+		return false
+	}
+	if *succeeded == nil {
+		*succeeded = make(requests)
+	}
+	(*succeeded)[request] = true
+	return true
+}
+
+// A friendClient has the methods of a [Client] that only packages of this module call: see [friend.Of].
+type friendClient struct{ *Client }
+
+type clientDoor = friend.Door[friendClient]
+
+func (friendClient) For(c *Client) friendClient { return friendClient{c} }
+
+// Clients returns how many clients the workload has.
+func (c friendClient) Clients() int { return c.workload.Clients }
+
+// Patience returns how long the system may take for an answer after the faults.
+func (c friendClient) Patience() time.Duration { return c.workload.run.patience() }
+
+// AwaitOperator waits until the action in progress has ended, if there is one. Call it after [Client.AwaitHeal].
+func (c friendClient) AwaitOperator() {
+	r := c.workload.run
+	friend.Of(r.world).Await(c.Process, "a pause until the operator has finished", func() bool { return !r.operator.busy })
+}
+
+// Allow lets profiles draw some kinds of fault as if [Setup.With] had them, but a test need not have them all.
+func (s friendSetup) Allow(kinds ...string) { s.allowed = slices.Concat(s.allowed, kinds) }
