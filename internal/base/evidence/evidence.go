@@ -46,6 +46,10 @@ const (
 	ExcusedPanics     = "panics were excused by faults of the disk"
 	ExcusedAssertions = "failed assertions were excused by faults of the disk"
 	ExcusedExits      = "possible crash loops were excused by faults of the disk"
+	ExcusedChanges    = "acknowledged changes were not checked, since a server ended in a way that they need not survive"
+	Requests          = "HTTP requests succeeded"
+	Kept              = "acknowledged things were there in the end"
+	Gone              = "deleted things were gone"
 )
 
 var singular = map[string]string{
@@ -59,6 +63,10 @@ var singular = map[string]string{
 	ExcusedPanics:     "panic was excused by faults of the disk",
 	ExcusedAssertions: "failed assertion was excused by faults of the disk",
 	ExcusedExits:      "possible crash loop was excused by faults of the disk",
+	ExcusedChanges:    "acknowledged change was not checked, since a server ended in a way that it need not survive",
+	Requests:          "HTTP request succeeded",
+	Kept:              "acknowledged thing was there in the end",
+	Gone:              "deleted thing was gone",
 }
 
 // String returns a clause such as "1,204 reads returned a written value (980 after a fault, 310 after a restart)".
@@ -81,7 +89,7 @@ func (i Item) String() string {
 
 // Excused reports whether the item counts failures that were no violations.
 func (i Item) Excused() bool {
-	return i.What == ExcusedPanics || i.What == ExcusedAssertions || i.What == ExcusedExits
+	return i.What == ExcusedPanics || i.What == ExcusedAssertions || i.What == ExcusedExits || i.What == ExcusedChanges
 }
 
 // An Error is what an operation of a client has returned, and how often.

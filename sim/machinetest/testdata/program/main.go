@@ -70,6 +70,8 @@ func main() {
 		os.Stdout.Write(text)
 		io.Copy(os.Stdout, os.Stdin)
 		check(os.WriteFile(args[0], []byte("changed\n"), 0o644))
+	case "sleep":
+		time.Sleep(time.Second)
 	case "exit":
 		println("leaving with", args[0])
 		code, _ := strconv.Atoi(args[0])

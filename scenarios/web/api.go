@@ -1,0 +1,181 @@
+//seedbed:allow its HTTP code runs on a simulated machine
+
+package web
+
+import (
+	"bytes"
+	"context"
+	"crypto/tls"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim"
+)
+
+// API adds a server that stands in for an outside API, such as that of a payment provider. Add it before any client. It
+// serves HTTP on port 80 and HTTPS on port 443 of a host such as "api.payments.example", with a certificate that all
+// machines trust. For another port, give a URL such as "http://collector:4318".
+//
+// The handler runs on a machine, as the function of [sim.World.Machine] does. It may keep its state in variables of the
+// function that builds the world, and assert with [sim.World.Always].
+//
+// The server is reliable, as if it were in [scenarios.Setup.Reliable]. Besides faults of the network it gets the fault
+// "api": it answers 503 or 429, is slow, or carries out a request and does not answer.
+func API(w *sim.World, host string, handler http.Handler) sim.NodeID {
+	name, listeners, err := parseHost(host)
+	if err != nil {
+		panic("web.API: " + err.Error())
+	}
+	if handler == nil {
+		panic(fmt.Sprintf("web.API: the handler of %s is nil: want an http.Handler", name))
+	}
+	if slices.ContainsFunc(w.Servers(), func(id sim.NodeID) bool { return w.Name(id) == name }) {
+		panic(fmt.Sprintf("web.API: the world has a server called %s already: want another host", name))
+	}
+	certificate, trust := newCertificate(name)
+	a := &api{world: w, handler: handler}
+	a.id = w.Machine(name, func() {
+		failed := make(chan error)
+		for _, l := range listeners {
+			go func() { failed <- l.serve(a, certificate) }()
+		}
+		panic(<-failed)
+	})
+	friend.Of(w).SetAPI(int(a.id), a, trust)
+	return a.id
+}
+
+// A listener is a port of an API.
+type listener struct {
+	port   string
+	secure bool
+}
+
+func parseHost(host string) (name string, listeners []listener, err error) {
+	plain, secure := listener{"80", false}, listener{"443", true}
+	text := host
+	if !strings.Contains(host, "://") {
+		text = "//" + host
+	}
+	u, err := url.Parse(text)
+	if err == nil && u.Hostname() != "" && net.ParseIP(u.Hostname()) == nil && strings.Trim(u.Path, "/") == "" {
+		port := u.Port()
+		switch {
+		case port == "" && (u.Scheme == "" || u.Scheme == "http" || u.Scheme == "https"):
+			return u.Hostname(), []listener{plain, secure}, nil
+		case u.Scheme == "http" || u.Scheme == "https":
+			return u.Hostname(), []listener{{port, u.Scheme == "https"}}, nil
+		}
+	}
+	return "", nil, fmt.Errorf(`the host is %q: want a name such as "api.example.com", `+
+		`or a URL with a port and without a path, such as "https://api.example.com:8443"`, host)
+}
+
+func (l listener) serve(handler http.Handler, certificate tls.Certificate) error {
+	server := &http.Server{Addr: ":" + l.port, Handler: handler, Protocols: new(http.Protocols)}
+	server.Protocols.SetHTTP1(true)
+	if !l.secure {
+		server.Protocols.SetUnencryptedHTTP2(true) // for gRPC
+		return server.ListenAndServe()
+	}
+	server.Protocols.SetHTTP2(true)
+	server.TLSConfig = &tls.Config{Certificates: []tls.Certificate{certificate}}
+	return server.ListenAndServeTLS("", "")
+}
+
+// An api is a handler with its faults.
+type api struct {
+	world    *sim.World
+	id       sim.NodeID
+	handler  http.Handler
+	failures []*failure
+}
+
+// A failure is an active fault of an API.
+type failure struct {
+	how   string
+	left  int // how many requests it still waits for; 0 if it hits all, and negative when it has hit its one
+	delay time.Duration
+	hit   func()
+}
+
+// Fail implements [friend.API].
+func (a *api) Fail(how string, times int, delay time.Duration, hit func()) (end func()) {
+	f := &failure{how, times, delay, hit}
+	a.failures = append(a.failures, f)
+	return func() { a.failures = slices.DeleteFunc(a.failures, func(other *failure) bool { return other == f }) }
+}
+
+// nextFailure counts a request, and returns the failure that it meets, or nil.
+func (a *api) nextFailure() (met *failure) {
+	for _, f := range a.failures {
+		due := f.left == 0 || f.left == 1
+		switch {
+		case f.left == 1:
+			f.left = -1
+		case f.left > 1:
+			f.left--
+		}
+		if due && met == nil {
+			met = f
+		}
+	}
+	return met
+}
+
+// ServeHTTP implements [http.Handler].
+func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	f := a.nextFailure()
+	if f == nil {
+		a.handler.ServeHTTP(w, r)
+		return
+	}
+	f.hit()
+	world := friend.Of(a.world)
+	request, delay := r.Method+" "+r.URL.EscapedPath(), world.LimitDelay(f.delay)
+	switch f.how {
+	case "slow":
+		world.NoteEffect(int(a.id), "api", fmt.Sprintf("lets %s wait for %v", request, delay))
+		a.serveLate(w, r, delay)
+	case "unanswered":
+		world.NoteEffect(int(a.id), "api", fmt.Sprintf("carries out %s, but does not answer", request))
+		a.handler.ServeHTTP(discarder{}, r)
+		time.Sleep(delay)
+		panic(http.ErrAbortHandler)
+	case "429":
+		world.NoteEffect(int(a.id), "api", fmt.Sprintf("answers %s with 429", request))
+		w.Header().Set("Retry-After", "1")
+		http.Error(w, "too many requests", http.StatusTooManyRequests)
+	default:
+		world.NoteEffect(int(a.id), "api", fmt.Sprintf("answers %s with 503", request))
+		http.Error(w, "service unavailable", http.StatusServiceUnavailable)
+	}
+}
+
+// serveLate handles a request after a delay. It waits in a queue behind a gateway, so it is handled even if its client has
+// gone by then.
+func (a *api) serveLate(w http.ResponseWriter, r *http.Request, delay time.Duration) {
+	body, err := io.ReadAll(r.Body)
+	if err != nil {
+		panic(http.ErrAbortHandler)
+	}
+	time.Sleep(delay)
+	queued := r.WithContext(context.WithoutCancel(r.Context()))
+	queued.Body = io.NopCloser(bytes.NewReader(body))
+	a.handler.ServeHTTP(w, queued)
+}
+
+// A discarder is a response that nobody gets.
+type discarder http.Header
+
+func (d discarder) Header() http.Header         { return http.Header(d) }
+func (d discarder) Write(b []byte) (int, error) { return len(b), nil }
+func (d discarder) WriteHeader(int)             {}
+func (d discarder) Flush()                      {}

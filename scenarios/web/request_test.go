@@ -1,0 +1,86 @@
+package web
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/sim"
+)
+
+type handlerTransport http.HandlerFunc
+
+func (h handlerTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	recorder := httptest.NewRecorder()
+	h(recorder, r)
+	return recorder.Result(), nil
+}
+
+var thing = Thing{Name: "c1n1item", Host: "a", Login: " secret\n", Created: `{"data": [{"id": 12345678901234567890}], "ok": true}`}
+
+func TestRequestReplacesWords(t *testing.T) {
+	echo := &http.Client{Transport: handlerTransport(func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		fmt.Fprint(w, r.URL, " ", r.Host, " ", r.Header, " ", string(body))
+	})}
+	call := Request("PUT", "http://{host}/{created.data.0.id}", `{"a": {"b": "{name}"}, "c": {}, "d": {created.ok}}`,
+		"Authorization: Bearer {login}", "Host: example.com")
+	got, err := call(echo, thing)
+	want := "http://a/12345678901234567890 example.com map[Authorization:[Bearer secret] Content-Type:[application/json] " +
+		`Host:[example.com]] {"a": {"b": "c1n1item"}, "c": {}, "d": true}`
+	if got != want || err != nil {
+		t.Errorf("got  %s, %v\nwant %s", got, err, want)
+	}
+	for word, want := range map[string]string{
+		"{created.id}": "has no such string or number", "{created.data.1.id}": "has no such", "{login.token}": "is no JSON",
+	} {
+		_, err := Request("GET", "http://a/"+word, "")(echo, thing)
+		if err == nil || !strings.HasPrefix(err.Error(), word) || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v", word, err)
+		}
+	}
+}
+
+func TestStatusesBecomeErrors(t *testing.T) {
+	for status, want := range map[int]error{404: fs.ErrNotExist, 410: fs.ErrNotExist, 401: fs.ErrPermission, 500: nil} {
+		c := &http.Client{Transport: handlerTransport(func(w http.ResponseWriter, _ *http.Request) { http.Error(w, "why", status) })}
+		_, err := Request("GET", "http://a/x?token=secret", "")(c, thing)
+		text := fmt.Sprintf("GET /x: %d %s `why`", status, http.StatusText(status))
+		if err == nil || err.Error() != text || errors.Is(err, fs.ErrNotExist) != (want == fs.ErrNotExist) ||
+			errors.Is(err, fs.ErrPermission) != (want == fs.ErrPermission) {
+			t.Errorf("%d: got %v", status, err)
+		}
+	}
+}
+
+func TestMistakesSayWhatWouldBeRight(t *testing.T) {
+	w, get := sim.NewWorld(sim.Options{}), Request("GET", `http://a/?q={job="x"}`, "")
+	for want, mistake := range map[string]func(){
+		`want one such as "http://`:      func() { Request("GET", "api:8080/notes", "") },
+		"has {id}: want {name}":          func() { Request("GET", "http://api/{id}", "") },
+		`want "Name: value"`:             func() { Request("GET", "http://api/", "", "Authorization", "x") },
+		"Create is nil":                  func() { Service{Read: get}.Setup(w) },
+		"want one of them":               func() { Service{Create: get}.Setup(w) },
+		`want "crash", "kill" or "stop"`: func() { Service{Create: get, Read: get, Survives: "fire"}.Setup(w) },
+		"neither below 0s":               func() { Service{Create: get, Read: get, Timeout: -time.Second}.Setup(w) },
+		"a URL with a port":              func() { API(w, "api.example:8443", http.NotFoundHandler()) },
+		"without a path":                 func() { API(w, "https://api.example/v1", http.NotFoundHandler()) },
+		"want an http.Handler":           func() { API(w, "api.example", nil) },
+		"a crashed server never answers": func() { Client(nil, 0) },
+	} {
+		func() {
+			defer func() {
+				if got := fmt.Sprint(recover()); !strings.Contains(got, want) {
+					t.Errorf("got %q, want %q in it", got, want)
+				}
+			}()
+			mistake()
+		}()
+	}
+}

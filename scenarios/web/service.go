@@ -1,0 +1,111 @@
+package web
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+// A Service is a workload for a service that keeps things. Its clients create and delete things while the faults
+// happen. In the end each thing whose creation was acknowledged must be there, each one whose deletion was acknowledged
+// must be gone, and the service must keep a new one. Nothing is asked of a change that got no answer, or an error.
+//
+// A thing is there if an answer to Read or List contains Want. The last checks are repeated for [scenarios.Setup.Bound],
+// so the service may take that long to converge.
+type Service struct {
+	Create Call // required
+	Read   Call // either this or List: returns one thing
+	List   Call // returns all things. It may also consume them, as from a queue: their answers are added up
+	Delete Call // optional
+	Login  Call // optional: each client does this first, and again when it is refused
+
+	// Want is the text by which a thing is recognized, with the words that [Request] replaces. The default is "{name}".
+	Want string
+
+	// Hosts are servers that all serve the same things. Each call gets one of them, for "{host}".
+	Hosts []string
+
+	// Survives is the worst end of a server that an acknowledged change survives: "crash", which is a loss of power and
+	// the default; "kill"; or "stop", which is SIGTERM with time to shut down. Worse ones are not injected.
+	Survives string
+
+	// SavesWithin is for a service that acknowledges first and saves later. A change need not survive a crash or a kill
+	// that comes sooner than this after it. Faults that would delay the saving, such as pauses, are not injected.
+	SavesWithin time.Duration
+
+	Timeout time.Duration // of each request; default 2 s
+}
+
+// Setup returns the setup of a run with this workload. Call it when all servers have been added. Any field of the result
+// may be changed; by default two clients make 20 changes, and the faults end on all servers.
+//
+// The faults begin when the service has created, read and deleted a first thing. They leave out disks that damage data or
+// lie about a sync, which few services survive.
+func (s Service) Setup(w *sim.World) scenarios.Setup {
+	if err := s.check(); err != nil {
+		panic("web.Service: " + err.Error())
+	}
+	s.Want = cmp.Or(s.Want, "{name}")
+	s.Survives = cmp.Or(s.Survives, "crash")
+	s.Timeout = cmp.Or(s.Timeout, 2*time.Second)
+	friend.Of(w).Count(checker, evidence.Kept, 0)
+
+	l := &workload{Service: s, world: w}
+	setup := scenarios.Setup{
+		Ready:    l.ready,
+		Workload: scenarios.Workload{Clients: 2, Operations: 20, Client: l.client},
+		Span:     5*time.Second + 5*s.SavesWithin, // or most changes would be too young to count
+		Core:     len(w.Servers()),
+		Without:  s.unpromised(),
+	}
+	friend.Of(&setup).Allow("place")
+	if s.Survives == "kill" {
+		friend.Of(&setup).Allow("kill") // which is otherwise left out together with crashes
+	}
+	return setup
+}
+
+// endings are the values of [Service.Survives], the mildest first.
+var endings = []string{"stop", "kill", "crash"}
+
+func (s *Service) check() error {
+	switch {
+	case s.Create == nil:
+		return errors.New(`Create is nil: want a call such as web.Request("POST", "http://api/notes", "{name}")`)
+	case (s.Read == nil) == (s.List == nil):
+		return errors.New("Read and List are both nil, or both set: want one of them")
+	case s.Survives != "" && !slices.Contains(endings, s.Survives):
+		return fmt.Errorf(`Survives is %q: want "crash", "kill" or "stop"`, s.Survives)
+	case s.SavesWithin < 0 || s.SavesWithin > time.Hour || s.Timeout < 0:
+		return fmt.Errorf("SavesWithin is %v and Timeout %v: want neither below 0s, and SavesWithin at most 1h",
+			s.SavesWithin, s.Timeout)
+	case slices.Contains(s.Hosts, ""):
+		return errors.New(`Hosts has "": want names of servers`)
+	}
+	return nil
+}
+
+// unpromised returns the kinds of fault under which even a correct service could not keep its promise.
+func (s *Service) unpromised() []string {
+	kinds := []string{"bitrot", "misdirect", "unreadable", "syncignored", "syncfailure"}
+	if s.Survives != "crash" {
+		kinds = append(kinds, "crash", "crashloop", "powerloss")
+	}
+	if s.Survives == "stop" {
+		kinds = append(kinds, "kill")
+	}
+	if s.Survives == "stop" || s.SavesWithin > 0 { // it can't take back its acknowledgement when the write fails
+		kinds = append(kinds, "diskfull")
+	}
+	if s.SavesWithin > 0 {
+		kinds = append(kinds, "pause", "slow", "diskslow", "clockdrift")
+	}
+	return kinds
+}

@@ -1,0 +1,89 @@
+package web
+
+import (
+	"errors"
+	"fmt"
+
+	"seedbed.example/sim"
+)
+
+// A trial takes a new thing through its whole life on one host, to see that the service works.
+type trial struct {
+	prefix   string // of the names of its things
+	host     string
+	attempts int     // to create one
+	thing    *record // nil until that is acknowledged
+	seen     bool
+}
+
+func (l *workload) newTrials(prefix string) (trials []*trial) {
+	if len(l.Hosts) == 0 {
+		return []*trial{{prefix: prefix}}
+	}
+	for i, host := range l.Hosts {
+		trials = append(trials, &trial{prefix: fmt.Sprint(prefix, i+1, "n"), host: host})
+	}
+	return trials
+}
+
+// advance goes on with a trial as far as it can now, and returns why it is not complete. It does not begin again, since
+// the service may take a while to show a change.
+func (t *trial) advance(s *session) error {
+	if t.thing == nil {
+		t.attempts++
+		created, err := s.create(Thing{Name: fmt.Sprint(t.prefix, t.attempts, "item"), Host: t.host})
+		if err != nil {
+			return err
+		}
+		t.thing = created
+	}
+	if !t.seen {
+		sighting, err := s.newView().find(t.thing)
+		if err != nil {
+			return err
+		}
+		if !sighting.there {
+			return fmt.Errorf("%s was created, but %s", t.thing.Name, sighting.text)
+		}
+		t.seen = true
+	}
+	if s.Delete == nil {
+		return nil
+	}
+	return t.advanceDeletion(s)
+}
+
+func (t *trial) advanceDeletion(s *session) error {
+	var refusal error
+	if !t.thing.deleted {
+		refusal = s.delete(t.thing, t.host)
+	}
+	// An earlier attempt may have deleted it without an answer, so even after an error it is worth looking.
+	expected := *t.thing
+	expected.deleted = true
+	sighting, err := s.newView().find(&expected)
+	switch {
+	case err != nil:
+		return errors.Join(refusal, err)
+	case !sighting.there:
+		return nil
+	case refusal != nil:
+		return refusal
+	default:
+		return fmt.Errorf("%s was deleted, but %s", t.thing.Name, sighting.text)
+	}
+}
+
+// ready is [scenarios.Setup.Ready]. A mistake in any call of the service shows here, before there is a fault to blame.
+func (l *workload) ready(p *sim.Process) error {
+	if l.probe == nil {
+		l.probe = l.newSession(p)
+		l.trials = l.newTrials("first")
+	}
+	for ; len(l.trials) > 0; l.trials = l.trials[1:] {
+		if err := l.trials[0].advance(l.probe); err != nil {
+			return err
+		}
+	}
+	return nil
+}

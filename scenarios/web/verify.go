@@ -1,0 +1,126 @@
+package web
+
+import (
+	"strings"
+	"time"
+
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/history"
+)
+
+// checker is the name of the check in violations and evidence.
+const checker = "durability"
+
+// A verifier makes the checks of a [Service] after the faults have ended. Each check is one operation, however often it
+// has to ask.
+type verifier struct {
+	*session
+	client   *scenarios.Client
+	view     *view
+	patience time.Duration
+}
+
+func (l *workload) verify(c *scenarios.Client, s *session) {
+	l.listed = nil
+	s.recorded = false
+	v := &verifier{session: s, client: c, view: s.newView(), patience: friend.Of(c).Patience()}
+	for _, r := range l.records {
+		if !r.doubtful && !v.lasts(r) {
+			return
+		}
+	}
+	for _, t := range l.newTrials("last") {
+		if !v.serves(t) {
+			return
+		}
+	}
+}
+
+// lasts reports whether the last acknowledged change of a thing has lasted, or need not.
+func (v *verifier) lasts(r *record) bool {
+	w := friend.Of(v.world)
+	if v.excused(r) {
+		w.Count("", evidence.ExcusedChanges, 1)
+		return true
+	}
+	r.Host = v.drawHost(v.client) // any of them must have it
+	op := v.client.Invoke(friend.Request("check " + r.Name))
+	var seen sighting
+	var err error
+	right := v.persist(func() bool {
+		seen, err = v.view.find(r)
+		return err == nil && seen.there != r.deleted
+	})
+	if err != nil {
+		friend.Of(v.process).End(op, history.Unknown, err.Error())
+		v.reportUnavailable(err)
+		return false
+	}
+	op.OK(seen.text)
+	switch {
+	case right && r.deleted:
+		w.Count("", evidence.Gone, 1) // an empty service would pass this, so it is no evidence alone
+	case right:
+		w.Count(checker, evidence.Kept, 1)
+	case v.excused(r): // a server has ended in the meantime
+		w.Count("", evidence.ExcusedChanges, 1)
+	default:
+		v.reportLoss(r, seen)
+		return false
+	}
+	return true
+}
+
+// serves reports whether the service takes a new thing again.
+func (v *verifier) serves(t *trial) bool {
+	op := v.client.Invoke(friend.Request(strings.TrimSpace("try a new thing " + t.host)))
+	var err error
+	served := v.persist(func() bool {
+		err = t.advance(v.session)
+		return err == nil
+	})
+	if !served {
+		friend.Of(v.process).End(op, history.Unknown, err.Error())
+		v.reportUnavailable(err)
+		return false
+	}
+	op.OK("it works")
+	return true
+}
+
+// persist repeats an attempt until it succeeds, or for as long as the system may take. Its pauses grow, since a run that
+// fails would otherwise cost many times as much as one that holds.
+func (v *verifier) persist(attempt func() bool) (succeeded bool) {
+	c := v.client
+	deadline := c.Elapsed() + v.patience
+	for pause := 100 * time.Millisecond; ; pause = min(3*pause, v.patience/2) {
+		last := c.Elapsed() >= deadline
+		c.Progressed() // the verdict is made here, where the reason is known
+		if attempt() {
+			return true
+		}
+		if last {
+			return false
+		}
+		c.Progressed()
+		c.Sleep(min(pause, deadline-c.Elapsed()))
+		v.view = v.newView()
+		v.loggedIn = false // a service that has lost a session need not say so with a 401
+	}
+}
+
+func (v *verifier) reportUnavailable(err error) {
+	v.world.Violate("liveness", "unavailable", "the service does not serve again within %v after the faults: %v",
+		v.patience, err)
+}
+
+func (v *verifier) reportLoss(r *record, seen sighting) {
+	change := "creation"
+	if r.deleted {
+		change = "deletion"
+	}
+	v.world.ViolateAbout(r.Name, checker, "lost "+change, "the %s of %s was acknowledged at %v, but %v after the faults, %s",
+		change, r.Name, r.last().acknowledged.Round(time.Microsecond), v.patience, seen.text)
+}

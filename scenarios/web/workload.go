@@ -1,0 +1,82 @@
+package web
+
+import (
+	"fmt"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+// A workload is a [Service] in one run.
+type workload struct {
+	Service
+	world *sim.World
+
+	probe    *session // nil until its first call
+	trials   []*trial // that it has not finished
+	finished int      // the number of clients that have made their changes
+	records  []*record
+
+	// listed has all answers to List since the faults have ended, or before they began. A queue gives each thing once.
+	listed []string
+}
+
+// A record is a thing whose creation was acknowledged.
+type record struct {
+	Thing
+	creation change
+	deletion change // if deleted is set
+	deleted  bool
+	doubtful bool // a deletion has had no answer, and may take effect at any time
+}
+
+// last returns the change that decides whether the thing should be there.
+func (r *record) last() change {
+	if r.deleted {
+		return r.deletion
+	}
+	return r.creation
+}
+
+// A change is a call that was acknowledged.
+type change struct{ began, acknowledged time.Duration }
+
+// client is the code of each client. The first one also makes the last checks, when the others have finished.
+func (l *workload) client(c *scenarios.Client) {
+	s := l.newSession(c.Process)
+	s.recorded = true
+	var own []*record // that can be deleted
+	c.Each(func(i int) {
+		const deleteOneIn = 3
+		if l.Delete != nil && len(own) > 0 && c.Rand("delete").N(deleteOneIn) == 1 {
+			// A deletion hides the loss of its thing, and the oldest one is least likely to be lost.
+			_ = s.delete(own[0], l.drawHost(c)) // the record has the outcome
+			own = own[1:]
+			return
+		}
+		r, err := s.create(Thing{Name: fmt.Sprintf("c%dn%ditem", c.Number, i+1), Host: l.drawHost(c)})
+		if err == nil {
+			own = append(own, r)
+			l.records = append(l.records, r)
+		}
+	})
+	l.finished++
+	friend.Of(l.world).Notify()
+	if c.Number > 1 {
+		return
+	}
+	c.AwaitHeal()
+	allFinished := func() bool { return l.finished == friend.Of(c).Clients() }
+	friend.Of(l.world).Await(c.Process, "a pause until the other clients have finished", allFinished)
+	friend.Of(c).AwaitOperator()
+	l.verify(c, s)
+}
+
+func (l *workload) drawHost(c *scenarios.Client) string {
+	if len(l.Hosts) == 0 {
+		return ""
+	}
+	return l.Hosts[c.Rand("host").N(uint64(len(l.Hosts)))]
+}

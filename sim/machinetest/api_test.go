@@ -1,0 +1,150 @@
+//go:build linux && (amd64 || arm64)
+
+package machinetest
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/web"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+func TestFaultsOfAnAPI(t *testing.T) {
+	for fault, want := range map[string]string{
+		`"then":"503","times":2`:                   "200 HTTP/2.0 1, 503 HTTP/2.0 1, 200 HTTP/2.0 2",
+		`"then":"429"`:                             "429 HTTP/2.0 0, 429 HTTP/2.0 0, 429 HTTP/2.0 0",
+		`"then":"unanswered","times":1`:            "error 1, 200 HTTP/2.0 2, 200 HTTP/2.0 3",
+		`"then":"unanswered","times":3,"by":"10s"`: "200 HTTP/2.0 1, 200 HTTP/2.0 2, error 3",
+		`"then":"slow","times":1,"by":"1.1s"`:      "error 0, 200 HTTP/2.0 2, 200 HTTP/2.0 3",
+	} {
+		var got []string
+		s := scenarios.New("api", func(w *sim.World) scenarios.Setup {
+			got = nil
+			handled := 0
+			w.Machine("shop", func() {
+				for range 3 {
+					// This is the default transport, which trusts only what the machine trusts.
+					response, err := (&http.Client{Timeout: time.Second}).Post("https://pay.example/charges", "", nil)
+					if err != nil {
+						got = append(got, fmt.Sprint("error ", handled))
+					} else {
+						got = append(got, fmt.Sprint(response.StatusCode, " ", response.Proto, " ", handled))
+					}
+					time.Sleep(500 * time.Millisecond)
+				}
+			})
+			web.API(w, "pay.example", http.HandlerFunc(func(http.ResponseWriter, *http.Request) { handled++ }))
+			return scenarios.Setup{}
+		})
+		r := mustRun(t, s, scenarios.Config{Plan: readPlan(t, `{"at":"0s","fault":"api","node":2,`+fault+`}`)})
+		if strings.Join(got, ", ") != want || r.Verdict != checkers.Holds || len(r.NotInjected()) > 0 {
+			t.Errorf("%s:\ngot  %s, %v\nwant %s", fault, strings.Join(got, ", "), r.Violations, want)
+		}
+	}
+}
+
+func TestSearchFindsARetryWithoutAKeyAndSparesTheAPI(t *testing.T) {
+	s := scenarios.New("charges", func(w *sim.World) scenarios.Setup {
+		charged := make(map[string]bool)
+		api := web.API(w, "http://pay.example:8080", http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+			w.Never("a second charge", charged[r.URL.Path])
+			charged[r.URL.Path] = true
+		}))
+		w.Machine("idle", idle)
+		return scenarios.Setup{Without: faults.KindsExcept("api", "crash"), Workload: scenarios.Workload{Clients: 1, Operations: 10, Client: func(c *scenarios.Client) {
+			client := web.Client(c.Process, time.Second)
+			c.Each(func(i int) {
+				for range 2 {
+					if _, err := client.Post(fmt.Sprint("http://pay.example:8080/", i), "", nil); err == nil {
+						break
+					}
+				}
+			})
+			c.AwaitHeal()
+			c.Never("the API has crashed", len(w.Endings(api)) > 0)
+		}}}
+	})
+	r := huntAndShrink(t, s, 30)
+	if len(r.Plan) != 1 || faults.KindOf(r.Plan[0].Fault) != "api" || kindOf(r) != "a second charge" {
+		t.Errorf("got %v\n%v", r.Violations, r.Plan)
+	}
+}
+
+func serveStatuses() {
+	panic(http.ListenAndServe(":80", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case "/moved":
+			http.Redirect(w, r, "/echo", http.StatusTemporaryRedirect)
+		case "/echo":
+			io.Copy(w, r.Body)
+		case "/broken":
+			w.WriteHeader(http.StatusBadGateway)
+		case "/stuck":
+			time.Sleep(time.Hour)
+		default:
+			http.NotFound(w, r)
+		}
+	})))
+}
+
+func TestRequestsOfAClientAreOperations(t *testing.T) {
+	var bodies []string
+	s := scenarios.New("client", func(w *sim.World) scenarios.Setup {
+		bodies = nil
+		w.Machine("a", serveStatuses)
+		w.Go("client", func(p *sim.Process) {
+			client := web.Client(p, time.Second)
+			post := func(url string) {
+				if response, err := client.Post(url, "", strings.NewReader("hello")); err == nil && response.StatusCode == 200 {
+					body, _ := io.ReadAll(response.Body)
+					bodies = append(bodies, string(body))
+				}
+			}
+			for _, url := range []string{"http://a/moved?key=secret", "http://a/missing", "http://a/broken", "http://a/stuck", "http://a:81/"} {
+				post(url)
+			}
+			p.Run(func() { post("http://a/echo") })
+			op := p.Invoke("own")
+			post("http://a/echo")
+			op.OK(nil)
+		})
+		return scenarios.Setup{Faults: "calm"}
+	})
+	r := mustRun(t, s, scenarios.Config{})
+	var got []string
+	for _, op := range r.World.History().Operations() {
+		got = append(got, fmt.Sprint(op.Input, ": ", op.Outcome, " after ", (op.Return-op.Call).Round(time.Second)))
+	}
+	equal(t, got, "POST http://a/moved: ok after 0s", "POST http://a/echo: ok after 0s", "POST http://a/missing: fail after 0s",
+		"POST http://a/broken: unknown after 0s", "POST http://a/stuck: unknown after 1s", "POST http://a:81/: fail after 0s",
+		"POST http://a/echo: ok after 0s", "own: ok after 0s")
+	equal(t, bodies, "hello", "hello", "hello")
+	if all := friend.Of(r).Evidence(); all.Count(evidence.Requests) != 3 {
+		t.Errorf("the evidence is: %s", all.Summary())
+	}
+}
+
+func TestPollingIsNoProgress(t *testing.T) {
+	s := scenarios.New("poll", func(w *sim.World) scenarios.Setup {
+		w.Machine("a", serveStatuses)
+		w.Go("client", func(p *sim.Process) {
+			for client := web.Client(p, time.Second); ; p.Sleep(time.Second) {
+				client.Get("http://a/echo")
+				client.Get("http://a/missing")
+			}
+		})
+		return scenarios.Setup{Faults: "calm"}
+	})
+	r := mustRun(t, s, scenarios.Config{EventLimit: 10_000})
+	contains(t, fmt.Sprint(r.Violations), "30s later some clients still had not finished")
+}

@@ -1,0 +1,207 @@
+//go:build linux && (amd64 || arm64)
+
+package machinetest
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/dev/slow"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/web"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// notesService returns a test of notes. Promise has the fields that are not calls, and may have others.
+func notesService(saving string, promise web.Service) *scenarios.Scenario {
+	return scenarios.New("notes", func(w *sim.World) scenarios.Setup {
+		w.MachineWith("notes", func() { serveNotes(saving) }, sim.Command{})
+		s := promise
+		s.Login = web.Request("POST", "http://notes/login", "")
+		s.Create = web.Request("POST", "http://notes/notes", "{name}")
+		s.Delete = web.Request("DELETE", "http://notes/notes/{created.id}", "")
+		if s.List == nil && s.Read == nil {
+			s.Read = web.Request("GET", "http://notes/notes/{created.id}", "")
+		}
+		return s.Setup(w)
+	})
+}
+
+var listNotes = web.Request("GET", "http://notes/notes", "")
+
+func mustRun(t *testing.T, s *scenarios.Scenario, config scenarios.Config) *scenarios.Result {
+	t.Helper()
+	r, err := s.Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func kindOf(r *scenarios.Result) string {
+	if len(r.Violations) == 0 {
+		return string(r.Verdict)
+	}
+	return r.Violations[0].Kind
+}
+
+func TestServiceIsHeldToItsPromise(t *testing.T) {
+	const (
+		crash     = `{"at":"4.99s","for":"1ms","fault":"crash","nodes":[1]}`
+		kill      = `{"at":"4.99s","for":"1ms","fault":"kill","nodes":[1]}`
+		stop      = `{"at":"4.99s","for":"1ms","fault":"stop","node":1,"grace":"1s"}`
+		lateCrash = `{"at":"14.99s","for":"1ms","fault":"crash","nodes":[1]}`
+		answered  = `{"at":"2.5s","fault":"place","node":1,"operation":"answer","times":1,"after":true,"then":"kill","lasts":"1ms"}`
+	)
+	for _, test := range []struct {
+		saving  string
+		promise web.Service
+		plan    string
+		want    string
+	}{
+		{"synced", web.Service{}, crash, "holds"},
+		{"synced", web.Service{List: listNotes}, crash, "holds"},
+		{"synced", web.Service{}, answered, "holds"},
+		{"late", web.Service{}, crash, "holds"},
+		{"late", web.Service{}, answered, "lost"},
+		{"late", web.Service{}, strings.Replace(answered, "kill", "crash", 1), "lost"},
+		{"late", web.Service{}, strings.Replace(answered, "kill", "stop", 1), "holds"},
+		{"unsynced", web.Service{}, crash, "lost creation"},
+		{"unsynced", web.Service{List: listNotes}, crash, "lost creation"},
+		{"unsynced", web.Service{Survives: "kill"}, crash, "holds"},
+		{"unsynced", web.Service{Survives: "kill"}, kill, "holds"},
+		{"at exit", web.Service{Survives: "kill"}, kill, "lost creation"},
+		{"at exit", web.Service{Survives: "stop"}, kill, "holds"},
+		{"at exit", web.Service{Survives: "stop"}, stop, "holds"},
+		{"never", web.Service{Survives: "stop"}, stop, "lost creation"},
+		{"periodic", web.Service{SavesWithin: 2 * time.Second}, answered, "holds"},
+		{"at exit", web.Service{SavesWithin: 2 * time.Second}, lateCrash, "lost creation"},
+	} {
+		r := mustRun(t, notesService(test.saving, test.promise), scenarios.Config{Seed: 1, Plan: readPlan(t, test.plan)})
+		if !strings.HasPrefix(kindOf(r), test.want) || len(r.NotInjected()) > 0 {
+			t.Errorf("%s, survives %q, %v: got %s %v, want %s", test.saving, test.promise.Survives, r.Plan, r.Verdict, r.Violations, test.want)
+		}
+	}
+}
+
+func TestServiceCountsWhatItChecksAndExcuses(t *testing.T) {
+	plan := readPlan(t, `{"at":"2.5s","for":"1ms","fault":"kill","nodes":[1]}`)
+	var all evidence.Evidence
+	for seed := range uint64(4) {
+		r := mustRun(t, notesService("at exit", web.Service{Survives: "stop"}), scenarios.Config{Seed: seed, Plan: plan})
+		all.Add(new(friend.Of(r).Evidence()))
+	}
+	for _, what := range []string{evidence.Kept, evidence.Gone, evidence.ExcusedChanges} {
+		if all.Count(what) == 0 {
+			t.Errorf("0 %s: %s", what, all.Summary())
+		}
+	}
+}
+
+func TestCorrectServicesHold(t *testing.T) {
+	for saving, promise := range map[string]web.Service{
+		"synced": {}, "unsynced": {Survives: "kill", List: listNotes}, "at exit": {Survives: "stop"},
+		"periodic": {SavesWithin: 2 * time.Second},
+	} {
+		for seed := range uint64(slow.Or(6, 1000)) {
+			r := mustRun(t, notesService(saving, promise), scenarios.Config{Seed: seed, Mixed: true})
+			if r.Verdict != checkers.Holds {
+				t.Errorf("%s, seed %d: %v %s", saving, seed, r.Violations, r.Reason)
+			}
+		}
+	}
+}
+
+func TestDefaultSearchFindsBugsOfServices(t *testing.T) {
+	for saving, want := range map[string]string{"late": "lost", "no deletions": "lost deletion", "loads late": "lost"} {
+		s, got := notesService(saving, web.Service{}), "holds"
+		for seed := uint64(0); seed < 200 && got == "holds"; seed++ {
+			got = kindOf(mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true}))
+		}
+		if !strings.HasPrefix(got, want) {
+			t.Errorf("%s: got %s, want %s", saving, got, want)
+		}
+	}
+}
+
+func TestPromiseLimitsTheFaults(t *testing.T) {
+	for survives, want := range map[string][]string{"crash": {"crash", "kill", "stop"}, "kill": {"kill", "stop"}, "stop": {"stop"}} {
+		s := notesService("synced", web.Service{Survives: survives})
+		var got []string
+		for seed := range uint64(slow.Or(12, 200)) {
+			for _, e := range mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true}).World.Endings(1) {
+				if e.How != "exit" {
+					got = append(got, e.How)
+				}
+			}
+		}
+		slices.Sort(got)
+		if got = slices.Compact(got); !slices.Equal(got, want) {
+			t.Errorf("survives %s: got %v, want %v", survives, got, want)
+		}
+	}
+}
+
+func TestMistakeInACallShowsBeforeAnyFault(t *testing.T) {
+	for want, promise := range map[string]web.Service{
+		"first1item was created, but read first1item: GET /note/1: 404": {Read: web.Request("GET", "http://notes/note/{created.id}", "")},
+		"returns `first1item`, without `paid`":                          {Want: "paid"},
+		"{created.key}: the answer `{\"id\": 1}` has no such":           {Read: web.Request("GET", "http://notes/notes/{created.key}", "")},
+	} {
+		r := mustRun(t, notesService("synced", promise), scenarios.Config{Seed: 1})
+		contains(t, fmt.Sprint(r.Violations, r.Reason), want)
+	}
+}
+
+func TestServiceMustServeAgain(t *testing.T) {
+	s := scenarios.New("read-only", func(w *sim.World) scenarios.Setup {
+		var texts []string
+		id := sim.NodeID(1)
+		w.Machine("notes", func() {
+			panic(http.ListenAndServe(":80", http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
+				switch {
+				case r.Method == "GET":
+					fmt.Fprint(out, texts)
+				case len(w.Endings(id)) > 0:
+					http.Error(out, "read-only", http.StatusServiceUnavailable)
+				default:
+					texts = append(texts, r.URL.Path)
+				}
+			})))
+		})
+		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
+	})
+	plan := faults.Plan{{At: 3 * time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}
+	r := mustRun(t, s, scenarios.Config{Seed: 1, Plan: plan})
+	contains(t, fmt.Sprint(r.Violations), "does not serve again within 30s", "503 Service Unavailable `read-only`")
+}
+
+// A queue gives each message once, and only one at a time.
+func TestListMayConsume(t *testing.T) {
+	s := scenarios.New("queue", func(w *sim.World) scenarios.Setup {
+		var queue []string
+		w.Machine("notes", func() {
+			panic(http.ListenAndServe(":80", http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
+				if r.Method == "PUT" {
+					queue = append(queue, r.URL.Path)
+				} else if len(queue) > 0 {
+					fmt.Fprint(out, queue[len(queue)-1])
+					queue = queue[:len(queue)-1]
+				}
+			})))
+		})
+		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
+	})
+	r := mustRun(t, s, scenarios.Config{Seed: 1, Plan: faults.Plan{}})
+	if all := friend.Of(r).Evidence(); r.Verdict != checkers.Holds || all.Count(evidence.Kept) != 20 {
+		t.Errorf("got %v, %s", r.Violations, all.Summary())
+	}
+}
