@@ -43,7 +43,7 @@ func TestMachinesAnswerAsLinuxDoes(t *testing.T) {
 		"users": users, "permissions": permissions, "limits": limits, "direct": direct, "copies": copies,
 		"process": process, "paths": paths, "descriptors": descriptors, "times": times,
 		"peers": peers, "privileges": privileges, "numbers": numbers, "nil": nilPointers, "special": specialFiles,
-		"proc": proc,
+		"proc": proc, "events": fileEvents, "watches": fileWatches, "mincore": residence,
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got []string

@@ -193,14 +193,15 @@ func (k *Kernel) chmod(n *storage.Inode, mode uint32) syscall.Errno {
 		mode &^= syscall.S_ISGID
 	}
 	n.Mode = n.Mode.Type() | fileMode(mode)
-	k.touch(n)
+	k.touch(n, syscall.IN_ATTRIB)
 	return 0
 }
 
-// touch notes that attributes of a file have changed.
-func (k *Kernel) touch(n *storage.Inode) {
+// touch notes that attributes of a file have changed, which inotify reports as an event.
+func (k *Kernel) touch(n *storage.Inode, event uint32) {
 	n.Changed = k.host.Now()
 	friend.Of(n).Touch()
+	k.notifyUse(n, event)
 }
 
 func (k *Kernel) fchmod(c *Call, n *storage.Inode) (uintptr, syscall.Errno) {
@@ -228,7 +229,7 @@ func (k *Kernel) chown(n *storage.Inode, user, group uint32) syscall.Errno {
 		return syscall.EPERM
 	}
 	n.User, n.Group = changed(n.User, user), changed(n.Group, group)
-	k.touch(n)
+	k.touch(n, syscall.IN_ATTRIB)
 	if !n.Mode.IsDir() {
 		if n.Mode &^= fs.ModeSetuid; n.Mode&0o010 != 0 {
 			n.Mode &^= fs.ModeSetgid
@@ -288,7 +289,14 @@ func (k *Kernel) setTimes(directory int, path string, flags int, times [2]syscal
 		return syscall.EACCES
 	}
 	node.Accessed, node.Modified = accessed, modified
-	k.touch(node)
+	switch {
+	case times[0].Nsec == timeOmit:
+		k.touch(node, syscall.IN_MODIFY)
+	case times[1].Nsec == timeOmit:
+		k.touch(node, syscall.IN_ACCESS)
+	default:
+		k.touch(node, syscall.IN_ATTRIB)
+	}
 	return 0
 }
 

@@ -158,6 +158,9 @@ func (k *Kernel) release(d *descriptor) {
 	if d.copies--; d.copies == 0 {
 		k.removeLocks(func(l *lock) bool { return l.owner == d })
 		d.object.close()
+		if f, ok := d.object.(*file); ok {
+			k.notifyClosed(d, f.node)
+		}
 	}
 }
 

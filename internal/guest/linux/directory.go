@@ -53,6 +53,7 @@ func (k *Kernel) getdents(c *Call, _ *descriptor, f *file) (uintptr, syscall.Err
 		}
 		f.position++
 	}
+	k.notifyUse(f.node, syscall.IN_ACCESS)
 	return uintptr(n), 0
 }
 
@@ -190,6 +191,7 @@ func (k *Kernel) unlinkat(c *Call) (uintptr, syscall.Errno) {
 	if err == nil {
 		k.modified(at.directory)
 		at.node.Changed = k.host.Now()
+		k.notifyRemoved(at)
 	}
 	k.host.Point("remove done")
 	return 0, failure(err)

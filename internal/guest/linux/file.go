@@ -109,6 +109,9 @@ func (f *file) readAt(d *descriptor, p []byte, offset int64) (int, syscall.Errno
 		friend.Of(f.node).Evict(offset, offset+int64(len(p)), false)
 	}
 	n, err := f.node.ReadAt(p, offset)
+	if n > 0 {
+		f.kernel.notifyUse(f.node, syscall.IN_ACCESS)
+	}
 	return n, failure(err)
 }
 
@@ -149,6 +152,7 @@ func (f *file) writeAt(d *descriptor, p []byte, offset int64) (n int, end int64,
 	if n > 0 { // a short write has no error
 		f.kernel.modified(f.node)
 		err = f.syncWritten(d, end-int64(n), end)
+		f.kernel.notifyUse(f.node, syscall.IN_MODIFY)
 	}
 	f.kernel.host.Point("write done")
 	if err != nil {

@@ -30,6 +30,7 @@ func (s *slot) control(c *Call) syscall.Errno {
 	f, isFile := s.object.(*file)
 	p, isPipe := s.object.(*pipeEnd)
 	standard, isStandard := s.object.(*stream)
+	watcher, isNotifier := s.object.(*notifier)
 	switch operation := c.Int(1); {
 	case s.flags&pathOnly != 0:
 		return syscall.EBADF
@@ -46,6 +47,8 @@ func (s *slot) control(c *Call) syscall.Errno {
 		*value[int32](c, 2) = int32(len(slices.Concat(p.pages...)))
 	case operation == unread && isStandard:
 		*value[int32](c, 2) = int32(len(standard.unread))
+	case operation == unread && isNotifier:
+		*value[int32](c, 2) = int32(watcher.unread())
 	default:
 		return syscall.ENOTTY
 	}

@@ -69,6 +69,13 @@ type Kernel struct {
 	net         network
 	promised    []byte // see Promise
 	withholds   bool   // see WithholdPromises
+	zones       string // see SetZones
+
+	notifiers []*notifier
+	renames   uint32 // so far
+
+	observer Observer // may be nil
+	lookup   lookup   // the last one of the current call
 }
 
 // New boots a kernel on a node of the network.
@@ -87,7 +94,11 @@ func (k *Kernel) Call(c *Call) (result uintptr, errno syscall.Errno) {
 	}
 	if c.Number < mostCalls && calls[c.Number] != nil {
 		busyUntil := k.net.busyUntil
+		k.lookup = lookup{}
 		result, errno = c.answer(k, calls[c.Number])
+		if errno == syscall.ENOENT {
+			k.observeMissingFile(c)
+		}
 		if c.Remote != nil {
 			c.trim(result, errno)
 		}

@@ -76,7 +76,7 @@ func (k *Kernel) lacksDescriptors(c *Call) bool {
 	case "pipe", "pipe2", "socketpair":
 		needed = 2
 	case "open", "openat", "creat", "dup", "socket", "accept", "accept4":
-	case "eventfd", "eventfd2", "epoll_create", "epoll_create1":
+	case "eventfd", "eventfd2", "epoll_create", "epoll_create1", "inotify_init", "inotify_init1":
 	case "fcntl":
 		if c.Int(1) != syscall.F_DUPFD && c.Int(1) != syscall.F_DUPFD_CLOEXEC || !k.possible(c.Int(2)) {
 			return false

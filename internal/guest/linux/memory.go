@@ -124,6 +124,7 @@ var _ = register(table{
 	"munmap":     full((*Kernel).munmap),
 	"mremap":     full((*Kernel).mremap),
 	"msync":      full((*Kernel).msync),
+	"mincore":    partly((*Kernel).mincore, "Each page that is mapped counts as being in memory."),
 	"madvise":    full(passOn),
 	"mprotect":   full((*Kernel).mprotect),
 	"mlock":      partly(constant(0), neverSwaps),
@@ -213,6 +214,23 @@ func (k *Kernel) mprotect(c *Call) (uintptr, syscall.Errno) {
 		}
 	}
 	return passOn(k, c)
+}
+
+// mincore does not ask the real kernel which pages are in memory, since that differs from run to run.
+func (k *Kernel) mincore(c *Call) (uintptr, syscall.Errno) {
+	from, length := c.Args[0], c.Args[1]
+	if from%pageSize != 0 {
+		return 0, syscall.EINVAL
+	}
+	if length > math.MaxInt {
+		return 0, syscall.ENOMEM
+	}
+	// The kernel does not know the heap of Go. This call does nothing, but fails if a page is not mapped.
+	if _, errno := c.real(syscall.SYS_MSYNC, [6]uintptr{from, length, syscall.MS_ASYNC}, false); errno != 0 {
+		return 0, errno
+	}
+	c.store(c.pointer(2), slices.Repeat([]byte{1}, int(pages(length)/pageSize)))
+	return 0, 0
 }
 
 // mayMap checks whether a descriptor was opened for a mapping.

@@ -50,6 +50,9 @@ func (k *Kernel) startNetwork() {
 
 // send sends a packet to the machine that has an address.
 func (k *Kernel) send(to netip.Addr, packet interface{ Size() int }) {
+	if s, ok := packet.(*tcp.Segment); ok && k.observer != nil {
+		k.observer.Sends(s)
+	}
 	if k.isLocal(to) || isBroadcast(to) {
 		k.work(packet.Size())
 		k.net.local = append(k.net.local, packet)
@@ -76,6 +79,9 @@ func (k *Kernel) Reset(lost *tcp.Segment) { friend.Of(k.net.tcp).Reset(lost) }
 func (k *Kernel) receive(packet any) {
 	switch p := packet.(type) {
 	case *tcp.Segment:
+		if k.observer != nil {
+			k.observer.Receives(p)
+		}
 		k.net.tcp.Receive(p)
 	case *Datagram:
 		k.receiveDatagram(p)

@@ -39,6 +39,7 @@ func (k *Kernel) openAt(directory int, path string, flags int, mode uint32) (uin
 	if k.sink != nil && path == k.sink.path {
 		return k.open(&descriptor{object: k.sink, flags: flags & kept}), 0
 	}
+	truncated := false
 	at, errno := k.findToOpen(directory, path, flags)
 	switch {
 	case errno != 0:
@@ -49,9 +50,16 @@ func (k *Kernel) openAt(directory int, path string, flags int, mode uint32) (uin
 		at, errno = k.create(at, flags, mode)
 	default:
 		errno = k.mayOpen(at.node, flags)
+		truncated = flags&syscall.O_TRUNC != 0
 	}
 	if errno != 0 {
 		return 0, errno
+	}
+	if flags&pathOnly == 0 && at.node.Target == "" {
+		k.notifyUse(at.node, syscall.IN_OPEN)
+	}
+	if truncated && at.node.Mode.IsRegular() {
+		k.notifyUse(at.node, syscall.IN_MODIFY)
 	}
 	number := k.open(k.descriptorOf(at.node, flags&kept))
 	k.descriptors.slot(int(number)).inherited = flags&syscall.O_CLOEXEC == 0
@@ -218,6 +226,7 @@ func (k *Kernel) link(directory *storage.Inode, name string, node *storage.Inode
 	err := directory.Link(name, node)
 	if err == nil {
 		k.modified(directory)
+		k.notifyLinked(directory, name, node)
 	}
 	k.host.Point("create done")
 	return failure(err)

@@ -62,6 +62,7 @@ func (k *Kernel) find(directory int, path string, last target) (location, syscal
 		}
 		start = f.node
 	}
+	k.lookup = lookup{start, path}
 	links := 0
 	return k.follow(start, path, last, &links)
 }
@@ -94,6 +95,9 @@ func (k *Kernel) follow(start *storage.Inode, path string, last target, links *i
 			return location{}, syscall.ENAMETOOLONG
 		}
 		at = location{directory: at.node, name: name, node: k.entry(at.node, name), slash: path != ""}
+		if at.node == nil {
+			at.node = k.supplyZone(at.directory, name, path)
+		}
 		if at.node == nil || at.node.Mode.Type() != fs.ModeSymlink ||
 			path == "" && last == linkOnly || last == nameOnly && strings.Trim(path, "/") == "" {
 			continue

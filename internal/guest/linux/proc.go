@@ -141,6 +141,7 @@ func (k *Kernel) names(directory *storage.Inode) (names []string) {
 		k.fillProc()
 	}
 	if directory.Target != descriptorsTarget {
+		k.supplyZones(directory)
 		return directory.Names()
 	}
 	for _, number := range k.descriptors.numbers() {

@@ -59,6 +59,7 @@ func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
 		k.modified(from.directory)
 		k.modified(to.directory)
 		from.node.Changed = k.host.Now()
+		k.notifyRenamed(from, to, flags == exchange)
 	}
 	k.host.Point("rename done")
 	return 0, failure(err)

@@ -122,6 +122,9 @@ func (k *Kernel) resolve(query []byte) (answer []byte, silent bool) {
 		flags = flags&^authoritative | failure
 	case node == 0 && !strings.EqualFold(name, "localhost"):
 		flags |= noSuchName
+		if k.observer != nil && kind != typePTR {
+			k.observer.LacksName(name)
+		}
 	case reverse && kind == typePTR:
 		var data []byte
 		for label := range strings.SplitSeq(k.host.Nodes()[node]+".", ".") {

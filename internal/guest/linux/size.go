@@ -21,7 +21,7 @@ func (k *Kernel) ftruncate(c *Call, d *descriptor, f *file) (uintptr, syscall.Er
 	if !d.writable() || f.node.Mode.IsDir() {
 		return 0, syscall.EINVAL
 	}
-	return 0, k.resize(f.node, int64(c.Args[1]))
+	return 0, k.resizeAndNotify(f.node, int64(c.Args[1]))
 }
 
 func (k *Kernel) truncate(c *Call) (uintptr, syscall.Errno) {
@@ -41,7 +41,15 @@ func (k *Kernel) truncate(c *Call) (uintptr, syscall.Errno) {
 	if errno := cmp.Or(k.permit(node, mayWrite), ungenerate(node)); errno != 0 {
 		return 0, errno
 	}
-	return 0, k.resize(node, size)
+	return 0, k.resizeAndNotify(node, size)
+}
+
+func (k *Kernel) resizeAndNotify(node *storage.Inode, size int64) syscall.Errno {
+	errno := k.resize(node, size)
+	if errno == 0 {
+		k.notifyUse(node, syscall.IN_MODIFY)
+	}
+	return errno
 }
 
 func (k *Kernel) resize(node *storage.Inode, size int64) syscall.Errno {
@@ -62,6 +70,14 @@ func (k *Kernel) resize(node *storage.Inode, size int64) syscall.Errno {
 
 // fallocate reserves or frees blocks. If the disk fills up, those that it has found stay reserved, as on ext4.
 func (k *Kernel) fallocate(c *Call, d *descriptor, f *file) (uintptr, syscall.Errno) {
+	_, errno := k.allocate(c, d, f)
+	if errno == 0 {
+		k.notifyUse(f.node, syscall.IN_MODIFY)
+	}
+	return 0, errno
+}
+
+func (k *Kernel) allocate(c *Call, d *descriptor, f *file) (uintptr, syscall.Errno) {
 	const keepSize, punchHole, zeroRange = 1, 2, 0x10
 	mode, offset, length := c.Int(1), int64(c.Args[2]), int64(c.Args[3])
 	switch {

@@ -132,6 +132,9 @@ func (s *tcpSocket) listen(backlog int) syscall.Errno {
 	s.listener = s.kernel.net.tcp.Listen(at, backlog)
 	s.tune()
 	s.listener.Changed = func() { s.events.changed(reading) }
+	if s.kernel.observer != nil {
+		s.kernel.observer.Listens(s.local)
+	}
 	return 0
 }
 
@@ -204,6 +207,7 @@ func (s *tcpSocket) connect(a address, blocks bool) syscall.Errno {
 // dial begins to connect.
 func (s *tcpSocket) dial(to netip.AddrPort) syscall.Errno {
 	to = s.destination(to)
+	s.kernel.observeDial(to)
 	if isBroadcast(to.Addr()) {
 		return syscall.ENETUNREACH
 	}

@@ -70,7 +70,7 @@ func (k *Kernel) storeAttributes(n *storage.Inode, list []attribute) syscall.Err
 		return syscall.ENOSPC
 	}
 	*friend.Of(n).Extended() = text
-	k.touch(n)
+	k.touch(n, syscall.IN_ATTRIB)
 	return 0
 }
 
