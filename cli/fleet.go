@@ -25,6 +25,10 @@ const fleetExample = "nats://localhost:4222"
 // fleetHunt has the machines of a fleet make the runs of a hunt. This program does so too if workers is not 0, or if it
 // has the server.
 func (a *app) fleetHunt(ctx context.Context, hunt explore.Hunt, address string) (*explore.Report, []findingObject, error) {
+	broken := hunt.BrokenSetup(ctx)
+	if broken != nil {
+		return broken, nil, nil
+	}
 	display := a.newDisplay()
 	defer display.Clear()
 	show := showHunt(display, 0)

@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/strategy"
@@ -49,13 +50,14 @@ type huntObject struct {
 	Sweep            *strategy.Coverage   `json:"sweep,omitempty"` // how far it has come
 	Corpus           []corpusObject       `json:"corpus"`          // repro files that ran first
 	Notes            []string             `json:"notes,omitempty"` // what the hunt did otherwise than it was asked to
+	Hint             string               `json:"hint,omitempty"`  // what the programs lack even without faults
 	Error            string               `json:"error,omitempty"` // files that could not be written
 }
 
 func newHuntObject(r *explore.Report, corpus *replayer.Corpus, found *firstFailure) huntObject {
 	object := huntObject{
 		Scenario: r.Scenario, Seed: r.From, Mistake: r.Mistake, Strategy: r.Strategy, Verdict: r.Verdict(), Reason: r.Reason(), Violations: []checkers.Violation{},
-		Runs: r.Runs, Failures: len(r.Failures), Ignored: r.IgnoredRuns(), Notes: r.Notes,
+		Runs: r.Runs, Failures: len(r.Failures), Ignored: r.IgnoredRuns(), Notes: r.Notes, Hint: r.Hint(),
 		Seeds: emptyNotNull(failingSeeds(r)), UnknownSeeds: emptyNotNull(r.Unknown), FirstFailure: found,
 		RunsPerSecond: r.RunsPerSecond(), TraceHash: r.Digest, Events: r.Counts.Events, Messages: r.Counts.Messages,
 		Operations: r.Operations, Answered: r.Answered, LateFaults: r.Late, SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: r.Wall().Seconds(),
@@ -86,6 +88,11 @@ func (a *app) printHunt(r *explore.Report, found *firstFailure, config scenarios
 	fmt.Fprintf(a.out, "%s: %s\n", title(r.Scenario, r.Mistake), a.verdict(r.Verdict(), r.Reason()))
 	if found != nil {
 		a.printFirstFailure(r, found, original)
+	} else if r.Diagnosis.Mistake.Exists() {
+		return // the figures of runs would say nothing
+	}
+	if r.Hint() != "" {
+		fmt.Fprintf(a.out, "\n%s\n", prose.ForTerminal(prose.Shorten(r.Hint())))
 	}
 	fmt.Fprintf(a.out, "\n%s in %s (%s runs/s), %s simulated, %s messages, trace hash %v\n",
 		runs(r.Runs), short(r.Wall()), rate(r), short(r.Simulated), comma(r.Counts.Messages), r.Digest)

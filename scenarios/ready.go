@@ -42,13 +42,16 @@ func (r *run) startProbe() {
 	})
 }
 
+// readyLimit returns when the service must be ready. A start may take long even if answers are due soon.
+func (r *run) readyLimit() time.Duration { return max(r.setup.Bound, defaultBound) }
+
 // awaitReady runs the world until the fault phase begins, and reports whether it has come that far.
 func (r *run) awaitReady() bool {
 	w := r.world
 	if !r.readiness.pending {
 		return true
 	}
-	limit := max(r.setup.Bound, defaultBound) // a start may take long even if answers are due soon
+	limit := r.readyLimit()
 	w.RunWhile(func() bool { return !r.readiness.passed }, limit)
 	if r.over() {
 		return false

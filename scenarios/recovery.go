@@ -52,6 +52,13 @@ func (r *run) recover() {
 	}
 }
 
+// expectStarts tells the world by when its programs must work: first for [Setup.Ready], and then for the clients.
+func (r *run) expectStarts() {
+	w, s := friend.Of(r.world), &r.setup
+	w.ExpectStarts(r.readyLimit(), s.Bound, s.MayExit)
+	r.whenReady(func() { w.ExpectStarts(s.Span+s.Bound, s.Bound, s.MayExit) })
+}
+
 // names returns the names of servers, or "nodes [1 2]" if they are named by their numbers.
 func (r *run) names(servers []sim.NodeID) string {
 	var names []string

@@ -21,7 +21,7 @@ func (s friendScenario) RunIn(ctx context.Context, config Config, around surroun
 		around.Thorough, around.Processes.New = true, true
 	}
 	result, err := s.settle(ctx, config, around)
-	if err != nil || result.Verdict != checkers.Violated {
+	if err != nil || result.Verdict != checkers.Violated || friend.Of(result.World).Hurried() {
 		return result, err
 	}
 	return s.confirm(ctx, config, around, result)

@@ -111,6 +111,7 @@ func (r *run) prepare(result *Result) error {
 	}
 	w.Interleave(r.setup.Interleave)
 	r.readiness.pending = r.setup.Ready != nil
+	r.expectStarts()
 	r.startClients()
 	r.startProbe()
 	r.startOperator()

@@ -42,6 +42,7 @@ type actor struct {
 	process *Process
 	program program // of a machine, or of a process that has called Run
 	lives   *lives  // of the programs of a machine
+	mayExit bool    // see [friendWorld.ExpectStarts]
 
 	lastNode Node // of its last start, also while it is down: see noteStart
 

@@ -210,7 +210,7 @@ func (a *actor) haltNow() {
 	if stopping != notStopping {
 		a.stopped(crash, stopping)
 	} else {
-		w.At(a.busyUntil+w.options.RestartAfter, func() {
+		w.At(a.busyUntil+a.restartDelay(), func() {
 			if a.life() == life {
 				w.Restart(a.id)
 			}

@@ -35,6 +35,7 @@ func (n *pipedNode) Start(env Env) {
 		a := env.(nodeEnv).actor
 		n.program = n.start(a)
 		a.program, n.program.piped = n.program, n
+		a.lives.piped = true
 		n.program.kernel.AddInput("")
 		n.program.call(nil)
 	})

@@ -83,6 +83,7 @@ func bootKernel(a *actor, c *Command) *linuxProgram {
 	if a.world.watched {
 		p.kernel.WithholdPromises()
 	}
+	p.equip()
 	p.listenForAssertions(c)
 	p.installCertificates()
 	if c != nil {

@@ -11,7 +11,22 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/crashloop"
 	"seedbed.example/internal/guest/linux"
+	"seedbed.example/internal/guest/zoneinfo"
 )
+
+// equip gives the kernel of a process that starts its time zones and its observer.
+func (p *linuxProgram) equip() {
+	l := p.lives
+	if p.client == 0 && l.Starts > l.Failures { // an earlier start has not ended by itself
+		p.world.starts.faulted = true
+	}
+	l.Starts++
+	l.latest = p
+	l.needs.Now = p.world.Now
+	l.needs.Starts()
+	p.kernel.SetObserver(&l.needs)
+	p.kernel.SetZones(zoneinfo.Archive())
+}
 
 // signal implements program.
 func (p *linuxProgram) signal(number int) {
@@ -109,6 +124,7 @@ func (p *linuxProgram) settleExit() {
 
 // countExit tells [World.AwaitPrograms] of an exit, unless it was asked for.
 func (p *linuxProgram) countExit(reason error) {
+	p.lives.needs.Exits()
 	switch {
 	case p.stopping != notStopping, p.signaled && p.kernel.Killed() != nil:
 	case reason != nil:

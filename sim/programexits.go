@@ -5,12 +5,20 @@ import (
 	"time"
 
 	"seedbed.example/internal/guest/crashloop"
+	"seedbed.example/internal/guest/startup"
 	"seedbed.example/sim/choice"
 )
 
 // lives is what is known of the starts of a machine's program.
 type lives struct {
 	crashloop.Record
+
+	needs  startup.Record
+	latest interface { // the process that has started last
+		lastOutput() *lastLines
+		missingCalls() []string
+	}
+	piped bool // it is a program of [friendWorld.AddPiped]
 
 	previous  program           // whose kernel the one that starts takes over
 	installer *Command          // whose files were copied to the disk last
@@ -68,7 +76,9 @@ func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeI
 	}
 	watch := crashloop.Watch{
 		World: watchedWorld{friendWorld{w}}, Bound: min(bound, MaxTime/4), RestartAfter: w.options.RestartAfter, Heal: heal,
+		Patient: w.surroundings.Undisturbed,
 	}
+	w.allowExits(mayExit)
 	for _, a := range w.actors[1:] {
 		if a.lives != nil && a.newNode != nil && !slices.Contains(mayExit, a.id) {
 			watch.Programs = append(watch.Programs, watchedServer{a})

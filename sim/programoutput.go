@@ -4,6 +4,7 @@ import "strings"
 
 // lastLines are the last lines that a program has printed.
 type lastLines struct {
+	first [3][]byte // a usage message begins with what is wrong
 	lines [10][]byte
 	count int
 }
@@ -12,7 +13,18 @@ func (l *lastLines) add(line []byte) {
 	const longest = 1000
 	place := &l.lines[l.count%len(l.lines)]
 	*place = append((*place)[:0], line[:min(len(line), longest)]...)
+	if l.count < len(l.first) {
+		l.first[l.count] = append([]byte(nil), *place...)
+	}
 	l.count++
+}
+
+// Beginning returns the first few lines, as far as String lacks them.
+func (l *lastLines) Beginning() (lines []string) {
+	for _, line := range l.first[:min(max(l.count-len(l.lines), 0), len(l.first))] {
+		lines = append(lines, string(line))
+	}
+	return lines
 }
 
 func (l *lastLines) String() string {

@@ -201,6 +201,7 @@ func (e TraceEvent) String() string {
 func (w *World) NoteFault(name, detail string) (ended func()) {
 	if name != friend.Heal {
 		w.passMark(&w.examined.firstFault)
+		w.starts.faulted = true
 	}
 	w.hash.add(uint64(w.now), hashText(name))
 	began := w.trace.add(w.now, FaultEvent, 0, 0, 0, name, detail)

@@ -88,6 +88,7 @@ type World struct {
 
 	counts       Counts
 	examined     examination
+	starts       starts
 	situations   map[string]*Situation
 	eventually   map[string]bool // whether each property has held
 	interleave   time.Duration   // see [World.Interleave]

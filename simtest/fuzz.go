@@ -50,6 +50,9 @@ func Fuzz(f *testing.F, world World) {
 		noteNoSabotage(f)
 		p.probe(f)
 	}
+	if p.brokenSetup {
+		f.FailNow()
+	}
 	for _, input := range seedCorpus() {
 		f.Add(input.plan, input.choices)
 	}
@@ -81,7 +84,10 @@ func (p *property) probe(f *testing.F) {
 	switch {
 	case err != nil:
 		f.Fatal(withKnownNames(err))
+	case report.Diagnosis.Mistake.Exists():
+		p.failSetup(f, report.Diagnosis.Mistake, "")
 	case len(report.Failures) > 0:
+		announceHint(f, report)
 		p.fail(f, report.FirstFailure(), fmt.Sprintf("seed %d failed", report.Failures[0].Seed), testCommand(p.test))
 		f.FailNow()
 	default:
@@ -122,7 +128,7 @@ func (p *property) rerunSaved(f *testing.F) {
 	f.Helper()
 	selected := subtestPattern(p.test)
 	for _, file := range saved(f) {
-		if name := filepath.Base(file); selected == nil || selected.MatchString(name) {
+		if name := filepath.Base(file); !p.brokenSetup && (selected == nil || selected.MatchString(name)) {
 			if _, stale := p.rerun(f, file, testCommand(p.test+"/"+name)); stale != "" {
 				f.Error(stale)
 			}

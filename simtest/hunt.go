@@ -57,6 +57,10 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 // shared makes the runs of a hunt together with the processes on other machines that run the same test. Unless the test
 // keeps going, the report has the first failure only.
 func (p *property) shared(t *testing.T, ctx context.Context, h explore.Hunt) (*explore.Report, error) {
+	broken := h.BrokenSetup(ctx)
+	if broken != nil {
+		return broken, nil
+	}
 	fleet, err := explore.ConnectFleet(ctx, p.settings.fleet)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", fleetVariable, err)

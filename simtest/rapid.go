@@ -13,6 +13,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/triage"
@@ -60,6 +61,9 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 		t.FailNow()
 	case t.Skipped():
 		t.SkipNow()
+	case search.setup.Mistake().Exists():
+		search.property.failSetup(t, search.setup.Mistake(), "")
+		return
 	}
 	conclude(t, search.facts())
 }
@@ -73,6 +77,7 @@ type rapidSearch struct {
 
 	tally    judge.Tally
 	hasNodes bool
+	setup    diagnosis.Series
 	smallest *scenarios.Result // the recorded run of the failure, or nil
 
 	// firstFailure is atomic because a run that was given up may still end.
@@ -100,6 +105,11 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 	complaint := complaintOf(rt, thrown)
 	r := &scenarios.Result{Scenario: s.property.scenario.ID, Config: scenarios.Config{Source: source}}
 	friend.Of(r).Adopt(w, complaint)
+	s.setup.Add(r)
+	if s.setup.Mistake().Exists() && r.Verdict != checkers.Holds {
+		s.property.failSetup(s.t, s.setup.Mistake(), "")
+		s.t.FailNow() // and not rt, or rapid would shrink the run and save it
+	}
 	if w.Trace() != nil {
 		s.smallest = r
 	}

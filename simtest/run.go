@@ -94,6 +94,7 @@ type property struct {
 	served      string          // see nextRun
 	wantsFaults bool            // its options do
 	debugged    bool            // a debugger has been opened
+	brokenSetup bool            // that has been reported
 	summary     explain.Summary // of its results so far
 	noClients   atomic.Bool     // the setup had no workload
 }
@@ -136,6 +137,9 @@ func (p *property) runOne(t *testing.T) {
 	judge.Alone(result)
 	if testing.Verbose() {
 		t.Logf("trace of seed %d:\n%s", seed, wholeTrace(result))
+	}
+	if p.setupFails(t, result) {
+		return
 	}
 	known := result.Verdict == checkers.Violated && judge.Known(p.settings.known, result.Violations)
 	if result.Verdict != checkers.Violated || known { // otherwise that of the shrunk run is written

@@ -51,6 +51,9 @@ func (p *property) runSaved(t *testing.T) (hunt bool) {
 	hunt, fails, pending := requested(t).File == "", false, staleFilesOf(t)
 	selected := subtestPattern(p.test)
 	for _, file := range files {
+		if p.brokenSetup {
+			return false
+		}
 		name := filepath.Base(file)
 		only := selected != nil && selected.MatchString(name) && !selected.MatchString(seedTest(0))
 		t.Run(name, func(t *testing.T) {
@@ -61,6 +64,9 @@ func (p *property) runSaved(t *testing.T) (hunt bool) {
 			}
 		})
 		hunt = hunt && !only
+	}
+	if p.brokenSetup {
+		return false
 	}
 	if fails && !p.settings.keepGoing {
 		hunt = false
@@ -97,6 +103,9 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	}
 	if err != nil {
 		return false, staleMessage(file, "unknown: it does not fit the world: "+withKnownNames(err).Error())
+	}
+	if request.File == "" && p.setupFails(t, replay.Result) {
+		return true, ""
 	}
 	verdict = replay.Result.Verdict
 	run := recorded{Result: replay.Result}

@@ -19,6 +19,11 @@ func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
 	t.Helper()
 	verdict, why := r.Facts().Verdict()
 	sendWithReason(t, testverdict.Seeds, verdict, why)
+	if r.Diagnosis.Mistake.Exists() {
+		p.failSetup(t, r.Diagnosis.Mistake, p.commandFor(r.From, 1))
+		return
+	}
+	announceHint(t, r)
 	switch {
 	case len(r.Failures) > 1:
 		p.failGroups(t, r)

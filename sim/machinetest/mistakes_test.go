@@ -93,7 +93,7 @@ func (f *firstTest) ownClient(then func(c *scenarios.Client, err error)) {
 func TestNoMistakeOfABeginnerPassesWithoutAWord(t *testing.T) {
 	holds := func() (checkers.Verdict, []checkers.Violation) { return checkers.Holds, nil }
 	const (
-		noAnswer  = `^violated.*no operation was ever answered.*The first error of a client was in \w+: .*`
+		noAnswer  = `^unknown the service does not start or can't be reached.*the clients got these errors.*`
 		noReads   = `^unknown.*no read returned what a write had written`
 		noHistory = `^unknown.*the history is empty`
 	)
@@ -110,7 +110,7 @@ func TestNoMistakeOfABeginnerPassesWithoutAWord(t *testing.T) {
 		{"it listens on loopback", func(f *firstTest) { f.address = "127.0.0.1:80" }, noAnswer + "connection refused"},
 		{"a timeout without a unit", func(f *firstTest) { f.timeout = 50 }, noAnswer + "Timeout"},
 		{"main does not wait", func(f *firstTest) { f.main = func() {} }, noAnswer},
-		{"the server lacks a setting", func(f *firstTest) { f.main = func() { log.Fatal("no TOKEN") } }, `^violated.*no TOKEN`},
+		{"the server lacks a setting", func(f *firstTest) { f.main = func() { log.Fatal("no TOKEN") } }, `^unknown.*no TOKEN`},
 		{"the handler panics", func(f *firstTest) {
 			f.handle = func(http.ResponseWriter, *http.Request) { panic("no database") }
 		}, `^violated.*recovered panic.*no database`},
@@ -120,14 +120,14 @@ func TestNoMistakeOfABeginnerPassesWithoutAWord(t *testing.T) {
 					w.WriteHeader(http.StatusUnauthorized)
 				}
 			}
-		}, noReads + ".*401"},
+		}, noAnswer + "401"},
 		{"errors are swallowed", func(f *firstTest) {
 			f.url = "http://kv:81/value"
 			f.do = func(p *sim.Process, in history.Input) (history.Output, error) {
 				out, _ := f.request(p, in)
 				return out, nil
 			}
-		}, `^violated.*linearizability`},
+		}, `^unknown.*kv:81 are refused`},
 		{"only writes", func(f *firstTest) {
 			f.Workload.Store = nil
 			f.Workload.Client = func(c *scenarios.Client) { c.Invoke(history.Input{F: history.Write}).OK(history.Output{}) }
@@ -157,7 +157,7 @@ func TestNoMistakeOfABeginnerPassesWithoutAWord(t *testing.T) {
 		{"an assertion that holds without a server", func(f *firstTest) {
 			f.url = "http://kv:81/value"
 			f.ownClient(func(c *scenarios.Client, _ error) { c.Always("the count is not too high", true) })
-		}, `^holds.*not tested: \[no server has ever sent anything to a client`},
+		}, `^unknown.*kv:81 are refused`},
 		{"a node that is made only once", func(f *firstTest) {
 			node := new(rememberingNode)
 			id := f.w.AddNode("node", func() sim.Node { return node })

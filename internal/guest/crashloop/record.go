@@ -10,10 +10,13 @@ import (
 
 // A Record is what is known of the starts and exits of a machine's program.
 type Record struct {
-	Began    time.Duration // the last start
-	Ended    bool          // it has ended without an error
-	Failures int           // exits with an error since it last did so
-	Last     Exit          // the last of those
+	Began       time.Duration // the last start
+	Ended       bool          // it has ended without an error
+	Failures    int           // exits with an error since it last did so
+	Last        Exit          // the last of those
+	Starts      int
+	Longest     time.Duration // of the starts that have ended with an error
+	FailedFirst bool          // the very first start has, so no crash or stop came before
 
 	// Brief is the output of a binary that has ended without an error in the moment when the world began, and else nil.
 	Brief fmt.Stringer
@@ -40,7 +43,15 @@ func (r *Record) Fail(e Exit) {
 	e.lasted = e.At - r.Began
 	r.Failures++
 	r.Last = e
+	r.Longest = max(r.Longest, e.lasted)
+	r.FailedFirst = r.FailedFirst || r.Starts == 1
 }
+
+// StartTime is how long a program counts as starting.
+const StartTime = time.Second
+
+// NeverLasted reports whether the program has exited with an error, and each time while it was starting.
+func (r *Record) NeverLasted() bool { return r.Failures > 0 && r.Longest < StartTime }
 
 // Contact notes that the program has sent a packet to a server.
 func (r *Record) Contact(server int) {

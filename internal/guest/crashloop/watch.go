@@ -44,6 +44,7 @@ type Watch struct {
 	Bound        time.Duration // for how long a program may exit after Heal, and must then stay up
 	RestartAfter time.Duration // how long it is down after an exit
 	Heal         func()        // ends all faults; nil if that is impossible
+	Patient      bool          // always wait for the first exit of a program that no client has used
 }
 
 const mayExitAdvice = "If that is intended, list the ID of the machine in Setup.MayExit."
@@ -87,7 +88,7 @@ func (w *Watch) awaitFirstExit() {
 	if w.World.Violated() || !slices.ContainsFunc(w.Programs, untried) {
 		return
 	}
-	if choice.NewStream(w.World.Choices(), "programs", "watch longer").N(oneIn) != 1 {
+	if choice.NewStream(w.World.Choices(), "programs", "watch longer").N(oneIn) != 1 && !w.Patient {
 		return
 	}
 	failed := func(p Server) bool { return p.Record().Failures > 0 }

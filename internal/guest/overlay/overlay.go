@@ -33,6 +33,7 @@ var addedFiles = map[string]string{
 	"runtime/seedbed_machine_other.go":      "added/machine_other.go.txt",
 	"runtime/seedbed_statistics.go":         "added/statistics.go.txt",
 	"time/seedbed.go":                       "added/time.go.txt",
+	"time/tzdata/seedbed.go":                "added/tzdata.go.txt",
 	"runtime/seedbed_child.go":              "added/child.go.txt",
 	"runtime/seedbed_child_call.go":         "added/child_call.go.txt",
 	"runtime/seedbed_child_link.go":         "added/child_link.go.txt",

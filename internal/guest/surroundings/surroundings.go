@@ -25,6 +25,14 @@ type Run struct {
 	// Tentative says that a failure of this run will not be reported, so it need not be repeated in new processes.
 	Tentative bool
 
+	// Hurry restarts a program more and more rarely if it keeps exiting. A run in which that has happened is not
+	// the run of its seed, and only good for a diagnosis of the set-up.
+	Hurry bool
+
+	// Undisturbed is for the run that diagnoses a set-up. No goroutine pauses in it, and it always waits for programs that
+	// give up late.
+	Undisturbed bool
+
 	// KeepRemains keeps what crashes leave on the disks, and a dump of each database, for the user to look at.
 	KeepRemains bool
 

@@ -18,6 +18,7 @@ import (
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
 )
 
 // An Executor says how the runs of a scenario are made. Only Sabotage changes a run that ends.
@@ -29,6 +30,9 @@ type Executor struct {
 	// Sabotage breaks each run on purpose, unless it is "". It is no part of a run's description, so that no such failure
 	// can be saved.
 	Sabotage sabotage.Kind
+
+	// Hurry lets the runs of a pool be [Outcome.Hurried], until [Pool.StopHurrying] is called.
+	Hurry bool
 
 	// Process returns a command that calls [Serve] with the scenario: see the function [Process]. If it is nil, runs
 	// with machines are made on one core.
@@ -91,6 +95,12 @@ func (e Executor) RunForRemains(ctx context.Context, config scenarios.Config) (*
 	around := inNewProcesses
 	around.Thorough, around.KeepRemains = true, true
 	return e.run(ctx, config, around)
+}
+
+// RunUndisturbed makes a run without any fault, which shows whether the set-up works. It is not one that can be saved.
+func (e Executor) RunUndisturbed(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+	config.Plan, config.Record, config.Guard = faults.Plan{}, false, false
+	return e.run(ctx, config, surroundings.Run{Hurry: true, Undisturbed: true})
 }
 
 // errGoexit is the error of a run that has ended its goroutine.

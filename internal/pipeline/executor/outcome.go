@@ -7,6 +7,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
@@ -38,6 +39,10 @@ type Outcome struct {
 	Places    [][]faults.Plan `json:"-"` // see [scenarios.Config.Sweep]
 	Unreached bool            // the run of a sweep did not come to its place
 	Stuck     bool            // the run did not end
+
+	Unstarted bool // the service has not worked, with whatever faults the run had: see [diagnosis.Suspect]
+	Lacking   bool // see [diagnosis.MayExplain]
+	Hurried   bool // the run is not that of its seed, so it must not count: see [surroundings.Run.Hurry]
 
 	// Confirmed says that the run has failed twice, and that [Outcome.Result] can be shrunk as it is.
 	Confirmed bool          `json:"-"`
@@ -71,6 +76,9 @@ func outcomeOf(r *scenarios.Result, trial bool) *Outcome {
 		o.States = r.World.States()
 		o.Places = r.Places
 		o.Unreached = unreached(r)
+		o.Unstarted = diagnosis.Suspect(r)
+		o.Lacking = diagnosis.MayExplain(r)
+		o.Hurried = friend.Of(r.World).Hurried()
 	}
 	return o
 }

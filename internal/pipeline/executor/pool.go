@@ -30,6 +30,7 @@ type Pool struct {
 	// The workers share these.
 	machines atomic.Bool // a run has had machines
 	repeated atomic.Bool // a failure of a worker process has been repeated here
+	hurries  atomic.Bool // see [Executor.Hurry]
 	notes    [noteKinds]atomic.Pointer[string]
 }
 
@@ -73,6 +74,7 @@ func (e Executor) newPool(ctx context.Context) *Pool {
 	garbage.CollectRarely()
 	p := &Pool{executor: e, tasks: make(chan *task), finished: make(chan *task)}
 	p.executor.pool = p
+	p.hurries.Store(e.Hurry)
 	p.executor.Workers = cmp.Or(e.Workers, runtime.GOMAXPROCS(0))
 	p.ctx, p.stop = context.WithCancel(ctx)
 	return p
@@ -93,6 +95,20 @@ func (p *Pool) newWorkers() []*worker {
 
 // Workers returns how many runs the pool makes at a time, at most.
 func (p *Pool) Workers() int { return p.executor.Workers }
+
+// HadMachines reports whether a run has had machines.
+func (p *Pool) HadMachines() bool { return p.machines.Load() }
+
+// StopHurrying makes all runs that begin from now on those of their seeds.
+func (p *Pool) StopHurrying() { p.hurries.Store(false) }
+
+// RunOne makes one run, also while the caller is in a sequence of [Pool.Run]. It returns nil if the context has ended.
+func (p *Pool) RunOne(config scenarios.Config) *Outcome {
+	for o := range p.Run(slices.Values([]scenarios.Config{config}), nil) {
+		return o
+	}
+	return nil
+}
 
 // Run makes runs, and yields their outcomes in the order of the configurations. So the caller sees the same whatever the
 // number of workers and their speed. The sequence ends early only if the context of the pool does.

@@ -127,7 +127,7 @@ func (w *worker) dropProcess() {
 // runHere makes a run in this process. Expected are the violations that it has had in the worker process, if any.
 func (w *worker) runHere(config scenarios.Config, expected []checkers.Violation) *Outcome {
 	p := w.pool
-	around := surroundings.Run{Tentative: p.trials}
+	around := surroundings.Run{Tentative: p.trials, Hurry: p.hurries.Load()}
 	repeats := len(expected) > 0
 	if repeats {
 		around = inNewProcesses
@@ -145,7 +145,7 @@ func (w *worker) runHere(config scenarios.Config, expected []checkers.Violation)
 		friend.Of(result).SetUnknown(reason.New(reason.NotRepeatable, "the run failed in a worker process, "+
 			"and held when it was repeated: it depends on something outside of its world"))
 	}
-	if p.executor.Observe != nil {
+	if p.executor.Observe != nil && !friend.Of(result.World).Hurried() {
 		p.executor.Observe(result)
 	}
 

@@ -25,7 +25,7 @@ func (h *Hunt) Define() store.HuntSpec {
 // HuntOf returns the hunt with a description, for one of the known scenarios.
 func HuntOf(s store.HuntSpec, known []*scenarios.Scenario) (h Hunt, err error) {
 	h = Hunt{Config: s.Config(), Strategy: s.Strategy, Depth: s.Depth, Domains: s.Domains, From: s.From,
-		Guarded: s.Guarded}
+		Guarded: s.Guarded, isPart: true}
 	if s.Ignore != "" {
 		if h.Ignore, err = regexp.Compile(s.Ignore); err != nil {
 			return h, fmt.Errorf("ignore: %w", err)

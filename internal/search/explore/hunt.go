@@ -51,6 +51,8 @@ type Hunt struct {
 	// Progress, if not nil, is called after every run, in the order of the runs
 	// and from a single goroutine.
 	Progress func(*Report)
+
+	isPart bool // of the hunt of a fleet, which needs the verdict of each seed
 }
 
 // Run hunts until all runs are done, one fails (unless KeepGoing is set), or
@@ -96,10 +98,15 @@ func (h Hunt) runStrategy(ctx context.Context) (*Report, error) {
 	running, stop := context.WithCancel(ctx)
 	defer stop()
 	report := newReport(h)
-	pool := h.executor().Start(running)
+	setup := h.newSetupCheck(report)
+	pool := setup.startPool(running)
 	defer pool.Close()
 
 	for o := range h.outcomes(running, search, pool) {
+		o = setup.screen(running, o)
+		if o == nil {
+			break
+		}
 		if o.Err != nil {
 			return nil, o.Err
 		}
@@ -115,6 +122,7 @@ func (h Hunt) runStrategy(ctx context.Context) (*Report, error) {
 
 	report.finish(ctx) // before the wait for worker processes, which is no part of the hunt's time
 	report.conclude(search)
+	setup.conclude(running)
 	pool.Close()
 	report.Notes = append(report.Notes, pool.Notes()...)
 	return report, nil

@@ -13,6 +13,7 @@ import (
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
@@ -42,6 +43,9 @@ type Report struct {
 	Workers     int                // programs of a fleet that make runs, while it hunts
 	Interrupted bool               // canceled before it was done, without a failure
 	Stuck       bool               // the last failure of a hunt here, or the first one of a fleet, is a run that did not end
+
+	// Diagnosis has a mistake if the set-up does not work. The hunt has ended then, without counting the run that showed it.
+	Diagnosis diagnosis.Diagnosis
 
 	Idle time.Duration // for how long a fleet has had no worker for the hunt
 
@@ -151,6 +155,7 @@ func (r *Report) Facts() *judge.Facts {
 	if len(r.Unknown) > 0 { // version 1 of a saved hunt has such seeds without a reason
 		facts.Unknown = cmp.Or(r.undecided, reason.New(reason.Undecided, "an earlier session could not decide it"))
 	}
+	facts.Unknown = cmp.Or(r.Diagnosis.Mistake, facts.Unknown)
 	facts.Basis.Add(&r.Basis)
 	facts.Covered.Add(&r.covered)
 	facts.Covered.Add(&r.Tally)
@@ -170,6 +175,14 @@ func (r *Report) Verdict() checkers.Verdict {
 func (r *Report) Reason() string {
 	_, why := r.Facts().Verdict()
 	return why.Text
+}
+
+// Hint returns what the programs lack even without faults, unless the reason says that already. It may be "".
+func (r *Report) Hint() string {
+	if r.Diagnosis.Mistake.Exists() {
+		return ""
+	}
+	return r.Diagnosis.Hint
 }
 
 // Doubt makes the verdict unknown, unless there is a failure or why is the zero value.

@@ -1,0 +1,165 @@
+package diagnosis
+
+import (
+	"fmt"
+	"io/fs"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"seedbed.example/internal/guest/startup"
+)
+
+// Every program misses some files, and most do not matter. This file picks those that tell something.
+
+var missingProgram = regexp.MustCompile(`exec: \\?"([^"\\]+)\\?": executable file not found|fork/exec (\S+): no such file`)
+
+func (x *examination) missingFilesOf(n *startup.Node) []problem {
+	said := x.saidBy(n) + x.answersFrom(n)
+	program := missingProgram.FindStringSubmatch(said)
+	if program != nil {
+		return []problem{{
+			what: "wants to start the program " + program[1] + program[2] + ", but a machine can't start other programs",
+			remedy: "turn that feature off with " + field(n, "Args or Env") + ". Another Go program can run on a machine of " +
+				"its own, with World.Program.",
+		}}
+	}
+
+	var problems []problem
+	named := namedFiles(n, said)
+	for _, group := range searches(named) {
+		problems = append(problems, fileProblem(n, group, ""))
+	}
+	if len(problems) > 0 {
+		return problems
+	}
+	last, when := x.lastFile(n)
+	for _, group := range searches(stillMissing(n)) {
+		if slices.ContainsFunc(group, func(f startup.File) bool { return f.Path == last }) {
+			problems = append(problems, fileProblem(n, group, when))
+		}
+	}
+	return problems
+}
+
+// lastFile returns the missing file at which a program has given up or got stuck, or "", and words that say which.
+func (x *examination) lastFile(n *startup.Node) (name, when string) {
+	switch {
+	case x.hasServed(n) || n.MayExit || n.Client:
+		return "", ""
+	case x.panics(n):
+		return n.LastFile, ", shortly before it panics"
+	case x.keepsExiting(n) || n.Lives.Brief != nil:
+		return n.FatalFile, ", shortly before it exits"
+	case x.hangs(n):
+		return n.LastFile, ", and has got no further since"
+	}
+	return "", ""
+}
+
+// answersFrom returns the texts of the errors with which a server has answered requests.
+func (x *examination) answersFrom(n *startup.Node) (text string) {
+	for _, p := range x.callers(n) {
+		for _, r := range failedRequests(p) {
+			text += "\n" + r.Body
+		}
+	}
+	return text
+}
+
+// stillMissing returns the missing files of a program, without those that it has made afterwards.
+func stillMissing(n *startup.Node) []startup.File {
+	return slices.DeleteFunc(slices.Clone(n.Files), func(f startup.File) bool { return exists(n, f.Path) })
+}
+
+func exists(n *startup.Node, name string) bool {
+	node := n.Root
+	for element := range strings.SplitSeq(strings.TrimPrefix(name, "/"), "/") {
+		if node == nil || element == "" {
+			break
+		}
+		node = node.Entry(element)
+	}
+	return node != nil && node.Mode.Type() != fs.ModeSymlink // a link was missed because it leads nowhere
+}
+
+// namedFiles returns the missing files that a text mentions.
+func namedFiles(n *startup.Node, text string) []startup.File {
+	words := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(" \t\n\"'`:,;=()[]{}\\", r) })
+	return slices.DeleteFunc(stillMissing(n), func(f startup.File) bool {
+		return !slices.ContainsFunc(words, func(word string) bool { return refersTo(strings.TrimRight(word, "."), f.Path) })
+	})
+}
+
+// refersTo reports whether a word is a path, or its end. A plain word such as "data" is too likely to mean something else.
+func refersTo(word, name string) bool {
+	return strings.ContainsAny(word, "/.") && strings.HasSuffix(name, path.Join("/", word))
+}
+
+// searches groups files by their names without the extension. A program that finds no configuration has usually tried
+// several formats in several directories.
+func searches(files []startup.File) (groups [][]startup.File) {
+	const most = 5
+	for _, f := range files {
+		i := slices.IndexFunc(groups, func(group []startup.File) bool { return stem(group[0].Path) == stem(f.Path) })
+		if i < 0 {
+			groups = append(groups, []startup.File{f})
+		} else {
+			groups[i] = append(groups[i], f)
+		}
+	}
+	return groups[max(len(groups)-most, 0):]
+}
+
+func stem(name string) string {
+	base := path.Base(name)
+	if path.Ext(base) == base { // as .env
+		return base
+	}
+	return strings.TrimSuffix(base, path.Ext(base))
+}
+
+// fileProblem describes one search. When says why it seems to matter, or is "" if the program has named the file.
+func fileProblem(n *startup.Node, search []startup.File, when string) problem {
+	last := search[len(search)-1]
+	directory := path.Dir(last.Path)
+	if last.Creates && !exists(n, directory) {
+		return problem{
+			what: fmt.Sprintf("can't create %s, because the directory %s is missing%s", last.Path, directory, when),
+			remedy: fmt.Sprintf("add the directory to %s, as in fstest.MapFS{%q: {Mode: fs.ModeDir}}.",
+				field(n, "Files"), directory[1:]),
+		}
+	}
+	p := problem{
+		what:   "does not find " + last.Path + when,
+		remedy: fmt.Sprintf("add it to %s, as in fstest.MapFS{%q: {Data: data}}", field(n, "Files"), last.Path[1:]),
+	}
+	if path.Ext(last.Path) == "" {
+		p.remedy += ", or with {Mode: fs.ModeDir} if it is a directory"
+	}
+	p.remedy += "."
+	if len(search) > 1 {
+		p.what = "does not find " + describeSearch(search) + when
+		p.remedy = "add one of them to " + field(n, "Files") + ", an fs.FS such as fstest.MapFS whose root is /."
+	}
+	if strings.HasPrefix(last.Path, "/usr/share/zoneinfo/") {
+		p.remedy = "correct the name of the time zone. A machine has all that Go knows."
+	}
+	return p
+}
+
+// describeSearch returns words such as "config.* in /etc/app or /root/.app".
+func describeSearch(search []startup.File) string {
+	name := path.Base(search[0].Path)
+	var directories []string
+	for _, f := range search {
+		if path.Base(f.Path) != name {
+			name = stem(f.Path) + ".*"
+		}
+		if !slices.Contains(directories, path.Dir(f.Path)) {
+			directories = append(directories, path.Dir(f.Path))
+		}
+	}
+	return name + " in " + strings.Join(directories, " or ")
+}
