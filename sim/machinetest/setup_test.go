@@ -220,6 +220,19 @@ func TestClientsThatComeTooEarlyAreAMistake(t *testing.T) {
 	matches(t, "reason", report.Reason(), `1\. kv: begins to listen on port 80 at 1.5s.*Setup.Ready`)
 }
 
+func TestReadinessDoesNotHideAWrongPortOfTheClients(t *testing.T) {
+	report, _ := huntSetup(t, explore.Hunt{Seeds: 50}, func(f *setupTest) {
+		right := f.firstTest
+		f.Ready = func(p *sim.Process) error {
+			_, err := right.request(p, history.Input{F: history.Write, Value: "1"})
+			return err
+		}
+		f.url = "http://kv:81/value"
+		f.withoutHistory()
+	})
+	matches(t, "reason", report.Reason(), `1\. client.*kv:81 are refused`)
+}
+
 func TestWorkThatIsNeverDoneForLackOfAHostIsAMistake(t *testing.T) {
 	report, _ := huntSetup(t, explore.Hunt{Seeds: 50}, func(f *setupTest) {
 		f.handle = func(http.ResponseWriter, *http.Request) { http.Get("http://payments.example/") }

@@ -185,10 +185,11 @@ func (x *examination) wasAsked(n *startup.Node) bool {
 	return slices.ContainsFunc(x.callers(n), func(p *startup.Peer) bool { return p.Connected })
 }
 
-// clientPeers returns all to which clients have tried to connect.
+// clientPeers returns all to which clients have tried to connect. Setup.Ready may have the right address where they lack it,
+// so its client is left out.
 func (x *examination) clientPeers() (peers []*startup.Peer) {
 	for n := range x.machines() {
-		if n.Client {
+		if n.Client && n.Name != "readiness probe" {
 			peers = append(peers, n.Peers...)
 		}
 	}
@@ -230,7 +231,13 @@ func (x *examination) traffic() (t tally) {
 }
 
 // served reports whether the service has done something for a client.
-func (x *examination) served() bool { return x.operations().worked() || x.traffic().worked() }
+func (x *examination) served() bool {
+	operations := x.operations()
+	if operations.tried { // a client knows best whether it has got what it wanted
+		return operations.worked()
+	}
+	return x.traffic().worked()
+}
 
 // unserved reports whether clients have tried to use the service, and always in vain.
 func (x *examination) unserved() bool {
@@ -262,7 +269,8 @@ func (x *examination) unreachable() bool {
 
 // answeredWithoutTCP reports whether clients have had answers that their records lack: datagrams, or messages of nodes.
 func (x *examination) answeredWithoutTCP() bool {
-	overTCP := slices.ContainsFunc(x.clientPeers(), func(p *startup.Peer) bool { return p.Answered })
+	answered := func(p *startup.Peer) bool { return p.Answered }
+	overTCP := x.anyMachine(func(n *startup.Node) bool { return n.Client && slices.ContainsFunc(n.Peers, answered) })
 	examined := friend.Of(x.result).Evidence()
 	return !overTCP && examined.Count(evidence.Answered) > 0
 }
