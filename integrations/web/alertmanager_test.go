@@ -1,0 +1,36 @@
+package web
+
+import (
+	"os"
+	"testing"
+	"time"
+
+	"seedbed.example/internal/dev/released"
+	"seedbed.example/scenarios/web"
+	"seedbed.example/sim"
+)
+
+func TestAlertmanager(t *testing.T) { released.Run(t, 30, alertmanager().world) }
+
+// alertmanager keeps silences, and saves them at each maintenance. A silence that is deleted stays, as "expired".
+func alertmanager() service {
+	const silence = `{"matchers": [{"name": "job", "value": "{name}", "isRegex": false}], "createdBy": "test",
+		"comment": "test", "startsAt": "2019-01-01T00:00:00Z", "endsAt": "2030-01-01T00:00:00Z"}`
+	return service{
+		host: "alertmanager",
+		command: sim.Command{
+			// Later releases embed a user interface that their module does not contain.
+			Package: "github.com/prometheus/alertmanager/cmd/alertmanager@v0.31.1",
+			Args: []string{"--config.file=/etc/alertmanager.yml", "--storage.path=/var/lib/alertmanager",
+				"--data.maintenance-interval=1s", "--cluster.listen-address="},
+			Files: os.DirFS("testdata/alertmanager"),
+		},
+		calls: web.Service{
+			Create:      web.Request("POST", "http://alertmanager:9093/api/v2/silences", silence),
+			Read:        web.Request("GET", "http://alertmanager:9093/api/v2/silence/{created.silenceID}", ""),
+			Delete:      web.Request("DELETE", "http://alertmanager:9093/api/v2/silence/{created.silenceID}", ""),
+			Want:        `"state":"active"`,
+			SavesWithin: 3 * time.Second,
+		},
+	}
+}

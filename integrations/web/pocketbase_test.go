@@ -1,0 +1,49 @@
+package web
+
+import (
+	"os"
+	"testing"
+
+	"seedbed.example/internal/dev/released"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/web"
+	"seedbed.example/sim"
+)
+
+func TestPocketBase(t *testing.T) { released.Run(t, 20, pocketBaseWorld) }
+
+// pocketBase keeps records in SQLite. A migration makes their collection and the superuser.
+func pocketBase() service {
+	const api, token = "http://pocketbase:8090/api/collections/", "Authorization: {login.token}"
+	return service{
+		host: "pocketbase",
+		command: sim.Command{
+			Package: "github.com/pocketbase/pocketbase/examples/base@v0.36.8", // the main package of its releases
+			Args:    []string{"serve", "--http=:8090", "--dir=/pb/pb_data"},
+			Files:   os.DirFS("testdata/pocketbase"),
+		},
+		calls: web.Service{
+			Login: web.Request("POST", api+"_superusers/auth-with-password",
+				`{"identity": "admin@example.com", "password": "a long secret"}`),
+			Create:   web.Request("POST", api+"notes/records", `{"title": "{name}"}`, token),
+			Read:     web.Request("GET", api+"notes/records/{created.id}", "", token),
+			Delete:   web.Request("DELETE", api+"notes/records/{created.id}", "", token),
+			Survives: "kill", // with synchronous(NORMAL), SQLite does not sync a commit
+		},
+	}
+}
+
+// Clients must log in again when an operator has set the password, or a step of the clock has made their token expire.
+func pocketBaseWorld(w *sim.World) scenarios.Setup {
+	s := pocketBase()
+	server := w.Program(s.host, s.command)
+	tool := s.command
+	tool.Args = []string{"superuser", "upsert", "admin@example.com", "a long secret", "--dir=/pb/pb_data"}
+
+	setup := s.calls.Setup(w)
+	setup.With = append(setup.With, "clockstep")
+	setup.Actions = map[string]func(*sim.Process){
+		"set the password": func(p *sim.Process) { p.Sometimes("the password is set", p.ExecOn(server, tool) == nil) },
+	}
+	return setup
+}

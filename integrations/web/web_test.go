@@ -1,0 +1,22 @@
+// Package web tests releases of public services with the workload of seedbed.example/scenarios/web. The results are in
+// docs/measurements/services.md.
+package web
+
+import (
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/web"
+	"seedbed.example/sim"
+)
+
+// A service is a server and the calls of its clients, which reach it by the name host.
+type service struct {
+	host    string
+	command sim.Command
+	calls   web.Service
+}
+
+// world has nothing but the server and its clients.
+func (s service) world(w *sim.World) scenarios.Setup {
+	w.Program(s.host, s.command)
+	return s.calls.Setup(w)
+}
