@@ -2,7 +2,10 @@ module seedbed.example/integrations/web
 
 go 1.26.0
 
-require seedbed.example v0.0.0
+require (
+	github.com/klauspost/compress v1.21.0
+	seedbed.example v0.0.0
+)
 
 require (
 	github.com/anishathalye/porcupine v1.3.1 // indirect

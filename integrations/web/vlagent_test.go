@@ -1,0 +1,58 @@
+package web
+
+import (
+	"io"
+	"net/http"
+	"testing"
+
+	"github.com/klauspost/compress/zstd"
+
+	"seedbed.example/internal/dev/released"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/web"
+	"seedbed.example/sim"
+)
+
+func TestVlagent(t *testing.T) { released.Run(t, 40, vlagentWorld) }
+
+// vlagent queues lines of logs, in memory and on its disk, until their destination takes them. A line is there if it
+// has been delivered.
+func vlagent() service {
+	return service{
+		host: "vlagent",
+		command: sim.Command{
+			Package: "github.com/VictoriaMetrics/VictoriaLogs/app/vlagent@v1.52.2",
+			Args: []string{"-tmpDataPath=/var/lib/vlagent", "-remoteWrite.url=http://logs.example/",
+				"-remoteWrite.format=jsonline", "-remoteWrite.sendTimeout=5s", "-remoteWrite.retryMaxTime=5s"},
+		},
+		calls: web.Service{
+			Create:   web.Request("POST", "http://vlagent:9429/insert/jsonline", `{"_msg": "{name}"}`),
+			List:     web.Request("GET", "http://logs.example/", ""),
+			Survives: "stop",
+		},
+	}
+}
+
+func vlagentWorld(w *sim.World) scenarios.Setup {
+	web.API(w, "logs.example", new(destination))
+	return vlagent().world(w)
+}
+
+// A destination takes compressed lines, and answers GET with all that it has taken.
+type destination struct{ lines []byte }
+
+func (d *destination) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.Method == "GET" {
+		w.Write(d.lines)
+		return
+	}
+	body, err := io.ReadAll(r.Body)
+	if err == nil {
+		body, err = zstd.DecodeTo(nil, body)
+	}
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
+	d.lines = append(d.lines, body...)
+}
