@@ -3,6 +3,9 @@
 package web
 
 import (
+	"testing"
+
+	"seedbed.example/internal/dev/released"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -19,4 +22,11 @@ type service struct {
 func (s service) world(w *sim.World) scenarios.Setup {
 	w.Program(s.host, s.command)
 	return s.calls.Setup(w)
+}
+
+// A test with the name TestKnownFailures would run in .ci/run, which would then have to build the services.
+func TestFailuresRemain(t *testing.T) {
+	released.KnownFailures(t, caddy().world, "caddy-*")
+	released.KnownFailures(t, inbucket().world, "inbucket-*")
+	released.KnownFailures(t, pushgateway().world, "pushgateway-*")
 }
