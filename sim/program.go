@@ -80,6 +80,7 @@ func bootKernel(a *actor, c *Command) *linuxProgram {
 	} else {
 		p.kernel = linux.New(p, int(a.id))
 	}
+	p.observeRequests()
 	if a.world.watched {
 		p.kernel.WithholdPromises()
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/requests"
 	"seedbed.example/network"
 )
 
@@ -59,6 +60,9 @@ type TraceEvent struct {
 }
 
 // A TraceEventKind is a kind of trace event.
+//
+// Besides the constants, a trace has the kinds "request" and "answer" for what machines and programs send over HTTP,
+// gRPC and the protocol of Redis. Name is the protocol, Peer is the receiver, and Effect says whether it arrived.
 type TraceEventKind string
 
 // The kinds of trace events.
@@ -177,6 +181,8 @@ func (e TraceEvent) String() string {
 		line += fmt.Sprintf("%v <- %v  receive %s", e.Node, e.Peer, e.Name)
 	case DropEvent:
 		line += fmt.Sprintf("%v <- %v  drop %s", e.Node, e.Peer, e.Name)
+	case requests.RequestEvent, requests.AnswerEvent:
+		line += fmt.Sprintf("%v -> %v  %s %s", e.Node, e.Peer, e.Name, e.Kind)
 	case NoteEvent, RoleEvent:
 		return line + fmt.Sprintf("%v  %s", e.Node, e.Detail)
 	case FaultEndEvent:
@@ -219,6 +225,9 @@ func (w *World) traceSend(at time.Duration, from, to NodeID, m, arrives Message,
 		detail += ", arrives as " + w.describe(arrives)
 	}
 	sent := w.trace.add(at, SendEvent, w.cause, from.Node(), to.Node(), name, detail)
+	if w.requests != nil {
+		w.requests.Sent(sent)
+	}
 	if effect := delivery.Effects.String(); delivery.Copies > 0 {
 		w.trace.Events[sent-1].Effect = effect
 	} else {

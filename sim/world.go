@@ -9,6 +9,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/requests"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/network"
 	"seedbed.example/sim/choice"
@@ -77,6 +78,7 @@ type World struct {
 	actions       slab[action]
 	trace         *Trace
 	interruptions []uint64           // of a recorded run: see [friendWorld.Interruptions]
+	requests      *requests.Recorder // nil unless the run is recorded and has machines
 	sketches      *sketch.Recording  // nil like trace
 	describer     func(v any) string // set by DescribeWith, or nil
 	coverage      *coverage          // nil unless Options.Cover is set

@@ -41,6 +41,7 @@ type Conn struct {
 	expires       time.Duration
 	same          bool // both ends are on the same host
 	options       friend.TCPOptions
+	tap           friend.TCPTap // nil unless the stack has an observer
 
 	sender
 	receiver
@@ -103,6 +104,9 @@ func (c *Conn) Buffered() int { return c.input.size }
 func (c *Conn) Read(p []byte) (int, error) {
 	if c.input.size > 0 {
 		n := c.input.read(p)
+		if c.tap != nil {
+			c.tap.Read(n)
+		}
 		c.reopen()
 		c.acknowledge()
 		return n, nil
@@ -146,7 +150,11 @@ func (c *Conn) Write(p []byte) (int, error) {
 		c.progress = c.started
 	}
 	for piece := range slices.Chunk(p[:n], maxSegment) {
-		c.output.add(slices.Clone(piece))
+		piece = slices.Clone(piece)
+		if c.tap != nil {
+			c.tap.Wrote(piece)
+		}
+		c.output.add(piece)
 		c.written += uint64(len(piece))
 		c.transmit()
 	}
@@ -172,7 +180,7 @@ func (c *Conn) CloseWrite() {
 // Close ends the connection in both directions. What was written still reaches the peer, if possible.
 // If there is data that the program has not read, or that arrives later, the peer gets a reset.
 func (c *Conn) Close() {
-	c.Changed, c.closed = nil, true
+	c.release()
 	switch {
 	case c.state == synSent:
 		c.remove()
@@ -187,11 +195,19 @@ func (c *Conn) Close() {
 
 // Abort ends the connection at once, with a reset for the peer.
 func (c *Conn) Abort() {
-	c.Changed, c.closed = nil, true
+	c.release()
 	if c.state != closed && c.state != timeWait && c.state != synSent {
 		c.send(&Segment{RST: true, Seq: c.highest})
 	}
 	c.remove()
+}
+
+// release notes that the program is done with the connection.
+func (c *Conn) release() {
+	c.Changed, c.closed = nil, true
+	if c.tap != nil {
+		c.tap.Closed()
+	}
 }
 
 // remove makes the stack forget the connection. What has arrived can still be read.
@@ -207,6 +223,9 @@ func (c *Conn) fail(err error) {
 	c.remove()
 	c.err = err
 	c.changed = true
+	if c.tap != nil {
+		c.tap.Failed(errors.Is(err, ErrTimeout))
+	}
 }
 
 // expireLater lets the stack forget the connection after some time.

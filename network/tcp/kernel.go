@@ -51,6 +51,21 @@ func (f friendStack) Conns(port uint16) []*Conn {
 	return conns
 }
 
+// Observe tells an observer of each connection that is established from now on.
+func (f friendStack) Observe(o friend.TCPObserver) { f.stack.observer = o }
+
+// observe introduces a connection that has just been established to the observer of its stack.
+func (c *Conn) observe() {
+	if c.stack.observer == nil {
+		return
+	}
+	end := friend.TCPEnd{Client: c.local, Server: c.remote, Initial: c.first}
+	if c.listener != nil {
+		end = friend.TCPEnd{Client: c.remote, Server: c.local, Initial: c.expected - 1, Accepted: true}
+	}
+	c.tap = c.stack.observer(end)
+}
+
 // Reset handles a segment that something on the way has taken, to send a reset to both ends instead.
 func (f friendStack) Reset(g *Segment) {
 	s := f.stack

@@ -86,6 +86,7 @@ func (c *Conn) receiveAnswer(g *Segment, now time.Duration) {
 // establish handles the acknowledgment of the connection's own SYN.
 func (c *Conn) establish(g *Segment, now time.Duration) {
 	c.state = established
+	c.observe()
 	c.acknowledged(g, now)
 	c.changed = true
 	if c.listener != nil {

@@ -80,6 +80,9 @@ func (c *Conn) sendData(from, n uint64) uint64 {
 	g := &Segment{Seq: from}
 	if n > 0 {
 		g.Data = c.output.slice(int(from-c.unacked), int(n))
+		if c.tap != nil {
+			c.tap.Sending(from-c.first-1, int(n))
+		}
 	}
 	g.FIN = c.finishing && from+n == c.written
 	end := from + g.length()

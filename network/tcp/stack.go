@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"seedbed.example/internal/base/friend"
 )
 
 // A Stack is the TCP of one boot of a machine.
@@ -18,6 +20,8 @@ type Stack struct {
 	initial   uint64   // the initial sequence number of the next connection
 	owing     []*Conn  // those that may owe the peer an acknowledgment
 	expiring  []expiry // by time
+
+	observer friend.TCPObserver // nil unless the run is recorded
 }
 
 // An expiry is when the stack forgets a connection that needs nothing but time.

@@ -1,6 +1,9 @@
 package friend
 
-import "time"
+import (
+	"net/netip"
+	"time"
+)
 
 // TCPOptions are the socket options that change what a connection does. The zero value has the defaults.
 type TCPOptions struct {
@@ -38,4 +41,28 @@ type TCPInfo struct {
 
 	SinceSegment             time.Duration // since the last segment arrived
 	SinceSent, SinceReceived time.Duration // since data was last sent, and last arrived
+}
+
+// A TCPObserver is told of each end of a connection when it is established. It returns nil if that is of no interest.
+type TCPObserver func(TCPEnd) TCPTap
+
+// A TCPEnd is one end of a connection. The two ends differ only in Accepted.
+type TCPEnd struct {
+	Client, Server netip.AddrPort
+	Initial        uint64 // the first sequence number of the client
+	Accepted       bool   // it is the end of the server
+}
+
+// A TCPTap learns what a program does with its end of a connection. It must not call the connection.
+type TCPTap interface {
+	// Wrote is called with the next bytes of the stream, before they are sent. Nobody changes them.
+	Wrote(data []byte)
+	// Sending is called before each segment with data is sent, also if that is not for the first time.
+	Sending(offset uint64, n int)
+	// Read is called when the program has read n more bytes.
+	Read(n int)
+	// Closed is called when the program has closed the connection, or has exited.
+	Closed()
+	// Failed is called when the connection has timed out, or else was reset.
+	Failed(timedOut bool)
 }

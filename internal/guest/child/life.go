@@ -25,6 +25,8 @@ type System interface {
 	Paused(long int64, stack []runtime.Frame)
 	// Recovered is that of [machine.System].
 	Recovered(Panic)
+	// Encrypted is that of [machine.System]. It is called only if the life is traced.
+	Encrypted(tag, plaintext []byte)
 
 	// After one of these the life must not run again.
 	Exited(code int)
@@ -162,6 +164,8 @@ func (l *Life) serve() (points uint64, goesOn bool) {
 				return 0, false
 			case upRecovered:
 				l.system.Recovered(m.panic())
+			case upEncrypted:
+				l.system.Encrypted(m.bytes(), m.bytes())
 			case upPanic:
 				l.system.Died(Death{Panic: m.panic()})
 				return 0, false

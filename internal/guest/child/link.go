@@ -25,6 +25,7 @@ const (
 	upPanic                  // whether it is an error of the runtime, its text, a stack
 	upUnsupported            // what the program does, a stack
 	upRecovered              // as upPanic, but the program goes on
+	upEncrypted              // the tag of a TLS record, its plaintext
 )
 
 // The records of the parent. The last one of a message is downTurn, downGoOn or downAgain.

@@ -28,6 +28,9 @@ type System interface {
 	// Recovered is called when a server recovers a panic that has ended the handler of a request. The frames that
 	// panicked are still on the stack.
 	Recovered(text string, ofRuntime bool)
+	// Encrypted is called before crypto/tls sends a record. Tag is its last 16 bytes, and plaintext is empty unless the
+	// record has data of the application. Both are valid only during the call.
+	Encrypted(tag, plaintext []byte)
 	// Rare returns for how many nanoseconds a goroutine pauses at a pass of a call site, counted from 1: see [Turn].
 	Rare(site, pass uint64) int64
 	// MayPause is called before a goroutine makes a pause. If it returns false, there is none. Long is what Rare has
@@ -96,6 +99,7 @@ var toolchain struct {
 	isolation isolation
 
 	recovered func(text string, ofRuntime bool)
+	encrypted func(tag, plaintext []byte)
 }
 
 // answerRuntime sets the functions of toolchain that the runtime calls.
@@ -104,6 +108,7 @@ func answerRuntime() {
 	toolchain.poll = func(operation, fd, mode int, delay int64) int { return running.system.Poll(operation, fd, mode, delay) }
 	toolchain.exit = func(code int, panicked any) { running.system.Exit(code, panicked) }
 	toolchain.recovered = func(text string, ofRuntime bool) { running.system.Recovered(text, ofRuntime) }
+	toolchain.encrypted = func(tag, plaintext []byte) { running.system.Encrypted(tag, plaintext) }
 	toolchain.wrong = func(what string) { running.system.Unsupported(what) }
 	toolchain.pause = func(long int64) bool { return !holdsSharedLock() && running.system.MayPause(long) }
 	toolchain.rare = func(site, pass uint64) int64 { return running.system.Rare(site, pass) }

@@ -245,6 +245,10 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	{file: "crypto/internal/entropy/v1.0.0/entropy.go", anchor: "func Seed(memory *ScratchBuffer) ([48]byte, error) {\n",
 		after: "	if seed := [48]byte{}; sysrand.SeedbedFill(seed[:]) {\n		return seed, nil\n	}\n"},
 
+	// The trace of a recorded run shows the requests that are sent over TLS.
+	{file: "crypto/tls/conn.go", anchor: "		if _, err := c.write(outBuf); err != nil {\n",
+		before: "		seedbedEncrypted(typ, outBuf, data[:m])\n"},
+
 	// Pools belong to threads, and the collector empties them. Each bubble has its own.
 	{file: "sync/pool.go", anchor: "	if x == nil {\n		return\n	}\n	if race.Enabled {", instead: "	if x == nil || p.seedbedPut(x) {\n		return\n	}\n	if race.Enabled {"},
 	{file: "sync/pool.go", anchor: "func (p *Pool) Get() any {\n", after: "	if x, ok := p.seedbedGet(); ok {\n		return x\n	}\n"},

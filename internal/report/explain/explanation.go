@@ -46,6 +46,7 @@ func Run(r *scenarios.Result, neighbors ...Neighbor) *Explanation {
 	x.addOverload()
 	x.addViolation()
 	x.addSteps()
+	x.addRequests()
 	x.addTransactions()
 	x.addNotes()
 	slices.SortStableFunc(x.lines, func(a, b line) int {

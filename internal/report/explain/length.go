@@ -44,5 +44,6 @@ func (x *explainer) dispensable(l line) bool {
 		return false
 	}
 	essential := []sim.TraceEventKind{sim.CrashEvent, sim.HaltEvent, sim.FaultEvent, sim.InvokeEvent, sim.ReturnEvent}
-	return !slices.Contains(essential, x.event(l.event).Kind)
+	// Requests were chosen for what they explain, and the earliest one is often the cause.
+	return !slices.Contains(essential, x.event(l.event).Kind) && !isRequest(x.event(l.event))
 }

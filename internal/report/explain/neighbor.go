@@ -25,6 +25,7 @@ func (n Neighbor) Passes() bool { return n.Result.Verdict == checkers.Holds }
 type comparison struct {
 	*explainer // of the neighbor
 	has        map[string]bool
+	received   map[string]int // how often servers have received each request, by [exchange.demand]
 }
 
 // longestCompared limits the events of the runs whose steps are compared, since each step needs its text.
@@ -56,7 +57,7 @@ func (x *explainer) outcomeOf(neighbor *scenarios.Result) string {
 }
 
 func newComparison(r *scenarios.Result) *comparison {
-	c := &comparison{explainer: newExplainer(r), has: make(map[string]bool)}
+	c := &comparison{explainer: newExplainer(r), has: make(map[string]bool), received: make(map[string]int)}
 	for _, s := range c.steps().all {
 		if !c.hasPrograms() {
 			c.has[c.content(s)] = true
@@ -66,6 +67,12 @@ func newComparison(r *scenarios.Result) *comparison {
 		e := &c.events[i]
 		if e.Kind == sim.NoteEvent {
 			c.has[c.gist(e)] = true
+		}
+	}
+	for _, e := range c.exchanges() {
+		c.has[e.shape()] = true
+		if e.received {
+			c.received[e.demand]++
 		}
 	}
 	return c

@@ -87,7 +87,7 @@ func (x *explainer) addLateRequest(op *history.Operation, call, end *sim.TraceEv
 			}
 			request := op.Input
 			if e.Name != "Input" { // the client translates its operations to messages of its own
-				request = e.Name + inParentheses(x.event(e.Cause).Detail)
+				request = cmp.Or(x.cargo(x.event(e.Cause)), e.Name+inParentheses(x.event(e.Cause).Detail))
 			}
 			x.add(e.At, e.ID, fmt.Sprintf("%s %s %v", x.name(e.Node), what, request))
 			return

@@ -60,6 +60,9 @@ func (x *explainer) addOtherMessages(client sim.NodeID) {
 		}
 		received = x.event(received.Cause)
 	}
+	if received.Name == segment && len(x.recorder().Exchanges()) > 0 { // the last segment is any part of any request
+		return
+	}
 	seen := []sim.NodeID{client}
 	for i := int(received.ID) - 2; i >= 0 && len(seen) <= maxOtherClients; i-- {
 		e := &x.events[i]

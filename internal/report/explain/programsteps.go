@@ -10,7 +10,7 @@ import (
 )
 
 // The steps of a program are mostly segments of TCP, which say nothing to its author. Its story has what faults did to
-// them, and what it has printed that it does not print in a passing run.
+// them, the requests in them, and what it has printed that it does not print in a passing run.
 
 // How many lines there are of each sort.
 const (
@@ -27,8 +27,11 @@ func (x *explainer) addProgramSteps() {
 	}
 	for i, s := range chain {
 		x.involved[s.Node] = true
-		setsOff := i == 0 && x.violation.Checker == "panic"
-		if s.Kind == sim.DeliverEvent && (s.Name != segment || setsOff) {
+		if s.Kind != sim.DeliverEvent {
+			continue
+		}
+		setsOff := i == 0 && x.violation.Checker == "panic" && x.cargo(x.event(s.Cause)) == "" // a request has its own line
+		if s.Name != segment || setsOff {
 			x.add(s.At, s.ID, x.trigger(s))
 		}
 	}
@@ -51,7 +54,11 @@ func (x *explainer) addHitPackets() {
 		if strings.Contains(fate, "delayed") {
 			fate += fmt.Sprintf(" by %v", x.travelTime(e).Round(time.Millisecond))
 		}
-		text := fmt.Sprintf("%s%s from %s to %s is %s", e.Name, inParentheses(e.Detail), x.name(e.Node), x.name(e.Peer), fate)
+		what := e.Name + inParentheses(e.Detail)
+		if x.cargo(e) != "" {
+			what = "a segment with " + x.cargo(e)
+		}
+		text := fmt.Sprintf("%s from %s to %s is %s", what, x.name(e.Node), x.name(e.Peer), fate)
 		lines = append(lines, line{Line{At: e.At, Text: text}, e.ID})
 	}
 	if len(lines) <= 2*maxHitPackets {

@@ -69,6 +69,10 @@ func (x *explainer) skipRequests(answer *sim.TraceEvent) {
 // message names a message that was delivered or lost: "AppendEntries from node 2
 // (term 3)".
 func (x *explainer) message(end *sim.TraceEvent) string {
+	cargo := x.cargo(x.event(end.Cause))
+	if cargo != "" {
+		return fmt.Sprintf("a segment with %s from %s", cargo, x.name(end.Peer))
+	}
 	return fmt.Sprintf("%s from %s%s", end.Name, x.name(end.Peer), inParentheses(x.event(end.Cause).Detail))
 }
 

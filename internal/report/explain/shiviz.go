@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/guest/requests"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -21,7 +22,7 @@ const shivizHeader = `(?<host>\S*) (?<clock>{.*})\n(?<event>.*)` + "\n\n"
 
 var shivizEvents = []sim.TraceEventKind{
 	sim.SendEvent, sim.DeliverEvent, sim.NoteEvent, sim.RoleEvent, sim.InvokeEvent, sim.ReturnEvent, sim.CrashEvent,
-	sim.BootEvent,
+	sim.BootEvent, requests.RequestEvent, requests.AnswerEvent,
 }
 
 // writeShiViz writes the messages and notes of a run with vector clocks, for https://bestchai.bitbucket.io/shiviz/.

@@ -3,6 +3,7 @@ package explain
 import (
 	"time"
 
+	"seedbed.example/internal/guest/requests"
 	"seedbed.example/sim"
 )
 
@@ -76,7 +77,7 @@ func spansOf(events []sim.TraceEvent) (all []*requestSpan) {
 				s = begin(e, s)
 				open[link{s.node, s.peer}] = append(open[link{s.node, s.peer}], s)
 			}
-		case sim.DropEvent, sim.NoteEvent:
+		case sim.DropEvent, sim.NoteEvent, requests.RequestEvent, requests.AnswerEvent:
 			if s != nil {
 				s.notes = append(s.notes, e)
 			}

@@ -56,8 +56,8 @@ func (x *explainer) busyClients() string {
 		}
 		latest := own[len(own)-1]
 		if latest.At > (since+x.to)/2 {
-			lines = append(lines, fmt.Sprintf("%s is not blocked: it has sent %d messages since %v, the last to %s at %v",
-				x.name(client), len(own), since.Round(time.Microsecond), x.name(latest.Peer), latest.At.Round(time.Microsecond)))
+			lines = append(lines, fmt.Sprintf("%s is not blocked: it has sent %d messages since %v, the last to %s at %v%s",
+				x.name(client), len(own), moment(since), x.name(latest.Peer), moment(latest.At), x.refusal(latest)))
 		}
 	}
 	return strings.Join(lines, "\n")
@@ -65,6 +65,20 @@ func (x *explainer) busyClients() string {
 
 // opens reports whether a segment of TCP asks for a connection.
 func opens(sent *sim.TraceEvent) bool { return strings.HasSuffix(sent.Detail, " SYN") }
+
+// refusal says that a segment has asked for a connection to a port on which nothing listens, or returns "". Then the
+// story has no request of the client.
+func (x *explainer) refusal(sent *sim.TraceEvent) string {
+	if !opens(sent) {
+		return ""
+	}
+	from, to, _ := strings.Cut(strings.TrimSuffix(sent.Detail, " SYN"), " > ")
+	resets := func(e sim.TraceEvent) bool { return e.Kind == sim.SendEvent && e.Detail == to+" > "+from+" RST ACK" }
+	if !slices.ContainsFunc(x.events[sent.ID:], resets) {
+		return ""
+	}
+	return ", which refuses connections to port " + to[strings.LastIndexByte(to, ':')+1:]
+}
 
 // outputs matches the last output of programs, which the lines about their exits have.
 var outputs = regexp.MustCompile(`\n` + outputHeading + `(\n  .*)*`)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/models"
@@ -94,7 +95,7 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result, neighbors ...explain.Nei
 			p.Lines[i].At = shownAt(trace.Events, int(line.Event-1))
 		}
 	}
-	p.Story = p.story(trace.Events, r.Violations)
+	p.Story = p.story(trace.Events, r.Violations, friend.Of(r.World).Requests())
 	for _, e := range explain.Episodes(r) {
 		p.Spans = append(p.Spans, span{string(e.Kind), e.Node, e.Text, e.Began, e.Ended})
 	}

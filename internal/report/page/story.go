@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/requests"
 	"seedbed.example/sim"
 )
 
@@ -21,7 +22,7 @@ var depth = map[sim.TraceEventKind]int{
 
 // story returns the IDs of the events that matter for the violation: those of the explanation, with their causes. If the violation is about
 // many operations, the slowest one stands for them.
-func (p *run) story(events []sim.TraceEvent, violations []checkers.Violation) []uint64 {
+func (p *run) story(events []sim.TraceEvent, violations []checkers.Violation, recorder *requests.Recorder) []uint64 {
 	many, about := false, false
 	if len(violations) > 0 {
 		many, about = violations[0].Checker == "objectives", violations[0].About != ""
@@ -93,6 +94,7 @@ func (p *run) story(events []sim.TraceEvent, violations []checkers.Violation) []
 	if many {
 		p.slowest(events, told)
 	}
+	tellRequests(recorder, events, told, len(violations) == 0)
 	ids := slices.AppendSeq([]uint64{}, maps.Keys(told))
 	slices.Sort(ids)
 	return ids
@@ -137,11 +139,15 @@ func (p *run) lost(events []sim.TraceEvent, o operation, told map[uint64]bool) {
 // lostLater adds the first messages that were lost when a server passed on an operation of the counterexample.
 func (p *run) lostLater(events []sim.TraceEvent, o operation, told map[uint64]bool) {
 	const most, steps = 3, 4
-	if !o.Evidence || o.Call >= uint64(len(events)) || events[o.Call].Kind != sim.SendEvent {
+	sent := o.Call + 1
+	if sent <= uint64(len(events)) && events[sent-1].Kind == requests.RequestEvent { // its segment follows
+		sent++
+	}
+	if !o.Evidence || sent > uint64(len(events)) || events[sent-1].Kind != sim.SendEvent {
 		return
 	}
-	distance := map[uint64]int{o.Call + 1: 1} // from the request
-	for i, found := o.Call+1, 0; i < uint64(len(events)) && found < most; i++ {
+	distance := map[uint64]int{sent: 1} // from the request
+	for i, found := sent, 0; i < uint64(len(events)) && found < most; i++ {
 		switch e, d := &events[i], distance[events[i].Cause]; {
 		case d == 0:
 		case e.Kind == sim.DropEvent:

@@ -4,7 +4,7 @@ import { svg } from './dom.js'
 import { count, time } from './format.js'
 import { isArrow } from './rows.js'
 import { arrowhead, cross, fit, line, widthOf } from './shapes.js'
-import { label } from './words.js'
+import { isLost, isRequest, label } from './words.js'
 
 /**
  * @typedef {import('./run.js').Run} Run
@@ -65,8 +65,9 @@ function note(sheet, words, x, row) {
  * @param {Row} row
  */
 function arrow(sheet, e, row) {
-  const { run, xs } = sheet, y = row.y + SHAFT, lost = e.kind === 'drop'
-  const from = { x: xs.get(e.peer) ?? 0, y }, x = xs.get(e.node) ?? 0
+  const { run, xs } = sheet, y = row.y + SHAFT, lost = isLost(e)
+  const [sender, receiver] = isRequest(e) ? [e.node, e.peer] : [e.peer, e.node]
+  const from = { x: xs.get(sender) ?? 0, y }, x = xs.get(receiver) ?? 0
   const to = { x: lost ? x - Math.sign(x - from.x) * 14 : x - Math.sign(x - from.x), y }
   const both = row.packets?.some(p => p.node !== e.node)
   const words = text(sheet, row.packets ? ['TCP', 'packets'] : label(run, e), (from.x + x) / 2, row.y + 14)
@@ -84,7 +85,7 @@ function arrow(sheet, e, row) {
  * @param {Row} row
  */
 export function drawWait({ run, rows, xs }, { event: e, y, packets }) {
-  const sent = e && isArrow(e) && e.kind !== 'note' && !packets && run.event(e.cause),
+  const sent = e && isArrow(e) && e.kind !== 'note' && !isRequest(e) && !packets && run.event(e.cause),
     before = rows.between(y - 1, y - 1)[0]
   if (!sent || !before || sent.at >= before.at) return undefined
   const from = xs.get(e.peer) ?? 0, side = from + Math.sign((xs.get(e.node) ?? 0) - from) * 7
@@ -97,7 +98,7 @@ export function drawWait({ run, rows, xs }, { event: e, y, packets }) {
  */
 function toneOf(run, e) {
   if (run.isWrong(e.id)) return 'wrong'
-  if (['fault', 'fault end', 'crash', 'halt', 'drop'].includes(e.kind)) return 'fault'
+  if (['fault', 'fault end', 'crash', 'halt'].includes(e.kind) || isLost(e)) return 'fault'
   if (e.kind === 'invoke' || e.kind === 'return') return 'operation'
   return e.kind === 'role' ? 'role' : ''
 }

@@ -1,6 +1,7 @@
 // Decides which events the sequence diagram shows, and where.
 
 import { countWhile } from './run.js'
+import { isRequest } from './words.js'
 
 /**
  * @typedef {import('./run.js').Run} Run
@@ -23,10 +24,11 @@ const inner = new Set(['timer', 'disk', 'point', 'call'])
 export const isInner = e => inner.has(e.kind) || e.kind === 'send'
 
 /**
- * Whether an event is drawn as an arrow from its peer. A note with a peer is a statement of SQL.
+ * Whether an event is drawn as an arrow between its node and its peer. A note with a peer is a statement of SQL.
  * @param {RunEvent} e
  */
-export const isArrow = e => ['deliver', 'drop', 'note'].includes(e.kind) && e.peer > 0 && e.peer !== e.node
+export const isArrow = e => (['deliver', 'drop', 'note'].includes(e.kind) || isRequest(e)) &&
+  e.peer > 0 && e.peer !== e.node
 
 /**
  * Single packets between two programs say little, so the key events have one row for those that follow each other.

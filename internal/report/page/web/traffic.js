@@ -3,7 +3,7 @@
 import { svg } from './dom.js'
 import { between } from './layout.js'
 import { arrowhead, cross, fit, line, widthOf } from './shapes.js'
-import { message } from './words.js'
+import { isLost, isRequest, message } from './words.js'
 
 /**
  * @typedef {import('./run.js').Run} Run
@@ -100,14 +100,15 @@ function tag(text, point, stageWidth) {
 export function drawChosen({ run, boxes, width }, cursor) {
   const carries = (/** @type {{kind: string} | undefined} */ e) => ['send', 'deliver', 'drop'].includes(e?.kind ?? '')
   let e = run.event(cursor.event)
-  if (e && !carries(e) && !(e.kind === 'note' && e.peer)) {
+  if (e && !carries(e) && !isRequest(e) && !(e.kind === 'note' && e.peer)) {
     e = run.event(e.cause)
     if (!carries(e) || e.at !== cursor.at) return undefined
   }
-  const [a, b] = e ? (e.kind === 'send' ? [e.node, e.peer] : [e.peer, e.node]).map(n => boxes.get(n)) : []
+  const sends = e && (e.kind === 'send' || isRequest(e))
+  const [a, b] = e ? (sends ? [e.node, e.peer] : [e.peer, e.node]).map(n => boxes.get(n)) : []
   if (!a || !b || a === b) return undefined
-  const point = between(a, b), lost = e.kind === 'drop', end = point(lost ? 0.8 : 1)
-  const name = e.kind === 'note' ? 'SQL' : message(e.kind === 'send' ? e : run.event(e.cause) ?? e)[0]
+  const point = between(a, b), lost = isLost(e), end = point(lost ? 0.8 : 1)
+  const name = e.kind === 'note' ? 'SQL' : message(sends ? e : run.event(e.cause) ?? e)[0]
   const long = Math.hypot(end.x - point(0).x, end.y - point(0).y) > widthOf(name, 11, 600) + 40
   const place = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map(point).find(p => !isCovered(boxes, p, 8)) ?? point(0.5)
   const wrong = run.isWrong(cursor.event)

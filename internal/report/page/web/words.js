@@ -31,6 +31,18 @@ export function message({ name, detail }) {
 }
 
 /**
+ * Whether an event is a request of a program or its answer. Its node is the sender.
+ * @param {RunEvent} e
+ */
+export const isRequest = e => e.kind === 'request' || e.kind === 'answer'
+
+/**
+ * Whether a message has not reached the program that it was meant for, or only when that no longer wanted it.
+ * @param {RunEvent} e
+ */
+export const isLost = e => e.kind === 'drop' || (isRequest(e) && /^never arrived|had given up$/.test(e.effect))
+
+/**
  * What an event is, for a reader who sees where it happened.
  * @param {Run} run
  * @param {RunEvent} e
@@ -42,6 +54,11 @@ export function label(run, e) {
     case 'send': return message(e)
     case 'deliver': return e.cause ? message(run.event(e.cause)) : [name, '']
     case 'drop': return [`${e.cause ? message(run.event(e.cause))[0] : name} is lost`, detail === 'lost' ? '' : detail]
+    case 'request': case 'answer': {
+      // The method or the status comes first. A request that is never answered has no other row to say so.
+      const [, first, rest] = /^(\S*) ?(.*)$/s.exec(detail) ?? []
+      return [first, rest + (e.effect.includes('never answered') ? ', never answered' : '')]
+    }
     case 'invoke': return [operation?.text ?? name, '']
     case 'return': return [operation ? answer(operation) : name, '']
     case 'note': return ['', undated(detail || name)]
@@ -70,6 +87,7 @@ export function sentence(run, e) {
       return `${who} receives ${strong} from ${peer}${content}${how}`
     }
     case 'drop': return `${strong} on its way from ${peer} to ${who}${content}`
+    case 'request': case 'answer': return `${who} to ${peer}, ${e.name} ${e.kind}: ${e.detail} (${e.effect})`
     case 'invoke': return `${who} begins: ${strong}`
     case 'return': return `${who} finishes: ${strong}`
     case 'boot': case 'crash': case 'halt': case 'role': return `${who} ${strong}${content}`

@@ -1,0 +1,147 @@
+package requests
+
+import (
+	"bytes"
+	"compress/gzip"
+	"compress/zlib"
+	"io"
+	"strconv"
+	"strings"
+
+	"seedbed.example/internal/base/prose"
+)
+
+// How many bytes of a body are kept, and how many are shown.
+const (
+	maxKept = 1024
+	maxBody = 100
+)
+
+// A body keeps the beginning of what follows a head.
+type body struct {
+	protobuf bool
+	hidden   bool          // it may have secrets that can't be told from the rest
+	encoding string        // the compression, or ""
+	messages *grpcMessages // nil unless it is one of gRPC
+
+	size uint64
+	kept []byte
+
+	// The text for kept, and whether that has all of the body or of its first message. It is made when it is needed.
+	preview      string
+	whole, fresh bool
+}
+
+// newBody returns the empty body of a message to or from a target.
+func newBody(head fields, target string) *body {
+	kind := strings.ToLower(head.get("content-type"))
+	b := &body{encoding: strings.ToLower(head.get("content-encoding")), protobuf: strings.Contains(kind, "protobuf")}
+	if isGRPC(head) {
+		b.messages, b.encoding = new(grpcMessages), head.get("grpc-encoding")
+		b.protobuf = !strings.HasSuffix(kind, "+json")
+	}
+	if b.encoding == "identity" {
+		b.encoding = ""
+	}
+	// Protobuf has no names for its fields, and a multipart form has them far from their values.
+	b.hidden = b.protobuf && isAboutSecrets(target) || strings.HasPrefix(kind, "multipart/")
+	return b
+}
+
+func (b *body) add(data []byte) {
+	b.size += uint64(len(data))
+	if b.messages != nil {
+		b.messages.add(data)
+	}
+	room := maxKept - len(b.kept)
+	if room > 0 && len(data) > 0 {
+		b.kept = append(b.kept, data[:min(room, len(data))]...)
+		b.fresh = false
+	}
+}
+
+// String returns the beginning of the body, and its size if there is more.
+func (b *body) String() string {
+	if b.size == 0 {
+		return ""
+	}
+	if !b.fresh {
+		b.preview, b.whole = b.show()
+		b.fresh = true
+	}
+	var facts []string
+	if b.messages != nil && b.messages.count > 1 {
+		facts = append(facts, prose.LargeCount(b.messages.count, "message"))
+	} else if !b.whole || b.messages == nil && b.size > maxKept {
+		facts = append(facts, prose.LargeCount(b.size, "byte"))
+	}
+	if len(facts) == 0 {
+		return b.preview
+	}
+	if b.encoding != "" {
+		facts = append(facts, beginning(b.encoding, maxValue))
+	}
+	return strings.TrimPrefix(b.preview+" ["+strings.Join(facts, ", ")+"]", " ")
+}
+
+// show returns the text for what is kept, and whether it leaves nothing out.
+func (b *body) show() (text string, whole bool) {
+	if b.hidden {
+		return "", false
+	}
+	data, compressed, whole := b.kept, b.encoding != "", true
+	if b.messages != nil {
+		data, compressed, whole = firstMessage(data)
+	}
+	if compressed {
+		data, whole = inflate(data, b.encoding)
+	}
+	if len(data) == 0 && !whole {
+		return "", false
+	}
+	text = b.format(data)
+	return beginning(text, maxBody), whole && len(text) <= maxBody
+}
+
+// format returns data as text without secrets.
+func (b *body) format(data []byte) string {
+	if b.protobuf {
+		if text, ok := formatProtobuf(data); ok {
+			return text
+		}
+	}
+	text := redact(string(data))
+	if !isText(text) {
+		return strconv.Quote(text)
+	}
+	text = strings.TrimSpace(text)
+	if !strings.HasPrefix(text, "{") && !strings.HasPrefix(text, "[") {
+		return text
+	}
+	// The indentation of JSON would take most of the room.
+	lines := strings.Split(text, "\n")
+	for i := range lines {
+		lines[i] = strings.TrimSpace(lines[i])
+	}
+	return strings.Join(lines, " ")
+}
+
+// inflate returns the beginning of what was compressed, and whether that is all. It knows the encodings of the standard
+// library.
+func inflate(data []byte, encoding string) (plain []byte, whole bool) {
+	var reader io.Reader
+	var err error
+	switch encoding {
+	case "gzip", "x-gzip":
+		reader, err = gzip.NewReader(bytes.NewReader(data))
+	case "deflate":
+		reader, err = zlib.NewReader(bytes.NewReader(data))
+	default:
+		return nil, false
+	}
+	if err != nil {
+		return nil, false
+	}
+	plain, err = io.ReadAll(io.LimitReader(reader, maxKept))
+	return plain, err == nil && len(plain) < maxKept
+}

@@ -1,0 +1,139 @@
+package requests
+
+import (
+	"fmt"
+	"math"
+	"time"
+)
+
+// The kinds of the events in a trace.
+const (
+	RequestEvent = "request"
+	AnswerEvent  = "answer"
+)
+
+// Never is the time of what has not happened.
+const Never = time.Duration(math.MaxInt64)
+
+// An Exchange is a request with its answer. Nodes are their numbers.
+type Exchange struct {
+	Protocol       string // "HTTP/1.1", "HTTP/2", "gRPC" or "Redis"
+	Client, Server int
+	Request        *Message // nil if the server has sent a message by itself, as to a subscriber
+	Answer         *Message // nil if the server has sent none
+
+	Safe   bool // the request only reads, as far as its method says
+	Failed bool // the answer is an error: a status from 400 on, or one of gRPC or Redis
+
+	// GaveUp is when the client has canceled the request or closed the connection, before it had the whole answer.
+	GaveUp time.Duration
+	Late   bool // the answer has arrived after that
+	Break  Break
+
+	// Obscure is set if the connection has gone on in a way that is not understood. Then there may be an answer, or more
+	// of it, that the exchange lacks.
+	Obscure bool
+
+	changed bool // its events are out of date
+}
+
+// A Break is how the server or the network has ended an exchange early.
+type Break struct {
+	At       time.Duration
+	ByServer bool
+	What     string // a sentence; with ByServer it lacks its subject
+}
+
+// A Message is a request or an answer. Its texts are single lines without control characters or credentials.
+type Message struct {
+	Exchange *Exchange
+	Event    uint64 // of the trace
+
+	Title   string // such as "POST /orders", "200 OK" or "GET counter"
+	Headers string // those that tell it from others
+	Body    string // its beginning
+
+	Sent     time.Duration // when the sender has written its head
+	Arrived  time.Duration // when the receiver has read its head
+	Finished time.Duration // when the receiver has read its end
+	Complete bool          // the sender has written its end
+
+	body *body // from which Body is made, until it is complete
+}
+
+// Text returns the title, the headers and the body.
+func (m *Message) Text() string {
+	text := m.Title
+	if m.Headers != "" {
+		text += " (" + m.Headers + ")"
+	}
+	if m.Body != "" {
+		text += " " + m.Body
+	}
+	return text
+}
+
+// Messages returns the request and the answer, as far as there are any.
+func (x *Exchange) Messages() []*Message {
+	switch {
+	case x.Request == nil:
+		return []*Message{x.Answer}
+	case x.Answer == nil:
+		return []*Message{x.Request}
+	}
+	return []*Message{x.Request, x.Answer}
+}
+
+// over reports whether the client has the whole answer.
+func (x *Exchange) over() bool { return x.Answer != nil && x.Answer.Finished != Never }
+
+// detail returns what the event of a message says.
+func (m *Message) detail() string {
+	request := m.Exchange.Request
+	if request == nil || request == m {
+		return m.Text()
+	}
+	return m.Text() + ", to " + request.Title
+}
+
+// effect says what has become of a message so far. The events always have the latest state, so a trace is right
+// wherever its run ends.
+func (m *Message) effect() string {
+	x := m.Exchange
+	text := "never arrived"
+	if m.Arrived != Never {
+		text = fmt.Sprintf("arrived at %v", m.Arrived)
+	}
+	switch {
+	case x.Obscure:
+		return text + ", and the rest of the connection is not understood"
+	case m == x.Answer && x.Late:
+		return text + ", after the client had given up"
+	case m == x.Answer && m.Arrived != Never && m.Finished == Never:
+		return text + ", without its end"
+	case m == x.Answer:
+		return text
+	}
+	if !m.Complete {
+		text += ", incomplete"
+	}
+	if x.Answer == nil {
+		text += ", never answered"
+	}
+	if x.GaveUp != Never {
+		text += fmt.Sprintf(", given up at %v", x.GaveUp)
+	}
+	if x.Break.At != Never && !x.over() {
+		text += ": " + x.Break.Sentence("the server")
+	}
+	return text
+}
+
+// Sentence says what has happened and when.
+func (b Break) Sentence(server string) string {
+	text := fmt.Sprintf("%s at %v", b.What, b.At.Round(time.Microsecond))
+	if b.ByServer {
+		return server + " " + text
+	}
+	return text
+}

@@ -1,0 +1,97 @@
+package requests
+
+import (
+	"encoding/binary"
+	"net/url"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// grpc is the name of the protocol.
+const grpc = "gRPC"
+
+func isGRPC(head fields) bool {
+	kind := head.get("content-type")
+	return kind == "application/grpc" || strings.HasPrefix(kind, "application/grpc+") || strings.HasPrefix(kind, "application/grpc;")
+}
+
+// beginCall is [stream.beginRequest] for gRPC. All its calls are POST, so only the name of a method says that it reads.
+func (s *stream) beginCall(target string, head fields) *Exchange {
+	x := s.beginRequest(grpc, "POST", target, head)
+	x.Request.Title = beginning(redact(target), maxTarget)
+	begins := func(verb string) bool { return strings.HasPrefix(path.Base(target), verb) }
+	x.Safe = slices.ContainsFunc([]string{"Get", "List", "Read", "Range", "Scan", "Watch", "Status"}, begins)
+	return x
+}
+
+// takeGRPCStatus gives an answer the title that its head or its trailers have. The status of HTTP is nearly always 200.
+func takeGRPCStatus(x *Exchange, head fields) {
+	code := head.get("grpc-status")
+	if code == "" {
+		if !x.Failed {
+			x.Answer.Title = "no status yet"
+		}
+		return
+	}
+	x.Failed = code != "0"
+	x.Answer.Title = codeName(code)
+	message := head.get("grpc-message")
+	if plain, err := url.PathUnescape(message); err == nil {
+		message = plain
+	}
+	if message != "" {
+		x.Answer.Title += ": " + beginning(redact(message), maxBody)
+	}
+}
+
+// codeName returns the name of a status code as Go spells it.
+func codeName(code string) string {
+	names := [...]string{
+		"OK", "Canceled", "Unknown", "InvalidArgument", "DeadlineExceeded", "NotFound", "AlreadyExists", "PermissionDenied",
+		"ResourceExhausted", "FailedPrecondition", "Aborted", "OutOfRange", "Unimplemented", "Internal", "Unavailable",
+		"DataLoss", "Unauthenticated",
+	}
+	n, err := strconv.Atoi(code)
+	if err != nil || n < 0 || n >= len(names) {
+		return "status " + beginning(code, maxValue)
+	}
+	return names[n]
+}
+
+// grpcMessages counts the messages in a body. Each has a prefix: a byte that says whether it is compressed, and its length.
+type grpcMessages struct {
+	count  int
+	prefix []byte // as much of the next one as has come
+	left   uint64 // of the current message
+}
+
+const grpcPrefix = 5
+
+func (g *grpcMessages) add(data []byte) {
+	in := input{data: data}
+	for len(in.data) > 0 {
+		if g.left > 0 {
+			g.left -= uint64(len(in.takeUpTo(g.left)))
+			continue
+		}
+		g.prefix = append(g.prefix, in.takeUpTo(uint64(grpcPrefix-len(g.prefix)))...)
+		if len(g.prefix) == grpcPrefix {
+			g.count++
+			g.left = uint64(binary.BigEndian.Uint32(g.prefix[1:]))
+			g.prefix = g.prefix[:0]
+		}
+	}
+}
+
+// firstMessage returns what the beginning of a body has of its first message, and whether that is all of it.
+func firstMessage(data []byte) (message []byte, compressed, whole bool) {
+	if len(data) < grpcPrefix {
+		return nil, false, false
+	}
+	size := uint64(binary.BigEndian.Uint32(data[1:]))
+	in := input{data: data[grpcPrefix:]}
+	message = in.takeUpTo(size)
+	return message, data[0] != 0, uint64(len(message)) == size
+}

@@ -1,0 +1,154 @@
+package requests
+
+import (
+	"slices"
+	"strings"
+)
+
+// redis decodes the commands of Redis and their replies, which come in the same order.
+type redis struct {
+	readers [2]respReader
+	waiting []redisCommand
+
+	subscriber    bool // the client has subscribed, so arrays may be messages
+	confirmations int  // that the server still owes for the channels of the last command, after its reply
+	silent, skips bool // the client wants no replies, or none to its next command
+}
+
+type redisCommand struct {
+	*Exchange
+	name      string // in capitals
+	arguments int
+	secret    bool // some of them are hidden
+}
+
+func (r *redis) step(s *stream, from side) bool {
+	value, progress := r.readers[from].step(s, from)
+	switch {
+	case value == nil:
+	case from == fromClient:
+		return r.takeCommand(s, value)
+	default:
+		r.takeReply(s, value)
+	}
+	return progress
+}
+
+// whole adds a message that has no body to wait for.
+func (s *stream) whole(x *Exchange, from side) *Message {
+	offset := s.inputs[from].offset()
+	m := s.begin(x, from, offset)
+	s.complete(m, from, offset)
+	return m
+}
+
+func (r *redis) takeCommand(s *stream, value []token) bool {
+	var words []string
+	for _, t := range value {
+		if t.kind == '$' {
+			words = append(words, t.text)
+		}
+	}
+	if value[0].kind != '*' || len(words) == 0 {
+		return s.stop()
+	}
+	c := redisCommand{Exchange: s.newExchange("Redis"), name: strings.ToUpper(words[0]), arguments: len(words) - 1}
+	c.Safe = slices.Contains(safeCommands, c.name)
+	shown := formatArguments(c.name, words[1:])
+	c.secret = slices.Contains(shown, hiddenValue)
+	if len(value) == maxTokens && value[maxTokens-1].kind != closing {
+		shown = append(shown, "...")
+	}
+	// The first argument is the key of most commands.
+	key := shown[:min(1, len(shown))]
+	m := s.whole(c.Exchange, fromClient)
+	m.Title = beginning(strings.Join(append([]string{c.name}, key...), " "), maxTarget)
+	m.Body = beginning(strings.Join(shown[len(key):], " "), maxBody)
+	r.subscriber = r.subscriber || strings.HasSuffix(c.name, "SUBSCRIBE")
+	if r.getsReply(words) {
+		r.waiting = append(r.waiting, c)
+	}
+	return true
+}
+
+// safeCommands are the common ones that change no data.
+var safeCommands = []string{
+	"AUTH", "CLIENT", "COMMAND", "EXISTS", "GET", "HELLO", "HEXISTS", "HGET", "HGETALL", "HMGET", "INFO", "KEYS", "LLEN",
+	"LRANGE", "MGET", "PING", "PTTL", "SCAN", "SCARD", "SELECT", "SISMEMBER", "SMEMBERS", "TIME", "TTL", "TYPE", "XLEN",
+	"XRANGE", "XREAD", "ZCARD", "ZRANGE", "ZRANGEBYSCORE", "ZSCORE",
+}
+
+// formatArguments shows those of a command without its passwords.
+func formatArguments(name string, arguments []string) (shown []string) {
+	for i, argument := range arguments {
+		before := ""
+		if i > 0 {
+			before = strings.ToUpper(arguments[i-1])
+		}
+		logsIn := (name == "HELLO" || name == "MIGRATE") && (before == "AUTH" || before == "AUTH2")
+		switch {
+		case name == "AUTH", logsIn, name == "ACL" && i >= 2:
+			return append(shown, hiddenValue)
+		case i >= 2 && isFieldOfSecret(before):
+			shown = append(shown, hiddenValue)
+		default:
+			shown = append(shown, formatWord(argument))
+		}
+	}
+	return shown
+}
+
+// getsReply reports whether the server replies to a command, which CLIENT REPLY decides.
+func (r *redis) getsReply(words []string) bool {
+	skipped := r.skips
+	r.skips = false
+	if len(words) == 3 && strings.EqualFold(words[0], "CLIENT") && strings.EqualFold(words[1], "REPLY") {
+		switch strings.ToUpper(words[2]) {
+		case "ON":
+			r.silent, skipped = false, false
+		case "OFF":
+			r.silent = true
+		case "SKIP":
+			r.skips, skipped = true, true
+		}
+	}
+	return !r.silent && !skipped
+}
+
+func (r *redis) takeReply(s *stream, value []token) {
+	text := formatRESP(value)
+	c, ok := r.commandOf(value)
+	if !ok {
+		s.whole(s.newExchange("Redis"), fromServer).Title = beginning(text, maxBody)
+		return
+	}
+	refused := value[0].kind == '-' || value[0].kind == '!'
+	c.Failed = refused && c.name != "HELLO" && c.name != "CLIENT" // with these, libraries try what a server can do
+	if refused && c.secret { // an error may quote the command
+		text, _, _ = strings.Cut(text, " ")
+	}
+	s.whole(c.Exchange, fromServer).Title = beginning(text, maxBody)
+}
+
+// commandOf takes the command that a value replies to. It is not ok if the server has sent the value by itself.
+func (r *redis) commandOf(value []token) (c redisCommand, ok bool) {
+	// RESP3 marks what is pushed. In RESP2 only the first element tells that from a reply.
+	pushed, kind := value[0].kind == '>', ""
+	if len(value) > 1 && (pushed || r.subscriber && value[0].kind == '*') {
+		kind = strings.ToUpper(value[1].text)
+	}
+	confirms := strings.HasSuffix(kind, "SUBSCRIBE")
+	switch {
+	case confirms && r.confirmations > 0:
+		r.confirmations--
+		return c, false
+	case len(r.waiting) == 0, confirms && r.waiting[0].name != kind:
+		return c, false
+	case confirms: // the server confirms each channel, and the first is the reply
+		r.confirmations = r.waiting[0].arguments - 1
+	case pushed || kind == "MESSAGE" || kind == "PMESSAGE" || kind == "SMESSAGE":
+		return c, false
+	}
+	c, r.waiting = r.waiting[0], r.waiting[1:]
+	return c, true
+}

@@ -1,0 +1,27 @@
+//go:build linux && (amd64 || arm64)
+
+package sim
+
+import (
+	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/guest/requests"
+)
+
+// observeRequests has the requests of a program added to the trace, if there is one.
+func (p *linuxProgram) observeRequests() {
+	w := p.world
+	if w.trace == nil {
+		return
+	}
+	if w.requests == nil {
+		w.requests = requests.NewRecorder(requestTrace{w}, machine.NewHPACK)
+	}
+	p.kernel.ObserveTCP(w.requests.Observe)
+}
+
+// Encrypted implements [machine.System] and [child.System].
+func (p *linuxProgram) Encrypted(tag, plaintext []byte) {
+	if p.world.requests != nil {
+		p.world.requests.Encrypted(tag, plaintext)
+	}
+}
