@@ -237,6 +237,31 @@ func TestStatementsAreArrows(t *testing.T) {
 	tab.shows("#diagram .arrow:has(.shaft)", "select 1")
 }
 
+// The arrow of a request begins at its node, and that of an answer which has not arrived ends in a cross.
+func TestRequestsAreArrows(t *testing.T) {
+	const request = `POST /<b id="made">`
+	scenario := scenarios.New("requests", func(w *sim.World) scenarios.Setup {
+		server := w.AddNode("server", func() sim.Node { return new(teller) })
+		w.Go("api", func(p *sim.Process) {
+			for _, e := range []sim.TraceEvent{
+				{Kind: "request", Node: p.ID(), Peer: server, Detail: request, Effect: "arrived at 1s"},
+				{Kind: "answer", Node: server, Peer: p.ID(), Detail: "200 OK", Effect: "never arrived"},
+			} {
+				e.ID, e.Name = uint64(len(w.Trace().Events)+1), "HTTP/2"
+				w.Trace().Events = append(w.Trace().Events, e)
+			}
+		})
+		return scenarios.Setup{Faults: "calm"}
+	})
+	tab := openRun(t, runPage(t, scenario, scenarios.Config{}))
+	tab.value("all('.tools select')[0].focus()")
+	tab.keys(kb.ArrowDown)
+	tab.shows("#diagram .arrow:not(.fault)", request)
+	tab.shows("#diagram .arrow.fault", "200 OK")
+	tab.holds("(([there, back]) => there.x > back.x)(all('#diagram .shaft').map(shaft => shaft.getPointAtLength(0)))")
+	tab.holds("all('#made').length === 0")
+}
+
 func TestPageOfAHistoryIsDrawn(t *testing.T) {
 	config := scenarios.Config{Parameters: map[string]string{"operations": "6", "faults": "calm"}}
 	r, err := bundled(t, "quorum").Run(t.Context(), config)
