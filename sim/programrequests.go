@@ -8,9 +8,12 @@ import (
 )
 
 // observeRequests has the requests of a program added to the trace, if there is one.
+//
+// A trace with system calls has none. The doctor looks for the first event in which two such traces differ, and the event of
+// a request also tells what has happened later.
 func (p *linuxProgram) observeRequests() {
 	w := p.world
-	if w.trace == nil {
+	if w.trace == nil || w.options.Calls {
 		return
 	}
 	if w.requests == nil {

@@ -25,7 +25,7 @@ type Options struct {
 	Choices choice.Source
 	// Record records a [Trace] of all events.
 	Record bool
-	// Calls adds the system calls of machines to the trace.
+	// Calls adds the system calls of machines to the trace, in place of their requests.
 	Calls bool
 	// Guard detects messages that are changed after they were sent, by any code
 	// that shares memory with them, and reports who changed them. This makes runs

@@ -129,6 +129,17 @@ func testRequestsInTheTrace(t *testing.T, add func(*sim.World)) {
 	}
 }
 
+// The hashes of the doctor are those of traces with system calls.
+func TestTraceWithCallsHasNoRequests(t *testing.T) {
+	scenario := withPayments(addPayments, func(p *sim.Process) { transports[0].connect(p, 0)("GET", "/zipped", "") })
+	for _, calls := range []bool{false, true} {
+		trace := runPayments(t, scenario, scenarios.Config{Record: true, Calls: calls, Plan: faults.Plan{}}).World.Trace()
+		if strings.Contains(trace.String(), "HTTP/1.1 request") == calls {
+			t.Errorf("with Calls = %v, the trace is:\n%v", calls, trace)
+		}
+	}
+}
+
 // storyOf explains a run with a plan. Its neighbor is the run without faults.
 func storyOf(t *testing.T, s *scenarios.Scenario, plan faults.Plan) string {
 	t.Helper()
