@@ -17,6 +17,7 @@ import (
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
 	"seedbed.example/sim/machinetest/testdata/payments"
 )
 
@@ -116,11 +117,11 @@ func testRequestsInTheTrace(t *testing.T, add func(*sim.World)) {
 			request, answer := "2 -> 1  "+tr.protocol+" request: ", "1 -> 2  "+tr.protocol+" answer: "
 			equal(t, got,
 				request+`POST /charges?token=*** (x-ref: r1) {"cents":5} (arrived at T)`,
-				answer+"201 Created charge 1, to POST /charges?token=*** (arrived at T)",
+				answer+`201 Created "charge 1", to POST /charges?token=*** (arrived at T)`,
 				request+"GET /large (x-ref: r1) (arrived at T)",
 				answer+`200 OK "\x0... [3,145,728 bytes], to GET /large (arrived at T)`,
 				request+"GET /zipped (x-ref: r1) (arrived at T)",
-				answer+"200 OK unzipped, to GET /zipped (arrived at T)",
+				answer+`200 OK "unzipped", to GET /zipped (arrived at T)`,
 				request+"GET /loop (x-ref: r1) (arrived at T)",
 				"1 -> 1  HTTP/1.1 request: HEAD /none (arrived at T)",
 				"1 -> 1  HTTP/1.1 answer: 404 Not Found, to HEAD /none (arrived at T)",
@@ -151,7 +152,7 @@ func storyOf(t *testing.T, s *scenarios.Scenario, plan faults.Plan) string {
 }
 
 func TestStoryOfADoubleCharge(t *testing.T) {
-	const charge = "T client 1 to api (1): POST /charges (x-ref: r1) 5 -> "
+	const charge = `T client 1 to api (1): POST /charges (x-ref: r1) "5" -> `
 	for _, tr := range []transport{{"HTTP/1.1", 0}, {"HTTP/2", tls.VersionTLS13}} {
 		scenario := withPayments(addPayments, func(p *sim.Process) {
 			do := tr.connect(p, time.Second)
@@ -173,9 +174,9 @@ func TestStoryOfADoubleCharge(t *testing.T) {
 			fate = "arrives too late, at T"
 		}
 		contains(t, story,
-			charge+"no answer\n api receives it at T and answers 201 Created charge 1, which "+fate+"; client 1 gives up at T\n",
-			charge+"201 Created charge 2\n",
-			"GET /zipped (x-ref: r1) -> 200 OK unzipped (51 times from T to T)\n")
+			charge+"no answer\n api receives it at T and answers 201 Created \"charge 1\", which "+fate+"; client 1 gives up at T\n",
+			charge+`201 Created "charge 2"`,
+			`GET /zipped (x-ref: r1) -> 200 OK "unzipped" (51 times from T to T)`)
 	}
 }
 
@@ -191,7 +192,22 @@ func TestStoryHasTheWritesBeforeACrash(t *testing.T) {
 		p.Always("all charges count", answer == "charge 6")
 	})
 	story := storyOf(t, scenario, faults.Plan{{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}})
-	contains(t, story, "POST /charges (x-ref: r1) first -> 201 Created charge 1\n", "POST /charges (x-ref: r1) 4 -> 201 Created charge ")
+	contains(t, story, `POST /charges (x-ref: r1) "first" -> 201 Created "charge 1"`, `POST /charges (x-ref: r1) "4" -> 201`)
+}
+
+// The server passes the read on, here to itself.
+func TestStoryOfAWrongOperationHasWhatItsServerAsks(t *testing.T) {
+	scenario := scenarios.New("register", func(w *sim.World) scenarios.Setup {
+		addPayments(w)
+		w.Go("client 1", func(p *sim.Process) {
+			p.Sleep(time.Second)
+			op := p.Invoke(history.Input{F: history.Read})
+			transports[0].connect(p, 0)("GET", "/loop", "")
+			op.OK(history.Output{Value: "never written", Found: true})
+		})
+		return scenarios.Setup{Check: scenarios.Linearizable(w, "register")}
+	})
+	contains(t, storyOf(t, scenario, faults.Plan{}), "GET /loop (x-ref: r1) -> 200 OK\n", "api (1) to itself: HEAD /none -> 404 Not Found\n")
 }
 
 func TestStoryOfAPanicHasItsRequest(t *testing.T) {

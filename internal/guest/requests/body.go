@@ -115,8 +115,8 @@ func (b *body) format(data []byte) string {
 		return strconv.Quote(text)
 	}
 	text = strings.TrimSpace(text)
-	if !strings.HasPrefix(text, "{") && !strings.HasPrefix(text, "[") {
-		return text
+	if text == "" || !strings.ContainsRune(`{["`, rune(text[0])) { // JSON needs no quotes to stand out
+		return strconv.Quote(text)
 	}
 	// The indentation of JSON would take most of the room.
 	lines := strings.Split(text, "\n")

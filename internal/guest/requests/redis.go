@@ -124,7 +124,7 @@ func (r *redis) takeReply(s *stream, value []token) {
 	}
 	refused := value[0].kind == '-' || value[0].kind == '!'
 	c.Failed = refused && c.name != "HELLO" && c.name != "CLIENT" // with these, libraries try what a server can do
-	if refused && c.secret { // an error may quote the command
+	if refused && c.secret {                                      // an error may quote the command
 		text, _, _ = strings.Cut(text, " ")
 	}
 	s.whole(c.Exchange, fromServer).Title = beginning(text, maxBody)

@@ -6,6 +6,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/requests"
 	"seedbed.example/sim"
+	"seedbed.example/sim/history"
 )
 
 // This file chooses the requests that a story shows.
@@ -20,6 +21,7 @@ const (
 	maxRepeated    = 2
 	maxAttempts    = 3 // of one request
 	maxStuck       = 3
+	maxPassedOn    = 8
 	maxCrashedWith = 2 // for each crash
 	fewRequests    = 3 // up to so many, the latest writes are added
 )
@@ -43,6 +45,7 @@ func (x *explainer) addRequests() {
 	}
 	t.tell(x.stuck(all))
 	if x.counterexample() != nil { // its operations say what was written
+		t.tell(x.passedOn(all))
 		return
 	}
 	t.tell(x.beforeCrashes(all))
@@ -68,10 +71,7 @@ func where(all []*exchange, match func(*exchange) bool) []*exchange {
 func (x *explainer) revealing(all []*exchange) []*exchange {
 	c := x.counterexample()
 	if c != nil {
-		op := &c.Unexplained
-		return lastOf(where(all, func(e *exchange) bool {
-			return x.result.World.Client(e.client()) == op.Client && op.Call <= e.first.Sent && e.first.Sent < op.Return
-		}), 1)
+		return lastOf(x.requestsOf(&c.Unexplained, all), 1)
 	}
 	node := x.asserter()
 	boot := x.lastBoot(node)
@@ -80,6 +80,29 @@ func (x *explainer) revealing(all []*exchange) []*exchange {
 		return lastOf(inHand, maxInHand)
 	}
 	return lastOf(where(all, func(e *exchange) bool { return e.client() == node || e.server() == node && e.received }), 1)
+}
+
+// requestsOf returns those that a client has sent during an operation.
+func (x *explainer) requestsOf(op *history.Operation, all []*exchange) []*exchange {
+	return where(all, func(e *exchange) bool {
+		return x.result.World.Client(e.client()) == op.Client && op.Call <= e.first.Sent && e.first.Sent < op.Return
+	})
+}
+
+// passedOn returns the requests that servers have sent while they handled the operations of the counterexample, if there are
+// few. Of many, most belong to other operations.
+func (x *explainer) passedOn(all []*exchange) (found []*exchange) {
+	for _, op := range lastOf(x.counterexample().Operations, maxOperations) {
+		for _, asked := range where(x.requestsOf(&op, all), func(e *exchange) bool { return e.received && e.answered }) {
+			found = append(found, where(all, func(e *exchange) bool {
+				return e.Client == asked.Server && asked.Request.Arrived <= e.first.Sent && e.first.Event < asked.Answer.Event
+			})...)
+		}
+	}
+	if len(found) > maxPassedOn {
+		return nil
+	}
+	return found
 }
 
 // lastBoot returns the event in which a node has started last before the violation was detected.

@@ -88,7 +88,7 @@ func (x *explainer) exchangeText(e *exchange) string {
 func (x *explainer) exchangeFate(e *exchange) string {
 	client, server := x.result.World.Name(e.client()), x.result.World.Name(e.server())
 	switch {
-	case e.Obscure, e.arrived && !e.broken:
+	case e.Obscure, e.arrived && !e.broken, e.received && !e.troubled(): // the last one is still under way
 		return ""
 	case e.Request == nil:
 		return client + " does not receive it"
