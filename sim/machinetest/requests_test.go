@@ -151,6 +151,28 @@ func storyOf(t *testing.T, s *scenarios.Scenario, plan faults.Plan) string {
 	return regexp.MustCompile(` +`).ReplaceAllString(times.ReplaceAllString(story, "T"), " ")
 }
 
+// chargeOthers sends later writes, which a story would show for lack of better ones.
+func chargeOthers(do func(method, path, body string) string) {
+	for i := range 5 {
+		do("POST", "/charges", fmt.Sprint("other ", i))
+	}
+}
+
+// Each request gets its answer, but a client that is late repeats one.
+func TestStoryHasAWriteThatIsReceivedTwice(t *testing.T) {
+	scenario := withPayments(addPayments, func(p *sim.Process) {
+		do, began := transports[0].connect(p, 0), p.Now()
+		answer := do("POST", "/charges", "5")
+		if p.Now().Sub(began) > 100*time.Millisecond {
+			answer = do("POST", "/charges", "5")
+		}
+		chargeOthers(do)
+		p.Always("an order is charged once", answer == "charge 1")
+	})
+	story := storyOf(t, scenario, faults.Plan{{At: 50 * time.Millisecond, For: time.Second, Fault: faults.Pause{Node: 1}}})
+	contains(t, story, `"5" -> 201 Created "charge 1", after T`, `"5" -> 201 Created "charge 2"`)
+}
+
 func TestStoryOfADoubleCharge(t *testing.T) {
 	const charge = `T client 1 to api (1): POST /charges (x-ref: r1) "5" -> `
 	for _, tr := range []transport{{"HTTP/1.1", 0}, {"HTTP/2", tls.VersionTLS13}} {
@@ -163,6 +185,7 @@ func TestStoryOfADoubleCharge(t *testing.T) {
 			if answer == "" {
 				answer = do("POST", "/charges", "5")
 			}
+			chargeOthers(do)
 			for range 50 {
 				do("GET", "/zipped", "")
 			}
