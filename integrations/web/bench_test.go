@@ -1,0 +1,221 @@
+package web
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/guest/child"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/web"
+	"seedbed.example/sim"
+)
+
+// A baseline says how a service runs on the real kernel.
+type baseline struct {
+	service
+	started string // is in the line that it prints when it is about to listen
+
+	// local returns what must differ from its command: its files are below root, and it listens on loopback.
+	local func(root, address string) (args, env []string)
+}
+
+func baselines() []baseline {
+	return []baseline{
+		{alertmanager(), "Listening on", func(root, address string) (args, env []string) {
+			return []string{"--config.file=" + root + "/etc/alertmanager.yml", "--storage.path=" + root + "/data",
+				"--data.maintenance-interval=1s", "--cluster.listen-address=", "--web.listen-address=" + address}, nil
+		}},
+		{pocketBase(), "Server started", func(root, address string) (args, env []string) {
+			return []string{"serve", "--http=" + address, "--dir=" + root + "/pb/pb_data"}, nil
+		}},
+	}
+}
+
+// BenchmarkServices measures the CPU time of a run without faults: the service starts on an empty disk, and gets the
+// requests of the workload. The baseline is its ordinary binary on the real kernel, which gets the same requests without
+// pauses between them. Both include the clients. An operation is ten runs of each.
+func BenchmarkServices(b *testing.B) {
+	const runs = 10
+	for _, s := range baselines() {
+		b.Run(s.host, func(b *testing.B) {
+			binary := install(b, s.command.Package)
+			var requests [runs][]request
+			for seed := range runs { // which also builds the program
+				simulate(b, s.recording(&requests[seed]), seed, func() { requests[seed] = nil })
+			}
+
+			// As in a hunt, the runs share their processes. The time of those counts when they have ended.
+			before, release := cpuTime(b), child.Keep()
+			for b.Loop() {
+				for seed := range runs {
+					simulate(b, s.service, seed, func() {})
+				}
+			}
+			release()
+			simulated := cpuTime(b) - before
+
+			before = cpuTime(b)
+			for range b.N {
+				for seed := range runs {
+					s.runForReal(b, binary, requests[seed])
+				}
+			}
+			plain := cpuTime(b) - before
+			b.ReportMetric(simulated.Seconds()*1000/runs/float64(b.N), "simulated-cpu-ms/run")
+			b.ReportMetric(plain.Seconds()*1000/runs/float64(b.N), "real-cpu-ms/run")
+			b.ReportMetric(float64(simulated)/float64(plain), "ratio")
+		})
+	}
+}
+
+// simulate makes a run without faults. It calls begin whenever the world is built, which may be twice.
+func simulate(b *testing.B, s service, seed int, begin func()) {
+	scenario := scenarios.New(s.host, func(w *sim.World) scenarios.Setup {
+		begin()
+		return s.world(w)
+	})
+	r, err := scenario.Run(b.Context(), scenarios.Config{Seed: uint64(seed), Parameters: map[string]string{"faults": "calm"}})
+	if err != nil || r.Verdict != checkers.Holds {
+		b.Fatalf("seed %d: got %+v, %v", seed, r, err)
+	}
+}
+
+// A request is a call that a simulated run has made, and that the service has answered.
+type request struct {
+	kind   string
+	call   web.Call
+	name   string
+	failed bool // as a read of a deleted thing does
+}
+
+// recording returns the service with calls that add themselves to a list.
+func (s service) recording(list *[]request) service {
+	c := &s.calls
+	for kind, field := range map[string]*web.Call{"create": &c.Create, "read": &c.Read, "list": &c.List, "delete": &c.Delete, "login": &c.Login} {
+		call := *field
+		if call == nil {
+			continue
+		}
+		*field = func(c *http.Client, t web.Thing) (string, error) {
+			answer, err := call(c, t)
+			if err == nil || errors.Is(err, fs.ErrNotExist) {
+				*list = append(*list, request{kind, call, t.Name, err != nil})
+			}
+			return answer, err
+		}
+	}
+	return s
+}
+
+// install builds a released main package as its users do.
+func install(b *testing.B, release string) (binary string) {
+	dir := b.TempDir()
+	build := exec.CommandContext(b.Context(), "go", "install", release)
+	build.Dir = dir
+	build.Env = append(os.Environ(), "GOBIN="+dir, "CGO_ENABLED=0", "GOFLAGS=")
+	if output, err := build.CombinedOutput(); err != nil {
+		b.Fatalf("%v\n%s", err, output)
+	}
+	name, _, _ := strings.Cut(path.Base(release), "@")
+	return filepath.Join(dir, name)
+}
+
+// runForReal starts the binary in an empty directory, sends it the requests, and kills it, as the end of a run does.
+func (s baseline) runForReal(b *testing.B, binary string, requests []request) {
+	root, address := b.TempDir(), freeAddress(b)
+	if s.command.Files != nil {
+		if err := os.CopyFS(root, s.command.Files); err != nil {
+			b.Fatal(err)
+		}
+	}
+	ctx, kill := context.WithTimeout(b.Context(), time.Minute)
+	args, env := s.local(root, address)
+	server := exec.CommandContext(ctx, binary, args...)
+	server.Dir, server.Env = root, append(env, "HOME="+root)
+	output, err := server.StdoutPipe()
+	if err == nil {
+		server.Stderr = server.Stdout
+		err = server.Start()
+	}
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer server.Wait()
+	defer kill()
+	awaitStart(ctx, b, output, s.started, address)
+
+	transport := &http.Transport{DialContext: func(context.Context, string, string) (net.Conn, error) {
+		return net.Dial("tcp", address)
+	}}
+	defer transport.CloseIdleConnections()
+	client, login, created := &http.Client{Transport: transport}, "", make(map[string]string)
+	for _, r := range requests {
+		answer, err := r.call(client, web.Thing{Name: r.name, Created: created[r.name], Login: login})
+		switch {
+		case (err != nil) != r.failed:
+			b.Fatalf("%s %s: got %v, unlike in the simulation", r.kind, r.name, err)
+		case r.kind == "create":
+			created[r.name] = answer
+		case r.kind == "login":
+			login = answer
+		}
+	}
+}
+
+// awaitStart waits for a line of the server, and then until it listens. Polling from the start would add to its time.
+func awaitStart(ctx context.Context, b *testing.B, output io.Reader, text, address string) {
+	var printed strings.Builder
+	for lines := bufio.NewScanner(output); !strings.Contains(printed.String(), text); {
+		if !lines.Scan() {
+			b.Fatalf("the server has not started:\n%s", &printed)
+		}
+		fmt.Fprintln(&printed, lines.Text())
+	}
+	go io.Copy(io.Discard, output)
+	for {
+		conn, err := net.Dial("tcp", address)
+		if err == nil {
+			conn.Close()
+			return
+		}
+		if ctx.Err() != nil {
+			b.Fatal(err)
+		}
+	}
+}
+
+func freeAddress(b *testing.B) string {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer listener.Close()
+	return listener.Addr().String()
+}
+
+// cpuTime returns the user and system time of this process, and of its children that have ended.
+func cpuTime(b *testing.B) (total time.Duration) {
+	for _, who := range []int{syscall.RUSAGE_SELF, syscall.RUSAGE_CHILDREN} {
+		var usage syscall.Rusage
+		if err := syscall.Getrusage(who, &usage); err != nil {
+			b.Fatal(err)
+		}
+		total += time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+	}
+	return total
+}
