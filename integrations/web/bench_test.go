@@ -32,19 +32,28 @@ type baseline struct {
 
 	// local returns what must differ from its command: its files are below root, and it listens on loopback.
 	local func(root, address string) (args, env []string)
+
+	create func(address string) web.Call // replaces the service's if that dials by itself; otherwise nil
 }
 
 func baselines() []baseline {
 	return []baseline{
-		{alertmanager(), "Listening on", func(root, address string) (args, env []string) {
+		{service: alertmanager(), started: "Listening on", local: func(root, address string) (args, env []string) {
 			return []string{"--config.file=" + root + "/etc/alertmanager.yml", "--storage.path=" + root + "/data",
 				"--data.maintenance-interval=1s", "--cluster.listen-address=", "--web.listen-address=" + address}, nil
 		}},
-		{pocketBase(), "Server started", func(root, address string) (args, env []string) {
+		{service: pocketBase(), started: "Server started", local: func(root, address string) (args, env []string) {
 			return []string{"serve", "--http=" + address, "--dir=" + root + "/pb/pb_data"}, nil
 		}},
+		{service: inbucket(), started: "SMTP listening", local: func(root, address string) (args, env []string) {
+			return nil, []string{"INBUCKET_STORAGE_TYPE=file", "INBUCKET_STORAGE_PARAMS=path:" + root,
+				"INBUCKET_WEB_ADDR=" + address, "INBUCKET_SMTP_ADDR=" + smtpAddress(address), "INBUCKET_POP3_ADDR=127.0.0.1:0"}
+		}, create: func(address string) web.Call { return sendMailTo(smtpAddress(address)) }},
 	}
 }
+
+// smtpAddress returns the same port on another address of the loopback interface.
+func smtpAddress(address string) string { return strings.Replace(address, "127.0.0.1", "127.0.0.2", 1) }
 
 // BenchmarkServices measures the CPU time of a run without faults: the service starts on an empty disk, and gets the
 // requests of the workload. The baseline is its ordinary binary on the real kernel, which gets the same requests without
@@ -157,7 +166,11 @@ func (s baseline) runForReal(b *testing.B, binary string, requests []request) {
 	}
 	defer server.Wait()
 	defer kill()
-	awaitStart(ctx, b, output, s.started, address)
+	awaitLine(b, output, s.started)
+	awaitListener(ctx, b, address)
+	if s.create != nil {
+		awaitListener(ctx, b, smtpAddress(address))
+	}
 
 	transport := &http.Transport{DialContext: func(context.Context, string, string) (net.Conn, error) {
 		return net.Dial("tcp", address)
@@ -165,6 +178,9 @@ func (s baseline) runForReal(b *testing.B, binary string, requests []request) {
 	defer transport.CloseIdleConnections()
 	client, login, created := &http.Client{Transport: transport}, "", make(map[string]string)
 	for _, r := range requests {
+		if r.kind == "create" && s.create != nil {
+			r.call = s.create(address)
+		}
 		answer, err := r.call(client, web.Thing{Name: r.name, Created: created[r.name], Login: login})
 		switch {
 		case (err != nil) != r.failed:
@@ -177,8 +193,8 @@ func (s baseline) runForReal(b *testing.B, binary string, requests []request) {
 	}
 }
 
-// awaitStart waits for a line of the server, and then until it listens. Polling from the start would add to its time.
-func awaitStart(ctx context.Context, b *testing.B, output io.Reader, text, address string) {
+// awaitLine waits until the server has printed a text. Polling it from its start would add to its time.
+func awaitLine(b *testing.B, output io.Reader, text string) {
 	var printed strings.Builder
 	for lines := bufio.NewScanner(output); !strings.Contains(printed.String(), text); {
 		if !lines.Scan() {
@@ -187,6 +203,9 @@ func awaitStart(ctx context.Context, b *testing.B, output io.Reader, text, addre
 		fmt.Fprintln(&printed, lines.Text())
 	}
 	go io.Copy(io.Discard, output)
+}
+
+func awaitListener(ctx context.Context, b *testing.B, address string) {
 	for {
 		conn, err := net.Dial("tcp", address)
 		if err == nil {

@@ -29,16 +29,20 @@ func inbucket() service {
 			Package: "github.com/inbucket/inbucket/v3/cmd/inbucket@v3.2.0",
 			Env:     []string{"INBUCKET_STORAGE_TYPE=file", "INBUCKET_STORAGE_PARAMS=path:/var/lib/inbucket"},
 		},
-		calls: web.Service{Create: sendMail, List: listMail, Delete: deleteMail, Survives: "stop"},
+		calls: web.Service{Create: sendMailTo("inbucket:2500"), List: listMail, Delete: deleteMail, Survives: "stop"},
 	}
 }
 
 var listMail = web.Request("GET", mailbox, "")
 
+func sendMailTo(address string) web.Call {
+	return func(_ *http.Client, t web.Thing) (string, error) { return sendMail(address, t) }
+}
+
 // sendMail is like smtp.SendMail, which has no timeout.
-func sendMail(_ *http.Client, t web.Thing) (string, error) {
+func sendMail(address string, t web.Thing) (string, error) {
 	const timeout = 2 * time.Second
-	conn, err := net.DialTimeout("tcp", "inbucket:2500", timeout)
+	conn, err := net.DialTimeout("tcp", address, timeout)
 	if err != nil {
 		return "", err
 	}
