@@ -329,15 +329,34 @@ func TestBugsAreNoMistakesInTheSetup(t *testing.T) {
 	}
 }
 
-func TestTestThatAssertsRefusalsHolds(t *testing.T) {
-	report, _ := huntSetup(t, explore.Hunt{Seeds: 2}, func(f *setupTest) {
-		f.Faults = "calm"
-		f.answer(401)
-		f.ownClient(func(c *scenarios.Client, err error) {
-			c.Always("it is refused", err != nil && !strings.Contains(err.Error(), "200"))
-		})
-	})
-	if report.Verdict() != checkers.Holds {
-		t.Errorf("%s: %s", report.Verdict(), report.Reason())
+func TestUnusualTestsThatWorkStillHold(t *testing.T) {
+	once := func(f *setupTest, do func()) {
+		f.Check, f.Workload = nil, scenarios.Workload{Clients: 1, Client: func(c *scenarios.Client) {
+			c.Run(do)
+			c.Always("it goes on", true)
+		}}
+	}
+	for name, change := range map[string]func(*setupTest){
+		"it asserts refusals": func(f *setupTest) {
+			f.answer(401)
+			f.ownClient(func(c *scenarios.Client, err error) { c.Always("it is refused", err != nil) })
+		},
+		"it only shakes hands": func(f *setupTest) {
+			f.serveTLS()
+			once(f, func() {
+				conn, err := tls.Dial("tcp", "kv:80", &tls.Config{InsecureSkipVerify: true})
+				must(conn, err)
+				conn.Close()
+			})
+		},
+		"it comes a moment too early": func(f *setupTest) {
+			f.prepare = func() { time.Sleep(50 * time.Millisecond) }
+			once(f, func() { net.Dial("tcp", "kv:80") })
+		},
+	} {
+		report, _ := huntSetup(t, explore.Hunt{Seeds: 2}, func(f *setupTest) { f.Faults = "calm"; change(f) })
+		if report.Verdict() != checkers.Holds {
+			t.Errorf("%s: %s: %s", name, report.Verdict(), report.Reason())
+		}
 	}
 }

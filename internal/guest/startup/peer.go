@@ -27,6 +27,10 @@ type Peer struct {
 	Requests []*Request // of HTTP
 
 	waiting map[uint16]*Request // by the port of the connection
+
+	// An alert of TLS may end a handshake, or only close a connection.
+	accepted bool // the program has gone on after the peer's part of a handshake
+	closed   bool // and has then sent an alert
 }
 
 // A Protocol is what a program speaks to a peer.
@@ -62,8 +66,8 @@ func (p *Peer) ask(port uint16, data []byte) {
 	switch {
 	case p.Protocol == HTTP:
 		p.askHTTP(port, data)
-	case p.Protocol == TLS && beginsWithAlert(data) && p.Obstacle == NoObstacle && p.Answered:
-		p.Obstacle = RejectsCertificate
+	case p.Protocol == TLS && p.Answered:
+		p.askTLS(data)
 	}
 }
 
@@ -118,12 +122,28 @@ func beginsWithAlert(data []byte) bool {
 	return data[0] == tlsAlert || data[0] == tlsData && binary.BigEndian.Uint16(data[3:]) == encryptedAlert
 }
 
+func (p *Peer) askTLS(data []byte) {
+	const shortest, clientHello = 7, 1 // of what follows a hello; a change of the cipher alone is shorter
+	switch {
+	case beginsWithAlert(data) && p.accepted:
+		p.closed = true
+	case beginsWithAlert(data) && p.Obstacle == NoObstacle:
+		p.Obstacle = RejectsCertificate
+	case beginsWithAlert(data), len(data) < shortest, data[0] == tlsHandshake && data[5] == clientHello:
+	default:
+		p.accepted = true
+		if p.Obstacle == RejectsCertificate {
+			p.Obstacle = NoObstacle
+		}
+	}
+}
+
 func (p *Peer) answerTLS(data []byte) {
 	switch {
 	case bytes.HasPrefix(data, []byte("HTTP/")):
 		p.Obstacle = PeerLacksTLS
 	case beginsWithAlert(data):
-		if p.Obstacle == NoObstacle { // otherwise it only closes the connection
+		if p.Obstacle == NoObstacle && !p.closed { // otherwise it only closes the connection
 			p.Obstacle = HandshakeRefused
 		}
 	case data[0] == tlsData: // the peer's part of a handshake begins with another type

@@ -110,7 +110,7 @@ func (x *examination) broken() bool {
 	case wrong:
 		return x.turnedAway()
 	case holds:
-		return x.anyMachine(x.neverStarts) || x.unreachable() || x.unserved() && x.lacksEvidence()
+		return x.anyMachine(x.neverStarts) || x.holdsInVain()
 	}
 	return false
 }
@@ -291,6 +291,20 @@ func (x *examination) turnedAway() bool {
 		}
 	}
 	return turnedAway && !x.served()
+}
+
+// holdsInVain reports whether a run holds only because its clients have got nowhere. Other seeds must be sure to fare no
+// better, which a client that came a moment too early does not show.
+func (x *examination) holdsInVain() bool {
+	if !x.unserved() {
+		return false
+	}
+	problems := x.problems()
+	if x.unreachable() && (problems.anyCertain() || x.anyMachine(x.hangs)) {
+		return true
+	}
+	refusedOnce := x.unreachable() && len(problems) == 0
+	return x.lacksEvidence() && !refusedOnce
 }
 
 // lacksEvidence reports whether a run that holds has shown less than its test wanted.

@@ -130,7 +130,7 @@ func (x *examination) obstacle(n *startup.Node, p *startup.Peer) problem {
 		found.what = "speaks plain HTTP to " + address + ", which expects TLS"
 		found.remedy = "use https:// in the URL."
 	case startup.RejectsCertificate:
-		found.what, found.certain = "rejects the certificate of "+address, n.Client && n.LacksRoots
+		found.what, found.certain = "rejects the certificate of "+address, n.Client && (n.LacksRoots || !x.Disturbed)
 		found.remedy = fmt.Sprintf("the certificate must have the name %s, and be valid on 1 January 2020, when the clock "+
 			"of a run starts: one that was made today is not yet valid. ", x.Nodes[p.Node].Name) + trustRemedy(n)
 	case startup.HandshakeRefused:
