@@ -15,6 +15,9 @@ const reseeds = 16
 // are often needed only because of the timing of this particular run.
 func (sh *shrinker) reseed() {
 	sh.shrunk.Minimal = false
+	if sh.reduceWithSameSeed() {
+		return
+	}
 	sh.reseedParameters()
 	sh.removeFaults(nil)
 	sh.reseedPrograms()
@@ -23,6 +26,29 @@ func (sh *shrinker) reseed() {
 	sh.resampleLongPlan(samplesOfLarge)
 	sh.aimFault()
 	_, sh.shrunk.After = sh.measure()
+}
+
+// reduceWithSameSeed removes faults and operations from a short run of a service, and reports whether that has made it
+// small. Each smaller configuration may cost all of reseeds, and such runs are too slow to try that first.
+func (sh *shrinker) reduceWithSameSeed() bool {
+	const short = 4 * fewOperations
+	if !sh.programs && !sh.database || sh.shrunk.Result.Operations > short {
+		return false
+	}
+	sh.removeFaults(nil)
+	if len(sh.best.Plan) > fewFaults {
+		return false
+	}
+	seeded := sh.state
+	if !sizeOf(sh.shrunk.Result).small() {
+		sh.removeOperations(sh.measurement().choices)
+	}
+	if !sizeOf(sh.shrunk.Result).small() {
+		sh.restore(seeded) // its choices have become overrides, which no other seed would change
+		return false
+	}
+	_, sh.shrunk.After = sh.measure()
+	return true
 }
 
 // reseedParameters divides the parameters that are sizes by up to 32, as long as

@@ -69,11 +69,17 @@ func (x *explainer) transactionsThatMatter(all []*friend.Transaction) (about, ot
 		case (!t.Wrote || x.stalled()) && first[shapes[i]] != i && final[shapes[i]] != i:
 		case x.violation != nil && x.violation.About != "" && mentions(texts[i], x.violation.About):
 			about = append(about, t)
+		case x.whileStarting(t):
 		case t.Wrote || t.Troubled && !x.asUsual(t) || x.duringCounterexample(t):
 			others = append(others, t)
 		}
 	}
 	return about, others
+}
+
+// whileStarting reports whether a transaction came before the service was ready, as its migrations do.
+func (x *explainer) whileStarting(t *friend.Transaction) bool {
+	return x.event(t.Events[0]).At < friend.Of(x.result).Origin()
 }
 
 // asUsual reports whether all passing neighbors have the statements of a transaction too, with its waits and errors.
