@@ -86,6 +86,7 @@ type checkResults struct {
 	model     models.Model
 	undecided string
 	found     []*[]checkers.Violation // by each check, in its last call
+	errors    []clientError           // the first ones of the clients
 
 	early  []func(*history.History) bool // see CheckEarly
 	doomed bool                          // one of them has returned true

@@ -32,8 +32,8 @@ func (r *run) evidence() evidence.Evidence {
 	}
 
 	// Errors are normal under faults, and their texts are worth making only if they may have to explain something.
-	if r.clients != nil && (len(all.Lacking()) > 0 || !r.succeededUnderFaults()) {
-		for _, e := range r.clients.errors {
+	if len(r.errors) > 0 && (len(all.Lacking()) > 0 || !r.succeededUnderFaults()) {
+		for _, e := range r.errors {
 			all.AddError(evidence.Error{Text: e.String(), Count: 1})
 		}
 	}
@@ -47,28 +47,28 @@ func (r *run) succeededUnderFaults() bool {
 	})
 }
 
-// A clientError is what a [Store] has returned for an operation.
+// A clientError is what a [Store] or an HTTP client has got for an operation.
 type clientError struct {
-	function history.Function
-	err      error
+	operation fmt.Stringer
+	err       error
 }
 
 func (e clientError) String() string {
-	return fmt.Sprintf("%v: %.300q", e.function, fmt.Sprint(e.err))
+	return fmt.Sprintf("%v: %.300q", e.operation, fmt.Sprint(e.err))
 }
 
-// noteError keeps the first errors of a run. Err may be nil.
-func (l *clients) noteError(in history.Input, err error) {
+// NoteError implements [surroundings.Driver].
+func (c *checkResults) NoteError(operation fmt.Stringer, err error) {
 	const sample = 16
-	if err != nil && len(l.errors) < sample {
-		l.errors = append(l.errors, clientError{in.F, err})
+	if len(c.errors) < sample {
+		c.errors = append(c.errors, clientError{operation, err})
 	}
 }
 
-// firstError returns a line with the first error that a client has got, or "". The clients may be nil.
-func (l *clients) firstError() string {
-	if l == nil || len(l.errors) == 0 {
+// firstError returns a line with the first error that a client has got, or "".
+func (c *checkResults) firstError() string {
+	if len(c.errors) == 0 {
 		return ""
 	}
-	return "\nThe first error of a client was in " + l.errors[0].String()
+	return "\nThe first error of a client was in " + c.errors[0].String()
 }

@@ -45,7 +45,7 @@ func (r *run) recover() {
 			last = fmt.Sprintf("the last progress was at %v; ", since)
 		} else if w.History().Len() > 0 && r.lastAnswer() == 0 {
 			last = "no operation was ever answered; "
-			report += r.clients.firstError()
+			report += r.firstError()
 		}
 		w.Violate("liveness", "", "faults ended at %v on %s; %s%v later some %s still had not finished.\n%s",
 			s.Span, r.names(r.core), last, r.patience(), who, report)

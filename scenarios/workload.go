@@ -120,7 +120,6 @@ type clients struct {
 
 	progressed time.Duration // when a client last called Progressed
 	appends    map[int]int   // how many were drawn for each key, if lists have a limit
-	errors     []clientError // see noteError
 }
 
 // start adds the clients to a world that has its servers.
@@ -342,7 +341,9 @@ func (c *storeClient) do(in history.Input) {
 		}
 		op := c.Invoke(in)
 		out, err := c.store.Do(in)
-		c.workload.noteError(in, err)
+		if err != nil {
+			c.workload.run.NoteError(in.F, err)
+		}
 		switch {
 		case err == nil:
 			op.OK(out)

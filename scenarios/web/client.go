@@ -4,10 +4,8 @@ import (
 	"bytes"
 	"context"
 	"crypto/tls"
-	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
@@ -17,7 +15,6 @@ import (
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
-	"seedbed.example/sim/history"
 )
 
 // Client returns an HTTP client whose requests come from the machine of a process, and end after a timeout of virtual
@@ -123,24 +120,22 @@ func bodyOf(content []byte) io.ReadCloser {
 
 // invoke begins the operation of a request, and returns the function that ends it.
 func (t *transport) invoke(request *http.Request) (end func(*http.Response, error)) {
-	p := friend.Of(t.process)
-	w := friend.Of(p.World())
 	if !t.recordsRequests() {
 		return func(*http.Response, error) {}
 	}
 	// The query is left out, since it may have a secret, or a number that makes each poll seem new.
 	target := url.URL{Scheme: request.URL.Scheme, Host: request.URL.Host, Path: request.URL.Path}
-	op := p.Invoke(friend.Request(request.Method + " " + target.String()))
+	op := invoke(t.process, request.Method+" "+target.String())
 	return func(response *http.Response, err error) {
-		if err != nil {
-			p.End(op, outcomeOf(err), err.Error())
-			return
+		switch {
+		case err != nil:
+			op.fail(err)
+		case response.StatusCode >= http.StatusBadRequest:
+			op.fail(&statusError{response.StatusCode, response.Status})
+		default:
+			friend.Of(friend.Of(t.process).World()).Count("", evidence.Requests, 1)
+			op.OK(response.Status)
 		}
-		outcome := outcomeOfStatus(response.StatusCode)
-		if outcome == history.OK {
-			w.Count("", evidence.Requests, 1)
-		}
-		p.End(op, outcome, response.Status)
 	}
 }
 
@@ -157,26 +152,4 @@ func (t *transport) recordsRequests() bool {
 		}
 	}
 	return true
-}
-
-// outcomeOf returns that of an operation that has ended with an error.
-func outcomeOf(err error) history.Outcome {
-	if status, ok := errors.AsType[*statusError](err); ok {
-		return outcomeOfStatus(status.code)
-	}
-	if failed, ok := errors.AsType[*net.OpError](err); ok && failed.Op == "dial" {
-		return history.Failed
-	}
-	return history.Unknown
-}
-
-func outcomeOfStatus(code int) history.Outcome {
-	switch {
-	case code < http.StatusBadRequest:
-		return history.OK
-	case code < http.StatusInternalServerError:
-		return history.Failed
-	default:
-		return history.Unknown
-	}
 }

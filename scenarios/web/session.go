@@ -6,9 +6,7 @@ import (
 	"io/fs"
 	"net/http"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
-	"seedbed.example/sim/history"
 )
 
 // A session is the connection of one process to the service.
@@ -85,18 +83,15 @@ func (s *session) record(what string, call Call, t Thing) (answer string, err er
 		s.process.Run(func() { answer, err = call(s.http, t) })
 		return answer, err
 	}
-	p := friend.Of(s.process)
-	op := p.Invoke(friend.Request(what))
-	p.Run(func() { answer, err = call(s.http, t) })
+	op := invoke(s.process, what)
+	s.process.Run(func() { answer, err = call(s.http, t) })
 	switch {
-	case err == nil && what == "log in": // the answer is a secret
+	case err != nil:
+		op.fail(err)
+	case what == "log in": // the answer is a secret
 		op.OK("done")
-	case err == nil:
-		op.OK(excerpt(answer))
-	case errors.Is(err, fs.ErrNotExist):
-		p.End(op, history.Failed, err.Error())
 	default:
-		p.End(op, outcomeOf(err), err.Error())
+		op.OK(excerpt(answer))
 	}
 	return answer, err
 }

@@ -7,7 +7,6 @@ import (
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/scenarios"
-	"seedbed.example/sim/history"
 )
 
 // checker is the name of the check in violations and evidence.
@@ -46,7 +45,7 @@ func (v *verifier) lasts(r *record) bool {
 		return true
 	}
 	r.Host = v.drawHost(v.client) // any of them must have it
-	op := v.client.Invoke(friend.Request("check " + r.Name))
+	op := invoke(v.process, "check "+r.Name)
 	var seen sighting
 	var err error
 	right := v.persist(func() bool {
@@ -54,7 +53,7 @@ func (v *verifier) lasts(r *record) bool {
 		return err == nil && seen.there != r.deleted
 	})
 	if err != nil {
-		friend.Of(v.process).End(op, history.Unknown, err.Error())
+		op.fail(err)
 		v.reportUnavailable(err)
 		return false
 	}
@@ -75,14 +74,14 @@ func (v *verifier) lasts(r *record) bool {
 
 // serves reports whether the service takes a new thing again.
 func (v *verifier) serves(t *trial) bool {
-	op := v.client.Invoke(friend.Request(strings.TrimSpace("try a new thing " + t.host)))
+	op := invoke(v.process, strings.TrimSpace("try a new thing "+t.host))
 	var err error
 	served := v.persist(func() bool {
 		err = t.advance(v.session)
 		return err == nil
 	})
 	if !served {
-		friend.Of(v.process).End(op, history.Unknown, err.Error())
+		op.fail(err)
 		v.reportUnavailable(err)
 		return false
 	}

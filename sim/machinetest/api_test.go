@@ -148,3 +148,13 @@ func TestPollingIsNoProgress(t *testing.T) {
 	r := mustRun(t, s, scenarios.Config{EventLimit: 10_000})
 	contains(t, fmt.Sprint(r.Violations), "30s later some clients still had not finished")
 }
+
+func TestErrorsOfAClientExplainATestOfNothing(t *testing.T) {
+	s := scenarios.New("wrong path", func(w *sim.World) scenarios.Setup {
+		w.Machine("a", serveStatuses)
+		w.Go("client", func(p *sim.Process) { web.Client(p, time.Second).Get("http://a/missing") })
+		return scenarios.Setup{Faults: "calm"}
+	})
+	all := friend.Of(mustRun(t, s, scenarios.Config{})).Evidence()
+	contains(t, all.CommonError(), `GET http://a/missing: "404 Not Found"`)
+}

@@ -77,4 +77,6 @@ type Driver interface {
 
 	// RecordsRequests reports whether the requests of HTTP clients are operations of the history now.
 	RecordsRequests() bool
+	// NoteError keeps the first errors that clients get. They may explain why a run has tested nothing.
+	NoteError(operation fmt.Stringer, err error)
 }

@@ -1,0 +1,45 @@
+package web
+
+import (
+	"errors"
+	"io/fs"
+	"net"
+	"net/http"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+// An operation is an entry of the history that has not ended.
+type operation struct {
+	sim.Operation
+	process *sim.Process
+	request friend.Request
+}
+
+func invoke(p *sim.Process, what string) operation {
+	request := friend.Request(what)
+	return operation{p.Invoke(request), p, request}
+}
+
+// fail ends the operation with an error, which the trace and a diagnosis of the set-up show.
+func (o operation) fail(err error) {
+	p := friend.Of(o.process)
+	p.End(o.Operation, outcomeOf(err), err.Error())
+	driver := friend.Of(p.World()).Surroundings().Driver
+	if driver != nil {
+		driver.NoteError(o.request, err)
+	}
+}
+
+// outcomeOf says whether an operation that has ended with an error can have had an effect.
+func outcomeOf(err error) history.Outcome {
+	status, answered := errors.AsType[*statusError](err)
+	failure, ofSocket := errors.AsType[*net.OpError](err)
+	refused := answered && status.code < http.StatusInternalServerError || errors.Is(err, fs.ErrNotExist)
+	if refused || ofSocket && failure.Op == "dial" {
+		return history.Failed
+	}
+	return history.Unknown
+}
