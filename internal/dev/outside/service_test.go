@@ -69,11 +69,17 @@ func TestServiceFailsOnlyInARollingUpgrade(t *testing.T) {
 
 func TestServiceGuide(t *testing.T) {
 	p := readPage(t, "docs/service.md")
-	code := only(t, p.code(), 8)
-	start, smokeTest := code[0], code[5]
+	code := only(t, p.code(), 12)
+	start, smokeTest := code[0], code[9]
+	if lines := strings.Count(start, "\n"); lines > 20 {
+		t.Errorf("the first test has %d lines", lines)
+	}
+	for _, block := range code[1:5] {
+		checkExcerpt(t, p, block, read(t, clone()+"/scenarios/web/example_test.go"))
+	}
 	dir := ownService(t)
 	test := read(t, dir+"/service_test.go")
-	for _, i := range []int{1, 2, 3, 4, 6} {
+	for _, i := range []int{5, 6, 7, 8, 10} {
 		checkExcerpt(t, p, code[i], test)
 	}
 
@@ -82,12 +88,12 @@ func TestServiceGuide(t *testing.T) {
 		go mod tidy; ! grep seedbed go.mod`, 0)
 	write(t, dir+"/start_test.go", start)
 	run(t, dir, p.take(t, "go mod edit *")+"\n"+p.take(t, "go mod tidy"), 0)
-	p.shows(t, "keeps exiting", p.run(t, dir, "go tool simtest -run TestStart", 1))
+	p.shows(t, "crash pgw", p.run(t, dir, "go tool simtest -run TestPushgateway", 1))
 	run(t, dir, "rm -r start_test.go testdata", 0)
 
 	write(t, dir+"/service_test.go", test)
 	run(t, dir, "go mod tidy", 0)
-	p.shows(t, "How it happened", failService(t, dir, p.take(t, "go tool simtest")))
+	p.shows(t, "upgrade kv", failService(t, dir, p.take(t, "go tool simtest")))
 	fixService(t, dir)
 	run(t, dir, "SEEDBED_SEEDS=1 go tool simtest -v", 0, "fixed")
 	run(t, dir, "rm -r testdata", 0)
