@@ -147,7 +147,8 @@ func (x *explainer) counterexample() *checkers.Counterexample {
 
 // asserter returns the node that panicked or whose own assertion failed, 0 if none did.
 func (x *explainer) asserter() sim.NodeID {
-	if x.detected == nil || x.detected.Cause == 0 || !slices.Contains([]string{"always", "never", "panic", "recovered panic"}, x.violation.Checker) {
+	ofNodes := []string{"always", "never", "panic", "recovered panic", "durability"} // the last is asserted by a client
+	if x.detected == nil || x.detected.Cause == 0 || !slices.Contains(ofNodes, x.violation.Checker) {
 		return 0
 	}
 	return x.event(x.detected.Cause).Node
