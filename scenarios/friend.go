@@ -47,7 +47,7 @@ func (r friendResult) Origin() time.Duration {
 	return friend.Of(r.injector).Origin()
 }
 
-// Timed returns an entry of the plan with the time of the run at which it begins.
+// Timed returns an entry of the plan as it happens in the run, and with its time there.
 func (r friendResult) Timed(e faults.Entry) faults.Entry {
 	if r.injector == nil {
 		return e

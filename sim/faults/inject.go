@@ -121,7 +121,7 @@ func (in *Injector) begin(i int) {
 	_, place := e.Fault.(Place)
 	in.effects[i].begun = !point && !place
 	kind := KindOf(e.Fault)
-	in.counts[kind]++
+	in.counts[KindOf(in.given[i].Fault)]++
 	if len(in.world.Clients()) > 0 && in.world.ClientsFinished() {
 		in.late++
 	}

@@ -12,11 +12,6 @@ import (
 // Prepare is the part of [Inject] that must precede the boot of the nodes. It is for a new injector.
 func (in friendInjector) Prepare(w *sim.World, nodes []sim.NodeID, plan Plan, o operator) {
 	in.init(w, nodes, plan, o)
-	for i, e := range plan {
-		if e.atBoot() {
-			in.schedule(i)
-		}
-	}
 }
 
 // Begin is the rest of [Inject], with now as the origin.
@@ -26,26 +21,21 @@ func (in friendInjector) Begin() {
 	for i, e := range in.given {
 		in.plan[i] = in.Timed(e)
 	}
-	for i, e := range in.plan {
-		if !e.atBoot() {
-			in.schedule(i)
-		}
+	for i := range in.plan {
+		in.schedule(i)
 	}
 }
 
 // Origin returns the time of the world at which those of the plan begin.
 func (in friendInjector) Origin() time.Duration { return in.origin }
 
-// Timed returns an entry with the time of the world at which it begins.
+// Timed returns an entry as it happens in the world.
 func (in friendInjector) Timed(e Entry) Entry {
-	if !e.atBoot() {
-		e.At += in.origin
+	e.At += in.origin
+	// The node has booted before the origin. With a wrong clock from then on, a correct service might never get ready.
+	offset, atBoot := e.Fault.(ClockOffset)
+	if atBoot && in.origin > 0 {
+		e.Fault = ClockJump(offset)
 	}
 	return e
-}
-
-// atBoot reports whether the entry is about how a node boots, and so can't wait for the origin.
-func (e Entry) atBoot() bool {
-	_, offset := e.Fault.(ClockOffset)
-	return offset
 }

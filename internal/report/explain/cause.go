@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -33,6 +34,7 @@ func Cause(r *scenarios.Result) string {
 // changedVersions says which programs have started with another version, if the run has no other kind of fault.
 func (x *explainer) changedVersions() string {
 	other := func(e faults.Entry) bool {
+		e = friend.Of(x.result).Timed(e)
 		return e.At <= x.to && !slices.Contains([]string{"upgrade", "rollback"}, faults.KindOf(e.Fault))
 	}
 	if slices.ContainsFunc(x.result.Plan, other) || len(x.result.Plan) == 0 {

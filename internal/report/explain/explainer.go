@@ -126,6 +126,7 @@ func (x *explainer) beginning() time.Duration {
 func (x *explainer) firstFault() time.Duration {
 	first, count := x.to, 0
 	for _, e := range x.result.Plan {
+		e = friend.Of(x.result).Timed(e)
 		if e.At <= x.to {
 			first, count = min(first, e.At), count+1
 		}

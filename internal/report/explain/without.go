@@ -14,13 +14,13 @@ import (
 
 // NameFault returns words for an entry of a run's plan that fit [Neighbor.Without].
 func NameFault(r *scenarios.Result, e faults.Entry) string {
+	e = friend.Of(r).Timed(e)
 	text := Named(r, e.Fault)
 	if crash, ok := e.Fault.(faults.Crash); ok && len(crash.Nodes) == 1 {
 		text = "the crash of " + r.World.Name(crash.Nodes[0])
 	} else {
 		text = "the fault “" + text + "”"
 	}
-	e = friend.Of(r).Timed(e)
 	if e.At == 0 {
 		return text
 	}

@@ -172,6 +172,7 @@ func try(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (*tria
 
 // prepare schedules the script and the actions in a world that has been built.
 func (t *trial) prepare(w *sim.World, values scenarios.Values, setup *scenarios.Setup) {
+	setup.Ready = nil // a person decides when faults and requests come, at times of the run
 	if t.span = setup.Span; values["span"] != "" {
 		t.span = values.Duration("span")
 	} else if t.span == 0 {
