@@ -33,8 +33,8 @@ func (r *run) await(since time.Duration, done func() bool, progress func() time.
 }
 
 // patience returns how long the system may take for an answer after the faults. A wall clock that was a minute ahead has
-// left deadlines that are now a minute further away, which is more than the default bound. A bound that the test has
-// chosen is taken as it is.
+// left deadlines that are now a minute further away, which is more than the default bound. Any other bound is taken
+// as it is.
 func (r *run) patience() time.Duration {
 	if r.setup.Bound != defaultBound {
 		return r.setup.Bound

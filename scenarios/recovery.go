@@ -33,8 +33,10 @@ func (r *run) recover() {
 	if len(w.Clients()) == 0 && s.Done == nil {
 		return
 	}
-	if !r.await(s.Span, r.done, r.lastAnswer) && !r.over() {
-		since := max(s.Span, r.lastAnswer())
+	// The time that a server takes to shut down is a part of its fault.
+	progress := func() time.Duration { return max(r.lastAnswer(), friend.Of(w).StopsEnd()) }
+	if !r.await(s.Span, r.done, progress) && !r.over() {
+		since := max(s.Span, progress())
 		who, report := "clients", ""
 		if r.world.ClientsFinished() {
 			who = "servers"

@@ -18,7 +18,7 @@ func (r *run) RecordsRequests() bool {
 	return !r.readiness.pending && r.checkResults.RecordsRequests()
 }
 
-// requests are those of HTTP clients that have succeeded.
+// requests are the reads of HTTP clients that have succeeded.
 type requests map[friend.Request]bool
 
 // isProgress reports whether an operation that was answered shows progress. It must be called in their order.
@@ -29,6 +29,9 @@ func (succeeded *requests) isProgress(op *history.Operation) bool {
 	}
 	if op.Outcome != history.OK || (*succeeded)[request] {
 		return false
+	}
+	if request.Read == 0 {
+		return true
 	}
 	if *succeeded == nil {
 		*succeeded = make(requests)
@@ -50,10 +53,13 @@ func (c friendClient) Clients() int { return c.workload.Clients }
 // Patience returns how long the system may take for an answer after the faults.
 func (c friendClient) Patience() time.Duration { return c.workload.run.patience() }
 
-// AwaitOperator waits until the action in progress has ended, if there is one. Call it after [Client.AwaitHeal].
-func (c friendClient) AwaitOperator() {
+// AwaitCalm waits until the faults have ended, and then for what outlasts them: an action, and servers that shut down.
+func (c friendClient) AwaitCalm() {
+	c.AwaitHeal()
 	r := c.workload.run
-	friend.Of(r.world).Await(c.Process, "a pause until the operator has finished", func() bool { return !r.operator.busy })
+	w := friend.Of(r.world)
+	calm := func() bool { return !r.operator.busy && w.StopsEnd() <= w.Now() }
+	w.Await(c.Process, "a pause until actions and stops have ended", calm)
 }
 
 // Allow lets profiles draw some kinds of fault as if [Setup.With] had them, but a test need not have them all.

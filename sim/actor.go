@@ -55,6 +55,8 @@ type actor struct {
 	booted  time.Duration // when its current start began; never if that has ended
 	endings []Ending      // of its earlier starts
 
+	stopEnds time.Duration // see [friendWorld.StopsEnd]
+
 	crashAt    time.Duration // the next planned crash, or never
 	planned    []plannedEnd  // all planned crashes and kills, in order
 	haltReason error

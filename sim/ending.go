@@ -66,4 +66,8 @@ func (a *actor) noteEnding(at time.Duration, how string, err error) {
 		a.endings = append(a.endings, Ending{Began: min(a.booted, at), At: at, How: how, Err: err})
 	}
 	a.booted = never
+	if a.stopEnds > 0 {
+		a.stopEnds = min(a.stopEnds, a.world.now)
+		a.world.notify()
+	}
 }

@@ -58,7 +58,10 @@ const (
 // is down until [World.Restart]. Its kernel stays up, so no data is lost.
 //
 // Stopping a node that is down cancels its restart. A node that is no machine crashes instead.
-func (w *World) Stop(id NodeID, grace time.Duration) {
+func (w *World) Stop(id NodeID, grace time.Duration) { w.stop(id, grace, w.fullGrace) }
+
+// stop is [World.Stop]. If full is set, the grace period may go on after the delays have ended.
+func (w *World) stop(id NodeID, grace time.Duration, full bool) {
 	a := w.actor(id)
 	switch {
 	case a.cached:
@@ -75,11 +78,29 @@ func (w *World) Stop(id NodeID, grace time.Duration) {
 	}
 	a.stopping = staysDown
 	life := a.life()
-	w.At(w.now+w.untilDelaysEnd(w.now, min(grace, MaxTime), 0), func() {
+	grace = min(grace, MaxTime)
+	if full {
+		a.stopEnds = w.now + grace
+	} else {
+		grace = w.untilDelaysEnd(w.now, grace, 0)
+	}
+	w.At(w.now+grace, func() {
 		if a.life() == life {
 			a.sendSignal(syscall.SIGKILL)
 		}
 	})
+}
+
+// KeepGracePeriods lets those of all stops go on after the faults have ended. Otherwise a program that takes seconds to
+// shut down is mostly killed, and a test of graceful stops has none.
+func (w friendWorld) KeepGracePeriods() { w.fullGrace = true }
+
+// StopsEnd returns when the last stop with a full grace period has ended, or will at the latest.
+func (w friendWorld) StopsEnd() (end time.Duration) {
+	for _, a := range w.actors[1:] {
+		end = max(end, a.stopEnds)
+	}
+	return end
 }
 
 // stopped is called after the event in which a program has ended that was asked to.

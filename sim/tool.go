@@ -9,11 +9,11 @@ import (
 const toolGrace = 30 * time.Second
 
 // ExecOn is like [Process.Exec], but runs the binary on the machine of a server, with its disk, as an operator does for
-// an offline backup or a restore. A machine runs one program at a time, so the server is stopped gracefully first. It
-// starts again afterwards, unless the process calls ExecOn for it again at once. If a kill or a crash interrupts the
+// an offline backup or a restore. A machine runs one program at a time, so the server is stopped first, with 30 seconds
+// to shut down. It starts again afterwards, unless the process calls ExecOn for it again at once. If a kill or a crash interrupts the
 // tool, it runs again when the machine is back.
 //
-// ExecOn panics if the server is no machine or program.
+// A limit on the servers that faults take down does not count this one. ExecOn panics if the server is no machine or program.
 func (p *Process) ExecOn(server NodeID, c Command) error {
 	p.enter()
 	w := p.world
@@ -61,7 +61,7 @@ func (a *actor) makeWayForTool() {
 		return
 	}
 	if a.state == up {
-		a.world.Stop(a.id, toolGrace)
+		a.world.stop(a.id, toolGrace, true)
 	}
 	a.world.Restart(a.id)
 }

@@ -105,6 +105,7 @@ type World struct {
 	watched      bool                  // there have been some
 	lastEvent    uint64                // the value of Counts.Events when they were last called
 	tallied      tallies
+	fullGrace    bool // see KeepGracePeriods
 	machines     bool // there are some
 	ended        bool // Close has been called, if there are machines
 	again        bool // see Repeat

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/tls"
 	"fmt"
+	"hash/fnv"
 	"io"
 	"net/http"
 	"net/http/cookiejar"
@@ -26,6 +27,9 @@ import (
 // Each request is an operation of the history. It has succeeded with a status below 400, and has failed with one below
 // 500 or if no connection was made; otherwise its outcome is unknown. Requests are not recorded within another operation
 // of the process, or if a check such as [scenarios.Linearizable] judges the history.
+//
+// After the faults, a request that succeeds lets [scenarios.Setup.Bound] begin again, unless it is a GET or HEAD of a URL
+// that has succeeded before, as in polling. If that is real work, call [scenarios.Client.Progressed].
 func Client(p *sim.Process, timeout time.Duration) *http.Client {
 	if timeout <= 0 {
 		panic(fmt.Sprintf("web.Client: the timeout is %v: want more than 0s, since a crashed server never answers", timeout))
@@ -123,9 +127,15 @@ func (t *transport) invoke(request *http.Request) (end func(*http.Response, erro
 	if !t.recordsRequests() {
 		return func(*http.Response, error) {}
 	}
-	// The query is left out, since it may have a secret, or a number that makes each poll seem new.
+	// The query is left out of the text, since it may have a secret.
 	target := url.URL{Scheme: request.URL.Scheme, Host: request.URL.Host, Path: request.URL.Path}
-	op := invoke(t.process, request.Method+" "+target.String())
+	input := friend.Request{Text: request.Method + " " + target.String()}
+	if request.Method == http.MethodGet || request.Method == http.MethodHead {
+		query := fnv.New64a()
+		query.Write([]byte(request.URL.RawQuery))
+		input.Read = query.Sum64()
+	}
+	op := invoke(t.process, input)
 	return func(response *http.Response, err error) {
 		switch {
 		case err != nil:

@@ -18,8 +18,7 @@ type operation struct {
 	request friend.Request
 }
 
-func invoke(p *sim.Process, what string) operation {
-	request := friend.Request(what)
+func invoke(p *sim.Process, request friend.Request) operation {
 	return operation{p.Invoke(request), p, request}
 }
 

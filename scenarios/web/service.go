@@ -33,11 +33,11 @@ type Service struct {
 	Hosts []string
 
 	// Survives is the worst end of a server that an acknowledged change survives: "crash", which is a loss of power and
-	// the default; "kill"; or "stop", which is SIGTERM with time to shut down. Worse ones are not injected.
+	// the default; "kill"; or "stop", which is SIGTERM with 30 seconds to shut down. Worse ones are not injected.
 	Survives string
 
-	// SavesWithin is for a service that acknowledges first and saves later. A change need not survive a crash or a kill
-	// that comes sooner than this after it. Faults that would delay the saving, such as pauses, are not injected.
+	// SavesWithin is for a service that acknowledges first, and saves to its own disk later. A change need not survive a
+	// crash or a kill that comes sooner than this after it. Pauses, and slow or full disks and wrong clocks, are not injected.
 	SavesWithin time.Duration
 
 	Timeout time.Duration // of each request; default 2 s
@@ -56,6 +56,7 @@ func (s Service) Setup(w *sim.World) scenarios.Setup {
 	s.Survives = cmp.Or(s.Survives, "crash")
 	s.Timeout = cmp.Or(s.Timeout, 2*time.Second)
 	friend.Of(w).Count(checker, evidence.Kept, 0)
+	friend.Of(w).KeepGracePeriods()
 
 	l := &workload{Service: s, world: w}
 	setup := scenarios.Setup{
@@ -105,7 +106,7 @@ func (s *Service) unpromised() []string {
 		kinds = append(kinds, "diskfull")
 	}
 	if s.SavesWithin > 0 {
-		kinds = append(kinds, "pause", "slow", "diskslow", "clockdrift")
+		kinds = append(kinds, "pause", "slow", "diskslow", "clockdrift", "clockjump", "clockoffset", "clockfreeze")
 	}
 	return kinds
 }

@@ -13,6 +13,7 @@ type trial struct {
 	host     string
 	attempts int     // to create one
 	thing    *record // nil until that is acknowledged
+	landed   string  // where its creation was redirected
 	seen     bool
 }
 
@@ -29,13 +30,16 @@ func (l *workload) newTrials(prefix string) (trials []*trial) {
 // advance goes on with a trial as far as it can now, and returns why it is not complete. It does not begin again, since
 // the service may take a while to show a change.
 func (t *trial) advance(s *session) error {
+	if t.thing != nil && s.excused(t.thing) { // a server has ended since
+		t.thing, t.seen = nil, false
+	}
 	if t.thing == nil {
 		t.attempts++
 		created, err := s.create(Thing{Name: fmt.Sprint(t.prefix, t.attempts, "item"), Host: t.host})
 		if err != nil {
 			return err
 		}
-		t.thing = created
+		t.thing, t.landed = created, s.landed
 	}
 	if !t.seen {
 		sighting, err := s.newView().find(t.thing)
@@ -47,6 +51,11 @@ func (t *trial) advance(s *session) error {
 		}
 		t.seen = true
 	}
+	if !s.learned {
+		if err := s.learn(t.thing, t.landed); err != nil {
+			return err
+		}
+	}
 	if s.Delete == nil {
 		return nil
 	}
@@ -56,7 +65,7 @@ func (t *trial) advance(s *session) error {
 func (t *trial) advanceDeletion(s *session) error {
 	var refusal error
 	if !t.thing.deleted {
-		refusal = s.delete(t.thing, t.host)
+		refusal = s.delete(t.thing)
 	}
 	// An earlier attempt may have deleted it without an answer, so even after an error it is worth looking.
 	expected := *t.thing

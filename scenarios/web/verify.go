@@ -22,11 +22,11 @@ type verifier struct {
 }
 
 func (l *workload) verify(c *scenarios.Client, s *session) {
-	l.listed = nil
-	s.recorded = false
+	l.listings = nil
+	s.recorded, s.answered = false, c.Progressed
 	v := &verifier{session: s, client: c, view: s.newView(), patience: friend.Of(c).Patience()}
 	for _, r := range l.records {
-		if !r.doubtful && !v.lasts(r) {
+		if !v.lasts(r) {
 			return
 		}
 	}
@@ -40,12 +40,16 @@ func (l *workload) verify(c *scenarios.Client, s *session) {
 // lasts reports whether the last acknowledged change of a thing has lasted, or need not.
 func (v *verifier) lasts(r *record) bool {
 	w := friend.Of(v.world)
+	if r.doubtful {
+		w.Count("", evidence.ExcusedDeletions, 1)
+		return true
+	}
 	if v.excused(r) {
 		w.Count("", evidence.ExcusedChanges, 1)
 		return true
 	}
 	r.Host = v.drawHost(v.client) // any of them must have it
-	op := invoke(v.process, "check "+r.Name)
+	op := invoke(v.process, friend.Request{Text: "check " + r.Name})
 	var seen sighting
 	var err error
 	right := v.persist(func() bool {
@@ -74,7 +78,7 @@ func (v *verifier) lasts(r *record) bool {
 
 // serves reports whether the service takes a new thing again.
 func (v *verifier) serves(t *trial) bool {
-	op := invoke(v.process, strings.TrimSpace("try a new thing "+t.host))
+	op := invoke(v.process, friend.Request{Text: strings.TrimSpace("try a new thing " + t.host)})
 	var err error
 	served := v.persist(func() bool {
 		err = t.advance(v.session)
@@ -111,7 +115,7 @@ func (v *verifier) persist(attempt func() bool) (succeeded bool) {
 }
 
 func (v *verifier) reportUnavailable(err error) {
-	v.world.Violate("liveness", "unavailable", "the service does not serve again within %v after the faults: %v",
+	v.world.Violate("liveness", "unavailable", "the service does not serve again after the faults, for %v: %v",
 		v.patience, err)
 }
 
@@ -120,6 +124,6 @@ func (v *verifier) reportLoss(r *record, seen sighting) {
 	if r.deleted {
 		change = "deletion"
 	}
-	v.world.ViolateAbout(r.Name, checker, "lost "+change, "the %s of %s was acknowledged at %v, but %v after the faults, %s",
+	v.world.ViolateAbout(r.Name, checker, "lost "+change, "the %s of %s was acknowledged at %v, but after the faults and a wait of %v, %s",
 		change, r.Name, r.last().acknowledged.Round(time.Microsecond), v.patience, seen.text)
 }

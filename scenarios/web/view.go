@@ -44,10 +44,14 @@ func (v *view) find(r *record) (sighting, error) {
 	}
 }
 
+// A listing is an answer to [Service.List].
+type listing struct{ host, text string }
+
 func (v *view) findInList(r *record, want string) (sighting, error) {
 	list, known := v.lists[r.Host]
-	// A queue may give a few things at a time, so it is asked for as long as it has more.
-	for more := !known; more; {
+	// A queue may give a few things at a time, some of them twice, so it is asked for as long as it has any.
+	const mostDeliveries = 10
+	for left := mostDeliveries * (1 + len(v.attempted)); !known && left > 0; left-- {
 		var err error
 		list, err = v.call("list", v.List, Thing{Host: r.Host})
 		if errors.Is(err, fs.ErrNotExist) { // some services say so of an empty list
@@ -56,9 +60,9 @@ func (v *view) findInList(r *record, want string) (sighting, error) {
 		if err != nil {
 			return sighting{}, err
 		}
-		more = !r.deleted && !strings.Contains(list, want) && v.hasNews(list)
 		v.lists[r.Host] = list
-		v.listed = append(v.listed, list)
+		v.listings = append(v.listings, listing{r.Host, list})
+		known = !v.consumes || r.deleted || v.wasListed(r, want) || !v.hasAnyThing(list)
 	}
 	if strings.Contains(list, want) || v.wasListed(r, want) {
 		return sighting{true, fmt.Sprintf("the list has %#q", want)}, nil
@@ -70,15 +74,17 @@ func (v *view) findInList(r *record, want string) (sighting, error) {
 }
 
 // wasListed reports whether an earlier list has had a thing that should be there. One that was deleted may stay in lists
-// for a while, so only the latest counts for it.
+// for a while, so only the latest counts for it. Each host must list a thing, unless that consumes it.
 func (v *view) wasListed(r *record, want string) bool {
-	return !r.deleted && slices.ContainsFunc(v.listed, func(list string) bool { return strings.Contains(list, want) })
+	return !r.deleted && slices.ContainsFunc(v.listings, func(l listing) bool {
+		return (v.consumes || l.host == r.Host) && strings.Contains(l.text, want)
+	})
 }
 
-// hasNews reports whether a list has a thing that no earlier one had.
-func (v *view) hasNews(list string) bool {
-	return slices.ContainsFunc(v.records, func(r *record) bool {
+// hasAnyThing reports whether a list has a thing of this run, which need not have been acknowledged.
+func (v *view) hasAnyThing(list string) bool {
+	return slices.ContainsFunc(v.attempted, func(r *record) bool {
 		want, err := r.fill(v.Want)
-		return err == nil && !r.deleted && strings.Contains(list, want) && !v.wasListed(r, want)
+		return err == nil && strings.Contains(list, want) || strings.Contains(list, r.Name)
 	})
 }

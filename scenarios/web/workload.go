@@ -1,7 +1,9 @@
 package web
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"time"
 
 	"seedbed.example/internal/base/friend"
@@ -14,16 +16,17 @@ type workload struct {
 	Service
 	world *sim.World
 
-	probe    *session // nil until its first call
-	trials   []*trial // that it has not finished
-	finished int      // the number of clients that have made their changes
-	records  []*record
+	probe  *session // nil until its first call
+	trials []*trial // that it has not finished
+	habits
 
-	// listed has all answers to List since the faults have ended, or before they began. A queue gives each thing once.
-	listed []string
+	finished  int       // the number of clients that have made their changes
+	attempted []*record // all things that anybody has tried to create
+	records   []*record // those of the clients that were acknowledged
+	listings  []listing // since the faults have ended, or before they began
 }
 
-// A record is a thing whose creation was acknowledged.
+// A record is a thing with what the service has said to its changes.
 type record struct {
 	Thing
 	creation change
@@ -52,11 +55,14 @@ func (l *workload) client(c *scenarios.Client) {
 		const deleteOneIn = 3
 		if l.Delete != nil && len(own) > 0 && c.Rand("delete").N(deleteOneIn) == 1 {
 			// A deletion hides the loss of its thing, and the oldest one is least likely to be lost.
-			_ = s.delete(own[0], l.drawHost(c)) // the record has the outcome
+			_ = s.delete(own[0]) // the record has the outcome
 			own = own[1:]
 			return
 		}
 		r, err := s.create(Thing{Name: fmt.Sprintf("c%dn%ditem", c.Number, i+1), Host: l.drawHost(c)})
+		if errors.Is(err, fs.ErrPermission) { // it has a new name, in case the first one was created all the same
+			r, err = s.create(Thing{Name: fmt.Sprintf("c%dn%dagainitem", c.Number, i+1), Host: r.Host})
+		}
 		if err == nil {
 			own = append(own, r)
 			l.records = append(l.records, r)
@@ -67,10 +73,9 @@ func (l *workload) client(c *scenarios.Client) {
 	if c.Number > 1 {
 		return
 	}
-	c.AwaitHeal()
 	allFinished := func() bool { return l.finished == friend.Of(c).Clients() }
 	friend.Of(l.world).Await(c.Process, "a pause until the other clients have finished", allFinished)
-	friend.Of(c).AwaitOperator()
+	friend.Of(c).AwaitCalm()
 	l.verify(c, s)
 }
 

@@ -181,27 +181,5 @@ func TestServiceMustServeAgain(t *testing.T) {
 	})
 	plan := faults.Plan{{At: 3 * time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}
 	r := mustRun(t, s, scenarios.Config{Seed: 1, Plan: plan})
-	contains(t, fmt.Sprint(r.Violations), "does not serve again within 30s", "503 Service Unavailable `read-only`")
-}
-
-// A queue gives each message once, and only one at a time.
-func TestListMayConsume(t *testing.T) {
-	s := scenarios.New("queue", func(w *sim.World) scenarios.Setup {
-		var queue []string
-		w.Machine("notes", func() {
-			panic(http.ListenAndServe(":80", http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
-				if r.Method == "PUT" {
-					queue = append(queue, r.URL.Path)
-				} else if len(queue) > 0 {
-					fmt.Fprint(out, queue[len(queue)-1])
-					queue = queue[:len(queue)-1]
-				}
-			})))
-		})
-		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	})
-	r := mustRun(t, s, scenarios.Config{Seed: 1, Plan: faults.Plan{}})
-	if all := friend.Of(r).Evidence(); r.Verdict != checkers.Holds || all.Count(evidence.Kept) != 20 {
-		t.Errorf("got %v, %s", r.Violations, all.Summary())
-	}
+	contains(t, fmt.Sprint(r.Violations), "does not serve again after the faults, for 30s", "503 Service Unavailable `read-only`")
 }

@@ -47,6 +47,7 @@ const (
 	ExcusedAssertions = "failed assertions were excused by faults of the disk"
 	ExcusedExits      = "possible crash loops were excused by faults of the disk"
 	ExcusedChanges    = "acknowledged changes were not checked, since a server ended in a way that they need not survive"
+	ExcusedDeletions  = "things were not checked, since their deletion was not acknowledged"
 	Requests          = "HTTP requests succeeded"
 	Kept              = "acknowledged things were there in the end"
 	Gone              = "deleted things were gone"
@@ -64,6 +65,7 @@ var singular = map[string]string{
 	ExcusedAssertions: "failed assertion was excused by faults of the disk",
 	ExcusedExits:      "possible crash loop was excused by faults of the disk",
 	ExcusedChanges:    "acknowledged change was not checked, since a server ended in a way that it need not survive",
+	ExcusedDeletions:  "thing was not checked, since its deletion was not acknowledged",
 	Requests:          "HTTP request succeeded",
 	Kept:              "acknowledged thing was there in the end",
 	Gone:              "deleted thing was gone",
@@ -89,7 +91,7 @@ func (i Item) String() string {
 
 // Excused reports whether the item counts failures that were no violations.
 func (i Item) Excused() bool {
-	return i.What == ExcusedPanics || i.What == ExcusedAssertions || i.What == ExcusedExits || i.What == ExcusedChanges
+	return slices.Contains([]string{ExcusedPanics, ExcusedAssertions, ExcusedExits, ExcusedChanges, ExcusedDeletions}, i.What)
 }
 
 // An Error is what an operation of a client has returned, and how often.

@@ -9,8 +9,13 @@ type API interface {
 	Fail(how string, times int, delay time.Duration, hit func()) (end func())
 }
 
-// A Request is the input of an operation of an HTTP client, such as "GET http://shop/orders/1". Clients poll, so the
-// answer to a request is progress only the first time that it succeeds.
-type Request string
+// A Request is the input of an operation of an HTTP client. It is progress only if it succeeds.
+type Request struct {
+	Text string // such as "GET http://shop/orders/1"
 
-func (r Request) String() string { return string(r) }
+	// Read identifies what a request asks for that changes nothing, and is 0 for any other. Clients poll, so only the
+	// first success of each read is progress.
+	Read uint64
+}
+
+func (r Request) String() string { return r.Text }
