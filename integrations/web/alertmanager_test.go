@@ -10,7 +10,10 @@ import (
 	"seedbed.example/sim"
 )
 
-func TestAlertmanager(t *testing.T) { released.Run(t, 30, alertmanager().world) }
+func TestAlertmanager(t *testing.T) {
+	// A deletion has no effect unless the wall clock is later than it was at the creation.
+	released.Run(t, 30, alertmanager().world, `^durability: .*the deletion of \w+ was acknowledged`)
+}
 
 // alertmanager keeps silences, and saves them at each maintenance. A silence that is deleted stays, as "expired".
 func alertmanager() service {

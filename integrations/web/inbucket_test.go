@@ -16,7 +16,8 @@ import (
 )
 
 func TestInbucket(t *testing.T) {
-	released.Run(t, 40, inbucket().world, `panicked: send on closed channel`)
+	// A mail that arrives or is deleted during a graceful stop is announced on a channel that is already closed.
+	released.Run(t, 40, inbucket().world, `^panic: .*send on closed channel`)
 }
 
 const mailbox = "http://inbucket:9000/api/v1/mailbox/alice"

@@ -13,7 +13,11 @@ import (
 	"seedbed.example/sim"
 )
 
-func TestVlagent(t *testing.T) { released.Run(t, 40, vlagentWorld) }
+// SIGTERM during a start makes vlagent panic, or lose what it has acknowledged. The loss takes thousands of runs, and a
+// pattern for it would hide every other loss, so it has none.
+func TestVlagent(t *testing.T) {
+	released.Run(t, 40, vlagentWorld, `^panic: .*BUG: there is no server at`)
+}
 
 // vlagent queues lines of logs, in memory and on its disk, until their destination takes them. A line is there if it
 // has been delivered.

@@ -26,7 +26,9 @@ func (s service) world(w *sim.World) scenarios.Setup {
 
 // A test with the name TestKnownFailures would run in .ci/run, which would then have to build the services.
 func TestFailuresRemain(t *testing.T) {
+	released.KnownFailures(t, alertmanager().world, "alertmanager-*")
 	released.KnownFailures(t, caddy().world, "caddy-*")
 	released.KnownFailures(t, inbucket().world, "inbucket-*")
 	released.KnownFailures(t, pushgateway().world, "pushgateway-*")
+	released.KnownFailures(t, vlagentWorld, "vlagent-*")
 }
