@@ -15,6 +15,8 @@ import (
 	"seedbed.example/sim"
 )
 
+// Two more known failures, an ID that is used twice and an empty index, take many hundreds of runs. They have no
+// patterns, which would hide every other loss.
 func TestInbucket(t *testing.T) {
 	// A mail that arrives or is deleted during a graceful stop is announced on a channel that is already closed.
 	released.Run(t, 40, inbucket().world, `^panic: .*send on closed channel`)
