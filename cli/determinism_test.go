@@ -32,6 +32,7 @@ func TestSameSeedIsSameRunInEveryProcess(t *testing.T) {
 		undrawn = append(undrawn, "kill", "disklimit", "writeerror", "readerror") // or without machines
 		undrawn = append(undrawn, "reset", "stall", "lookup", "preempt", "place")
 		undrawn = append(undrawn, "dbcommit", "dbslow", "dbfull", "dbrestart") // or without a database
+		undrawn = append(undrawn, "api", "slowstart", "clockstep", "action")   // see TestFaultsOfServicesRepeat
 		if first.Injected[kind.ID] == 0 && !slices.Contains(undrawn, kind.ID) {
 			t.Errorf("no run has a fault of kind %s, so it is not tested", kind.ID)
 		}

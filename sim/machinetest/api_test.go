@@ -158,3 +158,39 @@ func TestErrorsOfAClientExplainATestOfNothing(t *testing.T) {
 	all := friend.Of(mustRun(t, s, scenarios.Config{})).Evidence()
 	contains(t, all.CommonError(), `GET http://a/missing: "404 Not Found"`)
 }
+
+func TestFaultsOfServicesRepeat(t *testing.T) {
+	s := scenarios.New("all", func(w *sim.World) scenarios.Setup {
+		w.MachineWith("notes", func() { serveNotes("synced") }, sim.Command{})
+		web.API(w, "pay.example", http.NotFoundHandler())
+		setup := web.Service{
+			Login: web.Request("POST", "http://notes/login", ""), List: listNotes,
+			Create: web.Request("POST", "http://notes/notes", "{name}"),
+		}.Setup(w)
+		setup.With = []string{"clockstep"}
+		setup.Actions = map[string]func(*sim.Process){
+			"pay": func(p *sim.Process) { web.Client(p, time.Second).Get("https://pay.example/") },
+		}
+		return setup
+	})
+	injected := make(map[string]int)
+	for i, profile := range []string{"restart", "network"} {
+		for seed := range uint64(4) {
+			seed += 4 * uint64(i)
+			config := scenarios.Config{Seed: seed, Parameters: map[string]string{"faults": profile}}
+			first := mustRun(t, s, config)
+			config.Record = true
+			if second := mustRun(t, s, config); second.Hash != first.Hash || first.Verdict != checkers.Holds {
+				t.Errorf("%s, seed %d: the hashes are %v and %v; %v", profile, seed, first.Hash, second.Hash, first.Violations)
+			}
+			for kind, n := range first.Injected {
+				injected[kind] += n
+			}
+		}
+	}
+	for _, kind := range []string{"api", "slowstart", "clockstep", "action", "place"} {
+		if injected[kind] == 0 {
+			t.Errorf("no run has a fault of kind %s", kind)
+		}
+	}
+}
