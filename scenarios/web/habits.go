@@ -28,7 +28,7 @@ func (s *session) learn(first *record, landed string) error {
 		stranger := s.newSession(s.process)
 		_, _ = stranger.run(logIn, s.Create, Thing{Name: "strangeritem", Host: first.Host})
 		if landed != "" && stranger.landed == landed {
-			return fmt.Errorf("Create is redirected to %s, with a login and without one, so it does not show whether it "+
+			return fmt.Errorf("the creation is redirected to %s, with a login and without one, so it does not show whether it "+
 				"has succeeded: write a web.Call that looks at the page", landed)
 		}
 		s.loginPage = stranger.landed

@@ -24,7 +24,7 @@ type Service struct {
 	Read   Call // either this or List: returns one thing
 	List   Call // returns all things. It may also consume them, as from a queue: their answers are added up
 	Delete Call // optional
-	Login  Call // optional: each client does this first, and again when it is refused
+	Login  Call // optional: each client does this first, with the thing of its next call, and again when it is refused
 
 	// Want is the text by which a thing is recognized, with the words that [Request] replaces. The default is "{name}".
 	Want string
@@ -50,7 +50,7 @@ type Service struct {
 // lie about a sync, which few services survive.
 func (s Service) Setup(w *sim.World) scenarios.Setup {
 	if err := s.check(); err != nil {
-		panic("web.Service: " + err.Error())
+		panic("web." + err.Error())
 	}
 	s.Want = cmp.Or(s.Want, "{name}")
 	s.Survives = cmp.Or(s.Survives, "crash")
@@ -79,16 +79,16 @@ var endings = []string{"stop", "kill", "crash"}
 func (s *Service) check() error {
 	switch {
 	case s.Create == nil:
-		return errors.New(`Create is nil: want a call such as web.Request("POST", "http://api/notes", "{name}")`)
+		return errors.New(`Service.Create is nil: want a call such as web.Request("POST", "http://api/notes", "{name}")`)
 	case (s.Read == nil) == (s.List == nil):
-		return errors.New("Read and List are both nil, or both set: want one of them")
+		return errors.New("Service.Read and List are both nil, or both set: want one of them")
 	case s.Survives != "" && !slices.Contains(endings, s.Survives):
-		return fmt.Errorf(`Survives is %q: want "crash", "kill" or "stop"`, s.Survives)
+		return fmt.Errorf(`Service.Survives is %q: want "crash", "kill" or "stop"`, s.Survives)
 	case s.SavesWithin < 0 || s.SavesWithin > time.Hour || s.Timeout < 0:
-		return fmt.Errorf("SavesWithin is %v and Timeout %v: want neither below 0s, and SavesWithin at most 1h",
+		return fmt.Errorf("Service.SavesWithin is %v and Timeout %v: want neither below 0s, and SavesWithin at most 1h",
 			s.SavesWithin, s.Timeout)
 	case slices.Contains(s.Hosts, ""):
-		return errors.New(`Hosts has "": want names of servers`)
+		return errors.New(`Service.Hosts has "": want names of servers`)
 	}
 	return nil
 }

@@ -137,7 +137,7 @@ func TestLoginPageIsNoAcknowledgement(t *testing.T) {
 		})
 	}
 	mustKeep(t, withLanding("/"), 15)
-	contains(t, fmt.Sprint(withLanding("/login").Violations), "Create is redirected to /login, with a login and without one")
+	contains(t, fmt.Sprint(withLanding("/login").Violations), "the creation is redirected to /login, with a login and without one")
 }
 
 func TestServiceGetsReadyWithRightClocks(t *testing.T) {

@@ -52,10 +52,13 @@ func (x *explainer) addRequests() {
 	t.tell(lastOf(where(all, (*exchange).writes), max(fewRequests-len(t.told), 0)))
 }
 
-// exchanges returns those that have begun before the violation.
+// exchanges returns those that have begun before the violation. Those that have only shown that the service is ready
+// would take the place of the ones that matter.
 func (x *explainer) exchanges() (all []*exchange) {
+	origin := friend.Of(x.result).Origin()
 	for _, e := range x.recorder().Exchanges() {
-		if e.Messages()[0].Sent <= x.to {
+		sent := e.Messages()[0].Sent
+		if origin <= sent && sent <= x.to {
 			all = append(all, newExchange(e, x.to))
 		}
 	}
