@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"seedbed.example/internal/base/prose"
 )
 
 const (
@@ -50,7 +52,7 @@ var http1Dialogues = []dialogue{
 	{"gzip", []act{client(get), server(withBody("HTTP/1.1 200 OK\r\nContent-Encoding: gzip", gzipped("plain")))},
 		[]string{"GET /a", `200 OK "plain", to GET /a`}},
 	{"a long gzip body", []act{client(get), server(withBody("HTTP/1.1 200 OK\r\nContent-Encoding: gzip", bomb))},
-		[]string{"GET /a", fmt.Sprintf(`200 OK "%s... [1,%03d bytes, gzip], to GET /a`, strings.Repeat("a", maxBody-1), len(bomb)-1000)}},
+		[]string{"GET /a", fmt.Sprintf(`200 OK "%s... [%s bytes, gzip], to GET /a`, strings.Repeat("a", maxBody-1), prose.Large(uint64(len(bomb))))}},
 	{"another compression", []act{client(withBody("PUT /a HTTP/1.1\r\nContent-Encoding: zstd", "abc"))},
 		[]string{"PUT /a [3 bytes, zstd] | arrived, never answered"}},
 	{"100 Continue", []act{

@@ -6,6 +6,7 @@ import (
 	"os/user"
 	"sync"
 	"testing"
+	"time"
 
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -28,7 +29,12 @@ func TestHolds(t *testing.T) {
 	}
 }
 
-func TestFails(t *testing.T) { test(t, func() { panic("on purpose") }) }
+func TestFails(t *testing.T) {
+	test(t, func() {
+		time.Sleep(time.Second) // a panic at the very start would be a mistake in the set-up
+		panic("on purpose")
+	})
+}
 
 func TestChangesItsProcess(t *testing.T) {
 	if _, err := os.Stat("machine_test.go"); err != nil {

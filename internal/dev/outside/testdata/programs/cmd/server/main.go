@@ -18,6 +18,7 @@ func main() {
 		go counter.Add()
 	case "panic":
 		counter.Add()
+		time.Sleep(time.Second) // a panic at the very start would be a mistake in the set-up
 		counter.Fail("on purpose")
 	default:
 		counter.Add()
