@@ -68,8 +68,9 @@ func anyValue(p scenarios.Parameter, seed uint64) string {
 		return time.Duration(faults.AnyInt(d, int64(p.Duration.Min), int64(high))).String()
 	default:
 		words := p.OneOf
-		if p.ID == "faults" { // nothing says whether the world has programs, and the mix is made of the others
-			left := []string{"deploy", "mix"}
+		// Nothing says whether the world has programs, or allows clocks that stay wrong. The mix is made of the others.
+		if p.ID == "faults" {
+			left := []string{"deploy", "restart", "clockstep", "mix"}
 			words = slices.DeleteFunc(slices.Clone(words), func(word string) bool { return slices.Contains(left, word) })
 		}
 		return words[d.N(uint64(len(words)))]

@@ -46,8 +46,14 @@ func Run(r *scenarios.Result, neighbors ...Neighbor) *Explanation {
 	x.addOverload()
 	x.addViolation()
 	x.addSteps()
-	x.addRequests()
-	x.addTransactions()
+	// These share the room that is left, so the one in which the violation was found goes first.
+	if x.violation != nil && x.violation.Checker == "postgres" {
+		x.addTransactions()
+		x.addRequests()
+	} else {
+		x.addRequests()
+		x.addTransactions()
+	}
 	x.addNotes()
 	slices.SortStableFunc(x.lines, func(a, b line) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.event, b.event))
