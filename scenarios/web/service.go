@@ -37,7 +37,8 @@ type Service struct {
 	Survives string
 
 	// SavesWithin is for a service that acknowledges first, and saves to its own disk later. A change need not survive a
-	// crash or a kill that comes sooner than this after it. Pauses, and slow or full disks and wrong clocks, are not injected.
+	// crash or a kill that comes sooner than this after it. What would delay any service is not injected:
+	// pauses, slow clocks, and slow or full disks.
 	SavesWithin time.Duration
 
 	Timeout time.Duration // of each request; default 2 s
@@ -106,7 +107,7 @@ func (s *Service) unpromised() []string {
 		kinds = append(kinds, "diskfull")
 	}
 	if s.SavesWithin > 0 {
-		kinds = append(kinds, "pause", "slow", "diskslow", "clockdrift", "clockjump", "clockoffset", "clockfreeze")
+		kinds = append(kinds, "pause", "slow", "diskslow", "clockdrift")
 	}
 	return kinds
 }
