@@ -108,7 +108,8 @@ func simulate(b *testing.B, s service, seed int, begin func()) {
 type request struct {
 	kind   string
 	call   web.Call
-	name   string
+	thing  web.Thing
+	answer string
 	failed bool // as a read of a deleted thing does
 }
 
@@ -123,7 +124,7 @@ func (s service) recording(list *[]request) service {
 		*field = func(c *http.Client, t web.Thing) (string, error) {
 			answer, err := call(c, t)
 			if err == nil || errors.Is(err, fs.ErrNotExist) {
-				*list = append(*list, request{kind, call, t.Name, err != nil})
+				*list = append(*list, request{kind, call, t, answer, err != nil})
 			}
 			return answer, err
 		}
@@ -176,19 +177,18 @@ func (s baseline) runForReal(b *testing.B, binary string, requests []request) {
 		return net.Dial("tcp", address)
 	}}
 	defer transport.CloseIdleConnections()
-	client, login, created := &http.Client{Transport: transport}, "", make(map[string]string)
+	client := &http.Client{Transport: transport}
+	answers := make(map[string]string) // by those of the simulation, which have other IDs and tokens
 	for _, r := range requests {
 		if r.kind == "create" && s.create != nil {
 			r.call = s.create(address)
 		}
-		answer, err := r.call(client, web.Thing{Name: r.name, Created: created[r.name], Login: login})
-		switch {
-		case (err != nil) != r.failed:
-			b.Fatalf("%s %s: got %v, unlike in the simulation", r.kind, r.name, err)
-		case r.kind == "create":
-			created[r.name] = answer
-		case r.kind == "login":
-			login = answer
+		answer, err := r.call(client, web.Thing{Name: r.thing.Name, Created: answers[r.thing.Created], Login: answers[r.thing.Login]})
+		if (err != nil) != r.failed {
+			b.Fatalf("%s %s: got %v, unlike in the simulation", r.kind, r.thing.Name, err)
+		}
+		if r.kind == "create" || r.kind == "login" {
+			answers[r.answer] = answer
 		}
 	}
 }
