@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,14 +12,12 @@ import (
 
 // Every program misses some files, and most do not matter. This file picks those that tell something.
 
-var missingProgram = regexp.MustCompile(`exec: \\?"([^"\\]+)\\?": executable file not found|fork/exec (\S+): no such file`)
-
 func (x *examination) missingFilesOf(n *startup.Node) []problem {
 	said := x.saidBy(n) + x.answersFrom(n)
-	program := missingProgram.FindStringSubmatch(said)
-	if program != nil {
+	program := missingProgram(said)
+	if program != "" {
 		return []problem{{
-			what: "wants to start the program " + program[1] + program[2] + ", but a machine can't start other programs",
+			what: "wants to start the program " + program + ", but a machine can't start other programs",
 			remedy: "turn that feature off with " + field(n, "Args or Env") + ". Another Go program can run on a machine of " +
 				"its own, with World.Program.",
 		}}

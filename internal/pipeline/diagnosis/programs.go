@@ -2,7 +2,6 @@ package diagnosis
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -73,21 +72,15 @@ func (x *examination) outputOf(n *startup.Node) string {
 	return "Its first output:\n  " + strings.Join(long.Beginning(), "\n  ") + "\n" + output.String()
 }
 
-var (
-	aboutFlags     = regexp.MustCompile(`(?i)\busage\b|\bflags?\b|unknown command`)
-	aboutVariables = regexp.MustCompile(`(?i:environment|\benv\b)|\$[A-Z]|\b[A-Z][A-Z_]{2,}\b.* (not set|unset|required|missing|empty|must be)|` +
-		`(missing|no|set|required?) [A-Z][A-Z_]{2,}\b`)
-)
-
 // startRemedy returns what to do about a program that refuses to start, as far as its output tells.
 func (x *examination) startRemedy(n *startup.Node) string {
 	said := x.saidBy(n)
 	switch {
-	case aboutFlags.MatchString(said):
+	case isAboutFlags(said):
 		return "correct its arguments in " + field(n, "Args") + "."
 	case x.namesLack(n, said):
 		return "give it what it lacks, which is listed below."
-	case aboutVariables.MatchString(said):
+	case isAboutVariables(said):
 		return "set the variable in " + field(n, "Env") + `, as "NAME=value".`
 	}
 	return "give it what it has in production, in " + field(n, "Args, Env or Files") + ". If it is meant to exit, list it in " +
@@ -110,7 +103,7 @@ func (x *examination) namesLack(n *startup.Node, text string) bool {
 		return blocked(p) && (mentioned(fmt.Sprint(":", p.Port)) || p.Message != "" && mentioned(p.Message) || mentioned("tls: "))
 	}
 	return slices.ContainsFunc(x.unknownNames(n), mentioned) || slices.ContainsFunc(n.Peers, refused) ||
-		len(namedFiles(n, text)) > 0 || missingProgram.MatchString(text) ||
+		len(namedFiles(n, text)) > 0 || missingProgram(text) != "" ||
 		len(n.MissingCalls) > 0 && mentioned("function not implemented")
 }
 
