@@ -65,7 +65,8 @@ func (c *client) connect(ctx context.Context) error {
 	if c.connection, err = nats.Connect(servers, options...); err != nil {
 		return fmt.Errorf("no connection to the NATS server at %s: %w", hosts(servers), err)
 	}
-	if c.streams, err = jetstream.New(c.connection); err != nil {
+	// Without a timeout, a lost answer to an asynchronous message would be awaited for ever.
+	if c.streams, err = jetstream.New(c.connection, jetstream.WithPublishAsyncTimeout(lease)); err != nil {
 		return err
 	}
 	const bucket, limit = "seedbed-findings", 10 * time.Second

@@ -161,14 +161,26 @@ func (h *hunt) tasks(ctx context.Context) (t tasks, err error) {
 }
 
 // left reports whether there is something to do, even if other workers are doing it: they may die.
-func (t tasks) left(ctx context.Context) (bool, error) {
-	for _, c := range []jetstream.Consumer{t.seeds, t.findings} { // seeds can add findings
-		info, err := try(ctx, c.Info)
-		if err != nil || info.NumPending > 0 || info.NumAckPending > 0 {
-			return true, err
-		}
+func (h *hunt) left(ctx context.Context, t tasks) (bool, error) {
+	left, err := h.unfinished(ctx, "seeds", t.seeds) // first, because seeds can add findings
+	if left || err != nil {
+		return true, err
 	}
-	return false, nil
+	return h.unfinished(ctx, "finding", t.findings)
+}
+
+// unfinished reports whether a task of a kind has not been acknowledged.
+func (h *hunt) unfinished(ctx context.Context, kind string, c jetstream.Consumer) (bool, error) {
+	info, err := try(ctx, c.Info)
+	if err != nil || info.NumPending > 0 || info.NumAckPending > 0 {
+		return true, err
+	}
+	// The server's counts can lag behind the stream: they are zero while another program is creating the consumer.
+	last, err := h.get(ctx, h.subject("task", kind, "*"))
+	if err != nil {
+		return true, err
+	}
+	return last != nil && info.AckFloor.Stream < last.Sequence, nil
 }
 
 // over reports whether all of a hunt is done.
@@ -180,7 +192,7 @@ func (h *hunt) over(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	left, err := t.left(ctx)
+	left, err := h.left(ctx, t)
 	return !left, err
 }
 
@@ -213,7 +225,7 @@ func (c *client) work(ctx context.Context, w explore.Worker, h *hunt) error {
 		}
 		if m != nil {
 			err = whileLeased(ctx, m, func(ctx context.Context) error { return do(ctx, runs, m, w.Log) })
-		} else if left, unknown := t.left(ctx); unknown != nil || !left {
+		} else if left, unknown := h.left(ctx, t); unknown != nil || !left {
 			return unknown
 		}
 		if err != nil {
