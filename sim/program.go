@@ -334,7 +334,7 @@ func (p *linuxProgram) print(descriptor int, text []byte) {
 			return
 		}
 		if p.piped == nil || p.world.trace != nil && p.piped.Traced(*line) {
-			p.Log("%s", *line)
+			p.Log("%s", withoutClutter(*line))
 		}
 		p.printed.add(*line)
 		*line = (*line)[:0]

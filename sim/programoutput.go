@@ -1,6 +1,9 @@
 package sim
 
-import "strings"
+import (
+	"bytes"
+	"strings"
+)
 
 // lastLines are the last lines that a program has printed.
 type lastLines struct {
@@ -22,7 +25,7 @@ func (l *lastLines) add(line []byte) {
 // Beginning returns the first few lines, as far as String lacks them.
 func (l *lastLines) Beginning() (lines []string) {
 	for _, line := range l.first[:min(max(l.count-len(l.lines), 0), len(l.first))] {
-		lines = append(lines, string(line))
+		lines = append(lines, string(withoutClutter(line)))
 	}
 	return lines
 }
@@ -33,7 +36,7 @@ func (l *lastLines) String() string {
 	}
 	lines := []string{"Its last output:"}
 	for i := max(l.count-len(l.lines), 0); i < l.count; i++ {
-		lines = append(lines, string(l.lines[i%len(l.lines)]))
+		lines = append(lines, string(withoutClutter(l.lines[i%len(l.lines)])))
 	}
 	return strings.Join(lines, "\n  ")
 }
@@ -54,3 +57,54 @@ type exitError struct {
 
 // LastOutput is for the reports of package scenarios.
 func (e exitError) LastOutput() string { return e.printed.String() }
+
+// withoutClutter returns a line of output as reports show it. It may return its argument.
+func withoutClutter(line []byte) []byte { return withoutModuleCache(withoutColors(line)) }
+
+// withoutColors removes the escape sequences with which a log is colored.
+func withoutColors(line []byte) []byte {
+	const begin = "\x1b["
+	var plain []byte
+	for {
+		before, after, found := bytes.Cut(line, []byte(begin))
+		if !found && plain == nil {
+			return line
+		}
+		plain = append(plain, before...)
+		if !found {
+			return plain
+		}
+		rest, isColor := bytes.CutPrefix(bytes.TrimLeft(after, "0123456789;"), []byte("m"))
+		if isColor {
+			line = rest
+		} else {
+			plain, line = append(plain, begin...), after
+		}
+	}
+}
+
+// withoutModuleCache removes the directory of the module cache from the paths of sources. It is long, and belongs to the
+// computer that has built the program.
+func withoutModuleCache(line []byte) []byte {
+	const cache, delimiters = "/pkg/mod/", " \t\"'=([,"
+	var short []byte
+	for {
+		before, after, found := bytes.Cut(line, []byte(cache))
+		if !found && short == nil {
+			return line
+		}
+		if !found {
+			return append(short, line...)
+		}
+		end := bytes.IndexAny(after, delimiters)
+		if end < 0 {
+			end = len(after)
+		}
+		if bytes.Contains(after[:end], []byte("@v")) {
+			short = append(short, before[:bytes.LastIndexAny(before, delimiters)+1]...)
+		} else {
+			short = append(append(short, before...), cache...)
+		}
+		line = after
+	}
+}

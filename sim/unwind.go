@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"path"
 	"path/filepath"
 	"reflect"
 	"runtime"
@@ -120,6 +121,9 @@ func formatFrames(all []runtime.Frame) string {
 	if i := slices.IndexFunc(all, func(f runtime.Frame) bool { return f.Function == "runtime.gopanic" }); i >= 0 {
 		all = all[i:] // skip the functions that recover
 	}
+	for passesPanicOn(all) {
+		all = all[2:]
+	}
 	if i := slices.IndexFunc(all, callsHandler); i >= 0 {
 		all = all[:i]
 	}
@@ -131,6 +135,15 @@ func formatFrames(all []runtime.Frame) string {
 		}
 	}
 	return strings.Join(lines, "\n")
+}
+
+// passesPanicOn reports whether a stack begins with the panic of a deferred function of package sync, which has recovered
+// that of its user. Only the file tells, since such a function is named after the one into which it is inlined.
+func passesPanicOn(stack []runtime.Frame) bool {
+	if len(stack) < 3 || stack[0].Function != "runtime.gopanic" || stack[2].Function != "runtime.gopanic" {
+		return false
+	}
+	return path.Base(path.Dir(stack[1].File)) == "sync"
 }
 
 // callsHandler reports whether a frame is a function of the engine that calls

@@ -17,6 +17,20 @@ type trial struct {
 	seen     bool
 }
 
+// A lossError says that the service answers, but does not show the last change of a thing.
+type lossError struct {
+	thing *record
+	seen  sighting
+}
+
+func (e *lossError) Error() string {
+	change := "created"
+	if e.thing.deleted {
+		change = "deleted"
+	}
+	return fmt.Sprintf("%s was %s, but %s", e.thing.Name, change, e.seen.text)
+}
+
 func (l *workload) newTrials(prefix string) (trials []*trial) {
 	if len(l.Hosts) == 0 {
 		return []*trial{{prefix: prefix}}
@@ -47,7 +61,7 @@ func (t *trial) advance(s *session) error {
 			return err
 		}
 		if !sighting.there {
-			return fmt.Errorf("%s was created, but %s", t.thing.Name, sighting.text)
+			return &lossError{t.thing, sighting}
 		}
 		t.seen = true
 	}
@@ -79,7 +93,7 @@ func (t *trial) advanceDeletion(s *session) error {
 	case refusal != nil:
 		return refusal
 	default:
-		return fmt.Errorf("%s was deleted, but %s", t.thing.Name, sighting.text)
+		return &lossError{t.thing, sighting}
 	}
 }
 

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"errors"
 	"strings"
 	"time"
 
@@ -84,13 +85,17 @@ func (v *verifier) serves(t *trial) bool {
 		err = t.advance(v.session)
 		return err == nil
 	})
-	if !served {
-		op.fail(err)
-		v.reportUnavailable(err)
-		return false
+	if served {
+		op.OK("it works")
+		return true
 	}
-	op.OK("it works")
-	return true
+	op.fail(err)
+	if loss, ok := errors.AsType[*lossError](err); ok {
+		v.reportLoss(loss.thing, loss.seen)
+	} else {
+		v.reportUnavailable(err)
+	}
+	return false
 }
 
 // persist repeats an attempt until it succeeds, or for as long as the system may take. Its pauses grow, since a run that

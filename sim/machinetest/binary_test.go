@@ -235,15 +235,16 @@ func TestRunsThatWaitForTheBuildOfAnotherAreNotStuck(t *testing.T) {
 
 func TestBadCommands(t *testing.T) {
 	for want, c := range map[string]sim.Command{
-		"want a main package":             {},
-		"nowhere":                         {Package: "./nowhere"},
-		"is package strings":              {Package: "strings"},
-		"is no directory":                 {Package: ".", Dir: "nowhere"},
-		"want a version such as":          {Package: "example.test/tool@latest"},
-		`has "ZONE": want "NAME=value"`:   {Package: "./testdata/program", Env: []string{"ZONE"}},
-		"zero byte":                       {Package: "./testdata/program", Args: []string{"a\x00"}},
-		"the Files of a: ":                {Package: "./testdata/program", Files: os.DirFS("nowhere")},
-		"is a directory on every machine": {Package: "./testdata/program", Files: fstest.MapFS{"etc": {}}},
+		"files that another tool generates": {Package: "./testdata/unbuilt"},
+		"want a main package":               {},
+		"nowhere":                           {Package: "./nowhere"},
+		"is package strings":                {Package: "strings"},
+		"is no directory":                   {Package: ".", Dir: "nowhere"},
+		"want a version such as":            {Package: "example.test/tool@latest"},
+		`has "ZONE": want "NAME=value"`:     {Package: "./testdata/program", Env: []string{"ZONE"}},
+		"zero byte":                         {Package: "./testdata/program", Args: []string{"a\x00"}},
+		"the Files of a: ":                  {Package: "./testdata/program", Files: os.DirFS("nowhere")},
+		"is a directory on every machine":   {Package: "./testdata/program", Files: fstest.MapFS{"etc": {}}},
 	} {
 		if _, err := runBinary(t, func(w *sim.World) { w.Program("a", c) }); err == nil {
 			t.Errorf("%+v runs, want an error with %q", c, want)

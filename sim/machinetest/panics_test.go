@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"regexp"
+	"sync"
 	"testing"
 	"time"
 
@@ -109,3 +110,23 @@ func TestCorruptDataExcusesAnErrorOfTheRuntime(t *testing.T) {
 	})
 	matches(t, "bit rot", got, `^holds: .*panics? \w+ excused`)
 }
+
+// Package sync recovers a panic and panics again, which would give all such bugs one name.
+func TestPanicUnderPackageSyncIsNamedAfterItsFunction(t *testing.T) {
+	for name, main := range map[string]func(){
+		"WaitGroup.Go": func() {
+			var group sync.WaitGroup
+			group.Go(giveUp)
+			group.Wait()
+		},
+		"OnceFunc": func() { sync.OnceFunc(giveUp)() },
+	} {
+		r := mustRun(t, scenarios.New(name, func(w *sim.World) scenarios.Setup {
+			w.Machine("a", main)
+			return scenarios.Setup{Faults: "calm"}
+		}), scenarios.Config{})
+		matches(t, name, kindOf(r), `machinetest\.giveUp$`)
+	}
+}
+
+func giveUp() { panic("no use") }

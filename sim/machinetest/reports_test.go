@@ -96,3 +96,18 @@ func TestReportNamesThePeerThatAProgramHasAskedWithoutItsPorts(t *testing.T) {
 	})
 	contains(t, report, "-> nothing, after b (2) had sent it a packet at ")
 }
+
+func TestReportOfAStopShowsAFileThatIsLeftEmpty(t *testing.T) {
+	plan := readPlan(t, `{"at":"1s","for":"1s","fault":"stop","node":1,"grace":"1s"}`)
+	report := explained(t, scenarios.Config{Plan: plan}, func(w *sim.World) scenarios.Setup {
+		w.MachineWith("a", func() {
+			stop := make(chan os.Signal, 1)
+			signal.Notify(stop, syscall.SIGTERM)
+			os.WriteFile("/index", []byte("all"), 0o600)
+			<-stop
+			os.Truncate("/index", 0)
+		}, sim.Command{})
+		return scenarios.Setup{Faults: "calm"}
+	})
+	contains(t, report, "its last disk operations: ", "truncate index")
+}

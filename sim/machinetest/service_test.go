@@ -183,3 +183,22 @@ func TestServiceMustServeAgain(t *testing.T) {
 	r := mustRun(t, s, scenarios.Config{Seed: 1, Plan: plan})
 	contains(t, fmt.Sprint(r.Violations), "does not serve again after the faults, for 30s", "503 Service Unavailable `read-only`")
 }
+
+// A service that acknowledges new things and drops them is not one that is down.
+func TestLossAfterTheFaultsIsALoss(t *testing.T) {
+	s := scenarios.New("forgetful", func(w *sim.World) scenarios.Setup {
+		var texts []string
+		w.Machine("notes", func() {
+			panic(http.ListenAndServe(":80", http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
+				if r.Method == "GET" {
+					fmt.Fprint(out, texts)
+				} else if !strings.HasPrefix(r.URL.Path, "/last") {
+					texts = append(texts, r.URL.Path)
+				}
+			})))
+		})
+		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
+	})
+	r := mustRun(t, s, scenarios.Config{Seed: 1, Plan: faults.Plan{}})
+	contains(t, fmt.Sprint(r.Violations), "lost creation", "the creation of last1item was acknowledged")
+}

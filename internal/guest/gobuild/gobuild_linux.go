@@ -109,7 +109,16 @@ func (b Builder) run(cmd *exec.Cmd, what, about string) (string, error) {
 		err = overlay.WaitWithProgress(cmd, os.Stderr, about)
 	}
 	if err != nil {
-		return "", fmt.Errorf("go %s in %s: %w\n%s", what, b.Dir, err, strings.TrimSpace(problems.String()))
+		return "", fmt.Errorf("go %s in %s: %w\n%s", what, b.Dir, err, withRemedy(strings.TrimSpace(problems.String())))
 	}
 	return strings.TrimSpace(output.String()), nil
+}
+
+// withRemedy adds to the complaint of the go command what to do, if that is not obvious.
+func withRemedy(complaint string) string {
+	if strings.Contains(complaint, "no matching files found") || strings.Contains(complaint, "no embeddable files") {
+		return complaint + "\nThe program embeds files that another tool generates, such as a user interface. Look for a build " +
+			"tag that leaves them out, or generate them in a checkout and name that in Command.Dir."
+	}
+	return complaint
 }

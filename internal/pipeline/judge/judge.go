@@ -88,6 +88,9 @@ func (b *Basis) whyLacking(item evidence.Item) string {
 	switch {
 	case item.What == evidence.Commits:
 		return text + "no client has committed a change. See whether they reach the database"
+	case item.What == evidence.Kept:
+		return text + "no acknowledged thing was looked for in the end. See whether creations succeed, " +
+			"and whether Survives or SavesWithin excuse all of them"
 	case item.What != evidence.Reads && item.What != evidence.Measured:
 		return text + "all its calls of Examined add up to 0"
 	case b.Operations == 0:

@@ -115,8 +115,12 @@ func (r savedRun) matches(verdict checkers.Verdict, violations []checkers.Violat
 	if r.Violation == nil {
 		return verdict == checkers.Holds
 	}
+	saved := *r.Violation
+	if saved.Checker == "panic" && (strings.Contains(saved.Kind, ".Go.func") || strings.Contains(saved.Kind, ".Once")) {
+		saved.Kind = "" // older files name the function of package sync that has passed the panic on
+	}
 	return slices.ContainsFunc(violations, func(v checkers.Violation) bool {
-		return v.SameKind(r.Violation)
+		return v.SameKind(&saved)
 	})
 }
 

@@ -112,6 +112,18 @@ func (x *explainer) lastChanges(crash *Episode, down []sim.NodeID) string {
 	return text
 }
 
+// leavesFileEmpty reports whether the last change that a node has made to its disk before it went down is to create or
+// truncate a file.
+func (x *explainer) leavesFileEmpty(down *Episode) bool {
+	for i := int(down.event) - 1; i >= 0; i-- {
+		e := &x.events[i]
+		if e.Node == down.Node && (changesDisk(e) || e.Kind == sim.BootEvent) {
+			return e.Name == "create" || e.Name == "truncate"
+		}
+	}
+	return false
+}
+
 // changesText lists the last changes of a disk in their order. It gets the latest first.
 func changesText(events []*sim.TraceEvent) string {
 	var changes []string

@@ -21,10 +21,14 @@ func (x *explainer) halt(e *Episode) line {
 		text := x.name(e.Node) + " is killed" + x.point(e) + x.lastChanges(e, []sim.NodeID{e.Node})
 		return line{Line{At: e.Began, Text: text}, e.event}
 	}
+	unfinished := ""
 	if halt.Name == "stop" {
 		verb = " stops: "
+		if x.leavesFileEmpty(e) {
+			unfinished = x.lastChanges(e, []sim.NodeID{e.Node})
+		}
 	}
-	return line{Line{At: e.Began, Text: x.name(e.Node) + verb + e.Text + x.lastOutput(halt)}, e.event}
+	return line{Line{At: e.Began, Text: x.name(e.Node) + verb + e.Text + unfinished + x.lastOutput(halt)}, e.event}
 }
 
 // ended is the note that the simulation itself makes when a program exits with code 0.
