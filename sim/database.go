@@ -3,6 +3,7 @@
 package sim
 
 import (
+	"strings"
 	"time"
 
 	"seedbed.example/internal/base/friend"
@@ -25,6 +26,33 @@ func (w friendWorld) Prepare(f func() error) {
 	if err := f(); err != nil {
 		w.cannotRun(err)
 	}
+}
+
+// Aside calls f, within [friendWorld.Prepare], with another world that has no faults. That can have programs but no
+// machines, since this world has those of the process.
+func (w friendWorld) Aside(f func(*World) error) (err error) {
+	aside := NewWorld(Options{Context: w.Context(), Monitor: w.monitor})
+	aside.machines, aside.ended = true, true // so that it neither begins nor ends the use of machines
+	aside.surroundings.Watch, aside.surroundings.Processes.New = w.surroundings.Watch, true
+	w.monitor.builds.Store(false) // the watchdog looks after the other world
+	defer func() {
+		if aside.noMachines != nil {
+			_ = recover() // the panic of cannotRun
+			err = aside.noMachines
+		}
+		aside.Close()
+		w.watch().Children.Store(w.children)
+		w.monitor.builds.Store(true)
+	}()
+	return f(aside)
+}
+
+// LastOutput returns what the latest program of a node has printed last, as a sentence.
+func (w friendWorld) LastOutput(node int) string {
+	if exit, ok := w.HaltReason(NodeID(node)).(exitError); ok {
+		return exit.LastOutput()
+	}
+	return strings.TrimPrefix(w.actor(NodeID(node)).printedLast(), "\n")
 }
 
 // SetDatabase says that a node is a database.

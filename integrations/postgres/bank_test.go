@@ -21,9 +21,9 @@ import (
 // A bank is two servers that transfer money. They lock the accounts in any order, so they wait and deadlock.
 type bank struct {
 	isolation pgx.TxIsoLevel
-	noLock    bool   // a lost update, unless the isolation level prevents it
-	noKey     bool   // a retry after an unknown commit transfers twice
-	schema    string // in addition
+	noLock    bool // a lost update, unless the isolation level prevents it
+	noKey     bool // a retry after an unknown commit transfers twice
+	own       bool // each run has a server of its own
 	faults    string
 }
 
@@ -91,7 +91,10 @@ func (b bank) world() simtest.World {
 	return func(w *sim.World) scenarios.Setup {
 		w.Machine("bank1", b.serve)
 		w.Machine("bank2", b.serve)
-		db := postgres.Add(w, bankURL, postgres.Options{Schema: bankSchema + b.schema, Settings: bankSettings})
+		db := postgres.Add(w, bankURL, postgres.Options{Schema: fmt.Sprint(bankSchema, "-- ", b.own), Settings: bankSettings})
+		if b.own {
+			w.At(0, func() { needOwnServer(db) })
+		}
 		db.Never("a transfer is booked twice", "select id, count(*) from ledger group by 1 having count(*) > 1")
 		db.Never("a balance differs from the ledger", `select * from (select name, balance,
 			1000 + 10 * (select count(*) filter (where target = name) - count(*) filter (where source = name) from ledger)

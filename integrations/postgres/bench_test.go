@@ -3,17 +3,13 @@ package postgres
 import (
 	"context"
 	"fmt"
-	"os"
-	"path/filepath"
-	"strconv"
-	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/jackc/pgx/v5"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/plainpostgres"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/postgres"
@@ -47,31 +43,13 @@ func load(url string) {
 	all.Wait()
 }
 
-// cpu returns the CPU time of this process and all that it has started, running or not.
-func cpu(pid string) (sum time.Duration) {
-	stat, err := os.ReadFile("/proc/" + pid + "/stat")
-	if err != nil {
-		return 0
-	}
-	for _, field := range strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))[11:15] {
-		sum += time.Duration(must(strconv.Atoi(field))) * 10 * time.Millisecond
-	}
-	for _, list := range must(filepath.Glob("/proc/" + pid + "/task/*/children")) {
-		children, _ := os.ReadFile(list)
-		for child := range strings.FieldsSeq(string(children)) {
-			sum += cpu(child)
-		}
-	}
-	return sum
-}
-
 func measure(b *testing.B, run func()) {
 	run() // which starts the server
-	before := cpu("self")
+	before := plainpostgres.CPUTime()
 	for b.Loop() {
 		run()
 	}
-	b.ReportMetric(float64(cpu("self")-before)/float64(b.N)/1e6, "cpu-ms/op")
+	b.ReportMetric(float64(plainpostgres.CPUTime()-before)/float64(b.N)/1e6, "cpu-ms/op")
 	b.ReportMetric(requests, "requests/op")
 }
 

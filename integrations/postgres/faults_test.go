@@ -9,6 +9,8 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -147,14 +149,94 @@ func TestResetOfARequest(t *testing.T) {
 }
 
 func TestKeepaliveEndsTheTransactionOfACrashedClient(t *testing.T) {
-	options := postgres.Options{Schema: shop.Schema, Settings: map[string]string{"tcp_keepalives_idle": "1min"}}
-	play{client: func(s *script) {
-		if s.w.Now() == 0 {
-			s.w.CrashAt(time.Second, s.ID())
-			s.w.At(2*time.Second, func() { s.w.Restart(s.ID()) })
-			s.Run(func() { s.do(connect(), "begin; update t set v = 1") })
-			s.Sleep(time.Hour)
+	for _, c := range []struct {
+		options postgres.Options
+		set     string
+	}{
+		{postgres.Options{Schema: shop.Schema, Settings: map[string]string{"tcp_keepalives_idle": "1min"}}, ""},
+		{postgres.Options{Schema: shop.Schema + "alter role app in database shop set tcp_keepalives_idle = 60"}, ""},
+		{shop, "set local tcp_keepalives_idle = 60;"},
+	} {
+		play{client: func(s *script) {
+			if s.w.Now() == 0 {
+				s.w.CrashAt(time.Second, s.ID())
+				s.w.At(2*time.Second, func() { s.w.Restart(s.ID()) })
+				s.Run(func() { s.do(connect(), "begin;"+c.set+"update t set v = 1") })
+				s.Sleep(time.Hour)
+			}
+			s.Run(func() { s.do(connect(), "update t set v = v + 2 where k = 1 returning v") })
+		}}.with(c.options).want(t, "[2] after 58s")
+	}
+}
+
+func TestTimeoutDoesNotEndASlowCommit(t *testing.T) {
+	slow := faults.DBSlow{Node: 1, Rate: choice.Always, By: faults.Duration(40 * time.Second)}
+	onMachine(func(s *script) {
+		c := connect()
+		s.do(c, "set statement_timeout = '3s'")
+		s.do(c, "do $$ begin update t set v = 1 where k = 1; perform pg_sleep(2); commit; perform pg_sleep(1); end $$")
+		s.do(c, "select v from t where k = 1")
+	}).under(faults.Entry{At: time.Second, For: 5 * time.Second, Fault: slow}).
+		want(t, "ERROR: canceling statement due to statement timeout (SQLSTATE 57014) after 6s", "[1]")
+}
+
+func TestConnectionLostAtAPreparedTransaction(t *testing.T) {
+	options := postgres.Options{Schema: shop.Schema, Settings: map[string]string{"max_prepared_transactions": "1"}}
+	for fault, want := range map[faults.DBCommit]string{
+		{Node: 1, When: "before", Times: 1}: "[0 0]", {Node: 1, When: "after", Times: 1}: "[1 0]",
+		{Node: 1, When: "before", Times: 2}: "[1 0]", {Node: 1, When: "after", Times: 2}: "[0 1]",
+	} {
+		onMachine(func(s *script) {
+			c := connect()
+			_, err := c.Exec(ctx, "begin; update t set v = 1; prepare transaction 'p'")
+			if err == nil {
+				_, err = c.Exec(ctx, "commit prepared 'p'")
+			}
+			s.say(err)
+			s.do(connect(), "select (select count(*) from pg_prepared_xacts), max(v) from t")
+		}).with(options).under(faults.Entry{Fault: fault}).want(t, "conn closed", want)
+	}
+}
+
+// Without a fault, only statements with hundreds of rows take long enough for that.
+func TestSlowStatementsDeadlockBetweenTwoRows(t *testing.T) {
+	p := onMachine(func(s *script) {
+		a, b := connect(), connect()
+		wait := s.beside(a, "insert into t values (1), (2) on conflict (k) do update set v = 1")
+		s.do(b, "insert into t values (2), (1) on conflict (k) do update set v = 2")
+		wait()
+	}).under(faults.Entry{Fault: faults.DBSlow{Node: 1, Rate: choice.Always, By: faults.Duration(time.Second)}})
+	for seed := range uint64(30) {
+		lines, result, err := p.once(t, scenarios.Config{Seed: seed, Record: true})
+		if err != nil {
+			t.Fatal(err)
 		}
-		s.Run(func() { s.do(connect(), "update t set v = v + 2 where k = 1 returning v") })
-	}}.with(options).want(t, "[2] after 58s")
+		if strings.Contains(lines, "deadlock detected") {
+			checkTrace(t, result, ", between two rows")
+			return
+		}
+	}
+	t.Error("no seed has a deadlock")
+}
+
+func TestReportSaysWhatACrashHasLost(t *testing.T) {
+	s := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+		db := postgres.Add(w, scriptURL, shop)
+		w.Go("client", func(p *sim.Process) {
+			p.Run(func() { must(connect().Exec(ctx, "set synchronous_commit = off; insert into log (k) values (1)")) })
+			p.Sleep(2 * time.Second)
+			p.Always("the row is there", len(must(db.Query("select from log"))) == 1)
+		})
+		return scenarios.Setup{Faults: "calm"}
+	})
+	plan := faults.Plan{{At: 100 * time.Millisecond, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}
+	for seed := range uint64(20) {
+		result := must(s.Run(t.Context(), scenarios.Config{Seed: seed, Plan: plan, Record: true}))
+		if len(result.Violations) > 0 {
+			checkOrder(t, explain.Run(result).String(), "insert into log", "db (1) crashes",
+				"has lost 1 commit that it had acknowledged, since synchronous_commit is off")
+			return
+		}
+	}
+	t.Error("no seed loses the row")
 }

@@ -51,8 +51,11 @@ func TestRowsAndPlansDoNotDependOnEarlierSessions(t *testing.T) {
 	})
 	for _, seed := range slow.Or([]uint64{1, 5, 8, 17}, []uint64{1, 5, 8, 17, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39}) {
 		a, ra, _ := p.with(postgres.Options{Schema: schema}).once(t, scenarios.Config{Seed: seed})
-		b, rb, _ := p.with(postgres.Options{Schema: schema + "alter role app connection limit 1000"}).
-			once(t, scenarios.Config{Seed: seed, Record: true})
+		own := play{client: func(s *script) {
+			needOwnServer(s.db)
+			p.client(s)
+		}}
+		b, rb, _ := own.with(postgres.Options{Schema: schema + "-- own"}).once(t, scenarios.Config{Seed: seed, Record: true})
 		if ra.Hash == rb.Hash && ra.Verdict == checkers.Holds {
 			continue
 		}

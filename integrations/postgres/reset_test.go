@@ -76,7 +76,7 @@ func TestEachRunStartsFromTheSameDatabase(t *testing.T) {
 // Once a run of a process needs a server of its own, all later ones get one. Other processes don't know.
 func TestRunsAreTheSameOnAServerOfTheirOwn(t *testing.T) {
 	shared := scenarios.New("shared", bank{}.world())
-	own := scenarios.New("own", bank{schema: "alter role bank connection limit 1000"}.world())
+	own := scenarios.New("own", bank{own: true}.world())
 	for seed := range uint64(6) {
 		config := scenarios.Config{Seed: seed, Mixed: true}
 		a, b := must(shared.Run(t.Context(), config)), must(own.Run(t.Context(), config))

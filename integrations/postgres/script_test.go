@@ -172,3 +172,6 @@ func checkOrder(t *testing.T, output string, texts ...string) {
 		}
 	}
 }
+
+// needOwnServer makes this run have one, and all later runs with the same options.
+func needOwnServer(db *postgres.Database) { must(db.Query("select pg_backend_pid()")) }

@@ -9,16 +9,17 @@ import (
 	"io/fs"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
-	"path"
 	"path/filepath"
+	"slices"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/plainpostgres"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
@@ -33,7 +34,11 @@ type baseline struct {
 	// local returns what must differ from its command: its files are below root, and it listens on loopback.
 	local func(root, address string) (args, env []string)
 
-	create func(address string) web.Call // replaces the service's if that dials by itself; otherwise nil
+	create func(address string) web.Call // replaces the service's if that names another address; otherwise nil
+
+	// prepare, unless it is nil, starts what the service needs, and completes the baseline.
+	prepare func(b *testing.B, s *baseline)
+	restore func() // undoes what a run has stored outside of its directory; may be nil
 }
 
 func baselines() []baseline {
@@ -49,7 +54,21 @@ func baselines() []baseline {
 			return nil, []string{"INBUCKET_STORAGE_TYPE=file", "INBUCKET_STORAGE_PARAMS=path:" + root,
 				"INBUCKET_WEB_ADDR=" + address, "INBUCKET_SMTP_ADDR=" + smtpAddress(address), "INBUCKET_POP3_ADDR=127.0.0.1:0"}
 		}, create: func(address string) web.Call { return sendMailTo(smtpAddress(address)) }},
+		{service: miniflux(), started: "Starting HTTP server", prepare: prepareMiniflux},
 	}
+}
+
+// prepareMiniflux starts a plain PostgreSQL and a server of feeds. Like the simulation, the baseline migrates only once.
+// Unlike it, it has no TLS for the feeds, and the time to restore its database is not counted.
+func prepareMiniflux(b *testing.B, s *baseline) {
+	database := plainpostgres.New(b, "fsync=off")
+	feeds := httptest.NewServer(http.HandlerFunc(serveFeed))
+	b.Cleanup(feeds.Close)
+	s.local = func(_, address string) (args, env []string) {
+		return nil, slices.Concat(s.command.Env, []string{"DATABASE_URL=" + database.URL, "LISTEN_ADDR=" + address})
+	}
+	s.create = func(string) web.Call { return subscribeAt(feeds.URL) }
+	s.restore = func() { database.Execute("truncate feeds, api_keys cascade") }
 }
 
 // smtpAddress returns the same port on another address of the loopback interface.
@@ -63,28 +82,36 @@ func BenchmarkServices(b *testing.B) {
 	for _, s := range baselines() {
 		b.Run(s.host, func(b *testing.B) {
 			binary := install(b, s.command.Package)
+			if s.prepare != nil {
+				s.prepare(b, &s)
+			}
 			var requests [runs][]request
 			for seed := range runs { // which also builds the program
 				simulate(b, s.recording(&requests[seed]), seed, func() { requests[seed] = nil })
 			}
 
 			// As in a hunt, the runs share their processes. The time of those counts when they have ended.
-			before, release := cpuTime(b), child.Keep()
+			before, release := plainpostgres.CPUTime(), child.Keep()
 			for b.Loop() {
 				for seed := range runs {
 					simulate(b, s.service, seed, func() {})
 				}
 			}
 			release()
-			simulated := cpuTime(b) - before
+			simulated := plainpostgres.CPUTime() - before
 
-			before = cpuTime(b)
+			s.runForReal(b, binary, nil) // in which it migrates
+			var plain time.Duration
 			for range b.N {
 				for seed := range runs {
+					before := plainpostgres.CPUTime()
 					s.runForReal(b, binary, requests[seed])
+					plain += plainpostgres.CPUTime() - before
+					if s.restore != nil {
+						s.restore()
+					}
 				}
 			}
-			plain := cpuTime(b) - before
 			b.ReportMetric(simulated.Seconds()*1000/runs/float64(b.N), "simulated-cpu-ms/run")
 			b.ReportMetric(plain.Seconds()*1000/runs/float64(b.N), "real-cpu-ms/run")
 			b.ReportMetric(float64(simulated)/float64(plain), "ratio")
@@ -141,8 +168,11 @@ func install(b *testing.B, release string) (binary string) {
 	if output, err := build.CombinedOutput(); err != nil {
 		b.Fatalf("%v\n%s", err, output)
 	}
-	name, _, _ := strings.Cut(path.Base(release), "@")
-	return filepath.Join(dir, name)
+	installed, err := os.ReadDir(dir)
+	if err != nil {
+		b.Fatal(err)
+	}
+	return filepath.Join(dir, installed[0].Name())
 }
 
 // runForReal starts the binary in an empty directory, sends it the requests, and kills it, as the end of a run does.
@@ -169,7 +199,7 @@ func (s baseline) runForReal(b *testing.B, binary string, requests []request) {
 	defer kill()
 	awaitLine(b, output, s.started)
 	awaitListener(ctx, b, address)
-	if s.create != nil {
+	if s.host == "inbucket" {
 		awaitListener(ctx, b, smtpAddress(address))
 	}
 
@@ -225,16 +255,4 @@ func freeAddress(b *testing.B) string {
 	}
 	defer listener.Close()
 	return listener.Addr().String()
-}
-
-// cpuTime returns the user and system time of this process, and of its children that have ended.
-func cpuTime(b *testing.B) (total time.Duration) {
-	for _, who := range []int{syscall.RUSAGE_SELF, syscall.RUSAGE_CHILDREN} {
-		var usage syscall.Rusage
-		if err := syscall.Getrusage(who, &usage); err != nil {
-			b.Fatal(err)
-		}
-		total += time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
-	}
-	return total
 }

@@ -6,19 +6,21 @@ import (
 	"testing"
 
 	"seedbed.example/internal/dev/released"
-	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
 	"seedbed.example/sim/postgres"
 )
 
-func TestMiniflux(t *testing.T) { released.Run(t, 20, minifluxWorld) }
+func TestMiniflux(t *testing.T) { released.Run(t, 20, miniflux().world) }
 
-const minifluxDatabase = "postgres://miniflux:secret@postgres:5432/miniflux?sslmode=disable"
+const (
+	minifluxDatabase = "postgres://miniflux:secret@postgres:5432/miniflux?sslmode=disable"
+	minifluxAPI      = "http://miniflux:8080/v1/"
+	minifluxToken    = "X-Auth-Token: {login.token}"
+)
 
 // miniflux is a feed reader. A thing is a subscription, and is there if the article of its feed is.
 func miniflux() service {
-	const api, token = "http://miniflux:8080/v1/", "X-Auth-Token: {login.token}"
 	return service{
 		host: "miniflux",
 		command: sim.Command{
@@ -26,19 +28,21 @@ func miniflux() service {
 			Env: []string{"DATABASE_URL=" + minifluxDatabase, "LISTEN_ADDR=:8080", "FETCHER_ALLOW_PRIVATE_NETWORKS=1",
 				"RUN_MIGRATIONS=1", "CREATE_ADMIN=1", "ADMIN_USERNAME=admin", "ADMIN_PASSWORD=secret"},
 		},
+		needs: func(w *sim.World, command sim.Command) {
+			postgres.Add(w, minifluxDatabase, postgres.Options{MigrateWith: command})
+			web.API(w, "blog.example", http.HandlerFunc(serveFeed))
+		},
 		calls: web.Service{
 			Login:  web.Request("POST", "http://admin:secret@miniflux:8080/v1/api-keys", `{"description": "key {name}"}`),
-			Create: web.Request("POST", api+"feeds", `{"feed_url": "https://blog.example/{name}"}`, token),
-			List:   web.Request("GET", api+"entries", "", token),
-			Delete: web.Request("DELETE", api+"feeds/{created.feed_id}", "", token),
+			Create: subscribeAt("https://blog.example"),
+			List:   web.Request("GET", minifluxAPI+"entries", "", minifluxToken),
+			Delete: web.Request("DELETE", minifluxAPI+"feeds/{created.feed_id}", "", minifluxToken),
 		},
 	}
 }
 
-func minifluxWorld(w *sim.World) scenarios.Setup {
-	postgres.Add(w, minifluxDatabase, postgres.Options{})
-	web.API(w, "blog.example", http.HandlerFunc(serveFeed))
-	return miniflux().world(w)
+func subscribeAt(blog string) web.Call {
+	return web.Request("POST", minifluxAPI+"feeds", `{"feed_url": "`+blog+`/{name}"}`, minifluxToken)
 }
 
 // serveFeed answers with a feed of one article, whose title has the path of the request.

@@ -15,11 +15,14 @@ import (
 type service struct {
 	host    string
 	command sim.Command
+	needs   func(*sim.World, sim.Command) // adds other servers, unless it is nil
 	calls   web.Service
 }
 
-// world has nothing but the server and its clients.
 func (s service) world(w *sim.World) scenarios.Setup {
+	if s.needs != nil {
+		s.needs(w, s.command)
+	}
 	w.Program(s.host, s.command)
 	return s.calls.Setup(w)
 }

@@ -26,11 +26,7 @@ func (n *node) deliver(s *session, wrote, committed bool) {
 		case 'G':
 			s.copies = true
 		case 'C':
-			tag := f.Text()
-			s.listens, n.unchecked = s.listens || tag == "LISTEN", n.unchecked || tag == "COMMIT PREPARED"
-			if tag == "COMMIT PREPARED" {
-				n.countCommits(1)
-			}
+			s.listens = s.listens || f.Text() == "LISTEN"
 		case 'K':
 			m = s.identify(m)
 		case 'A':
@@ -54,7 +50,13 @@ func (n *node) deliver(s *session, wrote, committed bool) {
 			lines = append(lines, line)
 		}
 	}
-	b.Output = append(b.Output[:0], rest...)
+	// A long row must not wait here until it is whole, or its backend would never notice a slow client.
+	if len(rest) > bufferSize && (rest[0] == 'D' || rest[0] == 'd') {
+		s.stream(rest)
+	}
+	if len(rest) < len(b.Output) {
+		b.Output = append(b.Output[:0], rest...)
+	}
 	if s.transcript != nil {
 		n.noteStatements(s, lines, wrote, troubled, committed)
 	}

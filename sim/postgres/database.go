@@ -25,6 +25,9 @@ type Database struct {
 	logins   logins
 	refused  bool // the run has ended as unknown
 
+	log         log
+	unsimulated []string // what the run has used of the real computer
+
 	faults       faults
 	invariants   []invariant
 	unchecked    bool // they have not been checked since the last commit
@@ -37,16 +40,22 @@ type Database struct {
 //
 // If the server can't be started, the run ends with an error that says why.
 func Add(w *sim.World, url string, o Options) *Database {
-	d := &Database{world: w, numbers: make(map[int32]int)}
+	d := newDatabase(w)
 	friend.Of(d.world).Prepare(func() error {
 		if err := d.prepare(url, &o); err != nil {
 			return fmt.Errorf("postgres: %w", err)
 		}
 		return nil
 	})
-	d.id = w.AddNode(d.address.host, func() sim.Node { return &node{Database: d} })
-	friend.Of(d.world).SetDatabase(int(d.id), friendDatabase{d})
+	d.addNode()
 	return d
+}
+
+func newDatabase(w *sim.World) *Database { return &Database{world: w, numbers: make(map[int32]int)} }
+
+func (d *Database) addNode() {
+	d.id = d.world.AddNode(d.address.host, func() sim.Node { return &node{Database: d} })
+	friend.Of(d.world).SetDatabase(int(d.id), friendDatabase{d})
 }
 
 func (d *Database) prepare(url string, o *Options) (err error) {
@@ -59,6 +68,9 @@ func (d *Database) prepare(url string, o *Options) (err error) {
 	config, err := o.config(d.address, friend.Of(d.world).Surroundings().Origin)
 	if err != nil {
 		return err
+	}
+	if o.MigrateWith.Package != "" {
+		config.Simulate = func(server *pgserver.Server) error { return d.migrateWith(o.MigrateWith, server) }
 	}
 	d.server, err = pgserver.Acquire(d.world.Context(), config) //seedbed:allow each run finds the same database
 	return err
@@ -90,7 +102,8 @@ func (d friendDatabase) Snapshot() (restore func()) {
 		return nil
 	}
 	return func() {
-		d.endBackends() // a crash leaves that to the next start
+		d.cutOff() // a crash leaves that to the next start
+		d.log.flush()
 		restoreRows()
 	}
 }
@@ -102,6 +115,7 @@ func (d friendDatabase) Close() (again bool) {
 	}
 	if !d.server.Own() { // which is restarted anyway
 		d.endBackends()
+		d.log.flush()
 	}
 	server := d.server
 	d.server, d.sessions = nil, nil

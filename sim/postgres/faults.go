@@ -1,12 +1,10 @@
 package postgres
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/sim/choice"
 )
 
@@ -83,81 +81,4 @@ func (n *node) full(s *session, open int) bool {
 		friend.Of(n.world).NoteEffect(int(n.id), "dbfull", "has too many clients, and refuses "+n.world.Name(s.peer))
 	}
 	return i >= 0
-}
-
-// statementsToHold returns how many statements of a request may be slow. A function can run thousands.
-func (f *faults) statementsToHold() int {
-	if len(f.delays) > 0 {
-		return 8
-	}
-	return 0
-}
-
-// hold decides how long a statement or commit takes. A commit always takes as long as an fsync, so that the requests of
-// other sessions can come between a statement and its commit.
-func (n *node) hold(s *session, state pgserver.State) {
-	var length time.Duration
-	s.slowed = false
-	for _, f := range n.faults.delays {
-		if draw := n.env.Rand("slow statements"); draw.Occurs(f.rate) {
-			f.hit()
-			length, s.slowed = length+draw.Between(f.longest/4, f.longest), true
-		}
-	}
-	if s.slowed && s.transcript != nil {
-		what := "is slow for %v, after it has taken its snapshot"
-		if state == pgserver.Commits {
-			what = "is slow for %v, before it commits"
-		}
-		n.note(s, false, true, s.running()+" "+fmt.Sprintf(what, length.Round(time.Microsecond)))
-	}
-	if state == pgserver.Commits {
-		length += n.env.Rand("commits").Between(100*time.Microsecond, 500*time.Microsecond)
-	}
-	s.held = max(n.env.Elapsed()+length, 1)
-}
-
-// proceed ends the time that a statement or commit takes.
-func (n *node) proceed(s *session) {
-	if s.backend.State() == pgserver.Commits {
-		n.env.Point(friend.DatabasePoints[0])
-		n.loseCommit(s)
-	}
-	s.held = 0
-	s.backend.Proceed()
-}
-
-// loseCommit counts a commit that is about to happen, and begins the faults that wait for it.
-func (n *node) loseCommit(s *session) {
-	n.faults.losses = slices.DeleteFunc(n.faults.losses, func(f *commitLoss) bool {
-		if f.times--; f.times == 0 {
-			s.losing = f
-		}
-		return f.times == 0
-	})
-	if f := s.losing; f != nil && !f.after {
-		s.losing = nil
-		s.backend.Signal(sigterm)
-		n.lose(s, f, "before its commit, which is rolled back")
-	}
-}
-
-// committed is called when a session has committed a transaction that has written.
-func (n *node) committed(s *session) {
-	n.unchecked = true
-	n.countCommits(1)
-	if f := s.losing; f != nil {
-		s.losing = nil
-		n.lose(s, f, "after its commit: the client does not learn of it")
-	}
-	n.checkInvariants()
-	n.env.Point(friend.DatabasePoints[1])
-}
-
-func (n *node) lose(s *session, f *commitLoss, when string) {
-	f.hit()
-	if s.transcript != nil {
-		friend.Of(n.world).NoteEffect(int(n.id), "dbcommit", fmt.Sprintf("loses its connection to %s just %s", n.nameOf(s), when))
-	}
-	s.abort()
 }

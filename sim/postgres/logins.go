@@ -19,12 +19,19 @@ func (d *Database) checkLogins() {
 	answered := slices.ContainsFunc(operations, func(op history.Operation) bool { return op.Outcome == history.OK })
 	fails := len(d.world.Violations()) > 0 || len(operations) > 0 && !answered
 	matters := fails || len(d.invariants) > 0
-	switch l := d.logins; {
-	case d.begun > 0 || !matters:
-	case l.wrongPassword != "":
-		d.refuse("no client has logged in, and the password of the user " + l.wrongPassword + " was wrong: want the " +
-			"user and password of the URL in postgres.Add, or those of a role that a migration creates")
-	case l.tls >= 3 && l.startups == 0:
-		d.refuse("the clients give up when the server declines TLS: add sslmode=disable to their URL")
+	if d.begun == 0 && matters && d.loginProblem() != "" {
+		d.refuse(d.loginProblem())
 	}
+}
+
+// loginProblem says what keeps the clients from logging in, if the server can tell.
+func (d *Database) loginProblem() string {
+	switch l := d.logins; {
+	case l.wrongPassword != "":
+		return "no client has logged in, and the password of the user " + l.wrongPassword + " was wrong: want the " +
+			"user and password of the URL in postgres.Add, or those of a role that a migration creates"
+	case l.tls >= 3 && l.startups == 0:
+		return "the clients give up when the server declines TLS: add sslmode=disable to their URL"
+	}
+	return ""
 }

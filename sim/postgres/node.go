@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
 	"seedbed.example/network/tcp"
 	"seedbed.example/sim"
@@ -32,14 +33,14 @@ func (n *node) Start(env sim.Env) {
 	n.env, n.peers, n.node = env, make(map[netip.Addr]sim.NodeID), n
 	n.timer = env.NewTimer(n.serve)
 	n.setClock()
-	n.endBackends()
+	n.cutOff()
 	for _, s := range n.sessions {
 		n.noteEnd(s, "has ended with the server")
 	}
 	n.sessions = nil
-	if n.boots++; n.boots > 1 {
-		n.server.Recover()
-		n.unchecked = true // recovery empties unlogged tables
+	n.boots++
+	if n.boots > 1 {
+		n.recover()
 	}
 	env.Log("PostgreSQL %s starts", n.server.Version())
 	n.salt = env.Rand("sessions").N(1 << 62)
@@ -55,6 +56,7 @@ const golden = 0x9e3779b97f4a7c15
 func (n *node) listen(startTime time.Duration) {
 	n.listener = n.stack.Listen(netip.AddrPortFrom(netip.Addr{}, n.address.port), 4096)
 	n.ready = n.env.Elapsed() + startTime
+	n.server.Start(n.env.Now())
 }
 
 // Receive implements [sim.Node].
@@ -103,15 +105,19 @@ func (n *node) serve() {
 	for n.listener != nil && n.listener.Ready() {
 		conn := n.listener.Accept()
 		peer := n.peers[conn.Remote().Addr()]
-		n.sessions = append(n.sessions, &session{conn: conn, peer: peer, life: friend.Of(n.world).Life(int(peer))})
-		n.keepAlive(conn, nil)
+		s := &session{conn: conn, peer: peer, life: friend.Of(n.world).Life(int(peer))}
+		s.keepAlive(pgserver.TCP{})
+		n.sessions = append(n.sessions, s)
+	}
+	if n.log.due() <= n.env.Elapsed() {
+		n.log.flush()
 	}
 	n.checkInvariants()
 	for again := true; again && len(n.world.Violations()) == 0; {
 		again = slices.ContainsFunc(n.sessions, n.advance)
 	}
 	n.checkServer("")
-	next := never
+	next := n.log.due()
 	for _, s := range n.sessions {
 		s.flush()
 		next = min(next, s.due())
@@ -127,11 +133,21 @@ func (n *node) serve() {
 func (n *node) shutDown() {
 	n.listener.Close()
 	n.listener = nil
+	for _, s := range n.sessions {
+		if s.commits() { // it is too late to stop that
+			n.proceed(s)
+			n.run(s)
+		}
+	}
 	open := slices.DeleteFunc(slices.Clone(n.sessions), func(s *session) bool { return s.backend == nil })
 	n.endBackends()
+	n.log.flush()
+	n.server.ShutDownCleanly()
 	for _, s := range open {
 		n.noteEnd(s, "ends, because the server shuts down")
-		n.send(s, pgwire.Fatal("57P01", "terminating connection due to administrator command"))
+		if s.streamed == 0 { // otherwise the client is in the middle of a row
+			n.send(s, pgwire.Fatal("57P01", "terminating connection due to administrator command"))
+		}
 	}
 	for _, s := range n.sessions {
 		s.over = true

@@ -3,9 +3,11 @@ package postgres
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 )
@@ -61,12 +63,28 @@ func (d *Database) noteEnd(s *session, how string) {
 
 // noteWait notes that a session waits for a lock or a time.
 func (n *node) noteWait(s *session) {
-	if s.transcript == nil || s.backend.Idle() {
+	if s.transcript == nil || s.backend.Idle() || s.backend.State() == pgserver.Ended {
+		return
+	}
+	if s.backend.State() == pgserver.Sends && s.drained() {
 		return
 	}
 	if wait := n.describeWait(s); wait != s.waitedFor {
 		s.waitedFor = wait
 		n.note(s, false, true, s.running()+" "+wait)
+	}
+}
+
+// noteUnsimulated makes the summary of the hunt say that a session has used something of the real computer.
+func (n *node) noteUnsimulated(s *session) {
+	what := s.backend.TakeUnsimulated()
+	if what == "" || slices.Contains(n.unsimulated, what) {
+		return
+	}
+	n.unsimulated = append(n.unsimulated, what)
+	friend.Of(n.world).Count("", evidence.Unsimulated(what+" of PostgreSQL"), 1)
+	if s.transcript != nil {
+		n.note(s, false, true, "has used "+what+", which is not simulated")
 	}
 }
 
@@ -86,6 +104,8 @@ func (d *Database) describeWait(s *session) string {
 	switch {
 	case event == "PgSleep":
 		return "sleeps"
+	case event == "ClientWrite":
+		return "waits until its client reads"
 	case !isLock:
 		return "waits for " + event
 	}
@@ -119,7 +139,7 @@ func (n *node) Status() string {
 			continue
 		}
 		switch open++; {
-		case s.backend.State() != pgserver.Waits:
+		case s.backend.State() != pgserver.Waits && s.backend.State() != pgserver.Sends:
 		case !s.backend.Idle():
 			parts = append(parts, n.nameOf(s)+" "+strings.ReplaceAll(n.describeWait(s), ",", ""))
 		case s.status != 'I':

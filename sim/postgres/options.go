@@ -16,15 +16,19 @@ import (
 	"strings"
 
 	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/sim"
 )
 
 // Options describe the database with which each run starts. It is made once for each process of the test, by Migrations,
-// Schema and Migrate in this order. Without any of them it is empty.
+// MigrateWith, Schema and Migrate in this order. Without any of them it is empty.
 type Options struct {
 	// Migrations has files whose names end in .sql, which psql runs in the order of their names. Numbers in those are
 	// compared by their values. The files and sections with which golang-migrate, goose, dbmate, tern, sql-migrate and
 	// Flyway undo a migration are left out.
 	Migrations fs.FS
+	// MigrateWith is a program that migrates the database, usually the command of the service itself. It runs once, in a
+	// world that has only it and the database, until it exits or has not changed the schema for 5 seconds.
+	MigrateWith sim.Command
 	// Schema is a script for psql, such as some statements or the output of pg_dump.
 	Schema string
 	// Migrate is called outside the simulation with a URL of the database, for example to run a migration library. It
@@ -67,22 +71,25 @@ func parseURL(text string) (a address, err error) {
 
 // config returns the configuration of the server. Origin tells apart closures of one function in different tests.
 func (o *Options) config(a address, origin string) (c pgserver.Config, err error) {
-	c = pgserver.Config{User: a.user, Password: a.password, Database: a.database, Migrate: o.Migrate}
+	c = pgserver.Config{User: a.user, Password: a.password, Database: a.database, Schema: o.Schema, Migrate: o.Migrate}
 	c.Settings = make(map[string]string)
 	for _, name := range slices.Sorted(maps.Keys(o.Settings)) {
 		c.Settings[strings.ToLower(name)] = o.Settings[name]
 	}
 	if o.Migrations != nil {
-		if c.Scripts, err = readMigrations(o.Migrations); err != nil {
+		if c.Migrations, err = readMigrations(o.Migrations); err != nil {
 			return c, fmt.Errorf("Options.Migrations: %w", err)
 		}
-	}
-	if o.Schema != "" {
-		c.Scripts = append(c.Scripts, pgserver.Script{Name: "Options.Schema", Text: o.Schema})
 	}
 	if o.Migrate != nil {
 		function := runtime.FuncForPC(reflect.ValueOf(o.Migrate).Pointer()) //seedbed:allow only its name is used
 		c.MigrateID = fmt.Sprint(origin, " ", a.host, " ", function.Name())
+	}
+	if p := o.MigrateWith; p.Package != "" {
+		c.MigrateID += fmt.Sprintf(" %s %s %d %q", origin, a.host, a.port,
+			[]any{p.Package, p.Dir, p.Tags, p.LDFlags, p.Args, p.Env, p.Stdin})
+	} else if !reflect.ValueOf(p).IsZero() {
+		return c, errors.New(`Options.MigrateWith has no Package: want a main package, such as "./cmd/server"`)
 	}
 	return c, c.Check()
 }

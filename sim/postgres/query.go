@@ -52,10 +52,9 @@ func (d *Database) query(sql string, args []any) (columns []string, rows [][][]b
 		}
 	}
 	if !d.world.Up(d.id) {
-		d.endBackends() // and their locks
+		d.cutOff() // and their locks
 	}
 	d.server.SetClock(friend.Of(d.world).Clock(int(d.id)))
-	d.server.Examine(sql)
 	columns, rows, err = d.server.Query(sql, texts...)
 	d.checkServer("")
 	if d.node != nil && d.signaled() { // the query has waited for a lock, and so may have been in the way of another

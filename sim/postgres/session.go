@@ -1,7 +1,6 @@
 package postgres
 
 import (
-	"slices"
 	"syscall"
 	"time"
 
@@ -25,7 +24,11 @@ type session struct {
 	life    uint32 // of the peer, when it connected
 	in, out []byte
 	gone    bool // nothing more comes from the client
+	broken  bool // nothing more reaches it
 	over    bool // the connection is closed when out is sent
+
+	streamed int          // how much of the backend's incomplete message has been added to out
+	tcp      pgserver.TCP // as applied to conn
 
 	startup *pgwire.Startup
 	login   *pgwire.Login
@@ -40,10 +43,15 @@ type session struct {
 	listens  bool
 	sql      string            // that it was sent last
 	prepared map[string]string // statements by their names
-	held     time.Duration     // when it leaves the state BeginsStatement or Commits; 0 in other states
+	held     time.Duration     // when it leaves a state in which it is held; 0 in other states
+	holds    uint32            // how often its backend has been held
 	slowed   bool              // a fault has chosen that time
 	timeouts [pgserver.Timeouts]timeout
-	losing   *commitLoss // its connection is reset when it has committed
+
+	// These are about its current commit.
+	losing       *commitLoss // its connection is reset when it has committed
+	asynchronous bool        // a crash can take it back
+	written      bool        // the disk has it, though the backend still waits for that news
 
 	transcript  *pgwire.Transcript  // nil unless the run is recorded
 	transaction *friend.Transaction // nil between two
@@ -59,11 +67,17 @@ type timeout struct {
 // atRest reports whether the backend has answered all that it was sent.
 func (s *session) atRest() bool { return s.backend.Idle() && s.pending == 0 && !s.unsynced }
 
+// commits reports whether the backend waits for the disk in a commit.
+func (s *session) commits() bool { return s.backend != nil && s.backend.State() == pgserver.Commits }
+
 // due returns when the backend has to run again, if nothing else happens.
 func (s *session) due() time.Duration {
 	due := never
 	if s.backend == nil {
 		return due
+	}
+	if s.commits() { // which no timeout interrupts
+		return s.held
 	}
 	if at, ok := s.backend.WakeAt(); ok {
 		due = at
@@ -77,41 +91,6 @@ func (s *session) due() time.Duration {
 		}
 	}
 	return due
-}
-
-func (s *session) read() {
-	for s.conn != nil && !s.gone && s.conn.Readable() {
-		s.in = slices.Grow(s.in, max(1, s.conn.Buffered()))
-		n, err := s.conn.Read(s.in[len(s.in):cap(s.in)])
-		s.in, s.gone = s.in[:len(s.in)+n], err != nil
-	}
-}
-
-func (s *session) flush() {
-	if s.conn != nil && len(s.out) > 0 {
-		n, err := s.conn.Write(s.out)
-		if s.out = s.out[n:]; err != nil {
-			s.out = nil
-		}
-	}
-	if conn := s.conn; conn != nil && s.over && len(s.out) == 0 {
-		s.conn = nil
-		conn.Close()
-	}
-}
-
-// abort resets the connection. The client does not get what waits to be sent.
-func (s *session) abort() {
-	conn := s.conn
-	if s.conn, s.gone, s.in, s.out = nil, true, nil, nil; conn != nil {
-		conn.Abort()
-	}
-}
-
-func (n *node) send(s *session, m pgwire.Message) {
-	if friend.Of(n.world).HashBytes(m); s.conn != nil {
-		s.out = append(s.out, m...)
-	}
 }
 
 // advance takes the next step of a session, and reports whether there was one.
@@ -141,6 +120,7 @@ func (n *node) advance(s *session) bool {
 			n.proceed(s)
 		}
 	case b.Signaled():
+	case b.State() == pgserver.Sends && s.drained():
 	case b.Idle() && n.forward(s):
 	case s.gone && s.atRest():
 		n.noteEnd(s, "ends")
@@ -173,12 +153,10 @@ func (n *node) forward(s *session) (any bool) {
 		switch f := m.Fields(); m.Type() {
 		case 'Q':
 			s.sql = f.Text()
-			n.server.Examine(s.sql)
 		case 'P':
 			name := f.Text()
 			s.sql = f.Text()
 			s.prepared[name] = s.sql
-			n.server.Examine(s.sql)
 		case 'B':
 			f.Text() // the portal
 			s.sql = s.prepared[f.Text()]
@@ -191,7 +169,7 @@ func (n *node) forward(s *session) (any bool) {
 		}
 	}
 	if any {
-		s.backend.HoldStatements(n.faults.statementsToHold())
+		n.chooseHolds(s)
 	}
 	return any
 }
@@ -199,30 +177,34 @@ func (n *node) forward(s *session) (any bool) {
 // run lets a backend run, and handles what it has done.
 func (n *node) run(s *session) {
 	b := s.backend
+	s.allowOutput()
 	b.Run()
 	if n.server.Err() != nil {
 		n.checkServer("\nThe last request of " + n.nameOf(s) + " was: " + pgwire.OneLine(s.sql))
 		return
 	}
-	wrote, committed := b.TakeWrites()
-	n.deliver(s, wrote, committed)
+	writes := b.TakeWrites()
+	n.deliver(s, writes.Wrote, writes.Committed)
+	n.noteUnsimulated(s)
+	if s.conn != nil && b.State() != pgserver.Ended && b.TCP() != s.tcp {
+		s.keepAlive(b.TCP())
+	}
 	for i, at := range b.Timeouts() {
 		if at != s.timeouts[i].at {
 			left := time.Duration(min(at-n.env.Now().UnixMicro(), int64(sim.MaxTime/time.Microsecond))) * time.Microsecond
 			s.timeouts[i] = timeout{at, n.env.Elapsed() + max(left, time.Microsecond)}
 		}
 	}
-	if committed {
-		n.committed(s)
+	if writes.Committed || writes.Prepared {
+		n.committed(s, writes)
 	}
-	switch state := b.State(); {
-	case state == pgserver.Waits:
+	switch {
+	case !b.State().Held():
 		s.held = 0
 		n.noteWait(s)
-	case state == pgserver.Ended:
-		s.held = 0
-	case s.held == 0:
-		n.hold(s, state)
+	case s.holds != b.Holds():
+		s.holds = b.Holds()
+		n.hold(s)
 	}
 	n.checkInvariants()
 }

@@ -4,15 +4,12 @@ import (
 	"cmp"
 	"encoding/binary"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
-	"time"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
-	"seedbed.example/network/tcp"
 )
 
 // begin handles a message of a connection that has no backend yet, and reports whether there was one. The relay checks
@@ -98,8 +95,7 @@ func (n *node) open(s *session) {
 		n.turnAway(s, "53300", "sorry, too many clients already")
 		return
 	}
-	p := s.startup.Parameters
-	n.server.Connects(cmp.Or(p["database"], p["user"]))
+	n.server.Connects(s.database())
 	random := n.random(1)
 	n.begun++
 	s.number, s.key = n.begun, binary.BigEndian.AppendUint64(nil, n.random(2))
@@ -108,9 +104,14 @@ func (n *node) open(s *session) {
 	if n.world.Trace() != nil {
 		s.transcript = &pgwire.Transcript{Checksums: friend.Of(n.world).RecordsCalls()}
 	}
-	n.keepAlive(s.conn, p)
+	s.holds = s.backend.Holds()
 	s.pending, s.prepared = 1, make(map[string]string)
 	n.run(s)
+}
+
+// database returns the one to which a session connects.
+func (s *session) database() string {
+	return cmp.Or(s.startup.Parameters["database"], s.startup.Parameters["user"])
 }
 
 // identify replaces the process ID and the secret in BackendKeyData. The length of the secret depends on the protocol.
@@ -127,37 +128,4 @@ func (n *node) cancel(key []byte) {
 			s.backend.Signal(sigint)
 		}
 	}
-}
-
-// keepAlive applies the settings that concern TCP, of which a backend on a Unix socket knows nothing.
-func (n *node) keepAlive(conn *tcp.Conn, parameters map[string]string) {
-	setting := func(name string, unit, byDefault time.Duration) time.Duration {
-		text := n.server.Settings[name]
-		for _, option := range commandOption.FindAllStringSubmatch(parameters["options"], -1) {
-			if option[1] == name {
-				text = option[2]
-			}
-		}
-		return cmp.Or(duration(cmp.Or(parameters[name], text), unit), byDefault)
-	}
-	conn.KeepAlive(setting("tcp_keepalives_idle", time.Second, 2*time.Hour),
-		setting("tcp_keepalives_interval", time.Second, 75*time.Second), int(setting("tcp_keepalives_count", 1, 9)))
-	conn.SetUserTimeout(setting("tcp_user_timeout", time.Millisecond, 0))
-}
-
-var (
-	commandOption = regexp.MustCompile(`(?:-c\s*|--)(\w+)=(\S+)`)
-	withUnit      = regexp.MustCompile(`^\s*(\d{1,9})\s*(ms|s|min|h|)\s*$`)
-	units         = map[string]time.Duration{"ms": time.Millisecond, "s": time.Second, "min": time.Minute, "h": time.Hour}
-)
-
-// duration reads the value of a setting. It returns 0 for one that the server refuses anyway.
-func duration(text string, unit time.Duration) time.Duration {
-	parts := withUnit.FindStringSubmatch(text)
-	if parts == nil {
-		return 0
-	}
-	n, _ := strconv.Atoi(parts[1])
-	unit = cmp.Or(units[parts[2]], unit)
-	return min(time.Duration(n), 1000*time.Hour/unit) * unit
 }

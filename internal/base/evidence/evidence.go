@@ -71,11 +71,19 @@ var singular = map[string]string{
 	Gone:              "deleted thing was gone",
 }
 
+// Unsimulated returns the [Item.What] for runs that have used something that does not behave as in production.
+func Unsimulated(thing string) string { return "runs used " + thing + unsimulated }
+
+const unsimulated = ", which is not simulated"
+
 // String returns a clause such as "1,204 reads returned a written value (980 after a fault, 310 after a restart)".
 func (i Item) String() string {
 	what := i.What
 	if i.Count == 1 {
 		what = cmp.Or(singular[what], what)
+		if strings.HasSuffix(what, unsimulated) {
+			what = strings.Replace(what, "runs", "run", 1)
+		}
 	}
 	text := prose.Large(i.Count) + " " + what
 	switch {
@@ -89,8 +97,11 @@ func (i Item) String() string {
 	}
 }
 
-// Excused reports whether the item counts failures that were no violations.
+// Excused reports whether the item counts failures that were no violations, or another reservation.
 func (i Item) Excused() bool {
+	if strings.HasSuffix(i.What, unsimulated) {
+		return true
+	}
 	return slices.Contains([]string{ExcusedPanics, ExcusedAssertions, ExcusedExits, ExcusedChanges, ExcusedDeletions}, i.What)
 }
 

@@ -34,7 +34,8 @@ type Backend struct {
 	input    []byte // that the socket has had no room for
 	hangUp   bool   // the socket is closed after the input
 	startup  string
-	greeting []byte // its answer to that
+	greeting []byte        // its answer to that
+	busy     time.Duration // the real time of the turns since it has last waited for anything
 }
 
 // State returns why the backend has ended its last turn.
@@ -75,8 +76,11 @@ func (b *Backend) HangUp() { b.hangUp = true }
 // Signal sends it a signal, which it handles in its next turn.
 func (b *Backend) Signal(signal syscall.Signal) { b.slot.signals.Or(1 << signal) }
 
-// Signaled reports whether a signal waits, as it does when the backend has got a lock or a notification.
-func (b *Backend) Signaled() bool { return b.State() != Ended && b.slot.signals.Load() != 0 }
+// Signaled reports whether it can handle a signal, as when it has got a lock or a notification. In the state [Commits] it
+// can't.
+func (b *Backend) Signaled() bool {
+	return b.State() != Ended && b.State() != Commits && b.slot.signals.Load() != 0
+}
 
 // WakeAt returns the time on the monotonic clock at which it stops to wait by itself, if there is one.
 func (b *Backend) WakeAt() (elapsed time.Duration, ok bool) {
@@ -92,22 +96,25 @@ func (b *Backend) Expire(timeout int) {
 	b.Signal(syscall.SIGALRM)
 }
 
-// HoldStatements makes it end its turn at the beginning of the next n statements, also of those in functions.
-func (b *Backend) HoldStatements(n int) { b.slot.holdStatements = uint32(n) }
-
-// Proceed lets it leave the state [BeginsStatement] or [Commits] in its next turn.
-func (b *Backend) Proceed() { b.slot.holding = 0 }
-
-// TakeWrites reports whether it has written or locked rows since the last call, and committed that.
-func (b *Backend) TakeWrites() (wrote, committed bool) {
-	wrote, committed = b.slot.wrote != 0, b.slot.commits != 0
-	b.slot.wrote, b.slot.commits = 0, 0
-	return wrote, committed
-}
-
 // Run lets the backend run until only a later event can let it go on.
 func (b *Backend) Run() {
-	for began := time.Now(); b.State() != Ended; {
+	if b.busy > turnLimit && b.slot.inSession != 0 {
+		b.server.fail(errEndless)
+	}
+	began := time.Now()
+	b.run(began)
+	if b.State() == Computes || b.State() == Sends {
+		b.busy += time.Since(began)
+	} else {
+		b.busy = 0
+	}
+}
+
+var errEndless = fmt.Errorf("a request has not ended within %v of real time. Computing takes next to no virtual time, "+
+	"so no timeout ends it", turnLimit)
+
+func (b *Backend) run(began time.Time) {
+	for b.State() != Ended {
 		if len(b.input) > 0 {
 			if b.input = b.input[b.socket.write(b.input):]; len(b.input) == 0 {
 				b.input = nil
@@ -153,8 +160,7 @@ func (b *Backend) await(began time.Time) {
 		running, pid := atomic.LoadUint32(&b.slot.turn) != 0, int(atomic.LoadInt32(&b.slot.realPID))
 		switch {
 		case time.Since(began) > turnLimit && (running || waitsForBackground(b.Wait())):
-			s.fail(fmt.Errorf("a request has not ended within %v of real time. Computing takes no virtual time, so no "+
-				"timeout ends it", turnLimit))
+			s.fail(errEndless)
 		case !running:
 			b.receive()
 			return
@@ -186,7 +192,10 @@ func (b *Backend) forget() {
 	s := b.server
 	b.socket.close()
 	b.slot.state = Ended
-	b.slot = &slot{state: Ended, pid: b.slot.pid, wrote: b.slot.wrote, commits: b.slot.commits}
+	b.slot = &slot{
+		state: Ended, pid: b.slot.pid, wrote: b.slot.wrote, commits: b.slot.commits, prepares: b.slot.prepares,
+		unsimulated: b.slot.unsimulated,
+	}
 	s.backends[b.index] = nil
 	s.spare = slices.DeleteFunc(s.spare, func(other *Backend) bool { return other == b })
 }
@@ -222,9 +231,13 @@ func (s *Server) fork(pid int32, startup []byte) *Backend {
 	return b
 }
 
-// End ends the process. What it has not committed is rolled back.
+// End ends the process. What it has not committed is rolled back, unless [Backend.Proceed] has let it go on with a commit.
 func (b *Backend) End() {
-	b.input, b.slot.holdCommits, b.slot.holdStatements = nil, 0, 0 // it commits when it drops its temporary tables
+	b.input = nil
+	b.leaveSession() // it commits when it drops its temporary tables
+	if b.slot.holding != 0 {
+		b.Abandon()
+	}
 	b.Signal(syscall.SIGTERM)
 	if b.Run(); b.State() == Ended {
 		return

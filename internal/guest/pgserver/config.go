@@ -13,9 +13,13 @@ import (
 type Config struct {
 	User, Password, Database string
 	Settings                 map[string]string // with names in lower case
-	Scripts                  []Script
-	Migrate                  func(url string) error // called after the scripts, if it is not nil
-	MigrateID                string                 // differs between functions that do different things
+
+	// These make the schema, in this order. The functions may be nil.
+	Migrations []Script
+	Simulate   func(*Server) error // uses the server as a run does, and ends all its sessions
+	Schema     string
+	Migrate    func(url string) error
+	MigrateID  string // differs between functions that do different things
 }
 
 // A Script is SQL for psql.
@@ -25,8 +29,8 @@ type key [sha256.Size]byte
 
 func (c *Config) key() key {
 	h := sha256.New()
-	fmt.Fprintf(h, "%q %q %q %q %q", c.User, c.Password, c.Database, c.Settings, c.MigrateID)
-	for _, script := range c.Scripts {
+	fmt.Fprintf(h, "%q %q %q %q %q %q", c.User, c.Password, c.Database, c.Settings, c.MigrateID, c.Schema)
+	for _, script := range c.Migrations {
 		fmt.Fprint(h, len(script.Text), " ", script.Text)
 	}
 	return key(h.Sum(nil))
@@ -47,7 +51,7 @@ var fixedSettings = map[string]string{
 // would depend on how often the backend has run it in earlier sessions.
 var defaultSettings = map[string]string{
 	"plan_cache_mode": "force_custom_plan", "shared_buffers": "16MB", "wal_level": "minimal", "full_page_writes": "off",
-	"wal_init_zero": "off", "checkpoint_timeout": "1d", "bgwriter_lru_maxpages": "0", "update_process_title": "off",
+	"wal_init_zero": "off", "bgwriter_lru_maxpages": "0", "update_process_title": "off",
 	"log_min_messages": "fatal", "log_checkpoints": "off", "dynamic_shared_memory_type": "mmap", "timezone": "UTC",
 	"huge_pages": "off",
 }
@@ -88,11 +92,13 @@ func (c *Config) flags(major int) (flags []string) {
 		return fixed && value == "" && name != "listen_addresses" || name == "io_method" && major < 18
 	})
 	all["max_connections"] = strconv.Itoa(c.backends())
+	// A checkpoint changes what a sequence has logged, so none may begin by itself: see [Server.noteStart].
+	all["max_wal_size"], all["checkpoint_timeout"] = "1GB", "1d"
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		flags = append(flags, "-c", name+"="+all[name])
 	}
 	return flags
 }
 
-// backends returns how many the real server allows: one more for the test itself.
-func (c *Config) backends() int { return c.MaxConnections() + 1 }
+// backends returns how many the real server allows: two more for the test itself.
+func (c *Config) backends() int { return c.MaxConnections() + 2 }

@@ -2,11 +2,10 @@ package pgserver
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
-
-	"seedbed.example/internal/guest/pgwire"
 )
 
 // contents are what a run starts with, as far as that can be put back without a restart: rows and sequences.
@@ -16,9 +15,9 @@ type contents struct {
 	counting  string // the query for the changes of the catalog, and then of each table
 	counts    [][]string
 	verifiers map[string]string
-	recovery  string
-	firstXID  int64 // on a server that has just started
-	laterXID  int64 // in this run
+	logged    uint64 // where the log was at the last checkpoint
+	firstXID  int64  // on a server that has just started
+	laterXID  int64  // in this run
 }
 
 type table struct {
@@ -31,20 +30,19 @@ const firstUserOID = "16384"
 
 // saveContents remembers the rows and sequences, and saves the files of the server.
 func (s *Server) saveContents() (err error) {
-	s.SetClock(prepared, 0)
-	c := &contents{verifiers: s.verifiers(), recovery: s.recovery()}
+	s.resetClock()
+	c := &contents{verifiers: s.verifiers()}
 	s.start = c
 	catalog := c.readRows(s)
 	var oids []string
 	for _, t := range c.tables {
 		oids = append(oids, t.oid)
 	}
-	const changes = `pg_stat_get_tuples_inserted(o) + pg_stat_get_tuples_updated(o) + pg_stat_get_tuples_deleted(o) +
-		pg_stat_get_vacuum_count(o) + pg_stat_get_analyze_count(o)`
+	const changes = `pg_stat_get_tuples_inserted(o) + pg_stat_get_tuples_updated(o) + pg_stat_get_tuples_deleted(o)`
 	c.counting = fmt.Sprintf(`select sum(%[1]s) from unnest('{%[2]s}'::oid[]) o; select %[1]s from unnest('{%[3]s}'::oid[]) o`,
 		changes, strings.Join(catalog, ","), strings.Join(oids, ","))
 	// Rows then lie where later runs will find them. If they can't be put back, each run starts the server again.
-	if s.schemaNeedsOwn() || c.reload(s, c.tables) != nil {
+	if s.schemaNeedsOwn() || c.resetEstimates(s) != nil || c.reload(s, c.tables) != nil {
 		setNeedsOwn(s.key)
 	}
 	if s.adminSession().End(); s.err != nil {
@@ -67,7 +65,7 @@ func (c *contents) readRows(s *Server) (catalog []string) {
 		case row[3] == "f":
 			catalog = append(catalog, oid)
 		case row[2] == "r":
-			c.tables = append(c.tables, table{oid, name, s.copyOut(name)})
+			c.tables = append(c.tables, table{oid, name, s.adminSession().copyOut(name)})
 		default:
 			for _, state := range s.Ask("select last_value, is_called from " + name) {
 				sequences = append(sequences, fmt.Sprintf("(%s, '%s'::int8, '%s'::bool)", oid, state[0], state[1]))
@@ -81,69 +79,59 @@ func (c *contents) readRows(s *Server) (catalog []string) {
 	return catalog
 }
 
-func (s *Server) copyOut(table string) (rows []byte) {
-	answers, err := s.adminSession().exchange(query(portableText + "copy " + table + " to stdout"))
-	if err != nil {
-		s.fail(fmt.Errorf("reading %s: %w", table, err))
+// resetEstimates empties all tables, so that the planner's estimates are those that reloading a table leaves as they are.
+// If it fails, it has changed nothing.
+func (c *contents) resetEstimates(s *Server) error {
+	if len(c.tables) == 0 {
+		return nil
 	}
-	for _, m := range answers {
-		if m.Type() == 'd' {
-			rows = append(rows, m...)
-		}
-	}
-	return rows
-}
-
-// portableText makes values survive their conversion to text and back, whatever the settings of the database are.
-const portableText = "set local datestyle = iso; set local extra_float_digits = 3; set local intervalstyle = postgres;"
-
-// reload empties some tables and those that refer to them, and puts their rows back. It also sets all sequences.
-func (c *contents) reload(s *Server, tables []table) error {
-	admin := s.adminSession()
-	sql := "begin;" + asReplica + portableText + c.sequences
-	var names, filled []string
-	for _, t := range tables {
-		names = append(names, "only "+t.name)
-	}
-	for _, t := range c.tables {
-		if len(t.rows) > 0 {
-			filled = append(filled, t.oid)
-		}
-	}
-	if len(names) > 0 {
-		sql += "truncate " + strings.Join(names, ", ") + " cascade;"
-	}
-	if _, err := admin.exchange(query(sql)); err != nil {
-		s.Ask("rollback")
-		return err
-	}
-	emptied := make(map[string]bool)
-	for _, row := range s.Ask("select o from pg_catalog.unnest('{" + strings.Join(filled, ",") + "}'::oid[]) o " +
-		"where pg_catalog.pg_relation_size(o) = 0") {
-		emptied[row[0]] = true
-	}
+	var names []string
 	var requests [][]byte
 	for _, t := range c.tables {
-		if emptied[t.oid] {
-			requests = append(requests, query("copy "+t.name+" from stdin"), t.rows, pgwire.New('c'))
+		names = append(names, "only "+t.name)
+		requests = append(requests, copyIn(t.name, t.rows)...)
+	}
+	// The rows are put back in the same transaction, to see that this is possible before any are lost.
+	begin := query("begin;" + asReplica + portableText + "truncate " + strings.Join(names, ", ") + " cascade")
+	_, err := s.adminSession().exchange(slices.Concat([][]byte{begin}, requests, [][]byte{query("commit")})...)
+	return err
+}
+
+// reload empties some tables, and puts their rows back. It also sets all sequences. It leaves the catalog as it is, so
+// that a run may read that without a server of its own.
+func (c *contents) reload(s *Server, tables []table) error {
+	requests := [][]byte{query("begin;" + asReplica + portableText + c.sequences)}
+	for _, t := range tables {
+		requests = append(requests, query("load 'seedbed empty "+t.oid+"'"))
+		if len(t.rows) > 0 {
+			requests = append(requests, copyIn(t.name, t.rows)...)
 		}
 	}
-	_, err := admin.exchange(append(requests, query("commit"), query(flushStatistics))...)
+	_, err := s.adminSession().exchange(append(requests, query("commit"), query(flushStatistics))...)
 	return err
 }
 
 // noteStart notes the state from which a run begins.
 func (s *Server) noteStart() {
 	c := s.start
-	rows := s.Ask("select pg_catalog.pg_snapshot_xmax(pg_catalog.pg_current_snapshot());" + c.counting)
+	rows := s.Ask("select pg_catalog.pg_snapshot_xmax(pg_catalog.pg_current_snapshot()), " + endOfLog + ";" + c.counting)
 	if len(rows) == 0 {
 		return
 	}
 	c.laterXID, _ = strconv.ParseInt(rows[0][0], 10, 64)
-	if c.counts = rows[1:]; s.runs == 0 {
-		c.firstXID = c.laterXID
+	s.page.flushed, _ = strconv.ParseUint(rows[0][1], 10, 64)
+	c.counts = rows[1:]
+	if s.runs == 0 {
+		c.firstXID, c.logged = c.laterXID, s.page.flushed
+	}
+	const longestLog = 16 << 20
+	if s.page.flushed-c.logged > longestLog {
+		s.Ask("checkpoint")
+		c.logged = s.page.flushed
 	}
 }
+
+const endOfLog = "pg_catalog.pg_current_wal_insert_lsn() - '0/0'"
 
 // RepeatableXID returns the ID that a transaction would have on a server that no other run has used.
 func (s *Server) RepeatableXID(xid int64) int64 { return xid - s.start.laterXID + s.start.firstXID }
@@ -152,7 +140,7 @@ func (s *Server) RepeatableXID(xid int64) int64 { return xid - s.start.laterXID 
 // in a transaction that was rolled back.
 func (s *Server) undo() bool {
 	c := s.start
-	s.SetClock(prepared, 0)
+	s.resetClock()
 	s.Ask(flushStatistics)
 	counts := s.Ask(c.counting)
 	if s.err != nil {

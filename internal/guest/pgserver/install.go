@@ -33,6 +33,16 @@ type installation struct {
 
 var versionLine = regexp.MustCompile(`\(PostgreSQL\) ((\d+)\S*)`)
 
+// Installed returns the directory with the programs of PostgreSQL, and the IDs under which a server runs.
+func Installed() (dir string, uid, gid int, err error) {
+	found, err := findInstallation()
+	if err != nil {
+		return "", 0, 0, err
+	}
+	uid, gid, err = serverAccount()
+	return found.dir, uid, gid, err
+}
+
 func findInstallation() (installation, error) {
 	if dir := os.Getenv(variable); dir != "" {
 		found, err := examine(dir)

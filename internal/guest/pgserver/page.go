@@ -5,36 +5,59 @@ import (
 	"unsafe"
 )
 
-// A page is the beginning of the memory that the test shares with the server. Slots follow it. shim.c has the same
+// A page is the beginning of the memory that the test shares with the server. Slots follow it. shim/page.h has the same
 // structures. Times are in microseconds.
 type page struct {
 	wall, monotonic atomic.Int64
-	offered         atomic.Int32 // the slot for the next connection, from 1
-	used            atomic.Int32 // how many slots have ever had a backend
-	ignoredTimeout  atomic.Int32
-	_               int32
+	computed        int64  // the time on the monotonic clock until which the backends have been working
+	started         int64  // when the server has started, on the wall clock
+	flushed         uint64 // where the log was when the last transaction ended
+	definitions     uint64 // how many statements have changed the schema, or tried to
+
+	offered        atomic.Int32 // the slot for the next connection, from 1
+	used           atomic.Int32 // how many slots have ever had a backend
+	ignoredTimeout atomic.Int32
+	version        int32 // the major one of PostgreSQL
+	needsOwn       int32 // the run has done something by which it could tell that it shares a server
+	crashed        int32 // the transactions that end now would have been cut off
 }
 
 // A slot belongs to one backend. Whoever has the turn may use it.
 type slot struct {
 	signals  atomic.Uint64 // that wait for its turn, one bit each
 	random   uint64
-	wakeAt   int64 // on the monotonic clock; 0 if it waits without a limit
-	alarmAt  int64 // what the wall clock shows while it handles SIGALRM
+	answer   uint64 // to the last command of shim/commands.c
+	wakeAt   int64  // on the monotonic clock; 0 if it waits without a limit
+	alarmAt  int64  // what the wall clock shows while it handles SIGALRM
+	credit   int64  // how many bytes it may send; negative if its connection is broken
 	timeouts [Timeouts]int64
 
-	turn           uint32 // 1 while the backend runs
-	state          State
-	pid, realPID   int32
-	renew          uint32 // a new session begins
-	holding        uint32 // it stays in the state BeginsStatement or Commits
-	holdCommits    uint32
-	holdStatements uint32 // how many
-	commits        uint32 // of transactions that have written
-	wrote          uint32
+	turn         uint32 // 1 while the backend runs
+	state        State
+	pid, realPID int32
 
-	wait  [32]byte  // the name of its wait event
-	query [200]byte // the beginning of its statement
+	renew     uint32 // a new session begins
+	spoiled   uint32 // an earlier one has left something that the new one could see
+	inSession uint32 // it serves a client of the simulation
+	watched   uint32 // it executes SQL of the user
+	advisory  uint32 // which has used advisory locks
+
+	holding        uint32 // it stays in a state for which [State.Held] is true
+	holds          uint32 // how often it has come into one
+	holdStatements uint32 // how many
+	holdRow        uint32 // which, from 1
+	abandons       uint32 // it may be interrupted when it leaves the state Commits
+	asynchronous   uint32 // in that state: the commit does not wait for the disk
+
+	commits, prepares uint32 // of transactions that have written
+	wrote             uint32
+
+	keepaliveIdle, keepaliveInterval, keepaliveCount, userTimeout, walWriterDelay int32 // its settings
+	_                                                                             int32
+
+	wait        [32]byte  // the name of its wait event
+	query       [200]byte // the beginning of its statement
+	unsimulated [64]byte  // the last thing that it has used of the real computer
 }
 
 // Timeouts is the number of kinds of timeout that a backend has.
@@ -47,9 +70,17 @@ type State uint32
 const (
 	Waits           State = 1 + iota // for its client, a lock or a time
 	BeginsStatement                  // and has taken its snapshot: see [Backend.HoldStatements]
-	Commits                          // a transaction that has written is about to commit
+	WritesRow                        // or locks it: see [Backend.HoldRow]
+	Computes                         // until the clock of the world has caught up: see [Server.Ahead]
+	Sends                            // and has no room: see [Backend.AllowOutput]
+	Commits                          // a transaction that has written is about to commit, or to be prepared
 	Ended
 )
+
+// Held reports whether a backend stays in this state until [Backend.Proceed] is called, or it is interrupted.
+func (s State) Held() bool {
+	return s == BeginsStatement || s == WritesRow || s == Computes || s == Commits
+}
 
 func pageSize(slots int) int { return int(unsafe.Sizeof(page{})) + slots*int(unsafe.Sizeof(slot{})) }
 

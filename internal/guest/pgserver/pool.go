@@ -12,7 +12,7 @@ import (
 const (
 	// mostIdle limits the servers that wait for another run.
 	mostIdle = 3
-	// mostRuns limits the dead rows of the catalog and the files that reloading tables leaves.
+	// mostRuns limits what a server gathers from run to run, such as the states of transactions.
 	mostRuns = 300
 )
 
@@ -46,7 +46,7 @@ func Acquire(ctx context.Context, c Config) (s *Server, err error) {
 		}
 	}
 	pool.Lock()
-	s.ctx, s.own, s.needsOwn = ctx, pool.needsOwn[k], false
+	s.ctx, s.own, s.page.needsOwn = ctx, pool.needsOwn[k], 0
 	pool.Unlock()
 	if s.postmaster == nil || s.own || s.runs >= mostRuns {
 		s.shutDown(syscall.SIGQUIT)
@@ -54,8 +54,9 @@ func Acquire(ctx context.Context, c Config) (s *Server, err error) {
 			s.fail(s.boot())
 		}
 	}
-	if s.noteStart(); s.err == nil {
-		s.fail(s.adminSession().renew(1))
+	s.noteStart()
+	if s.err == nil {
+		s.fail(s.renewAdminSession())
 	}
 	if s.err != nil {
 		s.remove()
@@ -70,14 +71,17 @@ func (s *Server) Own() bool { return s.own }
 
 // Connects is called with the database of each session. Only the configured one is put back without a restart.
 func (s *Server) Connects(database string) {
-	s.needsOwn = s.needsOwn || !s.own && database != s.Database
+	if database != s.Database {
+		s.page.needsOwn = 1
+	}
 }
 
 // Release ends a run, whose sessions must have ended unless it has its own server. It reports whether the run has
 // turned out to need one, and must be repeated.
 func (s *Server) Release() (again bool) {
 	s.ctx = context.Background() // the end of a hunt is no reason to give up the server
-	if again = !s.own && (s.needsOwn || !s.undo()); again {
+	again = !s.own && (s.page.needsOwn != 0 || !s.undo())
+	if again {
 		setNeedsOwn(s.key)
 	}
 	if s.err != nil {

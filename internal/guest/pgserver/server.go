@@ -4,8 +4,9 @@ package pgserver
 
 import (
 	"bytes"
+	"cmp"
 	"context"
-	_ "embed"
+	"embed"
 	"errors"
 	"fmt"
 	"net/url"
@@ -18,8 +19,8 @@ import (
 	"time"
 )
 
-//go:embed shim/shim.c
-var shim string
+//go:embed shim
+var shim embed.FS
 
 // prepared is the time at which the database is made: a day before the clocks of a world start.
 var prepared = time.Date(2019, 12, 31, 0, 0, 0, 0, time.UTC)
@@ -42,10 +43,10 @@ type Server struct {
 	backends   []*Backend // by slot; nil for a free one
 	spare      []*Backend // whose sessions have ended, the latest last
 	admin      *Backend
+	witness    *Backend // see [Unflushed]
 	forks      int32
 	runs       int   // since the server has started
 	own        bool  // the run has a server that no other run has used, and a new backend for each session
-	needsOwn   bool  // it has turned out to need that
 	err        error // after which the server is of no use
 }
 
@@ -79,9 +80,12 @@ func (s *Server) compileShim(compiler []string) error {
 		return fmt.Errorf("the temporary directory %q has a space or colon, which LD_PRELOAD can't: set TMPDIR to another",
 			tempDir())
 	}
-	flags := []string{"-O2", "-shared", "-fPIC", "-o", library, "-x", "c", "-", "-ldl"}
+	if err := os.CopyFS(s.home.dir, shim); err != nil {
+		return err
+	}
+	flags := []string{"-O1", "-shared", "-fPIC", "-o", library, s.home.path("shim/shim.c"), "-ldl"}
 	cc := s.home.command(s.ctx, false, compiler[0], slices.Concat(compiler[1:], flags)...)
-	cc.Stdin, cc.Env = strings.NewReader(shim), append(os.Environ(), "TMPDIR="+s.home.dir)
+	cc.Env = append(os.Environ(), "TMPDIR="+s.home.dir)
 	if err := s.home.run(cc); err != nil {
 		return fmt.Errorf("the C compiler fails; it needs the headers of libc and Linux, as in libc6-dev: %w", err)
 	}
@@ -103,6 +107,7 @@ func (s *Server) mapPage() error {
 	}
 	s.page, s.slots = pageIn(s.memory, slots)
 	s.page.ignoredTimeout.Store(s.statisticsTimeout())
+	s.page.version = int32(s.major)
 	return file.Chown(s.home.uid, s.home.gid)
 }
 
@@ -120,7 +125,7 @@ func (s *Server) boot() error {
 	clear(s.slots)
 	s.page.used.Store(0)
 	s.page.offered.Store(0)
-	s.SetClock(prepared, 0)
+	s.resetClock()
 	s.backends, s.forks, s.runs = make([]*Backend, len(s.slots)), 0, 0
 	log, err := os.Create(s.home.path("log"))
 	if err != nil {
@@ -173,10 +178,10 @@ func (s *Server) shutDown(signal syscall.Signal) {
 			b.forget()
 		}
 	}
-	s.postmaster, s.admin = nil, nil
+	s.postmaster, s.admin, s.witness = nil, nil, nil
 }
 
-// migrate makes the database and its schema. These sessions don't take turns.
+// migrate makes the database and its schema. The sessions of psql and Migrate don't take turns.
 func (s *Server) migrate() error {
 	setup := "select 1;"
 	if s.Password != "" {
@@ -188,8 +193,18 @@ func (s *Server) migrate() error {
 	if err := s.psql("postgres", Script{"making the database", setup}); err != nil {
 		return err
 	}
-	for _, script := range s.Scripts {
+	for _, script := range s.Migrations {
 		if err := s.psql(s.Database, script); err != nil {
+			return err
+		}
+	}
+	if s.Simulate != nil {
+		if err := s.simulate(); err != nil {
+			return fmt.Errorf("Options.MigrateWith: %w", err)
+		}
+	}
+	if s.Schema != "" {
+		if err := s.psql(s.Database, Script{"Options.Schema", s.Schema}); err != nil {
 			return err
 		}
 	}
@@ -198,8 +213,16 @@ func (s *Server) migrate() error {
 			return fmt.Errorf("Options.Migrate: %w", err)
 		}
 	}
-	s.Migrate = nil // the server outlives its test
+	s.Migrate, s.Simulate = nil, nil // the server outlives its test
 	return nil
+}
+
+// simulate lends the server to a world that migrates it.
+func (s *Server) simulate() error {
+	s.own, s.start = true, new(contents)
+	err := s.Simulate(s)
+	s.own = false
+	return cmp.Or(err, s.err)
 }
 
 func (s *Server) url(database string) string {
@@ -246,8 +269,22 @@ func (s *Server) SetClock(wall time.Time, elapsed time.Duration) {
 	s.page.monotonic.Store(monotonicOrigin + elapsed.Microseconds())
 }
 
+// resetClock sets the clocks for what happens between runs.
+func (s *Server) resetClock() {
+	s.SetClock(prepared, 0)
+	s.page.computed = 0
+}
+
+// Ahead returns by how much the work of the backends has put the server's clock ahead of what SetClock has said.
+func (s *Server) Ahead() time.Duration {
+	return time.Duration(max(s.page.computed-s.page.monotonic.Load(), 0)) * time.Microsecond
+}
+
 // monotonicOrigin keeps the monotonic clock from 0, which means "no time".
 const monotonicOrigin = 1_000_000
+
+// Definitions returns how many statements of sessions have changed the schema, or tried to.
+func (s *Server) Definitions() uint64 { return s.page.definitions }
 
 // Err returns why the server is of no use any more. All its backends then count as ended.
 func (s *Server) Err() error { return s.err }

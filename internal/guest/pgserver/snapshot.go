@@ -16,7 +16,7 @@ func (s *Server) Snapshot() (restore func()) {
 	saved.readRows(s)
 	return func() {
 		// This changes the catalog, which only a restart puts back for the next run.
-		s.needsOwn = s.needsOwn || !s.own
+		s.page.needsOwn = 1
 		var now contents
 		now.readRows(s)
 		for _, t := range now.tables {

@@ -11,7 +11,7 @@ import (
 const maxEffects = 6
 
 // aimed are the kinds of fault whose entry in the plan does not say what they hit.
-var aimed = []string{"reset", "stall", "lookup", "preempt", "dbcommit", "dbfull", "api", "slowstart"}
+var aimed = []string{"reset", "stall", "lookup", "preempt", "dbcommit", "dbfull", "recovery", "api", "slowstart"}
 
 // addEffects adds the latest connections that were reset or stalled, lookups that failed and goroutines that paused.
 // What a node does again and again has one line.

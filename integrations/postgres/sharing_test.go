@@ -1,0 +1,84 @@
+package postgres
+
+import (
+	"fmt"
+	"testing"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/dev/slow"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/postgres"
+)
+
+// needsOwn reports whether a run with these statements is repeated on a server of its own.
+func needsOwn(t *testing.T, options postgres.Options, sql string) bool {
+	t.Helper()
+	attempts := 0
+	run := func(sql string) {
+		attempts = 0
+		_, result, err := onMachine(func(*script) {
+			attempts++
+			must(connect().Exec(ctx, sql))
+		}).with(options).once(t, scenarios.Config{})
+		if err != nil || len(result.Violations) > 0 {
+			t.Fatalf("%s: %v %v", sql, err, result.Violations)
+		}
+	}
+	run("select") // the first run of a process is repeated anyway
+	run(sql)
+	return attempts > 1
+}
+
+func TestWhatSharesAServer(t *testing.T) {
+	options := postgres.Options{Schema: shop.Schema + "create function f() returns int return pg_backend_pid(); -- shared"}
+	for _, sql := range []string{
+		"insert into log (text) values ('select txid_current(), xmin from pg_stat_activity')",
+		"insert into t values (1) on conflict (k) do update set v = 1 returning xmax = 0",
+		"select set_config('app.tenant', '1', false); set app.other = 2",
+		"select from information_schema.tables; select from information_schema.columns; select from pg_indexes",
+		"select pg_advisory_lock(1), pg_sleep(1), pg_notify('a', 'b'), pg_is_in_recovery(), pg_postmaster_start_time()",
+		"create table if not exists t (k int); alter table t add column if not exists v int",
+	} {
+		if needsOwn(t, options, sql) {
+			t.Fatalf("%s needs a server of its own", sql)
+		}
+	}
+}
+
+// None of these has the telling word in its text.
+func TestWhatNeedsAServerOfItsOwn(t *testing.T) {
+	all := []string{
+		"execute 'select txid_' || 'current()'", "execute 'select to_json(x' || 'min) from t'",
+		"execute 'select from pg_' || 'locks'", "execute 'alter ' || 'table t add column w int'",
+		"perform set_config('plan_cache' || '_mode', 'auto', false); perform from t",
+		"execute 'analy' || 'ze cache'", "execute 'select a' || 'ge(x' || 'min) from t'",
+	}
+	for i, statement := range all[:slow.Or(2, len(all))] {
+		options := postgres.Options{Schema: fmt.Sprint(shop.Schema, "-- dynamic ", i)}
+		if !needsOwn(t, options, "do $$ begin "+statement+"; end $$") {
+			t.Errorf("%s shares a server", statement)
+		}
+	}
+}
+
+// What a tool reads of the catalog must not depend on which tables earlier runs have changed.
+func TestCatalogIsTheSameInEachRun(t *testing.T) {
+	onMachine(func(s *script) {
+		c := connect()
+		s.do(c, `select md5(string_agg((ctid, relname, relfilenode, relpages, reltuples, relallvisible)::text, '')) from pg_class`)
+		s.do(c, "update t set v = 1; insert into log (k, text) select 1, repeat(md5(n::text), 200) from generate_series(1, 99) n")
+	}).want(t, "[…]")
+}
+
+func TestSummaryNamesWhatIsNotSimulated(t *testing.T) {
+	result := must(scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+		postgres.Add(w, scriptURL, shop)
+		w.Go("client", func(p *sim.Process) {
+			p.Run(func() { must(connect().Exec(ctx, "select inet_client_addr()")) })
+		})
+		return scenarios.Setup{Faults: "calm"}
+	}).Run(t.Context(), scenarios.Config{}))
+	shown := friend.Of(result).Evidence()
+	checkOrder(t, shown.Summary(), "1 run used inet_client_addr of PostgreSQL, which is not simulated")
+}

@@ -1,0 +1,78 @@
+// What the library needs of PostgreSQL. It is declared here, because the server's headers are often not installed, and
+// it is the same in versions 15 to 18 unless a comment says otherwise.
+
+#define OF_POSTGRES extern __attribute__((weak))
+
+typedef uint32_t Oid;
+typedef uintptr_t Datum;
+
+static const int64_t POSTGRES_EPOCH = 946684800000000; // in microseconds since 1970
+
+// The state of a backend.
+OF_POSTGRES uint32_t *my_wait_event_info;
+OF_POSTGRES const char *pgstat_get_wait_event(uint32_t);
+OF_POSTGRES const char *debug_query_string;
+OF_POSTGRES volatile sig_atomic_t InterruptPending;
+OF_POSTGRES void ProcessInterrupts(void);
+OF_POSTGRES bool get_timeout_active(int);
+OF_POSTGRES int64_t get_timeout_finish_time(int);
+OF_POSTGRES int64_t PgStartTime, PgReloadTime;
+OF_POSTGRES uint64_t pg_global_prng_state[2];
+OF_POSTGRES void smgrreleaseall(void);
+OF_POSTGRES void RelationCacheInvalidate(bool);
+OF_POSTGRES void pfree(void *);
+
+// Settings.
+OF_POSTGRES int tcp_keepalives_idle, tcp_keepalives_interval, tcp_keepalives_count, tcp_user_timeout;
+OF_POSTGRES int synchronous_commit, plan_cache_mode, WalWriterDelay;
+enum { SYNCHRONOUS_COMMIT_OFF = 0, PLAN_CACHE_MODE_FORCE_CUSTOM_PLAN = 2 };
+struct config_generic { const char *name; }; // and more
+OF_POSTGRES struct config_generic **get_guc_variables(int *count); // 15 has no argument, and returns no copy
+OF_POSTGRES int GetNumConfigOptions(void);                         // only 15
+
+// Transactions.
+enum { XACT_EVENT_COMMIT = 0, XACT_EVENT_ABORT = 2, XACT_EVENT_PREPARE = 4, XACT_EVENT_PRE_COMMIT, XACT_EVENT_PRE_PREPARE = 7 };
+OF_POSTGRES void RegisterXactCallback(void (*)(int event, void *), void *);
+OF_POSTGRES uint32_t GetTopTransactionIdIfAny(void);
+OF_POSTGRES uint32_t GetOldestNonRemovableTransactionId(void *);
+OF_POSTGRES uint64_t GetXLogInsertRecPtr(void);
+
+// Statements.
+typedef void executor_start(void *query, int flags);
+OF_POSTGRES executor_start *ExecutorStart_hook, standard_ExecutorStart;
+typedef void process_utility(void *statement, const char *sql, bool read_only, int context, void *parameters,
+	void *environment, void *receiver, void *completion);
+OF_POSTGRES process_utility *ProcessUtility_hook, standard_ProcessUtility;
+OF_POSTGRES int CreateCommandTag(void *statement);
+OF_POSTGRES const char *GetCommandTagName(int tag);
+enum { LOGSTMT_DDL = 1 };
+OF_POSTGRES int GetCommandLogLevel(void *statement);
+
+// Functions.
+enum { OAT_FUNCTION_EXECUTE = 4 };
+typedef void object_access(int access, Oid catalog, Oid object, int part, void *argument);
+OF_POSTGRES object_access *object_access_hook;
+OF_POSTGRES char *get_func_name(Oid);
+OF_POSTGRES char func_volatile(Oid);
+typedef Datum sql_function(void *call);
+struct builtin {
+	Oid oid;
+	short arguments;
+	bool strict, returns_set;
+	const char *name;
+	sql_function *function;
+};
+OF_POSTGRES struct builtin fmgr_builtins[];
+OF_POSTGRES const int fmgr_nbuiltins;
+
+// Tables. A table_method stands for any function in a TableAmRoutine: all their arguments are passed as integers.
+enum { AccessShareLock = 1, AccessExclusiveLock = 8 };
+OF_POSTGRES void *relation_open(Oid, int lock);
+OF_POSTGRES void relation_close(void *relation, int lock);
+OF_POSTGRES void heap_truncate_one_rel(void *relation);
+OF_POSTGRES int ReadBuffer(void *relation, uint32_t block);
+OF_POSTGRES uint64_t BufferGetLSNAtomic(int buffer);
+OF_POSTGRES void ReleaseBuffer(int buffer);
+typedef long table_method(long, long, long, long, long, long, long, long, long, long);
+OF_POSTGRES table_method **GetHeapamTableAmRoutine(void);
+enum { TUPLE_INSERT = 20, TUPLE_INSERT_SPECULATIVE, TUPLE_DELETE = 24, TUPLE_UPDATE, TUPLE_LOCK, LAST_KNOWN_VERSION = 18 };

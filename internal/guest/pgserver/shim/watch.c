@@ -1,0 +1,107 @@
+// Most runs share a server and its backends, and can't tell. This file notices when one could: it reads something that
+// counts on from run to run, or leaves something that neither DISCARD ALL nor reloading the tables removes. A false alarm
+// only costs time. It goes by what the server executes, so views, triggers and dynamic SQL are covered. Changes of the
+// catalog are noticed by the test, in the server's statistics.
+//
+// It also notices the use of what is not simulated.
+
+// These lists have beginnings of names.
+
+// A volatile function whose name begins with "pg" is taken to show the server's past, unless it is one of these.
+static const char *const harmless_functions[] = {"pg_sleep", "pg_advisory_", "pg_try_advisory_", "pg_notify",
+	"pg_is_in_recovery", "pg_sequence_last_value", "pg_relation_size", "pg_total_relation_size", "pg_table_size",
+	"pg_indexes_size", "pg_partition_", "pgp_", NULL};
+
+// These show it too. The function uuidv7 remembers the last time that it has used.
+static const char *const revealing_functions[] = {"txid_", "pg_current_", "pg_stat_", "pg_backend_pid", "pg_get_replication_",
+	"pg_replication_", "uuidv7", "dblink", NULL};
+
+// These change what no table has, or change the catalog in place.
+static const char *const lasting_commands[] = {"ALTER SYSTEM", "PREPARE TRANSACTION", "VACUUM", "ANALYZE", "CREATE DATABASE",
+	"DROP DATABASE", "CREATE TABLESPACE", "DROP TABLESPACE", NULL};
+
+// These answer with something of the real computer.
+static const char *const unsimulated_functions[] = {"inet_client_", "inet_server_", "pg_control_", "pg_read_", "pg_ls_",
+	"pg_stat_file", "pg_stat_get_io", "pg_stat_get_wal", "pg_stat_get_bgwriter", "pg_stat_get_checkpoint", "pg_stat_get_buf",
+	"pg_stat_get_slru", "pg_current_wal_", "uuid_generate_v1", "lo_import", "lo_export", NULL};
+
+static bool begins(const char *name, const char *beginning) { return !strncmp(name, beginning, strlen(beginning)); }
+
+static bool is_among(const char *name, const char *const *beginnings) {
+	for (; *beginnings; beginnings++) {
+		if (begins(name, *beginnings)) return true;
+	}
+	return false;
+}
+
+static bool is_watched(void) { return me && me->watched; }
+
+static void needs_own_server(void) {
+	if (is_watched()) page->needs_own = 1;
+}
+
+static void uses_unsimulated(const char *what) {
+	if (is_watched()) snprintf(me->unsimulated, sizeof me->unsimulated, "%s", what);
+}
+
+static void watch_function(Oid function) {
+	char *name = is_watched() ? get_func_name(function) : NULL;
+	if (!name) return;
+	bool suspect = begins(name, "pg") && func_volatile(function) == 'v' && !is_among(name, harmless_functions);
+	if (suspect || is_among(name, revealing_functions)) needs_own_server();
+	if (is_among(name, unsimulated_functions)) uses_unsimulated(name);
+	if (strstr(name, "advisory")) me->advisory = 1;
+	pfree(name);
+}
+
+static bool has_loaded; // LOAD has added a library, which stays
+
+static void watch_command(const char *tag) {
+	if (is_among(tag, lasting_commands)) needs_own_server();
+	if (is_watched() && !strcmp(tag, "LOAD")) has_loaded = true;
+}
+
+// In the other modes, a plan depends on how often the backend has run the statement of a function.
+static void watch_statement(void) {
+	if (plan_cache_mode != PLAN_CACHE_MODE_FORCE_CUSTOM_PLAN) needs_own_server();
+}
+
+int connect(int fd, const void *address, unsigned size) {
+	uses_unsimulated("a connection to another server");
+	needs_own_server(); // which may be this one
+	return syscall(SYS_connect, fd, address, size);
+}
+
+FILE *popen(const char *command, const char *mode) {
+	uses_unsimulated("COPY with a program");
+	return REAL(popen)(command, mode);
+}
+
+// Returns the number of settings such as app.tenant. Once a session has set one, it exists for the rest of the process.
+static int count_custom_settings(void) {
+	int all = 0, custom = 0;
+	struct config_generic **settings = get_guc_variables(&all);
+	if (GetNumConfigOptions) all = GetNumConfigOptions();
+	for (int i = 0; i < all; i++) {
+		custom += strchr(settings[i]->name, '.') && !begins(settings[i]->name, "plpgsql.");
+	}
+	if (!GetNumConfigOptions) pfree(settings);
+	return custom;
+}
+
+// Languages such as PL/Python have variables that outlive a session.
+static int is_other_language(struct dl_phdr_info *library, size_t size, void *unused) {
+	const char *name = strrchr(library->dlpi_name, '/');
+	return name && begins(name, "/pl") && !begins(name, "/plpgsql");
+}
+
+// Reports whether an earlier session has left something in this process. It is first called before any.
+static bool is_spoiled(void) {
+	static int first_count = -1;
+	int count = count_custom_settings();
+	if (first_count < 0) {
+		first_count = count;
+		return false;
+	}
+	return count != first_count || has_loaded || dl_iterate_phdr(is_other_language, NULL);
+}
