@@ -86,8 +86,10 @@ func (o *Options) config(a address, origin string) (c pgserver.Config, err error
 		c.MigrateID = fmt.Sprint(origin, " ", a.host, " ", function.Name())
 	}
 	if p := o.MigrateWith; p.Package != "" {
-		c.MigrateID += fmt.Sprintf(" %s %s %d %q", origin, a.host, a.port,
-			[]any{p.Package, p.Dir, p.Tags, p.LDFlags, p.Args, p.Env, p.Stdin})
+		c.MigrateID += fmt.Sprintf(" %s %d %q", a.host, a.port, []any{p.Package, p.Dir, p.Tags, p.LDFlags, p.Args, p.Env, p.Stdin})
+		if p.Files != nil { // which would take long to compare
+			c.MigrateID += origin
+		}
 	} else if !reflect.ValueOf(p).IsZero() {
 		return c, errors.New(`Options.MigrateWith has no Package: want a main package, such as "./cmd/server"`)
 	}
