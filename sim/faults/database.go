@@ -20,8 +20,9 @@ type DBCommit struct {
 	Times int        `json:"times" doc:"which commit, counted from when the entry begins" range:"1..1000000000"`
 }
 
-// DBSlow makes statements and commits of a database take longer. A statement waits when it has taken its snapshot, and
-// a commit while it holds its locks. The wait ends with the fault at the latest.
+// DBSlow makes statements and commits of a database take longer. A statement waits when it has taken its snapshot or
+// between two rows. A commit waits while it holds its locks, and can't be canceled. The wait ends with the fault at the
+// latest.
 type DBSlow struct {
 	Node sim.NodeID  `json:"node" doc:"the database"`
 	Rate choice.Rate `json:"rate" doc:"how many requests and commits are slow"`

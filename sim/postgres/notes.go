@@ -66,7 +66,7 @@ func (n *node) noteWait(s *session) {
 	if s.transcript == nil || s.backend.Idle() || s.backend.State() == pgserver.Ended {
 		return
 	}
-	if s.backend.State() == pgserver.Sends && s.drained() {
+	if s.backend.State() == pgserver.Sends && len(s.out) == 0 { // it goes on at once
 		return
 	}
 	if wait := n.describeWait(s); wait != s.waitedFor {

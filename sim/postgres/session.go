@@ -120,7 +120,7 @@ func (n *node) advance(s *session) bool {
 			n.proceed(s)
 		}
 	case b.Signaled():
-	case b.State() == pgserver.Sends && s.drained():
+	case b.State() == pgserver.Sends && s.drained(): // there is room again
 	case b.Idle() && n.forward(s):
 	case s.gone && s.atRest():
 		n.noteEnd(s, "ends")
@@ -185,6 +185,9 @@ func (n *node) run(s *session) {
 	}
 	writes := b.TakeWrites()
 	n.deliver(s, writes.Wrote, writes.Committed)
+	if b.State() == pgserver.Sends {
+		s.flush()
+	}
 	n.noteUnsimulated(s)
 	if s.conn != nil && b.State() != pgserver.Ended && b.TCP() != s.tcp {
 		s.keepAlive(b.TCP())
