@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/network/tcp"
+	"seedbed.example/sim/choice"
 )
 
 // A database is a server that package postgres has added.
@@ -28,10 +29,10 @@ func (w friendWorld) Prepare(f func() error) {
 	}
 }
 
-// Aside calls f, within [friendWorld.Prepare], with another world that has no faults. That can have programs but no
-// machines, since this world has those of the process.
-func (w friendWorld) Aside(f func(*World) error) (err error) {
-	aside := NewWorld(Options{Context: w.Context(), Monitor: w.monitor})
+// Aside calls f, within [friendWorld.Prepare], with another world. That can have programs but no machines, since this
+// world has those of the process.
+func (w friendWorld) Aside(choices choice.Source, f func(*World) error) (err error) {
+	aside := NewWorld(Options{Choices: choices, Context: w.Context(), Monitor: w.monitor})
 	aside.machines, aside.ended = true, true // so that it neither begins nor ends the use of machines
 	aside.surroundings.Watch, aside.surroundings.Processes.New = w.surroundings.Watch, true
 	w.monitor.builds.Store(false) // the watchdog looks after the other world

@@ -133,6 +133,12 @@ var crashes = []comparison{
 		s.crash()
 		s.do(s.connect(), readRow)
 	}},
+	{name: "a checkpoint saves asynchronous commits", seeds: 5, script: func(s *stage) {
+		s.do(s.connect(), "set synchronous_commit = off; update t set v = 1")
+		s.do(s.connect(), "checkpoint")
+		s.crash()
+		s.do(s.connect(), readRow)
+	}},
 	{name: "a shutdown saves asynchronous commits and sequences", seeds: 5, script: func(s *stage) {
 		s.do(s.connect(), "set synchronous_commit = off; update t set v = nextval('s'); insert into cache values (1)")
 		s.restart()
@@ -187,6 +193,11 @@ var timeouts = []comparison{
 	{name: "idle_in_transaction_session_timeout", script: func(s *stage) {
 		s.do(s.connect(), "set idle_in_transaction_session_timeout = '20ms'; begin; update t set v = 1")
 		s.do(s.connect(), readRow)
+	}},
+	{name: "an index is built after an asynchronous commit", seeds: 3, own: true, script: func(s *stage) {
+		c := s.connect()
+		s.do(c, "set synchronous_commit = off; set lock_timeout = '1ms'; update t set v = 1")
+		s.do(c, "create index concurrently on t (v)")
 	}},
 	{name: "a cancel request during the wait for a lock", script: func(s *stage) {
 		holder, waiter := s.connect(), s.connect()

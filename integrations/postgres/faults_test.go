@@ -240,3 +240,19 @@ func TestReportSaysWhatACrashHasLost(t *testing.T) {
 	}
 	t.Error("no seed loses the row")
 }
+
+// The commit then counts as flushed.
+func TestCrashKeepsACommitThatSQLCannotTakeBack(t *testing.T) {
+	options := postgres.Options{Schema: shop.Schema + "alter table t add check (v > 0) not valid"}
+	p := onMachine(func(s *script) {
+		s.do(connect(), "set synchronous_commit = off; update t set v = 1")
+		time.Sleep(2 * time.Second)
+		s.do(connect(), "select sum(v) from t")
+	}).with(options).under(faults.Entry{At: 20 * time.Millisecond, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}})
+	for seed := range uint64(4) {
+		lines, result, err := p.once(t, scenarios.Config{Seed: seed})
+		if err != nil || lines != "[2]" || result.Reason != "" {
+			t.Errorf("seed %d: got %q, %v, %+v", seed, lines, err, result)
+		}
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/postgres"
 )
 
@@ -16,6 +17,7 @@ func migrating(mode, url string) sim.Command {
 }
 
 func TestProgramMigratesOnceForAllRuns(t *testing.T) {
+	benign := scenarios.Config{Choices: choice.Mode{Benign: true}} // which must not draw the migration's random numbers
 	for _, mode := range []string{"serves", "exits"} {
 		var seen string
 		attempts := 0
@@ -26,18 +28,19 @@ func TestProgramMigratesOnceForAllRuns(t *testing.T) {
 			db := postgres.Add(w, scriptURL, postgres.Options{MigrateWith: service, Schema: "insert into notes values ('first')"})
 			w.Go("client", func(p *sim.Process) {
 				p.Sleep(2 * time.Second)
-				seen = fmt.Sprint(db.Query("select n, at::date, (select text from notes) from versions order by n"))
+				seen = fmt.Sprint(db.Query(`select n, at::date, (select text from notes), (select count(*) from members)
+					from versions order by n`))
 			})
 			return scenarios.Setup{Faults: "calm"}
 		})
-		first := must(s.Run(t.Context(), scenarios.Config{}))
+		first := must(s.Run(t.Context(), benign))
 		attempts = 0
-		second := must(s.Run(t.Context(), scenarios.Config{}))
+		second := must(s.Run(t.Context(), benign))
 		if second.Verdict != checkers.Holds || second.Hash != first.Hash || attempts != 1 {
 			t.Errorf("%s: %s %v after %d attempts, with the hashes %v and %v", mode, second.Verdict, second.Violations,
 				attempts, first.Hash, second.Hash)
 		}
-		checkOrder(t, seen, "[[1 2019-12-31 first] [2 2019-12-31 first]] <nil>")
+		checkOrder(t, seen, "[[1 2019-12-31 first 4] [2 2019-12-31 first 4]] <nil>")
 	}
 }
 
@@ -49,6 +52,7 @@ func TestProgramThatDoesNotMigrate(t *testing.T) {
 		{migrating("fails", scriptURL), []string{"MigrateWith: the program has failed: exit status 1", "no connection to redis",
 			"arguments with which it only migrates"}},
 		{migrating("panics", scriptURL), []string{"the program has failed: ", "panicked: no way"}},
+		{migrating("polls", scriptURL), []string{"after 10m0s the program still is in a request", "select pg_sleep(100)"}},
 		{migrating("sleeps", scriptURL), []string{"has not connected to db:6543", "no database is configured"}},
 		{migrating("serves", "postgres://app:wrong@db:6543/shop"), []string{`the password of the user "app" was wrong`}},
 		{sim.Command{Package: "./nowhere"}, []string{"MigrateWith: building a program", "nowhere"}},

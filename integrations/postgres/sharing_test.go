@@ -46,13 +46,14 @@ func TestWhatSharesAServer(t *testing.T) {
 	}
 }
 
-// None of these has the telling word in its text.
+// The text of most of these does not say what they do.
 func TestWhatNeedsAServerOfItsOwn(t *testing.T) {
 	all := []string{
 		"execute 'select txid_' || 'current()'", "execute 'select to_json(x' || 'min) from t'",
 		"execute 'select from pg_' || 'locks'", "execute 'alter ' || 'table t add column w int'",
 		"perform set_config('plan_cache' || '_mode', 'auto', false); perform from t",
-		"execute 'analy' || 'ze cache'", "execute 'select a' || 'ge(x' || 'min) from t'",
+		"execute 'analy' || 'ze cache'", "execute 'select from t where x' || 'max = 0'", "perform pg_table_size('t')",
+		"execute 'select a' || 'ge(x' || 'min) from t'",
 	}
 	for i, statement := range all[:slow.Or(2, len(all))] {
 		options := postgres.Options{Schema: fmt.Sprint(shop.Schema, "-- dynamic ", i)}
@@ -67,8 +68,9 @@ func TestCatalogIsTheSameInEachRun(t *testing.T) {
 	onMachine(func(s *script) {
 		c := connect()
 		s.do(c, `select md5(string_agg((ctid, relname, relfilenode, relpages, reltuples, relallvisible)::text, '')) from pg_class`)
+		s.do(c, "select count(*) from pg_settings; do $$ begin end $$")
 		s.do(c, "update t set v = 1; insert into log (k, text) select 1, repeat(md5(n::text), 200) from generate_series(1, 99) n")
-	}).want(t, "[…]")
+	}).with(postgres.Options{Schema: shop.Schema + "-- catalog"}).want(t, "[…]", "[…]")
 }
 
 func TestSummaryNamesWhatIsNotSimulated(t *testing.T) {

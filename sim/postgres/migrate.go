@@ -5,12 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"seedbed.example/clock"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/internal/guest/pgwire"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 )
 
 // These are the virtual times of [Options.MigrateWith].
@@ -23,7 +26,7 @@ const (
 // migrateWith runs a program against a new server, in a world of their own. The database keeps what it commits.
 func (d *Database) migrateWith(program sim.Command, server *pgserver.Server) error {
 	program.Stdout = nil // which is for the runs
-	return friend.Of(d.world).Aside(func(w *sim.World) error {
+	return friend.Of(d.world).Aside(migrationChoices{}, func(w *sim.World) error {
 		m := migration{Database: newDatabase(w)}
 		m.address, m.server = d.address, server
 		m.addNode()
@@ -38,6 +41,18 @@ func (d *Database) migrateWith(program sim.Command, server *pgserver.Server) err
 		}
 		return m.run()
 	})
+}
+
+// migrationChoices are benign, as those of a shrunk run are. But their random numbers are others, or such a run would draw
+// the same UUIDs as the migration.
+type migrationChoices struct{}
+
+// Choose implements [choice.Source].
+func (migrationChoices) Choose(topic *choice.Topic, index, n uint64) uint64 {
+	if topic.Domain == "machine random" || strings.HasSuffix(topic.Subject, " "+saltTopic) {
+		return choice.Seed(golden).Choose(topic, index, n)
+	}
+	return 0
 }
 
 // A migration is the run of [Options.MigrateWith].
@@ -93,5 +108,11 @@ func (m *migration) timedOut() error {
 		return fmt.Errorf("the program has not connected to %s:%d: give it the URL of the database. %s",
 			m.address.host, m.address.port, output)
 	}
-	return m.failed(fmt.Sprintf("it still changes the schema or is in a transaction after %v\n%s", longestMigration, output))
+	doing := "changes the schema"
+	i := slices.IndexFunc(m.sessions, (*session).works)
+	if i >= 0 {
+		doing = "is in a request or a transaction, whose last statement is " + pgwire.OneLine(m.sessions[i].sql)
+	}
+	return fmt.Errorf("after %v the program still %s: give it arguments with which it only migrates. %s",
+		longestMigration, doing, output)
 }

@@ -43,13 +43,16 @@ func (n *node) Start(env sim.Env) {
 		n.recover()
 	}
 	env.Log("PostgreSQL %s starts", n.server.Version())
-	n.salt = env.Rand("sessions").N(1 << 62)
+	n.salt = env.Rand(saltTopic).N(1 << 62)
 	n.stack = tcp.New(host{n}, n.boots*golden)
 	if n.boots == 1 && n.faults.shutDowns == 0 {
 		n.listen(0)
 	}
 	n.serve()
 }
+
+// saltTopic is that of the choice from which all random numbers of the server follow.
+const saltTopic = "sessions"
 
 const golden = 0x9e3779b97f4a7c15
 

@@ -201,6 +201,10 @@ func (n *node) run(s *session) {
 	if writes.Committed || writes.Prepared {
 		n.committed(s, writes)
 	}
+	// CREATE INDEX CONCURRENTLY waits for old snapshots, and must not wait for the one that stands for the unflushed log.
+	if writes.Flushed || b.State() == pgserver.Waits && b.Wait() == "virtualxid" {
+		n.log.flush()
+	}
 	switch {
 	case !b.State().Held():
 		s.held = 0

@@ -194,7 +194,7 @@ func (b *Backend) forget() {
 	b.slot.state = Ended
 	b.slot = &slot{
 		state: Ended, pid: b.slot.pid, wrote: b.slot.wrote, commits: b.slot.commits, prepares: b.slot.prepares,
-		unsimulated: b.slot.unsimulated,
+		flushes: b.slot.flushes, unsimulated: b.slot.unsimulated,
 	}
 	s.backends[b.index] = nil
 	s.spare = slices.DeleteFunc(s.spare, func(other *Backend) bool { return other == b })

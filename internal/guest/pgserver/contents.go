@@ -45,7 +45,11 @@ func (s *Server) saveContents() (err error) {
 	if s.schemaNeedsOwn() || c.resetEstimates(s) != nil || c.reload(s, c.tables) != nil {
 		setNeedsOwn(s.key)
 	}
-	if s.adminSession().End(); s.err != nil {
+	s.adminSession().End()
+	if s.witness != nil { // the shutdown would wait for it
+		s.witness.End()
+	}
+	if s.err != nil {
 		return s.err
 	}
 	postmaster := s.postmaster

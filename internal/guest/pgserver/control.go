@@ -37,12 +37,15 @@ func (b *Backend) leaveSession() {
 type Writes struct {
 	Wrote               bool // or locked rows
 	Committed, Prepared bool // such a transaction
+	Flushed             bool // the log, as a checkpoint does
 }
 
 // TakeWrites returns those since the last call.
 func (b *Backend) TakeWrites() Writes {
-	w := Writes{Wrote: b.slot.wrote != 0, Committed: b.slot.commits != 0, Prepared: b.slot.prepares != 0}
-	b.slot.wrote, b.slot.commits, b.slot.prepares = 0, 0, 0
+	w := Writes{
+		Wrote: b.slot.wrote != 0, Committed: b.slot.commits != 0, Prepared: b.slot.prepares != 0, Flushed: b.slot.flushes != 0,
+	}
+	b.slot.wrote, b.slot.commits, b.slot.prepares, b.slot.flushes = 0, 0, 0, 0
 	return w
 }
 

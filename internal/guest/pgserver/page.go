@@ -51,9 +51,9 @@ type slot struct {
 
 	commits, prepares uint32 // of transactions that have written
 	wrote             uint32
+	flushes           uint32 // it has done something else that may take the log to the disk
 
 	keepaliveIdle, keepaliveInterval, keepaliveCount, userTimeout, walWriterDelay int32 // its settings
-	_                                                                             int32
 
 	wait        [32]byte  // the name of its wait event
 	query       [200]byte // the beginning of its statement

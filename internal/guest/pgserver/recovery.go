@@ -8,7 +8,9 @@ import (
 // The real server neither crashes nor restarts in a run. This file gives its data the state that recovery would leave.
 
 // Start says that the server starts now, as sessions can ask.
-func (s *Server) Start(now time.Time) { s.page.started, s.page.computed, s.page.crashed = now.UnixMicro(), 0, 0 }
+func (s *Server) Start(now time.Time) {
+	s.page.started, s.page.computed, s.page.crashed = now.UnixMicro(), 0, 0
+}
 
 // Crash says that the backends that are ended from now until [Server.Start] have been cut off.
 func (s *Server) Crash() { s.page.crashed = 1 }

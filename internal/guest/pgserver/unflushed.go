@@ -1,7 +1,6 @@
 package pgserver
 
 import (
-	"fmt"
 	"strings"
 )
 
@@ -59,27 +58,34 @@ func (u *Unflushed) takeBack() bool {
 		// No new row can have the place of one that the snapshot sees, so the places tell the rows apart.
 		places := "select ctid from only " + table
 		before, now := s.witness.ask(places), s.Ask(places)
-		requests = append(requests, query("delete from only "+table+amongPlaces(now, before)))
-		removed := s.witness.copyOut("(select " + columns + " from only " + table + amongPlaces(before, now) + ")")
-		requests = append(requests, copyIn(table, removed)...)
+		added, removed := without(now, before), without(before, now)
+		if len(added) > 0 {
+			requests = append(requests, query("delete from only "+table+amongPlaces(added)))
+		}
+		if len(removed) > 0 {
+			rows := s.witness.copyOut("(select " + columns + " from only " + table + amongPlaces(removed) + ")")
+			requests = append(requests, copyIn(table, rows)...)
+		}
 	}
-	if _, err := s.adminSession().exchange(append(requests, query("commit"))...); err != nil {
-		s.fail(fmt.Errorf("taking back asynchronous commits: %w", err))
-	}
-	return true
+	// An old row may violate a constraint that is NOT VALID. Then the commit rolls all of this back.
+	_, err := s.adminSession().exchange(append(requests, query("commit"))...)
+	return err == nil
 }
 
-// amongPlaces returns the clause that selects the rows whose places are in one list, and not in the other.
-func amongPlaces(places, except [][]string) string {
+// without returns the places in the rows of one result that are not in those of another.
+func without(rows, except [][]string) (places []string) {
 	excepted := make(map[string]bool, len(except))
 	for _, row := range except {
 		excepted[row[0]] = true
 	}
-	var quoted []string
-	for _, row := range places {
+	for _, row := range rows {
 		if !excepted[row[0]] {
-			quoted = append(quoted, `"`+row[0]+`"`)
+			places = append(places, row[0])
 		}
 	}
-	return " where ctid = any('{" + strings.Join(quoted, ",") + "}')"
+	return places
+}
+
+func amongPlaces(places []string) string {
+	return ` where ctid = any('{"` + strings.Join(places, `","`) + `"}')`
 }

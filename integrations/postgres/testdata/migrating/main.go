@@ -3,6 +3,7 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
 	"log"
 	"os"
 	"time"
@@ -36,9 +37,14 @@ func main() {
 		do("create table versions (n int, at timestamptz default now()); insert into versions values (1)")
 		time.Sleep(3 * time.Second)
 		do("select pg_sleep(20)")
-		do("create table notes (text text); insert into versions values (2)")
+		do("create table notes (text text); create table members (id text primary key); insert into versions values (2)")
 	}
+	do("insert into members values (gen_random_uuid()), ('" + rand.Text() + "')")
 	switch mode {
+	case "polls":
+		for {
+			do("select pg_sleep(100)")
+		}
 	case "exits":
 		return
 	case "fails":

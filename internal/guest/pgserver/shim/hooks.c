@@ -41,9 +41,11 @@ static void on_transaction(int event, void *unused) {
 // Statements.
 
 static executor_start *next_executor_start;
+static bool has_written_row; // in the latest statement
 
 static void on_statement(void *query, int flags) {
 	watch_statement();
+	has_written_row = false;
 	tick();
 	if (me->hold_statements) {
 		me->hold_statements--;
@@ -73,7 +75,10 @@ static void on_command(void *statement, const char *sql, bool read_only, int con
 		me->commits++;
 		end_commit();
 	}
-	if (!strcmp(tag, "CHECKPOINT")) note_flush();
+	if (!strcmp(tag, "CHECKPOINT")) {
+		me->flushes = 1;
+		note_flush();
+	}
 }
 
 static object_access *next_object_access;
@@ -97,6 +102,7 @@ static void make_writable(void *pointer) {
 // Rows. A backend may wait for a lock in each of these methods, so it can as well wait before them.
 
 static void on_row(void) {
+	has_written_row = true;
 	tick();
 	if (me->hold_row > 0 && --me->hold_row == 0) hold(WRITES_ROW);
 }
@@ -137,6 +143,12 @@ static void on_clock(void) {
 	tick();
 }
 
+// A row keeps the ID of a transaction of an earlier run that has only locked it. That can't show in RETURNING xmax = 0,
+// by which an upsert tells whether it has inserted.
+static void on_comparison_of_ids(void) {
+	if (!has_written_row) needs_own_server();
+}
+
 #define FUNCTION(name, before) \
 	static sql_function *real_##name; \
 	static Datum wrapped_##name(void *call) { \
@@ -148,6 +160,8 @@ FUNCTION(timeofday, on_clock)
 FUNCTION(xidout, needs_own_server) // only through these can a client see an ID such as xmin
 FUNCTION(xidsend, needs_own_server)
 FUNCTION(xid_age, needs_own_server)
+FUNCTION(xideq, on_comparison_of_ids)
+FUNCTION(xidneq, on_comparison_of_ids)
 
 static void wrap_function(const char *name, sql_function *wrapper, sql_function **real) {
 	for (struct builtin *b = fmgr_builtins; b < fmgr_builtins + fmgr_nbuiltins; b++) {
@@ -165,6 +179,8 @@ static void wrap_functions(void) {
 	wrap_function("xidout", wrapped_xidout, &real_xidout);
 	wrap_function("xidsend", wrapped_xidsend, &real_xidsend);
 	wrap_function("xid_age", wrapped_xid_age, &real_xid_age);
+	wrap_function("xideq", wrapped_xideq, &real_xideq);
+	wrap_function("xidneq", wrapped_xidneq, &real_xidneq);
 }
 
 // Is called in a backend that takes turns, before its first.

@@ -10,8 +10,8 @@ struct slot {
 	int32_t pid, real_pid;
 	uint32_t renew, spoiled, in_session, watched, advisory;
 	uint32_t holding, holds, hold_statements, hold_row, abandons, asynchronous;
-	uint32_t commits, prepares, wrote;
-	int32_t keepalive_idle, keepalive_interval, keepalive_count, user_timeout, wal_writer_delay, unused;
+	uint32_t commits, prepares, wrote, flushes;
+	int32_t keepalive_idle, keepalive_interval, keepalive_count, user_timeout, wal_writer_delay;
 	char wait[32], query[200], unsimulated[64];
 };
 

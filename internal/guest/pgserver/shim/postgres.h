@@ -21,6 +21,7 @@ OF_POSTGRES uint64_t pg_global_prng_state[2];
 OF_POSTGRES void smgrreleaseall(void);
 OF_POSTGRES void RelationCacheInvalidate(bool);
 OF_POSTGRES void pfree(void *);
+OF_POSTGRES void load_file(const char *library, bool restricted);
 
 // Settings.
 OF_POSTGRES int tcp_keepalives_idle, tcp_keepalives_interval, tcp_keepalives_count, tcp_user_timeout;

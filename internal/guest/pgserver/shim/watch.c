@@ -9,8 +9,7 @@
 
 // A volatile function whose name begins with "pg" is taken to show the server's past, unless it is one of these.
 static const char *const harmless_functions[] = {"pg_sleep", "pg_advisory_", "pg_try_advisory_", "pg_notify",
-	"pg_is_in_recovery", "pg_sequence_last_value", "pg_relation_size", "pg_total_relation_size", "pg_table_size",
-	"pg_indexes_size", "pg_partition_", "pgp_", NULL};
+	"pg_is_in_recovery", "pg_sequence_last_value", "pg_partition_", "pgp_", NULL};
 
 // These show it too. The function uuidv7 remembers the last time that it has used.
 static const char *const revealing_functions[] = {"txid_", "pg_current_", "pg_stat_", "pg_backend_pid", "pg_get_replication_",
@@ -49,6 +48,7 @@ static void watch_function(Oid function) {
 	if (!name) return;
 	bool suspect = begins(name, "pg") && func_volatile(function) == 'v' && !is_among(name, harmless_functions);
 	if (suspect || is_among(name, revealing_functions)) needs_own_server();
+	if (suspect) me->flushes = 1; // as pg_switch_wal does
 	if (is_among(name, unsimulated_functions)) uses_unsimulated(name);
 	if (strstr(name, "advisory")) me->advisory = 1;
 	pfree(name);
@@ -83,7 +83,7 @@ static int count_custom_settings(void) {
 	struct config_generic **settings = get_guc_variables(&all);
 	if (GetNumConfigOptions) all = GetNumConfigOptions();
 	for (int i = 0; i < all; i++) {
-		custom += strchr(settings[i]->name, '.') && !begins(settings[i]->name, "plpgsql.");
+		custom += strchr(settings[i]->name, '.') != NULL;
 	}
 	if (!GetNumConfigOptions) pfree(settings);
 	return custom;
@@ -98,10 +98,10 @@ static int is_other_language(struct dl_phdr_info *library, size_t size, void *un
 // Reports whether an earlier session has left something in this process. It is first called before any.
 static bool is_spoiled(void) {
 	static int first_count = -1;
-	int count = count_custom_settings();
 	if (first_count < 0) {
-		first_count = count;
+		load_file("$libdir/plpgsql", false); // or pg_settings would show whether an earlier session has used it
+		first_count = count_custom_settings();
 		return false;
 	}
-	return count != first_count || has_loaded || dl_iterate_phdr(is_other_language, NULL);
+	return count_custom_settings() != first_count || has_loaded || dl_iterate_phdr(is_other_language, NULL);
 }
