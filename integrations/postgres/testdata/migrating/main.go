@@ -35,8 +35,10 @@ func main() {
 	}
 	if !known {
 		do("create table versions (n int, at timestamptz default now()); insert into versions values (1)")
-		time.Sleep(3 * time.Second)
-		do("select pg_sleep(20)")
+		if mode != "hurries" {
+			time.Sleep(3 * time.Second)
+			do("select pg_sleep(20)")
+		}
 		do("create table notes (text text); create table members (id text primary key); insert into versions values (2)")
 	}
 	do("insert into members values (gen_random_uuid()), ('" + rand.Text() + "')")
