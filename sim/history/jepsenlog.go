@@ -19,7 +19,8 @@ var jepsenLoggers = []string{"jepsen.util", "jepsen.print"}
 //	PROCESS TYPE FUNCTION VALUE ERROR
 //
 // separated by tabs or spaces, in which the error is optional. In a log, it follows a prefix that
-// ends with the name of its logger, and all other lines are ignored.
+// ends with the name of its logger. All other lines are ignored, and cause a doubt if they look like
+// a damaged event.
 func decodeJepsenLog(r io.Reader, model string) (*Recording, error) {
 	d := &logDecoder{jepsenDecoder: newJepsenDecoder(JepsenLog, model)}
 	lines, err := eachLine(r, d.line)
@@ -69,12 +70,16 @@ func (d *logDecoder) line(text []byte, line int, ended bool) error {
 	switch {
 	case found && isEvent(message, false) && !d.bare:
 		d.logged = true
+		d.doubtAnEventIn(text[:len(text)-len(message)], line) // it may have lost its line break
 		return d.takeLine(message, line, ended, old)
 	case found && isEvent(message, false):
 		return errors.New("an event with a prefix that the earlier ones lack: want a log, or history.txt")
 	case found && resemblesEvent(message), d.bare && resemblesEvent(text):
 		return fmt.Errorf("%s: %s", excerpt(string(text)), wantEvent)
+	case found && lacksOneWord(message), d.bare && lacksOneWord(text):
+		d.doubtLine(text, line)
 	case d.inError && d.bare:
+		d.doubtAnEventIn(text, line)
 		if d.skipped++; d.skipped == 1 {
 			d.firstSkipped = line
 		}
@@ -85,6 +90,7 @@ func (d *logDecoder) line(text []byte, line int, ended bool) error {
 			"jepsen.print", excerpt(string(logger)))
 		return nil
 	}
+	d.doubtAnEventIn(text, line)
 	if d.stray == nil && !isLogLine(text) {
 		if d.stray = atLine(line, fmt.Errorf("%s: %s", excerpt(string(text)), wantEvent)); !utf8.Valid(text) {
 			d.stray = atLine(line, errEncoding)
@@ -219,6 +225,7 @@ func (d *logDecoder) takeLine(text []byte, line int, ended, old bool) error {
 	e.process, e.typ, e.f = &d.words[0], &d.words[1], &d.words[2]
 	d.inError = true
 	if e.process.kind != numberValue && !e.process.isNil() { // its value may be any object of Java
+		d.doubtAnEventIn(rest, line)
 		return d.take(e, line)
 	}
 	if len(rest) == 0 {
@@ -226,7 +233,8 @@ func (d *logDecoder) takeLine(text []byte, line int, ended, old bool) error {
 	}
 	kind := kindNamed(e.typ.name())
 	d.parser.line = line
-	v, rest, err := d.parser.parseText(rest)
+	tail := rest
+	v, rest, err := d.parser.parseText(tail)
 	if err != nil && kind != failEvent && kind != infoEvent {
 		return fmt.Errorf("the value is not EDN: %w", err)
 	} else if err == nil {
@@ -234,6 +242,12 @@ func (d *logDecoder) takeLine(text []byte, line int, ended, old bool) error {
 	}
 	if len(rest) > 0 && rest[0] != '\t' && (kind == invokeEvent || kind == okEvent) {
 		return fmt.Errorf("unexpected %s after the value: %s", excerpt(string(bytes.TrimSpace(rest))), wantEvent)
+	}
+	if d.inError {
+		d.doubtAnEventIn(tail, line) // the next line may have become a part of the error
+	}
+	if err != nil && (bytes.HasPrefix(tail, []byte("[[:poll")) || bytes.HasPrefix(tail, []byte("[[:send"))) {
+		d.rec.doubt(ignoredRead, line, "ignored the value of this %v, which is not EDN: %v", e.typ, err)
 	}
 	if !ended && !d.inError && v.kind == numberValue {
 		d.rec.notef("line %d ends with a number and no newline: if the file was cut off, the number may be too", line)
