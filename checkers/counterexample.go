@@ -65,6 +65,10 @@ func (c *Counterexample) violation(checker string) Violation {
 func (c *Counterexample) Describe(op *history.Operation) string {
 	output := op.Output
 	if op.Outcome != history.OK {
+		// An operation on logs may say what it had sent and polled until then.
+		if _, reported := output.(history.Output); reported {
+			return fmt.Sprintf("%s (outcome: %v)", models.Describe(op.Input, output), op.Outcome)
+		}
 		output = history.Unknown
 	}
 	if c.describe == nil {

@@ -16,17 +16,22 @@ import (
 //
 // A client has no position in a log before its first poll, after an [history.Assign] without that log, and from a
 // [history.Subscribe] to the next assign. It then begins at the first record or at one that a poll has reached.
-// After a poll of unknown outcome it may be further ahead. Within one poll, the records of a log always follow each
-// other. The verdict is unknown if an acknowledged record was never polled, and nothing proves that it is lost.
+// Within one operation, the records of a log follow each other, unless a [history.Record] says that the client may have
+// been moved. The verdict is unknown if an acknowledged record was never polled, and nothing proves that it is lost.
+//
+// An operation that has failed, or whose outcome is unknown, may have an answer too. As in Jepsen, what it has polled
+// must be at the right offsets and in order, but is not consumed: the client's next poll begins where this one did.
+// Without an answer, a poll of unknown outcome may have moved its client any distance ahead. A send of unknown outcome
+// has committed if a successful poll has one of its values. Only then do its offsets count.
 //
 // Kinds:
 //   - "inconsistent offsets": two records have the same offset.
 //   - "duplicate": a value has more offsets than it was sent.
-//   - "lost write": an acknowledged record is never polled, although a later one is.
+//   - "lost write": a committed record is never polled, although a later one is.
 //   - "poll skip" and "nonmonotonic poll": a client leaves out a record, or goes back.
 //   - "nonmonotonic send": a client gets an offset that is not above its last one.
-//   - "aborted read", "precommitted read" and "unexpected": a poll has a value whose send failed, is in the same
-//     transaction, or was not called.
+//   - "aborted read": a successful poll has a value whose send failed.
+//   - "precommitted read" and "unexpected": a poll has a value whose send is in the same transaction, or was not called.
 //   - "G1c": transactions have polled each other's records in a cycle, of which a step may also be that one was called
 //     after another had returned.
 //
@@ -49,7 +54,9 @@ func (Kafka) check(c *check, operations []*operation) {
 	c.count("acknowledged", b.acknowledged)
 	c.count("polled", b.polled)
 	c.tested = c.tested || b.polled > 0
+	b.commitUnknownSends()
 	b.matchSends()
+	b.findDuplicates()
 	for _, l := range each(c, b.logs) {
 		slices.SortFunc(l.slots, func(a, b *slot) int { return cmp.Compare(a.offset, b.offset) })
 		for i, s := range each(c, l.slots) {
@@ -68,64 +75,23 @@ type broker struct {
 	byKey map[string]*log
 	steps []step // in the order of the calls
 
-	unknownPoll          *operation // the first; nil if there is none
-	acknowledged, polled int
-	transactions         bool // whether an operation does more than send one record, or poll
+	unknownPoll          *operation // the first of unknown outcome and without an answer; nil if there is none
+	acknowledged, polled int        // the records of successful operations
+	transactions         bool       // whether an operation does more than send one record, or poll
 }
 
-type log struct {
-	key      string
-	slots    []*slot // in the order in which they were found, until check sorts them
-	rising   []int64 // the offsets that were the highest when they were found, as most are
-	atRising []*slot
-	others   map[int64]*slot
-	byValue  map[string]*logValue
-}
-
-// at returns the slot at an offset; nil if none is known.
-func (l *log) at(offset int64) *slot {
-	if i, found := slices.BinarySearch(l.rising, offset); found {
-		return l.atRising[i]
-	}
-	return l.others[offset]
-}
-
-func (l *log) insert(s *slot) {
-	if l.slots = append(l.slots, s); len(l.rising) == 0 || s.offset > l.rising[len(l.rising)-1] {
-		l.rising, l.atRising = append(l.rising, s.offset), append(l.atRising, s)
-	} else {
-		l.others[s.offset] = s
-	}
-}
-
-// A slot is an offset that is known to have a record.
-type slot struct {
-	offset       int64
-	index        int // among the slots of its log
-	value        *logValue
-	witness      *operation // the first to name it
-	sent, polled *operation // the acknowledged send, and the first poll to return; either may be nil
-	lost         bool       // whether it has been counted as such
-}
-
-// A logValue is a value that was sent to a log, or polled from it.
-type logValue struct {
-	text    string
-	attempt *operation // the send that can take effect first; nil if there is none
-	sends   int        // that did not fail
-	first   *slot
-	offsets int
-	polled  bool
-}
-
-// A step is one record of a successful send or poll, or an operation that changes the positions of its client.
+// A step is one record of a poll or of a send that did not fail, or an operation that changes the positions of its client.
 type step struct {
 	op     *operation
 	log    *log // nil if it is no record
 	value  *logValue
 	slot   *slot // nil if the offset is not known
-	polled bool
+	offset int64 // as the client was told it, or negative
 	poll   int32 // of those in its transaction
+
+	polled     bool
+	rebalanced bool // of a poll: the client may have been moved before it
+	committed  bool // of a send: it has certainly taken effect
 }
 
 func (b *broker) records(op *operation, text string) []history.Record {
@@ -138,54 +104,108 @@ func (b *broker) records(op *operation, text string) []history.Record {
 
 func (b *broker) add(op *operation) {
 	in := input(op)
+	if in.F == history.Assign || in.F == history.Subscribe {
+		if op.Outcome != history.Failed {
+			b.steps = append(b.steps, step{op: op})
+		}
+		return
+	}
 	var sent []history.Record
-	if in.F == history.Send || in.F == history.SendPoll {
+	if in.F != history.Poll {
 		sent = b.records(op, in.Value)
 	}
 	b.transactions = b.transactions || in.F == history.SendPoll || len(sent) > 1
-	for _, r := range each(b.c, sent) {
-		_, v := b.find(r)
-		if v.attempt = earliestAttempt(v.attempt, op); op.Outcome != history.Failed {
-			v.sends++
-		}
+
+	var polled []history.Record
+	_, hasAnswer := op.Output.(history.Output)
+	if hasAnswer {
+		sent, polled = b.splitAnswer(op, sent)
 	}
-	switch {
-	case op.Outcome == history.Failed:
-	case in.F == history.Assign || in.F == history.Subscribe:
+	b.addSent(op, sent)
+	b.addPolled(op, polled)
+	if !hasAnswer && op.Outcome == history.Unknown && in.F != history.Send {
 		b.steps = append(b.steps, step{op: op})
-	case op.Outcome == history.OK:
-		b.addAnswer(op, sent)
-	case in.F != history.Send:
-		b.steps, b.unknownPoll = append(b.steps, step{op: op}), cmp.Or(b.unknownPoll, op)
+		b.unknownPoll = cmp.Or(b.unknownPoll, op)
 	}
 }
 
-func (b *broker) addAnswer(op *operation, sent []history.Record) {
+// splitAnswer returns the records of a call with their offsets, and those that were polled.
+func (b *broker) splitAnswer(op *operation, called []history.Record) (sent, polled []history.Record) {
 	answer := b.records(op, output(op).Value)
 	same := func(a, b history.Record) bool { return a.Key == b.Key && a.Value == b.Value }
-	if len(answer) < len(sent) || !slices.EqualFunc(sent, answer[:len(sent)], same) ||
-		input(op).F == history.Send && len(answer) > len(sent) {
+	if len(answer) < len(called) || !slices.EqualFunc(called, answer[:len(called)], same) ||
+		input(op).F == history.Send && len(answer) > len(called) {
 		b.c.refuse(op, fmt.Errorf("the answer is [%s]: want the same records, with their offsets",
 			abridge(output(op).Value)))
+		return nil, nil
 	}
+	return answer[:len(called)], answer[len(called):]
+}
+
+func (b *broker) addSent(op *operation, sent []history.Record) {
+	for _, r := range each(b.c, sent) {
+		s := step{op: op, offset: r.Offset}
+		s.log, s.value = b.find(r)
+		s.value.attempt = earliestAttempt(s.value.attempt, op)
+		if op.Outcome == history.Failed { // an aborted record leaves its offset empty
+			continue
+		}
+		s.value.sends++
+		if op.Outcome == history.OK {
+			b.acknowledged++
+			b.commit(&s)
+		}
+		b.steps = append(b.steps, s)
+	}
+}
+
+func (b *broker) addPolled(op *operation, polled []history.Record) {
 	poll := int32(0)
-	for i, r := range each(b.c, answer) {
+	for _, r := range each(b.c, polled) {
+		if r.Offset < 0 {
+			b.c.refuse(op, errors.New("a polled record has no offset: want KEY=VALUE@OFFSET"))
+			return
+		}
 		if r.NextPoll {
 			poll++
 		}
-		s := step{op: op, polled: i >= len(sent), poll: poll}
+		s := step{op: op, offset: r.Offset, poll: poll, polled: true, rebalanced: r.Rebalanced}
 		s.log, s.value = b.find(r)
-		if s.polled {
-			b.polled, s.value.polled = b.polled+1, true
-		} else {
-			b.acknowledged++
+		if op.Outcome == history.OK {
+			b.polled++
+			s.value.polled = true
 		}
-		if r.Offset >= 0 {
-			b.place(&s, r.Offset)
-		} else if s.polled {
-			b.c.refuse(op, errors.New("a polled record has no offset: want KEY=VALUE@OFFSET"))
-		}
+		b.place(&s)
 		b.steps = append(b.steps, s)
+	}
+}
+
+// commit notes that a send has taken effect.
+func (b *broker) commit(s *step) {
+	s.committed = true
+	if s.offset >= 0 {
+		b.place(s)
+	}
+}
+
+// commitUnknownSends finds the transactions of unknown outcome that have committed: a successful poll has a value that
+// no other operation can have sent.
+func (b *broker) commitUnknownSends() {
+	isUnknownSend := func(s *step) bool { return s.op.Outcome == history.Unknown && s.log != nil && !s.polled }
+	committed := make(map[*operation]bool)
+	for _, s := range each(b.c, b.steps) {
+		if isUnknownSend(&s) && s.value.polled && s.value.sends == 1 {
+			committed[s.op] = true
+		}
+	}
+	if len(committed) == 0 {
+		return
+	}
+	for i := range each(b.c, b.steps) {
+		s := &b.steps[i]
+		if isUnknownSend(s) && committed[s.op] {
+			b.commit(s)
+		}
 	}
 }
 
@@ -209,15 +229,16 @@ func (b *broker) find(r history.Record) (*log, *logValue) {
 }
 
 // place notes the offset of a record.
-func (b *broker) place(s *step, offset int64) {
-	l, v := s.log, s.value
+func (b *broker) place(s *step) {
+	l, v, offset := s.log, s.value, s.offset
 	at := l.at(offset)
 	if at == nil {
 		at = &slot{offset: offset, value: v, witness: s.op}
 		l.insert(at)
 		v.first, v.offsets = cmp.Or(v.first, at), v.offsets+1
 	}
-	if s.slot = at; at.value != v {
+	s.slot = at
+	if at.value != v {
 		b.wrong("inconsistent offsets", l, func() string {
 			return fmt.Sprintf("offset %d has both %q and %q", offset, abridge(at.value.text), abridge(v.text))
 		}, s.op, at.witness)
@@ -226,10 +247,10 @@ func (b *broker) place(s *step, offset int64) {
 			return fmt.Sprintf("two sends got offset %d", offset)
 		}, s.op, at.sent)
 	}
-	if s.polled {
-		at.polled = firstReturned(at.polled, s.op)
-	} else {
+	if !s.polled {
 		at.sent = s.op
+	} else if s.op.Outcome == history.OK {
+		at.polled = firstReturned(at.polled, s.op)
 	}
 }
 
@@ -240,28 +261,52 @@ func (b *broker) wrong(kind string, l *log, reason func() string, operations ...
 	}
 }
 
-// matchSends checks that sends explain the records, and finds the offsets that sends were not told.
+// matchSends checks that sends explain the polled records, and finds the offsets that sends were not told.
 func (b *broker) matchSends() {
-	for i, s := range each(b.c, b.steps) {
-		switch v := s.value; {
+	for i := range each(b.c, b.steps) {
+		s := &b.steps[i]
+		switch {
 		case s.log == nil:
-		case s.slot == nil && v.sends == 1 && v.offsets == 1:
-			b.steps[i].slot, v.first.sent = v.first, s.op
-		case s.polled && (!mayAffect(v.attempt, s.op) || v.attempt == s.op && v.sends == 1):
-			kind, why := "unexpected", whyUnexpected(v.attempt, "sent")
-			if v.attempt == s.op {
-				kind, why = "precommitted read", "which the same transaction sent"
-			} else if v.attempt != nil && v.attempt.Outcome == history.Failed {
-				kind = "aborted read"
+		case s.polled:
+			b.checkSender(s)
+		case s.slot == nil && s.value.sends == 1 && s.value.offsets == 1:
+			s.slot = s.value.first
+			if s.committed {
+				s.slot.sent = s.op
 			}
-			b.wrong(kind, s.log, func() string {
-				return fmt.Sprintf("client %d polled %q, %s", s.op.Client, abridge(v.text), why)
-			}, s.op, v.attempt)
 		}
 	}
+}
+
+// checkSender checks that a polled value can have been committed before its poll returned.
+func (b *broker) checkSender(s *step) {
+	v := s.value
+	var kind, why string
+	switch {
+	case v.attempt == s.op && (v.sends == 0 || v.sends == 1 && s.op.Outcome != history.Failed):
+		kind, why = "precommitted read", "which the same transaction sent"
+	case mayAffect(v.attempt, s.op):
+		return
+	case v.attempt == nil || v.attempt.Outcome != history.Failed:
+		kind, why = "unexpected", whyUnexpected(v.attempt, "sent")
+	case s.op.Outcome == history.OK:
+		kind, why = "aborted read", whyUnexpected(v.attempt, "sent")
+	default: // as in Adya's G1a, the reader must have committed
+		b.c.count("aborted records in polls that did not succeed, which is allowed", 1)
+		return
+	}
+	b.wrong(kind, s.log, func() string {
+		return fmt.Sprintf("client %d polled %q, %s", s.op.Client, abridge(v.text), why)
+	}, s.op, v.attempt)
+}
+
+// findDuplicates looks for values that have more offsets than sends.
+func (b *broker) findDuplicates() {
 	for _, l := range each(b.c, b.logs) {
 		for _, s := range each(b.c, l.slots) {
-			if v := s.value; s != v.first && v.offsets > v.sends && v.sends > 0 {
+			// A value without a send is a violation of another kind, unless no successful poll has it.
+			v := s.value
+			if s != v.first && v.offsets > max(v.sends, 1) && (v.sends > 0 || !v.polled) {
 				b.wrong("duplicate", l, func() string {
 					return fmt.Sprintf("%q has %d offsets, such as %d and %d, after %s", abridge(v.text), v.offsets,
 						v.first.offset, s.offset, prose.Count(v.sends, "send"))

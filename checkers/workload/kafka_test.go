@@ -119,6 +119,10 @@ func (g guess) explains(client int, all []operation) bool {
 			}
 		case op.Outcome == history.Unknown:
 			mayBeAhead = mayBeAhead || f != history.Send
+			overtakes := func(send *operation) bool { return send != nil && *send == op }
+			if slices.ContainsFunc(g[:lastSent+1], overtakes) {
+				return false
+			}
 		case f != history.Poll:
 			offset := records(out(op).Value)[0].Offset
 			if offset <= lastSent {

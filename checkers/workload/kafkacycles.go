@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"seedbed.example/sim/history"
 )
 
 // dependencies is a graph of operations on logs. Its other nodes are moments.
@@ -124,8 +122,10 @@ func (b *broker) showCycle(d *dependencies, cycle []int) {
 				next[op].Client, op.Client))
 		}
 	}
-	answered := slices.IndexFunc(all, func(op *operation) bool {
-		return op.Outcome == history.OK && input(op).F != history.Send
-	})
-	b.c.show("G1c", strings.Join(reasons, "; "), slices.Concat(all[answered:], all[:answered])...)
+	// Real time alone has no cycle, so some operation has polled from the one before it. Its answer is the wrong one.
+	reader := slices.IndexFunc(all, func(op *operation) bool {
+		_, isRead := reads[op]
+		return isRead
+	}) + 1
+	b.c.show("G1c", strings.Join(reasons, "; "), slices.Concat(all[reader:], all[:reader])...)
 }

@@ -64,7 +64,7 @@ func agree(
 		for _, v := range got.Violations {
 			seen[v.Kind] = true
 			if c := v.Counterexample; len(c.Operations) > 4 || !slices.Contains(c.Operations, c.Unexplained) ||
-				c.Unexplained.Outcome != history.OK {
+				c.Unexplained.Outcome != history.OK && v.Kind != "nonmonotonic send" { // a poll shows its offset
 				t.Fatalf("seed %d: want a few operations, with the wrong answer among them: %s", seed, v.Message)
 			}
 		}

@@ -67,7 +67,11 @@ type Record struct {
 	Value  string
 	Offset int64 // negative if it is not known
 
-	NextPoll bool // it is the first record of a further poll in the same transaction
+	// NextPoll marks the first record of a further poll in the same transaction. The server may have moved a
+	// subscriber in all its logs before that poll. A client that is told about rebalances uses Rebalanced instead.
+	NextPoll bool
+	// Rebalanced says that the server may have moved the client in this log just before it polled the record.
+	Rebalanced bool
 }
 
 // SendRecords returns the request to send records, all or none. It ignores their offsets.
@@ -77,10 +81,17 @@ func SendRecords(records ...Record) Input {
 
 // Records returns the answer to a [Send], a [Poll] or a [SendPoll], such as x=a@0, y=b@7: the
 // records that were sent, in the order of the request, and then those that were polled. A bar
-// precedes each further poll of a transaction: x=a@0, x=b@1 | x=a@0.
+// precedes each further poll of a transaction: x=a@0, x=b@1 | x=a@0. A word follows a record
+// after a rebalance: x=b@1, x=a@0 rebalanced.
+//
+// An operation on logs that has failed, or whose outcome is unknown, may have such an answer too:
+// the offsets that the client was told, and the records that it had polled by then.
 func Records(records ...Record) Output { return Output{Value: formatRecords(records, true)} }
 
-const pollSeparator = " | "
+const (
+	pollSeparator  = " | "
+	rebalancedMark = " rebalanced"
+)
 
 func formatRecords(records []Record, offsets bool) string {
 	var text []byte
@@ -93,6 +104,9 @@ func formatRecords(records []Record, offsets bool) string {
 		text = appendWord(append(appendWord(text, r.Key), '='), r.Value)
 		if offsets && r.Offset >= 0 {
 			text = strconv.AppendInt(append(text, '@'), r.Offset, 10)
+		}
+		if offsets && r.Rebalanced {
+			text = append(text, rebalancedMark...)
 		}
 	}
 	return string(text)
@@ -117,6 +131,7 @@ func ParseRecords(text string) ([]Record, error) {
 			offset, err := strconv.ParseUint(w.next(), 10, 63)
 			r.Offset, w.failed = int64(offset), w.failed || err != nil
 		}
+		w.rest, r.Rebalanced = strings.CutPrefix(w.rest, rebalancedMark)
 		records = append(records, r)
 	}) {
 		return nil, fmt.Errorf("%s: want records such as x=a@0, y=b@7, each KEY=VALUE or KEY=VALUE@OFFSET",

@@ -15,7 +15,7 @@ func TestCollectionsKeepAnyText(t *testing.T) {
 		var records []Record
 		for i, element := range elements {
 			accounts = append(accounts, Account{element, word.Draw(t, "balance")})
-			records = append(records, Record{word.Draw(t, "key"), element, int64(i - 1), i == 2})
+			records = append(records, Record{word.Draw(t, "key"), element, int64(i - 1), i == 2, i%3 == 0})
 		}
 		if got, err := ParseElements(Elements(elements...).Value); err != nil || !slices.Equal(got, elements) {
 			t.Errorf("got %q, %v; want %q", got, err, elements)

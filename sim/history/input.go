@@ -9,7 +9,13 @@ import (
 // An Input is a request to the key-value pair, list, consensus, queue, counter,
 // bank, lock, set or database named Key. For a single object, Key may be "".
 type Input struct {
-	F        Function
+	F Function
+
+	// Final marks an operation that looks at the outcome of a test, after the system has had time to recover.
+	// A final Read must have all updates, even if the system is only eventually consistent. After a final
+	// Assign, the client polls each log from its first record.
+	Final bool
+
 	Key      string
 	Value    string // value to write, append, propose or enqueue; new value of a CAS; owner of a lock; steps of a Txn
 	Old      string // value that a CAS expects
@@ -134,7 +140,7 @@ func (f Function) output() string {
 
 // used returns the input without the fields that its function does not use.
 func (in Input) used() Input {
-	used := Input{F: in.F, Key: in.Key}
+	used := Input{F: in.F, Final: in.Final, Key: in.Key}
 	if in.F.uses("value") {
 		used.Value = in.Value
 	}

@@ -13,9 +13,13 @@ import (
 type jepsenEvent struct {
 	process, typ, f, key, value, time *value
 
+	// rebalances is the :rebalance-log. It is nil for a line of a log, which would not show one.
+	rebalances *value
+
 	line    int
 	index   int64 // negative if it has none
-	rewinds bool  // :seek-to-beginning?
+	rewinds bool  // it is an :assign that may seek to the beginning
+	final   bool  // it has :final? or :seek-to-beginning?
 	refused bool  // it is the :fail of a :cas that has found another value
 
 	// These are set by take.
@@ -79,6 +83,8 @@ type jepsenDecoder struct {
 	others, notOfData nameSet
 	forValue          nameSet // keys that resemble a missing :value
 	results           nameSet // functions whose answer nil has a :result beside it
+
+	finalReads, broadcasts bool // whether there are such operations, which tell Maelstrom's workloads from Jepsen's
 }
 
 func newJepsenDecoder(format Format, model string) *jepsenDecoder {
@@ -111,7 +117,7 @@ func (d *jepsenDecoder) recording(format Format, lines int) (*Recording, error) 
 	d.results.note(d.rec, "the :result beside :value nil in answers to")
 	d.forValue.note(d.rec, "these keys in events without a :value")
 	nilKeys := spellOutNil(d.rec)
-	recording, err := d.rec.recording(format, model, lines)
+	recording, err := d.rec.recording(format, d.inMaelstrom(model), lines)
 	if err != nil {
 		return nil, err
 	}
@@ -121,12 +127,31 @@ func (d *jepsenDecoder) recording(format Format, lines int) (*Recording, error) 
 	return recording, nil
 }
 
+// inMaelstrom returns the model of Maelstrom's workload if the history is of one, and else the model that the
+// values suggest. Maelstrom's counters and broadcasts promise less than Jepsen's counters and sets.
+func (d *jepsenDecoder) inMaelstrom(model string) string {
+	switch {
+	case model == "counter" && d.finalReads:
+		for op := range d.rec.operations {
+			if op.Input.(Input).Amount < 0 {
+				return "pn-counter"
+			}
+		}
+		return "g-counter"
+	case (model == "set" || model == "set-full") && d.broadcasts:
+		return "broadcast"
+	default:
+		return model
+	}
+}
+
 func (d *jepsenDecoder) takeMap(v *value, line int) error {
 	if v.kind != mapValue {
 		return fmt.Errorf("%s: want a map, such as {:process 0, :type :invoke, :f :read, :value nil}", v.excerpt())
 	}
 	d.event = newJepsenEvent()
-	e, index, rewinds := &d.event, absent, absent
+	e, index, rewinds, final := &d.event, absent, absent, absent
+	e.rebalances = absent
 	for i := 0; i < len(v.items); i += 2 {
 		var field **value
 		switch string(v.items[i].name()) {
@@ -146,6 +171,10 @@ func (d *jepsenDecoder) takeMap(v *value, line int) error {
 			field = &index
 		case "seek-to-beginning?":
 			field = &rewinds
+		case "final?":
+			field = &final
+		case "rebalance-log":
+			field = &e.rebalances
 		default:
 			continue
 		}
@@ -158,6 +187,7 @@ func (d *jepsenDecoder) takeMap(v *value, line int) error {
 		e.index = n
 	}
 	e.rewinds = rewinds.isTrue()
+	e.final = e.rewinds && string(e.f.name()) == "assign" || final.isTrue() && string(e.f.name()) == "read"
 	if err := d.misspelledKeyword(v, e, line); err != nil {
 		return err
 	}
@@ -329,18 +359,22 @@ func (e *jepsenEvent) readTime() error {
 // record adds a call or a return. Only an :ok must repeat the value of its call, or have none; the
 // value of other returns may be an error message.
 func (d *jepsenDecoder) record(f Function, e *jepsenEvent, line int) error {
+	d.finalReads = d.finalReads || e.final && f == Read
+	d.broadcasts = d.broadcasts || f == Insert
 	if e.kind == invokeEvent {
 		in, err := d.workload.call(f, e)
 		if err != nil {
 			return err
 		}
+		in.Final = e.final && in.F != Txn // which Jepsen may call a :read
 		return d.rec.invoke(e.client, e.at, &in)
 	}
 	op, err := d.rec.current(e.client)
 	if err != nil {
 		return err
 	}
-	if !e.f.isNil() && !canReturnAs(op.Input.(Input).F, f) {
+	called := op.Input.(Input).F
+	if !e.f.isNil() && !canReturnAs(called, f) {
 		return fmt.Errorf("client %d returns from a %v, but has called %v", e.client, f, op.Input)
 	}
 	outcome, out := Unknown, Output{}
@@ -352,7 +386,18 @@ func (d *jepsenDecoder) record(f Function, e *jepsenEvent, line int) error {
 		outcome = Failed
 	}
 	d.rec.end(op, e.at, outcome, out)
-	return err
+	if err != nil {
+		return err
+	}
+	if e.final && called == Read { // Maelstrom looks for the mark only in the return
+		in := op.Input.(Input)
+		in.Final = true
+		op.Input = in
+	}
+	if w, ok := d.workload.(*jepsenWorkload); ok && (called == Send || called == Poll || called == SendPoll) {
+		w.completeLogAnswer(op, e)
+	}
+	return nil
 }
 
 // canReturnAs reports whether an operation may have a return with the function f. The function of

@@ -52,7 +52,7 @@ func (w *jepsenWorkload) readsAreOfOneSet() {
 		if out, answered := op.Output.(Output); answered {
 			op.Output, w.called[Insert] = Elements(op.Input.(Input).Key, out.Value), true
 		}
-		op.Input = Input{F: Read}
+		op.Input = Input{F: Read, Final: op.Input.(Input).Final}
 	}
 }
 
