@@ -15,6 +15,7 @@ import (
 
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/textfile"
+	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/sim/history"
 )
 
@@ -61,6 +62,7 @@ func (a *app) readRecording(ctx context.Context, path, input, model string, budg
 		}
 		return nil, readingStopped{fmt.Sprintf("%s after reading %s of the history", why, source.size())}
 	}
+	recording.Model = historycheck.ModelOf(recording, path)
 	for _, note := range recording.Notes() {
 		fmt.Fprintf(a.err, "%s: %s\n", textfile.Name(path), note)
 	}

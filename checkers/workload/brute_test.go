@@ -3,6 +3,7 @@ package workload
 import (
 	"fmt"
 	"maps"
+	"math/big"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -25,6 +26,14 @@ func between(n int64, updates []operation, read operation) bool {
 	return slices.Min(sums) <= n && n <= slices.Max(sums)
 }
 
+// isSum reports whether n is the sum of the acknowledged adds and some others.
+func isSum(n int64, adds []operation) bool {
+	if len(adds) == 0 {
+		return n == 0
+	}
+	return isSum(n-in(adds[0]).Amount, adds[1:]) || adds[0].Outcome == history.Unknown && isSum(n, adds[1:])
+}
+
 func randomCounter(r *rand.Rand) system {
 	var sum int64
 	return func(int) (history.Input, func() history.Output) {
@@ -41,9 +50,9 @@ func randomCounter(r *rand.Rand) system {
 }
 
 func TestCounterAgreesWithBruteForce(t *testing.T) {
-	for _, p := range []Counter{{}, {Eventual: true}} {
+	for p, kind := range map[Counter]string{{}: "too high", {Eventual: true}: "impossible sum"} {
 		agree(t, p, randomCounter, func(all []operation) checkers.Verdict {
-			legal, tested := true, false
+			legal, tested, adds := true, false, with(all, history.Add)
 			for _, read := range succeeded(with(all, history.Read)) {
 				if p.Eventual && slices.ContainsFunc(all, func(op operation) bool {
 					return op.Invoked > read.Invoked && (op.Client == read.Client || in(op).F == history.Add) ||
@@ -52,10 +61,30 @@ func TestCounterAgreesWithBruteForce(t *testing.T) {
 					continue
 				}
 				n, _ := strconv.ParseInt(out(read).Value, 10, 64)
-				legal, tested = legal && between(n, with(all, history.Add), read), true
+				legal, tested = legal && between(n, adds, read) && (!p.Eventual || isSum(n, adds)), true
 			}
 			return verdict(legal, tested)
-		}, "too low", "too high")
+		}, "too low", "too high", kind)
+	}
+}
+
+func TestSumsAgreeWithBruteForce(t *testing.T) {
+	for seed := range uint64(300) {
+		r := rand.New(rand.NewPCG(seed, 1))
+		var adds []operation
+		var pointers []*operation
+		for range r.IntN(10) {
+			add := history.Input{F: history.Add, Amount: []int64{-7, -2, 0, 2, 3, 3, 3, 11}[r.IntN(8)]}
+			op := operation{Input: add, Outcome: []history.Outcome{history.OK, history.Unknown, history.Unknown}[r.IntN(3)]}
+			adds, pointers = append(adds, op), append(pointers, &op)
+		}
+		possible := newSums(&check{ctx: t.Context()}, pointers)
+		for n := int64(-30); n < 50; n++ {
+			got, decided := possible.has(big.NewInt(n))
+			if !decided || got != isSum(n, adds) {
+				t.Fatalf("seed %d: got %v, %v for %d and %v", seed, got, decided, n, adds)
+			}
+		}
 	}
 }
 
@@ -164,9 +193,20 @@ func TestSetAgreesWithBruteForce(t *testing.T) {
 		if len(reads) == 0 {
 			return checkers.Unknown
 		}
-		final := reads[len(reads)-1]
-		missing := func(op operation) bool { return !slices.Contains(elements(final), in(op).Value) }
-		return verdict(explains(inserts, final, true), !slices.ContainsFunc(succeeded(inserts), missing))
+		calledLast, final := reads[len(reads)-1], reads[0]
+		for _, read := range reads {
+			if read.Returned > final.Returned {
+				final = read
+			}
+		}
+		legal, tested := explains(inserts, final, true), true
+		for _, insert := range succeeded(inserts) {
+			if value := in(insert).Value; !slices.Contains(elements(final), value) {
+				lost := before(insert, calledLast) && !slices.Contains(elements(calledLast), value)
+				legal, tested = legal && !lost && explains(inserts, calledLast, false), false
+			}
+		}
+		return verdict(legal, tested)
 	}, "lost", "unexpected")
 }
 

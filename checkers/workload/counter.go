@@ -13,10 +13,12 @@ import (
 // concurrent or of unknown outcome may. Amounts may be negative. A counter starts at 0, and a read that finds
 // nothing has read 0.
 //
-// Kinds: "too low" and "too high".
+// Kinds: "too low", "too high", and with Eventual "impossible sum".
 type Counter struct {
-	// Eventual checks only final reads, for counters that converge. A read is final if it is the last
-	// operation of its client, and was called after all adds were called and the successful ones returned.
+	// Eventual checks only final reads, for counters that converge. Each must be the sum of the acknowledged adds and
+	// any of those of unknown outcome. The final reads are those with [history.Input.Final]. If there is none, a read
+	// is final if it is the last operation of its client, and was called after all adds were called and the
+	// successful ones returned.
 	Eventual bool
 }
 
@@ -26,53 +28,37 @@ func (Counter) Checker() string { return "counter-bounds" }
 func (Counter) functions() []history.Function { return []history.Function{history.Add, history.Read} }
 
 func (p Counter) check(c *check, operations []*operation) {
-	checked := func(*operation) bool { return true }
 	if p.Eventual {
-		checked = finalReads(c, operations)
+		checkFinalSums(c, operations)
+		return
 	}
 	reads := 0
 	var value big.Int
 	eachRead(c, operations, history.Add, func(read *operation, b *bounds) {
-		if !checked(read) {
-			return
-		}
 		reads++
-		if out := output(read); !out.Found {
-			value.SetInt64(0)
-		} else if err := parseInteger(&value, out.Value); err != nil {
-			c.refuse(read, err)
-		}
-		kind := "too low"
-		if value.Cmp(&b.high) > 0 {
-			kind = "too high"
-		}
-		if !b.has(&value) && c.found(kind) {
-			c.show(kind, fmt.Sprintf("client %d read %v, but the adds allow only %v", read.Client, &value, b),
+		c.readCounter(read, &value)
+		if !b.has(&value) && c.found(b.side(&value)) {
+			c.show(b.side(&value), fmt.Sprintf("client %d read %v, but the adds allow only %v", read.Client, &value, b),
 				read, b.latest)
 		}
 	})
 	c.count("reads checked", reads)
 	c.tested = c.tested || reads > 0
-	if reads == 0 && p.Eventual {
-		c.leaveOpen("the counter has no final read, which is the last operation of a client and follows all adds")
-	} else if reads == 0 {
+	if reads == 0 {
 		c.leaveOpen("the counter was never read")
 	}
 }
 
-// finalReads returns a function that reports whether a read is final: see [Counter.Eventual].
-func finalReads(c *check, operations []*operation) func(*operation) bool {
-	last := make(map[int]*operation)
-	var quiet uint64
-	for _, op := range each(c, operations) {
-		last[op.Client] = op
-		if answered(op, history.Add) {
-			quiet = max(quiet, op.Returned)
-		} else if input(op).F == history.Add {
-			quiet = max(quiet, op.Invoked)
-		}
+// readCounter sets value to the answer of a read.
+func (c *check) readCounter(read *operation, value *big.Int) {
+	out := output(read)
+	if !out.Found {
+		value.SetInt64(0)
+		return
 	}
-	return func(read *operation) bool { return read.Invoked > quiet && last[read.Client] == read }
+	if err := parseInteger(value, out.Value); err != nil {
+		c.refuse(read, err)
+	}
 }
 
 // The bounds of a sum. It may need more than 64 bits.
@@ -82,6 +68,14 @@ type bounds struct {
 }
 
 func (b *bounds) has(n *big.Int) bool { return b.low.Cmp(n) <= 0 && n.Cmp(&b.high) <= 0 }
+
+// side returns the kind of violation for a number outside the bounds.
+func (b *bounds) side(n *big.Int) string {
+	if n.Cmp(&b.high) > 0 {
+		return "too high"
+	}
+	return "too low"
+}
 
 func (b *bounds) String() string {
 	if b.low.Cmp(&b.high) == 0 {

@@ -1,7 +1,9 @@
 package workload
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"seedbed.example/internal/base/prose"
@@ -10,8 +12,9 @@ import (
 
 // Set is the property that the final [history.Read] of a set, formatted by [history.Elements], has each element
 // whose [history.Insert] was acknowledged, and none that was not inserted. The final read is the successful
-// one that was called last. The verdict is unknown if it lacks an element that was acknowledged only after
-// its call. An [history.Add] inserts its amount, since Jepsen's histories have one name for both.
+// one that returned last. If it lacks an element that was acknowledged only after its call, the verdict is unknown,
+// unless the read that was called last has lost it too. An [history.Add] inserts its amount, since Jepsen's
+// histories have one name for both.
 //
 // Kinds: "lost" and "unexpected".
 type Set struct{}
@@ -29,27 +32,47 @@ func (Set) check(c *check, operations []*operation) {
 		c.leaveOpen("the set was never read")
 		return
 	}
-	final := s.reads[len(s.reads)-1]
+	final := slices.MaxFunc(s.reads, func(a, b *operation) int { return cmp.Compare(a.Returned, b.Returned) })
 	s.observe(final, false)
-	late, recovered := 0, 0
+	var acknowledged []*element
+	recovered := 0
 	for _, e := range each(c, s.elements) {
-		switch {
-		case e.seenBy == final && e.acknowledged == nil:
+		if e.acknowledged != nil {
+			acknowledged = append(acknowledged, e)
+		} else if e.seenBy == final {
 			recovered++
-		case e.seenBy == final || e.acknowledged == nil:
-		case !precedes(e.acknowledged, final):
-			late++
-		case c.found("lost"):
-			c.show("lost", fmt.Sprintf("the final read lacks %q, whose insert was acknowledged", abridge(e.value)),
-				final, e.acknowledged)
 		}
 	}
+	late := s.findLost(final, acknowledged)
 	c.count("recovered", recovered) // present, although no insert was acknowledged
 	c.tested = true
-	if late > 0 {
-		c.leaveOpen("the set has no final read: the last one lacks %s acknowledged after its call",
-			prose.LargeCount(late, "element"))
+	if len(late) == 0 {
+		return
 	}
+	c.leaveOpen("the set has no final read: the last one lacks %s acknowledged after its call",
+		prose.LargeCount(len(late), "element"))
+	// A slow read must not hide what one that began later proves.
+	calledLast := s.reads[len(s.reads)-1]
+	if calledLast != final {
+		s.observe(calledLast, false)
+		s.findLost(calledLast, late)
+	}
+}
+
+// findLost reports the acknowledged elements that the last read given to [set.observe] lacks, and returns those of them
+// that it was called too early for.
+func (s *set) findLost(read *operation, acknowledged []*element) (late []*element) {
+	for _, e := range each(s.c, acknowledged) {
+		switch {
+		case e.seenBy == read:
+		case !precedes(e.acknowledged, read):
+			late = append(late, e)
+		case s.c.found("lost"):
+			s.c.show("lost", fmt.Sprintf("the final read lacks %q, whose insert was acknowledged", abridge(e.value)),
+				read, e.acknowledged)
+		}
+	}
+	return late
 }
 
 // A set is the inserts and the answered reads of one key.

@@ -21,6 +21,10 @@ import (
 type SetFull struct {
 	Linearizable bool // whether a stale element is a violation
 	Duplicates   bool // whether a read may have an element twice
+
+	// Eventual says that the replicas have converged when the first read that is [history.Input.Final] is called. If there
+	// is one, an element is lost if any read from then on lacks it, and not because of an earlier read.
+	Eventual bool
 }
 
 // Checker implements [Property].
@@ -31,10 +35,17 @@ func (SetFull) functions() []history.Function { return Set{}.functions() }
 func (p SetFull) check(c *check, operations []*operation) {
 	s := newSet(c, operations)
 	p.follow(s)
+	converged := p.converged(operations)
 	stable, stale, unread := 0, 0, 0
 	for _, e := range each(c, s.elements) {
 		missed := precedes(e.known, e.lastAbsent)
 		switch {
+		case missed && converged != nil && e.lastAbsent.Invoked >= converged.Invoked:
+			c.measure("lost", e.until(e.lastPresent))
+			if c.found("lost") {
+				c.show("lost", fmt.Sprintf("a final read lacks %q, which was present before its call", abridge(e.value)),
+					e.lastAbsent, e.known)
+			}
 		case e.lastPresent != nil && e.lastPresent == s.reads[len(s.reads)-1]:
 			stable++
 			c.measure("stable", e.until(e.lastAbsent))
@@ -44,7 +55,7 @@ func (p SetFull) check(c *check, operations []*operation) {
 				c.show("stale", fmt.Sprintf("a read lacks %q, which was present before its call", abridge(e.value)),
 					e.lastAbsent, e.known)
 			}
-		case missed:
+		case missed && converged == nil:
 			c.measure("lost", e.until(e.lastPresent))
 			if c.found("lost") {
 				c.show("lost", fmt.Sprintf("the last read lacks %q, which was present before its call",
@@ -57,12 +68,26 @@ func (p SetFull) check(c *check, operations []*operation) {
 	c.count("stable", stable)
 	c.count("stale", stale)
 	c.count("never read", unread)
+	if converged != nil {
+		countUnansweredFinalReads(c, operations)
+	}
 	c.tested = c.tested || stable > 0
 	if len(s.reads) == 0 {
 		c.leaveOpen("the set was never read")
+	} else if converged != nil && s.reads[len(s.reads)-1].Invoked < converged.Invoked {
+		c.leaveOpen("no final read of the set has succeeded")
 	} else if stable == 0 && slices.ContainsFunc(s.elements, func(e *element) bool { return e.known != nil }) {
 		c.leaveOpen("no element is stable: the last read was called before any was known to be present")
 	}
+}
+
+// converged returns the first final read; nil if there is none, or if the property does not go by them.
+func (p SetFull) converged(operations []*operation) *operation {
+	at := slices.IndexFunc(operations, isFinalRead)
+	if !p.Eventual || at < 0 {
+		return nil
+	}
+	return operations[at]
 }
 
 // follow finds out when each element was known, present and absent. It goes backwards and drops an element at

@@ -61,6 +61,9 @@ func TestResults(t *testing.T) {
 		{Counter{}, []string{"x: add 1", "y: read"}, `unknown key "x": the counter was never read`},
 		{Counter{}, []string{"read -> [1]"}, `read of client 1, called in event 1: it read "[1]": want an integer`},
 		{Counter{}, []string{"insert 1"}, "the model counter-bounds supports only add, read"},
+		{Counter{Eventual: true}, []string{most + " -> ?", most + " -> ?", most + " -> ?", "read -> 5"},
+			"unknown the adds of unknown outcome have too many sums"},
+		{Counter{Eventual: true}, []string{most, most, "add 2 -> ?", "read -> 18446744073709551615"}, "impossible sum"},
 		{Set{}, []string{"add 1", "insert 2", "read -> [2 1]"}, "holds"},
 		{Set{}, []string{"read -> []", "insert 1"}, "unknown the set has no final read"},
 		{Set{}, []string{"read -> 1"}, "want elements such as"},
@@ -109,6 +112,30 @@ func TestResults(t *testing.T) {
 		}
 		if !strings.Contains(got, test.want) {
 			t.Errorf("%T of %q: got %s\nwant %s", test.p, test.lines, got, test.want)
+		}
+	}
+}
+
+func TestManyAddsOfUnknownOutcome(t *testing.T) {
+	var even, scattered []string
+	for i := range 5000 {
+		even = append(even, fmt.Sprintf("add %d -> ?", 2+i%3*2))
+	}
+	for i := range 40 {
+		scattered = append(scattered, fmt.Sprintf("add %d -> ?", 2<<i))
+	}
+	for _, test := range []struct {
+		lines []string
+		want  checkers.Verdict
+	}{
+		{slices.Concat(even, []string{"read -> 9000"}), checkers.Holds},
+		{slices.Concat(even, []string{"read -> 9001"}), checkers.Violated},
+		{slices.Concat(scattered[:21], []string{"read -> 9001"}), checkers.Violated},
+		{slices.Concat(scattered, []string{"read -> 9001"}), checkers.Unknown},
+	} {
+		r, err := Check(t.Context(), parse(test.lines...), Counter{Eventual: true})
+		if err != nil || r.Verdict != test.want {
+			t.Errorf("%d operations: got %+v, %v; want %s", len(test.lines), r, err, test.want)
 		}
 	}
 }

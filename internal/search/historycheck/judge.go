@@ -66,7 +66,7 @@ func inBothOrders(ctx context.Context, r *history.Recording, q *Question, limit 
 	if j.Verdict == checkers.Holds && !slices.ContainsFunc(r.History.Operations(), answered) {
 		j.Verdict, j.Strongest, j.Summary = checkers.Unknown, nil, "none of which succeeded: there is nothing to check"
 	}
-	if j.Verdict == checkers.Holds && nothingWritten(r.History) {
+	if j.Verdict == checkers.Holds && !q.needsADelivery() && nothingWritten(r.History) {
 		j.Verdict, j.Strongest = checkers.Unknown, nil
 		j.Summary = "but no update succeeded, and no read saw one: there is nothing to check"
 	}
@@ -91,6 +91,17 @@ func inBothOrders(ctx context.Context, r *history.Recording, q *Question, limit 
 		return j, fmt.Errorf("the times contradict the order of the lines. The verdict is %q by the lines and %q by "+
 			"the times (%s). Sort the events by :time, or remove the times if they are of different clocks",
 			j.Verdict, other.Verdict, proof.Message)
+	}
+}
+
+// needsADelivery reports whether the property holds only if a value has come out of a log or a queue. That shows an update,
+// even if none was acknowledged.
+func (q *Question) needsADelivery() bool {
+	switch q.Property.(type) {
+	case workload.Kafka, workload.Queue, workload.TotalQueue:
+		return true
+	default:
+		return false
 	}
 }
 

@@ -48,16 +48,16 @@ func Names() (all []Name) {
 		at := slices.IndexFunc(described, func(c checkers.Checker) bool { return c.ID == p.Checker() })
 		all = append(all, Name{ID: p.Checker(), Summary: described[at].Summary, property: p})
 	}
-	const counterSummary = "counter-bounds for the final reads only, as Maelstrom has them"
-	converging := workload.Counter{Eventual: true}
+	const counterSummary = "each final read is the sum of the acknowledged adds and some of unknown outcome, as in Maelstrom"
+	counter := workload.Counter{Eventual: true}
+	set := workload.SetFull{Duplicates: true, Eventual: true}
 	return append(all,
 		Name{"list-append", "Elle's name for transactions on lists", nil, "transactions"},
 		Name{"rw-register", "Elle's name for transactions on registers", nil, "transactions"},
-		Name{"g-counter", counterSummary, converging, ""},
-		Name{"pn-counter", counterSummary, converging, ""},
-		Name{"g-set", "Maelstrom's name for set-full", workload.SetFull{}, ""},
-		Name{"broadcast", "set-full for Maelstrom's broadcast, in which a read may have a message twice",
-			workload.SetFull{Duplicates: true}, ""},
+		Name{"g-counter", counterSummary, counter, ""},
+		Name{"pn-counter", counterSummary, counter, ""},
+		Name{"g-set", "set-full for Maelstrom's g-set, in which a read may have an element twice", set, ""},
+		Name{"broadcast", "set-full for Maelstrom's broadcast, in which a read may have a message twice", set, ""},
 	)
 }
 
