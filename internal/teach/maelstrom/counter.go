@@ -2,10 +2,11 @@ package maelstrom
 
 import (
 	"fmt"
-	"math/big"
-	"strconv"
+	"slices"
+	"strings"
 
 	"seedbed.example/checkers"
+	properties "seedbed.example/checkers/workload"
 	"seedbed.example/sim/history"
 )
 
@@ -18,7 +19,7 @@ type counter struct {
 
 func (k *counter) operate(c *client) {
 	if c.draw(2) == 1 {
-		k.read(c)
+		k.read(c, false)
 		return
 	}
 	delta := k.deltas[c.draw(len(k.deltas))]
@@ -27,55 +28,50 @@ func (k *counter) operate(c *client) {
 	})
 }
 
-func (k *counter) read(c *client) reply {
-	return c.do("read", history.Input{F: history.Read}, func() (reply, history.Output) {
+func (k *counter) read(c *client, final bool) reply {
+	return c.do("read", history.Input{F: history.Read, Final: final}, func() (reply, history.Output) {
 		r := c.call("read", nil, integerField("value"))
 		return r, found(r.object["value"])
 	})
 }
 
-func (k *counter) finish(c *client) { k.finals.record(c, k.read) }
+func (k *counter) finish(c *client) { k.finals.note(c, k.read(c, true)) }
 
-// check requires each final read to be the sum of the acknowledged adds and any of those of unknown outcome.
 func (k *counter) check() (checkers.Verdict, []checkers.Violation) {
-	const shown = 10
+	c := k.cluster
+	adds := k.adds()
+	if k.finals.answered == 0 { // the property would take the last reads before the recovery for final ones
+		return k.finals.verdict(c, len(adds) > 0)
+	}
+	result := c.checkProperty(properties.Counter{Eventual: true})
+	switch result.Verdict {
+	case checkers.Violated:
+		return verdictOf([]checkers.Violation{k.retell(result.Violations[0].Counterexample, adds)})
+	case checkers.Unknown:
+		return c.unknown(result.Reason)
+	}
+	c.world.Examined("final reads were compared with the sum of the adds", k.finals.answered)
+	return k.finals.verdict(c, len(adds) > 0)
+}
+
+// adds returns the operations that may have changed the counter.
+func (k *counter) adds() (adds []*history.Operation) {
 	operations := k.cluster.world.History().Operations()
-	var certain, least, most int64
-	var adds []*history.Operation
-	possible := big.NewInt(1) // bit i says that the adds of unknown outcome can amount to least+i
 	for i := range operations {
 		op := &operations[i]
-		delta := op.Input.(history.Input).Amount
-		if delta == 0 || op.Outcome == history.Failed {
-			continue
+		if op.Input.(history.Input).Amount != 0 && op.Outcome != history.Failed {
+			adds = append(adds, op)
 		}
-		if adds = append(adds, op); op.Outcome == history.OK {
-			certain += delta
-			continue
-		}
-		least, most = least+min(delta, 0), most+max(delta, 0)
-		possible.Or(possible, new(big.Int).Lsh(possible, uint(max(delta, -delta))))
 	}
-	for _, id := range k.finals.answered {
-		read := &operations[id]
-		value, _ := strconv.ParseInt(read.Output.(history.Output).Value, 10, 64) // the reply was checked
-		kind := "impossible sum"
-		switch {
-		case value < certain+least:
-			kind = "too low"
-		case value > certain+most:
-			kind = "too high"
-		case possible.Bit(int(value-certain-least)) == 1:
-			continue
-		}
-		reason := fmt.Sprintf("%s reads %d after %v without faults, but the acknowledged adds amount to %d",
-			k.cluster.nodeOf(read.Client), value, recovery, certain)
-		if least < most {
-			reason += ", and no choice of those of unknown outcome makes up the difference"
-		}
-		evidence := append([]*history.Operation{read}, adds[max(len(adds)-shown, 0):]...)
-		return checkers.Violated, []checkers.Violation{violation("counter", kind, reason, evidence...)}
-	}
-	k.cluster.world.Examined("final reads were compared with the sum of the adds", len(k.finals.answered))
-	return k.finals.verdict(k.cluster, len(adds) > 0)
+	return adds
+}
+
+// retell returns the violation of a wrong final read with the name of its node, and with the last adds.
+func (k *counter) retell(wrong *checkers.Counterexample, adds []*history.Operation) checkers.Violation {
+	const shown = 10
+	read := &wrong.Unexplained
+	_, why, _ := strings.Cut(wrong.Reason, ", but ")
+	reason := fmt.Sprintf("%s reads %s after %v without faults, but %s", k.cluster.nodeOf(read.Client),
+		read.Output.(history.Output).Value, recovery, why)
+	return violation("counter", wrong.Kind, reason, slices.Insert(adds[max(len(adds)-shown, 0):], 0, read)...)
 }

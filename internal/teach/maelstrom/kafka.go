@@ -192,7 +192,8 @@ func (k *kafka) jump(j jump) {
 	}
 }
 
-// check adds to the property of logs what only the requests show: where a client was to begin.
+// check adds to the property of logs what only the messages show, and no history has: the offsets in a request to poll
+// and in the reply to list_committed_offsets.
 func (k *kafka) check() (checkers.Verdict, []checkers.Violation) {
 	verdict, found := k.satisfied()
 	if verdict == checkers.Violated {
