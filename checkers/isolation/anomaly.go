@@ -81,37 +81,36 @@ func (d *database) report(kind string, f *finding) {
 		a.level = ParallelSnapshotIsolation
 		say("%s, which contradicts what it had read or written before")
 	case incompatibleOrders:
-		longest := slices.IndexFunc(d.found, func(other finding) bool { return other.object == f.object && other.list == o.longest })
-		other := d.found[longest]
-		say("%s, but %s "+strings.ReplaceAll(d.answer(&other), "%", "%%"), other.by)
+		other := d.longestFinding(f.object)
+		say("%s, but %s "+strings.ReplaceAll(d.answer(other), "%", "%%"), other.by)
 	case abortedRead:
-		say("%[1]s, which %[2]s had written, although %[2]s failed", d.writes[o.written[f.value]].by)
+		say("%[1]s, which %[2]s had written, although %[2]s failed", d.latestWrite(f).by)
 	case intermediateRead:
-		value := f.value
-		if n, _ := o.length(value); o.isList {
-			value = o.element(n - 1)
-		}
-		say("%s, but %s changed that before it ended", d.writes[o.written[value]].by)
+		say("%s, but %s changed that before it ended", d.latestWrite(f).by)
 	}
 	d.add(a)
 }
 
+// longestFinding returns the first read of the longest list.
+func (d *database) longestFinding(object int32) *finding {
+	length := int32(len(d.objects[object].longest))
+	at := slices.IndexFunc(d.found, func(f finding) bool { return f.object == object && f.list == length })
+	return &d.found[at]
+}
+
 // answer returns what a transaction read, such as: read x [1 2].
 func (d *database) answer(f *finding) string {
-	return "read " + d.objects[f.object].name + " " + d.valueOf(f.by, f.step)
+	return "read " + d.objects[f.object].name + " " + d.valueOf(f.by, f.step())
 }
 
 // reportElement adds an anomaly that an element of the longest list shows.
-func (d *database) reportElement(kind string, object int32, position int) {
+func (d *database) reportElement(kind string, object, position int32) {
 	if d.has(kind) {
 		return
 	}
 	o := d.objects[object]
 	element := o.element(position)
-	at := slices.IndexFunc(d.found, func(f finding) bool {
-		n, _ := o.length(f.list)
-		return f.object == object && n > position
-	})
+	at := slices.IndexFunc(d.found, func(f finding) bool { return f.object == object && o.length(f.list) > position })
 	f := &d.found[at]
 	a := anomaly{kind: kind, level: ReadCommitted, transactions: []int32{f.by}}
 	text, writer := "", int32(none)
@@ -121,9 +120,9 @@ func (d *database) reportElement(kind string, object int32, position int) {
 	case duplicateElements:
 		a.level, text = ReadUncommitted, element+" was appended only once"
 	case abortedRead:
-		writer, text = d.writes[o.written[element]].by, "had appended "+element+", although it failed"
+		writer, text = d.writeOf(o, element).by, "had appended "+element+", although it failed"
 	case incompatibleOrders:
-		writer, text = d.writes[o.written[element]].by, "had appended something else before "+element
+		writer, text = d.writeOf(o, element).by, "had appended something else before "+element
 	}
 	if writer != none {
 		a.transactions = append(a.transactions, writer)
@@ -140,16 +139,13 @@ func (d *database) reportElement(kind string, object int32, position int) {
 // reportContradiction adds an anomaly for a list with which the longest one does not begin. If one of them has an element
 // of a failed transaction, the contradiction is only a consequence of that read.
 func (d *database) reportContradiction(f *finding) {
-	longest := slices.IndexFunc(d.found, func(other finding) bool {
-		return other.object == f.object && other.list == d.objects[f.object].longest
-	})
-	for _, f := range []*finding{f, &d.found[longest]} {
-		for element := range strings.FieldsSeq(f.list) {
-			at, known := d.objects[f.object].written[element]
-			if !known || d.transactions[d.writes[at].by].Outcome != history.Failed {
+	for _, f := range []*finding{f, d.longestFinding(f.object)} {
+		for element := range strings.FieldsSeq(d.listOf(f)) {
+			w := d.writeOf(d.objects[f.object], element)
+			if w == nil || !d.hasFailed(w.by) {
 				continue
 			}
-			writer := d.writes[at].by
+			writer := w.by
 			d.add(anomaly{kind: abortedRead, level: ReadCommitted, transactions: []int32{f.by, writer}, reasons: []reason{
 				func(name func(int32) string) string {
 					return fmt.Sprintf("%s %s, and %s had appended %s, although it failed", name(f.by), d.answer(f), name(writer), element)
@@ -252,20 +248,21 @@ const nothing = "nothing"
 
 // value returns what a transaction first read of an object.
 func (d *database) value(t, object int32) string {
-	for i := range d.transactions[t].steps {
-		if d.transactions[t].steps[i].object == object && d.transactions[t].steps[i].f == history.Read {
-			return d.valueOf(t, int32(i))
+	for _, s := range d.steps(t) {
+		if s.object == object && s.f == history.Read {
+			return d.valueOf(t, s)
 		}
 	}
 	return ""
 }
 
-func (d *database) valueOf(t, step int32) string {
-	switch s := d.transactions[t].steps[step]; {
+// valueOf returns what a step of a transaction read.
+func (d *database) valueOf(t int32, s step) string {
+	switch {
 	case s.found && d.objects[s.object].isList:
-		return shortened(d.transactions[t].value(&s))
+		return shortened(d.valueAt(t, s.span))
 	case s.found:
-		return d.transactions[t].value(&s)
+		return d.valueAt(t, s.span)
 	case d.objects[s.object].isList:
 		return history.List()
 	default:
@@ -276,9 +273,9 @@ func (d *database) valueOf(t, step int32) string {
 // change returns what a transaction wrote to a register, or appended to a list.
 func (d *database) change(t, object int32) string {
 	var all []string
-	for _, s := range d.transactions[t].steps {
+	for _, s := range d.steps(t) {
 		if s.object == object && s.f != history.Read {
-			all = append(all, d.transactions[t].value(&s))
+			all = append(all, d.valueAt(t, s.span))
 		}
 	}
 	if !d.objects[object].isList {

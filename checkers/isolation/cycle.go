@@ -297,9 +297,9 @@ func (g *graph) findConflicts(c component) {
 				if last := &lasts[j]; last.needs == anyOrder {
 					edges[pair{p.node, last.to}] = [2]*edge{first, last}
 					back, both := edges[pair{last.to, p.node}]
-					at := slices.IndexFunc(g.transactions[p.node].writes, func(object int32) bool { return g.writesTo(last.to, object) })
+					at := slices.IndexFunc(g.changed.of(p.node), func(object int32) bool { return g.writesTo(last.to, object) })
 					if both && at >= 0 {
-						name := g.objects[g.transactions[p.node].writes[at]].name
+						name := g.objects[g.changed.of(p.node)[at]].name
 						g.database.add(anomaly{kind: writeConflict, level: ParallelSnapshotIsolation, transactions: []int32{p.node, last.to}, reasons: []reason{
 							g.why(first, last), g.why(back[0], back[1]),
 							func(func(int32) string) string { return "so neither saw the other one, but both changed " + name },

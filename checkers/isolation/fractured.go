@@ -1,9 +1,6 @@
 package isolation
 
-import (
-	"fmt"
-	"slices"
-)
+import "fmt"
 
 // This file explains the anomalies that a [visibility] finds.
 
@@ -68,7 +65,7 @@ func (v *visibility) explainWrites(a *anomaly, e *edge, reader int32) {
 	if o.isList { // the reader may have read it before it appended to it, too
 		for i := range v.found {
 			if f := &v.found[i]; f.by == reader && f.object == e.object {
-				value = v.valueOf(f.by, f.step)
+				value = v.valueOf(f.by, f.step())
 			}
 		}
 	}
@@ -82,11 +79,14 @@ func (v *visibility) explainWrites(a *anomaly, e *edge, reader int32) {
 // the writer in that list come after it.
 func (v *visibility) witness(writer, object int32) int32 {
 	o := v.objects[object]
-	position := slices.Index(o.order, writer)
-	best, shortest := int32(none), len(o.order)+1
+	position := 0
+	for v.appender(o, int32(position)) != writer {
+		position++
+	}
+	best, shortest := int32(none), len(o.appends)+1
 	for i := range v.found {
 		if f := &v.found[i]; f.object == object {
-			if n, _ := o.length(f.list); n > position && n < shortest {
+			if n := int(o.length(f.list)); n > position && n < shortest {
 				best, shortest = f.by, n
 			}
 		}
@@ -111,10 +111,10 @@ func (v *visibility) explainSight(a *anomaly, reader, writer int32) {
 		}
 		v.tick()
 		t := queue[i]
-		for _, r := range v.transactions[t].reads {
+		for _, r := range v.reads.of(t) {
 			reach(edge{from: r.writer, to: t, kind: wr, object: r.object})
 			for ; elements[r.object] < r.length; elements[r.object]++ {
-				reach(edge{from: v.objects[r.object].order[elements[r.object]], to: t, kind: wr, object: r.object})
+				reach(edge{from: v.appender(v.objects[r.object], elements[r.object]), to: t, kind: wr, object: r.object})
 			}
 		}
 		for at := t; v.before[at] != none && !followed[at]; at = v.before[at] {

@@ -17,6 +17,8 @@ type graph struct {
 	nodes int32
 	edges []edge  // in the order of from, once they are sorted
 	begin []int32 // where the edges of a node begin, and at its end the number of edges; nil until then
+
+	outline *outline // if it is not nil, it has the edges instead
 }
 
 type edge struct {
@@ -53,39 +55,48 @@ const (
 func (d *database) graph() *graph {
 	g := &graph{database: d, nodes: int32(len(d.transactions))}
 	// In histories of lists, that is enough for the edges of each read, each write, the client and real time.
-	g.edges = make([]edge, 0, 2*len(d.found)+len(d.writes)+7*len(d.transactions)/2)
-	byObject, readers := make([][]reader, len(d.objects)), make([]int32, len(d.objects))
-	for i := range d.transactions {
-		for _, r := range d.transactions[i].reads {
-			readers[r.object]++
-		}
-	}
-	for i, n := range readers {
-		byObject[i] = make([]reader, 0, n)
-	}
-	for i := range d.transactions {
-		for _, r := range d.transactions[i].reads {
-			byObject[r.object] = append(byObject[r.object], reader{int32(i), r.writer, r.length})
-		}
-	}
-	for i, o := range d.objects {
-		o.writers = slices.DeleteFunc(o.writers, func(t int32) bool { return !d.transactions[t].committed })
+	g.edges = make([]edge, 0, 2*len(d.reads.items)+len(d.changed.items)+7*len(d.transactions)/2)
+	g.addDependencies()
+	g.addOrders()
+	return g
+}
+
+// addDependencies adds the edges that follow from what transactions read and wrote.
+func (g *graph) addDependencies() {
+	for i, readers := range g.readersOfObjects() {
+		o := g.objects[i]
 		if o.broken {
 			continue
 		}
-		for _, r := range byObject[i] {
+		for _, r := range readers {
 			if r.writer != none {
 				g.add(edge{from: r.writer, to: r.by, kind: wr, object: int32(i)})
 			}
 		}
 		if o.isList {
-			g.addList(int32(i), byObject[i])
+			g.addList(int32(i), readers)
 		} else {
-			g.addRegister(int32(i), byObject[i])
+			g.addRegister(int32(i), readers)
 		}
 	}
-	g.addOrders()
-	return g
+}
+
+// readersOfObjects returns the readers of each object, in the order of their calls.
+func (d *database) readersOfObjects() [][]reader {
+	counts := make([]int32, len(d.objects))
+	for _, r := range d.reads.items {
+		counts[r.object]++
+	}
+	byObject := make([][]reader, len(d.objects))
+	for i, n := range counts {
+		byObject[i] = make([]reader, 0, n)
+	}
+	for t := range int32(len(d.transactions)) {
+		for _, r := range d.reads.of(t) {
+			byObject[r.object] = append(byObject[r.object], reader{t, r.writer, r.length})
+		}
+	}
+	return byObject
 }
 
 type reader struct {
@@ -94,25 +105,40 @@ type reader struct {
 
 // add adds an edge, unless it is from a transaction to itself.
 func (g *graph) add(e edge) {
-	if g.tick(); e.from != e.to {
+	g.tick()
+	switch {
+	case e.from == e.to:
+	case g.outline == nil:
 		g.edges = append(g.edges, e)
+	case !g.followsInRealTime(e.from, e.to): // as it does for most edges, and then the moments lead there too
+		g.outline.add(e.from, e.to)
 	}
 }
 
-func (g *graph) node() int32 {
-	g.nodes++
-	return g.nodes - 1
+// followsInRealTime reports whether two nodes are transactions, of which the second was called after the first had
+// been answered.
+func (d *database) followsInRealTime(first, second int32) bool {
+	if int(max(first, second)) >= len(d.transactions) {
+		return false
+	}
+	before := d.transactions[first]
+	return before.Outcome == history.OK && before.Returned < d.transactions[second].Invoked
 }
 
-func (d *database) writesTo(t, object int32) bool {
-	return slices.Contains(d.transactions[t].writes, object)
+// node adds a node that is no transaction.
+func (g *graph) node() int32 {
+	if g.outline != nil {
+		g.outline.addNode()
+	}
+	g.nodes++
+	return g.nodes - 1
 }
 
 // addList adds the edges that the order of a list's elements makes.
 func (g *graph) addList(object int32, readers []reader) {
 	o := g.objects[object]
 	last := int32(none)
-	for _, t := range o.order {
+	for _, t := range g.appenders(o) {
 		if t == none {
 			continue
 		}
@@ -130,15 +156,16 @@ func (g *graph) addList(object int32, readers []reader) {
 			}
 		}
 	}
-	next := make([]int32, len(o.order)+1) // who appended after so many elements
-	next[len(o.order)] = none
-	for i := len(o.order) - 1; i >= 0; i-- {
-		if next[i] = o.order[i]; next[i] == none {
+	end := int32(len(o.appends))
+	next := make([]int32, end+1) // who appended after so many elements
+	next[end] = none
+	for i := end - 1; i >= 0; i-- {
+		next[i] = g.appender(o, i)
+		if next[i] == none {
 			next[i] = next[i+1]
 		}
 	}
-	end := int32(len(o.order)) // of the elements that were committed
-	for end > 0 && o.order[end-1] == none {
+	for end > 0 && o.appends[end-1] == none { // to the end of the elements that were committed
 		end--
 	}
 	latest := overwriting{graph: g, object: object, length: end, node: none}
@@ -165,7 +192,7 @@ type overwriting struct {
 
 // hasReader reports whether a transaction has read the version.
 func (w *overwriting) hasReader(t int32) bool {
-	return slices.ContainsFunc(w.transactions[t].reads, func(r read) bool {
+	return slices.ContainsFunc(w.reads.of(t), func(r read) bool {
 		return r.object == w.object && (r.writer == w.writer || w.objects[w.object].isList) && r.length >= w.length
 	})
 }
@@ -329,11 +356,7 @@ func (g *graph) addSessionVersions(object int32, of map[int32]*version, readers 
 
 // addOrders adds the order of each client's transactions, and that of real time.
 func (g *graph) addOrders() {
-	type event struct {
-		at uint64
-		t  int32
-	}
-	returns := make([]event, 0, len(g.transactions))
+	returns := make([]int32, 0, len(g.transactions))
 	last := make(map[int]int32) // the latest transaction of each client
 	for i := range g.transactions {
 		t := &g.transactions[i]
@@ -344,14 +367,14 @@ func (g *graph) addOrders() {
 			g.add(edge{from: before, to: int32(i), kind: session, needs: sessionOrder})
 		}
 		if t.Outcome == history.OK { // otherwise it may take effect later
-			returns = append(returns, event{t.Returned, int32(i)})
+			returns = append(returns, int32(i))
 			last[t.Client] = int32(i)
 		}
 	}
-	slices.SortFunc(returns, func(a, b event) int { return cmp.Compare(a.at, b.at) })
+	slices.SortFunc(returns, func(a, b int32) int { return cmp.Compare(g.transactions[a].Returned, g.transactions[b].Returned) })
 	moment, used := int32(none), true
 	returnBefore := func(at uint64) {
-		for ; len(returns) > 0 && returns[0].at < at; returns = returns[1:] {
+		for ; len(returns) > 0 && g.transactions[returns[0]].Returned < at; returns = returns[1:] {
 			if used {
 				next := g.node()
 				if moment != none {
@@ -359,7 +382,7 @@ func (g *graph) addOrders() {
 				}
 				moment, used = next, false
 			}
-			g.add(edge{from: returns[0].t, to: moment, kind: realtime, needs: realtimeOrder})
+			g.add(edge{from: returns[0], to: moment, kind: realtime, needs: realtimeOrder})
 		}
 	}
 	for i := range g.transactions { // which are in the order of their calls

@@ -218,6 +218,10 @@ func (d *database) isImplied(l Level) bool {
 
 // judge finds the anomalies, and the levels that hold.
 func (d *database) judge(want Level) {
+	if d.isPlainlySerial() {
+		d.verdicts[StrictSerializable] = checkers.Holds
+		return
+	}
 	g := d.graph()
 	tangled := g.findCycles()
 	for _, l := range slices.Backward(mainLevels) {

@@ -100,7 +100,7 @@ func (g *graph) newSchedule(transactions []int32, needs order, serial bool, step
 	for i, t := range transactions {
 		g.tick()
 		index[t] = int32(i)
-		for _, object := range g.transactions[t].writes {
+		for _, object := range g.changed.of(t) {
 			versions[[2]int32{object, t}] = int32(len(s.versions))
 			s.versions = append(s.versions, plannedVersion{object: object})
 		}
@@ -119,14 +119,14 @@ func (g *graph) newSchedule(transactions []int32, needs order, serial bool, step
 			last[from.Client] = int32(i)
 		}
 		found := make(map[int32]int32)
-		for _, r := range from.reads {
+		for _, r := range g.reads.of(t) {
 			if v, ok := versions[[2]int32{r.object, r.writer}]; ok {
 				p.reads = append(p.reads, v)
 				s.versions[v].waiting++
 				found[r.object] = v
 			}
 		}
-		for _, object := range from.writes {
+		for _, object := range g.changed.of(t) {
 			w := plannedWrite{object: object, version: versions[[2]int32{object, t}], after: object}
 			if v, ok := found[object]; ok {
 				w.after, w.directly = v, true
@@ -169,7 +169,7 @@ func (g *graph) replaced(among map[int32]int32) map[[2]int32]predecessor {
 			continue
 		}
 		last := int32(none)
-		for _, t := range o.order {
+		for _, t := range g.appenders(o) {
 			g.tick()
 			if _, ok := among[t]; ok && t != last {
 				all[[2]int32{int32(i), t}] = predecessor{last, true}
@@ -386,8 +386,8 @@ func (g *graph) isExact(l Level, tangled []component) bool {
 		unread := make(map[int]bool) // components with a transaction whose appends were not read
 		for _, t := range o.writers {
 			if g.tick(); !o.isList {
-				at := slices.IndexFunc(g.transactions[t].reads, func(r read) bool { return r.object == object })
-				if at < 0 || g.transactions[t].reads[at].writer == none {
+				at := slices.IndexFunc(g.reads.of(t), func(r read) bool { return r.object == object })
+				if at < 0 || g.reads.of(t)[at].writer == none {
 					first++
 				}
 			} else if c := in[t]; c != 0 && !l.isSerial() && g.isUnread(t, object) {

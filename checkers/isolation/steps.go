@@ -8,43 +8,87 @@ import (
 
 // A step is a [history.Step] in a quarter of its size, and without pointers for the garbage collector to follow.
 type step struct {
-	object     int32
-	begin, end int32 // of the value in the text of its transaction
-	f          history.Function
-	found      bool
+	object int32
+	span
+	f     history.Function
+	found bool
 }
 
-// value returns what a step has written, appended or read.
-func (t *transaction) value(s *step) string { return t.text[s.begin:s.end] }
+// A span is where the value of a step is in the text of its transaction. Later steps begin later.
+type span struct{ begin, end int32 }
+
+// text returns the steps in the answer to a transaction, or in its call if it has none.
+func (t *transaction) text() string {
+	if t.Outcome == history.OK {
+		return t.Output.(history.Output).Value
+	}
+	return t.Input.(history.Input).Value
+}
+
+// valueAt returns what a step of a transaction has written, appended or read.
+func (d *database) valueAt(t int32, s span) string { return d.transactions[t].text()[s.begin:s.end] }
+
+// steps returns the steps of a transaction, for a report.
+func (d *database) steps(t int32) []step {
+	return appendSteps(nil, d.transactions[t].text(), d.objectNamed)
+}
+
+// countSteps returns how many steps of a call read, and how many write or append.
+func countSteps(call string) (reads, writes int) {
+	for i := range len(call) {
+		beginsStep := i == 0 || i > 1 && call[i-2] == ',' && call[i-1] == ' '
+		switch {
+		case !beginsStep:
+		case call[i] == 'r':
+			reads++
+		default:
+			writes++
+		}
+	}
+	return reads, writes
+}
 
 // appendSteps appends the steps in a text that the model has accepted, as [history.ParseSteps] finds them.
 func appendSteps(steps []step, text string, object func(name string) int32) []step {
 	for begin := 0; begin < len(text); {
-		part, _, _ := strings.Cut(text[begin:], ", ")
+		part := firstStep(text[begin:])
 		s, name := step{f: history.Read}, "r "
 		if part[0] == 'w' {
 			s.f, name = history.Write, "w "
 		} else if part[0] == 'a' {
 			s.f, name = history.Append, "append "
 		}
-		key, value, found := strings.Cut(part[len(name):], " ")
+		key, value, found := cutKey(part[len(name):])
 		end := begin + len(part)
-		s.object, s.begin, s.end, s.found = object(key), int32(end-len(value)), int32(end), found && s.f == history.Read
-		steps, begin = append(steps, s), end+len(", ")
+		s.object = object(key)
+		s.span = span{int32(end - len(value)), int32(end)}
+		s.found = found && s.f == history.Read
+		steps = append(steps, s)
+		begin = end + len(", ")
 	}
 	return steps
 }
 
-// A pool hands out short slices from large blocks, which saves an allocation for each transaction.
-type pool[T any] struct{ free []T }
-
-// take returns an empty slice with a capacity.
-func (p *pool[T]) take(n int) []T {
-	const block = 512
-	if n > len(p.free) {
-		p.free = make([]T, max(n, block))
+// firstStep returns a text up to its first comma before a space. It is faster than strings.Cut, which looks for both.
+func firstStep(text string) string {
+	for end := 0; ; end++ {
+		comma := strings.IndexByte(text[end:], ',')
+		if comma < 0 {
+			return text
+		}
+		end += comma
+		if strings.HasPrefix(text[end:], ", ") {
+			return text[:end]
+		}
 	}
-	taken := p.free[:0:n]
-	p.free = p.free[n:]
-	return taken
+}
+
+// cutKey is strings.Cut at a space, but faster for short keys.
+func cutKey(text string) (key, value string, found bool) {
+	for i := range len(text) {
+		if text[i] == ' ' {
+			return text[:i], text[i+1:], true
+		}
+	}
+	return text, "", false
 }

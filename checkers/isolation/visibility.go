@@ -25,8 +25,7 @@ type visibility struct {
 
 	changes []change // those of each transaction, one after the other
 	first   []int32  // where the changes of a transaction begin, and at the end their number
-	read    []int32  // the change that each read of a transaction found, or none
-	reads   []int32  // where those of a transaction begin in read
+	read    []int32  // the change that each item of reads found, or none
 	before  []int32  // the transaction of the same client that each one sees, or none
 
 	commits []int32 // transactions, in the order that is tried
@@ -89,24 +88,21 @@ func (g *graph) newVisibility(l Level, steps int) *visibility {
 		v.tick()
 		v.place[i] = int32(i)
 		v.first = append(v.first, int32(len(v.changes)))
-		if t := &g.transactions[i]; t.committed {
-			for _, object := range t.writes {
+		if g.transactions[i].committed {
+			for _, object := range g.changed.of(int32(i)) {
 				v.changes = append(v.changes, change{by: int32(i), object: object, previous: none})
 			}
 			slices.SortFunc(v.changes[v.first[i]:], func(a, b change) int { return int(a.object - b.object) })
 		}
 	}
 	v.first = append(v.first, int32(len(v.changes)))
-	for i := range g.transactions {
+	for _, r := range g.reads.items {
 		v.tick()
-		v.reads = append(v.reads, int32(len(v.read)))
-		for _, r := range g.transactions[i].reads {
-			v.read = append(v.read, v.changeOf(r.writer, r.object))
-		}
+		v.read = append(v.read, v.changeOf(r.writer, r.object))
 	}
 	for i, o := range g.objects {
 		previous := int32(none)
-		for _, t := range o.order {
+		for _, t := range g.appenders(o) {
 			v.tick()
 			if c := v.changeOf(t, int32(i)); c != none && c != previous {
 				v.changes[c].previous, previous = previous, c
@@ -216,10 +212,10 @@ func (v *visibility) examineAll() bool {
 	for place, t := range v.commits {
 		v.tick()
 		isStale := false
-		for i, r := range v.transactions[t].reads {
+		for i, r := range v.reads.of(t) {
 			replaced := v.oldest[r.object]
 			if r.writer != none {
-				replaced = v.changes[v.read[int(v.reads[t])+i]].replaced
+				replaced = v.changes[v.read[int(v.reads.begin[t])+i]].replaced
 			}
 			if int(replaced) < place {
 				v.stale[r.object] = append(v.stale[r.object], staleRead{1 << len(readers), t, r.writer})
@@ -268,15 +264,15 @@ func (v *visibility) examine(readers []int32, from int32) bool {
 		if seenBy == 0 {
 			continue
 		}
-		for i := range v.transactions[t].reads {
-			v.markRead(v.read[int(v.reads[t])+i], seenBy, from)
+		for i := range v.reads.of(t) {
+			v.markRead(v.read[int(v.reads.begin[t])+i], seenBy, from)
 		}
 		if before := v.before[t]; before != none && v.place[before] >= from {
 			v.seenBy[before] |= seenBy
 		}
 	}
 	for _, t := range readers {
-		for _, r := range v.transactions[t].reads {
+		for _, r := range v.reads.of(t) {
 			v.stale[r.object] = v.stale[r.object][:0]
 		}
 	}

@@ -15,6 +15,9 @@ func (p *parser) ednValue() error {
 	case '{':
 		return p.ednCollection(mapValue, '}')
 	case '[':
+		if p.plainIntegers() {
+			return nil
+		}
 		return p.ednCollection(sequenceValue, ']')
 	case '(':
 		return p.ednCollection(sequenceValue, ')')
@@ -99,6 +102,34 @@ func (p *parser) plainWords() {
 		at = end
 	}
 	p.at, p.stack = at, p.stack[:len(stack)]
+}
+
+// plainIntegers parses a vector such as [1 2 3] inside a collection, and reports whether there was one. Such lists
+// are most of a history of transactions. Their items need not pass through the stack, and they keep their text.
+func (p *parser) plainIntegers() bool {
+	if p.collections == 0 || p.depth >= maxDepth {
+		return false
+	}
+	window, items := p.window, p.items
+	for at := p.at + 1; at < len(window) && len(items) < cap(items); {
+		end := integerEnd(window, at)
+		if end == at || end == len(window) {
+			break
+		}
+		items = items[:len(items)+1]
+		items[len(items)-1].become(numberValue, window[at:end])
+		if window[end] == ']' {
+			p.push(sequenceValue, window[p.at:end+1])
+			p.top().items = items[len(p.items):]
+			p.at, p.items = end+1, p.items[:len(items)]
+			return true
+		}
+		if window[end] != ' ' {
+			break
+		}
+		at = end + 1
+	}
+	return false
 }
 
 // dispatch parses a value that starts with #: a set, a number such as ##Inf, a regular expression,

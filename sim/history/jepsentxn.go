@@ -61,7 +61,7 @@ func (w *jepsenWorkload) transaction(name, v *value, answer bool) (string, error
 	if string(w.text) == w.repeated {
 		return w.repeated, nil
 	}
-	return string(w.text), nil
+	return w.rec.shared.packed(w.text), nil
 }
 
 // step appends a step to the text of a transaction.
@@ -90,6 +90,10 @@ func (w *jepsenWorkload) step(name, key, v *value, answer bool) error {
 
 // stepList appends the list that a step has read.
 func (w *jepsenWorkload) stepList(list *value) error {
+	if list.text != nil {
+		w.text = append(w.text, list.text...)
+		return nil
+	}
 	w.text = append(w.text, '[')
 	for i := range list.items {
 		if i > 0 {
@@ -122,12 +126,14 @@ var (
 
 // stepPart appends a key, a value or an element to the text of a transaction.
 func (w *jepsenWorkload) stepPart(part *stepPartKind, v *value) error {
+	if v.kind == numberValue || v.kind == keywordValue { // which have no spaces, commas or brackets
+		w.text = append(w.text, v.text...)
+		return nil
+	}
 	if err := scalar(part.name, v); err != nil {
 		return err
 	}
 	switch v.kind {
-	case numberValue, keywordValue: // which have no spaces, commas or brackets
-		w.text = v.appendTo(w.text)
 	case stringValue, jsonString:
 		w.text = append(w.text, part.escape.Replace(v.String())...)
 	default:

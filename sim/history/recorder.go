@@ -58,7 +58,11 @@ func (r *recorder) end(op *Operation, at time.Duration, outcome Outcome, out Out
 	r.open.set(op.Client, nil)
 	r.sequence++
 	op.Outcome, op.Return, op.Returned = outcome, at, r.sequence
-	if outcome == OK {
+	switch {
+	case outcome != OK:
+	case len(out.Value) > sharedLength && op.Input.(Input).F == Txn: // which hardly ever repeats
+		op.Output = out
+	default:
 		op.Output = r.shared.output(out)
 	}
 }

@@ -1,5 +1,7 @@
 package history
 
+import "strings"
+
 // A shared has recent texts, inputs and outputs, so that equal ones take memory once. Most reads
 // repeat an earlier call, and return what was written shortly before. Its tables have a fixed
 // size, because a history may as well have a million different values. A nil one
@@ -9,6 +11,7 @@ type shared struct {
 	inputs  table[any]
 	queries [4]table[any] // inputs without a value, which new values would displace
 	outputs table[any]
+	block   strings.Builder // see [shared.packed]
 }
 
 // A table is small enough to stay in the processor's cache. It has the hash beside each entry,
@@ -46,8 +49,27 @@ func (s *shared) text(text []byte) string {
 	return *known
 }
 
+// packed returns a text as a part of a larger string. A million of those are less work for the allocator and the
+// garbage collector than as many objects, and are not rounded up in size.
+func (s *shared) packed(text []byte) string {
+	const blockSize = 64 << 10
+	if s == nil || len(text) > blockSize/16 {
+		return string(text)
+	}
+	if s.block.Cap()-s.block.Len() < len(text) {
+		s.block.Reset()
+		s.block.Grow(blockSize)
+	}
+	begin := s.block.Len()
+	s.block.Write(text)
+	return s.block.String()[begin:]
+}
+
+// sharedSteps is the length of the longest transaction that is likely to repeat, such as a single read.
+const sharedSteps = 10
+
 func (s *shared) input(in *Input) any {
-	if s == nil {
+	if s == nil || in.F == Txn && len(in.Value) > sharedSteps {
 		return *in
 	}
 	hash := mix(mix(uint32(in.F)<<8+uint32(in.Amount), in.Key), in.Value)

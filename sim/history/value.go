@@ -11,9 +11,10 @@ import (
 // A value is one value in EDN or JSON. The zero value is nil. It refers to the buffers of its
 // parser, so it is valid only until the next event is read.
 type value struct {
-	kind  valueKind
-	set   bool    // of a sequence: whether its order has no meaning
-	text  []byte  // of a scalar: the contents of a string, a normalized number, a keyword with its colon
+	kind valueKind
+	set  bool   // of a sequence: whether its order has no meaning
+	text []byte // of a scalar: the contents of a string, a normalized number, a keyword with its colon
+	// A vector may have a text too, if it consists of plain integers: see [parser.plainIntegers].
 	items []value // of a list, vector, set or map, with the keys and values of a map alternating
 }
 
