@@ -3,9 +3,6 @@ package history
 import (
 	"bytes"
 	"io"
-	"regexp"
-	"strconv"
-	"strings"
 )
 
 // ednValue parses a value in EDN, the extensible data notation of Clojure
@@ -188,11 +185,7 @@ func (p *parser) pattern() error {
 // ednLetters has the bytes of numbers, keywords and symbols.
 var ednLetters = allBut(" \t\r\n,{}[]()\";")
 
-// numeral matches numbers in EDN, and ratios and hexadecimal numbers in Clojure, which
-// prints an exception as #object[Exception 0x1f "message"].
-var numeral = regexp.MustCompile(`^0x[0-9a-f]+$|^[+-]?[0-9]+(N|M|/[0-9]+|(\.[0-9]*)?([eE][+-]?[0-9]+)?M?)$`)
-
-// ednWord parses a number, a keyword, a symbol or a character. It normalizes integers.
+// ednWord parses a number, a keyword, a symbol or a character. It normalizes numbers.
 func (p *parser) ednWord() error {
 	least := 1
 	if p.window[p.at] == '\\' && p.at+1 < len(p.window) && p.window[p.at+1] > ' ' && p.window[p.at+1] != ',' {
@@ -208,16 +201,19 @@ func (p *parser) ednWord() error {
 		p.push(numberValue, word)
 	case string(word) == "nil":
 		p.push(nilValue, nil)
+	case !beginsLikeNumber(word):
+		p.push(symbolValue, word)
 	default:
-		if digits := bytes.TrimLeft(word, "+-"); len(digits) == 0 || !isDigit(digits[0]) {
-			p.push(symbolValue, word)
-		} else if n, err := strconv.ParseInt(strings.TrimSuffix(string(word), "N"), 10, 64); err == nil {
-			p.push(numberValue, strconv.AppendInt(nil, n, 10))
-		} else if numeral.Match(word) {
-			p.push(numberValue, word)
-		} else {
+		number, ok := normalEDNNumber(string(word))
+		if !ok {
 			return p.errorf("%s is not a number", excerpt(string(word)))
 		}
+		p.push(numberValue, []byte(number))
 	}
 	return nil
+}
+
+func beginsLikeNumber(word []byte) bool {
+	digits := bytes.TrimLeft(word, "+-")
+	return len(digits) > 0 && isDigit(digits[0])
 }
