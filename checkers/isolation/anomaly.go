@@ -24,6 +24,9 @@ const (
 	lostInitialValue      = "lost initial value"
 	fracturedRead         = "fractured read" // Bailis et al., "Scalable atomic visibility with RAMP transactions", 2014
 	causalityViolation    = "causality violation"
+	vanishedTransaction   = "observed transaction vanishes" // Bailis et al., "Highly available transactions", 2013
+	cursorCycle           = "G-cursor"
+	longFork              = "long fork"
 )
 
 // An anomaly is something that some levels exclude.
@@ -109,9 +112,13 @@ func (d *database) reportElement(kind string, object, position int32) {
 		return
 	}
 	o := d.objects[object]
-	element := o.element(position)
 	at := slices.IndexFunc(d.found, func(f finding) bool { return f.object == object && o.length(f.list) > position })
-	f := &d.found[at]
+	d.reportElementOf(kind, &d.found[at], o.element(position))
+}
+
+// reportElementOf adds an anomaly that an element of a list shows.
+func (d *database) reportElementOf(kind string, f *finding, element string) {
+	o := d.objects[f.object]
 	a := anomaly{kind: kind, level: ReadCommitted, transactions: []int32{f.by}}
 	text, writer := "", int32(none)
 	switch kind {
@@ -120,7 +127,7 @@ func (d *database) reportElement(kind string, object, position int32) {
 	case duplicateElements:
 		a.level, text = ReadUncommitted, element+" was appended only once"
 	case abortedRead:
-		writer, text = d.writeOf(o, element).by, "had appended "+element+", although it failed"
+		writer, text = d.failedAppender(f.object, element), "had appended "+element+", although it failed"
 	case incompatibleOrders:
 		writer, text = d.writeOf(o, element).by, "had appended something else before "+element
 	}
@@ -134,6 +141,14 @@ func (d *database) reportElement(kind string, object, position int32) {
 		return fmt.Sprintf("%s %s, and %s %s", name(f.by), d.answer(f), name(writer), text)
 	}}
 	d.add(a)
+}
+
+// failedAppender returns a failed transaction that appended an element, of which there is one.
+func (d *database) failedAppender(object int32, element string) int32 {
+	at := slices.IndexFunc(d.writes.items, func(w write) bool {
+		return w.object == object && d.hasFailed(w.by) && d.valueAt(w.by, w.span) == element
+	})
+	return d.writes.items[at].by
 }
 
 // reportContradiction adds an anomaly for a list with which the longest one does not begin. If one of them has an element
@@ -205,8 +220,11 @@ func (g *graph) why(first, last *edge) reason {
 			return fmt.Sprintf("%s was called after %s, by the same client", name(to), name(from))
 		case realtime:
 			return fmt.Sprintf("%s was called after %s had returned", name(to), name(from))
+		case overwrite:
+			return fmt.Sprintf("%s read %s %s, which %s had written, and replaced it by %s", name(to), o.name,
+				g.valueFrom(from, to, first.object), name(from), g.change(to, first.object))
 		case wr:
-			read := name(to) + " read " + o.name + " " + g.value(to, first.object)
+			read := name(to) + " read " + o.name + " " + g.valueFrom(from, to, first.object)
 			if o.isList {
 				return fmt.Sprintf("%s, to which %s had appended %s", read, name(from), g.change(from, first.object))
 			}
@@ -254,6 +272,22 @@ func (d *database) value(t, object int32) string {
 		}
 	}
 	return ""
+}
+
+// valueFrom returns the version of a writer that a transaction read. If it read none, that is what it first read.
+func (d *database) valueFrom(writer, t, object int32) string {
+	first, _ := slices.BinarySearchFunc(d.found, t, func(f finding, t int32) int { return cmp.Compare(f.by, t) })
+	for i := first; i < len(d.found) && d.found[i].by == t; i++ {
+		f := &d.found[i]
+		if f.object != object || !f.found {
+			continue
+		}
+		w := d.latestWrite(f)
+		if w != nil && w.by == writer {
+			return d.valueOf(t, f.step())
+		}
+	}
+	return d.value(t, object)
 }
 
 // valueOf returns what a step of a transaction read.

@@ -105,10 +105,8 @@ func possible(l Level, all []history.Operation) bool {
 				committed = append(committed, t)
 			}
 		}
-		if !l.isMain() {
-			if anyOrderOf(committed, func(order []*txn) bool {
-				return l == RepeatableRead && isRepeatable(order) || l != RepeatableRead && isVisible(l, order)
-			}) {
+		if !l.isMain() || l == ReadUncommitted {
+			if anyOrderOf(committed, func(order []*txn) bool { return allows(l, order) }) {
 				return true
 			}
 			continue
@@ -379,6 +377,7 @@ func TestJudgeMatchesDefinitions(t *testing.T) {
 	for l := range count {
 		count[l] = make(map[checkers.Verdict]int)
 	}
+	defined := slices.DeleteFunc(AllLevels(), func(l Level) bool { return l == ReadUncommitted || l.tier() == lastTier })
 	kinds := make(map[string]int)
 	number := slow.Or(20_000, 100_000)
 	if testing.Short() {
@@ -391,7 +390,7 @@ func TestJudgeMatchesDefinitions(t *testing.T) {
 			kinds[v.Kind]++
 		}
 		var holds [len(levels)]bool
-		for _, l := range slices.Backward(AllLevels()[ReadCommitted:]) {
+		for _, l := range slices.Backward(defined) {
 			if !l.isMain() && seed%16 != 0 { // their definitions are slow, and have another test
 				continue
 			}
@@ -415,7 +414,7 @@ func TestJudgeMatchesDefinitions(t *testing.T) {
 	if n := kinds[noOrder]; n > number/500 {
 		t.Errorf("%d histories are violated without a cycle, want at most 0.2%%", n)
 	}
-	for _, l := range AllLevels()[ReadCommitted:] {
+	for _, l := range defined {
 		t.Logf("%v: %v", l, count[l])
 		number := count[l][checkers.Holds] + count[l][checkers.Violated] + count[l][checkers.Unknown]
 		if n := count[l]; min(n[checkers.Holds], n[checkers.Violated]) < number/50 || n[checkers.Unknown] > number/100 {

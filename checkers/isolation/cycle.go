@@ -262,6 +262,9 @@ func (g *graph) findCycles() (tangled [orders][]component) {
 		tangled[needs] = walk{g, g2, order(needs)}.components(left)
 		left = nodes(tangled[needs])
 	}
+	if len(tangled[anyOrder]) > 0 { // a write that replaces what was read follows a wr, so it makes no other cycles
+		g.findDirtyWrites()
+	}
 	for needs, components := range tangled {
 		if len(components) > 0 {
 			g.findWorst(order(needs), nodes(components))
@@ -337,17 +340,33 @@ func (g *graph) findWorst(needs order, among []int32) {
 
 // report adds a cycle as an anomaly.
 func (w walk) report(cycle []*edge) {
-	a := anomaly{kind: classNames[w.class] + orderNames[w.needs], level: weakest[w.needs][w.class]}
-	for i := 0; i < len(cycle); {
-		from, first := cycle[i].from, cycle[i]
-		for i++; int(cycle[i-1].to) >= len(w.transactions); i++ {
+	w.database.add(w.explain(cycle, classNames[w.class]+orderNames[w.needs], weakest[w.needs][w.class]))
+}
+
+// cycle returns a short cycle of a class other than G-single and G-nonadjacent, or nil if there is none.
+func (g *graph) cycle(c class, needs order) []*edge {
+	_, left := g.sorted()
+	if len(left) == 0 {
+		return nil
+	}
+	w := walk{g, c, needs}
+	return w.shortest(nodes(w.components(left)))
+}
+
+// explain returns a cycle as an anomaly.
+func (g *graph) explain(cycle []*edge, kind string, l Level) anomaly {
+	a := anomaly{kind: kind, level: l}
+	for len(cycle) > 0 {
+		length := 1 + slices.IndexFunc(cycle, func(e *edge) bool { return int(e.to) < len(g.transactions) })
+		first, last := cycle[0], cycle[length-1]
+		cycle = cycle[length:]
+		a.transactions = append(a.transactions, first.from)
+		if g.whole(first.from) != g.whole(last.to) {
+			a.reasons = append(a.reasons, g.why(first, last))
 		}
-		last := cycle[i-1]
-		a.transactions = append(a.transactions, from)
-		a.reasons = append(a.reasons, w.why(first, last))
 		if first.kind <= rw && last.needs != anyOrder {
 			a.transactions = append(a.transactions, last.earlier, last.later)
 		}
 	}
-	w.database.add(a)
+	return a
 }

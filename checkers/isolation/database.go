@@ -28,6 +28,8 @@ type database struct {
 	anomalies []anomaly
 	// unclear says why the writer of a value is not known; "" if all are. Otherwise no level is known to hold.
 	unclear string
+	// hiddenWrites says why there may be a cycle of writes, although none was found.
+	hiddenWrites string
 }
 
 // A transaction has an effect if it is committed: if it was answered, or if something that it wrote was read.
@@ -148,6 +150,12 @@ func (d *database) setInitial(initial func(string) (string, bool)) error {
 
 // writesTo reports whether a transaction changes an object.
 func (d *database) writesTo(t, object int32) bool { return slices.Contains(d.changed.of(t), object) }
+
+// isWrittenRegister reports whether an object is a register that a committed transaction writes.
+func (o *object) isWrittenRegister() bool { return !o.isList && len(o.writers) > 0 }
+
+// isAnswered reports whether the client of a transaction has learned that it committed.
+func (d *database) isAnswered(t int32) bool { return d.transactions[t].Outcome == history.OK }
 
 // hasFailed reports whether a transaction is known to have no effect.
 func (d *database) hasFailed(t int32) bool { return d.transactions[t].Outcome == history.Failed }

@@ -43,5 +43,10 @@
 // Read atomic and causal consistency need no search. What a transaction sees follows from what it read, and the
 // order of writes from that. Their anomalies are the fractured read and the causality violation.
 //
+// Read uncommitted needs the order of writes. For registers it assumes, as Maelstrom does, that a write replaces what its
+// transaction has read before. Its variants with an order, those of read committed, and monotonic atomic view hold if their
+// edges have no cycle. Cursor stability and prefix consistency hold if a history that is derived from this one is
+// serializable.
+//
 // A transaction of unknown outcome is committed if something that it wrote was read. Otherwise it has no effect.
 package isolation

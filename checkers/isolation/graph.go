@@ -19,6 +19,9 @@ type graph struct {
 	begin []int32 // where the edges of a node begin, and at its end the number of edges; nil until then
 
 	outline *outline // if it is not nil, it has the edges instead
+
+	isDerived bool  // it is of another history than the one that is judged: see reduction.go
+	split     int32 // if it is not 0, the reads of each transaction are another one, whose number is greater by this
 }
 
 type edge struct {
@@ -34,12 +37,14 @@ type edge struct {
 type kind uint8
 
 const (
-	ww       kind = iota // it replaced what the other one had written
-	wr                   // it read what the other one had written
-	rw                   // it replaced what the other one had read
-	session              // the same client called it later
-	realtime             // it was called after the other one had returned
-	link                 // the second part of an edge over a node that is no transaction
+	ww        kind = iota // it replaced what the other one had written
+	wr                    // it read what the other one had written
+	rw                    // it replaced what the other one had read
+	session               // the same client called it later
+	realtime              // it was called after the other one had returned
+	overwrite             // it read what the other one had written to a register, and then replaced it
+	within                // it is the writes of the transaction whose reads the other one is
+	link                  // the second part of an edge over a node that is no transaction
 )
 
 // An order is what a level requires besides what transactions read and write.
@@ -280,12 +285,20 @@ func (g *graph) addRegister(object int32, readers []reader) {
 		}
 	}
 	for _, v := range versions {
-		v.by(slices.DeleteFunc(slices.Clone(v.readers), func(t int32) bool { return !g.writesTo(t, object) }))
+		var replacers []int32
+		for _, t := range v.readers {
+			if g.writesTo(g.whole(t), object) {
+				replacers = append(replacers, g.whole(t))
+			}
+		}
+		v.by(replacers)
 	}
 	for _, t := range writers {
 		versions[0].to(t, anyOrder, none, none)
 	}
-	g.addSessionVersions(object, of, readers)
+	if !g.isDerived {
+		g.addSessionVersions(object, of, readers)
+	}
 	g.addRealtimeVersions(versions[1:])
 	g.findLostUpdates(object, readers)
 }

@@ -17,7 +17,7 @@ import (
 //	Check: isolation.Check(w.History(), isolation.StrictSerializable),
 func Check(h *history.History, want Level) func() (checkers.Verdict, []checkers.Violation) {
 	return func() (checkers.Verdict, []checkers.Violation) {
-		r := mustJudge(h, Options{Want: want})
+		r := mustJudge(h, Options{Want: want}, false)
 		return r.Verdict(want), r.Violations(want)
 	}
 }
@@ -26,7 +26,7 @@ func Check(h *history.History, want Level) func() (checkers.Verdict, []checkers.
 type Result struct {
 	verdicts  [len(levels)]checkers.Verdict
 	anomalies []excluded
-	unclear   string
+	unclear   string  // why levels are unknown
 	named     []Level // those that Strongest and String choose from
 }
 
@@ -38,10 +38,10 @@ type excluded struct {
 
 // Judge finds out which levels hold for the transactions of a history, operations with the function [history.Txn]. It panics if
 // there are others, or if the model "transactions" does not accept them.
-func Judge(h *history.History) *Result { return mustJudge(h, Options{}) }
+func Judge(h *history.History) *Result { return mustJudge(h, Options{}, true) }
 
-func mustJudge(h *history.History, o Options) *Result {
-	r, err := JudgeContext(context.Background(), h, o)
+func mustJudge(h *history.History, o Options, all bool) *Result {
+	r, err := judge(context.Background(), h, o, all)
 	if err != nil {
 		panic("isolation: " + err.Error())
 	}
@@ -51,7 +51,8 @@ func mustJudge(h *history.History, o Options) *Result {
 // Options are the settings of [JudgeContext].
 type Options struct {
 	// Want is the level that the caller asks about. If it is ReadAtomic, CausalCerone or Causal, its check has
-	// no limit of steps. If it is one of these or RepeatableRead, [Result.Strongest] chooses from all levels.
+	// no limit of steps. It also says what [Result.Strongest] chooses from. The levels from MonotonicAtomicView
+	// to StrongReadCommitted may stay unknown unless it is one of them.
 	Want Level
 	// Initial returns the value that a key has before all transactions, such as 0 for a register or [1 2] for
 	// a list. If it is nil or ok is false, the key has none.
@@ -61,11 +62,13 @@ type Options struct {
 // JudgeContext is like [Judge], but returns an error where that panics, and stops soon after ctx ends. The
 // levels that are not decided by then are unknown.
 func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, error) {
+	return judge(ctx, h, o, false)
+}
+
+// judge is [JudgeContext]. If all is true, it examines all levels, whichever is wanted.
+func judge(ctx context.Context, h *history.History, o Options, all bool) (*Result, error) {
 	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: "isolation"})
-	r := &Result{named: mainLevels}
-	if !o.Want.isMain() {
-		r.named = AllLevels()
-	}
+	r := &Result{named: slices.DeleteFunc(AllLevels(), func(l Level) bool { return l.tier() > o.Want.tier() })}
 	r.verdicts = every(checkers.Holds)
 	model, _ := models.Find("transactions")
 	if err := model.Accepts(h); err != nil {
@@ -81,7 +84,7 @@ func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, 
 		var err error
 		finished := clock.run(func() {
 			if err = d.read(operations, o.Initial); err == nil {
-				d.judge(o.Want)
+				d.judge(o.Want, all)
 			}
 		})
 		if err != nil {
@@ -91,7 +94,11 @@ func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, 
 			d.unclear = outOfTime
 		}
 		d.conclude()
-		if r.add(d); !finished && len(operations) < h.Len() { // others may be left
+		if d.unclear == "" && d.verdicts[o.Want] == checkers.Unknown {
+			d.unclear = d.whyUnknown(o.Want)
+		}
+		r.add(d)
+		if !finished && len(operations) < h.Len() { // others may be left
 			r.add(&database{verdicts: every(checkers.Unknown)})
 			break
 		}
@@ -138,8 +145,9 @@ func (r *Result) add(d *database) {
 // Verdict returns whether a level holds.
 func (r *Result) Verdict(l Level) checkers.Verdict { return r.verdicts[l] }
 
-// Strongest returns the levels that hold, except those that others of them imply. It leaves out
-// RepeatableRead, ReadAtomic, CausalCerone and Causal, unless [Options.Want] was one of them.
+// Strongest returns the levels that hold, except those that others of them imply. It chooses from
+// [Levels] if [Options.Want] was one of them, also from RepeatableRead, ReadAtomic, CausalCerone and Causal if it
+// was one of these, and otherwise from [AllLevels].
 func (r *Result) Strongest() []Level {
 	var all []Level
 	for _, l := range slices.Backward(r.named) {
@@ -152,18 +160,14 @@ func (r *Result) Strongest() []Level {
 
 // Violations returns the anomalies that a level excludes, the worst one first.
 func (r *Result) Violations(l Level) []checkers.Violation {
-	var all, others []checkers.Violation
-	for _, a := range r.anomalies {
-		switch {
-		case !l.Implies(a.by):
-		case a.by.isMain() || !l.isMain():
-			all = append(all, a.violation)
-		case a.by != RepeatableRead:
-			others = append(others, a.violation)
+	var all []checkers.Violation
+	// Those of a later tier mostly repeat another one, and those of repeatable read always do.
+	for t := l.tier(); t <= lastTier && all == nil; t++ {
+		for _, a := range r.anomalies {
+			if l.Implies(a.by) && a.by.tier() <= t && (a.by != RepeatableRead || l == RepeatableRead) {
+				all = append(all, a.violation)
+			}
 		}
-	}
-	if all == nil { // otherwise the others mostly repeat one of them
-		return others
 	}
 	return all
 }
@@ -200,100 +204,3 @@ func names(levels []Level) string {
 	}
 	return strings.Join(all, " and ")
 }
-
-// excludes reports whether an anomaly excludes a level.
-func (d *database) excludes(l Level) bool {
-	return slices.ContainsFunc(d.anomalies, func(a anomaly) bool { return l.Implies(a.level) })
-}
-
-// isImplied reports whether a level is known to hold that implies l.
-func (d *database) isImplied(l Level) bool {
-	for m, verdict := range d.verdicts {
-		if verdict == checkers.Holds && Level(m).Implies(l) {
-			return true
-		}
-	}
-	return false
-}
-
-// judge finds the anomalies, and the levels that hold.
-func (d *database) judge(want Level) {
-	if d.isPlainlySerial() {
-		d.verdicts[StrictSerializable] = checkers.Holds
-		return
-	}
-	g := d.graph()
-	tangled := g.findCycles()
-	for _, l := range slices.Backward(mainLevels) {
-		switch {
-		case d.excludes(l):
-			d.verdicts[l] = checkers.Violated
-		case d.isImplied(l):
-			d.verdicts[l] = checkers.Holds
-		case d.unclear != "", l == ReadUncommitted && slices.ContainsFunc(d.objects, func(o *object) bool { return o.broken }):
-		case l <= ReadCommitted, g.isExact(l, tangled[l.order()]):
-			d.verdicts[l] = checkers.Holds
-		case l != ParallelSnapshotIsolation:
-			d.verdicts[l] = g.search(l)
-		}
-	}
-	for _, l := range mainLevels { // those that no order allows, although no cycle shows it
-		if d.verdicts[l] == checkers.Violated && !d.excludes(l) {
-			d.anomalies = append(d.anomalies, g.unschedulable(l))
-		}
-	}
-	g.judgeVisibility(want)
-}
-
-// conclude sets the verdicts that follow from the anomalies and from the levels that hold, also if the check
-// was stopped. No level is violated without an anomaly that shows it.
-func (d *database) conclude() {
-	for _, a := range d.anomalies {
-		if a.kind == internalInconsistency && !d.excludes(ReadAtomic) {
-			atomic := a
-			atomic.level = ReadAtomic
-			d.anomalies = append(d.anomalies, atomic)
-		}
-		if a.level.isMain() && Serializable.Implies(a.level) && !RepeatableRead.Implies(a.level) {
-			d.anomalies = append(d.anomalies, d.ofRepeatableRead(a))
-		}
-	}
-	if d.excludes(Serializable) && !d.excludes(RepeatableRead) { // only a level between the main ones showed it
-		at := slices.IndexFunc(d.anomalies, func(a anomaly) bool { return Serializable.Implies(a.level) })
-		d.anomalies = append(d.anomalies, d.ofRepeatableRead(d.anomalies[at]))
-	}
-	for l := range Level(len(levels)) {
-		switch {
-		case d.excludes(l):
-			d.verdicts[l] = checkers.Violated
-		case d.isImplied(l):
-			d.verdicts[l] = checkers.Holds
-		default:
-			d.verdicts[l] = checkers.Unknown
-		}
-	}
-}
-
-// ofRepeatableRead returns an anomaly that serializability excludes as one of repeatable read.
-func (d *database) ofRepeatableRead(a anomaly) anomaly {
-	a.level = RepeatableRead
-	if d.isImplied(SnapshotIsolation) {
-		a.reasons = append(slices.Clip(a.reasons), func(func(int32) string) string {
-			return "snapshot isolation, which PostgreSQL calls repeatable read, allows this"
-		})
-	}
-	return a
-}
-
-func (l Level) order() order {
-	switch l {
-	case StrongSessionSnapshotIsolation, StrongSessionSerializable:
-		return sessionOrder
-	case StrongSnapshotIsolation, StrictSerializable:
-		return realtimeOrder
-	default:
-		return anyOrder
-	}
-}
-
-func (l Level) isSerial() bool { return l.Implies(Serializable) }

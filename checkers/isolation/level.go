@@ -1,9 +1,6 @@
 package isolation
 
-import (
-	"slices"
-	"strings"
-)
+import "slices"
 
 // A Level is an isolation level of transactions. A level holds if the answers of all transactions
 // are possible in a database that has it.
@@ -32,6 +29,21 @@ const (
 	// Causal is CausalCerone in which a transaction also sees the earlier ones of its client (Biswas and Enea,
 	// "On the complexity of checking transactional consistency", 2019).
 	Causal
+
+	// MonotonicAtomicView is that of Bailis et al., "Highly available transactions: virtues and limitations", 2013.
+	MonotonicAtomicView
+	// CursorStability is Adya's PL-CS. As in Elle, every read counts as one through a cursor.
+	CursorStability
+	// ConsistentView is Adya's PL-2+, which excludes G-single. It has the same verdict as ParallelSnapshotIsolation.
+	ConsistentView
+	// Prefix is the prefix consistency of Cerone, Bernardi and Gotsman: SnapshotIsolation that allows lost updates.
+	Prefix
+
+	// These four are Elle's. They order the commits, and still allow reads to be stale.
+	StrongSessionReadUncommitted
+	StrongReadUncommitted
+	StrongSessionReadCommitted
+	StrongReadCommitted
 )
 
 // mainLevels are those that [Result.Strongest] chooses from by default, each after those that it implies.
@@ -40,7 +52,27 @@ var mainLevels = []Level{
 	StrongSnapshotIsolation, Serializable, StrongSessionSerializable, StrictSerializable,
 }
 
-func (l Level) isMain() bool { return l <= StrictSerializable }
+// A tier is a set of levels. A report about a level leaves out those of later tiers, which few users know.
+type tier uint8
+
+const (
+	mainTier tier = iota
+	causalTier
+	lastTier
+)
+
+func (l Level) tier() tier {
+	switch {
+	case l <= StrictSerializable:
+		return mainTier
+	case l <= Causal:
+		return causalTier
+	default:
+		return lastTier
+	}
+}
+
+func (l Level) isMain() bool { return l.tier() == mainTier }
 
 var levels = [...]struct {
 	name    string
@@ -51,21 +83,37 @@ var levels = [...]struct {
 		"the writes of two transactions do not interleave"},
 	ReadCommitted: {"read committed", []Level{ReadUncommitted},
 		"transactions read only what was committed"},
-	ReadAtomic: {"read atomic", []Level{ReadCommitted},
+	StrongSessionReadUncommitted: {"strong session read uncommitted", []Level{ReadUncommitted},
+		"read uncommitted, and the writes of a client are in the order of its calls"},
+	StrongReadUncommitted: {"strong read uncommitted", []Level{StrongSessionReadUncommitted},
+		"the same, and writes follow those of all transactions that had returned"},
+	StrongSessionReadCommitted: {"strong session read committed", []Level{ReadCommitted, StrongSessionReadUncommitted},
+		"read committed, and a client's transactions commit in the order of their calls; reads may be stale"},
+	StrongReadCommitted: {"strong read committed", []Level{StrongSessionReadCommitted, StrongReadUncommitted},
+		"the same, and each commits between its call and its return"},
+	CursorStability: {"cursor stability", []Level{ReadCommitted},
+		"read committed, and nobody changes a key between a transaction's read of it and its write"},
+	MonotonicAtomicView: {"monotonic atomic view", []Level{ReadCommitted},
+		"read committed, and once a transaction has seen a write of another one, it sees all of them"},
+	ConsistentView: {"consistent view", []Level{CursorStability, MonotonicAtomicView},
+		"a transaction misses nothing of those that it depends on (PL-2+), as in parallel snapshot isolation"},
+	Prefix: {"prefix", []Level{CausalCerone},
+		"a transaction reads the state at one moment, but concurrent writers of a key may both commit"},
+	ReadAtomic: {"read atomic", []Level{MonotonicAtomicView},
 		"a transaction sees all writes of another one, or none"},
 	CausalCerone: {"causal cerone", []Level{ReadAtomic},
 		"the same, and it sees all that those it sees had seen"},
-	Causal: {"causal", []Level{CausalCerone},
+	Causal: {"causal", []Level{CausalCerone, StrongSessionReadCommitted},
 		"the same, and it sees the client's earlier transactions"},
-	ParallelSnapshotIsolation: {"parallel snapshot isolation", []Level{CausalCerone},
+	ParallelSnapshotIsolation: {"parallel snapshot isolation", []Level{CausalCerone, ConsistentView},
 		"a transaction reads from a snapshot, and of two concurrent writers of a key one aborts; snapshots may disagree about the order of others"},
-	SnapshotIsolation: {"snapshot isolation", []Level{ParallelSnapshotIsolation},
+	SnapshotIsolation: {"snapshot isolation", []Level{ParallelSnapshotIsolation, Prefix},
 		"the same, and each snapshot is the state at one moment"},
 	StrongSessionSnapshotIsolation: {"strong session snapshot isolation", []Level{SnapshotIsolation, Causal},
 		"the same, and snapshots include the client's earlier transactions"},
-	StrongSnapshotIsolation: {"strong snapshot isolation", []Level{StrongSessionSnapshotIsolation},
+	StrongSnapshotIsolation: {"strong snapshot isolation", []Level{StrongSessionSnapshotIsolation, StrongReadCommitted},
 		"the same, and snapshots include all transactions that had returned"},
-	RepeatableRead: {"repeatable read", []Level{ReadCommitted},
+	RepeatableRead: {"repeatable read", []Level{CursorStability, MonotonicAtomicView},
 		"serializable except for phantoms (PL-2.99); PostgreSQL's level of this name is snapshot isolation"},
 	Serializable: {"serializable", []Level{SnapshotIsolation, RepeatableRead},
 		"transactions take effect one after the other"},
@@ -79,13 +127,14 @@ var levels = [...]struct {
 // and after those that it implies.
 func Levels() []Level { return slices.Clone(mainLevels) }
 
-// AllLevels returns these and [RepeatableRead], [ReadAtomic], [CausalCerone] and [Causal], each after those that it
-// implies.
+// AllLevels returns these and all others, each after those that it implies.
 func AllLevels() []Level {
 	return []Level{
-		ReadUncommitted, ReadCommitted, ReadAtomic, CausalCerone, Causal, ParallelSnapshotIsolation,
-		SnapshotIsolation, StrongSessionSnapshotIsolation, StrongSnapshotIsolation, RepeatableRead, Serializable,
-		StrongSessionSerializable, StrictSerializable,
+		ReadUncommitted, ReadCommitted,
+		StrongSessionReadUncommitted, StrongReadUncommitted, StrongSessionReadCommitted, StrongReadCommitted,
+		CursorStability, MonotonicAtomicView, ReadAtomic, CausalCerone, Causal, Prefix, ConsistentView,
+		ParallelSnapshotIsolation, SnapshotIsolation, StrongSessionSnapshotIsolation, StrongSnapshotIsolation,
+		RepeatableRead, Serializable, StrongSessionSerializable, StrictSerializable,
 	}
 }
 
@@ -95,27 +144,30 @@ func (l Level) String() string { return levels[l].name }
 // Summary says what the level promises.
 func (l Level) Summary() string { return levels[l].summary }
 
-// otherNames are those that Adya and Elle have for levels, as [Find] normalizes them.
-var otherNames = map[string]Level{
-	"pl 1": ReadUncommitted, "pl 2": ReadCommitted, "pl 2.99": RepeatableRead, "pl si": SnapshotIsolation,
-	"pl 3": Serializable, "conflict serializable": Serializable,
-	"pl ss": StrictSerializable, "strong serializable": StrictSerializable,
-}
+// Implies reports whether every history that has the level l also has the level weaker.
+func (l Level) Implies(weaker Level) bool { return implied[l]>>weaker&1 == 1 }
 
-// Find returns the level with a name, in upper or lower case. Hyphens or underscores may replace the spaces.
-// It also knows the spellings of Elle, such as :strong-serializable and PL-2.99.
-func Find(name string) (Level, bool) {
-	name = strings.NewReplacer("-", " ", "_", " ").Replace(strings.ToLower(strings.TrimPrefix(name, ":")))
+// implied has, for each level, a bit for each level that it implies. A check asks for that hundreds of times.
+var implied = func() (sets [len(levels)]uint32) {
 	for _, l := range AllLevels() {
-		if l.String() == name {
-			return l, true
+		sets[l] = 1 << l
+		for _, weaker := range levels[l].implies {
+			sets[l] |= sets[weaker]
 		}
 	}
-	l, ok := otherNames[name]
-	return l, ok
+	return sets
+}()
+
+// order returns the order of transactions that a level requires.
+func (l Level) order() order {
+	switch l {
+	case StrongSessionReadUncommitted, StrongSessionReadCommitted, StrongSessionSnapshotIsolation, StrongSessionSerializable:
+		return sessionOrder
+	case StrongReadUncommitted, StrongReadCommitted, StrongSnapshotIsolation, StrictSerializable:
+		return realtimeOrder
+	default:
+		return anyOrder
+	}
 }
 
-// Implies reports whether every history that has the level l also has the level weaker.
-func (l Level) Implies(weaker Level) bool {
-	return l == weaker || slices.ContainsFunc(levels[l].implies, func(m Level) bool { return m.Implies(weaker) })
-}
+func (l Level) isSerial() bool { return l.Implies(Serializable) }

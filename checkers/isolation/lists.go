@@ -12,10 +12,14 @@ func (d *database) orderLists() {
 		d.tick()
 		f := &d.found[i]
 		o := d.objects[f.object]
-		if o.forked && !beginsWith(o.longest, d.listOf(f)) {
+		if !o.forked {
+			continue
+		}
+		if !beginsWith(o.longest, d.listOf(f)) {
 			d.reportContradiction(f)
 			o.broken = true
 		}
+		d.examineElements(f)
 	}
 	for i, o := range d.objects {
 		if o.broken || o.longest == "" {
@@ -27,6 +31,23 @@ func (d *database) orderLists() {
 			d.tick()
 			o.appends[position] = d.findAppend(int32(i), position)
 		}
+	}
+}
+
+// examineElements finds the elements of a list that no level allows. Where lists contradict each other, it is not
+// enough to look at the longest one.
+func (d *database) examineElements(f *finding) {
+	seen := make(map[*write]bool)
+	for element := range strings.FieldsSeq(d.listOf(f)) {
+		d.tick()
+		w := d.writeOf(d.objects[f.object], element)
+		switch {
+		case w == nil:
+			d.reportElementOf(garbageRead, f, element)
+		case seen[w] && !w.repeated && !w.alsoFailed:
+			d.reportElementOf(duplicateElements, f, element)
+		}
+		seen[w] = true
 	}
 }
 
@@ -109,15 +130,20 @@ func (d *database) findAppend(object, position int32) int32 {
 		d.unclear = o.element(position) + " was appended to " + o.name + " more than once"
 		w.position = position + 1 // so none of its appends counts as unread
 		return none
+	case w.position != 0 && w.alsoFailed:
+		d.reportElement(abortedRead, object, position)
+		o.broken = true
+		return none
 	case w.position != 0:
 		d.reportElement(duplicateElements, object, position)
 		o.broken = true
 		return none
-	case d.hasFailed(w.by):
+	}
+	w.position = position + 1
+	if d.hasFailed(w.by) {
 		d.reportElement(abortedRead, object, position)
 		return none
 	}
-	w.position = position + 1
 	if w.previous != none && !d.isInList(&d.writes.items[w.previous]) {
 		d.reportElement(incompatibleOrders, object, position)
 		o.broken = true

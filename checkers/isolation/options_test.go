@@ -34,8 +34,8 @@ func TestLevels(t *testing.T) {
 			t.Errorf("Find(%q) = %v, %v, want %v", name, got, ok, want)
 		}
 	}
-	if l, ok := Find("cursor-stability"); ok {
-		t.Errorf("cursor stability is taken for %v", l)
+	if got := slices.DeleteFunc(all, func(l Level) bool { return !l.isMain() }); !slices.Equal(got, Levels()) {
+		t.Errorf("the main levels are in the order %v among all, want %v", got, Levels())
 	}
 }
 
@@ -62,7 +62,7 @@ func TestInitialValuesChangeNoVerdict(t *testing.T) {
 			}
 			op.Output = history.Answer(steps...)
 		}
-		r, err := JudgeContext(t.Context(), h, Options{Initial: func(string) (string, bool) { return initial, true }})
+		r, err := judge(t.Context(), h, Options{Initial: func(string) (string, bool) { return initial, true }}, true)
 		if err != nil || r.verdicts != want {
 			t.Fatalf("seed %d: %v, %v, want %v\n%s", seed, r.verdicts, err, want, show(h))
 		}

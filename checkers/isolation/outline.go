@@ -70,8 +70,7 @@ func (o *outline) hasCycle(c *clock) bool {
 // isPlainlySerial reports whether the outline of the graph shows that the transactions are strict serializable.
 // That needs the order of all versions, which lists show.
 func (d *database) isPlainlySerial() bool {
-	isWrittenRegister := func(o *object) bool { return !o.isList && len(o.writers) > 0 }
-	if len(d.anomalies) > 0 || d.unclear != "" || slices.ContainsFunc(d.objects, isWrittenRegister) {
+	if len(d.anomalies) > 0 || d.unclear != "" || slices.ContainsFunc(d.objects, (*object).isWrittenRegister) {
 		return false
 	}
 	g := &graph{database: d, nodes: int32(len(d.transactions)), outline: newOutline(len(d.transactions))}

@@ -135,7 +135,7 @@ func BenchmarkCausal(b *testing.B) {
 		b.Run(strconv.Itoa(transactions), func(b *testing.B) {
 			h := replicate(rand.New(rand.NewPCG(1, 3)), transactions, 0)
 			for b.Loop() {
-				if r := mustJudge(h, Options{Want: Causal}); r.Verdict(Causal) != checkers.Holds {
+				if r := mustJudge(h, Options{Want: Causal}, false); r.Verdict(Causal) != checkers.Holds {
 					b.Fatal(r, r.Violations(Causal))
 				}
 			}

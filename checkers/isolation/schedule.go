@@ -143,7 +143,9 @@ func (g *graph) newSchedule(transactions []int32, needs order, serial bool, step
 			p.free = p.free || !w.directly && s.versions[w.version].waiting > 0
 		}
 		for _, e := range g.from(transactions[i]) {
-			if later, ok := index[e.to]; ok && e.kind == ww && e.needs <= needs {
+			// In a derived graph, some of these orders do not follow from the versions that plans read.
+			waits := e.kind == ww && e.needs <= needs || g.isDerived && (e.kind == wr || e.kind == within)
+			if later, ok := index[e.to]; ok && waits {
 				s.plans[later].waits = append(s.plans[later].waits, int32(i))
 			}
 		}
@@ -410,11 +412,16 @@ func (g *graph) search(l Level) checkers.Verdict {
 	return g.newSchedule(all, l.order(), l.isSerial(), 100_000+1000*len(all)).search()
 }
 
-func (d *database) committed() (all []int32) {
-	for i := range d.transactions {
-		if d.transactions[i].committed {
-			all = append(all, int32(i))
+// committed returns the committed transactions in the order of their calls.
+func (g *graph) committed() (all []int32) {
+	for t := range int32(len(g.transactions)) - g.split {
+		if !g.transactions[t].committed {
+			continue
 		}
+		if g.split != 0 {
+			all = append(all, g.split+t)
+		}
+		all = append(all, t)
 	}
 	return all
 }

@@ -56,7 +56,7 @@ func (g *graph) judgeVisibility(want Level) {
 		return
 	}
 	for _, l := range []Level{ReadAtomic, CausalCerone, Causal} {
-		if g.excludes(l) || g.isImplied(l) {
+		if g.isDecided(l) {
 			continue
 		}
 		steps := 1_000_000 + 200*len(g.transactions)

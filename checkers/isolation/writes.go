@@ -10,10 +10,11 @@ import (
 type write struct {
 	by, object int32
 	span
-	previous int32 // the index of the transaction's previous write to the object, or none
-	position int32 // in the longest list, from 1; 0 if it was not read
-	last     bool  // the transaction does not change the object again
-	repeated bool  // another transaction may have written the same value
+	previous   int32 // the index of the transaction's previous write to the object, or none
+	position   int32 // in the longest list, from 1; 0 if it was not read
+	last       bool  // the transaction does not change the object again
+	repeated   bool  // another transaction may have written the same value
+	alsoFailed bool  // a write of the same value has failed, as when a client tries again
 }
 
 // addWrite records a step that writes or appends.
@@ -65,8 +66,10 @@ func (d *database) indexWrite(index int32) {
 	if *slot != 0 {
 		other := &d.writes.items[*slot-1]
 		if d.hasFailed(w.by) || other.by == w.by && !o.isList {
+			other.alsoFailed = other.alsoFailed || d.hasFailed(w.by)
 			return
 		}
+		w.alsoFailed = other.alsoFailed || d.hasFailed(other.by)
 		if !d.hasFailed(other.by) {
 			w.repeated, other.repeated = true, true
 		}
@@ -120,6 +123,15 @@ func (d *database) lastWrite(by, object int32) *write {
 		}
 	}
 	return nil
+}
+
+// firstWrite returns the first step of a transaction that changes an object, of which it has one.
+func (d *database) firstWrite(by, object int32) *write {
+	w := d.lastWrite(by, object)
+	for w.previous != none {
+		w = &d.writes.items[w.previous]
+	}
+	return w
 }
 
 // isUnread reports whether the last element that a transaction appended to a list was not read.

@@ -101,8 +101,8 @@ func (t *transactions) check() (verdict checkers.Verdict, found []checkers.Viola
 		case checkers.Violated:
 			return checkers.Violated, result.Violations(level)
 		case checkers.Unknown:
-			verdict, _ = c.unknown(fmt.Sprintf("no anomaly was found, but the search for an order that is %v ran out of "+
-				"steps: lower --rate or --time-limit", level))
+			verdict, _ = c.unknown(fmt.Sprintf("the level %v is not decided: %v. A lower --rate or --time-limit may help",
+				level, result))
 		}
 	}
 	if !t.seen { // the weak levels allow that
