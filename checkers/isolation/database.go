@@ -103,10 +103,11 @@ func (d *database) addSteps(operations []history.Operation) {
 		t := &d.transactions[i]
 		t.Operation = &operations[i]
 		t.committed = t.Outcome == history.OK
-		steps = appendSteps(steps[:0], t.text(), d.objectNamed)
+		text := t.text()
+		steps = appendSteps(steps[:0], text, d.objectNamed)
 		for _, s := range steps {
 			if s.f != history.Read {
-				d.addWrite(int32(i), s)
+				d.addWrite(int32(i), s, text[s.begin:s.end])
 			} else if t.committed {
 				d.found = append(d.found, finding{by: int32(i), object: s.object, span: s.span, answered: s.found})
 			}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"sort"
 
 	"seedbed.example/sim/history"
 )
@@ -68,7 +69,9 @@ func (d *database) graph() *graph {
 
 // addDependencies adds the edges that follow from what transactions read and wrote.
 func (g *graph) addDependencies() {
-	for i, readers := range g.readersOfObjects() {
+	byObject := g.readersOfObjects()
+	for i := range g.objects {
+		readers := byObject.of(int32(i))
 		o := g.objects[i]
 		if o.broken {
 			continue
@@ -87,18 +90,19 @@ func (g *graph) addDependencies() {
 }
 
 // readersOfObjects returns the readers of each object, in the order of their calls.
-func (d *database) readersOfObjects() [][]reader {
-	counts := make([]int32, len(d.objects))
+func (d *database) readersOfObjects() groups[reader] {
+	byObject := groups[reader]{items: make([]reader, len(d.reads.items)), begin: make([]int32, len(d.objects)+1)}
 	for _, r := range d.reads.items {
-		counts[r.object]++
+		byObject.begin[r.object+1]++
 	}
-	byObject := make([][]reader, len(d.objects))
-	for i, n := range counts {
-		byObject[i] = make([]reader, 0, n)
+	for i := range d.objects {
+		byObject.begin[i+1] += byObject.begin[i]
 	}
+	next := slices.Clone(byObject.begin)
 	for t := range int32(len(d.transactions)) {
 		for _, r := range d.reads.of(t) {
-			byObject[r.object] = append(byObject[r.object], reader{t, r.writer, r.length})
+			byObject.items[next[r.object]] = reader{t, r.writer, r.length}
+			next[r.object]++
 		}
 	}
 	return byObject
@@ -162,7 +166,8 @@ func (g *graph) addList(object int32, readers []reader) {
 		}
 	}
 	end := int32(len(o.appends))
-	next := make([]int32, end+1) // who appended after so many elements
+	next := make([]int32, 0, 128) // who appended after so many elements; on the stack if the list is short
+	next = slices.Grow(next, int(end)+1)[:end+1]
 	next[end] = none
 	for i := end - 1; i >= 0; i-- {
 		next[i] = g.appender(o, i)
@@ -369,10 +374,13 @@ func (g *graph) addSessionVersions(object int32, of map[int32]*version, readers 
 
 // addOrders adds the order of each client's transactions, and that of real time.
 func (g *graph) addOrders() {
-	returns := make([]int32, 0, len(g.transactions))
+	g.addSessions()
+	g.addRealTime()
+}
+
+func (g *graph) addSessions() {
 	last := make(map[int]int32) // the latest transaction of each client
-	for i := range g.transactions {
-		t := &g.transactions[i]
+	for i, t := range g.transactions {
 		if !t.committed {
 			continue
 		}
@@ -380,14 +388,22 @@ func (g *graph) addOrders() {
 			g.add(edge{from: before, to: int32(i), kind: session, needs: sessionOrder})
 		}
 		if t.Outcome == history.OK { // otherwise it may take effect later
-			returns = append(returns, int32(i))
 			last[t.Client] = int32(i)
 		}
 	}
-	slices.SortFunc(returns, func(a, b int32) int { return cmp.Compare(g.transactions[a].Returned, g.transactions[b].Returned) })
+}
+
+// addRealTime adds the moments, with an edge to each from the transactions that have returned since the previous one.
+func (g *graph) addRealTime() {
+	type answer struct {
+		at uint64
+		to int32
+	}
+	var open []answer // of the transactions that have been called and not yet answered, the next one first
 	moment, used := int32(none), true
 	returnBefore := func(at uint64) {
-		for ; len(returns) > 0 && g.transactions[returns[0]].Returned < at; returns = returns[1:] {
+		n := 0
+		for ; n < len(open) && open[n].at < at; n++ {
 			if used {
 				next := g.node()
 				if moment != none {
@@ -395,15 +411,22 @@ func (g *graph) addOrders() {
 				}
 				moment, used = next, false
 			}
-			g.add(edge{from: returns[0], to: moment, kind: realtime, needs: realtimeOrder})
+			g.add(edge{from: open[n].to, to: moment, kind: realtime, needs: realtimeOrder})
 		}
+		open = slices.Delete(open, 0, n)
 	}
-	for i := range g.transactions { // which are in the order of their calls
-		if t := &g.transactions[i]; t.committed {
-			if returnBefore(t.Invoked); moment != none {
-				g.add(edge{from: moment, to: int32(i), kind: link, needs: realtimeOrder})
-				used = true
-			}
+	for i, t := range g.transactions { // which are in the order of their calls
+		if !t.committed {
+			continue
+		}
+		returnBefore(t.Invoked)
+		if moment != none {
+			g.add(edge{from: moment, to: int32(i), kind: link, needs: realtimeOrder})
+			used = true
+		}
+		if t.Outcome == history.OK { // otherwise it may take effect later
+			place := sort.Search(len(open), func(j int) bool { return open[j].at > t.Returned })
+			open = slices.Insert(open, place, answer{t.Returned, int32(i)})
 		}
 	}
 	returnBefore(math.MaxUint64)

@@ -1,6 +1,6 @@
 package isolation
 
-// groups is a slice of items for each transaction, in a sixth of the memory that so many slices take. The groups are
+// groups is a slice of items for each transaction or object, in a sixth of the memory that so many slices take. The groups are
 // filled one after the other.
 type groups[T any] struct {
 	items []T

@@ -119,7 +119,8 @@ func (o *object) element(position int32) string {
 // If it returns none, an anomaly or d.unclear says why.
 func (d *database) findAppend(object, position int32) int32 {
 	o := d.objects[object]
-	index := *d.slotOf(o, o.element(position)) - 1
+	element := o.element(position)
+	index := *d.slotOf(o, codeOf(element), element) - 1
 	if index == none {
 		d.reportElement(garbageRead, object, position)
 		return none
@@ -127,7 +128,7 @@ func (d *database) findAppend(object, position int32) int32 {
 	w := &d.writes.items[index]
 	switch {
 	case w.repeated:
-		d.unclear = o.element(position) + " was appended to " + o.name + " more than once"
+		d.unclear = element + " was appended to " + o.name + " more than once"
 		w.position = position + 1 // so none of its appends counts as unread
 		return none
 	case w.position != 0 && w.alsoFailed:

@@ -10,6 +10,7 @@ import (
 type write struct {
 	by, object int32
 	span
+	code       code  // of its value
 	previous   int32 // the index of the transaction's previous write to the object, or none
 	position   int32 // in the longest list, from 1; 0 if it was not read
 	last       bool  // the transaction does not change the object again
@@ -17,10 +18,33 @@ type write struct {
 	alsoFailed bool  // a write of the same value has failed, as when a client tries again
 }
 
+// A code stands for a value. It is the value itself if that is a small number, as most are, and otherwise a hash.
+type code uint32
+
+const hashed code = 1 << 31
+
+// isExact reports whether no other value has the code.
+func (c code) isExact() bool { return c&hashed == 0 }
+
+func codeOf(value string) code {
+	isNumber := value != "" && len(value) <= 9 && (value[0] != '0' || value == "0")
+	number, hash := code(0), code(2166136261) // FNV-1a
+	for i := range len(value) {
+		digit := value[i] - '0'
+		isNumber = isNumber && digit < 10
+		number = 10*number + code(digit)
+		hash = (hash ^ code(value[i])) * 16777619
+	}
+	if isNumber {
+		return number
+	}
+	return hash | hashed
+}
+
 // addWrite records a step that writes or appends.
-func (d *database) addWrite(by int32, s step) {
+func (d *database) addWrite(by int32, s step, value string) {
 	o := d.objects[s.object]
-	w := write{by: by, object: s.object, span: s.span, previous: none, last: true}
+	w := write{by: by, object: s.object, span: s.span, code: codeOf(value), previous: none, last: true}
 	switch {
 	case o.latest == none:
 		o.isList = s.f == history.Append
@@ -62,7 +86,11 @@ func (d *database) indexWrite(index int32) {
 	if w.last && !d.hasFailed(w.by) {
 		o.writers = append(o.writers, w.by)
 	}
-	slot := d.slotOf(o, d.valueAt(w.by, w.span))
+	value := "" // the text is far away in memory, and most codes don't need it
+	if !w.code.isExact() {
+		value = d.valueAt(w.by, w.span)
+	}
+	slot := d.slotOf(o, w.code, value)
 	if *slot != 0 {
 		other := &d.writes.items[*slot-1]
 		if d.hasFailed(w.by) || other.by == w.by && !o.isList {
@@ -79,18 +107,15 @@ func (d *database) indexWrite(index int32) {
 
 // slotOf returns the place of a value in the hash table of an object. It has 1 more than the index of the write, or 0
 // if there is none. A map would take five times the memory, since it needs the values as keys.
-func (d *database) slotOf(o *object, value string) *int32 {
-	hash := uint32(2166136261) // FNV-1a
-	for i := range len(value) {
-		hash = (hash ^ uint32(value[i])) * 16777619
-	}
-	for at := hash ^ hash>>16; ; at++ {
-		slot := &o.written[at&uint32(len(o.written)-1)]
+func (d *database) slotOf(o *object, c code, value string) *int32 {
+	mask := uint64(len(o.written) - 1)
+	for at := uint64(c) * 0x9e3779b97f4a7c15 >> 32; ; at++ {
+		slot := &o.written[at&mask]
 		if *slot == 0 {
 			return slot
 		}
 		w := &d.writes.items[*slot-1]
-		if int(w.end-w.begin) == len(value) && d.valueAt(w.by, w.span) == value {
+		if w.code == c && (c.isExact() || d.valueAt(w.by, w.span) == value) {
 			return slot
 		}
 	}
@@ -99,7 +124,7 @@ func (d *database) slotOf(o *object, value string) *int32 {
 // writeOf returns the write of a value to a register, or of an element to a list; nil if there is none. Of several, it
 // returns one that has not failed.
 func (d *database) writeOf(o *object, value string) *write {
-	slot := d.slotOf(o, value)
+	slot := d.slotOf(o, codeOf(value), value)
 	if *slot == 0 {
 		return nil
 	}

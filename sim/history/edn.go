@@ -12,7 +12,7 @@ func (p *parser) ednValue() error {
 	case '{':
 		return p.ednCollection(mapValue, '}')
 	case '[':
-		if p.plainIntegers() {
+		if p.plainVector() {
 			return nil
 		}
 		return p.ednCollection(sequenceValue, ']')
@@ -101,30 +101,47 @@ func (p *parser) plainWords() {
 	p.at, p.stack = at, p.stack[:len(stack)]
 }
 
-// plainIntegers parses a vector such as [1 2 3] inside a collection, and reports whether there was one. Such lists
-// are most of a history of transactions. Their items need not pass through the stack, and they keep their text.
-func (p *parser) plainIntegers() bool {
+// plainVector parses a vector of keywords, plain integers and nil inside a collection, such as [:r 1 nil] or [1 2 3],
+// and reports whether there was one. They are most of a history of transactions, and their items need not pass through
+// the stack. A vector of integers keeps its text.
+func (p *parser) plainVector() bool {
 	if p.collections == 0 || p.depth >= maxDepth {
 		return false
 	}
-	window, items := p.window, p.items
+	window, items, integers := p.window, p.items, true
 	for at := p.at + 1; at < len(window) && len(items) < cap(items); {
-		end := integerEnd(window, at)
-		if end == at || end == len(window) {
-			break
-		}
 		items = items[:len(items)+1]
-		items[len(items)-1].become(numberValue, window[at:end])
-		if window[end] == ']' {
-			p.push(sequenceValue, window[p.at:end+1])
-			p.top().items = items[len(p.items):]
-			p.at, p.items = end+1, p.items[:len(items)]
-			return true
+		item, end := &items[len(items)-1], at+1
+		switch {
+		case isDigit(window[at]):
+			end = integerEnd(window, at)
+			item.become(numberValue, window[at:end])
+		case window[at] == ':':
+			for end < len(window) && ednLetters[window[end]] {
+				end++
+			}
+			item.become(keywordValue, window[at:end])
+			integers = false
+		case bytes.HasPrefix(window[at:], []byte("nil")):
+			end = at + len("nil")
+			item.become(nilValue, nil)
+			integers = false
+		default:
+			return false
 		}
-		if window[end] != ' ' {
-			break
+		if end == len(window) || window[end] != ' ' && window[end] != ']' {
+			return false
 		}
 		at = end + 1
+		if window[end] == ']' {
+			p.push(sequenceValue, nil)
+			if integers {
+				p.top().text = window[p.at:at]
+			}
+			p.top().items = items[len(p.items):]
+			p.at, p.items = at, p.items[:len(items)]
+			return true
+		}
 	}
 	return false
 }

@@ -14,7 +14,7 @@ type value struct {
 	kind valueKind
 	set  bool   // of a sequence: whether its order has no meaning
 	text []byte // of a scalar: the contents of a string, a normalized number, a keyword with its colon
-	// A vector may have a text too, if it consists of plain integers: see [parser.plainIntegers].
+	// A vector may have a text too, if it consists of plain integers: see [parser.plainVector].
 	items []value // of a list, vector, set or map, with the keys and values of a map alternating
 }
 
