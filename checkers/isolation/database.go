@@ -19,6 +19,7 @@ type database struct {
 	transactions []transaction
 	objects      []*object
 	named        map[string]int32 // the objects; nothing ranges over it
+	recent       [256]int32       // the objects that were last looked up, by their codes
 
 	writes  groups[write] // of each transaction, in the order of its steps
 	changed groups[int32] // the objects that each transaction changes
@@ -36,6 +37,7 @@ type database struct {
 type transaction struct {
 	*history.Operation
 	committed bool
+	outcome   history.Outcome // that of the operation, which is far away in memory
 }
 
 // A read is a version of an object: the one that a transaction has written last.
@@ -102,7 +104,8 @@ func (d *database) addSteps(operations []history.Operation) {
 		d.tick()
 		t := &d.transactions[i]
 		t.Operation = &operations[i]
-		t.committed = t.Outcome == history.OK
+		t.outcome = t.Outcome
+		t.committed = t.outcome == history.OK
 		text := t.text()
 		steps = appendSteps(steps[:0], text, d.objectNamed)
 		for _, s := range steps {
@@ -118,12 +121,17 @@ func (d *database) addSteps(operations []history.Operation) {
 
 // objectNamed returns the object with a name, which may be a new one.
 func (d *database) objectNamed(name string) int32 {
+	recent := &d.recent[codeOf(name)%code(len(d.recent))] // which is several times as fast as the map
+	if int(*recent) < len(d.objects) && d.objects[*recent].name == name {
+		return *recent
+	}
 	o, known := d.named[name]
 	if !known {
 		o = int32(len(d.objects))
 		d.named[name] = o
 		d.objects = append(d.objects, &object{name: name, latest: none, local: local{by: none}})
 	}
+	*recent = o
 	return o
 }
 
@@ -156,7 +164,7 @@ func (d *database) writesTo(t, object int32) bool { return slices.Contains(d.cha
 func (o *object) isWrittenRegister() bool { return !o.isList && len(o.writers) > 0 }
 
 // isAnswered reports whether the client of a transaction has learned that it committed.
-func (d *database) isAnswered(t int32) bool { return d.transactions[t].Outcome == history.OK }
+func (d *database) isAnswered(t int32) bool { return d.transactions[t].outcome == history.OK }
 
 // hasFailed reports whether a transaction is known to have no effect.
-func (d *database) hasFailed(t int32) bool { return d.transactions[t].Outcome == history.Failed }
+func (d *database) hasFailed(t int32) bool { return d.transactions[t].outcome == history.Failed }

@@ -34,7 +34,7 @@ func stepFunction(name *value) (f Function, text string) {
 // values read. One that only reads or only writes may be called a read or a write, and be a map.
 // The steps of a map are sorted, because its order has no meaning.
 func (w *jepsenWorkload) transaction(name, v *value, answer bool) (string, error) {
-	w.text = w.text[:0]
+	w.text, w.ofCall = w.text[:0], w.ofCall[:0]
 	switch _, ofMap := stepFunction(name); {
 	case v.kind == mapValue && ofMap != "":
 		for _, pair := range slices.SortedStableFunc(slices.Chunk(v.items, 2), func(a, b []value) int {
@@ -67,6 +67,7 @@ func (w *jepsenWorkload) transaction(name, v *value, answer bool) (string, error
 // step appends a step to the text of a transaction.
 func (w *jepsenWorkload) step(name, key, v *value, answer bool) error {
 	f, begin := stepFunction(name)
+	first := len(w.text)
 	if len(w.text) > 0 {
 		w.text = append(w.text, ", "...)
 	}
@@ -74,18 +75,42 @@ func (w *jepsenWorkload) step(name, key, v *value, answer bool) error {
 	if err := w.stepPart(stepKey, key.unquoted()); err != nil {
 		return err
 	}
-	if f == Read && (!answer || v.isNil()) {
+	if f != Read {
+		part := stepValue
+		if f == Append {
+			part = stepElement
+		}
+		w.text = append(w.text, ' ')
+		if err := w.stepPart(part, v); err != nil {
+			return err
+		}
+	}
+	if !answer {
+		return nil
+	}
+	w.ofCall = append(w.ofCall, w.text[first:]...)
+	if f != Read || v.isNil() {
 		return nil
 	}
 	w.text = append(w.text, ' ')
-	switch {
-	case f == Append:
-		return w.stepPart(stepElement, v)
-	case f == Read && v.kind == sequenceValue:
+	if v.kind == sequenceValue {
 		return w.stepList(v)
-	default:
-		return w.stepPart(stepValue, v)
 	}
+	return w.stepPart(stepValue, v)
+}
+
+// plainAnswer returns the answer to a transaction without a key. It goes through the steps once, instead of reading them
+// as a call first. If ok is false, that is needed to find out what is wrong.
+func (w *jepsenWorkload) plainAnswer(call *Input, e *jepsenEvent) (out Output, ok bool) {
+	if call.F != Txn || call.Key != "" || e.value.kind != sequenceValue {
+		return Output{}, false
+	}
+	steps, err := w.transaction(e.f, e.value, true)
+	if err != nil || string(w.ofCall) != call.Value {
+		return Output{}, false
+	}
+	w.steps = true
+	return Output{Value: steps}, true
 }
 
 // stepList appends the list that a step has read.
