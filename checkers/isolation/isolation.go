@@ -83,7 +83,8 @@ func judge(ctx context.Context, h *history.History, o Options, all bool) (*Resul
 		d := &database{clock: clock, verdicts: every(checkers.Unknown)}
 		var err error
 		finished := clock.run(func() {
-			if err = d.read(operations, o.Initial); err == nil {
+			err = d.read(operations, o.Initial)
+			if err == nil {
 				d.judge(o.Want, all)
 			}
 		})

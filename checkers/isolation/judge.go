@@ -66,9 +66,9 @@ func (d *database) whyUnknown(l Level) string {
 	case StrongReadUncommitted.Implies(l):
 		return d.hiddenWrites
 	case l == ParallelSnapshotIsolation || l == ConsistentView:
-		return "no anomaly was found, but the reads do not show the order of all writes, on which this level depends"
+		return "the reads do not show the order of all writes, on which that depends"
 	default:
-		return "no anomaly was found, but the search for an order of the transactions ran out of steps"
+		return "the search for an order of the transactions ran out of steps"
 	}
 }
 

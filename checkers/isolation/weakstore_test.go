@@ -35,7 +35,8 @@ func (s *weakStore) execute(a *attempt) bool {
 	if isUpdate && (s.level.Implies(RepeatableRead) || s.level.Implies(ConsistentView) && conflicts) {
 		snapshot = latest
 	}
-	if conflicts && slices.ContainsFunc(a.steps, func(step history.Step) bool { return step.F == history.Append }) && s.IntN(2) == 0 {
+	appends := slices.ContainsFunc(a.steps, func(step history.Step) bool { return step.F == history.Append })
+	if conflicts && appends && s.IntN(2) == 0 { // or most of those that read their own appends would abort
 		snapshot = latest
 	}
 	next, aborts := s.past[latest].clone(), s.IntN(8) == 0

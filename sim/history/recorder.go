@@ -30,7 +30,8 @@ func (r *recorder) invoke(client int, at time.Duration, in *Input) error {
 	if before := r.open.get(client); before != nil {
 		return fmt.Errorf("client %d calls %v before its %v returns", client, *in, before.Input)
 	}
-	const firstBlock, doublings, blocksUnshared = 16, 9, 6
+	// The blocks become large, so that the slices of a check fit in the memory that they leave.
+	const firstBlock, doublings, blocksUnshared = 16, 14, 6
 	if n := len(r.blocks); n == 0 || len(r.blocks[n-1]) == cap(r.blocks[n-1]) {
 		r.blocks = append(r.blocks, make([]Operation, 0, firstBlock<<min(n, doublings)))
 		if n == blocksUnshared {
