@@ -84,8 +84,11 @@ func setSteps(op *history.Operation, steps []history.Step) {
 // is a write, and a list is its last element.
 func splice(needs order, roles ...string) func(*rand.Rand, []history.Operation, bool) bool {
 	return func(r *rand.Rand, all []history.Operation, lists bool) bool {
-		for range 1000 {
-			chosen := r.Perm(len(all))[:len(roles)]
+		for try := range 1000 {
+			// Between transactions that are far apart, new edges mostly close worse cycles, which would hide this one.
+			width := min(len(roles)+try/100, len(all))
+			all := all[r.IntN(len(all)-width+1):][:width]
+			chosen := r.Perm(width)
 			fits := needs == anyOrder || precedes(needs, &all[chosen[0]], &all[chosen[1]])
 			for i, role := range roles {
 				outcome := all[chosen[i]].Outcome
@@ -222,4 +225,17 @@ func objects(t *testing.T, r *rand.Rand, h *history.History, lists bool, d damag
 		t.Fatalf("%s: %v with %d violations, want violated\n%s", d.name, verdict, len(found), show(h))
 	}
 	return true
+}
+
+// The searches must not run out of steps where the weak levels are what a database has.
+func TestLongCorrectHistoriesHold(t *testing.T) {
+	for _, l := range []Level{ReadUncommitted, StrongReadCommitted, MonotonicAtomicView, CursorStability, Prefix} {
+		for _, lists := range []bool{true, false} {
+			h := correctHistory(rand.New(rand.NewPCG(1, 5)), l, lists, slow.Or(500, 5000))
+			verdict, found := Check(h, l)()
+			if verdict != checkers.Holds {
+				t.Errorf("%v, with lists %t: %v %v, want holds", l, lists, verdict, found)
+			}
+		}
+	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"seedbed.example/checkers"
+	"seedbed.example/sim/history"
 )
 
 // This file decides cursor stability and prefix consistency. A history has such a level if another one that is derived
@@ -70,7 +71,7 @@ func (g *graph) judgePrefix() {
 	}
 	n := int32(len(g.transactions))
 	derived := &graph{database: g.derive(), nodes: 2 * n, isDerived: true, split: n}
-	derived.transactions = slices.Concat(g.transactions, g.transactions)
+	derived.transactions = slices.Concat(g.transactions, g.readingParts())
 	derived.reads.begin = slices.Concat(make([]int32, n), g.reads.begin)
 	derived.changed.begin = slices.Concat(g.changed.begin, slices.Repeat(g.changed.begin[n:], int(n)))
 	for t := range n {
@@ -78,6 +79,26 @@ func (g *graph) judgePrefix() {
 	}
 	derived.addDependencies()
 	g.judgeDerived(derived, Prefix, longFork)
+}
+
+// readingParts returns a copy of each transaction for its reads. They may be stale, so the copy counts as called with the
+// last of their writers. That only guides the search, which looks at transactions in the order of their calls.
+func (d *database) readingParts() []transaction {
+	parts := slices.Clone(d.transactions)
+	operations := make([]history.Operation, len(parts))
+	for t := range int32(len(parts)) {
+		d.tick()
+		written := uint64(0)
+		for _, r := range d.reads.of(t) {
+			if r.writer != none {
+				written = max(written, d.transactions[r.writer].Invoked)
+			}
+		}
+		operations[t] = *parts[t].Operation
+		operations[t].Invoked = min(operations[t].Invoked, written)
+		parts[t].Operation = &operations[t]
+	}
+	return parts
 }
 
 // whole returns the transaction of the history that a transaction of the graph is, or is a part of.

@@ -1,6 +1,7 @@
 package isolation
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -414,14 +415,15 @@ func (g *graph) search(l Level) checkers.Verdict {
 
 // committed returns the committed transactions in the order of their calls.
 func (g *graph) committed() (all []int32) {
-	for t := range int32(len(g.transactions)) - g.split {
-		if !g.transactions[t].committed {
-			continue
+	for i, t := range g.transactions {
+		if t.committed {
+			all = append(all, int32(i))
 		}
-		if g.split != 0 {
-			all = append(all, g.split+t)
-		}
-		all = append(all, t)
+	}
+	if g.split != 0 {
+		slices.SortStableFunc(all, func(a, b int32) int {
+			return cmp.Compare(g.transactions[a].Invoked, g.transactions[b].Invoked)
+		})
 	}
 	return all
 }
