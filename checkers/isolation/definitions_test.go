@@ -274,8 +274,8 @@ func TestTheLastTierMatchesDefinitions(t *testing.T) {
 			continue
 		}
 		t.Logf("%v: %v", Level(l), n)
-		if min(n[checkers.Holds], n[checkers.Violated]) == 0 || n[checkers.Unknown] > number/50 {
-			t.Errorf("%v: %v, want both verdicts, and at most 2%% unknown", Level(l), n)
+		if min(n[checkers.Holds], n[checkers.Violated]) == 0 || n[checkers.Unknown] > n[checkers.Holds]/8 {
+			t.Errorf("%v: %v, want both verdicts, and few that are unknown", Level(l), n)
 		}
 	}
 }

@@ -101,14 +101,15 @@ func (p *parser) plainWords() {
 	p.at, p.stack = at, p.stack[:len(stack)]
 }
 
-// plainVector parses a vector of keywords, plain integers and nil inside a collection, such as [:r 1 nil] or [1 2 3],
-// and reports whether there was one. They are most of a history of transactions, and their items need not pass through
-// the stack. A vector of integers keeps its text.
+// plainVector parses a vector of keywords, plain integers and nil inside a collection, and reports whether there was
+// one. Such steps are most of a history of transactions, and their items need not pass through the stack.
+//
+// The list in a step such as [:r 1 [4 5 6]] gets its text instead of items, since it is only ever copied.
 func (p *parser) plainVector() bool {
-	if p.collections == 0 || p.depth >= maxDepth {
+	if p.collections == 0 || p.depth+2 > maxDepth {
 		return false
 	}
-	window, items, integers := p.window, p.items, true
+	window, items, first := p.window, p.items, len(p.items)
 	for at := p.at + 1; at < len(window) && len(items) < cap(items); {
 		items = items[:len(items)+1]
 		item, end := &items[len(items)-1], at+1
@@ -121,11 +122,12 @@ func (p *parser) plainVector() bool {
 				end++
 			}
 			item.become(keywordValue, window[at:end])
-			integers = false
+		case window[at] == '[' && len(items) == first+3 && string(items[first].text) == ":r":
+			end = plainListEnd(window, at)
+			item.become(sequenceValue, window[at:end])
 		case bytes.HasPrefix(window[at:], []byte("nil")):
 			end = at + len("nil")
 			item.become(nilValue, nil)
-			integers = false
 		default:
 			return false
 		}
@@ -135,15 +137,30 @@ func (p *parser) plainVector() bool {
 		at = end + 1
 		if window[end] == ']' {
 			p.push(sequenceValue, nil)
-			if integers {
-				p.top().text = window[p.at:at]
-			}
-			p.top().items = items[len(p.items):]
+			p.top().items = items[first:]
 			p.at, p.items = at, p.items[:len(items)]
 			return true
 		}
 	}
 	return false
+}
+
+// plainListEnd returns the end of a vector that begins at an index, if it has plain integers with one space between
+// them. Otherwise it returns the index.
+func plainListEnd(text []byte, begin int) int {
+	for at := begin + 1; at < len(text); {
+		end := integerEnd(text, at)
+		switch {
+		case end == at || end == len(text):
+			return begin
+		case text[end] == ']':
+			return end + 1
+		case text[end] != ' ':
+			return begin
+		}
+		at = end + 1
+	}
+	return begin
 }
 
 // dispatch parses a value that starts with #: a set, a number such as ##Inf, a regular expression,

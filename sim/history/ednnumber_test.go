@@ -56,7 +56,7 @@ func TestTheTypeOfANumberDoesNotMatterInAHistory(t *testing.T) {
 	}
 }
 
-// Vectors of plain integers have a faster way through the parser, which must not show.
+// Lists of plain integers have a faster way through the parser, which must not show.
 func TestListsAreReadAlikeHoweverTheyAreSpaced(t *testing.T) {
 	var text strings.Builder
 	spellings := []string{"[10 0 3]", "[10 0 3]", "[10  0 3]", "[10, 0,3]", "[ 10 0 3 ]", "[10 00 3]", "[10 0 3N]", "(10 0 3)",

@@ -107,6 +107,9 @@ func convert(t testing.TB, edn string, format func(*value) string) (lines []stri
 func asJSON(t testing.TB, edn string) string {
 	var format func(v *value) string
 	format = func(v *value) string {
+		if v.kind == sequenceValue && v.text != nil { // the list that a step has read
+			return strings.ReplaceAll(string(v.text), " ", ",")
+		}
 		var items []string
 		for i := range v.items {
 			if item := format(&v.items[i]); v.kind == mapValue && i%2 == 1 {

@@ -14,7 +14,7 @@ type value struct {
 	kind valueKind
 	set  bool   // of a sequence: whether its order has no meaning
 	text []byte // of a scalar: the contents of a string, a normalized number, a keyword with its colon
-	// A vector may have a text too, if it consists of plain integers: see [parser.plainVector].
+	// The list that a step has read may have a text instead: see [parser.plainVector].
 	items []value // of a list, vector, set or map, with the keys and values of a map alternating
 }
 
@@ -148,6 +148,9 @@ func (v *value) appendTo(text []byte) []byte {
 	case sequenceValue:
 		if v.set {
 			return appendSorted(append(text, '#'), v.items, 1)
+		}
+		if v.text != nil {
+			return append(text, v.text...)
 		}
 		return appendVector(text, v.items)
 	default:
