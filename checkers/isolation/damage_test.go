@@ -2,7 +2,9 @@ package isolation
 
 import (
 	"math/rand/v2"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -235,6 +237,32 @@ func TestLongCorrectHistoriesHold(t *testing.T) {
 			verdict, found := Check(h, l)()
 			if verdict != checkers.Holds {
 				t.Errorf("%v, with lists %t: %v %v, want holds", l, lists, verdict, found)
+			}
+		}
+	}
+}
+
+// A database does not care which values it gets, so a correct history stays correct if different ones become equal.
+func TestRepeatedValuesMakeNoCorrectHistoryViolated(t *testing.T) {
+	number := regexp.MustCompile(`\b[0-9]+\b`)
+	for seed := range slow.Or[uint64](20, 2000) {
+		for _, l := range AllLevels() {
+			r := rand.New(rand.NewPCG(seed, uint64(l)))
+			h, different := correctHistory(r, l, seed%2 == 0, 4+r.IntN(12)), 2+r.IntN(20)
+			for i := range h.Operations() {
+				op := &h.Operations()[i]
+				steps := stepsOf(op)
+				for j := range steps {
+					steps[j].Value = number.ReplaceAllStringFunc(steps[j].Value, func(text string) string {
+						n, _ := strconv.Atoi(text)
+						return strconv.Itoa(n % different)
+					})
+				}
+				setSteps(op, steps)
+			}
+			verdict, found := Check(h, l)()
+			if verdict == checkers.Violated {
+				t.Fatalf("seed %d: %v is violated: %v\n%s", seed, l, found[0].Message, show(h))
 			}
 		}
 	}

@@ -295,6 +295,7 @@ func (v *visibility) checkReads(t int32, seenBy uint64) bool {
 		for i, r := range reads {
 			switch o := v.objects[c.object]; {
 			case r.reader&seenBy == 0, r.writer != none && v.place[r.writer] >= v.place[t], o.broken:
+			case r.writer != none && o.isList && v.lastWrite(t, c.object).repeated: // its place in the list is not known
 			case r.writer == none || o.isList:
 				v.reportMissed(r.by, t, c.object)
 				return false
