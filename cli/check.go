@@ -230,6 +230,9 @@ func figures(j historycheck.Judgement) (lines []string) {
 
 func levelNamed(name string) (isolation.Level, error) {
 	l, ok := isolation.Find(name)
+	if err := isolation.Unsupported(name); err != nil {
+		return 0, err
+	}
 	if !ok {
 		return 0, &unknownName{What: "isolation level", Name: name, Known: each(isolation.AllLevels(), isolation.Level.String)}
 	}

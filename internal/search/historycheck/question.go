@@ -92,8 +92,10 @@ func Ask(r *history.Recording, s Settings) (*Question, error) {
 		q.Summary = names[at].Summary
 	} else {
 		q.Model, _ = models.Find(q.Name)
-		if err := q.Model.Accepts(r.History); err != nil {
-			return nil, err
+		if q.Name != "transactions" { // the check of isolation begins with this, and it takes long
+			if err := q.Model.Accepts(r.History); err != nil {
+				return nil, err
+			}
 		}
 		q.balances = q.Name == "bank" && r.Format != history.JSONLines && s.Linearizable
 	}

@@ -94,6 +94,9 @@ func readFixed(parameters scenarios.Values) (f fixed, err error) {
 		}
 	}
 	for name := range strings.SplitSeq(parameters["consistency-models"], ",") {
+		if err := isolation.Unsupported(strings.TrimSpace(name)); err != nil {
+			return f, err
+		}
 		level, ok := isolation.Find(strings.TrimSpace(name))
 		if !ok {
 			unknown := &scenarios.UnknownError{What: "consistency model", Name: name}

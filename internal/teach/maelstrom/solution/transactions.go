@@ -18,10 +18,10 @@ func availableTransactions(n *node) {
 		for i, step := range steps {
 			if step[0] == "r" {
 				steps[i][2] = registers[step[1]].value
-			} else if at >= registers[step[1]].at && bug != "forgets" {
+			} else if at >= registers[step[1]].at && bug != "forgets" || bug == "interleaves" {
 				registers[step[1]] = register{step[2], at}
 			}
-			if bug == "unlocks" {
+			if bug == "unlocks" || bug == "interleaves" {
 				n.Unlock()
 				time.Sleep(time.Millisecond)
 				n.Lock()
