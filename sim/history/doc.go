@@ -119,6 +119,10 @@
 // [Transaction] and [Answer] return such values.
 //
 // In the answer of a transaction with several polls, a bar precedes each further one: "x=a@0 | x=b@1".
+// A record after a rebalance is marked: "x=b@1, x=a@0 rebalanced". The events "fail" and "unknown" of an
+// operation on logs may have such a value too, with the offsets and records that the client had by then.
+//
+// The call of a read or an assign may have "final":true: see [Input.Final].
 //
 // Reads of some models return composed values: a list is its elements,
 // separated by spaces ("a b c"), a counter is a decimal number ("42"), and a
@@ -142,8 +146,8 @@
 //	jepsen-json  the same in JSON, with strings for keywords, as elle-cli reads it
 //	jepsen-log   history.txt, jepsen.log, or the output on the console: 0 :invoke :write 1
 //
-// Prefer history.edn, because the logs have no times of events and no :seek-to-beginning?, so
-// that each :assign resets the positions of its client. In a log, lines other than the events of the
+// Prefer history.edn, because the logs have no times of events, no :final?, no :rebalance-log
+// and no :seek-to-beginning?, so that each :assign resets the positions of its client. In a log, lines other than the events of the
 // loggers jepsen.util and jepsen.print are ignored. In history.txt, so are the further lines of an
 // error, with a note, unless they begin with an integer and a type. The colors of a terminal are removed.
 //
@@ -192,7 +196,9 @@
 //   - An answer has no :value, but a key such as :result or :val.
 //   - Operations have different values for :key, which only Porcupine's logs use.
 //   - The :index of an event without a time goes back.
-//   - A log has operations of another logger.
+//   - A log has operations of another logger, or a line that looks like a damaged operation.
+//   - A :rebalance-log is malformed, or the steps in the :info or :fail of an operation on logs are. A
+//     violation still counts.
 //
 // Porcupine's key-value logs (porcupine-kv) have the functions :get, :put and :append, and a :key.
 package history

@@ -62,6 +62,7 @@ type jsonEvent struct {
 	Amount  *int64  `json:"amount,omitempty"`
 	Found   *bool   `json:"found,omitempty"`
 	Applied *bool   `json:"applied,omitempty"`
+	Final   bool    `json:"final,omitempty"`
 }
 
 // A lineWriter writes JSON objects, one per line, until there is an error.
@@ -155,7 +156,7 @@ func (e *encoder) addCall(op *Operation) error {
 	}
 	line := newLine(op.Client, op.Call, "invoke")
 	name := in.F.String()
-	line.F = &name
+	line.F, line.Final = &name, in.Final
 	if in.Key != "" {
 		line.Key = &in.Key
 	}
@@ -180,7 +181,8 @@ func (e *encoder) addCall(op *Operation) error {
 
 func (e *encoder) addReturn(op *Operation) error {
 	line := newLine(op.Client, op.Return, op.Outcome.String())
-	if op.Outcome == OK {
+	f := op.Input.(Input).F
+	if op.Outcome == OK || op.Output != nil && (f == Send || f == Poll || f == SendPoll) {
 		if err := line.answer(op); err != nil {
 			return err
 		}

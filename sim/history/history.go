@@ -23,7 +23,7 @@ type History struct {
 type Operation struct {
 	Client  int
 	Input   any // the request, usually an [Input]; it must not contain pointers
-	Output  any // the answer, usually an [Output]; nil unless the outcome is OK
+	Output  any // the answer, usually an [Output]; nil unless the outcome is OK, except for [Records]
 	Outcome Outcome
 	Call    time.Duration // virtual time of the call
 	Return  time.Duration // virtual time at which the client got the answer, or timed out
@@ -70,7 +70,7 @@ func (h *History) Invoke(client int, now time.Duration, input any) ID {
 }
 
 // Return records the return of an operation. Output is nil unless outcome is
-// [OK].
+// [OK], or it is the [Records] that the client had sent and polled by then.
 func (h *History) Return(id ID, now time.Duration, outcome Outcome, output any) {
 	h.sequence++
 	op := &h.operations[id]

@@ -2,6 +2,7 @@ package history
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -44,5 +45,20 @@ func TestWhatOperationsOnLogsReport(t *testing.T) {
 				t.Errorf("got %q and %+v, want %q and the doubt %q\n%s", got, doubts, test.want, test.doubt, text)
 			}
 		}
+	}
+}
+
+func TestJSONLinesKeepReportsAndFinalOperations(t *testing.T) {
+	h := new(History)
+	h.Return(h.Invoke(1, 0, Input{F: Assign, Value: "[x]", Final: true}), 0, OK, Output{})
+	h.Return(h.Invoke(1, 0, Input{F: Poll}), 0, Failed, Output{Value: "x=a@0 rebalanced"})
+	h.Return(h.Invoke(1, 0, Input{F: Send, Value: "x=b"}), 0, Unknown, Output{Value: "x=b@1"})
+	var text strings.Builder
+	if err := Encode(&text, h, "kafka"); err != nil {
+		t.Fatal(err)
+	}
+	got := detectAndDecode(t, text.String(), "").History.Operations()
+	if !slices.Equal(got, h.Operations()) {
+		t.Errorf("got %+v from\n%s", got, text.String())
 	}
 }

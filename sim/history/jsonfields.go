@@ -23,11 +23,12 @@ const (
 	amountField
 	foundField
 	appliedField
+	finalField
 	extraField // any other
 )
 
 var fieldNames = [extraField]string{
-	"client", "at", "event", "f", "key", "old", "value", "from", "to", "amount", "found", "applied",
+	"client", "at", "event", "f", "key", "old", "value", "from", "to", "amount", "found", "applied", "final",
 }
 
 func (f field) String() string { return fieldNames[f] }
@@ -59,6 +60,8 @@ func fieldNamed(name []byte) field {
 		return foundField
 	case "applied":
 		return appliedField
+	case "final":
+		return finalField
 	default:
 		return extraField
 	}

@@ -221,6 +221,8 @@ func (d *jsonDecoder) input(in *Input) (err error) {
 	for f := keyField; d.given>>f != 0 && err == nil; f++ {
 		switch {
 		case !d.given.has(f):
+		case f == finalField:
+			in.Final = d.fields[f].isTrue()
 		case f != keyField && !needed.has(f):
 			err = d.unused(f)
 		case f == amountField:
@@ -297,6 +299,11 @@ func (d *jsonDecoder) end(client int, at time.Duration, outcome Outcome) error {
 	if outcome == OK {
 		used, err = d.output(function, &out)
 	}
+	reports := outcome != OK && d.reports(op.Input.(Input))
+	if reports {
+		used, err = d.output(function, &out)
+	}
+	used |= 1 << finalField // it may repeat the call
 	for f := fField; (d.given&^used)>>f != 0 && err == nil; f++ {
 		if (d.given &^ used).has(f) {
 			in := op.Input.(Input)
@@ -307,7 +314,16 @@ func (d *jsonDecoder) end(client int, at time.Duration, outcome Outcome) error {
 		return fmt.Errorf("%v of %v: %w", outcome, function, err)
 	}
 	d.rec.end(op, at, outcome, out)
+	if reports {
+		op.Output = out
+	}
 	return nil
+}
+
+// reports says whether the return of an operation on logs has a value that is more than a repetition of its call.
+func (d *jsonDecoder) reports(in Input) bool {
+	ofLogs := in.F == Send || in.F == Poll || in.F == SendPoll
+	return ofLogs && d.given.has(valueField) && !isZero(d.fields[valueField]) && string(d.fields[valueField].text) != in.Value
 }
 
 // output reads the fields of an answer, and returns those that it has used.

@@ -132,7 +132,9 @@ func (u *updates) showIn(op *Operation, preloaded bool) bool {
 	case Propose, Dequeue, Generate:
 		return out.Found
 	case Drain, Poll, SendPoll:
-		return u.succeeded < op.Returned
+		// What was delivered shows an update, even if that has timed out.
+		delivered := out.Value != "" && out != Elements() && in.F != SendPoll
+		return u.succeeded < op.Returned || delivered && u.tried
 	case Acquire:
 		return true
 	default:
