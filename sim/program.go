@@ -214,21 +214,24 @@ func (p *linuxProgram) answer(call *linux.Call) (result uintptr, errno syscall.E
 	if calls && !asserts {
 		description = call.Description()
 	}
-	// A socket takes a long write in many pieces, and is offered all the rest each time. So beyond its beginning, only
-	// what is taken is hashed.
-	const beginning = 1 << 20
-	var written []byte
+	var later []byte                  // to be hashed as far as it is taken
 	if call.Args[0] > 2 && !asserts { // logs and the details of assertions may have addresses
-		written = call.Written()
-		p.world.hash.addBytes(written[:min(len(written), beginning)])
+		// A socket takes a long write in many pieces, and is offered all the rest each time.
+		const long = 1 << 20
+		written := call.Written()
+		if len(written) > long && p.kernel.IsSocket(call.Int(0)) {
+			later = written
+		} else {
+			p.world.hash.addBytes(written)
+		}
 	}
 	var pass *friend.Pass
 	if len(p.world.watchers) > 0 {
 		pass = p.passCall(call)
 	}
 	result, errno = p.kernel.Call(call)
-	if errno == 0 && len(written) > beginning && result > beginning {
-		p.world.hash.addBytes(written[beginning:min(int(result), len(written))])
+	if errno == 0 && later != nil {
+		p.world.hash.addBytes(later[:min(int(result), len(later))])
 	}
 	if errno == syscall.EIO || errno == syscall.ENOSPC {
 		p.failed, p.lives.DiskFailed = true, true

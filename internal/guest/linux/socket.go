@@ -144,6 +144,16 @@ func onSocket(f func(*Kernel, *Call, *descriptor, socket) (uintptr, syscall.Errn
 	}
 }
 
+// IsSocket reports whether a descriptor is that of a socket.
+func (k *Kernel) IsSocket(number int) bool {
+	d := k.descriptor(number)
+	if d == nil {
+		return false
+	}
+	_, ok := d.object.(socket)
+	return ok
+}
+
 func (k *Kernel) socket(c *Call) (uintptr, syscall.Errno) {
 	s, errno := k.newSocket(uint16(c.Int(0)), c.Int(1)&^socketFlags, c.Int(2))
 	if errno != 0 {
