@@ -251,6 +251,8 @@ func (b *broker) place(s *step) {
 		at.sent = s.op
 	} else if s.op.Outcome == history.OK {
 		at.polled = firstReturned(at.polled, s.op)
+	} else if s.op.Outcome == history.Unknown {
+		at.delivered = true
 	}
 }
 

@@ -40,6 +40,9 @@ type slot struct {
 	polled  *operation // the first successful poll to return, or nil
 	lost    bool       // whether it has been counted as such
 
+	// delivered says that a poll of unknown outcome has reported it, and so may have consumed it for all subscribers.
+	delivered bool
+
 	// fromStart says that a client has polled it which had begun at the first record, and whose polls are all known.
 	fromStart bool
 }

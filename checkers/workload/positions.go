@@ -165,7 +165,7 @@ func (b *broker) findLostIn(l *log) (unseen int) {
 			}
 		case s.lost || s.sent == nil:
 		case beyond == nil && s.sent.Outcome != history.OK: // no client waits for it
-		case beyond == nil || !beyond.fromStart && mayAffect(b.unknownPoll, beyond.polled):
+		case beyond == nil || !beyond.fromStart && (s.delivered || mayAffect(b.unknownPoll, beyond.polled)):
 			unseen++
 		default:
 			b.wrong("lost write", l, func() string {

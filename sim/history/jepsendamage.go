@@ -60,7 +60,7 @@ func cutBeforeKeyword(text []byte) (word, rest []byte) {
 // areOfAnEvent reports whether three words are the process, the type and the function of an event, of which one may
 // be damaged. The maps in Jepsen's results, such as {:process 1, :type :ok, :f :read}, have no such words.
 func areOfAnEvent(process, typ, f []byte) bool {
-	ofClient := len(process) > 0 && isDigit(process[len(process)-1])
+	ofClient := endsWithNumber(process)
 	switch {
 	case isType(typ) && isFunction(f):
 		return !bytes.Contains(process, []byte("nemesis")) && !bytes.HasSuffix(process, []byte(":type")) &&
@@ -71,6 +71,17 @@ func areOfAnEvent(process, typ, f []byte) bool {
 	default:
 		return ofClient && isFunction(f) && resemblesType(typ)
 	}
+}
+
+// endsWithNumber reports whether a word is a process, perhaps joined to the end of the line's prefix. The names and
+// addresses of nodes are not.
+func endsWithNumber(word []byte) bool {
+	before := bytes.TrimRight(word, "0123456789")
+	if len(before) == len(word) {
+		return false
+	}
+	isNode := len(bytes.TrimPrefix(before, []byte(":"))) == 1 && before[len(before)-1] == 'n'
+	return !isNode && !bytes.HasSuffix(before, []byte("."))
 }
 
 // isFunction reports whether a word is the keyword of a function. Its value may follow without a space.
@@ -86,7 +97,9 @@ func isFunction(word []byte) bool {
 
 func resemblesType(word []byte) bool {
 	// The name ok is too short for resembles.
-	if len(word) <= len(":okay") && bytes.ContainsAny(word, "okOK") {
+	lower := bytes.ToLower(word)
+	isShortKeyword := len(word) <= len(":okay") && bytes.HasPrefix(word, []byte(":"))
+	if isShortKeyword && bytes.ContainsAny(lower, "ok") || len(word) <= len("_:ok") && bytes.HasSuffix(lower, []byte("ok")) {
 		return true
 	}
 	return slices.ContainsFunc([]string{"invoke", "fail", "info"}, func(name string) bool { return resembles(word, name) })

@@ -71,6 +71,11 @@ INFO jepsen.util - 3 :info :read nil indeterminate: {:process 3 :type :invoke :f
 INFO jepsen.nemesis - :nemesis :info :crash [n1]
 INFO jepsen.util - :nemesis :info :crash {"n1" :ok}
 INFO jepsen.client - worker 3 got 12 ok read replies at 11:42:48
+INFO jepsen.client - Reconnecting to n1 for :read
+INFO jepsen.client - n1 got :write
+INFO jepsen.client - switching from 10.0.0.1 to :txn
+INFO jepsen.db - retry 3 of :read failed
+INFO jepsen.util - :nemesis :info :start {:n1 :ok :n2 :ok}
 INFO jepsen.core - {:stats {:count 2, :ok-count 1, :by-f {:read {:valid? true, :ok 1, :fail 0}}},
  :op {:process 3, :type :ok, :f :read, :value 7},
  :previous-ok {:index 4 :type :ok :f :write :process 1 :value 7}}

@@ -82,6 +82,9 @@ func Ask(r *history.Recording, s Settings) (*Question, error) {
 	if r.Format != history.JSONLines && !s.Linearizable && !onlyPlainReads(r.History) {
 		id = cmp.Or(inJepsen[id], id)
 	}
+	if s.Linearizable && id == r.Model && (id == "g-counter" || id == "pn-counter") {
+		id = "counter" // the flag says more than the final reads that have suggested the model
+	}
 	names := Names()
 	at := slices.IndexFunc(names, func(n Name) bool { return n.ID == id })
 	if at < 0 {
