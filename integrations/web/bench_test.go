@@ -3,10 +3,15 @@ package web
 import (
 	"bufio"
 	"context"
+	"crypto/ed25519"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/pem"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"math/big"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -19,6 +24,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/dev/plainpostgres"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
@@ -59,16 +65,39 @@ func baselines() []baseline {
 }
 
 // prepareMiniflux starts a plain PostgreSQL and a server of feeds. Like the simulation, the baseline migrates only once.
-// Unlike it, it has no TLS for the feeds, and the time to restore its database is not counted.
+// Unlike in the simulation, the time to restore its database is not counted.
 func prepareMiniflux(b *testing.B, s *baseline) {
 	database := plainpostgres.New(b, "fsync=off")
-	feeds := httptest.NewServer(http.HandlerFunc(serveFeed))
-	b.Cleanup(feeds.Close)
+	feeds, certificate := serveFeedsWithTLS(b)
 	s.local = func(_, address string) (args, env []string) {
-		return nil, slices.Concat(s.command.Env, []string{"DATABASE_URL=" + database.URL, "LISTEN_ADDR=" + address})
+		own := []string{"DATABASE_URL=" + database.URL, "LISTEN_ADDR=" + address, "SSL_CERT_FILE=" + certificate, "SSL_CERT_DIR=/none"}
+		return nil, slices.Concat(s.command.Env, own)
 	}
-	s.create = func(string) web.Call { return subscribeAt(feeds.URL) }
+	s.create = func(string) web.Call { return subscribeAt(feeds) }
 	s.restore = func() { database.Execute("truncate feeds, api_keys cascade") }
+}
+
+// serveFeedsWithTLS returns the URL of a server, and the file of its certificate. That has the kind of key of [web.API].
+func serveFeedsWithTLS(b *testing.B) (url, certificate string) {
+	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	template := &x509.Certificate{
+		SerialNumber: big.NewInt(1), IPAddresses: []net.IP{{127, 0, 0, 1}}, IsCA: true, BasicConstraintsValid: true,
+		NotAfter: time.Now().AddDate(1, 0, 0),
+	}
+	der, err := x509.CreateCertificate(nil, template, template, key.Public(), key)
+	certificate = filepath.Join(b.TempDir(), "feeds.pem")
+	if err == nil {
+		err = os.WriteFile(certificate, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), 0o600)
+	}
+	if err != nil {
+		b.Fatal(err)
+	}
+	server := httptest.NewUnstartedServer(http.HandlerFunc(serveFeed))
+	server.TLS = &tls.Config{Certificates: []tls.Certificate{{Certificate: [][]byte{der}, PrivateKey: key}}}
+	server.EnableHTTP2 = true
+	server.StartTLS()
+	b.Cleanup(server.Close)
+	return server.URL, certificate
 }
 
 // smtpAddress returns the same port on another address of the loopback interface.
@@ -79,6 +108,7 @@ func smtpAddress(address string) string { return strings.Replace(address, "127.0
 // pauses between them. Both include the clients. An operation is ten runs of each.
 func BenchmarkServices(b *testing.B) {
 	const runs = 10
+	garbage.CollectRarely() // as a hunt does
 	for _, s := range baselines() {
 		b.Run(s.host, func(b *testing.B) {
 			binary := install(b, s.command.Package)
