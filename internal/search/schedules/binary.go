@@ -71,6 +71,9 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 	cmd.Env = append(os.Environ(), "SEEDBED_SCHEDULE="+schedule, "SEEDBED_INTERNAL_EVENTS="+shared.Name(),
 		"SEEDBED_INTERNAL_TEST="+r.test, "SEEDBED_INTERNAL_DRAW="+string(r.draw), "TMPDIR="+temporary,
 		"GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" atexit_sleep_ms=0"))
+	// After a failure, rapid would write a file that makes each later process begin with other values. And the output
+	// becomes part of a report, so Ginkgo must not color it.
+	cmd.Env = append(cmd.Env, "RAPID_NOFAILFILE=true", "GINKGO_NO_COLOR=true")
 	if r.all {
 		cmd.Env = append(cmd.Env, "SEEDBED_INTERNAL_ALL=yes")
 	}

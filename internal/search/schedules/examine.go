@@ -72,13 +72,23 @@ func (t *testSearch) leaveOut(reason string, r *result) {
 	}
 }
 
+// runTwice runs the test twice in one process, or once if it refuses that, as a suite of Ginkgo does.
+func (t *testSearch) runTwice(ctx context.Context) (*result, error) {
+	r := t.request(t.From, listed)
+	r.count, r.limit, r.verbose, r.keep = 2, 2*stuckAfter, true, 1
+	twice, err := t.attempt(ctx, r)
+	if err != nil || !twice.exitsAtOnce() {
+		return twice, err
+	}
+	r.count, r.limit = 1, stuckAfter
+	return t.attempt(ctx, r)
+}
+
 // examine runs the test twice in one process, with goroutines in their natural order. It reports whether there is
 // anything left to search.
 func (t *testSearch) examine(ctx context.Context) (bool, error) {
 	t.base.limit = leastWork
-	r := t.request(t.From, listed)
-	r.count, r.limit, r.verbose, r.keep = 2, 2*stuckAfter, true, 1
-	twice, err := t.attempt(ctx, r)
+	twice, err := t.runTwice(ctx)
 	if err != nil {
 		return false, err
 	}
@@ -105,7 +115,7 @@ func (t *testSearch) examine(ctx context.Context) (bool, error) {
 		return true, nil
 	}
 	if reason = twice.obstacle(); reason != "" && twice.Passed == 0 {
-		t.LeftOut = reason
+		t.LeftOut = reason + twice.inSubtest()
 		return false, nil
 	}
 	t.each = twice.took

@@ -96,7 +96,7 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 		return false, nil
 	case errors.As(cause, &stuck) || stuck.Test != nil:
 		stuck.Failure, stuck.LeftOut, stuck.Output, stuck.Runs = stuck.stuck, "", "", 1
-		s.fail(stuck.Test)
+		s.settle(stuck.Test)
 		return true, nil
 	case err != nil && cause != nil:
 		ending = cause.Error()

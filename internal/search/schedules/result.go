@@ -55,6 +55,11 @@ func (r *result) obstacle() string {
 	return ""
 }
 
+// exitsAtOnce reports whether the first run has ended the process with an error, but without a failure or a crash.
+func (r *result) exitsAtOnce() bool {
+	return !r.passed() && r.Passed == 0 && r.Failed == 0 && r.obstacle() == "" && r.kind() == Error
+}
+
 func (r *result) raced() bool { return strings.Contains(r.output, raceWarning) }
 
 const (

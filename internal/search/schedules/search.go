@@ -3,6 +3,7 @@ package schedules
 import (
 	"context"
 	"errors"
+	"maps"
 	"math"
 	"runtime"
 	"slices"
@@ -30,7 +31,9 @@ type Search struct {
 	root    string // of the standard library's source; "" if it is not known
 	slots   chan struct{}
 	sources sources
-	failing sync.Mutex
+
+	failing   sync.Mutex
+	unsettled map[string]bool // the tests that have failed, and are not yet counted in failures
 
 	tests, done, failures, runs atomic.Int64
 }
@@ -63,6 +66,9 @@ type Failure struct {
 	Always   bool          // it has passed in no order
 	Before   int           // choices before the schedule was shrunk
 	Took     time.Duration // to shrink it
+
+	// Unfinished says that shrinking has not shown that each choice is needed.
+	Unfinished bool
 }
 
 // A Kind is a sort of failure.
@@ -79,11 +85,44 @@ const (
 )
 
 // Progress is how far a search has come.
-type Progress struct{ Tests, Done, Failures, Runs int64 }
+type Progress struct {
+	Tests, Done, Failures, Runs int64
+
+	Shrinking []string // the tests among the failures whose reports are not ready
+}
 
 // Progress may be called while the search runs.
 func (s *Search) Progress() Progress {
-	return Progress{s.tests.Load(), s.done.Load(), s.failures.Load(), s.runs.Load()}
+	s.failing.Lock()
+	defer s.failing.Unlock()
+	shrinking := slices.Sorted(maps.Keys(s.unsettled))
+	return Progress{s.tests.Load(), s.done.Load(), s.failures.Load() + int64(len(shrinking)), s.runs.Load(), shrinking}
+}
+
+// announce makes it known that a test has failed, since its report can take minutes.
+func (s *Search) announce(test string) {
+	s.failing.Lock()
+	defer s.failing.Unlock()
+	s.unsettled[test] = true
+}
+
+// settle counts the failure of a test whose search has ended, if it has one.
+func (s *Search) settle(t *Test) {
+	s.failing.Lock()
+	defer s.failing.Unlock()
+	delete(s.unsettled, t.Name)
+	if t.Failure == nil {
+		return
+	}
+	if s.FailFast && s.failures.Load() > 0 {
+		t.Failure, t.LeftOut = nil, "-failfast has ended the search"
+		return
+	}
+	t.LeftOut, t.Output = "", ""
+	s.failures.Add(1)
+	if s.Failed != nil {
+		s.Failed(t)
+	}
 }
 
 // Run searches the tests that the arguments of the binary select, and returns them in their order.
@@ -95,6 +134,9 @@ func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 		s.Seeds = math.MaxUint64
 	}
 	s.slots = make(chan struct{}, s.Workers)
+	s.failing.Lock() // Progress may be called already
+	s.unsettled = make(map[string]bool)
+	s.failing.Unlock()
 	list, err := s.list(ctx)
 	if err != nil {
 		return nil, err
@@ -172,9 +214,7 @@ func (s *Search) search(ctx context.Context, test *Test, schedule Schedule) erro
 			test.LeftOut = "only its synctest bubbles were searched, since without them " + outside
 		}
 	}
-	if test.Failure != nil {
-		s.fail(test)
-	}
+	s.settle(test)
 	return err
 }
 
@@ -194,19 +234,6 @@ func (t *testSearch) complete(ctx context.Context) error {
 		t.LeftOut, t.Output = "-failfast has ended the search", ""
 	}
 	return err
-}
-
-func (s *Search) fail(t *Test) {
-	s.failing.Lock()
-	defer s.failing.Unlock()
-	if s.FailFast && s.failures.Load() > 0 {
-		t.Failure, t.LeftOut = nil, "-failfast has ended the search"
-		return
-	}
-	t.LeftOut, t.Output = "", ""
-	if s.failures.Add(1); s.Failed != nil {
-		s.Failed(t)
-	}
 }
 
 // errOver says that the time is over, or that another test has failed and ended the search.

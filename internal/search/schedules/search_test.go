@@ -119,12 +119,13 @@ func TestSearchSaysWhichTestsCanNotRunInABubble(t *testing.T) {
 	}
 	want := map[string]string{
 		"TestProgram":          "it waits for another program",
+		"TestProgramInSubtest": "it waits for another program in its subtest TestProgramInSubtest/second, which -skip can leave out",
 		"TestSometimesProgram": "with seed N it waits for another program",
 		"TestUnixSocket":       "it waits for a socket or pipe that is not simulated",
 		"TestRealServer":       "it connects to 127.0.0.1:5432, which is not on the simulated network, and fails",
 		"TestSignal":           "it sends a signal",
 	}
-	for name := range strings.FieldsSeq("Subtests LeavesGoroutine Polls HasBubble Network Works") {
+	for name := range strings.FieldsSeq("Subtests LeavesGoroutine Polls HasBubble Network Works RefusesCount SavesItsFailure") {
 		want["Test"+name] = "holds"
 	}
 	if diff := gocmp.Diff(want, got); diff != "" {
@@ -136,4 +137,42 @@ func TestSearchSaysWhichTestsCanNotRunInABubble(t *testing.T) {
 func TestSearchFindsSleepsThatAreTooShort(t *testing.T) {
 	search(t, build(t, "plain"), "TestSleepsTooShort", "not done",
 		`this, the goroutine started at plain_test.go:\d+ is delayed for 1\.024ms`)
+}
+
+// lostUpdate returns the search of a test, and a recorded run of it that fails with several choices.
+func lostUpdate(t *testing.T) (*testSearch, *result) {
+	s := &Search{Binary: build(t, "bugs"), Workers: 1, slots: make(chan struct{}, 1), unsettled: make(map[string]bool)}
+	search := &testSearch{Search: s, Test: &Test{Name: "TestLostUpdate"}, base: Schedule{limit: leastWork, timeout: defaultTimeout}}
+	for seed := range uint64(200) {
+		r, err := search.again(t.Context(), seed, seeds)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.testFailed() && len(r.choices()) >= 5 {
+			return search, r
+		}
+	}
+	t.Fatal("no seed fails")
+	return nil, nil
+}
+
+func TestProgressCountsAFailureBeforeItIsReported(t *testing.T) {
+	search, failed := lostUpdate(t)
+	if err := search.explain(t.Context(), failed); err != nil || search.Failure.Unfinished {
+		t.Fatalf("got %+v, %v", search.Failure, err)
+	}
+	before := search.Progress()
+	search.settle(search.Test)
+	after := search.Progress()
+	if before.Failures != 1 || len(before.Shrinking) != 1 || after.Failures != 1 || len(after.Shrinking) != 0 {
+		t.Errorf("the progress is %+v, and then %+v", before, after)
+	}
+}
+
+func TestShrinkWithoutEnoughRunsIsNotMinimal(t *testing.T) {
+	search, failed := lostUpdate(t)
+	s := &shrinker{testSearch: search, ctx: t.Context(), failed: failed, runsLeft: 2}
+	if left := s.shrink(failed.choices()); s.minimal {
+		t.Errorf("%d of %d choices are called minimal after two runs", len(left), len(failed.choices()))
+	}
 }

@@ -12,12 +12,13 @@ import (
 // explain sets the failure of the test from a recorded run, with the shortest schedule. It leaves the test out if the
 // same order does not always fail: then the test also depends on something else.
 func (t *testSearch) explain(ctx context.Context, failed *result) error {
+	t.announce(t.Name)
 	recorded := failed.choices()
 	s := &shrinker{testSearch: t, ctx: ctx, failed: failed, runsLeft: shrinkBudget(len(recorded))}
 	best := s.shrink(recorded)
 	last := s.repeats(best)
 	if last == nil && len(best) < len(recorded) {
-		last = s.repeats(recorded)
+		last, s.minimal = s.repeats(recorded), false
 	}
 	if s.err != nil {
 		return s.err
@@ -36,7 +37,7 @@ func (t *testSearch) explain(ctx context.Context, failed *result) error {
 		return nil
 	}
 	f := &Failure{Kind: last.kind(), Output: t.evidence(last.output), Schedule: saved(last), Before: len(recorded),
-		Took: s.took}
+		Took: s.took, Unfinished: !s.minimal && len(last.choices()) > 1}
 	if err := t.Binary.describe(ctx, f.Schedule, last.events); err != nil {
 		return err
 	}
@@ -70,6 +71,7 @@ type shrinker struct {
 	err    error
 
 	runsLeft int
+	minimal  bool // the test has been run without each remaining choice, and did not fail in the same way
 }
 
 // The budget of a shrink counts runs, so that a busy computer gives the same schedule. A run with many choices is a long
@@ -138,6 +140,7 @@ func (s *shrinker) shrink(best []Choice) []Choice {
 		}
 	}
 	best, _ = delta.Minimize(best, s.width(), s.running, s.try)
+	s.minimal = s.running()
 	if len(best) > 1 || len(best) == 1 && best[0].kind == last {
 		best = s.single(best)
 	}

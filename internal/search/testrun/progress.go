@@ -1,6 +1,7 @@
 package testrun
 
 import (
+	"fmt"
 	"path/filepath"
 	"time"
 
@@ -31,13 +32,21 @@ func (s *Session) status() progress.Status {
 		if loadJSON(filepath.Join(directory, progressFile), &one) == nil {
 			sum.Tests, sum.Done = sum.Tests+one.Tests, sum.Done+one.Done
 			sum.Failures, sum.Runs = sum.Failures+one.Failures, sum.Runs+one.Runs
+			sum.Shrinking = append(sum.Shrinking, one.Shrinking...)
 		}
 	}
 	if sum.Tests == 0 {
 		return progress.Status{}
 	}
-	return progress.Textf("searching: %d of %s done, %s, %s", sum.Done, prose.LargeCount(sum.Tests, "test"),
-		prose.LargeCount(sum.Runs, "run"), prose.LargeCount(sum.Failures, "failure"))
+	shrinking := ""
+	if len(sum.Shrinking) > 0 {
+		shrinking = "; shrinking that of " + sum.Shrinking[0]
+	}
+	if len(sum.Shrinking) > 1 {
+		shrinking += fmt.Sprintf(" and %d more", len(sum.Shrinking)-1)
+	}
+	return progress.Textf("searching: %d of %s done, %s, %s%s", sum.Done, prose.LargeCount(sum.Tests, "test"),
+		prose.LargeCount(sum.Runs, "run"), prose.LargeCount(sum.Failures, "failure"), shrinking)
 }
 
 // ShowProgress shows it on a screen that may also get the output of go test.

@@ -146,22 +146,28 @@ func (p *packageTest) failed(t *schedules.Test, path string) error {
 			"seed.\n", t.Name)
 	case len(f.Schedule.Choices) == 0:
 		fmt.Fprintf(p.out, "%s fails if no goroutine is delayed: the one that has waited longest runs first.\n", t.Name)
+	case f.Unfinished:
+		fmt.Fprintf(p.out, "%s fails with the %s of the saved file. Shrinking did not finish, so it is not known which "+
+			"of them matter.\n", t.Name, prose.LargeCount(len(f.Schedule.Choices), "choice"))
 	default:
-		fmt.Fprintf(p.out, "%s fails if:\n", t.Name)
-	}
-	const most = 20
-	for i, choice := range f.Schedule.Choices {
-		if i == most {
-			fmt.Fprintf(p.out, "  and %s, which the saved file has\n",
-				prose.LargeCount(len(f.Schedule.Choices)-i, "further choice"))
-			break
-		}
-		fmt.Fprintf(p.out, "  %s\n", choice.Text)
+		p.printChoices(t)
 	}
 	fmt.Fprintf(p.out, "\nFound with seed %d in %s and %v; shrunk from %s in %v.\n", f.Schedule.Seed,
 		prose.LargeCount(t.Runs, "run"), t.Took.Round(time.Millisecond), prose.LargeCount(f.Before, "choice"),
 		f.Took.Round(time.Millisecond))
 	return p.save(t, path)
+}
+
+func (p *packageTest) printChoices(t *schedules.Test) {
+	const most = 20
+	choices := t.Failure.Schedule.Choices
+	fmt.Fprintf(p.out, "%s fails if:\n", t.Name)
+	for _, choice := range choices[:min(len(choices), most)] {
+		fmt.Fprintf(p.out, "  %s\n", choice.Text)
+	}
+	if len(choices) > most {
+		fmt.Fprintf(p.out, "  and %s, which the saved file has\n", prose.LargeCount(len(choices)-most, "further choice"))
+	}
 }
 
 // With -json, go test turns lines with a mark into the events of a test. Without it they are not printed.

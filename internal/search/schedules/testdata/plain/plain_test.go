@@ -2,7 +2,9 @@
 package plain
 
 import (
+	"flag"
 	"net"
+	"os"
 	"os/exec"
 	"sync"
 	"sync/atomic"
@@ -121,5 +123,24 @@ func TestWorks(t *testing.T) {
 	}
 	if took := time.Since(start); took > time.Second {
 		t.Errorf("it took %v", took)
+	}
+}
+
+func TestProgramInSubtest(t *testing.T) {
+	t.Run("first", func(*testing.T) {})
+	t.Run("second", TestProgram)
+}
+
+// As Ginkgo does.
+func TestRefusesCount(t *testing.T) {
+	if flag.Lookup("test.count").Value.String() != "1" {
+		os.Exit(1)
+	}
+}
+
+// As rapid does, unless it is told not to.
+func TestSavesItsFailure(t *testing.T) {
+	if os.Getenv("RAPID_NOFAILFILE") != "true" {
+		t.Error("it would leave a file")
 	}
 }
