@@ -13,7 +13,8 @@ func (n *node) commit(s *session) {
 	s.written = false // a crash at this point is one before the commit
 	n.env.Point(friend.DatabasePoints[0])
 	n.countForLosses(s)
-	if f := s.losing; f != nil && !f.after {
+	f := s.losing
+	if f != nil && !f.after {
 		s.losing = nil
 		s.backend.Signal(sigterm)
 		s.backend.Abandon()
@@ -46,7 +47,8 @@ func (n *node) committed(s *session, writes pgserver.Writes) {
 		n.unchecked = true
 		n.countCommits(1)
 	}
-	if f := s.losing; f != nil {
+	f := s.losing
+	if f != nil {
 		s.losing = nil
 		n.lose(s, f, "after its commit: the client does not learn of it")
 	}

@@ -39,7 +39,8 @@ func (s *session) flush() {
 			s.out, s.broken = nil, true
 		}
 	}
-	if conn := s.conn; conn != nil && s.over && len(s.out) == 0 {
+	conn := s.conn
+	if conn != nil && s.over && len(s.out) == 0 {
 		s.conn = nil
 		conn.Close()
 	}

@@ -28,7 +28,8 @@ func (s *Server) ownSession(b *Backend, pid int32) *Backend {
 		"default_transaction_isolation": "read committed", "default_transaction_read_only": "off",
 		"track_activities": "off", // or pg_stat_activity would show what only a recorded run asks
 	}}).Bytes())
-	if m, _ := pgwire.Cut(b.greeting); b.State() == Ended && m != nil {
+	answer, _ := pgwire.Cut(b.greeting)
+	if b.State() == Ended && answer != nil {
 		s.fail(fmt.Errorf("the test can't connect to its database: %q", b.greeting))
 	}
 	return b
@@ -139,9 +140,11 @@ const (
 
 // Verifier returns what a password of a role is checked against. It is "" if the role has none.
 func (s *Server) Verifier(role string) (verifier string, exists bool) {
-	if verifier, exists = s.start.verifiers[role]; s.own {
-		verifier, exists = s.verifiers()[role]
+	verifiers := s.start.verifiers
+	if s.own { // only such a run can have changed a role
+		verifiers = s.verifiers()
 	}
+	verifier, exists = verifiers[role]
 	return verifier, exists
 }
 
