@@ -87,9 +87,11 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	cmd := toolchain.Command(c.Context(), "test", args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, out, a.rawErr
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	stop := out.ShowProgress(a.searchScreen())
+	stopProgress := out.ShowProgress(a.searchScreen())
+	stopFindings := out.ShowFindings(a.err)
 	err = cmd.Run()
-	stop()
+	stopFindings()
+	stopProgress()
 	err = errors.Join(err, out.Flush())
 	var exit *exec.ExitError
 	if c.Context().Err() != nil {

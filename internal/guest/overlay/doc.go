@@ -20,7 +20,7 @@
 // schedule:
 //
 //   - At a scheduling point, a goroutine waits until the others have run. Scheduling points are
-//     all operations that synchronize. Machines and schedules before version 3 have fewer.
+//     all operations that synchronize, sleeps, and system calls. Machines and older schedules have fewer.
 //   - A goroutine that could run again lets the others go first.
 //   - A goroutine runs only when no other can.
 //   - A select takes another of the cases that are ready.
@@ -37,7 +37,7 @@
 // own sync.Pools. The points in a sync.Once are counted apart, since only the first test that needs it
 // passes them.
 //
-// Not covered are finalizers, data races, real files and connections, and C code.
+// Not covered are finalizers, data races, what is on the disk, real connections, and C code.
 //
 // # Tests that were not written for a bubble
 //

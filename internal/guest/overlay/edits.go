@@ -151,6 +151,7 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	{file: "sync/map.go", anchor: "	m.m.", before: "	" + finePoint + "\n", every: true},
 	{file: "sync/map.go", anchor: "	return m.m.", before: "	" + finePoint + "\n", every: true},
 	{file: "runtime/chan.go", anchor: "func chanlen(c *hchan) int {\n", after: "	sbFinePoint()\n"},
+	{file: "runtime/time.go", anchor: "func timeSleep(ns int64) {\n", after: "	sbBeforeSleep(ns)\n"},
 	{file: "runtime/time.go", anchor: "	return t.stop()\n", before: "	sbFinePoint()\n"},
 	{file: "runtime/time.go", anchor: "func resetTimer(t *timeTimer, when, period int64) bool {\n",
 		after: "	sbFinePoint()\n"},
@@ -280,8 +281,22 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	{file: "testing/testing.go", anchor: "func (c *common) Fail() {\n",
 		after: "	if runtime.SeedbedLate() {\n		return\n	}\n	c.seedbedFails()\n"},
 	{file: "runtime/netpoll.go", anchor: "		gopark(netpollblockcommit, ",
-		before: "		sbOutside(\"a socket or pipe that is not simulated\")\n"},
+		before: "		sbWaitsFor(pd)\n"},
 	{file: "syscall/exec_unix.go", anchor: "func forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {\n", after: "	if err := seedbedExec(argv0); err != nil {\n		return 0, err\n	}\n"},
+
+	// A search can leave out a subtest. It wants to know when the test reads the clock, but not when package testing does.
+	{file: "testing/testing.go", anchor: "	if !ok || shouldFailFast() {\n",
+		before: "	ok = ok && !seedbedLeftOut(testName)\n"},
+	{file: "testing/testing_other.go", anchor: "now: time.Now()", instead: "now: seedbedNow()"},
+	{file: "testing/testing_other.go", anchor: "time.Since(b.now)", instead: "seedbedNow().Sub(b.now)"},
+
+	// The bubble of a whole process polls its Unix sockets and inotify itself.
+	{file: "runtime/netpoll.go", anchor: "	closing bool\n", after: "	sbLocal bool\n"},
+	{file: "runtime/netpoll.go", anchor: "	pd := pollcache.alloc()\n",
+		before: "	if pd, errno, ok := sbOpenLocal(fd); ok {\n		return pd, errno\n	}\n"},
+	{file: "runtime/netpoll.go", anchor: "	netpollclose(pd.fd)\n",
+		before: "	if pd.sbLocal {\n		sbCloseLocal(pd)\n		return\n	}\n"},
+	{file: "runtime/netpoll.go", anchor: "		d += nanotime()\n", instead: "		d += sbPollTime(pd)\n"},
 
 	// Bubbles don't nest. The search runs such a test twice: its bubbles, and all the rest.
 	{file: "testing/synctest/synctest.go", anchor: "func Test(t *testing.T, f func(*testing.T)) {\n",
@@ -332,12 +347,12 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	// Simulated machines: their system calls, their poller, and the ways in which a program ends.
 	{file: "syscall/syscall_linux.go", anchor: "func Syscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n",
 		after: "	if seedbedSimulates(trap, a1, a2, a3) {\n		return seedbedCall(trap, a1, a2, a3, 0, 0, 0)\n" +
-			"	}\n"},
+			"	}\n	if seedbedWatches(trap, a1) {\n		return seedbedWatched(trap, a1, a2, a3, 0, 0, 0)\n	}\n"},
 	{file: "syscall/syscall_linux.go", anchor: "func Syscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, " +
 		"err Errno) {\n",
 		after: "	if seedbedSimulates(trap, a1, a2, a3) {\n" +
 			"		return seedbedCall(trap, a1, a2, a3, a4, a5, a6)\n" +
-			"	}\n"},
+			"	}\n	if seedbedWatches(trap, a1) {\n		return seedbedWatched(trap, a1, a2, a3, a4, a5, a6)\n	}\n"},
 	{file: "syscall/syscall_linux.go", anchor: "func RawSyscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n",
 		after: "	if trap == seedbedSimulation {\n		return seedbedConnect(a1)\n	}\n"},
 	{file: "syscall/syscall_linux.go", anchor: "func RawSyscall6(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 " +

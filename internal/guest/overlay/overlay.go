@@ -72,6 +72,13 @@ var addedFiles = map[string]string{
 	"testing/seedbed_stuck.go":              "added/testing_stuck.go.txt",
 	"testing/seedbed_apart.go":              "added/testing_apart.go.txt",
 	"testing/seedbed_saved.go":              "added/testing_saved.go.txt",
+	"testing/seedbed_parts.go":              "added/testing_parts.go.txt",
+	"runtime/seedbed_wallclock.go":          "added/wallclock.go.txt",
+	"runtime/seedbed_calls.go":              "added/calls.go.txt",
+	"runtime/seedbed_local.go":              "added/local.go.txt",
+	"runtime/seedbed_local_other.go":        "added/local_other.go.txt",
+	"syscall/seedbed_real.go":               "added/syscall_real.go.txt",
+	"syscall/seedbed_times.go":              "added/syscall_times.go.txt",
 	"testing/seedbed_schedule.go":           "added/testing_schedule.go.txt",
 }
 

@@ -31,7 +31,7 @@ type draw string
 const (
 	listed        draw = ""               // from the schedule
 	seeds         draw = "seeds"          // from its seed
-	withoutPauses draw = "without-pauses" // the same, but a seed whose delays take time passes without a run
+	withoutPauses draw = "without-pauses" // the same, but a seed with pauses or another start passes without a run
 )
 
 // A request is what a process is to do.
@@ -39,10 +39,12 @@ type request struct {
 	test     string // "" lists the tests
 	schedule Schedule
 	draw     draw
-	count    int           // runs, each with the next seed if it draws
+	count    int           // runs
+	rounds   []round       // one for each run, if it draws
 	keep     int           // how many events
 	limit    time.Duration // of real time
 	all      bool          // also keep choices whose answer is 0
+	changes  bool          // the test changes files that all processes share
 	silent   bool          // the output is dropped
 	verbose  bool          // the result has a transcript
 }
@@ -71,9 +73,15 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 	cmd.Env = append(os.Environ(), "SEEDBED_SCHEDULE="+schedule, "SEEDBED_INTERNAL_EVENTS="+shared.Name(),
 		"SEEDBED_INTERNAL_TEST="+r.test, "SEEDBED_INTERNAL_DRAW="+string(r.draw), "TMPDIR="+temporary,
 		"GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" atexit_sleep_ms=0"))
-	// After a failure, rapid would write a file that makes each later process begin with other values. And the output
-	// becomes part of a report, so Ginkgo must not color it.
-	cmd.Env = append(cmd.Env, "RAPID_NOFAILFILE=true", "GINKGO_NO_COLOR=true")
+	// After a failure, rapid would write a file that makes each later process begin with other values.
+	cmd.Env = append(cmd.Env, "RAPID_NOFAILFILE=true")
+	if r.draw != listed {
+		rounds := filepath.Join(dir, "rounds")
+		if err := writeRounds(rounds, r.rounds); err != nil {
+			return nil, err
+		}
+		cmd.Env = append(cmd.Env, "SEEDBED_INTERNAL_ROUNDS="+rounds)
+	}
 	if r.all {
 		cmd.Env = append(cmd.Env, "SEEDBED_INTERNAL_ALL=yes")
 	}
@@ -97,6 +105,9 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 	}
 	found := &result{request: r, took: time.Since(start), output: unmarked.Replace(output.String())}
 	found.success, found.slow = cmd.ProcessState.Success(), limited.Err() != nil
+	if len(r.schedule.parallel) > 0 {
+		found.output = withoutParent(found.output)
+	}
 	if r.verbose {
 		found.transcript = new(transcript)
 		found.transcript.Write(output.Bytes())

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -18,11 +19,11 @@ type describer struct {
 	lines  map[string][]string // of source files
 }
 
-// describe sets the text of each choice of a schedule from the events of a run with it.
-func (b *Binary) describe(ctx context.Context, s *Schedule, events []event) error {
+// describer returns one for a recorded run.
+func (b *Binary) describer(ctx context.Context, r *result) (*describer, error) {
 	var pcs []uint64
-	for _, e := range events {
-		if e.answer == 0 && len(e.stack) > 0 {
+	for _, e := range r.events {
+		if e.creates() && len(e.stack) > 0 {
 			e.stack[0]++ // the others are return addresses, which follow their instruction
 		}
 		pcs = append(pcs, e.stack...)
@@ -30,10 +31,16 @@ func (b *Binary) describe(ctx context.Context, s *Schedule, events []event) erro
 	slices.Sort(pcs)
 	frames, err := b.symbols(ctx, slices.Compact(pcs))
 	if err != nil {
-		return err
+		return nil, err
 	}
-	d := describer{frames: frames, names: make(map[uint64]string), lines: make(map[string][]string)}
-	d.nameGoroutines(events)
+	d := &describer{frames: frames, names: make(map[uint64]string), lines: make(map[string][]string)}
+	d.nameGoroutines(r.events)
+	d.nameTests(r)
+	return d, nil
+}
+
+// describe sets the text of each choice of a schedule from the events of a run with it.
+func (d *describer) describe(s *Schedule, events []event) {
 	i := 0
 	for _, e := range events {
 		if e.answer != 0 {
@@ -41,27 +48,47 @@ func (b *Binary) describe(ctx context.Context, s *Schedule, events []event) erro
 			i++
 		}
 	}
-	return nil
+}
+
+// nameTests names the goroutines of subtests, and those of parallel tests that run together.
+func (d *describer) nameTests(r *result) {
+	for _, note := range r.notes {
+		if note[0] != "name" || len(note) < 3 {
+			continue
+		}
+		goroutine, _ := strconv.ParseUint(note[1], 10, 64) // the binary has printed a number
+		name := note[2]
+		if strings.Contains(name, "/") {
+			d.names[goroutine] = "the subtest " + name
+		} else if slices.Contains(r.schedule.parallel, name) {
+			d.names[goroutine] = name
+		}
+	}
 }
 
 // nameGoroutines names each goroutine by the place where it was started, and by a number if
 // there are several.
 func (d *describer) nameGoroutines(events []event) {
 	started := make(map[string][]uint64)
+	causes := make(map[uint64]string) // the user's line that has led to a goroutine
 	for _, e := range events {
-		if e.answer != 0 {
+		if !e.creates() {
 			continue
 		}
 		creator := e.stack[min(1, len(e.stack)-1):] // a timer has no stack, so its function is the place
 		at, ok := d.find(creator, outsideOfSync)
+		causes[e.goroutine] = causes[e.parent]
+		if cause, ok := d.find(creator, ofUser); ok {
+			causes[e.goroutine] = cause.String()
+		}
 		if ok && !(at.Standard && strings.HasPrefix(at.Function, "testing")) {
 			what := "goroutine started at " + at.String()
-			started[what] = append(started[what], e.goroutine)
-		} else if run, ok := d.find(creator, ofUser); ok && at.Function == "testing.(*T).Run" {
-			what := "subtest started at " + run.String()
+			if at.Standard && causes[e.goroutine] != "" {
+				what += " for " + causes[e.goroutine]
+			}
 			started[what] = append(started[what], e.goroutine)
 		} else {
-			d.names[e.goroutine] = "the test"
+			d.names[e.goroutine] = "the test" // or a subtest: see nameTests
 		}
 	}
 	for what, goroutines := range started {
@@ -93,17 +120,23 @@ func ordinal(n int) string {
 func (d *describer) text(e event) string {
 	place, ok := d.find(e.stack, ofUser)
 	_, cleansUp := d.find(e.stack, func(f Frame) bool { return f.Function == "testing.(*common).runCleanup" })
-	if !ok && !cleansUp {
+	call := d.systemCall(e.stack)
+	if !ok && (!cleansUp || call != "") {
 		place, ok = d.find(e.stack, outsideOfSync)
 	}
 	at := "the end of its function"
 	if ok {
 		at = place.String() + d.source(place)
 	}
+	if ok && cleansUp && call != "" && place.Standard {
+		at = "the cleanup of t.TempDir"
+	}
 	goroutine := cmp.Or(d.names[e.goroutine], "a goroutine that was started before the test")
 	when := "before this"
 	if _, started := d.find(e.stack, func(f Frame) bool { return f.Function == "runtime.newproc" }); started || !ok {
 		when = "after this"
+	} else if call != "" {
+		when = "here, before the system call " + call
 	} else if inner, _ := d.find(e.stack, outsideOfSync); inner != place {
 		when = "inside this, at " + inner.String()
 	}
@@ -127,6 +160,21 @@ func (d *describer) text(e event) string {
 		return fmt.Sprintf("a timer that is due %v after the start fires after others of the same moment",
 			time.Duration(e.index))
 	}
+}
+
+// systemCall returns the name of the one before which a stack has its scheduling point, "" if there is none.
+func (d *describer) systemCall(stack []uint64) string {
+	_, isCall := d.find(stack, func(f Frame) bool { return f.Function == "syscall.seedbedWatched" })
+	if !isCall {
+		return ""
+	}
+
+	// The function that calls Syscall is named after the call, in all packages that have such functions.
+	wrapper, _ := d.find(stack, func(f Frame) bool {
+		return !strings.HasPrefix(f.Function, "runtime.") && !strings.Contains(f.Function, ".Syscall") &&
+			!(f.Standard && strings.Contains(f.Function, "seedbed"))
+	})
+	return strings.ToLower(wrapper.Function[strings.LastIndexByte(wrapper.Function, '.')+1:])
 }
 
 func ofUser(f Frame) bool { return !f.Standard }

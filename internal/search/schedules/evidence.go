@@ -30,7 +30,11 @@ func (s *Search) evidence(output string) string {
 	if at := crash.FindStringIndex(text); at != nil {
 		text, crashed = text[:at[0]], excerpt(s.stacks(text[at[0]:]), 60, 0)
 	}
-	if at := failedTest.FindStringIndex(text); at != nil {
+	report := failedSpec(text)
+	at := failedTest.FindStringIndex(text)
+	if at != nil && report != "" {
+		text = excerpt(text[at[0]:], 70, 30) + "\n" + excerpt(report, 70, 30)
+	} else if at != nil {
 		const context = 10 // lines that the test has printed before
 		text = excerpt(text[:at[0]], 0, context) + "\n" + excerpt(text[at[0]:], 70, 30)
 	} else {

@@ -17,7 +17,11 @@ type testSearch struct {
 	each    time.Duration // of real time for a run, with its share of the process
 	passing *result       // a run that has passed in a new process
 	left    leftovers
-	nested  bool // it has bubbles of its own, which this search leaves out
+	nested  bool   // it has bubbles of its own, which this search leaves out
+	changes bool   // it changes files that all processes share
+	seeds   uint64 // how many it gets
+	survey  survey
+	blocked *result // the run because of which it is left out, if a part of it may be the cause
 }
 
 // leastWork is the limit of work for a test that has little of its own: three million scheduling points.
@@ -29,7 +33,11 @@ const mostEvents = 1 << 20
 // request returns one for a single run.
 func (t *testSearch) request(seed uint64, from draw) request {
 	r := request{test: t.Name, schedule: t.base, draw: from, count: 1, limit: stuckAfter + 50*t.each}
+	r.changes = t.changes
 	r.schedule.Seed = seed
+	if from != listed {
+		return r.withRounds(t.round(seed))
+	}
 	return r
 }
 
@@ -41,7 +49,9 @@ func (t *testSearch) attempt(ctx context.Context, r request) (*result, error) {
 		if err != nil {
 			return nil, err
 		}
-		if t.Took += found.took; !found.void() {
+		t.noteChanges(found)
+		t.Took += found.took
+		if !found.void() {
 			return found, nil
 		}
 		t.base.limit *= 8
@@ -75,19 +85,19 @@ func (t *testSearch) leaveOut(reason string, r *result) {
 // runTwice runs the test twice in one process, or once if it refuses that, as a suite of Ginkgo does.
 func (t *testSearch) runTwice(ctx context.Context) (*result, error) {
 	r := t.request(t.From, listed)
-	r.count, r.limit, r.verbose, r.keep = 2, 2*stuckAfter, true, 1
+	r.count, r.limit, r.verbose, r.keep = 2, 2*r.limit, true, 1
 	twice, err := t.attempt(ctx, r)
 	if err != nil || !twice.exitsAtOnce() {
 		return twice, err
 	}
-	r.count, r.limit = 1, stuckAfter
+	r.count, r.limit = 1, r.limit/2
 	return t.attempt(ctx, r)
 }
 
 // examine runs the test twice in one process, with goroutines in their natural order. It reports whether there is
 // anything left to search.
 func (t *testSearch) examine(ctx context.Context) (bool, error) {
-	t.base.limit = leastWork
+	t.base.limit = max(t.base.limit, leastWork)
 	twice, err := t.runTwice(ctx)
 	if err != nil {
 		return false, err
@@ -96,10 +106,17 @@ func (t *testSearch) examine(ctx context.Context) (bool, error) {
 	if t.nested = twice.Nested != 0; t.nested && twice.Company == 0 && twice.Stuck == 0 {
 		return false, nil
 	}
+	if twice.passed() && t.hasPartsLeftOut() && !twice.ranAPart() {
+		t.LeftOut = "none of its parts can be searched"
+		return false, nil
+	}
 	if twice.passed() && strings.Contains(twice.rest.String(), "testing: warning: no tests to run") {
 		return false, errUnselected
 	}
 	t.Skipped = twice.skips()
+	for _, text := range skippedSpecs(twice.output) {
+		t.Skipped[t.Name+"/"+text] = skipsItself
+	}
 	reason, skips := t.Skipped[t.Name]
 	delete(t.Skipped, t.Name)
 	if skips && twice.passed() && (twice.Passed == 1 || twice.Skipped == 0) {
@@ -115,7 +132,7 @@ func (t *testSearch) examine(ctx context.Context) (bool, error) {
 		return true, nil
 	}
 	if reason = twice.obstacle(); reason != "" && twice.Passed == 0 {
-		t.LeftOut = reason + twice.inSubtest()
+		t.LeftOut, t.blocked = reason, twice
 		return false, nil
 	}
 	t.each = twice.took
@@ -138,8 +155,14 @@ func (t *testSearch) examine(ctx context.Context) (bool, error) {
 // examineFailing finds out whether the failure of a test in the natural order depends on that order. If
 // not, the bubble or the absence of other tests may be the cause, and only a run without both can tell.
 func (t *testSearch) examineFailing(ctx context.Context, natural *result) (bool, error) {
-	if t.LeftOut = natural.obstacle(); t.LeftOut != "" {
+	t.LeftOut = natural.obstacle()
+	if t.LeftOut != "" {
+		t.blocked = natural
 		return false, nil
+	}
+	if t.together() { // each of these tests passes alone
+		t.Runs = 1
+		return false, t.explain(ctx, natural)
 	}
 	mayBeLong := natural.Stuck == atLimit && natural.Proven == 0
 	orders, err := t.findPassing(ctx, natural)
@@ -177,7 +200,9 @@ func (t *testSearch) examineFailing(ctx context.Context, natural *result) (bool,
 	if len(beyond) > 0 {
 		t.LeftOut = fmt.Sprintf("it %s, which is not on the simulated network, and fails", beyond[0])
 	}
-	if natural.Stuck != 0 {
+	if natural.Stuck == 0 {
+		t.blocked = natural
+	} else {
 		t.stuck = &Failure{Kind: natural.kind(), Output: t.Output, Schedule: saved(natural), Always: true}
 		if len(beyond) > 0 || t.base.Bubble == OfTest {
 			t.stuck.Kind = Hang // something outside might have ended it

@@ -120,10 +120,12 @@ func TestEveryLeakFailsOnRequestButNoPool(t *testing.T) {
 	}
 }
 
+var longAgo = time.Unix(1, 0)
+
 func TestSearchMakesOneRunWhenItsTimeIsOver(t *testing.T) {
 	b := build(t, "kinds")
 	b.Args = []string{"-test.run=TestCorrectDate"}
-	test := searchAll(t, &Search{Binary: b, Until: time.Unix(1, 0), Workers: 1})["TestCorrectDate"]
+	test := searchAll(t, &Search{Binary: b, Until: longAgo, Workers: 1})["TestCorrectDate"]
 	if test.Runs != 1 || test.LeftOut != "" {
 		t.Errorf("got %+v, want one run", test)
 	}

@@ -99,6 +99,9 @@ func readEndings(r *result, sources *sources) (endings []*ending) {
 
 // judgeLeftovers fails the test if only some orders cause a leak, or if any leak counts.
 func (t *testSearch) judgeLeftovers(ctx context.Context) error {
+	if t.together() { // each of these tests was checked alone
+		return nil
+	}
 	l := &t.left
 	known := l.judged
 	l.judged = len(l.endings)

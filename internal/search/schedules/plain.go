@@ -63,6 +63,12 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 			skip = append(skip, t.Name)
 		}
 	}
+	failedBefore := len(skip) > 0
+	for _, t := range tests {
+		if t.Interrupted != "" {
+			skip = append(skip, t.Name)
+		}
+	}
 	// Without the timer of package testing, the runtime notices when all goroutines are blocked.
 	flags := []string{"-test.v=test2json", "-test.timeout=0"}
 	limited, stop := context.WithCancelCause(ctx)
@@ -73,6 +79,8 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 	if len(skip) > 0 {
 		pattern := s.Binary.Flag("skip") + "|^(" + strings.Join(skip, "|") + ")$"
 		flags = append(flags, "-test.skip="+strings.TrimPrefix(pattern, "|"))
+	}
+	if failedBefore {
 		defer time.AfterFunc(afterFailure, func() { stop(errEnough) }).Stop()
 	}
 	t := &transcript{running: s.watch(tests, stop)}
@@ -109,7 +117,7 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 	default:
 		return false, nil
 	}
-	p.Partial = p.Partial || len(skip) > 0
+	p.Partial = p.Partial || failedBefore
 	p.Failed = append(p.Failed, failed...)
 	p.Output += strings.TrimPrefix(s.stacks(t.failures())+"\n", "\n") + ending + "\n"
 	return !t.ended && cause == nil && len(failed) > 0, nil

@@ -15,7 +15,7 @@ const (
 	headerSize = 128
 	notesSize  = 1 << 20
 	stackDepth = 20
-	eventSize  = 8*5 + 8*stackDepth
+	eventSize  = 8*6 + 8*stackDepth
 )
 
 // A header says how far a process has come.
@@ -34,6 +34,9 @@ type header struct {
 	Intact  uint64 // 1 if a test or subtest has failed that has not
 	Company uint64 // 1 if a run has started a goroutine or a timer
 	Spins   uint64 // 1 if it is stuck, and has only been reading variables or the clock
+
+	Parallel uint64 // 1 if the test has called Parallel
+	Steps    uint64 // the scheduling points of the last run that has ended
 }
 
 // The phases of a process.
@@ -58,12 +61,17 @@ type recording struct {
 // An event is a choice whose answer was not 0, or, if its answer is 0, the creation of a goroutine.
 type event struct {
 	goroutine uint64
-	parent    uint64 // for a select: which of the ready cases it has taken
+	parent    uint64 // for a select: which of the ready cases it has taken; for a delay: its place
 	index     uint64 // for a new goroutine: how many the parent has created with this function, from 1
 	kind      kind
 	answer    uint32
+	now       int64    // on the wall clock, in nanoseconds
+	step      uint64   // how many scheduling points the run had passed
 	stack     []uint64 // for a new goroutine: its function, and then the stack of the one that created it
 }
+
+// creates reports whether the event is the creation of a goroutine.
+func (e *event) creates() bool { return e.answer == 0 && e.kind < zero }
 
 func readRecording(file io.ReaderAt) (r recording, err error) {
 	if err := binary.Read(io.NewSectionReader(file, 0, headerSize), binary.NativeEndian, &r.header); err != nil {
@@ -85,14 +93,15 @@ func readRecording(file io.ReaderAt) (r recording, err error) {
 		}
 		word := func(i int) uint64 { return binary.NativeEndian.Uint64(raw[8*i:]) }
 		e := event{
-			goroutine: word(0), parent: word(1), index: word(2),
+			goroutine: word(0), parent: word(1), index: word(2), now: int64(word(4)), step: word(5),
 			kind: kind(binary.NativeEndian.Uint32(raw[24:])), answer: binary.NativeEndian.Uint32(raw[28:]),
 		}
 		if e.goroutine == 0 {
 			return r, nil
 		}
 		for i := range stackDepth {
-			if pc := word(5 + i); pc != 0 {
+			pc := word(6 + i)
+			if pc != 0 {
 				e.stack = append(e.stack, pc)
 			}
 		}

@@ -1,8 +1,12 @@
 package schedules
 
 import (
+	"cmp"
 	"fmt"
+	"net/netip"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -70,6 +74,7 @@ const (
 var (
 	crash    = regexp.MustCompile(`(?m)^(panic|fatal error): .*`)
 	position = regexp.MustCompile(`(?m)^\s+(\S+\.go:\d+): `)
+	logged   = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: .{0,200}|\[FAILED\] .{0,200}`)
 	numbers  = regexp.MustCompile(`0x[0-9a-f]+|\d+`)
 )
 
@@ -98,6 +103,10 @@ func (r *result) failure() string {
 		message, _, _ := strings.Cut(crash.FindString(r.output), " [recovered") // in the goroutine of a test
 		return numbers.ReplaceAllString(message, "#")
 	case Error:
+		spec := specFailure.FindStringSubmatch(r.output)
+		if spec != nil {
+			return spec[1]
+		}
 		if found := position.FindStringSubmatch(r.output); found != nil {
 			return found[1]
 		}
@@ -107,4 +116,27 @@ func (r *result) failure() string {
 	default:
 		return string(kind)
 	}
+}
+
+// headline returns the line of the output that says most about a failure.
+func (r *result) headline() string {
+	switch r.kind() {
+	case Panic:
+		return crash.FindString(r.output)
+	case Error:
+		return cmp.Or(strings.TrimSpace(logged.FindString(r.output)), "the test fails")
+	case Race:
+		return "a data race"
+	default:
+		return "a " + string(r.kind())
+	}
+}
+
+// explains reports whether a run that has passed shows that the test needs no real server for a connection that has
+// failed. Either it has failed there too, or the test serves the port itself, and its client was merely too early.
+func (r *result) explains(connection string) bool {
+	address, err := netip.ParseAddrPort(strings.TrimPrefix(connection, "connects to "))
+	local := err == nil && (address.Addr().IsLoopback() || address.Addr().IsUnspecified())
+	served := local && slices.Contains(r.noted("serves"), strconv.Itoa(int(address.Port())))
+	return served || slices.Contains(r.noted("beyond"), connection)
 }

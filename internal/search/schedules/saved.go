@@ -46,11 +46,14 @@ func textOf(path string) string {
 	return strings.ReplaceAll(string(text), "\r", "\n")
 }
 
+// runsApart matches the schedules that a test binary repeats in a new process: those since version 3.
+var runsApart = regexp.MustCompile(`version\s+[3-9]`)
+
 // environment returns that of a process that runs tests as go test does.
 func (s *Saved) environment() []string {
 	env := append(os.Environ(), DirectoryVariable+"="+s.Directory)
 	if slices.ContainsFunc(s.Paths, func(path string) bool { // an old schedule runs in this process
-		return !strings.Contains(textOf(path), fmt.Sprint("version ", version))
+		return !runsApart.MatchString(textOf(path))
 	}) {
 		env = append(env, bubbleTimers())
 	}
@@ -130,17 +133,33 @@ const (
 	renewalTime  = 20 * time.Second
 )
 
-// Renew searches for a short time for another schedule with which a test fails.
-func (b *Binary) Renew(ctx context.Context, name string) (*Test, error) {
-	s := Search{Binary: b, Seeds: renewalSeeds, Until: time.Now().Add(renewalTime), only: name}
+// parallelLine matches the line of a schedule that names one of its parallel tests.
+var parallelLine = regexp.MustCompile(`(?m)^\s*parallel\s+([\pL\pN_]+)`)
+
+// Renew searches for a short time for another schedule with which the test of an outcome fails.
+func (b *Binary) Renew(ctx context.Context, o Outcome) (*Test, error) {
+	s := Search{Binary: b, Seeds: renewalSeeds, Until: time.Now().Add(renewalTime), only: []string{o.Test}}
+	for _, line := range parallelLine.FindAllStringSubmatch(textOf(o.Path), -1) {
+		s.only = append(s.only, line[1])
+	}
+	if len(s.only) > 1 && !strings.Contains(b.Flag("run"), "/") { // the schedule needs them, whatever -run selects
+		own := b.testFlags()
+		s.Binary = &Binary{Path: b.Path, Args: slices.Concat(own, []string{"-test.run="}, b.Args[len(own):])}
+	}
 	tests, err := s.Run(ctx)
 	if err != nil {
 		return nil, err
 	}
-	if len(tests) == 0 {
-		return &Test{Name: name, LeftOut: "-run and -skip leave nothing of it"}, nil
+	i := slices.IndexFunc(tests, func(t *Test) bool {
+		return t.Failure != nil && (t.Name == o.Test || slices.Contains(t.Failure.Beside, o.Test))
+	})
+	if i < 0 {
+		i = slices.IndexFunc(tests, func(t *Test) bool { return t.Name == o.Test || t.Name == AllTests })
 	}
-	return tests[0], nil
+	if i < 0 {
+		return &Test{Name: o.Test, LeftOut: "-run and -skip leave nothing of it"}, nil
+	}
+	return tests[i], nil
 }
 
 // testName need not begin a line: TestMain may have printed something without a newline.

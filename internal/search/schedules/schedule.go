@@ -2,6 +2,7 @@ package schedules
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -12,10 +13,12 @@ type Schedule struct {
 	Bubble  Bubble
 	Choices []Choice
 
-	date           string        // at which the clock starts, unless the test has its own bubbles
-	limit, timeout time.Duration // of work, 0 for none, and of virtual time
-	race           bool          // only the race detector sees its failure
-	leak           string        // how a goroutine waits that the test must not leave behind
+	start           time.Time     // of the clock, unless the test has its own bubbles
+	parallel        []string      // the tests that run together; none if one runs alone
+	subtests, specs []string      // that are left out
+	limit, timeout  time.Duration // of work, 0 for none, and of virtual time
+	race            bool          // only the race detector sees its failure
+	leak            string        // how a goroutine waits that the test must not leave behind
 }
 
 // A Bubble is the way in which a test gets into one. The words are those of the file.
@@ -70,16 +73,28 @@ func (c Choice) pause() time.Duration {
 // zero is added to the kind of a recorded choice whose answer was 0.
 const zero kind = 100
 
+// newSecond is the kind of an event that is no choice: the first reading of the clock in another second.
+const newSecond = zero + last + 1
+
 // version is that of the files that Format returns. Since version 2 the last line is "end", so that
 // a truncated file is noticed.
-const version = 3
+const version = 4
 
 // Format returns the text of a schedule for a file. Package testing reads it, with the overlay.
 func (s *Schedule) Format() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "version %d\nseed %d\n", version, s.Seed)
 	if s.Bubble != OfItsOwn {
-		fmt.Fprintf(&b, "%s %s\n", s.Bubble, s.date)
+		fmt.Fprintf(&b, "%s %s\n", s.Bubble, s.start.UTC().Format(time.RFC3339Nano))
+	}
+	for _, test := range s.parallel {
+		fmt.Fprintf(&b, "parallel %s\n", test)
+	}
+	for _, name := range s.subtests {
+		fmt.Fprintf(&b, "skip %s\n", quote(name))
+	}
+	for _, name := range s.specs {
+		fmt.Fprintf(&b, "skip-spec %s\n", quote(name))
 	}
 	if s.limit != 0 || s.timeout != defaultTimeout {
 		fmt.Fprintf(&b, "limit %v %v\n", s.limit, s.timeout)
@@ -100,3 +115,6 @@ func (s *Schedule) Format() string {
 	b.WriteString("end\n")
 	return b.String()
 }
+
+// quote returns a name as a string of Go, without the character that begins a comment.
+func quote(name string) string { return strings.ReplaceAll(strconv.Quote(name), "#", `\x23`) }

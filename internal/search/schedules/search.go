@@ -27,15 +27,22 @@ type Search struct {
 	// Suspected is called, if not nil, when a test that hangs in every order begins to run as with go test.
 	Suspected func(test string)
 
-	only    string // the name of the only test, if not ""
-	root    string // of the standard library's source; "" if it is not known
-	slots   chan struct{}
-	sources sources
+	// Together is set by Run.
+	Together Together
+
+	only     []string // the names of the only tests, if any
+	began    time.Time
+	root     string // of the standard library's source; "" if it is not known
+	slots    chan struct{}
+	changing sync.Mutex // held by the one process whose test changes files that all share
+	sources  sources
 
 	failing   sync.Mutex
-	unsettled map[string]bool // the tests that have failed, and are not yet counted in failures
+	unsettled map[*Test]string // the names of tests that have failed, and are not yet counted in failures
+	found     []Finding        // see Progress
 
 	tests, done, failures, runs atomic.Int64
+	parallel                    atomic.Int64 // tests that are yet to be searched together
 }
 
 // A Test is what a search has found out about a test, an example or a fuzz target.
@@ -48,7 +55,11 @@ type Test struct {
 
 	LeftOut string            // why it was not searched, or not to the end; "" if it was
 	Output  string            // that shows why, if any
-	Skipped map[string]string // its subtests that skip themselves, with the reason
+	Skipped map[string]string // its subtests and specs that were not searched, with the reason
+
+	// Interrupted names files that the test had changed when an obstacle ended its process. They may make it fail from now
+	// on, so it does not run as with go test.
+	Interrupted string
 
 	stuck *Failure // if it does not end in any order that was tried
 	long  bool     // but is busy, so that it might with more time
@@ -67,8 +78,13 @@ type Failure struct {
 	Before   int           // choices before the schedule was shrunk
 	Took     time.Duration // to shrink it
 
+	Clock  string   // says when the clock must start; "" if the usual time will do
+	Beside []string // the other parallel tests that it needs
+
 	// Unfinished says that shrinking has not shown that each choice is needed.
 	Unfinished bool
+
+	test string // that fails
 }
 
 // A Kind is a sort of failure.
@@ -88,29 +104,49 @@ const (
 type Progress struct {
 	Tests, Done, Failures, Runs int64
 
-	Shrinking []string // the tests among the failures whose reports are not ready
+	Shrinking []string  // the tests among the failures whose reports are not ready
+	Found     []Finding // in the order in which they were found
+}
+
+// A Finding is what is known about a failure before it is shrunk.
+type Finding struct {
+	Test     string
+	Seed     uint64
+	Headline string
 }
 
 // Progress may be called while the search runs.
 func (s *Search) Progress() Progress {
 	s.failing.Lock()
 	defer s.failing.Unlock()
-	shrinking := slices.Sorted(maps.Keys(s.unsettled))
-	return Progress{s.tests.Load(), s.done.Load(), s.failures.Load() + int64(len(shrinking)), s.runs.Load(), shrinking}
+	shrinking := slices.Sorted(maps.Values(s.unsettled))
+	return Progress{
+		Tests: s.tests.Load(), Done: s.done.Load(), Failures: s.failures.Load() + int64(len(shrinking)),
+		Runs: s.runs.Load(), Shrinking: shrinking, Found: slices.Clone(s.found),
+	}
 }
 
 // announce makes it known that a test has failed, since its report can take minutes.
-func (s *Search) announce(test string) {
+func (s *Search) announce(t *Test, failed *result) {
 	s.failing.Lock()
 	defer s.failing.Unlock()
-	s.unsettled[test] = true
+	name := failed.blamed()
+	s.unsettled[t] = name
+	s.found = append(s.found, Finding{name, failed.Seed, failed.headline()})
+}
+
+// withdraw ends what announce has begun.
+func (s *Search) withdraw(t *Test) {
+	s.failing.Lock()
+	defer s.failing.Unlock()
+	delete(s.unsettled, t)
 }
 
 // settle counts the failure of a test whose search has ended, if it has one.
 func (s *Search) settle(t *Test) {
 	s.failing.Lock()
 	defer s.failing.Unlock()
-	delete(s.unsettled, t.Name)
+	delete(s.unsettled, t)
 	if t.Failure == nil {
 		return
 	}
@@ -133,9 +169,9 @@ func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 	if s.Seeds == 0 {
 		s.Seeds = math.MaxUint64
 	}
-	s.slots = make(chan struct{}, s.Workers)
+	s.slots, s.began = make(chan struct{}, s.Workers), time.Now()
 	s.failing.Lock() // Progress may be called already
-	s.unsettled = make(map[string]bool)
+	s.unsettled = make(map[*Test]string)
 	s.failing.Unlock()
 	list, err := s.list(ctx)
 	if err != nil {
@@ -150,7 +186,7 @@ func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 	}
 	var tests []*Test
 	for _, name := range list.noted("test") {
-		if (s.only == "" || name == s.only) &&
+		if (s.only == nil || slices.Contains(s.only, name)) &&
 			!slices.ContainsFunc(tests, func(t *Test) bool { return t.Name == name }) {
 			tests = append(tests, &Test{Name: name})
 		}
@@ -158,13 +194,19 @@ func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 	s.tests.Store(int64(len(tests)))
 	// All tests take turns at the slots, so that each gets its share of a limited time.
 	errs := make([]error, len(tests))
+	searches := make([]*testSearch, len(tests))
 	var running sync.WaitGroup
 	for i, t := range tests {
-		running.Go(func() { errs[i] = s.search(ctx, t, list.schedule) })
+		searches[i] = &testSearch{Search: s, Test: t, base: list.schedule, seeds: s.Seeds}
+		running.Go(func() { errs[i] = searches[i].search(ctx) })
 	}
 	running.Wait()
 	if i := slices.IndexFunc(errs, func(err error) bool { return err != nil && err != errUnselected }); i >= 0 {
 		return nil, errs[i]
+	}
+	s.parallel.Store(0)
+	if err := s.searchTogether(ctx, searches); err != nil {
+		return nil, err
 	}
 	var selected []*Test
 	for i, t := range tests {
@@ -179,7 +221,7 @@ func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 // They may well need what is outside, such as a database or another program.
 func (s *Search) list(ctx context.Context) (*result, error) {
 	r := request{count: 1, limit: stuckAfter}
-	r.schedule = Schedule{Bubble: OfProcess, date: time.Now().UTC().Format(time.DateOnly), timeout: s.timeout()}
+	r.schedule = Schedule{Bubble: OfProcess, start: usualStart(), timeout: s.timeout()}
 	list, err := s.Binary.run(ctx, r)
 	if err == nil && (!list.passed() || len(list.noted("beyond")) > 0) {
 		r.schedule.Bubble, r.limit = OfTest, r.schedule.timeout
@@ -202,19 +244,23 @@ func (s *Search) timeout() time.Duration {
 // errUnselected says that -run or -skip leaves nothing of a test.
 var errUnselected = errors.New("none of the subtests is selected")
 
-func (s *Search) search(ctx context.Context, test *Test, schedule Schedule) error {
-	defer s.done.Add(1)
-	t := &testSearch{Search: s, Test: test, base: schedule}
-	err := t.complete(ctx)
+// search searches a test alone.
+func (t *testSearch) search(ctx context.Context) error {
+	defer t.done.Add(1)
+	own := &testSearch{Search: t.Search, Test: t.Test, base: t.base, seeds: t.seeds}
+	err := t.completeInParts(ctx)
 	if err == nil && t.nested && t.Failure == nil {
 		outside := t.LeftOut
-		*test, schedule.Bubble = Test{Name: test.Name}, OfItsOwn
-		err = (&testSearch{Search: s, Test: test, base: schedule}).complete(ctx)
-		if outside != "" && test.LeftOut == "" && !strings.HasPrefix(outside, skipsItself) {
-			test.LeftOut = "only its synctest bubbles were searched, since without them " + outside
+		if t.hasPartsLeftOut() && outside == "" {
+			outside = "some of its subtests can't be searched"
+		}
+		*t.Test, own.base.Bubble = Test{Name: t.Name, Interrupted: t.Interrupted}, OfItsOwn
+		err = own.complete(ctx)
+		if outside != "" && t.LeftOut == "" && !strings.HasPrefix(outside, skipsItself) {
+			t.LeftOut = "only its synctest bubbles were searched, since without them " + outside
 		}
 	}
-	s.settle(test)
+	t.settle(t.Test)
 	return err
 }
 
@@ -222,9 +268,15 @@ func (s *Search) search(ctx context.Context, test *Test, schedule Schedule) erro
 func (t *testSearch) complete(ctx context.Context) error {
 	searchable, err := t.examine(ctx)
 	if err == nil && searchable {
+		if t.isParallel() {
+			t.parallel.Add(1)
+		}
+		err = t.takeSurvey(ctx)
+	}
+	if err == nil && searchable {
 		err = t.searchSeeds(ctx)
 	}
-	if (err == nil || err == errOver) && t.Failure == nil && t.LeftOut == "" {
+	if (err == nil || err == errOver) && t.Failure == nil && t.LeftOut == "" && !t.together() {
 		err = t.concludeLeaks(ctx)
 	}
 	if err == errOver {
@@ -239,15 +291,27 @@ func (t *testSearch) complete(ctx context.Context) error {
 // errOver says that the time is over, or that another test has failed and ended the search.
 var errOver = errors.New("the search is over")
 
+// deadline returns when the time is over, if it is limited. The last quarter is kept for parallel tests together.
+func (s *Search) deadline() time.Time {
+	if s.parallel.Load() < 2 || s.Until.IsZero() {
+		return s.Until
+	}
+	return s.Until.Add(-s.Until.Sub(s.began) / 4)
+}
+
 // run runs a process when a slot is free. One that only looks for failures is not begun when the time is over.
 func (s *Search) run(ctx context.Context, r request, looks bool) (*result, error) {
+	if r.changes {
+		s.changing.Lock()
+		defer s.changing.Unlock()
+	}
 	select {
 	case s.slots <- struct{}{}:
 		defer func() { <-s.slots }()
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	if looks && !s.Until.IsZero() && time.Now().After(s.Until) || s.FailFast && s.failures.Load() > 0 {
+	if looks && !s.Until.IsZero() && time.Now().After(s.deadline()) || s.FailFast && s.failures.Load() > 0 {
 		return nil, errOver
 	}
 	return s.Binary.run(ctx, r)

@@ -119,13 +119,11 @@ func TestSearchSaysWhichTestsCanNotRunInABubble(t *testing.T) {
 	}
 	want := map[string]string{
 		"TestProgram":          "it waits for another program",
-		"TestProgramInSubtest": "it waits for another program in its subtest TestProgramInSubtest/second, which -skip can leave out",
 		"TestSometimesProgram": "with seed N it waits for another program",
-		"TestUnixSocket":       "it waits for a socket or pipe that is not simulated",
 		"TestRealServer":       "it connects to 127.0.0.1:5432, which is not on the simulated network, and fails",
 		"TestSignal":           "it sends a signal",
 	}
-	for name := range strings.FieldsSeq("Subtests LeavesGoroutine Polls HasBubble Network Works RefusesCount SavesItsFailure") {
+	for name := range strings.FieldsSeq("Subtests LeavesGoroutine Polls HasBubble Network Works RefusesCount SavesItsFailure UnixSocket ProgramInSubtest") {
 		want["Test"+name] = "holds"
 	}
 	if diff := gocmp.Diff(want, got); diff != "" {
@@ -139,16 +137,21 @@ func TestSearchFindsSleepsThatAreTooShort(t *testing.T) {
 		`this, the goroutine started at plain_test.go:\d+ is delayed for 1\.024ms`)
 }
 
-// lostUpdate returns the search of a test, and a recorded run of it that fails with several choices.
 func lostUpdate(t *testing.T) (*testSearch, *result) {
-	s := &Search{Binary: build(t, "bugs"), Workers: 1, slots: make(chan struct{}, 1), unsettled: make(map[string]bool)}
-	search := &testSearch{Search: s, Test: &Test{Name: "TestLostUpdate"}, base: Schedule{limit: leastWork, timeout: defaultTimeout}}
+	return failingRun(t, build(t, "bugs"), "TestLostUpdate", OfItsOwn, 5)
+}
+
+// failingRun returns the search of a test, and a recorded run of it that fails with at least some choices.
+func failingRun(t *testing.T, b *Binary, name string, bubble Bubble, choices int) (*testSearch, *result) {
+	s := &Search{Binary: b, Workers: 1, slots: make(chan struct{}, 1), unsettled: make(map[*Test]string)}
+	base := Schedule{Bubble: bubble, start: usualStart(), limit: leastWork, timeout: defaultTimeout}
+	search := &testSearch{Search: s, Test: &Test{Name: name}, base: base}
 	for seed := range uint64(200) {
 		r, err := search.again(t.Context(), seed, seeds)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r.testFailed() && len(r.choices()) >= 5 {
+		if r.testFailed() && len(r.choices()) >= choices {
 			return search, r
 		}
 	}
@@ -167,11 +170,15 @@ func TestProgressCountsAFailureBeforeItIsReported(t *testing.T) {
 	if before.Failures != 1 || len(before.Shrinking) != 1 || after.Failures != 1 || len(after.Shrinking) != 0 {
 		t.Errorf("the progress is %+v, and then %+v", before, after)
 	}
+	if len(before.Found) != 1 || !strings.HasSuffix(before.Found[0].Headline, "got 1, want 2") {
+		t.Errorf("it has found %+v", before.Found)
+	}
 }
 
 func TestShrinkWithoutEnoughRunsIsNotMinimal(t *testing.T) {
 	search, failed := lostUpdate(t)
-	s := &shrinker{testSearch: search, ctx: t.Context(), failed: failed, runsLeft: 2}
+	s := search.shrinker(t.Context(), failed)
+	s.runsLeft = 2
 	if left := s.shrink(failed.choices()); s.minimal {
 		t.Errorf("%d of %d choices are called minimal after two runs", len(left), len(failed.choices()))
 	}

@@ -12,9 +12,9 @@ const slice = 300 * time.Millisecond
 
 // searchSeeds runs the test with its seeds, until it has a failure that repeats.
 func (t *testSearch) searchSeeds(ctx context.Context) error {
-	from, end := seeds, t.Seeds
+	from, end := seeds, t.seeds
 	most := uint64(5000) // runs of a process
-	half := time.Now().Add(time.Until(t.Until) / 2)
+	half := time.Now().Add(time.Until(t.deadline()) / 2)
 	for t.Runs < end && t.LeftOut == "" {
 		if t.nested && t.Runs > 0 && !t.Until.IsZero() && time.Now().After(half) {
 			return nil // the other half is for its bubbles
@@ -54,9 +54,10 @@ func (t *testSearch) searchSeeds(ctx context.Context) error {
 		if t.Failure == before {
 			continue
 		}
-		// That a goroutine must not be slow is often only a fault of the test. It must not hide a wrong order.
+		// That a goroutine must not be slow, or a second must not end, is often only a fault of the test. It must not hide
+		// a wrong order.
 		pauses := slices.ContainsFunc(t.Failure.Schedule.Choices, func(c Choice) bool { return c.pause() > 0 })
-		if t.Failure.Kind != Error || !pauses {
+		if t.Failure.Kind != Error || !pauses && t.Failure.Clock == "" {
 			return nil
 		}
 		const further = 1000
@@ -86,15 +87,19 @@ func (t *testSearch) skipped(r *result) {
 func (t *testSearch) batches(from draw, end, most uint64) (requests []request) {
 	long := slice
 	if !t.Until.IsZero() { // the other tests must get their turns
-		long = min(long, max(time.Until(t.Until), 0)/time.Duration(2*max(t.tests.Load()-t.done.Load(), 1)))
+		long = min(long, max(time.Until(t.deadline()), 0)/time.Duration(2*max(t.tests.Load()-t.done.Load(), 1)))
 	}
 	size := max(1, min(uint64(long/max(t.each, 1)), most))
 	if t.apart {
 		size = 1
 	}
 	for next := t.Runs; next < end && len(requests) < t.width(); {
-		r := t.request(t.From+next, from)
-		r.count, r.silent = int(min(size, end-next)), true
+		rounds := make([]round, min(size, end-next))
+		for i := range rounds {
+			rounds[i] = t.round(t.From + next + uint64(i))
+		}
+		r := t.request(t.From+next, listed).withRounds(rounds...)
+		r.draw, r.silent = from, true
 		r.limit += 10 * time.Duration(r.count) * t.each
 		requests = append(requests, r)
 		next += uint64(r.count)
@@ -120,7 +125,9 @@ func (t *testSearch) count(r *result) {
 // confirm repeats the next seed, with which a process has failed, in a new one.
 func (t *testSearch) confirm(ctx context.Context, failed *result) error {
 	seed := t.From + t.Runs
-	first := failed.count == 1 || failed.Passed == 0
+
+	// The run was as in a new process, unless it followed others, or its clock was set after init.
+	first := failed.count == 1 || failed.Passed == 0 && failed.rounds[0].Start == 0
 	if failed.void() {
 		t.base.limit *= 8
 		return nil
@@ -129,19 +136,18 @@ func (t *testSearch) confirm(ctx context.Context, failed *result) error {
 	if err != nil {
 		return err
 	}
-	beyond := slices.DeleteFunc(again.noted("beyond"), func(what string) bool {
-		return slices.Contains(t.passing.noted("beyond"), what)
-	})
+	beyond := slices.DeleteFunc(again.noted("beyond"), t.passing.explains)
 	switch {
 	case again.passed() && !first:
 		t.apart = true
 	case again.passed():
 		t.LeftOut = fmt.Sprintf("it failed with seed %d, but not again in the same order", seed)
 	case again.obstacle() != "":
-		t.LeftOut = fmt.Sprintf("with seed %d %s", seed, again.obstacle())
+		t.LeftOut, t.blocked = fmt.Sprintf("with seed %d %s", seed, again.obstacle()), again
 	case len(beyond) > 0:
 		t.leaveOut(fmt.Sprintf("with seed %d it %s, which is not on the simulated network, and fails", seed,
 			beyond[0]), again)
+		t.blocked = again
 	default:
 		t.Runs++
 		return t.explain(ctx, again)

@@ -2,126 +2,111 @@ package schedules
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
 	"seedbed.example/internal/base/delta"
 )
 
-// explain sets the failure of the test from a recorded run, with the shortest schedule. It leaves the test out if the
-// same order does not always fail: then the test also depends on something else.
-func (t *testSearch) explain(ctx context.Context, failed *result) error {
-	t.announce(t.Name)
-	recorded := failed.choices()
-	s := &shrinker{testSearch: t, ctx: ctx, failed: failed, runsLeft: shrinkBudget(len(recorded))}
-	best := s.shrink(recorded)
-	last := s.repeats(best)
-	if last == nil && len(best) < len(recorded) {
-		last, s.minimal = s.repeats(recorded), false
-	}
-	if s.err != nil {
-		return s.err
-	}
-	if last != nil && t.passing != nil { // and what has passed must still pass
-		again, err := t.attempt(ctx, t.request(t.passing.schedule.Seed, t.passing.draw))
-		if err != nil {
-			return err
-		}
-		if !again.passed() {
-			last = nil
-		}
-	}
-	if last == nil {
-		t.leaveOut(fmt.Sprintf("it failed with seed %d, but not again in the same order", failed.Seed), failed)
-		return nil
-	}
-	f := &Failure{Kind: last.kind(), Output: t.evidence(last.output), Schedule: saved(last), Before: len(recorded),
-		Took: s.took, Unfinished: !s.minimal && len(last.choices()) > 1}
-	if err := t.Binary.describe(ctx, f.Schedule, last.events); err != nil {
-		return err
-	}
-	if len(f.Schedule.Choices) == 0 && t.passing != nil {
-		other, err := t.attempt(ctx, t.request(t.passing.schedule.Seed, listed))
-		if err != nil {
-			return err
-		}
-		f.Random = other.passed() && failed.schedule.leak == ""
-	}
-	t.Failure = f
-	return nil
-}
-
-// saved returns the schedule of a recorded run. It has a limit of work only if it needs one, since a test may grow.
-func saved(r *result) *Schedule {
-	s := r.schedule
-	s.race = r.raced()
-	if s.Choices = r.choices(); r.Stuck != atLimit {
-		s.limit = 0
-	}
-	return &s
-}
-
-// A shrinker removes choices from the schedule of a failing run.
+// A shrinker removes what a failing run does not need: choices, parallel tests, and the start of its clock.
 type shrinker struct {
 	*testSearch
 	ctx    context.Context
-	failed *result
+	failed *result       // a recorded run
 	took   time.Duration // by its processes
 	err    error
 
+	// What the failure still has, besides choices.
+	start *start   // nil for the usual one
+	tests []string // that run together
+
 	runsLeft int
-	minimal  bool // the test has been run without each remaining choice, and did not fail in the same way
+	minimal  bool // the test has been run without each thing that remains, and did not fail in the same way
 }
 
 // The budget of a shrink counts runs, so that a busy computer gives the same schedule. A run with many choices is a long
 // one, of which there are fewer.
 const (
 	mostShrinkRuns  = 2000
-	leastShrinkRuns = 200
-	shrinkChoices   = 2_000_000 // the runs times the choices of the failing one
+	leastShrinkRuns = 400
+	shrinkChoices   = 4_000_000 // the runs times the choices of the failing one
 	singleRuns      = 200       // of those, to look for a single choice
+	quickRuns       = 100       // for removing choices, before new ones are drawn near the failure
 )
 
-func shrinkBudget(choices int) int {
-	return min(max(shrinkChoices/max(choices, 1), leastShrinkRuns), mostShrinkRuns)
+// fewChoices is how many a reader can follow.
+const fewChoices = 6
+
+func (t *testSearch) shrinker(ctx context.Context, failed *result) *shrinker {
+	s := &shrinker{testSearch: t, ctx: ctx, failed: failed, tests: failed.schedule.parallel}
+	s.runsLeft = min(max(shrinkChoices/max(len(failed.choices()), 1), leastShrinkRuns), mostShrinkRuns)
+	if start, ok := t.startOf(failed.Seed); ok && failed.draw != listed {
+		s.start = &start
+	}
+	return s
 }
 
 func (s *shrinker) running() bool { return s.err == nil && s.runsLeft > 0 }
 
+// with returns the request for a run with some choices, and with all else that the failure still has.
 func (s *shrinker) with(choices []Choice) request {
 	r := s.request(s.failed.Seed, listed)
-	r.schedule.Choices, r.schedule.leak = choices, s.failed.schedule.leak
+	r.schedule.Choices, r.schedule.leak, r.schedule.parallel = choices, s.failed.schedule.leak, s.tests
+	if s.start != nil {
+		r.schedule.start = s.start.time()
+	}
+	if len(s.tests) > 0 && !slices.Contains(s.tests, r.test) {
+		r.test = s.tests[0]
+	}
 	return r
 }
 
-// try returns the first of some schedules with which the test fails in the same way.
-func (s *shrinker) try(candidates [][]Choice) (int, bool) {
+// guess returns a request with a lower limit of work, if the failure is to get stuck. That is enough to choose among
+// candidates, and much faster.
+func (s *shrinker) guess(r request) request {
+	if s.failed.Stuck != 0 && s.passing != nil {
+		r.schedule.limit = time.Millisecond + 3*time.Duration(s.passing.Work)
+	}
+	return r
+}
+
+func (s *shrinker) failsAlike(r *result) bool {
+	return r.testFailed() && r.failure() == s.failed.failure()
+}
+
+// first returns the first of some runs in which the test fails in the same way.
+func (s *shrinker) first(requests []request) (int, bool) {
 	if !s.running() {
 		return 0, false
 	}
-	candidates = candidates[:min(len(candidates), s.runsLeft)]
-	requests := make([]request, len(candidates))
-	for i, choices := range candidates {
-		requests[i] = s.with(choices)
-		if s.failed.Stuck != 0 && s.passing != nil { // a guess is enough here, and much faster
-			requests[i].schedule.limit = time.Millisecond + 3*time.Duration(s.passing.Work)
-		}
+	requests = requests[:min(len(requests), s.runsLeft)]
+	for i, r := range requests {
+		requests[i] = s.guess(r)
 	}
 	var results []*result
-	if results, s.err = s.runAll(s.ctx, requests, false); s.err != nil {
+	results, s.err = s.runAll(s.ctx, requests, false)
+	if s.err != nil {
 		return 0, false
 	}
 	for _, r := range results {
 		s.took += r.took
 	}
-	i := slices.IndexFunc(results, func(r *result) bool { return r.testFailed() && r.failure() == s.failed.failure() })
+	i := slices.IndexFunc(results, s.failsAlike)
 	if i < 0 {
-		s.runsLeft -= len(candidates)
+		s.runsLeft -= len(requests)
 		return 0, false
 	}
 	s.runsLeft -= i + 1 // the later ones were made only because there were cores for them
 	return i, true
+}
+
+// try is first for lists of choices.
+func (s *shrinker) try(candidates [][]Choice) (int, bool) {
+	requests := make([]request, len(candidates))
+	for i, choices := range candidates {
+		requests[i] = s.with(choices)
+	}
+	return s.first(requests)
 }
 
 func (s *shrinker) fails(choices []Choice) bool {
@@ -129,22 +114,120 @@ func (s *shrinker) fails(choices []Choice) bool {
 	return ok
 }
 
+// shrink returns the choices that remain.
 func (s *shrinker) shrink(best []Choice) []Choice {
+	s.shrinkSetting(best)
+	for {
+		best = s.shrinkChoices(best)
+
+		// What fewer choices need of the setting was not tested yet, and the other way round.
+		if !s.shrinkSetting(best) {
+			break
+		}
+	}
+	s.minimal = s.minimal && s.running()
+	return best
+}
+
+// shrinkSetting removes parallel tests, and simplifies the start of the clock. It reports whether it has changed either.
+func (s *shrinker) shrinkSetting(choices []Choice) (changed bool) {
+	if len(s.tests) > 1 {
+		s.tests, changed = delta.Minimize(s.tests, 1, s.running, func(candidates [][]string) (int, bool) {
+			all := s.tests
+			defer func() { s.tests = all }()
+			s.tests = candidates[0]
+			return 0, len(s.tests) > 0 && s.fails(choices)
+		})
+	}
+	if s.start == nil {
+		return changed
+	}
+	before := s.start
+	candidates := []*start{nil}
+	for _, simpler := range s.simplerStarts(*before) {
+		candidates = append(candidates, &simpler)
+	}
+	for _, candidate := range candidates {
+		s.start = candidate
+		if s.fails(choices) {
+			return true
+		}
+	}
+	s.start = before
+	return changed
+}
+
+func (s *shrinker) shrinkChoices(best []Choice) []Choice {
+	s.minimal = true
 	if len(best) == 0 || s.fails(nil) {
 		return nil
 	}
+	best = s.lastChoices(best)
 	for _, k := range []kind{timer, choose, wake, last, delay} { // whole kinds first
 		rest := slices.DeleteFunc(slices.Clone(best), func(c Choice) bool { return c.kind == k })
-		if len(rest) < len(best) && s.fails(rest) {
+		if len(rest) > 0 && len(rest) < len(best) && s.fails(rest) {
 			best = rest
 		}
 	}
-	best, _ = delta.Minimize(best, s.width(), s.running, s.try)
-	s.minimal = s.running()
-	if len(best) > 1 || len(best) == 1 && best[0].kind == last {
-		best = s.single(best)
+
+	// In a long run, each choice changes all that follows, so that none can be removed. Then other choices help.
+	best, s.minimal = s.minimize(best, quickRuns)
+	for len(best) > fewChoices {
+		fewer, found := s.drawNearFailure(best)
+		if !found {
+			break
+		}
+		best, s.minimal = fewer, true
 	}
-	return s.shorten(best)
+	if !s.minimal {
+		best, s.minimal = s.minimize(best, s.runsLeft)
+	}
+
+	if !s.minimal {
+		return best
+	}
+	return s.simplify(best)
+}
+
+// simplify returns choices that are easier to understand than some, of which each is needed. So is each of the new ones.
+func (s *shrinker) simplify(choices []Choice) []Choice {
+	kept := s.runsLeft / 2 // for testing the result
+	s.runsLeft -= kept
+	simpler := choices
+	if len(choices) > 1 || len(choices) == 1 && choices[0].kind == last {
+		simpler = s.single(simpler)
+	}
+	simpler = s.shorten(simpler)
+	s.runsLeft += kept
+	if len(simpler) == 1 || slices.Equal(simpler, choices) {
+		return simpler
+	}
+	simpler, finished := s.minimize(simpler, kept/2)
+	if !finished {
+		return choices
+	}
+	return simpler
+}
+
+// lastChoices returns as few of the last choices as make the test fail, if those are few, and else all.
+func (s *shrinker) lastChoices(choices []Choice) []Choice {
+	const most = 64
+	for n := 4; n <= most && 4*n < len(choices); n *= 4 {
+		if s.fails(choices[len(choices)-n:]) {
+			return choices[len(choices)-n:]
+		}
+	}
+	return choices
+}
+
+// minimize removes choices for at most some runs. It reports whether each remaining one was tested.
+func (s *shrinker) minimize(choices []Choice, runs int) (remaining []Choice, finished bool) {
+	kept := max(s.runsLeft-runs, 0)
+	s.runsLeft -= kept
+	remaining, _ = delta.Minimize(choices, s.width(), s.running, s.try)
+	finished = s.running()
+	s.runsLeft += kept
+	return remaining, finished
 }
 
 // single looks for one delay with which the test fails, since that is easiest to understand. It
@@ -168,7 +251,7 @@ func (s *shrinker) single(choices []Choice) []Choice {
 		c := Choice{goroutine: e.goroutine, index: e.index, kind: e.kind - zero, answer: stall}
 		involved := slices.ContainsFunc(choices, func(other Choice) bool { return other.goroutine == c.goroutine })
 		switch {
-		case e.kind < zero:
+		case e.kind < zero || e.kind == newSecond:
 		case c.kind == delay && slices.ContainsFunc(places,
 			func(stack []uint64) bool { return slices.Equal(stack, e.stack) }):
 			candidates[0] = append(candidates[0], []Choice{c})

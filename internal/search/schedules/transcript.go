@@ -98,14 +98,6 @@ func (t *transcript) failed() (names []string) {
 	return names
 }
 
-// inSubtest returns the end of a sentence that names the subtest in which the output has ended, or "".
-func (t *transcript) inSubtest() string {
-	if t.current == nil || t.current.verdict != "" || !strings.Contains(t.current.name, "/") {
-		return ""
-	}
-	return " in its subtest " + t.current.name + ", which -skip can leave out"
-}
-
 const skipsItself = "it skips itself"
 
 // skips returns the tests and subtests that have skipped themselves, each with a reason.

@@ -19,10 +19,13 @@ type VerdictWriter struct {
 
 	mu     sync.Mutex
 	screen progress.Screen // nil unless progress is shown
+	shown  map[string]bool // the failures that the user knows of, by the directories of their schedules
 }
 
 // Writer returns a writer for the output of go test in this session.
-func (s *Session) Writer(out io.Writer) *VerdictWriter { return &VerdictWriter{out: out, session: s} }
+func (s *Session) Writer(out io.Writer) *VerdictWriter {
+	return &VerdictWriter{out: out, session: s, shown: make(map[string]bool)}
+}
 
 const okLine = "ok  \t"
 
@@ -33,6 +36,7 @@ func (w *VerdictWriter) Write(p []byte) (int, error) {
 		w.screen.Clear()
 	}
 	for piece := range bytes.Lines(p) {
+		w.noteReport(piece)
 		w.held = append(w.held, piece...)
 		whole := piece[len(piece)-1] == '\n'
 		n := min(len(w.held), len(okLine))

@@ -2,7 +2,9 @@ package testrun
 
 import (
 	"fmt"
+	"io"
 	"path/filepath"
+	"regexp"
 	"time"
 
 	"seedbed.example/internal/base/progress"
@@ -14,9 +16,19 @@ import (
 // and the command shows it.
 const progressFile = "progress.json"
 
+// packageProgress is the content of that file.
+type packageProgress struct {
+	schedules.Progress
+	Package string
+	Saved   string // the directory of its schedules, as reports name it
+}
+
 func (p *packageTest) reportProgress(s *schedules.Search) (stop func()) {
+	saved := p.session.relative(savedDirectory)
 	// If this fails, so does writing the result, which is reported.
-	store := func() { _ = storeJSON(filepath.Join(p.saved.Directory, progressFile), s.Progress()) }
+	store := func() {
+		_ = storeJSON(filepath.Join(p.saved.Directory, progressFile), packageProgress{s.Progress(), p.Package, saved})
+	}
 	end := progress.Every(250*time.Millisecond, store)
 	return func() {
 		end()
@@ -24,16 +36,24 @@ func (p *packageTest) reportProgress(s *schedules.Search) (stop func()) {
 	}
 }
 
+// progress returns that of each package whose search has begun.
+func (s *Session) progress() (all []packageProgress) {
+	for _, directory := range s.packages() {
+		var one packageProgress
+		if loadJSON(filepath.Join(directory, progressFile), &one) == nil {
+			all = append(all, one)
+		}
+	}
+	return all
+}
+
 // status says how far the searches of the session have come, if any has begun.
 func (s *Session) status() progress.Status {
 	var sum schedules.Progress
-	for _, directory := range s.packages() {
-		var one schedules.Progress
-		if loadJSON(filepath.Join(directory, progressFile), &one) == nil {
-			sum.Tests, sum.Done = sum.Tests+one.Tests, sum.Done+one.Done
-			sum.Failures, sum.Runs = sum.Failures+one.Failures, sum.Runs+one.Runs
-			sum.Shrinking = append(sum.Shrinking, one.Shrinking...)
-		}
+	for _, one := range s.progress() {
+		sum.Tests, sum.Done = sum.Tests+one.Tests, sum.Done+one.Done
+		sum.Failures, sum.Runs = sum.Failures+one.Failures, sum.Runs+one.Runs
+		sum.Shrinking = append(sum.Shrinking, one.Shrinking...)
 	}
 	if sum.Tests == 0 {
 		return progress.Status{}
@@ -53,6 +73,41 @@ func (s *Session) status() progress.Status {
 func (w *VerdictWriter) ShowProgress(screen progress.Screen, interval time.Duration) (stop func()) {
 	w.screen = screen
 	return progress.New(betweenLines{w}, interval).Follow(w.session.status)
+}
+
+// ShowFindings prints a line for each failure whose report has not come yet, since shrinking or go test holds it back.
+func (w *VerdictWriter) ShowFindings(out io.Writer) (stop func()) {
+	return progress.Every(time.Second, func() { w.printFindings(out) })
+}
+
+func (w *VerdictWriter) printFindings(out io.Writer) {
+	packages := w.session.progress()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, p := range packages {
+		for _, f := range p.Found {
+			directory := filepath.Join(p.Saved, f.Test)
+			if w.inLine || w.shown[directory] {
+				continue
+			}
+			w.shown[directory] = true
+			if w.screen != nil {
+				w.screen.Clear()
+			}
+			fmt.Fprintf(out, "found in %s: %s fails with seed %d: %s\n", p.Package, f.Test, f.Seed, f.Headline)
+		}
+	}
+}
+
+// savedLine matches the last line of the report of a failure, and the directory of its test.
+var savedLine = regexp.MustCompile(`Saved: (.*)/\d+\.schedule`)
+
+// noteReport notes whether a line of go test ends the report of a failure.
+func (w *VerdictWriter) noteReport(line []byte) {
+	found := savedLine.FindSubmatch(line)
+	if found != nil {
+		w.shown[string(found[1])] = true
+	}
 }
 
 // betweenLines is a screen that keeps progress out of the lines of a [VerdictWriter].

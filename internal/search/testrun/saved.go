@@ -14,6 +14,9 @@ import (
 	"seedbed.example/internal/search/schedules"
 )
 
+// savedDirectory has a directory for each test with saved schedules.
+const savedDirectory = "testdata/seedbed"
+
 // judgeSaved says what has become of each saved schedule, after the tests have run.
 func (p *packageTest) judgeSaved(ctx context.Context) error {
 	outcomes, err := p.saved.Outcomes()
@@ -61,7 +64,7 @@ func (p *packageTest) noteFixed(o schedules.Outcome) {
 // renew looks for a failure of a test that has passed with a schedule that proves nothing. It reports
 // whether it has found one.
 func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, error) {
-	test, err := p.binary.Renew(ctx, o.Test)
+	test, err := p.binary.Renew(ctx, o)
 	if err != nil {
 		return false, err
 	}
@@ -99,7 +102,7 @@ func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, err
 // save writes the schedule of a failure to a path, or if that is "" to one for its seed.
 func (p *packageTest) save(t *schedules.Test, path string) error {
 	if path == "" {
-		path = filepath.Join("testdata", "seedbed", t.Name, fmt.Sprintf("%d.schedule", t.Failure.Schedule.Seed))
+		path = filepath.Join(savedDirectory, t.Name, fmt.Sprintf("%d.schedule", t.Failure.Schedule.Seed))
 	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 		return err

@@ -41,6 +41,7 @@ func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 		return err
 	}
 	p.printSearch(tests, plain)
+	p.printTogether(s.Together)
 	return nil
 }
 
@@ -60,6 +61,10 @@ func (p *packageTest) printSearch(tests []*schedules.Test, plain *schedules.Plai
 		case t.Runs > 0:
 			p.Passed, runs = p.Passed+1, append(runs, t.Runs)
 			p.passed(t)
+		}
+		if t.Interrupted != "" && t.Failure == nil {
+			fmt.Fprintf(p.out, "%s was stopped after it had changed %s, so it has not run as with go test either.\n",
+				t.Name, t.Interrupted)
 		}
 	}
 	if plain.Output != "" {
@@ -90,6 +95,18 @@ func (p *packageTest) printSearch(tests []*schedules.Test, plain *schedules.Plai
 	}
 }
 
+// printTogether prints what the search of the parallel tests together has found, besides failures.
+func (p *packageTest) printTogether(t schedules.Together) {
+	tests := prose.LargeCount(t.Tests, "parallel test")
+	if t.LeftOut != "" {
+		p.Code = Graver(p.Code, Unknown)
+		fmt.Fprintf(p.out, "The run of %s together is left out: %s\n", tests, t.LeftOut)
+		p.printEvidence(t.Output)
+	} else if t.Tests > 0 {
+		fmt.Fprintf(p.out, "No failure in %s of %s together.\n", prose.LargeCount(t.Runs, "run"), tests)
+	}
+}
+
 func (p *packageTest) printPlain(plain *schedules.Plain) {
 	fmt.Fprintf(p.out, "%s\nThis fails without a search, when the tests run as with go test.\n", plain.Output)
 	if plain.Partial {
@@ -105,21 +122,34 @@ func (p *packageTest) passed(t *schedules.Test) {
 		p.attribute(t.Name, "note", schedules.Leak)
 		fmt.Fprintf(p.out, "note: %s leaks in every order. With -leaks that is a failure.\n%s\n\n", t.Name, t.Leak)
 	}
-	for _, name := range slices.Sorted(maps.Keys(t.Skipped)) {
-		p.Subtests++
-		p.leftOut(name, t.Skipped[name], "")
-	}
+	p.leftOutParts(t)
 	p.end(t.Name, "PASS", t.Took)
+}
+
+// leftOutParts names the subtests and specs of a test that were not searched.
+func (p *packageTest) leftOutParts(t *schedules.Test) {
+	for _, name := range slices.Sorted(maps.Keys(t.Skipped)) {
+		if name != t.Name {
+			p.Subtests++
+			p.leftOut(name, t.Skipped[name], "")
+		}
+	}
 }
 
 func (p *packageTest) leftOut(name, reason, output string) {
 	p.Code = Graver(p.Code, Unknown)
 	if name != schedules.AllTests {
-		p.begin(name)
-		defer p.end(name, "SKIP", 0)
-		p.attribute(name, "unknown", reason)
+		word := strings.Join(strings.Fields(name), "_") // the text of a spec has spaces
+		p.begin(word)
+		defer p.end(word, "SKIP", 0)
+		p.attribute(word, "unknown", reason)
 	}
 	fmt.Fprintf(p.out, "%s is left out: %s\n", name, reason)
+	p.printEvidence(output)
+}
+
+// printEvidence prints the output that shows why something is left out.
+func (p *packageTest) printEvidence(output string) {
 	output = strings.ReplaceAll(output, "--- FAIL: ", "in a bubble, ") // tools that read the log would count it
 	if output != "" {
 		fmt.Fprintf(p.out, "    %s\n", strings.ReplaceAll(output, "\n", "\n    "))
@@ -132,6 +162,7 @@ func (p *packageTest) failed(t *schedules.Test, path string) error {
 	p.Code = Violated
 	p.begin(t.Name)
 	defer p.end(t.Name, "FAIL", t.Took)
+	p.leftOutParts(t)
 	p.attribute(t.Name, "failure", f.Kind)
 	p.attribute(t.Name, "seed", f.Schedule.Seed)
 	p.attribute(t.Name, "runs", t.Runs)
@@ -141,16 +172,16 @@ func (p *packageTest) failed(t *schedules.Test, path string) error {
 		fmt.Fprintf(p.out, "%s fails in every order that was tried, and does not end without a search either.\n",
 			t.Name)
 		return p.save(t, path)
-	case f.Random:
-		fmt.Fprintf(p.out, "%s fails without any delay, with the random numbers and the order of maps of this "+
-			"seed.\n", t.Name)
-	case len(f.Schedule.Choices) == 0:
-		fmt.Fprintf(p.out, "%s fails if no goroutine is delayed: the one that has waited longest runs first.\n", t.Name)
 	case f.Unfinished:
 		fmt.Fprintf(p.out, "%s fails with the %s of the saved file. Shrinking did not finish, so it is not known which "+
 			"of them matter.\n", t.Name, prose.LargeCount(len(f.Schedule.Choices), "choice"))
+	case len(f.Schedule.Choices) > 0 || f.Clock != "" || len(f.Beside) > 0:
+		p.printConditions(t)
+	case f.Random:
+		fmt.Fprintf(p.out, "%s fails without any delay, with the random numbers and the order of maps of this "+
+			"seed.\n", t.Name)
 	default:
-		p.printChoices(t)
+		fmt.Fprintf(p.out, "%s fails if no goroutine is delayed: the one that has waited longest runs first.\n", t.Name)
 	}
 	fmt.Fprintf(p.out, "\nFound with seed %d in %s and %v; shrunk from %s in %v.\n", f.Schedule.Seed,
 		prose.LargeCount(t.Runs, "run"), t.Took.Round(time.Millisecond), prose.LargeCount(f.Before, "choice"),
@@ -158,10 +189,21 @@ func (p *packageTest) failed(t *schedules.Test, path string) error {
 	return p.save(t, path)
 }
 
-func (p *packageTest) printChoices(t *schedules.Test) {
-	const most = 20
-	choices := t.Failure.Schedule.Choices
+// printConditions prints what a failure needs. The test was run without each of them.
+func (p *packageTest) printConditions(t *schedules.Test) {
+	f := t.Failure
 	fmt.Fprintf(p.out, "%s fails if:\n", t.Name)
+	for _, other := range f.Beside {
+		fmt.Fprintf(p.out, "  %s runs in parallel with it\n", other)
+	}
+	if f.Clock != "" {
+		fmt.Fprintf(p.out, "  %s\n", f.Clock)
+	}
+	if f.Random {
+		fmt.Fprintln(p.out, "  it has the random numbers and the order of maps of this seed")
+	}
+	const most = 20
+	choices := f.Schedule.Choices
 	for _, choice := range choices[:min(len(choices), most)] {
 		fmt.Fprintf(p.out, "  %s\n", choice.Text)
 	}
