@@ -280,6 +280,10 @@ func runSchedules(t *testing.T, dir string) {
 		"TestAnswerComesBeforeTimeout": "although the answer is there",
 		"TestLeak":                     "leak: ",
 		"TestHang":                     "hang: ",
+		"TestSameDay":                  "the day has changed",
+		"TestSleep":                    "overslept",
+		"TestSuite":                    "the file is empty",
+		"TestEuro":                     "wrong currency",
 	}
 	saved, err := filepath.Glob(dir + "/testdata/seedbed/*/*.schedule")
 	if err != nil || len(saved) == 0 {

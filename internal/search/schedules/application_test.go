@@ -42,7 +42,7 @@ func TestSearchOfWhatApplicationsUse(t *testing.T) {
 		"TestSameMinute":           `starts at \S+ 1[12]:\d\d:5.*a new minute begins before clock_test.go:21.*choices:$`,
 		"TestSameDay":              `starts at \S+ 23:59:59\.9999.*a new day begins`,
 		"TestSameYear":             `starts at \d+-12-31 23:59:59\.9999.*a new year begins`,
-		"TestSleepsExactly":        `it has expired.*` + alone + `\nclock_test.go:\d+: time.Sleep.*delayed for 32.768ms$`,
+		"TestSleepsExactly":        `it has expired.*` + alone + `\nclock_test.go:\d+: time.Sleep.*before this, the test is delayed for 32.768ms$`,
 		"TestSecondAndOrder":       `an update is lost.*` + alone,
 		"TestParallelEuro":         `^--- FAIL: TestParallelEuro.*\n    parts_test.go:\d+: wrong currency\nbeside: TestCorrectParallelYen\n.*TestParallelEuro waits`,
 		"TestSuite":                `TestSuite/orders.*an update is lost`,

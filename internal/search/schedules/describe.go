@@ -181,7 +181,7 @@ func ofUser(f Frame) bool { return !f.Standard }
 
 func outsideOfSync(f Frame) bool {
 	name, _, _ := strings.Cut(strings.ReplaceAll(f.Function, "/", "."), ".")
-	inner := slices.Contains([]string{"runtime", "sync", "internal", "syscall"}, name)
+	inner := slices.Contains([]string{"runtime", "sync", "internal", "syscall"}, name) || f.Function == "time.Sleep"
 	return !(f.Standard && inner) && !strings.Contains(f.Function, ".gowrap")
 }
 

@@ -3,7 +3,6 @@ package schedules
 import (
 	"context"
 	"errors"
-	"maps"
 	"math"
 	"runtime"
 	"slices"
@@ -43,122 +42,6 @@ type Search struct {
 
 	tests, done, failures, runs atomic.Int64
 	parallel                    atomic.Int64 // tests that are yet to be searched together
-}
-
-// A Test is what a search has found out about a test, an example or a fuzz target.
-type Test struct {
-	Name    string
-	Runs    uint64
-	Took    time.Duration
-	Failure *Failure // nil if none was found
-	Leak    string   // the report of a leak that every order has
-
-	LeftOut string            // why it was not searched, or not to the end; "" if it was
-	Output  string            // that shows why, if any
-	Skipped map[string]string // its subtests and specs that were not searched, with the reason
-
-	// Interrupted names files that the test had changed when an obstacle ended its process. They may make it fail from now
-	// on, so it does not run as with go test.
-	Interrupted string
-
-	stuck *Failure // if it does not end in any order that was tried
-	long  bool     // but is busy, so that it might with more time
-}
-
-// AllTests is the name of a [Test] that stands for all those of a binary, if their names are not known.
-const AllTests = "every test"
-
-// A Failure is a way in which a test fails.
-type Failure struct {
-	Kind     Kind
-	Output   string        // the part of the test's output that shows it
-	Schedule *Schedule     // the order with which it fails
-	Random   bool          // it needs no choice, but the random numbers of its seed
-	Always   bool          // it has passed in no order
-	Before   int           // choices before the schedule was shrunk
-	Took     time.Duration // to shrink it
-
-	Clock  string   // says when the clock must start; "" if the usual time will do
-	Beside []string // the other parallel tests that it needs
-
-	// Unfinished says that shrinking has not shown that each choice is needed.
-	Unfinished bool
-
-	test string // that fails
-}
-
-// A Kind is a sort of failure.
-type Kind string
-
-// The kinds.
-const (
-	Error    Kind = "error"
-	Panic    Kind = "panic"
-	Race     Kind = "race"
-	Deadlock Kind = "deadlock"
-	Hang     Kind = "hang"
-	Leak     Kind = "leak"
-)
-
-// Progress is how far a search has come.
-type Progress struct {
-	Tests, Done, Failures, Runs int64
-
-	Shrinking []string  // the tests among the failures whose reports are not ready
-	Found     []Finding // in the order in which they were found
-}
-
-// A Finding is what is known about a failure before it is shrunk.
-type Finding struct {
-	Test     string
-	Seed     uint64
-	Headline string
-}
-
-// Progress may be called while the search runs.
-func (s *Search) Progress() Progress {
-	s.failing.Lock()
-	defer s.failing.Unlock()
-	shrinking := slices.Sorted(maps.Values(s.unsettled))
-	return Progress{
-		Tests: s.tests.Load(), Done: s.done.Load(), Failures: s.failures.Load() + int64(len(shrinking)),
-		Runs: s.runs.Load(), Shrinking: shrinking, Found: slices.Clone(s.found),
-	}
-}
-
-// announce makes it known that a test has failed, since its report can take minutes.
-func (s *Search) announce(t *Test, failed *result) {
-	s.failing.Lock()
-	defer s.failing.Unlock()
-	name := failed.blamed()
-	s.unsettled[t] = name
-	s.found = append(s.found, Finding{name, failed.Seed, failed.headline()})
-}
-
-// withdraw ends what announce has begun.
-func (s *Search) withdraw(t *Test) {
-	s.failing.Lock()
-	defer s.failing.Unlock()
-	delete(s.unsettled, t)
-}
-
-// settle counts the failure of a test whose search has ended, if it has one.
-func (s *Search) settle(t *Test) {
-	s.failing.Lock()
-	defer s.failing.Unlock()
-	delete(s.unsettled, t)
-	if t.Failure == nil {
-		return
-	}
-	if s.FailFast && s.failures.Load() > 0 {
-		t.Failure, t.LeftOut = nil, "-failfast has ended the search"
-		return
-	}
-	t.LeftOut, t.Output = "", ""
-	s.failures.Add(1)
-	if s.Failed != nil {
-		s.Failed(t)
-	}
 }
 
 // Run searches the tests that the arguments of the binary select, and returns them in their order.
