@@ -286,7 +286,7 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 
 	// A search can leave out a subtest. It wants to know when the test reads the clock, but not when package testing does.
 	{file: "testing/testing.go", anchor: "	if !ok || shouldFailFast() {\n",
-		before: "	ok = ok && !seedbedLeftOut(testName)\n"},
+		before: "	ok = ok && !t.seedbedLeavesOut(testName)\n"},
 	{file: "testing/testing_other.go", anchor: "now: time.Now()", instead: "now: seedbedNow()"},
 	{file: "testing/testing_other.go", anchor: "time.Since(b.now)", instead: "seedbedNow().Sub(b.now)"},
 
@@ -314,7 +314,7 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 		after: "			runtime_seedbedLocked(unsafe.Pointer(rw), 'r')\n"},
 
 	// The whole process can be one bubble. Only finalizers and the delivery of signals are outside of it.
-	{file: "runtime/proc.go", anchor: "	// Run the initializing tasks. ", before: "	sbEnclose()\n"},
+	{file: "runtime/proc.go", anchor: "	// Run the initializing tasks. ", before: "	sbEnclose()\n	sbChooseInitClock()\n"},
 	{file: "runtime/synctest.go", anchor: "gp.waitreason.isIdleInSynctest()",
 		instead: "bubble.sbDurable(gp.waitreason)", every: true},
 	{file: "runtime/chan.go", anchor: "	if b := getg().bubble; b != nil {\n		c.bubble = b\n",
@@ -610,7 +610,7 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 		after: "	if c.bubble.sbKilled() {\n		c.bubble = nil // nobody waits at it\n	}\n"},
 
 	// While packages are initialized, the time is that at which bubbles begin. What they keep of it
-	// is the same in every process.
-	{file: "runtime/time.go", anchor: "	return time_now()\n}\n", before: "	if !sbStarted {\n		return 946684800, 0, 2\n	}\n"},
-	{file: "runtime/time.go", anchor: "	return nanotime()\n}\n\n//go:linkname time_runtimeIsBubbled", before: "	if !sbStarted {\n		return 2\n	}\n"},
+	// is the same in every process. Tests that run as with go test have the real time.
+	{file: "runtime/time.go", anchor: "	return time_now()\n}\n", before: "	if sbClockStands() {\n		return 946684800, 0, 2\n	}\n"},
+	{file: "runtime/time.go", anchor: "	return nanotime()\n}\n\n//go:linkname time_runtimeIsBubbled", before: "	if sbClockStands() {\n		return 2\n	}\n"},
 }

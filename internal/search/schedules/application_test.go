@@ -46,6 +46,8 @@ func TestSearchOfWhatApplicationsUse(t *testing.T) {
 		"TestSecondAndOrder":       `an update is lost.*` + alone,
 		"TestParallelEuro":         `^--- FAIL: TestParallelEuro.*\n    parts_test.go:\d+: wrong currency\nbeside: TestCorrectParallelYen\n.*TestParallelEuro waits`,
 		"TestSuite":                `TestSuite/orders.*an update is lost`,
+		"TestBodyBesideProgram":    `an update is lost`,
+		"TestFirstUseOnly":         `it is not loaded yet`,
 		"TestLateDeadlock":         `A cycle of locks`,
 	}
 	b := build(t, "application")
@@ -70,7 +72,7 @@ func TestSearchOfWhatApplicationsUse(t *testing.T) {
 	leftOut := make(map[string]string)
 	for name, test := range tests {
 		for part, reason := range test.Skipped {
-			leftOut[part] = reason
+			leftOut[part], _, _ = strings.Cut(reason, " (parts_test.go:")
 		}
 		if test.LeftOut != "" {
 			leftOut[name] = test.LeftOut
@@ -79,17 +81,18 @@ func TestSearchOfWhatApplicationsUse(t *testing.T) {
 		}
 	}
 	want := map[string]string{
-		"TestAsksAnotherProgram":  "it waits for another program, at a Unix socket",
-		"TestSuite/hook#1":        "it waits for another program",
-		"TestSuite/group/program": "it waits for another program",
-		"TestSuite/database":      "it connects to 127.0.0.1:5432, which is not on the simulated network, and fails",
-		"TestOnlyPrograms":        "it waits for another program",
-		"TestNeedsItsSubtest":     "it waits for another program",
+		"TestAsksAnotherProgram":        "it waits for another program, at a Unix socket",
+		"TestSuite/hook#1":              "it waits for another program",
+		"TestSuite/group/program":       "it waits for another program",
+		"TestSuite/database":            "it connects to 127.0.0.1:5432, which is not on the simulated network, and fails",
+		"TestBodyBesideProgram/program": "it waits for another program",
+		"TestOnlyPrograms":              "it waits for another program",
+		"TestNeedsItsSubtest":           "it waits for another program",
 	}
 	if diff := gocmp.Diff(want, leftOut); diff != "" {
 		t.Errorf("left out (-want +got):\n%s", diff)
 	}
-	if want := (Together{Tests: 2, Runs: 250}); s.Together != want {
+	if want := (Together{Tests: 2, Runs: 250, Apart: 1}); s.Together != want {
 		t.Errorf("the parallel tests that remain: got %+v, want %+v", s.Together, want)
 	}
 }
@@ -101,7 +104,7 @@ func TestSeedKeepsItsStartOfTheClock(t *testing.T) {
 	const name = "TestTomorrowIsInThisMonth"
 	b.Args = []string{"-test.run=" + name}
 	among := searchAll(t, &Search{Binary: b, Seeds: 1000, From: 5})[name].Failure
-	if among == nil || !strings.Contains(among.Clock, " 23:59:59") {
+	if among == nil || !regexp.MustCompile(` 2[23]:`).MatchString(among.Clock) {
 		t.Fatalf("got %+v, want a failure at the end of a month", among)
 	}
 	alone := searchAll(t, &Search{Binary: b, Seeds: 1, From: among.Schedule.Seed})[name].Failure
@@ -112,7 +115,7 @@ func TestSeedKeepsItsStartOfTheClock(t *testing.T) {
 
 func TestSearchWithLimitedTimeHasParallelTestsTogether(t *testing.T) {
 	b := build(t, "application")
-	b.Args = []string{"-test.run=TestCorrectParallel"}
+	b.Args = []string{"-test.run=TestCorrectParallel(Yen|By)"}
 	s := &Search{Binary: b, Until: longAgo}
 	searchAll(t, s)
 	if s.Together.Tests != 2 || s.Together.Runs == 0 {

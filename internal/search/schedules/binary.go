@@ -51,20 +51,28 @@ type request struct {
 
 // run runs a test in a new process.
 func (b *Binary) run(ctx context.Context, r request) (*result, error) {
-	// Each process has its own temporary directory, since a test that is stopped leaves its files behind.
 	dir, err := os.MkdirTemp("", "sb")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	schedule, temporary := filepath.Join(dir, "schedule"), filepath.Join(dir, "t")
+
+	// Each process has its own temporary directory, since a test that is stopped leaves its files behind. Its name is
+	// short, because the path of a Unix socket has at most 107 bytes.
+	temporary, err := os.MkdirTemp("", "")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(temporary)
+
+	schedule := filepath.Join(dir, "schedule")
 	shared, err := os.Create(filepath.Join(dir, "events"))
 	if err != nil {
 		return nil, err
 	}
 	defer shared.Close()
 	if err := errors.Join(shared.Truncate(int64(headerSize+notesSize+r.keep*eventSize)),
-		os.WriteFile(schedule, []byte(r.schedule.Format()), 0o666), os.Mkdir(temporary, 0o777)); err != nil {
+		os.WriteFile(schedule, []byte(r.schedule.Format()), 0o666)); err != nil {
 		return nil, err
 	}
 	limited, stop := context.WithTimeout(ctx, r.limit)

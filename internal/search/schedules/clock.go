@@ -1,14 +1,36 @@
 package schedules
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"math/rand/v2"
+	"os"
 	"slices"
+	"strings"
 	"time"
 )
 
 // usualStart returns the time at which the clock starts unless a seed chooses another: 12:00 UTC of today.
 func usualStart() time.Time { return time.Now().UTC().Truncate(24 * time.Hour).Add(12 * time.Hour) }
+
+// localZone returns the value of TZ with which another computer has the local zone of this one, or "" if none is known.
+func localZone() string {
+	name, isSet := os.LookupEnv("TZ")
+	if !isSet {
+		file, err := os.Readlink("/etc/localtime")
+		if errors.Is(err, fs.ErrNotExist) {
+			return "UTC"
+		}
+		_, name, _ = strings.Cut(file, "zoneinfo/")
+	} else if name == "" {
+		return "UTC"
+	}
+	if strings.ContainsAny(name, " \t\r\n#") {
+		return ""
+	}
+	return name
+}
 
 // A period is a unit of the calendar, at whose end programs tend to go wrong.
 type period int
@@ -71,7 +93,8 @@ func (s start) time() time.Time { return s.end.Add(-s.lead) }
 
 // startOf returns the start of a seed, or false for the usual one.
 func (t *testSearch) startOf(seed uint64) (start, bool) {
-	if len(t.survey.readings) == 0 {
+	// Outside of the bubble, init and TestMain have seen the real time. What they have made must not expire.
+	if len(t.survey.readings) == 0 || t.base.Bubble != OfProcess {
 		return start{}, false
 	}
 	random := randomOf(seed, forClock)
@@ -101,11 +124,17 @@ func (s *survey) lead(random *rand.Rand) time.Duration {
 	}
 }
 
-// simplerStarts returns starts with the same lead before the ends of shorter periods, the shortest first.
+// simplerStarts returns starts with the same lead before the ends of shorter periods, the shortest first. Then follow two
+// with which no period ends during the test, since it may fail all day long.
 func (t *testSearch) simplerStarts(s start) (simpler []start) {
 	for p := second; p < s.period && s.period != anyMoment; p++ {
 		middle := [...]int{second: 29, minute: 4, hour: 5, day: 0, month: 0}[p] // far from the ends of longer periods
 		simpler = append(simpler, start{p, p.end(t.base.start, middle, s.end.Location()), s.lead})
+	}
+	if s.period >= hour && s.period != anyMoment {
+		const margin = 200 * time.Millisecond // for pauses
+		before := slices.Max(t.survey.readings) + margin
+		simpler = append(simpler, start{anyMoment, s.end, before}, start{anyMoment, s.end, -margin})
 	}
 	return simpler
 }

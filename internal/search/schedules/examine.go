@@ -12,16 +12,17 @@ import (
 type testSearch struct {
 	*Search
 	*Test
-	base    Schedule      // without a seed and choices
-	apart   bool          // each run needs a new process
-	each    time.Duration // of real time for a run, with its share of the process
-	passing *result       // a run that has passed in a new process
-	left    leftovers
-	nested  bool   // it has bubbles of its own, which this search leaves out
-	changes bool   // it changes files that all processes share
-	seeds   uint64 // how many it gets
-	survey  survey
-	blocked *result // the run because of which it is left out, if a part of it may be the cause
+	base          Schedule      // without a seed and choices
+	apart         bool          // each run needs a new process
+	each          time.Duration // of real time for a run, with its share of the process
+	passing       *result       // a run that has passed in a new process
+	left          leftovers
+	nested        bool // it has bubbles of its own, which this search leaves out
+	callsParallel bool
+	changes       bool   // it changes files that all processes share
+	seeds         uint64 // how many it gets
+	survey        survey
+	blocked       *result // the run because of which it is left out, if a part of it may be the cause
 }
 
 // leastWork is the limit of work for a test that has little of its own: three million scheduling points.
@@ -102,11 +103,13 @@ func (t *testSearch) examine(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, err
 	}
+	t.callsParallel = twice.Parallel != 0
+
 	// Outside of its own bubbles, most such tests do nothing that could interleave.
 	if t.nested = twice.Nested != 0; t.nested && twice.Company == 0 && twice.Stuck == 0 {
 		return false, nil
 	}
-	if twice.passed() && t.hasPartsLeftOut() && !twice.ranAPart() {
+	if twice.passed() && t.hasPartsLeftOut() && !twice.ranAPart() && twice.Company == 0 && !t.callsParallel {
 		t.LeftOut = "none of its parts can be searched"
 		return false, nil
 	}

@@ -44,7 +44,7 @@ func (t *testSearch) explain(ctx context.Context, failed *result) error {
 	}
 	d.describe(f.Schedule, last.events)
 	if s.start != nil {
-		f.Clock = d.startText(*s.start, last.events)
+		f.Clock, f.Schedule.zone = d.startText(*s.start, last.events), localZone()
 	}
 	if len(f.Schedule.Choices) == 0 && t.passing != nil {
 		r := s.with(nil)

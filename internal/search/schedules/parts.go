@@ -43,6 +43,9 @@ func (t *testSearch) completeInParts(ctx context.Context) error {
 			break
 		}
 		reasons[part] = t.LeftOut
+		if t.blocked.obstacle() == "" {
+			reasons[part] += " (" + t.blocked.headline() + ")"
+		}
 
 		t.runs.Add(-int64(t.Runs))
 		*t.Test = Test{Name: t.Name, Took: t.Took, Interrupted: t.Interrupted}

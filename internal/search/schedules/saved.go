@@ -90,6 +90,8 @@ type Outcome struct {
 	Detail     string // why it is damaged, stale or skipped
 	// Unsure is set if it is fixed, but the file can't show whether it still applies.
 	Unsure bool
+	// Parallel is set if it is for several tests together.
+	Parallel bool
 }
 
 // Outcomes returns those of the schedules of the selected tests, after the binary has run.
@@ -117,6 +119,7 @@ func (s *Saved) Outcomes() ([]Outcome, error) {
 			o = Outcome{Path: file, State: Missing}
 		}
 		o.Test, o.Unsure = path.Base(path.Dir(file)), o.State == Fixed && o.Detail == "unsure"
+		o.Parallel = parallelLine.MatchString(textOf(file))
 		if o.State != unselected {
 			outcomes = append(outcomes, o)
 		}

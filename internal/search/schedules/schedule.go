@@ -14,6 +14,7 @@ type Schedule struct {
 	Choices []Choice
 
 	start           time.Time     // of the clock, unless the test has its own bubbles
+	zone            string        // the local one, as in TZ, if the failure depends on the start
 	parallel        []string      // the tests that run together; none if one runs alone
 	subtests, specs []string      // that are left out
 	limit, timeout  time.Duration // of work, 0 for none, and of virtual time
@@ -86,6 +87,9 @@ func (s *Schedule) Format() string {
 	fmt.Fprintf(&b, "version %d\nseed %d\n", version, s.Seed)
 	if s.Bubble != OfItsOwn {
 		fmt.Fprintf(&b, "%s %s\n", s.Bubble, s.start.UTC().Format(time.RFC3339Nano))
+	}
+	if s.zone != "" {
+		fmt.Fprintf(&b, "zone %s\n", s.zone)
 	}
 	for _, test := range s.parallel {
 		fmt.Fprintf(&b, "parallel %s\n", test)

@@ -94,7 +94,12 @@ func (t *testSearch) batches(from draw, end, most uint64) (requests []request) {
 		size = 1
 	}
 	for next := t.Runs; next < end && len(requests) < t.width(); {
-		rounds := make([]round, min(size, end-next))
+		n := min(size, end-next)
+		if t.passing.Company != 0 {
+			// A race at the first use of something shows only in the first run of a process, even of a fast test.
+			n = min(n, max(25, next/8))
+		}
+		rounds := make([]round, n)
 		for i := range rounds {
 			rounds[i] = t.round(t.From + next + uint64(i))
 		}

@@ -14,6 +14,7 @@ type Together struct {
 	Tests   int // that have not failed; 0 if there was no such search
 	Runs    uint64
 	LeftOut string // why it has not come to its end; "" if it has
+	Apart   int    // parallel tests that were no part of it, because they have bubbles of their own
 	Output  string // that shows why, if any
 }
 
@@ -25,13 +26,22 @@ func (t *testSearch) together() bool { return len(t.base.parallel) > 0 }
 
 // isParallel reports whether the test calls Parallel, and has passed alone.
 func (t *testSearch) isParallel() bool {
-	return t.passing != nil && t.passing.Parallel != 0 && !t.nested && t.Failure == nil && t.LeftOut == "" &&
+	return t.callsParallel && t.passing != nil && !t.nested && t.Failure == nil && t.LeftOut == "" &&
 		t.Skipped[t.Name] == "" && len(t.base.specs) == 0
 }
 
 // searchTogether searches those of some finished searches whose tests are parallel. When one fails, the others go on.
 func (s *Search) searchTogether(ctx context.Context, searches []*testSearch) error {
 	group := slices.DeleteFunc(slices.Clone(searches), func(t *testSearch) bool { return !t.isParallel() })
+	apart := 0
+	for _, t := range searches {
+		if t.nested && t.callsParallel && t.Failure == nil {
+			apart++
+		}
+	}
+	if apart+len(group) >= 2 {
+		s.Together.Apart = apart
+	}
 	for len(group) >= 2 {
 		all := s.join(group)
 		s.tests.Add(1)
@@ -42,7 +52,8 @@ func (s *Search) searchTogether(ctx context.Context, searches []*testSearch) err
 			return err
 		}
 		if all.Failure == nil {
-			s.Together = Together{Tests: len(group), Runs: all.Runs, LeftOut: all.LeftOut, Output: all.Output}
+			s.Together.Tests, s.Together.Runs = len(group), all.Runs
+			s.Together.LeftOut, s.Together.Output = all.LeftOut, all.Output
 			return nil
 		}
 		i := slices.IndexFunc(group, func(t *testSearch) bool { return t.Name == all.Failure.test })

@@ -92,10 +92,13 @@ func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, err
 	if filepath.IsLocal(directory) && directory != "." {
 		directory = "./" + directory
 	}
+	selection := "-run " + prose.Quote("^"+o.Test+"$") + " "
+	if o.Parallel { // the test may need others
+		selection = ""
+	}
 	p.note(Unknown, "%s: unknown: the schedule no longer applies: %s.\n  %s\n"+
-		"  If you have fixed the bug, delete the file: rm %s\n  If not, search longer: %s test -seeds 10000 -run %s %s",
-		path, o.Detail, search, prose.Quote(path), p.program.Command, prose.Quote("^"+o.Test+"$"),
-		prose.Quote(directory))
+		"  If you have fixed the bug, delete the file: rm %s\n  If not, search longer: %s test -seeds 10000 %s%s",
+		path, o.Detail, search, prose.Quote(path), p.program.Command, selection, prose.Quote(directory))
 	return false, nil
 }
 

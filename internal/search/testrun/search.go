@@ -105,6 +105,10 @@ func (p *packageTest) printTogether(t schedules.Together) {
 	} else if t.Tests > 0 {
 		fmt.Fprintf(p.out, "No failure in %s of %s together.\n", prose.LargeCount(t.Runs, "run"), tests)
 	}
+	if t.Apart > 0 {
+		fmt.Fprintf(p.out, "Searched only alone, since bubbles of synctest can't be nested: %s.\n",
+			prose.LargeCount(t.Apart, "parallel test"))
+	}
 }
 
 func (p *packageTest) printPlain(plain *schedules.Plain) {

@@ -72,6 +72,16 @@ func modified(t *testing.T, path string) time.Time {
 	return info.ModTime()
 }
 
+func appendNothing(path string) error {
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	_, err = file.Write(nil)
+	return err
+}
+
 func TestCorrectTimesOfFiles(t *testing.T) {
 	dir := t.TempDir()
 	path, other := filepath.Join(dir, "a"), filepath.Join(dir, "b")
@@ -83,6 +93,7 @@ func TestCorrectTimesOfFiles(t *testing.T) {
 		{"create", func() error { return os.WriteFile(path, nil, 0o666) }, true, true},
 		{"rewrite", func() error { return os.WriteFile(path, []byte("x"), 0o666) }, true, false},
 		{"read", func() error { _, err := os.ReadFile(path); return err }, false, false},
+		{"write nothing", func() error { return appendNothing(path) }, false, false},
 		{"chmod", func() error { return os.Chmod(path, 0o600) }, false, false},
 		{"truncate", func() error { return os.Truncate(path, 9) }, true, false},
 		{"link", func() error { return os.Link(path, other) }, false, true},

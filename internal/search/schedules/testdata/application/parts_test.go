@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 )
 
 var currency atomic.Value
@@ -82,6 +83,36 @@ func TestLateDeadlock(t *testing.T) {
 					locks[(i+1)%3].Unlock()
 				}
 				locks[i].Unlock()
+			}
+		})
+	}
+	wg.Wait()
+}
+
+func TestBodyBesideProgram(t *testing.T) {
+	t.Run("program", runProgram)
+	loseUpdate(t)
+}
+
+func TestCorrectParallelWithBubble(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(*testing.T) {})
+}
+
+var (
+	loading atomic.Bool
+	loaded  atomic.Bool
+)
+
+// Each run of it synchronizes at the same lines, but only the first one of a process can fail.
+func TestFirstUseOnly(t *testing.T) {
+	var wg sync.WaitGroup
+	for range 2 {
+		wg.Go(func() {
+			first := loading.CompareAndSwap(false, true)
+			loaded.CompareAndSwap(false, first)
+			if !loaded.Load() {
+				t.Error("it is not loaded yet")
 			}
 		})
 	}
