@@ -142,6 +142,15 @@ func (t *testSearch) confirm(ctx context.Context, failed *result) error {
 		return err
 	}
 	beyond := slices.DeleteFunc(again.noted("beyond"), t.passing.explains)
+	if len(beyond) > 0 && !again.passed() { // the seed may choose the port of the test's server
+		natural, err := t.attempt(ctx, t.request(seed, listed))
+		if err != nil {
+			return err
+		}
+		if natural.passed() {
+			beyond = slices.DeleteFunc(beyond, natural.explains)
+		}
+	}
 	switch {
 	case again.passed() && !first:
 		t.apart = true

@@ -4,7 +4,9 @@ package application
 
 import (
 	"errors"
+	"fmt"
 	"io"
+	"math/rand/v2"
 	"net"
 	"os"
 	"path/filepath"
@@ -75,7 +77,7 @@ func TestAsksAnotherProgram(t *testing.T) {
 }
 
 func TestDialsTooEarly(t *testing.T) {
-	const address = "127.0.0.1:8080"
+	address := fmt.Sprint("127.0.0.1:", 8000+rand.IntN(1000))
 	stop := make(chan struct{})
 	var wg sync.WaitGroup
 	defer wg.Wait()
