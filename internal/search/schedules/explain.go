@@ -63,7 +63,8 @@ func (t *testSearch) explain(ctx context.Context, failed *result) error {
 func saved(r *result) *Schedule {
 	s := r.schedule
 	s.race = r.raced()
-	if s.Choices = r.choices(); r.Stuck != atLimit {
+	s.Choices = r.choices()
+	if r.Stuck != atLimit {
 		s.limit = 0
 	}
 	return &s

@@ -164,6 +164,9 @@ func TestOnlyTheTestIsInABubbleIfTestMainNeedsAProgram(t *testing.T) {
 	if f := tests["TestCounter"].Failure; f == nil || f.Schedule.Bubble != OfTest {
 		t.Errorf("got %+v, want a failure in a bubble of the test", f)
 	}
+	if test := tests["TestSharesAFile"]; test.Failure != nil || test.LeftOut != "" {
+		t.Errorf("got %+v, want it searched", test)
+	}
 	if test := tests["TestServerOfPackage"]; test.LeftOut != "it waits for a goroutine that was started before it" {
 		t.Errorf("got %+v, want it left out", test)
 	}

@@ -110,7 +110,8 @@ func (r *result) lastSubtest() string {
 	if r.obstacle() == "" {
 		failed := ""
 		for _, e := range r.tests { // a parent precedes its children
-			if e.verdict == "FAIL" && strings.Contains(e.name, "/") && (failed == "" || strings.HasPrefix(e.name, failed+"/")) {
+			deeper := failed == "" || strings.HasPrefix(e.name, failed+"/")
+			if e.verdict == "FAIL" && strings.Contains(e.name, "/") && deeper {
 				failed = e.name
 			}
 		}

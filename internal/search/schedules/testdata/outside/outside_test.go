@@ -2,6 +2,7 @@
 package outside
 
 import (
+	"os"
 	"os/exec"
 	"sync"
 	"sync/atomic"
@@ -36,4 +37,18 @@ func TestCounter(t *testing.T) {
 func TestServerOfPackage(t *testing.T) {
 	requests <- 1
 	<-requests
+}
+
+// One goroutine may pause before its system call, while the other waits for the lock of the file.
+func TestSharesAFile(t *testing.T) {
+	log, err := os.Create(t.TempDir() + "/log")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close()
+	var wg sync.WaitGroup
+	for range 2 {
+		wg.Go(func() { log.WriteString("a line\n") })
+	}
+	wg.Wait()
 }
