@@ -20,7 +20,10 @@ type Together struct {
 
 // seedsTogether returns how many seeds that search gets. Each test has had all of them alone, and a failure that needs
 // two tests rarely needs more than one delay.
-func seedsTogether(seeds uint64) uint64 { return min(seeds, max(seeds/4, 250)) }
+func seedsTogether(seeds uint64) uint64 {
+	half := seeds - seeds/2
+	return max(seeds/4, min(half, 250))
+}
 
 func (t *testSearch) together() bool { return len(t.base.parallel) > 0 }
 
