@@ -36,7 +36,7 @@ func (t *testSearch) completeInParts(ctx context.Context) error {
 			break
 		}
 		part, err := t.leaveOutPart(ctx)
-		if err != nil {
+		if err != nil && err != errOver { // with -failfast, another test may have ended the search meanwhile
 			return err
 		}
 		if part == "" {
