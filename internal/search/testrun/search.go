@@ -63,6 +63,7 @@ func (p *packageTest) printSearch(tests []*schedules.Test, plain *schedules.Plai
 			p.passed(t)
 		}
 		if t.Interrupted != "" && t.Failure == nil {
+			p.Code = Graver(p.Code, Unknown)
 			fmt.Fprintf(p.out, "%s was stopped after it had changed %s, so it has not run as with go test either.\n",
 				t.Name, t.Interrupted)
 		}
