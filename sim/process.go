@@ -198,7 +198,8 @@ const waitingForMessage = "Receive"
 
 // Call sends m to a node and returns the reply, which is the first message sent
 // to the address that m came from. It returns [ErrTimeout] if there is no reply
-// within timeout on the process's monotonic clock.
+// within timeout on the process's monotonic clock. Each call has an address of
+// its own, so a late reply to one call never answers the next.
 func (p *Process) Call(to NodeID, m Message, timeout time.Duration) (Message, error) {
 	answer, err := p.call(to, m, timeout)
 	if p.repeatsRequest() {
