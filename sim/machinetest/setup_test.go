@@ -360,3 +360,19 @@ func TestUnusualTestsThatWorkStillHold(t *testing.T) {
 		}
 	}
 }
+
+// In some seeds all writes come before the server listens, and only the final reads succeed. It does not depend on the
+// first seed whether such a test holds.
+func TestFirstSeedWithEarlyClientsIsNoMistake(t *testing.T) {
+	for from := range uint64(6) {
+		hunt := explore.Hunt{From: from, Seeds: 8}
+		report, _ := huntSetup(t, hunt, func(f *setupTest) {
+			f.Faults = "calm"
+			f.Span = sim.Choose(f.w, "span", time.Second, time.Millisecond)
+			f.prepare = func() { time.Sleep(50 * time.Millisecond) }
+		})
+		if report.Verdict() != checkers.Holds {
+			t.Errorf("from seed %d: %s: %s", from, report.Verdict(), report.Reason())
+		}
+	}
+}

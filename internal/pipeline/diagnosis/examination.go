@@ -303,8 +303,17 @@ func (x *examination) holdsInVain() bool {
 	if x.unreachable() && (problems.anyCertain() || x.anyMachine(x.hangs)) {
 		return true
 	}
-	refusedOnce := x.unreachable() && len(problems) == 0
-	return x.lacksEvidence() && !refusedOnce
+	cameTooEarly := len(problems) == 0 && (x.unreachable() || x.servedAfterRefusal())
+	return x.lacksEvidence() && !cameTooEarly
+}
+
+// servedAfterRefusal reports whether clients were refused at first, and have later got good answers. In a short run these
+// may be only the final reads.
+func (x *examination) servedAfterRefusal() bool {
+	peers := x.clientPeers()
+	admittedLater := slices.ContainsFunc(peers, func(p *startup.Peer) bool { return p.Refused && p.Connected })
+	gotErrors := slices.ContainsFunc(peers, func(p *startup.Peer) bool { return len(failedRequests(p)) > 0 })
+	return admittedLater && !gotErrors && x.operations().succeeded
 }
 
 // lacksEvidence reports whether a run that holds has shown less than its test wanted.
