@@ -14,7 +14,7 @@ import (
 
 func TestBadger(t *testing.T) {
 	// See integrations/stores/findings/badger-collected-deletion.md and badger-failed-compaction.md.
-	released.Run(t, 50, onTwoFileSystems(World(openBadger, "diskfull")),
+	released.Run(t, 50, onTwoFileSystems(World(openBadgerForBatches, "diskfull")),
 		"^open: .*Create a new file") // see integrations/stores/findings/badger-empty-file.md
 }
 
@@ -30,9 +30,14 @@ func onTwoFileSystems(world simtest.World) simtest.World {
 
 type badgerDB struct{ *badger.DB }
 
-func openBadger() (Database, error) {
+func openBadger() (Database, error) { return openBadgerWith(2 << 10) }
+
+// A transaction may take 15% of a memtable, so a batch of four entries needs a larger one.
+func openBadgerForBatches() (Database, error) { return openBadgerWith(4 << 10) }
+
+func openBadgerWith(memTableSize int64) (Database, error) {
 	options := badger.DefaultOptions("/data").WithSyncWrites(true)
-	options = options.WithMemTableSize(2 << 10).WithValueLogFileSize(1 << 20).WithValueThreshold(128) // it often makes a new file
+	options = options.WithMemTableSize(memTableSize).WithValueLogFileSize(1 << 20).WithValueThreshold(128) // it often makes a new file
 	db, err := badger.Open(options)
 	return badgerDB{db}, err
 }
