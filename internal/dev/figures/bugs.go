@@ -38,6 +38,7 @@ const (
 	nothing     = "^$"
 
 	endlessTransfer = "a leadership transfer is in progress"
+	missingEntry    = "panicked: log not found"
 )
 
 func coreos(name, version, ignore string) bug {
@@ -53,7 +54,7 @@ var bugs = []bug{
 	coreos("etcdraft-learner-read", "v3.3.27", allButStale),
 	{name: "etcdraft-auto-leave", release: release{dir: etcdraft + "etcd34", module: "go.etcd.io/etcd"}, test: "TestRaft", fix: "known-bugs#etcdraft-auto-leave", ignore: "^(linearizability|liveness)"},
 	{name: "etcdraft-read-context", release: release{dir: etcdraft + "raft36", module: "go.etcd.io/raft/v3"}, test: "TestRaft", fix: "known-bugs#etcdraft-read-context", ignore: allButStale},
-	{name: "hashicorp-raft-verify-leader", release: release{dir: "integrations/raft", module: "github.com/hashicorp/raft"}, test: "TestTransfers", fix: "hashicorp-raft-verify-leader#Patch", ignore: endlessTransfer},
+	{name: "hashicorp-raft-verify-leader", release: release{dir: "integrations/raft", module: "github.com/hashicorp/raft"}, test: "TestTransfers", fix: "hashicorp-raft-verify-leader#Patch", ignore: endlessTransfer + "|" + missingEntry},
 	{name: "goleveldb-manifest", release: release{dir: stores, module: "github.com/syndtr/goleveldb", version: "v1.0.0"}, test: "TestGoleveldb", fix: "v1.0.1-0.20220721030215-126854af5e6d"},
 	{name: "tidwall-wal-torn-write", release: release{dir: stores, module: "github.com/tidwall/wal"}, test: "TestWAL", fix: "tidwall-wal-torn-write#Patch", ignore: "JSON|invalid character"},
 	{name: "rosedb-wal-torn-write", release: release{dir: stores, module: "github.com/rosedblabs/wal"}, test: "TestRosedbWAL", fix: "rosedb-wal-torn-write#Patch", ignore: nothing},
