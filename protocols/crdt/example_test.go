@@ -36,8 +36,8 @@ func Example() {
 	w.RunFor(time.Second)
 	show()
 	// Output:
-	// votes: 1, tags: red, text: "by client 1"
-	// votes: 1, tags: green, text: "by client 2"
-	// votes: 2, tags: green and red, text: "by client 1" and "by client 2"
-	// votes: 2, tags: green and red, text: "by client 1" and "by client 2"
+	// views 0, votes 1, tags [red], title "", text [by client 1]
+	// views 0, votes 1, tags [green], title "", text [by client 2]
+	// views 0, votes 2, tags [green red], title "", text [by client 1 by client 2]
+	// views 0, votes 2, tags [green red], title "", text [by client 1 by client 2]
 }

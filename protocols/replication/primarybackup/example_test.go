@@ -34,5 +34,5 @@ func Example() {
 	// Output:
 	// write: <nil>
 	// read: 1 <nil>
-	// view 2: primary node 3, backup node 4
+	// view 2: primary 3, backups [4]
 }

@@ -131,11 +131,11 @@ func (p *Part) Size() int {
 func (v View) String() string {
 	backups := "no backup"
 	if len(v.Backups) > 0 {
-		backups = "backup " + describeNodes(v.Backups)
+		backups = fmt.Sprintf("backups %v", v.Backups)
 	}
-	text := fmt.Sprintf("view %d: primary node %v, %s", v.Number, v.Primary, backups)
+	text := fmt.Sprintf("view %d: primary %v, %s", v.Number, v.Primary, backups)
 	if len(v.Joined) > 0 {
-		text += ", joined by " + describeNodes(v.Joined)
+		text += fmt.Sprintf(", joined %v", v.Joined)
 	}
 	return text
 }

@@ -15,7 +15,7 @@ func TestBackupThatPrimaryCannotReachIsRemoved(t *testing.T) {
 	c.RunFor(10 * time.Millisecond)
 	c.Impose(network.Condition{From: []int{3}, To: []int{2}, Cut: true})
 	c.RunFor(300 * time.Millisecond)
-	expect(t, "view", c.replica(2).View().String(), "view 2: primary node 2, no backup")
+	expect(t, "view", c.replica(2).View().String(), "view 2: primary 2, no backup")
 	expect(t, "answer", c.append(2, "one").Status, OK)
 	c.Heal()
 	c.RunFor(100 * time.Millisecond)
