@@ -376,3 +376,20 @@ func TestFirstSeedWithEarlyClientsIsNoMistake(t *testing.T) {
 		}
 	}
 }
+
+// If the writes come too early in every seed, the final reads find nothing, and the test has shown nothing.
+func TestClientsThatAreAlwaysEarlyLeaveTheVerdictUnknown(t *testing.T) {
+	for _, checked := range []bool{true, false} {
+		report, _ := huntSetup(t, explore.Hunt{Seeds: 12}, func(f *setupTest) {
+			f.Faults = "calm"
+			f.Span = time.Millisecond
+			f.prepare = func() { time.Sleep(50 * time.Millisecond) }
+			if !checked {
+				f.Check = nil
+			}
+		})
+		if report.Verdict() != checkers.Unknown {
+			t.Errorf("with a check: %v: got %s, want unknown", checked, report.Verdict())
+		}
+	}
+}

@@ -303,7 +303,10 @@ func (x *examination) holdsInVain() bool {
 	if x.unreachable() && (problems.anyCertain() || x.anyMachine(x.hangs)) {
 		return true
 	}
-	cameTooEarly := len(problems) == 0 && (x.unreachable() || x.servedAfterRefusal())
+	// Final reads count as successes, so only a check without evidence lets the judge notice if no seed fares better.
+	examined := friend.Of(x.result).Evidence()
+	leftToJudge := x.servedAfterRefusal() && len(examined.Lacking()) > 0
+	cameTooEarly := len(problems) == 0 && (x.unreachable() || leftToJudge)
 	return x.lacksEvidence() && !cameTooEarly
 }
 
