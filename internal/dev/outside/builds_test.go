@@ -77,7 +77,7 @@ func TestSecondBuild(t *testing.T) {
 			echo 'package main_test; import "testing"; func TestC(t *testing.T) { t.Fail() }' >>z_test.go
 			CGO_ENABLED=1 go test -run 'Holds|TestC$'`, 1, "(?s)building this binary again.*FAIL: TestC "},
 		"linked C code": {withC + "go test -count=1 -run Holds .", 0, "ok"},
-		"called C code": {withC + "go test -run CallsC", 1, "unknown: .*server calls C code"},
+		"called C code": {withC + "go test -run CallsC", 1, "(?s)unknown: .*server calls C code"},
 		"coverage of machines": {`mkdir lib; echo 'package lib; func Used() { print() }' >lib/lib.go
 			echo 'package main; import ("testing"; "example.com/p/lib"; "seedbed.example/sim")
 				func TestUsed(t *testing.T) {
