@@ -11,16 +11,18 @@ import (
 	"seedbed.example/simtest"
 )
 
-func run(t *testing.T, mode string) {
+func run(t *testing.T, mode, faults string) {
 	simtest.Run(t, 4, func(w *sim.World) scenarios.Setup {
 		w.Program("api1", sim.Command{Package: "./cmd/server", Args: []string{mode}})
-		return scenarios.Setup{Faults: "crash"}
+		return scenarios.Setup{Faults: faults}
 	})
 }
 
-func TestGood(t *testing.T)  { run(t, "good") }
-func TestRace(t *testing.T)  { run(t, "race") }
-func TestPanic(t *testing.T) { run(t, "panic") }
+func TestGood(t *testing.T) { run(t, "good", "crash") }
+func TestRace(t *testing.T) { run(t, "race", "crash") }
+
+// With crashes, the server might never stay up until it panics.
+func TestPanic(t *testing.T) { run(t, "panic", "calm") }
 
 func TestBuilds(t *testing.T) {
 	var output strings.Builder
