@@ -47,6 +47,8 @@ type linuxProgram struct {
 	stdout  io.Writer // see Command
 	orphan  bool      // it has sent a packet to a program that has ended
 
+	printedPath bool // the current system call has printed the absolute path of a source file
+
 	piped *pipedNode // takes its standard output, if it is not nil
 
 	signaled bool // it has been sent a signal from outside
@@ -229,6 +231,7 @@ func (p *linuxProgram) answer(k *linux.Kernel, call *linux.Call) (result uintptr
 	if len(p.world.watchers) > 0 {
 		pass = p.passCall(k, call)
 	}
+	p.printedPath = false
 	result, errno = k.Call(call)
 	if errno == 0 && later != nil {
 		p.world.hash.addBytes(later[:min(int(result), len(later))])
@@ -240,6 +243,9 @@ func (p *linuxProgram) answer(k *linux.Kernel, call *linux.Call) (result uintptr
 	answer := result
 	if !k.Repeatable(call) || asserts {
 		answer = 0
+	}
+	if p.printedPath { // the length of this output depends on the computer that has built the program
+		description, answer = "", 0
 	}
 	p.world.hash.add(uint64(call.Number)<<32|uint64(errno), uint64(answer)^uint64(p.id)<<48)
 	if calls {
@@ -331,6 +337,9 @@ func (p *linuxProgram) reset(lost *tcp.Segment) {
 
 // Output implements [linux.Host]. Each line is a message of the trace.
 func (p *linuxProgram) Output(descriptor int, text []byte) {
+	if hasSourcePath(text) {
+		p.printedPath = true
+	}
 	if descriptor == syscall.Stdout && p.piped != nil {
 		p.piped.output(text)
 		return

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"regexp"
 	"strings"
 )
 
@@ -101,10 +102,24 @@ func withoutModuleCache(line []byte) []byte {
 			end = len(after)
 		}
 		if bytes.Contains(after[:end], []byte("@v")) {
-			short = append(short, before[:bytes.LastIndexAny(before, delimiters)+1]...)
+			start := bytes.LastIndexAny(before, delimiters) + 1
+			// In a stack trace that is logged as JSON, only an escaped tab parts a path from the name of its function.
+			tab := bytes.LastIndex(before, []byte(`\t`))
+			if tab >= start {
+				start = tab + len(`\t`)
+			}
+			short = append(short, before[:start]...)
 		} else {
 			short = append(append(short, before...), cache...)
 		}
 		line = after
 	}
+}
+
+// sourcePath matches the absolute path of a Go file with a line number, also after a tab that JSON has escaped.
+var sourcePath = regexp.MustCompile(`(^|[\s"'=(\[,]|\\t)/[^\s"]*\.go:\d`)
+
+// hasSourcePath reports whether output has the absolute path of a source file, as a stack trace does.
+func hasSourcePath(output []byte) bool {
+	return bytes.Contains(output, []byte(".go:")) && sourcePath.Match(output) // the first test is much faster
 }

@@ -10,6 +10,7 @@ func TestOutputIsShownWithoutClutter(t *testing.T) {
 		"\x1b[2Jcleared \x1b[": "\x1b[2Jcleared \x1b[",
 		"info\t/home/a/go/pkg/mod/example.com/m@v1.0.0/main.go:7\tup": "info\texample.com/m@v1.0.0/main.go:7\tup",
 		`/go/pkg/mod/a@v1/a.go caller="/go/pkg/mod/b@v2/b.go"`:        `a@v1/a.go caller="b@v2/b.go"`,
+		`m.(*T).F\n\t/go/pkg/mod/m@v1/m.go:7`:                         `m.(*T).F\n\tm@v1/m.go:7`,
 		"open /data/pkg/mod/file: for bob@vendor":                     "open /data/pkg/mod/file: for bob@vendor",
 	} {
 		if got := string(withoutClutter([]byte(line))); got != want {

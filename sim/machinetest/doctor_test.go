@@ -41,3 +41,41 @@ func TestDoctorNamesCausesOnMachines(t *testing.T) {
 		}
 	}
 }
+
+func TestHashesDoNotDependOnWhereTheSourcesAre(t *testing.T) {
+	hashes := func(output string) [2]sim.Hash {
+		scenario := scenarios.New("prints", func(w *sim.World) scenarios.Setup {
+			w.Machine("machine", func() { fmt.Fprintln(os.Stderr, output) })
+			return scenarios.Setup{Faults: "calm", Span: time.Second}
+		})
+		result, err := scenario.Run(t.Context(), scenarios.Config{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		whole, err := doctor.Hash(t.Context(), scenario, scenarios.Config{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return [2]sim.Hash{result.Hash, whole}
+	}
+	for _, format := range []string{
+		"%s/example.com/m@v1.0.0/m.go:7: failed",
+		"main.main()\n\t%s/example.com/m@v1.0.0/m.go:7 +0x1d",
+		"level=ERROR source=%s/example.com/m@v1.0.0/m.go:7",
+		`{"caller":"m/m.go:7","stacktrace":"m.(*T).F\n\t%s/example.com/m@v1.0.0/m.go:7"}`,
+	} {
+		here := hashes(fmt.Sprintf(format, "/go/pkg/mod"))
+		for _, cache := range []string{"/home/somebody/go/pkg/mod", "/cache/modules"} {
+			if there := hashes(fmt.Sprintf(format, cache)); there != here {
+				t.Errorf("%q: the hashes are %v, but %v with the modules in %s", format, here, there, cache)
+			}
+		}
+		otherLine := strings.ReplaceAll(format, "m.go:7", "m.go:8")
+		if hashes(fmt.Sprintf(otherLine, "/go/pkg/mod"))[1] == here[1] {
+			t.Errorf("%q: the doctor does not notice another line", format)
+		}
+	}
+	if hashes("m/m.go:7: failed")[0] == hashes("m/m.go:7: succeeded")[0] {
+		t.Error("the trace hash does not cover the length of other output")
+	}
+}

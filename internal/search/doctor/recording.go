@@ -38,6 +38,7 @@ func newRecording(result *scenarios.Result) *recording {
 	r.natives = friend.Of(result.World).Children().Natives
 	if r.machines = result.World.HasMachines(); r.machines {
 		r.maskAddresses()
+		r.maskDirectories()
 	}
 	for _, v := range result.Violations {
 		r.verdict += fmt.Sprintf("\n%s: %s", v.Checker, v.Message)
@@ -55,6 +56,20 @@ func (r *recording) maskAddresses() {
 	for i := range r.events {
 		if e := &r.events[i]; e.Kind == sim.NoteEvent {
 			e.Detail = heapAddress.ReplaceAllString(e.Detail, "0xcc...")
+		}
+	}
+}
+
+// sourcePath is the path of a Go file with a line number. Its first group is a tab that JSON has escaped, if one comes
+// before the path, and the second is the name of the file.
+var sourcePath = regexp.MustCompile(`(\\t)?[^\s"'=(\[,\\]*/([\w.-]+\.go:\d)`)
+
+// maskDirectories removes the directories of source files from what programs on machines have logged, so that two
+// computers can compare their hashes.
+func (r *recording) maskDirectories() {
+	for i := range r.events {
+		if e := &r.events[i]; e.Kind == sim.NoteEvent {
+			e.Detail = sourcePath.ReplaceAllString(e.Detail, "$1$2")
 		}
 	}
 }
