@@ -28,6 +28,11 @@ type Condition struct {
 	Latency   *Latency      // replaces the latency of the link unless nil
 }
 
+// isFault reports whether the condition harms messages. Order, bandwidth and latency also describe healthy links.
+func (c *Condition) isFault() bool {
+	return c.Cut || c.HoldUntil > 0 || max(c.Loss, c.Duplicate, c.Corrupt, c.Reorder, c.Delay) > 0
+}
+
 // A Handle identifies an imposed condition.
 type Handle uint64
 
@@ -43,6 +48,9 @@ func (n *Network) Impose(c Condition) Handle {
 	if c.Cut {
 		n.cuts++
 		n.noteCut(n.handles, c, true)
+	}
+	if n.onFault != nil && c.isFault() {
+		n.onFault()
 	}
 	n.changed(c.From, c.To)
 	return n.handles

@@ -29,6 +29,7 @@ type Network struct {
 	subjects *strings.Builder // of the latest flows, which share its memory
 
 	watcher func(handle uint64, from, to []int, begins bool) // of cuts, in a recorded run
+	onFault func()                                           // see WatchFaults; it may be nil
 }
 
 // Regions is a matrix of latencies between regions, which are numbered from 0:

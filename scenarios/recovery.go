@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -35,7 +36,11 @@ func (r *run) recover() {
 	}
 	// The time that a server takes to shut down is a part of its fault.
 	progress := func() time.Duration { return max(r.lastAnswer(), friend.Of(w).StopsEnd()) }
-	if !r.await(s.Span, r.done, progress) && !r.over() {
+	finished := r.await(s.Span, r.done, progress)
+	if finished && s.Done != nil {
+		friend.Of(w).Count("", evidence.Done, 1)
+	}
+	if !finished && !r.over() {
 		since := max(s.Span, progress())
 		who, report := "clients", ""
 		if r.world.ClientsFinished() {

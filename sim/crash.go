@@ -28,7 +28,7 @@ func (w *World) boot(a *actor) {
 			w.cause = w.trace.add(w.now, BootEvent, w.cause, a.id, 0, a.name, "")
 		}
 		if life > 0 && a.client == 0 {
-			w.passMark(&w.examined.firstFault) // a test may have crashed it without a plan
+			w.markFault() // it may have halted by itself
 			w.passMark(&w.examined.firstRestart)
 		}
 		a.begin("Start")
@@ -134,6 +134,9 @@ func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 	w := a.world
 	w.hash.add(uint64(at), uint64(a.id)<<48|2)
 	a.noteDeath(at, kind)
+	if kind != HaltEvent {
+		w.markFault()
+	}
 	name, killed := string(kind), kind == killEvent
 	if killed {
 		kind = HaltEvent

@@ -68,6 +68,9 @@ func (w *World) passMark(m *mark) {
 	}
 }
 
+// markFault is called when a fault takes effect, whether a plan has it or the test injects it by itself.
+func (w *World) markFault() { w.passMark(&w.examined.firstFault) }
+
 // after returns n if the mark has been passed, and otherwise 0.
 func (m *mark) after(n uint64) uint64 {
 	if m.passed {

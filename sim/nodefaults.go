@@ -54,6 +54,7 @@ func (w *World) AdjustClock(id NodeID, f func(c *clock.Clock, now time.Duration)
 }
 
 func (w *World) noteNodeFault(a *actor, name string) {
+	w.markFault()
 	w.hash.add(uint64(w.now)^hashText(name), uint64(a.id)<<48|3)
 	w.trace.add(w.now, FaultEvent, w.cause, a.id, 0, name, "")
 }

@@ -28,6 +28,7 @@ func (w *World) Signal(id NodeID, signal os.Signal) {
 
 func (a *actor) sendSignal(signal syscall.Signal) {
 	w := a.world
+	w.markFault()
 	w.hash.add(uint64(w.now)^hashText("signal"), uint64(a.id)<<48|uint64(signal)<<8|3)
 	cause := w.cause
 	w.cause = w.trace.add(w.now, FaultEvent, cause, a.id, 0, "signal", "gets "+signalName(signal))

@@ -206,7 +206,7 @@ func (e TraceEvent) String() string {
 // for people. The function that it returns records that the fault has ended.
 func (w *World) NoteFault(name, detail string) (ended func()) {
 	if name != friend.Heal {
-		w.passMark(&w.examined.firstFault)
+		w.markFault()
 		w.starts.faulted = true
 	}
 	w.hash.add(uint64(w.now), hashText(name))

@@ -155,6 +155,7 @@ func NewWorld(options Options) *World {
 	friend.Of(&w.history).SetChecks(&w.examined.history)
 	w.register = w.network.Kind
 	w.sendIntact = friend.Of(w.network).SendIntact
+	friend.Of(w.network).WatchFaults(w.markFault)
 	w.queue.heap, w.agenda.heap, w.kinds.all = make([]event, 0, 32), make([]event, 0, 64), make([]kind, 0, 16)
 	w.kinds.grow()
 	w.inFlight.reserve(32)

@@ -41,6 +41,7 @@ const (
 	Commits           = "commits were checked"
 	Comparisons       = "reports of replicas were compared"
 	OwnChecks         = "runs passed a Setup.Check that does not say what it has examined"
+	Done              = "runs reached Setup.Done"
 	Answered          = "runs had a message from a server to a client"
 	Sabotaged         = "acts of sabotage took effect"
 	ExcusedPanics     = "panics were excused by faults of the disk"
@@ -61,6 +62,7 @@ var singular = map[string]string{
 	Commits:           "commit was checked",
 	Comparisons:       "report of a replica was compared",
 	OwnChecks:         "run passed a Setup.Check that does not say what it has examined",
+	Done:              "run reached Setup.Done",
 	ExcusedPanics:     "panic was excused by faults of the disk",
 	ExcusedAssertions: "failed assertion was excused by faults of the disk",
 	ExcusedExits:      "possible crash loop was excused by faults of the disk",
