@@ -121,8 +121,13 @@ func (p *inProcess) Call(c [8]uintptr) (result, errno uintptr) {
 		for i := range call.OnStack {
 			call.OnStack[i] = c[7]&(2<<i) != 0
 		}
-		answer, e := p.answer(p.kernel, call)
-		result, errno = answer, uintptr(e)
+		if isTestLog(call) {
+			p.testLog = append(p.testLog, call.Written()...)
+			result = call.Args[2]
+		} else {
+			answer, e := p.answer(p.kernel, call)
+			result, errno = answer, uintptr(e)
+		}
 		p.calls = append(p.calls, call)
 	})
 	return result, errno

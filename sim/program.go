@@ -47,7 +47,8 @@ type linuxProgram struct {
 	stdout  io.Writer // see Command
 	orphan  bool      // it has sent a packet to a program that has ended
 
-	printedPath bool // the current system call has printed the absolute path of a source file
+	testLog     []byte // see isTestLog
+	printedPath bool   // the current system call has printed the absolute path of a source file
 
 	piped *pipedNode // takes its standard output, if it is not nil
 
@@ -175,6 +176,7 @@ func (p *linuxProgram) run(what string) {
 	next, points := p.running.Run(turn)
 	p.pauses.reached(points)
 	p.turn.Store(false)
+	p.flushTestLog()
 	if p.thrown == nil && p.left.Load() && p.process != nil {
 		p.thrown = processPanic{"a function passed to Process.Run has ended its goroutine, as t.FailNow does: return instead", nil}
 	}
