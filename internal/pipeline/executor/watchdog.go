@@ -65,8 +65,9 @@ type watchdog struct {
 // await returns nil when the run has ended, or why it waits no longer.
 func (w *watchdog) await(ctx context.Context) error {
 	// Silence is counted in looks at the monitor, so that the time in which the whole process was stopped does not count.
-	const looks = 10
-	interval := max(w.stuckAfter/looks, 1)
+	// Each stop still costs one look, so there are many.
+	const fewestLooks, longestInterval = 10, 100 * time.Millisecond
+	interval := min(max(w.stuckAfter/fewestLooks, 1), longestInterval)
 	tick := time.NewTicker(interval)
 	defer tick.Stop()
 	for {
@@ -111,6 +112,10 @@ func (w *watchdog) look(sinceLast time.Duration) error {
 		limit *= checkFactor
 	}
 	if w.silent < limit {
+		return nil
+	}
+	if underDebugger() { // somebody steps through a handler, for as long as they like
+		w.silent = 0
 		return nil
 	}
 	return w.giveUp()

@@ -1,0 +1,34 @@
+package executor
+
+import (
+	"os"
+	"regexp"
+	"runtime/debug"
+	"slices"
+	"strings"
+)
+
+var (
+	tracerLine   = regexp.MustCompile(`(?m)^TracerPid:\s*(\d+)$`)
+	debuggerName = regexp.MustCompile(`^(dlv|gdb|lldb)`)
+)
+
+// underDebugger reports whether a debugger controls this process.
+func underDebugger() bool {
+	status, _ := os.ReadFile("/proc/self/status")
+	tracer := tracerLine.FindSubmatch(status)
+	if tracer == nil { // only Linux has that file
+		return builtForDebugger()
+	}
+	// Other tracers, such as strace and some sandboxes, don't wait for a person.
+	name, _ := os.ReadFile("/proc/" + string(tracer[1]) + "/comm")
+	return debuggerName.Match(name)
+}
+
+// builtForDebugger reports whether this program was compiled without optimizations, as Delve and editors do it.
+func builtForDebugger() bool {
+	info, ok := debug.ReadBuildInfo()
+	return ok && slices.ContainsFunc(info.Settings, func(s debug.BuildSetting) bool {
+		return s.Key == "-gcflags" && strings.Contains(s.Value, "-N")
+	})
+}
