@@ -80,8 +80,9 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 					return err
 				}
 			}
-			ctx, stop := huntContext(c, length, &hunt)
-			defer stop()
+			if length > 0 {
+				hunt.Seeds, hunt.Enough = 0, length
+			}
 			if resume != "" {
 				hunt.KeepGoing, repros = true, resume
 			}
@@ -89,7 +90,7 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 			if cancel {
 				return a.cancelHunt(c.Context(), hunt, fleet)
 			}
-			report, findings, err := a.hunt(ctx, hunt, length, resume, fleet)
+			report, findings, err := a.hunt(c.Context(), hunt, length, resume, fleet)
 			if report == nil {
 				return err
 			}
@@ -157,7 +158,7 @@ func checkHunt(c *cobra.Command, hunt explore.Hunt, length time.Duration) error 
 		return fmt.Errorf("--workers %d: want 1 to %d", hunt.Workers, maxWorkers)
 	case hunt.Depth < 0 || c.Flags().Changed("depth") && hunt.Depth == 0:
 		return fmt.Errorf("--depth %d: want 1 or more", hunt.Depth)
-	case hunt.Depth > 0 && hunt.Strategy != "pct" && hunt.Strategy != "exhaustive" && hunt.Strategy != "sweep":
+	case hunt.Depth > 0 && !strategy.HasDepth(hunt.Strategy):
 		return errors.New("--depth: only valid with --strategy pct, exhaustive or sweep")
 	case hunt.Domains != nil && hunt.Strategy != "exhaustive":
 		return errors.New("--domains: only valid with --strategy exhaustive")
@@ -182,15 +183,6 @@ func unusedDomain(domains []string, r *explore.Report) (domain string, ok bool) 
 		}
 	}
 	return "", false
-}
-
-// huntContext returns a context that ends a hunt with a time limit.
-func huntContext(c *cobra.Command, length time.Duration, hunt *explore.Hunt) (context.Context, func()) {
-	if !c.Flags().Changed("for") {
-		return c.Context(), func() {}
-	}
-	hunt.Seeds = 0
-	return context.WithTimeout(c.Context(), length)
 }
 
 // hunt makes the runs of a hunt: with a fleet, in a session or here.

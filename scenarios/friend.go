@@ -36,6 +36,9 @@ func (s friendScenario) General() bool { return s.general }
 // Evidence returns what the checks of the run have examined.
 func (r friendResult) Evidence() evidence.Evidence { return r.evidence }
 
+// OwnSizes says which sizes the setup had before parameters and defaults were applied.
+func (r friendResult) OwnSizes() sizes { return r.ownSizes }
+
 // Span returns when the fault phase ends.
 func (r friendResult) Span() time.Duration { return r.span }
 

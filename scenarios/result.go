@@ -43,6 +43,7 @@ type Result struct {
 	reasonKind reason.Kind        // of Reason
 	evidence   evidence.Evidence
 	span       time.Duration // of the fault phase
+	ownSizes   sizes         // see [friendResult.OwnSizes]
 	confirmed  bool          // the run repeats one that has failed
 }
 

@@ -43,9 +43,26 @@ func (s *Scenario) runOnce(ctx context.Context, config Config, around surroundin
 	}
 	r := s.newRun(ctx, &config, around)
 	result := &Result{Scenario: s.ID, Config: config, Values: values, World: r.world}
-	if err := r.prepare(result); err != nil {
-		r.world.Close()
+	if err := r.execute(result); err != nil {
 		return nil, err
+	}
+	if err := r.world.NoMachines(); err != nil { // a client was the first to need one
+		return nil, err
+	}
+	// A violation stands even if the run was interrupted, but any other verdict needs the whole run.
+	if err := ctx.Err(); err != nil && result.Verdict != checkers.Violated {
+		return nil, err
+	}
+	r.summarize(result)
+	return result, nil
+}
+
+// execute is the part of a run in which its world is open. It sets the verdict and the evidence of the result.
+func (r *run) execute(result *Result) error {
+	// Also if t.Fatal or t.Skip ends this goroutine, since an open world keeps the machines from all later tests.
+	defer r.world.Close()
+	if err := r.prepare(result); err != nil {
+		return err
 	}
 
 	complete := r.runPhases(result.Plan)
@@ -61,17 +78,7 @@ func (s *Scenario) runOnce(ctx context.Context, config Config, around surroundin
 	if result.Verdict == checkers.Holds {
 		r.noteDropped(&result.evidence)
 	}
-	r.world.Close() // ends processes that still wait
-
-	if err := r.world.NoMachines(); err != nil { // a client was the first to need one
-		return nil, err
-	}
-	// A violation stands even if the run was interrupted, but any other verdict needs the whole run.
-	if err := ctx.Err(); err != nil && result.Verdict != checkers.Violated {
-		return nil, err
-	}
-	r.summarize(result)
-	return result, nil
+	return nil
 }
 
 // newRun returns a run with an empty world.
@@ -104,6 +111,7 @@ func (r *run) prepare(result *Result) error {
 		r.servers = r.servers[:r.setup.faulty]
 	}
 	r.wantsFaults = r.setup.Faults != "calm" // before a parameter, which may be set for all tests at once, replaces it
+	result.ownSizes = r.setup.sizes()
 	err := r.setup.applyParameters(result.Values, config.defaultProfile())
 	err = errors.Join(err, r.setup.check(r.servers))
 	if err != nil {

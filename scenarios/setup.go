@@ -91,6 +91,13 @@ type Setup struct {
 
 const defaultBound = 30 * time.Second
 
+// sizes says which of the values that make a run long a setup has set.
+type sizes struct{ Clients, Operations, Span bool }
+
+func (s *Setup) sizes() sizes {
+	return sizes{Clients: s.Workload.Clients != 0, Operations: s.Workload.Operations != 0, Span: s.Span != 0}
+}
+
 // applyParameters sets the fields from the parameters of the run, or to their defaults. Values
 // then has every parameter that the run uses. The error says which parameter the setup can't
 // have.

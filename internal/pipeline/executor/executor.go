@@ -9,7 +9,6 @@ package executor
 import (
 	"cmp"
 	"context"
-	"errors"
 	"os/exec"
 	"time"
 
@@ -37,6 +36,10 @@ type Executor struct {
 	// Process returns a command that calls [Serve] with the scenario: see the function [Process]. If it is nil, runs
 	// with machines are made on one core.
 	Process func(context.Context) *exec.Cmd
+
+	// Test, if not nil, returns the state of the Go test that the runs belong to. In a pool for a hunt, the run that
+	// changes it has a [TestError].
+	Test func() TestState
 
 	// Observe, if not nil, is called with each result that a pool gets in this process, from any goroutine.
 	Observe func(*scenarios.Result)
@@ -103,10 +106,6 @@ func (e Executor) RunUndisturbed(ctx context.Context, config scenarios.Config) (
 	return e.run(ctx, config, surroundings.Run{Hurry: true, Undisturbed: true})
 }
 
-// errGoexit is the error of a run that has ended its goroutine.
-var errGoexit = errors.New("a run ended its goroutine, as t.Fatal and t.FailNow do: " +
-	"inside a run, report failures with Always or World.Violate")
-
 // run makes a run in this process, on a goroutine of its own so that the watchdog can leave it behind.
 func (e Executor) run(ctx context.Context, config scenarios.Config, around surroundings.Run) (*scenarios.Result, error) {
 	around.Sabotage = e.Sabotage
@@ -120,7 +119,7 @@ func (e Executor) run(ctx context.Context, config scenarios.Config, around surro
 	config.Monitor = &dog.monitor
 
 	var result *scenarios.Result
-	runErr := errGoexit // unless the call returns
+	var runErr error = &TestError{Seed: config.Seed, Exited: true} // unless the call returns
 	go func() {
 		defer close(dog.done)
 		result, runErr = friend.Of(e.Scenario).RunIn(ctx, config, around)

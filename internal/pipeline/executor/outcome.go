@@ -44,6 +44,12 @@ type Outcome struct {
 	Lacking   bool // see [diagnosis.MayExplain]
 	Hurried   bool // the run is not that of its seed, so it must not count: see [surroundings.Run.Hurry]
 
+	// OwnSizes says which of these the Setup has set by itself.
+	OwnSizes struct{ Clients, Operations, Span bool }
+
+	Test   TestState // after the run, in the process that has made it
+	blamed bool      // this run has caused that state
+
 	// Confirmed says that the run has failed twice, and that [Outcome.Result] can be shrunk as it is.
 	Confirmed bool          `json:"-"`
 	Took      time.Duration `json:"-"` // real time, in this process
@@ -75,6 +81,7 @@ func outcomeOf(r *scenarios.Result, trial bool) *Outcome {
 		o.Tally = judge.TallyOf(r)
 		o.States = r.World.States()
 		o.Places = r.Places
+		o.OwnSizes = friend.Of(r).OwnSizes()
 		o.Unreached = unreached(r)
 		o.Unstarted = diagnosis.Suspect(r)
 		o.Lacking = diagnosis.MayExplain(r)

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/scenarios"
 )
@@ -27,11 +28,16 @@ type Pool struct {
 	finished chan *task
 	workers  sync.WaitGroup
 
+	attribution attribution
+	pending     []*task // that had begun, but were not yielded, when the context ended
+
 	// The workers share these.
 	machines atomic.Bool // a run has had machines
 	repeated atomic.Bool // a failure of a worker process has been repeated here
 	hurries  atomic.Bool // see [Executor.Hurry]
 	notes    [noteKinds]atomic.Pointer[string]
+
+	cleanupErr atomic.Pointer[error] // see [Pool.CleanupError]
 }
 
 // A task belongs to a worker from when it is sent to Pool.tasks until it is received from Pool.finished. Meanwhile the
@@ -45,6 +51,7 @@ type task struct {
 // Start returns a pool for a hunt, whose outcomes can be judged and reported. Close it when it is no longer needed.
 func (e Executor) Start(ctx context.Context) *Pool {
 	p := e.newPool(ctx)
+	p.attribution = p.newAttribution()
 	for _, w := range p.newWorkers() {
 		p.workers.Go(w.work)
 	}
@@ -170,9 +177,13 @@ func (s *sequence) endIsKnown() bool {
 
 func (s *sequence) yieldDue() {
 	s.over = s.pool.ctx.Err() != nil // then a run may have ended early, and its outcome says nothing
+	if s.over {
+		s.pool.pending = s.begun
+	}
 	for !s.over && len(s.begun) > 0 && s.begun[0].done {
 		due := s.begun[0]
 		s.begun = s.begun[1:]
+		s.pool.attribution.screen(due.outcome, len(s.begun))
 		s.over = !s.yield(due.outcome)
 	}
 }
@@ -181,6 +192,21 @@ func (s *sequence) yieldDue() {
 func (p *Pool) Close() {
 	p.stop()
 	p.workers.Wait()
+	p.attribution.close()
+}
+
+// PendingFailures yields the runs that had failed when the context ended, but were still waiting for their turn. With each
+// comes the number of runs between it and the last outcome that was yielded. Call it after [Pool.Close].
+func (p *Pool) PendingFailures() iter.Seq2[int, *Outcome] {
+	return func(yield func(int, *Outcome) bool) {
+		for ahead, t := range p.pending {
+			o := t.outcome
+			failed := o.Verdict == checkers.Violated && !o.Hurried || o.blamed
+			if failed && !yield(ahead, o) {
+				return
+			}
+		}
+	}
 }
 
 // A noteKind is something that a pool may do otherwise than it was asked to. It keeps the first note of each kind.

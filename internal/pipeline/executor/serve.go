@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -29,7 +30,13 @@ func Served() string {
 }
 
 // Serve runs a scenario for a hunt in another process, until that has no more jobs.
-func Serve(ctx context.Context, s *scenarios.Scenario) error {
+func Serve(ctx context.Context, s *scenarios.Scenario) error { return Executor{Scenario: s}.Serve(ctx) }
+
+// Serve is like the function [Serve], and also tells the hunt the state of [Executor.Test] after each run.
+func (e Executor) Serve(ctx context.Context) error {
+	if e.testState() != "" {
+		return errors.New("the test has failed before its first run, so it could not tell whether a run fails it")
+	}
 	defer KeepProcesses()()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
@@ -54,7 +61,9 @@ func Serve(ctx context.Context, s *scenarios.Scenario) error {
 		if err := json.Unmarshal(line, &j); err != nil {
 			return err
 		}
-		if err := results.Encode(j.answer(ctx, s)); err != nil && ctx.Err() == nil {
+		o := j.answer(ctx, e.Scenario)
+		o.Test = e.testState()
+		if err := results.Encode(o); err != nil && ctx.Err() == nil {
 			return err
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/guest/surroundings"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
@@ -81,6 +82,8 @@ func (w *worker) execute(config scenarios.Config) *Outcome {
 	switch {
 	case err != nil:
 		return w.afterLoss(config, err)
+	case sent.Test != "" && !p.trials:
+		return w.repeatForTest(config, sent)
 	case sent.Verdict == checkers.Holds, p.trials && sent.Verdict != "":
 		return sent
 	default:
@@ -120,6 +123,7 @@ func (w *worker) afterLoss(config scenarios.Config, err error) *Outcome {
 func (w *worker) dropProcess() {
 	if w.process != nil {
 		w.process.close()
+		w.pool.checkCleanups(w.process)
 	}
 	w.command, w.process = nil, nil
 }
@@ -151,6 +155,7 @@ func (w *worker) runHere(config scenarios.Config, expected []checkers.Violation)
 
 	o := outcomeOf(result, p.trials)
 	o.Took = time.Since(began)
+	o.Test = p.executor.testState()
 	failed := result.Verdict == checkers.Violated
 	o.Confirmed = failed && !p.trials && (repeats || friend.Of(result).Confirmed())
 	if o.Confirmed || failed && p.trials {
@@ -167,6 +172,9 @@ func (w *worker) withoutResult(seed uint64, err error, expected []checkers.Viola
 	}
 	if stuck, ok := errors.AsType[*StuckError](err); ok {
 		return stuckOutcome(stuck)
+	}
+	if len(expected) > 0 && p.ctx.Err() != nil { // there was no time to repeat it: see [Pool.PendingFailures]
+		return &Outcome{Tally: judge.Tally{Runs: 1}, Verdict: checkers.Violated, Violations: expected}
 	}
 	blocker, blocked := errors.AsType[*StuckError](Blocked())
 	if !blocked || blocker.pool != p {

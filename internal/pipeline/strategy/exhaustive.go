@@ -1,10 +1,10 @@
 package strategy
 
 import (
-	"fmt"
 	"iter"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"seedbed.example/internal/base/reason"
@@ -33,11 +33,6 @@ const defaultDeviations = 2
 // maxCandidates limits the memory for candidates: each takes about 200 bytes.
 const maxCandidates = 2_000_000
 
-// smallCluster has the parameters of an exhaustive search that are not set
-// otherwise. The number of runs grows with the number of messages, and with
-// its square for two deviations.
-var smallCluster = [][2]string{{"nodes", "3"}, {"clients", "2"}, {"operations", "4"}, {"span", "400ms"}}
-
 // benignPlan makes the simulation ask the choices of [DefaultDomains]. It has no
 // effect while all answers are benign.
 var benignPlan = faults.Plan{
@@ -64,7 +59,9 @@ var benignPlan = faults.Plan{
 // end of a run either. They could make a difference only if a deviation at the
 // last moment made the run longer.
 type exhaustive struct {
+	scenario       *scenarios.Scenario
 	base           scenarios.Config
+	reduced        []string // the parameters that the search has chosen, as NAME=VALUE
 	depth          int
 	domains        []string
 	skipDuplicates bool
@@ -91,7 +88,7 @@ type candidate struct {
 
 func newExhaustive(h *Options) (Search, error) {
 	x := &exhaustive{
-		base: h.Config, depth: h.Depth, domains: h.Domains, limit: maxCandidates,
+		scenario: h.Scenario, base: h.Config, depth: h.Depth, domains: h.Domains, limit: maxCandidates,
 		seen: make(map[sim.Hash]position), found: make(map[string]uint64),
 	}
 	if h.Seeds > 0 {
@@ -104,9 +101,7 @@ func newExhaustive(h *Options) (Search, error) {
 		x.domains = DefaultDomains
 	}
 	x.skipDuplicates = !slices.ContainsFunc(x.domains, func(d string) bool { return d != CrashDomain && !runspec.IsNetwork(d) })
-	for _, setting := range smallCluster {
-		x.base = withDefault(h.Scenario, x.base, setting[0], setting[1])
-	}
+	x.reduceDefaults()
 	x.base.Seed = h.From
 	return x, nil
 }
@@ -156,7 +151,10 @@ func (x *exhaustive) config(c candidate) scenarios.Config {
 
 func (x *exhaustive) Learn(o *executor.Outcome) {
 	if !x.started {
-		x.setBenign(o)
+		changed := x.reduceSetup(o)
+		if !changed { // otherwise the first run is made again
+			x.setBenign(o)
+		}
 		return
 	}
 	c := x.level[x.learned]
@@ -222,11 +220,15 @@ func (x *exhaustive) Figures() []Figure {
 }
 
 func (x *exhaustive) conclude(failed bool) (c Conclusion) {
+	if len(x.reduced) > 0 && !failed {
+		c.Note = "The exhaustive search has kept its runs small with " + strings.Join(x.reduced, " ") +
+			". Set these to search larger ones."
+	}
 	switch {
 	case failed:
-	case x.full || x.learned < len(x.level) || len(x.next) > 0:
-		c.Note = fmt.Sprintf("The search ended early, and is exhaustive only up to depth %d of %d: "+
-			"allow more runs, or choose a lower depth.", x.complete, x.depth)
+	case !x.started || x.full || x.learned < len(x.level) || len(x.next) > 0:
+		c.Doubt = reason.Newf(reason.Incomplete, "the search ended early, and is exhaustive only up to depth %d of %d: "+
+			"allow more runs, or choose a lower depth", x.complete, x.depth)
 	case len(x.found) == 0:
 		c.Doubt = reason.New(reason.Untested, "the exhaustive search found no choice to vary, so it tested no fault")
 	}

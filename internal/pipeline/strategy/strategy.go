@@ -102,6 +102,9 @@ func Start(id string, o Options) (Search, error) {
 // BySeed reports whether each run of a strategy depends only on its seed, and not on earlier runs.
 func BySeed(id string) bool { return slices.Contains([]string{"", "random", "swarm", "any"}, id) }
 
+// HasDepth reports whether a strategy uses [Options.Depth].
+func HasDepth(id string) bool { return slices.Contains([]string{"pct", "exhaustive", "sweep"}, id) }
+
 // seeds runs one seed after another.
 type seeds struct {
 	base scenarios.Config

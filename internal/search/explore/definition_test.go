@@ -40,7 +40,8 @@ func TestSpecsHaveEveryField(t *testing.T) {
 		{reflect.TypeFor[scenarios.Config](), reflect.TypeFor[runspec.RunSpec](),
 			"Source Record Calls Cover Decisions Monitor Sweep"},
 		{reflect.TypeFor[Hunt](), reflect.TypeFor[store.HuntSpec](),
-			"Config Seeds Corpus Workers KeepGoing StuckAfter Enough StopIfUnsupported Process Observe Progress Sabotage isPart"},
+			"Config Seeds Corpus Workers KeepGoing StuckAfter Enough StopIfUnsupported Process Observe Progress Sabotage isPart " +
+				"Test resumable"},
 	} {
 		for f := range c.of.Fields() {
 			if _, has := c.spec.FieldByName(f.Name); has == slices.Contains(strings.Fields(c.others), f.Name) {

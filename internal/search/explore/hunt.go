@@ -12,6 +12,7 @@ import (
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/scenarios"
@@ -34,7 +35,8 @@ type Hunt struct {
 	StuckAfter time.Duration    // as [executor.Executor.StuckAfter]
 	Sabotage   sabotage.Kind    // as [executor.Executor.Sabotage]
 
-	// Enough, unless it is 0, is the real time after which the hunt is done, though not before its first run is.
+	// Enough, unless it is 0, is the real time after which no further run begins. It counts from the end of the first
+	// run, which builds the programs. Runs in progress are finished, since one of them may be about to fail.
 	Enough time.Duration
 
 	// StopIfUnsupported ends the hunt at a run that needs what the simulation does not have. It is for slow runs, of
@@ -45,6 +47,9 @@ type Hunt struct {
 	// scenario has machines, of which a process can run one world at a time.
 	Process func(ctx context.Context) *exec.Cmd
 
+	// Test is as in [executor.Executor].
+	Test func() executor.TestState
+
 	// Observe, if not nil, is called with the result of each run that this process makes, from any goroutine.
 	Observe func(*scenarios.Result)
 
@@ -52,12 +57,14 @@ type Hunt struct {
 	// and from a single goroutine.
 	Progress func(*Report)
 
-	isPart bool // of the hunt of a fleet, which needs the verdict of each seed
+	isPart    bool // of the hunt of a fleet, which needs the verdict of each seed
+	resumable bool // its runs are saved as a number, so it must not count one out of order
 }
 
 // Run hunts until all runs are done, one fails (unless KeepGoing is set), or
 // ctx ends, and returns what it found so far. An error means that the hunt is
-// not possible as configured.
+// not possible as configured, or that a run had no verdict. It comes with a report
+// if failures had been found by then.
 func (h Hunt) Run(ctx context.Context) (*Report, error) {
 	if h.Corpus != nil {
 		return h.runAfterCorpus(ctx)
@@ -72,13 +79,14 @@ func (h Hunt) runAfterCorpus(ctx context.Context) (*Report, error) {
 	}
 	replays := h
 	replays.Strategy, replays.Seeds, replays.KeepGoing = "replay", 0, true
+	replays.Enough = 0 // the time is for new runs
 	saved, err := replays.runStrategy(ctx)
 	if err != nil || h.Strategy == "replay" || len(saved.Failures) > 0 && !h.KeepGoing {
 		return saved, err
 	}
 	report, err := h.runStrategy(ctx)
 	if err != nil {
-		return nil, err
+		return cmp.Or(report, saved.ifFailed()), err
 	}
 	if len(report.Failures) == 0 && len(saved.Failures) > 0 { // the report must be one that has a failure
 		saved.Notes = append(saved.Notes,
@@ -95,49 +103,77 @@ func (h Hunt) runStrategy(ctx context.Context) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	running, stop := context.WithCancel(ctx)
-	defer stop()
 	report := newReport(h)
 	setup := h.newSetupCheck(report)
-	pool := setup.startPool(running)
+	pool := setup.startPool(ctx)
 	defer pool.Close()
 
-	for o := range h.outcomes(running, search, pool) {
-		o = setup.screen(running, o)
+	for o := range h.outcomes(ctx, search, pool, report) {
+		o = setup.screen(ctx, o)
 		if o == nil {
 			break
 		}
-		if o.Err != nil {
-			return nil, o.Err
+		err = o.Err
+		if err != nil {
+			break
 		}
 		h.count(o, report, search)
 		if h.endsAt(o, report) {
 			break
 		}
-		if h.Enough > 0 && report.Runs == 1 {
-			timer := time.AfterFunc(h.Enough-report.Wall(), stop)
-			defer timer.Stop()
-		}
 	}
 
 	report.finish(ctx) // before the wait for worker processes, which is no part of the hunt's time
-	report.conclude(search)
-	setup.conclude(running)
+	if err == nil {
+		report.conclude(search)
+		setup.conclude(ctx)
+	}
 	pool.Close()
 	report.Notes = append(report.Notes, pool.Notes()...)
+	if err == nil {
+		err = cmp.Or(h.countPending(pool, report), pool.CleanupError())
+	}
+	if err != nil {
+		return report.ifFailed(), err
+	}
 	return report, nil
+}
+
+// countPending adds the failures that were waiting behind a slower run when the hunt was ended.
+func (h *Hunt) countPending(pool *executor.Pool, report *Report) error {
+	if h.isPart || h.resumable { // these runs will be made again
+		return nil
+	}
+	inOrder := report.Runs
+	for ahead, o := range pool.PendingFailures() {
+		if o.Err != nil {
+			return o.Err
+		}
+		if judge.Known(h.Ignore, o.Violations) {
+			continue
+		}
+		h.dropGuard(o)
+		report.add(o)
+		report.Failures[len(report.Failures)-1].AfterRuns = inOrder + uint64(ahead) + 1
+		report.Interrupted = false
+		if h.endsAt(o, report) {
+			break
+		}
+	}
+	return nil
 }
 
 // outcomes yields those of all runs of the hunt, in order. It asks the search for a generation only when the caller has
 // seen all outcomes of the one before, so the choice of runs does not depend on the speed of the workers.
-func (h *Hunt) outcomes(ctx context.Context, search strategy.Search, pool *executor.Pool) iter.Seq[*executor.Outcome] {
+func (h *Hunt) outcomes(ctx context.Context, search strategy.Search, pool *executor.Pool, report *Report,
+) iter.Seq[*executor.Outcome] {
 	return func(yield func(*executor.Outcome) bool) {
-		for made := uint64(0); h.wants(made) && ctx.Err() == nil; {
+		for made := uint64(0); h.wants(made, report) && ctx.Err() == nil; {
 			generation := search.Generation()
 			if generation == nil {
 				return
 			}
-			for o := range pool.Run(h.limited(generation, made), nil) {
+			for o := range pool.Run(h.limited(generation, made, report), nil) {
 				made++
 				if !yield(o) {
 					return
@@ -148,16 +184,21 @@ func (h *Hunt) outcomes(ctx context.Context, search strategy.Search, pool *execu
 }
 
 // wants reports whether the hunt has a run with this number, counted from 0.
-func (h *Hunt) wants(number uint64) bool { return h.Seeds == 0 || number < h.Seeds }
+func (h *Hunt) wants(number uint64, report *Report) bool {
+	if h.Enough > 0 && report.Runs > 0 && time.Since(report.firstEnded) >= h.Enough {
+		return false
+	}
+	return h.Seeds == 0 || number < h.Seeds
+}
 
 // limited yields those runs of a generation that the hunt wants, and guards its first ones. Number is that of the
 // generation's first run.
-func (h *Hunt) limited(generation iter.Seq[scenarios.Config], number uint64) iter.Seq[scenarios.Config] {
+func (h *Hunt) limited(generation iter.Seq[scenarios.Config], number uint64, report *Report) iter.Seq[scenarios.Config] {
 	return func(yield func(scenarios.Config) bool) {
 		for config := range generation {
 			config.Guard = config.Guard || number < h.Guarded
 			number++
-			if !yield(config) || !h.wants(number) {
+			if !yield(config) || !h.wants(number, report) {
 				return
 			}
 		}
@@ -167,8 +208,7 @@ func (h *Hunt) limited(generation iter.Seq[scenarios.Config], number uint64) ite
 // count gives the next outcome to the report and the search.
 func (h *Hunt) count(o *executor.Outcome, report *Report, search strategy.Search) {
 	if report.Runs < h.Guarded {
-		// The guard makes runs many times slower, so a failure keeps it only if it is what has found the violation.
-		o.Config.Guard = h.Config.Guard || len(o.Violations) > 0 && o.Violations[0].Guarded()
+		h.dropGuard(o)
 	}
 	report.add(o)
 	search.Learn(o)
@@ -179,6 +219,12 @@ func (h *Hunt) count(o *executor.Outcome, report *Report, search strategy.Search
 	if h.Progress != nil {
 		h.Progress(report)
 	}
+}
+
+// dropGuard takes the guard of the first runs from an outcome. It makes runs many times slower, so a failure keeps it only
+// if it is what has found the violation.
+func (h *Hunt) dropGuard(o *executor.Outcome) {
+	o.Config.Guard = h.Config.Guard || len(o.Violations) > 0 && o.Violations[0].Guarded()
 }
 
 // endsAt reports whether an outcome that has been counted is the last one.

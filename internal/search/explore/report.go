@@ -126,6 +126,14 @@ func (r *Report) FirstFailure() triage.Failure {
 	return triage.Failure{Config: r.Failures[0].Config(), Confirmed: r.confirmed}
 }
 
+// ifFailed returns the report if it has a failure, and otherwise nil. Nothing else of it counts after an error.
+func (r *Report) ifFailed() *Report {
+	if len(r.Failures) == 0 {
+		return nil
+	}
+	return r
+}
+
 // conclude adds what the search has to say at the end.
 func (r *Report) conclude(search strategy.Search) {
 	r.Figures = search.Figures()

@@ -63,7 +63,7 @@ func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 	rest := h
 	rest.From += s.Runs
 	rest.Guarded -= min(rest.Guarded, s.Runs)
-	rest.KeepGoing = true
+	rest.KeepGoing, rest.resumable = true, true
 	if h.Seeds > 0 {
 		rest.Seeds = h.Seeds - min(s.Runs, h.Seeds)
 	}
@@ -84,8 +84,10 @@ func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 		}
 	}
 	report, err := rest.Run(ctx)
-	if err != nil {
-		return nil, err
+	if report == nil {
+		earlier := newReport(rest)
+		earlier.finish(ctx)
+		return s.addEarlier(earlier, &h).ifFailed(), err
 	}
 	s.save(report, 0)
 	if s.Err() != nil {
@@ -101,6 +103,7 @@ const mostRepeated = 1000
 // which failures it ignored. More of them count as those of another build.
 func (s *Session) repeatUnrecorded(ctx context.Context, h Hunt) error {
 	h.Seeds, h.KeepGoing, h.Progress = s.MadeBy[""], true, nil
+	h.resumable = true
 	if h.Seeds == 0 || h.Seeds > mostRepeated {
 		return nil
 	}
