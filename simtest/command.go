@@ -46,9 +46,29 @@ func quote(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\'
 // the runs, by the same hunt up to this number of runs. It repeats only variables, since the test has its options.
 func (p *property) commandFor(seed, runs uint64) string {
 	s := &p.settings
-	variables := fmt.Sprintf("%s=%d", seedVariable, seed)
 	if s.strategy != "" && (s.strategyText != "" || !s.bySeed()) {
-		variables = fmt.Sprintf("%s=%d %s=%d", fromVariable, s.from, seedsVariable, runs)
+		return p.commandForRuns(s.from, runs)
+	}
+	return p.commandWith(fmt.Sprintf("%s=%d", seedVariable, seed))
+}
+
+// commandForSeed is commandFor if the seed alone decides a run.
+func (p *property) commandForSeed(seed uint64) string {
+	if p.settings.strategy != "" && p.settings.strategyText != "" { // SEEDBED_SEED excludes that variable
+		return p.commandForRuns(seed, 1)
+	}
+	return p.commandFor(seed, 1)
+}
+
+func (p *property) commandForRuns(from, runs uint64) string {
+	return p.commandWith(fmt.Sprintf("%s=%d %s=%d", fromVariable, from, seedsVariable, runs))
+}
+
+// commandWith returns the command of the test, with some variables and all others that change its runs.
+func (p *property) commandWith(variables string) string {
+	s := &p.settings
+	if s.depthText != "" {
+		variables = depthVariable + "=" + s.depthText + " " + variables
 	}
 	if s.strategyText != "" {
 		variables = strategyVariable + "=" + s.strategyText + " " + variables

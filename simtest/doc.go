@@ -49,6 +49,9 @@
 // search finds none, the verdict is unknown, and the test fails until you remove the file.
 // docs/guides/failures.md says what to do with a failure.
 //
+// A world may also call t.Error, t.Fatal and t.Skip, directly or through a library such as testify. That ends the
+// search, and the report names the seed. Only violations are shrunk and saved, so prefer [sim.World.Always].
+//
 // # Tests that test nothing
 //
 // A test that passes logs what its checks have examined. If a check has examined nothing
@@ -62,13 +65,14 @@
 // # Flags and environment
 //
 //	-short                   a tenth of the seeds, at least ten
+//	-run TestX/seed=42       run only this seed of this test
 //	-v                       progress every few seconds, and a summary
 //	-artifacts               write a page for the browser for each failure: operations, faults and
 //	                         roles on a timeline
 //	SEEDBED_SEED=42          run only this seed; with -v print its whole trace
 //	SEEDBED_FROM=5000        the first seed
 //	SEEDBED_SEEDS=100000     the number of seeds
-//	SEEDBED_FOR=10m          run seeds for this long; add -timeout 0 if go test would end it earlier
+//	SEEDBED_FOR=10m          run seeds for this long after the first; add -timeout 0 if go test would end it earlier
 //	SEEDBED_SET="NAME=VALUE NAME=VALUE"
 //	                         set parameters of each run: clients, operations, keys, span, bound, and
 //	                         faults, which is a profile or a file with a plan
@@ -77,6 +81,7 @@
 //	SEEDBED_SUMMARY=FILE     append the result of each test in Markdown, such as to $GITHUB_STEP_SUMMARY
 //	SEEDBED_FLEET=ADDRESS    share the seeds with other machines: see docs/reference/fleet.md
 //	SEEDBED_STRATEGY=pct     choose the runs by this strategy: sweep, pct, guided, exhaustive, any, random, swarm or none
+//	SEEDBED_DEPTH=3          the depth of the strategy exhaustive, pct or sweep
 //	SEEDBED_TRACE=FILE       write the trace of the reported failure, in the format that the end of the name asks for:
 //	                         .jsonl, .csv, .otlp.json, .perfetto.json, .shiviz, .edn or .prom, otherwise text
 //	SEEDBED_DISKS=DIR        write the files and the database of each server of the reported failure to a new directory

@@ -19,7 +19,7 @@ import (
 // package variable.
 func SameRun(t testing.TB, world World, seed uint64) {
 	t.Helper()
-	newProperty(t.Name(), world).sameRun(t, seed)
+	newProperty(t, world).sameRun(t, seed)
 }
 
 // sameRun runs a seed twice, compares, and returns the first run.
@@ -78,8 +78,8 @@ func (p *property) doctor(t *testing.T) {
 		},
 	}
 	if !p.settings.bySeed() {
-		t.Logf("not tested: later runs of the strategy %s. Each seed is checked as the first run of a hunt",
-			p.settings.strategy)
+		p.note(t, fmt.Sprintf("not tested: later runs of the strategy %s. Each seed is checked as the first run of a hunt",
+			p.settings.strategy))
 	}
 	for i := range p.settings.doctor {
 		examination.From = p.settings.from + i
@@ -95,5 +95,6 @@ func (p *property) doctor(t *testing.T) {
 		}
 	}
 	sendVerdict(t, testverdict.Determinism, checkers.Holds)
-	t.Logf("the doctor has run each of %d seeds three times in this process, with the same result", p.settings.doctor)
+	p.note(t, fmt.Sprintf("the doctor has run each of %d seeds three times in this process, with the same result",
+		p.settings.doctor))
 }

@@ -3,6 +3,7 @@ package simtest
 import (
 	"context"
 	"encoding/binary"
+	"errors"
 	"flag"
 	"fmt"
 	"path"
@@ -35,19 +36,17 @@ import (
 // The default of -fuzzminimizetime is 10x here.
 func Fuzz(f *testing.F, world World) {
 	f.Helper()
-	checkVariables(f)
+	p := newProperty(f, world)
+	defer p.beginSummary()()
+	p.checkVariables(f)
 	defer executor.KeepProcesses()()
-	p := newProperty(f.Name(), world)
-	if !isFuzzWorker() {
-		defer p.writeSummary(f)
-	}
 	if fuzzing() {
 		limitMinimizing(flag.CommandLine)
 	} else {
 		p.rerunSaved(f)
 	}
-	if !f.Failed() && subtestPattern(p.test) == nil && !isFuzzWorker() {
-		noteNoSabotage(f)
+	if !f.Failed() && filterOf(p.test).selectsAll() && !isFuzzWorker() {
+		p.noteVariablesOfRun(f)
 		p.probe(f)
 	}
 	if p.brokenSetup {
@@ -57,7 +56,10 @@ func Fuzz(f *testing.F, world World) {
 		f.Add(input.plan, input.choices)
 	}
 	before := fuzzFiles(p.test)
-	f.Fuzz(p.fuzz)
+	f.Fuzz(func(t *testing.T, plan, choices []byte) {
+		allowInTarget(f)
+		p.fuzz(t, plan, choices)
+	})
 	if fuzzing() && f.Failed() && !isFuzzWorker() {
 		p.reportFuzzed(f, before)
 	}
@@ -70,7 +72,7 @@ func (p *property) probe(f *testing.F) {
 	ctx, stop := context.WithCancel(f.Context())
 	defer stop()
 	var facts *judge.Facts // of the runs that were wanted, without the interruption
-	hunt := explore.Hunt{Scenario: p.scenario, Seeds: judge.CoverageRuns, Workers: 1}
+	hunt := explore.Hunt{Scenario: p.scenario, Seeds: judge.CoverageRuns, Workers: 1, Test: p.state}
 	hunt.Progress = func(r *explore.Report) {
 		if ctx.Err() != nil {
 			return
@@ -83,7 +85,7 @@ func (p *property) probe(f *testing.F) {
 	report, err := hunt.Run(ctx)
 	switch {
 	case err != nil:
-		f.Fatal(withKnownNames(err))
+		p.endWithError(f, err, testCommand(p.test))
 	case report.Diagnosis.Mistake.Exists():
 		p.failSetup(f, report.Diagnosis.Mistake, "")
 	case len(report.Failures) > 0:
@@ -91,7 +93,7 @@ func (p *property) probe(f *testing.F) {
 		p.fail(f, report.FirstFailure(), fmt.Sprintf("seed %d failed", report.Failures[0].Seed), testCommand(p.test))
 		f.FailNow()
 	default:
-		conclude(f, facts)
+		p.conclude(f, facts)
 	}
 }
 
@@ -126,9 +128,9 @@ func limitMinimizing(flags *flag.FlagSet) {
 // of its own.
 func (p *property) rerunSaved(f *testing.F) {
 	f.Helper()
-	selected := subtestPattern(p.test)
+	selected := filterOf(p.test)
 	for _, file := range saved(f) {
-		if name := filepath.Base(file); !p.brokenSetup && (selected == nil || selected.MatchString(name)) {
+		if name := filepath.Base(file); !p.brokenSetup && selected.selects(name) {
 			if _, stale := p.rerun(f, file, testCommand(p.test+"/"+name)); stale != "" {
 				f.Error(stale)
 			}
@@ -162,7 +164,13 @@ func randomInput(seed choice.Seed) fuzzInput {
 // fuzz runs the world with one input.
 func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	source := newByteSource(plan, choices)
-	result, err := executor.Run(t.Context(), p.scenario, scenarios.Config{Source: source, Record: requested(t).Page != ""})
+	result, err := p.runAlone(t, scenarios.Config{Source: source, Record: requested(t).Page != ""})
+	if _, ok := errors.AsType[*executor.TestError](err); ok {
+		if p.state() == executor.TestSkipped {
+			t.SkipNow()
+		}
+		p.fatal(t, "the run of this input has failed the test, as f.Error and f.Fatal do\n"+shrinkAdvice)
+	}
 	if err != nil {
 		t.Fatal(withKnownNames(err))
 	}

@@ -26,25 +26,42 @@ func fuzzFiles(test string) []string {
 	return files
 }
 
-// reportFuzzed gives the input that fuzzing has just saved the report of any other failure. The process that has found it
-// could not: the go command ends one that takes more than a few seconds for an input.
+// reportFuzzed gives the input with which fuzzing has failed the report of any other failure. The process that has found
+// it could not: the go command ends one that takes more than a few seconds for an input, and drops what it logs with f.
 func (p *property) reportFuzzed(f *testing.F, before []string) {
 	f.Helper()
-	for _, file := range fuzzFiles(p.test) {
-		if slices.Contains(before, file) {
-			continue
+	files := slices.DeleteFunc(fuzzFiles(p.test), func(file string) bool { return slices.Contains(before, file) })
+	if len(files) == 0 { // so it is one of the inputs that were there at the start
+		files = before
+		for i, input := range seedCorpus() {
+			if p.reportInput(f, fmt.Sprint("seed#", i), input) {
+				return
+			}
 		}
+	}
+	for _, file := range files {
 		input, err := readFuzzInput(file)
 		if err != nil {
 			f.Fatal(err)
 		}
-		source := newByteSource(input.plan, input.choices)
-		result, err := executor.Run(f.Context(), p.scenario, scenarios.Config{Source: source})
-		if err == nil && result.Verdict == checkers.Violated { // otherwise the first message has said what is wrong
-			command := testCommand(p.test + "/" + filepath.Base(file))
-			p.fail(f, triage.Failure{Config: source.config(result)}, "this input failed", command)
+		if p.reportInput(f, filepath.Base(file), input) {
+			return
 		}
 	}
+}
+
+// reportInput runs an input, and reports whether that has found the failure.
+func (p *property) reportInput(f *testing.F, name string, input fuzzInput) bool {
+	f.Helper()
+	source := newByteSource(input.plan, input.choices)
+	result, err := executor.Run(f.Context(), p.scenario, scenarios.Config{Source: source})
+	if err != nil { // the first message has said what is wrong
+		return true
+	}
+	if result.Verdict == checkers.Violated {
+		p.fail(f, triage.Failure{Config: source.config(result)}, "this input failed", testCommand(p.test+"/"+name))
+	}
+	return result.Verdict != checkers.Holds
 }
 
 // readFuzzInput reads a file of the go command, which has a header and then a line such as []byte("\x01") for each argument.

@@ -18,7 +18,7 @@ import (
 // failGroups reports the failures of a hunt that has kept going: one of each group, each in a subtest.
 func (p *property) failGroups(t *testing.T, r *explore.Report) {
 	t.Helper()
-	groups, others := p.group(t, r)
+	groups, others, complete := p.group(t, r)
 	distinct := len(groups)
 	for _, g := range groups {
 		runs := prose.Count(g.Count, "failing run") + " " + needs(g.Families)
@@ -36,16 +36,21 @@ func (p *property) failGroups(t *testing.T, r *explore.Report) {
 			p.failSeed(t, u.First, triage.Failure{Config: u.First.Config()}, prose.Count(u.Count, "failing run"))
 		}
 	}
-	p.summary.Verdict = fmt.Sprintf("%d of %d runs fail, in %s.", len(r.Failures), r.Runs, prose.Count(distinct, "distinct way"))
+	ways := prose.Count(distinct, "distinct way")
+	if !complete {
+		ways = "at least " + ways + ". The grouping was not finished, so failures with one symptom may have several causes"
+	}
+	p.summary.Verdict = fmt.Sprintf("%d of %d runs fail, in %s.", len(r.Failures), r.Runs, ways)
 	t.Error(p.summary.Verdict)
 }
 
-// group returns the groups of a hunt's failures, and the failures that it had no time or need to shrink.
-func (p *property) group(t *testing.T, r *explore.Report) ([]*shrinker.Group, []shrinker.Ungrouped) {
+// group returns the groups of a hunt's failures, and the failures that it had no time or need to shrink. It is
+// complete if all that were needed have been shrunk.
+func (p *property) group(t *testing.T, r *explore.Report) (groups []*shrinker.Group, others []shrinker.Ungrouped, complete bool) {
 	t.Helper()
 	how := p.triage(t)
 	if r.Stuck || how.Unshrunk {
-		return nil, shrinker.BySymptom(r.Failures)
+		return nil, shrinker.BySymptom(r.Failures), false
 	}
 	ctx := t.Context()
 	if !how.Deadline.IsZero() { // the other half of the time is for the reports
@@ -54,12 +59,16 @@ func (p *property) group(t *testing.T, r *explore.Report) ([]*shrinker.Group, []
 		ctx = limited
 	}
 	announce(t, fmt.Sprintf("%d of %d runs have failed, and are being grouped", len(r.Failures), r.Runs))
-	groups, others, err := shrinker.Grouping{Shrink: how.Shrink}.Groups(ctx, r.Failures)
+	grouping := shrinker.Grouping{Shrink: how.Shrink, Progress: func(done, total int) { complete = done == total }}
+	groups, others, err := grouping.Groups(ctx, r.Failures)
 	if err != nil {
 		t.Errorf("the failures could not be grouped by their faults: %s", readable(err.Error()))
-		return nil, shrinker.BySymptom(r.Failures)
+		return nil, shrinker.BySymptom(r.Failures), false
 	}
-	return groups, others
+	if ctx.Err() != nil && !complete {
+		p.note(t, "the time for grouping the failures ran out: add -timeout 0")
+	}
+	return groups, others, complete
 }
 
 func needs(families []string) string {
@@ -78,12 +87,16 @@ func (p *property) failSeed(t *testing.T, found store.Failure, failure triage.Fa
 		what += ", and stands for " + runs
 	}
 	noted := len(p.summary.Failures)
-	t.Run(seedTest(found.Seed), func(t *testing.T) {
+	inSubtest(t, seedTest(found.Seed), func(t *testing.T) {
 		t.Helper()
 		if found.Stuck {
-			t.Fatalf("%s\n\nRun again: %s", excerpt(found.Violations[0].Message), command)
+			t.Errorf("%s\n\nRun again: %s", excerpt(found.Violations[0].Message), command)
+			return
 		}
 		p.fail(t, failure, what, command)
+		if len(p.summary.Failures) == noted {
+			t.Logf("Its violation was: %s: %s", found.Violations[0].Checker, excerpt(found.Violations[0].Message))
+		}
 	})
 	if len(p.summary.Failures) == noted { // it could not be repeated
 		p.noteFailure(found.Violations[0], what, command, "")

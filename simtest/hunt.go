@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -29,29 +30,64 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	t.Helper()
 	h := p.newHunt()
 	h.Seeds, h.Guarded = p.numberOfSeeds(t, seeds), guarded
-	h.KeepGoing = p.settings.keepGoing
+	h.KeepGoing, h.Enough = p.settings.keepGoing, p.settings.length
 	if testing.Verbose() {
 		h.Progress = logProgress(t, progress.LogInterval)
 	}
 	if h.KeepGoing && p.settings.fleet == "" { // a fleet stores its failures
 		h.Progress = p.announceSymptoms(t, h.Progress)
 	}
-	ctx, stop := huntContext(t, p.settings.length)
+	var done uint64 // after an error there may be no report
+	show := h.Progress
+	h.Progress = func(r *explore.Report) {
+		done = r.Runs
+		if show != nil {
+			show(r)
+		}
+	}
+	ctx, stop := p.huntContext(t, p.settings.length)
 	defer stop()
 	run := h.Run
 	if p.settings.fleet != "" {
 		run = func(ctx context.Context) (*explore.Report, error) { return p.shared(t, ctx, h) }
 	}
+	before := p.state()
 	report, err := run(ctx)
-	if err != nil {
-		t.Fatal(withKnownNames(err))
+	if err == nil && p.state() != before && len(report.Failures) == 0 {
+		// For example, the run that diagnoses the set-up has done it, or one whose violation is ignored.
+		err = &executor.TestError{Seed: h.From, Others: int(max(report.Runs, 1) - 1)}
 	}
-	p.printHunt(t, report, ctx.Err() != nil)
+	if report != nil && (err == nil || len(report.Failures) > 0) {
+		p.printHunt(t, report, ctx.Err() != nil)
+	}
+	if err != nil {
+		if h.KeepGoing {
+			p.note(t, "the search could not go on after "+prose.Count(done, "run"))
+		}
+		p.endWithError(t, err, p.commandAfter(err, done))
+	}
 
+	h.Enough = 0
 	if p.settings.length > 0 {
 		h.Seeds = report.Runs // for which there was time
 	}
 	p.sabotage(t, h)
+}
+
+// commandAfter returns the command that repeats an error, which has ended a hunt after some runs.
+func (p *property) commandAfter(err error, done uint64) string {
+	byWorld, ok := errors.AsType[*executor.TestError](err)
+	if !ok {
+		return testCommand(p.test)
+	}
+	suspects := 1 + uint64(byWorld.Others)
+	switch {
+	case !p.settings.bySeed():
+		return p.commandForRuns(p.settings.from, done+suspects)
+	case suspects > 1:
+		return p.commandForRuns(byWorld.Seed, suspects)
+	}
+	return p.commandForSeed(byWorld.Seed)
 }
 
 // shared makes the runs of a hunt together with the processes on other machines that run the same test. Unless the test
@@ -85,7 +121,7 @@ func (p *property) newHunt() explore.Hunt {
 	s := &p.settings
 	return explore.Hunt{
 		Scenario: p.scenario, Config: s.config, From: s.from, Strategy: s.strategy, Ignore: s.ignore,
-		Process: p.worker,
+		Depth: s.depth, Process: p.worker, Test: p.state,
 	}
 }
 
@@ -126,31 +162,29 @@ func (p *property) numberOfSeeds(t *testing.T, seeds Seeds) uint64 {
 	case p.settings.length > 0, p.settings.strategy == "sweep":
 		return 0
 	case testing.Short():
-		t.Logf("%d of %d seeds, because of -short", seeds.short(), seeds)
+		if seeds.short() < seeds {
+			p.note(t, fmt.Sprintf("%d of %d seeds, because of -short", seeds.short(), seeds))
+		}
 		return uint64(seeds.short())
 	default:
 		return uint64(seeds)
 	}
 }
 
-// huntContext ends a hunt after length, if that is not 0, and in any case before the
-// go command kills the test.
-func huntContext(t *testing.T, length time.Duration) (context.Context, context.CancelFunc) {
+// huntContext ends a hunt before the go command kills the test. It ends the test if that leaves less time than needed.
+func (p *property) huntContext(t *testing.T, needed time.Duration) (context.Context, context.CancelFunc) {
 	t.Helper()
-	if deadline, ok := t.Deadline(); ok {
-		left := time.Until(deadline)
-		usable := max(0, left-min(max(left/10, time.Second), 30*time.Second)) // the rest is for shrinking
-		if length > usable {
-			t.Fatalf("%s=%v, but go test ends this test in %v: add -timeout 0", lengthVariable, length, left.Round(time.Second))
-		}
-		if length == 0 {
-			return context.WithTimeout(t.Context(), usable)
-		}
-	}
-	if length == 0 {
+	deadline, ok := t.Deadline()
+	if !ok {
 		return context.WithCancel(t.Context())
 	}
-	return context.WithTimeout(t.Context(), length)
+	left := time.Until(deadline)
+	usable := max(0, left-min(max(left/10, time.Second), 30*time.Second)) // the rest is for shrinking
+	if needed > usable {
+		p.fatal(t, fmt.Sprintf("%s=%v, but go test ends this test in %v: add -timeout 0",
+			lengthVariable, needed, left.Round(time.Second)))
+	}
+	return context.WithTimeout(t.Context(), usable)
 }
 
 // logProgress returns a function that logs the progress of a hunt, at most once in each interval.

@@ -24,7 +24,7 @@ func (l *logger) Helper() {}
 func (l *logger) Logf(format string, args ...any) {
 	l.lines = append(l.lines, fmt.Sprintf(format, args...))
 }
-func (l *logger) Errorf(format string, args ...any) { l.Logf(format, args...) }
+func (l *logger) Error(args ...any) { l.lines = append(l.lines, fmt.Sprint(args...)) }
 
 func TestMissingCoverageFailsTheTest(t *testing.T) {
 	report := &explore.Report{Tally: judge.Tally{
@@ -33,7 +33,7 @@ func TestMissingCoverageFailsTheTest(t *testing.T) {
 		Situations: []sim.Situation{{Name: "a snapshot", Asked: 9}, {Name: "a leader", Asked: 9, Held: 1}},
 	}}
 	log := &logger{}
-	conclude(log, report.Facts())
+	new(property).conclude(log, report.Facts())
 	const want = `^unknown: Sometimes\("a snapshot"\) was never true in 100 runs.*\n  no pause fault occurred in 100 runs.*$`
 	if got := strings.Join(log.lines, "\n"); !regexp.MustCompile(want).MatchString(got) {
 		t.Error(got)

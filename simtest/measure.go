@@ -1,27 +1,41 @@
 package simtest
 
 import (
+	"context"
 	"encoding/json"
+	"fmt"
 	"testing"
 	"time"
+
+	"seedbed.example/internal/search/explore"
 )
 
 // measure hunts several times, each time from another first seed, and logs how many runs and how much time it took to
 // find a failure. The last line is the result as JSON.
 func (p *property) measure(t *testing.T) {
 	t.Helper()
-	ctx, stop := huntContext(t, p.settings.length)
+	ctx, stop := p.huntContext(t, p.settings.length)
 	defer stop()
 	h := p.newHunt()
 	h.Seeds = p.settings.seeds
+	if p.settings.length > 0 {
+		_, _ = h.Builds(ctx) // before the time begins; the hunts report an error
+		ctx, stop = context.WithTimeout(ctx, p.settings.length)
+		defer stop()
+	}
 	found, err := h.Measure(ctx, int(min(p.settings.hunts, 10_000)), nil)
 	if err != nil && ctx.Err() == nil {
-		t.Fatal(withKnownNames(err))
+		p.endWithError(t, err, p.commandAfter(err, explore.SeedDistance))
 	}
+	result := fmt.Sprintf("%d of %d hunts found a failure", len(found.Runs), found.Hunts)
 	if runs, seconds, ok := found.Quartile(2); ok {
-		t.Logf("%d of %d hunts found a failure: median %d runs, %v", len(found.Runs), found.Hunts, runs, time.Duration(seconds*float64(time.Second)).Round(time.Millisecond))
-	} else {
-		t.Logf("%d of %d hunts found a failure", len(found.Runs), found.Hunts)
+		median := time.Duration(seconds * float64(time.Second))
+		result += fmt.Sprintf(": median %d runs, %v", runs, median.Round(time.Millisecond))
+	}
+	p.summary.Verdict = "The search was measured, so the test has no verdict."
+	p.note(t, result)
+	if ctx.Err() != nil || uint64(found.Hunts) < p.settings.hunts {
+		p.note(t, fmt.Sprintf("the measurement ended early, in hunt %d of %d", found.Hunts, p.settings.hunts))
 	}
 	text, err := json.Marshal(struct {
 		Hunts   int       `json:"hunts"`
@@ -31,5 +45,5 @@ func (p *property) measure(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Logf("%s", text)
+	announce(t, string(text))
 }

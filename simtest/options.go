@@ -11,15 +11,16 @@ import (
 	"strings"
 
 	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
 
 // Options say in the code of a test how its seeds are run. The zero value is what the function [Run] uses.
 //
-// The environment has the last word: SEEDBED_STRATEGY replaces Strategy, and SEEDBED_SET replaces the parameters that
-// it names. The pattern of SEEDBED_IGNORE is added to those of Ignore. A wrong option fails the test even if a
-// variable replaces it.
+// The environment has the last word: SEEDBED_STRATEGY and SEEDBED_DEPTH replace Strategy and Depth, and SEEDBED_SET
+// replaces the parameters that it names. The pattern of SEEDBED_IGNORE is added to those of Ignore. A wrong option fails
+// the test even if a variable replaces it.
 type Options struct {
 	// Ignore has a regular expression for each known failure. A run does not fail the test if each of its violations,
 	// as the text "CHECKER: MESSAGE", matches one of them. That is also true of saved runs, and of the run that
@@ -35,6 +36,11 @@ type Options struct {
 	// fleet can't share them, unless SEEDBED_STRATEGY names another strategy or none.
 	Strategy string
 
+	// Depth is the number of choices that "exhaustive" varies in a run (2 by default), of the changes of priority that
+	// "pct" makes (3), or of the passes of each code location that "sweep" tries (2). An exhaustive search that has too few
+	// seeds for its depth is unknown.
+	Depth int
+
 	// Parameters replace values of the Setup in each new run: "clients", "operations", "keys", "span", "bound", and
 	// "faults", which is a profile or a file with a plan. A saved run keeps the parameters with which it failed.
 	Parameters map[string]string
@@ -47,12 +53,13 @@ const noStrategy = "none"
 const (
 	ignoreOption     = "Options.Ignore"
 	strategyOption   = "Options.Strategy"
+	depthOption      = "Options.Depth"
 	parametersOption = "Options.Parameters"
 )
 
 // addOptions adds the options of a test to the settings of the environment. The error names each wrong option.
 func (s *settings) addOptions(o Options, scenario *scenarios.Scenario) error {
-	err := errors.Join(s.addIgnore(o.Ignore), s.addStrategy(o.Strategy), s.addParameters(o.Parameters, scenario))
+	err := errors.Join(s.addIgnore(o.Ignore), s.addStrategy(o.Strategy), s.addDepth(o), s.addParameters(o.Parameters, scenario))
 	if faults := o.Parameters["faults"]; faults != "" && namesProfile(o.Strategy) {
 		err = errors.Join(err, fmt.Errorf("%s is %q, which chooses the faults, but %s has faults=%s: want one of them",
 			strategyOption, o.Strategy, parametersOption, faults))
@@ -119,6 +126,23 @@ func (s *settings) addStrategy(strategy string) error {
 		return fmt.Errorf("%s=%d selects no run, because those of %s %q depend on earlier ones: use the command "+
 			"that a failure has printed, or add %s=%s", seedVariable, s.seed, strategyOption, strategy,
 			strategyVariable, noStrategy)
+	}
+	return nil
+}
+
+// addDepth must be called after addStrategy.
+func (s *settings) addDepth(o Options) error {
+	switch {
+	case o.Depth < 0:
+		return fmt.Errorf("%s is %d: want 1 or more, or 0 for the default", depthOption, o.Depth)
+	case o.Depth > 0 && !strategy.HasDepth(o.Strategy):
+		return fmt.Errorf("%s is %d, but %s is %q: want pct, exhaustive or sweep",
+			depthOption, o.Depth, strategyOption, o.Strategy)
+	case s.depth > 0 && !strategy.HasDepth(s.strategy): // no error, since it may be meant for other tests
+		s.notes = append(s.notes, depthVariable+" has no effect without the strategy pct, exhaustive or sweep")
+		s.depth = 0
+	case s.depth == 0 && s.strategy == o.Strategy: // for another strategy, the option would mean something else
+		s.depth = o.Depth
 	}
 	return nil
 }

@@ -42,30 +42,36 @@ import (
 // Rand of their own, which rapid draws as well.
 func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	t.Helper()
-	checkVariables(t)
-	noteNoSabotage(t)
+	p := newProperty(t, nil)
+	defer p.beginSummary()()
+	p.checkVariables(t)
+	p.noteVariablesOfRun(t)
 	if t.Failed() {
 		t.Fatal("the property is not checked, since rapid needs a test that has not failed yet")
 	}
-	search := &rapidSearch{t: t, check: property, property: newProperty(t.Name(), nil), saved: rapidFiles(t.Name())}
-	defer search.property.writeSummary(t)
+	search := &rapidSearch{t: t, check: property, property: p, saved: rapidFiles(t.Name())}
 	err := executor.Executor{}.Supervise(search.run)
 	if err != nil {
-		t.Fatal(search.describeStuck(err))
+		p.fatal(t, search.describeStuck(err))
 	}
 
 	// If rapid or the property has stopped the test, that has ended only the goroutine of the search.
 	switch {
-	case t.Failed():
+	case t.Failed() || search.firstFailure.Load() != nil:
 		search.reportFailure()
 		t.FailNow()
 	case t.Skipped():
+		p.note(t, fmt.Sprintf("not tested: check %d has skipped the test", search.tally.Runs+1))
 		t.SkipNow()
 	case search.setup.Mistake().Exists():
-		search.property.failSetup(t, search.setup.Mistake(), "")
+		p.failSetup(t, search.setup.Mistake(), "")
 		return
+	case !search.returned:
+		p.fatal(t, "a run ended its goroutine, as t.Fatal and t.FailNow do: use rt inside the property")
 	}
-	conclude(t, search.facts())
+	facts := search.facts()
+	facts.Doubt = search.shortfall()
+	p.conclude(t, facts)
 }
 
 // A rapidSearch is one call of [Rapid].
@@ -77,6 +83,8 @@ type rapidSearch struct {
 
 	tally    judge.Tally
 	hasNodes bool
+	returned bool // rapid.Check has
+	failedT  bool // the property has failed t, and not rt
 	setup    diagnosis.Series
 	smallest *scenarios.Result // the recorded run of the failure, or nil
 
@@ -96,6 +104,7 @@ func (s *rapidSearch) run(supervisor *executor.Supervisor) {
 			w.End()
 		})
 	})
+	s.returned = true
 }
 
 // finish judges a run, and tells rapid the verdict. It must be deferred, since a property fails and skips by a panic.
@@ -105,6 +114,7 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 	complaint := complaintOf(rt, thrown)
 	r := &scenarios.Result{Scenario: s.property.scenario.ID, Config: scenarios.Config{Source: source}}
 	friend.Of(r).Adopt(w, complaint)
+	s.passOnTestCalls(rt, r)
 	s.setup.Add(r)
 	if s.setup.Mistake().Exists() && r.Verdict != checkers.Holds {
 		s.property.failSetup(s.t, s.setup.Mistake(), "")
@@ -172,13 +182,20 @@ func (s *rapidSearch) describeStuck(err error) string {
 func (s *rapidSearch) reportFailure() {
 	t, r := s.t, s.smallest
 	t.Helper()
+	earlier := s.firstFailure.Load()
 	switch {
+	case earlier != nil && (r == nil || r.Verdict == checkers.Holds):
+		s.property.failWith(t, "rapid could not shrink and repeat this failure: "+*earlier+"\nThe property has ended t "+
+			"where it should use rt, or depends on something outside of its world, such as the order of a map")
+	case s.failedT:
+		s.property.failWith(t, fmt.Sprintf("check %d has failed t where it should fail rt, "+
+			"so rapid can't shrink or save its run", s.tally.Runs+1))
 	case r == nil: // no run has failed, but rapid has found too few valid ones
 	case r.Verdict == checkers.Unknown:
 		t.Errorf("unknown: %s", excerpt(r.Reason))
 	case r.Verdict == checkers.Holds:
-		t.Error("the last world holds, so there is nothing to explain: the property has failed t where it should fail rt, " +
-			"or has failed in a cleanup, or depends on something outside of its world, such as the order of a map")
+		t.Error("the last world holds, so there is nothing to explain: the property has failed in a cleanup, " +
+			"or depends on something outside of its world, such as the order of a map")
 	default:
 		if err := s.property.writeTrace(r); err != nil {
 			t.Error(err)

@@ -9,10 +9,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -41,54 +39,101 @@ func Run(t *testing.T, seeds Seeds, world World) {
 // Run is like the function [Run], with these options.
 func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	t.Helper()
-	checkVariables(t)
-	settings, err := readSettings(os.Getenv)
-	if err != nil {
-		t.Fatal(err)
+	p := newProperty(t, world)
+	defer p.beginSummary()()
+	p.checkVariables(t)
+	if err := p.configure(o, seeds); err != nil {
+		p.fatal(t, err.Error())
 	}
-	if seeds == 0 {
-		t.Fatal("simtest.Seeds(0) tests nothing: want at least 1")
+	for _, note := range p.settings.notes {
+		p.note(t, note)
 	}
 	defer executor.KeepProcesses()()
-	p := newProperty(t.Name(), world)
+	p.served = nextRun(t)
+	served := executor.Served()
+	switch {
+	case served == p.served:
+		p.serve(t)
+	case served != "": // this process serves another call of Run
+	case p.settings.doctor > 0:
+		p.doctor(t)
+	case p.settings.one:
+		p.note(t, fmt.Sprintf("only seed %d is run, because of %s", p.settings.seed, seedVariable))
+		p.runOne(t, p.settings.seed)
+	case p.settings.hunts > 0:
+		p.measure(t)
+	default:
+		p.runSelected(t, seeds)
+	}
+	if p.state() == executor.TestSkipped { // by a run, whose t.Skip could end only its own goroutine
+		t.SkipNow()
+	}
+	if t.Failed() && len(p.settings.sabotage) > 0 {
+		p.note(t, "no sabotage was tried, since the test fails without it")
+	}
+}
+
+// configure combines the environment with the arguments of [Options.Run].
+func (p *property) configure(o Options, seeds Seeds) error {
+	settings, err := readSettings(os.Getenv)
+	if err != nil {
+		return err
+	}
+	if seeds == 0 {
+		return errors.New("simtest.Seeds(0) tests nothing: want at least 1")
+	}
 	if err := p.scenario.Check(settings.config); err != nil {
-		t.Fatalf("%s: %v", setVariable, withKnownNames(err))
+		return fmt.Errorf("%s: %w", setVariable, withKnownNames(err))
 	}
 	if err := settings.addOptions(o, p.scenario); err != nil {
-		t.Fatal(err)
-	}
-	for _, note := range settings.notes {
-		t.Log(note)
+		return err
 	}
 	settings.config.Mixed = true
-	p.settings, p.served, p.wantsFaults = settings, nextRun(t), o.wantFaults()
-	served := executor.Served()
-	if served == "" {
-		defer p.writeSummary(t)
+	p.settings, p.wantsFaults = settings, o.wantFaults()
+	return nil
+}
+
+// runSelected runs the saved failures and then new seeds, as far as -run selects them.
+func (p *property) runSelected(t *testing.T, seeds Seeds) {
+	t.Helper()
+	files := saved(t)
+	fails, leftOut := p.runSaved(t, files)
+	if p.brokenSetup || t.Skipped() || requested(t).File != "" {
+		return
+	}
+
+	selected := filterOf(p.test)
+	named, hunt := selected.seeds(), selected.wantsHunt(baseNames(files))
+	if len(named) > 0 && !p.settings.bySeed() {
+		p.note(t, fmt.Sprintf("-run names a seed, but the runs of the strategy %s depend on earlier ones, "+
+			"so the whole search is made", p.settings.strategy))
+		named, hunt = nil, true
+	}
+	for _, seed := range named {
+		inSubtest(t, seedTest(seed), func(t *testing.T) {
+			t.Helper()
+			p.runOne(t, seed)
+		})
 	}
 	switch {
-	case served == p.served: // for the hunt of another process
-		if err := executor.Serve(t.Context(), p.scenario); err != nil {
-			t.Fatal(err)
+	case !hunt:
+		p.summary.Notes = append(p.summary.Notes, "Only the subtests that -run names were run.")
+	case fails && !p.settings.keepGoing:
+		const text = "No new seeds were run: first fix the saved failures, or remove their files."
+		t.Log(text)
+		p.summary.Notes = append(p.summary.Notes, text)
+	default:
+		if leftOut > 0 {
+			p.note(t, "not tested: "+prose.Count(leftOut, "saved failure")+", because of -run, -skip or -failfast")
 		}
-	case served != "":
-	case settings.doctor > 0:
-		p.doctor(t)
-	case settings.one:
-		p.runOne(t)
-	case settings.hunts > 0:
-		p.measure(t)
-	case p.runSaved(t):
 		p.hunt(t, seeds)
-	}
-	if t.Failed() && len(settings.sabotage) > 0 {
-		announce(t, "no sabotage was tried, since the test fails without it")
 	}
 }
 
 // A property is a test's world as a scenario.
 type property struct {
-	test        string // full name of the test
+	owner       testing.TB // the test; its world may fail or skip it
+	test        string     // its full name
 	scenario    *scenarios.Scenario
 	settings    settings
 	served      string          // see nextRun
@@ -99,9 +144,9 @@ type property struct {
 	noClients   atomic.Bool     // the setup had no workload
 }
 
-func newProperty(test string, world World) *property {
-	p := &property{test: test}
-	p.scenario = scenarios.New(packagePath()+"."+test, func(w *sim.World) scenarios.Setup {
+func newProperty(t testing.TB, world World) *property {
+	p := &property{owner: t, test: t.Name()}
+	p.scenario = scenarios.New(packagePath()+"."+p.test, func(w *sim.World) scenarios.Setup {
 		setup := world(w)
 		if len(w.Servers()) == 0 && p.wantsFaults {
 			setup.Faults = "" // the options belong to the test as much as its Setup does, and there is nothing to hit
@@ -111,66 +156,6 @@ func newProperty(test string, world World) *property {
 	})
 	return p
 }
-
-// firstRun returns the configuration of the run with which a hunt from this seed begins.
-func (p *property) firstRun(t testing.TB, seed uint64) scenarios.Config {
-	t.Helper()
-	h := p.newHunt()
-	h.From = seed
-	config, err := h.First()
-	if err != nil {
-		t.Fatal(withKnownNames(err))
-	}
-	return config
-}
-
-// runOne runs one seed and records it. With -v it prints the trace.
-func (p *property) runOne(t *testing.T) {
-	t.Helper()
-	seed := p.settings.seed
-	config := p.firstRun(t, seed)
-	config.Record, config.Guard = true, true
-	result, err := executor.Run(t.Context(), p.scenario, config)
-	if err != nil {
-		t.Fatal(withKnownNames(err))
-	}
-	judge.Alone(result)
-	if testing.Verbose() {
-		t.Logf("trace of seed %d:\n%s", seed, wholeTrace(result))
-	}
-	if p.setupFails(t, result) {
-		return
-	}
-	known := result.Verdict == checkers.Violated && judge.Known(p.settings.known, result.Violations)
-	if result.Verdict != checkers.Violated || known { // otherwise that of the shrunk run is written
-		if err := p.writeTrace(result); err != nil {
-			t.Error(err)
-		}
-		p.noteUnusedParameters(t)
-	}
-	config.Record = false
-	switch {
-	case known:
-		t.Logf("seed %d fails, as %s says\n    %s", seed, ignoreOption, explained(recorded{Result: result}))
-	case result.Verdict == checkers.Violated:
-		config.Guard = result.Violations[0].Guarded()
-		t.Run(seedTest(seed), func(t *testing.T) {
-			t.Helper()
-			p.fail(t, triage.Failure{Config: config}, fmt.Sprintf("seed %d failed", seed), p.commandFor(seed, 1))
-		})
-	case result.Verdict == checkers.Unknown:
-		t.Errorf("seed %d: unknown: %s", seed, readable(result.Reason))
-	default:
-		t.Logf("seed %d holds: %d events, %d operations, %v simulated, trace hash %v",
-			seed, result.Counts.Events, result.Operations, result.Simulated, result.Hash)
-		logShown(t, judge.FactsOf(result))
-		p.debug(t, config)
-		p.sabotageSeed(t, seed)
-	}
-}
-
-// seedTest returns the name of the subtest for a seed.
-func seedTest(seed uint64) string { return fmt.Sprintf("seed=%d", seed) }
 
 // withKnownNames adds to an error about an unknown name the names that exist.
 func withKnownNames(err error) error {

@@ -2,7 +2,6 @@ package simtest
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
@@ -20,7 +19,7 @@ func (p *property) sabotage(t *testing.T, h explore.Hunt) {
 	if len(p.settings.sabotage) == 0 || t.Failed() {
 		return
 	}
-	ctx, stop := huntContext(t, 0)
+	ctx, stop := p.huntContext(t, 0)
 	defer stop()
 	h.Guarded = 0 // the first hunt has looked for changed messages
 	for _, kind := range p.settings.sabotage {
@@ -28,6 +27,10 @@ func (p *property) sabotage(t *testing.T, h explore.Hunt) {
 		report, err := h.Run(ctx)
 		var reaction string
 		switch {
+		case t.Failed():
+			p.note(t, fmt.Sprintf("sabotage %s: NOTICED by t.Error or t.Fatal, which has failed this test for good. "+
+				"Other kinds can't be tried after that", kind))
+			return
 		case err != nil:
 			reaction = "not tried: " + err.Error()
 		case ctx.Err() != nil && len(report.Failures) == 0:
@@ -35,7 +38,7 @@ func (p *property) sabotage(t *testing.T, h explore.Hunt) {
 		default:
 			reaction = p.describeReaction(kind, report)
 		}
-		announce(t, fmt.Sprintf("sabotage %s (%s): %s", kind, kind.Describe().Effect, indented(reaction)))
+		p.note(t, fmt.Sprintf("sabotage %s (%s): %s", kind, kind.Describe().Effect, indented(reaction)))
 	}
 }
 
@@ -72,12 +75,4 @@ func (p *property) describeReaction(kind sabotage.Kind, r *explore.Report) strin
 		why += " So few runs can also miss it by chance."
 	}
 	return fmt.Sprintf("MISSED, the test would pass all %s\n%s", runs, why)
-}
-
-// noteNoSabotage is for the front ends that don't choose their own runs, and so can't repeat them.
-func noteNoSabotage(t testing.TB) {
-	t.Helper()
-	if os.Getenv(sabotageVariable) != "" {
-		announce(t, "no sabotage is tried, since only simtest.Run has it")
-	}
 }

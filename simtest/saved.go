@@ -3,12 +3,10 @@ package simtest
 import (
 	"cmp"
 	"errors"
-	"flag"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -41,38 +39,37 @@ func saved(t testing.TB) []string {
 	return files
 }
 
-// runSaved runs the saved failures, each as a subtest, and reports whether to run new
-// seeds: not while one of the saved ones fails, which seeds would find again, unless the
-// test keeps going, and not if -run selects only saved ones.
-func (p *property) runSaved(t *testing.T) (hunt bool) {
-	t.Helper()
-	files := saved(t)
-	checkOrphans(t)
-	hunt, fails, pending := requested(t).File == "", false, staleFilesOf(t)
-	selected := subtestPattern(p.test)
+// baseNames returns the names of the subtests for some repro files.
+func baseNames(files []string) (names []string) {
 	for _, file := range files {
-		if p.brokenSetup {
-			return false
+		names = append(names, filepath.Base(file))
+	}
+	return names
+}
+
+// runSaved runs saved failures, each as a subtest. It reports whether one still fails, and how many the flags of go test
+// have left out.
+func (p *property) runSaved(t *testing.T, files []string) (fails bool, leftOut int) {
+	t.Helper()
+	checkOrphans(t)
+	pending := staleFilesOf(t)
+	leftOut = len(files)
+	for _, file := range files {
+		if p.brokenSetup || t.Skipped() {
+			break
 		}
-		name := filepath.Base(file)
-		only := selected != nil && selected.MatchString(name) && !selected.MatchString(seedTest(0))
-		t.Run(name, func(t *testing.T) {
-			still, stale := p.rerun(t, file, testCommand(t.Name()))
-			fails = fails || still
-			if pending.note(file, stale); stale != "" {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			leftOut--
+			still, stale := true, "" // unless rerun returns
+			defer func() { fails = fails || still }()
+			still, stale = p.rerun(t, file, testCommand(t.Name()))
+			pending.note(file, stale)
+			if stale != "" {
 				t.Skip("it does not apply to this world")
 			}
 		})
-		hunt = hunt && !only
 	}
-	if p.brokenSetup {
-		return false
-	}
-	if fails && !p.settings.keepGoing {
-		hunt = false
-		t.Log("No new seeds were run: first fix the saved failures, or remove their files.")
-	}
-	return hunt
+	return fails, leftOut
 }
 
 // rerun runs a saved failure, and reports whether it is still there, or its file can't be run. Both fail the test. If
@@ -93,7 +90,14 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	request := requested(t)
 	command = cmp.Or(request.Command, command)
 	how := replayer.Options{Scenario: p.scenario, Record: true, Ignore: p.settings.ignore, Exact: request.Exact}
+	before := p.state()
 	replay, err := replayer.Renew(t.Context(), repro, how)
+	if err == nil {
+		err = p.testError(before, replay.Result)
+	}
+	if _, ok := errors.AsType[*executor.TestError](err); ok {
+		p.endWithError(t, err, command)
+	}
 	if stuck := (*executor.StuckError)(nil); errors.As(err, &stuck) {
 		if !stuck.Outside {
 			verdict = checkers.Violated
@@ -128,7 +132,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 			return false, staleMessage(file, fmt.Sprintf("unknown: its run ends with another failure, which %s hides: %s",
 				p.settings.ignoredBy, prose.FirstLines(replay.Result.Violations[0].Message, 1)))
 		}
-		t.Logf("%s still fails, as %s says", fromRoot(file), p.settings.ignoredBy)
+		p.note(t, fmt.Sprintf("%s still fails, as %s says", fromRoot(file), p.settings.ignoredBy))
 		if request.Shrink {
 			t.Log("It is not shrunk, since the test ignores it.")
 		}
@@ -162,23 +166,4 @@ func failureOf(replay *replayer.Replay) triage.Failure {
 	config := replay.Result.Config
 	config.Record = false
 	return triage.Failure{Config: config}
-}
-
-// subtestPattern returns the part of -run that selects subtests of a test, nil if there
-// is none.
-func subtestPattern(test string) *regexp.Regexp {
-	run := flag.Lookup("test.run")
-	if run == nil {
-		return nil
-	}
-	depth := strings.Count(test, "/") + 1
-	elements := strings.Split(run.Value.String(), "/")
-	if len(elements) <= depth {
-		return nil
-	}
-	pattern, err := regexp.Compile(elements[depth])
-	if err != nil {
-		return nil // it has a slash in brackets, which only the testing package can split
-	}
-	return pattern
 }

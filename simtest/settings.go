@@ -28,6 +28,7 @@ const (
 	lengthVariable    = "SEEDBED_FOR"
 	setVariable       = "SEEDBED_SET"
 	strategyVariable  = "SEEDBED_STRATEGY"
+	depthVariable     = "SEEDBED_DEPTH"
 	ignoreVariable    = "SEEDBED_IGNORE"
 	fleetVariable     = "SEEDBED_FLEET"
 	huntsVariable     = "SEEDBED_HUNTS"
@@ -43,7 +44,7 @@ const (
 
 // settings are the values of these variables, and the [Options] of a test.
 type settings struct {
-	notes     []string         // about the plan in a file
+	notes     []string         // about the plan in a file, and about settings without effect
 	one       bool             // run only one seed
 	seed      uint64           // that seed
 	from      uint64           // the first seed
@@ -52,6 +53,8 @@ type settings struct {
 	set       string           // parameters, as the variable has them
 	config    scenarios.Config // the same as a configuration for every run
 	strategy  string           // that chooses the runs; "" runs one seed after another
+	depth     int              // of that strategy; 0 for its default
+	depthText string           // the value of the variable alone, for commands
 	ignore    *regexp.Regexp   // known failures; nil for none
 	fleet     string           // address of the server that shares the hunt with other machines; "" for none
 	hunts     uint64           // number of hunts to measure instead; 0 if not set
@@ -69,14 +72,32 @@ type settings struct {
 }
 
 // checkVariables ends the test if a variable is misspelled: it would test something else than it was asked to.
-func checkVariables(t testing.TB) {
+func (p *property) checkVariables(t testing.TB) {
 	t.Helper()
 	notes, err := variables.Check(os.Environ())
 	if err != nil {
-		t.Fatal(err)
+		p.fatal(t, err.Error())
 	}
 	for _, note := range notes {
-		t.Log(note)
+		t.Log(note) // only with -v, since the variable may be the user's own
+	}
+}
+
+// variablesOfRun are those that [Rapid] and [Fuzz] don't have, since they don't choose their own runs.
+var variablesOfRun = []string{
+	seedVariable, fromVariable, seedsVariable, lengthVariable, setVariable, strategyVariable, depthVariable,
+	ignoreVariable, keepGoingVariable, fleetVariable, huntsVariable, doctorVariable, debugVariable,
+}
+
+// noteVariablesOfRun says which of them are set.
+func (p *property) noteVariablesOfRun(t testing.TB) {
+	t.Helper()
+	set := slices.DeleteFunc(slices.Clone(variablesOfRun), func(name string) bool { return os.Getenv(name) == "" })
+	if len(set) > 0 {
+		p.note(t, "this test ignores "+strings.Join(set, ", ")+", which only simtest.Run has")
+	}
+	if os.Getenv(sabotageVariable) != "" {
+		p.note(t, "no sabotage is tried, since only simtest.Run has it")
 	}
 }
 
@@ -103,6 +124,9 @@ func readSettings(getenv func(string) string) (settings, error) {
 	number(seedsVariable, 1, &s.seeds)
 	number(huntsVariable, 1, &s.hunts)
 	number(doctorVariable, 1, &s.doctor)
+	var depth uint64
+	number(depthVariable, 1, &depth)
+	s.depth, s.depthText = int(min(depth, math.MaxInt32)), getenv(depthVariable)
 	if text := getenv(lengthVariable); text != "" {
 		d, err := time.ParseDuration(text)
 		if err != nil || d <= 0 {

@@ -70,7 +70,7 @@ func TestBytesCanGiveEveryAnswer(t *testing.T) {
 }
 
 func TestEmptyAndZeroInputsGiveBenignRun(t *testing.T) {
-	p := newProperty("FuzzX", unsyncedWorld)
+	p := newProperty(t, unsyncedWorld)
 	benign, err := p.scenario.Run(t.Context(), scenarios.Config{Choices: choice.Mode{Benign: true}, Plan: faults.Plan{}})
 	if err != nil {
 		t.Fatal(err)
@@ -87,7 +87,7 @@ func TestEmptyAndZeroInputsGiveBenignRun(t *testing.T) {
 }
 
 func TestConfigOfByteSourceRepeatsRun(t *testing.T) {
-	p := newProperty("FuzzX", unsyncedWorld)
+	p := newProperty(t, unsyncedWorld)
 	rapid.Check(t, func(t *rapid.T) {
 		source := newByteSource(rapid.SliceOf(rapid.Byte()).Draw(t, "plan"), rapid.SliceOf(rapid.Byte()).Draw(t, "choices"))
 		first, err := p.scenario.Run(t.Context(), scenarios.Config{Source: source})

@@ -3,9 +3,11 @@ package simtest
 import (
 	"errors"
 	"os"
+	"sync"
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
 )
 
@@ -16,24 +18,68 @@ func (p *property) noteFailure(v checkers.Violation, runs, command, report strin
 	})
 }
 
-// writeSummary appends the summary of the test to the file that the environment names.
-func (p *property) writeSummary(t testing.TB) {
+// note says something that qualifies the result of the test: at once, without -v, and in the summary.
+func (p *property) note(t testing.TB, text string) {
 	t.Helper()
-	path := os.Getenv(summaryVariable)
-	if path == "" {
-		return
+	announce(t, text)
+	p.summary.Notes = append(p.summary.Notes, readable(text))
+}
+
+// failWith fails the test for something that is no violation, and says so in the summary too.
+func (p *property) failWith(t testing.TB, text string) {
+	t.Helper()
+	t.Error(text)
+	p.summary.Errors = append(p.summary.Errors, text)
+}
+
+// fatal is failWith, and then ends the test.
+func (p *property) fatal(t testing.TB, text string) {
+	t.Helper()
+	p.failWith(t, text)
+	t.FailNow()
+}
+
+// summedAsFailed has each running test that has a summary, and whether a section says that it fails.
+var summedAsFailed sync.Map
+
+// beginSummary returns the function that writes the summary of the property to the file that the environment names.
+// That does not wait for the end of the test, which a timeout may prevent. So a test that fails later, as it does for a
+// saved failure that fits none of its worlds, gets another section.
+func (p *property) beginSummary() (write func()) {
+	t, path := p.owner, os.Getenv(summaryVariable)
+	if path == "" || executor.Served() != "" || isFuzzWorker() {
+		return func() {}
 	}
-	s := &p.summary
+	_, known := summedAsFailed.LoadOrStore(t, false)
+	if !known {
+		t.Cleanup(func() {
+			said, _ := summedAsFailed.LoadAndDelete(t)
+			if t.Failed() && !said.(bool) {
+				p.writeSummary(path, &explain.Summary{Verdict: "The test fails after these runs."})
+			}
+		})
+	}
+	return func() {
+		p.writeSummary(path, &p.summary)
+		summedAsFailed.Store(t, t.Failed())
+	}
+}
+
+// writeSummary appends a section to a file.
+func (p *property) writeSummary(path string, s *explain.Summary) {
+	t := p.owner
 	s.Test = p.scenario.ID
 	switch {
 	case s.Verdict != "":
 	case t.Failed():
 		s.Verdict = "The test fails."
+	case t.Skipped():
+		s.Verdict = "The test was skipped."
 	default:
 		s.Verdict = "The test passes."
 	}
 	s.Verdict = excerpt(s.Verdict)
-	if t.Failed() && len(s.Failures) == 0 {
+	if t.Failed() && len(s.Failures)+len(s.Errors) == 0 {
 		s.Verdict += " Its log says why it fails."
 	}
 

@@ -54,7 +54,7 @@ var toys = []testing.InternalTest{
 		Run(t, 200, unsyncedWorld)
 	}},
 	{Name: "FuzzUndecided", F: func(t *testing.T) {
-		newProperty(t.Name(), func(*sim.World) scenarios.Setup {
+		newProperty(t, func(*sim.World) scenarios.Setup {
 			undecided := func() (checkers.Verdict, []checkers.Violation) { return checkers.Unknown, nil }
 			return scenarios.Setup{Faults: "calm", Check: undecided}
 		}).fuzz(t, nil, nil)
@@ -97,7 +97,8 @@ var toys = []testing.InternalTest{
 	{Name: "TestRapidChoices", F: func(t *testing.T) { Rapid(t, coinProperty) }},
 	{Name: "FuzzUnsynced", F: func(t *testing.T) {
 		input := randomInput(3)
-		t.Run("0123", func(t *testing.T) { newProperty("FuzzUnsynced", unsyncedWorld).fuzz(t, input.plan, input.choices) })
+		p := newProperty(t, unsyncedWorld)
+		t.Run("0123", func(t *testing.T) { p.fuzz(t, input.plan, input.choices) })
 	}},
 }
 

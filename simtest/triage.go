@@ -29,10 +29,12 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	how.Shrink.Slow = func(r *scenarios.Result) { announce(t, firstReport(r, what, command)) }
 	c, err := runInterruptibly(t, how, failure, what, command)
 	if errors.Is(err, shrinker.ErrNothing) {
-		t.Fatal(notRepeated)
+		t.Error(notRepeated)
+		return
 	}
 	if err != nil {
-		t.Fatalf("%s, and can't be repeated: %s\n\nRun again: %s", what, readable(withKnownNames(err).Error()), command)
+		t.Errorf("%s, and can't be repeated: %s\n\nRun again: %s", what, readable(withKnownNames(err).Error()), command)
+		return
 	}
 	if c.SaveErr != nil {
 		t.Errorf("this failure could not be saved: %v", c.SaveErr)
@@ -40,20 +42,24 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 
 	// The explanation needs one more run. If that is impossible, the report goes without it.
 	brief := fmt.Sprintf("%s\n    %s%s\n\nRun again: %s%s", what, described(c.Result), size(c), command, savedLine(c))
+	violation := c.Result.Violations[0]
 	if c.Result.World.HasMachines() && executor.Blocked() != nil {
-		t.Fatal(brief)
+		t.Error(brief)
+		p.noteFailure(violation, what, command, brief)
+		return
 	}
 	name := reproName(store.NewRepro(c.Result))
 	c.Result, err = triage.Record(t.Context(), p.scenario, c.Result)
 	if err == nil && c.Result.Verdict != checkers.Violated {
-		t.Fatal(notRepeated)
+		t.Error(notRepeated)
+		return
 	}
 	if err == nil {
 		err = p.writeTrace(c.Result)
 	}
 	if err != nil {
-		t.Errorf("%s\n\nThe run could not be recorded: %v", brief, err)
-		p.noteFailure(c.Result.Violations[0], what, command, brief)
+		t.Errorf("%s\n\nThe run could not be recorded: %s", brief, excerpt(err.Error()))
+		p.noteFailure(violation, what, command, brief)
 		return
 	}
 	run := recorded{Result: c.Result}

@@ -14,9 +14,10 @@ import (
 )
 
 // printHunt fails the test if a hunt has found a failure, or has tested too little. The hunt was
-// late if its time was up before it ended.
+// late if the deadline of the test has ended it.
 func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
 	t.Helper()
+	p.noteShortfall(r, late)
 	verdict, why := r.Facts().Verdict()
 	sendWithReason(t, testverdict.Seeds, verdict, why)
 	if r.Diagnosis.Mistake.Exists() {
@@ -31,23 +32,23 @@ func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
 		p.summary.Verdict = fmt.Sprintf("1 of %s fails.", prose.Count(r.Runs, "run"))
 		p.failSeed(t, r.Failures[0], r.FirstFailure(), "")
 	case verdict == checkers.Holds:
-		p.summary.Verdict = fmt.Sprintf("%s hold. Shown: %s.", prose.Count(r.Runs-r.Ignored, "new run"), r.Facts().Basis.Evidence.Summary())
+		p.summary.Verdict = prose.Count(r.Runs-r.Ignored, "new run") + " hold."
 	default:
-		p.summary.Verdict = fmt.Sprintf("The verdict on %s is unknown: %v.", prose.Count(r.Runs, "run"), why)
+		p.summary.Verdict = fmt.Sprintf("The verdict on %s is unknown.", prose.Count(r.Runs, "run"))
 	}
 	for _, note := range r.Notes {
-		t.Log(note)
+		p.note(t, note)
 	}
 	unit := "seeds"
 	if r.Sweep != nil { // all its runs have one seed
 		unit = "runs"
-		t.Logf("sweep: %v", r.Sweep)
+		p.note(t, fmt.Sprint("sweep: ", r.Sweep))
 	}
 	if len(r.Failures) > 0 {
 		return
 	}
 	if r.Ignored > 0 {
-		announce(t, fmt.Sprintf("%s that fail as %s says: %d", unit, p.settings.ignoredBy, r.Ignored))
+		p.note(t, fmt.Sprintf("%s that fail as %s says: %d", unit, p.settings.ignoredBy, r.Ignored))
 	}
 	operations := fmt.Sprint(r.Operations, " operations")
 	if r.Answered < r.Operations {
@@ -57,15 +58,33 @@ func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
 		r.Runs-r.Ignored-uint64(len(r.Unknown)), unit, prose.Rate(r.RunsPerSecond()), r.Simulated.Round(time.Second),
 		operations, r.Digest)
 	if len(r.Unknown) > 0 {
-		t.Errorf("seed %d (the first of %d): unknown: %s\nRun again: %s", r.Unknown[0], len(r.Unknown), readable(r.Reason()),
-			p.commandFor(r.Unknown[0], r.Runs))
+		p.failWith(t, fmt.Sprintf("seed %d (the first of %d): unknown: %s\nRun again: %s",
+			r.Unknown[0], len(r.Unknown), readable(r.Reason()), p.commandFor(r.Unknown[0], r.Runs)))
 	} else {
-		conclude(t, r.Facts())
-	}
-	if late && r.Runs < r.Wanted && p.settings.length == 0 {
-		t.Errorf("out of time after %d of %d seeds, which held: run fewer seeds, or add -timeout 0", r.Runs, r.Wanted)
+		p.conclude(t, r.Facts())
 	}
 	p.noteUnusedParameters(t)
+}
+
+// noteShortfall adds to a report that a limit of time has ended the hunt before it had done what was asked.
+func (p *property) noteShortfall(r *explore.Report, late bool) {
+	const advice = "run fewer seeds, or add -timeout 0"
+	length, lacksRuns := p.settings.length, r.Runs < r.Wanted
+	runs := fmt.Sprintf("%d of %d seeds", r.Runs, r.Wanted)
+	switch {
+	case len(r.Failures) > 0 && !p.settings.keepGoing: // it was to end there
+	case late && length > 0:
+		r.Notes = append(r.Notes, fmt.Sprintf("the search was shorter than %s=%v, because its start took so long "+
+			"that the test ran out of time: add -timeout 0", lengthVariable, length))
+	case late && lacksRuns && r.Verdict() == checkers.Holds:
+		r.Doubt(reason.New(reason.Incomplete, "out of time after "+runs+", which held: "+advice))
+	case late && lacksRuns:
+		r.Notes = append(r.Notes, "out of time after "+runs+": "+advice)
+	case r.Stuck:
+		r.Notes = append(r.Notes, "the search could not go on after a run that does not end")
+	case lacksRuns && length > 0 && r.Wall() >= length:
+		r.Notes = append(r.Notes, fmt.Sprintf("%s, because of %s=%v", runs, lengthVariable, length))
+	}
 }
 
 // noteUnusedParameters logs those that were set for a workload, if there is none.
@@ -73,28 +92,30 @@ func (p *property) noteUnusedParameters(t testing.TB) {
 	t.Helper()
 	for _, name := range []string{"clients", "operations", "keys"} {
 		if p.noClients.Load() && p.settings.config.Parameters[name] != "" {
-			t.Logf("%s: %s has no effect, because the Setup has no Workload", p.settings.setBy(name), name)
+			p.note(t, fmt.Sprintf("%s: %s has no effect, because the Setup has no Workload", p.settings.setBy(name), name))
 		}
 	}
 }
 
 // conclude fails the test if the verdict on runs without a failure is unknown, and otherwise logs what they have shown.
-func conclude(t testing.TB, facts *judge.Facts) {
+func (p *property) conclude(t testing.TB, facts *judge.Facts) {
 	t.Helper()
 	verdict, why := facts.Verdict()
 	if verdict == checkers.Unknown {
-		t.Errorf("unknown: %s", readable(why.String()))
+		p.failWith(t, "unknown: "+readable(why.String()))
 		return
 	}
-	logShown(t, facts)
+	p.logShown(t, facts)
 }
 
 // logShown says what runs that hold have tested. That is worth as much as the verdict, so it does not wait for -v.
-func logShown(t testing.TB, facts *judge.Facts) {
+func (p *property) logShown(t testing.TB, facts *judge.Facts) {
 	t.Helper()
-	announce(t, "shown: "+facts.Basis.Evidence.Summary())
+	shown := facts.Basis.Evidence.Summary()
+	announce(t, "shown: "+shown)
+	p.summary.Shown = prose.ForTerminal(shown)
 	for _, gap := range facts.NotTested() {
-		announce(t, "not tested: "+gap)
+		p.note(t, "not tested: "+gap)
 	}
 }
 

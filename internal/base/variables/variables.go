@@ -14,7 +14,7 @@ const variablePrefix = "SEEDBED_"
 // them.
 var userVariables = []string{
 	"SEED", "SEEDS", "FROM", "FOR", "SET", "STRATEGY", "IGNORE", "FLEET", "TRACE", "HUNTS", "DOCTOR", "DOCTOR_OUT",
-	"SCHEDULE", "DEBUG", "POSTGRES", "REDIS", "SABOTAGE", "DISKS", "KEEP_GOING", "SUMMARY",
+	"SCHEDULE", "DEBUG", "POSTGRES", "REDIS", "SABOTAGE", "DISKS", "KEEP_GOING", "SUMMARY", "DEPTH",
 }
 
 // internalPrefix follows variablePrefix in the variables that Seedbed sets for its own processes.

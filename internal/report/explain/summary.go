@@ -8,7 +8,10 @@ import (
 // A Summary is the result of one test, for the page of a CI job.
 type Summary struct {
 	Test     string
-	Verdict  string // a sentence
+	Verdict  string   // a sentence
+	Shown    string   // what the runs that hold have examined, or ""
+	Notes    []string // what qualifies the verdict, such as what was not tested
+	Errors   []string // why the test fails, apart from violations
 	Failures []SummedFailure
 }
 
@@ -23,7 +26,17 @@ type SummedFailure struct {
 // Markdown returns the summary as a section of a page.
 func (s *Summary) Markdown() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "### %s\n\n%s\n\n", markdownText(s.Test), markdownText(s.Verdict))
+	verdict := s.Verdict
+	if s.Shown != "" {
+		verdict += " Shown: " + s.Shown + "."
+	}
+	fmt.Fprintf(&b, "### %s\n\n%s\n\n", markdownText(s.Test), markdownText(verdict))
+	for _, note := range s.Notes {
+		fmt.Fprintf(&b, "%s\n\n", markdownText(note))
+	}
+	for _, text := range s.Errors {
+		fmt.Fprintf(&b, "%s\n\n", markdownBlock(text))
+	}
 	for i, f := range s.Failures {
 		fmt.Fprintf(&b, "#### %d. %s\n\n", i+1, markdownText(f.Violation))
 		fmt.Fprintf(&b, "%s. To repeat it:\n\n%s\n\n", markdownText(f.Runs), markdownBlock(f.Command))

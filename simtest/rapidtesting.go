@@ -1,0 +1,59 @@
+package simtest
+
+import (
+	"flag"
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/scenarios"
+)
+
+// This file makes up for what rapid does not pass on to the Go test.
+
+// shortfall returns a reason if rapid has made fewer checks than it was asked to. It ends early when the deadline of the
+// test is near, and lets the test pass.
+func (s *rapidSearch) shortfall() reason.Reason {
+	s.t.Helper()
+	checks := flag.Lookup("rapid.checks")
+	if checks == nil { // the test has replaced flag.CommandLine
+		return reason.Reason{}
+	}
+	wanted, _ := strconv.ParseUint(checks.Value.String(), 10, 64)
+	if testing.Short() {
+		const shortDivisor = 5 // as in rapid
+		s.property.note(s.t, fmt.Sprintf("%d of %d checks, because of -short", wanted/shortDivisor, wanted))
+		wanted /= shortDivisor
+	}
+	if s.tally.Runs >= wanted {
+		return reason.Reason{}
+	}
+	return reason.Newf(reason.Incomplete, "out of time after %d of %d checks, which held: "+
+		"lower -rapid.checks, or add -timeout 0", s.tally.Runs, wanted)
+}
+
+// passOnTestCalls does what a call of t or rt from within the world was meant to do. A node, client or machine has a stack
+// of its own, so such a call has not reached the property, and the world has taken it for a panic at most.
+func (s *rapidSearch) passOnTestCalls(rt *rapid.T, r *scenarios.Result) {
+	var first checkers.Violation
+	if r.Verdict == checkers.Violated {
+		first = r.Violations[0]
+	}
+	exited := first.Checker == "panic" && first.Kind == "" // a real panic has a function as its kind
+	switch {
+	case first.Checker == "panic" && strings.HasSuffix(first.Kind, "rapid.(*T).skip"):
+		rt.SkipNow()
+	case r.World.Trace() != nil: // rapid itself has failed t
+	case r.Verdict == checkers.Violated && !exited: // it counts, whatever has followed it
+	case s.t.Failed():
+		s.failedT = true
+		s.t.FailNow()
+	case s.t.Skipped():
+		s.t.SkipNow()
+	}
+}

@@ -1,0 +1,48 @@
+package simtest
+
+import (
+	"reflect"
+	"testing"
+)
+
+// Package testing has no API for the two things in this file, so they use its unexported fields. With a version of Go
+// that lacks a field, they do nothing.
+
+// fieldOf returns a field of a struct in a form that can be read and set. The struct must be addressable.
+func fieldOf(v reflect.Value, name string, kind reflect.Kind) (field reflect.Value, ok bool) {
+	field = v.FieldByName(name)
+	if field.Kind() != kind {
+		return reflect.Value{}, false
+	}
+	return reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem(), true
+}
+
+type failer interface{ Failed() bool }
+
+// rootOf returns the outermost test that encloses t. It has failed if any test within it has.
+func rootOf(t failer) failer {
+	field, ok := fieldOf(reflect.ValueOf(t).Elem(), "parent", reflect.Pointer)
+	if !ok || field.IsNil() {
+		return t
+	}
+	parent, ok := field.Interface().(failer)
+	if !ok {
+		return t
+	}
+	return rootOf(parent)
+}
+
+// allowInTarget lets the methods of f be called during the current call of its fuzz target. Package testing makes them
+// panic there, even Helper, which libraries call for each assertion that holds. But a [World] has no other test to use.
+func allowInTarget(f *testing.F) {
+	outer := reflect.ValueOf(f).Elem()
+	inner, ok := fieldOf(outer, "common", reflect.Struct)
+	if !ok {
+		return
+	}
+	for _, v := range []reflect.Value{outer, inner} {
+		if forbidden, ok := fieldOf(v, "inFuzzFn", reflect.Bool); ok {
+			forbidden.SetBool(false)
+		}
+	}
+}

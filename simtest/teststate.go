@@ -1,0 +1,90 @@
+package simtest
+
+import (
+	"errors"
+	"fmt"
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/scenarios"
+)
+
+// This file deals with worlds that call t.Error, t.Fatal or t.Skip, directly or through a library of assertions.
+
+// stateOf returns what has happened to a test so far. As in its result, a failure goes before a skip.
+func stateOf(t testing.TB) executor.TestState {
+	switch {
+	case t.Failed():
+		return executor.TestFailed
+	case t.Skipped():
+		return executor.TestSkipped
+	}
+	return ""
+}
+
+func (p *property) state() executor.TestState { return stateOf(p.owner) }
+
+// testError returns an error if a run has changed the state of the test from what it was before. A violation is
+// reported as such, unless the run was skipped.
+func (p *property) testError(before executor.TestState, r *scenarios.Result) error {
+	after := p.state()
+	if after == before || after == executor.TestFailed && r.Verdict == checkers.Violated {
+		return nil
+	}
+	return &executor.TestError{Seed: r.Config.Seed}
+}
+
+// runAlone makes a run that is no part of a hunt.
+func (p *property) runAlone(t testing.TB, config scenarios.Config) (*scenarios.Result, error) {
+	before := p.state()
+	result, err := executor.Run(t.Context(), p.scenario, config)
+	if err != nil {
+		return nil, err
+	}
+	return result, p.testError(before, result)
+}
+
+// shrinkAdvice follows the report of a run that has failed its test directly.
+const shrinkAdvice = "Such a failure is not shrunk, explained or saved. For that, report it with Always or World.Violate."
+
+// endWithError ends t after a run that had no verdict. Command repeats that run.
+func (p *property) endWithError(t testing.TB, err error, command string) {
+	t.Helper()
+	text := readable(withKnownNames(err).Error())
+	byWorld, ok := errors.AsType[*executor.TestError](err)
+	if !ok {
+		p.fatal(t, text)
+	}
+	if p.state() == executor.TestSkipped {
+		p.note(t, fmt.Sprintf("not tested: a run of seed %d has skipped the test", byWorld.Seed))
+		t.SkipNow()
+	}
+	p.fatal(t, fmt.Sprintf("%s\n%s\n\nRun again: %s", text, shrinkAdvice, command))
+}
+
+// serve makes runs for the hunt of another process, which sees neither the log nor the result of this test.
+func (p *property) serve(t *testing.T) {
+	t.Helper()
+	// A world may use the t of an enclosing test. No other tests run in this process, so any failure is that of a run.
+	root := rootOf(t)
+	state := func() executor.TestState {
+		if root.Failed() {
+			return executor.TestFailed
+		}
+		return stateOf(t)
+	}
+
+	// Cleanups run in reverse order, so these two enclose those that the runs register.
+	var failedBefore bool
+	t.Cleanup(func() {
+		if root.Failed() && !failedBefore {
+			fmt.Println(executor.CleanupFailed)
+		}
+	})
+	err := executor.Executor{Scenario: p.scenario, Test: state}.Serve(t.Context())
+	t.Cleanup(func() { failedBefore = root.Failed() })
+	if err != nil {
+		t.Fatal(err)
+	}
+}
