@@ -4,6 +4,9 @@ const (
 	builtin  = "scenarios/builtin"
 	compare  = "internal/teach/compare"
 	explore  = "internal/search/explore"
+	executor = "internal/pipeline/executor"
+	judge    = "internal/pipeline/judge"
+	replayer = "internal/pipeline/replayer"
 	shrinker = "internal/pipeline/shrinker"
 	machines = "sim/machinetest"
 )
@@ -162,5 +165,61 @@ var table = []mutation{
 		"packed-failure-is-skipped", "simtest/saved.go",
 		`strings.TrimSuffix(e.Name(), ".gz")`, "e.Name()",
 		[]tests{{"simtest", ""}},
+	},
+	{
+		"known-hides-new-violation", judge + "/judge.go",
+		"!slices.ContainsFunc(violations, func(v checkers.Violation) bool {\n\t\treturn !pattern",
+		"slices.ContainsFunc(violations, func(v checkers.Violation) bool {\n\t\treturn pattern",
+		[]tests{{judge, ""}},
+	},
+	{
+		"refusals-of-last-run", judge + "/tally.go",
+		"b.Failed += other.Failed", "b.Failed = other.Failed",
+		[]tests{{explore, "EveryOperationFails"}},
+	},
+	{
+		"outcome-loses-its-reason", executor + "/outcome.go",
+		" Reason: friend.Of(r).WhyUnknown(),", "",
+		[]tests{{executor, "UnknownOutcome"}},
+	},
+	{
+		"used-process-confirms", executor + "/executor.go",
+		" && !friend.Of(tried.World).Children().Reused()", "",
+		[]tests{{machines, "IsNotConfirmed"}},
+	},
+	{
+		"shrink-to-known-failure", shrinker + "/candidates.go",
+		"judge.Known(sh.Ignore, r.Violations)", "judge.Known(nil, r.Violations)",
+		[]tests{{shrinker, "ShrinkIgnores"}},
+	},
+	{
+		"single-failure-unlisted", shrinker + "/group.go",
+		"if u.Count > 0 {", "if u.Count > 1 {",
+		[]tests{{shrinker, "OccurredOnce"}},
+	},
+	{
+		"stale-corpus-holds", replayer + "/corpus.go",
+		"\t\te.Reason = replay.Result.Reason\n", "",
+		[]tests{{"cli", "^TestLongScripts$/^verdicts$"}},
+	},
+	{
+		"unused-choice-is-a-fix", replayer + "/replay.go",
+		"\t\tcase len(r.Plan) == 0:\n", "",
+		[]tests{{replayer, ""}},
+	},
+	{
+		"earlier-crash-excuses", "scenarios/web/excuse.go",
+		"e.At < c.began || ", "",
+		[]tests{{machines, "ServiceIsHeld|ServiceCounts|LossAfter"}},
+	},
+	{
+		"one-host-lists-for-all", "scenarios/web/view.go",
+		"(v.consumes || l.host == r.Host) && ", "",
+		[]tests{{machines, "EachHostMustList"}},
+	},
+	{
+		"not-modified-has-body", "internal/guest/requests/http1.go",
+		" || status == 304", "",
+		[]tests{{"internal/guest/requests", ""}},
 	},
 }
