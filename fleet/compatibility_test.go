@@ -23,6 +23,7 @@ func TestWhatTheReleasesOfferedAndStoredRemains(t *testing.T) {
 	for _, release := range compatibility.Releases(t, "..") {
 		t.Run(release, func(t *testing.T) { useStore(t, program, filepath.Join("../testdata/released", release, "fleet")) })
 	}
+	t.Run("flags", func(t *testing.T) { checkFlags(t, program) })
 }
 
 // useStore runs the fleet's command with the store of a server in which a release has saved two findings.
@@ -84,23 +85,28 @@ func useStore(t *testing.T, program, frozen string) {
 		facts := append(compatibility.Fields(t, "hunt", hunt), compatibility.Fields(t, "findings", findings)...)
 		compatibility.Offers(t, "..", "fleet.txt", facts)
 	})
+}
 
-	// The flags are those of package cli, whose test compares their types and defaults.
-	t.Run("flags", func(t *testing.T) {
-		text := strings.Join(compatibility.Promised(t, "..", "flags.txt"), "\n")
-		flags := regexp.MustCompile(`(?m)^seedbed ([a-z ]*)(--[a-z-]+) `).FindAllStringSubmatch(text, -1)
-		if len(flags) < 100 {
-			t.Fatalf("only %d flags", len(flags))
-		}
-		help := make(map[string]string)
-		for _, f := range flags {
-			command, flag := f[1], f[2]
-			if help[command] == "" {
-				help[command] = seedbed(t, 0, "help "+command)
+// checkFlags looks for the flags of all releases. They are those of package cli, whose test compares their types and
+// defaults.
+func checkFlags(t *testing.T, program string) {
+	text := strings.Join(compatibility.Promised(t, "..", "flags.txt"), "\n")
+	flags := regexp.MustCompile(`(?m)^seedbed ([a-z ]*)(--[a-z-]+) `).FindAllStringSubmatch(text, -1)
+	if len(flags) < 100 {
+		t.Fatalf("only %d flags", len(flags))
+	}
+	help := make(map[string]string)
+	for _, f := range flags {
+		command, flag := f[1], f[2]
+		if help[command] == "" {
+			out, err := exec.CommandContext(t.Context(), program, strings.Fields("help "+command)...).CombinedOutput()
+			if err != nil {
+				t.Fatalf("help %s: %v\n%s", command, err, out)
 			}
-			if !strings.Contains(help[command], " "+flag+" ") {
-				t.Errorf("seedbed %shas no flag %s", command, flag)
-			}
+			help[command] = string(out)
 		}
-	})
+		if !strings.Contains(help[command], " "+flag+" ") {
+			t.Errorf("seedbed %shas no flag %s", command, flag)
+		}
+	}
 }

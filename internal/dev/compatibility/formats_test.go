@@ -16,6 +16,7 @@ import (
 	"time"
 
 	seedbedmodule "seedbed.example/internal/base/module"
+	"seedbed.example/internal/dev/compatibility"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
@@ -70,8 +71,14 @@ func openPlanOfEveryKind(t *testing.T, file string) {
 		shape.Machines = true
 		shape.Versions = []int{2, 2, 2, 2, 0}
 		shape.Databases = []sim.NodeID{5}
+		shape.Actions = []string{"backup"}
 	}
 	for _, entry := range openPlan(t, file) {
+		shape := shape
+		if api, ok := entry.Fault.(faults.API); ok { // a node that the partitions of the other runs don't have
+			shape.Nodes = int(api.Node)
+			shape.APIs = []sim.NodeID{api.Node}
+		}
 		if err := (faults.Plan{entry}).Check(shape); err != nil {
 			t.Error(err)
 		}
@@ -214,6 +221,24 @@ func learnerModule(t *testing.T) string {
 	return dir
 }
 
+// repeatsFirstLesson reports whether an earlier release has the same code for the first lesson, in the same format.
+func repeatsFirstLesson(t *testing.T, dir string) bool {
+	content := func(release string) (all string) {
+		for _, name := range []string{".version", "counter.go", "solution/counter.go"} {
+			text, _ := os.ReadFile(path.Join(frozen, release, "lessons/promise", name)) // the oldest has no .version
+			all += string(text)
+		}
+		return all
+	}
+	own := path.Base(path.Dir(dir))
+	for _, release := range compatibility.Releases(t, root) {
+		if content(release) == content(own) {
+			return release != own
+		}
+	}
+	return false
+}
+
 // All lessons were started. For the first, the learner has also asked for a hint and for the solution.
 func continueLessons(t *testing.T, dir string) {
 	module := learnerModule(t)
@@ -228,11 +253,13 @@ func continueLessons(t *testing.T, dir string) {
 	}
 	out, _ := seedbed(t, module, 0, "learn", "hint", "promise")
 	contains(t, out, "Hint 2 of")
-	out, _ = seedbed(t, module, 1, "learn", "check", "promise")
-	contains(t, out, "holds: ", "FAILS: ")
-	write(t, filepath.Join(lessons, "promise", "counter.go"), string(read(t, dir+"/promise/solution/counter.go")))
-	out, _ = seedbed(t, module, 0, "learn", "check", "promise")
-	contains(t, out, "All worlds hold")
+	if !repeatsFirstLesson(t, dir) {
+		out, _ = seedbed(t, module, 1, "learn", "check", "promise")
+		contains(t, out, "holds: ", "FAILS: ")
+		write(t, filepath.Join(lessons, "promise", "counter.go"), string(read(t, dir+"/promise/solution/counter.go")))
+		out, _ = seedbed(t, module, 0, "learn", "check", "promise")
+		contains(t, out, "All worlds hold")
+	}
 
 	// To check every lesson would take minutes. What can break is that today's worlds compile with the code.
 	started, err := os.ReadDir(dir)

@@ -38,14 +38,17 @@ var buildingOpeners = []opener{
 	{`(maelstrom)/(go\.mod|node/main\.go|repros/.*)`, replayMaelstrom},
 	{`(schedules)/(go\.mod|\w+_test\.go|testdata/seedbed/\w+/\d+\.schedule)`, runSchedules},
 	{`(lessons)/\w+/(README\.md|\.(hints|version|finished)|(solution/)?\w+\.go)`, continueLessons},
+	{`(programs)/(\w+_test\.go|server/main\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayPrograms},
 }
 
 var openers = []opener{
+	{`(unshrunk/.*\.repro\.json)`, replayUnshrunk},
 	{`(.*\.repro\.json)`, openRepro},
 	{`(plans/every-kind\.plan\.json)`, openPlanOfEveryKind},
 	{`(plans/primarybackup\.catchup\.plan\.json)`, runPlan},
 	{`(histories/\w+\.(holds|violated)\.jsonl)`, checkHistory},
 	{`(hunts/\w+)/(hunt\.json|results\.jsonl|lock)`, resumeHunt},
+	{`(interrupted/raft)/(hunt\.json|results\.jsonl|lock|whole\.json)`, finishHunt},
 	{`(playground/comparison\.url)`, openComparison},
 	{`(playground/\w+\.url)`, openAddress},
 	{`(live/register)/(value|\.seedbed-live/version)`, serveRegister},

@@ -43,6 +43,8 @@ func TestVariablesRemain(t *testing.T) {
 		{"SEEDBED_IGNORE", "^liveness: ", "("},
 		{"SEEDBED_STRATEGY", "pct", "luck"},
 		{"SEEDBED_DOCTOR", "2", "0"},
+		{"SEEDBED_KEEP_GOING", "1", "perhaps"},
+		{"SEEDBED_SABOTAGE", "down", "everything"},
 	} {
 		contains(t, test(0, v.name+"="+v.good), "--- PASS: TestIdleServer")
 		contains(t, test(1, v.name+"="+v.bad), v.name)
@@ -53,18 +55,22 @@ func TestVariablesRemain(t *testing.T) {
 	contains(t, string(read(t, filepath.Join(dir, "doctor.txt"))), "seedbed-doctor 7 ")
 	const fails, small = "IDLE_SERVER_FAILS=yes", "SEEDBED_SET=faults=calm operations=2"
 	test(0, fails, small, "SEEDBED_HUNTS=2")
-	test(1, fails, small, "SEEDBED_TRACE=trace.jsonl")
+	test(1, fails, small, "SEEDBED_TRACE=trace.jsonl", "SEEDBED_SUMMARY=summary.md", "SEEDBED_DISKS=disks")
+	contains(t, string(read(t, filepath.Join(dir, "summary.md"))), "TestIdleServer", "nothing is stored")
+	if _, err := os.Stat(filepath.Join(dir, "disks")); err != nil {
+		t.Error(err)
+	}
 	contains(t, string(read(t, filepath.Join(dir, "trace.jsonl"))), `"kind":"boot"`)
 	// The test does not import the client of a fleet. The module fleet has a test that does.
 	contains(t, test(1, "SEEDBED_FLEET=embedded://127.0.0.1:0"), "seedbed.example/fleet")
-	names = append(names, "SEEDBED_DOCTOR_OUT", "SEEDBED_TRACE", "SEEDBED_HUNTS", "SEEDBED_FLEET")
+	names = append(names, "SEEDBED_DOCTOR_OUT", "SEEDBED_TRACE", "SEEDBED_HUNTS", "SEEDBED_FLEET", "SEEDBED_SUMMARY", "SEEDBED_DISKS")
 	contains(t, test(1, "SEEDBED_SEED=7", "SEEDBED_DEBUG=server"), "SEEDBED_DEBUG=server: the world has no Program")
-	// These are only accepted here. The tests of the test command and those of integrations/postgres use them.
-	for _, name := range []string{"SEEDBED_SCHEDULE", "SEEDBED_POSTGRES"} {
+	// These are only accepted here. The tests of the test command, integrations/postgres and sim/redis use them.
+	for _, name := range []string{"SEEDBED_SCHEDULE", "SEEDBED_POSTGRES", "SEEDBED_REDIS"} {
 		if out := test(0, name+"=somewhere"); strings.Contains(out, name) {
 			t.Errorf("%s is not accepted:\n%s", name, out)
 		}
 	}
-	names = append(names, "SEEDBED_DEBUG", "SEEDBED_SCHEDULE", "SEEDBED_POSTGRES")
+	names = append(names, "SEEDBED_DEBUG", "SEEDBED_SCHEDULE", "SEEDBED_POSTGRES", "SEEDBED_REDIS")
 	compatibility.Offers(t, root, "variables.txt", names)
 }

@@ -1,0 +1,125 @@
+package compatibility_test
+
+import (
+	"bytes"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	seedbedmodule "seedbed.example/internal/base/module"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/sim"
+)
+
+// The files of these openers do not spell out their runs. They rely on what a seed means to the default search, or on
+// the hash of maps, so a change of either must keep the old behavior for them.
+
+func reproOf(t *testing.T, file string) *store.Repro {
+	t.Helper()
+	repro, err := store.OpenRepro(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return repro
+}
+
+// A violation has the fields that the command prints.
+type violation struct{ Checker, Kind, Message string }
+
+// replayUnshrunk checks that a file whose seed answers the choices still gives the very same run.
+func replayUnshrunk(t *testing.T, file string) {
+	openRepro(t, file)
+	want := unmarshal[struct {
+		TraceHash sim.Hash
+		Violation violation
+	}](t, string(read(t, file)))
+	out, _ := seedbed(t, ".", 1, "replay", "--exact", file, "--format", "json")
+	got := unmarshal[struct {
+		TraceHash  sim.Hash
+		Violations []violation
+	}](t, out)
+	if got.TraceHash != want.TraceHash || got.Violations[0] != want.Violation {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+// A huntResult is the part of a hunt's output that tells which runs it has made.
+type huntResult struct {
+	Runs, EarlierRuns   uint64
+	TraceHash           sim.Hash
+	Seeds, UnknownSeeds []uint64
+	Violations          []violation
+	FirstFailure        struct{ Repro string }
+}
+
+// finishHunt resumes a hunt with the default search that Ctrl-C has ended halfway. The file whole.json is what the
+// release printed for the same hunt without an interruption.
+func finishHunt(t *testing.T, dir string) {
+	const command = "hunt raft --mistake raft.staleLeaderRead --set operations=60 --seeds 120 --shrink=false --format json"
+	out, _ := seedbed(t, copyOf(t, dir), 1, strings.Fields(command+" --resume .")...)
+	got := unmarshal[huntResult](t, out)
+	want := unmarshal[huntResult](t, string(read(t, dir+"/whole.json")))
+
+	lines := bytes.Split(bytes.TrimSpace(read(t, dir+"/results.jsonl")), []byte("\n"))
+	checkpoint := unmarshal[struct {
+		Runs    uint64
+		Session struct{ Digest sim.Hash }
+	}](t, string(lines[len(lines)-1]))
+	// A resumed hunt prints all failures, but counts and hashes only its own runs. The hashes of runs combine by XOR.
+	want.EarlierRuns = checkpoint.Runs
+	want.Runs -= checkpoint.Runs
+	want.TraceHash ^= checkpoint.Session.Digest
+	// The first failure is made again from its saved seed, and the name of its file has the trace hash.
+	want.FirstFailure.Repro = filepath.Base(want.FirstFailure.Repro)
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("the resumed hunt is not the one that the release began (-release +today):\n%s", diff)
+	}
+}
+
+// replayPrograms runs a user's tests of a program with their saved failures. Each must fail without a new search.
+func replayPrograms(t *testing.T, dir string) {
+	saved, err := filepath.Glob(dir + "/testdata/seedbed/*/*.repro.json")
+	if err != nil || len(saved) == 0 {
+		t.Fatalf("no saved failures: %v", err)
+	}
+	// The order of a map depends on the processor and on the version of Go.
+	if runtime.GOOS != "linux" || runtime.GOARCH != "amd64" {
+		return
+	}
+	test := exec.CommandContext(t.Context(), "go", "tool", "simtest", "-count=1", "-json", ".")
+	test.Dir = moduleWithTests(t, dir)
+	test.Env = append(os.Environ(), "GOTOOLCHAIN="+reproOf(t, saved[0]).Versions.Go, "CGO_ENABLED=0")
+	events, _ := run(t, test, 1)
+	outputs := make(map[string]string) // of each test, with its subtests
+	for line := range strings.Lines(events) {
+		event := unmarshal[struct{ Test, Output string }](t, line)
+		name, _, _ := strings.Cut(event.Test, "/")
+		outputs[name] += event.Output
+	}
+	for _, file := range saved {
+		name := filepath.Base(filepath.Dir(file))
+		repro := reproOf(t, file)
+		contains(t, outputs[name], filepath.Base(file)+" still fails\n", repro.Violation.Kind)
+		if name == "TestMapOrder" { // the others use package web, which may make more requests than it did
+			contains(t, outputs[name], repro.Violation.Message, "trace hash "+repro.TraceHash.String())
+		}
+	}
+}
+
+// moduleWithTests returns a module that has the files of a frozen directory, and requires today's Seedbed.
+func moduleWithTests(t *testing.T, dir string) string {
+	module := learnerModule(t)
+	if err := os.CopyFS(module, os.DirFS(dir)); err != nil {
+		t.Fatal(err)
+	}
+	tests, _ := filepath.Glob(filepath.Join(module, "*_test.go"))
+	for _, file := range tests {
+		write(t, file, string(seedbedmodule.Translate(read(t, file))))
+	}
+	return module
+}
