@@ -58,6 +58,13 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
+	overlays, _ := goflags.Take(args, "overlay")
+	if err := toolchain.CheckApplies(c.Context(), overlays); err != nil {
+		return err
+	}
+	if testrun.HasGivenSchedule() && !goflags.Has(goflags.Words(toolchain.Flags), "count") {
+		args = withFlags(args, "-count=1") // the runtime reads the schedule unseen by the cache of go test
+	}
 	given, _ := goflags.Take(goflags.Words(toolchain.Flags), "gcflags")
 	more, args := goflags.Take(args, "gcflags")
 	args = withFlags(args, toolchain.TestFlags(append(given, more...))...)

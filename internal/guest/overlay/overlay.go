@@ -1,9 +1,7 @@
 package overlay
 
 import (
-	"crypto/sha256"
 	"embed"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -86,62 +84,6 @@ var addedFiles = map[string]string{
 	"syscall/seedbed_real.go":               "added/syscall_real.go.txt",
 	"syscall/seedbed_times.go":              "added/syscall_times.go.txt",
 	"testing/seedbed_schedule.go":           "added/testing_schedule.go.txt",
-}
-
-// write writes the changed files of a toolchain to a directory below cache, unless it is there
-// already, and sets Overlay.
-func (t *Toolchain) write(cache string) error {
-	files, err := t.changed()
-	if err != nil {
-		return err
-	}
-	text, err := json.Marshal(files)
-	if err != nil {
-		return err
-	}
-	sum := sha256.Sum256(text)
-	dir := filepath.Join(cache, fmt.Sprintf("%s-%x", t.Version, sum[:8]))
-	t.Overlay = filepath.Join(dir, "overlay.json")
-	if _, err := os.Stat(t.Overlay); err == nil {
-		return nil
-	}
-	t.New = true
-	replace := make(map[string]string)
-	for name := range files {
-		replace[filepath.Join(t.Root, "src", filepath.FromSlash(name))] = filepath.Join(dir, filepath.FromSlash(name))
-	}
-	text, err = json.MarshalIndent(map[string]any{"Replace": replace}, "", "\t")
-	if err != nil {
-		return err
-	}
-	files["overlay.json"] = string(text)
-	return writeDir(dir, files)
-}
-
-// writeDir creates a directory with files, completely or not at all.
-func writeDir(dir string, files map[string]string) error {
-	if err := os.MkdirAll(filepath.Dir(dir), 0o777); err != nil {
-		return err
-	}
-	temporary, err := os.MkdirTemp(filepath.Dir(dir), "new-*")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(temporary)
-	for name, text := range files {
-		path := filepath.Join(temporary, filepath.FromSlash(name))
-		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
-			return err
-		}
-		if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
-			return err
-		}
-	}
-	err = os.Rename(temporary, dir)
-	if _, missing := os.Stat(filepath.Join(dir, "overlay.json")); missing == nil {
-		return nil // another process was faster
-	}
-	return err
 }
 
 // changed returns the text of all files that the toolchain needs, by their path below

@@ -120,6 +120,7 @@ func (t *Toolchain) link(cache string) error {
 			return err
 		}
 		temporary := fmt.Sprintf("%s.%d", link, os.Getpid())
+		_ = os.Remove(temporary) // of a process that was killed: in containers, IDs repeat
 		if err := os.Symlink(t.Root, temporary); err != nil {
 			return err
 		}

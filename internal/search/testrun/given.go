@@ -14,6 +14,9 @@ const (
 	maxScheduleBytes = 1 << 28
 )
 
+// HasGivenSchedule reports whether SEEDBED_SCHEDULE is set.
+func HasGivenSchedule() bool { return os.Getenv(scheduleVariable) != "" }
+
 // GivenSchedule returns the settings with which test binaries get a copy in plain UTF-8 of the file that
 // SEEDBED_SCHEDULE names, if they need one. The runtime reads that file before any package can decode it.
 func (s *Session) GivenSchedule() (settings []string, err error) {

@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/guest/overlay"
 	"seedbed.example/internal/search/schedules"
 )
 
@@ -53,6 +54,9 @@ func RunPackage(ctx context.Context, program Program, args []string, out io.Writ
 	}
 	if len(args) < 3 {
 		return false, fmt.Errorf("%s is for the command test", Command)
+	}
+	if err := overlay.CheckBinary(args[2]); err != nil {
+		return false, err
 	}
 	from, _ := strconv.ParseUint(args[0], 10, 64)
 	seeds, _ := strconv.ParseUint(args[1], 10, 64)

@@ -1,0 +1,61 @@
+package overlay
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+)
+
+// This file makes sure that the overlay has had its effect. The go command says nothing if it replaces no file, and
+// tests would then pass without their seeds and saved schedules.
+
+const unpatchedAdvice = "Remove any flag -overlay of your own, and any GOROOT or wrapper that makes the go command use another toolchain"
+
+// CheckBinary returns an error unless a binary was built with the overlay.
+func CheckBinary(path string) error {
+	file, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+
+	// Even a stripped binary lists its source files, each followed by a zero byte. That byte is added here, or the
+	// constant would be found in each binary that imports this package.
+	marker := append([]byte("/seedbed_choices.go"), 0)
+	window := make([]byte, 1<<18)
+	for offset := int64(0); ; offset += int64(len(window) - len(marker)) {
+		n, err := file.ReadAt(window, offset)
+		switch {
+		case bytes.Contains(window[:n], marker):
+			return nil
+		case err == io.EOF:
+			return fmt.Errorf("%s was built without Seedbed's patched Go runtime. %s", path, unpatchedAdvice)
+		case err != nil:
+			return err
+		}
+	}
+}
+
+// CheckApplies returns an error unless [Toolchain.Command] compiles the patched runtime when it gets these further
+// values of the flag -overlay. It is for go test, which runs its binaries before anybody else can look at them.
+func (t *Toolchain) CheckApplies(ctx context.Context, overlays []string) error {
+	list := t.Command(ctx, "list", "-find", `-f={{join .GoFiles " "}}`)
+	for _, file := range overlays {
+		list.Args = append(list.Args, "-overlay="+file)
+	}
+	list.Args = append(list.Args, "runtime")
+	// What is wrong with the user's module or flags is for go test to say.
+	list.Env = append(list.Env, "GO111MODULE=off", "GOFLAGS=-e")
+	output, err := list.CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("go list runtime: %w\n%s", err, output)
+	}
+	if !slices.Contains(strings.Fields(string(output)), "seedbed.go") {
+		return fmt.Errorf("the tests would be built without Seedbed's patched Go runtime for %s. %s", t.Root, unpatchedAdvice)
+	}
+	return nil
+}
