@@ -134,6 +134,10 @@ func (l *Life) Run(t machine.Turn) (next int64, points uint64) {
 	}
 	for l.resumeWoken(); l.runnable || l.wakes || l.next != 0 && l.next <= t.Now; l.resumeWoken() {
 		l.tell(l.process)
+		lead := l.kernel.ClockLead()
+		if lead > 0 {
+			l.process.record(downClock, uintptr(t.Now+int64(lead)))
+		}
 		l.process.record(downTurn, uintptr(t.Now), uintptr(t.Wall), uintptr(t.Point), uintptr(t.Pause),
 			uintptr(t.OneIn), uintptr(t.Salt))
 		reached, goesOn := l.serve()

@@ -33,6 +33,7 @@ const (
 	upKilled      // a signal without a handler, whether the program has caused it, the address of its last fault or 0
 	upGiveUp      // what it does that can't be simulated, a detail, the address of the instruction or 0
 	upThreadPause // the system call before which a thread pauses
+	upClock       // how far its latest reading of the clock is ahead of the turn
 )
 
 // The records of the parent. The last one of a message is downTurn, downGoOn or downAgain.
@@ -57,6 +58,7 @@ const (
 	// the process, and the order of threads.
 	downFork   // the ID of the copy, and the descriptors of its link; the reply is its real ID and an errno
 	downSignal // its number, code, sender and status as in a siginfo_t, and the number of the call that has raised it or 0
+	downClock  // the latest reading of the monotonic clock by any process of the program
 )
 
 const (

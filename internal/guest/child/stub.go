@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"time"
 
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/native"
@@ -95,6 +96,9 @@ func (l *Life) serveStub(kind uintptr, m *message) (goesOn bool) {
 	switch kind {
 	case upFork:
 		return l.fork()
+	case upClock:
+		l.kernel.NoteClockLead(time.Duration(m.word()))
+		return true
 	case upInterrupt:
 		l.interrupt(m.word())
 		return true

@@ -202,7 +202,7 @@ func (k *Kernel) chmod(n *storage.Inode, mode uint32) syscall.Errno {
 
 // touch notes that attributes of a file have changed, which inotify reports as an event.
 func (k *Kernel) touch(n *storage.Inode, event uint32) {
-	n.Changed = k.host.Now()
+	n.Changed = k.now()
 	friend.Of(n).Touch()
 	k.notifyUse(n, event)
 }
@@ -279,7 +279,7 @@ func (k *Kernel) setTimes(directory int, path string, flags int, times [2]syscal
 	if errno != 0 {
 		return errno
 	}
-	now := k.host.Now()
+	now := k.now()
 	accessed, valid := timeOf(times[0], node.Accessed, now)
 	modified, bothValid := timeOf(times[1], node.Modified, now)
 	switch {

@@ -27,9 +27,31 @@ const (
 	residentSize = 16 << 20
 )
 
+// NoteClockLead says that a process has read a time which is so far ahead of the host's clock. Code takes no simulated
+// time, but each reading of a native program advances its clock. The kernel and the other processes go on from there.
+func (k *Kernel) NoteClockLead(lead time.Duration) {
+	k.lastReading = max(k.lastReading, k.host.Elapsed()+lead)
+}
+
+// ClockLead returns how far the clocks of the program are ahead of those of the host.
+func (k *Kernel) ClockLead() time.Duration {
+	if k.lastReading == 0 {
+		return 0
+	}
+	return max(k.lastReading-k.host.Elapsed(), 0)
+}
+
+// now returns the time on the wall clock of the program.
+func (k *Kernel) now() time.Time { return k.host.Now().Add(k.ClockLead()) }
+
+// elapsed returns the time on its monotonic clock.
+func (k *Kernel) elapsed() time.Duration { return k.host.Elapsed() + k.ClockLead() }
+
+func (k *Kernel) uptime() time.Duration { return k.bootLength + k.elapsed() }
+
 // processorTime returns how long the process has used the CPU. Code takes no simulated time, but programs divide by
 // this figure or expect it to grow.
-func (k *Kernel) processorTime() time.Duration { return (k.host.Elapsed() - k.process.started) / 100 }
+func (k *Kernel) processorTime() time.Duration { return (k.elapsed() - k.process.started) / 100 }
 
 const processClock, threadClock = 2, 3
 
@@ -38,9 +60,9 @@ func (k *Kernel) readClock(clock int) (int64, syscall.Errno) {
 	const realtime, monotonic, raw, realtimeCoarse, coarse, boot, atomic = 0, 1, 4, 5, 6, 7, 11
 	switch clock {
 	case realtime, realtimeCoarse, atomic:
-		return k.host.Now().UnixNano(), 0
+		return k.now().UnixNano(), 0
 	case monotonic, raw, coarse, boot:
-		return int64(k.host.Elapsed()), 0
+		return int64(k.elapsed()), 0
 	case processClock, threadClock:
 		return int64(k.processorTime()), 0
 	}
@@ -64,13 +86,13 @@ func (k *Kernel) clockResolution(c *Call) (uintptr, syscall.Errno) {
 }
 
 func (k *Kernel) timeOfDay(c *Call) (uintptr, syscall.Errno) {
-	*optional[syscall.Timeval](c, 0) = syscall.NsecToTimeval(k.host.Now().Truncate(time.Microsecond).UnixNano())
+	*optional[syscall.Timeval](c, 0) = syscall.NsecToTimeval(k.now().Truncate(time.Microsecond).UnixNano())
 	*optional[[2]int32](c, 1) = [2]int32{} // the time zone
 	return 0, 0
 }
 
 func (k *Kernel) seconds(c *Call) (uintptr, syscall.Errno) {
-	now := k.host.Now().Unix()
+	now := k.now().Unix()
 	*optional[int64](c, 0) = now
 	return uintptr(now), 0
 }
@@ -115,5 +137,5 @@ func (k *Kernel) usage(c *Call) (uintptr, syscall.Errno) {
 
 func (k *Kernel) times(c *Call) (uintptr, syscall.Errno) {
 	*optional[syscall.Tms](c, 0) = syscall.Tms{Utime: int64(k.processorTime() / tick)}
-	return uintptr(k.host.Elapsed() / tick), 0
+	return uintptr(k.elapsed() / tick), 0
 }

@@ -141,7 +141,7 @@ func (k *Kernel) linkat(c *Call) (uintptr, syscall.Errno) {
 	}
 	errno = k.link(at.directory, at.name, node)
 	if errno == 0 {
-		node.Changed = k.host.Now()
+		node.Changed = k.now()
 		k.forgetUnnamed(node)
 	}
 	return 0, errno
@@ -190,7 +190,7 @@ func (k *Kernel) unlinkat(c *Call) (uintptr, syscall.Errno) {
 	err := at.directory.Remove(at.name)
 	if err == nil {
 		k.modified(at.directory)
-		at.node.Changed = k.host.Now()
+		at.node.Changed = k.now()
 		k.notifyRemoved(at)
 	}
 	k.host.Point("remove done")

@@ -178,7 +178,7 @@ func (f *file) close() { friend.Of(f.node).Close() }
 
 // modified notes that the contents of a file or directory have changed.
 func (k *Kernel) modified(n *storage.Inode) {
-	n.Modified = k.host.Now()
+	n.Modified = k.now()
 	n.Changed = n.Modified
 }
 

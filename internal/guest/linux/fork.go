@@ -52,7 +52,7 @@ func (k *Kernel) Fork() *Kernel {
 		mapped:      slices.Clone(k.mapped),
 		signals:     signals{native: true, actions: maps.Clone(k.signals.actions)},
 	}
-	child.process.started, child.process.seesProc = k.host.Elapsed(), false
+	child.process.started, child.process.seesProc = k.elapsed(), false
 	child.process.unnamed = slices.Clone(k.process.unnamed)
 	child.descriptors.others = slices.Clone(k.descriptors.others)
 	for _, number := range k.descriptors.numbers() {

@@ -90,6 +90,9 @@ type system struct {
 	hidden       string       // see HiddenFile
 	specials     uint64       // how many inode numbers pipes and sockets have got
 
+	lastReading time.Duration // on the monotonic clock of the host: see NoteClockLead
+	bootLength  time.Duration // the uptime when that clock shows 0
+
 	notifiers []*notifier
 	renames   uint32 // so far
 

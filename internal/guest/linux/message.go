@@ -163,11 +163,11 @@ func (k *Kernel) sendmmsg(c *Call, d *descriptor, s socket) (uintptr, syscall.Er
 // recvmmsg looks at its timeout only after each message, as Linux does.
 func (k *Kernel) recvmmsg(c *Call, d *descriptor, s socket) (uintptr, syscall.Errno) {
 	return k.withTimeout(c, 4, time.Nanosecond, func(timeout time.Duration) (uintptr, syscall.Errno) {
-		m, start := message{flags: c.Int(3), blocks: d.blocks()}, k.host.Elapsed()
+		m, start := message{flags: c.Int(3), blocks: d.blocks()}, k.elapsed()
 		n, errno := eachMessage(c, func(at Pointer) (int, bool, syscall.Errno) {
 			n, errno := k.receiveMessage(c, s, at, m)
 			m.blocks = m.blocks && !m.has(syscall.MSG_WAITFORONE)
-			return n, k.host.Elapsed()-start < timeout, errno
+			return n, k.elapsed()-start < timeout, errno
 		})
 		if n == 0 {
 			return 0, errno

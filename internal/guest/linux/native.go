@@ -5,6 +5,7 @@ package linux
 import (
 	"fmt"
 	"syscall"
+	"time"
 )
 
 // This file serves a program that is not written in Go. Its stub keeps the threads, and the masks and handlers of signals.
@@ -16,6 +17,7 @@ func (k *Kernel) BeNative(executable string, files Installation) {
 	k.process.executable = executable
 	k.process.limits[syscall.RLIMIT_STACK].Cur = stackSize
 	k.signals.native = true
+	k.bootLength = 1000*time.Second + time.Microsecond // what the monotonic clock of the stub begins with
 }
 
 // A Signal is one that was sent to a native process.

@@ -210,7 +210,7 @@ func (k *Kernel) descriptorOf(node *storage.Inode, flags int) *descriptor {
 
 // newInode returns a file without a name that belongs to the program.
 func (k *Kernel) newInode(mode fs.FileMode) *storage.Inode {
-	now := k.host.Now()
+	now := k.now()
 	return k.host.Disk().NewInode(storage.Attributes{
 		Mode: mode, User: k.process.user.effective, Group: k.process.group.effective,
 		Accessed: now, Modified: now, Changed: now,

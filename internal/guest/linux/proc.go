@@ -46,7 +46,7 @@ var generators = []generator{
 		"2    eth0            ff020000000000000000000000000001     1 0000000C 0\n")},
 	{"/proc/stat", (*Kernel).machineStat},
 	{"/proc/uptime", func(k *Kernel) string {
-		return fmt.Sprintf("%.2f %.2f\n", k.host.Elapsed().Seconds(), (k.host.Elapsed() - k.processorTime()).Seconds())
+		return fmt.Sprintf("%.2f %.2f\n", k.uptime().Seconds(), (k.uptime() - k.processorTime()).Seconds())
 	}},
 	{"/proc/sys/fs/pipe-max-size", fixed(fmt.Sprintln(pipePages * pipePage))},
 	{"/proc/sys/kernel/hostname", (*Kernel).nameLine},
@@ -67,15 +67,15 @@ const virtualSize, threads = 1 << 30, 5
 
 func (k *Kernel) machineStat() string {
 	busy := k.processorTime()
-	times := fmt.Sprintf("%d 0 0 %d 0 0 0 0 0 0", busy/tick, (k.host.Elapsed()-busy)/tick)
+	times := fmt.Sprintf("%d 0 0 %d 0 0 0 0 0 0", busy/tick, (k.uptime()-busy)/tick)
 	return fmt.Sprintf("cpu  %s\ncpu0 %[1]s\nintr 0\nctxt 0\nbtime %d\nprocesses 1\nprocs_running 1\nprocs_blocked 0\n",
-		times, k.host.Now().Add(-k.host.Elapsed()).Round(time.Millisecond).Unix())
+		times, k.now().Add(-k.uptime()).Round(time.Millisecond).Unix())
 }
 
 func (k *Kernel) processStat() string {
 	p := &k.process
 	return fmt.Sprintf("%d (%s) R 1 %[1]d %[1]d 0 -1 0 0 0 0 0 %[3]d 0 0 0 %d %d %d 0 %d %d %d %d%s\n",
-		k.processID(), k.processName(), k.processorTime()/tick, 20+p.nice, p.nice, threads, p.started/tick,
+		k.processID(), k.processName(), k.processorTime()/tick, 20+p.nice, p.nice, threads, (k.bootLength+p.started)/tick,
 		virtualSize, residentSize/pageSize, uint64(unlimited), strings.Repeat(" 0", 27))
 }
 

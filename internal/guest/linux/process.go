@@ -31,7 +31,7 @@ type process struct {
 }
 
 func (k *Kernel) startProcess() {
-	k.process = process{started: k.host.Elapsed(), umask: 0o022, limits: defaultLimits()}
+	k.process = process{started: k.elapsed(), umask: 0o022, limits: defaultLimits()}
 	k.processes = []*Kernel{k}
 	id := 100 + k.node
 	k.relatives = relatives{id: id, group: id, session: id}
@@ -150,7 +150,7 @@ const memorySize = 16 << 30
 
 func (k *Kernel) sysinfo(c *Call) (uintptr, syscall.Errno) {
 	*value[syscall.Sysinfo_t](c, 0) = syscall.Sysinfo_t{
-		Uptime: int64(k.host.Elapsed() / time.Second), Totalram: memorySize, Freeram: memorySize / 2, Procs: 1, Unit: 1,
+		Uptime: int64(k.uptime() / time.Second), Totalram: memorySize, Freeram: memorySize / 2, Procs: 1, Unit: 1,
 	}
 	return 0, 0
 }

@@ -58,7 +58,7 @@ func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
 	if err == nil {
 		k.modified(from.directory)
 		k.modified(to.directory)
-		from.node.Changed = k.host.Now()
+		from.node.Changed = k.now()
 		k.notifyRenamed(from, to, flags == exchange)
 	}
 	k.host.Point("rename done")

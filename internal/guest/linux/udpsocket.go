@@ -260,7 +260,7 @@ func (k *Kernel) receiveDatagram(d *Datagram) {
 // enqueue keeps a datagram for the program, unless the receive buffer is full.
 func (s *udpSocket) enqueue(d *Datagram) {
 	if len(s.queue) == 0 || s.size+d.charge() <= s.buffer(soRcvBuf) {
-		s.queue = append(s.queue, arrival{d, time.Duration(s.kernel.host.Now().UnixNano())})
+		s.queue = append(s.queue, arrival{d, time.Duration(s.kernel.now().UnixNano())})
 		s.size += d.charge()
 		s.events.changed(reading)
 	}

@@ -59,7 +59,7 @@ func (k *Kernel) await(timeout time.Duration, done func() bool, objects ...*poll
 		w.changed(reading)
 	})
 	if timeout != forever {
-		timer.Reset(timeout)
+		timer.Reset(k.ClockLead() + timeout)
 	}
 	finished := false
 	for !finished && !w.expired && !w.waiter.Interrupted {
@@ -109,10 +109,10 @@ func (k *Kernel) withTimeout(c *Call, arg int, unit time.Duration,
 	if errno != 0 {
 		return 0, errno
 	}
-	start := k.host.Elapsed()
+	start := k.elapsed()
 	n, errno := f(timeout)
 	if timeout != 0 && timeout != forever {
-		*value[[2]int64](c, arg) = inUnits(max(timeout-(k.host.Elapsed()-start), 0), unit)
+		*value[[2]int64](c, arg) = inUnits(max(timeout-(k.elapsed()-start), 0), unit)
 	}
 	return n, errno
 }

@@ -1,6 +1,6 @@
 // The virtual clocks, and sleeping on them.
 
-#include "stub.h"
+#include "link.h"
 
 #include <linux/time.h>
 
@@ -8,6 +8,7 @@
 static const long UPTIME = 1000L * 1000000000;
 
 static long last_reading;
+static long reported_reading; // the last one that the parent knows
 static long processor_time_began;
 
 // read_monotonic_clock never returns the same time twice. On a real computer, a reading takes about this long too.
@@ -17,7 +18,23 @@ long read_monotonic_clock(void) {
 	return last_reading;
 }
 
-void restart_processor_time(void) { processor_time_began = turn.now; }
+// current_time looks at the clock without advancing it.
+static long current_time(void) { return last_reading > turn.now ? last_reading : turn.now; }
+
+// put_clock tells the kernel how far the readings have advanced the clock. It must come before anything of which the
+// kernel or another process can take the time.
+void put_clock(void) {
+	if (last_reading > turn.now && last_reading != reported_reading) {
+		put(UP_CLOCK);
+		put(last_reading - turn.now);
+		reported_reading = last_reading;
+	}
+}
+
+// advance_clock goes on from a reading that another process may have made.
+void advance_clock(long reading) { last_reading = reading > last_reading ? reading : last_reading; }
+
+void restart_processor_time(void) { processor_time_began = current_time(); }
 
 static bool is_wall_clock(int clock) {
 	return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
@@ -100,6 +117,21 @@ long deadline_of(int clock, bool absolute, const struct __kernel_timespec *time)
 	return due > 0 ? due : 1;
 }
 
+// wall_deadline_of returns what the wall clock must show before a valid timeout ends, or 0 if that does not matter.
+long wall_deadline_of(int clock, bool absolute, const struct __kernel_timespec *time) {
+	return absolute && is_wall_clock(clock) ? to_nanoseconds(time) : 0;
+}
+
+// postponed returns a later deadline in place of one that has come, if the wall clock was set back or stopped meanwhile.
+long postponed(long due, long wall_due) {
+	const long least = 10 * MILLISECOND; // or a clock that stands just before the deadline would cause endless turns
+	long left = wall_due - (turn.now + turn.wall);
+	if (due == 0 || due > turn.now || wall_due == 0 || left <= 0) {
+		return due;
+	}
+	return turn.now + (left > least ? left : least);
+}
+
 // sleep_on_clock answers clock_nanosleep.
 long sleep_on_clock(int clock, int flags, const struct __kernel_timespec *time, struct __kernel_timespec *left) {
 	// Linux wakes a thread about this much too late. Without it, a loop of very short sleeps would hardly move the clock.
@@ -112,11 +144,13 @@ long sleep_on_clock(int clock, int flags, const struct __kernel_timespec *time, 
 	if (due < 0) {
 		return due;
 	}
-	if (wait_until(due + slack, true) == -ETIMEDOUT || due <= turn.now) {
+	long wall_due = wall_deadline_of(clock, absolute, time);
+	current->wall_due = wall_due;
+	if (wait_until(due + slack, true) == -ETIMEDOUT || postponed(due, wall_due) <= turn.now) {
 		return 0;
 	}
 	if (left != NULL && !absolute) {
-		*left = to_timespec(due - turn.now);
+		*left = to_timespec(due > current_time() ? due - current_time() : 0);
 	}
 	return -EINTR;
 }

@@ -71,6 +71,7 @@ long clone(const struct call *call) {
 		give_up("calls clone with other flags than those of fork", "", call->context->uc_mcontext.rip);
 	}
 
+	put_clock();
 	put(UP_FORK);
 	exchange();
 	serve_until(DOWN_GO_ON);

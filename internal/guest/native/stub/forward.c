@@ -37,6 +37,7 @@ static void put_by_rule(const struct call *call, struct rule rule) {
 
 // put_call adds the record of a call. If its number is 0, the program goes on with the promised result.
 void put_call(const struct call *call, word number, long promised) {
+	put_clock();
 	put(UP_CALL);
 	put(number);
 	put(promised);

@@ -54,9 +54,10 @@ static long wait(const struct call *call, bool absolute, unsigned bits) {
 	int *address = (int *)call->args[0];
 	word flags = call->args[1];
 	const struct __kernel_timespec *timeout = (const struct __kernel_timespec *)call->args[3];
+	int clock = (flags & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
 	long due = 0;
 	if (timeout != NULL) {
-		due = deadline_of((flags & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC, absolute, timeout);
+		due = deadline_of(clock, absolute, timeout);
 	}
 	if (due < 0 || bits == 0) {
 		return -EINVAL;
@@ -69,6 +70,7 @@ static long wait(const struct call *call, bool absolute, unsigned bits) {
 	}
 	current->futex = address;
 	current->futex_bits = bits;
+	current->wall_due = timeout != NULL ? wall_deadline_of(clock, absolute, timeout) : 0;
 	long result = wait_until(due, true);
 	return result == -EINTR && timeout == NULL ? -ERESTARTSYS : result;
 }

@@ -15,6 +15,7 @@ enum up_record {
 	UP_KILLED = 17,
 	UP_GIVE_UP = 18,
 	UP_THREAD_PAUSE = 19,
+	UP_CLOCK = 20,
 };
 
 enum down_record {
@@ -29,6 +30,7 @@ enum down_record {
 	DOWN_PROMISE = 11,
 	DOWN_FORK = 16,
 	DOWN_SIGNAL = 17,
+	DOWN_CLOCK = 18,
 };
 
 enum {
@@ -73,6 +75,11 @@ void serve_until(enum down_record last);
 _Noreturn void exit_process(int code);
 _Noreturn void die(int signal, bool by_itself);
 _Noreturn void give_up(const char *reason, const char *detail, word address);
+
+// clock.c
+
+void put_clock(void);
+void advance_clock(long reading);
 
 // start.c
 

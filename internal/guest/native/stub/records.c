@@ -99,6 +99,9 @@ void serve_until(enum down_record last) {
 		case DOWN_SIGNAL:
 			read_signal();
 			break;
+		case DOWN_CLOCK:
+			advance_clock((long)get());
+			break;
 		case DOWN_FORK:
 			copy_process();
 			break;
@@ -122,6 +125,7 @@ static _Noreturn void await_end(void) {
 }
 
 void exit_process(int code) {
+	put_clock();
 	put(UP_EXIT);
 	put(code);
 	await_end();
@@ -129,6 +133,7 @@ void exit_process(int code) {
 
 // die ends the process for a signal that has no handler. By_itself says that the program has crashed or aborted.
 void die(int signal, bool by_itself) {
+	put_clock();
 	put(UP_KILLED);
 	put(signal);
 	put(by_itself);

@@ -22,6 +22,7 @@ void make_ready(struct thread *thread, long result) {
 	thread->ticket = ++last_ticket;
 	thread->result = result;
 	thread->due = 0;
+	thread->wall_due = 0;
 	thread->interruptible = false;
 	thread->call = 0;
 	thread->futex = NULL;
@@ -61,6 +62,7 @@ static struct thread *choose(void) {
 static long expire(void) {
 	long next = expire_timers();
 	for (struct thread *thread = threads; thread != NULL; thread = thread->next) {
+		thread->due = postponed(thread->due, thread->wall_due);
 		if (thread->due != 0 && thread->due <= turn.now) {
 			make_ready(thread, -ETIMEDOUT);
 		}
@@ -97,6 +99,7 @@ static void schedule(void) {
 			switch_to(next);
 			return;
 		}
+		put_clock();
 		put(UP_DONE);
 		put(due);
 		put(points);

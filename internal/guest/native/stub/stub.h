@@ -63,7 +63,8 @@ struct thread {
 	long result; // of its wait
 
 	// What it waits for.
-	long due; // 0 for no timeout
+	long due;      // 0 for no timeout
+	long wall_due; // see wall_deadline_of
 	bool interruptible;
 	word call; // the number of one that the parent answers
 	int *futex;
@@ -180,6 +181,8 @@ long read_seconds(long *seconds);
 long to_nanoseconds(const struct __kernel_timespec *time);
 struct __kernel_timespec to_timespec(long nanoseconds);
 long deadline_of(int clock, bool absolute, const struct __kernel_timespec *time);
+long wall_deadline_of(int clock, bool absolute, const struct __kernel_timespec *time);
+long postponed(long due, long wall_due);
 long sleep_on_clock(int clock, int flags, const struct __kernel_timespec *time, struct __kernel_timespec *left);
 void restart_processor_time(void);
 

@@ -7,7 +7,8 @@
 enum { MOST_TIMERS = 256 };
 
 struct timer {
-	long due; // 0 if it is not armed
+	long due;      // 0 if it is not armed
+	long wall_due; // see wall_deadline_of
 	long interval;
 	sigevent_t event;
 	int clock;
@@ -30,6 +31,9 @@ void forget_timers(void) {
 static void fire(struct timer *timer) {
 	long missed = timer->interval > 0 ? (turn.now - timer->due) / timer->interval : 0;
 	timer->due = timer->interval > 0 ? timer->due + (missed + 1) * timer->interval : 0;
+	if (timer->wall_due != 0) {
+		timer->wall_due += (missed + 1) * timer->interval;
+	}
 	if (timer->event.sigev_notify == SIGEV_NONE) {
 		return;
 	}
@@ -56,6 +60,7 @@ static void fire(struct timer *timer) {
 
 // expire_timer returns the earlier of next and the timer's next expiration. Both may be 0, for never.
 static long expire_timer(struct timer *timer, long next) {
+	timer->due = postponed(timer->due, timer->wall_due);
 	if (timer->due != 0 && timer->due <= turn.now) {
 		fire(timer);
 	}
@@ -88,6 +93,7 @@ static long arm(struct timer *timer, bool absolute, const struct __kernel_itimer
 	}
 	timer->interval = value != 0 ? interval : 0;
 	timer->due = value != 0 ? deadline_of(timer->clock, absolute, &setting->it_value) : 0;
+	timer->wall_due = wall_deadline_of(timer->clock, absolute, &setting->it_value);
 	return 0;
 }
 
