@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/network/tcp"
@@ -108,6 +109,7 @@ func (p *linuxProgram) prepare(c *Command) {
 		if l.installer = c; l.installed == nil {
 			l.installed = make(map[string]string)
 		}
+		testinputs.Tree(c.Files)
 		if err := p.kernel.Install(c.Files, l.installed); err != nil {
 			p.world.cannotRun(fmt.Errorf("the Files of %s: %w", p.name, err))
 		}

@@ -15,6 +15,7 @@ import (
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/sim"
 )
@@ -77,6 +78,7 @@ func (o *Options) config(a address, origin string) (c pgserver.Config, err error
 		c.Settings[strings.ToLower(name)] = o.Settings[name]
 	}
 	if o.Migrations != nil {
+		testinputs.Tree(o.Migrations)
 		if c.Migrations, err = readMigrations(o.Migrations); err != nil {
 			return c, fmt.Errorf("Options.Migrations: %w", err)
 		}
@@ -86,7 +88,8 @@ func (o *Options) config(a address, origin string) (c pgserver.Config, err error
 		c.MigrateID = fmt.Sprint(origin, " ", a.host, " ", function.Name())
 	}
 	if p := o.MigrateWith; p.Package != "" {
-		c.MigrateID += fmt.Sprintf(" %s %d %q", a.host, a.port, []any{p.Package, p.Dir, p.Tags, p.LDFlags, p.Args, p.Env, p.Stdin})
+		c.MigrateID += fmt.Sprintf(" %s %d %q", a.host, a.port,
+			[]any{p.Package, p.Dir, p.Tags, p.LDFlags, p.CGOEnabled, p.Args, p.Env, p.Stdin})
 		if p.Files != nil { // which would take long to compare
 			c.MigrateID += origin
 		}

@@ -68,11 +68,23 @@ const preferIPv4 = "precedence ::ffff:0:0/96 100\n"
 
 const variable = "SEEDBED_REDIS"
 
-var installed = sync.OnceValues(find)
+// executables has a result of find for each value of the variable, since tests of one process may set different ones.
+var executables sync.Map
+
+func installed() (string, error) {
+	chosen := os.Getenv(variable)
+	if known, ok := executables.Load(chosen); ok {
+		return known.(string), nil
+	}
+	executable, err := find(chosen)
+	if err == nil {
+		executables.Store(chosen, executable)
+	}
+	return executable, err
+}
 
 // find returns the executable as a command names it. Reports show that, so it is no path unless it must be.
-func find() (string, error) {
-	chosen := os.Getenv(variable)
+func find(chosen string) (string, error) {
 	if chosen != "" {
 		if _, err := exec.LookPath(chosen); err != nil {
 			return "", fmt.Errorf("%s must name the executable of Redis or Valkey, such as /opt/redis/bin/redis-server: %w",

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -21,7 +22,7 @@ func Trim(ctx context.Context, dir string, before time.Time, waiting func()) (re
 		return nil, nil, unlessMissing(err)
 	}
 	defer unlock()
-	removeBinaryLocks(dir)
+	defer removeBinaryLocks(dir)
 	entries, err := List(dir)
 	failures := []error{err}
 	for _, e := range entries {
@@ -66,7 +67,11 @@ func removeBinaryLocks(dir string) {
 		case d.IsDir() && name != "." && name != Binaries:
 			return fs.SkipDir
 		case binaryLock.MatchString(name):
-			_ = os.Remove(filepath.Join(dir, name)) // an empty file that stays does no harm
+			path := filepath.Join(dir, name)
+			// The lock of a binary that stays has its checksum.
+			if _, err := os.Lstat(strings.TrimSuffix(path, ".lock")); err != nil {
+				_ = os.Remove(path) // a small file that stays does no harm
+			}
 		}
 		return nil
 	})

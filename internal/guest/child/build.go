@@ -135,6 +135,9 @@ func builderOf(ctx context.Context, s Source) (*builder, error) {
 	b.target = target
 	b.tags = strings.Join(strings.FieldsFunc(defaultTags+","+s.Tags, func(c rune) bool { return c == ',' || c == ' ' }), ",")
 	b.sources, err = b.readSources()
+	if err == nil && released {
+		err = b.releaseChecksum().Save() // go list may have completed the files
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -23,10 +23,10 @@ func (b *builder) link(binary *Binary, key buildKey, t gobuild.Target) (err erro
 	switch {
 	case key.CGOEnabled == "1" || slices.Contains(t.Flags, "-race"):
 		binary.Cgo = hasC
-		binary.file, err = withCgo.Build(b.ctx, t)
+		binary.file, err = b.compile(withCgo, t)
 		return err
 	case key.CGOEnabled == "0":
-		binary.file, err = withoutCgo.Build(b.ctx, t)
+		binary.file, err = b.compile(withoutCgo, t)
 		return err
 	}
 
@@ -36,7 +36,7 @@ func (b *builder) link(binary *Binary, key buildKey, t gobuild.Target) (err erro
 	}
 	var failureWithC error
 	if hasC && against == "" {
-		binary.file, failureWithC = withCgo.Build(b.ctx, t)
+		binary.file, failureWithC = b.compile(withCgo, t)
 		if failureWithC == nil || overlay.Killed(failureWithC) || b.ctx.Err() != nil {
 			binary.Cgo = true
 			return failureWithC
@@ -45,7 +45,7 @@ func (b *builder) link(binary *Binary, key buildKey, t gobuild.Target) (err erro
 	}
 
 	// Many packages do without C if they must.
-	binary.file, err = withoutCgo.Build(b.ctx, t)
+	binary.file, err = b.compile(withoutCgo, t)
 	if err == nil && hasC {
 		binary.LeftOut = fmt.Sprintf("is built without the C code of %s, because %s", strings.Join(b.sources.withC, ", "), against)
 		fmt.Fprintf(os.Stderr, "seedbed: %s %s\n", key.Package, binary.LeftOut)
@@ -58,7 +58,7 @@ func (b *builder) link(binary *Binary, key buildKey, t gobuild.Target) (err erro
 	}
 
 	// Others only link it, as old versions of the Antithesis SDK do.
-	if file, err := withCgo.Build(b.ctx, t); err == nil {
+	if file, err := b.compile(withCgo, t); err == nil {
 		binary.file, binary.Cgo = file, hasC
 		return nil
 	}

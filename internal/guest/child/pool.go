@@ -2,7 +2,11 @@
 
 package child
 
-import "sync"
+import (
+	"sync"
+
+	"seedbed.example/internal/base/testinputs"
+)
 
 // pool has the processes that wait for another life.
 var pool struct {
@@ -24,6 +28,7 @@ func Keep() (release func()) {
 	defer pool.Unlock()
 	pool.keepers++
 	return sync.OnceFunc(func() {
+		testinputs.Recheck() // the binaries of these runs may be older than their sources by now
 		pool.Lock()
 		defer pool.Unlock()
 		if pool.keepers--; pool.keepers == 0 {

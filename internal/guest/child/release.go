@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"seedbed.example/internal/base/cachedir"
 )
 
 // exactVersion matches the versions that always mean the same code.
@@ -28,7 +30,9 @@ func (b *builder) useRelease(target, version, givenDirectory string) error {
 	}
 	b.Env = append(b.Env, "GOFLAGS=-mod=mod", "GOWORK=off", "GOTOOLCHAIN=local")
 	b.Dir = filepath.Join(b.Toolchain.Cache, fmt.Sprintf("release-%.8x", sha256.Sum256([]byte(release+b.Toolchain.Version))))
-	if _, err := os.Stat(filepath.Join(b.Dir, "go.mod")); err == nil {
+	// If go.mod has lost a line, the go command silently takes the latest version.
+	checksum := b.releaseChecksum()
+	if checksum.Matches() {
 		return nil
 	}
 	temporary, err := os.MkdirTemp(b.Toolchain.Cache, "new-*")
@@ -39,11 +43,22 @@ func (b *builder) useRelease(target, version, givenDirectory string) error {
 	if err := b.require(temporary, target, version); err != nil {
 		return fmt.Errorf("%s: %w", release, err)
 	}
-	err = os.Rename(temporary, b.Dir)
-	if _, missing := os.Stat(filepath.Join(b.Dir, "go.mod")); missing == nil {
-		return nil // another process may have been faster
+	if err := os.MkdirAll(b.Dir, 0o777); err != nil {
+		return err
 	}
-	return err
+	for _, file := range checksum.Files { // other processes may put the same files there
+		if err := os.Rename(filepath.Join(temporary, filepath.Base(file)), file); err != nil {
+			return err
+		}
+	}
+	return checksum.Save()
+}
+
+func (b *builder) releaseChecksum() cachedir.Checksum {
+	return cachedir.Checksum{
+		Path:  filepath.Join(b.Dir, "checksum"),
+		Files: []string{filepath.Join(b.Dir, "go.sum"), filepath.Join(b.Dir, "go.mod")},
+	}
 }
 
 // require writes such a module into a directory.

@@ -66,6 +66,13 @@ func TestReleaseIsBuiltAsItsOwnMainModule(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	// A damaged module is made again.
+	goMod := filepath.Join(b.Dir, "go.mod")
+	for _, damage := range []func(string) error{os.Remove, func(path string) error { return os.Truncate(path, 15) }} {
+		if err := errors.Join(damage(goMod), b.useRelease("app.example/server/cmd", "v1.0.0", "")); err != nil {
+			t.Fatal(err)
+		}
+	}
 	listed, err := b.run(b.Dir, "list", "-deps", "-f={{.Module}} {{.DefaultGODEBUG}}", "app.example/server/cmd")
 	for _, want := range []string{"gone.example/a v0.0.0 => fork.example/a v1.0.0", "panicnil=1", "randseednop=0"} {
 		if err != nil || !strings.Contains(listed, want) {

@@ -11,9 +11,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 
+	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/assertion"
+	"seedbed.example/internal/guest/gobuild"
 )
 
 // A listedPackage is what go list says about a package of a program.
@@ -27,8 +28,8 @@ type listedPackage struct {
 }
 
 type listedModule struct {
-	GoMod, Sum string
-	Replace    *listedModule
+	Sum     string
+	Replace *listedModule
 }
 
 // sources are what a main package is built from.
@@ -39,9 +40,6 @@ type sources struct {
 }
 
 // readSources lists the packages of a program.
-//
-// Reading their files also makes them inputs of the test. The test does not import the program, so otherwise go test would
-// print its cached result after the program has changed.
 func (b *builder) readSources() (s sources, err error) {
 	target, tags := b.target, b.tags
 	const fields = "-json=Name,ImportPath,Dir,DepOnly,Standard,Module," +
@@ -73,18 +71,11 @@ func (b *builder) readSources() (s sources, err error) {
 		files := slices.Concat(p.GoFiles, p.CgoFiles, p.IgnoredGoFiles, p.SFiles, p.CFiles, p.CXXFiles, p.HFiles, p.EmbedFiles)
 		files = slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") })
 		for _, name := range slices.Sorted(slices.Values(files)) {
-			text, err := os.ReadFile(asInput(filepath.Join(p.Dir, name)))
+			text, err := os.ReadFile(filepath.Join(p.Dir, name))
 			if err != nil {
 				return s, err
 			}
 			fmt.Fprintf(sum, "%s/%s %x\n", p.ImportPath, name, sha256.Sum256(text))
-		}
-		for _, name := range p.EmbedFiles {
-			_, _ = os.Stat(asInput(filepath.Dir(filepath.Join(p.Dir, name)))) // changes when a file is added
-		}
-		_, _ = os.Stat(asInput(p.Dir))
-		if p.Module != nil && p.Module.GoMod != "" {
-			_, _ = os.Stat(asInput(p.Module.GoMod))
 		}
 	}
 	switch {
@@ -98,16 +89,17 @@ func (b *builder) readSources() (s sources, err error) {
 	return s, nil
 }
 
-// asInput returns a name of a file that begins with the directory of the test. The go command ignores what a test
-// reads under a name outside of its module.
-func asInput(file string) string {
-	if relative, err := filepath.Rel(realDirectory(), file); err == nil {
-		return firstDirectory + "/" + relative
-	}
-	return file
-}
+// compile builds a program, and makes its sources inputs of the test. The test does not import the program, so otherwise
+// go test would print its cached result after the program has changed.
+func (b *builder) compile(with gobuild.Builder, t gobuild.Target) (*os.File, error) {
+	inputs, err := with.Inputs(b.ctx, t)
+	testinputs.Files(inputs...)
+	testinputs.Variables(gobuild.Variables...)
 
-var realDirectory = sync.OnceValue(func() string {
-	real, _ := filepath.EvalSymlinks(firstDirectory)
-	return real
-})
+	// A build that fails says best what is wrong.
+	file, failure := with.Build(b.ctx, t)
+	if failure == nil && err != nil {
+		testinputs.NeverCache()
+	}
+	return file, failure
+}

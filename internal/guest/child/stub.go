@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/native"
 	"seedbed.example/internal/guest/overlay"
@@ -54,6 +55,7 @@ func findNative(ctx context.Context, s Source) (*Binary, error) {
 
 // firstSetting returns a variable of the environment with which the test has started.
 func firstSetting(name string) string {
+	testinputs.Variables(name)
 	for _, setting := range slices.Backward(firstEnvironment) {
 		if value, ok := strings.CutPrefix(setting, name+"="); ok {
 			return value
@@ -65,7 +67,8 @@ func firstSetting(name string) string {
 // hashFiles fills in the [Build] of a native program. It has no directories, which differ between computers.
 func (b *Binary) hashFiles() (err error) {
 	b.Package = filepath.Base(b.Native.Path)
-	b.Sources, err = native.Hash(asInput(b.Native.Path))
+	testinputs.Files(b.Native.Path)
+	b.Sources, err = native.Hash(b.Native.Path)
 	if err != nil {
 		return err
 	}
@@ -80,6 +83,7 @@ func (b *Binary) hashFiles() (err error) {
 }
 
 func withHashes(paths ...string) (string, error) {
+	testinputs.Files(paths...)
 	var files []string
 	for _, path := range paths {
 		hash, err := native.Hash(path)

@@ -57,7 +57,7 @@ func (b Builder) Build(ctx context.Context, t Target) (*os.File, error) {
 		return nil, err
 	}
 	defer unlock()
-	if err := b.BuildAs(ctx, t, path); err != nil {
+	if err := b.update(ctx, t, path); err != nil {
 		return nil, err
 	}
 	// The go command sets the time of a binary even if it is up to date, so those of running tests count as recent.
@@ -65,10 +65,28 @@ func (b Builder) Build(ctx context.Context, t Target) (*os.File, error) {
 	return os.Open(path)
 }
 
+// update builds a binary in the cache, whose lock the caller holds.
+func (b Builder) update(ctx context.Context, t Target, path string) error {
+	// The go command takes a binary for up to date by its first bytes, whatever has become of the rest.
+	checksum := cachedir.BinaryChecksum(path)
+	if !checksum.Matches() {
+		if err := os.RemoveAll(path); err != nil {
+			return err
+		}
+	}
+	if err := b.BuildAs(ctx, t, path); err != nil {
+		return err
+	}
+	if err := overlay.CheckBinary(path); err != nil {
+		return err
+	}
+	return checksum.Save()
+}
+
 // Path returns where the cache has the binary of a target. It depends on how that is built, but not on the sources: the
 // go command knows whether they have changed, and a new binary should replace the old one.
 func (b Builder) Path(t Target) string {
-	how := crc32.ChecksumIEEE(fmt.Append(nil, b.Dir, b.Env, b.Toolchain.Version, t.Packages, t.Flags))
+	how := crc32.ChecksumIEEE(fmt.Appendln(nil, b.Dir, b.Env, b.Toolchain.Overlay, b.Toolchain.Flags, t.Packages, t.Flags))
 	return filepath.Join(b.Toolchain.Cache, cachedir.Binaries, fmt.Sprintf("%08x-%s", how, t.Name))
 }
 

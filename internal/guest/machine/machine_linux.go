@@ -8,6 +8,8 @@ import (
 	"sync"
 	"syscall"
 	"unsafe"
+
+	"seedbed.example/internal/base/testinputs"
 )
 
 // The changed package syscall answers this system call, and no kernel has it.
@@ -52,6 +54,7 @@ var fit = sync.OnceValue(func() error {
 	case mayDoWithoutC(executable):
 		return restart("pure Go packages")
 	}
+	testinputs.TakeOver()
 	return nil
 })
 

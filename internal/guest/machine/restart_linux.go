@@ -20,6 +20,7 @@ import (
 
 	"seedbed.example/internal/base/cachedir"
 	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/gobuild"
 	"seedbed.example/internal/guest/overlay"
 )
@@ -197,6 +198,14 @@ func (b *build) rebuild(builder gobuild.Builder, t gobuild.Target) (binary strin
 	defer file.Close()
 	rebuilt, err := readBinary(file.Name())
 	if err != nil {
+		return "", err
+	}
+	// With its tags and without cgo it may have sources that go test has not compiled into this one.
+	inputs, err := builder.Inputs(b.ctx, t)
+	if err != nil {
+		return "", err
+	}
+	if err := testinputs.PassOn(inputs); err != nil {
 		return "", err
 	}
 	return file.Name(), b.original.checkRebuilt(rebuilt)

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 
+	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/linux"
 )
 
@@ -144,6 +145,9 @@ func (in *Installation) Entry(path string) (entry linux.InstalledEntry, exists b
 func (in *Installation) read(path string) any {
 	if isCacheOrZone(path) {
 		return nil
+	}
+	if in.Covers(path) { // the directories above the roots, such as /tmp, change all the time
+		testinputs.Files(path)
 	}
 	stat := os.Lstat
 	if in.leadsToRoot(path) { // the target of a link might not be seen

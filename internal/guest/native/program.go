@@ -18,6 +18,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/testinputs"
 )
 
 // A Request names a program.
@@ -87,6 +89,7 @@ func (r Request) locate() (string, error) {
 // lookPath returns the executable with a name in a list of directories, or "".
 func lookPath(name, directories string) string {
 	for _, dir := range filepath.SplitList(directories) {
+		testinputs.Files(filepath.Join(dir, name)) // it may be installed there later
 		if path, err := exec.LookPath(filepath.Join(dir, name)); err == nil && filepath.IsAbs(dir) {
 			return path
 		}

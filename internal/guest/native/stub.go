@@ -31,12 +31,14 @@ var stubFlags = []string{
 	"-fPIE", "-fvisibility=hidden", "-nostdlib", "-static", "-Wl,-Ttext-segment=0x500000000000,--no-relax",
 }
 
-// Stub opens the stub in a cache directory, and compiles it first if it is not there. The compiler is "" for cc.
+// Stub opens the stub in a cache directory, and compiles it first if it is missing or damaged.
+// The compiler is "" for cc.
 func Stub(ctx context.Context, cache, compiler string) (*os.File, error) {
 	sources, _ := fs.Sub(stubFiles, "stub") // the files are embedded, so nothing about them can fail
 	names, _ := fs.Glob(sources, "*")
+	compiler = cmp.Or(strings.TrimSpace(compiler), "cc")
 	version := crc32.NewIEEE()
-	fmt.Fprintln(version, stubFlags, names)
+	fmt.Fprintln(version, compiler, stubFlags, names)
 	for _, name := range names {
 		text, _ := fs.ReadFile(sources, name)
 		version.Write(text)
@@ -49,10 +51,14 @@ func Stub(ctx context.Context, cache, compiler string) (*os.File, error) {
 		return nil, err
 	}
 	defer unlock()
-	if file, err := os.Open(path); err == nil {
-		return file, nil
+	checksum := cachedir.BinaryChecksum(path)
+	if checksum.Matches() {
+		return os.Open(path)
 	}
-	if err := compile(ctx, cmp.Or(strings.TrimSpace(compiler), "cc"), sources, path); err != nil {
+	if err := compile(ctx, compiler, sources, path); err != nil {
+		return nil, err
+	}
+	if err := checksum.Save(); err != nil {
 		return nil, err
 	}
 	return os.Open(path)

@@ -29,12 +29,15 @@ type key [sha256.Size]byte
 
 func (c *Config) key() key {
 	h := sha256.New()
-	fmt.Fprintf(h, "%q %q %q %q %q %q", c.User, c.Password, c.Database, c.Settings, c.MigrateID, c.Schema)
+	fmt.Fprintf(h, "%q %q %q %q %q %q %q", chosenDirectory(), c.User, c.Password, c.Database, c.Settings, c.MigrateID, c.Schema)
 	for _, script := range c.Migrations {
 		fmt.Fprint(h, len(script.Text), " ", script.Text)
 	}
 	return key(h.Sum(nil))
 }
+
+// Identity returns the version of a server, and a hash of its configuration.
+func (s *Server) Identity() string { return fmt.Sprintf("%s %x", s.version, s.key) }
 
 // fixedSettings keep the server private, and keep background work from deciding anything.
 var fixedSettings = map[string]string{

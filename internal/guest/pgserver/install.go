@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"seedbed.example/internal/base/testinputs"
 )
 
 // variable names the directory with the programs of PostgreSQL.
@@ -43,8 +45,11 @@ func Installed() (dir string, uid, gid int, err error) {
 	return found.dir, uid, gid, err
 }
 
+// chosenDirectory returns the value of the variable. Tests of one process may set different ones.
+func chosenDirectory() string { return os.Getenv(variable) }
+
 func findInstallation() (installation, error) {
-	if dir := os.Getenv(variable); dir != "" {
+	if dir := chosenDirectory(); dir != "" {
 		found, err := examine(dir)
 		if err != nil {
 			return found, fmt.Errorf("%s=%s: %w", variable, dir, err)
@@ -58,6 +63,7 @@ func findInstallation() (installation, error) {
 			}
 		}
 	}
+	testinputs.Files("/usr/lib/postgresql") // which changes when Debian installs another version
 	var all []installation
 	var refused error
 	for _, pattern := range []string{
@@ -88,6 +94,7 @@ func examine(dir string) (found installation, err error) {
 			return found, fmt.Errorf("it has no program %s: want a directory such as /usr/lib/postgresql/17/bin", name)
 		}
 	}
+	testinputs.Files(filepath.Join(found.dir, "postgres"))
 	output, err := exec.Command(filepath.Join(found.dir, "postgres"), "--version").CombinedOutput()
 	match := versionLine.FindSubmatch(output)
 	if match == nil {

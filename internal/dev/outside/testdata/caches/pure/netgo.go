@@ -1,0 +1,3 @@
+//go:build netgo
+
+package pure
