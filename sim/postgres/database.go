@@ -12,6 +12,8 @@ import (
 
 // A Database is a PostgreSQL server in one run.
 type Database struct {
+	identity string // of the server, which is gone after the run
+
 	world   *sim.World
 	id      sim.NodeID
 	address address
@@ -73,6 +75,9 @@ func (d *Database) prepare(url string, o *Options) (err error) {
 		config.Simulate = func(server *pgserver.Server) error { return d.migrateWith(o.MigrateWith, server) }
 	}
 	d.server, err = pgserver.Acquire(d.world.Context(), config) //seedbed:allow each run finds the same database
+	if err == nil {
+		d.identity = d.server.Identity()
+	}
 	return err
 }
 
@@ -84,6 +89,9 @@ type friendDatabase struct{ *Database }
 
 // Transactions implements [friend.Database].
 func (d friendDatabase) Transactions() []*friend.Transaction { return d.transactions }
+
+// Identity implements [friend.Database].
+func (d friendDatabase) Identity() string { return d.identity }
 
 // Dump implements [friend.Database].
 func (d friendDatabase) Dump() ([]byte, error) {

@@ -18,6 +18,8 @@ type Database interface {
 	// Snapshot returns a function that puts back the rows that are committed now, while the server is down. It is nil
 	// if they can't be read.
 	Snapshot() (restore func())
+	// Identity changes with the version of the server, its settings and its migrations.
+	Identity() string
 	// Dump ends all sessions, and returns what is committed as SQL.
 	Dump() ([]byte, error)
 	// Transactions returns those of a recorded run, in the order in which they began.

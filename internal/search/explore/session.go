@@ -3,10 +3,12 @@ package explore
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"fmt"
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/pipeline/executor"
@@ -18,9 +20,10 @@ import (
 type Session struct {
 	*store.SavedHunt
 
-	program  string      // the hash of this one, and of the binaries of its world
-	repeated uint64      // see repeatUnrecorded
-	again    judge.Basis // of those runs
+	program    string      // the hash of this one, of the binaries of its world, and see worldHash
+	identified bool        // no interruption has left that incomplete
+	repeated   uint64      // see repeatUnrecorded
+	again      judge.Basis // of those runs
 
 	// Results of the current hunt that have been written.
 	failures int
@@ -57,6 +60,8 @@ func OpenSession(dir string, h *Hunt) (*Session, error) {
 func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 	defer s.Close()
 	h.Config.Mixed = s.Mixed
+	s.program += worldHash(ctx, &h)
+	s.identified = ctx.Err() == nil
 	if err := s.repeatUnrecorded(ctx, h); err != nil {
 		return nil, err
 	}
@@ -94,6 +99,21 @@ func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 		err = fmt.Errorf("the hunt has ended, because its results can't be saved: %w", s.Err())
 	}
 	return s.addEarlier(report, &h), err
+}
+
+// worldHash identifies what a world takes from outside of the binaries. Only its commands and databases are known in
+// full. The trace of the first run stands for whatever else its code reads.
+func worldHash(ctx context.Context, h *Hunt) string {
+	config := h.Config
+	config.Seed = h.From
+	result, err := h.executor().Try(ctx, config)
+	if err != nil || result.World == nil {
+		return "" // the hunt reports an error
+	}
+	sum := sha256.New()
+	fmt.Fprintln(sum, result.Hash, result.Verdict)
+	friend.Of(result.World).WriteInputs(sum)
+	return fmt.Sprintf("+%.8x", sum.Sum(nil))
 }
 
 // mostRepeated is the number of runs of format version 1 up to which they are made again.
@@ -142,6 +162,10 @@ func (s *Session) addEarlier(r *Report, h *Hunt) *Report {
 	if s.repeated > 0 {
 		r.Notes = append(r.Notes, fmt.Sprintf("An older version of Seedbed saved %s without the program or --ignore, "+
 			"so they were made again.", prose.Count(int(s.repeated), "run")))
+	}
+	if !s.identified && s.Runs > 0 {
+		r.Doubt(reason.New(reason.Incomplete, "the hunt has ended before it knew whether the earlier runs are those of this build"))
+		return r
 	}
 	if others := s.Runs - s.repeated - s.MadeBy[s.program]; others > 0 {
 		text := fmt.Sprintf("another build of this program made %d of the %d runs, and they say nothing about this one",

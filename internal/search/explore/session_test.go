@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -17,6 +18,7 @@ import (
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
+	"seedbed.example/sim"
 )
 
 // runSession opens the session in dir and runs the hunt with the scenario coin.
@@ -273,6 +275,27 @@ func TestSessionKeepsTheDefaultProfileThatItBeganWith(t *testing.T) {
 		}
 		if got, err := session.Run(t.Context(), h); err != nil || got.Digest != want {
 			t.Errorf("it began with Mixed %v, and goes on with other runs: %v", began, err)
+		}
+	}
+}
+
+func TestResumedHuntNoticesAnotherWorld(t *testing.T) {
+	dir := t.TempDir()
+	for i, pause := range []time.Duration{time.Second, time.Second, 2 * time.Second} { // as if read from a file
+		h := explore.Hunt{Seeds: 3, Scenario: scenarios.New("sleeper", func(w *sim.World) scenarios.Setup {
+			w.Go("client", func(p *sim.Process) { p.Sleep(pause) })
+			return scenarios.Setup{Faults: "calm"}
+		})}
+		session, err := explore.OpenSession(dir, &h)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := session.Run(t.Context(), h)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(r.Reason(), "another build") != (i == 2) {
+			t.Errorf("hunt %d is %v: %s", i, r.Verdict(), r.Reason())
 		}
 	}
 }
