@@ -69,8 +69,9 @@ func (c *Command) environment(host string) []string {
 	return last
 }
 
-// check ends the run if Linux would not start a command.
+// check ends the run if Linux would not start a command. It also keeps it for [friendWorld.WriteInputs].
 func (w *World) check(name string, c *Command) {
+	w.commands = append(w.commands, *c)
 	if c.Executable != "" && c.Package+c.Tags+c.LDFlags+c.CGOEnabled != "" {
 		w.cannotRun(fmt.Errorf("the command of %s has an Executable, which is not built: leave out Package, Tags, LDFlags "+
 			"and CGOEnabled", name))

@@ -9,13 +9,13 @@ import (
 
 // WriteInputs writes a text that changes with the commands of the world, their files, and the schemas of its databases.
 func (w friendWorld) WriteInputs(out io.Writer) {
-	for _, a := range w.actors[1:] {
-		for _, c := range a.commands {
-			fmt.Fprintf(out, "%q %q %q %q\n", a.name, c.Args, c.Env, c.Stdin)
-			if c.Files != nil {
-				writeFileHashes(out, c.Files)
-			}
+	for _, c := range w.commands {
+		fmt.Fprintf(out, "%q %q %q\n", c.Args, c.Env, c.Stdin)
+		if c.Files != nil {
+			writeFileHashes(out, c.Files)
 		}
+	}
+	for _, a := range w.actors[1:] {
 		database := w.Database(int(a.id))
 		if database != nil {
 			fmt.Fprintln(out, database.Identity())

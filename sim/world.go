@@ -117,6 +117,8 @@ type World struct {
 
 	children        *child.Run // nil if there is no Program
 	releaseChildren func()
+
+	commands []Command // of servers, clients and calls of Exec
 }
 
 // An action is a function scheduled with [World.At].
