@@ -76,7 +76,7 @@ func installed() (string, error) {
 	if known, ok := executables.Load(chosen); ok {
 		return known.(string), nil
 	}
-	executable, err := find(chosen)
+	executable, err := find()
 	if err == nil {
 		executables.Store(chosen, executable)
 	}
@@ -84,7 +84,8 @@ func installed() (string, error) {
 }
 
 // find returns the executable as a command names it. Reports show that, so it is no path unless it must be.
-func find(chosen string) (string, error) {
+func find() (string, error) {
+	chosen := os.Getenv(variable)
 	if chosen != "" {
 		if _, err := exec.LookPath(chosen); err != nil {
 			return "", fmt.Errorf("%s must name the executable of Redis or Valkey, such as /opt/redis/bin/redis-server: %w",

@@ -33,3 +33,13 @@ func TestWhichServerIsUsed(t *testing.T) {
 		t.Errorf("with a directory: got %v", err)
 	}
 }
+
+func TestEachTestChoosesItsServer(t *testing.T) {
+	for _, want := range []string{"go", os.Args[0]} { // any executables
+		t.Setenv(variable, want)
+		got, err := installed()
+		if got != want || err != nil {
+			t.Errorf("got %q and %v, want %q", got, err, want)
+		}
+	}
+}
