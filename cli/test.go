@@ -58,8 +58,7 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	overlays, _ := goflags.Take(args, "overlay")
-	if err := toolchain.CheckApplies(c.Context(), overlays); err != nil {
+	if err := toolchain.CheckApplies(c.Context()); err != nil {
 		return err
 	}
 	if testrun.HasGivenSchedule() && !goflags.Has(goflags.Words(toolchain.Flags), "count") {

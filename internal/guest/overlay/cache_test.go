@@ -27,11 +27,11 @@ func TestOverlayFollowsItsPaths(t *testing.T) {
 	must(t, os.Symlink(toolchain.Root, link))
 	toolchain.Root = link
 	toolchain.Env = append(toolchain.Env, "GOROOT="+link)
-	if err := toolchain.CheckApplies(t.Context(), nil); err == nil || !strings.Contains(err.Error(), "without Seedbed's patched") {
+	if err := toolchain.CheckApplies(t.Context()); err == nil || !strings.Contains(err.Error(), "without Seedbed's patched") {
 		t.Errorf("got %v for the overlay of another GOROOT", err)
 	}
 	must(t, toolchain.write(toolchain.Cache))
-	must(t, toolchain.CheckApplies(t.Context(), nil))
+	must(t, toolchain.CheckApplies(t.Context()))
 
 	moved := toolchain.Cache + "-moved"
 	must(t, os.Rename(toolchain.Cache, moved))
@@ -40,7 +40,7 @@ func TestOverlayFollowsItsPaths(t *testing.T) {
 	must(t, err)
 	must(t, os.Symlink(again.Root, link)) // a downloaded toolchain is reached through the cache
 	must(t, toolchain.write(moved))
-	must(t, toolchain.CheckApplies(t.Context(), nil))
+	must(t, toolchain.CheckApplies(t.Context()))
 }
 
 func TestOverlayIsRepairedAndNeverLooksNew(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 // This file makes sure that the overlay has had its effect. The go command says nothing if it replaces no file, and
 // tests would then pass without their seeds and saved schedules.
 
-const unpatchedAdvice = "Remove any flag -overlay of your own, and any GOROOT or wrapper that makes the go command use another toolchain"
+const unpatchedAdvice = "Remove any GOROOT or wrapper that makes the go command use another toolchain"
 
 // CheckBinary returns an error unless a binary was built with the overlay.
 func CheckBinary(path string) error {
@@ -40,14 +40,10 @@ func CheckBinary(path string) error {
 	}
 }
 
-// CheckApplies returns an error unless [Toolchain.Command] compiles the patched runtime when it gets these further
-// values of the flag -overlay. It is for go test, which runs its binaries before anybody else can look at them.
-func (t *Toolchain) CheckApplies(ctx context.Context, overlays []string) error {
-	list := t.Command(ctx, "list", "-find", `-f={{join .GoFiles " "}}`)
-	for _, file := range overlays {
-		list.Args = append(list.Args, "-overlay="+file)
-	}
-	list.Args = append(list.Args, "runtime")
+// CheckApplies returns an error unless [Toolchain.Command] compiles the patched runtime. It is for go test, which runs its
+// binaries before anybody else can look at them.
+func (t *Toolchain) CheckApplies(ctx context.Context) error {
+	list := t.Command(ctx, "list", "-find", `-f={{join .GoFiles " "}}`, "runtime")
 	// What is wrong with the user's module or flags is for go test to say.
 	list.Env = append(list.Env, "GO111MODULE=off", "GOFLAGS=-e")
 	output, err := list.CombinedOutput()
