@@ -53,10 +53,10 @@ func (a *app) fleetHunt(ctx context.Context, hunt explore.Hunt, address string) 
 		fmt.Fprintf(a.err, "The runs are made by those who have started %s work ADDRESS, with this program and the same address.\n", self())
 	}
 	report, err := fleet.Run(ctx, hunt, worker)
-	if err != nil {
+	if report == nil {
 		return nil, nil, err
 	}
-	if report.Runs < report.Wanted {
+	if err == nil && report.Runs < report.Wanted {
 		next := "The other machines go on. The same command continues to watch them."
 		if embedded || report.Idle > 0 {
 			next = "The same command continues this hunt."
@@ -64,14 +64,14 @@ func (a *app) fleetHunt(ctx context.Context, hunt explore.Hunt, address string) 
 		fmt.Fprintf(a.err, "%s of %s are done. %s\n", comma(report.Runs), runs(report.Wanted), next)
 		return report, nil, nil
 	}
-	findings, err := fleet.Findings(ctx)
+	findings, unread := fleet.Findings(ctx)
 	var here []findingObject
 	for _, f := range findings {
 		if f.Scenario == report.Scenario && f.Mistake == report.Mistake {
 			here = append(here, findingObject{Status: f.Status(), Finding: f})
 		}
 	}
-	return report, here, err
+	return report, here, errors.Join(err, unread)
 }
 
 // announceIdle returns a function that says that a hunt has no workers: after a few seconds, and then each minute.
@@ -157,7 +157,8 @@ func (a *app) workCommand() *cobra.Command {
 		Short: "make runs for the hunts of a fleet, until Ctrl-C",
 		Long: `Work connects to the NATS server of a fleet and makes runs for the hunts that others
 start with --fleet. It must be the same program as theirs, copied to this machine.
-With Ctrl-C it gives back what it is doing.`,
+With Ctrl-C it gives back what it is doing. It ends when the server has been away
+for 3 minutes, or an embedded one for 30 seconds.`,
 		Example: "  seedbed work " + fleetExample,
 		Args:    one("the address of a NATS server", "seedbed work "+fleetExample),
 		RunE: func(c *cobra.Command, args []string) error {

@@ -27,7 +27,10 @@ type client struct {
 	replicas   int
 	address    string // for other programs
 	stop       func() // ends the embedded server
+	host       string // the name of the process that has the server, if that is an embedded one
+	hosting    bool   // this client has asked for the embedded server
 
+	patience     time.Duration // how long it waits for a server that does not answer
 	abandonAfter time.Duration // how long a hunt whose workers have ended waits for another one
 }
 
@@ -58,18 +61,30 @@ func (c *client) connect(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	options = append(options, nats.Name("seedbed"), nats.MaxReconnects(-1), nats.ReconnectWait(200*time.Millisecond))
+	options = append(options, nats.Name("seedbed"), nats.MaxReconnects(-1), nats.ReconnectWait(reconnectWait))
+	// Only pings show that a computer has lost its power or its network. By default that takes six minutes.
+	options = append(options, nats.PingInterval(lease))
 	// NATS names inboxes with a generator that is seeded when its package is initialized. In a build for machines that
 	// gives the same names in each process, so workers would get each other's tasks.
 	options = append(options, nats.CustomInboxPrefix(nats.InboxPrefix+rand.Text()))
-	if c.connection, err = nats.Connect(servers, options...); err != nil {
+	if c.connection, err = c.dial(ctx, servers, options); err != nil {
 		return fmt.Errorf("no connection to the NATS server at %s: %w", hosts(servers), err)
 	}
+	c.patience = serverPatience
+	name := c.connection.ConnectedServerName()
+	if strings.HasPrefix(name, hostPrefix) {
+		c.host, c.patience = name, hostPatience
+	}
+	_, known := reached.Swap(c.address, c.patience)
 	// Without a timeout, a lost answer to an asynchronous message would be awaited for ever.
 	if c.streams, err = jetstream.New(c.connection, jetstream.WithPublishAsyncTimeout(lease)); err != nil {
 		return err
 	}
-	const bucket, limit = "seedbed-findings", 10 * time.Second
+	const bucket = "seedbed-findings"
+	limit := 10 * time.Second
+	if known { // the host may just be ending a test
+		limit = c.patience
+	}
 	first, stop := context.WithTimeout(ctx, limit)
 	defer stop()
 	c.findings, err = c.bucket(first, bucket)
@@ -135,6 +150,9 @@ func errorCode(err error) jetstream.ErrorCode {
 	return 0
 }
 
+// isGuest reports whether the client uses the embedded server of another program, which is its host.
+func (c *client) isGuest() bool { return c.host != "" && !c.hosting }
+
 // Address implements [explore.Fleet].
 func (c *client) Address() string { return c.address }
 
@@ -148,19 +166,17 @@ func (c *client) Close() {
 
 // try makes a request until the server answers, which may be down for some minutes.
 func try[T any](ctx context.Context, request func(ctx context.Context) (T, error)) (T, error) {
-	const limit, longest, patience = 5 * time.Second, 2 * time.Second, 3 * time.Minute
+	const limit, longest = 5 * time.Second, 2 * time.Second
 	began := time.Now()
 	for wait := 50 * time.Millisecond; ; wait = min(2*wait, longest) {
 		attempt, stop := context.WithTimeout(ctx, limit)
 		answer, err := request(attempt)
 		stop()
-		if err == nil || ctx.Err() != nil || !temporary(err) || time.Since(began) > patience {
+		if err == nil || ctx.Err() != nil || !temporary(err) || time.Since(began) > serverPatience {
 			return answer, err
 		}
-		select {
-		case <-ctx.Done():
+		if !pause(ctx, wait) {
 			return answer, ctx.Err()
-		case <-time.After(wait):
 		}
 	}
 }

@@ -18,7 +18,8 @@
 //
 // A worker takes a task and regularly renews its lease. If the worker dies, the server gives the task to another one. A subject
 // can have only one result, so seeds that two workers have run count once. The name of a hunt is a hash of what it runs and of the
-// program. So whoever starts the same hunt again joins it.
+// program, and the number of a round. Whoever starts the same hunt joins its latest round, or begins the next one if that
+// is finished.
 //
 // Workers answer requests on seedbed.workers.HUNT, so that those who watch a hunt know whether it has any.
 //

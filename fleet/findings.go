@@ -24,10 +24,15 @@ func short(text string) string {
 
 // Findings implements [explore.Fleet].
 func (c *client) Findings(ctx context.Context) ([]store.Finding, error) {
+	ctx, stop := c.whileConnected(ctx)
+	defer stop()
 	all, err := c.all(ctx)
+	if err != nil {
+		return nil, c.lossOr(ctx, err)
+	}
 	findings := slices.Concat(slices.Collect(maps.Values(all))...)
 	slices.SortFunc(findings, func(a, b store.Finding) int { return a.Compare(&b) })
-	return findings, err
+	return findings, nil
 }
 
 // all returns the findings by the key of their property.

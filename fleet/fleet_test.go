@@ -208,8 +208,8 @@ func TestFindings(t *testing.T) {
 	if f := hunt(0); f.Status() != "new" {
 		t.Errorf("after the first hunt: %s", f.Status())
 	}
-	if f := hunt(0); f.Status() != "new" {
-		t.Errorf("after the same hunt: %s", f.Status())
+	if f := hunt(0); f.Status() != "known" {
+		t.Errorf("after a hunt of the same seeds: %s", f.Status())
 	}
 	if f := hunt(1000); f.Status() != "known" {
 		t.Errorf("after another hunt: %s", f.Status())

@@ -40,6 +40,15 @@ type hunt struct {
 	order
 	id     string
 	stream jetstream.Stream
+
+	// The other fields are set only in a program that has joined the hunt.
+	round       int
+	outdated    bool      // the round before was given up, because the world has changed
+	began       time.Time // by the clock of the server
+	joinedAfter uint64    // the last message that the stream had by then
+
+	// made, unless it is nil, gets each result of this program before it is stored, also one that was cut short.
+	made func(subject string, parts []*explore.Part)
 }
 
 const (
@@ -87,6 +96,9 @@ func (c *client) Cancel(ctx context.Context, h explore.Hunt) error {
 	if err != nil {
 		return err
 	}
+	if err := canceled.findLatestRound(ctx); err != nil {
+		return err
+	}
 	_, err = try(ctx, func(ctx context.Context) (any, error) {
 		return nil, c.streams.DeleteStream(ctx, streamPrefix+canceled.id)
 	})
@@ -96,10 +108,13 @@ func (c *client) Cancel(ctx context.Context, h explore.Hunt) error {
 	return err
 }
 
-// join starts a hunt, or joins it if somebody has started it before.
+// join starts a hunt, or joins it if somebody has started it and it is not finished.
 func (c *client) join(ctx context.Context, h *explore.Hunt) (*hunt, error) {
 	joined, err := c.define(ctx, h)
 	if err != nil {
+		return nil, err
+	}
+	if err := joined.chooseRound(ctx, h); err != nil {
 		return nil, err
 	}
 	text, err := json.Marshal(label{joined.Scenario, joined.Program})
@@ -117,12 +132,17 @@ func (c *client) join(ctx context.Context, h *explore.Hunt) (*hunt, error) {
 	if err != nil {
 		return nil, err
 	}
+	info := joined.stream.CachedInfo()
+	joined.began, joined.joinedAfter = info.Created, info.State.LastSeq
+	if err := joined.introduce(ctx); err != nil {
+		return nil, err
+	}
 	return joined, joined.begin(ctx, h)
 }
 
 // begin adds all that is to do, unless it is there.
 func (h *hunt) begin(ctx context.Context, runs *explore.Hunt) error {
-	if begun, err := h.begun(ctx); err != nil || begun {
+	if begun, err := h.marked(ctx, addedMark); err != nil || begun {
 		return err
 	}
 	keys, err := h.earlier(ctx)
@@ -147,8 +167,7 @@ func (h *hunt) begin(ctx context.Context, runs *explore.Hunt) error {
 	if err := h.connection.Publish(wake, nil); err != nil {
 		return err
 	}
-	_, err = h.add(ctx, h.subject("task", "all", "added"), nil)
-	return err
+	return h.mark(ctx, addedMark)
 }
 
 // readOrder reads the order from the stream. It reports whether it is there yet.
@@ -158,12 +177,6 @@ func (h *hunt) readOrder(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	return true, h.unpack(ctx, m.Data, &h.order)
-}
-
-// begun reports whether all that is to do was added.
-func (h *hunt) begun(ctx context.Context) (bool, error) {
-	m, err := h.get(ctx, h.subject("task", "all", "added"))
-	return m != nil, err
 }
 
 // wake is the subject on which idle workers hear of a new hunt.

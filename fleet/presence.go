@@ -19,6 +19,37 @@ func (h *hunt) attend() (*nats.Subscription, error) {
 	return h.connection.QueueSubscribe(h.workers(), "workers", func(m *nats.Msg) { _ = m.Respond(nil) })
 }
 
+// anyoneOn reports whether a program may be listening on a subject.
+func (c *client) anyoneOn(ctx context.Context, subject string) bool {
+	ctx, stop := context.WithTimeout(ctx, 2*time.Second)
+	defer stop()
+	_, err := c.connection.RequestWithContext(ctx, subject, nil)
+	return !errors.Is(err, nats.ErrNoResponders)
+}
+
+// guests returns the subject on which those guests of an embedded server answer that want the result of a hunt.
+func (h *hunt) guests() string { return "seedbed.guests." + h.id }
+
+// introduce makes the host of an embedded server and its guests known to each other.
+func (h *hunt) introduce(ctx context.Context) (err error) {
+	switch {
+	case h.hosting:
+		err = h.mark(ctx, h.host)
+	case h.isGuest(): // until it disconnects, since it may read the findings after the result
+		_, err = h.connection.Subscribe(h.guests(), func(m *nats.Msg) { _ = m.Respond(nil) })
+	}
+	return err
+}
+
+// awaitGuests gives them some time to read the result, before the host ends the server.
+func (h *hunt) awaitGuests(ctx context.Context) {
+	ctx, stop := context.WithTimeout(ctx, lease)
+	defer stop()
+	for ctx.Err() == nil && h.anyoneOn(ctx, h.guests()) {
+		pause(ctx, 20*time.Millisecond)
+	}
+}
+
 // A presence follows whether a hunt has workers.
 type presence struct {
 	*hunt
@@ -47,7 +78,7 @@ func (p *presence) look(ctx context.Context) (*explore.Part, error) {
 		p.seen = time.Now() // without the server, workers can't show themselves
 		return &explore.Part{}, nil
 	}
-	if _, err := p.connection.RequestWithContext(ctx, p.workers(), nil); !errors.Is(err, nats.ErrNoResponders) {
+	if p.anyoneOn(ctx, p.workers()) {
 		p.seen = time.Now()
 		return &explore.Part{Workers: seeds.NumAckPending}, nil // each has one range
 	}

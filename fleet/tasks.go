@@ -1,10 +1,12 @@
 package fleet
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -29,8 +31,11 @@ type result struct {
 }
 
 func (h *hunt) newResult(parts []*explore.Part) result {
-	r := result{parts, make(map[uint64]bool)}
-	for _, p := range parts {
+	r := result{HuntsPlan: make(map[uint64]bool)}
+	for _, original := range parts {
+		p := *original
+		p.Failures = slices.Clone(p.Failures)
+		r.Parts = append(r.Parts, &p)
 		for i := range p.Failures {
 			if f := &p.Failures[i]; len(f.Plan) > 0 && reflect.DeepEqual(f.Plan, h.Plan) {
 				f.Plan, r.HuntsPlan[f.Seed] = nil, true
@@ -60,7 +65,7 @@ func (h *hunt) readResult(ctx context.Context, message []byte) ([]*explore.Part,
 func nameOf(m jetstream.Msg) string { return m.Subject()[strings.LastIndexByte(m.Subject(), '.')+1:] }
 
 // seeds runs a range of seeds, and stores a result for each of its parts.
-func (h *hunt) seeds(ctx context.Context, runs explore.Hunt, m jetstream.Msg, _ func(string, ...any)) error {
+func (h *hunt) seeds(ctx context.Context, runs explore.Hunt, m jetstream.Msg, log func(string, ...any)) error {
 	const together = 5000 // in one result
 	from, err := strconv.ParseUint(nameOf(m), 10, 64)
 	if err != nil {
@@ -89,11 +94,9 @@ func (h *hunt) seeds(ctx context.Context, runs explore.Hunt, m jetstream.Msg, _ 
 				from, from+n-1, deliveries)
 			parts := []*explore.Part{undecided(from, n, why)}
 			if about.NumDelivered <= deliveries {
-				if parts, err = h.run(ctx, runs, from, n); err != nil || ctx.Err() != nil {
-					return err
-				}
+				parts = h.run(ctx, runs, from, n, log)
 			}
-			if _, err := h.addValue(ctx, subject, h.newResult(parts)); err != nil {
+			if err := h.addResult(ctx, subject, parts); err != nil {
 				return err
 			}
 		}
@@ -109,29 +112,55 @@ func undecided(from, n uint64, why string) *explore.Part {
 	}
 }
 
-// run runs seeds. There is more than one part if a run does not end: it stops a hunt.
-func (h *hunt) run(ctx context.Context, runs explore.Hunt, from, left uint64) (parts []*explore.Part, err error) {
-	for left > 0 {
-		runs.From, runs.Seeds, runs.Guarded = from, left, h.Guarded-min(h.Guarded, from-h.From)
-		report, err := runs.Run(ctx)
-		if ctx.Err() != nil {
-			return nil, nil
-		}
-		if err != nil {
-			return append(parts, undecided(from, left, err.Error())), nil
-		}
-		for _, f := range report.Failures {
-			for i := range f.Violations {
-				f.Violations[i].Message = abridged(f.Violations[i].Message)
-			}
-		}
-		if err := h.addFailures(ctx, report); err != nil {
-			return nil, err
-		}
-		parts = append(parts, report.Part())
-		from, left = from+report.Runs, left-report.Runs
+// addResult stores a result and has its failures shrunk. If ctx has ended, the result lacks seeds, and another worker will
+// make it again.
+func (h *hunt) addResult(ctx context.Context, subject string, parts []*explore.Part) error {
+	if h.made != nil {
+		h.made(subject, parts)
 	}
-	return parts, nil
+	if ctx.Err() != nil {
+		return nil
+	}
+	for _, p := range parts {
+		if err := h.addFailures(ctx, p.Failures); err != nil {
+			return err
+		}
+	}
+	_, err := h.addValue(ctx, subject, h.newResult(parts))
+	return err
+}
+
+// run runs seeds, until one has an error or ctx ends. There is more than one part if a run does not end: it stops a hunt.
+func (h *hunt) run(ctx context.Context, runs explore.Hunt, from, left uint64, log func(string, ...any)) (parts []*explore.Part) {
+	for left > 0 && ctx.Err() == nil {
+		p := h.runPart(ctx, runs, from, left)
+		parts = append(parts, p)
+		if p.Error != "" {
+			log("%s: %s", h.Scenario, p.Error)
+			break
+		}
+		from, left = from+p.Runs, left-p.Runs
+	}
+	return parts
+}
+
+// runPart makes one hunt of some seeds.
+func (h *hunt) runPart(ctx context.Context, runs explore.Hunt, from, seeds uint64) *explore.Part {
+	runs.From, runs.Seeds, runs.Guarded = from, seeds, h.Guarded-min(h.Guarded, from-h.From)
+	// After an error there may be no report, but the runs before it count.
+	soFar := &explore.Report{From: from}
+	runs.Progress = func(r *explore.Report) { soFar = r }
+	report, err := runs.Run(ctx)
+	p := cmp.Or(report, soFar).Part()
+	if err != nil && !errors.Is(err, ctx.Err()) {
+		p.Error, p.Skipped = abridged(err.Error()), seeds-p.Runs
+	}
+	for _, f := range p.Failures {
+		for i := range f.Violations {
+			f.Violations[i].Message = abridged(f.Violations[i].Message)
+		}
+	}
+	return p
 }
 
 // abridged returns the beginning of a long message, because a hunt can have millions of failures. Findings
@@ -146,11 +175,11 @@ func abridged(message string) string {
 }
 
 // addFailures has some failures of each property shrunk.
-func (h *hunt) addFailures(ctx context.Context, report *explore.Report) error {
+func (h *hunt) addFailures(ctx context.Context, failures []store.Failure) error {
 	const most = 6
 	tried := make(map[string]bool)
-	for i := range report.Failures {
-		f := &report.Failures[i]
+	for i := range failures {
+		f := &failures[i]
 		property := short(f.Violations[0].Checker + " " + f.Violations[0].Kind)
 		if tried[property] || f.Stuck {
 			continue

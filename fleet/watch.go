@@ -2,146 +2,144 @@ package fleet
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/explore"
 )
 
-// Run implements [explore.Fleet].
-func (c *client) Run(ctx context.Context, h explore.Hunt, w *explore.Worker) (*explore.Report, error) {
-	began := time.Now()
-	joined, err := c.join(ctx, &h)
-	if err != nil {
-		return nil, err
-	}
-	var running sync.WaitGroup
-	working, stop := context.WithCancel(ctx)
-	failed := make(chan error, 2)
-	if w != nil {
-		running.Go(func() {
-			err := c.work(working, *w, joined)
-			if failed <- err; err != nil {
-				stop()
-			}
-		})
-	}
-	parts := make(chan *explore.Part)
-	var notes []string
-	running.Go(func() {
-		defer close(parts)
-		failed <- joined.watch(working, began, parts, func(note string) { notes = append(notes, note) })
-	})
-	report := h.Collect(ctx, parts)
-	stop()
-	running.Wait()
-	close(failed)
-	report.Notes = append(report.Notes, notes...)
-	for err := range failed {
-		if err := conclude(ctx, report, err); err != nil {
-			return nil, err
-		}
-	}
-	return report, nil
+// A watcher passes on the results of a hunt, each of them once.
+type watcher struct {
+	*hunt
+	parts chan<- *explore.Part
+
+	pending  uint64          // seeds without a result
+	earlier  uint64          // runs that were made before this program joined
+	finished map[string]bool // the subjects of the findings' tasks that have a result
+	notes    []string        // what has gone wrong with findings
+	failed   *explore.Part   // the one with the lowest seeds of those that have an error
+	skipped  uint64          // seeds, because of errors
+
+	mu   sync.Mutex
+	sent map[string]bool            // by the subject of the result
+	kept map[string][]*explore.Part // results of this program that have not come back from the server
 }
 
-// conclude adds to a report why watching or working has ended, or returns that as an error.
-func conclude(ctx context.Context, report *explore.Report, err error) error {
-	why := ""
-	switch abandoned := new(abandonedError); {
-	case err == nil, errors.Is(err, context.Canceled), errors.Is(err, ctx.Err()):
-		return nil
-	case errors.Is(err, jetstream.ErrStreamNotFound):
-		return errors.New("the hunt was canceled")
-	case errors.As(err, &abandoned):
-		why = err.Error()
-	case errors.Is(err, context.DeadlineExceeded): // of a request
-		why = fmt.Sprintf("the server of the fleet does not answer: %v", err)
-	default:
-		return err
+func newWatcher(h *hunt, parts chan<- *explore.Part) *watcher {
+	return &watcher{
+		hunt: h, parts: parts, pending: h.Seeds,
+		finished: make(map[string]bool), sent: make(map[string]bool), kept: make(map[string][]*explore.Part),
 	}
-	if report.Runs < report.Wanted {
-		report.Doubt(reason.New(reason.Incomplete, why))
-	}
-	if report.Reason() != why {
-		report.Notes = append(report.Notes, why)
-	}
-	return nil
 }
 
-// watch sends the results of a hunt until all are there. Some may be from before it began to watch. It calls
-// note with what has gone wrong with findings.
-func (h *hunt) watch(ctx context.Context, began time.Time, parts chan<- *explore.Part, note func(string)) error {
-	shared, err := h.tasks(ctx)
+// watch sends the results of the hunt until all are there. Some may be from before it began to watch.
+func (w *watcher) watch(ctx context.Context) error {
+	shared, err := w.tasks(ctx)
 	if err != nil {
 		return err
 	}
-	workers := presence{h, shared, time.Now()}
-	reader := resultReader{hunt: h}
-	left := h.Seeds
-	finished := make(map[string]bool) // the subjects of the findings' tasks that have a result
-	for left > 0 || !h.allTried(ctx, finished) {
-		results, err := reader.read(ctx)
-		if err != nil {
-			return err
-		}
+	workers := presence{w.hunt, shared, time.Now()}
+	reader := resultReader{hunt: w.hunt}
+	for w.pending > 0 || !w.allTried(ctx, w.finished) {
+		results, readErr := reader.read(ctx)
 		for _, m := range results {
 			workers.seen = time.Now()
-			if strings.HasPrefix(m.Subject(), h.subject("result", "seeds", "")) {
-				runs, err := h.sendParts(ctx, m, began, parts)
-				if err != nil {
-					return err
-				}
-				left -= runs
-				continue
-			}
-			var problem string
-			if err := h.unpack(ctx, m.Data(), &problem); err != nil {
+			if err := w.receive(ctx, m); err != nil {
 				return err
 			}
-			if problem != "" {
-				note(problem)
-			}
-			finished[strings.Replace(m.Subject(), ".result.", ".task.", 1)] = true
+		}
+		if readErr != nil {
+			return readErr
 		}
 		state, err := workers.look(ctx)
 		if err != nil {
 			return err
 		}
-		send(ctx, parts, state)
+		w.parts <- state
 	}
 	return nil
 }
 
-// sendParts sends the parts of a result, and returns the number of their runs.
-func (h *hunt) sendParts(ctx context.Context, m jetstream.Msg, began time.Time, to chan<- *explore.Part) (uint64, error) {
-	about, err := m.Metadata()
-	if err != nil {
-		return 0, err
+// receive handles a result of either kind.
+func (w *watcher) receive(ctx context.Context, m jetstream.Msg) error {
+	if strings.HasPrefix(m.Subject(), w.subject("result", "seeds", "")) {
+		return w.sendParts(ctx, m)
 	}
-	parts, err := h.readResult(ctx, m.Data())
-	if err != nil {
-		return 0, err
+	var problem string
+	if err := w.unpack(ctx, m.Data(), &problem); err != nil {
+		return err
 	}
-	var runs uint64
-	for _, p := range parts {
-		runs += p.Runs
-		p.Earlier = about.Timestamp.Before(began)
-		send(ctx, to, p)
+	if problem != "" {
+		w.notes = append(w.notes, problem)
 	}
-	return runs, nil
+	w.finished[strings.Replace(m.Subject(), ".result.", ".task.", 1)] = true
+	return nil
 }
 
-func send(ctx context.Context, parts chan<- *explore.Part, p *explore.Part) {
-	select {
-	case parts <- p:
-	case <-ctx.Done():
+// sendParts sends the parts of a result.
+func (w *watcher) sendParts(ctx context.Context, m jetstream.Msg) error {
+	about, err := m.Metadata()
+	if err != nil {
+		return err
+	}
+	parts, err := w.readResult(ctx, m.Data())
+	if err != nil {
+		return err
+	}
+	for _, p := range parts {
+		w.pending -= p.Runs + p.Skipped
+		p.Earlier = about.Sequence.Stream <= w.joinedAfter
+		if p.Earlier {
+			w.earlier += p.Runs
+		}
+		w.send(p)
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.sent[m.Subject()] = true
+	delete(w.kept, m.Subject())
+	return nil
+}
+
+func (w *watcher) send(p *explore.Part) {
+	w.skipped += p.Skipped
+	if p.Error != "" && (w.failed == nil || p.From < w.failed.From) {
+		w.failed = p
+	}
+	w.parts <- p
+}
+
+// runError returns the first error that a run has had on any member, or nil.
+func (w *watcher) runError() error {
+	if w.failed == nil {
+		return nil
+	}
+	return fmt.Errorf("%s\n(errors on members of the fleet have left %s without a verdict)",
+		w.failed.Error, prose.LargeCount(w.skipped, "seed"))
+}
+
+// keep remembers a result of this program that has a failure or an error, in case it never reaches the server.
+func (w *watcher) keep(subject string, parts []*explore.Part) {
+	matters := slices.ContainsFunc(parts, func(p *explore.Part) bool { return len(p.Failures) > 0 || p.Error != "" })
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if matters && !w.sent[subject] {
+		w.kept[subject] = parts
+	}
+}
+
+// sendKept sends those results, after both watching and working have ended.
+func (w *watcher) sendKept() {
+	for _, parts := range w.kept {
+		for _, p := range parts {
+			w.send(p)
+		}
 	}
 }
 

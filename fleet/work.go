@@ -21,27 +21,47 @@ const lease = 10 * time.Second
 
 // Work implements [explore.Fleet].
 func (c *client) Work(ctx context.Context, w explore.Worker) error {
-	const pause = 10 * time.Second // between two looks for a hunt, if no message comes
+	connected, stop := c.whileConnected(ctx)
+	defer stop()
+	err := c.lossOr(connected, c.workOnAll(connected, w))
+	// The end of the host is the ordinary end of its workers.
+	if errors.Is(err, errServerLost) && c.isGuest() && !c.connection.IsClosed() {
+		w.Log("%v", err)
+		return nil
+	}
+	return err
+}
+
+// workOnAll does one hunt after the other, and waits for new ones.
+func (c *client) workOnAll(ctx context.Context, w explore.Worker) error {
+	const interval = 10 * time.Second // between two looks for a hunt, if no message comes
 	woken := make(chan bool, 1)
-	subscription, err := c.connection.Subscribe(wake, func(*nats.Msg) {
+	wakeUp := func(*nats.Msg) {
 		select {
 		case woken <- true:
 		default:
 		}
-	})
+	}
+	subscription, err := c.connection.Subscribe(wake, wakeUp)
 	if err != nil {
 		return err
 	}
 	defer subscription.Unsubscribe()
-	c.connection.SetDisconnectErrHandler(func(*nats.Conn, error) { w.Log("the server does not answer; waiting for it") })
-	c.connection.SetReconnectHandler(func(*nats.Conn) { w.Log("the server is back") })
+	c.connection.SetDisconnectErrHandler(func(*nats.Conn, error) {
+		w.Log("the server does not answer; waiting for it for up to %v", c.patience)
+	})
+	c.connection.SetReconnectHandler(func(*nats.Conn) {
+		w.Log("the server is back")
+		wakeUp(nil) // a hunt may have begun in the meantime
+	})
+	defer c.connection.SetReconnectHandler(nil)
 	defer c.connection.SetDisconnectErrHandler(nil)
 	known := make(map[string]bool) // hunts that it has seen, and whether they are over
 	for waits := false; ctx.Err() == nil; {
 		hunts, err := c.open(ctx, w, known)
 		for _, h := range hunts {
 			if err == nil {
-				err = c.work(ctx, w, h)
+				err = h.workByOrder(ctx, w)
 			}
 		}
 		switch {
@@ -60,7 +80,7 @@ func (c *client) Work(ctx context.Context, w explore.Worker) error {
 		}
 		select {
 		case <-woken:
-		case <-time.After(pause):
+		case <-time.After(interval):
 		case <-ctx.Done():
 		}
 	}
@@ -73,13 +93,7 @@ func (c *client) open(ctx context.Context, w explore.Worker, known map[string]bo
 	if err != nil {
 		return nil, err
 	}
-	infos, err := try(ctx, func(ctx context.Context) (all []*jetstream.StreamInfo, err error) {
-		list := c.streams.ListStreams(ctx)
-		for info := range list.Info() {
-			all = append(all, info)
-		}
-		return all, list.Err()
-	})
+	infos, err := c.listStreams(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -128,6 +142,16 @@ func (c *client) open(ctx context.Context, w explore.Worker, known map[string]bo
 		}
 	}
 	return hunts, nil
+}
+
+func (c *client) listStreams(ctx context.Context) ([]*jetstream.StreamInfo, error) {
+	return try(ctx, func(ctx context.Context) (all []*jetstream.StreamInfo, err error) {
+		list := c.streams.ListStreams(ctx)
+		for info := range list.Info() {
+			all = append(all, info)
+		}
+		return all, list.Err()
+	})
 }
 
 // fits returns why a worker can't make the runs of a hunt. If it has looked before, it need not build a world again.
@@ -185,7 +209,10 @@ func (h *hunt) unfinished(ctx context.Context, kind string, c jetstream.Consumer
 
 // over reports whether all of a hunt is done.
 func (h *hunt) over(ctx context.Context) (bool, error) {
-	if begun, err := h.begun(ctx); err != nil || !begun { // more will be added
+	if closed, err := h.marked(ctx, closedMark); err != nil || closed {
+		return closed, err
+	}
+	if begun, err := h.marked(ctx, addedMark); err != nil || !begun { // more will be added
 		return false, err
 	}
 	t, err := h.tasks(ctx)
@@ -196,13 +223,18 @@ func (h *hunt) over(ctx context.Context) (bool, error) {
 	return !left, err
 }
 
-// work does what a hunt has to do until nothing is left. Failures are more urgent than seeds.
-func (c *client) work(ctx context.Context, w explore.Worker, h *hunt) error {
-	const patience = 2 * time.Second
+// workByOrder works on a hunt that another program has started.
+func (h *hunt) workByOrder(ctx context.Context, w explore.Worker) error {
 	runs, err := h.runs(w.Scenarios)
 	if err != nil {
 		return err
 	}
+	return h.work(ctx, w, runs)
+}
+
+// work does what a hunt has to do until nothing is left. Failures are more urgent than seeds.
+func (h *hunt) work(ctx context.Context, w explore.Worker, runs explore.Hunt) error {
+	const patience = 2 * time.Second
 	runs.Workers = w.Workers
 	if w.Process != nil {
 		runs.Process = func(ctx context.Context) *exec.Cmd { return w.Process(ctx, h.Scenario) }
@@ -239,10 +271,7 @@ func (c *client) work(ctx context.Context, w explore.Worker, h *hunt) error {
 func take(ctx context.Context, fetch func() (jetstream.MessageBatch, error)) jetstream.Msg {
 	messages, err := fetch()
 	if err != nil {
-		select { // the server may be down
-		case <-time.After(100 * time.Millisecond):
-		case <-ctx.Done():
-		}
+		pause(ctx, 100*time.Millisecond) // the server may be down
 		return nil
 	}
 	select {

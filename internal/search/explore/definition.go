@@ -37,6 +37,13 @@ func HuntOf(s store.HuntSpec, known []*scenarios.Scenario) (h Hunt, err error) {
 	return h, h.Scenario.Check(h.Config)
 }
 
+// AsPart returns the hunt as its own program makes ranges of its seeds for a fleet. Unlike [HuntOf], it keeps what no
+// description has.
+func (h Hunt) AsPart() Hunt {
+	h.isPart, h.KeepGoing, h.Progress = true, true, nil
+	return h
+}
+
 // Divisible reports whether a hunt can be made in parts, because each run depends only on its seed.
 func (h *Hunt) Divisible() bool {
 	return strategy.BySeed(h.Strategy)

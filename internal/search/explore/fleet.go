@@ -12,9 +12,10 @@ import (
 // A Fleet is a group of programs, on any machines, that make the runs of hunts together.
 type Fleet interface {
 	// Run is like [Hunt.Run], and the programs of the fleet make the runs. If w is not nil, this program is one of them.
-	// When ctx ends, the others go on: the same call continues to watch them.
+	// When ctx ends, the others go on: the same call continues to watch them. Once a call has had all results, the next
+	// one begins a new hunt. An error comes with a report if failures have been found.
 	Run(ctx context.Context, h Hunt, w *Worker) (*Report, error)
-	// Work makes runs of all hunts until ctx ends.
+	// Work makes runs of all hunts until ctx ends, or the server is lost.
 	Work(ctx context.Context, w Worker) error
 	// Cancel ends a hunt for all. It forgets its results, but not its findings.
 	Cancel(ctx context.Context, h Hunt) error

@@ -19,6 +19,9 @@ type Part struct {
 	Unknown   []uint64        `json:"unknown,omitempty"`
 	Undecided reason.Reason   `json:"undecided,omitzero"` // why the first of them is unknown
 
+	Error   string `json:"error,omitempty"`   // of the run that has ended the part
+	Skipped uint64 `json:"skipped,omitempty"` // seeds of the range that have no run because of that
+
 	Workers int  `json:"-"` // programs that are making runs now; 0 if that is not known
 	Earlier bool `json:"-"` // made before somebody began to collect the parts
 
