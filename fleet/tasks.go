@@ -13,6 +13,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
@@ -153,9 +154,12 @@ func (h *hunt) runPart(ctx context.Context, runs explore.Hunt, from, seeds uint6
 	report, err := runs.Run(ctx)
 	p := cmp.Or(report, soFar).Part()
 	if err != nil && !errors.Is(err, ctx.Err()) {
-		p.Error, p.Skipped = abridged(err.Error()), seeds-p.Runs
+		p.Error, p.Skipped = abridged(redact.Text(err.Error())), seeds-p.Runs
 	}
-	for _, f := range p.Failures {
+	p.Undecided.Text = redact.Text(p.Undecided.Text)
+	for i, f := range p.Failures {
+		f = f.Redacted()
+		p.Failures[i] = f
 		for i := range f.Violations {
 			f.Violations[i].Message = abridged(f.Violations[i].Message)
 		}
@@ -219,7 +223,7 @@ func (h *hunt) finding(ctx context.Context, runs explore.Hunt, m jetstream.Msg, 
 	}
 	problem := ""
 	if err != nil {
-		problem = abridged("a finding is left out: " + err.Error())
+		problem = abridged("a finding is left out: " + redact.Text(err.Error()))
 		log("%s: %s", h.Scenario, problem)
 	}
 	_, err = h.addValue(ctx, h.subject("result", "finding", nameOf(m)), problem)

@@ -41,7 +41,8 @@ func TestRequestReplacesWords(t *testing.T) {
 		"{created.id}": "has no such string or number", "{created.data.1.id}": "has no such", "{login.token}": "is no JSON",
 	} {
 		_, err := Request("GET", "http://a/"+word, "")(echo, thing)
-		if err == nil || !strings.HasPrefix(err.Error(), word) || !strings.Contains(err.Error(), want) {
+		if err == nil || !strings.HasPrefix(err.Error(), word) || !strings.Contains(err.Error(), want) ||
+			strings.Contains(err.Error(), "secret") {
 			t.Errorf("%s: got %v", word, err)
 		}
 	}

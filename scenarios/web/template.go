@@ -2,6 +2,7 @@ package web
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
@@ -54,6 +55,8 @@ func (t Thing) value(word string) (value string, known bool, err error) {
 		return t.Host, true, nil
 	case source == "created":
 		value, err = field(t.Created, path)
+	case source == "login" && path != "" && !strings.ContainsAny(t.Login, "{[<"): // the answer may be the secret itself
+		err = errors.New("the answer is no JSON object: want {login}, which is all of it")
 	case source == "login":
 		value, err = field(t.Login, path)
 	default:

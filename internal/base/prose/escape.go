@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"seedbed.example/internal/base/redact"
 )
 
 // Escape replaces what an output has no way to hold by its escape sequence in Go, as visible text: each byte that is not
@@ -29,9 +31,10 @@ func Escape(text string, unfit func(rune) bool) string {
 }
 
 // ForTerminal is [Escape] for a terminal or the log of a CI job. Those obey control characters, with which a key or a
-// line of a log could clear the screen, overwrite a verdict or reverse the order of the text after it.
+// line of a log could clear the screen, overwrite a verdict or reverse the order of the text after it. It also
+// removes secrets.
 func ForTerminal(text string) string {
-	return Escape(text, func(r rune) bool {
+	return Escape(redact.Text(text), func(r rune) bool {
 		if r == '\t' || r == '\n' {
 			return false
 		}

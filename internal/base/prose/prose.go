@@ -1,6 +1,6 @@
 // Package prose puts numbers, lines and words of commands into messages for people.
 //
-// It imports only the standard library, because package simtest depends on it.
+// It imports no other module, because package simtest depends on it.
 package prose
 
 import (

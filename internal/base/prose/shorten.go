@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"seedbed.example/internal/base/redact"
 )
 
 // The lengths in bytes above which [Shorten] cuts.
@@ -16,9 +18,10 @@ const (
 )
 
 // Shorten cuts the middle out of quoted values and lines that are too long to be read. It is for reports, which quote
-// what a system has stored, sent or logged. Values are cut first, so that the words between them stay.
+// what a system has stored, sent or logged. Values are cut first, so that the words between them stay. Secrets are
+// removed before that, since a cut may separate one from its name.
 func Shorten(text string) string {
-	text = ReplaceQuoted(text, func(literal, value string) string {
+	text = ReplaceQuoted(redact.Text(text), func(literal, value string) string {
 		if len(value) <= longValue {
 			return literal
 		}

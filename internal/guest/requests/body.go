@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/redact"
 )
 
 // How many bytes of a body are kept, and how many are shown.
@@ -44,7 +45,7 @@ func newBody(head fields, target string) *body {
 		b.encoding = ""
 	}
 	// Protobuf has no names for its fields, and a multipart form has them far from their values.
-	b.hidden = b.protobuf && isAboutSecrets(target) || strings.HasPrefix(kind, "multipart/")
+	b.hidden = b.protobuf && redact.IsAboutSecrets(target) || strings.HasPrefix(kind, "multipart/")
 	return b
 }
 
@@ -110,7 +111,7 @@ func (b *body) format(data []byte) string {
 			return text
 		}
 	}
-	text := redact(string(data))
+	text := redact.Payload(string(data))
 	if !isText(text) {
 		return strconv.Quote(text)
 	}

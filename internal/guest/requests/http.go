@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"seedbed.example/internal/base/redact"
 )
 
 // Limits of the headers that are kept of one message, and of what is shown of them.
@@ -58,8 +60,8 @@ func isRoutine(name string) bool {
 func (f fields) String() string {
 	var shown []string
 	for _, h := range f {
-		if !isRoutine(h.name) && !isSecretHeader(h.name) {
-			shown = append(shown, beginning(h.name, maxValue)+": "+beginning(redact(h.value), maxValue))
+		if !isRoutine(h.name) && !redact.IsSecretHeader(h.name) {
+			shown = append(shown, beginning(h.name, maxValue)+": "+beginning(redact.Payload(h.value), maxValue))
 		}
 	}
 	slices.Sort(shown)
@@ -74,7 +76,7 @@ func (s *stream) beginRequest(protocol, method, target string, head fields) *Exc
 	x := s.newExchange(protocol)
 	x.Safe = method == "GET" || method == "HEAD" || method == "OPTIONS"
 	m := s.begin(x, fromClient, s.inputs[fromClient].offset())
-	m.Title = beginning(method, maxValue) + " " + beginning(redact(target), maxTarget)
+	m.Title = beginning(method, maxValue) + " " + beginning(redact.Payload(target), maxTarget)
 	m.Headers = head.String()
 	m.body = newBody(head, target)
 	return x

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"seedbed.example/internal/base/redact"
 )
 
 // The wire types of protobuf, without the groups that it has deprecated.
@@ -79,5 +81,5 @@ func formatBytes(data []byte, depth int, isCut bool) string {
 			return message
 		}
 	}
-	return strconv.Quote(redact(text))
+	return strconv.Quote(redact.Payload(text))
 }

@@ -3,6 +3,8 @@ package requests
 import (
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/redact"
 )
 
 // redis decodes the commands of Redis and their replies, which come in the same order.
@@ -56,7 +58,7 @@ func (r *redis) takeCommand(s *stream, value []token) bool {
 	c := redisCommand{Exchange: s.newExchange("Redis"), name: strings.ToUpper(words[0]), arguments: len(words) - 1}
 	c.classify(words[1:])
 	shown := formatArguments(c.name, words[1:])
-	c.secret = slices.Contains(shown, hiddenValue)
+	c.secret = slices.Contains(shown, redact.Mask)
 	if len(value) == maxTokens && value[maxTokens-1].kind != closing {
 		shown = append(shown, "...")
 	}
@@ -122,9 +124,9 @@ func formatArguments(name string, arguments []string) (shown []string) {
 		logsIn := (name == "HELLO" || name == "MIGRATE") && (before == "AUTH" || before == "AUTH2")
 		switch {
 		case name == "AUTH", logsIn, name == "ACL" && i >= 2:
-			return append(shown, hiddenValue)
-		case i >= 2 && isFieldOfSecret(before):
-			shown = append(shown, hiddenValue)
+			return append(shown, redact.Mask)
+		case i >= 2 && redact.IsSecretField(before):
+			shown = append(shown, redact.Mask)
 		default:
 			shown = append(shown, formatWord(argument))
 		}

@@ -3,6 +3,8 @@ package requests
 import (
 	"strconv"
 	"strings"
+
+	"seedbed.example/internal/base/redact"
 )
 
 // Limits of what is kept of a value of RESP.
@@ -144,12 +146,12 @@ func formatRESP(value []token) string {
 			b.WriteByte(']')
 		case t.kind == '_':
 			b.WriteString("nil")
-		case i > 0 && isFieldOfSecret(value[i-1].text):
-			b.WriteString(hiddenValue)
+		case i > 0 && redact.IsSecretField(value[i-1].text):
+			b.WriteString(redact.Mask)
 		case t.kind == '$' || t.kind == '=':
 			b.WriteString(formatWord(t.text))
 		default:
-			b.WriteString(redact(t.text))
+			b.WriteString(redact.Payload(t.text))
 		}
 	}
 	if len(value) == maxTokens && value[maxTokens-1].kind != closing {
@@ -160,13 +162,9 @@ func formatRESP(value []token) string {
 
 // formatWord shows a string, with quotes if it could be taken for something else without them.
 func formatWord(word string) string {
-	word = redact(word)
+	word = redact.Payload(word)
 	if word == "" || word == "nil" || !isText(word) || strings.ContainsAny(word, " \t\r\n") {
 		return strconv.Quote(word)
 	}
 	return word
 }
-
-// isFieldOfSecret reports whether a word is a field of a hash or a setting, whose value is a secret. A key such as
-// "lock:token" is none.
-func isFieldOfSecret(word string) bool { return lengthOfWord(word) == len(word) && isSecretName(word) }

@@ -46,7 +46,7 @@ func NewRepro(r *scenarios.Result) *Repro {
 	repro.Guard = false  // the violation says whether the run needs it
 	repro.WithoutC = nil // the versions say how each program was built
 	if len(r.Violations) > 0 {
-		repro.Violation = &r.Violations[0]
+		repro.Violation = redacted(&r.Violations[0])
 	}
 	return repro
 }

@@ -109,6 +109,7 @@ func checkVersion(data []byte) error {
 func (r *Repro) WriteJSON(out io.Writer) error {
 	short := *r
 	short.Plan, short.Overrides = nil, nil
+	short.Violation = redacted(r.Violation) // it may have been read from an older file
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false)

@@ -16,6 +16,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/sim"
@@ -198,11 +199,11 @@ func (s *SavedHunt) write(line resultLine) {
 }
 
 // AddFailure appends a failure. It counts only after the next [SavedHunt.Checkpoint].
-func (s *SavedHunt) AddFailure(f Failure) { s.write(resultLine{Failure: &f}) }
+func (s *SavedHunt) AddFailure(f Failure) { s.write(resultLine{Failure: new(f.Redacted())}) }
 
 // AddUnknown likewise appends a seed whose verdict is unknown. Only the first needs a reason.
 func (s *SavedHunt) AddUnknown(seed uint64, why string) {
-	s.write(resultLine{Unknown: &seed, Reason: why})
+	s.write(resultLine{Unknown: &seed, Reason: redact.Text(why)})
 }
 
 // Checkpoint records the runs that a program has made since the hunt was opened. Their situations and faults take too much

@@ -125,9 +125,10 @@ func Record(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) (*s
 
 // Finding returns a case that was shrunk as the finding of a fleet.
 func (c *Case) Finding(at store.Sighting) (store.Finding, error) {
-	r, v := c.Result, c.Result.Violations[0]
+	r, saved := c.Result, store.NewRepro(c.Result)
+	v := saved.Violation
 	var repro strings.Builder
-	err := store.NewRepro(r).WriteJSON(&repro)
+	err := saved.WriteJSON(&repro)
 	return store.Finding{
 		Scenario: r.Scenario, Mistake: r.Config.Mistake,
 		Checker: v.Checker, Kind: v.Kind, Message: v.Message, Families: shrinker.FamiliesOf(r),

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/history"
 )
@@ -102,11 +103,12 @@ func jepsenProcesses(operations []history.Operation, clients int) []int {
 type ednValues struct {
 	registers map[string]bool   // the keys that transactions write
 	originals map[string]string // of the strings so far
+	secrets   map[string]int    // a number for each string that has one
 	err       error
 }
 
 func newEDNValues(operations []history.Operation) *ednValues {
-	v := &ednValues{registers: make(map[string]bool), originals: make(map[string]string)}
+	v := &ednValues{registers: make(map[string]bool), originals: make(map[string]string), secrets: make(map[string]int)}
 	for i := range operations {
 		in, _ := operations[i].Input.(history.Input)
 		for _, s := range in.Steps() {
@@ -121,6 +123,10 @@ func newEDNValues(operations []history.Operation) *ednValues {
 // quote returns text as a string of EDN, which lacks most of Go's escape sequences.
 func (v *ednValues) quote(text string) string {
 	valid := validUTF8(text)
+	if redact.Text(text) != text { // values that differ only in their secrets must stay different
+		v.secrets[text] = cmp.Or(v.secrets[text], len(v.secrets)+1)
+		valid += fmt.Sprintf(" #%d", v.secrets[text])
+	}
 	if other, ok := v.originals[valid]; ok && other != text { // a checker would take them for the same value
 		v.err = fmt.Errorf("%q and %q would be the same string in EDN: want keys and values in UTF-8", other, text)
 	}

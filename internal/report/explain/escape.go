@@ -5,14 +5,20 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/redact"
 )
 
-// validUTF8 is [prose.Escape] for a format that can hold every character.
-func validUTF8(text string) string { return prose.Escape(text, func(rune) bool { return false }) }
+// exported is [prose.Escape] without secrets. All texts of exports and of Markdown pass through it.
+func exported(text string, unfit func(rune) bool) string {
+	return prose.Escape(redact.Text(text), unfit)
+}
 
-// printable is [prose.Escape] for a format whose only control characters are tabs and line feeds.
+// validUTF8 is [exported] for a format that can hold every character.
+func validUTF8(text string) string { return exported(text, func(rune) bool { return false }) }
+
+// printable is [exported] for a format whose only control characters are tabs and line feeds.
 func printable(text string) string {
-	return prose.Escape(text, func(r rune) bool { return isControl(r) && r != '\t' && r != '\n' })
+	return exported(text, func(r rune) bool { return isControl(r) && r != '\t' && r != '\n' })
 }
 
 // isControl reports whether r is a control character, or one of the two others that end a line in JavaScript.

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/scenarios"
+	"seedbed.example/sim"
 )
 
 // Evidence returns the trace events in which the operations of the counterexample
@@ -45,8 +47,19 @@ func WriteTrace(out io.Writer, name string, r *scenarios.Result) error {
 	}
 	trace := r.World.Trace()
 	trace.Mark(Evidence(r)...)
+	trace = withoutSecrets(trace)
 	if slices.Contains([]string{".jsonl", ".json"}, filepath.Ext(name)) {
 		return trace.WriteJSON(out)
 	}
 	return trace.WriteText(out)
+}
+
+// withoutSecrets returns a copy of the events of a trace.
+func withoutSecrets(trace *sim.Trace) *sim.Trace {
+	events := slices.Clone(trace.Events)
+	for i := range events {
+		e := &events[i]
+		e.Name, e.Detail = redact.Text(e.Name), redact.Text(e.Detail)
+	}
+	return &sim.Trace{Events: events}
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/sim"
 )
 
@@ -77,6 +78,7 @@ const maxDetail = 100
 
 // abridged returns the beginning of the content of a message.
 func abridged(detail string) string {
+	detail = redact.Text(detail)
 	if len(detail) <= maxDetail {
 		return detail
 	}

@@ -55,7 +55,7 @@ func writeShiViz(out io.Writer, r *scenarios.Result) error {
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(b, "%s %s\n%s\n", hosts[node], text, prose.Escape(strings.TrimLeft(e.String(), " "), isControl))
+		fmt.Fprintf(b, "%s %s\n%s\n", hosts[node], text, exported(strings.TrimLeft(e.String(), " "), isControl))
 	}
 	return b.Flush()
 }

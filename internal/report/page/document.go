@@ -9,6 +9,8 @@ import (
 	"io/fs"
 	"regexp"
 	"strings"
+
+	"seedbed.example/internal/base/redact"
 )
 
 //go:embed web/*.js web/*.css
@@ -51,8 +53,9 @@ func (d Document) Write(out io.Writer) error {
 	if err != nil {
 		return err
 	}
+	data = redact.JSON(data, "orders") // that is a page with scripts, whose texts are without secrets already
 	return document.Execute(out, map[string]any{
-		"Title": d.Title, "Body": d.Body, "Main": "seedbed/" + d.Main, "Styles": template.CSS(styles),
+		"Title": redact.Text(d.Title), "Body": d.Body, "Main": "seedbed/" + d.Main, "Styles": template.CSS(styles),
 		"Data":    template.JS(data),
 		"Imports": template.HTML(`<script type="importmap">` + string(importMap) + `</script>`),
 	})

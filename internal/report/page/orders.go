@@ -11,6 +11,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/models"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/history"
@@ -84,7 +85,13 @@ func (d *drawing) write(out io.Writer, h *history.History, model models.Model) e
 	d.clients(h.Operations())
 	m := model.Porcupine
 	m.DescribeOperationMetadata = func(client any) string { return html.EscapeString(client.(string)) }
-	m.DescribeState = func(state any) string { return html.EscapeString(model.Porcupine.DescribeState(state)) }
+	m.DescribeState = func(state any) string { return html.EscapeString(redact.Text(model.Porcupine.DescribeState(state))) }
+	m.DescribeOperation = func(input, output any) string {
+		if model.Porcupine.DescribeOperation == nil {
+			return redact.Text(fmt.Sprintf("%v -> %v", input, output))
+		}
+		return redact.Text(model.Porcupine.DescribeOperation(input, output))
+	}
 	_, info := porcupine.CheckOperationsVerbose(m, d.operations, searchTime)
 	info.AddAnnotations(d.annotations)
 	return porcupine.Visualize(m, info, out)
@@ -132,7 +139,7 @@ func (d *drawing) isAnnotation(op *history.Operation) bool {
 func (d *drawing) operation(op *history.Operation, row int, call, end int64) {
 	if d.isAnnotation(op) {
 		d.annotations = append(d.annotations, porcupine.Annotation{
-			ClientId: row, Start: call, End: end, Description: fmt.Sprintf("%v: %v", op.Input, op.Outcome),
+			ClientId: row, Start: call, End: end, Description: redact.Text(fmt.Sprintf("%v: %v", op.Input, op.Outcome)),
 			Details: d.name(op.Client), BackgroundColor: "#eeeeee", TextColor: "#666666",
 		})
 		return
