@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/search/vet"
@@ -141,10 +143,15 @@ func (a *app) json() bool { return a.format == "json" }
 // print writes an object as JSON.
 func (a *app) print(object any) {
 	a.printed = true
-	encoder := json.NewEncoder(a.rawOut)
+	var text bytes.Buffer
+	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", "  ")
-	if err := encoder.Encode(object); err != nil {
+	err := encoder.Encode(object)
+	if err == nil { // the exceptions are what repeats a run
+		_, err = a.rawOut.Write(redact.JSON(text.Bytes(), "parameters", "plan", "overrides", "repro"))
+	}
+	if err != nil {
 		fmt.Fprintf(a.err, "seedbed: %v\n", err)
 	}
 }

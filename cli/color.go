@@ -75,10 +75,14 @@ type textWriter struct {
 }
 
 func (w textWriter) Write(p []byte) (int, error) {
-	text := prose.ForTerminal(string(p))
-	if w.paint.marker != "" {
-		text = strings.ReplaceAll(text, w.paint.marker, "\x1b")
+	pieces := []string{string(p)}
+	if w.paint.marker != "" { // a marker after a secret would be removed with it
+		pieces = strings.Split(string(p), w.paint.marker)
 	}
+	for i := range pieces {
+		pieces[i] = prose.ForTerminal(pieces[i])
+	}
+	text := strings.Join(pieces, "\x1b")
 	if _, err := io.WriteString(w.out, text); err != nil {
 		return 0, err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/sim/history"
 )
 
@@ -34,7 +35,7 @@ func (r *run) evidence() evidence.Evidence {
 	// Errors are normal under faults, and their texts are worth making only if they may have to explain something.
 	if len(r.errors) > 0 && (len(all.Lacking()) > 0 || !r.succeededUnderFaults()) {
 		for _, e := range r.errors {
-			all.AddError(evidence.Error{Text: e.String(), Count: 1})
+			all.AddError(evidence.Error{Text: redact.Text(e.String()), Count: 1}) // hunts save their evidence
 		}
 	}
 	return all

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/redact"
 )
 
 // Limits of what is read of a server. They bound the time for each of its events.
@@ -46,6 +47,8 @@ func (r *reader) read(name string, v reflect.Value, depth int) {
 	}
 	text := scalar(v)
 	switch {
+	case v.Kind() == reflect.String && v.Len() > 0 && redact.IsSecret(name):
+		r.values = append(r.values, value{name, redact.Mask})
 	case text != "":
 		r.values = append(r.values, value{name, text})
 	case v.Kind() == reflect.Struct && r.isOwn(v.Type()):
@@ -181,7 +184,7 @@ func scalar(v reflect.Value) string {
 	case isInteger, v.CanFloat(), v.Kind() == reflect.Bool:
 		return fmt.Sprint(v)
 	case v.Kind() == reflect.String:
-		return strconv.Quote(shortened(v.String()))
+		return strconv.Quote(shortened(redact.Text(v.String())))
 	}
 	return ""
 }

@@ -8,6 +8,8 @@ import (
 	"time"
 	"unicode"
 	"unicode/utf8"
+
+	"seedbed.example/internal/base/redact"
 )
 
 // The OIDs of the built-in types that need more than quotes.
@@ -136,8 +138,9 @@ func quote(text string) string {
 	return "'" + printable(strings.ReplaceAll(abridge(text, longestValue), "'", "''")) + "'"
 }
 
-// abridge leaves out the middle of a long text.
+// abridge leaves out the middle of a long text, and first its secrets, whose names may be in the middle.
 func abridge(text string, most int) string {
+	text = redact.Text(text)
 	if utf8.RuneCountInString(text) <= most {
 		return text
 	}
