@@ -20,6 +20,12 @@ func TestAllFrontEndsAgree(t *testing.T) {
 	goCommand(t, "test", "-c", "-vet=off", "-ldflags=-w", "-o", program, "./testdata/frontends")
 	seedbed := filepath.Join(t.TempDir(), "seedbed.exe")
 	goCommand(t, "build", "-C", "..", "-o", seedbed, "./cmd/seedbed")
+	for _, end := range []string{"history", "panic", "cut", "unknown"} {
+		t.Run("secrets in "+end, func(t *testing.T) {
+			t.Parallel()
+			checkNoSecrets(t, program, end)
+		})
+	}
 	frontEnds := []struct {
 		args    string
 		fewRuns bool // too few to expect that a situation occurs

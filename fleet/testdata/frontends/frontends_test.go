@@ -51,6 +51,9 @@ func TestRapid(t *testing.T) {
 }
 
 func world(w *sim.World) scenarios.Setup {
+	if end, ok := strings.CutPrefix(variant, "secrets in "); ok {
+		return leakyWorld(w, end)
+	}
 	w.Go("client", client)
 	setup := scenarios.Setup{Faults: "calm", Check: scenarios.Linearizable(w, "register")}
 	counts := map[string]int{"own check with evidence": 2, "own check without": 0}
