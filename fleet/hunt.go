@@ -47,6 +47,10 @@ type hunt struct {
 	began       time.Time // by the clock of the server
 	joinedAfter uint64    // the last message that the stream had by then
 
+	// ownErr is the first error of a run in this program, and ownErrSeed the seed at which its hunt has ended.
+	ownErr     error
+	ownErrSeed uint64
+
 	// made, unless it is nil, gets each result of this program before it is stored, also one that was cut short.
 	made func(subject string, parts []*explore.Part)
 }
@@ -137,6 +141,9 @@ func (c *client) join(ctx context.Context, h *explore.Hunt) (*hunt, error) {
 	if err := joined.introduce(ctx); err != nil {
 		return nil, err
 	}
+	if err := joined.shareError(ctx); err != nil {
+		return nil, err
+	}
 	return joined, joined.begin(ctx, h)
 }
 
@@ -157,8 +164,11 @@ func (h *hunt) begin(ctx context.Context, runs *explore.Hunt) error {
 			return err
 		}
 	}
-	size, err := h.agreedSize(ctx, rangeSize(ctx, *runs))
+	size, err := h.agreedSize(ctx, h.rangeSize(ctx, *runs))
 	if err != nil {
+		return err
+	}
+	if err := h.shareError(ctx); err != nil {
 		return err
 	}
 	if err := h.addRanges(ctx, size); err != nil {
@@ -184,14 +194,14 @@ const wake = "seedbed-wake"
 
 // rangeSize returns how many seeds a worker gets at a time. On one core they take from one to ten seconds: much longer than to
 // get them and to store the result.
-func rangeSize(ctx context.Context, h explore.Hunt) uint64 {
+func (h *hunt) rangeSize(ctx context.Context, runs explore.Hunt) uint64 {
 	const measured, shortest, longest = 200 * time.Millisecond, 1, 10 // seconds
 	const wanted, most = 100, 20_000                                  // ranges of a hunt
 	ctx, stop := context.WithTimeout(ctx, measured)
 	defer stop()
-	h.KeepGoing, h.Workers, h.Guarded, h.Progress = true, 1, 0, nil
+	runs.KeepGoing, runs.Workers, runs.Guarded = true, 1, 0
 	rate := 0.0
-	if report, err := h.Run(ctx); err == nil {
+	if report, err := h.runHere(ctx, runs); err == nil {
 		rate = report.RunsPerSecond()
 	}
 	size := max(uint64(shortest*rate), min(h.Seeds/wanted, uint64(longest*rate)))

@@ -36,6 +36,10 @@ func (c *client) Run(ctx context.Context, h explore.Hunt, w *explore.Worker) (*e
 		ended = c.lossOr(connected, ended)
 	}
 
+	if results.failed != nil && w != nil && joined.ownErr == nil {
+		// What a run has said with t.Error is only in the log of the process that has made it.
+		joined.runPart(ctx, h.AsPart(), results.failed.From+results.failed.Runs, 1)
+	}
 	err = errors.Join(results.runError(), conclude(ctx, report, ended))
 	if err != nil && len(report.Failures) == 0 {
 		return nil, err

@@ -119,22 +119,21 @@ func TestFailuresOutlastWhatEndsTheirRange(t *testing.T) {
 		t.Run(end, func(t *testing.T) {
 			var world changingWorld
 			world.broken.Store(true)
-			host, h := embedded(t), world.hunt(5000)
+			host, h := embedded(t), world.hunt(500)
 			guest := dialed(t, host.Address())
-			guest.patience = 0
 			beginWithRanges(t, guest, h, h.Seeds)
 
 			ctx, stop := context.WithCancel(t.Context())
 			defer stop()
 			ending := changingWorld{before: func(run int64, setup *scenarios.Setup) {
 				switch {
-				case run != 3000:
+				case run != 100:
 				case end == "error":
 					setup.Faults = "no such profile"
 				case end == "context":
 					stop()
 				default:
-					host.Close()
+					guest.connection.Close()
 				}
 			}}
 			ending.broken.Store(true)
@@ -146,10 +145,23 @@ func TestFailuresOutlastWhatEndsTheirRange(t *testing.T) {
 			if strings.Contains(fmt.Sprint(err), "no such profile") != (end == "error") {
 				t.Errorf("the error is %v", err)
 			}
-			if strings.Contains(fmt.Sprint(report.Notes), "its host has ended") != (end == "server") {
+			if strings.Contains(fmt.Sprint(report.Notes), "is lost") != (end == "server") {
 				t.Errorf("the notes are %q", report.Notes)
 			}
 		})
+	}
+}
+
+func TestErrorThatShowsOnlyWhileRangesAreSizedIsStored(t *testing.T) {
+	once := changingWorld{before: func(run int64, setup *scenarios.Setup) {
+		if run == 2 { // the first only builds the world
+			setup.Faults = "no such profile"
+		}
+	}}
+	c, h := embedded(t).(*client), once.hunt(4)
+	mustJoin(t, c, h)
+	if _, err := c.Run(t.Context(), h, workerFor(h)); !strings.Contains(fmt.Sprint(err), "no such profile") {
+		t.Errorf("the hunt ends with %v", err)
 	}
 }
 

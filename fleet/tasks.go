@@ -1,7 +1,6 @@
 package fleet
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -148,13 +147,10 @@ func (h *hunt) run(ctx context.Context, runs explore.Hunt, from, left uint64, lo
 // runPart makes one hunt of some seeds.
 func (h *hunt) runPart(ctx context.Context, runs explore.Hunt, from, seeds uint64) *explore.Part {
 	runs.From, runs.Seeds, runs.Guarded = from, seeds, h.Guarded-min(h.Guarded, from-h.From)
-	// After an error there may be no report, but the runs before it count.
-	soFar := &explore.Report{From: from}
-	runs.Progress = func(r *explore.Report) { soFar = r }
-	report, err := runs.Run(ctx)
-	p := cmp.Or(report, soFar).Part()
-	if err != nil && !errors.Is(err, ctx.Err()) {
-		p.Error, p.Skipped = abridged(redact.Text(err.Error())), seeds-p.Runs
+	report, err := h.runHere(ctx, runs)
+	p := report.Part()
+	if err != nil {
+		p.Error, p.Skipped = errorText(err), seeds-p.Runs
 	}
 	p.Undecided.Text = redact.Text(p.Undecided.Text)
 	for i, f := range p.Failures {
@@ -223,7 +219,7 @@ func (h *hunt) finding(ctx context.Context, runs explore.Hunt, m jetstream.Msg, 
 	}
 	problem := ""
 	if err != nil {
-		problem = abridged("a finding is left out: " + redact.Text(err.Error()))
+		problem = "a finding is left out: " + errorText(err)
 		log("%s: %s", h.Scenario, problem)
 	}
 	_, err = h.addValue(ctx, h.subject("result", "finding", nameOf(m)), problem)

@@ -2,7 +2,6 @@ package fleet
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -10,7 +9,6 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -23,7 +21,7 @@ type watcher struct {
 	earlier  uint64          // runs that were made before this program joined
 	finished map[string]bool // the subjects of the findings' tasks that have a result
 	notes    []string        // what has gone wrong with findings
-	failed   *explore.Part   // the one with the lowest seeds of those that have an error
+	failed   *explore.Part   // the first that has an error
 	skipped  uint64          // seeds, because of errors
 
 	mu   sync.Mutex
@@ -109,19 +107,10 @@ func (w *watcher) sendParts(ctx context.Context, m jetstream.Msg) error {
 
 func (w *watcher) send(p *explore.Part) {
 	w.skipped += p.Skipped
-	if p.Error != "" && (w.failed == nil || p.From < w.failed.From) {
+	if p.Error != "" && w.failed == nil {
 		w.failed = p
 	}
 	w.parts <- p
-}
-
-// runError returns the first error that a run has had on any member, or nil.
-func (w *watcher) runError() error {
-	if w.failed == nil {
-		return nil
-	}
-	return fmt.Errorf("%s\n(errors on members of the fleet have left %s without a verdict)",
-		w.failed.Error, prose.LargeCount(w.skipped, "seed"))
 }
 
 // keep remembers a result of this program that has a failure or an error, in case it never reaches the server.
