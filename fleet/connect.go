@@ -166,12 +166,15 @@ func (c *client) Close() {
 
 // try makes a request until the server answers, which may be down for some minutes.
 func try[T any](ctx context.Context, request func(ctx context.Context) (T, error)) (T, error) {
-	const limit, longest = 5 * time.Second, 2 * time.Second
+	const highestLimit, longest = 5 * time.Second, 2 * time.Second
+	// A request is lost when a host goes on to its next test, and a long wait would make the guest miss that.
+	limit := time.Second
 	began := time.Now()
 	for wait := 50 * time.Millisecond; ; wait = min(2*wait, longest) {
 		attempt, stop := context.WithTimeout(ctx, limit)
 		answer, err := request(attempt)
 		stop()
+		limit = min(2*limit, highestLimit)
 		if err == nil || ctx.Err() != nil || !temporary(err) || time.Since(began) > serverPatience {
 			return answer, err
 		}
