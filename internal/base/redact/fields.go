@@ -37,7 +37,7 @@ func (s *scanner) notation() (n notation, value string) {
 		return assignment, strings.TrimLeft(separator[1:], "> ")
 	case strings.HasPrefix(s.rest, ">") && endsWithAny(s.before, "<:"):
 		return element, s.rest[1:]
-	case strings.HasPrefix(s.word, "--") && separator != afterName && !strings.HasPrefix(separator, "-"),
+	case strings.HasPrefix(s.word, "-") && separator != afterName && !strings.HasPrefix(separator, "-"),
 		strings.EqualFold(s.word, "password") && strings.HasPrefix(s.rest, " '"):
 		return assignment, separator
 	case !strings.HasPrefix(separator, ":"):
@@ -99,7 +99,7 @@ func (s *scanner) valueOfField() span {
 // mayNameSecret reports whether the value of the word is worth a look.
 func (s *scanner) mayNameSecret(n notation) bool {
 	switch {
-	case s.isCustomHeader():
+	case s.isCustomHeader(), n == query && endsInWord(s.word, "session", "sessionid"):
 		return true
 	case !isSuspect(s.word):
 		return false
@@ -142,6 +142,8 @@ func (s *scanner) lengthOfValue(n notation, quote, text string) int {
 		return until(text, "<")
 	case n == element:
 		return until(text, "<\n")
+	case n == assignment && !s.payload && IsSecret(s.word) && !endsWithAny(s.before, ";"): // only spaces separate its fields
+		return lengthOfBare(text, "&")
 	case n == query, n == assignment:
 		return lengthOfBare(text, "&;")
 	case s.payload:
@@ -157,10 +159,10 @@ var plainWords = []string{
 
 // isSecretValue reports whether the value of a suspect name is a secret. After is the text that follows it.
 func (s *scanner) isSecretValue(n notation, quoted bool, value, after string) bool {
-	certain := IsSecret(s.word) || s.isCustomHeader()
+	certain := IsSecret(s.word) || s.isCustomHeader() || strings.HasSuffix(s.word, "_TOKEN")
 	isNumber := quantity.MatchString(value)
 	switch {
-	case isNumber && !certain && hasWord(s.word, "token"):
+	case isNumber && !certain && hasWord(s.word, "token", "session"):
 		// It is a fencing token, and the very thing that a report about a lock must show. A long one may be a timestamp.
 		return len(value) >= 10 && (s.payload || n == query)
 	case s.payload, n == query, n == assignment && strings.HasPrefix(after, "&"):

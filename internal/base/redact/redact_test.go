@@ -15,6 +15,7 @@ var withSecrets = []string{
 	"host=db password=§ user=shop", "host=db password='§' user=shop", "Server=db;Pwd=§;Uid=a",
 	"Authorization: §\r\nAccept: a", "sent Bearer § to a", "X-Api-Key: §", "map[X-Vault-Token:§]", "AUTH §",
 	`{"user":"a","Password" : "§","n":1}`, `{"token": "§"}`, `{'api_key': '§'}`, "{User:a Password:§}",
+	"GITHUB_TOKEN=§", "/a?session=§", "serve -password §",
 	"password: §\nport: 1", "invalid token: §", "serve --password § --port 1", "create role a password '§'",
 }
 
@@ -49,6 +50,8 @@ func TestTextAroundASecretStays(t *testing.T) {
 		`{"Cookie":[]string{"a=b"}, "A":1}`:                   `{"Cookie":[]string***, "A":1}`,
 		"returns `{\"secret\":\"ab`..., without `c`":          "returns `{\"secret\":\"***`..., without `c`",
 		"{\"credentials\":{\"a\":\"b\nnext line":              "{\"credentials\":***\nnext line",
+		"password=a;b user=c":                                 "password=*** user=c",
+		`a:\/\/b:c@d`:                                         `a:\/\/b:***@d`,
 		"postgres://a:b/c@db/shop":                            "postgres://a:***@db/shop",
 		"BEGIN PRIVATE KEY-----\nab\n-END PRIVATE KEY----- x": "BEGIN PRIVATE KEY-----***\n-END PRIVATE KEY----- x",
 	} {

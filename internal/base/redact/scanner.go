@@ -53,8 +53,6 @@ func (s scanner) redact() string {
 var (
 	shellArgument = regexp.MustCompile(`^[ =](?:'[^'\n]*'|\\'|[^\s'])*`)
 	keyMaterial   = regexp.MustCompile(`^(?:(?:\s|\\+[nr])*[A-Za-z0-9+/=]+)+`)
-	// As in user:password@tcp(host)/database, the form of the driver for MySQL.
-	passwordOfDSN = regexp.MustCompile(`^:([^\s"]+)@(?:tcp[46]?\(|unix\(|/\w)`)
 	// What may follow the colon of an address that has no password.
 	port = regexp.MustCompile(`^(?:\d*(?:[/?#,]|[.…]*$)|PORT)`)
 )
@@ -86,14 +84,21 @@ func (s *scanner) secret() span {
 		}
 		return span{1, 1 + len(value)}
 	case strings.HasPrefix(s.rest, "://"):
-		return s.passwordOfURL()
-	case strings.HasPrefix(s.rest, ":") && strings.Contains(address(s.rest), "@"):
-		match := passwordOfDSN.FindStringSubmatchIndex(address(s.rest))
-		if match != nil {
-			return span{match[2], match[3]}
-		}
+		return s.passwordOfURL(len("://"))
+	case strings.HasPrefix(s.rest, `:\/\/`): // as some encoders of JSON write it
+		return s.passwordOfURL(len(`:\/\/`))
+	case strings.HasPrefix(s.rest, ":") && endOfDSNPassword(s.rest) > 0:
+		return span{1, endOfDSNPassword(s.rest)}
 	}
 	return s.valueOfField()
+}
+
+// endOfDSNPassword returns its index in what follows the user of user:password@tcp(host)/database, or -1. That is the form of
+// the driver for MySQL.
+func endOfDSNPassword(text string) int {
+	const longest = 200
+	text = address(text[:min(len(text), longest)])
+	return max(strings.Index(text, "@tcp("), strings.Index(text, "@unix("), strings.Index(text, "@/"))
 }
 
 // address returns the beginning of a text that can be part of a URL. Its limit keeps the time linear.
@@ -103,8 +108,7 @@ func address(text string) string {
 	return text[:until(text, " \t\r\n\"`")]
 }
 
-func (s *scanner) passwordOfURL() span {
-	const start = len("://")
+func (s *scanner) passwordOfURL(start int) span {
 	url := address(s.rest[start:])
 	authority := url[:until(url, "/")]
 	colon, at := strings.IndexByte(authority, ':'), strings.LastIndexByte(authority, '@')
