@@ -95,8 +95,9 @@ type event struct {
 // events returns all calls and returns in order.
 func (h *History) events() []event {
 	events := make([]event, h.sequence) // has gaps if an operation returned twice
-	for i := range h.operations {
-		op := &h.operations[i]
+	operations := h.Operations()
+	for i := range operations {
+		op := &operations[i]
 		events[op.Invoked-1] = event{op, false}
 		if op.Returned != 0 {
 			events[op.Returned-1] = event{op, true}

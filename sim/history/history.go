@@ -10,6 +10,11 @@ import (
 
 // A History is a list of operations in the order of their calls. The zero value
 // is an empty history.
+//
+// Calls and returns have happened in the order in which they are recorded, also if their times are equal. But if a time
+// goes back, as when finished operations are copied one by one, the times alone decide. An operation then precedes
+// another one only if it returns strictly before that is called. An operation with 0 for both times has none, and
+// does not count as going back.
 type History struct {
 	historyDoor //lint:ignore U1000 only friend.Of uses it
 
@@ -17,6 +22,10 @@ type History struct {
 	sequence   uint64
 	checks     *friend.HistoryChecks // nil unless it is the history of an open world, or a copy of that
 	initial    uint64                // the calls and returns that [History.After] has put before those of that world
+
+	latest time.Duration      // of the events, until a time goes back
+	atZero uint64             // how many events came before the first with a time after 0
+	sorted func() []Operation // returns the operations by time; nil unless a time has gone back
 }
 
 // An Operation is a request of a client and its outcome.
@@ -66,20 +75,32 @@ func (h *History) Invoke(client int, now time.Duration, input any) ID {
 		h.operations = slices.Grow(h.operations, max(3*n, 16))
 	}
 	h.operations = append(h.operations, Operation{Client: client, Input: input, Call: now, Invoked: h.sequence})
+	h.noteTime(now, now == 0) // whether 0 is a time shows at the return
 	return ID(len(h.operations) - 1)
 }
 
 // Return records the return of an operation. Output is nil unless outcome is
 // [OK], or it is the [Records] that the client had sent and polled by then.
+// A time before that of the call stands for the latest time so far.
 func (h *History) Return(id ID, now time.Duration, outcome Outcome, output any) {
 	h.sequence++
 	op := &h.operations[id]
 	op.Output, op.Outcome, op.Return, op.Returned = output, outcome, now, h.sequence
+	missing := now < op.Call || now == 0 && op.Call == 0
+	if op.Call == 0 && !missing && op.Invoked > h.atZero {
+		h.noteTime(op.Call, false)
+	}
+	h.noteTime(now, missing)
 }
 
 // Operations returns all operations in the order of their calls. The caller
 // must not modify them.
-func (h *History) Operations() []Operation { return h.operations }
+func (h *History) Operations() []Operation {
+	if h.sorted != nil {
+		return h.sorted()
+	}
+	return h.operations
+}
 
 // Len returns the number of operations.
 func (h *History) Len() int { return len(h.operations) }

@@ -11,7 +11,7 @@ package history
 func (h *History) After(initial ...Input) *History {
 	const client = -1
 	longer := &History{operations: make([]Operation, 0, len(initial)+h.Len())}
-	rest := h.operations
+	rest := h.Operations()
 	for len(rest) > 0 && rest[0].Client == client && rest[0].Return == 0 && rest[0].Returned == longer.sequence+2 {
 		longer.operations, rest = append(longer.operations, rest[0]), rest[1:]
 		longer.sequence += 2

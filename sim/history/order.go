@@ -115,5 +115,6 @@ func (o *order) byTime(h *History) *History {
 			sorted.Return(ids[e.operation], op.Return, op.Outcome, op.Output)
 		}
 	}
+	sorted.sorted = nil // this order stands, although times that were missing go back
 	return sorted
 }
