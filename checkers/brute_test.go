@@ -26,7 +26,7 @@ func linearizable(operations []history.Operation, model string) bool {
 	try = func(store map[string]history.Output) bool {
 		finished := true
 		for i, op := range operations {
-			finished = finished && (done[i] || op.Outcome != history.OK)
+			finished = finished && (done[i] || op.Outcome != history.OK || op.Returned == never)
 		}
 		if finished {
 			return true
@@ -231,7 +231,7 @@ func TestLinearizableMatchesDefinition(t *testing.T) {
 			t.Fatalf("writes of a linearizable history are called lost: %v\n%s", lost, show(h))
 		}
 		if want == Violated {
-			checkCounterexample(t, result.Counterexample, h, model.ID)
+			checkCounterexample(t, result.Counterexample, h, model)
 		}
 		return want
 	})
@@ -266,17 +266,21 @@ func forEachOf(t *testing.T, all []models.Model, check func(*rapid.T, models.Mod
 	}
 }
 
-func checkCounterexample(t *rapid.T, c *Counterexample, h *history.History, model string) {
+func checkCounterexample(t *rapid.T, c *Counterexample, h *history.History, m models.Model) {
+	model, until := m.ID, knownAt
+	if m.General() {
+		until = begunAt
+	}
 	if linearizable(c.Operations, model) {
 		t.Fatalf("the counterexample is linearizable: %v\n%s", c, show(h))
 	}
 	if !slices.Contains(c.Operations, c.Unexplained) {
 		t.Fatalf("the counterexample lacks the unexplained operation: %v", c)
 	}
-	if linearizable(knownAt(h, c.Key, c.Unexplained.Returned), model) {
+	if linearizable(until(h, c.Key, c.Unexplained.Returned), model) {
 		t.Fatalf("the history is linearizable up to the unexplained answer: %v\n%s", c, show(h))
 	}
-	if !linearizable(knownAt(h, c.Key, c.Unexplained.Returned-1), model) {
+	if !linearizable(until(h, c.Key, c.Unexplained.Returned-1), model) {
 		t.Fatalf("the history is not linearizable before the unexplained answer: %v\n%s", c, show(h))
 	}
 }

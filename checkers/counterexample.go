@@ -15,7 +15,8 @@ type Counterexample struct {
 	Key string
 	// Unexplained is the operation whose answer is impossible. For
 	// linearizability, the history up to its return is the shortest one that is
-	// not linearizable, unless a shorter one was too hard to decide.
+	// not linearizable, unless a shorter one was too hard to decide. With a general
+	// model, the operations under way at that time count with their later answers.
 	Unexplained history.Operation
 	// Operations are sufficient to show the violation. They include Unexplained
 	// and are in the order of their calls.

@@ -4,6 +4,7 @@
 //
 //   - [Linearizable] checks it against a model of package models. This is the
 //     strongest check.
+//   - Package porcupinecheck does that for the models and histories of Porcupine.
 //   - Package isolation finds the isolation level of transactions.
 //   - Package workload checks the properties of Jepsen's counters, sets, queues, banks and logs.
 //   - [Durable] finds acknowledged writes that were lost.

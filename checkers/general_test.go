@@ -30,7 +30,7 @@ func TestLinearizableMatchesDefinitionForOwnModels(t *testing.T) {
 			t.Fatalf("%v, want %v\n%s", result, want, show(h))
 		}
 		if want == Violated {
-			checkCounterexample(t, result.Counterexample, h, model.ID)
+			checkCounterexample(t, result.Counterexample, h, general(model))
 			checkStates(t, result.Counterexample, h, model.Porcupine)
 			checkSufficient(t, result.Counterexample, h, model.ID)
 		}
@@ -59,6 +59,20 @@ func TestDeadEndDependsOnTheUnansweredOperationsThatAreLeft(t *testing.T) {
 	}
 }
 
+// begunAt returns the operations on a key that had been called at one event. Those under way keep their answers, but
+// never return, so they need not take effect.
+func begunAt(h *history.History, key string, at uint64) (begun []history.Operation) {
+	for _, op := range h.Operations() {
+		if op.Returned > at {
+			op.Returned = never
+		}
+		if input(&op).Key == key && op.Invoked <= at {
+			begun = append(begun, op)
+		}
+	}
+	return begun
+}
+
 // checkStates checks that a reason names all states in which the unexplained answer could
 // have been given.
 func checkStates(t *rapid.T, c *Counterexample, h *history.History, model porcupine.Model) {
@@ -66,7 +80,7 @@ func checkStates(t *rapid.T, c *Counterexample, h *history.History, model porcup
 	if !found {
 		return
 	}
-	operations := knownAt(h, c.Key, c.Unexplained.Returned)
+	operations := begunAt(h, c.Key, c.Unexplained.Returned)
 	done := make([]bool, len(operations))
 	want := make(map[string]bool)
 	var try func(state any)
@@ -97,14 +111,14 @@ func checkStates(t *rapid.T, c *Counterexample, h *history.History, model porcup
 }
 
 // checkSufficient checks that the operations of a counterexample contradict each other
-// whatever those that it does not show have answered, unless these had returned before.
+// whether or not those that it does not show take effect, unless these had returned before.
 func checkSufficient(t *rapid.T, c *Counterexample, h *history.History, model string) {
-	weaker := knownAt(h, c.Key, c.Unexplained.Returned)
+	weaker := begunAt(h, c.Key, c.Unexplained.Returned)
 	for i := range weaker {
 		op := &weaker[i]
 		shown := slices.ContainsFunc(c.Operations, func(o history.Operation) bool { return o.Invoked == op.Invoked })
 		if !shown && op.Outcome == history.OK && op.Returned > c.Operations[0].Invoked {
-			op.Outcome, op.Output = history.Unknown, nil
+			op.Returned = never
 		}
 	}
 	if linearizable(weaker, model) {
@@ -182,5 +196,26 @@ func TestCheckersOfStoresIgnoreOtherOperations(t *testing.T) {
 	}
 	if found := Written(h); found != nil {
 		t.Errorf("written: %v", found)
+	}
+}
+
+func TestOwnModelWithOnlyPartitionEventIsPartitioned(t *testing.T) {
+	p := kv().Porcupine
+	p.Partition = nil
+	p.PartitionEvent = func(events []porcupine.Event) [][]porcupine.Event {
+		parts := make([][]porcupine.Event, 3)
+		for _, e := range events {
+			parts[e.ClientId] = append(parts[e.ClientId], e)
+		}
+		return parts
+	}
+	for answer, want := range map[history.Output]Verdict{{}: Holds, {Value: "1", Found: true}: Violated} {
+		h := new(history.History)
+		h.Return(h.Invoke(1, 0, history.Input{F: history.Write, Key: "x", Value: "1"}), 0, history.OK, history.Output{})
+		h.Return(h.Invoke(2, 0, history.Input{F: history.Read, Key: "y"}), 0, history.OK, answer)
+		result := Linearizable(t.Context(), h, models.New("own", p), 0)
+		if result.Verdict != want || result.Keys != 2 {
+			t.Errorf("%v: %v, want %v with 2 keys", answer, result, want)
+		}
 	}
 }

@@ -20,19 +20,30 @@ type orderSearch struct {
 	model porcupine.Model
 
 	// The current question: operations by call, and how many steps it may take.
-	answered, optional []porcupine.Operation // optional are those of unknown outcome
-	equal              []int                 // for each optional one, the previous one with the same input, or -1
-	steps, limit, look int                   // steps taken, their limit, and when to look at the context
+	answered, optional []porcupine.Operation // optional are those that never return
+	equal              []int                 // for each optional one, the previous one with the same input and output, or -1
+	steps, limit       int                   // steps taken, and their limit
 
 	placed, used bitset // answered and optional operations in the order so far
 	deadEnds     map[uint64][]deadEnd
 	remembered   int // words that dead ends take
 
-	watched int64 // when an operation was called, 0 for none
-	fitted  bool  // it was possible in a state, although the order could not be completed
-	refused []any // the states in which it was impossible
-	visited []any // states, while an operation is watched
+	furthest int64  // the latest return up to which an order was found; it has all operations that returned earlier
+	watch    *watch // nil unless a failure is being explained
 }
+
+// A watch collects what a search finds out about one operation, and about the time before it.
+type watch struct {
+	call    int64 // of the operation
+	refused []any // the states in which it was impossible
+
+	since   int64
+	visited []any          // the states that are possible from then on
+	fitted  map[int64]bool // the operations that were possible in some state, by their calls
+}
+
+// mostStates is how many states a list of a watch keeps.
+const mostStates = 1000
 
 func newOrderSearch(a *allowance, model models.Model) *orderSearch {
 	return &orderSearch{allowance: a, model: model.Porcupine}
@@ -40,8 +51,12 @@ func newOrderSearch(a *allowance, model models.Model) *orderSearch {
 
 // A deadEnd is a beginning of an order that cannot be completed.
 type deadEnd struct {
-	placed, used bitset
-	state        any
+	first int // of the answered operations that it lacks
+	// placed has only the words from that of first to that of the last operation that can come next. So its size does
+	// not grow with the length of the history.
+	placed bitset
+	used   bitset
+	state  any
 }
 
 // decide decides whether operations are linearizable that begin in a state, within a
@@ -51,22 +66,23 @@ func (s *orderSearch) decide(state any, operations []porcupine.Operation, limit 
 	operations = slices.Clone(operations)
 	slices.SortFunc(operations, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
 	s.answered, s.optional, s.equal = s.answered[:0], s.optional[:0], s.equal[:0]
-	last := make(map[any]int) // optional operations by input
+	last := make(map[[2]any]int) // optional operations by input and output
 	for _, op := range operations {
 		if op.Return != never {
 			s.answered = append(s.answered, op)
 			continue
 		}
 		previous := -1
-		if reflect.ValueOf(op.Input).Comparable() {
-			if i, found := last[op.Input]; found {
+		values := [2]any{op.Input, op.Output}
+		if reflect.ValueOf(values).Comparable() {
+			if i, found := last[values]; found {
 				previous = i
 			}
-			last[op.Input] = len(s.optional)
+			last[values] = len(s.optional)
 		}
 		s.optional, s.equal = append(s.optional, op), append(s.equal, previous)
 	}
-	s.steps, s.limit, s.look, s.remembered = 0, limit, 0, 0
+	s.steps, s.limit, s.furthest, s.remembered = 0, limit, 0, 0
 	s.placed, s.used, s.deadEnds = newBitset(len(s.answered)), newBitset(len(s.optional)), make(map[uint64][]deadEnd)
 	switch {
 	case s.complete(0, state):
@@ -90,14 +106,16 @@ func (s *orderSearch) complete(first int, state any) bool {
 	if first == len(s.answered) {
 		return true
 	}
-	if s.isDeadEnd(state) {
+	end, called := s.firstReturn(first)
+	s.furthest = max(s.furthest, end)
+	here := deadEnd{first, s.placed[first/64 : (called+63)/64], s.used, state}
+	if s.isDeadEnd(here) {
 		return false
 	}
-	end := s.firstReturn(first)
 	ways := []way{{state: state}}
 	for n := 0; n < len(ways); n++ {
-		if s.watched != 0 {
-			s.visited = s.with(s.visited, ways[n].state)
+		if s.watch != nil && end > s.watch.since {
+			s.watch.visited = s.with(s.watch.visited, ways[n].state)
 		}
 		s.used.flip(ways[n].with)
 		for i := first; i < len(s.answered) && s.answered[i].Call < end; i++ {
@@ -118,53 +136,56 @@ func (s *orderSearch) complete(first int, state any) bool {
 			return false
 		}
 	}
-	s.remember(state)
+	s.remember(here)
 	return false
 }
 
 // remember stores the order so far as a dead end, unless all dead ends would then take
 // more than about 200 MB.
-func (s *orderSearch) remember(state any) {
+func (s *orderSearch) remember(d deadEnd) {
 	const most, each = 200 << 20 / 8, 20 // words, and those besides the sets
 	if s.remembered <= most {
-		s.remembered += len(s.placed) + len(s.used) + each + sizeOf(state)/8
-		key := s.key(state)
-		s.deadEnds[key] = append(s.deadEnds[key], deadEnd{slices.Clone(s.placed), slices.Clone(s.used), state})
+		s.remembered += len(d.placed) + len(d.used) + each + sizeOf(d.state)/8
+		d.placed, d.used = slices.Clone(d.placed), slices.Clone(d.used)
+		key := s.key(d)
+		s.deadEnds[key] = append(s.deadEnds[key], d)
 	}
 }
 
 // isDeadEnd reports whether the same operations have led to the state before, with the
 // same or fewer optional ones. Then the order so far cannot be completed either.
-func (s *orderSearch) isDeadEnd(state any) bool {
-	alike := s.deadEnds[s.key(state)]
-	s.spend(len(alike)/4, len(s.placed)) // comparing is cheaper than a step
+func (s *orderSearch) isDeadEnd(here deadEnd) bool {
+	alike := s.deadEnds[s.key(here)]
+	s.spend(len(alike)/4, len(here.placed)) // comparing is cheaper than a step
 	return slices.ContainsFunc(alike, func(d deadEnd) bool {
-		return slices.Equal(d.placed, s.placed) && s.used.includes(d.used) && s.model.Equal(d.state, state)
+		return d.first == here.first && slices.Equal(d.placed, here.placed) && here.used.includes(d.used) &&
+			s.model.Equal(d.state, here.state)
 	})
 }
 
 // key returns a hash of a state and the operations placed.
-func (s *orderSearch) key(state any) uint64 {
-	key := uint64(14695981039346656037)
-	for _, word := range s.placed {
+func (s *orderSearch) key(d deadEnd) uint64 {
+	key := (14695981039346656037 ^ uint64(d.first/64)) * 1099511628211
+	for _, word := range d.placed {
 		key = (key ^ word) * 1099511628211
 	}
 	if s.model.Hash != nil {
-		key ^= s.model.Hash(state)
+		key ^= s.model.Hash(d.state)
 	}
 	return key
 }
 
 // firstReturn returns the earliest return of the operations that are not placed yet:
 // the next operation in the order must have been called before it.
-func (s *orderSearch) firstReturn(first int) int64 {
-	end := int64(never)
-	for i := first; i < len(s.answered) && s.answered[i].Call < end; i++ {
-		if !s.placed.has(i) {
-			end = min(end, s.answered[i].Return)
+// All answered operations from the index called on were called later.
+func (s *orderSearch) firstReturn(first int) (end int64, called int) {
+	end = never
+	for called = first; called < len(s.answered) && s.answered[called].Call < end; called++ {
+		if !s.placed.has(called) {
+			end = min(end, s.answered[called].Return)
 		}
 	}
-	return end
+	return end, called
 }
 
 // A way is a state that the order so far leads to together with some optional
@@ -175,7 +196,7 @@ type way struct {
 }
 
 // extend adds the states to which one more optional operation leads from ways[n]. Of
-// optional operations with the same input the first is used first.
+// optional operations with the same input and output the first is used first.
 func (s *orderSearch) extend(ways []way, n int, end int64) []way {
 	from := ways[n]
 	s.spend(0, len(s.optional)) // those that are skipped take no step
@@ -208,31 +229,35 @@ func (s *orderSearch) covers(w, other way) bool {
 
 // step is a step of the model.
 func (s *orderSearch) step(state any, op *porcupine.Operation) (fits bool, after any) {
-	const checkTime = 1 << 10 // steps between two looks at the context
-	if s.steps++; s.steps >= s.look {
-		s.look = s.steps + checkTime
-		if s.ctx.Err() != nil {
-			s.limit = 0
-		}
-	}
+	s.steps++
 	if s.exhausted() {
 		return false, state
 	}
-	fits, after = s.model.Step(state, op.Input, op.Output)
+	if s.model.StepContext != nil {
+		fits, after = s.model.StepContext(s.ctx, state, op.Input, op.Output)
+	} else {
+		fits, after = s.model.Step(state, op.Input, op.Output)
+	}
+	// A user's step may be slow, and one that was interrupted may return anything.
+	if s.ctx.Err() != nil {
+		s.limit = 0
+		return false, state
+	}
 	s.spend(1, sizeOf(state)+sizeOf(op.Output))
-	if op.Call == s.watched && fits {
-		s.fitted = true
-	} else if op.Call == s.watched {
-		s.refused = s.with(s.refused, state)
+	switch {
+	case s.watch == nil:
+	case fits:
+		s.watch.fitted[op.Call] = true
+	case op.Call == s.watch.call:
+		s.watch.refused = s.with(s.watch.refused, state)
 	}
 	return fits, after
 }
 
 // with adds a state to others, unless it is among them or there are many.
 func (s *orderSearch) with(states []any, state any) []any {
-	const most = 1000
-	s.spend(len(states)%most, 0) // a full list is not searched
-	if len(states) == most || slices.ContainsFunc(states, func(other any) bool { return s.model.Equal(other, state) }) {
+	s.spend(len(states)%mostStates, 0) // a full list is not searched
+	if len(states) == mostStates || slices.ContainsFunc(states, func(other any) bool { return s.model.Equal(other, state) }) {
 		return states
 	}
 	return append(states, state)

@@ -11,21 +11,29 @@ import (
 )
 
 // New returns a model of operations of any type, such as those of a lock service or
-// of an inventory. Only the fields Init and Step of p are required.
+// of an inventory. Only the fields Init and Step of p are required. Without Partition,
+// PartitionEvent splits the history; it must keep the IDs of the events.
 //
 // If the outcome of an operation is unknown, Step gets the output [history.Unknown]. It
 // then returns whether the operation can take effect in that state, and the state after
-// it. An operation that failed does not reach Step.
+// it. An operation that failed does not reach Step, and one that was answered only with
+// its own output.
 func New(id string, p porcupine.Model) Model {
 	if p.Init == nil || p.Step == nil && p.StepContext == nil {
 		panic(fmt.Sprintf("models: model %q: want the fields Init and Step", id))
 	}
-	step, describe := p.Step, p.DescribeOperation
-	if step == nil {
-		withContext := p.StepContext
-		step = func(state, input, output any) (bool, any) {
-			return withContext(context.Background(), state, input, output)
+	step, withContext, describe := p.Step, p.StepContext, p.DescribeOperation
+	if withContext != nil { // which takes precedence, as in Porcupine
+		step = bind(context.Background(), withContext)
+		p.StepContext = func(ctx context.Context, state, input, output any) (bool, any) {
+			if output == any(history.Unknown) {
+				return true, afterUnknown(id, bind(ctx, withContext), state, input)
+			}
+			return withContext(ctx, state, input, output)
 		}
+	}
+	if p.Partition == nil && p.PartitionEvent != nil {
+		p.Partition = partitionAsEvents(p.PartitionEvent)
 	}
 	if p.Partition == nil {
 		p.Partition = unpartitioned
@@ -39,7 +47,6 @@ func New(id string, p porcupine.Model) Model {
 	if describe == nil {
 		describe = Describe
 	}
-	p.StepContext = nil
 	p.Step = func(state, input, output any) (bool, any) {
 		if output == any(history.Unknown) {
 			return true, afterUnknown(id, step, state, input)
@@ -53,6 +60,10 @@ func New(id string, p porcupine.Model) Model {
 		return describe(input, output)
 	}
 	return Model{ID: id, Porcupine: p, general: true}
+}
+
+func bind(ctx context.Context, step func(context.Context, any, any, any) (bool, any)) func(state, input, output any) (bool, any) {
+	return func(state, input, output any) (bool, any) { return step(ctx, state, input, output) }
 }
 
 func unpartitioned(operations []porcupine.Operation) [][]porcupine.Operation {
