@@ -29,6 +29,10 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 	results := checkResultsOf(w)
 	results.model = m
 	results.CheckEarly(func(h *history.History) bool {
+		// Operations under way have no output yet. A user's model need not support that unless its clients give up.
+		if own && m.General() && !slices.ContainsFunc(h.Operations(), wasGivenUp) {
+			return false
+		}
 		steps := stepsPerOperation * int64(h.Len()) // a look that does not decide at once is not worth more
 		return checkers.LinearizableInSteps(w.Context(), h, m, steps).Verdict == checkers.Violated
 	})
@@ -40,6 +44,8 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 		return result.Verdict, *found
 	}
 }
+
+func wasGivenUp(op history.Operation) bool { return op.Outcome == history.Unknown && op.Returned != 0 }
 
 // Satisfies returns a [Setup.Check] that the history of w has a property of package workload:
 //

@@ -2,8 +2,12 @@ package scenarios_test
 
 import (
 	"testing"
+	"time"
+
+	"github.com/anishathalye/porcupine"
 
 	"seedbed.example/checkers"
+	"seedbed.example/models"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -36,5 +40,30 @@ func TestClientsStopWhenALongHistoryIsWrong(t *testing.T) {
 		if r.Verdict != want.verdict || r.Operations != want.operations {
 			t.Errorf("wrong at %d: %s after %d operations, want %+v", wrongAt, r.Verdict, r.Operations, want)
 		}
+	}
+}
+
+func TestOwnModelGetsNoOperationThatIsUnderWay(t *testing.T) {
+	typed := models.New("typed", porcupine.Model{
+		Init: func() any { return 0 },
+		Step: func(n, _, output any) (bool, any) { return output.(int) == n, n.(int) + 1 },
+	})
+	s := scenarios.New("tickets", func(w *sim.World) scenarios.Setup {
+		take := func(c *scenarios.Client) {
+			slow := c.Invoke("next")
+			for i := range 300 {
+				c.Invoke("next").OK(i + 1)
+				c.Sleep(time.Microsecond)
+			}
+			slow.OK(0)
+		}
+		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Client: take}, Check: scenarios.Linearizable(w, typed)}
+	})
+	r, err := s.Run(t.Context(), scenarios.Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Verdict != checkers.Holds {
+		t.Errorf("%s: %s %v", r.Verdict, r.Reason, r.Violations)
 	}
 }
