@@ -26,7 +26,7 @@ var layers = [][]string{
 	{"internal/pipeline"},
 	{"internal/search"},
 	{"internal/teach"},
-	{"simtest", "cli"},
+	{"simtest", "cli", "porcupinecheck"},
 	{"cmd", "examples"},
 	{"internal/dev"},
 }

@@ -28,6 +28,8 @@ type Check struct {
 
 	Model    models.Model        // for Porcupine's picture; the zero value if the check has no sequential model
 	Notation func(string) string // respells the values in a text as the file has them
+
+	Metadata func(*history.Operation) string // what else is known of an operation; it may be nil
 }
 
 // mostOperations is how many operations of a history the page has, besides those that show its violation.
@@ -79,6 +81,12 @@ func same(a, b *history.Operation) bool {
 func (c *Check) evidence() (indexes map[int]bool, wrong int) {
 	all, proof := c.History.Operations(), c.counterexample()
 	find := func(wanted *history.Operation) int {
+		at, found := slices.BinarySearchFunc(all, wanted, func(op history.Operation, wanted *history.Operation) int {
+			return cmp.Compare(op.Invoked, wanted.Invoked)
+		})
+		if found && same(&all[at], wanted) {
+			return at
+		}
 		// Without times, a client's operations may look alike, and the nearest number decides.
 		best := -1
 		for i := range all {
@@ -139,7 +147,7 @@ func (c *Check) addOperations(p *run, shown []shownOperation) {
 			moments = append(moments, moment{op.Returned, i, true})
 		}
 		p.Operations = append(p.Operations, operation{
-			Text: c.Notation(fmt.Sprint(op.Input)), Outcome: op.Outcome.String(), Wrong: op.wrong, Evidence: op.evidence,
+			Text: c.request(op.Operation), Outcome: op.Outcome.String(), Wrong: op.wrong, Evidence: op.evidence,
 		})
 	}
 	for _, client := range slices.Sorted(maps.Keys(lanes)) {
@@ -147,7 +155,7 @@ func (c *Check) addOperations(p *run, shown []shownOperation) {
 		lanes[client] = int64(len(p.Lanes))
 	}
 	slices.SortFunc(moments, func(a, b moment) int { return cmp.Compare(a.order, b.order) })
-	timed := slices.ContainsFunc(shown, func(op shownOperation) bool { return op.Call > 0 || op.Return > 0 })
+	origin, timed := timeOrigin(shown)
 
 	for _, m := range moments {
 		op, drawn := shown[m.operation], &p.Operations[m.operation]
@@ -160,8 +168,13 @@ func (c *Check) addOperations(p *run, shown []shownOperation) {
 			drawn.Call = id
 		}
 		// The order of the lines decides, as in the check, also if times go back or are missing.
-		if !timed {
+		switch {
+		case !timed:
 			at = time.Duration(m.order)
+		case at < origin || uint64(at-origin) >= exactTimes: // such as the return of an operation that never ends
+			at = p.End
+		default:
+			at -= origin
 		}
 		p.End = max(p.End, at)
 		none := p.text("")
@@ -171,11 +184,40 @@ func (c *Check) addOperations(p *run, shown []shownOperation) {
 	}
 }
 
+// exactTimes is the number of nanoseconds up to which the script of a page can count.
+const exactTimes = 1 << 53
+
+// timeOrigin returns the time at which the page begins, and whether the operations have times. It begins at 0 unless
+// they are negative or huge, as those since 1970 are.
+func timeOrigin(shown []shownOperation) (origin time.Duration, timed bool) {
+	timed = slices.ContainsFunc(shown, func(op shownOperation) bool { return op.Call != 0 || op.Return != 0 })
+	if timed && (shown[0].Call < 0 || shown[0].Call >= exactTimes/2) {
+		origin = shown[0].Call
+	}
+	return origin, timed
+}
+
+// request describes the call of an operation. A user's model can describe that only together with the answer.
+func (c *Check) request(op *history.Operation) string {
+	_, builtIn := op.Input.(history.Input)
+	if !builtIn && c.Model.General() && op.Outcome == history.OK {
+		return c.Model.Porcupine.DescribeOperation(op.Input, op.Output)
+	}
+	return c.Notation(fmt.Sprint(op.Input))
+}
+
 func (c *Check) answer(op *history.Operation) string {
 	if op.Outcome != history.OK {
 		return op.Outcome.String()
 	}
-	return c.Notation(c.counterexample().Describe(op))
+	text := c.counterexample().Describe(op)
+	if c.Model.General() {
+		text = c.Model.Porcupine.DescribeOperation(op.Input, op.Output)
+	}
+	if c.Metadata != nil && c.Metadata(op) != "" {
+		text += " (" + c.Metadata(op) + ")"
+	}
+	return c.Notation(text)
 }
 
 // addStory adds the lines about the operations of the counterexample. Without one, the diagram has all operations.

@@ -2,10 +2,12 @@ package page
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"html"
 	"io"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -72,9 +74,10 @@ func newDrawing(h *history.History, end time.Duration, name func(client int) str
 		op := &operations[i]
 		d.times[op.Invoked], d.times[op.Returned] = int64(op.Call), int64(op.Return)
 	}
-	d.times[0] = 0 // for operations that did not return
+	const latest = math.MaxInt64 / 2 // leaves room to set times apart
+	d.times[0] = 0                   // for operations that did not return
 	for i := 1; i < len(d.times); i++ {
-		d.times[i] = max(d.times[i], d.times[i-1]+1)
+		d.times[i] = max(min(d.times[i], latest), d.times[i-1]+1)
 	}
 	d.end = max(int64(end), d.times[len(d.times)-1]) + 1
 	return d
@@ -84,7 +87,6 @@ func newDrawing(h *history.History, end time.Duration, name func(client int) str
 func (d *drawing) write(out io.Writer, h *history.History, model models.Model) error {
 	d.clients(h.Operations())
 	m := model.Porcupine
-	m.DescribeOperationMetadata = func(client any) string { return html.EscapeString(client.(string)) }
 	m.DescribeState = func(state any) string { return html.EscapeString(redact.Text(model.Porcupine.DescribeState(state))) }
 	m.DescribeOperation = func(input, output any) string {
 		if model.Porcupine.DescribeOperation == nil {
@@ -92,9 +94,34 @@ func (d *drawing) write(out io.Writer, h *history.History, model models.Model) e
 		}
 		return redact.Text(model.Porcupine.DescribeOperation(input, output))
 	}
+	m.Partition = func([]porcupine.Operation) [][]porcupine.Operation { return d.partition(model) }
+	m.DescribeOperationMetadata = func(client any) string { return html.EscapeString(d.name(client.(int))) }
 	_, info := porcupine.CheckOperationsVerbose(m, d.operations, searchTime)
 	info.AddAnnotations(d.annotations)
 	return porcupine.Visualize(m, info, out)
+}
+
+// partition splits the operations. The model gets them as in the check: in the order of their calls, with their
+// clients instead of their rows, and without metadata.
+func (d *drawing) partition(model models.Model) (parts [][]porcupine.Operation) {
+	drawn := make(map[int64]porcupine.Operation) // by call
+	var plain []porcupine.Operation
+	for _, op := range d.operations {
+		drawn[op.Call] = op
+		op.ClientId, op.Metadata = op.Metadata.(int), nil
+		plain = append(plain, op)
+	}
+	slices.SortFunc(plain, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
+	for _, part := range model.Porcupine.Partition(plain) {
+		part = slices.Clone(part) // parts may overlap
+		for i, op := range part {
+			part[i].ClientId, part[i].Metadata = drawn[op.Call].ClientId, op.ClientId
+		}
+		if len(part) > 0 {
+			parts = append(parts, part)
+		}
+	}
+	return parts
 }
 
 // clients draws the operations of each client in a row, or in several if they
@@ -149,7 +176,7 @@ func (d *drawing) operation(op *history.Operation, row int, call, end int64) {
 		output = history.Unknown
 	}
 	d.operations = append(d.operations, porcupine.Operation{
-		ClientId: row, Input: op.Input, Output: output, Call: call, Return: end, Metadata: d.name(op.Client),
+		ClientId: row, Input: op.Input, Output: output, Call: call, Return: end, Metadata: op.Client,
 	})
 }
 
