@@ -12,6 +12,9 @@ import (
 // [history.Read], formatted by [history.Accounts], add up to the total, and none is negative. A
 // [history.Deposit] adds to the total as an add does to a [Counter]. An account that a read leaves out has 0.
 //
+// The verdict is unknown if no read shows any of the money. Without a total, it is also unknown if all reads leave out
+// an account of a successful transfer, since their sums may then lack the same amount.
+//
 // Kinds: "wrong total", "negative balance", "nil balance" and "unexpected account".
 type Bank struct {
 	// Total is the sum of the balances at the beginning. If it is nil, that is 0 in a history with
@@ -45,10 +48,11 @@ func (p Bank) check(c *check, operations []*operation) {
 	}
 	var first *operation // the read that gave the total
 	var sum big.Int
+	seen := sightings{accounts: make(map[string]bool)}
 	reads := 0
 	eachRead(c, operations, history.Deposit, func(read *operation, b *bounds) {
 		reads++
-		if !p.addUp(c, read, exists, &sum) {
+		if !p.addUp(c, read, exists, &sum, &seen) {
 			return
 		}
 		if total == nil {
@@ -72,10 +76,38 @@ func (p Bank) check(c *check, operations []*operation) {
 	} else if reads == 1 && first != nil && has(history.Transfer) {
 		c.leaveOpen("the balances were read only once, and no total is given to compare them with")
 	}
+	seen.checkCoverage(c, operations, first == nil)
+}
+
+// sightings are what all reads of a bank together have shown.
+type sightings struct {
+	accounts map[string]bool
+	money    bool // a balance other than 0
+}
+
+// checkCoverage leaves the verdict open if the reads may agree only because they miss the money.
+func (s *sightings) checkCoverage(c *check, operations []*operation, totalKnown bool) {
+	if !s.money && !totalKnown {
+		c.leaveOpen("no read has an account with any money, and no total is given to compare them with")
+	}
+	for _, op := range each(c, operations) {
+		in := input(op)
+		if !answered(op, history.Transfer) || !output(op).Applied || in.Amount == 0 {
+			continue
+		}
+		if !s.money {
+			c.leaveOpen("a transfer has succeeded, but no read has an account with any money")
+		}
+		for _, name := range []string{in.From, in.To} {
+			if !s.accounts[name] && !totalKnown {
+				c.leaveOpen("no read has the account %q of a successful transfer, and no total is given to compare them with", name)
+			}
+		}
+	}
 }
 
 // addUp checks the accounts of a read. It reports whether all have a balance, and then sets their sum.
-func (p Bank) addUp(c *check, read *operation, exists map[string]bool, sum *big.Int) (complete bool) {
+func (p Bank) addUp(c *check, read *operation, exists map[string]bool, sum *big.Int, seen *sightings) (complete bool) {
 	accounts, err := history.ParseAccounts(output(read).Value)
 	if err != nil {
 		c.refuse(read, err)
@@ -104,6 +136,8 @@ func (p Bank) addUp(c *check, read *operation, exists map[string]bool, sum *big.
 		if balance.Sign() < 0 && !p.NegativeBalances {
 			wrong("negative balance", a)
 		}
+		seen.accounts[a.Name] = true
+		seen.money = seen.money || balance.Sign() != 0
 		sum.Add(sum, &balance)
 	}
 	return !slices.Contains(kinds, "nil balance")

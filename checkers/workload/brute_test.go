@@ -391,7 +391,9 @@ func TestLongForkAgreesWithBruteForce(t *testing.T) {
 			if in(op).Value == "w a 1, w b 1" {
 				writes = []string{"ab", "c", "d", "e"}
 			} else if op.Outcome == history.OK && in(op).Value[0] == 'r' {
-				reads, tested = append(reads, out(op).Steps()), tested || len(out(op).Steps()) > 1
+				steps := out(op).Steps()
+				found := slices.ContainsFunc(steps, func(s history.Step) bool { return s.Found })
+				reads, tested = append(reads, steps), tested || len(steps) > 1 && found
 			}
 		}
 		for _, op := range all {

@@ -29,5 +29,8 @@ func (UniqueIDs) check(c *check, operations []*operation) {
 			c.show("duplicate", fmt.Sprintf("the ID %q was generated twice", abridge(id)), op, other)
 		}
 	}
-	c.tested = c.tested || len(ok) > 1
+	// An answer without an ID differs from the others, but shows nothing.
+	delete(first, "")
+	delete(first, "nil")
+	c.tested = c.tested || len(first) > 1
 }

@@ -128,7 +128,7 @@ func (f *forks) findAbortedReads(operations []*operation) {
 
 // addSnapshot adds what a transaction has read, and reports whether that is anything.
 func (f *forks) addSnapshot(op *operation) bool {
-	node, reads := -1, 0
+	node, reads, found := -1, 0, false
 	for _, s := range f.steps(op, output(op).Value) {
 		k := f.keys[s.Key]
 		if k == nil {
@@ -151,12 +151,13 @@ func (f *forks) addSnapshot(op *operation) bool {
 		}
 		if s.Found {
 			k.value, k.hasValue = s.Value, true
+			found = true
 			f.graph.link(k.node, node)
 		} else {
 			f.graph.link(node, k.node)
 		}
 	}
-	f.c.tested = f.c.tested || reads > 1
+	f.c.tested = f.c.tested || reads > 1 && found // an empty snapshot fits every order
 	return reads > 0
 }
 

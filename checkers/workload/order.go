@@ -72,7 +72,7 @@ func (Sequential) check(c *check, operations []*operation) {
 		if first < 0 {
 			continue
 		}
-		c.tested = true
+		c.tested = c.tested || len(values) > 1 // one key has no order
 		if slices.Contains(values[first:], "nil") && c.found("gap") {
 			c.show("gap", fmt.Sprintf("client %d read %q, and then nothing for a key that was written before it",
 				op.Client, abridge(values[first])), op)

@@ -70,6 +70,9 @@ func inBothOrders(ctx context.Context, r *history.Recording, q *Question, limit 
 		j.Verdict, j.Strongest = checkers.Unknown, nil
 		j.Summary = "but no update succeeded, and no read saw one: there is nothing to check"
 	}
+	if j.Verdict == checkers.Holds && q.restsOnEmptyReads(r.History) {
+		j.Verdict, j.Summary = checkers.Unknown, "but no read follows an update or shows one: there is nothing to check"
+	}
 	if r.ByTime == nil || j.Verdict == checkers.Unknown {
 		return j, nil
 	}
@@ -108,13 +111,26 @@ func (q *Question) needsADelivery() bool {
 // nothingWritten reports whether a history can't be told from that of a system which refuses every update.
 func nothingWritten(h *history.History) bool {
 	tried, succeeded := friend.Of(h).Updates()
-	if !tried || succeeded {
-		return false
-	}
+	return tried && !succeeded && !showsAnUpdate(h)
+}
+
+func showsAnUpdate(h *history.History) bool {
 	for range friend.Of(h).Telling(false) {
-		return false
+		return true
 	}
-	return true
+	return false
+}
+
+// restsOnEmptyReads reports whether all reads of a counter, set or bank came before it had any content. One run of a hunt
+// may be like that, since a hunt adds up its evidence. A file has no other runs.
+func (q *Question) restsOnEmptyReads(h *history.History) bool {
+	switch q.Property.(type) {
+	case workload.Counter, workload.Set:
+		tried, _ := friend.Of(h).Updates() // without any, Jepsen too accepts an empty one
+		return tried && !showsAnUpdate(q.Prepared(h))
+	default:
+		return q.Property == nil && q.Model.ID == "bank" && !showsAnUpdate(q.Prepared(h))
+	}
 }
 
 // A limit is a budget of real time that began at some moment.
