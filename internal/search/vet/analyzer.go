@@ -38,10 +38,11 @@ func run(pass *analysis.Pass) (any, error) {
 	g := newGraph(pass)
 	allowed := readAllowances(pass)
 	g.findEffects(allowed)
-	simulated := g.simulated()
+	simulated, running := g.simulated(g.roots(true)), g.simulated(g.roots(false))
 	for _, f := range g.functions {
 		if _, ok := simulated[f]; ok {
-			g.report(f, simulated, allowed)
+			_, runs := running[f]
+			g.report(f, simulated, allowed, !runs)
 		}
 	}
 	if g.foreign() {
@@ -65,9 +66,9 @@ func (g *graph) foreign() bool { return g.pass.Module != nil && g.pass.Module.Ve
 
 // simulated returns the functions that run inside a simulation, each with the
 // function that leads to it, which is nil if the engine calls it.
-func (g *graph) simulated() map[*function]*function {
+func (g *graph) simulated(roots []*function) map[*function]*function {
 	from := make(map[*function]*function)
-	queue := g.roots()
+	queue := roots
 	for _, root := range queue {
 		from[root] = nil
 	}
@@ -83,8 +84,9 @@ func (g *graph) simulated() map[*function]*function {
 }
 
 // report reports the effects of f and of the functions of other packages that
-// it calls.
-func (g *graph) report(f *function, simulated map[*function]*function, allowed *allowances) {
+// it calls. If f only builds a world, it may read settings, which are the same for all runs.
+func (g *graph) report(f *function, simulated map[*function]*function, allowed *allowances, onlyBuilds bool) {
+	permitted := func(r reason) bool { return onlyBuilds && r == setting }
 	origin := f
 	for simulated[origin] != nil {
 		origin = simulated[origin]
@@ -99,7 +101,9 @@ func (g *graph) report(f *function, simulated map[*function]*function, allowed *
 			g.cover(Unexamined, e.at, e.what)
 			continue
 		}
-		g.pass.Reportf(e.at, "%v%s", e, reached)
+		if !permitted(e.reason) {
+			g.pass.Reportf(e.at, "%v%s", e, reached)
+		}
 	}
 	for _, m := range f.mentions {
 		for _, d := range g.imported(m.object) {
@@ -107,7 +111,7 @@ func (g *graph) report(f *function, simulated map[*function]*function, allowed *
 				g.cover(Unexamined, m.at.Pos(), d.What)
 				continue
 			}
-			if !allowed.take(m.at.Pos()) {
+			if !allowed.take(m.at.Pos()) && !permitted(d.Reason) {
 				called := functionName(m.object.(*types.Func))
 				if called != d.Function {
 					called += " leads to " + d.Function

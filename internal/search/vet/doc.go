@@ -23,7 +23,9 @@
 //   - everything that these functions call
 //
 // A test that only drives a simulation may read files and start goroutines. So may
-// functions that return a checkers.Verdict, which run after the simulation.
+// functions that return a checkers.Verdict, which run after the simulation, the Migrate
+// function in a literal of postgres.Options, and what runs on a machine, such as a
+// handler that is written in the call of web.API.
 //
 // Functions of other packages are followed, also into other modules; findings
 // are reported at the call. In other modules, map loops, assignments to package
@@ -33,6 +35,9 @@
 //
 // A range over a map is always a finding, unless its body only appends to a
 // slice that the next statement sorts.
+//
+// The function that builds a world may use os.DirFS, os.Getenv and os.LookupEnv, with
+// which a test names the files and settings of its programs. Nodes and clients may not.
 //
 // A comment //seedbed:allow REASON suppresses the findings on its line and on
 // the next one or, above the package clause, in the whole file.

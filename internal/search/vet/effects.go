@@ -21,6 +21,7 @@ const (
 	sharedState  reason = "%s is for state shared between goroutines or runs; give each run its own state"
 	keptState    reason = "assignment to package variable %s: its value is kept between runs; use a field of the node instead"
 	realIO       reason = "%s accesses the real system; use Disk, Send or Log of sim.Env or sim.Process"
+	setting      reason = "%s accesses the real system; use it only in the function that builds the world"
 	machine      reason = "%s depends on the machine; make it a parameter of the scenario"
 	addressValue reason = "%s: addresses differ from run to run; use a name or a number instead"
 	unfollowed   reason = "%s" // not a finding: a call that is not examined

@@ -70,6 +70,9 @@ func (g *graph) readFile(file *ast.File) {
 		if call, ok := c.Parent().(*ast.CallExpr); ok && n != call.Fun && g.runsOnMachine(call) {
 			return false
 		}
+		if pair, ok := n.(*ast.KeyValueExpr); ok && isMigration(g.named(pair.Key)) {
+			return false
+		}
 		switch n := n.(type) {
 		case *ast.FuncDecl:
 			object, _ := g.info.Defs[n.Name].(*types.Func)
@@ -106,10 +109,15 @@ func (g *graph) readFile(file *ast.File) {
 // what programs do.
 func (g *graph) runsOnMachine(call *ast.CallExpr) bool {
 	f := g.callee(call)
-	return f != nil && f.Pkg() != nil && f.Pkg().Path() == engine && slices.Contains(machineFunctions, functionName(f))
+	return f != nil && f.Pkg() != nil && strings.HasPrefix(f.Pkg().Path(), module) && slices.Contains(machineFunctions, functionName(f))
 }
 
-var machineFunctions = []string{"sim.World.Machine", "sim.World.MachineWith", "sim.Process.Run"}
+var machineFunctions = []string{"sim.World.Machine", "sim.World.MachineWith", "sim.Process.Run", "web.API"}
+
+// isMigration reports whether an object is the field postgres.Options.Migrate, whose function runs before any simulation.
+func isMigration(field types.Object) bool {
+	return isVariable(field) && field.Name() == "Migrate" && field.Pkg().Path() == engine+"/postgres"
+}
 
 func (g *graph) add(f *function) *function {
 	f.test = strings.HasSuffix(g.pass.Fset.File(f.node.Pos()).Name(), "_test.go")

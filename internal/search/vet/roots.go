@@ -64,14 +64,14 @@ func findEngine(p *types.Package, seen map[*types.Package]bool) *types.Scope {
 	return nil
 }
 
-// roots returns the functions of the package that the engine calls.
-func (g *graph) roots() []*function {
+// roots returns the functions of the package that the engine calls, with or without those that build worlds.
+func (g *graph) roots(builders bool) []*function {
 	var roots []*function
 	sim := g.engineTypes()
 	for _, f := range g.functions {
 		switch {
 		case g.pass.Pkg.Path() == engine && !f.test,
-			sim != nil && (sim.hasParameter(g, f) || sim.isHandler(f) || returns(g.signature(f), setupType)),
+			sim != nil && (sim.hasParameter(g, f) || sim.isHandler(f) || builders && returns(g.signature(f), setupType)),
 			f.object != nil && isMarkedMethod(f.object, g.marked):
 			roots = append(roots, f)
 		}

@@ -32,7 +32,7 @@ var bans = map[string][]ban{
 	"sync/atomic": {{reason: sharedState, names: []string{"*"}}},
 	"runtime": {{reason: machine, names: []string{"NumCPU", "GOMAXPROCS", "NumGoroutine", "ReadMemStats"}},
 		{reason: scheduling, names: []string{"Gosched", "SetFinalizer", "AddCleanup"}}},
-	"os": {{reason: realIO, names: []string{"*"}, except: []string{
+	"os": {{reason: setting, names: []string{"DirFS", "Getenv", "LookupEnv"}}, {reason: realIO, names: []string{"*"}, except: []string{
 		"IsExist", "IsNotExist", "IsPermission", "IsTimeout", "IsPathSeparator", "NewSyscallError",
 		"ErrInvalid", "ErrPermission", "ErrExist", "ErrNotExist", "ErrClosed", "ErrNoDeadline", "ErrDeadlineExceeded", "ErrProcessDone",
 		"SyscallError.Error", "SyscallError.Unwrap", "SyscallError.Timeout", "LinkError.Error", "LinkError.Unwrap", "Expand", "DevNull"}}},

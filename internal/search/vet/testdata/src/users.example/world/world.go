@@ -3,11 +3,14 @@
 package world
 
 import (
+	"os"
 	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
+	"seedbed.example/sim/postgres"
 )
 
 func Build(w *sim.World) scenarios.Setup {
@@ -25,4 +28,24 @@ func start() {
 func judge(time.Time) checkers.Verdict {
 	time.Sleep(1)
 	return "holds"
+}
+
+func WithSettings(w *sim.World) scenarios.Setup {
+	_, _ = os.DirFS("migrations"), bug()
+	_ = os.DirFS("root") //seedbed:allow this was once needed, and must not become a finding
+
+	_ = os.Remove("data") // want `os.Remove`
+	_ = func(p *sim.Process) {
+		_ = os.DirFS("data") // want `os.DirFS accesses the real system; use it only in the function that builds the world`
+	}
+	return scenarios.Setup{}
+}
+
+func bug() string { return os.Getenv("BUG") }
+
+// The handler of an outside API runs on a machine, and a migration before the simulation.
+func WithAPI(w *sim.World) scenarios.Setup {
+	_ = postgres.Options{Migrate: func(string) error { return os.Chdir("migrations") }}
+	web.API(w, "api.example", func() { time.Sleep(1) })
+	return scenarios.Setup{}
 }

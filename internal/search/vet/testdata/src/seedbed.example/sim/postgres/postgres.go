@@ -1,0 +1,3 @@
+package postgres
+
+type Options struct{ Migrate func(url string) error }
