@@ -32,6 +32,7 @@ func (a *app) comparisonCommand(one compare.Comparison) *cobra.Command {
 				return err
 			}
 			if a.json() {
+				report.JSON["seedText"] = exact(seed)
 				a.print(report.JSON)
 				return nil
 			}

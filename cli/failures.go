@@ -24,19 +24,21 @@ type failureGroups struct {
 
 type groupObject struct {
 	*shrinker.Group
-	Smallest shrinker.Size `json:"smallest"`
-	Repro    string        `json:"repro"` // file of the smallest failure; "" if it could not be written
+	FirstText string        `json:"firstText"` // `first` as a string
+	Smallest  shrinker.Size `json:"smallest"`
+	Repro     string        `json:"repro"` // file of the smallest failure; "" if it could not be written
 
 	OutOfTime bool `json:"outOfTime,omitempty"` // as in [shrunkObject]
 }
 
 type ungroupedCount struct {
-	Checker string `json:"checker"`
-	Kind    string `json:"kind,omitempty"`
-	Symptom string `json:"symptom,omitempty"` // as in a group
-	Count   int    `json:"count"`
-	First   uint64 `json:"first"`           // seed of the first of them
-	Repro   string `json:"repro,omitempty"` // its file as it was found, if no group has this symptom
+	Checker   string `json:"checker"`
+	Kind      string `json:"kind,omitempty"`
+	Symptom   string `json:"symptom,omitempty"` // as in a group
+	Count     int    `json:"count"`
+	First     uint64 `json:"first"`           // seed of the first of them
+	FirstText string `json:"firstText"`       // `first` as a string
+	Repro     string `json:"repro,omitempty"` // its file as it was found, if no group has this symptom
 
 	alone bool // no group has this symptom
 }
@@ -62,13 +64,14 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 		}
 		path, err := triage.Save(group.Smallest.Result, triage.In(dir))
 		unwritten = append(unwritten, err)
-		result.Groups = append(result.Groups, groupObject{group, group.Smallest.After, path, group.Smallest.Late})
+		result.Groups = append(result.Groups, groupObject{group, exact(group.First), group.Smallest.After, path, group.Smallest.Late})
 	}
 	if stuck != nil {
 		fmt.Fprintf(a.err, "seedbed: not all failures were grouped: %v\n", stuck)
 	}
 	for _, u := range others {
 		count := ungroupedCount{Checker: u.Checker, Kind: u.Kind, Symptom: u.Detail, Count: u.Count, First: u.First.Seed}
+		count.FirstText = exact(count.First)
 		count.alone = !slices.ContainsFunc(groups, func(g *shrinker.Group) bool { return g.Has(u.Symptom) })
 		if count.alone && !u.First.Stuck {
 			asFound := triage.Triage{Shrink: hunt.Shrink(), Unshrunk: true, Path: triage.In(dir)}

@@ -68,7 +68,7 @@ func (a *app) fleetHunt(ctx context.Context, hunt explore.Hunt, address string) 
 	var here []findingObject
 	for _, f := range findings {
 		if f.Scenario == report.Scenario && f.Mistake == report.Mistake {
-			here = append(here, findingObject{Status: f.Status(), Finding: f})
+			here = append(here, newFindingObject(f))
 		}
 	}
 	return report, here, errors.Join(err, unread)
@@ -98,7 +98,7 @@ func (a *app) firstFinding(ctx context.Context, report *explore.Report, hunt exp
 		return nil, nil
 	}
 	first := &report.Failures[0]
-	found := &firstFailure{Seed: first.Seed, AfterRuns: first.AfterRuns}
+	found := &firstFailure{Seed: first.Seed, SeedText: exact(first.Seed), AfterRuns: first.AfterRuns}
 	shown := findingOf(first, findings)
 	if shown == nil {
 		return found, nil
@@ -188,6 +188,11 @@ type findingObject struct {
 	Status string `json:"status"`
 	File   string `json:"file,omitempty"` // with its repro, if that was written
 	store.Finding
+	SeedsText []string `json:"seedsText"` // `seeds` as strings
+}
+
+func newFindingObject(f store.Finding) findingObject {
+	return findingObject{Status: f.Status(), Finding: f, SeedsText: allExact(f.Seeds)}
 }
 
 func (a *app) findingsCommand() *cobra.Command {
@@ -215,7 +220,7 @@ known, fixed or back again: a hunt first repeats what earlier ones have found.`,
 			objects := []findingObject{}
 			var unwritten []error
 			for _, f := range findings {
-				o := findingObject{Status: f.Status(), Finding: f}
+				o := newFindingObject(f)
 				if repros != "" {
 					o.File, err = saveFinding(&f, repros)
 					unwritten = append(unwritten, err)

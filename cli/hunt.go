@@ -218,6 +218,7 @@ func workerProcess(s *scenarios.Scenario) func(context.Context) *exec.Cmd {
 // A firstFailure is the first failure of a hunt.
 type firstFailure struct {
 	Seed      uint64 `json:"seed"`
+	SeedText  string `json:"seedText"` // `seed` as a string
 	AfterRuns uint64 `json:"afterRuns"`
 	Repro     string `json:"repro"` // path of the file; "" if there is none
 
@@ -234,7 +235,7 @@ func (a *app) saveFirst(ctx context.Context, report *explore.Report, hunt explor
 		return nil, nil
 	}
 	first := report.Failures[0]
-	found := &firstFailure{Seed: first.Seed, AfterRuns: first.AfterRuns}
+	found := &firstFailure{Seed: first.Seed, SeedText: exact(first.Seed), AfterRuns: first.AfterRuns}
 	switch {
 	case report.Stuck:
 		return found, nil // the run does not end, so it cannot be repeated

@@ -18,7 +18,8 @@ import (
 // huntObject is a hunt as JSON.
 type huntObject struct {
 	Scenario         string               `json:"scenario"`
-	Seed             uint64               `json:"seed"` // the first one
+	Seed             uint64               `json:"seed"`     // the first one
+	SeedText         string               `json:"seedText"` // `seed` as a string
 	Mistake          string               `json:"mistake,omitempty"`
 	Strategy         string               `json:"strategy,omitempty"`
 	Verdict          checkers.Verdict     `json:"verdict"`
@@ -28,7 +29,9 @@ type huntObject struct {
 	Failures         int                  `json:"failures"`
 	Ignored          uint64               `json:"ignored,omitempty"` // failures that match --ignore
 	Seeds            []uint64             `json:"seeds"`             // that failed
+	SeedsText        []string             `json:"seedsText"`         // `seeds` as strings
 	UnknownSeeds     []uint64             `json:"unknownSeeds"`      // whose verdict is unknown
+	UnknownSeedsText []string             `json:"unknownSeedsText"`  // `unknownSeeds` as strings
 	FirstFailure     *firstFailure        `json:"firstFailure"`
 	Shrunk           *shrunkObject        `json:"shrunk,omitempty"`      // the first failure, as in its repro file
 	EarlierRuns      uint64               `json:"earlierRuns,omitempty"` // of a hunt that was resumed
@@ -59,6 +62,7 @@ func newHuntObject(r *explore.Report, corpus *replayer.Corpus, found *firstFailu
 		Scenario: r.Scenario, Seed: r.From, Mistake: r.Mistake, Strategy: r.Strategy, Verdict: r.Verdict(), Reason: r.Reason(), Violations: []checkers.Violation{},
 		Runs: r.Runs, Failures: len(r.Failures), Ignored: r.IgnoredRuns(), Notes: r.Notes, Hint: r.Hint(),
 		Seeds: emptyNotNull(failingSeeds(r)), UnknownSeeds: emptyNotNull(r.Unknown), FirstFailure: found,
+		SeedText: exact(r.From), SeedsText: allExact(failingSeeds(r)), UnknownSeedsText: allExact(r.Unknown),
 		RunsPerSecond: r.RunsPerSecond(), TraceHash: r.Digest, Events: r.Counts.Events, Messages: r.Counts.Messages,
 		Operations: r.Operations, Answered: r.Answered, LateFaults: r.Late, SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: r.Wall().Seconds(),
 		EarlierRuns: r.Earlier, Injected: r.Injected, Situations: emptyNotNull(r.Situations), Figures: emptyNotNull(r.Figures), Corpus: newCorpusObjects(corpus),

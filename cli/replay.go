@@ -65,7 +65,7 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.
 				object.Error = errorText(unwritten)
 				object.Replay = &replayObject{
 					repro.Violation, replay.SameViolation, replay.SameTrace,
-					emptyNotNull(replay.Result.NotInjected()), emptyNotNull(replay.Result.UnusedOverrides()),
+					emptyNotNull(replay.Result.NotInjected()), emptyNotNull(each(replay.Result.UnusedOverrides(), newChoiceOverrideObject)),
 					replay.Renewal, replay.OtherFiles,
 				}
 				a.print(object)

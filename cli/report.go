@@ -14,7 +14,6 @@ import (
 	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -22,6 +21,7 @@ import (
 type runObject struct {
 	Scenario         string               `json:"scenario"`
 	Seed             uint64               `json:"seed"`
+	SeedText         string               `json:"seedText"` // `seed` as a string
 	Mistake          string               `json:"mistake,omitempty"`
 	Parameters       scenarios.Values     `json:"parameters"`
 	Verdict          checkers.Verdict     `json:"verdict"`
@@ -42,18 +42,18 @@ type runObject struct {
 }
 
 type replayObject struct {
-	Expected        *checkers.Violation `json:"expected"`
-	SameViolation   bool                `json:"sameViolation"`
-	SameTrace       bool                `json:"sameTrace"`
-	NotInjected     faults.Plan         `json:"notInjected"`          // entries of the plan that had no effect
-	UnusedOverrides []choice.Override   `json:"unusedOverrides"`      // choices in the file that the run did not make
-	Renewal         string              `json:"renewal,omitempty"`    // how a run was found that fails again
-	OtherFiles      []string            `json:"otherFiles,omitempty"` // the executables, scripts and libraries that differ from those of the file
+	Expected        *checkers.Violation    `json:"expected"`
+	SameViolation   bool                   `json:"sameViolation"`
+	SameTrace       bool                   `json:"sameTrace"`
+	NotInjected     faults.Plan            `json:"notInjected"`          // entries of the plan that had no effect
+	UnusedOverrides []choiceOverrideObject `json:"unusedOverrides"`      // choices in the file that the run did not make
+	Renewal         string                 `json:"renewal,omitempty"`    // how a run was found that fails again
+	OtherFiles      []string               `json:"otherFiles,omitempty"` // the executables, scripts and libraries that differ from those of the file
 }
 
 func (a *app) newRunObject(r *scenarios.Result, wall time.Duration, o outputs) runObject {
 	object := runObject{
-		Scenario: r.Scenario, Seed: r.Config.Seed, Mistake: r.Config.Mistake, Parameters: r.Values,
+		Scenario: r.Scenario, Seed: r.Config.Seed, SeedText: exact(r.Config.Seed), Mistake: r.Config.Mistake, Parameters: r.Values,
 		Verdict: r.Verdict, Reason: r.Reason, Violations: emptyNotNull(r.Violations), TraceHash: r.Hash,
 		Events: r.Counts.Events, Messages: r.Counts.Messages, Operations: r.Operations,
 		SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: wall.Seconds(), Plan: emptyNotNull(r.Plan),

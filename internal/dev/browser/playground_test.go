@@ -373,3 +373,13 @@ func TestPlaygroundComparisons(t *testing.T) {
 	tab.press("#to-claims")
 	tab.shows("header", "Can you break it?")
 }
+
+func TestPlaygroundKeepsALargeSeedExact(t *testing.T) {
+	const seed = "18446744073709551613"
+	tab := openPlayground(t)
+	tab.set("#seed", seed)
+	expect(t, "the address", tab.value("decodeURIComponent(location.hash)"), ":"+seed+",")
+	tab.set("#seed", "2")
+	tab.navigate("history.back()")
+	tab.holds("all('#seed')[0].value === '" + seed + "'")
+}

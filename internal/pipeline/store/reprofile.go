@@ -56,6 +56,7 @@ func ReadRepro(in io.Reader) (*Repro, error) {
 		Repro
 		Plan      *json.RawMessage `json:"plan"` // decoded by faults.ReadPlan
 		TraceHash *sim.Hash        `json:"traceHash"`
+		SeedText  string           `json:"seedText"`
 	}
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	decoder.DisallowUnknownFields()
@@ -70,6 +71,9 @@ func ReadRepro(in io.Reader) (*Repro, error) {
 		return nil, jsonfile.At(data, 0, errors.New(`missing field "scenario"`))
 	case file.Plan == nil:
 		return nil, jsonfile.At(data, 0, errors.New(`missing field "plan": want an array of faults, which may be empty`))
+	case file.SeedText != "" && file.SeedText != fmt.Sprint(file.Seed):
+		err := fmt.Errorf("seed is %d, but seedText is %q: want the same number; a tool may have rounded seed", file.Seed, file.SeedText)
+		return nil, jsonfile.At(data, int64(bytes.Index(data, []byte(`"seedText"`))), err)
 	case file.TraceHash == nil:
 		return nil, jsonfile.At(data, 0, errors.New(`missing field "traceHash"`))
 	}
@@ -127,6 +131,10 @@ func (r *Repro) WriteJSON(out io.Writer) error {
 			return err
 		}
 		fields = overrides + ",\n  " + fields
+	}
+	// JavaScript rounds such a seed. Other files lack the field, since earlier releases refuse what they don't know.
+	if r.Seed >= 1<<53 {
+		fields = fmt.Sprintf("\"seedText\": \"%d\",\n  %s", r.Seed, fields)
 	}
 	_, err = out.Write(bytes.Replace(text.Bytes(), []byte(`"plan": null`), []byte(fields), 1))
 	return err

@@ -38,6 +38,7 @@ var threads = []int{1, 2, 8}
 // returns an error if runs are not possible.
 func (e Examination) Run(ctx context.Context) (*Report, error) {
 	report := &Report{Processes: []Conditions{}, Mistake: e.Config.Mistake, From: e.From, Wanted: e.Seeds, Scenario: e.Scenario.ID}
+	report.SeedText = fmt.Sprint(e.From)
 	e.Config.Record = false
 	first, err := e.compareInProcess(ctx, report)
 	if err == nil && report.Finding == nil && e.Command != nil {
@@ -134,7 +135,7 @@ const pairs = 10
 // run that was not recorded, a and b are two recordings; they are 0 and nil if the
 // difference was found in another process.
 func (e Examination) examine(ctx context.Context, config scenarios.Config, where string, plain sim.Hash, a, b *recording) (*Finding, error) {
-	f := &Finding{Seed: config.Seed, Where: where}
+	f := &Finding{Seed: config.Seed, SeedText: fmt.Sprint(config.Seed), Where: where}
 	var early []sim.Hash // the very first runs, if state kept between runs can show in them
 	if e.Command == nil && config.Seed == e.From {
 		early = []sim.Hash{a.hash, b.hash}

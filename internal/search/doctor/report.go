@@ -12,6 +12,7 @@ type Report struct {
 	Scenario    string       `json:"scenario"`
 	Mistake     string       `json:"mistake,omitempty"`
 	From        uint64       `json:"seed"`      // the first seed
+	SeedText    string       `json:"seedText"`  // `seed` as a string
 	Wanted      uint64       `json:"wanted"`    // the number of seeds to check
 	Seeds       uint64       `json:"seeds"`     // the number of seeds whose runs in this process are the same
 	Processes   []Conditions `json:"processes"` // the other processes in which all seeds had the same run
@@ -35,7 +36,8 @@ func (r *Report) Verdict() checkers.Verdict {
 // A Finding is a seed whose runs differ.
 type Finding struct {
 	Seed       uint64      `json:"seed"`
-	Where      string      `json:"where"` // the run that differed was made, as in "in this process"
+	SeedText   string      `json:"seedText"` // `seed` as a string
+	Where      string      `json:"where"`    // the run that differed was made, as in "in this process"
 	Cause      Cause       `json:"cause"`
 	Sure       bool        `json:"sure"`       // experiments show the cause; otherwise it is a guess
 	Why        string      `json:"why"`        // the evidence

@@ -69,6 +69,7 @@ type Failed struct {
 type Mismatch struct {
 	Name       string        `json:"name"` // of the test; may be empty
 	Seed       uint64        `json:"seed"`
+	SeedText   string        `json:"seedText"` // `seed` as a string
 	Conditions [2]Conditions `json:"conditions"`
 	Hashes     [2][]sim.Hash `json:"hashes"` // of the runs in each process, sorted
 	Cause      Cause         `json:"cause"`
@@ -194,7 +195,7 @@ func mismatch(a, b testRuns) *Mismatch {
 	})
 	for _, line := range inOrder {
 		if !slices.Equal(a[line], b[line]) {
-			return &Mismatch{Name: line.Name, Seed: line.Seed, Hashes: [2][]sim.Hash{a[line], b[line]}}
+			return &Mismatch{Name: line.Name, Seed: line.Seed, SeedText: fmt.Sprint(line.Seed), Hashes: [2][]sim.Hash{a[line], b[line]}}
 		}
 	}
 	return nil

@@ -1,5 +1,6 @@
 // Keeps the experiment. Each change runs it again, and goes into the address, so the browser's Back undoes it too.
 
+import { stringify } from './exact.js'
 import { Canceled, duration, nanoseconds } from './simulator.js'
 
 /**
@@ -78,7 +79,7 @@ export class Bench {
   async run(experiment, { at, compare = false, address = 'push' } = {}) {
     const before = this.now, now = this.now = await this.#simulator.ask({ run: experiment })
     this.#before = before
-    const hash = `#${encodeURIComponent(JSON.stringify(now.run))}`
+    const hash = `#${encodeURIComponent(stringify(now.run))}`
     if (address === 'replace') history.replaceState(null, '', hash)
     else if (address === 'push' && hash !== location.hash) history.pushState(null, '', hash)
     if (at === 'start') at = now.run.script && !now.failed ? now.stage.cursor : undefined
@@ -191,14 +192,15 @@ export class Bench {
       const { scenario, mistake, linearizable, script, seed } = this.now.run
       const parameters = { ...this.now.run.parameters }
       if (script) delete parameters.tuning // which a start fixes
-      const hunt = { scenario, mistake, linearizable, parameters, drawn: true, seed: seed + 1 }
+      const first = BigInt.asUintN(64, BigInt(seed) + 1n)
+      const hunt = { scenario, mistake, linearizable, parameters, drawn: true, seed: first }
       this.hunting = true
       this.#notify()
       try {
         let answer
         while (!(answer = await this.#simulator.ask({ hunt })).failed) {
-          hunt.seed = answer.next
-          this.say(`${hunt.seed - seed - 1} runs hold so far…`)
+          hunt.seed = BigInt(answer.next)
+          this.say(`${BigInt.asUintN(64, hunt.seed - first)} runs hold so far…`)
         }
         this.say(`Seed ${answer.run.seed} fails. Looking for a smaller run…`)
         const found = answer, smaller = await this.#simulator.ask({ shrink: found.run }).catch(error => {

@@ -6,6 +6,7 @@ import { Bench } from './bench.js'
 import { mountClaim, mountDeeds } from './claim.js'
 import { Comparisons } from './comparisons.js'
 import { button, chooser, offer } from './controls.js'
+import { parse } from './exact.js'
 import { mountHandles } from './handles.js'
 import { mountMotion } from './motion.js'
 import { mountMoves } from './moves.js'
@@ -90,7 +91,7 @@ bench.inTurn(async () => {
     say('')
     let problem = ''
     try {
-      const wanted = location.hash.length > 1 ? JSON.parse(decodeURIComponent(location.hash.slice(1))) : undefined
+      const wanted = location.hash.length > 1 ? parse(decodeURIComponent(location.hash.slice(1))) : undefined
       if (wanted?.comparison && !(wanted['seedbed-playground'] > 2)) {
         turnTo(true)
         return comparisons.open(wanted)

@@ -3,13 +3,15 @@
 import { fill, html, icon } from '../../../report/page/web/dom.js'
 import { button, chooser, offer } from './controls.js'
 
+const LAST_SEED = 2n ** 64n - 1n
+
 /**
  * @param {import('./bench.js').Bench} bench
  * @param {import('./simulator.js').Scenario[]} scenarios
  */
 export function newSettings(bench, scenarios) {
   const mistake = chooser('mistake', 'Injected bug'), about = html('p', { class: 'muted' })
-  const seed = html('input', { id: 'seed', class: 'field', type: 'number', min: 0 })
+  const seed = html('input', { id: 'seed', class: 'field', inputmode: 'numeric' })
   const parameters = html('div', { id: 'parameters', class: 'fields' }), plan = html('ul', { id: 'plan' })
   const scenario = () => scenarios.find(s => s.id === bench.now?.run.scenario)
   /** @type {(how: (e: import('./simulator.js').Experiment) => void) => unknown} */
@@ -31,7 +33,11 @@ export function newSettings(bench, scenarios) {
     }
   })
   seed.onchange = () => {
-    const value = Math.max(0, Math.floor(Number(seed.value)) || 0)
+    if (!/^\s*\d+\s*$/.test(seed.value) || BigInt(seed.value) > LAST_SEED) {
+      bench.say(`A seed is a whole number from 0 to ${LAST_SEED}.`)
+      return
+    }
+    const value = BigInt(seed.value)
     if (bench.now?.run.script) change(e => { e.seed = value })
     else draw({ seed: value })
   }

@@ -1,10 +1,13 @@
 // Asks the simulator, which runs in a worker. The types are those of package playground.
 
+import { parse, stringify } from './exact.js'
+
 /**
+ * @typedef {number | bigint} Seed
  * @typedef {{at: string, do: string, node?: number, peer?: number, client?: number, operation?: string,
  *   value?: string, message?: string, sent?: string, skip?: number}} Action
  * @typedef {{at?: string, for?: string, fault: string}} Fault
- * @typedef {{scenario: string, parameters?: Record<string, string>, mistake?: string, seed: number, plan?: Fault[],
+ * @typedef {{scenario: string, parameters?: Record<string, string>, mistake?: string, seed: Seed, plan?: Fault[],
  *   drawn?: boolean, script?: {requests?: Action[], noCheckQuorum?: boolean, claimOf?: string},
  *   actions?: Action[], linearizable?: boolean}} Experiment
  * @typedef {{clients: number[] | null, servers: number[] | null,
@@ -21,7 +24,7 @@
  * @typedef {{done: number, runs: number, charts: import('../../../report/page/web/chart.js').Chart[], lesson: string,
  *   periods?: {name: string, from: number, to: number}[], terms: {Name: string, Text: string}[]}} Figure
  * @typedef {{error?: string, scenarios: Scenario[], comparisons: Comparison[], run: Experiment, stage: Stage,
- *   page: import('../../../report/page/web/run.js').Data, failed: boolean, next: number, file: string,
+ *   page: import('../../../report/page/web/run.js').Data, failed: boolean, next: Seed, file: string,
  *   figure: Figure}} Answer it has only the fields that were asked for
  */
 
@@ -44,7 +47,7 @@ export class Simulator {
     const worker = this.#worker ??= this.#start()
     return new Promise((resolve, reject) => {
       this.#waiting.set(++this.#requests, { resolve, reject, progress })
-      worker.postMessage({ id: this.#requests, request: JSON.stringify(request) })
+      worker.postMessage({ id: this.#requests, request: stringify(request) })
     })
   }
 
@@ -56,7 +59,7 @@ export class Simulator {
     worker.onerror = event => this.#end(new Error(`The simulator has stopped: ${event.message ?? 'no worker.js'}`))
     worker.onmessage = ({ data }) => {
       if (data.broken) return this.#end(new Error(`The simulator has stopped: ${data.broken}`))
-      const asker = this.#waiting.get(data.id), answer = JSON.parse(data.answer)
+      const asker = this.#waiting.get(data.id), answer = parse(data.answer)
       if (data.unfinished) return asker?.progress?.(answer)
       this.#waiting.delete(data.id)
       if (answer.error) asker?.reject(new Error(answer.error))
