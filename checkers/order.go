@@ -158,8 +158,8 @@ func (s *orderSearch) isDeadEnd(here deadEnd) bool {
 	alike := s.deadEnds[s.key(here)]
 	s.spend(len(alike)/4, len(here.placed)) // comparing is cheaper than a step
 	return slices.ContainsFunc(alike, func(d deadEnd) bool {
-		return d.first == here.first && slices.Equal(d.placed, here.placed) && here.used.includes(d.used) &&
-			s.model.Equal(d.state, here.state)
+		return d.first == here.first && slices.Equal(d.placed, here.placed) &&
+			s.used.includes(d.used) && s.model.Equal(d.state, here.state)
 	})
 }
 

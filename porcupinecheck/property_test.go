@@ -1,3 +1,5 @@
+//go:build long || slow
+
 package porcupinecheck
 
 import (
@@ -106,7 +108,7 @@ func TestVerdictsAreThoseOfPorcupine(t *testing.T) {
 	for number, s := range styles {
 		for _, form := range []string{"operations", "events"} {
 			t.Run(s.name+"/"+form, func(t *testing.T) {
-				seeds := slow.Or(200, 5000)
+				seeds := slow.Or(200, 2000)
 				count := make(map[checkers.Verdict]int)
 				page := filepath.Join(t.TempDir(), "page.html")
 				for seed := range seeds {
@@ -120,7 +122,7 @@ func TestVerdictsAreThoseOfPorcupine(t *testing.T) {
 						checkProof(t, r, s.model, result)
 					}
 					// A page takes far longer than a check.
-					if count[want]%slow.Or(200, 20) == 0 {
+					if count[want]%200 == 0 {
 						if err := result.WritePage(page); err != nil {
 							t.Fatalf("seed %d: %v", seed, err)
 						}

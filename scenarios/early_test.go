@@ -2,7 +2,6 @@ package scenarios_test
 
 import (
 	"testing"
-	"time"
 
 	"github.com/anishathalye/porcupine"
 
@@ -51,13 +50,10 @@ func TestOwnModelGetsNoOperationThatIsUnderWay(t *testing.T) {
 	s := scenarios.New("tickets", func(w *sim.World) scenarios.Setup {
 		take := func(c *scenarios.Client) {
 			slow := c.Invoke("next")
-			for i := range 300 {
-				c.Invoke("next").OK(i + 1)
-				c.Sleep(time.Microsecond)
-			}
+			c.Each(func(i int) { c.Invoke("next").OK(i + 1) })
 			slow.OK(0)
 		}
-		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Client: take}, Check: scenarios.Linearizable(w, typed)}
+		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Operations: 10_000, Client: take}, Check: scenarios.Linearizable(w, typed)}
 	})
 	r, err := s.Run(t.Context(), scenarios.Config{})
 	if err != nil {
