@@ -1,6 +1,7 @@
 package vet
 
 import (
+	"go/ast"
 	"go/token"
 	"strings"
 
@@ -50,6 +51,14 @@ func readAllowances(pass *analysis.Pass) *allowances {
 		}
 	}
 	return a
+}
+
+// excuse marks the allowances for some code as used. That code is not examined, but released versions needed them.
+func (a *allowances) excuse(code ast.Node) {
+	file := a.pass.Fset.File(code.Pos())
+	for number := file.PositionFor(code.Pos(), false).Line; number <= file.PositionFor(code.End(), false).Line; number++ {
+		a.take(file.LineStart(number))
+	}
 }
 
 // take reports whether a finding is allowed, and marks the allowance as used.

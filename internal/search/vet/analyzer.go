@@ -37,6 +37,9 @@ func run(pass *analysis.Pass) (any, error) {
 	}
 	g := newGraph(pass)
 	allowed := readAllowances(pass)
+	for _, code := range g.outside {
+		allowed.excuse(code)
+	}
 	g.findEffects(allowed)
 	simulated, running := g.simulated(g.roots(true)), g.simulated(g.roots(false))
 	for _, f := range g.functions {

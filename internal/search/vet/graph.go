@@ -42,6 +42,7 @@ type graph struct {
 	parent    map[ast.Node]ast.Node
 	following map[*function][]*function // results of next
 	marked    []types.Type              // see markedTypes
+	outside   []ast.Node                // code that is not examined, since it runs on a machine or before the simulation
 }
 
 func newGraph(pass *analysis.Pass) *graph {
@@ -68,9 +69,11 @@ func (g *graph) readFile(file *ast.File) {
 		}
 		g.parent[n] = c.Parent()
 		if call, ok := c.Parent().(*ast.CallExpr); ok && n != call.Fun && g.runsOnMachine(call) {
+			g.outside = append(g.outside, n)
 			return false
 		}
 		if pair, ok := n.(*ast.KeyValueExpr); ok && isMigration(g.named(pair.Key)) {
+			g.outside = append(g.outside, n)
 			return false
 		}
 		switch n := n.(type) {

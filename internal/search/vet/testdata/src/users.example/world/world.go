@@ -47,5 +47,8 @@ func bug() string { return os.Getenv("BUG") }
 func WithAPI(w *sim.World) scenarios.Setup {
 	_ = postgres.Options{Migrate: func(string) error { return os.Chdir("migrations") }}
 	web.API(w, "api.example", func() { time.Sleep(1) })
+	web.API(w, "old.example", func() {
+		time.Sleep(1) //seedbed:allow this was once needed, and must not become a finding
+	})
 	return scenarios.Setup{}
 }
