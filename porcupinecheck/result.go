@@ -35,7 +35,7 @@ func (r *Result) String() string {
 	if r.Verdict != checkers.Violated {
 		return fmt.Sprintf("%s (%s)", r.summary(), prose.LargeCount(len(r.operations), "operation"))
 	}
-	return r.summary() + ": " + r.proofText()
+	return prose.ForTerminal(r.summary() + ": " + r.proofText())
 }
 
 // WritePage writes an HTML file that shows the verdict, the proof and up to 2,000 operations. It needs no other file.
