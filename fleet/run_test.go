@@ -57,6 +57,9 @@ func checkRun(t *testing.T, fleet explore.Fleet, h explore.Hunt, want checkers.V
 	if err != nil {
 		t.Fatal(err)
 	}
+	if want == checkers.Violated && uint64(len(report.Failures)) != h.Seeds {
+		t.Errorf("only %d runs of a broken world fail", len(report.Failures))
+	}
 	notes := strings.Join(report.Notes, "\n")
 	if report.Verdict() != want || report.Runs != h.Seeds || !strings.Contains(notes, note) || note == "" && notes != "" {
 		t.Errorf("%v after %d runs, with the notes %q; want %v and %q", report.Verdict(), report.Runs, notes, want, note)
