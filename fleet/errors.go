@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -18,15 +19,41 @@ import (
 func (h *hunt) runHere(ctx context.Context, runs explore.Hunt) (*explore.Report, error) {
 	soFar := &explore.Report{From: runs.From}
 	runs.Progress = func(r *explore.Report) { soFar = r }
+	// Before the first hunt, only the first seed has run, to diagnose the set-up and to find the programs.
+	unwatched := !h.hasRun && runs.Test != nil && runs.Test() != ""
+	h.hasRun = true
 	report, err := runs.Run(ctx)
 	report = cmp.Or(report, soFar)
+	if unwatched && err == nil && len(report.Failures) == 0 {
+		err = &executor.TestError{Seed: h.From}
+	}
 	if err == nil || errors.Is(err, ctx.Err()) {
 		return report, nil
 	}
 	if h.ownErr == nil {
+		err = withTestOutput(ctx, runs, err)
 		h.ownErr, h.ownErrSeed = err, runs.From+report.Runs
 	}
 	return report, err
+}
+
+// withTestOutput adds what a run has said with t.Error and the like, which is otherwise only in the log of this process.
+func withTestOutput(ctx context.Context, runs explore.Hunt, err error) error {
+	byWorld, ok := errors.AsType[*executor.TestError](err)
+	if !ok || byWorld.Output != "" {
+		return err
+	}
+	runs.From = byWorld.Seed
+	config, unknown := runs.First()
+	if unknown != nil {
+		return err
+	}
+	// The context of a measurement is too short for a new process.
+	output := executor.Executor{Scenario: runs.Scenario, Process: runs.Process}.TestOutput(context.WithoutCancel(ctx), config)
+	if output == "" {
+		return err
+	}
+	return fmt.Errorf("%w\n%s", err, output)
 }
 
 // shareError stores the error of a run that this program has made outside of a task, if there is one.
@@ -44,7 +71,7 @@ func errorText(err error) string { return abridged(redact.Text(err.Error())) }
 // runError returns the first error of a run in this program and the first in the fleet, or nil.
 func (w *watcher) runError() error {
 	err := w.ownErr
-	if w.failed != nil && (err == nil || errorText(err) != w.failed.Error) {
+	if w.failed != nil && (err == nil || prose.FirstLines(errorText(err), 1) != prose.FirstLines(w.failed.Error, 1)) {
 		err = errors.Join(err, errors.New("on another member of the fleet: "+w.failed.Error))
 	}
 	if w.skipped > 0 {

@@ -37,7 +37,7 @@ func (c *client) Run(ctx context.Context, h explore.Hunt, w *explore.Worker) (*e
 	}
 
 	if results.failed != nil && w != nil && joined.ownErr == nil {
-		// What a run has said with t.Error is only in the log of the process that has made it.
+		// The run fails or skips the test of this process too, as it would without a fleet.
 		joined.runPart(ctx, h.AsPart(), results.failed.From+results.failed.Runs, 1)
 	}
 	err = errors.Join(results.runError(), conclude(ctx, report, ended))

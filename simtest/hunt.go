@@ -37,6 +37,10 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	if h.KeepGoing && p.settings.fleet == "" { // a fleet stores its failures
 		h.Progress = p.announceSymptoms(t, h.Progress)
 	}
+	before := p.state()
+	if before != "" { // as after a saved failure; it can tell nothing more about the runs
+		h.Test = nil
+	}
 	var done uint64 // after an error there may be no report
 	show := h.Progress
 	h.Progress = func(r *explore.Report) {
@@ -51,7 +55,6 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	if p.settings.fleet != "" {
 		run = func(ctx context.Context) (*explore.Report, error) { return p.shared(t, ctx, h) }
 	}
-	before := p.state()
 	report, err := run(ctx)
 	if err == nil && p.state() != before && len(report.Failures) == 0 {
 		// For example, the run that diagnoses the set-up has done it, or one whose violation is ignored.
@@ -109,7 +112,7 @@ func (p *property) shared(t *testing.T, ctx context.Context, h explore.Hunt) (*e
 		Scenarios: []*scenarios.Scenario{p.scenario}, Log: t.Logf,
 		Process: func(ctx context.Context, _ string) *exec.Cmd { return h.Process(ctx) },
 	})
-	if err == nil && len(report.Failures) > 1 && !p.settings.keepGoing {
+	if report != nil && len(report.Failures) > 1 && !p.settings.keepGoing {
 		t.Logf("%d seeds fail; this is the first", len(report.Failures))
 		report.Failures = report.Failures[:1]
 	}

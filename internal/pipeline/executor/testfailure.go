@@ -76,6 +76,25 @@ func (w *worker) repeatForTest(config scenarios.Config, sent *Outcome) *Outcome 
 	return o
 }
 
+// TestOutput makes a run in a new worker process, and returns what that prints if the run fails its test.
+func (e Executor) TestOutput(ctx context.Context, config scenarios.Config) string {
+	if e.Process == nil {
+		return ""
+	}
+	ctx, stop := context.WithTimeout(ctx, attributionTime)
+	defer stop()
+	pool := e.newPool(ctx)
+	defer pool.Close()
+	w := &worker{pool: pool, command: e.Process(ctx)}
+	o, err := w.ask(job{RunSpec: runspec.Of(e.Scenario.ID, config), Trial: true})
+	process := w.process
+	w.dropProcess()
+	if err != nil || o.Test != TestFailed || process == nil {
+		return ""
+	}
+	return strings.TrimSpace(process.output.String())
+}
+
 // An attribution finds the first run of a pool that has changed the state of the test in this process. All runs that were
 // in progress at that moment are suspects. They are repeated in order in a new process, until its test changes too.
 type attribution struct {

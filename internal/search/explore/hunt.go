@@ -141,7 +141,7 @@ func (h Hunt) runStrategy(ctx context.Context) (*Report, error) {
 
 // countPending adds the failures that were waiting behind a slower run when the hunt was ended.
 func (h *Hunt) countPending(pool *executor.Pool, report *Report) error {
-	if h.isPart || h.resumable { // these runs will be made again
+	if h.resumable { // these runs will be made again
 		return nil
 	}
 	inOrder := report.Runs
