@@ -43,6 +43,17 @@ func checkNoSecrets(t *testing.T, program, end string) {
 		}
 	}
 
+	if end == "name" { // the saved failure is recognized, with a pattern from the world or from a report
+		for _, pattern := range []string{"token=sesame", `token=\*\*\*`} {
+			c := exec.CommandContext(t.Context(), program, "-test.v", "-test.run=TestRun")
+			c.Dir, c.Env = dir, append(c.Environ(), "WORLD=secrets in name", "SEEDBED_IGNORE="+pattern)
+			output, _ := c.CombinedOutput()
+			if !bytes.Contains(output, []byte("still fails, as SEEDBED_IGNORE says")) {
+				t.Errorf("%s:\n%s", pattern, output)
+			}
+		}
+	}
+
 	files := make(map[string]string)
 	err := filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {

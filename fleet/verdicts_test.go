@@ -20,7 +20,7 @@ func TestAllFrontEndsAgree(t *testing.T) {
 	goCommand(t, "test", "-c", "-vet=off", "-ldflags=-w", "-o", program, "./testdata/frontends")
 	seedbed := filepath.Join(t.TempDir(), "seedbed.exe")
 	goCommand(t, "build", "-C", "..", "-o", seedbed, "./cmd/seedbed")
-	for _, end := range []string{"history", "panic", "cut", "unknown"} {
+	for _, end := range []string{"history", "panic", "cut", "name", "unknown"} {
 		t.Run("secrets in "+end, func(t *testing.T) {
 			t.Parallel()
 			checkNoSecrets(t, program, end)

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/internal/search/testverdict"
 	"seedbed.example/scenarios"
@@ -35,7 +36,7 @@ func (p *property) sameRun(t testing.TB, seed uint64) *scenarios.Result {
 	}
 	first, second := lines(runs[0]), lines(runs[1])
 	if at := firstDifference(first, second); at >= 0 {
-		t.Errorf("two runs of seed %d differ from event %d on (-first +second):\n%s", seed, at+1, cmp.Diff(around(first, at), around(second, at)))
+		t.Errorf("two runs of seed %d differ from event %d on (-first +second):\n%s", seed, at+1, redact.Text(cmp.Diff(around(first, at), around(second, at))))
 	} else if runs[0].Hash != runs[1].Hash {
 		t.Errorf("two runs of seed %d have the same trace, but different hashes: %v and %v", seed, runs[0].Hash, runs[1].Hash)
 	}

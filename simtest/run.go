@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
@@ -157,13 +158,13 @@ func newProperty(t testing.TB, world World) *property {
 	return p
 }
 
-// withKnownNames adds to an error about an unknown name the names that exist.
+// withKnownNames adds to an error about an unknown name the names that exist. From any other it removes secrets.
 func withKnownNames(err error) error {
 	var unknown *scenarios.UnknownError
 	if errors.As(err, &unknown) {
 		return fmt.Errorf("%w: want one of %s", err, strings.Join(unknown.Known, ", "))
 	}
-	return err
+	return errors.New(redact.Text(err.Error()))
 }
 
 // runs counts the calls of Run by each test.

@@ -12,6 +12,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/replayer"
@@ -127,7 +128,10 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	}
 	switch {
 	case replay.Result.Verdict == checkers.Violated && judge.Known(p.settings.ignore, replay.Result.Violations):
-		if own := repro.Violation; own != nil && !judge.Known(p.settings.ignore, []checkers.Violation{*own}) {
+		own := repro.Violation
+		// The pattern may need a secret that the file lacks.
+		recurs := own != nil && replay.SameViolation && strings.Contains(own.Message, redact.Mask)
+		if own != nil && !recurs && !judge.Known(p.settings.ignore, []checkers.Violation{*own}) {
 			verdict = checkers.Unknown
 			return false, staleMessage(file, fmt.Sprintf("unknown: its run ends with another failure, which %s hides: %s",
 				p.settings.ignoredBy, prose.FirstLines(replay.Result.Violations[0].Message, 1)))
@@ -156,7 +160,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	case replay.Result.Verdict == checkers.Unknown:
 		t.Errorf("%s is %s", fromRoot(file), readable(replay.Conclusion()))
 	default:
-		t.Logf("%s passes now. Its failure is %s", fromRoot(file), replay.Conclusion())
+		t.Logf("%s passes now. Its failure is %s", fromRoot(file), readable(replay.Conclusion()))
 	}
 	return false, ""
 }

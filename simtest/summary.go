@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
 )
@@ -28,7 +29,7 @@ func (p *property) note(t testing.TB, text string) {
 // failWith fails the test for something that is no violation, and says so in the summary too.
 func (p *property) failWith(t testing.TB, text string) {
 	t.Helper()
-	t.Error(text)
+	t.Error(redact.Text(text))
 	p.summary.Errors = append(p.summary.Errors, text)
 }
 

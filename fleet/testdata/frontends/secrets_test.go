@@ -53,6 +53,8 @@ func leakyWorld(w *sim.World, end string) scenarios.Setup {
 		switch end {
 		case "panic":
 			panic(leak)
+		case "name":
+			p.Always("/?token=sesame is there", false)
 		case "cut": // a report leaves out the middle, where the name is
 			w.Violate("long", "", "%q", strings.Repeat("x", 300)+"?token="+strings.Repeat("sesame", 20))
 		}

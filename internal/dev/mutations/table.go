@@ -168,8 +168,8 @@ var table = []mutation{
 	},
 	{
 		"known-hides-new-violation", judge + "/judge.go",
-		"!slices.ContainsFunc(violations, func(v checkers.Violation) bool {\n\t\treturn !pattern",
-		"slices.ContainsFunc(violations, func(v checkers.Violation) bool {\n\t\treturn pattern",
+		"if !matches {\n\t\t\treturn false\n\t\t}\n\t}\n\treturn true",
+		"if matches {\n\t\t\treturn true\n\t\t}\n\t}\n\treturn false",
 		[]tests{{judge, ""}},
 	},
 	{

@@ -5,13 +5,13 @@ package judge
 import (
 	"cmp"
 	"regexp"
-	"slices"
 	"strings"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
@@ -139,7 +139,15 @@ func Alone(r *scenarios.Result) {
 
 // Known reports whether all violations match pattern, as text of the form "CHECKER: MESSAGE". Pattern may be nil.
 func Known(pattern *regexp.Regexp, violations []checkers.Violation) bool {
-	return pattern != nil && !slices.ContainsFunc(violations, func(v checkers.Violation) bool {
-		return !pattern.MatchString(v.Checker + ": " + v.Message)
-	})
+	if pattern == nil {
+		return false
+	}
+	for _, v := range violations {
+		text := v.Checker + ": " + v.Message
+		matches := pattern.MatchString(text) || pattern.MatchString(redact.Text(text)) // it may be copied from a report
+		if !matches {
+			return false
+		}
+	}
+	return true
 }

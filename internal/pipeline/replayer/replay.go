@@ -12,6 +12,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
@@ -123,7 +124,7 @@ func (r savedRun) matches(verdict checkers.Verdict, violations []checkers.Violat
 		saved.Kind = "" // older files name the function of package sync that has passed the panic on
 	}
 	return slices.ContainsFunc(violations, func(v checkers.Violation) bool {
-		return v.SameKind(&saved)
+		return v.SameKind(&saved) || v.Checker == saved.Checker && redact.Matches(saved.Kind, v.Kind)
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/store"
 )
 
@@ -22,11 +23,12 @@ func (s Symptom) property() Symptom { return Symptom{Checker: s.Checker, Kind: s
 
 // SymptomOf returns the symptom of a violation.
 func SymptomOf(v *checkers.Violation) Symptom {
-	s := Symptom{Checker: v.Checker, Kind: v.Kind}
-	line := firstLine(v.Message)
+	// Stored failures have no secrets, and must get the symptoms of new ones.
+	s := Symptom{Checker: v.Checker, Kind: redact.Text(v.Kind)}
+	line := redact.Text(firstLine(v.Message))
 	switch {
 	case v.Checker == "liveness": // whatever the cause is, clients wait
-		s.Detail = firstLine(haltReason(v.Message))
+		s.Detail = redact.Text(firstLine(haltReason(v.Message)))
 	case v.Checker == "panic": // it is the same bug on any node
 		_, s.Detail, _ = strings.Cut(line, " panicked: ")
 	case v.Kind == "" && v.Checker != "linearizability":
