@@ -80,9 +80,8 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 					return err
 				}
 			}
-			if length > 0 {
-				hunt.Seeds, hunt.Enough = 0, length
-			}
+			ctx, stop := huntContext(c, length, &hunt)
+			defer stop()
 			if resume != "" {
 				hunt.KeepGoing, repros = true, resume
 			}
@@ -90,7 +89,7 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 			if cancel {
 				return a.cancelHunt(c.Context(), hunt, fleet)
 			}
-			report, findings, err := a.hunt(c.Context(), hunt, length, resume, fleet)
+			report, findings, err := a.hunt(ctx, hunt, length, resume, fleet)
 			if report == nil {
 				return err
 			}
@@ -183,6 +182,16 @@ func unusedDomain(domains []string, r *explore.Report) (domain string, ok bool) 
 		}
 	}
 	return "", false
+}
+
+// huntContext returns a context that ends a hunt with a time limit.
+func huntContext(c *cobra.Command, length time.Duration, hunt *explore.Hunt) (context.Context, func()) {
+	if !c.Flags().Changed("for") {
+		return c.Context(), func() {}
+	}
+	hunt.Seeds = 0
+	_, _ = hunt.Builds(c.Context()) // before the time begins; the hunt reports an error
+	return context.WithTimeout(c.Context(), length)
 }
 
 // hunt makes the runs of a hunt: with a fleet, in a session or here.

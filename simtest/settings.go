@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/sabotage"
+	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/base/variables"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/strategy"
@@ -77,6 +78,12 @@ func (p *property) checkVariables(t testing.TB) {
 	notes, err := variables.Check(os.Environ())
 	if err != nil {
 		p.fatal(t, err.Error())
+	}
+	// A cached result of go test would neither search for a time, nor join a fleet, nor write a file.
+	for _, name := range []string{lengthVariable, huntsVariable, fleetVariable, summaryVariable, traceVariable, doctorOutVariable} {
+		if os.Getenv(name) != "" {
+			testinputs.NeverCache()
+		}
 	}
 	for _, note := range notes {
 		t.Log(note) // only with -v, since the variable may be the user's own

@@ -7,22 +7,27 @@
 package testinputs
 
 import (
-	"flag"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"sync"
 )
 
 const logFlag = "test.testlogfile"
 
+// arguments are read early. While a machine runs, os.Args and package flag are those of the machine.
+var arguments = slices.Clone(os.Args)
+
 // logFile returns the path of the log of this process, or "".
 func logFile() string {
-	f := flag.Lookup(logFlag)
-	if f == nil {
-		return ""
+	for _, argument := range arguments {
+		if path, ok := strings.CutPrefix(argument, "-"+logFlag+"="); ok {
+			return path
+		}
 	}
-	return f.Value.String()
+	return ""
 }
 
 // Wanted reports whether this process is a test whose result the go command may cache.

@@ -20,7 +20,7 @@ import (
 // Program returns the hash of this program's executable file. Other programs may give other results for the same
 // seeds.
 var Program = sync.OnceValues(func() (string, error) {
-	path, err := os.Executable()
+	path, err := executable()
 	if err != nil {
 		return "", err
 	}

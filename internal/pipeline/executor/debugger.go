@@ -1,7 +1,7 @@
 package executor
 
 import (
-	"os"
+	"io/fs"
 	"regexp"
 	"runtime/debug"
 	"slices"
@@ -13,15 +13,15 @@ var (
 	debuggerName = regexp.MustCompile(`^(dlv|gdb|lldb)`)
 )
 
-// underDebugger reports whether a debugger controls this process.
-func underDebugger() bool {
-	status, _ := os.ReadFile("/proc/self/status")
+// underDebugger reports whether a debugger controls this process, by the files of /proc.
+func underDebugger(proc fs.FS) bool {
+	status, _ := fs.ReadFile(proc, "self/status")
 	tracer := tracerLine.FindSubmatch(status)
 	if tracer == nil { // only Linux has that file
 		return builtForDebugger()
 	}
 	// Other tracers, such as strace and some sandboxes, don't wait for a person.
-	name, _ := os.ReadFile("/proc/" + string(tracer[1]) + "/comm")
+	name, _ := fs.ReadFile(proc, string(tracer[1])+"/comm")
 	return debuggerName.Match(name)
 }
 

@@ -29,6 +29,7 @@ type Pool struct {
 	workers  sync.WaitGroup
 
 	attribution attribution
+	draining    bool    // see [Pool.Drain]
 	pending     []*task // that had begun, but were not yielded, when the context ended
 
 	// The workers share these.
@@ -37,7 +38,8 @@ type Pool struct {
 	hurries  atomic.Bool // see [Executor.Hurry]
 	notes    [noteKinds]atomic.Pointer[string]
 
-	cleanupErr atomic.Pointer[error] // see [Pool.CleanupError]
+	endedMutex sync.Mutex
+	ended      []*workerProcess // that have made runs
 }
 
 // A task belongs to a worker from when it is sent to Pool.tasks until it is received from Pool.finished. Meanwhile the
@@ -109,8 +111,17 @@ func (p *Pool) HadMachines() bool { return p.machines.Load() }
 // StopHurrying makes all runs that begin from now on those of their seeds.
 func (p *Pool) StopHurrying() { p.hurries.Store(false) }
 
+// Drain makes [Pool.Run] begin no further run. It still yields the outcomes of those in progress.
+func (p *Pool) Drain() { p.draining = true }
+
+// Draining reports whether Drain has been called.
+func (p *Pool) Draining() bool { return p.draining }
+
 // RunOne makes one run, also while the caller is in a sequence of [Pool.Run]. It returns nil if the context has ended.
 func (p *Pool) RunOne(config scenarios.Config) *Outcome {
+	draining := p.draining
+	p.draining = false
+	defer func() { p.draining = draining }()
 	for o := range p.Run(slices.Values([]scenarios.Config{config}), nil) {
 		return o
 	}
@@ -118,7 +129,8 @@ func (p *Pool) RunOne(config scenarios.Config) *Outcome {
 }
 
 // Run makes runs, and yields their outcomes in the order of the configurations. So the caller sees the same whatever the
-// number of workers and their speed. The sequence ends early only if the context of the pool does.
+// number of workers and their speed. The sequence ends early only if the context of the pool does, or after
+// [Pool.Drain].
 //
 // Workers run ahead of the outcome that is due. If last is not nil, it reports whether the caller will stop at an
 // outcome, and no run begins while such a one waits for its turn.
@@ -127,8 +139,8 @@ func (p *Pool) Run(configs iter.Seq[scenarios.Config], last func(*Outcome) bool)
 		s := sequence{pool: p, last: last, yield: yield}
 		for config := range configs {
 			s.begin(&task{config: config})
-			if s.over {
-				return
+			if s.over || p.draining {
+				break
 			}
 		}
 		for len(s.begun) > 0 && !s.over {
@@ -148,7 +160,7 @@ type sequence struct {
 
 // begin waits until a worker has taken a task, and yields the outcomes that become due meanwhile.
 func (s *sequence) begin(next *task) {
-	for taken := false; !taken && !s.over; {
+	for taken := false; !taken && !s.over && !s.pool.draining; {
 		taken = s.step(next)
 	}
 }
@@ -193,6 +205,17 @@ func (p *Pool) Close() {
 	p.stop()
 	p.workers.Wait()
 	p.attribution.close()
+	for _, process := range p.ended {
+		process.mergeInputs() // only now, since the environment of this process may have been that of a machine
+	}
+}
+
+func (p *Pool) keepEnded(process *workerProcess) {
+	p.endedMutex.Lock()
+	defer p.endedMutex.Unlock()
+	if process.answered {
+		p.ended = append(p.ended, process)
+	}
 }
 
 // PendingFailures yields the runs that had failed when the context ended, but were still waiting for their turn. With each

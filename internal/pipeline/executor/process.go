@@ -7,17 +7,19 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"strings"
 	"sync/atomic"
 	"time"
 
 	"seedbed.example/internal/base/sabotage"
+	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
 )
 
 // Process returns the command for [Executor.Process]: this program with other arguments.
 func Process(ctx context.Context, served string, args ...string) *exec.Cmd {
-	program, err := os.Executable()
+	program, err := executable()
 	if err != nil {
 		program = os.Args[0]
 	}
@@ -25,6 +27,16 @@ func Process(ctx context.Context, served string, args ...string) *exec.Cmd {
 	process.Env = append(os.Environ(), fmt.Sprintf("%s=%d %s", ServedVariable, os.Getpid(), served),
 		"GOMAXPROCS=1") // the others have the other cores
 	return process
+}
+
+// executable returns a path of this program. Another go test may have replaced the file that it was started from.
+func executable() (string, error) {
+	const self = "/proc/self/exe"
+	target, _ := os.Readlink(self) // only Linux has it
+	if strings.HasSuffix(target, " (deleted)") {
+		return self, nil
+	}
+	return os.Executable()
 }
 
 // A job is a run for a worker process.
@@ -51,6 +63,8 @@ type workerProcess struct {
 	decoder  *json.Decoder // of outcomes
 	output   tail          // its standard output and error; to be read only after it has ended
 
+	mergeInputs func() // makes what it has read count for the cached result of go test
+
 	serves   atomic.Bool // it has called Serve
 	answered bool        // it has done a job
 }
@@ -72,6 +86,7 @@ func startWorkerProcess(command *exec.Cmd) (*workerProcess, error) {
 	defer theirOutcomes.Close()
 
 	p := &workerProcess{command: command, jobs: jobs, outcomes: outcomes, decoder: json.NewDecoder(outcomes)}
+	p.mergeInputs = testinputs.Follow(command)
 	command.ExtraFiles = []*os.File{theirJobs, theirOutcomes}
 	command.Stdout, command.Stderr = &p.output, &p.output
 	command.Cancel, command.WaitDelay = p.cancel, cleanUpTime

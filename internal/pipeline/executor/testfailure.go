@@ -172,20 +172,13 @@ func (a *attribution) close() {
 // process has made only some of the runs.
 const CleanupFailed = "seedbed: a cleanup of a run has failed the test"
 
-// checkCleanups is called when a worker process has ended.
-func (p *Pool) checkCleanups(process *workerProcess) {
-	output := process.output.String()
-	if strings.Contains(output, CleanupFailed) {
-		err := fmt.Errorf("in a worker process:\n%s", strings.TrimSpace(output))
-		p.cleanupErr.CompareAndSwap(nil, &err)
-	}
-}
-
 // CleanupError returns the output of a worker process that has printed [CleanupFailed], or nil. Call it after [Pool.Close].
 func (p *Pool) CleanupError() error {
-	err := p.cleanupErr.Load()
-	if err == nil {
-		return nil
+	for _, process := range p.ended {
+		output := process.output.String()
+		if strings.Contains(output, CleanupFailed) {
+			return fmt.Errorf("in a worker process:\n%s", strings.TrimSpace(output))
+		}
 	}
-	return *err
+	return nil
 }

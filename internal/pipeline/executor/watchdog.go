@@ -3,6 +3,7 @@ package executor
 import (
 	"context"
 	"fmt"
+	"os"
 	"time"
 
 	"seedbed.example/internal/guest/machine"
@@ -114,7 +115,7 @@ func (w *watchdog) look(sinceLast time.Duration) error {
 	if w.silent < limit {
 		return nil
 	}
-	if underDebugger() { // somebody steps through a handler, for as long as they like
+	if underDebugger(os.DirFS("/proc")) { // somebody steps through a handler, for as long as they like
 		w.silent = 0
 		return nil
 	}

@@ -123,7 +123,7 @@ func (w *worker) afterLoss(config scenarios.Config, err error) *Outcome {
 func (w *worker) dropProcess() {
 	if w.process != nil {
 		w.process.close()
-		w.pool.checkCleanups(w.process)
+		w.pool.keepEnded(w.process)
 	}
 	w.command, w.process = nil, nil
 }

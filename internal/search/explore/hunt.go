@@ -108,7 +108,7 @@ func (h Hunt) runStrategy(ctx context.Context) (*Report, error) {
 	pool := setup.startPool(ctx)
 	defer pool.Close()
 
-	for o := range h.outcomes(ctx, search, pool, report) {
+	for o := range h.outcomes(ctx, search, pool) {
 		o = setup.screen(ctx, o)
 		if o == nil {
 			break
@@ -120,6 +120,9 @@ func (h Hunt) runStrategy(ctx context.Context) (*Report, error) {
 		h.count(o, report, search)
 		if h.endsAt(o, report) {
 			break
+		}
+		if h.Enough > 0 && time.Since(report.firstEnded) >= h.Enough {
+			pool.Drain()
 		}
 	}
 
@@ -165,15 +168,14 @@ func (h *Hunt) countPending(pool *executor.Pool, report *Report) error {
 
 // outcomes yields those of all runs of the hunt, in order. It asks the search for a generation only when the caller has
 // seen all outcomes of the one before, so the choice of runs does not depend on the speed of the workers.
-func (h *Hunt) outcomes(ctx context.Context, search strategy.Search, pool *executor.Pool, report *Report,
-) iter.Seq[*executor.Outcome] {
+func (h *Hunt) outcomes(ctx context.Context, search strategy.Search, pool *executor.Pool) iter.Seq[*executor.Outcome] {
 	return func(yield func(*executor.Outcome) bool) {
-		for made := uint64(0); h.wants(made, report) && ctx.Err() == nil; {
+		for made := uint64(0); h.wants(made) && ctx.Err() == nil && !pool.Draining(); {
 			generation := search.Generation()
 			if generation == nil {
 				return
 			}
-			for o := range pool.Run(h.limited(generation, made, report), nil) {
+			for o := range pool.Run(h.limited(generation, made), nil) {
 				made++
 				if !yield(o) {
 					return
@@ -184,21 +186,16 @@ func (h *Hunt) outcomes(ctx context.Context, search strategy.Search, pool *execu
 }
 
 // wants reports whether the hunt has a run with this number, counted from 0.
-func (h *Hunt) wants(number uint64, report *Report) bool {
-	if h.Enough > 0 && report.Runs > 0 && time.Since(report.firstEnded) >= h.Enough {
-		return false
-	}
-	return h.Seeds == 0 || number < h.Seeds
-}
+func (h *Hunt) wants(number uint64) bool { return h.Seeds == 0 || number < h.Seeds }
 
 // limited yields those runs of a generation that the hunt wants, and guards its first ones. Number is that of the
 // generation's first run.
-func (h *Hunt) limited(generation iter.Seq[scenarios.Config], number uint64, report *Report) iter.Seq[scenarios.Config] {
+func (h *Hunt) limited(generation iter.Seq[scenarios.Config], number uint64) iter.Seq[scenarios.Config] {
 	return func(yield func(scenarios.Config) bool) {
 		for config := range generation {
 			config.Guard = config.Guard || number < h.Guarded
 			number++
-			if !yield(config) || !h.wants(number, report) {
+			if !yield(config) || !h.wants(number) {
 				return
 			}
 		}

@@ -52,8 +52,8 @@ func TestTimeOfAHuntBeginsAfterItsFirstRunAndEndsNoRun(t *testing.T) {
 		slow := func(*sim.World) { <-time.After(time.Minute) } //seedbed:allow the time of the bubble
 		scenario := bySeed(map[choice.Seed]func(*sim.World){0: slow, 5: func(w *sim.World) { slow(w); violate(w) }})
 		report := run(t, explore.Hunt{Scenario: scenario, Enough: time.Second, Seeds: 100, Workers: 1, KeepGoing: true})
-		if len(report.Failures) != 1 || report.Runs > 7 {
-			t.Errorf("%d of %d runs fail, want 1 of at most 7", len(report.Failures), report.Runs)
+		if len(report.Failures) != 1 || report.Runs != 6 {
+			t.Errorf("%d of %d runs fail, want 1 of 6", len(report.Failures), report.Runs)
 		}
 	})
 }
