@@ -152,13 +152,13 @@ var table = []mutation{
 		[]tests{{machines, "EachStartOfABinary|ReusedProcesses"}},
 	},
 	{
-		"unknown-seed-passes", "simtest/run.go",
-		`t.Errorf("seed %d: unknown:`, `t.Logf("seed %d: unknown:`,
+		"unknown-seed-passes", "simtest/seed.go",
+		`p.failWith(t, fmt.Sprintf("seed %d: unknown:`, `p.note(t, fmt.Sprintf("seed %d: unknown:`,
 		[]tests{{"simtest", ""}},
 	},
 	{
 		"late-hunt-passes", "simtest/verdict.go",
-		"r.Runs < r.Wanted && p.settings.length == 0", "r.Runs < r.Wanted && p.settings.length > 0",
+		"lacksRuns && r.Verdict() == checkers.Holds", "lacksRuns && r.Verdict() != checkers.Holds",
 		[]tests{{"simtest", ""}},
 	},
 	{
