@@ -105,14 +105,21 @@ func (s *scanner) mayNameSecret(n notation) bool {
 		return false
 	case s.payload, n == query:
 		return true
+	case s.isPasswordOfODBC():
+		return true
 	case IsSecret(s.word):
 		return n != label && n != goField || !endsWithAny(s.before, "/") && !testName.MatchString(s.word)
-	case n == goField, s.word == "PWD", hasWord(s.word, "locktoken", "leasetoken"): // the messages of nodes have that notation
+	case n == goField, s.word == "PWD": // the messages of nodes have that notation
 		return false
 	case n == label:
 		return endsInWord(s.word, "token") && !endsWithAny(s.before, "/") && !testName.MatchString(s.word)
 	}
 	return true
+}
+
+// isPasswordOfODBC tells Uid=a;Pwd=b from the variable for the working directory.
+func (s *scanner) isPasswordOfODBC() bool {
+	return strings.EqualFold(s.word, "pwd") && endsWithAny(strings.TrimSuffix(s.before, " "), ";")
 }
 
 func (s *scanner) isCustomHeader() bool {
@@ -159,7 +166,7 @@ var plainWords = []string{
 
 // isSecretValue reports whether the value of a suspect name is a secret. After is the text that follows it.
 func (s *scanner) isSecretValue(n notation, quoted bool, value, after string) bool {
-	certain := IsSecret(s.word) || s.isCustomHeader() || strings.HasSuffix(s.word, "_TOKEN")
+	certain := IsSecret(s.word) || s.isPasswordOfODBC() || s.isCustomHeader() || strings.HasSuffix(s.word, "_TOKEN")
 	isNumber := quantity.MatchString(value)
 	switch {
 	case isNumber && !certain && hasWord(s.word, "token", "session"):

@@ -47,7 +47,7 @@ func isSuspect(name string) bool {
 	if hasWord(name, secretEndings...) || slices.Contains(ambiguousNames, strings.ToLower(name)) {
 		return true
 	}
-	return hasWord(name, ambiguousWords...) && !hasWord(name, "fenc", "idempotency")
+	return hasWord(name, ambiguousWords...) && !hasWord(name, "fenc", "idempotency", "locktoken", "leasetoken", "pagetoken")
 }
 
 // IsSecretField reports whether a word of a request is the name of a field or a setting, whose value is a secret. A key

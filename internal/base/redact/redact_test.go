@@ -131,3 +131,12 @@ func TestPayload(t *testing.T) {
 		}
 	}
 }
+
+func TestShortPasswordOfODBCIsHiddenButNoTokenOfALockOrPage(t *testing.T) {
+	const tokens = `{"lockToken":"a1b2c3d4e5f6a7b8","next_page_token":"a1b2c3d4e5f6a7b8"}`
+	for text, want := range map[string]string{"Uid=a;Pwd=b1;": "Uid=a;Pwd=***;", "UID=a; PWD=b1": "UID=a; PWD=***", tokens: tokens} {
+		if Text(text) != want || Payload(text) != want {
+			t.Errorf("got %s and %s, want %s", Text(text), Payload(text), want)
+		}
+	}
+}
