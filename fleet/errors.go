@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
@@ -31,8 +32,9 @@ func (h *hunt) runHere(ctx context.Context, runs explore.Hunt) (*explore.Report,
 		return report, nil
 	}
 	if h.ownErr == nil {
-		err = withTestOutput(ctx, runs, err)
 		h.ownErr, h.ownErrSeed = err, runs.From+report.Runs
+		err = withTestOutput(ctx, runs, err)
+		h.ownErrText = errorText(err)
 	}
 	return report, err
 }
@@ -56,12 +58,21 @@ func withTestOutput(ctx context.Context, runs explore.Hunt, err error) error {
 	return fmt.Errorf("%w\n%s", err, output)
 }
 
+// seedsToRun returns how many seeds of a range this program still runs. After a run has failed or skipped its test, only
+// earlier seeds matter: it could no longer tell which others do the same.
+func (h *hunt) seedsToRun(from, seeds uint64) uint64 {
+	if _, ok := errors.AsType[*executor.TestError](h.ownErr); ok {
+		return min(seeds, h.ownErrSeed-min(from, h.ownErrSeed))
+	}
+	return seeds
+}
+
 // shareError stores the error of a run that this program has made outside of a task, if there is one.
 func (h *hunt) shareError(ctx context.Context) error {
 	if h.ownErr == nil {
 		return nil
 	}
-	withoutRuns := &explore.Part{From: h.ownErrSeed, Error: errorText(h.ownErr)}
+	withoutRuns := &explore.Part{From: h.ownErrSeed, Error: h.ownErrText}
 	return h.addResult(ctx, h.subject("result", "seeds", "error"), []*explore.Part{withoutRuns})
 }
 
@@ -71,7 +82,7 @@ func errorText(err error) string { return abridged(redact.Text(err.Error())) }
 // runError returns the first error of a run in this program and the first in the fleet, or nil.
 func (w *watcher) runError() error {
 	err := w.ownErr
-	if w.failed != nil && (err == nil || prose.FirstLines(errorText(err), 1) != prose.FirstLines(w.failed.Error, 1)) {
+	if w.failed != nil && (err == nil || !strings.HasPrefix(w.failed.Error, errorText(err))) {
 		err = errors.Join(err, errors.New("on another member of the fleet: "+w.failed.Error))
 	}
 	if w.skipped > 0 {

@@ -50,7 +50,8 @@ type hunt struct {
 	// ownErr is the first error of a run in this program, and ownErrSeed the seed at which its hunt has ended.
 	ownErr     error
 	ownErrSeed uint64
-	hasRun     bool // see runHere
+	ownErrText string // for the other members
+	hasRun     bool   // see runHere
 
 	// made, unless it is nil, gets each result of this program before it is stored, also one that was cut short.
 	made func(subject string, parts []*explore.Part)

@@ -91,7 +91,7 @@ func (h *hunt) origin(earlierRuns uint64) []string {
 	case h.outdated:
 		return []string{"The fleet had results of this hunt, but their seeds run differently now, so it has started over."}
 	case earlierRuns > 0:
-		return []string{fmt.Sprintf("This hunt was resumed: the fleet had made %s of its %s before this program joined, "+
+		return []string{fmt.Sprintf("This hunt was resumed or joined late: the fleet had made %s of its %s before this program joined, "+
 			"with the files and variables of that time. It began on %s.",
 			prose.Large(earlierRuns), prose.LargeCount(h.Seeds, "run"), h.began.Local().Format("2006-01-02 at 15:04"))}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/judge"
@@ -133,10 +134,15 @@ func (h *hunt) addResult(ctx context.Context, subject string, parts []*explore.P
 // run runs seeds, until one has an error or ctx ends. There is more than one part if a run does not end: it stops a hunt.
 func (h *hunt) run(ctx context.Context, runs explore.Hunt, from, left uint64, log func(string, ...any)) (parts []*explore.Part) {
 	for left > 0 && ctx.Err() == nil {
-		p := h.runPart(ctx, runs, from, left)
+		wanted := h.seedsToRun(from, left)
+		if wanted == 0 {
+			return append(parts, &explore.Part{From: from, Error: h.ownErrText, Skipped: left})
+		}
+		p := h.runPart(ctx, runs, from, wanted)
 		parts = append(parts, p)
 		if p.Error != "" {
-			log("%s: %s", h.Scenario, p.Error)
+			p.Skipped = left - p.Runs
+			log("%s: %s", h.Scenario, prose.FirstLines(p.Error, 1))
 			break
 		}
 		from, left = from+p.Runs, left-p.Runs
@@ -150,7 +156,7 @@ func (h *hunt) runPart(ctx context.Context, runs explore.Hunt, from, seeds uint6
 	report, err := h.runHere(ctx, runs)
 	p := report.Part()
 	if err != nil {
-		p.Error, p.Skipped = errorText(err), seeds-p.Runs
+		p.Error = errorText(err)
 	}
 	p.Undecided.Text = redact.Text(p.Undecided.Text)
 	for i, f := range p.Failures {

@@ -22,7 +22,7 @@ func TestSlowFirstFleet(t *testing.T) {
 		p.run(t, dir, command, 0)
 	}
 
-	// The embedded server keeps its hunts in the cache, and would print the result of an earlier one.
+	// The embedded server keeps its hunts in the cache, and would resume one that was interrupted.
 	settings := "export XDG_CACHE_HOME=$PWD/cache; " + p.take(t, "export *") + "; "
 	serve := p.bounded(t, "SEEDBED_FLEET=embedded*", ":4222", ":0", "the port may be in use")
 	first := shell(t.Context(), dir, settings+serve+" 2>&1")
@@ -63,10 +63,7 @@ func TestSlowFirstFleet(t *testing.T) {
 	p.shows(t, "can take part", printed.String())
 	p.shows(t, "seeds hold", printed.String())
 
-	// The second process may wait for the server that has just ended, so its exit code says nothing.
-	stop()
-	_ = second.Wait()
-	if !regexp.MustCompile(`seeds (so far|hold)`).MatchString(joined.String()) {
-		t.Errorf("the second process has not taken part:\n%s", &joined)
+	if err := second.Wait(); err != nil || !strings.Contains(joined.String(), seeds+" seeds hold") {
+		t.Errorf("the second process has ended with %v:\n%s", err, &joined)
 	}
 }
