@@ -20,8 +20,8 @@ import (
 type Result struct {
 	// Verdict is holds, violated or unknown for Porcupine's Ok, Illegal and Unknown.
 	Verdict checkers.Verdict
-	// Proof has operations of one partition that contradict each other, in the order of their calls. It is nil
-	// unless the verdict is violated.
+	// Proof has operations of one partition that no order allows, whichever state the earlier operations have left. They are
+	// in the order of their calls. It is nil unless the verdict is violated.
 	Proof []porcupine.Operation
 
 	model      models.Model

@@ -61,6 +61,7 @@ func (s *Scenario) runOnce(ctx context.Context, config Config, around surroundin
 func (r *run) execute(result *Result) error {
 	// Also if t.Fatal or t.Skip ends this goroutine, since an open world keeps the machines from all later tests.
 	defer r.world.Close()
+	defer r.leaveViolation(result)
 	if err := r.prepare(result); err != nil {
 		return err
 	}
@@ -79,6 +80,14 @@ func (r *run) execute(result *Result) error {
 		r.noteDropped(&result.evidence)
 	}
 	return nil
+}
+
+// leaveViolation tells the watchdog of a violation that has not become the verdict.
+func (r *run) leaveViolation(result *Result) {
+	watch, found := friend.Of(r.world).Surroundings().Watch, r.world.Violations()
+	if result.Verdict == "" && watch != nil && len(found) > 0 {
+		watch.Violation.Store(new(found[0].Checker + ": " + found[0].Message))
+	}
 }
 
 // newRun returns a run with an empty world.

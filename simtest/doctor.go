@@ -96,6 +96,7 @@ func (p *property) doctor(t *testing.T) {
 		}
 	}
 	sendVerdict(t, testverdict.Determinism, checkers.Holds)
+	p.summary.Verdict = "The runs are deterministic. Whether they hold was not checked."
 	p.note(t, fmt.Sprintf("the doctor has run each of %d seeds three times in this process, with the same result",
 		p.settings.doctor))
 }

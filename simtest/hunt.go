@@ -37,7 +37,7 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	if h.KeepGoing && p.settings.fleet == "" { // a fleet stores its failures
 		h.Progress = p.announceSymptoms(t, h.Progress)
 	}
-	before := p.state()
+	before, enclosingFailed := p.state(), topLevel(t).Failed()
 	if before != "" { // as after a saved failure; it can tell nothing more about the runs
 		h.Test = nil
 	}
@@ -59,6 +59,10 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	if err == nil && p.state() != before && len(report.Failures) == 0 {
 		// For example, the run that diagnoses the set-up has done it, or one whose violation is ignored.
 		err = &executor.TestError{Seed: h.From, Others: int(max(report.Runs, 1) - 1)}
+	}
+	unattributed := before == executor.TestFailed || topLevel(t).Failed() != enclosingFailed
+	if unattributed && err == nil && len(report.Failures) == 0 {
+		p.note(t, "not tested: whether a run calls t.Error, since this test or one around it has failed already")
 	}
 	if report != nil && (err == nil || len(report.Failures) > 0) {
 		p.printHunt(t, report, ctx.Err() != nil)
@@ -106,7 +110,7 @@ func (p *property) shared(t *testing.T, ctx context.Context, h explore.Hunt) (*e
 	}
 	defer fleet.Close()
 	if fleet.Address() != p.settings.fleet {
-		t.Logf("other computers can take part: %s=%s %s", fleetVariable, fleet.Address(), testCommand(p.test))
+		t.Logf("other computers can take part: %s=%s %s", fleetVariable, fleet.Address(), p.commandForRuns(h.From, h.Seeds))
 	}
 	report, err := fleet.Run(ctx, h, &explore.Worker{
 		Scenarios: []*scenarios.Scenario{p.scenario}, Log: t.Logf,

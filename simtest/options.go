@@ -29,7 +29,8 @@ type Options struct {
 
 	// Strategy chooses the runs: "random", "swarm", "any", "pct", "guided", "exhaustive" or "sweep". With "" or "none",
 	// one seed after another runs with the faults of the Setup. Random and swarm draw the faults with a profile of
-	// their own, so they exclude the parameter "faults"; as SEEDBED_STRATEGY they replace it. A sweep makes as many
+	// their own, so they exclude the parameter "faults"; as SEEDBED_STRATEGY they replace that of Parameters.
+	// A sweep makes as many
 	// runs as it needs, whatever the number of seeds is, unless SEEDBED_SEEDS or SEEDBED_FOR limits them.
 	//
 	// The runs of pct, guided, exhaustive and sweep depend on earlier ones. So SEEDBED_SEED can't select one, and a

@@ -153,7 +153,7 @@ func complaintOf(rt *rapid.T, thrown any) string {
 	case !crashed && !rt.Failed():
 		return ""
 	case thrown == nil:
-		return "it has reported the errors above"
+		return "it has reported the errors above in the log of the test"
 	}
 	return cmp.Or(fmt.Sprint(thrown), "it has panicked")
 }

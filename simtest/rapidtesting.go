@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 )
 
@@ -44,12 +45,11 @@ func (s *rapidSearch) passOnTestCalls(rt *rapid.T, r *scenarios.Result) {
 	if r.Verdict == checkers.Violated {
 		first = r.Violations[0]
 	}
-	exited := first.Checker == "panic" && first.Kind == "" // a real panic has a function as its kind
 	switch {
 	case first.Checker == "panic" && strings.HasSuffix(first.Kind, "rapid.(*T).skip"):
 		rt.SkipNow()
 	case r.World.Trace() != nil: // rapid itself has failed t
-	case r.Verdict == checkers.Violated && !exited: // it counts, whatever has followed it
+	case r.Verdict == checkers.Violated && !executor.IsExit(first): // it counts, whatever has followed it
 	case s.t.Failed():
 		s.failedT = true
 		s.t.FailNow()

@@ -143,6 +143,7 @@ type property struct {
 	brokenSetup bool            // that has been reported
 	summary     explain.Summary // of its results so far
 	noClients   atomic.Bool     // the setup had no workload
+	ownFaults   atomic.Bool     // it named a profile
 }
 
 func newProperty(t testing.TB, world World) *property {
@@ -153,6 +154,7 @@ func newProperty(t testing.TB, world World) *property {
 			setup.Faults = "" // the options belong to the test as much as its Setup does, and there is nothing to hit
 		}
 		p.noClients.Store(setup.Workload.Store == nil && setup.Workload.Client == nil) //seedbed:allow only for a note
+		p.ownFaults.Store(setup.Faults != "")                                          //seedbed:allow only for a note
 		return setup
 	})
 	return p

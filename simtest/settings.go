@@ -103,6 +103,9 @@ func (p *property) noteVariablesOfRun(t testing.TB) {
 	if len(set) > 0 {
 		p.note(t, "this test ignores "+strings.Join(set, ", ")+", which only simtest.Run has")
 	}
+	if len(filterOf(p.test).seeds()) > 0 {
+		p.note(t, "this test ignores the seed that -run names, since only simtest.Run has a subtest for each")
+	}
 	if os.Getenv(sabotageVariable) != "" {
 		p.note(t, "no sabotage is tried, since only simtest.Run has it")
 	}
@@ -185,7 +188,26 @@ func readSettings(getenv func(string) string) (settings, error) {
 			bad = append(bad, fmt.Errorf("%s and %s are both set: unset one of them", seedVariable, other))
 		}
 	}
+	s.notes = append(s.notes, overruled(getenv)...)
 	return s, errors.Join(bad...)
+}
+
+// overruled returns a note for each variable that has no effect, because another one asks for something else than a hunt.
+func overruled(getenv func(string) string) (notes []string) {
+	for _, mode := range []struct {
+		variable string
+		ignores  []string
+	}{
+		{doctorVariable, []string{huntsVariable, seedsVariable, lengthVariable, fleetVariable}},
+		{huntsVariable, []string{fleetVariable, keepGoingVariable}},
+	} {
+		for _, other := range mode.ignores {
+			if getenv(mode.variable) != "" && getenv(other) != "" {
+				notes = append(notes, other+" has no effect, because "+mode.variable+" is set")
+			}
+		}
+	}
+	return notes
 }
 
 // strategies returns the strategies that a test can use. Saved runs, for which there is one too,

@@ -19,17 +19,22 @@ func fieldOf(v reflect.Value, name string, kind reflect.Kind) (field reflect.Val
 
 type failer interface{ Failed() bool }
 
-// rootOf returns the outermost test that encloses t. It has failed if any test within it has.
-func rootOf(t failer) failer {
+// topLevel returns the outermost test that encloses t, which may be t. It has failed if any test within it has.
+func topLevel(t failer) failer {
+	parent := parentOf(t)
+	if parent == nil || parentOf(parent) == nil { // the last one stands for the whole binary
+		return t
+	}
+	return topLevel(parent)
+}
+
+func parentOf(t failer) failer {
 	field, ok := fieldOf(reflect.ValueOf(t).Elem(), "parent", reflect.Pointer)
 	if !ok || field.IsNil() {
-		return t
+		return nil
 	}
-	parent, ok := field.Interface().(failer)
-	if !ok {
-		return t
-	}
-	return rootOf(parent)
+	parent, _ := field.Interface().(failer)
+	return parent
 }
 
 // allowInTarget lets the methods of f be called during the current call of its fuzz target. Package testing makes them

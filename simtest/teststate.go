@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"testing"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 )
@@ -25,11 +24,11 @@ func stateOf(t testing.TB) executor.TestState {
 
 func (p *property) state() executor.TestState { return stateOf(p.owner) }
 
-// testError returns an error if a run has changed the state of the test from what it was before. A violation is
-// reported as such, unless the run was skipped.
+// testError returns an error if a run has changed the state of the test from what it was before, and has no violation
+// to report instead.
 func (p *property) testError(before executor.TestState, r *scenarios.Result) error {
 	after := p.state()
-	if after == before || after == executor.TestFailed && r.Verdict == checkers.Violated {
+	if after == before || executor.Stands(r.Violations, after) {
 		return nil
 	}
 	return &executor.TestError{Seed: r.Config.Seed}
@@ -46,7 +45,8 @@ func (p *property) runAlone(t testing.TB, config scenarios.Config) (*scenarios.R
 }
 
 // shrinkAdvice follows the report of a run that has failed its test directly.
-const shrinkAdvice = "Such a failure is not shrunk, explained or saved. For that, report it with Always or World.Violate."
+const shrinkAdvice = "The log of the test has its message. To have such a run shrunk, explained and saved, " +
+	"report the failure only with Always or World.Violate."
 
 // endWithError ends t after a run that had no verdict. Command repeats that run.
 func (p *property) endWithError(t testing.TB, err error, command string) {
@@ -56,7 +56,7 @@ func (p *property) endWithError(t testing.TB, err error, command string) {
 	if !ok {
 		p.fatal(t, text)
 	}
-	if p.state() == executor.TestSkipped {
+	if p.state() == executor.TestSkipped && byWorld.Violation == "" {
 		p.note(t, fmt.Sprintf("not tested: a run of seed %d has skipped the test", byWorld.Seed))
 		t.SkipNow()
 	}
@@ -67,9 +67,9 @@ func (p *property) endWithError(t testing.TB, err error, command string) {
 func (p *property) serve(t *testing.T) {
 	t.Helper()
 	// A world may use the t of an enclosing test. No other tests run in this process, so any failure is that of a run.
-	root := rootOf(t)
+	top := topLevel(t)
 	state := func() executor.TestState {
-		if root.Failed() {
+		if top.Failed() {
 			return executor.TestFailed
 		}
 		return stateOf(t)
@@ -78,12 +78,12 @@ func (p *property) serve(t *testing.T) {
 	// Cleanups run in reverse order, so these two enclose those that the runs register.
 	var failedBefore bool
 	t.Cleanup(func() {
-		if root.Failed() && !failedBefore {
+		if top.Failed() && !failedBefore {
 			fmt.Println(executor.CleanupFailed)
 		}
 	})
 	err := executor.Executor{Scenario: p.scenario, Test: state}.Serve(t.Context())
-	t.Cleanup(func() { failedBefore = root.Failed() })
+	t.Cleanup(func() { failedBefore = top.Failed() })
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -30,6 +30,10 @@ func init() {
 			Run(t, 1, fairWorld)
 			t.Fail()
 		}},
+		{Name: "TestFailsBefore", F: func(t *testing.T) {
+			t.Fail()
+			Run(t, 1, fairWorld)
+		}},
 		{Name: "TestRapidFair", F: func(t *testing.T) {
 			Rapid(t, func(_ *rapid.T, w *sim.World) {
 				w.Go("client", func(p *sim.Process) {
@@ -53,12 +57,14 @@ func init() {
 func callsTest(t *testing.T) {
 	call := map[string]func(...any){"Error": t.Error, "Fatal": t.Fatal, "Skip": t.Skip}[os.Getenv("TOY_CALL")]
 	violates := os.Getenv("TOY_VIOLATES") != ""
+	violatesFirst := os.Getenv("TOY_VIOLATES_FIRST") != ""
 	mark := func(source choice.Source) uint64 { return choice.NewStream(source, "test", "mark").N(1 << 40) }
 	Run(t, 50, func(w *sim.World) scenarios.Setup {
 		own := mark(w.Choices())
 		w.Go("client", func(p *sim.Process) {
 			p.Never("the third seed", violates && own == mark(choice.Seed(3)))
 			if call != nil && own == mark(choice.Seed(20)) {
+				p.Never("a violation first", violatesFirst)
 				call("the words of the world")
 			}
 		})
@@ -66,11 +72,11 @@ func callsTest(t *testing.T) {
 	})
 }
 
-func TestRootEnclosesAllTests(t *testing.T) {
-	root := rootOf(t)
+func TestSubtestKnowsItsTopLevelTest(t *testing.T) {
 	t.Run("inner", func(inner *testing.T) {
-		if rootOf(inner) != root {
-			inner.Error("a subtest has another root: has package testing renamed its field parent?")
+		top := topLevel(inner).(interface{ Name() string })
+		if top.Name() != t.Name() {
+			inner.Errorf("got %q: has package testing renamed its field parent?", top.Name())
 		}
 	})
 }

@@ -36,6 +36,7 @@ func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
 	default:
 		p.summary.Verdict = fmt.Sprintf("The verdict on %s is unknown.", prose.Count(r.Runs, "run"))
 	}
+	p.noteReplacedFaults(t)
 	for _, note := range r.Notes {
 		p.note(t, note)
 	}
@@ -82,8 +83,25 @@ func (p *property) noteShortfall(r *explore.Report, late bool) {
 		r.Notes = append(r.Notes, "out of time after "+runs+": "+advice)
 	case r.Stuck:
 		r.Notes = append(r.Notes, "the search could not go on after a run that does not end")
+	case length > 0 && r.Runs == r.Wanted && r.Wall() < length:
+		r.Notes = append(r.Notes, fmt.Sprintf("the search had made all its %s before the end of %s=%v",
+			prose.Count(r.Runs, "run"), lengthVariable, length))
 	case lacksRuns && length > 0 && r.Wall() >= length:
 		r.Notes = append(r.Notes, fmt.Sprintf("%s, because of %s=%v", runs, lengthVariable, length))
+	}
+}
+
+// noteReplacedFaults says if the strategy and another setting have both asked for faults, and which has got its way.
+func (p *property) noteReplacedFaults(t testing.TB) {
+	t.Helper()
+	s := &p.settings
+	given := s.config.Plan != nil || s.config.Parameters["faults"] != ""
+	drawsProfiles := namesProfile(s.strategy) || s.strategy == "any"
+	switch {
+	case namesProfile(s.strategy) && given:
+		p.note(t, fmt.Sprintf("the strategy %s has no effect, because %s chooses the faults", s.strategy, s.setBy("faults")))
+	case drawsProfiles && !given && p.ownFaults.Load():
+		p.note(t, fmt.Sprintf("the strategy %s chooses the faults in place of Setup.Faults", s.strategy))
 	}
 }
 

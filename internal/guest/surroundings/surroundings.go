@@ -67,6 +67,9 @@ func NewOrigin() string { return fmt.Sprint("#", origins.Add(1)) }
 type Watch struct {
 	Claim    machine.Claim
 	Children atomic.Pointer[child.Run] // nil until a world has a program; those of the latest, if the run is repeated
+
+	// Violation is the first one of a run that has then ended its goroutine, and so has no result.
+	Violation atomic.Pointer[string]
 }
 
 // A Driver takes a world through the phases of a scenario. Package scenarios has the only implementations.

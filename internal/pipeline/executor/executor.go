@@ -119,13 +119,16 @@ func (e Executor) run(ctx context.Context, config scenarios.Config, around surro
 	config.Monitor = &dog.monitor
 
 	var result *scenarios.Result
-	var runErr error = &TestError{Seed: config.Seed, Exited: true} // unless the call returns
+	var runErr error
 	go func() {
 		defer close(dog.done)
 		result, runErr = friend.Of(e.Scenario).RunIn(ctx, config, around)
 	}()
 	if err := dog.await(ctx); err != nil {
 		return nil, err
+	}
+	if result == nil && runErr == nil { // the call has not returned
+		return nil, exitError(config.Seed, around.Watch)
 	}
 	return result, runErr
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
 )
@@ -38,11 +39,24 @@ type TestError struct {
 	Others int    // the number of following runs that may have done it instead
 	Exited bool   // the run has ended its goroutine
 	Output string // of a worker process, if it has happened only there
+
+	Violation string // that the run had before it ended its goroutine, or ""
+}
+
+func exitError(seed uint64, watch *surroundings.Watch) *TestError {
+	err := &TestError{Seed: seed, Exited: true}
+	violation := watch.Violation.Load()
+	if violation != nil {
+		err.Violation = *violation
+	}
+	return err
 }
 
 // Error implements error.
 func (e *TestError) Error() string {
 	switch {
+	case e.Violation != "":
+		return fmt.Sprintf("seed %d: a run ended its goroutine, as t.Fatal and t.Skip do, after this violation: %s", e.Seed, e.Violation)
 	case e.Exited:
 		return fmt.Sprintf("seed %d: a run ended its goroutine, as t.Fatal and t.FailNow do", e.Seed)
 	case e.Output != "":
@@ -53,10 +67,23 @@ func (e *TestError) Error() string {
 	return fmt.Sprintf("seed %d: the run has failed the test, as t.Error does", e.Seed)
 }
 
-// blame makes an outcome that of a run which has put the test into a state. A violation stands, since it can be shrunk
-// and explained. But after t.Skip the rest of the run means nothing.
+// Stands reports whether a run that has put its test into a state is still reported by its violations, which can be shrunk
+// and explained. On a machine, t.Skip ends only one goroutine, and what merely follows from that is no finding.
+func Stands(violations []checkers.Violation, state TestState) bool {
+	if len(violations) == 0 {
+		return false
+	}
+	return state != TestSkipped || !IsExit(violations[0]) && violations[0].Checker != "liveness"
+}
+
+// IsExit reports whether a violation says that a function passed to Process.Run has ended its goroutine. A real panic has
+// a function as its kind.
+func IsExit(v checkers.Violation) bool { return v.Checker == "panic" && v.Kind == "" }
+
+// blame makes an outcome that of a run which has put the test into a state.
 func (o *Outcome) blame(state TestState, err *TestError) {
-	if o.Verdict != checkers.Violated || state == TestSkipped {
+	_, exited := errors.AsType[*TestError](o.Err)
+	if !exited && !Stands(o.Violations, state) {
 		*o = Outcome{Config: o.Config, Err: err}
 	}
 	o.blamed = true

@@ -1,12 +1,14 @@
 package strategy
 
 import (
+	"fmt"
 	"iter"
 	"math"
 	"slices"
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
@@ -220,12 +222,15 @@ func (x *exhaustive) Figures() []Figure {
 }
 
 func (x *exhaustive) conclude(failed bool) (c Conclusion) {
-	if len(x.reduced) > 0 && !failed {
-		c.Note = "The exhaustive search has kept its runs small with " + strings.Join(x.reduced, " ") +
-			". Set these to search larger ones."
+	if failed {
+		return c
+	}
+	c.Note = fmt.Sprintf("The exhaustive search varies up to %s of these, but no message from or to a client: %s.",
+		prose.Count(x.depth, "choice"), strings.Join(x.domains, ", "))
+	if len(x.reduced) > 0 {
+		c.Note += " It has kept its runs small with " + strings.Join(x.reduced, " ") + ". Set these to search larger ones."
 	}
 	switch {
-	case failed:
 	case !x.started || x.full || x.learned < len(x.level) || len(x.next) > 0:
 		c.Doubt = reason.Newf(reason.Incomplete, "the search ended early, and is exhaustive only up to depth %d of %d: "+
 			"allow more runs, or choose a lower depth", x.complete, x.depth)
