@@ -95,7 +95,7 @@ func TestFinishedHuntDoesNotAnswerForANewOne(t *testing.T) {
 
 func TestUnfinishedHuntIsResumedUnlessTheWorldHasChanged(t *testing.T) {
 	for verdict, note := range map[checkers.Verdict]string{
-		checkers.Holds: "resumed: the fleet had made 2 of its 4 runs", checkers.Violated: "started over",
+		checkers.Holds: "resumed or joined late: the fleet had made 2 of its 4 runs", checkers.Violated: "started over",
 	} {
 		var world changingWorld
 		c, h := embedded(t).(*client), world.hunt(4)
