@@ -133,8 +133,9 @@ func (p *property) runSelected(t *testing.T, seeds Seeds) {
 
 // A property is a test's world as a scenario.
 type property struct {
-	owner       testing.TB // the test; its world may fail or skip it
-	test        string     // its full name
+	owner       testing.TB                // the test; its world may fail or skip it
+	state       func() executor.TestState // of that test
+	test        string                    // its full name
 	scenario    *scenarios.Scenario
 	settings    settings
 	served      string          // see nextRun
@@ -147,7 +148,7 @@ type property struct {
 }
 
 func newProperty(t testing.TB, world World) *property {
-	p := &property{owner: t, test: t.Name()}
+	p := &property{owner: t, state: watch(t), test: t.Name()}
 	p.scenario = scenarios.New(packagePath()+"."+p.test, func(w *sim.World) scenarios.Setup {
 		setup := world(w)
 		if len(w.Servers()) == 0 && p.wantsFaults {

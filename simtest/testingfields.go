@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// Package testing has no API for the two things in this file, so they use its unexported fields. With a version of Go
-// that lacks a field, they do nothing.
+// Package testing has no API for the things in this file, so they use its unexported fields. With a version of Go
+// that lacks a field, they do without it.
 
 // fieldOf returns a field of a struct in a form that can be read and set. The struct must be addressable.
 func fieldOf(v reflect.Value, name string, kind reflect.Kind) (field reflect.Value, ok bool) {
@@ -16,6 +16,30 @@ func fieldOf(v reflect.Value, name string, kind reflect.Kind) (field reflect.Val
 	}
 	return reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem(), true
 }
+
+// withoutLock returns a function that reads a flag of a test, as a method such as Failed does, but without the test's
+// lock. A machine that calls t.Error or t.Helper must never wait for a goroutine outside of its world: the run would end
+// meanwhile, and leave the lock taken for good.
+func withoutLock(t testing.TB, name string, method func() bool) func() bool {
+	switch t.(type) {
+	case *testing.T, *testing.F:
+	default: // SameRun takes any implementation
+		return method
+	}
+	field, ok := fieldOf(reflect.ValueOf(t).Elem(), name, reflect.Bool)
+	if !ok {
+		return method
+	}
+	flag := field.Addr().Interface().(*bool)
+	return func() bool { return peek(flag) }
+}
+
+// peek reads a flag that a concurrent run may set. That race is harmless: the flag is never cleared, and the worker of
+// that run looks at it afterwards.
+//
+//go:norace
+//go:noinline
+func peek(flag *bool) bool { return *flag }
 
 type failer interface{ Failed() bool }
 

@@ -11,18 +11,21 @@ import (
 
 // This file deals with worlds that call t.Error, t.Fatal or t.Skip, directly or through a library of assertions.
 
-// stateOf returns what has happened to a test so far. As in its result, a failure goes before a skip.
-func stateOf(t testing.TB) executor.TestState {
-	switch {
-	case t.Failed():
-		return executor.TestFailed
-	case t.Skipped():
-		return executor.TestSkipped
+// watch returns a function that says what has happened to a test so far. As in its result, a failure goes before a skip.
+// Any goroutine may call it, also while machines run.
+func watch(t testing.TB) func() executor.TestState {
+	failed := withoutLock(t, "failed", t.Failed)
+	skipped := withoutLock(t, "skipped", t.Skipped)
+	return func() executor.TestState {
+		switch {
+		case failed():
+			return executor.TestFailed
+		case skipped():
+			return executor.TestSkipped
+		}
+		return ""
 	}
-	return ""
 }
-
-func (p *property) state() executor.TestState { return stateOf(p.owner) }
 
 // testError returns an error if a run has changed the state of the test from what it was before, and has no violation
 // to report instead.
@@ -72,7 +75,7 @@ func (p *property) serve(t *testing.T) {
 		if top.Failed() {
 			return executor.TestFailed
 		}
-		return stateOf(t)
+		return p.state()
 	}
 
 	// Cleanups run in reverse order, so these two enclose those that the runs register.

@@ -104,3 +104,12 @@ func TestClientMaySkipARunOfRapid(t *testing.T) {
 		w.RunFor(time.Second)
 	})
 }
+
+func TestStateIsReadWithoutTheLockOfTheTest(t *testing.T) {
+	for _, name := range []string{"failed", "skipped"} {
+		locking := func() bool { return true }
+		if withoutLock(t, name, locking)() {
+			t.Errorf("the method was called: has package testing renamed its field %s?", name)
+		}
+	}
+}

@@ -36,7 +36,7 @@ func TestErrorOnAMachineFailsTheTestInAnyProcess(t *testing.T) {
 	}
 
 	for seed := 3; seed <= 5; seed++ {
-		test := exec.CommandContext(t.Context(), "/proc/self/exe", "-test.v", "-test.run=^"+t.Name()+"$")
+		test := exec.CommandContext(t.Context(), "/proc/self/exe", "-test.v", "-test.timeout=5m", "-test.run=^"+t.Name()+"$")
 		test.Env = append(test.Environ(), "GOMAXPROCS=3", fmt.Sprint(variable, "=", seed))
 		printed, err := test.CombinedOutput()
 		output := string(printed)
