@@ -9,7 +9,7 @@ import (
 
 	"seedbed.example/internal/base/atomicfile"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/export"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/scenarios"
@@ -25,7 +25,7 @@ type outputs struct {
 }
 
 func (o *outputs) flags(c *cobra.Command) {
-	c.Flags().StringVar(&o.trace, "trace", "", "write every event to `FILE`: "+explain.TraceFormats)
+	c.Flags().StringVar(&o.trace, "trace", "", "write every event to `FILE`: "+export.TraceFormats)
 	c.Flags().StringVar(&o.html, "html", "", "write a page to `FILE` that shows which messages and faults led to the result")
 	c.Flags().StringVar(&o.report, "postmortem", "", "write a post-mortem of the failure to `FILE`, in Markdown")
 	c.Flags().StringVar(&o.disks, "disks", "", "write the files of each server, and a dump of each database, to a new `DIRECTORY`")
@@ -60,7 +60,7 @@ func (o *outputs) check(inputs ...string) error {
 // file from o, so that the report doesn't name it.
 func (a *app) writeOutputs(o *outputs, r *scenarios.Result) error {
 	return errors.Join(
-		writeOutput("--trace", &o.trace, func(w io.Writer) error { return explain.WriteTrace(w, o.trace, r) }),
+		writeOutput("--trace", &o.trace, func(w io.Writer) error { return export.WriteTrace(w, o.trace, r) }),
 		writeOutput("--html", &o.html, func(w io.Writer) error { return a.writePage(w, r) }),
 		writeOutput("--postmortem", &o.report, func(w io.Writer) error { return a.writePostMortem(w, r) }),
 		a.writeDisks(o, r),

@@ -14,6 +14,7 @@ import (
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/export"
 	"seedbed.example/scenarios"
 )
 
@@ -77,7 +78,7 @@ func (p *property) writeTrace(r *scenarios.Result) error {
 	if path == "" {
 		return nil
 	}
-	return atomicfile.Write(path, func(w io.Writer) error { return explain.WriteTrace(w, path, r) })
+	return atomicfile.Write(path, func(w io.Writer) error { return export.WriteTrace(w, path, r) })
 }
 
 // described describes a failing run: its violation and its faults.

@@ -12,7 +12,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/export"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -138,13 +138,13 @@ type property struct {
 	test        string                    // its full name
 	scenario    *scenarios.Scenario
 	settings    settings
-	served      string          // see nextRun
-	wantsFaults bool            // its options do
-	debugged    bool            // a debugger has been opened
-	brokenSetup bool            // that has been reported
-	summary     explain.Summary // of its results so far
-	noClients   atomic.Bool     // the setup had no workload
-	ownFaults   atomic.Bool     // it named a profile
+	served      string         // see nextRun
+	wantsFaults bool           // its options do
+	debugged    bool           // a debugger has been opened
+	brokenSetup bool           // that has been reported
+	summary     export.Summary // of its results so far
+	noClients   atomic.Bool    // the setup had no workload
+	ownFaults   atomic.Bool    // it named a profile
 }
 
 func newProperty(t testing.TB, world World) *property {

@@ -9,12 +9,12 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/export"
 )
 
 // noteFailure adds a failure to the summary of the test. Its report may be "".
 func (p *property) noteFailure(v checkers.Violation, runs, command, report string) {
-	p.summary.Failures = append(p.summary.Failures, explain.SummedFailure{
+	p.summary.Failures = append(p.summary.Failures, export.SummedFailure{
 		Violation: headline(v), Runs: readable(runs), Command: command, Report: report,
 	})
 }
@@ -56,7 +56,7 @@ func (p *property) beginSummary() (write func()) {
 		t.Cleanup(func() {
 			said, _ := summedAsFailed.LoadAndDelete(t)
 			if t.Failed() && !said.(bool) {
-				p.writeSummary(path, &explain.Summary{Verdict: "The test fails after these runs."})
+				p.writeSummary(path, &export.Summary{Verdict: "The test fails after these runs."})
 			}
 		})
 	}
@@ -67,7 +67,7 @@ func (p *property) beginSummary() (write func()) {
 }
 
 // writeSummary appends a section to a file.
-func (p *property) writeSummary(path string, s *explain.Summary) {
+func (p *property) writeSummary(path string, s *export.Summary) {
 	t := p.owner
 	s.Test = p.scenario.ID
 	switch {

@@ -11,7 +11,7 @@ import (
 
 	"olympos.io/encoding/edn"
 
-	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/export"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -54,7 +54,7 @@ func checkValues(t reporter, a, b string, operations func(p *sim.Process), want 
 	t.Helper()
 	r := run(t, func(w *sim.World) { w.Go("client", operations) })
 	if a != b && shown(a, all) == shown(b, all) {
-		if explain.WriteTrace(io.Discard, "run.edn", r) == nil {
+		if export.WriteTrace(io.Discard, "run.edn", r) == nil {
 			t.Fatalf("%q and %q are one value", a, b)
 		}
 		return

@@ -12,7 +12,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -141,7 +140,7 @@ func run(t reporter, build func(w *sim.World)) *scenarios.Result {
 func export(t reporter, name string, r *scenarios.Result) []byte {
 	t.Helper()
 	var file bytes.Buffer
-	if err := explain.WriteTrace(&file, name, r); err != nil {
+	if err := export.WriteTrace(&file, name, r); err != nil {
 		t.Fatalf("%v", err)
 	}
 	if !utf8.Valid(file.Bytes()) {

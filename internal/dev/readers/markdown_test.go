@@ -15,6 +15,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/export"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -62,7 +63,7 @@ func postMortemShowsText(render func(t reporter, file []byte) []byte) func(t rep
 		r.Plan = faults.Plan{{Fault: faults.Crash{Nodes: []sim.NodeID{server}}}}
 		var file bytes.Buffer
 		holds := func(faults.Plan) (checkers.Verdict, error) { return checkers.Holds, nil }
-		if err := explain.WritePostMortem(&file, s, r, holds); err != nil {
+		if err := export.WritePostMortem(&file, s, r, holds); err != nil {
 			t.Fatalf("%v", err)
 		}
 

@@ -1,4 +1,4 @@
-package explain
+package export
 
 import (
 	"bytes"
@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 )
 
@@ -67,9 +68,9 @@ func writeChromeTrace(out io.Writer, r *scenarios.Result) error {
 		sliceOf[s] = add(track{int(s.node), "request"}, s.name, s.begin, s.end)
 		sliceOf[s].args = map[string]string{"outcome": s.outcome}
 	}
-	for _, e := range Episodes(r) {
+	for _, e := range explain.Episodes(r) {
 		name := e.Text
-		if e.Kind == DownEpisode || e.Kind == PauseEpisode {
+		if e.Kind == explain.DownEpisode || e.Kind == explain.PauseEpisode {
 			name = string(e.Kind)
 		}
 		add(track{cmp.Or(int(e.Node), cluster), string(e.Kind)}, name, e.Began, cmp.Or(e.Ended, r.Simulated))

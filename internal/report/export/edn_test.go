@@ -1,4 +1,4 @@
-package explain_test
+package export_test
 
 import (
 	"bytes"
@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/export"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -27,7 +27,7 @@ func TestTransactionsAreWrittenAsJepsenReadsThem(t *testing.T) {
 		t.Fatal(err)
 	}
 	var text bytes.Buffer
-	if err := explain.WriteTrace(&text, "run.edn", r); err != nil {
+	if err := export.WriteTrace(&text, "run.edn", r); err != nil {
 		t.Fatal(err)
 	}
 	recording, err := history.Decode(&text, history.JepsenEDN)

@@ -1,4 +1,4 @@
-package explain
+package export
 
 import (
 	"fmt"
@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
@@ -27,12 +28,12 @@ func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, 
 	if rest != "" {
 		fmt.Fprintf(&b, "\n%s\n", markdownBlock(rest))
 	}
-	if lead := Lead(r); lead != "" {
+	if lead := explain.Lead(r); lead != "" {
 		fmt.Fprintf(&b, "\n%s\n", markdownBlock(lead))
 	}
 	unanswered := writeImpact(&b, r)
 	b.WriteString("\n## Timeline\n\n| time | what happened |\n|---|---|\n")
-	for _, l := range Run(r).Lines {
+	for _, l := range explain.Run(r).Lines {
 		text := markdownText(l.Text)
 		if l.Violation && text != "" {
 			text = "**" + text + "**"
@@ -106,7 +107,7 @@ func writeTrigger(b *strings.Builder, r *scenarios.Result, again func(faults.Pla
 				needed = ": without it, the run holds"
 			}
 		}
-		fmt.Fprintf(b, "- %s%s\n", markdownText(Named(r, fault)), needed)
+		fmt.Fprintf(b, "- %s%s\n", markdownText(explain.Named(r, fault)), needed)
 	}
 	return nil
 }
