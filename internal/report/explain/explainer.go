@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -14,13 +13,10 @@ import (
 
 // An explainer collects the lines of one explanation.
 type explainer struct {
-	result     *scenarios.Result
-	events     []sim.TraceEvent
+	run
 	roles      []sim.Role // that began before the violation
 	episodes   []Episode
-	violation  *checkers.Violation // nil if the run holds
-	detected   *sim.TraceEvent     // when the engine detected the violation; nil if a check after the run did
-	from, to   time.Duration       // the part of the run to explain: it ends with the violation
+	from       time.Duration       // the part of the run to explain: it ends with the violation
 	faultsFrom time.Duration       // the same for faults, crashes and pauses
 	involved   map[sim.NodeID]bool // nodes whose notes are of interest
 	explained  map[uint64]bool     // events that a line describes already
@@ -29,7 +25,7 @@ type explainer struct {
 	lines      []line
 	omitted    int
 
-	handlers  *steps            // see steps
+	handlers  *handlers         // see steps
 	contents  map[*step]string  // see content
 	renamed   map[uint64]string // see nameOfFile
 	told      map[*step]bool    // the steps that have lines
@@ -48,22 +44,9 @@ const last = ^uint64(0)
 
 func newExplainer(r *scenarios.Result) *explainer {
 	x := &explainer{
-		result: r, to: ViolatedAt(r), involved: make(map[sim.NodeID]bool), explained: make(map[uint64]bool),
+		run: *newRun(r), involved: make(map[sim.NodeID]bool), explained: make(map[uint64]bool),
 		contents: make(map[*step]string), told: make(map[*step]bool),
 	}
-	if trace := r.World.Trace(); trace != nil {
-		x.events = trace.Events
-	}
-	if len(r.Violations) > 0 {
-		x.violation = &r.Violations[0]
-	}
-	for i := range x.events {
-		if x.events[i].Kind == sim.ViolationEvent && x.violation != nil { // an unknown run can have such an event too
-			x.detected = &x.events[i]
-			break
-		}
-	}
-	x.extend()
 	x.episodes = Episodes(r)
 	for _, role := range r.World.Trace().Roles() {
 		if role.Began <= x.to {
@@ -74,31 +57,6 @@ func newExplainer(r *scenarios.Result) *explainer {
 	x.from = x.beginning()
 	x.faultsFrom = min(x.from, x.firstFault())
 	return x
-}
-
-// ViolatedAt returns when the first violation of the run happened. Later events
-// cannot have caused it. If the run holds, it returns the end of the run.
-func ViolatedAt(r *scenarios.Result) time.Duration {
-	if found := r.World.Violations(); len(found) > 0 {
-		return found[0].At
-	}
-	if len(r.Violations) > 0 && r.Violations[0].Counterexample != nil {
-		return r.Violations[0].Counterexample.Unexplained.Return
-	}
-	return r.Simulated
-}
-
-// extend moves the end to the last event of the handler that the violation
-// happened in: the handler may have waited for its disk.
-func (x *explainer) extend() {
-	if x.detected == nil || x.detected.Cause == 0 {
-		return
-	}
-	for i := range x.events[:x.detected.ID] {
-		if e := &x.events[i]; e.Cause == x.detected.Cause && e.Node == x.event(x.detected.Cause).Node {
-			x.to = max(x.to, e.At)
-		}
-	}
 }
 
 // earlierRoles is how many changes of role before a violation are explained, if
@@ -137,27 +95,6 @@ func (x *explainer) firstFault() time.Duration {
 	return first
 }
 
-// counterexample returns the operations that prove the violation, nil if it has
-// none.
-func (x *explainer) counterexample() *checkers.Counterexample {
-	if x.violation == nil {
-		return nil
-	}
-	return x.violation.Counterexample
-}
-
-// asserter returns the node that panicked or whose own assertion failed, 0 if none did.
-func (x *explainer) asserter() sim.NodeID {
-	ofNodes := []string{"always", "never", "panic", "recovered panic", "durability"} // the last is asserted by a client
-	if x.detected == nil || x.detected.Cause == 0 || !slices.Contains(ofNodes, x.violation.Checker) {
-		return 0
-	}
-	return x.event(x.detected.Cause).Node
-}
-
-// stalled reports whether the violation is that clients made no progress.
-func (x *explainer) stalled() bool { return x.detected != nil && x.violation.Checker == "liveness" }
-
 // lastAnswer returns when a client last received an answer, 0 if none did.
 func (x *explainer) lastAnswer() time.Duration {
 	var at time.Duration
@@ -171,15 +108,12 @@ func (x *explainer) lastAnswer() time.Duration {
 }
 
 // steps returns the steps of the run. Not every use of an explainer needs them.
-func (x *explainer) steps() *steps {
+func (x *explainer) steps() *handlers {
 	if x.handlers == nil {
 		x.handlers = newSteps(x.events, friend.Of(x.result.World).Interruptions())
 	}
 	return x.handlers
 }
-
-// event returns the event with this ID.
-func (x *explainer) event(id uint64) *sim.TraceEvent { return &x.events[id-1] }
 
 // handled returns the events of one kind that a node caused while it handled an
 // event. Changes of role count as notes.
@@ -201,4 +135,20 @@ func (x *explainer) add(at time.Duration, event uint64, text string) {
 func (x *explainer) addLatest(lines []line, limit int) {
 	slices.SortStableFunc(lines, func(a, b line) int { return cmp.Compare(a.At, b.At) })
 	x.lines = append(x.lines, lines[max(0, len(lines)-limit):]...)
+}
+
+// chosen returns the lines that have been added.
+func (x *explainer) chosen() (lines []Line) {
+	slices.SortStableFunc(x.lines, func(a, b line) int {
+		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.event, b.event))
+	})
+	x.omitRepeatedOutput()
+	x.shortenPaths()
+	for _, l := range x.lines {
+		if l.event <= uint64(len(x.events)) {
+			l.Event = l.event
+		}
+		lines = append(lines, l.Line)
+	}
+	return lines
 }

@@ -1,19 +1,14 @@
 package explain
 
 import (
-	"cmp"
-	"fmt"
-	"slices"
-	"strings"
 	"time"
 
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 )
 
 // An Explanation describes how a run came to its violation.
 type Explanation struct {
-	Lines []Line `json:"lines"` // in the order of time
+	Lines []Line `json:"lines"` // in the order of time; the last is the violation
 	// Omitted is the number of faults that began before the violation and have no
 	// line, because they ended early or others are more likely to matter.
 	Omitted int `json:"omitted"`
@@ -21,16 +16,32 @@ type Explanation struct {
 	Contrasts []Contrast `json:"contrasts,omitempty"`
 	// Cut is the number of lines for which there was no room.
 	Cut int `json:"cut,omitempty"`
+	// LeftOut counts what else has no line, in phrases such as "12 steps without effect".
+	LeftOut []string `json:"leftOut,omitempty"`
 
-	assumption string // see [explainer.longDelay]
+	// First has the state of each node after its start, and Last that of the nodes which the violation involves.
+	First []State `json:"first,omitempty"`
+	Last  []State `json:"last,omitempty"`
+
+	// Headline is the violation with its whole message, which cites steps where it can. It is "" if there is none.
+	Headline string `json:"-"`
+	// Legend explains the signs that the lines use, or is "".
+	Legend string `json:"-"`
+
+	assumption string // about delays, which the failure needs
 }
 
-// A Line describes one event.
+// A Line describes one step or event.
 type Line struct {
 	At        time.Duration `json:"at"` // virtual time since the start of the run
 	Text      string        `json:"text"`
 	Violation bool          `json:"violation,omitempty"` // the violation, or the answer that reveals it
 	Event     uint64        `json:"event,omitempty"`     // the ID of the event in the trace, 0 if it describes several
+
+	Step    int      `json:"step,omitempty"`    // its number, from 1; 0 for a fault or a remark
+	Changes []Change `json:"changes,omitempty"` // of the fields of its node
+	Nested  []Line   `json:"nested,omitempty"`  // what happened as a part of it
+	Mark    string   `json:"mark,omitempty"`    // what a run without this fault has shown
 
 	// The rest is for pages.
 	Brief      string `json:"-"` // the gist of a step, if its server says in its own words what it does
@@ -38,79 +49,62 @@ type Line struct {
 	Routine    bool   `json:"-"` // the step only keeps a bundled protocol going
 }
 
+// A Change is a part of a node's state that a step has changed.
+type Change struct {
+	Path string `json:"path"`          // as in Go: "votes[b].term"
+	Old  string `json:"old,omitempty"` // "" if the part is new
+	New  string `json:"new,omitempty"` // "" if it was removed
+}
+
+// A State has the fields of one node, or those that several nodes have in common.
+type State struct {
+	Nodes  string   `json:"nodes"` // their names
+	Fields []Field  `json:"fields,omitempty"`
+	Notes  []string `json:"notes,omitempty"` // such as what the node keeps doing
+}
+
+// A Field is a field of a node with its value.
+type Field struct {
+	Name  string `json:"name"`
+	Value string `json:"value"`
+	Step  int    `json:"step,omitempty"` // the last that has changed it, if that has a line
+}
+
 // Run explains a recorded run. With neighbors, it also says which faults and choices are causes, and what differs without
 // them. Without a recording, the explanation is only the violation.
-func Run(r *scenarios.Result, neighbors ...Neighbor) *Explanation {
-	x := newExplainer(r)
-	x.compare(neighbors)
-	x.explainLastWords()
-	x.addSettings()
-	x.addFaults()
-	x.addEffects()
-	x.addCrashes()
-	x.addDiskErrors()
-	x.addRoles()
-	x.addOverload()
-	x.addViolation()
-	x.addSteps()
-	// These share the room that is left, so the one in which the violation was found goes first.
-	if x.violation != nil && x.violation.Checker == "postgres" {
-		x.addTransactions()
-		x.addRequests()
+func Run(result *scenarios.Result, neighbors ...Neighbor) *Explanation {
+	r := newRun(result)
+	var e *Explanation
+	if isService(r) {
+		e = serviceStory(r, neighbors)
 	} else {
-		x.addRequests()
-		x.addTransactions()
+		e = nodeStory(r)
 	}
-	x.addNotes()
-	slices.SortStableFunc(x.lines, func(a, b line) int {
-		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.event, b.event))
-	})
-	x.omitRepeatedOutput()
-	e := &Explanation{Omitted: x.omitted, Contrasts: x.contrasts, Cut: x.cut(), assumption: x.longDelay()}
-	x.shortenPaths()
-	for _, l := range x.lines {
-		switch {
-		case l.event <= uint64(len(x.events)):
-			l.Event = l.event
-		case l.Violation && x.detected != nil:
-			l.Event = x.detected.ID
-		}
-		e.Lines = append(e.Lines, l.Line)
+	addFrame(e, r, neighbors)
+	e.Lines = append(e.Lines, r.lastLine())
+	if e.Headline == "" && r.violation != nil {
+		e.Headline = r.violation.Checker + ": " + r.violation.Message
 	}
 	return e
 }
 
-// String returns the explanation as text, with "!!" before the lines about the
-// violation.
-func (e *Explanation) String() string {
-	var b strings.Builder
-	for _, l := range e.Lines {
-		mark := "  "
-		if l.Violation {
-			mark = "!!"
+// merge returns the lines of a story with others between them. Both are in the order of time. At the same time the
+// earlier event goes first, and one of the others that has no event precedes the story.
+func merge(story, others []Line) []Line {
+	var merged []Line
+	for _, l := range story {
+		for len(others) > 0 && precedes(&others[0], &l) {
+			merged = append(merged, others[0])
+			others = others[1:]
 		}
-		fmt.Fprintf(&b, "%12v %s %s\n", l.At.Round(time.Microsecond), mark, strings.ReplaceAll(l.Text, "\n", "\n"+strings.Repeat(" ", 18)))
+		merged = append(merged, l)
 	}
-	if omission := e.Omission(); omission != "" {
-		fmt.Fprintf(&b, "%s\n", omission)
-	}
-	for _, text := range e.Conclusions() {
-		fmt.Fprintf(&b, "%s\n", text)
-	}
-	return b.String()
+	return append(merged, others...)
 }
 
-// Omission says what the lines leave out, or returns "".
-func (e *Explanation) Omission() string {
-	var parts []string
-	if e.Omitted > 0 {
-		parts = append(parts, prose.Count(e.Omitted, "fault")+" not shown: over early, or less likely to matter")
+func precedes(other, l *Line) bool {
+	if other.At != l.At {
+		return other.At < l.At
 	}
-	if e.Cut > 0 {
-		parts = append(parts, prose.Count(e.Cut, "earlier line")+" left out: the trace has all")
-	}
-	if parts == nil {
-		return ""
-	}
-	return "(" + strings.Join(parts, "; ") + ")"
+	return l.Event == 0 || other.Event < l.Event
 }

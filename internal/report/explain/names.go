@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -9,24 +8,14 @@ import (
 	"seedbed.example/sim"
 )
 
-// name returns the name of a node or client. If the name does not end with the
-// number that plans or histories use for it, the number follows in parentheses.
-func (x *explainer) name(id sim.NodeID) string {
-	name, number := x.result.World.Name(id.Node()), id.Node().String()
-	if client := x.result.World.Client(id); client > 0 {
-		number = strconv.Itoa(client)
-	}
-	if !strings.HasSuffix(name, " "+number) && name != "c"+number { // as Maelstrom calls clients
-		return fmt.Sprintf("%s (%s)", name, number)
-	}
-	return name
-}
+// name returns the name of a node or client.
+func (r *run) name(id sim.NodeID) string { return r.result.World.Name(id.Node()) }
 
 // names returns the names of several nodes as one phrase.
-func (x *explainer) names(ids []sim.NodeID) string {
+func (r *run) names(ids []sim.NodeID) string {
 	names := make([]string, len(ids))
 	for i, id := range ids {
-		names[i] = x.name(id)
+		names[i] = r.name(id)
 	}
 	return plural(names)
 }

@@ -8,7 +8,7 @@ import (
 )
 
 func TestOnlyTheFirstAndLastCrashOfANodeAreShown(t *testing.T) {
-	x := &explainer{to: time.Minute}
+	x := &explainer{run: run{to: time.Minute}}
 	for i := range 5 {
 		at := time.Duration(i+1) * time.Second
 		x.episodes = append(x.episodes, Episode{Kind: DownEpisode, Node: 1, Began: at, Ended: at + 1}, Episode{Kind: PauseEpisode, Node: 1, Began: at, Ended: at + 1})

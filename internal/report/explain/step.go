@@ -16,15 +16,15 @@ type step struct {
 	duplicate bool    // its message has been delivered before
 }
 
-// steps are those of one run.
-type steps struct {
+// handlers are those of one run.
+type handlers struct {
 	all   []*step
 	of    map[uint64]*step           // by the ID of each of their events
 	drops map[uint64]*sim.TraceEvent // by the ID of the sending
 }
 
-func newSteps(events []sim.TraceEvent, interruptions []uint64) *steps {
-	s := &steps{of: make(map[uint64]*step), drops: make(map[uint64]*sim.TraceEvent)}
+func newSteps(events []sim.TraceEvent, interruptions []uint64) *handlers {
+	s := &handlers{of: make(map[uint64]*step), drops: make(map[uint64]*sim.TraceEvent)}
 	delivered := make(map[uint64]bool) // by the ID of the sending
 	for i := range events {
 		e := &events[i]
@@ -60,7 +60,7 @@ func newSteps(events []sim.TraceEvent, interruptions []uint64) *steps {
 	return s
 }
 
-func (s *steps) begin(e *sim.TraceEvent) *step {
+func (s *handlers) begin(e *sim.TraceEvent) *step {
 	begun := &step{TraceEvent: e}
 	s.all = append(s.all, begun)
 	s.of[e.ID] = begun
@@ -68,7 +68,7 @@ func (s *steps) begin(e *sim.TraceEvent) *step {
 }
 
 // latestOf returns the latest step of a node, or nil.
-func (s *steps) latestOf(node sim.NodeID) *step {
+func (s *handlers) latestOf(node sim.NodeID) *step {
 	for _, latest := range slices.Backward(s.all) {
 		if latest.Node == node {
 			return latest

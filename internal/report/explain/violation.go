@@ -11,7 +11,6 @@ import (
 func (x *explainer) addViolation() {
 	switch {
 	case x.violation == nil:
-		x.add(x.to, last, "the run ends without a violation")
 		return
 	case x.counterexample() != nil:
 		x.addOperations()
@@ -22,29 +21,40 @@ func (x *explainer) addViolation() {
 		x.addOtherClients()
 	}
 	x.addSubject()
-	x.lines = append(x.lines, line{Line{At: x.to, Text: x.describeViolation(), Violation: true}, last})
+}
+
+// lastLine returns the line of the violation, or says that there is none.
+func (r *run) lastLine() Line {
+	if r.violation == nil {
+		return Line{At: r.to, Text: "the run ends without a violation"}
+	}
+	l := Line{At: r.to, Text: r.describeViolation(), Violation: true}
+	if r.detected != nil {
+		l.Event = r.detected.ID
+	}
+	return l
 }
 
 // describeViolation returns the checker, the property and the details.
-func (x *explainer) describeViolation() string {
-	message := x.violation.Message
-	switch c := x.counterexample(); {
+func (r *run) describeViolation() string {
+	message := r.violation.Message
+	switch c := r.counterexample(); {
 	case c != nil && c.Reason != "":
 		message = c.Reason
-	case c != nil && x.violation.Checker == "linearizability":
+	case c != nil && r.violation.Checker == "linearizability":
 		message = "no order of these operations explains the last answer"
 	case c != nil:
 		message = prose.FirstLines(message, 1) // the others are the operations
-	case x.stalled():
-		message = prose.FirstLines(x.detected.Detail, 1)
-	case x.detected != nil:
-		message = x.detected.Detail
+	case r.stalled():
+		message = prose.FirstLines(r.detected.Detail, 1)
+	case r.detected != nil:
+		message = r.detected.Detail
 	}
-	if !strings.HasPrefix(message, x.violation.Kind) && !strings.HasPrefix(message, strconv.Quote(x.violation.Kind)) {
-		message = x.violation.Kind + ": " + message
+	if !strings.HasPrefix(message, r.violation.Kind) && !strings.HasPrefix(message, strconv.Quote(r.violation.Kind)) {
+		message = r.violation.Kind + ": " + message
 	}
 	message, _, _ = strings.Cut(message, "\n"+outputHeading) // it would be cut off
-	return x.violation.Checker + ": " + prose.FirstLines(message, maxMessageLines)
+	return r.violation.Checker + ": " + prose.FirstLines(message, maxMessageLines)
 }
 
 // maxMessageLines limits the message of a violation: a panic has its stack.
