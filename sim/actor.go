@@ -289,7 +289,7 @@ func (a *actor) simulatedDisk() *storage.Simulated {
 		a.disk.SetConditions(a.world.options.Disk)
 		friend.Of(a.disk).SetClock(a.localNow)
 		if a.world.trace != nil {
-			a.disk.Observe(a.traceDisk)
+			friend.Of(a.disk).ObserveOperations(a.traceDisk)
 		}
 	}
 	return a.disk

@@ -69,7 +69,7 @@ func (p *linuxProgram) exit(code int) {
 	case code != 0:
 		p.exited = fmt.Errorf("exit status %d", code)
 	default:
-		p.Log("the program has ended")
+		p.Log("%s", friend.ProgramEnded)
 		p.kernel.Exit()
 		p.ended = true
 	}

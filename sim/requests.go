@@ -22,3 +22,7 @@ func (t requestTrace) Describe(event uint64, detail, effect string) {
 	e := &t.w.trace.Events[event-1]
 	e.Detail, e.Effect = detail, effect
 }
+
+func (t requestTrace) Position() (last, cause uint64) {
+	return uint64(len(t.w.trace.Events)), t.w.cause
+}

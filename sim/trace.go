@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/requests"
 	"seedbed.example/network"
 )
@@ -225,6 +226,7 @@ func (w *World) traceSend(at time.Duration, from, to NodeID, m, arrives Message,
 		detail += ", arrives as " + w.describe(arrives)
 	}
 	sent := w.trace.add(at, SendEvent, w.cause, from.Node(), to.Node(), name, detail)
+	w.notePacket(sent, m)
 	if w.requests != nil {
 		w.requests.Sent(sent)
 	}
@@ -237,13 +239,16 @@ func (w *World) traceSend(at time.Duration, from, to NodeID, m, arrives Message,
 }
 
 // traceDisk records a disk operation.
-func (a *actor) traceDisk(op, file string, bytes int, err error) {
-	detail := file
-	if bytes > 0 {
-		detail = fmt.Sprintf("%s, %d bytes", file, bytes)
+func (a *actor) traceDisk(o vfs.Operation) {
+	detail := o.Subject()
+	if o.Bytes > 0 {
+		detail = fmt.Sprintf("%s, %d bytes", detail, o.Bytes)
 	}
-	if err != nil {
-		detail += ": " + err.Error()
+	if o.Err != nil {
+		detail += ": " + o.Err.Error()
 	}
-	a.world.trace.add(a.localNow(), DiskEvent, a.world.cause, a.id, 0, op, detail)
+	w := a.world
+	event := w.trace.add(a.localNow(), DiskEvent, w.cause, a.id, 0, o.Op, detail)
+	o.Data = w.facts.keep(o.Data)
+	w.facts.add(event, &o)
 }

@@ -16,5 +16,6 @@ func (w *World) SetVersion(id NodeID, version int) {
 	}
 	a.version = version
 	w.hash.add(uint64(w.now)^hashText("version"), uint64(a.id)<<48|uint64(version)<<8|3)
-	w.trace.add(w.now, FaultEvent, w.cause, a.id, 0, "version", fmt.Sprint("gets version ", version))
+	event := w.trace.add(w.now, FaultEvent, w.cause, a.id, 0, "version", fmt.Sprint("gets version ", version))
+	w.facts.add(event, newVersion(version))
 }

@@ -77,7 +77,8 @@ type World struct {
 	timers        slab[*timer]
 	actions       slab[action]
 	trace         *Trace
-	interruptions []uint64           // of a recorded run: see [friendWorld.Interruptions]
+	interruptions []uint64 // of a recorded run: see [friendWorld.Interruptions]
+	facts         eventFacts
 	requests      *requests.Recorder // nil unless the run is recorded and has machines
 	sketches      *sketch.Recording  // nil like trace
 	describer     func(v any) string // set by DescribeWith, or nil

@@ -156,10 +156,10 @@ func (c *fileCrash) apply() {
 		w := &c.pending[i]
 		switch result := c.replay(&m, i, written[i]); {
 		case result == torn || result == kept && !w.truncate && c.fates[i].result == torn:
-			c.disk.report("tear", s.name, w.length, nil)
+			c.reportDamage("tear", w, written[i])
 			damaged = true
 		case result == gone:
-			c.disk.report("lose", s.name, w.length, nil)
+			c.reportDamage("lose", w, written[i])
 			damaged = true
 		}
 	}
@@ -172,6 +172,20 @@ func (c *fileCrash) apply() {
 	c.suspect = nil
 	c.filled.remove(blocksAfter(c.size))
 	c.retake()
+}
+
+// reportDamage reports a write that is lost or torn.
+func (c *fileCrash) reportDamage(op string, w *unsyncedWrite, data []byte) {
+	if c.disk.observe == nil {
+		return
+	}
+	o := vfs.Operation{Op: op, File: c.subject().name, Bytes: w.length, Offset: w.offset}
+	if w.truncate {
+		o.Undone = "truncate"
+	} else {
+		o.Data = data[:min(len(data), vfs.MaxData)]
+	}
+	c.disk.observe(o)
 }
 
 // replay repeats the i-th pending write in the sectors that were written after it. It returns how much of it that is.

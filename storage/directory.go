@@ -3,6 +3,8 @@ package storage
 import (
 	"maps"
 	"slices"
+
+	"seedbed.example/internal/base/vfs"
 )
 
 // Root returns the root directory. The files of [Disk] are in it.
@@ -113,7 +115,7 @@ func (n *Inode) Rename(from string, directory *Inode, to string) error {
 		}
 	}
 	if d.observe != nil {
-		d.report("rename", n.prefix()+from+" to "+directory.prefix()+to, 0, err)
+		d.observe(vfs.Operation{Op: "rename", File: n.prefix() + from, To: directory.prefix() + to, Err: err})
 	}
 	return err
 }
@@ -132,7 +134,9 @@ func (n *Inode) exchange(from string, directory *Inode, to string) error {
 	default:
 		d.change(nameChange{from: place{n, from}, to: place{directory, to}, node: node, exchanged: other})
 	}
-	d.report("rename", n.prefix()+from+" to "+directory.prefix()+to+" and back", 0, err)
+	if d.observe != nil {
+		d.observe(vfs.Operation{Op: "rename", File: n.prefix() + from, To: directory.prefix() + to, Exchanged: true, Err: err})
+	}
 	return err
 }
 

@@ -168,7 +168,7 @@ func (d *Simulated) read(n *Inode, s *subject, p []byte, offset int64) (int, err
 	wanted := len(p)
 	p = p[:end-int(offset)]
 	n.load(p, int(offset))
-	d.report("read", s.name, len(p), nil)
+	d.reportData("read", s.name, int(offset), p)
 	if len(p) < wanted {
 		return len(p), io.EOF
 	}
@@ -191,7 +191,7 @@ func (d *Simulated) write(n *Inode, s *subject, p []byte, offset int64) (written
 	if to > from || len(p) == 0 && !d.conditions.Full {
 		n.mayEvict(s, from, to)
 		n.write(p[:to-from], from)
-		d.report("write", s.name, to-from, nil)
+		d.reportData("write", s.name, from, p[:to-from])
 	}
 	if rest := from + len(p) - to; rest > 0 {
 		err = ErrFull

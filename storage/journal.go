@@ -3,6 +3,8 @@ package storage
 import (
 	"slices"
 	"time"
+
+	"seedbed.example/internal/base/vfs"
 )
 
 // Changes of metadata are numbered in the order in which they were made. Like the journal of ext4, a crash keeps all of
@@ -26,16 +28,16 @@ type nameChange struct {
 	due       time.Duration // when it is durable without a sync
 }
 
-// String describes the change as an operation: "rename a to b".
-func (c *nameChange) String() string {
+// undoing describes that a crash takes the change back.
+func (c *nameChange) undoing() vfs.Operation {
 	path := func(p place) string { return p.directory.prefix() + p.name }
 	switch {
 	case c.from.directory == nil:
-		return "create " + path(c.to)
+		return vfs.Operation{Op: "undo", Undone: "create", File: path(c.to)}
 	case c.to.directory == nil:
-		return "remove " + path(c.from)
+		return vfs.Operation{Op: "undo", Undone: "remove", File: path(c.from)}
 	}
-	return "rename " + path(c.from) + " to " + path(c.to)
+	return vfs.Operation{Op: "undo", Undone: "rename", File: path(c.from), To: path(c.to)}
 }
 
 // nodes returns the files whose names change, nil if there are fewer.
@@ -242,7 +244,7 @@ func (d *Simulated) crashNames() (least, most int) {
 		}
 		most = min(most, c.number)
 		if d.observe != nil {
-			d.report("undo", c.String(), 0, nil)
+			d.observe(c.undoing())
 		}
 		lost = append(lost, c)
 		directories.add(&c)

@@ -23,7 +23,8 @@ type Simulated struct {
 	owner      string
 	host       Host
 	conditions Conditions
-	observe    func(op, file string, bytes int, err error)
+	observe    func(vfs.Operation)
+	observed   []byte               // the buffer for its data
 	onFailure  func(class string)   // see [vfs.Disk]
 	clock      func() time.Duration // may be nil
 
@@ -73,14 +74,19 @@ func (d *Simulated) SetConditions(c Conditions) {
 // pages whose sync has failed. A crash reports "undo" for
 // changes of directories, "lose" and "tear" for writes, and then "left" with the size of their file.
 // If f is nil, nothing is called any more.
-func (d *Simulated) Observe(f func(op, file string, bytes int, err error)) { d.observe = f }
+func (d *Simulated) Observe(f func(op, file string, bytes int, err error)) {
+	d.observe = nil
+	if f != nil {
+		d.observe = func(o vfs.Operation) { f(o.Op, o.Subject(), o.Bytes, o.Err) }
+	}
+}
 
 // Corrupt reports whether the disk has ever flipped a bit, misdirected a write or ignored a sync. These
 // faults harm synced data without an error.
 func (d *Simulated) Corrupt() bool { return d.corrupt }
 
 // rootName is the name of the root directory in the keys of choices and in reports.
-const rootName = "directory"
+const rootName = vfs.Root
 
 // A subject makes the choices about files with one path.
 type subject struct {
@@ -131,7 +137,16 @@ func (d *Simulated) spend(s *subject, l Latency) {
 
 func (d *Simulated) report(op, file string, bytes int, err error) {
 	if d.observe != nil {
-		d.observe(op, file, bytes, err)
+		d.observe(vfs.Operation{Op: op, File: file, Bytes: bytes, Err: err})
+	}
+}
+
+// reportData reports a read or a write that has succeeded. The observer gets a copy of the data, since the buffers of
+// all callers would otherwise escape to the heap.
+func (d *Simulated) reportData(op, file string, offset int, data []byte) {
+	if d.observe != nil {
+		d.observed = append(d.observed[:0], data[:min(len(data), vfs.MaxData)]...)
+		d.observe(vfs.Operation{Op: op, File: file, Bytes: len(data), Offset: offset, Data: d.observed})
 	}
 }
 

@@ -27,6 +27,8 @@ func (*vfsInode) For(n *Inode) *vfsInode   { return (*vfsInode)(n) }
 
 func (d *vfsDisk) Settled() bool { return len(d.unsynced) == 0 || d.unsynced[0].number >= d.inherited }
 
+func (d *vfsDisk) ObserveOperations(f func(vfs.Operation)) { d.observe = f }
+
 func (d *vfsDisk) SetClock(now func() time.Duration) { d.clock = now }
 func (d *vfsDisk) OnFailure(f func(class string))    { d.onFailure = f }
 func (d *vfsDisk) Idle() bool                        { return !d.accessed && d.changes == 0 }

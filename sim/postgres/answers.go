@@ -13,7 +13,7 @@ import (
 // deliver sends the client what its backend has answered, as a server that no other run has used would have put it.
 func (n *node) deliver(s *session, wrote, committed bool) {
 	b := s.backend
-	var lines []string
+	var lines []pgwire.Line
 	troubled := false
 	m, rest := pgwire.Cut(b.Output)
 	for ; m != nil; m, rest = pgwire.Cut(rest) {
@@ -46,7 +46,7 @@ func (n *node) deliver(s *session, wrote, committed bool) {
 		if s.transcript == nil {
 			continue
 		}
-		if line := s.transcript.Answered(m); line != "" {
+		if line := s.transcript.Answered(m); line.Brief != "" {
 			lines = append(lines, line)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/internal/guest/pgwire"
 )
 
 // A log is the state of the write-ahead log: which commits were acknowledged, and are not on the disk.
@@ -63,7 +64,7 @@ func (d *Database) cutOff() {
 			s.backend.Proceed()
 			d.log.flush()
 			if s.transcript != nil {
-				d.note(s, true, true, "has its commit on the disk when the server ends: the client does not learn of it")
+				d.note(s, true, true, pgwire.Remark("has its commit on the disk when the server ends: the client does not learn of it"))
 				s.transaction = nil
 			}
 		}

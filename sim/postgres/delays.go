@@ -51,7 +51,7 @@ func (n *node) slowness(s *session, topic, where string) (length time.Duration) 
 		}
 	}
 	if s.slowed && s.transcript != nil {
-		n.note(s, false, true, fmt.Sprintf("%s is slow for %v, %s", s.running(), length.Round(time.Microsecond), where))
+		n.note(s, false, true, s.running().With(fmt.Sprintf("is slow for %v, %s", length.Round(time.Microsecond), where)))
 	}
 	return length
 }

@@ -10,6 +10,7 @@ import (
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/internal/guest/pgwire"
 )
 
 // nameOf returns a name such as "api1 (session 3)".
@@ -21,32 +22,37 @@ func (d *Database) nameOf(s *session) string {
 }
 
 // note adds a line about a session to the trace and to its transaction.
-func (d *Database) note(s *session, wrote, troubled bool, text string) {
+func (d *Database) note(s *session, wrote, troubled bool, line pgwire.Line) {
+	t := d.transactionOf(s)
+	t.Events = append(t.Events, friend.Of(d.world).Note(int(d.id), int(s.peer), friend.SQL, d.nameOf(s)+": "+line.Brief))
+	t.Statements = append(t.Statements, friend.Statement{SQL: line.SQL, Outcome: line.Outcome, Troubled: troubled})
+	t.Wrote, t.Troubled = t.Wrote || wrote, t.Troubled || troubled
+}
+
+// transactionOf returns the record of the current transaction of a session, which it begins if there is none.
+func (d *Database) transactionOf(s *session) *friend.Transaction {
 	if s.transaction == nil {
-		s.transaction = new(friend.Transaction)
+		s.transaction = &friend.Transaction{Client: s.remote, Session: s.number}
 		d.transactions = append(d.transactions, s.transaction)
 	}
-	t := s.transaction
-	t.Events = append(t.Events, friend.Of(d.world).Note(int(d.id), int(s.peer), friend.SQL, d.nameOf(s)+": "+text))
-	t.Wrote, t.Troubled = t.Wrote || wrote, t.Troubled || troubled
+	return s.transaction
 }
 
 var endsWithCommit = regexp.MustCompile(`(?i)^commit;?$`)
 
 // noteStatements notes those that a backend has answered in one turn.
-func (d *Database) noteStatements(s *session, lines []string, wrote, troubled, committed bool) {
+func (d *Database) noteStatements(s *session, lines []pgwire.Line, wrote, troubled, committed bool) {
 	if last := len(lines) - 1; committed && last < 0 {
-		lines = []string{"commits"}
-	} else if committed && s.atRest() && s.status == 'I' && !troubled && !endsWithCommit.MatchString(lines[last]) {
-		lines[last] += " (committed)"
+		lines = []pgwire.Line{pgwire.Remark("commits")}
+	} else if committed && s.atRest() && s.status == 'I' && !troubled && !endsWithCommit.MatchString(lines[last].Brief) {
+		lines[last] = lines[last].With("(committed)")
 	}
 	for _, line := range lines {
 		d.note(s, wrote, troubled, line)
 		s.waitedFor = ""
 	}
 	if wrote && len(lines) == 0 && s.backend.State() != pgserver.Ended && s.transaction == nil {
-		s.transaction = &friend.Transaction{Wrote: true}
-		d.transactions = append(d.transactions, s.transaction)
+		d.transactionOf(s).Wrote = true
 	}
 	if s.atRest() && s.status == 'I' {
 		s.transaction = nil
@@ -56,7 +62,7 @@ func (d *Database) noteStatements(s *session, lines []string, wrote, troubled, c
 // noteEnd notes the end of a session, if that matters to its transaction.
 func (d *Database) noteEnd(s *session, how string) {
 	if s.transcript != nil && s.transaction != nil {
-		d.note(s, false, true, how+", and what it has not committed is rolled back")
+		d.note(s, false, true, pgwire.Remark(how+", and what it has not committed is rolled back"))
 		s.transaction = nil
 	}
 }
@@ -71,7 +77,7 @@ func (n *node) noteWait(s *session) {
 	}
 	if wait := n.describeWait(s); wait != s.waitedFor {
 		s.waitedFor = wait
-		n.note(s, false, true, s.running()+" "+wait)
+		n.note(s, false, true, s.running().With(wait))
 	}
 }
 
@@ -84,12 +90,12 @@ func (n *node) noteUnsimulated(s *session) {
 	n.unsimulated = append(n.unsimulated, what)
 	friend.Of(n.world).Count("", evidence.Unsimulated(what+" of PostgreSQL"), 1)
 	if s.transcript != nil {
-		n.note(s, false, true, "has used "+what+", which is not simulated")
+		n.note(s, false, true, pgwire.Remark("has used "+what+", which is not simulated"))
 	}
 }
 
 // running returns the statement that a session of a recorded run is working on.
-func (s *session) running() string { return s.transcript.Running(s.backend.Statement()) }
+func (s *session) running() pgwire.Line { return s.transcript.Running(s.backend.Statement()) }
 
 // locks has the words for the wait events of locks. A session that waits for a row waits for its holder's transaction.
 var locks = map[string]string{

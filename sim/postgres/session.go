@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"net/netip"
 	"syscall"
 	"time"
 
@@ -21,6 +22,7 @@ const (
 type session struct {
 	conn    *tcp.Conn // nil when it is closed
 	peer    sim.NodeID
+	remote  netip.AddrPort
 	life    uint32 // of the peer, when it connected
 	in, out []byte
 	gone    bool // nothing more comes from the client

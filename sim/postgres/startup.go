@@ -78,7 +78,7 @@ func (n *node) turnAway(s *session, code, message string) {
 	n.send(s, pgwire.Fatal(code, message))
 	s.over = true
 	if n.world.Trace() != nil {
-		n.note(s, false, true, "is refused: "+pgwire.Plain([]byte(message)))
+		n.note(s, false, true, pgwire.Remark("is refused: "+pgwire.Plain([]byte(message))))
 		s.transaction = nil
 	}
 }

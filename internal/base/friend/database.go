@@ -1,6 +1,9 @@
 package friend
 
-import "time"
+import (
+	"net/netip"
+	"time"
+)
 
 // A Database is a server of a world that package postgres has added. Each fault calls hit whenever it has
 // an effect, and lasts until the function that it has returned is called.
@@ -32,9 +35,19 @@ type Database interface {
 
 // A Transaction is what one session has done from a BEGIN to its end, or in one request outside of such a block.
 type Transaction struct {
-	Events   []uint64 // of the trace, each of them a note with the name [SQL]
-	Wrote    bool     // it has changed or locked rows
-	Troubled bool     // it has waited for a lock, failed, or lost its connection
+	Events     []uint64       // of the trace, each of them a note with the name [SQL]
+	Statements []Statement    // one for each event
+	Client     netip.AddrPort // the other end of its connection
+	Session    int            // 0 if it was refused
+	Wrote      bool           // it has changed or locked rows
+	Troubled   bool           // it has waited for a lock, failed, or lost its connection
+}
+
+// A Statement is one of SQL, or something else that has happened to a session. Its texts are not abridged.
+type Statement struct {
+	SQL      string // with the values of its parameters; "" if it is none
+	Outcome  string // such as "-> UPDATE 1" or "waits for a row"
+	Troubled bool   // it has waited for a lock, failed, or lost its connection
 }
 
 // SQL is the name of the notes of a database.

@@ -19,3 +19,6 @@ func DiscardsLog(env Logger) bool {
 	sink, ok := env.(interface{ discardsLog() bool })
 	return ok && sink.discardsLog()
 }
+
+// ProgramEnded is the note that the engine makes when a program exits with status 0.
+const ProgramEnded = "the program has ended"

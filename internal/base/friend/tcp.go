@@ -66,3 +66,12 @@ type TCPTap interface {
 	// Failed is called when the connection has timed out, or else was reset.
 	Failed(timedOut bool)
 }
+
+// A Packet is what a recorded run keeps of a segment or a datagram.
+type Packet struct {
+	From, To      netip.AddrPort
+	Bytes         int // of data
+	Seq           uint64
+	SYN, ACK, RST bool
+	Datagram      []byte // its data, if it is one
+}

@@ -9,10 +9,48 @@ const BlockSize = 4096
 // Space is an amount of what a disk can run out of.
 type Space struct{ Blocks, Inodes int64 }
 
+// An Operation is something that a disk has done, or that a fault or a crash has done to it.
+type Operation struct {
+	Op    string // as storage.Simulated.Observe names it
+	File  string // a path; that of a directory ends with a slash, and the root is [Root]
+	Bytes int    // that it has read, written, lost or torn; for "truncate" and "left", the size of the file
+	Err   error
+
+	Offset int    // of a read or a write, also a lost or torn one
+	Data   []byte // of the same
+
+	To        string // the new name of a rename, also an undone one
+	Exchanged bool   // the file that had this name has got the old one
+	Undone    string // what a crash has taken back: for "undo" it is "create", "remove" or "rename", for "lose" "truncate" or ""
+}
+
+// MaxData is how many bytes of its data an [Operation] has at most.
+const MaxData = 32 << 10
+
+// Root is the name of the root directory.
+const Root = "directory"
+
+// Subject returns the file, or the change of names, as the trace has it.
+func (o *Operation) Subject() string {
+	text := o.File
+	if o.To != "" {
+		text += " to " + o.To
+	}
+	if o.Exchanged {
+		text += " and back"
+	}
+	if o.Op == "undo" {
+		text = o.Undone + " " + text
+	}
+	return text
+}
+
 // A Disk is what friend.Of returns for a *storage.Simulated.
 type Disk interface {
 	// SetClock gives the disk the virtual time. Without it, nothing gets old enough to be written back or evicted.
 	SetClock(now func() time.Duration)
+	// ObserveOperations is storage.Simulated.Observe with all facts. Data is valid only during the call.
+	ObserveOperations(f func(Operation))
 	// Run is called each time before a program runs, which may store into mapped files.
 	Run()
 	// Overdrawn reports whether a store into a mapped file has needed a block when none was free, since the last call.

@@ -2,7 +2,11 @@
 
 package linux
 
-import "net/netip"
+import (
+	"net/netip"
+
+	"seedbed.example/internal/base/friend"
+)
 
 // A Datagram is a UDP packet.
 type Datagram struct {
@@ -13,6 +17,11 @@ type Datagram struct {
 	Refused bool
 
 	class, hops uint8 // the type of service and the time to live, or their equivalents of IPv6
+}
+
+// Packet describes the datagram for reports.
+func (d *Datagram) Packet() friend.Packet {
+	return friend.Packet{From: d.From, To: d.To, Bytes: len(d.Data), RST: d.Refused, Datagram: d.Data}
 }
 
 // Size returns the number of bytes on the wire, with the headers of IP and UDP.

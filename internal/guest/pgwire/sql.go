@@ -15,6 +15,14 @@ var token = regexp.MustCompile(`(?s)\b[eE]'(?:[^'\\]|\\.|'')*'|'[^']*'|"[^"]*"|(
 
 // OneLine returns a statement on one line, without comments, and with the literals in place of its parameters.
 func OneLine(sql string, literals ...string) string {
+	short := make([]string, len(literals))
+	for i, literal := range literals {
+		short[i] = abridge(literal, longestValue+len("''"))
+	}
+	return oneLine(sql, short, longestStatement)
+}
+
+func oneLine(sql string, literals []string, longest int) string {
 	line := strings.TrimSpace(token.ReplaceAllStringFunc(sql, func(t string) string {
 		switch t[0] {
 		case '\'', '"', 'e', 'E':
@@ -30,5 +38,5 @@ func OneLine(sql string, literals ...string) string {
 	if line == "" { // the ping of a driver
 		line = strings.TrimSpace(sql)
 	}
-	return printable(abridge(line, longestStatement))
+	return printable(abridge(line, longest))
 }

@@ -6,6 +6,8 @@ import (
 	"hash/crc32"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/redact"
 )
 
 // A Transcript follows both directions of a session, and describes each statement with its result.
@@ -38,7 +40,28 @@ type request struct {
 	count   int
 	sum     uint32
 	results []string
+
+	kept   strings.Builder // the rows and results, not abridged
+	unkept int             // rows for which that had no room
 }
+
+// A Line describes a statement, or something else that happens to a session.
+type Line struct {
+	Brief string // all of it, abridged
+
+	SQL     string
+	Outcome string // what follows the statement
+}
+
+// With returns the line with more words at its end.
+func (l Line) With(words string) Line {
+	l.Brief = strings.TrimPrefix(l.Brief+" "+words, " ")
+	l.Outcome = strings.TrimPrefix(l.Outcome+" "+words, " ")
+	return l
+}
+
+// Remark returns a line without a statement.
+func Remark(text string) Line { return Line{}.With(text) }
 
 // shownRows is the number of rows that are shown of a result.
 const shownRows = 3
@@ -99,12 +122,12 @@ func formats(f *Fields) []int {
 }
 
 // Answered notes a message of the server. If that ends a statement, it returns the description.
-func (t *Transcript) Answered(m Message) (line string) {
+func (t *Transcript) Answered(m Message) Line {
 	if len(t.pending) == 0 {
 		if m.Type() == 'E' {
-			return describeError(m)
+			return Remark(describeError(m))
 		}
-		return ""
+		return Line{}
 	}
 	f, r := m.Fields(), t.pending[0]
 	switch m.Type() {
@@ -141,16 +164,17 @@ func (t *Transcript) Answered(m Message) (line string) {
 			return r.describe(t.Checksums)
 		}
 	}
-	return ""
+	return Line{}
 }
 
-func (t *Transcript) failed(r *request, m Message) string {
+func (t *Transcript) failed(r *request, m Message) Line {
 	r.results = append(r.results, describeError(m))
+	r.keep("; ", describeError(m))
 	switch {
 	case r.kind == 'S':
-		return "the commit fails: " + r.results[0]
+		return Remark("the commit fails: " + r.results[0])
 	case r.kind == 'Q' && ReadError(m).Severity == "ERROR":
-		return "" // ReadyForQuery follows
+		return Line{} // ReadyForQuery follows
 	}
 	next := slices.IndexFunc(t.pending, func(r *request) bool { return r.kind == 'S' })
 	if t.skips = next < 0; t.skips {
@@ -166,7 +190,7 @@ func describeError(m Message) string {
 }
 
 // Running returns the statement that the server is working on, whose text begins as given.
-func (t *Transcript) Running(beginning string) string {
+func (t *Transcript) Running(beginning string) Line {
 	var found *request
 	for _, r := range t.pending {
 		if r.kind == 'S' && found != nil {
@@ -178,12 +202,15 @@ func (t *Transcript) Running(beginning string) string {
 		}
 	}
 	if found == nil {
-		return OneLine(beginning)
+		return Line{Brief: OneLine(beginning), SQL: oneLine(beginning, nil, longestKept)}
 	}
-	return found.text()
+	return found.line()
 }
 
-func (p *portal) text() string { return OneLine(p.sql, literals(p.values, p.parameters, p.formats)...) }
+func (p *portal) line() Line {
+	values := literals(p.values, p.parameters, p.formats)
+	return Line{Brief: OneLine(p.sql, values...), SQL: oneLine(p.sql, values, longestKept)}
+}
 
 func literals(values [][]byte, types []int32, formats []int) []string {
 	all := make([]string, len(values))
@@ -199,15 +226,31 @@ func literals(values [][]byte, types []int32, formats []int) []string {
 
 func (r *request) addRow(m Message) {
 	r.sum = crc32.Update(r.sum, crc32.IEEETable, m)
-	if r.count++; r.count > shownRows {
+	r.count++
+	if r.count > shownRows && r.kept.Len() > longestKept {
+		r.unkept++
 		return
 	}
 	values := literals(m.Fields().Values(), r.columns, r.wanted)
-	row := abridge(strings.Join(values, ", "), 2*longestValue)
+	row := strings.Join(values, ", ")
 	if len(values) != 1 {
 		row = "(" + row + ")"
 	}
-	r.rows = append(r.rows, row)
+	if r.count <= shownRows {
+		r.rows = append(r.rows, abridge(row, 2*longestValue))
+	}
+	if r.count == 1 {
+		r.keep("; ", row)
+	} else {
+		r.keep(", ", row)
+	}
+}
+
+func (r *request) keep(separator, text string) {
+	if r.kept.Len() > 0 {
+		r.kept.WriteString(separator)
+	}
+	r.kept.WriteString(text)
 }
 
 // addResult ends a command, whose tag is such as "UPDATE 1".
@@ -226,16 +269,23 @@ func (r *request) addResult(tag string) {
 	if result != "" {
 		r.results = append(r.results, result)
 	}
-	r.rows, r.count = nil, 0
+	if result != "" && r.count == 0 {
+		r.keep("; ", result)
+	}
+	if r.unkept > 0 {
+		r.keep(" ", fmt.Sprintf("and %d more rows", r.unkept))
+	}
+	r.rows, r.count, r.unkept = nil, 0, 0
 }
 
-func (r *request) describe(checksum bool) string {
-	line := r.text()
+func (r *request) describe(checksum bool) Line {
+	line := r.line()
 	if len(r.results) > 0 {
-		line += " -> " + abridge(strings.Join(r.results, "; "), 2*longestStatement)
+		line.Outcome = "-> " + redact.Text(r.kept.String())
+		line.Brief += " -> " + abridge(strings.Join(r.results, "; "), 2*longestStatement)
 	}
 	if checksum && r.sum != 0 {
-		line += fmt.Sprintf(" (checksum %08x)", r.sum)
+		line.Brief += fmt.Sprintf(" (checksum %08x)", r.sum)
 	}
 	return line
 }

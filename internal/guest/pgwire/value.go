@@ -34,6 +34,9 @@ const (
 // longestValue is the number of characters that are shown of a value.
 const longestValue = 80
 
+// longestKept is the number of characters that are kept of a value or a statement, for a report to choose from.
+const longestKept = 32 << 10
+
 // literal returns a value as SQL has it.
 func literal(value []byte, oid int32, binary bool) string {
 	switch {
@@ -98,7 +101,7 @@ func array(f *Fields) string {
 	f.Bytes(8) // its length and lower bound
 	var elements []string
 	for length := 0; len(f.Rest) > 0; length += len(elements[len(elements)-1]) {
-		if length > longestValue {
+		if length > longestKept {
 			elements = append(elements, "…")
 			break
 		}
@@ -135,7 +138,7 @@ func numeric(f *Fields) string {
 }
 
 func quote(text string) string {
-	return "'" + printable(strings.ReplaceAll(abridge(text, longestValue), "'", "''")) + "'"
+	return "'" + printable(strings.ReplaceAll(abridge(text, longestKept), "'", "''")) + "'"
 }
 
 // abridge leaves out the middle of a long text, and first its secrets, whose names may be in the middle.

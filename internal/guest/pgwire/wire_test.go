@@ -2,6 +2,7 @@ package pgwire
 
 import (
 	"encoding/base64"
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -67,7 +68,7 @@ func TestRunningNamesTheStatementOfABatch(t *testing.T) {
 		transcript.Sent(New('E', "", int32(0)))
 	}
 	transcript.Sent(New('S'))
-	if got, want := transcript.Running("update t"), "update t set v = 7"; got != want {
+	if got, want := transcript.Running("update t").Brief, "update t set v = 7"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -85,7 +86,7 @@ func FuzzTranscript(f *testing.F) {
 			transcript.Sent(m)
 		}
 		for m, rest := Cut(answered); m != nil; m, rest = Cut(rest) {
-			if line := transcript.Running("") + transcript.Answered(m); strings.ContainsAny(line, "\n\x1b") {
+			if line := fmt.Sprint(transcript.Running(""), transcript.Answered(m)); strings.ContainsAny(line, "\n\x1b") {
 				t.Errorf("%q is not one printable line", line)
 			}
 		}

@@ -12,10 +12,11 @@ import (
 	"seedbed.example/internal/base/redact"
 )
 
-// How many bytes of a body are kept, and how many are shown.
+// How many bytes of a body are kept for reports, how many the trace looks at, and how many it shows.
 const (
-	maxKept = 1024
-	maxBody = 100
+	maxWhole = 32 << 10
+	maxKept  = 1024
+	maxBody  = 100
 )
 
 // A body keeps the beginning of what follows a head.
@@ -54,7 +55,7 @@ func (b *body) add(data []byte) {
 	if b.messages != nil {
 		b.messages.add(data)
 	}
-	room := maxKept - len(b.kept)
+	room := maxWhole - len(b.kept)
 	if room > 0 && len(data) > 0 {
 		b.kept = append(b.kept, data[:min(room, len(data))]...)
 		b.fresh = false
@@ -67,41 +68,49 @@ func (b *body) String() string {
 		return ""
 	}
 	if !b.fresh {
-		b.preview, b.whole = b.show()
+		b.preview, b.whole = b.show(maxKept, maxBody)
 		b.fresh = true
 	}
+	return b.withSize(b.preview, b.whole)
+}
+
+// withSize adds the size of the body to a text that does not have all of it.
+func (b *body) withSize(text string, whole bool) string {
 	var facts []string
 	if b.messages != nil && b.messages.count > 1 {
 		facts = append(facts, prose.LargeCount(b.messages.count, "message"))
-	} else if !b.whole || b.messages == nil && b.size > maxKept {
+	} else if !whole {
 		facts = append(facts, prose.LargeCount(b.size, "byte"))
 	}
 	if len(facts) == 0 {
-		return b.preview
+		return text
 	}
 	if b.encoding != "" {
 		facts = append(facts, beginning(b.encoding, maxValue))
 	}
-	return strings.TrimPrefix(b.preview+" ["+strings.Join(facts, ", ")+"]", " ")
+	return strings.TrimPrefix(text+" ["+strings.Join(facts, ", ")+"]", " ")
 }
 
-// show returns the text for what is kept, and whether it leaves nothing out.
-func (b *body) show() (text string, whole bool) {
+// show returns the text for the first bytes, up to a length, and whether it leaves nothing out.
+func (b *body) show(first, longest int) (text string, whole bool) {
+	if b.size == 0 {
+		return "", true
+	}
 	if b.hidden {
 		return "", false
 	}
-	data, compressed, whole := b.kept, b.encoding != "", true
+	data, compressed, whole := b.kept[:min(len(b.kept), first)], b.encoding != "", b.size <= uint64(first)
 	if b.messages != nil {
 		data, compressed, whole = firstMessage(data)
 	}
 	if compressed {
-		data, whole = inflate(data, b.encoding)
+		data, whole = inflate(data, b.encoding, first)
 	}
 	if len(data) == 0 && !whole {
 		return "", false
 	}
 	text = b.format(data)
-	return beginning(text, maxBody), whole && len(text) <= maxBody
+	return beginning(text, longest), whole && len(text) <= longest
 }
 
 // format returns data as text without secrets.
@@ -129,7 +138,7 @@ func (b *body) format(data []byte) string {
 
 // inflate returns the beginning of what was compressed, and whether that is all. It knows the encodings of the standard
 // library.
-func inflate(data []byte, encoding string) (plain []byte, whole bool) {
+func inflate(data []byte, encoding string, most int) (plain []byte, whole bool) {
 	var reader io.Reader
 	var err error
 	switch encoding {
@@ -143,6 +152,6 @@ func inflate(data []byte, encoding string) (plain []byte, whole bool) {
 	if err != nil {
 		return nil, false
 	}
-	plain, err = io.ReadAll(io.LimitReader(reader, maxKept))
-	return plain, err == nil && len(plain) < maxKept
+	plain, err = io.ReadAll(io.LimitReader(reader, int64(most)))
+	return plain, err == nil && len(plain) < most
 }

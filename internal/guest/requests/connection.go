@@ -30,10 +30,11 @@ type connection struct {
 
 type direction struct {
 	written, read uint64
-	lastWrite     uint64 // the offset at which the latest write began
-	closed        bool   // by the writer
-	marks         []mark // that the receiver has not reached, by offset
-	spans         []span // by offset
+	lastWrite     uint64   // the offset at which the latest write began
+	closed        bool     // by the writer
+	marks         []mark   // that the receiver has not reached, by offset
+	unread        []*Write // by offset
+	spans         []span   // by offset
 }
 
 // A mark is the offset at which the head or the whole of a message ends.
@@ -142,6 +143,7 @@ func (c *connection) obscure() {
 // settle notes which messages have arrived, and brings the trace up to date.
 func (c *connection) settle() {
 	for s := range c.directions {
+		c.settleWrites(side(s))
 		d := &c.directions[s]
 		for len(d.marks) > 0 && d.marks[0].offset <= d.read {
 			c.reach(d.marks[0], c.now(side(s).other()))
@@ -159,6 +161,7 @@ func (c *connection) reach(reached mark, now time.Duration) {
 		return
 	}
 	m.Arrived = now
+	m.ReadAfter, _ = c.trace.Position()
 	if m == x.Answer && x.GaveUp != Never {
 		x.Late = true
 	}

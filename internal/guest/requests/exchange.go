@@ -1,6 +1,7 @@
 package requests
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"time"
@@ -26,6 +27,7 @@ type Exchange struct {
 	Failed bool // the answer is an error: a status from 400 on, or one of gRPC or Redis
 
 	Routine  bool // servers send it all the time to watch each other, whatever their clients do
+	Greets   bool // a library sends it on each new connection
 	Promotes bool // it asks for another server to become the primary
 
 	// GaveUp is when the client has canceled the request or closed the connection, before it had the whole answer.
@@ -61,7 +63,32 @@ type Message struct {
 	Finished time.Duration // when the receiver has read its end
 	Complete bool          // the sender has written its end
 
-	body *body // from which Body is made, until it is complete
+	ReadAfter uint64 // the last event of the trace before it has arrived
+
+	body  *body // from which Body is made
+	whole Parts // what is kept of the title, of the headers, and of a body of Redis
+}
+
+// Parts are the texts of a message.
+type Parts struct{ Title, Headers, Body string }
+
+// Whole returns the texts as far as they are kept, so that a report can choose what it shows of them.
+func (m *Message) Whole() Parts {
+	parts := m.whole
+	parts.Title = cmp.Or(parts.Title, m.Title)
+	if m.body != nil {
+		parts.Body = m.body.withSize(m.body.show(maxWhole, maxWhole))
+	}
+	return parts
+}
+
+// setTitle sets the title, which the trace shows up to a length.
+func (m *Message) setTitle(title string, shown int) {
+	m.Title, m.whole.Title = beginning(title, shown), beginning(title, maxWhole)
+}
+
+func (m *Message) setHeaders(head fields) {
+	m.Headers, m.whole.Headers = head.show(maxShownFields, maxValue), head.show(maxFields, maxKept)
 }
 
 // Text returns the title, the headers and the body.

@@ -22,7 +22,7 @@ func isGRPC(head fields) bool {
 // beginCall is [stream.beginRequest] for gRPC. All its calls are POST, so only the name of a method says that it reads.
 func (s *stream) beginCall(target string, head fields) *Exchange {
 	x := s.beginRequest(grpc, "POST", target, head)
-	x.Request.Title = beginning(redact.Payload(target), maxTarget)
+	x.Request.setTitle(redact.Payload(target), maxTarget)
 	begins := func(verb string) bool { return strings.HasPrefix(path.Base(target), verb) }
 	x.Safe = slices.ContainsFunc([]string{"Get", "List", "Read", "Range", "Scan", "Watch", "Status"}, begins)
 	return x
@@ -44,7 +44,8 @@ func takeGRPCStatus(x *Exchange, head fields) {
 		message = plain
 	}
 	if message != "" {
-		x.Answer.Title += ": " + beginning(redact.Payload(message), maxBody)
+		status := x.Answer.Title + ": "
+		x.Answer.setTitle(status+redact.Payload(message), len(status)+maxBody)
 	}
 }
 

@@ -56,17 +56,17 @@ func isRoutine(name string) bool {
 	return slices.Contains(routineHeaders, name) || slices.ContainsFunc(routinePrefixes, begins)
 }
 
-// String returns the telling fields. They are sorted, because Go sends those of HTTP/2 in the order of a map.
-func (f fields) String() string {
+// show returns the first telling fields. They are sorted, because Go sends those of HTTP/2 in the order of a map.
+func (f fields) show(most, longest int) string {
 	var shown []string
 	for _, h := range f {
 		if !isRoutine(h.name) && !redact.IsSecretHeader(h.name) {
-			shown = append(shown, beginning(h.name, maxValue)+": "+beginning(redact.Payload(h.value), maxValue))
+			shown = append(shown, beginning(h.name, maxValue)+": "+beginning(redact.Payload(h.value), longest))
 		}
 	}
 	slices.Sort(shown)
-	if len(shown) > maxShownFields {
-		shown = append(shown[:maxShownFields], "...")
+	if len(shown) > most {
+		shown = append(shown[:most], "...")
 	}
 	return strings.Join(shown, ", ")
 }
@@ -76,8 +76,9 @@ func (s *stream) beginRequest(protocol, method, target string, head fields) *Exc
 	x := s.newExchange(protocol)
 	x.Safe = method == "GET" || method == "HEAD" || method == "OPTIONS"
 	m := s.begin(x, fromClient, s.inputs[fromClient].offset())
-	m.Title = beginning(method, maxValue) + " " + beginning(redact.Payload(target), maxTarget)
-	m.Headers = head.String()
+	verb := beginning(method, maxValue) + " "
+	m.setTitle(verb+redact.Payload(target), len(verb)+maxTarget)
+	m.setHeaders(head)
 	m.body = newBody(head, target)
 	return x
 }
@@ -87,7 +88,7 @@ func (s *stream) beginAnswer(x *Exchange, status int, head fields) *Message {
 	x.Failed = status >= 400
 	m := s.begin(x, fromServer, s.inputs[fromServer].offset())
 	m.Title = strings.TrimSpace(strconv.Itoa(status) + " " + statusText(status))
-	m.Headers = head.String()
+	m.setHeaders(head)
 	m.body = newBody(head, x.Request.Title)
 	return m
 }

@@ -12,6 +12,8 @@ type Trace interface {
 	Now(node int) time.Duration
 	// Add adds an event that a node causes now, and returns its ID.
 	Add(kind string, from, to int, protocol string) uint64
+	// Position returns the last event so far, and the one that is being handled.
+	Position() (last, cause uint64)
 	// Describe replaces the texts of an event.
 	Describe(event uint64, detail, effect string)
 }
@@ -26,6 +28,7 @@ type Recorder struct {
 	plaintexts plaintexts
 
 	exchanges  []*Exchange
+	writes     []*Write
 	changed    []*Exchange
 	unaccepted map[connectionKey]*connection // that only the client has established
 	sending    *Message                      // of which the next segment has a part
@@ -103,9 +106,6 @@ func (r *Recorder) describe() {
 		for _, m := range x.Messages() {
 			if m.body != nil {
 				m.Body = m.body.String()
-			}
-			if m.Complete {
-				m.body = nil
 			}
 			r.trace.Describe(m.Event, m.detail(), m.effect())
 		}

@@ -65,8 +65,9 @@ func (r *redis) takeCommand(s *stream, value []token) bool {
 	// The first argument is the key of most commands.
 	key := shown[:min(1, len(shown))]
 	m := s.whole(c.Exchange, fromClient)
-	m.Title = beginning(strings.Join(append([]string{c.name}, key...), " "), maxTarget)
-	m.Body = beginning(strings.Join(shown[len(key):], " "), maxBody)
+	m.setTitle(strings.Join(append([]string{c.name}, key...), " "), maxTarget)
+	rest := strings.Join(shown[len(key):], " ")
+	m.Body, m.whole.Body = beginning(rest, maxBody), beginning(rest, maxWhole)
 	r.subscriber = r.subscriber || strings.HasSuffix(c.name, "SUBSCRIBE")
 	if r.getsReply(words) {
 		r.waiting = append(r.waiting, c)
@@ -94,6 +95,10 @@ func (c *redisCommand) classify(arguments []string) {
 		c.Safe = !c.Promotes && !has("MONITOR") && !has("REMOVE") && !has("RESET") && !has("SET")
 	case "PUBLISH", "SUBSCRIBE":
 		c.Routine = has(helloChannel)
+	case "HELLO", "AUTH":
+		c.Safe, c.Greets = true, true
+	case "CLIENT":
+		c.Safe, c.Greets = true, has("SETINFO") || has("SETNAME") || has("MAINT_NOTIFICATIONS")
 	case "REPLCONF":
 		c.Routine = true
 	case "SET":
@@ -109,7 +114,7 @@ func (c *redisCommand) classify(arguments []string) {
 
 // safeCommands are the common ones that change no data.
 var safeCommands = []string{
-	"AUTH", "CLIENT", "COMMAND", "EXISTS", "GET", "HELLO", "HEXISTS", "HGET", "HGETALL", "HMGET", "INFO", "KEYS", "LLEN",
+	"COMMAND", "EXISTS", "GET", "HEXISTS", "HGET", "HGETALL", "HMGET", "INFO", "KEYS", "LLEN",
 	"LRANGE", "MGET", "PING", "PTTL", "SCAN", "SCARD", "SELECT", "SISMEMBER", "SMEMBERS", "TIME", "TTL", "TYPE", "XLEN",
 	"XRANGE", "XREAD", "ZCARD", "ZRANGE", "ZRANGEBYSCORE", "ZSCORE",
 }
@@ -157,7 +162,7 @@ func (r *redis) takeReply(s *stream, value []token) {
 	if !ok {
 		pushed := s.newExchange("Redis")
 		pushed.Routine = strings.HasPrefix(text, "[message "+helloChannel+" ")
-		s.whole(pushed, fromServer).Title = beginning(text, maxBody)
+		s.whole(pushed, fromServer).setTitle(text, maxBody)
 		return
 	}
 	c.Safe = c.Safe || c.refusal != "" && text == c.refusal
@@ -166,7 +171,7 @@ func (r *redis) takeReply(s *stream, value []token) {
 	if refused && c.secret {                                      // an error may quote the command
 		text, _, _ = strings.Cut(text, " ")
 	}
-	s.whole(c.Exchange, fromServer).Title = beginning(text, maxBody)
+	s.whole(c.Exchange, fromServer).setTitle(text, maxBody)
 }
 
 // commandOf takes the command that a value replies to. It is not ok if the server has sent the value by itself.

@@ -28,8 +28,8 @@ var redisDialogues = []dialogue{
 		[]string{"LRANGE l", "[message a], to LRANGE l"}},
 	{"a skipped reply", []act{client(command("CLIENT", "REPLY", "SKIP"), command("DEL", "k"), command("PING")), server("+PONG\r\n")},
 		[]string{"CLIENT REPLY SKIP | arrived, never answered", "DEL k | arrived, never answered", "PING", "PONG, to PING"}},
-	{"long values", []act{client(command("SET", "k", strings.Repeat("v", 5000))), server(command(strings.Split(strings.Repeat("x", 50), "")...))},
-		[]string{"SET k " + strings.Repeat("v", maxBody) + "...", "[" + strings.Repeat("x ", maxTokens-1) + "..., to SET k"}},
+	{"long values", []act{client(command("SET", "k", strings.Repeat("v", 5000))), server(command(strings.Split(strings.Repeat("x", 600), "")...))},
+		[]string{"SET k " + strings.Repeat("v", maxBody) + "...", "[" + strings.Repeat("x ", maxBody/2-1) + "x..., to SET k"}},
 	{"passwords", []act{
 		client(command("AUTH", "SECRET"), command("hello", "3", "auth", "user", "SECRET"), command("CONFIG", "SET", "requirepass", "SECRET")),
 		client(command("ACL", "SETUSER", "u", ">SECRET"), command("SET", "token", "7")),

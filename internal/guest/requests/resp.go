@@ -9,8 +9,8 @@ import (
 
 // Limits of what is kept of a value of RESP.
 const (
-	maxTokens    = 32
-	maxToken     = 256
+	maxTokens    = 512
+	maxToken     = 4096
 	maxRESPDepth = 32
 )
 

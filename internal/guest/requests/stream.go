@@ -15,8 +15,9 @@ const (
 type stream struct {
 	*connection
 	inputs  [2]input
-	decoder decoder // nil if the protocol is unknown
-	layers  int     // of TLS around it
+	decoder decoder  // nil if the protocol is unknown
+	sniffed []*Write // made before the protocol was known
+	layers  int      // of TLS around it
 }
 
 // A decoder understands a protocol.
@@ -28,6 +29,9 @@ type decoder interface {
 
 // feed decodes more data, which ends at an offset of the connection.
 func (s *stream) feed(from side, data []byte, end uint64) {
+	if !s.decodes() {
+		s.keepWrite(from, data, end)
+	}
 	if s.decoder == nil {
 		return
 	}
@@ -51,7 +55,22 @@ func (s *stream) feed(from side, data []byte, end uint64) {
 	}
 }
 
-func (s *stream) step(from side) bool { return s.decoder != nil && s.decoder.step(s, from) }
+func (s *stream) step(from side) bool {
+	progress := s.decoder != nil && s.decoder.step(s, from)
+	if s.decodes() {
+		for _, w := range s.sniffed {
+			w.decoded = true
+		}
+		s.sniffed = nil
+	}
+	return progress
+}
+
+// decodes reports whether the protocol is known.
+func (s *stream) decodes() bool {
+	_, sniffs := s.decoder.(sniffer)
+	return s.decoder != nil && !sniffs
+}
 
 // stop ignores the rest of the stream. It returns false, for a step that ends with it.
 func (s *stream) stop() bool {

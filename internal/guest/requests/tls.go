@@ -43,9 +43,6 @@ func (t *tlsRecords) step(s *stream, from side) bool {
 	if len(plaintext) > 0 {
 		t.inner.feed(from, plaintext, in.offset())
 	}
-	if t.inner.decoder == nil {
-		return s.stop()
-	}
 	return true
 }
 

@@ -50,6 +50,8 @@ func (w *wire) Add(string, int, int, string) uint64 {
 	return uint64(len(w.events))
 }
 
+func (w *wire) Position() (last, cause uint64) { return uint64(len(w.events)), 0 }
+
 // Describe leaves out the effect of a message that has simply arrived.
 func (w *wire) Describe(event uint64, detail, effect string) {
 	effect = strings.ReplaceAll(effect, " at 1s", "")

@@ -1,0 +1,67 @@
+package steps
+
+import (
+	"errors"
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/vfs"
+	"seedbed.example/sim"
+	"seedbed.example/storage"
+)
+
+// Damage is what a crash has done to a disk.
+type Damage struct {
+	Files  []DamagedFile
+	Undone []*vfs.Operation // changes of directories, in the order in which they were made
+}
+
+// A DamagedFile has had unsynced writes that a crash has not kept whole.
+type DamagedFile struct {
+	Name       string
+	Lost, Torn []*vfs.Operation // writes, and truncations that are lost
+	Size       int              // after the crash
+}
+
+// DamageOf returns what the crash or halt in an event of a recorded run has done to the disk of its node.
+func DamageOf(w *sim.World, crash uint64) Damage {
+	var damage Damage
+	var file DamagedFile
+	events := w.Trace().Events
+	// Only the messages that the node had not handled yet come between a crash and its damage.
+	for i := int(crash); i < len(events) && (events[i].Kind == sim.DropEvent || events[i].Cause == crash); i++ {
+		o := friend.Of(w).DiskOperation(events[i].ID)
+		if o == nil {
+			continue
+		}
+		switch o.Op {
+		case "undo":
+			damage.Undone = append(damage.Undone, o)
+		case "lose":
+			file.Lost = append(file.Lost, o)
+		case "tear":
+			file.Torn = append(file.Torn, o)
+		case "left":
+			file.Name, file.Size = o.File, o.Bytes
+			damage.Files = append(damage.Files, file)
+			file = DamagedFile{}
+		}
+	}
+	return damage
+}
+
+// IsDamage reports whether an operation is a part of the [Damage] of a crash.
+func IsDamage(o *vfs.Operation) bool {
+	return o.Op == "undo" || o.Op == "lose" || o.Op == "tear" || o.Op == "left"
+}
+
+// ChangesDisk reports whether an operation is a call that changes a disk, or makes it durable.
+func ChangesDisk(o *vfs.Operation) bool {
+	return slices.Contains([]string{"create", "write", "truncate", "sync", "rename", "remove"}, o.Op)
+}
+
+// IsDiskFault reports whether a fault has made a call fail, or has damaged what it reads or syncs.
+func IsDiskFault(o *vfs.Operation) bool {
+	return errors.Is(o.Err, storage.ErrIO) || errors.Is(o.Err, storage.ErrFull) ||
+		slices.Contains([]string{"ignore", "rot", "misdirect", "evict"}, o.Op)
+}

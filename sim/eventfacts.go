@@ -1,0 +1,69 @@
+package sim
+
+import (
+	"bytes"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/vfs"
+	"seedbed.example/network/tcp"
+)
+
+// eventFacts are what reports need to know of the events of a trace, which has only sentences about them.
+type eventFacts struct {
+	byEvent map[uint64]any
+	kept    int // bytes of data
+}
+
+// A newVersion is the fact of the event in which a program gets one.
+type newVersion int
+
+// add adds the fact of an event. In a run without a trace, each event is 0.
+func (f *eventFacts) add(event uint64, fact any) {
+	if event == 0 {
+		return
+	}
+	if f.byEvent == nil {
+		f.byEvent = make(map[uint64]any)
+	}
+	f.byEvent[event] = fact
+}
+
+// keep returns a copy of data for a fact. Once a run has kept much, that has only its beginning.
+func (f *eventFacts) keep(data []byte) []byte {
+	const much, beginning = 8 << 20, 128
+	if f.kept > much {
+		data = data[:min(len(data), beginning)]
+	}
+	f.kept += len(data)
+	return bytes.Clone(data)
+}
+
+// notePacket adds the fact of a message between kernels.
+func (w *World) notePacket(sent uint64, m Message) {
+	switch m := m.(type) {
+	case *tcp.Segment:
+		w.facts.add(sent, &friend.Packet{From: m.From, To: m.To, Seq: m.Seq, Bytes: len(m.Data), SYN: m.SYN, ACK: m.Ack != 0, RST: m.RST})
+	case interface{ Packet() friend.Packet }: // a datagram, whose type exists only on Linux
+		packet := m.Packet()
+		packet.Datagram = w.facts.keep(packet.Datagram)
+		w.facts.add(sent, &packet)
+	}
+}
+
+// DiskOperation returns what has happened in a disk event, or nil for another event.
+func (w friendWorld) DiskOperation(event uint64) *vfs.Operation {
+	o, _ := w.facts.byEvent[event].(*vfs.Operation)
+	return o
+}
+
+// Packet returns the segment or datagram of a send event, or nil if its message is none.
+func (w friendWorld) Packet(event uint64) *friend.Packet {
+	p, _ := w.facts.byEvent[event].(*friend.Packet)
+	return p
+}
+
+// NewVersion returns the version that a program has got in an event, if it has.
+func (w friendWorld) NewVersion(event uint64) (version int, ok bool) {
+	v, ok := w.facts.byEvent[event].(newVersion)
+	return int(v), ok
+}
