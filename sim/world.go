@@ -79,6 +79,7 @@ type World struct {
 	trace         *Trace
 	interruptions []uint64 // of a recorded run: see [friendWorld.Interruptions]
 	facts         eventFacts
+	interventions interventions
 	requests      *requests.Recorder // nil unless the run is recorded and has machines
 	sketches      *sketch.Recording  // nil like trace
 	describer     func(v any) string // set by DescribeWith, or nil

@@ -10,6 +10,7 @@ import (
 
 // An effect says what an entry of a plan has met so far.
 type effect struct {
+	event uint64       // in which it began, if the run is recorded
 	begun bool         // for a [Point]: it was reached
 	waits bool         // no call has failed yet that it may make fail
 	disks []sim.NodeID // whose conditions it has changed
@@ -26,6 +27,18 @@ func (in *Injector) awaitHit() (hit func()) {
 	e := &in.effects[in.current]
 	e.begun = false
 	return func() { e.begun, e.struck = true, in.world.Now() }
+}
+
+// hit notes that an entry has met the operation at which it is aimed.
+func (in *Injector) hit(entry int, now time.Duration) {
+	event := in.effects[entry].event
+	in.effects[entry] = effect{event: event, begun: true, struck: now}
+	if event == 0 {
+		return
+	}
+	if aimed, ok := in.plan[entry].Fault.(interface{ moment() string }); ok { // which a React is not
+		friend.Of(in.world).NoteHit(event, now, in.named(aimed.moment()))
+	}
 }
 
 // prepare does what a fault needs before the machines boot.

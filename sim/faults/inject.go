@@ -58,8 +58,14 @@ type diskCondition struct {
 func Inject(w *sim.World, nodes []sim.NodeID, plan Plan) *Injector {
 	in := new(Injector)
 	friend.Of(in).Inject(w, nodes, plan, nil)
+	if driver, ok := friend.Of(w).Surroundings().Driver.(injectionWatcher); ok {
+		driver.Injected(in, plan)
+	}
 	return in
 }
+
+// An injectionWatcher is a run whose test injects the faults itself.
+type injectionWatcher interface{ Injected(*Injector, Plan) }
 
 // Inject is like the function of that name, for a new injector. The operator may be nil.
 func (in friendInjector) Inject(w *sim.World, nodes []sim.NodeID, plan Plan, o operator) {
@@ -131,7 +137,8 @@ func (in *Injector) begin(i int) {
 	if node := DamagedDisk(e.Fault); node != 0 && !slices.Contains(in.damaged, node) {
 		in.damaged = append(in.damaged, node)
 	}
-	ended := in.note(kind, e)
+	event, ended := in.note(kind, e)
+	in.effects[i].event = event
 	in.ends = sim.MaxTime
 	if e.For > 0 {
 		in.ends = e.At + e.For
@@ -166,14 +173,13 @@ func (in *Injector) Late() int { return in.late }
 // Heal is the name of the trace event that [Injector.Heal] records.
 const Heal = friend.Heal
 
-// note records in the trace that a fault begins. The function that it returns
-// records its end.
-func (in *Injector) note(kind string, e Entry) (ended func()) {
-	detail := ""
-	if in.world.Trace() != nil {
-		detail = in.named(e.Fault.String())
+// note records that a fault begins. It returns the event, if the run has a trace, and a function that records its end.
+func (in *Injector) note(kind string, e Entry) (event uint64, ended func()) {
+	if in.world.Trace() == nil {
+		return 0, in.world.NoteFault(kind, "")
 	}
-	return in.world.NoteFault(kind, detail)
+	ended = in.world.NoteFault(kind, in.named(e.Fault.String()))
+	return friend.Of(in.world).NoteInjection(e), ended
 }
 
 // named puts the names of the nodes into the text of a fault.

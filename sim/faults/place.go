@@ -115,8 +115,8 @@ func (f Place) aim() *aim {
 	return nil
 }
 
-// String implements [Fault].
-func (f Place) String() string {
+// target names the operation: "1st write in wal.Append".
+func (f Place) target() string {
 	what, in := prose.Ordinal(f.Times)+" "+f.Operation, ""
 	if f.Operation == "incoming" {
 		what += " message"
@@ -135,22 +135,32 @@ func (f Place) String() string {
 	default:
 		in = " in " + f.In
 	}
-	verb, when := f.Then, "before"
+	return what + in
+}
+
+// moment says when the fault strikes.
+func (f Place) moment() string {
+	if f.After {
+		return "just after its " + f.target()
+	}
+	return "just before its " + f.target()
+}
+
+// String implements [Fault].
+func (f Place) String() string {
+	verb := f.Then
 	if a := f.aim(); a != nil {
 		verb = a.verb
 	}
-	if f.After {
-		when = "after"
-	}
 	switch {
 	case f.By > 0 && f.Then == "duplicate":
-		return fmt.Sprintf("duplicate node %v's %s%s, with the copy %v later", f.Node, what, in, f.By)
+		return fmt.Sprintf("duplicate node %v's %s, with the copy %v later", f.Node, f.target(), f.By)
 	case f.By > 0:
-		return fmt.Sprintf("delay node %v's %s%s by %v", f.Node, what, in, f.By)
+		return fmt.Sprintf("delay node %v's %s by %v", f.Node, f.target(), f.By)
 	case f.Lasts == 0:
-		return fmt.Sprintf("%s node %v's %s%s", verb, f.Node, what, in)
+		return fmt.Sprintf("%s node %v's %s", verb, f.Node, f.target())
 	}
-	return fmt.Sprintf("%s node %v for %v, just %s its %s%s", verb, f.Node, f.Lasts, when, what, in)
+	return fmt.Sprintf("%s node %v for %v, %s", verb, f.Node, f.Lasts, f.moment())
 }
 
 // prepare lets disks and kernels be watched from their start.
@@ -215,7 +225,7 @@ func (f Place) setFate(in *Injector, entry int, p *friend.Pass) {
 	case "duplicate":
 		p.Fate.Copy = time.Duration(f.By)
 	}
-	in.effects[entry] = effect{begun: true, struck: p.Now}
+	in.hit(entry, p.Now)
 }
 
 // strike begins the fault in the middle of a handler, and returns a function that ends it early.
@@ -241,7 +251,7 @@ func (f Place) strike(in *Injector, entry int, now time.Duration) (end func()) {
 	default:
 		a.heal = fault.inject(in)
 	}
-	in.effects[entry] = effect{begun: true, struck: now}
+	in.hit(entry, now)
 	in.counts[f.Then]++
 	in.active = append(in.active, a)
 	if f.Lasts > 0 {

@@ -29,11 +29,16 @@ var pointActions = []string{"crash", "pause"}
 
 // String implements [Fault].
 func (f Point) String() string {
+	return fmt.Sprintf("%s %s for %v %s", f.Then, nodes(f.Nodes), f.Lasts, f.moment())
+}
+
+// moment says when the fault strikes.
+func (f Point) moment() string {
 	when := fmt.Sprintf("sends its %s %s", prose.Ordinal(f.Times), f.Sends)
 	if f.Passes != "" {
 		when = fmt.Sprintf("reaches %q for the %s time", f.Passes, prose.Ordinal(f.Times))
 	}
-	return fmt.Sprintf("%s %s for %v when node %v %s", f.Then, nodes(f.Nodes), f.Lasts, f.Node, when)
+	return fmt.Sprintf("when node %v %s", f.Node, when)
 }
 
 func (f Point) inject(in *Injector) func() {
@@ -43,7 +48,7 @@ func (f Point) inject(in *Injector) func() {
 	}
 	entry := in.current
 	return wait(f.Node, f.Times, name, func(now time.Duration) {
-		in.effects[entry].begun, in.effects[entry].struck = true, now
+		in.hit(entry, now)
 		heal := each(f.Nodes, func(node sim.NodeID) (heal func()) {
 			switch f.Then {
 			case "pause":

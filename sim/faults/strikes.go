@@ -82,7 +82,7 @@ func (r *rule) strikeAt(e Entry) (end func()) {
 		}
 		in.current, in.ends = r.entry, e.At+e.For
 		in.effects[r.entry].begun = true
-		noteEnd = in.note(kind, e)
+		_, noteEnd = in.note(kind, e)
 		active.heal = e.Fault.inject(in)
 		in.active = append(in.active, active)
 		w.At(e.At+e.For, end)

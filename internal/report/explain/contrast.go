@@ -17,47 +17,15 @@ const (
 	noVerdict      = "has no verdict"
 )
 
-// maxPartings is for how many neighbors the text says where they part from the failing run.
-const maxPartings = 2
-
-// Conclusions returns what the contrasts show, as a few sentences. One with a list has a line for each item.
-func (e *Explanation) Conclusions() []string {
-	lines := conclusions(e.Contrasts)
-	if e.assumption != "" {
-		lines = append(lines, e.assumption)
-	}
-	return lines
-}
-
-func conclusions(contrasts []Contrast) (lines []string) {
-	for _, outcome := range []string{passes, failsOtherwise, failsToo, noVerdict} {
-		var effects []string
-		for _, c := range contrasts {
-			if c.Outcome == outcome {
-				effects = append(effects, oneLine(c.Without))
-			}
-		}
-		switch {
-		case len(effects) == 1:
-			lines = append(lines, "The run "+outcome+" without "+effects[0]+".")
-		case len(effects) > 1:
-			lines = append(lines, "The run "+outcome+" without any one of these:\n  "+strings.Join(effects, "\n  "))
-		}
-	}
-	told := make(map[string]bool)
-	for _, c := range contrasts {
-		if c.Instead == "" || told[c.Instead] || len(told) == maxPartings {
-			continue
-		}
-		told[c.Instead] = true
-		where := "Without " + c.Without + ", "
-		if len(contrasts) == 1 {
-			where = "Then, "
-		}
-		lines = append(lines, oneLine(where+c.Instead))
-	}
-	return lines
-}
+// Conclusions returns what the neighbors have shown and no line is marked with, in at most two sentences.
+func (e *Explanation) Conclusions() []string { return e.conclusions }
 
 // oneLine joins the lines of a user's text, such as an entry of a log.
 func oneLine(text string) string { return strings.ReplaceAll(text, "\n", " ") }
+
+// contrasts returns what each neighbor shows.
+func contrasts(r *run, neighbors []Neighbor) []Contrast {
+	x := newExplainer(r.result)
+	x.compare(neighbors)
+	return x.contrasts
+}

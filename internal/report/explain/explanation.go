@@ -28,7 +28,7 @@ type Explanation struct {
 	// Legend explains the signs that the lines use, or is "".
 	Legend string `json:"-"`
 
-	assumption string // about delays, which the failure needs
+	conclusions []string
 }
 
 // A Line describes one step or event.

@@ -1,127 +1,139 @@
 package explain
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
 
-// Named returns a fault, an entry or a plan as text, with the names that the nodes of a run have. An entry that the end
-// of all faults has cut short says when it really ended, if the run is recorded.
-func Named(r *scenarios.Result, what fmt.Stringer) string {
-	var plan faults.Plan
-	switch what := what.(type) {
-	case faults.Entry:
-		plan = faults.Plan{what}
-	case faults.Plan:
-		plan = what
-	default:
-		return prose.NameNodes(what.String(), r.World.Servers(), r.World.Name)
-	}
-	var x explainer
-	if trace := r.World.Trace(); trace != nil {
-		x.events = trace.Events
-	}
-	lines, healed := make([]string, len(plan)), x.healed()
-	for i, e := range plan {
-		e = friend.Of(r).Timed(e)
-		lines[i] = e.String()
-		if e.At < healed && healed < e.At+e.For {
-			lines[i] = fmt.Sprintf("at %v, until the faults end at %v: %v", e.At, healed, e.Fault)
+// A fault is one that began before the violation, with what it did.
+type fault struct {
+	began *sim.TraceEvent
+	entry faults.Entry  // zero if it is of no plan
+	ended time.Duration // 0 if it did not end
+
+	// It takes effect at this time, and after this event. That is when it began, unless it has waited for an operation.
+	at    time.Duration
+	after uint64
+	aim   string // that operation, or ""
+
+	// If it has effects, these events tell it, and it needs no line of its own.
+	effects []*sim.TraceEvent
+}
+
+// pointed are the kinds of fault for which the engine records each thing that they hit, in an event with the same name.
+var pointed = []string{"reset", "stall", "lookup", "preempt", "dbcommit", "dbfull", "recovery", "api", "slowstart"}
+
+// faultsOf returns the faults of a run in the order in which they began.
+func faultsOf(r *run) []*fault {
+	var all []*fault
+	var disturbances []*sim.TraceEvent // the events that can be effects
+	active := make(map[uint64]*fault)
+	for i := range r.events {
+		e := &r.events[i]
+		switch {
+		case e.Kind == sim.FaultEndEvent && active[e.Cause] != nil:
+			active[e.Cause].ended = e.At
+			delete(active, e.Cause)
+		case e.Kind == sim.FaultEvent && e.Name == faults.Heal:
+			for _, f := range active {
+				f.ended = e.At
+			}
+			clear(active)
+		case e.At > r.to:
+		case e.Kind == sim.FaultEvent && e.Node == 0:
+			active[e.ID] = newFault(r, e)
+			all = append(all, active[e.ID])
+		case e.Kind == sim.FaultEvent, e.Kind == sim.CrashEvent, e.Kind == sim.HaltEvent:
+			disturbances = append(disturbances, e)
 		}
 	}
-	return prose.NameNodes(strings.Join(lines, "\n"), r.World.Servers(), r.World.Name)
-}
-
-// maxFaults is how many faults have lines.
-const maxFaults = 7
-
-// rank orders kinds of faults by how likely they cause a violation, the most likely
-// first: partitions and crashes, then other disturbances, then bad clocks and slow
-// machines.
-func rank(fault string) int {
-	switch fault {
-	case "partition", "isolate", "oneway", "bridge", "ring", "mute", "clog", "crash", "crashloop", "point",
-		"kill", "stop", "upgrade", "rollback", "reset", "stall", "place", "clientcut":
-		return 0
-	case "clockjump", "clockdrift", "clockfreeze", "slow", "react":
-		return 2
-	default:
-		return 1
+	for _, f := range all {
+		f.effects = f.effectsAmong(r, disturbances)
 	}
+	return all
 }
 
-// addFaults adds the faults that were active while the violation developed, and
-// counts the others.
-func (x *explainer) addFaults() {
-	var active []*Episode
-	for i := range x.episodes {
-		e := &x.episodes[i]
-		if e.Kind != FaultEpisode || e.Began > x.to {
-			continue
+func newFault(r *run, began *sim.TraceEvent) *fault {
+	f := &fault{began: began, at: began.At, after: began.ID}
+	injection := friend.Of(r.result.World).Injection(began.ID)
+	f.entry, _ = injection.Entry.(faults.Entry)
+	if injection.Aim != "" && injection.At <= r.to {
+		f.at, f.after, f.aim = injection.At, injection.After, injection.Aim
+	}
+	return f
+}
+
+// action returns the kind of what the fault does, and the nodes to which it does that, if it names any.
+func (f *fault) action(r *run) (kind string, nodes []sim.NodeID) {
+	switch given := f.entry.Fault.(type) {
+	case faults.Crash:
+		nodes = given.Nodes
+	case faults.Kill:
+		nodes = given.Nodes
+	case faults.Pause:
+		nodes = []sim.NodeID{given.Node}
+	case faults.Point:
+		return given.Then, given.Nodes
+	case faults.Place:
+		return given.Then, []sim.NodeID{given.Node}
+	case faults.ClientPause:
+		other := func(id sim.NodeID) bool { return r.result.World.Name(id) != given.Client }
+		return "pause", slices.DeleteFunc(slices.Clone(r.result.World.Clients()), other)
+	}
+	return f.began.Name, nodes
+}
+
+// waits reports whether the fault is aimed at an operation that it has not met.
+func (f *fault) waits() bool {
+	return f.aim == "" && (f.began.Name == "point" || f.began.Name == "place")
+}
+
+func (f *fault) effectsAmong(r *run, events []*sim.TraceEvent) (effects []*sim.TraceEvent) {
+	if f.entry.Fault == nil || f.waits() {
+		return nil
+	}
+	kind, nodes := f.action(r)
+	for _, e := range events {
+		during := e.ID > f.after && (f.ended == 0 || e.At <= f.ended)
+		var caused bool
+		switch kind {
+		case "crash", "kill", "pause":
+			// A crash may precede the event of its fault, and a pause has the time at which the running handler began.
+			atOnce := e.At == f.at || e.ID > f.after && e.At < f.at
+			caused = e.Name == kind && atOnce && slices.Contains(nodes, e.Node)
+		case "powerloss":
+			caused = e.Kind == sim.CrashEvent && during
+		default:
+			caused = e.Name == kind && during && slices.Contains(pointed, kind)
 		}
-		lasts := e.Fault == "upgrade" || e.Fault == "rollback" || e.Fault == "clockstep" // what they change stays
-		if x.omitted++; lasts || e.overlaps(x.faultsFrom, x.to) {
-			active = append(active, e)
+		if caused {
+			effects = append(effects, e)
 		}
 	}
-	slices.SortStableFunc(active, func(a, b *Episode) int {
-		if by := rank(a.Fault) - rank(b.Fault); by != 0 {
-			return by
-		}
-		return cmp.Compare(b.Began, a.Began)
-	})
-	for _, e := range active[:min(maxFaults, len(active))] {
-		x.omitted--
-		x.add(e.Began, 0, e.Text+x.until(e)) // before the crashes that it causes at once
+	if kind == "powerloss" && len(effects) > 1 { // nobody has tested in which of the crashes it matters
+		return nil
 	}
-	if heal := x.heal(); heal != nil && heal.At <= x.to && x.endsEpisode(heal) {
-		x.add(heal.At, heal.ID, heal.Detail)
+	if f.aim != "" && len(effects) > len(nodes) { // it strikes once
+		return effects[:len(nodes)]
 	}
+	return effects
 }
 
-// endsEpisode reports whether a fault was still active when the faults ended, or a node
-// was down or paused.
-func (x *explainer) endsEpisode(heal *sim.TraceEvent) bool {
-	return slices.ContainsFunc(x.episodes, func(e Episode) bool { return e.Kind != RoleEpisode && e.Ended == heal.At })
-}
-
-// until says when an episode ends.
-func (x *explainer) until(e *Episode) string {
-	switch {
-	case e.Fault == "place", e.Fault == "clockstep", e.Fault == "action": // its text says how long it lasts
-		return ""
-	case e.Ended == 0:
-		return ", from here on"
-	case e.Kind == FaultEpisode && e.Ended == x.healed():
-		return ", until the faults end"
-	default:
-		return fmt.Sprintf(", until %v", e.Ended.Round(time.Microsecond))
+// healOf returns the event in which the faults end. It is zero if they do not.
+func healOf(r *scenarios.Result) sim.TraceEvent {
+	trace := r.World.Trace()
+	if trace == nil {
+		return sim.TraceEvent{}
 	}
-}
-
-// heal returns the event in which the faults end, nil if they do not.
-func (x *explainer) heal() *sim.TraceEvent {
-	for i := range x.events {
-		if e := &x.events[i]; e.Kind == sim.FaultEvent && e.Name == faults.Heal {
+	for _, e := range trace.Events {
+		if e.Kind == sim.FaultEvent && e.Name == faults.Heal {
 			return e
 		}
 	}
-	return nil
-}
-
-// healed returns when the faults end, 0 if they do not.
-func (x *explainer) healed() time.Duration {
-	if e := x.heal(); e != nil {
-		return e.At
-	}
-	return 0
+	return sim.TraceEvent{}
 }

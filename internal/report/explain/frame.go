@@ -1,12 +1,86 @@
 package explain
 
+import (
+	"cmp"
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/sim"
+)
+
+// A frame is what was done to a run from outside, as lines for its story.
+type frame struct {
+	*run
+	story    *Explanation
+	episodes []Episode
+	heal     sim.TraceEvent   // see healOf
+	lineOf   map[uint64]*Line // the line that tells an event, in the story or below
+
+	faultLines, effectLines []*faultLine
+}
+
 // addFrame adds to a story the settings and the faults of its run, and what the neighbors have shown about them.
 func addFrame(e *Explanation, r *run, neighbors []Neighbor) {
-	x := newExplainer(r.result)
-	x.compare(neighbors)
-	x.addSettings()
-	x.addFaults()
-	x.addEffects()
-	e.Lines = merge(e.Lines, x.chosen())
-	e.Omitted, e.Contrasts, e.assumption = x.omitted, x.contrasts, x.longDelay()
+	fr := &frame{run: r, story: e, episodes: Episodes(r.result), heal: healOf(r.result), lineOf: make(map[uint64]*Line)}
+	fr.index(e.Lines)
+	fr.addPauses()
+	fr.addEffects()
+	for _, f := range faultsOf(r) {
+		fr.addFault(f)
+	}
+	fr.addMarks(neighbors)
+	e.Lines = interleave(e.Lines, fr.chosen())
+	e.Contrasts = contrasts(r, neighbors)
+	e.conclusions = append(e.conclusions, fr.longDelay(neighbors)...)
+}
+
+func (fr *frame) index(lines []Line) {
+	for i := range lines {
+		l := &lines[i]
+		if l.Event != 0 && fr.lineOf[l.Event] == nil {
+			fr.lineOf[l.Event] = l
+		}
+		fr.index(l.Nested)
+	}
+}
+
+// chosen returns the lines for which there is room, in the order of time, and counts the others.
+func (fr *frame) chosen() []*faultLine {
+	faults, omitted := latestFaults(fr.faultLines)
+	fr.story.Omitted += omitted
+	effects, omitted := latestFaults(fr.effectLines)
+	if omitted > 0 {
+		fr.story.LeftOut = append(fr.story.LeftOut, prose.Count(omitted, "earlier effect")+" of faults")
+	}
+	lines := slices.Concat(fr.settingLines(), faults, effects, fr.healLines(), fr.actionLines())
+	slices.SortStableFunc(lines, func(a, b *faultLine) int {
+		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.after, b.after))
+	})
+	return lines
+}
+
+// actionLines has what a test that runs its world by itself has done.
+func (fr *frame) actionLines() (lines []*faultLine) {
+	for _, action := range friend.Of(fr.result.World).TestActions() {
+		if action.At <= fr.to && (fr.detected == nil || action.After < fr.detected.ID) {
+			lines = append(lines, &faultLine{Line: Line{At: action.At, Text: action.Text}, after: action.After})
+		}
+	}
+	return lines
+}
+
+// interleave is [merge] for lines whose place need not be that of their event.
+func interleave(story []Line, others []*faultLine) (merged []Line) {
+	for _, l := range story {
+		for len(others) > 0 && precedes(&Line{At: others[0].At, Event: others[0].after}, &l) {
+			merged = append(merged, others[0].Line)
+			others = others[1:]
+		}
+		merged = append(merged, l)
+	}
+	for _, l := range others {
+		merged = append(merged, l.Line)
+	}
+	return merged
 }

@@ -58,7 +58,8 @@ func writeLine(b *strings.Builder, l *Line, nesting string) {
 		sign = "!!"
 	}
 	if l.Mark != "" {
-		text += " [" + l.Mark + "]"
+		first, _, _ := strings.Cut(text, "\n")
+		text = first + " [" + l.Mark + "]" + text[len(first):]
 	}
 	below := margin + nesting + indent
 	text = strings.ReplaceAll(text, "\n", "\n"+below)

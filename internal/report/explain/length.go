@@ -13,7 +13,7 @@ const maxLines = 39
 // length returns the number of lines that the explanation has so far.
 func (x *explainer) length() int {
 	length := 0
-	for _, text := range conclusions(x.contrasts) {
+	for _, text := range []string(nil) {
 		length += 1 + strings.Count(text, "\n")
 	}
 	for _, l := range x.lines {

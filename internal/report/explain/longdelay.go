@@ -2,6 +2,7 @@ package explain
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"time"
 
@@ -13,54 +14,54 @@ import (
 const notableDelay = 200 * time.Millisecond
 
 // longDelay returns a sentence that names Setup.MaxDelay, if the failure needs a fault that has made a message very late,
-// or has paused a client for long. Otherwise it returns "".
-func (x *explainer) longDelay() string {
+// or has paused a client for long. Otherwise it returns none.
+func (r *run) longDelay(neighbors []Neighbor) []string {
 	const advice = "If the protocol assumes that delays are shorter, set Setup.MaxDelay to its bound."
 	var latest, pause time.Duration
-	for _, e := range x.result.Plan {
+	for _, e := range r.result.Plan {
 		kind := faults.KindOf(e.Fault)
 		if place, ok := e.Fault.(faults.Place); ok {
 			kind = place.Then
 		}
 		switch {
-		case kind == "clientpause" && x.needs(e):
+		case kind == "clientpause" && r.needs(e, neighbors):
 			pause = max(pause, e.For)
-		case (kind == "delay" || kind == "duplicate" || kind == "clog") && latest == 0 && x.needs(e):
-			latest = x.longestFlight()
+		case (kind == "delay" || kind == "duplicate" || kind == "clog") && latest == 0 && r.needs(e, neighbors):
+			latest = r.longestFlight()
 		}
 	}
 	switch {
 	case max(latest, pause) < notableDelay:
-		return ""
+		return nil
 	case pause > latest:
-		return fmt.Sprintf("A client pauses for %v. %s", pause, advice)
+		return []string{fmt.Sprintf("A client pauses for %v. %s", pause, advice)}
 	}
-	return fmt.Sprintf("A message takes %v. %s", latest.Round(time.Millisecond), advice)
+	return []string{fmt.Sprintf("A message takes %v. %s", latest.Round(time.Millisecond), advice)}
 }
 
 // needs reports whether the run has been seen to pass without an entry, or without all of a long plan.
-func (x *explainer) needs(e faults.Entry) bool {
-	return slices.ContainsFunc(x.contrasts, func(c Contrast) bool {
-		return c.Outcome == passes && (c.Without == "faults" || c.Without == NameFault(x.result, e))
+func (r *run) needs(e faults.Entry, neighbors []Neighbor) bool {
+	return slices.ContainsFunc(neighbors, func(n Neighbor) bool {
+		return n.Passes() && !slices.ContainsFunc(n.Result.Plan, func(kept faults.Entry) bool { return reflect.DeepEqual(kept, e) })
 	})
 }
 
 // longestFlight returns the longest time that a message with a fault has been on its way before the violation.
-func (x *explainer) longestFlight() (longest time.Duration) {
+func (r *run) longestFlight() (longest time.Duration) {
 	underway := make(map[uint64]bool)
-	for i := range x.events {
-		e := &x.events[i]
+	for i := range r.events {
+		e := &r.events[i]
 		switch {
-		case e.At > x.to:
+		case e.At > r.to:
 		case e.Kind == sim.SendEvent && e.Effect != "":
 			underway[e.ID] = true
-		case (e.Kind == sim.DeliverEvent || e.Kind == sim.DropEvent) && e.Cause != 0 && x.event(e.Cause).Effect != "":
-			longest = max(longest, e.At-x.event(e.Cause).At)
+		case (e.Kind == sim.DeliverEvent || e.Kind == sim.DropEvent) && e.Cause != 0 && r.event(e.Cause).Effect != "":
+			longest = max(longest, e.At-r.event(e.Cause).At)
 			delete(underway, e.Cause)
 		}
 	}
 	for sent := range underway { // a timeout may have come first
-		longest = max(longest, x.to-x.event(sent).At)
+		longest = max(longest, r.to-r.event(sent).At)
 	}
 	return longest
 }

@@ -2,11 +2,11 @@ package explain
 
 import "strings"
 
-// addSettings adds the settings that the run has chosen. If there are any, they are the first line.
-func (x *explainer) addSettings() {
-	trace := x.result.World.Trace()
-	if trace == nil {
-		return
+// settingLines has the settings that the run has chosen. If there are any, they are the first line.
+func (fr *frame) settingLines() []*faultLine {
+	trace := fr.result.World.Trace()
+	if trace == nil || len(trace.Settings) == 0 {
+		return nil
 	}
 	var changed, defaults, parts []string
 	for _, s := range trace.Settings {
@@ -22,7 +22,5 @@ func (x *explainer) addSettings() {
 	if defaults != nil {
 		parts = append(parts, "default settings: "+strings.Join(defaults, ", "))
 	}
-	if parts != nil {
-		x.add(0, 0, strings.Join(parts, "\n"))
-	}
+	return []*faultLine{{Line: Line{Text: strings.Join(parts, "\n")}}}
 }

@@ -101,3 +101,9 @@ func span(e *Episode) string {
 	}
 	return fmt.Sprintf("at %v, for %v: ", e.Began.Round(time.Microsecond), (e.Ended - e.Began).Round(time.Microsecond))
 }
+
+// Healthy reports whether a failure is known to need no fault. A run that follows a list of steps has only some faults
+// in its own plan, so the plan of its configuration counts too.
+func Healthy(r *scenarios.Result) bool {
+	return r.World.Trace() != nil && len(r.Plan)+len(r.Config.Plan) == 0 && len(UnplannedFaults(r)) == 0
+}

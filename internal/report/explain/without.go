@@ -2,6 +2,8 @@ package explain
 
 import (
 	"fmt"
+	"reflect"
+	"slices"
 	"strings"
 
 	"seedbed.example/internal/base/friend"
@@ -30,10 +32,9 @@ func NameFault(r *scenarios.Result, e faults.Entry) string {
 // NameChoice returns words for the effect of a choice that fit [Neighbor.Without].
 func NameChoice(r *scenarios.Result, key choice.Key) string {
 	nth := prose.Ordinal(int(key.Index) + 1)
-	effect, aboutMessage := strings.CutPrefix(key.Domain, "network ")
-	var from, to sim.NodeID
-	link, kind, _ := strings.Cut(key.Subject, " ")
-	if _, err := fmt.Sscanf(link, "%d->%d", &from, &to); err != nil || !aboutMessage {
+	effect := strings.TrimPrefix(key.Domain, "network ")
+	from, to, kind, ok := messageOf(key)
+	if !ok {
 		return fmt.Sprintf("the choice “%s” for %s, #%d", key.Domain, key.Subject, key.Index)
 	}
 	if kind == segment {
@@ -43,4 +44,68 @@ func NameChoice(r *scenarios.Result, key choice.Key) string {
 		effect = "extra latency"
 	}
 	return fmt.Sprintf("the %s of the %s %s from %s to %s", effect, nth, kind, r.World.Name(from), r.World.Name(to))
+}
+
+// Named returns a fault, an entry or a plan as text, with the names that the nodes of a run have. An entry that the end
+// of all faults has cut short says when it really ended, if the run is recorded.
+func Named(r *scenarios.Result, what fmt.Stringer) string {
+	var plan faults.Plan
+	switch what := what.(type) {
+	case faults.Entry:
+		plan = faults.Plan{what}
+	case faults.Plan:
+		plan = what
+	default:
+		return prose.NameNodes(what.String(), r.World.Servers(), r.World.Name)
+	}
+	lines, healed := make([]string, len(plan)), healOf(r).At
+	for i, e := range plan {
+		e = friend.Of(r).Timed(e)
+		lines[i] = e.String()
+		if e.At < healed && healed < e.At+e.For {
+			lines[i] = fmt.Sprintf("at %v, until the faults end at %v: %v", e.At, healed, e.Fault)
+		}
+	}
+	return prose.NameNodes(strings.Join(lines, "\n"), r.World.Servers(), r.World.Name)
+}
+
+// EventOfFault returns the [Neighbor.Event] for an entry of a recorded run's plan, or for the crash of one of its nodes.
+func EventOfFault(r *scenarios.Result, entry faults.Entry) uint64 {
+	entry = friend.Of(r).Timed(entry)
+	crash, isCrash := entry.Fault.(faults.Crash)
+	for _, e := range r.World.Trace().Events {
+		if isCrash && e.Kind == sim.CrashEvent && e.At == entry.At && slices.Contains(crash.Nodes, e.Node) {
+			return e.ID
+		}
+		if e.Kind == sim.FaultEvent && reflect.DeepEqual(friend.Of(r.World).Injection(e.ID).Entry, entry) {
+			return e.ID
+		}
+	}
+	return 0
+}
+
+// EventOfChoice returns the [Neighbor.Event] for a choice of a recorded run.
+func EventOfChoice(r *scenarios.Result, key choice.Key) uint64 {
+	from, to, kind, ok := messageOf(key)
+	if !ok {
+		return 0
+	}
+	var index uint64
+	for _, e := range r.World.Trace().Events {
+		if e.Kind != sim.SendEvent || e.Node != from || e.Peer != to || e.Name != kind {
+			continue
+		}
+		if index == key.Index {
+			return e.ID
+		}
+		index++
+	}
+	return 0
+}
+
+// messageOf returns the link and the type of the message that a choice is about.
+func messageOf(key choice.Key) (from, to sim.NodeID, kind string, ok bool) {
+	link, kind, _ := strings.Cut(key.Subject, " ")
+	_, err := fmt.Sscanf(link, "%d->%d", &from, &to)
+	return from, to, kind, err == nil && strings.HasPrefix(key.Domain, "network ")
 }

@@ -1,0 +1,139 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/sim"
+)
+
+// maxFaults is how many faults have lines of their own, and likewise how many of their effects, besides those that
+// were tested to matter. A shrunk run has fewer.
+const maxFaults = 12
+
+// A faultLine is a line about a fault that the story does not have.
+type faultLine struct {
+	Line
+	after uint64        // the event that it follows or describes
+	ended time.Duration // when it was over, or else the time of the violation
+}
+
+func (fr *frame) newLine(e *sim.TraceEvent, text string) *faultLine {
+	l := &faultLine{Line{At: e.At, Text: text, Event: e.ID}, e.ID, e.At}
+	fr.lineOf[e.ID] = &l.Line
+	return l
+}
+
+// addPauses adds a line for each pause of a node.
+func (fr *frame) addPauses() {
+	for _, e := range fr.episodes {
+		if e.Kind == PauseEpisode && e.Began <= fr.to && fr.lineOf[e.event] == nil {
+			l := fr.newLine(fr.event(e.event), fr.name(e.Node)+" is paused")
+			fr.lastsUntil(l, e.Ended)
+			fr.faultLines = append(fr.faultLines, l)
+		}
+	}
+}
+
+// addEffects adds the connections that were reset or stalled, the lookups that failed, the goroutines that paused and
+// the like. What happens several times in a row has one line.
+func (fr *frame) addEffects() {
+	previous, times := "", 0
+	for i := range fr.events {
+		e := &fr.events[i]
+		text := fr.effectText(e)
+		switch {
+		case text == "" || e.At > fr.to || fr.lineOf[e.ID] != nil:
+		case text == previous:
+			times++
+			l := fr.effectLines[len(fr.effectLines)-1]
+			l.Text = fmt.Sprintf("%s (%s, until %v)", text, prose.Count(times, "time"), e.At.Round(time.Microsecond))
+			l.ended, fr.lineOf[e.ID] = e.At, &l.Line
+		default:
+			previous, times = text, 1
+			fr.effectLines = append(fr.effectLines, fr.newLine(e, text))
+		}
+	}
+}
+
+// changesOfNodes are the names of the events in which a fault changes how a node runs. Its own line says more.
+var changesOfNodes = []string{"pause", "resume", "slow", "clock"}
+
+func (fr *frame) effectText(e *sim.TraceEvent) string {
+	switch {
+	case e.Kind != sim.FaultEvent || e.Node == 0:
+	case slices.Contains(pointed, e.Name):
+		return fr.name(e.Node) + " " + e.Detail
+	case e.Detail == "" && !slices.Contains(changesOfNodes, e.Name): // a pause of a goroutine or thread
+		return fr.name(e.Node) + ": " + e.Name
+	}
+	return ""
+}
+
+// addFault gives a fault its one line: that of its effect, or else one of its own.
+func (fr *frame) addFault(f *fault) {
+	for _, e := range f.effects {
+		l := fr.lineOf[e.ID]
+		if l == nil {
+			continue
+		}
+		fr.lineOf[f.began.ID] = l
+		if f.aim != "" {
+			first, _, _ := strings.Cut(l.Text, "\n")
+			l.Text = first + " (" + f.aim + ")" + l.Text[len(first):]
+		}
+		return
+	}
+	if f.waits() {
+		fr.story.Omitted++
+		return
+	}
+	l := fr.newLine(f.began, f.began.Detail)
+	l.At, l.after, l.ended = f.at, f.after, f.at
+	if f.aim == "" && f.began.Name != "clockstep" && f.began.Name != "action" { // whose texts say how long they last
+		fr.lastsUntil(l, f.ended)
+	}
+	if slices.Contains([]string{"upgrade", "rollback", "clockstep"}, f.began.Name) { // what they change stays
+		l.ended = fr.to
+	}
+	fr.faultLines = append(fr.faultLines, l)
+}
+
+// lastsUntil adds to a line when its fault ended, which is 0 if it did not.
+func (fr *frame) lastsUntil(l *faultLine, ended time.Duration) {
+	l.ended = min(cmp.Or(ended, fr.to), fr.to)
+	switch ended {
+	case 0:
+		l.Text += ", from here on"
+	case fr.heal.At:
+		l.Text += ", until the faults end"
+	default:
+		l.Text += fmt.Sprintf(", until %v", ended.Round(time.Microsecond))
+	}
+}
+
+// healLines has the end of all faults, if that has ended one with a line or has restarted a node.
+func (fr *frame) healLines() []*faultLine {
+	at := fr.heal.At
+	ends := slices.ContainsFunc(fr.faultLines, func(l *faultLine) bool { return l.ended == at })
+	restarts := slices.ContainsFunc(fr.episodes, func(e Episode) bool { return e.Kind == DownEpisode && e.Ended == at })
+	if fr.heal.ID == 0 || at > fr.to || !ends && !restarts {
+		return nil
+	}
+	return []*faultLine{fr.newLine(&fr.heal, fr.heal.Detail)}
+}
+
+// latestFaults returns the lines that have a mark or were over last, and the number of the others.
+func latestFaults(lines []*faultLine) (kept []*faultLine, omitted int) {
+	slices.SortStableFunc(lines, func(a, b *faultLine) int { return cmp.Compare(a.ended, b.ended) })
+	for i, l := range lines {
+		if l.Mark != "" || i >= len(lines)-maxFaults {
+			kept = append(kept, l)
+		}
+	}
+	return kept, len(lines) - len(kept)
+}
