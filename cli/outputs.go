@@ -10,7 +10,6 @@ import (
 	"seedbed.example/internal/base/atomicfile"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/export"
-	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/scenarios"
 )
@@ -87,7 +86,9 @@ func (a *app) writePage(w io.Writer, r *scenarios.Result) error {
 	if err != nil {
 		return err
 	}
-	return page.Page{Scenario: scenario, Run: r, Neighbors: a.neighborsOf(r), Sections: maelstrom.Sections(r)}.Write(a.ctx, w)
+	shown := triage.Page(scenario, r, a.neighborsOf(r)...)
+	shown.Sections = maelstrom.Sections(r)
+	return shown.Write(a.ctx, w)
 }
 
 func (a *app) writePostMortem(w io.Writer, r *scenarios.Result) error {
@@ -95,7 +96,7 @@ func (a *app) writePostMortem(w io.Writer, r *scenarios.Result) error {
 	if err != nil {
 		return err
 	}
-	return triage.WritePostMortem(a.ctx, w, scenario, r)
+	return export.WritePostMortem(w, scenario, r, a.neighborsOf(r))
 }
 
 // writeOutput writes the file that a flag names, if it does. After an error it clears

@@ -161,7 +161,12 @@ func (a *app) printExplanation(r *scenarios.Result) {
 		a.printStory(r)
 		return
 	}
-	fmt.Fprintf(a.out, "\n%s", prose.Shorten(explain.Run(r, a.neighborsOf(r)...).String()))
+	explanation := explain.Run(r, a.neighborsOf(r)...)
+	if explanation.Headline != "" {
+		checker, message, _ := strings.Cut(explanation.Headline, ": ")
+		a.printViolations([]checkers.Violation{{Checker: checker, Message: message}})
+	}
+	fmt.Fprintf(a.out, "\n%s\n%s", a.paint.bold.Sprint("How it happened:"), prose.Shorten(explanation.Story()))
 	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
 	if err != nil {
 		return

@@ -106,6 +106,8 @@ func checkResultsOf(w *sim.World) *checkResults {
 	switch driver := around.Driver.(type) {
 	case *run:
 		return &driver.checkResults
+	case *drivenRun:
+		return &driver.checkResults
 	case *checkResults:
 		return driver
 	}

@@ -37,6 +37,9 @@ func (s *Scenario) Run(ctx context.Context, config Config) (*Result, error) {
 
 // runOnce builds a world, takes it through the phases, and closes it.
 func (s *Scenario) runOnce(ctx context.Context, config Config, around surroundings.Run) (*Result, error) {
+	if s.driver != nil {
+		return s.runDriven(ctx, config, around)
+	}
 	values, err := s.values(config)
 	if err != nil {
 		return nil, err

@@ -33,8 +33,9 @@ type Scenario struct {
 	// Build adds servers, and clients if it has its own, to an empty world.
 	Build func(w *sim.World, values Values, mistake string) Setup
 
-	origin  string // tells apart the results of New that have one ID
-	general bool   // see [friendScenario.SetGeneral]
+	origin  string      // tells apart the results of New that have one ID
+	driver  *testDriver // nil unless a test runs the world by itself
+	general bool        // see [friendScenario.SetGeneral]
 }
 
 // New returns a scenario that runs world, the same function that simtest.Run takes.

@@ -21,12 +21,34 @@ func testPattern(test string) string {
 }
 
 // testCommand returns the command that runs one test or subtest.
-func testCommand(test string) string {
-	command := "go test"
-	if info, ok := debug.ReadBuildInfo(); ok && overlay.IsFirstBuild(info) { // go test would compile it all again
-		command = "go run " + module.Path + "/cmd/simtest"
+func testCommand(test string) string { return invoked().command(test) }
+
+func (in invocation) command(test string) string {
+	chdir := ""
+	if in.chdir != "" {
+		chdir = " -C " + quoteIfNeeded(in.chdir)
 	}
-	return command + " -run " + quote(testPattern(test)) + " " + packagePath() + ownFlags(flag.CommandLine)
+	command := "go test" + chdir
+	if info, ok := debug.ReadBuildInfo(); ok && overlay.IsFirstBuild(info) { // go test would compile it all again
+		command = "go run" + chdir + " " + module.Path + "/cmd/simtest"
+	}
+	if in.tags != "" {
+		command += " -tags " + quoteIfNeeded(in.tags)
+	}
+	pkg := packagePath()
+	if pkg == "command-line-arguments" { // the user has named files
+		pkg = quoteIfNeeded(packageDir)
+	}
+	return command + " -run " + quote(testPattern(test)) + " " + pkg + ownFlags(flag.CommandLine)
+}
+
+var plainWord = regexp.MustCompile(`^[\w./,-]+$`)
+
+func quoteIfNeeded(text string) string {
+	if plainWord.MatchString(text) {
+		return text
+	}
+	return quote(text)
 }
 
 // ownFlags returns the flags that were given and are not those of go test. The world can depend on them.

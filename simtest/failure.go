@@ -21,15 +21,13 @@ import (
 // The maximum number of lines of each part of a report.
 const (
 	maxViolationLines = 14
-	maxFirstLines     = 6 // of the violation, before it is shrunk
 	maxPlanLines      = 8
 )
 
 // firstReport is what is known about a failure before it is shrunk.
 func firstReport(r *scenarios.Result, what, command string) string {
-	first := r.Violations[0]
-	return fmt.Sprintf("%s, and is being shrunk; the smallest run so far is always saved\n    %s: %s\n    To repeat it: %s",
-		what, first.Checker, indented(readable(prose.Abridge(first.Message, maxFirstLines))), command)
+	return fmt.Sprintf("%s, and is being shrunk; the smallest run so far is always saved\n    %s\n    To repeat it: %s",
+		what, headline(r.Violations[0]), command)
 }
 
 // announce prints a text at once. Without -v, the log of a test appears only when the test ends.
@@ -44,9 +42,8 @@ func announce(t testing.TB, text string) {
 }
 
 // report returns everything that is printed about a failure.
-func report(c *triage.Case, run recorded, what, command, page string) string {
-	return fmt.Sprintf("%s\n    %s%s\n\nRun again: %s\nPage:      %s%s",
-		what, explained(run), size(c), command, page, savedLine(c))
+func report(c *triage.Case, account, what, command, page string) string {
+	return fmt.Sprintf("%s\n    %s\n%s\nRun again: %s\nPage:      %s%s", what, account, size(c), command, page, savedLine(c))
 }
 
 // savedLine returns the last line of a report, or "" if the failure could not be saved.
@@ -57,19 +54,36 @@ func savedLine(c *triage.Case) string {
 	if filepath.IsAbs(c.Path) { // where the command wants it, and no test looks
 		return "\nSaved:     " + c.Path
 	}
-	return "\nSaved:     " + fromRoot(c.Path) + " (runs first from now on)"
+	return "\nSaved:     " + userPath(c.Path) + " (runs first from now on)"
 }
 
 // explained describes a failing run, and how it happened.
 func explained(r recorded) string {
 	explanation := explain.Run(r.Result, r.neighbors...)
-	for i := range explanation.Lines { // the violation is above with all its lines
-		if line := &explanation.Lines[i]; line.Violation {
-			line.Text, _, _ = strings.Cut(line.Text, "\n")
-		}
+	text := violationText(r.Result, explanation.Headline, r.neighbors)
+	if explain.Healthy(r.Result) {
+		text += "\n\n" + noFaultNeeded
 	}
-	story := strings.TrimSuffix(explanation.String(), "\n")
-	return described(r.Result) + "\n\nHow it happened:\n    " + readable(indented(story))
+	story := strings.TrimSuffix(explanation.Story(), "\n")
+	if story != "" {
+		text += "\n\nHow it happened:\n    " + indented(story)
+	}
+	return readable(text)
+}
+
+const noFaultNeeded = "No fault is needed: it fails on a healthy network."
+
+// violationText returns the first violation of a run and, if that is only a symptom, its cause.
+func violationText(r *scenarios.Result, violation string, neighbors []explain.Neighbor) string {
+	text := prose.Abridge(violation, maxViolationLines)
+	if len(r.Violations) > 1 {
+		text += fmt.Sprintf("\n(the first of %d violations)", len(r.Violations))
+	}
+	lead := explain.Lead(r)
+	if lead != "" {
+		text = lead + "\n" + text
+	}
+	return indented(text)
 }
 
 // writeTrace writes the trace of a recorded run to the file that the environment names.
@@ -81,17 +95,11 @@ func (p *property) writeTrace(r *scenarios.Result) error {
 	return atomicfile.Write(path, func(w io.Writer) error { return export.WriteTrace(w, path, r) })
 }
 
-// described describes a failing run: its violation and its faults.
+// described describes a failing run whose story can't be told: its violation and its faults.
 func described(r *scenarios.Result) string {
 	first := r.Violations[0]
 	var b strings.Builder
-	if lead := explain.Lead(r); lead != "" {
-		b.WriteString(indented(lead) + "\n\n    ")
-	}
-	fmt.Fprintf(&b, "%s: %s", first.Checker, indented(prose.Abridge(first.Message, maxViolationLines)))
-	if n := len(r.Violations); n > 1 {
-		fmt.Fprintf(&b, "\n    (the first of %d violations)", n)
-	}
+	b.WriteString(violationText(r, first.Checker+": "+first.Message, nil))
 	faults := explain.UnplannedFaults(r) // those that the test itself injects
 	if len(r.Plan) > 0 {
 		faults = append(strings.Split(explain.Named(r, r.Plan), "\n"), faults...)
@@ -99,13 +107,13 @@ func described(r *scenarios.Result) string {
 	switch {
 	case len(faults) > 0:
 		fmt.Fprintf(&b, "\n\nFaults:\n    %s", indented(prose.Abridge(strings.Join(faults, "\n"), maxPlanLines)))
-	case r.World.Trace() != nil:
-		b.WriteString("\n\nNo fault is needed: it fails on a healthy network.")
+	case explain.Healthy(r):
+		b.WriteString("\n\n" + noFaultNeeded)
 	}
 	return readable(b.String())
 }
 
-// size compares the shrunk run with the original one.
+// size compares the shrunk run with the original one. Each of its lines follows a line break.
 func size(c *triage.Case) string {
 	s := c.Shrunk
 	if s == nil {
@@ -124,13 +132,13 @@ func size(c *triage.Case) string {
 	}
 	switch {
 	case s.Abandoned != nil:
-		return "\n\nNote: " + excerpt(s.Abandoned.Error())
+		return "\nNote: " + excerpt(s.Abandoned.Error())
 	case s.Before.Faults+s.Before.Operations == 0:
 		return late
 	case s.Before.Faults == s.After.Faults && s.Before.Operations == s.After.Operations:
-		return fmt.Sprintf("\n\nThe run has %s. Shrinking removed none in %s.", before, prose.Count(s.Runs, "run")) + late
+		return fmt.Sprintf("\nThe run has %s. Shrinking removed none in %s.", before, prose.Count(s.Runs, "run")) + late
 	}
-	return fmt.Sprintf("\n\nShrunk from %s to %d and %d, in %d runs.", before, s.After.Faults, s.After.Operations, s.Runs) + late
+	return fmt.Sprintf("\nShrunk from %s to %d and %d, in %d runs.", before, s.After.Faults, s.After.Operations, s.Runs) + late
 }
 
 // reproName returns a file name for a failing run: the violation, the seed, the hash.

@@ -39,14 +39,14 @@ func longFailure() *triage.Case {
 
 func TestReportHasLessThanFiftyLines(t *testing.T) {
 	c := longFailure()
-	text := report(c, recorded{Result: c.Result}, "seed 7 failed", "command", "page")
+	text := report(c, described(c.Result), "seed 7 failed", "command", "page")
 	if n := strings.Count(text, "\n") + 1; n >= 50 || n < 20 {
 		t.Errorf("%d lines:\n%s", n, text)
 	}
 	for _, want := range []string{
 		"seed 7 failed\n    panic: node 1 panicked\n", "(188 more lines)", "(the first of 2 violations)", "from 6s on: pause node 1", "(93 more lines)",
 		"Shrunk from 100 faults and 100 operations to 7 and 12, in 321 runs.",
-		"Run again: command", "Page:      page", "Saved:     simtest/file",
+		"Run again: command", "Page:      page", "Saved:     " + userPath("file"),
 	} {
 		if !strings.Contains(text, want) {
 			t.Errorf("missing: %s\n%s", want, text)

@@ -99,7 +99,7 @@ func (p *property) failSeed(t *testing.T, found store.Failure, failure triage.Fa
 		}
 	})
 	if len(p.summary.Failures) == noted { // it could not be repeated
-		p.noteFailure(found.Violations[0], what, command, "")
+		p.noteFailure(headline(found.Violations[0]), what, command)
 	}
 }
 

@@ -3,8 +3,6 @@ package simtest
 import (
 	"fmt"
 	"hash/fnv"
-	"os"
-	"path"
 	"path/filepath"
 	"runtime/debug"
 	"strings"
@@ -18,34 +16,6 @@ func packagePath() string {
 		return strings.TrimSuffix(info.Path, ".test")
 	}
 	return ""
-}
-
-// packageDir returns the directory of the package under test, in which the go command
-// runs its tests, relative to the root of the module: "./examples/register".
-func packageDir() string {
-	dir, err := os.Getwd()
-	if err != nil {
-		return "."
-	}
-	for root := dir; ; root = filepath.Dir(root) {
-		if _, err := os.Stat(filepath.Join(root, "go.mod")); err == nil {
-			if relative, err := filepath.Rel(root, dir); err == nil && relative != "." {
-				return "./" + filepath.ToSlash(relative)
-			}
-			return "."
-		}
-		if root == filepath.Dir(root) {
-			return "."
-		}
-	}
-}
-
-// fromRoot returns a path in the package's directory relative to the root of the module. An absolute one stays.
-func fromRoot(file string) string {
-	if filepath.IsAbs(file) {
-		return file
-	}
-	return path.Join(packageDir(), filepath.ToSlash(file))
 }
 
 // maxElement is the maximum length of a directory made from a test's name. Most file

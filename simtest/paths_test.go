@@ -41,7 +41,7 @@ func TestSavedDirIsValidForEveryTestName(t *testing.T) {
 
 func TestTestCommandIsQuoted(t *testing.T) {
 	want := `go test -run '^TestX$/^it'\''s_1\.5$' seedbed.example/simtest` + ownFlags(flag.CommandLine)
-	if got := testCommand("TestX/it's_1.5"); got != want {
+	if got := (invocation{}).command("TestX/it's_1.5"); got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
 	if got, want := packagePath(), "seedbed.example/simtest"; got != want {

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -36,7 +37,7 @@ func Plan(rt *rapid.T, shape faults.Shape, kinds ...string) faults.Plan {
 	default:
 		shape.Without = append(slices.Clip(shape.Without), "react")
 	}
-	return rapid.Custom(func(rt *rapid.T) printedPlan {
+	drawn := rapid.Custom(func(rt *rapid.T) printedPlan {
 		// Most bugs need a series of faults that fit together, which independent entries hardly ever are. So one seed
 		// gives the whole plan, and rapid only decides what is left of each entry.
 		plan := faults.Plan{}
@@ -47,8 +48,14 @@ func Plan(rt *rapid.T, shape faults.Shape, kinds ...string) faults.Plan {
 		}
 		plan.Sort()
 		return printedPlan{plan.Limit(shape)}
-	}).Draw(rt, "plan").Plan
+	}).Draw(rt, planLabel).Plan
+	if hook, ok := planHooks.Load(rt); ok {
+		return hook.(planHook)(drawnPlan{drawn, shape})
+	}
+	return drawn
 }
+
+const planLabel = "plan"
 
 // planSeed draws a seed bit by bit. Rapid prefers small numbers, which would give the same plans again and again, and it
 // takes thousands of runs to shrink a large one.
@@ -120,5 +127,5 @@ func (p printedPlan) GoString() string {
 	if len(p.Plan) == 0 {
 		return "no faults"
 	}
-	return fmt.Sprintf("\n    %s", indented(p.Plan.String()))
+	return fmt.Sprintf("\n    %s", indented(prose.Abridge(p.Plan.String(), maxPlanLines)))
 }

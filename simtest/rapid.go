@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -16,7 +17,6 @@ import (
 	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -78,7 +78,7 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 type rapidSearch struct {
 	t        *testing.T
 	check    func(*rapid.T, *sim.World)
-	property *property // names the runs; its scenario can't make them
+	property *property // names the runs; its scenario can only replay the last
 	saved    []string  // the files of earlier failures
 
 	tally    judge.Tally
@@ -87,6 +87,10 @@ type rapidSearch struct {
 	failedT  bool // the property has failed t, and not rt
 	setup    diagnosis.Series
 	smallest *scenarios.Result // the recorded run of the failure, or nil
+	source   *rapidSource      // of that run
+	plans    []drawnPlan       // that it has drawn
+
+	replaying sync.Mutex
 
 	// firstFailure is atomic because a run that was given up may still end.
 	firstFailure atomic.Pointer[string]
@@ -97,6 +101,9 @@ func (s *rapidSearch) run(supervisor *executor.Supervisor) {
 		// Rapid fails the test when it has shrunk a failure, and then runs that once more to print it.
 		reported := s.t.Failed()
 		source := newRapidSource(rt)
+		if reported {
+			defer s.record(rt, source)()
+		}
 		supervisor.Run(source, reported, func(w *sim.World) {
 			defer s.finish(rt, w, source)
 			s.check(rt, w)
@@ -131,11 +138,11 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 	// counts even if the property has skipped the run, as it may do just because the violation has stopped the world.
 	switch {
 	case complaint != "":
-		rt.Logf("the property has failed%s", source.describe())
+		rt.Logf("the property has failed")
 	case r.Verdict == checkers.Unknown:
-		rt.Fatalf("unknown: %s%s", excerpt(r.Reason), source.describe())
+		rt.Fatalf("unknown: %s", excerpt(r.Reason))
 	case r.Verdict == checkers.Violated:
-		rt.Fatalf("%s%s", headline(r.Violations[0]), source.describe())
+		rt.Fatalf("%s", headline(r.Violations[0]))
 	case thrown == nil:
 		s.tally.Add(new(judge.TallyOf(r)))
 		s.hasNodes = s.hasNodes || len(w.Servers())+len(w.Clients()) > 0
@@ -197,16 +204,18 @@ func (s *rapidSearch) reportFailure() {
 		t.Error("the last world holds, so there is nothing to explain: the property has failed in a cleanup, " +
 			"or depends on something outside of its world, such as the order of a map")
 	default:
+		c := s.shrunk()
+		r = c.Result
 		if err := s.property.writeTrace(r); err != nil {
 			t.Error(err)
 		}
-		run := recorded{Result: r}
+		run := s.property.withNeighbors(t, r)
 		page := s.property.page(t, run, r.Hash.String()) + s.property.writeDisks(t, r)
 		command := rapidCommand(t.Name(), s.saved)
 		const what = "the smallest run that rapid has found"
-		text := report(&triage.Case{Result: r}, run, what, command, page)
-		t.Error(text)
-		s.property.noteFailure(r.Violations[0], what, command, text)
+		account := explained(run)
+		t.Error(report(c, account, what, command, page))
+		s.property.noteFailure(account+"\n"+size(c), what, command)
 	}
 }
 

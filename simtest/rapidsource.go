@@ -1,9 +1,6 @@
 package simtest
 
 import (
-	"fmt"
-	"strings"
-
 	"pgregory.net/rapid"
 
 	"seedbed.example/sim/choice"
@@ -12,13 +9,15 @@ import (
 // A rapidSource answers the choices of a world with what rapid draws.
 type rapidSource struct {
 	*drawnSource
-	thrown any // the value of rapid's panic, when it has nothing left to draw
+	seed   uint64 // of the choices that are not drawn one by one
+	tape   *tape  // nil unless the run is the one that is reported
+	thrown any    // the value of rapid's panic, when it has nothing left to draw
 }
 
 func newRapidSource(rt *rapid.T) *rapidSource {
 	quiet := withoutLog(rt)
-	s := &rapidSource{}
-	s.drawnSource = newDrawnSource(rapid.Uint64().Draw(quiet, ""), func(_ *choice.Topic, n uint64) uint64 { return s.drawOne(quiet, n) })
+	s := &rapidSource{seed: rapid.Uint64().Draw(quiet, "")}
+	s.drawnSource = newDrawnSource(s.seed, func(_ *choice.Topic, n uint64) uint64 { return s.drawOne(quiet, n) })
 	return s
 }
 
@@ -28,6 +27,9 @@ func newRapidSource(rt *rapid.T) *rapidSource {
 func (s *rapidSource) drawOne(rt *rapid.T, n uint64) (answer uint64) {
 	if s.thrown != nil {
 		return 0
+	}
+	if s.tape != nil {
+		defer s.tape.skipSince(s.tape.position())
 	}
 	defer func() {
 		if s.thrown = recover(); s.thrown != nil {
@@ -45,7 +47,7 @@ func (s *rapidSource) rethrow() {
 }
 
 // withoutLog returns a T that draws from the same bits and logs nothing. A run has
-// hundreds of choices; those that matter are printed at the end.
+// hundreds of choices; the report shows what they have done.
 func withoutLog(rt *rapid.T) *rapid.T {
 	return rapid.Custom(func(inner *rapid.T) hidden {
 		bit.Draw(inner, "") // a generator must draw something
@@ -57,25 +59,4 @@ func withoutLog(rt *rapid.T) *rapid.T {
 type hidden struct{ *rapid.T }
 
 // GoString implements [fmt.GoStringer].
-func (hidden) GoString() string { return "printed below, unless all are benign" }
-
-// maxChoices is the number of choices printed for a failing run.
-const maxChoices = 12
-
-// describe returns a line for each choice that was not benign.
-func (s *rapidSource) describe() string {
-	var b strings.Builder
-	count := 0
-	for _, o := range s.overrides() {
-		if o.Value == 0 {
-			continue
-		}
-		if count++; count <= maxChoices {
-			fmt.Fprintf(&b, "\n    choice %v: %d", o.Key, o.Value)
-		}
-	}
-	if count > maxChoices {
-		fmt.Fprintf(&b, "\n    (and %d more choices that were not benign)", count-maxChoices)
-	}
-	return readable(b.String())
-}
+func (hidden) GoString() string { return "see the steps below" }

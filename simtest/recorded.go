@@ -12,7 +12,6 @@ import (
 
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/report/page"
 	"seedbed.example/scenarios"
 )
 
@@ -24,18 +23,23 @@ type recorded struct {
 
 // withNeighbors makes the runs that explain a recorded one.
 func (p *property) withNeighbors(t testing.TB, r *scenarios.Result) recorded {
-	ctx, deadline := t.Context(), deadlineOf(t)
-	if !deadline.IsZero() {
-		const forReport = 500 * time.Millisecond
-		limited, stop := context.WithDeadline(ctx, deadline.Add(-forReport))
-		defer stop()
-		ctx = limited
-	}
+	ctx, stop := contextForReport(t)
+	defer stop()
 	return recorded{r, triage.Neighbors(ctx, p.scenario, r)}
 }
 
+// contextForReport returns a context that ends while the test still has the time to print a report.
+func contextForReport(t testing.TB) (context.Context, context.CancelFunc) {
+	deadline := deadlineOf(t)
+	if deadline.IsZero() {
+		return context.WithCancel(t.Context())
+	}
+	const forReport = 500 * time.Millisecond
+	return context.WithDeadline(t.Context(), deadline.Add(-forReport))
+}
+
 func (p *property) writePage(ctx context.Context, w io.Writer, r recorded) error {
-	return page.Page{Scenario: p.scenario, Run: r.Result, Neighbors: r.neighbors}.Write(ctx, w)
+	return triage.Page(p.scenario, r.Result, r.neighbors...).Write(ctx, w)
 }
 
 // exports counts the failures whose disks this process has written.

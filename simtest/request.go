@@ -8,7 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/export"
 	"seedbed.example/internal/search/testverdict"
 )
 
@@ -55,5 +55,5 @@ func (p *property) writeRequested(t testing.TB, r recorded) {
 		}
 	}
 	write(request.Page, func(w io.Writer) error { return p.writePage(t.Context(), w, r) })
-	write(request.PostMortem, func(w io.Writer) error { return triage.WritePostMortem(t.Context(), w, p.scenario, r.Result) })
+	write(request.PostMortem, func(w io.Writer) error { return export.WritePostMortem(w, p.scenario, r.Result, r.neighbors) })
 }

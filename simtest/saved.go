@@ -86,7 +86,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return true, ""
 	}
 	if err := p.scenario.Check(repro.Config()); err != nil { // it fits no world
-		t.Errorf("%s: %v", fromRoot(file), withKnownNames(err))
+		t.Errorf("%s: %v", userPath(file), withKnownNames(err))
 		return true, ""
 	}
 	request := requested(t)
@@ -106,7 +106,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		if !stuck.Outside {
 			verdict = checkers.Violated
 		}
-		t.Errorf("%s: %s", fromRoot(file), readable(err.Error()))
+		t.Errorf("%s: %s", userPath(file), readable(err.Error()))
 		return true, ""
 	}
 	if err != nil {
@@ -116,7 +116,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return true, ""
 	}
 	if replay.AboutFiles() != "" {
-		t.Logf("%s: %s", fromRoot(file), replay.AboutFiles())
+		t.Logf("%s: %s", userPath(file), replay.AboutFiles())
 	}
 	verdict = replay.Result.Verdict
 	run := recorded{Result: replay.Result}
@@ -139,31 +139,30 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 			return false, staleMessage(file, fmt.Sprintf("unknown: its run ends with another failure, which %s hides: %s",
 				p.settings.ignoredBy, prose.FirstLines(replay.Result.Violations[0].Message, 1)))
 		}
-		p.note(t, fmt.Sprintf("%s still fails, as %s says", fromRoot(file), p.settings.ignoredBy))
+		p.note(t, fmt.Sprintf("%s still fails, as %s says", userPath(file), p.settings.ignoredBy))
 		if request.Shrink {
 			t.Log("It is not shrunk, since the test ignores it.")
 		}
 	case replay.Renewal != "":
 		what := fmt.Sprintf("%s still fails, renewed: its own run holds, but %s.\n"+
-			"Keep the new file in its place: rm %s", fromRoot(file), replay.Renewal, quote(fromRoot(file)))
+			"Keep the new file in its place: rm %s", userPath(file), replay.Renewal, quote(userPath(file)))
 		p.fail(t, failureOf(repro, replay), what, command)
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated && request.Shrink:
-		p.fail(t, failureOf(repro, replay), fromRoot(file)+" still fails", command)
+		p.fail(t, failureOf(repro, replay), userPath(file)+" still fails", command)
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated:
-		report := fmt.Sprintf("%s still fails\n    %s\n\nRun again: %s\nPage:      %s%s", fromRoot(file), explained(run),
-			command+p.debugLine(run.Result), p.page(t, run, file), p.writeDisks(t, run.Result))
-		t.Error(report)
-		p.noteFailure(run.Violations[0], "A saved failure that still fails", command, report)
+		account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, run.Result)
+		t.Error(report(new(triage.Case), account, userPath(file)+" still fails", command+p.debugLine(run.Result), files))
+		p.noteFailure(account, "A saved failure that still fails", command)
 		p.debug(t, replay.Result.Config)
 		return true, ""
 	case replay.Stale:
 		return false, staleMessage(file, replay.Conclusion())
 	case replay.Result.Verdict == checkers.Unknown:
-		t.Errorf("%s is %s", fromRoot(file), readable(replay.Conclusion()))
+		t.Errorf("%s is %s", userPath(file), readable(replay.Conclusion()))
 	default:
-		t.Logf("%s passes now. Its failure is %s", fromRoot(file), readable(replay.Conclusion()))
+		t.Logf("%s passes now. Its failure is %s", userPath(file), readable(replay.Conclusion()))
 	}
 	return false, ""
 }

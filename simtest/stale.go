@@ -50,7 +50,7 @@ func (s *staleFiles) note(file, message string) {
 
 func staleMessage(file, conclusion string) string {
 	return fmt.Sprintf("%s is %s\nThe file no longer tests its failure. If you have fixed that, remove the file: rm %s",
-		fromRoot(file), readable(conclusion), quote(fromRoot(file)))
+		userPath(file), readable(conclusion), quote(userPath(file)))
 }
 
 var orphansChecked sync.Once
@@ -62,7 +62,7 @@ func checkOrphans(t testing.TB) {
 	orphansChecked.Do(func() { dirs = orphans() })
 	for _, dir := range dirs {
 		t.Errorf("the saved failures in %s are unknown: the package has no test %s. "+
-			"If it was renamed, rename the directory too; otherwise remove it", fromRoot(dir), filepath.Base(dir))
+			"If it was renamed, rename the directory too; otherwise remove it", userPath(dir), filepath.Base(dir))
 	}
 }
 

@@ -3,19 +3,20 @@ package simtest
 import (
 	"errors"
 	"os"
+	"strings"
 	"sync"
 	"testing"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/export"
 )
 
-// noteFailure adds a failure to the summary of the test. Its report may be "".
-func (p *property) noteFailure(v checkers.Violation, runs, command, report string) {
+// noteFailure adds a failure to the summary of the test. The first line of its account becomes the heading.
+func (p *property) noteFailure(account, runs, command string) {
+	heading, rest, _ := strings.Cut(account, "\n")
 	p.summary.Failures = append(p.summary.Failures, export.SummedFailure{
-		Violation: headline(v), Runs: readable(runs), Command: command, Report: report,
+		Violation: heading, Runs: readable(runs), Command: command, Report: strings.Trim(rest, "\n"),
 	})
 }
 

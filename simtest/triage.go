@@ -41,11 +41,11 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	}
 
 	// The explanation needs one more run. If that is impossible, the report goes without it.
-	brief := fmt.Sprintf("%s\n    %s%s\n\nRun again: %s%s", what, described(c.Result), size(c), command, savedLine(c))
-	violation := c.Result.Violations[0]
+	account := described(c.Result)
+	brief := fmt.Sprintf("%s\n    %s\n%s\nRun again: %s%s", what, account, size(c), command, savedLine(c))
 	if c.Result.World.HasMachines() && executor.Blocked() != nil {
 		t.Error(brief)
-		p.noteFailure(violation, what, command, brief)
+		p.noteFailure(account, what, command)
 		return
 	}
 	name := reproName(store.NewRepro(c.Result))
@@ -59,7 +59,7 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	}
 	if err != nil {
 		t.Errorf("%s\n\nThe run could not be recorded: %s", brief, excerpt(err.Error()))
-		p.noteFailure(violation, what, command, brief)
+		p.noteFailure(account, what, command)
 		return
 	}
 	run := recorded{Result: c.Result}
@@ -68,9 +68,9 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	}
 	p.writeRequested(t, run)
 	files := p.page(t, run, name) + p.writeDisks(t, c.Result)
-	text := report(c, run, what, command+p.debugLine(c.Result), files)
-	t.Error(text)
-	p.noteFailure(c.Result.Violations[0], what, command, text)
+	account = explained(run)
+	t.Error(report(c, account, what, command+p.debugLine(c.Result), files))
+	p.noteFailure(account+"\n"+size(c)+savedLine(c), what, command)
 	p.debug(t, c.Result.Config)
 }
 

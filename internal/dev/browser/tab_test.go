@@ -16,8 +16,8 @@ import (
 
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/chart"
-	pages "seedbed.example/internal/report/page"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 )
@@ -87,7 +87,9 @@ func runPage(t *testing.T, s *scenarios.Scenario, c scenarios.Config, sections .
 func resultPage(t *testing.T, s *scenarios.Scenario, r *scenarios.Result, sections ...chart.Section) string {
 	t.Helper()
 	var text strings.Builder
-	if err := (pages.Page{Scenario: s, Run: r, Sections: sections}).Write(t.Context(), &text); err != nil {
+	shown := triage.Page(s, r)
+	shown.Sections = sections
+	if err := shown.Write(t.Context(), &text); err != nil {
 		t.Fatal(err)
 	}
 	return savePage(t, text.String())

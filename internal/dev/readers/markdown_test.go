@@ -62,7 +62,9 @@ func postMortemShowsText(render func(t reporter, file []byte) []byte) func(t rep
 		r.Config.Mistake, r.Values = a, scenarios.Values{a: b + "!"}
 		r.Plan = faults.Plan{{Fault: faults.Crash{Nodes: []sim.NodeID{server}}}}
 		var file bytes.Buffer
-		holds := func(faults.Plan) (checkers.Verdict, error) { return checkers.Holds, nil }
+		passing := *r
+		passing.Verdict, passing.Violations = checkers.Holds, nil
+		holds := []explain.Neighbor{{Without: explain.NameFault(r, r.Plan[0]), Result: &passing}}
 		if err := export.WritePostMortem(&file, s, r, holds); err != nil {
 			t.Fatalf("%v", err)
 		}

@@ -14,6 +14,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sabotage"
+	"seedbed.example/internal/base/steer"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/scenarios"
@@ -104,6 +105,12 @@ func (e Executor) RunForRemains(ctx context.Context, config scenarios.Config) (*
 func (e Executor) RunUndisturbed(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
 	config.Plan, config.Record, config.Guard = faults.Plan{}, false, false
 	return e.run(ctx, config, surroundings.Run{Hurry: true, Undisturbed: true})
+}
+
+// RunSteered makes a run with the [surroundings.Run.Script] and [surroundings.Run.RepairAt] that are given.
+func (e Executor) RunSteered(ctx context.Context, config scenarios.Config, script *steer.Script,
+	repairAt time.Duration) (*scenarios.Result, error) {
+	return e.run(ctx, config, surroundings.Run{Script: script, RepairAt: repairAt})
 }
 
 // run makes a run in this process, on a goroutine of its own so that the watchdog can leave it behind.

@@ -22,6 +22,7 @@ const fewEffects = 8
 // An experiment is a failing run without one of its effects.
 type experiment struct {
 	without string
+	event   uint64 // see [explain.Neighbor.Event]
 	config  scenarios.Config
 }
 
@@ -31,41 +32,48 @@ func Neighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) 
 	if r.Verdict != checkers.Violated || r.Config.Source != nil || r.World.Trace() == nil {
 		return nil
 	}
+	neighbors := conduct(ctx, s, r, experiments(r))
+	// Either of two faults may be enough. A run that passes is still needed, to tell causes from routine.
+	isControl := func(n explain.Neighbor) bool { return n.Passes() || len(n.Result.Plan) == 0 }
+	if len(r.Plan) > 1 && len(neighbors) > 0 && !slices.ContainsFunc(neighbors, isControl) {
+		neighbors = append(neighbors, conduct(ctx, s, r, withoutFaults(configOf(r)))...)
+	}
+	return neighbors
+}
+
+func conduct(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result, all []experiment) []explain.Neighbor {
 	var neighbors []explain.Neighbor
-	for _, e := range experiments(r) {
-		result, err := executor.Run(ctx, s, e.config)
-		if err != nil && (ctx.Err() != nil || executor.Blocked() != nil) {
+	for _, e := range all {
+		if ctx.Err() != nil || r.World.HasMachines() && executor.Blocked() != nil {
 			break
 		}
+		result, err := counterfactual(ctx, s, r, e.config, 0)
 		if err == nil { // the explanation claims nothing about a run that was impossible
-			neighbors = append(neighbors, explain.Neighbor{Without: e.without, Result: result})
+			neighbors = append(neighbors, explain.Neighbor{Without: e.without, Event: e.event, Result: result})
 		}
 	}
 	return neighbors
 }
 
-func experiments(r *scenarios.Result) []experiment {
-	base := r.Config
-	base.Plan = append(faults.Plan{}, r.Plan...) // never nil: that would draw a plan
-	base.LimitPlan, base.Record, base.Monitor, base.Decisions = false, true, nil, nil
-	if r.Violations[0].Checker != "event limit" {
-		base.EventLimit = 10*r.Counts.Events + 1_000_000 // a neighbor goes on where the failing run has stopped
-	}
+func withoutFaults(base scenarios.Config) []experiment {
+	base.Plan = faults.Plan{}
+	return []experiment{{explain.AllFaults, 0, base}}
+}
 
+func experiments(r *scenarios.Result) []experiment {
+	base := configOf(r)
 	all := withoutEachFault(r, base)
 	if len(all) > fewEffects {
-		calm := base
-		calm.Plan = faults.Plan{}
-		return []experiment{{"faults", calm}}
+		return withoutFaults(base)
 	}
 	chances := slices.DeleteFunc(slices.Clone(base.Overrides), func(o choice.Override) bool { return !isChance(o.Key) })
 	if len(all)+len(chances) <= fewEffects {
 		for _, o := range chances {
 			same := func(key choice.Key) bool { return key == o.Key }
-			all = append(all, experiment{explain.NameChoice(r, o.Key), withoutChoices(base, same)})
+			all = append(all, experiment{explain.NameChoice(r, o.Key), explain.EventOfChoice(r, o.Key), withoutChoices(base, same)})
 		}
 	} else if len(all) == 0 {
-		all = append(all, experiment{"the chance in the timing of messages, disks and goroutines", withoutChoices(base, isChance)})
+		all = append(all, experiment{"the chance in the timing of messages, disks and goroutines", 0, withoutChoices(base, isChance)})
 	}
 	if len(all) == 0 {
 		return withoutFirstOperation(base)
@@ -84,7 +92,7 @@ func withoutEachFault(r *scenarios.Result, base scenarios.Config) (all []experim
 		if !isCrash || len(crash.Nodes) == 1 {
 			config := base
 			config.Plan = slices.Delete(slices.Clone(base.Plan), i, i+1)
-			all = append(all, experiment{explain.NameFault(r, entry), config})
+			all = append(all, experiment{explain.NameFault(r, entry), explain.EventOfFault(r, entry), config})
 			continue
 		}
 		for n, node := range crash.Nodes {
@@ -92,7 +100,7 @@ func withoutEachFault(r *scenarios.Result, base scenarios.Config) (all []experim
 			config.Plan = slices.Clone(base.Plan)
 			config.Plan[i].Fault = faults.Crash{Nodes: slices.Delete(slices.Clone(crash.Nodes), n, n+1)}
 			single.Fault = faults.Crash{Nodes: []sim.NodeID{node}}
-			all = append(all, experiment{explain.NameFault(r, single), config})
+			all = append(all, experiment{explain.NameFault(r, single), explain.EventOfFault(r, single), config})
 		}
 	}
 	return all
@@ -129,7 +137,7 @@ func withoutFirstOperation(base scenarios.Config) []experiment {
 		client, ok := runspec.ClientOf(o.Key)
 		if ok {
 			same := func(key choice.Key) bool { return key == o.Key }
-			return []experiment{{"the first operation of " + client, withoutChoices(base, same)}}
+			return []experiment{{"the first operation of " + client, 0, withoutChoices(base, same)}}
 		}
 	}
 	return nil

@@ -11,13 +11,11 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
 
-// WritePostMortem writes a post-mortem of a recorded failure in Markdown. Again runs the scenario with another plan, to
-// find out which faults were needed.
-func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, again func(plan faults.Plan) (checkers.Verdict, error)) error {
+// WritePostMortem writes a post-mortem of a recorded failure in Markdown. Its neighbors say which faults were needed.
+func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, neighbors []explain.Neighbor) error {
 	if r.Verdict != checkers.Violated {
 		return fmt.Errorf("the run %s: there is a post-mortem only of a failure", r.Verdict)
 	}
@@ -33,16 +31,12 @@ func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, 
 	}
 	unanswered := writeImpact(&b, r)
 	b.WriteString("\n## Timeline\n\n| time | what happened |\n|---|---|\n")
-	for _, l := range explain.Run(r).Lines {
-		text := markdownText(l.Text)
-		if l.Violation && text != "" {
-			text = "**" + text + "**"
-		}
-		fmt.Fprintf(&b, "| %v | %s |\n", l.At.Round(time.Microsecond), text)
+	story := explain.Run(r, neighbors...)
+	writeRows(&b, story.Lines)
+	if story.Omission() != "" {
+		fmt.Fprintf(&b, "\n%s\n", markdownText(story.Omission()))
 	}
-	if err := writeTrigger(&b, r, again); err != nil {
-		return err
-	}
+	writeTrigger(&b, r, neighbors)
 	b.WriteString("\n## Conditions\n\n")
 	for _, m := range s.Mistakes {
 		if m.ID == r.Config.Mistake {
@@ -88,26 +82,54 @@ func writeImpact(b *strings.Builder, r *scenarios.Result) (unanswered int) {
 	return unanswered
 }
 
-// writeTrigger writes the faults, and whether each was needed.
-func writeTrigger(b *strings.Builder, r *scenarios.Result, again func(faults.Plan) (checkers.Verdict, error)) error {
-	b.WriteString("\n## Trigger\n\n")
-	if len(r.Plan) == 0 {
-		b.WriteString("No fault: it fails on a healthy network.\n")
-		return nil
-	}
-	const most = 10
-	for i, fault := range r.Plan {
-		needed := ""
-		if len(r.Plan) <= most {
-			verdict, err := again(slices.Delete(slices.Clone(r.Plan), i, i+1))
-			if err != nil {
-				return err
-			}
-			if needed = ": not needed, the run fails without it too"; verdict == checkers.Holds {
-				needed = ": without it, the run holds"
-			}
+// writeRows writes the lines of a story, and those that are nested in them.
+func writeRows(b *strings.Builder, lines []explain.Line) {
+	for _, l := range lines {
+		text := markdownText(l.Text)
+		if l.Violation && text != "" {
+			text = "**" + text + "**"
 		}
-		fmt.Fprintf(b, "- %s%s\n", markdownText(explain.Named(r, fault)), needed)
+		for _, change := range l.Changes {
+			text += "<br>" + markdownText(change.String())
+		}
+		fmt.Fprintf(b, "| %v | %s |\n", l.At.Round(time.Microsecond), text)
+		writeRows(b, l.Nested)
 	}
-	return nil
+}
+
+// writeTrigger writes the faults, and what the run does without each.
+func writeTrigger(b *strings.Builder, r *scenarios.Result, neighbors []explain.Neighbor) {
+	b.WriteString("\n## Trigger\n\n")
+	if explain.Healthy(r) {
+		b.WriteString("No fault: it fails on a healthy network.\n")
+		return
+	}
+	others := slices.Clone(neighbors)
+	for _, entry := range r.Plan {
+		name, outcome := explain.NameFault(r, entry), ""
+		i := slices.IndexFunc(others, func(n explain.Neighbor) bool { return n.Without == name })
+		if i >= 0 {
+			outcome = outcomeWithout(r, others[i].Result)
+			others = slices.Delete(others, i, i+1)
+		}
+		fmt.Fprintf(b, "- %s%s\n", markdownText(explain.Named(r, entry)), outcome)
+	}
+	for _, n := range others {
+		fmt.Fprintf(b, "- %s%s\n", markdownText(n.Without), outcomeWithout(r, n.Result))
+	}
+	if len(r.Plan)+len(others) == 0 {
+		b.WriteString("The faults are in the timeline. None was tested alone.\n")
+	}
+}
+
+func outcomeWithout(r, neighbor *scenarios.Result) string {
+	switch {
+	case neighbor.Verdict == checkers.Holds:
+		return ": without it, the run holds"
+	case neighbor.Verdict == checkers.Unknown:
+		return ": without it, the run has no verdict"
+	case neighbor.Violations[0].SameKind(&r.Violations[0]):
+		return ": not needed, the run fails without it too"
+	}
+	return ": without it, the run fails in another way"
 }

@@ -20,7 +20,7 @@ type SummedFailure struct {
 	Violation string // its first line
 	Runs      string // which runs had it
 	Command   string // that repeats one
-	Report    string // as the test has printed it; "" if it has none
+	Report    string // the rest of what the test has printed; "" if it has none
 }
 
 // Markdown returns the summary as a section of a page.

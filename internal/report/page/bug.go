@@ -6,23 +6,21 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
-	"seedbed.example/sim/faults"
 )
 
 // findBug returns the steps in which the injected bug of a failing run has acted. It finds them by experiment: the run
 // holds if the bug is taken out just before the first of them, and fails if that is done just after it. There are none
 // for a scenario that can't take its bug out in the middle of a run.
-func findBug(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) []explain.Line {
+func (p Page) findBug(ctx context.Context) []explain.Line {
+	r := p.Run
 	// No single step misses an objective.
 	if r.Config.Mistake == "" || r.Verdict != checkers.Violated || r.Violations[0].Checker == "objectives" {
 		return nil
 	}
 	repaired := func(moment time.Duration) *scenarios.Result {
-		other := repairedBefore(ctx, s, r, moment)
+		other := p.repairedBefore(ctx, moment)
 		if other == nil || other.Verdict != checkers.Holds {
 			return nil
 		}
@@ -48,34 +46,15 @@ func findBug(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) []
 	return lines
 }
 
-// repairedBefore returns the same run with its bug taken out just before a moment, or nil.
-func repairedBefore(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result,
-	moment time.Duration) *scenarios.Result {
-	if moment <= 1 {
-		return withoutBug(ctx, s, r)
+// repairedBefore returns the same run with its bug taken out just before a moment. It is nil if there is no such run,
+// as when only the bug allows its parameters.
+func (p Page) repairedBefore(ctx context.Context, moment time.Duration) *scenarios.Result {
+	if p.Repaired == nil {
+		return nil
 	}
-	other, err := repeat(ctx, s, r, r.Config, moment-1)
+	other, err := p.Repaired(ctx, max(moment-1, 0))
 	if err != nil {
 		return nil
 	}
 	return other
-}
-
-// withoutBug returns the same run of the correct code, or nil if only the bug allows its parameters.
-func withoutBug(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) *scenarios.Result {
-	config := r.Config
-	config.Mistake = ""
-	correct, err := repeat(ctx, s, r, config, 0)
-	if err != nil {
-		return nil
-	}
-	return correct
-}
-
-// repeat records a run with the faults and the script of another one.
-func repeat(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result, config scenarios.Config,
-	repairAt time.Duration) (*scenarios.Result, error) {
-	config.Plan, config.Record = append(faults.Plan{}, r.Plan...), true
-	around := surroundings.Run{Script: friend.Of(r.World).Surroundings().Script, RepairAt: repairAt}
-	return friend.Of(s).RunIn(ctx, config, around)
 }

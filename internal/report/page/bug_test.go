@@ -1,4 +1,4 @@
-package page
+package page_test
 
 import (
 	"strings"
@@ -6,6 +6,8 @@ import (
 
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/page"
 	"seedbed.example/scenarios/builtin"
 )
 
@@ -32,7 +34,7 @@ func TestBugIsFoundInTheStepsInWhichItActs(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		lines := findBug(t.Context(), scenario, replay.Result)
+		lines := page.FindBug(triage.Page(scenario, replay.Result), t.Context())
 		if len(lines) != len(want) {
 			t.Errorf("%s: got %+v, want %q", mistake, lines, want)
 			continue

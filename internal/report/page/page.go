@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"io"
+	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/chart"
@@ -18,6 +19,9 @@ type Page struct {
 	Run       *scenarios.Result
 	Neighbors []explain.Neighbor
 	Sections  []chart.Section // besides those of every run
+
+	// Repaired records the run again, with its injected bug taken out from a time on. It may be nil.
+	Repaired func(ctx context.Context, at time.Duration) (*scenarios.Result, error)
 }
 
 // mostNeighbors is how many of them a page has. Each is as large as the run.
@@ -25,13 +29,13 @@ const mostNeighbors = 3
 
 // Write writes the page.
 func (p Page) Write(ctx context.Context, out io.Writer) error {
-	bug := findBug(ctx, p.Scenario, p.Run)
+	bug := p.findBug(ctx)
 	shown := newRun(p.Scenario, p.Run, findings{neighbors: p.Neighbors, bug: bug})
 	shown.Sections = append(shown.Sections, p.Sections...)
 	shown.Orders = orders(p.Run)
 	runs := []*run{shown}
 	if p.Run.Config.Mistake != "" {
-		correct := withoutBug(ctx, p.Scenario, p.Run)
+		correct := p.repairedBefore(ctx, 0)
 		if correct != nil {
 			runs = append(runs, newRun(p.Scenario, correct, findings{instead: instead(p.Run, correct, bug)}))
 		}
@@ -62,12 +66,12 @@ func Viewer(title string, runs any) Document {
 }
 
 // Data returns a recorded run as the script of a page reads it. It may repeat the run to find its injected bug.
-func Data(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) ([]byte, error) {
-	return json.Marshal(newRun(s, r, findings{bug: findBug(ctx, s, r)}))
+func Data(ctx context.Context, p Page) ([]byte, error) {
+	return json.Marshal(newRun(p.Scenario, p.Run, findings{bug: p.findBug(ctx)}))
 }
 
 // CorrectedData is like [Data] for the run of a correct system. It also says what that does otherwise than a faulty one.
 func CorrectedData(ctx context.Context, correct, faulty Page) ([]byte, error) {
-	bug := findBug(ctx, faulty.Scenario, faulty.Run)
+	bug := faulty.findBug(ctx)
 	return json.Marshal(newRun(correct.Scenario, correct.Run, findings{instead: instead(faulty.Run, correct.Run, bug)}))
 }

@@ -12,7 +12,7 @@ import (
 
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
@@ -44,7 +44,7 @@ var embedded = regexp.MustCompile(`(?s)<script type="application/json" id="data"
 func write(t *testing.T, s *scenarios.Scenario, r *scenarios.Result) (text string, runs []runData) {
 	t.Helper()
 	var b bytes.Buffer
-	if err := (page.Page{Scenario: s, Run: r}).Write(t.Context(), &b); err != nil {
+	if err := triage.Page(s, r).Write(t.Context(), &b); err != nil {
 		t.Fatal(err)
 	}
 	found := embedded.FindSubmatch(b.Bytes())

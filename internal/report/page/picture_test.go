@@ -7,6 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
@@ -29,7 +30,7 @@ func TestEachScenarioHasAPictureAndKeepsItsHash(t *testing.T) {
 			if plain.Hash != recorded.Hash || plain.Verdict != recorded.Verdict {
 				t.Errorf("%v with hash %v, but recorded %v with %v", plain.Verdict, plain.Hash, recorded.Verdict, recorded.Hash)
 			}
-			text, err := page.Data(t.Context(), s, recorded)
+			text, err := page.Data(t.Context(), triage.Page(s, recorded))
 			if err != nil {
 				t.Fatal(err)
 			}

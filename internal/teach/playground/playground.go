@@ -13,6 +13,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/protocols/mistake"
@@ -157,19 +158,19 @@ func (a *answer) run(ctx context.Context, known []*scenarios.Scenario, e *Experi
 	a.Failed, a.Run, a.Stage = t.Verdict == checkers.Violated, e.planned(t.Result), t.stage()
 	faulty := t.faulty()
 	if faulty == nil {
-		a.Page, err = page.Data(ctx, t.scenario, t.Result)
+		a.Page, err = page.Data(ctx, t.page())
 		return err
 	}
 	other, err := try(ctx, known, faulty)
 	if err != nil { // the user has chosen parameters that only the correct variant allows
-		a.Page, err = page.Data(ctx, t.scenario, t.Result)
+		a.Page, err = page.Data(ctx, t.page())
 		return err
 	}
 	a.Page, err = page.CorrectedData(ctx, t.page(), other.page())
 	return err
 }
 
-func (t *trial) page() page.Page { return page.Page{Scenario: t.scenario, Run: t.Result} }
+func (t *trial) page() page.Page { return triage.Page(t.scenario, t.Result) }
 
 func pageFile(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (string, error) {
 	t, err := try(ctx, known, e)

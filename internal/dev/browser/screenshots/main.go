@@ -26,6 +26,7 @@ import (
 	"seedbed.example/internal/dev/browser"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/scenarios/builtin"
 )
@@ -118,7 +119,7 @@ func pageOf(ctx context.Context, file string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = page.Page{Scenario: scenario, Run: replay.Result}.Write(ctx, &out)
+	err = triage.Page(scenario, replay.Result).Write(ctx, &out)
 	return out.Bytes(), err
 }
 

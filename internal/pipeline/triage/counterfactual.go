@@ -1,0 +1,44 @@
+package triage
+
+import (
+	"context"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/page"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
+)
+
+// counterfactual makes a run with which a report compares r. It goes where no search has been, and so may not end: all
+// such runs are made here, under the watchdog. Unless repairAt is 0, the injected bug is taken out at that time.
+func counterfactual(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result, config scenarios.Config,
+	repairAt time.Duration) (*scenarios.Result, error) {
+	script := friend.Of(r.World).Surroundings().Script
+	return executor.Executor{Scenario: s}.RunSteered(ctx, config, script, repairAt)
+}
+
+// configOf returns the configuration that records a run again, and in which one thing can be changed.
+func configOf(r *scenarios.Result) scenarios.Config {
+	config := r.Config
+	config.Plan = append(faults.Plan{}, r.Plan...) // never nil: that would draw a plan
+	config.LimitPlan, config.Record, config.Monitor, config.Decisions = false, true, nil, nil
+	if len(r.Violations) > 0 && r.Violations[0].Checker != "event limit" {
+		config.EventLimit = 10*r.Counts.Events + 1_000_000 // the other run goes on where the failing one has stopped
+	}
+	return config
+}
+
+// Page returns the page of a recorded run, which can compare that with runs without its injected bug.
+func Page(s *scenarios.Scenario, r *scenarios.Result, neighbors ...explain.Neighbor) page.Page {
+	repaired := func(ctx context.Context, at time.Duration) (*scenarios.Result, error) {
+		config := configOf(r)
+		if at == 0 {
+			config.Mistake = ""
+		}
+		return counterfactual(ctx, s, r, config, at)
+	}
+	return page.Page{Scenario: s, Run: r, Neighbors: neighbors, Repaired: repaired}
+}

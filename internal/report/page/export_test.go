@@ -1,0 +1,3 @@
+package page
+
+var FindBug = Page.findBug

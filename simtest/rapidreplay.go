@@ -1,0 +1,149 @@
+package simtest
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+
+	"pgregory.net/rapid"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+// Rapid shrinks what a property draws, but it can't take a fault apart or look for other timing. So its last failure
+// becomes a run of a scenario, in which the property draws the same and the configuration has the plan and the choices.
+
+// A drawnPlan is the result of one call of [Plan].
+type drawnPlan struct {
+	plan  faults.Plan
+	shape faults.Shape
+}
+
+// A planHook sees what [Plan] has drawn, and returns the plan that the property gets.
+type planHook func(drawnPlan) faults.Plan
+
+// planHooks has the hook of each *rapid.T whose run is being recorded or replayed.
+var planHooks sync.Map
+
+func hookPlans(rt *rapid.T, hook planHook) (unhook func()) {
+	planHooks.Store(rt, hook)
+	return func() { planHooks.Delete(rt) }
+}
+
+// record keeps what is needed to replay the run of rt, until stop is called.
+func (s *rapidSearch) record(rt *rapid.T, source *rapidSource) (stop func()) {
+	source.tape = newTape(rt)
+	s.source, s.plans = source, nil
+	return hookPlans(rt, func(drawn drawnPlan) faults.Plan {
+		s.plans = append(s.plans, drawn)
+		return slices.Clone(drawn.plan)
+	})
+}
+
+// longestPlan returns the plan that is shrunk, and which call of [Plan] has drawn it.
+func (s *rapidSearch) longestPlan() (longest drawnPlan, call int) {
+	for i, drawn := range s.plans {
+		if i == 0 || len(drawn.plan) > len(longest.plan) {
+			longest, call = drawn, i
+		}
+	}
+	return longest, call
+}
+
+// shrunk returns rapid's last failure with as few faults and choices as possible, and recorded. If that can't be
+// replayed, it returns the failure as it is.
+func (s *rapidSearch) shrunk() *triage.Case {
+	p, asItIs := s.property, &triage.Case{Result: s.smallest}
+	if s.source.tape == nil {
+		return asItIs
+	}
+	drawn, _ := s.longestPlan()
+	p.scenario.Parameters = nil
+	p.scenario.Build = func(*sim.World, scenarios.Values, string) scenarios.Setup { return scenarios.Setup{} }
+	friend.Of(p.scenario).SetDriver(drawn.shape, s.replay)
+	config := scenarios.Config{
+		Seed: s.source.seed, Choices: choice.Mode{Benign: s.source.seed == 0}, Overrides: s.source.overrides(),
+		Plan: append(faults.Plan{}, drawn.plan...),
+	}
+	ctx, stop := contextForReport(s.t)
+	defer stop()
+	same, err := executor.Run(ctx, p.scenario, config)
+	if err != nil || same.Verdict != checkers.Violated || same.Hash != s.smallest.Hash {
+		return asItIs
+	}
+
+	how := p.triage(s.t).Shrink
+	how.Workers = 1                                            // rapid has never called the property concurrently
+	how.KeepSymptom = same.Violations[0].Checker == "property" // all its own complaints are of one kind
+	shrunk, err := how.From(ctx, same)
+	if err != nil || shrunk.Abandoned != nil {
+		return asItIs
+	}
+	config = shrunk.Result.Config
+	config.Record = true
+	result, err := executor.Repeat(ctx, p.scenario, config)
+	if err != nil || result.Verdict != checkers.Violated {
+		return asItIs
+	}
+	if len(drawn.plan) == 0 { // only choices were left to shrink
+		return &triage.Case{Result: result}
+	}
+	return &triage.Case{Result: result, Shrunk: shrunk}
+}
+
+var errSkipped = errors.New("the property has skipped the run")
+
+// replay calls the property with its recorded draws, and with another plan.
+func (s *rapidSearch) replay(w *sim.World, plan faults.Plan) (complaint string, err error) {
+	s.replaying.Lock() // the shrinker does not wait for a run that it no longer needs
+	defer s.replaying.Unlock()
+	_, replaced := s.longestPlan()
+	calls := 0
+	s.source.tape.play(s.t, func(rt *rapid.T) {
+		defer hookPlans(rt, func(drawn drawnPlan) faults.Plan {
+			calls++
+			if calls-1 == replaced {
+				return plan
+			}
+			return drawn.plan
+		})()
+		defer func() {
+			thrown := recover()
+			complaint = complaintOf(rt, thrown)
+			if thrown != nil && complaint == "" && len(w.Violations()) == 0 {
+				err = errSkipped
+			}
+		}()
+		if w.Trace() != nil {
+			redirectLog(rt, actionLog{w})
+		}
+		s.check(rt, w)
+		w.End()
+	})
+	return complaint, err
+}
+
+// An actionLog puts the draws that rapid logs among the steps of a recorded run.
+type actionLog struct{ world *sim.World }
+
+func (l actionLog) Write(entry []byte) (int, error) {
+	draw, isDraw := strings.CutPrefix(strings.TrimSpace(string(entry)), "[rapid] draw ")
+	label, value, _ := strings.Cut(draw, ": ")
+	switch {
+	case !isDraw, label == planLabel: // whose faults have lines of their own
+	case label == "action": // of T.Repeat
+		friend.Of(l.world).NoteTestAction("action "+value, false)
+	default:
+		friend.Of(l.world).NoteTestAction(label+" = "+prose.FirstLines(value, 1), true)
+	}
+	return len(entry), nil
+}
