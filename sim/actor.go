@@ -307,7 +307,7 @@ func (h diskHost) Spend(d time.Duration) {
 	switch {
 	case d <= 0:
 	case a.world.handling != a: // a test uses the disk, not a handler
-	case a.program != nil && a.program.sleep(d):
+	case a.program != nil && a.awaitDisk(d):
 	case a.process != nil:
 		cause, now := a.world.cause, a.world.now
 		a.waitsForDisk = true

@@ -2,6 +2,8 @@ package sim
 
 import (
 	"bytes"
+	"cmp"
+	"time"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/vfs"
@@ -12,6 +14,13 @@ import (
 type eventFacts struct {
 	byEvent map[uint64]any
 	kept    int // bytes of data
+	waits   []*vfs.Wait
+	renamed map[fileOfNode]string // the current names of files
+}
+
+type fileOfNode struct {
+	node NodeID
+	name string
 }
 
 // A newVersion is the fact of the event in which a program gets one.
@@ -37,6 +46,39 @@ func (f *eventFacts) keep(data []byte) []byte {
 	f.kept += len(data)
 	return bytes.Clone(data)
 }
+
+// followRenames gives an operation of a node the current name of its file. The disk reports the one by which it was opened.
+func (f *eventFacts) followRenames(node NodeID, o *vfs.Operation) {
+	file := fileOfNode{node, o.File}
+	switch {
+	case o.Op == "write" || o.Op == "read" || o.Op == "sync" || o.Op == "truncate":
+		o.File = cmp.Or(f.renamed[file], o.File)
+	case o.Err != nil:
+	case o.Op == "rename":
+		if f.renamed == nil {
+			f.renamed = make(map[fileOfNode]string)
+		}
+		f.renamed[file] = o.To
+	case o.Op == "create" || o.Op == "open":
+		delete(f.renamed, file)
+	}
+}
+
+// awaitDisk lets the current goroutine of a program wait for its disk, and reports whether there is one.
+func (a *actor) awaitDisk(d time.Duration) bool {
+	w := a.world
+	if w.trace == nil || !a.program.busy() {
+		return a.program.sleep(d)
+	}
+	wait := &vfs.Wait{Node: int(a.id), After: uint64(len(w.trace.Events)), Cause: w.cause}
+	w.facts.waits = append(w.facts.waits, wait)
+	a.program.sleep(d)
+	wait.Until, wait.Resumed = uint64(len(w.trace.Events)), w.cause
+	return true
+}
+
+// DiskWaits returns those of the programs of a recorded run.
+func (w friendWorld) DiskWaits() []*vfs.Wait { return w.facts.waits }
 
 // notePacket adds the fact of a message between kernels.
 func (w *World) notePacket(sent uint64, m Message) {

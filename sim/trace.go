@@ -250,5 +250,8 @@ func (a *actor) traceDisk(o vfs.Operation) {
 	w := a.world
 	event := w.trace.add(a.localNow(), DiskEvent, w.cause, a.id, 0, o.Op, detail)
 	o.Data = w.facts.keep(o.Data)
+	if a.program == nil {
+		w.facts.followRenames(a.id, &o)
+	}
 	w.facts.add(event, &o)
 }

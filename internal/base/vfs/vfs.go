@@ -45,6 +45,13 @@ func (o *Operation) Subject() string {
 	return text
 }
 
+// A Wait is a time in which a goroutine waits for its disk. It is given by the IDs of events of the trace.
+type Wait struct {
+	Node           int
+	After, Cause   uint64 // the last event before it, and the one that the node was handling
+	Until, Resumed uint64 // the same for its end; 0 if it has none
+}
+
 // A Disk is what friend.Of returns for a *storage.Simulated.
 type Disk interface {
 	// SetClock gives the disk the virtual time. Without it, nothing gets old enough to be written back or evicted.

@@ -3,6 +3,7 @@ package explain
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,6 +11,8 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/report/selection"
+	"seedbed.example/internal/report/steps"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -17,49 +20,25 @@ import (
 
 // Cause says in one line why a recorded run has failed, if the trace shows more than its violation says: an overload,
 // a server that can't start, an error that recurs while clients wait, or a new version. Otherwise it returns "".
-func Cause(r *scenarios.Result) string {
-	if len(r.Violations) == 0 || r.World.Trace() == nil {
-		return ""
+// All but the first need a neighbor that passes, and that lacks what is blamed.
+func Cause(r *scenarios.Result, neighbors ...Neighbor) string {
+	c := causeOf(r, neighbors)
+	if c.lastWords != "" {
+		return c.text + ": " + c.lastWords
 	}
-	if o := newOverload(r); o != nil {
-		return o.cause()
-	}
-	x := newExplainer(r)
-	if !x.stalled() {
-		return x.changedVersions()
-	}
-	return cmp.Or(x.lastingHalt(), x.repeatedError(), x.changedVersions())
+	return c.text
 }
 
-// changedVersions says which programs have started with another version, if the run has no other kind of fault.
-func (x *explainer) changedVersions() string {
-	other := func(e faults.Entry) bool {
-		e = friend.Of(x.result).Timed(e)
-		return e.At <= x.to && !slices.Contains([]string{"upgrade", "rollback"}, faults.KindOf(e.Fault))
-	}
-	if slices.ContainsFunc(x.result.Plan, other) || len(x.result.Plan) == 0 {
-		return ""
-	}
-	var changes []string
-	for i := range x.events {
-		if e := &x.events[i]; e.Kind == sim.BootEvent && e.At <= x.to && x.newVersion(e) != "" {
-			changes = append(changes, x.result.World.Name(e.Node)+" restarts"+x.newVersion(e))
-		}
-	}
-	if changes == nil {
-		return ""
-	}
-	return "a change of version, which is the only fault: " + someOf(changes)
-}
-
-// Lead returns the lines with which the report of a failure begins, before its violation: the [Cause], and the figures
-// of an overload. It returns "" if there are none.
-func Lead(r *scenarios.Result) string {
+// Lead returns the lines with which the report of a failure begins, before its violation: the [Cause] without what the steps
+// say, and the figures of an overload. It returns "" if there are none.
+func Lead(r *scenarios.Result, neighbors ...Neighbor) string {
 	var lines []string
-	if cause := Cause(r); cause != "" {
-		lines = append(lines, "Cause: "+cause)
+	c := causeOf(r, neighbors)
+	if c.text != "" && r.Violations[0].Kind != "a program keeps exiting" {
+		lines = append(lines, "Cause: "+c.text)
 	}
-	if o := newOverload(r); o != nil && o.missed && (lines != nil || o.queue != nil) {
+	o := newOverload(r)
+	if o != nil && o.missed && (lines != nil || o.queue != nil) {
 		if lines == nil {
 			lines = append(lines, "Load:")
 		}
@@ -68,88 +47,183 @@ func Lead(r *scenarios.Result) string {
 	return strings.Join(lines, "\n")
 }
 
-// lastingHalt describes the server that was the first to halt by itself and has not stayed up since.
-func (x *explainer) lastingHalt() string {
-	type series struct {
-		first, latest *Episode
-		times         int
+type cause struct {
+	text      string
+	lastWords string // of a server that exits
+}
+
+func causeOf(result *scenarios.Result, neighbors []Neighbor) cause {
+	if len(result.Violations) == 0 || result.World.Trace() == nil {
+		return cause{}
 	}
-	halts := make(map[sim.NodeID]series)
-	for i := range x.episodes {
-		e := &x.episodes[i]
-		if e.Kind != DownEpisode || e.Text == "" || e.Began > x.to || x.result.World.Client(e.Node) > 0 {
+	o := newOverload(result)
+	if o != nil {
+		return cause{text: o.cause()}
+	}
+	var passing controls
+	for _, n := range neighbors {
+		if n.Passes() && n.Result.World.Trace() != nil {
+			passing = append(passing, steps.Lives(n.Result.World, n.Result.Simulated))
+		}
+	}
+	if len(passing) == 0 {
+		return cause{}
+	}
+	r := newRun(result)
+	lives := steps.Lives(result.World, r.to)
+	if !r.stalled() {
+		return changedVersions(r, lives, passing)
+	}
+	return cmp.Or(lastingExit(r, lives, passing), repeatedError(r, lives, passing), changedVersions(r, lives, passing))
+}
+
+// controls are the lives of the servers in each run that passes.
+type controls [][]*steps.Life
+
+// lack reports whether one of the runs has no life that matches.
+func (c controls) lack(match func(*steps.Life) bool) bool {
+	return slices.ContainsFunc(c, func(lives []*steps.Life) bool { return !slices.ContainsFunc(lives, match) })
+}
+
+// lackOutput reports whether no run has a line of output, although one had the occasion: a program may print it after
+// each restart, or only when it has been up for some time.
+func (c controls) lackOutput(life *steps.Life, line *sim.TraceEvent) bool {
+	gist, occasion := selection.Gist(line.Detail), false
+	same := func(e *sim.TraceEvent) bool { return selection.Gist(e.Detail) == gist }
+	first := life.Output[slices.IndexFunc(life.Output, same)]
+	for _, other := range slices.Concat(c...) {
+		if other.Node != life.Node {
 			continue
 		}
-		if name := x.event(e.event).Name; name == "kill" || name == "stop" {
+		if slices.ContainsFunc(other.Output, same) {
+			return false
+		}
+		if (other.Restart || !life.Restart) && other.Ended-other.Began > first.At-life.Began {
+			occasion = true
+		}
+	}
+	return occasion
+}
+
+// changedVersions says which programs have started with another version, if the run has no other kind of fault.
+func changedVersions(r *run, lives []*steps.Life, passing controls) cause {
+	other := func(e faults.Entry) bool {
+		e = friend.Of(r.result).Timed(e)
+		return e.At <= r.to && !slices.Contains([]string{"upgrade", "rollback"}, faults.KindOf(e.Fault))
+	}
+	var changes []string
+	for _, l := range lives {
+		same := func(o *steps.Life) bool { return o.Node == l.Node && o.Version == l.Version }
+		if l.Version != "" && passing.lack(same) {
+			changes = append(changes, r.name(l.Node)+" restarts as version "+l.Version)
+		}
+	}
+	if changes == nil || slices.ContainsFunc(r.result.Plan, other) {
+		return cause{}
+	}
+	return cause{text: "a change of version, which is the only fault: " + strings.Join(changes, "; ")}
+}
+
+// lately returns the middle of the time in which clients have waited in vain.
+func lately(r *run) time.Duration {
+	var since time.Duration
+	for i := range r.events {
+		e := &r.events[i]
+		if e.At <= r.to && e.Kind == sim.FaultEvent && e.Name == faults.Heal {
+			since = e.At
+		}
+	}
+	return (since + r.to) / 2
+}
+
+// lastingExit blames the server that was the first to end by itself and has not stayed up since.
+func lastingExit(r *run, lives []*steps.Life, passing controls) cause {
+	exits, latest := make(map[sim.NodeID][]*steps.Life), make(map[sim.NodeID]*steps.Life)
+	for _, l := range lives {
+		latest[l.Node] = l
+		series := exits[l.Node]
+		switch {
+		case l.Exit == "":
+		case len(series) > 0 && series[0].Exit == l.Exit:
+			exits[l.Node] = append(series, l)
+		default:
+			exits[l.Node] = []*steps.Life{l}
+		}
+	}
+	var worst []*steps.Life
+	for _, id := range r.result.World.Servers() {
+		series := exits[id]
+		if len(series) == 0 {
 			continue
 		}
-		s := halts[e.Node]
-		if s.first == nil || s.latest.Text != e.Text {
-			s = series{first: e}
-		}
-		halts[e.Node] = series{s.first, e, s.times + 1}
-	}
-	var worst series
-	for _, id := range x.result.World.Servers() {
-		s := halts[id]
+		last := series[len(series)-1]
 		// A program may take a while to exit, so it can be up at the end.
-		recurs := s.times > 1 && s.latest.Began > (x.expectedSince()+x.to)/2
-		if s.first == nil || !recurs && s.latest.Ended != 0 && s.latest.Ended <= x.to {
-			continue
-		}
-		if worst.first == nil || s.first.Began < worst.first.Began {
-			worst = s
+		lasts := last == latest[id] || len(series) > 1 && last.Ended > lately(r)
+		same := func(o *steps.Life) bool { return o.Node == id && exitGist(o) == exitGist(last) }
+		if lasts && passing.lack(same) && (worst == nil || series[0].Ended < worst[0].Ended) {
+			worst = series
 		}
 	}
-	if worst.first == nil {
-		return ""
+	if worst == nil {
+		return cause{}
 	}
-	verb, reason := "halted", prose.FirstLines(worst.latest.Text, 1)
-	if output := x.printedBefore(x.event(worst.latest.event)); len(output) > 0 {
-		verb, reason = "exited", fmt.Sprintf("%s (%s)", complaint(output), reason)
+	last := worst[len(worst)-1]
+	name, since := r.name(last.Node), worst[0].Ended.Round(time.Millisecond)
+	words := prose.FirstLines(last.Exit, 1)
+	if isService(r) && len(last.Output) > 0 {
+		words = fmt.Sprintf("%s (%s)", complaint(last, passing), words)
 	}
-	name, since := x.result.World.Name(worst.first.Node), worst.first.Began.Round(time.Millisecond)
-	if worst.times == 1 {
-		return fmt.Sprintf("%s %s at %v: %s", name, verb, since, reason)
+	if len(worst) == 1 {
+		return cause{fmt.Sprintf("%s has been down since %v", name, since), words}
 	}
-	return fmt.Sprintf("%s has %s %d times since %v: %s", name, verb, worst.times, since, reason)
+	return cause{fmt.Sprintf("%s has not stayed up since %v", name, since), words}
+}
+
+// exitGist tells the exits of a program apart, which mostly have the same status.
+func exitGist(l *steps.Life) string {
+	if l.Exit == "" || len(l.Output) == 0 {
+		return l.Exit
+	}
+	return l.Exit + selection.Gist(l.Output[len(l.Output)-1].Detail)
 }
 
 var errorWords = regexp.MustCompile(`(?i)\b(err(or)?|fatal|fail(s|ed|ure)?|corrupt(ed|ion)?|cannot|unable|invalid)\b`)
 
-// complaint returns the last line of a program's output that looks like an error, or else its last line.
-func complaint(output []string) string {
+// complaint returns the last line of a program that looks like an error and that passing runs lack, or else its last line.
+func complaint(life *steps.Life, passing controls) string {
+	const considered = 5
+	output := life.Output[max(len(life.Output)-considered, 0):]
 	line := output[len(output)-1]
 	for _, other := range output {
-		if errorWords.MatchString(other) {
+		if errorWords.MatchString(other.Detail) && passing.lackOutput(life, other) {
 			line = other
 		}
 	}
-	return prose.FirstLines(logTime.ReplaceAllString(line, ""), 1)
+	return withoutTime(line.Detail)
 }
 
-// repeatedError describes the error that a program has printed most often while clients made no progress.
-func (x *explainer) repeatedError() string {
-	if !x.result.World.HasMachines() {
-		return ""
+// repeatedError blames the error that a program prints most often, and still prints while clients wait in vain.
+func repeatedError(r *run, lives []*steps.Life, passing controls) (blamed cause) {
+	if !isService(r) {
+		return cause{}
 	}
-	const often = 3
-	var worst utterance
-	times, since := make(map[utterance]int), x.expectedSince()
-	for i := range x.events {
-		e := &x.events[i]
-		if e.Kind != sim.NoteEvent || isSQL(e) || e.At < since || e.At > x.to || x.result.World.Client(e.Node) > 0 ||
-			!errorWords.MatchString(e.Detail) {
-			continue
+	most, recent := 2, lately(r)
+	for _, life := range lives {
+		series := make(map[string][]*sim.TraceEvent)
+		for _, line := range life.Output {
+			if errorWords.MatchString(line.Detail) {
+				gist := selection.Gist(line.Detail)
+				series[gist] = append(series[gist], line)
+			}
 		}
-		p := uttered(e.Node, prose.FirstLines(e.Detail, 1))
-		if times[p]++; times[p] > times[worst] {
-			worst = p
+		for _, gist := range slices.Sorted(maps.Keys(series)) {
+			lines := series[gist]
+			if len(lines) > most && lines[len(lines)-1].At > recent && passing.lackOutput(life, lines[0]) {
+				most = len(lines)
+				blamed.text = fmt.Sprintf("%s has printed %d times since %v: %s",
+					r.name(life.Node), most, lines[0].At.Round(time.Millisecond), withoutTime(lines[0].Detail))
+			}
 		}
 	}
-	if times[worst] < often {
-		return ""
-	}
-	return fmt.Sprintf("%s has printed %d times since %v: %s",
-		x.result.World.Name(worst.node), times[worst], since.Round(time.Millisecond), worst.text)
+	return blamed
 }

@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -88,9 +87,6 @@ type utterance struct {
 	node sim.NodeID
 	text string
 }
-
-// logTime matches what the packages log and slog print before a message.
-var logTime = regexp.MustCompile(`(?m)^ *(time=\S+ |\d{4}[/-]\d\d[/-]\d\d[ T]\d\d:\d\d:\d\d\S* )`)
 
 func uttered(node sim.NodeID, line string) utterance {
 	return utterance{node, logTime.ReplaceAllString(line, "")}

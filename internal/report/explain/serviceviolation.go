@@ -1,0 +1,78 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/report/selection"
+	"seedbed.example/internal/report/steps"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+// namesAndValues matches what is quoted, words with a digit, and the values of a row.
+var namesAndValues = regexp.MustCompile(`"([^"]{1,80})"|= ([\w.-]+)|([\w.-]*\d[\w.µ-]*)`)
+
+// focusOf returns what the violation of a run is about.
+func focusOf(r *run) *selection.Focus {
+	f := &selection.Focus{Asserter: r.asserter(), Evidence: make(map[uint64]bool)}
+	if r.violation == nil || r.stalled() {
+		return f
+	}
+	f.Subject = r.violation.About
+	message, _, _ := strings.Cut(r.violation.Message, "\n") // the rest is a stack or a table
+	c := r.counterexample()
+	if c != nil {
+		f.Subject, message = cmp.Or(f.Subject, c.Key), ""
+		for i := range c.Operations {
+			f.Evidence[c.Operations[i].Invoked] = true
+			message += c.Describe(&c.Operations[i]) + "\n"
+		}
+	}
+	w := r.result.World
+	for _, match := range namesAndValues.FindAllStringSubmatch(message, 16) {
+		value := strings.TrimRight(cmp.Or(match[1:]...), ".")
+		_, err := time.ParseDuration(value)
+		isTime := err == nil
+		isNode := slices.ContainsFunc(w.Servers(), func(id sim.NodeID) bool { return w.Name(id) == value })
+		// A small number is a count or a status, which many texts have.
+		isSmall := len(value) <= 3 && strings.Trim(value, "0123456789") == ""
+		if !isTime && !isNode && !isSmall && !slices.Contains(f.Values, value) {
+			f.Values = append(f.Values, value)
+		}
+	}
+	return f
+}
+
+// lastOutput matches the output of a program in the message of a violation.
+var lastOutput = regexp.MustCompile(`\n(` + outputHeading + `(\n  .*)*|It printed nothing\.)`)
+
+// headline returns the violation without what the steps say, and with their numbers.
+func (o *outline) headline() string {
+	if o.violation == nil || len(o.events) == 0 {
+		return ""
+	}
+	message := lastOutput.ReplaceAllString(o.violation.Message, "")
+	if o.counterexample() != nil {
+		focus := o.cutter.Focus
+		proof := slices.DeleteFunc(slices.Clone(o.numbered), func(t *steps.Task) bool { return !focus.Proves(t) })
+		if len(proof) == 0 || len(proof) < len(focus.Evidence) {
+			return ""
+		}
+		return withRemark(o.describeViolation(), o.cite(proof))
+	}
+	for _, t := range o.numbered {
+		if t.Ending != nil && t.Operation.Outcome == history.OK && o.cutter.Focus.Mentions(t.Head.Content()) {
+			at := fmt.Sprintf(" at %v,", t.Ending.At)
+			message = strings.Replace(message, at, fmt.Sprintf(" in step %d,", o.number(t)), 1)
+		}
+	}
+	for _, id := range o.result.World.Servers() {
+		message = strings.Replace(message, fmt.Sprintf("\n%s: down, it halted: %v", o.name(id), o.result.World.HaltReason(id)), "", 1)
+	}
+	return o.violation.Checker + ": " + message
+}

@@ -1,0 +1,63 @@
+package selection
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"seedbed.example/sim"
+)
+
+// A Focus is what a violation is about.
+type Focus struct {
+	Subject  string          // such as a key; "" if it names none
+	Values   []string        // other names and values in its message
+	Evidence map[uint64]bool // the operations that prove it, by history.Operation.Invoked
+	Asserter sim.NodeID      // whose panic or assertion it is, or 0
+}
+
+// Mentions reports whether a text has the subject or one of the values.
+func (f *Focus) Mentions(text string) bool { return len(f.places(text)) > 0 }
+
+// places returns where a text has the subject and each value first, the subject's place first.
+func (f *Focus) places(text string) (found []span) {
+	for _, word := range append([]string{f.Subject}, f.Values...) {
+		at := indexOfWord(text, word)
+		if at >= 0 {
+			found = append(found, span{at, at + len(word)})
+		}
+	}
+	return found
+}
+
+// indexOfWord returns where a text has a word that is no part of a longer one, or -1.
+func indexOfWord(text, word string) int {
+	inWord := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+	for from := 0; word != ""; from++ {
+		at := strings.Index(text[from:], word)
+		if at < 0 {
+			break
+		}
+		from += at
+		before, _ := utf8.DecodeLastRuneInString(text[:from])
+		after, _ := utf8.DecodeRuneInString(text[from+len(word):])
+		escaped := from >= 2 && text[from-2] == '\\' // as in a quoted list of lines
+		if (!inWord(before) || escaped) && !inWord(after) {
+			return from
+		}
+	}
+	return -1
+}
+
+// Gist returns a text without its numbers, times and hexadecimal IDs, so that it can be found in another run.
+func Gist(text string) string {
+	var b strings.Builder
+	separates := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '-' }
+	for word := range strings.FieldsFuncSeq(text, separates) {
+		if !strings.ContainsAny(word, "0123456789") {
+			b.WriteString(word)
+			b.WriteByte(' ')
+		}
+	}
+	return b.String()
+}

@@ -1,0 +1,113 @@
+package selection
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/report/steps"
+)
+
+// A Repeat says how often a task or an action has happened that is told once.
+type Repeat struct {
+	Times int
+	Last  time.Duration
+}
+
+// incidental matches what differs between two attempts: times, durations and the ports of clients.
+var incidental = regexp.MustCompile(`\d\d:\d\d:\d\d[.\d]*|\b1[5-9]\d{8}[.\d]*|[\d.]+(ns|µs|ms|s)\b|\.\d+:\d{5}\b`)
+
+// identityOf returns a text that only the repetitions of an action share with it.
+func identityOf(a *steps.Action) string {
+	content := a.Content()
+	if a.Kind != steps.UsesDisk && !a.Changes() {
+		content = incidental.ReplaceAllString(content, "")
+	}
+	return fmt.Sprintln(a.Kind, a.Node, a.Peer, content)
+}
+
+// shapeOf returns a text that similar actions share, also in another run.
+func shapeOf(a *steps.Action) string {
+	content := a.Content()
+	if a.Kind == steps.UsesDisk {
+		content = ""
+		for _, o := range a.Disk[:min(len(a.Disk), alike)] {
+			content += o.Op + " " + o.File + " "
+		}
+	}
+	return fmt.Sprintln(a.Kind, a.Node, a.Peer, Gist(content))
+}
+
+// identityOfTask is identityOf for a task. Crash loops count their starts, and print other process IDs.
+func identityOfTask(t *steps.Task) string {
+	var b strings.Builder
+	exits := !t.OfClient && t.Actions[len(t.Actions)-1].Kind == steps.Exits
+	for _, a := range t.Actions {
+		if exits && a.Kind == steps.Prints {
+			b.WriteString(shapeOf(a))
+		} else {
+			b.WriteString(identityOf(a))
+		}
+	}
+	return b.String()
+}
+
+// foldTasks returns the tasks that are no mere repetitions, and counts the others. The same request means something
+// else after a crash or a write, so those begin anew.
+func (s *Shown) foldTasks(tasks []*steps.Task, focus *Focus) (kept []*steps.Task) {
+	identities, total := make([]string, len(tasks)), make(map[string]int)
+	for i, t := range tasks {
+		identities[i] = identityOfTask(t)
+		total[identities[i]]++
+	}
+	ofClients, ofServers := make(map[string]*steps.Task), make(map[string]*steps.Task)
+	for i, t := range tasks {
+		earlier := ofServers
+		if t.OfClient || len(t.During) > 0 {
+			earlier = ofClients
+		}
+		first := t.Actions[0]
+		if first.Kind == steps.Crashes || first.Kind == steps.IsSignaled {
+			clear(ofClients)
+			clear(ofServers)
+		}
+		changes := slices.ContainsFunc(t.Actions, (*steps.Action).Changes)
+		// A write that happens twice is a common bug, and its reader wants to see both.
+		distinct := focus.Proves(t) || changes && total[identities[i]] <= 3
+		same := earlier[identities[i]]
+		if same != nil && !distinct {
+			s.Tasks[same] = Repeat{max(s.Tasks[same].Times, 1) + 1, first.At}
+			continue
+		}
+		if changes && t.OfClient && !first.Troubled() {
+			clear(ofClients)
+		}
+		earlier[identities[i]] = t
+		kept = append(kept, t)
+	}
+	return kept
+}
+
+// Proves reports whether a task is an operation of the evidence.
+func (f *Focus) Proves(t *steps.Task) bool {
+	return t.Operation != nil && f.Evidence[t.Operation.Invoked]
+}
+
+// foldActions returns the actions of a task without those that repeat the one before, and without further losses of
+// the same segment.
+func (s *Shown) foldActions(t *steps.Task) (kept []*steps.Action) {
+	latest := make(map[string]*steps.Action)
+	for _, a := range t.Actions {
+		identity := identityOf(a)
+		same := latest[identity]
+		if same != nil && (a.Kind == steps.Misses || same == kept[len(kept)-1] && !a.Changes()) {
+			s.Repeats[same] = Repeat{max(s.Repeats[same].Times, 1) + 1, a.At}
+			continue
+		}
+		latest[identity] = a
+		kept = append(kept, a)
+	}
+	return kept
+}

@@ -1,0 +1,154 @@
+package selection
+
+import (
+	"cmp"
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/report/steps"
+	"seedbed.example/sim"
+)
+
+// What speaks for an action adds up to its weight. One with a negative weight is not worth a line.
+const (
+	slight   = 1
+	notable  = 2
+	strong   = 4
+	decisive = 16
+)
+
+// weigh returns how likely each action is to matter.
+func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[*steps.Action]int {
+	weights := make(map[*steps.Action]int)
+	usual := usualShapes(passing)
+	relevance := relevanceOf(actions, focus)
+	shapes, seen := make([]string, len(actions)), make(map[string]int)
+	for i, a := range actions {
+		shapes[i] = shapeOf(a)
+		seen[shapes[i]]++
+		add := func(applies bool, weight int) {
+			if applies {
+				weights[a] += weight
+			}
+		}
+		unusual := usual[shapes[i]] < len(passing)
+		weights[a] = relevance[a]
+		add(unusual, notable)
+		add(a.Changes() || a.Kind == steps.Sends, notable)
+		add(a.Troubled(), notable)
+		add(a.Task.OfClient || len(a.Task.During) > 0, notable)
+		add(a.AfterFault || i+1 < len(actions) && actions[i+1].AfterFault, slight)
+		add(seen[shapes[i]] > alike && weights[a] > 0, -notable)
+		add(a.Task.Early && !unusual, -strong)
+		add(focus.Proves(a.Task), strong)
+		add(focus.Proves(a.Task) && a == a.Task.Head, decisive)
+		add(isLandmark(a) && !a.Task.OfClient, decisive)
+		add(a.Exchange != nil && a.Exchange.Promotes, decisive)
+		if a.Exchange != nil && (a.Exchange.Routine || a.Exchange.Greets && !a.Exchange.Failed) {
+			weights[a] = -slight
+		}
+	}
+	thinOut(actions, shapes, relevance, weights)
+	weighLastWords(actions, focus.Asserter, weights)
+	return weights
+}
+
+// usualShapes returns how many of the runs have each shape.
+func usualShapes(runs []*steps.Service) map[string]int {
+	counts := make(map[string]int)
+	for _, run := range runs {
+		own := make(map[string]bool)
+		for _, a := range run.Actions {
+			own[shapeOf(a)] = true
+		}
+		for shape := range own {
+			counts[shape]++
+		}
+	}
+	return counts
+}
+
+// relevanceOf returns how closely each action concerns the violation or a damaged file. A transaction is as relevant as any of
+// its statements, and the rest of a task gains a little.
+func relevanceOf(actions []*steps.Action, focus *Focus) map[*steps.Action]int {
+	relevance := make(map[*steps.Action]int)
+	ofTask, ofTransaction := make(map[*steps.Task]int), make(map[*friend.Transaction]int)
+	damaged := DamagedFiles(actions)
+	for _, a := range actions {
+		if indexOfWord(a.Content(), focus.Subject) >= 0 {
+			relevance[a] += notable
+		}
+		if focus.Mentions(a.Content()) {
+			relevance[a] += strong
+		}
+		if slices.ContainsFunc(a.Disk, func(o *vfs.Operation) bool { return damaged[o.File] || damaged[o.To] || steps.IsDiskFault(o) }) {
+			relevance[a] += strong
+		}
+		if relevance[a] > 0 && a.Task.Actions[0].Kind != steps.Starts {
+			ofTask[a.Task] = notable
+		}
+		if a.Transaction != nil {
+			ofTransaction[a.Transaction] = max(ofTransaction[a.Transaction], relevance[a]-slight)
+		}
+	}
+	for _, a := range actions {
+		relevance[a] = max(relevance[a], ofTransaction[a.Transaction], ofTask[a.Task])
+	}
+	return relevance
+}
+
+// DamagedFiles returns the names of the files that crashes have damaged.
+func DamagedFiles(actions []*steps.Action) map[string]bool {
+	names := make(map[string]bool)
+	for _, a := range actions {
+		for _, file := range a.Damage.Files {
+			names[file.Name] = true
+		}
+		for _, o := range a.Damage.Undone {
+			names[cmp.Or(o.To, o.File)] = true
+		}
+	}
+	return names
+}
+
+// thinOut takes the weight from the middle of each long series of similar actions, such as heartbeats or the rows of a
+// batch. A series ends at a request or a crash.
+func thinOut(actions []*steps.Action, shapes []string, relevance, weights map[*steps.Action]int) {
+	type key struct {
+		shape             string
+		relevance, period int
+	}
+	series := make(map[key][]*steps.Action)
+	period := 0
+	for i, a := range actions {
+		if isLandmark(a) {
+			period++
+		}
+		k := key{shapes[i], relevance[a], period}
+		series[k] = append(series[k], a)
+	}
+	for _, similar := range series {
+		if len(similar) > alike {
+			for _, a := range similar[2 : len(similar)-2] {
+				weights[a] = -slight
+			}
+		}
+	}
+}
+
+// weighLastWords adds weight to what a program prints before it exits or panics.
+func weighLastWords(actions []*steps.Action, asserter sim.NodeID, weights map[*steps.Action]int) {
+	left := map[sim.NodeID]int{asserter: lastWords}
+	for _, a := range slices.Backward(actions) {
+		switch {
+		case a.Kind == steps.Exits:
+			left[a.Node] = lastWords
+		case a.Kind == steps.Starts || a.Kind == steps.IsSignaled:
+			left[a.Node] = 0
+		case a.Kind == steps.Prints && left[a.Node] > 0:
+			left[a.Node]--
+			weights[a] += decisive
+		}
+	}
+}

@@ -1,0 +1,114 @@
+package steps
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/guest/requests"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+// A serviceIndex has what a run has recorded beside its trace, by the IDs of events.
+type serviceIndex struct {
+	events []sim.TraceEvent
+	until  time.Duration
+
+	exchanges  map[uint64]*Exchange // by their requests and their answers
+	statements map[uint64]*Action
+	calls      map[uint64]*clientCall       // by their invocations and their returns
+	writes     map[uint64][]*requests.Write // by the event before
+	waitsAfter map[uint64][]*vfs.Wait       // likewise
+	fates      map[uint64]*sim.TraceEvent   // the first delivery or drop of each send
+	halting    map[uint64]bool              // turns in which a node halts
+}
+
+// A clientCall is an operation of a client.
+type clientCall struct {
+	operation *history.Operation
+	ending    *sim.TraceEvent
+	overlaps  bool // with another of its client, so that nothing can be attributed to it
+	decoded   bool // requests stand for it
+	task      *Task
+}
+
+func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
+	x := &serviceIndex{
+		events: w.Trace().Events, until: until,
+		exchanges: make(map[uint64]*Exchange), statements: make(map[uint64]*Action), calls: make(map[uint64]*clientCall),
+		writes: make(map[uint64][]*requests.Write), waitsAfter: make(map[uint64][]*vfs.Wait),
+		fates: make(map[uint64]*sim.TraceEvent), halting: make(map[uint64]bool),
+	}
+	world := friend.Of(w)
+	for _, recorded := range world.Requests().Exchanges() {
+		exchange := newExchange(recorded, until)
+		for _, m := range recorded.Messages() {
+			x.exchanges[m.Event] = exchange
+		}
+	}
+	for _, write := range world.Requests().Writes() {
+		x.writes[write.After] = append(x.writes[write.After], write)
+	}
+	for _, wait := range world.DiskWaits() {
+		x.waitsAfter[wait.After] = append(x.waitsAfter[wait.After], wait)
+	}
+	for _, id := range w.Servers() {
+		database := world.Database(int(id))
+		if database != nil {
+			x.addStatements(database.Transactions())
+		}
+	}
+	for i := range x.events {
+		e := &x.events[i]
+		if (e.Kind == sim.DeliverEvent || e.Kind == sim.DropEvent) && x.fates[e.Cause] == nil {
+			x.fates[e.Cause] = e
+		}
+		if e.Kind == sim.HaltEvent {
+			x.halting[e.Cause] = true
+		}
+	}
+	x.addCalls(w.History().Operations())
+	return x
+}
+
+func (x *serviceIndex) addStatements(transactions []*friend.Transaction) {
+	for _, t := range transactions {
+		for i, id := range t.Events {
+			a := actionOf(Queries, &x.events[id-1])
+			a.Node, a.Peer = a.Peer, a.Node // the event is one of the database
+			a.Statement, a.Transaction = &t.Statements[i], t
+			x.statements[id] = a
+		}
+	}
+}
+
+// addCalls pairs the operations of the history with their events, which are in the same order.
+func (x *serviceIndex) addCalls(operations []history.Operation) {
+	open := make(map[sim.NodeID][]*clientCall)
+	for i := range x.events {
+		e := &x.events[i]
+		node := e.Node.Node()
+		own := open[node]
+		switch {
+		case e.At > x.until:
+		case e.Kind == sim.InvokeEvent && len(operations) > 0:
+			c := &clientCall{operation: &operations[0], overlaps: len(own) > 0}
+			operations = operations[1:]
+			x.calls[e.ID] = c
+			open[node] = append(own, c)
+		case e.Kind == requests.RequestEvent && len(own) == 1 && !x.exchanges[e.ID].Greets:
+			own[0].decoded = true
+		case e.Kind == sim.ReturnEvent:
+			n := slices.IndexFunc(own, func(c *clientCall) bool { return c.operation.Return == e.At })
+			if n >= 0 {
+				own[n].ending = e
+				x.calls[e.ID] = own[n]
+				open[node] = slices.Delete(own, n, n+1)
+			}
+		case e.Kind == sim.CrashEvent:
+			delete(open, node)
+		}
+	}
+}
