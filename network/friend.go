@@ -1,6 +1,11 @@
 package network
 
-import "seedbed.example/internal/base/friend"
+import (
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim/choice"
+)
 
 // A friendNetwork has the methods of a [Network] that only packages of this module call: see [friend.Of].
 type friendNetwork struct{ *Network }
@@ -20,3 +25,12 @@ func (n friendNetwork) WatchFaults(f func()) { n.onFault = f }
 
 // WatchCuts makes the network call f when it begins or ceases to cut links. Empty lists mean all nodes.
 func (n friendNetwork) WatchCuts(f func(handle uint64, from, to []int, begins bool)) { n.watcher = f }
+
+// Slowest returns the highest latency that a type of messages has on a link, unless they are delayed.
+func (n friendNetwork) Slowest(from, to, kind int) time.Duration {
+	_, f := n.flow(from, to, kind)
+	return f.latency.sample(quantiles - 1)
+}
+
+// SetSource replaces the source of the choices.
+func (n friendNetwork) SetSource(source choice.Source) { n.source = source }

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"time"
 
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -39,6 +40,10 @@ type Config struct {
 
 	// WithoutC has the import paths of programs that are built without cgo if they can be. A saved run keeps its builds so.
 	WithoutC []string
+
+	// Steps is set by Seedbed for a failure of nodes that was shrunk to a list of steps. Plan then has only the faults
+	// that are no steps, such as those of clocks and disks.
+	Steps *steplist.List
 }
 
 // source returns the source that answers the choices of a run, and the part of it that has the overrides, if

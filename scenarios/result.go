@@ -46,6 +46,8 @@ type Result struct {
 	overtime   overtime
 	ownSizes   sizes // see [friendResult.OwnSizes]
 	confirmed  bool  // the run repeats one that has failed
+
+	listed, planned *Result // see [friendResult.Pair]
 }
 
 // NotInjected returns the entries of the plan that did not occur.

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/models"
 	"seedbed.example/network"
@@ -107,6 +109,10 @@ func (s *Scenario) newRun(ctx context.Context, config *Config, around surroundin
 	})
 	around.Driver, around.Origin = r, s.ID+s.origin
 	friend.Of(r.world).SetSurroundings(around)
+	r.steps = config.Steps
+	if r.steps != nil {
+		friend.Of(r.world).UseSteps(r.steps)
+	}
 	return r
 }
 
@@ -123,6 +129,7 @@ func (r *run) prepare(result *Result) error {
 		r.servers = r.servers[:r.setup.faulty]
 	}
 	r.wantsFaults = r.setup.Faults != "calm" // before a parameter, which may be set for all tests at once, replaces it
+	r.ownSpan = min(cmp.Or(r.setup.Span, defaultSpan), sim.MaxTime)
 	result.ownSizes = r.setup.sizes()
 	err := r.setup.applyParameters(result.Values, config.defaultProfile())
 	err = errors.Join(err, r.setup.check(r.servers))
@@ -176,7 +183,7 @@ func (r *run) runPhases(plan faults.Plan) (complete bool) {
 	if !r.awaitReady() {
 		return len(w.Violations()) > 0
 	}
-	survived := r.start(plan) && r.runFaults()
+	survived := r.beginFaults(plan) && r.runFaults()
 	if !survived {
 		return true
 	}
@@ -245,6 +252,9 @@ type run struct {
 	origin    time.Duration // when the fault phase began. From then on, setup.Span is the time at which it ends
 	operator  operator
 	overtime  overtime
+
+	steps   *steplist.List // see [Config.Steps]
+	ownSpan time.Duration  // of the setup, before a parameter has replaced it
 
 	overridden     *choice.Overridden     // the part of source that has the overrides; nil if there is none
 	possibleFaults []string               // the kinds that the profile might have drawn

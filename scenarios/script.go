@@ -47,7 +47,8 @@ func (c *storeClient) followScript() {
 	// Without a pause these reads would race with the healing, and could do what the script is meant to do.
 	c.AwaitHeal()
 	c.Sleep(200 * time.Millisecond)
-	c.readOnceMore()
+	c.AwaitHeal()
+	c.readKeys()
 }
 
 // scriptedDraws returns the stream with the answers that a request has for a purpose, or nil if it has none.

@@ -93,7 +93,10 @@ type Setup struct {
 	spanIsSet bool          // by the test or by a parameter
 }
 
-const defaultBound = 30 * time.Second
+const (
+	defaultSpan  = 5 * time.Second
+	defaultBound = 30 * time.Second
+)
 
 // sizes says which of the values that make a run long a setup has set.
 type sizes struct{ Clients, Operations, Span bool }
@@ -107,7 +110,7 @@ func (s *Setup) sizes() sizes {
 // have.
 func (s *Setup) applyParameters(values Values, defaultProfile string) error {
 	s.spanIsSet = values["span"] != "" || s.Span != 0 && s.Span != s.readySpan
-	applyDuration(values, "span", &s.Span, 5*time.Second)
+	applyDuration(values, "span", &s.Span, defaultSpan)
 	applyDuration(values, "bound", &s.Bound, defaultBound)
 	if profile := values["faults"]; profile != "" {
 		s.Faults = profile

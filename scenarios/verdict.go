@@ -9,6 +9,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/sim"
 )
@@ -37,14 +38,14 @@ const outOfTime = "the check could not decide: its steps are limited, and it dec
 // check returns what the world and [Setup.Check] have found. There are violations if and only if the verdict is violated.
 func (r *run) check() (verdict checkers.Verdict, found []checkers.Violation) {
 	w := r.world
-	if r.setup.Check != nil && len(w.Violations()) == 0 {
+	if r.setup.Check != nil && len(w.Violations()) == 0 && r.extent() != steplist.ListOnly {
 		w.CatchPanic("the check", func() { verdict, found = r.setup.Check() })
 		r.checked = true
 	}
 	verdict, found = reconcile(verdict, found)
 
 	// This may run the world further, so it comes after the check, which must see the state at the end of the phases.
-	if verdict != checkers.Violated && len(w.Violations()) == 0 {
+	if verdict != checkers.Violated && len(w.Violations()) == 0 && r.extent() == steplist.WholeRun {
 		r.awaitPrograms()
 	}
 	if len(w.Violations()) > 0 {

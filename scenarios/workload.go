@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -160,7 +161,7 @@ func (c *Client) Each(send func(i int)) {
 	const seeds = 1 << 62 // one seed in this many leaves the operation out
 	sent := c.Rand("operation")
 	c.each(func(i int) {
-		if c.request == nil && sent.N(seeds) == 0 {
+		if c.request == nil && sent.N(seeds) == 0 || !c.admitted(i+1) {
 			return
 		}
 		c.operation = i + 1
@@ -194,8 +195,8 @@ func (c *Client) each(send func(i int)) {
 		when.burst = choice.NewStream(l.world.Choices(), "workload", "burst")
 	}
 	for i := range share {
-		if wait := l.run.origin + when.next(i) - c.Elapsed(); wait > 0 && !l.recovered {
-			c.Sleep(wait)
+		if !l.run.followsList() { // which has the times of the operations
+			c.waitUntil(l.run.origin + when.next(i))
 		}
 		if l.doomed() {
 			return
@@ -204,6 +205,17 @@ func (c *Client) each(send func(i int)) {
 		send(i)
 	}
 }
+
+// waitUntil waits for the time of an operation, unless the faults have ended.
+func (c *Client) waitUntil(at time.Duration) {
+	wait := at - c.Elapsed()
+	if wait > 0 && !c.workload.recovered {
+		friend.Of(c.workload.world).Pace(c.Process, wait)
+	}
+}
+
+// admitted waits until a list of steps lets the client begin its n-th operation, and reports false if it lacks that.
+func (c *Client) admitted(n int) bool { return friend.Of(c.workload.world).Admit(c.Process, n) }
 
 // Progressed says that the system has done a part of the work that the client waits for, although
 // no operation was answered: the time in [Setup.Bound] begins again.
@@ -215,8 +227,10 @@ func (c *Client) AwaitHeal() {
 		healed := func() bool { return c.workload.recovered }
 		friend.Of(c.workload.world).Await(c.Process, "a pause until the outage has ended", healed)
 	}
+	w := friend.Of(c.workload.world)
+	w.AwaitListEnd(c.Process)
 	for !c.workload.recovered {
-		c.Sleep(max(c.workload.run.setup.Span-c.Elapsed(), 0) + time.Millisecond) // its clock may be fast
+		w.Pace(c.Process, max(c.workload.run.setup.Span-c.Elapsed(), 0)+time.Millisecond) // its clock may be fast
 	}
 }
 
@@ -235,13 +249,23 @@ func (c *Client) useStore() {
 	}
 	draw, sent := c.Rand("operation"), false
 	c.each(func(i int) {
-		if in, ok := s.draw(draw, i); ok {
+		if in, ok := s.draw(draw, i); ok && c.admitted(i+1) {
 			s.do(in)
 			sent = true
 		}
 	})
-	if sent {
-		s.readOnceMore()
+
+	// If only the last reads show a failure, a list can have them early too, and need not wait for the recovery.
+	listed := c.workload.run.followsList()
+	if listed && c.workload.reads() && c.admitted(steplist.LastReads) {
+		s.readKeys()
+	}
+	if !sent {
+		return
+	}
+	c.AwaitHeal()
+	if listed || c.admitted(steplist.LastReads) {
+		s.readKeys()
 	}
 }
 
@@ -366,10 +390,13 @@ func (c *storeClient) do(in history.Input) {
 	}
 }
 
-// readOnceMore waits until the faults have ended, and then for the answers to
-// reads of this client's share of the keys, at least one.
-func (c *storeClient) readOnceMore() {
-	c.AwaitHeal()
+// reads reports whether the clients of a store may read during the fault phase.
+func (l *Workload) reads() bool {
+	return slices.Contains(l.Functions, history.Read) || slices.Contains(l.Functions, history.Txn)
+}
+
+// readKeys waits for the answers to reads of this client's share of the keys, at least one.
+func (c *storeClient) readKeys() {
 	l := c.workload
 	keys := max(l.Keys, 1)
 	for key := (c.Number - 1) % keys; ; key += l.Clients {

@@ -7,6 +7,7 @@ import (
 	"seedbed.example/clock"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -316,6 +317,9 @@ func (h diskHost) Spend(d time.Duration) {
 		a.waitsForDisk = false
 	default:
 		a.spent = min(a.spent+min(d, MaxTime), MaxTime)
+		if a.world.notesSteps() {
+			a.world.steps.reach(steplist.During)
+		}
 		if a.localNow() >= a.crashAt {
 			a.leave(crashed)
 		}

@@ -31,6 +31,9 @@ func (w *World) boot(a *actor) {
 			w.markFault() // it may have halted by itself
 			w.passMark(&w.examined.firstRestart)
 		}
+		if life > 0 && w.notesSteps() {
+			w.steps.restarted(a)
+		}
 		w.handled = "start"
 		a.begin("Start")
 		switch {
@@ -145,6 +148,9 @@ func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 	crash = w.trace.add(at, kind, w.cause, a.id, 0, name, reason)
 	if w.trace != nil && kind == CrashEvent && (a.ending == crashed || a.waitsForDisk) {
 		w.interruptions = append(w.interruptions, crash)
+	}
+	if w.notesSteps() {
+		w.steps.died(a, TraceEventKind(name))
 	}
 	a.waitsForDisk = false
 	a.state, a.paused, a.role, a.status = down, false, "", ""

@@ -57,7 +57,7 @@ func (a *actor) send(from, to NodeID, m Message) {
 // observed reports whether anything but the network has to know of the messages that a sends.
 func (a *actor) observed() bool {
 	w := a.world
-	return w.trace != nil || w.guard != nil || len(w.connections.taps) > 0 || len(a.hooks) > 0
+	return w.trace != nil || w.guard != nil || len(w.connections.taps) > 0 || len(a.hooks) > 0 || w.notesSteps()
 }
 
 // countSend counts a message that is certain to leave: a fault that is aimed at it may crash the sender first.
@@ -103,12 +103,24 @@ func (a *actor) sendAny(from, to NodeID, m Message, kind int, pass *friend.Pass)
 	if len(w.connections.taps) > 0 && delivery.Copies > 0 {
 		fate = w.tap(a, receiver, m)
 	}
+	var sentBy *provenance
+	if w.notesSteps() {
+		sentBy = w.steps.sent(route{a.id, receiver.id, kind})
+	}
+	if w.conductor != nil {
+		held := packet{message: arrives, from: from, to: to, kind: int32(kind), spoiled: spoiled, reset: fate, sent: sent}
+		w.conductor.holdSent(held, sentBy, watched, now, &delivery)
+		delivery.Copies = 0
+	}
 	for i := range delivery.Copies {
 		ref, packet := w.inFlight.place()
 		packet.message, packet.from, packet.to = arrives, from, to
 		packet.kind, packet.spoiled, packet.reset, packet.sent = int32(kind), spoiled, fate, sent
 		if watched != nil {
 			w.guard.inFlight[ref] = watched
+		}
+		if sentBy != nil {
+			w.steps.origins[ref] = sentBy
 		}
 		w.queue.replace(event{at: now + delivery.Delay[i], kind: deliverEvent, ref: ref})
 	}
@@ -140,7 +152,7 @@ func (w *World) deliverPlain(ref uint32) bool {
 	packet := &w.inFlight.values[ref]
 	from, a, kind := packet.from, w.actors[packet.to.Node()], &w.kinds.all[packet.kind]
 	if a.node == nil || !a.free() || a.perEvent > 0 || packet.spoiled || packet.reset != notReset ||
-		w.trace != nil || w.guard != nil || w.machines || len(w.connections.stalls) > 0 {
+		w.trace != nil || w.guard != nil || w.machines || len(w.connections.stalls) > 0 || w.notesSteps() {
 		return false
 	}
 	if from.Node() != a.id {
@@ -212,6 +224,9 @@ func (w *World) deliver(ref uint32) {
 		w.cause = w.trace.add(w.now, DeliverEvent, packet.sent, a.id, from.Node(), kind.name, "")
 	}
 	w.tick(a, kind.name)
+	if w.notesSteps() {
+		w.steps.delivered(ref, from, a, kind.name)
+	}
 	if w.guard != nil {
 		w.guard.deliver(w, ref)
 	}

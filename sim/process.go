@@ -39,6 +39,7 @@ type Process struct {
 	finished  bool
 
 	awaited func() bool // not nil while it is in await
+	pacing  bool        // it is in [friendWorld.Pace]
 
 	stepNumber int        // see Step
 	asked      *[]uintptr // not nil while it is resumed only to tell its stack

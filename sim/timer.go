@@ -39,6 +39,9 @@ func (t *timer) Reset(d time.Duration) {
 	t.armed = true
 	t.cause = a.world.cause
 	t.deadline = a.clock.Monotonic(now) + min(max(d, 0), MaxTime)
+	if a.world.notesSteps() {
+		a.world.steps.setBy[t] = a.world.steps.runningID()
+	}
 	t.enqueue(now)
 }
 
@@ -50,9 +53,16 @@ func (t *timer) Stop() { t.armed = false }
 func (t *timer) enqueue(now time.Duration) {
 	c := &t.actor.clock
 	at := now + c.Until(now, t.deadline-c.Monotonic(now))
-	if t.queuedAt <= at {
-		return
+	conductor := t.actor.world.conductor
+	if conductor != nil {
+		conductor.holdTimer(t, at)
 	}
+	if at < t.queuedAt {
+		t.enqueueAt(at)
+	}
+}
+
+func (t *timer) enqueueAt(at time.Duration) {
 	w := t.actor.world
 	if t.queued == 0 {
 		ref, place := w.timers.place()
@@ -96,6 +106,11 @@ func (t *timer) expires(e event) bool {
 	if !t.due() {
 		return false
 	}
+	conductor := t.actor.world.conductor
+	if conductor != nil && !conductor.admits(t) {
+		t.done()
+		return false
+	}
 	if !t.actor.free() {
 		t.actor.hold(e)
 		return false
@@ -110,9 +125,12 @@ func (w *World) fire(t *timer) {
 	t.done()
 	w.hash.add(uint64(w.now), uint64(a.id))
 	if w.trace != nil {
-		w.cause = w.trace.add(w.now, TimerEvent, t.cause, a.id, 0, "timer", "")
+		w.cause = w.traceTimer(t)
 	}
 	w.tick(a, "timer")
+	if w.notesSteps() {
+		w.steps.fired(t)
+	}
 	a.begin("a timer")
 	if t.f != nil {
 		t.f()

@@ -119,6 +119,10 @@ type World struct {
 	lastFlight   friend.Flight     // see [friendWorld.LastFlight]
 	offered      func(name string) // see [friendWorld.AtAlternatives]
 
+	steps     *stepLog                // nil without [friendWorld.UseSteps]
+	conductor *conductor              // nil unless a list of steps is being played
+	fired     map[uint64]friend.Timer // of a recorded run, by event
+
 	certificates []fs.FS // of outside APIs, for the disk of each machine
 	connections  connections
 	surroundings surroundings.Run

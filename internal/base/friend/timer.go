@@ -1,0 +1,17 @@
+package friend
+
+import "time"
+
+// A Timer is what a recorded run knows of a timer that has fired.
+type Timer struct {
+	// Name is that of its function. For a process it is what that has waited in: "Call", "Receive", "Sleep", [DiskWait] or
+	// [WorkloadWait].
+	Name string
+	Late time.Duration // on the clock of its node, which was paused or busy
+}
+
+// Names of timers that the code of a process has not set itself.
+const (
+	DiskWait     = "disk"
+	WorkloadWait = "operation" // for the time of the next operation, or for another phase of the run
+)

@@ -1,0 +1,152 @@
+// Package steplist describes the fault phase of a run of nodes as a list of steps: which message is delivered next, which
+// timer fires, which operation begins, and which node crashes or restarts.
+//
+// A list only makes requests. The engine skips a step that is impossible, and adds those that must happen first, so every
+// list gives a run that the [Freedoms] allow.
+package steplist
+
+import (
+	"fmt"
+	"time"
+
+	"seedbed.example/internal/base/duration"
+)
+
+// A Step is one event of one node. Its JSON is a part of repro files.
+type Step struct {
+	ID   int    `json:"id"` // from 1; it stays when other steps are deleted
+	Do   Action `json:"do"`
+	Node int    `json:"node"`
+	From int    `json:"from,omitempty"` // the sender of a message
+	Name string `json:"name,omitempty"` // the type of a message, or the name of a timer
+
+	// By is the step that has sent the message or set the timer, or 0 for the start of the run. If that step is gone,
+	// another message of the same type and sender is taken, or another timer of the same name.
+	By int `json:"by,omitempty"`
+
+	// N tells the messages of one step apart, from 0. For an operation it is its number at its client, or [LastReads]. For
+	// a crash within a handler it counts the messages, points and disk operations of that handler, from 1.
+	N int `json:"n,omitempty"`
+
+	Within Phase  `json:"within,omitempty"` // of a crash that interrupts the step before it
+	Again  bool   `json:"again,omitempty"`  // the message has been delivered before
+	At     Time   `json:"notBefore,omitempty"`
+	Draws  []Draw `json:"draws,omitempty"`
+}
+
+// An Action is what happens in a step.
+type Action string
+
+// The actions.
+const (
+	Deliver   Action = "deliver"
+	Timer     Action = "timer"
+	Operation Action = "operation" // a client of the workload may begin one, as soon as its last one has ended
+	Crash     Action = "crash"
+	Kill      Action = "kill"
+	Restart   Action = "restart"
+)
+
+// EndsNode reports whether the node is down after the action.
+func (a Action) EndsNode() bool { return a == Crash || a == Kill }
+
+// LastReads is the number of the operation in which the client of a store reads its keys, as it does after the faults.
+const LastReads = -1
+
+// A Phase is a part of a send, a point or a disk operation.
+type Phase string
+
+// The phases.
+const (
+	Before Phase = "before"
+	During Phase = "during" // while the node waits for its disk
+	After  Phase = "after"
+)
+
+// A Draw is the answer to a choice that was made in a step. Unlike an override, it stays with its step when earlier ones
+// are deleted.
+type Draw struct {
+	Domain  string `json:"domain"`
+	Subject string `json:"subject,omitempty"`
+	N       int    `json:"n,omitempty"` // counts the choices of this step with the same domain and subject, from 0
+	Value   uint64 `json:"value"`
+}
+
+// A Time is a virtual time since the start of the run.
+type Time time.Duration
+
+// MarshalText implements [encoding.TextMarshaler].
+func (t Time) MarshalText() ([]byte, error) { return []byte(time.Duration(t).String()), nil }
+
+// UnmarshalText implements [encoding.TextUnmarshaler].
+func (t *Time) UnmarshalText(text []byte) error {
+	parsed, err := duration.Parse(string(text))
+	if err != nil || parsed < 0 {
+		return fmt.Errorf("%q is not a time such as 300ms", text)
+	}
+	*t = Time(parsed)
+	return nil
+}
+
+// Check returns an error if no run can have the step.
+func (s *Step) Check() error {
+	switch s.Do {
+	case Deliver, Timer, Operation, Crash, Kill, Restart:
+	default:
+		return fmt.Errorf("do: %q: want deliver, timer, operation, crash, kill or restart", s.Do)
+	}
+	switch {
+	case s.ID < 1:
+		return fmt.Errorf("id: %d: want a number from 1", s.ID)
+	case s.Node < 1:
+		return fmt.Errorf("node: %d: want a number from 1", s.Node)
+	case s.Do == Deliver && (s.From < 1 || s.Name == ""):
+		return fmt.Errorf("from: %d, name: %q: want the sender and the type of the message", s.From, s.Name)
+	case s.Within != "" && s.Within != Before && s.Within != During && s.Within != After:
+		return fmt.Errorf("within: %q: want before, during or after", s.Within)
+	}
+	return nil
+}
+
+// Freedoms are the faults that a list may stand for. Without any, all timers are punctual, and each message arrives once
+// and within the latency of its link.
+type Freedoms struct {
+	Loss, Duplicate, Delay bool
+	MaxDelay               time.Duration // 0 is no limit
+	Pause, ClientPause     bool          // a node may handle its timers and messages late, but in their order
+	Crash, Kill            bool
+}
+
+// A Trial is a cheaper run for the minimizer. Its verdict must be confirmed by an ordinary run.
+type Trial struct {
+	Freedoms Freedoms      // of the setup, which are costly to find out
+	Until    time.Duration // the list may go on so long, even beyond the span
+	Extent   Extent
+}
+
+// An Extent says where a trial ends.
+type Extent int
+
+// The extents, from the cheapest.
+const (
+	ListOnly    Extent = iota
+	ListChecked        // the final check judges the state at the end of the list
+	WholeRun
+)
+
+// A List says how a run deals with steps.
+type List struct {
+	Steps []Step
+	Trial *Trial // nil for an ordinary run
+
+	// Observe makes the run follow its plan, as if it had no list, and only note its steps.
+	Observe bool
+}
+
+// A Taken is a step that has happened.
+type Taken struct {
+	Step
+	Time  time.Duration
+	Event uint64 // with which it begins in the trace, if there is one
+	Late  bool   // it is a timer whose node was paused
+}

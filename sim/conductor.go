@@ -1,0 +1,179 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/steplist"
+)
+
+// A conductor makes a world follow a list of steps. Messages and timers wait in the backlogs of their nodes, and each is
+// handled when its step comes, or when the freedoms allow it to wait no longer. Everything else goes on as in any run:
+// the faults of the plan, the functions of the test, and restarts after a halt.
+type conductor struct {
+	world     *World
+	free      steplist.Freedoms
+	mayBeDown func(servers []NodeID) bool
+	until     time.Duration // no step is taken later
+
+	rest     []steplist.Step // the first is being taken
+	backlogs []*backlog      // by node, from 1
+	inputs   int             // how many there have been
+	firing   *timer          // whose event is let through
+}
+
+// PlaySteps runs the world until the list of [friendWorld.UseSteps] has ended, or up to a time. Afterwards the world runs
+// as usual. MayBeDown says whether the setup allows some servers to be crashed together, from now on.
+func (w friendWorld) PlaySteps(free steplist.Freedoms, until time.Duration, mayBeDown func([]NodeID) bool) {
+	log := w.steps
+	c := &conductor{world: w.World, free: free, until: until, mayBeDown: mayBeDown, rest: log.list.Steps}
+	w.conductor, log.open = c, true
+	w.markFault()
+	c.holdAll()
+	w.RunFor(0)
+	for ; len(c.rest) > 0 && c.running(); c.rest = c.rest[1:] {
+		c.take(&c.rest[0])
+		log.expected = nil
+	}
+
+	w.conductor, log.open, log.ended = nil, false, true
+	trial := log.list.Trial
+	if len(w.violations) == 0 && (trial == nil || trial.Extent == steplist.WholeRun) {
+		c.releaseAll()
+		w.notify()
+	}
+	if w.trace != nil {
+		log.endEvent = uint64(len(w.trace.Events))
+	}
+}
+
+func (c *conductor) running() bool {
+	w, list := c.world, c.world.steps.list
+	// A trial that has become much longer than its list is of no use to the minimizer.
+	overlong := list.Trial != nil && len(w.steps.taken) > len(list.Steps)+len(list.Steps)/4+8
+	return len(w.violations) == 0 && !w.monitor.stopped() && !overlong
+}
+
+// take takes a step, unless that is impossible.
+func (c *conductor) take(s *steplist.Step) {
+	if s.Node >= len(c.world.actors) {
+		return
+	}
+	b := c.backlog(NodeID(s.Node))
+	switch s.Do {
+	case steplist.Deliver:
+		c.takeInput(b, s, b.message)
+	case steplist.Timer:
+		c.takeInput(b, s, b.timer)
+	case steplist.Operation:
+		c.admit(b, s)
+	case steplist.Crash, steplist.Kill:
+		c.crash(b, s)
+	case steplist.Restart:
+		c.restart(b, s)
+	}
+}
+
+// takeInput lets a node handle a message or a timer, after all that must come before. That can change what find finds.
+func (c *conductor) takeInput(b *backlog, s *steplist.Step, find func(*steplist.Step) *input) {
+	w, a := c.world, b.actor
+	for c.running() && a.state == up {
+		in := find(s)
+		if in == nil {
+			return
+		}
+		at := max(time.Duration(s.At), in.earliest)
+		if !b.mayPause {
+			at = min(at, in.latest)
+		}
+		at = max(at, a.busyUntil)
+		switch {
+		case at > c.until, a.paused && w.now >= c.until:
+			return
+		case a.paused:
+			c.advance(c.until)
+		case at > w.now:
+			c.advance(at)
+		case b.before(in) != in:
+			c.handle(b, b.before(in))
+		default:
+			w.steps.expected = s
+			c.handle(b, in)
+			return
+		}
+	}
+}
+
+// handle lets a node that is free handle an input now.
+func (c *conductor) handle(b *backlog, in *input) {
+	w := c.world
+	b.take(in, c.free.Duplicate)
+	c.firing = in.timer
+	c.release(in, w.now)
+	w.RunFor(0)
+	c.firing = nil
+	if in.timer == nil && in.origin.deliveries == 0 { // the network has dropped it after all
+		b.messages = slices.DeleteFunc(b.messages, func(other *input) bool { return other == in })
+	}
+}
+
+// admits reports whether an event of a timer fires it.
+func (c *conductor) admits(t *timer) bool {
+	if t.ofWorkload() { // its wait is over, and no step stands for that
+		return true
+	}
+	if c.firing != t {
+		return false
+	}
+	c.firing = nil
+	return true
+}
+
+// advance does one thing on the way to a later time: a node that can't wait handles an input, or time passes up to the
+// next moment at which something may happen.
+func (c *conductor) advance(to time.Duration) {
+	w := c.world
+	for _, b := range c.backlogs {
+		if !b.punctual() {
+			continue
+		}
+		urgent := b.mostUrgent()
+		if urgent == nil {
+			continue
+		}
+		due := max(urgent.latest, b.actor.busyUntil)
+		if due <= w.now {
+			c.handle(b, b.before(urgent))
+			return
+		}
+		to = min(to, due)
+	}
+	queue := w.earlierQueue()
+	if queue.len() > 0 {
+		to = min(to, queue.heap[0].at)
+	}
+	for _, b := range c.backlogs {
+		if b.punctual() && b.actor.busyUntil < to {
+			b.arrived = to
+		}
+	}
+	w.RunUntil(to)
+}
+
+// punctual reports whether the node handles each input as soon as it can.
+func (b *backlog) punctual() bool { return !b.mayPause && b.actor.state == up && !b.actor.paused }
+
+// await lets time pass until that of a step, and until its node has ended its handler. It reports whether it got there.
+func (c *conductor) await(b *backlog, s *steplist.Step) bool {
+	for c.running() {
+		at := max(time.Duration(s.At), b.actor.busyUntil)
+		if at > c.until {
+			return false
+		}
+		if at <= c.world.now {
+			return true
+		}
+		c.advance(at)
+	}
+	return false
+}

@@ -1,0 +1,149 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/network"
+)
+
+// This file moves messages and timers between the queues of the world and the backlogs of a conductor.
+
+// backlog returns that of a node, which the test may have added during the run.
+func (c *conductor) backlog(id NodeID) *backlog {
+	for len(c.backlogs) < int(id.Node()) {
+		a := c.world.actors[len(c.backlogs)+1]
+		mayPause := c.free.Pause
+		if a.client != 0 {
+			mayPause = c.free.ClientPause
+		}
+		c.backlogs = append(c.backlogs, &backlog{actor: a, mayPause: mayPause})
+	}
+	return c.backlogs[id.Node()-1]
+}
+
+// holdAll takes the messages and timers that are under way when the list begins.
+func (c *conductor) holdAll() {
+	w := c.world
+	var wakes []event
+	for w.queue.len() > 0 {
+		e := w.queue.pop()
+		if e.kind != deliverEvent {
+			wakes = append(wakes, e)
+			continue
+		}
+		c.holdMessage(&input{packet: w.inFlight.take(e.ref), origin: new(provenance), earliest: e.at, latest: e.at})
+	}
+	for _, e := range wakes {
+		w.queue.push(e)
+	}
+	for _, t := range w.timers.values {
+		if t.armed && t.incarnation == t.actor.incarnation {
+			t.enqueue(t.actor.localNow())
+		}
+	}
+}
+
+// holdSent takes a message that the network has accepted, with the lowest latency of its link.
+func (c *conductor) holdSent(p packet, o *provenance, watched *guarded, now time.Duration, d *network.Delivery) {
+	for i := range d.Copies {
+		in := &input{packet: p, origin: o, guarded: watched, earliest: now + d.Delay[i]}
+		switch {
+		case in.local():
+			in.latest = in.earliest
+		case c.free.Delay && c.free.MaxDelay == 0:
+			in.latest = never
+		case c.free.Delay:
+			in.latest = max(in.earliest, now+c.free.MaxDelay, now+c.slowest(&p))
+		default:
+			in.latest = max(in.earliest, now+c.slowest(&p))
+		}
+		c.holdMessage(in)
+	}
+}
+
+// slowest returns the highest latency that a message has without a fault.
+func (c *conductor) slowest(p *packet) time.Duration {
+	return friend.Of(c.world.network).Slowest(int(p.from.Node()), int(p.to.Node()), c.world.kinds.all[p.kind].network)
+}
+
+func (c *conductor) holdMessage(in *input) {
+	w, p := c.world, &in.packet
+	c.inputs++
+	in.order = c.inputs
+	if !in.local() {
+		in.optional = c.free.Loss
+		in.ordered = friend.Of(w.network).Ordered(int(p.from.Node()), int(p.to.Node()), w.kinds.all[p.kind].network)
+	}
+	b := c.backlog(p.to)
+	b.messages = append(b.messages, in)
+	if !in.optional {
+		b.owed = append(b.owed, in)
+	}
+}
+
+// holdTimer notes when a timer is due. Its events stay on the agenda, so that a change of the clock finds it, but they
+// don't fire it.
+func (c *conductor) holdTimer(t *timer, due time.Duration) {
+	b := c.backlog(t.actor.id)
+	for _, in := range b.owed {
+		if in.timer != t || in.closed {
+			continue
+		}
+		if in.valid() && in.latest < c.world.now { // it is in the inbox already
+			return
+		}
+		in.closed = true
+	}
+	c.inputs++
+	b.owed = append(b.owed, &input{timer: t, deadline: t.deadline, earliest: due, latest: due, order: c.inputs})
+}
+
+// release gives an input back to the world, as an event at a time.
+func (c *conductor) release(in *input, at time.Duration) {
+	w := c.world
+	if in.timer != nil {
+		in.timer.enqueueAt(at)
+		return
+	}
+	w.queue.push(event{at: at, kind: deliverEvent, ref: c.inFlight(in)})
+}
+
+// inFlight returns the number of a new packet with a message.
+func (c *conductor) inFlight(in *input) uint32 {
+	w := c.world
+	ref, place := w.inFlight.place()
+	*place = in.packet
+	w.steps.origins[ref] = in.origin
+	if in.guarded != nil {
+		w.guard.inFlight[ref] = in.guarded
+	}
+	return ref
+}
+
+// releaseAll ends the list. What a node must still handle, and the messages that can't have arrived yet, go their way.
+// The other messages are lost.
+func (c *conductor) releaseAll() {
+	w := c.world
+	var rest []*input
+	for _, b := range c.backlogs {
+		for _, in := range b.owed {
+			if in.timer != nil && in.valid() {
+				rest = append(rest, in)
+			}
+		}
+		for _, in := range b.messages {
+			switch {
+			case in.valid() && (!in.optional || in.earliest > w.now):
+				rest = append(rest, in)
+			case in.origin.deliveries == 0:
+				w.drop(c.inFlight(in), "lost")
+			}
+		}
+	}
+	slices.SortFunc(rest, byUrgency)
+	for _, in := range rest {
+		c.release(in, max(in.earliest, w.now))
+	}
+}

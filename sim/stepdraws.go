@@ -1,0 +1,93 @@
+package sim
+
+import (
+	"strings"
+
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/sim/choice"
+)
+
+// The key of a choice counts the earlier ones of its topic, so it changes when a step is deleted. A list therefore keeps
+// the answers with the steps that have got them.
+
+// freshNumbers answers the calls of Rand that the list knows nothing of. The benign answers of a shrunk run would give all
+// nodes the same timeouts and the same nonces, with which correct code may fail.
+const freshNumbers = choice.Seed(1)
+
+// A drawnTopic counts the choices of a topic in one step.
+type drawnTopic struct {
+	domain, subject string
+	count           int
+}
+
+// Choose implements [choice.Source].
+func (l *stepLog) Choose(topic *choice.Topic, index, n uint64) uint64 {
+	listed := !l.list.Observe && (l.open || l.ended)
+	latency := topic.Domain == "network latency"
+	random := topic.Domain == "rand"
+	step := l.running()
+	switch {
+	case latency && listed: // the list says when a message arrives
+		return 0
+	case latency, l.ofWorkload(topic):
+		return l.base.Choose(topic, index, n)
+	case random && l.ended:
+		return freshNumbers.Choose(topic, index, n)
+	case step == nil:
+		return l.base.Choose(topic, index, n)
+	}
+
+	draw := l.current.nextDraw(topic)
+	given, ok := l.current.answer(draw)
+	switch {
+	case !listed:
+		draw.Value = l.base.Choose(topic, index, n)
+	case ok:
+		draw.Value = min(given, n-1)
+	case random:
+		draw.Value = freshNumbers.Choose(topic, index, n)
+	}
+	if random || draw.Value != 0 {
+		step.Draws = append(step.Draws, draw)
+	}
+	return draw.Value
+}
+
+// ofWorkload reports whether a choice decides on an operation of a client. Those keep their keys without a list's help.
+func (l *stepLog) ofWorkload(topic *choice.Topic) bool {
+	a := l.world.handling
+	if topic.Domain != "rand" || a == nil || a.client == 0 {
+		return topic.Domain == "workload"
+	}
+	purpose := strings.TrimPrefix(topic.Subject, a.name)
+	return purpose == " operation" || strings.Contains(purpose, " of operation ")
+}
+
+// nextDraw counts a choice, and returns its draw without a value.
+func (c *currentStep) nextDraw(topic *choice.Topic) steplist.Draw {
+	draw := steplist.Draw{Domain: topic.Domain, Subject: topic.Subject}
+	if strings.HasPrefix(topic.Domain, "disk ") { // their subjects count files and crashes
+		draw.Subject = ""
+	}
+	for i := range c.topics {
+		known := &c.topics[i]
+		if known.domain == draw.Domain && known.subject == draw.Subject {
+			draw.N = known.count
+			known.count++
+			return draw
+		}
+	}
+	c.topics = append(c.topics, drawnTopic{draw.Domain, draw.Subject, 1})
+	return draw
+}
+
+// answer returns the value that the list has for a draw.
+func (c *currentStep) answer(draw steplist.Draw) (value uint64, ok bool) {
+	for _, given := range c.given {
+		draw.Value = given.Value
+		if given == draw {
+			return given.Value, true
+		}
+	}
+	return 0, false
+}
