@@ -1,0 +1,96 @@
+package stepshrinker
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
+)
+
+// A start is a way to turn a run into a list.
+type start struct {
+	candidate
+	extent steplist.Extent // that a trial needs to show the failure
+	until  time.Duration
+}
+
+// starts returns the lists that may have the failure of a run, those with the cheapest trials first. A list must end by
+// the time latest.
+func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (starts []start) {
+	steps := m.observe(failed)
+	plan := friend.Of(failed).PlainPlan()
+	plans := []faults.Plan{without(plan, isStep)}
+	// Steps can't stand for a fault that the freedoms lack, nor for a partition that lasts through the recovery.
+	withLinks := without(plan, endsNode)
+	if len(withLinks) > len(plans[0]) {
+		plans = append(plans, withLinks)
+	}
+
+	// At first such a list may go on into the time of the recovery. Mostly it ends much earlier when it is short.
+	extent := steplist.ListOnly
+	if len(failed.World.Violations()) == 0 {
+		extent = steplist.ListChecked
+	}
+	for _, plan := range plans {
+		starts = append(starts, start{candidate{plan, steps}, extent, max(latest, failed.Simulated)})
+	}
+
+	faultPhase := before(friend.Of(failed).Span(), steps)
+	for _, plan := range plans {
+		starts = append(starts, start{candidate{plan, faultPhase}, steplist.WholeRun, latest})
+	}
+	return slices.DeleteFunc(starts, func(s start) bool { return len(s.steps) > mostSteps })
+}
+
+// observe returns the steps of a run, each with its time.
+func (m *minimizer) observe(failed *scenarios.Result) (steps []steplist.Step) {
+	if failed.Config.Steps != nil {
+		return failed.Config.Steps.Steps
+	}
+	config := m.config
+	config.Steps = &steplist.List{Observe: true}
+	observed := m.run(config)
+	if observed == nil {
+		return nil
+	}
+	for _, taken := range friend.Of(observed.World).Taken() {
+		taken.At = steplist.Time(taken.Time)
+		steps = append(steps, taken.Step)
+	}
+	return steps
+}
+
+// before returns the steps before the end of the faults, and those that admit later operations.
+func before(end time.Duration, steps []steplist.Step) (kept []steplist.Step) {
+	for _, s := range steps {
+		if s.At < steplist.Time(end) || s.Do == steplist.Operation && s.N != steplist.LastReads {
+			s.At = min(s.At, steplist.Time(end))
+			kept = append(kept, s)
+		}
+	}
+	return kept
+}
+
+// without returns a plan without the entries that inject some kinds of fault.
+func without(plan faults.Plan, matches func(kind string) bool) faults.Plan {
+	return slices.DeleteFunc(slices.Clone(plan), func(e faults.Entry) bool {
+		switch aimed := e.Fault.(type) {
+		case faults.Place:
+			return matches(aimed.Then)
+		case faults.Point:
+			return matches(aimed.Then)
+		}
+		return matches(faults.KindOf(e.Fault))
+	})
+}
+
+func endsNode(kind string) bool { return kind == "crash" || kind == "kill" || kind == "crashloop" }
+
+// isStep reports whether a kind of fault only decides which steps happen, and when.
+func isStep(kind string) bool {
+	known, _ := faults.FindKind(kind)
+	return endsNode(kind) || kind == "pause" || kind == "clientpause" || known.Family == "links" && kind != "corrupt"
+}

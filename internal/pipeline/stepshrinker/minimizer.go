@@ -1,0 +1,141 @@
+package stepshrinker
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
+)
+
+// A candidate is a list, with the faults that are no steps.
+type candidate struct {
+	plan  faults.Plan
+	steps []steplist.Step
+}
+
+// A minimizer is a shrink in progress.
+type minimizer struct {
+	Shrink
+	ctx    context.Context
+	config scenarios.Config
+	trial  steplist.Trial
+	left   int // of the budget
+
+	best  candidate // it has the failure, and its run takes exactly its steps
+	cost  cost      // of best; nil before the first
+	tried map[string]bool
+}
+
+// A cost says how hard a run is to follow, with the most important number first.
+type cost []int
+
+// costOf returns the cost of a run that has taken some steps.
+func costOf(plan faults.Plan, taken []steplist.Taken) cost {
+	const stepsPerFault = 4
+	length := len(taken) + stepsPerFault*len(plan)
+	var unusual, jumps int
+	for i, t := range taken {
+		for _, odd := range []bool{t.At > 0, t.Again, t.Within != ""} {
+			if odd {
+				unusual++
+			}
+		}
+		if t.Late || t.Do == steplist.Deliver && i > 0 && t.By != taken[i-1].ID {
+			jumps++
+		}
+	}
+	return cost{length, unusual, jumps}
+}
+
+func (m *minimizer) running() bool { return m.left > 0 && m.ctx.Err() == nil }
+
+// begin makes a list the best one, and reports whether it has the failure.
+func (m *minimizer) begin(s start) bool {
+	m.trial.Extent, m.trial.Until = s.extent, s.until
+	m.cost, m.tried = nil, make(map[string]bool)
+	return m.try(s.candidate)
+}
+
+// trySteps is try for the best plan with the steps of some lists.
+func (m *minimizer) trySteps(parts ...[]steplist.Step) bool {
+	if !m.running() {
+		return false
+	}
+	steps := slices.Concat(parts...)
+	var key []byte
+	for _, s := range steps {
+		key = binary.AppendUvarint(key, uint64(s.ID))
+		key = binary.AppendUvarint(key, uint64(s.At))
+	}
+	if m.tried[string(key)] {
+		return false
+	}
+	m.tried[string(key)] = true
+	return m.try(candidate{m.best.plan, steps})
+}
+
+// try runs a candidate. If it fails at a lower cost, the steps that it has really taken become the best list.
+func (m *minimizer) try(c candidate) bool {
+	taken, fails := m.play(c, m.trial)
+	if !fails || !m.cheaper(c.plan, taken) {
+		return false
+	}
+
+	// A skipped step may have let time pass, and a final check may misjudge a run without its recovery.
+	same := slices.EqualFunc(c.steps, taken, func(s steplist.Step, t steplist.Taken) bool { return s.ID == t.ID })
+	confirmation := m.trial
+	if m.trial.Extent == steplist.ListChecked {
+		confirmation.Extent = steplist.WholeRun
+	}
+	if !same || confirmation != m.trial {
+		taken, fails = m.play(candidate{c.plan, stepsOf(taken)}, confirmation)
+		if !fails || !m.cheaper(c.plan, taken) {
+			return false
+		}
+	}
+	m.best, m.cost = candidate{c.plan, stepsOf(taken)}, costOf(c.plan, taken)
+	return true
+}
+
+func (m *minimizer) cheaper(plan faults.Plan, taken []steplist.Taken) bool {
+	return m.cost == nil || slices.Compare(costOf(plan, taken), m.cost) < 0
+}
+
+func stepsOf(taken []steplist.Taken) []steplist.Step {
+	steps := make([]steplist.Step, len(taken))
+	for i := range taken {
+		steps[i] = taken[i].Step
+	}
+	return steps
+}
+
+func (m *minimizer) play(c candidate, trial steplist.Trial) (taken []steplist.Taken, fails bool) {
+	result := m.run(m.configOf(c, &trial))
+	if result == nil {
+		return nil, false
+	}
+	return friend.Of(result.World).Taken(), m.Fails(result)
+}
+
+// run makes a run within the budget, or returns nil.
+func (m *minimizer) run(config scenarios.Config) *scenarios.Result {
+	if !m.running() {
+		return nil
+	}
+	m.left -= costOfRun
+	result, err := m.Executor.Try(m.ctx, config)
+	if _, stuck := errors.AsType[*executor.StuckError](err); stuck {
+		m.left = 0 // each further one would keep a core busy too
+	}
+	if err != nil {
+		return nil
+	}
+	m.left -= int(result.Counts.Events)
+	return result
+}

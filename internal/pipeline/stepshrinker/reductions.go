@@ -1,0 +1,146 @@
+package stepshrinker
+
+import (
+	"slices"
+
+	"seedbed.example/internal/base/steplist"
+)
+
+// minimize applies the reductions until none makes the list shorter. A costly one is tried only when those before it
+// have nothing left to do.
+func (m *minimizer) minimize() {
+	reductions := []func(){m.deleteFaults, m.deleteAlike, m.deleteBlocks, m.hasten, m.deleteWindows, m.joinChains, m.deletePairs}
+	for next := 0; next < len(reductions) && m.running(); {
+		length := m.cost[0]
+		reductions[next]()
+		next++
+		if m.cost[0] < length && next > 2 {
+			next = 0
+		}
+	}
+}
+
+// deleteFaults deletes single entries of the plan.
+func (m *minimizer) deleteFaults() {
+	for i := len(m.best.plan) - 1; i >= 0; i-- {
+		m.try(candidate{slices.Concat(m.best.plan[:i], m.best.plan[i+1:]), m.best.steps})
+	}
+}
+
+// deleteAlike deletes all steps of a node, all of one type, and all of one type on one link.
+func (m *minimizer) deleteAlike() {
+	type class struct {
+		node, from int
+		name       string
+	}
+	for _, classOf := range []func(steplist.Step) class{
+		func(s steplist.Step) class { return class{node: s.Node} },
+		func(s steplist.Step) class { return class{name: s.Name} },
+		func(s steplist.Step) class { return class{s.Node, s.From, s.Name} },
+	} {
+		seen := make(map[class]bool)
+		for _, sample := range m.best.steps {
+			deleted := classOf(sample)
+			if !seen[deleted] {
+				seen[deleted] = true
+				m.trySteps(m.withoutEffects(func(i int) bool { return classOf(m.best.steps[i]) == deleted }))
+			}
+		}
+	}
+}
+
+// withoutEffects returns the best list without some steps, and without the deliveries that these have caused.
+func (m *minimizer) withoutEffects(deleted func(index int) bool) (rest []steplist.Step) {
+	gone := make(map[int]bool)
+	for i, s := range m.best.steps {
+		if deleted(i) || s.Do == steplist.Deliver && gone[s.By] {
+			gone[s.ID] = true
+		} else {
+			rest = append(rest, s)
+		}
+	}
+	return rest
+}
+
+// eachBlock calls f with ever smaller parts of the best list, which f may shorten.
+func (m *minimizer) eachBlock(f func(from, to int)) {
+	for size := len(m.best.steps); size > 0; size /= 2 {
+		for to := len(m.best.steps); to > 0 && m.running(); to = min(to-size, len(m.best.steps)) {
+			f(max(to-size, 0), to)
+		}
+	}
+}
+
+// deleteBlocks deletes consecutive steps with their effects. Failing that, those effects get other messages of their type.
+func (m *minimizer) deleteBlocks() {
+	m.eachBlock(func(from, to int) {
+		if !m.trySteps(m.withoutEffects(func(i int) bool { return from <= i && i < to })) {
+			m.cut(from, to)
+		}
+	})
+}
+
+// cut deletes consecutive steps. Failing that, it also deletes their time, in which timers would fire.
+func (m *minimizer) cut(from, to int) {
+	head, rest := m.best.steps[:from], m.best.steps[to:]
+	began := m.best.steps[from].At
+	if m.trySteps(head, rest) || len(rest) == 0 || rest[0].At <= began {
+		return
+	}
+	earlier := slices.Clone(rest)
+	for i := range earlier {
+		earlier[i].At = max(rest[i].At-(rest[0].At-began), 0)
+	}
+	m.trySteps(head, earlier)
+}
+
+// hasten lets steps happen as early as they can. Such a list still applies when the timeouts of the code change.
+func (m *minimizer) hasten() {
+	m.eachBlock(func(from, to int) {
+		steps := slices.Clone(m.best.steps)
+		for i := from; i < to; i++ {
+			steps[i].At = 0
+		}
+		m.trySteps(steps)
+	})
+}
+
+// deleteWindows cuts out a few steps at each position, such as one round of an election.
+func (m *minimizer) deleteWindows() {
+	const widest = 12
+	for size := 2; size <= widest; size++ {
+		for from := 0; from+size < len(m.best.steps) && m.running(); from++ {
+			m.cut(from, from+size)
+		}
+	}
+}
+
+// deletePairs deletes two steps of a node, of which one undoes the other or makes it necessary.
+func (m *minimizer) deletePairs() {
+	for i := 0; i < len(m.best.steps) && m.running(); i++ {
+		for j := i + 1; j < len(m.best.steps); j++ {
+			steps := m.best.steps
+			m.trySteps(steps[:i], steps[i+1:j], steps[j+1:])
+		}
+	}
+}
+
+// joinChains moves a chain of deliveries to just after the step that has caused it, or that step to just before the chain.
+// A reader can then follow one thing at a time.
+func (m *minimizer) joinChains() {
+	for first := 1; first < len(m.best.steps) && m.running(); first++ {
+		steps := m.best.steps
+		cause := slices.IndexFunc(steps[:first-1], func(s steplist.Step) bool { return s.ID == steps[first].By })
+		if steps[first].Do != steplist.Deliver || cause < 0 {
+			continue
+		}
+		end := first + 1
+		for end < len(steps) && steps[end].Do == steplist.Deliver && steps[end].By == steps[end-1].ID {
+			end++
+		}
+		between := steps[cause+1 : first]
+		if !m.trySteps(steps[:cause+1], steps[first:end], between, steps[end:]) {
+			m.trySteps(steps[:cause], between, steps[cause:cause+1], steps[first:])
+		}
+	}
+}

@@ -1,0 +1,70 @@
+// Package stepshrinker turns a shrunk failure of nodes into a list of steps, and deletes steps for as long as it still fails.
+//
+// No rule knows which steps of a protocol matter, but an experiment does. What is left is short enough to be printed whole.
+package stepshrinker
+
+import (
+	"context"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
+)
+
+// A Shrink looks for the shortest list of steps with a failure.
+type Shrink struct {
+	Executor executor.Executor
+	Fails    func(*scenarios.Result) bool // whether a run has the failure
+	Haste    int                          // divides the budget, for one of many failures
+}
+
+// The budget counts events, so that a busy computer gives the same list. It is about a second for the bundled Raft.
+const (
+	budget     = 600_000
+	costOfRun  = 20     // in events: building its world
+	mostEvents = 50_000 // of a failure that is converted
+	mostSteps  = 5000   // of its first list
+)
+
+// From returns a run that follows a short list and has the failure of a given run, or nil if it finds none. The result is
+// an ordinary run, with its recovery and all checks. When ctx ends, it has the shortest list so far.
+func (s Shrink) From(ctx context.Context, failed *scenarios.Result) *scenarios.Result {
+	if !ofNodes(failed) || failed.Config.Source != nil || failed.Counts.Events > mostEvents {
+		return nil
+	}
+	m := &minimizer{Shrink: s, ctx: ctx, config: failed.Config}
+	m.config.Record, m.config.Decisions, m.config.LimitPlan = false, nil, false
+	m.config.EventLimit = 4*failed.Counts.Events + 100_000
+	var latest time.Duration
+	m.trial.Freedoms, latest = friend.Of(failed).Freedoms()
+	m.left = budget / max(s.Haste, 1)
+
+	for _, start := range m.starts(failed, latest) {
+		if !m.begin(start) {
+			continue
+		}
+		m.minimize()
+		config := m.configOf(m.best, nil)
+		config.EventLimit = failed.Config.EventLimit
+		result, err := executor.Repeat(ctx, s.Executor.Scenario, config)
+		if err == nil && s.Fails(result) {
+			return result
+		}
+	}
+	return nil
+}
+
+// ofNodes reports whether all events of a run are those of state machines and processes.
+func ofNodes(r *scenarios.Result) bool {
+	return !r.World.HasMachines() && !executor.HasPrograms(r) && !executor.HasDatabase(r)
+}
+
+func (m *minimizer) configOf(c candidate, trial *steplist.Trial) scenarios.Config {
+	config := m.config
+	config.Plan = append(faults.Plan{}, c.plan...) // never nil: that would draw a plan
+	config.Steps = &steplist.List{Steps: c.steps, Trial: trial}
+	return config
+}
