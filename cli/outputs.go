@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/export"
 	"seedbed.example/internal/teach/maelstrom"
@@ -58,6 +59,7 @@ func (o *outputs) check(inputs ...string) error {
 // writeOutputs writes the files that were asked for. After an error it removes the
 // file from o, so that the report doesn't name it.
 func (a *app) writeOutputs(o *outputs, r *scenarios.Result) error {
+	r = friend.Of(r).Listed()
 	return errors.Join(
 		writeOutput("--trace", &o.trace, func(w io.Writer) error { return export.WriteTrace(w, o.trace, r) }),
 		writeOutput("--html", &o.html, func(w io.Writer) error { return a.writePage(w, r) }),

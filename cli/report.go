@@ -61,7 +61,8 @@ func (a *app) newRunObject(r *scenarios.Result, wall time.Duration, o outputs) r
 		SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: wall.Seconds(), Plan: emptyNotNull(r.Plan),
 	}
 	if o.explain {
-		object.Explanation = explain.Run(r, a.neighborsOf(r)...)
+		told := friend.Of(r).Listed()
+		object.Explanation = explain.Run(told, a.neighborsOf(told)...)
 	}
 	return object
 }
@@ -86,7 +87,7 @@ func (a *app) recorded(r *scenarios.Result) *scenarios.Result {
 		return r
 	}
 	again, err := triage.Record(a.ctx, scenario, r)
-	if err != nil || again.Hash != r.Hash { // the scenario is not deterministic
+	if err != nil || again.Hash != friend.Of(r).Listed().Hash { // the scenario is not deterministic
 		return r
 	}
 	return again

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
@@ -19,6 +20,7 @@ import (
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/scenarios"
 )
 
 // saved returns the repro files of a test, sorted by name.
@@ -119,13 +121,13 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Logf("%s: %s", userPath(file), replay.AboutFiles())
 	}
 	verdict = replay.Result.Verdict
-	run := recorded{Result: replay.Result}
+	run := recorded{Result: friend.Of(replay.Result).Listed()}
 	if !judge.Known(p.settings.ignore, run.Violations) && replay.Renewal == "" && !request.Shrink { // it is explained as it is
-		run = p.withNeighbors(t, replay.Result)
+		run = p.withNeighbors(t, p.asList(t, run.Result))
 	}
 	p.writeRequested(t, run)
 	if verdict == checkers.Violated {
-		if err := p.writeTrace(replay.Result); err != nil {
+		if err := p.writeTrace(run.Result); err != nil {
 			t.Error(err)
 		}
 	}
@@ -155,7 +157,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, run.Result)
 		t.Error(report(new(triage.Case), account, userPath(file)+" still fails", command+p.debugLine(run.Result), files))
 		p.noteFailure(account, "A saved failure that still fails", command)
-		p.debug(t, replay.Result.Config)
+		p.debug(t, run.Config)
 		return true, ""
 	case replay.Stale:
 		return false, staleMessage(file, replay.Conclusion())
@@ -165,6 +167,20 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Logf("%s passes now. Its failure is %s", userPath(file), readable(replay.Conclusion()))
 	}
 	return false, ""
+}
+
+// asList returns a saved failure as a short list of steps, if its file has none that still fails. Whoever asks for the
+// exact run or for its trace gets the run of the file.
+func (p *property) asList(t testing.TB, r *scenarios.Result) *scenarios.Result {
+	if r.Verdict != checkers.Violated || r.Config.Steps != nil || requested(t).Exact || os.Getenv(traceVariable) != "" {
+		return r
+	}
+	p.triage(t).Shrink.List(t.Context(), r)
+	listed, err := triage.Record(t.Context(), p.scenario, r)
+	if err != nil || listed.Verdict != checkers.Violated {
+		return r
+	}
+	return listed
 }
 
 // renew is [replayer.Renew]. With -v it logs the progress of a long search.

@@ -136,11 +136,11 @@ const (
 
 // A List says how a run deals with steps.
 type List struct {
-	Steps []Step
-	Trial *Trial // nil for an ordinary run
+	Steps []Step `json:"list"`
+	Trial *Trial `json:"-"` // nil for an ordinary run
 
 	// Observe makes the run follow its plan, as if it had no list, and only note its steps.
-	Observe bool
+	Observe bool `json:"-"`
 }
 
 // A Taken is a step that has happened.

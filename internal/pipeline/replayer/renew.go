@@ -91,9 +91,7 @@ func WithoutMistake(ctx context.Context, repro *store.Repro, how Options) (*Repl
 	if err != nil {
 		return nil, err
 	}
-	config := planted.Result.Config
-	config.Mistake, config.Parameters = "", planted.Result.Values
-	result, err := executor.Run(ctx, how.Scenario, config)
+	result, err := withoutMistake(ctx, how.Scenario, planted.Result)
 	if err != nil {
 		return nil, err
 	}

@@ -48,6 +48,14 @@ type savedRun struct{ *store.Repro }
 // does not have a parameter or the planted mistake.
 func Exact(ctx context.Context, repro *store.Repro, scenario *scenarios.Scenario, record bool) (*Replay, error) {
 	r := savedRun{repro}
+	planned, err := r.replayPlan(ctx, scenario, record)
+	if err != nil {
+		return nil, err
+	}
+	return r.withSteps(ctx, scenario, planned)
+}
+
+func (r savedRun) replayPlan(ctx context.Context, scenario *scenarios.Scenario, record bool) (*Replay, error) {
 	config := r.Config()
 	config.Record, config.Decisions = record, new(choice.Recorder)
 	result, err := executor.Run(ctx, scenario, config)

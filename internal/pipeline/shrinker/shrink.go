@@ -35,6 +35,9 @@ type Shrink struct {
 	// violates the same property, which is of no use if that one is known already.
 	KeepSymptom bool
 
+	// PlanOnly leaves out the last part of a shrink: see [Shrink.List].
+	PlanOnly bool
+
 	// CountChoices gives [Shrunk.Before] its number of choices, which takes another run. [Shrink.Run] always does.
 	CountChoices bool
 
@@ -95,6 +98,9 @@ func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, err
 	if given.Verdict != checkers.Violated {
 		return nil, fmt.Errorf("%w: the run %s", ErrNothing, given.Verdict)
 	}
+	if given.Config.Steps != nil {
+		return s.fromList(ctx, given), nil
+	}
 	sh := s.newShrinker(ctx, given)
 	if s.Slow != nil && sh.costly() {
 		s.Slow(given)
@@ -126,6 +132,9 @@ func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, err
 	smallest.Result.Config.EventLimit = given.Config.EventLimit
 	if smallest.Result.Config.Choices.Benign {
 		smallest.Result.Config.Seed = given.Config.Seed // not used by the run; shows where it comes from
+	}
+	if !s.PlanOnly && smallest.Abandoned == nil {
+		s.List(ctx, smallest.Result)
 	}
 	return &smallest, nil
 }

@@ -24,6 +24,7 @@ type Repro struct {
 	TraceHash       sim.Hash            `json:"traceHash"`
 	Versions        Versions            `json:"versions"`
 	Search          *Search             `json:"search,omitempty"` // nil if it was not measured
+	Listed          *ListedRun          `json:"steps,omitempty"`  // nil if it has none; it hides the field of RunSpec, which is nil
 }
 
 // Versions identifies the compiler and the code that created a repro. It matters only
@@ -38,15 +39,20 @@ type Versions struct {
 	Programs []child.Build `json:"programs,omitempty"` // the binaries of a run with programs
 }
 
-// NewRepro returns the repro of a run.
+// NewRepro returns the repro of a run, and of its partner if it has one.
 func NewRepro(r *scenarios.Result) *Repro {
-	repro := &Repro{Version: unmeasuredVersion, RunSpec: runspec.Of(r.Scenario, r.Config), TraceHash: r.Hash,
+	listed := listedRunOf(friend.Of(r).Listed())
+	r = friend.Of(r).Planned()
+	repro := &Repro{Version: plainVersion, RunSpec: runspec.Of(r.Scenario, r.Config), TraceHash: r.Hash,
 		Versions: VersionsOf(r)}
 	repro.Parameters, repro.Plan, repro.LimitPlan = r.Values, r.Plan, false
 	repro.Mixed = false  // the parameters name the profile
 	repro.Guard = false  // the violation says whether the run needs it
 	repro.WithoutC = nil // the versions say how each program was built
 	repro.SearchVersion = 0
+	if listed != nil {
+		repro.Version, repro.Listed, repro.Steps = listedVersion, listed, nil
+	}
 	if len(r.Violations) > 0 {
 		repro.Violation = redacted(&r.Violations[0])
 	}

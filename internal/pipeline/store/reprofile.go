@@ -20,12 +20,15 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// ReproVersion is the latest version of the repro format, which adds the field "search". [ReadRepro] reads this and all
-// earlier versions.
-const ReproVersion = 3
+// ReproVersion is the latest version of the repro format. [ReadRepro] reads this and all earlier versions.
+const ReproVersion = listedVersion
 
-// unmeasuredVersion is that of a new file without this field, so that earlier releases can read it.
-const unmeasuredVersion = 2
+// A new file has the lowest version that has all its fields, so that earlier releases can read it.
+const (
+	plainVersion    = 2
+	measuredVersion = 3 // adds "search"
+	listedVersion   = 4 // adds "steps"
+)
 
 // ReproSuffix is the end of the name of every repro file.
 const ReproSuffix = ".repro.json"
@@ -83,6 +86,9 @@ func ReadRepro(in io.Reader) (*Repro, error) {
 	if err := file.Search.check(); err != nil {
 		return nil, jsonfile.At(data, int64(max(bytes.LastIndex(data, []byte(`"search"`)), 0)), err)
 	}
+	if err := file.Listed.check(); err != nil {
+		return nil, jsonfile.At(data, int64(max(bytes.LastIndex(data, []byte(`"steps"`)), 0)), err)
+	}
 	file.Repro.TraceHash = *file.TraceHash
 	before := bytes.Index(data, *file.Plan)
 	lines := bytes.Repeat([]byte("\n"), bytes.Count(data[:before], []byte("\n"))) // for the line numbers of errors
@@ -118,7 +124,7 @@ func checkVersion(data []byte) error {
 // override and each fault on a line of its own.
 func (r *Repro) WriteJSON(out io.Writer) error {
 	short := *r
-	short.Plan, short.Overrides, short.Search = nil, nil, nil
+	short.Plan, short.Overrides, short.Search, short.Listed = nil, nil, nil, nil
 	short.Violation = redacted(r.Violation) // it may have been read from an older file
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
@@ -143,6 +149,13 @@ func (r *Repro) WriteJSON(out io.Writer) error {
 		fields = fmt.Sprintf("\"seedText\": \"%d\",\n  %s", r.Seed, fields)
 	}
 	file := bytes.Replace(text.Bytes(), []byte(`"plan": null`), []byte(fields), 1)
+	if r.Listed != nil {
+		steps, err := r.Listed.field()
+		if err != nil {
+			return err
+		}
+		file = fmt.Appendf(bytes.TrimSuffix(file, []byte("\n}\n")), ",\n  %s\n}\n", steps)
+	}
 	if r.Search != nil { // on one line at the end, since a reader has no use for it
 		search, err := json.Marshal(r.Search)
 		if err != nil {

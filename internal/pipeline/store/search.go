@@ -36,7 +36,7 @@ func OriginalOf(r *scenarios.Result) *Original {
 func (r Repro) WithSearch(s *Search) *Repro {
 	r.Search = s
 	if s != nil {
-		r.Version = ReproVersion
+		r.Version = max(r.Version, measuredVersion)
 	}
 	return &r
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
@@ -126,20 +127,28 @@ func (t Triage) Measure(ctx context.Context, shrunk *shrinker.Shrunk, found scen
 	if found.Mistake != "" || shrunk.Abandoned != nil || ctx.Err() != nil {
 		return nil
 	}
+	if shrunk.Result.Config.Steps != nil { // the search is near a plan that fails
+		return nil
+	}
 	s := t.Shrink
 	how := replayer.Options{Scenario: s.Scenario, Ignore: s.Ignore, Workers: s.Workers, StuckAfter: s.StuckAfter}
 	return replayer.Measurement{Options: how, Smallest: shrunk.Result, Found: found, ShrinkRuns: shrunk.Runs}.Run(ctx)
 }
 
-// Record returns a run with its trace, for which it is made again unless it has one. If the code is not deterministic,
-// that is another run.
+// Record returns the run that the report of a failure tells, with its trace: that of its list of steps, if it has one.
+// The run is made again unless it has a trace. If the code is not deterministic, that is another run.
 func Record(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) (*scenarios.Result, error) {
-	if r.World.Trace() != nil {
-		return r, nil
+	planned, told := friend.Of(r).Planned(), friend.Of(r).Listed()
+	if told.World.Trace() != nil {
+		return told, nil
 	}
-	config := r.Config
+	config := told.Config
 	config.Record = true
-	return executor.Repeat(ctx, s, config)
+	recorded, err := executor.Repeat(ctx, s, config)
+	if err == nil && told != planned {
+		friend.Of(planned).Pair(recorded)
+	}
+	return recorded, err
 }
 
 // Finding returns a case that was shrunk as the finding of a fleet.

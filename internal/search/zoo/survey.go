@@ -111,7 +111,7 @@ func (s Survey) runCorrect(ctx context.Context, scenario *scenarios.Scenario, f 
 // shrink shrinks the first failing runs and records their sizes.
 func (s Survey) shrink(ctx context.Context, scenario *scenarios.Scenario, f *Finding, failing []scenarios.Config) error {
 	for _, config := range failing[:min(s.Shrinks, len(failing))] {
-		shrunk, err := shrinker.Shrink{Scenario: scenario, Workers: s.Workers}.Run(ctx, config)
+		shrunk, err := shrinker.Shrink{Scenario: scenario, Workers: s.Workers, PlanOnly: true}.Run(ctx, config)
 		if err != nil || ctx.Err() != nil {
 			return err
 		}

@@ -51,7 +51,7 @@ func (a *answer) shrink(ctx context.Context, known []*scenarios.Scenario, e *Exp
 	}
 	ctx, stop := context.WithTimeout(ctx, most)
 	defer stop()
-	shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1, Runs: runs}.Run(ctx, e.config())
+	shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1, Runs: runs, PlanOnly: true}.Run(ctx, e.config())
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,62 @@
+package store
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// A ListedRun is the second run of a repro: the same failure as a short list of steps. It has the parameters and the
+// choices of the first.
+type ListedRun struct {
+	Plan      faults.Plan     `json:"plan"` // the faults that are no steps
+	List      []steplist.Step `json:"list"`
+	TraceHash sim.Hash        `json:"traceHash"`
+}
+
+// listedRunOf describes a run that follows a list. For any other it returns nil.
+func listedRunOf(r *scenarios.Result) *ListedRun {
+	if r.Config.Steps == nil {
+		return nil
+	}
+	return &ListedRun{Plan: r.Plan, List: r.Config.Steps.Steps, TraceHash: r.Hash}
+}
+
+// ApplyTo returns the run, given the configuration of the first.
+func (l *ListedRun) ApplyTo(c scenarios.Config) scenarios.Config {
+	c.Plan = append(faults.Plan{}, l.Plan...) // a nil plan would be drawn
+	c.Steps = &steplist.List{Steps: l.List}
+	return c
+}
+
+func (l *ListedRun) check() error {
+	switch {
+	case l == nil:
+		return nil
+	case l.Plan == nil:
+		return errors.New(`steps: missing field "plan": want an array of faults, which may be empty`)
+	case l.List == nil:
+		return errors.New(`steps: missing field "list": want an array of steps, which may be empty`)
+	}
+	for i := range l.List {
+		if err := l.List[i].Check(); err != nil {
+			return fmt.Errorf("steps: entry %d of the list: %w", i+1, err)
+		}
+	}
+	return nil
+}
+
+// field formats the run as a field of a repro file, with each fault and each step on a line of its own.
+func (l *ListedRun) field() (string, error) {
+	plan, planErr := arrayField("plan", l.Plan)
+	list, listErr := arrayField("list", l.List)
+	hash, hashErr := json.Marshal(l.TraceHash)
+	object := fmt.Sprintf("{\n  %s,\n  %s,\n  \"traceHash\": %s\n}", plan, list, hash)
+	return `"steps": ` + strings.ReplaceAll(object, "\n", "\n  "), errors.Join(planErr, listErr, hashErr)
+}
