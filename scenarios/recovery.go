@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -57,9 +58,34 @@ func (r *run) recover() {
 			last = "no operation was ever answered; "
 			report += r.firstError()
 		}
-		w.Violate("liveness", "", "faults ended at %v on %s; %s%v later some %s still had not finished.\n%s",
-			s.Span, r.names(r.core), last, r.patience(), who, report)
+		when := fmt.Sprintf("faults ended at %v on %s; %s%v later", s.Span, r.names(r.core), last, r.patience())
+		r.recordUnfinished(when, report)
+		w.Violate("liveness", "", "%s some %s still had not finished.\n%s", when, who, report)
 	}
+}
+
+// recordUnfinished tells the report of a recorded run who has not finished. That report ends with the states of the
+// servers, so it needs no lines which only say that they are up.
+func (r *run) recordUnfinished(when, details string) {
+	w := r.world
+	if w.Trace() == nil || len(w.Violations()) > 0 {
+		return
+	}
+	var clients []string
+	for _, id := range w.Clients() {
+		if !w.Finished(id) {
+			clients = append(clients, w.Name(id))
+		}
+	}
+	what := "the servers still had not finished: Setup.Done returns false."
+	if len(clients) > 0 {
+		what = sketch.And(clients) + " still had not finished."
+	}
+	text := when + " " + what + "\n" + details + "\n"
+	for _, id := range w.Servers() {
+		text = strings.Replace(text, "\n"+w.Name(id)+": up\n", "\n", 1)
+	}
+	friend.Of(w).Sketches().Finding = sketch.Finding{Text: strings.TrimSpace(text)}
 }
 
 // expectStarts tells the world by when its programs must work: first for [Setup.Ready], and then for the clients.

@@ -13,6 +13,7 @@ import (
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/sim"
 )
 
@@ -47,6 +48,7 @@ type report struct {
 	position uint64
 	value    string
 	at       time.Duration
+	recorded *sketch.Report // nil unless the run is recorded
 }
 
 type replica struct {
@@ -91,6 +93,7 @@ func (r *Replicas) noteComparisons(catchUp bool) {
 func (r *Replicas) Applied(replica string, position uint64, value string) {
 	r.atomically(func() {
 		applied := r.report(replica, position, value)
+		applied.recorded = r.record(applied, false)
 		if s := applied.replica; position >= r.position(s) {
 			r.move(applied)
 		}
@@ -107,6 +110,7 @@ func (r *Replicas) Applied(replica string, position uint64, value string) {
 func (r *Replicas) Restored(replica string, position uint64) {
 	r.atomically(func() {
 		restored := r.report(replica, position, r.first[position].value)
+		r.record(restored, true)
 		r.move(restored)
 		r.countRestore(restored.replica)
 	})
@@ -120,7 +124,26 @@ func (r *Replicas) atomically(f func()) {
 }
 
 func (r *Replicas) report(name string, position uint64, value string) report {
-	return report{r.replica(name), position, value, r.world.Now()}
+	return report{r.replica(name), position, value, r.world.Now(), nil}
+}
+
+// record keeps a report for the steps of a recorded run of nodes. In other runs it returns nil.
+func (r *Replicas) record(said report, restored bool) *sketch.Report {
+	trace := r.world.Trace()
+	if trace == nil || r.world.HasMachines() {
+		return nil
+	}
+	// A test may report whole logs after each event. Only what is new belongs to a step.
+	first, known := r.first[said.position]
+	if !restored && known && first.value == said.value && r.current(said.replica) && said.position <= r.position(said.replica) {
+		return nil
+	}
+	recorded := &sketch.Report{
+		Event: uint64(len(trace.Events)), Node: int(said.replica.id),
+		Sequence: r.sequence, Position: said.position, Value: said.value, Restored: restored,
+	}
+	friend.Of(r.world).Sketches().AddReport(recorded)
+	return recorded
 }
 
 // replica returns the replica with a name. It panics if there is none.
@@ -189,8 +212,13 @@ func (r *Replicas) compare(now report) {
 		r.first[now.position] = now
 	} else if first.value != now.value && len(r.world.Violations()) == 0 {
 		a, b := excerpts(now.value, first.value)
-		r.world.Violate("replicas", r.sequence, "%s differs at position %d: %s has %s, but %s had %s at %v",
-			r.sequence, now.position, now.replica.name, a, first.replica.name, b, first.at.Round(time.Microsecond))
+		text := fmt.Sprintf("%s differs at position %d: %s has %s, but %s had %s",
+			r.sequence, now.position, now.replica.name, a, first.replica.name, b)
+		if first.recorded != nil {
+			nodes := []int{int(now.replica.id), int(first.replica.id)}
+			friend.Of(r.world).Sketches().Finding = sketch.Finding{Text: text, Earlier: first.recorded, Nodes: nodes}
+		}
+		r.world.Violate("replicas", r.sequence, "%s at %v", text, first.at.Round(time.Microsecond))
 	}
 }
 

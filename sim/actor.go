@@ -210,6 +210,9 @@ func (a *actor) begin(what string) {
 	if g := a.world.guard; g != nil {
 		g.begin(a.name + ", when it handled " + what)
 	}
+	if a.world.trace != nil {
+		a.world.sketches.Begin(int(a.id), a.world.cause, a.readable())
+	}
 	if a.perEvent > 0 {
 		a.spent = a.world.untilDelaysEnd(a.world.now, a.perEvent, 0)
 		if a.localNow() >= a.crashAt {
@@ -234,8 +237,7 @@ func (a *actor) end() {
 		a.world.coverage.sample(a)
 	}
 	if a.world.trace != nil && a.ending == running {
-		a.world.trace.status(a)
-		a.recordSketch()
+		a.recordEnd(true)
 	}
 }
 
@@ -245,13 +247,21 @@ func (a *actor) ID() NodeID { return a.id }
 // Now returns the time on the local wall clock, which may be wrong and may jump.
 func (a *actor) Now() time.Time {
 	a.enter()
-	return a.clock.Wall(a.localNow())
+	now := a.clock.Wall(a.localNow())
+	if a.world.trace != nil {
+		a.recordClock(now, now.Sub(clock.Epoch)-a.localNow())
+	}
+	return now
 }
 
 // Elapsed returns the time on the local monotonic clock since an arbitrary point.
 func (a *actor) Elapsed() time.Duration {
 	a.enter()
-	return a.clock.Monotonic(a.localNow())
+	elapsed := a.clock.Monotonic(a.localNow())
+	if a.world.trace != nil {
+		a.recordClock(elapsed, elapsed-a.localNow())
+	}
+	return elapsed
 }
 
 // Rand returns the random numbers for one purpose, such as "next operation".
@@ -331,6 +341,7 @@ func (h diskHost) Spend(d time.Duration) {
 func (a *actor) Log(format string, args ...any) {
 	a.enter()
 	if w := a.world; w.trace != nil {
-		w.trace.add(a.localNow(), NoteEvent, w.cause, a.id, 0, "log", fmt.Sprintf(format, args...))
+		note := w.trace.add(a.localNow(), NoteEvent, w.cause, a.id, 0, "log", fmt.Sprintf(format, args...))
+		a.recordNote(note, format, args)
 	}
 }

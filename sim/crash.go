@@ -152,6 +152,9 @@ func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 	if w.notesSteps() {
 		w.steps.died(a, TraceEventKind(name))
 	}
+	if w.trace != nil {
+		delete(w.sketches.States, int(a.id))
+	}
 	a.waitsForDisk = false
 	a.state, a.paused, a.role, a.status = down, false, "", ""
 	a.suspended, a.stopping = false, notStopping

@@ -16,16 +16,21 @@ func (w *World) DescribeWith(f func(v any) string) { w.describer = f }
 // describe returns the text that the trace has for a message, an input or an
 // output.
 func (w *World) describe(v any) string {
+	caption := w.caption(v)
+	if caption != "" {
+		return caption
+	}
+	return describe(v)
+}
+
+// caption returns the text that the test or the protocol has for a value, or "".
+func (w *World) caption(v any) string {
 	if w.describer != nil {
 		if text := w.describer(v); text != "" {
 			return text
 		}
 	}
-	caption := w.sketches.Caption(v)
-	if caption != "" {
-		return caption
-	}
-	return describe(v)
+	return w.sketches.Caption(v)
 }
 
 // describe formats a value much like fmt's %+v, but without addresses, which

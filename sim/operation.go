@@ -19,7 +19,8 @@ func (p *Process) Invoke(input any) Operation {
 		panic("sim: Invoke called by a server: only clients, added with World.Go, have operations")
 	}
 	if w.trace != nil {
-		w.trace.add(w.now, InvokeEvent, w.cause, p.id, 0, w.describe(input), "")
+		event := w.trace.add(w.now, InvokeEvent, w.cause, p.id, 0, w.describe(input), "")
+		w.recordText(event, input)
 	}
 	return Operation{p, w.history.Invoke(p.client, w.now, input)}
 }
@@ -38,7 +39,8 @@ func (o Operation) end(outcome history.Outcome, output any) {
 	o.process.enter()
 	w := o.process.world
 	if w.trace != nil {
-		w.trace.add(w.now, ReturnEvent, w.cause, o.process.id, 0, outcome.String(), w.describe(output))
+		event := w.trace.add(w.now, ReturnEvent, w.cause, o.process.id, 0, outcome.String(), w.describe(output))
+		w.recordText(event, output)
 	}
 	w.hash.add(uint64(w.now), uint64(o.process.id)<<48|4<<8|uint64(outcome))
 	if outcome != history.OK {

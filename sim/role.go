@@ -62,5 +62,6 @@ func (a *actor) Role(format string, args ...any) {
 		detail = "steps down as " + a.role
 	}
 	a.role = name
-	w.trace.add(a.localNow(), RoleEvent, w.cause, a.id, 0, name, detail)
+	event := w.trace.add(a.localNow(), RoleEvent, w.cause, a.id, 0, name, detail)
+	a.recordNote(event, "became "+format, args)
 }

@@ -1,7 +1,9 @@
 package sim
 
 import (
+	"fmt"
 	"strings"
+	"time"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
@@ -33,22 +35,85 @@ func (w *World) nameForSketch(node uint64) string {
 // statusLines is into how many lines the status of a server is split at most.
 const statusLines = 6
 
-// recordSketch records the state of a server after a handler, and after its status.
+// readable returns the node of an actor if its fields are its state, or else nil.
+func (a *actor) readable() Node {
+	if sketch.Attached(a.easel) != nil {
+		return nil
+	}
+	return a.node
+}
+
+// recordEnd records the state of a server after a handler. One that was interrupted or has panicked may have left its
+// node in any state, so then no method of the node is called.
+func (a *actor) recordEnd(finished bool) {
+	w := a.world
+	node := a.readable()
+	if node != nil {
+		w.sketches.Read(int(a.id), node)
+	}
+	if finished {
+		w.trace.status(a)
+		a.recordSketch()
+	}
+	w.sketches.End(uint64(len(w.trace.Events)))
+}
+
+// recordSketch records the picture of a server, after its fields and its status.
 func (a *actor) recordSketch() {
 	var s sketch.Sketch
+	recording, id := a.world.sketches, int(a.id)
 	draw := sketch.Attached(a.easel)
 	switch {
 	case draw != nil:
 		draw(&s)
-		a.world.sketches.Drawn[int(a.id)] = len(s.Parts) > 0
+		recording.Drawn[id] = len(s.Parts) > 0
+		recording.Adopt(id, s)
 	case a.status != "":
 		for _, item := range strings.SplitN(a.status, ", ", statusLines) { // so that the one that changes is marked
 			s.Text("%s", item)
 		}
-	case a.node != nil:
-		if _, hasStatus := a.node.(interface{ Status() string }); !hasStatus {
-			a.world.sketches.Fields(int(a.id)).Draw(&s, a.node)
+	default:
+		s = recording.Card(id)
+	}
+	recording.Add(sketch.Frame{Event: uint64(len(a.world.trace.Events)), Node: id, Parts: s.Parts})
+}
+
+// recordLastStates reads all nodes once more, since others may have changed them after their last handlers.
+func (w *World) recordLastStates() {
+	for _, a := range w.actors[1:] {
+		node := a.readable()
+		if node != nil {
+			w.sketches.Read(int(a.id), node)
 		}
 	}
-	a.world.sketches.Add(sketch.Frame{Event: uint64(len(a.world.trace.Events)), Node: int(a.id), Parts: s.Parts})
+}
+
+// recordClock records what a handler reads on its clock, if that is noticeably off.
+func (a *actor) recordClock(reading any, off time.Duration) {
+	if off.Abs() >= time.Millisecond {
+		a.world.sketches.WrongClock(reading)
+	}
+}
+
+// recordText records the text that reports have for the message, the input or the output of an event.
+func (w *World) recordText(event uint64, v any) {
+	switch v.(type) {
+	case NodeID:
+	case nil, error, fmt.Stringer:
+		return
+	}
+	if w.caption(v) == "" {
+		w.sketches.Texts[event] = w.sketches.Describe(v)
+	}
+}
+
+// recordNote does the same for a call of Log or Role. Servers that draw themselves use names already.
+func (a *actor) recordNote(event uint64, format string, args []any) {
+	if sketch.Attached(a.easel) != nil || a.program != nil {
+		return
+	}
+	text := a.world.sketches.Sprintf(format, args)
+	if text != "" {
+		a.world.sketches.Texts[event] = text
+	}
 }

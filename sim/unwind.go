@@ -37,6 +37,9 @@ func (a *actor) leave(how ending) {
 
 // settle carries out the crash or halt for which a handler was interrupted.
 func (a *actor) settle() {
+	if a.world.trace != nil {
+		a.recordEnd(false)
+	}
 	switch a.ending {
 	case crashed:
 		a.world.cause = 0
@@ -74,6 +77,9 @@ func (w *World) handlePanic(thrown any) {
 	name := "the simulation"
 	if who != nil {
 		name = fmt.Sprintf("%s (node %v)", who.name, who.id)
+	}
+	if who != nil && w.trace != nil {
+		who.recordEnd(false)
 	}
 	frames := handlerFrames(p.stack)
 	w.Violate("panic", panicFunction(frames), "%s panicked: %v\n%s%s", name, p.value, frames, who.printedLast())

@@ -413,6 +413,9 @@ func (w *World) Violations() []Violation { return w.violations }
 // results can still be read.
 func (w *World) Close() {
 	w.unwatch()
+	if w.trace != nil && !w.machines {
+		w.recordLastStates()
+	}
 	friend.Of(&w.history).SetChecks(nil)
 	for _, a := range w.actors[1:] {
 		if p := a.process; p != nil {

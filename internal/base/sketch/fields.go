@@ -2,51 +2,134 @@ package sketch
 
 import (
 	"cmp"
-	"maps"
+	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 )
 
 // maxFields is how many values the card of a server shows.
 const maxFields = 6
 
-// Fields describes a server that says nothing about itself by the values in its struct. If they are too many, it shows
-// those that have changed last. The zero value is ready for the first state of a server.
-type Fields struct {
-	calls int
-	known map[string]version // by name
+// A card shows a server that says nothing about itself by its fields. If they are too many, it shows those that have
+// changed last.
+type card struct {
+	state *Value
+	draws int
+	rows  map[string]row // by name
+	parts []Part
 }
 
-// A version is the text of a value, and the call of Draw that has first seen it.
-type version struct {
-	text  string
+// A row is a value that fits on a line, and the drawing that has first had it.
+type row struct {
+	Item
 	since int
 }
 
-// Draw adds the fields of a server to a sketch, in the order of their declaration.
-func (f *Fields) Draw(s *Sketch, server any) {
-	values := valuesOf(server)
-	f.remember(values)
-	latest := slices.Clone(values)
-	slices.SortStableFunc(latest, func(a, b value) int { return cmp.Compare(f.known[b.name].since, f.known[a.name].since) })
+// draw returns the parts for a state, in the order of their declaration.
+func (c *card) draw(state *Value) []Part {
+	if state == c.state {
+		return c.parts
+	}
+	c.state = state
+	c.draws++
+	var rows []row
+	for _, field := range state.Fields() {
+		rows = c.appendRows(rows, field)
+	}
+	c.rows = make(map[string]row, len(rows))
+	for _, r := range rows {
+		c.rows[r.Name] = r
+	}
+	latest := slices.Clone(rows)
+	slices.SortStableFunc(latest, func(a, b row) int { return cmp.Compare(b.since, a.since) })
 	latest = latest[:min(len(latest), maxFields)]
-	for _, v := range values {
-		if slices.Contains(latest, v) {
-			s.Field(v.name, "%s", v.text)
+	var s Sketch
+	for _, r := range rows {
+		if slices.Contains(latest, r) {
+			s.Field(r.Name, "%s", r.Value.within(2*Width))
 		}
 	}
+	c.parts = s.Parts
+	return c.parts
 }
 
-func (f *Fields) remember(values []value) {
-	if f.known == nil {
-		f.known = make(map[string]version)
+// appendRows appends an item, or its last parts if it is too long.
+func (c *card) appendRows(rows []row, item Item) []row {
+	const mostParts = 32
+	v := item.Value
+	if v.size <= Width || len(v.items) == 0 {
+		known := c.rows[item.Name]
+		if !Equal(known.Value, v) {
+			known = row{item, c.draws}
+		}
+		return append(rows, known)
 	}
-	f.calls++
-	present := make(map[string]bool, len(values))
-	for _, v := range values {
-		present[v.name] = true
-		if f.known[v.name].text != v.text {
-			f.known[v.name] = version{v.text, f.calls}
+	for i := max(0, len(v.items)-mostParts); i < len(v.items); i++ {
+		part := v.items[i]
+		if v.kind == structKind {
+			part.Name = item.Name + "." + part.Name
+		} else {
+			part.Name = item.Name + "[" + cmp.Or(part.Name, strconv.Itoa(v.unread+i)) + "]"
+		}
+		rows = c.appendRows(rows, part)
+	}
+	return rows
+}
+
+// stateOf returns the state of a server that draws itself, or nil if the sketch is empty.
+func stateOf(parts []Part, old *Value) *Value {
+	var items []Item
+	for _, p := range parts {
+		name, text := p.Text, p.Content
+		switch p.Kind {
+		case "legend", "notation":
+			continue
+		case "role":
+			name, text = "role", p.Text
+		case "text":
+			name, text = "status", p.Text
+		case "gauge":
+			text = strconv.Itoa(p.Value)
+		case "row", "log":
+			text = cellsText(p)
+		}
+		for slices.ContainsFunc(items, func(other Item) bool { return other.Name == name }) {
+			name += "'"
+		}
+		items = append(items, Item{name, drawnValue(text, old.Field(name))})
+	}
+	if items == nil {
+		return nil
+	}
+	return composite(structKind, "", items, 0, old)
+}
+
+func drawnValue(text string, old *Value) *Value {
+	if old != nil && old.text == text {
+		return old
+	}
+	if n, err := strconv.ParseInt(text, 10, 64); err == nil {
+		return scalar(numberKind, text, uint64(n), old)
+	}
+	if strings.Contains(text, ", ") && text[0] != '[' { // commas also separate the fields in a report
+		text = "(" + text + ")"
+	}
+	return word(cmp.Or(text, None), old)
+}
+
+// cellsText returns a row or a log as text.
+func cellsText(p Part) string {
+	var texts []string
+	for i, c := range p.Cells {
+		switch {
+		case p.Kind == "log":
+			texts = append(texts, strings.TrimSuffix(fmt.Sprintf("%d@%s", p.Value-len(p.Cells)+1+i, c.Text), "@"))
+		case c.Look == Solid:
+			texts = append(texts, cmp.Or(c.Title, c.Text))
+		case c.Look != Empty:
+			texts = append(texts, cmp.Or(c.Title, c.Text+" ("+string(c.Look)+")"))
 		}
 	}
-	maps.DeleteFunc(f.known, func(name string, _ version) bool { return !present[name] })
+	return "[" + strings.Join(texts, ", ") + "]"
 }

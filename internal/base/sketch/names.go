@@ -1,6 +1,9 @@
 package sketch
 
-import "fmt"
+import (
+	"fmt"
+	"reflect"
+)
 
 // Names returns the name of the server or client at an address.
 type Names func(node uint64) string
@@ -10,7 +13,11 @@ type Caption func(v any, name Names) string
 
 // NewRecording returns the empty recording of a run whose servers have these names.
 func NewRecording(names Names) *Recording {
-	return &Recording{Drawn: make(map[int]bool), names: names}
+	return &Recording{
+		Drawn: make(map[int]bool), States: make(map[int]*Value), Texts: make(map[uint64]string),
+		reader: reader{names: names, types: make(map[reflect.Type]*typeInfo), nodes: make(map[pointer]uint64)},
+		names:  names, cards: make(map[int]*card),
+	}
 }
 
 // Name returns what the scenario calls a server or a client, such as "broker". Outside of a recorded run it returns

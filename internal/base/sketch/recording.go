@@ -32,18 +32,29 @@ func Attach(env Env, draw func(*Sketch)) {
 // Attached returns the function that was attached to an easel, or nil.
 func Attached(e Easel) func(*Sketch) { return e.draw }
 
-// A Recording has the sketches and the cut links of a run.
+// A Recording has what reports show of a run beyond its trace.
 type Recording struct {
 	Frames []Frame
 	Cuts   []Cut
 	Drawn  map[int]bool // the nodes that draw themselves, and whose notes are written for the same readers
 
-	names   Names
-	caption Caption
+	Handlers []Handler
+	States   map[int]*Value // the latest of each node that is up
+	Partial  bool           // some state was too large to be read whole
+	Reports  []*Report
+	Finding  Finding
+	// Texts has messages, notes, inputs and outputs with names for the numbers of nodes, by the IDs of their events. It
+	// lacks those that describe themselves.
+	Texts map[uint64]string
 
-	last   map[int][]Part  // by node
-	fields map[int]*Fields // by node
-	open   map[uint64]int  // indexes of Cuts, by their handles
+	reader   reader
+	handling bool // the last of Handlers is running
+	names    Names
+	caption  Caption
+
+	last  map[int][]Part // by node
+	cards map[int]*card  // by node
+	open  map[uint64]int // indexes of Cuts, by their handles
 }
 
 // A Frame is the sketch of a server after a handler that has changed it.
@@ -59,17 +70,6 @@ type Cut struct {
 	To    []int         `json:"to"`
 	Began time.Duration `json:"began"`
 	Ended time.Duration `json:"ended"` // -1 if it lasted until the end of the run
-}
-
-// Fields returns what describes a node that does not draw itself.
-func (r *Recording) Fields(node int) *Fields {
-	if r.fields == nil {
-		r.fields = make(map[int]*Fields)
-	}
-	if r.fields[node] == nil {
-		r.fields[node] = new(Fields)
-	}
-	return r.fields[node]
 }
 
 // Add adds a frame unless the node's last one is the same.

@@ -1,4 +1,4 @@
-// Package sketch records what the picture of a cluster shows beyond the events of a trace: the state of each server,
+// Package sketch records what reports and their pictures show beyond the events of a trace: the state of each server,
 // and the links that are cut. It does so only in recorded runs, and nothing here is part of the hash of a run.
 package sketch
 

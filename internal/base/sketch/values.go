@@ -1,9 +1,7 @@
 package sketch
 
 import (
-	"cmp"
 	"fmt"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,186 +10,167 @@ import (
 	"seedbed.example/internal/base/redact"
 )
 
-// Limits of what is read of a server. They bound the time for each of its events.
+// A Value is a copy of something that a node holds or sends. It never changes, so the states of a node share the parts
+// that are equal. A nil *Value stands for what is not state, such as a lock.
+type Value struct {
+	kind   kind
+	text   string // of a scalar; of a struct, the name of its type if that is not obvious
+	bits   uint64 // of a number or a time
+	items  []Item
+	unread int // how many items precede those, in a collection that was too large
+	size   int // about the length of its whole text
+}
+
+// An Item is a field of a struct, an entry of a map, or an element of a list, which has no name.
+type Item struct {
+	Name  string
+	Value *Value
+}
+
+type kind uint8
+
 const (
-	maxValues   = 200
-	maxEntries  = 100 // a larger map is only counted, and of a larger slice only the end is read
-	maxElements = 3   // of a collection that fits on one line
-	maxDepth    = 4
-	maxText     = 24
+	wordKind   kind = iota // printed as it is
+	stringKind             // printed in quotes
+	numberKind
+	timeKind
+	structKind
+	listKind
+	mapKind
 )
 
-// A value is something that a server holds, named as Go would: "votes[2]" or "current.phase".
-type value struct{ name, text string }
+// maxText is the length beyond which the middle of a value is cut out.
+const maxText = 400
 
-// A reader lists the values of one server.
-type reader struct {
-	pkg    string // that of the server's type
-	values []value
-}
-
-// valuesOf returns the numbers, texts and truth values in the struct of a server, and in its maps, slices and structs.
-func valuesOf(server any) []value {
-	v := reflect.Indirect(reflect.ValueOf(server))
-	if v.Kind() != reflect.Struct {
+// Fields returns the fields of the state of a node, which may be nil.
+func (v *Value) Fields() []Item {
+	if v == nil {
 		return nil
 	}
-	r := reader{pkg: v.Type().PkgPath()}
-	r.readStruct("", v, 0)
-	return r.values
+	return v.items
 }
 
-func (r *reader) read(name string, v reflect.Value, depth int) {
-	if depth > maxDepth || len(r.values) >= maxValues {
-		return
+// Field returns the field with a name, or nil.
+func (v *Value) Field(name string) *Value {
+	for _, item := range v.Fields() {
+		if item.Name == name {
+			return item.Value
+		}
 	}
-	text := scalar(v)
+	return nil
+}
+
+// String returns the value much as fmt's %+v would, and "" for nil.
+func (v *Value) String() string { return v.within(maxText) }
+
+// within returns a text that is not much longer than room.
+func (v *Value) within(room int) string {
 	switch {
-	case v.Kind() == reflect.String && v.Len() > 0 && redact.IsSecret(name):
-		r.values = append(r.values, value{name, redact.Mask})
-	case text != "":
-		r.values = append(r.values, value{name, text})
-	case v.Kind() == reflect.Struct && r.isOwn(v.Type()):
-		r.readStruct(name+".", v, depth)
-	case v.Kind() == reflect.Pointer && r.isOwn(v.Type().Elem()) && v.IsNil():
-		r.values = append(r.values, value{name, "nil"})
-	case v.Kind() == reflect.Pointer && r.isOwn(v.Type().Elem()):
-		r.read(name, v.Elem(), depth+1)
-	case v.Kind() == reflect.Map, v.Kind() == reflect.Slice, v.Kind() == reflect.Array:
-		r.readCollection(name, v, depth)
-	}
-}
-
-// isOwn reports whether a type is the server's business. Those of other packages, such as locks, timers and files, would
-// fill its card with their insides.
-func (r *reader) isOwn(t reflect.Type) bool { return t.PkgPath() == r.pkg || t.PkgPath() == "" }
-
-func (r *reader) readStruct(prefix string, v reflect.Value, depth int) {
-	for i := range v.NumField() {
-		field, inner := v.Type().Field(i), reflect.Indirect(v.Field(i))
-		if field.Anonymous && inner.Kind() == reflect.Struct && r.isOwn(inner.Type()) && depth < maxDepth {
-			r.readStruct(prefix, inner, depth+1)
-			continue
-		}
-		r.read(prefix+field.Name, v.Field(i), depth+1)
-	}
-}
-
-// An entry is an element of a map or a slice.
-type entry struct {
-	key     string
-	element reflect.Value
-}
-
-func (r *reader) readCollection(name string, v reflect.Value, depth int) {
-	entries := entriesOf(v)
-	line := oneLine(v, entries)
-	if line != "" {
-		r.values = append(r.values, value{name, line})
-		return
-	}
-	before := len(r.values)
-	// The last entries are mostly the latest, and the limit on values must not leave out those.
-	for _, e := range slices.Backward(entries) {
-		start := len(r.values)
-		r.read(name+"["+e.key+"]", e.element, depth)
-		slices.Reverse(r.values[start:])
-	}
-	slices.Reverse(r.values[before:])
-	if v.Len() > maxElements || len(r.values) == before {
-		r.values = slices.Insert(r.values, before, value{name, prose.Count(v.Len(), "item")})
-	}
-}
-
-// entriesOf returns the entries of a collection in order. It returns none of a map that is large or has keys without a
-// text, since any selection would depend on the order of the map.
-func entriesOf(v reflect.Value) (entries []entry) {
-	if v.Kind() != reflect.Map {
-		for i := max(0, v.Len()-maxEntries); i < v.Len(); i++ {
-			entries = append(entries, entry{strconv.Itoa(i), v.Index(i)})
-		}
-		return entries
-	}
-	if v.Len() > maxEntries {
-		return nil
-	}
-	for key, element := range v.Seq2() {
-		entries = append(entries, entry{keyText(key), element})
-	}
-	// Of two numbers, the shorter is the smaller.
-	slices.SortFunc(entries, func(a, b entry) int { return cmp.Or(len(a.key)-len(b.key), strings.Compare(a.key, b.key)) })
-	for i, e := range entries {
-		if e.key == "" || i > 0 && e.key == entries[i-1].key {
-			return nil
-		}
-	}
-	return entries
-}
-
-// keyText returns the key of a map without quotes, or "" if it is neither a scalar nor a struct of them.
-func keyText(key reflect.Value) string {
-	if key.Kind() != reflect.Struct {
-		text := scalar(key)
-		return cmp.Or(strings.ReplaceAll(text, `"`, ""), text)
-	}
-	var parts []string
-	for i := range key.NumField() {
-		parts = append(parts, keyText(key.Field(i)))
-	}
-	return strings.Join(parts, " ")
-}
-
-// oneLine returns a collection that is empty, has bytes, or is a short list or set of scalars. Otherwise it returns "".
-func oneLine(v reflect.Value, entries []entry) string {
-	element := v.Type().Elem()
-	switch {
-	case v.Len() == 0:
-		return "empty"
-	case element.Kind() == reflect.Uint8 && element.PkgPath() == "" && v.Kind() != reflect.Map:
-		return prose.Count(v.Len(), "byte")
-	case v.Len() > maxElements || len(entries) == 0:
+	case v == nil:
 		return ""
+	case v.kind == stringKind:
+		return strconv.Quote(Abridge(v.text, room))
+	case v.kind < structKind:
+		return Abridge(v.text, room)
+	case len(v.items) == 0 && v.unread > 0:
+		return prose.Count(v.unread, "item")
+	case v.kind == listKind:
+		return "[" + v.contents(room) + "]"
 	}
+	return v.text + "{" + v.contents(room) + "}"
+}
+
+// contents joins the items. Of too many it keeps the last ones, which are mostly the latest.
+func (v *Value) contents(room int) string {
+	const leastRoom = 20
+	each := room
+	if v.size > room {
+		each = room / 2
+		if each < leastRoom {
+			return "…"
+		}
+	}
+	isSet := v.kind == mapKind && !slices.ContainsFunc(v.items, func(item Item) bool { return !item.Value.isMember() })
 	var texts []string
-	for _, e := range entries {
-		isMember := element.Size() == 0 || element.Kind() == reflect.Bool && e.element.Bool()
+	separator, left := " ", room
+	for _, item := range slices.Backward(v.items) {
+		if left <= 0 && v.kind != structKind {
+			break
+		}
+		text := item.Value.within(each)
 		switch {
-		case v.Kind() == reflect.Map && isMember:
-			texts = append(texts, e.key)
-		case v.Kind() != reflect.Map && scalar(e.element) != "":
-			texts = append(texts, scalar(e.element))
-		default:
-			return ""
+		case isSet:
+			text = item.Name
+		case v.kind != listKind:
+			text = item.Name + ":" + text
 		}
+		// Spaces alone would not separate names such as "node 1".
+		if strings.Contains(item.Name, " ") || item.Value.kind == wordKind && strings.Contains(text, " ") {
+			separator = ", "
+		}
+		texts = append(texts, text)
+		left -= len(text) + 1
 	}
-	return strings.Join(texts, ", ")
+	more := v.length() - len(texts)
+	if more > 0 {
+		texts = append(texts, fmt.Sprintf("(%d more)", more))
+	}
+	slices.Reverse(texts)
+	return strings.Join(texts, separator)
 }
 
-// scalar returns a number, a text or a truth value, and "" for other values. The constants of a type with a method
-// String have their names.
-func scalar(v reflect.Value) string {
-	isInteger := v.CanInt() || v.CanUint() && v.Kind() != reflect.Uintptr
-	switch {
-	case isInteger && v.Type().Implements(reflect.TypeFor[fmt.Stringer]()):
-		// The methods of an unexported field can't be called, but those of a copy can.
-		own := reflect.New(v.Type()).Elem()
-		if v.CanInt() {
-			own.SetInt(v.Int())
-		} else {
-			own.SetUint(v.Uint())
-		}
-		return shortened(fmt.Sprint(own.Interface())) // which recovers if the method panics
-	case isInteger, v.CanFloat(), v.Kind() == reflect.Bool:
-		return fmt.Sprint(v)
-	case v.Kind() == reflect.String:
-		return strconv.Quote(shortened(redact.Text(v.String())))
-	}
-	return ""
+// isMember reports whether the value of an entry says only that its key is in a set.
+func (v *Value) isMember() bool {
+	return v.kind == wordKind && v.text == "true" || v.kind == structKind && v.text == "" && len(v.items) == 0
 }
 
-func shortened(text string) string {
-	if len(text) <= maxText {
+func (v *Value) length() int { return v.unread + len(v.items) }
+
+// Abridge hides the secrets in a text, and cuts out its middle if it has more than room bytes.
+func Abridge(text string, room int) string {
+	text = redact.Text(text)
+	if len(text) <= room {
 		return text
 	}
-	return strings.ToValidUTF8(text[:maxText], "") + "…"
+	return strings.ToValidUTF8(text[:room/2]+"…"+text[len(text)-room/2:], "")
 }
+
+// scalar returns a value without parts. That is old if it is the same.
+func scalar(k kind, text string, bits uint64, old *Value) *Value {
+	if old != nil && old.kind == k && old.text == text && old.bits == bits {
+		return old
+	}
+	return &Value{kind: k, text: text, bits: bits, size: len(text)}
+}
+
+func word(text string, old *Value) *Value { return scalar(wordKind, text, 0, old) }
+
+// composite returns a value with a copy of the items. That is old if it has the very same ones.
+func composite(k kind, name string, items []Item, unread int, old *Value) *Value {
+	if old != nil && old.kind == k && old.text == name && old.unread == unread && slices.Equal(old.items, items) {
+		return old
+	}
+	v := &Value{kind: k, text: name, items: slices.Clone(items), unread: unread, size: len(name) + len("{}")}
+	for _, item := range items {
+		v.size += len(item.Name) + item.Value.size + len(": ")
+	}
+	return v
+}
+
+// at returns the value of the item with an index, or nil if there is none or it was not read.
+func (v *Value) at(index int) *Value {
+	if v == nil || index < v.unread || index >= v.length() {
+		return nil
+	}
+	return v.items[index-v.unread].Value
+}
+
+// Equal reports whether two values are the same. Either may be nil.
+func Equal(a, b *Value) bool {
+	if a == b || a == nil || b == nil {
+		return a == b
+	}
+	return a.kind == b.kind && a.text == b.text && a.unread == b.unread && slices.EqualFunc(a.items, b.items, equalItems)
+}
+
+func equalItems(a, b Item) bool { return a.Name == b.Name && Equal(a.Value, b.Value) }

@@ -1,0 +1,352 @@
+package sketch
+
+import (
+	"cmp"
+	"fmt"
+	"hash/crc32"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/redact"
+)
+
+// A state is read whole, so that a change anywhere in it is seen. If it grows with the run, that would take quadratic
+// time. So a run has a budget of values, after which each reading has a much lower limit.
+const (
+	runBudget     = 2_000_000
+	generousLimit = 50_000
+	frugalLimit   = 400
+	listEnd       = 8 // how many elements are read of a list that is beyond the limit
+	maxDepth      = 16
+)
+
+// A reader copies the values of one run by reflection.
+type reader struct {
+	names Names
+	types map[reflect.Type]*typeInfo
+	nodes map[pointer]uint64 // the structs of nodes, which are no part of each other's state
+	spent int                // values read in the run
+
+	// These are about one reading.
+	left    int       // values that may still be read
+	path    []pointer // those that were followed to the current value
+	items   []Item    // a stack with the items of the unfinished values
+	named   bool      // it has met the address of a node
+	partial bool      // it has left something unread
+}
+
+type pointer struct {
+	to      reflect.Type
+	address any // an unsafe.Pointer, which keeps the memory from being used again
+}
+
+func pointerOf(v reflect.Value) pointer { return pointer{v.Type(), v.UnsafePointer()} }
+
+// A place says where a value is.
+type place struct {
+	depth   int
+	secret  bool // below a name such as "password"
+	key     bool // in the key of a map
+	message bool // in a message, whose parts may describe themselves
+	dynamic bool // directly in an interface, so that its type is news
+}
+
+func (p place) below(secret bool) place {
+	p.depth++
+	p.secret = p.secret || secret
+	p.dynamic = false
+	return p
+}
+
+// state returns the fields of a node, or nil if it has none. Old is its previous state.
+func (r *reader) state(id uint64, node any, old *Value) *Value {
+	v := reflect.ValueOf(node)
+	if v.Kind() == reflect.Pointer && !v.IsNil() {
+		r.nodes[pointerOf(v)] = id
+	}
+	v = reflect.Indirect(v)
+	if v.Kind() == reflect.Struct {
+		return r.begin(v, place{}, old)
+	}
+	whole := r.begin(v, place{}, old.at(0))
+	if whole == nil || !v.IsValid() {
+		return nil
+	}
+	return composite(structKind, "", []Item{{"state", whole}}, 0, old)
+}
+
+// begin makes one reading.
+func (r *reader) begin(v reflect.Value, at place, old *Value) *Value {
+	r.left, r.named, r.partial = generousLimit, false, false
+	if r.spent > runBudget {
+		r.left = frugalLimit
+	}
+	return r.read(v, at, old)
+}
+
+// read returns a copy of v, which shares with old what is the same.
+func (r *reader) read(v reflect.Value, at place, old *Value) *Value {
+	if !v.IsValid() {
+		return word("nil", old)
+	}
+	r.spend(1)
+	info := r.typeInfo(v.Type())
+	switch {
+	case info.ignored:
+		return nil
+	case info.isNodeID:
+		return word(r.nodeName(v.Uint(), at), old)
+	case info.isTime:
+		return timeValue(v.Interface(), old)
+	case info.convert != nil:
+		return r.read(reflect.ValueOf(info.convert(addressable(v).Addr())), at.below(false), old)
+	case info.describesItself, at.message && info.hasString:
+		return word(fmt.Sprint(v.Interface()), old) // which recovers if the method panics
+	case v.CanInt():
+		return scalar(numberKind, strconv.FormatInt(v.Int(), 10), uint64(v.Int()), old)
+	case v.CanUint():
+		return scalar(numberKind, strconv.FormatUint(v.Uint(), 10), v.Uint(), old)
+	}
+	switch v.Kind() {
+	case reflect.Bool:
+		return word(strconv.FormatBool(v.Bool()), old)
+	case reflect.String:
+		return stringValue(v.String(), at, old)
+	case reflect.Interface:
+		if v.IsNil() && info.isBehavior {
+			return nil
+		}
+		at.dynamic = true
+		return r.read(v.Elem(), at, old)
+	case reflect.Struct:
+		return r.readStruct(addressable(v), info, at, old)
+	case reflect.Pointer, reflect.Map, reflect.Slice, reflect.Array:
+		return r.follow(v, at, old)
+	}
+	return word(fmt.Sprint(v), old)
+}
+
+func (r *reader) spend(values int) {
+	r.left -= values
+	r.spent = min(r.spent+values, runBudget+1)
+}
+
+// follow reads a value that can be of any size, or contain itself.
+func (r *reader) follow(v reflect.Value, at place, old *Value) *Value {
+	switch {
+	case v.Kind() == reflect.Pointer && v.IsNil():
+		return word("nil", old)
+	case at.depth > maxDepth || r.left <= 0:
+		r.partial = true
+		return word(notRead, old)
+	case v.Kind() == reflect.Map:
+		return r.readMap(v, at, old)
+	case v.Kind() != reflect.Pointer:
+		return r.readList(v, at, old)
+	}
+	p := pointerOf(v)
+	if node, ok := r.nodes[p]; ok {
+		return word(r.names(node), old)
+	}
+	if slices.Contains(r.path, p) {
+		return word("(cycle)", old)
+	}
+	r.path = append(r.path, p)
+	target := r.read(v.Elem(), at, old)
+	r.path = r.path[:len(r.path)-1]
+	return target
+}
+
+// notRead is the text of a value that is beyond the limits.
+const notRead = "…"
+
+// finish takes the items from start on off the stack, and returns the value that has them.
+func (r *reader) finish(start int, k kind, name string, unread int, old *Value) *Value {
+	v := composite(k, name, r.items[start:], unread, old)
+	r.items = r.items[:start]
+	return v
+}
+
+func (r *reader) readStruct(v reflect.Value, info *typeInfo, at place, old *Value) *Value {
+	start := len(r.items)
+	for _, f := range info.fields {
+		field, err := v.FieldByIndexErr(f.index)
+		if err != nil { // an embedded pointer is nil
+			continue
+		}
+		if !field.CanInterface() { // it is not exported, but its memory can be read like any other
+			field = reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()
+		}
+		value := r.read(field, at.below(f.secret), old.at(len(r.items)-start))
+		if value != nil {
+			r.items = append(r.items, Item{f.name, value})
+		}
+	}
+	name := ""
+	if at.dynamic {
+		name, _, _ = strings.Cut(v.Type().Name(), "[") // type arguments have whole import paths
+	}
+	return r.finish(start, structKind, name, 0, old)
+}
+
+func (r *reader) readList(v reflect.Value, at place, old *Value) *Value {
+	if v.Type().Elem() == reflect.TypeFor[byte]() {
+		return r.readBytes(addressable(v).Bytes(), at, old)
+	}
+	start, unread := len(r.items), 0
+	if !r.affords(v) {
+		unread = v.Len() - listEnd
+	}
+	for i := unread; i < v.Len(); i++ {
+		element := r.read(v.Index(i), at.below(false), old.at(i))
+		r.items = append(r.items, Item{Value: cmp.Or(element, opaque)})
+	}
+	return r.finish(start, listKind, "", unread, old)
+}
+
+// opaque stands for an element that is not state, such as a callback. That it is there still says something.
+var opaque = word("_", nil)
+
+// affords reports whether a collection can be read whole, with as much left for what follows it.
+func (r *reader) affords(v reflect.Value) bool {
+	each := 1 + len(r.typeInfo(v.Type().Elem()).fields)
+	affordable := v.Len() <= max(listEnd, r.left/2/each)
+	r.partial = r.partial || !affordable
+	return affordable
+}
+
+// readMap sorts the entries by their keys. It only counts them if any choice would depend on the order of the map.
+func (r *reader) readMap(v reflect.Value, at place, old *Value) *Value {
+	start := len(r.items)
+	if !r.affords(v) {
+		return r.finish(start, mapKind, "", v.Len(), old)
+	}
+	type entry struct {
+		key     string
+		element reflect.Value
+	}
+	entries := make([]entry, 0, v.Len())
+	left := r.left
+	for key, element := range v.Seq2() {
+		r.left = listEnd // the same for each key, in whatever order they come
+		entries = append(entries, entry{r.keyText(key, at), element})
+	}
+	r.left = left
+	slices.SortFunc(entries, func(a, b entry) int { return compareKeys(a.key, b.key) })
+	entries = slices.CompactFunc(entries, func(a, b entry) bool { return a.key == b.key })
+	if len(entries) < v.Len() {
+		return r.finish(start, mapKind, "", v.Len(), old)
+	}
+	hasNames := v.Type().Key().Kind() == reflect.String
+	for _, e := range entries {
+		element := r.read(e.element, at.below(hasNames && redact.IsSecret(e.key)), old.entry(e.key))
+		r.items = append(r.items, Item{e.key, cmp.Or(element, opaque)})
+	}
+	return r.finish(start, mapKind, "", 0, old)
+}
+
+// compareKeys puts the shorter key first, which of two numbers is the smaller.
+func compareKeys(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) }
+
+// entry returns the value of a key in a map, or nil.
+func (v *Value) entry(key string) *Value {
+	i, found := slices.BinarySearchFunc(v.Fields(), key, func(item Item, key string) int { return compareKeys(item.Name, key) })
+	if !found {
+		return nil
+	}
+	return v.items[i].Value
+}
+
+// keyText returns the key of a map, without quotes if it is a word.
+func (r *reader) keyText(v reflect.Value, at place) string {
+	key := r.read(v, place{depth: at.depth + 1, key: true}, nil)
+	switch {
+	case key == nil:
+		return opaque.text
+	case key.kind == numberKind:
+		return key.text
+	case key.kind == stringKind && key.text != "" && !strings.ContainsFunc(key.text, needsQuotes):
+		return Abridge(key.text, maxText)
+	}
+	return key.String()
+}
+
+func needsQuotes(c rune) bool { return !unicode.IsPrint(c) || strings.ContainsRune(` :"[]{}`, c) }
+
+// nodeName returns the name for a sim.NodeID. Its port matters only where it tells two keys apart.
+func (r *reader) nodeName(id uint64, at place) string {
+	const nodeBits = 16
+	r.named = true
+	call := uint32(id >> nodeBits)
+	switch {
+	case id == 0:
+		return None
+	case at.key && call != 0:
+		return fmt.Sprintf("%s (call %d)", r.names(id), call)
+	}
+	return r.names(id)
+}
+
+func stringValue(text string, at place, old *Value) *Value {
+	if at.secret && text != "" {
+		return word(redact.Mask, old)
+	}
+	return scalar(stringKind, text, 0, old)
+}
+
+// readBytes returns a text as a string. Other data has a checksum, which shows when it changes and where it goes.
+func (r *reader) readBytes(data []byte, at place, old *Value) *Value {
+	const bytesPerValue = 16
+	if len(data)/bytesPerValue > r.left/2 {
+		r.partial = true
+		return word(prose.Count(len(data), "byte"), old)
+	}
+	r.spend(len(data) / bytesPerValue)
+	text := string(data)
+	isBinary := func(c rune) bool { return c == utf8.RuneError || !unicode.IsPrint(c) && !unicode.IsSpace(c) }
+	switch {
+	case at.secret || !strings.ContainsFunc(text, isBinary):
+		return stringValue(text, at, old)
+	case len(data) <= bytesPerValue:
+		return word(fmt.Sprintf("%#x", data), old)
+	}
+	return word(fmt.Sprintf("(%d bytes, CRC %08x)", len(data), crc32.ChecksumIEEE(data)), old)
+}
+
+// timeValue returns a time.Duration or a time.Time, as precise as the times of steps are.
+func timeValue(v any, old *Value) *Value {
+	if d, ok := v.(time.Duration); ok {
+		if d.Abs() > time.Millisecond {
+			d = d.Round(time.Microsecond)
+		}
+		return scalar(timeKind, d.String(), uint64(d), old)
+	}
+	t := v.(time.Time).UTC().Round(time.Microsecond)
+	if t.IsZero() {
+		return word(None, old)
+	}
+	layout := "15:04:05.999999"
+	if t.Format(time.DateOnly) != firstDay {
+		layout = time.DateOnly + "T" + layout
+	}
+	return scalar(timeKind, t.Format(layout), uint64(t.UnixNano()), old)
+}
+
+// firstDay is the date of clock.Epoch, on which nearly all times of a run are.
+const firstDay = "2020-01-01"
+
+// addressable returns v or a copy of it.
+func addressable(v reflect.Value) reflect.Value {
+	if v.CanAddr() {
+		return v
+	}
+	own := reflect.New(v.Type()).Elem()
+	own.Set(v)
+	return own
+}

@@ -1,0 +1,44 @@
+package sketch
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+)
+
+// Describe returns a message, an input or an output in the notation of states. A struct has the name of its type.
+func (r *Recording) Describe(v any) string {
+	return r.reader.begin(reflect.ValueOf(v), place{message: true, dynamic: true}, nil).String()
+}
+
+// Sprintf is like that of fmt, with names for the addresses of nodes. It returns "" if the arguments have none.
+func (r *Recording) Sprintf(format string, args []any) string {
+	var named []any
+	for i, arg := range args {
+		value := r.reader.begin(reflect.ValueOf(arg), place{message: true}, nil)
+		if !r.reader.named {
+			continue
+		}
+		if named == nil {
+			named = slices.Clone(args)
+		}
+		named[i] = verbatim(nameMark + value.String() + nameMark)
+	}
+	if named == nil || strings.Contains(format, "%T") {
+		return ""
+	}
+	// Every other piece is a name. The format may have its first part already, as "node %v" has.
+	pieces := strings.Split(fmt.Sprintf(format, named...), nameMark)
+	for i := 1; i < len(pieces); i += 2 {
+		pieces[i-1] = strings.TrimSuffix(pieces[i-1], strings.TrimRight(pieces[i], "0123456789"))
+	}
+	return strings.Join(pieces, "")
+}
+
+const nameMark = "\ufdd0" // which Unicode reserves for such use
+
+// A verbatim is printed as it is, with any verb.
+type verbatim string
+
+func (v verbatim) Format(f fmt.State, _ rune) { fmt.Fprint(f, string(v)) }
