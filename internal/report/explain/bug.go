@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/report/steps"
 	"seedbed.example/models"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -15,9 +16,9 @@ import (
 
 // Moments returns the times at which nodes have begun a step before the violation of a recorded run, in order.
 func Moments(r *scenarios.Result) []time.Duration {
-	x := newExplainer(r)
+	n := newNodeRun(newRun(r))
 	var times []time.Duration
-	for _, s := range x.stepsSince(0) {
+	for _, s := range n.stepsSince(0) {
 		times = append(times, s.At)
 	}
 	slices.Sort(times)
@@ -25,9 +26,9 @@ func Moments(r *scenarios.Result) []time.Duration {
 }
 
 // stepsSince returns the steps from a time until the violation.
-func (x *explainer) stepsSince(from time.Duration) []*step {
-	return slices.DeleteFunc(slices.Clone(x.steps().all), func(s *step) bool {
-		return s.At < from || s.At > x.to
+func (n *nodeRun) stepsSince(from time.Duration) []*steps.Step {
+	return slices.DeleteFunc(slices.Clone(n.Steps), func(s *steps.Step) bool {
+		return s.At < from || s.At > n.to || s.Trigger == steps.OnCrash
 	})
 }
 
@@ -36,103 +37,102 @@ func (x *explainer) stepsSince(from time.Duration) []*step {
 // its messages don't show the bug, a second step may follow, in which the same node handles the same type of event
 // otherwise because of it.
 func BugLines(failing, repaired *scenarios.Result, moment time.Duration) []Line {
-	x, other := newExplainer(failing), newExplainer(repaired)
-	steps := x.stepsSince(moment)
-	now := slices.DeleteFunc(slices.Clone(steps), func(s *step) bool { return s.At != moment })
+	n, other := newNodeRun(newRun(failing)), newNodeRun(newRun(repaired))
+	later := n.stepsSince(moment)
+	now := slices.DeleteFunc(slices.Clone(later), func(s *steps.Step) bool { return s.At != moment })
 	if len(now) == 0 {
 		return nil
 	}
-	differs := func(s *step) bool {
-		same := other.counterpart(x, s)
-		return same == nil || other.content(same) != x.content(s)
+	differs := func(s *steps.Step) bool {
+		same := other.counterpart(n, s)
+		return same == nil || other.content(same) != n.content(s)
 	}
 	// The bug may have changed only the memory of a node. Then that node is the first to do something else, later on.
 	first := now[0]
-	differing := slices.IndexFunc(steps, differs)
+	differing := slices.IndexFunc(later, differs)
 	if differing >= 0 {
-		first = closestTo(steps[differing], now)
+		first = closestTo(later[differing], now)
 	}
-	repairedFirst := other.counterpart(x, first)
-	lines := []Line{x.lineOf(first, repairedFirst)}
+	repairedFirst := other.counterpart(n, first)
+	lines := []Line{n.lineOf(first, repairedFirst)}
 	if repairedFirst == nil || !slices.Equal(messagesOf(repairedFirst), messagesOf(first)) {
 		return lines
 	}
-	for _, s := range steps {
-		if s.At == moment || s.Node != first.Node || !x.hasDistinctTrigger(s) {
+	for _, s := range later {
+		if s.At == moment || s.Node != first.Node || !n.hasDistinctTrigger(s) {
 			continue
 		}
 		// Other kinds of step only show the results of the bug.
-		if s.Kind != first.Kind || s.Name != first.Name {
+		if s.Trigger != first.Trigger || s.Event.Name != first.Event.Name {
 			continue
 		}
-		if len(s.notes()) == 0 || slices.Equal(s.notes(), first.notes()) {
+		if len(notesOf(s)) == 0 || slices.Equal(notesOf(s), notesOf(first)) {
 			continue
 		}
-		same := other.counterpart(x, s)
-		if same != nil && other.trigger(same) == x.trigger(s) && !slices.Equal(same.notes(), s.notes()) {
-			return append(lines, x.lineOf(s, same))
+		same := other.counterpart(n, s)
+		if same != nil && other.trigger(same) == n.trigger(s) && !slices.Equal(notesOf(same), notesOf(s)) {
+			return append(lines, n.lineOf(s, same))
 		}
 	}
 	return lines
 }
 
 // closestTo returns a step itself if it is one of the candidates, or else one of the same node, or else the first.
-func closestTo(s *step, candidates []*step) *step {
+func closestTo(s *steps.Step, candidates []*steps.Step) *steps.Step {
 	if slices.Contains(candidates, s) {
 		return s
 	}
-	sameNode := slices.IndexFunc(candidates, func(c *step) bool { return c.Node == s.Node })
+	sameNode := slices.IndexFunc(candidates, func(c *steps.Step) bool { return c.Node == s.Node })
 	return candidates[max(0, sameNode)]
 }
 
 // messagesOf returns the texts of the messages that a step sends.
-func messagesOf(s *step) (texts []string) {
-	for _, e := range s.did {
-		if e.Kind == sim.SendEvent {
-			texts = append(texts, messageText(e))
-		}
+func messagesOf(s *steps.Step) (texts []string) {
+	for _, e := range s.Events(sim.SendEvent) {
+		texts = append(texts, e.Name+" "+e.Detail)
 	}
 	return texts
 }
 
 // hasDistinctTrigger reports whether what began a step tells it from the other steps of its node. Messages without
 // content look the same even if they are about different things.
-func (x *explainer) hasDistinctTrigger(s *step) bool {
-	if s.Kind == sim.DeliverEvent && s.sender != nil {
-		return messageText(x.event(s.Cause)) != s.Name
+func (n *nodeRun) hasDistinctTrigger(s *steps.Step) bool {
+	if s.Trigger == steps.OnDelivery && s.Origin != nil {
+		return n.message(n.event(s.Event.Cause)) != s.Event.Name
 	}
-	return s.Kind == sim.BootEvent
+	return s.Event.Kind == sim.BootEvent
 }
 
 // lineOf returns the line of a step in which two runs differ. Its counterpart in the other run may be nil.
-func (x *explainer) lineOf(s, counterpart *step) Line {
-	l := Line{At: s.At, Event: s.ID, Text: x.stepText(s), Brief: x.brief(s)}
+func (n *nodeRun) lineOf(s, counterpart *steps.Step) Line {
+	l := n.line(s)
+	l.Routine = false
 	// Where clients have a part in the protocol, they note their decisions too.
-	if x.result.World.Client(s.Node) > 0 && len(s.notes()) > 0 {
-		l.Brief = x.name(s.Node) + " " + strings.Join(s.notes(), "; ")
+	if n.result.World.Client(s.Node) > 0 && len(notesOf(s)) > 0 {
+		l.Brief = n.name(s.Node) + " " + strings.Join(notesOf(s), "; ")
 	}
 	if counterpart == nil || l.Brief == "" {
 		return l
 	}
-	own := slices.DeleteFunc(s.notes(), func(note string) bool { return slices.Contains(counterpart.notes(), note) })
+	own := slices.DeleteFunc(notesOf(s), func(note string) bool { return slices.Contains(notesOf(counterpart), note) })
 	if len(own) > 0 {
-		l.Difference = x.name(s.Node) + " " + strings.Join(own, "; ")
+		l.Difference = n.name(s.Node) + " " + strings.Join(own, "; ")
 	}
 	return l
 }
 
 // counterpart returns the step that stands for one of another run, or nil: the same server handles the same type of
 // event at nearly the same time. One with the very same message goes first.
-func (x *explainer) counterpart(other *explainer, s *step) *step {
+func (n *nodeRun) counterpart(other *nodeRun, s *steps.Step) *steps.Step {
 	const near = 100 * time.Millisecond
-	var alike, same []*step
-	for _, own := range x.steps().all {
-		if own.Node != s.Node || own.Kind != s.Kind || own.Name != s.Name || own.Peer != s.Peer ||
+	var alike, same []*steps.Step
+	for _, own := range n.Steps {
+		if own.Node != s.Node || own.Trigger != s.Trigger || own.Event.Name != s.Event.Name || own.Event.Peer != s.Event.Peer ||
 			(own.At-s.At).Abs() > near {
 			continue
 		}
 		alike = append(alike, own)
-		if x.trigger(own) == other.trigger(s) {
+		if n.trigger(own) == other.trigger(s) {
 			same = append(same, own)
 		}
 	}
@@ -142,7 +142,7 @@ func (x *explainer) counterpart(other *explainer, s *step) *step {
 	if len(alike) == 0 {
 		return nil
 	}
-	return slices.MinFunc(alike, func(a, b *step) int { return cmp.Compare((a.At - s.At).Abs(), (b.At - s.At).Abs()) })
+	return slices.MinFunc(alike, func(a, b *steps.Step) int { return cmp.Compare((a.At - s.At).Abs(), (b.At - s.At).Abs()) })
 }
 
 // Instead returns what the correct code does otherwise than a failing run: in place of the [BugLines], of which there
@@ -152,25 +152,25 @@ func Instead(failing, correct *scenarios.Result, bug []Line) []Line {
 	if failing.Violations[0].Checker == "objectives" {
 		return otherFigures(failing, correct)
 	}
-	x, other := newExplainer(failing), newExplainer(correct)
+	n, other := newNodeRun(newRun(failing)), newNodeRun(newRun(correct))
 	var lines []Line
 	for _, l := range bug {
-		s := x.steps().of[l.Event]
-		same := other.counterpart(x, s)
-		if same != nil && cmp.Or(other.brief(same), other.content(same)) != cmp.Or(x.brief(s), x.content(s)) {
+		s := n.Of[l.Event]
+		same := other.counterpart(n, s)
+		if same != nil && cmp.Or(other.brief(same), other.content(same)) != cmp.Or(n.brief(s), n.content(s)) {
 			lines = append(lines, other.lineOf(same, s))
 		}
 	}
-	lines = append(lines, other.otherAnswers(x)...)
+	lines = append(lines, other.otherAnswers(n)...)
 	if len(lines) > 0 {
 		slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
 		return lines
 	}
-	parting := x.firstOwnStep(newComparison(correct))
+	parting := other.firstStepNotIn(n)
 	if parting == nil {
 		return nil
 	}
-	return []Line{other.lineOf(other.steps().of[parting.ID], nil)}
+	return []Line{other.lineOf(parting, nil)}
 }
 
 // otherFigures returns a line with the figures of a correct run's sections that differ from those of a failing one.
@@ -196,12 +196,12 @@ func otherFigures(failing, correct *scenarios.Result) []Line {
 }
 
 // otherAnswers returns a line for the first operation that ends otherwise than it does in another run.
-func (x *explainer) otherAnswers(other *explainer) []Line {
+func (n *nodeRun) otherAnswers(other *nodeRun) []Line {
 	theirs := make(map[int][]history.Operation) // by client
 	for _, op := range other.result.World.History().Operations() {
 		theirs[op.Client] = append(theirs[op.Client], op)
 	}
-	for _, op := range x.result.World.History().Operations() {
+	for _, op := range n.result.World.History().Operations() {
 		left := theirs[op.Client]
 		if len(left) == 0 || fmt.Sprint(left[0].Input) != fmt.Sprint(op.Input) {
 			theirs[op.Client] = nil // the client has gone another way
@@ -212,10 +212,10 @@ func (x *explainer) otherAnswers(other *explainer) []Line {
 		if left[0].Returned == 0 || endOf(&left[0]) == endOf(&op) {
 			continue
 		}
-		call, end := x.callAndReturn(&op)
+		call, end := n.calls.Events(&op)
 		e := cmp.Or(end, call)
 		if e != nil {
-			return []Line{{At: e.At, Event: e.ID, Text: x.name(e.Node) + " " + endOf(&op)}}
+			return []Line{{At: e.At, Event: e.ID, Text: n.name(e.Node) + " " + endOf(&op)}}
 		}
 	}
 	return nil

@@ -24,8 +24,13 @@ func (e *Explanation) Conclusions() []string { return e.conclusions }
 func oneLine(text string) string { return strings.ReplaceAll(text, "\n", " ") }
 
 // contrasts returns what each neighbor shows.
-func contrasts(r *run, neighbors []Neighbor) []Contrast {
-	x := newExplainer(r.result)
-	x.compare(neighbors)
-	return x.contrasts
+func contrasts(r *run, neighbors []Neighbor) (all []Contrast) {
+	for _, n := range neighbors {
+		c := Contrast{Without: n.Without, Outcome: outcomeOf(r, n.Result)}
+		if n.Passes() {
+			c.Instead = parting(r, newRun(n.Result))
+		}
+		all = append(all, c)
+	}
+	return all
 }

@@ -28,6 +28,7 @@ type Explanation struct {
 	// Legend explains the signs that the lines use, or is "".
 	Legend string `json:"-"`
 
+	finding     string // the message for the last line, if the story has a better one than the trace
 	conclusions []string
 }
 
@@ -81,7 +82,7 @@ func Run(result *scenarios.Result, neighbors ...Neighbor) *Explanation {
 		e = nodeStory(r)
 	}
 	addFrame(e, r, neighbors)
-	e.Lines = append(e.Lines, r.lastLine())
+	e.Lines = append(e.Lines, r.lastLine(e.finding))
 	if e.Headline == "" && r.violation != nil {
 		e.Headline = r.violation.Checker + ": " + r.violation.Message
 	}

@@ -138,3 +138,6 @@ func (e *Explanation) Omission() string {
 	}
 	return "(Not shown: " + strings.Join(parts, "; ") + ".)"
 }
+
+// moment rounds a time as reports print it.
+func moment(at time.Duration) time.Duration { return at.Round(time.Microsecond) }

@@ -50,6 +50,11 @@ type (
 // explained runs the simulation that build defines, and explains it.
 func explained(t *testing.T, plan faults.Plan, build func(w *sim.World) scenarios.Setup) string {
 	t.Helper()
+	return explain.Run(recordedRun(t, plan, build)).String()
+}
+
+func recordedRun(t *testing.T, plan faults.Plan, build func(w *sim.World) scenarios.Setup) *scenarios.Result {
+	t.Helper()
 	s := &scenarios.Scenario{ID: "made", Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
 		w.Network().SetLatency(network.Constant(time.Millisecond))
 		return build(w)
@@ -61,7 +66,7 @@ func explained(t *testing.T, plan faults.Plan, build func(w *sim.World) scenario
 	if err != nil {
 		t.Fatal(err)
 	}
-	return explain.Run(r).String()
+	return r
 }
 
 func expectLines(t *testing.T, got string, want ...string) {

@@ -1,4 +1,148 @@
 package explain
 
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"sort"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/report/selection"
+	"seedbed.example/internal/report/steps"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+// A nodeRun is a run with the steps of its nodes.
+type nodeRun struct {
+	*run
+	*steps.Run
+	calls     steps.Calls
+	recording *sketch.Recording
+	end       uint64 // the last event that can have led to the violation
+	listEnd   uint64 // the last event of the part that follows a list of steps, or 0
+
+	numbers map[*steps.Step]int // of the steps that are printed
+}
+
+func newNodeRun(r *run) *nodeRun {
+	w := r.result.World
+	n := &nodeRun{
+		run: r, Run: steps.Handlers(w), calls: steps.CallsOf(w), recording: friend.Of(w).Sketches(),
+		end: uint64(len(r.events)), numbers: make(map[*steps.Step]int),
+	}
+	n.listEnd, _ = friend.Of(w).ListEnd()
+	answer := n.wrongAnswer()
+	if r.detected != nil {
+		n.end = r.detected.ID
+	} else if answer != nil {
+		n.end = answer.ID
+		// A proof can have other operations that end at the same time.
+		for n.end < uint64(len(r.events)) && r.event(n.end+1).At <= r.to {
+			n.end++
+		}
+	}
+	return n
+}
+
+// untilViolation returns the steps that can have led to the violation.
+func (n *nodeRun) untilViolation() []*steps.Step {
+	return n.Steps[:sort.Search(len(n.Steps), func(i int) bool { return n.Steps[i].Order > n.end })]
+}
+
 // nodeStory tells a run by the handlers of its nodes.
-func nodeStory(r *run) *Explanation { return serviceStory(r, nil) }
+func nodeStory(r *run) *Explanation {
+	if len(r.events) == 0 {
+		return &Explanation{}
+	}
+	n := newNodeRun(r)
+	overloaded := r.missedObjective()
+	run := selection.Nodes{
+		Steps: n.untilViolation(), ListEnd: n.listEnd, Cited: n.citedSteps(), Stall: n.stall(),
+		Landmark: n.isLandmark, OnlyLandmarks: overloaded || r.violation == nil,
+	}
+	story := run.Choose()
+	// A crash within a handler is recorded with it, before the steps that others make in the meantime.
+	slices.SortStableFunc(story.Steps, func(a, b *steps.Step) int { return cmp.Compare(a.At, b.At) })
+	for i, s := range story.Steps {
+		n.numbers[s] = i + 1
+	}
+	e := &Explanation{Cut: story.Cut, LeftOut: n.leftOut(story)}
+	states := newStates(n)
+	culprit := n.violatingStep()
+	for _, s := range story.Steps {
+		if story.Gaps[s] > 0 && !run.OnlyLandmarks {
+			e.Lines = append(e.Lines, Line{At: s.At, Text: "(" + prose.Count(story.Gaps[s], "step") + " cut)"})
+		}
+		l := n.line(s)
+		l.Text += foldText(story.Folds[s]) + states.remarks(s)
+		l.Violation = s == culprit
+		e.Lines = append(e.Lines, l)
+		if slices.ContainsFunc(s.Events(sim.SendEvent), n.isLost) {
+			e.Legend = lostSign + " marks a message that does not arrive."
+		}
+	}
+	if story.Cut == 0 || !run.OnlyLandmarks {
+		e.First = states.first()
+	}
+	if r.violation != nil {
+		e.Headline, e.finding = n.headline(), n.finding()
+	}
+	if overloaded {
+		e.Lines = merge(e.Lines, overloadLines(r))
+	} else if r.violation != nil {
+		e.Last = states.last(story)
+	}
+	return e
+}
+
+// stall returns the period without progress if that is the violation, or else nil.
+func (n *nodeRun) stall() *selection.Stall {
+	if !n.stalled() {
+		return nil
+	}
+	stall := &selection.Stall{To: n.to}
+	for _, op := range n.result.World.History().Operations() {
+		if op.Outcome == history.OK {
+			stall.From = max(stall.From, op.Return)
+		}
+	}
+	return stall
+}
+
+// isLandmark reports whether a step changes who is up or who leads, or mentions what the violation is about.
+func (n *nodeRun) isLandmark(s *steps.Step) bool {
+	if s.Trigger == steps.OnCrash || s.Trigger == steps.OnRestart || s.DiskFault || s.Has(sim.RoleEvent) {
+		return true
+	}
+	if n.violation == nil || n.violation.About == "" {
+		return false
+	}
+	focus := selection.Focus{Subject: n.violation.About}
+	return slices.ContainsFunc(s.Events(sim.NoteEvent, sim.InvokeEvent), func(e *sim.TraceEvent) bool {
+		return focus.Mentions(e.Name + " " + e.Detail)
+	})
+}
+
+func foldText(f selection.Fold) string {
+	if f.Times == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" (and %d more like it until %v)", f.Times, f.Last.At.Round(time.Microsecond))
+}
+
+func (n *nodeRun) leftOut(story *selection.Story) (phrases []string) {
+	if story.Idle > 0 {
+		phrases = append(phrases, prose.Count(story.Idle, "step")+" without effect")
+	}
+	if story.Repeated > 0 {
+		phrases = append(phrases, prose.Count(story.Repeated, "repetition"))
+	}
+	if n.recording.Partial {
+		phrases = append(phrases, "changes inside values that were too large to read at each step")
+	}
+	return phrases
+}

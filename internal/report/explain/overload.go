@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -141,45 +142,51 @@ func number(n float64) string {
 	return prose.Rate(n)
 }
 
-// addOverload adds when retries began to matter, and when the queue was longest.
-func (x *explainer) addOverload() {
-	if x.violation == nil || x.violation.Checker != "objectives" {
-		return
+// overloadLines says when retries began to matter, and when the queue was longest.
+func overloadLines(r *run) (lines []Line) {
+	if !r.missedObjective() {
+		return nil
 	}
-	o := newOverload(x.result)
+	o := newOverload(r.result)
 	if o == nil || o.queue == nil {
-		x.addUnanswered()
+		lines = unansweredLines(r)
 	}
 	if o == nil {
-		return
+		return lines
 	}
 	step := o.step()
 	for at := time.Duration(0); at < o.end && o.retried(); at += step {
 		sent, retries := perSecond(o.sent, at, at+step), perSecond(o.retries, at, at+step)
 		if 3*retries >= sent && sent > 0 {
 			i := slices.IndexFunc(o.retries, func(t time.Duration) bool { return t >= at })
-			x.add(o.retries[i], last-1, fmt.Sprintf("retries raise the load on %s from %s to %s requests a second",
-				o.name, number(sent-retries), number(sent)))
+			text := fmt.Sprintf("retries raise the load on %s from %s to %s requests a second",
+				o.name, number(sent-retries), number(sent))
+			lines = append(lines, Line{At: o.retries[i], Text: text})
 			break
 		}
 	}
-	if _, longest := o.waiting(0, x.to); longest > len(o.servers) {
+	if _, longest := o.waiting(0, r.to); longest > len(o.servers) {
 		i := slices.IndexFunc(o.queue, func(q queueLength) bool { return q.length == longest })
-		x.add(o.queue[i].at, last-1, fmt.Sprintf("the queue of %s is at its longest: %d requests wait", o.name, longest))
+		text := fmt.Sprintf("the queue of %s is at its longest: %d requests wait", o.name, longest)
+		lines = append(lines, Line{At: o.queue[i].at, Text: text})
 	}
+	slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
+	return lines
 }
 
-// addUnanswered adds the last operations that have not succeeded.
-func (x *explainer) addUnanswered() {
+func (r *run) missedObjective() bool {
+	return r.violation != nil && r.violation.Checker == "objectives"
+}
+
+// unansweredLines has the last operations that have not succeeded.
+func unansweredLines(r *run) (lines []Line) {
 	const most = 3
-	var lines []line
-	for _, op := range x.result.World.History().Operations() {
-		if op.Outcome != history.OK && op.Call <= x.to {
-			text := fmt.Sprintf("client %d has no success with: %v", op.Client, op.Input)
-			lines = append(lines, line{Line{At: op.Call, Text: text}, last - 1})
+	for _, op := range r.result.World.History().Operations() {
+		if op.Outcome != history.OK && op.Call <= r.to {
+			lines = append(lines, Line{At: op.Call, Text: fmt.Sprintf("client %d has no success with: %v", op.Client, op.Input)})
 		}
 	}
-	x.addLatest(lines, most)
+	return lines[max(0, len(lines)-most):]
 }
 
 // step returns a round time in which clients make about ten requests or more, and of which a run has at most 100.

@@ -63,7 +63,7 @@ func (o *outline) headline() string {
 		if len(proof) == 0 || len(proof) < len(focus.Evidence) {
 			return ""
 		}
-		return withRemark(o.describeViolation(), o.cite(proof))
+		return withRemark(o.describeViolation(""), o.cite(proof))
 	}
 	for _, t := range o.numbered {
 		if t.Ending != nil && t.Operation.Outcome == history.OK && o.cutter.Focus.Mentions(t.Head.Content()) {

@@ -1,34 +1,19 @@
 package explain
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
 	"seedbed.example/internal/base/prose"
 )
 
-// addViolation adds the violation and what led to it.
-func (x *explainer) addViolation() {
-	switch {
-	case x.violation == nil:
-		return
-	case x.counterexample() != nil:
-		x.addOperations()
-	case x.stalled():
-		x.addWaiting()
-	case x.violation.Checker == "postgres": // its transactions say more than the packets
-	case x.detected != nil:
-		x.addOtherClients()
-	}
-	x.addSubject()
-}
-
 // lastLine returns the line of the violation, or says that there is none.
-func (r *run) lastLine() Line {
+func (r *run) lastLine(finding string) Line {
 	if r.violation == nil {
 		return Line{At: r.to, Text: "the run ends without a violation"}
 	}
-	l := Line{At: r.to, Text: r.describeViolation(), Violation: true}
+	l := Line{At: r.to, Text: r.describeViolation(finding), Violation: true}
 	if r.detected != nil {
 		l.Event = r.detected.ID
 	}
@@ -36,7 +21,7 @@ func (r *run) lastLine() Line {
 }
 
 // describeViolation returns the checker, the property and the details.
-func (r *run) describeViolation() string {
+func (r *run) describeViolation(finding string) string {
 	message := r.violation.Message
 	switch c := r.counterexample(); {
 	case c != nil && c.Reason != "":
@@ -46,9 +31,9 @@ func (r *run) describeViolation() string {
 	case c != nil:
 		message = prose.FirstLines(message, 1) // the others are the operations
 	case r.stalled():
-		message = prose.FirstLines(r.detected.Detail, 1)
+		message = prose.FirstLines(cmp.Or(finding, r.detected.Detail), 1)
 	case r.detected != nil:
-		message = r.detected.Detail
+		message = cmp.Or(finding, r.detectedMessage())
 	}
 	if !strings.HasPrefix(message, r.violation.Kind) && !strings.HasPrefix(message, strconv.Quote(r.violation.Kind)) {
 		message = r.violation.Kind + ": " + message
@@ -59,3 +44,6 @@ func (r *run) describeViolation() string {
 
 // maxMessageLines limits the message of a violation: a panic has its stack.
 const maxMessageLines = 6
+
+// outputHeading is before the last output of a program, in the message of a violation.
+const outputHeading = "Its last output:"

@@ -109,3 +109,6 @@ func messageOf(key choice.Key) (from, to sim.NodeID, kind string, ok bool) {
 	_, err := fmt.Sscanf(link, "%d->%d", &from, &to)
 	return from, to, kind, err == nil && strings.HasPrefix(key.Domain, "network ")
 }
+
+// segment is the name of the messages of TCP.
+const segment = "Segment"

@@ -1,0 +1,305 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/report/steps"
+	"seedbed.example/models"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+const (
+	lostSign = "✗"
+	// unusualDelay is from when on a line says how long its message has taken.
+	unusualDelay = 10 * time.Millisecond
+	// A step has at most so many acts and changes, and a note or a message that describes itself so many bytes.
+	maxParts = 24
+	maxProse = 400
+)
+
+// line returns the line of a step.
+func (n *nodeRun) line(s *steps.Step) Line {
+	text := n.trigger(s)
+	circumstances := n.circumstances(s)
+	if circumstances != nil {
+		text += " (" + strings.Join(circumstances, ", ") + ")"
+	}
+	before := s.Before
+	switch s.Trigger {
+	case steps.OnStart:
+		before = s.After
+	case steps.OnRestart:
+		before = s.Previous
+	}
+	return Line{
+		At: s.At, Event: s.Event.ID, Step: n.numbers[s], Text: text + n.acts(s, n.receiver), Changes: changesBetween(before, s.After),
+		Brief: n.brief(s), Routine: n.isRoutine(s),
+	}
+}
+
+// content returns the text of a step without what the network did, so that it is the same in another run.
+func (n *nodeRun) content(s *steps.Step) string {
+	return n.trigger(s) + n.acts(s, func(sent *sim.TraceEvent) string { return n.name(sent.Peer) })
+}
+
+func changesBetween(before, after *sketch.Value) (changes []Change) {
+	if len(after.Fields()) == 0 {
+		return nil
+	}
+	return changeTexts(sketch.Summary(before, after))
+}
+
+// changeTexts returns changes as text. Of very many, each field keeps its first ones.
+func changeTexts(all []sketch.Change) (changes []Change) {
+	for len(all) > 0 {
+		ofField := prefixWhere(all, func(c sketch.Change) bool { return c.Field == all[0].Field })
+		for _, c := range ofField[:min(len(ofField), maxParts)] {
+			before, after := c.Texts()
+			changes = append(changes, Change{c.Path, before, after})
+		}
+		if len(ofField) > maxParts {
+			changes = append(changes, Change{Path: all[0].Field + "[…]", New: prose.Count(len(ofField)-maxParts, "more change")})
+		}
+		all = all[len(ofField):]
+	}
+	return changes
+}
+
+// prefixWhere returns the first elements, as long as they match.
+func prefixWhere[T any](all []T, match func(T) bool) []T {
+	for i, element := range all {
+		if !match(element) {
+			return all[:i]
+		}
+	}
+	return all
+}
+
+// trigger says what began a step.
+func (n *nodeRun) trigger(s *steps.Step) string {
+	node := n.name(s.Node)
+	switch s.Trigger {
+	case steps.OnStart:
+		return node + " starts"
+	case steps.OnRestart:
+		return node + " restarts"
+	case steps.OnDelivery:
+		return fmt.Sprintf("%s receives %s from %s", node, n.message(n.event(s.Event.Cause)), n.name(s.Event.Peer))
+	case steps.OnCall:
+		return node + " is called from outside"
+	case steps.OnCrash:
+		return crashText(n.run, s.Event)
+	}
+	switch s.Timer.Name {
+	case "Call", "Receive":
+		return node + " times out in " + s.Timer.Name
+	case "Sleep":
+		return node + " wakes up"
+	case friend.WorkloadWait, friend.DiskWait, "":
+		return node + " continues"
+	}
+	return node + " fires timer " + s.Timer.Name
+}
+
+// circumstances says where the message or the timer of a step comes from, and what is unusual about its time.
+func (n *nodeRun) circumstances(s *steps.Step) (all []string) {
+	origin := n.numbers[s.Origin]
+	switch {
+	case s.Trigger == steps.OnDelivery:
+		if s.Duplicate {
+			all = append(all, "a duplicate")
+		}
+		delay := n.delay(s)
+		switch {
+		case delay >= unusualDelay && origin > 0:
+			all = append(all, fmt.Sprintf("sent %v earlier in step %d", delay, origin))
+		case delay >= unusualDelay:
+			all = append(all, fmt.Sprintf("sent %v earlier", delay))
+		case origin > 0 && origin != n.numbers[s]-1:
+			all = append(all, fmt.Sprint("sent in step ", origin))
+		}
+	case s.Trigger == steps.OnTimer && s.Timer.Name != friend.WorkloadWait:
+		if origin > 0 {
+			all = append(all, fmt.Sprint("set in step ", origin))
+		}
+		if s.Timer.Late >= time.Millisecond {
+			all = append(all, fmt.Sprint(s.Timer.Late.Round(time.Millisecond), " late"))
+		}
+	}
+	if s.Clock != "" {
+		all = append(all, "its clock reads "+s.Clock)
+	}
+	return all
+}
+
+// delay returns how long the message of a step has taken.
+func (n *nodeRun) delay(s *steps.Step) time.Duration {
+	return (s.At - n.event(s.Event.Cause).At).Round(time.Millisecond)
+}
+
+// message returns a message with its type and its content.
+func (n *nodeRun) message(sent *sim.TraceEvent) string {
+	content := cmp.Or(n.recording.Texts[sent.ID], sketch.Abridge(sent.Detail, maxProse))
+	if sent.Name == "Output" {
+		content = unusedFields.Replace(content)
+	}
+	name, _, _ := strings.Cut(sent.Name, "[")
+	switch {
+	case content == "" || content == "{}" || content == name+"{}":
+		return sent.Name
+	case strings.HasPrefix(content, name+"{"), slices.Contains([]string{"bool", "int", "string"}, name):
+		return content
+	case strings.HasPrefix(content, "{"):
+		return sent.Name + content
+	}
+	return sent.Name + " (" + content + ")"
+}
+
+// unusedFields removes the fields of a history.Output that are zero, since most kinds of operation have no use for them.
+var unusedFields = strings.NewReplacer(`{Value:"" Found:false Applied:false}`, "{}", " Applied:false}", "}")
+
+// acts returns what a node did in a step, in its order, as words that follow the trigger.
+func (n *nodeRun) acts(s *steps.Step, receiver func(sent *sim.TraceEvent) string) string {
+	var texts []string
+	for rest := s.Acts; len(rest) > 0; {
+		group := rest[:1+len(prefixWhere(rest[1:], func(next steps.Act) bool { return belongTogether(rest[0], next) }))]
+		rest = rest[len(group):]
+		text := n.act(s, group, receiver)
+		if text != "" {
+			texts = append(texts, text)
+		}
+	}
+	if s.Interrupted {
+		texts = append(texts, "crashes before it has finished")
+	}
+	more := len(texts) - maxParts
+	if more > 1 {
+		texts = slices.Replace(texts, maxParts/2, maxParts/2+more, fmt.Sprintf("(%d more)", more))
+	}
+	if texts == nil {
+		return ""
+	}
+	return ": " + strings.Join(texts, "; ")
+}
+
+// belongTogether reports whether two acts are calls of the disk, or send the same message.
+func belongTogether(first, next steps.Act) bool {
+	a, b := first.Event, next.Event
+	if a == nil || b == nil || a.Kind != b.Kind {
+		return false
+	}
+	return a.Kind == sim.DiskEvent || a.Kind == sim.SendEvent && a.Name == b.Name && a.Detail == b.Detail
+}
+
+// act describes acts that belong together.
+func (n *nodeRun) act(s *steps.Step, group []steps.Act, receiver func(sent *sim.TraceEvent) string) string {
+	e := group[0].Event
+	if e == nil {
+		return n.reportText(s, group[0].Report)
+	}
+	switch e.Kind {
+	case sim.SendEvent:
+		var receivers []string
+		for _, act := range group {
+			receivers = append(receivers, receiver(act.Event))
+		}
+		return "sends " + n.message(e) + " to " + strings.Join(receivers, ", ")
+	case sim.DiskEvent:
+		var calls []*sim.TraceEvent
+		for _, act := range group {
+			calls = append(calls, act.Event)
+		}
+		return diskCalls(n.run, calls)
+	case sim.NoteEvent:
+		if !n.recording.Drawn[int(s.Node)] { // whose notes are written to continue the sentence
+			return "logs “" + n.note(e) + "”"
+		}
+		return n.note(e)
+	case sim.RoleEvent:
+		return n.note(e)
+	case sim.InvokeEvent:
+		return "begins " + n.input(e)
+	case sim.ReturnEvent:
+		return n.outcome(e)
+	case sim.FaultEvent:
+		return fmt.Sprintf("takes the rare path %q", e.Detail)
+	case sim.ViolationEvent:
+		if e.Name == "panic" {
+			return "panics"
+		}
+	}
+	return ""
+}
+
+func (n *nodeRun) note(e *sim.TraceEvent) string {
+	return sketch.Abridge(cmp.Or(n.recording.Texts[e.ID], e.Detail), maxProse)
+}
+
+func (n *nodeRun) reportText(s *steps.Step, r *sketch.Report) string {
+	text := fmt.Sprintf("applies %q at position %d of %s", sketch.Abridge(r.Value, maxProse/4), r.Position, r.Sequence)
+	if r.Restored {
+		text = fmt.Sprintf("restores %s up to position %d", r.Sequence, r.Position)
+	}
+	if r.Node != int(s.Node) {
+		return "reports that " + n.name(sim.NodeID(r.Node)) + " " + text
+	}
+	return text
+}
+
+func (n *nodeRun) input(call *sim.TraceEvent) string {
+	return cmp.Or(n.recording.Texts[call.ID], sketch.Abridge(call.Name, maxProse))
+}
+
+// outcome says how an operation ends.
+func (n *nodeRun) outcome(end *sim.TraceEvent) string {
+	op := n.calls.Operation(end)
+	if op == nil {
+		return "ends an operation"
+	}
+	switch op.Outcome {
+	case history.OK:
+		return "completes " + n.operation(op)
+	case history.Failed:
+		return n.operation(op) + " fails"
+	}
+	return "gives up on " + n.operation(op) + ", which may still take effect"
+}
+
+// operation returns the input of an operation that has events, and its output if there is one.
+func (n *nodeRun) operation(op *history.Operation) string {
+	call, end := n.calls.Events(op)
+	_, isStandard := op.Input.(history.Input)
+	switch {
+	case op.Output == nil || end == nil:
+		return n.input(call)
+	case isStandard:
+		return sketch.Abridge(models.Describe(op.Input, op.Output), maxProse)
+	}
+	return n.input(call) + " -> " + n.note(end)
+}
+
+// receiver returns to whom a message is sent, with what becomes of it.
+func (n *nodeRun) receiver(sent *sim.TraceEvent) string {
+	name := n.name(sent.Peer)
+	if n.isLost(sent) {
+		return name + lostSign
+	}
+	return name
+}
+
+// isLost reports whether a message does not arrive before the violation, although there is time for it.
+func (n *nodeRun) isLost(sent *sim.TraceEvent) bool {
+	arrival := n.Arrival[sent.ID]
+	if arrival != nil && arrival.ID <= n.end {
+		return false
+	}
+	return arrival == nil && n.Drop[sent.ID] != nil || n.to-sent.At >= unusualDelay || sent.ID <= n.listEnd && sent.At < n.to
+}

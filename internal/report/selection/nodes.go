@@ -1,0 +1,173 @@
+package selection
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/report/steps"
+	"seedbed.example/sim"
+)
+
+// Numbers of steps.
+const (
+	shortStory = 40  // has room for steps without effect
+	longStory  = 300 // is cut
+	cutPart    = 25  // is left of its beginning and of its landmarks, and twice as much of its end
+)
+
+// Nodes describes a run of nodes whose steps are to be chosen.
+type Nodes struct {
+	Steps   []*steps.Step // up to the violation
+	ListEnd uint64        // the last event of the part that follows a minimized list, 0 if there is none
+	Cited   []*steps.Step // by the violation
+	// Stall is set if the violation is that the run made no progress between these times.
+	Stall *Stall
+	// Landmark reports whether a step is worth keeping in a story that is cut.
+	Landmark func(*steps.Step) bool
+	// OnlyLandmarks says that no single step explains the run, so that a cut leaves nothing else.
+	OnlyLandmarks bool
+}
+
+// A Stall is a period without progress.
+type Stall struct{ From, To time.Duration }
+
+// A Story has the steps that are printed. Each of the others is in one of its counts, except for the first starts of
+// nodes that only set them up.
+type Story struct {
+	Steps    []*steps.Step
+	Folds    map[*steps.Step]Fold // by the step that stands for the others
+	Routines []Routine            // of a run that has stalled
+	Gaps     map[*steps.Step]int  // how many steps were cut just before one
+
+	Idle, Repeated, Cut int
+}
+
+// Choose applies these rules:
+//
+//   - Repetitions are folded: see [Nodes.periodic] and [Nodes.routines].
+//   - Any other step that has an effect is printed, and so is the sender of each message that a printed step receives.
+//   - A step that only receives or sends is printed if it is in the list, or if the story stays short. To ignore a
+//     message can be the bug.
+//   - A story that is still too long is cut.
+func (n Nodes) Choose() *Story {
+	if count(n.Steps, func(s *steps.Step) bool { return n.isListed(s) && hasEffect(s) }) > longStory {
+		n.ListEnd = 0 // the list is far from minimal, so it says little about which steps matter
+	}
+	story := &Story{Folds: make(map[*steps.Step]Fold)}
+	shapes := shapesOf(n.Steps)
+	repeated := make(stepSet)
+	series := n.periodic(shapes, repeated)
+	if n.Stall != nil {
+		story.Routines = n.routines(shapes, repeated)
+	}
+	shown := n.withSenders(func(s *steps.Step) bool { return !repeated[s] && (hasEffect(s) || communicates(s)) })
+	if len(shown) > shortStory {
+		shown = n.withSenders(func(s *steps.Step) bool {
+			return !repeated[s] && (hasEffect(s) || communicates(s) && n.isListed(s))
+		})
+	}
+	for _, s := range n.Steps {
+		switch {
+		case shown[s]:
+			story.Steps = append(story.Steps, s)
+		case s.Trigger == steps.OnStart:
+		case hasEffect(s):
+			story.Repeated++
+		default:
+			story.Idle++
+		}
+	}
+	for _, alike := range series {
+		story.addFolds(alike, shown)
+	}
+	if len(story.Steps) > longStory {
+		n.cut(story)
+	}
+	return story
+}
+
+type stepSet map[*steps.Step]bool
+
+func count(all []*steps.Step, match func(*steps.Step) bool) (n int) {
+	for _, s := range all {
+		if match(s) {
+			n++
+		}
+	}
+	return n
+}
+
+func (n Nodes) isListed(s *steps.Step) bool { return s.Order <= n.ListEnd }
+
+// hasEffect reports whether a step does more than to receive and send.
+func hasEffect(s *steps.Step) bool {
+	switch {
+	case s.Trigger == steps.OnStart: // its state is printed before the steps
+		return s.Interrupted || s.Has(sim.NoteEvent) || isEventful(s)
+	case s.Trigger == steps.OnDelivery && s.After == nil: // a process may have changed its variables
+		return true
+	}
+	return isEventful(s) || s.Has(sim.NoteEvent) || !sketch.Equal(s.Before, s.After) || s.Writes
+}
+
+// isEventful reports whether a step does something that no heartbeat does.
+func isEventful(s *steps.Step) bool {
+	reports := slices.ContainsFunc(s.Acts, func(act steps.Act) bool { return act.Report != nil })
+	return reports || s.Interrupted || s.Trigger == steps.OnCrash || s.Trigger == steps.OnRestart || s.Trigger == steps.OnCall ||
+		s.Has(sim.RoleEvent, sim.InvokeEvent, sim.ReturnEvent, sim.FaultEvent, sim.ViolationEvent) || s.DiskFault
+}
+
+func communicates(s *steps.Step) bool { return s.Trigger == steps.OnDelivery || s.Has(sim.SendEvent) }
+
+// withSenders returns the steps that match or are cited, and those whose messages have led to them.
+func (n Nodes) withSenders(match func(*steps.Step) bool) stepSet {
+	// Messages that answer each other forever would bring back all that was folded.
+	const longestChain = 8
+	shown := make(stepSet)
+	show := func(s *steps.Step) {
+		for range longestChain {
+			shown[s] = true
+			if s.Trigger != steps.OnDelivery || s.Origin == nil {
+				return
+			}
+			s = s.Origin
+		}
+	}
+	for _, s := range n.Steps {
+		if match(s) {
+			show(s)
+		}
+	}
+	for _, s := range n.Cited {
+		show(s)
+	}
+	return shown
+}
+
+// cut keeps the beginning and the end of a story, and between them the last landmarks and what the violation cites.
+func (n Nodes) cut(story *Story) {
+	all := story.Steps
+	kept := n.withSenders(func(*steps.Step) bool { return false })
+	landmarks := 0
+	for i, s := range slices.Backward(all) {
+		switch {
+		case !n.OnlyLandmarks && (i < cutPart || i >= len(all)-2*cutPart):
+			kept[s] = true
+		case landmarks < cutPart && n.Landmark(s):
+			kept[s] = true
+			landmarks++
+		}
+	}
+	story.Steps, story.Gaps = nil, make(map[*steps.Step]int)
+	gap := 0
+	for _, s := range all {
+		if !kept[s] {
+			gap++
+			continue
+		}
+		story.Steps = append(story.Steps, s)
+		story.Gaps[s], gap = gap, 0
+	}
+	story.Cut = len(all) - len(story.Steps)
+}

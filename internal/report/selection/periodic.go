@@ -1,0 +1,156 @@
+package selection
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/report/steps"
+	"seedbed.example/sim"
+)
+
+// often is from how many steps of one shape on they count as repetitions.
+const often = 5
+
+// A shape is what the repetitions of a step have in common.
+type shape struct {
+	node    sim.NodeID
+	outline string // what begins it and what it does, without contents and numbers
+	changes string // the parts of the state, and how they move
+	// ticks is set if it changes nothing but times and counters, and goes back to a timer and not to a request.
+	ticks bool
+}
+
+func shapesOf(all []*steps.Step) map[*steps.Step]shape {
+	shapes := make(map[*steps.Step]shape, len(all))
+	requested := make(stepSet)
+	for _, s := range all {
+		requested[s] = s.Client || s.Trigger == steps.OnCall || s.Trigger == steps.OnDelivery && requested[s.Origin]
+		changes, onlyMoves := changesOf(s)
+		ticks := !hasEffect(s) || onlyMoves && !isEventful(s) && !requested[s]
+		shapes[s] = shape{s.Node, outlineOf(s), changes, ticks}
+	}
+	return shapes
+}
+
+func outlineOf(s *steps.Step) string {
+	var b strings.Builder
+	fmt.Fprintln(&b, s.Trigger, s.Event.Name, s.Event.Peer, s.Timer.Name, s.Duplicate)
+	for _, act := range s.Acts {
+		e := act.Event
+		switch {
+		case e == nil:
+			fmt.Fprintln(&b, act.Report.Sequence)
+		case e.Kind == sim.NoteEvent || e.Kind == sim.RoleEvent:
+			fmt.Fprintln(&b, withoutDigits(e.Detail))
+		case e.Kind == sim.InvokeEvent:
+			fmt.Fprintln(&b, e.Kind)
+		default:
+			fmt.Fprintln(&b, e.Kind, e.Name, e.Peer)
+		}
+	}
+	return b.String()
+}
+
+func withoutDigits(text string) string {
+	return strings.Join(strings.FieldsFunc(text, unicode.IsDigit), "")
+}
+
+// changesOf describes the changes of a step, and reports whether all of them only move a number or a time.
+func changesOf(s *steps.Step) (text string, onlyMoves bool) {
+	// A counter that moves by another amount is news. Of a timestamp, only the direction is.
+	const largestCount = 10
+	var b strings.Builder
+	for _, c := range sketch.Diff(s.Before, s.After) {
+		by, moves := c.Moves()
+		if !moves {
+			return "", false
+		}
+		fmt.Fprintln(&b, c.Path, max(-largestCount, min(by, largestCount)))
+	}
+	return b.String(), true
+}
+
+// periodic finds the series of steps that tick in the same way while nothing else happens to their node. It marks all but
+// the first of each as repeated, and but the last if they have an effect.
+func (n Nodes) periodic(shapes map[*steps.Step]shape, repeated stepSet) (all [][]*steps.Step) {
+	type key struct {
+		shape
+		period int
+	}
+	periods := make(map[sim.NodeID]int)
+	series := make(map[key][]*steps.Step)
+	for _, s := range n.Steps {
+		switch {
+		case !shapes[s].ticks:
+			periods[s.Node]++
+		case !n.isListed(s) || !hasEffect(s):
+			k := key{shapes[s], periods[s.Node]}
+			series[k] = append(series[k], s)
+		}
+	}
+	for _, alike := range series {
+		if len(alike) < often {
+			continue
+		}
+		for _, s := range alike[1:] {
+			repeated[s] = true
+		}
+		last := alike[len(alike)-1]
+		repeated[last] = !hasEffect(last)
+		all = append(all, alike)
+	}
+	return all
+}
+
+// A Fold stands for the repetitions that follow a printed step.
+type Fold struct {
+	Times int
+	Last  *steps.Step
+}
+
+// addFolds counts the steps of a series that are not shown, each for the last one before it that is.
+func (story *Story) addFolds(alike []*steps.Step, shown stepSet) {
+	var printed *steps.Step
+	for _, s := range alike {
+		if shown[s] {
+			printed = s
+		} else if printed != nil {
+			story.Folds[printed] = Fold{story.Folds[printed].Times + 1, s}
+		}
+	}
+}
+
+// A Routine is a step that a node keeps making until the end of a run.
+type Routine struct {
+	Times       int
+	First, Last *steps.Step
+}
+
+// routines finds what nodes keep doing while the run stalls, the most frequent first. That may be a whole election or a
+// crash, but it leads nowhere, so all but the first rounds are marked as repeated.
+func (n Nodes) routines(shapes map[*steps.Step]shape, repeated stepSet) (all []Routine) {
+	const rounds = 2
+	series := make(map[shape][]*steps.Step)
+	for _, s := range n.Steps {
+		if s.At >= n.Stall.From && !n.isListed(s) && (hasEffect(s) || communicates(s)) {
+			series[shapes[s]] = append(series[shapes[s]], s)
+		}
+	}
+	middle := n.Stall.From + (n.Stall.To-n.Stall.From)/2
+	for _, alike := range series {
+		last := alike[len(alike)-1]
+		if len(alike) < often || last.At < middle {
+			continue
+		}
+		all = append(all, Routine{len(alike), alike[0], last})
+		for i, s := range alike {
+			repeated[s] = repeated[s] || i >= rounds || !hasEffect(s)
+		}
+	}
+	slices.SortFunc(all, func(a, b Routine) int { return cmp.Or(b.Times-a.Times, cmp.Compare(a.First.Order, b.First.Order)) })
+	return all
+}
