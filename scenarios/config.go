@@ -43,7 +43,7 @@ type Config struct {
 
 	// Steps is set by Seedbed for a failure of nodes that was shrunk to a list of steps. Plan then has only the faults
 	// that are no steps, such as those of clocks and disks.
-	Steps *steplist.List
+	Steps *steplist.List `json:"-"`
 }
 
 // source returns the source that answers the choices of a run, and the part of it that has the overrides, if

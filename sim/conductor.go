@@ -27,7 +27,8 @@ type conductor struct {
 func (w friendWorld) PlaySteps(free steplist.Freedoms, until time.Duration, mayBeDown func([]NodeID) bool) {
 	log := w.steps
 	c := &conductor{world: w.World, free: free, until: until, mayBeDown: mayBeDown, rest: log.list.Steps}
-	w.conductor, log.open = c, true
+	w.conductor = c
+	w.ObserveSteps()
 	w.markFault()
 	c.holdAll()
 	w.RunFor(0)
@@ -43,6 +44,7 @@ func (w friendWorld) PlaySteps(free steplist.Freedoms, until time.Duration, mayB
 		w.notify()
 	}
 	if w.trace != nil {
+		c.noteLosses()
 		log.endEvent = uint64(len(w.trace.Events))
 	}
 }
@@ -108,12 +110,17 @@ func (c *conductor) takeInput(b *backlog, s *steplist.Step, find func(*steplist.
 func (c *conductor) handle(b *backlog, in *input) {
 	w := c.world
 	b.take(in, c.free.Duplicate)
+	earlier := len(w.steps.taken)
 	c.firing = in.timer
 	c.release(in, w.now)
 	w.RunFor(0)
 	c.firing = nil
-	if in.timer == nil && in.origin.deliveries == 0 { // the network has dropped it after all
+	switch {
+	case in.timer != nil:
+	case len(w.steps.taken) == earlier: // the network has dropped it after all
 		b.messages = slices.DeleteFunc(b.messages, func(other *input) bool { return other == in })
+	case w.trace != nil:
+		c.noteDelivery(in, w.steps.taken[earlier])
 	}
 }
 

@@ -33,7 +33,7 @@ func (c *conductor) holdAll() {
 			wakes = append(wakes, e)
 			continue
 		}
-		c.holdMessage(&input{packet: w.inFlight.take(e.ref), origin: new(provenance), earliest: e.at, latest: e.at})
+		c.holdMessage(&input{packet: w.inFlight.take(e.ref), origin: w.steps.origins[e.ref], earliest: e.at, latest: e.at})
 	}
 	for _, e := range wakes {
 		w.queue.push(e)

@@ -16,6 +16,7 @@ type stepLog struct {
 	ended bool // the list has been played
 
 	taken    []steplist.Taken
+	mishaps  []steplist.Mishap
 	lastID   int
 	admitted int    // the operations among so many steps of the list may begin
 	endEvent uint64 // see [friendWorld.ListEnd]
@@ -70,7 +71,16 @@ func (w friendWorld) UseSteps(list *steplist.List) {
 }
 
 // ObserveSteps notes the steps from now on.
-func (w friendWorld) ObserveSteps() { w.steps.open = true }
+func (w friendWorld) ObserveSteps() {
+	l := w.steps
+	l.open = true
+	for _, e := range w.queue.heap { // the world may have run before the fault phase
+		if e.kind == deliverEvent {
+			p := &w.inFlight.values[e.ref]
+			l.origins[e.ref] = l.sent(route{p.from.Node(), p.to.Node(), int(p.kind)})
+		}
+	}
+}
 
 // Taken returns the steps that were observed, or that were taken while a list was played.
 func (w friendWorld) Taken() []steplist.Taken { return w.steps.taken }
@@ -137,7 +147,7 @@ func (l *stepLog) sent(r route) *provenance {
 func (l *stepLog) delivered(ref uint32, from NodeID, to *actor, kind string) {
 	s := steplist.Step{Do: steplist.Deliver, Node: int(to.id), From: int(from.Node()), Name: kind}
 	o := l.origins[ref]
-	if o != nil { // otherwise it was sent before the fault phase
+	if o != nil { // otherwise it has waited in the inbox since before the fault phase
 		s.By, s.N, s.Again = o.by, o.n, o.deliveries > 0
 		o.deliveries++
 	}

@@ -150,3 +150,35 @@ type Taken struct {
 	Event uint64 // with which it begins in the trace, if there is one
 	Late  bool   // it is a timer whose node was paused
 }
+
+// StepsOf returns the list that asks for the steps which a run has taken.
+func StepsOf(taken []Taken) []Step {
+	steps := make([]Step, len(taken))
+	for i := range taken {
+		steps[i] = taken[i].Step
+	}
+	return steps
+}
+
+// Timed is like [StepsOf], and asks for each step at the time that it has had.
+func Timed(taken []Taken) []Step {
+	steps := StepsOf(taken)
+	for i := range steps {
+		steps[i].At = Time(taken[i].Time)
+	}
+	return steps
+}
+
+// A Mishap is a fault of one message that a list stands for.
+type Mishap struct {
+	Kind     string
+	Sent     uint64 // the event of the trace
+	Delivery Step   // that has delivered it, or would
+}
+
+// The kinds of mishaps.
+const (
+	Loss      = "loss"
+	Delay     = "delay"
+	Duplicate = "duplicate"
+)

@@ -46,7 +46,7 @@ func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (star
 }
 
 // observe returns the steps of a run, each with its time.
-func (m *minimizer) observe(failed *scenarios.Result) (steps []steplist.Step) {
+func (m *minimizer) observe(failed *scenarios.Result) []steplist.Step {
 	if failed.Config.Steps != nil {
 		return failed.Config.Steps.Steps
 	}
@@ -56,11 +56,7 @@ func (m *minimizer) observe(failed *scenarios.Result) (steps []steplist.Step) {
 	if observed == nil {
 		return nil
 	}
-	for _, taken := range friend.Of(observed.World).Taken() {
-		taken.At = steplist.Time(taken.Time)
-		steps = append(steps, taken.Step)
-	}
-	return steps
+	return steplist.Timed(friend.Of(observed.World).Taken())
 }
 
 // before returns the steps before the end of the faults, and those that admit later operations.

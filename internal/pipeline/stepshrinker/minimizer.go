@@ -41,12 +41,14 @@ func costOf(plan faults.Plan, taken []steplist.Taken) cost {
 	length := len(taken) + stepsPerFault*len(plan)
 	var unusual, jumps int
 	for i, t := range taken {
-		for _, odd := range []bool{t.At > 0, t.Again, t.Within != ""} {
+		jump := t.Do == steplist.Deliver && i > 0 && t.By != taken[i-1].ID
+		toItself := t.From == t.Node // which a reader expects to arrive at once
+		for _, odd := range []bool{t.At > 0, t.Again, t.Within != "", jump && toItself} {
 			if odd {
 				unusual++
 			}
 		}
-		if t.Late || t.Do == steplist.Deliver && i > 0 && t.By != taken[i-1].ID {
+		if t.Late || jump {
 			jumps++
 		}
 	}
@@ -94,25 +96,17 @@ func (m *minimizer) try(c candidate) bool {
 		confirmation.Extent = steplist.WholeRun
 	}
 	if !same || confirmation != m.trial {
-		taken, fails = m.play(candidate{c.plan, stepsOf(taken)}, confirmation)
+		taken, fails = m.play(candidate{c.plan, steplist.StepsOf(taken)}, confirmation)
 		if !fails || !m.cheaper(c.plan, taken) {
 			return false
 		}
 	}
-	m.best, m.cost = candidate{c.plan, stepsOf(taken)}, costOf(c.plan, taken)
+	m.best, m.cost = candidate{c.plan, steplist.StepsOf(taken)}, costOf(c.plan, taken)
 	return true
 }
 
 func (m *minimizer) cheaper(plan faults.Plan, taken []steplist.Taken) bool {
 	return m.cost == nil || slices.Compare(costOf(plan, taken), m.cost) < 0
-}
-
-func stepsOf(taken []steplist.Taken) []steplist.Step {
-	steps := make([]steplist.Step, len(taken))
-	for i := range taken {
-		steps[i] = taken[i].Step
-	}
-	return steps
 }
 
 func (m *minimizer) play(c candidate, trial steplist.Trial) (taken []steplist.Taken, fails bool) {

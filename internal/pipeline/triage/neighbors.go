@@ -32,6 +32,9 @@ func Neighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) 
 	if r.Verdict != checkers.Violated || r.Config.Source != nil || r.World.Trace() == nil {
 		return nil
 	}
+	if r.Config.Steps != nil {
+		return listNeighbors(ctx, s, r)
+	}
 	neighbors := conduct(ctx, s, r, experiments(r))
 	// Either of two faults may be enough. A run that passes is still needed, to tell causes from routine.
 	isControl := func(n explain.Neighbor) bool { return n.Passes() || len(n.Result.Plan) == 0 }

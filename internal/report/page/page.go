@@ -43,7 +43,7 @@ func (p Page) Write(ctx context.Context, out io.Writer) error {
 	}
 	shown.Name = "The failure"
 	for _, n := range p.Neighbors {
-		if n.Passes() && len(runs) <= mostNeighbors {
+		if n.Passes() && n.Result.World.Trace() != nil && len(runs) <= mostNeighbors {
 			other := newRun(p.Scenario, n.Result, findings{})
 			other.Name = "Without " + n.Without
 			runs = append(runs, other)

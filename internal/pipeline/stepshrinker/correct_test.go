@@ -1,0 +1,43 @@
+package stepshrinker_test
+
+import (
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/examples/flaws"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/dev/spectest"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/builtin"
+	"seedbed.example/sim/faults"
+)
+
+func run(t testing.TB, s *scenarios.Scenario, config scenarios.Config) *scenarios.Result {
+	t.Helper()
+	r, err := s.Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func TestNoListFailsCorrectCode(t *testing.T) {
+	correct := builtin.All()
+	for _, flaw := range flaws.All {
+		correct = append(correct, scenarios.New(flaw.Name, flaw.Fixed))
+	}
+	for _, s := range correct {
+		t.Run(s.ID, func(t *testing.T) {
+			for seed := range uint64(slow.Or(3, 200)) {
+				config := scenarios.Config{Seed: seed, Mixed: true, Steps: &steplist.List{Observe: true}}
+				config.Steps = spectest.Scramble(run(t, s, config), seed)
+				config.Plan = faults.Plan{}
+				r := run(t, s, config)
+				if r.Verdict != checkers.Holds {
+					t.Fatalf("seed %d: %s %s%v", seed, r.Verdict, r.Reason, r.Violations)
+				}
+			}
+		})
+	}
+}

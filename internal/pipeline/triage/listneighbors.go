@@ -1,0 +1,96 @@
+package triage
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// mostMessages is how many lost and late messages of a list are tested.
+const mostMessages = 64
+
+// listNeighbors is [Neighbors] for a run that follows a list of steps. Most of the messages that a list leaves out or puts
+// off are merely not needed. So each is delivered in time once, and is a cause only if the run then passes.
+func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) []explain.Neighbor {
+	base := configOf(r)
+	base.Record = false // a trace costs much more than its run
+	l := listedRun{r, base, friend.Of(r.World).Taken()}
+	neighbors := conduct(ctx, s, r, slices.Concat(withoutEachFault(r, base), l.withoutEachCrash()))
+
+	ofMessages := l.withEachMessageInTime()
+	for _, n := range conduct(ctx, s, r, ofMessages[:min(len(ofMessages), mostMessages)]) {
+		if n.Passes() {
+			neighbors = append(neighbors, n)
+		}
+	}
+
+	// The page and the explanation compare the failure with one run that passes.
+	first := slices.IndexFunc(neighbors, explain.Neighbor.Passes)
+	if first >= 0 {
+		recorded, err := counterfactual(ctx, s, r, configOf(neighbors[first].Result), 0)
+		if err == nil {
+			neighbors[first].Result = recorded
+		}
+	}
+	return neighbors
+}
+
+// A listedRun is a recorded failure that has followed a list.
+type listedRun struct {
+	result *scenarios.Result
+	base   scenarios.Config
+	taken  []steplist.Taken
+}
+
+func (l listedRun) with(steps []steplist.Step) scenarios.Config {
+	config := l.base
+	config.Steps = &steplist.List{Steps: steps}
+	return config
+}
+
+// stepsWithout returns the steps of the run, except for one.
+func (l listedRun) stepsWithout(id int) []steplist.Step {
+	return slices.DeleteFunc(steplist.StepsOf(l.taken), func(s steplist.Step) bool { return s.ID == id })
+}
+
+func (l listedRun) withoutEachCrash() (all []experiment) {
+	for _, t := range l.taken {
+		if !t.Do.EndsNode() {
+			continue
+		}
+		nodes := []sim.NodeID{sim.NodeID(t.Node)}
+		entry := faults.Entry{At: t.Time - friend.Of(l.result).Origin(), Fault: faults.Crash{Nodes: nodes}}
+		if t.Do == steplist.Kill {
+			entry.Fault = faults.Kill{Nodes: nodes}
+		}
+		all = append(all, experiment{explain.NameFault(l.result, entry), t.Event, l.with(l.stepsWithout(t.ID))})
+	}
+	return all
+}
+
+// withEachMessageInTime has an experiment for each message that is lost, late or duplicated.
+func (l listedRun) withEachMessageInTime() (all []experiment) {
+	w := l.result.World
+	for _, m := range friend.Of(w).Mishaps() {
+		delivery := m.Delivery
+		steps := l.stepsWithout(delivery.ID)
+		if m.Kind != steplist.Duplicate {
+			after := 1 + slices.IndexFunc(steps, func(s steplist.Step) bool { return s.ID == delivery.By })
+			if after < len(steps) && steps[after].Within != "" { // that crash belongs to the sender's step
+				after++
+			}
+			delivery.At = 0
+			steps = slices.Insert(steps, after, delivery)
+		}
+		what := fmt.Sprintf("the %s of %s to %s", m.Kind, delivery.Name, w.Name(sim.NodeID(delivery.Node)))
+		all = append(all, experiment{what, m.Sent, l.with(steps)})
+	}
+	return all
+}
