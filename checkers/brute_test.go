@@ -274,6 +274,9 @@ func checkCounterexample(t *rapid.T, c *Counterexample, h *history.History, m mo
 	if linearizable(c.Operations, model) {
 		t.Fatalf("the counterexample is linearizable: %v\n%s", c, show(h))
 	}
+	if !m.General() {
+		checkSourceIsTold(t, c, h)
+	}
 	if !slices.Contains(c.Operations, c.Unexplained) {
 		t.Fatalf("the counterexample lacks the unexplained operation: %v", c)
 	}

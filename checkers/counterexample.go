@@ -33,7 +33,7 @@ type Counterexample struct {
 // operations; operations are all on the key, and at is when the unexplained one
 // returned. Some are only needed with an unknown outcome. They keep their real
 // outcome, which makes the history no easier to linearize.
-func newCounterexample(operations []history.Operation, needed []porcupine.Operation, at int64) *Counterexample {
+func (m *minimizer) newCounterexample(operations []history.Operation, needed []porcupine.Operation, at int64) *Counterexample {
 	c := &Counterexample{Key: keyOf(needed)}
 	isNeeded := callsOf(needed)
 	for _, op := range operations {
@@ -44,7 +44,8 @@ func newCounterexample(operations []history.Operation, needed []porcupine.Operat
 			c.Unexplained = op
 		}
 	}
-	c.Kind, c.Reason = explain(c, operations)
+	addWitnesses(c, operations)
+	c.Kind, c.Reason = explain(c, operations, func() string { return m.suspect(c, operations) })
 	return c
 }
 

@@ -51,6 +51,8 @@ func mention(op *history.Operation) string {
 	switch in := input(op); in.F {
 	case history.Write, history.Append, history.Enqueue:
 		what = fmt.Sprintf(" of %q", in.Value)
+	case history.Propose:
+		return fmt.Sprintf("client %d's proposal of %q", op.Client, in.Value)
 	case history.CAS:
 		what = fmt.Sprintf(" from %q to %q", in.Old, in.Value)
 	case history.Add, history.Deposit:

@@ -35,7 +35,7 @@ func minimize(ctx context.Context, model models.Model, f failure, all []history.
 	m := newMinimizer(ctx, model)
 	kept, at := m.firstFailure(f)
 	kept = m.reduce(kept, at)
-	return newCounterexample(onKey(all, keyOf(kept)), kept, at)
+	return m.newCounterexample(onKey(all, keyOf(kept)), kept, at)
 }
 
 // onKey returns the operations on a key. It makes no copy of a history that has only this key.

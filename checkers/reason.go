@@ -1,6 +1,7 @@
 package checkers
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,10 +20,15 @@ const (
 // its answer is impossible; operations are all on its key. Only operations of
 // registers and key-value stores have kinds. The sentence is true whatever else
 // happened, and it mentions no operation that the counterexample lacks, except
-// one that failed.
-func explain(c *Counterexample, operations []history.Operation) (kind, reason string) {
+// one that failed, was refused or began after the answer.
+// If there is no simple reason, suspect may return the end of the sentence.
+func explain(c *Counterexample, operations []history.Operation, suspect func() string) (kind, reason string) {
 	answer, client := answerOf(&c.Unexplained), fmt.Sprintf("client %d", c.Unexplained.Client)
-	switch kind, why := contradiction(c, operations); {
+	kind, why := contradiction(c, operations)
+	if why == "" {
+		kind, why = "", suspect()
+	}
+	switch {
 	case why != "":
 		return kind, answer + strings.NewReplacer(client+"'s ", "its ", client+" had ", "it had ").Replace(why)
 	case len(c.Operations) == 1:
@@ -44,7 +50,7 @@ func contradiction(c *Counterexample, operations []history.Operation) (kind, why
 	}
 	if found && value != "" {
 		if why := unwritten(value, &c.Unexplained, operations); why != "" {
-			return unwrittenValue, why
+			return unwrittenValue, cmp.Or(impossibleSource(&c.Unexplained, operations), why)
 		}
 		if why := replaced(value, c, operations); why != "" {
 			return staleValue, why
@@ -65,7 +71,7 @@ func contradiction(c *Counterexample, operations []history.Operation) (kind, why
 	return staleValue, regression(c, operations)
 }
 
-// otherDecision explains that an operation of the counterexample had returned another
+// otherDecision explains that an operation of the counterexample has returned another
 // decision, if all operations are proposals and reads of a decision.
 func otherDecision(c *Counterexample, operations []history.Operation) string {
 	if slices.ContainsFunc(operations, func(op history.Operation) bool {
@@ -74,16 +80,19 @@ func otherDecision(c *Counterexample, operations []history.Operation) string {
 		return ""
 	}
 	answer := c.Unexplained.Output.(history.Output)
+	concurrent := ""
 	for i := range c.Operations {
 		op := &c.Operations[i]
-		if op.Outcome != history.OK || op.Returned > c.Unexplained.Invoked {
-			continue
-		}
-		if earlier := op.Output.(history.Output); earlier.Found && earlier != answer {
-			return fmt.Sprintf(" after client %d had learned the decision %q", op.Client, earlier.Value)
+		other, learned := shownValue(op)
+		switch {
+		case !learned || answer.Found && other == answer.Value:
+		case op.Returned < c.Unexplained.Invoked:
+			return fmt.Sprintf(" after client %d had learned the decision %q", op.Client, other)
+		case answer.Found:
+			concurrent = fmt.Sprintf(", but client %d learned the decision %q", op.Client, other)
 		}
 	}
-	return ""
+	return concurrent
 }
 
 func notOfStore(op history.Operation) bool {

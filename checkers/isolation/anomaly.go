@@ -202,6 +202,14 @@ func (d *database) violation(a *anomaly) checkers.Violation {
 		sentences = append(sentences, say(client))
 		b.WriteString("\n  " + say(label))
 	}
+	if a.kind == classNames[g2] { // which most readers know by another name
+		conclusion := "this is write skew: each has missed the other's change"
+		if len(involved) > 2 {
+			conclusion = "this is a form of write skew, with more than two transactions"
+		}
+		sentences = append(sentences, conclusion)
+		b.WriteString("\n  " + conclusion)
+	}
 	c.Reason = strings.Join(sentences, "; ")
 	for i := range c.Operations {
 		one := checkers.Counterexample{Operations: c.Operations[i : i+1]}

@@ -128,9 +128,6 @@ func (c *transactionCluster) check(level isolation.Level) (checkers.Verdict, []c
 		}
 	}
 	verdict, found := isolation.Check(c.world.History(), level)()
-	reword(found, "G2-item", func(v checkers.Violation) string {
-		return "transactions have missed each other's changes, as in write skew: " + v.Message
-	})
 	if wrong := checkers.Effects(committed, undecided, effects); len(wrong) > 0 {
 		return checkers.Violated, append(wrong, found...)
 	}

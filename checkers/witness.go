@@ -1,0 +1,123 @@
+package checkers
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/anishathalye/porcupine"
+
+	"seedbed.example/sim/history"
+)
+
+// The fewest operations that are not linearizable can mislead. Without a proposal that has lost, or a compare-and-swap
+// that was refused, its value seems to come from nowhere, although the conflict is between two answers.
+
+// addWitnesses adds to a counterexample the operations whose values its answers show, and which have answered that
+// they had no effect. So they make it no easier to linearize. Operations are all on its key.
+func addWitnesses(c *Counterexample, operations []history.Operation) {
+	hidden := make(map[string]bool)
+	for i := range c.Operations {
+		if value, ok := shownValue(&c.Operations[i]); ok {
+			hidden[value] = true
+		}
+	}
+	for i := range c.Operations {
+		if value, ok := offeredValue(&c.Operations[i]); ok {
+			delete(hidden, value)
+		}
+	}
+	for i := range operations {
+		op := &operations[i]
+		value, ok := offeredValue(op)
+		if !ok || !hidden[value] || op.Outcome != history.OK || op.Invoked > c.Unexplained.Returned {
+			continue
+		}
+		if hasNoEffect(new(converted(op))) {
+			c.Operations = append(c.Operations, *op)
+			delete(hidden, value)
+		}
+	}
+	slices.SortFunc(c.Operations, func(a, b history.Operation) int { return cmp.Compare(a.Invoked, b.Invoked) })
+}
+
+// shownValue returns the value that an operation has found.
+func shownValue(op *history.Operation) (string, bool) {
+	out, answered := op.Output.(history.Output)
+	if !answered || op.Outcome != history.OK {
+		return "", false
+	}
+	if function(op.Input) == history.CAS {
+		return input(op).Old, out.Applied
+	}
+	return out.Value, out.Found
+}
+
+// offeredValue returns the value that an operation has tried to store.
+func offeredValue(op *history.Operation) (string, bool) {
+	switch function(op.Input) {
+	case history.Write, history.Append, history.CAS, history.Propose, history.Enqueue:
+		return input(op).Value, true
+	}
+	return "", false
+}
+
+// impossibleSource explains that each operation with the value of an answer has failed, was refused or came too late.
+// It returns "" if there is none, or if one of them can have stored the value.
+func impossibleSource(observer *history.Operation, operations []history.Operation) (why string) {
+	shown, ok := shownValue(observer)
+	if !ok {
+		return ""
+	}
+	for i := range operations {
+		op := &operations[i]
+		value, ok := offeredValue(op)
+		switch {
+		case !ok || value != shown, op.Invoked == observer.Invoked && function(op.Input) == history.CAS:
+		case op.Invoked > observer.Returned:
+			why = cmp.Or(why, fmt.Sprintf(" before %s began", mention(op)))
+		case op.Outcome == history.Failed:
+			why = fmt.Sprintf(", but %s had failed", mention(op))
+		case refused(op.Input, op.Output):
+			why = fmt.Sprintf(", but %s was refused", mention(op))
+		default:
+			return ""
+		}
+	}
+	return why
+}
+
+// suspect returns the end of a sentence that names an operation which would explain a counterexample if it had taken
+// effect, or "". A sum or a list has no single source, so the latest operations without effect are tried.
+func (m *minimizer) suspect(c *Counterexample, operations []history.Operation) string {
+	why := impossibleSource(&c.Unexplained, operations)
+	if why != "" {
+		return why
+	}
+	const mostTries, steps = 20, 10_000
+	tries := 0
+	for i := len(operations) - 1; i >= 0 && tries < mostTries && !m.expired(); i-- {
+		op := &operations[i]
+		outcome := "had failed"
+		switch {
+		case op.Invoked > c.Unexplained.Returned, op.Invoked == c.Unexplained.Invoked, function(op.Input) == history.Read:
+			continue
+		case op.Outcome == history.OK && refused(op.Input, op.Output):
+			outcome = "was refused"
+		case op.Outcome != history.Failed:
+			continue
+		}
+		tries++
+		question := []porcupine.Operation{withUnknownOutcome(new(converted(op)))}
+		for j := range c.Operations {
+			if c.Operations[j].Invoked != op.Invoked {
+				question = append(question, converted(&c.Operations[j]))
+			}
+		}
+		slices.SortFunc(question, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
+		if m.check(question, steps).result == porcupine.Ok {
+			return fmt.Sprintf(", as if %s had taken effect, which %s", mention(op), outcome)
+		}
+	}
+	return ""
+}
