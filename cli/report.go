@@ -145,7 +145,12 @@ func (a *app) printRunNumbers(r *scenarios.Result, wall time.Duration) {
 
 // printLead prints the cause of a failure whose violation is only a symptom.
 func (a *app) printLead(r *scenarios.Result) {
-	if lead := explain.Lead(r); lead != "" {
+	var neighbors []explain.Neighbor
+	if r.World.HasMachines() { // only the cause in a program's output needs a run that passes
+		neighbors = a.neighborsOf(r)
+	}
+	lead := explain.Lead(r, neighbors...)
+	if lead != "" {
 		fmt.Fprintf(a.out, "\n%s\n", indent(prose.Shorten(lead)))
 	}
 }

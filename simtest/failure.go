@@ -79,7 +79,7 @@ func violationText(r *scenarios.Result, violation string, neighbors []explain.Ne
 	if len(r.Violations) > 1 {
 		text += fmt.Sprintf("\n(the first of %d violations)", len(r.Violations))
 	}
-	lead := explain.Lead(r)
+	lead := explain.Lead(r, neighbors...)
 	if lead != "" {
 		text = lead + "\n" + text
 	}

@@ -58,9 +58,15 @@ func (w *Watch) Run() {
 	}
 	// An excuse can hide a program that never works. A hunt notices if this situation occurs in none of its runs.
 	for _, p := range w.Programs {
-		w.World.Sometimes(p.Name()+" stays up", !w.unsettled(p))
+		w.World.Sometimes(p.Name()+staysUp, !w.unsettled(p))
 	}
 }
+
+// staysUp ends the name of the situation of each program. Saved hunts have these names as keys.
+const staysUp = " stays up"
+
+// MachineOf returns the machine that a situation of [Watch.Run] is about.
+func MachineOf(situation string) (name string, ok bool) { return strings.CutSuffix(situation, staysUp) }
 
 // unsettled reports whether a program has exited with an error, and has not stayed up for long since.
 func (w *Watch) unsettled(p Server) bool {

@@ -9,6 +9,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/guest/crashloop"
 )
 
 // NeverHeld returns the situations that nodes asked about with Sometimes and
@@ -99,7 +100,7 @@ func situationGap(situation string, runs uint64) gap {
 		"Let clients do more, choose a harsher fault profile or a longer Setup.Span; or remove the call",
 		runs >= CoverageRuns,
 	}
-	if machine, ok := strings.CutSuffix(situation, " stays up"); ok { // see sim.World.AwaitPrograms
+	if machine, ok := crashloop.MachineOf(situation); ok {
 		g.advice = fmt.Sprintf("If the program of %s keeps exiting, it may lack a peer that has ended: "+
 			"see its output in the trace of a seed. If that is intended, list it in Setup.MayExit", machine)
 	}

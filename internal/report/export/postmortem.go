@@ -26,7 +26,7 @@ func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, 
 	if rest != "" {
 		fmt.Fprintf(&b, "\n%s\n", markdownBlock(rest))
 	}
-	if lead := explain.Lead(r); lead != "" {
+	if lead := explain.Lead(r, neighbors...); lead != "" {
 		fmt.Fprintf(&b, "\n%s\n", markdownBlock(lead))
 	}
 	unanswered := writeImpact(&b, r)
