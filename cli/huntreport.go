@@ -142,10 +142,7 @@ func (a *app) printFirstFailure(r *explore.Report, found *firstFailure, original
 	if found.result == nil {
 		a.printViolations(first.Violations)
 	} else {
-		result := a.recorded(found.result)
-		a.printLead(result)
-		a.printViolations(result.Violations)
-		a.printFaults(result)
+		a.printWithoutStory(found.result)
 	}
 	if len(r.Failures) > 1 {
 		seeds := ": seeds " + joinSeeds(failingSeeds(r))

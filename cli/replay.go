@@ -75,7 +75,7 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.
 				a.print(object)
 				return unwritten
 			}
-			a.printRun(a.recorded(replay.Result), outputs)
+			a.printRun(replay.Result, outputs)
 			lines := []string{replayResult(repro, replay)}
 			if !repeats {
 				lines = []string{"Inconclusive: two runs of this file differ, so the code is not deterministic.",

@@ -9,6 +9,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/teach/maelstrom"
@@ -93,6 +94,22 @@ func (a *app) recorded(r *scenarios.Result) *scenarios.Result {
 	return again
 }
 
+// recordedPlan is like recorded for the run of a pair that follows a plan.
+func (a *app) recordedPlan(r *scenarios.Result) *scenarios.Result {
+	planned := friend.Of(r).Planned()
+	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
+	if err != nil || planned.Verdict != checkers.Violated || planned.World.Trace() != nil {
+		return planned
+	}
+	config := planned.Config
+	config.Record = true
+	again, err := executor.Repeat(a.ctx, scenario, config)
+	if err != nil || again.Hash != planned.Hash {
+		return planned
+	}
+	return again
+}
+
 // neighborsOf returns the neighbors of a recorded failure. Its explanation and its page share them.
 func (a *app) neighborsOf(r *scenarios.Result) []explain.Neighbor {
 	if a.explained.run == r {
@@ -117,12 +134,25 @@ func title(scenario, mistake string) string {
 // printRun prints a run: first what failed and why, last the numbers.
 func (a *app) printRun(r *scenarios.Result, o outputs) {
 	a.printRunTitle(r)
-	a.printLead(r)
 	if o.explain {
+		r = a.recorded(r)
+		a.printLead(r)
 		a.printExplanation(r)
 		return
 	}
+	a.printWithoutStory(r)
+}
+
+// printWithoutStory prints the violations of a run and its faults. A list of steps has no plan to print, so these are of
+// the run from which it was made.
+func (a *app) printWithoutStory(r *scenarios.Result) {
+	r = a.recordedPlan(r)
+	a.printLead(r)
 	a.printViolations(r.Violations)
+	if r.Config.Steps != nil {
+		fmt.Fprintln(a.out, "\nThe faults of this run are among its steps, which --explain prints.")
+		return
+	}
 	a.printFaults(r)
 }
 
@@ -173,6 +203,9 @@ func (a *app) printExplanation(r *scenarios.Result) {
 		a.printViolations([]checkers.Violation{{Checker: checker, Message: message}})
 	}
 	fmt.Fprintf(a.out, "\n%s\n%s", a.paint.bold.Sprint("How it happened:"), prose.Shorten(explanation.Story()))
+	if friend.Of(r).Planned() != r {
+		fmt.Fprintln(a.out, "\nThese steps are a shorter run with the same failure. The figures below are those of the saved plan.")
+	}
 	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
 	if err != nil {
 		return

@@ -50,7 +50,7 @@ trace hash on every machine.`,
 				a.print(object)
 				return unwritten
 			}
-			a.printRun(a.recorded(result), outputs)
+			a.printRun(result, outputs)
 			var lines []string
 			if result.Verdict == checkers.Violated && !outputs.explain {
 				lines = append(lines, fmt.Sprintf("Explain: %s --seed %d --explain", flags.line("run", args[0]), seed))

@@ -113,7 +113,7 @@ testdata/seedbed unless you pass --repros.`,
 				a.print(object)
 				return unwritten
 			}
-			a.printRun(a.recorded(result), outputs{})
+			a.printRun(result, outputs{})
 			lines := []string{shrunk.String()}
 			if path != "" {
 				replay := self() + " replay " + quote(path)

@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
@@ -97,6 +98,7 @@ func (p *property) writeTrace(r *scenarios.Result) error {
 
 // described describes a failing run whose story can't be told: its violation and its faults.
 func described(r *scenarios.Result) string {
+	r = friend.Of(r).Planned()
 	first := r.Violations[0]
 	var b strings.Builder
 	b.WriteString(violationText(r, first.Checker+": "+first.Message, nil))
@@ -120,7 +122,7 @@ func size(c *triage.Case) string {
 		return ""
 	}
 	fault := "fault"
-	if len(explain.UnplannedFaults(c.Result)) > 0 { // the report lists them too
+	if len(explain.UnplannedFaults(friend.Of(c.Result).Planned())) > 0 { // the report lists them too
 		fault = "planned fault"
 	}
 	before := prose.Count(s.Before.Faults, fault) + " and " + prose.Count(s.Before.Operations, "operation")
@@ -130,15 +132,19 @@ func size(c *triage.Case) string {
 	} else if s.Spent {
 		late = "\nThe budget for shrinking was used up, so a smaller run may fail too: seedbed shrink goes on with the file."
 	}
+	then := ""
+	if c.Result.Config.Steps != nil { // whose losses and pauses are not those that were counted
+		then = " That run was then reduced to these steps."
+	}
 	switch {
 	case s.Abandoned != nil:
 		return "\nNote: " + excerpt(s.Abandoned.Error())
 	case s.Before.Faults+s.Before.Operations == 0:
 		return late
 	case s.Before.Faults == s.After.Faults && s.Before.Operations == s.After.Operations:
-		return fmt.Sprintf("\nThe run has %s. Shrinking removed none in %s.", before, prose.Count(s.Runs, "run")) + late
+		return fmt.Sprintf("\nThe run has %s. Shrinking removed none in %s.", before, prose.Count(s.Runs, "run")) + then + late
 	}
-	return fmt.Sprintf("\nShrunk from %s to %d and %d, in %d runs.", before, s.After.Faults, s.After.Operations, s.Runs) + late
+	return fmt.Sprintf("\nShrunk from %s to %d and %d, in %d runs.", before, s.After.Faults, s.After.Operations, s.Runs) + then + late
 }
 
 // reproName returns a file name for a failing run: the violation, the seed, the hash.

@@ -138,11 +138,11 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 	// counts even if the property has skipped the run, as it may do just because the violation has stopped the world.
 	switch {
 	case complaint != "":
-		rt.Logf("the property has failed")
+		rt.Logf("the property has failed%s", source.describe())
 	case r.Verdict == checkers.Unknown:
-		rt.Fatalf("unknown: %s", excerpt(r.Reason))
+		rt.Fatalf("unknown: %s%s", excerpt(r.Reason), source.describe())
 	case r.Verdict == checkers.Violated:
-		rt.Fatalf("%s", headline(r.Violations[0]))
+		rt.Fatalf("%s%s", headline(r.Violations[0]), source.describe())
 	case thrown == nil:
 		s.tally.Add(new(judge.TallyOf(r)))
 		s.hasNodes = s.hasNodes || len(w.Servers())+len(w.Clients()) > 0
@@ -212,7 +212,7 @@ func (s *rapidSearch) reportFailure() {
 		run := s.property.withNeighbors(t, r)
 		page := s.property.page(t, run, r.Hash.String()) + s.property.writeDisks(t, r)
 		command := rapidCommand(t.Name(), s.saved)
-		const what = "the smallest run that rapid has found"
+		const what = "the smallest run with this failure"
 		account := explained(run)
 		t.Error(report(c, account, what, command, page))
 		s.property.noteFailure(account+"\n"+size(c), what, command)

@@ -114,6 +114,25 @@ func skippingProperty(rt *rapid.T, w *sim.World) {
 	}
 }
 
+// reactingProperty fails if a server restarts, and if a number is high. It draws that after
+// the choices of its world, which differ for each plan.
+func reactingProperty(rt *rapid.T, w *sim.World) {
+	starts := 0
+	w.Serve("server", func(p *sim.Process) {
+		starts++
+		for {
+			p.Sleep(time.Duration(100+p.Rand("pause").N(100)) * time.Millisecond)
+			p.Point("awake")
+		}
+	})
+	plan := Plan(rt, faults.Shape{Nodes: 1, Span: 2 * time.Second}, "react", "crash")
+	faults.Inject(w, w.Servers(), plan)
+	w.RunFor(3 * time.Second)
+	if rapid.IntRange(0, 19).Draw(rt, "last") >= 10 && starts > 1 {
+		rt.Fatal("the server has restarted")
+	}
+}
+
 func lostWriteProperty(rt *rapid.T, w *sim.World) {
 	w.Go("client", func(p *sim.Process) {
 		p.Invoke(history.Input{F: history.Write, Value: "1"}).OK(history.Output{})

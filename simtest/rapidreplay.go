@@ -82,6 +82,7 @@ func (s *rapidSearch) shrunk() *triage.Case {
 	}
 
 	how := p.triage(s.t).Shrink
+	how.PlanOnly = true                                        // the property decides when time passes, which a list of steps would have to
 	how.Workers = 1                                            // rapid has never called the property concurrently
 	how.KeepSymptom = same.Violations[0].Checker == "property" // all its own complaints are of one kind
 	shrunk, err := how.From(ctx, same)

@@ -1,6 +1,10 @@
 package simtest
 
 import (
+	"fmt"
+	"slices"
+	"strings"
+
 	"pgregory.net/rapid"
 
 	"seedbed.example/sim/choice"
@@ -60,3 +64,17 @@ type hidden struct{ *rapid.T }
 
 // GoString implements [fmt.GoStringer].
 func (hidden) GoString() string { return "see the steps below" }
+
+// describe returns a line for each choice that was not benign, if there are so few that they mean something.
+func (s *rapidSource) describe() string {
+	const few = 6
+	chosen := slices.DeleteFunc(s.overrides(), func(o choice.Override) bool { return o.Value == 0 })
+	if len(chosen) > few {
+		return fmt.Sprintf("\n    (%d choices of the world were not benign)", len(chosen))
+	}
+	var b strings.Builder
+	for _, o := range chosen {
+		fmt.Fprintf(&b, "\n    choice %v: %d", o.Key, o.Value)
+	}
+	return readable(b.String())
+}

@@ -88,6 +88,7 @@ var toys = []testing.InternalTest{
 		Rapid(t, func(_ *rapid.T, w *sim.World) { w.Go("client", func(p *sim.Process) { p.Always("it ran", false) }) })
 	}},
 	{Name: "TestRapidOwnFailure", F: ownFailures},
+	{Name: "TestRapidReactions", F: func(t *testing.T) { Rapid(t, reactingProperty) }},
 	{Name: "TestRapidSkips", F: func(t *testing.T) { Rapid(t, skippingProperty) }},
 	{Name: "TestRapidLostWrite", F: func(t *testing.T) { Rapid(t, lostWriteProperty) }},
 	{Name: "TestRapidAfterAnError", F: func(t *testing.T) {

@@ -90,11 +90,9 @@ func TestStoryHasTheLostWriteAndOnlyTestedCauses(t *testing.T) {
 	r := record(t, crashes(500, 2500))
 	story := explain.Run(r, triage.Neighbors(t.Context(), forgetful, r)...).String()
 	for _, want := range []string{
-		"receives Put{Value:b} from client 1: writes ../data without a sync; sends Answer{Value:b} to client 1\n",
-		"The run passes without the crash of server at 2.5s.\n",
-		"The run fails too without any one of these:\n  the crash of server at 500ms\n  the crash of bystander at 500ms\n" +
-			"  the crash of bystander at 2.5s\n",
-		"receives Get from client 1: sends Answer{Value:b} to client 1\n",
+		"2.5s    server crashes [the run passes without this]\n",
+		`the unsynced write of "b"`,
+		"500ms    server crashes\n", "500ms    bystander crashes\n", "2.5s    bystander crashes\n",
 	} {
 		if !strings.Contains(story, want) {
 			t.Errorf("missing: %sin:\n%s", want, story)

@@ -102,8 +102,12 @@ func span(e *Episode) string {
 	return fmt.Sprintf("at %v, for %v: ", e.Began.Round(time.Microsecond), (e.Ended - e.Began).Round(time.Microsecond))
 }
 
-// Healthy reports whether a failure is known to need no fault. A run that follows a list of steps has only some faults
-// in its own plan, so the plan of its configuration counts too.
+// Healthy reports whether a recorded failure is known to need no fault. A list of steps has crashes, losses and pauses
+// that are in no plan, so the run from which it was made decides.
 func Healthy(r *scenarios.Result) bool {
-	return r.World.Trace() != nil && len(r.Plan)+len(r.Config.Plan) == 0 && len(UnplannedFaults(r)) == 0
+	planned := friend.Of(r).Planned()
+	if r.World.Trace() == nil || len(planned.Plan) > 0 || planned.Config.Steps != nil {
+		return false
+	}
+	return len(UnplannedFaults(r)) == 0
 }
