@@ -19,11 +19,19 @@ type Repeat struct {
 // incidental matches what differs between two attempts: times, durations and the ports of clients.
 var incidental = regexp.MustCompile(`\d\d:\d\d:\d\d[.\d]*|\b1[5-9]\d{8}[.\d]*|[\d.]+(ns|µs|ms|s)\b|\.\d+:\d{5}\b`)
 
+// randomName matches the part of a name that os.CreateTemp draws.
+var randomName = regexp.MustCompile(`[1-9]\d{6,}`)
+
 // identityOf returns a text that only the repetitions of an action share with it.
 func identityOf(a *steps.Action) string {
 	content := a.Content()
 	if a.Kind != steps.UsesDisk && !a.Changes() {
 		content = incidental.ReplaceAllString(content, "")
+	}
+	for _, o := range a.Disk {
+		if o.Op == "rename" {
+			content = strings.ReplaceAll(content, o.File, randomName.ReplaceAllString(o.File, ""))
+		}
 	}
 	return fmt.Sprintln(a.Kind, a.Node, a.Peer, content)
 }
@@ -56,38 +64,56 @@ func identityOfTask(t *steps.Task) string {
 
 // foldTasks returns the tasks that are no mere repetitions, and counts the others. The same request means something
 // else after a crash or a write, so those begin anew.
-func (s *Shown) foldTasks(tasks []*steps.Task, focus *Focus) (kept []*steps.Task) {
+func (s *Shown) foldTasks(service *steps.Service, focus *Focus) (kept []*steps.Task) {
+	tasks, raced := service.Tasks, racing(service.Actions)
 	identities, total := make([]string, len(tasks)), make(map[string]int)
 	for i, t := range tasks {
 		identities[i] = identityOfTask(t)
 		total[identities[i]]++
 	}
-	ofClients, ofServers := make(map[string]*steps.Task), make(map[string]*steps.Task)
+	sinceWrite, sinceCrash := make(map[string]*steps.Task), make(map[string]*steps.Task)
 	for i, t := range tasks {
-		earlier := ofServers
-		if t.OfClient || len(t.During) > 0 {
-			earlier = ofClients
-		}
 		first := t.Actions[0]
-		if first.Kind == steps.Crashes || first.Kind == steps.IsSignaled {
-			clear(ofClients)
-			clear(ofServers)
-		}
 		changes := slices.ContainsFunc(t.Actions, (*steps.Action).Changes)
+		earlier := sinceCrash
+		if t.OfClient || len(t.During) > 0 || changes && first.Kind != steps.Starts {
+			earlier = sinceWrite
+		}
+		if first.Kind == steps.Crashes || first.Kind == steps.IsSignaled {
+			clear(sinceWrite)
+			clear(sinceCrash)
+		}
 		// A write that happens twice is a common bug, and its reader wants to see both.
-		distinct := focus.Proves(t) || changes && total[identities[i]] <= 3
+		distinct := focus.Proves(t) || raced[t] || changes && total[identities[i]] <= 3
 		same := earlier[identities[i]]
 		if same != nil && !distinct {
 			s.Tasks[same] = Repeat{max(s.Tasks[same].Times, 1) + 1, first.At}
 			continue
 		}
 		if changes && t.OfClient && !first.Troubled() {
-			clear(ofClients)
+			clear(sinceWrite)
 		}
 		earlier[identities[i]] = t
 		kept = append(kept, t)
 	}
 	return kept
+}
+
+// racing returns the tasks in the middle of which a fault strikes, or the request of another client changes something.
+func racing(actions []*steps.Action) map[*steps.Task]bool {
+	raced, previous := make(map[*steps.Task]bool), make(map[*steps.Task]int)
+	disturbed := -1 // the last action before which or in which that has happened
+	for i, a := range actions {
+		before, begun := previous[a.Task]
+		if begun && (a.AfterFault || disturbed > before) {
+			raced[a.Task] = true
+		}
+		if a.AfterFault || a.Task.OfClient && a.Changes() && !a.Task.Actions[0].Troubled() {
+			disturbed = i
+		}
+		previous[a.Task] = i
+	}
+	return raced
 }
 
 // Proves reports whether a task is an operation of the evidence.

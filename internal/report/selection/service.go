@@ -27,7 +27,7 @@ type Shown struct {
 func Service(failing *steps.Service, focus *Focus, passing []*steps.Service) *Shown {
 	s := &Shown{Tasks: make(map[*steps.Task]Repeat), Repeats: make(map[*steps.Action]Repeat)}
 	distinct := make(map[*steps.Action]bool)
-	for _, t := range s.foldTasks(failing.Tasks, focus) {
+	for _, t := range s.foldTasks(failing, focus) {
 		for _, a := range s.foldActions(t) {
 			distinct[a] = true
 		}

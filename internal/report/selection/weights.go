@@ -2,6 +2,7 @@ package selection
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 
 	"seedbed.example/internal/base/friend"
@@ -40,7 +41,9 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		add(a.Task.OfClient || len(a.Task.During) > 0, notable)
 		add(a.AfterFault || i+1 < len(actions) && actions[i+1].AfterFault, slight)
 		add(seen[shapes[i]] > alike && weights[a] > 0, -notable)
-		add(a.Task.Early && !unusual, -strong)
+		add(a.Task.Early && !unusual, -strong-slight)
+		add(a.Task.Early && !unusual && a.Task.OfClient && a.Changes(), notable)
+		add(a.Kind == steps.Prints && a.At == 0 && !unusual, -slight) // a banner
 		add(focus.Proves(a.Task), strong)
 		add(focus.Proves(a.Task) && a == a.Task.Head, decisive)
 		add(isLandmark(a) && !a.Task.OfClient, decisive)
@@ -137,6 +140,9 @@ func thinOut(actions []*steps.Action, shapes []string, relevance, weights map[*s
 	}
 }
 
+// stackFrame matches the lines of a stack that Go prints.
+var stackFrame = regexp.MustCompile(`^(\t.*\.go:\d+.*|\S+\(.*\)|goroutine \d+ \[.*|created by .*)$`)
+
 // weighLastWords adds weight to what a program prints before it exits or panics.
 func weighLastWords(actions []*steps.Action, asserter sim.NodeID, weights map[*steps.Action]int) {
 	left := map[sim.NodeID]int{asserter: lastWords}
@@ -146,6 +152,10 @@ func weighLastWords(actions []*steps.Action, asserter sim.NodeID, weights map[*s
 			left[a.Node] = lastWords
 		case a.Kind == steps.Starts || a.Kind == steps.IsSignaled:
 			left[a.Node] = 0
+		case a.Kind == steps.Prints && stackFrame.MatchString(a.Text):
+			if a.Node == asserter { // the violation has its stack
+				weights[a] = -slight
+			}
 		case a.Kind == steps.Prints && left[a.Node] > 0:
 			left[a.Node]--
 			weights[a] += decisive

@@ -28,6 +28,7 @@ type attribution struct {
 	handling   map[sim.NodeID][]*Task  // the requests that have reached a program, and are not over
 	parked     map[sim.NodeID][]*Task  // those of them that wait for nothing visible
 	active     map[*Task]time.Duration // when it last had a turn
+	wentDown   map[sim.NodeID]uint64   // the last event in which a node did
 }
 
 // A segment is the same in each retransmission.
@@ -42,6 +43,7 @@ func newAttribution(w *sim.World) *attribution {
 		ofSegment: make(map[segment]*Task), ofSession: make(map[netip.AddrPort]*Task),
 		ofExchange: make(map[*requests.Exchange]*Task), operating: make(map[sim.NodeID]*Task),
 		handling: make(map[sim.NodeID][]*Task), parked: make(map[sim.NodeID][]*Task), active: make(map[*Task]time.Duration),
+		wentDown: make(map[sim.NodeID]uint64),
 	}
 }
 
@@ -106,7 +108,9 @@ func (a *attribution) unpark(t *Task, node sim.NodeID) {
 func (a *attribution) dropFinished(node sim.NodeID, event uint64) {
 	over := func(t *Task) bool {
 		if t.Head.Kind == Asks {
-			return t.Head.Exchange.Answered && t.Head.Exchange.Answer.Event <= event
+			x := t.Head.Exchange
+			forgotten := !x.Received || x.Request.ReadAfter < a.wentDown[t.Head.Peer]
+			return forgotten || x.Answered && x.Answer.Event <= event
 		}
 		return t.Ending != nil && t.Ending.ID <= event
 	}

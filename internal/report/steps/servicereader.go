@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"seedbed.example/internal/base/friend"
@@ -237,7 +238,7 @@ func (r *serviceReader) readNote(e *sim.TraceEvent) {
 
 func (r *serviceReader) readDisk(e *sim.TraceEvent) {
 	o := friend.Of(r.world).DiskOperation(e.ID)
-	if IsDamage(o) || r.isDatabase(e.Node) {
+	if IsDamage(o) || r.isDatabase(e.Node) || readsSystemFile(o) {
 		return
 	}
 	t := r.woken
@@ -255,6 +256,13 @@ func (r *serviceReader) readDisk(e *sim.TraceEvent) {
 	a := actionOf(UsesDisk, e)
 	a.Disk = []*vfs.Operation{o}
 	r.add(t, a)
+}
+
+// readsSystemFile reports whether an operation is one with which a library looks up a name, a time zone or the like.
+func readsSystemFile(o *vfs.Operation) bool {
+	places := []string{"/etc/hosts", "/etc/resolv.conf", "/etc/nsswitch.conf", "/etc/passwd", "/etc/group", "/etc/ssl/", "/usr/", "/proc/", "/sys/"}
+	within := func(place string) bool { return strings.HasPrefix(o.File, place) }
+	return o.Op == "read" && !IsDiskFault(o) && slices.ContainsFunc(places, within)
 }
 
 func (r *serviceReader) readSend(e *sim.TraceEvent) {
@@ -281,6 +289,8 @@ func (r *serviceReader) readSend(e *sim.TraceEvent) {
 		return
 	case p.Datagram != nil:
 		a.Text, a.Port = string(p.Datagram), p.To.Port()
+	case a.Lost != "" && end.At > e.At && !p.SYN: // its receiver is down or resets it, which has a line of its own
+		return
 	case a.Lost != "" || e.Effect != "" && a.Delay > noticeable:
 		a.Kind, a.Carried = Misses, world.Requests().CarriedBy(e.ID)
 		if p.SYN && !p.ACK {
@@ -314,6 +324,7 @@ func (r *serviceReader) readEnd(e *sim.TraceEvent) {
 	default:
 		r.begin(a)
 	}
+	r.wentDown[e.Node] = e.ID
 	delete(r.parked, e.Node)
 	delete(r.handling, e.Node)
 	delete(r.diskWaits, e.Node)
