@@ -16,7 +16,7 @@ var bugs = []struct{ name, violation, report string }{
 		`.*select stock from items where name = '\w+' -> 10.*select stock from items where name = '\w+' -> 10` +
 		`.*update items set stock = \d .*waits for a row.*commit.*commit`},
 	{"retry", "an order is booked twice", `(?s)insert into orders .*just after its commit.*insert into orders `},
-	{"dualwrite", "lost event", `insert into orders .*\n.*: commit\n(?s:.*)orders\d \(\d\) (crashes|stops)`},
+	{"dualwrite", "lost event", `insert into orders .*\n.*: commit\n(?s:.*)orders\d (crashes|exits)`},
 }
 
 // The default search finds each bug. Unlike simtest.Run, Scenario.Run returns a violation, and does not shrink it.
@@ -62,7 +62,7 @@ func TestBugsAreExplained(t *testing.T) {
 			if err == nil {
 				t.Fatal("the test passes with the bug")
 			}
-			for _, want := range []string{"!! .*" + bug.violation, bug.report} {
+			for _, want := range []string{bug.violation, bug.report} {
 				if !regexp.MustCompile(want).Match(output) {
 					t.Errorf("the report does not match %q", want)
 				}

@@ -18,11 +18,11 @@ func TestFailuresAreExplained(t *testing.T) {
 		report []string
 	}{
 		{"everysec", single("everysec"), []string{
-			`redis \(1\) crashes, losing unsynced writes to \S+\.aof`, `!! linearizability`,
+			`redis crashes.*\n.*\.aof is left with .*loses the unsynced write of <.*SET `, `linearizability: `,
 		}},
 		{"lock", billing(false), []string{
-			`SLAVEOF NO ONE`, `!! billing: two holders`,
-			`to redis1 \(1\): SET invoice-lock .* -> OK`, `to redis[23] \(\d\): SET invoice-lock .* -> OK`,
+			`SLAVEOF NO ONE`, `have both got invoice`,
+			`to redis1: SET invoice-lock .* -> OK`, `to redis[23]: SET invoice-lock .* -> OK`,
 		}},
 	} {
 		t.Run(failure.name, func(t *testing.T) {

@@ -46,12 +46,7 @@ func (s *stream) whole(x *Exchange, from side) *Message {
 }
 
 func (r *redis) takeCommand(s *stream, value []token) bool {
-	var words []string
-	for _, t := range value {
-		if t.kind == '$' {
-			words = append(words, t.text)
-		}
-	}
+	words := wordsOf(value)
 	if value[0].kind != '*' || len(words) == 0 {
 		return s.stop()
 	}
@@ -195,4 +190,33 @@ func (r *redis) commandOf(value []token) (c redisCommand, ok bool) {
 	}
 	c, r.waiting = r.waiting[0], r.waiting[1:]
 	return c, true
+}
+
+// Commands returns those of which data consists, as a log of Redis or its stream to a replica does. Otherwise it returns nil.
+func Commands(data string) (commands []string) {
+	s := &stream{connection: new(connection)}
+	s.inputs[fromClient].data = []byte(data)
+	var reader respReader
+	for len(s.inputs[fromClient].data) > 0 || len(reader.open) > 0 {
+		value, progress := reader.step(s, fromClient)
+		if !progress || value != nil && (value[0].kind != '*' || value[1].kind != '$') {
+			return nil
+		}
+		if value != nil {
+			words := wordsOf(value)
+			name := strings.ToUpper(words[0])
+			command := append([]string{name}, formatArguments(name, words[1:])...)
+			commands = append(commands, beginning(strings.Join(command, " "), maxWhole))
+		}
+	}
+	return commands
+}
+
+func wordsOf(value []token) (words []string) {
+	for _, t := range value {
+		if t.kind == '$' {
+			words = append(words, t.text)
+		}
+	}
+	return words
 }

@@ -2,6 +2,7 @@ package requests
 
 import (
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -26,6 +27,15 @@ func (r *Recorder) Writes() []*Write {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(r.writes), func(w *Write) bool { return w.decoded })
+}
+
+// Routine reports whether the write is a heartbeat between a primary of Redis and its replica.
+func (w *Write) Routine() bool {
+	commands := Commands(string(w.Data))
+	other := func(c string) bool {
+		return !strings.EqualFold(c, "ping") && !strings.HasPrefix(c, "REPLCONF ") && !strings.HasPrefix(c, "PUBLISH "+helloChannel)
+	}
+	return commands != nil && !slices.ContainsFunc(commands, other)
 }
 
 // keepWrite keeps data that ends at an offset of the connection. What one turn of a program writes at once is one write,

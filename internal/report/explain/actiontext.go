@@ -28,8 +28,8 @@ type actionTeller struct {
 	diskTeller
 }
 
-// logTime matches what the packages log and slog print before a message.
-var logTime = regexp.MustCompile(`(?m)^ *(time=\S+ |\d{4}[/-]\d\d[/-]\d\d[ T]\d\d:\d\d:\d\d\S* )`)
+// logTime matches what Redis and the packages log and slog print before a message.
+var logTime = regexp.MustCompile(`(?m)^ *(time=\S+ |\d{4}[/-]\d\d[/-]\d\d[ T]\d\d:\d\d:\d\d\S* |\d+:[A-Z] \d\d \w+ \d{4} [\d:.]+ . )`)
 
 func withoutTime(line string) string { return logTime.ReplaceAllString(line, "") }
 

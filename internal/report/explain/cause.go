@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -187,15 +186,13 @@ func exitGist(l *steps.Life) string {
 	return l.Exit + selection.Gist(l.Output[len(l.Output)-1].Detail)
 }
 
-var errorWords = regexp.MustCompile(`(?i)\b(err(or)?|fatal|fail(s|ed|ure)?|corrupt(ed|ion)?|cannot|unable|invalid)\b`)
-
 // complaint returns the last line of a program that looks like an error and that passing runs lack, or else its last line.
 func complaint(life *steps.Life, passing controls) string {
 	const considered = 5
 	output := life.Output[max(len(life.Output)-considered, 0):]
 	line := output[len(output)-1]
 	for _, other := range output {
-		if errorWords.MatchString(other.Detail) && passing.lackOutput(life, other) {
+		if selection.LooksLikeError(other.Detail) && passing.lackOutput(life, other) {
 			line = other
 		}
 	}
@@ -211,7 +208,7 @@ func repeatedError(r *run, lives []*steps.Life, passing controls) (blamed cause)
 	for _, life := range lives {
 		series := make(map[string][]*sim.TraceEvent)
 		for _, line := range life.Output {
-			if errorWords.MatchString(line.Detail) {
+			if selection.LooksLikeError(line.Detail) {
 				gist := selection.Gist(line.Detail)
 				series[gist] = append(series[gist], line)
 			}

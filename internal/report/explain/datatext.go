@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/guest/requests"
 	"seedbed.example/internal/report/selection"
 )
 
@@ -17,9 +18,12 @@ import (
 func dataText(cutter *selection.Cutter, data []byte, size, width int) string {
 	text, count := redact.Payload(string(data)), prose.LargeCount(size, "byte")
 	unprintable := func(r rune) bool { return r == utf8.RuneError || !unicode.IsPrint(r) && !unicode.IsSpace(r) }
+	commands := requests.Commands(string(data))
 	switch {
 	case text == "" || strings.Contains(string(data), "PRIVATE KEY-----"):
 		return count
+	case commands != nil:
+		text = "<" + strings.Join(commands, "; ") + ">"
 	case strings.ContainsFunc(text, unprintable):
 		relevant := cutter.Focus.Mentions(text)
 		text = binaryText(text)

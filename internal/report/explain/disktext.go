@@ -99,11 +99,7 @@ func (d *diskTeller) calls(operations []*vfs.Operation) string {
 			}
 			continue
 		}
-		name := fileName(c.File)
-		if c.File == previous {
-			name = "it"
-		}
-		parts = append(parts, d.call(c, name))
+		parts = append(parts, d.call(c, fileName(c.File, previous)))
 		previous = cmp.Or(c.To, c.File)
 	}
 	return strings.Join(parts, ", ")
@@ -124,9 +120,17 @@ func (d *diskTeller) rank(c *diskCall) (rank int) {
 	return rank
 }
 
-func fileName(file string) string {
-	if file == vfs.Root {
+// fileName names a file after another one, without repeating a long directory.
+func fileName(file, previous string) string {
+	const long = 16
+	directory, name := path.Split(file)
+	switch {
+	case file == previous:
+		return "it"
+	case file == vfs.Root:
 		return "the directory"
+	case name != "" && len(directory) > long && path.Dir(file) == path.Dir(previous):
+		return "…/" + name
 	}
 	return file
 }
@@ -154,7 +158,7 @@ func (d *diskTeller) call(c *diskCall, name string) string {
 	case "truncate":
 		return "truncates " + name + " to " + prose.LargeCount(c.Bytes, "byte")
 	case "rename":
-		return "renames " + name + " to " + c.To
+		return "renames " + name + " to " + fileName(c.To, c.File)
 	case "ignore":
 		return "has a sync of " + name + " ignored by the disk"
 	case "rot":

@@ -179,6 +179,9 @@ func (o *outline) counts(actions []*steps.Action) (phrases []string) {
 func nounOf(a *steps.Action) string {
 	switch a.Kind {
 	case steps.Asks:
+		if a.Task.Early {
+			return "start-up request"
+		}
 		if a == a.Task.Head {
 			return "client request"
 		}

@@ -1,6 +1,7 @@
 package selection
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -61,3 +62,8 @@ func Gist(text string) string {
 	}
 	return b.String()
 }
+
+var errorWords = regexp.MustCompile(`(?i)\b(err(or)?|fatal|fail(s|ed|ure)?|corrupt(ed|ion)?|cannot|unable|invalid)\b`)
+
+// LooksLikeError reports whether a line of output does.
+func LooksLikeError(line string) bool { return errorWords.MatchString(line) }

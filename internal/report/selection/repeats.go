@@ -74,7 +74,9 @@ func (s *Shown) foldTasks(service *steps.Service, focus *Focus) (kept []*steps.T
 	sinceWrite, sinceCrash := make(map[string]*steps.Task), make(map[string]*steps.Task)
 	for i, t := range tasks {
 		first := t.Actions[0]
-		changes := slices.ContainsFunc(t.Actions, (*steps.Action).Changes)
+		changes := slices.ContainsFunc(t.Actions, func(a *steps.Action) bool {
+			return a.Changes() && (a.Exchange == nil || !a.Exchange.Failed)
+		})
 		earlier := sinceCrash
 		if t.OfClient || len(t.During) > 0 || changes && first.Kind != steps.Starts {
 			earlier = sinceWrite

@@ -25,8 +25,13 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 	usual := usualShapes(passing)
 	relevance := relevanceOf(actions, focus)
 	shapes, seen := make([]string, len(actions)), make(map[string]int)
+	total := make(map[string]int)
 	for i, a := range actions {
 		shapes[i] = shapeOf(a)
+		total[shapes[i]]++
+	}
+	intact := intactRedis(actions)
+	for i, a := range actions {
 		seen[shapes[i]]++
 		add := func(applies bool, weight int) {
 			if applies {
@@ -37,24 +42,66 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		weights[a] = relevance[a]
 		add(unusual, notable)
 		add(a.Changes() || a.Kind == steps.Sends, notable)
-		add(a.Troubled(), notable)
+		add(a.Troubled() || a.Kind == steps.Prints && unusual && LooksLikeError(a.Text), notable)
 		add(a.Task.OfClient || len(a.Task.During) > 0, notable)
 		add(a.AfterFault || i+1 < len(actions) && actions[i+1].AfterFault, slight)
+		add(total[shapes[i]] > alike && seen[shapes[i]] > 1 && !a.Task.OfClient, -slight)
 		add(seen[shapes[i]] > alike && weights[a] > 0, -notable)
 		add(a.Task.Early && !unusual, -strong-slight)
 		add(a.Task.Early && !unusual && a.Task.OfClient && a.Changes(), notable)
-		add(a.Kind == steps.Prints && a.At == 0 && !unusual, -slight) // a banner
+		add(a.Kind == steps.Prints && a.Task.Actions[0].At == 0 && !a.Task.OfClient && !unusual, -slight) // a banner
 		add(focus.Proves(a.Task), strong)
 		add(focus.Proves(a.Task) && a == a.Task.Head, decisive)
 		add(isLandmark(a) && !a.Task.OfClient, decisive)
 		add(a.Exchange != nil && a.Exchange.Promotes, decisive)
-		if a.Exchange != nil && (a.Exchange.Routine || a.Exchange.Greets && !a.Exchange.Failed) {
+		if isRoutine(a) || a.Kind == steps.UsesDisk && intact[a.Node] {
 			weights[a] = -slight
 		}
 	}
 	thinOut(actions, shapes, relevance, weights)
+	thinOutStarts(actions, weights)
 	weighLastWords(actions, focus.Asserter, weights)
 	return weights
+}
+
+func isRoutine(a *steps.Action) bool {
+	if a.Exchange != nil {
+		return a.Exchange.Routine || a.Exchange.Greets && !a.Exchange.Failed
+	}
+	return a.Write != nil && a.Write.Routine()
+}
+
+// intactRedis returns the servers of Redis whose files only repeat their commands, since nothing has happened to them.
+func intactRedis(actions []*steps.Action) map[sim.NodeID]bool {
+	intact := make(map[sim.NodeID]bool)
+	for _, a := range actions {
+		if a.Exchange != nil && a.Exchange.Protocol == "Redis" {
+			intact[sim.NodeID(a.Exchange.Server)] = true
+		}
+	}
+	for _, a := range actions {
+		if a.Kind == steps.Crashes || a.Kind == steps.Exits || a.Kind == steps.UsesDisk && a.Troubled() {
+			delete(intact, a.Node)
+		}
+	}
+	return intact
+}
+
+// thinOutStarts keeps only the heaviest actions of each start, and of equal ones the last. Much is unusual about a restart
+// merely because passing runs have none.
+func thinOutStarts(actions []*steps.Action, weights map[*steps.Action]int) {
+	for _, head := range actions {
+		if head.Kind != steps.Starts {
+			continue
+		}
+		ranked := slices.Clone(head.Task.Actions[1:])
+		slices.SortStableFunc(ranked, func(a, b *steps.Action) int { return weights[a] - weights[b] })
+		for _, a := range ranked[:max(len(ranked)-alike, 0)] {
+			if weights[a] < strong {
+				weights[a] = -slight
+			}
+		}
+	}
 }
 
 // usualShapes returns how many of the runs have each shape.

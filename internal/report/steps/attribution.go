@@ -92,7 +92,6 @@ func (a *attribution) park(t *Task, node sim.NodeID) {
 	if !isRequest(t) || a.isClient(node) || a.isDatabase(node) {
 		return
 	}
-	a.handling[node] = append(without(a.handling[node], t), t)
 	a.parked[node] = append(without(a.parked[node], t), t)
 }
 
@@ -155,6 +154,9 @@ func (a *attribution) deliver(e *sim.TraceEvent) {
 		a.ofTurn[e.ID], a.ofSession[p.From] = t, t
 	case a.isClient(e.Peer.Node()), carried != nil && carried == carried.Exchange.Request: // it gets a new handler
 		a.park(t, e.Node)
+		if isRequest(t) {
+			a.handling[e.Node] = append(without(a.handling[e.Node], t), t)
+		}
 		a.ofTurn[e.ID] = t
 	default:
 		a.resume(t, e.Node, e.ID, e.At)

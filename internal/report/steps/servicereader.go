@@ -44,8 +44,14 @@ func ReadService(w *sim.World, origin, until time.Duration) *Service {
 		ofTransaction: make(map[*friend.Transaction]*Task), lastRequest: make(map[sim.NodeID]*Task),
 		versions: make(map[sim.NodeID]string), arrivals: make(map[uint64][]*Action), diskWaits: make(map[sim.NodeID][]diskWait),
 	}
+	violated := false
 	for i := range r.events {
 		e := &r.events[i]
+		// The turn of a violation goes on. What a server does in it is of interest, but not the next request of a client.
+		violated = violated || e.Kind == sim.ViolationEvent
+		if violated && (e.Kind == sim.InvokeEvent || e.Kind == requests.RequestEvent) {
+			break
+		}
 		if e.At <= until {
 			r.dropFinished(e.Node, e.ID)
 			r.read(e)
