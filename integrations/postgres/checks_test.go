@@ -156,7 +156,7 @@ func TestAbandonedTransactionIsExplained(t *testing.T) {
 	checkOrder(t, result.Violations[0].Message, "api (session 1) is idle in a transaction of a client that has crashed",
 		"client (session 2) waits for a row behind api (session 1)")
 	checkOrder(t, explain.Run(result).String(), "api (session 1): begin; update t set v = 1 -> UPDATE 2",
-		"client (session 2): update t set v = 2 waits for a row, behind api (session 1)", "api (2) crashes")
+		"client (session 2): update t set v = 2 waits for a row, behind api (session 1)", "api crashes")
 }
 
 func TestDoctorNamesTheStatement(t *testing.T) {

@@ -233,7 +233,7 @@ func TestReportSaysWhatACrashHasLost(t *testing.T) {
 	for seed := range uint64(20) {
 		result := must(s.Run(t.Context(), scenarios.Config{Seed: seed, Plan: plan, Record: true}))
 		if len(result.Violations) > 0 {
-			checkOrder(t, explain.Run(result).String(), "insert into log", "db (1) crashes",
+			checkOrder(t, explain.Run(result).String(), "insert into log", "db crashes",
 				"has lost 1 commit that it had acknowledged, since synchronous_commit is off")
 			return
 		}

@@ -6,6 +6,7 @@ import (
 	"log"
 	"os"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -18,65 +19,91 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-const longDirectory = "/tmp/of/a/store/with/a/long/name"
-
-// stuckAfterCrash runs a program that writes a file without syncing it, and calls damaged if it finds the file after a
-// crash. A client waits for ever.
-func stuckAfterCrash(t *testing.T, damaged func()) *scenarios.Result {
+// stuckAfterCrash runs a program that writes a file without syncing it, and calls restarted after a crash. If that has lost
+// the write, a client waits for ever. The neighbors pass: the first has no crash, and in the second it loses nothing.
+func stuckAfterCrash(t *testing.T, restarted func(damaged bool)) (*scenarios.Result, []explain.Neighbor) {
 	t.Helper()
-	result, err := scenarios.New("cause", func(w *sim.World) scenarios.Setup {
+	s := scenarios.New("cause", func(w *sim.World) scenarios.Setup {
+		var damaged atomic.Bool
 		w.Machine("store", func() {
-			log.Print("starting")
-			if _, err := os.Stat(longDirectory + "/segment"); err == nil {
-				damaged()
+			go keepLogging("failed to send telemetry", 300*time.Millisecond)
+			data, err := os.ReadFile("/tmp/segment")
+			if err == nil {
+				damaged.Store(string(data) == "synced")
+				restarted(damaged.Load())
+				select {}
 			}
-			os.MkdirAll(longDirectory, 0o700)
-			file, _ := os.Create(longDirectory + "/segment")
+			file, _ := os.Create("/tmp/segment")
 			file.WriteString("synced")
 			file.Sync()
 			file.WriteString("lost")
 			select {}
 		})
-		w.Go("client 1", func(p *sim.Process) { p.Sleep(time.Hour) })
-		return scenarios.Setup{Span: 2 * time.Second, Bound: 5 * time.Second}
-	}).Run(t.Context(), scenarios.Config{Record: true, Plan: faults.Plan{
-		{Fault: faults.PowerLoss{Lose: choice.Always}},
-		{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}},
-	}})
-	if err != nil {
-		t.Fatal(err)
+		w.Go("client 1", func(p *sim.Process) {
+			p.Sleep(2 * time.Second)
+			if damaged.Load() {
+				p.Sleep(time.Hour)
+			}
+		})
+		return scenarios.Setup{Span: 2 * time.Second, Bound: 10 * time.Second}
+	})
+	run := func(plan ...faults.Entry) *scenarios.Result {
+		return runPayments(t, s, scenarios.Config{Record: true, Plan: plan, Choices: choice.Mode{Benign: true}})
 	}
-	return result
+	loses, keeps := faults.Entry{Fault: faults.PowerLoss{Lose: choice.Always}}, faults.Entry{Fault: faults.PowerLoss{Lose: 1}}
+	crash := faults.Entry{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
+	neighbors := []explain.Neighbor{{Result: run(loses)}, {Result: run(keeps, crash)}}
+	if !neighbors[0].Passes() || !neighbors[1].Passes() {
+		t.Fatal("a neighbor does not pass")
+	}
+	return run(loses, crash), neighbors
+}
+
+func keepLogging(message string, every time.Duration) {
+	for i := 1; ; i++ {
+		time.Sleep(every)
+		log.Print(message, ", attempt ", i)
+	}
 }
 
 func TestReportLeadsWithWhyAProgramExits(t *testing.T) {
-	result := stuckAfterCrash(t, func() {
-		log.Print("log corrupt")
-		log.Fatal("bye")
+	result, neighbors := stuckAfterCrash(t, func(damaged bool) {
+		if damaged {
+			log.Print("log corrupt")
+		}
+		log.Print("failed to remove the lock file")
+		if damaged {
+			log.Fatal("bye")
+		}
 	})
-	const want = "Cause: store has exited 13 times since 1.001s: log corrupt (exit status 1)"
-	if got := explain.Lead(result); got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
-	text := explain.Run(result).String()
-	if strings.Count(text, longDirectory+"/segment") != 1 || strings.Count(text, "log corrupt") != 1 {
-		t.Errorf("want the path and the error once each:\n%s", text)
+	equal(t, []string{explain.Cause(result, neighbors...), explain.Cause(result)},
+		"store has not stayed up since 1.001s: log corrupt (exit status 1)", "")
+	e := explain.Run(result, neighbors...)
+	text := explain.Lead(result, neighbors...) + e.Headline + e.Story()
+	if strings.Count(text, "exit status 1") != 1 || strings.Count(text, "log corrupt") != 1 {
+		t.Errorf("want the exit and the error once each:\n%s", text)
 	}
 }
 
-func TestReportLeadsWithAnErrorThatRecurs(t *testing.T) {
-	for message, want := range map[string]string{
-		"cannot open the log": "store has printed 5 times since 2s: cannot open the log",
-		"all is well":         "",
+func TestReportLeadsWithAnErrorThatPassingRunsLack(t *testing.T) {
+	for _, test := range []struct {
+		message         string
+		every           time.Duration
+		afterAnyRestart bool
+		want            string
+	}{
+		{"cannot open the log", 700 * time.Millisecond, false, "store has printed 15 times since 1.701s: cannot open the log, attempt 1"},
+		{"all is well", 700 * time.Millisecond, false, ""},
+		{"cannot register again", 700 * time.Millisecond, true, ""},
+		{"failed later than a passing run ends", 3 * time.Second, true, ""},
 	} {
-		result := stuckAfterCrash(t, func() {
-			for ; ; time.Sleep(time.Second) {
-				log.Print(message)
+		result, neighbors := stuckAfterCrash(t, func(damaged bool) {
+			if damaged || test.afterAnyRestart {
+				keepLogging(test.message, test.every)
 			}
 		})
-		if got := explain.Cause(result); got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
+		withoutRestart := explain.Cause(result, neighbors[0])
+		equal(t, []string{explain.Cause(result, neighbors...), withoutRestart}, test.want, "")
 	}
 }
 
@@ -85,9 +112,13 @@ func TestReportLeadsWithAChangeOfVersion(t *testing.T) {
 	s := scenarios.New("upgrade", func(w *sim.World) scenarios.Setup {
 		w.Program("a", binary("term", "fails"), binary("term", "fails"))
 		return scenarios.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
+			if len(w.Endings(1)) == 0 {
+				return checkers.Holds, nil
+			}
 			return checkers.VerdictOf([]checkers.Violation{{Checker: "always", Message: "wrong"}})
 		}}
 	})
+	calm := explain.Neighbor{Result: runPayments(t, s, scenarios.Config{Record: true, Plan: faults.Plan{}})}
 	const upgrade = `{"at":"1s","fault":"upgrade","nodes":[1],"version":1,"every":"1s","grace":"500ms","down":"10ms"}`
 	for want, plan := range map[string]faults.Plan{
 		"a change of version, which is the only fault: a restarts as version 1": readPlan(t, upgrade),
@@ -97,7 +128,7 @@ func TestReportLeadsWithAChangeOfVersion(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := explain.Cause(r); got != want {
+		if got := explain.Cause(r, calm); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

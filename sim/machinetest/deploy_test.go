@@ -129,7 +129,7 @@ func TestBugOfANewVersionShrinksToOneUpgrade(t *testing.T) {
 		t.Fatalf("got %v, %v", r, err)
 	}
 	contains(t, explain.Run(r).String(), "upgrade a to version 1, with a grace period", "stop a with SIGTERM",
-		"a (1) stops: exit status 1", "fails at 0.000", "a (1) restarts as version 1", `"drained" does not hold at a`)
+		"a exits: exit status 1", "fails at 0.000", "a restarts as version 1", `"drained" does not hold at a`)
 }
 
 func TestDeploymentsNeedProgramsAndVersions(t *testing.T) {

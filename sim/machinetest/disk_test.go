@@ -128,8 +128,8 @@ func TestReportExplainsAKillAndAFailedWrite(t *testing.T) {
 		t.Fatal(err)
 	}
 	text := explain.Run(r).String()
-	if !strings.Contains(text, "a (1) is killed") || !strings.Contains(text, "write f, 1 bytes") ||
-		!strings.Contains(text, "a (1) fails to write f, 1 bytes: input/output error") ||
+	if !strings.Contains(text, "a is killed") || !strings.Contains(text, `writes "x" to it`) ||
+		!strings.Contains(text, "fails to write it (input/output error)") ||
 		len(explain.UnplannedFaults(r)) > 0 {
 		t.Errorf("got %s\nand the unplanned faults %q", text, explain.UnplannedFaults(r))
 	}

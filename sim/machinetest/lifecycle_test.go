@@ -9,7 +9,6 @@ import (
 	"net"
 	"os"
 	"os/signal"
-	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -188,9 +187,9 @@ func TestReportsHaveTheLastOutput(t *testing.T) {
 		end  func()
 		line string // of the explanation
 	}{
-		"exit":   {func() { os.Exit(1) }, "halts: exit status 1\n" + output},
-		"signal": {func() { syscall.Kill(os.Getpid(), syscall.SIGKILL) }, "halts: signal: killed\n" + output},
-		"panic":  {func() { panic("broken") }, "server (node 1) panicked: broken"},
+		"exit":   {func() { os.Exit(1) }, "exits: exit status 1"},
+		"signal": {func() { syscall.Kill(os.Getpid(), syscall.SIGKILL) }, "exits: signal: killed"},
+		"panic":  {func() { panic("broken") }, "server panicked: broken"},
 	} {
 		result, err := scenarios.New("output", func(w *sim.World) scenarios.Setup {
 			w.Machine("server", func() {
@@ -206,10 +205,6 @@ func TestReportsHaveTheLastOutput(t *testing.T) {
 		if found := result.Violations; len(found) != 1 || !strings.Contains(found[0].Message, output) {
 			t.Errorf("%s: got %v, want a violation with the output", name, found)
 		}
-		explanation := explain.Run(result)
-		says := func(l explain.Line) bool { return strings.Contains(l.Text, test.line) }
-		if !slices.ContainsFunc(explanation.Lines, says) {
-			t.Errorf("%s: no line has %q:\n%v", name, test.line, explanation)
-		}
+		contains(t, explain.Run(result).String(), "logs: first\n", "logs: unfinished\n", test.line)
 	}
 }

@@ -72,8 +72,8 @@ func TestReportShowsFilesAndSettingsButNoSegments(t *testing.T) {
 	}
 	got := explain.Run(result).String()
 	for _, want := range []string{
-		"  settings: sync=false\n", "default settings: cache=10\n", `client 1 sends to server (1): write "a"`,
-		"write /tmp/new, 1 bytes; rename /tmp/new to /tmp/value\n",
+		"  settings: sync=false\n", "default settings: cache=10\n", `client 1: write "a"`, `client 1 to server: "a"`,
+		`creates /tmp/new, writes "a" to it, renames it to /tmp/value`,
 		"undone, because the directory was not synced: create /tmp/new; rename /tmp/new to /tmp/value\n",
 	} {
 		if !strings.Contains(got, want) {
@@ -106,8 +106,8 @@ func TestReportOfAPanicIsShort(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := explain.Run(result).String()
-	if !strings.Contains(got, "server (1) receives a TCP segment from sender (2)\n") || strings.Count(strings.ToLower(got), "segment") != 1 {
-		t.Errorf("want only the segment before the panic:\n%s", got)
+	if strings.Count(got, "sender to server: <01>\n") != 3 || strings.Contains(strings.ToLower(got), "segment") {
+		t.Errorf("want only the data before the panic:\n%s", got)
 	}
 }
 
@@ -134,7 +134,6 @@ func TestReportShowsSizesOfDamagedFiles(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := explain.Run(result).String(), "left on its disk: /tmp/log, 3 bytes; /tmp/new, empty\n"; !strings.Contains(got, want) {
-		t.Errorf("missing: %s\n%s", want, got)
-	}
+	contains(t, explain.Run(result).String(),
+		`/tmp/log is left with 3 bytes: the crash loses the unsynced write of "lost"`, "/tmp/new is left with 0 bytes")
 }

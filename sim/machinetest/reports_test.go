@@ -29,7 +29,7 @@ func explained(t *testing.T, config scenarios.Config, build func(w *sim.World) s
 	return explain.Run(result).String()
 }
 
-func TestReportOfAGracefulStopHasOnlyTheOutputAfterTheSignal(t *testing.T) {
+func TestReportOfAGracefulStopHasTheOutputAfterTheSignal(t *testing.T) {
 	plan := readPlan(t, `{"at":"1s","for":"1s","fault":"stop","node":1,"grace":"1s"}`)
 	report := explained(t, scenarios.Config{Plan: plan}, func(w *sim.World) scenarios.Setup {
 		w.MachineWith("a", func() {
@@ -41,10 +41,10 @@ func TestReportOfAGracefulStopHasOnlyTheOutputAfterTheSignal(t *testing.T) {
 		}, sim.Command{})
 		return scenarios.Setup{Faults: "calm"}
 	})
-	contains(t, strings.Join(strings.Fields(report), " "), "stops: exit status 0 Its last output: drains 2s a (1) restarts")
+	contains(t, strings.Join(strings.Fields(report), " "), "a gets SIGTERM", "1s a logs: drains 1s a exits: exit status 0", "2s a restarts")
 }
 
-func TestReportOfACrashLoopShowsTheOutputOnlyWithExits(t *testing.T) {
+func TestReportOfACrashLoopTellsItOnce(t *testing.T) {
 	report := explained(t, scenarios.Config{}, func(w *sim.World) scenarios.Setup {
 		w.Machine("a", func() {
 			fmt.Println("no token")
@@ -52,9 +52,8 @@ func TestReportOfACrashLoopShowsTheOutputOnlyWithExits(t *testing.T) {
 		})
 		return scenarios.Setup{Faults: "calm"}
 	})
-	exits := strings.Count(report, "halts")
-	if exits < 2 || strings.Count(report, "no token") != 1 || strings.Count(report, "with the same output") != exits-1 {
-		t.Errorf("want the last output once, and a reference to it for each further exit:\n%s", report)
+	if strings.Count(report, "no token") != 1 || strings.Count(report, "a exits") != 1 || !strings.Contains(report, " times until ") {
+		t.Errorf("want the output and the exit once, with a count:\n%s", report)
 	}
 }
 
@@ -94,7 +93,7 @@ func TestReportNamesThePeerThatAProgramHasAskedWithoutItsPorts(t *testing.T) {
 			Faults:   "calm", Check: scenarios.Linearizable(w, "register"),
 		}
 	})
-	contains(t, report, "-> nothing, after b (2) had sent it a packet at ")
+	contains(t, report, "-> nothing\n", "b to a: <01>\n", "a to client 1: <01>\n")
 }
 
 func TestReportOfAStopShowsAFileThatIsLeftEmpty(t *testing.T) {
@@ -109,5 +108,5 @@ func TestReportOfAStopShowsAFileThatIsLeftEmpty(t *testing.T) {
 		}, sim.Command{})
 		return scenarios.Setup{Faults: "calm"}
 	})
-	contains(t, report, "its last disk operations: ", "truncate index")
+	contains(t, report, "a truncates index to 0 bytes")
 }

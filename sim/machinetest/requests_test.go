@@ -151,7 +151,7 @@ func storyOf(t *testing.T, s *scenarios.Scenario, plan faults.Plan) string {
 	return regexp.MustCompile(` +`).ReplaceAllString(times.ReplaceAllString(story, "T"), " ")
 }
 
-// chargeOthers sends later writes, which a story would show for lack of better ones.
+// chargeOthers sends later writes, which must not take the place of earlier ones.
 func chargeOthers(do func(method, path, body string) string) {
 	for i := range 5 {
 		do("POST", "/charges", fmt.Sprint("other ", i))
@@ -174,7 +174,7 @@ func TestStoryHasAWriteThatIsReceivedTwice(t *testing.T) {
 }
 
 func TestStoryOfADoubleCharge(t *testing.T) {
-	const charge = `T client 1 to api (1): POST /charges (x-ref: r1) "5" -> `
+	const charge = `T client 1 to api: POST /charges (x-ref: r1) "5" -> `
 	for _, tr := range []transport{{"HTTP/1.1", 0}, {"HTTP/2", tls.VersionTLS13}} {
 		scenario := withPayments(addPayments, func(p *sim.Process) {
 			do := tr.connect(p, time.Second)
@@ -199,7 +199,7 @@ func TestStoryOfADoubleCharge(t *testing.T) {
 		contains(t, story,
 			charge+"no answer\n api receives it at T and answers 201 Created \"charge 1\", which "+fate+"; client 1 gives up at T\n",
 			charge+`201 Created "charge 2"`,
-			`GET /zipped (x-ref: r1) -> 200 OK "unzipped" (51 times from T to T)`)
+			`GET /zipped (x-ref: r1) -> 200 OK "unzipped" (50 times until T)`)
 	}
 }
 
@@ -230,13 +230,13 @@ func TestStoryOfAWrongOperationHasWhatItsServerAsks(t *testing.T) {
 		})
 		return scenarios.Setup{Check: scenarios.Linearizable(w, "register")}
 	})
-	contains(t, storyOf(t, scenario, faults.Plan{}), "GET /loop (x-ref: r1) -> 200 OK\n", "api (1) to itself: HEAD /none -> 404 Not Found\n")
+	contains(t, storyOf(t, scenario, faults.Plan{}), "GET /loop (x-ref: r1) -> 200 OK\n", "api to itself: HEAD /none -> 404 Not Found\n")
 }
 
 func TestStoryOfAPanicHasItsRequest(t *testing.T) {
 	scenario := withPayments(addPayments, func(p *sim.Process) { transport{"HTTP/2", 0}.connect(p, 0)("GET", "/panic", "") })
 	story := storyOf(t, scenario, faults.Plan{})
-	contains(t, story, "T client 1 to api (1): GET /panic (x-ref: r1) -> ")
+	contains(t, story, "T client 1 to api: GET /panic (x-ref: r1) -> ")
 	if strings.Contains(strings.ToLower(story), "segment") {
 		t.Errorf("the story has segments:\n%s", story)
 	}
@@ -252,7 +252,7 @@ func TestStoryOfARefusedClient(t *testing.T) {
 		})
 		return scenarios.Setup{}
 	})
-	contains(t, storyOf(t, scenario, faults.Plan{}), "the last to api (1) at T, which refuses connections to port 80\n")
+	contains(t, storyOf(t, scenario, faults.Plan{}), "api refuses a connection from client 1: nothing listens on port 80 (", " times until T)")
 }
 
 // BenchmarkRequests measures a request over HTTP/2 and TLS.

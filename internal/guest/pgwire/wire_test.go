@@ -92,3 +92,20 @@ func FuzzTranscript(f *testing.F) {
 		}
 	})
 }
+
+func TestLineKeepsWholeValuesAndRows(t *testing.T) {
+	long := strings.Repeat("x", 500) + " p7 " + strings.Repeat("x", 500)
+	var transcript Transcript
+	transcript.Sent(New('P', "", "select $1", int16(0)))
+	transcript.Sent(New('B', "", "", int16(0), int16(1), int32(len(long)), []byte(long), int16(0)))
+	transcript.Sent(New('E', "", int32(0)))
+	transcript.Answered(New('1'))
+	transcript.Answered(New('2'))
+	for _, value := range []byte("abcde") {
+		transcript.Answered(New('D', int16(1), int32(1), []byte{value}))
+	}
+	line := transcript.Answered(New('C', "SELECT 5"))
+	if line.SQL != "select '"+long+"'" || line.Outcome != "-> 'a', 'b', 'c', 'd', 'e'" || len(line.Brief) > 200 {
+		t.Errorf("got %+v", line)
+	}
+}

@@ -71,3 +71,13 @@ func TestKindsOfRedisCommands(t *testing.T) {
 		}
 	}
 }
+
+func TestCommandsOfALog(t *testing.T) {
+	log := command("set", "k", "a b") + command("AUTH", "pw")
+	for data, want := range map[string]string{log: `SET k "a b"; AUTH ***`, log[:len(log)-3]: "", "*0\r\n": "", "+OK\r\n": "", "text\n": ""} {
+		got := strings.Join(Commands(data), "; ")
+		if got != want {
+			t.Errorf("%q: got %q, want %q", data, got, want)
+		}
+	}
+}

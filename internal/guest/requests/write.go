@@ -29,6 +29,9 @@ func (r *Recorder) Writes() []*Write {
 	return slices.DeleteFunc(slices.Clone(r.writes), func(w *Write) bool { return w.decoded })
 }
 
+// Binary reports whether the data is not meant for people.
+func (w *Write) Binary() bool { return !isText(string(w.Data)) }
+
 // Routine reports whether the write is a heartbeat between a primary of Redis and its replica.
 func (w *Write) Routine() bool {
 	commands := Commands(string(w.Data))

@@ -26,7 +26,7 @@ func serviceOf(result *scenarios.Result, until time.Duration) *steps.Service {
 func serviceStory(r *run, neighbors []Neighbor) *Explanation {
 	var passing []*steps.Service
 	for _, n := range neighbors {
-		if n.Passes() {
+		if n.Passes() && n.Result.World.Trace() != nil {
 			passing = append(passing, serviceOf(n.Result, n.Result.Simulated))
 		}
 	}
@@ -38,7 +38,7 @@ func serviceStory(r *run, neighbors []Neighbor) *Explanation {
 	}
 	o := newOutline(teller, service, shown)
 	leftOut := o.countHidden()
-	return &Explanation{Lines: o.lines, LeftOut: leftOut, Headline: o.headline()}
+	return &Explanation{Lines: merge(o.lines, overloadLines(r)), LeftOut: leftOut, Headline: o.headline()}
 }
 
 // An outline has the actions of a service in the order of time. The first of each task is a numbered step, and the others

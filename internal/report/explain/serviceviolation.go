@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
@@ -19,7 +20,7 @@ var namesAndValues = regexp.MustCompile(`"([^"]{1,80})"|= ([\w.-]+)|([\w.-]*\d[\
 
 // focusOf returns what the violation of a run is about.
 func focusOf(r *run) *selection.Focus {
-	f := &selection.Focus{Asserter: r.asserter(), Evidence: make(map[uint64]bool)}
+	f := &selection.Focus{Asserter: r.asserter(), Load: r.missedObjective(), Evidence: make(map[uint64]bool)}
 	if r.violation == nil || r.stalled() {
 		return f
 	}
@@ -56,7 +57,6 @@ func (o *outline) headline() string {
 	if o.violation == nil || len(o.events) == 0 {
 		return ""
 	}
-	message := lastOutput.ReplaceAllString(o.violation.Message, "")
 	if o.counterexample() != nil {
 		focus := o.cutter.Focus
 		proof := slices.DeleteFunc(slices.Clone(o.numbered), func(t *steps.Task) bool { return !focus.Proves(t) })
@@ -64,6 +64,17 @@ func (o *outline) headline() string {
 			return ""
 		}
 		return withRemark(o.describeViolation(""), o.cite(proof))
+	}
+	message := o.violation.Message
+	if o.detected != nil {
+		message = strings.Replace(message, o.detected.Detail, o.detectedMessage(), 1)
+	}
+	if o.stalled() {
+		message = cmp.Or(friend.Of(o.result.World).Sketches().Finding.Text, message)
+	}
+	message = lastOutput.ReplaceAllString(message, "")
+	if o.asserter() == 0 && !o.stalled() && !strings.Contains(message, o.violation.Kind) {
+		message = withRemark(message, o.violation.Kind)
 	}
 	for _, t := range o.numbered {
 		if t.Ending != nil && t.Operation.Outcome == history.OK && o.cutter.Focus.Mentions(t.Head.Content()) {

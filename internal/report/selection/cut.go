@@ -93,7 +93,7 @@ func (c *Cutter) CutSQL(sql string, width int) string {
 	sql = columns.ReplaceAllStringFunc(sql, func(match string) string {
 		switch {
 		case match[0] == '\'':
-			return c.Cut(match, width/3)
+			return c.Cut(match, width/4)
 		case constants.MatchString(match):
 			return match
 		}

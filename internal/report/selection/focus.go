@@ -15,6 +15,7 @@ type Focus struct {
 	Values   []string        // other names and values in its message
 	Evidence map[uint64]bool // the operations that prove it, by history.Operation.Invoked
 	Asserter sim.NodeID      // whose panic or assertion it is, or 0
+	Load     bool            // it is about how many requests succeed, and no single one matters
 }
 
 // Mentions reports whether a text has the subject or one of the values.

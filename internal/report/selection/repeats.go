@@ -25,7 +25,7 @@ var randomName = regexp.MustCompile(`[1-9]\d{6,}`)
 // identityOf returns a text that only the repetitions of an action share with it.
 func identityOf(a *steps.Action) string {
 	content := a.Content()
-	if a.Kind != steps.UsesDisk && !a.Changes() {
+	if a.Kind == steps.Prints || a.Kind == steps.Queries && !a.Changes() || a.Kind == steps.Invokes || a.Troubled() {
 		content = incidental.ReplaceAllString(content, "")
 	}
 	for _, o := range a.Disk {

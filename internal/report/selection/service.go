@@ -33,7 +33,11 @@ func Service(failing *steps.Service, focus *Focus, passing []*steps.Service) *Sh
 		}
 	}
 	actions := slices.DeleteFunc(slices.Clone(failing.Actions), func(a *steps.Action) bool { return !distinct[a] })
-	chosen := chooseActions(actions, weigh(actions, focus, passing))
+	candidates := actions
+	if focus.Load {
+		candidates = slices.DeleteFunc(slices.Clone(actions), func(a *steps.Action) bool { return a.Task.OfClient || !isLandmark(a) })
+	}
+	chosen := chooseActions(candidates, weigh(candidates, focus, passing))
 	for _, a := range actions {
 		ends := a.Kind == steps.Answers || a.Kind == steps.Returns // the line of its head tells it too
 		switch {

@@ -49,11 +49,14 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		add(seen[shapes[i]] > alike && weights[a] > 0, -notable)
 		add(a.Task.Early && !unusual, -strong-slight)
 		add(a.Task.Early && !unusual && a.Task.OfClient && a.Changes(), notable)
-		add(a.Kind == steps.Prints && a.Task.Actions[0].At == 0 && !a.Task.OfClient && !unusual, -slight) // a banner
+		add(a.Kind == steps.Prints && a.Task.Actions[0].At == 0 && len(a.Task.Actions) > alike && !unusual, -slight) // a banner
 		add(focus.Proves(a.Task), strong)
 		add(focus.Proves(a.Task) && a == a.Task.Head, decisive)
 		add(isLandmark(a) && !a.Task.OfClient, decisive)
 		add(a.Exchange != nil && a.Exchange.Promotes, decisive)
+		if a.Write != nil && a.Write.Binary() && relevance[a] == 0 && !focus.Proves(a.Task) {
+			weights[a] = min(weights[a], 0)
+		}
 		if isRoutine(a) || a.Kind == steps.UsesDisk && intact[a.Node] {
 			weights[a] = -slight
 		}

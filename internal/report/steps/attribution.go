@@ -129,10 +129,10 @@ func (a *attribution) send(e *sim.TraceEvent) *Task {
 	switch {
 	case carried != nil:
 		t = a.ofExchange[carried.Exchange]
-	case p == nil || p.Datagram != nil || p.RST:
+	case p == nil || p.Datagram != nil:
 	case a.isDatabase(e.Node) && !p.SYN: // one session's commit lets others go on
-		t = a.ofSession[p.To]
-	default:
+		t = cmp.Or(a.ofSession[p.To], t)
+	case !p.RST:
 		key := segment{p.From, p.To, p.Seq}
 		t = cmp.Or(a.ofSegment[key], t)
 		a.ofSegment[key] = t

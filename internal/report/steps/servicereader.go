@@ -227,7 +227,8 @@ func (r *serviceReader) readOperation(e *sim.TraceEvent) {
 func (r *serviceReader) readNote(e *sim.TraceEvent) {
 	a := r.statements[e.ID]
 	if a == nil {
-		if e.Detail != friend.ProgramEnded || !r.halting[e.Cause] {
+		// A database logs only its start, which has an action of its own, as an exit has.
+		if !r.isDatabase(e.Node) && (e.Detail != friend.ProgramEnded || !r.halting[e.Cause]) {
 			r.add(r.taskOf(e), textAction(Prints, e, e.Detail))
 		}
 		return

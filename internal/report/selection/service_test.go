@@ -1,0 +1,98 @@
+package selection
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/report/steps"
+)
+
+// A madeService is put together action by action.
+type madeService struct{ steps.Service }
+
+func (m *madeService) add(t *steps.Task, a *steps.Action) *steps.Action {
+	if len(t.Actions) == 0 {
+		m.Tasks = append(m.Tasks, t)
+	}
+	a.Task, a.Node, a.At = t, 1, time.Duration(len(m.Actions)+1)
+	t.Actions, m.Actions = append(t.Actions, a), append(m.Actions, a)
+	return a
+}
+
+func (m *madeService) request(title string) *steps.Task {
+	t := &steps.Task{OfClient: true}
+	t.Head = m.add(t, &steps.Action{Kind: steps.Asks, Exchange: &steps.Exchange{
+		Exchange: &requests.Exchange{Safe: strings.HasPrefix(title, "GET")},
+		Asked:    requests.Parts{Title: title}, Received: true, Arrived: true,
+	}})
+	return t
+}
+
+func (m *madeService) query(t *steps.Task, sql string) *steps.Action {
+	return m.add(t, &steps.Action{
+		Kind: steps.Queries, Statement: &friend.Statement{SQL: sql},
+		Transaction: &friend.Transaction{Wrote: !strings.HasPrefix(sql, "select")},
+	})
+}
+
+func TestStatementsAreLeftOutBeforeRequests(t *testing.T) {
+	var m madeService
+	var needed []*steps.Action
+	for i := range 80 {
+		task := m.request(fmt.Sprint("POST /", i))
+		needed = append(needed, task.Head)
+		for j := range 20 {
+			sql := fmt.Sprintf("insert into t values ('%s', 'p%d')", strings.Repeat("x", 900), 20*i+j)
+			m.query(task, sql)
+		}
+	}
+	needed = append(needed, m.Tasks[10].Actions[8])
+	shown := Service(&m.Service, &Focus{Subject: "p207"}, nil)
+	for _, a := range needed {
+		if !slices.Contains(shown.Actions, a) {
+			t.Errorf("not shown: %s", a.Content())
+		}
+	}
+	if len(shown.Actions) > 80+leastDetails || len(shown.Actions)+len(shown.Hidden) != len(m.Actions) {
+		t.Errorf("%d of %d actions are shown, and %d counted", len(shown.Actions), len(m.Actions), len(shown.Hidden))
+	}
+}
+
+func TestRetriesAreToldOnceBetweenWrites(t *testing.T) {
+	var m madeService
+	for _, title := range []string{"GET /a", "GET /b", "GET /a", "GET /b", "GET /a", "PUT /a", "PUT /a", "GET /a"} {
+		m.request(title)
+	}
+	shown := Service(&m.Service, new(Focus), nil)
+	var got []string
+	for _, a := range shown.Actions {
+		got = append(got, fmt.Sprint(a.Exchange.Asked.Title, " ", max(shown.Tasks[a.Task].Times, 1)))
+	}
+	want := []string{"GET /a 3", "GET /b 2", "PUT /a 1", "PUT /a 1", "GET /a 1"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestRepetitionThatRacesWithAWriteIsShown(t *testing.T) {
+	var m madeService
+	var racer *steps.Task
+	for i := range 20 {
+		refresh := new(steps.Task)
+		m.query(refresh, "select price")
+		if i == 10 {
+			racer = refresh
+			m.request("PUT /price")
+		}
+		m.query(refresh, "update cache")
+	}
+	shown := Service(&m.Service, new(Focus), nil).Actions
+	if !slices.Contains(shown, racer.Actions[0]) || !slices.Contains(shown, racer.Actions[1]) || len(shown) > 7 {
+		t.Errorf("want the refresh around the write, and few others; got %d actions", len(shown))
+	}
+}
