@@ -78,7 +78,7 @@ func (o *outline) headline() string {
 	}
 	for _, t := range o.numbered {
 		if t.Ending != nil && t.Operation.Outcome == history.OK && o.cutter.Focus.Mentions(t.Head.Content()) {
-			at := fmt.Sprintf(" at %v,", t.Ending.At)
+			at := fmt.Sprintf(" at %v,", moment(t.Ending.At))
 			message = strings.Replace(message, at, fmt.Sprintf(" in step %d,", o.number(t)), 1)
 		}
 	}

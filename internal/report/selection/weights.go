@@ -48,7 +48,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		add(total[shapes[i]] > alike && seen[shapes[i]] > 1 && !a.Task.OfClient, -slight)
 		add(seen[shapes[i]] > alike && weights[a] > 0, -notable)
 		add(a.Task.Early && !unusual, -strong-slight)
-		add(a.Task.Early && !unusual && a.Task.OfClient && a.Changes(), notable)
+		add(a.Task.Early && !unusual && a.Task.Actions[0].Kind != steps.Starts && a.Changes(), strong) // how it stores data
 		add(a.Kind == steps.Prints && a.Task.Actions[0].At == 0 && len(a.Task.Actions) > alike && !unusual, -slight) // a banner
 		add(focus.Proves(a.Task), strong)
 		add(focus.Proves(a.Task) && a == a.Task.Head, decisive)
