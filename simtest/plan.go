@@ -15,6 +15,7 @@ import (
 // Plan draws a plan of faults of these kinds, or of all kinds, for servers of this shape.
 // The plans are those of the profile "mix", which [Run] has by default. They shrink towards
 // fewer entries, and towards faults that affect fewer servers, begin earlier and end sooner.
+// Under [Rapid], the plan of a failure is then shrunk as with Run.
 // [faults.Inject] injects one. If there are kinds, a plan has [faults.React] only if "react" is
 // among them, and that strikes only with the others.
 func Plan(rt *rapid.T, shape faults.Shape, kinds ...string) faults.Plan {

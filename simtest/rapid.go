@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -90,7 +89,8 @@ type rapidSearch struct {
 	source   *rapidSource      // of that run
 	plans    []drawnPlan       // that it has drawn
 
-	replaying sync.Mutex
+	replaying chan struct{} // has a value during a replay
+	jammed    atomic.Bool   // one has not ended
 
 	// firstFailure is atomic because a run that was given up may still end.
 	firstFailure atomic.Pointer[string]
@@ -212,7 +212,10 @@ func (s *rapidSearch) reportFailure() {
 		run := s.property.withNeighbors(t, r)
 		page := s.property.page(t, run, r.Hash.String()) + s.property.writeDisks(t, r)
 		command := rapidCommand(t.Name(), s.saved)
-		const what = "the smallest run with this failure"
+		what := "the smallest run with this failure"
+		if r == s.smallest {
+			what = "the smallest run that rapid has found, which Seedbed could not repeat and shrink by itself"
+		}
 		account := explained(run)
 		t.Error(report(c, account, what, command, page))
 		s.property.noteFailure(account+"\n"+size(c), what, command)

@@ -2,9 +2,11 @@ package simtest
 
 import (
 	"errors"
+	"flag"
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -67,6 +69,7 @@ func (s *rapidSearch) shrunk() *triage.Case {
 		return asItIs
 	}
 	drawn, _ := s.longestPlan()
+	s.replaying = make(chan struct{}, 1)
 	p.scenario.Parameters = nil
 	p.scenario.Build = func(*sim.World, scenarios.Values, string) scenarios.Setup { return scenarios.Setup{} }
 	friend.Of(p.scenario).SetDriver(drawn.shape, s.replay)
@@ -81,32 +84,62 @@ func (s *rapidSearch) shrunk() *triage.Case {
 		return asItIs
 	}
 
-	how := p.triage(s.t).Shrink
-	how.PlanOnly = true                                        // the property decides when time passes, which a list of steps would have to
-	how.Workers = 1                                            // rapid has never called the property concurrently
-	how.KeepSymptom = same.Violations[0].Checker == "property" // all its own complaints are of one kind
-	shrunk, err := how.From(ctx, same)
-	if err != nil || shrunk.Abandoned != nil {
+	c := &triage.Case{Result: same}
+	if mayShrink() {
+		how := p.triage(s.t).Shrink
+		how.PlanOnly = true // the property decides when time passes, which a list of steps would have to
+		how.Workers = 1     // rapid has never called the property concurrently
+
+		// All complaints of the property itself are of one kind, so only their texts tell them apart.
+		how.KeepSymptom = same.Violations[0].Checker == "property"
+		c.Shrunk, err = how.From(ctx, same)
+		if err != nil {
+			return asItIs
+		}
+		c.Result = c.Shrunk.Result
+	}
+	c.Result, err = triage.Record(ctx, p.scenario, c.Result)
+	if err != nil || c.Result.Verdict != checkers.Violated {
 		return asItIs
 	}
-	config = shrunk.Result.Config
-	config.Record = true
-	result, err := executor.Repeat(ctx, p.scenario, config)
-	if err != nil || result.Verdict != checkers.Violated {
-		return asItIs
+	if len(drawn.plan) == 0 { // only choices were left to shrink, and the report does not count those
+		c.Shrunk = nil
 	}
-	if len(drawn.plan) == 0 { // only choices were left to shrink
-		return &triage.Case{Result: result}
-	}
-	return &triage.Case{Result: result, Shrunk: shrunk}
+	return c
 }
 
-var errSkipped = errors.New("the property has skipped the run")
+// mayShrink reports false if the user has turned shrinking off.
+func mayShrink() bool {
+	limit := flag.Lookup("rapid.shrinktime")
+	return limit == nil || limit.Value.String() != "0s"
+}
+
+var (
+	errSkipped = errors.New("the property has skipped the run")
+	errBusy    = errors.New("an earlier run of the property has not ended")
+)
+
+// awaitTurn waits for the end of the previous replay, which the shrinker or the watchdog may have left behind. Once that
+// has taken too long, it always reports false.
+func (s *rapidSearch) awaitTurn() bool {
+	if s.jammed.Load() {
+		return false
+	}
+	select {
+	case s.replaying <- struct{}{}:
+		return true
+	case <-time.After(executor.DefaultStuckAfter / 2):
+		s.jammed.Store(true)
+		return false
+	}
+}
 
 // replay calls the property with its recorded draws, and with another plan.
 func (s *rapidSearch) replay(w *sim.World, plan faults.Plan) (complaint string, err error) {
-	s.replaying.Lock() // the shrinker does not wait for a run that it no longer needs
-	defer s.replaying.Unlock()
+	if !s.awaitTurn() {
+		return "", errBusy
+	}
+	defer func() { <-s.replaying }()
 	_, replaced := s.longestPlan()
 	calls := 0
 	s.source.tape.play(s.t, func(rt *rapid.T) {

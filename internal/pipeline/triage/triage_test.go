@@ -91,7 +91,7 @@ func TestStoryHasTheLostWriteAndOnlyTestedCauses(t *testing.T) {
 	story := explain.Run(r, triage.Neighbors(t.Context(), forgetful, r)...).String()
 	for _, want := range []string{
 		"2.5s    server crashes [the run passes without this]\n",
-		`the unsynced write of "b"`,
+		"the crash loses the unsynced write",
 		"500ms    server crashes\n", "500ms    bystander crashes\n", "2.5s    bystander crashes\n",
 	} {
 		if !strings.Contains(story, want) {
@@ -202,7 +202,7 @@ func TestCrashDuringASyncIsNotToldAsAMissingSync(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		const want = "sends Answer{Value:a} to client 1; writes data.new; crashes before it has finished\n"
+		const want = "creates data.new, writes 1 byte to it; crashes before it has finished\n"
 		if story := explain.Run(r).String(); !strings.Contains(story, want) {
 			t.Errorf("%s: missing: %sin:\n%s", name, want, story)
 		}
@@ -238,7 +238,7 @@ func TestStoryHasALateMessageThatLooksLikeAllOthers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const want = "replica (1) receives Put{Value:old} from client 1, sent at 200ms\n"
+	const want = `replica receives Put{Value:"old"} from client 1 (sent 1s earlier`
 	if story := explain.Run(r).String(); !strings.Contains(story, want) {
 		t.Errorf("missing: %sin:\n%s", want, story)
 	}

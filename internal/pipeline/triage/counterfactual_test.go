@@ -1,0 +1,32 @@
+package triage_test
+
+import (
+	"context"
+	"testing"
+
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/protocols/mistake"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+func TestPageDoesNotWaitForAComparisonThatNeverEnds(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	s := &scenarios.Scenario{ID: "hangs", Mistakes: []mistake.Mistake{{ID: "bug"}}}
+	s.Build = func(w *sim.World, _ scenarios.Values, bug string) scenarios.Setup {
+		if bug == "" {
+			interrupt()
+			<-t.Context().Done()
+		}
+		w.Go("client", func(p *sim.Process) { p.Never("the bug acts", true) })
+		return scenarios.Setup{}
+	}
+	r, err := s.Run(ctx, scenarios.Config{Mistake: "bug", Record: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := triage.Page(s, r).Repaired(ctx, 0); err == nil {
+		t.Error("a run that has not ended has a result")
+	}
+}
