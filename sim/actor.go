@@ -66,6 +66,7 @@ type actor struct {
 	role       string // its current role, in a recorded run
 	status     string // what its method Status has returned last, in a recorded run
 
+	onlyStatus   bool // its node has no fields that can be read, so its status is its state
 	waitsForDisk bool // its process is blocked in a call of the disk
 
 	easel // see [sketch.Attach]

@@ -237,6 +237,9 @@ func (p *Process) Receive(timeout time.Duration) (from NodeID, m Message, err er
 			return 0, nil, ErrTimeout
 		}
 		p.alarm.Stop()
+	} else if p.world.trace != nil { // what it has changed so far is not the work of this message
+		p.recordEnd(true)
+		p.world.sketches.Continue(int(p.id), uint64(len(p.world.trace.Events)))
 	}
 	first := p.mailbox.pop()
 	p.world.cause = first.cause

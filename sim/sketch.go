@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"fmt"
 	"strings"
 	"time"
 
@@ -37,7 +36,7 @@ const statusLines = 6
 
 // readable returns the node of an actor if its fields are its state, or else nil.
 func (a *actor) readable() Node {
-	if sketch.Attached(a.easel) != nil {
+	if sketch.Attached(a.easel) != nil || a.onlyStatus && a.status != "" {
 		return nil
 	}
 	return a.node
@@ -50,6 +49,7 @@ func (a *actor) recordEnd(finished bool) {
 	node := a.readable()
 	if node != nil {
 		w.sketches.Read(int(a.id), node)
+		a.onlyStatus = len(w.sketches.States[int(a.id)].Fields()) == 0
 	}
 	if finished {
 		w.trace.status(a)
@@ -69,6 +69,9 @@ func (a *actor) recordSketch() {
 		recording.Drawn[id] = len(s.Parts) > 0
 		recording.Adopt(id, s)
 	case a.status != "":
+		if a.onlyStatus {
+			recording.Adopt(id, sketch.Sketch{Parts: []sketch.Part{{Kind: "text", Text: a.status}}})
+		}
 		for _, item := range strings.SplitN(a.status, ", ", statusLines) { // so that the one that changes is marked
 			s.Text("%s", item)
 		}
@@ -97,13 +100,9 @@ func (a *actor) recordClock(reading any, off time.Duration) {
 
 // recordText records the text that reports have for the message, the input or the output of an event.
 func (w *World) recordText(event uint64, v any) {
-	switch v.(type) {
-	case NodeID:
-	case nil, error, fmt.Stringer:
-		return
-	}
-	if w.caption(v) == "" {
-		w.sketches.Texts[event] = w.sketches.Describe(v)
+	text := w.sketches.Describe(v)
+	if text != "" && w.caption(v) == "" {
+		w.sketches.Texts[event] = text
 	}
 }
 

@@ -27,7 +27,7 @@ func (w *World) traceTimer(t *timer) uint64 {
 	if w.fired == nil {
 		w.fired = make(map[uint64]friend.Timer)
 	}
-	w.fired[event] = friend.Timer{Name: t.name(), Late: t.lateness()}
+	w.fired[event] = friend.Timer{Name: t.name(), Late: t.lateness(), Literal: t.isLiteral()}
 	return event
 }
 
@@ -49,6 +49,14 @@ func (t *timer) name() string {
 		return friend.WorkloadWait
 	}
 	return p.waiting
+}
+
+func (t *timer) isLiteral() bool {
+	if t.f == nil {
+		return false
+	}
+	full := runtime.FuncForPC(reflect.ValueOf(t.f).Pointer()).Name()
+	return !strings.HasSuffix(full, "-fm") && !strings.HasSuffix(full, "."+t.name())
 }
 
 func (t *timer) ofWorkload() bool {

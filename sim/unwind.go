@@ -78,11 +78,11 @@ func (w *World) handlePanic(thrown any) {
 	if who != nil {
 		name = fmt.Sprintf("%s (node %v)", who.name, who.id)
 	}
+	frames := handlerFrames(p.stack)
+	w.Violate("panic", panicFunction(frames), "%s panicked: %v\n%s%s", name, p.value, frames, who.printedLast())
 	if who != nil && w.trace != nil {
 		who.recordEnd(false)
 	}
-	frames := handlerFrames(p.stack)
-	w.Violate("panic", panicFunction(frames), "%s panicked: %v\n%s%s", name, p.value, frames, who.printedLast())
 }
 
 // recoveredPanic is the checker of the panics that a server has recovered. Unlike other panics they may be how the

@@ -8,6 +8,8 @@ type Timer struct {
 	// [WorkloadWait].
 	Name string
 	Late time.Duration // on the clock of its node, which was paused or busy
+	// Literal is set if its function has no name, so that Name is that of the function around it.
+	Literal bool
 }
 
 // Names of timers that the code of a process has not set itself.

@@ -71,12 +71,20 @@ func (d differ) values(path string, a, b *Value) (parts []Change) {
 	case a.length() != b.length():
 		return whole
 	}
-	// A short whole is worth some more characters, since the reader need not remember the rest of it.
-	const bonus = 16
-	if d.wholes && len(parts) > 0 && textSize(whole) <= textSize(parts)+bonus && b.size <= maxText {
+	if d.wholes && len(parts) > 0 && isBetterWhole(whole[0], parts) {
 		return whole
 	}
 	return parts
+}
+
+// isBetterWhole reports whether a whole is worth the characters that it has more than its parts. With it the reader need not
+// remember the rest, which matters most for the members of a quorum and the entries of a log.
+func isBetterWhole(whole Change, parts []Change) bool {
+	bonus := 16 * min(len(parts), 3)
+	if whole.New.isSet() || whole.New.kind == listKind && whole.New.length() != whole.Old.length() {
+		bonus = 64
+	}
+	return whole.New.size <= maxText && textSize([]Change{whole}) <= textSize(parts)+bonus
 }
 
 func (v *Value) isUnread() bool { return v.kind == wordKind && v.text == notRead }

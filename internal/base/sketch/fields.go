@@ -92,7 +92,7 @@ func stateOf(parts []Part, old *Value) *Value {
 		case "gauge":
 			text = strconv.Itoa(p.Value)
 		case "row", "log":
-			text = cellsText(p)
+			name, text = cmp.Or(name, "steps"), cellsText(p)
 		}
 		for slices.ContainsFunc(items, func(other Item) bool { return other.Name == name }) {
 			name += "'"

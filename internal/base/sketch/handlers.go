@@ -8,6 +8,7 @@ type Handler struct {
 	// if the node has no state that can be read, and Before is nil in its start.
 	Before, After *Value
 	Clock         string // what it has first read on its clock, if that was wrong
+	Continues     bool   // the previous one, with a message that has waited in the mailbox of a process
 }
 
 // A Report is what a replica has told scenarios.Replicas.
@@ -35,6 +36,12 @@ func (r *Recording) Begin(id int, event uint64, node any) {
 	}
 	r.Handlers = append(r.Handlers, Handler{Node: id, First: event, Last: event, Before: r.States[id], After: r.States[id]})
 	r.handling = true
+}
+
+// Continue is Begin for a process that goes on with its next message at once, after an event.
+func (r *Recording) Continue(id int, event uint64) {
+	r.Begin(id, event, nil)
+	r.Handlers[len(r.Handlers)-1].Continues = true
 }
 
 // End records that the running handler, if there is one, has ended after an event, with the latest state of its node.

@@ -5,11 +5,40 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/base/redact"
 )
 
-// Describe returns a message, an input or an output in the notation of states. A struct has the name of its type.
+// Describe returns a message, an input or an output in the notation of states. A struct has the name of its type. It
+// returns "" for a value that describes itself.
 func (r *Recording) Describe(v any) string {
+	switch v.(type) {
+	case nil:
+		return ""
+	case error, fmt.Stringer:
+		if !r.reader.typeInfo(reflect.TypeOf(v)).isNodeID {
+			return withBody(v)
+		}
+	}
 	return r.reader.begin(reflect.ValueOf(v), place{message: true, dynamic: true}, nil).String()
+}
+
+// withBody returns a request or a response of package simhttp with its body, which its method String leaves out. For other
+// values it returns "".
+func withBody(v any) string {
+	if reflect.TypeOf(v).PkgPath() != module.Path+"/sim/simhttp" {
+		return ""
+	}
+	body := reflect.ValueOf(v).FieldByName("Body")
+	if body.Kind() != reflect.String || body.Len() == 0 {
+		return ""
+	}
+	text := strings.Join(strings.Fields(redact.Payload(body.String())), " ")
+	if redact.IsAboutSecrets(fmt.Sprint(v)) {
+		text = redact.Mask
+	}
+	return Abridge(fmt.Sprint(v, ": ", text), maxText)
 }
 
 // Sprintf is like that of fmt, with names for the addresses of nodes. It returns "" if the arguments have none.

@@ -90,7 +90,7 @@ func (v *Value) contents(room int) string {
 			return "…"
 		}
 	}
-	isSet := v.kind == mapKind && !slices.ContainsFunc(v.items, func(item Item) bool { return !item.Value.isMember() })
+	isSet := v.isSet()
 	var texts []string
 	separator, left := " ", room
 	for _, item := range slices.Backward(v.items) {
@@ -117,6 +117,10 @@ func (v *Value) contents(room int) string {
 	}
 	slices.Reverse(texts)
 	return strings.Join(texts, separator)
+}
+
+func (v *Value) isSet() bool {
+	return v.kind == mapKind && !slices.ContainsFunc(v.items, func(item Item) bool { return !item.Value.isMember() })
 }
 
 // isMember reports whether the value of an entry says only that its key is in a set.

@@ -12,7 +12,7 @@ import (
 // brief returns a step as a short sentence: what its server says that it does, and what faults did to it. That is enough
 // for the bundled protocols, whose notes are written for it. For other servers it returns "".
 func (n *nodeRun) brief(s *steps.Step) string {
-	if !n.recording.Drawn[int(s.Node)] || s.Trigger == steps.OnCrash {
+	if !s.Drawn || s.Trigger == steps.OnCrash {
 		return ""
 	}
 	said := notesOf(s)

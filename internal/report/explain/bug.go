@@ -63,7 +63,7 @@ func BugLines(failing, repaired *scenarios.Result, moment time.Duration) []Line 
 			continue
 		}
 		// Other kinds of step only show the results of the bug.
-		if s.Trigger != first.Trigger || s.Event.Name != first.Event.Name {
+		if s.Event.Kind != first.Event.Kind || s.Event.Name != first.Event.Name {
 			continue
 		}
 		if len(notesOf(s)) == 0 || slices.Equal(notesOf(s), notesOf(first)) {

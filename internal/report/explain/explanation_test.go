@@ -91,11 +91,18 @@ func TestExplanationOfEachMistakeNamesViolationAndFault(t *testing.T) {
 	}
 }
 
-// checkLines checks that an explanation is short and in the order of time.
+// checkLines checks that an explanation is bounded, numbered and in the order of time.
 func checkLines(t *testing.T, e *explain.Explanation) {
 	t.Helper()
-	if lines := strings.Count(e.String(), "\n"); lines > 40 {
-		t.Errorf("%d lines, want at most 40:\n%s", lines, e)
+	steps := 0
+	for _, l := range e.Lines {
+		if l.Step > 0 && l.Step != steps+1 {
+			t.Errorf("step %d comes after step %d", l.Step, steps)
+		}
+		steps = max(steps, l.Step)
+	}
+	if steps > 300 {
+		t.Errorf("%d steps, want at most 300", steps)
 	}
 	for i := 1; i < len(e.Lines); i++ {
 		if e.Lines[i].At < e.Lines[i-1].At {

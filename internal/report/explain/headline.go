@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
@@ -78,9 +77,9 @@ func (n *nodeRun) headline() string {
 	case step > 0:
 		message = fmt.Sprintf("in step %d: %s", step, n.finding())
 	case n.stalled() || len(n.numbers) == 0:
-		message = fmt.Sprintf("at %v: %s", n.detected.At.Round(time.Microsecond), n.finding())
+		message = fmt.Sprintf("at %v: %s", moment(n.detected.At), n.finding())
 	default:
-		message = fmt.Sprintf("at %v, after step %d: %s", n.detected.At.Round(time.Microsecond), len(n.numbers), n.finding())
+		message = fmt.Sprintf("at %v, after step %d: %s", moment(n.detected.At), len(n.numbers), n.finding())
 	}
 	return n.violation.Checker + ": " + message
 }
@@ -129,7 +128,7 @@ func (n *nodeRun) withProof() string {
 func (n *nodeRun) cite(e *sim.TraceEvent) string {
 	step := n.numbers[n.Of[e.ID]]
 	if step == 0 {
-		return e.At.Round(time.Microsecond).String()
+		return moment(e.At).String()
 	}
 	return fmt.Sprint("step ", step)
 }

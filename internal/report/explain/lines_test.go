@@ -109,19 +109,6 @@ func voter() sim.Node {
 	}}
 }
 
-func TestRoleNamesAnswersEqualToTheDecisiveOne(t *testing.T) {
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
-		w.AddNode("node 1", candidate(4, 2, 3))
-		for _, name := range []string{"node 2", "node 3", "the third"} {
-			w.AddNode(name, voter)
-		}
-		return scenarios.Setup{Span: 2 * time.Second}
-	})
-	expectLines(t, got,
-		"      1.002s    node 1 became leader of round 3 after Answer from nodes 2 and 3 ({Yes:true Round:3})",
-		"          2s    the run ends without a violation")
-}
-
 func TestPanicIsExplainedFromTheTimerThatLedToIt(t *testing.T) {
 	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
 		w.AddNode("node 1", candidate(2))
@@ -134,18 +121,10 @@ func TestPanicIsExplainedFromTheTimerThatLedToIt(t *testing.T) {
 		})
 		return scenarios.Setup{Span: 2 * time.Second}
 	})
-	for _, want := range []string{
-		"          1s    node 1 handles a timer: starts an election; sends Ask{Round:3} to node 2\n",
-		"      1.001s    node 2 receives Ask{Round:3} from node 1\n",
-		"      1.001s !! panic: ", "no such round",
-	} {
-		if !strings.Contains(got, want) {
-			t.Errorf("no line %q in:\n%s", want, got)
-		}
-	}
-	if lines := strings.Count(got, "\n"); lines > 12 {
-		t.Errorf("%d lines:\n%s", lines, got)
-	}
+	expectParts(t, got,
+		`node 1 fires a timer of candidate: logs “starts an election”; sends Ask{Round:3} to node 2`,
+		`1.001s !! node 2 receives Ask{Round:3} from node 1 (sent in step 2): panics`,
+		`node 2 panicked: no such round`)
 }
 
 func TestCrashesHaltsAndPauses(t *testing.T) {
@@ -177,25 +156,21 @@ func TestCrashesHaltsAndPauses(t *testing.T) {
 		w.At(2*time.Second, func() { w.Violate("test", "deadline", "it took too long") })
 		return scenarios.Setup{Span: 5 * time.Second}
 	})
-	expectLines(t, got,
-		"          0s    node 3: starts for the 1. time",
-		"       100ms    nodes 1 and 2 crash",
-		"       200ms    node 2 restarts",
-		"       200ms    node 1 restarts",
-		"       500ms    node 1 is paused, until 1.5s",
-		"       700ms    drop 0.0001% of messages, until 800ms",
-		"          1s    node 3 handles a timer: sends Ask{Round:1} to node 1; crashes before it has finished",
-		"          1s    node 3 crashes, as planned: crash node 3 for 50ms when node 3 sends its 1st Ask",
-		"       1.05s    node 3 restarts: starts for the 2. time",
-		"       1.15s    node 3 halts: the disk is gone",
-		"        1.5s    node 1 receives Ask{Round:1} from node 3, sent at 1s",
-		"       1.65s    node 3 restarts: starts for the 3. time",
-		"          2s !! test: deadline: it took too long")
+	expectParts(t, got,
+		`  3      100ms    node 1 crashes`,
+		`500ms    node 1 is paused, until 1.5s`,
+		`to node 1 (arrives in step 11); crashes before it has finished`,
+		`  7         1s    node 3 crashes (when node 3 sends its 1st Ask)`,
+		`  8      1.05s    node 3 restarts: logs “starts for the 2. time”`,
+		`(set in step 8): halts`,
+		` 10      1.15s    node 3 halts: the disk is gone`,
+		` 11       1.5s    node 1 receives Ask{Round:1} from node 3 (sent 500ms earlier in step 6)`,
+		`2s !! test: deadline: it took too long`)
 }
 
 // A client reads from a server that has lost its write.
 func TestOperationsOfCounterexample(t *testing.T) {
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) scenarios.Setup {
 		id := w.AddNode("server", func() sim.Node {
 			return &server{
 				start:   func(env sim.Env) { env.Role("primary of view 1") },
@@ -219,15 +194,13 @@ func TestOperationsOfCounterexample(t *testing.T) {
 				return result.Verdict, result.Violations()
 			}}
 	})
-	expectLines(t, got,
-		`          0s    server (1) became primary of view 1`,
-		`          0s    client 1 sends to silent (2) (2 times), then to server (1): write "1"`,
-		`         1ms    silent (2) receives Input (write "1") from client 1 (2 times until 11ms)`,
-		`        22ms    server (1), primary of view 1, answers client 1: write "1"`,
-		`        22ms    client 1 sends to silent (2) (2 times), then to server (1): read`,
-		`        23ms    silent (2) receives Input (read) from client 1 (2 times until 33ms)`,
-		`        44ms !! server (1), primary of view 1, answers client 1: read -> nothing`,
-		`        44ms !! linearizability: stale value: client 1 read nothing after its write of "1" had returned`)
+	expectParts(t, got,
+		`client 1: write "1"  [step 2, step 8]`,
+		`client 1: read -> nothing  [step 8, step 14]`,
+		`  2         0s    client 1 starts: begins write "1"; sends Input (write "1") to silent`,
+		`  6       20ms    client 1 times out in Call (set in step 4): sends Input (write "1") to server`,
+		` 14       44ms !! client 1 receives Output from server: completes read -> nothing`,
+		`server: became primary of view 1 (step 1)`)
 }
 
 // A check of one's own can have a counterexample too.
@@ -251,12 +224,10 @@ func TestCounterexampleWithoutReasonIsExplainedByItsMessage(t *testing.T) {
 			}}
 		}}
 	})
-	expectLines(t, got,
-		`          0s    client 1 sends string to server (1): next`,
-		`         2ms    server (1) answers client 1: next -> 7`,
-		`          1s    client 2 sends string to server (1): next`,
-		`      1.002s !! server (1) answers client 2: next -> 7`,
-		`      1.002s !! tickets: both got 7`)
+	expectParts(t, got,
+		`2ms    client 1 receives 7 from server: completes "next" -> 7`,
+		`1.002s !! client 2 receives 7 from server: completes "next" -> 7`,
+		`1.002s !! tickets: both got 7`)
 }
 
 func TestOperationWithoutAnswer(t *testing.T) {
@@ -285,15 +256,9 @@ func TestOperationWithoutAnswer(t *testing.T) {
 				return result.Verdict, result.Violations()
 			}}
 	})
-	for _, want := range []string{
-		`          0s    client 1 invokes: write "1"`,
-		`         1ms    client 1 gives up on write "1": it may or may not take effect`,
-		`         7ms !! node 1 answers client 1: read -> "2"`,
-	} {
-		if !strings.Contains(got, want+"\n") {
-			t.Errorf("no line %q in:\n%s", want, got)
-		}
-	}
+	expectParts(t, got,
+		`gives up on write "1", which may still take effect; begins write "2"`,
+		`7ms !! client 1 receives Output{Value:"2" Found:true} from node 1: completes read -> "2"`)
 }
 
 func TestRunWithoutTraceIsExplainedByItsViolation(t *testing.T) {
@@ -305,7 +270,7 @@ func TestRunWithoutTraceIsExplainedByItsViolation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	expectLines(t, explain.Run(r).String(), "          1s !! test: at 1s: it took too long")
+	expectLines(t, explain.Run(r).String(), "            1s !! test: at 1s: it took too long")
 }
 
 func TestExplanationsOfManyRunsAreShortAndInOrder(t *testing.T) {
@@ -354,7 +319,7 @@ func TestFailedAssertionOfClientNamesOtherClients(t *testing.T) {
 	for _, want := range []string{
 		"     1.002s    client 1 receives Answer{Yes:true Round:0} from node 1\n",
 		"     2.002s    client 2 receives Answer{Yes:false Round:0} from node 1\n",
-		"     3.002s    client 3 receives Answer{Yes:true Round:0} from node 1\n",
+		"     3.002s !! client 3 receives Answer{Yes:true Round:0} from node 1\n",
 		`     3.002s !! never: "two clients hold the lock"`,
 	} {
 		if !strings.Contains(got, want) {
@@ -392,9 +357,8 @@ func TestFailedAssertionOfClientNamesOperationsOfOtherClients(t *testing.T) {
 		}
 		return scenarios.Setup{Span: 5 * time.Second}
 	})
-	if want := "       102ms    node 1 answers client 2: lock -> granted\n"; !strings.Contains(got, want) {
-		t.Errorf("want the line %q in:\n%s", want, got)
-	}
+	expectParts(t, got,
+		`102ms    client 2 receives "granted" from node 1: completes "lock" -> "granted"`)
 }
 
 func TestUnplannedFaults(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"sort"
-	"time"
+	"strings"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
@@ -87,6 +87,7 @@ func nodeStory(r *run) *Explanation {
 	}
 	if story.Cut == 0 || !run.OnlyLandmarks {
 		e.First = states.first()
+		e.Legend = strings.TrimSpace(states.numbering() + " " + e.Legend)
 	}
 	if r.violation != nil {
 		e.Headline, e.finding = n.headline(), n.finding()
@@ -131,7 +132,7 @@ func foldText(f selection.Fold) string {
 	if f.Times == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" (and %d more like it until %v)", f.Times, f.Last.At.Round(time.Microsecond))
+	return fmt.Sprintf(" (and %d more like it until %v)", f.Times, moment(f.Last.At))
 }
 
 func (n *nodeRun) leftOut(story *selection.Story) (phrases []string) {

@@ -12,6 +12,7 @@ import (
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
+	"seedbed.example/sim/simhttp"
 )
 
 // A member is a node with fields, whose handlers are functions.
@@ -100,6 +101,7 @@ func TestReportHasStatesStepsAndChanges(t *testing.T) {
 		`  a, b and c: term 0, votes {}, beats 0`,
 		`  a and b: leader none`,
 		`  c: leader b`,
+		`As a number, a is 1, b is 2 and c is 3.`,
 		`  1         1s    a fires timer campaign: sends Elect{Who:a} to b`,
 		`                    term 0 → 1, leader none → a`,
 		`  2     1.001s    b receives Elect{Who:a} from a: logs “votes for a”; applies "x" at position 1 of the log; sends Next to a`,
@@ -134,7 +136,7 @@ func TestUnfinishedStepHasItsChanges(t *testing.T) {
 	crash := faults.Point{Node: 2, Times: 1, Sends: "Next", Then: "crash", Nodes: []sim.NodeID{2}, Lasts: faults.Duration(time.Hour)}
 	for want, end := range map[string]func(sim.Env){
 		"from a: panics":                 func(sim.Env) { panic("no") },
-		"from a":                         func(env sim.Env) { env.Halt(errors.New("no")) },
+		"from a: halts":                  func(env sim.Env) { env.Halt(errors.New("no")) },
 		"crashes before it has finished": func(env sim.Env) { env.Send(1, Next{}) },
 	} {
 		got := report(t, faults.Plan{{Fault: crash}}, func(w *sim.World) scenarios.Setup {
@@ -204,8 +206,8 @@ func TestHeartbeatsAreFoldedButNotTheOddOne(t *testing.T) {
 		}})
 		return failAt(w, 10*time.Second)
 	})
-	expectParts(t, got, "beats 0 → 1\n", "(and 997 more like it until 9.981s)", "beats 499 → 501\n", "beats 1000 → 1001\n", "997 repetitions")
-	if strings.Count(got, "\n") > 20 {
+	expectParts(t, got, "beats 0 → 1\n", "(and 497 more like it until 4.971s)", "beats 499 → 501\n", "beats 1000 → 1001\n", "995 repetitions")
+	if strings.Count(got, "\n") > 25 {
 		t.Errorf("too long:\n%s", got)
 	}
 }
@@ -284,4 +286,44 @@ func TestFaultsShowInTheStepsThatTheyHit(t *testing.T) {
 		})
 		expectParts(t, got, want)
 	}
+}
+
+func TestCrashLoopThatLosesNothingIsFolded(t *testing.T) {
+	var plan faults.Plan
+	for i := range time.Duration(30) {
+		plan = append(plan, faults.Entry{At: (i + 1) * 10 * time.Millisecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}})
+	}
+	got := report(t, plan, func(w *sim.World) scenarios.Setup {
+		addMember(w, "a", member{})
+		return failAt(w, time.Second)
+	})
+	expectParts(t, got, "  1       10ms    a crashes (and 28 more like it until 290ms)", "  4      301ms    a restarts\n")
+}
+
+// A closed node has its state where no reader can see it.
+type closed struct {
+	server
+	status func() string
+}
+
+func (c *closed) Status() string { return c.status() }
+
+func TestStatusIsTheStateOfANodeWithoutFields(t *testing.T) {
+	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+		addMember(w, "a", member{start: campaigns})
+		mood := "calm"
+		upset := server{receive: func(sim.Env, sim.NodeID, sim.Message) { mood = "upset" }}
+		w.AddNode("b", func() sim.Node { return &closed{upset, func() string { return mood }} })
+		return failAt(w, 2*time.Second)
+	})
+	expectParts(t, got, "from a"+below+"status calm → upset\n")
+}
+
+func TestMessagesOfHTTPHaveTheirBodies(t *testing.T) {
+	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+		request := simhttp.Request{Method: "PUT", URL: "/x", Body: `{"n": 1, "password": "hunter2"}`}
+		addMember(w, "a", member{start: func(m *member) { m.env.Send(1, request) }})
+		return failAt(w, time.Second)
+	})
+	expectParts(t, got, `a receives Request (PUT /x: {"n": 1, "password": "***"}) from a`)
 }

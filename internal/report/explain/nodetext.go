@@ -40,14 +40,28 @@ func (n *nodeRun) line(s *steps.Step) Line {
 		before = s.Previous
 	}
 	return Line{
-		At: s.At, Event: s.Event.ID, Step: n.numbers[s], Text: text + n.acts(s, n.receiver), Changes: changesBetween(before, s.After),
-		Brief: n.brief(s), Routine: n.isRoutine(s),
+		At: s.At, Event: s.Event.ID, Step: n.numbers[s], Text: withActs(s, text, n.acts(s, n.receiver)),
+		Changes: changesBetween(before, s.After),
+		Brief:   n.brief(s), Routine: n.isRoutine(s),
 	}
 }
 
 // content returns the text of a step without what the network did, so that it is the same in another run.
 func (n *nodeRun) content(s *steps.Step) string {
-	return n.trigger(s) + n.acts(s, func(sent *sim.TraceEvent) string { return n.name(sent.Peer) })
+	return withActs(s, n.trigger(s), n.acts(s, func(sent *sim.TraceEvent) string { return n.name(sent.Peer) }))
+}
+
+// continues is the trigger of a client that has waited for the time of its next operation.
+const continues = " continues"
+
+func withActs(s *steps.Step, trigger, acts string) string {
+	switch {
+	case acts == "":
+		return trigger
+	case s.Trigger == steps.OnTimer && strings.HasSuffix(trigger, continues):
+		return strings.TrimSuffix(trigger, continues) + " " + acts
+	}
+	return trigger + ": " + acts
 }
 
 func changesBetween(before, after *sketch.Value) (changes []Change) {
@@ -98,13 +112,16 @@ func (n *nodeRun) trigger(s *steps.Step) string {
 	case steps.OnCrash:
 		return crashText(n.run, s.Event)
 	}
+	if s.Timer.Literal {
+		return node + " fires a timer of " + s.Timer.Name
+	}
 	switch s.Timer.Name {
 	case "Call", "Receive":
 		return node + " times out in " + s.Timer.Name
 	case "Sleep":
 		return node + " wakes up"
 	case friend.WorkloadWait, friend.DiskWait, "":
-		return node + " continues"
+		return node + continues
 	}
 	return node + " fires timer " + s.Timer.Name
 }
@@ -166,7 +183,7 @@ func (n *nodeRun) message(sent *sim.TraceEvent) string {
 // unusedFields removes the fields of a history.Output that are zero, since most kinds of operation have no use for them.
 var unusedFields = strings.NewReplacer(`{Value:"" Found:false Applied:false}`, "{}", " Applied:false}", "}")
 
-// acts returns what a node did in a step, in its order, as words that follow the trigger.
+// acts returns what a node did in a step, in its order.
 func (n *nodeRun) acts(s *steps.Step, receiver func(sent *sim.TraceEvent) string) string {
 	var texts []string
 	for rest := s.Acts; len(rest) > 0; {
@@ -180,14 +197,14 @@ func (n *nodeRun) acts(s *steps.Step, receiver func(sent *sim.TraceEvent) string
 	if s.Interrupted {
 		texts = append(texts, "crashes before it has finished")
 	}
+	if s.Halts {
+		texts = append(texts, "halts")
+	}
 	more := len(texts) - maxParts
 	if more > 1 {
 		texts = slices.Replace(texts, maxParts/2, maxParts/2+more, fmt.Sprintf("(%d more)", more))
 	}
-	if texts == nil {
-		return ""
-	}
-	return ": " + strings.Join(texts, "; ")
+	return strings.Join(texts, "; ")
 }
 
 // belongTogether reports whether two acts are calls of the disk, or send the same message.
@@ -219,7 +236,7 @@ func (n *nodeRun) act(s *steps.Step, group []steps.Act, receiver func(sent *sim.
 		}
 		return diskCalls(n.run, calls)
 	case sim.NoteEvent:
-		if !n.recording.Drawn[int(s.Node)] { // whose notes are written to continue the sentence
+		if !s.Drawn { // whose notes are written to continue the sentence
 			return "logs “" + n.note(e) + "”"
 		}
 		return n.note(e)
@@ -292,6 +309,10 @@ func (n *nodeRun) receiver(sent *sim.TraceEvent) string {
 	if n.isLost(sent) {
 		return name + lostSign
 	}
+	arrival := n.Arrival[sent.ID]
+	if arrival != nil && arrival.At-sent.At >= unusualDelay && n.numbers[n.Of[arrival.ID]] > n.numbers[n.Of[sent.ID]]+1 {
+		return name + " (arrives in " + n.cite(arrival) + ")"
+	}
 	return name
 }
 
@@ -301,5 +322,7 @@ func (n *nodeRun) isLost(sent *sim.TraceEvent) bool {
 	if arrival != nil && arrival.ID <= n.end {
 		return false
 	}
-	return arrival == nil && n.Drop[sent.ID] != nil || n.to-sent.At >= unusualDelay || sent.ID <= n.listEnd && sent.At < n.to
+	dropped := arrival == nil && n.Drop[sent.ID] != nil
+	withheld := sent.ID <= n.listEnd && n.Of[sent.ID] != n.violatingStep()
+	return dropped || withheld || n.to-sent.At >= unusualDelay
 }

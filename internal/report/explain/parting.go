@@ -2,7 +2,6 @@ package explain
 
 import (
 	"fmt"
-	"time"
 
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
@@ -11,7 +10,7 @@ import (
 // parting says where a run of nodes that passes does something else than a similar one that fails, or returns "".
 func parting(failing, passing *run) string {
 	const longest = 200_000 // events, since each step needs its text
-	if isService(failing) || max(len(failing.events), len(passing.events)) > longest {
+	if isService(failing) || len(passing.events) == 0 || max(len(failing.events), len(passing.events)) > longest {
 		return ""
 	}
 	n, other := newNodeRun(failing), newNodeRun(passing)
@@ -22,7 +21,7 @@ func parting(failing, passing *run) string {
 	if instead == nil {
 		return ""
 	}
-	text := fmt.Sprintf("at %v, %s", instead.At.Round(time.Microsecond), other.content(instead))
+	text := fmt.Sprintf("at %v, %s", moment(instead.At), other.content(instead))
 	if instead.Acts == nil {
 		text += ", and sends nothing"
 	}

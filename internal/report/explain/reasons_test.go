@@ -57,7 +57,9 @@ func TestWrongAnswerOfFollowerNamesAcknowledgementsOfLeader(t *testing.T) {
 			Check:    scenarios.Linearizable(w, "register"),
 		}
 	})
-	expectParts(t, got, "node 2, leader, sends Allowed to node 1, after Answer from node 3 (")
+	expectParts(t, got,
+		`client 1 begins read; sends`,
+		`node 2 receives Answer{Yes:true Round:1} from node 3 (sent in step 4): sends Allowed to node 1`)
 }
 
 func TestAnswerComesBeforeLaterChangeOfRole(t *testing.T) {
@@ -76,9 +78,8 @@ func TestAnswerComesBeforeLaterChangeOfRole(t *testing.T) {
 			Check:    scenarios.Linearizable(w, "register"),
 		}
 	})
-	if _, later, _ := strings.Cut(got, "node 1, leader, answers client 1"); !strings.Contains(later, "steps down") {
-		t.Errorf("want the leader to answer, and then to step down:\n%s", got)
-	}
+	expectParts(t, got,
+		`to client 1; steps down as leader`)
 }
 
 func TestHaltsDoNotHideTheCrashBeforeThem(t *testing.T) {
@@ -95,33 +96,6 @@ func TestHaltsDoNotHideTheCrashBeforeThem(t *testing.T) {
 		return scenarios.Setup{}
 	})
 	expectParts(t, got, "1s    node 1 crashes", "2s    node 1 crashes", "node 1 halts: damaged")
-}
-
-func TestStalledClusterHasNotesOfEachServer(t *testing.T) {
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
-		for _, name := range []string{"node 1", "node 2"} {
-			w.AddNode(name, func() sim.Node {
-				return &server{start: func(env sim.Env) { env.After(10*time.Second, func() { env.Log("ignores a vote") }) }}
-			})
-		}
-		return scenarios.Setup{Done: func() bool { return false }}
-	})
-	expectParts(t, got, "node 1: ignores a vote", "node 2: ignores a vote")
-}
-
-func TestPanicHasEarlierNotesAndCountsRepeatedOnes(t *testing.T) {
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
-		w.AddNode("node 1", func() sim.Node {
-			return &server{start: func(env sim.Env) {
-				for i, note := range []string{"leaves", "leaves", "a", "b", "c", "d"} {
-					env.After(time.Duration(i+1)*time.Millisecond, func() { env.Log("%s", note) })
-				}
-				env.After(time.Second, func() { panic("left twice") })
-			}}
-		})
-		return scenarios.Setup{}
-	})
-	expectParts(t, got, "1ms    node 1: leaves (2 times until 2ms)\n", "node 1: d\n")
 }
 
 func TestCrashNamesTornWrites(t *testing.T) {
@@ -142,5 +116,7 @@ func TestCrashNamesTornWrites(t *testing.T) {
 		})
 		return scenarios.Setup{}
 	})
-	expectParts(t, got, "node 1 crashes, tearing unsynced writes to log\n")
+	expectParts(t, got,
+		`node 1 starts: creates log, syncs the directory, writes 2,000 bytes to log`,
+		`the crash tears the unsynced write of 2,000 bytes`)
 }

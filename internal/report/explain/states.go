@@ -58,7 +58,7 @@ func (st *states) follow(s *steps.Step) {
 		b = &biography{id: s.Node, first: s.After, last: s.After, changedIn: make(map[string]int)}
 		st.nodes, st.byID[s.Node] = append(st.nodes, b), b
 	}
-	if s.Before != nil && !st.recording.Drawn[int(b.id)] {
+	if s.Before != nil && !s.Drawn {
 		for _, c := range st.change(b, s.Before, 0) {
 			if !st.isShared(b, c.Field) {
 				b.unprinted = append(b.unprinted, c)
@@ -138,6 +138,23 @@ func (st *states) first() (all []State) {
 	return slices.DeleteFunc(all, State.isEmpty)
 }
 
+// numbering says which number each server has, if its name does not. Code that indexes a list by it, or makes a ballot of
+// it, has only that number.
+func (st *states) numbering() string {
+	var all []string
+	needed := false
+	for _, id := range st.result.World.Servers() {
+		b := st.byID[id]
+		hasFields := b != nil && len(b.first.Fields()) > 0 && !st.recording.Drawn[int(id)]
+		needed = needed || hasFields && !strings.HasSuffix(st.name(id), id.String())
+		all = append(all, st.name(id)+" is "+id.String())
+	}
+	if !needed || len(all) < 2 {
+		return ""
+	}
+	return "As a number, " + enumerate(all) + "."
+}
+
 // firstOf returns some fields in which the first states of nodes agree.
 func (st *states) firstOf(nodes []*biography, selected func(sketch.Item) bool) State {
 	var ids []sim.NodeID
@@ -200,12 +217,12 @@ func (st *states) isInvolved(b *biography) bool {
 	case st.violation.Checker == "panic" && st.asserter() != 0:
 		return b.id == st.asserter()
 	}
-	return b.printed || st.counterexample() == nil
+	return b.printed || st.violatingStep() == nil
 }
 
 // status returns what the method Status of a node has last said, unless the report has that elsewhere.
 func (st *states) status(b *biography) []string {
-	if b.down || st.stalled() || st.recording.Drawn[int(b.id)] {
+	if b.down || st.stalled() || len(b.last.Fields()) == 1 && b.last.Field("status") != nil || st.recording.Drawn[int(b.id)] {
 		return nil
 	}
 	end := st.end
@@ -226,7 +243,8 @@ func (st *states) routines(node sim.NodeID, all []selection.Routine) (notes []st
 		if r.Last.Node != node {
 			continue
 		}
-		text := strings.TrimPrefix(st.trigger(r.Last), st.name(node)+" ") + st.acts(r.Last, st.receiver)
+		text := withActs(r.Last, st.trigger(r.Last), st.acts(r.Last, st.receiver))
+		text = strings.TrimPrefix(text, st.name(node)+" ")
 		changes := changesBetween(r.Last.Previous, r.Last.After)
 		switch {
 		case changes != nil:

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
@@ -47,7 +48,7 @@ type Story struct {
 //
 //   - Repetitions are folded: see [Nodes.periodic] and [Nodes.routines].
 //   - Any other step that has an effect is printed, and so is the sender of each message that a printed step receives.
-//   - A step that only receives or sends is printed if it is in the list, or if the story stays short. To ignore a
+//   - A step that only receives, sends or may have changed something unseen is printed if it is in the list, or if the story stays short. To ignore a
 //     message can be the bug.
 //   - A story that is still too long is cut.
 func (n Nodes) Choose() *Story {
@@ -55,16 +56,17 @@ func (n Nodes) Choose() *Story {
 		n.ListEnd = 0 // the list is far from minimal, so it says little about which steps matter
 	}
 	story := &Story{Folds: make(map[*steps.Step]Fold)}
+	n.Cited = slices.Concat(n.Cited, n.startsBeforeDamage())
 	shapes := shapesOf(n.Steps)
 	repeated := make(stepSet)
 	series := n.periodic(shapes, repeated)
 	if n.Stall != nil {
 		story.Routines = n.routines(shapes, repeated)
 	}
-	shown := n.withSenders(func(s *steps.Step) bool { return !repeated[s] && (hasEffect(s) || communicates(s)) })
+	shown := n.withSenders(func(s *steps.Step) bool { return !repeated[s] && (hasEffect(s) || mayMatter(s)) })
 	if len(shown) > shortStory {
 		shown = n.withSenders(func(s *steps.Step) bool {
-			return !repeated[s] && (hasEffect(s) || communicates(s) && n.isListed(s))
+			return !repeated[s] && (hasEffect(s) || mayMatter(s) && n.isListed(s))
 		})
 	}
 	for _, s := range n.Steps {
@@ -87,6 +89,23 @@ func (n Nodes) Choose() *Story {
 	return story
 }
 
+// startsBeforeDamage returns the first starts that have written to a disk which the first crash of their node damages.
+func (n Nodes) startsBeforeDamage() (found []*steps.Step) {
+	starts := make(map[sim.NodeID]*steps.Step)
+	for _, s := range n.Steps {
+		switch {
+		case s.Trigger == steps.OnStart && s.Writes:
+			starts[s.Node] = s
+		case s.Trigger == steps.OnCrash:
+			if s.DiskFault && starts[s.Node] != nil {
+				found = append(found, starts[s.Node])
+			}
+			delete(starts, s.Node)
+		}
+	}
+	return found
+}
+
 type stepSet map[*steps.Step]bool
 
 func count(all []*steps.Step, match func(*steps.Step) bool) (n int) {
@@ -104,21 +123,30 @@ func (n Nodes) isListed(s *steps.Step) bool { return s.Order <= n.ListEnd }
 func hasEffect(s *steps.Step) bool {
 	switch {
 	case s.Trigger == steps.OnStart: // its state is printed before the steps
-		return s.Interrupted || s.Has(sim.NoteEvent) || isEventful(s)
-	case s.Trigger == steps.OnDelivery && s.After == nil: // a process may have changed its variables
+		return isEventful(s) || s.Has(sim.NoteEvent) && !s.Drawn
+	case s.Trigger == steps.OnCrash || s.Trigger == steps.OnRestart:
+		return true
+	case s.Trigger == steps.OnDelivery && isOpaque(s):
 		return true
 	}
 	return isEventful(s) || s.Has(sim.NoteEvent) || !sketch.Equal(s.Before, s.After) || s.Writes
 }
 
+// isOpaque reports whether the state of a step's node can't be seen, as that of a process is in its variables.
+func isOpaque(s *steps.Step) bool { return len(s.After.Fields()) == 0 }
+
 // isEventful reports whether a step does something that no heartbeat does.
 func isEventful(s *steps.Step) bool {
 	reports := slices.ContainsFunc(s.Acts, func(act steps.Act) bool { return act.Report != nil })
-	return reports || s.Interrupted || s.Trigger == steps.OnCrash || s.Trigger == steps.OnRestart || s.Trigger == steps.OnCall ||
+	return reports || s.Interrupted || s.Halts || s.Trigger == steps.OnCall ||
 		s.Has(sim.RoleEvent, sim.InvokeEvent, sim.ReturnEvent, sim.FaultEvent, sim.ViolationEvent) || s.DiskFault
 }
 
-func communicates(s *steps.Step) bool { return s.Trigger == steps.OnDelivery || s.Has(sim.SendEvent) }
+// mayMatter reports whether a step without effect receives or sends, or is a timer of a node whose state can't be seen.
+func mayMatter(s *steps.Step) bool {
+	isOwnTimer := s.Trigger == steps.OnTimer && s.Timer.Name != friend.WorkloadWait
+	return s.Trigger == steps.OnDelivery || s.Has(sim.SendEvent) || isOwnTimer && isOpaque(s)
+}
 
 // withSenders returns the steps that match or are cited, and those whose messages have led to them.
 func (n Nodes) withSenders(match func(*steps.Step) bool) stepSet {

@@ -20,7 +20,8 @@ type shape struct {
 	node    sim.NodeID
 	outline string // what begins it and what it does, without contents and numbers
 	changes string // the parts of the state, and how they move
-	// ticks is set if it changes nothing but times and counters, and goes back to a timer and not to a request.
+	// ticks is set if it changes nothing but times and counters, and goes back to a timer and not to a request. So it is
+	// for the retries of a client, and for crashes that lose nothing.
 	ticks bool
 }
 
@@ -30,7 +31,8 @@ func shapesOf(all []*steps.Step) map[*steps.Step]shape {
 	for _, s := range all {
 		requested[s] = s.Client || s.Trigger == steps.OnCall || s.Trigger == steps.OnDelivery && requested[s.Origin]
 		changes, onlyMoves := changesOf(s)
-		ticks := !hasEffect(s) || onlyMoves && !isEventful(s) && !requested[s]
+		retries := s.Client && changes == "" && !s.Has(sim.NoteEvent)
+		ticks := !hasEffect(s) || onlyMoves && !isEventful(s) && (!requested[s] || retries)
 		shapes[s] = shape{s.Node, outlineOf(s), changes, ticks}
 	}
 	return shapes
@@ -62,9 +64,9 @@ func withoutDigits(text string) string {
 // changesOf describes the changes of a step, and reports whether all of them only move a number or a time.
 func changesOf(s *steps.Step) (text string, onlyMoves bool) {
 	// A counter that moves by another amount is news. Of a timestamp, only the direction is.
-	const largestCount = 10
+	const largestCount = 100_000
 	var b strings.Builder
-	for _, c := range sketch.Diff(s.Before, s.After) {
+	for _, c := range sketch.Diff(cmp.Or(s.Before, s.Previous), s.After) {
 		by, moves := c.Moves()
 		if !moves {
 			return "", false
@@ -81,13 +83,19 @@ func (n Nodes) periodic(shapes map[*steps.Step]shape, repeated stepSet) (all [][
 		shape
 		period int
 	}
+	frequency := make(map[shape]int)
+	for _, s := range n.Steps {
+		frequency[shapes[s]]++
+	}
+// A list is long if the Setup forces steps into it. In a short one, a step is there because the failure needs it.
+forced := count(n.Steps, func(s *steps.Step) bool { return n.isListed(s) && mayMatter(s) }) > shortStory
 	periods := make(map[sim.NodeID]int)
 	series := make(map[key][]*steps.Step)
 	for _, s := range n.Steps {
 		switch {
-		case !shapes[s].ticks:
+		case !shapes[s].ticks, hasEffect(s) && frequency[shapes[s]] < often:
 			periods[s.Node]++
-		case !n.isListed(s) || !hasEffect(s):
+		case !n.isListed(s) || forced && !hasEffect(s):
 			k := key{shapes[s], periods[s.Node]}
 			series[k] = append(series[k], s)
 		}
@@ -136,7 +144,7 @@ func (n Nodes) routines(shapes map[*steps.Step]shape, repeated stepSet) (all []R
 	const rounds = 2
 	series := make(map[shape][]*steps.Step)
 	for _, s := range n.Steps {
-		if s.At >= n.Stall.From && !n.isListed(s) && (hasEffect(s) || communicates(s)) {
+		if s.At >= n.Stall.From && !n.isListed(s) && (hasEffect(s) || mayMatter(s)) {
 			series[shapes[s]] = append(series[shapes[s]], s)
 		}
 	}

@@ -15,6 +15,7 @@ type Step struct {
 	Trigger Trigger
 	Node    sim.NodeID
 	Client  bool
+	Drawn   bool // its node draws itself, as the bundled protocols do
 	At      time.Duration
 	Event   *sim.TraceEvent // that began it; of an outside call, the first that it made
 	Order   uint64          // the ID of the event with which it took effect: a message may wait in a mailbox
@@ -23,8 +24,9 @@ type Step struct {
 
 	Acts        []Act
 	Interrupted bool // by a crash
+	Halts       bool
 	Writes      bool // it changes its disk
-	DiskFault   bool // a fault hits one of its calls of the disk
+	DiskFault   bool // a fault hits one of its calls of the disk, or it is a crash that damages files
 
 	// Previous is the state after the previous step of the node, also if it has crashed since. Before differs from that if
 	// others have changed it, and is nil in a start. All are nil for a node whose state can't be read.
@@ -127,17 +129,13 @@ func (g *grouper) add(e *sim.TraceEvent) {
 	case sim.DropEvent:
 		g.Drop[e.Cause] = e
 	case sim.CrashEvent, sim.HaltEvent:
-		_, interrupts := slices.BinarySearch(friend.Of(g.world).Interruptions(), e.ID)
-		if interrupts {
-			g.acting[e.Node].Interrupted = true
-		}
-		g.begin(OnCrash, e)
+		g.addCrash(e)
 	case sim.ViolationEvent:
 		if g.current != nil {
 			g.addAct(g.current, e)
 		}
 	case sim.FaultEvent:
-		if e.Name == "buggify" {
+		if e.Name == "buggify" && e.Node != 0 { // otherwise the fault only begins
 			g.addAct(g.author(e), e)
 		}
 	case sim.DiskEvent:
@@ -154,7 +152,8 @@ func (g *grouper) begin(trigger Trigger, e *sim.TraceEvent) *Step {
 	state := g.states[e.Node]
 	s := &Step{
 		Trigger: trigger, Client: g.world.Client(e.Node) > 0,
-		Node: e.Node, At: e.At, Event: e, Order: e.ID, Previous: state, Before: state, After: state,
+		Drawn: friend.Of(g.world).Sketches().Drawn[int(e.Node)],
+		Node:  e.Node, At: e.At, Event: e, Order: e.ID, Previous: state, Before: state, After: state,
 	}
 	g.Steps = append(g.Steps, s)
 	g.Of[e.ID] = s
@@ -183,6 +182,19 @@ func (g *grouper) addTimer(e *sim.TraceEvent) {
 		g.current.Timer, g.current.Origin = timer, setter
 	}
 	g.acting[e.Node] = g.current
+}
+
+func (g *grouper) addCrash(e *sim.TraceEvent) {
+	_, interrupts := slices.BinarySearch(friend.Of(g.world).Interruptions(), e.ID)
+	last, cause := g.acting[e.Node], g.Of[e.Cause]
+	switch {
+	case interrupts && last != nil:
+		last.Interrupted = true
+	case e.Name == string(sim.HaltEvent) && cause != nil && cause.Node == e.Node:
+		cause.Halts = true
+	}
+	damage := DamageOf(g.world, e.ID)
+	g.begin(OnCrash, e).DiskFault = len(damage.Files)+len(damage.Undone) > 0
 }
 
 // author returns the step that has made an event.
@@ -242,10 +254,13 @@ func (g *grouper) endHandler(e *sim.TraceEvent) {
 		if s == nil || int(s.Node) != h.Node {
 			continue
 		}
-		if h.First == s.Event.ID {
+		if h.First == s.Event.ID && !h.Continues {
 			s.Before = h.Before
 		}
 		s.After, s.Clock = h.After, cmp.Or(s.Clock, h.Clock)
-		g.states[s.Node], g.current = h.After, nil
+		g.states[s.Node] = h.After
+		if len(g.handlers) == 0 || !g.handlers[0].Continues {
+			g.current = nil
+		}
 	}
 }
