@@ -32,8 +32,8 @@ func dataText(cutter *selection.Cutter, data []byte, size, width int) string {
 		}
 	case text[0] == '{' || text[0] == '[': // JSON needs no quotes to stand out
 		text = prose.Escape(text, unicode.IsControl)
-	case strings.Contains(text, `"`) && !strings.Contains(text, "`"):
-		text = "`" + prose.Escape(text, unicode.IsControl) + "`"
+	case strings.Contains(text, `"`) && !strings.Contains(text, "'"):
+		text = "'" + prose.Escape(text, unicode.IsControl) + "'"
 	default:
 		text = strconv.Quote(text)
 	}

@@ -215,6 +215,9 @@ func (d *diskTeller) damagedWrites(verb string, all []*vfs.Operation) (effects [
 		writes++
 		joined.File, joined.Bytes, joined.Data = o.File, joined.Bytes+o.Bytes, append(joined.Data, o.Data...)
 	}
+	if d.cutter != nil && joined.Bytes > dataWidth/2 && !d.cutter.Focus.Mentions(string(joined.Data)) {
+		joined.Data = nil // the line of the write has it
+	}
 	switch {
 	case writes == 1:
 		effects = append(effects, verb+" the unsynced write of "+d.data(&joined))

@@ -9,7 +9,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// exchange returns who has asked what, and what the client has got. A second line says how far it has got otherwise.
+// exchange returns who has asked what, and what the client has got. If that is no answer, it says how far it has got.
 func (t *actionTeller) exchange(e *steps.Exchange) string {
 	client, server := t.name(sim.NodeID(e.Client)), t.name(sim.NodeID(e.Server))
 	if e.Request == nil {
@@ -30,7 +30,11 @@ func (t *actionTeller) exchange(e *steps.Exchange) string {
 	case e.Arrived:
 		return text + "\nthe answer is cut off: " + e.Break.Sentence(server)
 	}
-	text += "\n" + server + " " + t.progress(e)
+	separator := ": "
+	if e.Answered { // which makes it long
+		separator = "\n"
+	}
+	text += separator + server + " " + t.progress(e)
 	if e.Broken {
 		text += "; " + e.Break.Sentence(server)
 	}
@@ -82,7 +86,7 @@ func (t *actionTeller) progress(e *steps.Exchange) string {
 	text := fmt.Sprintf("receives %s at %v", what, moment(e.Request.Arrived))
 	switch {
 	case !e.Answered:
-		return text + ", and sends no answer"
+		return text
 	case e.Answer.Arrived <= t.to:
 		return fmt.Sprintf("%s and answers %s, which arrives too late, at %v", text, t.message(e.Said), moment(e.Answer.Arrived))
 	}

@@ -36,6 +36,12 @@ func serviceStory(r *run, neighbors []Neighbor) *Explanation {
 	for _, a := range shown.Actions { // the cutter must have seen all texts to keep what differs
 		teller.text(a)
 	}
+	for _, n := range neighbors { // the line of a tested choice must find its place between the actions
+		next := slices.IndexFunc(service.Actions, func(a *steps.Action) bool { return a.Event >= n.Event })
+		if next >= 0 && service.Actions[next].Kind != steps.Misses {
+			service.Actions[next].AfterFault = true
+		}
+	}
 	o := newOutline(teller, service, shown)
 	leftOut := o.countHidden()
 	return &Explanation{Lines: merge(o.lines, overloadLines(r)), LeftOut: leftOut, Headline: o.headline()}

@@ -52,6 +52,9 @@ func focusOf(r *run) *selection.Focus {
 // lastOutput matches the output of a program in the message of a violation.
 var lastOutput = regexp.MustCompile(`\n(` + outputHeading + `(\n  .*)*|It printed nothing\.)`)
 
+// retrying matches what that message says about clients that keep trying. The steps say it better if they are refused.
+var retrying = regexp.MustCompile(`(?m)\n(.* waits? in Sleep|The first error of a client .*)$`)
+
 // headline returns the violation without what the steps say, and with their numbers.
 func (o *outline) headline() string {
 	if o.violation == nil || len(o.events) == 0 {
@@ -84,6 +87,9 @@ func (o *outline) headline() string {
 	}
 	for _, id := range o.result.World.Servers() {
 		message = strings.Replace(message, fmt.Sprintf("\n%s: down, it halted: %v", o.name(id), o.result.World.HaltReason(id)), "", 1)
+	}
+	if o.stalled() && slices.ContainsFunc(o.shown.Actions, func(a *steps.Action) bool { return a.Kind == steps.Refuses }) {
+		message = retrying.ReplaceAllString(message, "")
 	}
 	return o.violation.Checker + ": " + message
 }

@@ -30,7 +30,8 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		shapes[i] = shapeOf(a)
 		total[shapes[i]]++
 	}
-	intact := intactRedis(actions)
+	intact, damaged := intactRedis(actions), DamagedFiles(actions)
+	undone := slices.ContainsFunc(actions, func(a *steps.Action) bool { return len(a.Damage.Undone) > 0 })
 	for i, a := range actions {
 		seen[shapes[i]]++
 		add := func(applies bool, weight int) {
@@ -48,7 +49,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		add(total[shapes[i]] > alike && seen[shapes[i]] > 1 && !a.Task.OfClient, -slight)
 		add(seen[shapes[i]] > alike && weights[a] > 0, -notable)
 		add(a.Task.Early && !unusual, -strong-slight)
-		add(a.Task.Early && !unusual && a.Task.Actions[0].Kind != steps.Starts && a.Changes(), strong) // how it stores data
+		add(a.Task.Early && !unusual && a.Task.Actions[0].Kind != steps.Starts && a.Changes(), strong)               // how it stores data
 		add(a.Kind == steps.Prints && a.Task.Actions[0].At == 0 && len(a.Task.Actions) > alike && !unusual, -slight) // a banner
 		add(focus.Proves(a.Task), strong)
 		add(focus.Proves(a.Task) && a == a.Task.Head, decisive)
@@ -57,7 +58,9 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		if a.Write != nil && a.Write.Binary() && relevance[a] == 0 && !focus.Proves(a.Task) {
 			weights[a] = min(weights[a], 0)
 		}
-		if isRoutine(a) || a.Kind == steps.UsesDisk && intact[a.Node] {
+		// That a file was created goes without saying where its writes are damaged.
+		implied := onlyCreates(a) && !undone && damaged[a.Disk[len(a.Disk)-1].File]
+		if isRoutine(a) || implied || a.Kind == steps.UsesDisk && intact[a.Node] {
 			weights[a] = -slight
 		}
 	}
@@ -72,6 +75,12 @@ func isRoutine(a *steps.Action) bool {
 		return a.Exchange.Routine || a.Exchange.Greets && !a.Exchange.Failed
 	}
 	return a.Write != nil && a.Write.Routine()
+}
+
+// onlyCreates reports whether an action of a first start makes empty files or directories, and nothing else.
+func onlyCreates(a *steps.Action) bool {
+	other := func(o *vfs.Operation) bool { return o.Op != "create" || o.Err != nil }
+	return a.Kind == steps.UsesDisk && a.At == 0 && !slices.ContainsFunc(a.Disk, other)
 }
 
 // intactRedis returns the servers of Redis whose files only repeat their commands, since nothing has happened to them.
