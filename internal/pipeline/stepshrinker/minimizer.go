@@ -27,8 +27,9 @@ type minimizer struct {
 	trial  steplist.Trial
 	left   int // of the budget
 
-	best  candidate // it has the failure, and its run takes exactly its steps
-	cost  cost      // of best; nil before the first
+	best  candidate        // it has the failure, and its run takes exactly its steps
+	cost  cost             // of best; nil before the first
+	taken []steplist.Taken // by its run
 	tried map[string]bool
 }
 
@@ -36,9 +37,13 @@ type minimizer struct {
 type cost []int
 
 // costOf returns the cost of a run that has taken some steps.
-func costOf(plan faults.Plan, taken []steplist.Taken) cost {
+func (m *minimizer) costOf(plan faults.Plan, taken []steplist.Taken) cost {
 	const stepsPerFault = 4
 	length := len(taken) + stepsPerFault*len(plan)
+	if m.trial.Extent == steplist.WholeRun {
+		// The recovery would start those nodes, and the report would have to tell all that happens without them.
+		length += stepsPerFault * leftDown(taken)
+	}
 	var unusual, jumps int
 	for i, t := range taken {
 		jump := t.Do == steplist.Deliver && i > 0 && t.By != taken[i-1].ID
@@ -53,6 +58,18 @@ func costOf(plan faults.Plan, taken []steplist.Taken) cost {
 		}
 	}
 	return cost{length, unusual, jumps}
+}
+
+// leftDown returns the number of crashes without a restart.
+func leftDown(taken []steplist.Taken) (n int) {
+	for _, t := range taken {
+		if t.Do.EndsNode() {
+			n++
+		} else if t.Do == steplist.Restart && n > 0 {
+			n--
+		}
+	}
+	return n
 }
 
 func (m *minimizer) running() bool { return m.left > 0 && m.ctx.Err() == nil }
@@ -101,12 +118,13 @@ func (m *minimizer) try(c candidate) bool {
 			return false
 		}
 	}
-	m.best, m.cost = candidate{c.plan, steplist.StepsOf(taken)}, costOf(c.plan, taken)
+	m.best, m.taken = candidate{c.plan, steplist.StepsOf(taken)}, taken
+	m.cost = m.costOf(c.plan, taken)
 	return true
 }
 
 func (m *minimizer) cheaper(plan faults.Plan, taken []steplist.Taken) bool {
-	return m.cost == nil || slices.Compare(costOf(plan, taken), m.cost) < 0
+	return m.cost == nil || slices.Compare(m.costOf(plan, taken), m.cost) < 0
 }
 
 func (m *minimizer) play(c candidate, trial steplist.Trial) (taken []steplist.Taken, fails bool) {

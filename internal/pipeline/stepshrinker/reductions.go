@@ -9,12 +9,14 @@ import (
 // minimize applies the reductions until none makes the list shorter. A costly one is tried only when those before it
 // have nothing left to do.
 func (m *minimizer) minimize() {
-	reductions := []func(){m.deleteFaults, m.deleteAlike, m.deleteBlocks, m.hasten, m.deleteWindows, m.joinChains, m.deletePairs}
+	reductions := []func(){
+		m.deleteFaults, m.deleteLargeBlocks, m.deleteAlike, m.deleteBlocks, m.hasten, m.avoidTimers, m.deleteWindows, m.joinChains, m.deletePairs,
+	}
 	for next := 0; next < len(reductions) && m.running(); {
 		length := m.cost[0]
 		reductions[next]()
 		next++
-		if m.cost[0] < length && next > 2 {
+		if m.cost[0] < length && next > 4 {
 			next = 0
 		}
 	}
@@ -63,21 +65,24 @@ func (m *minimizer) withoutEffects(deleted func(index int) bool) (rest []steplis
 }
 
 // eachBlock calls f with ever smaller parts of the best list, which f may shorten.
-func (m *minimizer) eachBlock(f func(from, to int)) {
-	for size := len(m.best.steps); size > 0; size /= 2 {
+func (m *minimizer) eachBlock(smallest int, f func(from, to int)) {
+	for size := len(m.best.steps); size >= smallest; size /= 2 {
 		for to := len(m.best.steps); to > 0 && m.running(); to = min(to-size, len(m.best.steps)) {
 			f(max(to-size, 0), to)
 		}
 	}
 }
 
-// deleteBlocks deletes consecutive steps with their effects. Failing that, those effects get other messages of their type.
-func (m *minimizer) deleteBlocks() {
-	m.eachBlock(func(from, to int) {
-		if !m.trySteps(m.withoutEffects(func(i int) bool { return from <= i && i < to })) {
-			m.cut(from, to)
-		}
-	})
+// deleteLargeBlocks removes the long periods in which nothing of interest happens, and so makes all other trials cheap.
+func (m *minimizer) deleteLargeBlocks() { m.eachBlock(32, m.deleteBlock) }
+
+func (m *minimizer) deleteBlocks() { m.eachBlock(1, m.deleteBlock) }
+
+// deleteBlock deletes consecutive steps with their effects. Failing that, those effects get other messages of their type.
+func (m *minimizer) deleteBlock(from, to int) {
+	if !m.trySteps(m.withoutEffects(func(i int) bool { return from <= i && i < to })) {
+		m.cut(from, to)
+	}
 }
 
 // cut deletes consecutive steps. Failing that, it also deletes their time, in which timers would fire.
@@ -96,7 +101,7 @@ func (m *minimizer) cut(from, to int) {
 
 // hasten lets steps happen as early as they can. Such a list still applies when the timeouts of the code change.
 func (m *minimizer) hasten() {
-	m.eachBlock(func(from, to int) {
+	m.eachBlock(1, func(from, to int) {
 		steps := slices.Clone(m.best.steps)
 		for i := from; i < to; i++ {
 			steps[i].At = 0
@@ -115,7 +120,7 @@ func (m *minimizer) deleteWindows() {
 	}
 }
 
-// deletePairs deletes two steps of a node, of which one undoes the other or makes it necessary.
+// deletePairs deletes two steps, of which one undoes the other or makes it necessary.
 func (m *minimizer) deletePairs() {
 	for i := 0; i < len(m.best.steps) && m.running(); i++ {
 		for j := i + 1; j < len(m.best.steps); j++ {

@@ -21,12 +21,12 @@ type Shrink struct {
 	Haste    int                          // divides the budget, for one of many failures
 }
 
-// The budget counts events, so that a busy computer gives the same list. It is about a second for the bundled Raft.
+// The budget counts events, so that a busy computer gives the same list. It is a few seconds, and most failures need a tenth of it.
 const (
-	budget     = 600_000
+	budget     = 1_500_000
 	costOfRun  = 20     // in events: building its world
 	mostEvents = 50_000 // of a failure that is converted
-	mostSteps  = 5000   // of its first list
+	mostSteps  = 20_000 // of its first list
 )
 
 // From returns a run that follows a short list and has the failure of a given run, or nil if it finds none. The result is
