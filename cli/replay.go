@@ -131,6 +131,8 @@ func replayResult(repro *store.Repro, replay *replayer.Replay) string {
 		return fmt.Sprintf("The run fails without mistake %s too.", planted)
 	case replay.Renewal != "" && replay.SameViolation:
 		return fmt.Sprintf("Renewed: the run of the file no longer fails, but %s.", replay.Renewal)
+	case replay.OnlyListFails() && replay.SameViolation:
+		return "Reproduced by the file's list of steps. Its plan no longer fails that way: the code or the file has changed."
 	case replay.SameTrace && replay.SameViolation:
 		return "Reproduced: the run is the same as the saved one, event for event."
 	case replay.SameViolation && replay.Result.Verdict == checkers.Holds:

@@ -36,7 +36,7 @@ func main() {
 	flag.IntVar(&o.starts, "starts", 30, "hunts for each bug, each from another first seed")
 	flag.IntVar(&o.count, "count", 3, "runs of each benchmark or build; the table has the median")
 	flag.Uint64Var(&o.maxRuns, "max-runs", 20_000, "maximum number of runs per hunt or sample")
-	flag.Uint64Var(&o.from, "from", 0, "flaws, unhinted, rates, bugrates: the first seed")
+	flag.Uint64Var(&o.from, "from", 0, "flaws, unhinted, rates, bugrates, steps: the first seed")
 	flag.Uint64Var(&o.failures, "failures", 20, "flaws, rates, bugrates: failures that end a sample; 0 for no limit")
 	flag.DurationVar(&o.cpu, "cpu", 2*time.Second, "flaws, rates, bugrates: CPU time that ends a sample; 0 for no limit")
 	flag.BoolVar(&o.hints, "hints", false, "rates: keep the hints of the bundled scenarios")
@@ -65,7 +65,7 @@ type options struct {
 var pageOf = map[string]string{
 	"hunts": "speed", "builds": "speed", "growth": "speed", "histories": "speed", "engine": "speed",
 	"mistakes": "search", "bugs": "search", "strategies": "search", "shrinks": "search", "survival": "search",
-	"flaws": "search", "unhinted": "search", "rates": "search", "bugrates": "search",
+	"flaws": "search", "unhinted": "search", "rates": "search", "bugrates": "search", "steps": "search",
 	"machines": "real-software", "programs": "real-software", "kernel": "real-software",
 	"services": "real-software", "challenges": "real-software",
 	"repeatability": "gotests", "seedcost": "gotests",
@@ -77,7 +77,7 @@ var selectable = []string{"histories", "mistakes", "strategies", "shrinks", "mac
 // timed lists the tables whose figures depend on the computer.
 var timed = []string{
 	"hunts", "builds", "growth", "histories", "engine", "kernel", "services", "challenges", "seedcost",
-	"flaws", "rates", "bugrates",
+	"flaws", "rates", "bugrates", "steps",
 }
 
 // computer names the CPU, if the system tells, and the number of cores.
@@ -147,6 +147,8 @@ func measure(ctx context.Context, name string, o options) (string, error) {
 		return strategies(ctx, o.starts, o.maxRuns, o.match)
 	case "shrinks":
 		return shrinks(ctx, o.starts, o.match)
+	case "steps":
+		return reportSizes(ctx, o.from, o.match)
 	case "survival":
 		return survival(ctx)
 	case "machines":

@@ -30,7 +30,7 @@ func shrinks(ctx context.Context, starts int, match string) (string, error) {
 			if err != nil {
 				return err
 			}
-			s, err := shrinker.Shrink{Scenario: scenario}.Run(ctx, config)
+			s, err := shrinker.Shrink{Scenario: scenario, PlanOnly: true}.Run(ctx, config)
 			if err != nil {
 				return err
 			}

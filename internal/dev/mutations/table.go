@@ -242,4 +242,19 @@ var table = []mutation{
 		" || status == 304", "",
 		[]tests{{"internal/guest/requests", ""}},
 	},
+	{
+		"list-loses-without-loss", "sim/holding.go",
+		"in.optional = c.free.Loss", "in.optional = true",
+		[]tests{{"scenarios", "EveryList"}},
+	},
+	{
+		"message-overtakes-due-timer", "sim/backlog.go",
+		", urgent.latest < max(in.earliest, b.arrived):", ":",
+		[]tests{{"scenarios", "EveryList"}},
+	},
+	{
+		"list-ignores-max-down", "sim/stepcrash.go",
+		"c.mayBeDown(down)", "c.mayBeDown(down[:1])",
+		[]tests{{"scenarios", "EveryList"}},
+	},
 }

@@ -56,3 +56,8 @@ func withoutMistake(ctx context.Context, s *scenarios.Scenario, planted *scenari
 	}
 	return result, nil
 }
+
+// OnlyListFails reports whether the list of steps of the file has a failure that its plan has not.
+func (r *Replay) OnlyListFails() bool {
+	return r.Result.Config.Steps != nil && r.Result.Verdict == checkers.Violated
+}

@@ -1,9 +1,11 @@
 package stepshrinker
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
+	"math"
 	"slices"
 
 	"seedbed.example/internal/base/friend"
@@ -28,13 +30,21 @@ type minimizer struct {
 	left   int // of the budget
 
 	best  candidate        // it has the failure, and its run takes exactly its steps
-	cost  cost             // of best; nil before the first
+	cost  cost             // of best
 	taken []steplist.Taken // by its run
 	tried map[string]bool
 }
 
-// A cost says how hard a run is to follow, with the most important number first.
-type cost []int
+// A cost says how hard a run is to follow. Its most important number is the first.
+type cost struct {
+	length  int // in steps, of which a fault counts as several
+	unusual int // steps that need an explanation of their own, such as a wait or a duplicate
+	jumps   int // steps that don't follow from the one before
+}
+
+func (c cost) less(other cost) bool {
+	return cmp.Or(c.length-other.length, c.unusual-other.unusual, c.jumps-other.jumps) < 0
+}
 
 // costOf returns the cost of a run that has taken some steps.
 func (m *minimizer) costOf(plan faults.Plan, taken []steplist.Taken) cost {
@@ -77,7 +87,7 @@ func (m *minimizer) running() bool { return m.left > 0 && m.ctx.Err() == nil }
 // begin makes a list the best one, and reports whether it has the failure.
 func (m *minimizer) begin(s start) bool {
 	m.trial.Extent, m.trial.Until = s.extent, s.until
-	m.cost, m.tried = nil, make(map[string]bool)
+	m.cost, m.tried = cost{length: math.MaxInt}, make(map[string]bool)
 	return m.try(s.candidate)
 }
 
@@ -124,7 +134,7 @@ func (m *minimizer) try(c candidate) bool {
 }
 
 func (m *minimizer) cheaper(plan faults.Plan, taken []steplist.Taken) bool {
-	return m.cost == nil || slices.Compare(m.costOf(plan, taken), m.cost) < 0
+	return m.costOf(plan, taken).less(m.cost)
 }
 
 func (m *minimizer) play(c candidate, trial steplist.Trial) (taken []steplist.Taken, fails bool) {

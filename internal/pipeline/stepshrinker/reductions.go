@@ -6,20 +6,28 @@ import (
 	"seedbed.example/internal/base/steplist"
 )
 
-// minimize applies the reductions until none makes the list shorter. A costly one is tried only when those before it
-// have nothing left to do.
+// minimize applies the reductions until none makes the list shorter. The costly ones are tried only when the others have
+// nothing left to do.
 func (m *minimizer) minimize() {
-	reductions := []func(){
-		m.deleteFaults, m.deleteLargeBlocks, m.deleteAlike, m.deleteBlocks, m.hasten, m.avoidTimers, m.deleteWindows, m.joinChains, m.deletePairs,
-	}
+	reductions := []func(){m.deleteCheaply, m.avoidTimers, m.deleteWindows, m.joinChains, m.deletePairs}
 	for next := 0; next < len(reductions) && m.running(); {
-		length := m.cost[0]
+		length := m.cost.length
 		reductions[next]()
 		next++
-		if m.cost[0] < length && next > 4 {
+		if m.cost.length < length {
 			next = 0
 		}
 	}
+}
+
+func (m *minimizer) deleteCheaply() {
+	// The long periods in which nothing of interest happens go first, which makes all other trials cheap.
+	const longPeriod = 32
+	m.deleteFaults()
+	m.eachBlock(longPeriod, m.deleteBlock)
+	m.deleteAlike()
+	m.eachBlock(1, m.deleteBlock)
+	m.hasten()
 }
 
 // deleteFaults deletes single entries of the plan.
@@ -72,11 +80,6 @@ func (m *minimizer) eachBlock(smallest int, f func(from, to int)) {
 		}
 	}
 }
-
-// deleteLargeBlocks removes the long periods in which nothing of interest happens, and so makes all other trials cheap.
-func (m *minimizer) deleteLargeBlocks() { m.eachBlock(32, m.deleteBlock) }
-
-func (m *minimizer) deleteBlocks() { m.eachBlock(1, m.deleteBlock) }
 
 // deleteBlock deletes consecutive steps with their effects. Failing that, those effects get other messages of their type.
 func (m *minimizer) deleteBlock(from, to int) {

@@ -44,10 +44,15 @@ func (l *ListedRun) check() error {
 	case l.List == nil:
 		return errors.New(`steps: missing field "list": want an array of steps, which may be empty`)
 	}
-	for i := range l.List {
-		if err := l.List[i].Check(); err != nil {
+	used := make(map[int]bool)
+	for i, step := range l.List {
+		if err := step.Check(); err != nil {
 			return fmt.Errorf("steps: entry %d of the list: %w", i+1, err)
 		}
+		if used[step.ID] {
+			return fmt.Errorf("steps: entry %d of the list: id: %d: want one that no other step has", i+1, step.ID)
+		}
+		used[step.ID] = true
 	}
 	return nil
 }

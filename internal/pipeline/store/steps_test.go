@@ -1,0 +1,43 @@
+package store
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/sim/faults"
+)
+
+func TestStepsAreReadAsTheyWereWritten(t *testing.T) {
+	listed := &ListedRun{TraceHash: 7, Plan: faults.Plan{{Fault: faults.ClockDrift{Node: 2, PPM: 5}}}, List: []steplist.Step{
+		{ID: 3, Do: steplist.Timer, Node: 1, Name: "tick", Draws: []steplist.Draw{{Domain: "rand", Subject: "a\nb", Value: 9}}},
+		{ID: 5, Do: steplist.Deliver, Node: 2, From: 1, Name: "Vote", By: 3, N: 1, Again: true, At: 1_000_000_001},
+		{ID: 6, Do: steplist.Crash, Node: 2, N: 2, Within: steplist.During},
+	}}
+	want := Repro{Version: listedVersion, Listed: listed}.WithSearch(&Search{Runs: 9})
+	want.Scenario = "any"
+	var file strings.Builder
+	if err := want.WriteJSON(&file); err != nil {
+		t.Fatal(err)
+	}
+	got, err := ReadRepro(strings.NewReader(file.String()))
+	if err != nil || got.Version != 4 || !reflect.DeepEqual(got.Listed, listed) || got.Config().Steps != nil {
+		t.Fatalf("%v, %+v from\n%s", err, got, &file)
+	}
+
+	for _, c := range []struct{ old, edited, want string }{
+		{`"deliver"`, `"send"`, `steps: entry 2 of the list: do: "send": want deliver,`},
+		{`"node":1`, `"node":-1`, "entry 1 of the list: node: -1: want a number from 1"},
+		{`"from":1,`, ``, "want the sender and the type"},
+		{`"id":6`, `"id":3`, "entry 3 of the list: id: 3: want one that no other step has"},
+		{`"during"`, `"in"`, "want before, during or after"},
+		{`"1.000000001s"`, `"soon"`, `"soon" is not a time`},
+		{`"again"`, `"twice"`, "twice"},
+	} {
+		_, err := ReadRepro(strings.NewReader(strings.Replace(file.String(), c.old, c.edited, 1)))
+		if err == nil || !strings.Contains(err.Error(), c.want) || !strings.Contains(err.Error(), "line ") {
+			t.Errorf("%s: got %v, want %q and its line", c.edited, err, c.want)
+		}
+	}
+}
