@@ -68,6 +68,8 @@ func (v *Value) within(room int) string {
 	switch {
 	case v == nil:
 		return ""
+	case v.kind == stringKind && room >= maxText/2:
+		return prose.Shorten(strconv.Quote(redact.Text(v.text)))
 	case v.kind == stringKind:
 		return strconv.Quote(Abridge(v.text, room))
 	case v.kind < structKind:
@@ -130,9 +132,9 @@ func (v *Value) isMember() bool {
 
 func (v *Value) length() int { return v.unread + len(v.items) }
 
-// Abridge hides the secrets in a text, and cuts out its middle if it has more than room bytes.
+// Abridge is [prose.Shorten], and also cuts out the middle of a text that still has more than room bytes.
 func Abridge(text string, room int) string {
-	text = redact.Text(text)
+	text = prose.Shorten(text)
 	if len(text) <= room {
 		return text
 	}

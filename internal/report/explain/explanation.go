@@ -39,7 +39,7 @@ type Line struct {
 	Violation bool          `json:"violation,omitempty"` // the violation, or the answer that reveals it
 	Event     uint64        `json:"event,omitempty"`     // the ID of the event in the trace, 0 if it describes several
 
-	Step    int      `json:"step,omitempty"`    // its number, from 1; 0 for a fault or a remark
+	Step    int      `json:"step,omitempty"`    // its number, from 1; 0 for a fault, a first start or a remark
 	Changes []Change `json:"changes,omitempty"` // of the fields of its node
 	Nested  []Line   `json:"nested,omitempty"`  // what happened as a part of it
 	Mark    string   `json:"mark,omitempty"`    // what a run without this fault has shown

@@ -76,10 +76,10 @@ func (n *nodeRun) headline() string {
 	case n.detected == nil:
 	case step > 0:
 		message = fmt.Sprintf("in step %d: %s", step, n.finding())
-	case n.stalled() || len(n.numbers) == 0:
+	case n.stalled() || n.lastNumber == 0:
 		message = fmt.Sprintf("at %v: %s", moment(n.detected.At), n.finding())
 	default:
-		message = fmt.Sprintf("at %v, after step %d: %s", moment(n.detected.At), len(n.numbers), n.finding())
+		message = fmt.Sprintf("at %v, after step %d: %s", moment(n.detected.At), n.lastNumber, n.finding())
 	}
 	return n.violation.Checker + ": " + message
 }

@@ -157,14 +157,14 @@ func TestCrashesHaltsAndPauses(t *testing.T) {
 		return scenarios.Setup{Span: 5 * time.Second}
 	})
 	expectParts(t, got,
-		`  3      100ms    node 1 crashes`,
+		`  2      100ms    node 1 crashes`,
 		`500ms    node 1 is paused, until 1.5s`,
-		`to node 1 (arrives in step 11); crashes before it has finished`,
-		`  7         1s    node 3 crashes (when node 3 sends its 1st Ask)`,
-		`  8      1.05s    node 3 restarts: logs “starts for the 2. time”`,
-		`(set in step 8): halts`,
-		` 10      1.15s    node 3 halts: the disk is gone`,
-		` 11       1.5s    node 1 receives Ask{Round:1} from node 3 (sent 500ms earlier in step 6)`,
+		`to node 1 (arrives in step 10); crashes before it has finished`,
+		`  6         1s    node 3 crashes (when node 3 sends its 1st Ask)`,
+		`  7      1.05s    node 3 restarts: logs “starts for the 2. time”`,
+		`(set in step 7): halts`,
+		`  9      1.15s    node 3 halts: the disk is gone`,
+		` 10       1.5s    node 1 receives Ask{Round:1} from node 3 (sent 500ms earlier in step 5)`,
 		`2s !! test: deadline: it took too long`)
 }
 
@@ -195,12 +195,12 @@ func TestOperationsOfCounterexample(t *testing.T) {
 			}}
 	})
 	expectParts(t, got,
-		`client 1: write "1"  [step 2, step 8]`,
-		`client 1: read -> nothing  [step 8, step 14]`,
-		`  2         0s    client 1 starts: begins write "1"; sends Input (write "1") to silent`,
-		`  6       20ms    client 1 times out in Call (set in step 4): sends Input (write "1") to server`,
-		` 14       44ms !! client 1 receives Output from server: completes read -> nothing`,
-		`server: became primary of view 1 (step 1)`)
+		`client 1: write "1"  [step 1, step 7]`,
+		`client 1: read -> nothing  [step 7, step 13]`,
+		`  1         0s    client 1 starts: begins write "1"; sends Input (write "1") to silent`,
+		`  5       20ms    client 1 times out in Call (set in step 3): sends Input (write "1") to server`,
+		` 13       44ms !! client 1 receives Output from server: completes read -> nothing`,
+		`server: became primary of view 1 (0s)`)
 }
 
 // A check of one's own can have a counterexample too.

@@ -25,7 +25,8 @@ type nodeRun struct {
 	end       uint64 // the last event that can have led to the violation
 	listEnd   uint64 // the last event of the part that follows a list of steps, or 0
 
-	numbers map[*steps.Step]int // of the steps that are printed
+	numbers    map[*steps.Step]int // of the steps that are printed
+	lastNumber int
 }
 
 func newNodeRun(r *run) *nodeRun {
@@ -67,27 +68,15 @@ func nodeStory(r *run) *Explanation {
 	story := run.Choose()
 	// A crash within a handler is recorded with it, before the steps that others make in the meantime.
 	slices.SortStableFunc(story.Steps, func(a, b *steps.Step) int { return cmp.Compare(a.At, b.At) })
-	for i, s := range story.Steps {
-		n.numbers[s] = i + 1
-	}
-	e := &Explanation{Cut: story.Cut, LeftOut: n.leftOut(story)}
+	n.number(story.Steps, run.Cited)
 	states := newStates(n)
-	culprit := n.violatingStep()
-	for _, s := range story.Steps {
-		if story.Gaps[s] > 0 && !run.OnlyLandmarks {
-			e.Lines = append(e.Lines, Line{At: s.At, Text: "(" + prose.Count(story.Gaps[s], "step") + " cut)"})
-		}
-		l := n.line(s)
-		l.Text += foldText(story.Folds[s]) + states.remarks(s)
-		l.Violation = s == culprit
-		e.Lines = append(e.Lines, l)
-		if slices.ContainsFunc(s.Events(sim.SendEvent), n.isLost) {
-			e.Legend = lostSign + " marks a message that does not arrive."
-		}
+	e := &Explanation{
+		Lines: n.lines(story, states), Legend: n.legend(story.Steps),
+		Cut: story.Cut, LeftOut: n.leftOut(story),
 	}
 	if story.Cut == 0 || !run.OnlyLandmarks {
 		e.First = states.first()
-		e.Legend = strings.TrimSpace(states.numbering() + " " + e.Legend)
+		e.Legend = strings.TrimSpace(states.numbering() + "\n" + e.Legend)
 	}
 	if r.violation != nil {
 		e.Headline, e.finding = n.headline(), n.finding()
@@ -98,6 +87,70 @@ func nodeStory(r *run) *Explanation {
 		e.Last = states.last(story)
 	}
 	return e
+}
+
+// number numbers the printed steps. The starts of servers at the beginning need none, unless they are cited. What a node
+// has left for itself to do at once has the number of that step.
+func (n *nodeRun) number(printed, cited []*steps.Step) {
+	for _, s := range printed {
+		if n.lastNumber == 0 && s.Trigger == steps.OnStart && !s.Client && !slices.Contains(cited, s) {
+			continue
+		}
+		if n.lastNumber == 0 || n.numbers[s.Origin] != n.lastNumber || !isImmediate(s) {
+			n.lastNumber++
+		}
+		n.numbers[s] = n.lastNumber
+	}
+}
+
+// isImmediate reports whether a step handles a message or a timer of its own node, without any time in between.
+func isImmediate(s *steps.Step) bool {
+	if s.Origin.Node != s.Node || s.Client {
+		return false
+	}
+	ended := s.Origin.At
+	for _, act := range s.Origin.Acts {
+		if act.Event != nil {
+			ended = act.Event.At
+		}
+	}
+	return s.At <= ended
+}
+
+func (n *nodeRun) lines(story *selection.Story, states *states) (lines []Line) {
+	culprit, inList := n.violatingStep(), n.listEnd > 0
+	for _, s := range story.Steps {
+		l := n.line(s)
+		l.Text += foldText(story.Folds[s]) + states.remarks(s)
+		l.Violation = s == culprit
+		if l.Step > 0 && len(lines) > 0 && lines[len(lines)-1].Step == l.Step {
+			whole := &lines[len(lines)-1]
+			l.Step = 0
+			whole.Nested = append(whole.Nested, l)
+			continue
+		}
+		if inList && s.Order > n.listEnd {
+			inList = false
+			lines = append(lines, Line{At: s.At, Text: "(the reduced steps end here, and the run goes on by itself)"})
+		}
+		if story.Gaps[s] > 0 {
+			lines = append(lines, Line{At: s.At, Text: "(" + prose.Count(story.Gaps[s], "step") + " cut)"})
+		}
+		lines = append(lines, l)
+	}
+	return lines
+}
+
+// legend explains what the lines of some steps have.
+func (n *nodeRun) legend(printed []*steps.Step) string {
+	var sentences []string
+	if slices.ContainsFunc(printed, func(s *steps.Step) bool { return slices.ContainsFunc(s.Events(sim.SendEvent), n.isLost) }) {
+		sentences = append(sentences, lostSign+" marks a message that does not arrive.")
+	}
+	if slices.ContainsFunc(printed, isLate) {
+		sentences = append(sentences, "A timer is late if its node was paused or busy.")
+	}
+	return strings.Join(sentences, " ")
 }
 
 // stall returns the period without progress if that is the violation, or else nil.

@@ -7,8 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -326,4 +330,48 @@ func TestMessagesOfHTTPHaveTheirBodies(t *testing.T) {
 		return failAt(w, time.Second)
 	})
 	expectParts(t, got, `a receives Request (PUT /x: {"n": 1, "password": "***"}) from a`)
+}
+
+func TestWhatANodeLeavesForItselfIsAPartOfItsStep(t *testing.T) {
+	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+		addMember(w, "a", member{start: campaigns})
+		addMember(w, "b", member{receive: func(m *member, from sim.NodeID, _ sim.Message) {
+			m.env.Always("it hears only others", from == 1)
+			m.env.After(0, m.campaign)
+		}})
+		return scenarios.Setup{}
+	})
+	expectParts(t, got, "always: in step 2:", "  2     1.001s    b receives Elect{Who:a} from a\n"+
+		"        1.001s      b fires timer campaign: sends Elect{Who:b} to b"+below+"  term 0 → 1, leader none → b\n"+
+		"        1.001s !!   b receives Elect{Who:b} from b\n")
+}
+
+func TestListedRunHasTheMessageThatATimerAnswers(t *testing.T) {
+	r := replay(t, "delivery.commitFirst")
+	delivery, _ := builtin.Find("delivery")
+	shrinker.Shrink{Scenario: delivery}.List(t.Context(), r)
+	config := friend.Of(r).Listed().Config
+	config.Record = true
+	listed, err := delivery.Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := explain.Run(listed)
+	checkLines(t, e)
+	_, afterList, _ := strings.Cut(e.String(), "the reduced steps end here")
+	expectParts(t, afterList, "receives Poll", "fires timer onFlush")
+}
+
+func TestLongValueIsCutOnce(t *testing.T) {
+	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+		long := strings.Repeat("v", 100_000)
+		addMember(w, "a", member{start: func(m *member) {
+			m.env.Log("has %q", long)
+			m.env.Send(1, long)
+		}})
+		return failAt(w, time.Second)
+	})
+	if strings.Count(prose.Shorten(got), "(99,901 more bytes") != 3 {
+		t.Errorf("want its true length in the note, the sending and the delivery:\n%.2000s", got)
+	}
 }

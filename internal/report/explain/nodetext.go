@@ -140,14 +140,14 @@ func (n *nodeRun) circumstances(s *steps.Step) (all []string) {
 			all = append(all, fmt.Sprintf("sent %v earlier in step %d", delay, origin))
 		case delay >= unusualDelay:
 			all = append(all, fmt.Sprintf("sent %v earlier", delay))
-		case origin > 0 && origin != n.numbers[s]-1:
+		case origin > 0 && origin < n.numbers[s]-1:
 			all = append(all, fmt.Sprint("sent in step ", origin))
 		}
 	case s.Trigger == steps.OnTimer && s.Timer.Name != friend.WorkloadWait:
-		if origin > 0 {
+		if origin > 0 && origin < n.numbers[s] {
 			all = append(all, fmt.Sprint("set in step ", origin))
 		}
-		if s.Timer.Late >= time.Millisecond {
+		if isLate(s) {
 			all = append(all, fmt.Sprint(s.Timer.Late.Round(time.Millisecond), " late"))
 		}
 	}
@@ -155,6 +155,10 @@ func (n *nodeRun) circumstances(s *steps.Step) (all []string) {
 		all = append(all, "its clock reads "+s.Clock)
 	}
 	return all
+}
+
+func isLate(s *steps.Step) bool {
+	return s.Timer.Late >= time.Millisecond && s.Timer.Name != friend.WorkloadWait
 }
 
 // delay returns how long the message of a step has taken.

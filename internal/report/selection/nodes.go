@@ -156,7 +156,8 @@ func (n Nodes) withSenders(match func(*steps.Step) bool) stepSet {
 	show := func(s *steps.Step) {
 		for range longestChain {
 			shown[s] = true
-			if s.Trigger != steps.OnDelivery || s.Origin == nil {
+			// A timer may do what a message has asked for.
+			if s.Origin == nil || s.Trigger != steps.OnDelivery && s.Origin.Trigger != steps.OnDelivery {
 				return
 			}
 			s = s.Origin
@@ -195,7 +196,9 @@ func (n Nodes) cut(story *Story) {
 			continue
 		}
 		story.Steps = append(story.Steps, s)
-		story.Gaps[s], gap = gap, 0
+		if !n.OnlyLandmarks {
+			story.Gaps[s], gap = gap, 0
+		}
 	}
 	story.Cut = len(all) - len(story.Steps)
 }
