@@ -35,6 +35,10 @@ func (s Shrink) From(ctx context.Context, failed *scenarios.Result) *scenarios.R
 	if !ofNodes(failed) || failed.Config.Source != nil || failed.Counts.Events > mostEvents {
 		return nil
 	}
+	// Overload is a matter of quantities. With enough lost messages any system misses an objective, whatever its bug is.
+	if failed.Violations[0].Checker == "objective" || failed.Violations[0].Excess > 0 {
+		return nil
+	}
 	m := &minimizer{Shrink: s, ctx: ctx, config: failed.Config}
 	m.config.Record, m.config.Decisions, m.config.LimitPlan = false, nil, false
 	m.config.EventLimit = 4*failed.Counts.Events + 100_000

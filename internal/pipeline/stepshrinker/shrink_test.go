@@ -203,3 +203,16 @@ func TestListsOfInjectedBugsPassWithoutThem(t *testing.T) {
 		}
 	}
 }
+
+func TestOverloadKeepsItsPlan(t *testing.T) {
+	repro, err := store.OpenRepro("../../search/explore/testdata/repros/service.retryStorm" + store.ReproSuffix)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, _ := builtin.Find(repro.Scenario)
+	failed := run(t, s, repro.Config())
+	shrinker.Shrink{Scenario: s}.List(t.Context(), failed)
+	if store.NewRepro(failed).Listed != nil {
+		t.Error("it has a list")
+	}
+}
