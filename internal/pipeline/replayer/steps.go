@@ -20,6 +20,8 @@ func (r savedRun) withSteps(ctx context.Context, s *scenarios.Scenario, planned 
 	if _, stuck := errors.AsType[*executor.StuckError](err); stuck || err != nil && ctx.Err() != nil {
 		return nil, err
 	}
+	sameList := err == nil && listed.Hash == r.Listed.TraceHash
+	planned.SameTrace = planned.SameTrace && sameList
 	if err != nil || listed.Verdict != checkers.Violated { // the replay of the plan says which faults no longer apply
 		return planned, nil
 	}
@@ -29,7 +31,7 @@ func (r savedRun) withSteps(ctx context.Context, s *scenarios.Scenario, planned 
 	case planned.SameViolation && replay.SameViolation:
 		friend.Of(planned.Result).Pair(listed)
 	case replay.SameViolation, planned.held():
-		replay.SameTrace = listed.Hash == r.Listed.TraceHash
+		replay.SameTrace = sameList
 		return replay, nil
 	}
 	return planned, nil
