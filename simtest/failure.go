@@ -131,6 +131,9 @@ func size(c *triage.Case) string {
 		late = "\nThe time for shrinking ran out before it was done, so a smaller run may fail too."
 	} else if s.Spent {
 		late = "\nThe budget for shrinking was used up, so a smaller run may fail too: seedbed shrink goes on with the file."
+		if c.Path == "" {
+			late = "\nThe budget for shrinking was used up, so a smaller run may fail too."
+		}
 	}
 	then := ""
 	if c.Result.Config.Steps != nil { // whose losses and pauses are not those that were counted

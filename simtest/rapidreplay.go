@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"context"
 	"errors"
 	"flag"
 	"slices"
@@ -92,13 +93,21 @@ func (s *rapidSearch) shrunk() *triage.Case {
 
 		// All complaints of the property itself are of one kind, so only their texts tell them apart.
 		how.KeepSymptom = same.Violations[0].Checker == "property"
-		c.Shrunk, err = how.From(ctx, same)
+		shrinking := ctx
+		if deadline, ok := ctx.Deadline(); ok { // the other half of the time is for the trace and the neighbors
+			limited, stop := context.WithTimeout(ctx, time.Until(deadline)/2)
+			defer stop()
+			shrinking = limited
+		}
+		c.Shrunk, err = how.From(shrinking, same)
 		if err != nil {
 			return asItIs
 		}
 		c.Result = c.Shrunk.Result
 	}
-	c.Result, err = triage.Record(ctx, p.scenario, c.Result)
+	config = c.Result.Config
+	config.Record = true
+	c.Result, err = executor.Run(ctx, p.scenario, config)
 	if err != nil || c.Result.Verdict != checkers.Violated {
 		return asItIs
 	}

@@ -34,7 +34,7 @@ func contextForReport(t testing.TB) (context.Context, context.CancelFunc) {
 	if deadline.IsZero() {
 		return context.WithCancel(t.Context())
 	}
-	const forReport = 500 * time.Millisecond
+	const forReport = time.Second // half of which the watchdog may give a run to stop
 	return context.WithDeadline(t.Context(), deadline.Add(-forReport))
 }
 
