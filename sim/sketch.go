@@ -43,7 +43,7 @@ func (a *actor) readable() Node {
 }
 
 // recordEnd records the state of a server after a handler. One that was interrupted or has panicked may have left its
-// node in any state, so then no method of the node is called.
+// node in any state, so then its method Status is not called.
 func (a *actor) recordEnd(finished bool) {
 	w := a.world
 	node := a.readable()
@@ -54,8 +54,17 @@ func (a *actor) recordEnd(finished bool) {
 	if finished {
 		w.trace.status(a)
 		a.recordSketch()
+	} else {
+		a.recordUnfinishedSketch()
 	}
 	w.sketches.End(uint64(len(w.trace.Events)))
+}
+
+// recordUnfinishedSketch records how far a handler has come, such as to a commit just before a crash. A bundled protocol
+// that can't draw such a state keeps its last picture.
+func (a *actor) recordUnfinishedSketch() {
+	defer func() { _ = recover() }()
+	a.recordSketch()
 }
 
 // recordSketch records the picture of a server, after its fields and its status.

@@ -9,10 +9,10 @@ import (
 )
 
 // maxFields is how many values the card of a server shows.
-const maxFields = 6
+const maxFields = 8
 
 // A card shows a server that says nothing about itself by its fields. If they are too many, it shows those that have
-// changed last.
+// changed last, but a part of each changed field before a second part of any.
 type card struct {
 	state *Value
 	draws int
@@ -26,6 +26,8 @@ type row struct {
 	since int
 }
 
+func latestFirst(a, b row) int { return cmp.Compare(b.since, a.since) }
+
 // draw returns the parts for a state, in the order of their declaration.
 func (c *card) draw(state *Value) []Part {
 	if state == c.state {
@@ -34,15 +36,24 @@ func (c *card) draw(state *Value) []Part {
 	c.state = state
 	c.draws++
 	var rows []row
+	turns := make(map[string]int) // how many rows of the same field go before a row
 	for _, field := range state.Fields() {
-		rows = c.appendRows(rows, field)
+		parts := c.appendRows(nil, field)
+		rows = append(rows, parts...)
+		slices.SortStableFunc(parts, latestFirst)
+		for i, r := range parts {
+			turns[r.Name] = i
+			if r.since == 1 { // it has never changed
+				turns[r.Name] += maxFields
+			}
+		}
 	}
 	c.rows = make(map[string]row, len(rows))
 	for _, r := range rows {
 		c.rows[r.Name] = r
 	}
 	latest := slices.Clone(rows)
-	slices.SortStableFunc(latest, func(a, b row) int { return cmp.Compare(b.since, a.since) })
+	slices.SortStableFunc(latest, func(a, b row) int { return cmp.Or(turns[a.Name]-turns[b.Name], latestFirst(a, b)) })
 	latest = latest[:min(len(latest), maxFields)]
 	var s Sketch
 	for _, r := range rows {

@@ -197,8 +197,25 @@ func TestCardShowsWhatHasChangedLast(t *testing.T) {
 	server.state["t7"].phase = 1
 	server.state["t7"].votes = map[int]bool{3: true, 2: true}
 	server.term++
-	const want = "term: 1; state[t7].phase: prepared; state[t7].votes: {2 3}; state[t18]: "
+	const want = "term: 1; state[t7].phase: prepared; state[t7].votes: {2 3}; state[t16]: "
 	if got := drawn(); !strings.HasPrefix(got, want) {
 		t.Errorf("got  %s\nwant %s...", got, want)
+	}
+}
+
+func TestBusyFieldLeavesRoomOnTheCard(t *testing.T) {
+	server := &struct {
+		log   []int
+		heard [20]int
+	}{}
+	r := newTestRecording()
+	for i := range server.heard {
+		read(r, server)
+		r.Card(1)
+		server.log, server.heard[i] = []int{7}, 1000
+	}
+	first := r.Card(1).Parts[0]
+	if first.Text != "log" || first.Content != "[7]" {
+		t.Errorf("the card begins with %+v", first)
 	}
 }
