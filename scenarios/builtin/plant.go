@@ -9,10 +9,14 @@ import (
 // plant plants a mistake in rules that are otherwise final. It takes the mistake out again in the middle of a run that
 // asks for that, which is how a page finds the step in which the mistake acts.
 func plant[Rules any](w *sim.World, mistakes mistake.List[Rules], id string, rules *Rules) {
-	repairAt := friend.Of(w).Surroundings().RepairAt
-	if repairAt > 0 {
+	event := friend.Of(w).Surroundings().RepairAfter
+	if event > 0 {
 		correct := *rules
-		w.At(repairAt, func() { *rules = correct })
+		w.AfterEach(func() {
+			if uint64(len(w.Trace().Events)) >= event {
+				*rules = correct
+			}
+		})
 	}
 	mistakes.Plant(id, rules)
 }

@@ -23,13 +23,13 @@ func (tab runTab) seek(at time.Duration) {
 func TestClusterShowsAStaleRead(t *testing.T) {
 	tab := openRun(t, reproPage(t, "README"))
 	tab.shows("[data-node='1']", "leader of term 2", "commit index 4")
-	tab.shows("[data-node='5']", "leader of term 1", "commit index 1", "cut off until 312.5 ms", "bug at 313.7 ms")
+	tab.shows("[data-node='5']", "leader of term 1", "commit index 1", "cut off until 312.5 ms", "bug in step ")
 	tab.shows(".node.wrong", "client 2", "read x → nothing")
 	tab.holds(`all('[data-node="5"] .cell:not(.empty)').length === 1`)
 	tab.holds(`all('[data-node="1"] .cell:not(.empty)').length === 4`)
 	tab.holds("all('.stage .chosen.wrong').length === 1 && all('.stage .link.cut').length === 0")
 	tab.holds("all('.stage .link.was-cut').length === 4") // the fault has ended, and is still in view
-	tab.shows("#lines .bug", "node 5 answers the read from its own state")
+	tab.shows("#lines .bug", "node 5 receives Read", "answers the read from its own state")
 	tab.shows("#diagram .bug", "answers the read")
 
 	tab.seek(280 * time.Millisecond)

@@ -55,8 +55,11 @@ func chromium(t *testing.T) context.Context {
 func reproPage(t *testing.T, mistake string) string {
 	t.Helper()
 	path := "../../search/explore/testdata/repros/" + mistake + ".repro.json"
-	if mistake == "README" {
+	switch mistake {
+	case "README":
 		path = "testdata/stale-read.repro.json"
+	case "figure-8":
+		path = "../../teach/claims/runs/figure-8.json"
 	}
 	repro, err := store.OpenRepro(path)
 	if err != nil {

@@ -5,7 +5,6 @@ package surroundings
 import (
 	"fmt"
 	"sync/atomic"
-	"time"
 
 	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/base/steer"
@@ -44,8 +43,9 @@ type Run struct {
 	// Script replaces the operations that clients would draw, unless it is nil.
 	Script *steer.Script
 
-	// RepairAt is the time at which a bundled scenario takes its injected bug out, unless it is 0.
-	RepairAt time.Duration
+	// RepairAfter is the event of a recorded run after whose step a bundled scenario takes its injected bug out, unless
+	// it is 0. A time would not do, since many steps can have the same.
+	RepairAfter uint64
 
 	// Sabotage breaks the run on purpose, unless it is "".
 	Sabotage sabotage.Kind

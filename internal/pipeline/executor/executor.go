@@ -107,10 +107,10 @@ func (e Executor) RunUndisturbed(ctx context.Context, config scenarios.Config) (
 	return e.run(ctx, config, surroundings.Run{Hurry: true, Undisturbed: true})
 }
 
-// RunSteered makes a run with the [surroundings.Run.Script] and [surroundings.Run.RepairAt] that are given.
+// RunSteered makes a run with the [surroundings.Run.Script] and [surroundings.Run.RepairAfter] that are given.
 func (e Executor) RunSteered(ctx context.Context, config scenarios.Config, script *steer.Script,
-	repairAt time.Duration) (*scenarios.Result, error) {
-	return e.run(ctx, config, surroundings.Run{Script: script, RepairAt: repairAt})
+	repairAfter uint64) (*scenarios.Result, error) {
+	return e.run(ctx, config, surroundings.Run{Script: script, RepairAfter: repairAfter})
 }
 
 // run makes a run in this process, on a goroutine of its own so that the watchdog can leave it behind.

@@ -2,7 +2,6 @@ package triage
 
 import (
 	"context"
-	"time"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
@@ -13,11 +12,11 @@ import (
 )
 
 // counterfactual makes a run with which a report compares r. It goes where no search has been, and so may not end: all
-// such runs are made here, under the watchdog. Unless repairAt is 0, the injected bug is taken out at that time.
+// such runs are made here, under the watchdog. Unless repairAfter is 0, the injected bug is taken out after that event.
 func counterfactual(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result, config scenarios.Config,
-	repairAt time.Duration) (*scenarios.Result, error) {
+	repairAfter uint64) (*scenarios.Result, error) {
 	script := friend.Of(r.World).Surroundings().Script
-	return executor.Executor{Scenario: s}.RunSteered(ctx, config, script, repairAt)
+	return executor.Executor{Scenario: s}.RunSteered(ctx, config, script, repairAfter)
 }
 
 // configOf returns the configuration that records a run again, and in which one thing can be changed.
@@ -33,12 +32,12 @@ func configOf(r *scenarios.Result) scenarios.Config {
 
 // Page returns the page of a recorded run, which can compare that with runs without its injected bug.
 func Page(s *scenarios.Scenario, r *scenarios.Result, neighbors ...explain.Neighbor) page.Page {
-	repaired := func(ctx context.Context, at time.Duration) (*scenarios.Result, error) {
+	repaired := func(ctx context.Context, after uint64) (*scenarios.Result, error) {
 		config := configOf(r)
-		if at == 0 {
+		if after == 0 {
 			config.Mistake = ""
 		}
-		return counterfactual(ctx, s, r, config, at)
+		return counterfactual(ctx, s, r, config, after)
 	}
 	return page.Page{Scenario: s, Run: r, Neighbors: neighbors, Repaired: repaired}
 }

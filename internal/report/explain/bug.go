@@ -14,52 +14,37 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// Moments returns the times at which nodes have begun a step before the violation of a recorded run, in order.
-func Moments(r *scenarios.Result) []time.Duration {
-	n := newNodeRun(newRun(r))
-	var times []time.Duration
-	for _, s := range n.stepsSince(0) {
-		times = append(times, s.At)
+// Suspects returns the steps of a recorded run in which an injected bug may have acted, in order, by the events with
+// which they took effect.
+func Suspects(r *scenarios.Result) (events []uint64) {
+	for _, s := range newNodeRun(newRun(r)).stepsSince(0) {
+		events = append(events, s.Order)
 	}
-	slices.Sort(times)
-	return slices.Compact(times)
+	return events
 }
 
-// stepsSince returns the steps from a time until the violation.
-func (n *nodeRun) stepsSince(from time.Duration) []*steps.Step {
-	return slices.DeleteFunc(slices.Clone(n.Steps), func(s *steps.Step) bool {
-		return s.At < from || s.At > n.to || s.Trigger == steps.OnCrash
+// stepsSince returns the steps from an event until the violation.
+func (n *nodeRun) stepsSince(event uint64) []*steps.Step {
+	return slices.DeleteFunc(slices.Clone(n.untilViolation()), func(s *steps.Step) bool {
+		return s.Order < event || s.Trigger == steps.OnCrash
 	})
 }
 
 // BugLines returns the steps in which an injected bug has acted. The repaired run is the failing one with the bug taken
-// out at the last of its [Moments] at which that prevents the failure. So the first step is one of that moment. If
-// its messages don't show the bug, a second step may follow, in which the same node handles the same type of event
-// otherwise because of it.
-func BugLines(failing, repaired *scenarios.Result, moment time.Duration) []Line {
+// out before the last of its [Suspects] at which that prevents the failure, and that is the first step. If its messages
+// don't show the bug, a second step may follow, in which the same node handles the same type of event otherwise because
+// of it.
+func BugLines(failing, repaired *scenarios.Result, suspect uint64) []Line {
 	n, other := newNodeRun(newRun(failing)), newNodeRun(newRun(repaired))
-	later := n.stepsSince(moment)
-	now := slices.DeleteFunc(slices.Clone(later), func(s *steps.Step) bool { return s.At != moment })
-	if len(now) == 0 {
-		return nil
-	}
-	differs := func(s *steps.Step) bool {
-		same := other.counterpart(n, s)
-		return same == nil || other.content(same) != n.content(s)
-	}
-	// The bug may have changed only the memory of a node. Then that node is the first to do something else, later on.
-	first := now[0]
-	differing := slices.IndexFunc(later, differs)
-	if differing >= 0 {
-		first = closestTo(later[differing], now)
-	}
+	since := n.stepsSince(suspect)
+	first, later := since[0], since[1:]
 	repairedFirst := other.counterpart(n, first)
 	lines := []Line{n.lineOf(first, repairedFirst)}
 	if repairedFirst == nil || !slices.Equal(messagesOf(repairedFirst), messagesOf(first)) {
 		return lines
 	}
 	for _, s := range later {
-		if s.At == moment || s.Node != first.Node || !n.hasDistinctTrigger(s) {
+		if s.Node != first.Node || !n.hasDistinctTrigger(s) {
 			continue
 		}
 		// Other kinds of step only show the results of the bug.
@@ -75,15 +60,6 @@ func BugLines(failing, repaired *scenarios.Result, moment time.Duration) []Line 
 		}
 	}
 	return lines
-}
-
-// closestTo returns a step itself if it is one of the candidates, or else one of the same node, or else the first.
-func closestTo(s *steps.Step, candidates []*steps.Step) *steps.Step {
-	if slices.Contains(candidates, s) {
-		return s
-	}
-	sameNode := slices.IndexFunc(candidates, func(c *steps.Step) bool { return c.Node == s.Node })
-	return candidates[max(0, sameNode)]
 }
 
 // messagesOf returns the texts of the messages that a step sends.
@@ -142,7 +118,10 @@ func (n *nodeRun) counterpart(other *nodeRun, s *steps.Step) *steps.Step {
 	if len(alike) == 0 {
 		return nil
 	}
-	return slices.MinFunc(alike, func(a, b *steps.Step) int { return cmp.Compare((a.At - s.At).Abs(), (b.At - s.At).Abs()) })
+	eventsBetween := func(own *steps.Step) uint64 { return max(own.Order, s.Order) - min(own.Order, s.Order) }
+	return slices.MinFunc(alike, func(a, b *steps.Step) int {
+		return cmp.Or(cmp.Compare((a.At-s.At).Abs(), (b.At-s.At).Abs()), cmp.Compare(eventsBetween(a), eventsBetween(b)))
+	})
 }
 
 // Instead returns what the correct code does otherwise than a failing run: in place of the [BugLines], of which there

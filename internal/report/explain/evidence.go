@@ -3,6 +3,7 @@ package explain
 import (
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/scenarios"
+	"seedbed.example/sim"
 )
 
 // Evidence returns the trace events in which the operations of the counterexample
@@ -24,4 +25,20 @@ func Evidence(r *scenarios.Result) []uint64 {
 		}
 	}
 	return ids
+}
+
+// Undelivered returns the sendings of the messages that a list of steps has left out, and that its story marks as lost.
+// The trace has no event for such a loss, or has it long after the sending.
+func Undelivered(r *scenarios.Result) (sendings []uint64) {
+	if r.Config.Steps == nil {
+		return nil
+	}
+	n := newNodeRun(newRun(r))
+	for i := range n.events[:n.listEnd] {
+		e := &n.events[i]
+		if e.Kind == sim.SendEvent && n.Arrival[e.ID] == nil && n.isLost(e) {
+			sendings = append(sendings, e.ID)
+		}
+	}
+	return sendings
 }

@@ -19,6 +19,9 @@ type Episode struct {
 	event uint64        // with which it began
 }
 
+// Event returns the ID of the event with which the episode began.
+func (e *Episode) Event() uint64 { return e.event }
+
 // An EpisodeKind is a kind of episode.
 type EpisodeKind string
 

@@ -1,13 +1,14 @@
 package page
 
 import (
+	"cmp"
 	"context"
 	"sort"
-	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
+	"seedbed.example/sim"
 )
 
 // findBug returns the steps in which the injected bug of a failing run has acted. It finds them by experiment: the run
@@ -19,40 +20,43 @@ func (p Page) findBug(ctx context.Context) []explain.Line {
 	if r.Config.Mistake == "" || r.Verdict != checkers.Violated || r.Violations[0].Checker == "objectives" {
 		return nil
 	}
-	repaired := func(moment time.Duration) *scenarios.Result {
-		other := p.repairedBefore(ctx, moment)
+	repaired := func(event uint64) *scenarios.Result {
+		other := p.repairedAfter(ctx, event)
 		if other == nil || other.Verdict != checkers.Holds {
 			return nil
 		}
 		return other
 	}
-	moments := explain.Moments(r)
-	if len(moments) == 0 || repaired(moments[0]) == nil {
-		return nil
-	}
-	later := moments[1:]
-	tooLate := sort.Search(len(later), func(i int) bool { return repaired(later[i]) == nil })
-	last := moments[tooLate] // which is the one before later[tooLate]
-	other := repaired(last)
+	other := repaired(0)
 	if other == nil {
 		return nil
 	}
-	lines := explain.BugLines(r, other, last)
-	// A scenario that can't take its bug out midway also holds only without it from the start. So that moment is no
-	// evidence by itself, and its step must show the difference.
-	if last <= 1 && len(lines) > 0 && lines[0].Difference == "" {
+	suspects := explain.Suspects(r)
+	culprit := sort.Search(len(suspects), func(i int) bool {
+		held := repaired(suspects[i])
+		other = cmp.Or(held, other) // the search goes on only with later steps
+		return held == nil
+	})
+	if culprit == len(suspects) {
+		return nil
+	}
+	lines := explain.BugLines(r, other, suspects[culprit])
+	// A scenario that can't take its bug out midway also holds only without it from the start. So a first start is no
+	// evidence by itself, and must show the difference.
+	isStart := lines[0].At == 0 && r.World.Trace().Events[lines[0].Event-1].Kind == sim.BootEvent
+	if isStart && lines[0].Difference == "" {
 		return nil
 	}
 	return lines
 }
 
-// repairedBefore returns the same run with its bug taken out just before a moment. It is nil if there is no such run,
-// as when only the bug allows its parameters.
-func (p Page) repairedBefore(ctx context.Context, moment time.Duration) *scenarios.Result {
+// repairedAfter returns the same run with its bug taken out after an event. It is nil if there is no such run, as when
+// only the bug allows its parameters.
+func (p Page) repairedAfter(ctx context.Context, event uint64) *scenarios.Result {
 	if p.Repaired == nil {
 		return nil
 	}
-	other, err := p.Repaired(ctx, max(moment-1, 0))
+	other, err := p.Repaired(ctx, event)
 	if err != nil {
 		return nil
 	}

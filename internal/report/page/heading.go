@@ -3,6 +3,7 @@ package page
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"seedbed.example/checkers"
@@ -17,18 +18,19 @@ type heading struct {
 	Scenario  string `json:"scenario"`
 	Seed      string `json:"seed"` // numbers of JavaScript have only 53 bits; "" if no seed gives the run
 	Verdict   string `json:"verdict"`
-	Property  string `json:"property"`  // that is violated
-	Headline  string `json:"headline"`  // what went wrong, or why the verdict is unknown, in one sentence
-	Cause     string `json:"cause"`     // why, in one sentence, if that is known
-	Violation string `json:"violation"` // the full messages of the first violations
-	Mistake   string `json:"mistake"`   // the planted mistake in words
-	About     string `json:"about"`     // the builds of programs
+	Property  string `json:"property"`        // that is violated
+	Headline  string `json:"headline"`        // what went wrong, or why the verdict is unknown, in one sentence
+	Proof     string `json:"proof,omitempty"` // the further lines of that message
+	Cause     string `json:"cause"`           // why, in one sentence, if that is known
+	Violation string `json:"violation"`       // the full messages of the first violations
+	Mistake   string `json:"mistake"`         // the planted mistake in words
+	About     string `json:"about"`           // the builds of programs
 }
 
 // timeOfViolation begins the messages of the engine. The page shows it elsewhere.
 var timeOfViolation = regexp.MustCompile(`^at [0-9][0-9.hmsµn]*: `)
 
-func newHeading(s *scenarios.Scenario, r *scenarios.Result) heading {
+func newHeading(s *scenarios.Scenario, r *scenarios.Result, headline string, neighbors []explain.Neighbor) heading {
 	h := heading{
 		Title: r.Scenario, Scenario: r.Scenario, Verdict: string(r.Verdict),
 		Headline: r.Reason, About: strings.Join(friend.Of(r.World).Children().Descriptions(), "\n"),
@@ -44,8 +46,13 @@ func newHeading(s *scenarios.Scenario, r *scenarios.Result) heading {
 		h.Title += ", seed " + h.Seed
 	}
 	h.Title += ": " + h.Verdict
-	h.addViolations(r.Violations)
-	h.Cause = explain.Cause(r)
+	violations := slices.Clone(r.Violations)
+	if len(violations) > 0 {
+		violations[0].Message = strings.TrimPrefix(headline, violations[0].Checker+": ")
+		_, h.Proof, _ = strings.Cut(violations[0].Message, "\n")
+	}
+	h.addViolations(violations)
+	h.Cause = explain.Cause(r, neighbors...)
 	return h
 }
 

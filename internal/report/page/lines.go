@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/sim"
 )
 
 // A line is a step of the explanation. Its type in the scripts is Line, in web/run.js.
@@ -15,10 +14,17 @@ type line struct {
 	Text       string        `json:"text"`
 	Brief      string        `json:"brief,omitempty"`
 	Difference string        `json:"difference,omitempty"`
-	Routine    bool          `json:"routine,omitempty"` // only the diagram has it
+	Routine    bool          `json:"routine,omitempty"` // the short form leaves it out
 	Event      uint64        `json:"event,omitempty"`
 	Violation  bool          `json:"violation,omitempty"`
 	Mark       mark          `json:"mark,omitempty"`
+
+	Step    int              `json:"step,omitempty"`
+	Depth   int              `json:"depth,omitempty"` // it is a part of the last line with a lesser depth
+	Changes []explain.Change `json:"changes,omitempty"`
+	Tested  string           `json:"tested,omitempty"` // what a run without this fault has shown
+	Events  []uint64         `json:"events,omitempty"` // those that the diagram has for it
+	State   []explain.Field  `json:"state,omitempty"`  // of its node after it, unless that draws itself
 }
 
 // A mark makes a line stand out.
@@ -33,24 +39,34 @@ func newLine(l explain.Line) line {
 	return line{
 		At: l.At, Event: l.Event, Violation: l.Violation, Routine: l.Routine,
 		Text: l.Text, Brief: l.Brief, Difference: l.Difference,
+		Step: l.Step, Changes: l.Changes, Tested: l.Mark,
 	}
 }
 
-// markLines adds lines with a mark, in place of those that the explanation has about the same steps.
-func (p *run) markLines(events []sim.TraceEvent, marked []explain.Line, m mark) {
+// addLines adds lines, each followed by those that are nested in it, which get the number of its step.
+func (p *run) addLines(lines []explain.Line, depth, step int) {
+	for _, l := range lines {
+		added := newLine(l)
+		added.Depth, added.Step = depth, cmp.Or(l.Step, step)
+		p.Lines = append(p.Lines, added)
+		p.addLines(l.Nested, depth+1, added.Step)
+	}
+}
+
+// markLines marks the lines of some steps, and adds those that the explanation lacks.
+func (p *run) markLines(marked []explain.Line, m mark) {
 	for _, l := range marked {
-		p.Lines = slices.DeleteFunc(p.Lines, func(old line) bool {
-			if old.Event == 0 || l.Event == 0 || old.Violation {
-				return false
-			}
-			e := &events[old.Event-1]
-			return e.ID == l.Event || e.Cause == l.Event && e.Kind == sim.NoteEvent
-		})
+		same := slices.IndexFunc(p.Lines, func(old line) bool { return l.Event != 0 && old.Event == l.Event })
+		if same >= 0 {
+			old := &p.Lines[same]
+			old.Mark, old.Brief, old.Difference, old.Routine = m, l.Brief, l.Difference, false
+			continue
+		}
 		added := newLine(l)
 		added.Mark = m
 		// A violation stays last, even if it was found in this very step.
 		place := slices.IndexFunc(p.Lines, func(old line) bool {
-			return old.Violation && old.At >= l.At || cmp.Or(cmp.Compare(old.At, l.At), cmp.Compare(old.Event, l.Event)) > 0
+			return old.Violation && old.Step == 0 && old.At >= l.At || cmp.Or(cmp.Compare(old.At, l.At), cmp.Compare(old.Event, l.Event)) > 0
 		})
 		if place < 0 {
 			place = len(p.Lines)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"io"
-	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/chart"
@@ -20,8 +19,9 @@ type Page struct {
 	Neighbors []explain.Neighbor
 	Sections  []chart.Section // besides those of every run
 
-	// Repaired records the run again, with its injected bug taken out from a time on. It may be nil.
-	Repaired func(ctx context.Context, at time.Duration) (*scenarios.Result, error)
+	// Repaired records the run again, with its injected bug taken out after the step of an event, or from the start
+	// for 0. It may be nil.
+	Repaired func(ctx context.Context, after uint64) (*scenarios.Result, error)
 }
 
 // mostNeighbors is how many of them a page has. Each is as large as the run.
@@ -35,7 +35,7 @@ func (p Page) Write(ctx context.Context, out io.Writer) error {
 	shown.Orders = orders(p.Run)
 	runs := []*run{shown}
 	if p.Run.Config.Mistake != "" {
-		correct := p.repairedBefore(ctx, 0)
+		correct := p.repairedAfter(ctx, 0)
 		if correct != nil {
 			runs = append(runs, newRun(p.Scenario, correct, findings{instead: instead(p.Run, correct, bug)}))
 		}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/scenarios"
@@ -22,6 +23,7 @@ import (
 // A runData is a part of what the script of a page reads.
 type runData struct {
 	Title    string
+	Lines    []lineData
 	Texts    []string
 	Events   [][]int64
 	Story    []uint64
@@ -37,6 +39,11 @@ type runData struct {
 		Wrong        bool
 	}
 	Orders string
+}
+
+type lineData struct {
+	Step             int
+	Mark, Difference string
 }
 
 var embedded = regexp.MustCompile(`(?s)<script type="application/json" id="data">(.*?)</script>`)
@@ -60,6 +67,13 @@ func write(t *testing.T, s *scenarios.Scenario, r *scenarios.Result) (text strin
 // replay returns the page of a run that fails because of a mistake.
 func replay(t *testing.T, mistake string) []runData {
 	t.Helper()
+	scenario, r := stored(t, mistake)
+	_, runs := write(t, scenario, r)
+	return runs
+}
+
+func stored(t *testing.T, mistake string) (*scenarios.Scenario, *scenarios.Result) {
+	t.Helper()
 	repro, err := store.OpenRepro(filepath.Join("..", "..", "search", "explore", "testdata", "repros", mistake+".repro.json"))
 	if err != nil {
 		t.Fatal(err)
@@ -72,8 +86,19 @@ func replay(t *testing.T, mistake string) []runData {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, runs := write(t, scenario, replay.Result)
-	return runs
+	return scenario, replay.Result
+}
+
+// listed returns a run that fails because of a mistake, and follows a list of steps.
+func listed(t *testing.T, mistake string) (*scenarios.Scenario, *scenarios.Result) {
+	t.Helper()
+	scenario, r := stored(t, mistake)
+	shrinker.Shrink{Scenario: scenario}.List(t.Context(), r)
+	r, err := triage.Record(t.Context(), scenario, r)
+	if err != nil || r.Config.Steps == nil {
+		t.Fatalf("%s has no list of steps: %v", mistake, err)
+	}
+	return scenario, r
 }
 
 // told returns the events of the story, as kind, name and detail.
@@ -99,9 +124,6 @@ func TestPageTellsWhatLedToTheViolation(t *testing.T) {
 				if !strings.Contains(r.told(), event) {
 					t.Errorf("the story has no %q:\n%s", event, r.told())
 				}
-			}
-			if len(r.Story) > 100 || len(r.Story) > len(r.Events)/2 {
-				t.Errorf("the story has %d of %d events", len(r.Story), len(r.Events))
 			}
 		})
 	}

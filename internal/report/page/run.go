@@ -29,6 +29,14 @@ type run struct {
 	Events     [][]int64       `json:"events"` // at, kind, node, peer, cause, name, detail, effect; the texts are indexes
 	Story      []uint64        `json:"story"`  // IDs of the events that matter
 	Lines      []line          `json:"lines"`
+	First      []explain.State `json:"first,omitempty"`
+	Last       []explain.State `json:"last,omitempty"`
+	Legend     string          `json:"legend,omitempty"`
+	Omission   string          `json:"omission,omitempty"` // what the lines leave out
+	Listed     bool            `json:"listed,omitempty"`   // it follows a list of steps
+	Service    bool            `json:"service,omitempty"`  // it has machines
+	Decisive   []uint64        `json:"decisive,omitempty"` // the events of the faults without which it passes
+	Damages    []damage        `json:"damages,omitempty"`
 	Spans      []span          `json:"spans"`
 	Operations []operation     `json:"operations"`
 	Statuses   [][]int64       `json:"statuses"` // event, node, text
@@ -44,15 +52,6 @@ type lane struct {
 	Client bool   `json:"client"`
 	Unused bool   `json:"unused,omitempty"` // a server that says so of itself, which the picture leaves out
 	Drawn  bool   `json:"drawn,omitempty"`  // a server that draws its own card
-}
-
-// A span is a period in which a node had a role, was down or paused, or a fault lasted.
-type span struct {
-	Kind  string        `json:"kind"`
-	Node  sim.NodeID    `json:"node"`
-	Text  string        `json:"text"`
-	Began time.Duration `json:"began"`
-	Ended time.Duration `json:"ended"` // 0 if it lasted until the end
 }
 
 type operation struct {
@@ -73,10 +72,14 @@ type findings struct {
 }
 
 func newRun(s *scenarios.Scenario, r *scenarios.Result, found findings) *run {
+	explanation := explain.Run(r, found.neighbors...)
 	p := &run{ // the script wants [] and not null
-		heading: newHeading(s, r), picture: newPicture(r.World), End: r.Simulated,
+		heading: newHeading(s, r, explanation.Headline, found.neighbors), picture: newPicture(r.World), End: r.Simulated,
+		First: explanation.First, Last: explanation.Last, Legend: explanation.Legend, Omission: explanation.Omission(),
+		Contrasts: explanation.Conclusions(), Listed: r.Config.Steps != nil,
+		Service: r.World.HasMachines(), Damages: damagesOf(r.World),
 		indexes: make(map[string]int64), Lanes: []lane{}, Texts: []string{}, Events: [][]int64{},
-		Spans: []span{}, Operations: []operation{}, Statuses: [][]int64{}, Plan: []string{}, Lines: []line{},
+		Spans: spansOf(r), Operations: []operation{}, Statuses: [][]int64{}, Plan: []string{}, Lines: []line{},
 	}
 	for id := range sim.NodeID(len(r.World.Servers()) + len(r.World.Clients())) {
 		server, ok := r.World.Node(id + 1).(interface{ Unused() bool })
@@ -86,10 +89,11 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result, found findings) *run {
 		})
 	}
 	trace := r.World.Trace()
-	for i := range trace.Events {
-		e := &trace.Events[i]
+	events := shownEvents(r)
+	for i := range events {
+		e := &events[i]
 		p.Events = append(p.Events, []int64{
-			int64(shownAt(trace.Events, i)), p.text(string(e.Kind)), int64(e.Node.Node()), int64(e.Peer.Node()), int64(e.Cause), p.text(e.Name), p.text(e.Detail), p.text(e.Effect),
+			int64(e.At), p.text(string(e.Kind)), int64(e.Node.Node()), int64(e.Peer.Node()), int64(e.Cause), p.text(e.Name), p.text(e.Detail), p.text(e.Effect),
 		})
 	}
 	for _, s := range trace.Statuses {
@@ -97,44 +101,23 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result, found findings) *run {
 	}
 	p.addOperations(r)
 	p.Sections = explain.Sections(r)
-	explanation := explain.Run(r, found.neighbors...)
-	for _, l := range explanation.Lines {
-		p.Lines = append(p.Lines, newLine(l))
+	p.addLines(explanation.Lines, 0, 0)
+	verdict := &p.Lines[len(p.Lines)-1]
+	if verdict.Event > 0 {
+		verdict.At = events[verdict.Event-1].At
 	}
-	p.Contrasts = explanation.Conclusions()
-	if explanation.Cut > 0 {
-		p.Contrasts = append(p.Contrasts, explanation.Omission())
-	}
-	for i, line := range p.Lines {
-		if line.Violation && line.Event > 0 {
-			p.Lines[i].At = shownAt(trace.Events, int(line.Event-1))
+	p.markLines(found.bug, isBug)
+	p.markLines(found.instead, isInstead)
+	for _, n := range found.neighbors {
+		if n.Passes() && n.Event != 0 {
+			p.Decisive = append(p.Decisive, n.Event)
 		}
 	}
-	p.markLines(trace.Events, found.bug, isBug)
-	p.markLines(trace.Events, found.instead, isInstead)
-	p.Story = p.story(trace.Events, r.Violations, friend.Of(r.World).Requests())
-	for _, e := range explain.Episodes(r) {
-		p.Spans = append(p.Spans, span{string(e.Kind), e.Node, e.Text, e.Began, e.Ended})
-	}
+	p.addStory(r, events)
 	for _, e := range r.Plan {
 		p.Plan = append(p.Plan, explain.Named(r, e))
 	}
 	return p
-}
-
-// shownAt returns the time of an event. A violation can be found while a node still handles a message, so that some of what led to it has a
-// later time: it is shown when the node is done.
-func shownAt(events []sim.TraceEvent, i int) time.Duration {
-	at := events[i].At
-	if events[i].Kind == sim.ViolationEvent {
-		for _, e := range events[i+1:] {
-			if e.Cause != events[i].Cause {
-				break
-			}
-			at = max(at, e.At)
-		}
-	}
-	return at
 }
 
 // text returns the index of a text.
@@ -173,7 +156,7 @@ func (p *run) addOperations(r *scenarios.Result) {
 			op := &operations[len(p.Operations)]
 			p.Operations = append(p.Operations, operation{
 				Call: e.ID, Outcome: op.Outcome.String(),
-				Text:  cmp.Or(friend.Of(r.World).Sketches().Caption(op.Input), fmt.Sprint(op.Input)),
+				Text:  cmp.Or(friend.Of(r.World).Sketches().Caption(op.Input), friend.Of(r.World).Sketches().Texts[e.ID], fmt.Sprint(op.Input)),
 				Wrong: wrong != 0 && op.Invoked == wrong, Evidence: evidence[op.Invoked],
 			})
 		case e.Kind == sim.ReturnEvent && len(returned) > 0 && returned[0] < len(p.Operations):

@@ -1,7 +1,7 @@
 // Measures the cards of a run's nodes. Each is as large as it ever has to be, so that nothing moves while the run plays.
 // The numbers are those of cluster.css.
 
-import { outputOf } from './condition.js'
+import { activityOf } from './activity.js'
 import { widthOf, wrap } from './shapes.js'
 import { answer } from './words.js'
 
@@ -13,7 +13,7 @@ import { answer } from './words.js'
  */
 
 export const PADDING = 18 // on both sides together
-const SIZE = 12, LINE = 17, FRAME = 13, SPACE = 8, MOST_LINES = 10
+const SIZE = 12, LINE = 17, FRAME = 13, SPACE = 8, MOST_LINES = 14
 
 /**
  * Evenly spaced elements with the last one, so that a long run takes no longer to measure than a short one.
@@ -31,13 +31,18 @@ function sample(all) {
  * @returns {Content}
  */
 function contentOf(run, { id, name, client }) {
+  const activities = () => {
+    const events = [...sample(run.notesOf[id]), ...sample(run.trafficOf[id])].map(e => e.id)
+    const crashes = sample(run.data.damages ?? []).map(d => d.event)
+    return [...events, ...crashes].map(event => activityOf(run, id, run.ranks[event]))
+  }
   if (client) {
     // In the playground, a client has an offer in place of a role. Its icon takes room too.
-    const texts = sample(run.callsOf[id]).flatMap(o => [answer(o), `${o.text} …`])
-    return { name, roles: ['__ Send…'], states: texts.map(text => [{ kind: 'text', text }]) }
+    const texts = sample(run.callsOf[id]).flatMap(o => [answer(o), `${o.text}: waits`])
+    return { name, roles: ['__ Send…'], states: texts.length ? texts.map(text => [{ kind: 'text', text }]) : activities() }
   }
   const frames = sample(run.framesOf[id]).map(f => f.values.map(i => run.data.parts[i]))
-  const output = frames.length ? [] : sample(run.notesOf[id]).map(e => outputOf(run, id, run.ranks[e.id]))
+  const output = frames.length && frames.every(parts => parts.length) ? [] : activities()
   const roles = [...run.spansOf[id], ...frames.flat()].filter(p => p.kind === 'role').map(p => p.text)
   return {
     name, roles: [...new Set(run.versioned ? [...roles, 'version 10'] : roles)],
@@ -58,6 +63,7 @@ function widthOfPart(part) {
     case 'field': return label + widthOf(part.content ?? '', SIZE, 600)
     case 'row': return cellWidths(part).reduce((sum, width) => sum + width, label)
     case 'log': case 'gauge': return label + 110
+    case 'file': return Math.max(label, widthOf(part.damage?.text ?? '', SIZE))
     default: return label
   }
 }
@@ -67,6 +73,7 @@ function widthOfPart(part) {
  * @param {number} room
  */
 function linesOfPart(part, room) {
+  if (part.damage) return 1 + wrap(part.text, room, SIZE, 600).length + wrap(part.damage.text, room, SIZE).length
   if (part.kind === 'log' || part.kind === 'gauge' || widthOfPart(part) <= room) return 1
   if (part.kind === 'output') return 3 // the rest of a program's line is left out
   if (part.kind === 'text') return wrap(part.text, room, SIZE, 600).length

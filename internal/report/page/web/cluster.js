@@ -59,17 +59,28 @@ export class Cluster {
     const names = (/** @type {Run | undefined} */ r) => r?.nodes.map(n => n.name).join('\n')
     const orders = names(run) === names(this.#shown?.run) ? this.#shown?.cast.orders : undefined
     this.#shown = {
-      run, cast: castOf(run, orders ?? new Map()), peaks: greatest(run.data.parts, 'gauge'), numbered: usesNumbers(run),
+      run, cast: castOf(run, this.#clientsOf(run), orders ?? new Map()), peaks: greatest(run.data.parts, 'gauge'),
+      numbered: usesNumbers(run),
     }
     this.#cursor = { at: 0, event: 0 }
     fill(this.#legend, drawLegend(run))
     this.#arrange()
   }
 
+  /**
+   * Clients that never do anything have no card, unless the user can make them.
+   * @param {Run} run
+   */
+  #clientsOf(run) {
+    const acts = (/** @type {number} */ id) => run.callsOf[id].length || run.notesOf[id].length ||
+      run.messages.some(m => m.from === id || m.to === id)
+    return run.nodes.filter(n => n.client && (this.#interactive || acts(n.id)))
+  }
+
   #arrange() {
     const width = this.#scroller.clientWidth
     if (!this.#shown || !width) return
-    const { run, cast } = this.#shown, { servers } = run, clients = run.nodes.filter(n => n.client)
+    const { run, cast } = this.#shown, { servers } = run, clients = this.#clientsOf(run)
     const places = arrange(cast, width, scrolls.matches ? Infinity : this.#scroller.clientHeight)
     const { dots, scale } = places, size = { x: places.width, y: places.height }
     const boxes = new Map([...servers, ...clients].map((n, i) => [n.id, [...places.servers, ...places.clients][i]]))
@@ -133,11 +144,12 @@ function usesNumbers({ data, nodes, servers }) {
 
 /**
  * @param {Run} run
+ * @param {Run['nodes']} clients
  * @param {Map<string, number[]>} orders
  * @returns {import('./layout.js').Cast}
  */
-function castOf(run, orders) {
-  const clients = run.nodes.filter(n => n.client), ids = [...run.servers, ...clients].map(n => n.id)
+function castOf(run, clients, orders) {
+  const ids = [...run.servers, ...clients].map(n => n.id)
   const pairs = [...run.links].map(link => link.split('-').map(id => ids.indexOf(Number(id))).sort((a, b) => a - b))
   return {
     servers: measure(run, run.servers), clients: measure(run, clients), orders,

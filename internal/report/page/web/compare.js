@@ -9,7 +9,9 @@
  */
 export function firstDifference(run, other) {
   const fields = /** @type {const} */ (['at', 'kind', 'node', 'peer', 'name', 'detail'])
-  return run.events.find((e, i) => fields.some(field => e[field] !== other.events[i]?.[field]))?.id ?? 0
+  const differs = (/** @type {import('./run.js').RunEvent} */ e) => fields.some(f => e[f] !== other.event(e.id)?.[f])
+  // Whether a message stays undelivered depends on what follows.
+  return run.events.find(e => e.effect !== 'undelivered' && differs(e))?.id ?? 0
 }
 
 /**

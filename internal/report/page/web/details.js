@@ -1,5 +1,6 @@
 // What is at the cursor in full: an event, or the state of a node.
 
+import { damagedFiles } from './activity.js'
 import { conditionOf, statusOf } from './condition.js'
 import { fill, html } from './dom.js'
 import { count, time } from './format.js'
@@ -57,10 +58,16 @@ export class Details {
     if (!this.#shown) return
     const { run, cursor } = this.#shown, c = conditionOf(run, node, cursor), status = statusOf(run, node, cursor)
     const room = { width: 300, ends: new Map(), peaks: greatest(run.data.parts, 'gauge') }
+    const parts = [...c.parts.filter(p => !p.damage), ...damagedFiles(run, node, run.rank(cursor))]
+    // A card has room for only some fields.
+    const step = run.data.lines.filter(l => l.state && run.event(l.event ?? 0).node === node &&
+      run.hasPassed(cursor, l.at, l.event)).at(-1)
     this.#open(`${run.name(node)} at ${time(cursor.at)}`, [
       html('p', { class: 'muted' }, [`node ${node}`, c.role, c.trouble || c.past].filter(Boolean).join(', ')),
-      ...c.parts.map(p => drawPart(p, room)),
+      ...parts.map(p => drawPart(p, room)),
       !c.parts.some(p => p.text === status) && html('p', {}, status),
+      step && html('h3', {}, `All fields ${step.step ? `after step ${step.step}` : `at ${time(step.at)}`}`),
+      ...(step?.state ?? []).map(f => drawPart({ kind: 'field', text: f.name, content: f.value }, room)),
     ])
   }
 

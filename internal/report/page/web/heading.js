@@ -1,11 +1,14 @@
 // The top of the page: the verdict, what went wrong, and which run this is.
 
+import { withCitations } from './citations.js'
 import { counterpart } from './compare.js'
 import { html, icon } from './dom.js'
 import { count, time } from './format.js'
 import { answer, capitalized, gist, unnumbered } from './words.js'
 
 /** @typedef {import('./run.js').Run} Run */
+
+const MOST_ROLES = 6
 
 /**
  * @param {Run} run
@@ -31,10 +34,24 @@ export function drawMarked(run) {
   const isBug = first.mark === 'bug'
   const steps = run.marked.map(line => {
     const text = line.difference ? unnumbered(run, line.difference) : gist(run, line)
+    if (line.step && isBug) return `In step ${line.step}, ${text}.`
     return line.event ? `At ${time(line.at)}, ${text}.` : `${capitalized(run, text)}.`
   })
   return html('p', { id: 'marked', class: first.mark }, html('strong', {}, isBug ? 'The bug: ' : 'Instead: '),
-    steps.join(' '))
+    withCitations(run, steps.join(' ')))
+}
+
+/**
+ * Who has taken which role in which step, as an outline of a failure that needs several changes of leader.
+ * @param {Run} run
+ */
+function drawRoles(run) {
+  const roles = run.spans.filter(s => s.kind === 'role').flatMap(s => {
+    const step = run.lineOf.get(s.first ?? 0)?.step
+    return step ? [`${run.name(s.node)} is ${s.text} (step ${step})`] : []
+  })
+  const isOutline = run.data.violation && roles.length > 2 && roles.length <= MOST_ROLES
+  return isOutline && html('p', { id: 'roles', class: 'muted' }, html('strong', {}, 'Roles: '), withCitations(run, roles.join(', ')))
 }
 
 /**
@@ -42,22 +59,23 @@ export function drawMarked(run) {
  * @param {Run | undefined} other with which it is compared
  */
 export function drawHeading(run, other) {
-  const { verdict, property, scenario, seed, mistake, plan, cause, recorded } = run.data
+  const { verdict, property, scenario, seed, mistake, proof, cause, recorded } = run.data
   const [tone, name] = verdict === 'holds' ? ['good', /** @type {const} */ ('check')] :
     verdict === 'violated' ? ['bad', /** @type {const} */ ('cross')] : ['fault', /** @type {const} */ ('question')]
-  const [why, reason] = mistake ? ['Planted bug', mistake] : plan.length === 1 ? ['Fault', plan[0]] :
-    ['Faults', plan.length === 2 ? plan.join('; ') : plan.length ? `${plan.length} planned` : 'none']
   const text = capitalized(run, headline(run, other))
+  const further = proof && html('p', { class: 'proof', tabindex: 0 },
+    proof.split('\n').map(line => html('span', {}, withCitations(run, line))))
   return [
     html('p', { class: 'verdict' },
       html('span', { class: `badge ${tone}` }, icon(name), verdict[0].toUpperCase() + verdict.slice(1)),
       property && html('strong', {}, property), html('span', { class: 'muted' }, seed ? `${scenario}, seed ${seed}` : scenario)),
-    html('h1', { class: text.length > 125 ? 'long' : '', title: text.length > 220 && text }, text),
+    html('h1', { class: text.length > 125 ? 'long' : '', title: text.length > 220 && text }, withCitations(run, text)),
+    !cause && further,
     html('p', { class: 'reason muted' },
       cause && html('span', { class: 'result' }, html('strong', {}, 'Result: '),
-        `${unnumbered(run, run.data.headline).replace(/\.$/, '')}. `),
+        withCitations(run, `${unnumbered(run, run.data.headline).replace(/\.$/, '')}. `)),
       recorded && verdict === 'violated' && recorded,
-      !recorded && (mistake || !cause) && [html('strong', {}, `${why}: `), reason]),
-    drawMarked(run),
+      mistake && [html('strong', {}, 'Planted bug: '), mistake]),
+    cause && further, drawMarked(run), drawRoles(run),
   ]
 }

@@ -14,7 +14,7 @@ import { isLost, isRequest, label } from './words.js'
  *   xs are the places of the lifelines, and labels stay between left and right
  */
 
-const SIZE = 12, STRONG = 600, MOST_LINES = 4
+const SIZE = 12, STRONG = 600, MOST_LINES = 14
 
 /**
  * The lines of a label, each with its strong part and the rest.
@@ -113,6 +113,10 @@ function arrow(sheet, e, row) {
   return [
     svg('rect', { class: 'clear', x: words.x - 2, y: row.y + 3, width: words.width + 4, height: row.height - 13 }),
     words.element,
+    ...(row.losses ?? []).flatMap(other => {
+      const lane = xs.get(other.node) ?? 0, end = { x: lane - Math.sign(lane - from.x) * 14, y }
+      return [svg('path', { class: 'shaft', d: line(from, end) }), svg('path', { d: cross(end) })]
+    }),
     svg('path', { class: 'shaft', d: line(from, to) }),
     svg('path', { d: lost ? cross(to) : arrowhead(from, to) + (both ? arrowhead(to, from) : '') }),
   ]
@@ -127,18 +131,20 @@ export function drawWait({ run, rows, xs }, row) {
   const { event: e, y, packets } = row
   const sent = e && isArrow(e) && e.kind !== 'note' && !isRequest(e) && !packets && run.event(e.cause),
     before = rows.between(y - 1, y - 1)[0]
-  if (!sent || !before || sent.at >= before.at) return undefined
+  if (!sent || !before || e.effect === 'undelivered' || rows.yOf(sent.at, sent.id) >= before.y) return undefined
   const from = xs.get(e.peer) ?? 0, side = from + Math.sign((xs.get(e.node) ?? 0) - from) * 7
-  return svg('path', { class: 'wait', d: `M${from} ${rows.yAt(sent.at)}H${side}V${shaftOf(row)}` })
+  return svg('path', { class: 'wait', d: `M${from} ${rows.yOf(sent.at, sent.id)}H${side}V${shaftOf(row)}` })
 }
 
 /**
  * @param {Run} run
  * @param {RunEvent} e
+ * @param {RunEvent[]} losses all events of its row
  */
-function toneOf(run, e) {
+function toneOf(run, e, losses) {
   if (run.isWrong(e.id)) return 'wrong'
   if (run.markOf(e.id)) return run.markOf(e.id)
+  if (e.effect === 'undelivered' && !losses.some(lost => run.data.decisive?.includes(lost.cause))) return 'fault faint'
   if (['fault', 'fault end', 'crash', 'halt'].includes(e.kind) || isLost(e)) return 'fault'
   if (e.kind === 'invoke' || e.kind === 'return') return 'operation'
   return e.kind === 'role' ? 'role' : ''
@@ -159,11 +165,17 @@ export function drawRow(sheet, row) {
       svg('path', { d: `M${left} ${y + 11}H${right}` }),
       svg('rect', { class: 'clear', x: x - 6, y: y + 3, width: width + 12, height: 16 }), element)
   }
-  const stamp = svg('text', { class: 'time', x: left - 4, y: y + (e && isArrow(e) ? 19 : 16.5) }, time(row.at))
+  const baseline = y + (e && isArrow(e) ? 19 : 16.5)
+  const stamp = [
+    svg('text', { class: 'time', x: left - 4, y: baseline }, time(row.at)),
+    svg('text', { class: 'number', x: 3, y: baseline }, String(row.step ?? '')),
+  ]
   if (!e) return svg('g', { class: 'wrong' }, stamp, box(sheet, [run.data.headline, ''], middle, row))
   const words = label(run, e), x = xs.get(e.node), half = text(sheet, words, middle, 0).width / 2
-  const centered = x === undefined || (e.kind !== 'note' && Math.min(x - left, right - x) > half * 0.4)
-  return svg('g', { class: `${toneOf(run, e)} ${isArrow(e) ? 'arrow' : ''}`, 'data-event': e.id },
+  const centered = x === undefined || (!['note', 'timer', 'deliver', 'drop'].includes(e.kind) &&
+    Math.min(x - left, right - x) > half * 0.4)
+  const tone = toneOf(run, e, [e, ...row.losses ?? []])
+  return svg('g', { class: `${tone} ${isArrow(e) ? 'arrow' : ''}`, 'data-event': e.id },
     svg('title', {}, words.join(' ').trim()), area, stamp,
     isArrow(e) ? arrow(sheet, e, row) : centered ? box(sheet, words, x ?? middle, row) : note(sheet, words, x, row))
 }
@@ -185,8 +197,8 @@ export function drawLifelines({ run, rows, xs }, top, bottom) {
   }
   /** @type {(kind: string, width: number) => (SVGElement | false)[]} */
   const spans = (kind, width) => [...run.spans, ...run.isolations].filter(s => s.kind === kind)
-    .map(s => bar(kind, s.node, rows.yAt(s.began), rows.yAt(s.ended), width, s.text || kind))
-  const place = (/** @type {number} */ id) => (rows.byEvent.get(id)?.y ?? rows.yAt(run.event(id).at) - 12) + 12
+    .map(s => bar(kind, s.node, rows.yOf(s.began, s.first), rows.yOf(s.ended, s.last), width, s.text || kind))
+  const place = (/** @type {number} */ id) => (rows.byEvent.get(id)?.y ?? rows.yOf(run.event(id).at, id) - 12) + 12
   // Of operations that overlap, one bar is enough.
   const covered = /** @type {Map<number, number>} */ (new Map())
   const waits = run.data.operations.filter(o => rows.byEvent.has(o.call) || rows.byEvent.has(o.return)).map(o => {

@@ -15,11 +15,15 @@ import { isRequest } from './words.js'
  * @property {number} [lines] of its label
  * @property {RunEvent} [event]
  * @property {RunEvent[]} [packets] that it stands for, of which its event is the last
+ * @property {RunEvent[]} [losses] of the same message to further nodes
+ * @property {number} [step] the number of the step whose first row it is
  * @property {{hidden: RunEvent[], lasts: number}} [gap]
  */
 
 /** The height of each further line of a label. */
 export const LINE = 14
+
+const LONG = 50e6 // ns without a row, which is a gap however long the run is
 
 // Only so many labels are measured, and may have several lines.
 const MOST_MEASURED = 2000
@@ -44,6 +48,13 @@ export const isArrow = e => (['deliver', 'drop', 'note'].includes(e.kind) || isR
 const areOneExchange = (a, b) => [a, b].every(e => e.kind === 'deliver' && e.name === 'Segment') &&
   ((a.node === b.node && a.peer === b.peer) || (a.node === b.peer && a.peer === b.node))
 
+/**
+ * Whether two events are losses of what one step sends to several nodes.
+ * @type {(run: Run, a: RunEvent, b: RunEvent) => boolean}
+ */
+const areOneLoss = (run, a, b) => [a, b].every(e => e.kind === 'drop' && e.cause && isArrow(e)) && a.at === b.at &&
+  a.peer === b.peer && a.name === b.name && a.detail === b.detail && run.event(a.cause).cause === run.event(b.cause).cause
+
 export class Rows {
   /** @type {Row[]} */
   all = []
@@ -52,6 +63,7 @@ export class Rows {
   /** The events that have rows, from top to bottom. @type {RunEvent[]} */
   events = []
   height = 8
+  #run
 
   /**
    * @param {Run} run
@@ -60,22 +72,23 @@ export class Rows {
    * @param {(e?: RunEvent) => number} countLines of the label of an event, or of the verdict
    */
   constructor(run, level, opened, countLines) {
+    this.#run = run
     /** @type {RunEvent[]} */
     let hidden = []
     let last = 0
     const gap = (/** @type {number} */ until) => {
       const lasts = until - last
-      const long = lasts > Math.max(run.end / 50, run.latency * 10)
+      const long = lasts > Math.max(Math.min(run.end / 50, LONG), run.latency * 10)
       if (hidden.length > 20 || long) this.#add({ at: last, height: 22, gap: { hidden, lasts } })
       hidden = []
     }
-    // A timer is shown if it is a step of the explanation, and nothing else would show that step.
-    const timers = run.data.lines.map(l => l.event ?? 0).filter(id => run.event(id)?.kind === 'timer')
-    const causes = new Set([...run.story].map(id => run.event(id)).filter(e => e.kind !== 'violation').map(e => e.cause))
-    const silentTimers = new Set(timers.filter(id => !causes.has(id)))
+    // A timer without a name only ends a wait, and is shown if nothing else would show its step.
+    const isTold = (/** @type {RunEvent} */ e) => e.kind !== 'send' && run.lineOf.has(e.id) &&
+      (e.kind !== 'timer' || e.name || run.lineOf.get(e.id)?.events?.length === 1)
+    const numbered = new Set()
     for (const e of run.sorted) {
       const isShown = !isInner(e) && (level === 'messages' || run.story.has(e.id))
-      const inLevel = level === 'all' ? e.kind !== 'send' : isShown || silentTimers.has(e.id)
+      const inLevel = level === 'all' ? e.kind !== 'send' : isShown || isTold(e)
       if (!inLevel && !opened.has(e.id)) {
         if (!isInner(e)) hidden.push(e)
         continue
@@ -91,9 +104,16 @@ export class Rows {
         this.events[this.events.length - 1] = e
         continue
       }
+      if (before && previous && areOneLoss(run, previous, e)) {
+        before.losses = [...before.losses ?? [], e]
+        this.byEvent.set(e.id, before)
+        continue
+      }
+      const number = run.lineOf.get(e.id)?.step, step = numbered.has(number) ? undefined : number
+      numbered.add(number)
       const lines = this.events.length < MOST_MEASURED && e.name !== 'Segment' ? countLines(e) : 1
       const height = (isArrow(e) ? 27 : 25) + (lines - 1) * LINE
-      this.byEvent.set(e.id, this.#add({ at: e.at, height, lines, event: e }))
+      this.byEvent.set(e.id, this.#add({ at: e.at, height, lines, step, event: e }))
       this.events.push(e)
     }
     gap(run.end)
@@ -120,6 +140,18 @@ export class Rows {
     const i = countWhile(this.all, row => row.at < at), row = this.all[i], before = this.all[i - 1]
     if (before?.gap && at < before.at + before.gap.lasts) return before.y + before.height / 2
     return row ? row.y + (row.at === at ? row.height / 2 : 0) : this.height
+  }
+
+  /**
+   * The place of an event, which need not have a row. Without one, it is that of its time.
+   * @param {number} at
+   * @param {number} [id]
+   */
+  yOf(at, id) {
+    const { ranks } = this.#run
+    const last = id && this.events[countWhile(this.events, e => ranks[e.id] <= ranks[id]) - 1]
+    const row = last && last.at === at && this.byEvent.get(last.id)
+    return row ? row.y + (last.id === id ? row.height / 2 : row.height - 4) : this.yAt(at)
   }
 
   /**

@@ -1,5 +1,7 @@
 // A recorded run, with the indexes that answer what is the case at a moment.
 
+import { isLost, isRequest } from './words.js'
+
 /**
  * What package page writes. Times are in ns. Events and nodes have IDs from 1.
  * @typedef {object} Data
@@ -9,6 +11,7 @@
  * @property {string} verdict
  * @property {string} property
  * @property {string} headline
+ * @property {string} [proof] the further lines of that message
  * @property {string} cause
  * @property {string} violation
  * @property {string} mistake
@@ -22,6 +25,14 @@
  * @property {number[][]} events
  * @property {number[]} story
  * @property {Line[]} lines
+ * @property {State[]} [first]
+ * @property {State[]} [last]
+ * @property {string} [legend] of the signs in the lines
+ * @property {string} [omission] what the lines leave out
+ * @property {boolean} [listed] whether it follows a list of steps
+ * @property {boolean} [service] whether it has machines
+ * @property {number[]} [decisive] the events of the faults without which the run passes
+ * @property {Damage[]} [damages]
  * @property {Span[]} spans
  * @property {Operation[]} operations
  * @property {number[][]} statuses
@@ -34,12 +45,17 @@
  */
 /**
  * @typedef {{at: number, text: string, brief?: string, difference?: string, routine?: boolean,
- *   violation?: boolean, event?: number, mark?: 'bug' | 'instead'}} Line
- * @typedef {{kind: string, node: number, text: string, began: number, ended: number}} Span
+ *   violation?: boolean, event?: number, mark?: 'bug' | 'instead', step?: number, depth?: number, tested?: string,
+ *   changes?: {path: string, old?: string, new?: string}[], events?: number[], state?: Field[]}} Line
+ * @typedef {{name: string, value: string, step?: number}} Field
+ * @typedef {{nodes: string, fields?: Field[], notes?: string[]}} State
+ * @typedef {{event: number, file: string, text: string, size: number, writes?: number[][]}} Damage
+ * @typedef {{kind: string, node: number, text: string, began: number, ended: number, first?: number, last?: number}} Span
  * @typedef {{call: number, return: number, text: string, answer: string, outcome: string, wrong: boolean,
  *   evidence?: boolean}} Operation
  * @typedef {{t?: string, l?: string, c?: number, d?: string}} Cell its text, look, color and description
- * @typedef {{kind: string, text: string, content?: string, cells?: Cell[], value?: number, most?: number}} Part
+ * @typedef {{kind: string, text: string, content?: string, cells?: Cell[], value?: number, most?: number,
+ *   damage?: Damage}} Part
  * @typedef {{id: number, at: number, kind: string, node: number, peer: number, cause: number, name: string,
  *   detail: string, effect: string}} RunEvent
  * @typedef {{send: number, end: number, from: number, to: number, name: string, sent: number, arrives: number,
@@ -91,14 +107,17 @@ export class Run {
     }))
     // A violation comes after whatever else happened at its time.
     const late = (/** @type {RunEvent} */ e) => Number(e.kind === 'violation')
-    this.sorted = [...this.events].sort((a, b) => a.at - b.at || late(a) - late(b) || a.id - b.id)
+    const place = (/** @type {RunEvent} */ e) => (e.effect === 'undelivered' ? e.cause + 0.5 : e.id)
+    this.sorted = [...this.events].sort((a, b) => a.at - b.at || late(a) - late(b) || place(a) - place(b))
     this.ranks = new Int32Array(this.events.length + 1)
     this.sorted.forEach((e, rank) => { this.ranks[e.id] = rank })
     this.end = Math.max(1, data.end, this.sorted.at(-1)?.at ?? 0)
     this.story = new Set(data.story)
+    /** The lines by the IDs of the events that they tell. */
+    this.lineOf = new Map([...data.lines].reverse().flatMap(l => (l.events ?? []).map(id => [id, l])))
     this.nodes = data.lanes.map((lane, i) => ({ ...lane, id: i + 1 }))
     this.servers = this.nodes.filter(n => !n.client && !n.unused)
-    this.spans = data.spans.map(s => ({ ...s, ended: s.ended || Infinity }))
+    this.spans = data.spans.map(s => ({ ...s, ended: s.ended || (s.last ? 0 : Infinity) }))
     this.cuts = data.cuts.map(c => ({ ...c, ended: c.ended < 0 ? Infinity : c.ended }))
     /** The operations by the IDs of their calls and returns. */
     this.operations = new Map(data.operations.flatMap(o => [[o.call, o], [o.return || o.call, o]]))
@@ -116,7 +135,14 @@ export class Run {
     this.notesOf = byNode(this.sorted.filter(e => e.kind === 'note' && !e.peer), e => e.node, nodes)
     this.livesOf = byNode(this.sorted.filter(e => e.kind === 'boot' || e.name === 'version'), e => e.node, nodes)
     this.versioned = this.livesOf.flat().some(e => e.kind === 'fault')
-    this.receivedOf = byNode(this.sorted.filter(e => e.kind === 'deliver'), e => e.node, nodes)
+    /** The IDs of the sendings of lost messages. */
+    this.lost = new Set(this.messages.filter(m => m.lost).map(m => m.send))
+    this.trafficOf = byNode(/** @type {RunEvent[]} */ ([]), e => e.node, nodes)
+    for (const e of this.sorted) {
+      const isMessage = ['send', 'deliver', 'drop'].includes(e.kind) && e.name !== 'Segment'
+      if (isMessage || isRequest(e)) this.trafficOf[e.node]?.push(e)
+      if (isRequest(e) && !isLost(e)) this.trafficOf[e.peer]?.push(e)
+    }
     this.handlersOf = byNode(this.sorted.filter(begins), e => e.node, nodes)
     /** The steps in which the injected bug acts, or which the correct code makes instead. */
     this.marked = (data.lines ?? []).filter(l => l.mark)
@@ -172,9 +198,32 @@ export class Run {
    * The messages that are on their way.
    * @param {Cursor} cursor
    */
-  inFlight({ at }) {
-    const first = countWhile(this.allArrived, arrived => arrived <= at)
-    return this.messages.slice(first, countWhile(this.messages, m => m.sent <= at)).filter(m => m.arrives > at)
+  inFlight({ at, event }) {
+    const first = countWhile(this.allArrived, arrived => arrived < at)
+    const near = this.messages.slice(first, countWhile(this.messages, m => m.sent <= at))
+    if (!event) return near.filter(m => m.arrives > at)
+    const rank = this.ranks[event]
+    return near.filter(m => this.shownFrom(m.send) <= rank && (!m.end || this.ranks[m.end] > rank))
+  }
+
+  /**
+   * The rank from which the picture shows an event: a step is shown with all that it does at once.
+   * @param {number} id
+   */
+  shownFrom(id) {
+    const e = this.event(id), cause = this.event(e.cause)
+    const isAct = cause && !begins(e) && begins(cause) && cause.node === e.node && cause.at === e.at
+    return this.ranks[isAct ? cause.id : id]
+  }
+
+  /**
+   * Whether something has happened at a cursor. Many steps can have the same time, so its event decides if it has one.
+   * @param {Cursor} cursor
+   * @param {number} at
+   * @param {number} [event]
+   */
+  hasPassed(cursor, at, event) {
+    return event && cursor.event ? this.shownFrom(event) <= this.ranks[cursor.event] : at <= cursor.at
   }
 
   /**
@@ -258,7 +307,9 @@ export class Run {
   get losses() {
     const isDown = (/** @type {RunEvent} */ e) => [e.node, e.peer].some(node =>
       this.spansOf[node]?.some(s => s.kind === 'down' && s.began <= e.at && this.event(e.cause).at <= s.ended))
-    const told = (/** @type {RunEvent} */ e) => this.story.has(e.id) || this.story.has(this.event(e.cause).cause)
+    // A list of steps leaves out all messages that it does not need, so only those that were tested count.
+    const told = (/** @type {RunEvent} */ e) => this.story.has(e.id) &&
+      (e.effect !== 'undelivered' || this.data.decisive?.includes(e.cause))
     return this.#losses ??= !this.data.violation ? [] : this.sorted.filter(e =>
       e.kind === 'drop' && e.cause && told(e) && !isDown(e) && !this.cutAt(e.at)(e.peer, e.node))
   }

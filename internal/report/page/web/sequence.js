@@ -11,7 +11,7 @@ import { sentence } from './words.js'
  * @typedef {import('./run.js').Cursor} Cursor
  */
 
-const GUTTER = 62, WIDEST_NAME = 160, AHEAD = 200
+const GUTTER = 82, WIDEST_NAME = 160, AHEAD = 200
 
 export class Sequence {
   #lanes = html('div', { class: 'lanes' })
@@ -103,13 +103,14 @@ export class Sequence {
     const level = /** @type {import('./rows.js').Level} */ (this.#level.value)
     const rows = new Rows(run, level, this.#opened, e => countLines(run, e, { left: 0, right: room }))
     // Nodes without a part in the events have no lane, unless there is room for all.
-    const involved = new Set(rows.events.flatMap(e => (isArrow(e) ? [e.node, e.peer] : [e.node])))
+    const involved = new Set([...rows.byEvent.keys()].map(id => run.event(id))
+      .flatMap(e => (isArrow(e) ? [e.node, e.peer] : [e.node])))
     const least = Math.min(84, Math.max(40, ...run.nodes.map(n => widthOf(n.name, 11, 600) + 4)))
     const few = run.servers.length * least < room * 0.75
     const lanes = run.nodes.filter(n => involved.has(n.id) || (few && run.servers.includes(n)))
     // Names that are wider than a lane take turns on two lines.
     const widest = Math.min(WIDEST_NAME, Math.max(0, ...lanes.map(n => widthOf(n.name, 11, 600) + 4)))
-    const lane = Math.max(36, widest / 2, room / Math.max(1, lanes.length)), right = GUTTER + lane * lanes.length
+    const lane = Math.max(32, widest / 2, room / Math.max(1, lanes.length)), right = GUTTER + lane * lanes.length
     const xs = new Map(lanes.map((n, i) => [n.id, Math.round(GUTTER + (i + 0.5) * lane) + 0.5]))
     this.#sheet = { run, rows, xs, left: GUTTER, right: Math.max(right, GUTTER + room) }
     this.#lanes.style.cssText = `padding-left: ${GUTTER}px; width: ${this.#sheet.right + 4}px; --lane: ${lane}px;

@@ -45,11 +45,26 @@ function logCells({ text, cells = [], value: last = 0 }, room) {
 }
 
 /**
+ * A file as a bar, on which the writes that are torn or lost stand out. What the file lacks of them is hollow.
+ * @param {import('./run.js').Damage} damage
+ */
+function drawDamage({ file, text, size, writes = [] }) {
+  const whole = writes.reduce((end, [, to]) => Math.max(end, to), size)
+  /** @type {(look: string, from: number, to: number) => HTMLElement | false} */
+  const piece = (look, from, to) => to > from &&
+    html('span', { class: look, style: `right: ${100 - (100 * to) / whole}%; width: ${(100 * (to - from)) / whole}%` })
+  const pieces = writes.flatMap(([from, to]) => [piece('hit', from, Math.min(to, size)), piece('gone', Math.max(from, size), to)])
+  return html('span', { class: 'file' }, html('b', {}, file.split(/(?<=\/)/).flatMap(name => [name, html('wbr')])),
+    whole > 0 && html('span', { class: 'bytes' }, piece('kept', 0, size), pieces), text)
+}
+
+/**
  * @param {Part} part
  * @param {Room} room
  * @param {boolean} changed whether the last event of the server has changed it
  */
 export function drawPart(part, room, changed = false) {
+  if (part.damage) return drawDamage(part.damage)
   const { kind, text, content, cells = [], value = 0 } = part, label = text && html('span', { class: 'label' }, text)
   const look = { class: `part ${kind} ${changed ? 'changed' : ''}` }
   switch (kind) {

@@ -1,7 +1,8 @@
-// The whole run to scale, with its faults and the cursor.
+// The whole run, with its faults and the cursor.
 
 import { fill, html, onResize, svg } from './dom.js'
-import { ticks, time } from './format.js'
+import { time } from './format.js'
+import { Scale } from './scale.js'
 import { widthOf } from './shapes.js'
 
 /**
@@ -10,6 +11,24 @@ import { widthOf } from './shapes.js'
  */
 
 const EDGE = 10, TRACK = 16, AXIS = 25, HEIGHT = 42
+
+/**
+ * The faults of a run in order. A server that exits whenever it starts is down for one period.
+ * @param {Run} run
+ */
+function troublesOf(run) {
+  const troubles = [], lastDown = /** @type {Map<number, import('./run.js').Span>} */ (new Map())
+  for (const span of run.spans.filter(s => s.kind !== 'role').map(s => ({ ...s }))) {
+    const before = span.kind === 'down' && lastDown.get(span.node)
+    if (before && before.ended === span.began) {
+      before.ended = span.ended
+      continue
+    }
+    if (span.kind === 'down') lastDown.set(span.node, span)
+    troubles.push(span)
+  }
+  return troubles.sort((a, b) => a.began - b.began)
+}
 
 export class Timeline {
   #thumb = svg('g', { class: 'thumb', role: 'slider', tabindex: 0, 'aria-label': 'Time', 'aria-valuemin': 0 },
@@ -21,6 +40,7 @@ export class Timeline {
   element = html('div', { class: 'timeline' }, this.#picture)
   /** @type {Run | undefined} */
   #run
+  #times = new Scale()
   #at = 0
   #emit
 
@@ -45,26 +65,26 @@ export class Timeline {
       })
       if (!shares[key.key] || key.altKey) return
       key.preventDefault()
-      seek(this.#at + shares[key.key] * this.#end)
+      seek(this.#times.timeAt(this.#times.shareOf(this.#at) + shares[key.key]))
     }
   }
 
-  get #end() { return this.#run?.end ?? 1 }
   get #width() { return Math.max(1, this.element.clientWidth - 2 * EDGE) }
-  #x = (/** @type {number} */ at) => EDGE + (Math.min(at, this.#end) / this.#end) * this.#width
+  #x = (/** @type {number} */ at) => EDGE + this.#times.shareOf(at) * this.#width
   #timeAt = (/** @type {number} */ clientX) =>
-    Math.max(0, Math.min(1, (clientX - this.#picture.getBoundingClientRect().left - EDGE) / this.#width)) * this.#end
+    this.#times.timeAt((clientX - this.#picture.getBoundingClientRect().left - EDGE) / this.#width)
 
   /** @param {Run} run */
   show(run) {
     this.#run = run
+    this.#times = new Scale(run)
     this.#draw()
   }
 
   #draw() {
     const run = this.#run, x = this.#x
     if (!run) return
-    const troubles = run.spans.filter(s => s.kind !== 'role').sort((a, b) => a.began - b.began)
+    const troubles = troublesOf(run)
     // Of those that begin at nearly the same time, the first has the name.
     let taken = -Infinity
     const named = troubles.filter(s => x(s.began) > taken + 30 && (taken = x(s.began)))
@@ -95,7 +115,7 @@ export class Timeline {
     fill(this.#scale,
       svg('rect', { class: 'area', width: '100%', height: HEIGHT }), bars.map(b => b[0]), bars.map(b => b[1]),
       svg('path', { class: 'axis', d: `M${x(0)} ${AXIS}H${x(run.end)}` }),
-      ticks(0, run.end, this.#width / 90).filter(at => at <= run.end).map(at => svg('text', {
+      this.#times.ticks(this.#width / 90).map(at => svg('text', {
         x: x(at), y: HEIGHT - 1, 'text-anchor': at === 0 ? 'start' : x(at) > this.#width - 14 ? 'end' : 'middle',
       }, time(at))),
       svg('path', { class: 'step', d: marks(steps) }),

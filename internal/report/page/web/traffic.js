@@ -138,13 +138,13 @@ function drawChosen({ run, route }, cursor, labels) {
  * @param {Labels} labels
  */
 function drawLosses({ run, route }, cursor, labels) {
-  const past = run.losses.filter(e => e.at <= cursor.at && e.id !== cursor.event)
-  const latest = [...new Map(past.map(e => [`${e.peer}-${e.node}`, e])).values()].slice(-MOST_LOSSES)
+  const past = run.losses.filter(e => run.hasPassed(cursor, e.at, e.cause) && e.id !== cursor.event)
+  const latest = [...new Map(past.map(e => [[e.peer, e.node].sort().join(), e])).values()].slice(-MOST_LOSSES)
   return latest.map(e => {
-    const way = route(e.peer, e.node)
+    const way = route(e.peer, e.node), step = run.lineOf.get(e.id)?.step
     return way && svg('g', { class: 'chosen lost earlier', 'aria-hidden': 'true' },
       svg('path', { d: way.path(0.7) }), svg('path', { class: 'end', d: cross(way.at(0.7)) }),
-      labels.draw(way, `${message(run.event(e.cause))[0]} lost`, `at ${time(e.at)}`))
+      labels.draw(way, `${message(run.event(e.cause))[0]} lost`, step ? `in step ${step}` : `at ${time(e.at)}`))
   })
 }
 
@@ -160,7 +160,8 @@ function placeMessages({ run, route }, cursor) {
     const way = route(m.from, m.to)
     if (!way) return []
     const gone = cursor.at - m.sent
-    const traveled = m.arrives === Infinity ? Math.min(0.5, gone / (run.latency || 1)) : gone / (m.arrives - m.sent)
+    const traveled = m.arrives === Infinity ? Math.min(0.5, gone / (run.latency || 1)) :
+      gone / (m.arrives - m.sent || 1)
     const share = 0.08 + traveled * (m.lost ? 0.42 : 0.84)
     // Messages that travel together are drawn side by side.
     const point = [0, 9, -9, 18].map(aside => way.at(share, aside)).find(p => !isNear(taken, p)) ?? way.at(share)

@@ -81,6 +81,7 @@ export class Viewer {
    */
   constructor(parent, { heading = true, interactive = false } = {}) {
     this.#cluster = new Cluster(this.#emit, interactive)
+    this.#story.short = interactive
     if (!interactive) this.on('node', ({ node }) => this.#details.openNode(node))
     /** @type {(name: string, title: string, bar: import('./dom.js').Child[], ...content: Node[]) => HTMLElement} */
     const panel = (name, title, bar, ...content) => html('section', { class: `panel ${name}`, 'aria-label': title },
@@ -89,7 +90,7 @@ export class Viewer {
       this.#main.dataset.wide = this.#main.dataset.wide === name ? '' : name
     })
     fill(this.#main,
-      panel('side', 'What happened', [], html('div', { class: 'scroller' }, this.slots.side, this.#story.element)),
+      panel('side', 'What happened', [this.#story.tools], html('div', { class: 'scroller' }, this.slots.side, this.#story.element)),
       panel('picture', 'Cluster', [widen('picture')], this.slots.tools, this.#cluster.element),
       panel('views', 'The run in detail', [this.#tabs, widen('views'), this.#views.Sequence.tools],
         ...Object.values(this.#views).map(view => view.element)))
@@ -98,7 +99,17 @@ export class Viewer {
       html('footer', {}, this.#transport(), this.#details.element, this.slots.footer, this.#timeline.element))
     this.open('Sequence')
     this.#showPlaying()
+    parent.addEventListener('click', click => this.#followCitation(click))
     document.addEventListener('keydown', key => parent.offsetWidth && this.#press(key))
+  }
+
+  /** @param {MouseEvent} click */
+  #followCitation(click) {
+    const step = click.target instanceof HTMLElement && click.target.dataset.step
+    const line = step && this.run.data.lines.find(l => l.step === Number(step))
+    if (!line) return
+    click.preventDefault()
+    this.#story.choose(line)
   }
 
   #transport() {
@@ -124,6 +135,7 @@ export class Viewer {
   show(runs, { names = ['With the bug', 'Without the bug'], at } = {}) {
     this.#runs = runs.map(data => new Run(data))
     this.#main.classList.toggle('clients-only', Boolean(runs[0].recorded))
+    this.#switch.classList.toggle('named', Boolean(runs[0].name))
     fill(this.#switch, runs.length > 1 && [
       html('div', { class: 'segments', role: 'group', 'aria-label': 'Run' }, runs.map(({ name }, i) =>
         html('button', { type: 'button', 'data-run': i, title: name, onclick: () => this.#turnTo(i, this.cursor) },
@@ -144,7 +156,7 @@ export class Viewer {
   #turnTo(index, cursor) {
     this.pause()
     // The time stays, so that what differs in the picture is what the other run has done otherwise until then.
-    const isOwn = index === this.#index
+    const isOwn = index === this.#index, previous = this.run
     this.#index = index
     const { run } = this, other = this.#runs[index === 0 ? 1 : 0]
     this.#difference = other ? firstDifference(run, other) : 0
@@ -153,7 +165,8 @@ export class Viewer {
     fill(this.#heading, drawHeading(run, other))
     for (const part of this.#parts) part.show(run)
     const first = opening(run)
-    this.#go(isOwn ? cursor : first.at === cursor.at ? first : { at: cursor.at, event: 0 })
+    const isShared = previous === other && cursor.event > 0 && cursor.event < this.#difference
+    this.#go(isOwn || isShared ? cursor : first.at === cursor.at ? first : { at: cursor.at, event: 0 })
     this.#emit('run', { index })
   }
 
@@ -239,7 +252,7 @@ export class Viewer {
     const next = () => this.step(1), previous = () => this.step(-1)
     const action = /** @type {Record<string, () => void>} */ ({
       'j': next, 'ArrowRight': next, 'k': previous, 'ArrowLeft': previous, 'c': () => this.#cause.click(),
-      ' ': () => this.#toggle(),
+      'n': () => this.#story.step(1), 'p': () => this.#story.step(-1), ' ': () => this.#toggle(),
       '/': () => {
         this.open('Sequence')
         this.#views.Sequence.search.focus()

@@ -1,12 +1,15 @@
 // Events in words.
 
-import { time } from './format.js'
+import { count, time } from './format.js'
 
 /**
  * @typedef {import('./run.js').Run} Run
  * @typedef {import('./run.js').RunEvent} RunEvent
  * @typedef {import('./run.js').Operation} Operation
  */
+
+/** What the timers of the engine mean. */
+const WAITS = new Map([['', 'continues'], ['Sleep', 'wakes up'], ['Call', 'times out'], ['Receive', 'times out']])
 
 /** @param {Operation} o */
 export function answer(o) {
@@ -21,6 +24,17 @@ export function answer(o) {
 export const undated = line => line.replace(/\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(\.\d+)? /g, '')
 
 /**
+ * A message of Maelstrom without its type and its IDs. The rest stays as it was sent, since parsing would round numbers.
+ * @param {string} type
+ * @param {string} json
+ */
+function payload(type, json) {
+  const envelope = /"(?:msg_id|in_reply_to)": ?\d+,? ?|"type": ?"([^"]*)",? ?/g
+  const rest = json.replace(envelope, (field, value) => (value === undefined || value === type ? '' : field))
+  return rest.replace(/^\{(.*?),? ?\}$/s, '$1').replace(/"(\w+)": ?/g, ' $1: ').trim()
+}
+
+/**
  * The type and the content of a message. The lanes stand for the addresses of a packet.
  * @param {RunEvent} send
  * @returns {[name: string, content: string]}
@@ -28,6 +42,7 @@ export const undated = line => line.replace(/\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(\.
 export function message({ name, detail }) {
   const packet = name === 'Segment' && /^\S+ > \S+ (?:ACK (?=\d))?(.*)$/s.exec(detail)
   if (packet) return ['TCP', packet[1]]
+  if (detail.includes(`"type"`)) return [name, payload(name, detail)]
   // A text may begin with the type, as "read x" does for a Read.
   const repeated = `${name.toLowerCase()} `
   return [name, detail === '{}' ? '' : detail.startsWith(repeated) ? detail.slice(repeated.length) : detail]
@@ -45,6 +60,12 @@ export const isRequest = e => e.kind === 'request' || e.kind === 'answer'
  */
 export const isLost = e => e.kind === 'drop' || (isRequest(e) && /^never arrived|had given up$/.test(e.effect))
 
+/** @type {(run: Run, crash: RunEvent) => string} */
+const damageIn = (run, crash) => {
+  const [first, ...others] = (run.data.damages ?? []).filter(d => d.event === crash.id)
+  return first ? `and damages ${others.length ? count(others.length + 1, 'file') : first.file}` : ''
+}
+
 /**
  * What an event is, for a reader who sees where it happened.
  * @param {Run} run
@@ -56,7 +77,10 @@ export function label(run, e) {
   switch (e.kind) {
     case 'send': return message(e)
     case 'deliver': return e.cause ? message(run.event(e.cause)) : [name, '']
-    case 'drop': return [`${e.cause ? message(run.event(e.cause))[0] : name} is lost`, detail === 'lost' ? '' : detail]
+    case 'drop': {
+      const type = e.cause ? message(run.event(e.cause))[0] : name
+      return e.effect === 'undelivered' ? ['', `${type} does not arrive`] : [`${type} is lost`, detail === 'lost' ? '' : detail]
+    }
     case 'request': case 'answer': {
       // The method or the status comes first. A request that is never answered has no other row to say so.
       const [, first, rest] = /^(\S*) ?(.*)$/s.exec(detail) ?? []
@@ -65,12 +89,13 @@ export function label(run, e) {
     case 'invoke': return [operation?.text ?? name, '']
     case 'return': return [operation ? answer(operation) : name, '']
     case 'note': return ['', undated(detail || name)]
-    case 'violation': case 'role': case 'fault': return [detail || name, '']
+    case 'violation': return [run.lineOf.has(e.id) ? run.data.headline : (detail || name).split('\n')[0], '']
+    case 'role': case 'fault': return [detail || name, '']
     case 'fault end': return ['ends:', detail]
-    case 'boot': return [e.at > 0 ? 'restarts' : 'starts', '']
-    case 'crash': return ['crashes', '']
+    case 'boot': return [run.livesOf[e.node].some(old => old.kind === 'boot' && old.id < e.id) ? 'restarts' : 'starts', '']
+    case 'crash': return ['crashes', damageIn(run, e)]
     case 'halt': return name === 'kill' ? ['is killed', ''] : [name === 'stop' ? 'stops' : 'halts', detail]
-    case 'timer': return ['', 'a timer fires']
+    case 'timer': return ['', [WAITS.get(name) ?? `timer ${name}`, detail].filter(Boolean).join(', ')]
     default: return ['', [e.kind, name, detail].filter(Boolean).join(' ')]
   }
 }
@@ -89,11 +114,12 @@ export function sentence(run, e) {
       const how = send ? ` (sent at ${[time(send.at), send.effect].filter(Boolean).join(', ')})` : ''
       return `${who} receives ${strong} from ${peer}${content}${how}`
     }
-    case 'drop': return `${strong} on its way from ${peer} to ${who}${content}`
+    case 'drop': return strong ? `${strong} on its way from ${peer} to ${who}${content}` : `${rest} from ${peer} at ${who}`
     case 'request': case 'answer': return `${who} to ${peer}, ${e.name} ${e.kind}: ${e.detail} (${e.effect})`
     case 'invoke': return `${who} begins: ${strong}`
     case 'return': return `${who} finishes: ${strong}`
-    case 'boot': case 'crash': case 'halt': case 'role': return `${who} ${strong}${content}`
+    case 'crash': return `${who} ${strong} ${rest}`.trim()
+    case 'boot': case 'halt': case 'role': return `${who} ${strong}${content}`
     default: return (e.node ? `${who}: ` : '') + [strong, rest].filter(Boolean).join(' ')
   }
 }
