@@ -39,7 +39,7 @@ function linesOf(run, short) {
   const rest = more > 0 ? [{
     at: run.event(operations[MOST_OPERATIONS].call).at, text: `${count(more, 'more operation')}: see Operations`,
   }] : []
-  const isTold = (/** @type {number} */ id) => run.markOf(id) || (!short && run.lineOf.has(id))
+  const isTold = (/** @type {number} */ id) => run.markOf(id) || run.lineOf.has(id)
   const rank = (/** @type {Line} */ l) => (l.event ? run.ranks[l.event] : 0)
   const merged = [...lines]
   for (const added of [...answers.filter(a => !isTold(a.event)), ...rest]) {
