@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
@@ -25,14 +24,10 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 	usual := usualShapes(passing)
 	relevance := relevanceOf(actions, focus)
 	shapes, seen := make([]string, len(actions)), make(map[string]int)
-	total := make(map[string]int)
-	for i, a := range actions {
-		shapes[i] = shapeOf(a)
-		total[shapes[i]]++
-	}
 	intact, damaged := intactRedis(actions), DamagedFiles(actions)
 	undone := slices.ContainsFunc(actions, func(a *steps.Action) bool { return len(a.Damage.Undone) > 0 })
 	for i, a := range actions {
+		shapes[i] = shapeOf(a)
 		seen[shapes[i]]++
 		add := func(applies bool, weight int) {
 			if applies {
@@ -41,18 +36,14 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		}
 		unusual := usual[shapes[i]] < len(passing)
 		weights[a] = relevance[a]
-		add(unusual, notable)
+		add(unusual && a.Task.Actions[0].Kind != steps.Starts, notable) // passing runs may just have no restart
 		add(a.Changes() || a.Kind == steps.Sends, notable)
 		add(a.Troubled() || a.Kind == steps.Prints && unusual && LooksLikeError(a.Text), notable)
 		add(a.Task.OfClient || len(a.Task.During) > 0, notable)
-		add(a.AfterFault || i+1 < len(actions) && actions[i+1].AfterFault, slight)
-		add(total[shapes[i]] > alike && seen[shapes[i]] > 1 && !a.Task.OfClient, -slight)
 		add(seen[shapes[i]] > alike && weights[a] > 0, -notable)
 		add(a.Task.Early && !unusual, -strong-slight)
-		add(a.Task.Early && !unusual && a.Task.Actions[0].Kind != steps.Starts && a.Changes(), strong)               // how it stores data
-		add(a.Kind == steps.Prints && a.Task.Actions[0].At == 0 && len(a.Task.Actions) > alike && !unusual, -slight) // a banner
+		add(a.Task.Early && !unusual && a.Task.Actions[0].Kind != steps.Starts && a.Changes(), strong) // how it stores data
 		add(focus.Proves(a.Task), strong)
-		add(focus.Proves(a.Task) && a == a.Task.Head, decisive)
 		add(isLandmark(a) && !a.Task.OfClient, decisive)
 		add(a.Exchange != nil && a.Exchange.Promotes, decisive)
 		if a.Write != nil && a.Write.Binary() && relevance[a] == 0 && !focus.Proves(a.Task) {
@@ -65,7 +56,6 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		}
 	}
 	thinOut(actions, shapes, relevance, weights)
-	thinOutStarts(actions, weights)
 	weighLastWords(actions, focus.Asserter, weights)
 	return weights
 }
@@ -99,23 +89,6 @@ func intactRedis(actions []*steps.Action) map[sim.NodeID]bool {
 	return intact
 }
 
-// thinOutStarts keeps only the heaviest actions of each start, and of equal ones the last. Much is unusual about a restart
-// merely because passing runs have none.
-func thinOutStarts(actions []*steps.Action, weights map[*steps.Action]int) {
-	for _, head := range actions {
-		if head.Kind != steps.Starts {
-			continue
-		}
-		ranked := slices.Clone(head.Task.Actions[1:])
-		slices.SortStableFunc(ranked, func(a, b *steps.Action) int { return weights[a] - weights[b] })
-		for _, a := range ranked[:max(len(ranked)-alike, 0)] {
-			if weights[a] < strong {
-				weights[a] = -slight
-			}
-		}
-	}
-}
-
 // usualShapes returns how many of the runs have each shape.
 func usualShapes(runs []*steps.Service) map[string]int {
 	counts := make(map[string]int)
@@ -131,11 +104,11 @@ func usualShapes(runs []*steps.Service) map[string]int {
 	return counts
 }
 
-// relevanceOf returns how closely each action concerns the violation or a damaged file. A transaction is as relevant as any of
-// its statements, and the rest of a task gains a little.
+// relevanceOf returns how closely each action concerns the violation or a damaged file. The rest of its task gains
+// a little.
 func relevanceOf(actions []*steps.Action, focus *Focus) map[*steps.Action]int {
 	relevance := make(map[*steps.Action]int)
-	ofTask, ofTransaction := make(map[*steps.Task]int), make(map[*friend.Transaction]int)
+	ofTask := make(map[*steps.Task]int)
 	damaged := DamagedFiles(actions)
 	for _, a := range actions {
 		if indexOfWord(a.Content(), focus.Subject) >= 0 {
@@ -150,12 +123,9 @@ func relevanceOf(actions []*steps.Action, focus *Focus) map[*steps.Action]int {
 		if relevance[a] > 0 && a.Task.Actions[0].Kind != steps.Starts {
 			ofTask[a.Task] = notable
 		}
-		if a.Transaction != nil {
-			ofTransaction[a.Transaction] = max(ofTransaction[a.Transaction], relevance[a]-slight)
-		}
 	}
 	for _, a := range actions {
-		relevance[a] = max(relevance[a], ofTransaction[a.Transaction], ofTask[a.Task])
+		relevance[a] = max(relevance[a], ofTask[a.Task])
 	}
 	return relevance
 }

@@ -69,7 +69,7 @@ func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
 			x.halting[e.Cause] = true
 		}
 	}
-	x.addCalls(w.History().Operations())
+	x.addCalls(CallsOf(w))
 	return x
 }
 
@@ -84,8 +84,8 @@ func (x *serviceIndex) addStatements(transactions []*friend.Transaction) {
 	}
 }
 
-// addCalls pairs the operations of the history with their events, which are in the same order.
-func (x *serviceIndex) addCalls(operations []history.Operation) {
+// addCalls finds out for which operations there are requests.
+func (x *serviceIndex) addCalls(calls Calls) {
 	open := make(map[sim.NodeID][]*clientCall)
 	for i := range x.events {
 		e := &x.events[i]
@@ -93,15 +93,14 @@ func (x *serviceIndex) addCalls(operations []history.Operation) {
 		own := open[node]
 		switch {
 		case e.At > x.until:
-		case e.Kind == sim.InvokeEvent && len(operations) > 0:
-			c := &clientCall{operation: &operations[0], overlaps: len(own) > 0}
-			operations = operations[1:]
+		case e.Kind == sim.InvokeEvent && calls.Operation(e) != nil:
+			c := &clientCall{operation: calls.Operation(e), overlaps: len(own) > 0}
 			x.calls[e.ID] = c
 			open[node] = append(own, c)
 		case e.Kind == requests.RequestEvent && len(own) == 1 && !x.exchanges[e.ID].Greets:
 			own[0].decoded = true
 		case e.Kind == sim.ReturnEvent:
-			n := slices.IndexFunc(own, func(c *clientCall) bool { return c.operation.Return == e.At })
+			n := slices.IndexFunc(own, func(c *clientCall) bool { return c.operation == calls.Operation(e) })
 			if n >= 0 {
 				own[n].ending = e
 				x.calls[e.ID] = own[n]
