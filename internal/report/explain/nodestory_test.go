@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
@@ -374,4 +375,17 @@ func TestLongValueIsCutOnce(t *testing.T) {
 	if strings.Count(prose.Shorten(got), "(99,901 more bytes") != 3 {
 		t.Errorf("want its true length in the note, the sending and the delivery:\n%.2000s", got)
 	}
+}
+
+func TestProgramWakesUpAndItsMessagesHaveTheirTypeOnce(t *testing.T) {
+	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+		w.DescribeWith(func(any) string { return `{"type":"Elect"}` })
+		addMember(w, "a", member{start: func(m *member) {
+			sketch.Attach(m.env, func(*sketch.Sketch) {})
+			campaigns(m)
+		}})
+		addMember(w, "b", member{})
+		return failAt(w, 2*time.Second)
+	})
+	expectParts(t, got, `a wakes up: sends {"type":"Elect"} to b`)
 }

@@ -112,6 +112,11 @@ func (n *nodeRun) trigger(s *steps.Step) string {
 	case steps.OnCrash:
 		return crashText(n.run, s.Event)
 	}
+	// A node with an empty sketch only stands for a program, whose author does not know the functions of its timers.
+	hasParts, draws := n.recording.Drawn[int(s.Node)]
+	if draws && !hasParts {
+		return node + " wakes up"
+	}
 	if s.Timer.Literal {
 		return node + " fires a timer of " + s.Timer.Name
 	}
@@ -177,6 +182,8 @@ func (n *nodeRun) message(sent *sim.TraceEvent) string {
 	case content == "" || content == "{}" || content == name+"{}":
 		return sent.Name
 	case strings.HasPrefix(content, name+"{"), slices.Contains([]string{"bool", "int", "string"}, name):
+		return content
+	case strings.HasPrefix(content, `{"type":"`+name+`"`):
 		return content
 	case strings.HasPrefix(content, "{"):
 		return sent.Name + content

@@ -87,8 +87,8 @@ func (n Nodes) periodic(shapes map[*steps.Step]shape, repeated stepSet) (all [][
 	for _, s := range n.Steps {
 		frequency[shapes[s]]++
 	}
-// A list is long if the Setup forces steps into it. In a short one, a step is there because the failure needs it.
-forced := count(n.Steps, func(s *steps.Step) bool { return n.isListed(s) && mayMatter(s) }) > shortStory
+	// A list is long if the Setup forces steps into it. In a short one, a step is there because the failure needs it.
+	forced := count(n.Steps, func(s *steps.Step) bool { return n.isListed(s) && mayMatter(s) }) > shortStory
 	periods := make(map[sim.NodeID]int)
 	series := make(map[key][]*steps.Step)
 	for _, s := range n.Steps {
