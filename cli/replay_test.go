@@ -32,6 +32,7 @@ func TestReplayOfEditedFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	shorter := []string{`"for":"200ms"`, `"for":"20ms"`}
+	withoutSteps := []string{`(?s),\n  "steps": \{.*?\n  \}`, ""}
 	exact := []string{"--exact"}
 	correct := []string{`"mistake": "raft.leaseClock",`, ""}
 	for name, c := range map[string]struct {
@@ -41,7 +42,8 @@ func TestReplayOfEditedFile(t *testing.T) {
 	}{
 		"no change":             {want: "Reproduced: the run is the same as the saved one, event for event."},
 		"another hash":          {edits: []string{`"traceHash": "[0-9a-f]+"`, `"traceHash": "0000000000000000"`}, want: "Reproduced, but it is a different run"},
-		"shorter partition":     {edits: shorter, flags: exact, want: "unknown: mistake raft.leaseClock is still planted, but the saved run no longer triggers it"},
+		"only the steps fail":   {edits: shorter, flags: exact, want: "Reproduced by the file's list of steps."},
+		"shorter partition":     {edits: append(withoutSteps, shorter...), flags: exact, want: "unknown: mistake raft.leaseClock is still planted, but the saved run no longer triggers it"},
 		"shorter, own code":     {edits: append(correct, shorter...), want: "violated linearizability. That failure is fixed: its faults occurred, and the run holds."},
 		"without the mistake":   {flags: []string{"--correct"}, want: "Without mistake raft.leaseClock this run holds; with it, the saved run violated linearizability."},
 		"expects no violation":  {edits: []string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}, want: "Not reproduced: the saved run held, and this run violates linearizability."},
