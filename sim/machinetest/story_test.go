@@ -59,8 +59,9 @@ func TestStoryDoesNotGuessWhoHasGotAMutex(t *testing.T) {
 	var mutex sync.Mutex
 	story := storyOfPosts(t, func(_ http.ResponseWriter, body string) {
 		mutex.Lock()
-		defer mutex.Unlock()
 		replaceValue(body)
+		mutex.Unlock()
+		time.Sleep(time.Millisecond) // so that no answer comes between the writes
 	}, "a", "b")
 	if !regexp.MustCompile(`during (step|steps 1 and) 2: api .*creates /tmp/b`).MatchString(story) {
 		t.Errorf("want the second write as a step of its own:\n%s", story)
