@@ -101,6 +101,7 @@ func TestPageWorksByKeyboard(t *testing.T) {
 			break
 		}
 	}
+	tab.seek(0) // near its end, the run would stop playing by itself
 	tab.keys(kb.Enter)
 	tab.shows("#play", "Pause")
 	tab.keys(kb.Enter)

@@ -105,7 +105,7 @@ export function drawTraffic(scene, cursor, tags) {
   const labels = new Labels([...scene.boxes.values(), ...tags, ...dots], scene.size)
   const chosen = drawChosen(scene, cursor, labels), losses = drawLosses(scene, cursor, labels)
   const haveLabels = flying.length <= MOST_LABELS && !cursor.event
-  return [...losses, ...flying.flatMap(m => drawMessage(scene, m, haveLabels ? labels : undefined)), chosen]
+  return [...flying.flatMap(m => drawMessage(scene, m, haveLabels ? labels : undefined)), ...losses, chosen]
 }
 
 /**
