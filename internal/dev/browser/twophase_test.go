@@ -121,7 +121,7 @@ func TestPageOfAUsersOwnProtocol(t *testing.T) {
 	tab.holds("all('.stage .changed').filter(e => e.innerText.includes('State[20]')).length === 0")
 	tab.shows("[data-node='2']", "State[21]", "committed")
 	tab.shows(".node.cut-off", "participant 2")
-	tab.shows("#diagram", "Commit is lost", "timer ")
+	tab.shows("#diagram", "Commit is lost", "timer set in Receive")
 	tab.isLegible("own-broken")
 	tab.seek(100*time.Millisecond + 300*time.Microsecond)
 	tab.isLegible("own-first")

@@ -40,6 +40,9 @@ func timerTexts(timer friend.Timer) (name, late string) {
 	if timer.Late >= time.Millisecond {
 		late = fmt.Sprint(timer.Late.Round(time.Millisecond), " late")
 	}
+	if timer.Literal {
+		return "set in " + timer.Name, late
+	}
 	return timer.Name, late
 }
 
