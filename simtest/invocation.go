@@ -65,6 +65,12 @@ func invocationOf(all []parent) invocation {
 			}
 		}
 		dirs, _ := goflags.Take(args, "C")
+		if p.is("seedbed") { // which chooses the directory of the go command by itself
+			found.chdir = ""
+			if len(dirs) == 0 {
+				found.dir = p.dir
+			}
+		}
 		switched := strings.Contains(p.args[0], "toolchain@") // to another version of Go, which does not get the flag
 		if switched || len(dirs) > 0 && p.dir == "" {
 			return fromAnywhere
