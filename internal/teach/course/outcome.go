@@ -32,7 +32,7 @@ var (
 	blankLines  = regexp.MustCompile(`\n\s*\n`)
 	hadFaults   = regexp.MustCompile(`Shrunk from [1-9]\d* (planned )?fault`)
 	faultsEnded = regexp.MustCompile(`faults ended at \S+ on [^;\n]+; ((?:[^;\n]+; )?)` +
-		`(\S+) later some (\w+) still had not finished`)
+		`(\S+) later ([^;\n]+) still had not finished`)
 	// stuck is the stack of a run that never ends, up to where the worlds have called the learner's code.
 	stuck       = regexp.MustCompile(`(never ends:\n)\s*goroutine .*\n((?:.+\n.+\n)+?).+\n.*/worlds_test\.go:(?s:.*)`)
 	noFaultsEnd = regexp.MustCompile(`(?m)^.* the faults end on .*\n`)
@@ -75,7 +75,10 @@ func ReadOutcome(output string, result testverdict.Result) Outcome {
 	default:
 		o.Failed = "the start of the test"
 	}
-	o.Report = prose.Abridge(readable(last), maxReportLines)
+	o.Report = readable(last)
+	if !strings.Contains(o.Report, "How it happened:") { // whose last steps matter most
+		o.Report = prose.Abridge(o.Report, maxReportLines)
+	}
 	if o.Report == "" {
 		o.Report = "The test has ended without a report. Does your code end the process?\n\n" + strings.TrimSpace(last)
 	}
@@ -95,7 +98,7 @@ func countRuns(output string) (runs uint64) {
 func readable(output string) string {
 	report := logPrefix.ReplaceAllString(testLines.ReplaceAllString(output, ""), "")
 	if strings.Contains(report, noFault) {
-		report = faultsEnded.ReplaceAllString(report, "${1}some $3 have not finished after waiting for $2")
+		report = faultsEnded.ReplaceAllString(report, "${1}$3 had not finished after waiting for $2")
 		report = noFaultsEnd.ReplaceAllString(report, "")
 	}
 	if found := stuck.FindStringSubmatch(report); found != nil && !strings.Contains(found[2], "worlds_test.go") {

@@ -93,10 +93,13 @@ func (v *variant) check(t *testing.T, program string, allWorlds bool) course.Out
 var faultless = regexp.MustCompile(
 	`no fault|perfect|nothing fails|quiet|clocks agree|one proposer|two proposers|sold out|one after the other`)
 
+// faultLine matches a fault among the steps of a report.
+var faultLine = regexp.MustCompile(`(?m)(, from here on|, until the faults end| crashes)( \[.*)?$`)
+
 // checkAgreement checks that a report agrees with itself, and with the name of its world, on whether there are faults.
 func checkAgreement(t *testing.T, o course.Outcome) {
 	t.Helper()
-	listed, needless := strings.Contains(o.Report, "\nFaults:"), strings.Contains(o.Report, "No fault is needed")
+	listed, needless := faultLine.MatchString(o.Report), strings.Contains(o.Report, "No fault is needed")
 	switch calm := faultless.MatchString(o.Failed); {
 	case calm && listed:
 		t.Error("the world has no faults, and the report lists some")
