@@ -43,6 +43,9 @@ func (w *World) boot(a *actor) {
 		case a.newNode != nil:
 			a.node = a.newNode()
 			a.noteStart(a.node)
+			if w.trace != nil {
+				a.watchCallbacks()
+			}
 			a.node.Start(nodeEnv{a})
 		default:
 			a.process = newProcess(a)

@@ -111,7 +111,7 @@ func callers(skip int) []uintptr {
 // handlerFrames formats the part of a stack that belongs to a handler. If there
 // was a panic, it starts where that happened. It omits directories, which differ
 // from machine to machine.
-func handlerFrames(stack []uintptr) string { return formatFrames(framesOf(stack)) }
+func handlerFrames(stack []uintptr) string { return formatFrames(withoutWatchers(framesOf(stack))) }
 
 func framesOf(stack []uintptr) (all []runtime.Frame) {
 	for frames, more := runtime.CallersFrames(stack), true; more; {

@@ -80,6 +80,9 @@ func (d differ) values(path string, a, b *Value) (parts []Change) {
 // isBetterWhole reports whether a whole is worth the characters that it has more than its parts. With it the reader need not
 // remember the rest, which matters most for the members of a quorum and the entries of a log.
 func isBetterWhole(whole Change, parts []Change) bool {
+	if whole.New.isSet() && whole.New.length() > 0 && !whole.Old.isSet() { // a set is printed without the value that has changed
+		return false
+	}
 	bonus := 16 * min(len(parts), 3)
 	if whole.New.isSet() || whole.New.kind == listKind && whole.New.length() != whole.Old.length() {
 		bonus = 64

@@ -11,11 +11,12 @@ type Handler struct {
 	Continues     bool   // the previous one, with a message that has waited in the mailbox of a process
 }
 
-// A Report is what a replica has told scenarios.Replicas.
+// A Report is what a node has told its test: through scenarios.Replicas, or by calling a function in one of its fields.
 type Report struct {
 	Event    uint64 // the ID of the last event of the trace at that time
 	Handled  bool   // a handler has made it, and not a function of the test
 	Node     int    // the replica
+	Callback string // the name of that field, and then Value has the arguments
 	Sequence string
 	Position uint64
 	Value    string

@@ -1,6 +1,7 @@
 package sketch
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -22,6 +23,16 @@ func (r *Recording) Describe(v any) string {
 		}
 	}
 	return r.reader.begin(reflect.ValueOf(v), place{message: true, dynamic: true}, nil).String()
+}
+
+// Arguments returns the arguments of a call, as they stand between its parentheses.
+func (r *Recording) Arguments(arguments []reflect.Value) string {
+	var texts []string
+	for _, argument := range arguments {
+		value := r.reader.begin(argument, place{}, nil)
+		texts = append(texts, cmp.Or(value, opaque).String())
+	}
+	return strings.Join(texts, ", ")
 }
 
 // withBody returns a request or a response of package simhttp with its body, which its method String leaves out. For other

@@ -60,6 +60,9 @@ func (fr *frame) place(n Neighbor) (l *Line, cause string) {
 		if l != nil {
 			return l, oneLine(n.Without)
 		}
+		if fr.result.Config.Steps != nil { // its step was folded
+			return nil, ""
+		}
 	}
 	if l == nil {
 		own := fr.newLine(e, oneLine(n.Without))

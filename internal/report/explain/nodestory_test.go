@@ -246,8 +246,8 @@ func TestLivenessSaysWhatNodesKeepDoing(t *testing.T) {
 		addMember(w, "b", member{})
 		return scenarios.Setup{Span: time.Second, Bound: time.Second, Done: func() bool { return false }}
 	})
-	expectParts(t, got, "Setup.Done returns false.\nAt the start", "a: 200 times since 10ms: fires timer beat: sends Ask{Round:0} to b\n",
-		"b: 200 times since 1ms: receives Ask{Round:0} from a, and does nothing\n")
+	expectParts(t, got, "Setup.Done returns false.\nAt the start", "a: 200 times since 10ms, most recently: fires timer beat: sends Ask{Round:0} to b\n",
+		"b: 200 times since 1ms, most recently: receives Ask{Round:0} from a, and does nothing\n")
 
 	got = report(t, nil, func(w *sim.World) scenarios.Setup {
 		addMember(w, "a", member{})
@@ -261,7 +261,7 @@ func TestLivenessSaysWhatNodesKeepDoing(t *testing.T) {
 		})
 		return scenarios.Setup{Span: time.Second, Bound: time.Second}
 	})
-	expectParts(t, got, "later bob still had not finished.", "bob: 200 times since 10ms: times out in Call: gives up on Next{}", "198 repetitions")
+	expectParts(t, got, "later bob still had not finished.", "bob: 200 times since 10ms, most recently: times out in Call: gives up on Next{}", "198 repetitions")
 }
 
 func TestMessageOfAMailboxIsToldWhenItIsTaken(t *testing.T) {

@@ -272,6 +272,9 @@ func (n *nodeRun) note(e *sim.TraceEvent) string {
 }
 
 func (n *nodeRun) reportText(s *steps.Step, r *sketch.Report) string {
+	if r.Callback != "" {
+		return fmt.Sprintf("calls %s(%s)", r.Callback, r.Value)
+	}
 	text := fmt.Sprintf("applies %q at position %d of %s", sketch.Abridge(r.Value, maxProse/4), r.Position, r.Sequence)
 	if r.Restored {
 		text = fmt.Sprintf("restores %s up to position %d", r.Sequence, r.Position)

@@ -252,7 +252,7 @@ func (st *states) routines(node sim.NodeID, all []selection.Routine) (notes []st
 		case r.Last.Trigger == steps.OnDelivery && r.Last.Acts == nil:
 			text += ", and does nothing"
 		}
-		notes = append(notes, fmt.Sprintf("%d times since %v: %s", r.Times, r.First.At.Round(time.Millisecond), text))
+		notes = append(notes, fmt.Sprintf("%d times since %v, most recently: %s", r.Times, r.First.At.Round(time.Millisecond), text))
 	}
 	if len(notes) > maxRoutines+1 {
 		notes = append(notes[:maxRoutines], fmt.Sprintf("and %d other steps, less often", len(notes)-maxRoutines))

@@ -48,8 +48,8 @@ type Story struct {
 //
 //   - Repetitions are folded: see [Nodes.periodic] and [Nodes.routines].
 //   - Any other step that has an effect is printed, and so is the sender of each message that a printed step receives.
-//   - A step that only receives, sends or may have changed something unseen is printed if it is in the list, or if the story stays short. To ignore a
-//     message can be the bug.
+//   - A step that only receives, sends or may have changed something unseen is printed if it is in the list, or if the
+//     story stays short. To ignore a message can be the bug.
 //   - A story that is still too long is cut.
 func (n Nodes) Choose() *Story {
 	if count(n.Steps, func(s *steps.Step) bool { return n.isListed(s) && hasEffect(s) }) > longStory {
@@ -129,7 +129,8 @@ func hasEffect(s *steps.Step) bool {
 	case s.Trigger == steps.OnDelivery && isOpaque(s):
 		return true
 	}
-	return isEventful(s) || s.Has(sim.NoteEvent) || !sketch.Equal(s.Before, s.After) || s.Writes
+	reports := slices.ContainsFunc(s.Acts, func(act steps.Act) bool { return act.Report != nil })
+	return reports || isEventful(s) || s.Has(sim.NoteEvent) || !sketch.Equal(s.Before, s.After) || s.Writes
 }
 
 // isOpaque reports whether the state of a step's node can't be seen, as that of a process is in its variables.
@@ -137,7 +138,7 @@ func isOpaque(s *steps.Step) bool { return len(s.After.Fields()) == 0 }
 
 // isEventful reports whether a step does something that no heartbeat does.
 func isEventful(s *steps.Step) bool {
-	reports := slices.ContainsFunc(s.Acts, func(act steps.Act) bool { return act.Report != nil })
+	reports := slices.ContainsFunc(s.Acts, func(act steps.Act) bool { return act.Report != nil && act.Report.Callback == "" })
 	return reports || s.Interrupted || s.Halts || s.Trigger == steps.OnCall ||
 		s.Has(sim.RoleEvent, sim.InvokeEvent, sim.ReturnEvent, sim.FaultEvent, sim.ViolationEvent) || s.DiskFault
 }

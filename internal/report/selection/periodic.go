@@ -45,7 +45,7 @@ func outlineOf(s *steps.Step) string {
 		e := act.Event
 		switch {
 		case e == nil:
-			fmt.Fprintln(&b, act.Report.Sequence)
+			fmt.Fprintln(&b, act.Report.Sequence, act.Report.Callback, argumentsOf(act.Report))
 		case e.Kind == sim.NoteEvent || e.Kind == sim.RoleEvent:
 			fmt.Fprintln(&b, withoutDigits(e.Detail))
 		case e.Kind == sim.InvokeEvent:
@@ -55,6 +55,14 @@ func outlineOf(s *steps.Step) string {
 		}
 	}
 	return b.String()
+}
+
+// argumentsOf returns those of a callback. With other arguments it is no repetition, since the test may remember each.
+func argumentsOf(r *sketch.Report) string {
+	if r.Callback == "" {
+		return ""
+	}
+	return r.Value
 }
 
 func withoutDigits(text string) string {
