@@ -132,7 +132,7 @@ func (b *backlog) message(s *steplist.Step) (newest *input) {
 func (b *backlog) timer(s *steplist.Step) *input {
 	var named, alike *input
 	for _, in := range b.owed {
-		if in.timer == nil || !in.valid() || in.timer.name() != s.Name {
+		if in.timer == nil || !in.valid() || in.timer.ofWorkload() || s.Name != "" && in.timer.name() != s.Name {
 			continue
 		}
 		if alike == nil || byUrgency(in, alike) < 0 {

@@ -7,15 +7,15 @@ import (
 	"seedbed.example/internal/base/steplist"
 )
 
-// Mishaps returns what the list of a recorded run has done to messages that no healthy network does, in the order in which
-// they were sent.
+// Mishaps returns what the list of a recorded run has done to messages that no healthy network does, in the order of
+// their events.
 func (w friendWorld) Mishaps() []steplist.Mishap { return w.steps.mishaps }
 
 // noteDelivery notes a message that is late or duplicated. Step has just delivered it.
 func (c *conductor) noteDelivery(in *input, step steplist.Taken) {
-	mishap := steplist.Mishap{Kind: steplist.Delay, Sent: in.packet.sent, Delivery: step.Step}
+	mishap := steplist.Mishap{Kind: steplist.Delay, Event: in.packet.sent, Delivery: step.Step}
 	if step.Again {
-		mishap.Kind = steplist.Duplicate
+		mishap.Kind, mishap.Event = steplist.Duplicate, step.Event
 	}
 	if step.Again || !in.local() && step.Time > in.earliest+c.slowest(&in.packet) {
 		c.world.steps.mishaps = append(c.world.steps.mishaps, mishap)
@@ -34,12 +34,12 @@ func (c *conductor) noteLosses() {
 				ID: l.lastID + 1, Do: steplist.Deliver, Node: int(b.actor.id), From: int(in.packet.from.Node()),
 				Name: w.kinds.all[in.packet.kind].name, By: in.origin.by, N: in.origin.n,
 			}
-			mishap := steplist.Mishap{Kind: steplist.Loss, Sent: in.packet.sent, Delivery: delivery}
+			mishap := steplist.Mishap{Kind: steplist.Loss, Event: in.packet.sent, Delivery: delivery}
 			if !in.optional {
 				mishap.Kind = steplist.Delay
 			}
 			l.mishaps = append(l.mishaps, mishap)
 		}
 	}
-	slices.SortStableFunc(l.mishaps, func(a, b steplist.Mishap) int { return cmp.Compare(a.Sent, b.Sent) })
+	slices.SortStableFunc(l.mishaps, func(a, b steplist.Mishap) int { return cmp.Compare(a.Event, b.Event) })
 }

@@ -18,7 +18,7 @@ type Step struct {
 	Do   Action `json:"do"`
 	Node int    `json:"node"`
 	From int    `json:"from,omitempty"` // the sender of a message
-	Name string `json:"name,omitempty"` // the type of a message, or the name of a timer
+	Name string `json:"name,omitempty"` // the type of a message, or the name of a timer; "" is any timer
 
 	// By is the step that has sent the message or set the timer, or 0 for the start of the run. If that step is gone,
 	// another message of the same type and sender is taken, or another timer of the same name.
@@ -172,7 +172,7 @@ func Timed(taken []Taken) []Step {
 // A Mishap is a fault of one message that a list stands for.
 type Mishap struct {
 	Kind     string
-	Sent     uint64 // the event of the trace
+	Event    uint64 // of the trace: its sending, or the delivery of a duplicate
 	Delivery Step   // that has delivered it, or would
 }
 

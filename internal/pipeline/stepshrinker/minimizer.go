@@ -56,6 +56,9 @@ func (m *minimizer) costOf(plan faults.Plan, taken []steplist.Taken) cost {
 	}
 	var unusual, jumps int
 	for i, t := range taken {
+		if t.Do.EndsNode() {
+			length++
+		}
 		jump := t.Do == steplist.Deliver && i > 0 && t.By != taken[i-1].ID
 		toItself := t.From == t.Node // which a reader expects to arrive at once
 		for _, odd := range []bool{t.At > 0, t.Again, t.Within != "", jump && toItself} {

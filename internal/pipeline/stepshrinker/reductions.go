@@ -9,7 +9,7 @@ import (
 // minimize applies the reductions until none makes the list shorter. The costly ones are tried only when the others have
 // nothing left to do.
 func (m *minimizer) minimize() {
-	reductions := []func(){m.deleteCheaply, m.avoidTimers, m.deleteWindows, m.joinChains, m.deletePairs}
+	reductions := []func(){m.deleteCheaply, m.avoidCrashes, m.avoidTimers, m.deleteWindows, m.joinChains, m.deletePairs}
 	for next := 0; next < len(reductions) && m.running(); {
 		length := m.cost.length
 		reductions[next]()
@@ -111,6 +111,32 @@ func (m *minimizer) hasten() {
 		}
 		m.trySteps(steps)
 	})
+}
+
+// avoidCrashes replaces a crash and its restart by timers. A start often only does at once what a timer would do soon, and
+// the crash would then be taken for a cause.
+func (m *minimizer) avoidCrashes() {
+	for crash := 0; crash < len(m.best.steps); crash++ {
+		steps := m.best.steps
+		if !steps[crash].Do.EndsNode() {
+			continue
+		}
+		node := steps[crash].Node
+		restart := crash + slices.IndexFunc(steps[crash:], func(s steplist.Step) bool { return s.Do == steplist.Restart && s.Node == node })
+		if restart < crash {
+			continue
+		}
+		// The last timer takes the place of the restart, also as the sender of its messages.
+		timers := []steplist.Step{
+			{ID: steps[crash].ID, Do: steplist.Timer, Node: node},
+			{ID: steps[restart].ID, Do: steplist.Timer, Node: node, At: steplist.Time(m.taken[restart].Time)},
+		}
+		for _, some := range [][]steplist.Step{timers[1:], timers} {
+			if m.try(candidate{m.best.plan, slices.Concat(steps[:crash], steps[crash+1:restart], some, steps[restart+1:])}) {
+				break
+			}
+		}
+	}
 }
 
 // deleteWindows cuts out a few steps at each position, such as one round of an election.

@@ -90,7 +90,7 @@ func (l listedRun) withEachMessageInTime() (all []experiment) {
 			steps = slices.Insert(steps, after, delivery)
 		}
 		what := fmt.Sprintf("the %s of %s to %s", m.Kind, delivery.Name, w.Name(sim.NodeID(delivery.Node)))
-		all = append(all, experiment{what, m.Sent, l.with(steps)})
+		all = append(all, experiment{what, m.Event, l.with(steps)})
 	}
 	return all
 }
