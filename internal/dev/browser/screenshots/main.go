@@ -23,6 +23,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/browser"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
@@ -119,7 +120,7 @@ func pageOf(ctx context.Context, file string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = triage.Page(scenario, replay.Result).Write(ctx, &out)
+	err = triage.Page(scenario, friend.Of(replay.Result).Listed()).Write(ctx, &out)
 	return out.Bytes(), err
 }
 
