@@ -15,6 +15,7 @@ type eventFacts struct {
 	byEvent map[uint64]any
 	kept    int // bytes of data
 	waits   []*vfs.Wait
+	missing []missingFile
 	renamed map[fileOfNode]string // the current names of files
 }
 
@@ -22,6 +23,17 @@ type fileOfNode struct {
 	node NodeID
 	name string
 }
+
+// A missingFile is one that a program has looked for in vain, which is no event.
+type missingFile struct {
+	Node         NodeID
+	Path         string
+	At           time.Duration
+	After, Cause uint64 // the last event before it, and the one that the node was handling
+}
+
+// lostData is the fact of the event in which a reset takes the place of a segment.
+type lostData []byte
 
 // A newVersion is the fact of the event in which a program gets one.
 type newVersion int
@@ -79,6 +91,15 @@ func (a *actor) awaitDisk(d time.Duration) bool {
 
 // DiskWaits returns those of the programs of a recorded run.
 func (w friendWorld) DiskWaits() []*vfs.Wait { return w.facts.waits }
+
+// MissingFiles returns those of the programs of a recorded run.
+func (w friendWorld) MissingFiles() []missingFile { return w.facts.missing }
+
+// LostData returns what a node has not received in the event of a reset, or nil.
+func (w friendWorld) LostData(event uint64) []byte {
+	data, _ := w.facts.byEvent[event].(lostData)
+	return data
+}
 
 // notePacket adds the fact of a message between kernels.
 func (w *World) notePacket(sent uint64, m Message) {

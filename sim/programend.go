@@ -25,7 +25,25 @@ func (p *linuxProgram) equip() {
 	l.needs.Now = p.world.Now
 	l.needs.Starts()
 	p.kernel.SetObserver(&l.needs)
+	if p.world.trace != nil {
+		p.kernel.SetObserver(fileObserver{&l.needs, p.world, p.id})
+	}
 	p.kernel.SetZones(zoneinfo.Archive())
+}
+
+// A fileObserver also keeps the missing files of a recorded run.
+type fileObserver struct {
+	linux.Observer
+	world *World
+	node  NodeID
+}
+
+func (o fileObserver) LacksFile(path string, creates bool) {
+	o.Observer.LacksFile(path, creates)
+	w := o.world
+	if !creates {
+		w.facts.missing = append(w.facts.missing, missingFile{o.node, path, w.now, uint64(len(w.trace.Events)), w.cause})
+	}
 }
 
 // signal implements program.

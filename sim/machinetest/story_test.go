@@ -13,16 +13,25 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
 // storyOfPosts explains a run in which a client for each body posts it at the same time. Its violation is about "p7".
 func storyOfPosts(t *testing.T, handle func(out http.ResponseWriter, body string), bodies ...string) string {
 	t.Helper()
-	return storyOf(t, scenarios.New("posts", func(w *sim.World) scenarios.Setup {
+	return storyOf(t, posts(handle, bodies...), faults.Plan{})
+}
+
+func posts(handle func(out http.ResponseWriter, body string), bodies ...string) *scenarios.Scenario {
+	return scenarios.New("posts", func(w *sim.World) scenarios.Setup {
 		w.Machine("api", func() {
+			os.ReadFile("/etc/api.conf")
+			os.ReadFile("/tmp/snapshot")
 			http.ListenAndServe(":80", http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
 				body, _ := io.ReadAll(r.Body)
 				handle(out, string(body))
@@ -37,7 +46,7 @@ func storyOfPosts(t *testing.T, handle func(out http.ResponseWriter, body string
 			})
 		}
 		return scenarios.Setup{}
-	}), faults.Plan{})
+	})
 }
 
 func replaceValue(body string) {
@@ -87,4 +96,66 @@ func TestStoryKeepsTheSubjectOfLongValuesButNoSecrets(t *testing.T) {
 	if strings.Count(story, `"p7":42`) != 4 || len(story) > 1500 || strings.Contains(story, "SECRET") {
 		t.Errorf("want the subject in the request, the answer, the file and the output:\n%s", story)
 	}
+}
+
+func TestStoryHasTheFileThatARestartMisses(t *testing.T) {
+	s := posts(func(_ http.ResponseWriter, body string) { replaceValue(body) }, "a")
+	stop := faults.Stop{Node: 1, Grace: faults.Duration(time.Millisecond)}
+	story := storyOf(t, s, faults.Plan{{At: 1500 * time.Millisecond, For: time.Millisecond, Fault: stop}})
+	contains(t, story, "and SIGKILL after T\n", "api restarts\n T api finds no file /tmp/snapshot\n")
+	if strings.Count(story, "finds no file") != 1 {
+		t.Errorf("want no other missing file:\n%s", story)
+	}
+}
+
+func TestStoryHasAFaultBeforeItsEffect(t *testing.T) {
+	s := posts(func(http.ResponseWriter, string) {
+		file, _ := os.Create("/tmp/log")
+		file.WriteString("a")
+		file.Write(make([]byte, 5000))
+	}, "a")
+	full := faults.Place{Node: 1, Operation: "write", Times: 2, Then: "diskfull", Lasts: faults.Duration(time.Second)}
+	contains(t, storyOf(t, s, faults.Plan{{Fault: full}}), "just before its 2nd write\n T step 1 goes on: api writes ",
+		"at byte 1, fails to write more (no space left on disk)\n")
+}
+
+func TestStorySaysHowLongDataIsHeldUp(t *testing.T) {
+	s := posts(func(http.ResponseWriter, string) { time.Sleep(100 * time.Millisecond) }, "a")
+	delay := faults.Delay{Rate: choice.Always, By: faults.Duration(time.Minute)}
+	late := faults.Entry{At: 1050 * time.Millisecond, For: 100 * time.Millisecond, Fault: delay}
+	story := explain.Run(runPayments(t, s, scenarios.Config{Record: true, Plan: faults.Plan{late}})).String()
+	if !regexp.MustCompile(`from api to client 1 is delayed by 2\d\dms`).MatchString(story) {
+		t.Errorf("want the time until the retransmission arrives:\n%s", story)
+	}
+}
+
+func TestStoryMarksTheAnswerThatShowsTheViolation(t *testing.T) {
+	story := storyOf(t, withPayments(addPayments, func(p *sim.Process) {
+		do := transports[0].connect(p, 0)
+		do("GET", "/zipped", "")
+		p.Invoke(friend.Request{Text: "check what it has got"}).OK("fine")
+		p.Always("it is empty", do("GET", "/zipped", "") == "")
+	}), faults.Plan{})
+	contains(t, story, `1 T !! client 1 to api: GET /zipped (x-ref: r1) -> 200 OK "unzipped" (2 times until T)`)
+}
+
+func TestStoryHasARequestThatArrivesAfterItsTimeout(t *testing.T) {
+	s := scenarios.New("late", func(w *sim.World) scenarios.Setup {
+		addPayments(w)
+		w.Machine("shop", func() {
+			client := http.Client{Transport: new(http.Transport), Timeout: time.Second}
+			time.Sleep(500 * time.Millisecond)
+			client.Head("http://api/none")
+			time.Sleep(time.Second)
+			client.Post("http://api/charges", "", strings.NewReader("5"))
+			time.Sleep(time.Hour)
+		})
+		w.Go("client 1", func(p *sim.Process) {
+			p.Sleep(10 * time.Second)
+			p.Always("nothing is charged", false)
+		})
+		return scenarios.Setup{}
+	})
+	story := storyOf(t, s, faults.Plan{{At: time.Second, For: 2 * time.Second, Fault: faults.Mute{Node: 2, Kinds: []string{"Segment"}}}})
+	contains(t, story, "api only now receives from shop: POST /charges", "shop sent it at T, and gave up at T")
 }

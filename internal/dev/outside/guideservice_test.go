@@ -138,5 +138,5 @@ func TestServiceGuide(t *testing.T) {
 
 	write(t, dir+"/service_test.go", test)
 	replace(t, dir+"/cmd/server/database.go", "synchronous(FULL)", "synchronous(OFF)")
-	run(t, dir, "go tool simtest", 1, "(?s)Faults:.*crash")
+	run(t, dir, "go tool simtest", 1, `kv\d crashes`)
 }

@@ -62,7 +62,7 @@ func checkExcerpt(t *testing.T, p *page, block, source string) {
 // failService runs the test of examples/service, which must find the planted bug.
 func failService(t *testing.T, dir, command string) string {
 	t.Helper()
-	return run(t, dir, command, 1, "linearizability", `(?s)Faults:.*upgrade kv`)
+	return run(t, dir, command, 1, "linearizability", `(?s)How it happened:.*upgrade kv`)
 }
 
 // only returns the blocks of code of a page, which must be as many as its test uses.

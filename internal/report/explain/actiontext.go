@@ -9,10 +9,12 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/guest/pgwire"
 	"seedbed.example/internal/guest/requests"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/models"
 	"seedbed.example/network"
+	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
 
@@ -37,6 +39,9 @@ func (t *actionTeller) text(a *steps.Action) string {
 	node := t.name(a.Node)
 	switch a.Kind {
 	case steps.Asks:
+		if a.Exchange.Received && a.Exchange.Abandoned && a.At > a.Exchange.GaveUp {
+			return t.straggler(a.Exchange)
+		}
 		return t.exchange(a.Exchange)
 	case steps.Answers:
 		return node + " sends the answer"
@@ -160,9 +165,32 @@ func cargoOf(a *steps.Action) string {
 	return "a packet with the answer to " + m.Exchange.Request.Title
 }
 
+// lostIn names what a node does not receive in the event of a reset. It returns "" if only its size is known.
+func (r *run) lostIn(reset *sim.TraceEvent) string {
+	world := friend.Of(r.result.World)
+	carried := world.Requests().CarriedBy(reset.Cause)
+	m, _ := pgwire.Cut(world.LostData(reset.ID))
+	switch {
+	case carried != nil:
+		return cargoOf(&steps.Action{Carried: carried})
+	case m == nil:
+	case world.Database(int(r.event(reset.Cause).Node)) != nil:
+		return "the answer"
+	case world.Database(int(reset.Node)) == nil:
+	case m.Type() == 'Q':
+		return "`" + redact.Text(pgwire.OneLine(m.Fields().Text())) + "`"
+	case m.Type() == 'P', m.Type() == 'B':
+		return "a prepared statement"
+	}
+	return ""
+}
+
 func mishapOf(a *steps.Action) string {
 	switch a.Lost {
 	case "":
+		if a.Delay == 0 {
+			return "delayed, and that connection is never used"
+		}
 		return fmt.Sprintf("delayed by %v", a.Delay.Round(time.Millisecond))
 	case network.Lost.String():
 		return a.Lost

@@ -30,10 +30,29 @@ func diskCalls(r *run, events []*sim.TraceEvent) string {
 	for _, e := range events {
 		o := friend.Of(r.result.World).DiskOperation(e.ID)
 		if o != nil && (o.Op != "read" || steps.IsDiskFault(o)) {
-			operations = append(operations, o)
+			operations = joinReplacement(append(operations, o))
 		}
 	}
 	return new(diskTeller).calls(operations)
+}
+
+// joinReplacement makes one operation of the last ones, if they are those of a successful storage.ReplaceFile.
+func joinReplacement(operations []*vfs.Operation) []*vfs.Operation {
+	const length = 5
+	from := max(len(operations)-length, 0)
+	temporary := operations[from].File
+	name := strings.TrimSuffix(temporary, ".new")
+	want := []vfs.Operation{
+		{Op: "create", File: temporary}, {Op: "write", File: temporary}, {Op: "sync", File: temporary},
+		{Op: "rename", File: temporary, To: name}, {Op: "sync", File: vfs.Root},
+	}
+	same := func(o *vfs.Operation, w vfs.Operation) bool {
+		return o.Err == nil && o.Op == w.Op && o.File == w.File && o.To == w.To
+	}
+	if !slices.EqualFunc(operations[from:], want, same) {
+		return operations
+	}
+	return append(operations[:from], &vfs.Operation{Op: "durably replace", File: name})
 }
 
 // crashText describes the event in which a node crashes, halts or is killed.
@@ -64,10 +83,13 @@ type diskCall struct {
 func joinCalls(operations []*vfs.Operation) (calls []*diskCall) {
 	last := new(diskCall)
 	for _, o := range operations {
-		same := o.Op == last.Op && o.File == last.File && last.Err == nil
+		same := o.Op == last.Op && o.File == last.File
 		switch {
 		case steps.IsDamage(o), o.Op == "open" && o.Err == nil, same && errors.Is(o.Err, io.EOF):
-		case same && o.Err == nil && len(o.Data) > 0 && o.Offset == last.Offset+last.Bytes:
+		case same && o.Err != nil && errors.Is(o.Err, last.Err): // after a short write, the caller tries the rest
+		case last.Op == "open" && o.To == last.File: // os.Rename looks at its target first
+			last.Operation = *o
+		case same && last.Err == nil && o.Err == nil && len(o.Data) > 0 && o.Offset == last.Offset+last.Bytes:
 			if len(last.Data) == last.Bytes {
 				last.Data = append(last.Data, o.Data...)
 			}
@@ -99,7 +121,11 @@ func (d *diskTeller) calls(operations []*vfs.Operation) string {
 			}
 			continue
 		}
-		parts = append(parts, d.call(c, fileName(c.File, previous)))
+		text := d.call(c, fileName(c.File, previous))
+		if c.Op == "write" && c.Err != nil && previous == c.File && calls[i-1].Op == "write" {
+			text = fmt.Sprintf("fails to write more (%v)", c.Err)
+		}
+		parts = append(parts, text)
 		previous = cmp.Or(c.To, c.File)
 	}
 	return strings.Join(parts, ", ")
@@ -110,7 +136,7 @@ func (d *diskTeller) rank(c *diskCall) (rank int) {
 		steps.IsDiskFault(&c.Operation),
 		d.cutter != nil && d.cutter.Focus.Mentions(c.Subject()+" "+string(c.Data)),
 		d.damaged[c.File] || d.damaged[c.To],
-		c.Op != "read",
+		c.Op != "read" && c.Op != "open",
 	} {
 		rank *= 2 // each outweighs all that follow
 		if applies {

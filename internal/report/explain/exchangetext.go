@@ -44,6 +44,16 @@ func (t *actionTeller) exchange(e *steps.Exchange) string {
 	return text
 }
 
+// straggler describes the arrival of a request whose sender has given up.
+func (t *actionTeller) straggler(e *steps.Exchange) string {
+	client, server := t.name(sim.NodeID(e.Client)), t.name(sim.NodeID(e.Server))
+	text := fmt.Sprintf("%s only now receives from %s: %s", server, client, t.message(e.Asked))
+	if e.Answered {
+		text += " -> " + t.message(e.Said)
+	}
+	return fmt.Sprintf("%s\n%s sent it at %v, and gave up at %v", text, client, moment(e.Request.Sent), moment(e.GaveUp))
+}
+
 func (t *actionTeller) message(m requests.Parts) string {
 	text := t.cutter.Cut(m.Title, valueWidth)
 	if m.Headers != "" {

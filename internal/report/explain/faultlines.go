@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"seedbed.example/internal/base/prose"
@@ -66,6 +65,9 @@ var changesOfNodes = []string{"pause", "resume", "slow", "clock"}
 func (fr *frame) effectText(e *sim.TraceEvent) string {
 	switch {
 	case e.Kind != sim.FaultEvent || e.Node == 0:
+	case e.Name == "reset" && fr.lostIn(e) != "":
+		sender := fr.name(fr.event(e.Cause).Node)
+		return fmt.Sprintf("%s does not receive %s from %s: their connection is reset", fr.name(e.Node), fr.lostIn(e), sender)
 	case slices.Contains(pointed, e.Name):
 		return fr.name(e.Node) + " " + e.Detail
 	case e.Detail == "" && !slices.Contains(changesOfNodes, e.Name): // a pause of a goroutine or thread
@@ -73,6 +75,9 @@ func (fr *frame) effectText(e *sim.TraceEvent) string {
 	}
 	return ""
 }
+
+// untimed are the kinds of fault whose own texts, or the exits and restarts that follow, say how long they last.
+var untimed = []string{"clockstep", "action", "stop", "upgrade", "rollback"}
 
 // addFault gives a fault its one line: that of its effect, or else one of its own.
 func (fr *frame) addFault(f *fault) {
@@ -83,8 +88,7 @@ func (fr *frame) addFault(f *fault) {
 		}
 		fr.lineOf[f.began.ID] = l
 		if f.aim != "" {
-			first, _, _ := strings.Cut(l.Text, "\n")
-			l.Text = first + " (" + f.aim + ")" + l.Text[len(first):]
+			l.Text = withRemark(l.Text, f.aim)
 		}
 		return
 	}
@@ -94,7 +98,7 @@ func (fr *frame) addFault(f *fault) {
 	}
 	l := fr.newLine(f.began, f.began.Detail)
 	l.At, l.after, l.ended = f.at, f.after, f.at
-	if f.aim == "" && f.began.Name != "clockstep" && f.began.Name != "action" { // whose texts say how long they last
+	if f.aim == "" && !slices.Contains(untimed, f.began.Name) {
 		fr.lastsUntil(l, f.ended)
 	}
 	if slices.Contains([]string{"upgrade", "rollback", "clockstep"}, f.began.Name) { // what they change stays

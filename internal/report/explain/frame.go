@@ -32,7 +32,9 @@ func addFrame(e *Explanation, r *run, neighbors []Neighbor) {
 	fr.addMarks(neighbors)
 	e.Lines = interleave(e.Lines, fr.chosen())
 	e.Contrasts = contrasts(r, neighbors)
-	e.conclusions = append(e.conclusions, fr.longDelay(neighbors)...)
+	if !isService(r) { // for which a bound on delays would only hide a race
+		e.conclusions = append(e.conclusions, fr.longDelay(neighbors)...)
+	}
 }
 
 func (fr *frame) index(lines []Line) {

@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/base/redact"
 	"seedbed.example/sim"
 )
 
@@ -60,24 +59,4 @@ func enumerate(words []string) string {
 		return strings.Join(words, "")
 	}
 	return strings.Join(words[:len(words)-1], ", ") + " and " + words[len(words)-1]
-}
-
-// maxDetail limits the content of a message, in bytes.
-const maxDetail = 100
-
-// abridged returns the beginning of the content of a message.
-func abridged(detail string) string {
-	detail = redact.Text(detail)
-	if len(detail) <= maxDetail {
-		return detail
-	}
-	return strings.ToValidUTF8(detail[:maxDetail], "") + "..."
-}
-
-// inParentheses returns the content of a message in parentheses.
-func inParentheses(detail string) string {
-	if detail == "" || detail == "{}" {
-		return ""
-	}
-	return " (" + abridged(detail) + ")"
 }

@@ -55,10 +55,12 @@ type outline struct {
 	lines     []Line
 	numbered  []*steps.Task       // by their numbers, from 1
 	firstLine map[*steps.Task]int // its index
+	violating *steps.Action
 }
 
 func newOutline(teller *actionTeller, service *steps.Service, shown *selection.Shown) *outline {
 	o := &outline{actionTeller: teller, shown: shown, firstLine: make(map[*steps.Task]int)}
+	o.violating = o.violatingAction(service)
 	final := make(map[*steps.Task]*steps.Action)
 	for _, a := range shown.Actions {
 		final[a.Task] = a
@@ -85,6 +87,12 @@ func newOutline(teller *actionTeller, service *steps.Service, shown *selection.S
 			l := o.line(a)
 			l.Text = fmt.Sprintf("step %d goes on: %s", o.number(a.Task), l.Text)
 			o.lines = append(o.lines, l)
+		case a.Kind == steps.Misses: // nobody does that, so it is no step
+			l := o.line(a)
+			l.Text = withRepeats(l.Text, shown.Tasks[a.Task])
+			o.lines = append(o.lines, l)
+			open = nil
+			continue
 		default:
 			o.addStep(a)
 		}
@@ -108,8 +116,8 @@ func (o *outline) cite(tasks []*steps.Task) string {
 }
 
 func (o *outline) line(a *steps.Action) Line {
-	l := Line{At: a.At, Text: withRepeats(o.text(a), o.shown.Repeats[a]), Event: a.Event}
-	if a.Write != nil || a.Kind == steps.Receives { // the event is only the one before
+	l := Line{At: a.At, Text: withRepeats(o.text(a), o.shown.Repeats[a]), Event: a.Event, Violation: a == o.violating}
+	if a.Write != nil || a.Kind == steps.Receives || a.Kind == steps.UsesDisk && a.Disk[0].Op == "open" { // the event is only the one before
 		l.Event = 0
 	}
 	return l

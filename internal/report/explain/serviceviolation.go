@@ -49,6 +49,28 @@ func focusOf(r *run) *selection.Focus {
 	return f
 }
 
+// violatingAction returns what the node that has detected the violation has done or got in that moment. It is nil for
+// liveness and final checks.
+func (o *outline) violatingAction(service *steps.Service) *steps.Action {
+	if o.detected == nil || o.detected.Cause == 0 || o.stalled() {
+		return nil
+	}
+	node, now := o.event(o.detected.Cause).Node.Node(), o.detected.At
+	for _, a := range slices.Backward(service.Actions) {
+		answered := a.Exchange != nil && a.Exchange.Arrived && (a.Exchange.Answer.Arrived == now || a.Exchange.Answer.Finished == now)
+		switch {
+		case a.Event > o.detected.ID, a.Node != node && a.Peer != node, a.At != now && !answered, a.Kind == steps.Misses:
+		case o.shown.ToldBy[a.Task] != nil:
+			return o.shown.ToldBy[a.Task].Actions[0]
+		case a.Kind == steps.Answers, a.Kind == steps.Returns, !slices.Contains(o.shown.Actions, a):
+			return a.Task.Head
+		default:
+			return a
+		}
+	}
+	return nil
+}
+
 // lastOutput matches the output of a program in the message of a violation.
 var lastOutput = regexp.MustCompile(`\n(` + outputHeading + `(\n  .*)*|It printed nothing\.)`)
 

@@ -32,11 +32,6 @@ const (
 	RoleEpisode  EpisodeKind = "role"  // a node had a role
 )
 
-// overlaps reports whether the episode overlaps the time between from and to.
-func (e *Episode) overlaps(from, to time.Duration) bool {
-	return e.Began <= to && (e.Ended == 0 || e.Ended >= from)
-}
-
 // Episodes returns the episodes of a recorded run: first the faults, crashes and
 // pauses in the order in which they began, then the roles.
 func Episodes(r *scenarios.Result) []Episode {

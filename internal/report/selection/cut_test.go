@@ -19,6 +19,7 @@ func TestCutKeepsWhatMatters(t *testing.T) {
 	for _, test := range []struct{ got, want string }{
 		{c.Cut(filler+`"state":"paid",`+filler, 100), `"paid"`},
 		{(&Cutter{Focus: c.Focus}).Cut("p77 "+filler+`"p7":12,`+filler, 100), `"p7":12`},
+		{(&Cutter{Focus: c.Focus}).Cut(filler+"p7dxrrfxhbnk"+filler, 100), "p7dx"},
 		{c.CutSQL("insert into t ("+wide+") values (1, NULL, NULL, NULL, NULL, true, 'a')", 100), "values (1, NULL, NULL, NULL, NULL, true, 'a')"},
 		{c.CutSQL("select "+wide+" from t where id = 5 for update", 100), "from t where id = 5 for update"},
 		{c.CutSQL("update t set a = '"+filler+"', b = 2, c = '"+filler+"'", 100), ", b = 2, "},

@@ -32,6 +32,9 @@ func (f *Focus) places(text string) (found []span) {
 	return found
 }
 
+// padding matches the consonants with which a workload makes a name long. Its violations have the name without them.
+var padding = regexp.MustCompile(`^[b-df-hj-np-tv-xz]{8}`)
+
 // indexOfWord returns where a text has a word that is no part of a longer one, or -1.
 func indexOfWord(text, word string) int {
 	inWord := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
@@ -44,7 +47,7 @@ func indexOfWord(text, word string) int {
 		before, _ := utf8.DecodeLastRuneInString(text[:from])
 		after, _ := utf8.DecodeRuneInString(text[from+len(word):])
 		escaped := from >= 2 && text[from-2] == '\\' // as in a quoted list of lines
-		if (!inWord(before) || escaped) && !inWord(after) {
+		if (!inWord(before) || escaped) && (!inWord(after) || padding.MatchString(text[from+len(word):])) {
 			return from
 		}
 	}

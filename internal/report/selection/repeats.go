@@ -33,6 +33,9 @@ func identityOf(a *steps.Action) string {
 			content = strings.ReplaceAll(content, o.File, randomName.ReplaceAllString(o.File, ""))
 		}
 	}
+	if a.Kind == steps.Misses {
+		content += a.Delay.Round(time.Millisecond).String()
+	}
 	return fmt.Sprintln(a.Kind, a.Node, a.Peer, content)
 }
 
@@ -90,6 +93,7 @@ func (s *Shown) foldTasks(service *steps.Service, focus *Focus) (kept []*steps.T
 		same := earlier[identities[i]]
 		if same != nil && !distinct {
 			s.Tasks[same] = Repeat{max(s.Tasks[same].Times, 1) + 1, first.At}
+			s.ToldBy[t] = same
 			continue
 		}
 		if changes && t.OfClient && !first.Troubled() {
@@ -130,7 +134,7 @@ func (s *Shown) foldActions(t *steps.Task) (kept []*steps.Action) {
 	for _, a := range t.Actions {
 		identity := identityOf(a)
 		same := latest[identity]
-		if same != nil && (a.Kind == steps.Misses || same == kept[len(kept)-1] && !a.Changes()) {
+		if same != nil && (a.Kind == steps.Misses && a.Lost != "" || same == kept[len(kept)-1] && !a.Changes()) {
 			s.Repeats[same] = Repeat{max(s.Repeats[same].Times, 1) + 1, a.At}
 			continue
 		}

@@ -21,11 +21,14 @@ type Shown struct {
 	Actions, Hidden []*steps.Action // in the order in which they happened
 	Tasks           map[*steps.Task]Repeat
 	Repeats         map[*steps.Action]Repeat
+	ToldBy          map[*steps.Task]*steps.Task // for a repetition, the task that counts it
 }
 
 // Service chooses what to print of a failing run. Passing are similar runs without a violation.
 func Service(failing *steps.Service, focus *Focus, passing []*steps.Service) *Shown {
-	s := &Shown{Tasks: make(map[*steps.Task]Repeat), Repeats: make(map[*steps.Action]Repeat)}
+	s := &Shown{
+		Tasks: make(map[*steps.Task]Repeat), Repeats: make(map[*steps.Action]Repeat), ToldBy: make(map[*steps.Task]*steps.Task),
+	}
 	distinct := make(map[*steps.Action]bool)
 	for _, t := range s.foldTasks(failing, focus) {
 		for _, a := range s.foldActions(t) {

@@ -51,7 +51,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		}
 		// That a file was created goes without saying where its writes are damaged.
 		implied := onlyCreates(a) && !undone && damaged[a.Disk[len(a.Disk)-1].File]
-		if isRoutine(a) || implied || a.Kind == steps.UsesDisk && intact[a.Node] {
+		if isRoutine(a) || implied || intact[a.Node] && (a.Kind == steps.UsesDisk || a.At == 0) {
 			weights[a] = -slight
 		}
 	}

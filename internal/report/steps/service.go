@@ -76,8 +76,8 @@ type Action struct {
 	Write       *requests.Write
 	Port        uint16 // to which a connection was asked for
 	Carried     *requests.Message
-	Lost        string // why
-	Delay       time.Duration
+	Lost        string        // why
+	Delay       time.Duration // until its data arrives; 0 for the handshake of a connection that is never used
 	Damage      Damage
 	Syncing     bool // the program was waiting for its disk
 

@@ -23,6 +23,9 @@ type serviceIndex struct {
 	waitsAfter map[uint64][]*vfs.Wait       // likewise
 	fates      map[uint64]*sim.TraceEvent   // the first delivery or drop of each send
 	halting    map[uint64]bool              // turns in which a node halts
+	struck     map[uint64]bool              // events after which a fault meets the operation that it has waited for
+	missing    map[uint64][]*sim.TraceEvent // looks for files that don't exist, by the event before; Detail is the path
+	deliveries deliveries
 }
 
 // A clientCall is an operation of a client.
@@ -40,6 +43,7 @@ func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
 		exchanges: make(map[uint64]*Exchange), statements: make(map[uint64]*Action), calls: make(map[uint64]*clientCall),
 		writes: make(map[uint64][]*requests.Write), waitsAfter: make(map[uint64][]*vfs.Wait),
 		fates: make(map[uint64]*sim.TraceEvent), halting: make(map[uint64]bool),
+		struck: make(map[uint64]bool), missing: make(map[uint64][]*sim.TraceEvent), deliveries: deliveriesOf(w),
 	}
 	world := friend.Of(w)
 	for _, recorded := range world.Requests().Exchanges() {
@@ -54,6 +58,10 @@ func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
 	for _, wait := range world.DiskWaits() {
 		x.waitsAfter[wait.After] = append(x.waitsAfter[wait.After], wait)
 	}
+	for _, m := range world.MissingFiles() {
+		look := &sim.TraceEvent{ID: m.After, Cause: m.Cause, At: m.At, Node: m.Node, Detail: m.Path}
+		x.missing[m.After] = append(x.missing[m.After], look)
+	}
 	for _, id := range w.Servers() {
 		database := world.Database(int(id))
 		if database != nil {
@@ -64,6 +72,9 @@ func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
 		e := &x.events[i]
 		if (e.Kind == sim.DeliverEvent || e.Kind == sim.DropEvent) && x.fates[e.Cause] == nil {
 			x.fates[e.Cause] = e
+		}
+		if e.Kind == sim.FaultEvent {
+			x.struck[world.Injection(e.ID).After] = true
 		}
 		if e.Kind == sim.HaltEvent {
 			x.halting[e.Cause] = true
@@ -93,6 +104,7 @@ func (x *serviceIndex) addCalls(calls Calls) {
 		own := open[node]
 		switch {
 		case e.At > x.until:
+		case e.Kind == sim.InvokeEvent && asksNobody(calls.Operation(e)):
 		case e.Kind == sim.InvokeEvent && calls.Operation(e) != nil:
 			c := &clientCall{operation: calls.Operation(e), overlaps: len(own) > 0}
 			x.calls[e.ID] = c
@@ -110,4 +122,13 @@ func (x *serviceIndex) addCalls(calls Calls) {
 			delete(open, node)
 		}
 	}
+}
+
+// asksNobody reports whether an HTTP client has succeeded in no time, as when it checks a list that it already has.
+func asksNobody(op *history.Operation) bool {
+	if op == nil {
+		return false
+	}
+	_, ofHTTP := op.Input.(friend.Request)
+	return ofHTTP && op.Outcome == history.OK && op.Call == op.Return
 }

@@ -2,6 +2,7 @@ package steps
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/requests"
 	"seedbed.example/sim"
+	"seedbed.example/storage"
 )
 
 // A serviceReader turns the events of a run into actions.
@@ -26,6 +28,8 @@ type serviceReader struct {
 	arrivals      map[uint64][]*Action      // that are added after an event
 	diskWaits     map[sim.NodeID][]diskWait // that have not ended
 	woken         *Task                     // whose wait has ended just before this event
+	awaited       map[*sim.TraceEvent]bool  // late deliveries that have an action
+	directories   map[string]bool           // in which programs have changed something
 	afterFault    bool
 }
 
@@ -43,6 +47,7 @@ func ReadService(w *sim.World, origin, until time.Duration) *Service {
 		attribution: newAttribution(w), serviceIndex: newServiceIndex(w, until), origin: origin,
 		ofTransaction: make(map[*friend.Transaction]*Task), lastRequest: make(map[sim.NodeID]*Task),
 		versions: make(map[sim.NodeID]string), arrivals: make(map[uint64][]*Action), diskWaits: make(map[sim.NodeID][]diskWait),
+		awaited: make(map[*sim.TraceEvent]bool), directories: make(map[string]bool),
 	}
 	violated := false
 	for i := range r.events {
@@ -99,7 +104,9 @@ func (r *serviceReader) read(e *sim.TraceEvent) {
 		r.ofEvent[e.ID] = r.send(e)
 		r.readSend(e)
 	case sim.DeliverEvent:
-		r.deliver(e)
+		if !r.deliveries.needless(friend.Of(r.world).Packet(e.Cause), e.ID) {
+			r.deliver(e)
+		}
 	case sim.TimerEvent:
 		if e.Cause != 0 && isSignal(&r.events[e.Cause-1]) && r.events[e.Cause-1].At == e.At { // its handler runs now
 			r.ofTurn[e.ID] = r.ofTurn[e.Cause]
@@ -113,7 +120,7 @@ func (r *serviceReader) read(e *sim.TraceEvent) {
 	case sim.NoteEvent, sim.RoleEvent:
 		r.readNote(e)
 	case sim.DiskEvent:
-		r.readDisk(e)
+		r.readDisk(e, friend.Of(r.world).DiskOperation(e.ID), r.woken)
 	case sim.BootEvent:
 		if !r.isClient(e.Node) {
 			r.ofTurn[e.ID] = r.begin(textAction(Starts, e, r.versions[e.Node]))
@@ -138,7 +145,14 @@ func (r *serviceReader) readAfter(e *sim.TraceEvent) {
 			r.addIfLate(sends, w.Arrived, w.ReadAfter)
 		}
 	}
+	for _, look := range r.missing[e.ID] {
+		// Programs look for many files. What counts is the data that they miss after a restart.
+		if r.wentDown[look.Node] > 0 && r.directories[path.Dir(look.Detail)] && look.At <= r.until {
+			r.readDisk(look, &vfs.Operation{Op: "open", File: look.Detail, Err: storage.ErrNotExist}, nil)
+		}
+	}
 	r.readDiskWaits(e)
+	r.afterFault = r.afterFault || r.struck[e.ID]
 }
 
 // readDiskWaits reads those that begin or end after an event. They do so in this order, since the end of a wait is
@@ -243,12 +257,14 @@ func (r *serviceReader) readNote(e *sim.TraceEvent) {
 	r.add(t, a)
 }
 
-func (r *serviceReader) readDisk(e *sim.TraceEvent) {
-	o := friend.Of(r.world).DiskOperation(e.ID)
+// readDisk adds an operation to a task, which is that of the turn if it is nil.
+func (r *serviceReader) readDisk(e *sim.TraceEvent, o *vfs.Operation, t *Task) {
 	if IsDamage(o) || r.isDatabase(e.Node) || readsSystemFile(o) {
 		return
 	}
-	t := r.woken
+	if ChangesDisk(o) {
+		r.directories[path.Dir(cmp.Or(o.To, o.File))] = true
+	}
 	if t == nil {
 		t = r.taskOf(e)
 	}
@@ -286,20 +302,27 @@ func (r *serviceReader) readSend(e *sim.TraceEvent) {
 	} else if end != nil {
 		a.Delay = end.At - e.At
 	}
-	const noticeable = 3 * time.Millisecond
 	switch {
 	case p == nil:
 		a.Text = e.Name + " " + e.Detail
 	case p.RST && r.opens(e.Cause):
 		a.Kind, a.Port = Refuses, p.From.Port()
-	case p.RST:
+	case p.RST, r.deliveries.needless(p, e.ID):
 		return
 	case p.Datagram != nil:
 		a.Text, a.Port = string(p.Datagram), p.To.Port()
 	case a.Lost != "" && end.At > e.At && !p.SYN: // its receiver is down or resets it, which has a line of its own
 		return
-	case a.Lost != "" || e.Effect != "" && a.Delay > noticeable:
+	case a.Lost != "" || e.Effect != "" && r.holdsUp(e, p):
 		a.Kind, a.Carried = Misses, world.Requests().CarriedBy(e.ID)
+		a.Delay = 0
+		if a.Lost == "" {
+			arrival := r.deliveries.first(p)
+			r.awaited[arrival] = true
+			if r.deliveries.used(p) {
+				a.Delay = arrival.At - e.At
+			}
+		}
 		if p.SYN && !p.ACK {
 			a.Port = p.To.Port()
 		}
@@ -307,6 +330,13 @@ func (r *serviceReader) readSend(e *sim.TraceEvent) {
 		return
 	}
 	r.add(t, a)
+}
+
+// holdsUp reports whether a segment is the first to make the receiver wait for its data.
+func (r *serviceReader) holdsUp(sent *sim.TraceEvent, p *friend.Packet) bool {
+	const noticeable = 3 * time.Millisecond
+	arrival := r.deliveries.first(p)
+	return arrival != nil && !r.awaited[arrival] && arrival.At-sent.At > noticeable
 }
 
 // opens reports whether an event delivers a segment that asks for a connection.
