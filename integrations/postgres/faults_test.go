@@ -138,7 +138,7 @@ func TestCrashAtCommit(t *testing.T) {
 }
 
 func TestResetOfARequest(t *testing.T) {
-	onMachine(func(s *script) {
+	result := onMachine(func(s *script) {
 		a, b := connect(), connect()
 		s.do(a, "begin; update t set v = 1")
 		time.Sleep(2 * time.Second)
@@ -146,6 +146,7 @@ func TestResetOfARequest(t *testing.T) {
 		s.do(b, "update t set v = v + 2 where k = 1 returning v")
 	}).under(faults.Entry{At: time.Second, Fault: faults.Reset{Node: 1, When: "receives", Times: 1}}).
 		want(t, "conn closed", "[2]")
+	checkOrder(t, explain.Run(result).String(), "db does not receive `commit` from client", "rolled back")
 }
 
 func TestKeepaliveEndsTheTransactionOfACrashedClient(t *testing.T) {

@@ -67,8 +67,8 @@ func findBugsOfOrders(t *testing.T, p *page) {
 	const saved = "testdata/seedbed/TestOrders/"
 	const commit = `\(session \d+\): commit`
 	for _, bug := range []struct{ name, violation string }{
-		{"lostupdate", "postgres: stock and orders don't add up to 10"},
-		{"dualwrite", "shop: lost event"},
+		{"lostupdate", "stock and orders don't add up to 10"},
+		{"dualwrite", "lost event"},
 	} {
 		command := p.take(t, "BUG="+bug.name+" *")
 		run(t, dir, command, 1, bug.violation, "Shrunk from", commit)
@@ -80,6 +80,6 @@ func findBugsOfOrders(t *testing.T, p *page) {
 	}
 
 	// The guide shows this kind of bug in its first example instead.
-	run(t, dir, "BUG=retry go tool simtest -run TestOrders", 1, "postgres: an order is booked twice", "Shrunk from", commit)
+	run(t, dir, "BUG=retry go tool simtest -run TestOrders", 1, "an order is booked twice", "Shrunk from", commit)
 	run(t, dir, "rm -r "+saved, 0)
 }

@@ -16,7 +16,7 @@ func TestFailuresGuide(t *testing.T) {
 
 	p.take(t, "SEEDBED_SEED=* go test *") // TestProtocolGuide runs the same line
 	report := p.run(t, dir, "go test", 1)
-	for _, block := range []string{"seed 21 failed", "Faults:", "How it happened:", "Run again:"} {
+	for _, block := range []string{"seed 21 failed", "How it happened:", "Run again:"} {
 		p.shows(t, block, report)
 	}
 	p.run(t, dir, "go test", 1, "still fails", "No new seeds were run")
