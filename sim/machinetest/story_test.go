@@ -159,3 +159,21 @@ func TestStoryHasARequestThatArrivesAfterItsTimeout(t *testing.T) {
 	story := storyOf(t, s, faults.Plan{{At: time.Second, For: 2 * time.Second, Fault: faults.Mute{Node: 2, Kinds: []string{"Segment"}}}})
 	contains(t, story, "api only now receives from shop: POST /charges", "shop sent it at T, and gave up at T")
 }
+
+func TestStoryHasTheSetUpOfFilesOnlyIfTheyCanBeHarmed(t *testing.T) {
+	s := scenarios.New("set-up", func(w *sim.World) scenarios.Setup {
+		w.Machine("api", func() {
+			replaceValue("a")
+			time.Sleep(time.Hour)
+		})
+		w.Go("client 1", func(p *sim.Process) {
+			p.Sleep(2 * time.Second)
+			p.Invoke("order").Unknown()
+			p.Always("it works", false)
+		})
+		return scenarios.Setup{}
+	})
+	contains(t, storyOf(t, s, faults.Plan{}), "(Not shown: 4 disk calls.)", "may or may not take effect\n")
+	crash := faults.Entry{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
+	contains(t, storyOf(t, s, faults.Plan{crash}), "api starts\n T api creates /tmp/a")
+}

@@ -113,7 +113,7 @@ func (t *actionTeller) operation(task *steps.Task) string {
 	if op.Outcome == history.Unknown {
 		outcome = "may or may not take effect"
 	}
-	if task.Ending.Detail != "" {
+	if task.Ending.Detail != "" && task.Ending.Detail != fmt.Sprint(nil) { // as it is without an error
 		outcome += ": " + cut(task.Ending.Detail)
 	}
 	return input + " -> " + outcome

@@ -25,6 +25,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 	relevance := relevanceOf(actions, focus)
 	shapes, seen := make([]string, len(actions)), make(map[string]int)
 	intact, damaged := intactRedis(actions), DamagedFiles(actions)
+	harmed := slices.ContainsFunc(actions, harmsFiles)
 	undone := slices.ContainsFunc(actions, func(a *steps.Action) bool { return len(a.Damage.Undone) > 0 })
 	for i, a := range actions {
 		shapes[i] = shapeOf(a)
@@ -51,7 +52,9 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		}
 		// That a file was created goes without saying where its writes are damaged.
 		implied := onlyCreates(a) && !undone && damaged[a.Disk[len(a.Disk)-1].File]
-		if isRoutine(a) || implied || intact[a.Node] && (a.Kind == steps.UsesDisk || a.At == 0) {
+		// How a first start sets up its files matters only if something happens to them.
+		setsUp := a.Kind == steps.UsesDisk && a.Changes() && a.Task.Actions[0].Kind == steps.Starts && a.Task.Head.At == 0
+		if isRoutine(a) || implied || setsUp && !harmed || intact[a.Node] && (a.Kind == steps.UsesDisk || a.At == 0) {
 			weights[a] = -slight
 		}
 	}
@@ -73,6 +76,10 @@ func onlyCreates(a *steps.Action) bool {
 	return a.Kind == steps.UsesDisk && a.At == 0 && !slices.ContainsFunc(a.Disk, other)
 }
 
+func harmsFiles(a *steps.Action) bool {
+	return a.Kind == steps.Crashes || a.Kind == steps.UsesDisk && a.Troubled()
+}
+
 // intactRedis returns the servers of Redis whose files only repeat their commands, since nothing has happened to them.
 func intactRedis(actions []*steps.Action) map[sim.NodeID]bool {
 	intact := make(map[sim.NodeID]bool)
@@ -82,7 +89,7 @@ func intactRedis(actions []*steps.Action) map[sim.NodeID]bool {
 		}
 	}
 	for _, a := range actions {
-		if a.Kind == steps.Crashes || a.Kind == steps.Exits || a.Kind == steps.UsesDisk && a.Troubled() {
+		if harmsFiles(a) || a.Kind == steps.Exits {
 			delete(intact, a.Node)
 		}
 	}
