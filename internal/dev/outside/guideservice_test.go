@@ -113,7 +113,7 @@ func TestServiceGuide(t *testing.T) {
 		go mod tidy; ! grep seedbed go.mod`, 0)
 	write(t, dir+"/start_test.go", start)
 	run(t, dir, p.take(t, "go mod edit *")+"\n"+p.take(t, "go mod tidy"), 0)
-	p.shows(t, "crash pgw", p.run(t, dir, "go tool simtest -run TestPushgateway", 1))
+	p.shows(t, "pgw crashes", p.run(t, dir, "go tool simtest -run TestPushgateway", 1))
 	web.run(t, dir, "go doc *", 0, "type Call func")
 	run(t, dir, "rm -r start_test.go testdata", 0)
 
