@@ -49,6 +49,7 @@ func (n *Network) Impose(c Condition) Handle {
 		n.cuts++
 		n.noteCut(n.handles, c, true)
 	}
+	n.faulted = n.faulted || c.isFault()
 	if n.onFault != nil && c.isFault() {
 		n.onFault()
 	}

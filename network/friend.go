@@ -34,3 +34,6 @@ func (n friendNetwork) Slowest(from, to, kind int) time.Duration {
 
 // SetSource replaces the source of the choices.
 func (n friendNetwork) SetSource(source choice.Source) { n.source = source }
+
+// Faulted reports whether a condition has been imposed that is a fault.
+func (n friendNetwork) Faulted() bool { return n.faulted }

@@ -31,6 +31,7 @@ type Network struct {
 	subjects *strings.Builder // of the latest flows, which share its memory
 
 	watcher func(handle uint64, from, to []int, begins bool) // of cuts, in a recorded run
+	faulted bool                                             // see Faulted
 	onFault func()                                           // see WatchFaults; it may be nil
 }
 

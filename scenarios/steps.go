@@ -48,7 +48,7 @@ func (r *run) playSteps(plan faults.Plan) {
 	} else {
 		friend.Of(w).PlaySteps(r.freedoms(), r.longestSpan(plan), mayBeDown)
 	}
-	r.setup.Span = max(r.setup.Span, w.Now())
+	r.setup.Span = max(r.setup.Span, w.Now()+steplist.ShortestDowntime) // the last step may be a crash
 }
 
 // longestSpan returns when a list must end. The shrinker has often cut the span, and a list may use that of the setup

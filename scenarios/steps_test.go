@@ -28,6 +28,7 @@ type audit struct {
 	world           *sim.World
 	letters         []*letter
 	starts          map[sim.NodeID]int
+	lastUp          [4]time.Duration      // of each server
 	lastSeen        map[[2]sim.NodeID]int // the number of the last letter on each link
 	healed, checked bool
 	seen            map[string]bool // the faults that it has noticed
@@ -81,7 +82,9 @@ func (a *audit) build(w *sim.World) scenarios.Setup {
 func (a *audit) checkDown() {
 	down := 0
 	for _, id := range a.world.Servers() {
-		if a.starts[id] > 0 && !a.world.Up(id) {
+		if a.world.Up(id) {
+			a.lastUp[id] = a.world.Now()
+		} else if a.starts[id] > 0 {
 			down++
 			a.fault("crash", true, a.allows("crash") && !slices.Contains(a.setup.Reliable, id))
 		}
@@ -119,6 +122,7 @@ type auditor struct {
 
 func (n *auditor) Start(env sim.Env) {
 	n.env, n.deadlines = env, make([]time.Duration, 2)
+	n.world.Always("a restart takes time", n.starts[env.ID()] == 0 || n.world.Now() >= n.lastUp[env.ID()]+time.Millisecond)
 	n.starts[env.ID()]++
 	n.timers = []sim.Timer{env.NewTimer(n.heartbeat), env.NewTimer(n.timeout)}
 	n.set(0)

@@ -45,6 +45,7 @@ func (w friendWorld) PlaySteps(free steplist.Freedoms, until time.Duration, mayB
 	}
 	if w.trace != nil {
 		c.noteLosses()
+		c.noteOverdue()
 		log.endEvent = uint64(len(w.trace.Events))
 	}
 }
@@ -170,10 +171,10 @@ func (c *conductor) advance(to time.Duration) {
 // punctual reports whether the node handles each input as soon as it can.
 func (b *backlog) punctual() bool { return !b.mayPause && b.actor.state == up && !b.actor.paused }
 
-// await lets time pass until that of a step, and until its node has ended its handler. It reports whether it got there.
-func (c *conductor) await(b *backlog, s *steplist.Step) bool {
+// await lets time pass until notBefore, and until a node has ended its handler. It reports whether it got there.
+func (c *conductor) await(b *backlog, notBefore time.Duration) bool {
 	for c.running() {
-		at := max(time.Duration(s.At), b.actor.busyUntil)
+		at := max(notBefore, b.actor.busyUntil)
 		if at > c.until {
 			return false
 		}

@@ -18,6 +18,7 @@ func (c *conductor) backlog(id NodeID) *backlog {
 		if a.client != 0 {
 			mayPause = c.free.ClientPause
 		}
+		mayPause = mayPause && int(a.id) != c.world.steps.list.Punctual
 		c.backlogs = append(c.backlogs, &backlog{actor: a, mayPause: mayPause})
 	}
 	return c.backlogs[id.Node()-1]

@@ -16,6 +16,8 @@ func (c *conductor) noteDelivery(in *input, step steplist.Taken) {
 	mishap := steplist.Mishap{Kind: steplist.Delay, Event: in.packet.sent, Delivery: step.Step}
 	if step.Again {
 		mishap.Kind, mishap.Event = steplist.Duplicate, step.Event
+	} else if step.Time > in.latest {
+		mishap.Kind = steplist.Pause
 	}
 	if step.Again || !in.local() && step.Time > in.earliest+c.slowest(&in.packet) {
 		c.world.steps.mishaps = append(c.world.steps.mishaps, mishap)
@@ -35,11 +37,34 @@ func (c *conductor) noteLosses() {
 				Name: w.kinds.all[in.packet.kind].name, By: in.origin.by, N: in.origin.n,
 			}
 			mishap := steplist.Mishap{Kind: steplist.Loss, Event: in.packet.sent, Delivery: delivery}
-			if !in.optional {
+			switch {
+			case in.optional:
+			case w.now > in.latest:
+				mishap.Kind = steplist.Pause
+			case w.now > in.earliest+c.slowest(&in.packet):
 				mishap.Kind = steplist.Delay
+			default: // it is on its way
+				continue
 			}
 			l.mishaps = append(l.mishaps, mishap)
 		}
 	}
 	slices.SortStableFunc(l.mishaps, func(a, b steplist.Mishap) int { return cmp.Compare(a.Event, b.Event) })
+}
+
+// Overdue returns the nodes of a recorded run that are paused at the end of its list.
+func (w friendWorld) Overdue() []steplist.Overdue { return w.steps.overdue }
+
+func (c *conductor) noteOverdue() {
+	w := c.world
+	for _, b := range c.backlogs {
+		urgent := b.mostUrgent()
+		if urgent == nil || b.actor.state == down {
+			continue
+		}
+		since := max(urgent.latest, b.actor.busyUntil)
+		if since < w.now {
+			w.steps.overdue = append(w.steps.overdue, steplist.Overdue{Node: int(b.actor.id), Since: since})
+		}
+	}
 }

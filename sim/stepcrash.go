@@ -1,12 +1,16 @@
 package sim
 
-import "seedbed.example/internal/base/steplist"
+import (
+	"time"
+
+	"seedbed.example/internal/base/steplist"
+)
 
 // crash takes a step that crashes or kills a node between two handlers.
 func (c *conductor) crash(b *backlog, s *steplist.Step) {
 	w, a := c.world, b.actor
 	hasEffect := func() bool { return a.state == up || a.cached && s.Do == steplist.Crash }
-	if !hasEffect() || !c.await(b, s) || !hasEffect() || !c.mayCrash(s) {
+	if !hasEffect() || !c.await(b, time.Duration(s.At)) || !hasEffect() || !c.mayCrash(s) {
 		return
 	}
 	c.interrupt(s)
@@ -50,7 +54,11 @@ func (c *conductor) mayCrash(s *steplist.Step) bool {
 // to decide, and the step waits for it.
 func (c *conductor) restart(b *backlog, s *steplist.Step) {
 	w, a := c.world, b.actor
-	if a.state == up || b.crashed && !c.await(b, s) {
+	if a.state == up {
+		return
+	}
+	earliest := max(time.Duration(s.At), a.busyUntil+steplist.ShortestDowntime) // it was busy until it went down
+	if b.crashed && !c.await(b, earliest) {
 		return
 	}
 	w.steps.expected = s

@@ -17,6 +17,7 @@ type stepLog struct {
 
 	taken    []steplist.Taken
 	mishaps  []steplist.Mishap
+	overdue  []steplist.Overdue
 	lastID   int
 	admitted int    // the operations among so many steps of the list may begin
 	endEvent uint64 // see [friendWorld.ListEnd]

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"slices"
+	"time"
 
 	"seedbed.example/internal/base/steplist"
 )
@@ -37,7 +38,7 @@ func (w friendWorld) AwaitListEnd(p *Process) {
 // admit takes a step that lets a client begin an operation.
 func (c *conductor) admit(b *backlog, s *steplist.Step) {
 	w, l := c.world, c.world.steps
-	if !c.await(b, s) {
+	if !c.await(b, time.Duration(s.At)) {
 		return
 	}
 	l.admitted = len(l.list.Steps) - len(c.rest) + 1

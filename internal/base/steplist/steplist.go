@@ -50,6 +50,10 @@ const (
 // EndsNode reports whether the node is down after the action.
 func (a Action) EndsNode() bool { return a == Crash || a == Kill }
 
+// ShortestDowntime is the least time from a crash to its restart, as in a drawn plan. Code may rely on it that two of its
+// starts read different times.
+const ShortestDowntime = time.Millisecond
+
 // LastReads is the number of the operation in which the client of a store reads its keys, as it does after the faults.
 const LastReads = -1
 
@@ -139,6 +143,9 @@ type List struct {
 	Steps []Step `json:"list"`
 	Trial *Trial `json:"-"` // nil for an ordinary run
 
+	// Punctual is a node that is never paused, for a run that tests whether its pauses matter; or 0.
+	Punctual int `json:"-"`
+
 	// Observe makes the run follow its plan, as if it had no list, and only note its steps.
 	Observe bool `json:"-"`
 }
@@ -181,4 +188,11 @@ const (
 	Loss      = "loss"
 	Delay     = "delay"
 	Duplicate = "duplicate"
+	Pause     = "pause" // it is later than the network may make it, so it has waited for its receiver
 )
+
+// An Overdue is a node that is paused when a list ends: a timer or a message has waited for it since some time.
+type Overdue struct {
+	Node  int
+	Since time.Duration
+}

@@ -28,6 +28,10 @@ func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (star
 	if len(withLinks) > len(plans[0]) {
 		plans = append(plans, withLinks)
 	}
+	// Nor can they for a crash that puts off the first start of its node.
+	if len(plan) > len(withLinks) {
+		plans = append(plans, plan)
+	}
 
 	// At first such a list may go on into the time of the recovery. Mostly it ends much earlier when it is short.
 	extent := steplist.ListOnly

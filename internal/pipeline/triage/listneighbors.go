@@ -1,6 +1,7 @@
 package triage
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -22,7 +23,7 @@ func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Resu
 	base := configOf(r)
 	base.Record = false // a trace costs much more than its run
 	l := listedRun{r, base, friend.Of(r.World).Taken()}
-	neighbors := conduct(ctx, s, r, slices.Concat(withoutEachFault(r, base), l.withoutEachCrash()))
+	neighbors := conduct(ctx, s, r, slices.Concat(withoutEachFault(r, base), l.withoutEachCrash(), l.withoutPauses()))
 
 	ofMessages := l.withEachMessageInTime()
 	for _, n := range conduct(ctx, s, r, ofMessages[:min(len(ofMessages), mostMessages)]) {
@@ -75,6 +76,29 @@ func (l listedRun) withoutEachCrash() (all []experiment) {
 	return all
 }
 
+// withoutPauses has an experiment for each node with a late timer, if the plan has needed a pause too. Otherwise the
+// pauses of a list only stand in for its other faults, or save heartbeats.
+func (l listedRun) withoutPauses() (all []experiment) {
+	injected := friend.Of(l.result).Planned().Injected
+	if injected["pause"]+injected["clientpause"] == 0 {
+		return nil
+	}
+	w := l.result.World
+	for _, node := range slices.Concat(w.Servers(), w.Clients()) {
+		late := slices.DeleteFunc(slices.Clone(l.taken), func(t steplist.Taken) bool { return !t.Late || t.Node != int(node) })
+		if len(late) == 0 {
+			continue
+		}
+		latest := slices.MaxFunc(late, func(a, b steplist.Taken) int {
+			return cmp.Compare(friend.Of(w).Fired(a.Event).Late, friend.Of(w).Fired(b.Event).Late)
+		})
+		config := l.with(steplist.StepsOf(l.taken))
+		config.Steps.Punctual = int(node)
+		all = append(all, experiment{"the pauses of " + w.Name(node), latest.Event, config})
+	}
+	return all
+}
+
 // withEachMessageInTime has an experiment for each message that is lost, late or duplicated.
 func (l listedRun) withEachMessageInTime() (all []experiment) {
 	w := l.result.World
@@ -90,6 +114,9 @@ func (l listedRun) withEachMessageInTime() (all []experiment) {
 			steps = slices.Insert(steps, after, delivery)
 		}
 		what := fmt.Sprintf("the %s of %s to %s", m.Kind, delivery.Name, w.Name(sim.NodeID(delivery.Node)))
+		if m.Kind == steplist.Pause {
+			what = fmt.Sprintf("the pause of %s that holds up %s", w.Name(sim.NodeID(delivery.Node)), delivery.Name)
+		}
 		all = append(all, experiment{what, m.Event, l.with(steps)})
 	}
 	return all

@@ -59,15 +59,15 @@ type Change struct {
 
 // A State has the fields of one node, or those that several nodes have in common.
 type State struct {
-	Nodes  string   `json:"nodes"` // their names
-	Fields []Field  `json:"fields,omitempty"`
-	Notes  []string `json:"notes,omitempty"` // such as what the node keeps doing
+	Nodes  string   `json:"nodes"`            // their names
+	Fields []Field  `json:"fields,omitempty"` // in the order of their declaration
+	Notes  []string `json:"notes,omitempty"`  // such as what the node keeps doing
 }
 
 // A Field is a field of a node with its value.
 type Field struct {
-	Name  string `json:"name"`
-	Value string `json:"value"`
+	Name  string `json:"name"`           // as in the struct
+	Value string `json:"value"`          // as the report prints it
 	Step  int    `json:"step,omitempty"` // the last that has changed it, if that has a line
 }
 

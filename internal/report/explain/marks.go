@@ -69,8 +69,11 @@ func (fr *frame) place(n Neighbor) (l *Line, cause string) {
 		fr.faultLines = append(fr.faultLines, own)
 		return &own.Line, itself
 	}
-	if e.Kind == sim.DeliverEvent {
+	switch e.Kind {
+	case sim.DeliverEvent:
 		return l, "the duplicate"
+	case sim.TimerEvent:
+		return l, oneLine(n.Without)
 	}
 	if loss, ok := fr.entryOf(e.ID).Fault.(faults.PowerLoss); ok && l.Event != e.ID { // on the line of its crash
 		if loss.Tear > 0 {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 	"strings"
+	"time"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
@@ -84,7 +85,7 @@ func nodeStory(r *run) *Explanation {
 	if overloaded {
 		e.Lines = merge(e.Lines, overloadLines(r))
 	} else if r.violation != nil {
-		e.Last = states.last(story)
+		e.Last, e.conclusions = states.last(story), n.stillPaused()
 	}
 	return e
 }
@@ -151,6 +152,26 @@ func (n *nodeRun) legend(printed []*steps.Step) string {
 		sentences = append(sentences, "A timer is late if its node was paused or busy.")
 	}
 	return strings.Join(sentences, " ")
+}
+
+// stillPaused returns a sentence about the nodes that are paused at the violation. No late timer shows why they are silent.
+func (n *nodeRun) stillPaused() []string {
+	if n.end > n.listEnd {
+		last := n.violatingStep()
+		if last == nil || last.Order > n.listEnd {
+			return nil
+		}
+	}
+	var paused []string
+	for _, o := range friend.Of(n.result.World).Overdue() {
+		if n.to-o.Since >= time.Millisecond {
+			paused = append(paused, fmt.Sprintf("%s (%v)", n.name(sim.NodeID(o.Node)), moment(o.Since)))
+		}
+	}
+	if paused == nil {
+		return nil
+	}
+	return []string{"Still paused, with a timer or a message waiting since: " + enumerate(paused) + "."}
 }
 
 // stall returns the period without progress if that is the violation, or else nil.

@@ -109,5 +109,5 @@ func Healthy(r *scenarios.Result) bool {
 	if r.World.Trace() == nil || len(planned.Plan) > 0 || planned.Config.Steps != nil {
 		return false
 	}
-	return len(UnplannedFaults(r)) == 0
+	return len(UnplannedFaults(r)) == 0 && !friend.Of(r.World.Network()).Faulted()
 }

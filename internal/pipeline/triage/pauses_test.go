@@ -1,0 +1,74 @@
+package triage_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/network"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// A watcher gives up on its peer if it has heard nothing for a while, even if it has been paused itself.
+type watcher struct {
+	env   sim.Env
+	heard time.Duration
+}
+
+type heartbeat struct{}
+
+func (n *watcher) Start(env sim.Env) {
+	n.env = env
+	env.After(50*time.Millisecond, n.tick)
+}
+
+func (n *watcher) tick() {
+	n.env.Always("the peer is not suspected", n.env.Elapsed()-n.heard < 200*time.Millisecond)
+	n.env.Send(3-n.env.ID(), heartbeat{})
+	n.env.After(50*time.Millisecond, n.tick)
+}
+
+func (n *watcher) Receive(sim.NodeID, sim.Message) { n.heard = n.env.Elapsed() }
+
+// watchersFailure returns the recorded list of a failure, and its story.
+func watchersFailure(t *testing.T, plan faults.Plan, own network.Condition) (*scenarios.Result, string) {
+	s := scenarios.New("watchers", func(w *sim.World) scenarios.Setup {
+		w.Network().Impose(own)
+		for _, name := range []string{"a", "b"} {
+			w.AddNode(name, func() sim.Node { return new(watcher) })
+		}
+		return scenarios.Setup{Faults: "crash"}
+	})
+	failed, err := s.Run(t.Context(), scenarios.Config{Plan: plan})
+	if err != nil {
+		t.Fatal(err)
+	}
+	shrinker.Shrink{Scenario: s}.List(t.Context(), failed)
+	told, err := triage.Record(t.Context(), s, failed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return told, explain.Run(told, triage.Neighbors(t.Context(), s, told)...).Story()
+}
+
+func TestPausesOfAListAreTold(t *testing.T) {
+	pause := faults.Entry{At: time.Second, For: time.Second, Fault: faults.Pause{Node: 2}}
+	_, story := watchersFailure(t, faults.Plan{pause}, network.Condition{})
+	for _, want := range []string{"[the run passes without the pauses of b]", "Still paused, with a timer or a message waiting since: a (50ms)."} {
+		if !strings.Contains(story, want) || strings.Contains(story, "delay") {
+			t.Errorf("want %q and no delay in\n%s", want, story)
+		}
+	}
+}
+
+func TestNetworkWithACutOfTheTestIsNotHealthy(t *testing.T) {
+	told, story := watchersFailure(t, faults.Plan{}, network.Condition{Cut: true})
+	if explain.Healthy(told) {
+		t.Errorf("it is said to need no fault:\n%s", story)
+	}
+}
