@@ -155,7 +155,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated:
 		account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, run.Result)
-		t.Error(report(new(triage.Case), account, userPath(file)+" still fails", command+p.debugLine(run.Result), files))
+		t.Error(report(new(triage.Case), account, userPath(file)+" still fails"+partThatHolds(repro, replay), command+p.debugLine(run.Result), files))
 		p.noteFailure(account, "A saved failure that still fails", command)
 		p.debug(t, run.Config)
 		return true, ""
@@ -167,6 +167,17 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Logf("%s passes now. Its failure is %s", userPath(file), readable(replay.Conclusion()))
 	}
 	return false, ""
+}
+
+// partThatHolds continues "still fails" if only one of the two runs of a file does.
+func partThatHolds(repro *store.Repro, replay *replayer.Replay) string {
+	switch {
+	case replay.OnlyListFails():
+		return " with its list of steps, but no longer with its plan"
+	case repro.Listed != nil && replay.SameViolation && !replay.ListFails:
+		return " with its plan, but no longer with its list of steps. The steps below come from the plan"
+	}
+	return ""
 }
 
 // asList returns a saved failure as a short list of steps, if its file has none that still fails. Whoever asks for the

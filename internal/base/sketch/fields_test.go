@@ -63,7 +63,7 @@ func TestStateHasWhatANodeHolds(t *testing.T) {
 		{holding(map[string]bool{"y": false, "x": true}), "{v:{x:true y:false}}"},
 		{holding(map[image.Point]embedded{{1, 2}: {3}}), "{v:{{X:1 Y:2}:{term:3}}}"},
 		{holding(map[*int]int{new(int): 1, new(int): 2}), "{v:2 items}"},
-		{holding(&transaction{phase: 1}), "{v:{phase:prepared votes:{}}}"},
+		{holding(&transaction{phase: 1}), "{v:{phase:prepared votes:nil}}"},
 		{holding[any](embedded{2}), "{v:embedded{term:2}}"},
 		{holding([]byte("text")), `{v:"text"}`},
 		{holding([2]byte{0, 255}), "{v:0x00ff}"},

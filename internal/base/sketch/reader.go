@@ -140,7 +140,7 @@ func (r *reader) spend(values int) {
 // follow reads a value that can be of any size, or contain itself.
 func (r *reader) follow(v reflect.Value, at place, old *Value) *Value {
 	switch {
-	case v.Kind() == reflect.Pointer && v.IsNil():
+	case (v.Kind() == reflect.Pointer || v.Kind() == reflect.Map) && v.IsNil(): // unlike an empty map, a nil one can panic
 		return word("nil", old)
 	case at.depth > maxDepth || r.left <= 0:
 		r.partial = true

@@ -27,6 +27,7 @@ type Replay struct {
 	Result        *scenarios.Result
 	SameTrace     bool // the trace hash is that of the repro: it is exactly the same run
 	SameViolation bool // the run has the expected violation, or none if none is expected
+	ListFails     bool // the list of steps of the file has the violation too
 	OtherVersions bool // the run has machines, whose programs were built with other versions of Go or of modules
 
 	OtherFiles []string // of native programs, that differ from those that the repro names

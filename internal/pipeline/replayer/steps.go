@@ -30,6 +30,7 @@ func (r savedRun) withSteps(ctx context.Context, s *scenarios.Scenario, planned 
 	switch {
 	case planned.SameViolation && replay.SameViolation:
 		friend.Of(planned.Result).Pair(listed)
+		planned.ListFails = true
 	case replay.SameViolation, planned.held():
 		replay.SameTrace = sameList
 		return replay, nil
