@@ -47,7 +47,7 @@ func TestCSVGivesTextBackAndHasNoFormulas(t *testing.T) {
 	number := regexp.MustCompile(`^-[0-9]+(\.[0-9]+)?$`)
 	forHostileTexts(t, func(t reporter, a, b string) {
 		r := hostileRun(t, a, b)
-		got := readCSV(t, export(t, "run.csv", r))
+		got := readCSV(t, exported(t, "run.csv", r))
 		for _, record := range got {
 			for i, field := range record {
 				if strings.IndexAny(strings.TrimSpace(field), "=+-@＝＋－＠") == 0 && !number.MatchString(field) {

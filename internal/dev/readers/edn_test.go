@@ -59,7 +59,7 @@ func checkValues(t reporter, a, b string, operations func(p *sim.Process), want 
 		}
 		return
 	}
-	file := export(t, "run.edn", r)
+	file := exported(t, "run.edn", r)
 	var got []any
 	for _, e := range readEDN(t, file) {
 		if e.Type != "invoke" {
@@ -128,7 +128,7 @@ func TestJepsenRulesHoldForConcurrentOperationsOfOneClient(t *testing.T) {
 			})
 		}
 	})
-	if events := readEDN(t, export(t, "run.edn", r)); len(events) != 14 {
+	if events := readEDN(t, exported(t, "run.edn", r)); len(events) != 14 {
 		t.Errorf("%d events, want 14: %v", len(events), events)
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/report/export"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -136,8 +137,8 @@ func run(t reporter, build func(w *sim.World)) *scenarios.Result {
 	return r
 }
 
-// export returns the file with this name.
-func export(t reporter, name string, r *scenarios.Result) []byte {
+// exported returns the file with this name.
+func exported(t reporter, name string, r *scenarios.Result) []byte {
 	t.Helper()
 	var file bytes.Buffer
 	if err := export.WriteTrace(&file, name, r); err != nil {

@@ -30,7 +30,7 @@ func readSpans(t reporter, file []byte) (spans []ptrace.Span, services []string)
 func TestOpenTelemetryGivesNamesBack(t *testing.T) {
 	forHostileTexts(t, func(t reporter, a, b string) {
 		r := hostileRun(t, a, b)
-		spans, services := readSpans(t, export(t, "run.otlp.json", r))
+		spans, services := readSpans(t, exported(t, "run.otlp.json", r))
 		var got []string
 		for i, span := range spans {
 			got = append(got, services[i], span.Name())
@@ -52,7 +52,7 @@ func TestOpenTelemetryIDsBelongToOneRun(t *testing.T) {
 		build := func() []byte {
 			r := hostileRun(t, "a", "b")
 			r.World.Trace().Events[len(r.World.Trace().Events)-1].Detail = text
-			return export(t, "run.otlp.json", r)
+			return exported(t, "run.otlp.json", r)
 		}
 		file := build()
 		if !bytes.Equal(file, build()) {

@@ -76,7 +76,7 @@ func hostileSlices(a, b string) []string {
 
 func TestPerfettoRulesGiveNamesBack(t *testing.T) {
 	forHostileTexts(t, func(t reporter, a, b string) {
-		events := readTraceEvents(t, export(t, "run.perfetto.json", hostileRun(t, a, b)))
+		events := readTraceEvents(t, exported(t, "run.perfetto.json", hostileRun(t, a, b)))
 		var got []string
 		for _, e := range events["X"] {
 			got = append(got, e.Name)

@@ -50,7 +50,7 @@ func TestGnumericEvaluatesNothing(t *testing.T) {
 			}
 		})
 	})
-	file := pipe(t, export(t, "run.csv", r), "ssconvert", "--import-encoding=UTF-8",
+	file := pipe(t, exported(t, "run.csv", r), "ssconvert", "--import-encoding=UTF-8",
 		"--import-type=Gnumeric_stf:stf_csvtab", "--export-type=Gnumeric_stf:stf_csv", "fd://0", "fd://1")
 	got, want := readCSV(t, file), textFields(r)
 	if len(got) != len(want) {
@@ -139,7 +139,7 @@ func TestTraceProcessorKeepsSlicesAndArrows(t *testing.T) {
 func TestTraceProcessorGivesNamesBack(t *testing.T) {
 	// SQLite ends a text at its first NUL.
 	a := strings.ReplaceAll(strings.Join(fragments, ""), "\x00", "") + long
-	got := queryPerfetto(t, export(t, "run.perfetto.json", hostileRun(t, a, "")), importErrors,
+	got := queryPerfetto(t, exported(t, "run.perfetto.json", hostileRun(t, a, "")), importErrors,
 		`select hex(name) from slice order by name`, `select hex(name) from process where pid = 1`)
 	var want []string
 	for _, name := range append(hostileSlices(a, ""), named(a)) {

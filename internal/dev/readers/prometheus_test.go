@@ -12,7 +12,7 @@ import (
 func TestPrometheusGivesLabelsBack(t *testing.T) {
 	forHostileTexts(t, func(t reporter, a, b string) {
 		r := hostileRun(t, a, b)
-		file := export(t, "run.prom", r)
+		file := exported(t, "run.prom", r)
 		parser := expfmt.NewTextParser(model.UTF8Validation)
 		families, err := parser.TextToMetricFamilies(bytes.NewReader(file))
 		if err != nil {

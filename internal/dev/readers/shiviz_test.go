@@ -73,7 +73,7 @@ func TestShiVizRulesHoldUnderFaults(t *testing.T) {
 func TestShiVizRulesGiveTextBack(t *testing.T) {
 	forHostileTexts(t, func(t reporter, a, b string) {
 		r := hostileRun(t, a, b)
-		events := readShiViz(t, export(t, "run.shiviz", r))
+		events := readShiViz(t, exported(t, "run.shiviz", r))
 		hosts := make(map[string]sim.NodeID)
 		for _, e := range r.World.Trace().Events {
 			if slices.Contains([]sim.TraceEventKind{sim.TimerEvent, sim.DropEvent, sim.FaultEvent}, e.Kind) {
