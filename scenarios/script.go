@@ -47,7 +47,6 @@ func (c *storeClient) followScript() {
 	// Without a pause these reads would race with the healing, and could do what the script is meant to do.
 	c.AwaitHeal()
 	c.Sleep(200 * time.Millisecond)
-	c.AwaitHeal()
 	c.readKeys()
 }
 

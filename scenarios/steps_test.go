@@ -214,7 +214,8 @@ func TestEveryListGivesAWholeRunThatTheSetupAllows(t *testing.T) {
 		observed := a.run(t, seed, &steplist.List{Observe: true})
 		for variant := range uint64(8) {
 			list := spectest.Scramble(observed, seed+variant)
-			if a.run(t, seed, list).Hash != a.run(t, seed, list).Hash {
+			first, second := a.run(t, seed, list), a.run(t, seed, list)
+			if first.Hash != second.Hash {
 				t.Fatal("two runs of one list differ")
 			}
 		}

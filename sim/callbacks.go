@@ -28,6 +28,7 @@ func (a *actor) watchFields(owner reflect.Value) {
 	}
 	for i := range owner.NumField() {
 		field := owner.Field(i)
+		//seedbed:allow the address is only followed
 		field = reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem() // it can be set even if it is not exported
 		switch {
 		case field.Kind() == reflect.Struct:
@@ -57,6 +58,7 @@ func (a *actor) isCallback(field reflect.Value) bool {
 		return false
 	}
 	isHandler := t.In(0) == reflect.TypeOf(a.node) || t.In(0) == reflect.TypeFor[Env]()
+	//seedbed:allow only the name at that address is used
 	return !isHandler && runtime.FuncForPC(field.Pointer()).Name() != madeFunction
 }
 

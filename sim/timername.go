@@ -55,6 +55,7 @@ func (t *timer) isLiteral() bool {
 	if t.f == nil {
 		return false
 	}
+	//seedbed:allow only the name at that address is used
 	full := runtime.FuncForPC(reflect.ValueOf(t.f).Pointer()).Name()
 	return !strings.HasSuffix(full, "-fm") && !strings.HasSuffix(full, "."+t.name())
 }
@@ -65,11 +66,12 @@ func (t *timer) ofWorkload() bool {
 }
 
 // functionNames has the results of functionName, by the address of the code.
-var functionNames sync.Map //seedbed:allow it only saves time
+var functionNames sync.Map
 
 // functionName returns the name of a function or method, or of the one around a function literal. Saved steps have it, so
 // it leaves out all that depends on inlining.
 func functionName(f func()) string {
+	//seedbed:allow only the name at that address is used
 	code := reflect.ValueOf(f).Pointer()
 	if name, ok := functionNames.Load(code); ok { //seedbed:allow it only saves time
 		return name.(string)

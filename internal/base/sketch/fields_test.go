@@ -30,8 +30,8 @@ type embedded struct{ term uint64 }
 type ring struct{ next *ring }
 
 type chain struct {
-	*chain
-	n int
+	*chain //lint:ignore U1000 it is read by reflection
+	n      int
 }
 
 func newTestRecording() *Recording {

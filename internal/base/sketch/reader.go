@@ -46,7 +46,9 @@ type pointer struct {
 	address any // an unsafe.Pointer, which keeps the memory from being used again
 }
 
-func pointerOf(v reflect.Value) pointer { return pointer{v.Type(), v.UnsafePointer()} }
+func pointerOf(v reflect.Value) pointer {
+	return pointer{v.Type(), v.UnsafePointer()} //seedbed:allow it is only compared
+}
 
 // A place says where a value is.
 type place struct {
@@ -181,6 +183,7 @@ func (r *reader) readStruct(v reflect.Value, info *typeInfo, at place, old *Valu
 			continue
 		}
 		if !field.CanInterface() { // it is not exported, but its memory can be read like any other
+			//seedbed:allow the address is only followed
 			field = reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()
 		}
 		value := r.read(field, at.below(f.secret), old.at(len(r.items)-start))

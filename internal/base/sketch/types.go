@@ -145,6 +145,7 @@ func listElements(p reflect.Value) any {
 
 func mapEntries(p reflect.Value) any {
 	entries := make(map[any]any)
+	//seedbed:allow the entries are sorted before they are printed
 	for key, value := range p.Interface().(*sync.Map).Range {
 		if len(entries) == frugalLimit {
 			return fmt.Sprint("more than ", frugalLimit, " items")

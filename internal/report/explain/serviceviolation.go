@@ -98,7 +98,7 @@ func (o *outline) headline() string {
 		message = cmp.Or(friend.Of(o.result.World).Sketches().Finding.Text, message)
 	}
 	message = lastOutput.ReplaceAllString(message, "")
-	if o.asserter() == 0 && !o.stalled() && !strings.Contains(message, o.violation.Kind) {
+	if !o.stalled() && !strings.Contains(message, o.violation.Kind) {
 		message = withRemark(message, o.violation.Kind)
 	}
 	for _, t := range o.numbered {
