@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
@@ -67,7 +68,7 @@ func (l listedRun) withoutEachCrash() (all []experiment) {
 			continue
 		}
 		nodes := []sim.NodeID{sim.NodeID(t.Node)}
-		entry := faults.Entry{At: t.Time - friend.Of(l.result).Origin(), Fault: faults.Crash{Nodes: nodes}}
+		entry := faults.Entry{At: t.Time.Round(time.Microsecond) - friend.Of(l.result).Origin(), Fault: faults.Crash{Nodes: nodes}}
 		if t.Do == steplist.Kill {
 			entry.Fault = faults.Kill{Nodes: nodes}
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -18,15 +19,20 @@ const notableDelay = 200 * time.Millisecond
 func (r *run) longDelay(neighbors []Neighbor) []string {
 	const advice = "If the protocol assumes that delays are shorter, set Setup.MaxDelay to its bound."
 	var latest, pause time.Duration
-	for _, e := range r.result.Plan {
+	for _, e := range friend.Of(r.result).Planned().Plan {
 		kind := faults.KindOf(e.Fault)
 		if place, ok := e.Fault.(faults.Place); ok {
 			kind = place.Then
 		}
+		delays := kind == "delay" || kind == "duplicate" || kind == "clog"
 		switch {
+		case r.result.Config.Steps != nil: // a list may delay messages where its plan has needed no such fault
+			if delays || kind == "clientpause" {
+				latest = r.longestNeededFlight(neighbors)
+			}
 		case kind == "clientpause" && r.needs(e, neighbors):
 			pause = max(pause, e.For)
-		case (kind == "delay" || kind == "duplicate" || kind == "clog") && latest == 0 && r.needs(e, neighbors):
+		case delays && latest == 0 && r.needs(e, neighbors):
 			latest = r.longestFlight()
 		}
 	}
@@ -62,6 +68,18 @@ func (r *run) longestFlight() (longest time.Duration) {
 	}
 	for sent := range underway { // a timeout may have come first
 		longest = max(longest, r.to-r.event(sent).At)
+	}
+	return longest
+}
+
+// longestNeededFlight returns the longest time that a message of a list has taken, if the run passes without that.
+func (r *run) longestNeededFlight(neighbors []Neighbor) (longest time.Duration) {
+	for i := range r.events {
+		e := &r.events[i]
+		needed := func(n Neighbor) bool { return n.Passes() && (n.Event == e.ID || n.Event == e.Cause) }
+		if e.Kind == sim.DeliverEvent && e.At <= r.to && slices.ContainsFunc(neighbors, needed) {
+			longest = max(longest, e.At-r.event(e.Cause).At)
+		}
 	}
 	return longest
 }

@@ -16,11 +16,14 @@ import (
 func shownEvents(r *scenarios.Result) []sim.TraceEvent {
 	w := friend.Of(r.World)
 	events := slices.Clone(r.World.Trace().Events)
+	hasKernels := r.World.HasMachines() || len(w.Children().Builds()) > 0
 	for i := range events {
 		e := &events[i]
 		e.At = shownAt(events, i)
 		named := w.Sketches().Texts[e.ID]
 		switch {
+		case e.Kind == sim.TimerEvent && hasKernels: // the names of their timers mean nothing to the author of a program
+			e.Name = ""
 		case e.Kind == sim.TimerEvent:
 			e.Name, e.Detail = timerTexts(w.Fired(e.ID))
 		case e.Kind == sim.SendEvent && strings.HasPrefix(named, e.Name+"{"):

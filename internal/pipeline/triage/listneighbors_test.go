@@ -1,11 +1,14 @@
 package triage_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"seedbed.example/examples/flaws"
 	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/network"
@@ -44,7 +47,11 @@ func watchersFailure(t *testing.T, plan faults.Plan, own network.Condition) (*sc
 		}
 		return scenarios.Setup{Faults: "crash"}
 	})
-	failed, err := s.Run(t.Context(), scenarios.Config{Plan: plan})
+	return listedStory(t, s, scenarios.Config{Plan: plan})
+}
+
+func listedStory(t *testing.T, s *scenarios.Scenario, config scenarios.Config) (*scenarios.Result, string) {
+	failed, err := s.Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,5 +77,20 @@ func TestNetworkWithACutOfTheTestIsNotHealthy(t *testing.T) {
 	told, story := watchersFailure(t, faults.Plan{}, network.Condition{Cut: true})
 	if explain.Healthy(told) {
 		t.Errorf("it is said to need no fault:\n%s", story)
+	}
+}
+
+func TestListWithALateWriteNamesMaxDelay(t *testing.T) {
+	const name = "redlock-late-write"
+	repro, err := store.OpenRepro("../../../examples/flaws/testdata/" + name + store.ReproSuffix)
+	if err != nil {
+		t.Fatal(err)
+	}
+	flaw := flaws.All[slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == name })]
+	_, story := listedStory(t, scenarios.New(name, flaw.Flawed), repro.Config())
+	for _, want := range []string{"[the run passes without the delay of Put to store]", "set Setup.MaxDelay"} {
+		if !strings.Contains(story, want) {
+			t.Errorf("want %q in\n%s", want, story)
+		}
 	}
 }
