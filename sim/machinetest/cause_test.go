@@ -41,6 +41,7 @@ func stuckAfterCrash(t *testing.T, restarted func(damaged bool)) (*scenarios.Res
 		})
 		w.Go("client 1", func(p *sim.Process) {
 			p.Sleep(2 * time.Second)
+			//seedbed:allow it runs on a machine
 			if damaged.Load() {
 				p.Sleep(time.Hour)
 			}

@@ -17,6 +17,7 @@ func TestPageDoesNotWaitForAComparisonThatNeverEnds(t *testing.T) {
 	s.Build = func(w *sim.World, _ scenarios.Values, bug string) scenarios.Setup {
 		if bug == "" {
 			interrupt()
+			//seedbed:allow this run is meant to be stuck
 			<-t.Context().Done()
 		}
 		w.Go("client", func(p *sim.Process) { p.Never("the bug acts", true) })
