@@ -89,8 +89,9 @@ func TestPageOfAListOfSteps(t *testing.T) {
 	tab.keys("npp")
 	tab.holds("all('#lines [aria-current=step] .number')[0].textContent == " + cited + " - 1")
 
-	// The picture follows the steps, although a node crashes and restarts in no time.
-	tab.holds("viewer.run.spans.some(s => s.kind === 'down' && s.began === s.ended)")
+	// The picture follows the steps, although a crash has the same time as another step.
+	tab.holds(`viewer.run.spans.some(s => s.kind === 'down' &&
+		viewer.run.data.lines.filter(l => l.step && l.at === s.began).length > 1)`)
 	tab.holds(`(down => viewer.run.data.lines.filter(l => l.step).every(l => {
 		const e = viewer.run.event(l.event)
 		if (e.kind === 'crash') down.add(e.node)
