@@ -61,7 +61,7 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 		return nil, nil, nil
 	case profile.ID == "deploy" && !slices.ContainsFunc(shape.Versions, func(n int) bool { return n > 0 }):
 		profile, _ = faults.FindProfile("crash") // only a crash stops other servers, and each profile fits each world
-	case profile.ID == "restart" && !shape.Machines:
+	case (profile.ID == "restart" || profile.ID == "cloud") && !shape.Machines:
 		profile, _ = faults.FindProfile("crash")
 	case profile.ID == "database" && len(shape.Databases) == 0:
 		profile, _ = faults.FindProfile("connection")

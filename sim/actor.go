@@ -73,7 +73,8 @@ type actor struct {
 	logSink
 	saboteur
 
-	lookups     lookups     // of its name
+	lookups     lookups // of its name
+	addressing  addressing
 	preemptions preemptions // of its goroutines
 	slowStarts  []*slowStart
 	api         friend.API // nil unless it stands in for an outside API

@@ -13,6 +13,9 @@ type connections struct {
 	taps   []*tap // that wait for their message
 	resets []*tap // whose message is on its way
 	stalls []*stall
+	dead   []*blackhole
+
+	silenced bool // see [friendWorld.Silenced]
 }
 
 // A connection is a TCP connection, or else all messages between two nodes. Both directions have the same value.
@@ -39,7 +42,8 @@ func connectionOf(from, to NodeID, m Message) (c connection, ok bool) {
 // A tap counts messages, until one is that of its fault.
 type tap struct {
 	friend.Message
-	stall      *stall // nil for a reset
+	stall      *stall
+	blackhole  *blackhole // both are nil for a reset
 	hit        func()
 	connection // of its message, when that has been sent
 }
@@ -80,7 +84,8 @@ func (w friendWorld) Stall(m friend.Message, hit func()) (end func()) {
 // tap counts a message that is being sent, and begins the faults that wait for it.
 func (w *World) tap(from, to *actor, m Message) (fate reset) {
 	c, ok := connectionOf(from.id, to.id, m)
-	if g, segment := m.(*tcp.Segment); !ok || segment && len(g.Data) == 0 {
+	g, segment := m.(*tcp.Segment)
+	if !ok || segment && len(g.Data) == 0 || w.isDead(c) {
 		return notReset
 	}
 	w.connections.taps = slices.DeleteFunc(w.connections.taps, func(t *tap) bool {
@@ -88,11 +93,16 @@ func (w *World) tap(from, to *actor, m Message) (fate reset) {
 		if t.Sends {
 			own, other = from, to
 		}
-		if int(own.id) != t.Node || t.Clients && other.client == 0 {
+		if int(own.id) != t.Node || t.Clients && other.client == 0 || t.blackhole != nil && !segment {
 			return false
 		}
 		if t.Times--; t.Times > 0 {
 			return false
+		}
+		if t.blackhole != nil {
+			t.hit()
+			t.blackhole.begin(c, from, to, g)
+			return true
 		}
 		if t.stall == nil {
 			fate, t.connection, w.connections.resets = causesReset, c, append(w.connections.resets, t)
@@ -154,11 +164,7 @@ func (w *World) resetConnection(ref uint32) {
 		if w.trace != nil {
 			w.facts.add(w.cause, lostData(w.facts.keep(g.Data)))
 		}
-		if receiver.program != nil {
-			receiver.program.reset(g)
-		} else if receiver.database != nil {
-			receiver.database.Reset(g)
-		}
+		receiver.resetAt(g)
 		return
 	}
 	// A node is not told, since it knows no connections. Free places of the slab do no harm: a send sets the field.
@@ -167,5 +173,14 @@ func (w *World) resetConnection(ref uint32) {
 		if same, ok := connectionOf(other.from, other.to, other.message); ok && same == c {
 			other.reset = lostInReset
 		}
+	}
+}
+
+// resetAt lets the actor reset the connection of a segment that it does not receive.
+func (a *actor) resetAt(lost *tcp.Segment) {
+	if a.program != nil {
+		a.program.reset(lost)
+	} else if a.database != nil {
+		a.database.Reset(lost)
 	}
 }

@@ -34,6 +34,7 @@ func (w *World) boot(a *actor) {
 		if life > 0 && w.notesSteps() {
 			w.steps.restarted(a)
 		}
+		a.acquireAddress()
 		w.handled = "start"
 		a.begin("Start")
 		switch {
@@ -141,6 +142,7 @@ func (a *actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 	w := a.world
 	w.hash.add(uint64(at), uint64(a.id)<<48|2)
 	a.noteDeath(at, kind)
+	a.releaseAddress()
 	if kind != HaltEvent {
 		w.markFault()
 	}

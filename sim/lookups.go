@@ -6,6 +6,7 @@ import "slices"
 type lookups struct {
 	byServer bool // and not in /etc/hosts
 	faults   []*lookupFault
+	removals []*lookupFault // that remove the name while the actor is down
 }
 
 type lookupFault struct {
@@ -19,6 +20,23 @@ func (w friendWorld) UseNameServer(node int) { w.actor(NodeID(node)).lookups.byS
 // FailLookups makes the name server fail for such a name, with an error or in silence.
 func (w friendWorld) FailLookups(node int, silent bool, hit func()) (end func()) {
 	return enlist(&w.actor(NodeID(node)).lookups.faults, &lookupFault{silent, hit})
+}
+
+// RemoveNameWhileDown makes the name server answer NXDOMAIN for such a name whenever its server is down.
+func (w friendWorld) RemoveNameWhileDown(node int, hit func()) (end func()) {
+	return enlist(&w.actor(NodeID(node)).lookups.removals, &lookupFault{hit: hit})
+}
+
+// missesName reports whether the name of a server, which the actor looks up, does not exist now. The test's own clients
+// always find it: they could take a missing name for a mistake in the test.
+func (a *actor) missesName(server *actor) bool {
+	wentDown := server.state == down && server.life() > 0
+	if !wentDown || len(server.lookups.removals) == 0 || a.client != 0 {
+		return false
+	}
+	server.lookups.removals[0].hit()
+	a.noteEffect("nxdomain", "looks up "+server.name+", whose name does not exist while it is down (NXDOMAIN)")
+	return true
 }
 
 // enlist adds an element to a list, and returns a function that removes it.

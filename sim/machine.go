@@ -146,6 +146,8 @@ type program interface {
 	receive(from NodeID, packet Message)
 	// reset resets the connection of a segment that it does not receive.
 	reset(lost *tcp.Segment)
+	// readdress tells its kernel that the machine has another address.
+	readdress()
 	// busy reports whether goroutines of the program are running.
 	busy() bool
 	// sleep blocks the current goroutine of the program for d. It reports false if none is running.

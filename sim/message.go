@@ -187,6 +187,8 @@ func (w *World) arrives(e event) bool {
 	switch a := w.actors[to]; {
 	case !a.powered():
 		w.drop(e.ref, "receiver is down")
+	case len(w.addresses.owners) > 0 && w.dropsAtFormerAddress(e.ref):
+	case len(w.connections.dead) > 0 && w.dropsInBlackhole(e.ref):
 	case packet.reset != notReset:
 		w.resetConnection(e.ref)
 	case len(w.connections.stalls) > 0 && w.stalls(e.ref):

@@ -9,6 +9,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"io"
+	"net/netip"
 	"runtime"
 	"sync/atomic"
 	"syscall"
@@ -18,6 +19,7 @@ import (
 	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/guest/subnet"
 	"seedbed.example/network/tcp"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -292,6 +294,12 @@ func (p *linuxProgram) notePause(who, before string) {
 
 // Send implements [linux.Host].
 func (p *linuxProgram) Send(to int, packet any) {
+	if len(p.world.connections.dead) > 0 {
+		p.world.reopen(p.id, NodeID(to), packet)
+	}
+	if _, udp := packet.(*linux.Datagram); udp && p.client != 0 { // no reset could tell the test's own code of a move
+		p.world.actors[to].addressing.static = true
+	}
 	p.actor.Send(NodeID(to), packet)
 	p.orphan = p.world.reaches(p.actor, p.world.actor(NodeID(to))) || p.orphan
 }
@@ -316,18 +324,46 @@ func (p *linuxProgram) Nodes() []string {
 	return names
 }
 
+// Address implements [linux.Host].
+func (p *linuxProgram) Address(node int) subnet.Address {
+	if node == 0 {
+		return 0
+	}
+	return p.world.actors[node].address()
+}
+
+// Owner implements [linux.Host].
+func (p *linuxProgram) Owner(a subnet.Address) (node int, routed bool) {
+	node = int(p.world.ownerOf(a))
+	return node, node != 0 && p.world.addresses.former[a] != friend.Unreachable
+}
+
+// Reach implements [linux.Host].
+func (p *linuxProgram) Reach(ip netip.Addr) netip.Addr { return p.reach(ip) }
+
+// readdress implements program.
+func (p *linuxProgram) readdress() { p.kernel.Readdress() }
+
 // Resolution implements [linux.Host].
 func (p *linuxProgram) Resolution(node int, asks bool) linux.Resolution {
-	name := &p.world.actors[node].lookups
+	server := p.world.actors[node]
+	name := &server.lookups
 	if !name.byServer || node == int(p.id) {
 		return linux.InHostsFile
 	}
-	if !asks || len(name.faults) == 0 {
+	switch {
+	case !asks:
+		return linux.ByNameServer
+	case len(name.faults) > 0:
+	case p.missesName(server):
+		return linux.NoSuchName
+	default:
+		p.resolves(server)
 		return linux.ByNameServer
 	}
 	fault := name.faults[len(name.faults)-1]
 	fault.hit()
-	p.noteEffect("lookup", "fails to look up "+p.world.actors[node].name)
+	p.noteEffect("lookup", "fails to look up "+server.name)
 	if fault.silent {
 		return linux.NoAnswer
 	}
@@ -418,4 +454,15 @@ func isPacket(m Message) bool {
 		return true
 	}
 	return false
+}
+
+// endsOf returns the addresses of a packet. They are zero for other messages.
+func endsOf(m Message) (from, to netip.AddrPort) {
+	switch p := m.(type) {
+	case *tcp.Segment:
+		return p.From, p.To
+	case *linux.Datagram:
+		return p.From, p.To
+	}
+	return from, to
 }

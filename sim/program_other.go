@@ -4,6 +4,7 @@ package sim
 
 import (
 	"errors"
+	"net/netip"
 
 	"seedbed.example/internal/base/friend"
 )
@@ -17,6 +18,8 @@ func (w *World) build(*Command) {}
 func (p *Process) exec(*Command) error { return nil }
 
 func isPacket(Message) bool { return false }
+
+func endsOf(Message) (from, to netip.AddrPort) { return from, to }
 
 // AddPiped adds a server, and returns its number.
 func (w friendWorld) AddPiped(string, friend.Piped) int {

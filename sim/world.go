@@ -125,6 +125,7 @@ type World struct {
 
 	certificates []fs.FS // of outside APIs, for the disk of each machine
 	connections  connections
+	addresses    addresses
 	surroundings surroundings.Run
 
 	children        *child.Run // nil if there is no Program

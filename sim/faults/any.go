@@ -23,6 +23,9 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 		if k.ID == "outage" || k.ID == "longvalues" { // only the default search has controls for them
 			return true
 		}
+		if slices.Contains(cloudKinds, k.ID) {
+			return !s.draws(k.ID)
+		}
 		ofPrograms := slices.ContainsFunc(deployGenerators, func(g generator) bool { return g.kind == k.ID })
 		if k.ID == "api" && !hasAPI(s) || k.ID == "action" || k.ID == "clockstep" && !s.draws(k.ID) {
 			return true

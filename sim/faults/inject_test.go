@@ -405,6 +405,9 @@ func TestFaultsHaveTheirEffectWhileTheyLast(t *testing.T) {
 			kind.ID == "api" || kind.ID == "slowstart" || kind.ID == "action" || kind.ID == "outage" || kind.ID == "longvalues" {
 			continue // they need programs: see package machinetest
 		}
+		if kind.ID == "newaddress" || kind.ID == "nxdomain" || kind.ID == "blackhole" {
+			continue // they need machines too
+		}
 		if kind.ID == "react" || kind.ID == "clientpause" || kind.ID == "clientcut" {
 			continue // see react_test.go
 		}

@@ -46,7 +46,7 @@ type Shape struct {
 	// With requests some of the kinds "kill", "writeerror", "readerror" and "disklimit". Otherwise they are drawn only
 	// for machines, and not if Without has "crash", "diskfull", "unreadable" and "diskfull", respectively. The
 	// same holds for "reset" and "lookup" with "loss", "stall" with "clog", and "preempt" and "slowstart" with "pause".
-	// With "clockstep", each profile with faults has that kind too.
+	// With "clockstep" or a kind that only the profile "cloud" has, each profile with faults has that kind too.
 	With []string
 	// Machines means that the world has machines: see [sim.World.HasMachines].
 	Machines bool
@@ -133,6 +133,9 @@ func newProfiles() []Profile {
 		{ID: "clockstep", Summary: "wall clocks are stepped by seconds or by up to a year, both ways, and stay so; " +
 			"crashes and graceful stops",
 			generators: []generator{clockSteps(true), crashGenerators[0], stops}},
+		{ID: "cloud", Summary: "servers restart with new addresses, and have no name while they are down; " +
+			"single connections die without a reset; without machines, as crash",
+			generators: cloudProfile},
 		{ID: "mix", Summary: "each run in another style: swarm, chaos, faults in turn, one kind of fault, " +
 			"late messages, PCT, for machines no fault, or for programs restarts after answers",
 			generators: slices.Concat(allGenerators, restartGenerators[:2]), mix: true},
@@ -190,7 +193,7 @@ func (p Profile) withRequested(shape Shape) Profile {
 	if shape.draws("clockstep") && p.ID != "clockstep" {
 		p.generators = append(slices.Clip(p.generators), clockSteps(false))
 	}
-	return p
+	return p.withCloud(shape)
 }
 
 // excluded reports whether the shape rules out faults of this kind, whatever their fields are.

@@ -22,6 +22,8 @@ func (s Shape) draws(kind string) bool {
 		return false
 	case kind == "clockstep": // few systems promise anything with a clock that is wrong by a year
 		return slices.Contains(s.With, kind)
+	case slices.Contains(cloudKinds, kind): // not every system is deployed so
+		return slices.Contains(s.With, kind)
 	case !demanding || slices.Contains(s.With, kind):
 		return true
 	}

@@ -6,6 +6,8 @@ import (
 	"encoding/binary"
 	"net/netip"
 	"syscall"
+
+	"seedbed.example/internal/guest/subnet"
 )
 
 // An address is the address of a socket of any family.
@@ -22,29 +24,21 @@ var (
 	subnet6   = netip.MustParsePrefix("fd00::/64")
 )
 
-// nodeAddresses returns the addresses of a node of the network.
-func nodeAddresses(node int) (v4, v6 netip.Addr) {
-	high, low := byte(node>>8), byte(node)
-	return netip.AddrFrom4([4]byte{10, 0, high, low}), netip.AddrFrom16([16]byte{0: 0xfd, 14: high, 15: low})
+// nodeAddresses returns the addresses that a node of the network has now.
+func (k *Kernel) nodeAddresses(node int) (v4, v6 netip.Addr) {
+	a := k.host.Address(node)
+	return a.V4(), a.V6()
 }
 
-// nodeAt returns the node that has an address, 0 if there is none.
+// nodeAt returns the node that has or had an address, 0 if there is none.
 func (k *Kernel) nodeAt(a netip.Addr) int {
-	if !subnet4.Contains(a) && !subnet6.Contains(a) {
-		return 0
-	}
-	b := a.As16()
-	node := int(b[14])<<8 | int(b[15])
-	if v4, v6 := nodeAddresses(node); a != v4 && a != v6 {
-		return 0
-	}
-	if node >= k.net.nodes {
-		k.net.nodes = len(k.host.Nodes()) // it may be new
-	}
-	if node >= k.net.nodes {
-		return 0
-	}
+	node, _ := k.host.Owner(subnet.Of(a))
 	return node
+}
+
+// reach returns the address to use for one that the program has given: see [Host.Reach].
+func (k *Kernel) reach(a netip.AddrPort) netip.AddrPort {
+	return netip.AddrPortFrom(k.host.Reach(a.Addr()), a.Port())
 }
 
 // isLocal reports whether this machine has an address.

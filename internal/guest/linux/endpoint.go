@@ -106,6 +106,7 @@ func (k *Kernel) bindEndpoint(e *endpoint, a netip.AddrPort) syscall.Errno {
 	if e.local.IsValid() && e.local.Port() != 0 {
 		return syscall.EINVAL
 	}
+	a = k.reach(a)
 	if ip := a.Addr(); !ip.IsUnspecified() && !k.isLocal(ip) && !isBroadcast(ip) && !e.anywhere {
 		return syscall.EADDRNOTAVAIL
 	}

@@ -19,9 +19,13 @@ func (k *Kernel) closeAll() {
 }
 
 // Restart begins a new process after [Kernel.Exit] and [Kernel.Close]. Connections that the old one has closed go on
-// delivering their data.
+// delivering their data, unless the machine has a new address: then they are gone, as with the network of a container.
 func (k *Kernel) Restart(host Host) {
 	*k.system = system{host: host, node: k.node, net: k.net}
 	*k = Kernel{system: k.system}
 	k.startProcess()
+	if k.net.v4 != host.Address(k.node).V4() {
+		k.net = network{generation: k.net.generation + 1}
+		k.startNetwork()
+	}
 }

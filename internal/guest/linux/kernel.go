@@ -3,10 +3,12 @@
 package linux
 
 import (
+	"net/netip"
 	"strings"
 	"syscall"
 	"time"
 
+	"seedbed.example/internal/guest/subnet"
 	"seedbed.example/network/tcp"
 	"seedbed.example/storage"
 )
@@ -27,6 +29,13 @@ type Host interface {
 	// Nodes returns the names of all machines and other nodes of the network, by their number. There
 	// is no number 0.
 	Nodes() []string
+	// Address returns the address that a node has now.
+	Address(node int) subnet.Address
+	// Owner returns the node that has or had an address, or 0, and whether there is a route to the address.
+	Owner(a subnet.Address) (node int, routed bool)
+	// Reach is called when the program connects, sends or binds to an address. It returns the address to use, which
+	// is another one if the given one follows a node that has moved.
+	Reach(ip netip.Addr) netip.Addr
 	// Resolution returns how the machine finds the address of a node by its name. Asks says that the program asks the
 	// name server now.
 	Resolution(node int, asks bool) Resolution

@@ -8,27 +8,37 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/subnet"
 	"seedbed.example/network/tcp"
 )
 
 // A network has the addresses, ports and sockets of the machine.
 type network struct {
 	v4, v6 netip.Addr // of eth0
-	nodes  int        // Host.Nodes had so many elements
 	tcp    *tcp.Stack
 	bound  []*endpoint   // the sockets that have a port, but not those of connections
 	port   uint16        // the last port that the kernel chose
 	local  []any         // packets to this machine that have not arrived yet
 	unix   []*unixSocket // that have a name
 
+	generation int // how often the network was replaced; the timers of earlier ones may still fire
+
 	busyUntil time.Duration // when the transfers inside the machine are done: see [Kernel.work]
 	lingering *tcpSocket    // that the current call has closed, and must wait for
 }
 
 // A link lets the TCP of a kernel use the network.
-type link struct{ *Kernel }
+type link struct {
+	*Kernel
+	generation int // see network
+}
 
-func (l link) Send(s *tcp.Segment)    { l.send(s.To.Addr(), s) }
+func (l link) Send(s *tcp.Segment) {
+	if l.generation == l.net.generation {
+		l.send(s.To.Addr(), s)
+	}
+}
+
 func (l link) Elapsed() time.Duration { return l.host.Elapsed() }
 func (l link) NewTimer(f func()) tcp.Timer {
 	return l.host.NewTimer(func() {
@@ -43,10 +53,13 @@ func (k *Kernel) startNetwork() {
 	k.host.Random(random[:])
 	// The random numbers of two boots may be equal in a run that was made simple, the times are not.
 	boot := binary.NativeEndian.Uint64(random[:]) ^ uint64(k.host.Now().UnixNano())
-	k.net.tcp = tcp.New(link{k}, boot)
-	k.net.v4, k.net.v6 = nodeAddresses(k.node)
+	k.net.tcp = tcp.New(link{k, k.net.generation}, boot)
+	k.Readdress()
 	k.net.port = firstPort + uint16(boot%ports)
 }
+
+// Readdress gives eth0 the address that the host has now.
+func (k *Kernel) Readdress() { k.net.v4, k.net.v6 = k.nodeAddresses(k.node) }
 
 // send sends a packet to the machine that has an address.
 func (k *Kernel) send(to netip.Addr, packet interface{ Size() int }) {
@@ -56,9 +69,13 @@ func (k *Kernel) send(to netip.Addr, packet interface{ Size() int }) {
 	if k.isLocal(to) || isBroadcast(to) {
 		k.work(packet.Size())
 		k.net.local = append(k.net.local, packet)
-	} else if node := k.nodeAt(to); node != 0 {
+		return
+	}
+	node, routed := k.host.Owner(subnet.Of(to))
+	if node != 0 { // the host loses a packet for a former address, so that reports have it
 		k.host.Send(node, packet)
-	} else if s, ok := packet.(*tcp.Segment); ok && s.SYN {
+	}
+	if s, ok := packet.(*tcp.Segment); ok && s.SYN && !routed {
 		k.host.NewTimer(func() { k.net.tcp.Unreachable(s) }).Reset(arpTimeout)
 	}
 }

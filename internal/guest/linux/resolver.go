@@ -21,6 +21,7 @@ const (
 	ByNameServer             // the name is not in /etc/hosts, whose lookups can't fail
 	ServerFailure            // nor does the name server know at the moment
 	NoAnswer                 // nor does it answer
+	NoSuchName               // the name server says that the name does not exist
 )
 
 // isDomainName reports whether a resolver would ask a name server for a name.
@@ -62,7 +63,7 @@ func (k *Kernel) nodeNamed(name string) (node int, reverse bool) {
 		if own != "" && strings.EqualFold(own, name) {
 			return n, false
 		}
-		if v4, v6 := nodeAddresses(n); strings.HasSuffix(name, ".arpa") && isDomainName(own) &&
+		if v4, v6 := k.nodeAddresses(n); strings.HasSuffix(name, ".arpa") && isDomainName(own) &&
 			(name == reverseName(v4) || name == reverseName(v6)) {
 			return n, true
 		}
@@ -109,7 +110,7 @@ func (k *Kernel) resolve(query []byte) (answer []byte, silent bool) {
 	ip, v6, resolution := loopback4, loopback6, InHostsFile
 	node, reverse := k.nodeNamed(name)
 	if node > 0 {
-		ip, v6 = nodeAddresses(node)
+		ip, v6 = k.nodeAddresses(node)
 		resolution = k.host.Resolution(node, true)
 	}
 	if kind == typeAAAA {
@@ -120,6 +121,8 @@ func (k *Kernel) resolve(query []byte) (answer []byte, silent bool) {
 		return nil, true
 	case resolution == ServerFailure:
 		flags = flags&^authoritative | failure
+	case resolution == NoSuchName:
+		flags |= noSuchName
 	case node == 0 && !strings.EqualFold(name, "localhost"):
 		flags |= noSuchName
 		if k.observer != nil && kind != typePTR {

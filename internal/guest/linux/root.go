@@ -102,7 +102,7 @@ func (k *Kernel) hostsFile() string {
 	b.WriteString("127.0.0.1 localhost\n::1 localhost\n")
 	for n, name := range k.host.Nodes() {
 		if n > 0 && name != "" && (k.host.Resolution(n, false) == InHostsFile || !isDomainName(name)) {
-			v4, v6 := nodeAddresses(n)
+			v4, v6 := k.nodeAddresses(n)
 			fmt.Fprintf(&b, "%v %s\n%v %s\n", v4, name, v6, name)
 		}
 	}

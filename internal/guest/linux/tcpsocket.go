@@ -209,7 +209,7 @@ func (s *tcpSocket) connect(a address, blocks bool) syscall.Errno {
 
 // dial begins to connect.
 func (s *tcpSocket) dial(to netip.AddrPort) syscall.Errno {
-	to = s.destination(to)
+	to = s.destination(s.kernel.reach(to))
 	s.kernel.observeDial(to)
 	if isBroadcast(to.Addr()) {
 		return syscall.ENETUNREACH

@@ -64,7 +64,7 @@ func (s *udpSocket) connect(a address, _ bool) syscall.Errno {
 		s.remote = netip.AddrPort{}
 		return 0
 	}
-	to := s.destination(a.ip)
+	to := s.destination(s.kernel.reach(a.ip))
 	from, errno := s.source(s.kernel, to.Addr())
 	if errno != 0 {
 		return errno
@@ -135,7 +135,7 @@ func (s *udpSocket) prepare(m *message) (d *Datagram, segment int, errno syscall
 	const mostSegments = 128
 	to := s.remote
 	if m.address != nil {
-		to = s.destination(m.address.ip)
+		to = s.destination(s.kernel.reach(m.address.ip))
 	}
 	headers, largest := 28, 65507
 	if to.Addr().Is6() {

@@ -99,6 +99,13 @@ func whyMissed(f faults.Fault) string {
 		return `there was no client of that name; those of a workload have names such as "client 1"`
 	case faults.React:
 		return "it found no occasion for this reaction while the entry lasted"
+	case faults.Blackhole:
+		return "the node did not send or receive that TCP segment while the entry lasted"
+	case faults.NewAddress:
+		return "no crash, kill or stop restarted the machine while the entry lasted, " +
+			"or its address is static because another machine uses it without a lookup"
+	case faults.NXDomain:
+		return "no other server looked up the name while a crash, kill or stop kept the node down and the entry lasted"
 	case faults.Lookup:
 		return "no machine looked up the name while the entry lasted"
 	case faults.API:

@@ -70,7 +70,7 @@ func anyValue(p scenarios.Parameter, seed uint64) string {
 		words := p.OneOf
 		// Nothing says whether the world has programs, or allows clocks that stay wrong. The mix is made of the others.
 		if p.ID == "faults" {
-			left := []string{"deploy", "restart", "clockstep", "mix"}
+			left := []string{"deploy", "restart", "clockstep", "cloud", "mix"}
 			words = slices.DeleteFunc(slices.Clone(words), func(word string) bool { return slices.Contains(left, word) })
 		}
 		return words[d.N(uint64(len(words)))]

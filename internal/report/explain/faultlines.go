@@ -68,7 +68,7 @@ func (fr *frame) effectText(e *sim.TraceEvent) string {
 	case e.Name == "reset" && fr.lostIn(e) != "":
 		sender := fr.name(fr.event(e.Cause).Node)
 		return fmt.Sprintf("%s does not receive %s from %s: their connection is reset", fr.name(e.Node), fr.lostIn(e), sender)
-	case slices.Contains(pointed, e.Name):
+	case slices.Contains(pointed, e.Name), e.Name == "stale": // the use of an address that a fault has changed
 		return fr.name(e.Node) + " " + e.Detail
 	case e.Detail == "" && !slices.Contains(changesOfNodes, e.Name): // a pause of a goroutine or thread
 		return fr.name(e.Node) + ": " + e.Name

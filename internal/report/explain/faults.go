@@ -26,7 +26,10 @@ type fault struct {
 }
 
 // pointed are the kinds of fault for which the engine records each thing that they hit, in an event with the same name.
-var pointed = []string{"reset", "stall", "lookup", "preempt", "dbcommit", "dbfull", "recovery", "api", "slowstart"}
+var pointed = []string{
+	"reset", "stall", "lookup", "preempt", "dbcommit", "dbfull", "recovery", "api", "slowstart",
+	"newaddress", "nxdomain", "blackhole",
+}
 
 // faultsOf returns the faults of a run in the order in which they began.
 func faultsOf(r *run) []*fault {

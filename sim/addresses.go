@@ -1,0 +1,183 @@
+package sim
+
+import (
+	"fmt"
+	"net/netip"
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/subnet"
+	"seedbed.example/network/tcp"
+)
+
+// addresses are the changes of address in a world. No address is given out twice.
+type addresses struct {
+	owners []NodeID // of the spare addresses that were given out, in their order
+	former map[subnet.Address]friend.FormerAddress
+}
+
+// addressing is what a world knows of the address of one actor.
+type addressing struct {
+	spare subnet.Address // its address, or 0 while it has its first one
+
+	// An address that a machine uses without having looked it up is in its configuration. Nobody would deploy that
+	// unless the address is static, so faults leave it alone.
+	static   bool
+	resolved []NodeID // the machines that have got its first address from the name server
+
+	faults []*addressFault
+	due    *addressFault // that was active when the actor went down
+}
+
+type addressFault struct {
+	former friend.FormerAddress
+	hit    func()
+}
+
+func (a *actor) address() subnet.Address {
+	if a.addressing.spare != 0 {
+		return a.addressing.spare
+	}
+	return subnet.Address(a.id)
+}
+
+// ownerOf returns the node that has or had an address, or 0.
+func (w *World) ownerOf(address subnet.Address) NodeID {
+	spare := int(address) - int(subnet.FirstSpare)
+	switch {
+	case spare >= 0 && spare < len(w.addresses.owners):
+		return w.addresses.owners[spare]
+	case int(address) < len(w.actors):
+		return NodeID(address)
+	}
+	return 0
+}
+
+// MoveName gives a server a new address now, and returns it. It reports false and does nothing if the address is static.
+// [friendWorld.UseNameServer] must have been called before the machines booted.
+func (w friendWorld) MoveName(node int, former friend.FormerAddress) (ip netip.Addr, moved bool) {
+	a, all := w.actor(NodeID(node)), &w.addresses
+	if a.addressing.static || len(all.owners) == subnet.Spares {
+		return ip, false
+	}
+	if all.former == nil {
+		all.former = make(map[subnet.Address]friend.FormerAddress)
+	}
+	all.former[a.address()] = former
+	a.addressing.spare = subnet.FirstSpare + subnet.Address(len(all.owners))
+	all.owners = append(all.owners, a.id)
+	w.hash.add(uint64(w.now)^hashText("address"), uint64(a.id)<<48|uint64(former))
+	if a.program != nil {
+		a.program.readdress()
+	}
+	return a.address().V4(), true
+}
+
+// IsFormerAddress reports whether an address is one that a server had before [friendWorld.MoveName].
+func (w friendWorld) IsFormerAddress(ip netip.Addr) bool {
+	_, former := w.addresses.former[subnet.Of(ip)]
+	return former
+}
+
+// RenewAddress lets a server come back with a new address whenever it goes down. An outside API is never down, and gets
+// one now.
+func (w friendWorld) RenewAddress(node int, former friend.FormerAddress, hit func()) (end func()) {
+	a, fault := w.actor(NodeID(node)), &addressFault{former, hit}
+	if a.api != nil {
+		a.move(fault)
+	}
+	return enlist(&a.addressing.faults, fault)
+}
+
+// releaseAddress is called when the actor goes down.
+func (a *actor) releaseAddress() {
+	hasAddress := a.lives != nil || a.database != nil
+	if hasAddress && len(a.addressing.faults) > 0 {
+		a.addressing.due = a.addressing.faults[0]
+	}
+}
+
+// acquireAddress is called when the actor starts, before its program does.
+func (a *actor) acquireAddress() {
+	if a.addressing.due != nil {
+		a.move(a.addressing.due)
+		a.addressing.due = nil
+	}
+}
+
+func (a *actor) move(fault *addressFault) {
+	old := a.address().V4()
+	ip, moved := friendWorld{a.world}.MoveName(int(a.id), fault.former)
+	if moved {
+		fault.hit()
+		a.noteEffect("newaddress", fmt.Sprintf("has the new address %v, and nothing answers at %v any more", ip, old))
+	}
+}
+
+// resolves notes that the name server tells the actor the address of a server.
+func (a *actor) resolves(server *actor) {
+	known := &server.addressing
+	if known.spare == 0 && !slices.Contains(known.resolved, a.id) {
+		known.resolved = append(known.resolved, a.id)
+	}
+}
+
+// reach returns the address to use when the program of the actor connects, sends or binds to ip.
+func (a *actor) reach(ip netip.Addr) netip.Addr {
+	w, address := a.world, subnet.Of(ip)
+	owner := w.ownerOf(address)
+	if owner == 0 || !w.actors[owner].lookups.byServer {
+		return ip
+	}
+	server := w.actors[owner]
+	current := server.address()
+	configured := address == subnet.Address(owner) && !slices.Contains(server.addressing.resolved, a.id)
+	switch {
+	case server == a && address == current: // it may have that from its interface
+	case configured:
+		// If this shows only after the server has moved, the address follows it, as a virtual one does.
+		server.addressing.static = true
+		return current.Like(ip)
+	case a.client != 0: // the test's own code need not look a name up again
+		return current.Like(ip)
+	case address != current && server != a && w.trace != nil:
+		a.noteEffect("stale", fmt.Sprintf("connects to %v, the former address of %s", address.V4(), server.name))
+	}
+	return ip
+}
+
+// vacant reports whether nothing answers at a former address.
+func (w *World) vacant(at netip.AddrPort) bool {
+	return w.addresses.former[subnet.Of(at.Addr())] != friend.Reachable
+}
+
+// dropsAtFormerAddress drops a packet that is due, if one of its addresses is vacant, and reports whether it has.
+func (w *World) dropsAtFormerAddress(ref uint32) bool {
+	p := w.inFlight.values[ref]
+	sender, receiver := w.actor(p.from), w.actor(p.to)
+	from, to := endsOf(p.message)
+	// What a program has sent before it ended still arrives. These servers can move while their connections live on.
+	muted := (sender.database != nil || sender.api != nil) && receiver.client == 0 && w.vacant(from)
+	if muted {
+		w.drop(ref, "the sender has another address now")
+		return true
+	}
+	if !w.vacant(to) {
+		return false
+	}
+	w.drop(ref, "the receiver has another address now")
+	g, segment := p.message.(*tcp.Segment)
+	switch {
+	case !segment:
+	case sender.client != 0: // the test's own code is told, as after any other restart
+		receiver.resetAt(g)
+	default:
+		w.connections.silenced = true
+		if w.trace != nil && len(g.Data) > 0 {
+			w.cause = p.sent
+			sender.noteEffect("stale", fmt.Sprintf("still uses a connection to %v, the former address of %s",
+				subnet.Of(to.Addr()).V4(), receiver.name))
+		}
+	}
+	return true
+}
