@@ -41,5 +41,13 @@ func (p friendProcess) World() *World { return p.world }
 // InsideRun reports whether the caller is a goroutine of the process's machine: see [Process.Run].
 func (p friendProcess) InsideRun() bool { return p.program != nil && p.program.busy() }
 
+// RunOnce is like [Process.Run] for a function that is no request, so sabotage does not repeat it.
+func (p friendProcess) RunOnce(f func()) {
+	sendTwice := p.sendTwice
+	p.sendTwice = nil
+	defer func() { p.sendTwice = sendTwice }()
+	p.Run(f)
+}
+
 // End ends an operation with any outcome. The trace shows the output, but the history has it only if the outcome is OK.
 func (p friendProcess) End(o Operation, outcome history.Outcome, output any) { o.end(outcome, output) }

@@ -1,9 +1,10 @@
+//seedbed:allow its goroutines run on a simulated machine
+
 package web
 
 import (
-	"bytes"
+	"cmp"
 	"context"
-	"crypto/tls"
 	"fmt"
 	"hash/fnv"
 	"io"
@@ -21,12 +22,20 @@ import (
 // Client returns an HTTP client whose requests come from the machine of a process, and end after a timeout of virtual
 // time. It keeps connections and cookies, speaks HTTP/2 under TLS, and accepts any certificate.
 //
-// It works inside and outside of [sim.Process.Run]. Outside, a request returns when its whole body has arrived, and the
-// deadline of its context is ignored, since that is on the real clock.
+// The timeout includes reading the body, as [http.Client.Timeout] does, but not the use of a connection that was upgraded
+// with status 101. The client's own Timeout can shorten it. After a request has timed out or was canceled, later ones use
+// another connection, also with HTTP/2.
+//
+// It works inside and outside of [sim.Process.Run]. Inside, several goroutines may use it at once. Outside, the body of a
+// request is read before it is sent, and the request returns when the whole response has arrived, unless that is an
+// upgrade or has server-sent events. The deadline of its context is ignored there, since that is on the real clock.
+//
+// The cookies in its Jar expire on virtual time. So do those of a [cookiejar.Jar] that replaces it, which the client
+// wraps when it gets such a cookie outside of Run.
 //
 // Each request is an operation of the history. It has succeeded with a status below 400, and has failed with one below
 // 500 or if no connection was made; otherwise its outcome is unknown. Requests are not recorded within another operation
-// of the process, or if a check such as [scenarios.Linearizable] judges the history.
+// of the process, such as a concurrent request, or if a check such as [scenarios.Linearizable] judges the history.
 //
 // After the faults, a request that succeeds lets [scenarios.Setup.Bound] begin again, unless it is a GET or HEAD of a URL
 // that has succeeded before, as in polling. If that is real work, call [scenarios.Client.Progressed].
@@ -34,92 +43,115 @@ func Client(p *sim.Process, timeout time.Duration) *http.Client {
 	if timeout <= 0 {
 		panic(fmt.Sprintf("web.Client: the timeout is %v: want more than 0s, since a crashed server never answers", timeout))
 	}
-	return &http.Client{Transport: &transport{process: p, timeout: timeout}}
+	cookies, _ := cookiejar.New(nil) // it fails for no options
+	client := &http.Client{Jar: &jar{process: p, store: cookies}}
+	client.Transport = &transport{process: p, client: client, timeout: timeout}
+	return client
 }
 
 // A transport carries requests to the machine of a process.
 type transport struct {
 	process *sim.Process
+	client  *http.Client // the user may change its fields
 	timeout time.Duration
-
-	// onMachine has timers and channels, so only goroutines of the machine may touch it. It is nil until the first request.
-	onMachine *http.Client
+	pool    pool
+	began   time.Duration // when the last request from outside of Run began, not counting redirects
 }
 
 // RoundTrip implements [http.RoundTripper].
 func (t *transport) RoundTrip(request *http.Request) (response *http.Response, err error) {
 	end := t.invoke(request)
 	if friend.Of(t.process).InsideRun() {
-		response, err = t.send(request.Context(), request)
+		response, err = t.pool.send(request, t.timeout)
 	} else {
 		response, err = t.sendFromOutside(request)
 	}
 	end(response, err)
-	return response, err
+	if err != nil {
+		return nil, err
+	}
+	response.Request = request
+	return response, nil
 }
 
-// sendFromOutside returns a response that holds nothing of the machine.
+// CloseIdleConnections is called by [http.Client.CloseIdleConnections].
+func (t *transport) CloseIdleConnections() { onMachine(t.process, t.pool.closeIdle) }
+
+// sendFromOutside returns a response that can be used outside of the machine.
 func (t *transport) sendFromOutside(request *http.Request) (response *http.Response, err error) {
 	sent, err := readAndClose(request.Body)
 	if err != nil {
 		return nil, err
 	}
+	ctx := request.Context()
+	if ctx.Err() == context.Canceled {
+		return nil, context.Cause(ctx)
+	}
+	timeout := t.timeoutFromOutside(request)
+
 	t.process.Run(func() {
 		// Sabotage may call this twice, so each call has its own request.
-		own := *request
+		if response != nil {
+			response.Body.Close()
+		}
+		ownContext, release := contextOnMachine(ctx)
+		own := request.WithContext(ownContext)
 		own.Cancel = nil //lint:ignore SA1019 net/http sets it if the user's client has a Timeout, on the real clock
-		own.GetBody = func() (io.ReadCloser, error) { return bodyOf(sent), nil }
-		own.Body, own.ContentLength = bodyOf(sent), int64(len(sent))
-		response, err = t.send(context.WithoutCancel(request.Context()), &own)
+		own.Body = bodyOf(sent)
+		if own.GetBody != nil {
+			own.GetBody = func() (io.ReadCloser, error) { return bodyOf(sent), nil }
+		}
+		response, err = t.pool.send(own, timeout)
 		if err != nil {
+			release()
 			return
 		}
-		var received []byte
-		received, err = readAndClose(response.Body)
-		response.Body, response.Request = bodyOf(received), request
+		response.Body, err = bodyForOutside(t.process, response, release)
 	})
 	if err != nil {
 		return nil, err
 	}
+
+	// By the real clock, a cookie with a date of the simulation has long expired.
+	store, ok := t.client.Jar.(*cookiejar.Jar)
+	if ok && slices.ContainsFunc(response.Cookies(), hasExpiry) {
+		t.client.Jar = &jar{process: t.process, store: store}
+	}
 	return response, nil
 }
 
-// send makes a request in a goroutine of the machine.
-func (t *transport) send(ctx context.Context, request *http.Request) (*http.Response, error) {
-	if t.onMachine == nil {
-		t.onMachine = newClient(t.timeout)
+// contextOnMachine returns a context of the calling machine that is canceled with one from outside. It can't be derived from
+// that one, whose cancellation would then touch the channels of the machine. A context with a deadline is not followed,
+// or the real clock would decide the run.
+func contextOnMachine(outside context.Context) (_ context.Context, release func()) {
+	ctx := context.WithoutCancel(outside)
+	_, hasDeadline := outside.Deadline()
+	if hasDeadline || outside.Done() == nil {
+		return ctx, func() {}
 	}
-	response, err := t.onMachine.Do(request.Clone(ctx)) // the jar adds to its header
-	if wrapped, ok := err.(*url.Error); ok {
-		err = wrapped.Err // the caller's client names the request
-	}
-	return response, err
+	ctx, cancel := context.WithCancelCause(ctx)
+	go func() {
+		select {
+		case <-outside.Done():
+			cancel(context.Cause(outside))
+		case <-ctx.Done():
+		}
+	}()
+	return ctx, func() { cancel(nil) }
 }
 
-func newClient(timeout time.Duration) *http.Client {
-	// The jar is here, and not in the user's client, since cookies expire by the clock of the machine.
-	jar, _ := cookiejar.New(nil) // it fails for no options
-	return &http.Client{
-		Timeout: timeout, Jar: jar,
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		// Services make their own certificates, and there is nobody in a simulation who could forge one.
-		Transport: &http.Transport{ForceAttemptHTTP2: true, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}},
+// timeoutFromOutside returns how long a request may take. Outside of Run, net/http measures the Timeout of the client on
+// the real clock, so it is applied here. It includes redirects.
+func (t *transport) timeoutFromOutside(request *http.Request) time.Duration {
+	if t.client.Timeout <= 0 {
+		return t.timeout
 	}
-}
-
-func readAndClose(body io.ReadCloser) ([]byte, error) {
-	if body == nil {
-		return nil, nil
+	now := t.process.Elapsed()
+	if request.Response == nil {
+		t.began = now
 	}
-	defer body.Close()
-	return io.ReadAll(body)
-}
-
-func bodyOf(content []byte) io.ReadCloser {
-	if len(content) == 0 {
-		return http.NoBody
-	}
-	return io.NopCloser(bytes.NewReader(content))
+	left := max(t.began+t.client.Timeout-now, time.Nanosecond)
+	return min(left, t.timeout)
 }
 
 // invoke begins the operation of a request, and returns the function that ends it.
@@ -129,8 +161,9 @@ func (t *transport) invoke(request *http.Request) (end func(*http.Response, erro
 	}
 	// The query is left out of the text, since it may have a secret.
 	target := url.URL{Scheme: request.URL.Scheme, Host: request.URL.Host, Path: request.URL.Path}
-	input := friend.Request{Text: request.Method + " " + target.String()}
-	if request.Method == http.MethodGet || request.Method == http.MethodHead {
+	method := cmp.Or(request.Method, http.MethodGet)
+	input := friend.Request{Text: method + " " + target.String()}
+	if method == http.MethodGet || method == http.MethodHead {
 		query := fnv.New64a()
 		query.Write([]byte(request.URL.RawQuery))
 		input.Read = query.Sum64()
@@ -141,7 +174,7 @@ func (t *transport) invoke(request *http.Request) (end func(*http.Response, erro
 		case err != nil:
 			op.fail(err)
 		case response.StatusCode >= http.StatusBadRequest:
-			op.fail(&statusError{response.StatusCode, response.Status})
+			op.fail(&statusError{code: response.StatusCode, text: response.Status})
 		default:
 			friend.Of(friend.Of(t.process).World()).Count("", evidence.Requests, 1)
 			op.OK(response.Status)
