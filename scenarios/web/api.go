@@ -3,7 +3,6 @@
 package web
 
 import (
-	"bytes"
 	"context"
 	"crypto/tls"
 	"fmt"
@@ -12,6 +11,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -27,7 +27,8 @@ import (
 // function that builds the world, and assert with [sim.World.Always].
 //
 // The server is reliable, as if it were in [scenarios.Setup.Reliable]. Besides faults of the network it gets the fault
-// "api": it answers 503 or 429, is slow, or carries out a request and does not answer.
+// "api": it answers 503 or 429, is slow, or carries out a request and does not answer. It also answers 500, 502 or 504,
+// with or without having carried out the request.
 func API(w *sim.World, host string, handler http.Handler) sim.NodeID {
 	name, listeners, err := parseHost(host)
 	if err != nil {
@@ -78,8 +79,14 @@ func parseHost(host string) (name string, listeners []listener, err error) {
 		`or a URL with a port and without a path, such as "https://api.example.com:8443"`, host)
 }
 
+// connKey is the key of a request's connection in its context.
+type connKey struct{}
+
 func (l listener) serve(handler http.Handler, certificate tls.Certificate) error {
 	server := &http.Server{Addr: ":" + l.port, Handler: handler, Protocols: new(http.Protocols)}
+	server.ConnContext = func(ctx context.Context, conn net.Conn) context.Context {
+		return context.WithValue(ctx, connKey{}, conn)
+	}
 	server.Protocols.SetHTTP1(true)
 	if !l.secure {
 		server.Protocols.SetUnencryptedHTTP2(true) // for gRPC
@@ -100,15 +107,16 @@ type api struct {
 
 // A failure is an active fault of an API.
 type failure struct {
-	how   string
-	left  int // how many requests it still waits for; 0 if it hits all, and negative when it has hit its one
-	delay time.Duration
-	hit   func()
+	how     string
+	handled bool // whether the handler is called before the status in how is sent
+	left    int  // how many requests it still waits for; 0 if it hits all, and negative when it has hit its one
+	delay   time.Duration
+	hit     func()
 }
 
 // Fail implements [friend.API].
-func (a *api) Fail(how string, times int, delay time.Duration, hit func()) (end func()) {
-	f := &failure{how, times, delay, hit}
+func (a *api) Fail(how string, handled bool, times int, delay time.Duration, hit func()) (end func()) {
+	f := &failure{how, handled, times, delay, hit}
 	a.failures = append(a.failures, f)
 	return func() { a.failures = slices.DeleteFunc(a.failures, func(other *failure) bool { return other == f }) }
 }
@@ -140,42 +148,63 @@ func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	f.hit()
 	world := friend.Of(a.world)
 	request, delay := r.Method+" "+r.URL.EscapedPath(), world.LimitDelay(f.delay)
-	switch f.how {
-	case "slow":
+	status, _ := strconv.Atoi(f.how) // 0 if the failure is no status
+	switch {
+	case f.how == "slow":
 		world.NoteEffect(int(a.id), "api", fmt.Sprintf("lets %s wait for %v", request, delay))
 		a.serveLate(w, r, delay)
-	case "unanswered":
+	case f.how == "unanswered":
 		world.NoteEffect(int(a.id), "api", fmt.Sprintf("carries out %s, but does not answer", request))
-		a.handler.ServeHTTP(discarder{}, r)
-		time.Sleep(delay)
-		panic(http.ErrAbortHandler)
-	case "429":
-		world.NoteEffect(int(a.id), "api", fmt.Sprintf("answers %s with 429", request))
-		w.Header().Set("Retry-After", "1")
-		http.Error(w, "too many requests", http.StatusTooManyRequests)
+		lost := &lostResponse{client: w, request: r, delay: delay}
+		lost.serve(a.handler)
+	case f.handled:
+		world.NoteEffect(int(a.id), "api", fmt.Sprintf("carries out %s, but answers with %d", request, status))
+		lost := &lostResponse{client: w, request: r, replacement: status}
+		lost.serve(a.handler)
 	default:
-		world.NoteEffect(int(a.id), "api", fmt.Sprintf("answers %s with 503", request))
-		http.Error(w, "service unavailable", http.StatusServiceUnavailable)
+		world.NoteEffect(int(a.id), "api", fmt.Sprintf("answers %s with %d", request, status))
+		refuse(w, r, status)
 	}
 }
+
+// refuse answers a request that the handler does not get.
+func refuse(w http.ResponseWriter, r *http.Request, status int) {
+	if status == http.StatusTooManyRequests {
+		w.Header().Set("Retry-After", "1")
+	}
+	if r.ProtoMajor == 1 && r.ContentLength < 0 {
+		// To keep the connection the server would first read the whole body, but a stream may wait for the answer.
+		w.Header().Set("Connection", "close")
+	}
+	http.Error(w, errorText(status), status)
+}
+
+func errorText(status int) string { return strings.ToLower(http.StatusText(status)) }
+
+// gatewayTimeout is how long the context of a delayed request lasts if its client has gone.
+const gatewayTimeout = 5 * time.Second
 
 // serveLate handles a request after a delay. It waits in a queue behind a gateway, so it is handled even if its client has
 // gone by then.
 func (a *api) serveLate(w http.ResponseWriter, r *http.Request, delay time.Duration) {
-	body, err := io.ReadAll(r.Body)
-	if err != nil {
-		panic(http.ErrAbortHandler)
+	body := r.Body
+	// A body of unknown length stays in the connection. It may be a stream that ends only after the handler has answered.
+	if r.ContentLength > 0 {
+		content, err := io.ReadAll(body)
+		if err != nil {
+			panic(http.ErrAbortHandler)
+		}
+		body = bodyOf(content)
 	}
 	time.Sleep(delay)
-	queued := r.WithContext(context.WithoutCancel(r.Context()))
-	queued.Body = io.NopCloser(bytes.NewReader(body))
+
+	ctx := r.Context()
+	if ctx.Err() != nil {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), gatewayTimeout)
+		defer cancel()
+	}
+	queued := r.WithContext(ctx)
+	queued.Body = body
 	a.handler.ServeHTTP(w, queued)
 }
-
-// A discarder is a response that nobody gets.
-type discarder http.Header
-
-func (d discarder) Header() http.Header         { return http.Header(d) }
-func (d discarder) Write(b []byte) (int, error) { return len(b), nil }
-func (d discarder) WriteHeader(int)             {}
-func (d discarder) Flush()                      {}

@@ -47,7 +47,7 @@ var kinds = []Kind{
 		"headless service of Kubernetes, DNS of Docker or Consul", NXDomain{}),
 	kind("links", "blackhole", "one connection dies for good without a reset, while new ones work",
 		"NAT gateway or load balancer that forgets a connection", Blackhole{}),
-	kind("links", "api", "an outside API answers 503 or 429, is slow, or carries out a request without an answer",
+	kind("links", "api", "an outside API refuses a request, is slow, or carries it out and then answers with an error or not at all",
 		"outage or rate limit of a provider, gateway that times out", API{}),
 	kind("links", "bandwidth", "low bandwidth: messages queue", "saturated link", Bandwidth{}),
 	kind("links", "latency", "another latency distribution", "route through another region, congestion", Latency{}),

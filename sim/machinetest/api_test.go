@@ -22,6 +22,8 @@ import (
 func TestFaultsOfAnAPI(t *testing.T) {
 	for fault, want := range map[string]string{
 		`"then":"503","times":2`:                   "200 HTTP/2.0 1, 503 HTTP/2.0 1, 200 HTTP/2.0 2",
+		`"then":"500","times":2`:                   "200 HTTP/2.0 1, 500 HTTP/2.0 1, 200 HTTP/2.0 2",
+		`"then":"504","times":2,"handled":true`:    "200 HTTP/2.0 1, 504 HTTP/2.0 2, 200 HTTP/2.0 3",
 		`"then":"429"`:                             "429 HTTP/2.0 0, 429 HTTP/2.0 0, 429 HTTP/2.0 0",
 		`"then":"unanswered","times":1`:            "error 1, 200 HTTP/2.0 2, 200 HTTP/2.0 3",
 		`"then":"unanswered","times":3,"by":"10s"`: "200 HTTP/2.0 1, 200 HTTP/2.0 2, error 3",
@@ -77,6 +79,50 @@ func TestSearchFindsARetryWithoutAKeyAndSparesTheAPI(t *testing.T) {
 	r := huntAndShrink(t, s, 30)
 	if len(r.Plan) != 1 || faults.KindOf(r.Plan[0].Fault) != "api" || kindOf(r) != "a second charge" {
 		t.Errorf("got %v\n%v", r.Violations, r.Plan)
+	}
+}
+
+// payOrders has a client that pays each order once more if the status calls for that. Otherwise it takes it as paid.
+func payOrders(withKey bool, retries func(status int) bool) *scenarios.Scenario {
+	return scenarios.New("orders", func(w *sim.World) scenarios.Setup {
+		charged := make(map[string]bool)
+		web.API(w, "pay.example", http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+			w.Never("a second charge", charged[r.URL.Path] && !withKey)
+			charged[r.URL.Path] = true
+		}))
+		customer := func(c *scenarios.Client) {
+			client := web.Client(c.Process, time.Second)
+			c.Each(func(i int) {
+				order := fmt.Sprint("/", i)
+				for range 2 {
+					response, err := client.Post("http://pay.example"+order, "", nil)
+					if err != nil {
+						return
+					}
+					if !retries(response.StatusCode) {
+						c.Never("an unpaid order", !charged[order])
+						return
+					}
+				}
+			})
+		}
+		return scenarios.Setup{Without: faults.KindsExcept("api"), Workload: scenarios.Workload{Clients: 1, Operations: 10, Client: customer}}
+	})
+}
+
+func TestErrorOfAnAPISaysNothingAboutItsEffect(t *testing.T) {
+	anyError := func(status int) bool { return status != 200 }
+	r := huntAndShrink(t, payOrders(false, anyError), 100)
+	contains(t, fmt.Sprint(kindOf(r), r.Plan), "a second charge", "carry out the", "but answer it with 50")
+
+	r = huntAndShrink(t, payOrders(true, func(status int) bool { return status == 503 || status == 429 }), 100)
+	contains(t, fmt.Sprint(kindOf(r), r.Plan), "an unpaid order", "answer the")
+
+	for seed := range uint64(30) {
+		r = mustRun(t, payOrders(true, anyError), scenarios.Config{Seed: seed})
+		if r.Verdict != checkers.Holds {
+			t.Errorf("with a key, seed %d: %v", seed, r.Violations)
+		}
 	}
 }
 
