@@ -40,8 +40,26 @@ type jarEntry struct {
 
 // SetCookies implements [http.CookieJar].
 func (j *jar) SetCookies(u *url.URL, cookies []*http.Cookie) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
+	j.locked(func() { j.set(u, cookies) })
+}
+
+// Cookies implements [http.CookieJar].
+func (j *jar) Cookies(u *url.URL) (cookies []*http.Cookie) {
+	j.locked(func() { cookies = j.get(u) })
+	return cookies
+}
+
+// locked calls f with the lock held. There are no scheduling points within a Once, so a goroutine of the machine never
+// pauses with the lock, for which the process could not wait.
+func (j *jar) locked(f func()) {
+	new(sync.Once).Do(func() {
+		j.mu.Lock()
+		defer j.mu.Unlock()
+		f()
+	})
+}
+
+func (j *jar) set(u *url.URL, cookies []*http.Cookie) {
 	for _, cookie := range cookies {
 		entry := jarEntry{id: identifyCookie(u, cookie), origin: *u, cookie: *cookie, expires: cookie.Expires}
 		if cookie.MaxAge != 0 {
@@ -62,10 +80,7 @@ func (j *jar) SetCookies(u *url.URL, cookies []*http.Cookie) {
 	slices.SortStableFunc(j.entries, func(a, b jarEntry) int { return len(b.id.path) - len(a.id.path) })
 }
 
-// Cookies implements [http.CookieJar].
-func (j *jar) Cookies(u *url.URL) []*http.Cookie {
-	j.mu.Lock()
-	defer j.mu.Unlock()
+func (j *jar) get(u *url.URL) []*http.Cookie {
 	j.removeExpired()
 	position := func(c *http.Cookie) int {
 		return slices.IndexFunc(j.entries, func(e jarEntry) bool { return e.cookie.Name == c.Name && e.cookie.Value == c.Value })

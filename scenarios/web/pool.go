@@ -8,6 +8,7 @@ import (
 	"errors"
 	"net"
 	"net/http"
+	"net/http/cookiejar"
 	"net/http/httptrace"
 	"net/url"
 	"sync/atomic"
@@ -49,7 +50,7 @@ func (p *pool) send(request *http.Request, timeout time.Duration) (*http.Respons
 	trace := &httptrace.ClientTrace{GotConn: func(got httptrace.GotConnInfo) { conn = got.Conn }}
 	ctx := httptrace.WithClientTrace(request.Context(), trace)
 	client := http.Client{
-		Transport: transport, Timeout: timeout,
+		Transport: transport, Timeout: timeout, Jar: new(emptyJar),
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	response, err := client.Do(request.WithContext(ctx))
@@ -66,6 +67,12 @@ func (p *pool) send(request *http.Request, timeout time.Duration) (*http.Respons
 	}
 	return nil, failure.Err // the caller's client names the request
 }
+
+// An emptyJar never has a cookie, but takes the lock and reads the clock as a jar does. A saved failure places its pauses
+// by counting scheduling points, so those of a request are a format.
+type emptyJar struct{ cookiejar.Jar }
+
+func (j *emptyJar) SetCookies(u *url.URL, _ []*http.Cookie) { j.Cookies(u) }
 
 // pastDeadline reports whether a context is due. The Timeout of a client can end a request just before its context.
 func pastDeadline(ctx context.Context) bool {
