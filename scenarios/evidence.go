@@ -31,6 +31,11 @@ func (r *run) evidence() evidence.Evidence {
 	if l.Store != nil && s.Check == nil {
 		all.Omit("the answers of the store, because the Setup has no Check")
 	}
+	for _, id := range r.servers {
+		if w.KeptAddress(id) {
+			all.Omit("a new address of " + w.Name(id) + ", in runs that use its address as a static one")
+		}
+	}
 
 	// Errors are normal under faults, and their texts are worth making only if they may have to explain something.
 	if len(r.errors) > 0 && (len(all.Lacking()) > 0 || !r.succeededUnderFaults()) {

@@ -40,7 +40,17 @@ func (r *run) patience() time.Duration {
 	if bound == defaultBound {
 		bound = min(bound+friend.Of(r.injector).UndoneOffset(), sim.MaxTime)
 	}
-	return min(bound+r.backoff(), sim.MaxTime)
+	return min(bound+r.backoff()+r.detection(), sim.MaxTime)
+}
+
+// detection returns how long correct code may take to notice a dead connection or a new address, which the default bound
+// allows for. That is enough for ordinary timeouts, caches of names and the keep-alive probes of net/http, and far less
+// than the 15 minutes after which TCP gives up by itself.
+func (r *run) detection() time.Duration {
+	if r.setup.Bound != defaultBound || !friend.Of(r.world).NeedsTimeouts() {
+		return 0
+	}
+	return 5 * time.Minute
 }
 
 func (r *run) awaitWithin(bound, since time.Duration, done func() bool, progress func() time.Duration) (finished bool) {

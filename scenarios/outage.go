@@ -155,7 +155,7 @@ func (r *run) awaitBackoff() {
 			return e.Err != nil && e.At > w.Now()-r.setup.Bound
 		})
 	}
-	for w.Now() < r.setup.Span+r.backoff() && !r.over() && slices.ContainsFunc(r.servers, exitedLately) {
+	for w.Now() < r.setup.Span+r.backoff()+r.detection() && !r.over() && slices.ContainsFunc(r.servers, exitedLately) {
 		w.RunFor(r.setup.Bound)
 	}
 }

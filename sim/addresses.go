@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"net/netip"
 	"slices"
+	"strings"
+	"unicode"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/subnet"
@@ -23,6 +25,7 @@ type addressing struct {
 	// An address that a machine uses without having looked it up is in its configuration. Nobody would deploy that
 	// unless the address is static, so faults leave it alone.
 	static   bool
+	kept     bool     // a fault would have changed it otherwise
 	resolved []NodeID // the machines that have got its first address from the name server
 
 	faults []*addressFault
@@ -57,7 +60,11 @@ func (w *World) ownerOf(address subnet.Address) NodeID {
 // [friendWorld.UseNameServer] must have been called before the machines booted.
 func (w friendWorld) MoveName(node int, former friend.FormerAddress) (ip netip.Addr, moved bool) {
 	a, all := w.actor(NodeID(node)), &w.addresses
-	if a.addressing.static || len(all.owners) == subnet.Spares {
+	if a.addressing.static || w.commandsHave(subnet.Address(node)) {
+		a.addressing.static, a.addressing.kept = true, true
+		return ip, false
+	}
+	if len(all.owners) == subnet.Spares {
 		return ip, false
 	}
 	if all.former == nil {
@@ -72,6 +79,24 @@ func (w friendWorld) MoveName(node int, former friend.FormerAddress) (ip netip.A
 	}
 	return a.address().V4(), true
 }
+
+// commandsHave reports whether an address is in the arguments or the environment of a server. That server may pass it on
+// to machines which have looked it up too.
+func (w *World) commandsHave(address subnet.Address) bool {
+	outsideAddress := func(r rune) bool { return r != '.' && !unicode.IsDigit(r) }
+	for _, a := range w.actors[1:] {
+		for _, c := range a.commands {
+			text := strings.Join(slices.Concat(c.Args, c.Env), " ")
+			if slices.Contains(strings.FieldsFunc(text, outsideAddress), address.V4().String()) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// KeptAddress reports whether a fault has spared a server because its address is static.
+func (w friendWorld) KeptAddress(node NodeID) bool { return w.actor(node).addressing.kept }
 
 // IsFormerAddress reports whether an address is one that a server had before [friendWorld.MoveName].
 func (w friendWorld) IsFormerAddress(ip netip.Addr) bool {
@@ -138,10 +163,10 @@ func (a *actor) reach(ip netip.Addr) netip.Addr {
 		// If this shows only after the server has moved, the address follows it, as a virtual one does.
 		server.addressing.static = true
 		return current.Like(ip)
-	case a.client != 0: // the test's own code need not look a name up again
+	case a.client != 0 || a.api != nil: // the test's own code need not look a name up again
 		return current.Like(ip)
 	case address != current && server != a && w.trace != nil:
-		a.noteEffect("stale", fmt.Sprintf("connects to %v, the former address of %s", address.V4(), server.name))
+		a.noteEffect(friend.Stale, fmt.Sprintf("connects to %v, the former address of %s", address.V4(), server.name))
 	}
 	return ip
 }
@@ -157,27 +182,24 @@ func (w *World) dropsAtFormerAddress(ref uint32) bool {
 	sender, receiver := w.actor(p.from), w.actor(p.to)
 	from, to := endsOf(p.message)
 	// What a program has sent before it ended still arrives. These servers can move while their connections live on.
-	muted := (sender.database != nil || sender.api != nil) && receiver.client == 0 && w.vacant(from)
-	if muted {
+	livesOn := sender.database != nil || sender.api != nil
+	if livesOn && w.vacant(from) && !sender.isTestCode(from, to) && !receiver.isTestCode(to, from) {
 		w.drop(ref, "the sender has another address now")
 		return true
 	}
-	if !w.vacant(to) {
+	if !w.vacant(to) || receiver.isTestCode(to, from) { // only the listeners of an API move
 		return false
 	}
 	w.drop(ref, "the receiver has another address now")
 	g, segment := p.message.(*tcp.Segment)
 	switch {
 	case !segment:
-	case sender.client != 0: // the test's own code is told, as after any other restart
+	case sender.isTestCode(from, to): // it is told, as after any other restart
 		receiver.resetAt(g)
-	default:
-		w.connections.silenced = true
-		if w.trace != nil && len(g.Data) > 0 {
-			w.cause = p.sent
-			sender.noteEffect("stale", fmt.Sprintf("still uses a connection to %v, the former address of %s",
-				subnet.Of(to.Addr()).V4(), receiver.name))
-		}
+	case w.trace != nil && len(g.Data) > 0:
+		w.cause = p.sent
+		sender.noteEffect(friend.Stale, fmt.Sprintf("sends in vain on its connection to %v, the former address of %s",
+			subnet.Of(to.Addr()).V4(), receiver.name))
 	}
 	return true
 }

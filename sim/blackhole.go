@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"fmt"
+	"net/netip"
 	"slices"
 
 	"seedbed.example/internal/base/friend"
@@ -27,8 +27,19 @@ func (w friendWorld) Blackhole(m friend.Message, hit func()) (end func()) {
 	}
 }
 
-// Silenced reports whether a connection of a server has gone silent for good. Only a timeout can tell it so.
-func (w friendWorld) Silenced() bool { return w.connections.silenced }
+// NeedsTimeouts reports whether a connection has died or a name has moved. No packet tells a server of that.
+func (w friendWorld) NeedsTimeouts() bool {
+	return w.connections.silenced || len(w.addresses.owners) > 0
+}
+
+// isTestCode reports whether the actor's end of a connection belongs to the test itself, which need not detect that it is
+// dead. That is so for clients, and for the requests that the handler of an outside API makes.
+func (a *actor) isTestCode(own, peer netip.AddrPort) bool {
+	return a.client != 0 || a.api != nil && isEphemeral(own) && !isEphemeral(peer)
+}
+
+// isEphemeral reports whether Linux may have chosen a port, as it does for the end that connects.
+func isEphemeral(end netip.AddrPort) bool { return end.Port() >= 32768 }
 
 // begin is called when the first segment is sent.
 func (b *blackhole) begin(c connection, from, to *actor, first *tcp.Segment) {
@@ -37,18 +48,16 @@ func (b *blackhole) begin(c connection, from, to *actor, first *tcp.Segment) {
 	w.connections.dead = append(w.connections.dead, b)
 	w.connections.silenced = true
 	if w.trace != nil {
-		from.noteEffect("blackhole", fmt.Sprintf("sends %s to %s, and their connection dies for good, without a reset; "+
-			"new connections work", w.brief(first), to.name))
+		from.noteEffect("blackhole", "sends to "+to.name+", but their connection has died for good, without a reset")
 	}
 }
 
-// releaseClient resets the connection at the end of a client, if it has one. That is the test's own code, which need not
-// detect a dead connection. The server is not told.
+// releaseClient resets the end of the connection that belongs to the test, if there is one. The server is not told.
 func (b *blackhole) releaseClient() {
-	if b.to.client != 0 {
+	if b.to.isTestCode(b.first.To, b.first.From) {
 		b.to.resetAt(b.first)
 	}
-	if b.from.client != 0 {
+	if b.from.isTestCode(b.first.From, b.first.To) {
 		b.from.resetAt(&tcp.Segment{From: b.first.To, To: b.first.From})
 	}
 }
@@ -69,11 +78,16 @@ func (w *World) isDead(c connection) bool {
 
 // dropsInBlackhole drops a packet that is due, if its connection is dead, and reports whether it has.
 func (w *World) dropsInBlackhole(ref uint32) bool {
-	p := &w.inFlight.values[ref]
+	p := w.inFlight.values[ref]
 	c, ok := connectionOf(p.from, p.to, p.message)
 	if !ok || !w.isDead(c) {
 		return false
 	}
 	w.drop(ref, "the connection is dead")
+	g, sender := p.message.(*tcp.Segment), w.actor(p.from)
+	if w.trace != nil && len(g.Data) > 0 && isEphemeral(g.From) && sender.client == 0 {
+		w.cause = p.sent
+		sender.noteEffect(friend.Stale, "sends in vain on its dead connection to "+w.Name(p.to))
+	}
 	return true
 }

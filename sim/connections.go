@@ -15,7 +15,7 @@ type connections struct {
 	stalls []*stall
 	dead   []*blackhole
 
-	silenced bool // see [friendWorld.Silenced]
+	silenced bool // a connection has died
 }
 
 // A connection is a TCP connection, or else all messages between two nodes. Both directions have the same value.

@@ -27,11 +27,11 @@ func (w friendWorld) RemoveNameWhileDown(node int, hit func()) (end func()) {
 	return enlist(&w.actor(NodeID(node)).lookups.removals, &lookupFault{hit: hit})
 }
 
-// missesName reports whether the name of a server, which the actor looks up, does not exist now. The test's own clients
-// always find it: they could take a missing name for a mistake in the test.
+// missesName reports whether the name of a server, which the actor looks up, does not exist now. The test's own code
+// always finds it, since it could take a missing name for a mistake in the test.
 func (a *actor) missesName(server *actor) bool {
 	wentDown := server.state == down && server.life() > 0
-	if !wentDown || len(server.lookups.removals) == 0 || a.client != 0 {
+	if !wentDown || len(server.lookups.removals) == 0 || a.client != 0 || a.api != nil {
 		return false
 	}
 	server.lookups.removals[0].hit()

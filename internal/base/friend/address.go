@@ -8,3 +8,6 @@ const (
 	Silent                           // they are lost
 	Unreachable                      // they are lost, and attempts to connect fail with EHOSTUNREACH
 )
+
+// Stale is the name of the trace event in which a machine uses a former address or a dead connection.
+const Stale = "stale"

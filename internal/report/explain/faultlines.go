@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim"
 )
@@ -41,20 +42,21 @@ func (fr *frame) addPauses() {
 // addEffects adds the connections that were reset or stalled, the lookups that failed, the goroutines that paused and
 // the like. What happens several times in a row has one line.
 func (fr *frame) addEffects() {
-	previous, times := "", 0
+	previous := ""
+	latest, times := make(map[string]*faultLine), make(map[string]int) // by their text
 	for i := range fr.events {
 		e := &fr.events[i]
 		text := fr.effectText(e)
 		switch {
 		case text == "" || e.At > fr.to || fr.lineOf[e.ID] != nil:
-		case text == previous:
-			times++
-			l := fr.effectLines[len(fr.effectLines)-1]
-			l.Text = fmt.Sprintf("%s (%s, until %v)", text, prose.Count(times, "time"), e.At.Round(time.Microsecond))
+		case text == previous, e.Name == friend.Stale && times[text] > 0: // several machines may be stuck in turns
+			times[text]++
+			l := latest[text]
+			l.Text = fmt.Sprintf("%s (%s, until %v)", text, prose.Count(times[text], "time"), e.At.Round(time.Microsecond))
 			l.ended, fr.lineOf[e.ID] = e.At, &l.Line
 		default:
-			previous, times = text, 1
-			fr.effectLines = append(fr.effectLines, fr.newLine(e, text))
+			previous, latest[text], times[text] = text, fr.newLine(e, text), 1
+			fr.effectLines = append(fr.effectLines, latest[text])
 		}
 	}
 }
@@ -68,7 +70,7 @@ func (fr *frame) effectText(e *sim.TraceEvent) string {
 	case e.Name == "reset" && fr.lostIn(e) != "":
 		sender := fr.name(fr.event(e.Cause).Node)
 		return fmt.Sprintf("%s does not receive %s from %s: their connection is reset", fr.name(e.Node), fr.lostIn(e), sender)
-	case slices.Contains(pointed, e.Name), e.Name == "stale": // the use of an address that a fault has changed
+	case slices.Contains(pointed, e.Name), e.Name == friend.Stale:
 		return fr.name(e.Node) + " " + e.Detail
 	case e.Detail == "" && !slices.Contains(changesOfNodes, e.Name): // a pause of a goroutine or thread
 		return fr.name(e.Node) + ": " + e.Name

@@ -80,6 +80,8 @@ func (f *fault) action(r *run) (kind string, nodes []sim.NodeID) {
 		nodes = given.Nodes
 	case faults.Pause:
 		nodes = []sim.NodeID{given.Node}
+	case faults.NewAddress:
+		nodes = []sim.NodeID{given.Node}
 	case faults.Point:
 		return given.Then, given.Nodes
 	case faults.Place:
@@ -109,6 +111,8 @@ func (f *fault) effectsAmong(r *run, events []*sim.TraceEvent) (effects []*sim.T
 			// A crash may precede the event of its fault, and a pause has the time at which the running handler began.
 			atOnce := e.At == f.at || e.ID > f.after && e.At < f.at
 			caused = e.Name == kind && atOnce && slices.Contains(nodes, e.Node)
+		case "newaddress": // the server may come back after the fault has ended
+			caused = e.Name == kind && e.ID > f.after && slices.Contains(nodes, e.Node)
 		case "powerloss":
 			caused = e.Kind == sim.CrashEvent && during
 		default:

@@ -371,6 +371,9 @@ func (r *serviceReader) readEnd(e *sim.TraceEvent) {
 func isSignal(e *sim.TraceEvent) bool { return e.Kind == sim.FaultEvent && e.Name == "signal" }
 
 func (r *serviceReader) readFault(e *sim.TraceEvent) {
+	if e.Name == friend.Stale { // it changes nothing, so the attempts around it are repetitions
+		return
+	}
 	r.afterFault = true
 	version, ok := friend.Of(r.world).NewVersion(e.ID)
 	if ok {

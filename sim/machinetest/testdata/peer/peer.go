@@ -12,7 +12,7 @@ import (
 
 // Main runs the program with a name.
 func Main(name string) {
-	map[string]func(){"count": count, "resolve": resolve, "lease": lease}[name]()
+	map[string]func(){"count": count, "resolve": resolve, "lease": lease, "identify": identify, "locate": locate}[name]()
 }
 
 // count answers each line with the number of lines so far.
@@ -48,6 +48,35 @@ func resolve() {
 		}
 		names, _ := net.LookupAddr("10.0.0.1")
 		fmt.Println(own, len(addresses), names, time.Since(began).Round(time.Second))
+	}
+}
+
+// identify prints its address as its interface and its own name have it, and then counts.
+func identify() {
+	eth0, _ := net.InterfaceByName("eth0")
+	own, _ := eth0.Addrs()
+	named, _ := net.ResolveIPAddr("ip4", "server")
+	fmt.Println(own[0], named)
+	count()
+}
+
+// locate looks up the server at 0.5 s, 1.5 s and 2.5 s, and then connects to each address that it has got.
+func locate() {
+	var addresses []string
+	time.Sleep(time.Second / 2)
+	for range 3 {
+		address, err := net.ResolveTCPAddr("tcp4", "server:7000")
+		if e, ok := errors.AsType[*net.DNSError](err); ok {
+			fmt.Println(e.Err, e.IsNotFound)
+		} else {
+			addresses = append(addresses, address.String())
+		}
+		time.Sleep(time.Second)
+	}
+	for _, address := range addresses {
+		began := time.Now()
+		_, err := net.Dial("tcp", address)
+		fmt.Println(address, errors.Unwrap(err), time.Since(began).Round(time.Second))
 	}
 }
 
