@@ -6,10 +6,8 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
-	"net"
 	"net/http"
 	"net/http/cookiejar"
-	"net/http/httptrace"
 	"net/url"
 	"sync/atomic"
 	"time"
@@ -18,7 +16,8 @@ import (
 // A pool has the connections of a client. They have timers and channels, so only goroutines of the client's machine may
 // use it.
 type pool struct {
-	current atomic.Pointer[http.Transport] // nil until a request needs it
+	current   atomic.Pointer[http.Transport] // nil until a request needs it
+	usesHTTP2 atomic.Bool                    // whether any server has agreed to it
 }
 
 // transport returns the transport for a new request.
@@ -32,9 +31,16 @@ func (p *pool) transport() *http.Transport {
 			ForceAttemptHTTP2:     true,
 			ExpectContinueTimeout: time.Second, // as in http.DefaultTransport
 			// Services make their own certificates, and there is nobody in a simulation who could forge one.
-			TLSClientConfig: &tls.Config{InsecureSkipVerify: true},
+			TLSClientConfig: &tls.Config{InsecureSkipVerify: true, VerifyConnection: p.noteProtocol},
 		})
 	}
+}
+
+func (p *pool) noteProtocol(state tls.ConnectionState) error {
+	if state.NegotiatedProtocol == "h2" {
+		p.usesHTTP2.Store(true)
+	}
+	return nil
 }
 
 func (p *pool) closeIdle() { p.transport().CloseIdleConnections() }
@@ -46,14 +52,13 @@ func (p *pool) send(request *http.Request, timeout time.Duration) (*http.Respons
 		return sendUpgrade(transport, request, timeout)
 	}
 
-	var conn net.Conn
-	trace := &httptrace.ClientTrace{GotConn: func(got httptrace.GotConnInfo) { conn = got.Conn }}
-	ctx := httptrace.WithClientTrace(request.Context(), trace)
+	ctx := request.Context()
+	wanted := ctx.Err() == nil // or else it is never sent
 	client := http.Client{
 		Transport: transport, Timeout: timeout, Jar: new(emptyJar),
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
-	response, err := client.Do(request.WithContext(ctx))
+	response, err := client.Do(request)
 	failure, failed := errors.AsType[*url.Error](err)
 	if !failed {
 		return response, err
@@ -61,7 +66,7 @@ func (p *pool) send(request *http.Request, timeout time.Duration) (*http.Respons
 
 	// The connection of an abandoned request may be dead. HTTP/1 closes it, but HTTP/2 would go on using it.
 	abandoned := failure.Timeout() || ctx.Err() != nil || pastDeadline(ctx)
-	if abandoned && speaksHTTP2(conn) {
+	if wanted && abandoned && request.URL.Scheme == "https" && p.usesHTTP2.Load() {
 		p.current.CompareAndSwap(transport, nil)
 		time.AfterFunc(2*timeout, transport.CloseIdleConnections) // its other requests have ended by then
 	}
@@ -78,11 +83,6 @@ func (j *emptyJar) SetCookies(u *url.URL, _ []*http.Cookie) { j.Cookies(u) }
 func pastDeadline(ctx context.Context) bool {
 	deadline, ok := ctx.Deadline()
 	return ok && time.Until(deadline) <= 0
-}
-
-func speaksHTTP2(conn net.Conn) bool {
-	secure, ok := conn.(*tls.Conn)
-	return ok && secure.ConnectionState().NegotiatedProtocol == "h2"
 }
 
 // sendUpgrade makes a request that asks for another protocol. A client with a Timeout would hide the method Write of the

@@ -315,6 +315,29 @@ func TestClientIsLikeThatOfNetHTTP(t *testing.T) {
 	}
 }
 
+func TestClientRecoversFromADeadConnection(t *testing.T) {
+	for _, scheme := range []string{"http", "https"} {
+		var answered []bool
+		s := scenarios.New("dead", func(w *sim.World) scenarios.Setup {
+			answered = nil
+			web.API(w, "app.example", http.NotFoundHandler())
+			w.Go("client", func(p *sim.Process) {
+				client := web.Client(p, 300*time.Millisecond)
+				for range 3 {
+					_, err := client.Get(scheme + "://app.example/")
+					answered = append(answered, err == nil)
+					p.Sleep(time.Second)
+				}
+			})
+			return scenarios.Setup{}
+		})
+		mustRun(t, s, scenarios.Config{Plan: readPlan(t, `{"at":"500ms","fault":"blackhole","node":1,"when":"receives","times":1}`)})
+		if fmt.Sprint(answered) != "[true false true]" {
+			t.Errorf("%s: answered: %v", scheme, answered)
+		}
+	}
+}
+
 func TestClientLeavesAConnectionThatMayBeDead(t *testing.T) {
 	for _, own := range []time.Duration{0, 900 * time.Millisecond} {
 		seen := probeClient(t, "inside", "https", func(c *clientProbe) {
