@@ -109,10 +109,12 @@ func (l *lostResponse) stopBreaker() {
 
 // discard is a write that nobody gets.
 func (l *lostResponse) discard(b []byte) (int, error) {
-	select {
-	case <-l.broken:
-		return 0, syscall.EPIPE
-	default:
+	if l.broken != nil {
+		select {
+		case <-l.broken:
+			return 0, syscall.EPIPE
+		default:
+		}
 	}
 	written := l.written.Add(int64(len(b)))
 	if written > responseBuffer {
