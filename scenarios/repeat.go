@@ -21,10 +21,14 @@ func (s friendScenario) RunIn(ctx context.Context, config Config, around surroun
 		around.Thorough, around.Processes.New = true, true
 	}
 	result, around, err := s.settleWithControl(ctx, &config, around)
-	if err != nil || result.Verdict != checkers.Violated || friend.Of(result.World).Hurried() {
+	if err != nil || result.Verdict != checkers.Violated || friend.Of(result.World).Hurried() || around.NegativeControl {
 		return result, err
 	}
-	return s.confirm(ctx, config, around, result)
+	result, err = s.confirm(ctx, config, around, result)
+	if err != nil {
+		return nil, err
+	}
+	return s.reviewed(ctx, config, around, result)
 }
 
 // settle repeats a run with machines until it is the same as later ones will be: see [sim.World.Repeat].

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
 
@@ -60,6 +62,33 @@ func (c friendClient) AwaitCalm() {
 	w := friend.Of(r.world)
 	calm := func() bool { return !r.operator.busy && w.StopsEnd() <= w.Now() }
 	w.Await(c.Process, "a pause until actions and stops have ended", calm)
+}
+
+// Unreliable returns the servers that faults may end.
+func (c friendClient) Unreliable() []sim.NodeID { return c.workload.run.crashable() }
+
+// MayDraw reports whether the profile and the limits of the run allow a kind of fault that ends servers, even if none of
+// them is fit for it.
+func (c friendClient) MayDraw(kind string) bool {
+	r := c.workload.run
+	profile, ok := faults.FindProfile(r.setup.Faults)
+	if !ok || !r.drawsPlan || len(r.crashable()) == 0 {
+		return false
+	}
+	shape := r.shape()
+	for i := range shape.Versions {
+		shape.Versions[i] = max(shape.Versions[i], 1)
+	}
+	return slices.Contains(profile.Kinds(shape), kind)
+}
+
+// HasInjected implements [surroundings.Driver].
+func (c *checkResults) HasInjected(...string) bool { return false }
+
+// HasInjected implements [surroundings.Driver].
+func (r *run) HasInjected(kinds ...string) bool {
+	injected := r.injector.Injected()
+	return slices.ContainsFunc(kinds, func(kind string) bool { return injected[kind] > 0 })
 }
 
 // Allow lets profiles draw some kinds of fault as if [Setup.With] had them, but a test need not have them all.

@@ -97,7 +97,7 @@ func (r *run) leaveViolation(result *Result) {
 
 // newRun returns a run with an empty world.
 func (s *Scenario) newRun(ctx context.Context, config *Config, around surroundings.Run) *run {
-	r := &run{scenario: s, stopsEarly: config.Plan == nil && config.EventLimit == 0}
+	r := &run{scenario: s, drawsPlan: config.Plan == nil, stopsEarly: config.Plan == nil && config.EventLimit == 0}
 	r.model, _ = models.Find(s.Model)
 	r.source, r.overridden, r.open = config.source()
 	if r.overridden == nil {
@@ -268,6 +268,9 @@ type run struct {
 
 	unstarted []sim.NodeID // see start
 
+	review review // of its violation, or nil
+
+	drawsPlan   bool   // none was given
 	wantsFaults bool   // its own Setup does
 	checked     bool   // Setup.Check has been called
 	catchingUp  bool   // the clients have finished, and the run waits for Setup.CatchUp

@@ -45,11 +45,13 @@ func (r *run) startSabotage() {
 // the clients of some tests finish within milliseconds.
 func (s *saboteur) moment() time.Duration {
 	last := s.span - s.span/100
-	if s.draw.N(2) == 0 {
+	if s.draw.N(2) == 0 || s.isControl() {
 		return last
 	}
 	return s.draw.Between(0, last>>s.draw.N(8))
 }
+
+func (s *saboteur) isControl() bool { return friend.Of(s.world).Surroundings().NegativeControl }
 
 // at schedules f for a time after the beginning of the fault phase.
 func (s *saboteur) at(after time.Duration, f func()) {
@@ -64,17 +66,20 @@ func (s *saboteur) strike(id sim.NodeID, what string) {
 }
 
 // crashable returns the servers that are no stand-ins for a managed service.
-func (s *saboteur) crashable() []sim.NodeID {
+func (r *run) crashable() []sim.NodeID {
 	reliable := func(id sim.NodeID) bool {
-		return slices.Contains(s.setup.Reliable, id) || slices.Contains(s.apis(), id)
+		return slices.Contains(r.setup.Reliable, id) || slices.Contains(r.apis(), id)
 	}
-	return slices.DeleteFunc(slices.Clone(s.servers), reliable)
+	return slices.DeleteFunc(slices.Clone(r.servers), reliable)
 }
 
 // wipeDisks makes all servers come back with the disks that they had when the world was built.
 func (s *saboteur) wipeDisks() {
-	at := s.moment()
-	for _, id := range s.crashable() {
+	at, servers := s.moment(), s.crashable()
+	if s.isControl() { // which asks whether the test sees a loss, wherever the data is
+		servers = slices.Concat(servers, s.setup.Reliable)
+	}
+	for _, id := range servers {
 		restore := friend.Of(s.world).SnapshotDisk(id)
 		s.at(at, func() { s.reboot(id, restore, "comes back with a wiped disk") })
 	}

@@ -55,8 +55,9 @@ type actor struct {
 	version  int       // that starts next
 	tool     *tool     // runs in place of them, if it is not nil
 
-	booted  time.Duration // when its current start began; never if that has ended
-	endings []Ending      // of its earlier starts
+	booted   time.Duration // when its current start began; never if that has ended
+	endings  []Ending      // of its earlier starts
+	overruns []overrun
 
 	stopEnds time.Duration // see [friendWorld.StopsEnd]
 

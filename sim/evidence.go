@@ -71,6 +71,9 @@ func (w *World) passMark(m *mark) {
 // markFault is called when a fault takes effect, whether a plan has it or the test injects it by itself.
 func (w *World) markFault() { w.passMark(&w.examined.firstFault) }
 
+// HadFault reports whether markFault has been called.
+func (w friendWorld) HadFault() bool { return w.examined.firstFault.passed }
+
 // after returns n if the mark has been passed, and otherwise 0.
 func (m *mark) after(n uint64) uint64 {
 	if m.passed {
@@ -91,6 +94,18 @@ func (w friendWorld) Count(check, what string, n uint64) {
 		Check: check, What: what, Count: n, AfterFault: x.firstFault.after(n), AfterRestart: x.firstRestart.after(n),
 	})
 }
+
+// CountOne is Count for one thing, of which the check knows better whether a restart has put it to the test.
+func (w friendWorld) CountOne(check, what string, afterRestart bool) {
+	item := evidence.Item{Check: check, What: what, Count: 1, AfterFault: w.examined.firstFault.after(1)}
+	if afterRestart {
+		item.AfterRestart = 1
+	}
+	w.examined.AddItem(item)
+}
+
+// Omit adds to [evidence.Evidence.Omissions].
+func (w friendWorld) Omit(what string) { w.examined.Omit(what) }
 
 // Evidence returns what the checks of the world have examined.
 func (w friendWorld) Evidence() evidence.Evidence {

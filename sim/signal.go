@@ -87,9 +87,23 @@ func (w *World) stop(id NodeID, grace time.Duration, full bool) {
 	}
 	w.At(w.now+grace, func() {
 		if a.life() == life {
+			a.overruns = append(a.overruns, overrun{w.now, grace})
 			a.sendSignal(syscall.SIGKILL)
 		}
 	})
+}
+
+// An overrun is a stop whose grace period has run out.
+type overrun struct{ at, grace time.Duration }
+
+// GraceSpent returns the grace period after which a stop has become this ending of a server, or 0 if it is another.
+func (w friendWorld) GraceSpent(id NodeID, e Ending) time.Duration {
+	for _, o := range w.actor(id).overruns {
+		if e.How == endedByKill && e.Began < o.at && o.at <= e.At {
+			return o.grace
+		}
+	}
+	return 0
 }
 
 // KeepGracePeriods lets those of all stops go on after the faults have ended. Otherwise a program that takes seconds to

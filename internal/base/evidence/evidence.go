@@ -52,7 +52,29 @@ const (
 	Requests          = "HTTP requests succeeded"
 	Kept              = "acknowledged things were there in the end"
 	Gone              = "deleted things were gone"
+	Repeated          = "repeated creations took effect once"
+	Refused           = "refused requests had no effect"
+	Batches           = "batches were all or nothing"
+	ReadAtOnce        = "things were read as soon as they were acknowledged"
+	ExcusedAnswers    = "changes were not checked, since their answers were unlike the acknowledgements without faults"
+	ExcusedReads      = "reads did not find a new thing, but may have been errors or have skipped it between pages"
+	MayEnd            = "runs allowed the kind of end that the service promises to survive"
 )
+
+// Outlived returns the [Item.What] for things that were there after a server had ended in this way.
+func Outlived(ending string) string { return "things were " + outlived + ending + " and read after it" }
+
+const outlived = "acknowledged before a "
+
+// Ending returns the argument of [Outlived], or "" for another item.
+func (i Item) Ending() string {
+	_, rest, _ := strings.Cut(i.What, outlived)
+	ending, _, _ := strings.Cut(rest, " ")
+	if i.What != Outlived(ending) {
+		return ""
+	}
+	return ending
+}
 
 var singular = map[string]string{
 	Reads:             "read returned a written value",
@@ -71,6 +93,12 @@ var singular = map[string]string{
 	Requests:          "HTTP request succeeded",
 	Kept:              "acknowledged thing was there in the end",
 	Gone:              "deleted thing was gone",
+	Repeated:          "repeated creation took effect once",
+	Refused:           "refused request had no effect",
+	Batches:           "batch was all or nothing",
+	ReadAtOnce:        "thing was read as soon as it was acknowledged",
+	ExcusedAnswers:    "change was not checked, since its answer was unlike the acknowledgements without faults",
+	ExcusedReads:      "read did not find a new thing, but may have been an error or have skipped it between pages",
 }
 
 // Unsimulated returns the [Item.What] for runs that have used something that does not behave as in production.
@@ -86,10 +114,13 @@ func (i Item) String() string {
 		if strings.HasSuffix(what, unsimulated) {
 			what = strings.Replace(what, "runs", "run", 1)
 		}
+		if i.Ending() != "" {
+			what = strings.Replace(what, "things were", "thing was", 1)
+		}
 	}
 	text := prose.Large(i.Count) + " " + what
 	switch {
-	case i.Excused():
+	case i.Excused(), i.Ending() != "":
 		return text
 	case i.AfterFault == 0:
 		return text + " (none after a fault)"
@@ -104,7 +135,11 @@ func (i Item) Excused() bool {
 	if strings.HasSuffix(i.What, unsimulated) {
 		return true
 	}
-	return slices.Contains([]string{ExcusedPanics, ExcusedAssertions, ExcusedExits, ExcusedChanges, ExcusedDeletions}, i.What)
+	return slices.Contains(excuses, i.What)
+}
+
+var excuses = []string{
+	ExcusedPanics, ExcusedAssertions, ExcusedExits, ExcusedChanges, ExcusedDeletions, ExcusedAnswers, ExcusedReads,
 }
 
 // An Error is what an operation of a client has returned, and how often.
@@ -227,7 +262,7 @@ func (e *Evidence) Summary() string {
 	var examined, excused []string
 	for _, item := range e.Items {
 		switch {
-		case item.Count == 0, item.What == Answered: // which only tells something if it is 0
+		case item.Count == 0, item.What == Answered, item.What == MayEnd: // which are only for the judge
 		case item.Excused():
 			excused = append(excused, item.String())
 		default:

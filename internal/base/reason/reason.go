@@ -23,6 +23,7 @@ const (
 	Endless       Kind = "endless"        // the run or its check was given up, and might have ended later
 	Unsurvivable  Kind = "unsurvivable"   // it failed under faults that no correct system has to survive
 	NotRepeatable Kind = "not repeatable" // it depends on something outside of its world
+	Blind         Kind = "blind"          // a check fails its control without faults too, so it may not see what it looks for
 	Stale         Kind = "stale"          // a saved run no longer does what it did when it failed
 )
 

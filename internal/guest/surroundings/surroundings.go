@@ -37,6 +37,13 @@ type Run struct {
 	// outage passes without any fault.
 	Control bool
 
+	// NegativeControl is for a run that shows whether a test would notice its Sabotage. That strikes all servers when the
+	// clients have done the most, and the failure is neither repeated nor reviewed.
+	NegativeControl bool
+
+	// Brief is what a workload that reviews a failure tells its counterpart in another run, and otherwise nil.
+	Brief any
+
 	// KeepRemains keeps what crashes leave on the disks, and a dump of each database, for the user to look at.
 	KeepRemains bool
 
@@ -80,6 +87,9 @@ type Watch struct {
 type Driver interface {
 	// LongestValue returns the most bytes to which the plan has clients pad what they write, or 0.
 	LongestValue() int
+
+	// HasInjected reports whether a fault of one of these kinds has occurred so far.
+	HasInjected(kinds ...string) bool
 
 	// Undecided gives the reason for a check that is about to return the verdict unknown.
 	Undecided(why string)
