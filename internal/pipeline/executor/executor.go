@@ -107,6 +107,13 @@ func (e Executor) RunUndisturbed(ctx context.Context, config scenarios.Config) (
 	return e.run(ctx, config, surroundings.Run{Hurry: true, Undisturbed: true})
 }
 
+// RunNegativeControl makes a run whose only fault is that all disks are wiped. It is not one that can be saved.
+func (e Executor) RunNegativeControl(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+	config.Plan, config.Record, config.Guard = faults.Plan{}, false, false
+	e.Sabotage = sabotage.Wipe
+	return e.run(ctx, config, surroundings.Run{NegativeControl: true})
+}
+
 // RunSteered makes a run with the [surroundings.Run.Script] and [surroundings.Run.RepairAfter] that are given.
 func (e Executor) RunSteered(ctx context.Context, config scenarios.Config, script *steer.Script,
 	repairAfter uint64) (*scenarios.Result, error) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/guest/crashloop"
@@ -72,6 +73,11 @@ func (f *Facts) gaps() []gap {
 	if b.Evidence.Unanswered() { // never certain, since a test may look at its servers directly
 		all = append(all, gap{text: "no server has ever sent anything to a client"})
 	}
+	for _, item := range b.Evidence.Items {
+		if item.Ending() != "" && item.Count == 0 {
+			all = append(all, f.durabilityGap(item.Ending()))
+		}
+	}
 	for _, situation := range t.NeverHeld() {
 		all = append(all, situationGap(situation, t.Runs))
 	}
@@ -92,6 +98,28 @@ func (f *Facts) gaps() []gap {
 		})
 	}
 	return all
+}
+
+// durabilityGap is for a service of which no thing was put to the test by the ending that it promises to survive.
+func (f *Facts) durabilityGap(ending string) gap {
+	examined := &f.Basis.Evidence
+	g := gap{
+		text:   fmt.Sprintf("no thing was acknowledged before a %s and read after it, so durability was not shown", ending),
+		advice: "Run more seeds",
+		// A single run that a user has asked for covers nothing, and a test may leave out those faults on purpose.
+		certain: f.Covered.Runs > 0 && examined.Count(evidence.MayEnd) > 0,
+	}
+	switch {
+	case f.Basis.Ignored > 0 && f.Covered.Injected[ending] > 0: // the test knows that these runs fail
+		g.certain = false
+	case examined.Count(evidence.ExcusedChanges) > 0:
+		g.advice += ", or see why changes were excused: SavesWithin may be too long for Setup.Span, " +
+			"or a server may exit with an error, which counts as a kill"
+	case f.Covered.Injected[ending] == 0 && len(examined.Omissions) > 0:
+		g.advice = "No " + ending + " has occurred in " + prose.Count(f.Runs, "run")
+	}
+	g.advice += f.Basis.omissionHint()
+	return g
 }
 
 func situationGap(situation string, runs uint64) gap {

@@ -88,7 +88,12 @@ func (b *Basis) whyLacking(item evidence.Item) string {
 	switch {
 	case item.What == evidence.Commits:
 		return text + "no client has committed a change. See whether they reach the database"
-	case item.What == evidence.Kept:
+	case item.What == evidence.Refused:
+		return text + "no request was refused whose thing could be looked for. " +
+			"See whether Service.Refusals has the right statuses, or set Service.Invalid to a request that gets a status 4xx"
+	case item.What == evidence.Repeated, item.What == evidence.Batches, item.What == evidence.ReadAtOnce:
+		return text + "no " + item.What + ". See whether those requests succeed, or raise Workload.Operations"
+	case item.What == evidence.Kept, item.Ending() != "":
 		return text + "no acknowledged thing was looked for in the end. See whether creations succeed, " +
 			"and whether Survives or SavesWithin excuse all of them"
 	case item.What != evidence.Reads && item.What != evidence.Measured:

@@ -130,6 +130,7 @@ func (h Hunt) runStrategy(ctx context.Context) (*Report, error) {
 	if err == nil {
 		report.conclude(search)
 		setup.conclude(ctx)
+		h.negativeControl(ctx, report)
 	}
 	pool.Close()
 	report.Notes = append(report.Notes, pool.Notes()...)
@@ -231,6 +232,8 @@ func (h *Hunt) endsAt(o *executor.Outcome, report *Report) bool {
 		return true
 	case o.Reason.Kind == reason.Unsupported:
 		return h.StopIfUnsupported
+	case o.Reason.Kind == reason.Blind: // other seeds would say the same about the set-up
+		return !h.KeepGoing && !h.isPart
 	default:
 		return len(report.Failures) > 0 && !h.KeepGoing
 	}

@@ -50,6 +50,7 @@ func (h Hunt) Collect(ctx context.Context, parts <-chan *Part) *Report {
 		}
 	}
 	report.finish(ctx)
+	h.negativeControl(ctx, report)
 	return report
 }
 
