@@ -2,36 +2,90 @@ package web
 
 import (
 	"slices"
+	"time"
 
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/sim"
 )
 
-// excused reports whether the last change of a thing need not have survived what has happened to the servers.
-func (l *workload) excused(r *record) bool {
-	for _, id := range l.world.Servers() {
-		for _, ending := range l.world.Endings(id) {
-			if l.excuses(ending, r.last()) || l.mayHaveSharedID(ending, r) {
-				return true
+// An ending is that of a server, as it counts for the promise of the service.
+type ending struct {
+	sim.Ending
+	hung bool // it was killed because it had not used its 30 seconds to shut down
+}
+
+// gracePeriod is the time to shut down that [Service.Survives] grants.
+const gracePeriod = 30 * time.Second
+
+// allEndings returns those of all servers.
+func (l *workload) allEndings() (all []ending) {
+	w := friend.Of(l.world)
+	for _, id := range w.Servers() {
+		for _, e := range w.Endings(id) {
+			if e.How == "exit" && e.Err != nil { // it has had no more time than after a kill
+				e.How = "kill"
 			}
+			hung := w.GraceSpent(id, e) >= gracePeriod && !w.Surroundings().Driver.HasInjected(delays...)
+			all = append(all, ending{e, hung})
 		}
 	}
-	return false
+	return all
+}
+
+// endingsBetween returns the ways in which servers have ended in a period.
+func (l *workload) endingsBetween(from, to time.Duration) (ways []string) {
+	for _, e := range l.allEndings() {
+		if e.At < from || e.At > to || e.How == "exit" { // such as that of a job, which is not started again
+			continue
+		}
+		ways = append(ways, e.How)
+		if e.hung {
+			ways = append(ways, "stop")
+		}
+	}
+	return ways
+}
+
+// noteEndings tells the judge whether the run could have tested the promise.
+func (s *session) noteEndings() {
+	w, c := friend.Of(s.world), friend.Of(s.client)
+	if !c.MayDraw(s.Survives) {
+		return
+	}
+	s.count("", evidence.MayEnd)
+	for _, id := range c.Unreliable() {
+		if s.Survives == "stop" && w.Versions(id) == 0 && w.Database(int(id)) == nil {
+			w.Omit("stops of " + w.Name(id) + ", since only servers that World.MachineWith or World.Program has added get SIGTERM")
+		}
+	}
+}
+
+// excused reports whether the last change of a thing need not have survived what has happened to the servers.
+func (l *workload) excused(r *record) bool {
+	return slices.ContainsFunc(l.allEndings(), func(e ending) bool { return l.excuses(e, r.last()) || l.mayHaveSharedID(e, r) })
 }
 
 // excuses reports whether the way in which a server has ended allows the loss of a change.
-func (l *workload) excuses(e sim.Ending, c change) bool {
-	how := e.How
-	if how == "exit" && e.Err != nil { // it has had no more time than after a kill
-		how = "kill"
-	}
-	if e.At < c.began || how == "stop" || how == "exit" {
+func (l *workload) excuses(e ending, c change) bool {
+	if e.At < c.began || e.How == "stop" || e.How == "exit" {
 		return false
 	}
-	tooSoon := l.SavesWithin > 0 && e.At < c.acknowledged+l.SavesWithin
-	tooBad := slices.Index(endings, how) > slices.Index(endings, l.Survives)
-	return tooSoon || tooBad && !(how == "crash" && l.disksAreSabotaged())
+	tooSoon := l.SavesWithin > 0 && e.At < c.ended+l.SavesWithin
+	return tooSoon || l.tooBad(e)
+}
+
+// tooBad reports whether an ending is worse than the service promises to survive.
+func (l *workload) tooBad(e ending) bool {
+	if e.hung || e.How == "crash" && l.disksAreSabotaged() {
+		return false
+	}
+	return slices.Index(endings, e.How) > slices.Index(endings, l.Survives)
+}
+
+func (l *workload) endedBadlySince(t time.Duration) bool {
+	return slices.ContainsFunc(l.allEndings(), func(e ending) bool { return e.At >= t && l.tooBad(e) })
 }
 
 // disksAreSabotaged reports whether the crashes of the run are those with which a saboteur replaces disks. The test is
@@ -43,12 +97,12 @@ func (l *workload) disksAreSabotaged() bool {
 
 // mayHaveSharedID reports whether a deletion that was meant for another thing may have hit this one. A service that has
 // rightly forgotten a thing may give its ID to the next.
-func (l *workload) mayHaveSharedID(e sim.Ending, r *record) bool {
-	if r.deleted || r.Created == "" || r.creation.acknowledged < e.At {
+func (l *workload) mayHaveSharedID(e ending, r *record) bool {
+	if r.deleted || r.Created+r.Location == "" || r.creation.ended < e.At {
 		return false
 	}
 	return slices.ContainsFunc(l.records, func(old *record) bool {
-		deletedLater := old.doubtful || old.deleted && old.deletion.acknowledged >= r.creation.began
+		deletedLater := old.doubtful || old.deleted && old.deletion.ended >= r.creation.began
 		return deletedLater && l.excuses(e, old.creation)
 	})
 }

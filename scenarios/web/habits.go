@@ -1,8 +1,11 @@
 package web
 
 import (
+	"errors"
 	"fmt"
 	"strings"
+
+	"seedbed.example/internal/base/friend"
 )
 
 // habits are what the first trial learns about a service, so that its test need not say it.
@@ -10,11 +13,19 @@ type habits struct {
 	learned   bool
 	consumes  bool   // a thing that was listed is not listed again
 	loginPage string // the path to which a client without a session is redirected, or ""
+	readsByID bool   // a thing can't be found without the answer to its creation; only known if a promise needs it
+	mentions  int    // how often the answer for a thing has its name
+
+	sightings []sighting // of the first thing, and of one that does not exist
 }
 
 // learn is called with the first thing that was created and found. Its error says that the test could not tell a thing
 // that is there from one that is not.
-func (s *session) learn(first *record, landed string) error {
+func (s *session) learn(first *record, seen sighting) error {
+	s.sightings = []sighting{seen}
+	if s.Idempotent {
+		s.mentions = countMentions(seen.answers, first.Name)
+	}
 	if s.List != nil {
 		s.listings = nil
 		again, err := s.newView().find(first)
@@ -25,34 +36,50 @@ func (s *session) learn(first *record, landed string) error {
 	}
 	if s.Login != nil {
 		// Without cookies this is refused. If it is not, the service has one more thing, which nobody looks for.
-		stranger := s.newSession(s.process)
-		_, _ = stranger.run(logIn, s.Create, Thing{Name: "strangeritem", Host: first.Host})
-		if landed != "" && stranger.landed == landed {
+		stranger := s.newSession(s.process).run(logIn, s.Create, Thing{Name: "strangeritem", Host: first.Host})
+		landed := first.creation.landed()
+		if landed != "" && stranger.landed() == landed {
 			return fmt.Errorf("the creation is redirected to %s, with a login and without one, so it does not show whether it "+
 				"has succeeded: write a web.Call that looks at the page", landed)
 		}
-		s.loginPage = stranger.landed
+		s.loginPage = stranger.landed()
 	}
 	if err := s.checkAbsence(first); err != nil {
+		return err
+	}
+	if err := s.checkPromises(first); err != nil {
 		return err
 	}
 	s.learned = true
 	return nil
 }
 
-// checkAbsence looks for a thing that was never created.
-func (s *session) checkAbsence(first *record) error {
-	// Only its name is its own, so nothing follows if a thing may be known by the answer to Create alone.
-	byAnswer := strings.Contains(s.Want, "{created") || s.Read != nil && first.Created != ""
-	if byAnswer && !strings.Contains(s.Want, "{name}") {
+// checkPromises returns an error if the calls can't show whether the service keeps its promises.
+func (s *session) checkPromises(first *record) error {
+	if s.ReadAfterWrite && s.consumes {
+		return errors.New("Service.ReadAfterWrite is set, but List consumes the things, " +
+			"so a read during the faults could lose one: want a call that leaves them")
+	}
+	if !s.Idempotent && s.Batch == nil && s.Invalid == nil && len(s.Refusals) == 0 {
 		return nil
 	}
-	absent := *first
-	absent.Name = "neveritem"
-	seen, err := s.newView().find(&absent)
-	if err == nil && seen.there { // an error is an answer that no thing could be taken for
-		return fmt.Errorf("%s was never created, but %s: set Service.Want to a text that only the answer for a thing "+
-			"that exists has", absent.Name, seen.text)
+	s.readsByID = !s.findsByName(first)
+	if s.readsByID && s.Batch != nil {
+		return errors.New("Service.Batch is set, but Read or Want needs the answer to Create, which a batch that is " +
+			"interrupted does not have: want List, or a Read by {name}")
+	}
+	if s.readsByID {
+		friend.Of(s.world).Omit("what creations with an error or without an answer have left behind, " +
+			"since Read or Want needs that answer: use List, or a Read by {name}")
 	}
 	return nil
+}
+
+// findsByName reports whether a thing that is there is found by a client which has not got the answer to its creation.
+func (s *session) findsByName(r *record) bool {
+	if s.List != nil {
+		return !strings.Contains(s.Want, "{created")
+	}
+	seen, err := s.newView().find(&record{Thing: Thing{Name: r.Name, Host: r.Host}})
+	return err == nil && seen.there
 }

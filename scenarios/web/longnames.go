@@ -22,17 +22,14 @@ func (s *session) learnNameLimit() {
 		return
 	}
 	length := driver.LongestValue()
-	var t Thing
-	if len(s.Hosts) > 0 {
-		t.Host = s.Hosts[0]
-	}
+	t := Thing{Host: s.firstHost()}
 	for ; ; s.halvings++ {
 		short := fmt.Sprint("long", s.halvings, "item")
 		t.Name = prose.Pad(short, length>>s.halvings, paddingLetters)
 		if t.Name == short {
 			return
 		}
-		if _, err := s.create(t); err == nil {
+		if s.create(t).created {
 			return
 		}
 	}

@@ -1,10 +1,13 @@
 package web
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"net/http"
+	"net/url"
+	"slices"
 	"strings"
 )
 
@@ -21,6 +24,13 @@ type Thing struct {
 	Host    string // one of [Service.Hosts]
 	Created string // the answer to [Service.Create]
 	Login   string // the client's last answer to [Service.Login]
+
+	// Location is the absolute URL in that header of the response to [Service.Create], which may have been a redirect.
+	Location string
+
+	origin  string   // the URL that has answered with Created, whose links are relative to it
+	page    *page    // nil unless the call is for a list
+	forgery *forgery // nil unless the thing was never created, and needs an ID
 }
 
 // Request returns a call that sends one request. Its answer is the body of the response. A status of 400 or more is an
@@ -32,54 +42,107 @@ type Thing struct {
 //   - {name} and {host}, by those fields of the [Thing]
 //   - {created} and {login}, by those answers without surrounding space
 //   - {created.id}, {login.data.token} and the like, by a field of such an answer in JSON; a number selects from an array
+//   - {location}, only in the URL: at its beginning by [Thing.Location], and after a host by the path of that
+//   - {cookie.NAME}, except in the URL, by the value of one of the client's cookies
+//   - {name.0}, {name.1} and {name.2}, by the names of [Thing.Batch]
+//   - {page.cursor} and the like, by a field of the previous page of [Service.List], and for the first page by nothing
+//   - {page}, only in the URL, by the number of that page, from 1
+//
+// Values are escaped as their place requires: in a path, a query, a form or a string of JSON.
 func Request(method, url, body string, headers ...string) Call {
-	if !strings.HasPrefix(url, "http://") && !strings.HasPrefix(url, "https://") && !strings.HasPrefix(url, "{created") {
+	begins := func(prefix string) bool { return strings.HasPrefix(url, prefix) }
+	if !slices.ContainsFunc([]string{"http://", "https://", "{created", "{location}"}, begins) {
 		panic(fmt.Sprintf(`web.Request: the URL is %q: want one such as "http://api:8080/notes/{name}"`, url))
 	}
 	word := unknownWord(url)
 	if word != "" {
-		panic(fmt.Sprintf("web.Request: the URL %q has %s: want {name}, {host}, {created.FIELD} or {login.FIELD}", url, word))
+		panic(fmt.Sprintf("web.Request: the URL %q has %s: want {name}, {host}, {location}, {page}, "+
+			"{created.FIELD}, {login.FIELD} or {page.FIELD}", url, word))
 	}
 	for _, header := range headers {
 		if strings.Index(header, ":") < 1 {
 			panic(fmt.Sprintf(`web.Request: a header is %q: want "Name: value"`, header))
 		}
 	}
-	return func(c *http.Client, t Thing) (string, error) {
-		request, err := newRequest(t, method, url, body, headers)
-		if err != nil {
-			return "", err
-		}
-		return answerTo(c, request)
-	}
+	return requestTemplate{method, url, body, headers}.call
 }
 
-func newRequest(t Thing, method, url, body string, headers []string) (*http.Request, error) {
-	url, err := t.fill(url)
+// A requestTemplate has the arguments of [Request].
+type requestTemplate struct {
+	method, url, body string
+	headers           []string
+}
+
+// call is a [Call]. A slash in an ID may divide a path, as in "shelves/1/books/2", or be a character like any other, as in
+// base64. Only the service knows, so it gets the second form if it has no use for the first.
+func (r requestTemplate) call(c *http.Client, t Thing) (string, error) {
+	divided, err := t.fillURL(r.url, escapeSegments)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
-	body, err = t.fill(body)
+	answer, err := r.send(c, t, divided)
+	if !isWrongPath(err) {
+		return answer, err
+	}
+	whole, _ := t.fillURL(r.url, url.PathEscape) // it has the same words
+	if whole == divided {
+		return "", err
+	}
+	answer, secondErr := r.send(c, t, whole)
+	if errors.Is(err, fs.ErrNotExist) && isWrongPath(secondErr) {
+		return "", err
+	}
+	return answer, secondErr
+}
+
+// isWrongPath reports whether an error has a status with which routers answer a path that they don't know.
+func isWrongPath(err error) bool {
+	status, ok := errors.AsType[*statusError](err)
+	return ok && slices.Contains([]int{http.StatusNotFound, http.StatusBadRequest, http.StatusMethodNotAllowed}, status.code)
+}
+
+func (r requestTemplate) send(c *http.Client, t Thing, address string) (string, error) {
+	target, err := url.Parse(address)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
-	request, err := http.NewRequest(method, url, strings.NewReader(body))
+	cookies := func() []*http.Cookie {
+		if c.Jar == nil {
+			return nil
+		}
+		return c.Jar.Cookies(target)
+	}
+	request, err := r.newRequest(words{Thing: t, cookies: cookies}, address)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
-	for _, header := range headers {
-		header, err = t.fill(header)
+	return answerTo(c, request)
+}
+
+func (r requestTemplate) newRequest(w words, address string) (*http.Request, error) {
+	header := make(http.Header)
+	for _, template := range r.headers {
+		line, err := w.replace(template, verbatim)
 		if err != nil {
 			return nil, err
 		}
-		name, value, _ := strings.Cut(header, ":")
-		request.Header.Add(name, strings.TrimSpace(value))
+		name, value, _ := strings.Cut(line, ":")
+		header.Add(name, strings.TrimSpace(value))
 	}
+	body, err := w.replace(r.body, bodyEscaper(header.Get("Content-Type")))
+	if err != nil {
+		return nil, err
+	}
+	request, err := http.NewRequest(r.method, address, strings.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	request.Header = header
 	host := request.Header.Get("Host")
 	if host != "" { // net/http ignores that header
 		request.Host = host
 	}
-	if request.Header.Get("Content-Type") == "" && strings.IndexAny(strings.TrimSpace(body), `{["`) == 0 {
+	if request.Header.Get("Content-Type") == "" && looksLikeJSON(body) {
 		request.Header.Set("Content-Type", "application/json")
 	}
 	return request, nil

@@ -48,6 +48,35 @@ func TestRequestReplacesWords(t *testing.T) {
 	}
 }
 
+func TestValuesAreEscapedForTheirPlace(t *testing.T) {
+	routes := http.NewServeMux()
+	echo := func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		fmt.Fprint(w, r.URL.RequestURI(), string(body))
+	}
+	routes.HandleFunc("/n/{id}", echo)
+	routes.HandleFunc("/n/shelves/{id}", echo)
+	c := &http.Client{Transport: handlerTransport(routes.ServeHTTP)}
+	for _, test := range []struct{ url, body, created, want string }{
+		{"http://a/n/{created}", "", "5% #1?", "/n/5%25%20%231%3F"},
+		{"http://a/n/{created}", "", "a%20b", "/n/a%20b"},
+		{"http://a/n/{created}", "", `"quoted"`, "/n/quoted"},
+		{"http://a/n/{created}", "", "shelves/1", "/n/shelves/1"},
+		{"http://a/n/{created}", "", "ab/c+=", "/n/ab%2Fc+="},
+		{"http://a/n/1?id={created}", "", "a+b&c", "/n/1?id=a%2Bb%26c"},
+		{"http://a/n/1?{created}", "", "a=1&b=2", "/n/1?a=1&b=2"},
+		{"http://a{created}", "", "/n/1?a=1", "/n/1?a=1"},
+		{"{created}", "", "7", "/n/7"},
+		{"http://a/n/1", `{"id": "{created}", "q": "{location}"}`, `W/"1"`, `/n/1{"id": "W/\"1\"", "q": "{location}"}`},
+		{"http://a/n/1", `{"note": {created}}`, `{"id": "1"}`, `/n/1{"note": {"id": "1"}}`},
+	} {
+		got, err := Request("POST", test.url, test.body)(c, Thing{Created: test.created, origin: "http://a/n/"})
+		if got != test.want || err != nil {
+			t.Errorf("%+v: got %s, %v", test, got, err)
+		}
+	}
+}
+
 func TestStatusesBecomeErrors(t *testing.T) {
 	for status, want := range map[int]error{404: fs.ErrNotExist, 410: fs.ErrNotExist, 401: fs.ErrPermission, 500: nil} {
 		c := &http.Client{Transport: handlerTransport(func(w http.ResponseWriter, _ *http.Request) { http.Error(w, "why", status) })}
@@ -70,6 +99,7 @@ func TestMistakesSayWhatWouldBeRight(t *testing.T) {
 		"want one of them":               func() { Service{Create: get}.Setup(w) },
 		`want "crash", "kill" or "stop"`: func() { Service{Create: get, Read: get, Survives: "fire"}.Setup(w) },
 		"neither below 0s":               func() { Service{Create: get, Read: get, Timeout: -time.Second}.Setup(w) },
+		"want statuses from 400":         func() { Service{Create: get, Read: get, Refusals: []int{200}}.Setup(w) },
 		"a URL with a port":              func() { API(w, "api.example:8443", http.NotFoundHandler()) },
 		"without a path":                 func() { API(w, "https://api.example/v1", http.NotFoundHandler()) },
 		"want an http.Handler":           func() { API(w, "api.example", nil) },

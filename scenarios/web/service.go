@@ -15,14 +15,16 @@ import (
 
 // A Service is a workload for a service that keeps things. Its clients create and delete things while the faults
 // happen. In the end each thing whose creation was acknowledged must be there, each one whose deletion was acknowledged
-// must be gone, and the service must keep a new one. Nothing is asked of a change that got no answer, or an error.
+// must be gone, and the service must keep a new one. Nothing is asked of a change that got no answer, an error, or an
+// answer unlike those that acknowledge it without faults.
 //
 // A thing is there if an answer to Read or List contains Want. The last checks are repeated for [scenarios.Setup.Bound],
-// so the service may take that long to converge.
+// so the service may take that long to converge. A failure counts only if the same requests pass without faults;
+// otherwise the verdict is unknown.
 type Service struct {
 	Create Call // required
 	Read   Call // either this or List: returns one thing
-	List   Call // returns all things. It may also consume them, as from a queue: their answers are added up
+	List   Call // returns all things, or their first page. It may also consume them, as from a queue
 	Delete Call // optional
 	Login  Call // optional: each client does this first, with the thing of its next call, and again when it is refused
 
@@ -42,6 +44,23 @@ type Service struct {
 	SavesWithin time.Duration
 
 	Timeout time.Duration // of each request; default 2 s
+
+	// Idempotent promises that a creation takes effect once, however often it is sent. Clients then repeat some: after an
+	// error, concurrently, and much later. A repetition may be refused.
+	Idempotent bool
+
+	// Refusals are the statuses with which the service promises that a request has had no effect, such as 409 or 503.
+	Refusals []int
+
+	// Invalid is a request that the service refuses, such as an order without enough credit. Clients send it for new things
+	// and for existing ones. If its status is 4xx or one of Refusals, it must neither create nor remove the thing.
+	Invalid Call
+
+	// Batch creates the three things of [Thing.Batch], and promises that all of them are there or none.
+	Batch Call
+
+	// ReadAfterWrite promises that a thing can be read, on any host, as soon as its creation is acknowledged.
+	ReadAfterWrite bool
 }
 
 // Setup returns the setup of a run with this workload. Call it when all servers have been added. Any field of the result
@@ -56,10 +75,11 @@ func (s Service) Setup(w *sim.World) scenarios.Setup {
 	s.Want = cmp.Or(s.Want, "{name}")
 	s.Survives = cmp.Or(s.Survives, "crash")
 	s.Timeout = cmp.Or(s.Timeout, 2*time.Second)
-	friend.Of(w).Count(checker, evidence.Kept, 0)
+	s.declareChecks(w)
 	friend.Of(w).KeepGracePeriods()
 
 	l := &workload{Service: s, world: w}
+	l.joinReview()
 	setup := scenarios.Setup{
 		Ready:    l.ready,
 		Workload: scenarios.Workload{Clients: 2, Operations: 20, Client: l.client},
@@ -73,6 +93,34 @@ func (s Service) Setup(w *sim.World) scenarios.Setup {
 		friend.Of(&setup).Allow("kill") // which is otherwise left out together with crashes
 	}
 	return setup
+}
+
+// The names of the checks in violations and evidence.
+const (
+	durability     = "durability"
+	idempotence    = "idempotence"
+	refusal        = "refusal"
+	atomicity      = "atomicity"
+	readAfterWrite = "read after write"
+)
+
+// declareChecks makes the verdict unknown if one of the promises is never examined.
+func (s *Service) declareChecks(world *sim.World) {
+	w := friend.Of(world)
+	w.Count(durability, evidence.Kept, 0)
+	w.Count(durability, evidence.Outlived(s.Survives), 0)
+	if s.Idempotent {
+		w.Count(idempotence, evidence.Repeated, 0)
+	}
+	if len(s.Refusals) > 0 || s.Invalid != nil {
+		w.Count(refusal, evidence.Refused, 0)
+	}
+	if s.Batch != nil {
+		w.Count(atomicity, evidence.Batches, 0)
+	}
+	if s.ReadAfterWrite {
+		w.Count(readAfterWrite, evidence.ReadAtOnce, 0)
+	}
 }
 
 // endings are the values of [Service.Survives], the mildest first.
@@ -91,6 +139,8 @@ func (s *Service) check() error {
 			s.SavesWithin, s.Timeout)
 	case slices.Contains(s.Hosts, ""):
 		return errors.New(`Service.Hosts has "": want names of servers`)
+	case slices.ContainsFunc(s.Refusals, func(status int) bool { return status < 400 || status > 599 }):
+		return fmt.Errorf("Service.Refusals is %v: want statuses from 400 to 599", s.Refusals)
 	}
 	return nil
 }
@@ -108,7 +158,10 @@ func (s *Service) unpromised() []string {
 		kinds = append(kinds, "diskfull")
 	}
 	if s.SavesWithin > 0 {
-		kinds = append(kinds, "pause", "slow", "diskslow", "clockdrift")
+		kinds = append(kinds, delays...)
 	}
 	return kinds
 }
+
+// delays are the kinds of fault that would make any service miss a deadline.
+var delays = []string{"pause", "slow", "diskslow", "clockdrift"}

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"io/fs"
 	"net/http"
+	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -14,114 +16,178 @@ import (
 type session struct {
 	*workload
 	process  *sim.Process
+	client   *scenarios.Client // nil before the service is ready
 	http     *http.Client
-	recorded bool   // its calls are operations of the history
-	answered func() // is called after each call that succeeds, unless it is nil
+	observer *observer
+	recorded bool // its calls are operations of the history
+	calm     bool // there are no faults, so it waits until a limit of the rate lets a call through
 
-	loggedIn bool
-	login    string // the answer
-	landed   string // the path to which its latest call was redirected last, or ""
+	loggedIn  bool
+	login     string        // the answer
+	notBefore time.Duration // as Retry-After has said
 }
 
 func (l *workload) newSession(p *sim.Process) *session {
 	s := &session{workload: l, process: p, http: Client(p, l.Timeout)}
-	s.http.CheckRedirect = func(next *http.Request, earlier []*http.Request) error {
-		const most = 10 // as by default
-		if len(earlier) >= most {
-			return fmt.Errorf("stopped after %d redirects", most)
-		}
-		s.landed = next.URL.Path
-		return nil
-	}
+	s.observer = &observer{next: s.http.Transport}
+	s.http.Transport = s.observer
 	return s
 }
 
-func (s *session) create(t Thing) (*record, error) {
+// create returns a new record, which has the outcome.
+func (s *session) create(t Thing) *record {
+	r := s.newRecord(t)
+	s.noteCreation(r, s.change(creating, s.Create, t))
+	return r
+}
+
+func (l *workload) newRecord(t Thing) *record {
 	r := &record{Thing: t}
-	s.attempted = append(s.attempted, r)
-	r.creation.began = s.world.Now()
-	var err error
-	r.Created, err = s.callOnce("create "+t.Name, s.Create, t)
-	r.creation.acknowledged = s.world.Now()
-	return r, err
+	l.attempted = append(l.attempted, r)
+	return r
+}
+
+func (l *workload) noteCreation(r *record, c change) {
+	r.creation = c
+	switch {
+	case c.err == nil:
+		r.created, r.Thing = true, r.identified(&c.reply)
+	case l.refuses(&c):
+		r.refusal = &c
+	}
 }
 
 // delete asks the host that has created the thing. Another one may rightly not know of it yet.
 func (s *session) delete(r *record) error {
-	began := s.world.Now()
-	_, err := s.call("delete "+r.Name, s.Delete, r.Thing)
-	if err != nil {
+	c := change{verb: deleting, began: s.world.Now()}
+	c.reply = s.call("delete "+r.Name, s.Delete, r.Thing)
+	c.ended = s.world.Now()
+	r.denied = errors.Is(c.err, fs.ErrNotExist)
+	switch {
+	case c.err == nil:
+		r.deleted, r.doubtful, r.deletion = true, false, c
+	case s.refuses(&c):
+		r.refusal = &c
+	default:
 		r.doubtful = true
-		return err
 	}
-	r.deleted, r.doubtful = true, false
-	r.deletion = change{began, s.world.Now()}
-	return nil
+	return c.err
+}
+
+// change makes a call that must not be repeated unasked.
+func (s *session) change(v verb, call Call, t Thing) change {
+	c := change{verb: v, began: s.world.Now()}
+	c.reply = s.callOnce(string(v)+" "+t.Name, call, t)
+	c.ended = s.world.Now()
+	return c
 }
 
 // call makes a call that may be repeated, and does so if the session has ended, as after a restart.
-func (s *session) call(what string, call Call, t Thing) (answer string, err error) {
+func (s *session) call(what string, call Call, t Thing) reply {
 	hadSession := s.loggedIn
-	answer, err = s.callOnce(what, call, t)
-	if hadSession && !s.loggedIn {
-		return s.callOnce(what, call, t)
+	first := s.callOnce(what, call, t)
+	if !hadSession || s.loggedIn {
+		return first
 	}
-	return answer, err
+	second := s.callOnce(what, call, t)
+	second.changes += first.changes
+	return second
 }
 
 const logIn = "log in"
 
 // callOnce makes a call, after logging in if necessary. What names it in the history and in errors.
-func (s *session) callOnce(what string, call Call, t Thing) (answer string, err error) {
+func (s *session) callOnce(what string, call Call, t Thing) reply {
 	if s.Login != nil && !s.loggedIn {
-		t.Login = ""
-		s.login, err = s.record(logIn, s.Login, t)
-		if err != nil {
-			return "", fmt.Errorf("log in: %v", err) // not wrapped, since its 404 is not about the thing
+		user := t
+		user.Login, user.page, user.forgery = "", nil, nil
+		r := s.throttled(logIn, s.Login, user)
+		if r.err != nil {
+			return reply{err: fmt.Errorf("log in: %v", r.err)} // not wrapped, since its 404 is not about the thing
 		}
-		s.loggedIn = true
+		s.login, s.loggedIn = r.text, true
 	}
 	t.Login = s.login
-	answer, err = s.record(what, call, t)
-	if errors.Is(err, fs.ErrPermission) {
-		s.loggedIn = false
+	r := s.throttled(what, call, t)
+	if errors.Is(r.err, fs.ErrPermission) {
+		s.loggedIn, s.loggedOut = false, true
 	}
-	if err != nil {
-		return "", fmt.Errorf("%s: %w", what, err)
+	if r.err != nil {
+		r.text, r.err = "", fmt.Errorf("%s: %w", what, r.err)
 	}
-	return answer, nil
+	return r
+}
+
+// throttled makes a call no sooner than the service has asked for.
+func (s *session) throttled(what string, call Call, t Thing) reply {
+	const longestBackoff = 64 * time.Second // most limits are for a minute
+	for backoff := time.Second; ; backoff *= 2 {
+		s.sleepUntil(s.notBefore)
+		r := s.record(what, call, t)
+		wait := r.retryAfter()
+		again := s.calm && r.err != nil && r.status == http.StatusTooManyRequests && backoff <= longestBackoff
+		if again {
+			wait = max(wait, backoff)
+		}
+		s.notBefore = s.world.Now() + wait
+		if !again {
+			return r
+		}
+	}
+}
+
+// sleepUntil waits for a time of the world. It is the client that waits, so the service is not taken to be stuck.
+func (s *session) sleepUntil(end time.Duration) {
+	for s.world.Now() < end {
+		pause := end - s.world.Now()
+		if s.client != nil {
+			pause = min(pause, max(friend.Of(s.client).Patience()/2, time.Millisecond))
+		}
+		s.progressed()
+		s.process.Sleep(pause)
+		s.progressed()
+	}
+}
+
+func (s *session) progressed() {
+	if s.client != nil {
+		s.client.Progressed()
+	}
 }
 
 // record makes a call as one operation, if the session has any.
-func (s *session) record(what string, call Call, t Thing) (answer string, err error) {
+func (s *session) record(what string, call Call, t Thing) reply {
 	if !s.recorded {
 		return s.run(what, call, t)
 	}
 	op := invoke(s.process, friend.Request{Text: what})
-	answer, err = s.run(what, call, t)
+	r := s.run(what, call, t)
 	switch {
-	case err != nil:
-		op.fail(err)
+	case r.err != nil:
+		op.fail(r.err)
 	case what == logIn: // the answer is a secret
 		op.OK("done")
 	default:
-		op.OK(excerpt(answer))
+		op.OK(excerpt(r.text))
 	}
-	return answer, err
+	return r
 }
 
 // run makes a call on the machine of the process.
-func (s *session) run(what string, call Call, t Thing) (answer string, err error) {
-	s.process.Run(func() {
-		s.landed = ""
-		answer, err = call(s.http, t)
-	})
-	if err == nil && s.answered != nil {
-		s.answered()
+func (s *session) run(what string, call Call, t Thing) (r reply) {
+	s.process.Run(func() { r = s.observer.observe(s.http, call, t) })
+	if r.err == nil && s.calm {
+		s.progressed()
 	}
-	// The login page has the status 200, but is no acknowledgement.
-	if what != logIn && s.landed != "" && s.landed == s.loginPage {
-		return "", fmt.Errorf("it is redirected to %s, as a client is that has not logged in: %w", s.landed, fs.ErrPermission)
+	if what != logIn {
+		s.rejectLoginPage(&r)
 	}
-	return answer, err
+	return r
+}
+
+// rejectLoginPage makes an error of that page, which has the status 200 but is no acknowledgement.
+func (l *workload) rejectLoginPage(r *reply) {
+	if l.loginPage != "" && r.landed() == l.loginPage {
+		r.err = fmt.Errorf("it is redirected to %s, as a client is that has not logged in: %w", r.landed(), fs.ErrPermission)
+	}
 }

@@ -4,12 +4,32 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io/fs"
+	"net/http"
 	"strconv"
 	"strings"
 )
 
-// fill replaces the words that [Request] describes. Other braces stay, since bodies have them.
+// words has the values of the words that [Request] describes.
+type words struct {
+	Thing
+	inURL   bool                  // elsewhere {location} and {page} stay, since they are also selections of GraphQL
+	cookies func() []*http.Cookie // nil in the URL, on which they depend
+}
+
+// fill replaces the words in a text that is not sent.
 func (t Thing) fill(template string) (string, error) {
+	return words{Thing: t}.replace(template, verbatim)
+}
+
+// fillURL replaces the words in a URL, with a function that escapes those in its path.
+func (t Thing) fillURL(template string, inPath func(string) string) (string, error) {
+	escape := func(before, value string) string { return t.escapeInURL(before, value, inPath) }
+	return words{Thing: t, inURL: true}.replace(template, escape)
+}
+
+// replace replaces the words in a template. Other braces stay, since bodies have them.
+func (w words) replace(template string, escape escaper) (string, error) {
 	var filled strings.Builder
 	for {
 		before, word, after, found := cutWord(template)
@@ -17,14 +37,15 @@ func (t Thing) fill(template string) (string, error) {
 		if !found {
 			return filled.String(), nil
 		}
-		value, known, err := t.value(word)
+		value, known, err := w.value(word)
 		if err != nil {
-			return "", err
+			return "", fmt.Errorf("{%s}: %w", word, err)
 		}
-		if !known {
-			value = "{" + word + "}"
+		if known {
+			filled.WriteString(escape(filled.String(), w.forgery.apply(word, value)))
+		} else {
+			filled.WriteString("{" + word + "}")
 		}
-		filled.WriteString(value)
 		template = after
 	}
 }
@@ -44,28 +65,76 @@ func cutWord(text string) (before, word, after string, found bool) {
 }
 
 // value returns what replaces a word.
-func (t Thing) value(word string) (value string, known bool, err error) {
+func (w words) value(word string) (value string, known bool, err error) {
 	source, path, _ := strings.Cut(word, ".")
 	switch {
 	case word == "name":
-		return t.Name, true, nil
-	case word == "host" && t.Host == "":
-		return "", true, fmt.Errorf("{host}: Service.Hosts is empty: list the servers there")
+		value = w.Name
+	case source == "name" && isNumber(path):
+		value, err = w.member(path)
+	case word == "host" && w.Host == "":
+		err = errors.New("Service.Hosts is empty: list the servers there")
 	case word == "host":
-		return t.Host, true, nil
+		value = w.Host
 	case source == "created":
-		value, err = field(t.Created, path)
-	case source == "login" && path != "" && !strings.ContainsAny(t.Login, "{[<"): // the answer may be the secret itself
+		value, err = w.created(path)
+	case word == "location" && w.inURL:
+		value, err = w.location()
+	case source == "login" && path != "" && !strings.ContainsAny(w.Login, "{[<"): // the answer may be the secret itself
 		err = errors.New("the answer is no JSON object: want {login}, which is all of it")
 	case source == "login":
-		value, err = field(t.Login, path)
+		value, err = field(w.Login, path)
+	case source == "page" && (w.inURL || path != ""):
+		value = w.page.value(path)
+	case source == "cookie" && path != "" && w.cookies != nil:
+		value, err = w.cookie(path)
 	default:
 		return "", false, nil
 	}
-	if err != nil {
-		return "", true, fmt.Errorf("{%s}: %w", word, err)
+	return value, true, err
+}
+
+// A missingIDError says that the answer to Create lacks what another call needs, so that call was not made.
+type missingIDError struct{ error }
+
+func lacksID(err error) bool {
+	_, ok := errors.AsType[missingIDError](err)
+	return ok
+}
+
+func (w words) created(path string) (string, error) {
+	if w.Created == "" {
+		return "", missingIDError{errors.New("the creation has no answer, or an empty one")}
 	}
-	return value, true, nil
+	value, err := field(w.Created, path)
+	if err != nil {
+		return "", missingIDError{err}
+	}
+	return value, nil
+}
+
+func (w words) location() (string, error) {
+	if w.Location == "" {
+		return "", missingIDError{errors.New("the answer to the creation has no such header")}
+	}
+	return w.Location, nil
+}
+
+func (w words) cookie(name string) (string, error) {
+	for _, cookie := range w.cookies() {
+		if cookie.Name == name {
+			return cookie.Value, nil
+		}
+	}
+	return "", fmt.Errorf("the client has no such cookie, which Service.Login should get: %w", fs.ErrPermission)
+}
+
+// parseJSON returns the value with which a text begins.
+func parseJSON(text string) (value any, ok bool) {
+	decoder := json.NewDecoder(strings.NewReader(text))
+	decoder.UseNumber() // IDs may have more digits than a float
+	err := decoder.Decode(&value)
+	return value, err == nil
 }
 
 // field returns the value in a JSON answer that has a path such as "data.0.id", or the whole answer for the path "".
@@ -73,10 +142,8 @@ func field(answer, path string) (string, error) {
 	if path == "" {
 		return strings.TrimSpace(answer), nil
 	}
-	var value any
-	decoder := json.NewDecoder(strings.NewReader(answer))
-	decoder.UseNumber() // IDs may have more digits than a float
-	if err := decoder.Decode(&value); err != nil {
+	value, ok := parseJSON(answer)
+	if !ok {
 		return "", fmt.Errorf("the answer %s is no JSON", excerpt(answer))
 	}
 	for key := range strings.SplitSeq(path, ".") {
@@ -105,7 +172,7 @@ func element(value any, key string) any {
 
 // unknownWord returns the first word in braces that looks like one to be replaced, but is none, or "".
 func unknownWord(template string) string {
-	sample := Thing{Host: "host"}
+	sample := words{inURL: true}
 	for {
 		_, word, after, found := cutWord(template)
 		if !found {

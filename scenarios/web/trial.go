@@ -1,8 +1,10 @@
 package web
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 
 	"seedbed.example/sim"
 )
@@ -11,10 +13,12 @@ import (
 type trial struct {
 	prefix   string // of the names of its things
 	host     string
-	attempts int     // to create one
-	thing    *record // nil until that is acknowledged
-	landed   string  // where its creation was redirected
-	seen     bool
+	attempts int // to create one
+	rounds   int // calls of advance
+
+	candidates []*record // whose creation has had an answer without an error
+	thing      *record   // the first of them that was seen, or nil
+	sighting   sighting  // of that
 }
 
 // A lossError says that the service answers, but does not show the last change of a thing.
@@ -44,29 +48,16 @@ func (l *workload) newTrials(prefix string) (trials []*trial) {
 // advance goes on with a trial as far as it can now, and returns why it is not complete. It does not begin again, since
 // the service may take a while to show a change.
 func (t *trial) advance(s *session) error {
-	if t.thing != nil && s.excused(t.thing) { // a server has ended since
-		t.thing, t.seen = nil, false
-	}
-	if t.thing == nil {
-		t.attempts++
-		created, err := s.create(Thing{Name: fmt.Sprint(t.prefix, t.attempts, "item"), Host: t.host})
-		if err != nil {
+	t.rounds++
+	t.candidates = slices.DeleteFunc(t.candidates, s.excused) // a server has ended since
+	if !slices.Contains(t.candidates, t.thing) {
+		if err := t.advanceCreation(s); err != nil {
 			return err
 		}
-		t.thing, t.landed = created, s.landed
-	}
-	if !t.seen {
-		sighting, err := s.newView().find(t.thing)
-		if err != nil {
-			return err
-		}
-		if !sighting.there {
-			return &lossError{t.thing, sighting}
-		}
-		t.seen = true
+		s.confirm(t.thing.creation)
 	}
 	if !s.learned {
-		if err := s.learn(t.thing, t.landed); err != nil {
+		if err := s.learn(t.thing, t.sighting); err != nil {
 			return err
 		}
 	}
@@ -76,9 +67,56 @@ func (t *trial) advance(s *session) error {
 	return t.advanceDeletion(s)
 }
 
+// trusts reports whether it is worth waiting for the effect of a change, and not better to make another.
+func (t *trial) trusts(s *session, c *change) bool {
+	// While a service starts, nobody knows yet what its acknowledgements look like.
+	const roundsOfPatience = 12
+	if s.client == nil && t.rounds%roundsOfPatience == 0 {
+		return false
+	}
+	return !s.usual.answers.unlike(c)
+}
+
+// advanceCreation sets the thing of the trial, or returns an error.
+func (t *trial) advanceCreation(s *session) error {
+	awaited := func(r *record) bool { return !r.doubtful && t.trusts(s, &r.creation) }
+	if !slices.ContainsFunc(t.candidates, awaited) {
+		t.attempts++
+		r := s.create(Thing{Name: fmt.Sprint(t.prefix, t.attempts, "item"), Host: t.host})
+		if !r.created {
+			return r.creation.err
+		}
+		t.candidates = append(t.candidates, r)
+	}
+
+	var loss, doubt error
+	view := s.newView()
+	for _, r := range t.candidates {
+		seen, err := view.find(r)
+		switch {
+		case lacksID(err):
+			r.doubtful, doubt = true, cmp.Or(doubt, err)
+		case err != nil:
+			return err
+		case seen.there:
+			t.thing, t.sighting = r, seen
+			return nil
+		case s.usual.answers.unlike(&r.creation):
+			doubt = unlikeError(r, &r.creation)
+		case loss == nil:
+			loss = &lossError{r, seen}
+		}
+	}
+	return cmp.Or(loss, doubt)
+}
+
+func unlikeError(r *record, c *change) error {
+	return fmt.Errorf("%s %s returns %s, which is unlike its acknowledgements without faults", c.verb, r.Name, excerpt(c.text))
+}
+
 func (t *trial) advanceDeletion(s *session) error {
 	var refusal error
-	if !t.thing.deleted {
+	if !t.thing.deleted || !t.trusts(s, &t.thing.deletion) {
 		refusal = s.delete(t.thing)
 	}
 	// An earlier attempt may have deleted it without an answer, so even after an error it is worth looking.
@@ -89,9 +127,14 @@ func (t *trial) advanceDeletion(s *session) error {
 	case err != nil:
 		return errors.Join(refusal, err)
 	case !sighting.there:
+		if t.thing.deleted {
+			s.confirm(t.thing.deletion)
+		}
 		return nil
 	case refusal != nil:
 		return refusal
+	case s.usual.answers.unlike(&t.thing.deletion):
+		return unlikeError(t.thing, &t.thing.deletion)
 	default:
 		return &lossError{t.thing, sighting}
 	}
@@ -107,6 +150,9 @@ func (l *workload) ready(p *sim.Process) error {
 		if err := l.trials[0].advance(l.probe); err != nil {
 			return err
 		}
+	}
+	if err := l.probe.tryBatch(); err != nil {
+		return err
 	}
 	l.probe.learnNameLimit()
 	return nil

@@ -2,134 +2,120 @@ package web
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/scenarios"
 )
 
-// checker is the name of the check in violations and evidence.
-const checker = "durability"
-
 // A verifier makes the checks of a [Service] after the faults have ended. Each check is one operation, however often it
-// has to ask.
+// has to ask. A check reports whether the run goes on, and otherwise has made an accusation.
 type verifier struct {
 	*session
-	client   *scenarios.Client
-	view     *view
-	patience time.Duration
+	view      *view
+	patience  time.Duration
+	examined  *record   // by the latest inquiry
+	postponed []*record // whose answers may have been no acknowledgements
 }
 
-func (l *workload) verify(c *scenarios.Client, s *session) {
-	l.listings = nil
-	s.recorded, s.answered = false, c.Progressed
-	v := &verifier{session: s, client: c, view: s.newView(), patience: friend.Of(c).Patience()}
-	for _, r := range l.records {
-		if !v.lasts(r) {
-			return
-		}
+func (s *session) verify() {
+	if s.original != nil {
+		s.awaitChecksOfOriginal()
 	}
-	for _, t := range l.newTrials("last") {
-		if !v.serves(t) {
-			return
-		}
+	s.listings = nil
+	s.recorded, s.calm = false, true
+	s.noteEndings()
+	v := &verifier{session: s, view: s.newView(), patience: friend.Of(s.client).Patience()}
+	if !all(v.records, v.lastsOrIsPostponed) || !all(v.newTrials("last"), v.serves) {
+		return
+	}
+
+	// What must not be there is looked for only now. A service that works off a queue has come to its end.
+	v.view = v.newView()
+	passed := all(v.postponed, v.lasts) && all(v.steps, v.keepsPromises) && all(v.records, v.canBeDeleted)
+	if passed {
+		v.reportLateness()
 	}
 }
 
-// lasts reports whether the last acknowledged change of a thing has lasted, or need not.
-func (v *verifier) lasts(r *record) bool {
-	w := friend.Of(v.world)
-	if r.doubtful {
-		w.Count("", evidence.ExcusedDeletions, 1)
+// all makes a check of each subject, up to the first that fails.
+func all[T any](subjects []T, check func(T) bool) bool {
+	return !slices.ContainsFunc(subjects, func(subject T) bool { return !check(subject) })
+}
+
+// keepsPromises checks what the service promises of a step besides durability.
+func (v *verifier) keepsPromises(s step) bool {
+	switch s.verb {
+	case deleting:
 		return true
+	case batching:
+		return all(s.thing.members, v.isAbsentIfRefused) && v.isAtomic(s.thing)
+	default:
+		return v.isAbsentIfRefused(s.thing) && v.tookEffectOnce(s.thing)
 	}
-	if v.excused(r) {
-		w.Count("", evidence.ExcusedChanges, 1)
-		return true
-	}
-	r.Host = v.drawHost(v.client) // any of them must have it
+}
+
+// An inquiry asks whether something is as it should be.
+type inquiry func() (seen sighting, wrong bool, err error)
+
+// inquire repeats an inquiry about a thing as one operation, and returns its last result.
+func (v *verifier) inquire(r *record, ask inquiry) (seen sighting, wrong bool, err error) {
+	v.examined = r
 	op := invoke(v.process, friend.Request{Text: "check " + r.Name})
-	var seen sighting
-	var err error
-	right := v.persist(func() bool {
-		seen, err = v.view.find(r)
-		return err == nil && seen.there != r.deleted
+	v.persist(r.label(), func() error {
+		seen, wrong, err = ask()
+		switch {
+		case lacksID(err): // waiting would not help
+			return nil
+		case err == nil && wrong:
+			return wrongAnswer(seen.text)
+		}
+		return err
 	})
 	if err != nil {
 		op.fail(err)
-		v.reportUnavailable(err)
-		return false
+		return seen, false, err
 	}
 	op.OK(abbreviate(seen.text))
-	switch {
-	case right && r.deleted:
-		w.Count("", evidence.Gone, 1) // an empty service would pass this, so it is no evidence alone
-	case right:
-		w.Count(checker, evidence.Kept, 1)
-	case v.excused(r): // a server has ended in the meantime
-		w.Count("", evidence.ExcusedChanges, 1)
-	default:
-		v.reportLoss(r, seen)
-		return false
-	}
-	return true
+	return seen, wrong, nil
+}
+
+// expect makes an inquiry whether a thing is there, or whether it is not.
+func (v *verifier) expect(r *record, there bool) (seen sighting, wrong bool, err error) {
+	return v.inquire(r, func() (sighting, bool, error) {
+		seen, err := v.view.find(r)
+		return seen, seen.there != there, err
+	})
 }
 
 // serves reports whether the service takes a new thing again.
 func (v *verifier) serves(t *trial) bool {
 	op := invoke(v.process, friend.Request{Text: strings.TrimSpace("try a new thing " + t.host)})
-	var err error
-	served := v.persist(func() bool {
-		err = t.advance(v.session)
-		return err == nil
-	})
-	if served {
+	err := v.persist("", func() error { return t.advance(v.session) })
+	if err == nil {
 		op.OK("it works")
 		return true
 	}
 	op.fail(err)
 	if loss, ok := errors.AsType[*lossError](err); ok {
-		v.reportLoss(loss.thing, loss.seen)
-	} else {
-		v.reportUnavailable(err)
+		return v.reportLoss(loss.thing, loss.seen)
 	}
-	return false
+	return v.reportUnavailable(err)
 }
 
-// persist repeats an attempt until it succeeds, or for as long as the system may take. Its pauses grow, since a run that
-// fails would otherwise cost many times as much as one that holds.
-func (v *verifier) persist(attempt func() bool) (succeeded bool) {
-	c := v.client
-	deadline := c.Elapsed() + v.patience
-	for pause := 100 * time.Millisecond; ; pause = min(3*pause, v.patience/2) {
-		last := c.Elapsed() >= deadline
-		c.Progressed() // the verdict is made here, where the reason is known
-		if attempt() {
-			return true
-		}
-		if last {
-			return false
-		}
-		c.Progressed()
-		c.Sleep(min(pause, deadline-c.Elapsed()))
-		v.view = v.newView()
-		v.loggedIn = false // a service that has lost a session need not say so with a 401
-	}
+// reportUnavailable returns false, as each report of a check does.
+func (v *verifier) reportUnavailable(err error) bool {
+	return v.accuse(accusation{checker: "liveness", kind: "unavailable", thing: v.examined, symptom: err.Error()},
+		"the service does not serve again after the faults, for %v: %v", v.patience, err)
 }
 
-func (v *verifier) reportUnavailable(err error) {
-	v.world.Violate("liveness", "unavailable", "the service does not serve again after the faults, for %v: %v",
-		v.patience, abbreviate(err.Error()))
+// reportWrong reports what an inquiry has seen, although the premise says otherwise.
+func (v *verifier) reportWrong(checker, kind string, r *record, premise string, seen sighting) bool {
+	a := accusation{checker: checker, kind: kind, about: r.label(), thing: r, symptom: seen.text, mayBeLate: true}
+	return v.accuse(a, "%s, but after the faults and a wait of %v, %s", premise, v.patience+v.waitedLonger, seen.text)
 }
 
-func (v *verifier) reportLoss(r *record, seen sighting) {
-	change := "creation"
-	if r.deleted {
-		change = "deletion"
-	}
-	name := strings.TrimSuffix(abbreviate(r.Name), "...") // which reports find both in the history and in the data
-	v.world.ViolateAbout(name, checker, "lost "+change, "the %s of %s was acknowledged at %v, but after the faults and a wait of %v, %s",
-		change, name, r.last().acknowledged.Round(time.Microsecond), v.patience, abbreviate(seen.text))
-}
+func (l *workload) count(check, what string) { friend.Of(l.world).Count(check, what, 1) }
+
+func moment(t time.Duration) time.Duration { return t.Round(time.Microsecond) }

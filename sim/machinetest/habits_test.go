@@ -46,14 +46,14 @@ var putAndList = web.Service{Create: web.Request("PUT", "http://api/{name}", "")
 
 func TestQueueGivesOneMessageAtATime(t *testing.T) {
 	for _, loses := range []bool{false, true} {
-		r := runWorld(t, faults.Plan{}, func(w *sim.World) scenarios.Setup {
+		r := runWorld(t, crashOf(1, 0), func(w *sim.World) scenarios.Setup {
 			var queue []string
 			taken := 0
 			w.Machine("api", func() {
 				serveFunc(func(out http.ResponseWriter, r *http.Request) {
 					switch {
 					case r.Method == "PUT":
-						if taken++; !loses || taken != 15 {
+						if taken++; !loses || taken != 15 || len(w.Endings(1)) == 0 {
 							queue = append(queue, r.URL.Path)
 						}
 						if taken > 2 && taken < 12 { // these are in the way of those that were acknowledged
@@ -174,7 +174,7 @@ func TestServiceMayTakeItsWholeGracePeriod(t *testing.T) {
 		drain       time.Duration
 		saves       bool
 		ending, end string
-	}{{20 * time.Second, true, "stop", "holds"}, {20 * time.Second, false, "stop", "lost creation"}, {time.Hour, false, "kill", "holds"}} {
+	}{{20 * time.Second, true, "stop", "holds"}, {20 * time.Second, false, "stop", "lost creation"}, {time.Hour, false, "kill", "lost creation"}} {
 		r := runWorld(t, stop, func(w *sim.World) scenarios.Setup {
 			saved := ""
 			w.Machine("api", func() {

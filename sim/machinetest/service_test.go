@@ -193,13 +193,13 @@ func TestLossAfterTheFaultsIsALoss(t *testing.T) {
 			panic(http.ListenAndServe(":80", http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
 				if r.Method == "GET" {
 					fmt.Fprint(out, texts)
-				} else if !strings.HasPrefix(r.URL.Path, "/last") {
+				} else if !strings.HasPrefix(r.URL.Path, "/last") || len(w.Endings(1)) == 0 {
 					texts = append(texts, r.URL.Path)
 				}
 			})))
 		})
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
 	})
-	r := mustRun(t, s, scenarios.Config{Seed: 1, Plan: faults.Plan{}})
+	r := mustRun(t, s, scenarios.Config{Seed: 1, Plan: crashOf(1, 0)})
 	contains(t, fmt.Sprint(r.Violations), "lost creation", "the creation of last1item was acknowledged")
 }

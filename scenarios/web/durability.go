@@ -1,0 +1,128 @@
+package web
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
+)
+
+// lastsOrIsPostponed leaves a thing with an unusual answer until the last trial has shown what the service answers now.
+func (v *verifier) lastsOrIsPostponed(r *record) bool {
+	if v.usual.answers.doubts(r) {
+		v.postponed = append(v.postponed, r)
+		return true
+	}
+	return v.lasts(r)
+}
+
+// lasts reports whether the last acknowledged change of a thing has lasted, or need not.
+func (v *verifier) lasts(r *record) bool {
+	excuse := v.excuseFor(r)
+	if excuse != "" {
+		v.count("", excuse)
+		return true
+	}
+	r.Host = v.drawHost() // any of them must have it
+	asked := v.world.Now()
+	seen, wrong, err := v.expect(r, !r.deleted)
+	switch {
+	case lacksID(err):
+		v.count("", evidence.ExcusedAnswers)
+	case err != nil:
+		return v.reportUnavailable(err)
+	case !wrong:
+		v.countLasting(r, asked)
+	case v.excused(r): // a server has ended in the meantime
+		v.count("", evidence.ExcusedChanges)
+	default:
+		return v.reportLoss(r, seen)
+	}
+	return true
+}
+
+// excuseFor returns the [evidence.Item.What] for a thing that may or may not be there, and otherwise "".
+func (l *workload) excuseFor(r *record) string {
+	switch {
+	case r.doubtful:
+		return evidence.ExcusedDeletions
+	case l.excused(r):
+		return evidence.ExcusedChanges
+	case l.usual.answers.doubts(r):
+		return evidence.ExcusedAnswers
+	}
+	return ""
+}
+
+// countLasting counts the evidence of a change that has lasted until some time.
+func (v *verifier) countLasting(r *record, until time.Duration) {
+	if v.original != nil {
+		v.confirm(r.last())
+	}
+	w := friend.Of(v.world)
+	outlived := v.endingsBetween(r.last().ended, until)
+	if r.deleted {
+		w.CountOne("", evidence.Gone, len(outlived) > 0) // an empty service would pass this, so it is no evidence alone
+		return
+	}
+	w.CountOne(durability, evidence.Kept, len(outlived) > 0)
+	if slices.Contains(outlived, v.Survives) {
+		v.count(durability, evidence.Outlived(v.Survives))
+	}
+	if r.refusal != nil {
+		v.count(refusal, evidence.Refused)
+	}
+}
+
+func (v *verifier) reportLoss(r *record, seen sighting) bool {
+	change := "creation"
+	if r.deleted {
+		change = "deletion"
+	}
+	premise := fmt.Sprintf("the %s of %s was acknowledged at %v", change, r.label(), moment(r.last().ended))
+	switch {
+	case r.refusal != nil && !r.deleted:
+		premise += fmt.Sprint(", and a later request for it was refused with ", r.refusal.status)
+	case r.repetitions > 0:
+		premise += fmt.Sprintf(", and sent %d times in all", 1+r.repetitions)
+	}
+	return v.reportWrong(durability, "lost "+change, r, premise, seen)
+}
+
+// undeletable is the kind of the violation that canBeDeleted reports.
+const undeletable = "cannot be deleted"
+
+// canBeDeleted deletes a thing again which was said not to exist. During the faults that proves nothing: a proxy may have
+// repeated the deletion, or the creation may have been under way. But the service must not go on contradicting itself.
+func (v *verifier) canBeDeleted(r *record) bool {
+	if !r.denied || v.consumes || v.usual.deniesDeletions || v.excused(r) || v.usual.answers.doubts(r) {
+		return true
+	}
+	seen, wrong, err := v.inquire(r, func() (sighting, bool, error) {
+		expected := *r
+		expected.deleted = true // so that earlier lists don't count
+		seen, err := v.newView().find(&expected)
+		if err != nil || !seen.there {
+			return seen, false, err
+		}
+		denial := v.delete(r)
+		if r.denied && v.original != nil {
+			v.taught.deniesDeletions = true
+			return seen, false, nil
+		}
+		if r.denied {
+			seen.text = fmt.Sprintf("%v, although %s", denial, seen.text)
+		}
+		return seen, r.denied, nil
+	})
+	if err != nil && !lacksID(err) {
+		return v.reportUnavailable(err)
+	}
+	if !wrong {
+		return true
+	}
+	premise := fmt.Sprintf("%s was created at %v", r.label(), moment(r.creation.ended))
+	return v.reportWrong(durability, undeletable, r, premise, seen)
+}

@@ -1,0 +1,69 @@
+package web
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"seedbed.example/internal/base/evidence"
+)
+
+// refuses reports whether the answer to a change promises that it has had no effect.
+func (s *Service) refuses(c *change) bool {
+	if !c.hasOneChange() {
+		return false
+	}
+	isClientError := c.status >= http.StatusBadRequest && c.status < http.StatusInternalServerError
+	return slices.Contains(s.Refusals, c.status) || c.verb == invalid && isClientError
+}
+
+// neverCreated reports whether the only request that could have created a thing was refused.
+func (r *record) neverCreated() bool { return !r.created && r.refusal != nil }
+
+// sendInvalid sends [Service.Invalid] for an existing thing, which the check of durability then covers, or for a new one.
+func (u *user) sendInvalid(prefix string) {
+	if len(u.own) > 0 && u.oneIn(2, "existing thing") {
+		r := u.takeOldest()
+		c := u.change(invalid, u.Invalid, r.Thing)
+		if u.refuses(&c) {
+			r.refusal = &c
+		} else {
+			r.doubtful = true
+		}
+		return
+	}
+
+	t := u.newThing(prefix)
+	c := u.change(invalid, u.Invalid, t)
+	// The request may be a batch of which only the last part is invalid.
+	names := slices.DeleteFunc(t.Batch(), func(name string) bool { return !strings.Contains(c.question, name) })
+	if len(names) == 0 {
+		names = []string{t.Name}
+	}
+	for _, name := range names {
+		r := u.newRecord(Thing{Name: name, Host: t.Host})
+		r.creation = c
+		if u.refuses(&c) {
+			r.refusal = &c
+		}
+		u.begin(invalid, r)
+	}
+}
+
+// isAbsentIfRefused checks that a refused request has not created its thing.
+func (v *verifier) isAbsentIfRefused(r *record) bool {
+	if !r.neverCreated() || v.readsByID || v.excused(r) { // what has undone the request may be lost too
+		return true
+	}
+	seen, wrong, err := v.expect(r, false)
+	switch {
+	case err != nil:
+		return v.reportUnavailable(err)
+	case wrong:
+		premise := fmt.Sprintf("the only request for %s was refused with %d at %v", r.label(), r.refusal.status, moment(r.refusal.ended))
+		return v.reportWrong(refusal, "effect of a refused request", r, premise, seen)
+	}
+	v.count(refusal, evidence.Refused)
+	return true
+}

@@ -1,0 +1,132 @@
+package web
+
+import (
+	"fmt"
+	"maps"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/scenarios"
+)
+
+// The checks interpret a service of which they know only a few requests. So a run that they fail is reviewed with two more:
+//
+//   - The positive control makes the same changes without faults. If the checks fail it too, they can't see what they look
+//     for. Otherwise it has shown what acknowledgements look like.
+//   - The retrial is the failed run again, with that knowledge, and goes on after the bound.
+//
+// Both depend only on the failed run, so the verdict remains a function of its choices.
+
+// reviewState is the part of a workload that a review sets or reads.
+type reviewState struct {
+	inReview bool      // the run is a control or a retrial
+	original *workload // whose control it is, or nil
+	replayed int       // how many steps of that the control has made
+	taught   behavior  // by the control, so far
+	usual    behavior  // of the service, in a retrial
+
+	accusation   *accusation   // nil unless a check has ended the run
+	firstWrong   time.Duration // when the latest check had its first wrong answer, or else when it began
+	waitedLonger time.Duration // by that check, after the bound
+	late         *lateness     // the first one, or nil
+}
+
+// behavior is what a service does without faults.
+type behavior struct {
+	answers         acknowledgements
+	deniesDeletions bool // of things that can be read, such as jobs that are done
+}
+
+// An accusation is a violation that has not been reviewed.
+type accusation struct {
+	checker, kind string
+	about         string  // see [sim.World.ViolateAbout]
+	thing         *record // on whose acknowledgement it rests, or nil
+	symptom       string  // a clause that does not mention faults
+	mayBeLate     bool    // a longer wait could refute it
+}
+
+// accuse ends the run with a violation, and returns false.
+func (s *session) accuse(a accusation, format string, args ...any) bool {
+	if len(s.world.Violations()) == 0 {
+		s.accusation = &a
+		friend.Of(s.client).AskReview(s.review)
+	}
+	s.world.ViolateAbout(a.about, a.checker, a.kind, "%s", abbreviate(fmt.Sprintf(format, args...)))
+	return false
+}
+
+// A brief tells a run of a review what it is for, and brings back its workload.
+type brief struct {
+	original *workload // for a control
+	usual    behavior  // for a retrial
+	workload *workload // nil if the world could not be built
+}
+
+// joinReview reads the brief of the run, if it has one.
+func (l *workload) joinReview() {
+	b, ok := friend.Of(l.world).Surroundings().Brief.(*brief)
+	if !ok {
+		return
+	}
+	b.workload = l
+	l.inReview, l.original, l.usual = true, b.original, b.usual
+	l.usual.answers = maps.Clone(b.usual.answers) // a run may be repeated with the same brief
+	l.taught.answers = make(acknowledgements)
+}
+
+// rerun is as in package scenarios.
+type rerun = func(brief any, withFaults bool) (*scenarios.Result, error)
+
+// review returns the result that counts in place of that of the workload's run.
+func (l *workload) review(failed *scenarios.Result, rerun rerun) (*scenarios.Result, error) {
+	b := &brief{original: l}
+	if _, err := rerun(b, false); err != nil {
+		return nil, err
+	}
+	control := b.workload
+	var usual behavior
+	if control != nil && !control.disturbed() {
+		if control.accusation != nil {
+			friend.Of(failed).SetUnknown(control.whyBlind())
+			return failed, nil
+		}
+		usual = control.taught
+	}
+	if l.inReview {
+		return failed, nil
+	}
+	return l.retry(failed, rerun, usual)
+}
+
+// retry makes the retrial, if that could end in another way.
+func (l *workload) retry(failed *scenarios.Result, rerun rerun, usual behavior) (*scenarios.Result, error) {
+	a := l.accusation
+	doubted := a.thing != nil && usual.answers.doubts(a.thing) || a.kind == undeletable && usual.deniesDeletions
+	if !doubted && !a.mayBeLate {
+		return failed, nil
+	}
+	b := &brief{usual: usual}
+	result, err := rerun(b, true)
+	if err != nil {
+		return nil, err
+	}
+
+	retrial := b.workload
+	switch {
+	case retrial == nil:
+		return failed, nil
+	case retrial.accusation != nil && retrial.accusation.kind == a.kind && retrial.accusation.about == a.about:
+		// The first run shows the same, without the long wait.
+		if retrial.waitedLonger > 0 {
+			failed.Violations[0].Message += fmt.Sprintf("; it is no better %v later", retrial.waitedLonger)
+		}
+		return failed, nil
+	case !doubted && retrial.late == nil: // something else has ended the wait
+		return failed, nil
+	case retrial.accusation != nil && retrial.accusation.kind != "late": // it has got further than the control
+		return retrial.review(result, rerun)
+	default:
+		return result, nil
+	}
+}

@@ -1,0 +1,100 @@
+package web
+
+import (
+	"fmt"
+	"time"
+)
+
+// In a review, a check that fails goes on beyond the bound, to tell late from never. Virtual time costs as much as the
+// servers do in it, so an idle service gets more of it than a busy one.
+var overtimes = []struct {
+	length time.Duration
+	events uint64
+}{
+	{20 * time.Minute, 20_000}, // for leases, and for TCP to give up
+	{2 * time.Hour, 2_000},     // for hourly jobs
+}
+
+// A wrongAnswer is the error of an attempt that the service has answered.
+type wrongAnswer string
+
+func (e wrongAnswer) Error() string { return string(e) }
+
+// A lateness is a check that has passed only after the bound.
+type lateness struct {
+	about   string // the label of its thing, or ""
+	symptom error  // at the bound
+	took    time.Duration
+}
+
+// persist repeats an attempt until it succeeds, or for as long as the system may take. Its pauses grow, since a run that
+// fails would otherwise cost many times as much as one that holds.
+func (v *verifier) persist(about string, attempt func() error) error {
+	began := v.world.Now()
+	deadline := began + v.patience
+	v.firstWrong, v.waitedLonger = began, 0
+	answered := false
+	for pause := 100 * time.Millisecond; ; pause = min(3*pause, v.patience/2) {
+		last := v.world.Now() >= deadline
+		v.progressed() // the verdict is made here, where the reason is known
+		err := attempt()
+		if _, ok := err.(wrongAnswer); ok && !answered {
+			v.firstWrong, answered = v.world.Now(), true
+		}
+		if err == nil || last && !v.inReview {
+			return err
+		}
+		if last {
+			return v.persistLonger(lateness{about: about, symptom: err}, began, attempt)
+		}
+		v.progressed()
+		v.client.Sleep(min(pause, deadline-v.world.Now()))
+		v.refresh()
+	}
+}
+
+// refresh prepares another attempt.
+func (v *verifier) refresh() {
+	v.view = v.newView()
+	v.loggedIn = false // a service that has lost a session need not say so with a 401
+}
+
+// persistLonger goes on after the bound. A success is not reported at once, since another thing may be lost for good.
+func (v *verifier) persistLonger(late lateness, began time.Duration, attempt func() error) error {
+	w := v.world
+	bound, events := w.Now(), w.Counts().Events
+	affordable := func() bool {
+		for _, o := range overtimes {
+			if w.Now()-bound < o.length && w.Counts().Events-events < o.events {
+				return true
+			}
+		}
+		return false
+	}
+	const stride = 15 * time.Second
+	err := late.symptom
+	for err != nil && affordable() {
+		twiceAsLong := began + 2*(w.Now()-began)
+		for w.Now() < twiceAsLong && affordable() {
+			v.sleepUntil(w.Now() + stride)
+		}
+		v.refresh()
+		err = attempt()
+	}
+	v.waitedLonger = (w.Now() - bound).Round(time.Second)
+	if err == nil && v.late == nil {
+		late.took = (w.Now() - began).Round(time.Second)
+		v.late = &late
+	}
+	return err
+}
+
+// reportLateness is called when all checks have passed.
+func (v *verifier) reportLateness() {
+	if v.late == nil {
+		return
+	}
+	symptom := fmt.Sprintf("the service is late: after a wait of %v, %v, but after %v the answer is right. "+
+		"If it may take that long, raise Setup.Bound", v.patience, v.late.symptom, v.late.took)
+	v.accuse(accusation{checker: "liveness", kind: "late", about: v.late.about, symptom: symptom}, "%s", symptom)
+}

@@ -1,0 +1,250 @@
+//go:build linux && (amd64 || arm64)
+
+package machinetest
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/web"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// A shelf is the state of a small service. It is a variable of the test, so only a handler can lose any of it.
+type shelf struct {
+	world  *sim.World
+	names  []string
+	starts int
+	old    int           // how many names there were at the latest start
+	began  time.Duration // that start
+	asked  int           // the number of requests
+}
+
+type shelfHandler func(s *shelf, out http.ResponseWriter, r *http.Request)
+
+func shelfService(calls web.Service, handler shelfHandler) *scenarios.Scenario {
+	return scenarios.New("shelf", func(w *sim.World) scenarios.Setup {
+		s := &shelf{world: w}
+		w.Machine("api", func() {
+			s.starts, s.old, s.began = s.starts+1, len(s.names), w.Now()
+			serveFunc(func(out http.ResponseWriter, r *http.Request) {
+				s.asked++
+				handler(s, out, r)
+			})
+		})
+		return calls.Setup(w)
+	})
+}
+
+func (s *shelf) add(r *http.Request) int {
+	s.names = append(s.names, r.URL.Path[1:])
+	return len(s.names)
+}
+
+// listing returns a handler for putAndList.
+func listing(list func(*shelf) []string) shelfHandler {
+	return func(s *shelf, out http.ResponseWriter, r *http.Request) {
+		if r.Method == "GET" {
+			fmt.Fprint(out, list(s))
+		} else {
+			s.add(r)
+		}
+	}
+}
+
+func allNames(s *shelf) []string { return s.names }
+
+func runWithCrash(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
+	t.Helper()
+	return mustRun(t, s, scenarios.Config{Seed: 1, Plan: crashOf(1, 2500*time.Millisecond)})
+}
+
+func mustEnd(t *testing.T, r *scenarios.Result, kind string, texts ...string) {
+	t.Helper()
+	examined := friend.Of(r).Evidence()
+	got := fmt.Sprint(r.Violations, r.Reason, examined.Summary())
+	if kindOf(r) != kind {
+		t.Errorf("got %s, want %s: %s", kindOf(r), kind, got)
+	}
+	contains(t, got, texts...)
+}
+
+func TestLossCountsOnlyIfTheControlFindsTheThings(t *testing.T) {
+	newest := listing(func(s *shelf) []string { return s.names[max(0, len(s.names)-10):] })
+	mustEnd(t, runWithCrash(t, shelfService(putAndList, newest)), "unknown", "even without faults", "{page}")
+
+	// Here the checks come late because of the crash, and the control must wait as long.
+	expiring := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+		switch {
+		case s.starts > 1 && s.world.Now() < 15*time.Second:
+			out.WriteHeader(http.StatusServiceUnavailable)
+		case s.world.Now() < 15*time.Second:
+			listing(allNames)(s, out, r)
+		}
+	}
+	mustEnd(t, runWithCrash(t, shelfService(putAndList, expiring)), "unknown", "If things expire")
+
+	forgetful := listing(func(s *shelf) []string { return s.names[s.old:] })
+	mustEnd(t, runWithCrash(t, shelfService(putAndList, forgetful)), "lost creation", "it is no better 1h")
+}
+
+func TestRaceWithoutFaultsIsALoss(t *testing.T) {
+	racy := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+		before := slices.Clone(s.names)
+		if r.Method == "PUT" {
+			time.Sleep(500 * time.Millisecond)
+			s.names = before
+		}
+		listing(allNames)(s, out, r)
+	}
+	mustEnd(t, mustRun(t, shelfService(putAndList, racy), scenarios.Config{Seed: 1, Plan: faults.Plan{}}), "lost creation")
+}
+
+func TestOwnFaultOfATestIsNoMistakeInItsSetup(t *testing.T) {
+	r := runWorld(t, faults.Plan{}, func(w *sim.World) scenarios.Setup {
+		w.Machine("notes", func() { serveNotes("never") })
+		faults.Inject(w, w.Servers(), crashOf(1, 5*time.Second))
+		return web.Service{
+			Login: web.Request("POST", "http://notes/login", ""), Create: web.Request("POST", "http://notes/notes", "{name}"), List: listNotes,
+		}.Setup(w)
+	})
+	mustEnd(t, r, "lost creation")
+}
+
+func TestLateIsNotLost(t *testing.T) {
+	for lost, kind := range []string{"late", "lost creation"} {
+		slowRecovery := listing(func(s *shelf) []string {
+			if s.world.Now() < s.began+5*time.Minute {
+				return s.names[s.old:]
+			}
+			return slices.Concat(s.names[:s.old-lost], s.names[s.old:])
+		})
+		r := runWithCrash(t, shelfService(putAndList, slowRecovery))
+		mustEnd(t, r, kind)
+		if strings.Contains(fmt.Sprint(r.Violations), "Setup.Bound") != (kind == "late") {
+			t.Errorf("got %v", r.Violations)
+		}
+	}
+}
+
+func TestUnusualAnswerIsNoAcknowledgement(t *testing.T) {
+	for _, test := range []struct{ usual, afterCrash, want string }{
+		{`{"data": {"id": N}}`, `{"data": null, "errors": [{"message": "busy"}]}`, "holds"},
+		{`{"ok": true}`, `{"ok": false}`, "holds"},
+		{`{"code": 0, "id": N}`, `{"code": 5, "id": N}`, "holds"},
+		{"", "try again", "holds"},
+		{"<p>Saved as N</p>", "<p>Not saved</p>", "holds"},
+		{`{"id": N}`, `{"id": N}`, "lost creation"},
+		{`{"term": T}`, `{"term": T}`, "lost creation"},
+	} {
+		refused := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+			fill := strings.NewReplacer(" N", fmt.Sprint(" ", s.asked), " T", fmt.Sprint(" ", s.starts))
+			switch {
+			case r.Method == "GET":
+				fmt.Fprint(out, s.names)
+			case s.starts > 1 && s.world.Now() < 8*time.Second: // which includes the first attempts of the last trial
+				fill.WriteString(out, test.afterCrash)
+			default:
+				s.add(r)
+				fill.WriteString(out, test.usual)
+			}
+		}
+		r := runWithCrash(t, shelfService(putAndList, refused))
+		mustEnd(t, r, test.want)
+		if test.want == "holds" {
+			mustEnd(t, r, "holds", evidence.ExcusedAnswers)
+		}
+	}
+}
+
+func TestWantMustNotMatchAMissingThing(t *testing.T) {
+	for _, read := range []string{"http://api/{name}", "http://api/{created.id}", "{location}"} {
+		calls := web.Service{Create: putAndList.Create, Read: web.Request("GET", read, "")}
+		handler := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+			if r.Method == "PUT" {
+				s.names = append(s.names, r.URL.Path, fmt.Sprint("/", s.asked))
+				out.Header().Set("Location", fmt.Sprint(s.asked))
+				fmt.Fprintf(out, `{"id": %d}`, s.asked)
+			} else {
+				fmt.Fprint(out, "found: ", slices.Contains(s.names, r.URL.Path))
+			}
+		}
+		calls.Want = "found"
+		mustEnd(t, runWithCrash(t, shelfService(calls, handler)), "a service never gets ready", "set Service.Want")
+		calls.Want = "found: true"
+		mustKeep(t, runWithCrash(t, shelfService(calls, handler)), 15)
+	}
+}
+
+func TestThingThatIsReadCanBeDeleted(t *testing.T) {
+	calls := putAndList
+	calls.Delete = web.Request("DELETE", "http://api/{name}", "")
+	for _, test := range []struct {
+		denies func(s *shelf, index int) bool
+		want   string
+	}{
+		{func(s *shelf, index int) bool { return index < s.old }, "cannot be deleted"},
+		{func(s *shelf, _ int) bool { return s.starts > 1 && s.world.Now() < 7*time.Second }, "holds"},
+		{func(s *shelf, index int) bool { return s.names[index][0] == 'c' }, "holds"}, // also without faults
+	} {
+		handler := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+			index := slices.Index(s.names, r.URL.Path[1:])
+			switch {
+			case r.Method != "DELETE":
+				listing(allNames)(s, out, r)
+			case index < 0 || test.denies(s, index):
+				http.NotFound(out, r)
+			default:
+				s.names[index] = "-"
+			}
+		}
+		mustEnd(t, runWithCrash(t, shelfService(calls, handler)), test.want)
+	}
+}
+
+func TestOnlyThingsFromBeforeACrashShowDurability(t *testing.T) {
+	for at, want := range map[time.Duration]uint64{0: 0, 4999 * time.Millisecond: 20} {
+		r := mustRun(t, shelfService(putAndList, listing(allNames)), scenarios.Config{Seed: 1, Plan: crashOf(1, at)})
+		examined := friend.Of(r).Evidence()
+		if examined.Count(evidence.Outlived("crash")) != want {
+			t.Errorf("crash at %v: %s", at, examined.Summary())
+		}
+		contains(t, examined.Summary(), fmt.Sprintf(" %d after a restart", want))
+	}
+}
+
+func TestHuntSaysWhatItHasNotShownOfDurability(t *testing.T) {
+	stops := putAndList
+	stops.Survives = "stop"
+	for _, test := range []struct {
+		scenario *scenarios.Scenario
+		profile  string
+		verdict  checkers.Verdict
+		says     string
+	}{
+		{notesService("synced", web.Service{}), "crash", checkers.Holds, "[]"},
+		{notesService("synced", web.Service{}), "network", checkers.Holds, "no thing was acknowledged before a crash"},
+		{shelfService(putAndList, listing(allNames)), "crash", checkers.Holds, "that things are saved on a disk"},
+		{shelfService(stops, listing(allNames)), "mix", checkers.Unknown, "World.MachineWith"},
+	} {
+		config := scenarios.Config{Parameters: map[string]string{"faults": test.profile}}
+		report, err := explore.Hunt{Scenario: test.scenario, Config: config, Seeds: 4, Workers: 1}.Run(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if report.Verdict() != test.verdict {
+			t.Errorf("%s: got %s: %s", test.says, report.Verdict(), report.Reason())
+		}
+		contains(t, fmt.Sprint(report.Reason(), report.Facts().NotTested()), test.says)
+	}
+}
