@@ -46,7 +46,7 @@ func frontOf(outside bool, newCall backendCall) *scenarios.Scenario {
 			client := web.Client(p, time.Second)
 			for served := false; !served || w.Now() < 6*time.Second; {
 				p.Sleep(max(w.Now()/10, time.Second/4))
-				answer, err := client.Get("http://front/")
+				answer, err := client.Get(fmt.Sprint("http://front/?at=", w.Now().Milliseconds()))
 				served = err == nil && answer.StatusCode == http.StatusOK
 			}
 		})

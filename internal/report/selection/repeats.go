@@ -69,9 +69,13 @@ func identityOfTask(t *steps.Task) string {
 // else after a crash or a write, so those begin anew.
 func (s *Shown) foldTasks(service *steps.Service, focus *Focus) (kept []*steps.Task) {
 	tasks, raced := service.Tasks, racing(service.Actions)
+	futile := futileAttempts(tasks)
 	identities, total := make([]string, len(tasks)), make(map[string]int)
 	for i, t := range tasks {
 		identities[i] = identityOfTask(t)
+		if futile[t] {
+			identities[i] = shapeOf(t.Head)
+		}
 		total[identities[i]]++
 	}
 	sinceWrite, sinceCrash := make(map[string]*steps.Task), make(map[string]*steps.Task)
@@ -103,6 +107,31 @@ func (s *Shown) foldTasks(service *steps.Service, focus *Focus) (kept []*steps.T
 		kept = append(kept, t)
 	}
 	return kept
+}
+
+// futileAttempts returns the middle of a long series of similar requests that fail, if the run ends with one. They are
+// repetitions even if each has another name in it.
+func futileAttempts(tasks []*steps.Task) map[*steps.Task]bool {
+	const long = 10
+	var series []*steps.Task
+	for _, t := range slices.Backward(tasks) {
+		if !t.OfClient {
+			continue
+		}
+		failed := t.Head != nil && t.Head.Exchange != nil && t.Head.Troubled()
+		if !failed || len(series) > 0 && shapeOf(t.Head) != shapeOf(series[0].Head) {
+			break
+		}
+		series = append(series, t)
+	}
+	if len(series) < long {
+		return nil
+	}
+	futile := make(map[*steps.Task]bool)
+	for _, t := range series[1 : len(series)-2] {
+		futile[t] = true
+	}
+	return futile
 }
 
 // racing returns the tasks in the middle of which a fault strikes, or the request of another client changes something.
