@@ -44,31 +44,42 @@ func Client(p *sim.Process, timeout time.Duration) *http.Client {
 		panic(fmt.Sprintf("web.Client: the timeout is %v: want more than 0s, since a crashed server never answers", timeout))
 	}
 	cookies, _ := cookiejar.New(nil) // it fails for no options
-	client := &http.Client{Jar: &jar{process: p, store: cookies}}
-	client.Transport = &transport{process: p, client: client, timeout: timeout}
+	firstJar := &jar{process: p, store: cookies}
+	client := &http.Client{Jar: firstJar}
+	client.Transport = &transport{process: p, client: client, firstJar: firstJar, timeout: timeout}
 	return client
 }
 
 // A transport carries requests to the machine of a process.
 type transport struct {
-	process *sim.Process
-	client  *http.Client // the user may change its fields
-	timeout time.Duration
-	pool    pool
-	began   time.Duration // when the last request from outside of Run began, not counting redirects
+	process  *sim.Process
+	client   *http.Client // the user may change its fields
+	firstJar *jar
+	timeout  time.Duration
+	pool     pool
+	began    time.Duration // when the last request from outside of Run began, not counting redirects
 }
 
 // RoundTrip implements [http.RoundTripper].
 func (t *transport) RoundTrip(request *http.Request) (response *http.Response, err error) {
 	end := t.invoke(request)
+
+	// A client that has only borrowed the transport has no jar, and keeps its cookies all the same.
+	keepsCookies, sent := t.client.Jar == t.firstJar, request
+	if keepsCookies {
+		sent = t.firstJar.addMissing(request)
+	}
 	if friend.Of(t.process).InsideRun() {
-		response, err = t.pool.send(request, t.timeout)
+		response, err = t.pool.send(sent, t.timeout)
 	} else {
-		response, err = t.sendFromOutside(request)
+		response, err = t.sendFromOutside(sent)
 	}
 	end(response, err)
 	if err != nil {
 		return nil, err
+	}
+	if keepsCookies {
+		t.firstJar.SetCookies(request.URL, response.Cookies())
 	}
 	response.Request = request
 	return response, nil

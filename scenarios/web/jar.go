@@ -49,6 +49,18 @@ func (j *jar) Cookies(u *url.URL) (cookies []*http.Cookie) {
 	return cookies
 }
 
+// addMissing returns a request that has the cookies of the jar, unless it has others with their names.
+func (j *jar) addMissing(request *http.Request) *http.Request {
+	complete := request
+	for _, cookie := range j.Cookies(request.URL) {
+		if len(request.CookiesNamed(cookie.Name)) == 0 {
+			complete = complete.Clone(request.Context())
+			complete.AddCookie(cookie)
+		}
+	}
+	return complete
+}
+
 // locked calls f with the lock held. There are no scheduling points within a Once, so a goroutine of the machine never
 // pauses with the lock, for which the process could not wait.
 func (j *jar) locked(f func()) {

@@ -7,12 +7,16 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
 )
 
 func TestListIsReadToItsLastPage(t *testing.T) {
@@ -100,4 +104,29 @@ func TestFormWithATokenFromACookie(t *testing.T) {
 		}
 	}
 	mustKeep(t, runWithCrash(t, shelfService(calls, handler)), 15)
+}
+
+func TestBorrowedTransportKeepsCookies(t *testing.T) {
+	var got []string
+	runWorld(t, faults.Plan{}, func(w *sim.World) scenarios.Setup {
+		got = nil
+		w.Machine("api", func() {
+			serveFunc(func(out http.ResponseWriter, r *http.Request) {
+				got = append(got, r.Header.Get("Cookie"))
+				http.SetCookie(out, &http.Cookie{Name: "n", Value: fmt.Sprint(len(got))})
+			})
+		})
+		w.Go("client", func(p *sim.Process) {
+			p.Sleep(time.Second)
+			whole := web.Client(p, time.Second)
+			borrower := &http.Client{Transport: whole.Transport}
+			for _, c := range []*http.Client{borrower, borrower, whole} {
+				c.Get("http://api/")
+			}
+		})
+		return scenarios.Setup{}
+	})
+	if !slices.Equal(got, []string{"", "n=1", "n=2"}) {
+		t.Errorf("got %q", got)
+	}
 }
