@@ -74,6 +74,7 @@ func (v *verifier) persistLonger(late lateness, began time.Duration, attempt fun
 	const stride = 15 * time.Second
 	err := late.symptom
 	for err != nil && affordable() {
+		v.process.Run(v.http.CloseIdleConnections) // whose keep-alive probes would cost more than an idle service does
 		twiceAsLong := began + 2*(w.Now()-began)
 		for w.Now() < twiceAsLong && affordable() {
 			v.sleepUntil(w.Now() + stride)

@@ -95,7 +95,7 @@ func TestLossCountsOnlyIfTheControlFindsTheThings(t *testing.T) {
 	mustEnd(t, runWithCrash(t, shelfService(putAndList, expiring)), "unknown", "If things expire")
 
 	forgetful := listing(func(s *shelf) []string { return s.names[s.old:] })
-	mustEnd(t, runWithCrash(t, shelfService(putAndList, forgetful)), "lost creation", "it is no better 1h")
+	mustEnd(t, runWithCrash(t, shelfService(putAndList, forgetful)), "lost creation", "it is no better 2h")
 }
 
 func TestRaceWithoutFaultsIsALoss(t *testing.T) {
