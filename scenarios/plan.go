@@ -71,6 +71,9 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 	if config.SearchVersion == 1 || r.onlyStock() {
 		shape.Without = append(slices.Clip(shape.Without), "react")
 	}
+	if config.SearchVersion == 1 {
+		shape.Without = append(shape.Without, friend.AmbiguousStatuses)
+	}
 	plan = r.drawSetupStyle(config, profile, shape)
 	if plan != nil {
 		return plan, nil, nil

@@ -126,6 +126,20 @@ func TestErrorOfAnAPISaysNothingAboutItsEffect(t *testing.T) {
 	}
 }
 
+func TestFirstSearchHasNoAmbiguousStatuses(t *testing.T) {
+	s := payOrders(true, func(int) bool { return false })
+	for version, want := range []bool{true, false} {
+		found := false
+		for seed := range uint64(30) {
+			plan := mustRun(t, s, scenarios.Config{Seed: seed, SearchVersion: version, EventLimit: 1}).Plan
+			found = found || strings.Contains(fmt.Sprint(plan), "but answer it with 50")
+		}
+		if found != want {
+			t.Errorf("search version %d draws them: %v", version, found)
+		}
+	}
+}
+
 func serveStatuses() {
 	panic(http.ListenAndServe(":80", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
