@@ -238,6 +238,21 @@ var table = []mutation{
 		[]tests{{machines, "EachHostMustList"}},
 	},
 	{
+		"control-has-races", "scenarios/web/positivecontrol.go",
+		"u.replayed == turn", "turn >= 0",
+		[]tests{{machines, "RaceWithoutFaults"}},
+	},
+	{
+		"earlier-crash-is-evidence", "scenarios/web/excuse.go",
+		"e.At < from || ", "",
+		[]tests{{machines, "OnlyThingsFromBefore"}},
+	},
+	{
+		"repeated-request-is-refused", "scenarios/web/reply.go",
+		"r.changes == 1", "r.changes >= 1",
+		[]tests{{machines, "RefusalOfARequest"}},
+	},
+	{
 		"not-modified-has-body", "internal/guest/requests/http1.go",
 		" || status == 304", "",
 		[]tests{{"internal/guest/requests", ""}},
