@@ -36,10 +36,14 @@ func (o operation) fail(err error) {
 // outcomeOf says whether an operation that has ended with an error can have had an effect.
 func outcomeOf(err error) history.Outcome {
 	status, answered := errors.AsType[*statusError](err)
-	failure, ofSocket := errors.AsType[*net.OpError](err)
 	refused := answered && status.code < http.StatusInternalServerError || errors.Is(err, fs.ErrNotExist)
-	if refused || ofSocket && failure.Op == "dial" {
+	if refused || failedToConnect(err) {
 		return history.Failed
 	}
 	return history.Unknown
+}
+
+func failedToConnect(err error) bool {
+	failure, ofSocket := errors.AsType[*net.OpError](err)
+	return ofSocket && failure.Op == "dial"
 }

@@ -15,8 +15,13 @@ func (s *Service) refuses(c *change) bool {
 		return false
 	}
 	isClientError := c.status >= http.StatusBadRequest && c.status < http.StatusInternalServerError
-	return slices.Contains(s.Refusals, c.status) || c.verb == invalid && isClientError
+	isAboutContent := isClientError && !slices.Contains(turnedAway, c.status)
+	return slices.Contains(s.Refusals, c.status) || c.verb == invalid && isAboutContent
 }
+
+// turnedAway has the statuses of requests that have probably not come to their handler. They would let a mistake in
+// [Service.Invalid] pass for evidence.
+var turnedAway = []int{http.StatusUnauthorized, http.StatusNotFound, http.StatusMethodNotAllowed, http.StatusTooManyRequests}
 
 // neverCreated reports whether the only request that could have created a thing was refused.
 func (r *record) neverCreated() bool { return !r.created && r.refusal != nil }

@@ -13,7 +13,7 @@ import (
 //
 //   - The positive control makes the same changes without faults. If the checks fail it too, they can't see what they look
 //     for. Otherwise it has shown what acknowledgements look like.
-//   - The retrial is the failed run again, with that knowledge, and goes on after the bound.
+//   - The retrial is the failed run again, with that knowledge. It asks more often, and goes on after the bound.
 //
 // Both depend only on the failed run, so the verdict remains a function of its choices.
 
@@ -37,6 +37,12 @@ type behavior struct {
 	deniesDeletions bool // of things that can be read, such as jobs that are done
 }
 
+// doubts reports whether the retrial may hold in spite of an accusation.
+func (b behavior) doubts(a *accusation) bool {
+	unacknowledged := a.thing != nil && b.answers.doubts(a.thing)
+	return unacknowledged || a.mayRecover || a.kind == undeletable && b.deniesDeletions
+}
+
 // An accusation is a violation that has not been reviewed.
 type accusation struct {
 	checker, kind string
@@ -44,6 +50,7 @@ type accusation struct {
 	thing         *record // on whose acknowledgement it rests, or nil
 	symptom       string  // a clause that does not mention faults
 	mayBeLate     bool    // a longer wait could refute it
+	mayRecover    bool    // more requests could
 }
 
 // accuse ends the run with a violation, and returns false.
@@ -102,7 +109,7 @@ func (l *workload) review(failed *scenarios.Result, rerun rerun) (*scenarios.Res
 // retry makes the retrial, if that could end in another way.
 func (l *workload) retry(failed *scenarios.Result, rerun rerun, usual behavior) (*scenarios.Result, error) {
 	a := l.accusation
-	doubted := a.thing != nil && usual.answers.doubts(a.thing) || a.kind == undeletable && usual.deniesDeletions
+	doubted := usual.doubts(a)
 	if !doubted && !a.mayBeLate {
 		return failed, nil
 	}

@@ -53,7 +53,8 @@ type Service struct {
 	Refusals []int
 
 	// Invalid is a request that the service refuses, such as an order without enough credit. Clients send it for new things
-	// and for existing ones. If its status is 4xx or one of Refusals, it must neither create nor remove the thing.
+	// and for existing ones. It must neither create nor remove the thing if its status is one of Refusals, or a 4xx other
+	// than 401, 404, 405 and 429.
 	Invalid Call
 
 	// Batch creates the three things of [Thing.Batch], and promises that all of them are there or none.

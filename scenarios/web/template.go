@@ -103,10 +103,10 @@ func lacksID(err error) bool {
 }
 
 func (w words) created(path string) (string, error) {
-	if w.Created == "" {
-		return "", missingIDError{errors.New("the creation has no answer, or an empty one")}
-	}
 	value, err := field(w.Created, path)
+	if err != nil && w.Location != "" {
+		err = fmt.Errorf("%w; {location} would be its header Location", err)
+	}
 	if err != nil {
 		return "", missingIDError{err}
 	}

@@ -15,7 +15,6 @@ type verifier struct {
 	*session
 	view      *view
 	patience  time.Duration
-	examined  *record   // by the latest inquiry
 	postponed []*record // whose answers may have been no acknowledgements
 }
 
@@ -61,7 +60,6 @@ type inquiry func() (seen sighting, wrong bool, err error)
 
 // inquire repeats an inquiry about a thing as one operation, and returns its last result.
 func (v *verifier) inquire(r *record, ask inquiry) (seen sighting, wrong bool, err error) {
-	v.examined = r
 	op := invoke(v.process, friend.Request{Text: "check " + r.Name})
 	v.persist(r.label(), func() error {
 		seen, wrong, err = ask()
@@ -106,8 +104,8 @@ func (v *verifier) serves(t *trial) bool {
 
 // reportUnavailable returns false, as each report of a check does.
 func (v *verifier) reportUnavailable(err error) bool {
-	return v.accuse(accusation{checker: "liveness", kind: "unavailable", thing: v.examined, symptom: err.Error()},
-		"the service does not serve again after the faults, for %v: %v", v.patience, err)
+	a := accusation{checker: "liveness", kind: "unavailable", symptom: err.Error(), mayRecover: !failedToConnect(err)}
+	return v.accuse(a, "the service does not serve again after the faults, for %v: %v", v.patience, err)
 }
 
 // reportWrong reports what an inquiry has seen, although the premise says otherwise.

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"errors"
 	"fmt"
 	"time"
 )
@@ -20,6 +21,12 @@ type wrongAnswer string
 
 func (e wrongAnswer) Error() string { return string(e) }
 
+func isWrongAnswer(err error) bool {
+	_, wrong := errors.AsType[wrongAnswer](err)
+	_, lost := errors.AsType[*lossError](err)
+	return wrong || lost
+}
+
 // A lateness is a check that has passed only after the bound.
 type lateness struct {
 	about   string // the label of its thing, or ""
@@ -37,11 +44,11 @@ func (v *verifier) persist(about string, attempt func() error) error {
 	for pause := 100 * time.Millisecond; ; pause = min(3*pause, v.patience/2) {
 		last := v.world.Now() >= deadline
 		v.progressed() // the verdict is made here, where the reason is known
-		err := attempt()
-		if _, ok := err.(wrongAnswer); ok && !answered {
+		err := v.insist(attempt, deadline)
+		if isWrongAnswer(err) && !answered {
 			v.firstWrong, answered = v.world.Now(), true
 		}
-		if err == nil || last && !v.inReview {
+		if err == nil || last && (!v.inReview || !isWrongAnswer(err)) {
 			return err
 		}
 		if last {
@@ -51,6 +58,22 @@ func (v *verifier) persist(about string, attempt func() error) error {
 		v.client.Sleep(min(pause, deadline-v.world.Now()))
 		v.refresh()
 	}
+}
+
+// insist makes an attempt, and in a review repeats it at once after an error. A service with a pool of stale connections
+// may fail one request for each, so it recovers by the number of requests and not by time.
+func (v *verifier) insist(attempt func() error, deadline time.Duration) error {
+	const burst = 16
+	err := attempt()
+	for range burst {
+		if !v.inReview || err == nil || isWrongAnswer(err) || v.world.Now() >= deadline {
+			break
+		}
+		v.progressed()
+		v.view = v.newView()
+		err = attempt()
+	}
+	return err
 }
 
 // refresh prepares another attempt.

@@ -137,6 +137,22 @@ func TestLateIsNotLost(t *testing.T) {
 	}
 }
 
+func TestEachStaleConnectionOfAPoolMayFailARequest(t *testing.T) {
+	stale := 0
+	pooled := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+		switch {
+		case s.starts == 1:
+			stale = 100
+		case stale > 0:
+			stale--
+			out.WriteHeader(http.StatusBadGateway)
+			return
+		}
+		listing(allNames)(s, out, r)
+	}
+	mustKeep(t, runWithCrash(t, shelfService(putAndList, pooled)), 5)
+}
+
 func TestUnusualAnswerIsNoAcknowledgement(t *testing.T) {
 	for _, test := range []struct{ usual, afterCrash, want string }{
 		{`{"data": {"id": N}}`, `{"data": null, "errors": [{"message": "busy"}]}`, "holds"},

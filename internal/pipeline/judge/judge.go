@@ -90,7 +90,7 @@ func (b *Basis) whyLacking(item evidence.Item) string {
 		return text + "no client has committed a change. See whether they reach the database"
 	case item.What == evidence.Refused:
 		return text + "no request was refused whose thing could be looked for. " +
-			"See whether Service.Refusals has the right statuses, or set Service.Invalid to a request that gets a status 4xx"
+			"See whether Service.Refusals has the right statuses, and whether Service.Invalid gets one such as 400 or 422"
 	case item.What == evidence.Repeated, item.What == evidence.Batches, item.What == evidence.ReadAtOnce:
 		return text + "no " + item.What + ". See whether those requests succeed, or raise Workload.Operations"
 	case item.What == evidence.Kept, item.Ending() != "":
