@@ -133,6 +133,9 @@ func (a *app) printShown(facts *judge.Facts) {
 	if len(gaps) > 0 {
 		fmt.Fprintf(a.out, "%s\n  %s\n", a.paint.doubtful.Sprint("Not tested:"), strings.Join(gaps, "\n  "))
 	}
+	for _, slowdown := range facts.Basis.Evidence.Slowdowns {
+		fmt.Fprintf(a.out, "Slow: %s.\n", slowdown)
+	}
 }
 
 // printFirstFailure prints the first failure, the groups of all failures, and the

@@ -120,7 +120,9 @@ func (s *Scenario) newRun(ctx context.Context, config *Config, around surroundin
 // parameters and its configuration.
 func (r *run) prepare(result *Result) error {
 	w, config := r.world, &result.Config
+	friend.Of(w).SetBuilder(func(other *sim.World) { r.scenario.Build(other, result.Values, config.Mistake) })
 	w.CatchPanic("building the world", func() { r.setup = r.scenario.Build(w, result.Values, config.Mistake) })
+	friend.Of(w).SetBuilder(nil)
 	if err := w.NoMachines(); err != nil {
 		return err
 	}

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/network/tcp"
-	"seedbed.example/sim/choice"
 )
 
 // A database is a server that package postgres has added.
@@ -16,6 +16,8 @@ type database interface {
 	friend.Database
 	// Reset resets the connection of a segment that the server does not receive.
 	Reset(lost *tcp.Segment)
+	// Slowdowns says why the run has a real server of its own, if it has.
+	Slowdowns() []evidence.Slowdown
 }
 
 // Prepare makes this a world with machines, and calls f, which may take long. After an error the world can't run.
@@ -27,25 +29,6 @@ func (w friendWorld) Prepare(f func() error) {
 	if err := f(); err != nil {
 		w.cannotRun(err)
 	}
-}
-
-// Aside calls f, within [friendWorld.Prepare], with another world. That can have programs but no machines, since this
-// world has those of the process.
-func (w friendWorld) Aside(choices choice.Source, f func(*World) error) (err error) {
-	aside := NewWorld(Options{Choices: choices, Context: w.Context(), Monitor: w.monitor})
-	aside.machines, aside.ended = true, true // so that it neither begins nor ends the use of machines
-	aside.surroundings.Watch, aside.surroundings.Processes.New = w.surroundings.Watch, true
-	w.monitor.builds.Store(false) // the watchdog looks after the other world
-	defer func() {
-		if aside.noMachines != nil {
-			_ = recover() // the panic of cannotRun
-			err = aside.noMachines
-		}
-		aside.Close()
-		w.watch().Children.Store(w.children)
-		w.monitor.builds.Store(true)
-	}()
-	return f(aside)
 }
 
 // LastOutput returns what the latest program of a node has printed last, as a sentence.
@@ -88,6 +71,18 @@ func (w friendWorld) RecordsCalls() bool { return w.options.Calls }
 // InProgram reports whether the caller is a goroutine of a machine.
 func (w friendWorld) InProgram() bool {
 	return w.handling != nil && w.handling.program != nil && w.handling.program.busy()
+}
+
+// addSlowdowns adds those of the databases.
+func (w *World) addSlowdowns(all *evidence.Evidence) {
+	for _, a := range w.actors[1:] {
+		if a.database == nil {
+			continue
+		}
+		for _, s := range a.database.Slowdowns() {
+			all.AddSlowdown(s)
+		}
+	}
 }
 
 // closeDatabases is called when the world is closed.

@@ -127,6 +127,7 @@ func (w friendWorld) Evidence() evidence.Evidence {
 		}
 		all.AddItem(answered)
 	}
+	w.addSlowdowns(&all)
 	w.addAnswers(&all)
 	w.addMeasured(&all)
 	return all

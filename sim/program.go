@@ -294,6 +294,7 @@ func (p *linuxProgram) notePause(who, before string) {
 
 // Send implements [linux.Host].
 func (p *linuxProgram) Send(to int, packet any) {
+	p.world.wakeDormant(NodeID(to))
 	if len(p.world.connections.dead) > 0 {
 		p.world.reopen(p.id, NodeID(to), packet)
 	}

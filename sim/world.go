@@ -127,6 +127,7 @@ type World struct {
 	connections  connections
 	addresses    addresses
 	surroundings surroundings.Run
+	preparation  preparation
 
 	children        *child.Run // nil if there is no Program
 	releaseChildren func()

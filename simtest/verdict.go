@@ -135,6 +135,9 @@ func (p *property) logShown(t testing.TB, facts *judge.Facts) {
 	for _, gap := range facts.NotTested() {
 		p.note(t, "not tested: "+gap)
 	}
+	for _, slowdown := range facts.Basis.Evidence.Slowdowns {
+		p.note(t, "slow: "+slowdown.String())
+	}
 }
 
 // sendVerdict tells the command of Seedbed a verdict, if that has started the test.

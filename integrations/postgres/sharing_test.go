@@ -2,8 +2,13 @@ package postgres
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"testing"
 
+	"github.com/jackc/pgx/v5"
+
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/scenarios"
@@ -15,6 +20,7 @@ import (
 func needsOwn(t *testing.T, options postgres.Options, sql string) bool {
 	t.Helper()
 	attempts := 0
+	var said []evidence.Slowdown
 	run := func(sql string) {
 		attempts = 0
 		_, result, err := onMachine(func(*script) {
@@ -24,9 +30,14 @@ func needsOwn(t *testing.T, options postgres.Options, sql string) bool {
 		if err != nil || len(result.Violations) > 0 {
 			t.Fatalf("%s: %v %v", sql, err, result.Violations)
 		}
+		said = friend.Of(result).Evidence().Slowdowns
 	}
 	run("select") // the first run of a process is repeated anyway
 	run(sql)
+	named := len(said) > 0 && said[0].Example == sql
+	if named != (attempts > 1) {
+		t.Errorf("%s: after %d attempts the summary has %q", sql, attempts, said)
+	}
 	return attempts > 1
 }
 
@@ -83,4 +94,40 @@ func TestSummaryNamesWhatIsNotSimulated(t *testing.T) {
 	}).Run(t.Context(), scenarios.Config{}))
 	shown := friend.Of(result).Evidence()
 	checkOrder(t, shown.Summary(), "1 run used inet_client_addr of PostgreSQL, which is not simulated")
+}
+
+func TestSummarySaysWhyRunsNeedTheirOwnServer(t *testing.T) {
+	causes := map[string]string{
+		"insert into audit values (1)":               "a call of pg_backend_pid",
+		"select xmin from t":                         "the ID of a transaction, such as xmin",
+		"select * from pg_stat_user_tables":          "a query of the pg_stat views",
+		"grant select on log to reader":              "a change of the schema",
+		"create temp table scratch (k serial)":       "a temporary table",
+		"truncate cache":                             "TRUNCATE",
+		"vacuum full t":                              "VACUUM",
+		"select lo_create(0)":                        "a large object",
+		"set local plan_cache_mode = auto; select 1": "another plan_cache_mode",
+	}
+	options := postgres.Options{Schema: shop.Schema + `create table audit (k int, writer int default pg_backend_pid());
+		alter role reader connection limit 5`}
+	var all evidence.Evidence
+	for range 2 {
+		_, result, err := onMachine(func(*script) {
+			c := connect()
+			must(c.Exec(ctx, "create table if not exists t (k int); alter table t add column if not exists v int"))
+			for _, sql := range slices.Sorted(maps.Keys(causes)) {
+				must(c.Exec(ctx, sql))
+			}
+			must(c.Exec(ctx, "insert into audit values (2)"))
+			must(pgx.Connect(ctx, "postgres://app:s3cret@db:6543/postgres"))
+		}).with(options).once(t, scenarios.Config{})
+		all.Add(new(friend.Of(must(result, err)).Evidence()))
+	}
+	causes["reader"], causes["postgres"] = "a role with a connection limit", "a connection to another database"
+	for example, cause := range causes {
+		checkOrder(t, fmt.Sprint(all.Slowdowns), "a new PostgreSQL for db, because of "+cause+": `"+example+"`. ")
+	}
+	if len(all.Slowdowns) != len(causes) {
+		t.Errorf("got %q, want each of %d causes once", all.Slowdowns, len(causes))
+	}
 }

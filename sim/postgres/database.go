@@ -20,6 +20,9 @@ type Database struct {
 	server  *pgserver.Server // nil when the world is closed
 	node    *node            // its latest life
 
+	borrowed bool // the server is being migrated, and belongs to another world
+	rebuilt  bool // the world was built a second time for that, so the run must be repeated
+
 	boots    uint64
 	sessions []*session    // in the order of their connections
 	begun    int           // sessions that have had a backend
@@ -71,13 +74,23 @@ func (d *Database) prepare(url string, o *Options) (err error) {
 	if err != nil {
 		return err
 	}
-	if o.MigrateWith.Package != "" {
-		config.Simulate = func(server *pgserver.Server) error { return d.migrateWith(o.MigrateWith, server) }
+	m, inMigration := friend.Of(d.world).Purpose().(*migration)
+	switch {
+	case inMigration:
+		err = m.join(d, config, o)
+	case o.MigrateWith.Package != "":
+		err = d.acquireMigrated(config, o.MigrateWith)
+	default:
+		err = d.acquire(config)
 	}
-	d.server, err = pgserver.Acquire(d.world.Context(), config) //seedbed:allow each run finds the same database
 	if err == nil {
 		d.identity = d.server.Identity()
 	}
+	return err
+}
+
+func (d *Database) acquire(config pgserver.Config) (err error) {
+	d.server, err = pgserver.Acquire(d.world.Context(), config) //seedbed:allow each run finds the same database
 	return err
 }
 
@@ -121,13 +134,16 @@ func (d friendDatabase) Close() (again bool) {
 	if d.server == nil {
 		return false
 	}
-	if !d.server.Own() { // which is restarted anyway
+	if d.borrowed || !d.server.Own() { // otherwise it is restarted anyway
 		d.endBackends()
 		d.log.flush()
 	}
 	server := d.server
 	d.server, d.sessions = nil, nil
-	return server.Release()
+	if d.borrowed {
+		return false
+	}
+	return server.Release() || d.rebuilt
 }
 
 var errClosed = errors.New("the world is closed")

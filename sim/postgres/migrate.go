@@ -21,27 +21,9 @@ const (
 	quietTime        = 5 * time.Second  // without a change of the schema, after which a program has finished
 	longestMigration = 10 * time.Minute // after which it has failed
 	migrationGrace   = 30 * time.Second // for its shutdown
+	longestStart     = time.Minute      // of a server that it needs
+	restartDelay     = 5 * time.Second  // if it fails meanwhile
 )
-
-// migrateWith runs a program against a new server, in a world of their own. The database keeps what it commits.
-func (d *Database) migrateWith(program sim.Command, server *pgserver.Server) error {
-	program.Stdout = nil // which is for the runs
-	return friend.Of(d.world).Aside(migrationChoices{}, func(w *sim.World) error {
-		m := migration{Database: newDatabase(w)}
-		m.address, m.server = d.address, server
-		m.addNode()
-		defer func() {
-			m.endBackends()
-			m.log.flush()
-			m.server = nil // so that the end of this world does not release it
-		}()
-		m.program = w.Program(d.address.host+"-migration", program)
-		for _, id := range w.Servers() { // what it writes is then in the past of each run
-			w.AdjustClock(id, func(c *clock.Clock, now time.Duration) { c.Jump(now, -24*time.Hour) })
-		}
-		return m.run()
-	})
-}
 
 // migrationChoices are benign, as those of a shrunk run are. But their random numbers are others, or such a run would draw
 // the same UUIDs as the migration.
@@ -57,15 +39,56 @@ func (migrationChoices) Choose(topic *choice.Topic, index, n uint64) uint64 {
 
 // A migration is the run of [Options.MigrateWith].
 type migration struct {
-	*Database
+	*Database // in its own world
+
+	target  *Database // in the world of the run that waits for it
+	lent    *pgserver.Server
+	command sim.Command
 	program sim.NodeID
 }
 
+// runIn adds the program to a world, and runs it. The database keeps what it commits.
+func (m *migration) runIn(w *sim.World) error {
+	if m.Database == nil {
+		m.lend(newDatabase(w))
+		m.addNode()
+	} else {
+		w.Restart(m.id)
+	}
+	m.command.Stdout = nil // which is for the runs
+	m.program = w.Program(m.address.host+"-migration", m.command)
+	for _, id := range w.Servers() { // what it writes is then in the past of each run
+		w.AdjustClock(id, func(c *clock.Clock, now time.Duration) { c.Jump(now, -24*time.Hour) })
+	}
+
+	// A server that the program has just woken may not be ready. Then the program is started again, as in a deployment.
+	err := m.run()
+	for errors.Is(err, errFailed) && friend.Of(w).WokeWithin(longestStart) {
+		if !m.panicked() && len(w.Violations()) > 0 {
+			break
+		}
+		friend.Of(w).ForgetViolations()
+		w.Kill(m.program)
+		w.RunFor(restartDelay)
+		w.Restart(m.program)
+		err = m.run()
+	}
+	return err
+}
+
+// panicked reports whether the program itself has ended the run, and not another server.
+func (m *migration) panicked() bool {
+	found := m.world.Violations()
+	return len(found) > 0 && found[0].Checker == "panic" && strings.HasPrefix(found[0].Message, m.world.Name(m.program)+" ")
+}
+
+// run follows one start of the program.
 func (m *migration) run() error {
 	w := m.world
-	running := func() bool { return len(w.Endings(m.program)) == 0 }
+	earlier := len(w.Endings(m.program))
+	running := func() bool { return len(w.Endings(m.program)) == earlier }
 	var definitions uint64
-	var changed time.Duration
+	changed := w.Now()
 	for running() && w.Now() < changed+quietTime && len(w.Violations()) == 0 {
 		if err := cmp.Or(w.Context().Err(), m.server.Err()); err != nil {
 			return err
@@ -74,7 +97,11 @@ func (m *migration) run() error {
 			return m.timedOut()
 		}
 		w.RunWhile(running, w.Now()+time.Second)
-		if m.begun == 0 || m.server.Definitions() != definitions || slices.ContainsFunc(m.sessions, (*session).works) {
+		if m.needsOthers() {
+			return errNeedsOthers
+		}
+		mayWait := m.begun == 0 || friend.Of(w).WokeWithin(longestStart)
+		if mayWait || m.server.Definitions() != definitions || slices.ContainsFunc(m.sessions, (*session).works) {
 			definitions, changed = m.server.Definitions(), w.Now()
 		}
 	}
@@ -83,8 +110,8 @@ func (m *migration) run() error {
 		return errors.New(m.loginProblem())
 	case len(w.Violations()) > 0:
 		return m.failed(w.Violations()[0].Message)
-	case !running() && w.Endings(m.program)[0].Err != nil:
-		return m.failed(fmt.Sprintf("%v\n%s", w.Endings(m.program)[0].Err, friend.Of(w).LastOutput(int(m.program))))
+	case !running() && w.Endings(m.program)[earlier].Err != nil:
+		return m.failed(fmt.Sprintf("%v\n%s", w.Endings(m.program)[earlier].Err, friend.Of(w).LastOutput(int(m.program))))
 	case m.begun == 0:
 		return m.timedOut()
 	}
@@ -97,9 +124,20 @@ func (m *migration) run() error {
 // works reports whether a session is in a request or a transaction.
 func (s *session) works() bool { return s.backend != nil && !(s.atRest() && s.status == 'I') }
 
+var errFailed = errors.New("the program has failed")
+
 func (m *migration) failed(how string) error {
-	return fmt.Errorf("the program has failed: %s\nIt runs without the other servers of the world. If it needs them, give it "+
-		"arguments with which it only migrates, or use Options.Migrate", how)
+	const remedy = "give it arguments with which it only migrates, or use Options.Migrate"
+	missing := strings.Join(m.missingNames(), " or ")
+	switch {
+	case missing == "":
+		return fmt.Errorf("%w: %s\nIf it needs something that the world lacks, %s", errFailed, how, remedy)
+	case m.target.rebuilt:
+		return fmt.Errorf("%w: %s\nThe world has no server called %s. Add one, %s", errFailed, how, missing, remedy)
+	default:
+		return fmt.Errorf("%w: %s\nIt has not found %s, because it gets the other servers only in simtest.Run or a scenario. "+
+			"Here, %s", errFailed, how, missing, remedy)
+	}
 }
 
 func (m *migration) timedOut() error {

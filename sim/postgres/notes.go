@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
 )
@@ -92,6 +93,21 @@ func (n *node) noteUnsimulated(s *session) {
 	if s.transcript != nil {
 		n.note(s, false, true, pgwire.Remark("has used "+what+", which is not simulated"))
 	}
+}
+
+// Slowdowns says why the run has a real server of its own, if it has.
+func (d friendDatabase) Slowdowns() (all []evidence.Slowdown) {
+	if d.server == nil || !d.server.Own() {
+		return nil
+	}
+	for _, c := range d.server.Causes() {
+		all = append(all, evidence.Slowdown{
+			Cause:   fmt.Sprintf("each run starts a new PostgreSQL for %s, because of %s", d.address.host, c.What),
+			Example: redact.Text(c.Example),
+			Remedy:  c.Remedy,
+		})
+	}
+	return all
 }
 
 // running returns the statement that a session of a recorded run is working on.

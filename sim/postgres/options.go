@@ -27,8 +27,9 @@ type Options struct {
 	// compared by their values. The files and sections with which golang-migrate, goose, dbmate, tern, sql-migrate and
 	// Flyway undo a migration are left out.
 	Migrations fs.FS
-	// MigrateWith is a program that migrates the database, usually the command of the service itself. It runs once, in a
-	// world that has only it and the database, until it exits or has not changed the schema for 5 seconds.
+	// MigrateWith is a program that migrates the database, usually the command of the service itself. It runs before the
+	// first run, until it exits or has not changed the schema for 5 seconds. It can use the other servers of the world,
+	// but only this database keeps what it has written.
 	MigrateWith sim.Command
 	// Schema is a script for psql, such as some statements or the output of pg_dump.
 	Schema string

@@ -73,6 +73,9 @@ type invariant struct{ what, sql string }
 // The explanation of the failure shows the transactions that mention the first value of the first row. If the query
 // fails, the verdict is unknown.
 func (d *Database) Never(what, sql string) {
+	if friend.Of(d.world).Purpose() != nil { // the world of a migration, which has no schema yet
+		return
+	}
 	d.invariants, d.unchecked = append(d.invariants, invariant{what, sql}), true
 	d.countCommits(0)
 }

@@ -21,6 +21,9 @@ type Evidence struct {
 	// Flaws are mistakes in a set-up that leave it without meaning, and Omissions what it leaves out, perhaps on purpose.
 	Flaws     []string `json:"flaws,omitempty"`
 	Omissions []string `json:"omissions,omitempty"`
+
+	// Slowdowns have no bearing on the verdict.
+	Slowdowns []Slowdown `json:"slowdowns,omitempty"`
 }
 
 // An Item counts one kind of thing that was examined, or excused.
@@ -162,6 +165,9 @@ func (e *Evidence) Add(other *Evidence) {
 	}
 	e.Flaws = union(e.Flaws, other.Flaws)
 	e.Omissions = union(e.Omissions, other.Omissions)
+	for _, s := range other.Slowdowns {
+		e.AddSlowdown(s)
+	}
 }
 
 // Omit adds an omission.

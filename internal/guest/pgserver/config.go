@@ -20,6 +20,8 @@ type Config struct {
 	Schema     string
 	Migrate    func(url string) error
 	MigrateID  string // differs between functions that do different things
+
+	Temporary bool // the server is made for one run, and removed after it
 }
 
 // A Script is SQL for psql.
@@ -32,6 +34,9 @@ func (c *Config) key() key {
 	fmt.Fprintf(h, "%q %q %q %q %q %q %q", chosenDirectory(), c.User, c.Password, c.Database, c.Settings, c.MigrateID, c.Schema)
 	for _, script := range c.Migrations {
 		fmt.Fprint(h, len(script.Text), " ", script.Text)
+	}
+	if c.Temporary {
+		fmt.Fprint(h, "temporary")
 	}
 	return key(h.Sum(nil))
 }

@@ -42,8 +42,12 @@ func (s *Server) saveContents() (err error) {
 	c.counting = fmt.Sprintf(`select sum(%[1]s) from unnest('{%[2]s}'::oid[]) o; select %[1]s from unnest('{%[3]s}'::oid[]) o`,
 		changes, strings.Join(catalog, ","), strings.Join(oids, ","))
 	// Rows then lie where later runs will find them. If they can't be put back, each run starts the server again.
-	if s.schemaNeedsOwn() || c.resetEstimates(s) != nil || c.reload(s, c.tables) != nil {
-		setNeedsOwn(s.key)
+	causes := s.causesInSchema()
+	if len(causes) == 0 {
+		causes = s.causesInRows()
+	}
+	if len(causes) > 0 {
+		setNeedsOwn(s.key, causes)
 	}
 	s.adminSession().End()
 	if s.witness != nil { // the shutdown would wait for it

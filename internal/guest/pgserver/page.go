@@ -20,6 +20,16 @@ type page struct {
 	version        int32 // the major one of PostgreSQL
 	needsOwn       int32 // the run has done something by which it could tell that it shares a server
 	crashed        int32 // the transactions that end now would have been cut off
+
+	noted  int64 // how many of the causes are in use
+	causes [32]notedCause
+}
+
+// A notedCause is a [Cause] as a backend has written it.
+type notedCause struct {
+	kind      uint32 // an index of remedies
+	what      [92]byte
+	statement [200]byte // its beginning
 }
 
 // A slot belongs to one backend. Whoever has the turn may use it.

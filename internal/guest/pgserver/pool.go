@@ -18,17 +18,17 @@ const (
 
 var pool struct {
 	sync.Mutex
-	idle     []*Server // the latest last
-	needsOwn map[key]bool
+	idle     []*Server       // the latest last
+	needsOwn map[key][]Cause // the first that were found
 }
 
-func setNeedsOwn(k key) {
+func setNeedsOwn(k key, causes []Cause) {
 	pool.Lock()
 	defer pool.Unlock()
 	if pool.needsOwn == nil {
-		pool.needsOwn = make(map[key]bool)
+		pool.needsOwn = make(map[key][]Cause)
 	}
-	pool.needsOwn[k] = true
+	pool.needsOwn[k] = causes
 }
 
 // Acquire returns a server for one run. Its database is as the configuration describes it.
@@ -46,8 +46,10 @@ func Acquire(ctx context.Context, c Config) (s *Server, err error) {
 		}
 	}
 	pool.Lock()
-	s.ctx, s.own, s.page.needsOwn = ctx, pool.needsOwn[k], 0
+	s.causes = slices.Clone(pool.needsOwn[k])
 	pool.Unlock()
+	s.ctx, s.own = ctx, len(s.causes) > 0 || c.Temporary
+	s.page.needsOwn, s.page.noted = 0, 0
 	if s.postmaster == nil || s.own || s.runs >= mostRuns {
 		s.shutDown(syscall.SIGQUIT)
 		if s.fail(s.saved.restore()); s.err == nil {
@@ -73,6 +75,7 @@ func (s *Server) Own() bool { return s.own }
 func (s *Server) Connects(database string) {
 	if database != s.Database {
 		s.page.needsOwn = 1
+		s.addCause(Cause{What: "a connection to another database", Example: database, Remedy: oneDatabase})
 	}
 }
 
@@ -82,9 +85,12 @@ func (s *Server) Release() (again bool) {
 	s.ctx = context.Background() // the end of a hunt is no reason to give up the server
 	again = !s.own && (s.page.needsOwn != 0 || !s.undo())
 	if again {
-		setNeedsOwn(s.key)
+		if len(s.Causes()) == 0 {
+			s.addCause(Cause{What: "DDL that has failed halfway, or a direct write to pg_catalog", Remedy: migrateOnce})
+		}
+		setNeedsOwn(s.key, s.Causes())
 	}
-	if s.err != nil {
+	if s.err != nil || s.Temporary {
 		s.remove()
 		return again
 	}

@@ -45,9 +45,10 @@ type Server struct {
 	admin      *Backend
 	witness    *Backend // see [Unflushed]
 	forks      int32
-	runs       int   // since the server has started
-	own        bool  // the run has a server that no other run has used, and a new backend for each session
-	err        error // after which the server is of no use
+	runs       int     // since the server has started
+	own        bool    // the run has a server that no other run has used, and a new backend for each session
+	causes     []Cause // why
+	err        error   // after which the server is of no use
 }
 
 // newServer makes a database, and leaves its server running.

@@ -15,8 +15,6 @@ func (s *Server) Snapshot() (restore func()) {
 	saved := new(contents)
 	saved.readRows(s)
 	return func() {
-		// This changes the catalog, which only a restart puts back for the next run.
-		s.page.needsOwn = 1
 		var now contents
 		now.readRows(s)
 		for _, t := range now.tables {

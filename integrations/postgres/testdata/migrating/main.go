@@ -1,11 +1,15 @@
-// Migrating is a service that migrates its database when it starts. Its argument makes it misbehave.
+// Migrating is a service that migrates its database when it starts. Its first argument makes it misbehave. The others
+// are the addresses of servers that it needs.
 package main
 
 import (
 	"context"
 	"crypto/rand"
 	"log"
+	"net"
+	"net/http"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -21,6 +25,9 @@ func main() {
 	c, err := pgx.Connect(ctx, os.Getenv("DATABASE_URL"))
 	if err != nil {
 		log.Fatal(err)
+	}
+	for _, dependency := range os.Args[2:] {
+		use(dependency, mode)
 	}
 	do := func(sql string) {
 		if _, err := c.Exec(ctx, sql); err != nil {
@@ -57,4 +64,30 @@ func main() {
 	for range time.Tick(time.Second) {
 		do("update versions set n = n")
 	}
+}
+
+// use returns when a server has answered. The mode says what happens if it does not.
+func use(address, mode string) {
+	for err := reach(address); err != nil; err = reach(address) {
+		switch mode {
+		case "waits":
+			time.Sleep(time.Second)
+		case "insists":
+			panic(err)
+		default:
+			log.Fatal(err)
+		}
+	}
+}
+
+func reach(address string) (err error) {
+	switch {
+	case strings.HasPrefix(address, "https:"):
+		_, err = http.Get(address)
+	case strings.HasPrefix(address, "postgres:"):
+		_, err = pgx.Connect(context.Background(), address)
+	default:
+		_, err = net.Dial("tcp", address)
+	}
+	return err
 }

@@ -70,7 +70,13 @@ static void on_command(void *statement, const char *sql, bool read_only, int con
 	// This ends another transaction than its own, so the server calls on_transaction in vain.
 	bool commits = in_session() && !strcmp(tag, "COMMIT PREPARED");
 	if (commits) hold_commit(false);
+
+	// The counter of commands advances only after a write, so CREATE TABLE IF NOT EXISTS may leave it as it is.
+	bool may_define = defines || begins(tag, "TRUNCATE") || begins(tag, "REINDEX");
+	uint32_t counter = GetCurrentCommandId(false);
+	if (may_define && strcasestr(sql, "concurrently")) note_definition(tag, sql); // its transactions each count from 0
 	next_process_utility(statement, sql, read_only, context, parameters, environment, receiver, completion);
+	if (may_define && GetCurrentCommandId(false) != counter) note_definition(tag, sql);
 	if (commits) {
 		me->commits++;
 		end_commit();
@@ -143,10 +149,12 @@ static void on_clock(void) {
 	tick();
 }
 
+static void on_id(void) { needs_own_server(REVEALS, "the ID of a transaction, such as xmin"); }
+
 // A row keeps the ID of a transaction of an earlier run that has only locked it. That can't show in RETURNING xmax = 0,
 // by which an upsert tells whether it has inserted.
 static void on_comparison_of_ids(void) {
-	if (!has_written_row) needs_own_server();
+	if (!has_written_row) on_id();
 }
 
 #define FUNCTION(name, before) \
@@ -157,9 +165,9 @@ static void on_comparison_of_ids(void) {
 	}
 FUNCTION(clock_timestamp, on_clock)
 FUNCTION(timeofday, on_clock)
-FUNCTION(xidout, needs_own_server) // only through these can a client see an ID such as xmin
-FUNCTION(xidsend, needs_own_server)
-FUNCTION(xid_age, needs_own_server)
+FUNCTION(xidout, on_id) // only through these can a client see an ID such as xmin
+FUNCTION(xidsend, on_id)
+FUNCTION(xid_age, on_id)
 FUNCTION(xideq, on_comparison_of_ids)
 FUNCTION(xidneq, on_comparison_of_ids)
 

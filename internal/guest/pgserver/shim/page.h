@@ -15,10 +15,21 @@ struct slot {
 	char wait[32], query[200], unsimulated[64];
 };
 
+// The kinds of causes for which a run needs its own server. own.go has a remedy for each.
+enum { LASTS, REVEALS, DEFINES, TRUNCATES, TEMPORARY, CACHES_PLANS };
+enum { MOST_CAUSES = 32 };
+
+struct cause {
+	uint32_t kind;
+	char what[92], statement[200];
+};
+
 static struct page {
 	int64_t wall, monotonic, computed, started;
 	uint64_t flushed, definitions;
 	int32_t offered, used, ignored_timeout, version, needs_own, crashed;
+	int64_t noted;
+	struct cause causes[MOST_CAUSES];
 	struct slot slots[];
 } *page;
 

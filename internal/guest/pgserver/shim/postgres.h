@@ -35,6 +35,7 @@ OF_POSTGRES int GetNumConfigOptions(void);                         // only 15
 enum { XACT_EVENT_COMMIT = 0, XACT_EVENT_ABORT = 2, XACT_EVENT_PREPARE = 4, XACT_EVENT_PRE_COMMIT, XACT_EVENT_PRE_PREPARE = 7 };
 OF_POSTGRES void RegisterXactCallback(void (*)(int event, void *), void *);
 OF_POSTGRES uint32_t GetTopTransactionIdIfAny(void);
+OF_POSTGRES uint32_t GetCurrentCommandId(bool used);
 OF_POSTGRES uint32_t GetOldestNonRemovableTransactionId(void *);
 OF_POSTGRES uint64_t GetXLogInsertRecPtr(void);
 

@@ -19,6 +19,10 @@ static const char *const revealing_functions[] = {"txid_", "pg_current_", "pg_st
 static const char *const lasting_commands[] = {"ALTER SYSTEM", "PREPARE TRANSACTION", "VACUUM", "ANALYZE", "CREATE DATABASE",
 	"DROP DATABASE", "CREATE TABLESPACE", "DROP TABLESPACE", NULL};
 
+// These write large objects, which are in the catalog.
+static const char *const object_functions[] = {"lo_creat", "lo_from_bytea", "lo_import", "lo_put", "lo_truncate", "lo_unlink",
+	"lowrite", NULL};
+
 // These answer with something of the real computer.
 static const char *const unsimulated_functions[] = {"inet_client_", "inet_server_", "pg_control_", "pg_read_", "pg_ls_",
 	"pg_stat_file", "pg_stat_get_io", "pg_stat_get_wal", "pg_stat_get_bgwriter", "pg_stat_get_checkpoint", "pg_stat_get_buf",
@@ -35,8 +39,33 @@ static bool is_among(const char *name, const char *const *beginnings) {
 
 static bool is_watched(void) { return me && me->watched; }
 
-static void needs_own_server(void) {
+// Keeps the first statement of each cause, for the summary of the test.
+static void note_cause(int kind, const char *what) {
+	if (!is_watched() || page->noted == MOST_CAUSES) return;
+	for (int i = 0; i < page->noted; i++) {
+		if (!strcmp(page->causes[i].what, what)) return;
+	}
+	struct cause *c = &page->causes[page->noted++];
+	c->kind = kind;
+	snprintf(c->what, sizeof c->what, "%s", what);
+	snprintf(c->statement, sizeof c->statement, "%s", debug_query_string ? debug_query_string : "");
+}
+
+static void needs_own_server(int kind, const char *what) {
 	if (is_watched()) page->needs_own = 1;
+	note_cause(kind, what);
+}
+
+// Names a command that has written to the catalog. Whether the run needs its own server is up to the statistics.
+static void note_definition(const char *tag, const char *sql) {
+	if (is_among(tag, lasting_commands)) return; // which have their own names
+	if (begins(tag, "TRUNCATE")) {
+		note_cause(TRUNCATES, "TRUNCATE");
+	} else if (strcasestr(sql, " temp ") || strcasestr(sql, " temporary ")) {
+		note_cause(TEMPORARY, "a temporary table");
+	} else {
+		note_cause(DEFINES, "a change of the schema");
+	}
 }
 
 static void uses_unsimulated(const char *what) {
@@ -47,7 +76,12 @@ static void watch_function(Oid function) {
 	char *name = is_watched() ? get_func_name(function) : NULL;
 	if (!name) return;
 	bool suspect = begins(name, "pg") && func_volatile(function) == 'v' && !is_among(name, harmless_functions);
-	if (suspect || is_among(name, revealing_functions)) needs_own_server();
+	if (suspect || is_among(name, revealing_functions)) {
+		char call[sizeof page->causes->what];
+		snprintf(call, sizeof call, "a call of %s", name);
+		needs_own_server(REVEALS, begins(name, "pg_stat_get_") ? "a query of the pg_stat views" : call); // one has dozens
+	}
+	if (is_among(name, object_functions)) note_cause(LASTS, "a large object");
 	if (suspect) me->flushes = 1; // as pg_switch_wal does
 	if (is_among(name, unsimulated_functions)) uses_unsimulated(name);
 	if (strstr(name, "advisory")) me->advisory = 1;
@@ -57,18 +91,18 @@ static void watch_function(Oid function) {
 static bool has_loaded; // LOAD has added a library, which stays
 
 static void watch_command(const char *tag) {
-	if (is_among(tag, lasting_commands)) needs_own_server();
+	if (is_among(tag, lasting_commands)) needs_own_server(LASTS, tag);
 	if (is_watched() && !strcmp(tag, "LOAD")) has_loaded = true;
 }
 
 // In the other modes, a plan depends on how often the backend has run the statement of a function.
 static void watch_statement(void) {
-	if (plan_cache_mode != PLAN_CACHE_MODE_FORCE_CUSTOM_PLAN) needs_own_server();
+	if (plan_cache_mode != PLAN_CACHE_MODE_FORCE_CUSTOM_PLAN) needs_own_server(CACHES_PLANS, "another plan_cache_mode");
 }
 
 int connect(int fd, const void *address, unsigned size) {
 	uses_unsimulated("a connection to another server");
-	needs_own_server(); // which may be this one
+	needs_own_server(LASTS, "a connection to another server"); // which may be this one
 	return syscall(SYS_connect, fd, address, size);
 }
 
