@@ -73,7 +73,7 @@ var lossy = []string{"partition", "isolate", "oneway", "bridge", "ring", "mute",
 func TestClustersRecoverFromTheWorstFaults(t *testing.T) {
 	for _, kind := range faults.Kinds() {
 		if slices.Contains([]string{"syncignored", "bitrot", "unreadable", "misdirect", "stop", "upgrade", "rollback",
-			"lookup", "preempt", "dbcommit", "dbslow", "dbfull", "dbrestart", "api", "slowstart", "action",
+			"lookup", "preempt", "dbcommit", "dbslow", "dbfull", "dbrestart", "failover", "api", "slowstart", "action",
 			"outage", "longvalues", "react", "clientpause", "clientcut", "newaddress", "nxdomain", "blackhole"},
 			kind.ID) {
 			continue // worst has none

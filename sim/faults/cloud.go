@@ -71,13 +71,14 @@ func (f Blackhole) inject(in *Injector) func() {
 }
 
 // cloudKinds are drawn only by the profile "cloud", or if [Shape.With] has them.
-var cloudKinds = []string{"newaddress", "nxdomain", "blackhole"}
+var cloudKinds = []string{"newaddress", "nxdomain", "blackhole", "failover"}
 
 // cloudGenerators has one generator for each of cloudKinds.
 var cloudGenerators = []generator{
 	{kind: "newaddress", requested: true, machines: true, make: (*draw).newAddress, series: (*draw).newAddresses},
 	{kind: "nxdomain", requested: true, machines: true, make: (*draw).nxDomain, series: (*draw).nxDomains},
 	{kind: "blackhole", requested: true, machines: true, make: (*draw).blackhole, series: (*draw).blackholes},
+	{kind: "failover", requested: true, databases: true, make: (*draw).failover, series: (*draw).failovers},
 }
 
 // cloudRestarts take servers down, which new addresses and missing names need. They are few, because a restart also

@@ -106,6 +106,8 @@ var kinds = []Kind{
 		DBFull{}),
 	kind("databases", "dbrestart", "a database is shut down, and starts when the fault ends",
 		"minor upgrade, change of a setting", DBRestart{}),
+	kind("databases", "failover", "a standby replaces the primary, and the name moves to it when the fault ends",
+		"maintenance of a managed database, loss of a zone", Failover{}),
 	kind("operations", "action", "the operator carries out one of the actions of the world",
 		"backup, restore, removal of a member", Action{}),
 	kind("operations", "longvalues", "ready workloads write long names or values, which cross sectors and blocks",

@@ -170,6 +170,8 @@ func (e Entry) down(servers int) []sim.NodeID {
 		return []sim.NodeID{f.Node}
 	case Stop:
 		return []sim.NodeID{f.Node}
+	case Failover:
+		return []sim.NodeID{f.Node}
 	case DBRestart:
 		return []sim.NodeID{f.Node}
 	case Isolate:

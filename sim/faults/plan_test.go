@@ -69,7 +69,7 @@ func TestSwarmDrawsAllKinds(t *testing.T) {
 	swarm, _ := faults.FindProfile("swarm")
 	shape := shape
 	shape.APIs, shape.Actions, shape.With = []sim.NodeID{1}, []string{"backup"}, []string{"clockstep"}
-	shape.With = append(shape.With, "newaddress", "nxdomain", "blackhole")
+	shape.With = append(shape.With, "newaddress", "nxdomain", "blackhole", "failover")
 	drawn := make(map[string]int)
 	for seed := range choice.Seed(200) {
 		for _, e := range swarm.Draw(seed, shape) {

@@ -29,6 +29,8 @@ func (n *node) deliver(s *session, wrote, committed bool) {
 			s.listens = s.listens || f.Text() == "LISTEN"
 		case 'K':
 			m = s.identify(m)
+		case 'S':
+			m = s.reportSetting(m)
 		case 'A':
 			m = pgwire.New('A', n.repeatablePID(f.Int32()), f.Rest)
 		case 'E', 'N':

@@ -74,7 +74,10 @@ func (d *Database) cutOff() {
 
 // recover is PostgreSQL's recovery after a crash.
 func (n *node) recover() {
-	loss := pgserver.Loss(n.env.Rand("recovery").N(uint64(pgserver.KindsOfLoss)))
+	n.recoverWith(pgserver.Loss(n.env.Rand("recovery").N(uint64(pgserver.KindsOfLoss))))
+}
+
+func (n *node) recoverWith(loss pgserver.Loss) {
 	tookBack, changes := n.server.Recover(n.log.unflushed, loss)
 	var effects []string
 	if tookBack && n.log.commits > 0 {

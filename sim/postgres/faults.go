@@ -14,6 +14,11 @@ type faults struct {
 	delays    []*delay
 	limits    []*limit
 	shutDowns int
+	failover  *failover
+
+	// These are set until the node has acted on them.
+	promotion    *failover
+	addressMoved bool // from the old primary to the new one
 }
 
 type commitLoss struct {

@@ -64,7 +64,7 @@ func (n *node) listen(startTime time.Duration) {
 
 // Receive implements [sim.Node].
 func (n *node) Receive(from sim.NodeID, m sim.Message) {
-	if segment, ok := m.(*tcp.Segment); ok {
+	if segment, ok := m.(*tcp.Segment); ok && !n.silent() {
 		n.peers[segment.From.Addr()] = from.Node()
 		n.stack.Receive(segment)
 		n.serve()
@@ -74,7 +74,12 @@ func (n *node) Receive(from sim.NodeID, m sim.Message) {
 // A host implements [tcp.Host].
 type host struct{ n *node }
 
-func (h host) Send(s *tcp.Segment)    { h.n.env.Send(h.n.peers[s.To.Addr()], s) }
+func (h host) Send(s *tcp.Segment) {
+	if !h.n.silent() {
+		h.n.env.Send(h.n.peers[s.To.Addr()], s)
+	}
+}
+
 func (h host) Elapsed() time.Duration { return h.n.env.Elapsed() }
 func (h host) NewTimer(f func()) tcp.Timer {
 	return h.n.env.NewTimer(func() {
@@ -99,9 +104,12 @@ func (n *node) setClock() { n.server.SetClock(n.env.Now(), n.env.Elapsed()) }
 // serve does all that can be done now.
 func (n *node) serve() {
 	n.setClock()
-	switch down := n.faults.shutDowns > 0; {
+	n.followFailover()
+	down := n.faults.shutDowns > 0 || n.silent()
+	switch {
 	case down && n.listener != nil:
 		n.shutDown()
+		n.server.ShutDownCleanly()
 	case !down && n.listener == nil:
 		n.listen(startTime)
 	}
@@ -109,6 +117,7 @@ func (n *node) serve() {
 		conn := n.listener.Accept()
 		peer := n.peers[conn.Remote().Addr()]
 		s := &session{conn: conn, remote: conn.Remote(), peer: peer, life: friend.Of(n.world).Life(int(peer))}
+		s.standby = n.reachesStandby(conn)
 		s.keepAlive(pgserver.TCP{})
 		n.sessions = append(n.sessions, s)
 	}
@@ -132,7 +141,7 @@ func (n *node) serve() {
 	n.stack.Flush()
 }
 
-// shutDown is PostgreSQL's fast shutdown.
+// shutDown is PostgreSQL's fast shutdown, up to its checkpoint.
 func (n *node) shutDown() {
 	n.listener.Close()
 	n.listener = nil
@@ -145,7 +154,6 @@ func (n *node) shutDown() {
 	open := slices.DeleteFunc(slices.Clone(n.sessions), func(s *session) bool { return s.backend == nil })
 	n.endBackends()
 	n.log.flush()
-	n.server.ShutDownCleanly()
 	for _, s := range open {
 		n.noteEnd(s, "ends, because the server shuts down")
 		if s.streamed == 0 { // otherwise the client is in the middle of a row

@@ -19,6 +19,9 @@ func (d *Database) nameOf(s *session) string {
 	if s.number == 0 {
 		return d.world.Name(s.peer)
 	}
+	if s.standby {
+		return fmt.Sprintf("%s (session %d on the old primary)", d.world.Name(s.peer), s.number)
+	}
 	return fmt.Sprintf("%s (session %d)", d.world.Name(s.peer), s.number)
 }
 
@@ -166,6 +169,8 @@ func (n *node) Status() string {
 			parts = append(parts, n.nameOf(s)+" "+strings.ReplaceAll(n.describeWait(s), ",", ""))
 		case s.status != 'I':
 			parts = append(parts, n.nameOf(s)+" is idle in a transaction"+n.abandoned(s))
+		case s.standby:
+			parts = append(parts, n.nameOf(s)+" can only read")
 		}
 	}
 	parts[0] = fmt.Sprint("sessions ", open)

@@ -28,6 +28,7 @@ type session struct {
 	gone    bool // nothing more comes from the client
 	broken  bool // nothing more reaches it
 	over    bool // the connection is closed when out is sent
+	standby bool // it is one of an old primary, after a failover
 
 	streamed int          // how much of the backend's incomplete message has been added to out
 	tcp      pgserver.TCP // as applied to conn

@@ -91,6 +91,9 @@ func (n *node) open(s *session) {
 			open++
 		}
 	}
+	if open >= n.server.MaxConnections() && !s.standby && n.dismissStandbySession() {
+		open--
+	}
 	if open >= n.server.MaxConnections() || n.full(s, open) {
 		n.turnAway(s, "53300", "sorry, too many clients already")
 		return
@@ -100,6 +103,9 @@ func (n *node) open(s *session) {
 	n.begun++
 	s.number, s.key = n.begun, binary.BigEndian.AppendUint64(nil, n.random(2))
 	s.backend, s.login = n.server.Begin(s.number, s.startup, random), nil
+	if s.standby {
+		s.backend.ActAsStandby()
+	}
 	n.numbers[s.backend.PID()] = s.number
 	if n.world.Trace() != nil {
 		s.transcript = &pgwire.Transcript{Checksums: friend.Of(n.world).RecordsCalls()}

@@ -17,6 +17,8 @@ type Database interface {
 	LimitSessions(most int, hit func()) (end func())
 	// ShutDown ends all sessions and refuses new ones.
 	ShutDown() (end func())
+	// FailOver ends the primary, which goes silent or comes back as a standby. In the end the name moves to a new one.
+	FailOver(silent bool, hit func()) (end func())
 
 	// Snapshot returns a function that puts back the rows that are committed now, while the server is down. It is nil
 	// if they can't be read.

@@ -22,6 +22,7 @@ type Server struct {
 	t        testing.TB
 	programs string // their directory
 	dir      string
+	settings []string
 	args     []string
 	account  *syscall.Credential // nil if it is that of the test
 	running  *exec.Cmd
@@ -30,7 +31,20 @@ type Server struct {
 // New starts a server of the installation that simulations use. Settings are such as "fsync=off".
 func New(t testing.TB, settings ...string) *Server {
 	t.Helper()
-	s := &Server{t: t}
+	s := newWithoutData(t, settings)
+	s.check(os.WriteFile(filepath.Join(s.dir, "password"), []byte("secret"), 0o644))
+	initdb := s.command("initdb", "--pgdata=data", "--username=app", "--auth=scram-sha-256", "--pwfile=password", "--no-sync",
+		"--no-locale", "--encoding=UTF8")
+	if output, err := initdb.CombinedOutput(); err != nil {
+		t.Fatalf("initdb: %v\n%s", err, output)
+	}
+	s.Start()
+	return s
+}
+
+func newWithoutData(t testing.TB, settings []string) *Server {
+	t.Helper()
+	s := &Server{t: t, settings: settings}
 	programs, uid, gid, err := pgserver.Installed()
 	s.check(err)
 	s.programs = programs
@@ -44,12 +58,6 @@ func New(t testing.TB, settings ...string) *Server {
 		os.RemoveAll(s.dir)
 	})
 	s.check(os.Chown(s.dir, uid, gid))
-	s.check(os.WriteFile(filepath.Join(s.dir, "password"), []byte("secret"), 0o644))
-	initdb := s.command("initdb", "--pgdata=data", "--username=app", "--auth=scram-sha-256", "--pwfile=password", "--no-sync",
-		"--no-locale", "--encoding=UTF8")
-	if output, err := initdb.CombinedOutput(); err != nil {
-		t.Fatalf("initdb: %v\n%s", err, output)
-	}
 
 	free, err := net.Listen("tcp", "127.0.0.1:0")
 	s.check(err)
@@ -60,7 +68,6 @@ func New(t testing.TB, settings ...string) *Server {
 	for _, setting := range settings {
 		s.args = append(s.args, "-c", setting)
 	}
-	s.Start()
 	return s
 }
 
@@ -87,7 +94,7 @@ func (s *Server) Start() {
 	s.check(server.Start())
 	s.running = server
 	var printed strings.Builder
-	for lines := bufio.NewScanner(log); !strings.Contains(printed.String(), "ready to accept connections"); {
+	for lines := bufio.NewScanner(log); !strings.Contains(printed.String(), "ready to accept"); {
 		if !lines.Scan() {
 			s.t.Fatalf("the server has not started:\n%s", &printed)
 		}

@@ -28,9 +28,13 @@ func (b *Backend) AllowOutput(n int) { b.slot.credit = int64(n) }
 // BreakOutput makes it find that its connection is broken.
 func (b *Backend) BreakOutput() { b.slot.credit = -1 }
 
+// ActAsStandby makes it answer as a backend of a hot standby would, for the rest of its session.
+func (b *Backend) ActAsStandby() { b.slot.standby = 1 }
+
 // leaveSession makes it run without being held, and without taking time.
 func (b *Backend) leaveSession() {
 	b.slot.inSession, b.slot.watched, b.slot.holdStatements, b.slot.holdRow = 0, 0, 0, 0
+	b.slot.standby = 0
 }
 
 // Writes are what the transactions of a backend have done.

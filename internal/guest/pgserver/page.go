@@ -51,6 +51,7 @@ type slot struct {
 	inSession uint32 // it serves a client of the simulation
 	watched   uint32 // it executes SQL of the user
 	advisory  uint32 // which has used advisory locks
+	standby   uint32 // its session is one of a hot standby
 
 	holding        uint32 // it stays in a state for which [State.Held] is true
 	holds          uint32 // how often it has come into one

@@ -116,6 +116,8 @@ func whyMissed(f faults.Fault) string {
 		return "no call of a program that was starting was delayed while the entry lasted"
 	case faults.Preempt:
 		return "no goroutine of a machine was paused while the entry lasted"
+	case faults.Failover:
+		return "the node is no database, or was failing over already"
 	case faults.DBCommit, faults.DBSlow, faults.DBFull, faults.DBRestart:
 		return "the node is no database, or no request met the fault while the entry lasted"
 	default:

@@ -28,7 +28,7 @@ type fault struct {
 // pointed are the kinds of fault for which the engine records each thing that they hit, in an event with the same name.
 var pointed = []string{
 	"reset", "stall", "lookup", "preempt", "dbcommit", "dbfull", "recovery", "api", "slowstart",
-	"newaddress", "nxdomain", "blackhole",
+	"newaddress", "nxdomain", "blackhole", "failover",
 }
 
 // faultsOf returns the faults of a run in the order in which they began.

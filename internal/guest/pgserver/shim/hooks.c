@@ -21,6 +21,7 @@ static void on_transaction(int event, void *unused) {
 	switch (event) {
 	case XACT_EVENT_PRE_COMMIT:
 	case XACT_EVENT_PRE_PREPARE:
+		if (on_standby()) refuse("XX000", "cannot assign TransactionIds during recovery", NULL, NULL); // no write gets past
 		if (in_session()) hold_commit(asynchronous && event == XACT_EVENT_PRE_COMMIT);
 		break;
 	case XACT_EVENT_COMMIT:
@@ -44,6 +45,7 @@ static executor_start *next_executor_start;
 static bool has_written_row; // in the latest statement
 
 static void on_statement(void *query, int flags) {
+	check_standby_statement();
 	watch_statement();
 	has_written_row = false;
 	tick();
@@ -61,6 +63,8 @@ static void on_command(void *statement, const char *sql, bool read_only, int con
 	void *receiver, void *completion) {
 	if (run_command(sql)) return;
 	const char *tag = GetCommandTagName(CreateCommandTag(statement));
+	check_standby_command(statement, tag, sql);
+	int isolation = XactIsoLevel;
 	watch_command(tag);
 	tick();
 	bool defines = GetCommandLogLevel(statement) == LOGSTMT_DDL;
@@ -77,6 +81,7 @@ static void on_command(void *statement, const char *sql, bool read_only, int con
 	if (may_define && strcasestr(sql, "concurrently")) note_definition(tag, sql); // its transactions each count from 0
 	next_process_utility(statement, sql, read_only, context, parameters, environment, receiver, completion);
 	if (may_define && GetCurrentCommandId(false) != counter) note_definition(tag, sql);
+	check_standby_modes(tag, isolation);
 	if (commits) {
 		me->commits++;
 		end_commit();
@@ -90,6 +95,7 @@ static void on_command(void *statement, const char *sql, bool read_only, int con
 static object_access *next_object_access;
 
 static void on_access(int access, Oid catalog, Oid object, int part, void *argument) {
+	keep_read_only();
 	if (access == OAT_FUNCTION_EXECUTE) watch_function(object);
 	if (next_object_access) next_object_access(access, catalog, object, part, argument);
 }
@@ -180,6 +186,15 @@ static void wrap_function(const char *name, sql_function *wrapper, sql_function 
 	}
 }
 
+static void wrap_standby_functions(void) {
+	for (struct builtin *b = fmgr_builtins; b < fmgr_builtins + fmgr_nbuiltins; b++) {
+		if (!is_among(b->name, standby_functions) || standby_function_count == MOST_STANDBY_FUNCTIONS) continue;
+		functions_of_primary[standby_function_count++] = *b;
+		make_writable(&b->function);
+		b->function = on_standby_function;
+	}
+}
+
 // Is called in the postmaster, from which all backends inherit the changes.
 static void wrap_functions(void) {
 	wrap_function("clock_timestamp", wrapped_clock_timestamp, &real_clock_timestamp);
@@ -189,6 +204,7 @@ static void wrap_functions(void) {
 	wrap_function("xid_age", wrapped_xid_age, &real_xid_age);
 	wrap_function("xideq", wrapped_xideq, &real_xideq);
 	wrap_function("xidneq", wrapped_xidneq, &real_xidneq);
+	wrap_standby_functions();
 }
 
 // Is called in a backend that takes turns, before its first.
@@ -204,6 +220,7 @@ static void add_hooks(void) {
 	ProcessUtility_hook = on_command;
 	next_object_access = object_access_hook;
 	object_access_hook = on_access;
+	add_standby_hooks();
 	RegisterXactCallback(on_transaction, NULL);
 	if (page->version <= LAST_KNOWN_VERSION) wrap_methods();
 }

@@ -8,7 +8,7 @@ struct slot {
 	int64_t wake_at, alarm_at, credit, timeouts[TIMEOUTS];
 	uint32_t turn, state;
 	int32_t pid, real_pid;
-	uint32_t renew, spoiled, in_session, watched, advisory;
+	uint32_t renew, spoiled, in_session, watched, advisory, standby;
 	uint32_t holding, holds, hold_statements, hold_row, abandons, asynchronous;
 	uint32_t commits, prepares, wrote, flushes;
 	int32_t keepalive_idle, keepalive_interval, keepalive_count, user_timeout, wal_writer_delay;

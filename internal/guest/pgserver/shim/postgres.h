@@ -23,6 +23,12 @@ OF_POSTGRES void RelationCacheInvalidate(bool);
 OF_POSTGRES void pfree(void *);
 OF_POSTGRES void load_file(const char *library, bool restricted);
 
+// Errors.
+enum { ERROR = 21 };
+OF_POSTGRES bool errstart(int level, const char *domain);
+OF_POSTGRES int errcode(int sqlstate), errmsg(const char *, ...), errdetail(const char *, ...), errhint(const char *, ...);
+OF_POSTGRES void errfinish(const char *file, int line, const char *function);
+
 // Settings.
 OF_POSTGRES int tcp_keepalives_idle, tcp_keepalives_interval, tcp_keepalives_count, tcp_user_timeout;
 OF_POSTGRES int synchronous_commit, plan_cache_mode, WalWriterDelay;
@@ -33,6 +39,9 @@ OF_POSTGRES int GetNumConfigOptions(void);                         // only 15
 
 // Transactions.
 enum { XACT_EVENT_COMMIT = 0, XACT_EVENT_ABORT = 2, XACT_EVENT_PREPARE = 4, XACT_EVENT_PRE_COMMIT, XACT_EVENT_PRE_PREPARE = 7 };
+enum { XACT_SERIALIZABLE = 3 };
+OF_POSTGRES int XactIsoLevel;
+OF_POSTGRES bool XactReadOnly;
 OF_POSTGRES void RegisterXactCallback(void (*)(int event, void *), void *);
 OF_POSTGRES uint32_t GetTopTransactionIdIfAny(void);
 OF_POSTGRES uint32_t GetCurrentCommandId(bool used);
@@ -47,7 +56,7 @@ typedef void process_utility(void *statement, const char *sql, bool read_only, i
 OF_POSTGRES process_utility *ProcessUtility_hook, standard_ProcessUtility;
 OF_POSTGRES int CreateCommandTag(void *statement);
 OF_POSTGRES const char *GetCommandTagName(int tag);
-enum { LOGSTMT_DDL = 1 };
+enum { LOGSTMT_DDL = 1, LOGSTMT_MOD };
 OF_POSTGRES int GetCommandLogLevel(void *statement);
 
 // Functions.
@@ -57,6 +66,14 @@ OF_POSTGRES object_access *object_access_hook;
 OF_POSTGRES char *get_func_name(Oid);
 OF_POSTGRES char func_volatile(Oid);
 typedef Datum sql_function(void *call);
+struct function_call {
+	struct { sql_function *address; Oid oid; } *function; // and more
+	void *context, *result;
+	Oid collation;
+	bool is_null;
+	short count;
+	struct { Datum value; bool is_null; } arguments[2]; // as many as it has
+};
 struct builtin {
 	Oid oid;
 	short arguments;
@@ -71,6 +88,9 @@ OF_POSTGRES const int fmgr_nbuiltins;
 enum { AccessShareLock = 1, AccessExclusiveLock = 8 };
 OF_POSTGRES void *relation_open(Oid, int lock);
 OF_POSTGRES void relation_close(void *relation, int lock);
+OF_POSTGRES char get_rel_persistence(Oid);
+typedef void relation_info(void *planner, Oid table, bool inherited, void *relation);
+OF_POSTGRES relation_info *get_relation_info_hook;
 OF_POSTGRES void heap_truncate_one_rel(void *relation);
 OF_POSTGRES int ReadBuffer(void *relation, uint32_t block);
 OF_POSTGRES uint64_t BufferGetLSNAtomic(int buffer);

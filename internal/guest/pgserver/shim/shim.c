@@ -11,6 +11,7 @@
 #include <linux/futex.h>
 #include <signal.h>
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -34,6 +35,7 @@
 #include "turns.c"
 #include "clock.c"
 #include "commands.c"
+#include "standby.c"
 #include "hooks.c"
 #include "waits.c"
 

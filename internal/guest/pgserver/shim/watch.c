@@ -26,7 +26,8 @@ static const char *const object_functions[] = {"lo_creat", "lo_from_bytea", "lo_
 // These answer with something of the real computer.
 static const char *const unsimulated_functions[] = {"inet_client_", "inet_server_", "pg_control_", "pg_read_", "pg_ls_",
 	"pg_stat_file", "pg_stat_get_io", "pg_stat_get_wal", "pg_stat_get_bgwriter", "pg_stat_get_checkpoint", "pg_stat_get_buf",
-	"pg_stat_get_slru", "pg_current_wal_", "uuid_generate_v1", "lo_import", "lo_export", NULL};
+	"pg_stat_get_slru", "pg_current_wal_", "pg_last_wal_", "pg_last_xact_replay_", "uuid_generate_v1",
+	"lo_import", "lo_export", NULL};
 
 static bool begins(const char *name, const char *beginning) { return !strncmp(name, beginning, strlen(beginning)); }
 
