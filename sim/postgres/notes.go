@@ -36,7 +36,7 @@ func (d *Database) note(s *session, wrote, troubled bool, line pgwire.Line) {
 // transactionOf returns the record of the current transaction of a session, which it begins if there is none.
 func (d *Database) transactionOf(s *session) *friend.Transaction {
 	if s.transaction == nil {
-		s.transaction = &friend.Transaction{Client: s.remote, Session: s.number}
+		s.transaction = &friend.Transaction{Client: s.remote, Session: s.number, Standby: s.standby}
 		d.transactions = append(d.transactions, s.transaction)
 	}
 	return s.transaction

@@ -41,6 +41,7 @@ type Transaction struct {
 	Statements []Statement    // one for each event
 	Client     netip.AddrPort // the other end of its connection
 	Session    int            // 0 if it was refused
+	Standby    bool           // the session is one of an old primary, after a failover
 	Wrote      bool           // it has changed or locked rows
 	Troubled   bool           // it has waited for a lock, failed, or lost its connection
 }

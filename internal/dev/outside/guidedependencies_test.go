@@ -25,6 +25,13 @@ func TestDependenciesGuide(t *testing.T) {
 		checkExcerpt(t, reference, reference.blockWith(t, "r.booked()"), read(t, clone()+"/"+orders))
 	})
 	t.Run("orders", func(t *testing.T) { findBugsOfOrders(t, p) })
+	t.Run("failover", func(t *testing.T) {
+		dir := clone() + "/examples/postgres"
+		p.shows(t, "does not serve again", p.run(t, dir, "BUG=oldprimary *", 1))
+		fixed := p.bounded(t, "go tool simtest -v -run TestFailover *", "", "SEEDBED_SEEDS=20 ", "the example's own test runs all")
+		run(t, dir, fixed, 0, "Its failure is fixed", "20 seeds hold")
+		run(t, dir, "rm -r failover/testdata", 0)
+	})
 }
 
 // followFirstExample makes a module from the files of the guide, finds its bug, and fixes it as the guide says.

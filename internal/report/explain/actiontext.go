@@ -121,7 +121,11 @@ func (t *actionTeller) operation(task *steps.Task) string {
 
 func (t *actionTeller) statement(a *steps.Action) string {
 	who := t.name(a.Node)
-	if a.Transaction.Session > 0 {
+	switch {
+	case a.Transaction.Session == 0:
+	case a.Transaction.Standby:
+		who += fmt.Sprintf(" (session %d on the old primary)", a.Transaction.Session)
+	default:
 		who += fmt.Sprintf(" (session %d)", a.Transaction.Session)
 	}
 	sql, outcome := t.cutter.CutSQL(a.Statement.SQL, statementWidth), t.cutter.Cut(a.Statement.Outcome, statementWidth)

@@ -187,11 +187,12 @@ static void wrap_function(const char *name, sql_function *wrapper, sql_function 
 }
 
 static void wrap_standby_functions(void) {
+	int count = 0;
 	for (struct builtin *b = fmgr_builtins; b < fmgr_builtins + fmgr_nbuiltins; b++) {
-		if (!is_among(b->name, standby_functions) || standby_function_count == MOST_STANDBY_FUNCTIONS) continue;
-		functions_of_primary[standby_function_count++] = *b;
+		if (!is_among(b->name, standby_functions) || count == MOST_STANDBY_FUNCTIONS) continue;
+		functions_of_primary[count] = *b;
 		make_writable(&b->function);
-		b->function = on_standby_function;
+		b->function = standby_wrappers[count++];
 	}
 }
 

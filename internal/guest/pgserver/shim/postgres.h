@@ -67,8 +67,7 @@ OF_POSTGRES char *get_func_name(Oid);
 OF_POSTGRES char func_volatile(Oid);
 typedef Datum sql_function(void *call);
 struct function_call {
-	struct { sql_function *address; Oid oid; } *function; // and more
-	void *context, *result;
+	void *function, *context, *result;
 	Oid collation;
 	bool is_null;
 	short count;

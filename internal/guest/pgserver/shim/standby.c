@@ -85,9 +85,8 @@ static const char *const standby_functions[] = {"pg_is_in_recovery", "pg_notify"
 	"pg_switch_wal", "pg_advisory_", "pg_try_advisory_", NULL};
 
 // The entries of fmgr_builtins for them, as they were.
-enum { MOST_STANDBY_FUNCTIONS = 64 };
+enum { MOST_STANDBY_FUNCTIONS = 40 };
 static struct builtin functions_of_primary[MOST_STANDBY_FUNCTIONS];
-static int standby_function_count;
 
 // Each server has its own advisory locks, so those of the standby get other keys.
 static Datum lock_on_standby(sql_function *real, const struct function_call *call) {
@@ -110,15 +109,15 @@ static Datum call_on_either_server(const struct builtin *real, struct function_c
 	return real->function(call);
 }
 
-// Takes the place of each of standby_functions.
-static Datum on_standby_function(void *arguments) {
-	struct function_call *call = arguments;
-	for (int i = 0; i < standby_function_count; i++) {
-		if (functions_of_primary[i].oid == call->function->oid) return call_on_either_server(&functions_of_primary[i], call);
-	}
-	refuse("0A000", "Seedbed does not support an alias of this function in LANGUAGE internal", NULL, NULL);
-	return 0;
-}
+// One wrapper for each entry. A call does not say which function it is of, since LANGUAGE internal can make aliases.
+// The indexes are pasted together as octal numbers.
+#define EIGHT(f, high) f(high##0) f(high##1) f(high##2) f(high##3) f(high##4) f(high##5) f(high##6) f(high##7)
+#define EACH_INDEX(f) EIGHT(f, 00) EIGHT(f, 01) EIGHT(f, 02) EIGHT(f, 03) EIGHT(f, 04)
+#define DEFINE_WRAPPER(i) \
+	static Datum standby_wrapper_##i(void *call) { return call_on_either_server(&functions_of_primary[i], call); }
+#define LIST_WRAPPER(i) standby_wrapper_##i,
+EACH_INDEX(DEFINE_WRAPPER)
+static sql_function *const standby_wrappers[MOST_STANDBY_FUNCTIONS] = {EACH_INDEX(LIST_WRAPPER)};
 
 // The setting in_hot_standby.
 
