@@ -1,3 +1,5 @@
+//seedbed:allow what runs share here only saves an attempt that would end as it did before
+
 package postgres
 
 import (
@@ -15,7 +17,7 @@ import (
 var errNeedsOthers = errors.New("the program needs other servers")
 
 // needingOthers has the IDs of such migrations, each with the origin of its world.
-var needingOthers sync.Map //seedbed:allow it only saves an attempt that would end as it did before
+var needingOthers sync.Map
 
 // acquireMigrated gets a server whose database a program has migrated.
 func (d *Database) acquireMigrated(config pgserver.Config, program sim.Command) error {
