@@ -60,6 +60,25 @@ func (p *planner) tornWrites() faults.Plan {
 	return append(plan, p.restart(server, p.during(99, 99))...)
 }
 
+// interruptedSaves ends a server between the steps in which it replaces a file. They take no time, so a timed fault never
+// comes between them. Nobody knows which steps a service has, so the plan waits for each kind.
+func (p *planner) interruptedSaves() faults.Plan {
+	server := p.serverWithDisk()
+	// A kill keeps the step that was made, where a crash mostly undoes it.
+	endings := slices.DeleteFunc([]string{"kill", "kill", "kill", "crash"}, func(kind string) bool { return !p.draws(kind) })
+	if !p.setup.readyMade() || server == 0 || len(endings) == 0 || p.excludes("place", "point") {
+		return nil
+	}
+	var plan faults.Plan
+	for _, operation := range []string{"create", "truncate", "remove", "rename", "sync"} {
+		end := faults.Place{
+			Node: server, Operation: operation, After: true, Times: 1 + int(p.N(3)), Then: drawOne(p, endings...), Lasts: briefly,
+		}
+		plan = append(plan, faults.Entry{At: p.during(10, 60), Fault: end})
+	}
+	return append(plan, p.restart(server, p.during(99, 99))...)
+}
+
 // failingReads fails a single read after a restart. It is for systems that need all their servers, to which profiles give
 // no failing reads. The data is unharmed, so a program that exits on the error finds all of it at its next start.
 func (p *planner) failingReads() faults.Plan {

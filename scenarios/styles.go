@@ -29,6 +29,7 @@ var setupStyles = [32]func(*planner) faults.Plan{
 	3: (*planner).shortWrites, 4: (*planner).shortWrites,
 	5: (*planner).tornWrites,
 	6: (*planner).failingReads,
+	7: (*planner).interruptedSaves, 8: (*planner).interruptedSaves, 9: (*planner).interruptedSaves,
 }
 
 // drawSetupStyle returns the plan of the run, or nil if the profile is to draw it.

@@ -116,6 +116,25 @@ func TestStylesFindBugsOfASmallLog(t *testing.T) {
 	}
 }
 
+func TestStyleInterruptsARewriteInPlace(t *testing.T) {
+	const interruptedSavesStyle = 7
+	calls := putAndList
+	calls.Survives = "kill"
+	for temporary, want := range map[string]string{"/names": "lost creation", "/new": "holds"} {
+		s := shelfService(calls, func(_ *shelf, out http.ResponseWriter, r *http.Request) {
+			names, _ := os.ReadFile("/names")
+			out.Write(names)
+			if r.Method == "PUT" {
+				exitOn(os.WriteFile(temporary, append(names, r.URL.Path...), 0o600))
+				exitOn(os.Rename(temporary, "/names"))
+			}
+		})
+		config := inStyle(interruptedSavesStyle, 1)
+		config.Parameters = map[string]string{"clients": "1"} // it has no lock
+		mustEnd(t, mustRun(t, s, config), want)
+	}
+}
+
 func TestCorrectLogsHoldInAllStyles(t *testing.T) {
 	for _, l := range []nameLog{{}, {refuses: 64}, {cuts: 32}, {refuses: 64, page: 50}} {
 		for _, style := range []uint64{shortWritesStyle, tornWritesStyle, failingReadsStyle} {
