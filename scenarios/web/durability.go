@@ -21,6 +21,9 @@ func (v *verifier) lastsOrIsPostponed(r *record) bool {
 // lasts reports whether the last acknowledged change of a thing has lasted, or need not.
 func (v *verifier) lasts(r *record) bool {
 	excuse := v.excuseFor(r)
+	if excuse == evidence.ExcusedAnswers {
+		v.noteUnlike(r)
+	}
 	if excuse != "" {
 		v.count("", excuse)
 		return true
@@ -46,6 +49,8 @@ func (v *verifier) lasts(r *record) bool {
 // excuseFor returns the [evidence.Item.What] for a thing that may or may not be there, and otherwise "".
 func (l *workload) excuseFor(r *record) string {
 	switch {
+	case r.unrefused:
+		return evidence.ExcusedInvalid
 	case r.doubtful:
 		return evidence.ExcusedDeletions
 	case l.excused(r):

@@ -64,7 +64,12 @@ func (s *session) noteEndings() {
 
 // excused reports whether the last change of a thing need not have survived what has happened to the servers.
 func (l *workload) excused(r *record) bool {
-	return slices.ContainsFunc(l.allEndings(), func(e ending) bool { return l.excuses(e, r.last()) || l.mayHaveSharedID(e, r) })
+	return l.mayBeForgotten(r) || slices.ContainsFunc(l.allEndings(), func(e ending) bool { return l.mayHaveSharedID(e, r) })
+}
+
+// mayBeForgotten reports whether a server has ended since the last change of a thing, in a way that allows its loss.
+func (l *workload) mayBeForgotten(r *record) bool {
+	return slices.ContainsFunc(l.allEndings(), func(e ending) bool { return l.excuses(e, r.last()) })
 }
 
 // excuses reports whether the way in which a server has ended allows the loss of a change.

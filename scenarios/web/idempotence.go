@@ -97,7 +97,7 @@ func (u *user) noteAttempt(r *record, c change) {
 
 // tookEffectOnce reports whether there is at most one thing for a creation that was repeated.
 func (v *verifier) tookEffectOnce(r *record) bool {
-	if r.repetitions == 0 || r.doubtful || v.readsByID && !r.created {
+	if r.repetitions == 0 || v.readsByID && !r.created {
 		return true
 	}
 	// A service that may forget a thing may also forget its key, whichever request has brought it.

@@ -7,6 +7,9 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/redact"
 )
 
 // Many services refuse with the status 200: those with GraphQL or JSON-RPC, and those that show a form again. Nothing
@@ -20,9 +23,11 @@ type form struct {
 
 func formOf(r *reply) form {
 	var f form
-	f.words = append(f.words, fmt.Sprint("status ", r.status))
-	if r.redirected {
-		f.addText("redirect", r.url.RequestURI())
+	if !r.isOwn() { // otherwise the call has judged the response itself
+		f.words = append(f.words, fmt.Sprint("status ", r.status))
+		if r.redirected {
+			f.addText("redirect", r.url.RequestURI())
+		}
 	}
 	if json.Valid([]byte(r.text)) {
 		value, _ := parseJSON(r.text)
@@ -52,12 +57,18 @@ func (f *form) addJSON(path string, value any) {
 }
 
 func (f *form) addText(place, text string) {
-	if isNumber(strings.TrimPrefix(text, "-")) {
-		f.numbers = append(f.numbers, place+" "+text)
+	// Times and decimals stay one word, which is no number.
+	divides := func(c rune) bool {
+		return !unicode.IsLetter(c) && !unicode.IsDigit(c) && !strings.ContainsRune("-_.:", c)
 	}
-	divides := func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) && c != '-' && c != '_' }
+	previous := ""
 	for word := range strings.FieldsFuncSeq(text, divides) {
-		f.words = append(f.words, place, place+" "+withoutID(word)) // a place remains if its words are random
+		word = strings.Trim(word, ".:")
+		if isNumber(strings.TrimPrefix(word, "-")) {
+			f.numbers = append(f.numbers, place+" "+previous+" "+word) // as in <code>0</code>
+		}
+		previous = withoutID(word)
+		f.words = append(f.words, place, place+" "+previous) // a place remains if its words are random
 	}
 }
 
@@ -101,6 +112,19 @@ func (p pattern) admitsWords(f form) bool {
 	return includes(f.words, p.common.words) && (p.varies || len(f.words) == len(p.common.words))
 }
 
+// difference says how an answer that the pattern does not admit is unlike the others. Few texts are possible, since a hunt
+// prints each.
+func (p pattern) difference(f form) string {
+	has := slices.Concat(f.words, f.numbers)
+	for _, common := range slices.Concat(p.common.words, p.common.numbers) {
+		text := strings.Join(strings.Fields(common), " ")
+		if !slices.Contains(has, common) && text != "" && !strings.HasSuffix(text, "#") {
+			return fmt.Sprintf("lacked %#q", text)
+		}
+	}
+	return "had other words"
+}
+
 // intersection takes sorted lists.
 func intersection(a, b []string) []string {
 	return slices.DeleteFunc(slices.Clone(a), func(s string) bool {
@@ -121,6 +145,17 @@ func (a acknowledgements) doubts(r *record) bool {
 
 func (a acknowledgements) unlike(c *change) bool {
 	return a != nil && !a[c.verb].admits(formOf(&c.reply))
+}
+
+// noteUnlike says in the summary which answers were not taken for acknowledgements. The service may have meant them so.
+func (l *workload) noteUnlike(r *record) {
+	c := r.last()
+	if !l.usual.answers.unlike(&c) {
+		c = r.creation
+	}
+	difference := l.usual.answers[c.verb].difference(formOf(&c.reply))
+	friend.Of(l.world).Omit(redact.Text(fmt.Sprintf("requests to %s whose answer had the status %d and %s, unlike those without "+
+		"faults. If that is an acknowledgement too, write a web.Call that returns only the ID, or \"ok\"", c.verb, c.status, difference)))
 }
 
 // confirm learns from a change that was made without faults, and has taken effect.

@@ -38,12 +38,12 @@ func (l *workload) provesAbsence(seen sighting, r *record) bool {
 	var usual []string
 	for _, s := range l.sightings {
 		for _, answer := range s.answers {
-			usual = append(usual, formOf(&reply{text: answer}).words...)
+			usual = append(usual, formOf(&reply{text: answer, bodyLength: len(answer)}).words...)
 		}
 	}
 	slices.Sort(usual)
 	return all(seen.answers, func(answer string) bool {
-		return l.List != nil && l.hasAnyThing(answer) || includes(usual, formOf(&reply{text: answer}).words)
+		return l.List != nil && l.hasAnyThing(answer) || includes(usual, formOf(&reply{text: answer, bodyLength: len(answer)}).words)
 	})
 }
 

@@ -12,10 +12,11 @@ type record struct {
 	creation change
 	deleted  bool
 	deletion change // if deleted is set
-	doubtful bool   // a request that may remove it has had no clear answer, and may take effect at any time
+	doubtful bool   // a deletion has had no clear answer, and may take effect at any time
 	denied   bool   // the answer to its deletion was that it does not exist
 
 	refusal        *change       // the last request for it that has promised to have no effect, or nil
+	unrefused      bool          // an invalid request for it has not got a refusal, and may have done anything
 	repetitions    int           // of its creation
 	lastRepetition time.Duration // when it ended
 	aliases        []Thing       // what other acknowledgements of that have said

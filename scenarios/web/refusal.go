@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
 )
 
 // refuses reports whether the answer to a change promises that it has had no effect.
@@ -30,17 +31,17 @@ func (r *record) neverCreated() bool { return !r.created && r.refusal != nil }
 func (u *user) sendInvalid(prefix string) {
 	if len(u.own) > 0 && u.oneIn(2, "existing thing") {
 		r := u.takeOldest()
-		c := u.change(invalid, u.Invalid, r.Thing)
+		c := u.callInvalid(r.Thing)
 		if u.refuses(&c) {
 			r.refusal = &c
 		} else {
-			r.doubtful = true
+			r.unrefused = true
 		}
 		return
 	}
 
 	t := u.newThing(prefix)
-	c := u.change(invalid, u.Invalid, t)
+	c := u.callInvalid(t)
 	// The request may be a batch of which only the last part is invalid.
 	names := slices.DeleteFunc(t.Batch(), func(name string) bool { return !strings.Contains(c.question, name) })
 	if len(names) == 0 {
@@ -54,6 +55,17 @@ func (u *user) sendInvalid(prefix string) {
 		}
 		u.begin(invalid, r)
 	}
+}
+
+// callInvalid notes an answer which suggests that the request is not what the test has meant.
+func (u *user) callInvalid(t Thing) change {
+	c := u.change(invalid, u.Invalid, t)
+	accepted := c.err == nil && c.status != 0
+	misdirected := c.status == http.StatusNotFound || c.status == http.StatusMethodNotAllowed
+	if (accepted || misdirected) && !u.refuses(&c) {
+		friend.Of(u.world).Omit(fmt.Sprintf("requests of Service.Invalid that got the status %d, which is no refusal", c.status))
+	}
+	return c
 }
 
 // isAbsentIfRefused checks that a refused request has not created its thing.

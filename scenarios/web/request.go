@@ -41,7 +41,8 @@ type Thing struct {
 //
 //   - {name} and {host}, by those fields of the [Thing]
 //   - {created} and {login}, by those answers without surrounding space
-//   - {created.id}, {login.data.token} and the like, by a field of such an answer in JSON; a number selects from an array
+//   - {created.id}, {login.data.token} and the like, by a field of such an answer in JSON; a number selects from an array,
+//     and -1 its last element
 //   - {location}, only in the URL: at its beginning by [Thing.Location], and after a host by the path of that
 //   - {cookie.NAME}, except in the URL, by the value of one of the client's cookies
 //   - {name.0}, {name.1} and {name.2}, by the names of [Thing.Batch]

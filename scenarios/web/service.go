@@ -138,6 +138,8 @@ func (s *Service) check() error {
 	case s.SavesWithin < 0 || s.SavesWithin > time.Hour || s.Timeout < 0:
 		return fmt.Errorf("Service.SavesWithin is %v and Timeout %v: want neither below 0s, and SavesWithin at most 1h",
 			s.SavesWithin, s.Timeout)
+	case s.Timeout > 0 && s.Timeout < 100*time.Microsecond: // less than any packet takes
+		return fmt.Errorf("Service.Timeout is %v: want a duration with its unit, such as 5*time.Second", s.Timeout)
 	case slices.Contains(s.Hosts, ""):
 		return errors.New(`Service.Hosts has "": want names of servers`)
 	case slices.ContainsFunc(s.Refusals, func(status int) bool { return status < 400 || status > 599 }):

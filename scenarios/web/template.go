@@ -163,6 +163,9 @@ func element(value any, key string) any {
 		return value[key]
 	case []any:
 		index, err := strconv.Atoi(key)
+		if index < 0 {
+			index += len(value)
+		}
 		if err == nil && index >= 0 && index < len(value) {
 			return value[index]
 		}

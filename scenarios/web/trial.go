@@ -49,7 +49,7 @@ func (l *workload) newTrials(prefix string) (trials []*trial) {
 // the service may take a while to show a change.
 func (t *trial) advance(s *session) error {
 	t.rounds++
-	t.candidates = slices.DeleteFunc(t.candidates, s.excused) // a server has ended since
+	t.candidates = slices.DeleteFunc(t.candidates, s.mayBeForgotten)
 	if !slices.Contains(t.candidates, t.thing) {
 		if err := t.advanceCreation(s); err != nil {
 			return err
@@ -79,7 +79,8 @@ func (t *trial) trusts(s *session, c *change) bool {
 
 // advanceCreation sets the thing of the trial, or returns an error.
 func (t *trial) advanceCreation(s *session) error {
-	awaited := func(r *record) bool { return !r.doubtful && t.trusts(s, &r.creation) }
+	// A candidate that a delayed deletion may have hit is not waited for alone, but it may only be slow to appear.
+	awaited := func(r *record) bool { return !r.doubtful && !s.excused(r) && t.trusts(s, &r.creation) }
 	if !slices.ContainsFunc(t.candidates, awaited) {
 		t.attempts++
 		r := s.create(Thing{Name: fmt.Sprint(t.prefix, t.attempts, "item"), Host: t.host})
@@ -124,6 +125,8 @@ func (t *trial) advanceDeletion(s *session) error {
 	expected.deleted = true
 	sighting, err := s.newView().find(&expected)
 	switch {
+	case err != nil && refusal == nil && s.client == nil:
+		return fmt.Errorf("after its deletion, %w. If that means \"not found\", write a web.Call that returns fs.ErrNotExist for it", err)
 	case err != nil:
 		return errors.Join(refusal, err)
 	case !sighting.there:

@@ -110,6 +110,9 @@ func (v *verifier) reportUnavailable(err error) bool {
 
 // reportWrong reports what an inquiry has seen, although the premise says otherwise.
 func (v *verifier) reportWrong(checker, kind string, r *record, premise string, seen sighting) bool {
+	if r.Host != "" {
+		seen.text += " (on " + r.Host + ")"
+	}
 	a := accusation{checker: checker, kind: kind, about: r.label(), thing: r, symptom: seen.text, mayBeLate: true}
 	return v.accuse(a, "%s, but after the faults and a wait of %v, %s", premise, v.patience+v.waitedLonger, seen.text)
 }

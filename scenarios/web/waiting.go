@@ -118,7 +118,7 @@ func (v *verifier) reportLateness() {
 	if v.late == nil {
 		return
 	}
-	symptom := fmt.Sprintf("the service is late: after a wait of %v, %v, but after %v the answer is right. "+
-		"If it may take that long, raise Setup.Bound", v.patience, v.late.symptom, v.late.took)
+	symptom := fmt.Sprintf("the service is late: after a wait of %v, %v, but within %v it is right. "+
+		"See what it waits for, or raise Setup.Bound if it may take that long", v.patience, v.late.symptom, v.late.took)
 	v.accuse(accusation{checker: "liveness", kind: "late", about: v.late.about, symptom: symptom}, "%s", symptom)
 }

@@ -159,6 +159,7 @@ func TestUnusualAnswerIsNoAcknowledgement(t *testing.T) {
 		{`{"ok": true}`, `{"ok": false}`, "holds"},
 		{`{"code": 0, "id": N}`, `{"code": 5, "id": N}`, "holds"},
 		{"", "try again", "holds"},
+		{"<code>0</code><id> N</id>", "<code>8</code><id> N</id>", "holds"},
 		{"<p>Saved as N</p>", "<p>Not saved</p>", "holds"},
 		{`{"id": N}`, `{"id": N}`, "lost creation"},
 		{`{"term": T}`, `{"term": T}`, "lost creation"},
@@ -181,6 +182,45 @@ func TestUnusualAnswerIsNoAcknowledgement(t *testing.T) {
 			mustEnd(t, r, "holds", evidence.ExcusedAnswers)
 		}
 	}
+}
+
+func TestCallMayAcceptAnUnusualStatus(t *testing.T) {
+	degraded := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+		if r.Method == "PUT" && s.starts > 1 && s.world.Now() < 6*time.Second {
+			out.WriteHeader(http.StatusAccepted)
+		} else {
+			listing(allNames)(s, out, r)
+		}
+	}
+	r := runWithCrash(t, shelfService(putAndList, degraded))
+	contains(t, fmt.Sprint(r.Verdict, friend.Of(r).Evidence().Omissions), "holds", "had the status 202 and lacked `status 200`")
+
+	calls := putAndList
+	calls.Create = func(c *http.Client, thing web.Thing) (string, error) {
+		_, err := putAndList.Create(c, thing)
+		return "ok", err
+	}
+	mustEnd(t, runWithCrash(t, shelfService(calls, degraded)), "lost creation")
+}
+
+// A deletion without an answer could hit any later thing, if IDs are used again. That is no reason not to wait for one.
+func TestLastThingMayAppearSlowly(t *testing.T) {
+	calls := putAndList
+	calls.Delete, calls.Survives = web.Request("DELETE", "http://api/{name}", ""), "kill"
+	indexed := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+		switch {
+		case r.Method == "PUT":
+			time.AfterFunc(50*time.Millisecond, func() { s.add(r) })
+			fmt.Fprint(out, s.asked)
+		case r.Method == "GET":
+			fmt.Fprint(out, s.names)
+		case strings.HasPrefix(r.URL.Path, "/c"):
+			out.WriteHeader(http.StatusGatewayTimeout)
+		default:
+			s.names = slices.DeleteFunc(s.names, func(name string) bool { return name == r.URL.Path[1:] })
+		}
+	}
+	mustEnd(t, runWithCrash(t, shelfService(calls, indexed)), "holds")
 }
 
 func TestWantMustNotMatchAMissingThing(t *testing.T) {

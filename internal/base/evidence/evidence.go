@@ -61,6 +61,7 @@ const (
 	ReadAtOnce        = "things were read as soon as they were acknowledged"
 	ExcusedAnswers    = "changes were not checked, since their answers were unlike the acknowledgements without faults"
 	ExcusedReads      = "reads did not find a new thing, but may have been errors or have skipped it between pages"
+	ExcusedInvalid    = "things were not checked, since an invalid request for them was not refused"
 	MayEnd            = "runs allowed the kind of end that the service promises to survive"
 )
 
@@ -101,6 +102,7 @@ var singular = map[string]string{
 	Batches:           "batch was all or nothing",
 	ReadAtOnce:        "thing was read as soon as it was acknowledged",
 	ExcusedAnswers:    "change was not checked, since its answer was unlike the acknowledgements without faults",
+	ExcusedInvalid:    "thing was not checked, since an invalid request for it was not refused",
 	ExcusedReads:      "read did not find a new thing, but may have been an error or have skipped it between pages",
 }
 
@@ -142,7 +144,8 @@ func (i Item) Excused() bool {
 }
 
 var excuses = []string{
-	ExcusedPanics, ExcusedAssertions, ExcusedExits, ExcusedChanges, ExcusedDeletions, ExcusedAnswers, ExcusedReads,
+	ExcusedPanics, ExcusedAssertions, ExcusedExits, ExcusedChanges, ExcusedDeletions,
+	ExcusedAnswers, ExcusedReads, ExcusedInvalid,
 }
 
 // An Error is what an operation of a client has returned, and how often.

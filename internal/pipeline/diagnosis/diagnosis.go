@@ -60,6 +60,9 @@ func Of(r *scenarios.Result) Diagnosis {
 	if x.served() && !x.unserved() {
 		headline = "a part of the service does not start or can't be reached, even without faults, so the test has ended"
 	}
+	if x.ending == neverReady && len(problems) == 0 && x.anyMachine(isServedClient) {
+		headline = "the service answers, but not as the test expects, even without faults, so nothing was tested"
+	}
 	d.Mistake = reason.New(kind, headline+x.withSymptoms(problems).String())
 	return d
 }

@@ -181,6 +181,8 @@ func (x *examination) hasServed(n *startup.Node) bool {
 	return slices.ContainsFunc(x.callers(n), works)
 }
 
+func isServedClient(n *startup.Node) bool { return n.Client && slices.ContainsFunc(n.Peers, works) }
+
 func (x *examination) wasAsked(n *startup.Node) bool {
 	return slices.ContainsFunc(x.callers(n), func(p *startup.Peer) bool { return p.Connected })
 }
