@@ -85,7 +85,7 @@ func (u *user) noteAttempt(r *record, c change) {
 	}
 	switch {
 	case c.err == nil && r.created:
-		r.aliases = append(r.aliases, r.identified(&c.reply))
+		r.repeated = append(r.repeated, c)
 	case c.err == nil:
 		c.began = r.creation.began // an earlier request may have made the change
 		u.noteCreation(r, c)
@@ -97,7 +97,8 @@ func (u *user) noteAttempt(r *record, c change) {
 
 // tookEffectOnce reports whether there is at most one thing for a creation that was repeated.
 func (v *verifier) tookEffectOnce(r *record) bool {
-	if r.repetitions == 0 || v.readsByID && !r.created {
+	hasID := r.created && !v.usual.answers.doubts(r)
+	if r.repetitions == 0 || v.readsByID && !hasID {
 		return true
 	}
 	// A service that may forget a thing may also forget its key, whichever request has brought it.
@@ -144,13 +145,14 @@ func (v *verifier) findDuplicate(r *record) (seen sighting, found bool, err erro
 
 // findAlias looks for a second thing under an ID that a repetition has returned.
 func (v *verifier) findAlias(r *record, first sighting) (seen sighting, found bool, err error) {
-	for _, alias := range r.aliases {
+	for _, c := range r.repeated {
+		alias := r.identified(&c.reply)
 		if alias.Created == r.Created && alias.Location == r.Location {
 			continue
 		}
-		alias.Host = r.Host
 		second, err := v.view.find(&record{Thing: alias, created: true})
-		if err != nil && !lacksID(err) {
+		mayBeRefusal := lacksID(err) || v.usual.answers.unlike(&c)
+		if err != nil && !mayBeRefusal {
 			return first, false, err
 		}
 		// Answers may differ in more than the ID. It is another thing only if it is looked for in another way.

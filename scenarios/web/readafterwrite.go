@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
 )
 
 // readAtOnce looks for a thing whose creation has just been acknowledged, if the service promises that. An error is no
@@ -16,6 +17,10 @@ func (u *user) readAtOnce(r *record) {
 	elsewhere.Host = u.drawHost()
 	u.listings = nil // what another client has seen does not count
 	seen, err := u.newView().find(&elsewhere)
+	if err == nil && !seen.there && u.mayHaveLostSession() {
+		u.loggedIn = false
+		seen, err = u.newView().find(&elsewhere)
+	}
 	switch {
 	case err != nil:
 	case seen.there:
@@ -24,9 +29,19 @@ func (u *user) readAtOnce(r *record) {
 	case !u.provesAbsence(seen, r):
 		u.count("", evidence.ExcusedReads)
 	default:
+		when := "right after that"
+		if len(u.endingsBetween(r.creation.began, u.world.Now())) > 0 { // so it may be lost, and not only late
+			when += " and a restart,"
+		}
 		u.accuse(accusation{checker: readAfterWrite, kind: "stale read", about: r.label(), thing: r},
-			"the creation of %s was acknowledged at %v, but right after that %s", r.label(), moment(r.creation.ended), seen.text)
+			"the creation of %s was acknowledged at %v, but %s %s", r.label(), moment(r.creation.ended), when, seen.text)
 	}
+}
+
+// mayHaveLostSession reports whether the service could take the client for a stranger, from whom some hide their things
+// with a 404 or an empty list.
+func (u *user) mayHaveLostSession() bool {
+	return u.Login != nil && (friend.Of(u.world).HadFault() || len(u.Hosts) > 1)
 }
 
 // provesAbsence reports whether a single look shows that a thing is not there.

@@ -19,7 +19,7 @@ type record struct {
 	unrefused      bool          // an invalid request for it has not got a refusal, and may have done anything
 	repetitions    int           // of its creation
 	lastRepetition time.Duration // when it ended
-	aliases        []Thing       // what other acknowledgements of that have said
+	repeated       []change      // the repetitions that have had no error
 	members        []*record     // if it is a batch, and no thing itself
 }
 

@@ -91,7 +91,7 @@ func (r requestTemplate) call(c *http.Client, t Thing) (string, error) {
 	}
 	answer, secondErr := r.send(c, t, whole)
 	if errors.Is(err, fs.ErrNotExist) && isWrongPath(secondErr) {
-		return "", err
+		return "", fmt.Errorf("%w, and with escaped slashes %v", err, secondErr)
 	}
 	return answer, secondErr
 }

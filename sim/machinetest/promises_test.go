@@ -162,6 +162,30 @@ func TestRefusalOfARequestThatWasSentTwiceProvesNothing(t *testing.T) {
 	}
 }
 
+func TestPromisesAllowForDisguisedErrors(t *testing.T) {
+	calls := web.Service{
+		Login: web.Request("POST", "http://api/", ""), Create: putAndList.Create,
+		Read:       web.Request("GET", "{created}", "", "Session: {login}"),
+		Idempotent: true, ReadAfterWrite: true,
+	}
+	disguising := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+		switch {
+		case r.Method == "POST":
+			fmt.Fprint(out, s.starts)
+		case r.Method == "PUT" && s.starts > 1 && s.asked%3 == 0:
+			io.WriteString(out, "Error: busy")
+		case r.Method == "PUT":
+			s.add(r)
+			io.WriteString(out, "http://api"+r.URL.Path)
+		case r.Header.Get("Session") != fmt.Sprint(s.starts):
+			http.NotFound(out, r)
+		default:
+			io.WriteString(out, r.URL.Path)
+		}
+	}
+	mustEnd(t, runWithCrash(t, shelfService(calls, disguising)), "holds", evidence.Repeated, evidence.ReadAtOnce)
+}
+
 func TestBatchThatCannotBeCheckedIsAMistake(t *testing.T) {
 	for want, promise := range map[string]web.Service{
 		"want List, or a Read by {name}": {Batch: threeEntries, Read: readByID},
