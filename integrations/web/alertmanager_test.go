@@ -1,6 +1,7 @@
 package web
 
 import (
+	"net/http"
 	"os"
 	"testing"
 	"time"
@@ -12,7 +13,7 @@ import (
 
 func TestAlertmanager(t *testing.T) {
 	// A deletion has no effect unless the wall clock is later than it was at the creation.
-	released.Run(t, 30, alertmanager().world, `^durability: .*the deletion of \w+ was acknowledged`)
+	released.Run(t, 30, alertmanager().withPromises().world, `^durability: .*the deletion of \w+ was acknowledged`)
 }
 
 // alertmanager keeps silences, and saves them at each maintenance. A silence that is deleted stays, as "expired".
@@ -35,5 +36,21 @@ func alertmanager() service {
 			Want:        `"state":"active"`,
 			SavesWithin: 3 * time.Second,
 		},
+		promises: func(s *web.Service) {
+			s.ReadAfterWrite = true
+			s.Refusals = []int{400, 404}
+			s.Invalid = postInvalidSilence
+		},
 	}
+}
+
+// postInvalidSilence has a malformed regular expression. If it were valid, it would expire an existing silence and replace it.
+func postInvalidSilence(c *http.Client, t web.Thing) (string, error) {
+	id := ""
+	if t.Created != "" {
+		id = "{created.silenceID}"
+	}
+	silence := `{"id": "` + id + `", "matchers": [{"name": "job", "value": "({name}", "isRegex": true}], "createdBy": "test",
+		"comment": "test", "startsAt": "2019-01-01T00:00:00Z", "endsAt": "2030-01-01T00:00:00Z"}`
+	return web.Request("POST", "http://alertmanager:9093/api/v2/silences", silence)(c, t)
 }

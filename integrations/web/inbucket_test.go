@@ -19,7 +19,7 @@ import (
 // patterns, which would hide every other loss.
 func TestInbucket(t *testing.T) {
 	// A mail that arrives or is deleted during a graceful stop is announced on a channel that is already closed.
-	released.Run(t, 40, inbucket().world, `^panic: .*send on closed channel`)
+	released.Run(t, 40, inbucket().withPromises().world, `^panic: .*send on closed channel`)
 }
 
 const mailbox = "http://inbucket:9000/api/v1/mailbox/alice"
@@ -32,7 +32,8 @@ func inbucket() service {
 			Package: "github.com/inbucket/inbucket/v3/cmd/inbucket@v3.2.0",
 			Env:     []string{"INBUCKET_STORAGE_TYPE=file", "INBUCKET_STORAGE_PARAMS=path:/var/lib/inbucket"},
 		},
-		calls: web.Service{Create: sendMailTo("inbucket:2500"), List: listMail, Delete: deleteMail, Survives: "stop"},
+		calls:    web.Service{Create: sendMailTo("inbucket:2500"), List: listMail, Delete: deleteMail, Survives: "stop"},
+		promises: func(s *web.Service) { s.ReadAfterWrite = true },
 	}
 }
 

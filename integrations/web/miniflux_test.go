@@ -11,7 +11,9 @@ import (
 	"seedbed.example/sim/postgres"
 )
 
-func TestMiniflux(t *testing.T) { released.Run(t, 20, miniflux().world) }
+func TestMiniflux(t *testing.T) { released.Run(t, 12, miniflux().withPromises().world) }
+
+func TestMinifluxInCloud(t *testing.T) { released.Run(t, 8, inCloud(miniflux().withPromises().world)) }
 
 const (
 	minifluxDatabase = "postgres://miniflux:secret@postgres:5432/miniflux?sslmode=disable"
@@ -37,6 +39,13 @@ func miniflux() service {
 			Create: subscribeAt("https://blog.example"),
 			List:   web.Request("GET", minifluxAPI+"entries", "", minifluxToken),
 			Delete: web.Request("DELETE", minifluxAPI+"feeds/{created.feed_id}", "", minifluxToken),
+		},
+		promises: func(s *web.Service) {
+			s.ReadAfterWrite = true
+			s.Idempotent = true // the URL of a feed must be unique
+			s.Refusals = []int{400, 404}
+			s.Invalid = web.Request("POST", minifluxAPI+"feeds",
+				`{"feed_url": "https://blog.example/{name}", "blocklist_rules": "("}`, minifluxToken)
 		},
 	}
 }

@@ -2,6 +2,7 @@ package web
 
 import (
 	"os"
+	"strings"
 	"testing"
 
 	"seedbed.example/internal/dev/released"
@@ -12,7 +13,7 @@ import (
 
 func TestPocketBase(t *testing.T) { released.Run(t, 20, pocketBaseWorld) }
 
-// pocketBase keeps records in SQLite. A migration makes their collection and the superuser.
+// pocketBase keeps records in SQLite. A migration makes their collection and the superuser, and allows batches.
 func pocketBase() service {
 	const api, token = "http://pocketbase:8090/api/collections/", "Authorization: {login.token}"
 	return service{
@@ -30,12 +31,21 @@ func pocketBase() service {
 			Delete:   web.Request("DELETE", api+"notes/records/{created.id}", "", token),
 			Survives: "kill", // with synchronous(NORMAL), SQLite does not sync a commit
 		},
+		promises: func(s *web.Service) {
+			s.Read = web.Request("GET", api+"notes/records?filter=title='{name}'", "", token)
+			s.ReadAfterWrite = true
+			s.Idempotent = true // titles have a unique index
+			s.Refusals = []int{400, 404}
+			const batch = "http://pocketbase:8090/api/batch"
+			s.Batch = web.Request("POST", batch, batchOfNotes("{name.0}", "{name.1}", "{name.2}"), token)
+			s.Invalid = web.Request("POST", batch, batchOfNotes("{name.0}", "{name.1}", ""), token)
+		},
 	}
 }
 
 // Clients must log in again when an operator has set the password, or a step of the clock has made their token expire.
 func pocketBaseWorld(w *sim.World) scenarios.Setup {
-	s := pocketBase()
+	s := pocketBase().withPromises()
 	server := w.Program(s.host, s.command)
 	tool := s.command
 	tool.Args = []string{"superuser", "upsert", "admin@example.com", "a long secret", "--dir=/pb/pb_data"}
@@ -46,4 +56,12 @@ func pocketBaseWorld(w *sim.World) scenarios.Setup {
 		"set the password": func(p *sim.Process) { p.Sometimes("the password is set", p.ExecOn(server, tool) == nil) },
 	}
 	return setup
+}
+
+func batchOfNotes(titles ...string) string {
+	var requests []string
+	for _, title := range titles {
+		requests = append(requests, `{"method": "POST", "url": "/api/collections/notes/records", "body": {"title": "`+title+`"}}`)
+	}
+	return `{"requests": [` + strings.Join(requests, ", ") + `]}`
 }

@@ -15,12 +15,14 @@ import (
 
 // SIGTERM during a start makes vlagent panic, or lose what it has acknowledged. The loss takes thousands of runs, and a
 // pattern for it would hide every other loss, so it has none.
-func TestVlagent(t *testing.T) {
-	released.Run(t, 40, vlagentWorld, `^panic: .*BUG: there is no server at`)
-}
+const vlagentPanic = `^panic: .*BUG: there is no server at`
+
+func TestVlagent(t *testing.T) { released.Run(t, 25, vlagentWorld, vlagentPanic) }
+
+func TestVlagentInCloud(t *testing.T) { released.Run(t, 15, inCloud(vlagentWorld), vlagentPanic) }
 
 // vlagent queues lines of logs, in memory and on its disk, until their destination takes them. A line is there if it
-// has been delivered.
+// has been delivered. That happens later, and may happen twice, so it makes no further promise.
 func vlagent() service {
 	return service{
 		host: "vlagent",

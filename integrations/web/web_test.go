@@ -9,6 +9,7 @@ import (
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
+	"seedbed.example/simtest"
 )
 
 // A service is a server and the calls of its clients, which reach it by the name host.
@@ -17,6 +18,24 @@ type service struct {
 	command sim.Command
 	needs   func(*sim.World, sim.Command) // adds other servers, unless it is nil
 	calls   web.Service
+
+	// promises adds what the service promises besides durability. That changes the requests of a run, so the failures
+	// that need none of it are saved without it.
+	promises func(*web.Service)
+}
+
+func (s service) withPromises() service {
+	s.promises(&s.calls)
+	return s
+}
+
+// inCloud is for services that make connections of their own.
+func inCloud(world simtest.World) simtest.World {
+	return func(w *sim.World) scenarios.Setup {
+		setup := world(w)
+		setup.Faults = "cloud"
+		return setup
+	}
 }
 
 func (s service) world(w *sim.World) scenarios.Setup {
