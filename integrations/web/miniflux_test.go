@@ -1,6 +1,7 @@
 package web
 
 import (
+	"crypto/rand"
 	"fmt"
 	"net/http"
 	"testing"
@@ -35,7 +36,7 @@ func miniflux() service {
 			web.API(w, "blog.example", http.HandlerFunc(serveFeed))
 		},
 		calls: web.Service{
-			Login:  web.Request("POST", "http://admin:secret@miniflux:8080/v1/api-keys", `{"description": "key {name}"}`),
+			Login:  createAPIKey,
 			Create: subscribeAt("https://blog.example"),
 			List:   web.Request("GET", minifluxAPI+"entries", "", minifluxToken),
 			Delete: web.Request("DELETE", minifluxAPI+"feeds/{created.feed_id}", "", minifluxToken),
@@ -48,6 +49,11 @@ func miniflux() service {
 				`{"feed_url": "https://blog.example/{name}", "blocklist_rules": "("}`, minifluxToken)
 		},
 	}
+}
+
+// createAPIKey gives each key another description, as Miniflux requires. A client may log in twice for the same thing.
+func createAPIKey(c *http.Client, t web.Thing) (string, error) {
+	return web.Request("POST", "http://admin:secret@miniflux:8080/v1/api-keys", `{"description": "`+rand.Text()+`"}`)(c, t)
 }
 
 func subscribeAt(blog string) web.Call {
