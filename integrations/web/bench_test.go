@@ -243,7 +243,9 @@ func (s baseline) runForReal(b *testing.B, binary string, requests []request) {
 		if r.kind == "create" && s.create != nil {
 			r.call = s.create(address)
 		}
-		answer, err := r.call(client, web.Thing{Name: r.thing.Name, Created: answers[r.thing.Created], Login: answers[r.thing.Login]})
+		thing := r.thing // which also knows whether it stands for one that was never created
+		thing.Created, thing.Login = answers[thing.Created], answers[thing.Login]
+		answer, err := r.call(client, thing)
 		if (err != nil) != r.failed {
 			b.Fatalf("%s %s: got %v, unlike in the simulation", r.kind, r.thing.Name, err)
 		}

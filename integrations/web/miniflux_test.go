@@ -14,7 +14,10 @@ import (
 
 func TestMiniflux(t *testing.T) { released.Run(t, 12, miniflux().withPromises().world) }
 
-func TestMinifluxInCloud(t *testing.T) { released.Run(t, 8, inCloud(miniflux().withPromises().world)) }
+func TestMinifluxInCloud(t *testing.T) {
+	// Miniflux does not begin to listen while it waits on a dead connection to its database.
+	released.Run(t, 8, inCloud(miniflux().withPromises().world), `^liveness: .*does not serve again.*:8080: connect: connection refused`)
+}
 
 const (
 	minifluxDatabase = "postgres://miniflux:secret@postgres:5432/miniflux?sslmode=disable"

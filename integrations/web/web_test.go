@@ -19,8 +19,8 @@ type service struct {
 	needs   func(*sim.World, sim.Command) // adds other servers, unless it is nil
 	calls   web.Service
 
-	// promises adds what the service promises besides durability. That changes the requests of a run, so the failures
-	// that need none of it are saved without it.
+	// promises adds what the service promises besides durability. That changes the requests of a run, so a saved
+	// failure is repeated with them only if it was found with them.
 	promises func(*web.Service)
 }
 
@@ -51,6 +51,7 @@ func TestFailuresRemain(t *testing.T) {
 	released.KnownFailures(t, alertmanager().world, "alertmanager-*")
 	released.KnownFailures(t, caddy().world, "caddy-*")
 	released.KnownFailures(t, inbucket().world, "inbucket-*")
+	released.KnownFailures(t, inCloud(miniflux().withPromises().world), "miniflux-*")
 	released.KnownFailures(t, pushgateway().world, "pushgateway-*")
 	released.KnownFailures(t, vlagentWorld, "vlagent-*")
 }
