@@ -1,3 +1,5 @@
+//seedbed:allow its goroutines run on a simulated machine
+
 package web
 
 import (
