@@ -11,7 +11,7 @@ import (
 
 func TestCaddy(t *testing.T) {
 	// A crash can leave autosave.json as it was before a change, or empty. Then the API listens only on localhost.
-	released.Run(t, 20, caddy().world,
+	released.Run(t, 40, caddy().world,
 		`^durability: .*the creation of \S+ was acknowledged`, `^liveness: .*does not serve again.*connection refused`)
 }
 

@@ -12,7 +12,7 @@ import (
 	"seedbed.example/sim/postgres"
 )
 
-func TestMiniflux(t *testing.T) { released.Run(t, 12, miniflux().withPromises().world) }
+func TestMiniflux(t *testing.T) { released.Run(t, 20, miniflux().withPromises().world) }
 
 func TestMinifluxInCloud(t *testing.T) {
 	// Miniflux does not begin to listen while it waits on a dead connection to its database.

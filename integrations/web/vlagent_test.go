@@ -17,7 +17,7 @@ import (
 // pattern for it would hide every other loss, so it has none.
 const vlagentPanic = `^panic: .*BUG: there is no server at`
 
-func TestVlagent(t *testing.T) { released.Run(t, 25, vlagentWorld, vlagentPanic) }
+func TestVlagent(t *testing.T) { released.Run(t, 40, vlagentWorld, vlagentPanic) }
 
 func TestVlagentInCloud(t *testing.T) { released.Run(t, 15, inCloud(vlagentWorld), vlagentPanic) }
 
