@@ -39,8 +39,12 @@ func (l Lesson) text(name string) string {
 	if err != nil {
 		panic(err) // a test reads all of them
 	}
-	return string(text)
+	return withLF(string(text))
 }
+
+// withLF returns a text with the line endings of Unix. Git for Windows changes them in any repository without our
+// attributes, such as a learner's own, or one that has vendored Seedbed.
+func withLF(text string) string { return strings.ReplaceAll(text, "\r\n", "\n") }
 
 // Title returns the title of the text.
 func (l Lesson) Title() string {

@@ -30,10 +30,14 @@ func ProgressIn(dir string) Progress {
 	if err != nil {
 		return NotStarted
 	}
-	switch passed, err := os.ReadFile(filepath.Join(dir, finishedName)); {
-	case err != nil:
+	text, err := os.ReadFile(filepath.Join(dir, finishedName))
+	if err != nil {
 		return Started
-	case strings.TrimSpace(string(passed)) != code:
+	}
+	passed := strings.TrimSpace(string(text))
+	// Earlier releases have recorded the digest of the files as they were.
+	verbatim, _ := digestWith(dir, func(text string) string { return text })
+	if passed != code && passed != verbatim {
 		return Changed
 	}
 	return Finished
@@ -79,14 +83,17 @@ func programFiles(dir string) ([]string, error) {
 	return paths, err
 }
 
-func codeDigest(dir string) (string, error) {
+// codeDigest returns a digest of the code in a directory that does not depend on its line endings.
+func codeDigest(dir string) (string, error) { return digestWith(dir, withLF) }
+
+func digestWith(dir string, normalize func(string) string) (string, error) {
 	paths, err := programFiles(dir)
 	digest := sha256.New()
 	for _, path := range paths {
 		text, readErr := os.ReadFile(path)
 		err = errors.Join(err, readErr)
 		name, _ := filepath.Rel(dir, path)
-		fmt.Fprintf(digest, "%q %q\n", filepath.ToSlash(name), text)
+		fmt.Fprintf(digest, "%q %q\n", filepath.ToSlash(name), normalize(string(text)))
 	}
 	return fmt.Sprintf("%x", digest.Sum(nil)), err
 }

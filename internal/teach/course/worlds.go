@@ -23,7 +23,7 @@ func (l Lesson) Worlds() string {
 	if !strings.Contains(worlds, outageImport) {
 		return worlds
 	}
-	_, rest, _ := strings.Cut(outageSource, "\nimport (\n")
+	_, rest, _ := strings.Cut(withLF(outageSource), "\nimport (\n")
 	imports, declarations, _ := strings.Cut(rest, "\n)\n")
 	missing := ""
 	for line := range strings.Lines(imports + "\n") {
