@@ -8,7 +8,7 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/shell"
 )
 
 // self returns the command that runs this program again, ready to be pasted into
@@ -25,7 +25,7 @@ func self() string {
 	if found, err := exec.LookPath(filepath.Base(path)); err == nil && found == path {
 		return filepath.Base(path)
 	}
-	return quote(os.Args[0])
+	return shell.Current().Program(os.Args[0])
 }
 
 // builtByGoRun matches the path of a program in a temporary directory or in the cache of the go command.
@@ -50,4 +50,4 @@ func goRunTarget(info *debug.BuildInfo) string {
 }
 
 // quote quotes text for a shell, if it needs to be.
-func quote(text string) string { return prose.Quote(text) }
+func quote(text string) string { return shell.Current().Word(text) }

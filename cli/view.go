@@ -9,7 +9,10 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
 	"github.com/spf13/pflag"
+
+	"seedbed.example/internal/base/filename"
 
 	"seedbed.example/scenarios"
 )
@@ -59,7 +62,7 @@ The page is one file, which can be mailed or attached to a CI run.
 			path := c.Flag("html").Value.String()
 			if path == "" {
 				name := strings.TrimSuffix(filepath.Base(args[0]), ".repro.json")
-				name = strings.ReplaceAll(name, ":", "-") // that of a claim has a colon, which Windows does not allow
+				name = filename.Portable(strings.ReplaceAll(name, ":", "-")) // that of a claim has a colon, which Windows does not allow
 				if correct {
 					name += "-correct" // so that both pages can be open side by side
 				}

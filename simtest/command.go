@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/base/shell"
 	"seedbed.example/internal/guest/overlay"
 )
 
@@ -46,7 +47,7 @@ var plainWord = regexp.MustCompile(`^[\w./,-]+$`)
 
 func quoteIfNeeded(text string) string {
 	if plainWord.MatchString(text) {
-		return text
+		return shell.Current().Word(text)
 	}
 	return quote(text)
 }
@@ -55,14 +56,14 @@ func quoteIfNeeded(text string) string {
 func ownFlags(flags *flag.FlagSet) (text string) {
 	flags.Visit(func(f *flag.Flag) {
 		if !strings.HasPrefix(f.Name, "test.") {
-			text += " -" + f.Name + "=" + quote(f.Value.String())
+			text += " " + shell.Current().Flag(f.Name, f.Value.String())
 		}
 	})
 	return text
 }
 
 // quote quotes text for a shell.
-func quote(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
+func quote(text string) string { return shell.Current().Quote(text) }
 
 // commandFor returns the command that repeats a run: by its seed or, if a strategy has chosen
 // the runs, by the same hunt up to this number of runs. It repeats only variables, since the test has its options.
@@ -83,26 +84,27 @@ func (p *property) commandForSeed(seed uint64) string {
 }
 
 func (p *property) commandForRuns(from, runs uint64) string {
-	return p.commandWith(fmt.Sprintf("%s=%d %s=%d", fromVariable, from, seedsVariable, runs))
+	return p.commandWith(fmt.Sprintf("%s=%d", fromVariable, from), fmt.Sprintf("%s=%d", seedsVariable, runs))
 }
 
 // commandWith returns the command of the test, with some variables and all others that change its runs.
-func (p *property) commandWith(variables string) string {
+func (p *property) commandWith(variables ...string) string {
 	s := &p.settings
-	if s.depthText != "" {
-		variables = depthVariable + "=" + s.depthText + " " + variables
+	var others []string
+	if s.set != "" {
+		others = append(others, setVariable+"="+quote(s.set))
+	}
+	if s.ignoreText != "" { // or the hunt would end at an earlier failure, and the shrink might find a simpler bug
+		others = append(others, ignoreVariable+"="+quote(s.ignoreText))
+	}
+	if s.keepGoing { // likewise
+		others = append(others, keepGoingVariable+"=1")
 	}
 	if s.strategyText != "" {
-		variables = strategyVariable + "=" + s.strategyText + " " + variables
+		others = append(others, strategyVariable+"="+s.strategyText)
 	}
-	if s.keepGoing { // or the hunt would end at an earlier failure, and the shrink might find a simpler bug
-		variables = keepGoingVariable + "=1 " + variables
+	if s.depthText != "" {
+		others = append(others, depthVariable+"="+s.depthText)
 	}
-	if s.ignoreText != "" { // likewise
-		variables = ignoreVariable + "=" + quote(s.ignoreText) + " " + variables
-	}
-	if s.set != "" {
-		variables = setVariable + "=" + quote(s.set) + " " + variables
-	}
-	return variables + " " + testCommand(p.test)
+	return shell.Current().WithVariables(append(others, variables...), testCommand(p.test))
 }

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/shell"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 )
@@ -67,5 +68,6 @@ func (p *property) debugLine(r *scenarios.Result) string {
 			chosen, first = name, at
 		}
 	}
-	return fmt.Sprintf("\nDebug:     %s=%s %s -timeout 0", debugVariable, quote(chosen), testCommand(p.test))
+	variables := []string{debugVariable + "=" + quote(chosen)}
+	return "\nDebug:     " + shell.Current().WithVariables(variables, testCommand(p.test)+" -timeout 0")
 }

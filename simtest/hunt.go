@@ -14,6 +14,7 @@ import (
 
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/shell"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/search/explore"
@@ -112,7 +113,8 @@ func (p *property) shared(ctx context.Context, log *searchLog, h explore.Hunt) (
 	}
 	defer fleet.Close()
 	if fleet.Address() != p.settings.fleet {
-		log.logf("other computers can take part: %s=%s %s", fleetVariable, fleet.Address(), p.commandForRuns(h.From, h.Seeds))
+		address := []string{fleetVariable + "=" + fleet.Address()}
+		log.logf("other computers can take part: %s", shell.Current().WithVariables(address, p.commandForRuns(h.From, h.Seeds)))
 	}
 	report, err := fleet.Run(ctx, h, &explore.Worker{
 		Scenarios: []*scenarios.Scenario{p.scenario}, Log: log.logf,

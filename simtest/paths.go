@@ -3,11 +3,14 @@ package simtest
 import (
 	"fmt"
 	"hash/fnv"
+	"os"
 	"path/filepath"
 	"runtime/debug"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"seedbed.example/internal/base/filename"
 )
 
 // packagePath returns the import path of the package under test.
@@ -24,7 +27,24 @@ const maxElement = 120
 
 // savedDir returns the directory for the saved failures of a test. Characters that may be
 // invalid in a path are replaced; a hash of the name then keeps the directory unique.
-func savedDir(test string) string {
+func savedDir(test string) string { return savedDirWith(test, filename.Portable) }
+
+// savedDirs returns the directories from which a test reads saved failures. Earlier releases have kept names that
+// Windows does not allow, such as "aux".
+func savedDirs(test string) []string {
+	current := savedDir(test)
+	former := savedDirWith(test, func(name string) string { return name })
+	if former == current {
+		return []string{current}
+	}
+	info, err := os.Stat(former)
+	if err != nil || !info.IsDir() {
+		return []string{current}
+	}
+	return []string{former, current}
+}
+
+func savedDirWith(test string, portable func(string) string) string {
 	elements := strings.Split(test, "/")
 	for i, name := range elements {
 		element := strings.Map(func(r rune) rune {
@@ -40,12 +60,12 @@ func savedDir(test string) string {
 			_, last := utf8.DecodeLastRuneInString(element)
 			element = element[:len(element)-last]
 		}
-		if element != name {
+		if element != name || portable(name) != name {
 			hash := fnv.New32a()
 			hash.Write([]byte(name))
 			element += fmt.Sprintf("-%08x", hash.Sum32())
 		}
-		elements[i] = element
+		elements[i] = portable(element)
 	}
 	return filepath.Join("testdata", "seedbed", filepath.Join(elements...))
 }

@@ -2,12 +2,17 @@ package simtest
 
 import (
 	"flag"
+	"os"
 	"path/filepath"
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
 
 	"pgregory.net/rapid"
+
+	"seedbed.example/internal/base/filename"
 )
 
 func TestSavedDirIsValidForEveryTestName(t *testing.T) {
@@ -37,6 +42,42 @@ func TestSavedDirIsValidForEveryTestName(t *testing.T) {
 			t.Fatalf("the directory for %q is %s", name, dir)
 		}
 	})
+}
+
+func TestFailuresOfNamesThatWindowsRefuses(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, name := range []string{"aux", "NUL.txt", "etc."} {
+		t.Run(name, func(t *testing.T) {
+			dir := savedDir(t.Name())
+			base := filepath.Base(dir)
+			if filename.Portable(base) != base {
+				t.Errorf("Windows does not allow the directory %s", dir)
+			}
+			var want []string
+			if runtime.GOOS != "windows" { // where earlier releases have saved it
+				want = append(want, filepath.Join("testdata", "seedbed", t.Name(), "old.repro.json"))
+			}
+			want = append(want, filepath.Join(dir, "new.repro.json"))
+			for _, file := range want {
+				if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+					t.Fatal(err)
+				}
+				if err := os.WriteFile(file, nil, 0o666); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if got := saved(t); !slices.Equal(got, want) {
+				t.Errorf("the saved failures are %q, want %q", got, want)
+			}
+		})
+	}
+}
+
+func TestSeedOfRapidWithCRLF(t *testing.T) {
+	header := rapidHeader.FindStringSubmatch("# a draw\r\nv0.4.8#17\r\n0x1")
+	if header == nil || header[1] != "17" {
+		t.Errorf("got %q, want the seed 17", header)
+	}
 }
 
 func TestTestCommandIsQuoted(t *testing.T) {

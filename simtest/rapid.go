@@ -182,7 +182,7 @@ func (s *rapidSearch) describeStuck(err error) string {
 	if earlier != nil {
 		text += "\n\nRapid was shrinking this failure, which -rapid.shrinktime=0 reports as it is:\n    " + *earlier
 	}
-	return text + "\n\nTo search again, and see the seed and the draws of each run: " + testCommand(s.t.Name()) + " -rapid.v"
+	return text + "\n\nTo search again, and see the seed and the draws of each run: " + testCommand(s.t.Name()) + " " + quoteIfNeeded("-rapid.v")
 }
 
 // reportFailure adds the report of Seedbed to that of rapid.

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"seedbed.example/internal/base/shell"
 )
 
 // Rapid tells the seed of a failure only to its log and to the file in which it saves that failure. The file alone repeats
@@ -25,10 +27,10 @@ func rapidFiles(test string) []string {
 }
 
 // rapidHeader matches the line of such a file that has its version and its seed.
-var rapidHeader = regexp.MustCompile(`(?m)^v[\d.]+#([1-9]\d*)$`)
+var rapidHeader = regexp.MustCompile(`(?m)^v[\d.]+#([1-9]\d*)\r?$`)
 
 // givenSeed matches the flag with the first seed of a search, as [ownFlags] repeats it.
-var givenSeed = regexp.MustCompile(` -rapid\.seed='\d+'`)
+var givenSeed = regexp.MustCompile(` '?-rapid\.seed='?\d+'`)
 
 // rapidCommand returns the command that repeats the failure of a test, which had some files before it began.
 func rapidCommand(test string, before []string) string {
@@ -40,7 +42,7 @@ func rapidCommand(test string, before []string) string {
 		text, _ := os.ReadFile(file) // without it, rapid's own line has the seed
 		header := rapidHeader.FindSubmatch(text)
 		if header != nil {
-			return givenSeed.ReplaceAllString(testCommand(test), "") + " -rapid.seed=" + string(header[1])
+			return givenSeed.ReplaceAllString(testCommand(test), "") + " " + shell.Current().Word("-rapid.seed="+string(header[1]))
 		}
 	}
 	return testCommand(test)

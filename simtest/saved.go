@@ -29,7 +29,15 @@ func saved(t testing.TB) []string {
 	if file := requested(t).File; file != "" {
 		return []string{file}
 	}
-	dir := savedDir(t.Name())
+	var files []string
+	for _, dir := range savedDirs(t.Name()) {
+		files = append(files, savedIn(t, dir)...)
+	}
+	return files
+}
+
+func savedIn(t testing.TB, dir string) []string {
+	t.Helper()
 	entries, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		t.Fatal(err)

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/shell"
 	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
@@ -16,7 +17,7 @@ func (p *property) failSetup(t testing.TB, mistake reason.Reason, command string
 	p.summary.Verdict = "The verdict is unknown: " + mistake.Text
 	text := "unknown: " + readable(mistake.Text)
 	if command != "" {
-		text += "\n\nAll output and events: " + command + " -v"
+		text += "\n\nAll output and events: " + shell.Current().Append(command, "-v")
 	}
 	t.Error(text)
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/base/filename"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/textfile"
@@ -197,7 +198,8 @@ func (r *Repro) PathIn(dir string) string {
 	if _, mistake, ok := strings.Cut(r.Mistake, "."); ok {
 		name += "-" + mistake
 	}
-	return filepath.Join(dir, fmt.Sprintf("%s-%d-%v%s", name, r.Seed, r.TraceHash.String()[:8], ReproSuffix))
+	name = fmt.Sprintf("%s-%d-%v%s", name, r.Seed, r.TraceHash.String()[:8], ReproSuffix)
+	return filepath.Join(dir, filename.Portable(name))
 }
 
 // SaveAs writes the repro to a file and creates its directory if needed.
