@@ -1,8 +1,10 @@
 // Command figures measures the tables of docs/measurements.
 //
-//	go run ./internal/dev/figures [flags] TABLE...
+//	go run -C internal/dev/figures . [flags] TABLE...
 //
-// Run it in the root of the repository. The pages have the command of each table. With -write it replaces the tables
+// It is a module of its own, so that users don't depend on its libraries.
+//
+// The pages have the command of each table. With -write it replaces the tables
 // in the pages, between the comments that name them. With -match too, it replaces or adds only the matching rows.
 package main
 
@@ -13,6 +15,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"os/exec"
 	"os/signal"
 	"path/filepath"
 	"regexp"
@@ -21,6 +24,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"seedbed.example/internal/base/module"
 )
 
 func main() {
@@ -44,12 +49,27 @@ func main() {
 	flag.DurationVar(&o.hunt, "hunt", 10*time.Second, "hunts: the length of each")
 	flag.StringVar(&o.match, "match", "", "only the rows whose name matches this regular expression")
 	flag.Parse()
+	if err := enterRoot(); err != nil {
+		fmt.Fprintln(os.Stderr, "figures:", err)
+		os.Exit(1)
+	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err := run(ctx, flag.Args(), o); err != nil {
 		fmt.Fprintln(os.Stderr, "figures:", err)
 		os.Exit(1)
 	}
+}
+
+// enterRoot changes to the root of the repository, where all paths of this command begin.
+func enterRoot() error {
+	list := exec.Command("go", "list", "-m", "-f={{.Dir}}", module.Path)
+	list.Stderr = os.Stderr
+	root, err := list.Output()
+	if err != nil {
+		return fmt.Errorf("run it in a clone of Seedbed: %w", err)
+	}
+	return os.Chdir(strings.TrimSpace(string(root)))
 }
 
 // options are the values of the flags.
