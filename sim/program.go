@@ -253,7 +253,8 @@ func (p *linuxProgram) answer(k *linux.Kernel, call *linux.Call) (result uintptr
 	if p.printedPath { // the length of this output depends on the computer that has built the program
 		description, answer = "", 0
 	}
-	p.world.hash.add(uint64(call.Number)<<32|uint64(errno), uint64(answer)^uint64(p.id)<<48)
+	number, answer := call.OnAMD64(answer)
+	p.world.hash.add(uint64(number)<<32|uint64(errno), uint64(answer)^uint64(p.id)<<48)
 	if calls {
 		text := fmt.Sprintf("%s = %d, error %d", description, int64(answer), uintptr(errno))
 		p.world.trace.add(p.localNow(), CallEvent, p.world.cause, p.id, 0, call.Name(), text)

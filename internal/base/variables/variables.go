@@ -14,8 +14,11 @@ const variablePrefix = "SEEDBED_"
 // them.
 var userVariables = []string{
 	"SEED", "SEEDS", "FROM", "FOR", "SET", "STRATEGY", "IGNORE", "FLEET", "TRACE", "HUNTS", "DOCTOR", "DOCTOR_OUT",
-	"SCHEDULE", "DEBUG", "POSTGRES", "REDIS", "SABOTAGE", "DISKS", "KEEP_GOING", "SUMMARY", "DEPTH",
+	"SCHEDULE", "DEBUG", "POSTGRES", "REDIS", "SABOTAGE", "DISKS", "KEEP_GOING", "SUMMARY", "DEPTH", "LIKE_AMD64",
 }
+
+// LikeAMD64 is the variable whose value 0 leaves arm64 its own hash of maps and its own floating point.
+const LikeAMD64 = variablePrefix + "LIKE_AMD64"
 
 // internalPrefix follows variablePrefix in the variables that Seedbed sets for its own processes.
 const internalPrefix = "INTERNAL_"

@@ -32,7 +32,7 @@ func TestMisspelledVariables(t *testing.T) {
 }
 
 func TestEveryVariableOfTheCodeIsKnown(t *testing.T) {
-	used := regexp.MustCompile(`"SEEDBED_([A-Z_]+)`)
+	used := regexp.MustCompile(`"SEEDBED_([A-Z0-9_]+)`)
 	found := 0
 	err := filepath.WalkDir("../../..", func(path string, entry fs.DirEntry, err error) error {
 		source := strings.HasSuffix(path, ".go") || strings.HasSuffix(path, ".go.txt")

@@ -14,10 +14,8 @@ import (
 )
 
 const (
-	pathOnly  = 0x200000 // O_PATH
-	unnamed   = 0x400000 // O_TMPFILE without O_DIRECTORY
-	largeFile = 0x8000   // O_LARGEFILE, which a 64-bit kernel always sets
-
+	pathOnly = 0x200000 // O_PATH
+	unnamed  = 0x400000 // O_TMPFILE without O_DIRECTORY
 )
 
 // kept are the flags of openat that fcntl shows later.

@@ -61,3 +61,15 @@ func TestNamesOfCalls(t *testing.T) {
 		}
 	}
 }
+
+func TestCallsAreHashedAsOnAMD64(t *testing.T) {
+	call := &Call{Number: syscall.SYS_FCNTL, Args: [6]uintptr{3, syscall.F_GETFL}}
+	for flag, want := range map[uintptr]uintptr{
+		syscall.O_RDWR: 2, syscall.O_DIRECT: 0x4000, largeFile: 0x8000, syscall.O_DIRECTORY: 0x10000, syscall.O_NOFOLLOW: 0x20000,
+	} {
+		number, got := call.OnAMD64(flag)
+		if number != 72 || got != want {
+			t.Errorf("flag %#x: got call %d and %#x, want call 72 and %#x", flag, number, got, want)
+		}
+	}
+}
