@@ -87,6 +87,7 @@
 //	SEEDBED_DISKS=DIR        write the files and the database of each server of the reported failure to a new directory
 //	SEEDBED_POSTGRES=DIR     use the programs of PostgreSQL in this directory, for package postgres
 //	SEEDBED_REDIS=FILE       use this executable of Redis or Valkey, for package redis
+//	SEEDBED_LIKE_AMD64=0     on arm64, build with Go's own hash of maps and floating point, not with those of amd64
 //	SEEDBED_DEBUG=api1       open Delve on the last start of this Program in the first failure, or in the run of
 //	                         SEEDBED_SEED; api1:2 is its second start
 //	SEEDBED_SABOTAGE=all     after the test has passed, say whether it would notice wiped disks, requests that take

@@ -10,12 +10,13 @@ import (
 
 	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/testinputs"
+	"seedbed.example/internal/base/variables"
 )
 
 // Variables are those of the environment that can change a program without changing the test that runs it.
 var Variables = []string{
 	"GOFLAGS", "GOWORK", "GOTOOLCHAIN", "GOENV", "CC", "CXX", "PKG_CONFIG_PATH",
-	"CGO_ENABLED", "CGO_CFLAGS", "CGO_CPPFLAGS", "CGO_CXXFLAGS", "CGO_LDFLAGS",
+	"CGO_ENABLED", "CGO_CFLAGS", "CGO_CPPFLAGS", "CGO_CXXFLAGS", "CGO_LDFLAGS", variables.LikeAMD64,
 }
 
 // Inputs returns the files and directories whose change can give a target another binary, apart from the toolchain and

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"seedbed.example/internal/base/textfile"
 )
@@ -86,13 +87,20 @@ var addedFiles = map[string]string{
 	"testing/seedbed_schedule.go":           "added/testing_schedule.go.txt",
 }
 
+// edits returns those for the toolchain's architecture.
+func (t *Toolchain) edits() []edit {
+	if t.portable {
+		return slices.Concat(edits, portableEdits)
+	}
+	return edits
+}
+
 // changed returns the text of all files that the toolchain needs, by their path below
 // GOROOT/src.
 func (t *Toolchain) changed() (map[string]string, error) {
 	files := make(map[string]string)
 	var failed []error
-	for i := range edits {
-		e := &edits[i]
+	for _, e := range t.edits() {
 		if !e.needed(t.Minor) {
 			continue
 		}

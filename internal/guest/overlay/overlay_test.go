@@ -49,6 +49,7 @@ func TestOtherSourceIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	root := t.TempDir()
+	edits := toolchain.edits()
 	for i := range edits {
 		if !edits[i].needed(toolchain.Minor) {
 			continue

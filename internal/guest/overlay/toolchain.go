@@ -31,11 +31,12 @@ type Toolchain struct {
 	Cache   string // Seedbed's cache directory, which is kept from being trimmed while this process runs
 	Overlay string // path of the file for the flag -overlay of the go command
 	New     bool   // the overlay was written just now: the next build compiles the standard library
-	// Env has the settings with which the go command uses Root; nil if it does so anyway.
+	// Env has the settings that the go command needs besides the overlay, for example to use Root.
 	Env []string
 
 	environment  environment // of the go command, besides Env
 	onlyMachines bool        // see ForMachines
+	portable     bool        // see makePortable
 }
 
 // Prepare returns a toolchain for the go command in dir, whose Overlay is set. It keeps files in
@@ -82,7 +83,7 @@ func find(ctx context.Context, dir, cache string, e environment) (*Toolchain, er
 	if err != nil {
 		return nil, err
 	}
-	cmd := exec.CommandContext(ctx, program, "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS")
+	cmd := exec.CommandContext(ctx, program, "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS", "GOARCH")
 	cmd.Dir, cmd.Env = dir, e
 	output, err := cmd.Output()
 	if err != nil {
@@ -92,7 +93,7 @@ func find(ctx context.Context, dir, cache string, e environment) (*Toolchain, er
 		}
 		return nil, err
 	}
-	var env struct{ GOROOT, GOVERSION, GOMODCACHE, GOFLAGS string }
+	var env struct{ GOROOT, GOVERSION, GOMODCACHE, GOFLAGS, GOARCH string }
 	if err := json.Unmarshal(output, &env); err != nil {
 		return nil, fmt.Errorf("go env: %w", err)
 	}
@@ -101,9 +102,11 @@ func find(ctx context.Context, dir, cache string, e environment) (*Toolchain, er
 		return nil, fmt.Errorf("%s is not supported: use %s, for example with GOTOOLCHAIN=go1.%d.0", env.GOVERSION, supported, newest)
 	}
 	if inside(env.GOMODCACHE, env.GOROOT) {
-		err = t.link(cache)
+		if err := t.link(cache); err != nil {
+			return nil, err
+		}
 	}
-	return t, err
+	return t, t.makePortable(env.GOARCH)
 }
 
 func inside(dir, path string) bool {
