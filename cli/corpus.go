@@ -17,7 +17,7 @@ type corpusObject struct {
 	SameTrace     bool                `json:"sameTrace"`
 	Reason        string              `json:"reason,omitempty"` // why the verdict is unknown
 	Renewal       string              `json:"renewal,omitempty"`
-	Conclusion    string              `json:"conclusion,omitempty"` // why the failure is fixed, or probably fixed
+	Conclusion    string              `json:"conclusion,omitempty"` // why the failure is fixed, probably fixed, or not reproduced on this platform
 }
 
 func newCorpusObjects(c *replayer.Corpus) []corpusObject {

@@ -69,7 +69,7 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.
 					emptyNotNull(replay.Result.NotInjected()), emptyNotNull(each(replay.Result.UnusedOverrides(), newChoiceOverrideObject)),
 					replay.Renewal, replay.OtherFiles, replay.Nearby, "",
 				}
-				if replay.Fixed() && !correct {
+				if replay.Passes() && !correct {
 					object.Replay.Conclusion = replay.Conclusion()
 				}
 				a.print(object)

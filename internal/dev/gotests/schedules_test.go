@@ -196,3 +196,19 @@ func TestPathsMayHaveSpacesAndQuotes(t *testing.T) {
 		export GOCACHE="$(go env GOCACHE)" XDG_CACHE_HOME=`+prose.Quote(filepath.Join(t.TempDir(), "Ann's cache"))+`
 		eval "$(seedbed env)" && go test -vet=off`)
 }
+
+func TestOnlyItsPlatformCallsAScheduleFixed(t *testing.T) {
+	m := newCounterModule(t, "counter")
+	// The variable stands for what differs between two platforms.
+	source := strings.NewReplacer(`"sync"`, `"os"; "sync"`, "value != 2", `value != 2 && os.Getenv("OTHER") == ""`).Replace(lostUpdate)
+	m.write("counter_test.go", source)
+	m.write(savedSchedule, regexp.MustCompile(`platform \S+`).ReplaceAllString(m.search(), "platform linux/riscv64"))
+
+	const test = "OTHER=1 seedbed test -vet=off -v ."
+	output := m.want(3, "unknown: the code has not changed, .* saved on linux/riscv64", test)
+	m.write("counter_test.go", source+"// edited\n")
+	output += m.want(0, "not reproduced on linux/.* saved on linux/riscv64", test)
+	if strings.Contains(output, "fixed") {
+		t.Errorf("the failure is called fixed:\n%s", output)
+	}
+}

@@ -81,7 +81,7 @@ func (c *Corpus) Renew(ctx context.Context, how Options) error {
 		}
 		e.renewed, e.Renewal = new(runspec.Of(e.Repro.Scenario, replay.Result.Config)), replay.Renewal
 		e.Reason = replay.Result.Reason
-		if replay.Fixed() {
+		if replay.Passes() {
 			e.Conclusion = replay.Conclusion()
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/redact"
@@ -37,8 +38,9 @@ type Replay struct {
 	Nearby  int    // number of runs near that of the file that [Renew] has tried
 
 	searched searched
-	partial  bool     // some faults or choices of the file did not apply to its own run
-	oldDisk  []string // see [savedRun.oldDiskStates]
+	partial  bool           // some faults or choices of the file did not apply to its own run
+	oldDisk  []string       // see [savedRun.oldDiskStates]
+	foreign  *origin.Origin // see [savedRun.foreignOrigin]
 }
 
 // A savedRun is a repro that is being replayed.
@@ -123,6 +125,7 @@ func (r savedRun) compare(result *scenarios.Result) *Replay {
 			!now.SamePrograms(r.Versions),
 		OtherFiles: now.OtherNativeFiles(r.Versions),
 		oldDisk:    r.oldDiskStates(result.World.HasMachines()),
+		foreign:    r.foreignOrigin(now, result.Hash == r.TraceHash),
 	}
 }
 
@@ -164,6 +167,8 @@ func (r savedRun) whyStale(replay *Replay, missed faults.Plan, made []choice.Dec
 		return fmt.Sprintf("mistake %s is still planted, but the saved run no longer triggers it", r.Mistake) + details
 	case r.lacksCgo():
 		return "the saved run called C code, and this binary was built without cgo"
+	case r.needsItsPlatform(replay):
+		return replay.foreign.NotRepeated(origin.Platform()) + details
 	case details != "":
 		return noLongerApply + details
 	default:
@@ -215,12 +220,15 @@ func (r *Replay) CheckRepeats(ctx context.Context, scenario *scenarios.Scenario)
 	return false
 }
 
-// Fixed reports whether the expected violation is gone: the run holds, and it or a search near it has had the faults
+// Passes reports whether the expected violation is gone: the run holds, and it or a search near it has had the faults
 // of the file.
-func (r *Replay) Fixed() bool { return r.Result.Verdict == checkers.Holds && !r.SameViolation }
+func (r *Replay) Passes() bool { return r.Result.Verdict == checkers.Holds && !r.SameViolation }
+
+// Fixed reports whether the replay passes, and another platform can't be the reason.
+func (r *Replay) Fixed() bool { return r.Passes() && r.foreign == nil }
 
 // Conclusion says what is known about the saved failure if the replay has no violation. It begins with "fixed",
-// "probably fixed" or "unknown".
+// "probably fixed", "not reproduced" or "unknown".
 func (r *Replay) Conclusion() string {
 	if r.Result.Verdict == checkers.Unknown {
 		return "unknown: " + r.Result.Reason + r.aboutOldDisk("\n  ")
@@ -234,6 +242,9 @@ func (r *Replay) Conclusion() string {
 	}
 	if !r.searched.convincing() {
 		text = "probably " + text
+	}
+	if r.foreign != nil {
+		text = r.foreign.Unconfirmed(origin.Platform())
 	}
 	text += ". " + r.searched.String()
 	if r.OtherVersions {

@@ -167,7 +167,7 @@ func (s *search) hunt(ctx context.Context, b budget) error {
 // coversFile reports whether the search has tested what the saved run itself no longer does. Each name must occur today,
 // or others have been tried in its place, and each fault without a name must have had an effect.
 func (s *search) coversFile() bool {
-	if s.Mistake != "" || s.lacksCgo() || s.held <= s.runs/2 {
+	if s.Mistake != "" || s.lacksCgo() || s.needsItsPlatform(s.replay) || s.held <= s.runs/2 {
 		return false
 	}
 	for _, old := range s.gone {

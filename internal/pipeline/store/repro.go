@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
@@ -36,6 +37,9 @@ type Versions struct {
 	Modules string `json:"modules,omitempty"` // of a run with machines, such as "example.com/log@v1.2.1 example.com/tree@v0.3.0"
 	Disk    int    `json:"disk,omitempty"`    // of the model of the disk; none before 2
 
+	Platform string `json:"platform,omitempty"` // of a run with machines or programs, such as "linux/amd64"
+	Sources  string `json:"sources,omitempty"`  // a hash of the code of such a run's test, if that was at hand
+
 	Programs []child.Build `json:"programs,omitempty"` // the binaries of a run with programs
 }
 
@@ -53,13 +57,16 @@ func NewRepro(r *scenarios.Result) *Repro {
 	if listed != nil {
 		repro.Version, repro.Listed, repro.Steps = listedVersion, listed, nil
 	}
+	if repro.Versions.Platform != "" {
+		repro.Version, repro.Versions.Sources = listedVersion, origin.OwnSources()
+	}
 	if len(r.Violations) > 0 {
 		repro.Violation = redacted(&r.Violations[0])
 	}
 	return repro
 }
 
-// VersionsOf returns the versions with which a run was made.
+// VersionsOf returns the versions with which a run was made, without Sources, which take the go command.
 func VersionsOf(r *scenarios.Result) Versions {
 	v := Versions{Go: runtime.Version(), Code: CodeVersion(), Disk: DiskVersion}
 	info, ok := debug.ReadBuildInfo()
@@ -69,6 +76,7 @@ func VersionsOf(r *scenarios.Result) Versions {
 			modules[i] = m.Path + "@" + m.Version
 		}
 		v.Modules = strings.Join(modules, " ")
+		v.Platform = origin.Platform()
 		v.Programs = friend.Of(r.World).Children().Builds()
 	}
 	return v

@@ -28,7 +28,7 @@ const ReproVersion = listedVersion
 const (
 	plainVersion    = 2
 	measuredVersion = 3 // adds "search"
-	listedVersion   = 4 // adds "steps"
+	listedVersion   = 4 // adds "steps", and "platform" and "sources" in "versions"
 )
 
 // ReproSuffix is the end of the name of every repro file.

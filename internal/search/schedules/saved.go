@@ -26,6 +26,7 @@ const DirectoryVariable = "SEEDBED_INTERNAL_DIRECTORY"
 type Saved struct {
 	Paths     []string
 	Directory string // for the notes of the test binary
+	Platform  string // of the test binary
 }
 
 // FindSaved returns the paths of the saved schedules of the package in the current directory.
@@ -118,7 +119,8 @@ func (s *Saved) Outcomes() ([]Outcome, error) {
 		if !ok {
 			o = Outcome{Path: file, State: Missing}
 		}
-		o.Test, o.Unsure = path.Base(path.Dir(file)), o.State == Fixed && o.Detail == "unsure"
+		o.Test = path.Base(path.Dir(file))
+		o.Unsure = o.State == Fixed && (o.Detail == "unsure" || OriginOf(file).Foreign(s.Platform))
 		o.Parallel = parallelLine.MatchString(textOf(file))
 		if o.State != unselected {
 			outcomes = append(outcomes, o)

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"seedbed.example/internal/guest/overlay"
 	"seedbed.example/internal/search/schedules"
@@ -43,7 +44,8 @@ type packageTest struct {
 	session *Session
 	binary  *schedules.Binary
 	saved   schedules.Saved
-	found   []string // the paths of new schedules
+	found   []string      // the paths of new schedules
+	sources func() string // of the binary
 }
 
 // RunPackage does the work of [Command], with its arguments. It reports whether a test has failed.
@@ -67,6 +69,11 @@ func RunPackage(ctx context.Context, program Program, args []string, out io.Writ
 	p := &packageTest{out: out, program: program, session: session,
 		binary: &schedules.Binary{Path: args[2], Args: flags}}
 	p.saved.Paths = schedules.FindSaved()
+	p.saved.Platform = p.binary.Platform()
+	p.sources = sync.OnceValue(p.binary.Sources)
+	corrected, flush := correctForeign(out, p.saved)
+	defer flush()
+	p.out = corrected
 	if p.Package, err = packageOf(args[2]); err != nil {
 		return false, err
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/schedules"
 )
@@ -57,8 +58,17 @@ func (p *packageTest) judgeSaved(ctx context.Context) error {
 	return nil
 }
 
+// noteFixed says what it means that a test passes with all choices of a schedule.
 func (p *packageTest) noteFixed(o schedules.Outcome) {
-	p.note(Holds, "%s: fixed: its choices were made, and %s passes.", p.session.relative(o.Path), o.Test)
+	path, saved := p.session.relative(o.Path), schedules.OriginOf(o.Path)
+	switch {
+	case !saved.Foreign(p.saved.Platform):
+		p.note(Holds, "%s: fixed: its choices were made, and %s passes.", path, o.Test)
+	case saved.Sources != "" && saved.Sources == p.sources():
+		p.note(Unknown, "%s: unknown: %s.", path, saved.NotRepeated(p.saved.Platform))
+	default:
+		p.note(Holds, "%s: %s.", path, saved.Unconfirmed(p.saved.Platform))
+	}
 }
 
 // renew looks for a failure of a test that has passed with a schedule that proves nothing. It reports
@@ -110,8 +120,9 @@ func (p *packageTest) save(t *schedules.Test, path string) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 		return err
 	}
+	here := origin.Origin{Platform: p.saved.Platform, Sources: p.sources()}
 	err := atomicfile.Write(path, func(w io.Writer) error {
-		_, err := io.WriteString(w, t.Failure.Schedule.Format())
+		_, err := io.WriteString(w, t.Failure.Schedule.FormatWith(here))
 		return err
 	})
 	if err == nil {

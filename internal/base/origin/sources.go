@@ -1,0 +1,97 @@
+package origin
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"sync"
+
+	"seedbed.example/internal/base/module"
+)
+
+// A test may change these.
+var (
+	firstDirectory, _ = os.Getwd()
+	firstEnvironment  = os.Environ()
+)
+
+// OwnSources returns the [Sources] of this program.
+var OwnSources = sync.OnceValue(func() string { return Sources(module.Info(), firstDirectory) })
+
+// A listedPackage is what go list says about a package.
+type listedPackage struct {
+	Dir                 string
+	Standard            bool
+	Module              *listedModule
+	GoFiles, EmbedFiles []string
+	IgnoredGoFiles      []string // for other platforms, or with cgo
+}
+
+type listedModule struct {
+	Path, Version string
+	Replace       *listedModule
+}
+
+// Sources returns a hash of the code of a program or test, without Go and Seedbed. It is the same on every platform.
+// The result is "" if the go command does not find that code from the directory.
+func Sources(info *debug.BuildInfo, directory string) string {
+	target, isTest := strings.CutSuffix(info.Path, ".test")
+	args := []string{"list", "-deps", fmt.Sprint("-test=", isTest), "-buildvcs=false",
+		"-json=Dir,Standard,Module,GoFiles,EmbedFiles,IgnoredGoFiles"}
+	for _, setting := range info.Settings {
+		if setting.Key == "-tags" {
+			args = append(args, "-tags="+setting.Value)
+		}
+	}
+	list := exec.Command("go", append(args, target)...)
+	list.Dir = directory
+	list.Env = append(slices.Clip(firstEnvironment), "GOOS=linux", "GOARCH=amd64", "CGO_ENABLED=0", "GOPROXY=off")
+	listed, err := list.Output()
+	if err != nil {
+		return ""
+	}
+	sum := sha256.New()
+	for packages := json.NewDecoder(bytes.NewReader(listed)); packages.More(); {
+		var p listedPackage
+		if err := packages.Decode(&p); err != nil {
+			return ""
+		}
+		if err := p.describe(sum); err != nil {
+			return ""
+		}
+	}
+	return fmt.Sprintf("%.8x", sum.Sum(nil))
+}
+
+// describe writes what identifies the code of a package.
+func (p listedPackage) describe(out io.Writer) error {
+	if p.Standard || p.Module == nil || p.Module.Path == module.Path {
+		return nil
+	}
+	used := cmp.Or(p.Module.Replace, p.Module)
+	if used.Version != "" {
+		fmt.Fprintln(out, used.Path, used.Version)
+		return nil
+	}
+	names := slices.Concat(p.GoFiles, p.IgnoredGoFiles, p.EmbedFiles)
+	names = slices.DeleteFunc(names, filepath.IsAbs) // the generated main function of a test
+	slices.Sort(names)
+	for _, name := range names {
+		text, err := os.ReadFile(filepath.Join(p.Dir, name))
+		if err != nil {
+			return err
+		}
+		text = bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) // Git for Windows converts them
+		fmt.Fprintf(out, "%s %x\n", name, sha256.Sum256(text))
+	}
+	return nil
+}

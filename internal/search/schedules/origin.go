@@ -1,0 +1,51 @@
+package schedules
+
+import (
+	"debug/buildinfo"
+	"regexp"
+	"strings"
+
+	"seedbed.example/internal/base/origin"
+)
+
+// The origin of a saved schedule is a comment on its first line, so that earlier releases can read the file.
+var originComment = regexp.MustCompile(`(?m)^\s*version\s+\d+\s*# platform (\S+)(?: sources (\w+))?`)
+
+// FormatWith is [Schedule.Format] for a file that is saved.
+func (s *Schedule) FormatWith(o origin.Origin) string {
+	comment := " # platform " + o.Platform
+	if o.Sources != "" {
+		comment += " sources " + o.Sources
+	}
+	return strings.Replace(s.Format(), "\n", comment+"\n", 1)
+}
+
+// OriginOf returns that of a saved schedule.
+func OriginOf(path string) origin.Origin {
+	found := originComment.FindStringSubmatch(textOf(path))
+	if found == nil {
+		return origin.Origin{}
+	}
+	return origin.Origin{Platform: found[1], Sources: found[2]}
+}
+
+// Platform returns that of a binary's runs.
+func (b *Binary) Platform() string {
+	if info, err := buildinfo.ReadFile(b.Path); err == nil {
+		for _, setting := range info.Settings {
+			if setting.Key == "GOARCH" {
+				return origin.PlatformFor(setting.Value)
+			}
+		}
+	}
+	return origin.Platform()
+}
+
+// Sources returns the [origin.Sources] of a binary whose package is in the current directory.
+func (b *Binary) Sources() string {
+	info, err := buildinfo.ReadFile(b.Path)
+	if err != nil {
+		return ""
+	}
+	return origin.Sources(info, ".")
+}
