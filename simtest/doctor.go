@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -68,6 +69,10 @@ func around(lines []string, at int) string {
 // one doesn't.
 func (p *property) doctor(t *testing.T) {
 	t.Helper()
+	if os.Getenv("SEEDBED_INTERNAL_TRACE_HASHES") != "" {
+		p.logTraceHashes(t)
+		return
+	}
 	examination := doctor.Examination{
 		Scenario: p.scenario, Seeds: 1, // at a time, since a strategy can give each seed other parameters
 		StopClock: func(f func()) { synctest.Test(t, func(*testing.T) { f() }) },
@@ -99,4 +104,17 @@ func (p *property) doctor(t *testing.T) {
 	p.summary.Verdict = "The runs are deterministic. Whether they hold was not checked."
 	p.note(t, fmt.Sprintf("the doctor has run each of %d seeds three times in this process, with the same result",
 		p.settings.doctor))
+}
+
+// logTraceHashes logs those of the doctor's seeds, whether they hold or not. Unlike the doctor's own hashes, they are the
+// same on amd64 and arm64.
+func (p *property) logTraceHashes(t *testing.T) {
+	for i := range p.settings.doctor {
+		seed := p.settings.from + i
+		result, err := p.runAlone(t, p.firstRun(t, seed))
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Logf("seed %d: %v, %d events, trace hash %v", seed, result.Verdict, result.Counts.Events, result.Hash)
+	}
 }
