@@ -14,7 +14,8 @@ import (
 	"time"
 )
 
-// Dir returns Seedbed's directory in the user's cache directory. It may not exist.
+// Dir returns Seedbed's directory in the user's cache directory, or a substitute if the user has none that can be
+// written, as in many containers. It may not exist.
 func Dir() (string, error) { return DirWith(os.Getenv) }
 
 // DirWith is [Dir] for another environment. A test may have changed HOME since it was started.
@@ -29,10 +30,15 @@ func DirWith(getenv func(string) string) (string, error) {
 	case dir == "":
 		dir = filepath.Join(getenv("HOME"), ".cache")
 	}
-	if !filepath.IsAbs(dir) {
-		return "", fmt.Errorf("there is no cache directory: set %s to an absolute path", variables)
+	invalid := !filepath.IsAbs(dir) && dir == getenv("XDG_CACHE_HOME")
+	dir = filepath.Join(dir, "seedbed")
+	if !invalid {
+		dir = writableOrSubstitute(dir, getenv)
 	}
-	return filepath.Join(dir, "seedbed"), nil
+	if !filepath.IsAbs(dir) {
+		return "", fmt.Errorf("there is no cache directory: set %s to an absolute path that you can write to", variables)
+	}
+	return dir, nil
 }
 
 // The directories in it.

@@ -57,8 +57,8 @@ func TestBinaryThatIsBeingBuiltStaysWithItsLock(t *testing.T) {
 }
 
 func TestDirIsInTheUsersCache(t *testing.T) {
-	t.Setenv("HOME", "/home/someone")
-	for _, value := range []string{"", "/var/cache", "relative"} {
+	t.Setenv("HOME", t.TempDir())
+	for _, value := range []string{"", t.TempDir(), "relative"} {
 		t.Setenv("XDG_CACHE_HOME", value)
 		want, wantErr := os.UserCacheDir()
 		got, err := Dir()
