@@ -22,6 +22,9 @@ const revision = 5
 // Require makes sure that programs can run. If the binary is not fit for them, Require builds it again and runs that
 // in place of this one, with the same arguments.
 func Require() error {
+	if err := checkSandbox(); err != nil {
+		return err
+	}
 	if changed, current := greetRuntime(); changed && current {
 		if inBubble, _, _ := syscall.RawSyscall(simulation, 0, 0, 0); inBubble != 0 {
 			return errors.New("they can't run in a bubble of testing/synctest: add them outside of it")
