@@ -117,7 +117,7 @@ func (s *Server) initialize() error {
 	if err := errors.Join(os.Mkdir(data, 0o700), os.Chown(data, s.home.uid, s.home.gid)); err != nil {
 		return err
 	}
-	return s.home.run(s.home.command(s.ctx, true, filepath.Join(s.dir, "initdb"), "--pgdata="+data, "--auth=trust",
+	return s.runWithUserName(s.home.command(s.ctx, true, filepath.Join(s.dir, "initdb"), "--pgdata="+data, "--auth=trust",
 		"--username="+s.User, "--no-sync", "--no-locale", "--encoding=UTF8", "--wal-segsize=1"))
 }
 

@@ -4,29 +4,12 @@ package pgserver
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"os"
-	"os/user"
-	"strconv"
 	"syscall"
 	"time"
 	"unsafe"
 )
-
-// serverAccount returns the IDs under which the server runs. PostgreSQL refuses to be root.
-func serverAccount() (uid, gid int, err error) {
-	if os.Geteuid() != 0 {
-		return os.Geteuid(), os.Getegid(), nil
-	}
-	nobody, err := user.Lookup("nobody")
-	if err != nil {
-		return 0, 0, fmt.Errorf("PostgreSQL does not run as root, and there is no other user for it: %w", err)
-	}
-	uid, _ = strconv.Atoi(nobody.Uid)
-	gid, _ = strconv.Atoi(nobody.Gid)
-	return uid, gid, nil
-}
 
 // inGroup returns the attributes of a process in the group of another one, or in a new group if that is 0.
 func inGroup(leader, uid, gid int) *syscall.SysProcAttr {
