@@ -19,6 +19,8 @@ import (
 type Binary struct {
 	Path string
 	Args []string // such as -test.run=TestQueue
+
+	Trimmed TrimmedFiles
 }
 
 // stuckAfter is how much real time a run may take, if nothing is known about its test. The other limits count
@@ -112,6 +114,7 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 		return nil, err
 	}
 	found := &result{request: r, took: time.Since(start), output: unmarked.Replace(output.String())}
+	found.output = b.Trimmed.addSource(found.output)
 	found.success, found.slow = cmd.ProcessState.Success(), limited.Err() != nil
 	if len(r.schedule.parallel) > 0 {
 		found.output = withoutParent(found.output)

@@ -17,6 +17,8 @@ type describer struct {
 	frames map[uint64][]Frame
 	names  map[uint64]string   // of goroutines
 	lines  map[string][]string // of source files
+
+	trimmed TrimmedFiles
 }
 
 // describer returns one for a recorded run.
@@ -33,7 +35,7 @@ func (b *Binary) describer(ctx context.Context, r *result) (*describer, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := &describer{frames: frames, names: make(map[uint64]string), lines: make(map[string][]string)}
+	d := &describer{frames: frames, names: make(map[uint64]string), lines: make(map[string][]string), trimmed: b.Trimmed}
 	d.nameGoroutines(r.events)
 	d.nameTests(r)
 	return d, nil
@@ -209,7 +211,7 @@ func (d *describer) source(f Frame) string {
 		return ""
 	}
 	if d.lines[f.File] == nil {
-		text, _ := os.ReadFile(f.File)
+		text, _ := os.ReadFile(d.trimmed.path(f.File))
 		d.lines[f.File] = strings.Split(string(text), "\n")
 	}
 	if lines := d.lines[f.File]; f.Line >= 1 && f.Line <= len(lines) && strings.TrimSpace(lines[f.Line-1]) != "" {

@@ -17,6 +17,8 @@ type sources struct {
 	mu    sync.Mutex
 	set   token.FileSet
 	files map[string]*ast.File // nil for one that can't be read
+
+	trimmed TrimmedFiles
 }
 
 // idles reports whether a goroutine waits at the top of a loop without a fixed end. The stack has its places outside of
@@ -101,7 +103,7 @@ func breakable(n ast.Node) bool {
 func (s *sources) parse(path string) *ast.File {
 	file, known := s.files[path]
 	if !known {
-		file, _ = parser.ParseFile(&s.set, path, nil, parser.SkipObjectResolution)
+		file, _ = parser.ParseFile(&s.set, s.trimmed.path(path), nil, parser.SkipObjectResolution)
 		if s.files == nil {
 			s.files = make(map[string]*ast.File)
 		}

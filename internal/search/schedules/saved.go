@@ -149,7 +149,8 @@ func (b *Binary) Renew(ctx context.Context, o Outcome) (*Test, error) {
 	}
 	if len(s.only) > 1 && !strings.Contains(b.Flag("run"), "/") { // the schedule needs them, whatever -run selects
 		own := b.testFlags()
-		s.Binary = &Binary{Path: b.Path, Args: slices.Concat(own, []string{"-test.run="}, b.Args[len(own):])}
+		s.Binary = &Binary{Path: b.Path, Trimmed: b.Trimmed,
+			Args: slices.Concat(own, []string{"-test.run="}, b.Args[len(own):])}
 	}
 	tests, err := s.Run(ctx)
 	if err != nil {

@@ -52,6 +52,7 @@ func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 	if s.Seeds == 0 {
 		s.Seeds = math.MaxUint64
 	}
+	s.sources.trimmed = s.Binary.Trimmed
 	s.slots, s.began = make(chan struct{}, s.Workers), time.Now()
 	s.failing.Lock() // Progress may be called already
 	s.unsettled = make(map[*Test]string)

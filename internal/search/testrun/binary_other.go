@@ -2,7 +2,10 @@
 
 package testrun
 
-import "errors"
+import (
+	"context"
+	"errors"
+)
 
-// packageOf is never called: the command test needs Linux or macOS, and says so at its beginning.
-func packageOf(string) (string, error) { return "", errors.ErrUnsupported }
+// readBuild is never called: the command test needs Linux or macOS, and says so at its beginning.
+func (*packageTest) readBuild(context.Context) error { return errors.ErrUnsupported }

@@ -3,15 +3,26 @@
 package testrun
 
 import (
+	"context"
 	"debug/buildinfo"
 	"strings"
+
+	"seedbed.example/internal/search/schedules"
 )
 
-// packageOf returns the import path of the package that a binary tests.
-func packageOf(binary string) (string, error) {
-	info, err := buildinfo.ReadFile(binary)
+// readBuild finds out which package the binary tests, and where its sources are.
+func (p *packageTest) readBuild(ctx context.Context) error {
+	info, err := buildinfo.ReadFile(p.binary.Path)
 	if err != nil {
-		return "", err
+		return err
 	}
-	return strings.TrimSuffix(info.Path, ".test"), nil
+	p.Package = strings.TrimSuffix(info.Path, ".test")
+	settings := make(map[string]string)
+	for _, setting := range info.Settings {
+		settings[setting.Key] = setting.Value
+	}
+	if settings["-trimpath"] == "true" {
+		p.binary.Trimmed = schedules.ListTrimmedFiles(ctx, settings["-tags"])
+	}
+	return nil
 }

@@ -74,7 +74,7 @@ func RunPackage(ctx context.Context, program Program, args []string, out io.Writ
 	corrected, flush := correctForeign(out, p.saved)
 	defer flush()
 	p.out = corrected
-	if p.Package, err = packageOf(args[2]); err != nil {
+	if err := p.readBuild(ctx); err != nil {
 		return false, err
 	}
 	if p.saved.Directory, err = os.MkdirTemp(session.directory, ""); err != nil {

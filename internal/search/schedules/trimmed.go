@@ -1,0 +1,81 @@
+package schedules
+
+import (
+	"cmp"
+	"context"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// TrimmedFiles says where the sources of a binary are that was built with -trimpath. A key is the import path of a
+// package and the name of a file. For other binaries it is nil.
+type TrimmedFiles map[string]string
+
+// ListTrimmedFiles returns the files of the test in the current directory, without those of the standard library. A
+// search can do without sources, so those that the go command does not find are just left out.
+func ListTrimmedFiles(ctx context.Context, tags string) TrimmedFiles {
+	const format = `{{if not .Standard}}{{.ImportPath}}{{"\t"}}{{.Dir}}` +
+		`{{range .GoFiles}}{{"\t"}}{{.}}{{end}}{{range .CgoFiles}}{{"\t"}}{{.}}{{end}}{{end}}`
+	output, _ := exec.CommandContext(ctx, "go", "list", "-e", "-deps", "-test", "-tags="+tags, "-f="+format).Output()
+	files := make(TrimmedFiles)
+	for line := range strings.SplitSeq(string(output), "\n") {
+		fields := strings.Split(line, "\t")
+		if len(fields) < 3 {
+			continue
+		}
+		pkg, forTest, _ := strings.Cut(fields[0], " ")
+		tested := strings.TrimSuffix(pkg, "_test")
+		if forTest == "["+tested+".test]" { // the files of an external test are named after the tested package
+			pkg = tested
+		}
+		for _, name := range fields[2:] {
+			files[pkg+"/"+name] = filepath.Join(fields[1], name)
+		}
+	}
+	return files
+}
+
+var moduleVersion = regexp.MustCompile(`@v[^/]+`)
+
+// path returns where a file that the binary names can be read.
+func (t TrimmedFiles) path(file string) string {
+	return cmp.Or(t[moduleVersion.ReplaceAllString(file, "")], file)
+}
+
+var placeWithoutSource = regexp.MustCompile(`(?m)(?:waits at|runs at|called from) ([^\s/]+\.go):(\d+)$`)
+
+// addSource adds the text of the lines to a report of goroutines, since the binary could not read them.
+func (t TrimmedFiles) addSource(report string) string {
+	if t == nil {
+		return report
+	}
+	return placeWithoutSource.ReplaceAllStringFunc(report, func(place string) string {
+		found := placeWithoutSource.FindStringSubmatch(place)
+		number, _ := strconv.Atoi(found[2])
+		text, err := os.ReadFile(t.onlyFileNamed(found[1]))
+		lines := strings.Split(string(text), "\n")
+		if err != nil || number < 1 || number > len(lines) {
+			return place
+		}
+		return place + ": " + strings.TrimSpace(lines[number-1])
+	})
+}
+
+// onlyFileNamed returns the path of the file with a base name, or "" unless there is exactly one.
+func (t TrimmedFiles) onlyFileNamed(name string) (found string) {
+	for trimmed, file := range t {
+		if path.Base(trimmed) != name {
+			continue
+		}
+		if found != "" {
+			return ""
+		}
+		found = file
+	}
+	return found
+}
