@@ -1,10 +1,11 @@
 // Command simtest is go test for packages whose tests have simulated machines or programs.
 //
 //	go mod edit -tool seedbed.example/cmd/simtest
-//	go tool simtest [FLAGS OF go test] [PACKAGES]
+//	go tool simtest [-container] [FLAGS OF go test] [PACKAGES]
 //
 // Such tests need a patched Go runtime. With go test they are built without it, and then build themselves again.
 // Simtest builds them with it at once, and prints its progress. It runs go vet only if the flag -vet asks for it.
+// With -container it runs them in Docker or Podman, since machines need Linux.
 //
 // It imports as little as it can, since it is compiled before anything else.
 package main
@@ -22,13 +23,21 @@ import (
 	"syscall"
 
 	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/guest/container"
 	"seedbed.example/internal/guest/overlay"
 )
 
-const usage = `usage: go tool simtest [FLAGS OF go test] [PACKAGES]
+const usage = `usage: go tool simtest [-container] [FLAGS OF go test] [PACKAGES]
 
 Simtest is go test for tests with simulated machines or programs. It builds them once, with the
 patched Go runtime, where go test builds them twice. For the flags, run: go help testflag
+
+Machines need Linux. Each of these flags runs the tests in a container:
+
+  -container[=docker|podman]   with this engine; by default the first of them that is running
+  -container-image IMAGE       in this image; by default that of your version of Go, with
+                               PostgreSQL and Redis if your module uses them
+  -container-env NAME[=VALUE]  with this variable, besides those of Seedbed; may be repeated
 `
 
 func main() {
@@ -41,6 +50,9 @@ func main() {
 	switch err := run(context.Background(), args); {
 	case errors.As(err, &exit) && exit.ExitCode() > 0:
 		os.Exit(exit.ExitCode())
+	case errors.Is(err, context.Canceled):
+		fmt.Fprintln(os.Stderr, "simtest: interrupted")
+		os.Exit(130)
 	case err != nil:
 		fmt.Fprintln(os.Stderr, "simtest:", err)
 		os.Exit(2)
@@ -48,24 +60,22 @@ func main() {
 }
 
 func run(ctx context.Context, args []string) error {
+	options, args, err := container.TakeFlags(args)
+	if err != nil {
+		return err
+	}
 	directories, args := goflags.Take(args, "C")
 	for _, directory := range directories {
 		if err := os.Chdir(directory); err != nil {
 			return fmt.Errorf("-C needs a directory: %w", err)
 		}
 	}
-	// Where there can be no machines, or -overlay is taken, the other tests run, and those with machines say what
-	// they lack.
-	cmd := exec.CommandContext(ctx, "go", append([]string{"test"}, args...)...)
-	if runtime.GOOS == "linux" {
-		toolchain, err := overlay.ForMachines(ctx, ".", os.Environ())
-		if err != nil {
-			return err
-		}
-		if defaults := goflags.Words(toolchain.Flags); !goflags.Has(slices.Concat(defaults, args), "overlay") {
-			cmd = toolchain.Command(ctx, "test", forMachines(defaults, args)...)
-		}
+	if options != nil {
+		ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
+		defer stop()
+		return container.Run(ctx, options, args)
 	}
+	cmd := goTest(ctx, args)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
@@ -78,6 +88,25 @@ func run(ctx context.Context, args []string) error {
 		}
 	}()
 	return overlay.WaitWithProgress(cmd, os.Stderr, "the tests")
+}
+
+// goTest returns the command that runs the tests. Where there can be no machines, as with a Go that is too new, or
+// -overlay is taken, the other tests run, and those with machines say what they lack.
+func goTest(ctx context.Context, args []string) *exec.Cmd {
+	plain := exec.CommandContext(ctx, "go", append([]string{"test"}, args...)...)
+	if runtime.GOOS != "linux" {
+		return plain
+	}
+	toolchain, err := overlay.ForMachines(ctx, ".", os.Environ())
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "simtest: only tests without machines can run:", err)
+		return plain
+	}
+	defaults := goflags.Words(toolchain.Flags)
+	if goflags.Has(slices.Concat(defaults, args), "overlay") {
+		return plain
+	}
+	return toolchain.Command(ctx, "test", forMachines(defaults, args)...)
 }
 
 // forMachines adds what machines need to the arguments of go test. Defaults are the flags of GOFLAGS.

@@ -22,7 +22,7 @@ func TestMachinesAreRefusedWhereTheyCannotRun(t *testing.T) {
 			return scenarios.Setup{Faults: "calm"}
 		}).Run(t.Context(), scenarios.Config{})
 		want := "need Linux on amd64 or arm64, and this is " + runtime.GOOS + "/" + runtime.GOARCH
-		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "docker run") {
+		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "simtest -container") {
 			t.Errorf("%s: got the error %v, want %q and a command for a container", name, err, want)
 		}
 	}

@@ -1,0 +1,172 @@
+package container
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestFlags(t *testing.T) {
+	for args, want := range map[string]string{
+		"-v .":                           "[] [-v .]",
+		"-container ./...":               "[-container] [./...]",
+		". --container=podman -v":        "[-container=podman] [. -v]",
+		"-container=false .":             "[] [.]",
+		". -args -container":             "[] [. -args -container]",
+		"-container-image a -v":          "[-container -container-image a] [-v]",
+		"-container-env A=b=c":           "[-container -container-env A=b=c] []",
+		"-container-env=SEEDBED_SEEDS=3": "[-container] []",
+		"-container=golang":              "want docker or podman",
+		"-container podman":              "write -container=podman",
+		"-container-image -v":            "want an image",
+		"-container-env":                 "want NAME or NAME=VALUE",
+	} {
+		o, rest, err := TakeFlags(strings.Fields(args))
+		var flags []string
+		if o != nil {
+			flags = o.flags()
+		}
+		got := fmt.Sprint(flags, rest, err)
+		if !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %s", args, got, want)
+		}
+	}
+}
+
+func TestFilesOfTheContainerBelongToTheUser(t *testing.T) {
+	for info, want := range map[string]string{
+		`{"OSType":"linux","SecurityOptions":["name=seccomp"]}`: "docker 501 20",
+		`{"host":{"security":{"rootless":false}}}`:              "docker 501 20",
+		`{"host":{"security":{"rootless":true}}}`:               "docker 0 0",
+		`{"SecurityOptions":["name=rootless"]}`:                 "docker 0 0",
+		`{"OperatingSystem":"Docker Desktop"}`:                  "docker 0 0",
+		`{"OSType":"windows"}`:                                  "switch it to Linux",
+		`{"ServerErrors":["Cannot connect"]}`:                   "docker info: Cannot connect",
+	} {
+		got := fmt.Sprint(engineOf("docker", []byte(info), 501, 20))
+		if !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %s", info, got, want)
+		}
+	}
+}
+
+func TestMissingEngineIsNamed(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	_, err := findEngine(t.Context(), "")
+	if err == nil || !strings.Contains(err.Error(), "needs Docker or Podman") {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestOutputHasThePathsOfTheHost(t *testing.T) {
+	for dir, place := range map[string]string{
+		"/Users/ann/shop":  "/Users/ann/shop",
+		"/tmp":             "/host/tmp",
+		"C:/Users/Ann Lee": "/host/c/Users/Ann Lee",
+		"//server/share/a": "/host/server/share/a",
+	} {
+		if placeOf(dir) != place {
+			t.Errorf("%s is at %s, want %s", dir, placeOf(dir), place)
+		}
+		var out strings.Builder
+		translator := mounts{place: dir}.translator(&out)
+		const format = "Page: %s/a.html\n\t%[1]s/a.go:1"
+		for piece := range slices.Chunk(fmt.Appendf(nil, format, place), 4) {
+			translator.Write(piece)
+		}
+		if err := translator.flush(); err != nil || out.String() != fmt.Sprintf(format, dir) {
+			t.Errorf("%s: got %q and %v", dir, &out, err)
+		}
+	}
+}
+
+func TestPathsOfWindowsAreReplaced(t *testing.T) {
+	renamed := map[string]string{`..\a`: "../a", `..\a\b`: "../a/b", `C:\x y`: "/host/c/x y"}
+	got := replacePaths(`a => ..\a; b => ..\a\b; c => "C:\\x y"`, renamed)
+	if got != `a => ../a; b => ../a/b; c => "/host/c/x y"` {
+		t.Errorf("got %s", got)
+	}
+}
+
+// tree writes files, in which ROOT stands for their directory, and returns that.
+func tree(t *testing.T, files map[string]string) string {
+	root, err := filepath.EvalSymlinks(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, text := range files {
+		file := filepath.Join(root, name)
+		if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(file, []byte(strings.ReplaceAll(text, "ROOT", filepath.ToSlash(root))), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return root
+}
+
+func TestContainerSharesWhatTheTestsNeed(t *testing.T) {
+	root := tree(t, map[string]string{
+		".git/HEAD":                 "",
+		"repo/.git":                 "",
+		"repo/service/go.mod":       "module service\nreplace a => ../../a\nreplace gone => ../../gone\n",
+		"repo/service/tests/go.mod": "module tests\nreplace b => \"ROOT/b\"\nreplace x => private v1.0.0\n",
+		"space/go.work":             "use ./one\nuse ../two\nreplace a => ../a\n",
+		"space/one/go.mod":          "module one\n",
+		"two/go.mod":                "module two\nreplace b => ../b\n",
+		"a/go.mod":                  "module a\n",
+		"b/go.mod":                  "module b\n",
+		"private/key":               "",
+	})
+	t.Setenv("HOME", root)
+	t.Setenv("USERPROFILE", root)
+	t.Setenv("XDG_CONFIG_HOME", os.DevNull) // or the telemetry of the go command may write there after the test
+	t.Setenv("GOWORK", "")
+	for dir, want := range map[string]string{
+		"repo/service/tests": "a b repo", "space": "a b space two", "space/one": "a b space two", "a": "a",
+	} {
+		t.Chdir(filepath.Join(root, dir))
+		p, err := readProject(t.Context(), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := strings.ReplaceAll(strings.Join(p.mounts.outermost(), " "), placeOf(filepath.ToSlash(root))+"/", "")
+		if got != want {
+			t.Errorf("in %s: got %s, want %s", dir, got, want)
+		}
+	}
+}
+
+func TestArgumentsAndVariables(t *testing.T) {
+	root := tree(t, map[string]string{"m/go.mod": "", "cover/old": "", "traces/old": "", "plans/a": ""})
+	place := placeOf(filepath.ToSlash(root))
+	p := &project{dir: filepath.Join(root, "m"), mounts: make(mounts), goEnv: map[string]string{"GOFLAGS": "'-tags=a b'"}}
+
+	args := p.arguments([]string{"-run", `.\d`, "-coverprofile", filepath.FromSlash("../cover/c"), filepath.FromSlash("./...")})
+	if !slices.Equal(args, []string{"-run", `.\d`, "-coverprofile", place + "/cover/c", "./..."}) {
+		t.Errorf("got the arguments %q", args)
+	}
+	variables := p.variables([]string{
+		"SEEDBED_SEED=3", "SEEDBED_POSTGRES=/opt/bin", "PASSWORD=x", "ZONE=a",
+		"SEEDBED_TRACE=" + filepath.Join(root, "traces", "new", "t"),
+		"SEEDBED_SET=keys=1 faults=" + filepath.Join(root, "plans", "a"),
+	}, []string{"ZONE", "SIZE=2"})
+	for name, want := range map[string]string{
+		"SEEDBED_SEED": "3", "SEEDBED_POSTGRES": "", "PASSWORD": "", "ZONE": "a", "SIZE": "2",
+		"SEEDBED_TRACE": place + "/traces/new/t",
+		"SEEDBED_SET":   "keys=1 faults=" + place + "/plans/a",
+		"GOFLAGS":       "-buildvcs=false '-tags=a b'",
+	} {
+		if variables[name] != want {
+			t.Errorf("%s is %q, want %q", name, variables[name], want)
+		}
+	}
+	shared := p.mounts.outermost()
+	if !slices.Equal(shared, []string{place + "/cover", place + "/plans", place + "/traces"}) {
+		t.Errorf("got the directories %q", shared)
+	}
+}

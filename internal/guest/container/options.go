@@ -1,0 +1,77 @@
+package container
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"seedbed.example/internal/base/goflags"
+)
+
+// Options are the flags of the command simtest that are about the container.
+type Options struct {
+	engine    string   // "" for the first that is running
+	image     string   // "" for that of the user's Go
+	variables []string // each NAME or NAME=VALUE
+}
+
+// TakeFlags removes those flags from the arguments of go test. The options are nil if there is none of them.
+func TakeFlags(args []string) (o *Options, rest []string, err error) {
+	o = new(Options)
+	images, args := goflags.Take(args, "container-image")
+	o.variables, args = goflags.Take(args, "container-env")
+	for _, image := range images {
+		if image == "" || strings.HasPrefix(image, "-") {
+			return nil, nil, fmt.Errorf("-container-image %q: want an image, such as golang:1.27", image)
+		}
+		o.image = image
+	}
+	for _, variable := range o.variables {
+		if variable == "" || strings.ContainsAny(variable[:1], "-=./") {
+			return nil, nil, fmt.Errorf("-container-env %q: want NAME or NAME=VALUE", variable)
+		}
+	}
+	wanted := len(images)+len(o.variables) > 0
+	for i, arg := range args {
+		if goflags.Name(arg) == "args" {
+			rest = append(rest, args[i:]...)
+			break
+		}
+		if goflags.Name(arg) != "container" {
+			rest = append(rest, arg)
+			continue
+		}
+		_, value, hasValue := strings.Cut(arg, "=")
+		switch {
+		case !hasValue && i+1 < len(args) && slices.Contains(engineNames(), args[i+1]):
+			return nil, nil, fmt.Errorf("-container %s: write -container=%[1]s", args[i+1])
+		case slices.Contains(engineNames(), value):
+			o.engine = value
+		case hasValue && value != "true" && value != "false":
+			return nil, nil, fmt.Errorf("%s: want docker or podman. An image follows -container-image, "+
+				"and a flag of your tests with this name follows -args", arg)
+		}
+		wanted = value != "false"
+	}
+	if !wanted {
+		return nil, rest, nil
+	}
+	return o, rest, nil
+}
+
+// flags returns those of a command that repeats a failure. Such a command sets Seedbed's variables itself.
+func (o *Options) flags() []string {
+	flags := []string{"-container"}
+	if o.engine != "" {
+		flags[0] += "=" + o.engine
+	}
+	if o.image != "" {
+		flags = append(flags, "-container-image", o.image)
+	}
+	for _, variable := range o.variables {
+		if !strings.HasPrefix(variable, "SEEDBED_") {
+			flags = append(flags, "-container-env", variable)
+		}
+	}
+	return flags
+}

@@ -1,0 +1,5 @@
+package main
+
+import "example.com/library"
+
+func main() { panic(library.Bug) }
