@@ -30,8 +30,13 @@ func (in invocation) command(test string) string {
 		chdir = " -C " + quoteIfNeeded(in.chdir)
 	}
 	command := "go test" + chdir
-	if info, ok := debug.ReadBuildInfo(); ok && overlay.IsFirstBuild(info) { // go test would compile it all again
+	info, ok := debug.ReadBuildInfo()
+	firstBuild := ok && overlay.IsFirstBuild(info) // go test would compile it all again
+	if firstBuild || in.container != nil {
 		command = "go run" + chdir + " " + module.Path + "/cmd/simtest"
+	}
+	for _, word := range in.container {
+		command += " " + shell.Current().Word(word)
 	}
 	if in.tags != "" {
 		command += " -tags " + quoteIfNeeded(in.tags)

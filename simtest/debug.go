@@ -59,7 +59,7 @@ func (p *property) debug(t testing.TB, config scenarios.Config) {
 // The command needs no seed, since the saved failure runs first.
 func (p *property) debugLine(r *scenarios.Result) string {
 	names := slices.Sorted(maps.Keys(friend.Of(r.World).Children().Starts()))
-	if len(names) == 0 {
+	if len(names) == 0 || invoked().container != nil { // which has no terminal
 		return ""
 	}
 	chosen, first := names[0], len(r.Violations[0].Message)

@@ -14,6 +14,7 @@ import (
 	"sync"
 
 	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/guest/container"
 	"seedbed.example/internal/guest/overlay"
 )
 
@@ -23,6 +24,8 @@ type invocation struct {
 	chdir string // the flag -C, which leads from the user's directory to dir; "" if they are the same
 	dir   string // in which the go command runs; "" if that is unknown
 	tags  string // for the build
+
+	container []string // the flags of the command simtest, if that has started a container
 }
 
 // packageDir is the directory of the package under test, even if a test leaves it.
@@ -33,7 +36,12 @@ var invoked = sync.OnceValue(func() invocation {
 	if byGoTest == nil || byGoTest.Value.String() != "true" { // the user has started the binary itself
 		return invocation{dir: packageDir}
 	}
-	return invocationOf(parents())
+	found := invocationOf(parents())
+	host := container.HostOfTest()
+	if host != nil {
+		found.chdir, found.container = host.Chdir, host.Flags
+	}
+	return found
 })
 
 // A parent is a process that has started this one, directly or not.

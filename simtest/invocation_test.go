@@ -4,6 +4,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"seedbed.example/internal/base/shell"
 )
 
 func TestInvocationHasTheWayFromTheUsersDirectory(t *testing.T) {
@@ -26,5 +28,14 @@ func TestInvocationHasTheWayFromTheUsersDirectory(t *testing.T) {
 		if got := invocationOf(all).chdir; got != want {
 			t.Errorf("%s: got -C %q, want %q", commands, got, want)
 		}
+	}
+}
+
+func TestCommandInAContainerIsForTheHost(t *testing.T) {
+	t.Setenv(shell.PowerShellVariable, "1")
+	got := invocation{chdir: "C:/Ann's shop", container: []string{"-container=podman"}}.command("TestX")
+	want := `go run -C 'C:/Ann''s shop' seedbed.example/cmd/simtest -container=podman -run '^TestX$' `
+	if !strings.HasPrefix(got, want) {
+		t.Errorf("got %s, want it to begin with %s", got, want)
 	}
 }

@@ -19,9 +19,12 @@ const (
 	PowerShell
 )
 
+// PowerShellVariable is set in a container whose output is read in PowerShell.
+const PowerShellVariable = "SEEDBED_INTERNAL_POWERSHELL"
+
 // Current returns the syntax of the user's shell. On Windows that is PowerShell, except in Git Bash and MSYS2.
 func Current() Syntax {
-	if runtime.GOOS == "windows" && os.Getenv("MSYSTEM") == "" {
+	if runtime.GOOS == "windows" && os.Getenv("MSYSTEM") == "" || os.Getenv(PowerShellVariable) != "" {
 		return PowerShell
 	}
 	return POSIX

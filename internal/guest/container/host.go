@@ -10,7 +10,6 @@ const hostVariable = "SEEDBED_INTERNAL_HOST"
 
 // A Host is what a test in the container must know to print commands and paths that work outside of it.
 type Host struct {
-	OS    string
 	Chdir string   // leads from the user's directory to that of the go command; "" if they are the same
 	Flags []string // of the command simtest, for the same container
 }

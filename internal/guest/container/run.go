@@ -14,13 +14,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"time"
 
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/shell"
 )
 
 // volumePlace is where the volume is mounted. A new volume gets the permissions of the directory that it hides, and
@@ -74,11 +74,14 @@ func run(ctx context.Context, o *Options, args []string) error {
 
 	args = p.arguments(args)
 	variables := p.variables(os.Environ(), o.variables)
-	host, err := json.Marshal(Host{OS: runtime.GOOS, Chdir: chdirTo(p.dir), Flags: o.flags()})
+	host, err := json.Marshal(Host{Chdir: chdirTo(p.dir), Flags: o.flags()})
 	if err != nil {
 		return err
 	}
 	variables[hostVariable] = string(host)
+	if shell.Current() == shell.PowerShell {
+		variables[shell.PowerShellVariable] = "1"
+	}
 	cmd := e.runCommand(ctx, p.mounts.add(p.dir), variables)
 
 	copies, err := os.MkdirTemp("", "seedbed-container-")
