@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -79,15 +80,18 @@ func (e *engine) image(ctx context.Context, goVersion string, packages []string)
 		return name, nil
 	}
 
-	empty, err := os.MkdirTemp("", "seedbed-image-")
+	dir, err := os.MkdirTemp("", "seedbed-image-")
 	if err != nil {
 		return "", err
 	}
-	defer os.RemoveAll(empty)
+	defer os.RemoveAll(dir)
+	recipe := "FROM " + official + "\nRUN apt-get update && DEBIAN_FRONTEND=noninteractive " +
+		"apt-get install -y --no-install-recommends " + strings.Join(packages, " ") + "\n"
+	if err := os.WriteFile(filepath.Join(dir, "Dockerfile"), []byte(recipe), 0o666); err != nil {
+		return "", err
+	}
 	fmt.Fprintf(os.Stderr, "simtest: building the image %s. This happens once.\n", name)
-	build := exec.CommandContext(ctx, e.command, "build", "--tag", name, "--file", "-", empty)
-	build.Stdin = strings.NewReader("FROM " + official + "\nRUN apt-get update && DEBIAN_FRONTEND=noninteractive " +
-		"apt-get install -y --no-install-recommends " + strings.Join(packages, " ") + "\n")
+	build := exec.CommandContext(ctx, e.command, "build", "--tag", name, dir)
 	build.Stdout, build.Stderr = os.Stderr, os.Stderr
 	if err := build.Run(); err != nil {
 		// The error is not wrapped, or its exit code would pass for that of the tests.
