@@ -2,9 +2,12 @@
 package simulation
 
 import (
+	"io"
+	"net"
 	"os"
 	"os/signal"
 	"testing"
+	"time"
 
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -20,8 +23,24 @@ func idle() scenarios.Setup {
 func TestFails(t *testing.T) {
 	simtest.Run(t, 1, func(w *sim.World) scenarios.Setup {
 		w.Program("server", sim.Command{Dir: "..", Package: "."})
-		return idle()
+		client := func(c *scenarios.Client) {
+			var answer []byte
+			c.Run(func() { answer = ask() })
+			c.Never("the server answers with a bug", string(answer) == "a bug")
+		}
+		return scenarios.Setup{Faults: "calm", Workload: scenarios.Workload{Clients: 1, Client: client}}
 	})
+}
+
+func ask() []byte {
+	time.Sleep(time.Second) // of simulated time, in which the server starts
+	conn, err := net.Dial("tcp", "server:80")
+	if err != nil {
+		return nil
+	}
+	defer conn.Close()
+	answer, _ := io.ReadAll(conn)
+	return answer
 }
 
 func TestPostgres(t *testing.T) {
