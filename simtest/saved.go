@@ -119,6 +119,10 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Errorf("%s: %s", userPath(file), readable(err.Error()))
 		return true, ""
 	}
+	if err != nil && strings.HasPrefix(err.Error(), "no machines: ") { // the computer is unfit, and not the file
+		t.Errorf("%s was not run: %v", userPath(file), err)
+		return false, ""
+	}
 	if err != nil {
 		return false, staleMessage(file, "unknown: it does not fit the world: "+withKnownNames(err).Error())
 	}
