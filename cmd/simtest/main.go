@@ -87,6 +87,9 @@ func run(ctx context.Context, args []string) error {
 			cmd.Process.Signal(s)
 		}
 	}()
+	if goflags.Has(args, "json") { // gotestsum would count each line of progress as an error
+		return cmd.Wait()
+	}
 	return overlay.WaitWithProgress(cmd, os.Stderr, "the tests")
 }
 
