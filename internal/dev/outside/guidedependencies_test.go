@@ -39,18 +39,20 @@ func followFirstExample(t *testing.T, p *page, code []string) {
 	service, test, fixedInsert, ownClient := code[0], code[1], code[2], code[3]
 	dir := emptyDirectory(t)
 	p.run(t, dir, "go mod init *", 0)
-	p.run(t, dir, "go mod edit *", 0)
+	run(t, dir, takeScript(t, p, "mkdir *", "go -C simulation mod init *", "go -C simulation mod edit *"), 0)
 	schema := fenced.FindStringSubmatch(p.text)[2] // the first block of the page
 	write(t, dir+"/migrations/1_orders.sql", schema)
 	write(t, dir+"/cmd/shop/main.go", service)
-	write(t, dir+"/shop_test.go", test)
-	p.run(t, dir, "go mod tidy", 0)
+	write(t, dir+"/simulation/shop_test.go", test)
+	run(t, dir, takeScript(t, p, "go mod tidy", "cd simulation", "go mod tidy"), 0)
+	run(t, dir, "cat go.mod", 0, "!seedbed")
+	dir += "/simulation"
 	p.shows(t, "an order is stored twice", p.run(t, dir, "go tool simtest", 1))
 
 	const uniqueColumn = "ref text not null unique"
 	checkExcerpt(t, p, uniqueColumn, p.text)
-	replace(t, dir+"/migrations/1_orders.sql", "ref text not null", uniqueColumn)
-	replace(t, dir+"/cmd/shop/main.go", `const insert = "insert into orders (ref) values ($1)"`, fixedInsert)
+	replace(t, dir+"/../migrations/1_orders.sql", "ref text not null", uniqueColumn)
+	replace(t, dir+"/../cmd/shop/main.go", `const insert = "insert into orders (ref) values ($1)"`, fixedInsert)
 	p.run(t, dir, "go tool simtest -v", 0, "passes now. Its failure is fixed: ", "200 seeds hold: ")
 
 	const why = "the last command has run more seeds"
@@ -62,7 +64,7 @@ func followFirstExample(t *testing.T, p *page, code []string) {
 	imports := `"os"; "fmt"; "io"; "net/http"; "strings"; "time"`
 	write(t, dir+"/shop_test.go", strings.Replace(before, `"os"`, imports, 1)+ownClient+"})\n}\n")
 	run(t, dir, "rm -r testdata; SEEDBED_SEEDS=20 go tool simtest -v", 0, "20 seeds hold")
-	replace(t, dir+"/cmd/shop/main.go", "/orders/{ref}", "/elsewhere/{ref}") // so no order is ever confirmed
+	replace(t, dir+"/../cmd/shop/main.go", "/orders/{ref}", "/elsewhere/{ref}") // so no order is ever confirmed
 	run(t, dir, "SEEDBED_SEEDS=20 go tool simtest", 1)
 }
 

@@ -84,6 +84,45 @@ func TestServiceFailsOnlyInARollingUpgrade(t *testing.T) {
 	})
 }
 
+// addTestModule makes the module for the tests of a service as the guide says, and returns its directory. The files of
+// the service's module must be the same at the end of the test.
+func addTestModule(t *testing.T, guide *page, service string) string {
+	before := run(t, service, "cat go.mod go.sum", 0)
+	t.Cleanup(func() {
+		after := read(t, service+"/go.mod") + read(t, service+"/go.sum")
+		if after != before {
+			t.Errorf("the module of the service has changed from\n%s\nto\n%s", before, after)
+		}
+	})
+	run(t, service, takeScript(t, guide, "mkdir *", "cd *", "go mod init *", "go mod edit -require *"), 0)
+	return service + "/simulation"
+}
+
+func TestServiceKeepsItsVersions(t *testing.T) {
+	guide := readCode(t, "docs/guides/service.md")
+	guide.commands = make(map[string]bool)
+	for _, command := range commandsIn(guide.text) {
+		guide.commands[command] = false
+	}
+	const files = "../seedbed/internal/dev/outside/testdata/older"
+	service := emptyDirectory(t)
+	run(t, service, "cp -r "+files+`/cmd .; go mod init example.com/service
+		go mod edit -go 1.21 -require github.com/spf13/cobra@v1.8.1; go mod tidy; cat go.mod`, 0, `go 1\.21\n`)
+	dir := addTestModule(t, guide, service)
+	run(t, dir, "cp ../"+files+"/*.go .; go mod tidy", 0)
+
+	// Since Go 1.22, each iteration of a loop has its own variable.
+	const test, versions = "go tool simtest -v", `(?s)shared loop variable: true.*cobra\sv1\.8\.1.*httpmuxgo121=1`
+	run(t, dir, test, 0, versions)
+	run(t, service, "unset GOWORK; go work init .; go work edit -go 1.21; go work vendor", 0)
+	run(t, dir, "unset GOWORK; GOWORK=off go work init .; "+test, 0, versions)
+
+	replace(t, dir+"/older_test.go", `Dir: "..", Package: "./`, `Package: "../`)
+	run(t, dir, test, 1, "name that module in Command.Dir")
+	replace(t, dir+"/older_test.go", `"../`, `"./`)
+	run(t, dir, test, 1, "name that module in Command.Dir")
+}
+
 func TestServiceGuide(t *testing.T) {
 	p := readPage(t, "docs/guides/service.md")
 	code := only(t, p.code(), 8)
@@ -111,24 +150,29 @@ func TestServiceGuide(t *testing.T) {
 	run(t, dir, `rm service_test.go; go mod edit -droprequire seedbed.example -dropreplace seedbed.example
 		go mod edit -droptool seedbed.example/cmd/simtest
 		go mod tidy; ! grep seedbed go.mod`, 0)
+	service := dir
+	dir = addTestModule(t, p, service)
 	write(t, dir+"/start_test.go", start)
-	run(t, dir, p.take(t, "go mod edit *")+"\n"+p.take(t, "go mod tidy"), 0)
+	p.run(t, dir, "go mod tidy", 0)
 	p.shows(t, "pgw crashes", p.run(t, dir, "go tool simtest -run TestPushgateway", 1))
 	web.run(t, dir, "go doc *", 0, "type Call func")
 	run(t, dir, "rm -r start_test.go testdata", 0)
 
+	withDir := strings.NewReplacer("sim.Command{", `sim.Command{Dir: "..", `)
+	test, smokeTest = withDir.Replace(test), withDir.Replace(smokeTest)
 	write(t, dir+"/service_test.go", test)
-	run(t, dir, "go mod tidy", 0)
+	run(t, dir, takeScript(t, p, "go mod edit -replace *", "go mod tidy"), 0)
 	p.shows(t, "upgrade kv", failService(t, dir, p.take(t, "go tool simtest")))
-	fixService(t, dir)
+	fixService(t, service)
 	run(t, dir, "SEEDBED_SEEDS=1 go tool simtest -v", 0, "fixed")
 	run(t, dir, "rm -r testdata", 0)
 
 	const few, why = "SEEDBED_SEEDS=50 ", "another test runs hundreds of seeds"
 	run(t, dir, p.bounded(t, "SEEDBED_SEEDS=*", "5000", "50", why), 0, `50 seeds hold.* \d+ operations`)
-	run(t, dir, p.bounded(t, "SEEDBED_SET=*", "", few, why), 0, "PASS")
+	run(t, dir, p.bounded(t, "SEEDBED_SET=* go tool simtest", "", few, why), 0, "PASS")
+	run(t, dir, few+p.take(t, "SEEDBED_SET=faults=cloud")+" go tool simtest", 0, "PASS")
 	p.run(t, dir, "SEEDBED_DOCTOR=*", 0, "PASS")
-	run(t, dir, p.bounded(t, "go tool simtest -cover *", "", few, why), 0, `coverage: [6-9]\d`)
+	run(t, dir, p.bounded(t, "go tool simtest -coverpkg=*", "", few, why), 0, `coverage: [6-9]\d`)
 	run(t, dir, p.bounded(t, "SEEDBED_SABOTAGE=*", "", few, why), 0, "wipe .*: NOTICED", "down .*: NOTICED")
 
 	const setup = "\t\treturn scenarios.Setup{"
@@ -137,6 +181,6 @@ func TestServiceGuide(t *testing.T) {
 	run(t, dir, few+"go tool simtest", 0, "PASS")
 
 	write(t, dir+"/service_test.go", test)
-	replace(t, dir+"/cmd/server/database.go", "synchronous(FULL)", "synchronous(OFF)")
+	replace(t, service+"/cmd/server/database.go", "synchronous(FULL)", "synchronous(OFF)")
 	run(t, dir, "go tool simtest", 1, `kv\d crashes`)
 }

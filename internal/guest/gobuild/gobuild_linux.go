@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -132,11 +133,18 @@ func (b Builder) run(cmd *exec.Cmd, what, about string) (string, error) {
 	return strings.TrimSpace(output.String()), nil
 }
 
+// notInModule matches what the go command says about a directory that its module does not have.
+var notInModule = regexp.MustCompile(`directory not found|outside main module|modules listed in go\.work`)
+
 // withRemedy adds to the complaint of the go command what to do, if that is not obvious.
 func withRemedy(complaint string) string {
 	if strings.Contains(complaint, "no matching files found") || strings.Contains(complaint, "no embeddable files") {
 		return complaint + "\nThe program embeds files that another tool generates, such as a user interface. Look for a build " +
 			"tag that leaves them out, or generate them in a checkout and name that in Command.Dir."
+	}
+	if notInModule.MatchString(complaint) {
+		return complaint + "\nFor a program of another module, name that module in Command.Dir, " +
+			`as in sim.Command{Dir: "..", Package: "./cmd/server"}.`
 	}
 	return complaint
 }
