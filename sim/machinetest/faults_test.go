@@ -183,7 +183,7 @@ func TestPauseAtARareSiteIsOneChoice(t *testing.T) {
 			t.Fatalf("got the choices %v and the plan %v", o, shrunk.Plan)
 		}
 		keys = append(keys, shrunk.Config.Overrides[0].Key)
-		const want = "ms in peer.lock (peer.go:75), called by peer.act (peer.go:72), called by peer.lease (peer.go:66)"
+		const want = "ms in peer.lock (peer.go:104), called by peer.act (peer.go:101), called by peer.lease (peer.go:95)"
 		if text := explain.Run(shrunk).String(); !strings.Contains(text, want) {
 			t.Errorf("got\n%s\nwant %q", text, want)
 		}
