@@ -167,6 +167,8 @@ func (t *transport) timeoutFromOutside(request *http.Request) time.Duration {
 
 // invoke begins the operation of a request, and returns the function that ends it.
 func (t *transport) invoke(request *http.Request) (end func(*http.Response, error)) {
+	t.order()
+	defer t.order()
 	if !t.recordsRequests() {
 		return func(*http.Response, error) {}
 	}
@@ -181,6 +183,8 @@ func (t *transport) invoke(request *http.Request) (end func(*http.Response, erro
 	}
 	op := invoke(t.process, input)
 	return func(response *http.Response, err error) {
+		t.order()
+		defer t.order()
 		switch {
 		case err != nil:
 			op.fail(err)
