@@ -42,6 +42,22 @@ func onMachine(file, signature, statement string) edit {
 	return edit{file: file, anchor: " " + signature + " {\n", after: "	if sbInMachine() {\n		" + statement + "\n	}\n"}
 }
 
+// asOutput returns the edit with which a function counts as output of a kind: see output.go.txt.
+func asOutput(file, signature, kind string) edit {
+	return edit{file: file, anchor: " " + signature + " {\n",
+		after: "	defer runtime.SeedbedEndOutput(runtime.SeedbedBeginOutput(runtime.Seedbed" + kind + "))\n"}
+}
+
+// computes returns the edit with which a function of a file of package gob takes some nanoseconds.
+func computes(file, signature, cost string) edit {
+	return edit{file: "encoding/gob/" + file, anchor: " " + signature + " {\n",
+		after: "	runtime.SeedbedComputes(" + cost + ")\n"}
+}
+
+func importsRuntime(file string) edit {
+	return edit{file: file, anchor: "\nimport (\n", after: "	\"runtime\"\n"}
+}
+
 // The calls that the methods of atomic types make first.
 const (
 	atomicPoint = "runtime_seedbedPoint(uintptr(unsafe.Pointer(x)))"
@@ -184,6 +200,40 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 		instead: "		if bubble.sb.machine.on {\n			return bubble.machineNow()\n		}\n		now := bubble.sbNow()\n		sec, nsec = now/1e9, int32(now%1e9)\n"},
 	{file: "runtime/time.go", anchor: "	isChan ", before: "	sbLead int64 // see synctestBubble.lead\n"},
 	{file: "runtime/time.go", anchor: "	if when <= 0 {\n		throw(\"timer when must be positive\")\n", before: "	when = t.sbRound(when)\n"},
+
+	// What a test prints does not change its run.
+	importsRuntime("fmt/print.go"),
+	asOutput("fmt/print.go", "doPrintf(format string, a []any)", "Formats"),
+	asOutput("fmt/print.go", "doPrint(a []any)", "Formats"),
+	asOutput("fmt/print.go", "doPrintln(a []any)", "Formats"),
+	asOutput("fmt/print.go", "Fprintf(w io.Writer, format string, a ...any) (n int, err error)", "Prints"),
+	asOutput("fmt/print.go", "Fprint(w io.Writer, a ...any) (n int, err error)", "Prints"),
+	asOutput("fmt/print.go", "Fprintln(w io.Writer, a ...any) (n int, err error)", "Prints"),
+	asOutput("log/log.go", "appendOutput func([]byte) []byte) error", "Logs"),
+	asOutput("log/slog/logger.go", "log(ctx context.Context, level Level, msg string, args ...any)", "Logs"),
+	asOutput("log/slog/logger.go", "logAttrs(ctx context.Context, level Level, msg string, attrs ...Attr)", "Logs"),
+	asOutput("log/slog/logger.go", "*Logger) With(args ...any) *Logger", "Formats"),
+	asOutput("testing/testing.go", "*common) log(s string)", "Logs"),
+	asOutput("testing/testing.go", "*common) Helper()", "Formats"),
+	importsRuntime("time/time.go"),
+	{file: "time/time.go", anchor: "	return Now().Sub(t)\n", before: "	runtime.SeedbedSince(t.UnixNano())\n"},
+
+	// Tests of clusters spend most of their time in package gob, for messages and for the state that servers save. No log
+	// uses it, so it can take virtual time: that of a slow computer, with its allocations. Schedules depend on these numbers.
+	importsRuntime("encoding/gob/encode.go"),
+	computes("encode.go", "encodeUint(x uint64)", "15"),
+	computes("encode.go", "encode(b *encBuffer, value reflect.Value, ut *userTypeInfo)", "100"),
+	computes("encode.go", "encodeStruct(b *encBuffer, engine *encEngine, value reflect.Value)", "80"),
+	computes("encode.go", "encodeInterface(b *encBuffer, iv reflect.Value)", "250"),
+	importsRuntime("encoding/gob/encoder.go"),
+	computes("encoder.go", "writeMessage(w io.Writer, b *encBuffer)", "5000 + b.Len()"),
+	importsRuntime("encoding/gob/decode.go"),
+	computes("decode.go", "decodeUint() (x uint64)", "25"),
+	computes("decode.go", "decodeStruct(engine *decEngine, value reflect.Value)", "100"),
+	computes("decode.go", "decodeInterface(ityp reflect.Type, state *decoderState, value reflect.Value)", "500"),
+	computes("decode.go", "compileDec(remoteId typeId, ut *userTypeInfo) (engine *decEngine, err error)", "4000"),
+	importsRuntime("encoding/gob/decoder.go"),
+	computes("decoder.go", "readMessage(nbytes int)", "3000 + nbytes/2"),
 
 	// A sync.Once does its work in the first test that needs it. Other tests have the same choices.
 	{file: "sync/once.go", anchor: "func (o *Once) doSlow(f func()) {\n", after: "	runtime_seedbedOnce(true)\n	defer runtime_seedbedOnce(false)\n"},
@@ -454,7 +504,7 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	{file: "time/zoneinfo.go", anchor: "		localOnce.Do(initLocal)\n",
 		before: "		if own := seedbedLocal(); own != nil {\n			return own\n		}\n"},
 	{file: "time/zoneinfo_unix.go", anchor: "func initLocal() {\n",
-		instead: "func initLocal() { localLoc = seedbedLoadLocal() }\n\nfunc seedbedLoadLocal() (localLoc Location) {\n"},
+		instead: "func seedbedLoadLocal() (localLoc Location) {\n"},
 	{file: "time/zoneinfo_unix.go", anchor: "	localLoc.name = \"UTC\"\n", after: "	return\n"},
 	{file: "time/zoneinfo.go", instead: "	zoneinfo := seedbedZoneinfo()\n",
 		anchor: "	zoneinfoOnce.Do(func() {\n		env, _ := syscall.Getenv(\"ZONEINFO\")\n		zoneinfo = &env\n	})\n"},

@@ -43,5 +43,6 @@ func HasSchedules(dir string) bool {
 func withoutSchedules(files map[string]string) {
 	delete(files, "testing/internal/testdeps/seedbed.go")
 	delete(files, "internal/seedbed/loopback/loopback.go")
+	delete(files, "internal/seedbed/loopback/segments.go")
 	files["testing/seedbed_machines.go"] = "package testing\n\nfunc init() { seedbedIgnoreSaved = true }\n"
 }

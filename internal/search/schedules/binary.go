@@ -23,10 +23,6 @@ type Binary struct {
 	Trimmed TrimmedFiles
 }
 
-// stuckAfter is how much real time a run may take, if nothing is known about its test. The other limits count
-// scheduling points, so only this one ends a goroutine that computes or blocks in the kernel for ever.
-const stuckAfter = 10 * time.Second
-
 // A draw is where the choices of a run come from. The words are those of the overlay.
 type draw string
 
@@ -44,7 +40,8 @@ type request struct {
 	count    int           // runs
 	rounds   []round       // one for each run, if it draws
 	keep     int           // how many events
-	limit    time.Duration // of real time
+	limit    time.Duration // for the watchdog
+	unpaced  bool          // the watchdog also stops a run that may need a pace
 	all      bool          // also keep choices whose answer is 0
 	changes  bool          // the test changes files that all processes share
 	silent   bool          // the output is dropped
@@ -77,8 +74,8 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 		os.WriteFile(schedule, []byte(r.schedule.Format()), 0o666)); err != nil {
 		return nil, err
 	}
-	limited, stop := context.WithTimeout(ctx, r.limit)
-	defer stop()
+	limited, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
 	cmd := b.command(limited, r.flags()...)
 	cmd.Env = append(os.Environ(), "SEEDBED_SCHEDULE="+schedule, "SEEDBED_INTERNAL_EVENTS="+shared.Name(),
 		"SEEDBED_INTERNAL_TEST="+r.test, "SEEDBED_INTERNAL_DRAW="+string(r.draw), "TMPDIR="+temporary,
@@ -106,7 +103,12 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 	}
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGQUIT) } // it prints the goroutines
 	start := time.Now()
-	err = cmd.Run()
+	if err := cmd.Start(); err != nil {
+		return nil, err
+	}
+	w := watchdog{limit: r.limit, unpaced: r.unpaced}
+	go func() { stop(w.follow(limited, cmd.Process.Pid, shared)) }()
+	err = cmd.Wait()
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
@@ -115,7 +117,8 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 	}
 	found := &result{request: r, took: time.Since(start), output: unmarked.Replace(output.String())}
 	found.output = b.Trimmed.addSource(found.output)
-	found.success, found.slow = cmd.ProcessState.Success(), limited.Err() != nil
+	found.success, found.stopped = cmd.ProcessState.Success(), context.Cause(limited)
+	found.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 	if len(r.schedule.parallel) > 0 {
 		found.output = withoutParent(found.output)
 	}

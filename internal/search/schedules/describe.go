@@ -156,6 +156,8 @@ func (d *describer) text(e event) string {
 	case e.kind == choose:
 		return fmt.Sprintf("%s\n      of the cases that are ready, %s takes the %s", at, goroutine,
 			ordinal(int(e.parent)+1))
+	case e.kind == split:
+		return fmt.Sprintf("%s\n      here %s reads only a part of what was sent, as TCP allows", at, goroutine)
 	case e.kind == last:
 		return goroutine + " runs only when no other goroutine can"
 	default:

@@ -1,6 +1,7 @@
 package schedules
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -27,6 +28,9 @@ type testSearch struct {
 
 // leastWork is the limit of work for a test that has little of its own: three million scheduling points.
 const leastWork = 150 * time.Millisecond
+
+// mostWork is the limit for a test that no run has shown to end: a hundred million scheduling points.
+const mostWork = 5 * time.Second
 
 // mostEvents is how many events a recording can have.
 const mostEvents = 1 << 20
@@ -87,12 +91,12 @@ func (t *testSearch) leaveOut(reason string, r *result) {
 func (t *testSearch) runTwice(ctx context.Context) (*result, error) {
 	r := t.request(t.From, listed)
 	r.count, r.limit, r.verbose, r.keep = 2, 2*r.limit, true, 1
-	twice, err := t.attempt(ctx, r)
+	twice, err := t.attemptFirst(ctx, r)
 	if err != nil || !twice.exitsAtOnce() {
 		return twice, err
 	}
 	r.count, r.limit = 1, r.limit/2
-	return t.attempt(ctx, r)
+	return t.attemptFirst(ctx, r)
 }
 
 // examine runs the test twice in one process, with goroutines in their natural order. It reports whether there is
@@ -172,9 +176,9 @@ func (t *testSearch) examineFailing(ctx context.Context, natural *result) (bool,
 	if err != nil {
 		return false, err
 	}
-	for mayBeLong { // with the limit that fits a passing run, or else for as long as a run may take
+	if mayBeLong { // with the limit that fits a passing run, or else with the highest
 		if t.passing == nil {
-			t.base.limit *= 64
+			t.base.limit = max(t.base.limit, mostWork)
 		}
 		longer, err := t.again(ctx, t.From, listed)
 		switch {
@@ -184,15 +188,14 @@ func (t *testSearch) examineFailing(ctx context.Context, natural *result) (bool,
 			t.passing = nil
 			t.learn(longer)
 			return true, nil
-		case !longer.slow:
+		case longer.stopped == nil && (longer.Stuck != atLimit || t.passing != nil):
 			natural = longer
 		case natural.Spins == 0: // it may only be a long test, so go test's timeout decides
-			t.LeftOut, t.stuck = longer.obstacle(), &Failure{Kind: Hang, Output: t.evidence(natural.output),
-				Always: true}
+			t.LeftOut = cmp.Or(longer.obstacle(), "a run has more than a hundred million scheduling points")
+			t.stuck = &Failure{Kind: Hang, Output: t.evidence(natural.output), Always: true}
 			t.stuck.Schedule, t.long = saved(natural), true
 			return false, nil
 		}
-		mayBeLong = t.passing == nil && !longer.slow && natural.Stuck == atLimit
 	}
 	if t.passing != nil || natural.raced() {
 		t.Runs = 1

@@ -4,6 +4,8 @@ import "time"
 
 // A Test is what a search has found out about a test, an example or a fuzz target.
 type Test struct {
+	Pace int // how many times longer than usual its work takes on the virtual clock; 0 if it needs no pace
+
 	Name    string
 	Runs    uint64
 	Took    time.Duration

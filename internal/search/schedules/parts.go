@@ -29,7 +29,7 @@ func (t *testSearch) completeInParts(ctx context.Context) error {
 		if t.blocked == nil || t.Failure != nil {
 			break
 		}
-		if t.blocked.slow {
+		if t.blocked.stopped != nil {
 			slow++
 		}
 		if len(reasons) == mostParts || slow > mostSlowParts {

@@ -7,12 +7,13 @@ import (
 	"io"
 	"math"
 	"strings"
+	"time"
 )
 
 // The layout of the file in which a test binary keeps what happens: see the files that package
 // overlay adds to the packages runtime and testing.
 const (
-	headerSize = 128
+	headerSize = 256
 	notesSize  = 1 << 20
 	stackDepth = 20
 	eventSize  = 8*6 + 8*stackDepth
@@ -20,6 +21,8 @@ const (
 
 // A header says how far a process has come.
 type header struct {
+	meter
+
 	Seed    uint64 // of the run that has begun last
 	Phase   uint64
 	Passed  uint64 // runs
@@ -37,6 +40,12 @@ type header struct {
 
 	Parallel uint64 // 1 if the test has called Parallel
 	Steps    uint64 // the scheduling points of the last run that has ended
+}
+
+// A meter is the part of a header that changes all the time.
+type meter struct {
+	Cost    time.Duration // of the work of all runs on an ordinary computer; the same on each
+	Elapsed time.Duration // on the virtual clock, in the latest run
 }
 
 // The phases of a process.

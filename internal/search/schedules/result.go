@@ -2,7 +2,6 @@ package schedules
 
 import (
 	"cmp"
-	"fmt"
 	"net/netip"
 	"regexp"
 	"slices"
@@ -16,10 +15,10 @@ type result struct {
 	request
 	recording
 	*transcript
-	success bool // its exit code was 0
-	slow    bool // it was stopped when the limit of real time was over
-	took    time.Duration
-	output  string
+	success   bool  // its exit code was 0
+	stopped   error // why the watchdog has stopped it; nil if it has not
+	took, cpu time.Duration
+	output    string
 }
 
 // passed reports whether each run that has begun has passed, and so has TestMain.
@@ -29,7 +28,7 @@ func (r *result) passed() bool {
 
 // void reports whether the last run has reached the limit of work and has not stayed busy. Its clock was put forward to
 // find that out, so the run says nothing about the test.
-func (r *result) void() bool { return r.Hurried != 0 && r.Stuck != atLimit && !r.slow }
+func (r *result) void() bool { return r.Hurried != 0 && r.Stuck != atLimit && r.stopped == nil }
 
 // testFailed reports whether the process failed because the test did.
 func (r *result) testFailed() bool { return !r.passed() && !r.void() && r.obstacle() == "" }
@@ -47,8 +46,8 @@ func (r *result) obstacle() string {
 	switch {
 	case strings.Contains(r.output, "from outside bubble"):
 		return "it shares a channel or timer with a goroutine outside of its bubble"
-	case r.slow:
-		return fmt.Sprintf("a run takes more than %v of real time", r.limit.Round(time.Second)/time.Duration(r.count))
+	case r.stopped != nil:
+		return r.stopped.Error()
 	case r.Nested != 0 && r.Intact == 0:
 		return "it fails"
 	case r.success && r.Failed == 0:

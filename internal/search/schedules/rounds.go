@@ -23,8 +23,7 @@ type round struct {
 	Shortest, Longest uint32
 
 	// Rates are those of each kind of choice, out of 1 << 32. A seed without a limit of choices has its own.
-	Rates [last + 1]uint32
-	_     uint32
+	Rates [kinds]uint32
 }
 
 func writeRounds(path string, rounds []round) error {

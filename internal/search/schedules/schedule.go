@@ -18,6 +18,7 @@ type Schedule struct {
 	parallel        []string      // the tests that run together; none if one runs alone
 	subtests, specs []string      // that are left out
 	limit, timeout  time.Duration // of work, 0 for none, and of virtual time
+	pace            int           // how many times longer than usual work takes; 0 means 1
 	race            bool          // only the race detector sees its failure
 	leak            string        // how a goroutine waits that the test must not leave behind
 }
@@ -52,6 +53,8 @@ const (
 	choose             // a select takes another case
 	timer              // a timer fires after others of the same moment
 	last               // a goroutine runs only when no other can
+	split              // a read from a connection ends with a segment
+	kinds              // their number
 )
 
 // stall is the answer to a delay with which a goroutine waits until all others are blocked. The answer 1 lets each run
@@ -75,11 +78,11 @@ func (c Choice) pause() time.Duration {
 const zero kind = 100
 
 // newSecond is the kind of an event that is no choice: the first reading of the clock in another second.
-const newSecond = zero + last + 1
+const newSecond = zero + kinds
 
 // version is that of the files that Format returns. Since version 2 the last line is "end", so that
 // a truncated file is noticed.
-const version = 4
+const version = 5
 
 // Format returns the text of a schedule for a file. Package testing reads it, with the overlay.
 func (s *Schedule) Format() string {
@@ -102,6 +105,9 @@ func (s *Schedule) Format() string {
 	}
 	if s.limit != 0 || s.timeout != defaultTimeout {
 		fmt.Fprintf(&b, "limit %v %v\n", s.limit, s.timeout)
+	}
+	if s.pace > 1 {
+		fmt.Fprintf(&b, "pace %d\n", s.pace)
 	}
 	if s.race {
 		b.WriteString("race\n")

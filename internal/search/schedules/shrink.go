@@ -187,7 +187,7 @@ func (s *shrinker) shrinkChoices(best []Choice) []Choice {
 		return nil
 	}
 	best = s.lastChoices(best)
-	for _, k := range []kind{timer, choose, wake, last, delay} { // whole kinds first
+	for _, k := range []kind{split, timer, choose, wake, last, delay} { // whole kinds first
 		rest := slices.DeleteFunc(slices.Clone(best), func(c Choice) bool { return c.kind == k })
 		if len(rest) > 0 && len(rest) < len(best) && s.fails(rest) {
 			best = rest

@@ -1,0 +1,87 @@
+//go:build long || slow
+
+package schedules
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestOutputKeepsARun(t *testing.T) {
+	b := build(t, "work")
+	run := func(log string, r request) (*result, string) {
+		t.Setenv("LOG", log)
+		found, err := b.run(t.Context(), r)
+		if err != nil || !found.passed() {
+			t.Fatalf("%s: got %+v, %v", log, found, err)
+		}
+		return found, regexp.MustCompile(`digest \S+`).FindString(found.output)
+	}
+	digests := make(map[string]bool)
+	const tried = 6
+	for seed := range uint64(tried) {
+		r := request{test: "TestCluster", draw: seeds, keep: mostEvents, limit: stuckAfter}
+		r.schedule = Schedule{Seed: seed, Bubble: OfProcess, start: usualStart(), timeout: defaultTimeout}
+		silent, want := run("none", r.withRounds(round{Seed: seed}))
+		digests[want] = true
+
+		r.draw, r.count, r.schedule.Choices = listed, 1, silent.choices()
+		for log := range strings.FieldsSeq("none log logfile slog json fmt fmtfile since now stringer testing") {
+			_, got := run(log, r)
+			if got != want {
+				t.Errorf("seed %d has the %s, but with the log %q the %s", seed, want, log, got)
+			}
+		}
+	}
+	if len(digests) != tried {
+		t.Errorf("%d seeds have only %d digests", tried, len(digests))
+	}
+}
+
+func TestSearchReachesTheWriterOfALog(t *testing.T) {
+	search(t, build(t, "work"), "TestWriterLosesALine", "a line is lost", `log_test.go.*\n.*waits`, `waits`)
+}
+
+func TestSearchFindsAShortRead(t *testing.T) {
+	search(t, build(t, "work"), "TestShortRead", "half a frame", `read\(receiver, frame\)\n.*reads only a part`)
+}
+
+func TestWorkAndSocketsRaiseNoFalseAlarm(t *testing.T) {
+	b := build(t, "work")
+	b.Args = []string{"-test.run=TestCorrect"}
+	tests := searchAll(t, &Search{Binary: b, Seeds: 30})
+	for _, test := range tests {
+		if test.Failure != nil || test.LeftOut != "" || test.Pace != 0 {
+			t.Errorf("got %+v with the failure %+v", test, test.Failure)
+		}
+	}
+	if len(tests) != 5 {
+		t.Errorf("%d tests, want 5", len(tests))
+	}
+}
+
+func TestLoopThatComputesGetsAPace(t *testing.T) {
+	b := build(t, "work")
+	b.Args = []string{"-test.run=TestHashesForAWhile"}
+	test := searchAll(t, &Search{Binary: b, Seeds: 2})["TestHashesForAWhile"]
+	if test.Pace < paceStep || test.Runs != 2 || test.LeftOut != "" {
+		t.Errorf("got %+v, want two runs at a slow pace", test)
+	}
+}
+
+func TestWatchdogSparesWork(t *testing.T) {
+	w := watchdog{limit: 10 * time.Second}
+	for _, look := range []struct {
+		cost, seconds time.Duration
+		want          string
+	}{
+		{1, 9, ""}, {2, 30, ""}, {2, 39, ""}, {2, 41, "without synchronizing"}, {3, 59, ""}, {4, 61, "of CPU time"},
+	} {
+		err := w.verdict(meter{Cost: look.cost}, look.seconds*time.Second)
+		if (err == nil) != (look.want == "") || err != nil && !strings.Contains(err.Error(), look.want) {
+			t.Errorf("%+v: got %v", look, err)
+		}
+	}
+}
