@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"regexp"
@@ -55,59 +56,110 @@ func helpLines(help, heading string) (lines [][2]string) {
 	return lines
 }
 
-// commands describes each command as its help does.
-func commands() (string, error) {
-	var b strings.Builder
-	index := table{{"command", "purpose"}}
-	var describe func(path ...string) error
-	describe = func(path ...string) error {
-		help, err := seedbed(slices.Concat([]string{"help"}, path)...)
-		if err != nil {
-			return err
-		}
-		if len(path) > 0 {
-			b.WriteString(describeCommand(path, help))
-		}
-		if slices.Equal(path, []string{"compare"}) {
-			rows, err := comparisons(help)
-			fmt.Fprintf(&b, "\n%v", rows)
-			return err
-		}
-		for _, sub := range helpLines(help, "Available Commands") {
-			if sub[0] == "help" || slices.Equal(path, []string{"completion"}) {
-				continue // the texts of the library that parses flags
-			}
-			if len(path) == 0 {
-				index = append(index, []string{fmt.Sprintf("[%s](#seedbed-%[1]s)", sub[0]), plain(sub[1])})
-			}
-			if err := describe(append(slices.Clip(path), sub[0])...); err != nil {
-				return err
-			}
-		}
-		return nil
-	}
-	err := describe()
-	return index.String() + b.String(), err
+// flagsOf returns the name and the meaning of each flag in a help text.
+func flagsOf(help string) [][2]string {
+	return slices.DeleteFunc(helpLines(help, "Flags"), func(flag [2]string) bool { return flag[0] == helpFlag })
 }
 
-func describeCommand(path []string, help string) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "\n## seedbed %s\n\n", strings.Join(path, " "))
-	for _, usage := range helpLines(help, "Usage") {
-		fmt.Fprintf(&b, "    %s\n", usage[0])
+// A commandHelp is the help text of a command. The name is without "seedbed".
+type commandHelp struct{ name, text string }
+
+// helpTexts returns the help of a command, and then that of each one below it that gets a section.
+func helpTexts(path ...string) ([]commandHelp, error) {
+	text, err := seedbed(slices.Concat([]string{"help"}, path)...)
+	if err != nil {
+		return nil, err
 	}
-	description, _, _ := strings.Cut(help, "\n\nUsage:\n")
-	description, _, _ = strings.Cut(description, "\n\nThis program has no fleet") // which depends on how it was built
-	description = regexp.MustCompile(`(?m)^ {1,3}(\S)`).ReplaceAllString(description, "    $1")
-	fmt.Fprintf(&b, "\n%s\n", strings.TrimSpace(description))
-	flags := table{{"flag", "meaning"}}
-	for _, flag := range helpLines(help, "Flags") {
-		if flag[0] != helpFlag {
-			flags = append(flags, []string{code(flag[0]), plain(flag[1])})
+	name := strings.Join(path, " ")
+	all := []commandHelp{{name, text}}
+	for _, sub := range helpLines(text, "Available Commands") {
+		// Comparisons get a table, and the other two have the texts of the library that parses flags.
+		if name == "compare" || name == "completion" || sub[0] == "help" {
+			continue
+		}
+		below, err := helpTexts(append(slices.Clip(path), sub[0])...)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, below...)
+	}
+	return all, nil
+}
+
+// commands describes each command as its help does.
+func commands() (string, error) {
+	all, err := helpTexts()
+	if err != nil {
+		return "", err
+	}
+	root, subcommands := all[0], all[1:]
+	index := table{{"command", "purpose"}}
+	for _, sub := range helpLines(root.text, "Available Commands") {
+		if sub[0] != "help" {
+			index = append(index, []string{fmt.Sprintf("[%s](#seedbed-%[1]s)", sub[0]), plain(sub[1])})
 		}
 	}
-	if len(flags) > 1 {
-		fmt.Fprintf(&b, "\n%v", flags)
+	shared := sharedFlags(subcommands)
+	sharedRows := table{{"flag", "meaning"}}
+	for _, name := range slices.Sorted(maps.Keys(shared)) {
+		sharedRows = append(sharedRows, []string{code(name), plain(shared[name])})
+	}
+	var b strings.Builder
+	fmt.Fprintf(&b, "%v\n## Shared flags\n\n%v", index, sharedRows)
+	for _, help := range subcommands {
+		b.WriteString(describeCommand(help, shared))
+		if help.name == "compare" {
+			rows, err := comparisons(help.text)
+			if err != nil {
+				return "", err
+			}
+			fmt.Fprintf(&b, "\n%v", rows)
+		}
+	}
+	return b.String(), nil
+}
+
+// sharedFlags returns the meanings of the flags that are the same in several commands, by their names.
+func sharedFlags(all []commandHelp) map[string]string {
+	shared := make(map[string]string)
+	seen := make(map[[2]string]bool)
+	for _, help := range all {
+		for _, flag := range flagsOf(help.text) {
+			if seen[flag] {
+				shared[flag[0]] = flag[1]
+			}
+			seen[flag] = true
+		}
+	}
+	return shared
+}
+
+func describeCommand(help commandHelp, shared map[string]string) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "\n## seedbed %s\n", help.name)
+	usage := strings.TrimSuffix(helpLines(help.text, "Usage")[0][0], " [flags]")
+	if usage != "seedbed "+help.name { // without arguments, it would only repeat the heading
+		fmt.Fprintf(&b, "\n    %s\n", usage)
+	}
+	description, _, _ := strings.Cut(help.text, "\n\nUsage:\n")
+	description, _, _ = strings.Cut(description, "\n\nThis program can't share hunts") // which depends on how it was built
+	description = regexp.MustCompile(`(?m)^ {1,3}(\S)`).ReplaceAllString(description, "    $1")
+	fmt.Fprintf(&b, "\n%s\n", strings.TrimSpace(description))
+	own := table{{"flag", "meaning"}}
+	var others []string
+	for _, flag := range flagsOf(help.text) {
+		if shared[flag[0]] == flag[1] {
+			name, _, _ := strings.Cut(flag[0], " ")
+			others = append(others, code(name))
+		} else {
+			own = append(own, []string{code(flag[0]), plain(flag[1])})
+		}
+	}
+	if len(own) > 1 {
+		fmt.Fprintf(&b, "\n%v", own)
+	}
+	if len(others) > 0 {
+		fmt.Fprintf(&b, "\n[Shared flags](#shared-flags): %s.\n", strings.Join(others, ", "))
 	}
 	return b.String()
 }
@@ -121,10 +173,8 @@ func comparisons(help string) (table, error) {
 			return nil, err
 		}
 		var flags []string
-		for _, flag := range helpLines(help, "Flags") {
-			if flag[0] != helpFlag {
-				flags = append(flags, code(flag[0]))
-			}
+		for _, flag := range flagsOf(help) {
+			flags = append(flags, code(flag[0]))
 		}
 		rows = append(rows, []string{code(sub[0]), plain(sub[1]), strings.Join(flags, ", ")})
 	}
@@ -148,16 +198,46 @@ func listed(section string) func() (string, error) {
 	}
 }
 
+// checkersWithoutModels leaves out the checkers that have the same row in the table of models.
+func checkersWithoutModels() (string, error) {
+	checkers, err := listed("checkers")()
+	if err != nil {
+		return "", err
+	}
+	models, err := listed("models")()
+	rows := slices.DeleteFunc(slices.Collect(strings.Lines(checkers)), func(row string) bool {
+		return strings.HasPrefix(row, "| `") && strings.Contains(models, row)
+	})
+	return strings.Join(rows, ""), err
+}
+
+// usualRanges has the fields that many kinds of fault have. The page states their ranges once.
+var usualRanges = map[string]string{
+	"node":  "1 to N",
+	"nodes": "1 to N, each at most once",
+	"kinds": "names, each at most once",
+	"rate":  "more than 0%, at most 100%",
+	"times": "1 to 1000000000",
+}
+
 func kindsOfFault() (string, error) {
+	usual := table{{"field", "values"}}
+	for _, field := range slices.Sorted(maps.Keys(usualRanges)) {
+		usual = append(usual, []string{code(field), usualRanges[field]})
+	}
 	rows := table{{"fault", "what happens", "fields"}}
 	for _, k := range faults.Kinds() {
 		var fields []string
 		for _, p := range k.Parameters {
-			fields = append(fields, fmt.Sprintf("%s: %s (%s)", code(p.ID), plain(p.Summary), p.Range))
+			field := code(p.ID) + ": " + plain(p.Summary)
+			if p.Range != usualRanges[p.ID] {
+				field += " (" + p.Range + ")"
+			}
+			fields = append(fields, field)
 		}
 		rows = append(rows, []string{code(k.ID), plain(k.Summary), strings.Join(fields, "<br>")})
 	}
-	return rows.String(), nil
+	return usual.String() + "\n" + rows.String(), nil
 }
 
 func cacheEntries() (string, error) {

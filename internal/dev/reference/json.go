@@ -56,7 +56,7 @@ func (s *source) jsonOutput() (string, error) {
 	}
 	rows := table{{"output of", "is"}}
 	for _, command := range slices.Sorted(maps.Keys(printed)) {
-		rows = append(rows, []string{command, strings.Join(printed[command], "<br>")})
+		rows = append(rows, []string{command, strings.Join(slices.Compact(printed[command]), "<br>")})
 	}
 	tables := make(map[string]table)
 	for len(c.pending) > 0 {
@@ -72,9 +72,24 @@ func (s *source) jsonOutput() (string, error) {
 	}
 	text := rows.String()
 	for _, name := range slices.Sorted(maps.Keys(tables)) {
-		text += fmt.Sprintf("\n## %s object\n\n%v", name, tables[name])
+		text += fmt.Sprintf("\n## %s object\n\n%s", name, describeObject(tables[name], tables))
 	}
 	return text, c.err
+}
+
+// alsoHas begins the sentence that stands for the fields of an embedded object.
+const alsoHas = "It also has the fields of "
+
+// describeObject returns the table of an object. If that ends with all fields of another one, a link replaces those.
+func describeObject(rows table, all map[string]table) string {
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		embedded := all[name][1:]
+		own := len(rows) - len(embedded)
+		if own > 1 && reflect.DeepEqual(rows[own:], embedded) {
+			return fmt.Sprintf("%v\n%s%s.\n", rows[:own], alsoHas, linkToObject(name))
+		}
+	}
+	return rows.String()
 }
 
 // value describes an expression. The keys of a map literal are its fields.
@@ -147,8 +162,15 @@ func (c *schema) link(t *types.Named) string {
 	} else if !types.Identical(known, t) {
 		c.err = fmt.Errorf("%v and %v would both be called %q", known, t, name)
 	}
+	return linkToObject(name)
+}
+
+func linkToObject(name string) string {
 	return fmt.Sprintf("[%s](#%s-object)", name, strings.ReplaceAll(name, " ", "-"))
 }
+
+// docLink matches a link of a doc comment, but not an index as in votes[b].
+var docLink = regexp.MustCompile(`\B\[(.*?)]`)
 
 // fields returns a row for each field that encoding/json writes.
 func (c *schema) fields(t types.Type, optional bool) (rows table) {
@@ -169,7 +191,7 @@ func (c *schema) fields(t types.Type, optional bool) (rows table) {
 				kind += ", optional"
 			}
 			// The links of a doc comment would lead nowhere here.
-			meaning := strings.NewReplacer("[", "`", "]", "`").Replace(plain(c.source.comments[f.Pos()]))
+			meaning := docLink.ReplaceAllString(plain(c.source.comments[f.Pos()]), "`$1`")
 			rows = append(rows, []string{code(cmp.Or(name, f.Name())), kind, meaning})
 		}
 	}

@@ -62,7 +62,7 @@ func (s *source) parts() []part {
 		{"faults.md", "profiles", listed("profiles")},
 		{"names.md", "scenarios", listed("scenarios")},
 		{"names.md", "strategies", listed("strategies")},
-		{"names.md", "checkers", listed("checkers")},
+		{"names.md", "checkers", checkersWithoutModels},
 		{"names.md", "models", listed("models")},
 		{"names.md", "levels", listed("levels")},
 		{"histories.md", "histories", s.histories},

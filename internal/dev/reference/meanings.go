@@ -37,5 +37,6 @@ var meanings = map[string]string{
 	"verdict": "`holds`, `violated` or `unknown`", "version": "the version of the module",
 	"violations": "empty unless the verdict is violated", "wallSeconds": "real time",
 
-	"sim trace event.kind": "such as `send`, `deliver`, `timer`, `crash` or `fault`: see `sim.TraceEventKind`",
+	"explain explanation.last": "the state at the end, of the nodes that the violation involves",
+	"sim trace event.kind":     "such as `send`, `deliver`, `timer`, `crash` or `fault`: see `sim.TraceEventKind`",
 }

@@ -15,10 +15,10 @@ func TestDeclaredJSONFieldsRemain(t *testing.T) {
 	_, text, _ := strings.Cut(read(t, directory+"json.md"), "<!-- generated: json -->")
 	text, _, _ = strings.Cut(text, "<!-- end -->")
 	sections := strings.Split(strings.ReplaceAll(text, "`", ""), "\n## ")
-	walk := schemaWalk{objects: make(map[string]table)}
+	walk := schemaWalk{objects: make(map[string]string)}
 	for _, section := range sections[1:] {
 		name, _, _ := strings.Cut(section, " object\n")
-		walk.objects[name] = rowsOf(section)
+		walk.objects[name] = section
 	}
 	for _, row := range rowsOf(sections[0]) {
 		for command := range strings.SplitSeq(row[0], ", ") {
@@ -40,11 +40,21 @@ func rowsOf(text string) (rows table) {
 
 // A schemaWalk follows the links between the tables of objects.
 type schemaWalk struct {
-	objects map[string]table // the fields and their types, by the name of the object
+	objects map[string]string // the section of each, by its name
 	facts   []string
 }
 
 var objectLink = regexp.MustCompile(`^\[(.*)]\(#.*-object\)$`)
+
+// fieldsOf returns the fields of an object and their types, including those for which it refers to another object.
+func (w *schemaWalk) fieldsOf(object string) table {
+	own, link, embeds := strings.Cut(w.objects[object], alsoHas+"[")
+	if !embeds {
+		return rowsOf(own)
+	}
+	embedded, _, _ := strings.Cut(link, "]")
+	return append(rowsOf(own), w.fieldsOf(embedded)...)
+}
 
 // add adds the facts about a value and its parts. It does not enter an enclosing object again.
 func (w *schemaWalk) add(path, kind string, enclosing []string) {
@@ -66,7 +76,7 @@ func (w *schemaWalk) add(path, kind string, enclosing []string) {
 	case slices.Contains(enclosing, link[1]):
 		w.facts = append(w.facts, path+" object")
 	default:
-		for _, field := range w.objects[link[1]] {
+		for _, field := range w.fieldsOf(link[1]) {
 			fieldPath := path + "." + field[0]
 			fieldKind, optional := strings.CutSuffix(field[1], ", optional")
 			if !optional {

@@ -3,8 +3,8 @@
 package linux
 
 import (
+	"cmp"
 	"flag"
-	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -17,16 +17,11 @@ func TestPageOfOptions(t *testing.T) {
 		t.Fatal(err)
 	}
 	text, _, _ := strings.Cut(string(old), head)
-	text += head
-	var plain []string
+	var rows [][2]string
 	for _, rule := range optionRules {
-		if rule.note == "" {
-			plain = append(plain, "`"+rule.name+"`")
-		} else {
-			text += fmt.Sprintf("| `%s` | %s |\n", rule.name, rule.note)
-		}
+		rows = append(rows, [2]string{rule.name, cmp.Or(rule.note, "They work as in Linux.")})
 	}
-	text += "| " + strings.Join(plain, ", ") + " | They work as in Linux. |\n"
+	text += head + mergedRows(rows)
 	if flag.Lookup("rewrite").Value.String() == "true" {
 		if err := os.WriteFile(page, []byte(text), 0o666); err != nil {
 			t.Fatal(err)

@@ -18,6 +18,23 @@ var errorNames = map[syscall.Errno]string{
 	syscall.ENOSYS: "ENOSYS", syscall.EOPNOTSUPP: "EOPNOTSUPP", syscall.EPERM: "EPERM",
 }
 
+// mergedRows returns rows of Markdown for names and their descriptions. Names with the same description share a row.
+func mergedRows(rows [][2]string) (text string) {
+	var descriptions []string
+	names := make(map[string][]string)
+	for _, row := range rows {
+		name, description := row[0], row[1]
+		if names[description] == nil {
+			descriptions = append(descriptions, description)
+		}
+		names[description] = append(names[description], "`"+name+"`")
+	}
+	for _, description := range descriptions {
+		text += fmt.Sprintf("| %s | %s |\n", strings.Join(names[description], ", "), description)
+	}
+	return text
+}
+
 func TestPageOfCalls(t *testing.T) {
 	const page, head = "../../../docs/reference/linux/README.md", "| call | support | note |\n|---|---|---|\n"
 	old, err := os.ReadFile(page)
@@ -25,7 +42,7 @@ func TestPageOfCalls(t *testing.T) {
 		t.Fatal(err)
 	}
 	text, _, _ := strings.Cut(string(old), head)
-	text += head
+	var rows [][2]string
 	amd64, arm64 := namesOn("amd64"), namesOn("arm64")
 	for _, name := range slices.Sorted(maps.Keys(supported)) {
 		if !slices.Contains(amd64[:], name) && !slices.Contains(arm64[:], name) {
@@ -40,8 +57,9 @@ func TestPageOfCalls(t *testing.T) {
 		case s.note != "":
 			level = "partial"
 		}
-		text += fmt.Sprintf("| `%s` | %s | %s |\n", name, level, s.note)
+		rows = append(rows, [2]string{name, level + " | " + s.note})
 	}
+	text += head + mergedRows(rows)
 	if flag.Lookup("rewrite").Value.String() == "true" {
 		if err := os.WriteFile(page, []byte(text), 0o666); err != nil {
 			t.Fatal(err)
