@@ -20,7 +20,7 @@ import (
 // testCommand is go test with goroutines whose order a seed decides.
 func (a *app) testCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "test [-seeds N] [-for TIME] [-from SEED] [-leaks] [FLAGS OF go test] [PACKAGES]",
+		Use:   "test [-seeds N] [-for TIME] [-from SEED] [-keep-going] [-leaks[=ignore]] [-plain=false] [FLAGS OF go test] [PACKAGES]",
 		Short: "run go tests with goroutines in an order that a seed decides",
 		Long: `Test is go test, except that SEEDBED_SEED decides in which order the goroutines of
 testing/synctest bubbles run. The same seed is always the same run. With -count,
@@ -31,9 +31,15 @@ goroutine, in that many runs of each test. With -for it searches for that long.
 Tests that were not written for a bubble run in one if they can. For each test
 that fails, it finds the few code locations where a goroutine must wait, and
 saves them in testdata/seedbed. From then on the test runs with them first.
-After the search, all tests run once as they do with go test.
+After the search, all tests run once in real time, as they do with go test.
+-plain=false skips that. Without a search, it leaves only the saved failures of a
+package that has some.
 
-A leak that every order has is only a note. With -leaks it fails the test.
+With -keep-going a test gets all its seeds even if it fails. A table then says how
+often each test has failed, with a seed, and the log and the files of that run.
+
+A leak that every order has is only a note. With -leaks it fails the test, and
+with -leaks=ignore no leak does.
 
 Exit codes: 0 the tests pass, 1 a test fails or does not compile, 2 error,
 3 unknown: a test was not searched, or a saved schedule no longer applies.`,
@@ -51,6 +57,10 @@ func (a *app) test(c *cobra.Command, args []string) error {
 		return c.Help()
 	}
 	search, args, err := searchFlags(args)
+	if err != nil {
+		return err
+	}
+	args, err = changeDirectory(args)
 	if err != nil {
 		return err
 	}
@@ -137,6 +147,7 @@ func (a *app) concludeTests(out io.Writer, session *testrun.Session, search bool
 				fmt.Fprintln(out, note)
 			}
 		}
+		r.PrintTable(out)
 		a.code = testrun.Graver(a.code, r.Code)
 		sum.Add(r.Counts)
 	}
@@ -145,6 +156,8 @@ func (a *app) concludeTests(out io.Writer, session *testrun.Session, search bool
 	}
 	switch {
 	case !search || testrun.Graver(a.code, exitUnknown) != exitUnknown:
+	case sum.LeftOut+sum.Subtests > 0 && session.SkipPlain:
+		fmt.Fprintln(out, "unknown: what is left out above was not searched. Without -plain=false it runs as with go test.")
 	case sum.LeftOut+sum.Subtests > 0:
 		fmt.Fprintln(out, "unknown: what is left out above was not searched, and has not failed as with go test. "+
 			"To search only the rest, use -run or -skip.")

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"os"
 	"runtime"
 	"slices"
 	"strconv"
@@ -27,24 +28,68 @@ const goTimeout = 10 * time.Minute
 // withFlags puts flags before the arguments of go test.
 func withFlags(args []string, flags ...string) []string { return slices.Concat(flags, args) }
 
-// takeSwitch removes a flag without a value from the arguments, and reports whether it is set.
-func takeSwitch(args []string, name string) (set bool, rest []string, err error) {
+// takeSwitch removes a flag that needs no value from the arguments. It returns "true", "false", one of the other words
+// that the flag takes, or "" if it is not there.
+func takeSwitch(args []string, name string, words ...string) (value string, rest []string, err error) {
 	for i, arg := range args {
 		switch goflags.Name(arg) {
 		case "args":
-			return set, append(rest, args[i:]...), nil
+			return value, append(rest, args[i:]...), nil
 		case name:
-			_, value, has := strings.Cut(arg, "=")
-			if set, err = strconv.ParseBool(value); !has {
-				set = true
-			} else if err != nil {
-				return false, nil, fmt.Errorf("-%s=%q: want true or false", name, value)
+			_, given, has := strings.Cut(arg, "=")
+			set, err := strconv.ParseBool(given)
+			switch {
+			case !has || err == nil:
+				value = strconv.FormatBool(set || !has)
+			case slices.Contains(words, given):
+				value = given
+			default:
+				others := strings.Join(append(words, "true"), ", ")
+				return "", nil, fmt.Errorf("-%s=%q: want %s or false", name, given, others)
 			}
 		default:
 			rest = append(rest, arg)
 		}
 	}
-	return set, rest, nil
+	return value, rest, nil
+}
+
+// takeSwitches sets the options of a search that need no value.
+func (s *search) takeSwitches(args []string) (rest []string, err error) {
+	leaks, args, err := takeSwitch(args, "leaks", "ignore")
+	if err != nil {
+		return nil, err
+	}
+	keepGoing, args, err := takeSwitch(args, "keep-going")
+	if err != nil {
+		return nil, err
+	}
+	plain, args, err := takeSwitch(args, "plain")
+	if err != nil {
+		return nil, err
+	}
+	s.Leaks, s.IgnoreLeaks = leaks == "true", leaks == "ignore"
+	s.KeepGoing, s.SkipPlain = keepGoing == "true", plain == "false"
+	failFast, _, _ := takeSwitch(args, "failfast") // go test reports a wrong one
+	if s.KeepGoing && failFast == "true" {
+		return nil, errors.New("-keep-going and -failfast contradict each other: use one of them")
+	}
+	return args, nil
+}
+
+// changeDirectory does what -C does for the go command, and removes that flag.
+func changeDirectory(args []string) (rest []string, err error) {
+	directories, rest := goflags.Take(args, "C")
+	if len(directories) == 0 {
+		return rest, nil
+	}
+	if len(directories) > 1 || directories[0] == "" {
+		return nil, errors.New("-C: want one directory")
+	}
+	if err := os.Chdir(directories[0]); err != nil {
+		return nil, fmt.Errorf("-C: %w", err)
+	}
+	return rest, nil
 }
 
 // searchFlags takes the command's own flags from those of go test.
@@ -73,7 +118,7 @@ func searchFlags(args []string) (s search, rest []string, err error) {
 		}
 		s.seeds = cmp.Or(s.seeds, math.MaxUint64)
 	}
-	if s.Leaks, args, err = takeSwitch(args, "leaks"); err != nil {
+	if args, err = s.takeSwitches(args); err != nil {
 		return s, nil, err
 	}
 	switch {
@@ -82,6 +127,8 @@ func searchFlags(args []string) (s search, rest []string, err error) {
 		return s, nil, errors.New("-from needs -seeds; for a single seed set SEEDBED_SEED")
 	case s.Leaks:
 		return s, nil, errors.New("-leaks needs a search, with -seeds or -for")
+	case s.KeepGoing:
+		return s, nil, errors.New("-keep-going needs a search, with -seeds or -for")
 	default:
 		return s, args, nil
 	}

@@ -132,10 +132,10 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 		}
 	}
 	if !slow.Enabled {
+		m.want(0, "", "rm -r testdata")
 		for name, text := range damaged {
 			m.write(filepath.Join(filepath.Dir(savedSchedule), name), text)
 		}
-		m.want(0, "", "rm "+savedSchedule)
 		output := m.want(2, strings.Join(refusals, ".*"), "seedbed test -vet=off .")
 		if strings.Contains(output, "ok  \t") {
 			t.Errorf("with damaged files the package is ok:\n%s", output)
@@ -146,7 +146,7 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 
 func TestSavedSchedulesAreFixedRenewedOrUnknown(t *testing.T) {
 	m := newCounterModule(t, "counter")
-	m.search()
+	original := m.search()
 	const test = "seedbed test -vet=off ."
 
 	fixed := strings.Replace(lostUpdate, "value = old + 1", "value += 1 + 0*old", 1)
@@ -161,7 +161,8 @@ func TestSavedSchedulesAreFixedRenewedOrUnknown(t *testing.T) {
 	moved := strings.Replace(lostUpdate, "done.Go(func() {\n", "done.Go(func() {\nmu.Lock()\nmu.Unlock()\n", 1)
 	m.write("counter_test.go", moved)
 	m.want(1, "0.schedule: unknown: the schedule no longer applies", `eval "$(seedbed env)" && go test -vet=off .`)
-	m.want(1, "got 1, want 2.*0.schedule: renewed", test)
+	m.want(1, "got 1, want 2.*0.schedule: renewed.*kept as 0.schedule.old", test)
+	m.want(0, regexp.QuoteMeta(original), "cat "+savedSchedule+".old")
 	m.want(1, "got 1, want 2.*schedule: "+savedSchedule, test)
 
 	// The fix removes the place of the delay. The second result is not from the cache.

@@ -146,7 +146,7 @@ func TestFilesThatProcessesShareCauseNoFailure(t *testing.T) {
 // Removing choices does not help in a long loop, since each changes all that follows.
 func TestLateFailureGetsOtherChoices(t *testing.T) {
 	search, failed := failingRun(t, build(t, "application"), "TestLateDeadlock", OfProcess, 300)
-	s := search.shrinker(t.Context(), failed)
+	s := search.shrinker(t.Context(), failed, shrinkBudget)
 	fewer, found := s.drawNearFailure(failed.choices())
 	if !found || len(fewer) > mostDrawn || !s.fails(fewer) {
 		t.Fatalf("got %d choices in place of %d", len(fewer), len(failed.choices()))

@@ -46,10 +46,12 @@ type request struct {
 	changes  bool          // the test changes files that all processes share
 	silent   bool          // the output is dropped
 	verbose  bool          // the result has a transcript
+
+	ignoreLeaks bool
 }
 
 // run runs a test in a new process.
-func (b *Binary) run(ctx context.Context, r request) (*result, error) {
+func (b *Binary) run(ctx context.Context, r request) (found *result, err error) {
 	dir, err := os.MkdirTemp("", "sb")
 	if err != nil {
 		return nil, err
@@ -62,7 +64,7 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(temporary)
+	defer func() { found.keepOrRemove(temporary) }()
 
 	schedule := filepath.Join(dir, "schedule")
 	shared, err := os.Create(filepath.Join(dir, "events"))
@@ -88,6 +90,9 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 			return nil, err
 		}
 		cmd.Env = append(cmd.Env, "SEEDBED_INTERNAL_ROUNDS="+rounds)
+	}
+	if r.ignoreLeaks {
+		cmd.Env = append(cmd.Env, ignoreLeaks)
 	}
 	if r.all {
 		cmd.Env = append(cmd.Env, "SEEDBED_INTERNAL_ALL=yes")
@@ -115,7 +120,7 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 	if cmd.ProcessState == nil {
 		return nil, err
 	}
-	found := &result{request: r, took: time.Since(start), output: unmarked.Replace(output.String())}
+	found = &result{request: r, took: time.Since(start), output: unmarked.Replace(output.String())}
 	found.output = b.Trimmed.addSource(found.output)
 	found.success, found.stopped = cmd.ProcessState.Success(), context.Cause(limited)
 	found.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
@@ -123,7 +128,7 @@ func (b *Binary) run(ctx context.Context, r request) (*result, error) {
 		found.output = withoutParent(found.output)
 	}
 	if r.verbose {
-		found.transcript = new(transcript)
+		found.transcript = &transcript{whole: b.WantsEvents()}
 		found.transcript.Write(output.Bytes())
 	}
 	found.recording, err = readRecording(shared)
@@ -138,6 +143,9 @@ func (r *request) flags() []string {
 	// Profiles are written by the run as with go test. Their goroutines would wait for real time.
 	flags := []string{"-test.count=" + strconv.Itoa(r.count), verbose, "-test.failfast", "-test.timeout=0",
 		"-test.cpuprofile=", "-test.trace=", "-test.memprofile=", "-test.blockprofile=", "-test.mutexprofile="}
+	if r.test != "" {
+		flags = append(flags, "-test.shuffle=off") // the schedule has the order of its tests
+	}
 	if r.schedule.Bubble == OfItsOwn {
 		flags = append(flags, "-test.parallel=1") // the runtime records one bubble at a time
 	}

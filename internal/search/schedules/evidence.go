@@ -86,11 +86,16 @@ func (s *Search) stacks(text string) string {
 	return strings.TrimRight(strings.Join(paragraphs, ""), "\n")
 }
 
+// Abridged reports whether the report of a failure lacks lines of its log.
+func (f *Failure) Abridged() bool { return strings.Contains(f.Output, omitted) }
+
+const omitted = " of output omitted)"
+
 // excerpt returns the first and the last lines of a text.
 func excerpt(text string, first, last int) string {
 	lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
 	if between := len(lines) - first - last; between > 1 {
-		gap := fmt.Sprintf("(%s of output omitted)", prose.LargeCount(between, "line"))
+		gap := "(" + prose.LargeCount(between, "line") + omitted
 		lines = slices.Concat(lines[:first], []string{gap}, lines[len(lines)-last:])
 	}
 	return strings.Join(lines, "\n")

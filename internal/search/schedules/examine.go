@@ -24,6 +24,11 @@ type testSearch struct {
 	seeds         uint64 // how many it gets
 	survey        survey
 	blocked       *result // the run because of which it is left out, if a part of it may be the cause
+	leak          *heldLeak
+	constant      *constantLeak
+	leakDoubt     string    // why it is not known whether it leaks
+	until         time.Time // unless it is zero, it looks for no failure after that
+	sequence      *sequence // nil unless it searches several tests in sequence
 }
 
 // leastWork is the limit of work for a test that has little of its own: three million scheduling points.
@@ -33,13 +38,16 @@ const leastWork = 150 * time.Millisecond
 const mostWork = 5 * time.Second
 
 // mostEvents is how many events a recording can have.
-const mostEvents = 1 << 20
+const mostEvents = 1 << 22
 
 // request returns one for a single run.
 func (t *testSearch) request(seed uint64, from draw) request {
 	r := request{test: t.Name, schedule: t.base, draw: from, count: 1, limit: stuckAfter + 50*t.each}
-	r.changes = t.changes
+	r.changes, r.ignoreLeaks = t.changes, t.IgnoreLeaks || t.together()
 	r.schedule.Seed = seed
+	if t.sequence != nil {
+		r.schedule.parallel = t.sequence.order(seed)
+	}
 	if from != listed {
 		return r.withRounds(t.round(seed))
 	}
@@ -92,9 +100,10 @@ func (t *testSearch) runTwice(ctx context.Context) (*result, error) {
 	r := t.request(t.From, listed)
 	r.count, r.limit, r.verbose, r.keep = 2, 2*r.limit, true, 1
 	twice, err := t.attemptFirst(ctx, r)
-	if err != nil || !twice.exitsAtOnce() {
+	if err != nil || !twice.exitsAtOnce() && twice.Phase != starting && !twice.skipsAtOnce() {
 		return twice, err
 	}
+	t.apart = true
 	r.count, r.limit = 1, r.limit/2
 	return t.attemptFirst(ctx, r)
 }
@@ -108,6 +117,9 @@ func (t *testSearch) examine(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	t.callsParallel = twice.Parallel != 0
+	if t.Binary.WantsEvents() {
+		t.Parts = twice.partsOf(t.Name, "PASS")
+	}
 
 	// Outside of its own bubbles, most such tests do nothing that could interleave.
 	if t.nested = twice.Nested != 0; t.nested && twice.Company == 0 && twice.Stuck == 0 {
@@ -150,8 +162,15 @@ func (t *testSearch) examine(ctx context.Context) (bool, error) {
 	case !once.passed():
 		return t.examineFailing(ctx, once)
 	case twice.Passed == 0:
-		t.leaveOut("it failed once, but not again in the same order", &result{output: twice.failures()})
-		return false, nil
+		// If the same flags make it fail again, it only refuses them.
+		repeated, err := t.attempt(ctx, twice.request)
+		if err != nil {
+			return false, err
+		}
+		if repeated.Passed > 0 {
+			t.leaveOut("it failed once, but not again in the same order", &result{output: twice.failures()})
+			return false, nil
+		}
 	}
 	t.apart = true
 	t.learn(once)
@@ -173,6 +192,9 @@ func (t *testSearch) examineFailing(ctx context.Context, natural *result) (bool,
 	}
 	mayBeLong := natural.Stuck == atLimit && natural.Proven == 0
 	orders, err := t.findPassing(ctx, natural)
+	if ctx.Err() != nil && !mayBeLong { // the table has it all the same
+		t.doubt(natural, orders)
+	}
 	if err != nil {
 		return false, err
 	}
@@ -192,8 +214,8 @@ func (t *testSearch) examineFailing(ctx context.Context, natural *result) (bool,
 			natural = longer
 		case natural.Spins == 0: // it may only be a long test, so go test's timeout decides
 			t.LeftOut = cmp.Or(longer.obstacle(), "a run has more than a hundred million scheduling points")
-			t.stuck = &Failure{Kind: Hang, Output: t.evidence(natural.output), Always: true}
-			t.stuck.Schedule, t.long = saved(natural), true
+			t.stuck, t.long = t.failureOf(natural), true
+			t.stuck.Always = true
 			return false, nil
 		}
 	}
@@ -201,34 +223,75 @@ func (t *testSearch) examineFailing(ctx context.Context, natural *result) (bool,
 		t.Runs = 1
 		return false, t.explain(ctx, natural)
 	}
+	return false, t.addParts(ctx, t.doubt(natural, orders))
+}
+
+// doubt leaves out a test that has failed in each of some orders, until it has run in real time. It returns the failure.
+func (t *testSearch) doubt(natural *result, orders int) *Failure {
 	t.leaveOut(fmt.Sprintf("alone in a bubble it fails in each of the %d orders tried", orders), natural)
 	beyond := natural.noted("beyond")
 	if len(beyond) > 0 {
 		t.LeftOut = fmt.Sprintf("it %s, which is not on the simulated network, and fails", beyond[0])
 	}
+	always := t.failureOf(natural)
+	always.Always = true
+	if len(beyond) == 0 {
+		t.Unconfirmed = always
+		always.Count = uint64(max(orders-1, 1)) // the seeds
+	}
 	if natural.Stuck == 0 {
 		t.blocked = natural
 	} else {
-		t.stuck = &Failure{Kind: natural.kind(), Output: t.Output, Schedule: saved(natural), Always: true}
+		t.stuck = always
 		if len(beyond) > 0 || t.base.Bubble == OfTest {
 			t.stuck.Kind = Hang // something outside might have ended it
 		}
 	}
-	return false, nil
+	return always
 }
 
 // findPassing tries some seeds until the test passes. It returns how many orders have failed.
 func (t *testSearch) findPassing(ctx context.Context, natural *result) (orders int, err error) {
-	const least, most, patience = 2, 100, time.Second
-	for spent := time.Duration(0); orders < most && (orders < least || spent < patience) && !natural.raced(); orders++ {
+	const fewest = 2
+	most := max(t.seedsToPass(natural), fewest)
+	t.ways = []string{natural.failure()}
+	for ; uint64(orders) < most && !natural.raced() && (orders < fewest || !t.timeIsOver()); orders++ {
 		other, err := t.attempt(ctx, t.request(t.From+uint64(orders), seeds))
 		if err != nil {
-			return 0, err
+			return orders + 1, err
 		}
-		if spent += other.took; other.passed() {
+		if other.passed() {
 			t.learn(other)
 			break
 		}
+		if orders == mostSeedsToPass {
+			t.meeting.excuse(t.Test)
+		}
+		if other.stopped != nil {
+			break
+		}
+		if other.testFailed() && !slices.Contains(t.ways, other.failure()) {
+			t.ways = append(t.ways, other.failure())
+		}
 	}
 	return orders + 1, nil
+}
+
+// mostSeedsToPass limits them, unless the search keeps going.
+const mostSeedsToPass = 100
+
+// seedsToPass returns how many seeds a test gets to pass that fails in the natural order. Some of those that were asked
+// for are tried whatever they cost, so that a frequent failure is not taken for a constant one.
+func (t *testSearch) seedsToPass(natural *result) uint64 {
+	const few, some = 8, 30
+	switch {
+	case len(natural.noted("beyond")) > 0 || t.hasPartsLeftOut(): // hundreds of its parts may need a server
+		return affordable[uint64](passingBudget, natural.cost(), 0, some)
+	case natural.Stuck == atLimit: // it may only be long
+		return min(t.seeds, few)
+	case t.KeepGoing && t.seeds > some:
+		return t.seeds
+	default:
+		return affordable(passingBudget, natural.cost(), min(t.seeds, some), min(max(t.seeds, some), mostSeedsToPass))
+	}
 }

@@ -6,11 +6,22 @@ import "time"
 type Test struct {
 	Pace int // how many times longer than usual its work takes on the virtual clock; 0 if it needs no pace
 
-	Name    string
-	Runs    uint64
-	Took    time.Duration
-	Failure *Failure // nil if none was found
-	Leak    string   // the report of a leak that every order has
+	Name       string
+	Runs       uint64
+	Took       time.Duration
+	Failure    *Failure // nil if none was found
+	Leak       string   // the report of a leak that every order has
+	LeakPlaces []string // how and where the goroutines of that report wait
+	Parts      []Part   // of a run that has passed
+
+	// Others are the further ways in which it has failed, in a search that keeps going. They are not shrunk.
+	Others []*Failure
+	// Undecided counts the runs after its failure that say nothing, such as those that start a program.
+	Undecided uint64
+
+	// Unconfirmed is set if it has failed in each order that was tried. The simulation may be the cause, so that counts
+	// only if it fails in the same way in real time.
+	Unconfirmed *Failure
 
 	LeftOut string            // why it was not searched, or not to the end; "" if it was
 	Output  string            // that shows why, if any
@@ -22,6 +33,7 @@ type Test struct {
 
 	stuck *Failure // if it does not end in any order that was tried
 	long  bool     // but is busy, so that it might with more time
+	ways  []string // what identifies the failures of the orders behind Unconfirmed
 }
 
 // AllTests is the name of a [Test] that stands for all those of a binary, if their names are not known.
@@ -29,7 +41,9 @@ const AllTests = "every test"
 
 // A Failure is a way in which a test fails.
 type Failure struct {
+	Test     string
 	Kind     Kind
+	Headline string
 	Output   string        // the part of the test's output that shows it
 	Schedule *Schedule     // the order with which it fails
 	Random   bool          // it needs no choice, but the random numbers of its seed
@@ -38,13 +52,29 @@ type Failure struct {
 	Took     time.Duration // to shrink it
 
 	Clock  string   // says when the clock must start; "" if the usual time will do
-	Beside []string // the other parallel tests that it needs
+	Beside []string // the other tests that it needs
+	Order  []string // if it needs a sequence of tests: all of them
+	Leak   string   // how and where the goroutine waits, if the search has found it leaked
+
+	Runs     uint64        // until it was found
+	Searched time.Duration // for those
+	Count    uint64        // of the runs that have failed in this way
+
+	// These are of the run that Output is from.
+	Log     string   // its whole output
+	Files   string   // its temporary directory; "" if it has left nothing there
+	Changed []string // the other files that it has changed
+	Parts   []Part
 
 	// Unfinished says that shrinking has not shown that each choice is needed.
 	Unfinished bool
 
-	test string // that fails
+	way     string // see [result.failure]
+	request request
 }
+
+// NeedsOthers reports whether the run of the failure has more than one test.
+func (f *Failure) NeedsOthers() bool { return len(f.Schedule.parallel) > 1 }
 
 // A Kind is a sort of failure.
 type Kind string

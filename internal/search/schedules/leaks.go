@@ -97,9 +97,9 @@ func readEndings(r *result, sources *sources) (endings []*ending) {
 	return endings
 }
 
-// judgeLeftovers fails the test if only some orders cause a leak, or if any leak counts.
+// judgeLeftovers holds a leak against the test if only some orders cause it, or if any leak counts.
 func (t *testSearch) judgeLeftovers(ctx context.Context) error {
-	if t.together() { // each of these tests was checked alone
+	if !t.looksForLeaks() {
 		return nil
 	}
 	l := &t.left
@@ -143,10 +143,9 @@ func (t *testSearch) confirmLeak(ctx context.Context, with *ending, leak leftove
 	}
 	switch {
 	case confirmed:
-		t.Runs = max(1, min(t.Runs, with.seed-t.From+1))
-		return t.explain(ctx, failed)
+		return t.holdLeak(ctx, failed)
 	case t.apart:
-		t.LeftOut = fmt.Sprintf("it leaked a goroutine with seed %d, but what it leaves depends on more than the "+
+		t.leakDoubt = fmt.Sprintf("it leaked a goroutine with seed %d, but what it leaves depends on more than the "+
 			"order", with.seed)
 	default: // earlier runs have made the difference
 		t.runs.Add(-int64(t.Runs))
@@ -183,18 +182,109 @@ func (t *testSearch) concludeLeaks(ctx context.Context) error {
 			}
 			break
 		}
+		if !t.Leaks {
+			t.constant = &constantLeak{e, e.goroutines[i]}
+			break
+		}
 		failed, err := t.leaking(ctx, e, e.goroutines[i])
-		if err != nil {
+		if err != nil || !strings.Contains(failed.output, leakMessage) {
 			return err
 		}
-		_, report, leaks := strings.Cut(failed.output, leakMessage)
-		if leaks && t.Leaks {
-			return t.explain(ctx, failed)
-		}
-		_, report, _ = strings.Cut(report, "\n")
-		report, _, _ = strings.Cut(report, "\nFAIL\n")
-		t.Leak = strings.Trim(tidy(report), "\n")
-		break
+		return t.holdLeak(ctx, failed)
 	}
 	return nil
+}
+
+// A constantLeak is one that every order has, in one of the runs.
+type constantLeak struct {
+	*ending
+	leftover
+}
+
+// noteLeaks sets the reports of such leaks. Each costs a run, so tests whose goroutines wait at the same places share one.
+func noteLeaks(ctx context.Context, searches []*testSearch) error {
+	reports := make(map[string]string)
+	for _, t := range searches {
+		if t.constant == nil || t.Failure != nil {
+			continue
+		}
+		for _, g := range t.constant.goroutines {
+			if g.lost && !slices.Contains(t.LeakPlaces, g.signature) {
+				t.LeakPlaces = append(t.LeakPlaces, g.signature)
+			}
+		}
+		slices.Sort(t.LeakPlaces)
+		places := strings.Join(t.LeakPlaces, "\n")
+		if reports[places] == "" {
+			failed, err := t.leaking(ctx, t.constant.ending, t.constant.leftover)
+			if err == errOver {
+				return nil
+			}
+			if err != nil {
+				return err
+			}
+			_, report, _ := strings.Cut(failed.output, leakMessage)
+			_, report, _ = strings.Cut(report, "\n")
+			report, _, _ = strings.Cut(report, "\nFAIL\n")
+			reports[places] = strings.Trim(tidy(report), "\n")
+		}
+		t.Leak = reports[places]
+	}
+	return nil
+}
+
+// ignoreLeaks is the setting with which a test binary neither looks for leaks nor repeats their saved schedules.
+const ignoreLeaks = "SEEDBED_INTERNAL_IGNORE_LEAKS=yes"
+
+// looksForLeaks reports whether a leak could still change the result. Tests that run together were checked alone.
+func (t *testSearch) looksForLeaks() bool {
+	return !t.together() && t.Failure == nil && t.leak == nil && t.leakDoubt == ""
+}
+
+// A heldLeak fails its test at the end of the search, unless that finds another failure. Many leaks are harmless.
+type heldLeak struct {
+	search testSearch // as it was then
+	run    *result
+	draft  *Failure
+}
+
+// holdLeak saves a recorded run that fails for a leak.
+func (t *testSearch) holdLeak(ctx context.Context, failed *result) error {
+	if failed.kind() != Leak {
+		return t.explain(ctx, failed)
+	}
+	draft, err := t.draft(ctx, failed)
+	if err != nil {
+		return err
+	}
+	draft.Runs = max(1, min(t.Runs, failed.Seed-t.From+1))
+	t.leak = &heldLeak{*t, failed, draft}
+	t.announce(draft)
+	return nil
+}
+
+// reportLeaks settles the tests whose only failure is a leak.
+func (s *Search) reportLeaks(ctx context.Context, searches []*testSearch) error {
+	seen := make(map[string]bool)
+	for _, t := range searches {
+		if t.Failure == nil && t.LeftOut == "" {
+			t.LeftOut = t.leakDoubt
+		}
+		if t.Failure != nil || t.leak == nil {
+			continue
+		}
+		budget := leakBudget
+		if seen[t.leak.draft.Leak] {
+			budget = sameLeakBudget
+		}
+		seen[t.leak.draft.Leak] = true
+		err := t.leak.search.refine(ctx, t.leak.run, t.leak.draft, budget)
+		if err == errOver {
+			t.LeftOut = endedByFailFast
+		} else if err != nil && ctx.Err() == nil {
+			return err
+		}
+		s.settle(t.Test)
+	}
+	return ctx.Err()
 }

@@ -66,7 +66,7 @@ func (s *shrinker) target(choices []Choice) (aim target, ok bool) {
 		return aim, false
 	}
 	detailed := s.with(choices)
-	detailed.all, detailed.keep = true, mostEvents
+	detailed.all, detailed.keep = true, mostEvents/4
 	var results []*result
 	results, s.err = s.runAll(s.ctx, []request{s.guess(s.with(nil)), detailed}, false)
 	if s.err != nil {

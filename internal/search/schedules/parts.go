@@ -48,8 +48,9 @@ func (t *testSearch) completeInParts(ctx context.Context) error {
 		}
 
 		t.runs.Add(-int64(t.Runs))
-		*t.Test = Test{Name: t.Name, Took: t.Took, Interrupted: t.Interrupted}
-		*t = testSearch{Search: t.Search, Test: t.Test, base: t.base, seeds: t.seeds, changes: t.changes}
+		*t.Test = Test{Name: t.Name, Took: t.Took, Pace: t.Pace, Interrupted: t.Interrupted}
+		*t = testSearch{Search: t.Search, Test: t.Test, base: t.base, seeds: t.seeds, changes: t.changes, leak: t.leak,
+			until: t.until}
 	}
 
 	// If the rest can't be searched either, that may be because it needs those parts.
@@ -58,6 +59,7 @@ func (t *testSearch) completeInParts(ctx context.Context) error {
 		*t.Test = whole
 		return nil
 	}
+	t.Unconfirmed, t.ways = whole.Unconfirmed, whole.ways
 	for part, reason := range reasons {
 		if t.Skipped == nil {
 			t.Skipped = make(map[string]string)

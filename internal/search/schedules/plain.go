@@ -20,6 +20,8 @@ type Plain struct {
 	Output     string   // of what has failed; "" if nothing has
 	Partial    bool     // tests that had failed before were left out of that
 	Unfinished string   // why not all tests have run, if none has failed
+
+	Parts map[string][]Part // of the tests that have failed
 }
 
 // Plain completes a search. It runs all that the arguments select once, as go test does: in one process and with real
@@ -27,7 +29,11 @@ type Plain struct {
 // the others run again without it.
 func (s *Search) Plain(ctx context.Context, tests []*Test, saved *Saved) (*Plain, error) {
 	const restarts = 20
-	p := new(Plain)
+	p := &Plain{Parts: make(map[string][]Part)}
+	if saved.Only && len(saved.Paths) == 0 {
+		return p, nil
+	}
+	defer s.realTime.Store(false)
 	for range restarts {
 		if s.FailFast && (s.failures.Load() > 0 || p.Output != "") {
 			break
@@ -58,8 +64,11 @@ func (e errStuck) Error() string { return e.Name + " does not end" }
 // plainOnce runs the tests that have not failed yet. It reports whether one of them has kept the others from running.
 func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *Plain) (again bool, err error) {
 	skip := slices.Clone(p.Failed)
+	env := saved.environment()
 	for _, t := range tests {
-		if t.Failure != nil {
+		if t.Failure != nil && t.Failure.Leak != "" { // it may have another failure, but need not repeat this one
+			env = append(env, ignoreLeaks)
+		} else if t.Failure != nil {
 			skip = append(skip, t.Name)
 		}
 	}
@@ -80,14 +89,25 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 		pattern := s.Binary.Flag("skip") + "|^(" + strings.Join(skip, "|") + ")$"
 		flags = append(flags, "-test.skip="+strings.TrimPrefix(pattern, "|"))
 	}
-	if failedBefore {
+	remains := func(t *Test) bool { return !slices.Contains(skip, t.Name) }
+	if saved.Only {
+		tests = nil // such a run confirms nothing
+	} else if slices.ContainsFunc(tests, remains) {
+		s.beginRealTime()
+	}
+	undecided := slices.ContainsFunc(tests, func(t *Test) bool { return t.Unconfirmed != nil && remains(t) })
+	if (failedBefore || s.failures.Load() > 0) && !undecided && !saved.Only {
 		defer time.AfterFunc(afterFailure, func() { stop(errEnough) }).Stop()
 	}
 	t := &transcript{running: s.watch(tests, stop)}
 	cmd := s.Binary.command(limited, flags...)
-	cmd.Env, cmd.Stdout, cmd.Stderr = saved.environment(), t, t
+	cmd.Env, cmd.Stdout, cmd.Stderr = env, t, t
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGQUIT) } // it prints the goroutines
 	err = cmd.Run()
+	if ctx.Err() != nil {
+		return false, ctx.Err()
+	}
+	confirmed := s.confirmFailures(tests, t, limited.Err() != nil)
 	failed, cause := t.failed(), context.Cause(limited)
 	var exit *exec.ExitError
 	var stuck errStuck
@@ -97,30 +117,78 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 	}
 	ending := ""
 	switch {
-	case ctx.Err() != nil:
-		return false, ctx.Err()
 	case cause == errEnough:
 		p.Unfinished = cause.Error()
 		return false, nil
 	case errors.As(cause, &stuck) || stuck.Test != nil:
-		stuck.Failure, stuck.LeftOut, stuck.Output, stuck.Runs = stuck.stuck, "", "", 1
+		stuck.Failure, stuck.LeftOut, stuck.Output, stuck.Runs = stuck.stuck, "", "", stuck.stuck.Count
 		s.settle(stuck.Test)
 		return true, nil
 	case err != nil && cause != nil:
 		ending = cause.Error()
+	case errors.As(err, &exit) && confirmed && len(failed) == 0:
+		return !t.ended, nil
 	case errors.As(err, &exit):
 		ending = exit.Error()
 	case err != nil && !errors.Is(err, exec.ErrWaitDelay):
 		return false, err
-	case slices.ContainsFunc(t.tests, func(e *entry) bool { return e.verdict == "FAIL" }):
+	case confirmed || slices.ContainsFunc(t.tests, func(e *entry) bool { return e.verdict == "FAIL" }):
 		ending = "exit status 0, although tests have failed"
 	default:
 		return false, nil
 	}
 	p.Partial = p.Partial || failedBefore
 	p.Failed = append(p.Failed, failed...)
+	for _, name := range failed {
+		p.Parts[name] = t.partsOf(name, "FAIL")
+	}
 	p.Output += strings.TrimPrefix(s.stacks(t.failures())+"\n", "\n") + ending + "\n"
 	return !t.ended && cause == nil && len(failed) > 0, nil
+}
+
+func (s *Search) beginRealTime() {
+	begun := s.realTime.Swap(true)
+	if !begun && s.RealTime != nil {
+		s.RealTime()
+	}
+}
+
+// confirmFailures settles the tests that have failed in real time as they have in every order, and removes them from the
+// transcript. It reports whether there are any. Stopped says that the process was ended from outside.
+func (s *Search) confirmFailures(tests []*Test, t *transcript, stopped bool) (confirmed bool) {
+	failed := t.failed()
+	for _, test := range tests {
+		if test.Unconfirmed == nil || test.stuck != nil || test.Failure != nil || !slices.Contains(failed, test.Name) {
+			continue
+		}
+		last := t.latest[test.Name] // its saved schedules have run before that
+		if last == nil || last.verdict != "FAIL" && (last.verdict != "" || stopped) {
+			continue
+		}
+		belongs := func(e *entry) bool { return strings.HasPrefix(e.name+"/", test.Name+"/") }
+		var output strings.Builder
+		for _, e := range t.tests[slices.Index(t.tests, last):] {
+			if belongs(e) {
+				output.WriteString(e.output.String())
+			}
+		}
+		if !showsOneOf(output.String()+t.rest.String(), test.ways) {
+			continue
+		}
+		t.tests = slices.DeleteFunc(t.tests, belongs)
+		test.Failure, test.Runs, test.Skipped = test.Unconfirmed, test.Unconfirmed.Count, nil
+		s.settle(test)
+		confirmed = true
+	}
+	return confirmed
+}
+
+// showsOneOf reports whether some output has one of the ways to fail that [result.failure] returns.
+func showsOneOf(output string, ways []string) bool {
+	lines := position.FindAllStringSubmatch(output, -1)
+	first := (&result{output: output}).failure()
+	return slices.Contains(ways, first) ||
+		slices.ContainsFunc(lines, func(found []string) bool { return slices.Contains(ways, found[1]) })
 }
 
 // watch returns a function for [transcript.running] that stops the run if one of the tests that are stuck in every

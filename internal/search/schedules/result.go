@@ -19,6 +19,7 @@ type result struct {
 	stopped   error // why the watchdog has stopped it; nil if it has not
 	took, cpu time.Duration
 	output    string
+	files     string // its temporary directory, if that was kept
 }
 
 // passed reports whether each run that has begun has passed, and so has TestMain.
@@ -62,6 +63,9 @@ func (r *result) obstacle() string {
 func (r *result) exitsAtOnce() bool {
 	return !r.passed() && r.Passed == 0 && r.Failed == 0 && r.obstacle() == "" && r.kind() == Error
 }
+
+// skipsAtOnce reports whether the test has skipped itself in the first run.
+func (r *result) skipsAtOnce() bool { return r.Skipped != 0 && r.Passed == 1 }
 
 func (r *result) raced() bool { return strings.Contains(r.output, raceWarning) }
 

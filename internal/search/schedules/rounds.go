@@ -64,6 +64,10 @@ func (t *testSearch) takeSurvey(ctx context.Context) error {
 	if t.base.Bubble == OfItsOwn || len(rough.readings) == 0 && rough.steps < longRun {
 		return nil
 	}
+	if t.passing.Seed == 0 && t.passing.draw == listed && t.passing.Passed == 1 { // that was this very run
+		t.survey = rough
+		return nil
+	}
 	r := t.request(0, listed)
 	r.keep, r.silent = 1, true
 	natural, err := t.attempt(ctx, r)
@@ -79,6 +83,7 @@ const (
 	forClock
 	forShrinking
 	forAlone
+	forOrder
 )
 
 func randomOf(seed, stream uint64) *rand.Rand {

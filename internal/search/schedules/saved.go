@@ -11,9 +11,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
-	"time"
 
 	"seedbed.example/internal/base/textfile"
 )
@@ -27,6 +27,9 @@ type Saved struct {
 	Paths     []string
 	Directory string // for the notes of the test binary
 	Platform  string // of the test binary
+
+	IgnoreLeaks bool // the schedules of leaks are not repeated
+	Only        bool // no test runs in real time after its schedules
 }
 
 // FindSaved returns the paths of the saved schedules of the package in the current directory.
@@ -57,6 +60,12 @@ func (s *Saved) environment() []string {
 		return !runsApart.MatchString(textOf(path))
 	}) {
 		env = append(env, bubbleTimers())
+	}
+	if s.IgnoreLeaks {
+		env = append(env, ignoreLeaks)
+	}
+	if s.Only {
+		env = append(env, "SEEDBED_INTERNAL_ONLY_SAVED=yes")
 	}
 	return env
 }
@@ -132,20 +141,30 @@ func (s *Saved) Outcomes() ([]Outcome, error) {
 // ForLeak reports whether a saved schedule is that of a leak.
 func ForLeak(path string) bool { return strings.Contains(textOf(path), "\nleak ") }
 
-// The limits of the search that renews a schedule.
-const (
-	renewalSeeds = 300
-	renewalTime  = 20 * time.Second
+// The seeds of the search that renews a schedule. Between these numbers, its budget decides.
+const fewestRenewalSeeds, renewalSeeds = 5, 300
+
+var (
+	// parallelLine matches the line of a schedule that names one of its several tests.
+	parallelLine = regexp.MustCompile(`(?m)^\s*(parallel|test)\s+([\pL\pN_]+)`)
+	seedLine     = regexp.MustCompile(`(?m)^\s*seed\s+(\d+)`)
 )
 
-// parallelLine matches the line of a schedule that names one of its parallel tests.
-var parallelLine = regexp.MustCompile(`(?m)^\s*parallel\s+([\pL\pN_]+)`)
-
-// Renew searches for a short time for another schedule with which the test of an outcome fails.
+// Renew searches briefly for another schedule with which the test of an outcome fails.
 func (b *Binary) Renew(ctx context.Context, o Outcome) (*Test, error) {
-	s := Search{Binary: b, Seeds: renewalSeeds, Until: time.Now().Add(renewalTime), only: []string{o.Test}}
-	for _, line := range parallelLine.FindAllStringSubmatch(textOf(o.Path), -1) {
-		s.only = append(s.only, line[1])
+	s := Search{Binary: b, Seeds: renewalSeeds, IgnoreLeaks: !ForLeak(o.Path), renews: true, only: []string{o.Test}}
+	text := textOf(o.Path)
+
+	// The seed that has found the failure has the best chance to find it again.
+	seed := seedLine.FindStringSubmatch(text)
+	if seed != nil {
+		s.From, _ = strconv.ParseUint(seed[1], 10, 64) // the binary has accepted it
+	}
+	for _, line := range parallelLine.FindAllStringSubmatch(text, -1) {
+		s.only = append(s.only, line[2])
+		if line[1] == "test" {
+			s.recorded = append(s.recorded, line[2])
+		}
 	}
 	if len(s.only) > 1 && !strings.Contains(b.Flag("run"), "/") { // the schedule needs them, whatever -run selects
 		own := b.testFlags()

@@ -16,6 +16,7 @@ type Schedule struct {
 	start           time.Time     // of the clock, unless the test has its own bubbles
 	zone            string        // the local one, as in TZ, if the failure depends on the start
 	parallel        []string      // the tests that run together; none if one runs alone
+	ordered         bool          // they begin in this order, and need not be parallel ones
 	subtests, specs []string      // that are left out
 	limit, timeout  time.Duration // of work, 0 for none, and of virtual time
 	pace            int           // how many times longer than usual work takes; 0 means 1
@@ -95,7 +96,11 @@ func (s *Schedule) Format() string {
 		fmt.Fprintf(&b, "zone %s\n", s.zone)
 	}
 	for _, test := range s.parallel {
-		fmt.Fprintf(&b, "parallel %s\n", test)
+		if s.ordered {
+			fmt.Fprintf(&b, "test %s\n", test)
+		} else {
+			fmt.Fprintf(&b, "parallel %s\n", test)
+		}
 	}
 	for _, name := range s.subtests {
 		fmt.Fprintf(&b, "skip %s\n", quote(name))

@@ -1,6 +1,7 @@
 package schedules
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"math"
@@ -26,25 +27,39 @@ type Search struct {
 	// Suspected is called, if not nil, when a test that hangs in every order begins to run as with go test.
 	Suspected func(test string)
 
-	// Together is set by Run.
-	Together Together
+	IgnoreLeaks bool // no leak fails a test, or is noted
+	KeepGoing   bool // a test that has failed still gets all its seeds
+
+	// These are called like Failed, unless they are nil.
+	SaveDraft func(*Failure) (path string) // before and after a failure is shrunk; it may yet be replaced or withdrawn
+	Doubted   func(*Test)                  // for a test whose search ends with an unconfirmed failure
+	RealTime  func()                       // when the tests begin to run as with go test
+
+	// Run sets these: the results of the parallel tests together, and of all tests in sequence.
+	Together, InSequence Together
 
 	only     []string // the names of the only tests, if any
+	renews   bool     // the cost of a test limits its seeds
+	recorded []string // the order of the tests in the schedule that it renews, if that has one
 	began    time.Time
 	root     string // of the standard library's source; "" if it is not known
 	slots    chan struct{}
+	looking  chan struct{} // admits to the slots the processes that only look for failures of a test
+	meeting  meeting
 	changing sync.Mutex // held by the one process whose test changes files that all share
 	sources  sources
 
 	failing   sync.Mutex
 	unsettled map[*Test]string // the names of tests that have failed, and are not yet counted in failures
 	found     []Finding        // see Progress
+	kept      []string         // the temporary directories of failed runs
 
 	tests, done, failures, runs atomic.Int64
-	parallel                    atomic.Int64 // tests that are yet to be searched together
+	realTime                    atomic.Bool
 }
 
-// Run searches the tests that the arguments of the binary select, and returns them in their order.
+// Run searches the tests that the arguments of the binary select, and returns them in their order. After an
+// interruption it returns them as far as they have come, with the error.
 func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 	if s.Workers == 0 {
 		s.Workers = runtime.GOMAXPROCS(0)
@@ -54,6 +69,7 @@ func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 	}
 	s.sources.trimmed = s.Binary.Trimmed
 	s.slots, s.began = make(chan struct{}, s.Workers), time.Now()
+	s.looking = make(chan struct{}, s.Workers)
 	s.failing.Lock() // Progress may be called already
 	s.unsettled = make(map[*Test]string)
 	s.failing.Unlock()
@@ -76,29 +92,44 @@ func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 		}
 	}
 	s.tests.Store(int64(len(tests)))
+	defer s.removeUnreported(tests)
+	return s.searchTests(ctx, tests, list.schedule)
+}
+
+// searchTests returns those of some tests that turn out to be selected.
+func (s *Search) searchTests(ctx context.Context, tests []*Test, base Schedule) (selected []*Test, err error) {
+	until := s.Until
+	if len(tests) > 1 {
+		until = s.partOfTime(s.began, sequenceShare-1, sequenceShare)
+	}
+
 	// All tests take turns at the slots, so that each gets its share of a limited time.
 	errs := make([]error, len(tests))
-	searches := make([]*testSearch, len(tests))
+	all := make([]*testSearch, len(tests))
+	s.meeting.invite(tests)
 	var running sync.WaitGroup
 	for i, t := range tests {
-		searches[i] = &testSearch{Search: s, Test: t, base: list.schedule, seeds: s.Seeds}
-		running.Go(func() { errs[i] = searches[i].search(ctx) })
+		all[i] = &testSearch{Search: s, Test: t, base: base, seeds: s.Seeds, until: until}
+		running.Go(func() { errs[i] = all[i].search(ctx) })
 	}
+	err = s.searchTogether(ctx, tests)
 	running.Wait()
-	if i := slices.IndexFunc(errs, func(err error) bool { return err != nil && err != errUnselected }); i >= 0 {
-		return nil, errs[i]
-	}
-	s.parallel.Store(0)
-	if err := s.searchTogether(ctx, searches); err != nil {
-		return nil, err
-	}
-	var selected []*Test
-	for i, t := range tests {
-		if errs[i] == nil {
-			selected = append(selected, t)
+
+	var searches []*testSearch
+	for i, t := range all {
+		if errs[i] != errUnselected {
+			searches, selected = append(searches, t), append(selected, t.Test)
+			err = cmp.Or(err, errs[i])
 		}
 	}
-	return selected, nil
+	s.Together.Apart = parallelApart(searches)
+	if err == nil {
+		err = s.searchSequences(ctx, searches)
+	}
+	if err == nil {
+		err = noteLeaks(ctx, searches)
+	}
+	return selected, cmp.Or(err, s.reportLeaks(ctx, searches))
 }
 
 // list returns a run without tests. Its schedule has the bubble of the whole process if init and TestMain work in it.
@@ -131,7 +162,8 @@ var errUnselected = errors.New("none of the subtests is selected")
 // search searches a test alone.
 func (t *testSearch) search(ctx context.Context) error {
 	defer t.done.Add(1)
-	own := &testSearch{Search: t.Search, Test: t.Test, base: t.base, seeds: t.seeds}
+	defer t.meeting.excuse(t.Test)
+	own := &testSearch{Search: t.Search, Test: t.Test, base: t.base, seeds: t.seeds, until: t.until}
 	err := t.completeInParts(ctx)
 	if err == nil && t.nested && t.Failure == nil {
 		outside := t.LeftOut
@@ -150,24 +182,37 @@ func (t *testSearch) search(ctx context.Context) error {
 
 // complete searches a test in one way.
 func (t *testSearch) complete(ctx context.Context) error {
-	searchable, err := t.examine(ctx)
+	examine := t.examine
+	if t.sequence != nil {
+		examine = t.examineSequence
+	}
+	searchable, err := examine(ctx)
 	if err == nil && searchable {
-		if t.isParallel() {
-			t.parallel.Add(1)
+		if t.renews {
+			t.seeds = affordable(renewalBudget, t.passing.cost(), fewestRenewalSeeds, t.seeds)
 		}
 		err = t.takeSurvey(ctx)
 	}
 	if err == nil && searchable {
-		err = t.searchSeeds(ctx)
+		err = t.meet(ctx)
 	}
-	if (err == nil || err == errOver) && t.Failure == nil && t.LeftOut == "" && !t.together() {
+	if err == nil && searchable && t.Failure == nil {
+		err = t.searchSeeds(ctx, t.seeds)
+	}
+	if (err == nil || err == errOver) && t.LeftOut == "" && t.looksForLeaks() {
 		err = t.concludeLeaks(ctx)
+	}
+	if err == nil && t.Failure != nil && t.together() == t.Failure.NeedsOthers() { // else another search counts it
+		err = t.tally(ctx)
+	}
+	if err == nil || err == errOver {
+		err = t.restoreChanged(ctx)
 	}
 	if err == errOver {
 		err = nil
 	}
 	if t.Failure == nil && t.FailFast && t.failures.Load() > 0 {
-		t.LeftOut, t.Output = "-failfast has ended the search", ""
+		t.LeftOut, t.Output = endedByFailFast, ""
 	}
 	return err
 }
@@ -175,38 +220,54 @@ func (t *testSearch) complete(ctx context.Context) error {
 // errOver says that the time is over, or that another test has failed and ended the search.
 var errOver = errors.New("the search is over")
 
-// deadline returns when the time is over, if it is limited. The last quarter is kept for parallel tests together.
-func (s *Search) deadline() time.Time {
-	if s.parallel.Load() < 2 || s.Until.IsZero() {
+const endedByFailFast = "-failfast has ended the search"
+
+// partOfTime returns when a fraction of the search's time has passed after a moment, or zero if it is not limited.
+func (s *Search) partOfTime(from time.Time, parts, of time.Duration) time.Time {
+	if s.Until.IsZero() {
 		return s.Until
 	}
-	return s.Until.Add(-s.Until.Sub(s.began) / 4)
+	end := from.Add(s.Until.Sub(s.began) / of * parts)
+	if end.After(s.Until) {
+		return s.Until
+	}
+	return end
 }
 
+func (t *testSearch) timeIsOver() bool { return !t.until.IsZero() && time.Now().After(t.until) }
+
 // run runs a process when a slot is free. One that only looks for failures is not begun when the time is over.
-func (s *Search) run(ctx context.Context, r request, looks bool) (*result, error) {
+func (t *testSearch) run(ctx context.Context, r request, looks bool) (*result, error) {
 	if r.changes {
-		s.changing.Lock()
-		defer s.changing.Unlock()
+		t.changing.Lock()
+		defer t.changing.Unlock()
 	}
-	select {
-	case s.slots <- struct{}{}:
-		defer func() { <-s.slots }()
-	case <-ctx.Done():
-		return nil, ctx.Err()
+	queues := []chan struct{}{t.slots}
+	if looks && !t.together() { // otherwise each step of a shrink would wait for a run of every other test
+		queues = []chan struct{}{t.looking, t.slots}
 	}
-	if looks && !s.Until.IsZero() && time.Now().After(s.deadline()) || s.FailFast && s.failures.Load() > 0 {
+	for _, queue := range queues {
+		select {
+		case queue <- struct{}{}:
+			defer func() { <-queue }()
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+	if looks && t.timeIsOver() || t.FailFast && t.failures.Load() > 0 {
 		return nil, errOver
 	}
-	return s.Binary.run(ctx, r)
+	found, err := t.Binary.run(ctx, r)
+	t.noteKept(found)
+	return found, err
 }
 
 // runAll runs several processes at the same time.
-func (s *Search) runAll(ctx context.Context, requests []request, looks bool) ([]*result, error) {
+func (t *testSearch) runAll(ctx context.Context, requests []request, looks bool) ([]*result, error) {
 	results, errs := make([]*result, len(requests)), make([]error, len(requests))
 	var running sync.WaitGroup
 	for i, r := range requests {
-		running.Go(func() { results[i], errs[i] = s.run(ctx, r, looks) })
+		running.Go(func() { results[i], errs[i] = t.run(ctx, r, looks) })
 	}
 	running.Wait()
 	if i := slices.IndexFunc(errs, func(err error) bool { return err != nil }); i >= 0 {
@@ -216,4 +277,9 @@ func (s *Search) runAll(ctx context.Context, requests []request, looks bool) ([]
 }
 
 // width returns how many processes one test should run at a time.
-func (s *Search) width() int { return max(1, s.Workers/int(max(1, s.tests.Load()-s.done.Load()))) }
+func (t *testSearch) width() int {
+	if t.together() {
+		return t.Workers
+	}
+	return max(1, t.Workers/int(max(1, t.tests.Load()-t.done.Load())))
+}

@@ -177,7 +177,7 @@ func TestProgressCountsAFailureBeforeItIsReported(t *testing.T) {
 
 func TestShrinkWithoutEnoughRunsIsNotMinimal(t *testing.T) {
 	search, failed := lostUpdate(t)
-	s := search.shrinker(t.Context(), failed)
+	s := search.shrinker(t.Context(), failed, shrinkBudget)
 	s.runsLeft = 2
 	if left := s.shrink(failed.choices()); s.minimal {
 		t.Errorf("%d of %d choices are called minimal after two runs", len(left), len(failed.choices()))

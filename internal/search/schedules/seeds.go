@@ -10,11 +10,14 @@ import (
 // slice is how long a process should run. Starting one takes much longer than a short test.
 const slice = 300 * time.Millisecond
 
-// searchSeeds runs the test with its seeds, until it has a failure that repeats.
-func (t *testSearch) searchSeeds(ctx context.Context) error {
-	from, end := seeds, t.seeds
-	most := uint64(5000) // runs of a process
-	half := time.Now().Add(time.Until(t.deadline()) / 2)
+// mostInProcess is how many runs a process makes at most.
+const mostInProcess = 5000
+
+// searchSeeds runs the test with its seeds, until it has a failure that repeats, or has had a number of runs.
+func (t *testSearch) searchSeeds(ctx context.Context, end uint64) error {
+	from := seeds
+	most := uint64(mostInProcess)
+	half := time.Now().Add(time.Until(t.until) / 2)
 	for t.Runs < end && t.LeftOut == "" {
 		if t.nested && t.Runs > 0 && !t.Until.IsZero() && time.Now().After(half) {
 			return nil // the other half is for its bubbles
@@ -57,17 +60,16 @@ func (t *testSearch) searchSeeds(ctx context.Context) error {
 		// That a goroutine must not be slow, or a second must not end, is often only a fault of the test. It must not hide
 		// a wrong order.
 		pauses := slices.ContainsFunc(t.Failure.Schedule.Choices, func(c Choice) bool { return c.pause() > 0 })
-		if t.Failure.Kind != Error || !pauses && t.Failure.Clock == "" {
+		if t.KeepGoing || t.Failure.Kind != Error || !pauses && t.Failure.Clock == "" {
 			return nil
 		}
-		const further = 1000
-		from, end = withoutPauses, min(end, t.Runs+further)
+		further := affordable[uint64](furtherBudget, t.passing.cost()/2, 0, 1000) // half of them are passed over
+		from, end = withoutPauses, min(t.seeds, t.Runs+further)
 		defer func(found *Failure, runs uint64, took time.Duration) {
 			if t.Failure == found {
 				t.Runs, t.Took = runs, took
 			}
 		}(t.Failure, t.Runs, t.Took)
-		t.left = leftovers{}
 	}
 	return nil
 }
@@ -87,7 +89,7 @@ func (t *testSearch) skipped(r *result) {
 func (t *testSearch) batches(from draw, end, most uint64) (requests []request) {
 	long := slice
 	if !t.Until.IsZero() { // the other tests must get their turns
-		long = min(long, max(time.Until(t.deadline()), 0)/time.Duration(2*max(t.tests.Load()-t.done.Load(), 1)))
+		long = min(long, max(time.Until(t.until), 0)/time.Duration(2*max(t.tests.Load()-t.done.Load(), 1)))
 	}
 	size := max(1, min(uint64(long/max(t.each, 1)), most))
 	if t.apart {
@@ -95,7 +97,7 @@ func (t *testSearch) batches(from draw, end, most uint64) (requests []request) {
 	}
 	for next := t.Runs; next < end && len(requests) < t.width(); {
 		n := min(size, end-next)
-		if t.passing.Company != 0 {
+		if t.passing == nil || t.passing.Company != 0 {
 			// A race at the first use of something shows only in the first run of a process, even of a fast test.
 			n = min(n, nextFreshRun(next)-next)
 		}
@@ -131,7 +133,9 @@ func (t *testSearch) count(r *result) {
 		if r.Phase != starting {
 			t.Runs += passed
 			t.runs.Add(int64(passed))
-			t.left.add(r, &t.sources, false)
+			if t.looksForLeaks() {
+				t.left.add(r, &t.sources, false)
+			}
 		}
 	}
 }

@@ -25,7 +25,7 @@ type shrinker struct {
 }
 
 // The budget of a shrink counts runs, so that a busy computer gives the same schedule. A run with many choices is a long
-// one, of which there are fewer.
+// one, of which there are fewer. The cost of the runs limits them too.
 const (
 	mostShrinkRuns  = 2000
 	leastShrinkRuns = 400
@@ -38,13 +38,27 @@ const (
 // fewChoices is how many a reader can follow.
 const fewChoices = 6
 
-func (t *testSearch) shrinker(ctx context.Context, failed *result) *shrinker {
+func (t *testSearch) shrinker(ctx context.Context, failed *result, budget time.Duration) *shrinker {
 	s := &shrinker{testSearch: t, ctx: ctx, failed: failed, tests: failed.schedule.parallel}
 	s.runsLeft = min(max(shrinkChoices/max(len(failed.choices()), 1), leastShrinkRuns), mostShrinkRuns)
+	const fewestRuns = 3 // which show whether it needs other tests, its start of the clock, or any choice
+	s.runsLeft = affordable(budget, max(s.runCost(), processCost), fewestRuns, s.runsLeft)
 	if start, ok := t.startOf(failed.Seed); ok && failed.draw != listed {
 		s.start = &start
 	}
 	return s
+}
+
+// runCost returns that of a candidate, which may pass or fail.
+func (s *shrinker) runCost() time.Duration {
+	switch {
+	case s.passing == nil:
+		return s.failed.cost()
+	case s.failed.Stuck != 0: // see guess
+		return max(s.passing.cost(), min(s.failed.cost(), 6*s.passing.cost()))
+	default:
+		return max(s.passing.cost(), s.failed.cost())
+	}
 }
 
 func (s *shrinker) running() bool { return s.err == nil && s.runsLeft > 0 }
@@ -55,6 +69,9 @@ func (s *shrinker) with(choices []Choice) request {
 	r.schedule.Choices, r.schedule.leak, r.schedule.parallel = choices, s.failed.schedule.leak, s.tests
 	if s.start != nil {
 		r.schedule.start = s.start.time()
+	}
+	if r.schedule.ordered && len(s.tests) > 0 {
+		r.test = s.tests[len(s.tests)-1] // which the report of a hang names
 	}
 	if len(s.tests) > 0 && !slices.Contains(s.tests, r.test) {
 		r.test = s.tests[0]
@@ -142,7 +159,7 @@ func (s *shrinker) tryAlone(choices []Choice) []Choice {
 		return choices
 	}
 	random := randomOf(s.failed.Seed, forAlone)
-	for kept := s.runsLeft - aloneRuns; s.err == nil && s.runsLeft > kept; {
+	for kept := max(s.runsLeft-aloneRuns, s.runsLeft/2); s.err == nil && s.runsLeft > kept; {
 		failing := s.drawAll(s.rounds(s.runsLeft-kept, func() round { return round{Salt: random.Uint64()} }))
 		if failing != nil {
 			s.failed = failing
@@ -258,6 +275,9 @@ func (s *shrinker) minimize(choices []Choice, runs int) (remaining []Choice, fin
 // tries some scheduling points of the natural order, those first whose places or goroutines
 // have choices already. If it needs fewer choices, a goroutine that always runs last will do too.
 func (s *shrinker) single(choices []Choice) []Choice {
+	if !s.running() {
+		return choices
+	}
 	r := s.with(nil)
 	r.keep, r.all = 1<<14, true
 	natural, err := s.run(s.ctx, r, false)
@@ -329,7 +349,7 @@ func (s *shrinker) shorten(choices []Choice) []Choice {
 // repeats returns a recorded run with some choices if the test always fails with them, and else nil. The runs follow
 // each other, so that they can't fail by sharing a file.
 func (s *shrinker) repeats(choices []Choice) (last *result) {
-	const times = 3
+	times := affordable(repeatBudget, s.runCost(), 1, 3)
 	for i := 0; i < times && s.err == nil; i++ {
 		r := s.with(choices)
 		if i == times-1 {

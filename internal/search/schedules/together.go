@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 )
 
 // This file searches the tests that call Parallel once more, all in one run, as go test has them.
@@ -18,7 +19,7 @@ type Together struct {
 	Output  string // that shows why, if any
 }
 
-// seedsTogether returns how many seeds that search gets. Each test has had all of them alone, and a failure that needs
+// seedsTogether returns how many seeds that search gets. Each test gets all of them alone, and a failure that needs
 // two tests rarely needs more than one delay.
 func seedsTogether(seeds uint64) uint64 {
 	half := seeds - seeds/2
@@ -28,67 +29,101 @@ func seedsTogether(seeds uint64) uint64 {
 func (t *testSearch) together() bool { return len(t.base.parallel) > 0 }
 
 // isParallel reports whether the test calls Parallel, and has passed alone.
-func (t *testSearch) isParallel() bool {
-	return t.callsParallel && t.passing != nil && !t.nested && t.Failure == nil && t.LeftOut == "" &&
-		t.Skipped[t.Name] == "" && len(t.base.specs) == 0
+func (t *testSearch) isParallel() bool { return t.callsParallel && t.canJoin() }
+
+// canJoin reports whether the test has passed alone, and can be in one run with others. A pace would slow those down
+// too, until their timeouts expire.
+func (t *testSearch) canJoin() bool {
+	return t.passing != nil && !t.nested && t.Failure == nil && t.LeftOut == "" && t.Skipped[t.Name] == "" &&
+		len(t.base.specs) == 0 && t.base.pace <= 1
 }
 
-// searchTogether searches those of some finished searches whose tests are parallel. When one fails, the others go on.
-func (s *Search) searchTogether(ctx context.Context, searches []*testSearch) error {
-	group := slices.DeleteFunc(slices.Clone(searches), func(t *testSearch) bool { return !t.isParallel() })
-	apart := 0
+// parallelApart returns how many parallel tests could not meet others, because they have bubbles of their own.
+func parallelApart(searches []*testSearch) (apart int) {
+	parallel := 0
 	for _, t := range searches {
-		if t.nested && t.callsParallel && t.Failure == nil {
+		if t.callsParallel {
+			parallel++
+		}
+		if t.callsParallel && t.nested && t.Failure == nil {
 			apart++
 		}
 	}
-	if apart+len(group) >= 2 {
-		s.Together.Apart = apart
+	if parallel < 2 {
+		return 0
 	}
+	return apart
+}
+
+// searchTogether searches those of some tests that come to the meeting. When one fails, the others go on.
+func (s *Search) searchTogether(ctx context.Context, tests []*Test) error {
+	group := s.meeting.gather(tests)
+	defer func() {
+		for _, t := range group {
+			s.meeting.dismiss(t)
+		}
+	}()
+	until := s.partOfTime(time.Now(), 1, 4)
 	for len(group) >= 2 {
 		all := s.join(group)
-		s.tests.Add(1)
-		err := all.complete(ctx)
-		s.tests.Add(-1)
-		s.withdraw(all.Test)
+		all.seeds, all.until = seedsTogether(s.Seeds), until
+		i, err := all.searchGroup(ctx, group)
 		if err != nil {
 			return err
 		}
-		if all.Failure == nil {
-			s.Together.Tests, s.Together.Runs = len(group), all.Runs
-			s.Together.LeftOut, s.Together.Output = all.LeftOut, all.Output
+		if i < 0 {
+			s.Together = Together{Tests: len(group), Runs: all.Runs, LeftOut: all.LeftOut, Output: all.Output}
 			return nil
 		}
-		i := slices.IndexFunc(group, func(t *testSearch) bool { return t.Name == all.Failure.test })
-		failed := group[i].Test
-		failed.Failure, failed.Runs, failed.Took = all.Failure, all.Runs, all.Took
-		s.settle(failed)
+		s.meeting.dismiss(group[i])
 		group = slices.Delete(group, i, i+1)
 	}
 	return nil
 }
 
+// searchGroup completes the joined search of a group. It hands a failure to its test, whose index it returns, or else -1.
+func (t *testSearch) searchGroup(ctx context.Context, group []*testSearch) (int, error) {
+	err := t.complete(ctx)
+	t.withdraw(t.Test)
+	if t.Failure == nil {
+		return -1, err
+	}
+	i := slices.IndexFunc(group, func(member *testSearch) bool { return member.Name == t.Failure.Test })
+	failed := group[i].Test
+	failed.Failure = t.Failure
+	if t.Failure.NeedsOthers() {
+		failed.Runs, failed.Took, failed.Undecided = t.Runs, t.Took, t.Undecided
+	}
+	return i, err
+}
+
 // join returns the search of several tests together.
 func (s *Search) join(group []*testSearch) *testSearch {
 	first := group[0]
-	all := &testSearch{Search: s, Test: &Test{Name: first.Name}, seeds: seedsTogether(s.Seeds)}
+	all := &testSearch{Search: s, Test: &Test{Name: first.Name}}
 	all.base = Schedule{Bubble: first.base.Bubble, start: first.base.start, timeout: first.base.timeout, limit: leastWork}
 	for _, t := range group {
 		all.base.parallel = append(all.base.parallel, t.Name)
 		all.base.subtests = append(all.base.subtests, t.base.subtests...)
 		all.base.limit += t.base.limit - leastWork
 		all.each += t.each
+		all.changes = all.changes || t.changes
 	}
 	return all
 }
 
 // blamed returns the test to which a failed run belongs. Among parallel tests, that is the first to report a failure.
-// After a deadlock, or a panic in another goroutine, none does.
+// After a deadlock, or a panic in another goroutine, none does. In a sequence it is then the one that has begun last.
 func (r *result) blamed() string {
 	tests := r.schedule.parallel
 	for _, found := range reported.FindAllStringSubmatch(r.output, -1) {
 		if slices.Contains(tests, found[1]) {
 			return found[1]
+		}
+	}
+	for _, note := range slices.Backward(r.notes) {
+		if r.schedule.ordered && note[0] == "name" && len(note) > 2 && slices.Contains(tests, note[2]) {
+			return note[2]
 		}
 	}
 	if len(tests) == 0 || slices.Contains(tests, r.test) {

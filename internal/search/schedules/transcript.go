@@ -16,6 +16,7 @@ type transcript struct {
 	rest    strings.Builder   // what was printed outside of tests
 	ended   bool              // the binary has printed its verdict
 	partial []byte            // of a line
+	whole   bool              // the output of tests that pass is kept
 
 	running func(name string, is bool) // called when a test begins, pauses, continues or ends, if not nil
 }
@@ -26,13 +27,16 @@ type entry struct {
 	verdict string // PASS, FAIL or SKIP; "" if it has not ended
 	line    string // with the verdict
 	output  strings.Builder
+
+	attributes []string
+	parallel   bool
 }
 
 const mark = "\x16"
 
 var (
 	unmarked = strings.NewReplacer(mark, "", "\x0e", "", "\x0f", "") // the others surround errors
-	framing  = regexp.MustCompile(`^(?:=== (RUN|PAUSE|CONT|NAME)|\s*--- (PASS|FAIL|SKIP):) *(\S*)`)
+	framing  = regexp.MustCompile(`^(?:=== (RUN|PAUSE|CONT|NAME|ATTR)|\s*--- (PASS|FAIL|SKIP):) *(\S*)`)
 )
 
 // Write implements [io.Writer].
@@ -68,6 +72,12 @@ func (t *transcript) frame(line string) {
 		return
 	}
 	action, verdict, name := found[1], found[2], found[3]
+	if e, ok := t.latest[name]; ok && action == "ATTR" {
+		e.attributes = append(e.attributes, strings.TrimSpace(line[len(found[0]):]))
+		return
+	} else if ok && action == "PAUSE" {
+		e.parallel = true
+	}
 	if action == "RUN" {
 		if t.latest == nil {
 			t.latest = make(map[string]*entry)
@@ -78,7 +88,7 @@ func (t *transcript) frame(line string) {
 	// A fuzz target reports twice in a search, the second time as the test that runs it.
 	if t.current = t.latest[name]; t.current != nil && verdict != "" && t.current.verdict != "SKIP" {
 		t.current.verdict, t.current.line = verdict, line
-		if verdict == "PASS" {
+		if verdict == "PASS" && !t.whole {
 			t.current.output.Reset()
 		}
 	}

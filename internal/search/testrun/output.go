@@ -19,7 +19,7 @@ type VerdictWriter struct {
 
 	mu     sync.Mutex
 	screen progress.Screen // nil unless progress is shown
-	shown  map[string]bool // the failures that the user knows of, by the directories of their schedules
+	shown  map[string]bool // what the user has seen: announcements, and reports by the directories of their schedules
 }
 
 // Writer returns a writer for the output of go test in this session.

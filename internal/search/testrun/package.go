@@ -46,6 +46,12 @@ type packageTest struct {
 	saved   schedules.Saved
 	found   []string      // the paths of new schedules
 	sources func() string // of the binary
+
+	drafts map[string]string // by test: the path of the schedule that is saved until its report is ready
+	rows   map[string][]Row  // by test
+	doubts map[string]Row    // by test: that of its unconfirmed failure
+	leaks  map[string]string // by the place of a leak: the test whose report has shown it
+	logs   string            // the directory of the logs, once there is one
 }
 
 // RunPackage does the work of [Command], with its arguments. It reports whether a test has failed.
@@ -68,12 +74,12 @@ func RunPackage(ctx context.Context, program Program, args []string, out io.Writ
 	})
 	p := &packageTest{out: out, program: program, session: session,
 		binary: &schedules.Binary{Path: args[2], Args: flags}}
+	p.drafts, p.leaks = make(map[string]string), make(map[string]string)
+	p.rows, p.doubts = make(map[string][]Row), make(map[string]Row)
 	p.saved.Paths = schedules.FindSaved()
 	p.saved.Platform = p.binary.Platform()
 	p.sources = sync.OnceValue(p.binary.Sources)
-	corrected, flush := correctForeign(out, p.saved)
-	defer flush()
-	p.out = corrected
+	p.saved.IgnoreLeaks, p.saved.Only = session.IgnoreLeaks, session.SkipPlain
 	if err := p.readBuild(ctx); err != nil {
 		return false, err
 	}

@@ -1,6 +1,7 @@
 package testrun
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -54,9 +55,13 @@ func (s *Session) status() progress.Status {
 		sum.Tests, sum.Done = sum.Tests+one.Tests, sum.Done+one.Done
 		sum.Failures, sum.Runs = sum.Failures+one.Failures, sum.Runs+one.Runs
 		sum.Shrinking = append(sum.Shrinking, one.Shrinking...)
+		sum.RealTime = sum.RealTime || one.RealTime
 	}
 	if sum.Tests == 0 {
 		return progress.Status{}
+	}
+	if sum.RealTime && sum.Done == sum.Tests {
+		return progress.Textf("running the tests in real time, after %s", prose.LargeCount(sum.Runs, "run"))
 	}
 	shrinking := ""
 	if len(sum.Shrinking) > 0 {
@@ -86,24 +91,44 @@ func (w *VerdictWriter) printFindings(out io.Writer) {
 	defer w.mu.Unlock()
 	for _, p := range packages {
 		for _, f := range p.Found {
-			directory := filepath.Join(p.Saved, f.Test)
-			if w.inLine || w.shown[directory] {
-				continue
+			line := fmt.Sprintf("found in %s: %s fails with seed %d: %s\n", p.Package, f.Test, f.Seed, f.Headline)
+			if f.Path != "" {
+				line += fmt.Sprintf("  its run is in %s\n", f.Path)
 			}
-			w.shown[directory] = true
-			if w.screen != nil {
-				w.screen.Clear()
+			if !w.shown[filepath.Join(p.Saved, f.Test)] {
+				w.printOnce(out, line)
 			}
-			fmt.Fprintf(out, "found in %s: %s fails with seed %d: %s\n", p.Package, f.Test, f.Seed, f.Headline)
+		}
+		if p.RealTime {
+			w.printOnce(out, realTimeLine(p.Package))
 		}
 	}
 }
 
+// printOnce prints a line between those of go test, unless the user has seen it.
+func (w *VerdictWriter) printOnce(out io.Writer, line string) {
+	if w.inLine || w.shown[line] {
+		return
+	}
+	w.shown[line] = true
+	if w.screen != nil {
+		w.screen.Clear()
+	}
+	fmt.Fprint(out, line)
+}
+
+const realTimeNotice = " now run once in real time, as with go test. -plain=false skips this.\n"
+
+func realTimeLine(pkg string) string { return "The tests of " + pkg + realTimeNotice }
+
 // savedLine matches the last line of the report of a failure, and the directory of its test.
 var savedLine = regexp.MustCompile(`Saved: (.*)/\d+\.schedule`)
 
-// noteReport notes whether a line of go test ends the report of a failure.
+// noteReport notes whether a line of go test ends the report of a failure, or begins the run in real time.
 func (w *VerdictWriter) noteReport(line []byte) {
+	if bytes.HasSuffix(line, []byte(realTimeNotice)) {
+		w.shown[string(line)] = true
+	}
 	found := savedLine.FindSubmatch(line)
 	if found != nil {
 		w.shown[string(found[1])] = true

@@ -3,14 +3,10 @@ package testrun
 import (
 	"context"
 	"fmt"
-	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/schedules"
 )
@@ -34,6 +30,7 @@ func (p *packageTest) judgeSaved(ctx context.Context) error {
 	for _, o := range outcomes {
 		path := p.session.relative(o.Path)
 		switch {
+		case slices.Contains(p.found, path): // the search has replaced it
 		case o.State == schedules.Damaged:
 			p.note(Error, "%s. Restore the file, or delete it and search again.",
 				strings.Replace(o.Detail, o.Path, path, 1))
@@ -42,7 +39,7 @@ func (p *packageTest) judgeSaved(ctx context.Context) error {
 		case o.State == schedules.Missing && completed && !p.binary.NotBuilt(ctx, o.Test):
 			p.note(Unknown, "%s: unknown: no test %s has run. If it was renamed, rename the directory too.\n"+
 				"  If it is gone: rm %s", path, o.Test, prose.Quote(path))
-		case slices.Contains(failing, o.Test):
+		case slices.Contains(failing, o.Test) || len(p.rows[o.Test]) > 0:
 		case o.State == schedules.Stale || o.Unsure:
 			renewed, err := p.renew(ctx, o)
 			if err != nil {
@@ -98,38 +95,21 @@ func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, err
 	if test.LeftOut != "" {
 		search = fmt.Sprintf("The test can't be searched: %s.", test.LeftOut)
 	}
-	directory := p.session.relative(".")
-	if filepath.IsLocal(directory) && directory != "." {
-		directory = "./" + directory
-	}
 	selection := "-run " + prose.Quote("^"+o.Test+"$") + " "
 	if o.Parallel { // the test may need others
 		selection = ""
 	}
 	p.note(Unknown, "%s: unknown: the schedule no longer applies: %s.\n  %s\n"+
 		"  If you have fixed the bug, delete the file: rm %s\n  If not, search longer: %s test -seeds 10000 %s%s",
-		path, o.Detail, search, prose.Quote(path), p.program.Command, selection, prose.Quote(directory))
+		path, o.Detail, search, prose.Quote(path), p.program.Command, selection, p.argument())
 	return false, nil
 }
 
-// save writes the schedule of a failure to a path, or if that is "" to one for its seed.
-func (p *packageTest) save(t *schedules.Test, path string) error {
-	if path == "" {
-		path = filepath.Join(savedDirectory, t.Name, fmt.Sprintf("%d.schedule", t.Failure.Schedule.Seed))
+// argument returns the one with which the user selects the package.
+func (p *packageTest) argument() string {
+	directory := p.session.relative(".")
+	if filepath.IsLocal(directory) && directory != "." {
+		directory = "./" + directory
 	}
-	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
-		return err
-	}
-	here := origin.Origin{Platform: p.saved.Platform, Sources: p.sources()}
-	err := atomicfile.Write(path, func(w io.Writer) error {
-		_, err := io.WriteString(w, t.Failure.Schedule.FormatWith(here))
-		return err
-	})
-	if err == nil {
-		p.found = append(p.found, p.session.relative(path))
-		p.attribute(t.Name, "schedule", p.session.relative(path))
-		fmt.Fprintf(p.out, "Saved: %s (%s test runs it first from now on)\n\n", p.session.relative(path),
-			p.program.Name)
-	}
-	return err
+	return prose.Quote(directory)
 }

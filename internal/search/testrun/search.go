@@ -3,10 +3,10 @@ package testrun
 import (
 	"context"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/schedules"
@@ -20,7 +20,10 @@ func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 	}
 	s := &schedules.Search{
 		Binary: p.binary, From: from, Seeds: seeds, Until: until, Timeout: p.session.Timeout, Leaks: p.session.Leaks,
-		FailFast: p.binary.Flag("failfast") == "true",
+		FailFast:    p.binary.Flag("failfast") == "true",
+		IgnoreLeaks: p.session.IgnoreLeaks, KeepGoing: p.session.KeepGoing,
+		SaveDraft: p.saveDraft, Doubted: p.doubted,
+		RealTime: func() { fmt.Fprint(p.out, realTimeLine(p.Package)) },
 		Failed: func(t *schedules.Test) {
 			if err := p.failed(t, ""); err != nil {
 				p.note(Error, "%s: the schedule was not saved: %v", t.Name, err)
@@ -33,21 +36,29 @@ func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 	}
 	defer p.reportProgress(s)()
 	tests, err := s.Run(ctx)
+	var plain *schedules.Plain
+	if err == nil {
+		for test := range p.drafts { // their failures have not repeated
+			p.removeDraft(test)
+		}
+		plain, err = s.Plain(ctx, tests, &p.saved)
+	}
 	if err != nil {
+		p.fillTable(tests, new(schedules.Plain))
+		p.frameUnfinished(tests)
 		return err
 	}
-	plain, err := s.Plain(ctx, tests, &p.saved)
-	if err != nil {
-		return err
-	}
+	p.fillTable(tests, plain)
 	p.printSearch(tests, plain)
-	p.printTogether(s.Together)
+	p.printTogether(s.Together, prose.LargeCount(s.Together.Tests, "parallel test")+" together")
+	p.printTogether(s.InSequence, prose.LargeCount(s.InSequence.Tests, "test")+" in sequence")
 	return nil
 }
 
 // printSearch prints all but the failures that the search has found, which are printed at once.
 func (p *packageTest) printSearch(tests []*schedules.Test, plain *schedules.Plain) {
 	var runs []uint64
+	notes := leakNotes{shown: make(map[string]bool)}
 	for _, t := range tests {
 		switch {
 		case t.Failure != nil || slices.Contains(plain.Failed, t.Name):
@@ -60,13 +71,21 @@ func (p *packageTest) printSearch(tests []*schedules.Test, plain *schedules.Plai
 			p.leftOut(t.Name, t.LeftOut, t.Output)
 		case t.Runs > 0:
 			p.Passed, runs = p.Passed+1, append(runs, t.Runs)
-			p.passed(t)
+			p.passed(t, &notes)
+		}
+		if t.Pace > 0 {
+			fmt.Fprintf(p.out, "note: the loops of %s depend on the speed of the computer, so its work takes %s times the "+
+				"usual virtual time, and it is searched only alone. Another computer may choose another pace; a saved "+
+				"schedule has it.\n", t.Name, prose.Large(t.Pace))
 		}
 		if t.Interrupted != "" && t.Failure == nil {
 			p.Code = Graver(p.Code, Unknown)
 			fmt.Fprintf(p.out, "%s was stopped after it had changed %s, so it has not run as with go test either.\n",
 				t.Name, t.Interrupted)
 		}
+	}
+	if len(notes.repeated) > 0 {
+		fmt.Fprintf(p.out, "The same goroutines are left by %s.\n\n", strings.Join(notes.repeated, ", "))
 	}
 	if plain.Output != "" {
 		p.Code = Violated
@@ -75,6 +94,8 @@ func (p *packageTest) printSearch(tests []*schedules.Test, plain *schedules.Plai
 			if i == 0 {
 				p.printPlain(plain)
 			}
+			p.frameParts(plain.Parts[name], i > 0, nil)
+			p.frameTableRow(name)
 			p.end(name, "FAIL", 0)
 		}
 		if len(plain.Failed) == 0 {
@@ -96,15 +117,14 @@ func (p *packageTest) printSearch(tests []*schedules.Test, plain *schedules.Plai
 	}
 }
 
-// printTogether prints what the search of the parallel tests together has found, besides failures.
-func (p *packageTest) printTogether(t schedules.Together) {
-	tests := prose.LargeCount(t.Tests, "parallel test")
+// printTogether prints what the search of several tests in one run has found, besides failures.
+func (p *packageTest) printTogether(t schedules.Together, tests string) {
 	if t.LeftOut != "" {
 		p.Code = Graver(p.Code, Unknown)
-		fmt.Fprintf(p.out, "The run of %s together is left out: %s\n", tests, t.LeftOut)
+		fmt.Fprintf(p.out, "The run of %s is left out: %s\n", tests, t.LeftOut)
 		p.printEvidence(t.Output)
 	} else if t.Tests > 0 {
-		fmt.Fprintf(p.out, "No failure in %s of %s together.\n", prose.LargeCount(t.Runs, "run"), tests)
+		fmt.Fprintf(p.out, "No failure in %s of %s.\n", prose.LargeCount(t.Runs, "run"), tests)
 	}
 	if t.Apart > 0 {
 		fmt.Fprintf(p.out, "Searched only alone, since bubbles of synctest can't be nested: %s.\n",
@@ -119,14 +139,35 @@ func (p *packageTest) printPlain(plain *schedules.Plain) {
 	}
 }
 
-func (p *packageTest) passed(t *schedules.Test) {
+// leakNotes keeps the tests of a suite from repeating the note about a leak in the code that they share.
+type leakNotes struct {
+	shown    map[string]bool // the places of leaks
+	repeated []string        // the tests that have no others
+}
+
+func (n *leakNotes) print(out io.Writer, t *schedules.Test) {
+	known := len(n.shown)
+	for _, place := range t.LeakPlaces {
+		n.shown[place] = true
+	}
+	if len(n.shown) == known {
+		n.repeated = append(n.repeated, t.Name)
+		return
+	}
+	fmt.Fprintf(out, "note: %s leaks in every order. With -leaks that is a failure, and -leaks=ignore allows it.\n%s\n\n",
+		t.Name, t.Leak)
+}
+
+func (p *packageTest) passed(t *schedules.Test, notes *leakNotes) {
 	p.begin(t.Name)
 	p.attribute(t.Name, "runs", t.Runs)
+	p.frameTableRow(t.Name)
 	if t.Leak != "" {
 		p.Leaking++
 		p.attribute(t.Name, "note", schedules.Leak)
-		fmt.Fprintf(p.out, "note: %s leaks in every order. With -leaks that is a failure.\n%s\n\n", t.Name, t.Leak)
+		notes.print(p.out, t)
 	}
+	p.frameParts(t.Parts, true, t.Skipped)
 	p.leftOutParts(t)
 	p.end(t.Name, "PASS", t.Took)
 }
@@ -148,6 +189,7 @@ func (p *packageTest) leftOut(name, reason, output string) {
 		p.begin(word)
 		defer p.end(word, "SKIP", 0)
 		p.attribute(word, "unknown", reason)
+		p.frameTableRow(name)
 	}
 	fmt.Fprintf(p.out, "%s is left out: %s\n", name, reason)
 	p.printEvidence(output)
@@ -159,82 +201,4 @@ func (p *packageTest) printEvidence(output string) {
 	if output != "" {
 		fmt.Fprintf(p.out, "    %s\n", strings.ReplaceAll(output, "\n", "\n    "))
 	}
-}
-
-// failed prints the failure that a search has found, and saves it: see [packageTest.save].
-func (p *packageTest) failed(t *schedules.Test, path string) error {
-	f := t.Failure
-	p.Code = Violated
-	p.begin(t.Name)
-	defer p.end(t.Name, "FAIL", t.Took)
-	p.leftOutParts(t)
-	p.attribute(t.Name, "failure", f.Kind)
-	p.attribute(t.Name, "seed", f.Schedule.Seed)
-	p.attribute(t.Name, "runs", t.Runs)
-	fmt.Fprintf(p.out, "%s\n\n", f.Output)
-	switch {
-	case f.Always:
-		fmt.Fprintf(p.out, "%s fails in every order that was tried, and does not end without a search either.\n",
-			t.Name)
-		return p.save(t, path)
-	case f.Unfinished:
-		fmt.Fprintf(p.out, "%s fails with the %s of the saved file. Shrinking did not finish, so it is not known which "+
-			"of them matter.\n", t.Name, prose.LargeCount(len(f.Schedule.Choices), "choice"))
-	case len(f.Schedule.Choices) > 0 || f.Clock != "" || len(f.Beside) > 0:
-		p.printConditions(t)
-	case f.Random:
-		fmt.Fprintf(p.out, "%s fails without any delay, with the random numbers and the order of maps of this "+
-			"seed.\n", t.Name)
-	default:
-		fmt.Fprintf(p.out, "%s fails if no goroutine is delayed: the one that has waited longest runs first.\n", t.Name)
-	}
-	fmt.Fprintf(p.out, "\nFound with seed %d in %s and %v; shrunk from %s in %v.\n", f.Schedule.Seed,
-		prose.LargeCount(t.Runs, "run"), t.Took.Round(time.Millisecond), prose.LargeCount(f.Before, "choice"),
-		f.Took.Round(time.Millisecond))
-	return p.save(t, path)
-}
-
-// printConditions prints what a failure needs. The test was run without each of them.
-func (p *packageTest) printConditions(t *schedules.Test) {
-	f := t.Failure
-	fmt.Fprintf(p.out, "%s fails if:\n", t.Name)
-	for _, other := range f.Beside {
-		fmt.Fprintf(p.out, "  %s runs in parallel with it\n", other)
-	}
-	if f.Clock != "" {
-		fmt.Fprintf(p.out, "  %s\n", f.Clock)
-	}
-	if f.Random {
-		fmt.Fprintln(p.out, "  it has the random numbers and the order of maps of this seed")
-	}
-	const most = 20
-	choices := f.Schedule.Choices
-	for _, choice := range choices[:min(len(choices), most)] {
-		fmt.Fprintf(p.out, "  %s\n", choice.Text)
-	}
-	if len(choices) > most {
-		fmt.Fprintf(p.out, "  and %s, which the saved file has\n", prose.LargeCount(len(choices)-most, "further choice"))
-	}
-}
-
-// With -json, go test turns lines with a mark into the events of a test. Without it they are not printed.
-func (p *packageTest) frame(format string, args ...any) {
-	if slices.Contains(p.binary.Args, "-test.v=test2json") {
-		fmt.Fprintf(p.out, "\x16"+format+"\n", args...)
-	}
-}
-
-func (p *packageTest) begin(test string) { p.frame("=== RUN   %s", test) }
-
-func (p *packageTest) attribute(test, key string, value any) {
-	p.frame("=== ATTR  %s seedbed.%s %s", test, key, strings.Join(strings.Fields(fmt.Sprint(value)), " "))
-}
-
-func (p *packageTest) end(test, verdict string, took time.Duration) {
-	p.frame("--- %s: %s (%.2fs)", verdict, test, took.Seconds())
-	parent := ""
-	if i := strings.IndexByte(test, '/'); i >= 0 {
-		parent = test[:i]
-	}
-	p.frame("=== NAME  %s", parent)
 }

@@ -29,7 +29,9 @@ type Options struct {
 	For      time.Duration // the time for all packages together; 0 for no limit
 	Packages int           // how many share that time
 	Parallel int           // how many of them go test runs at once
-	Leaks    bool
+
+	Leaks, IgnoreLeaks, KeepGoing bool // see [schedules.Search]
+	SkipPlain                     bool // no test runs in real time
 }
 
 // A Result is what go test can't tell about a package.
@@ -38,6 +40,7 @@ type Result struct {
 	Code    int    // the exit code that it deserves
 	Counts
 	Notes []string // to print at the end, since go test hides the output of a package that passes
+	Table []Row    // of a search that keeps going
 }
 
 const (
