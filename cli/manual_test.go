@@ -33,7 +33,7 @@ func newVocabulary(t *testing.T) vocabulary {
 	v := vocabulary{root: root, testFlags: []string{"help", "h"}}
 
 	// The command test has the flags in its line of usage, and those of go test.
-	for _, match := range regexp.MustCompile(`\[-(\w+)`).FindAllStringSubmatch(subcommand(root, "test").Use, -1) {
+	for _, match := range regexp.MustCompile(`\[-([\w-]+)`).FindAllStringSubmatch(subcommand(root, "test").Use, -1) {
 		v.testFlags = append(v.testFlags, match[1])
 	}
 	for _, topic := range []string{"build", "test", "testflag"} {

@@ -61,6 +61,10 @@ var slowRecipes = []recipe{
 	{"go install", installsNode},
 
 	{"go test", testsLinkedDirectories},
+
+	{"seedbed test", replacing("test", "test --help", exits(0, "-keep-going"))}, // the text only names it
+	{"seedbed test -seeds 500 -keep-going -leaks=ignore -plain=false", searchesLab},
+	{"seedbed test -plain=false", replaysLab},
 }
 
 // exits runs a command as it is written: see the function run.
