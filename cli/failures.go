@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
-	"strings"
 
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
@@ -50,30 +48,37 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 	if len(report.Failures) < 2 || report.Strategy == "replay" {
 		return nil, nil
 	}
-	groups, others, err := a.shrinkToGroups(ctx, report, hunt, shrink)
+	how := triage.Triage{Shrink: hunt.Shrink(), Unshrunk: !shrink || report.Stuck}
+	display := a.newDisplay()
+	grouped, err := how.Group(ctx, report.Failures, func(done, all int) {
+		display.Update(func() progress.Status {
+			return progress.Textf("grouping failures: %d of %d shrunk", done, all)
+		})
+	})
+	display.Clear()
 	if err != nil {
 		return nil, err
 	}
 	stuck := executor.Blocked()
 	result := &failureGroups{Groups: []groupObject{}, Ungrouped: []ungroupedCount{}}
 	var unwritten []error
-	for _, group := range groups {
+	for _, group := range grouped.Groups {
 		if err := group.Smallest.Abandoned; err != nil {
 			fmt.Fprintf(a.err, "seedbed: seed %d: %v\n", group.Smallest.Result.Config.Seed, err)
 			stuck = nil // it has been said
 		}
-		search := triage.Triage{Shrink: hunt.Shrink()}.Measure(ctx, group.Smallest, group.Failure.Config())
+		search := how.Measure(ctx, group.Smallest, group.Failure.Config())
 		path, err := triage.Save(group.Smallest.Result, search, triage.In(dir))
 		unwritten = append(unwritten, err)
-		result.Groups = append(result.Groups, groupObject{group, exact(group.First), group.Smallest.After, path, group.Smallest.Late})
+		result.Groups = append(result.Groups, groupObject{group.Group, exact(group.First), group.Smallest.After, path, group.Smallest.Late})
 	}
 	if stuck != nil {
 		fmt.Fprintf(a.err, "seedbed: not all failures were grouped: %v\n", stuck)
 	}
-	for _, u := range others {
+	for _, u := range grouped.Rests {
 		count := ungroupedCount{Checker: u.Checker, Kind: u.Kind, Symptom: u.Detail, Count: u.Count, First: u.First.Seed}
 		count.FirstText = exact(count.First)
-		count.alone = !slices.ContainsFunc(groups, func(g *shrinker.Group) bool { return g.Has(u.Symptom) })
+		count.alone = u.Alone
 		if count.alone && !u.First.Stuck {
 			asFound := triage.Triage{Shrink: hunt.Shrink(), Unshrunk: true, Path: triage.In(dir)}
 			if c, err := asFound.Run(ctx, triage.Failure{Config: u.First.Config()}); err == nil { // otherwise it has its seed
@@ -84,24 +89,6 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 		result.Ungrouped = append(result.Ungrouped, count)
 	}
 	return result, errors.Join(unwritten...)
-}
-
-func (a *app) shrinkToGroups(ctx context.Context, report *explore.Report, hunt explore.Hunt, shrink bool,
-) ([]*shrinker.Group, []shrinker.Ungrouped, error) {
-	if !shrink || report.Stuck {
-		return nil, shrinker.BySymptom(report.Failures), nil
-	}
-	display := a.newDisplay()
-	defer display.Clear()
-	grouping := shrinker.Grouping{
-		Shrink: hunt.Shrink(),
-		Progress: func(done, all int) {
-			display.Update(func() progress.Status {
-				return progress.Textf("grouping failures: %d of %d shrunk", done, all)
-			})
-		},
-	}
-	return grouping.Groups(ctx, report.Failures)
 }
 
 // printGroups prints the groups by violation.
@@ -118,11 +105,7 @@ func (a *app) printGroups(g *failureGroups) {
 			if property(group.Checker, group.Kind) != violated {
 				continue
 			}
-			faults := "without faults"
-			if len(group.Families) > 0 {
-				faults = "with faults of " + strings.Join(group.Families, " and ")
-			}
-			fmt.Fprintf(a.out, "  %s %s, first seed %d, smallest %v\n", runs(uint64(group.Count)), faults, group.First, group.Smallest)
+			fmt.Fprintf(a.out, "  %s %s, first seed %d, smallest %v\n", runs(uint64(group.Count)), group.Needs(), group.First, group.Smallest)
 			if group.OutOfTime {
 				fmt.Fprintln(a.out, "    The time for shrinking it ran out before it was done.")
 			}

@@ -1,12 +1,8 @@
 package simtest
 
 import (
-	"context"
 	"fmt"
-	"slices"
-	"strings"
 	"testing"
-	"time"
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/shrinker"
@@ -18,64 +14,40 @@ import (
 // failGroups reports the failures of a hunt that has kept going: one of each group, each in a subtest.
 func (p *property) failGroups(t *testing.T, r *explore.Report) {
 	t.Helper()
-	groups, others, complete := p.group(t, r)
-	distinct := len(groups)
-	for _, g := range groups {
-		runs := prose.Count(g.Count, "failing run") + " " + needs(g.Families)
-		for _, u := range others {
-			if g.Has(u.Symptom) {
-				runs += fmt.Sprintf(", besides %d with this symptom that were not shrunk", u.Count)
-			}
+	how := p.triage(t)
+	how.Unshrunk = how.Unshrunk || r.Stuck
+	if !how.Unshrunk {
+		announce(t, fmt.Sprintf("%d of %d runs have failed, and are being grouped", len(r.Failures), r.Runs))
+	}
+	grouped, err := how.Group(t.Context(), r.Failures, nil)
+	if err != nil {
+		t.Errorf("the failures could not be grouped by their faults: %s", readable(err.Error()))
+	}
+	if grouped.Late {
+		p.note(t, "the time for grouping the failures ran out: add -timeout 0")
+	}
+
+	distinct := len(grouped.Groups)
+	for _, g := range grouped.Groups {
+		runs := prose.Count(g.Count, "failing run") + " " + g.Needs()
+		if g.Unshrunk > 0 {
+			runs += fmt.Sprintf(", besides %d with this symptom that were not shrunk", g.Unshrunk)
 		}
 		smaller := triage.Failure{Config: g.Smallest.Result.Config, Began: g.Smallest, Found: new(g.Failure.Config())}
 		p.failSeed(t, g.Failure, smaller, runs)
 	}
-	for _, u := range others {
-		if !slices.ContainsFunc(groups, func(g *shrinker.Group) bool { return g.Has(u.Symptom) }) {
+	for _, u := range grouped.Rests {
+		if u.Alone {
 			distinct++
 			p.failSeed(t, u.First, triage.Failure{Config: u.First.Config()}, prose.Count(u.Count, "failing run"))
 		}
 	}
 	ways := prose.Count(distinct, "distinct way")
-	if !complete {
+	if !grouped.Complete {
 		ways = "at least " + ways + ". The grouping was not finished, so failures with one symptom may have several causes"
 	}
 	p.summary.Verdict = fmt.Sprintf("%d of %d runs fail, in %s.", len(r.Failures), r.Runs, ways)
 	t.Error(p.summary.Verdict)
-}
-
-// group returns the groups of a hunt's failures, and the failures that it had no time or need to shrink. It is
-// complete if all that were needed have been shrunk.
-func (p *property) group(t *testing.T, r *explore.Report) (groups []*shrinker.Group, others []shrinker.Ungrouped, complete bool) {
-	t.Helper()
-	how := p.triage(t)
-	if r.Stuck || how.Unshrunk {
-		return nil, shrinker.BySymptom(r.Failures), false
-	}
-	ctx := t.Context()
-	if !how.Deadline.IsZero() { // the other half of the time is for the reports
-		limited, stop := context.WithTimeout(ctx, time.Until(how.Deadline)/2)
-		defer stop()
-		ctx = limited
-	}
-	announce(t, fmt.Sprintf("%d of %d runs have failed, and are being grouped", len(r.Failures), r.Runs))
-	grouping := shrinker.Grouping{Shrink: how.Shrink, Progress: func(done, total int) { complete = done == total }}
-	groups, others, err := grouping.Groups(ctx, r.Failures)
-	if err != nil {
-		t.Errorf("the failures could not be grouped by their faults: %s", readable(err.Error()))
-		return nil, shrinker.BySymptom(r.Failures), false
-	}
-	if ctx.Err() != nil && !complete {
-		p.note(t, "the time for grouping the failures ran out: add -timeout 0")
-	}
-	return groups, others, complete
-}
-
-func needs(families []string) string {
-	if len(families) == 0 {
-		return "without faults"
-	}
-	return "with faults of " + strings.Join(families, " and ")
 }
 
 // failSeed reports a failure of a hunt in the subtest of its seed. Runs says how many it stands for, or is "".

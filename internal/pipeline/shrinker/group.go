@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
@@ -139,6 +140,14 @@ func others(classes []*class, grouped map[*store.Failure]bool) (ungrouped []Ungr
 
 // Has reports whether the failures of the group have a symptom.
 func (g *Group) Has(s Symptom) bool { return s == Symptom{g.Checker, g.Kind, g.Symptom} }
+
+// Needs says which faults the failures of the group need, such as "with faults of disks and links".
+func (g *Group) Needs() string {
+	if len(g.Families) == 0 {
+		return "without faults"
+	}
+	return "with faults of " + strings.Join(g.Families, " and ")
+}
 
 // addToGroup adds a failure to its group, or to a new one.
 func addToGroup(groups []*Group, s sample, shrunk *Shrunk) []*Group {
