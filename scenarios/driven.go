@@ -51,7 +51,7 @@ func (s *Scenario) runDriven(ctx context.Context, config Config, around surround
 	w := NewWorld(sim.Options{Choices: source, Record: config.Record, EventLimit: config.EventLimit, Monitor: config.Monitor})
 	defer w.Close()
 	r := &drivenRun{plan: append(faults.Plan{}, config.Plan...)}
-	around.Driver, around.Origin, around.Thorough = r, s.ID+s.origin, true
+	around.Driver, around.Origin, around.AllVariables = r, s.ID+s.origin, true
 	friend.Of(w).SetSurroundings(around)
 	s.Build(w, nil, "") // which lets the shrinker watch the world
 	complaint, err := s.driver.drive(w, append(faults.Plan{}, r.plan...))

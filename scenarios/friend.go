@@ -89,8 +89,8 @@ func (r friendResult) SetUnknown(why reason.Reason) {
 	r.reasonKind, r.Reason = why.Kind, why.Text
 }
 
-// Confirmed reports whether the run has been made twice, and has failed both times.
-func (r friendResult) Confirmed() bool { return r.confirmed && r.Verdict == checkers.Violated }
+// IsRepetition reports whether the run repeats one that has failed.
+func (r friendResult) IsRepetition() bool { return r.repeats }
 
 // runOf returns the run that drives a world. There is none if a test has made the world itself.
 func runOf(w *sim.World) (r *run, ok bool) {

@@ -10,19 +10,20 @@ import (
 	"seedbed.example/internal/guest/surroundings"
 )
 
-// Two shortcuts make runs with real code fast: machines exchange only the package variables that are known to change,
-// and a program may get the process of an earlier start. Either can cause a failure that can't really happen, so a
-// failure counts only when it has been repeated without them. That is done here, and not by the executor, because users
-// who call [Scenario.Run] must get the same verdict.
+// A failure counts only when it has been repeated without shortcuts: see [surroundings.Purpose]. That is done here, and
+// not by the executor, because users who call [Scenario.Run] must get the same verdict.
 
 // RunIn is [Scenario.Run] in given surroundings.
 func (s friendScenario) RunIn(ctx context.Context, config Config, around surroundings.Run) (*Result, error) {
 	if config.Record { // somebody will read this run
-		around.Thorough, around.Processes.New = true, true
+		around.AllVariables, around.Processes.New = true, true
 	}
 	result, around, err := s.settleWithControl(ctx, &config, around)
-	if err != nil || result.Verdict != checkers.Violated || friend.Of(result.World).Hurried() || around.NegativeControl {
+	if err != nil || result.Verdict != checkers.Violated {
 		return result, err
+	}
+	if !around.Purpose.RepeatsFailure() || friend.Of(result.World).Hurried() {
+		return result, nil
 	}
 	result, err = s.confirm(ctx, config, around, result)
 	if err != nil {
@@ -42,16 +43,16 @@ func (s *Scenario) settle(ctx context.Context, config Config, around surrounding
 		if result.World.Repeat() && attempt < most {
 			continue
 		}
-		if around.Thorough && result.Verdict == checkers.Violated {
-			seenThoroughly.Store(kindOfFailure(result), true)
+		if around.AllVariables && result.Verdict == checkers.Violated {
+			seenWithAllVariables.Store(kindOfFailure(result), true)
 		}
 		return result, nil
 	}
 }
 
-// seenThoroughly has the kinds of failure that thorough runs have shown. Such runs are slow, and a hunt that keeps going
-// finds the same failure thousands of times, so only the first of each kind gets one.
-var seenThoroughly sync.Map
+// seenWithAllVariables has the kinds of failure that runs have shown which compare all variables. Such runs are slow, and
+// a hunt that keeps going finds the same failure thousands of times, so only the first of each kind gets one.
+var seenWithAllVariables sync.Map
 
 type failureKind struct{ scenario, checker, kind string }
 
@@ -61,22 +62,22 @@ func kindOfFailure(r *Result) failureKind {
 
 // confirm repeats a failed run without the shortcuts that it has taken, if there were any.
 func (s *Scenario) confirm(ctx context.Context, config Config, around surroundings.Run, failed *Result) (*Result, error) {
-	_, seen := seenThoroughly.Load(kindOfFailure(failed))
+	_, seen := seenWithAllVariables.Load(kindOfFailure(failed))
 	suspectVariables := failed.World.HasMachines() && !seen
-	suspectProcesses := friend.Of(failed.World).Children().Reused() && !around.Tentative
+	suspectProcesses := friend.Of(failed.World).Children().Reused() && around.Purpose.NeedsNewProcesses()
 	if !suspectVariables && !suspectProcesses {
 		return failed, nil
 	}
 
 	// Nearly all failures are real, and then one run rules out both causes.
 	careful := around
-	careful.Thorough = around.Thorough || suspectVariables
-	careful.Processes.New = around.Processes.New || !around.Tentative
+	careful.AllVariables = around.AllVariables || suspectVariables
+	careful.Processes.New = around.Processes.New || around.Purpose.NeedsNewProcesses()
 	again, err := s.settle(ctx, config, careful)
 	if err != nil {
 		return nil, err
 	}
-	again.confirmed = true
+	again.repeats = true
 	if again.Verdict != checkers.Holds || !suspectProcesses {
 		return again, nil
 	}
@@ -84,7 +85,7 @@ func (s *Scenario) confirm(ctx context.Context, config Config, around surroundin
 	// If the variables were the cause, the failure was an artifact of the simulation, and the run holds. If the
 	// processes were, the program is not deterministic. A run with only that shortcut tells which it was.
 	if suspectVariables {
-		around.Thorough = true
+		around.AllVariables = true
 		failed, err = s.settle(ctx, config, around)
 		if err != nil || failed.Verdict != checkers.Violated {
 			return failed, err

@@ -45,7 +45,7 @@ type Result struct {
 	span       time.Duration // of the fault phase
 	overtime   overtime
 	ownSizes   sizes // see [friendResult.OwnSizes]
-	confirmed  bool  // the run repeats one that has failed
+	repeats    bool  // the run repeats one that has failed
 
 	listed, planned *Result // see [friendResult.Pair]
 }

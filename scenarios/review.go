@@ -23,7 +23,7 @@ func (s *Scenario) reviewed(ctx context.Context, config Config, around surroundi
 	if !ok || r.review == nil || result.Verdict != checkers.Violated {
 		return result, nil
 	}
-	if around.Undisturbed || around.Processes.DebugStart > 0 { // nobody asks for the verdict of these runs
+	if !around.Purpose.ReviewsFailure() || around.Processes.DebugStart > 0 { // nobody asks for the verdict of these runs
 		return result, nil
 	}
 
@@ -44,7 +44,7 @@ func (s *Scenario) reviewed(ctx context.Context, config Config, around surroundi
 func (s *Scenario) runWithoutFaults(ctx context.Context, config Config, failed surroundings.Run, brief any) (*Result, error) {
 	config.Plan, config.Decisions = faults.Plan{}, nil
 	config.Record, config.Calls, config.Guard, config.Sweep, config.EventLimit = false, false, false, 0, 0
-	around := surroundings.Run{Undisturbed: true, Brief: brief, Watch: failed.Watch, Script: failed.Script}
+	around := surroundings.Run{Purpose: surroundings.Review, Brief: brief, Watch: failed.Watch, Script: failed.Script}
 	around.Processes.WithoutC = failed.Processes.WithoutC
 	return s.settle(ctx, config, around)
 }

@@ -7,6 +7,7 @@ import (
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sabotage"
+	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -51,7 +52,9 @@ func (s *saboteur) moment() time.Duration {
 	return s.draw.Between(0, last>>s.draw.N(8))
 }
 
-func (s *saboteur) isControl() bool { return friend.Of(s.world).Surroundings().NegativeControl }
+func (s *saboteur) isControl() bool {
+	return friend.Of(s.world).Surroundings().Purpose == surroundings.NegativeControl
+}
 
 // at schedules f for a time after the beginning of the fault phase.
 func (s *saboteur) at(after time.Duration, f func()) {

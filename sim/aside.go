@@ -67,7 +67,7 @@ func (w friendWorld) Rebuilt(choices choice.Source, purpose any, f func(*World) 
 		w.monitor.builds.Store(true)
 	}()
 	return w.withOtherWorld(choices, func(other *World) error {
-		other.surroundings.Origin, other.surroundings.Thorough = w.surroundings.Origin, true
+		other.surroundings.Origin, other.surroundings.AllVariables = w.surroundings.Origin, true
 		other.preparation.purpose = purpose
 		w.preparation.builder(other)
 

@@ -85,7 +85,7 @@ func (p *inChild) start(s child.Start) (err error) {
 		}
 		return err
 	}
-	if !w.surroundings.Undisturbed {
+	if w.surroundings.Purpose.Disturbs() {
 		s.Order = choice.NewStream(w.options.Choices, "thread order", p.pauses.life).N(1 << 62)
 	}
 	family, err := w.children.StartFamily(s)

@@ -88,8 +88,8 @@ func (w *World) addMachine() {
 		w.cannotRun(fmt.Errorf("no machines: %w", err))
 	}
 	w.machines = true
-	thorough := w.surroundings.Thorough || w.trace != nil // somebody will read a recorded run
-	machine.Begin(&w.watch().Claim, thorough, func() []unsafe.Pointer {
+	allVariables := w.surroundings.AllVariables || w.trace != nil // somebody will read a recorded run
+	machine.Begin(&w.watch().Claim, allVariables, func() []unsafe.Pointer {
 		objects := []unsafe.Pointer{unsafe.Pointer(w)}
 		for _, a := range w.actors[1:] {
 			if objects = append(objects, unsafe.Pointer(a)); a.process != nil {

@@ -39,7 +39,7 @@ func (p *pauses) init(a *actor) {
 	p.source = a.world.options.Choices
 	p.life = fmt.Sprintf("%s, life %d", a.name, a.life())
 	p.rate = rates[choice.NewStream(p.source, "machine pauses", p.life).N(4)]
-	if a.world.surroundings.Undisturbed {
+	if !a.world.surroundings.Purpose.Disturbs() {
 		p.rate = choice.Never
 	}
 	p.topics, p.points = make(map[cause]*events), make(map[string]*uint64)

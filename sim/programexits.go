@@ -79,7 +79,7 @@ func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeI
 	}
 	watch := crashloop.Watch{
 		World: watchedWorld{friendWorld{w}}, Bound: min(bound, MaxTime/4), RestartAfter: w.options.RestartAfter, Heal: heal,
-		Patient: w.surroundings.Undisturbed,
+		Patient: !w.surroundings.Purpose.Disturbs(),
 	}
 	w.allowExits(mayExit)
 	for _, a := range w.actors[1:] {

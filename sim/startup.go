@@ -37,7 +37,7 @@ func (w *World) allowExits(servers []NodeID) {
 func (a *actor) restartDelay() time.Duration {
 	const usualRestarts, mostDoublings = 3, 10
 	w, usual := a.world, a.world.options.RestartAfter
-	if !w.surroundings.Hurry || a.lives == nil || a.mayExit || a.lives.piped {
+	if !w.surroundings.Purpose.MayHurry() || a.lives == nil || a.mayExit || a.lives.piped {
 		return usual
 	}
 	doublings := min(max(a.lives.Failures-usualRestarts, 0), mostDoublings)
@@ -53,7 +53,7 @@ func (a *actor) restartDelay() time.Duration {
 	return delay
 }
 
-// Hurried reports whether a program was restarted less often than usual: see [surroundings.Run.Hurry].
+// Hurried reports whether a program was restarted less often than usual: see [surroundings.Purpose.MayHurry].
 func (w friendWorld) Hurried() bool { return w.starts.hurried }
 
 // Startup returns what the programs have needed so far. The world may be closed.

@@ -15,31 +15,18 @@ import (
 
 // Run is the surroundings of one run. A run that a user starts through the public API has the zero value.
 type Run struct {
-	// Thorough compares all package variables at each switch between machines, which is slow. Otherwise one machine
+	Purpose Purpose
+
+	// AllVariables compares all package variables at each switch between machines, which is slow. Otherwise one machine
 	// may see a brief change that another has made.
-	Thorough bool
+	AllVariables bool
 
 	// Processes says in which processes programs run.
 	Processes child.Options
 
-	// Tentative says that a failure of this run will not be reported, so it need not be repeated in new processes.
-	Tentative bool
-
-	// Hurry restarts a program more and more rarely if it keeps exiting. A run in which that has happened is not
-	// the run of its seed, and only good for a diagnosis of the set-up.
-	Hurry bool
-
-	// Undisturbed is for the run that diagnoses a set-up. No goroutine pauses in it, and it always waits for programs that
-	// give up late.
-	Undisturbed bool
-
 	// Control is for the run that shows whether long values or minutes of time fail a test by themselves. The time of its
-	// outage passes without any fault.
+	// outage passes without any fault. It has the Purpose of the run that has failed, so that it is made in the same way.
 	Control bool
-
-	// NegativeControl is for a run that shows whether a test would notice its Sabotage. That strikes all servers when the
-	// clients have done the most, and the failure is neither repeated nor reviewed.
-	NegativeControl bool
 
 	// Brief is what a workload that reviews a failure tells its counterpart in another run, and otherwise nil.
 	Brief any

@@ -39,7 +39,7 @@ var Program = sync.OnceValues(func() (string, error) {
 func (e Executor) Builds(ctx context.Context, config scenarios.Config) (string, error) {
 	config.EventLimit = 1        // only the world is needed
 	var watch surroundings.Watch // which knows the binaries even if the run is stuck
-	_, err := e.run(ctx, config, surroundings.Run{Tentative: true, Watch: &watch})
+	_, err := e.run(ctx, config, surroundings.Run{Purpose: surroundings.Trial, Watch: &watch})
 	_, stuck := errors.AsType[*StuckError](err)
 	if err != nil && !stuck {
 		return "", err

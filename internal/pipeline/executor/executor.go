@@ -31,9 +31,6 @@ type Executor struct {
 	// can be saved.
 	Sabotage sabotage.Kind
 
-	// Hurry lets the runs of a pool be [Outcome.Hurried], until [Pool.StopHurrying] is called.
-	Hurry bool
-
 	// Process returns a command that calls [Serve] with the scenario: see the function [Process]. If it is nil, runs
 	// with machines are made on one core.
 	Process func(context.Context) *exec.Cmd
@@ -73,9 +70,9 @@ func (e Executor) Run(ctx context.Context, config scenarios.Config) (*scenarios.
 	return e.run(ctx, config, surroundings.Run{})
 }
 
-// Try is a cheaper [Executor.Run]. Its failure must pass [Executor.Confirm] before it is reported.
+// Try makes a [surroundings.Trial]. Its failure must pass [Executor.Confirm] before it is reported.
 func (e Executor) Try(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
-	return e.run(ctx, config, surroundings.Run{Tentative: true})
+	return e.run(ctx, config, surroundings.Run{Purpose: surroundings.Trial})
 }
 
 // Confirm returns a result of [Executor.Try] or of a pool for trials in the form that may be reported. It repeats the
@@ -97,21 +94,21 @@ func (e Executor) Debug(ctx context.Context, config scenarios.Config, program st
 // RunForRemains makes a run whose world keeps what its servers have stored.
 func (e Executor) RunForRemains(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
 	around := inNewProcesses
-	around.Thorough, around.KeepRemains = true, true
+	around.AllVariables, around.KeepRemains = true, true
 	return e.run(ctx, config, around)
 }
 
-// RunUndisturbed makes a run without any fault, which shows whether the set-up works. It is not one that can be saved.
-func (e Executor) RunUndisturbed(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+// RunForDiagnosis makes a run without any fault, which shows whether the set-up works. It is not one that can be saved.
+func (e Executor) RunForDiagnosis(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
 	config.Plan, config.Record, config.Guard = faults.Plan{}, false, false
-	return e.run(ctx, config, surroundings.Run{Hurry: true, Undisturbed: true})
+	return e.run(ctx, config, surroundings.Run{Purpose: surroundings.Diagnosis})
 }
 
 // RunNegativeControl makes a run whose only fault is that all disks are wiped. It is not one that can be saved.
 func (e Executor) RunNegativeControl(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
 	config.Plan, config.Record, config.Guard = faults.Plan{}, false, false
 	e.Sabotage = sabotage.Wipe
-	return e.run(ctx, config, surroundings.Run{NegativeControl: true})
+	return e.run(ctx, config, surroundings.Run{Purpose: surroundings.NegativeControl})
 }
 
 // RunSteered makes a run with the [surroundings.Run.Script] and [surroundings.Run.RepairAfter] that are given.

@@ -42,7 +42,7 @@ type Outcome struct {
 
 	Unstarted bool // the service has not worked, with whatever faults the run had: see [diagnosis.Suspect]
 	Lacking   bool // see [diagnosis.MayExplain]
-	Hurried   bool // the run is not that of its seed, so it must not count: see [surroundings.Run.Hurry]
+	Hurried   bool // the run is not that of its seed, so it must not count: see [surroundings.Screening]
 
 	// OwnSizes says which of these the Setup has set by itself.
 	OwnSizes struct{ Clients, Operations, Span bool }
@@ -50,14 +50,15 @@ type Outcome struct {
 	Test   TestState // after the run, in the process that has made it
 	blamed bool      // this run has caused that state
 
-	// Confirmed says that the run has failed twice, and that [Outcome.Result] can be shrunk as it is.
-	Confirmed bool          `json:"-"`
-	Took      time.Duration `json:"-"` // real time, in this process
+	Took time.Duration `json:"-"` // real time, in this process
 
 	result *scenarios.Result // with its world, which is large; only of failures that the caller will need
 }
 
-// Result returns the run. Unless it is a confirmed failure, the result may have only the fields that the outcome has, and
+// FailedTwice reports whether the run of a hunt has failed twice, so that [Outcome.Result] can be shrunk as it is.
+func (o *Outcome) FailedTwice() bool { return o.result != nil }
+
+// Result returns the run. Unless it has failed twice, the result may have only the fields that the outcome has, and
 // no world. It is nil after an error.
 func (o *Outcome) Result() *scenarios.Result {
 	if o.result != nil || o.Err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
+	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/scenarios"
 )
 
@@ -20,7 +21,6 @@ import (
 // last outcome, and with one worker no run is made in vain.
 type Pool struct {
 	executor Executor
-	trials   bool // see [Executor.StartTrials]
 
 	ctx      context.Context
 	stop     context.CancelFunc
@@ -33,9 +33,9 @@ type Pool struct {
 	pending     []*task // that had begun, but were not yielded, when the context ended
 
 	// The workers share these.
-	machines atomic.Bool // a run has had machines
-	repeated atomic.Bool // a failure of a worker process has been repeated here
-	hurries  atomic.Bool // see [Executor.Hurry]
+	machines atomic.Bool   // a run has had machines
+	repeated atomic.Bool   // a failure of a worker process has been repeated here
+	purpose  atomic.Uint32 // see [Pool.SetPurpose]
 	notes    [noteKinds]atomic.Pointer[string]
 
 	endedMutex sync.Mutex
@@ -64,7 +64,7 @@ func (e Executor) Start(ctx context.Context) *Pool {
 // them as [Executor.Try] does, and a run that does not end is an error.
 func (e Executor) StartTrials(ctx context.Context, original *scenarios.Result) *Pool {
 	p := e.newPool(ctx)
-	p.trials = true
+	p.SetPurpose(surroundings.Trial)
 	machines := original.World.HasMachines()
 	p.machines.Store(machines)
 	first := warmUp(original)
@@ -83,7 +83,6 @@ func (e Executor) newPool(ctx context.Context) *Pool {
 	garbage.CollectRarely()
 	p := &Pool{executor: e, tasks: make(chan *task), finished: make(chan *task)}
 	p.executor.pool = p
-	p.hurries.Store(e.Hurry)
 	p.executor.Workers = cmp.Or(e.Workers, runtime.GOMAXPROCS(0))
 	p.ctx, p.stop = context.WithCancel(ctx)
 	return p
@@ -108,8 +107,13 @@ func (p *Pool) Workers() int { return p.executor.Workers }
 // HadMachines reports whether a run has had machines.
 func (p *Pool) HadMachines() bool { return p.machines.Load() }
 
-// StopHurrying makes all runs that begin from now on those of their seeds.
-func (p *Pool) StopHurrying() { p.hurries.Store(false) }
+// SetPurpose sets the purpose of the runs that begin in this process from now on. That of a pool for trials must not
+// change.
+func (p *Pool) SetPurpose(purpose surroundings.Purpose) { p.purpose.Store(uint32(purpose)) }
+
+func (p *Pool) currentPurpose() surroundings.Purpose { return surroundings.Purpose(p.purpose.Load()) }
+
+func (p *Pool) forTrials() bool { return p.currentPurpose() == surroundings.Trial }
 
 // Drain makes [Pool.Run] begin no further run. It still yields the outcomes of those in progress.
 func (p *Pool) Drain() { p.draining = true }

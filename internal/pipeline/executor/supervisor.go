@@ -48,7 +48,7 @@ func (s *Supervisor) Run(choices choice.Source, reported bool, drive func(*sim.W
 	}()
 
 	// Only the search can repeat a run, so machines must be kept apart at the first attempt.
-	around := surroundings.Run{Thorough: true, Origin: s.origin, Watch: dog.watch}
+	around := surroundings.Run{AllVariables: true, Origin: s.origin, Watch: dog.watch}
 	around.Processes.New = reported
 	w := scenarios.NewWorld(sim.Options{Choices: choices, Record: reported, Monitor: &dog.monitor})
 	friend.Of(w).SetSurroundings(around)

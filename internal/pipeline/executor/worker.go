@@ -77,14 +77,14 @@ func (w *worker) execute(config scenarios.Config) *Outcome {
 		return w.runHere(config, nil)
 	}
 	sent, err := w.ask(job{
-		RunSpec: runspec.Of(p.executor.Scenario.ID, config), Cover: config.Cover, Trial: p.trials, Sabotage: p.executor.Sabotage,
+		RunSpec: runspec.Of(p.executor.Scenario.ID, config), Cover: config.Cover, Trial: p.forTrials(), Sabotage: p.executor.Sabotage,
 	})
 	switch {
 	case err != nil:
 		return w.afterLoss(config, err)
-	case sent.Test != "" && !p.trials:
+	case sent.Test != "" && !p.forTrials():
 		return w.repeatForTest(config, sent)
-	case sent.Verdict == checkers.Holds, p.trials && sent.Verdict != "":
+	case sent.Verdict == checkers.Holds, p.forTrials() && sent.Verdict != "":
 		return sent
 	default:
 		// A worker process only looks for trouble. What is reported has happened in this one.
@@ -110,7 +110,7 @@ func (w *worker) afterLoss(config scenarios.Config, err error) *Outcome {
 	hadWorked := w.process != nil && w.process.answered
 	w.dropProcess()
 	// If this run has ended a process that worked, it might end this one too, and with it the report.
-	if p.ctx.Err() != nil || hadWorked && !p.trials {
+	if p.ctx.Err() != nil || hadWorked && !p.forTrials() {
 		return &Outcome{Err: err}
 	}
 	// The set-up of a test may fail in a second process, for example because a port is in use.
@@ -131,11 +131,11 @@ func (w *worker) dropProcess() {
 // runHere makes a run in this process. Expected are the violations that it has had in the worker process, if any.
 func (w *worker) runHere(config scenarios.Config, expected []checkers.Violation) *Outcome {
 	p := w.pool
-	around := surroundings.Run{Tentative: p.trials, Hurry: p.hurries.Load()}
+	around := surroundings.Run{Purpose: p.currentPurpose()}
 	repeats := len(expected) > 0
 	if repeats {
 		around = inNewProcesses
-		around.Thorough = !p.repeated.Swap(true) // the first failure needs such a run anyway
+		around.AllVariables = !p.repeated.Swap(true) // the first failure needs such a run anyway
 	}
 	began := time.Now()
 	result, err := p.executor.run(p.ctx, config, around)
@@ -153,12 +153,12 @@ func (w *worker) runHere(config scenarios.Config, expected []checkers.Violation)
 		p.executor.Observe(result)
 	}
 
-	o := outcomeOf(result, p.trials)
+	o := outcomeOf(result, p.forTrials())
 	o.Took = time.Since(began)
 	o.Test = p.executor.testState()
-	failed := result.Verdict == checkers.Violated
-	o.Confirmed = failed && !p.trials && (repeats || friend.Of(result).Confirmed())
-	if o.Confirmed || failed && p.trials {
+	// The shrinker goes on from a trial that fails, and begins with a run that has failed twice.
+	needed := p.forTrials() || repeats || friend.Of(result).IsRepetition()
+	if needed && result.Verdict == checkers.Violated {
 		o.result = result
 	}
 	return o
@@ -167,7 +167,7 @@ func (w *worker) runHere(config scenarios.Config, expected []checkers.Violation)
 // withoutResult returns the outcome of a run that has returned an error.
 func (w *worker) withoutResult(seed uint64, err error, expected []checkers.Violation) *Outcome {
 	p := w.pool
-	if p.trials {
+	if p.forTrials() {
 		return &Outcome{Err: err}
 	}
 	if stuck, ok := errors.AsType[*StuckError](err); ok {

@@ -35,8 +35,8 @@ type Triage struct {
 type Failure struct {
 	Config scenarios.Config
 
-	// Confirmed is its outcome if the executor has repeated it already, and otherwise nil.
-	Confirmed *executor.Outcome
+	// Repeated is its outcome if the executor has repeated it already, and otherwise nil.
+	Repeated *executor.Outcome
 
 	// Began is the shrink that has made Config from the run that was found, or nil.
 	Began *shrinker.Shrunk
@@ -97,17 +97,17 @@ func (t Triage) Run(ctx context.Context, f Failure) (*Case, error) {
 // reproduce returns a second run of the failure, and the real time that it took. A failure that does not repeat can't
 // be shrunk, and the report has to say so.
 func (t Triage) reproduce(ctx context.Context, f Failure) (*scenarios.Result, time.Duration, error) {
-	if f.Confirmed == nil {
+	if f.Repeated == nil {
 		began := time.Now()
 		result, err := executor.Repeat(ctx, t.Shrink.Scenario, f.Config)
 		return result, time.Since(began), err
 	}
 	// The hunt has watched that run in ways that the shrink must not inherit, such as the guard of its first runs. Only
 	// the mode of the choices is the run's own decision.
-	result := *f.Confirmed.Result()
+	result := *f.Repeated.Result()
 	f.Config.Choices = result.Config.Choices
 	result.Config = f.Config
-	return &result, f.Confirmed.Took, nil
+	return &result, f.Repeated.Took, nil
 }
 
 // beforeDeadline returns a context that ends early enough for the report of a failure whose run took so long.

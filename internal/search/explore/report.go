@@ -58,7 +58,7 @@ type Report struct {
 	before       uint64      // those of Runs that others had made before this hunt joined them
 	began, ended time.Time
 	firstEnded   time.Time         // of its own runs; zero in a fleet
-	confirmed    *executor.Outcome // of the first failure, if that has been repeated
+	repeated     *executor.Outcome // of the first failure, if that has been repeated
 	undecided    reason.Reason     // of the first run whose verdict is unknown
 	doubt        reason.Reason     // see Doubt
 }
@@ -107,8 +107,8 @@ func (r *Report) addFailure(o *executor.Outcome) {
 		r.Ignored++
 		return
 	}
-	if len(r.Failures) == 0 && o.Confirmed {
-		r.confirmed = o
+	if len(r.Failures) == 0 && o.FailedTwice() {
+		r.repeated = o
 	}
 	if len(r.Failures) >= maxMessages {
 		for i := range o.Violations {
@@ -123,7 +123,7 @@ func (r *Report) addFailure(o *executor.Outcome) {
 
 // FirstFailure returns the first of the failures, of which there must be one.
 func (r *Report) FirstFailure() triage.Failure {
-	return triage.Failure{Config: r.Failures[0].Config(), Confirmed: r.confirmed}
+	return triage.Failure{Config: r.Failures[0].Config(), Repeated: r.repeated}
 }
 
 // ifFailed returns the report if it has a failure, and otherwise nil. Nothing else of it counts after an error.

@@ -153,7 +153,7 @@ func (s *Session) addEarlier(r *Report, h *Hunt) *Report {
 		r.undecided = reason.New(reason.Undecided, s.Undecided)
 	}
 	if len(s.Failures) > 0 {
-		r.confirmed = nil // it is no longer the first
+		r.repeated = nil // it is no longer the first
 	}
 	r.Earlier, r.earlier, r.covered = s.Runs, s.Basis, s.Covered
 	r.earlier.Add(&s.again)

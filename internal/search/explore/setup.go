@@ -5,6 +5,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
@@ -15,7 +16,7 @@ import (
 func (h *Hunt) Diagnose(ctx context.Context) diagnosis.Diagnosis {
 	config := h.Config
 	config.Seed = h.From
-	result, err := h.executor().RunUndisturbed(ctx, config)
+	result, err := h.executor().RunForDiagnosis(ctx, config)
 	if err != nil {
 		return diagnosis.Diagnosis{} // the runs of the hunt report what concerns them too
 	}
@@ -53,9 +54,10 @@ func (h *Hunt) newSetupCheck(report *Report) *setupCheck {
 
 // startPool returns the pool of the hunt. Its runs hurry until the set-up is known to work.
 func (c *setupCheck) startPool(ctx context.Context) *executor.Pool {
-	e := c.hunt.executor()
-	e.Hurry = c.wanted
-	c.pool = e.Start(ctx)
+	c.pool = c.hunt.executor().Start(ctx)
+	if c.wanted {
+		c.pool.SetPurpose(surroundings.Screening)
+	}
 	return c.pool
 }
 
@@ -80,7 +82,7 @@ func (c *setupCheck) screen(ctx context.Context, o *executor.Outcome) *executor.
 		c.report.Diagnosis.Hint = c.found.Hint
 	}
 	if o.Hurried {
-		c.pool.StopHurrying()
+		c.pool.SetPurpose(surroundings.Verdict)
 		return c.pool.RunOne(o.Config)
 	}
 	return o
