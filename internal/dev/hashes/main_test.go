@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -15,8 +16,8 @@ func TestEachExampleHasASample(t *testing.T) {
 	}
 	for _, example := range examples {
 		// One runs on real sockets, and rapid draws the runs of the second. The hashes of the third depend on the libraries
-		// of the computer, so it has saved failures instead.
-		hasSeeds := example.Name() != "live" && example.Name() != "statemachine" && example.Name() != "redis"
+		// of the computer, so it has saved failures instead. The fourth runs a bundled scenario.
+		hasSeeds := !slices.Contains([]string{"live", "statemachine", "redis", "raft"}, example.Name())
 		if hasSeeds && samples[example.Name()] == nil {
 			t.Errorf("examples/%s has no sample", example.Name())
 		}

@@ -2,10 +2,16 @@
 
 package outside
 
-import "testing"
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+)
 
 func TestREADME(t *testing.T) {
 	p := readPage(t, "README.md")
+	t.Run("first command", func(t *testing.T) { runFirstCommand(t, p) })
+	t.Run("own test", func(t *testing.T) { runOwnTest(t, p) })
 
 	found := p.run(t, clone(), "go tool simtest -C examples/logstore", 1, "log corrupt", "!binary again",
 		`(?s)is being shrunk[^\n]*\n +liveness: .*--- FAIL`)
@@ -28,4 +34,33 @@ func TestREADME(t *testing.T) {
 	run(t, clone(), "seedbed maelstrom test -w echo --bin internal/teach/maelstrom/solution "+
 		"--node-count 1 --time-limit 10 --seeds 3 -- echo", 0, "echo: holds")
 	t.Run("serve", func(t *testing.T) { getPage(t, "go run ./cmd/seedbed serve --address 127.0.0.1:0") })
+}
+
+func runFirstCommand(t *testing.T, p *page) {
+	const listFiles = `find . -type f -printf '%p %T@\n' | sort`
+	before := run(t, clone(), listFiles, 0)
+	temporary := emptyDirectory(t)
+	output := run(t, clone(), "TMPDIR="+temporary+" "+p.take(t, "go run ./examples/raft"), 0,
+		`(?s)raft: holds.*Shrunk from.*How it happened.*(is not linearizable: [^\n]*trace hash \w{16}\n.*){2}`)
+	p.shows(t, "Shrunk from", output)
+	lines := strings.Count(output, "\n")
+	if lines > 100 {
+		t.Errorf("the output has %d lines, want at most 100:\n%s", lines, output)
+	}
+	_, path, _ := strings.Cut(output, "drawn, open ")
+	if !strings.Contains(read(t, strings.TrimSpace(path)), "<html") {
+		t.Errorf("%s is no page", path)
+	}
+	if run(t, clone(), listFiles, 0) != before {
+		t.Error("the command has changed files of the clone")
+	}
+}
+
+func runOwnTest(t *testing.T, p *page) {
+	dir := emptyDirectory(t)
+	run(t, dir, `cp ../seedbed/examples/register/*.go ../seedbed/go.{mod,sum} .
+		go mod edit -module example.com/register -require seedbed.example@v0.0.0 -replace seedbed.example=../seedbed`, 0)
+	useNetworkFaults(t, dir)
+	checkExcerpt(t, p, only(t, p.code(), 1)[0], read(t, filepath.Join(dir, "register_test.go")))
+	p.shows(t, "a duplicate", p.run(t, dir, "go test", 1, "Saved: "))
 }
