@@ -49,6 +49,7 @@ func TestStepsOfCIGoOnAfterAFailureAndCanBeContinued(t *testing.T) {
 		ended  string
 		output string
 	}{
+		{"bash .ci/checks --list", 0, "", "broken\ngood:a/b\nkilled\n"},
 		{"bash .ci/checks brokn", 2, "", `no step "brokn"`},
 		{"bash .ci/checks broken good:a/b", 1, "a/b", "FAILED: broken\n"},
 		{"bash .ci/checks broken", 1, "", "== broken took "},

@@ -1,0 +1,31 @@
+# Runs a command of the other workflows as root on Debian, whose packages the scripts in .ci install.
+name: debian
+on:
+  workflow_call:
+    inputs:
+      command:
+        type: string
+        required: true
+permissions:
+  contents: read
+jobs:
+  check:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          fetch-depth: 0 # the checks of compatibility build the released commits
+          persist-credentials: false
+      - name: Make room for the build cache
+        run: |
+          sudo rm -rf /usr/local/lib/android /usr/local/.ghcup /usr/share/dotnet /usr/share/swift /opt/hostedtoolcache
+          df -h /
+      - name: Allow user namespaces, which rootless Podman needs
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Build the image
+        run: docker build --tag seedbed-ci .ci
+      # The privileges are for the checks that use mounts, loop devices and network namespaces.
+      - name: ${{ inputs.command }}
+        env:
+          COMMAND: ${{ inputs.command }}
+        run: docker run --rm --init --privileged --shm-size 2g --volume "$PWD:/seedbed" seedbed-ci bash -c "$COMMAND"

@@ -1,0 +1,15 @@
+name: run
+on:
+  push:
+    branches: [main]
+  pull_request:
+permissions:
+  contents: read
+concurrency:
+  group: run-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+jobs:
+  run:
+    uses: ./.github/workflows/debian.yml
+    with:
+      command: .ci/run

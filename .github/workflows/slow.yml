@@ -1,0 +1,33 @@
+# GitHub ends a job after six hours, and a runner has little disk, so each step of .ci/slow is a job of its own.
+name: slow
+on:
+  schedule:
+    - cron: "17 2 * * *" # each night
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency: slow
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    outputs:
+      steps: ${{ steps.list.outputs.steps }}
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - id: list
+        shell: bash
+        run: |
+          steps=$(.ci/slow --list | grep -vx tools | jq -Rnc '[inputs]')
+          echo "steps=$steps" >>"$GITHUB_OUTPUT"
+  slow:
+    needs: list
+    strategy:
+      fail-fast: false
+      max-parallel: 10 # which leaves runners for pull requests
+      matrix:
+        step: ${{ fromJSON(needs.list.outputs.steps) }}
+    uses: ./.github/workflows/debian.yml
+    with:
+      command: .ci/slow tools ${{ matrix.step }}
