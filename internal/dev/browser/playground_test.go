@@ -253,6 +253,47 @@ func TestPlaygroundKeepsWhatTheUserHasChosen(t *testing.T) {
 	tab.shows("#verdict", "Claim broken")
 }
 
+func TestPlaygroundKeepsCardsInTheirPlaces(t *testing.T) {
+	tab := openPlayground(t)
+	// Which of any two servers is further left and further up, and whether the clients are below them.
+	const places = `(() => {
+		const center = e => (r => [r.x + r.width / 2, r.y + r.height / 2])(e.getBoundingClientRect())
+		const side = d => (Math.abs(d) < 12 ? 0 : Math.sign(d))
+		const servers = all('.stage .node:not(.client)').map(center), clients = all('.stage .node.client').map(center)
+		return servers.map(a => servers.map(b => [side(a[0] - b[0]), side(a[1] - b[1])])).join(' ') +
+			clients.every(c => servers.every(s => c[1] > s[1]))
+	})()`
+	scenarios := slow.Or("raft dynamo", tab.value("all('#scenario option').map(o => o.value).join(' ')"))
+	for scenario := range strings.FieldsSeq(scenarios) {
+		tab.set("#scenario", scenario)
+		tab.screenshot("places-" + scenario + "-before")
+		if scenario == "dynamo" { // the replicas differ, since a write is on its way
+			tab.holds(`new Set(all('.stage .node:not(.client)').map(e => e.textContent.includes('1 write'))).size === 2`)
+		}
+		before := tab.value(places)
+		tab.press("#hint", "#solve")
+		tab.screenshot("places-" + scenario + "-broken")
+		after := tab.value(places)
+		if after != before {
+			t.Errorf("%s: the cards have moved from %s to %s", scenario, before, after)
+		}
+	}
+}
+
+func TestPlaygroundDrawsAShortDiagramAfterALongOne(t *testing.T) {
+	tab := openPlayground(t)
+	tab.press("#hint", "#solve")
+	tab.value(`self.heights = [], new MutationObserver(changes => heights.push(...changes.map(c => c.oldValue.split(' ')[3])))
+		.observe(all('#diagram')[0], { attributeFilter: ['viewBox'], attributeOldValue: true })`)
+	const level = ".views select"
+	tab.set(level, "all")
+	tab.value("all('#diagram')[0].closest('.scroller').scrollTop = 1e6")
+	tab.rest()
+	tab.set("#scenario", "lsm")
+	tab.press("#unfold")
+	tab.holds("heights.length > 0 && heights.every(h => h >= 0)")
+}
+
 func TestPlaygroundAddresses(t *testing.T) {
 	tab := openPlayground(t)
 	for address, want := range map[string]string{

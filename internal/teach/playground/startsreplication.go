@@ -137,7 +137,7 @@ func dynamoStart() start {
 			drawn("read key1", "operation", 0, 0), drawn("write key1", "operation", 0, 1),
 			drawn("delete key1", "operation", 0, 4),
 		},
-		latency: 3 * ms, cursor: 156 * ms,
+		latency: 3 * ms, cursor: 58 * ms,
 		requests: []Action{send(50*ms, 1, "write key1", "", 1), send(150*ms, 2, "read key1", "", 3)},
 		variants: []variant{{
 			id: "falseOverwrite", name: "A write replaces all that its server has", mistake: "dynamo.falseOverwrite",

@@ -21,6 +21,9 @@ import { kindOf } from './words.js'
 // Where the page scrolls, the picture is as high as it needs. This is the query of viewer.css.
 const scrolls = matchMedia('(width < 64rem), (max-height: 30rem)')
 
+// About so much of its room is left to the picture when the details open: see the columns of viewer.css.
+const UNFOLDED = { width: 0.41, height: 0.8 }
+
 export class Cluster {
   #links = svg('svg', { class: 'links', role: 'group', 'aria-label': 'Links' })
   #traffic = svg('svg', { class: 'traffic', role: 'group', 'aria-label': 'Messages on their way' })
@@ -39,6 +42,8 @@ export class Cluster {
   /** @type {Card[]} */
   #cards = []
   #width = 0
+  /** @type {{key: string, shape?: string} | undefined} the arrangement for some nodes in a window of some size */
+  #kept
   /** @type {Cursor} */
   #cursor = { at: 0, event: 0 }
   #emit
@@ -77,11 +82,30 @@ export class Cluster {
     return run.nodes.filter(n => n.client && (this.#interactive || acts(n.id)))
   }
 
+  /**
+   * Cards that the user acts on keep their places, also when the details open and narrow the picture.
+   * @param {Run} run
+   * @param {import('./layout.js').Cast} cast
+   * @param {number} width
+   * @param {number} height
+   */
+  #keptShape(run, cast, width, height) {
+    const size = [innerWidth, height < Infinity && innerHeight]
+    const key = [size, run.data.scenario, ...run.nodes.map(n => n.name)].join('\n')
+    if (this.#kept?.key !== key) {
+      const share = height < Infinity && this.element.closest('.folded') ? UNFOLDED : { width: 1, height: 1 }
+      this.#kept = { key, shape: arrange(cast, width * share.width, height * share.height).shape }
+    }
+    return this.#kept.shape
+  }
+
   #arrange() {
     const width = this.#scroller.clientWidth
     if (!this.#shown || !width) return
     const { run, cast } = this.#shown, { servers } = run, clients = this.#clientsOf(run)
-    const places = arrange(cast, width, scrolls.matches ? Infinity : this.#scroller.clientHeight)
+    const height = scrolls.matches ? Infinity : this.#scroller.clientHeight
+    const shape = this.#interactive ? this.#keptShape(run, cast, width, height) : undefined
+    const places = arrange(cast, width, height, shape)
     const { dots, scale } = places, size = { x: places.width, y: places.height }
     const boxes = new Map([...servers, ...clients].map((n, i) => [n.id, [...places.servers, ...places.clients][i]]))
     const emit = this.#interactive ? this.#emit : undefined

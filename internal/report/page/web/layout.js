@@ -26,6 +26,7 @@ import { isBlocked } from './routes.js'
  * @property {number} scale by which the picture is enlarged; the other numbers are from before that
  * @property {number} width
  * @property {number} height
+ * @property {string} [shape] names the arrangement of the cards, whatever their size
  *
  * @typedef {object} Plan
  * @property {number[]} rows how many servers each has
@@ -153,10 +154,15 @@ function spread({ rows, card, heights, beside, client, least, fit }, cast, width
   const step = Math.min(client.height + 70, (stage.y - MARGIN) / Math.max(1, count))
   const clients = !beside ? clientsBelow(count, client, { x: stage.x, y: stage.y - unusedY }) :
     Array.from({ length: count }, (_, i) => ({ ...client, x: left, y: stage.y / 2 + (i - (count - 1) / 2) * step }))
-  const order = bestOrder(slots, clients, cast, `${rows} ${beside}`)
+  const shape = shapeOf({ rows, beside }), order = bestOrder(slots, clients, cast, shape)
   const servers = order.map((slot, i) => ({ ...slots[slot], height: heights[i] }))
-  return { servers, clients, dots: false, clientDots: client.width === DOT, scale, width: stage.x, height: stage.y }
+  return {
+    servers, clients, dots: false, clientDots: client.width === DOT, scale, width: stage.x, height: stage.y, shape,
+  }
 }
+
+/** @param {Pick<Plan, 'rows' | 'beside'>} plan */
+const shapeOf = ({ rows, beside }) => `${rows} ${beside}`
 
 /**
  * How many links have to go around a card. Those of clients count less, since they carry little.
@@ -228,13 +234,15 @@ function ring({ servers: { count }, clients }, width, height) {
  * @param {Cast} cast
  * @param {number} width
  * @param {number} height Infinity if the picture may be as high as it needs
+ * @param {string} [shape] is kept if it fits
  * @returns {Places}
  */
-export function arrange(cast, width, height) {
+export function arrange(cast, width, height, shape) {
   const { count } = cast.servers, plans = count && count <= MOST_CARDS ? plansFor(cast, width, height) : []
   // Where the page scrolls, a low picture is worth more than large cards.
   const size = (/** @type {Plan} */ p) => (height < Infinity ? Math.min(p.fit, 1.5) : Math.min(p.fit, 1) - p.least.y / 900)
-  const promising = plans.filter(p => p.fit >= SMALLEST).sort((a, b) => size(b) - size(a)).slice(0, count > 5 ? 4 : 16)
+  const fitting = plans.filter(p => p.fit >= SMALLEST), kept = fitting.filter(p => shapeOf(p) === shape)
+  const promising = (kept.length ? kept : fitting).sort((a, b) => size(b) - size(a)).slice(0, count > 5 ? 4 : 16)
   const scored = promising.map(plan => {
     const places = spread(plan, cast, width, height)
     // Small text is worse than a detour, and large text is hardly better than none.

@@ -150,12 +150,14 @@ export class Sequence {
     const sheet = this.#sheet, box = this.#scroller
     if (!sheet || !box.clientHeight) return
     const { rows, right } = sheet, chosen = rows.byEvent.get(this.#cursor.event), y = this.#cursorY()
-    const scrolled = box.scrollTop * this.#gear, top = Math.max(0, scrolled - AHEAD)
-    const visible = box.clientHeight - this.#lanes.offsetHeight
+    const visible = Math.max(0, box.clientHeight - this.#lanes.offsetHeight)
+    // Until it is replaced, the drawing of a longer diagram keeps the box scrolled beyond the end of this one.
+    const offset = Math.min(box.scrollTop, Math.max(0, rows.height - visible))
+    const scrolled = offset * this.#gear, top = Math.max(0, scrolled - AHEAD)
     const bottom = Math.min(Math.max(rows.height, visible), scrolled + visible + AHEAD)
     this.#diagram.setAttribute('viewBox', `0 ${top} ${right} ${bottom - top}`)
     this.#diagram.style.cssText =
-      `top: ${box.scrollTop - (scrolled - top)}px; width: ${right}px; height: ${bottom - top}px`
+      `top: ${offset - (scrolled - top)}px; width: ${right}px; height: ${bottom - top}px`
     const marks = rows.between(top, bottom).map(row => {
       const mark = drawRow(sheet, row)
       mark.classList.toggle('current', row === chosen)
