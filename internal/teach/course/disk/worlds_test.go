@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/teach/course/wrongclocks"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/simtest"
@@ -38,6 +39,13 @@ func TestWorlds(t *testing.T) {
 				return checkers.VerdictOf(checkers.Objectives(w.History(), promised))
 			}
 			return s
+		})
+	})
+	t.Run("all wall clocks are wrong", func(t *testing.T) {
+		simtest.Run(t, 200, func(w *sim.World) scenarios.Setup {
+			s := registerWorld(w)
+			s.Faults, s.Without = "crash", []string{"pause", "slow"}
+			return wrongclocks.WithWrongClocks(w, s)
 		})
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/teach/course/outage"
+	"seedbed.example/internal/teach/course/wrongclocks"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -56,6 +57,11 @@ func TestWorlds(t *testing.T) {
 			s := setup(w, everything)
 			s.Faults = "mix"
 			return s
+		})
+	})
+	t.Run("all wall clocks are wrong", func(t *testing.T) {
+		simtest.Run(t, 200, func(w *sim.World) scenarios.Setup {
+			return wrongclocks.WithWrongClocks(w, setup(w, []string{"loss", "duplicate"}))
 		})
 	})
 }

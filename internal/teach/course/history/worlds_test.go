@@ -29,6 +29,7 @@ type world struct {
 }
 
 func TestWorlds(t *testing.T) {
+	from, _ := strconv.ParseUint(os.Getenv("SEEDBED_FROM"), 10, 64) // 0 if it is not set
 	for _, world := range []world{
 		{name: "one client", clients: []string{"?????"}},
 		{name: "one read during writes", clients: []string{"www", "...r"}},
@@ -45,7 +46,7 @@ func TestWorlds(t *testing.T) {
 			}
 			var smallest []Operation
 			linearizable, failed, example := 0, 0, choice.Seed(0)
-			for seed := choice.Seed(0); int(seed) < seeds && failed < enoughFailures; seed++ {
+			for seed := choice.Seed(from); uint64(seed)-from < uint64(seeds) && failed < enoughFailures; seed++ {
 				h := world.run(seed)
 				right, _ := judge(h)
 				if right {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/teach/course/wrongclocks"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -52,6 +53,11 @@ func TestWorlds(t *testing.T) {
 			s := setup(w, everything)
 			s.Faults = "mix"
 			return s
+		})
+	})
+	t.Run("all wall clocks are wrong", func(t *testing.T) {
+		simtest.Run(t, 200, func(w *sim.World) scenarios.Setup {
+			return wrongclocks.WithWrongClocks(w, setup(w, everything))
 		})
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/teach/course/outage"
+	"seedbed.example/internal/teach/course/wrongclocks"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -60,6 +61,11 @@ func TestWorlds(t *testing.T) {
 			s := setup(w, 3, everything)
 			s.Faults = "mix"
 			return s
+		})
+	})
+	t.Run("all wall clocks are wrong", func(t *testing.T) {
+		simtest.Run(t, 200, func(w *sim.World) scenarios.Setup {
+			return wrongclocks.WithWrongClocks(w, setup(w, 2, nil))
 		})
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"seedbed.example/checkers"
 	worldclock "seedbed.example/clock" // learners may have a clock of their own
 	"seedbed.example/internal/teach/course/outage"
+	"seedbed.example/internal/teach/course/wrongclocks"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -54,6 +55,11 @@ func TestWorlds(t *testing.T) {
 			s := numbersWorld(w, 2, everything)
 			s.Faults = "mix"
 			return s
+		})
+	})
+	t.Run("all wall clocks are wrong", func(t *testing.T) {
+		simtest.Run(t, 200, func(w *sim.World) scenarios.Setup {
+			return wrongclocks.WithWrongClocks(w, numbersWorld(w, 3, nil))
 		})
 	})
 }

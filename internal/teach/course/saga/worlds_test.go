@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/teach/course/outage"
+	"seedbed.example/internal/teach/course/wrongclocks"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -59,6 +60,11 @@ func TestWorlds(t *testing.T) {
 			s := setup(w, everything, "lamp")
 			s.Faults = "mix"
 			return s
+		})
+	})
+	t.Run("all wall clocks are wrong", func(t *testing.T) {
+		simtest.Run(t, 200, func(w *sim.World) scenarios.Setup {
+			return wrongclocks.WithWrongClocks(w, setup(w, everything, "lamp"))
 		})
 	})
 }
