@@ -22,6 +22,10 @@ playground.`,
 			if err := archive.Write(c.Context(), args[0], platforms, a.rawErr); err != nil {
 				return err
 			}
+			if a.json() {
+				a.print(map[string]any{"file": args[0], "platforms": platforms})
+				return nil
+			}
 			fmt.Fprintf(a.out, "%s is complete. START.txt in it says how to begin.\n", args[0])
 			return nil
 		},

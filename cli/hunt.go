@@ -102,7 +102,8 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 			if fleet != "" {
 				found, unwritten = a.firstFinding(c.Context(), report, hunt, findings, repros)
 			} else {
-				found, unwritten = a.saveFirst(c.Context(), report, hunt, shrink, repros)
+				how := triage.Triage{Shrink: hunt.Shrink(), Unshrunk: !shrink, Path: triage.In(repros)}
+				found, unwritten = a.saveFirst(c.Context(), report, hunt, how)
 			}
 			err = errors.Join(err, unwritten)
 			if found != nil && hunt.KeepGoing && fleet == "" {
@@ -239,7 +240,7 @@ type firstFailure struct {
 
 // saveFirst shrinks the first failure, if there is one, and writes its repro file,
 // unless the failure comes from one. After an error it returns what it has.
-func (a *app) saveFirst(ctx context.Context, report *explore.Report, hunt explore.Hunt, shrink bool, dir string) (*firstFailure, error) {
+func (a *app) saveFirst(ctx context.Context, report *explore.Report, hunt explore.Hunt, how triage.Triage) (*firstFailure, error) {
 	if len(report.Failures) == 0 {
 		return nil, nil
 	}
@@ -252,7 +253,6 @@ func (a *app) saveFirst(ctx context.Context, report *explore.Report, hunt explor
 		found.Repro = hunt.Corpus.Entries[first.AfterRuns-1].Path
 		return found, nil
 	}
-	how := triage.Triage{Shrink: hunt.Shrink(), Unshrunk: !shrink, Path: triage.In(dir)}
 	c, shrunk, err := a.triage(ctx, how, report.FirstFailure())
 	switch {
 	case errors.Is(err, shrinker.ErrNothing):

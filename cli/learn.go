@@ -16,6 +16,8 @@ import (
 )
 
 func (a *app) learnCommand() *cobra.Command {
+	var from uint64
+	checkLesson := func(c *cobra.Command, l course.Lesson, dir string) error { return a.checkLesson(c, l, dir, from) }
 	c := &cobra.Command{
 		Use:   "learn",
 		Short: "learn distributed systems by repairing them",
@@ -27,7 +29,8 @@ another one since.
 
 After the lessons come the challenges of Fly.io's Gossip Glomers, with names such as
 c1 and c3b. Their check is "maelstrom test" with the published flags, and then with
-the race detector. Each check makes a fixed number of runs, however long that takes.
+the race detector. They can also be solved in Python, JavaScript, Rust, C or C++.
+Each check makes a fixed number of runs, however long that takes.
 
 It needs Go, and works in any directory. Outside a module that has Seedbed, the
 directory lessons becomes a module that requires the version of this command. Inside
@@ -47,20 +50,23 @@ a lesson's directory, a command without a name is for that lesson.`,
 		run         func(c *cobra.Command, l course.Lesson, dir string) error
 	}{
 		{"start", "write the text and the code of a lesson", a.startLesson},
-		{"check", "try your code in all worlds of the lesson", a.checkLesson},
+		{"check", "try your code in all worlds of the lesson", checkLesson},
 		{"hint", "print one more hint", a.hintLesson},
 		{"solution", "write a solution beside your code", a.solveLesson},
 	} {
-		c.AddCommand(&cobra.Command{
+		command := &cobra.Command{
 			Use: sub.name + " [LESSON]", Short: sub.short, Args: cobra.MaximumNArgs(1),
 			RunE: func(c *cobra.Command, args []string) error {
+				if err := checkFirstSeed(from); err != nil {
+					return err
+				}
 				lessons := findLessons()
 				name, err := exerciseName(lessons, args, sub.name == "start")
 				if err != nil {
 					return err
 				}
 				if challenge, ok := course.FindChallenge(name); ok {
-					return a.learnChallenge(c, challenge, lessons.of(challenge.Name()))
+					return a.learnChallenge(c, challenge, lessons.of(challenge.Name()), from)
 				}
 				l, ok := course.Find(name)
 				if !ok {
@@ -76,9 +82,13 @@ a lesson's directory, a command without a name is for that lesson.`,
 				}
 				return sub.run(c, l, dir)
 			},
-		})
+		}
+		if sub.name == "check" {
+			command.Flags().Var((*wholeNumber)(&from), "from", "start with seed `N`, such as that of your teacher")
+		}
+		c.AddCommand(command)
 	}
-	c.AddCommand(a.archiveCommand())
+	c.AddCommand(a.archiveCommand(), a.gradeCommand())
 	return c
 }
 
@@ -113,16 +123,17 @@ func (a *app) startLesson(c *cobra.Command, l course.Lesson, dir string) error {
 	if err := l.Start(dir, self()); err != nil {
 		return err
 	}
-	fmt.Fprintf(a.out, "Read %s, then: %s learn check\n", filepath.Join(dir, "README.md"), self())
+	step := exerciseStepObject{exerciseObject: newLessonObject(l, dir)}
+	a.printExerciseStep(step, "Read %s, then: %s learn check\n", filepath.Join(dir, "README.md"), self())
 	return nil
 }
 
 func (a *app) solveLesson(_ *cobra.Command, l course.Lesson, dir string) error {
-	dir = filepath.Join(dir, "solution")
-	if err := l.Solve(dir); err != nil {
+	step := exerciseStepObject{exerciseObject: newLessonObject(l, dir), Solution: filepath.Join(dir, "solution")}
+	if err := l.Solve(step.Solution); err != nil {
 		return err
 	}
-	fmt.Fprintf(a.out, "A solution is in %s.\n", dir)
+	a.printExerciseStep(step, "A solution is in %s.\n", step.Solution)
 	return nil
 }
 
@@ -133,21 +144,31 @@ func (a *app) hintLesson(_ *cobra.Command, l course.Lesson, dir string) error {
 		given = len(text)
 	}
 	given = min(given+1, len(hints))
-	fmt.Fprintf(a.out, "Hint %d of %d:\n\n%s\n", given, len(hints), hints[given-1])
+	step := exerciseStepObject{
+		exerciseObject: newLessonObject(l, dir), Hint: hints[given-1], HintNumber: given, Hints: len(hints),
+	}
+	a.printExerciseStep(step, "Hint %d of %d:\n\n%s\n", given, len(hints), hints[given-1])
 	return os.WriteFile(file, bytes.Repeat([]byte("."), given), 0o666)
 }
 
 // checkLesson runs the worlds of the lesson with the learner's code, until one fails.
-func (a *app) checkLesson(c *cobra.Command, l course.Lesson, dir string) error {
+func (a *app) checkLesson(c *cobra.Command, l course.Lesson, dir string, from uint64) error {
 	place, err := a.lessonsModule(c, dir)
 	if err != nil {
 		return err
 	}
-	outcome, err := l.Check(c.Context(), place, dir)
+	outcome, err := l.Check(c.Context(), place, dir, from)
 	if err != nil {
 		return err
 	}
 	a.exitWith(outcome.Verdict)
+	if a.json() {
+		a.printExerciseCheck(exerciseCheckObject{
+			exerciseObject: newLessonObject(l, dir), Verdict: outcome.Verdict, From: from, Held: outcome.Held,
+			Runs: outcome.Runs, Failed: outcome.Failed, Summary: outcome.Report, Report: outcome.Report,
+		})
+		return nil
+	}
 	fmt.Fprintf(a.out, "%s (%s)\n\n", l.Title(), dir)
 	for _, world := range outcome.Held {
 		fmt.Fprintln(a.out, "holds:", world)
@@ -172,6 +193,10 @@ func (a *app) checkLesson(c *cobra.Command, l course.Lesson, dir string) error {
 
 // listCourse prints the lessons and challenges with the learner's progress, and what to do next.
 func (a *app) listCourse(dir lessonsDir) {
+	if a.json() {
+		a.printCourseObject(dir)
+		return
+	}
 	next, finished, begun := "", 0, false
 	row := func(name, title, dir, about string) {
 		progress := course.ProgressIn(dir)

@@ -11,7 +11,7 @@ import (
 )
 
 // learnChallenge carries out a subcommand of learn for a challenge.
-func (a *app) learnChallenge(command *cobra.Command, c course.Challenge, dir string) error {
+func (a *app) learnChallenge(command *cobra.Command, c course.Challenge, dir string, from uint64) error {
 	if command.Name() == "hint" || command.Name() == "solution" {
 		return fmt.Errorf("only lessons have a %s, and %s is a challenge: its task is in %s",
 			command.Name(), c.Name(), filepath.Join(dir, "README.md"))
@@ -28,7 +28,7 @@ func (a *app) learnChallenge(command *cobra.Command, c course.Challenge, dir str
 	if command.Name() == "start" {
 		return a.startChallenge(c, dir)
 	}
-	return a.checkChallenge(command.Context(), c, dir)
+	return a.checkChallenge(command.Context(), c, dir, from)
 }
 
 func (a *app) startChallenge(c course.Challenge, dir string) error {
@@ -36,9 +36,10 @@ func (a *app) startChallenge(c course.Challenge, dir string) error {
 	if err != nil {
 		return err
 	}
-	if from != "" {
+	if from != "" && !a.json() {
 		fmt.Fprintf(a.out, "Your code from %s is copied to %s.\n", from, dir)
 	}
-	fmt.Fprintf(a.out, "Read %s, then: %s learn check\n", filepath.Join(dir, "README.md"), self())
+	step := exerciseStepObject{exerciseObject: newChallengeObject(c, dir), CopiedFrom: from}
+	a.printExerciseStep(step, "Read %s, then: %s learn check\n", filepath.Join(dir, "README.md"), self())
 	return nil
 }

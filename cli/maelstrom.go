@@ -14,6 +14,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/scenarios"
@@ -31,6 +32,7 @@ type maelstromTest struct {
 	bin        string
 	args       []string
 	race       bool
+	isScript   bool // known once it is built
 
 	hunt   explore.Hunt  // its seeds and workers
 	length time.Duration // of real time, 0 for no limit
@@ -145,21 +147,38 @@ func (a *app) buildMaelstrom(ctx context.Context, t *maelstromTest) (explore.Hun
 	if binary {
 		fmt.Fprintf(a.err, "seedbed: %s was built from %v, so the nodes run what is there now\n", t.bin, source)
 	}
+	t.isScript = source.IsScript()
 	_, err = hunt.Builds(ctx)
 	return hunt, err
 }
 
+// triage returns what is done with the first failure.
+func (t *maelstromTest) triage(hunt explore.Hunt) triage.Triage {
+	how := triage.Triage{Shrink: hunt.Shrink(), Unshrunk: !t.shrink, Path: triage.In(t.repros)}
+	if !t.isScript {
+		return how
+	}
+	// An interpreter takes about a tenth of a second to start, in each node and however small the run is. The report
+	// selects the messages that matter anyway, and the command shrink has the whole budget.
+	const starts, fewestRuns = 50, 4
+	how.Shrink.Runs = starts / t.parameters.Int("nodes")
+	how.Shrink.Workers = 1 // others would try candidates that are not needed
+	how.Unshrunk = how.Unshrunk || how.Shrink.Runs < fewestRuns
+	how.Unmeasured = true
+	return how
+}
+
 // testMaelstrom makes a test, prints its report, and sets the exit code.
-func (a *app) testMaelstrom(ctx context.Context, t *maelstromTest) (checkers.Verdict, error) {
+func (a *app) testMaelstrom(ctx context.Context, t *maelstromTest) (*maelstromResult, error) {
 	hunt, err := a.buildMaelstrom(ctx, t) // first, so that the time of the hunt is that of its runs
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	result := &maelstromResult{test: t}
 	if result.report, result.figures, err = a.huntWithFigures(ctx, hunt, t.length); err != nil {
-		return "", err
+		return nil, err
 	}
-	result.found, err = a.saveFirst(ctx, result.report, hunt, t.shrink, t.repros)
+	result.found, err = a.saveFirst(ctx, result.report, hunt, t.triage(hunt))
 	if ctx.Err() == nil || result.found != nil && result.found.result != nil {
 		err = errors.Join(err, a.showRun(hunt, result))
 	} else {
@@ -167,7 +186,7 @@ func (a *app) testMaelstrom(ctx context.Context, t *maelstromTest) (checkers.Ver
 	}
 	a.exitWith(result.verdict())
 	a.printMaelstrom(result, err)
-	return result.verdict(), err
+	return result, err
 }
 
 // addMaelstrom makes the scenario with these parameters known.

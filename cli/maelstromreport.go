@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"strings"
@@ -44,6 +45,18 @@ func (r *maelstromResult) verdict() checkers.Verdict {
 		return checkers.Violated
 	}
 	return r.report.Verdict()
+}
+
+// why returns the reason for a verdict other than "holds".
+func (r *maelstromResult) why() string {
+	if r.found == nil {
+		return cmp.Or(strings.Join(r.missed(r.test.challenge), "; "), r.report.Reason())
+	}
+	first := r.report.Failures[0].Violations[0]
+	if r.shown != nil && len(r.shown.Violations) > 0 { // the shrunk run, which the report is about
+		first = r.shown.Violations[0]
+	}
+	return fmt.Sprintf("seed %d: %s: %s", r.found.Seed, first.Checker, first.Message)
 }
 
 // maelstromObject is a test as JSON.

@@ -48,6 +48,8 @@ var slowRecipes = []recipe{
 
 	{"seedbed learn start *", startsLesson},
 	{"seedbed learn check", checksLesson},
+	{"seedbed learn grade 1 submissions --from 731000", gradesLesson},
+	{"seedbed learn grade ./register submissions", gradesOwnExercise},
 	{"seedbed learn archive seedbed.zip", writesArchive},
 	// The port may be taken, and a test must not serve to the whole network.
 	{"seedbed serve", replacing("serve", "serve --address 127.0.0.1:0", serves)},
@@ -131,6 +133,25 @@ func startsLesson(t *testing.T, dir, command string) {
 func checksLesson(t *testing.T, dir, command string) {
 	run(t, dir, "seedbed learn start 1; "+command, 1, "holds: ", "FAILS: ")
 	run(t, dir, "seedbed learn start c1; "+command, 1, "echo")
+}
+
+func gradesLesson(t *testing.T, dir, command string) {
+	run(t, dir, "seedbed learn start 1; mkdir submissions; cp -r lessons submissions/ana; "+command, 1,
+		`ana +fail .*seed 731\d\d\d`)
+}
+
+// gradesOwnExercise makes an exercise of the first test of the guide. The wrong submission reads another file.
+func gradesOwnExercise(t *testing.T, dir, command string) {
+	run(t, dir, "SEEDBED='"+clone()+`'
+		cp -r "$SEEDBED/examples/register" .
+		mkdir submissions
+		cp register/register.go submissions/ana.go
+		sed 's/Open("value")/Open("other")/' register/register.go >submissions/ben.go
+		cd register
+		go mod init example.com/register
+		go mod edit -require seedbed.example@v0.0.0 -replace seedbed.example="$SEEDBED"
+		go mod tidy`, 0)
+	run(t, dir, command, 1, `ana.go +pass`, `ben.go +fail .*TestRegister: seed \d+: linearizability`)
 }
 
 func writesArchive(t *testing.T, dir, command string) {

@@ -22,7 +22,8 @@ var printers = map[string]string{
 	"hunt.go": "`hunt`", "replay.go": "`replay`", "replaytest.go": "`replay` of a Go test's file",
 	"run.go": "`run`, `view`", "shrink.go": "`shrink`", "version.go": "`version`", "vet.go": "`vet`",
 	"zoo.go": "`zoo`", "list.go": "", "compare.go": "", "services.go": "",
-	"maelstromreport.go": "`maelstrom test`",
+	"maelstromreport.go": "`maelstrom test`", "archive.go": "`learn archive`", "learngrade.go": "`learn grade`",
+	"learnjson.go": "`learn`<br>`learn check`<br>`learn start`, `hint`, `solution`",
 }
 
 // A schema collects the struct types that JSON output refers to.

@@ -20,8 +20,9 @@ import (
 
 // A Triage says what is done with a failure.
 type Triage struct {
-	Shrink   shrinker.Shrink
-	Unshrunk bool // keep the run as it was found
+	Shrink     shrinker.Shrink
+	Unshrunk   bool // keep the run as it was found
+	Unmeasured bool // leave out [Triage.Measure], which may take dozens of runs
 
 	// Deadline, unless it is zero, is when this process will be killed. The shrink ends early enough for a report.
 	Deadline time.Time
@@ -124,7 +125,7 @@ func (t Triage) beforeDeadline(ctx context.Context, took time.Duration) (context
 // Measure returns how hard a failure is to find again, or nil. Found is the run from which it was shrunk.
 func (t Triage) Measure(ctx context.Context, shrunk *shrinker.Shrunk, found scenarios.Config) *store.Search {
 	// An injected bug is never called fixed, so its measurement would have no use.
-	if found.Mistake != "" || shrunk.Abandoned != nil || ctx.Err() != nil {
+	if found.Mistake != "" || t.Unmeasured || shrunk.Abandoned != nil || ctx.Err() != nil {
 		return nil
 	}
 	if shrunk.Result.Config.Steps != nil { // the search is near a plan that fails

@@ -100,11 +100,17 @@ reads messages as JSON from its standard input, and writes them to its standard 
 use goroutines, timers and package variables like any program. node.go has Handle, Reply, Send and Call; Maelstrom's Go
 library works too. Log to the standard error.
 
+For another language, remove the Go files and write main.py, main.js, main.rs, main.c, main.cpp or a package of Cargo.
+Each message is a line such as {"src": "c1", "dest": "n0", "body": {"type": "init", "msg_id": 1, ...}}. The first one
+has the "node_id" and all "node_ids". Answer it with the type "init_ok", and its "msg_id" as "in_reply_to". Flush the
+output after each line.
+
     %s learn check %s
 
 That makes %[8]d runs with the published command of the challenge, and shrinks the first one that fails. Then it looks
 for data races, in %[9]d short runs in which several requests reach a node at once. To change the flags, run it yourself
-in the directory that contains lessons:
+in the directory that contains lessons. For another language, leave out --race, and give --bin the script, or the
+executable in .build:
 
     %[4]s maelstrom test --bin %[6]s --seeds %[8]d %[7]s
     %[4]s maelstrom test --bin %[6]s --seeds %[9]d --race %[10]s

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,9 +17,12 @@ import (
 	"seedbed.example/internal/teach/source"
 )
 
+// Rules is what has failed if the code is refused before it runs.
+const Rules = "the rules of the lesson"
+
 // Check runs the worlds with the learner's code in a directory, until one fails, and records there whether the lesson
-// is finished.
-func (l Lesson) Check(ctx context.Context, place source.Place, dir string) (Outcome, error) {
+// is finished. From is the first seed of each world.
+func (l Lesson) Check(ctx context.Context, place source.Place, dir string, from uint64) (Outcome, error) {
 	code, err := codeDigest(dir)
 	if err != nil {
 		return Outcome{}, err
@@ -27,9 +31,9 @@ func (l Lesson) Check(ctx context.Context, place source.Place, dir string) (Outc
 	if err != nil {
 		return Outcome{}, err
 	}
-	o := Outcome{Verdict: checkers.Violated, Failed: "the rules of the lesson", Report: strings.Join(broken, "\n")}
+	o := Outcome{Verdict: checkers.Violated, Failed: Rules, Report: strings.Join(broken, "\n")}
 	if len(broken) == 0 {
-		if o, err = l.runWorlds(ctx, place, dir); err != nil {
+		if o, err = l.runWorlds(ctx, place, dir, from); err != nil {
 			return o, err
 		}
 	}
@@ -39,7 +43,7 @@ func (l Lesson) Check(ctx context.Context, place source.Place, dir string) (Outc
 	return o, recordProgress(dir, code, o.Verdict == checkers.Holds)
 }
 
-func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string) (Outcome, error) {
+func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string, from uint64) (Outcome, error) {
 	// Saved failures of the worlds would run first. The rest of testdata is the learner's.
 	if err := os.RemoveAll(filepath.Join(dir, "testdata", "seedbed", "TestWorlds")); err != nil {
 		return Outcome{}, err
@@ -60,8 +64,7 @@ func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string) (
 	// There is no timeout, so that a busy computer makes the same runs. The simulator ends a run that is stuck.
 	test := place.Command(ctx, "test", "-overlay", overlay, "-count=1", "-v", "-failfast", "-short=false", "-timeout=0",
 		"-gcflags=-N -l", "-artifacts", "-outputdir", place.Dir, "-run=^TestWorlds$", ".")
-	// Variables that are left from other tests would select fewer runs, or ignore failures.
-	test.Env = slices.DeleteFunc(test.Env, func(v string) bool { return strings.HasPrefix(v, "SEEDBED_") })
+	test.Env = Environment(test.Env, from)
 	var output strings.Builder
 	test.Stdout, test.Stderr = &output, &output
 	result, err := testverdict.Run(test, testverdict.Seeds)
@@ -69,6 +72,16 @@ func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string) (
 		return Outcome{}, cmp.Or(ctx.Err(), err)
 	}
 	return ReadOutcome(output.String(), result), nil
+}
+
+// Environment returns the variables for a test that begins with a seed. It removes those that are left from other tests,
+// which would select fewer runs or ignore failures.
+func Environment(variables []string, from uint64) []string {
+	variables = slices.DeleteFunc(variables, func(v string) bool { return strings.HasPrefix(v, "SEEDBED_") })
+	if from == 0 {
+		return variables
+	}
+	return append(variables, fmt.Sprint("SEEDBED_FROM=", from))
 }
 
 // writeOverlay writes a file for the flag -overlay that adds the worlds to the code in a directory. In code that was

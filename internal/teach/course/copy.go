@@ -14,11 +14,11 @@ import (
 )
 
 // ofOneStage has what is in the directory of a stage and says nothing about the next.
-var ofOneStage = []string{"README.md", "repros", finishedName, versionName, ".git"}
+var ofOneStage = []string{"README.md", "repros", finishedName, versionName, buildName, ".git"}
 
 // copyStage copies the learner's files into an existing directory beside theirs. The copy imports its own packages.
 func copyStage(from, to string) error {
-	old := importPath(from)
+	old := ImportPath(from)
 	return fs.WalkDir(os.DirFS(from), ".", func(name string, e fs.DirEntry, err error) error {
 		source, target := filepath.Join(from, name), filepath.Join(to, name)
 		switch skipped := slices.Contains(ofOneStage, name); {
@@ -48,7 +48,7 @@ func copyStage(from, to string) error {
 			return err
 		}
 		if old != "" && path.Ext(name) == ".go" {
-			text = moveImports(text, old, path.Join(path.Dir(old), filepath.Base(to)))
+			text = MoveImports(text, old, path.Join(path.Dir(old), filepath.Base(to)))
 		}
 		return os.WriteFile(target, text, info.Mode().Perm())
 	})
@@ -56,23 +56,31 @@ func copyStage(from, to string) error {
 
 var moduleLine = regexp.MustCompile(`(?m)^\s*module\s+"?([^\s"]+)`)
 
-// importPath returns the path of a directory in the module around it, or "" if it is a module itself or in none.
-func importPath(dir string) string {
+// ModulePath returns the path that a go.mod declares, or "".
+func ModulePath(goMod []byte) string {
+	found := moduleLine.FindSubmatch(goMod)
+	if found == nil {
+		return ""
+	}
+	return string(found[1])
+}
+
+// ImportPath returns the path of a directory in the module around it, or "" if it is a module itself or in none.
+func ImportPath(dir string) string {
 	dir, _ = filepath.Abs(dir)
 	for below := ""; dir != filepath.Dir(dir); below, dir = path.Join(filepath.Base(dir), below), filepath.Dir(dir) {
 		if text, err := os.ReadFile(filepath.Join(dir, "go.mod")); err == nil {
-			found := moduleLine.FindSubmatch(text)
-			if below == "" || found == nil {
+			if below == "" || ModulePath(text) == "" {
 				return ""
 			}
-			return path.Join(string(found[1]), below)
+			return path.Join(ModulePath(text), below)
 		}
 	}
 	return ""
 }
 
-// moveImports changes the imports of a package and of those below it.
-func moveImports(code []byte, from, to string) []byte {
+// MoveImports changes the imports of a package and of those below it.
+func MoveImports(code []byte, from, to string) []byte {
 	file, err := parser.ParseFile(token.NewFileSet(), "", code, parser.ImportsOnly)
 	if err != nil {
 		return code

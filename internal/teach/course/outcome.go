@@ -21,7 +21,7 @@ type Outcome struct {
 }
 
 var (
-	worldBegins = regexp.MustCompile(`(?m)^=== RUN +TestWorlds/([^/\s]+)\n`)
+	worldBegins = regexp.MustCompile(`=== RUN +TestWorlds/([^/\s]+)\n`) // the learner's output may lack a newline
 	seedsHold   = regexp.MustCompile(`(?m)^ +\w+\.go:\d+: (\d+) seeds hold: `)
 	// testLines are those of go test, and those of a report that only help with other tests.
 	testLines = regexp.MustCompile(`(?m)^(=== .*| *--- (PASS|FAIL): .*|FAIL(\s.*)?|PASS|exit status \d+|` +

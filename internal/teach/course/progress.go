@@ -88,6 +88,9 @@ func codeDigest(dir string) (string, error) { return digestWith(dir, withLF) }
 
 func digestWith(dir string, normalize func(string) string) (string, error) {
 	paths, err := programFiles(dir)
+	if !InGo(dir) {
+		paths = otherFiles(dir)
+	}
 	digest := sha256.New()
 	for _, path := range paths {
 		text, readErr := os.ReadFile(path)

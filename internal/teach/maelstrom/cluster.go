@@ -45,12 +45,15 @@ type cluster struct {
 	lastID  int  // of a message
 	tally
 
+	linesOf map[string]int // how many each node has printed
+
 	overlaps bool              // see overlap.go
 	unread   map[string]string // the lines that are held back for each node
 }
 
 func newCluster(w *sim.World, values scenarios.Values, f fixed) *cluster {
 	c := &cluster{fixed: f, world: w, values: values, span: values.Duration("span"), addresses: map[string]sim.NodeID{}}
+	c.linesOf = make(map[string]int)
 	c.recovery = shortRecovery
 	if values["nemesis"] == "outage" { // a node that doubles its wait without a limit may sleep for as long again
 		c.recovery += c.span
@@ -107,6 +110,7 @@ func repeatsMessage(line []byte) bool {
 
 // printed returns the message in a line that a node has printed, and its receiver.
 func (c *cluster) printed(node string, line []byte) (to int, m any) {
+	c.linesOf[node]++
 	parsed, problem := parseMessage(line)
 	switch {
 	case problem != "":

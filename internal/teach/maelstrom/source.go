@@ -32,6 +32,19 @@ func (s Source) String() string {
 	return s.Package
 }
 
+// IsScript reports whether the program needs an interpreter.
+func (s Source) IsScript() bool {
+	if s.Executable == "" {
+		return false
+	}
+	binary, err := elf.Open(s.String())
+	if err != nil {
+		return true
+	}
+	binary.Close()
+	return false
+}
+
 const wantSource = "want the directory or import path of a Go main package, a Go binary whose source is on this " +
 	"machine, or an executable or script in another language"
 

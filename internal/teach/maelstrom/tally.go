@@ -83,10 +83,18 @@ func (c *cluster) available() (checkers.Verdict, []checkers.Violation) {
 	return verdict, nil
 }
 
-// blocked returns where goroutines of a node wait for a mutex, as further lines of a message.
+// blocked returns what may keep a node from answering, as further lines of a message: a mutex, or a buffer.
 func (c *cluster) blocked(node string) string {
 	if in := c.world.Waiting(c.addresses[node]); in != "" {
 		return fmt.Sprintf("\nAt the end, a goroutine of %s waits in %s", node, strings.TrimSpace(in))
+	}
+	const flush = "If it prints its answers, they are still in a buffer: end each with a newline and flush the output,\n" +
+		"as with print(..., flush=True) in Python, fflush(stdout) in C, or Flush of a bufio.Writer in Go."
+	switch c.linesOf[node] {
+	case 0:
+		return fmt.Sprintf("\n%s has written no line to its standard output.\n%s", node, flush)
+	case 1:
+		return fmt.Sprintf("\n%s has written only one line to its standard output.\n%s", node, flush)
 	}
 	return ""
 }

@@ -1,0 +1,128 @@
+package grading
+
+import (
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/teach/course"
+)
+
+// isGoCode reports whether the go command builds a file with this name, other than for tests.
+func isGoCode(file string) bool {
+	name := path.Base(file)
+	return path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go") && name[0] != '.' && name[0] != '_'
+}
+
+// isCodeOf reports whether a file is Go code in a package or directory with this name. One without a valid package
+// clause may be, and the compiler says what is wrong with it.
+func isCodeOf(name string, files fs.FS, file string) bool {
+	if !isGoCode(file) {
+		return false
+	}
+	text, _ := fs.ReadFile(files, file) // copying it reports the error
+	parsed, err := parser.ParseFile(token.NewFileSet(), "", text, parser.PackageClauseOnly)
+	return err != nil || parsed.Name.Name == name || path.Base(path.Dir(file)) == name
+}
+
+// module returns the directory of the go.mod around the code, or "" if there is none, and the code's import path.
+func (c code) module(exercise string) (root, importPath string) {
+	below := ""
+	for dir := c.dir; ; dir = path.Dir(dir) {
+		if text, err := fs.ReadFile(c.files, path.Join(dir, "go.mod")); err == nil {
+			return dir, path.Join(course.ModulePath(text), below)
+		}
+		if dir == "." {
+			return "", "lessons/" + exercise // as "learn start" has made it
+		}
+		below = path.Join(path.Base(dir), below)
+	}
+}
+
+// copyTo copies the wanted files of the code to the directory of an exercise in a module, and with them the packages
+// beside the code that it imports. The copies import each other.
+func (c code) copyTo(target string, wanted func(name string) bool) error {
+	root, oldPath := c.module(filepath.Base(target))
+	newPath := course.ImportPath(target)
+	if root == c.dir && wanted("go.mod") {
+		newPath = oldPath
+	}
+	type job struct{ from, to string }
+	jobs := []job{{c.dir, target}}
+	seen := map[string]bool{path.Base(oldPath): true}
+	rewrite := func(text []byte) []byte {
+		text = module.Translate(text)
+		if root == c.dir || c.dir == "." { // nothing is beside it
+			return course.MoveImports(text, oldPath, newPath)
+		}
+		for _, name := range importedBelow(text, path.Dir(oldPath)) {
+			from := path.Join(path.Dir(c.dir), name)
+			if _, err := fs.Stat(c.files, from); err == nil && !seen[name] {
+				seen[name] = true
+				jobs = append(jobs, job{from, filepath.Join(filepath.Dir(target), name)})
+			}
+		}
+		text = course.MoveImports(text, oldPath, path.Join(path.Dir(oldPath), path.Base(newPath)))
+		return course.MoveImports(text, path.Dir(oldPath), path.Dir(newPath))
+	}
+	for i := 0; i < len(jobs); i++ { // they become more
+		if err := copyTree(c.files, jobs[i].from, jobs[i].to, wanted, rewrite); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// importedBelow returns the next element of each import path that begins with a parent.
+func importedBelow(text []byte, parent string) (names []string) {
+	file, err := parser.ParseFile(token.NewFileSet(), "", text, parser.ImportsOnly)
+	if err != nil {
+		return nil
+	}
+	for _, spec := range file.Imports {
+		imported, _ := strconv.Unquote(spec.Path.Value) // it was parsed
+		below, ok := strings.CutPrefix(imported, parent+"/")
+		if ok && fs.ValidPath(below) {
+			name, _, _ := strings.Cut(below, "/")
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// copyTree copies the wanted regular files of a directory, and rewrites those in Go. It leaves out saved failures and
+// whatever else a tool has written.
+func copyTree(files fs.FS, from, to string, wanted func(name string) bool, rewrite func([]byte) []byte) error {
+	tree, err := fs.Sub(files, from)
+	if err != nil {
+		return err
+	}
+	return fs.WalkDir(tree, ".", func(name string, e fs.DirEntry, err error) error {
+		switch {
+		case err != nil || name == ".":
+			return err
+		case e.IsDir() && (course.IsGenerated(e.Name()) || name == "testdata/seedbed"):
+			return fs.SkipDir
+		case !e.Type().IsRegular() || !wanted(name):
+			return nil
+		}
+		text, err := fs.ReadFile(tree, name)
+		if err != nil {
+			return err
+		}
+		if path.Ext(name) == ".go" {
+			text = rewrite(text)
+		}
+		target := filepath.Join(to, name)
+		if err := os.MkdirAll(filepath.Dir(target), 0o777); err != nil {
+			return err
+		}
+		return os.WriteFile(target, text, 0o666)
+	})
+}
