@@ -106,6 +106,7 @@ func FuzzRandomCalls(f *testing.F) { f.Fuzz(rapid.MakeFuzz(sameAnswers(f))) }
 // sameAnswers returns the property that both kernels give the same answers to any sequence of calls.
 func sameAnswers(t testing.TB) func(*rapid.T) {
 	real, simulation := prepare(t)
+	ext4 := onExt4(t)
 	runs := 0
 	return func(rt *rapid.T) {
 		runs++
@@ -120,12 +121,27 @@ func sameAnswers(t testing.TB) func(*rapid.T) {
 			for line := range strings.SplitSeq(fill(rt, rapid.SampledFrom(randomLines).Draw(rt, "call")), "; ") {
 				want, got := real.run(line), simulation.run(line)
 				fmt.Fprintf(&transcript, "%s  -> %s\n", line, want)
-				if got != want && !dependsOnVersion(line, want, got) {
+				switch {
+				case got == want, dependsOnVersion(line, want, got):
+				case !ext4 && dependsOnFileSystem(real, line, want, got):
+				default:
 					rt.Fatalf("%sthe simulated kernel answers %s", &transcript, got)
 				}
 			}
 		}
 	}
+}
+
+// dependsOnFileSystem reports whether other file systems than ext4 may give the real answer to a call.
+func dependsOnFileSystem(kernel *script, line, real, simulated string) bool {
+	words := strings.Fields(line)
+	switch words[0] {
+	case "lseek", "read": // each has its own positions in a directory, and a read first checks its position
+		return strings.HasPrefix(kernel.run("fstat "+words[1]), "0 mode 40")
+	case "renameat": // POSIX allows both errors
+		return real == syscall.EEXIST.Error() && simulated == syscall.ENOTEMPTY.Error()
+	}
+	return false
 }
 
 // dependsOnVersion reports whether versions of Linux give these two answers to a call. To rename the file a/b to "a/" is

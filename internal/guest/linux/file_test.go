@@ -5,6 +5,7 @@ package linux_test
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -26,7 +27,7 @@ func prepare(t testing.TB) (real, simulation *script) {
 	old := syscall.Umask(0o022)
 	t.Cleanup(func() { syscall.Umask(old) })
 	m := newDiskHost(choice.Zero{})
-	real = &script{call: realKernel, names: map[string]int{}}
+	real = &script{call: realKernel, real: true, names: map[string]int{}}
 	simulation = &script{call: simulated(m), names: map[string]int{}}
 	path := ""
 	for part := range strings.SplitSeq(directory[1:], "/") {
@@ -41,7 +42,20 @@ func prepare(t testing.TB) (real, simulation *script) {
 
 func TestFilesAnswerAsLinuxDoes(t *testing.T) { compareWithLinux(t, "testdata/files/*.txt") }
 
+// onExt4 reports whether the working directory is on the file system that the simulation follows.
+func onExt4(t testing.TB) bool {
+	const magic = 0xef53
+	var fs syscall.Statfs_t
+	if err := syscall.Statfs(".", &fs); err != nil {
+		t.Fatal(err)
+	}
+	return fs.Type == magic
+}
+
 // compareWithLinux checks that both kernels give the same answers to all calls of scripts.
+//
+// A call on which file systems disagree ends with the answers that ext4 can give: "CALL -> ANSWER | ANSWER". The
+// simulation must give the first. The real kernel must give one of them if the directory is on ext4.
 func compareWithLinux(t *testing.T, pattern string) {
 	paths, err := filepath.Glob(pattern)
 	if err != nil || len(paths) == 0 {
@@ -61,8 +75,17 @@ func compareWithLinux(t *testing.T, pattern string) {
 				if line == "" || line[0] == '#' {
 					continue
 				}
-				want = append(want, line+"  -> "+real.run(line))
-				got = append(got, line+"  -> "+simulation.run(line))
+				call, listed, varies := strings.Cut(line, " -> ")
+				answer := real.run(call)
+				if varies {
+					answers := strings.Split(listed, " | ")
+					if onExt4(t) && !slices.Contains(answers, answer) {
+						t.Errorf("%s: ext4 answers %s", line, answer)
+					}
+					answer = answers[0]
+				}
+				want = append(want, call+"  -> "+answer)
+				got = append(got, call+"  -> "+simulation.run(call))
 			}
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Errorf("(-Linux +simulated):\n%s", diff)

@@ -182,6 +182,7 @@ var constants = map[string]int{
 // A script is a sequence of calls that is run by one kernel.
 type script struct {
 	call    caller
+	real    bool           // the kernel is that of this computer
 	names   map[string]int // of descriptors
 	keep    []any          // memory that calls use
 	results []func(result int) string
@@ -376,11 +377,14 @@ func (s *script) argument(kind string) []uintptr {
 		return []uintptr{s.bytes(p), uintptr(len(p))}
 	case "stat":
 		st := new(syscall.Stat_t)
-		s.answer(func(int) string { return describe(st) })
+		s.answer(func(int) string { return s.describe(st) })
 		return []uintptr{address(s, st)}
 	case "statx":
 		p := make([]byte, 256)
-		s.answer(func(int) string { return fmt.Sprintf("links, owner and mode %x size %x", p[16:30], p[40:48]) })
+		s.answer(func(int) string {
+			owner := s.owner(binary.NativeEndian.Uint32(p[20:]), binary.NativeEndian.Uint32(p[24:]))
+			return fmt.Sprintf("links %x owner %s mode %x size %x", p[16:20], owner, p[28:30], p[40:48])
+		})
 		return []uintptr{s.bytes(p)}
 	case "offset": // a number that the call may change; "none" for nil
 		if s.words[0] == "none" {
@@ -447,7 +451,7 @@ func summary(p []byte) string {
 }
 
 // describe returns what is the same for all file systems. Directories have different sizes.
-func describe(st *syscall.Stat_t) string {
+func (s *script) describe(st *syscall.Stat_t) string {
 	size, links := st.Size, uint64(st.Nlink)
 	if st.Mode&syscall.S_IFMT == syscall.S_IFDIR {
 		size, links = 0, 0
@@ -458,7 +462,17 @@ func describe(st *syscall.Stat_t) string {
 			times += fmt.Sprint(" ", t.Sec, " ", t.Nsec)
 		}
 	}
-	return fmt.Sprintf("mode %o size %d links %d owner %d %d%s", st.Mode, size, links, st.Uid, st.Gid, times)
+	return fmt.Sprintf("mode %o size %d links %d owner %s%s", st.Mode, size, links, s.owner(st.Uid, st.Gid), times)
+}
+
+// owner describes that of a file. The simulated process is root, so the user of the real one counts as root too.
+func (s *script) owner(uid, gid uint32) string {
+	const unmapped = 65534 // a user namespace shows this for root, who owns the devices
+	own := int(uid) == syscall.Geteuid() && int(gid) == syscall.Getegid()
+	if s.real && (own || uid == unmapped) {
+		return "0 0"
+	}
+	return fmt.Sprint(uid, gid)
 }
 
 // entries returns the names and types in a list of directory entries, sorted.
