@@ -60,15 +60,15 @@ func main() {
 }
 
 func run(ctx context.Context, args []string) error {
-	options, args, err := container.TakeFlags(args)
-	if err != nil {
-		return err
-	}
 	directories, args := goflags.Take(args, "C")
 	for _, directory := range directories {
 		if err := os.Chdir(directory); err != nil {
 			return fmt.Errorf("-C needs a directory: %w", err)
 		}
+	}
+	options, args, err := container.TakeFlags(ctx, args)
+	if err != nil {
+		return err
 	}
 	if options != nil {
 		ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)

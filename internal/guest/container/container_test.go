@@ -1,6 +1,7 @@
 package container
 
 import (
+	"archive/zip"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -24,7 +25,7 @@ func TestFlags(t *testing.T) {
 		"-container-image -v":            "want an image",
 		"-container-env":                 "want NAME or NAME=VALUE",
 	} {
-		o, rest, err := TakeFlags(strings.Fields(args))
+		o, rest, err := takeFlags(strings.Fields(args), nil)
 		var flags []string
 		if o != nil {
 			flags = o.flags()
@@ -32,6 +33,31 @@ func TestFlags(t *testing.T) {
 		got := fmt.Sprint(flags, rest, err)
 		if !strings.Contains(got, want) {
 			t.Errorf("%s: got %s, want %s", args, got, want)
+		}
+	}
+}
+
+func TestTestsKeepTheirOwnFlags(t *testing.T) {
+	t.Chdir(tree(t, map[string]string{
+		"go.mod":      "module m\n",
+		"a/a_test.go": `package a; import "flag"; var _ = flag.Bool("container", false, "")`,
+		"b/b_test.go": `package b_test; import _ "m/c"`,
+		"c/c.go":      `package c; import "flag"; var s string; func init() { flag.StringVar(&s, "container-image", "", "") }`,
+	}))
+	t.Setenv("GOWORK", "off")
+	for args, want := range map[string]string{
+		"-run ^A$ ./a -container":             "[] [-run ^A$ ./a -container]",
+		"./a -container -container-image x":   "[-container-image x] [./a -container]",
+		"./b -container -container-image x":   "[-container] [./b -container-image x]",
+		"-container -container-image x ./...": "[-container -container-image x] [./...]",
+	} {
+		o, rest, err := TakeFlags(t.Context(), strings.Fields(args))
+		var flags []string
+		if o != nil {
+			flags = o.flags()
+		}
+		if err != nil || fmt.Sprint(flags, rest) != want {
+			t.Errorf("%s: got %v %v and the error %v, want %s", args, flags, rest, err, want)
 		}
 	}
 }
@@ -117,6 +143,8 @@ func TestContainerSharesWhatTheTestsNeed(t *testing.T) {
 		"repo/service/tests/go.mod": "module tests\nreplace b => \"ROOT/b\"\nreplace x => private v1.0.0\n",
 		"space/go.work":             "use ./one\nuse ../two\nreplace a => ../a\n",
 		"space/one/go.mod":          "module one\n",
+		"space/one/tests/go.mod":    "module tests\n",
+		"space/one/tests/go.work":   "use .\n",
 		"two/go.mod":                "module two\nreplace b => ../b\n",
 		"a/go.mod":                  "module a\n",
 		"b/go.mod":                  "module b\n",
@@ -128,6 +156,7 @@ func TestContainerSharesWhatTheTestsNeed(t *testing.T) {
 	t.Setenv("GOWORK", "")
 	for dir, want := range map[string]string{
 		"repo/service/tests": "a b repo", "space": "a b space two", "space/one": "a b space two", "a": "a",
+		"space/one/tests": "a b space two",
 	} {
 		t.Chdir(filepath.Join(root, dir))
 		p, err := readProject(t.Context(), nil)
@@ -138,6 +167,45 @@ func TestContainerSharesWhatTheTestsNeed(t *testing.T) {
 		if got != want {
 			t.Errorf("in %s: got %s, want %s", dir, got, want)
 		}
+		if work, ok := p.variables(nil, nil)["GOWORK"]; ok {
+			t.Errorf("in %s: GOWORK=%s would also apply to the programs of other modules", dir, work)
+		}
+	}
+}
+
+func TestHostDownloadsTheModulesOfTheService(t *testing.T) {
+	const source = "example.com/private@v1.0.0/a.go"
+	var archive strings.Builder
+	zipped := zip.NewWriter(&archive)
+	file, err := zipped.Create(source)
+	if err != nil {
+		t.Fatal(err)
+	}
+	fmt.Fprint(file, "package private")
+	if err := zipped.Close(); err != nil {
+		t.Fatal(err)
+	}
+	root := tree(t, map[string]string{
+		"proxy/example.com/private/@v/v1.0.0.mod": "module example.com/private\n",
+		"proxy/example.com/private/@v/v1.0.0.zip": archive.String(),
+		"service/go.mod":       "module service\nrequire example.com/private v1.0.0\n",
+		"service/main.go":      `package main; import _ "example.com/private"`,
+		"service/tests/go.mod": "module tests\n",
+	})
+	t.Setenv("GOPROXY", "file:///"+strings.TrimPrefix(filepath.ToSlash(root), "/")+"/proxy")
+	t.Setenv("GONOPROXY", "none")
+	t.Setenv("GOSUMDB", "off")
+	t.Setenv("GOWORK", "off")
+	t.Setenv("GOFLAGS", "-mod=mod -modcacherw")
+	t.Setenv("GOMODCACHE", filepath.Join(root, "cache"))
+	t.Chdir(filepath.Join(root, "service", "tests"))
+	p, err := readProject(t.Context(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.download(t.Context(), nil)
+	if _, err := os.Stat(filepath.Join(root, "cache", source)); err != nil {
+		t.Error(err)
 	}
 }
 

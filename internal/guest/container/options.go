@@ -1,6 +1,7 @@
 package container
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,13 +14,24 @@ type Options struct {
 	engine    string   // "" for the first that is running
 	image     string   // "" for that of the user's Go
 	variables []string // each NAME or NAME=VALUE
+	ofTests   []string // see [flagsOfTests]
 }
 
-// TakeFlags removes those flags from the arguments of go test. The options are nil if there is none of them.
-func TakeFlags(args []string) (o *Options, rest []string, err error) {
-	o = new(Options)
-	images, args := goflags.Take(args, "container-image")
-	o.variables, args = goflags.Take(args, "container-env")
+// TakeFlags removes those flags from the arguments of go test, which runs in the current directory. The options are
+// nil if there is none of them.
+func TakeFlags(ctx context.Context, args []string) (o *Options, rest []string, err error) {
+	return takeFlags(args, flagsOfTests(ctx, args))
+}
+
+func takeFlags(args, ofTests []string) (o *Options, rest []string, err error) {
+	o = &Options{ofTests: ofTests}
+	var images []string
+	if !slices.Contains(ofTests, "container-image") {
+		images, args = goflags.Take(args, "container-image")
+	}
+	if !slices.Contains(ofTests, "container-env") {
+		o.variables, args = goflags.Take(args, "container-env")
+	}
 	for _, image := range images {
 		if image == "" || strings.HasPrefix(image, "-") {
 			return nil, nil, fmt.Errorf("-container-image %q: want an image, such as golang:1.27", image)
@@ -37,7 +49,7 @@ func TakeFlags(args []string) (o *Options, rest []string, err error) {
 			rest = append(rest, args[i:]...)
 			break
 		}
-		if goflags.Name(arg) != "container" {
+		if goflags.Name(arg) != "container" || slices.Contains(ofTests, "container") {
 			rest = append(rest, arg)
 			continue
 		}
@@ -61,9 +73,12 @@ func TakeFlags(args []string) (o *Options, rest []string, err error) {
 
 // flags returns those of a command that repeats a failure. Such a command sets Seedbed's variables itself.
 func (o *Options) flags() []string {
-	flags := []string{"-container"}
-	if o.engine != "" {
-		flags[0] += "=" + o.engine
+	var flags []string
+	switch {
+	case o.engine != "":
+		flags = []string{"-container=" + o.engine}
+	case !slices.Contains(o.ofTests, "container"):
+		flags = []string{"-container"}
 	}
 	if o.image != "" {
 		flags = append(flags, "-container-image", o.image)

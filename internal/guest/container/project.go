@@ -24,6 +24,7 @@ type project struct {
 	goEnv       map[string]string
 	goVersion   string // such as "go1.26.8"
 	mounts      mounts
+	enclosing   []string          // the directories of the modules around that of the tests
 	moduleFiles []string          // the go.mod and go.work files that have been read
 	rewritten   map[string]string // the text that some files must have in the container, by their place
 }
@@ -73,7 +74,7 @@ func (p *project) addEnclosing(ctx context.Context) error {
 			break
 		}
 		if _, err := os.Stat(file); err == nil {
-			if err := p.addModuleFile(ctx, "mod", file, dir); err != nil {
+			if err := p.addModule(ctx, dir); err != nil {
 				return err
 			}
 		}
@@ -85,6 +86,26 @@ func (p *project) addEnclosing(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// addModule adds the module in a directory, and its workspace, which need not be that of the tests.
+func (p *project) addModule(ctx context.Context, dir string) error {
+	file := filepath.Join(dir, "go.mod")
+	if err := p.addModuleFile(ctx, "mod", file, dir); err != nil {
+		return err
+	}
+	if file == p.goEnv["GOMOD"] {
+		return nil
+	}
+	p.enclosing = append(p.enclosing, dir)
+	var env struct{ GOWORK string }
+	if err := askGo(ctx, &env, "env", "-C", dir, "-json", "GOWORK"); err != nil {
+		return err
+	}
+	if !filepath.IsAbs(env.GOWORK) {
+		return nil
+	}
+	return p.addModuleFile(ctx, "work", env.GOWORK, filepath.Dir(env.GOWORK))
 }
 
 // addModuleFile adds the directories that a file names relative to root. Its kind is "mod" or "work".
@@ -158,6 +179,11 @@ func replacePaths(text string, renamed map[string]string) string {
 // download fetches the modules that the tests need, since only the host has the credentials for private ones. It
 // returns the packages of Debian with the servers that the tests use.
 func (p *project) download(ctx context.Context, args []string) (packages []string) {
+	for _, dir := range p.enclosing {
+		programs := exec.CommandContext(ctx, "go", "list", "-C", dir, "-e", "-deps", "./...")
+		programs.Env, programs.Stderr = append(os.Environ(), "GOOS=linux"), os.Stderr
+		programs.Run() // an error matters only if a test builds a program there, and then that test reports it
+	}
 	list := exec.CommandContext(ctx, "go", "list", "-e", "-deps", "-test", "-f={{.ImportPath}}")
 	list.Args = slices.Concat(list.Args, selectFlags(args, "tags", "mod", "modfile"), []string{"work", "tool"})
 	list.Env, list.Stderr = append(os.Environ(), "GOOS=linux"), os.Stderr

@@ -12,7 +12,7 @@ import (
 // What the container gets from the host, and which of it names files.
 const (
 	goSettings     = "GOPROXY GOPRIVATE GONOPROXY GOSUMDB GONOSUMDB GOINSECURE GOEXPERIMENT"
-	otherVariables = "CGO_ENABLED GODEBUG GOGC GOMAXPROCS GOMEMLIMIT GORACE GOTRACEBACK"
+	otherVariables = "CGO_ENABLED GODEBUG GOGC GOMAXPROCS GOMEMLIMIT GORACE GOTRACEBACK GOWORK"
 	hostPrograms   = "SEEDBED_POSTGRES SEEDBED_REDIS"
 	fileVariables  = "SEEDBED_TRACE SEEDBED_SUMMARY SEEDBED_DISKS SEEDBED_DOCTOR_OUT SEEDBED_SCHEDULE GOWORK GOMODCACHE"
 	fileFlags      = "o outputdir modfile coverprofile cpuprofile memprofile blockprofile mutexprofile trace"
@@ -58,7 +58,7 @@ func (p *project) file(name string) string {
 
 // variables returns those of the container, and shares the directories of the files that they name.
 func (p *project) variables(environment, asked []string) map[string]string {
-	values := map[string]string{"GOWORK": p.goEnv["GOWORK"], "GOMODCACHE": p.goEnv["GOMODCACHE"], "GOTOOLCHAIN": p.goVersion}
+	values := map[string]string{"GOMODCACHE": p.goEnv["GOMODCACHE"], "GOTOOLCHAIN": p.goVersion}
 	for name := range strings.FieldsSeq(goSettings) {
 		values[name] = p.goEnv[name]
 	}
