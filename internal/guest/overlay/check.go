@@ -39,8 +39,7 @@ func (t *Toolchain) checkOnce(ctx context.Context, source string, begins func(pl
 	begins(platform)
 	if err := t.check(ctx, source); err != nil {
 		return fmt.Errorf("runs with %s on %s are not repeatable, so no verdict could be trusted: %w\n"+
-			"Run the command on Linux, for example in a container in which you install it:\n"+
-			`  docker run --rm -it -v "$PWD":/src -w /src golang:1.%d`, t.Version, platform, err, t.Minor)
+			"Install and run the command on %s, for example in your CI", t.Version, platform, err, tested)
 	}
 	return os.WriteFile(passed, nil, 0o666)
 }

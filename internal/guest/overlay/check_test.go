@@ -28,8 +28,8 @@ func TestFirstUseChecksThatRunsRepeat(t *testing.T) {
 	varying := strings.NewReplacer("seen.Sum64()", "os.Getpid()", `"fmt"`, `"fmt"; "os"`).Replace(repeatable)
 	err = toolchain.checkOnce(t.Context(), varying, begins)
 	if err == nil || !strings.Contains(err.Error(), "12 different results") ||
-		!strings.Contains(err.Error(), "docker run") {
-		t.Errorf("with runs that differ: got %v, want a refusal with a line for a container", err)
+		!strings.Contains(err.Error(), "run the command on linux/amd64") {
+		t.Errorf("with runs that differ: got %v, want a refusal that names the tested platform", err)
 	}
 	for range 2 {
 		if err := toolchain.checkOnce(t.Context(), repeatable, begins); err != nil {
