@@ -56,6 +56,9 @@ func (o Origin) Unconfirmed(here string) string {
 	return fmt.Sprintf("not reproduced on %s, which shows a fix only if it failed here before. %s", here, o.advice())
 }
 
+// IfFromAMD64 qualifies the word "fixed" for a file that names no platform.
+const IfFromAMD64 = "The file names no platform, so this assumes that it was saved on linux/amd64"
+
 func (o Origin) advice() string {
 	if o.Platform == "" {
 		return "The file names no platform: replay it where it was saved, and if that was arm64, with " +

@@ -12,21 +12,37 @@ import (
 func (r savedRun) foreignOrigin(now store.Versions, sameTrace bool) *origin.Origin {
 	saved := origin.Origin{Platform: r.Versions.Platform, Sources: r.Versions.Sources}
 	onlyNodes := now.Platform == ""
-	if onlyNodes || sameTrace || r.Violation == nil || !saved.Foreign(now.Platform) {
+	if onlyNodes || sameTrace || r.Violation == nil {
 		return nil
 	}
-	return &saved
+	// Without a change of the programs, nothing tells a fix from a file that a release has saved on arm64.
+	unexplained := r.mayBeFromARM64(now) && len(now.Programs) > 0 && r.samePrograms(now)
+	if saved.Foreign(now.Platform) || unexplained {
+		return &saved
+	}
+	return nil
+}
+
+// mayBeFromARM64 reports whether a run with real code was saved by a release, and has no program that needs amd64.
+func (r savedRun) mayBeFromARM64(now store.Versions) bool {
+	needsAMD64 := func(b child.Build) bool { return b.Cgo || b.Go == "" }
+	return now.Platform != "" && r.Versions.Platform == "" && !slices.ContainsFunc(r.Versions.Programs, needsAMD64)
+}
+
+// samePrograms reports whether the programs of a run have the code of the saved ones.
+func (r savedRun) samePrograms(now store.Versions) bool {
+	return slices.EqualFunc(r.Versions.Programs, now.Programs, func(a, b child.Build) bool {
+		return a.Sources == b.Sources && a.Version == b.Version && a.Modules == b.Modules
+	})
 }
 
 // needsItsPlatform reports whether a replay that holds can't be that of a fix: the failure is from another platform, and
 // the code is the same.
 func (r savedRun) needsItsPlatform(replay *Replay) bool {
-	if replay.foreign == nil {
+	if replay.foreign == nil || !replay.foreign.Foreign(origin.Platform()) {
 		return false
 	}
-	samePrograms := slices.EqualFunc(r.Versions.Programs, store.VersionsOf(replay.Result).Programs, func(a, b child.Build) bool {
-		return a.Sources == b.Sources && a.Version == b.Version && a.Modules == b.Modules
-	})
+	samePrograms := r.samePrograms(store.VersionsOf(replay.Result))
 	if r.Versions.Sources == "" { // the file knows only the code of its programs
 		return samePrograms && len(r.Versions.Programs) > 0
 	}

@@ -41,6 +41,7 @@ type Replay struct {
 	partial  bool           // some faults or choices of the file did not apply to its own run
 	oldDisk  []string       // see [savedRun.oldDiskStates]
 	foreign  *origin.Origin // see [savedRun.foreignOrigin]
+	unplaced bool           // see [savedRun.mayBeFromARM64]
 }
 
 // A savedRun is a repro that is being replayed.
@@ -126,6 +127,7 @@ func (r savedRun) compare(result *scenarios.Result) *Replay {
 		OtherFiles: now.OtherNativeFiles(r.Versions),
 		oldDisk:    r.oldDiskStates(result.World.HasMachines()),
 		foreign:    r.foreignOrigin(now, result.Hash == r.TraceHash),
+		unplaced:   r.mayBeFromARM64(now),
 	}
 }
 
@@ -247,6 +249,9 @@ func (r *Replay) Conclusion() string {
 		text = r.foreign.Unconfirmed(origin.Platform())
 	}
 	text += ". " + r.searched.String()
+	if r.unplaced && r.foreign == nil {
+		text += ". " + origin.IfFromAMD64
+	}
 	if r.OtherVersions {
 		text += ". Its machines have other versions of Go or of modules than the file names, " +
 			"and may run in another order"

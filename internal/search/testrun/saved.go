@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/schedules"
 )
@@ -59,6 +60,8 @@ func (p *packageTest) judgeSaved(ctx context.Context) error {
 func (p *packageTest) noteFixed(o schedules.Outcome) {
 	path, saved := p.session.relative(o.Path), schedules.OriginOf(o.Path)
 	switch {
+	case !saved.Foreign(p.saved.Platform) && saved.Platform == "":
+		p.note(Holds, "%s: fixed: its choices were made, and %s passes. %s.", path, o.Test, origin.IfFromAMD64)
 	case !saved.Foreign(p.saved.Platform):
 		p.note(Holds, "%s: fixed: its choices were made, and %s passes.", path, o.Test)
 	case saved.Sources != "" && saved.Sources == p.sources():
