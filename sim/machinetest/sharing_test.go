@@ -327,7 +327,7 @@ func TestOtherGoroutinesWaitWhileMachinesRun(t *testing.T) {
 			case <-stop:
 				seen <- most
 				return
-			case <-time.After(time.Microsecond):
+			case <-time.After(100 * time.Microsecond): // under an emulator, a shorter time is over before select blocks
 			}
 		}
 	}()
