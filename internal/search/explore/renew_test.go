@@ -29,7 +29,7 @@ func renew(t *testing.T, r *store.Repro, s *scenarios.Scenario) *replayer.Replay
 // Every repro file of a planted mistake that an earlier commit has written shows its violation today.
 func TestReleasedReprosShowTheirViolations(t *testing.T) {
 	for commit, want := range map[string]struct{ files, translated int }{
-		"bfadf2d": {51, 11}, "ebdbc4f": {103, 0}, "723366e1": {3, 0}, "012e048a": {2, 0},
+		"bfadf2d": {51, 11}, "ebdbc4f": {103, 0}, "723366e1": {3, 0}, "012e048a": {2, 0}, "dad4cc11": {1, 0},
 	} {
 		paths, err := filepath.Glob("../../../testdata/released/" + commit + "/repros/*.repro.json")
 		if err != nil || len(paths) != want.files {
