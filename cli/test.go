@@ -102,7 +102,7 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	out := session.Writer(a.rawOut)
 	cmd := toolchain.Command(c.Context(), "test", args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, out, a.rawErr
-	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+	cmd.Cancel = func() error { return errors.Join(session.Interrupt(), cmd.Process.Signal(os.Interrupt)) }
 	stopProgress := out.ShowProgress(a.searchScreen())
 	stopFindings := out.ShowFindings(a.err)
 	err = cmd.Run()

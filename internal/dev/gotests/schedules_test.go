@@ -118,7 +118,7 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 		{"version 4\nseed 8\nskip TestA/b\n", 2, `0.schedule:3: "skip TestA/b": want a name in quotes`},
 		{"version 5\nseed 8\npace 0\n", 2, `0.schedule:3: pace "0": want a number from 1 to`},
 		{"version 6\nanything\n", 2, `0.schedule:1: the schedule has version 6, .* use a newer one`},
-		{"seed 8\nbubble\n1 1 4294967296 1\n", 2, `0.schedule:3: kind "4294967296": want a number from 0 to 4`},
+		{"seed 8\nbubble\n1 1 4294967296 1\n", 2, `0.schedule:3: kind "4294967296": want a number from 0 to 5`},
 		{"seed 8\nbubble\n1 1 0 4294967296\n", 2, `0.schedule:3: answer "4294967296": want a number from 0 to 19`},
 	} {
 		if test.code == 2 && !slow.Enabled {

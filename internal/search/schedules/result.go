@@ -2,6 +2,7 @@ package schedules
 
 import (
 	"cmp"
+	"fmt"
 	"net/netip"
 	"regexp"
 	"slices"
@@ -127,12 +128,21 @@ func (r *result) headline() string {
 	case Panic:
 		return crash.FindString(r.output)
 	case Error:
-		return cmp.Or(strings.TrimSpace(logged.FindString(r.output)), "the test fails")
+		return cmp.Or(strings.TrimSpace(logged.FindString(r.output)), r.lastWords(), "the test fails")
 	case Race:
 		return "a data race"
 	default:
 		return "a " + string(r.kind())
 	}
+}
+
+// lastWords returns the last line of a process that has exited in the middle of a test, as log.Fatal does, or else "".
+func (r *result) lastWords() string {
+	if r.Phase == between {
+		return ""
+	}
+	text := strings.TrimSpace(r.output)
+	return fmt.Sprintf("%.200s", text[strings.LastIndexByte(text, '\n')+1:])
 }
 
 // explains reports whether a run that has passed shows that the test needs no real server for a connection that has

@@ -60,6 +60,8 @@ func RunPackage(ctx context.Context, program Program, args []string, out io.Writ
 	if err != nil {
 		return false, err
 	}
+	ctx, release := session.untilInterrupted(ctx)
+	defer release()
 	if len(args) < 3 {
 		return false, fmt.Errorf("%s is for the command test", Command)
 	}

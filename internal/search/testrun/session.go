@@ -1,6 +1,7 @@
 package testrun
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/search/schedules"
 )
 
@@ -45,6 +47,7 @@ type Result struct {
 
 const (
 	endFile     = "end.json"
+	stopFile    = "interrupted"
 	sessionFile = "session.json"
 	resultFile  = "result.json"
 	commandLink = "seedbed-command" // to this program, for test binaries with saved schedules: see package overlay
@@ -74,6 +77,25 @@ func (s *Session) Close() error { return os.RemoveAll(s.directory) }
 
 // Setting returns the entry for the environment of go test with which its children find the session.
 func (s *Session) Setting() string { return schedules.DirectoryVariable + "=" + s.directory }
+
+// Interrupt ends the work on all packages. Go test passes no signal on, and only that of a terminal reaches them anyway.
+func (s *Session) Interrupt() error {
+	return os.WriteFile(filepath.Join(s.directory, stopFile), nil, 0o666)
+}
+
+// untilInterrupted returns a context that [Session.Interrupt] cancels from another process.
+func (s *Session) untilInterrupted(ctx context.Context) (limited context.Context, release func()) {
+	limited, cancel := context.WithCancel(ctx)
+	stop := progress.Every(250*time.Millisecond, func() {
+		if _, err := os.Stat(filepath.Join(s.directory, stopFile)); err == nil {
+			cancel()
+		}
+	})
+	return limited, func() {
+		stop()
+		cancel()
+	}
+}
 
 // joinSession returns the session that the environment names. Tests don't inherit it.
 func joinSession() (*Session, error) {
