@@ -48,6 +48,25 @@ func TestSearchFindsAShortRead(t *testing.T) {
 	search(t, build(t, "work"), "TestShortRead", "half a frame", `read\(receiver, frame\)\n.*reads only a part`)
 }
 
+func TestLongRunHasPausesAtRarePlacesToItsEnd(t *testing.T) {
+	b := build(t, "work")
+	failures := 0
+	for seed := range uint64(60) {
+		r := request{test: "TestLateSnapshot", draw: seeds, limit: stuckAfter}
+		r.schedule = Schedule{Seed: seed, Bubble: OfProcess, start: usualStart(), timeout: defaultTimeout}
+		found, err := b.run(t.Context(), r.withRounds(round{Seed: seed}))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(found.output, "applied out of order") {
+			failures++
+		}
+	}
+	if failures < 6 {
+		t.Errorf("%d of 60 seeds fail, want about a quarter", failures)
+	}
+}
+
 func TestWorkAndSocketsRaiseNoFalseAlarm(t *testing.T) {
 	b := build(t, "work")
 	b.Args = []string{"-test.run=TestCorrect"}

@@ -32,3 +32,31 @@ func TestHashesForAWhile(t *testing.T) {
 		mu.Unlock()
 	}
 }
+
+// Late in a long run, a snapshot is applied by a goroutine of its own, and the next entry may overtake it.
+func TestLateSnapshot(t *testing.T) {
+	var mu sync.Mutex
+	var snapshots sync.WaitGroup
+	applied := 0
+	for entry := range 1000 {
+		for range 10 {
+			mu.Lock()
+			applied = entry
+			mu.Unlock()
+		}
+		if entry == 0 {
+			snapshots.Go(func() {}) // from here on, the test has scheduling points
+		}
+		if entry == 800 {
+			snapshots.Go(func() {
+				mu.Lock()
+				defer mu.Unlock()
+				if applied > entry {
+					t.Error("applied out of order")
+				}
+			})
+		}
+		time.Sleep(20 * time.Millisecond)
+	}
+	snapshots.Wait()
+}
