@@ -23,7 +23,7 @@ func (t *testSearch) failureOf(r *result) *Failure {
 	f := &Failure{
 		Test: r.blamed(), Kind: r.kind(), Headline: r.headline(), Schedule: saved(r), Leak: r.schedule.leak,
 		Output: t.evidence(r.output), Log: r.output, Files: r.files, Changed: r.changed(),
-		Runs: t.Runs, Searched: t.Took, Count: 1, way: r.failure(), request: r.request,
+		Runs: t.Runs, Searched: t.Took, Count: 1, way: r.way(), request: r.request,
 	}
 	f.Before = len(f.Schedule.Choices)
 	f.Beside = slices.DeleteFunc(slices.Clone(r.schedule.parallel), func(name string) bool { return name == f.Test })

@@ -52,6 +52,7 @@ type meter struct {
 const (
 	starting = iota // in init and TestMain
 	between         // before or after a run
+	running
 )
 
 // Two of the ways in which a test gets stuck.

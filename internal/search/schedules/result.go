@@ -122,6 +122,29 @@ func (r *result) failure() string {
 	}
 }
 
+// way is like failure, but also tells apart the errors that package testing has not logged.
+func (r *result) way() string {
+	return cmp.Or(r.failure(), numbers.ReplaceAllString(r.lastWords(), "#"))
+}
+
+var (
+	complaint  = regexp.MustCompile(`(?i)^(fatal|error)\b`)
+	decoration = regexp.MustCompile(`\x1b\[[\d;]*m|^\d{4}/\d\d/\d\d [\d:.]+ `) // colors, and the time of package log
+)
+
+// lastWords returns the line with which a test has explained its failure itself: the last one if it has ended the
+// process, as log.Fatal does, or else the last one that begins like a complaint.
+func (r *result) lastWords() string {
+	exited := r.Phase == running
+	for _, line := range slices.Backward(strings.Split(r.output, "\n")) {
+		line = strings.TrimSpace(decoration.ReplaceAllString(line, ""))
+		if line != "" && exited || complaint.MatchString(line) {
+			return fmt.Sprintf("%.200s", line)
+		}
+	}
+	return ""
+}
+
 // headline returns the line of the output that says most about a failure.
 func (r *result) headline() string {
 	switch r.kind() {
@@ -134,15 +157,6 @@ func (r *result) headline() string {
 	default:
 		return "a " + string(r.kind())
 	}
-}
-
-// lastWords returns the last line of a process that has exited in the middle of a test, as log.Fatal does, or else "".
-func (r *result) lastWords() string {
-	if r.Phase == between {
-		return ""
-	}
-	text := strings.TrimSpace(r.output)
-	return fmt.Sprintf("%.200s", text[strings.LastIndexByte(text, '\n')+1:])
 }
 
 // explains reports whether a run that has passed shows that the test needs no real server for a connection that has

@@ -78,7 +78,7 @@ func (t *testSearch) countFailed(ctx context.Context, r *result) (err error) {
 
 // failureLike returns the failure for which a run counts, or nil if it has failed in a new way.
 func (t *Test) failureLike(r *result) *Failure {
-	way := r.failure()
+	way := r.way()
 	i := slices.IndexFunc(t.Others, func(f *Failure) bool { return f.way == way })
 	switch {
 	case t.Failure.way == way:
