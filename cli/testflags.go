@@ -39,6 +39,8 @@ func takeSwitch(args []string, name string, words ...string) (value string, rest
 			_, given, has := strings.Cut(arg, "=")
 			set, err := strconv.ParseBool(given)
 			switch {
+			case !has && i+1 < len(args) && slices.Contains(append(words, "true", "false"), args[i+1]):
+				return "", nil, fmt.Errorf("-%s %s: want -%[1]s=%[2]s", name, args[i+1])
 			case !has || err == nil:
 				value = strconv.FormatBool(set || !has)
 			case slices.Contains(words, given):

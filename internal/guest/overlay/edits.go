@@ -44,8 +44,11 @@ func onMachine(file, signature, statement string) edit {
 
 // asOutput returns the edit with which a function counts as output of a kind: see output.go.txt.
 func asOutput(file, signature, kind string) edit {
-	return edit{file: file, anchor: " " + signature + " {\n",
-		after: "	defer runtime.SeedbedEndOutput(runtime.SeedbedBeginOutput(runtime.Seedbed" + kind + "))\n"}
+	return edit{file: file, anchor: " " + signature + " {\n", after: outputOf(kind)}
+}
+
+func outputOf(kind string) string {
+	return "	defer runtime.SeedbedEndOutput(runtime.SeedbedBeginOutput(runtime.Seedbed" + kind + "))\n"
 }
 
 // computes returns the edit with which a function of a file of package gob takes some nanoseconds.
@@ -213,7 +216,12 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	asOutput("log/slog/logger.go", "log(ctx context.Context, level Level, msg string, args ...any)", "Logs"),
 	asOutput("log/slog/logger.go", "logAttrs(ctx context.Context, level Level, msg string, attrs ...Attr)", "Logs"),
 	asOutput("log/slog/logger.go", "*Logger) With(args ...any) *Logger", "Formats"),
-	asOutput("testing/testing.go", "*common) log(s string)", "Logs"),
+	importsRuntime("encoding/json/encode.go"),
+	asOutput("encoding/json/encode.go", "Marshal(v any) ([]byte, error)", "Formats"),
+	importsRuntime("encoding/json/v2_encode.go"),
+	asOutput("encoding/json/v2_encode.go", "Marshal(v any) ([]byte, error)", "Formats"),
+	{file: "testing/testing.go", anchor: "	s = n.callSite(3) + s\n", before: outputOf("Logs"),
+		after: "	c.seedbedLogs(s)\n"},
 	asOutput("testing/testing.go", "*common) Helper()", "Formats"),
 	importsRuntime("time/time.go"),
 	{file: "time/time.go", anchor: "	return Now().Sub(t)\n", before: "	runtime.SeedbedSince(t.UnixNano())\n"},
@@ -316,7 +324,7 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	// and goroutines may be left at its end. It can't use what is outside.
 	{file: "testing/testing.go", anchor: "	isSynctest  bool\n",
 		after: "	inBubble, inSequence bool // and was not written for it; its subtests are not parallel\n" +
-			"	lacksBubble bool // see SeedbedNested\n"},
+			"	lacksBubble bool // see SeedbedNested\n	lastLogged string\n"},
 	{file: "testing/testing.go", anchor: "	if t.isSynctest {\n		panic(\"testing: t.Parallel",
 		before: "	if t.seedbedSequential() {\n		return\n	}\n"},
 	{file: "testing/testing.go", anchor: "	if t.isSynctest {\n		panic(\"testing: t.Run", instead: "	if t.isSynctest && !t.inBubble {\n		panic(\"testing: t.Run"},

@@ -24,7 +24,8 @@ func (r *result) cost() time.Duration {
 	if !r.passed() {
 		runs++
 	}
-	return r.Cost / time.Duration(max(runs, 1)) * time.Duration(max(r.schedule.pace, 1))
+	pace := r.schedule.pace
+	return r.Cost/time.Duration(max(runs, 1))*time.Duration(max(pace.work, 1)) + r.Spin*time.Duration(pace.spin)
 }
 
 // affordable returns for how many runs of a cost a budget suffices, within limits of which the upper one prevails.

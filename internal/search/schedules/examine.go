@@ -237,7 +237,7 @@ func (t *testSearch) doubt(natural *result, orders int) *Failure {
 	always.Always = true
 	if len(beyond) == 0 {
 		t.Unconfirmed = always
-		always.Count = uint64(max(orders-1, 1)) // the seeds
+		always.Count = max(min(uint64(orders-1), t.seeds), 1) // the seeds, without further ones that were tried
 	}
 	if natural.Stuck == 0 {
 		t.blocked = natural

@@ -46,6 +46,7 @@ type header struct {
 type meter struct {
 	Cost    time.Duration // of the work of all runs on an ordinary computer; the same on each
 	Elapsed time.Duration // on the virtual clock, in the latest run
+	Spin    time.Duration // the cost of the longest loop that has not synchronized
 }
 
 // The phases of a process.

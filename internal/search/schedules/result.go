@@ -99,8 +99,8 @@ func (r *result) kind() Kind {
 	return Error
 }
 
-// failure returns what identifies a failure: its kind, the message of a panic without its numbers, or the first line
-// that the test has logged.
+// failure returns what identifies a failure: its kind, the message of a panic without its numbers, or the line of the
+// test's first error.
 func (r *result) failure() string {
 	switch kind := r.kind(); kind {
 	case Panic:
@@ -110,6 +110,9 @@ func (r *result) failure() string {
 		spec := specFailure.FindStringSubmatch(r.output)
 		if spec != nil {
 			return spec[1]
+		}
+		if place, _, ok := strings.Cut(r.reason(), ": "); ok {
+			return place
 		}
 		if found := position.FindStringSubmatch(r.output); found != nil {
 			return found[1]
@@ -121,6 +124,9 @@ func (r *result) failure() string {
 		return string(kind)
 	}
 }
+
+// reason returns the message of the test's first error with its line, or "".
+func (r *result) reason() string { return cmp.Or(r.noted("reason")...) }
 
 // way is like failure, but also tells apart the errors that package testing has not logged.
 func (r *result) way() string {
@@ -151,7 +157,7 @@ func (r *result) headline() string {
 	case Panic:
 		return crash.FindString(r.output)
 	case Error:
-		return cmp.Or(strings.TrimSpace(logged.FindString(r.output)), r.lastWords(), "the test fails")
+		return cmp.Or(r.reason(), strings.TrimSpace(logged.FindString(r.output)), r.lastWords(), "the test fails")
 	case Race:
 		return "a data race"
 	default:

@@ -19,7 +19,7 @@ type Schedule struct {
 	ordered         bool          // they begin in this order, and need not be parallel ones
 	subtests, specs []string      // that are left out
 	limit, timeout  time.Duration // of work, 0 for none, and of virtual time
-	pace            int           // how many times longer than usual work takes; 0 means 1
+	pace            pace          // of its work
 	race            bool          // only the race detector sees its failure
 	leak            string        // how a goroutine waits that the test must not leave behind
 }
@@ -111,8 +111,11 @@ func (s *Schedule) Format() string {
 	if s.limit != 0 || s.timeout != defaultTimeout {
 		fmt.Fprintf(&b, "limit %v %v\n", s.limit, s.timeout)
 	}
-	if s.pace > 1 {
-		fmt.Fprintf(&b, "pace %d\n", s.pace)
+	if s.pace.work > 1 {
+		fmt.Fprintf(&b, "pace %d\n", s.pace.work)
+	}
+	if s.pace.spin > 1 {
+		fmt.Fprintf(&b, "spin-pace %d\n", s.pace.spin)
 	}
 	if s.race {
 		b.WriteString("race\n")

@@ -35,7 +35,7 @@ func (t *testSearch) isParallel() bool { return t.callsParallel && t.canJoin() }
 // too, until their timeouts expire.
 func (t *testSearch) canJoin() bool {
 	return t.passing != nil && !t.nested && t.Failure == nil && t.LeftOut == "" && t.Skipped[t.Name] == "" &&
-		len(t.base.specs) == 0 && t.base.pace <= 1
+		len(t.base.specs) == 0 && t.Pace == 0
 }
 
 // parallelApart returns how many parallel tests could not meet others, because they have bubbles of their own.

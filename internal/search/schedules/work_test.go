@@ -28,7 +28,7 @@ func TestOutputKeepsARun(t *testing.T) {
 		digests[want] = true
 
 		r.draw, r.count, r.schedule.Choices = listed, 1, silent.choices()
-		for log := range strings.FieldsSeq("none log logfile slog json fmt fmtfile since now stringer testing") {
+		for log := range strings.FieldsSeq("none log logfile slog json marshal fmt fmtfile since now stringer testing") {
 			_, got := run(log, r)
 			if got != want {
 				t.Errorf("seed %d has the %s, but with the log %q the %s", seed, want, log, got)
@@ -83,10 +83,21 @@ func TestWorkAndSocketsRaiseNoFalseAlarm(t *testing.T) {
 
 func TestLoopThatComputesGetsAPace(t *testing.T) {
 	b := build(t, "work")
-	b.Args = []string{"-test.run=TestHashesForAWhile"}
-	test := searchAll(t, &Search{Binary: b, Seeds: 2})["TestHashesForAWhile"]
-	if test.Pace < paceStep || test.Runs != 2 || test.LeftOut != "" {
-		t.Errorf("got %+v, want two runs at a slow pace", test)
+	b.Args = []string{"-test.run=TestHashes"}
+	tests := searchAll(t, &Search{Binary: b, Seeds: 2})
+	for _, test := range []*Test{tests["TestHashesForAWhile"], tests["TestHashesAndThenHurries"]} {
+		if test.Pace < paceStep || test.Runs != 2 || test.LeftOut != "" || test.Failure != nil {
+			t.Errorf("got %+v, want two runs at a slow pace", test)
+		}
+	}
+}
+
+func TestErrorsAfterTheSameLogAreToldApart(t *testing.T) {
+	b := build(t, "work")
+	b.Args = []string{"-test.run=TestLogsAndFails"}
+	test := searchAll(t, &Search{Binary: b, Seeds: 30, KeepGoing: true})["TestLogsAndFails"]
+	if len(test.Others) != 1 || strings.Contains(test.Failure.Headline, "starting") {
+		t.Errorf("got %+v with the failure %+v, want two ways to fail", test, test.Failure)
 	}
 }
 

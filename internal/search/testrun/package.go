@@ -94,7 +94,7 @@ func RunPackage(ctx context.Context, program Program, args []string, out io.Writ
 		err = p.search(ctx, from, seeds)
 	}
 	if err == nil && p.binary.Flag("list") == "" {
-		err = p.judgeSaved(ctx)
+		err = p.judgeSaved(ctx, seeds > 0)
 	}
 	if ctx.Err() != nil {
 		p.note(Unknown, "%s: interrupted before all tests had a result", p.Package)

@@ -16,10 +16,14 @@ import (
 const savedDirectory = "testdata/seedbed"
 
 // judgeSaved says what has become of each saved schedule, after the tests have run.
-func (p *packageTest) judgeSaved(ctx context.Context) error {
+func (p *packageTest) judgeSaved(ctx context.Context, searched bool) error {
 	outcomes, err := p.saved.Outcomes()
 	if err != nil {
 		return err
+	}
+	if p.saved.Only && !searched && len(outcomes) == 0 {
+		p.note(Unknown, "%s: unknown: no test has run, since -plain=false leaves only saved failures, and no selected test "+
+			"has one.", p.Package)
 	}
 	completed := p.Code != Violated // otherwise a panic or -failfast may have left out tests
 	var failing []string

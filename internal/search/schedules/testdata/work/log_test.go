@@ -3,6 +3,7 @@ package work
 import (
 	"bytes"
 	"encoding/gob"
+	"encoding/json"
 	"fmt"
 	"io"
 	"log"
@@ -41,6 +42,7 @@ func logger(t *testing.T) func(state any) {
 		"logfile":  func(state any) { log.New(file, "", log.LstdFlags).Println(state) },
 		"slog":     func(state any) { slog.With("server", 1).Info("step", "state", state) },
 		"json":     func(state any) { slog.New(slog.NewJSONHandler(file, nil)).Warn("step", "state", state) },
+		"marshal":  func(state any) { text, _ := json.Marshal(state); os.Stdout.Write(text) },
 		"fmt":      func(state any) { fmt.Println("state " + fmt.Sprintf("%+v", state)) },
 		"fmtfile":  func(state any) { fmt.Fprintln(file, state) },
 		"since":    func(state any) { fmt.Printf("%06d %v\n", time.Since(start).Microseconds(), state) },
@@ -120,5 +122,16 @@ func TestCorrectMonotonicClock(t *testing.T) {
 	third := time.Now().Sub(start)
 	if first <= 0 || second <= first || third <= second {
 		t.Error(first, second, third)
+	}
+}
+
+func TestLogsAndFails(t *testing.T) {
+	t.Log("starting")
+	defer t.Log("stopping")
+	switch rand.Intn(3) {
+	case 0:
+		t.Fatal("two leaders")
+	case 1:
+		t.Error("no agreement")
 	}
 }

@@ -60,3 +60,19 @@ func TestLateSnapshot(t *testing.T) {
 	}
 	snapshots.Wait()
 }
+
+func TestHashesAndThenHurries(t *testing.T) {
+	block := make([]byte, 1<<18)
+	for start := time.Now(); time.Since(start) < 100*time.Millisecond; {
+		sha256.Sum256(block)
+	}
+	var mu sync.Mutex
+	start := time.Now()
+	for range 100_000 {
+		mu.Lock()
+		mu.Unlock()
+	}
+	if time.Since(start) > time.Second {
+		t.Error("locks are slow")
+	}
+}
