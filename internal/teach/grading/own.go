@@ -63,7 +63,11 @@ func (e ownExercise) check(ctx context.Context, c code, dir string, from uint64)
 		if !strings.Contains(run.output, "--- PASS: ") || !strings.Contains(run.output, "\nPASS\n") {
 			return Row{Result: Unknown, Detail: "the process has ended without running all tests", text: run.output}, nil
 		}
-		return Row{Result: Pass, text: run.output}, nil
+		row := Row{Result: Pass, text: run.output}
+		if run.Verdict == "" {
+			row.Detail = "in one plain run: no test uses package simtest, so no seeds were searched"
+		}
+		return row, nil
 	}
 	failed := lastMatch(testFails, run.output)
 	if failed == "" { // the process has crashed

@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -112,18 +113,12 @@ func inDirectory(directory, pkg string) Source {
 	return Source{Directory: filepath.Clean(directory), Package: pkg}
 }
 
-// Relocate returns the directory of the program of a repro file, whose package had an import path. A relative one is
-// looked for from here, and then from the directories above the file.
+// Relocate returns the directory of the program of a repro file, whose package had an import path.
 func Relocate(ctx context.Context, s Source, importPath, file string) (string, error) {
 	if strings.Contains(s.Package, "@") {
 		return s.Directory, nil
 	}
-	candidates := []string{s.Directory}
-	if above, err := filepath.Abs(file); err == nil && !filepath.IsAbs(s.Directory) {
-		for ; above != filepath.Dir(above); above = filepath.Dir(above) {
-			candidates = append(candidates, filepath.Join(filepath.Dir(above), s.Directory))
-		}
-	}
+	candidates := placesOf(s.Directory, file)
 	if s.Executable != "" {
 		for _, directory := range candidates {
 			if _, err := os.Stat(filepath.Join(directory, s.Executable)); err == nil {
@@ -140,6 +135,28 @@ func Relocate(ctx context.Context, s Source, importPath, file string) (string, e
 		}
 	}
 	return "", cmp.Or(ctx.Err(), fmt.Errorf("its program, the package %s, is not at %v: %s", importPath, s, howToRelocate))
+}
+
+// placesOf returns where to look for the directory that a repro file names. A relative one is looked for from here, and
+// then from the directories above the file. But a copy below this directory that has the file in it comes first: the
+// failure of a student's program must not be replayed with the teacher's.
+func placesOf(directory, file string) []string {
+	places := []string{directory}
+	absolute, err := filepath.Abs(file)
+	if err != nil || filepath.IsAbs(directory) {
+		return places
+	}
+	for above := absolute; above != filepath.Dir(above); above = filepath.Dir(above) {
+		place := filepath.Join(filepath.Dir(above), directory)
+		nearby := inDirectory(place, "").Directory
+		hasFile := directory != "." && strings.HasPrefix(absolute, place+string(filepath.Separator))
+		if hasFile && filepath.IsLocal(nearby) {
+			places = slices.Insert(places, 0, nearby)
+		} else {
+			places = append(places, place)
+		}
+	}
+	return places
 }
 
 const howToRelocate = `run the command in the directory in which the test ran, or correct the parameter "directory" in the file`
