@@ -311,6 +311,8 @@ func runSchedules(t *testing.T, dir string) {
 		"TestSleep":                    "overslept",
 		"TestSuite":                    "the file is empty",
 		"TestEuro":                     "wrong currency",
+		"TestWithoutWatcher":           "a watcher is running",
+		"TestLoggedVotes":              "a vote is lost after 8.50",
 	}
 	saved, err := filepath.Glob(dir + "/testdata/seedbed/*/*.schedule")
 	if err != nil || len(saved) == 0 {
