@@ -64,11 +64,17 @@ func (t *testSearch) attempt(ctx context.Context, r request) (*result, error) {
 		}
 		t.noteChanges(found)
 		t.Took += found.took
-		if !found.void() {
+		if !found.void() && !t.outgrowsFirstLimit(found) {
 			return found, nil
 		}
 		t.base.limit *= 8
 	}
+}
+
+// outgrowsFirstLimit reports whether a run has reached the limit of an unknown test while it was mostly exchanging
+// messages. Tests of clusters often need more, and their timeouts keep them busy when the clock is put forward.
+func (t *testSearch) outgrowsFirstLimit(r *result) bool {
+	return t.base.limit == leastWork && r.Hurried != 0 && r.Proven == 0 && r.Cost > 10*leastWork
 }
 
 // again repeats a run in a new process, and records its choices.
