@@ -134,6 +134,36 @@ func sharedFlags(all []commandHelp) map[string]string {
 	return shared
 }
 
+// describedElsewhere has a link for each command whose help would only repeat another page.
+var describedElsewhere = map[string]string{
+	"cache":          "[The cache](install.md#the-cache)",
+	"cache trim":     "[The cache](install.md#the-cache)",
+	"check":          "[Histories from other tools](checks.md#histories-from-other-tools)",
+	"compare":        "[Comparisons](../course/services.md)",
+	"completion":     "[Shell completion](install.md#shell-completion)",
+	"findings":       "[Fleets](fleet.md#how-failures-are-grouped)",
+	"learn":          "[The lessons](../course/README.md#the-lessons)",
+	"learn archive":  "[Preparation](../course/README.md#preparation)",
+	"learn grade":    "[Grading](../course/README.md#grading)",
+	"maelstrom test": "[Maelstrom](../course/maelstrom.md)",
+	"replay":         "[Results of a replay](repro-files.md#results-of-a-replay) and [Reports](reports.md#commands)",
+	"serve":          "[The playground](../course/playground.md)",
+	"test":           "[Searching Go tests](gotests.md#running-a-search)",
+	"version":        "[Installing](install.md)",
+	"work":           "[Fleets](fleet.md)",
+}
+
+// description returns the text with which the help begins, or a link in its place.
+func (h commandHelp) description() string {
+	if link, ok := describedElsewhere[h.name]; ok {
+		return "See " + link + "."
+	}
+	text, _, _ := strings.Cut(h.text, "\n\nUsage:\n")
+	text, _, _ = strings.Cut(text, "\n\nThis program can't share hunts") // which depends on how it was built
+	text = regexp.MustCompile(`(?m)^ {1,3}(\S)`).ReplaceAllString(text, "    $1")
+	return strings.TrimSpace(text)
+}
+
 func describeCommand(help commandHelp, shared map[string]string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n## seedbed %s\n", help.name)
@@ -141,10 +171,7 @@ func describeCommand(help commandHelp, shared map[string]string) string {
 	if usage != "seedbed "+help.name { // without arguments, it would only repeat the heading
 		fmt.Fprintf(&b, "\n    %s\n", usage)
 	}
-	description, _, _ := strings.Cut(help.text, "\n\nUsage:\n")
-	description, _, _ = strings.Cut(description, "\n\nThis program can't share hunts") // which depends on how it was built
-	description = regexp.MustCompile(`(?m)^ {1,3}(\S)`).ReplaceAllString(description, "    $1")
-	fmt.Fprintf(&b, "\n%s\n", strings.TrimSpace(description))
+	fmt.Fprintf(&b, "\n%s\n", help.description())
 	own := table{{"flag", "meaning"}}
 	var others []string
 	for _, flag := range flagsOf(help.text) {
@@ -198,7 +225,26 @@ func listed(section string) func() (string, error) {
 	}
 }
 
-// checkersWithoutModels leaves out the checkers that have the same row in the table of models.
+// modelsWithoutWorkloads leaves out the models that the table of workloads in checks.md describes.
+func modelsWithoutWorkloads() (string, error) {
+	checks, err := os.ReadFile(directory + "checks.md")
+	if err != nil {
+		return "", err
+	}
+	_, section, _ := strings.Cut(string(checks), "\n## Workloads")
+	section, _, _ = strings.Cut(section, "\n#")
+	namesOfRow := regexp.MustCompile("(?m)^\\| (`.*?`) \\|")
+	described := strings.Join(namesOfRow.FindAllString(section, -1), "")
+
+	models, err := listed("models")()
+	rows := slices.DeleteFunc(slices.Collect(strings.Lines(models)), func(row string) bool {
+		name := namesOfRow.FindStringSubmatch(row)
+		return name != nil && strings.Contains(described, name[1])
+	})
+	return strings.Join(rows, ""), err
+}
+
+// checkersWithoutModels leaves out the checkers that have the same row in the list of models.
 func checkersWithoutModels() (string, error) {
 	checkers, err := listed("checkers")()
 	if err != nil {
@@ -226,6 +272,7 @@ func kindsOfFault() (string, error) {
 		usual = append(usual, []string{code(field), usualRanges[field]})
 	}
 	rows := table{{"fault", "what happens", "fields"}}
+	firstWith := make(map[string]string) // the first kind with each list of several fields
 	for _, k := range faults.Kinds() {
 		var fields []string
 		for _, p := range k.Parameters {
@@ -235,7 +282,13 @@ func kindsOfFault() (string, error) {
 			}
 			fields = append(fields, field)
 		}
-		rows = append(rows, []string{code(k.ID), plain(k.Summary), strings.Join(fields, "<br>")})
+		cell := strings.Join(fields, "<br>")
+		if first, ok := firstWith[cell]; ok {
+			cell = "those of " + code(first)
+		} else if len(fields) > 1 {
+			firstWith[cell] = k.ID
+		}
+		rows = append(rows, []string{code(k.ID), plain(k.Summary), cell})
 	}
 	return usual.String() + "\n" + rows.String(), nil
 }

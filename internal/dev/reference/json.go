@@ -66,31 +66,13 @@ func (s *source) jsonOutput() (string, error) {
 		tables[name] = append(table{{"field", "type", "meaning"}}, c.fields(c.objects[name], false)...)
 		for _, row := range tables[name] {
 			field := strings.Trim(row[0], "`")
-			if row[2] = cmp.Or(row[2], meanings[name+"."+field], meanings[field]); row[2] == "" {
+			row[2] = cmp.Or(meanings[name+"."+field], row[2], meanings[field])
+			if row[2] == "" {
 				c.err = errors.Join(c.err, fmt.Errorf("the field %s of %v needs a comment", field, c.objects[name]))
 			}
 		}
 	}
-	text := rows.String()
-	for _, name := range slices.Sorted(maps.Keys(tables)) {
-		text += fmt.Sprintf("\n## %s object\n\n%s", name, describeObject(tables[name], tables))
-	}
-	return text, c.err
-}
-
-// alsoHas begins the sentence that stands for the fields of an embedded object.
-const alsoHas = "It also has the fields of "
-
-// describeObject returns the table of an object. If that ends with all fields of another one, a link replaces those.
-func describeObject(rows table, all map[string]table) string {
-	for _, name := range slices.Sorted(maps.Keys(all)) {
-		embedded := all[name][1:]
-		own := len(rows) - len(embedded)
-		if own > 1 && reflect.DeepEqual(rows[own:], embedded) {
-			return fmt.Sprintf("%v\n%s%s.\n", rows[:own], alsoHas, linkToObject(name))
-		}
-	}
-	return rows.String()
+	return rows.String() + describeObjects(tables), c.err
 }
 
 // value describes an expression. The keys of a map literal are its fields.
@@ -189,7 +171,7 @@ func (c *schema) fields(t types.Type, optional bool) (rows table) {
 		case name != "-" && f.Exported():
 			kind := c.describe(f.Type())
 			if optional || strings.Contains(options, "omit") {
-				kind += ", optional"
+				kind += optionalSuffix
 			}
 			// The links of a doc comment would lead nowhere here.
 			meaning := docLink.ReplaceAllString(plain(c.source.comments[f.Pos()]), "`$1`")

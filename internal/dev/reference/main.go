@@ -63,7 +63,7 @@ func (s *source) parts() []part {
 		{"names.md", "scenarios", listed("scenarios")},
 		{"names.md", "strategies", listed("strategies")},
 		{"names.md", "checkers", checkersWithoutModels},
-		{"names.md", "models", listed("models")},
+		{"names.md", "models", modelsWithoutWorkloads},
 		{"names.md", "levels", listed("levels")},
 		{"histories.md", "histories", s.histories},
 		{"json.md", "json", s.jsonOutput},

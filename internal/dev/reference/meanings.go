@@ -1,6 +1,7 @@
 package main
 
-// meanings explain the JSON fields that have no comment in the code, by their name or as "OBJECT.name".
+// meanings explain the JSON fields that have no comment in the code, by their name. An entry "OBJECT.name" also
+// replaces a comment that makes sense only beside the code.
 var meanings = map[string]string{
 	"after": "the size of the shrunk run", "afterRuns": "the number of runs up to and including it",
 	"before": "the size of the run as it was found", "bytes": "their size on the disk",
@@ -37,6 +38,19 @@ var meanings = map[string]string{
 	"verdict": "`holds`, `violated` or `unknown`", "version": "the version of the module",
 	"violations": "empty unless the verdict is violated", "wallSeconds": "real time",
 
-	"explain explanation.last": "the state at the end, of the nodes that the violation involves",
-	"sim trace event.kind":     "such as `send`, `deliver`, `timer`, `crash` or `fault`: see `sim.TraceEventKind`",
+	"doctor.finding":                "present if runs differ",
+	"doctor finding.difference":     "null if no two recordings in this process differed",
+	"doctor finding.where":          `where the run that differed was made, such as "in this process"`,
+	"doctor tests.failed":           "present if the tests failed",
+	"doctor tests.mismatch":         "present if two processes had different runs",
+	"explain explanation.contrasts": "a result for each fault or choice without which the run was repeated",
+	"explain explanation.cut":       "the number of lines for which there was no room",
+	"explain explanation.first":     "the state of each node after its start",
+	"explain explanation.leftOut":   `what else has no line, such as "12 steps without effect"`,
+	"explain explanation.omitted":   "the number of faults that began before the violation and have no line",
+	"group.outOfTime":               "a deadline ended the shrinking",
+	"version.program":               "present for a command of your own",
+	"zoo entry.correctRuns":         "runs without the injected bug",
+	"explain explanation.last":      "the state at the end, of the nodes that the violation involves",
+	"sim trace event.kind":          "such as `send`, `deliver`, `timer`, `crash` or `fault`: see `sim.TraceEventKind`",
 }

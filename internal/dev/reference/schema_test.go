@@ -15,8 +15,11 @@ func TestDeclaredJSONFieldsRemain(t *testing.T) {
 	_, text, _ := strings.Cut(read(t, directory+"json.md"), "<!-- generated: json -->")
 	text, _, _ = strings.Cut(text, "<!-- end -->")
 	sections := strings.Split(strings.ReplaceAll(text, "`", ""), "\n## ")
-	walk := schemaWalk{objects: make(map[string]string)}
-	for _, section := range sections[1:] {
+	walk := schemaWalk{objects: make(map[string]string), shared: make(map[string]string)}
+	for _, row := range rowsOf(sections[1]) {
+		walk.shared[row[0]] = row[1]
+	}
+	for _, section := range sections[2:] {
 		name, _, _ := strings.Cut(section, " object\n")
 		walk.objects[name] = section
 	}
@@ -35,25 +38,40 @@ func rowsOf(text string) (rows table) {
 	for _, match := range regexp.MustCompile(`(?m)^\| (.*?) \| (.*?) \|`).FindAllStringSubmatch(text, -1) {
 		rows = append(rows, match[1:])
 	}
+	if len(rows) == 0 {
+		return nil
+	}
 	return rows[1:]
 }
 
 // A schemaWalk follows the links between the tables of objects.
 type schemaWalk struct {
 	objects map[string]string // the section of each, by its name
+	shared  map[string]string // the type of each shared field
 	facts   []string
 }
 
 var objectLink = regexp.MustCompile(`^\[(.*)]\(#.*-object\)$`)
 
-// fieldsOf returns the fields of an object and their types, including those for which it refers to another object.
+// fieldsOf returns the fields of an object and their types, including the shared and the embedded ones.
 func (w *schemaWalk) fieldsOf(object string) table {
 	own, link, embeds := strings.Cut(w.objects[object], alsoHas+"[")
+	fields := rowsOf(own)
+	if _, list, ok := strings.Cut(own, sharedLabel); ok {
+		for entry := range strings.SplitSeq(strings.TrimRight(list, ".\n"), ", ") {
+			name, optional := strings.CutSuffix(entry, optionalMark)
+			kind := w.shared[name]
+			if optional {
+				kind += optionalSuffix
+			}
+			fields = append(fields, []string{name, kind})
+		}
+	}
 	if !embeds {
-		return rowsOf(own)
+		return fields
 	}
 	embedded, _, _ := strings.Cut(link, "]")
-	return append(rowsOf(own), w.fieldsOf(embedded)...)
+	return append(fields, w.fieldsOf(embedded)...)
 }
 
 // add adds the facts about a value and its parts. It does not enter an enclosing object again.
@@ -78,7 +96,7 @@ func (w *schemaWalk) add(path, kind string, enclosing []string) {
 	default:
 		for _, field := range w.fieldsOf(link[1]) {
 			fieldPath := path + "." + field[0]
-			fieldKind, optional := strings.CutSuffix(field[1], ", optional")
+			fieldKind, optional := strings.CutSuffix(field[1], optionalSuffix)
 			if !optional {
 				w.facts = append(w.facts, fieldPath+" is always there")
 			}
