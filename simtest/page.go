@@ -16,8 +16,12 @@ import (
 // are random.
 func (p *property) page(t testing.TB, r recorded, repro string) string {
 	t.Helper()
-	if requested(t).Page != "" {
+	request := requested(t)
+	if request.Page != "" {
 		return "see below"
+	}
+	if request.Command != "" { // which is seedbed replay, and not go test
+		return "run it again with --html FILE"
 	}
 	if artifacts := flag.Lookup("test.artifacts"); artifacts == nil || artifacts.Value.String() != "true" {
 		return "run it again with -artifacts"
