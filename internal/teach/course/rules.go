@@ -53,7 +53,8 @@ func (l Lesson) Inspect(dir string) (broken, notes []string, err error) {
 	if in.worlds, err = parser.ParseFile(in.positions, "worlds_test.go", l.Worlds(), 0); err != nil {
 		return nil, nil, err
 	}
-	if in.module = ImportPath(dir); in.module != "" {
+	in.module = ImportPath(dir)
+	if in.module != "" {
 		in.module, in.root = path.Dir(in.module)+"/", filepath.Dir(dir)
 	}
 	if !in.resolve(paths) {
