@@ -56,11 +56,11 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	if len(args) > 0 && (args[0] == "-h" || args[0] == "--help") {
 		return c.Help()
 	}
-	search, args, err := searchFlags(args)
+	args, err := changeDirectory(args)
 	if err != nil {
 		return err
 	}
-	args, err = changeDirectory(args)
+	search, args, err := searchFlags(c.Context(), args)
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/base/testflags"
 )
 
 // Options are the flags of the command simtest that are about the container.
@@ -14,13 +15,13 @@ type Options struct {
 	engine    string   // "" for the first that is running
 	image     string   // "" for that of the user's Go
 	variables []string // each NAME or NAME=VALUE
-	ofTests   []string // see [flagsOfTests]
+	ofTests   []string // the flags that the tests define too, and which remain theirs
 }
 
 // TakeFlags removes those flags from the arguments of go test, which runs in the current directory. The options are
 // nil if there is none of them.
 func TakeFlags(ctx context.Context, args []string) (o *Options, rest []string, err error) {
-	return takeFlags(args, flagsOfTests(ctx, args))
+	return takeFlags(args, testflags.Among(ctx, args, "container", "container-image", "container-env"))
 }
 
 func takeFlags(args, ofTests []string) (o *Options, rest []string, err error) {
