@@ -132,7 +132,9 @@ func (s *search) hunt(ctx context.Context, b budget) error {
 		}
 	}
 	recurs := func(o *executor.Outcome) bool { return s.recursIn(o.Violations, s.how.Ignore) }
-	pool := s.how.executor().StartTrials(ctx, s.replay.Result)
+	runs := s.how.executor()
+	runs.Scenario = afterBuild(runs.Scenario, attachWorld)
+	pool := runs.StartTrials(ctx, s.replay.Result)
 	defer pool.Close()
 	events := uint64(0)
 	for o := range pool.Run(configs, recurs) {
@@ -143,7 +145,7 @@ func (s *search) hunt(ctx context.Context, b budget) error {
 			continue
 		}
 		s.runs++
-		if recurs(o) {
+		if recurs(o) && !s.lacksOnlyRandomness(pool, o.Config) {
 			s.found, s.renewal = o.Result(), fmt.Sprintf("run %d of a hunt near its plan has the same violation", s.runs)
 			if o.Config.Plan == nil {
 				s.renewal = fmt.Sprintf("run %d of a hunt, with other faults, has the same violation", s.runs)
