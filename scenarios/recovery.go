@@ -85,6 +85,10 @@ func (r *run) recordUnfinished(when, details string) {
 	for _, id := range w.Servers() {
 		text = strings.Replace(text, "\n"+w.Name(id)+": up\n", "\n", 1)
 	}
+	if r.setup.Core == 0 && !r.setup.RestDown && friend.Of(r.injector).HasLastingFaults() {
+		text += fmt.Sprintf("The faults of the other servers never end. A system that needs all servers sets Setup.Core to %d.",
+			len(r.servers))
+	}
 	friend.Of(w).Sketches().Finding = sketch.Finding{Text: strings.TrimSpace(text)}
 }
 

@@ -25,6 +25,7 @@ type Injector struct {
 	current int           // the entry being injected
 	ends    time.Duration // when the current entry ends
 	healed  bool
+	lasting bool // some faults outlast [Injector.Heal]
 	active  []*activeFault
 	counts  map[string]int // how often each kind of fault was injected
 	late    int            // faults that began when all clients had finished
@@ -220,6 +221,7 @@ func (in *Injector) Heal(core []sim.NodeID) {
 			paused = append(paused, node)
 		}
 	}
+	in.lasting = len(lasting)+len(down)+len(paused) > 0
 	for _, a := range in.active {
 		a.heal()
 	}
@@ -240,6 +242,9 @@ func (in *Injector) Heal(core []sim.NodeID) {
 	}
 	in.world.NoteFault(Heal, detail)
 }
+
+// HasLastingFaults reports whether [Injector.Heal] has left a node down, paused or cut off.
+func (in friendInjector) HasLastingFaults() bool { return in.lasting }
 
 // Core draws the nodes that must make progress after the faults, at least size
 // of them. Nodes whose disk may have lost synced data, which may never start

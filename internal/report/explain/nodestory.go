@@ -149,7 +149,7 @@ func (n *nodeRun) legend(printed []*steps.Step) string {
 		sentences = append(sentences, lostSign+" marks a message that does not arrive.")
 	}
 	if slices.ContainsFunc(printed, isLate) {
-		sentences = append(sentences, "A timer is late if its node was paused or busy.")
+		sentences = append(sentences, "A late timer stands for a time in which its node was paused or busy.")
 	}
 	return strings.Join(sentences, " ")
 }

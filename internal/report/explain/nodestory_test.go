@@ -240,6 +240,25 @@ func TestRequestsThatChangeSomethingAreOnlyCutFromLongRuns(t *testing.T) {
 	}
 }
 
+func TestLivenessNamesTheCoreIfFaultsLast(t *testing.T) {
+	apart := faults.Partition{Groups: [][]sim.NodeID{{1}, {2}, {3}}}
+	for _, test := range []struct {
+		core   int
+		length time.Duration
+		want   bool
+	}{{0, time.Hour, true}, {0, time.Millisecond, false}, {3, time.Hour, false}} {
+		got := report(t, faults.Plan{{For: test.length, Fault: apart}}, func(w *sim.World) scenarios.Setup {
+			for _, name := range []string{"a", "b", "c"} {
+				addMember(w, name, member{})
+			}
+			return scenarios.Setup{Core: test.core, Done: func() bool { return false }}
+		})
+		if strings.Contains(got, "sets Setup.Core to 3") != test.want {
+			t.Errorf("%+v:\n%s", test, got)
+		}
+	}
+}
+
 func TestLivenessSaysWhatNodesKeepDoing(t *testing.T) {
 	got := report(t, nil, func(w *sim.World) scenarios.Setup {
 		addMember(w, "a", member{start: (*member).beat})
