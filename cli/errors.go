@@ -14,6 +14,7 @@ import (
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
 )
 
 type unknownName = scenarios.UnknownError
@@ -81,6 +82,13 @@ func hints(err error) []string {
 	var unknown *scenarios.UnknownError
 	if !errors.As(err, &unknown) {
 		return nil
+	}
+	isKind := slices.ContainsFunc(faults.Kinds(), func(k faults.Kind) bool { return k.ID == unknown.Name })
+	if unknown.What == "profile" && isKind {
+		return []string{
+			"That is a kind of fault. Put it into a plan, and pass the file: --faults plan.json",
+			"For the profiles: " + self() + " list profiles",
+		}
 	}
 	var lines []string
 	if near := nearest(unknown.Name, unknown.Known); len(near) > 0 {

@@ -84,6 +84,7 @@ func TestClustersRecoverFromTheWorstFaults(t *testing.T) {
 			recovers(t, kind.ID, builtin.Quorum(), "Get", "ask a bare quorum")
 			recovers(t, kind.ID, pings(100*time.Millisecond), "forwarded", "none")
 			if !slices.Contains(lossy, kind.ID) {
+				t.Log("these clients never retry; a kind of fault that loses messages belongs into the list lossy")
 				recovers(t, kind.ID, pings(sim.MaxTime), "forwarded", "none")
 			}
 		})
