@@ -204,7 +204,7 @@ func (a *app) printExplanation(r *scenarios.Result) {
 	}
 	fmt.Fprintf(a.out, "\n%s\n%s", a.paint.bold.Sprint("How it happened:"), prose.Shorten(explanation.Story()))
 	if friend.Of(r).Planned() != r {
-		fmt.Fprintln(a.out, "\nThese steps are a shorter run with the same failure. The figures below are those of the saved plan.")
+		fmt.Fprintln(a.out, "\nThese steps are a shorter run with the same failure. The figures below are those of the run in the file.")
 	}
 	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
 	if err != nil {

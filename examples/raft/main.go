@@ -21,8 +21,8 @@ import (
 	"seedbed.example/scenarios/builtin"
 )
 
-// mistake is the rule that is broken. "go run ./examples/raft list raft" prints the others.
-const mistake = "raft.staleLeaderRead"
+// mistake breaks a rule of Raft. "go run ./examples/raft list raft" prints the others.
+const mistake, rule = "raft.staleLeaderRead", "a leader must ask a quorum before it answers a read"
 
 // These are the exit codes of the command.
 const holds, violated = 0, 1
@@ -42,7 +42,7 @@ func tour() error {
 		return err
 	}
 
-	fmt.Printf("\n== 2. The same search with one rule broken: %s\n\n", mistake)
+	fmt.Printf("\n== 2. The same search with one rule broken: %s\n\n", rule)
 	dir, err := os.MkdirTemp("", "seedbed-raft-")
 	if err != nil {
 		return err
@@ -55,7 +55,7 @@ func tour() error {
 	fmt.Printf("Seed %s fails. Shrunk from %d faults and %d operations to %d and %d.\n",
 		found.SeedText, before.Faults, before.Operations, after.Faults, after.Operations)
 
-	fmt.Print("\n== 3. The shrunk failure, step by step\n\n")
+	fmt.Print("\n== 3. The shrunk failure, step by step (3@1 is entry 3 of the log, from term 1)\n\n")
 	page := filepath.Join(dir, "failure.html")
 	if err := seedbed(os.Stdout, violated, []string{"replay", found.Repro, "--explain", "--html", page}); err != nil {
 		return err
