@@ -126,6 +126,7 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 			damaged[number+"0.schedule"], refusals = test.text, append(refusals, number+test.want)
 			continue
 		}
+		m.want(0, "", "rm -r testdata") // an earlier file may have been renewed beside itself
 		m.write(savedSchedule, test.text)
 		if output := m.want(test.code, test.want, "seedbed test -vet=off ."); strings.Contains(output, "ok  \t") {
 			t.Errorf("with %q the package is ok:\n%s", test.text, output)
