@@ -19,7 +19,7 @@ import (
 
 // With -v this prints the figures that docs/measurements/search.md summarizes.
 func TestPlanFindsBugsAboutAsFastAsRun(t *testing.T) {
-	const hunts = 15
+	const leastHunts, leastRuns = 15, 200 // hunts of a few runs are cheap, so more of them take the noise out
 	for _, id := range []string{
 		"raft.voteNotPersisted", "raft.ackBeforeFsync", "raft.staleLeaderRead", "raft.truncateAlways", "raft.noUpToDateCheck",
 		"paxos.promiseNotDurable", "primarybackup.splitBrainFailover", "quorum.noWriteBack", "lsm.logWithoutChecksums",
@@ -30,8 +30,9 @@ func TestPlanFindsBugsAboutAsFastAsRun(t *testing.T) {
 			return has
 		})
 		scenario := builtin.All()[i]
-		var byRun, byRapid int
-		for hunt := range uint64(hunts) {
+		var hunts, byRun, byRapid int
+		for ; hunts < leastHunts || byRun < leastRuns; hunts++ {
+			hunt := uint64(hunts)
 			byRun += runsBySeeds(t, scenario, id, hunt*1_000_000)
 			byRapid += runsByRapid(t, scenario, id, 1+hunt*1_000_000_000)
 		}
