@@ -43,6 +43,7 @@ func TestMachines(t *testing.T) {
 	p.run(t, dir, "go mod edit -tool *", 0)
 	p.run(t, dir, "go tool simtest", 1, "FAIL: TestStore", "log corrupt", "!binary again")
 	p.run(t, dir, "go test", 1, "FAIL: TestStore", "log corrupt", "!FAIL: TestFragments")
+	p.run(t, dir, "go test -json", 1, `"Action":"fail","Package":"[^"]+","Test":"TestStore"`)
 	p.run(t, dir, "seedbed test", 1, "log corrupt")
 	p.run(t, dir, "seedbed test -ldflags=-s=false", 1, "log corrupt", "!building this binary again")
 	run(t, dir, p.take(t, "go test -cpuprofile")+" cpu.prof || [ $? = 1 ]; test -s cpu.prof", 0, "log corrupt")
