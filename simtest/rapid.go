@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -48,7 +49,7 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	if t.Failed() {
 		t.Fatal("the property is not checked, since rapid needs a test that has not failed yet")
 	}
-	search := &rapidSearch{t: t, check: property, property: p, saved: rapidFiles(t.Name())}
+	search := &rapidSearch{t: t, check: property, property: p, saved: rapidFiles(t.Name()), lastStart: lastStart(t)}
 	err := executor.Executor{}.Supervise(search.run)
 	if err != nil {
 		p.fatal(t, search.describeStuck(err))
@@ -65,7 +66,7 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	case search.setup.Mistake().Exists():
 		p.failSetup(t, search.setup.Mistake(), "")
 		return
-	case !search.returned:
+	case !search.ended:
 		p.fatal(t, "a run ended its goroutine, as t.Fatal and t.FailNow do: use rt inside the property")
 	}
 	facts := search.facts()
@@ -75,19 +76,21 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 
 // A rapidSearch is one call of [Rapid].
 type rapidSearch struct {
-	t        *testing.T
-	check    func(*rapid.T, *sim.World)
-	property *property // names the runs; its scenario can only replay the last
-	saved    []string  // the files of earlier failures
+	t         *testing.T
+	check     func(*rapid.T, *sim.World)
+	property  *property // names the runs; its scenario can only replay the last
+	saved     []string  // the files of earlier failures
+	lastStart time.Time // of a check, or zero
 
-	tally    judge.Tally
-	hasNodes bool
-	returned bool // rapid.Check has
-	failedT  bool // the property has failed t, and not rt
-	setup    diagnosis.Series
-	smallest *scenarios.Result // the recorded run of the failure, or nil
-	source   *rapidSource      // of that run
-	plans    []drawnPlan       // that it has drawn
+	tally     judge.Tally
+	hasNodes  bool
+	ended     bool // rapid.Check has returned, or the time is up
+	shrinking bool // a check has failed
+	failedT   bool // the property has failed t, and not rt
+	setup     diagnosis.Series
+	smallest  *scenarios.Result // the recorded run of the failure, or nil
+	source    *rapidSource      // of that run
+	plans     []drawnPlan       // that it has drawn
 
 	replaying chan struct{} // has a value during a replay
 	jammed    atomic.Bool   // one has not ended
@@ -98,6 +101,8 @@ type rapidSearch struct {
 
 func (s *rapidSearch) run(supervisor *executor.Supervisor) {
 	rapid.Check(s.t, func(rt *rapid.T) {
+		s.endIfLate()
+
 		// Rapid fails the test when it has shrunk a failure, and then runs that once more to print it.
 		reported := s.t.Failed()
 		source := newRapidSource(rt)
@@ -111,7 +116,7 @@ func (s *rapidSearch) run(supervisor *executor.Supervisor) {
 			w.End()
 		})
 	})
-	s.returned = true
+	s.ended = true
 }
 
 // finish judges a run, and tells rapid the verdict. It must be deferred, since a property fails and skips by a panic.
@@ -129,6 +134,9 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 	}
 	if w.Trace() != nil {
 		s.smallest = r
+	}
+	if complaint != "" || r.Verdict != checkers.Holds {
+		s.shrinking = true
 	}
 	if r.Verdict == checkers.Violated {
 		s.firstFailure.CompareAndSwap(nil, new(headline(r.Violations[0])))

@@ -3,9 +3,11 @@ package simtest
 import (
 	"flag"
 	"fmt"
+	"runtime"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -17,8 +19,29 @@ import (
 
 // This file makes up for what rapid does not pass on to the Go test.
 
-// shortfall returns a reason if rapid has made fewer checks than it was asked to. It ends early when the deadline of the
-// test is near, and lets the test pass.
+// lastStart returns the time after which no check may begin, or zero if the test has no deadline. Rapid itself stops only
+// five average checks before the deadline. That may be a millisecond, and go test then panics before the verdict is printed.
+func lastStart(t *testing.T) time.Time {
+	deadline, ok := t.Deadline()
+	if !ok {
+		return time.Time{}
+	}
+	reserve := min(time.Until(deadline)/4, time.Second)
+	return deadline.Add(-reserve)
+}
+
+// endIfLate ends the goroutine of the search if its time is up. A property has no other way to stop rapid without failing.
+// A failure is never given up, since rapid limits the time for shrinking by itself.
+func (s *rapidSearch) endIfLate() {
+	if s.lastStart.IsZero() || s.shrinking || s.tally.Runs == 0 || time.Now().Before(s.lastStart) {
+		return
+	}
+	s.ended = true
+	runtime.Goexit()
+}
+
+// shortfall returns a reason if rapid has made fewer checks than it was asked to, because the deadline of the test was
+// near. Rapid would let the test pass.
 func (s *rapidSearch) shortfall() reason.Reason {
 	s.t.Helper()
 	checks := flag.Lookup("rapid.checks")

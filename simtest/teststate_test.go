@@ -36,11 +36,7 @@ func init() {
 		}},
 		{Name: "TestRapidFair", F: func(t *testing.T) {
 			Rapid(t, func(_ *rapid.T, w *sim.World) {
-				w.Go("client", func(p *sim.Process) {
-					for range 1_000_000 { // so long that rapid ends well before a deadline
-						p.Sleep(time.Microsecond)
-					}
-				})
+				w.Go("client", func(p *sim.Process) { p.Sleep(time.Microsecond) })
 				w.RunFor(time.Second)
 			})
 		}},
