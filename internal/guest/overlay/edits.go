@@ -257,7 +257,7 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	{file: "runtime/time.go", anchor: "		if gp.bubble != nil {\n			t.isFake = true\n", after: "			t.sbInit()\n"},
 	{file: "runtime/time.go", anchor: "			t.rand = cheaprand()\n", instead: "			// Its number is its place among timers of the same moment.\n"},
 	{file: "runtime/time.go", anchor: "		return tw.timer.rand < other.timer.rand\n", instead: "		return tw.sbBefore(other)\n"},
-	{file: "runtime/time.go", anchor: "		gp.bubble = bubble\n", after: "		t.sbFires(now)\n"},
+	{file: "runtime/time.go", anchor: "		gp.bubble = bubble\n", after: "		t.sbFires(now-delay, now)\n"},
 
 	// Whether a timer that was stopped is still in the heap decides when it fires after a reset. So
 	// such timers leave the heap only when all goroutines of the bubble wait.

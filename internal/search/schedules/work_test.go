@@ -40,6 +40,34 @@ func TestOutputKeepsARun(t *testing.T) {
 	}
 }
 
+func TestScheduleKeepsTheOrderOfOverdueTimers(t *testing.T) {
+	b := build(t, "work")
+	run := func(r request) (*result, string) {
+		found, err := b.run(t.Context(), r)
+		if err != nil || !found.passed() {
+			t.Fatalf("got %+v, %v", found, err)
+		}
+		return found, regexp.MustCompile(`order \d+`).FindString(found.output)
+	}
+	const tried = 20
+	orders := make(map[string]bool)
+	for seed := range uint64(tried) {
+		r := request{test: "TestSleepersBesideWork", draw: seeds, keep: mostEvents, limit: stuckAfter}
+		r.schedule = Schedule{Seed: seed, Bubble: OfProcess, start: usualStart(), timeout: defaultTimeout}
+		drawn, want := run(r.withRounds(round{Seed: seed}))
+		orders[want] = true
+
+		r.draw, r.count, r.schedule.Choices = listed, 1, drawn.choices()
+		_, got := run(r)
+		if got != want {
+			t.Errorf("seed %d has the %s, but its schedule the %s", seed, want, got)
+		}
+	}
+	if len(orders) < tried/2 {
+		t.Errorf("%d seeds have only %d orders", tried, len(orders))
+	}
+}
+
 func TestSearchReachesTheWriterOfALog(t *testing.T) {
 	search(t, build(t, "work"), "TestWriterLosesALine", "a line is lost", `log_test.go.*\n.*waits`, `waits`)
 }

@@ -3,6 +3,7 @@ package work
 import (
 	"crypto/sha256"
 	"encoding/gob"
+	"fmt"
 	"io"
 	"sync"
 	"testing"
@@ -59,6 +60,32 @@ func TestLateSnapshot(t *testing.T) {
 		time.Sleep(20 * time.Millisecond)
 	}
 	snapshots.Wait()
+}
+
+// The test works while the timers of its sleepers become due, so they fire late. It prints the order in which they woke.
+func TestSleepersBesideWork(t *testing.T) {
+	const sleepers, rounds = 4, 10
+	woken := make(chan int, sleepers*rounds)
+	start := time.Now()
+	for sleeper := range sleepers {
+		go func() {
+			for round := range time.Duration(rounds) {
+				time.Sleep(time.Until(start.Add((round + 1) * time.Millisecond)))
+				woken <- sleeper
+			}
+		}()
+	}
+	var mu sync.Mutex
+	for time.Since(start) < rounds*time.Millisecond {
+		mu.Lock()
+		gob.NewEncoder(io.Discard).Encode("state")
+		mu.Unlock()
+	}
+	var order string
+	for range cap(woken) {
+		order += fmt.Sprint(<-woken)
+	}
+	fmt.Println("order", order)
 }
 
 func TestHashesAndThenHurries(t *testing.T) {
