@@ -9,6 +9,9 @@ import (
 type Progress struct {
 	Tests, Done, Failures, Runs int64
 
+	// Trials counts the runs that examine the tests, until the first seed has ended. With long tests that takes minutes.
+	Trials int64
+
 	Shrinking []string  // the tests among the failures whose reports are not ready
 	Found     []Finding // in the order in which they were found
 	RealTime  bool      // the tests are running as with go test
@@ -30,10 +33,14 @@ func (s *Search) Progress() Progress {
 	defer s.failing.Unlock()
 	shrinking := slices.Sorted(maps.Values(s.unsettled))
 	shrinking = slices.DeleteFunc(shrinking, func(name string) bool { return name == "" })
-	return Progress{
+	p := Progress{
 		Tests: s.tests.Load(), Done: s.done.Load(), Failures: s.failures.Load() + int64(len(s.unsettled)),
 		Runs: s.runs.Load(), Shrinking: shrinking, Found: slices.Clone(s.found), RealTime: s.realTime.Load(),
 	}
+	if p.Runs == 0 && p.Failures == 0 && p.Done < p.Tests {
+		p.Trials = s.attempts.Load()
+	}
+	return p
 }
 
 // announce makes it known that a test has failed, since its report can take minutes.

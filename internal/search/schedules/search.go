@@ -55,6 +55,7 @@ type Search struct {
 	kept      []string         // the temporary directories of failed runs
 
 	tests, done, failures, runs atomic.Int64
+	attempts                    atomic.Int64 // the processes of [testSearch.attempt] that have ended
 	realTime                    atomic.Bool
 }
 

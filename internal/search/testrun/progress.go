@@ -54,6 +54,7 @@ func (s *Session) status() progress.Status {
 	for _, one := range s.progress() {
 		sum.Tests, sum.Done = sum.Tests+one.Tests, sum.Done+one.Done
 		sum.Failures, sum.Runs = sum.Failures+one.Failures, sum.Runs+one.Runs
+		sum.Trials += one.Trials
 		sum.Shrinking = append(sum.Shrinking, one.Shrinking...)
 		sum.RealTime = sum.RealTime || one.RealTime
 	}
@@ -63,15 +64,18 @@ func (s *Session) status() progress.Status {
 	if sum.RealTime && sum.Done == sum.Tests {
 		return progress.Textf("running the tests in real time, after %s", prose.LargeCount(sum.Runs, "run"))
 	}
-	shrinking := ""
+	activity := ""
+	if sum.Trials > 0 {
+		activity = "; " + prose.LargeCount(sum.Trials, "trial run") + " before the seeds"
+	}
 	if len(sum.Shrinking) > 0 {
-		shrinking = "; shrinking that of " + sum.Shrinking[0]
+		activity = "; shrinking that of " + sum.Shrinking[0]
 	}
 	if len(sum.Shrinking) > 1 {
-		shrinking += fmt.Sprintf(" and %d more", len(sum.Shrinking)-1)
+		activity += fmt.Sprintf(" and %d more", len(sum.Shrinking)-1)
 	}
 	return progress.Textf("searching: %d of %s done, %s, %s%s", sum.Done, prose.LargeCount(sum.Tests, "test"),
-		prose.LargeCount(sum.Runs, "run"), prose.LargeCount(sum.Failures, "failure"), shrinking)
+		prose.LargeCount(sum.Runs, "run"), prose.LargeCount(sum.Failures, "failure"), activity)
 }
 
 // ShowProgress shows it on a screen that may also get the output of go test.

@@ -1,0 +1,30 @@
+package testrun
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"seedbed.example/internal/search/schedules"
+)
+
+func TestStatusShowsAPackageThatHasNotBegunItsSeeds(t *testing.T) {
+	s := &Session{directory: t.TempDir()}
+	for name, p := range map[string]schedules.Progress{
+		"raft":   {Tests: 24, Done: 24, Runs: 48},
+		"kvraft": {Tests: 23, Trials: 7},
+	} {
+		directory := filepath.Join(s.directory, name)
+		if err := os.Mkdir(directory, 0o777); err != nil {
+			t.Fatal(err)
+		}
+		if err := storeJSON(filepath.Join(directory, progressFile), packageProgress{Progress: p}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	const want = "searching: 24 of 47 tests done, 48 runs, 0 failures; 7 trial runs before the seeds"
+	got := s.status().Text
+	if got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
