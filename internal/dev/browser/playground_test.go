@@ -382,6 +382,28 @@ const (
 	})`
 )
 
+// Chromium reports an error of a worker that was terminated while it loaded, when the next one has already begun.
+func TestPlaygroundIgnoresTheErrorOfACanceledWorker(t *testing.T) {
+	tab := openPlayground(t)
+	got := tab.value(`(async () => {
+		const workers = []
+		self.Worker = class extends Worker {
+			constructor(url) {
+				super(url)
+				workers.push(this)
+			}
+		}
+		const { Simulator } = await import('seedbed/simulator.js')
+		const simulator = new Simulator()
+		simulator.ask({list: true}).catch(() => {})
+		simulator.cancel()
+		const next = simulator.ask({list: true})
+		workers[0].dispatchEvent(new ErrorEvent('error', {message: 'importScripts has failed'}))
+		return next.then(answer => answer.scenarios.map(s => s.id), String)
+	})()`)
+	expect(t, "the answer after the canceled one", got, "raft")
+}
+
 func TestPlaygroundComparisons(t *testing.T) {
 	tab := openPlayground(t)
 	const done = "all('#computing')[0].value.startsWith('Simulated')"

@@ -70,7 +70,11 @@ export class Simulator {
 
   /** @param {Error} error */
   #end(error) {
-    this.#worker?.terminate()
+    if (this.#worker) {
+      // A worker that is terminated while it loads its scripts reports that later, which must not end its successor.
+      this.#worker.onerror = event => event.preventDefault()
+      this.#worker.terminate()
+    }
     this.#worker = undefined
     for (const { reject } of this.#waiting.values()) reject(error)
     this.#waiting.clear()
