@@ -129,9 +129,12 @@ func ExampleConserved() {
 
 // The orchestrator crashed and did not finish the saga.
 func ExampleAllOrCompensated() {
-	sagas := []checkers.Saga{{ID: "order 7", Steps: []string{"reserve", "pay"}}}
+	steps := []string{"reserve", "pay"}
+	sagas := []checkers.Saga{{ID: "order 7", Steps: steps}, {ID: "order 8", Steps: steps}}
 	for _, v := range checkers.AllOrCompensated(sagas, []checkers.SagaRecord{
 		{Saga: "order 7", Step: "reserve"},
+		{Saga: "order 8", Step: "reserve"},
+		{Saga: "order 8", Step: "reserve", Compensated: true},
 	}) {
 		fmt.Printf("%s: %s\n", v.Kind, v.Message)
 	}

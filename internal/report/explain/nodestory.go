@@ -85,7 +85,8 @@ func nodeStory(r *run) *Explanation {
 	if overloaded {
 		e.Lines = merge(e.Lines, overloadLines(r))
 	} else if r.violation != nil {
-		e.Last, e.conclusions = states.last(story), n.stillPaused()
+		e.Last = states.last(story)
+		e.conclusions = slices.Concat(n.stillPaused(), n.stillUnderWay(story.Steps))
 	}
 	return e
 }
