@@ -190,6 +190,11 @@ func TestScheduleIsNotFixedIfItCouldNotHaveFailed(t *testing.T) {
 	m.write("counter_test.go", lostUpdate)
 	m.write(savedSchedule, "version 3\nseed 0\nprocess 2026-01-01\nend\n")
 	m.want(1, "got 1, want 2", "seedbed test -vet=off .")
+
+	m.want(0, "", "rm -r testdata")
+	m.write("counter_test.go", strings.Replace(lostUpdate, "value = old + 1", "value += 1 + 0*old", 1))
+	m.write(savedSchedule, "version 3\nseed 0\nprocess 2026-01-01\nend\n")
+	m.want(0, "fixed.*A search of 300 runs found no failure", "seedbed test -vet=off .")
 }
 
 func TestPathsMayHaveSpacesAndQuotes(t *testing.T) {

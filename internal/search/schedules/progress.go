@@ -15,6 +15,7 @@ type Progress struct {
 	Shrinking []string  // the tests among the failures whose reports are not ready
 	Found     []Finding // in the order in which they were found
 	RealTime  bool      // the tests are running as with go test
+	Renewing  string    // the test whose saved failure is being looked for, if any
 }
 
 // A Finding is what is known about a failure before it is shrunk.
@@ -39,6 +40,9 @@ func (s *Search) Progress() Progress {
 	}
 	if p.Runs == 0 && p.Failures == 0 && p.Done < p.Tests {
 		p.Trials = s.attempts.Load()
+	}
+	if s.renews && p.Done < p.Tests {
+		p.Renewing = s.only[0]
 	}
 	return p
 }

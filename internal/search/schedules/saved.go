@@ -150,8 +150,8 @@ var (
 	seedLine     = regexp.MustCompile(`(?m)^\s*seed\s+(\d+)`)
 )
 
-// Renew searches briefly for another schedule with which the test of an outcome fails.
-func (b *Binary) Renew(ctx context.Context, o Outcome) (*Test, error) {
+// Renew searches briefly for another schedule with which the test of an outcome fails. It lets watch follow the search.
+func (b *Binary) Renew(ctx context.Context, o Outcome, watch func(*Search) (stop func())) (*Test, error) {
 	s := Search{Binary: b, Seeds: renewalSeeds, IgnoreLeaks: !ForLeak(o.Path), renews: true, only: []string{o.Test}}
 	text := textOf(o.Path)
 
@@ -171,6 +171,8 @@ func (b *Binary) Renew(ctx context.Context, o Outcome) (*Test, error) {
 		s.Binary = &Binary{Path: b.Path, Trimmed: b.Trimmed,
 			Args: slices.Concat(own, []string{"-test.run="}, b.Args[len(own):])}
 	}
+	stop := watch(&s)
+	defer stop()
 	tests, err := s.Run(ctx)
 	if err != nil {
 		return nil, err

@@ -2,6 +2,7 @@ package testrun
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -55,6 +56,7 @@ func (s *Session) status() progress.Status {
 		sum.Tests, sum.Done = sum.Tests+one.Tests, sum.Done+one.Done
 		sum.Failures, sum.Runs = sum.Failures+one.Failures, sum.Runs+one.Runs
 		sum.Trials += one.Trials
+		sum.Renewing = cmp.Or(sum.Renewing, one.Renewing)
 		sum.Shrinking = append(sum.Shrinking, one.Shrinking...)
 		sum.RealTime = sum.RealTime || one.RealTime
 	}
@@ -67,6 +69,9 @@ func (s *Session) status() progress.Status {
 	activity := ""
 	if sum.Trials > 0 {
 		activity = "; " + prose.LargeCount(sum.Trials, "trial run") + " before the seeds"
+	}
+	if sum.Renewing != "" {
+		activity += "; checking whether the saved failure of " + sum.Renewing + " is gone"
 	}
 	if len(sum.Shrinking) > 0 {
 		activity = "; shrinking that of " + sum.Shrinking[0]

@@ -8,10 +8,10 @@ import (
 	"seedbed.example/internal/search/schedules"
 )
 
-func TestStatusShowsAPackageThatHasNotBegunItsSeeds(t *testing.T) {
+func TestStatusSaysWhatThePackagesDo(t *testing.T) {
 	s := &Session{directory: t.TempDir()}
 	for name, p := range map[string]schedules.Progress{
-		"raft":   {Tests: 24, Done: 24, Runs: 48},
+		"raft":   {Tests: 1, Runs: 48, Renewing: "TestChurn"},
 		"kvraft": {Tests: 23, Trials: 7},
 	} {
 		directory := filepath.Join(s.directory, name)
@@ -22,7 +22,8 @@ func TestStatusShowsAPackageThatHasNotBegunItsSeeds(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	const want = "searching: 24 of 47 tests done, 48 runs, 0 failures; 7 trial runs before the seeds"
+	const want = "searching: 0 of 24 tests done, 48 runs, 0 failures; 7 trial runs before the seeds; " +
+		"checking whether the saved failure of TestChurn is gone"
 	got := s.status().Text
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)

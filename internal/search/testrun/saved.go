@@ -78,11 +78,15 @@ func (p *packageTest) noteFixed(o schedules.Outcome) {
 // renew looks for a failure of a test that has passed with a schedule that proves nothing. It reports
 // whether it has found one.
 func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, error) {
-	test, err := p.binary.Renew(ctx, o)
+	test, err := p.binary.Renew(ctx, o, p.reportProgress)
 	if err != nil {
 		return false, err
 	}
 	path := p.session.relative(o.Path)
+	search := fmt.Sprintf("A search of %s found no failure.", prose.LargeCount(test.Runs, "run"))
+	if test.LeftOut != "" {
+		search = fmt.Sprintf("The test can't be searched: %s.", test.LeftOut)
+	}
 	switch {
 	case test.Failure != nil && o.Unsure:
 		return true, p.failed(test, "")
@@ -96,11 +100,8 @@ func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, err
 		return false, nil
 	case o.Unsure:
 		p.noteFixed(o)
+		p.note(Holds, "  The file alone can't show that the failure is gone, so it starts a search each time. %s", search)
 		return false, nil
-	}
-	search := fmt.Sprintf("A search of %s found no failure.", prose.LargeCount(test.Runs, "run"))
-	if test.LeftOut != "" {
-		search = fmt.Sprintf("The test can't be searched: %s.", test.LeftOut)
 	}
 	selection := "-run " + prose.Quote("^"+o.Test+"$") + " "
 	if o.Parallel { // the test may need others
