@@ -117,6 +117,9 @@ func exitCode(err error) int {
 func (a *app) printError(err error) {
 	if errors.Is(err, context.Canceled) {
 		err = errors.New("interrupted before there was a result")
+		if a.code == exitViolated {
+			err = errors.New("interrupted after a failure was found")
+		}
 	}
 	fmt.Fprintf(a.err, "seedbed: %v\n", err)
 	for _, line := range hints(err) {

@@ -30,7 +30,9 @@ func TestInterruptedSearchEndsWithItsTable(t *testing.T) {
 		if err := cmd.Start(); err != nil {
 			t.Fatal(err)
 		}
+		last := ""
 		for lines := bufio.NewScanner(progress); lines.Scan(); {
+			last = lines.Text()
 			if !strings.HasPrefix(lines.Text(), "found in ") {
 				continue
 			}
@@ -40,6 +42,9 @@ func TestInterruptedSearchEndsWithItsTable(t *testing.T) {
 		}
 		if err := cmd.Wait(); err == nil || !want.MatchString(output.String()) {
 			t.Errorf("after a signal to the %s: %v, want a table in:\n%s", receiver, err, &output)
+		}
+		if last != "seedbed: interrupted after a failure was found" {
+			t.Errorf("after a signal to the %s the last line is %q", receiver, last)
 		}
 	}
 }
