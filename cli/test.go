@@ -119,7 +119,11 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	if goflags.Has(args, "json") || goflags.Has(strings.Fields(toolchain.Flags), "json") {
 		summary = a.err
 	}
-	return errors.Join(err, a.concludeTests(summary, session, search.seeds > 0 && err == nil))
+	err = errors.Join(err, a.concludeTests(summary, session, search.seeds > 0 && err == nil))
+	if out.UnknownFlag != "" && goflags.Has(args, out.UnknownFlag) {
+		a.suggestTestFlag(out.UnknownFlag)
+	}
+	return err
 }
 
 // searchTestsCommand is the hidden command through which go test runs each test binary.
