@@ -29,6 +29,7 @@ type Search struct {
 
 	IgnoreLeaks bool // no leak fails a test, or is noted
 	KeepGoing   bool // a test that has failed still gets all its seeds
+	SkipPlain   bool // no run in real time follows
 
 	// These are called like Failed, unless they are nil.
 	SaveDraft func(*Failure) (path string) // before and after a failure is shrunk; it may yet be replaced or withdrawn

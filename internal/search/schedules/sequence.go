@@ -115,6 +115,10 @@ func (s *Search) joinInSequence(group []*testSearch) *testSearch {
 	}
 	all.sequence, all.base.ordered, all.until = q, true, s.Until
 	all.seeds = affordable(sequenceBudget, cost, runs/sequenceShare, (runs+3)/4)
+	if s.SkipPlain {
+		// Nothing else would run these tests in one process, so a suite that always fails with go test could pass.
+		all.seeds = max(all.seeds, 1)
+	}
 	all.apart = all.apart || q.shuffled || len(q.repeated) > 0 // a process has one order
 	all.base.timeout *= time.Duration(min(len(group)+len(q.repeated), 100))
 	return all

@@ -21,7 +21,7 @@ func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 	s := &schedules.Search{
 		Binary: p.binary, From: from, Seeds: seeds, Until: until, Timeout: p.session.Timeout, Leaks: p.session.Leaks,
 		FailFast:    p.binary.Flag("failfast") == "true",
-		IgnoreLeaks: p.session.IgnoreLeaks, KeepGoing: p.session.KeepGoing,
+		IgnoreLeaks: p.session.IgnoreLeaks, KeepGoing: p.session.KeepGoing, SkipPlain: p.session.SkipPlain,
 		SaveDraft: p.saveDraft, Doubted: p.doubted,
 		RealTime: func() { fmt.Fprint(p.out, realTimeLine(p.Package)) },
 		Failed: func(t *schedules.Test) {
