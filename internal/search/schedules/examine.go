@@ -29,6 +29,8 @@ type testSearch struct {
 	leakDoubt     string    // why it is not known whether it leaks
 	until         time.Time // unless it is zero, it looks for no failure after that
 	sequence      *sequence // nil unless it searches several tests in sequence
+
+	costAlone map[string]time.Duration // of a passing run of each test, if it searches several
 }
 
 // leastWork is the limit of work for a test that has little of its own: three million scheduling points.

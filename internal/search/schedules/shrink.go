@@ -158,8 +158,11 @@ func (s *shrinker) tryAlone(choices []Choice) []Choice {
 	if s.fails(choices) {
 		return choices
 	}
+
+	// The failed run may have ended long before the test would, so its cost says little about these runs.
+	most := affordable(shrinkBudget/2, s.costAlone[s.tests[0]], 1, aloneRuns)
 	random := randomOf(s.failed.Seed, forAlone)
-	for kept := max(s.runsLeft-aloneRuns, s.runsLeft/2); s.err == nil && s.runsLeft > kept; {
+	for kept := max(s.runsLeft-most, s.runsLeft/2); s.err == nil && s.runsLeft > kept; {
 		failing := s.drawAll(s.rounds(s.runsLeft-kept, func() round { return round{Salt: random.Uint64()} }))
 		if failing != nil {
 			s.failed = failing

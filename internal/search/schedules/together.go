@@ -102,7 +102,9 @@ func (s *Search) join(group []*testSearch) *testSearch {
 	first := group[0]
 	all := &testSearch{Search: s, Test: &Test{Name: first.Name}}
 	all.base = Schedule{Bubble: first.base.Bubble, start: first.base.start, timeout: first.base.timeout, limit: leastWork}
+	all.costAlone = make(map[string]time.Duration)
 	for _, t := range group {
+		all.costAlone[t.Name] = t.passing.cost()
 		all.base.parallel = append(all.base.parallel, t.Name)
 		all.base.subtests = append(all.base.subtests, t.base.subtests...)
 		all.base.limit += t.base.limit - leastWork
