@@ -86,10 +86,25 @@ func (t *testSearch) tryPace(ctx context.Context, p pace, unpaced *result) (pass
 			return false, false, err
 		}
 	}
-	slower := runs[0]
-	worksLess := slower.Cost < runs[1].Cost*9/10
+	return true, paceSaves(unpaced, runs[1], runs[0]), nil
+}
+
+// paceSaves reports whether a test does less if its work takes longer. It compares the run that has fallen behind, one at
+// a pace, and one at twice that pace.
+func paceSaves(unpaced, paced, slower *result) bool {
+	if slower.Cost < paced.Cost*9/10 {
+		return true
+	}
 
 	// Cheap work after the loop can hide that, but not the time that is saved.
-	endsSooner := slower.Cost < runs[1].Cost && unpaced.Passed == 0 && slower.cpu < unpaced.cpu/2
-	return true, worksLess || endsSooner, nil
+	if unpaced.Passed > 0 { // its time is that of more than one run
+		return false
+	}
+	if slower.Cost < paced.Cost {
+		return slower.cpu < unpaced.cpu/2
+	}
+
+	// A loop with very expensive rounds has so few that the count may not fall at all. Then the time alone decides, by a
+	// margin that the load of a computer does not explain.
+	return slower.cpu < unpaced.cpu/8
 }
