@@ -4,6 +4,7 @@ package outside
 import (
 	"os"
 	"os/exec"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -17,10 +18,22 @@ func TestMain(m *testing.M) {
 	}
 	go func() {
 		for {
-			requests <- <-requests
+			request := <-requests
+			for !tryToAnswer(request) {
+				runtime.Gosched()
+			}
 		}
 	}()
 	m.Run()
+}
+
+func tryToAnswer(answer int) bool {
+	select {
+	case requests <- answer:
+		return true
+	default:
+		return false
+	}
 }
 
 func TestCounter(t *testing.T) {
@@ -34,6 +47,7 @@ func TestCounter(t *testing.T) {
 	}
 }
 
+// The server runs in real time, so it could answer a request before the test waits. It answers only once the test does.
 func TestServerOfPackage(t *testing.T) {
 	requests <- 1
 	<-requests
