@@ -195,6 +195,23 @@ func TestScheduleIsNotFixedIfItCouldNotHaveFailed(t *testing.T) {
 	m.write("counter_test.go", strings.Replace(lostUpdate, "value = old + 1", "value += 1 + 0*old", 1))
 	m.write(savedSchedule, "version 3\nseed 0\nprocess 2026-01-01\nend\n")
 	m.want(0, "fixed.*A search of 300 runs found no failure", "seedbed test -vet=off .")
+
+	// Neither does a search that can't run the test. This one runs only with the saved schedule.
+	m.write("counter_test.go", `package counter
+
+import (
+	"os"
+	"testing"
+)
+
+func TestCounter(t *testing.T) {
+	if os.Mkdir(os.Getenv("ONCE"), 0o777) != nil {
+		t.Skip("it has run before")
+	}
+}
+`)
+	once := "ONCE=" + prose.Quote(filepath.Join(t.TempDir(), "once"))
+	m.want(3, "unknown: TestCounter passes with it.*can't be searched: it skips itself", once+" seedbed test -vet=off .")
 }
 
 func TestPathsMayHaveSpacesAndQuotes(t *testing.T) {

@@ -98,6 +98,10 @@ func (p *packageTest) renew(ctx context.Context, o schedules.Outcome) (bool, err
 		p.note(Unknown, "%s: unknown: its leak is gone from its line, but %s leaks in every order:\n%s\n"+
 			"  If that is another leak, delete the file: rm %s", path, o.Test, test.Leak, prose.Quote(path))
 		return false, nil
+	case o.Unsure && test.LeftOut != "" && test.Runs == 0:
+		p.note(Unknown, "%s: unknown: %s passes with it, but the file alone can't show that the failure is gone.\n  %s\n"+
+			"  If you have fixed the bug, delete the file: rm %s", path, o.Test, search, prose.Quote(path))
+		return false, nil
 	case o.Unsure:
 		p.noteFixed(o)
 		p.note(Holds, "  The file alone can't show that the failure is gone, so it starts a search each time. %s", search)
