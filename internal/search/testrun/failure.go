@@ -120,11 +120,7 @@ func (p *packageTest) printFailure(t *schedules.Test) {
 			t.Name)
 		return
 	case f.Unfinished:
-		fmt.Fprintf(p.out, "%s fails with the %s of the saved file. Shrinking did not finish, so it is not known which "+
-			"of them matter.\n", t.Name, prose.LargeCount(len(f.Schedule.Choices), "choice"))
-		if f.NeedsOthers() {
-			fmt.Fprintln(p.out, "That run has other tests too, which the file names.")
-		}
+		p.printUnfinished(t)
 	case len(f.Schedule.Choices) > 0 || f.Clock != "" || f.NeedsOthers():
 		p.printConditions(t)
 	case f.Random:
@@ -133,9 +129,32 @@ func (p *packageTest) printFailure(t *schedules.Test) {
 	default:
 		fmt.Fprintf(p.out, "%s fails if no goroutine is delayed: the one that has waited longest runs first.\n", t.Name)
 	}
-	fmt.Fprintf(p.out, "\nFound with seed %d in %s and %v; shrunk from %s in %v.\n", f.Schedule.Seed,
-		prose.LargeCount(f.Runs, "run"), f.Searched.Round(time.Millisecond), prose.LargeCount(f.Before, "choice"),
-		f.Took.Round(time.Millisecond))
+	fmt.Fprintf(p.out, "\nFound with seed %d in %s and %v", f.Schedule.Seed, prose.LargeCount(f.Runs, "run"),
+		f.Searched.Round(time.Millisecond))
+	if f.Before > 0 {
+		fmt.Fprintf(p.out, "; shrunk from %s in %v", prose.LargeCount(f.Before, "choice"), f.Took.Round(time.Millisecond))
+	}
+	fmt.Fprintln(p.out, ".")
+}
+
+// printUnfinished prints what is left of a failure whose shrinking has not finished.
+func (p *packageTest) printUnfinished(t *schedules.Test) {
+	const doubt = "Shrinking did not finish, so it is not known which of them matter."
+	f := t.Failure
+	switch {
+	case len(f.Schedule.Choices) > 0:
+		fmt.Fprintf(p.out, "%s fails with the %s of the saved file. %s\n", t.Name,
+			prose.LargeCount(len(f.Schedule.Choices), "choice"), doubt)
+		if f.NeedsOthers() {
+			fmt.Fprintln(p.out, "That run has other tests too, which the file names.")
+		}
+	case len(f.Beside) > 0:
+		fmt.Fprintf(p.out, "%s fails without any delay, in a run with the %s that the saved file names. %s\n", t.Name,
+			prose.LargeCount(len(f.Beside), "other test"), doubt)
+	default:
+		fmt.Fprintf(p.out, "%s fails without any delay. Shrinking did not finish, so it is not known what that depends on.\n",
+			t.Name)
+	}
 }
 
 // printConditions prints what a failure needs. The test was run without each of them.
