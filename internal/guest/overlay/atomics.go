@@ -29,6 +29,14 @@ func (f atomicFunction) signature() (signature, arguments string) {
 	return fmt.Sprintf("(addr *%s, x %[1]s) %[1]s", f.typ), "(addr, x)"
 }
 
+// point returns the statement that makes the function a scheduling point of tests.
+func (f atomicFunction) point() string {
+	if f.operation == "Load" {
+		return "runtime_seedbedFineLoad()"
+	}
+	return finePoint
+}
+
 // body returns a statement that ends the function with a call.
 func (f atomicFunction) body(call string) string {
 	if f.operation == "Store" {
@@ -96,7 +104,7 @@ func atomicFiles() map[string]string {
 			return fmt.Sprintf("\n//go:linkname %s sync/atomic.%s\n%sfunc %[1]s%[4]s\n", as, name, escapes, signature)
 		}
 		functions += fmt.Sprintf("\n//go:linkname %s sync/atomic.seedbed%[1]s\nfunc %[1]s%s {\n	%s\n	%s\n}\n",
-			name, signature, finePoint, f.body(raw+arguments))
+			name, signature, f.point(), f.body(raw+arguments))
 		race += original(raw)
 		switch {
 		case f.suffix != "Pointer":

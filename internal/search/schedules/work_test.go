@@ -120,6 +120,21 @@ func TestLoopThatComputesGetsAPace(t *testing.T) {
 	}
 }
 
+func TestLongPollingTakesTimeWithoutAPace(t *testing.T) {
+	b := build(t, "work")
+	for _, test := range []string{"TestPollsUntilItIsCanceled", "TestPollsAreNotSeenInOtherLoops"} {
+		r := request{test: test, draw: listed, count: 1, limit: stuckAfter}
+		r.schedule = Schedule{Bubble: OfProcess, start: usualStart(), timeout: defaultTimeout}
+		found, err := b.run(t.Context(), r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !found.passed() {
+			t.Errorf("%s fails:\n%s", test, found.output)
+		}
+	}
+}
+
 func TestErrorsAfterTheSameLogAreToldApart(t *testing.T) {
 	b := build(t, "work")
 	b.Args = []string{"-test.run=TestLogsAndFails"}
