@@ -3,6 +3,7 @@ package machine
 import (
 	"fmt"
 	"sync/atomic"
+	"syscall"
 )
 
 // A Claim says whether a run has or awaits the machines of this process. A run that never ends keeps them, and the others
@@ -34,4 +35,11 @@ func Stuck() error {
 		}
 	}
 	return nil
+}
+
+// warnOfWaiting says that a run has waited long for the machines. The programs of another run go on meanwhile, so
+// os.Stderr may be the file of one of them, whose lock would be exchanged in the middle of a write.
+func warnOfWaiting() {
+	const text = "seedbed: a world with machines waits until another one in this process is closed\n"
+	_, _ = syscall.Write(syscall.Stderr, []byte(text)) // there is no other place to report an error
 }

@@ -1,9 +1,7 @@
 package machine
 
 import (
-	"fmt"
 	"math"
-	"os"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -80,7 +78,7 @@ func Begin(claim *Claim, thorough bool, objects func() []unsafe.Pointer) {
 		before := builds.Load()
 		warning := time.AfterFunc(10*time.Second, func() {
 			if before%2 == 0 && builds.Load() == before && Stuck() == nil {
-				fmt.Fprintln(os.Stderr, "seedbed: a world with machines waits until another one in this process is closed")
+				warnOfWaiting()
 			}
 		})
 		v.world.Lock()
