@@ -3,10 +3,12 @@
 package linux
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/json"
 	"flag"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"regexp"
@@ -69,17 +71,40 @@ func runGuest(t *testing.T, binary, source string, names []string) (results []re
 	const patience = time.Minute // for a test that spins
 	watchdog := time.AfterFunc(patience, func() { cmd.Process.Kill() })
 	defer watchdog.Stop()
-	for lines := json.NewDecoder(output); ; watchdog.Reset(patience) {
-		var r result
-		if lines.Decode(&r) != nil {
+	lines := bufio.NewReader(output)
+	for {
+		r, err := readResult(lines)
+		if err == io.EOF {
 			break
 		}
+		check(t, err)
 		results = append(results, r)
+		watchdog.Reset(patience)
 	}
 	if err := cmd.Wait(); len(results) == 0 || err != nil && len(results) < len(names) {
 		results = append(results, result{"fails", fmt.Sprintf("the process has ended: %v\n%s", err, &problems)})
 	}
 	return results
+}
+
+// readResult reads the result of the next test. The test's log comes before it, since what package testing prints on a
+// machine goes to the real standard output.
+func readResult(lines *bufio.Reader) (result, error) {
+	var testLog strings.Builder
+	for {
+		line, err := lines.ReadString('\n')
+		if err != nil {
+			return result{}, err
+		}
+		if !strings.HasPrefix(line, "{") {
+			testLog.WriteString(line)
+			continue
+		}
+		var r result
+		err = json.Unmarshal([]byte(line), &r)
+		r.Output = testLog.String() + r.Output
+		return r, err
+	}
 }
 
 // readExceptions returns the reasons why tests do not pass, by their names.
