@@ -72,9 +72,11 @@ func runGuest(t *testing.T, binary, source string, names []string) (results []re
 	watchdog := time.AfterFunc(patience, func() { cmd.Process.Kill() })
 	defer watchdog.Stop()
 	lines := bufio.NewReader(output)
+	var unfinishedLog string
 	for {
 		r, err := readResult(lines)
 		if err == io.EOF {
+			unfinishedLog = r.Output
 			break
 		}
 		check(t, err)
@@ -82,19 +84,20 @@ func runGuest(t *testing.T, binary, source string, names []string) (results []re
 		watchdog.Reset(patience)
 	}
 	if err := cmd.Wait(); len(results) == 0 || err != nil && len(results) < len(names) {
-		results = append(results, result{"fails", fmt.Sprintf("the process has ended: %v\n%s", err, &problems)})
+		ending := fmt.Sprintf("the process has ended: %v\n%s", err, &problems)
+		results = append(results, result{"fails", unfinishedLog + ending})
 	}
 	return results
 }
 
 // readResult reads the result of the next test. The test's log comes before it, since what package testing prints on a
-// machine goes to the real standard output.
+// machine goes to the real standard output. If the output ends before the result, it returns the log with the error.
 func readResult(lines *bufio.Reader) (result, error) {
 	var testLog strings.Builder
 	for {
 		line, err := lines.ReadString('\n')
 		if err != nil {
-			return result{}, err
+			return result{Output: testLog.String() + line}, err
 		}
 		if !strings.HasPrefix(line, "{") {
 			testLog.WriteString(line)
