@@ -511,6 +511,7 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	// A machine has its own time zone, and does not know where Go is installed.
 	{file: "time/zoneinfo.go", anchor: "		localOnce.Do(initLocal)\n",
 		before: "		if own := seedbedLocal(); own != nil {\n			return own\n		}\n"},
+	{file: "time/time.go", anchor: ", Local}\n", instead: ", seedbedReadLocal()}\n", every: true},
 	{file: "time/zoneinfo_unix.go", anchor: "func initLocal() {\n",
 		instead: "func seedbedLoadLocal() (localLoc Location) {\n"},
 	{file: "time/zoneinfo_unix.go", anchor: "	localLoc.name = \"UTC\"\n", after: "	return\n"},
