@@ -85,7 +85,8 @@ func runGuest(t *testing.T, binary, source string, names []string) (results []re
 	}
 	if err := cmd.Wait(); len(results) == 0 || err != nil && len(results) < len(names) {
 		ending := fmt.Sprintf("the process has ended: %v\n%s", err, &problems)
-		results = append(results, result{"fails", unfinishedLog + ending})
+		// The ending comes first, because a failure is printed only up to a limit and the log may be long.
+		results = append(results, result{"fails", ending + unfinishedLog})
 	}
 	return results
 }
