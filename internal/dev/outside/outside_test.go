@@ -7,8 +7,6 @@ package outside
 
 import (
 	"context"
-	"fmt"
-	"hash/crc32"
 	"log"
 	"os"
 	"os/exec"
@@ -20,7 +18,7 @@ import (
 	"time"
 )
 
-// home has the copy, the modules and the installed commands. Its path is the same each time, for the build cache.
+// home has the copy, the modules and the installed commands.
 var home string
 
 func clone() string { return filepath.Join(home, "seedbed") }
@@ -30,7 +28,12 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		log.Fatal(err)
 	}
-	home = filepath.Join(os.TempDir(), fmt.Sprintf("seedbed-outside-%08x", crc32.ChecksumIEEE([]byte(checkout))))
+	path, reservation, err := reserveHome(checkout)
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer reservation.Close()
+	home = path
 	defer os.RemoveAll(home)
 	const script = `rm -rf "$0"; mkdir -p "$0/seedbed"
 		git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - |
