@@ -19,16 +19,16 @@ func TestSlowCachesChangeOnlyTheTime(t *testing.T) {
 		export GOCACHE=$(go env GOCACHE); export XDG_CACHE_HOME=$PWD/../cache PATH=$PWD/../first:$PWD/../bin:$PATH
 		go test .`
 	const cached = `\(cached\)`
-	run(t, dir, test, 0)
-	for name, change := range map[string]string{
-		"files outside of the module":    "touch -d '1 minute ago' ../files/settings",
-		"source of the second build":     "touch -d '1 minute ago' pure/netgo.go",
-		"executable earlier in the PATH": "cp -a ../bin ../first",
-		"variable of the go command":     "export CGO_CPPFLAGS=",
+	for _, change := range []struct{ name, script string }{
+		{"variable of the go command", "export CGO_CPPFLAGS="},
+		{"files outside of the module", "touch -d '1 minute ago' ../files/settings"},
+		{"source of the second build", "touch -d '1 minute ago' pure/netgo.go"},
+		{"executable earlier in the PATH", "cp -a ../bin ../first"},
 	} {
-		t.Run(name, func(t *testing.T) {
+		t.Run(change.name, func(t *testing.T) {
+			run(t, dir, test, 0) // the cached result may be for a variable that is no longer set
 			run(t, dir, test, 0, cached)
-			run(t, dir, change+test, 0, "!"+cached)
+			run(t, dir, change.script+test, 0, "!"+cached)
 		})
 	}
 	t.Run("source saved during the test", func(t *testing.T) {
