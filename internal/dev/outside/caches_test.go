@@ -19,14 +19,15 @@ func TestSlowCachesChangeOnlyTheTime(t *testing.T) {
 		export GOCACHE=$(go env GOCACHE); export XDG_CACHE_HOME=$PWD/../cache PATH=$PWD/../first:$PWD/../bin:$PATH
 		go test .`
 	const cached = `\(cached\)`
+	run(t, dir, test, 0)
 	for _, change := range []struct{ name, script string }{
-		{"variable of the go command", "export CGO_CPPFLAGS="},
 		{"files outside of the module", "touch -d '1 minute ago' ../files/settings"},
 		{"source of the second build", "touch -d '1 minute ago' pure/netgo.go"},
 		{"executable earlier in the PATH", "cp -a ../bin ../first"},
+		// This case is last because the next command lacks the variable, which is a change too.
+		{"variable of the go command", "export CGO_CPPFLAGS="},
 	} {
 		t.Run(change.name, func(t *testing.T) {
-			run(t, dir, test, 0) // the cached result may be for a variable that is no longer set
 			run(t, dir, test, 0, cached)
 			run(t, dir, change.script+test, 0, "!"+cached)
 		})
