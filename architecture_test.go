@@ -21,11 +21,12 @@ var layers = [][]string{
 	{"sim"},
 	{"sim/faults", "sim/live", "sim/simhttp", "sim/postgres", "sim/redis", "sim/machinetest", "sim/nativetest", "models"},
 	{"checkers", "protocols"},
-	{"scenarios"},
+	{"scenarios", "internal/bundled"},
 	{"internal/report"},
 	{"internal/pipeline"},
 	{"internal/search"},
 	{"internal/teach"},
+	{"internal/command"},
 	{"simtest", "cli", "porcupinecheck"},
 	{"cmd", "examples"},
 	{"internal/dev"},
@@ -126,11 +127,13 @@ func TestArchitectureListsTheInternalPackages(t *testing.T) {
 	}
 }
 
-// A reader copies an example to another module, in which neither it nor its tests can import internal packages.
+// A reader copies an example to another module, in which neither it nor its tests can import internal packages. The
+// exception is the program of the README's first command: with the public ones it would compile every subcommand. What
+// a reader copies of it is its directory command.
 func TestExamplesImportNothingInternal(t *testing.T) {
 	checked := 0
 	for path, found := range packages(t) {
-		if !within(path, "examples") {
+		if !within(path, "examples") || path == "examples/raft" {
 			continue
 		}
 		for _, to := range own(found.Imports, found.TestImports, found.XTestImports) {

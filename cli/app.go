@@ -13,6 +13,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/search/vet"
@@ -31,10 +32,10 @@ const (
 type app struct {
 	ctx       context.Context // ends with Ctrl-C
 	scenarios []*scenarios.Scenario
-	out, err  io.Writer // for text: see [textWriter]
+	out, err  io.Writer // for text: see [terminal.Palette.Writer]
 	width     int       // of the terminal in columns, 0 if out is not one
 	format    string
-	paint     palette
+	paint     terminal.Palette
 	code      int  // exit code for the result
 	printed   bool // a JSON object was printed
 
@@ -63,10 +64,10 @@ func execute(ctx context.Context, known []*scenarios.Scenario, args []string, ou
 		}
 	}
 	report := &reportWriter{out: out, rest: errOut}
-	paint := newPalette(out)
+	paint := terminal.NewPalette(out)
 	a := &app{
-		ctx: ctx, scenarios: known, width: terminalWidth(out), paint: paint,
-		out: textWriter{report, paint}, err: textWriter{errOut, paint}, rawOut: report, rawErr: errOut,
+		ctx: ctx, scenarios: known, width: terminal.Width(out), paint: paint,
+		out: paint.Writer(report), err: paint.Writer(errOut), rawOut: report, rawErr: errOut,
 	}
 	root := a.rootCommand()
 	// cobra keeps completions in a package variable. Machines have copies of all that such variables lead to, which must

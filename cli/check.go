@@ -14,6 +14,7 @@ import (
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/textfile"
+	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/sim/history"
@@ -167,20 +168,20 @@ be a directory of Jepsen's store, or - for standard input.`,
 				})
 				return unwritten
 			}
-			fmt.Fprintf(a.out, "%s: %s as %s\n", args[0], a.paint.verdict(j.Verdict),
+			fmt.Fprintf(a.out, "%s: %s as %s\n", args[0], a.paint.Verdict(j.Verdict),
 				strings.TrimSpace(j.Level+" "+q.Name))
 			if q.Property != nil {
 				fmt.Fprintf(a.out, "Property: %s\n", q.Summary)
 			}
-			a.printViolations(j.Violations)
-			a.printBlock(figures(j))
+			a.printer().Violations(j.Violations)
+			a.printer().Block(figures(j))
 			files := outputs.lines()
 			if porcupine != "" {
 				files = append(files, "Orders:  "+porcupine)
 			}
-			a.printBlock(files)
+			a.printer().Block(files)
 			fmt.Fprintf(a.out, "\n%s, %s, in %s\n", prose.LargeCount(recording.History.Len(), "operation"), j.Summary,
-				short(wall))
+				printer.Duration(wall))
 			return unwritten
 		},
 	}
@@ -267,5 +268,5 @@ func (a *app) printUnread(path, model string, stopped readingStopped, wall time.
 		})
 		return
 	}
-	fmt.Fprintf(a.out, "%s: %s\n\n%s, in %s\n", path, a.paint.verdict(checkers.Unknown), stopped.reason, short(wall))
+	fmt.Fprintf(a.out, "%s: %s\n\n%s, in %s\n", path, a.paint.Verdict(checkers.Unknown), stopped.reason, printer.Duration(wall))
 }

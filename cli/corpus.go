@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/replayer"
 )
 
@@ -62,7 +63,7 @@ func corpusResult(k *replayer.CorpusEntry) string {
 	case !k.Ran:
 		return "not run"
 	case k.Verdict == checkers.Unknown:
-		return "unknown: " + indent(k.Reason)
+		return "unknown: " + printer.Indent(k.Reason)
 	case k.Renewal != "":
 		return same + ", renewed: " + k.Renewal
 	case k.SameTrace && k.SameViolation:

@@ -111,7 +111,7 @@ func (a *app) doctorText(r *doctor.Report) {
 	if r.Mistake != "" {
 		name += " with " + r.Mistake
 	}
-	fmt.Fprintf(a.out, "%s, determinism: %s\n", name, a.paint.verdict(r.Verdict()))
+	fmt.Fprintf(a.out, "%s, determinism: %s\n", name, a.paint.Verdict(r.Verdict()))
 	if r.Seeds > 0 {
 		where := append([]string{"in this process"}, descriptions(r.Processes)...)
 		fmt.Fprintf(a.out, "%s had the same run %s.\n", prose.LargeCount(r.Seeds, "seed"), strings.Join(where, ", "))

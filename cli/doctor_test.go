@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/sim"
 )
@@ -13,7 +14,7 @@ import (
 // All scenarios are deterministic, so the test makes up a report.
 func TestDoctorPrintsAFinding(t *testing.T) {
 	var out strings.Builder
-	a := &app{out: &out, paint: newPalette(&out)}
+	a := &app{out: &out, paint: terminal.NewPalette(&out)}
 	event := func(node sim.NodeID) []sim.TraceEvent {
 		return []sim.TraceEvent{{ID: 2, Cause: 1, Kind: sim.SendEvent, Node: node, Peer: 3, Name: "Vote", Detail: "term 1"}}
 	}
@@ -42,7 +43,7 @@ The traces of two runs differ from event 2 on (- first run, + second run):
 
 func TestDoctorPrintsTheNumbersOfThreads(t *testing.T) {
 	var out strings.Builder
-	a := &app{out: &out, paint: newPalette(&out)}
+	a := &app{out: &out, paint: terminal.NewPalette(&out)}
 	a.doctorTestsText("./consensus", &doctor.TestsReport{Runs: 1, Processes: []doctor.Conditions{{Threads: 1}, {Threads: 2}}})
 	want := "./consensus, determinism: holds\n1 run had the same result with 1 thread, with 2 threads.\n"
 	if out.String() != want {

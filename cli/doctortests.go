@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/search/doctor"
 )
 
@@ -37,7 +38,7 @@ func (a *app) doctorTests(c *cobra.Command, path string, seeds uint64) error {
 	tests := doctor.Tests{Seeds: seeds, Command: func(ctx context.Context) *exec.Cmd {
 		return exec.CommandContext(ctx, "go", "test", "-count=1", path)
 	}}
-	if isTerminal(a.rawErr) {
+	if terminal.Is(a.rawErr) {
 		tests.Progress = func(c doctor.Conditions) { fmt.Fprintf(a.err, "go test %s %v ...\n", path, c) }
 	}
 	report, err := tests.Run(c.Context())
@@ -54,7 +55,7 @@ func (a *app) doctorTests(c *cobra.Command, path string, seeds uint64) error {
 }
 
 func (a *app) doctorTestsText(path string, r *doctor.TestsReport) {
-	fmt.Fprintf(a.out, "%s, determinism: %s\n", path, a.paint.verdict(r.Verdict()))
+	fmt.Fprintf(a.out, "%s, determinism: %s\n", path, a.paint.Verdict(r.Verdict()))
 	if len(r.Processes) > 0 {
 		fmt.Fprintf(a.out, "%s had the same result %s.\n", prose.LargeCount(r.Runs, "run"),
 			strings.Join(descriptions(r.Processes), ", "))

@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
@@ -95,14 +96,14 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 func (a *app) printGroups(g *failureGroups) {
 	printed := make(map[string]bool)
 	for _, first := range g.Groups {
-		violated := property(first.Checker, first.Kind)
+		violated := printer.Property(first.Checker, first.Kind)
 		if printed[violated] {
 			continue
 		}
 		printed[violated] = true
-		fmt.Fprintf(a.out, "%s: %s\n", a.paint.bad.Sprint(violated), g.total(violated))
+		fmt.Fprintf(a.out, "%s: %s\n", a.paint.Bad.Sprint(violated), g.total(violated))
 		for _, group := range g.Groups {
-			if property(group.Checker, group.Kind) != violated {
+			if printer.Property(group.Checker, group.Kind) != violated {
 				continue
 			}
 			fmt.Fprintf(a.out, "  %s %s, first seed %d, smallest %v\n", runs(uint64(group.Count)), group.Needs(), group.First, group.Smallest)
@@ -116,8 +117,8 @@ func (a *app) printGroups(g *failureGroups) {
 		if !u.alone {
 			continue
 		}
-		violated := property(u.Checker, u.Kind)
-		fmt.Fprintf(a.out, "%s: %s, not shrunk, first seed %d\n", a.paint.bad.Sprint(violated), runs(uint64(u.Count)), u.First)
+		violated := printer.Property(u.Checker, u.Kind)
+		fmt.Fprintf(a.out, "%s: %s, not shrunk, first seed %d\n", a.paint.Bad.Sprint(violated), runs(uint64(u.Count)), u.First)
 		a.printSymptom(u.Symptom, u.Repro)
 	}
 }
@@ -137,12 +138,12 @@ func (a *app) printSymptom(symptom, repro string) {
 func (g *failureGroups) total(violated string) string {
 	shrunk, others := 0, 0
 	for _, group := range g.Groups {
-		if property(group.Checker, group.Kind) == violated {
+		if printer.Property(group.Checker, group.Kind) == violated {
 			shrunk += group.Count
 		}
 	}
 	for _, u := range g.Ungrouped {
-		if property(u.Checker, u.Kind) == violated {
+		if printer.Property(u.Checker, u.Kind) == violated {
 			others += u.Count
 		}
 	}
@@ -150,12 +151,4 @@ func (g *failureGroups) total(violated string) string {
 		return runs(uint64(shrunk))
 	}
 	return fmt.Sprintf("%s, of which %d were shrunk:", runs(uint64(shrunk+others)), shrunk)
-}
-
-// property names what a violation violates.
-func property(checker, kind string) string {
-	if kind == "" {
-		return checker
-	}
-	return checker + ", " + kind
 }

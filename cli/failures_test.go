@@ -4,13 +4,14 @@ import (
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/pipeline/shrinker"
 )
 
 // A grouping can end early, for example when a machine spins.
 func TestGroupsNameThePropertiesThatWereNotShrunk(t *testing.T) {
 	var out strings.Builder
-	a := &app{out: &out, paint: newPalette(&out)}
+	a := &app{out: &out, paint: terminal.NewPalette(&out)}
 	a.printGroups(&failureGroups{
 		Groups: []groupObject{{Group: &shrinker.Group{Checker: "panic", Count: 1}}},
 		Ungrouped: []ungroupedCount{

@@ -6,8 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-
-	"golang.org/x/term"
 )
 
 // sameFile reports whether both paths are the same existing file. The path - is
@@ -60,22 +58,4 @@ func (w *reportWriter) Write(p []byte) (int, error) {
 	}
 	more, err := w.rest.Write(p[written:])
 	return written + more, err
-}
-
-// isTerminal reports whether w is a terminal.
-func isTerminal(w io.Writer) bool {
-	file, ok := w.(*os.File)
-	return ok && term.IsTerminal(int(file.Fd()))
-}
-
-// terminalWidth returns the number of columns of a terminal, 0 if w is not one.
-func terminalWidth(w io.Writer) int {
-	if !isTerminal(w) {
-		return 0
-	}
-	width, _, err := term.GetSize(int(w.(*os.File).Fd()))
-	if err != nil {
-		return 0
-	}
-	return width
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
@@ -61,7 +62,7 @@ func (a *app) fleetHunt(ctx context.Context, hunt explore.Hunt, address string) 
 		if embedded || report.Idle > 0 {
 			next = "The same command continues this hunt."
 		}
-		fmt.Fprintf(a.err, "%s of %s are done. %s\n", comma(report.Runs), runs(report.Wanted), next)
+		fmt.Fprintf(a.err, "%s of %s are done. %s\n", prose.Large(report.Runs), runs(report.Wanted), next)
 		return report, nil, nil
 	}
 	findings, unread := fleet.Findings(ctx)
@@ -260,7 +261,7 @@ func (a *app) printFindings(findings []findingObject) {
 			faults = "with faults of " + strings.Join(f.Families, " and ")
 		}
 		message, _, _ := strings.Cut(f.Message, "\n")
-		fmt.Fprintf(a.out, "%s  %s: %s, %s: seeds %s\n  %s\n", a.status(f.Status), title(f.Scenario, f.Mistake), property(f.Checker, f.Kind), faults, joinSeeds(f.Seeds), prose.Shorten(message))
+		fmt.Fprintf(a.out, "%s  %s: %s, %s: seeds %s\n  %s\n", a.status(f.Status), printer.Title(f.Scenario, f.Mistake), printer.Property(f.Checker, f.Kind), faults, printer.Seeds(f.Seeds), prose.Shorten(message))
 		fmt.Fprintf(a.out, "  found %s, tried last %s\n", sighted(f.First), sighted(later(f.Last, f.Held)))
 		if _, err := scenarios.Find(a.scenarios, f.Scenario); f.File != "" && err == nil {
 			fmt.Fprintf(a.out, "  %s replay %s --explain\n", self(), quote(f.File))
@@ -272,9 +273,9 @@ func (a *app) printFindings(findings []findingObject) {
 
 func (a *app) status(status string) string {
 	if status == "fixed" {
-		return a.paint.good.Sprint(status)
+		return a.paint.Good.Sprint(status)
 	}
-	return a.paint.bad.Sprint(status)
+	return a.paint.Bad.Sprint(status)
 }
 
 func later(a, b store.Sighting) store.Sighting {

@@ -6,8 +6,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/search/explore"
@@ -89,53 +88,13 @@ func failingSeeds(r *explore.Report) []uint64 {
 // numbers. The command original runs the first failure as it was found; it is ""
 // if only the repro file can.
 func (a *app) printHunt(r *explore.Report, found *firstFailure, config scenarios.Config, original string) {
-	fmt.Fprintf(a.out, "%s: %s\n", title(r.Scenario, r.Mistake), a.verdict(r.Verdict(), r.Reason()))
+	a.printer().HuntTitle(r)
 	if found != nil {
 		a.printFirstFailure(r, found, original)
 	} else if r.Diagnosis.Mistake.Exists() {
 		return // the figures of runs would say nothing
 	}
-	if r.Hint() != "" {
-		fmt.Fprintf(a.out, "\n%s\n", prose.ForTerminal(prose.Shorten(r.Hint())))
-	}
-	fmt.Fprintf(a.out, "\n%s in %s (%s runs/s), %s simulated, %s messages, trace hash %v\n",
-		runs(r.Runs), short(r.Wall()), rate(r), short(r.Simulated), comma(r.Counts.Messages), r.Digest)
-	if ignored := r.IgnoredRuns(); ignored > 0 {
-		fmt.Fprintf(a.out, "%s failed as --ignore says.\n", runs(ignored))
-	}
-	if r.Earlier > 0 {
-		fmt.Fprintf(a.out, "%s of earlier sessions are included in the result.\n", runs(r.Earlier))
-	}
-	if r.Sweep != nil {
-		fmt.Fprintf(a.out, "Sweep: %v.\n", r.Sweep)
-	}
-	if len(r.Figures) > 0 {
-		fmt.Fprintf(a.out, "Strategy %s: %s\n", r.Strategy, joinFigures(r.Figures))
-	}
-	for _, note := range r.Notes {
-		fmt.Fprintln(a.out, a.paint.doubtful.Sprint(note))
-	}
-	if parameters := a.mistakeParameters(config); parameters != "" {
-		fmt.Fprintf(a.out, "Parameters set by the mistake: %s\n", parameters)
-	}
-	if len(r.Unknown) > 0 {
-		fmt.Fprintf(a.out, "Not decided: seeds %s\n", joinSeeds(r.Unknown))
-	}
-	if r.Verdict() == checkers.Holds && r.Strategy != "replay" {
-		a.printShown(r.Facts())
-	}
-}
-
-// printShown prints what runs that hold have tested, and what they have not.
-func (a *app) printShown(facts *judge.Facts) {
-	fmt.Fprintf(a.out, "Shown: %s.\n", facts.Basis.Evidence.Summary())
-	gaps := facts.NotTested()
-	if len(gaps) > 0 {
-		fmt.Fprintf(a.out, "%s\n  %s\n", a.paint.doubtful.Sprint("Not tested:"), strings.Join(gaps, "\n  "))
-	}
-	for _, slowdown := range facts.Basis.Evidence.Slowdowns {
-		fmt.Fprintf(a.out, "Slow: %s.\n", slowdown)
-	}
+	a.printer().HuntFigures(r, a.mistakeParameters(config))
 }
 
 // printFirstFailure prints the first failure, the groups of all failures, and the
@@ -143,12 +102,12 @@ func (a *app) printShown(facts *judge.Facts) {
 func (a *app) printFirstFailure(r *explore.Report, found *firstFailure, original string) {
 	first := r.Failures[0]
 	if found.result == nil {
-		a.printViolations(first.Violations)
+		a.printer().Violations(first.Violations)
 	} else {
 		a.printWithoutStory(found.result)
 	}
 	if len(r.Failures) > 1 {
-		seeds := ": seeds " + joinSeeds(failingSeeds(r))
+		seeds := ": seeds " + printer.Seeds(failingSeeds(r))
 		if r.Sweep != nil { // they all have the same
 			seeds = ""
 		}
@@ -158,7 +117,7 @@ func (a *app) printFirstFailure(r *explore.Report, found *firstFailure, original
 		}
 	}
 	if r.Strategy == "replay" {
-		a.printBlock([]string{"Replay:   " + self() + " replay " + quote(found.Repro)})
+		a.printer().Block([]string{"Replay:   " + self() + " replay " + quote(found.Repro)})
 		return
 	}
 	summary := fmt.Sprintf("Seed %d failed first.", first.Seed)
@@ -180,7 +139,7 @@ func (a *app) printFirstFailure(r *explore.Report, found *firstFailure, original
 	if original != "" {
 		lines = append(lines, "Original: "+original)
 	}
-	a.printBlock(lines)
+	a.printer().Block(lines)
 }
 
 // mistakeParameters lists the parameters that the planted mistake has set because
@@ -196,19 +155,4 @@ func (a *app) mistakeParameters(config scenarios.Config) string {
 		}
 	}
 	return strings.Join(words, ", ")
-}
-
-// joinFigures lists figures: "states seen 1,234, runs kept 56".
-func joinFigures(figures []strategy.Figure) string {
-	return strings.Join(each(figures, func(f strategy.Figure) string { return f.Name + " " + comma(f.Value) }), ", ")
-}
-
-// joinSeeds lists the first seeds and the number of the others.
-func joinSeeds(all []uint64) string {
-	const shown = 10
-	text := strings.Join(each(all[:min(shown, len(all))], func(seed uint64) string { return fmt.Sprint(seed) }), ", ")
-	if more := len(all) - shown; more > 0 {
-		text += fmt.Sprintf(" and %s more", comma(uint64(more)))
-	}
-	return text
 }

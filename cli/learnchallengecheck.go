@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/teach/course"
 )
 
@@ -31,8 +32,8 @@ func (a *app) checkChallenge(ctx context.Context, c course.Challenge, dir string
 	// The text of all parts becomes a field of one object.
 	var report strings.Builder
 	asText := *a
-	asText.format, asText.paint = "text", newPalette(&report)
-	asText.out = textWriter{&report, asText.paint}
+	asText.format, asText.paint = "text", terminal.NewPalette(&report)
+	asText.out = asText.paint.Writer(&report)
 	check.app = &asText
 	if err := check.run(ctx); err != nil {
 		return err

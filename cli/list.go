@@ -219,7 +219,7 @@ func (a *app) listScenario(s *scenarios.Scenario) {
 		}{newListedScenario(s), emptyNotNull(s.Mistakes)})
 		return
 	}
-	fmt.Fprintf(a.out, "%s\n\n", strings.TrimSuffix(a.paint.bold.Sprint(s.ID)+": "+s.Summary, ": "))
+	fmt.Fprintf(a.out, "%s\n\n", strings.TrimSuffix(a.paint.Bold.Sprint(s.ID)+": "+s.Summary, ": "))
 	a.printTitle("Parameters", "--set NAME=VALUE")
 	a.printRows(each(s.Parameters, func(p scenarios.Parameter) row {
 		return row{strings.TrimSuffix(p.ID+"="+p.Default, "="), p.Summary + ": " + p.Range()}
@@ -232,5 +232,5 @@ func (a *app) listScenario(s *scenarios.Scenario) {
 }
 
 func (a *app) printTitle(title, use string) {
-	fmt.Fprintf(a.out, "%s  %s\n", a.paint.bold.Sprint(title+":"), a.paint.faint.Sprint(use))
+	fmt.Fprintf(a.out, "%s  %s\n", a.paint.Bold.Sprint(title+":"), a.paint.Faint.Sprint(use))
 }

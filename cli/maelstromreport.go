@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/scenarios"
@@ -90,7 +91,7 @@ func (a *app) printMaelstrom(r *maelstromResult, err error) {
 		a.print(newMaelstromObject(r, err))
 		return
 	}
-	fmt.Fprintf(a.out, "%s: %s\n", t.parameters["workload"], a.verdict(r.verdict(), r.report.Reason()))
+	fmt.Fprintf(a.out, "%s: %s\n", t.parameters["workload"], a.printer().Verdict(r.verdict(), r.report.Reason()))
 	if r.found != nil {
 		a.printMaelstromFailure(r)
 	}
@@ -98,9 +99,9 @@ func (a *app) printMaelstrom(r *maelstromResult, err error) {
 	if r.measured() && (!t.forLearner || t.challenge != nil) {
 		a.printFigures(r)
 	}
-	a.printBlock(t.outputs.lines())
-	fmt.Fprintf(a.out, "\n%s in %s, %s simulated, %s, %s\n", runs(r.report.Runs), short(r.report.Wall()),
-		short(r.report.Simulated), prose.LargeCount(r.report.Operations, "operation"),
+	a.printer().Block(t.outputs.lines())
+	fmt.Fprintf(a.out, "\n%s in %s, %s simulated, %s, %s\n", runs(r.report.Runs), printer.Duration(r.report.Wall()),
+		printer.Duration(r.report.Simulated), prose.LargeCount(r.report.Operations, "operation"),
 		prose.LargeCount(r.report.Injected["partition"]+r.report.Injected["ring"], "partition"))
 	if r.endedByTime() {
 		fmt.Fprintf(a.out, "The time limit of %v has ended the test before %d runs were made. "+
@@ -111,10 +112,10 @@ func (a *app) printMaelstrom(r *maelstromResult, err error) {
 		if t.forLearner {
 			how = "add --html FILE or --log-net-send to the command in the README.md"
 		}
-		fmt.Fprintf(a.out, "Not decided: seeds %s. To see the first, %s.\n", joinSeeds(r.report.Unknown), how)
+		fmt.Fprintf(a.out, "Not decided: seeds %s. To see the first, %s.\n", printer.Seeds(r.report.Unknown), how)
 	}
 	if r.verdict() == checkers.Holds {
-		a.printShown(r.report.Facts())
+		a.printer().Shown(r.report.Facts())
 	}
 }
 
@@ -141,7 +142,7 @@ RLock where the variable changes, and copy a map or slice that you still use aft
 
 func (a *app) printMaelstromFailure(r *maelstromResult) {
 	if r.shown == nil {
-		a.printViolations(r.report.Failures[0].Violations)
+		a.printer().Violations(r.report.Failures[0].Violations)
 	} else {
 		a.printStory(r.shown)
 	}
@@ -155,16 +156,16 @@ func (a *app) printMaelstromFailure(r *maelstromResult) {
 	if file := quote(r.found.Repro); r.found.Repro != "" {
 		lines = append(lines, "Replay:   "+self()+" replay "+file+" --explain", "Picture:  "+self()+" view "+file)
 	}
-	a.printBlock(lines)
+	a.printer().Block(lines)
 }
 
 // printStory prints the violation of a recorded run, and the messages that have led to it.
 func (a *app) printStory(r *scenarios.Result) {
-	a.printViolations(r.Violations[:min(len(r.Violations), 1)])
+	a.printer().Violations(r.Violations[:min(len(r.Violations), 1)])
 	lines, omitted := maelstrom.Story(r)
 	if len(lines) > 0 {
 		story := prose.Shorten(strings.Join(lines, "\n"))
-		fmt.Fprintf(a.out, "\n%s\n%s\n", a.paint.bold.Sprint("What happened:"), story)
+		fmt.Fprintf(a.out, "\n%s\n%s\n", a.paint.Bold.Sprint("What happened:"), story)
 	}
 	if omitted > 0 {
 		fmt.Fprintf(a.out, "  (%s not shown; the picture has all)\n", prose.LargeCount(omitted, "other message"))
@@ -194,5 +195,5 @@ func (a *app) printFigures(r *maelstromResult) {
 		}
 		lines = append(lines, "The median run "+text+".")
 	}
-	a.printBlock(lines)
+	a.printer().Block(lines)
 }

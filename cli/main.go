@@ -6,12 +6,14 @@ import (
 	"os/signal"
 	"syscall"
 
+	"seedbed.example/internal/command/invocation"
 	"seedbed.example/scenarios"
 )
 
 // Main runs the seedbed command for the given scenarios with the arguments of the
 // program, and exits.
 func Main(known ...*scenarios.Scenario) {
+	invocation.Inherit()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	go func() {
 		<-ctx.Done()

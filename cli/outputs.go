@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/internal/base/atomicfile"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/export"
 	"seedbed.example/internal/teach/maelstrom"
@@ -116,18 +117,5 @@ func writeOutput(flag string, path *string, write func(io.Writer) error) error {
 
 // lines returns where the files are.
 func (o *outputs) lines() []string {
-	var lines []string
-	if o.trace != "" {
-		lines = append(lines, "Trace:   "+o.trace)
-	}
-	if o.html != "" {
-		lines = append(lines, "Page:    "+o.html)
-	}
-	if o.report != "" {
-		lines = append(lines, "Report:  "+o.report)
-	}
-	if o.disks != "" {
-		lines = append(lines, "Disks:   "+o.disks)
-	}
-	return lines
+	return printer.Files{Trace: o.trace, Page: o.html, Report: o.report, Disks: o.disks}.Lines()
 }

@@ -11,12 +11,14 @@ import (
 
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/command/printer"
+	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/search/explore"
 )
 
 // newDisplay returns a display of progress on the standard error, which shows nothing unless that is a terminal.
 func (a *app) newDisplay() *progress.Display {
-	if !isTerminal(a.rawErr) {
+	if !terminal.Is(a.rawErr) {
 		return nil
 	}
 	return progress.New(&terminalScreen{out: a.rawErr}, progress.TerminalInterval)
@@ -25,7 +27,7 @@ func (a *app) newDisplay() *progress.Display {
 // searchScreen returns where and how often the test command shows its progress. Go test can be silent for minutes, so
 // this goes to a log too.
 func (a *app) searchScreen() (progress.Screen, time.Duration) {
-	if isTerminal(a.rawErr) {
+	if terminal.Is(a.rawErr) {
 		return &terminalScreen{out: a.rawErr}, 250 * time.Millisecond
 	}
 	return progress.Log(func(line string) { fmt.Fprintln(a.err, line) }), 15 * time.Second
@@ -70,7 +72,7 @@ func showHunt(display *progress.Display, length time.Duration) func(*explore.Rep
 }
 
 func huntStatus(r *explore.Report, length time.Duration) progress.Status {
-	s := progress.Textf("%s, %s runs/s, %s simulated, %d failed", runs(r.Runs), rate(r), short(r.Simulated), len(r.Failures))
+	s := progress.Textf("%s, %s runs/s, %s simulated, %d failed", runs(r.Runs), printer.Rate(r), printer.Duration(r.Simulated), len(r.Failures))
 	if r.Workers > 0 {
 		s.Text += ", " + prose.LargeCount(r.Workers, "worker")
 	}
@@ -82,12 +84,4 @@ func huntStatus(r *explore.Report, length time.Duration) progress.Status {
 		s.Done, s.Total = r.Wall().Milliseconds(), length.Milliseconds()
 	}
 	return s
-}
-
-// rate returns the runs per second of a hunt.
-func rate(r *explore.Report) string {
-	if perSecond := r.RunsPerSecond(); perSecond >= 1000 {
-		return comma(uint64(perSecond))
-	}
-	return prose.Rate(r.RunsPerSecond())
 }

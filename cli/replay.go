@@ -8,6 +8,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/progress"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 )
@@ -76,7 +78,7 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.
 				return unwritten
 			}
 			a.printRun(replay.Result, outputs)
-			lines := []string{replayResult(repro, replay)}
+			lines := []string{printer.ReplayResult(repro, replay)}
 			if !repeats {
 				lines = []string{"Inconclusive: two runs of this file differ, so the code is not deterministic.",
 					fmt.Sprintf("To find out why: %s doctor %s", self(), repro.Scenario)}
@@ -90,8 +92,8 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.
 			if replay.Renewal != "" && !correct {
 				lines = append(lines, fmt.Sprintf("Save:    %s shrink %s", self(), quote(args[0])))
 			}
-			a.printBlock(append(lines, outputs.lines()...))
-			a.printRunNumbers(replay.Result, wall)
+			a.printer().Block(append(lines, outputs.lines()...))
+			a.printer().RunNumbers(replay.Result, wall)
 			return unwritten
 		},
 	}
@@ -107,48 +109,11 @@ func (a *app) replay(repro *store.Repro, how replayer.Options, correct bool) (*r
 	defer display.Clear()
 	how.Progress = func(n, most int) {
 		display.Update(func() progress.Status {
-			return progress.Textf("hunting near the saved run: %s of %s", comma(uint64(n)), runs(uint64(most)))
+			return progress.Textf("hunting near the saved run: %s of %s", prose.Large(n), runs(uint64(most)))
 		})
 	}
 	if correct && repro.Mistake != "" {
 		return replayer.WithoutMistake(a.ctx, repro, how)
 	}
 	return replayer.Renew(a.ctx, repro, how)
-}
-
-// replayResult says whether the replay shows what the file expects.
-func replayResult(repro *store.Repro, replay *replayer.Replay) string {
-	expected := "the saved run held"
-	if repro.Violation != nil {
-		expected = "the saved run violated " + repro.Violation.Checker
-	}
-	planted := repro.Mistake
-	left := planted != "" && replay.Result.Config.Mistake == "" // out of the run
-	switch {
-	case left && replay.Result.Verdict == checkers.Holds:
-		return fmt.Sprintf("Without mistake %s this run holds; with it, %s.", planted, expected)
-	case left && replay.SameViolation:
-		return fmt.Sprintf("The run fails without mistake %s too.", planted)
-	case replay.Renewal != "" && replay.SameViolation:
-		return fmt.Sprintf("Renewed: the run of the file no longer fails, but %s.", replay.Renewal)
-	case replay.OnlyListFails() && replay.SameViolation:
-		return "Reproduced by the file's list of steps. Its plan no longer fails that way: the code or the file has changed."
-	case replay.SameTrace && replay.SameViolation:
-		return "Reproduced: the run is the same as the saved one, event for event."
-	case replay.SameViolation && replay.Result.Verdict == checkers.Holds:
-		return fmt.Sprintf("The run holds, as the saved one did, but it is a different run (trace hash was %v): the code or the file has changed.", repro.TraceHash)
-	case replay.SameViolation:
-		return fmt.Sprintf("Reproduced, but it is a different run (trace hash was %v): the code or the file has changed.", repro.TraceHash)
-	case replay.Result.Verdict == checkers.Violated:
-		found := replay.Result.Violations[0]
-		if saved := repro.Violation; saved != nil && saved.Checker == found.Checker {
-			return fmt.Sprintf("Not reproduced: the saved run violated %s. This run violates %s.",
-				property(saved.Checker, saved.Kind), property(found.Checker, found.Kind))
-		}
-		return fmt.Sprintf("Not reproduced: %s, and this run violates %s.", expected, found.Checker)
-	case replay.Result.Verdict == checkers.Unknown: // the title has the reason
-		return fmt.Sprintf("Not reproduced: %s. This run does not show that it is fixed: hunt again.", expected)
-	default:
-		return fmt.Sprintf("Not reproduced: %s. That failure is %s.", expected, replay.Conclusion())
-	}
 }

@@ -104,7 +104,7 @@ func (a *app) replayTest(saved savedFailure, outputs outputs) error {
 		return unwritten
 	}
 	outputs.trace, outputs.disks = "", "" // the test writes them only for a failure, and says where the disks are
-	a.printBlock(outputs.lines())
+	a.printer().Block(outputs.lines())
 	return unwritten
 }
 

@@ -9,6 +9,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
@@ -123,17 +124,9 @@ func (a *app) neighborsOf(r *scenarios.Result) []explain.Neighbor {
 	return a.explained.neighbors
 }
 
-// title names what ran: "raft with mistake raft.leaseClock".
-func title(scenario, mistake string) string {
-	if mistake != "" {
-		return scenario + " with mistake " + mistake
-	}
-	return scenario
-}
-
 // printRun prints a run: first what failed and why, last the numbers.
 func (a *app) printRun(r *scenarios.Result, o outputs) {
-	a.printRunTitle(r)
+	a.printer().RunTitle(r)
 	if o.explain {
 		r = a.recorded(r)
 		a.printLead(r)
@@ -148,29 +141,12 @@ func (a *app) printRun(r *scenarios.Result, o outputs) {
 func (a *app) printWithoutStory(r *scenarios.Result) {
 	r = a.recordedPlan(r)
 	a.printLead(r)
-	a.printViolations(r.Violations)
+	a.printer().Violations(r.Violations)
 	if r.Config.Steps != nil {
 		fmt.Fprintln(a.out, "\nThe faults of this run are among its steps, which --explain prints.")
 		return
 	}
 	a.printFaults(r)
-}
-
-func (a *app) printRunTitle(r *scenarios.Result) {
-	fmt.Fprintf(a.out, "%s, seed %d: %s\n", title(r.Scenario, r.Config.Mistake), r.Config.Seed, a.verdict(r.Verdict, r.Reason))
-}
-
-// verdict describes a verdict, with the reason if it is unknown.
-func (a *app) verdict(v checkers.Verdict, reason string) string {
-	if reason == "" || v != checkers.Unknown {
-		return a.paint.verdict(v)
-	}
-	return a.paint.verdict(v) + ": " + prose.Shorten(reason)
-}
-
-func (a *app) printRunNumbers(r *scenarios.Result, wall time.Duration) {
-	fmt.Fprintf(a.out, "\n%s events, %s messages, %s operations, %s simulated in %s, trace hash %v\n",
-		comma(r.Counts.Events), comma(r.Counts.Messages), comma(uint64(r.Operations)), short(r.Simulated), short(wall), r.Hash)
 }
 
 // printLead prints the cause of a failure whose violation is only a symptom.
@@ -179,16 +155,7 @@ func (a *app) printLead(r *scenarios.Result) {
 	if r.World.HasMachines() { // only the cause in a program's output needs a run that passes
 		neighbors = a.neighborsOf(r)
 	}
-	lead := explain.Lead(r, neighbors...)
-	if lead != "" {
-		fmt.Fprintf(a.out, "\n%s\n", indent(prose.Shorten(lead)))
-	}
-}
-
-func (a *app) printViolations(violations []checkers.Violation) {
-	for _, v := range violations {
-		fmt.Fprintf(a.out, "\n%s: %s\n", a.paint.bad.Sprint(v.Checker), indent(prose.Shorten(v.Message)))
-	}
+	a.printer().Lead(r, neighbors)
 }
 
 // printExplanation prints how a run happened, and the mistake planted in it.
@@ -197,22 +164,8 @@ func (a *app) printExplanation(r *scenarios.Result) {
 		a.printStory(r)
 		return
 	}
-	explanation := explain.Run(r, a.neighborsOf(r)...)
-	if explanation.Headline != "" {
-		checker, message, _ := strings.Cut(explanation.Headline, ": ")
-		a.printViolations([]checkers.Violation{{Checker: checker, Message: message}})
-	}
-	fmt.Fprintf(a.out, "\n%s\n%s", a.paint.bold.Sprint("How it happened:"), prose.Shorten(explanation.Story()))
-	if friend.Of(r).Planned() != r {
-		fmt.Fprintln(a.out, "\nThese steps are a shorter run with the same failure. The figures below are those of the run in the file.")
-	}
-	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
-	if err != nil {
-		return
-	}
-	if mistake, ok := scenario.Mistake(r.Config.Mistake); ok {
-		fmt.Fprintf(a.out, "\nPlanted mistake: %s (%s)\n", mistake.Summary, mistake.Source)
-	}
+	scenario, _ := scenarios.Find(a.scenarios, r.Scenario) // without it, only the mistake is left out
+	a.printer().Explanation(scenario, r, a.neighborsOf(r))
 }
 
 // printFaults prints the faults of a run that began before its violation.
@@ -223,22 +176,15 @@ func (a *app) printFaults(r *scenarios.Result) {
 	})
 	others := explain.UnplannedFaults(r)
 	if len(begun) > 0 {
-		fmt.Fprintf(a.out, "\n%s\n  %s\n", a.paint.bold.Sprint("Faults in this run:"), indent(explain.Named(r, begun)))
+		fmt.Fprintf(a.out, "\n%s\n  %s\n", a.paint.Bold.Sprint("Faults in this run:"), printer.Indent(explain.Named(r, begun)))
 		if later := len(r.Plan) - len(begun); later > 0 {
 			fmt.Fprintf(a.out, "  (%s after the violation not shown)\n", prose.LargeCount(later, "fault"))
 		}
 	}
 	if len(others) > 0 {
-		fmt.Fprintf(a.out, "\n%s\n  %s\n", a.paint.bold.Sprint("Faults injected by the scenario's own code:"), strings.Join(others, "\n  "))
+		fmt.Fprintf(a.out, "\n%s\n  %s\n", a.paint.Bold.Sprint("Faults injected by the scenario's own code:"), strings.Join(others, "\n  "))
 	}
 	if len(begun)+len(others) == 0 && r.Verdict == checkers.Violated && r.World.Trace() != nil {
 		fmt.Fprintln(a.out, "\nNo fault is needed: it fails on a healthy network.")
-	}
-}
-
-// printBlock prints lines, if there are any, below a blank one.
-func (a *app) printBlock(lines []string) {
-	if len(lines) > 0 {
-		fmt.Fprintf(a.out, "\n%s\n", strings.Join(lines, "\n"))
 	}
 }

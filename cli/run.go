@@ -55,10 +55,10 @@ trace hash on every machine.`,
 			if result.Verdict == checkers.Violated && !outputs.explain {
 				lines = append(lines, fmt.Sprintf("Explain: %s --seed %d --explain", flags.line("run", args[0]), seed))
 			}
-			a.printBlock(append(lines, outputs.lines()...))
-			a.printRunNumbers(result, wall)
+			a.printer().Block(append(lines, outputs.lines()...))
+			a.printer().RunNumbers(result, wall)
 			if result.Verdict == checkers.Holds {
-				a.printShown(judge.FactsOf(result))
+				a.printer().Shown(judge.FactsOf(result))
 			}
 			return unwritten
 		},

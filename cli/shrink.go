@@ -11,6 +11,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
@@ -30,7 +31,7 @@ type shrunkObject struct {
 
 // String says how much smaller the run has become.
 func (s *shrunkObject) String() string {
-	text := fmt.Sprintf("Shrunk in %s from %s to %s.", short(time.Duration(s.WallSeconds*float64(time.Second))), size(s.Before), size(s.After))
+	text := fmt.Sprintf("Shrunk in %s from %s to %s.", printer.Duration(time.Duration(s.WallSeconds*float64(time.Second))), size(s.Before), size(s.After))
 	if size(s.Before) == size(s.After) {
 		text = fmt.Sprintf("It has %s, and shrinking removed none.", size(s.After))
 	}
@@ -119,7 +120,7 @@ testdata/seedbed unless you pass --repros.`,
 				replay := self() + " replay " + quote(path)
 				lines = append(lines, "Replay:  "+replay, "Explain: "+replay+" --explain", "Picture: "+self()+" view "+quote(path))
 			}
-			a.printBlock(lines)
+			a.printer().Block(lines)
 			return unwritten
 		},
 	}

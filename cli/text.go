@@ -3,32 +3,11 @@ package cli
 import (
 	"fmt"
 	"strings"
-	"time"
 	"unicode/utf8"
 
-	"github.com/dustin/go-humanize"
-
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/command/printer"
 )
-
-// indent indents all lines but the first by two spaces.
-func indent(text string) string { return strings.ReplaceAll(text, "\n", "\n  ") }
-
-func comma(n uint64) string { return humanize.Comma(int64(n)) }
-
-// short rounds a duration for people.
-func short(d time.Duration) string {
-	switch {
-	case d >= time.Minute:
-		return d.Round(time.Second).String()
-	case d >= time.Second:
-		return d.Round(10 * time.Millisecond).String()
-	case d >= 10*time.Millisecond:
-		return d.Round(time.Millisecond).String()
-	default:
-		return d.Round(10 * time.Microsecond).String()
-	}
-}
 
 func runs(n uint64) string { return prose.LargeCount(n, "run") }
 
@@ -68,3 +47,6 @@ func (a *app) printNames(names []string) {
 		fmt.Fprintf(a.out, "  %s\n", line)
 	}
 }
+
+// printer returns a printer to the standard output.
+func (a *app) printer() printer.Printer { return printer.Printer{Out: a.out, Paint: a.paint} }

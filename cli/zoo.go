@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/base/progress"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/zoo"
 )
@@ -78,7 +79,7 @@ func (a *app) zoo(ctx context.Context, survey zoo.Survey, mistakes []zoo.Planted
 	survey.Progress = func(doing string, r *explore.Report) {
 		display.Update(func() progress.Status {
 			return progress.Textf("%d of %d: %s, %s from seed %s", done+1, len(mistakes), doing, runs(r.Runs),
-				comma(r.From))
+				prose.Large(r.From))
 		})
 	}
 	return survey.FindAll(ctx, mistakes, func(found *zoo.Finding) {
@@ -88,16 +89,16 @@ func (a *app) zoo(ctx context.Context, survey zoo.Survey, mistakes []zoo.Planted
 		display.Clear()
 		if scenario != found.Scenario {
 			scenario = found.Scenario
-			fmt.Fprintf(a.out, "%s\n", a.paint.bold.Sprint(scenario))
+			fmt.Fprintf(a.out, "%s\n", a.paint.Bold.Sprint(scenario))
 		}
 		a.printFinding(found)
 	})
 }
 
 func (a *app) printFinding(f *zoo.Finding) {
-	fmt.Fprintf(a.out, "  %s: %s\n    Source:  %s\n", a.paint.bold.Sprint(f.ID), f.Summary, f.Source)
+	fmt.Fprintf(a.out, "  %s: %s\n    Source:  %s\n", a.paint.Bold.Sprint(f.ID), f.Summary, f.Source)
 	if f.Missed() {
-		fmt.Fprintf(a.out, "    %s in %s\n", a.paint.doubtful.Sprint("Not found"), runs(f.TotalRuns()))
+		fmt.Fprintf(a.out, "    %s in %s\n", a.paint.Doubtful.Sprint("Not found"), runs(f.TotalRuns()))
 	} else {
 		fmt.Fprintf(a.out, "    Found:   in %d of %d hunts by %s; the median hunt took %s runs (quartiles %s and %s) and %s s\n",
 			len(f.Runs), f.Hunts, strings.Join(f.DetectedBy(), ", "), runsAt(f, 2), runsAt(f, 1), runsAt(f, 3), medianSeconds(f))
@@ -107,7 +108,7 @@ func (a *app) printFinding(f *zoo.Finding) {
 	}
 	correct := fmt.Sprintf("%d of %s failed, %d unknown", f.CorrectFailures, runs(f.CorrectRuns), f.CorrectUnknown)
 	if f.CorrectFailures+f.CorrectUnknown > 0 {
-		correct = a.paint.bad.Sprint(correct)
+		correct = a.paint.Bad.Sprint(correct)
 	}
 	fmt.Fprintf(a.out, "    Correct: %s\n", correct)
 }
@@ -115,9 +116,9 @@ func (a *app) printFinding(f *zoo.Finding) {
 // runsAt returns how many runs a hunt took at a quartile.
 func runsAt(f *zoo.Finding, quartile int) string {
 	if n, _, found := f.Quartile(quartile); found {
-		return comma(n)
+		return prose.Large(n)
 	}
-	return "more than " + comma(f.GaveUp)
+	return "more than " + prose.Large(f.GaveUp)
 }
 
 func medianSeconds(f *zoo.Finding) string {

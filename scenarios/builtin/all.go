@@ -1,9 +1,6 @@
 package builtin
 
-import (
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/scenarios"
-)
+import "seedbed.example/scenarios"
 
 // All returns every bundled scenario.
 func All() []*scenarios.Scenario {
@@ -14,9 +11,3 @@ func All() []*scenarios.Scenario {
 
 // Find returns the bundled scenario with this ID.
 func Find(id string) (*scenarios.Scenario, error) { return scenarios.Find(All(), id) }
-
-// general marks a scenario whose situations need parameters and faults that no single hunt has all at once.
-func general(s *scenarios.Scenario) *scenarios.Scenario {
-	friend.Of(s).SetGeneral()
-	return s
-}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/protocols/crdt"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -15,11 +16,11 @@ import (
 // CRDT returns the scenario of a document whose replicas are changed while they are cut off from
 // each other.
 func CRDT() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "crdt",
 		Summary:  "counters, sets and registers that replicas change without asking each other (CRDTs): they converge, nothing is lost or counted twice",
 		Checkers: []string{"convergence", "conservation", "effects", "liveness"},
-		Parameters: append(clientParameters(scenarios.Nodes(3, 1, 9), 5, 100),
+		Parameters: append(cluster.ClientParameters(scenarios.Nodes(3, 1, 9), 5, 100),
 			scenarios.OneOf("tuning", "interval of messages between replicas and timeout of clients: drawn for each run, or fixed", "swarm", "fixed"),
 		),
 		Mistakes: crdt.Mistakes().Mistakes(),
@@ -42,11 +43,11 @@ type crdtCluster struct {
 
 func buildCRDT(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
 	c := &crdtCluster{
-		world: w, rules: crdt.Correct(), replicas: serverIDs(values), busy: values.Int("clients"),
+		world: w, rules: crdt.Correct(), replicas: cluster.ServerIDs(values), busy: values.Int("clients"),
 		added: make(map[crdt.Tag]crdt.Update), replaced: make(map[crdt.Tag]bool),
 	}
-	plant(w, crdt.Mistakes(), planted, c.rules)
-	draw := tuning(w, values, "crdt")
+	cluster.Plant(w, crdt.Mistakes(), planted, c.rules)
+	draw := cluster.Tuning(w, values, "crdt")
 	options := crdt.Options{
 		Replicas: c.replicas, Rules: c.rules,
 		Gossip: []time.Duration{50, 10, 200}[draw.N(3)] * time.Millisecond,
@@ -55,7 +56,7 @@ func buildCRDT(w *sim.World, values scenarios.Values, planted string) scenarios.
 		}),
 	}
 	timeout := []time.Duration{100, 20}[draw.N(2)] * time.Millisecond
-	addServers(w, c.replicas, func() sim.Node { return crdt.New(options) })
+	cluster.AddServers(w, c.replicas, func() sim.Node { return crdt.New(options) })
 	return scenarios.Setup{
 		Workload: scenarios.Workload{Client: func(p *scenarios.Client) {
 			c.client(p, crdt.NewClient(p.Process, c.replicas[(p.Number-1)%len(c.replicas)], timeout))

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/protocols/delivery"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -19,11 +20,11 @@ func Delivery() *scenarios.Scenario {
 	for _, g := range guarantees {
 		names = append(names, g.String())
 	}
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "delivery",
 		Summary:  "a message broker with partitions, consumer groups and offsets: records take effect as often as promised, and in order",
 		Checkers: []string{"effects", "invariants", "liveness"},
-		Parameters: append(clientParameters(scenarios.Nodes(5, 3, 13), 3, 60),
+		Parameters: append(cluster.ClientParameters(scenarios.Nodes(5, 3, 13), 3, 60),
 			scenarios.OneOf("guarantee", "how often a record takes effect", names...),
 			scenarios.Size("partitions", "partitions of the topic", 3, 1, 20),
 			scenarios.OneOf("tuning", "sizes of batches and timeouts: drawn for each run, or fixed", "swarm", "fixed"),
@@ -62,7 +63,7 @@ type deliveryEffect struct {
 
 func buildDelivery(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
 	c := &deliveryCluster{world: w, written: make(map[string]place), done: make(map[string]bool)}
-	draw := tuning(w, values, "delivery")
+	draw := cluster.Tuning(w, values, "delivery")
 	c.options = delivery.Options{
 		Guarantee:  guarantees[slices.IndexFunc(guarantees, func(g delivery.Guarantee) bool { return g.String() == values["guarantee"] })],
 		Broker:     1,
@@ -72,7 +73,7 @@ func buildDelivery(w *sim.World, values scenarios.Values, planted string) scenar
 		Session:    []time.Duration{300, 60, 1000}[draw.N(3)] * time.Millisecond,
 		Rules:      delivery.Correct(),
 	}
-	plant(w, delivery.Mistakes(), planted, c.options.Rules)
+	cluster.Plant(w, delivery.Mistakes(), planted, c.options.Rules)
 	delivery.Watch(w, &c.options, billing, c.effect)
 	w.AddNode("broker", func() sim.Node { return delivery.NewBroker(c.options) })
 	producers := (values.Int("nodes") - 1) / 2

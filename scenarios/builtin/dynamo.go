@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/protocols/replication/dynamo"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -15,11 +16,11 @@ import (
 
 // Dynamo returns the scenario of a store that is always writable.
 func Dynamo() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "dynamo",
 		Summary:  "an eventually consistent store (Dynamo): no acknowledged write is lost, what is deleted stays deleted, and replicas converge",
 		Checkers: []string{"siblings", "convergence", "invariants", "liveness"},
-		Parameters: append(storeParameters(scenarios.Nodes(5, 1, 9)),
+		Parameters: append(cluster.StoreParameters(scenarios.Nodes(5, 1, 9)),
 			scenarios.Size("n", "nodes that store a key", 3, 1, 9),
 			scenarios.Size("r", "nodes that must answer a read", 2, 1, 9),
 			scenarios.Size("w", "nodes that must store a write", 2, 1, 9),
@@ -42,11 +43,11 @@ type dynamoCluster struct {
 }
 
 func buildDynamo(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
-	draw, rules := tuning(w, values, "dynamo"), dynamo.Correct()
-	plant(w, dynamo.Mistakes(), planted, rules)
+	draw, rules := cluster.Tuning(w, values, "dynamo"), dynamo.Correct()
+	cluster.Plant(w, dynamo.Mistakes(), planted, rules)
 	c := &dynamoCluster{world: w, busy: values.Int("clients")}
 	c.options = dynamo.Options{
-		Nodes: serverIDs(values), N: values.Int("n"), R: values.Int("r"), W: values.Int("w"),
+		Nodes: cluster.ServerIDs(values), N: values.Int("n"), R: values.Int("r"), W: values.Int("w"),
 		Strict: values["quorums"] == "strict", LastWriterWins: values["conflicts"] == "lww",
 		Patience: []time.Duration{10, 2, 50}[draw.N(3)] * time.Millisecond,
 		Exchange: []time.Duration{50, 20, 200}[draw.N(3)] * time.Millisecond,
@@ -56,8 +57,8 @@ func buildDynamo(w *sim.World, values scenarios.Values, planted string) scenario
 	for i := range values.Int("keys") {
 		c.keys = append(c.keys, fmt.Sprintf("key%d", i+1))
 	}
-	addServers(w, c.options.Nodes, func() sim.Node { return dynamo.New(c.options) })
-	timeouts, retries := clientTimeouts(w, values)
+	cluster.AddServers(w, c.options.Nodes, func() sim.Node { return dynamo.New(c.options) })
+	timeouts, retries := cluster.ClientTimeouts(w, values)
 	return scenarios.Setup{
 		Workload: scenarios.Workload{Client: func(p *scenarios.Client) {
 			client := dynamo.NewClient(p.Process, c.options)

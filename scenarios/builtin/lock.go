@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/protocols/lock"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -13,12 +14,12 @@ import (
 // Lock returns the scenario of a key-value store whose workers hold a lock for each
 // operation. A worker can be paused, or its message delayed, until the lock has expired.
 func Lock() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "lock",
 		Summary:  "a store protected by a lock service with leases and fencing tokens: linearizable although locks expire",
 		Model:    "kv",
 		Checkers: []string{"linearizability", "durability", "invariants", "liveness"},
-		Parameters: append(storeParameters(scenarios.Nodes(5, 3, 12)),
+		Parameters: append(cluster.StoreParameters(scenarios.Nodes(5, 3, 12)),
 			scenarios.OneOf("tuning", "lease and timeouts: drawn for each run, or fixed", "swarm", "fixed"),
 		),
 		Mistakes: lock.Mistakes().Mistakes(),
@@ -28,13 +29,13 @@ func Lock() *scenarios.Scenario {
 
 // buildLock adds the lock server, the resource and the workers, in this order.
 func buildLock(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
-	draw := tuning(w, values, "lock")
+	draw := cluster.Tuning(w, values, "lock")
 	options := lock.Options{
 		Server: 1, Resource: 2, Rules: lock.Correct(),
 		Lease:   []time.Duration{200, 50, 20}[draw.N(3)] * time.Millisecond,
 		Timeout: []time.Duration{50, 10, 200}[draw.N(3)] * time.Millisecond,
 	}
-	plant(w, lock.Mistakes(), planted, options.Rules)
+	cluster.Plant(w, lock.Mistakes(), planted, options.Rules)
 	options.Observer = lock.NewInvariants(options, violatesAbout(w))
 	w.AddNode("lock server", func() sim.Node { return lock.NewServer(options) })
 	w.AddNode("resource", func() sim.Node { return lock.NewResource(options) })
@@ -52,6 +53,6 @@ func buildLock(w *sim.World, values scenarios.Values, planted string) scenarios.
 		Kinds:  []string{"Acquire", "Granted", "Release", "Load", "Loaded", "Store", "Stored", "Refused"},
 		Points: lock.Points(),
 		Core:   values.Int("nodes"), // the lock server and the resource are needed, and each client needs its worker
-		Check:  checkStore(w, "kv"),
+		Check:  cluster.CheckStore(w, "kv"),
 	}
 }

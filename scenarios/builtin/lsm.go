@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/protocols/lsm"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -16,11 +17,11 @@ import (
 
 // LSM returns the scenario of a storage engine: one server with one disk.
 func LSM() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "lsm",
 		Summary:  "a log-structured merge-tree on one disk: linearizable, scans included, durable, and it opens after every crash",
 		Checkers: []string{"linearizability", "durability", "always", "liveness"},
-		Parameters: append(storeParameters(scenarios.Nodes(1, 1, 1))[1:], // there is always one server
+		Parameters: append(cluster.StoreParameters(scenarios.Nodes(1, 1, 1))[1:], // there is always one server
 			scenarios.OneOf("compaction", "how tables are merged", "levelled", "tiered"),
 			scenarios.Int("memtable", "bytes in memory before they are written to a table", 4000, 100, 1_000_000),
 			scenarios.Int("value", "bytes of a value, at least", 1000, 1, 20_000),
@@ -32,7 +33,7 @@ func LSM() *scenarios.Scenario {
 }
 
 func buildLSM(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
-	draw := tuning(w, values, "lsm")
+	draw := cluster.Tuning(w, values, "lsm")
 	options := lsm.Options{
 		Compaction: lsm.Compaction(slices.Index([]string{"levelled", "tiered"}, values["compaction"])),
 		Memtable:   values.Int("memtable"),
@@ -42,8 +43,8 @@ func buildLSM(w *sim.World, values scenarios.Values, planted string) scenarios.S
 		Group:      []time.Duration{0, 1, 5}[draw.N(3)] * time.Millisecond,
 		Rules:      lsm.Correct(),
 	}
-	plant(w, lsm.Mistakes(), planted, options.Rules)
-	timeouts, _ := clientTimeouts(w, values)
+	cluster.Plant(w, lsm.Mistakes(), planted, options.Rules)
+	timeouts, _ := cluster.ClientTimeouts(w, values)
 	c := &lsmClients{
 		keys: values.Int("keys"), value: values.Int("value"), rows: values.Int("keys")/5 + 1 + int(draw.N(3)),
 		history: w.History(), requests: make(map[lsmRequest]int), reads: make(map[uint64][]int),

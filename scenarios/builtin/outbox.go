@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/protocols/outbox/bank"
 	"seedbed.example/protocols/rpc"
@@ -16,11 +17,11 @@ import (
 
 // Outbox returns the scenario of banks that transfer money to each other through a broker.
 func Outbox() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "outbox",
 		Summary:  "services with a transactional outbox and inbox over an at-least-once broker: each message takes effect exactly once",
 		Checkers: []string{"effects", "conservation", "liveness"},
-		Parameters: append(clientParameters(scenarios.Nodes(3, 3, 9), 3, 40),
+		Parameters: append(cluster.ClientParameters(scenarios.Nodes(3, 3, 9), 3, 40),
 			scenarios.OneOf("tuning", "prefetch, timeouts and log compaction: drawn for each run, or fixed", "swarm", "fixed"),
 		),
 		Mistakes: outbox.Mistakes().Mistakes(),
@@ -43,9 +44,9 @@ type outboxCluster struct {
 func buildOutbox(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
 	c := &outboxCluster{world: w, refused: make(map[string]bool)}
 	rules := outbox.Correct()
-	plant(w, outbox.Mistakes(), planted, rules)
+	cluster.Plant(w, outbox.Mistakes(), planted, rules)
 	c.addServers(values, rules)
-	timeouts, retries := clientTimeouts(w, values)
+	timeouts, retries := cluster.ClientTimeouts(w, values)
 	return scenarios.Setup{
 		Workload:     scenarios.Workload{Client: func(p *scenarios.Client) { c.client(p, timeouts, retries) }},
 		Kinds:        outbox.Kinds(),
@@ -73,7 +74,7 @@ func (c *outboxCluster) addServers(values scenarios.Values, rules *outbox.Rules)
 
 // tuneOutbox draws the options of a broker and its services.
 func tuneOutbox(w *sim.World, values scenarios.Values) (outbox.BrokerOptions, outbox.Options) {
-	draw := tuning(w, values, "outbox")
+	draw := cluster.Tuning(w, values, "outbox")
 	broker := outbox.BrokerOptions{
 		Prefetch:   []int{4, 1, 16}[draw.N(3)],
 		Redelivery: []time.Duration{30, 5, 100}[draw.N(3)] * time.Millisecond,

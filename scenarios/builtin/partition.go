@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/protocols/partition"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -12,12 +13,12 @@ import (
 // Partition returns the scenario of a sharded key-value store. An operator removes and adds
 // servers while clients use it.
 func Partition() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "partition",
 		Summary:  "a key-value store in shards that move between servers: linearizable, durable, and live after faults",
 		Model:    "kv",
 		Checkers: []string{"linearizability", "durability", "invariants", "liveness"},
-		Parameters: append(storeParameters(scenarios.Nodes(3, 2, 9)),
+		Parameters: append(cluster.StoreParameters(scenarios.Nodes(3, 2, 9)),
 			scenarios.OneOf("assignment", "how keys are assigned to servers: in ranges that split, by consistent hashing, or by their hash modulo the number of servers", "ranges", "ring", "modulo"),
 			scenarios.Size("resizes", "times that the operator adds or removes servers", 6, 0, 100),
 			scenarios.Int("skew", "how many times as often as each other key the first one is used", 1, 1, 1000),
@@ -30,9 +31,9 @@ func Partition() *scenarios.Scenario {
 }
 
 func buildPartition(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
-	draw := tuning(w, values, "partition")
+	draw := cluster.Tuning(w, values, "partition")
 	options := partition.Options{
-		Coordinator: 1, Rules: partition.Correct(), Observer: partition.NewInvariants(violates(w)),
+		Coordinator: 1, Rules: partition.Correct(), Observer: partition.NewInvariants(cluster.Violates(w)),
 		Retry:   []time.Duration{10, 5, 50}[draw.N(3)] * time.Millisecond,
 		Small:   []int{10, 1}[draw.N(2)],
 		Batch:   []int{50, 1}[draw.N(2)],
@@ -46,16 +47,16 @@ func buildPartition(w *sim.World, values scenarios.Values, planted string) scena
 	case "modulo":
 		options.Assignment = partition.Modulo{Slots: []int{12, 4, 60}[draw.N(3)]}
 	}
-	plant(w, partition.Mistakes(), planted, options.Rules)
+	cluster.Plant(w, partition.Mistakes(), planted, options.Rules)
 	for i := range values.Int("nodes") {
 		options.Servers = append(options.Servers, options.Coordinator+sim.NodeID(i+1))
 	}
 	w.AddNode("coordinator", func() sim.Node { return partition.NewCoordinator(options) })
-	addServers(w, options.Servers, func() sim.Node { return partition.NewServer(options) })
+	cluster.AddServers(w, options.Servers, func() sim.Node { return partition.NewServer(options) })
 	w.At(0, func() { // when the clients have the numbers from 1
 		w.Go("operator", func(p *sim.Process) { resize(p, options, values) })
 	})
-	timeouts, retries := clientTimeouts(w, values)
+	timeouts, retries := cluster.ClientTimeouts(w, values)
 	return scenarios.Setup{
 		Workload: scenarios.Workload{
 			Store: func(p *sim.Process) scenarios.Store {
@@ -63,13 +64,13 @@ func buildPartition(w *sim.World, values scenarios.Values, planted string) scena
 				client.Timeouts = timeouts
 				return client
 			},
-			Keys: values.Int("keys"), Functions: keyValueFunctions, Retries: retries, Hot: values.Int("skew") - 1,
+			Keys: values.Int("keys"), Functions: cluster.KeyValueFunctions, Retries: retries, Hot: values.Int("skew") - 1,
 		},
 		Kinds:        []string{"Give", "Given", "Copy", "Copied", "Split", "Changed"},
 		Points:       partition.Points(),
 		Alternatives: partition.Alternatives(),
 		Core:         1 + len(options.Servers), // each shard is on one server only
-		Check:        checkStore(w, "kv"),
+		Check:        cluster.CheckStore(w, "kv"),
 		Done: func() bool {
 			c, up := w.Node(options.Coordinator).(*partition.Coordinator)
 			return up && c.Settled()

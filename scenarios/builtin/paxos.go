@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/network"
 	"seedbed.example/protocols/paxos"
 	"seedbed.example/scenarios"
@@ -15,12 +16,12 @@ import (
 // Paxos returns the scenario of single-decree Paxos: one decree for each key, for which
 // clients propose values.
 func Paxos() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "paxos",
 		Summary:  "single-decree Paxos, a decree for each key: one proposed value is chosen, and never changes",
 		Model:    "consensus",
 		Checkers: []string{"linearizability", "agreement", "invariants", "liveness"},
-		Parameters: append(withDefaults(storeParameters(scenarios.Nodes(5, 1, 9)), map[string]string{"operations": "60", "span": "2s"}),
+		Parameters: append(withDefaults(cluster.StoreParameters(scenarios.Nodes(5, 1, 9)), map[string]string{"operations": "60", "span": "2s"}),
 			scenarios.OneOf("tuning", "timeouts and latencies: drawn for each run, drawn so that proposers duel, or fixed", "swarm", "duels", "fixed"),
 		),
 		Mistakes: paxos.Mistakes().Mistakes(),
@@ -42,9 +43,9 @@ func buildPaxos(w *sim.World, values scenarios.Values, planted string) scenarios
 	c := &paxosCluster{world: w, slots: make(map[string]uint64)}
 	c.Invariants = paxos.NewInvariants(values.Int("nodes"), violatesAbout(w))
 	rules := paxos.Correct()
-	plant(w, paxos.Mistakes(), planted, rules)
+	cluster.Plant(w, paxos.Mistakes(), planted, rules)
 	c.addServers(values, rules)
-	timeouts, retries := clientTimeouts(w, values)
+	timeouts, retries := cluster.ClientTimeouts(w, values)
 	return scenarios.Setup{
 		Workload: scenarios.Workload{
 			Store: func(p *sim.Process) scenarios.Store {
@@ -63,16 +64,16 @@ func buildPaxos(w *sim.World, values scenarios.Values, planted string) scenarios
 }
 
 func (c *paxosCluster) addServers(values scenarios.Values, rules *paxos.Rules) {
-	c.nodes = serverIDs(values)
+	c.nodes = cluster.ServerIDs(values)
 	options := paxos.Options{Servers: c.nodes, Rules: rules, Observer: c}
 	c.tune(&options, values)
-	addServers(c.world, c.nodes, func() sim.Node { return paxos.New(options) })
+	cluster.AddServers(c.world, c.nodes, func() sim.Node { return paxos.New(options) })
 }
 
 // tune draws the options of the servers. Far apart, a ballot takes long enough for faults
 // to occur in it. Dueling servers catch up so often that several always propose.
 func (c *paxosCluster) tune(o *paxos.Options, values scenarios.Values) {
-	draw := tuning(c.world, values, "paxos")
+	draw := cluster.Tuning(c.world, values, "paxos")
 	o.Retry = []time.Duration{20, 5, 50}[draw.N(3)] * time.Millisecond
 	o.CatchUp = []time.Duration{100, 20, 1000}[draw.N(3)] * time.Millisecond
 	if far := []time.Duration{0, 10, 60}[draw.N(3)] * time.Millisecond; far > 0 {

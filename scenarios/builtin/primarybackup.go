@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/protocols/replication/primarybackup"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -14,12 +15,12 @@ import (
 // PrimaryBackup returns the scenario of a key-value store on a primary and its backups.
 // The view service is a server too, and has faults like the others.
 func PrimaryBackup() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "primarybackup",
 		Summary:  "a key-value store on a primary and backups, with a view service: linearizable and durable in the default mode",
 		Model:    "kv",
 		Checkers: []string{"linearizability", "durability", "written", "convergence", "invariants", "liveness"},
-		Parameters: append(storeParameters(scenarios.Nodes(3, 1, 9)),
+		Parameters: append(cluster.StoreParameters(scenarios.Nodes(3, 1, 9)),
 			scenarios.OneOf("mode", "replicas that must have an update before it is acknowledged: all, the primary and one backup, or only the primary", "sync", "semi-sync", "async"),
 			scenarios.OneOf("reads", "replicas that answer reads: the primary after it has confirmed its view, or any replica, from its own state", "primary", "any"),
 			scenarios.Int("snapshot", "applied entries between two snapshots", 40, 1, 1_000_000),
@@ -49,14 +50,14 @@ func buildPrimaryBackup(w *sim.World, values scenarios.Values, planted string) s
 		"sync": primarybackup.Sync, "semi-sync": primarybackup.SemiSync, "async": primarybackup.Async,
 	}[values["mode"]]}
 	rules := primarybackup.Correct()
-	plant(w, primarybackup.Mistakes(), planted, rules)
-	s.invariants = primarybackup.NewInvariants(s.mode, violates(w))
+	cluster.Plant(w, primarybackup.Mistakes(), planted, rules)
+	s.invariants = primarybackup.NewInvariants(s.mode, cluster.Violates(w))
 	s.addServers(rules)
-	functions := keyValueFunctions
+	functions := cluster.KeyValueFunctions
 	if values["reads"] == "any" {
 		functions = versionFunctions
 	}
-	timeouts, retries := clientTimeouts(w, values)
+	timeouts, retries := cluster.ClientTimeouts(w, values)
 	return scenarios.Setup{
 		Workload: scenarios.Workload{
 			Store: func(p *sim.Process) scenarios.Store {
@@ -109,7 +110,7 @@ func (s *primaryBackup) addServers(rules *primarybackup.Rules) {
 		ViewService: viewService, Replicas: s.replicas, Mode: s.mode, ReadsAny: s.values["reads"] == "any",
 		SaveEvery: s.values.Int("snapshot"), Rules: rules, Observer: s.invariants,
 	}
-	draw := tuning(s.world, s.values, "primarybackup")
+	draw := cluster.Tuning(s.world, s.values, "primarybackup")
 	options.MaxEntries = []int{64, 1, 2, 8}[draw.N(4)]
 	options.PingInterval = []time.Duration{20, 10, 50}[draw.N(3)] * time.Millisecond
 	options.DeadAfter = []time.Duration{5, 3, 10}[draw.N(3)] * options.PingInterval
@@ -160,7 +161,7 @@ func (s *primaryBackup) settled() bool {
 // it may lose updates or return stale reads, that each value read was written. In every
 // mode the replicas must have converged.
 func (s *primaryBackup) check() func() (checkers.Verdict, []checkers.Violation) {
-	linearizable := checkStore(s.world, "kv")
+	linearizable := cluster.CheckStore(s.world, "kv")
 	return func() (checkers.Verdict, []checkers.Violation) {
 		if !s.mode.Lossless() {
 			s.world.Sometimes("an acknowledged update was lost", s.invariants.Losses().Lost > 0)

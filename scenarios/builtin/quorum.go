@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/protocols/replication/quorum"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -11,12 +12,12 @@ import (
 
 // Quorum returns the scenario of registers on replicas without a leader.
 func Quorum() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "quorum",
 		Summary:  "registers on replicas without a leader (ABD): linearizable, durable and live if quorums overlap",
 		Model:    "register",
 		Checkers: []string{"linearizability", "durability", "written", "invariants", "liveness"},
-		Parameters: append(storeParameters(scenarios.Nodes(3, 1, 9)),
+		Parameters: append(cluster.StoreParameters(scenarios.Nodes(3, 1, 9)),
 			scenarios.Int("r", "replicas in a read quorum, 0 for a majority. If r+w <= nodes, the only check is that each value read was written", 0, 0, 9),
 			scenarios.Int("w", "replicas in a write quorum, 0 for a majority", 0, 0, 9),
 			scenarios.Size("compact", "obsolete records in a log before it is compacted", 20, 1, 1_000_000),
@@ -28,12 +29,12 @@ func Quorum() *scenarios.Scenario {
 }
 
 func buildQuorum(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
-	rules, nodes := quorum.Correct(), serverIDs(values)
+	rules, nodes := quorum.Correct(), cluster.ServerIDs(values)
 	options := quorum.Options{
 		Replicas: nodes, R: values.Int("r"), W: values.Int("w"), Compact: values.Int("compact"), Rules: rules,
 	}
-	check, overlap := checkStore(w, "register"), options.Overlap()
-	plant(w, quorum.Mistakes(), planted, rules)
+	check, overlap := cluster.CheckStore(w, "register"), options.Overlap()
+	cluster.Plant(w, quorum.Mistakes(), planted, rules)
 	if overlap {
 		options.Observer = quorum.NewInvariants(violatesAbout(w))
 	} else {
@@ -41,9 +42,9 @@ func buildQuorum(w *sim.World, values scenarios.Values, planted string) scenario
 			return checkers.VerdictOf(checkers.Written(w.History()))
 		}
 	}
-	options.PhaseTimeout = []time.Duration{1000, 100}[tuning(w, values, "quorum").N(2)] * time.Millisecond
-	addServers(w, nodes, func() sim.Node { return quorum.New(options) })
-	timeouts, retries := clientTimeouts(w, values)
+	options.PhaseTimeout = []time.Duration{1000, 100}[cluster.Tuning(w, values, "quorum").N(2)] * time.Millisecond
+	cluster.AddServers(w, nodes, func() sim.Node { return quorum.New(options) })
+	timeouts, retries := cluster.ClientTimeouts(w, values)
 	return scenarios.Setup{
 		Workload: scenarios.Workload{
 			Store: func(p *sim.Process) scenarios.Store {

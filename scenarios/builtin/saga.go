@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/protocols/rpc"
 	"seedbed.example/protocols/saga"
@@ -19,11 +20,11 @@ import (
 
 // Saga returns the scenario of orders that three services carry out as sagas.
 func Saga() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "saga",
 		Summary:  "orders as sagas over stock, payment and shipping: each is completed or compensated",
 		Checkers: []string{"compensation", "conservation", "effects", "always", "liveness"},
-		Parameters: append(clientParameters(scenarios.Nodes(6, 5, 13), 3, 12),
+		Parameters: append(cluster.ClientParameters(scenarios.Nodes(6, 5, 13), 3, 12),
 			scenarios.OneOf("tuning", "timeouts, prefetch and log compaction: drawn for each run, or fixed", "swarm", "fixed"),
 		),
 		Mistakes: saga.Mistakes().Mistakes(),
@@ -47,10 +48,10 @@ type sagaCluster struct {
 func buildSaga(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
 	c := &sagaCluster{world: w, sagas: make(map[sim.NodeID]*saga.Sagas)}
 	rules := saga.Correct()
-	plant(w, saga.Mistakes(), planted, rules)
+	cluster.Plant(w, saga.Mistakes(), planted, rules)
 	c.setInitialAmounts(values.Int("operations"))
 	c.addServers(values, rules)
-	timeouts, retries := clientTimeouts(w, values)
+	timeouts, retries := cluster.ClientTimeouts(w, values)
 	return scenarios.Setup{
 		Workload:     scenarios.Workload{Client: func(p *scenarios.Client) { c.customer(p, timeouts, retries) }},
 		Kinds:        outbox.Kinds(),
@@ -106,7 +107,7 @@ func (c *sagaCluster) addServers(values scenarios.Values, rules *saga.Rules) {
 
 // tuneSaga draws the timeout of a step.
 func tuneSaga(w *sim.World, values scenarios.Values) time.Duration {
-	return []time.Duration{300, 50, 10}[tuning(w, values, "saga").N(3)] * time.Millisecond
+	return []time.Duration{300, 50, 10}[cluster.Tuning(w, values, "saga").N(3)] * time.Millisecond
 }
 
 // customer places its orders and, after the faults have ended, reads the status of each until

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/network"
 	"seedbed.example/protocols/service"
 	"seedbed.example/scenarios"
@@ -14,11 +15,11 @@ import (
 // Service returns the scenario of a shop under load: gateways call the replicas of a catalog through all policies of
 // package service.
 func Service() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "service",
 		Summary:  "a shop under load, with retries, breakers and bulkheads: it recovers when the faults have ended",
 		Checkers: []string{"objectives", "always", "liveness"},
-		Parameters: append(clientParameters(scenarios.Nodes(5, 3, 12), 1, 3000),
+		Parameters: append(cluster.ClientParameters(scenarios.Nodes(5, 3, 12), 1, 3000),
 			scenarios.Int("capacity", "how many requests the catalog can answer for 100 that come; at least 400 for bursts", 200, 150, 1000),
 			scenarios.OneOf("breaker", "whether gateways have circuit breakers; only if the load is steady", "yes", "no"),
 			scenarios.OneOf("shedding", "whether the catalog refuses requests that have waited for 100 ms, if the load is steady", "yes", "no"),
@@ -133,7 +134,7 @@ func (s *shop) next(clients int, grows time.Duration) func(now time.Duration) ti
 func buildService(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
 	rules := service.Correct()
 	rules.Check = w.Always
-	plant(w, service.Mistakes(), planted, rules)
+	cluster.Plant(w, service.Mistakes(), planted, rules)
 	span := values.Duration("span")
 	end := span + serviceRecovers + serviceMeasured
 	s := newShop(values, span, end/time.Duration(values.Int("operations")), rules)

@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
+	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/protocols/transaction"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -16,12 +17,12 @@ import (
 
 // Transaction returns the scenario of transactions that read and append to lists in several shards.
 func Transaction() *scenarios.Scenario {
-	return general(&scenarios.Scenario{
+	return cluster.General(&scenarios.Scenario{
 		ID:       "transaction",
 		Summary:  "transactions over shards, with two-phase commit and locks: atomic, durable and strict serializable",
 		Model:    "transactions",
 		Checkers: []string{"isolation", "effects", "invariants", "liveness"},
-		Parameters: append(withDefaults(storeParameters(scenarios.Nodes(6, 2, 12)), map[string]string{"operations": "100", "span": "2s"}),
+		Parameters: append(withDefaults(cluster.StoreParameters(scenarios.Nodes(6, 2, 12)), map[string]string{"operations": "100", "span": "2s"}),
 			scenarios.OneOf("commit", "commit protocol: two-phase commit, or Paxos Commit", "2pc", "paxos"),
 			scenarios.Int("coordinators", "servers that coordinate transactions. The others are shards, at least one", 3, 1, 5),
 			scenarios.Int("shards", "shards that have the lists, and that a transaction can touch; 0 for all", 0, 0, 10),
@@ -40,7 +41,7 @@ type transactionCluster struct {
 }
 
 func buildTransaction(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
-	ids, draw := serverIDs(values), tuning(w, values, "transaction")
+	ids, draw := cluster.ServerIDs(values), cluster.Tuning(w, values, "transaction")
 	coordinators := min(values.Int("coordinators"), len(ids)-1)
 	c := &transactionCluster{w, transaction.Options{
 		Coordinators: ids[:coordinators], Shards: ids[coordinators:], Rules: transaction.Correct(), Paxos: values["commit"] == "paxos",
@@ -54,7 +55,7 @@ func buildTransaction(w *sim.World, values scenarios.Values, planted string) sce
 		level = isolation.StrongSnapshotIsolation // the coordinator knows of all transactions that have returned
 	}
 	c.Rules.Isolate(values["isolation"])
-	plant(w, transaction.Mistakes(), planted, c.Rules)
+	cluster.Plant(w, transaction.Mistakes(), planted, c.Rules)
 	if n := values.Int("shards"); n > 0 {
 		c.Shards = c.Shards[:min(n, len(c.Shards))] // the others have no lists
 	}
@@ -64,7 +65,7 @@ func buildTransaction(w *sim.World, values scenarios.Values, planted string) sce
 	for i := range ids[coordinators:] {
 		w.AddNode(fmt.Sprintf("shard %d", i+1), func() sim.Node { return transaction.NewShard(c.Options) })
 	}
-	timeouts, retries := clientTimeouts(w, values)
+	timeouts, retries := cluster.ClientTimeouts(w, values)
 	return scenarios.Setup{
 		Workload: scenarios.Workload{
 			Store: func(p *sim.Process) scenarios.Store {

@@ -42,3 +42,10 @@ func callThem(noun string, found []checkers.Violation) {
 		}
 	}
 }
+
+// violatesAbout is like [cluster.Violates], for invariants of something with a name, such as a key.
+func violatesAbout(w *sim.World) func(name, property, message string) {
+	return func(name, property, message string) {
+		w.ViolateAbout(name, "invariants", property, "%s", withNames(w, message))
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 
 	"seedbed.example/internal/base/module"
@@ -58,6 +59,21 @@ func (p *Program) Close() {
 	if p.temporary {
 		os.RemoveAll(p.Dir)
 	}
+}
+
+// BuildOther writes another main package of the program's module into a file, for this computer.
+func (p *Program) BuildOther(ctx context.Context, pkg, file string) error {
+	args := []string{"build", "-o", file}
+	if module.Main(module.Info()).Commit == "" { // go run records no commit, and both are to name the same version
+		args = append(args, "-buildvcs=false")
+	}
+	if p.temporary {
+		args = append(args, "-mod=mod") // that package may import other modules
+	}
+	build := p.Command(ctx, append(args, pkg)...)
+	build.Env = append(build.Env, "GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH)
+	_, err := output(ctx, build)
+	return err
 }
 
 // Build writes the program for a system into a file.

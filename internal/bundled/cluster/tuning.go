@@ -1,4 +1,4 @@
-package builtin
+package cluster
 
 import (
 	"seedbed.example/scenarios"
@@ -6,9 +6,9 @@ import (
 	"seedbed.example/sim/choice"
 )
 
-// tuning returns the choices that draw options. With tuning=fixed all of them are benign,
+// Tuning returns the choices that draw options. With tuning=fixed all of them are benign,
 // which gives the defaults.
-func tuning(w *sim.World, values scenarios.Values, of string) *choice.Stream {
+func Tuning(w *sim.World, values scenarios.Values, of string) *choice.Stream {
 	if values["tuning"] == "fixed" {
 		return choice.NewStream(choice.Zero{}, "tuning", of)
 	}

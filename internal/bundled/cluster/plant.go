@@ -1,4 +1,4 @@
-package builtin
+package cluster
 
 import (
 	"seedbed.example/internal/base/friend"
@@ -6,9 +6,9 @@ import (
 	"seedbed.example/sim"
 )
 
-// plant plants a mistake in rules that are otherwise final. It takes the mistake out again in the middle of a run that
+// Plant plants a mistake in rules that are otherwise final. It takes the mistake out again in the middle of a run that
 // asks for that, which is how a page finds the step in which the mistake acts.
-func plant[Rules any](w *sim.World, mistakes mistake.List[Rules], id string, rules *Rules) {
+func Plant[Rules any](w *sim.World, mistakes mistake.List[Rules], id string, rules *Rules) {
 	event := friend.Of(w).Surroundings().RepairAfter
 	if event > 0 {
 		correct := *rules

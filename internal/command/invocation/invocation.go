@@ -1,0 +1,54 @@
+// Package invocation knows how the user has started this program, and lets another program take its place.
+package invocation
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"runtime/debug"
+	"strings"
+
+	"seedbed.example/internal/base/shell"
+)
+
+// Command returns the command that runs this program again, ready to be pasted into
+// a shell. A program started by go run is deleted when it ends, so it is go run
+// again.
+func Command() string {
+	if inherited != "" {
+		return inherited
+	}
+	path, err := os.Executable()
+	if err != nil {
+		return "seedbed"
+	}
+	if info, ok := debug.ReadBuildInfo(); ok && info.Path != "" && builtByGoRun.MatchString(filepath.ToSlash(path)) {
+		return "go run " + goRunTarget(info)
+	}
+	if found, err := exec.LookPath(filepath.Base(path)); err == nil && found == path {
+		return filepath.Base(path)
+	}
+	return shell.Current().Program(os.Args[0])
+}
+
+// builtByGoRun matches the path of a program in a temporary directory or in the cache of the go command.
+var builtByGoRun = regexp.MustCompile(`/go-build\d+/b\d+/|/[0-9a-f]{64}-d/`)
+
+// goRunTarget returns the argument with which go run builds a program. One that was downloaded needs its version,
+// unless the module here requires that.
+func goRunTarget(info *debug.BuildInfo) string {
+	if info.Main.Sum == "" {
+		return info.Path
+	}
+	dir, _ := os.Getwd()
+	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	for err != nil && dir != filepath.Dir(dir) {
+		dir = filepath.Dir(dir)
+		text, err = os.ReadFile(filepath.Join(dir, "go.mod"))
+	}
+	if strings.Contains(string(text), info.Main.Path+" "+info.Main.Version) {
+		return info.Path
+	}
+	return info.Path + "@" + info.Main.Version
+}

@@ -1,0 +1,111 @@
+package printer
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+)
+
+// RunTitle prints what has run, and its verdict.
+func (p Printer) RunTitle(r *scenarios.Result) {
+	fmt.Fprintf(p.Out, "%s, seed %d: %s\n", Title(r.Scenario, r.Config.Mistake), r.Config.Seed, p.Verdict(r.Verdict, r.Reason))
+}
+
+// RunNumbers prints the numbers of a run that took the real time wall.
+func (p Printer) RunNumbers(r *scenarios.Result, wall time.Duration) {
+	fmt.Fprintf(p.Out, "\n%s events, %s messages, %s operations, %s simulated in %s, trace hash %v\n",
+		prose.Large(r.Counts.Events), prose.Large(r.Counts.Messages), prose.Large(r.Operations), Duration(r.Simulated), Duration(wall), r.Hash)
+}
+
+// Lead prints the cause of a failure whose violation is only a symptom.
+func (p Printer) Lead(r *scenarios.Result, neighbors []explain.Neighbor) {
+	lead := explain.Lead(r, neighbors...)
+	if lead != "" {
+		fmt.Fprintf(p.Out, "\n%s\n", Indent(prose.Shorten(lead)))
+	}
+}
+
+// Explanation prints how a recorded run happened, and the mistake planted in it unless the scenario is nil.
+func (p Printer) Explanation(scenario *scenarios.Scenario, r *scenarios.Result, neighbors []explain.Neighbor) {
+	explanation := explain.Run(r, neighbors...)
+	if explanation.Headline != "" {
+		checker, message, _ := strings.Cut(explanation.Headline, ": ")
+		p.Violations([]checkers.Violation{{Checker: checker, Message: message}})
+	}
+	fmt.Fprintf(p.Out, "\n%s\n%s", p.Paint.Bold.Sprint("How it happened:"), prose.Shorten(explanation.Story()))
+	if friend.Of(r).Planned() != r {
+		fmt.Fprintln(p.Out, "\nThese steps are a shorter run with the same failure. The figures below are those of the run in the file.")
+	}
+	if scenario == nil {
+		return
+	}
+	if mistake, ok := scenario.Mistake(r.Config.Mistake); ok {
+		fmt.Fprintf(p.Out, "\nPlanted mistake: %s (%s)\n", mistake.Summary, mistake.Source)
+	}
+}
+
+// Files are the paths of what was written about a run, or "".
+type Files struct{ Trace, Page, Report, Disks string }
+
+// Lines returns where the files are.
+func (f Files) Lines() []string {
+	var lines []string
+	if f.Trace != "" {
+		lines = append(lines, "Trace:   "+f.Trace)
+	}
+	if f.Page != "" {
+		lines = append(lines, "Page:    "+f.Page)
+	}
+	if f.Report != "" {
+		lines = append(lines, "Report:  "+f.Report)
+	}
+	if f.Disks != "" {
+		lines = append(lines, "Disks:   "+f.Disks)
+	}
+	return lines
+}
+
+// ReplayResult says whether the replay shows what the file expects.
+func ReplayResult(repro *store.Repro, replay *replayer.Replay) string {
+	expected := "the saved run held"
+	if repro.Violation != nil {
+		expected = "the saved run violated " + repro.Violation.Checker
+	}
+	planted := repro.Mistake
+	left := planted != "" && replay.Result.Config.Mistake == "" // out of the run
+	switch {
+	case left && replay.Result.Verdict == checkers.Holds:
+		return fmt.Sprintf("Without mistake %s this run holds; with it, %s.", planted, expected)
+	case left && replay.SameViolation:
+		return fmt.Sprintf("The run fails without mistake %s too.", planted)
+	case replay.Renewal != "" && replay.SameViolation:
+		return fmt.Sprintf("Renewed: the run of the file no longer fails, but %s.", replay.Renewal)
+	case replay.OnlyListFails() && replay.SameViolation:
+		return "Reproduced by the file's list of steps. Its plan no longer fails that way: the code or the file has changed."
+	case replay.SameTrace && replay.SameViolation:
+		return "Reproduced: the run is the same as the saved one, event for event."
+	case replay.SameViolation && replay.Result.Verdict == checkers.Holds:
+		return fmt.Sprintf("The run holds, as the saved one did, but it is a different run (trace hash was %v): the code or the file has changed.", repro.TraceHash)
+	case replay.SameViolation:
+		return fmt.Sprintf("Reproduced, but it is a different run (trace hash was %v): the code or the file has changed.", repro.TraceHash)
+	case replay.Result.Verdict == checkers.Violated:
+		found := replay.Result.Violations[0]
+		if saved := repro.Violation; saved != nil && saved.Checker == found.Checker {
+			return fmt.Sprintf("Not reproduced: the saved run violated %s. This run violates %s.",
+				Property(saved.Checker, saved.Kind), Property(found.Checker, found.Kind))
+		}
+		return fmt.Sprintf("Not reproduced: %s, and this run violates %s.", expected, found.Checker)
+	case replay.Result.Verdict == checkers.Unknown: // the title has the reason
+		return fmt.Sprintf("Not reproduced: %s. This run does not show that it is fixed: hunt again.", expected)
+	default:
+		return fmt.Sprintf("Not reproduced: %s. That failure is %s.", expected, replay.Conclusion())
+	}
+}
