@@ -4,134 +4,260 @@
 //	go run ./examples/raft
 //
 // It exits with 0 if all of that has happened, and writes only to a temporary directory. With arguments it is the
-// command seedbed for Raft, and each of its steps is one call of that command.
+// command seedbed for Raft, which it first builds from the directory command. These commands make its steps:
+//
+//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --seeds 200
+//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --mistake raft.staleLeaderRead
+//	go run ./examples/raft replay FILE --explain --html failure.html
+//	go run ./examples/raft run raft --nodes 3 --set tuning=fixed --mistake raft.staleLeaderRead --seed SEED
+//
+// It is the first thing that a newcomer compiles, so it imports the stages of a hunt, and not the whole command. Those
+// are internal packages. To start a program of your own, copy the directory command, or examples/mystore.
 package main
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"log"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
+	"time"
 
-	"seedbed.example/cli"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/bundled/raftscenario"
+	"seedbed.example/internal/command/invocation"
+	"seedbed.example/internal/command/printer"
+	"seedbed.example/internal/command/terminal"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
 )
 
 // mistake breaks a rule of Raft. "go run ./examples/raft list raft" prints the others.
 const mistake, rule = "raft.staleLeaderRead", "a leader must ask a quorum before it answers a read"
 
-// These are the exit codes of the command.
-const holds, violated = 0, 1
+// seeds is the number of runs in a search.
+const seeds = 200
+
+// seedVariable makes this program run only one seed. Step 4 sets it for its new processes.
+const seedVariable = "SEEDBED_INTERNAL_RAFT_SEED"
+
+var raft = raftscenario.New()
 
 func main() {
-	if len(os.Args) > 1 {
-		cli.Main(builtin.Raft()) // it does not return
+	ctx := context.Background()
+	var err error
+	switch {
+	case os.Getenv(seedVariable) != "":
+		err = runSeed(ctx, os.Getenv(seedVariable))
+	case len(os.Args) > 1:
+		err = invocation.HandOver(ctx, module.Path+"/examples/raft/command")
+		fmt.Fprintln(os.Stderr, "seedbed:", err)
+		os.Exit(2) // as after any error of the command, for which 1 means a violation
+	default:
+		err = tour(ctx, os.Stdout)
 	}
-	if err := tour(); err != nil {
+	if err != nil {
 		log.Fatal(err)
 	}
 }
 
-func tour() error {
-	fmt.Print("== 1. Three correct Raft servers, under crashes, partitions, and faults of disks and clocks\n\n")
-	if err := seedbed(os.Stdout, holds, onCluster("hunt", "--seeds", "200")); err != nil {
+func tour(ctx context.Context, output io.Writer) error {
+	paint := terminal.NewPalette(output)
+	p := printer.Printer{Out: paint.Writer(output), Paint: paint}
+
+	fmt.Fprint(output, "== 1. Three correct Raft servers, under crashes, partitions, and faults of disks and clocks\n\n")
+	if err := showHolds(ctx, p, onCluster("")); err != nil {
 		return err
 	}
 
-	fmt.Printf("\n== 2. The same search with one rule broken: %s\n\n", rule)
+	fmt.Fprintf(output, "\n== 2. The same search with one rule broken: %s\n\n", rule)
 	dir, err := os.MkdirTemp("", "seedbed-raft-")
 	if err != nil {
 		return err
 	}
-	hunt, err := failure(onCluster("hunt", "--mistake", mistake, "--repros", dir))
+	found, err := findFailure(ctx, onCluster(mistake), dir)
 	if err != nil {
 		return err
 	}
-	found, before, after := hunt.FirstFailure, hunt.Shrunk.Before, hunt.Shrunk.After
-	fmt.Printf("Seed %s fails. Shrunk from %d faults and %d operations to %d and %d.\n",
-		found.SeedText, before.Faults, before.Operations, after.Faults, after.Operations)
+	before, after := found.Shrunk.Before, found.Shrunk.After
+	fmt.Fprintf(output, "Seed %d fails. Shrunk from %d faults and %d operations to %d and %d.\n",
+		found.Seed, before.Faults, before.Operations, after.Faults, after.Operations)
 
-	fmt.Print("\n== 3. The shrunk failure, step by step (3@1 is entry 3 of the log, from term 1)\n\n")
+	fmt.Fprint(output, "\n== 3. The shrunk failure, step by step (3@1 is entry 3 of the log, from term 1)\n\n")
 	page := filepath.Join(dir, "failure.html")
-	if err := seedbed(os.Stdout, violated, []string{"replay", found.Repro, "--explain", "--html", page}); err != nil {
+	if err := explain(ctx, p, found.Path, page); err != nil {
 		return err
 	}
 
-	fmt.Print("\n== 4. The original failure, twice more from its seed alone\n\n")
-	if err := repeat(found.SeedText); err != nil {
+	fmt.Fprint(output, "\n== 4. The original failure, twice more from its seed alone\n\n")
+	if err := repeat(ctx, output, found.Seed); err != nil {
 		return err
 	}
-	fmt.Printf("\nThe bug was found, shrunk and repeated. To see it drawn, open %s\n", page)
+	fmt.Fprintf(output, "\nThe bug was found, shrunk and repeated. To see it drawn, open %s\n", page)
 	return nil
+}
+
+// onCluster configures three servers with fixed timeouts, whose reports are short. The mistake may be "".
+func onCluster(mistake string) scenarios.Config {
+	return scenarios.Config{
+		Parameters: map[string]string{"nodes": "3", "tuning": "fixed"},
+		Mistake:    mistake,
+		Mixed:      true, // as in the command, so that a seed is the same run there
+	}
+}
+
+// showHolds makes a search that must hold, and prints what it has shown.
+func showHolds(ctx context.Context, p printer.Printer, config scenarios.Config) error {
+	hunt := explore.Hunt{Scenario: raft, Config: config, Seeds: seeds}
+	report, err := hunt.Run(ctx)
+	if err != nil {
+		return err
+	}
+	p.HuntTitle(report)
+	p.HuntFigures(report, "")
+	if report.Verdict() != checkers.Holds {
+		return fmt.Errorf("got the verdict %v, want %v", report.Verdict(), checkers.Holds)
+	}
+	return nil
+}
+
+// findFailure makes a search that must find a history which is not linearizable. It shrinks that run, and saves it in dir.
+func findFailure(ctx context.Context, config scenarios.Config, dir string) (*triage.Case, error) {
+	hunt := explore.Hunt{Scenario: raft, Config: config, Seeds: seeds}
+	report, err := hunt.Run(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if len(report.Failures) == 0 {
+		return nil, fmt.Errorf("none of %d runs has failed", report.Runs)
+	}
+	if err := wantNotLinearizable(report.Failures[0].Violations); err != nil {
+		return nil, err
+	}
+	how := triage.Triage{Shrink: hunt.Shrink(), Path: triage.In(dir)}
+	found, err := how.Run(ctx, report.FirstFailure())
+	if err != nil {
+		return nil, err
+	}
+	return found, found.SaveErr
+}
+
+// explain replays a repro file, prints the steps of its failure, and draws them on a page.
+func explain(ctx context.Context, p printer.Printer, file, page string) error {
+	repro, err := store.OpenRepro(file)
+	if err != nil {
+		return err
+	}
+	began := time.Now()
+	replay, err := replayer.Exact(ctx, repro, raft, true)
+	if err != nil {
+		return err
+	}
+	wall := time.Since(began)
+	if err := wantNotLinearizable(replay.Result.Violations); err != nil {
+		return err
+	}
+
+	// The story is that of the file's short list of steps. The neighbors, which each lack one fault, show what it needs.
+	told := friend.Of(replay.Result).Listed()
+	neighbors := triage.Neighbors(ctx, raft, told)
+	draw := func(w io.Writer) error { return triage.Page(raft, told, neighbors...).Write(ctx, w) }
+	if err := atomicfile.Write(page, draw); err != nil {
+		return err
+	}
+
+	p.RunTitle(replay.Result)
+	p.Lead(told, nil)
+	p.Explanation(raft, told, neighbors)
+	lines := []string{printer.ReplayResult(repro, replay)}
+	p.Block(append(lines, printer.Files{Page: page}.Lines()...))
+	p.RunNumbers(replay.Result, wall)
+	if !replay.SameTrace {
+		return fmt.Errorf("%s gave another run than the saved one", file)
+	}
+	return nil
+}
+
+// An outcome is what a new process reports about its run, as JSON.
+type outcome struct {
+	Events    uint64
+	TraceHash string
 }
 
 // repeat checks that a seed fails in two new processes, with the same events in both.
-func repeat(seed string) error {
-	var hashes [2]string
-	for i := range hashes {
-		run, err := failure(onCluster("run", "--mistake", mistake, "--seed", seed))
+func repeat(ctx context.Context, output io.Writer, seed uint64) error {
+	var runs [2]outcome
+	for i := range runs {
+		run, err := runInNewProcess(ctx, seed)
 		if err != nil {
 			return err
 		}
-		fmt.Printf("Seed %s is not linearizable: %d events, trace hash %s\n", seed, run.Events, run.TraceHash)
-		hashes[i] = run.TraceHash
+		fmt.Fprintf(output, "Seed %d is not linearizable: %d events, trace hash %s\n", seed, run.Events, run.TraceHash)
+		runs[i] = run
 	}
-	if hashes[0] != hashes[1] {
-		return fmt.Errorf("seed %s gave two different runs", seed)
+	if runs[0] != runs[1] {
+		return fmt.Errorf("seed %d gave two different runs", seed)
 	}
 	return nil
 }
 
-// onCluster returns the arguments of a command for three servers with fixed timeouts, whose reports are short.
-func onCluster(command string, flags ...string) []string {
-	return append([]string{command, "raft", "--nodes", "3", "--set", "tuning=fixed"}, flags...)
-}
-
-// A report is a part of what the commands hunt and run print as JSON.
-type report struct {
-	Violations   []struct{ Checker string }
-	Events       int
-	TraceHash    string
-	FirstFailure struct{ SeedText, Repro string }
-	Shrunk       struct{ Before, After size }
-}
-
-type size struct{ Faults, Operations int }
-
-// failure runs a command that must find a history which is not linearizable.
-func failure(args []string) (*report, error) {
-	var output bytes.Buffer
-	if err := seedbed(&output, violated, append(args, "--format", "json")); err != nil {
-		return nil, fmt.Errorf("%w\n%s", err, &output)
-	}
-	r := new(report)
-	if err := json.Unmarshal(output.Bytes(), r); err != nil {
-		return nil, err
-	}
-	if len(r.Violations) == 0 || r.Violations[0].Checker != "linearizability" {
-		return nil, fmt.Errorf("seedbed %v: got violations of %v, want one of linearizability", args, r.Violations)
-	}
-	return r, nil
-}
-
-// seedbed runs this program as the command, which must end with the exit code want.
-func seedbed(output io.Writer, want int, args []string) error {
+// runInNewProcess starts this program again, for [runSeed].
+func runInNewProcess(ctx context.Context, seed uint64) (outcome, error) {
 	self, err := os.Executable()
+	if err != nil {
+		return outcome{}, err
+	}
+	process := exec.CommandContext(ctx, self)
+	process.Env = append(os.Environ(), fmt.Sprintf("%s=%d", seedVariable, seed))
+	var complaint bytes.Buffer
+	process.Stderr = &complaint
+	text, err := process.Output()
+	if err != nil {
+		return outcome{}, fmt.Errorf("seed %d in a new process: %w\n%s", seed, err, &complaint)
+	}
+	var run outcome
+	err = json.Unmarshal(text, &run)
+	return run, err
+}
+
+// runSeed makes one run with the mistake, which must not be linearizable, and prints its outcome.
+func runSeed(ctx context.Context, seedText string) error {
+	seed, err := strconv.ParseUint(seedText, 10, 64)
 	if err != nil {
 		return err
 	}
-	cmd := exec.Command(self, args...)
-	cmd.Stdout, cmd.Stderr = output, os.Stderr
-	err = cmd.Run()
-	if cmd.ProcessState == nil { // it has not started
+	config := onCluster(mistake)
+	config.Seed = seed
+	result, err := executor.Run(ctx, raft, config)
+	if err != nil {
 		return err
 	}
-	if cmd.ProcessState.ExitCode() != want {
-		return fmt.Errorf("seedbed %v: %v, want %d", args, cmd.ProcessState, want)
+	if err := wantNotLinearizable(result.Violations); err != nil {
+		return err
+	}
+	return json.NewEncoder(os.Stdout).Encode(outcome{result.Counts.Events, result.Hash.String()})
+}
+
+// wantNotLinearizable returns an error unless the first violation of a run is one of linearizability.
+func wantNotLinearizable(violations []checkers.Violation) error {
+	if len(violations) == 0 {
+		return errors.New("got no violation, want one of linearizability")
+	}
+	if violations[0].Checker != "linearizability" {
+		return fmt.Errorf("got a violation of %s, want one of linearizability", violations[0].Checker)
 	}
 	return nil
 }

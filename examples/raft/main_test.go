@@ -1,37 +1,80 @@
 package main
 
 import (
+	"io"
 	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
+
+	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/command/printer"
 )
 
-// The example starts its own executable as the command, and here that is the test.
+// The example starts its own executable to repeat a seed, and here that is the test.
 func TestMain(m *testing.M) {
-	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-") {
+	if os.Getenv(seedVariable) != "" {
 		main()
+		return
 	}
 	m.Run()
 }
 
 func TestTheSeedOfAFailureRepeatsIt(t *testing.T) {
-	hunt, err := failure(onCluster("hunt", "--mistake", mistake, "--shrink=false", "--repros", t.TempDir()))
+	dir := t.TempDir()
+	found, err := findFailure(t.Context(), onCluster(mistake), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := repeat(hunt.FirstFailure.SeedText); err != nil {
+	if err := explain(t.Context(), printer.Printer{Out: io.Discard}, found.Path, filepath.Join(dir, "page.html")); err != nil {
+		t.Error(err)
+	}
+	if err := repeat(t.Context(), io.Discard, found.Seed); err != nil {
 		t.Error(err)
 	}
 }
 
 func TestAnyOtherResultIsAnError(t *testing.T) {
-	for _, c := range []struct{ flag, want string }{
-		{"--seeds=3", "exit status 0, want 1"},
-		{"--mistake=raft.noUpToDateCheck", "want one of linearizability"},
+	short := onCluster("")
+	short.Parameters["operations"] = "5"
+	short.Parameters["span"] = "100ms"
+	_, holds := findFailure(t.Context(), short, t.TempDir())
+	_, otherViolation := findFailure(t.Context(), onCluster("raft.noUpToDateCheck"), t.TempDir())
+	for want, err := range map[string]error{
+		"none of 200 runs has failed": holds,
+		"want one of linearizability": otherViolation,
+		"violated, want holds":        showHolds(t.Context(), printer.Printer{Out: io.Discard}, onCluster(mistake)),
+		"got no violation":            repeat(t.Context(), io.Discard, 0), // this seed holds even with the mistake
 	} {
-		_, err := failure(onCluster("hunt", c.flag, "--shrink=false", "--repros", t.TempDir()))
-		if err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("%s: got the error %v, want %q", c.flag, err, c.want)
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got the error %v, want %q", err, want)
+		}
+	}
+}
+
+// A newcomer waits until all of these are compiled.
+func TestItImportsOnlyWhatItNeeds(t *testing.T) {
+	list := exec.CommandContext(t.Context(), "go", "list", "-deps", ".")
+	list.Env = append(os.Environ(), "CGO_ENABLED=1") // as on a computer with a C compiler
+	list.Stderr = os.Stderr
+	output, err := list.Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	imported := strings.Fields(strings.ReplaceAll(string(output), module.Path+"/", ""))
+	if !slices.Contains(imported, "protocols/raft") {
+		t.Fatalf("the list lacks protocols/raft: %v", imported)
+	}
+
+	// Packages net and os/user use cgo.
+	heavy := regexp.MustCompile(`^(cli|simtest|scenarios/builtin|protocols/.*|net|net/http|os/user|runtime/cgo|go/.*|text/template)$`)
+	ofRaft := regexp.MustCompile(`^protocols/(raft|raft/kv|encoding|mistake|replog|rpc|tally|values|wal|backoff)$`)
+	for _, path := range imported {
+		if heavy.MatchString(path) && !ofRaft.MatchString(path) {
+			t.Errorf("the example depends on %s", path)
 		}
 	}
 }

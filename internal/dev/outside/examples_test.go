@@ -22,6 +22,9 @@ func TestCopiedExamples(t *testing.T) {
 		if testing.Short() && slices.Contains([]string{"etcd", "service", "postgres", "standins"}, name) {
 			continue // they take minutes to compile
 		}
+		if name == "raft" { // the rest imports internal packages
+			example = filepath.Join(example, "command")
+		}
 		t.Run(name, func(t *testing.T) {
 			dir, module := emptyDirectory(t), "example.com/"+name
 			if err := os.CopyFS(dir, os.DirFS(example)); err != nil {
@@ -41,6 +44,8 @@ func TestCopiedExamples(t *testing.T) {
 				run(t, dir, "go vet ./...; go test", 1, "upgrade kv", "Run again: .* "+module)
 			case "etcd": // a run takes up to a second, and the faults of seed 0 leave nothing to examine
 				run(t, dir, "SEEDBED_SEEDS=3 "+test+" -v -run TestCluster", 0, "3 seeds hold", passes)
+			case "raft":
+				run(t, dir, "go run . hunt raft --seeds 3", 0, "raft: holds")
 			case "standins":
 				run(t, dir, test, 0, "ok  \t"+module+"/kafka", "!no tests to run")
 			default:
