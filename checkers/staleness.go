@@ -7,9 +7,8 @@ import (
 	"sort"
 	"time"
 
-	"golang.org/x/exp/stats"
-
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/stats"
 	"seedbed.example/sim/history"
 )
 

@@ -7,9 +7,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
-	"golang.org/x/exp/stats"
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/base/stats"
 	"seedbed.example/sim/history"
 )
 

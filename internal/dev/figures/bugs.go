@@ -14,8 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/exp/stats"
-
+	"seedbed.example/internal/base/stats"
 	"seedbed.example/internal/search/explore"
 )
 

@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"golang.org/x/exp/stats"
+	"seedbed.example/internal/base/stats"
 )
 
 // The two ways to run tests with machines. Neither they nor their baselines run vet checks.

@@ -7,10 +7,9 @@ import (
 	"math"
 	"time"
 
-	"golang.org/x/exp/stats"
-
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
+	"seedbed.example/internal/base/stats"
 	"seedbed.example/scenarios"
 )
 

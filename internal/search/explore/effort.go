@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"golang.org/x/exp/stats"
+	"seedbed.example/internal/base/stats"
 )
 
 // SeedDistance is the distance between the first seeds of two hunts of [Hunt.Measure].

@@ -3,9 +3,8 @@ package compare
 import (
 	"time"
 
-	"golang.org/x/exp/stats"
-
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/stats"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
