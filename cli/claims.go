@@ -45,7 +45,7 @@ func (a *app) openClaim(name string) (savedFailure, error) {
 }
 
 // orClaims completes the names of claims once their prefix has been typed. Until then they would hide the files.
-func orClaims(other cobra.CompletionFunc) cobra.CompletionFunc {
+func orClaims(other completionFunc) completionFunc {
 	return func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		if strings.HasPrefix(typed, claims.Prefix) {
 			return namesOrFiles(words(claims.Names()...))(c, args, typed)

@@ -20,17 +20,20 @@ import (
 // A completer returns the names that may stand at a place, after the arguments of a command.
 type completer func(args []string) []row
 
+// A completionFunc is what cobra calls to complete a word. Only its newer versions have a name for the type.
+type completionFunc = func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective)
+
 // addCompletions tells the shell what the arguments and flags of a command and of its subcommands can be. A flag means
 // the same in all commands, so its name decides.
 func (a *app) addCompletions(root *cobra.Command) {
-	arguments := map[string]cobra.CompletionFunc{
+	arguments := map[string]completionFunc{
 		"run": names(a.scenarioNames), "hunt": names(a.scenarioNames), "list": names(a.listedNames),
 		"view": orClaims(namesOrFiles(a.scenarioNames)), "doctor": namesOrFiles(a.scenarioNames),
 		"replay":      orClaims(cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault)),
 		"learn start": names(lessonNames), "learn check": names(lessonNames), "learn hint": names(lessonNames),
 		"learn solution": names(lessonNames), "serve": directories,
 	}
-	flags := map[string]cobra.CompletionFunc{
+	flags := map[string]completionFunc{
 		"mistake": names(a.mistakeNames), "faults": namesOrFiles(profileNames), "set": a.completeSetting,
 		"strategy": names(strategyNames), "domains": names(words(strategy.DefaultDomains...)),
 		"model": names(modelNames), "level": names(levelNames), "design": names(designNames),
@@ -82,12 +85,12 @@ func (a *app) addCompletionCommand(root *cobra.Command) {
 }
 
 // names completes the names that begin with what was typed. Shells that can show their texts do so.
-func names(all completer) cobra.CompletionFunc {
+func names(all completer) completionFunc {
 	return func(_ *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		var found []string
 		for _, r := range all(args) {
 			if strings.HasPrefix(r.name, typed) {
-				found = append(found, strings.TrimSuffix(cobra.CompletionWithDesc(r.name, r.text), "\t"))
+				found = append(found, strings.TrimSuffix(r.name+"\t"+r.text, "\t"))
 			}
 		}
 		return found, cobra.ShellCompDirectiveNoFileComp
@@ -95,7 +98,7 @@ func names(all completer) cobra.CompletionFunc {
 }
 
 // namesOrFiles leaves it to the shell to complete a file if no name fits.
-func namesOrFiles(all completer) cobra.CompletionFunc {
+func namesOrFiles(all completer) completionFunc {
 	return func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		found, directive := names(all)(c, args, typed)
 		if len(found) == 0 {
@@ -110,7 +113,7 @@ func directories(*cobra.Command, []string, string) ([]string, cobra.ShellCompDir
 }
 
 // onlyFirst completes nothing after the first argument.
-func onlyFirst(complete cobra.CompletionFunc) cobra.CompletionFunc {
+func onlyFirst(complete completionFunc) completionFunc {
 	return func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		if len(args) > 0 {
 			return nil, cobra.ShellCompDirectiveNoFileComp

@@ -2,7 +2,7 @@ module seedbed.example/integrations/nats
 
 go 1.27.0
 
-// The version of .ci/toolchains, whose builds it shares.
+// The newer Go of .ci/tools, whose builds it shares.
 toolchain go1.27.3
 
 require (
@@ -23,7 +23,6 @@ require (
 	github.com/nats-io/jwt/v2 v2.9.1 // indirect
 	github.com/nats-io/nkeys v0.5.1 // indirect
 	golang.org/x/crypto v0.61.0 // indirect
-	golang.org/x/exp v0.0.0-20261211212107-2c960c75c82f // indirect
 	golang.org/x/sys v0.51.0 // indirect
 	golang.org/x/time v0.16.0 // indirect
 	pgregory.net/rapid v1.3.0 // indirect

@@ -8,8 +8,9 @@ import (
 	"os/exec"
 	"strings"
 
-	"golang.org/x/exp/stats"
 	"golang.org/x/perf/benchfmt"
+
+	"seedbed.example/internal/base/stats"
 )
 
 // A benchmarkTable is a table of times that Go benchmarks report.
@@ -161,7 +162,7 @@ func (r benchmarkRun) run(ctx context.Context, count int) ([]byte, error) {
 	if r.machines {
 		args = []string{"tool", "simtest"}
 	}
-	args = append(args, "-C", r.dir, "-run=^$", "-bench="+r.pattern, "-benchtime="+r.length, fmt.Sprint("-count=", count))
+	args = append(args, "-C", r.dir, "-tags=long", "-run=^$", "-bench="+r.pattern, "-benchtime="+r.length, fmt.Sprint("-count=", count))
 	command := exec.CommandContext(ctx, "go", args...)
 	command.Stderr = os.Stderr
 	output, err := command.Output()

@@ -19,8 +19,9 @@ type source struct {
 }
 
 func loadSource() (*source, error) {
+	// With NeedDeps the types come from the source. The compiler's export data may be too new for package packages.
 	const mode = packages.NeedName | packages.NeedModule | packages.NeedTypes | packages.NeedSyntax |
-		packages.NeedTypesInfo | packages.NeedImports
+		packages.NeedTypesInfo | packages.NeedImports | packages.NeedDeps
 	loaded, err := packages.Load(&packages.Config{Mode: mode}, "./cli", "./simtest", "./checkers/...", "./clock",
 		"./models", "./scenarios", "./sim/...", "./protocols/mistake", "./internal/teach/grading",
 		"./internal/base/...", "./internal/report/...", "./internal/pipeline/...", "./internal/search/...")

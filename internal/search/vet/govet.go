@@ -1,6 +1,10 @@
 package vet
 
 import (
+	"encoding/json"
+	"fmt"
+	"log"
+	"os"
 	"slices"
 	"strings"
 
@@ -20,4 +24,34 @@ func CalledByGo(arguments []string) bool {
 
 // ServeGo answers the request of go vet in the arguments of this program, and
 // exits.
-func ServeGo() { unitchecker.Main(Analyzer) }
+func ServeGo() {
+	request := os.Args[len(os.Args)-1]
+	if strings.HasSuffix(request, "vet.cfg") {
+		if err := redirectOutput(request); err != nil {
+			log.Fatal(err)
+		}
+	}
+	unitchecker.Main(Analyzer)
+}
+
+// redirectOutput sends the standard output to the file that a request names for it, from which go vet reads and caches
+// the findings. Package unitchecker does so itself from v0.39.0 on, but requiring that would raise x/sys for all users.
+func redirectOutput(request string) error {
+	text, err := os.ReadFile(request)
+	if err != nil {
+		return err
+	}
+	var config struct{ Stdout string }
+	if err := json.Unmarshal(text, &config); err != nil {
+		return fmt.Errorf("%s: %w", request, err)
+	}
+	if config.Stdout == "" {
+		return nil
+	}
+	file, err := os.Create(config.Stdout)
+	if err != nil {
+		return err
+	}
+	os.Stdout = file
+	return nil
+}
