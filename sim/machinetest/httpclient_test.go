@@ -1,4 +1,4 @@
-//go:build linux && (amd64 || arm64)
+//go:build linux && (amd64 || arm64) && (long || slow)
 
 //seedbed:allow its HTTP code runs on simulated machines, or through web.Client
 
