@@ -21,6 +21,8 @@ type release struct {
 
 // build compiles the tests with the release, into a new directory in temp. It also returns the version.
 func (r release) build(ctx context.Context, temp string) (*testBinary, string, error) {
+	restore := useGo(neededGo[r.dir])
+	defer restore()
 	temp, err := os.MkdirTemp(temp, "")
 	if err != nil {
 		return nil, "", err

@@ -28,11 +28,19 @@ type testBinary struct {
 	env     []string // for the go command
 }
 
+// useGo selects a version of Go for the commands that this process starts. The version "" changes nothing.
+func useGo(version string) (restore func()) {
+	before := os.Getenv("GOTOOLCHAIN")
+	os.Setenv("GOTOOLCHAIN", cmp.Or(version, before))
+	return func() { os.Setenv("GOTOOLCHAIN", before) }
+}
+
+// neededGo has the modules that Go 1.26 can't build.
+var neededGo = map[string]string{"integrations/nats": otherGo}
+
 func (b *testBinary) build(ctx context.Context) error {
-	if b.version != "" {
-		defer os.Setenv("GOTOOLCHAIN", os.Getenv("GOTOOLCHAIN"))
-		os.Setenv("GOTOOLCHAIN", b.version)
-	}
+	restore := useGo(b.version)
+	defer restore()
 	args := slices.Concat([]string{"-c", "-o", b.path}, b.flags, []string{b.tests})
 	command := exec.CommandContext(ctx, "go", append([]string{"test"}, args...)...)
 	if b.overlay {

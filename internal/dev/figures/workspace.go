@@ -70,6 +70,8 @@ func (w *workspace) command() (string, error) {
 
 // tests builds the tests of a directory of this repository for machines, and returns the path of the binary.
 func (w *workspace) tests(dir string) (string, error) {
+	restore := useGo(neededGo[dir])
+	defer restore()
 	binary := filepath.Join(w.root, filepath.Base(dir)+".test")
 	_, err := w.run(".", 0, nil, "go", "tool", "simtest", "-C", dir, "-c", "-o", binary, "-gcflags=all=-dwarf=false")
 	return binary, err

@@ -34,8 +34,8 @@ func scriptsOfWorkflow(page string) (scripts []string) {
 	return scripts
 }
 
-// Each step runs as on a new runner: with the Go of go.mod, without the clone, and with empty caches of Seedbed and of
-// modules. Only GOCACHE is inherited, since filling it takes minutes.
+// Each step runs as on a new runner: without the clone, and with empty caches of Seedbed and of modules. Only GOCACHE
+// is inherited, since filling it takes minutes.
 func TestSlowWorkflowFindsTheBugOfLogstore(t *testing.T) {
 	scripts := scriptsOfWorkflow(read(t, clone()+"/docs/guides/ci.md"))
 	if len(scripts) != 2 {
@@ -48,17 +48,16 @@ func TestSlowWorkflowFindsTheBugOfLogstore(t *testing.T) {
 		sed -i 's,=> ../seedbed,=> ../missing,' go.mod vendor/modules.txt`, 0)
 
 	// A runner has its toolchain outside of the module cache. It gets another module cache here, with the same effect.
-	const runner = `root=$(GOTOOLCHAIN=go$(sed -n 's/^go //p' go.mod) go env GOROOT)
+	const runner = `root=$(go env GOROOT)
 		unset GOROOT
 		export GOCACHE=$(go env GOCACHE) PATH=$root/bin:$PATH GOTOOLCHAIN=local GOPROXY=off
 		export XDG_CACHE_HOME=%[1]q/cache GOMODCACHE=%[1]q/modules GITHUB_STEP_SUMMARY=%[1]q/summary.md
 		rm -rf _artifacts testdata
-		go version
 	`
 	for _, script := range scripts {
 		temporary := t.TempDir()
 		script = regexp.MustCompile(`SEEDBED_FOR=\S+`).ReplaceAllString(script, "SEEDBED_FOR=20s")
-		output := run(t, dir, fmt.Sprintf(runner, temporary)+script, 1, `go version go1\.26\.0 `, "FAIL: TestStore", "log corrupt")
+		output := run(t, dir, fmt.Sprintf(runner, temporary)+script, 1, "FAIL: TestStore", "log corrupt")
 		t.Log(output)
 		run(t, dir, "find _artifacts testdata/seedbed", 0, `\.html`, `repro\.json`)
 		if strings.Contains(script, "SEEDBED_SUMMARY") {

@@ -43,6 +43,7 @@ func TestOverlayFollowsItsPaths(t *testing.T) {
 	must(t, toolchain.CheckApplies(t.Context()))
 }
 
+// Go 1.26.0 to 1.26.4 miss files of an overlay that are less than two seconds old: see backdate.
 func TestOverlayIsRepairedAndNeverLooksNew(t *testing.T) {
 	toolchain := writtenToolchain(t)
 	path := filepath.Join(filepath.Dir(toolchain.Overlay), "testing/internal/textfile.go")
