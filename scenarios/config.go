@@ -41,8 +41,9 @@ type Config struct {
 	// WithoutC has the import paths of programs that are built without cgo if they can be. A saved run keeps its builds so.
 	WithoutC []string
 
-	// Steps is set by Seedbed for a failure of nodes that was shrunk to a list of steps. Plan then has only the faults
-	// that are no steps, such as those of clocks and disks.
+	// Steps is not for users: its type is internal, and may change in any release. Seedbed sets it for a failure of
+	// nodes that was shrunk to a list of steps. Plan then has only the faults that are no steps, such as those of
+	// clocks and disks.
 	Steps *steplist.List `json:"-"`
 }
 

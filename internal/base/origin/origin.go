@@ -15,7 +15,7 @@ import (
 	"seedbed.example/internal/base/variables"
 )
 
-// An Origin is where a run was made. Files of the releases have the zero value.
+// An Origin is where a run was made. Files of the releases up to 012e048a have the zero value.
 type Origin struct {
 	Platform string // see [Platform]
 	Sources  string // see [Sources]
@@ -43,7 +43,7 @@ func PlatformFor(architecture string) string {
 }
 
 // Foreign reports whether the run was made on another platform. A file without one counts as from linux/amd64: there
-// the runs of the releases have stayed the same, and on arm64 they have not.
+// the runs of the releases up to 012e048a have stayed the same, and on arm64 they have not.
 func (o Origin) Foreign(here string) bool { return cmp.Or(o.Platform, "linux/amd64") != here }
 
 // NotRepeated explains a foreign failure that passes although the code has not changed.

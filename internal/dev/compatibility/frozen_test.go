@@ -39,11 +39,13 @@ var buildingOpeners = []opener{
 	{`(schedules)/(go\.mod|\w+_test\.go|testdata/seedbed/\w+/\d+\.schedule)`, runSchedules},
 	{`(lessons)/\w+/(README\.md|\.(hints|version|finished)|(solution/)?\w+\.go)`, continueLessons},
 	{`(programs)/(\w+_test\.go|server/main\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayPrograms},
+	{`(protocol)/(\w+_test\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayProtocol},
 }
 
 var openers = []opener{
 	{`(unshrunk/.*\.repro\.json)`, replayUnshrunk},
-	{`(.*\.repro\.json)`, openRepro},
+	{`(zerodraws)/(\w+_test\.go|testdata/seedbed/\w+/.*\.repro\.json)`, openZeroDraws},
+	{`(.*\.repro\.json)`, openAndReplayList},
 	{`(plans/every-kind\.plan\.json)`, openPlanOfEveryKind},
 	{`(plans/primarybackup\.catchup\.plan\.json)`, runPlan},
 	{`(histories/\w+\.(holds|violated)\.jsonl)`, checkHistory},

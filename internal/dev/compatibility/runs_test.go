@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -81,19 +82,42 @@ func finishHunt(t *testing.T, dir string) {
 	}
 }
 
-// replayPrograms runs a user's tests of a program with their saved failures. Each must fail without a new search.
-func replayPrograms(t *testing.T, dir string) {
+// savedFailures returns the repro files of the tests in a directory.
+func savedFailures(t *testing.T, dir string) []string {
+	t.Helper()
 	saved, err := filepath.Glob(dir + "/testdata/seedbed/*/*.repro.json")
 	if err != nil || len(saved) == 0 {
 		t.Fatalf("no saved failures: %v", err)
 	}
+	return saved
+}
+
+// testOf returns the name of the test that has saved a file.
+func testOf(file string) string { return filepath.Base(filepath.Dir(file)) }
+
+// replayPrograms runs a user's tests of a program with their saved failures. With the Go that saved them, each must
+// fail without a new search.
+func replayPrograms(t *testing.T, dir string) {
+	saved := savedFailures(t, dir)
 	// The order of a map depends on the processor and on the version of Go.
 	if runtime.GOOS != "linux" || runtime.GOARCH != "amd64" {
 		return
 	}
-	test := exec.CommandContext(t.Context(), "go", "tool", "simtest", "-count=1", "-json", ".")
+	const mapOrder = "TestMapOrder"
+	args := []string{"tool", "simtest", "-count=1", "-json"}
+	stillFails := " still fails\n"
+	if recorded := reproOf(t, saved[0]).Versions.Go; recorded != runtime.Version() {
+		t.Logf("The files were saved with %s, and this is %s, whose runs may differ. So a search may renew a failure, "+
+			"and the file of %s is only read.", recorded, runtime.Version(), mapOrder)
+		args = append(args, "-skip="+mapOrder)
+		saved = slices.DeleteFunc(saved, func(file string) bool { return testOf(file) == mapOrder })
+		stillFails = " still fails"
+	}
+
+	test := exec.CommandContext(t.Context(), "go", append(args, ".")...)
 	test.Dir = moduleWithTests(t, dir)
-	test.Env = append(os.Environ(), "GOTOOLCHAIN="+reproOf(t, saved[0]).Versions.Go, "CGO_ENABLED=0")
+	// The go command that runs this test is the first in PATH. It must not download another one.
+	test.Env = append(os.Environ(), "GOTOOLCHAIN=local", "CGO_ENABLED=0")
 	events, _ := run(t, test, 1)
 	outputs := make(map[string]string) // of each test, with its subtests
 	for line := range strings.Lines(events) {
@@ -102,10 +126,10 @@ func replayPrograms(t *testing.T, dir string) {
 		outputs[name] += event.Output
 	}
 	for _, file := range saved {
-		name := filepath.Base(filepath.Dir(file))
+		name := testOf(file)
 		repro := reproOf(t, file)
-		contains(t, outputs[name], filepath.Base(file)+" still fails\n", repro.Violation.Kind)
-		if name == "TestMapOrder" { // the others use package web, which may make more requests than it did
+		contains(t, outputs[name], filepath.Base(file)+stillFails, repro.Violation.Kind)
+		if name == mapOrder { // others use package web, which may make more requests than it did
 			contains(t, outputs[name], repro.Violation.Message, "trace hash "+repro.TraceHash.String())
 		}
 	}

@@ -51,6 +51,11 @@ func TestVariablesRemain(t *testing.T) {
 		names = append(names, v.name)
 	}
 
+	const withDepth = "SEEDBED_STRATEGY=pct" // the default search has no depth
+	contains(t, test(0, withDepth, "SEEDBED_DEPTH=2"), "--- PASS: TestIdleServer")
+	contains(t, test(1, withDepth, "SEEDBED_DEPTH=deep"), "SEEDBED_DEPTH")
+	names = append(names, "SEEDBED_DEPTH")
+
 	test(0, "SEEDBED_DOCTOR=1", "SEEDBED_FROM=7", "SEEDBED_DOCTOR_OUT=doctor.txt")
 	contains(t, string(read(t, filepath.Join(dir, "doctor.txt"))), "seedbed-doctor 7 ")
 	const fails, small = "IDLE_SERVER_FAILS=yes", "SEEDBED_SET=faults=calm operations=2"
@@ -72,5 +77,10 @@ func TestVariablesRemain(t *testing.T) {
 		}
 	}
 	names = append(names, "SEEDBED_DEBUG", "SEEDBED_SCHEDULE", "SEEDBED_POSTGRES", "SEEDBED_REDIS")
+	// This one has an effect only on builds for arm64, which internal/guest/overlay tests.
+	if out := test(0, "SEEDBED_LIKE_AMD64=0"); strings.Contains(out, "SEEDBED_LIKE_AMD64") {
+		t.Errorf("SEEDBED_LIKE_AMD64 is not accepted:\n%s", out)
+	}
+	names = append(names, "SEEDBED_LIKE_AMD64")
 	compatibility.Offers(t, root, "variables.txt", names)
 }

@@ -21,7 +21,7 @@ const (
 	numberMemfdCreate = syscall.SYS_MEMFD_CREATE
 )
 
-// numbersOnAMD64 are those of the calls of arm64. There are none if the user asks for the runs of the releases.
+// numbersOnAMD64 are those of the calls of arm64. There are none if the user asks for the runs of release 012e048a.
 var numbersOnAMD64 = func() (numbers []uintptr) {
 	setting, _ := syscall.Getenv("SEEDBED_LIKE_AMD64")
 	if setting == "0" {

@@ -15,7 +15,7 @@ func (r savedRun) foreignOrigin(now store.Versions, sameTrace bool) *origin.Orig
 	if onlyNodes || sameTrace || r.Violation == nil {
 		return nil
 	}
-	// Without a change of the programs, nothing tells a fix from a file that a release has saved on arm64.
+	// Without a change of the programs, nothing tells a fix from a file that an old release has saved on arm64.
 	unexplained := r.mayBeFromARM64(now) && len(now.Programs) > 0 && r.samePrograms(now)
 	if saved.Foreign(now.Platform) || unexplained {
 		return &saved
@@ -23,7 +23,7 @@ func (r savedRun) foreignOrigin(now store.Versions, sameTrace bool) *origin.Orig
 	return nil
 }
 
-// mayBeFromARM64 reports whether a run with real code was saved by a release, and has no program that needs amd64.
+// mayBeFromARM64 reports whether a run with real code was saved up to 012e048a, and has no program that needs amd64.
 func (r savedRun) mayBeFromARM64(now store.Versions) bool {
 	needsAMD64 := func(b child.Build) bool { return b.Cgo || b.Go == "" }
 	return now.Platform != "" && r.Versions.Platform == "" && !slices.ContainsFunc(r.Versions.Programs, needsAMD64)

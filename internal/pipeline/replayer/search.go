@@ -92,7 +92,7 @@ func (s *search) surveyRuns(seeds int) []scenarios.Config {
 
 // widen adds the original run to the neighborhood, as far as today's Setup allows its faults.
 func (s *search) widen(ctx context.Context) error {
-	// A file without a measurement is most likely from a release, and its seed still gives the original run there.
+	// A file without a measurement is most likely from an old release, and its seed still gives the original run there.
 	config := s.near.larger
 	config.Plan, config.SearchVersion = nil, runspec.FirstSearch
 	drawn, err := s.survey.run(ctx, config)
