@@ -133,6 +133,9 @@ func TestKilledWorkersAndServer(t *testing.T) {
 	h := explore.Hunt{
 		Scenario: builtin.Paxos(), Config: scenarios.Config{Mistake: "paxos.acceptKeepsPromise"}, From: 5000, Seeds: 10_000, KeepGoing: true,
 	}
+	if testing.Short() { // for the race detector, with which this hunt still lasts long enough for the kills
+		h.Seeds /= 5
+	}
 	want := summary(mustRun(t, h))
 
 	fleet, err := connect(t.Context(), address)

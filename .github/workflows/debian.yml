@@ -6,6 +6,10 @@ on:
       command:
         type: string
         required: true
+      cache:
+        description: Whether to keep Go's caches for the next run
+        type: boolean
+        default: false
 permissions:
   contents: read
 jobs:
@@ -22,10 +26,23 @@ jobs:
           df -h /
       - name: Allow user namespaces, which rootless Podman needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      # A cache can't be changed, so each commit saves its own, and starts from the latest one.
+      - if: inputs.cache
+        uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: ${{ runner.temp }}/caches
+          key: go-${{ hashFiles('.ci/Dockerfile') }}-${{ github.sha }}
+          restore-keys: go-${{ hashFiles('.ci/Dockerfile') }}-
       - name: Build the image
         run: docker build --tag seedbed-ci .ci
       # The privileges are for the checks that use mounts, loop devices and network namespaces.
       - name: ${{ inputs.command }}
         env:
           COMMAND: ${{ inputs.command }}
-        run: docker run --rm --init --privileged --shm-size 2g --volume "$PWD:/seedbed" seedbed-ci bash -c "$COMMAND"
+        run: >-
+          docker run --rm --init --privileged --shm-size 2g --volume "$PWD:/seedbed"
+          --volume "$RUNNER_TEMP/caches/builds:/root/.cache" --volume "$RUNNER_TEMP/caches/modules:/root/go"
+          seedbed-ci bash -c "$COMMAND"
+      - if: inputs.cache
+        name: Let the runner read the caches
+        run: sudo chown -R "$(id -u)" "$RUNNER_TEMP/caches"

@@ -12,4 +12,6 @@ jobs:
   run:
     uses: ./.github/workflows/debian.yml
     with:
-      command: .ci/run
+      # A push has no base. It runs only the gate, and leaves the cache from which pull requests start.
+      command: .ci/run ${{ github.event.pull_request.base.sha }}
+      cache: true

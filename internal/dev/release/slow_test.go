@@ -94,13 +94,32 @@ func TestRenamedModule(t *testing.T) {
 	test := func(name, script string) {
 		t.Run(name, func(t *testing.T) { shell{t, s.dir, s.env}.run(script, 0) })
 	}
-	tested := s.run(`go list -tags long -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...`, 0)
-	for pkg := range strings.FieldsSeq(tested) {
-		dir := "." + strings.TrimPrefix(pkg, s.dir)
-		test(strings.ReplaceAll(dir, "/", "-"), "go test -vet=off -tags long "+dir)
+	test("types", "GOFLAGS=\"$GOFLAGS -tags=slow\" go run ./internal/dev/typecheck linux/amd64 . fleet")
+	for _, dir := range packagesThatKnowThePath(s) {
+		test(strings.ReplaceAll(dir, "/", "-"), "go test -vet=off "+dir)
 	}
+	// These long tests open the frozen files, find the source, and tell the code of a machine from that of Seedbed.
+	test("long", "go test -vet=off -tags long ./internal/dev/compatibility ./internal/teach/source")
+	test("machines", "go tool simtest -tags long -run 'RareSite|Copie|RenamedFunction' ./sim/machinetest")
 	test("fleet", "go -C fleet test -vet=off -run Release .")
 	// The frozen repro files name their tests and the functions that panic by the former path.
 	test("frozen", `cd integrations/etcdraft/etcd34; cp ../../../`+frozen+`ebdbc4f/repros/integrations/etcdraft/etcd34/* \
 		testdata/known; go test -vet=off -v -run TestKnownFailures . | grep -e '--- PASS: TestKnownFailures'`)
+}
+
+// packagesThatKnowThePath returns those of the root module whose files use the module path for more than an import.
+func packagesThatKnowThePath(s shell) (dirs []string) {
+	uses := s.run(`git grep -IE 'module\.(Path|Former)|Some-One/seedbed' -- ':!*.md' |
+		grep -vE ':\s*(import )?(\w+ )?"example\.com/[^" ]*"$' | sed -E 's#(/testdata/[^:]*|/[^/:]*):.*##'`, 0)
+	tested := s.run(`go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...`, 0)
+	for dir := range strings.FieldsSeq(tested) {
+		dir = strings.TrimPrefix(dir, s.dir+"/")
+		if slices.Contains(strings.Split(uses, "\n"), dir) {
+			dirs = append(dirs, "./"+dir)
+		}
+	}
+	if !slices.Contains(dirs, "./simtest") {
+		s.Fatalf("got the packages %q, want simtest among them: it prints commands with the path", dirs)
+	}
+	return dirs
 }

@@ -1,0 +1,95 @@
+package main
+
+import "strings"
+
+// A step is one of .ci/slow, with what it depends on.
+//
+// A step that takes minutes names the packages that it tests or builds, and runs after any change of what they import.
+// The longest steps repeat the checks of .ci/run with more seeds, or on other platforms and software. By their imports
+// nearly every change would select them, so they name only the files that they are about, and otherwise run at night.
+type step struct {
+	name   string
+	tests  []string // directories, with all packages below them; "." is the root module
+	having string   // if it is set, only the packages with this text in their tests are tested
+	builds []string // packages that it builds with the go command
+	files  []string // patterns of files and directories
+}
+
+// usedByAll are the files that select all steps, like those that no rule knows.
+var usedByAll = []string{"go.mod", "go.sum", ".ci/slow", ".ci/steps", ".ci/tools", ".ci/Dockerfile"}
+
+// checkedByGate are the files outside of packages that .ci/run checks. They select only the steps that name them.
+var checkedByGate = []string{
+	"*.md", "*/*.md", "docs", "testdata/hashes", ".github", ".gitignore",
+	".ci/run", ".ci/hashes", ".ci/js", ".ci/lint-c", ".ci/lint-overlay",
+}
+
+const (
+	command = "cmd/seedbed"
+	tool    = "cmd/simtest"
+	repros  = "internal/search/explore/testdata"
+	frozen  = "testdata/release*"
+	kernel  = "internal/guest/linux"
+	overlay = "internal/guest/overlay"
+)
+
+// stepsOf returns the steps, the longest first. It leaves out "tools", which only installs programs.
+func stepsOf(t *tree) []step {
+	steps := []step{
+		{name: "outside", files: []string{
+			"internal/dev/outside", "docs/guides", "docs/course", "examples", tool,
+			"internal/guest/gobuild", "internal/guest/machine/restart*", "internal/guest/child/build*",
+		}},
+		{name: "sweeps", files: []string{
+			"internal/dev/slow", "internal/dev/sweeps", "examples/flaws", "protocols", "checkers", "models",
+			"scenarios/builtin", "internal/bundled", "sim/faults", "internal/pipeline/*shrinker", "sim/machinetest/*slow*",
+		}},
+		{name: "release", files: []string{"internal/dev/release", "scripts/release", "LICENSE", "internal/teach/archive", "internal/teach/source"}},
+		{name: "race", tests: []string{".", "fleet"}, builds: []string{tool}},
+		{name: "mutations", files: []string{"internal/dev/mutations"}},
+		{name: "course", files: []string{"internal/teach/course"}},
+		{name: "race-long", files: []string{
+			"internal/pipeline/executor", "internal/search/schedules", "internal/search/testrun", "internal/guest/pgserver",
+			"sim/postgres", "fleet",
+		}},
+		{name: "lint", files: []string{".ci/lint", "integrations", "examples/etcd", "examples/postgres", "examples/redis", "examples/service", "examples/standins"}},
+		{name: "arm64", files: []string{".ci/arm64", overlay, kernel + "/*_arm64*", "internal/guest/machine", "internal/base/origin"}},
+		{name: "postgres-long", files: []string{"integrations/postgres", "examples/postgres", "sim/postgres", "internal/guest/pg*"}},
+		{name: "postgres", tests: []string{"integrations/postgres", "examples/postgres"}, builds: []string{tool}},
+		{name: "toolchains", files: []string{".ci/toolchains"}, builds: []string{command}, tests: []string{
+			"internal/guest", "internal/search/schedules", "internal/search/vet", "sim/machinetest", "sim/nativetest",
+		}},
+		{name: "compatibility", files: []string{".ci/compatibility", frozen, "internal/dev/compatibility"}},
+		{name: "determinism", builds: []string{command}, files: []string{".ci/determinism", ".ci/scenarios", repros}},
+		{name: "rename", files: []string{"internal/dev/release", "scripts/rename-module", "internal/base/module"}},
+		{name: "platforms", tests: []string{"internal/report/explain", "sim/machinetest", overlay}},
+		{name: "windows", files: []string{
+			".ci/windows", ".gitattributes", "*/*_windows*", "*/*/*/*_windows*", "internal/base/shell", "internal/base/filename",
+			"examples/raft", "examples/register",
+		}},
+		{name: "containers", files: []string{".ci/containers", "internal/guest/container", tool, "examples/logstore"}},
+		{name: "manual", tests: []string{"internal/dev/outside", "examples"}, builds: []string{command, tool}, files: []string{"README.md", "docs", frozen}},
+		{name: "browser", tests: []string{"internal/dev/browser"}, builds: []string{command}, files: []string{repros, frozen, "docs/course"}},
+		{name: "hunts", builds: []string{command}, files: []string{".ci/hunts", ".ci/any", ".ci/scenarios", "scenarios/builtin/testdata"}},
+		{name: "fuzz", tests: []string{"."}, having: "func Fuzz", files: []string{".ci/fuzz"}},
+		{name: "redis", tests: []string{"examples/redis", "integrations/native"}, builds: []string{tool}},
+		{name: "fleet", tests: []string{"fleet"}, files: []string{frozen, "sim/machinetest/testdata"}},
+		{name: "linux", files: []string{"internal/dev/linux", kernel, overlay, "network/tcp"}},
+		{name: "namespaces", files: []string{"fleet"}},
+		{name: "benchmarks", tests: []string{"."}, having: "func Benchmark", files: []string{"internal/dev/floors"}},
+		{name: "modules", tests: t.modules, builds: []string{tool}, files: []string{".ci/modules"}},
+		{name: "known", tests: []string{"integrations"}, builds: []string{tool}},
+		{name: "ext4", files: []string{kernel, "storage"}},
+		{name: "findings", files: []string{"integrations/stores"}},
+		{name: "readers", tests: []string{"internal/dev/readers"}, builds: []string{command}},
+		{name: "figures", tests: []string{"internal/dev/figures"}, files: []string{"docs/measurements"}},
+		{name: "adapters", files: []string{"integrations/etcdraft"}},
+	}
+	for _, dir := range t.modules {
+		released := strings.HasPrefix(dir, "integrations/") && dir != "integrations/postgres"
+		if released || dir == "examples/etcd" || dir == "examples/standins" {
+			steps = append(steps, step{name: "module:" + dir, files: []string{dir}})
+		}
+	}
+	return steps
+}

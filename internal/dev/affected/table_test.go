@@ -1,0 +1,83 @@
+//go:build linux && (long || slow)
+
+package main
+
+import (
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// readRepository needs git, which is why these tests have the tag "long".
+func readRepository(t *testing.T) (*tree, []string) {
+	t.Chdir("../../..")
+	files, err := gitFiles("ls-files", "-z", "--cached", "--others", "--exclude-standard")
+	if err != nil {
+		t.Fatal(err)
+	}
+	tree, err := readTree(os.DirFS("."), files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return tree, files
+}
+
+func TestTableHasTheStepsOfTheScript(t *testing.T) {
+	tree, _ := readRepository(t)
+	output, err := exec.CommandContext(t.Context(), "bash", ".ci/slow", "--list").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := slices.Sorted(strings.FieldsSeq(string(output)))
+	got := []string{"tools"}
+	for _, s := range stepsOf(tree) {
+		got = append(got, s.name)
+	}
+	slices.Sort(got)
+	if !slices.Equal(got, want) {
+		t.Errorf("the table has the steps\n%v\nand .ci/slow has\n%v", got, want)
+	}
+}
+
+// A pattern that a move has left behind would silently select nothing.
+func TestEachPatternFitsAFile(t *testing.T) {
+	tree, files := readRepository(t)
+	patterns := slices.Concat(usedByAll, checkedByGate)
+	for _, s := range stepsOf(tree) {
+		patterns = slices.Concat(patterns, s.tests, s.builds, s.files)
+	}
+	for _, pattern := range patterns {
+		fits := func(file string) bool { return matches(file, []string{pattern}) }
+		if pattern != "." && !slices.ContainsFunc(files, fits) {
+			t.Errorf("no file fits %q", pattern)
+		}
+	}
+}
+
+func TestEachFileIsKnown(t *testing.T) {
+	tree, files := readRepository(t)
+	files = slices.DeleteFunc(files, func(file string) bool { return matches(file, usedByAll) })
+	if reason := whyAll(tree, stepsOf(tree), files); reason != "" {
+		t.Errorf("%s: add it to table.go", reason)
+	}
+}
+
+func TestCodeThatTheGateDoesNotRunSelectsItsStep(t *testing.T) {
+	tree, _ := readRepository(t)
+	for file, want := range map[string]string{
+		"internal/guest/pgwire/new.go":    "postgres",
+		"internal/pipeline/store/new.go":  "fleet",
+		"internal/report/page/new.js":     "browser",
+		"internal/guest/overlay/edits.go": "toolchains",
+		"sim/redis/new.go":                "redis",
+		"docs/guides/protocol.md":         "manual",
+	} {
+		chosen := choose(tree, stepsOf(tree), []string{file})
+		selected := slices.ContainsFunc(chosen, func(c choice) bool { return c.step == want })
+		if !selected || len(chosen) == len(stepsOf(tree)) {
+			t.Errorf("%s: got %q, want %s and not all steps", file, chosen, want)
+		}
+	}
+}
