@@ -1,7 +1,5 @@
 //go:build linux && (amd64 || arm64) && (long || slow)
 
-// Package machinetest tests programs on simulated machines. These tests are in a package of their
-// own because it is built with another Go runtime. That takes minutes, so they have the build tag "long".
 package machinetest
 
 import (
