@@ -54,7 +54,7 @@ func TestCommandAndPathWorkWhereTheUserIs(t *testing.T) {
 	shell := func(dir, line string) string {
 		command := exec.CommandContext(t.Context(), "sh", "-c", line)
 		command.Dir = filepath.Join(root, dir)
-		command.Env = append(command.Environ(), "GOWORK=", "GOFLAGS=-vet=off")
+		command.Env = append(command.Environ(), "GOWORK=", "GOFLAGS=-vet=off "+os.Getenv("GOFLAGS"))
 		out, _ := command.CombinedOutput() // the test fails, and its output says how
 		return string(out)
 	}

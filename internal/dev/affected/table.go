@@ -64,7 +64,7 @@ func stepsOf(t *tree) []step {
 		{name: "rename", files: []string{"internal/dev/release", "scripts/rename-module", "internal/base/module"}},
 		{name: "platforms", tests: []string{"internal/report/explain", "sim/machinetest", overlay}},
 		{name: "windows", files: []string{
-			".ci/windows", ".gitattributes", "*/*_windows*", "*/*/*/*_windows*", "internal/base/shell", "internal/base/filename",
+			".ci/windows", ".gitattributes", "internal/command", "*/*/*/*_other.go", "internal/base/shell", "internal/base/filename",
 			"examples/raft", "examples/register",
 		}},
 		{name: "containers", files: []string{".ci/containers", "internal/guest/container", tool, "examples/logstore"}},

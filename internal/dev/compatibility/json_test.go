@@ -110,7 +110,7 @@ func TestJSONFieldsRemain(t *testing.T) {
 		c := exec.CommandContext(t.Context(), "seedbed", append(args, "--format", "json")...)
 		c.Dir = dir
 		if command == "doctor ./threads --seeds 1" && !slow.Enabled { // it runs go test ten times: link only once
-			c.Env = append(os.Environ(), "GOFLAGS=-o=threads.test")
+			c.Env = append(os.Environ(), "GOFLAGS=-o=threads.test "+os.Getenv("GOFLAGS"))
 		}
 		out, err := c.Output() // the exit code is the verdict, and a wrong one may be corrected
 		if exit := new(exec.ExitError); err != nil && !errors.As(err, &exit) {

@@ -97,7 +97,7 @@ func TestSecondBuild(t *testing.T) {
 			go build -o x; mkfifo err; ./x simulate 2>err &
 			{ read -r building; kill $!; cat; } <err; wait $!`, 143, "interrupted while building"},
 		"built in a repository": {`git init -q; git add .; git -c user.name=a -c user.email=a@example.com commit -qm a
-			export GOFLAGS=-buildvcs=true; go build -o x; ./x simulate`, 0, "year 2020"},
+			export GOFLAGS="$GOFLAGS -buildvcs=true"; go build -o x; ./x simulate`, 0, "year 2020"},
 
 		"simtest": {simtest + "-run Fails 2>&1 | tee out; ! grep 'binary again' out", 0,
 			"(?s)" + fails + ".*Run again: SEEDBED_SEED=0 go run seedbed.example/cmd/simtest -run"},

@@ -45,6 +45,10 @@ func Run(t *testing.T, files []string, variables ...string) {
 			env.Setenv("GOCACHE", strings.TrimSpace(string(goCache)))      // for scripts that run the go command
 			env.Setenv("USER_CACHE", userCache)                            // with another one, programs would compile the standard library again
 			env.Setenv("USER_MODULES", strings.TrimSpace(string(modules))) // the GOMODCACHE for scripts that import Seedbed
+			env.Setenv("GOTOOLCHAIN", "local")
+			// With other flags than the go command around them, scripts would compile everything again.
+			env.Setenv("GOFLAGS", os.Getenv("GOFLAGS"))
+			env.Setenv("GOGC", os.Getenv("GOGC"))
 			env.Setenv("SLOW", strconv.FormatBool(slow.Enabled))
 			return nil
 		},

@@ -13,6 +13,7 @@ import (
 
 	gocmp "github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/guest/overlay"
 )
 
@@ -40,7 +41,8 @@ func build(t testing.TB, name string, flags ...string) *Binary {
 	if err != nil {
 		t.Fatal(err)
 	}
-	args := append(toolchain.TestFlags(nil), append(flags, "-c", "-vet=off", "-o="+path)...)
+	gcflags, _ := goflags.Take(goflags.Words(toolchain.Flags), "gcflags") // as seedbed test does, whose builds this shares
+	args := append(toolchain.TestFlags(gcflags), append(flags, "-c", "-vet=off", "-o="+path)...)
 	if output, err := toolchain.Command(t.Context(), "test", append(args, "./testdata/"+name)...).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
 	}
