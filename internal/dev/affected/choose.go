@@ -48,7 +48,7 @@ func (s step) whyAffected(t *tree, changed []string) string {
 	}
 	built := t.withImports(roots)
 	for _, file := range changed {
-		if matches(file, s.files) {
+		if matches(file, s.files) || s.text != nil && s.text.Match(t.testOfRootModule(file)) {
 			return fmt.Sprintf("it checks %q", file)
 		}
 		// The second condition is for files outside of packages, such as the go.mod of some modules.

@@ -1,5 +1,6 @@
 // Affected prints the steps of .ci/slow that the change since a revision can affect, each with the reason. The change
-// includes what is not committed. Run it in the root of the repository:
+// begins where the branch has left the revision, and includes what is not committed.
+// Run it in the root of the repository:
 //
 //	go run ./internal/dev/affected REVISION
 //
@@ -29,7 +30,7 @@ func printSteps(revision string) error {
 		return fmt.Errorf("%w: run this in the root of the repository", err)
 	}
 	// A file that has moved counts at both of its paths.
-	changed, err := gitFiles("diff", "-z", "--name-only", "--no-renames", revision, "--")
+	changed, err := gitFiles("diff", "-z", "--name-only", "--no-renames", "--merge-base", revision, "--")
 	if err != nil {
 		return err
 	}

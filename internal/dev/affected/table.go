@@ -1,6 +1,9 @@
 package main
 
-import "strings"
+import (
+	"regexp"
+	"strings"
+)
 
 // A step is one of .ci/slow, with what it depends on.
 //
@@ -13,6 +16,8 @@ type step struct {
 	having string   // if it is set, only the packages with this text in their tests are tested
 	builds []string // packages that it builds with the go command
 	files  []string // patterns of files and directories
+
+	text *regexp.Regexp // selects it if it is found in a changed test or script of the root module
 }
 
 // usedByAll are the files that select all steps, like those that no rule knows.
@@ -33,6 +38,9 @@ const (
 	overlay = "internal/guest/overlay"
 )
 
+// usesTheTagSlow matches tests and scripts that do more with that tag.
+var usesTheTagSlow = regexp.MustCompile(`(?m)\bslow\.[A-Z]|\[!?slow\]|^//go:build (.*&& )?slow\b`)
+
 // stepsOf returns the steps, the longest first. It leaves out "tools", which only installs programs.
 func stepsOf(t *tree) []step {
 	steps := []step{
@@ -40,9 +48,9 @@ func stepsOf(t *tree) []step {
 			"internal/dev/outside", "docs/guides", "docs/course", "examples", tool,
 			"internal/guest/gobuild", "internal/guest/machine/restart*", "internal/guest/child/build*",
 		}},
-		{name: "sweeps", files: []string{
+		{name: "sweeps", text: usesTheTagSlow, files: []string{
 			"internal/dev/slow", "internal/dev/sweeps", "examples/flaws", "protocols", "checkers", "models",
-			"scenarios/builtin", "internal/bundled", "sim/faults", "internal/pipeline/*shrinker", "sim/machinetest/*slow*",
+			"scenarios/builtin", "internal/bundled", "sim/faults", "internal/pipeline/*shrinker", "fleet/programs_test.go",
 		}},
 		{name: "release", files: []string{"internal/dev/release", "scripts/release", "LICENSE", "internal/teach/archive", "internal/teach/source"}},
 		{name: "race", tests: []string{".", "fleet"}, builds: []string{tool}},
@@ -56,24 +64,27 @@ func stepsOf(t *tree) []step {
 		{name: "arm64", files: []string{".ci/arm64", overlay, kernel + "/*_arm64*", "internal/guest/machine", "internal/base/origin"}},
 		{name: "postgres-long", files: []string{"integrations/postgres", "examples/postgres", "sim/postgres", "internal/guest/pg*"}},
 		{name: "postgres", tests: []string{"integrations/postgres", "examples/postgres"}, builds: []string{tool}},
-		{name: "toolchains", files: []string{".ci/toolchains"}, builds: []string{command}, tests: []string{
+		{name: "toolchains", files: []string{".ci/toolchains", "cli/testdata/building"}, builds: []string{command}, tests: []string{
 			"internal/guest", "internal/search/schedules", "internal/search/vet", "sim/machinetest", "sim/nativetest",
 		}},
 		{name: "compatibility", files: []string{".ci/compatibility", frozen, "internal/dev/compatibility"}},
 		{name: "determinism", builds: []string{command}, files: []string{".ci/determinism", ".ci/scenarios", repros}},
 		{name: "rename", files: []string{"internal/dev/release", "scripts/rename-module", "internal/base/module"}},
-		{name: "platforms", tests: []string{"internal/report/explain", "sim/machinetest", overlay}},
+		{name: "platforms", tests: []string{"internal/report/explain", "sim/machinetest", overlay}, builds: []string{command},
+			files: []string{"internal/search/schedules/testdata"}},
 		{name: "windows", files: []string{
 			".ci/windows", ".gitattributes", "internal/command", "*/*/*/*_other.go", "internal/base/shell", "internal/base/filename",
 			"examples/raft", "examples/register",
 		}},
 		{name: "containers", files: []string{".ci/containers", "internal/guest/container", tool, "examples/logstore"}},
-		{name: "manual", tests: []string{"internal/dev/outside", "examples"}, builds: []string{command, tool}, files: []string{"README.md", "docs", frozen}},
-		{name: "browser", tests: []string{"internal/dev/browser"}, builds: []string{command}, files: []string{repros, frozen, "docs/course"}},
+		{name: "manual", tests: []string{"internal/dev/outside", "examples"}, builds: []string{command, tool},
+			files: []string{"README.md", "docs", frozen, "internal/teach/maelstrom"}},
+		{name: "browser", tests: []string{"internal/dev/browser"}, builds: []string{command},
+			files: []string{repros, frozen, "docs/course", "examples/flaws/testdata"}},
 		{name: "hunts", builds: []string{command}, files: []string{".ci/hunts", ".ci/any", ".ci/scenarios", "scenarios/builtin/testdata"}},
 		{name: "fuzz", tests: []string{"."}, having: "func Fuzz", files: []string{".ci/fuzz"}},
 		{name: "redis", tests: []string{"examples/redis", "integrations/native"}, builds: []string{tool}},
-		{name: "fleet", tests: []string{"fleet"}, files: []string{frozen, "sim/machinetest/testdata"}},
+		{name: "fleet", tests: []string{"fleet"}, builds: []string{command}, files: []string{frozen, "sim/machinetest/testdata"}},
 		{name: "linux", files: []string{"internal/dev/linux", kernel, overlay, "network/tcp"}},
 		{name: "namespaces", files: []string{"fleet"}},
 		{name: "benchmarks", tests: []string{"."}, having: "func Benchmark", files: []string{"internal/dev/floors"}},
@@ -82,7 +93,8 @@ func stepsOf(t *tree) []step {
 		{name: "ext4", files: []string{kernel, "storage"}},
 		{name: "findings", files: []string{"integrations/stores"}},
 		{name: "readers", tests: []string{"internal/dev/readers"}, builds: []string{command}},
-		{name: "figures", tests: []string{"internal/dev/figures"}, files: []string{"docs/measurements"}},
+		// It takes a second, and looks for the benchmarks, files and pages that its tables name.
+		{name: "figures", tests: append([]string{"."}, t.modules...), files: []string{"docs/measurements", "integrations"}},
 		{name: "adapters", files: []string{"integrations/etcdraft"}},
 	}
 	for _, dir := range t.modules {

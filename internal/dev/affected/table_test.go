@@ -72,6 +72,9 @@ func TestCodeThatTheGateDoesNotRunSelectsItsStep(t *testing.T) {
 		"internal/report/page/new.js":     "browser",
 		"internal/guest/overlay/edits.go": "toolchains",
 		"sim/redis/new.go":                "redis",
+		"simtest/paste_test.go":           "sweeps",
+		"cli/testdata/long/compare.txt":   "sweeps",
+		"integrations/etcd/bench_test.go": "figures",
 		"docs/guides/protocol.md":         "manual",
 	} {
 		chosen := choose(tree, stepsOf(tree), []string{file})

@@ -15,6 +15,7 @@ import (
 // A tree has the Go packages of all modules of the repository. It is read from the source, because go list would
 // download the dependencies of each module, and would see the files of only one platform.
 type tree struct {
+	files    fs.FS
 	packages map[string]*goPackage // by directory
 	modules  []string              // the directories of the nested modules
 }
@@ -28,7 +29,7 @@ type goPackage struct {
 
 // readTree reads the Go files among the paths.
 func readTree(files fs.FS, paths []string) (*tree, error) {
-	t := &tree{packages: make(map[string]*goPackage)}
+	t := &tree{files: files, packages: make(map[string]*goPackage)}
 	for _, file := range paths {
 		dir := path.Dir(file)
 		switch {
@@ -110,12 +111,25 @@ func (t *tree) compiledInto(file string) (dirs []string) {
 // packagesIn returns the packages in a directory and below it. For "." they are those of the root module.
 func (t *tree) packagesIn(top string) (dirs []string) {
 	for dir := range t.packages {
-		nested := slices.ContainsFunc(t.modules, func(module string) bool { return within(dir, module) })
-		if within(dir, top) || top == "." && !nested {
+		if within(dir, top) || top == "." && t.inRootModule(dir) {
 			dirs = append(dirs, dir)
 		}
 	}
 	return dirs
+}
+
+func (t *tree) inRootModule(file string) bool {
+	return !slices.ContainsFunc(t.modules, func(dir string) bool { return within(file, dir) })
+}
+
+// testOfRootModule returns the content of a test of the root module, or of its testdata. For other files, and for one that
+// is deleted, it returns nil.
+func (t *tree) testOfRootModule(file string) []byte {
+	if !onlyForTests(file) || !t.inRootModule(file) {
+		return nil
+	}
+	text, _ := fs.ReadFile(t.files, file)
+	return text
 }
 
 // withImports returns some packages and all that they import, directly or not.
