@@ -38,7 +38,7 @@ func TestAllFrontEndsAgree(t *testing.T) {
 		{"hunt world --seeds 60 --resume saved", true},
 		{"hunt world --seeds 100 --resume saved", false},
 		{"hunt world --seeds 100 --resume saved", false}, // which makes no run
-		{"hunt world --seeds 100 --fleet embedded://127.0.0.1:0 --workers 1", false},
+		{"hunt world --seeds 100 --fleet embedded://127.0.0.1:0 --workers 1 --repros shared", false},
 	}
 	for _, world := range []struct {
 		name      string
@@ -85,11 +85,13 @@ func TestAllFrontEndsAgree(t *testing.T) {
 			}
 			checkLesson(t, command("-test.v -test.run=TestWorlds"), world.want)
 			if world.want == checkers.Violated {
-				saved, _ := fs.Glob(os.DirFS(dir), "repros/*.json")
-				if len(saved) == 0 {
-					t.Fatal("no hunt has saved its failure")
+				for _, repros := range []string{"repros", "shared"} {
+					saved, _ := fs.Glob(os.DirFS(dir), repros+"/*.json")
+					if len(saved) == 0 {
+						t.Fatalf("no hunt has saved its failure in %s", repros)
+					}
+					checkVerdict(t, command("replay "+saved[0]), world.want, world.says)
 				}
-				checkVerdict(t, command("replay "+saved[0]), world.want, world.says)
 			}
 			if world.hasNode && hasPrograms {
 				const test = "maelstrom test -w lin-kv --bin testdata/frontends/node --node-count 1 --time-limit 2 --rate 20 --seeds 2"
