@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/tools/go/analysis"
 	"golang.org/x/tools/go/analysis/unitchecker"
 )
 
@@ -27,31 +28,42 @@ func CalledByGo(arguments []string) bool {
 func ServeGo() {
 	request := os.Args[len(os.Args)-1]
 	if strings.HasSuffix(request, "vet.cfg") {
-		if err := redirectOutput(request); err != nil {
+		if err := applyNewerFields(request); err != nil {
 			log.Fatal(err)
 		}
 	}
 	unitchecker.Main(Analyzer)
 }
 
-// redirectOutput sends the standard output to the file that a request names for it, from which go vet reads and caches
-// the findings. Package unitchecker does so itself from v0.39.0 on, but requiring that would raise x/sys for all users.
-func redirectOutput(request string) error {
+// applyNewerFields does what the fields of a request ask for that our oldest version of package unitchecker does not know.
+// Recent ones do the same, but requiring one would raise x/tools and x/sys for all users.
+func applyNewerFields(request string) error {
 	text, err := os.ReadFile(request)
 	if err != nil {
 		return err
 	}
-	var config struct{ Stdout string }
+	var config struct {
+		Stdout string           // since Go 1.26: the file from which go vet reads and caches the findings
+		Module *analysis.Module // since Go 1.27, in place of ModulePath and ModuleVersion
+	}
 	if err := json.Unmarshal(text, &config); err != nil {
 		return fmt.Errorf("%s: %w", request, err)
 	}
-	if config.Stdout == "" {
-		return nil
+
+	if config.Module != nil {
+		run := Analyzer.Run
+		Analyzer.Run = func(pass *analysis.Pass) (any, error) {
+			pass.Module = config.Module
+			return run(pass)
+		}
 	}
-	file, err := os.Create(config.Stdout)
-	if err != nil {
-		return err
+
+	if config.Stdout != "" {
+		file, err := os.Create(config.Stdout)
+		if err != nil {
+			return err
+		}
+		os.Stdout = file
 	}
-	os.Stdout = file
 	return nil
 }
