@@ -4,7 +4,9 @@ package outside
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -46,6 +48,8 @@ func TestDebuggingAProgram(t *testing.T) {
 	run(t, dir, "go install github.com/go-delve/delve/cmd/dlv@v1.27.2", 0)
 	run(t, dir, "go test -run Panic >report || true; cat report", 0, "api1 .* panicked: on purpose", "version unnamed plain")
 	run(t, dir, "SEEDBED_DEBUG=api2 go test -run Panic", 1, "want one of the programs api1")
+	// The scripts of CI compile without the information that a debugger needs.
+	t.Setenv("GOFLAGS", strings.ReplaceAll(os.Getenv("GOFLAGS"), "-gcflags=all=-dwarf=false", ""))
 	// The command script gives the test a terminal.
 	run(t, dir, `echo break counter.Add >commands; printf '%s\n' continue 'print Edition' continue stack quit y >>commands
 		DELVE_PAGER=cat script -qec "$(sed -n 's/^ *Debug: *//p' report)" /dev/null <commands`, 1,
