@@ -20,9 +20,32 @@ import (
 // remembers what it has found, since each start of the program asks for the same.
 type Installation struct {
 	roots   []string // the files, and the directories with all that is below them
-	entries sync.Map // by path: a linux.InstalledEntry, or nil
-	names   sync.Map // by path: a []string
-	patches sync.Map // by path: a linux.Patch
+	entries memo     // by path: a linux.InstalledEntry, or nil
+	names   memo     // by path: a []string
+	patches memo     // by path: a linux.Patch
+}
+
+// A memo is a map that several goroutines may use. It is no [sync.Map], because the compiler would instantiate the
+// generic type inside of that again for each package that names a sim.World.
+type memo struct {
+	mu     sync.RWMutex
+	values map[string]any
+}
+
+func (m *memo) Load(path string) (value any, known bool) {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	value, known = m.values[path]
+	return value, known
+}
+
+func (m *memo) Store(path string, value any) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.values == nil {
+		m.values = make(map[string]any)
+	}
+	m.values[path] = value
 }
 
 // systemRoots have what the distribution has installed. Its settings and data stay hidden, so that runs don't depend on them.
