@@ -140,7 +140,7 @@ func TestStrikesGiveTheSameRunAsAPlan(t *testing.T) {
 
 func TestEveryLimitHoldsInEveryStyle(t *testing.T) {
 	excludable := strings.Fields("loss delay duplicate crash pause partition oneway bridge clientpause clientcut buggify")
-	for seed := range uint64(slow.Or(800, 20_000)) {
+	for _, seed := range slow.Seeds(800, 20_000) {
 		d := choice.NewStream(choice.Seed(seed), "test", "limits")
 		servers := 1 + int(d.N(5))
 		setup := scenarios.Setup{

@@ -379,11 +379,12 @@ func TestJudgeMatchesDefinitions(t *testing.T) {
 	}
 	defined := slices.DeleteFunc(AllLevels(), func(l Level) bool { return l == ReadUncommitted || l.tier() == lastTier })
 	kinds := make(map[string]int)
-	number := slow.Or(20_000, 100_000)
+	seeds := slow.Seeds(20_000, 100_000)
 	if testing.Short() {
-		number = 5000
+		seeds = seeds[:5000]
 	}
-	for seed := range uint64(number) {
+	number := len(seeds)
+	for _, seed := range seeds {
 		h := randomHistory(rand.New(rand.NewPCG(seed, 0)))
 		result := Judge(h)
 		for _, v := range result.Violations(StrictSerializable) {

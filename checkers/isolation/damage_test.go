@@ -178,11 +178,11 @@ func missedWrite(needs order) wrongValue {
 }
 
 func TestEachLevelAcceptsCorrectHistoriesAndObjectsToDamage(t *testing.T) {
-	seeds := slow.Or[uint64](2, 200)
+	seeds := slow.Seeds(4, 400)
 	for _, l := range AllLevels() {
 		t.Run(l.String(), func(t *testing.T) {
-			applied, outcomes, holds := make(map[string]int), make(map[history.Outcome]int), uint64(0)
-			for seed := range 2 * seeds {
+			applied, outcomes, holds := make(map[string]int), make(map[history.Outcome]int), 0
+			for _, seed := range seeds {
 				r, lists := rand.New(rand.NewPCG(seed, uint64(l))), seed%2 == 0
 				h := correctHistory(r, l, lists, 40)
 				for _, op := range h.Operations() {
@@ -201,10 +201,10 @@ func TestEachLevelAcceptsCorrectHistoriesAndObjectsToDamage(t *testing.T) {
 					}
 				}
 			}
-			if len(outcomes) < 3 || holds < seeds {
-				t.Errorf("%d of %d histories hold, with the outcomes %v, want half, and all outcomes", holds, 2*seeds, outcomes)
+			if len(outcomes) < 3 || holds < len(seeds)/2 {
+				t.Errorf("%d of %d histories hold, with the outcomes %v, want half, and all outcomes", holds, len(seeds), outcomes)
 			}
-			t.Logf("%d of %d correct histories hold; %d kinds of damage", holds, 2*seeds, len(applied))
+			t.Logf("%d of %d correct histories hold; %d kinds of damage", holds, len(seeds), len(applied))
 			for _, d := range damages {
 				if d.isForbiddenBy(l) && applied[d.name] == 0 {
 					t.Errorf("%s: no history had a place for that", d.name)

@@ -248,8 +248,7 @@ func TestTheLastTierMatchesDefinitions(t *testing.T) {
 	for l := range count {
 		count[l] = make(map[checkers.Verdict]int)
 	}
-	number := slow.Or(1000, 100_000)
-	for seed := range uint64(number) {
+	for _, seed := range slow.Seeds(1000, 100_000) {
 		generators := []func(*rand.Rand) *history.History{scrambledHistory, randomHistory, replicatedHistory, forkedHistory}
 		h := generators[seed%4](rand.New(rand.NewPCG(seed, 4)))
 		result := Judge(h)

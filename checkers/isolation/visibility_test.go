@@ -163,8 +163,9 @@ func replicatedHistory(r *rand.Rand) *history.History {
 // The counterexample must be enough: the level is still impossible if the outcomes of all others are unknown.
 func TestVisibilityMatchesDefinitions(t *testing.T) {
 	weakest := make(map[string]int) // histories by the weakest of the levels that they violate
-	number := slow.Or(1200, 100_000)
-	for seed := range uint64(number) {
+	seeds := slow.Seeds(1200, 100_000)
+	number := len(seeds)
+	for _, seed := range seeds {
 		h := replicatedHistory(rand.New(rand.NewPCG(seed, 1)))
 		result, violated := Judge(h), "none"
 		for _, l := range []Level{ReadCommitted, ReadAtomic, CausalCerone, Causal} {

@@ -71,14 +71,14 @@ func TestDamageToACorrectHistoryIsFound(t *testing.T) {
 		{Kafka{}, correctLogs, kafkaDamages()},
 	} {
 		t.Run(fmt.Sprintf("%T", test.p), func(t *testing.T) {
-			seeds := slow.Or[uint64](25, 1000)
+			seeds := slow.Seeds(25, 1000)
 			generate := func(seed uint64) (*history.History, victim) {
 				r := rand.New(rand.NewPCG(seed, 2))
 				h := test.system(r).run(r)
 				return h, victim{r, h.Operations()}
 			}
 			held := 0
-			for seed := range seeds {
+			for _, seed := range seeds {
 				h, v := generate(seed)
 				got, err := Check(t.Context(), h, test.p)
 				if err != nil || got.Verdict == checkers.Violated {
@@ -89,12 +89,12 @@ func TestDamageToACorrectHistoryIsFound(t *testing.T) {
 					held++
 				}
 			}
-			if held < int(seeds)/5 {
-				t.Errorf("only %d of %d histories hold and have operations of each outcome", held, seeds)
+			if held < len(seeds)/5 {
+				t.Errorf("only %d of %d histories hold and have operations of each outcome", held, len(seeds))
 			}
 			for _, d := range test.damages {
 				damaged := 0
-				for seed := range seeds {
+				for _, seed := range seeds {
 					h, v := generate(seed)
 					if !d.apply(v) {
 						continue
@@ -106,8 +106,8 @@ func TestDamageToACorrectHistoryIsFound(t *testing.T) {
 						t.Fatalf("seed %d, %s: got %+v, %v; want the kind %q\n%s", seed, d.name, got, err, d.kind, describe(h))
 					}
 				}
-				if damaged < int(seeds)/10 {
-					t.Errorf("%s: only %d of %d histories allow this", d.name, damaged, seeds)
+				if damaged < len(seeds)/10 {
+					t.Errorf("%s: only %d of %d histories allow this", d.name, damaged, len(seeds))
 				}
 			}
 		})

@@ -50,7 +50,7 @@ func agree(
 ) {
 	t.Helper()
 	seen := make(map[string]bool)
-	for seed := range slow.Or[uint64](4000, 200_000) {
+	for _, seed := range slow.Seeds(4000, 200_000) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		h := randomHistory(r, newSystem(r))
 		got, err := Check(t.Context(), h, p)

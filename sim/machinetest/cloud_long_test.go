@@ -116,7 +116,7 @@ func TestCloudFindsAndExplains(t *testing.T) {
 func holdsInCloud(t *testing.T, s *scenarios.Scenario) {
 	t.Helper()
 	struck := false
-	for seed := range uint64(slow.Or(15, 300)) {
+	for _, seed := range slow.Seeds(15, 300) {
 		r := mustRun(t, s, scenarios.Config{Seed: seed})
 		if r.Verdict != checkers.Holds {
 			t.Fatalf("seed %d: %s %v under\n%v", seed, r.Verdict, r.Violations, r.Plan)

@@ -128,7 +128,7 @@ func TestKeptPromisesHold(t *testing.T) {
 	listed.Batch, byID.Read = threeEntries, readByID
 	for _, promise := range []web.Service{listed, byID} {
 		var examined evidence.Evidence
-		for seed := range uint64(slow.Or(10, 1000)) {
+		for _, seed := range slow.Seeds(10, 1000) {
 			r := mustRun(t, ledgerService("", promise), scenarios.Config{Seed: seed, Mixed: true})
 			if r.Verdict != checkers.Holds {
 				t.Errorf("seed %d: %v %s", seed, r.Violations, r.Reason)

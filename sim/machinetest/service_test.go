@@ -111,7 +111,7 @@ func TestCorrectServicesHold(t *testing.T) {
 		"synced": {}, "unsynced": {Survives: "kill", List: listNotes}, "at exit": {Survives: "stop"},
 		"periodic": {SavesWithin: 2 * time.Second},
 	} {
-		for seed := range uint64(slow.Or(6, 1000)) {
+		for _, seed := range slow.Seeds(6, 1000) {
 			r := mustRun(t, notesService(saving, promise), scenarios.Config{Seed: seed, Mixed: true})
 			if r.Verdict != checkers.Holds {
 				t.Errorf("%s, seed %d: %v %s", saving, seed, r.Violations, r.Reason)

@@ -30,7 +30,7 @@ func TestCallsAreThoseOfLinux(t *testing.T) {
 	if err != nil || !strings.HasSuffix(string(want), "done\n") {
 		t.Fatalf("on the real kernel: %v\n%s", err, want)
 	}
-	for seed := range slow.Or[uint64](20, 500) {
+	for _, seed := range slow.Seeds(20, 500) {
 		got := outputOf(t, sim.Command{Executable: executable}, seed)
 		if diff := cmp.Diff(string(want), got); diff != "" {
 			t.Fatalf("seed %d (-real +simulated):\n%s", seed, diff)

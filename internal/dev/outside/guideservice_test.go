@@ -3,9 +3,11 @@
 package outside
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -61,7 +63,7 @@ func fixService(t *testing.T, dir string) {
 
 // The injected bug needs both releases to run at the same time, and the service has no other.
 func TestServiceFailsOnlyInARollingUpgrade(t *testing.T) {
-	const seeds, hold = "SEEDBED_SEEDS=500 go tool simtest -v -timeout 0", "500 seeds hold"
+	seeds, hold := sweep(t, 501)
 	for _, release := range []string{"old", "next"} {
 		t.Run(release+" alone", func(t *testing.T) {
 			dir := ownService(t)
@@ -80,8 +82,26 @@ func TestServiceFailsOnlyInARollingUpgrade(t *testing.T) {
 		dir := ownService(t)
 		fixService(t, dir)
 		run(t, dir, seeds, 0, hold)
-		run(t, dir, "SEEDBED_SET=faults=deploy SEEDBED_SEEDS=200 go tool simtest -v -timeout 0", 0, "200 seeds hold")
+		seeds, hold := sweep(t, 201)
+		run(t, dir, "SEEDBED_SET=faults=deploy "+seeds, 0, hold)
 	})
+}
+
+// sweep returns a command that runs the first n seeds, or the third of them that .ci/slow has chosen for today, and what
+// it prints if they hold.
+func sweep(t *testing.T, n int) (command, holds string) {
+	from := 0
+	which := os.Getenv("SLOW_THIRD")
+	if which != "" {
+		third, err := strconv.Atoi(which)
+		if err != nil {
+			t.Fatalf("SLOW_THIRD: %v", err)
+		}
+		n /= 3
+		from = third * n
+	}
+	command = fmt.Sprintf("SEEDBED_FROM=%d SEEDBED_SEEDS=%d go tool simtest -v -timeout 0", from, n)
+	return command, fmt.Sprintf("%d seeds hold", n)
 }
 
 // addTestModule makes the module for the tests of a service as the guide says, and returns its directory. The files of

@@ -29,7 +29,7 @@ func TestNoListFailsCorrectCode(t *testing.T) {
 	}
 	for _, s := range correct {
 		t.Run(s.ID, func(t *testing.T) {
-			for seed := range uint64(slow.Or(3, 200)) {
+			for _, seed := range slow.Seeds(3, 200) {
 				config := scenarios.Config{Seed: seed, Mixed: true, Steps: &steplist.List{Observe: true}}
 				config.Steps = spectest.Scramble(run(t, s, config), seed)
 				config.Plan = faults.Plan{}

@@ -41,9 +41,11 @@ func TestSolutions(t *testing.T) {
 		}
 	}
 	program := buildVariants(t, all)
-	for _, v := range all {
+	// That a wrong solution holds in the worlds before the one that refuses it takes most of the time to show.
+	inAllWorlds := slow.Seeds(0, uint64(len(all)))
+	for i, v := range all {
 		t.Run(v.id(), func(t *testing.T) {
-			o := v.check(t, program, slow.Enabled)
+			o := v.check(t, program, v.fails == "" || slices.Contains(inAllWorlds, uint64(i)))
 			if v.fails != "" && o.Failed != v.fails && doesTooLittle.MatchString(o.Report) {
 				o = v.check(t, program, false) // an earlier world has refused it, and so must the one that is meant to
 			}
