@@ -10,20 +10,42 @@ import (
 	"runtime"
 	"runtime/debug"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 )
+
+// platformsOfToday returns the platforms whose archives are built, and the flag that chooses them. Each compiles all the
+// code again, so .ci/slow takes this one and another third of the others each day.
+func platformsOfToday(t *testing.T) (flag string, platforms []string) {
+	all := strings.Split(allPlatforms, ",")
+	which := os.Getenv("SLOW_THIRD")
+	if which == "" {
+		return "", all
+	}
+	third, err := strconv.Atoi(which)
+	if err != nil {
+		t.Fatalf("SLOW_THIRD: %v", err)
+	}
+	for i, platform := range all {
+		if i%3 == third || platform == runtime.GOOS+"/"+runtime.GOARCH {
+			platforms = append(platforms, platform)
+		}
+	}
+	return "-platforms=" + strings.Join(platforms, ",") + " ", platforms
+}
 
 func TestArchives(t *testing.T) {
 	repository := copyCheckout(t)
 	version, commit := madeUpVersion(repository), repository.run("git rev-parse HEAD", 0)
 	out := filepath.Join(t.TempDir(), "a release")
 	repository = repository.with("OUT=" + out)
-	repository.run(`scripts/release -out "$OUT" `+version+`; cd "$OUT"; sha256sum -c SHA256SUMS`, 0,
-		`windows_arm64.zip: OK`)
+	flag, platforms := platformsOfToday(t)
+	repository.run(`scripts/release -out "$OUT" `+flag+version+`; cd "$OUT"; sha256sum -c SHA256SUMS`, 0,
+		`windows_\w+.zip: OK|darwin_\w+.tar.gz: OK`)
 
 	native := ""
-	for platform := range strings.SplitSeq(allPlatforms, ",") {
+	for _, platform := range platforms {
 		system, architecture, _ := strings.Cut(platform, "/")
 		s, program := repository.empty(), "seedbed"
 		archive := filepath.Join(out, "seedbed_"+version+"_"+system+"_"+architecture)
@@ -56,7 +78,7 @@ func TestArchives(t *testing.T) {
 
 	// Another clone, with other settings, gives the same bytes.
 	repository.empty().with("FIRST="+repository.dir, "TZ=Asia/Tokyo", "GOAMD64=v2", "GOFLAGS=-tags=other").run(
-		`umask 077; git clone -q "$FIRST" .; scripts/release `+version+`; diff -r dist/`+version+` "$OUT"`, 0)
+		`umask 077; git clone -q "$FIRST" .; scripts/release `+flag+version+`; diff -r dist/`+version+` "$OUT"`, 0)
 
 	user := newUser(repository, version, filepath.Join(out, "proxy")).with("NATIVE=" + native)
 	user.empty().run(`"$NATIVE/seedbed" version; "$NATIVE/seedbed" learn start 1; "$NATIVE/seedbed" learn check`, 1,
