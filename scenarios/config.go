@@ -15,7 +15,7 @@ type Config struct {
 	Parameters map[string]string // by name; the others have their defaults
 	Mistake    string            // ID of the injected bug, "" for none
 	Plan       faults.Plan       // nil: drawn from the seed by the profile that the parameter "faults" names
-	LimitPlan  bool              // leave out what exceeds the limits of the [Setup] from Plan, instead of refusing it
+	LimitPlan  bool              // leave out from Plan what the [Setup] excludes, and what exceeds its limits
 	Choices    choice.Mode       // how choices are made; by default by the seed
 	Overrides  []choice.Override // answers to single choices, which replace those of Choices
 	Source     choice.Source     // replaces Choices for one run; no repro file can name it

@@ -14,7 +14,7 @@ const briefly = faults.Duration(time.Millisecond)
 // longValues returns the entry that pads what clients write, or none if the workload is the test's own.
 func (p *planner) longValues() faults.Plan {
 	store := p.setup.Workload.Store != nil && p.setup.Workload.Client == nil
-	if !store && !p.setup.readyMade() || p.excludes("longvalues") {
+	if !store && !p.setup.readyMade() || p.allowed.Excludes("longvalues") {
 		return nil
 	}
 	// Twenty of them fill a block. Each fits into a file name, with a suffix, and into a column of 255 characters.
@@ -28,7 +28,7 @@ func (p *planner) shortWrites() faults.Plan {
 	if plan == nil || server == 0 || !p.draws("diskfull") {
 		return nil
 	}
-	if p.N(3) == 0 || p.excludes("place") {
+	if p.N(3) == 0 || p.allowed.Excludes("place") {
 		begin := p.during(0, 50)
 		length := max(p.during(70, 100)-begin, time.Millisecond)
 		plan = append(plan, faults.Entry{At: begin, For: length, Fault: faults.DiskFull{Node: server}})
@@ -47,7 +47,7 @@ func (p *planner) shortWrites() faults.Plan {
 // tornWrites lets the power fail between a write and its sync, several times, so that later records follow a torn one.
 func (p *planner) tornWrites() faults.Plan {
 	plan, server := p.longValues(), p.serverWithDisk()
-	if plan == nil || server == 0 || p.excludes("crash", "powerloss", "place", "point") {
+	if plan == nil || server == 0 || p.allowed.Excludes("crash", "powerloss", "place", "point") {
 		return nil
 	}
 	plan = append(plan, faults.Entry{Fault: faults.PowerLoss{Tear: choice.Always}})
@@ -66,7 +66,7 @@ func (p *planner) interruptedSaves() faults.Plan {
 	server := p.serverWithDisk()
 	// A kill keeps the step that was made, where a crash mostly undoes it.
 	endings := slices.DeleteFunc([]string{"kill", "kill", "kill", "crash"}, func(kind string) bool { return !p.draws(kind) })
-	if !p.setup.readyMade() || server == 0 || len(endings) == 0 || p.excludes("place", "point") {
+	if !p.setup.readyMade() || server == 0 || len(endings) == 0 || p.allowed.Excludes("place", "point") {
 		return nil
 	}
 	var plan faults.Plan
@@ -83,9 +83,9 @@ func (p *planner) interruptedSaves() faults.Plan {
 // no failing reads. The data is unharmed, so a program that exits on the error finds all of it at its next start.
 func (p *planner) failingReads() faults.Plan {
 	// A ready workload excludes unreadable sectors because they lose data, which says nothing about errors that pass.
-	wanted := !p.excludes("unreadable") || p.setup.readyMade() || slices.Contains(p.setup.With, "readerror")
+	wanted := !p.allowed.Excludes("unreadable") || p.setup.readyMade() || slices.Contains(p.setup.With, "readerror")
 	server := p.serverWithDisk()
-	if !p.shape.AllNeeded || !wanted || server == 0 || p.ending(server) == nil || p.excludes("readerror", "place") {
+	if !p.shape.AllNeeded || !wanted || server == 0 || p.ending(server) == nil || p.allowed.Excludes("readerror", "place") {
 		return nil
 	}
 	var plan faults.Plan

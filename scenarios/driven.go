@@ -27,6 +27,7 @@ func (s friendScenario) SetDriver(shape faults.Shape, drive func(*sim.World, fau
 // A drivenRun is a run of a [testDriver] in progress.
 type drivenRun struct {
 	checkResults
+	shape    faults.Shape
 	plan     faults.Plan
 	injector *faults.Injector // of that plan; nil if the test has changed or dropped it
 }
@@ -50,7 +51,7 @@ func (s *Scenario) runDriven(ctx context.Context, config Config, around surround
 	source, overridden, _ := config.source()
 	w := NewWorld(sim.Options{Choices: source, Record: config.Record, EventLimit: config.EventLimit, Monitor: config.Monitor})
 	defer w.Close()
-	r := &drivenRun{plan: append(faults.Plan{}, config.Plan...)}
+	r := &drivenRun{shape: s.driver.shape, plan: append(faults.Plan{}, config.Plan...)}
 	around.Driver, around.Origin, around.AllVariables = r, s.ID+s.origin, true
 	friend.Of(w).SetSurroundings(around)
 	s.Build(w, nil, "") // which lets the shrinker watch the world

@@ -65,6 +65,18 @@ func (r friendResult) Shape() faults.Shape {
 	return run.shape()
 }
 
+// Allowance says which faults the world of the run allows.
+func (r friendResult) Allowance() faults.Allowance {
+	switch driver := friend.Of(r.World).Surroundings().Driver.(type) {
+	case *run:
+		return driver.allowance()
+	case *drivenRun:
+		return faults.Profile{}.Allowance(driver.shape)
+	default:
+		return faults.Allowance{}
+	}
+}
+
 // Struck returns, for each entry of the plan, when it met the event that it has waited for, or else 0.
 func (r friendResult) Struck() []time.Duration { return friend.Of(r.injector).Struck() }
 

@@ -34,7 +34,7 @@ func (p *planner) outage() faults.Plan {
 	s := p.setup
 	leavesTime := !s.spanIsSet && s.Bound >= defaultBound
 	alone := p.shape.Nodes == 1 && s.readyMade() // no code of the test would wait for the server
-	if !leavesTime || alone || p.excludes("outage") {
+	if !leavesTime || alone || p.allowed.Excludes("outage") {
 		return nil
 	}
 	var possible []faults.Outage

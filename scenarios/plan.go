@@ -23,6 +23,12 @@ func (r *run) shape() faults.Shape {
 	return shape
 }
 
+// allowance says which faults the world that was built allows. An unknown profile draws none.
+func (r *run) allowance() faults.Allowance {
+	profile, _ := faults.FindProfile(r.setup.Faults)
+	return profile.Allowance(r.shape())
+}
+
 // sweep arranges that the run collects its [Result.Places], if it has that many passes for each.
 func (r *run) sweep(plan faults.Plan, passes int) error {
 	r.places = func() [][]faults.Plan { return nil }
@@ -47,7 +53,7 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 		if config.LimitPlan {
 			plan = slices.Clone(plan)
 			plan.Sort()
-			plan = plan.Limit(shape)
+			plan = r.allowance().Limit(plan)
 		}
 		return plan.WithAllNodes(shape.Nodes), nil, plan.Check(shape)
 	}
@@ -84,7 +90,7 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 		config.Choices, r.open.pct = mode, mode.Source(config.Seed)
 	}
 	plan = r.sparingStock(profile.Draw(r.source, shape))
-	if config.Choices.IsPCT() {
+	if config.Choices.IsPCT() && !r.allowance().Excludes("delay") {
 		plan = slices.Insert(plan, 0, DelayAll)
 	}
 	kinds = profile.Kinds(shape)

@@ -39,7 +39,7 @@ type Setup struct {
 	Check func() (checkers.Verdict, []checkers.Violation)
 
 	Faults  string        // the profile that draws faults; default "mix", or "swarm" without [Config.Mixed]
-	Without []string      // kinds of fault that it does not draw, such as "syncfailure"
+	Without []string      // kinds of fault whose effects it avoids, such as "crash": see [faults.Shape]
 	With    []string      // kinds that it draws only on request, such as "blackhole": see [faults.Shape]
 	Span    time.Duration // length of the fault phase; default 5 s, which a [faults.Outage] extends in some runs of machines
 	Bound   time.Duration // how long after it clients may wait for an answer; default 30 s

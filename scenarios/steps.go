@@ -64,12 +64,10 @@ func (r *run) longestSpan(plan faults.Plan) time.Duration {
 
 // freedoms returns the faults of the profile and the setup that a list can stand for.
 func (r *run) freedoms() steplist.Freedoms {
-	profile, ok := faults.FindProfile(r.setup.Faults)
-	if !ok || r.setup.ownPlan != nil || r.setup.faulty > 0 {
+	if r.setup.ownPlan != nil || r.setup.faulty > 0 {
 		return steplist.Freedoms{}
 	}
-	shape := r.shape()
-	allows := func(f faults.Fault) bool { return profile.Allows(f, shape) }
+	shape, allows := r.shape(), r.allowance().Allows
 	return steplist.Freedoms{
 		Loss: allows(faults.Loss{}), Duplicate: allows(faults.Duplicate{}),
 		Delay: allows(faults.Delay{}), MaxDelay: shape.MaxDelay,

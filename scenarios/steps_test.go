@@ -248,3 +248,13 @@ func TestTheStepsOfARunRepeatIt(t *testing.T) {
 		spectest.Same(t, "the steps", describe(want), describe(friend.Of(listed.World).Taken()))
 	})
 }
+
+func TestListPausesNoClientIfDelaysAreLimited(t *testing.T) {
+	for _, limit := range []time.Duration{0, 10 * time.Millisecond} {
+		r := mustRun(t, elections(3, scenarios.Setup{MaxDelay: limit}), scenarios.Config{Mixed: true, Plan: faults.Plan{}})
+		free, _ := friend.Of(r).Freedoms()
+		if free.ClientPause != (limit == 0) {
+			t.Errorf("with MaxDelay %v, a list may pause clients: %t", limit, free.ClientPause)
+		}
+	}
+}

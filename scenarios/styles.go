@@ -16,10 +16,11 @@ import (
 // A planner draws a plan in one of these styles.
 type planner struct {
 	*choice.Stream
-	world *sim.World
-	setup *Setup
-	shape faults.Shape
-	kinds []string // that the mix may draw for the shape
+	world   *sim.World
+	setup   *Setup
+	shape   faults.Shape
+	allowed faults.Allowance
+	kinds   []string // that the mix may draw for the shape
 }
 
 // setupStyles has the style for each answer to its choice. Most are nil, which leaves the run to the profile. A style
@@ -42,17 +43,13 @@ func (r *run) drawSetupStyle(config *Config, profile faults.Profile, shape fault
 	if style == nil {
 		return nil
 	}
-	plan := style(&planner{Stream: draw, world: r.world, setup: &r.setup, shape: shape, kinds: profile.Kinds(shape)})
+	allowed := profile.Allowance(shape)
+	plan := style(&planner{Stream: draw, world: r.world, setup: &r.setup, shape: shape, allowed: allowed, kinds: allowed.Kinds()})
 	plan.Sort()
-	return plan.Limit(shape)
+	return allowed.Limit(plan)
 }
 
 func (p *planner) draws(kind string) bool { return slices.Contains(p.kinds, kind) }
-
-// excludes reports whether [Setup.Without] has any of the kinds.
-func (p *planner) excludes(kinds ...string) bool {
-	return slices.ContainsFunc(kinds, func(kind string) bool { return slices.Contains(p.setup.Without, kind) })
-}
 
 // during draws a time between two percentages of the span.
 func (p *planner) during(from, to time.Duration) time.Duration {

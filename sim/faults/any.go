@@ -15,7 +15,7 @@ import (
 // DrawAny draws a plan of up to eight faults with any values that [Plan.Check] accepts, also
 // those that profiles never draw, such as a latency of an hour.
 func DrawAny(d *choice.Stream, s Shape) Plan {
-	plan := Plan{}
+	plan, a := Plan{}, Profile{}.Allowance(s)
 	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool {
 		if k.ID == "react" || k.ID == "clientpause" || k.ID == "clientcut" { // they would change the runs of saved hunts
 			return true
@@ -23,19 +23,19 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 		if k.ID == "outage" || k.ID == "longvalues" { // only the default search has controls for them
 			return true
 		}
-		if slices.Contains(cloudKinds, k.ID) {
-			return !s.draws(k.ID)
+		if k.traits.onRequest {
+			return !a.permits(k.ID)
 		}
 		ofPrograms := slices.ContainsFunc(deployGenerators, func(g generator) bool { return g.kind == k.ID })
-		if k.ID == "api" && !hasAPI(s) || k.ID == "action" || k.ID == "clockstep" && !s.draws(k.ID) {
+		if k.ID == "api" && !hasAPI(s) || k.ID == "action" {
 			return true
 		}
-		return ofPrograms && len(s.having(0)) == 0 || relatives[k.ID] != "" && !s.draws(k.ID) ||
+		return ofPrograms && len(s.having(0)) == 0 || k.traits.relative != "" && !a.permits(k.ID) ||
 			k.ID == "place" // only a run tells which places there are
 	})
 	for range d.N(9) {
 		kind := kinds[d.N(uint64(len(kinds)))]
-		if slices.Contains(s.Without, kind.ID) {
+		if a.Excludes(kind.ID) {
 			continue
 		}
 		fault := reflect.New(reflect.TypeOf(kind.sample)).Elem()
@@ -44,9 +44,12 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 			p.drawAny(d, fault.Field(p.field), s)
 		}
 		e := Entry{At: time.Duration(d.N(uint64(s.Span))), For: time.Duration(d.N(uint64(s.Span))), Fault: fault.Interface().(Fault)}
-		if point, ok := e.Fault.(Point); ok && point.Then == "kill" && !s.draws("kill") {
+		if point, ok := e.Fault.(Point); ok && point.Then == "kill" && !a.permits("kill") {
 			point.Then = "crash"
 			e.Fault = point
+		}
+		if stop, ok := e.Fault.(Stop); ok && a.avoidsKills() {
+			e.Fault = Stop{stop.Node, fullGrace}
 		}
 		if _, offset := e.Fault.(ClockOffset); offset {
 			e.At = 0
@@ -59,8 +62,8 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 		}
 	}
 	plan.Sort()
-	s.MaxDrift = cmp.Or(s.MaxDrift, DefaultMaxDrift)
-	return append(Plan{}, plan.Limit(s)...) // a nil plan would be drawn by a profile
+	a.shape.MaxDrift = cmp.Or(s.MaxDrift, DefaultMaxDrift)
+	return append(Plan{}, a.Limit(plan)...) // a nil plan would be drawn by a profile
 }
 
 // drawAny sets a field of a fault to one of the values that the parameter can have.

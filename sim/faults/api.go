@@ -81,7 +81,7 @@ var apiFailures = generator{kind: "api", max: 4, needs: hasAPI, make: func(d *dr
 	// Six of ten refusals become ambiguous statuses, and three of four of those follow an effect. This takes no further
 	// choice, which would change the entries that a seed draws after this one.
 	refusal := f.Then == "503" || f.Then == "429"
-	if refusal && variant >= 4 && !slices.Contains(d.shape.Without, friend.AmbiguousStatuses) {
+	if refusal && variant >= 4 && !d.allowed.Excludes(friend.AmbiguousStatuses) {
 		f.Handled = f.Then == "429" || variant >= 7
 		f.Then = ambiguousStatuses[variant%3]
 	}

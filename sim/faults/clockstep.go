@@ -44,6 +44,8 @@ var stepSizes = []time.Duration{
 	2 * day, 8 * day, 32 * day, 91 * day, 366 * day,
 }
 
+func (ClockStep) generator() generator { return clockSteps(false) }
+
 // clockSteps returns the generator of steps. If it is requested, each shape gets them as if its With had them.
 func clockSteps(requested bool) generator {
 	return generator{kind: "clockstep", requested: requested, series: (*draw).steps, make: func(d *draw) Fault {

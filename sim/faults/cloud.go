@@ -70,10 +70,7 @@ func (f Blackhole) inject(in *Injector) func() {
 	return friend.Of(in.world).Blackhole(Reset(f).selects(), in.awaitHit())
 }
 
-// cloudKinds are drawn only by the profile "cloud", or if [Shape.With] has them.
-var cloudKinds = []string{"newaddress", "nxdomain", "blackhole", "failover"}
-
-// cloudGenerators has one generator for each of cloudKinds.
+// cloudGenerators are used only by the profile "cloud", or if [Shape.With] has their kinds.
 var cloudGenerators = []generator{
 	{kind: "newaddress", requested: true, machines: true, make: (*draw).newAddress, series: (*draw).newAddresses},
 	{kind: "nxdomain", requested: true, machines: true, make: (*draw).nxDomain, series: (*draw).nxDomains},
@@ -109,12 +106,12 @@ func atMost(n uint64, g generator) generator {
 }
 
 // withCloud returns the profile with the kinds of "cloud" that a shape requests, and with restarts if they need some.
-func (p Profile) withCloud(shape Shape) Profile {
+func (p Profile) withCloud(a *Allowance) Profile {
 	has := func(wanted generator) bool {
-		return slices.ContainsFunc(p.generators, func(g generator) bool { return g.kind == wanted.kind && !g.excluded(shape) })
+		return slices.ContainsFunc(p.generators, func(g generator) bool { return g.kind == wanted.kind && a.generates(&g) })
 	}
 	for _, g := range cloudGenerators {
-		if !shape.draws(g.kind) || g.excluded(shape) || has(g) {
+		if !a.permits(g.kind) || !a.generates(&g) || has(g) {
 			continue
 		}
 		p.generators = append(slices.Clip(p.generators), g)

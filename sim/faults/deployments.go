@@ -11,11 +11,16 @@ var stops = generator{kind: "stop", max: 2, programs: true, make: func(d *draw) 
 	programs := d.shape.having(0)
 	longest := []time.Duration{time.Second, 50 * time.Millisecond, 30 * time.Second}[d.N(3)]
 	f := Stop{programs[d.N(uint64(len(programs)))], Duration(d.between(time.Millisecond, longest))}
-	if slices.Contains(d.shape.Without, "kill") && slices.Contains(d.shape.Without, "crash") {
+	if d.allowed.avoidsKills() {
 		f.Grace = fullGrace // a short one is a kill
 	}
 	return f
 }}
+
+// avoidsKills reports whether grace periods are as long as they can be.
+func (a *Allowance) avoidsKills() bool {
+	return a.Excludes("kill") || a.Excludes("crash") && !a.requests("kill")
+}
 
 // fullGrace is the grace period of a stop that is not meant to become a kill. It is the default of Kubernetes.
 const fullGrace = Duration(30 * time.Second)
@@ -61,7 +66,7 @@ func (d *draw) deployment() (plan Plan) {
 	if last := waves[newest-1]; d.N(3) == 1 {
 		waves[newest-1] = last[:1+d.N(uint64(max(len(last)-1, 1)))]
 	}
-	if d.N(3) == 1 && !slices.Contains(d.shape.Without, "rollback") {
+	if d.N(3) == 1 && !d.allowed.Excludes("rollback") {
 		waves = append(waves, d.shuffled(waves[newest-1]))
 	}
 	at := d.between(0, d.shape.Span/3)
@@ -91,7 +96,10 @@ func (d *draw) pace(period time.Duration, turns int) time.Duration {
 func (d *draw) wave(nodes []sim.NodeID, version int, every time.Duration) Upgrade {
 	f := Upgrade{Nodes: nodes, Version: version, Every: Duration(every), Grace: Duration(every - time.Millisecond)}
 	if d.N(4) == 1 {
-		f.Grace = Duration(d.between(time.Millisecond, every/2))
+		short := Duration(d.between(time.Millisecond, every/2))
+		if !d.allowed.avoidsKills() {
+			f.Grace = short
+		}
 	}
 	if d.N(2) == 1 {
 		f.Down = Duration(d.between(0, every/2))
@@ -126,4 +134,19 @@ func (p Plan) withoutLeaps() Plan {
 		}
 		return false
 	})
+}
+
+// skipsVersion reports whether a node is upgraded or rolled back by more than one version.
+func (p Plan) skipsVersion() bool {
+	versions := make(map[sim.NodeID]int)
+	for _, e := range p {
+		f, _ := rollout(e.Fault)
+		for _, node := range f.Nodes {
+			if max(f.Version-versions[node], versions[node]-f.Version) > 1 {
+				return true
+			}
+			versions[node] = f.Version
+		}
+	}
+	return false
 }

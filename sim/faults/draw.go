@@ -16,6 +16,7 @@ var tempos = []time.Duration{1, 3, 8}
 type draw struct {
 	*choice.Stream
 	shape   Shape
+	allowed *Allowance
 	tempo   time.Duration // one of tempos
 	index   int           // the element of generator.each that the fault is for, or the node whose turn it is, from 0
 	badDisk sim.NodeID    // the only node whose synced data may be damaged: no protocol survives more

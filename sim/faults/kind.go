@@ -16,106 +16,158 @@ type Kind struct {
 	StandsFor  string      `json:"standsFor"` // what causes it in real systems
 	Parameters []Parameter `json:"parameters"`
 	sample     Fault
+	traits     traits
 }
 
 // Kinds returns all kinds of fault.
 func Kinds() []Kind { return slices.Clone(kinds) }
 
+// kinds has a line for each kind, followed by its [traits].
 var kinds = []Kind{
-	kind("links", "partition", "network partition: groups of nodes that cannot reach each other; clients reach all", "failed switch, cut link between data centers", Partition{}),
-	kind("links", "isolate", "one node is partitioned from all others", "unplugged cable, rebooting switch port", Isolate{}),
-	kind("links", "oneway", "asymmetric partition: messages pass in one direction only", "bad optic, wrong firewall rule", OneWay{}),
-	kind("links", "bridge", "partial partition: one node still reaches both sides", "failed route between two networks", Bridge{}),
-	kind("links", "ring", "partial partition: each node reaches only its two neighbors", "several failed links in a fabric", Ring{}),
-	kind("links", "clientcut", "a client is cut off from all servers", "lost wireless connection, failed load balancer", ClientCut{}),
-	kind("links", "mute", "some message types of one node are lost", "firewall rule, path that drops large packets", Mute{}),
+	kind("links", "partition", "network partition: groups of nodes that cannot reach each other; clients reach all", "failed switch, cut link between data centers", Partition{}).
+		causes("loss"),
+	kind("links", "isolate", "one node is partitioned from all others", "unplugged cable, rebooting switch port", Isolate{}).
+		causes("partition", "loss").takesDown(),
+	kind("links", "oneway", "asymmetric partition: messages pass in one direction only", "bad optic, wrong firewall rule", OneWay{}).
+		causes("partition", "loss"),
+	kind("links", "bridge", "partial partition: one node still reaches both sides", "failed route between two networks", Bridge{}).
+		causes("partition", "loss"),
+	kind("links", "ring", "partial partition: each node reaches only its two neighbors", "several failed links in a fabric", Ring{}).
+		causes("partition", "loss"),
+	kind("links", "clientcut", "a client is cut off from all servers", "lost wireless connection, failed load balancer", ClientCut{}).
+		causes("partition", "loss"),
+	kind("links", "mute", "some message types of one node are lost", "firewall rule, path that drops large packets", Mute{}).
+		causes("loss"),
 	kind("links", "loss", "message loss", "congested or noisy link", Loss{}),
 	kind("links", "duplicate", "duplicate messages", "retransmission of a message that was only delayed", Duplicate{}),
-	kind("links", "corrupt", "corrupt messages; checksums drop them unless the protocol has none", "bad cable, faulty network card", Corrupt{}),
-	kind("links", "reorder", "message reordering", "paths of different length", Reorder{}),
+	kind("links", "corrupt", "corrupt messages; checksums drop them unless the protocol has none", "bad cable, faulty network card", Corrupt{}).
+		causes("loss"),
+	kind("links", "reorder", "message reordering", "paths of different length", Reorder{}).
+		causes("delay"),
 	kind("links", "delay", "latency spikes", "queue that fills and drains", Delay{}),
-	kind("links", "clog", "stalled link: messages are held, then arrive together", "stalled TCP connection", Clog{}),
+	kind("links", "clog", "stalled link: messages are held, then arrive together", "stalled TCP connection", Clog{}).
+		causes("delay"),
 	kind("links", "reset", "one connection is reset, before or just after a request took effect",
-		"proxy or load balancer that restarts, firewall that forgets a connection", Reset{}),
+		"proxy or load balancer that restarts, firewall that forgets a connection", Reset{}).
+		causes("loss").forMachines("loss"),
 	kind("links", "stall", "one connection stalls while the others go on", "bad path among several, full buffer of a proxy",
-		Stall{}),
+		Stall{}).
+		causes("clog", "delay").forMachines("clog"),
 	kind("links", "lookup", "name lookups of some machines fail or time out", "overloaded or restarting DNS server",
-		Lookup{}),
+		Lookup{}).
+		forMachines("loss"),
 	kind("links", "newaddress", "a server that goes down comes back with a new address, and nothing answers at the old one",
-		"pod or instance that is replaced", NewAddress{}),
+		"pod or instance that is replaced", NewAddress{}).
+		onRequest(),
 	kind("links", "nxdomain", "the name of a server does not exist while it is down",
-		"headless service of Kubernetes, DNS of Docker or Consul", NXDomain{}),
+		"headless service of Kubernetes, DNS of Docker or Consul", NXDomain{}).
+		onRequest(),
 	kind("links", "blackhole", "one connection dies for good without a reset, while new ones work",
-		"NAT gateway or load balancer that forgets a connection", Blackhole{}),
+		"NAT gateway or load balancer that forgets a connection", Blackhole{}).
+		causes("loss").onRequest(),
 	kind("links", "api", "an outside API refuses a request, is slow, or carries it out and then answers with an error or not at all",
 		"outage or rate limit of a provider, gateway that times out", API{}),
-	kind("links", "bandwidth", "low bandwidth: messages queue", "saturated link", Bandwidth{}),
-	kind("links", "latency", "another latency distribution", "route through another region, congestion", Latency{}),
+	kind("links", "bandwidth", "low bandwidth: messages queue", "saturated link", Bandwidth{}).
+		causes("delay"),
+	kind("links", "latency", "another latency distribution", "route through another region, congestion", Latency{}).
+		causes("delay"),
 	kind("links", "ordered", "in-order delivery: a delayed message blocks those behind it", "TCP instead of UDP", Ordered{}),
-	kind("machines", "crash", "nodes crash, lose what they have not synced, and restart when the fault ends", "power failure, kernel panic", Crash{}),
+	kind("machines", "crash", "nodes crash, lose what they have not synced, and restart when the fault ends", "power failure, kernel panic", Crash{}).
+		takesDown(),
 	kind("machines", "kill", "processes are killed, and restart when the fault ends; the page cache survives",
-		"kill -9, out-of-memory killer", Kill{}),
-	kind("machines", "crashloop", "a node crashes repeatedly", "failing power supply, kernel panic at boot", CrashLoop{}),
-	kind("machines", "point", "nodes crash, pause or are killed at a point of the protocol instead of a point in time", "crash at the worst moment", Point{}),
+		"kill -9, out-of-memory killer", Kill{}).
+		forMachines("crash").takesDown(),
+	kind("machines", "crashloop", "a node crashes repeatedly", "failing power supply, kernel panic at boot", CrashLoop{}).
+		causes("crash").takesDown(),
+	kind("machines", "point", "nodes crash, pause or are killed at a point of the protocol instead of a point in time", "crash at the worst moment", Point{}).
+		takesDown().lingers(),
 	kind("machines", "place", "a fault of another kind, aimed at one operation of a node, as a sweep does",
-		"any of them at the worst moment", Place{}),
+		"any of them at the worst moment", Place{}).
+		lingers(),
 	kind("machines", "react", "faults of other kinds, which strike when a node does something rare",
 		"any of them at the worst moments", React{}),
 	kind("machines", "clientpause", "a client pauses while messages wait for it", "long garbage collection, laptop that sleeps",
-		ClientPause{}),
-	kind("machines", "pause", "a node pauses while messages wait for it", "long garbage collection, suspended VM", Pause{}),
+		ClientPause{}).
+		causes("pause", "delay"),
+	kind("machines", "pause", "a node pauses while messages wait for it", "long garbage collection, suspended VM", Pause{}).
+		takesDown().harmless(),
 	kind("machines", "preempt", "single goroutines of a machine pause for long, at call sites that are rarely passed",
-		"page fault on a busy disk, thread that gets no CPU", Preempt{}),
-	kind("machines", "slow", "a node takes extra time for each event", "overloaded or throttled CPU", Slow{}),
+		"page fault on a busy disk, thread that gets no CPU", Preempt{}).
+		causes("pause").forMachines("pause").takesDown().harmless(),
+	kind("machines", "slow", "a node takes extra time for each event", "overloaded or throttled CPU", Slow{}).
+		harmless(),
 	kind("machines", "stop", "a program gets SIGTERM, and SIGKILL after a grace period; it starts when the fault ends",
-		"restart by a supervisor, drained host", Stop{}),
+		"restart by a supervisor, drained host", Stop{}).
+		takesDown(),
 	kind("machines", "slowstart", "the starts of a program take time, during which it may get requests and signals",
-		"cold page cache, much data to load", SlowStart{}),
+		"cold page cache, much data to load", SlowStart{}).
+		forMachines("pause").takesDown(),
 	kind("machines", "outage", "a server is down, cut off or failing for minutes, beyond the end of the span",
 		"maintenance of a database, incident at a provider", Outage{}),
 	kind("machines", "upgrade", "rolling upgrade: programs are stopped in turn, and started in a later version",
-		"deployment of a new release", Upgrade{}),
+		"deployment of a new release", Upgrade{}).
+		causes("stop"),
 	kind("machines", "rollback", "programs are stopped in turn, and started in an earlier version",
-		"deployment that is undone", Rollback{}),
-	kind("machines", "buggify", "nodes take rare code paths that they offer with Env.Buggify", "small batch, early timer", Buggify{}),
+		"deployment that is undone", Rollback{}).
+		causes("upgrade", "stop"),
+	kind("machines", "buggify", "nodes take rare code paths that they offer with Env.Buggify", "small batch, early timer", Buggify{}).
+		harmless(),
 	kind("clocks", "clockjump", "a wall clock jumps, and later jumps back", "bad NTP step", ClockJump{}),
 	kind("clocks", "clockstep", "a wall clock is stepped by seconds or by up to a year, and stays so",
-		"wrong time server, restored snapshot of a VM", ClockStep{}),
-	kind("clocks", "clockoffset", "a node boots with a wrong wall clock", "empty clock battery", ClockOffset{}),
+		"wrong time server, restored snapshot of a VM", ClockStep{}).
+		causes("clockjump").onRequest().lingers(),
+	kind("clocks", "clockoffset", "a node boots with a wrong wall clock", "empty clock battery", ClockOffset{}).
+		causes("clockjump"),
 	kind("clocks", "clockdrift", "clock drift: the clocks of a node run fast or slow", "bad crystal, throttled VM", ClockDrift{}),
-	kind("clocks", "clockfreeze", "a wall clock stops, then catches up", "hung time service", ClockFreeze{}),
+	kind("clocks", "clockfreeze", "a wall clock stops, then catches up", "hung time service", ClockFreeze{}).
+		causes("clockjump"),
 	kind("disks", "diskslow", "slow writes and syncs", "failing or busy disk", DiskSlow{}),
-	kind("disks", "syncfailure", "failed syncs: their data is not durable, even after a later sync succeeds", "fsync error that drops dirty pages", SyncFailure{}),
+	kind("disks", "syncfailure", "failed syncs: their data is not durable, even after a later sync succeeds", "fsync error that drops dirty pages", SyncFailure{}).
+		takesDown().lingers(),
 	kind("disks", "syncignored", "ignored syncs: they report success, but make nothing durable", "disk or hypervisor that ignores flushes", SyncIgnored{}),
-	kind("disks", "diskfull", "full disk: writes that extend a file fail", "log that is never rotated", DiskFull{}),
+	kind("disks", "diskfull", "full disk: writes that extend a file fail", "log that is never rotated", DiskFull{}).
+		takesDown().lingers(),
 	kind("disks", "disklimit", "a disk fills up: only some bytes or inodes are left, and writes may be short",
-		"another program that fills the volume, millions of small files", DiskLimit{}),
+		"another program that fills the volume, millions of small files", DiskLimit{}).
+		causes("diskfull").forMachines("diskfull").takesDown().lingers(),
 	kind("disks", "writeerror", "writes fail with an I/O error, and have no effect",
-		"network volume that is briefly unreachable", WriteError{}),
+		"network volume that is briefly unreachable", WriteError{}).
+		forMachines("diskfull").takesDown().lingers(),
 	kind("disks", "readerror", "reads fail with an I/O error, but the data is unharmed",
-		"network volume that is briefly unreachable", ReadError{}),
-	kind("disks", "bitrot", "bit rot: sectors with a flipped bit", "decaying medium", BitRot{}),
-	kind("disks", "unreadable", "unreadable sectors, until they are written again", "latent sector error", Unreadable{}),
-	kind("disks", "misdirect", "misdirected writes: a sector overwrites another one, visible after a crash", "firmware bug", Misdirect{}),
+		"network volume that is briefly unreachable", ReadError{}).
+		forMachines("unreadable").takesDown().lingers(),
+	kind("disks", "bitrot", "bit rot: sectors with a flipped bit", "decaying medium", BitRot{}).
+		takesDown().lingers(),
+	kind("disks", "unreadable", "unreadable sectors, until they are written again", "latent sector error", Unreadable{}).
+		takesDown().lingers(),
+	kind("disks", "misdirect", "misdirected writes: a sector overwrites another one, visible after a crash", "firmware bug", Misdirect{}).
+		takesDown().lingers(),
 	kind("disks", "powerloss", "crashes lose only some of the unsynced writes, and may tear or reorder them", "power failure while the disk writes its cache", PowerLoss{}),
 	kind("databases", "dbcommit", "a connection is lost just before or just after a commit",
-		"failover, proxy that restarts", DBCommit{}),
+		"failover, proxy that restarts", DBCommit{}).
+		causes("reset"),
 	kind("databases", "dbslow", "slow statements and commits", "bad query plan, checkpoint, lagging synchronous replica",
 		DBSlow{}),
 	kind("databases", "dbfull", "too many connections: new ones are refused", "another client that leaks connections",
 		DBFull{}),
 	kind("databases", "dbrestart", "a database is shut down, and starts when the fault ends",
-		"minor upgrade, change of a setting", DBRestart{}),
+		"minor upgrade, change of a setting", DBRestart{}).
+		causes("stop").takesDown(),
 	kind("databases", "failover", "a standby replaces the primary, and the name moves to it when the fault ends",
-		"maintenance of a managed database, loss of a zone", Failover{}),
+		"maintenance of a managed database, loss of a zone", Failover{}).
+		onRequest().takesDown(),
 	kind("operations", "action", "the operator carries out one of the actions of the world",
-		"backup, restore, removal of a member", Action{}),
+		"backup, restore, removal of a member", Action{}).
+		harmless(),
 	kind("operations", "longvalues", "ready workloads write long names or values, which cross sectors and blocks",
 		"real data, which is larger than that of a test", LongValues{}),
 }
 
 func kind(family, id, summary, standsFor string, sample Fault) Kind {
-	return Kind{ID: id, Family: family, Summary: summary, StandsFor: standsFor, Parameters: parametersOf(sample), sample: sample}
+	return Kind{
+		ID: id, Family: family, Summary: summary, StandsFor: standsFor, Parameters: parametersOf(sample), sample: sample,
+		traits: traitsOf(family, sample),
+	}
 }
 
 // check returns an error if a fault of this kind is impossible in a cluster of
@@ -136,12 +188,11 @@ func (k *Kind) check(f Fault, s Shape) error {
 
 // FindKind returns the kind with that ID.
 func FindKind(id string) (Kind, bool) {
-	for _, k := range kinds {
-		if k.ID == id {
-			return k, true
-		}
+	i, ok := indexOfID[id]
+	if !ok {
+		return Kind{}, false
 	}
-	return Kind{}, false
+	return kinds[i], true
 }
 
 // KindsExcept returns the IDs of all kinds but these, for a [Shape] with only a few. It leaves out "react", which
@@ -169,6 +220,15 @@ var kindIndex = func() map[reflect.Type]int {
 	index := make(map[reflect.Type]int)
 	for i, k := range kinds {
 		index[reflect.TypeOf(k.sample)] = i
+	}
+	return index
+}()
+
+// indexOfID is the index in kinds of each ID. Nothing ranges over it.
+var indexOfID = func() map[string]int {
+	index := make(map[string]int)
+	for i, k := range kinds {
+		index[k.ID] = i
 	}
 	return index
 }()

@@ -120,14 +120,14 @@ func (p Plan) checkDown(e Entry, s Shape) error {
 // active reports whether the entry may have an effect at a time. A server may halt because of
 // its disk, and nobody knows when a [Point] is reached: both last until the faults are healed.
 func (e Entry) active(at time.Duration) bool {
-	switch f := e.Fault.(type) {
-	case Stop:
-		return e.At <= at && (e.For == 0 || at <= e.At+max(e.For, time.Duration(f.Grace)))
-	case Point, Place, ClockStep, SyncFailure, DiskFull, DiskLimit, ReadError, WriteError, BitRot, Unreadable, Misdirect:
-		return e.At <= at
-	default:
-		return e.At <= at && (e.For == 0 || at <= e.At+e.For)
+	if at < e.At {
+		return false
 	}
+	lasts := e.For
+	if stop, ok := e.Fault.(Stop); ok {
+		lasts = max(lasts, time.Duration(stop.Grace))
+	}
+	return e.For == 0 || at <= e.At+lasts || traitsByFault(e.Fault).lingers
 }
 
 // down returns the servers that may be down, paused or partitioned from the others.
@@ -147,14 +147,6 @@ func (p Plan) down(at time.Duration, servers int) []sim.NodeID {
 // Without them, all others are up and reach each other.
 func (e Entry) down(servers int) []sim.NodeID {
 	switch f := e.Fault.(type) {
-	case Crash:
-		return f.Nodes
-	case Kill:
-		return f.Nodes
-	case Point:
-		return f.Nodes
-	case Preempt:
-		return f.Nodes
 	case Place:
 		if a := f.aim(); a != nil {
 			return Entry{Fault: a.fault(f)}.down(servers)
@@ -162,32 +154,6 @@ func (e Entry) down(servers int) []sim.NodeID {
 		return nil
 	case Outage:
 		return e.withPlainOutage().down(servers)
-	case CrashLoop:
-		return []sim.NodeID{f.Node}
-	case Pause:
-		return []sim.NodeID{f.Node}
-	case SlowStart:
-		return []sim.NodeID{f.Node}
-	case Stop:
-		return []sim.NodeID{f.Node}
-	case Failover:
-		return []sim.NodeID{f.Node}
-	case DBRestart:
-		return []sim.NodeID{f.Node}
-	case Isolate:
-		return []sim.NodeID{f.Node}
-	case SyncFailure:
-		return []sim.NodeID{f.Node}
-	case DiskFull:
-		return []sim.NodeID{f.Node}
-	case DiskLimit:
-		return []sim.NodeID{f.Node}
-	case ReadError:
-		return []sim.NodeID{f.Node}
-	case WriteError:
-		return []sim.NodeID{f.Node}
-	case BitRot, Unreadable, Misdirect:
-		return []sim.NodeID{DamagedDisk(f)}
 	case Partition:
 		return slices.Concat(largestFirst(f.withAllNodes(servers).Groups...)[1:]...)
 	case Bridge:
@@ -196,9 +162,12 @@ func (e Entry) down(servers int) []sim.NodeID {
 		return largestFirst(f.From, f.To)[1]
 	case Ring:
 		return f.Nodes[min(2, len(f.Nodes)):]
-	default:
+	}
+	t := traitsByFault(e.Fault)
+	if !t.takesDown {
 		return nil
 	}
+	return t.victimsOf(e.Fault)
 }
 
 func largestFirst(groups ...[]sim.NodeID) [][]sim.NodeID {

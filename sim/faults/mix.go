@@ -20,7 +20,7 @@ type style struct {
 	needs    string // a kind of fault without which it would be calm
 	pct      int    // how many of four runs are PCT runs, in addition
 	yields   int    // how many of eight runs of nodes have faults that react instead
-	profile  func(d *choice.Stream, s Shape) Profile
+	profile  func(d *choice.Stream, a *Allowance) Profile
 }
 
 var styles = []style{
@@ -28,19 +28,19 @@ var styles = []style{
 	{weight: 4, yields: 4, profile: named("chaos")},
 	{weight: 5, yields: 6, profile: rollingStyle},
 	{weight: 4, yields: 5, needs: "crash", profile: crashStyle},
-	{weight: 1, yields: 4, profile: func(d *choice.Stream, s Shape) Profile { return oneOf(d, fitting(s)) }},
-	{weight: 3, yields: 5, needs: "delay", profile: func(*choice.Stream, Shape) Profile {
+	{weight: 1, yields: 4, profile: func(d *choice.Stream, a *Allowance) Profile { return oneOf(d, fitting(a)) }},
+	{weight: 3, yields: 5, needs: "delay", profile: func(*choice.Stream, *Allowance) Profile {
 		return Profile{ID: "jitter", generators: []generator{jitter}}
 	}},
 	{weight: 3, yields: 5, needs: "delay", pct: 4, profile: named("calm")},
 	{weight: 6, machines: true, profile: machineStyle},
-	{weight: 2, machines: true, needs: "preempt", profile: func(*choice.Stream, Shape) Profile {
+	{weight: 2, machines: true, needs: "preempt", profile: func(*choice.Stream, *Allowance) Profile {
 		return Profile{ID: "single", generators: []generator{preemptions}}
 	}},
 	{weight: 2, machines: true, profile: named("calm")},
 	{weight: 8, versions: true, needs: "upgrade", profile: named("deploy")},
 	{weight: 10, database: true, profile: named("database")},
-	{weight: 8, api: true, needs: "api", profile: func(*choice.Stream, Shape) Profile {
+	{weight: 8, api: true, needs: "api", profile: func(*choice.Stream, *Allowance) Profile {
 		return Profile{ID: "single", generators: []generator{apiFailures}}
 	}},
 }
@@ -49,10 +49,16 @@ var styles = []style{
 // one for each run. If mode is not the zero value, the run is meant to make its choices in that way, with all messages
 // delayed.
 func (p Profile) Pick(source choice.Source, shape Shape) (picked Profile, mode choice.Mode) {
+	a := p.Allowance(shape)
+	return a.pick(source)
+}
+
+func (a *Allowance) pick(source choice.Source) (picked Profile, mode choice.Mode) {
+	p, shape := a.profile, a.shape
 	if !p.mix {
 		return p, mode
 	}
-	if picksRestarts(source, shape) {
+	if picksRestarts(source, a) {
 		p, _ = FindProfile("restart")
 		return p, mode
 	}
@@ -60,25 +66,25 @@ func (p Profile) Pick(source choice.Source, shape Shape) (picked Profile, mode c
 	var weighted []*style
 	for i := range styles {
 		s := &styles[i]
-		if (shape.Machines || !s.machines) && (len(shape.having(1)) > 0 || !s.versions) && shape.draws(s.needs) &&
+		if (shape.Machines || !s.machines) && (len(shape.having(1)) > 0 || !s.versions) && a.permits(s.needs) &&
 			(len(shape.Databases) > 0 || !s.database) && (hasAPI(shape) || !s.api) {
 			weighted = append(weighted, slices.Repeat([]*style{s}, s.weight)...)
 		}
 	}
 	s := weighted[d.N(uint64(len(weighted)))]
-	if reacts, ok := pickReacting(source, shape, s.yields); ok {
+	if reacts, ok := pickReacting(source, a, s.yields); ok {
 		return reacts, mode
 	}
-	if int(d.N(4)) >= 4-s.pct && !slices.Contains(shape.Without, "delay") {
+	if int(d.N(4)) >= 4-s.pct && !a.Excludes("delay") {
 		// How many steps the run will have is not known, and a seed alone must name it.
 		mode = choice.Mode{Changes: 3, Steps: 250 << d.N(5)}
 	}
-	return s.profile(d, shape), mode
+	return s.profile(d, a), mode
 }
 
 // named returns [style.profile] for a profile that has a name.
-func named(id string) func(*choice.Stream, Shape) Profile {
-	return func(*choice.Stream, Shape) Profile {
+func named(id string) func(*choice.Stream, *Allowance) Profile {
+	return func(*choice.Stream, *Allowance) Profile {
 		p, _ := FindProfile(id)
 		return p
 	}
@@ -102,14 +108,14 @@ func drawJitter(d *draw) Fault {
 }
 
 // rollingStyle is for bugs that need a series of leaders.
-func rollingStyle(d *choice.Stream, s Shape) Profile {
-	return inTurns(d, s, append(slices.Clone(rollingGenerators), deafInTurn)...)
+func rollingStyle(d *choice.Stream, a *Allowance) Profile {
+	return inTurns(d, a.shape, append(slices.Clone(rollingGenerators), deafInTurn)...)
 }
 
 // crashStyle is for bugs in what is stored, and in recovery.
-func crashStyle(d *choice.Stream, s Shape) Profile {
+func crashStyle(d *choice.Stream, a *Allowance) Profile {
 	points := slices.IndexFunc(crashGenerators, func(g generator) bool { return g.kind == "point" })
-	p := inTurns(d, s, crashInTurn, killInTurn, crashGenerators[points], powerLoss)
+	p := inTurns(d, a.shape, crashInTurn, killInTurn, crashGenerators[points], powerLoss)
 	if d.N(2) == 1 {
 		p.generators = slices.Concat(p.generators, diskGenerators, recoveryGenerators(false))
 	}
@@ -145,18 +151,18 @@ func haste(d *choice.Stream, s Shape) int {
 
 // machineStyle has one of the kinds that only machines get. Most of them leave the process running, in a state that any
 // crash or change of leader would end.
-func machineStyle(d *choice.Stream, s Shape) Profile {
-	nodes := s
-	nodes.Machines, nodes.Versions, nodes.With, nodes.Databases = false, nil, nil, nil
-	nodes.APIs = nil
-	return oneOf(d, slices.DeleteFunc(fitting(s), func(g generator) bool { return g.fits(nodes) }))
+func machineStyle(d *choice.Stream, a *Allowance) Profile {
+	nodes := *a
+	nodes.shape.Machines, nodes.shape.Versions, nodes.shape.With = false, nil, nil
+	nodes.shape.Databases, nodes.shape.APIs = nil, nil
+	return oneOf(d, slices.DeleteFunc(fitting(a), func(g generator) bool { return g.fits(&nodes) }))
 }
 
 // fitting returns a generator for each kind that the shape allows, and that needs no other kind.
-func fitting(s Shape) (all []generator) {
+func fitting(a *Allowance) (all []generator) {
 	for _, g := range allGenerators {
 		again := slices.ContainsFunc(all, func(other generator) bool { return other.kind == g.kind })
-		if !again && g.fits(s) && g.kind != "powerloss" && g.kind != "rollback" {
+		if !again && g.fits(a) && g.kind != "powerloss" && g.kind != "rollback" {
 			all = append(all, g)
 		}
 	}

@@ -42,7 +42,9 @@ type Shape struct {
 	// Actions are the names of what an operator may do. Each profile with faults places some among those.
 	Actions []string
 
-	Without []string // kinds of fault that are not drawn
+	// Without are kinds of fault that are not drawn. Neither are the other kinds with their effects, such as "crashloop" for
+	// "crash", unless With has those. But a list that leaves at most 16 kinds, as one from [KindsExcept] does, keeps them all.
+	Without []string
 	// With requests some of the kinds "kill", "writeerror", "readerror" and "disklimit". Otherwise they are drawn only
 	// for machines, and not if Without has "crash", "diskfull", "unreadable" and "diskfull", respectively. The
 	// same holds for "reset" and "lookup" with "loss", "stall" with "clog", and "preempt" and "slowstart" with "pause".
@@ -154,17 +156,18 @@ func FindProfile(id string) (Profile, bool) {
 
 // Draw draws a plan. If source answers 0 to all choices, the plan is empty.
 func (p Profile) Draw(source choice.Source, shape Shape) Plan {
-	p, _ = p.Pick(source, shape)
-	p = p.withRequested(shape)
+	a := p.Allowance(shape)
+	a.profile, _ = a.pick(source)
+	p = a.withRequested()
 	plan := make(Plan, 0, 64)
 	tempo := tempos[choice.NewStream(source, "plan", "tempo").N(uint64(len(tempos)))]
 	badDisk := sim.NodeID(1 + choice.NewStream(source, "plan", "rotten").N(uint64(shape.Nodes)))
-	d := &draw{Stream: new(choice.Stream), shape: shape, tempo: tempo, badDisk: badDisk}
+	d := &draw{Stream: new(choice.Stream), shape: shape, allowed: &a, tempo: tempo, badDisk: badDisk}
 	for i := range p.generators {
 		g := &p.generators[i]
 		*d.Stream, d.index = *choice.NewStream(source, "plan", g.kind), 0
 		switch {
-		case g.excluded(shape), p.swarm && d.N(2) == 0:
+		case !a.generates(g), p.swarm && d.N(2) == 0:
 			continue
 		case g.series != nil:
 			plan = append(plan, g.series(d)...)
@@ -175,43 +178,39 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 		}
 		plan = append(plan, g.withoutNames(d)...)
 	}
-	plan = append(plan, p.turns(source, shape, badDisk)...)
+	plan = append(plan, p.turns(source, &a, badDisk)...)
 	plan.killAtPoints(source)
-	plan = plan.withAllowedPoints(shape)
+	plan = plan.killInsteadOfCrashing(&a)
 	plan.Sort()
-	return plan.Limit(shape).withoutLeaps()
+	return a.Limit(plan).withoutLeaps()
 }
 
-// withRequested returns the profile with the kinds that a shape adds to any profile with faults.
-func (p Profile) withRequested(shape Shape) Profile {
+// A requestable is a kind of fault that each profile with faults draws if [Shape.With] has it.
+type requestable interface{ generator() generator }
+
+// withRequested returns the profile with the kinds that the shape adds to any profile with faults.
+func (a *Allowance) withRequested() Profile {
+	p := a.profile
 	if len(p.generators) == 0 {
 		return p
 	}
-	if hasActions(shape) {
+	if hasActions(a.shape) {
 		p.generators = append(slices.Clip(p.generators), actions)
 	}
-	if shape.draws("clockstep") && p.ID != "clockstep" {
-		p.generators = append(slices.Clip(p.generators), clockSteps(false))
+	for i := 0; i < len(kinds) && len(a.shape.With) > 0; i++ {
+		sample, ok := kinds[i].sample.(requestable)
+		has := func(g generator) bool { return g.kind == kinds[i].ID }
+		if ok && a.permits(kinds[i].ID) && !slices.ContainsFunc(p.generators, has) {
+			p.generators = append(slices.Clip(p.generators), sample.generator())
+		}
 	}
-	return p.withCloud(shape)
-}
-
-// excluded reports whether the shape rules out faults of this kind, whatever their fields are.
-func (g *generator) excluded(shape Shape) bool {
-	if g.requested {
-		shape.With = []string{g.kind}
-	}
-	if g.needs != nil && !g.needs(shape) {
-		return true
-	}
-	return !shape.draws(g.kind) || g.programs && len(shape.having(0)) == 0 || g.machines && !shape.Machines ||
-		g.databases && len(shape.Databases) == 0 || g.kind == "rollback" && slices.Contains(shape.Without, "upgrade")
+	return p.withCloud(a)
 }
 
 // entries draws entries that begin at random times.
 func (g *generator) entries(d *draw) (plan Plan) {
 	most := g.max * uint64(d.tempo)
-	if g.brief && slices.Contains(d.shape.With, g.kind) { // most of them meet no call
+	if g.brief && d.allowed.requests(g.kind) { // most of them meet no call
 		most *= 8
 	}
 	for range d.N(most + 1) {
@@ -256,10 +255,13 @@ func (g *generator) wholeRun(source choice.Source, d *draw) (plan Plan) {
 
 // Kinds returns the IDs of the kinds of fault that the profile may draw for a
 // shape, in the order of [Kinds]. They lack "react", which only injects others.
-func (p Profile) Kinds(shape Shape) []string {
+func (p Profile) Kinds(shape Shape) []string { return p.Allowance(shape).Kinds() }
+
+// Kinds is [Profile.Kinds].
+func (a Allowance) Kinds() []string {
 	var ids []string
-	p = p.withRequested(shape)
-	d := benignDraw(shape)
+	p := a.withRequested()
+	d := benignDraw(&a)
 	for i := range p.generators {
 		if g := &p.generators[i]; g.fitsDraw(d) {
 			ids = append(ids, g.kind)
@@ -269,17 +271,17 @@ func (p Profile) Kinds(shape Shape) []string {
 }
 
 // fits reports whether the shape allows faults of this kind.
-func (g *generator) fits(shape Shape) bool { return g.fitsDraw(benignDraw(shape)) }
+func (g *generator) fits(a *Allowance) bool { return g.fitsDraw(benignDraw(a)) }
 
 // benignDraw returns a draw whose choices are all 0.
-func benignDraw(shape Shape) *draw {
-	return &draw{Stream: choice.NewStream(choice.Zero{}, "plan", ""), shape: shape, tempo: 1, badDisk: 1}
+func benignDraw(a *Allowance) *draw {
+	return &draw{Stream: choice.NewStream(choice.Zero{}, "plan", ""), shape: a.shape, allowed: a, tempo: 1, badDisk: 1}
 }
 
 // fitsDraw is like fits, for the result of benignDraw.
 func (g *generator) fitsDraw(d *draw) bool {
 	shape := d.shape
-	if shape.Nodes == 0 || g.excluded(shape) {
+	if shape.Nodes == 0 || !d.allowed.generates(g) {
 		return false
 	}
 	if g.each != nil && len(g.each(shape)) == 0 {
@@ -296,13 +298,14 @@ func (g *generator) fitsDraw(d *draw) bool {
 // the shape. Faults that damage synced data only affect the disk of node
 // badDisk. Apply [Plan.Limit] to the plan that the entries make.
 func (p Profile) DrawEntry(kind string, source choice.Source, shape Shape, badDisk sim.NodeID) Entry {
-	p = p.withRequested(shape)
+	a := p.Allowance(shape)
+	p = a.withRequested()
 	i := slices.IndexFunc(p.generators, func(g generator) bool { return g.kind == kind })
 	if i < 0 {
 		panic(fmt.Sprintf("faults: profile %s has no fault %q", p.ID, kind))
 	}
 	g := &p.generators[i]
-	d := &draw{Stream: choice.NewStream(source, "plan", kind), shape: shape, tempo: 1, badDisk: badDisk}
+	d := &draw{Stream: choice.NewStream(source, "plan", kind), shape: shape, allowed: &a, tempo: 1, badDisk: badDisk}
 	if g.each == nil {
 		if g.weight > 0 {
 			d.index = int(d.N(uint64(shape.Nodes)))

@@ -10,25 +10,25 @@ import (
 
 // pickReacting draws whether a run of the mix has faults that react, and returns its profile. It has choices of its own,
 // so that the other seeds have the same runs with and without them.
-func pickReacting(source choice.Source, s Shape, eighths int) (p Profile, ok bool) {
-	if !s.draws("react") {
+func pickReacting(source choice.Source, a *Allowance, eighths int) (p Profile, ok bool) {
+	if !a.permits("react") {
 		return p, false
 	}
 	d := choice.NewStream(source, "plan", "reacting")
-	if s.Machines {
-		return reactingMachines(d, s)
+	if a.shape.Machines {
+		return reactingMachines(d, a)
 	}
 	if int(d.N(8)) < 8-eighths {
 		return p, false
 	}
-	return reactingNodes(d, s)
+	return reactingNodes(d, a)
 }
 
-func reactingNodes(d *choice.Stream, s Shape) (p Profile, ok bool) {
+func reactingNodes(d *choice.Stream, a *Allowance) (p Profile, ok bool) {
 	var weighted []*reactStyle
 	for i := range reactStyles {
 		style := &reactStyles[i]
-		if s.Nodes >= style.servers && s.allows(style.needs) {
+		if a.shape.Nodes >= style.servers && a.permitsReaction(style.needs) {
 			weighted = append(weighted, slices.Repeat([]*reactStyle{style}, style.weight)...)
 		}
 	}
@@ -58,18 +58,13 @@ func reacting(rules func(*draw) []React) generator {
 			return nil
 		}
 		for _, f := range rules(d) {
-			if d.shape.allows(f.Then) {
+			if d.allowed.permitsReaction(f.Then) {
 				plan = append(plan, Entry{Fault: f})
 			}
 		}
 		return plan
 	}
 	return generator{kind: "react", series: series, make: func(*draw) Fault { return nil }}
-}
-
-// allows reports whether the shape allows all kinds of fault that a reaction needs.
-func (s Shape) allows(reaction string) bool {
-	return !slices.ContainsFunc(findReaction(reaction).kinds, func(kind string) bool { return !s.draws(kind) })
 }
 
 // react draws a rule for rare occasions.
@@ -119,7 +114,7 @@ func (d *draw) partOfSpan(n time.Duration) Duration {
 // the shape lacks those. It is a [React], which learns them from the run.
 func (g *generator) withoutNames(d *draw) Plan {
 	s := d.shape
-	if s.Machines || !s.draws("react") {
+	if s.Machines || !d.allowed.permits("react") {
 		return nil
 	}
 	var f React
@@ -136,7 +131,7 @@ func (g *generator) withoutNames(d *draw) Plan {
 	default:
 		return nil
 	}
-	if !s.allows(f.Then) || d.N(2) == 0 {
+	if !d.allowed.permitsReaction(f.Then) || d.N(2) == 0 {
 		return nil
 	}
 	if g.kind == "mute" {

@@ -68,15 +68,17 @@ var clusterReactions = []string{"partition", "partition", "pause", "reset", "sta
 const reactingOneIn = 6
 
 // reactingMachines is [pickReacting] for a world with machines.
-func reactingMachines(d *choice.Stream, s Shape) (p Profile, ok bool) {
+func reactingMachines(d *choice.Stream, a *Allowance) (p Profile, ok bool) {
 	if d.N(reactingOneIn) != 1 {
 		return p, false
 	}
 	allowed := slices.Clone(machineReactions)
-	if s.Nodes > 1 {
+	if a.shape.Nodes > 1 {
 		allowed = append(allowed, clusterReactions...)
 	}
-	allowed = slices.DeleteFunc(allowed, func(then string) bool { return !s.allows(then) || then == "interrupt" && !s.draws("place") })
+	allowed = slices.DeleteFunc(allowed, func(then string) bool {
+		return !a.permitsReaction(then) || then == "interrupt" && !a.permits("place")
+	})
 	if len(allowed) == 0 {
 		return p, false
 	}

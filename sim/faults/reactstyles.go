@@ -73,7 +73,7 @@ func amnesiaStyle(d *draw) []React {
 
 // partialCut returns the reaction by which only some nodes lose their leader, so that it goes on while they elect another.
 func (d *draw) partialCut() string {
-	if d.shape.Nodes < 3 || !d.shape.allows("bridge") {
+	if d.shape.Nodes < 3 || !d.allowed.permitsReaction("bridge") {
 		return "partition"
 	}
 	return "bridge"

@@ -7,33 +7,10 @@ import (
 	"seedbed.example/sim/choice"
 )
 
-// relatives has the kinds of fault that ask more of a system than the others do, each with the one that is most like
-// it. Code that excludes the relative can't be expected to cope with them.
-var relatives = map[string]string{
-	"kill": "crash", "writeerror": "diskfull", "disklimit": "diskfull", "readerror": "unreadable",
-	"reset": "loss", "lookup": "loss", "stall": "clog", "preempt": "pause", "slowstart": "pause",
-}
-
-// draws reports whether plans for the shape may have faults of a kind: see [Shape.With].
-func (s Shape) draws(kind string) bool {
-	relative, demanding := relatives[kind]
-	switch {
-	case slices.Contains(s.Without, kind):
-		return false
-	case kind == "clockstep": // few systems promise anything with a clock that is wrong by a year
-		return slices.Contains(s.With, kind)
-	case slices.Contains(cloudKinds, kind): // not every system is deployed so
-		return slices.Contains(s.With, kind)
-	case !demanding || slices.Contains(s.With, kind):
-		return true
-	}
-	return s.Machines && !slices.Contains(s.Without, relative)
-}
-
-// recoveryGenerators returns the generators of the kinds in relatives. If they are requested, each shape gets them as
+// recoveryGenerators returns the generators of kills, and of disks that fail without losing data. If they are requested, each shape gets them as
 // if its With had them.
 func recoveryGenerators(requested bool) []generator {
-	wanted := func(d *draw, kind string) bool { return requested || slices.Contains(d.shape.With, kind) }
+	wanted := func(d *draw, kind string) bool { return requested || d.allowed.requests(kind) }
 	return []generator{
 		{kind: "kill", max: 4, requested: requested, make: func(d *draw) Fault { return Kill{d.victims()} }},
 		{kind: "writeerror", max: 2, requested: requested, brief: true, make: func(d *draw) Fault {
@@ -91,21 +68,19 @@ func (p Plan) killAtPoints(source choice.Source) {
 	}
 }
 
-// withAllowedPoints keeps the faults at points of machines from doing what the shape rules out at other times.
-func (p Plan) withAllowedPoints(s Shape) Plan {
-	if !s.Machines {
-		return p
-	}
-	allowed := p[:0]
+// killInsteadOfCrashing keeps the crashes at points as kills, if only those are permitted. It drops other points that do
+// what is not permitted.
+func (p Plan) killInsteadOfCrashing(a *Allowance) Plan {
+	kept := p[:0]
 	for _, e := range p {
 		point, ok := e.Fault.(Point)
-		if ok && point.Then == "crash" && !s.draws("crash") {
+		if ok && point.Then == "crash" && !a.permitsAtPoint("crash") {
 			point.Then = "kill"
 			e.Fault = point
 		}
-		if !ok || s.draws(point.Then) {
-			allowed = append(allowed, e)
+		if !ok || a.permitsAtPoint(point.Then) || point.Then == "kill" && slices.Contains(a.Kinds(), "kill") {
+			kept = append(kept, e)
 		}
 	}
-	return allowed
+	return kept
 }

@@ -11,8 +11,6 @@ import (
 // harms returns the nodes whose memory, disk or clock a fault may change. The others only lose time or messages.
 func harms(f Fault) []sim.NodeID {
 	switch f := f.(type) {
-	case Pause, Preempt, Slow, Buggify, Action:
-		return nil
 	case React:
 		if !f.harmful() {
 			return nil
@@ -29,17 +27,11 @@ func harms(f Fault) []sim.NodeID {
 		}
 		return nil
 	}
-	if k, ok := FindKind(KindOf(f)); !ok || k.Family == "links" {
+	t := traitsByFault(f)
+	if !t.harms {
 		return nil
 	}
-	fields := reflect.ValueOf(f)
-	if one := fields.FieldByName("Node"); one.IsValid() {
-		return []sim.NodeID{one.Interface().(sim.NodeID)}
-	}
-	if several := fields.FieldByName("Nodes"); several.IsValid() {
-		return several.Interface().([]sim.NodeID)
-	}
-	return nil
+	return t.victimsOf(f)
 }
 
 // checkReliable returns an error if the fault harms a node of [Shape.Reliable].

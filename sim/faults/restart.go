@@ -58,12 +58,12 @@ func (d *draw) afterAnswer() Fault {
 	servers := slices.DeleteFunc(d.others(0), func(node sim.NodeID) bool {
 		return slices.Contains(d.shape.Databases, node) || slices.Contains(d.shape.Reliable, node)
 	})
-	if len(servers) == 0 || slices.Contains(d.shape.Without, "point") {
+	if len(servers) == 0 || d.allowed.Excludes("point") {
 		return nil
 	}
 	node := servers[d.N(uint64(len(servers)))]
 	kinds := slices.DeleteFunc([]string{"crash", "kill", "stop"}, func(kind string) bool {
-		return !d.shape.draws(kind) || kind == "stop" && d.shape.versions(node) == 0
+		return !d.allowed.permits(kind) || kind == "stop" && d.shape.versions(node) == 0
 	})
 	if len(kinds) == 0 {
 		return nil
@@ -84,9 +84,9 @@ const restartsOneIn = 8
 
 // picksRestarts draws whether a run of the mix has the profile "restart". That is for services, whose clients wait for
 // acknowledgements.
-func picksRestarts(source choice.Source, s Shape) bool {
-	service := len(s.having(0)) > 0 || s.Machines && slices.Contains(s.With, "place")
-	if !service || !restartGenerators[0].fits(s) {
+func picksRestarts(source choice.Source, a *Allowance) bool {
+	service := len(a.shape.having(0)) > 0 || a.shape.Machines && a.requests("place")
+	if !service || !restartGenerators[0].fits(a) {
 		return false
 	}
 	return choice.NewStream(source, "plan", "restarts").N(restartsOneIn) == 1

@@ -47,17 +47,18 @@ func cutOff(make func(few, rest []sim.NodeID) Fault) func(d *draw) Fault {
 
 // turns draws faults of one kind for one node after the other. They do not overlap, so the other nodes
 // can often take over before the next one begins.
-func (p Profile) turns(source choice.Source, shape Shape, badDisk sim.NodeID) (plan Plan) {
+func (p Profile) turns(source choice.Source, a *Allowance, badDisk sim.NodeID) (plan Plan) {
+	shape := a.shape
 	var weighted []*generator
 	for i := range p.generators {
-		if g := &p.generators[i]; g.weight > 0 && g.fits(shape) {
+		if g := &p.generators[i]; g.weight > 0 && g.fits(a) {
 			weighted = append(weighted, slices.Repeat([]*generator{g}, g.weight)...)
 		}
 	}
 	if len(weighted) == 0 {
 		return nil
 	}
-	d := &draw{Stream: choice.NewStream(source, "plan", "turns"), shape: shape, tempo: 1, badDisk: badDisk}
+	d := &draw{Stream: choice.NewStream(source, "plan", "turns"), shape: shape, allowed: a, tempo: 1, badDisk: badDisk}
 	if d.N(100) == 0 { // benign choices give no faults
 		return nil
 	}

@@ -48,7 +48,8 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 		}
 		s.passes = append(s.passes, pass{counts[place], p.Now - origin})
 	})
-	s := sweeper{shape: shape, base: base, kinds: p.Kinds(shape), requested: slices.Clone(shape.With)}
+	allowed := p.Allowance(shape)
+	s := sweeper{shape: shape, allowed: allowed, base: base, kinds: allowed.Kinds(), requested: slices.Clone(shape.With)}
 	for _, g := range p.generators {
 		if g.requested {
 			s.requested = append(s.requested, g.kind)
@@ -67,6 +68,7 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 // A sweeper makes the plans of a sweep.
 type sweeper struct {
 	shape     Shape
+	allowed   Allowance
 	base      Plan
 	kinds     []string // that the profile may draw
 	outcomes  int      // of crashes so far
@@ -110,9 +112,8 @@ func (s *sweeper) variants(f Place, a *aim, at time.Duration) (plans []Plan) {
 			plans = append(plans, plan)
 		}
 	}
-	interrupts := a.kind == "crash" || a.kind == "kill" || a.kind == "pause" // as only a Point does otherwise
-	if !slices.Contains(s.kinds, a.kind) || slices.Contains(s.shape.Without, "place") ||
-		interrupts && slices.Contains(s.shape.Without, "point") ||
+	if !slices.Contains(s.kinds, a.kind) || s.allowed.Excludes("place") ||
+		interrupts(a.kind) && s.allowed.Excludes("point") ||
 		slices.Contains(a.onRequest, f.Operation) && !slices.Contains(s.requested, a.kind) {
 		return nil
 	}

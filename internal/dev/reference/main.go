@@ -59,6 +59,7 @@ func (s *source) parts() []part {
 		{"commands.md", "commands", commands},
 		{"variables.md", "variables", s.variables},
 		{"faults.md", "faults", kindsOfFault},
+		{"faults.md", "effects", effectsOfFaults},
 		{"faults.md", "profiles", listed("profiles")},
 		{"names.md", "scenarios", listed("scenarios")},
 		{"names.md", "strategies", listed("strategies")},

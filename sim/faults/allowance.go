@@ -1,0 +1,194 @@
+package faults
+
+import (
+	"fmt"
+	"slices"
+)
+
+// An Allowance says which faults a test allows: those that its profile draws or that it requests, without the effects that
+// it excludes, and within its limits.
+type Allowance struct {
+	profile Profile
+	shape   Shape
+
+	// excludedBy has, for each kind that is excluded, the entry of [Shape.Without] that does so. Nothing ranges over it.
+	excludedBy map[string]string
+
+	// byName says that Without leaves only a few kinds. Those are meant, whatever their effects are.
+	byName bool
+}
+
+// fewKinds is how many kinds a [Shape.Without] leaves at most if it is a way to name those, as with [KindsExcept].
+const fewKinds = 16
+
+// Allowance returns what the profile allows in a cluster of some shape.
+func (p Profile) Allowance(s Shape) Allowance {
+	a := Allowance{profile: p, shape: s}
+	if len(s.Without) == 0 {
+		return a
+	}
+	a.excludedBy = make(map[string]string, len(s.Without))
+	for _, name := range s.Without {
+		a.excludedBy[name] = name
+	}
+
+	left := 0
+	for i := range kinds {
+		if !a.Excludes(kinds[i].ID) && kinds[i].ID != "react" {
+			left++
+		}
+	}
+	a.byName = left <= fewKinds
+	if a.byName {
+		return a
+	}
+	for i := range kinds {
+		k := &kinds[i]
+		named := slices.IndexFunc(k.traits.effects, func(effect string) bool { return a.excludedBy[effect] == effect })
+		if named >= 0 && !a.Excludes(k.ID) && !a.requests(k.ID) {
+			a.excludedBy[k.ID] = k.traits.effects[named]
+		}
+	}
+	return a
+}
+
+// Excludes reports whether [Shape.Without] rules out one of some kinds of fault, by its name or by its effect.
+func (a Allowance) Excludes(kinds ...string) bool {
+	return slices.ContainsFunc(kinds, func(kind string) bool { return a.excludedBy[kind] != "" })
+}
+
+func (a *Allowance) requests(kind string) bool { return slices.Contains(a.shape.With, kind) }
+
+// permits reports whether a plan may have faults of a kind, if its profile has a generator for them.
+func (a *Allowance) permits(kind string) bool {
+	t := traitsByID(kind)
+	switch {
+	case a.excludedBy[kind] != "":
+		return false
+	case a.requests(kind):
+		return true
+	case t.relative != "":
+		return a.shape.Machines && a.excludedBy[t.relative] != t.relative
+	default:
+		return !t.onRequest
+	}
+}
+
+// permitsReaction reports whether it permits all kinds of fault that a value of [React.Then] needs.
+func (a *Allowance) permitsReaction(then string) bool {
+	return !slices.ContainsFunc(findReaction(then).kinds, func(kind string) bool { return !a.permits(kind) })
+}
+
+// permitsAtPoint reports whether a [Point] may have a value of Then.
+func (a *Allowance) permitsAtPoint(then string) bool {
+	// Points were asked for, and nothing that they could do.
+	onlyPoints := a.byName && !a.shape.Machines && !a.permits("crash") && !a.permits("kill") && !a.permits("pause")
+	return a.permits(then) || onlyPoints && !a.Excludes("point") && then != "kill"
+}
+
+// generates reports whether a generator takes part, whatever the fields of its faults are.
+func (a *Allowance) generates(g *generator) bool {
+	s := &a.shape
+	lacksTargets := g.programs && len(s.having(0)) == 0 || g.machines && !s.Machines ||
+		g.databases && len(s.Databases) == 0 || g.needs != nil && !g.needs(*s)
+	if lacksTargets || g.kind == "rollback" && a.excludedBy["upgrade"] != "" { // there would be nothing to roll back
+		return false
+	}
+	if g.requested {
+		return a.excludedBy[g.kind] == ""
+	}
+	return a.permits(g.kind)
+}
+
+// Allows reports whether the profile may draw faults of this kind for a shape, and the shape has the names in it.
+// [Plan.Check] checks the limits.
+func (p Profile) Allows(fault Fault, s Shape) bool { return p.Allowance(s).Allows(fault) }
+
+// Allows is [Profile.Allows].
+func (a Allowance) Allows(fault Fault) bool {
+	kind, s := KindOf(fault), a.shape
+	drawn := a.profile.mix && a.permits(kind) // its styles have generators of their own
+	drawn = drawn || slices.Contains(a.Kinds(), kind)
+	switch f := fault.(type) {
+	case React:
+		replaced := map[string]string{"interrupt": "point", "loss": "mute", "buggify": "buggify"}[f.Then] // see withoutNames
+		standsIn := slices.ContainsFunc(a.profile.generators, func(g generator) bool { return g.kind == replaced && a.generates(&g) })
+		return (drawn || standsIn && a.permits(kind)) && f.check(s) == nil && a.permitsReaction(f.Then)
+	case Place:
+		return drawn && !a.Excludes(f.Then)
+	case Point:
+		return drawn && a.exclusionOf(f) == "" && f.check(s) == nil
+	case Buggify:
+		return drawn && f.check(s) == nil
+	case Action:
+		return drawn && f.check(s) == nil
+	}
+	return drawn
+}
+
+// exclusionOf returns the entry of [Shape.Without] that rules out what a fault does, or "". How the fault is aimed does not
+// matter here, since shrinking changes that: it replaces a rate of losses by a place, for example.
+func (a *Allowance) exclusionOf(fault Fault) string {
+	if a.excludedBy == nil {
+		return ""
+	}
+	effects := []string{KindOf(fault)}
+	switch f := fault.(type) {
+	case Point:
+		if a.permitsAtPoint(f.Then) {
+			return a.excludedBy["point"]
+		}
+		effects = []string{f.Then, "point"}
+	case Place:
+		if interrupts(f.Then) {
+			return a.exclusionOf(Point{Then: f.Then})
+		}
+		effects = []string{f.Then}
+	case Outage:
+		effects = []string{f.Then, "outage"}
+	case React:
+		if reaction := findReaction(f.Then); reaction != nil {
+			effects = reaction.kinds
+		}
+	}
+	for _, effect := range effects {
+		if a.excludedBy[effect] != "" && !a.admitsThroughOthers(effect) {
+			return a.excludedBy[effect]
+		}
+	}
+	return ""
+}
+
+// interrupts reports whether a kind of fault stops a handler in the middle if it is aimed at an operation, as otherwise
+// only a [Point] does.
+func interrupts(kind string) bool { return kind == "crash" || kind == "kill" || kind == "pause" }
+
+// admitsThroughOthers reports whether a kind that is asked for has the effect of one that is excluded. A test with only
+// crash loops must survive each of their crashes.
+func (a *Allowance) admitsThroughOthers(effect string) bool {
+	return slices.ContainsFunc(kinds, func(k Kind) bool { return slices.Contains(k.traits.effects, effect) && a.permits(k.ID) })
+}
+
+// Limit is [Plan.Limit], and also leaves out the entries that have an excluded effect.
+func (a Allowance) Limit(p Plan) Plan {
+	if a.excludedBy != nil {
+		p = slices.DeleteFunc(slices.Clone(p), func(e Entry) bool { return a.exclusionOf(e.Fault) != "" })
+	}
+	return p.Limit(a.shape)
+}
+
+// CheckEffects returns an error if an entry of a plan has an effect that [Shape.Without] excludes. [Plan.Check] accepts
+// such a plan, since a test may have one of its own.
+func (a Allowance) CheckEffects(p Plan) error {
+	for _, e := range p {
+		name := a.exclusionOf(e.Fault)
+		if name != "" {
+			return fmt.Errorf("Setup.Without has %q, which excludes the fault \"%v\"", name, e)
+		}
+	}
+	return nil
+}
+
+// Expects reports whether a correct system can be expected to survive a plan that keeps the limits: it has no excluded
+// effect, and skips no version. Profiles draw no other plans, but leaving out an upgrade can make one.
+func (a Allowance) Expects(p Plan) bool { return !p.skipsVersion() && a.CheckEffects(p) == nil }
