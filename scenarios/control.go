@@ -2,20 +2,24 @@ package scenarios
 
 import (
 	"context"
+	"fmt"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/sim/faults"
 )
 
 // The search gives some runs long values or minutes of time, for which the test has not asked. A correct system may cut
 // names short, or let things expire. So the failure of such a run counts only if its control holds: a run with the same
-// values and at least as much time, but without faults. Otherwise the seed gets an ordinary run.
+// values and at least as much time, but without faults. Otherwise the seed gets an ordinary run, unless the
+// failure is one that no control can excuse.
 
 // settleWithControl is settleBuilds, and checks a failure against its control. It changes config to that of the result.
 func (s *Scenario) settleWithControl(ctx context.Context, config *Config, around surroundings.Run) (*Result, surroundings.Run, error) {
 	result, built, err := s.settleBuilds(ctx, *config, around)
-	if err != nil || config.Plan != nil || result.Verdict == checkers.Holds {
+	if err != nil || config.Plan != nil || result.Verdict == checkers.Holds || isInexcusable(result) {
 		return result, built, err
 	}
 	plan, unasked := controlPlan(result)
@@ -23,23 +27,33 @@ func (s *Scenario) settleWithControl(ctx context.Context, config *Config, around
 		return result, built, nil
 	}
 
-	control, calm := *config, around
-	control.Plan, control.Record, control.Decisions, control.Sweep = plan, false, nil, 0
+	controlConfig, calm := *config, around
+	controlConfig.Plan, controlConfig.Record, controlConfig.Decisions, controlConfig.Sweep = plan, false, nil, 0
 	calm.Control = true
-	controlled, _, err := s.settleBuilds(ctx, control, calm)
+	control, _, err := s.settleBuilds(ctx, controlConfig, calm)
 	if err != nil {
 		return nil, built, err
 	}
-	if controlled.Verdict == checkers.Holds {
-		return result, built, nil
-	}
 
-	config.SearchVersion = 1
-	result, built, err = s.settleBuilds(ctx, *config, around)
-	if err == nil {
-		result.evidence.Omit(unasked + ", with which the test fails even without a fault")
+	account, excused := friend.Of(result).ExcusedBy(control)
+	switch {
+	case excused:
+		config.SearchVersion = 1
+		result, built, err = s.settleBuilds(ctx, *config, around)
+		if err == nil {
+			result.evidence.Omit(unasked + ", with which the test fails even without a fault")
+			result.excuse = fmt.Sprintf("seed %d has not had %s. %s", config.Seed, unasked, account)
+		}
+		return result, built, err
+	case control.Verdict == checkers.Holds:
+		return result, built, nil
+	case result.overtime.lasted > 0: // no plan describes a run in which the time of an outage passes without it
+		friend.Of(result).SetUnknown(reason.New(reason.Blind, "the system breaks when minutes pass. "+account))
+		return result, built, nil
+	default: // the control is the simpler failure
+		config.Plan = plan
+		return s.settleBuilds(ctx, *config, around)
 	}
-	return result, built, err
 }
 
 // controlPlan returns the plan of a run's control and says what it is about, or returns nil if the run needs none.

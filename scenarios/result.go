@@ -44,8 +44,9 @@ type Result struct {
 	evidence   evidence.Evidence
 	span       time.Duration // of the fault phase
 	overtime   overtime
-	ownSizes   sizes // see [friendResult.OwnSizes]
-	repeats    bool  // the run repeats one that has failed
+	ownSizes   sizes  // see [friendResult.OwnSizes]
+	excuse     string // see [friendResult.Excuse]
+	repeats    bool   // the run repeats one that has failed
 
 	listed, planned *Result // see [friendResult.Pair]
 }

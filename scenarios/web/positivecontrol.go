@@ -75,8 +75,8 @@ func (l *workload) disturbed() bool {
 	return friend.Of(l.world).HadFault() || len(l.endingsBetween(l.origin, l.world.Now())) > 0
 }
 
-// whyBlind says what may be wrong with a set-up whose control has failed.
-func (l *workload) whyBlind() reason.Reason {
+// whyBlind says what may be wrong with a set-up whose control has failed, and ends with the account of that run.
+func (l *workload) whyBlind(account string) reason.Reason {
 	a := l.accusation
 	symptom := a.symptom
 	if a.checker == durability {
@@ -90,7 +90,7 @@ func (l *workload) whyBlind() reason.Reason {
 		text += "\nEither the service has a bug that needs no fault, or the test does not fit it:\n  - " +
 			strings.Join(causes, "\n  - ")
 	}
-	return reason.New(reason.Blind, redact.Text(text))
+	return reason.New(reason.Blind, redact.Text(text)+"\n"+account)
 }
 
 func (l *workload) likelyCauses() (causes []string) {

@@ -88,14 +88,16 @@ type rerun = func(brief any, withFaults bool) (*scenarios.Result, error)
 // review returns the result that counts in place of that of the workload's run.
 func (l *workload) review(failed *scenarios.Result, rerun rerun) (*scenarios.Result, error) {
 	b := &brief{original: l}
-	if _, err := rerun(b, false); err != nil {
+	controlRun, err := rerun(b, false)
+	if err != nil {
 		return nil, err
 	}
 	control := b.workload
 	var usual behavior
 	if control != nil && !control.disturbed() {
-		if control.accusation != nil {
-			friend.Of(failed).SetUnknown(control.whyBlind())
+		account, excused := friend.Of(failed).ExcusedBy(controlRun)
+		if excused && control.accusation != nil { // other violations say nothing about what these checks can see
+			friend.Of(failed).SetUnknown(control.whyBlind(account))
 			return failed, nil
 		}
 		usual = control.taught

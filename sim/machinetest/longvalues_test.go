@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
@@ -74,6 +75,9 @@ func (l nameLog) serve() {
 		mu.Lock()
 		defer mu.Unlock()
 		name := r.URL.Path[1:]
+		if l.bug == "has a short buffer" && len(name) > 64 {
+			go func() { panic("the name is too long") }()
+		}
 		if l.cuts > 0 {
 			name = name[:min(len(name), l.cuts)]
 		}
@@ -146,6 +150,28 @@ func TestCorrectLogsHoldInAllStyles(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestControlExcusesWrongAnswersButNoPanic(t *testing.T) {
+	config := inStyle(shortWritesStyle, 1)
+	panicked := mustRun(t, nameLog{bug: "has a short buffer"}.scenario(), config)
+	contains(t, fmt.Sprint(panicked.Violations), "the name is too long")
+
+	forgetful := scenarios.New("store", func(w *sim.World) scenarios.Setup {
+		w.Machine("notes", nameLog{}.serve)
+		var lengths lengthStore
+		check := func() (checkers.Verdict, []checkers.Violation) {
+			if slices.Max(lengths) > 200 {
+				return checkers.Violated, []checkers.Violation{{Checker: "length", Message: "a value is cut short"}}
+			}
+			return checkers.Holds, nil
+		}
+		connect := func(*sim.Process) scenarios.Store { return &lengths }
+		return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Check: check}
+	})
+	r := mustRun(t, forgetful, config)
+	mustEnd(t, r, "holds")
+	contains(t, friend.Of(r).Excuse(), "seed 1 has not had writes of more data", "client 1: ", "length: a value is cut short")
 }
 
 // A lengthStore notes the lengths of the values that it gets.

@@ -24,7 +24,8 @@ type Outcome struct {
 	Verdict    checkers.Verdict
 	Reason     reason.Reason // why the verdict is unknown
 	Violations []checkers.Violation
-	Excess     int // of the first violation, whose JSON lacks it
+	Excess     int  // of the first violation, whose JSON lacks it
+	Unfair     bool // the run has failed under faults that no correct system need survive: see [faults.Allowance.Expects]
 
 	Values     scenarios.Values
 	Plan       faults.Plan
@@ -39,6 +40,7 @@ type Outcome struct {
 	Places    [][]faults.Plan `json:"-"` // see [scenarios.Config.Sweep]
 	Unreached bool            // the run of a sweep did not come to its place
 	Stuck     bool            // the run did not end
+	Excuse    string          // the account of a control that has failed, if the seed has got another run for that
 
 	Unstarted bool // the service has not worked, with whatever faults the run had: see [diagnosis.Suspect]
 	Lacking   bool // see [diagnosis.MayExplain]
@@ -77,9 +79,11 @@ func outcomeOf(r *scenarios.Result, trial bool) *Outcome {
 	}
 	if len(r.Violations) > 0 {
 		o.Excess = r.Violations[0].Excess
+		o.Unfair = !friend.Of(r).Allowance().Expects(r.Plan)
 	}
 	if !trial { // a trial can be so short that the tally would be a large part of its cost
 		o.Tally = judge.TallyOf(r)
+		o.Excuse = friend.Of(r).Excuse()
 		o.States = r.World.States()
 		o.Places = r.Places
 		o.OwnSizes = friend.Of(r).OwnSizes()
