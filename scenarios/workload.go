@@ -190,7 +190,7 @@ func (c *Client) each(send func(i int)) {
 		return
 	}
 	share := l.share(c.Number)
-	when := schedule{burst: c.Rand("burst"), pause: c.Rand("pause"), pace: l.faultTime / time.Duration(share+1), end: l.faultTime}
+	when := schedule{burst: c.Rand("burst").Shrinkable(), pause: c.Rand("pause").Shrinkable(), pace: l.faultTime / time.Duration(share+1), end: l.faultTime}
 	if l.Contend {
 		when.burst = choice.NewStream(l.world.Choices(), "workload", "burst")
 	}
@@ -301,7 +301,7 @@ func (c *storeClient) draw(draw *choice.Stream, i int) (in history.Input, ok boo
 
 // transaction draws the steps of the client's i-th operation, a transaction: up to four reads and appends.
 func (c *storeClient) transaction(i int) history.Input {
-	l, draw := c.workload, c.Process.Rand("steps of operation "+strconv.Itoa(i+1))
+	l, draw := c.workload, c.Process.Rand("steps of operation "+strconv.Itoa(i+1)).Shrinkable()
 	steps := make([]history.Step, 1+draw.N(4))
 	for j := range steps {
 		s := &steps[j]

@@ -267,13 +267,17 @@ func (a *actor) Elapsed() time.Duration {
 	return elapsed
 }
 
-// Rand returns the random numbers for one purpose, such as "next operation".
-// Drawing for one purpose does not change the numbers of another.
+// Rand returns the random numbers for one purpose, such as "request ID". Drawing for one
+// purpose does not change the numbers of another. They stay random when a run is shrunk,
+// except those with which a client draws its next "operation": there 0 means none.
 func (a *actor) Rand(purpose string) *choice.Stream {
 	a.enter()
 	stream := a.streams[purpose]
 	if stream == nil {
 		stream = a.newStream("rand", purpose)
+		if a.client != 0 && purpose == "operation" {
+			stream.Shrinkable()
+		}
 		if a.streams == nil {
 			a.streams = make(map[string]*choice.Stream)
 		}

@@ -48,6 +48,7 @@ type Env interface {
 	Disk() storage.Disk
 	// Rand returns the node's random numbers for one purpose, such as "election
 	// timeout". Drawing for one purpose does not change the numbers of another.
+	// They stay random when a run is shrunk. To offer a fault, use Buggify.
 	Rand(purpose string) *choice.Stream
 
 	// Log adds a message to the trace. It costs almost nothing unless the run is

@@ -10,9 +10,12 @@ import (
 // The key of a choice counts the earlier ones of its topic, so it changes when a step is deleted. A list therefore keeps
 // the answers with the steps that have got them.
 
-// freshNumbers answers the calls of Rand that the list knows nothing of. The benign answers of a shrunk run would give all
-// nodes the same timeouts and the same nonces, with which correct code may fail.
-const freshNumbers = choice.Seed(1)
+// freshNumbers answers the calls of Rand that the list knows nothing of. It must never give a number that another step
+// has kept from an earlier run, since two IDs would then be equal. So it is no seed that a search uses.
+const freshNumbers = choice.Seed(0x6c697374_5f72616e)
+
+// numbersByIndex does the same for a list with [steplist.List.DrawsByIndex].
+const numbersByIndex = choice.Seed(1)
 
 // A drawnTopic counts the choices of a topic in one step.
 type drawnTopic struct {
@@ -32,6 +35,9 @@ func (l *stepLog) Choose(topic *choice.Topic, index, n uint64) uint64 {
 	case latency, l.ofWorkload(topic):
 		return l.base.Choose(topic, index, n)
 	case random && l.ended:
+		return l.fresh(topic, index, index, n)
+	case step == nil && listed && len(l.taken) > 0 && topic.Own() && !l.list.DrawsByIndex:
+		// Without some earlier steps, the index may be that of a number which a later step has kept.
 		return freshNumbers.Choose(topic, index, n)
 	case step == nil:
 		return l.base.Choose(topic, index, n)
@@ -42,15 +48,30 @@ func (l *stepLog) Choose(topic *choice.Topic, index, n uint64) uint64 {
 	switch {
 	case !listed:
 		draw.Value = l.base.Choose(topic, index, n)
+	case ok && topic.Own() && !l.list.DrawsByIndex:
+		draw.Value = given % max(n, 1) // if the code has narrowed the range, its numbers must not all become the highest
 	case ok:
 		draw.Value = min(given, n-1)
 	case random:
-		draw.Value = freshNumbers.Choose(topic, index, n)
+		const inStep = 1 << 63 // which no index reaches
+		draw.Value = l.fresh(topic, index, inStep|uint64(step.ID)<<32|uint64(draw.N), n)
+	}
+	if topic.Own() {
+		draw.Range = n
 	}
 	if random || draw.Value != 0 {
 		step.Draws = append(step.Draws, draw)
 	}
 	return draw.Value
+}
+
+// fresh returns a random number that the list lacks. Unique tells the draw from all others of its topic, also from those
+// in the runs from which the list was made.
+func (l *stepLog) fresh(topic *choice.Topic, index, unique, n uint64) uint64 {
+	if l.list.DrawsByIndex {
+		return numbersByIndex.Choose(topic, index, n)
+	}
+	return freshNumbers.Choose(topic, unique, n)
 }
 
 // ofWorkload reports whether a choice decides on an operation of a client. Those keep their keys without a list's help.
@@ -84,7 +105,7 @@ func (c *currentStep) nextDraw(topic *choice.Topic) steplist.Draw {
 // answer returns the value that the list has for a draw.
 func (c *currentStep) answer(draw steplist.Draw) (value uint64, ok bool) {
 	for _, given := range c.given {
-		draw.Value = given.Value
+		draw.Value, draw.Range = given.Value, given.Range
 		if given == draw {
 			return given.Value, true
 		}

@@ -21,7 +21,8 @@ import (
 // happens, and no trace is recorded.
 type Options struct {
 	// Choices makes all random decisions of the run. The default is
-	// [choice.Zero], which always gives the benign answer.
+	// [choice.Zero], which always answers 0. Code that needs distinct random
+	// numbers runs without faults under [choice.Calm].
 	Choices choice.Source
 	// Record records a [Trace] of all events.
 	Record bool

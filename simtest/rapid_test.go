@@ -147,7 +147,7 @@ func lostWriteProperty(rt *rapid.T, w *sim.World) {
 func TestPanicOfRapidIsRethrownOutsideTheWorld(t *testing.T) {
 	s := &rapidSource{}
 	s.drawnSource = newDrawnSource(0, func(_ *choice.Topic, n uint64) uint64 { return s.drawOne(nil, n) }) // panics: there is no T
-	topic := choice.NewTopic("rand", "a")
+	topic := choice.NewTopic("network loss", "a")
 	if first, second := s.Choose(&topic, 0, 2), s.Choose(&topic, 1, 2); first != 0 || second != 0 {
 		t.Errorf("choices that could not be drawn are %d and %d, want 0", first, second)
 	}

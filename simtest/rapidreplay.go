@@ -18,7 +18,6 @@ import (
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -75,7 +74,7 @@ func (s *rapidSearch) shrunk() *triage.Case {
 	p.scenario.Build = func(*sim.World, scenarios.Values, string) scenarios.Setup { return scenarios.Setup{} }
 	friend.Of(p.scenario).SetDriver(drawn.shape, s.replay)
 	config := scenarios.Config{
-		Seed: s.source.seed, Choices: choice.Mode{Benign: s.source.seed == 0}, Overrides: s.source.overrides(),
+		Seed: s.source.seed, Choices: modeOf(s.source.seed), Overrides: s.source.overrides(),
 		Plan: append(faults.Plan{}, drawn.plan...),
 	}
 	ctx, stop := contextForReport(s.t)

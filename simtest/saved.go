@@ -167,6 +167,9 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated:
 		account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, run.Result)
+		if replay.Caveat != "" {
+			files += "\nNote:      " + readable(replay.Caveat)
+		}
 		t.Error(report(new(triage.Case), account, userPath(file)+" still fails"+partThatHolds(repro, replay), command+p.debugLine(run.Result), files))
 		p.noteFailure(account, "A saved failure that still fails", command)
 		p.debug(t, run.Config)
@@ -175,6 +178,8 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return false, staleMessage(file, replay.Conclusion())
 	case replay.Result.Verdict == checkers.Unknown:
 		t.Errorf("%s is %s", userPath(file), readable(replay.Conclusion()))
+	case replay.Void():
+		p.note(t, fmt.Sprintf("the failure of %s is %s", userPath(file), readable(replay.Conclusion())))
 	default:
 		t.Logf("%s passes now. Its failure is %s", userPath(file), readable(replay.Conclusion()))
 	}

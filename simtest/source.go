@@ -18,8 +18,8 @@ const maxDrawn = 1000
 var bulkDomains = []string{"network latency", "network latency of the copy", "disk latency"}
 
 // A drawnSource answers each choice by calling draw when it is first made, and then
-// remembers the answer. Choices in bulkDomains, and those after the first maxDrawn, are
-// answered by one seed.
+// remembers the answer. Choices in bulkDomains, those after the first maxDrawn, and the
+// code's own random numbers are answered by one seed.
 type drawnSource struct {
 	rest   choice.Source
 	draw   func(topic *choice.Topic, n uint64) uint64 // one of [0, n)
@@ -27,13 +27,17 @@ type drawnSource struct {
 }
 
 // newDrawnSource returns a source that answers bulk choices with a seed. For seed 0 they
-// are benign.
+// are benign, but the code's own random numbers never are.
 func newDrawnSource(seed uint64, draw func(topic *choice.Topic, n uint64) uint64) *drawnSource {
-	d := &drawnSource{rest: choice.Zero{}, draw: draw, values: make(map[choice.Key]uint64)}
-	if seed != 0 {
-		d.rest = choice.Seed(seed)
+	return &drawnSource{rest: modeOf(seed).Source(seed), draw: draw, values: make(map[choice.Key]uint64)}
+}
+
+// modeOf returns the mode in which a seed answers the choices that a [drawnSource] does not draw.
+func modeOf(seed uint64) choice.Mode {
+	if seed == 0 {
+		return choice.Calm(0).Mode()
 	}
-	return d
+	return choice.Mode{}
 }
 
 // Choose implements [choice.Source].
@@ -41,7 +45,7 @@ func (d *drawnSource) Choose(topic *choice.Topic, index, n uint64) uint64 {
 	if n <= 1 {
 		return 0
 	}
-	if slices.Contains(bulkDomains, topic.Domain) {
+	if topic.Own() || slices.Contains(bulkDomains, topic.Domain) {
 		return d.rest.Choose(topic, index, n)
 	}
 	key := choice.Key{Domain: topic.Domain, Subject: topic.Subject, Index: index}

@@ -17,7 +17,7 @@ import (
 func TestChoicesAreDrawnOnce(t *testing.T) {
 	draws := uint64(0)
 	source := newDrawnSource(0, func(_ *choice.Topic, n uint64) uint64 { draws++; return draws % n })
-	a, b := choice.NewTopic("rand", "a"), choice.NewTopic("rand", "b")
+	a, b := choice.NewTopic("network loss", "a"), choice.NewTopic("network loss", "b")
 	first := []uint64{source.Choose(&a, 0, 10), source.Choose(&b, 0, 10), source.Choose(&a, 7, 10)}
 	again := []uint64{source.Choose(&a, 0, 10), source.Choose(&b, 0, 10), source.Choose(&a, 7, 10)}
 	if diff := cmp.Diff([]uint64{1, 2, 3}, first); diff != "" {

@@ -263,7 +263,7 @@ func coinProperty(rt *rapid.T, w *sim.World) {
 	w.Go("client", func(p *sim.Process) {
 		heads := 0
 		for range 50 {
-			heads += int(p.Rand("coin").N(2))
+			heads += int(p.Rand("coin").Shrinkable().N(2))
 		}
 		p.Always("fewer than two heads", heads < 2)
 	})

@@ -31,7 +31,7 @@ func (l Load) Run(p *sim.Process) {
 	if l.Patience == 0 {
 		l.Patience = time.Second
 	}
-	arrival, key := p.Rand("arrival"), p.Rand("key")
+	arrival, key := p.Rand("arrival").Shrinkable(), p.Rand("key").Shrinkable()
 	open := make(map[uint64]sim.Operation)
 	var leaving []departure // of users, in their order
 	next := time.Duration(0)

@@ -91,7 +91,7 @@ func (c *crdtCluster) client(p *scenarios.Client, client *crdt.Client) {
 
 // drawUpdate draws the i-th update of a client.
 func drawUpdate(p *scenarios.Client, i int) crdt.Update {
-	draw := p.Rand("update")
+	draw := p.Rand("update").Shrinkable()
 	u := crdt.Update{Object: []string{"title", "tags", "votes", "text", "views"}[draw.N(5)]}
 	switch u.Object {
 	case "views":

@@ -103,7 +103,7 @@ func (c *deliveryCluster) effect(consumer sim.NodeID, text string) {
 func (c *deliveryCluster) client(p *scenarios.Client) {
 	source := (p.Number - 1) % len(c.sources)
 	p.Each(func(i int) {
-		partition := int(p.Rand("partition").N(uint64(c.options.Partitions)))
+		partition := int(p.Rand("partition").Shrinkable().N(uint64(c.options.Partitions)))
 		p.Invoke(c.write(source, partition, fmt.Sprintf("%d.%d", p.Number, i+1))).OK(nil)
 	})
 	p.AwaitHeal()

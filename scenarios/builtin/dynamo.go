@@ -80,7 +80,7 @@ func (c *dynamoCluster) client(p *scenarios.Client, client *dynamo.Client, retri
 		if server := friend.Of(c.world).Surroundings().Script.Server(p.Number); server != 0 {
 			client.Prefer(sim.NodeID(server))
 		}
-		draw := p.Rand("operation")
+		draw := p.Rand("operation").Shrinkable()
 		in := history.Input{Key: c.keys[draw.N(uint64(len(c.keys)))]}
 		in.F = []history.Function{history.Read, history.Write, history.Write, history.Read, history.Delete}[draw.N(5)]
 		for try := range 1 + retries {

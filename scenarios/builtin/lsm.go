@@ -126,7 +126,7 @@ func (l *lsmClients) order() []int {
 // run sends the operations of a client and, after the faults have ended, scans the store once more.
 func (l *lsmClients) run(c *scenarios.Client, client *lsm.Client) {
 	c.Each(func(i int) {
-		in, scans := l.draw(c.Rand("function"), fmt.Sprintf("%d.%d", c.Number, i+1))
+		in, scans := l.draw(c.Rand("function").Shrinkable(), fmt.Sprintf("%d.%d", c.Number, i+1))
 		if scans {
 			l.scan(c, client)
 			return

@@ -91,7 +91,7 @@ func (c *outboxCluster) client(p *scenarios.Client, timeouts rpc.Timeouts, retri
 		to[id].Timeouts = timeouts
 	}
 	p.Each(func(i int) {
-		draw := p.Rand("transfer")
+		draw := p.Rand("transfer").Shrinkable()
 		banks := uint64(len(c.banks))
 		from, other, amount := draw.N(banks), draw.N(banks-1), draw.N(10)
 		if amount == 0 {

@@ -81,7 +81,7 @@ func buildPartition(w *sim.World, values scenarios.Values, planted string) scena
 // resize is the operator: at random times it removes a server, or adds it again.
 func resize(p *sim.Process, options partition.Options, values scenarios.Values) {
 	times, members := values.Int("resizes"), slices.Clone(options.Servers)
-	who, when := p.Rand("operation"), p.Rand("time")
+	who, when := p.Rand("operation"), p.Rand("time").Shrinkable()
 	for i := range times {
 		pace := values.Duration("span") / time.Duration(times)
 		p.Sleep(max(0, time.Duration(i)*pace+when.Between(0, pace)-p.Elapsed()))

@@ -118,7 +118,7 @@ func (c *sagaCluster) customer(p *scenarios.Client, timeouts rpc.Timeouts, retri
 	client.Timeouts = timeouts
 	var mine []string
 	p.Each(func(i int) {
-		place, ok := drawOrder(p.Rand("order"), fmt.Sprintf("%d.%d", p.Number, i+1))
+		place, ok := drawOrder(p.Rand("order").Shrinkable(), fmt.Sprintf("%d.%d", p.Number, i+1))
 		if !ok {
 			return
 		}

@@ -19,7 +19,7 @@ import (
 // rightly create it again.
 func (u *user) repeatCreation(prefix string) {
 	const concurrently, later = 1, 2
-	how := u.client.Rand("repetition").N(3)
+	how := u.client.Rand("repetition").Shrinkable().N(3)
 	switch {
 	case len(u.unsure) > 0 && how != concurrently: // as a client does after a timeout
 		if u.createAgain(u.unsure[0]) {

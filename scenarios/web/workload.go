@@ -145,13 +145,15 @@ func (u *user) newThing(prefix string) Thing {
 	return Thing{Name: u.name(u.client, prefix), Host: u.drawHost()}
 }
 
-func (u *user) oneIn(n uint64, purpose string) bool { return u.client.Rand(purpose).N(n) == 1 }
+func (u *user) oneIn(n uint64, purpose string) bool {
+	return u.client.Rand(purpose).Shrinkable().N(n) == 1
+}
 
 func (s *session) drawHost() string {
 	if len(s.Hosts) == 0 {
 		return ""
 	}
-	return s.Hosts[s.client.Rand("host").N(uint64(len(s.Hosts)))]
+	return s.Hosts[s.client.Rand("host").Shrinkable().N(uint64(len(s.Hosts)))]
 }
 
 // firstHost returns "" if the service has no Hosts.

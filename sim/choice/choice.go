@@ -21,11 +21,22 @@ type Topic struct {
 	Domain  string // the kind of decision: "network loss"
 	Subject string // what it is about: "1->3 AppendEntries"
 	hash    uint64
+	own     bool
 }
 
 // NewTopic returns the topic of choices with that domain and subject.
 func NewTopic(domain, subject string) Topic {
-	return Topic{Domain: domain, Subject: subject, hash: hashNames(domain, subject)}
+	return Topic{Domain: domain, Subject: subject, hash: hashNames(domain, subject), own: domain == "rand"}
+}
+
+// Own reports whether the choices of the topic are random numbers that the code under test draws for itself, such as its
+// timeouts and IDs. No answer to those is benign: correct code may rely on their being random.
+func (t *Topic) Own() bool { return t.own }
+
+// Shrinkable returns the topic of a stream on which [Stream.Shrinkable] was called.
+func (t Topic) Shrinkable() Topic {
+	t.own = false
+	return t
 }
 
 // hashNames returns the FNV-1a hash of both names and a separator. Repro files
@@ -61,7 +72,20 @@ func mix(a, b uint64) uint64 {
 	return high ^ low
 }
 
-// Zero answers all choices with 0: nothing goes wrong.
+// Calm lets nothing go wrong. It answers all choices with 0, except the code's own random numbers, which are those of
+// the [Seed] with the same value: see [Topic.Own].
+type Calm uint64
+
+// Choose implements [Source].
+func (c Calm) Choose(topic *Topic, index, n uint64) uint64 {
+	if !topic.own {
+		return 0
+	}
+	return Seed(c).Choose(topic, index, n)
+}
+
+// Zero answers all choices with 0. Nothing goes wrong, but all random IDs and timeouts are equal too, with which correct
+// code may fail. [Calm] avoids that.
 type Zero struct{}
 
 // Choose implements [Source].
@@ -78,6 +102,14 @@ type Stream struct {
 // by source.
 func NewStream(source Source, domain, subject string) *Stream {
 	return &Stream{source: source, topic: NewTopic(domain, subject)}
+}
+
+// Shrinkable declares that the numbers of the stream belong to the test, and that 0 is their simplest value, such as the
+// first key or the shortest pause. Shrinking may then make all of them 0, so never use it for an ID or a timeout. It
+// returns s.
+func (s *Stream) Shrinkable() *Stream {
+	s.topic = s.topic.Shrinkable()
+	return s
 }
 
 // N returns a number in [0, n), or 0 if n is 0.

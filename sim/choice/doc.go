@@ -14,7 +14,9 @@
 // Two rules hold for all choices:
 //
 //   - The answer 0 is benign: no loss, the lowest latency, no fault, the first
-//     alternative. With the source [Zero], nothing goes wrong.
+//     alternative. With the source [Calm], nothing goes wrong. The exception are
+//     the random numbers that the code under test draws for itself, which have no
+//     benign answer: see [Topic.Own].
 //   - An answer depends only on the key, not on which choices were made before. So
 //     changing one answer does not change the others.
 //

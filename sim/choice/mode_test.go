@@ -8,7 +8,7 @@ import (
 func TestModeRejectsInvalidText(t *testing.T) {
 	for _, text := range []string{"", "sead", "pct", "pct ", "pct 3", "pct 3/0", "pct 3/x", "pct -1/5", "pct 3/5 ", "pct  3/5", "pct 03/5", "pct 3/99999999999999999999"} {
 		m := Mode{Benign: true}
-		if err := m.UnmarshalText([]byte(text)); err == nil || !strings.Contains(err.Error(), "want seed, zero or pct CHANGES/STEPS") || !m.Benign {
+		if err := m.UnmarshalText([]byte(text)); err == nil || !strings.Contains(err.Error(), "want seed, zero, calm SEED or pct CHANGES/STEPS") || !m.Benign {
 			t.Errorf("%q: got error %v, mode %v", text, err, m)
 		}
 	}

@@ -90,7 +90,8 @@ func (o *Overridden) Unused() []Override {
 // A Decision is a choice and its answer.
 type Decision struct {
 	Override
-	N uint64 `json:"n"` // the answer was one of [0, N)
+	N   uint64 `json:"n"` // the answer was one of [0, N)
+	Own bool   `json:"-"` // see [Topic.Own]
 }
 
 // A Recorder records the choices that another source answers.
@@ -112,7 +113,7 @@ func Record(base Source) *Recorder { return new(Recorder).SetBase(base) }
 func (r *Recorder) Choose(topic *Topic, index, n uint64) uint64 {
 	value := r.base.Choose(topic, index, n)
 	key := Key{Domain: topic.Domain, Subject: topic.Subject, Index: index}
-	r.decisions = append(r.decisions, Decision{Override: Override{Key: key, Value: value}, N: n})
+	r.decisions = append(r.decisions, Decision{Override: Override{Key: key, Value: value}, N: n, Own: topic.own})
 	return value
 }
 
@@ -121,10 +122,16 @@ func (r *Recorder) Decisions() []Decision { return r.decisions }
 
 // Overrides returns all recorded answers except 0, sorted by key. With [Zero]
 // as the base source, they repeat the run.
-func (r *Recorder) Overrides() []Override {
+func (r *Recorder) Overrides() []Override { return r.OverridesFor(Zero{}) }
+
+// OverridesFor returns the recorded answers that differ from those of base, sorted by key. With that base source, they
+// repeat the run.
+func (r *Recorder) OverridesFor(base Source) []Override {
 	var overrides []Override
 	for _, d := range r.decisions {
-		if d.Value != 0 {
+		topic := NewTopic(d.Domain, d.Subject)
+		topic.own = d.Own
+		if d.Value != base.Choose(&topic, d.Index, d.N) {
 			overrides = append(overrides, d.Override)
 		}
 	}

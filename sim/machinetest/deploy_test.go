@@ -149,3 +149,21 @@ func TestDeploymentsNeedProgramsAndVersions(t *testing.T) {
 	}).Run(t.Context(), scenarios.Config{})
 	contains(t, fmt.Sprint(err), `"deploy" has no fault for this world`)
 }
+
+// Nobody promises that version 2 can follow version 0, so such a run would fail after the fix too.
+func TestShrinkingSkipsNoVersion(t *testing.T) {
+	defer child.Keep()()
+	s := scenarios.New("upgrades", func(w *sim.World) scenarios.Setup {
+		w.Program("a", binary("term", "fails"), binary("term", "fails"), binary("term", "asserts"))
+		return scenarios.Setup{Faults: "deploy"}
+	})
+	config := scenarios.Config{Plan: readPlan(t,
+		`{"at":"1s","fault":"upgrade","nodes":[1],"version":1,"every":"1s","grace":"500ms"}`,
+		`{"at":"2s","fault":"upgrade","nodes":[1],"version":2,"every":"1s","grace":"500ms"}`,
+		`{"at":"4s","for":"100ms","fault":"stop","node":1,"grace":"1s"}`)}
+	shrunk, err := shrinker.Shrink{Scenario: s, Runs: 30}.Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	contains(t, shrunk.Result.Plan.String(), "to version 1", "to version 2")
+}

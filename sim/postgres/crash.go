@@ -50,7 +50,7 @@ func (n *node) beforeAsynchronousCommit(s *session) {
 	}
 	// Short delays lose only the last few commits, and long ones lose any at all if commits are rare.
 	divisors := []time.Duration{0, 1, 1, 2, 3, 4, 16, 64, 256}
-	divisor := divisors[n.env.Rand("WAL writer").N(uint64(len(divisors)))]
+	divisor := divisors[n.env.Rand("WAL writer").Shrinkable().N(uint64(len(divisors)))]
 	if divisor > 0 {
 		n.log = log{unflushed: n.server.BeginUnflushed(), flushAt: n.env.Elapsed() + 3*s.backend.WALWriterDelay()/divisor}
 	}
@@ -74,7 +74,7 @@ func (d *Database) cutOff() {
 
 // recover is PostgreSQL's recovery after a crash.
 func (n *node) recover() {
-	n.recoverWith(pgserver.Loss(n.env.Rand("recovery").N(uint64(pgserver.KindsOfLoss))))
+	n.recoverWith(pgserver.Loss(n.env.Rand("recovery").Shrinkable().N(uint64(pgserver.KindsOfLoss))))
 }
 
 func (n *node) recoverWith(loss pgserver.Loss) {

@@ -14,7 +14,7 @@ func (n *node) chooseHolds(s *session) {
 		statements = 8 // a function can run thousands
 		// A statement that stops with some of its rows locked can deadlock with another.
 		rows := []int{0, 2, 3, 10}
-		row = rows[n.env.Rand("rows").N(uint64(len(rows)))]
+		row = rows[n.env.Rand("rows").Shrinkable().N(uint64(len(rows)))]
 	}
 	s.backend.HoldStatements(statements)
 	s.backend.HoldRow(row)
@@ -34,8 +34,8 @@ func (n *node) hold(s *session) {
 		length = n.server.Ahead()
 	case pgserver.Commits:
 		length = n.slowness(s, "slow statements", "while its commit waits for the disk")
-		length += n.env.Rand("commits").Between(100*time.Microsecond, 500*time.Microsecond)
-		s.written = s.slowed && n.env.Rand("slow commits").N(2) == 1
+		length += n.env.Rand("commits").Shrinkable().Between(100*time.Microsecond, 500*time.Microsecond)
+		s.written = s.slowed && n.env.Rand("slow commits").Shrinkable().N(2) == 1
 	}
 	s.held = max(n.env.Elapsed()+length, 1)
 }
@@ -43,7 +43,7 @@ func (n *node) hold(s *session) {
 // slowness returns by how much the faults delay a backend.
 func (n *node) slowness(s *session, topic, where string) (length time.Duration) {
 	for _, f := range n.faults.delays {
-		draw := n.env.Rand(topic)
+		draw := n.env.Rand(topic).Shrinkable()
 		if draw.Occurs(f.rate) {
 			f.hit()
 			length += draw.Between(f.longest/4, f.longest)

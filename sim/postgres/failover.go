@@ -103,7 +103,7 @@ func (n *node) promote(f *failover) {
 func (n *node) vanish() {
 	for _, s := range n.sessions {
 		if s.commits() { // the standby may have got it
-			s.written = n.env.Rand("failover").N(2) == 1
+			s.written = n.env.Rand("failover").Shrinkable().N(2) == 1
 		}
 	}
 	n.cutOff()

@@ -1,4 +1,4 @@
-// Package origin records where a failure of real code was saved, and says what it means if that passes elsewhere.
+// Package origin records where a failure was saved, and says what it means if that passes elsewhere.
 //
 // A seed is nearly always the same run on amd64 and arm64. But a replay can't tell a fix from one of the exceptions, so
 // only the platform that has saved a failure calls it fixed.
@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"strings"
 
 	"golang.org/x/sys/cpu"
 
@@ -23,6 +24,16 @@ type Origin struct {
 
 // Platform returns this one, such as "linux/amd64", with those of its peculiarities that change runs.
 func Platform() string { return PlatformFor(runtime.GOARCH) }
+
+// PlatformOfNodes is this one for a run without real code. Only its architecture can change such a run: arm64 fuses
+// floating-point operations and converts overflows in another way, and an int may have 32 bits.
+const PlatformOfNodes = runtime.GOOS + "/" + runtime.GOARCH
+
+// ForeignToNodes reports whether a run of nodes is known to come from another architecture.
+func (o Origin) ForeignToNodes() bool {
+	_, architecture, known := strings.Cut(o.Platform, "/")
+	return known && architecture != runtime.GOARCH
+}
 
 // PlatformFor is [Platform] for another binary on this computer, which an emulator may run.
 func PlatformFor(architecture string) string {

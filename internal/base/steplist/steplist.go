@@ -74,6 +74,9 @@ type Draw struct {
 	Subject string `json:"subject,omitempty"`
 	N       int    `json:"n,omitempty"` // counts the choices of this step with the same domain and subject, from 0
 	Value   uint64 `json:"value"`
+
+	// Range is the number of possible values if the draw is one of the code's own random numbers. A file lacks it.
+	Range uint64 `json:"-"`
 }
 
 // A Time is a virtual time since the start of the run.
@@ -142,6 +145,10 @@ const (
 type List struct {
 	Steps []Step `json:"list"`
 	Trial *Trial `json:"-"` // nil for an ordinary run
+
+	// DrawsByIndex marks a list from a repro file of version 4. Its run stays as it was saved, although the random numbers
+	// that the list lacks may then repeat those that it has.
+	DrawsByIndex bool `json:"drawsByIndex,omitempty"`
 
 	// Punctual is a node that is never paused, for a run that tests whether its pauses matter; or 0.
 	Punctual int `json:"-"`

@@ -110,7 +110,7 @@ func (c *raftCluster) tune(o *raft.Options) {
 
 // operator changes the membership and transfers leadership until the faults end.
 func (c *raftCluster) operator(p *sim.Process) {
-	draw := p.Rand("operations")
+	draw := p.Rand("operations").Shrinkable()
 	for !c.recovered {
 		p.Sleep(draw.Between(100*time.Millisecond, time.Second))
 		var m sim.Message = &raft.TransferLeadership{Target: c.nodes[draw.N(uint64(len(c.nodes)))]}

@@ -301,7 +301,7 @@ func TestPlaygroundAddresses(t *testing.T) {
 		"null":                              "names no scenario",
 		`{"scenario":"<b>nothing</b>"}`:     `there is no scenario "<b>nothing</b>"`,
 		`{"comparison":"nothing"}`:          "there is no comparison",
-		`{"seedbed-playground":3}`:          "version 3 is too new",
+		`{"seedbed-playground":4}`:          "version 4 is too new",
 		`{"scenario":"raft","mistake":"x"}`: "there is no mistake",
 	} {
 		tab.navigate(fmt.Sprintf("location.hash = %q", url.PathEscape(address)))

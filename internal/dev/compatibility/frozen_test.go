@@ -40,11 +40,11 @@ var buildingOpeners = []opener{
 	{`(lessons)/\w+/(README\.md|\.(hints|version|finished)|(solution/)?\w+\.go)`, continueLessons},
 	{`(programs)/(\w+_test\.go|server/main\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayPrograms},
 	{`(protocol)/(\w+_test\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayProtocol},
+	{`(zerodraws)/(\w+_test\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayZeroDraws},
 }
 
 var openers = []opener{
 	{`(unshrunk/.*\.repro\.json)`, replayUnshrunk},
-	{`(zerodraws)/(\w+_test\.go|testdata/seedbed/\w+/.*\.repro\.json)`, openZeroDraws},
 	{`(.*\.repro\.json)`, openAndReplayList},
 	{`(plans/every-kind\.plan\.json)`, openPlanOfEveryKind},
 	{`(plans/primarybackup\.catchup\.plan\.json)`, runPlan},

@@ -80,10 +80,18 @@ func replayProtocol(t *testing.T, dir string) {
 	}
 }
 
-// openZeroDraws opens failures that exist only because shrinking has made all random numbers 0. They show no bug of the
-// code beside them, so no result of a replay is promised.
-func openZeroDraws(t *testing.T, dir string) {
+// replayZeroDraws runs failures that exist only because shrinking has made all random numbers 0. They must not fail the
+// code beside them once its real bug is fixed.
+func replayZeroDraws(t *testing.T, dir string) {
+	module := moduleWithTests(t, dir)
 	for _, file := range savedFailures(t, dir) {
 		openRepro(t, file)
+		name := filepath.Base(file)
+		write(t, filepath.Join(module, "testdata", "seedbed", testOf(file), name), string(read(t, file)))
+		test := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-run=^"+testOf(file)+"$/"+name)
+		test.Dir = module
+		test.Env = append(test.Environ(), "FIXED=1")
+		out, _ := run(t, test, 0)
+		contains(t, out, name+" is not real: ")
 	}
 }

@@ -44,5 +44,5 @@ func TestPlaygroundAddressHasAVersion(t *testing.T) {
 	if again := askPlayground(t, string(first.Run)); string(again.Run) != string(first.Run) {
 		t.Errorf("%s opens as %s, with the error %q", first.Run, again.Run, again.Error)
 	}
-	contains(t, askPlayground(t, `{"scenario": 7, "seedbed-playground": 3}`).Error, "version 3 is too new")
+	contains(t, askPlayground(t, `{"scenario": 7, "seedbed-playground": 4}`).Error, "version 4 is too new")
 }

@@ -50,7 +50,7 @@ func Draw(t *rapid.T) runspec.RunSpec {
 			"parameters"),
 		Mistake:    rapid.SampledFrom([]string{"", "echo.changesMessages"}).Draw(t, "mistake"),
 		Seed:       rapid.Uint64().Draw(t, "seed"),
-		Choices:    rapid.SampledFrom([]choice.Mode{{}, {Benign: true}, {Changes: 2, Steps: 9}}).Draw(t, "choices"),
+		Choices:    rapid.SampledFrom([]choice.Mode{{}, {Benign: true}, choice.Calm(7).Mode(), {Changes: 2, Steps: 9}}).Draw(t, "choices"),
 		LimitPlan:  rapid.Bool().Draw(t, "limit"),
 		Guard:      rapid.Bool().Draw(t, "guard"),
 		EventLimit: rapid.SampledFrom([]uint64{0, 7}).Draw(t, "events"),

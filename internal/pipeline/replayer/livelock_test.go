@@ -20,7 +20,7 @@ func contending(after time.Duration, tickets uint64) *scenarios.Scenario {
 		ready := false
 		w.Serve("server", func(p *sim.Process) {
 			// Only runs with benign choices get here, as if the failure needed their timing.
-			contends := w.Now() > after && p.Rand("timing").N(1<<40) == 0
+			contends := w.Now() > after && p.Rand("timing").Shrinkable().N(1<<40) == 0
 			ready = false
 			for contends && p.Rand("ticket").N(tickets) == 0 {
 				p.Sleep(time.Second)

@@ -71,7 +71,7 @@ func newNeighborhood(s *scenarios.Scenario, r *store.Repro, servers int) *neighb
 	n.saved.LimitPlan = true
 	n.larger = n.saved
 	n.larger.Parameters, n.larger.Overrides = maps.Clone(r.Parameters), nil
-	n.larger.Choices.Benign = false
+	n.larger.Choices = seeded(n.larger.Choices)
 	for _, p := range s.Parameters {
 		if p.Size && p.ID != "nodes" {
 			delete(n.larger.Parameters, p.ID)

@@ -5,28 +5,40 @@ import (
 
 	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/scenarios"
 )
 
 // foreignOrigin returns that of the saved failure if the platform may be why a replay is another run, and otherwise nil.
 func (r savedRun) foreignOrigin(now store.Versions, sameTrace bool) *origin.Origin {
 	saved := origin.Origin{Platform: r.Versions.Platform, Sources: r.Versions.Sources}
-	onlyNodes := now.Platform == ""
-	if onlyNodes || sameTrace || r.Violation == nil {
+	if sameTrace || r.Violation == nil {
 		return nil
 	}
 	// Without a change of the programs, nothing tells a fix from a file that an old release has saved on arm64.
-	unexplained := r.mayBeFromARM64(now) && len(now.Programs) > 0 && r.samePrograms(now)
+	unexplained := r.mayBeFromARM64() && len(now.Programs) > 0 && r.samePrograms(now)
 	if saved.Foreign(now.Platform) || unexplained {
 		return &saved
 	}
 	return nil
 }
 
+// foreignOriginOfNodes is foreignOrigin for a run without real code.
+func (r savedRun) foreignOriginOfNodes(sameTrace bool) *origin.Origin {
+	saved := origin.Origin{Platform: r.Versions.Platform, Sources: r.Versions.Sources}
+	if sameTrace || r.Violation == nil || !saved.ForeignToNodes() {
+		return nil
+	}
+	return &saved
+}
+
+func hasRealCode(r *scenarios.Result) bool { return r.World.HasMachines() || executor.HasPrograms(r) }
+
 // mayBeFromARM64 reports whether a run with real code was saved up to 012e048a, and has no program that needs amd64.
-func (r savedRun) mayBeFromARM64(now store.Versions) bool {
+func (r savedRun) mayBeFromARM64() bool {
 	needsAMD64 := func(b child.Build) bool { return b.Cgo || b.Go == "" }
-	return now.Platform != "" && r.Versions.Platform == "" && !slices.ContainsFunc(r.Versions.Programs, needsAMD64)
+	return r.Versions.Platform == "" && !slices.ContainsFunc(r.Versions.Programs, needsAMD64)
 }
 
 // samePrograms reports whether the programs of a run have the code of the saved ones.

@@ -1,6 +1,7 @@
 package replayer
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -38,9 +39,43 @@ func (o Options) executor() executor.Executor {
 func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error) {
 	r := savedRun{repro}
 	replay, err := Exact(ctx, repro, how.Scenario, how.Record)
-	if err != nil || how.Exact || r.Violation == nil || !replay.held() {
+	if err != nil || how.Exact || r.Violation == nil {
 		return replay, err
 	}
+
+	var void string
+	sound, changed := r.withoutZeros(ctx, how, replay)
+	if changed {
+		if r.matches(replay.Result.Verdict, replay.Result.Violations) {
+			void = notReal
+		}
+		replay, err = Exact(ctx, sound.Repro, how.Scenario, how.Record)
+		if err != nil {
+			return nil, err
+		}
+		if replay.SameViolation {
+			replay.Renewal = "with random numbers in place of its zeros it has the same violation"
+		}
+	}
+	if !replay.held() {
+		replay.Caveat = sound.caveat(replay)
+		return replay, nil
+	}
+
+	void = cmp.Or(sound.ruledOut(ctx, how, replay.Result), void)
+	replay, err = sound.renew(ctx, how, replay)
+	if err != nil {
+		return nil, err
+	}
+	if void != "" && replay.Stale && r.Mistake == "" { // it is known why the faults or choices of the file do nothing
+		replay.acquit()
+	}
+	replay.void = void
+	return replay, nil
+}
+
+// renew looks for the failure of a saved run whose replay has held.
+func (r savedRun) renew(ctx context.Context, how Options, replay *Replay) (*Replay, error) {
 	translated, changed := r.Translate(replay.Result.UnusedOverrides())
 	if changed {
 		again, err := Exact(ctx, translated, how.Scenario, how.Record)

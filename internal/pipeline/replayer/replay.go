@@ -37,7 +37,12 @@ type Replay struct {
 	Renewal string // how [Renew] came to a run that fails again; "" if Result is the run of the file
 	Nearby  int    // number of runs near that of the file that [Renew] has tried
 
+	// Caveat says why the file itself may be at fault, if its run has failed; or "".
+	Caveat string
+
 	searched searched
+	void     string         // why the saved run says nothing about the code, although it may fail; or ""
+	drewOwn  bool           // the code has drawn random numbers in the run of the plan
 	partial  bool           // some faults or choices of the file did not apply to its own run
 	oldDisk  []string       // see [savedRun.oldDiskStates]
 	foreign  *origin.Origin // see [savedRun.foreignOrigin]
@@ -68,6 +73,7 @@ func (r savedRun) replayPlan(ctx context.Context, scenario *scenarios.Scenario, 
 	}
 	result.Config.Decisions = nil
 	replay := r.compare(result)
+	replay.drewOwn = slices.ContainsFunc(config.Decisions.Decisions(), func(d choice.Decision) bool { return d.Own })
 	if result.Verdict != checkers.Holds {
 		return replay, nil
 	}
@@ -119,6 +125,10 @@ const noLongerApply = "faults or choices of the saved run no longer apply"
 // compare compares a run with the saved one.
 func (r savedRun) compare(result *scenarios.Result) *Replay {
 	now := store.VersionsOf(result)
+	foreign := r.foreignOriginOfNodes(result.Hash == r.TraceHash)
+	if hasRealCode(result) {
+		foreign = r.foreignOrigin(now, result.Hash == r.TraceHash)
+	}
 	return &Replay{
 		Result: result, SameTrace: result.Hash == r.TraceHash,
 		SameViolation: r.matches(result.Verdict, result.Violations),
@@ -126,8 +136,8 @@ func (r savedRun) compare(result *scenarios.Result) *Replay {
 			!now.SamePrograms(r.Versions),
 		OtherFiles: now.OtherNativeFiles(r.Versions),
 		oldDisk:    r.oldDiskStates(result.World.HasMachines()),
-		foreign:    r.foreignOrigin(now, result.Hash == r.TraceHash),
-		unplaced:   r.mayBeFromARM64(now),
+		foreign:    foreign,
+		unplaced:   hasRealCode(result) && r.mayBeFromARM64(),
 	}
 }
 
@@ -226,14 +236,21 @@ func (r *Replay) CheckRepeats(ctx context.Context, scenario *scenarios.Scenario)
 // of the file.
 func (r *Replay) Passes() bool { return r.Result.Verdict == checkers.Holds && !r.SameViolation }
 
-// Fixed reports whether the replay passes, and another platform can't be the reason.
-func (r *Replay) Fixed() bool { return r.Passes() && r.foreign == nil }
+// Fixed reports whether the replay passes, and that is due to the code: not to another platform, a new limit or a
+// flaw of the file.
+func (r *Replay) Fixed() bool { return r.Passes() && r.foreign == nil && r.void == "" }
+
+// Void reports whether the replay passes, and the saved run says nothing about today's code.
+func (r *Replay) Void() bool { return r.Passes() && r.void != "" }
 
 // Conclusion says what is known about the saved failure if the replay has no violation. It begins with "fixed",
-// "probably fixed", "not reproduced" or "unknown".
+// "probably fixed", "not reproduced", "ruled out", "not real" or "unknown".
 func (r *Replay) Conclusion() string {
 	if r.Result.Verdict == checkers.Unknown {
 		return "unknown: " + r.Result.Reason + r.aboutOldDisk("\n  ")
+	}
+	if r.void != "" {
+		return r.void + ". " + r.searched.String()
 	}
 	text := "fixed: its faults occurred, and the run holds"
 	if len(r.Result.Plan) == 0 {

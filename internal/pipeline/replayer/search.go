@@ -112,10 +112,10 @@ func (s *search) widen(ctx context.Context) error {
 		config = runspec.WithParameter(config, "faults", id)
 	}
 	profile, _ := faults.FindProfile(id)
-	shape := friend.Of(drawn).Shape()
+	allowed := profile.Allowance(friend.Of(drawn).Shape())
 	config = s.names.best.apply(config)
 	config.Plan = slices.DeleteFunc(slices.Clone(config.Plan), func(e faults.Entry) bool {
-		return !profile.Allows(e.Fault, shape)
+		return !allowed.Allows(e.Fault)
 	})
 	s.near.original = config
 	return nil
@@ -145,7 +145,7 @@ func (s *search) hunt(ctx context.Context, b budget) error {
 			continue
 		}
 		s.runs++
-		if recurs(o) && !s.lacksOnlyRandomness(pool, o.Config) {
+		if recurs(o) && !restsOnZeros(pool, o.Config, o.Violations[0]) {
 			s.found, s.renewal = o.Result(), fmt.Sprintf("run %d of a hunt near its plan has the same violation", s.runs)
 			if o.Config.Plan == nil {
 				s.renewal = fmt.Sprintf("run %d of a hunt, with other faults, has the same violation", s.runs)

@@ -27,6 +27,7 @@ func (r savedRun) withSteps(ctx context.Context, s *scenarios.Scenario, planned 
 	}
 
 	replay := r.compare(listed)
+	replay.drewOwn = planned.drewOwn
 	switch {
 	case planned.SameViolation && replay.SameViolation:
 		friend.Of(planned.Result).Pair(listed)

@@ -54,8 +54,16 @@ func (v variation) sometimes(c scenarios.Config, changes ...func(scenarios.Confi
 // reseeded gives new answers to the choices that have no override.
 func (v variation) reseeded(c scenarios.Config) scenarios.Config {
 	c.Seed = v.draw.N(1 << 32)
-	c.Choices.Benign = false
+	c.Choices = seeded(c.Choices)
 	return c
+}
+
+// seeded returns a mode in which the seed answers the choices.
+func seeded(m choice.Mode) choice.Mode {
+	if m.Benign {
+		return choice.Mode{}
+	}
+	return m
 }
 
 // stretched multiplies all times of the faults by one factor, which follows code that has become faster or slower.

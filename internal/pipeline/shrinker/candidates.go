@@ -104,6 +104,9 @@ func (sh *shrinker) count(a attempt, o *executor.Outcome) bool {
 }
 
 func (sh *shrinker) succeeded(o *executor.Outcome) bool {
+	if o.Unfair && !sh.unfair { // its failure would remain after a fix
+		return false
+	}
 	return o.Verdict == checkers.Violated && sh.reproduces(o.Result())
 }
 

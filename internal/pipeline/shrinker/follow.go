@@ -83,12 +83,13 @@ func (a *anchoring) next(key choice.Key) (_ anchor, counted bool) {
 type follower struct {
 	following fingerprint // of the run that the anchors are from
 	keyed     []choice.Override
+	base      choice.Source // of the run that is saved
 	byKey     choice.Source
 	byAnchor  map[anchor]uint64
 	anchoring *anchoring
 
 	answered map[choice.Key]uint64 // a run with machines may be made twice, and must get the same answers
-	used     []choice.Override     // the answers that are not benign
+	used     []choice.Override     // the answers that differ from those of base
 }
 
 // Choose implements [choice.Source].
@@ -102,7 +103,7 @@ func (f *follower) Choose(topic *choice.Topic, index, n uint64) uint64 {
 		value = min(f.byAnchor[at], max(n, 1)-1)
 	}
 	f.answered[key] = value
-	if value != 0 {
+	if value != f.base.Choose(topic, index, n) {
 		f.used = append(f.used, choice.Override{Key: key, Value: value})
 	}
 	return value
@@ -135,9 +136,10 @@ func (sh *shrinker) removeOperationsBeforeCounts() bool {
 	return ddmin(sh, operations, func(remaining []choice.Override) scenarios.Config {
 		keyed := slices.Concat(others, remaining)
 		config := sh.best
-		config.Choices, config.Overrides = choice.Mode{Benign: true}, nil
+		config.Choices, config.Overrides = sh.calm(), nil
+		base := config.Choices.Source(config.Seed)
 		config.Source = &follower{
-			following: following, keyed: keyed, byKey: choice.WithOverrides(choice.Zero{}, keyed), byAnchor: byAnchor,
+			following: following, keyed: keyed, base: base, byKey: choice.WithOverrides(base, keyed), byAnchor: byAnchor,
 			anchoring: newAnchoring(m.clients, sent), answered: make(map[choice.Key]uint64),
 		}
 		return config

@@ -13,7 +13,8 @@ import (
 
 // A measurement is what the reductions know of the best run beyond its outcome.
 type measurement struct {
-	choices []choice.Override // with another than the benign answer, sorted by key
+	choices []choice.Override   // with another answer than that of [shrinker.calm], sorted by key
+	own     map[choice.Key]bool // the random numbers that the code has drawn for itself
 	size    Size
 
 	plainFaults int // with each strike of a fault that reacts
@@ -45,7 +46,7 @@ func (sh *shrinker) measurement() *measurement {
 		size.Choices = sh.shrunk.After.Choices
 		return &measurement{size: size}
 	}
-	sh.measured = newMeasurement(result, config.Decisions)
+	sh.measured = newMeasurement(result, config.Decisions, sh.calm().Source(sh.best.Seed))
 	if sh.best.Choices.Benign {
 		sh.best.Overrides = sh.measured.choices // drops overrides that the run does not use
 		sh.shrunk.Result.Config.Overrides = sh.measured.choices
@@ -53,10 +54,11 @@ func (sh *shrinker) measurement() *measurement {
 	return sh.measured
 }
 
-func newMeasurement(r *scenarios.Result, recorded *choice.Recorder) *measurement {
+func newMeasurement(r *scenarios.Result, recorded *choice.Recorder, calm choice.Source) *measurement {
 	sameKey := func(a, b choice.Override) bool { return a.Key == b.Key }
 	m := &measurement{
-		choices:   slices.CompactFunc(recorded.Overrides(), sameKey),
+		choices:   slices.CompactFunc(recorded.OverridesFor(calm), sameKey),
+		own:       make(map[choice.Key]bool),
 		size:      sizeOf(r),
 		decisions: recorded.Decisions(),
 		clients:   make(map[string]int),
@@ -64,6 +66,11 @@ func newMeasurement(r *scenarios.Result, recorded *choice.Recorder) *measurement
 		origin:    friend.Of(r).Origin(),
 	}
 	m.size.Choices = len(m.choices)
+	for _, d := range m.decisions {
+		if d.Own {
+			m.own[d.Key] = true
+		}
+	}
 	m.plainFaults = len(friend.Of(r).PlainPlan())
 	for _, id := range r.World.Clients() {
 		m.clients[r.World.Name(id)+runspec.OperationPurpose] = int(id)

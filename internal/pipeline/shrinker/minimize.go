@@ -97,6 +97,15 @@ func (sh *shrinker) removeChoices(choices []choice.Override) bool {
 	return sh.makeBenign(choices, func(o choice.Override) choice.Key { return o.Key })
 }
 
+// calm returns the mode in which the best run needs no answers but those of [measurement.choices]. It keeps the random
+// numbers that the code draws for itself. Made equal, they would fail correct code.
+func (sh *shrinker) calm() choice.Mode {
+	if sh.best.Choices.Benign {
+		return sh.best.Choices
+	}
+	return choice.Calm(sh.best.Seed).Mode()
+}
+
 // makeBenign gives choices their benign answer, all those with the same group at
 // a time. Choices whose group is the zero Key stay as they are. If that succeeds
 // the run no longer depends on its seed: the remaining choices are overrides.
@@ -112,7 +121,7 @@ func (sh *shrinker) makeBenign(choices []choice.Override, group func(choice.Over
 	}
 	return ddmin(sh, groups, func(remaining []choice.Key) scenarios.Config {
 		config := sh.best
-		config.Choices, config.Overrides = choice.Mode{Benign: true}, slices.Clone(members[choice.Key{}])
+		config.Choices, config.Overrides = sh.calm(), slices.Clone(members[choice.Key{}])
 		for _, g := range remaining {
 			config.Overrides = append(config.Overrides, members[g]...)
 		}
@@ -185,13 +194,18 @@ func (sh *shrinker) simplifyFaults([]choice.Override) (smaller bool) {
 func (sh *shrinker) lowerChoices(choices []choice.Override) (smaller bool) {
 	if !sh.best.Choices.Benign {
 		config := sh.best
-		config.Choices, config.Overrides = choice.Mode{Benign: true}, choices
+		config.Choices, config.Overrides = sh.calm(), choices
 		_, smaller = sh.try([]scenarios.Config{config})
 	}
 	if sh.programs || sh.database { // it would double their time, and removes no fault or operation
 		return smaller
 	}
+	own := sh.measurement().own
 	for i := 0; i < len(sh.best.Overrides) && sh.running(); {
+		if own[sh.best.Overrides[i].Key] { // lower ones would be equal
+			i++
+			continue
+		}
 		var candidates []scenarios.Config
 		value := sh.best.Overrides[i].Value
 		for _, lower := range slices.Compact([]uint64{1, value / 16, value / 2}) {

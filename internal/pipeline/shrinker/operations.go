@@ -42,7 +42,7 @@ func (sh *shrinker) cutHistory(choices []choice.Override) bool {
 		return false
 	}
 	config := sh.best
-	config.Choices = choice.Mode{Benign: true}
+	config.Choices = sh.calm()
 	config.Overrides = slices.DeleteFunc(slices.Clone(choices), func(o choice.Override) bool { return later[o.Key] })
 	return sh.tryOne(config)
 }

@@ -156,6 +156,7 @@ func (s Shrink) newShrinker(ctx context.Context, given *scenarios.Result) *shrin
 		Shrink: s, ctx: ctx,
 		want: want, start: start, servers: given.Values["nodes"], kinds: given.Injected,
 		machines: given.World.HasMachines(), programs: executor.HasPrograms(given), database: executor.HasDatabase(given),
+		unfair: !friend.Of(given).Allowance().Expects(given.Plan),
 		failed: make(map[fingerprint]bool),
 		state:  state{best: start, shrunk: Shrunk{Result: given, Runs: 1, Before: sizeOf(given)}},
 	}
@@ -200,6 +201,8 @@ type shrinker struct {
 	}
 
 	machines, programs, database bool // the runs have them, and so even small ones are not cheap
+
+	unfair bool // the run to shrink is, as one with a plan of the user may be: see [executor.Outcome.Unfair]
 
 	isolated bool // the last step, isolateEffects, was completed
 

@@ -106,7 +106,7 @@ func shrunk(t *testing.T, shrink shrinker.Shrink, config scenarios.Config) *shri
 func TestShrinkIgnoresOtherFailures(t *testing.T) {
 	coins := scenarios.New("coins", func(w *sim.World) scenarios.Setup {
 		w.Go("client", func(p *sim.Process) {
-			heads, draw := uint64(0), p.Rand("coin")
+			heads, draw := uint64(0), p.Rand("coin").Shrinkable()
 			for range 20 {
 				heads += draw.N(2)
 			}
@@ -152,7 +152,7 @@ func TestShrinkRepeatsItsPasses(t *testing.T) {
 	chain := scenarios.New("chain", func(w *sim.World) scenarios.Setup {
 		server := w.AddNode("server", func() sim.Node { return idle{} })
 		w.Go("client", func(p *sim.Process) {
-			first, second := p.Rand("first").N(1<<40), p.Rand("second").N(1<<40)
+			first, second := p.Rand("first").Shrinkable().N(1<<40), p.Rand("second").Shrinkable().N(1<<40)
 			p.Sleep(time.Second)
 			p.Never("chain", first > 0 && second > 0 && !w.Up(server) || first == 0 && second == 1)
 		})
@@ -348,7 +348,7 @@ func TestShrunkRunDoesNotDependOnItsSeed(t *testing.T) {
 	if err != nil || got.Hash != want.Hash {
 		t.Errorf("another seed changes the run: %v, %v", got, err)
 	}
-	if decided := config.Decisions.Overrides(); len(decided) != len(config.Overrides) {
+	if decided := config.Decisions.OverridesFor(config.Choices.Calm); len(decided) != len(config.Overrides) {
 		t.Errorf("the choices of the run are %v, its overrides %v", decided, config.Overrides)
 	}
 }
@@ -361,7 +361,7 @@ func TestShrinkAbandonsRunsThatDoNotEnd(t *testing.T) {
 		ID: "spinner",
 		Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
 			w.Go("client", func(p *sim.Process) {
-				rolled := p.Rand("dice").N(6)
+				rolled := p.Rand("dice").Shrinkable().N(6)
 				for rolled == 0 && spinning.Load() { //seedbed:allow the test ends the loop
 				}
 				p.Never("a roll above 0", rolled > 0)
@@ -426,7 +426,7 @@ func TestShrinkKeepsAnOverloadSevere(t *testing.T) {
 	s := scenarios.New("overload", func(w *sim.World) scenarios.Setup {
 		w.Go("client 1", func(p *sim.Process) {
 			for range 40 {
-				if op := p.Invoke("page"); p.Rand("load").N(1000) == 0 {
+				if op := p.Invoke("page"); p.Rand("load").Shrinkable().N(1000) == 0 {
 					op.OK(nil)
 				} else {
 					op.Failed()

@@ -1,10 +1,11 @@
 package stepshrinker
 
 import (
-	"math"
+	"fmt"
 	"slices"
 
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/sim/choice"
 )
 
 // avoidTimers deletes timers that can't simply be left out: they are there to let time pass, or they are due before
@@ -34,8 +35,8 @@ func (m *minimizer) setterOf(timer int) int {
 	return slices.IndexFunc(steps[:timer], func(s steplist.Step) bool { return s.ID == steps[timer].By })
 }
 
-// setLonger deletes a timer, and gives the highest answer to the last random number of the step that has set it. That is
-// mostly its timeout.
+// setLonger deletes a timer, and gives a high answer to the last random number of the step that has set it. That is mostly
+// its timeout.
 func (m *minimizer) setLonger(timer int) bool {
 	setter := m.setterOf(timer)
 	if setter < 0 {
@@ -43,10 +44,16 @@ func (m *minimizer) setLonger(timer int) bool {
 	}
 	steps := slices.Concat(m.best.steps[:timer], m.best.steps[timer+1:])
 	draws := slices.Clone(steps[setter].Draws)
-	if len(draws) == 0 || draws[len(draws)-1].Domain != "rand" {
+	if len(draws) == 0 || draws[len(draws)-1].Range == 0 {
 		return false
 	}
-	draws[len(draws)-1].Value = math.MaxUint64
+	last := &draws[len(draws)-1]
+	// The number may also be an ID. So it is not the highest one possible, which two steps would share.
+	const tries = 32
+	redraw := choice.NewStream(choice.Seed(last.Value), "shrink", fmt.Sprint("longer timeout in step ", steps[setter].ID))
+	for range tries {
+		last.Value = max(last.Value, redraw.N(last.Range))
+	}
 	steps[setter].Draws = draws
 	return m.try(candidate{m.best.plan, steps})
 }

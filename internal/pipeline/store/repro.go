@@ -37,8 +37,8 @@ type Versions struct {
 	Modules string `json:"modules,omitempty"` // of a run with machines, such as "example.com/log@v1.2.1 example.com/tree@v0.3.0"
 	Disk    int    `json:"disk,omitempty"`    // of the model of the disk; none before 2
 
-	Platform string `json:"platform,omitempty"` // of a run with machines or programs, such as "linux/amd64"
-	Sources  string `json:"sources,omitempty"`  // a hash of the code of such a run's test, if that was at hand
+	Platform string `json:"platform,omitempty"` // such as "linux/amd64"; up to version 4, a run of nodes may lack it
+	Sources  string `json:"sources,omitempty"`  // a hash of the code of the run's test, if that was at hand
 
 	Programs []child.Build `json:"programs,omitempty"` // the binaries of a run with programs
 }
@@ -47,7 +47,7 @@ type Versions struct {
 func NewRepro(r *scenarios.Result) *Repro {
 	listed := listedRunOf(friend.Of(r).Listed())
 	r = friend.Of(r).Planned()
-	repro := &Repro{Version: plainVersion, RunSpec: runspec.Of(r.Scenario, r.Config), TraceHash: r.Hash,
+	repro := &Repro{Version: listedVersion, RunSpec: runspec.Of(r.Scenario, r.Config), TraceHash: r.Hash,
 		Versions: VersionsOf(r)}
 	repro.Parameters, repro.Plan, repro.LimitPlan = r.Values, r.Plan, false
 	repro.Mixed = false  // the parameters name the profile
@@ -55,10 +55,13 @@ func NewRepro(r *scenarios.Result) *Repro {
 	repro.WithoutC = nil // the versions say how each program was built
 	repro.SearchVersion = 0
 	if listed != nil {
-		repro.Version, repro.Listed, repro.Steps = listedVersion, listed, nil
+		repro.Listed, repro.Steps = listed, nil
 	}
-	if repro.Versions.Platform != "" {
-		repro.Version, repro.Versions.Sources = listedVersion, origin.OwnSources()
+	if repro.Mistake == "" || r.World.HasMachines() || len(repro.Versions.Programs) > 0 { // no change of the code fixes an injected bug of nodes
+		repro.Versions.Sources = origin.OwnSources()
+	}
+	if repro.Choices.IsCalm || listed != nil && !listed.DrawsByIndex {
+		repro.Version = calmVersion
 	}
 	if len(r.Violations) > 0 {
 		repro.Violation = redacted(&r.Violations[0])
@@ -68,7 +71,7 @@ func NewRepro(r *scenarios.Result) *Repro {
 
 // VersionsOf returns the versions with which a run was made, without Sources, which take the go command.
 func VersionsOf(r *scenarios.Result) Versions {
-	v := Versions{Go: runtime.Version(), Code: CodeVersion(), Disk: DiskVersion}
+	v := Versions{Go: runtime.Version(), Code: CodeVersion(), Disk: DiskVersion, Platform: origin.PlatformOfNodes}
 	info, ok := debug.ReadBuildInfo()
 	if ok && (r.World.HasMachines() || len(friend.Of(r.World).Children().Builds()) > 0) {
 		modules := make([]string, len(info.Deps))

@@ -22,13 +22,13 @@ import (
 )
 
 // ReproVersion is the latest version of the repro format. [ReadRepro] reads this and all earlier versions.
-const ReproVersion = listedVersion
+const ReproVersion = calmVersion
 
-// A new file has the lowest version that has all its fields, so that earlier releases can read it.
+// A new file has the lowest version that has all its fields, so that earlier releases can read it. Version 3 has added
+// "search".
 const (
-	plainVersion    = 2
-	measuredVersion = 3 // adds "search"
-	listedVersion   = 4 // adds "steps", and "platform" and "sources" in "versions"
+	listedVersion = 4 // adds "steps", and "platform" and "sources" in "versions"
+	calmVersion   = 5 // adds the value "calm SEED" of "choices", and gives "steps" other numbers for the draws that they lack
 )
 
 // ReproSuffix is the end of the name of every repro file.
@@ -89,6 +89,9 @@ func ReadRepro(in io.Reader) (*Repro, error) {
 	}
 	if err := file.Listed.check(); err != nil {
 		return nil, jsonfile.At(data, int64(max(bytes.LastIndex(data, []byte(`"steps"`)), 0)), err)
+	}
+	if file.Listed != nil {
+		file.Listed.DrawsByIndex = file.Version < calmVersion
 	}
 	file.Repro.TraceHash = *file.TraceHash
 	before := bytes.Index(data, *file.Plan)

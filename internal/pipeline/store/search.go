@@ -35,8 +35,8 @@ func OriginalOf(r *scenarios.Result) *Original {
 // WithSearch returns the repro with a measurement, which may be nil.
 func (r Repro) WithSearch(s *Search) *Repro {
 	r.Search = s
-	if s != nil {
-		r.Version = max(r.Version, measuredVersion)
+	if s != nil && s.Original != nil && s.Original.Choices.IsCalm {
+		r.Version = calmVersion
 	}
 	return &r
 }

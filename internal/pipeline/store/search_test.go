@@ -10,14 +10,14 @@ import (
 
 func TestSearchIsReadAsItWasWritten(t *testing.T) {
 	original := &Original{Seed: 1<<63 + 1, Plan: faults.Plan{{Fault: faults.Pause{Node: 2}}}}
-	want := Repro{Version: plainVersion}.WithSearch(&Search{Runs: 900, Failures: 5, Original: original})
+	want := Repro{Version: listedVersion}.WithSearch(&Search{Runs: 900, Failures: 5, Original: original})
 	want.Scenario = "any"
 	var file strings.Builder
 	if err := want.WriteJSON(&file); err != nil {
 		t.Fatal(err)
 	}
 	got, err := ReadRepro(strings.NewReader(file.String()))
-	if err != nil || got.Version != 3 || !reflect.DeepEqual(got.Search, want.Search) {
+	if err != nil || got.Version != listedVersion || !reflect.DeepEqual(got.Search, want.Search) {
 		t.Fatalf("%v, %+v from\n%s", err, got, &file)
 	}
 

@@ -18,6 +18,8 @@ type ListedRun struct {
 	Plan      faults.Plan     `json:"plan"` // the faults that are no steps
 	List      []steplist.Step `json:"list"`
 	TraceHash sim.Hash        `json:"traceHash"`
+
+	DrawsByIndex bool `json:"-"` // see [steplist.List]; the version of the file says that
 }
 
 // listedRunOf describes a run that follows a list. For any other it returns nil.
@@ -25,13 +27,14 @@ func listedRunOf(r *scenarios.Result) *ListedRun {
 	if r.Config.Steps == nil {
 		return nil
 	}
-	return &ListedRun{Plan: r.Plan, List: r.Config.Steps.Steps, TraceHash: r.Hash}
+	list := r.Config.Steps
+	return &ListedRun{Plan: r.Plan, List: list.Steps, TraceHash: r.Hash, DrawsByIndex: list.DrawsByIndex}
 }
 
 // ApplyTo returns the run, given the configuration of the first.
 func (l *ListedRun) ApplyTo(c scenarios.Config) scenarios.Config {
 	c.Plan = append(faults.Plan{}, l.Plan...) // a nil plan would be drawn
-	c.Steps = &steplist.List{Steps: l.List}
+	c.Steps = &steplist.List{Steps: l.List, DrawsByIndex: l.DrawsByIndex}
 	return c
 }
 

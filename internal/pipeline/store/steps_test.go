@@ -15,15 +15,19 @@ func TestStepsAreReadAsTheyWereWritten(t *testing.T) {
 		{ID: 5, Do: steplist.Deliver, Node: 2, From: 1, Name: "Vote", By: 3, N: 1, Again: true, At: 1_000_000_001},
 		{ID: 6, Do: steplist.Crash, Node: 2, N: 2, Within: steplist.During},
 	}}
-	want := Repro{Version: listedVersion, Listed: listed}.WithSearch(&Search{Runs: 9})
+	want := Repro{Version: calmVersion, Listed: listed}.WithSearch(&Search{Runs: 9})
 	want.Scenario = "any"
 	var file strings.Builder
 	if err := want.WriteJSON(&file); err != nil {
 		t.Fatal(err)
 	}
 	got, err := ReadRepro(strings.NewReader(file.String()))
-	if err != nil || got.Version != 4 || !reflect.DeepEqual(got.Listed, listed) || got.Config().Steps != nil {
+	if err != nil || got.Version != 5 || !reflect.DeepEqual(got.Listed, listed) || got.Config().Steps != nil {
 		t.Fatalf("%v, %+v from\n%s", err, got, &file)
+	}
+	older, err := ReadRepro(strings.NewReader(strings.Replace(file.String(), `"seedbed-repro": 5`, `"seedbed-repro": 4`, 1)))
+	if err != nil || !older.Listed.ApplyTo(older.Config()).Steps.DrawsByIndex {
+		t.Errorf("the list of version 4 does not keep its numbers; the error is %v", err)
 	}
 
 	for _, c := range []struct{ old, edited, want string }{

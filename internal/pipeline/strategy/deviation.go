@@ -53,7 +53,7 @@ func deviations(choices []choice.Decision, domains []string, servers int) iter.S
 			if !slices.Contains(domains, d.Domain) || network && max(about.From, about.To) > servers {
 				continue
 			}
-			for _, value := range alternatives(d.N) {
+			for _, value := range alternatives(d) {
 				answer := choice.Override{Key: d.Key, Value: value}
 				if value != d.Value && !yield(position(2*i+1), deviation{answer: answer}) {
 					return
@@ -63,18 +63,21 @@ func deviations(choices []choice.Decision, domains []string, servers int) iter.S
 	}
 }
 
-// alternatives returns the answers to try for a choice among n: all of them if
-// they are few, otherwise the lowest and the highest.
-func alternatives(n uint64) []uint64 {
-	switch n {
-	case 0, 1:
+// alternatives returns the answers to try for a choice: all of them if they are few, otherwise a low and a high one.
+func alternatives(d choice.Decision) []uint64 {
+	const few = 256 // of so many values, random numbers are often the same
+	switch {
+	case d.N <= 1:
 		return nil
-	case 2:
+	case d.N == 2:
 		return []uint64{0, 1}
-	case 3:
+	case d.N == 3:
 		return []uint64{0, 1, 2}
+	case d.Own && d.N > few: // with the lowest and the highest one, two deviations would make two IDs equal
+		offset := d.Value / 16
+		return []uint64{offset, d.N - 1 - offset}
 	default:
-		return []uint64{0, n - 1}
+		return []uint64{0, d.N - 1}
 	}
 }
 

@@ -175,10 +175,11 @@ func (x *exhaustive) Learn(o *executor.Outcome) {
 // setBenign makes base the benign run, with the random numbers of the first run.
 func (x *exhaustive) setBenign(o *executor.Outcome) {
 	x.started = true
-	x.base.Choices = choice.Mode{Benign: true}
-	for _, d := range o.Config.Decisions.Decisions() {
-		if d.Domain == "rand" && d.Value != 0 {
-			x.base.Overrides = append(x.base.Overrides, d.Override)
+	calm := choice.Calm(x.base.Seed)
+	x.base.Choices = calm.Mode()
+	for _, drawn := range o.Config.Decisions.OverridesFor(calm) {
+		if drawn.Domain == "rand" { // such as the operations of clients
+			x.base.Overrides = append(x.base.Overrides, drawn)
 		}
 	}
 	if x.base.Plan == nil {

@@ -53,7 +53,7 @@ type listedRun struct {
 
 func (l listedRun) with(steps []steplist.Step) scenarios.Config {
 	config := l.base
-	config.Steps = &steplist.List{Steps: steps}
+	config.Steps = &steplist.List{Steps: steps, DrawsByIndex: l.base.Steps.DrawsByIndex}
 	return config
 }
 

@@ -32,7 +32,7 @@ func (c *cluster) newClient(p *sim.Process, index int) *client {
 	name := fmt.Sprint("c", index+1)
 	return &client{
 		Process: p, cluster: c, index: index, name: name, node: c.nodeOf(index + 1), timeout: clientTimeout,
-		sent:  choice.NewTopic("rand", name+" operation"), // the name by which shrinking knows operations
+		sent:  choice.NewTopic("rand", name+" operation").Shrinkable(), // the name by which shrinking knows operations
 		times: choice.NewTopic("operation time", name), requests: choice.NewTopic("request", name),
 	}
 }

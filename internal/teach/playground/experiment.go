@@ -21,7 +21,7 @@ import (
 )
 
 // version is the latest of the format of an experiment, which the address of the page stores.
-const version = 2
+const version = 3 // which adds the value "calm SEED" of "choices"
 
 // An Experiment is a run as the page describes it. The fields of version 1 have the names of a repro file.
 type Experiment struct {
@@ -70,8 +70,13 @@ func (e *Experiment) UnmarshalJSON(data []byte) error {
 
 // setVersion sets the oldest version that can express the experiment, so that older playgrounds open what they can.
 func (e *Experiment) setVersion() {
-	if e.Version = 1; e.steered() || e.Linearizable {
-		e.Version = version
+	switch {
+	case e.Choices.IsCalm:
+		e.Version = 3
+	case e.steered() || e.Linearizable:
+		e.Version = 2
+	default:
+		e.Version = 1
 	}
 }
 

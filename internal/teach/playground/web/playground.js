@@ -92,7 +92,7 @@ bench.inTurn(async () => {
     let problem = ''
     try {
       const wanted = location.hash.length > 1 ? parse(decodeURIComponent(location.hash.slice(1))) : undefined
-      if (wanted?.comparison && !(wanted['seedbed-playground'] > 2)) {
+      if (wanted?.comparison && !(wanted['seedbed-playground'] > 3)) {
         turnTo(true)
         return comparisons.open(wanted)
       }

@@ -1,0 +1,70 @@
+package replayer
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// ruledOut returns the conclusion about a saved run that has held, if today's Setup does not allow it. Otherwise it
+// returns "".
+func (r savedRun) ruledOut(ctx context.Context, how Options, held *scenarios.Result) string {
+	allowance := friend.Of(held).Allowance()
+	if err := allowance.CheckEffects(held.Plan); err != nil {
+		return "ruled out: " + err.Error()
+	}
+
+	// The network cuts delays short without a word, so only a run without that limit shows whether it is the reason.
+	limit := friend.Of(held).Shape().MaxDelay
+	if limit == 0 {
+		return ""
+	}
+	runs := how.executor()
+	runs.Scenario = afterBuild(runs.Scenario, func(_ *sim.World, setup *scenarios.Setup) { setup.MaxDelay = 0 })
+	unlimited, err := runs.Try(ctx, r.Config())
+	if err != nil || unlimited.Verdict != checkers.Violated || !r.matches(unlimited.Verdict, unlimited.Violations) {
+		return ""
+	}
+	// Code that relies on the limit fails without it even after a fix, if the file was saved with that limit. Then that
+	// run is not the saved one, and the plan has no delay that the limit has shortened since.
+	if unlimited.Hash != r.TraceHash && !slices.ContainsFunc(r.Plan, delaysBeyond(limit)) {
+		return ""
+	}
+	return fmt.Sprintf("ruled out: the run still fails if messages may take longer than %v, which Setup.MaxDelay forbids", limit)
+}
+
+// delaysBeyond returns a test for entries that no profile draws with a limit on delays.
+func delaysBeyond(limit time.Duration) func(faults.Entry) bool {
+	return func(e faults.Entry) bool {
+		switch f := e.Fault.(type) {
+		case faults.Delay:
+			ofPCT := f.By == scenarios.DelayAll.Fault.(faults.Delay).By // which leaves the limit to the network
+			return time.Duration(f.By) > limit && !ofPCT
+		case faults.Place:
+			return time.Duration(f.By) > limit
+		}
+		return false
+	}
+}
+
+// caveat returns the [Replay.Caveat] of a replay that has failed.
+func (r savedRun) caveat(replay *Replay) string {
+	failed := replay.Result
+	if failed.Verdict != checkers.Violated {
+		return ""
+	}
+	if err := friend.Of(failed).Allowance().CheckEffects(failed.Plan); err != nil {
+		return "Today's Setup rules this run out: " + err.Error() + ". If the system need not survive that, remove the file."
+	}
+	if isZero(r.Choices) && replay.drewOwn && r.Mistake == "" {
+		return zerosCaveat
+	}
+	return ""
+}

@@ -1,0 +1,83 @@
+package replayer_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+// issuing has a server that draws an ID of so many values every 100 ms, for a second. Bad says which are wrong besides.
+func issuing(values uint64, bad func(issued int) bool) *scenarios.Scenario {
+	return scenarios.New("issuing", func(w *sim.World) scenarios.Setup {
+		w.Serve("server", func(p *sim.Process) {
+			used := make(map[uint64]bool)
+			for range 10 {
+				p.Sleep(100 * time.Millisecond)
+				id := p.Rand("id").N(values)
+				p.Always("the ID is good", !used[id] && !bad(len(used)))
+				used[id] = true
+			}
+			p.Sleep(sim.MaxTime)
+		})
+		return scenarios.Setup{Faults: "calm"}
+	})
+}
+
+func never(int) bool { return false }
+
+// withZeros returns the repro of a run as the releases up to cda66467 have shrunk it.
+func withZeros(t *testing.T, s *scenarios.Scenario) *store.Repro {
+	t.Helper()
+	r, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{}, Choices: choice.Mode{Benign: true}})
+	if err != nil || r.Verdict != checkers.Violated {
+		t.Fatalf("the run does not fail, with the error %v", err)
+	}
+	return store.NewRepro(r)
+}
+
+func TestFailureThatNeedsEqualIDsIsNeitherReproducedNorFixed(t *testing.T) {
+	correct := issuing(1<<62, never)
+	replay := renew(t, withZeros(t, correct), correct)
+	if !replay.Void() || replay.Fixed() || !strings.HasPrefix(replay.Conclusion(), "not real: ") {
+		t.Errorf("got %s: %s", replay.Result.Verdict, replay.Conclusion())
+	}
+}
+
+func TestRealFailureWithZerosStays(t *testing.T) {
+	for name, s := range map[string]*scenarios.Scenario{
+		"at once":            issuing(1<<62, func(issued int) bool { return issued == 0 }),
+		"after a collision":  issuing(1<<62, func(issued int) bool { return issued == 5 }),
+		"IDs that are short": issuing(8, never),
+	} {
+		replay := renew(t, withZeros(t, s), s)
+		if !replay.SameViolation || !replay.SameTrace || !strings.Contains(replay.Caveat, "random numbers are 0") {
+			t.Errorf("%s: got %+v", name, replay)
+		}
+	}
+}
+
+func TestOldListThatRepeatsAnIDDoesNotFailCorrectCode(t *testing.T) {
+	correct := issuing(1<<62, never)
+	repro := withZeros(t, correct)
+	for index := range uint64(10) { // so that only the list has equal IDs
+		key := choice.Key{Domain: "rand", Subject: "server id", Index: index}
+		repro.Overrides = append(repro.Overrides, choice.Override{Key: key, Value: index + 1})
+	}
+	draws := []steplist.Draw{{Domain: "rand", Subject: "server id", Value: 123456789}}
+	repro.Listed = &store.ListedRun{DrawsByIndex: true, List: []steplist.Step{
+		{ID: 1, Do: steplist.Timer, Node: 1, Draws: draws},
+		{ID: 2, Do: steplist.Timer, Node: 1, Draws: draws},
+	}}
+	replay := renew(t, repro, correct)
+	if !replay.Void() {
+		t.Errorf("got %s: %s", replay.Result.Verdict, replay.Conclusion())
+	}
+}
