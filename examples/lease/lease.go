@@ -29,6 +29,7 @@ type Server struct {
 
 	promisedTo    sim.NodeID
 	promisedUntil time.Duration
+	timeout       time.Duration // how long it waits after that before it becomes a candidate
 
 	asked      time.Duration       // when it has sent its last request
 	votes      map[sim.NodeID]bool // for that request
@@ -42,15 +43,19 @@ func (s *Server) Leads() bool { return s.env.Elapsed() < s.leadsUntil }
 func (s *Server) Start(env sim.Env) {
 	s.env = env
 	s.promisedUntil = env.Elapsed() + Promise // it may have voted just before a crash
+	s.drawTimeout()
 	s.tick()
 }
+
+// drawTimeout makes it unlikely that two servers become candidates together, and split the votes.
+func (s *Server) drawTimeout() { s.timeout = s.env.Rand("election timeout").Between(Tick, Promise) }
 
 // tick asks for votes if the server has a lease to renew, or is free to vote for itself. If messages are lost, a
 // later tick asks again.
 func (s *Server) tick() {
 	now := s.env.Elapsed()
-	delay := time.Duration(s.env.ID()) * Tick // so that candidates don't keep splitting the votes
-	if s.Leads() || now >= s.promisedUntil+delay {
+	if s.Leads() || now >= s.promisedUntil+s.timeout {
+		s.drawTimeout()
 		s.asked = now
 		s.votes = make(map[sim.NodeID]bool)
 		for _, id := range s.all {
