@@ -126,6 +126,7 @@ func (e Executor) TestOutput(ctx context.Context, config scenarios.Config) strin
 // in progress at that moment are suspects. They are repeated in order in a new process, until its test changes too.
 type attribution struct {
 	active   bool               // the test was passing when the pool began, and no run has been blamed
+	skipped  bool               // the test was skipped already, by a run that no pool has blamed
 	spare    *worker            // has the new process; nil if there can be none
 	stop     context.CancelFunc // ends that process
 	first    TestError          // names all suspects
@@ -137,7 +138,7 @@ const attributionTime = time.Minute
 
 func (p *Pool) newAttribution() attribution {
 	e := p.executor
-	a := attribution{active: e.Test != nil && e.Test() == ""}
+	a := attribution{active: e.Test != nil && e.Test() == "", skipped: e.testState() == TestSkipped}
 	if a.active && e.Process != nil {
 		ctx, stop := context.WithCancel(p.ctx)
 		a.spare, a.stop = &worker{pool: p, command: e.Process(ctx)}, stop
@@ -147,6 +148,10 @@ func (p *Pool) newAttribution() attribution {
 
 // screen is called with each outcome in order, and blames the right one. Later runs have begun besides it.
 func (a *attribution) screen(o *Outcome, later int) {
+	// The first such run may have ended with its pool, as that of a fleet's measurement can. It does the same again here.
+	if a.skipped && len(o.Violations) > 0 && !Stands(o.Violations, TestSkipped) {
+		o.blame(TestSkipped, &TestError{Seed: o.Config.Seed})
+	}
 	if o.blamed {
 		a.active = false
 	}
