@@ -89,6 +89,17 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 			if cancel {
 				return a.cancelHunt(c.Context(), hunt, fleet)
 			}
+			keeper := triage.Keeper{Scenario: hunt.Scenario, Path: triage.In(repros)}
+			if hunt.KeepGoing && fleet == "" && resume == "" { // the others store their failures
+				hunt.Progress = func(r *explore.Report) {
+					if r.Strategy == "replay" { // these have their files, and a report of their own
+						return
+					}
+					for _, f := range keeper.Unseen(r.Failures) {
+						keeper.Save(ctx, f)
+					}
+				}
+			}
 			report, findings, err := a.hunt(ctx, hunt, length, resume, fleet)
 			if report == nil {
 				return err
@@ -109,6 +120,9 @@ Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
 			if found != nil && hunt.KeepGoing && fleet == "" {
 				found.groups, unwritten = a.groupFailures(c.Context(), report, hunt, shrink, repros)
 				err = errors.Join(err, unwritten)
+			}
+			if err == nil && c.Context().Err() == nil {
+				keeper.ReplaceAll()
 			}
 			a.exitWith(report.Verdict())
 			if a.json() {
@@ -209,7 +223,13 @@ func (a *app) hunt(ctx context.Context, hunt explore.Hunt, length time.Duration,
 func (a *app) ownHunt(ctx context.Context, hunt explore.Hunt, length time.Duration, resume string) (*explore.Report, error) {
 	display := a.newDisplay()
 	defer display.Clear()
-	hunt.Progress = showHunt(display, length)
+	keep, show := hunt.Progress, showHunt(display, length)
+	hunt.Progress = func(r *explore.Report) {
+		if keep != nil {
+			keep(r)
+		}
+		show(r)
+	}
 	if resume != "" {
 		session, err := explore.OpenSession(resume, &hunt)
 		if err != nil {

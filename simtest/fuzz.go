@@ -25,7 +25,7 @@ import (
 // coverage. An input is two byte strings: the plan of faults is drawn from the first, and
 // all other choices from the second, in the order in which they are made. Zeros are
 // benign, and so are choices for which no bytes are left. The first eight bytes of the
-// second string are a seed for the latencies.
+// second string are a seed for the latencies and for [sim.Env.Rand].
 //
 // The go command saves a failing input under testdata/fuzz and runs it again with every
 // go test. It is then saved like a failure of [Run] too: as a repro file that names the
@@ -95,6 +95,7 @@ func (p *property) probe(f *testing.F) {
 		f.FailNow()
 	default:
 		p.conclude(f, facts)
+		p.noteMismatch(f, hunt.Repeat(f.Context(), report))
 	}
 }
 
@@ -239,8 +240,6 @@ func (s *byteSource) config(r *scenarios.Result) scenarios.Config {
 			config.Overrides = append(config.Overrides, o)
 		}
 	}
-	if s.seed == 0 {
-		config.Choices = choice.Mode{Benign: true}
-	}
+	config.Choices = modeOf(s.seed)
 	return config
 }

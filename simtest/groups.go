@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/search/explore"
@@ -75,21 +74,24 @@ func (p *property) failSeed(t *testing.T, found store.Failure, failure triage.Fa
 	}
 }
 
-// announceSymptoms returns a function that prints the first failure of each symptom as a hunt finds it, so that none is lost
+// keepFailures returns a function that passes on the first failure of each symptom as a hunt finds it, so that none is lost
 // if the test is killed. It then calls next, unless that is nil.
-func (p *property) announceSymptoms(log *searchLog, next func(*explore.Report)) func(*explore.Report) {
-	const most = 20
-	seen, looked := make(map[shrinker.Symptom]bool), 0
+func (p *property) keepFailures(t *testing.T, log *searchLog, next func(*explore.Report)) func(*explore.Report) {
+	p.keeper = triage.Keeper{Scenario: p.scenario, Path: p.triage(t).Path}
 	return func(r *explore.Report) {
-		for _, f := range r.Failures[looked:] {
-			symptom := shrinker.SymptomOf(&f.Violations[0])
-			if !seen[symptom] && len(seen) < most {
-				seen[symptom] = true
-				log.announce(fmt.Sprintf("seed %d fails: %s\n    To repeat it: %s",
-					f.Seed, headline(f.Violations[0]), p.commandFor(f.Seed, f.AfterRuns)))
+		for _, f := range p.keeper.Unseen(r.Failures) {
+			what, command := fmt.Sprintf("seed %d fails", f.Seed), p.commandFor(f.Seed, f.AfterRuns)
+			p.sumUpAtOnce(headline(f.Violations[0]), what, command)
+			if !p.settings.keepGoing { // the hunt ends here, and the shrinker saves the run before it begins
+				continue
 			}
+			text := fmt.Sprintf("%s: %s\n    To repeat it: %s", what, headline(f.Violations[0]), command)
+			path := p.keeper.Save(t.Context(), f)
+			if path != "" {
+				text += "\n    Saved until it is shrunk: " + userPath(path)
+			}
+			log.announce(text)
 		}
-		looked = len(r.Failures)
 		if next != nil {
 			next(r)
 		}

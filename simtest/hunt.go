@@ -36,8 +36,9 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	if testing.Verbose() {
 		h.Progress = logProgress(log, progress.LogInterval)
 	}
-	if h.KeepGoing && p.settings.fleet == "" { // a fleet stores its failures
-		h.Progress = p.announceSymptoms(log, h.Progress)
+	logged := h.Progress
+	if p.settings.fleet == "" { // a fleet stores its failures
+		h.Progress = p.keepFailures(t, log, h.Progress)
 	}
 	before, enclosingFailed := p.state(), topLevel(t).Failed()
 	if before != "" { // as after a saved failure; it can tell nothing more about the runs
@@ -59,6 +60,11 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	}
 	report, err := run(ctx)
 	log.flush()
+	late := ctx.Err() != nil
+	var mismatch *explore.Mismatch
+	if err == nil && len(report.Failures) == 0 { // a failure is repeated anyway
+		mismatch = h.Repeat(ctx, report)
+	}
 	if err == nil && p.state() != before && len(report.Failures) == 0 {
 		// For example, the run that diagnoses the set-up has done it, or one whose violation is ignored.
 		err = &executor.TestError{Seed: h.From, Others: int(max(report.Runs, 1) - 1)}
@@ -68,7 +74,7 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 		p.note(t, "not tested: whether a run calls t.Error, since this test or one around it has failed already")
 	}
 	if report != nil && (err == nil || len(report.Failures) > 0) {
-		p.printHunt(t, report, ctx.Err() != nil)
+		p.printHunt(t, report, mismatch, late)
 	}
 	if err != nil {
 		if h.KeepGoing {
@@ -77,7 +83,7 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 		p.endWithError(t, err, p.commandAfter(err, done))
 	}
 
-	h.Enough = 0
+	h.Enough, h.Progress = 0, logged // a failure under sabotage is none to keep
 	if p.settings.length > 0 {
 		h.Seeds = report.Runs // for which there was time
 	}

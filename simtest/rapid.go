@@ -39,7 +39,7 @@ import (
 // If it compares answers by itself, it should count them with [sim.World.Examined].
 //
 // Draw from rt between runs of the world, never inside a node or process: these have a
-// Rand of their own, which rapid draws as well.
+// Rand of their own, whose seed rapid draws.
 func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	t.Helper()
 	p := newProperty(t, nil)
@@ -69,6 +69,9 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	case !search.ended:
 		p.fatal(t, "a run ended its goroutine, as t.Fatal and t.FailNow do: use rt inside the property")
 	}
+	if search.differs {
+		p.noteNondeterminism(t, "two runs of one check differ", search.realCode)
+	}
 	facts := search.facts()
 	facts.Doubt = search.shortfall()
 	p.conclude(t, facts)
@@ -92,6 +95,11 @@ type rapidSearch struct {
 	source    *rapidSource      // of that run
 	plans     []drawnPlan       // that it has drawn
 
+	lastHash  sim.Hash // of the last check
+	realCode  bool     // it had machines or programs
+	repeating bool     // it is being made again, which shows nothing new
+	differs   bool     // a check was another run when it was repeated
+
 	replaying chan struct{} // has a value during a replay
 	jammed    atomic.Bool   // one has not ended
 
@@ -105,18 +113,32 @@ func (s *rapidSearch) run(supervisor *executor.Supervisor) {
 
 		// Rapid fails the test when it has shrunk a failure, and then runs that once more to print it.
 		reported := s.t.Failed()
+		held := s.tally.Runs
+		var rewind func() // nil unless the check is made twice
+		if !reported && s.wantsRepeat() {
+			rewind = markDraws(rt)
+		}
 		source := newRapidSource(rt)
 		if reported {
 			defer s.record(rt, source)()
 		}
-		supervisor.Run(source, reported, func(w *sim.World) {
-			defer s.finish(rt, w, source)
-			s.check(rt, w)
-			source.rethrow()
-			w.End()
-		})
+		s.runCheck(rt, supervisor, source, reported)
+		if rewind != nil && s.tally.Runs > held { // it has neither failed nor been skipped
+			rewind()
+			s.repeat(rt, supervisor)
+		}
 	})
 	s.ended = true
+}
+
+// runCheck calls the property with a new world.
+func (s *rapidSearch) runCheck(rt *rapid.T, supervisor *executor.Supervisor, source *rapidSource, record bool) {
+	supervisor.Run(source, record, func(w *sim.World) {
+		defer s.finish(rt, w, source)
+		s.check(rt, w)
+		source.rethrow()
+		w.End()
+	})
 }
 
 // finish judges a run, and tells rapid the verdict. It must be deferred, since a property fails and skips by a panic.
@@ -139,8 +161,12 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 		s.shrinking = true
 	}
 	if r.Verdict == checkers.Violated {
-		s.firstFailure.CompareAndSwap(nil, new(headline(r.Violations[0])))
+		first := s.firstFailure.CompareAndSwap(nil, new(headline(r.Violations[0])))
+		if first {
+			s.property.sumUpAtOnce(headline(r.Violations[0]), "A check of rapid fails", testCommand(s.t.Name()))
+		}
 	}
+	s.lastHash, s.realCode = w.Hash(), w.HasMachines()
 
 	// Rapid shrinks a failure only to others with the same stack, so each kind has its own line here. A violation
 	// counts even if the property has skipped the run, as it may do just because the violation has stopped the world.
@@ -151,7 +177,7 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 		rt.Fatalf("unknown: %s%s", excerpt(r.Reason), source.describe())
 	case r.Verdict == checkers.Violated:
 		rt.Fatalf("%s%s", headline(r.Violations[0]), source.describe())
-	case thrown == nil:
+	case thrown == nil && !s.repeating:
 		s.tally.Add(new(judge.TallyOf(r)))
 		s.hasNodes = s.hasNodes || len(w.Servers())+len(w.Clients()) > 0
 	}

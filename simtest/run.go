@@ -12,6 +12,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/export"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -143,6 +144,9 @@ type property struct {
 	debugged    bool           // a debugger has been opened
 	brokenSetup bool           // that has been reported
 	summary     export.Summary // of its results so far
+	provisional []section      // of the summary, for failures that have no report yet
+	keeper      triage.Keeper  // of the hunt
+	realCode    atomic.Bool    // the world has machines or programs
 	noClients   atomic.Bool    // the setup had no workload
 	ownFaults   atomic.Bool    // it named a profile
 }
@@ -155,6 +159,7 @@ func newProperty(t testing.TB, world World) *property {
 			setup.Faults = "" // the options belong to the test as much as its Setup does, and there is nothing to hit
 		}
 		p.noClients.Store(setup.Workload.Store == nil && setup.Workload.Client == nil) //seedbed:allow only for a note
+		p.realCode.Store(w.HasMachines())                                              //seedbed:allow only for a note
 		p.ownFaults.Store(setup.Faults != "")                                          //seedbed:allow only for a note
 		return setup
 	})

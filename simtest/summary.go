@@ -1,7 +1,9 @@
 package simtest
 
 import (
+	"bytes"
 	"errors"
+	"io"
 	"os"
 	"strings"
 	"sync"
@@ -63,6 +65,9 @@ func (p *property) beginSummary() (write func()) {
 	}
 	return func() {
 		p.writeSummary(path, &p.summary)
+		for _, s := range p.provisional {
+			s.erase(path)
+		}
 		summedAsFailed.Store(t, t.Failed())
 	}
 }
@@ -85,13 +90,61 @@ func (p *property) writeSummary(path string, s *export.Summary) {
 		s.Verdict += " Its log says why it fails."
 	}
 
-	// The tests of several packages may append at the same time. A single write keeps each section whole.
-	file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o666)
-	if err == nil {
-		_, err = file.WriteString(s.Markdown())
-		err = errors.Join(err, file.Close())
-	}
-	if err != nil {
+	if _, err := appendSection(path, s); err != nil {
 		t.Errorf("%s: %v", summaryVariable, err)
 	}
+}
+
+// sumUpAtOnce adds a section for a failure that has just been found. The one with its report takes its place, unless the
+// test is killed before that.
+func (p *property) sumUpAtOnce(violation, runs, command string) {
+	path := os.Getenv(summaryVariable)
+	if path == "" || executor.Served() != "" || isFuzzWorker() {
+		return
+	}
+	added, err := appendSection(path, &export.Summary{
+		Test: p.scenario.ID, Verdict: "The test fails. It has not come to its report.",
+		Failures: []export.SummedFailure{{Violation: violation, Runs: runs, Command: command}},
+	})
+	if err == nil { // otherwise the last section has the same error
+		p.provisional = append(p.provisional, added)
+	}
+}
+
+// A section is the part of the summary's file that one write has added.
+type section struct {
+	text []byte
+	end  int64 // its offset; 0 if the file is a pipe or the like
+}
+
+func appendSection(path string, s *export.Summary) (section, error) {
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o666)
+	if err != nil {
+		return section{}, err
+	}
+	// The tests of several packages may append at the same time. A single write keeps each section whole.
+	added := section{text: []byte(s.Markdown())}
+	_, err = file.Write(added.text)
+	added.end, _ = file.Seek(0, io.SeekCurrent)
+	return added, errors.Join(err, file.Close())
+}
+
+// erase overwrites the section with a blank line. It can't be cut out while other tests may append to the file. If that is
+// impossible, the summary only names a failure twice.
+func (s section) erase(path string) {
+	start := s.end - int64(len(s.text))
+	if start < 0 {
+		return
+	}
+	file, err := os.OpenFile(path, os.O_RDWR, 0)
+	if err != nil {
+		return
+	}
+	defer file.Close()
+	found := make([]byte, len(s.text))
+	if _, err := file.ReadAt(found, start); err != nil || !bytes.Equal(found, s.text) { // somebody has replaced the file
+		return
+	}
+	blank := append(bytes.Repeat([]byte(" "), len(s.text)-1), '\n')
+	_, _ = file.WriteAt(blank, start)
 }

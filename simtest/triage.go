@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
@@ -30,6 +31,7 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	c, err := runInterruptibly(t, how, failure, what, command)
 	if errors.Is(err, shrinker.ErrNothing) {
 		t.Error(notRepeated)
+		p.noteNondeterminism(t, "a run has failed only once", p.realCode.Load())
 		return
 	}
 	if err != nil {
@@ -38,6 +40,8 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	}
 	if c.SaveErr != nil {
 		t.Errorf("this failure could not be saved: %v", c.SaveErr)
+	} else {
+		p.keeper.Replace(&c.Result.Violations[0])
 	}
 
 	// The explanation needs one more run. If that is impossible, the report goes without it.
@@ -49,7 +53,11 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 		return
 	}
 	name := reproName(store.NewRepro(c.Result))
+	savedHash := friend.Of(c.Result).Listed().Hash
 	c.Result, err = triage.Record(t.Context(), p.scenario, c.Result)
+	if err == nil && c.Result.Hash != savedHash {
+		defer p.noteNondeterminism(t, "two runs of this failure differ", p.realCode.Load())
+	}
 	if err == nil && c.Result.Verdict != checkers.Violated {
 		t.Error(notRepeated)
 		return

@@ -15,7 +15,7 @@ import (
 
 // printHunt fails the test if a hunt has found a failure, or has tested too little. The hunt was
 // late if the deadline of the test has ended it.
-func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
+func (p *property) printHunt(t *testing.T, r *explore.Report, mismatch *explore.Mismatch, late bool) {
 	t.Helper()
 	p.noteShortfall(r, late)
 	verdict, why := r.Facts().Verdict()
@@ -55,9 +55,14 @@ func (p *property) printHunt(t *testing.T, r *explore.Report, late bool) {
 	if r.Answered < r.Operations {
 		operations += fmt.Sprintf(" (%d answered)", r.Answered)
 	}
-	t.Logf("%d %s hold: %s/s, %v simulated, %s, trace hash %v",
+	digest := fmt.Sprint("trace hash ", r.Digest)
+	if mismatch != nil {
+		digest = "no trace hash"
+	}
+	t.Logf("%d %s hold: %s/s, %v simulated, %s, %s",
 		r.Runs-r.Ignored-uint64(len(r.Unknown)), unit, prose.Rate(r.RunsPerSecond()), r.Simulated.Round(time.Second),
-		operations, r.Digest)
+		operations, digest)
+	p.noteMismatch(t, mismatch)
 	if len(r.Unknown) > 0 {
 		p.failWith(t, fmt.Sprintf("seed %d (the first of %d): unknown: %s\nRun again: %s",
 			r.Unknown[0], len(r.Unknown), readable(r.Reason()), p.commandFor(r.Unknown[0], r.Runs)))

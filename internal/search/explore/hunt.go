@@ -118,6 +118,7 @@ func (h Hunt) runStrategy(ctx context.Context) (*Report, error) {
 			break
 		}
 		h.count(o, report, search)
+		report.held.offer(o)
 		if h.endsAt(o, report) {
 			break
 		}
@@ -140,6 +141,7 @@ func (h Hunt) runStrategy(ctx context.Context) (*Report, error) {
 	if err != nil {
 		return report.ifFailed(), err
 	}
+	report.realCode = pool.HadMachines()
 	return report, nil
 }
 

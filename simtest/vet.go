@@ -1,0 +1,71 @@
+package simtest
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/base/module"
+)
+
+// The analyzer of seedbed vet needs the type checker, which would add a fifth to the first build of each test. So it is built
+// only when it is needed, from the source of Seedbed and with the versions that this names.
+
+// vetTime limits the build and the analysis. With empty caches they take about a minute.
+const vetTime = 3 * time.Minute
+
+var vetFinding = regexp.MustCompile(`(?m)^\S.*\.go:\d+:\d+: .*$`)
+
+// vetPackage returns the findings of seedbed vet in the package of the test.
+func vetPackage(ctx context.Context) ([]string, error) {
+	ctx, stop := context.WithTimeout(ctx, vetTime)
+	defer stop()
+	dir, err := os.MkdirTemp("", "seedbed-vet")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	tool := filepath.Join(dir, "vet.exe") // Windows needs the ending, and other systems don't mind it
+	if err := buildVet(ctx, tool); err != nil {
+		return nil, err
+	}
+
+	args := []string{"vet", "-vettool=" + tool}
+	for _, setting := range module.Info().Settings {
+		if setting.Key == "-tags" {
+			args = append(args, "-tags="+setting.Value)
+		}
+	}
+	output, err := goCommand(ctx, append(args, ".")...).CombinedOutput()
+	findings := vetFinding.FindAllString(string(output), -1)
+	if err != nil && len(findings) == 0 { // go vet also fails if it has findings
+		return nil, fmt.Errorf("go vet: %w: %s", err, output)
+	}
+	return findings, nil
+}
+
+func buildVet(ctx context.Context, tool string) error {
+	listed, err := goCommand(ctx, "list", "-m", "-f", "{{.Dir}}", module.Path).Output()
+	source := strings.TrimSpace(string(listed))
+	if err != nil || source == "" { // as if it is vendored, or the test runs without its source
+		return fmt.Errorf("the go command does not find the source of %s", module.Path)
+	}
+	build := goCommand(ctx, "build", "-mod=readonly", "-buildvcs=false", "-o", tool, "./internal/search/vet/command")
+	build.Dir, build.Env = source, append(os.Environ(), "GOWORK=off")
+	output, err := build.CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("go build: %w: %s", err, output)
+	}
+	return nil
+}
+
+func goCommand(ctx context.Context, args ...string) *exec.Cmd {
+	command := exec.CommandContext(ctx, "go", args...)
+	command.WaitDelay = time.Second // for the compilers that it has started
+	return command
+}
