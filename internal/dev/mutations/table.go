@@ -272,4 +272,64 @@ var table = []mutation{
 		"c.mayBeDown(down)", "c.mayBeDown(down[:1])",
 		[]tests{{"scenarios", "EveryList"}},
 	},
+	{
+		"other-violation-holds", "internal/pipeline/replayer/search.go",
+		`if o.Verdict == checkers.Holds {`, `if o.Verdict != checkers.Unknown {`,
+		[]tests{{replayer, "AnotherViolation"}},
+	},
+	{
+		"few-runs-cover-file", "internal/pipeline/replayer/search.go",
+		` || s.held <= s.runs/2`, ``,
+		[]tests{{replayer, "StaleFileStays"}},
+	},
+	{
+		"uninjected-fault-covered", "internal/pipeline/replayer/search.go",
+		`return len(names) == 0 && !s.survey`, `return len(names) < 0 && !s.survey`,
+		[]tests{{replayer, "NoRunInjects"}},
+	},
+	{
+		"unrepeated-run-is-fixed", "internal/pipeline/replayer/renew.go",
+		`if result.Verdict != checkers.Violated {`, `if result.Verdict == checkers.Unknown {`,
+		[]tests{{replayer, "FailsOnlyOnce"}},
+	},
+	{
+		"list-violation-dropped", "internal/pipeline/replayer/steps.go",
+		`case replay.SameViolation, planned.held():`, `case replay.SameViolation:`,
+		[]tests{{replayer, "ListWithAnother"}},
+	},
+	{
+		"list-fails-without-bug", "internal/pipeline/replayer/steps.go",
+		`case listed.Verdict == checkers.Violated:`, `case listed.Verdict == checkers.Unknown:`,
+		[]tests{{replayer, "WithoutTheInjectedBug"}},
+	},
+	{
+		"list-pauses-clients", "scenarios/steps.go",
+		` && shape.MaxDelay == 0,`, `,`,
+		[]tests{{"scenarios", "ListPausesNoClient"}},
+	},
+	{
+		"client-pause-too-long", "sim/faults/limits.go",
+		`case ClientPause, Stall:`, `case Stall:`,
+		[]tests{{"sim/faults", "PauseOfAClient"}},
+	},
+	{
+		"passing-list-kept", "internal/pipeline/stepshrinker/shrink.go",
+		`if err == nil && s.Fails(result) {`, `if err == nil {`,
+		[]tests{{"internal/pipeline/stepshrinker", "OnlyAsATrial"}},
+	},
+	{
+		"list-has-other-symptom", "internal/pipeline/shrinker/steps.go",
+		`s.KeepSymptom = true`, `s.KeepSymptom = false`,
+		[]tests{{"internal/pipeline/stepshrinker", "KeepsTheSymptom"}},
+	},
+	{
+		"secrets-are-saved", "internal/pipeline/store/secrets.go",
+		`redact.Text(v.Kind), redact.Text(v.Message)`, `redact.Text(v.Kind), v.Message`,
+		[]tests{{"internal/pipeline/store", "NoSecrets"}},
+	},
+	{
+		"shrinking-equals-ids", "internal/pipeline/shrinker/minimize.go",
+		`return choice.Calm(sh.best.Seed).Mode()`, `return choice.Mode{Benign: true}`,
+		[]tests{{"internal/pipeline/stepshrinker", "NeverMakesIDsEqual"}},
+	},
 }
