@@ -217,9 +217,11 @@ func (s *Setup) check(servers []sim.NodeID) error {
 		}
 	}
 	for _, kind := range s.With {
-		if _, ok := faults.FindKind(kind); !ok || slices.Contains(s.Without, kind) {
-			return fmt.Errorf("scenarios.Setup.With has %q: want kinds of fault that are not in Without, such as %q",
-				kind, "kill")
+		if _, ok := faults.FindKind(kind); !ok {
+			return fmt.Errorf("scenarios.Setup.With has %q: want kinds of fault, such as %q", kind, "kill")
+		}
+		if slices.Contains(s.Without, kind) {
+			return fmt.Errorf("scenarios.Setup.With has %q: want kinds of fault that are not in Without", kind)
 		}
 	}
 	for _, f := range l.Functions {

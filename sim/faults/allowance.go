@@ -152,7 +152,7 @@ func (a *Allowance) exclusionOf(fault Fault) string {
 		}
 	}
 	for _, effect := range effects {
-		if a.excludedBy[effect] != "" && !a.admitsThroughOthers(effect) {
+		if a.excludedBy[effect] != "" && !a.permitsAsPart(effect) {
 			return a.excludedBy[effect]
 		}
 	}
@@ -163,10 +163,10 @@ func (a *Allowance) exclusionOf(fault Fault) string {
 // only a [Point] does.
 func interrupts(kind string) bool { return kind == "crash" || kind == "kill" || kind == "pause" }
 
-// admitsThroughOthers reports whether a kind that is asked for has the effect of one that is excluded. A test with only
-// crash loops must survive each of their crashes.
-func (a *Allowance) admitsThroughOthers(effect string) bool {
-	return slices.ContainsFunc(kinds, func(k Kind) bool { return slices.Contains(k.traits.effects, effect) && a.permits(k.ID) })
+// permitsAsPart reports whether a kind that is permitted consists of faults of another one. A test with only crash loops
+// must survive each of their crashes.
+func (a *Allowance) permitsAsPart(kind string) bool {
+	return slices.ContainsFunc(kinds, func(k Kind) bool { return k.traits.part == kind && a.permits(k.ID) })
 }
 
 // Limit is [Plan.Limit], and also leaves out the entries that have an excluded effect.

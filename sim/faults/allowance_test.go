@@ -42,6 +42,7 @@ func TestWithoutExcludesAnEffectOfAnyKind(t *testing.T) {
 		{"crash", faults.Shape{Without: []string{"crash", "pause"}, With: []string{"kill"}}, "kill point:kill powerloss slow"},
 		{"network", faults.Shape{Without: []string{"partition", "delay"}}, "corrupt duplicate loss ordered"},
 		{"network", faults.Shape{Without: []string{"loss", "delay"}}, "duplicate ordered"},
+		{"recovery", faults.Shape{Without: []string{"crash", "pause"}}, "disklimit diskslow powerloss readerror writeerror"},
 		{"connection", faults.Shape{Without: []string{"loss"}}, "stall"},
 
 		// These name the few kinds that are wanted.
@@ -53,6 +54,18 @@ func TestWithoutExcludesAnEffectOfAnyKind(t *testing.T) {
 		if got != c.want {
 			t.Errorf("%s without %v and with %v: got %s, want %s", c.profile, c.shape.Without, c.shape.With, got, c.want)
 		}
+	}
+}
+
+func TestRequestBringsBackOnlyItsOwnKind(t *testing.T) {
+	allowed := faults.Profile{}.Allowance(faults.Shape{Nodes: 2, Without: []string{"crash", "loss"}, With: []string{"kill", "isolate"}})
+	one := []sim.NodeID{1}
+	plan := faults.Plan{
+		{Fault: faults.Kill{Nodes: one}}, {Fault: faults.Isolate{Node: 1}},
+		{Fault: faults.Crash{Nodes: one}}, {Fault: faults.Loss{Rate: choice.Always}},
+	}
+	if got := allowed.Limit(plan); got.String() != plan[:2].String() {
+		t.Errorf("got\n%v", got)
 	}
 }
 

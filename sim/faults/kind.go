@@ -76,9 +76,9 @@ var kinds = []Kind{
 		takesDown(),
 	kind("machines", "kill", "processes are killed, and restart when the fault ends; the page cache survives",
 		"kill -9, out-of-memory killer", Kill{}).
-		forMachines("crash").takesDown(),
+		causes("crash").forMachines("crash").takesDown(),
 	kind("machines", "crashloop", "a node crashes repeatedly", "failing power supply, kernel panic at boot", CrashLoop{}).
-		causes("crash").takesDown(),
+		causes("crash").splitsInto("crash").takesDown(),
 	kind("machines", "point", "nodes crash, pause or are killed at a point of the protocol instead of a point in time", "crash at the worst moment", Point{}).
 		takesDown().lingers(),
 	kind("machines", "place", "a fault of another kind, aimed at one operation of a node, as a sweep does",
@@ -106,10 +106,10 @@ var kinds = []Kind{
 		"maintenance of a database, incident at a provider", Outage{}),
 	kind("machines", "upgrade", "rolling upgrade: programs are stopped in turn, and started in a later version",
 		"deployment of a new release", Upgrade{}).
-		causes("stop"),
+		causes("stop").splitsInto("stop"),
 	kind("machines", "rollback", "programs are stopped in turn, and started in an earlier version",
 		"deployment that is undone", Rollback{}).
-		causes("upgrade", "stop"),
+		causes("upgrade", "stop").splitsInto("stop"),
 	kind("machines", "buggify", "nodes take rare code paths that they offer with Env.Buggify", "small batch, early timer", Buggify{}).
 		harmless(),
 	kind("clocks", "clockjump", "a wall clock jumps, and later jumps back", "bad NTP step", ClockJump{}),

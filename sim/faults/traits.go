@@ -16,6 +16,9 @@ type traits struct {
 	// and not if its relative is excluded. A request overrules both.
 	relative string
 
+	// part, unless it is "", is the kind of the single faults that it consists of. Shrinking may replace it by those.
+	part string
+
 	onRequest bool // it is drawn only if it is requested
 	takesDown bool // its victims count for [Shape.MaxDown]
 	lingers   bool // its effect may outlast its entry
@@ -38,6 +41,11 @@ func traitsOf(family string, sample Fault) traits {
 
 func (k Kind) causes(effects ...string) Kind {
 	k.traits.effects = effects
+	return k
+}
+
+func (k Kind) splitsInto(part string) Kind {
+	k.traits.part = part
 	return k
 }
 

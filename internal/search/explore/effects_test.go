@@ -150,7 +150,8 @@ func TestNoTraceHasAnEffectThatItsSetupExcludes(t *testing.T) {
 			seen[maker]++
 			for effect, event := range effectsOf(r) {
 				seen[effect]++
-				if slices.Contains(setup.Without, effect) || effect == "equal IDs" {
+				unasked := effect == "kill" && setup.With == nil && slices.Contains(setup.Without, "crash")
+				if slices.Contains(setup.Without, effect) || unasked || effect == "equal IDs" {
 					t.Errorf("setup %d, %s, without %v: %s: %v\n%v", seed, maker, setup.Without, effect, event, r.Plan)
 				}
 			}
