@@ -152,6 +152,7 @@ func punctual(setup scenarios.Setup, patient bool) *scenarios.Scenario {
 			p.Always("it is in time", err == nil || patient)
 			p.Sleep(sim.MaxTime)
 		})
+		w.AddNode("bystander", func() sim.Node { return new(inbox) })
 		return setup
 	})
 }
@@ -159,6 +160,8 @@ func punctual(setup scenarios.Setup, patient bool) *scenarios.Scenario {
 func TestFailureThatANewLimitRulesOutIsNotFixed(t *testing.T) {
 	delay := faults.Entry{Fault: faults.Delay{Rate: choice.Always, By: faults.Duration(900 * time.Millisecond)}}
 	cut := faults.Entry{Fault: faults.Isolate{Node: 1}}
+	crashOfOne := faults.Entry{At: time.Millisecond, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
+	crash := faults.Entry{At: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1, 3}}}
 	for name, c := range map[string]struct {
 		fault   faults.Entry
 		setup   scenarios.Setup
@@ -168,6 +171,8 @@ func TestFailureThatANewLimitRulesOutIsNotFixed(t *testing.T) {
 		"a shorter delay":       {delay, scenarios.Setup{MaxDelay: 50 * time.Millisecond}, false, "ruled out: "},
 		"a fix within a limit":  {delay, scenarios.Setup{MaxDelay: 500 * time.Millisecond}, true, "fixed: "},
 		"an excluded effect":    {cut, scenarios.Setup{Without: []string{"partition"}}, true, `ruled out: Setup.Without has "partition"`},
+		"fewer servers down":    {crash, scenarios.Setup{MaxDown: 1}, false, "ruled out: today's Setup does not allow its plan entry 1"},
+		"a reliable server":     {crashOfOne, scenarios.Setup{Reliable: []sim.NodeID{1, 2}}, false, "ruled out: "},
 		"a fix without a limit": {cut, scenarios.Setup{}, true, "fixed: "},
 	} {
 		repro := store.NewRepro(failing(t, punctual(scenarios.Setup{}, false), c.fault))

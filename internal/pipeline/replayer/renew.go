@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"strings"
 	"time"
 
 	"seedbed.example/checkers"
@@ -39,11 +40,14 @@ func (o Options) executor() executor.Executor {
 func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error) {
 	r := savedRun{repro}
 	replay, err := Exact(ctx, repro, how.Scenario, how.Record)
+	var void string // see [Replay.Void]
+	if err != nil {
+		r, replay, void, err = r.withinLimits(ctx, how, err)
+	}
 	if err != nil || how.Exact || r.Violation == nil {
 		return replay, err
 	}
 
-	var void string
 	sound, changed := r.withoutZeros(ctx, how, replay)
 	if changed {
 		if r.matches(replay.Result.Verdict, replay.Result.Violations) {
@@ -58,11 +62,11 @@ func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error
 		}
 	}
 	if !replay.held() {
-		replay.Caveat = sound.caveat(replay)
+		replay.Caveat = sound.caveat(ctx, how, replay)
 		return replay, nil
 	}
 
-	void = cmp.Or(sound.ruledOut(ctx, how, replay.Result), void)
+	void = cmp.Or(void, sound.ruledOut(ctx, how, replay.Result))
 	replay, err = sound.renew(ctx, how, replay)
 	if err != nil {
 		return nil, err
@@ -71,6 +75,10 @@ func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error
 		replay.acquit()
 	}
 	replay.void = void
+	if replay.Renewal != "" && void != "" {
+		why, _, _ := strings.Cut(void, ". ") // without the advice, which is for a failure that has not come back
+		replay.Caveat = "The saved run itself is " + why + "."
+	}
 	return replay, nil
 }
 

@@ -2,12 +2,14 @@ package replayer
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -40,6 +42,21 @@ func (r savedRun) ruledOut(ctx context.Context, how Options, held *scenarios.Res
 	return fmt.Sprintf("ruled out: the run still fails if messages may take longer than %v, which Setup.MaxDelay forbids", limit)
 }
 
+// withinLimits replays a saved failure that the world has refused, without the faults that exceed today's limits. It returns
+// the conclusion about that too. If the limits were not the reason, it returns the refusal.
+func (r savedRun) withinLimits(ctx context.Context, how Options, refusal error) (_ savedRun, _ *Replay, void string, _ error) {
+	if _, stuck := errors.AsType[*executor.StuckError](refusal); stuck || how.Exact || r.Violation == nil {
+		return r, nil, "", refusal
+	}
+	limited := *r.Repro
+	limited.LimitPlan = true
+	replay, err := Exact(ctx, &limited, how.Scenario, how.Record)
+	if err != nil {
+		return r, nil, "", refusal
+	}
+	return savedRun{&limited}, replay, "ruled out: today's Setup does not allow its " + refusal.Error(), nil
+}
+
 // delaysBeyond returns a test for entries that no profile draws with a limit on delays.
 func delaysBeyond(limit time.Duration) func(faults.Entry) bool {
 	return func(e faults.Entry) bool {
@@ -55,7 +72,7 @@ func delaysBeyond(limit time.Duration) func(faults.Entry) bool {
 }
 
 // caveat returns the [Replay.Caveat] of a replay that has failed.
-func (r savedRun) caveat(replay *Replay) string {
+func (r savedRun) caveat(ctx context.Context, how Options, replay *Replay) string {
 	failed := replay.Result
 	if failed.Verdict != checkers.Violated {
 		return ""
@@ -63,7 +80,7 @@ func (r savedRun) caveat(replay *Replay) string {
 	if err := friend.Of(failed).Allowance().CheckEffects(failed.Plan); err != nil {
 		return "Today's Setup rules this run out: " + err.Error() + ". If the system need not survive that, remove the file."
 	}
-	if isZero(r.Choices) && replay.drewOwn && r.Mistake == "" {
+	if isZero(r.Choices) && replay.drewOwn && r.Mistake == "" && r.mayRestOnZeros(ctx, how) {
 		return zerosCaveat
 	}
 	return ""

@@ -21,11 +21,24 @@ import (
 const notReal = "not real: the saved run fails only because all its random numbers are 0, and holds with others. " +
 	"Earlier releases shrank failures so, and may have lost a real bug in this way: remove the file, and run its seed again"
 
-// zerosCaveat goes with a failure that the controls could not refute. They don't recognize an ID that is drawn byte by byte.
+// zerosCaveat goes with a failure that the controls could not refute, and that random numbers do not have.
 const zerosCaveat = "In this file, the code's own random numbers are 0. If the failure needs equal IDs or timeouts, " +
 	"it is not real: remove the file, and run its seed again."
 
 func isZero(m choice.Mode) bool { return m == choice.Mode{Benign: true} }
+
+// mayRestOnZeros reports whether no run with random numbers confirms a failure that its controls have not refuted.
+func (r savedRun) mayRestOnZeros(ctx context.Context, how Options) bool {
+	config := r.Config()
+	for seed := range choice.Calm(controls) {
+		config.Choices = seed.Mode()
+		result, err := how.executor().Try(ctx, config)
+		if err != nil || r.matches(result.Verdict, result.Violations) {
+			return false
+		}
+	}
+	return true
+}
 
 // withoutZeros returns the repro without what makes its replay fail only for the lack of random numbers, if anything does.
 func (r savedRun) withoutZeros(ctx context.Context, how Options, replay *Replay) (_ savedRun, changed bool) {
@@ -67,22 +80,22 @@ func restsOnZeros(pool *executor.Pool, config scenarios.Config, violation checke
 	}
 	overrides := config.Overrides
 	config.Overrides, config.Record = nil, false // the source has them, so that the world gets it unwrapped
-	run := func(early, late choice.Source, from time.Duration) (checkers.Verdict, *sim.World) {
-		source := &lateRandomness{early: choice.WithOverrides(early, overrides), late: late, from: from}
+	run := func(control int, from time.Duration) (checkers.Verdict, *sim.World) {
+		source := newControlSource(control, overrides, from)
 		config.Source = source
 		return verdictOf(pool.RunOne(config)), source.world
 	}
 
 	from := sim.MaxTime
 	if violation.Checker == "liveness" {
-		verdict, stalled := run(choice.Zero{}, choice.Zero{}, from) // for its length, which an outcome lacks
+		verdict, stalled := run(asSaved, from) // for its length, which an outcome lacks
 		if stalled == nil || verdict != checkers.Violated {
 			return false
 		}
 		from = stalled.Now() / 2
 	}
-	for seed := range uint64(controls) {
-		verdict, _ := run(distinctIDs(seed+1), choice.Seed(seed+1), from)
+	for control := range controls {
+		verdict, _ := run(control, from)
 		if verdict != checkers.Holds {
 			return false
 		}
@@ -95,9 +108,9 @@ func restsOnZeros(pool *executor.Pool, config scenarios.Config, violation checke
 func listRestsOnZeros(pool *executor.Pool, config scenarios.Config, listed *store.ListedRun) bool {
 	config = listed.ApplyTo(config)
 	overrides := config.Overrides
-	for seed := range uint64(controls) {
-		config.Steps = &steplist.List{Steps: withDistinctDraws(listed.List, choice.Seed(seed+1))}
-		config.Source, config.Overrides = distinctIDs(seed+1), overrides
+	for control := range controls {
+		config.Steps = &steplist.List{Steps: withDistinctDraws(listed.List, choice.Seed(control))}
+		config.Source, config.Overrides = newControlSource(control, overrides, sim.MaxTime), nil
 		if verdictOf(pool.RunOne(config)) != checkers.Holds {
 			return false
 		}
@@ -133,40 +146,4 @@ func verdictOf(o *executor.Outcome) checkers.Verdict {
 		return checkers.Unknown
 	}
 	return o.Verdict
-}
-
-// distinctIDs is like [choice.Zero], but the code's own numbers from a wide range differ. They stay small, since some of
-// them are durations.
-type distinctIDs uint64
-
-// Choose implements [choice.Source].
-func (d distinctIDs) Choose(topic *choice.Topic, index, n uint64) uint64 {
-	const wide = 1<<31 - 1
-	if n < wide {
-		return 0
-	}
-	return choice.Calm(d).Choose(topic, index, n>>16)
-}
-
-// A lateRandomness replaces the code's own random numbers after some time. Its answers don't depend on the key alone, so
-// its run must not be saved.
-type lateRandomness struct {
-	early, late choice.Source
-	from        time.Duration
-	world       *sim.World // nil while it is being built
-}
-
-// attachWorld gives a [lateRandomness] the clock of its run.
-func attachWorld(w *sim.World, _ *scenarios.Setup) {
-	if source, ok := w.Choices().(*lateRandomness); ok {
-		source.world = w
-	}
-}
-
-// Choose implements [choice.Source].
-func (r *lateRandomness) Choose(topic *choice.Topic, index, n uint64) uint64 {
-	if !topic.Own() || r.world == nil || r.world.Now() < r.from {
-		return r.early.Choose(topic, index, n)
-	}
-	return r.late.Choose(topic, index, n)
 }

@@ -14,14 +14,17 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// issuing has a server that draws an ID of so many values every 100 ms, for a second. Bad says which are wrong besides.
-func issuing(values uint64, bad func(issued int) bool) *scenarios.Scenario {
+// issuing has a server that draws an ID of some digits with so many values every 100 ms, for a second. Bad says which are wrong besides.
+func issuing(digits int, values uint64, bad func(issued int) bool) *scenarios.Scenario {
 	return scenarios.New("issuing", func(w *sim.World) scenarios.Setup {
 		w.Serve("server", func(p *sim.Process) {
 			used := make(map[uint64]bool)
 			for range 10 {
 				p.Sleep(100 * time.Millisecond)
-				id := p.Rand("id").N(values)
+				var id uint64
+				for range digits {
+					id = id*values + p.Rand("id").N(values)
+				}
 				p.Always("the ID is good", !used[id] && !bad(len(used)))
 				used[id] = true
 			}
@@ -44,28 +47,33 @@ func withZeros(t *testing.T, s *scenarios.Scenario) *store.Repro {
 }
 
 func TestFailureThatNeedsEqualIDsIsNeitherReproducedNorFixed(t *testing.T) {
-	correct := issuing(1<<62, never)
-	replay := renew(t, withZeros(t, correct), correct)
-	if !replay.Void() || replay.Fixed() || !strings.HasPrefix(replay.Conclusion(), "not real: ") {
-		t.Errorf("got %s: %s", replay.Result.Verdict, replay.Conclusion())
+	for digits, values := range map[int]uint64{1: 1 << 62, 2: 1_000_000_000, 6: 256, 12: 16} {
+		correct := issuing(digits, values, never)
+		replay := renew(t, withZeros(t, correct), correct)
+		if !replay.Void() || replay.Fixed() || !strings.HasPrefix(replay.Conclusion(), "not real: ") {
+			t.Errorf("%d digits of %d values: got %s: %s", digits, values, replay.Result.Verdict, replay.Conclusion())
+		}
 	}
 }
 
 func TestRealFailureWithZerosStays(t *testing.T) {
-	for name, s := range map[string]*scenarios.Scenario{
-		"at once":            issuing(1<<62, func(issued int) bool { return issued == 0 }),
-		"after a collision":  issuing(1<<62, func(issued int) bool { return issued == 5 }),
-		"IDs that are short": issuing(8, never),
+	for name, c := range map[string]struct {
+		scenario *scenarios.Scenario
+		doubtful bool
+	}{
+		"at once":            {issuing(1, 1<<62, func(issued int) bool { return issued == 0 }), false},
+		"after a collision":  {issuing(1, 1<<62, func(issued int) bool { return issued == 5 }), false},
+		"IDs that are short": {issuing(1, 10_000, never), true},
 	} {
-		replay := renew(t, withZeros(t, s), s)
-		if !replay.SameViolation || !replay.SameTrace || !strings.Contains(replay.Caveat, "random numbers are 0") {
+		replay := renew(t, withZeros(t, c.scenario), c.scenario)
+		if !replay.SameViolation || !replay.SameTrace || strings.Contains(replay.Caveat, "random numbers are 0") != c.doubtful {
 			t.Errorf("%s: got %+v", name, replay)
 		}
 	}
 }
 
 func TestOldListThatRepeatsAnIDDoesNotFailCorrectCode(t *testing.T) {
-	correct := issuing(1<<62, never)
+	correct := issuing(1, 1<<62, never)
 	repro := withZeros(t, correct)
 	for index := range uint64(10) { // so that only the list has equal IDs
 		key := choice.Key{Domain: "rand", Subject: "server id", Index: index}
