@@ -81,7 +81,8 @@ func (p *property) keepFailures(t *testing.T, log *searchLog, next func(*explore
 	return func(r *explore.Report) {
 		for _, f := range p.keeper.Unseen(r.Failures) {
 			what, command := fmt.Sprintf("seed %d fails", f.Seed), p.commandFor(f.Seed, f.AfterRuns)
-			p.sumUpAtOnce(headline(f.Violations[0]), what, command)
+			where := ", and is being saved in " + userPath(savedDir(p.test))
+			p.sumUpAtOnce(headline(f.Violations[0]), what+where, command)
 			if !p.settings.keepGoing { // the hunt ends here, and the shrinker saves the run before it begins
 				continue
 			}

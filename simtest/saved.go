@@ -159,7 +159,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		}
 	case replay.Renewal != "":
 		what := fmt.Sprintf("%s still fails, renewed: its own run holds, but %s.\n"+
-			"Keep the new file in its place: rm %s", userPath(file), replay.Renewal, quote(userPath(file)))
+			"Keep the new file in its place: rm %s%s", userPath(file), replay.Renewal, quote(userPath(file)), caveatLine(replay))
 		p.fail(t, failureOf(repro, replay), what, command)
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated && request.Shrink:
@@ -167,10 +167,11 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated:
 		account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, run.Result)
-		if replay.Caveat != "" {
-			files += "\nNote:      " + readable(replay.Caveat)
+		what := userPath(file) + " still fails" + partThatHolds(repro, replay) + caveatLine(replay)
+		if strings.HasSuffix(file, triage.UnshrunkSuffix) {
+			files += "\nShrink:    seedbed shrink " + quote(userPath(file))
 		}
-		t.Error(report(new(triage.Case), account, userPath(file)+" still fails"+partThatHolds(repro, replay), command+p.debugLine(run.Result), files))
+		t.Error(report(new(triage.Case), account, what, command+p.debugLine(run.Result), files))
 		p.noteFailure(account, "A saved failure that still fails", command)
 		p.debug(t, run.Config)
 		return true, ""
@@ -184,6 +185,14 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Logf("%s passes now. Its failure is %s", userPath(file), readable(replay.Conclusion()))
 	}
 	return false, ""
+}
+
+// caveatLine returns what a reader should know before the report of a saved failure, after a line break; or "".
+func caveatLine(replay *replayer.Replay) string {
+	if replay.Caveat == "" {
+		return ""
+	}
+	return "\n" + readable(replay.Caveat)
 }
 
 // partThatHolds continues "still fails" if only one of the two runs of a file does.

@@ -103,7 +103,7 @@ func (p *property) sumUpAtOnce(violation, runs, command string) {
 		return
 	}
 	added, err := appendSection(path, &export.Summary{
-		Test: p.scenario.ID, Verdict: "The test fails. It has not come to its report.",
+		Test: p.scenario.ID, Verdict: "The test fails, and has not shrunk this failure yet.",
 		Failures: []export.SummedFailure{{Violation: violation, Runs: runs, Command: command}},
 	})
 	if err == nil { // otherwise the last section has the same error

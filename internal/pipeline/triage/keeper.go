@@ -22,6 +22,9 @@ type Keeper struct {
 	files  map[shrinker.Symptom]string // has each symptom that was seen, with "" if that has no file
 }
 
+// UnshrunkSuffix ends the name of each file of a keeper.
+const UnshrunkSuffix = "-unshrunk" + store.ReproSuffix
+
 // mostSymptoms limits the files of a hunt whose failures all look different.
 const mostSymptoms = 20
 
@@ -56,7 +59,7 @@ func (k *Keeper) Save(ctx context.Context, f store.Failure) string {
 	repro := store.NewRepro(result)
 
 	// The name is its own, so that removing the file never removes the one of a triage.
-	path := strings.TrimSuffix(k.Path(repro), store.ReproSuffix) + "-unshrunk" + store.ReproSuffix
+	path := strings.TrimSuffix(k.Path(repro), store.ReproSuffix) + UnshrunkSuffix
 	if _, err := os.Lstat(path); err == nil { // an earlier hunt has left it, and it may be the user's by now
 		return path
 	}
