@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"seedbed.example/scenarios"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -109,4 +110,22 @@ func (sh *shrinker) tryAnySeed(config scenarios.Config, from, to uint64) bool {
 	}
 	_, ok := sh.try(candidates)
 	return ok
+}
+
+// replaceZeros gives random numbers to a run in which the code's own ones are 0, as an earlier release has saved it. Its
+// smaller runs might otherwise fail only because those are equal.
+func (sh *shrinker) replaceZeros() {
+	if sh.best.Choices != (choice.Mode{Benign: true}) || len(sh.measurement().own) == 0 {
+		return
+	}
+	from := sh.best
+	withNumbers := func(i int) scenarios.Config {
+		config := from
+		config.Choices = choice.Calm(from.Seed + uint64(i)).Mode()
+		return config
+	}
+	_, found := sh.tryEach(restartSeeds, withNumbers, sh.running)
+	if found {
+		sh.start, sh.smallest = sh.best, sh.state
+	}
 }

@@ -110,6 +110,7 @@ func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, err
 	if s.CountChoices {
 		_, sh.shrunk.Before = sh.measure()
 	}
+	sh.replaceZeros()
 	sh.cutPlan(explain.ViolatedAt(given) - friend.Of(given).Origin())
 	if reacts(given.Plan) {
 		sh.shrunk.Before.Faults = len(friend.Of(given).PlainPlan())

@@ -12,6 +12,7 @@ import (
 	"seedbed.example/internal/pipeline/stepshrinker"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -77,6 +78,15 @@ func TestShrinkingNeverMakesIDsEqual(t *testing.T) {
 				t.Errorf("seed %d: with the fix it is %s: %+v", seed, verdict, r.Config)
 			}
 		}
+	}
+}
+
+func TestShrinkingAFileWithZerosGivesItRandomNumbers(t *testing.T) {
+	flawed := issuing(func(n *issuer, _ bool) { n.env.Always("it is idle", n.ticks < 2) })
+	withZeros := scenarios.Config{Plan: faults.Plan{}, Choices: choice.Mode{Benign: true}}
+	shrunk, err := shrinker.Shrink{Scenario: flawed, Runs: 100}.Run(t.Context(), withZeros)
+	if err != nil || !shrunk.Result.Config.Choices.IsCalm {
+		t.Errorf("got %+v, %v", shrunk, err)
 	}
 }
 
