@@ -1,7 +1,5 @@
 //go:build linux && (amd64 || arm64)
 
-//seedbed:allow it reads the code of a program
-
 package native
 
 import (
