@@ -78,12 +78,12 @@ func tour(ctx context.Context, output io.Writer) error {
 	paint := terminal.NewPalette(output)
 	p := printer.Printer{Out: paint.Writer(output), Paint: paint}
 
-	fmt.Fprint(output, "== 1. Three correct Raft servers, under crashes, partitions, and faults of disks and clocks\n\n")
+	fmt.Fprint(output, "== 1. Three correct Raft servers, under crashes, partitions, and faults of disks and clocks\n")
 	if err := showHolds(ctx, p, onCluster("")); err != nil {
 		return err
 	}
 
-	fmt.Fprintf(output, "\n== 2. The same search with one rule broken: %s\n\n", rule)
+	fmt.Fprintf(output, "\n== 2. The same search with one rule broken: %s\n", rule)
 	dir, err := os.MkdirTemp("", "seedbed-raft-")
 	if err != nil {
 		return err
@@ -96,13 +96,13 @@ func tour(ctx context.Context, output io.Writer) error {
 	fmt.Fprintf(output, "Seed %d fails. Shrunk from %d faults and %d operations to %d and %d.\n",
 		found.Seed, before.Faults, before.Operations, after.Faults, after.Operations)
 
-	fmt.Fprint(output, "\n== 3. The shrunk failure, step by step (3@1 is entry 3 of the log, from term 1)\n\n")
+	fmt.Fprint(output, "\n== 3. The shrunk failure, step by step (3@1 is entry 3 of the log, from term 1)\n")
 	page := filepath.Join(dir, "failure.html")
 	if err := explain(ctx, p, found.Path, page); err != nil {
 		return err
 	}
 
-	fmt.Fprint(output, "\n== 4. The original failure, twice more from its seed alone\n\n")
+	fmt.Fprint(output, "\n== 4. The original failure, twice more from its seed alone\n")
 	if err := repeat(ctx, output, found.Seed); err != nil {
 		return err
 	}
