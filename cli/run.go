@@ -66,7 +66,7 @@ trace hash on every machine.`,
 	flags.flags(c)
 	c.Flags().Uint64Var(&seed, "seed", 0, "run seed `N`")
 	c.Flags().IntVar(&flags.searchVersion, "search-version", 0,
-		"give the seed its run in version `N` of the search; releases up to 012e048a have 1 (default: the current search)")
+		"give the seed its run in version `N` of the search; releases up to 012e048a have 1, and cda66467 has 2 (default: the current search)")
 	outputs.flags(c)
 	return c
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/envelope"
 	"seedbed.example/sim/choice"
 )
 
@@ -13,7 +14,7 @@ import (
 // condition that was imposed last.
 type Condition struct {
 	From, To []int    // links from any of From to any of To; empty means all endpoints
-	Kinds    []string // message types; empty means all
+	Kinds    []string // message types, or kinds inside an envelope; empty means all
 
 	Cut       bool          // messages are lost if the link is cut when they are sent or due
 	Loss      choice.Rate   // share of messages that are lost
@@ -96,7 +97,7 @@ func among(endpoint int, named []int) bool {
 
 // update combines all conditions that apply to a flow, so that sending a
 // message need not look at them.
-func (n *Network) update(l *link, f *flow, kind string) {
+func (n *Network) update(l *link, f *flow, kind *envelope.Kind) {
 	if l.updated != l.changes {
 		l.selects, l.updated = n.combine(&l.state, l, nil), l.changes
 	}
@@ -108,13 +109,13 @@ func (n *Network) update(l *link, f *flow, kind string) {
 	if f.linkState == nil || f.linkState == &l.state {
 		f.linkState = new(linkState)
 	}
-	n.combine(f.linkState, l, &kind)
+	n.combine(f.linkState, l, kind)
 }
 
 // selected reports whether a condition names a message type.
-func (n *Network) selected(kind string) bool {
+func (n *Network) selected(kind *envelope.Kind) bool {
 	for i := range n.conditions {
-		if slices.Contains(n.conditions[i].Kinds, kind) {
+		if slices.ContainsFunc(n.conditions[i].Kinds, kind.Is) {
 			return true
 		}
 	}
@@ -123,7 +124,7 @@ func (n *Network) selected(kind string) bool {
 
 // combine sets s to the state of a link for one message type or, if kind is nil, for those that no condition names. It
 // reports whether the link has conditions for other types.
-func (n *Network) combine(s *linkState, l *link, kind *string) (others bool) {
+func (n *Network) combine(s *linkState, l *link, kind *envelope.Kind) (others bool) {
 	base := n.baseLatency(l.from, l.to)
 	*s = linkState{latency: base}
 	for i := range n.conditions {
@@ -131,7 +132,7 @@ func (n *Network) combine(s *linkState, l *link, kind *string) (others bool) {
 		if !among(l.from, c.From) || !among(l.to, c.To) {
 			continue
 		}
-		if len(c.Kinds) > 0 && (kind == nil || !slices.Contains(c.Kinds, *kind)) {
+		if len(c.Kinds) > 0 && (kind == nil || !slices.ContainsFunc(c.Kinds, kind.Is)) {
 			others = true
 			continue
 		}

@@ -62,8 +62,7 @@ func (n friendNetwork) SendFated(now time.Duration, from, to, kind, bytes int, f
 
 func (n *Network) send(now time.Duration, from, to, kind, bytes int, fate friend.Fate, d *Delivery) (undelayed time.Duration) {
 	l, f := n.flow(from, to, kind)
-	index := f.count
-	f.count++
+	index := f.next()
 	if f.cut {
 		d.Effects = Cut
 		return 0
@@ -110,8 +109,8 @@ func (n friendNetwork) SendIntact(from, to, kind int) (delay time.Duration, ok b
 	if !f.intact {
 		return 0, false
 	}
-	f.count++
-	return f.latency.sample(n.source.Choose(&f.latencyTopic, f.count-1, quantiles)), true
+	index := f.next()
+	return f.latency.sample(n.source.Choose(&f.latencyTopic, index, quantiles)), true
 }
 
 func (n *Network) occurs(f *flow, domain rareDomain, index uint64, rate choice.Rate) bool {

@@ -3,6 +3,7 @@ package network
 import (
 	"time"
 
+	"seedbed.example/internal/base/envelope"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 )
@@ -37,3 +38,20 @@ func (n friendNetwork) SetSource(source choice.Source) { n.source = source }
 
 // Faulted reports whether a condition has been imposed that is a fault.
 func (n friendNetwork) Faulted() bool { return n.faulted }
+
+// Number is [Network.Kind] for any kind, also one inside an envelope.
+func (n friendNetwork) Number(k envelope.Kind) int { return n.number(k) }
+
+// SentByName is like [Network.Sent], with all names by which a fault can select the messages.
+func (n friendNetwork) SentByName(from ...int) map[string]uint64 {
+	sent := n.Sent(from...)
+	for kind, count := range n.counts(from) {
+		if count == 0 {
+			continue
+		}
+		for _, name := range n.kinds[kind].Names()[1:] { // the first is that of its type
+			sent[name] += count
+		}
+	}
+	return sent
+}

@@ -2,11 +2,11 @@ package network
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/envelope"
 	"seedbed.example/sim/choice"
 )
 
@@ -17,7 +17,7 @@ type Network struct {
 
 	source     choice.Source
 	links      [][]*link // by sender and receiver, extended as needed; nil until first used
-	kinds      []string
+	kinds      []kind
 	latency    Latency
 	region     []int // by endpoint - 1
 	regions    Regions
@@ -53,13 +53,24 @@ type link struct {
 	from, to int
 }
 
-// A flow is all messages of one type on one link.
+// A flow is all messages of one kind on one link.
 type flow struct {
 	*linkState          // that of the link, unless a condition selects this type
 	updated      uint64 // value of link.changes for which linkState is valid
-	count        uint64 // number of messages so far, which is the index of the next one's choices
+	count        uint64 // number of messages so far
+	ofType       *flow  // of an inner kind: the flow of its type, which counts its messages too
 	latencyTopic choice.Topic
 	rareTopics   []rareTopic // those used so far
+}
+
+// next counts a message, and returns the index of its choices. Their keys are stored, and know only types.
+func (f *flow) next() (index uint64) {
+	if f.ofType != nil {
+		f.count++
+		f = f.ofType
+	}
+	f.count++
+	return f.count - 1
 }
 
 type rareTopic struct {
@@ -115,16 +126,43 @@ func (n *Network) Grow(endpoints int) {
 // Kind returns the number of a message type, for [Network.Send] and
 // [Network.Arrives].
 func (n *Network) Kind(name string) int {
-	if i := slices.Index(n.kinds, name); i >= 0 {
-		return i
+	return n.number(envelope.Kind{Type: name})
+}
+
+// A kind is a type of messages, or one of the kinds inside an envelope.
+type kind struct {
+	envelope.Kind
+	ofType int // the number of its type, which is its own if it is no inner kind
+}
+
+func (n *Network) number(k envelope.Kind) int {
+	for i := range n.kinds {
+		if n.kinds[i].Kind == k {
+			return i
+		}
 	}
-	n.kinds = append(n.kinds, name)
+	ofType := len(n.kinds)
+	if k.Inner != "" {
+		ofType = n.Kind(k.Type)
+	}
+	n.kinds = append(n.kinds, kind{k, ofType})
 	return len(n.kinds) - 1
 }
 
 // Sent returns how many messages of each type these endpoints have sent so far, lost ones included. Without
 // endpoints it counts those of all.
 func (n *Network) Sent(from ...int) map[string]uint64 {
+	sent := make(map[string]uint64)
+	for kind, count := range n.counts(from) {
+		if count > 0 && n.kinds[kind].Inner == "" {
+			sent[n.kinds[kind].Type] = count
+		}
+	}
+	return sent
+}
+
+// counts returns how many messages of each kind some endpoints have sent.
+func (n *Network) counts(from []int) []uint64 {
 	counts := make([]uint64, len(n.kinds))
 	for sender, links := range n.links {
 		if !among(sender, from) {
@@ -134,13 +172,7 @@ func (n *Network) Sent(from ...int) map[string]uint64 {
 			l.addSent(counts)
 		}
 	}
-	sent := make(map[string]uint64)
-	for kind, count := range counts {
-		if count > 0 {
-			sent[n.kinds[kind]] = count
-		}
-	}
-	return sent
+	return counts
 }
 
 // addSent adds the messages of the link, which may be nil, to the counts of their types.
@@ -233,8 +265,11 @@ func (n *Network) renewFlow(from, to, kind int) (*link, *flow) {
 		f = new(flow)
 		f.latencyTopic = choice.NewTopic("network latency", n.subject(from, to, kind))
 		l.flows[kind] = f
+		if n.kinds[kind].Inner != "" {
+			_, f.ofType = n.flow(from, to, n.kinds[kind].ofType)
+		}
 	}
-	n.update(l, f, n.kinds[kind])
+	n.update(l, f, &n.kinds[kind].Kind)
 	return l, f
 }
 
@@ -246,7 +281,7 @@ func (n *Network) subject(from, to, kind int) string {
 		b.Grow(1024)
 	}
 	start := b.Len()
-	for _, part := range [...]string{strconv.Itoa(from), "->", strconv.Itoa(to), " ", n.kinds[kind]} {
+	for _, part := range [...]string{strconv.Itoa(from), "->", strconv.Itoa(to), " ", n.kinds[kind].Type} {
 		b.WriteString(part)
 	}
 	return b.String()[start:]

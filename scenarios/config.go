@@ -35,7 +35,8 @@ type Config struct {
 	Mixed bool
 
 	// SearchVersion is 0 for the current search. With 1, a seed has the run that it had up to release 012e048a, without
-	// faults that react. A hunt that was begun then goes on so. It does not matter if there is a Plan.
+	// faults that react. With 2 it has that of release cda66467, where they don't look into envelopes, and neither do
+	// those of a Plan. A hunt that was begun then goes on so.
 	SearchVersion int
 
 	// WithoutC has the import paths of programs that are built without cgo if they can be. A saved run keeps its builds so.

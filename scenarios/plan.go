@@ -29,10 +29,10 @@ func (r *run) allowance() faults.Allowance {
 	return profile.Allowance(r.shape())
 }
 
-// sweep arranges that the run collects its [Result.Places], if it has that many passes for each.
-func (r *run) sweep(plan faults.Plan, passes int) error {
+// sweep arranges that the run collects its [Result.Places], if the configuration asks for them.
+func (r *run) sweep(plan faults.Plan, config *Config) error {
 	r.places = func() [][]faults.Plan { return nil }
-	if passes <= 0 || len(r.servers) == 0 {
+	if config.Sweep <= 0 || len(r.servers) == 0 {
 		return nil
 	}
 	profile, ok := faults.FindProfile(r.setup.Faults)
@@ -40,9 +40,24 @@ func (r *run) sweep(plan faults.Plan, passes int) error {
 		return &UnknownError{What: "profile", Name: r.setup.Faults, Known: profileIDs()}
 	}
 	shape := r.shape()
+	if config.SearchVersion != 0 {
+		shape.Without = append(slices.Clip(shape.Without), friend.InnerKinds)
+	}
 	friend.Of(r.world).AtPasses(func(*friend.Pass) {})() // disks and kernels must be watched from their start
-	r.whenReady(func() { r.places = profile.Sweep(r.world, shape, plan, passes) })
+	r.whenReady(func() { r.places = profile.Sweep(r.world, shape, plan, config.Sweep) })
 	return nil
+}
+
+// reactingByType returns a plan whose faults don't look into envelopes, as in the searches up to version 2.
+func reactingByType(plan faults.Plan) faults.Plan {
+	plan = slices.Clone(plan)
+	for i, e := range plan {
+		if react, ok := e.Fault.(faults.React); ok {
+			react.ByType = true
+			plan[i].Fault = react
+		}
+	}
+	return plan
 }
 
 // plan returns the plan given, or one that the profile draws, with the kinds of

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -51,6 +52,7 @@ func (r *run) recover() {
 			who = "servers"
 		}
 		w.CatchPanic("the status of servers", func() { report = waiting(w) })
+		missing := r.missing()
 		last := ""
 		if since > s.Span {
 			last = fmt.Sprintf("the last progress was at %v; ", since)
@@ -59,14 +61,26 @@ func (r *run) recover() {
 			report += r.firstError()
 		}
 		when := fmt.Sprintf("faults ended at %v on %s; %s%v later", s.Span, r.names(r.core), last, r.patience())
-		r.recordUnfinished(when, report)
-		w.Violate("liveness", "", "%s some %s still had not finished.\n%s", when, who, report)
+		r.recordUnfinished(when, missing, report)
+		w.Violate("liveness", "", "%s some %s still had not finished%s\n%s", when, who, cmp.Or(missing, "."), report)
 	}
+}
+
+// missing returns what [Setup.Missing] says, as the end of a sentence, or "".
+func (r *run) missing() (text string) {
+	if r.setup.Missing == nil || !r.world.ClientsFinished() {
+		return ""
+	}
+	r.world.CatchPanic("Setup.Missing", func() { text = strings.TrimSpace(r.setup.Missing()) })
+	if text == "" {
+		return ""
+	}
+	return ": " + text
 }
 
 // recordUnfinished tells the report of a recorded run who has not finished. That report ends with the states of the
 // servers, so it needs no lines which only say that they are up.
-func (r *run) recordUnfinished(when, details string) {
+func (r *run) recordUnfinished(when, missing, details string) {
 	w := r.world
 	if w.Trace() == nil || len(w.Violations()) > 0 {
 		return
@@ -77,7 +91,7 @@ func (r *run) recordUnfinished(when, details string) {
 			clients = append(clients, w.Name(id))
 		}
 	}
-	what := "the servers still had not finished: Setup.Done returns false."
+	what := "the servers still had not finished" + cmp.Or(missing, ": Setup.Done returns false.")
 	if len(clients) > 0 {
 		what = sketch.And(clients) + " still had not finished."
 	}

@@ -138,6 +138,12 @@ func (r *run) prepare(result *Result) error {
 	if err != nil {
 		return err
 	}
+	if r.setup.Done == nil && r.setup.Missing != nil {
+		r.setup.Done = func() bool { return r.setup.Missing() == "" }
+	}
+	if r.setup.Ordered {
+		w.Network().Impose(network.Condition{Ordered: true})
+	}
 	w.Interleave(r.setup.Interleave)
 	friend.Of(w.Network()).LimitDelays(r.setup.MaxDelay)
 	r.readiness.pending = r.setup.Ready != nil
@@ -151,7 +157,10 @@ func (r *run) prepare(result *Result) error {
 	if err != nil {
 		return err
 	}
-	err = r.sweep(result.Plan, config.Sweep)
+	if config.SearchVersion != 0 {
+		result.Plan = reactingByType(result.Plan)
+	}
+	err = r.sweep(result.Plan, config)
 	if err != nil {
 		return err
 	}

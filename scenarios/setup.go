@@ -51,6 +51,11 @@ type Setup struct {
 	MaxOffset time.Duration // error of a server's wall clock; default no limit
 	MaxDelay  time.Duration // time that faults make a message take, or pause a client; default no limit
 
+	// Ordered makes each link deliver its messages in the order in which they were sent, as TCP does. A delayed one holds up
+	// those behind it. Messages are still lost and duplicated, as they are when a sender connects again and retries; Without
+	// can exclude that.
+	Ordered bool
+
 	// Interleave, if it is not 0, makes servers that have been busy or paused handle the waiting messages of
 	// different senders in any order, and up to this long apart: see [sim.World.Interleave].
 	Interleave time.Duration
@@ -78,6 +83,11 @@ type Setup struct {
 	// Done reports whether the servers have finished their work too. It is called
 	// when all clients have finished, after each event, until it returns true.
 	Done func() bool
+
+	// Missing is like Done, but says what the servers have not done yet, such as "b lacks entry 17", and returns "" when
+	// that is nothing. The report of a run that does not finish has this text. If Done is set too, that decides, and
+	// Missing is called only for the report.
+	Missing func() string
 	// CatchUp lists sequences that every replica must get to the end of. When the clients have finished, the faults of
 	// the servers outside the core end too, and each replica must reach the highest position that any has reported by
 	// then. It violates liveness if none of those behind gets further within Bound, or if one keeps restoring snapshots.

@@ -35,7 +35,7 @@ func (w *World) boot(a *actor) {
 			w.steps.restarted(a)
 		}
 		a.acquireAddress()
-		w.handled = "start"
+		w.handled, w.handledKind = "start", "start"
 		a.begin("Start")
 		switch {
 		case a.tool != nil:

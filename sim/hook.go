@@ -3,6 +3,8 @@ package sim
 import (
 	"slices"
 	"time"
+
+	"seedbed.example/internal/base/envelope"
 )
 
 // A hook calls a function when its actor reaches a trigger for the count-th
@@ -54,19 +56,19 @@ func (a *actor) Point(name string) {
 		w.trace.add(a.localNow(), PointEvent, w.cause, a.id, 0, name, "")
 	}
 	if len(a.hooks) > 0 {
-		a.runHooks(trigger{onPoint, name})
+		a.runHooks(onPoint, envelope.Kind{Type: name})
 	}
 	if (a.world.sweeps || len(a.world.watchers) > 0) && (a.program == nil || !a.program.busy()) { // a machine's are its system calls
-		a.passed(a.passNamed(a, "point", name, 0))
+		a.passed(a.passNamed(a, "point", name, name, 0))
 	}
 }
 
 // runHooks counts a trigger for each hook that waits for it, and calls the
 // functions of those that have reached their count.
-func (a *actor) runHooks(reached trigger) {
+func (a *actor) runHooks(on triggerKind, reached envelope.Kind) {
 	var due []*hook
 	a.hooks = slices.DeleteFunc(a.hooks, func(h *hook) bool {
-		if h.trigger != reached {
+		if h.trigger.kind != on || !reached.Is(h.trigger.name) {
 			return false
 		}
 		if h.count--; h.count > 0 {

@@ -3,15 +3,23 @@ package sim
 import (
 	"reflect"
 	"unsafe"
+
+	"seedbed.example/internal/base/envelope"
 )
 
-// Kinded is implemented by messages whose type does not say what they are, such as those of a library that
-// has one type for all. Faults, traces and choices then use what MessageKind returns.
+// Kinded is implemented by messages whose type does not say what they are. Faults, traces and choices then use what
+// MessageKind returns.
+//
+// Most envelopes don't need it: one with a field such as Type or Kind, with a oneof of protocol buffers, or with JSON that
+// has such a field. Faults select their messages by the name of the type, by the inner kind, or by both, as in
+// "Packet(Vote)".
 type Kinded interface{ MessageKind() string }
 
-// kinds numbers the kinds of messages in the order of their first use. The kind of a message is the name of
-// its type, without package or pointer, unless it is [Kinded]. Faults, traces and choices use it. Types with
-// the same name are the same kind.
+// kinds numbers the kinds of messages in the order of their first use. The type of a message is named without package or
+// pointer, unless it is [Kinded]. Types with the same name are the same kind.
+//
+// Each kind inside an envelope has a number too. Only faults tell it from its type: traces, hashes, lists of steps and the
+// keys of choices are stored, and have the type.
 type kinds struct {
 	table []kindSlot // a hash table by type, with open addressing; its length is a power of two
 	used  int
@@ -20,14 +28,31 @@ type kinds struct {
 }
 
 type kind struct {
-	name    string
+	name    string // of the type
+	inner   string // the kind inside the envelope, or ""
+	full    string // both, as in "Packet(Vote)"
 	hash    uint64 // of the name
 	network int    // the network's number for it
+	ofType  int    // the number of the kind without inner
+	labels  []labeled
 }
+
+// A labeled is a label that an envelope has had, and the number of its kind.
+type labeled struct {
+	label envelope.Label
+	kind  int
+}
+
+// mostLabels is how many kinds an envelope can have. A field with more values says something else.
+const mostLabels = 64
+
+// A registrar returns the network's number for a new kind.
+type registrar func(envelope.Kind) int
 
 type kindSlot struct {
 	typeWord uintptr // 0 for a free slot
-	kind     int     // or ownKind
+	kind     int32   // of the type, or ownKind
+	varies   bool    // each message has to be looked at
 }
 
 // ownKind says that messages of a type are [Kinded].
@@ -43,39 +68,55 @@ func typeWord(m Message) uintptr { return *(*uintptr)(unsafe.Pointer(&m)) | 1 }
 func (k *kinds) usual(m Message) (kind int, ok bool) {
 	word := typeWord(m)
 	slot := &k.table[word>>5&uintptr(len(k.table)-1)]
-	return slot.kind, slot.typeWord == word && slot.kind != ownKind
+	return int(slot.kind), slot.typeWord == word && !slot.varies
 }
 
 // of returns the number of m's kind. It calls register for each new kind.
-func (k *kinds) of(m Message, register func(name string) int) int {
-	if len(k.table) > 0 {
-		if slot := k.find(typeWord(m)); slot.typeWord != 0 && slot.kind != ownKind {
-			return slot.kind
-		} else if slot.typeWord != 0 {
-			return k.own(m, register)
-		}
-	}
-	number := ownKind
-	if _, own := m.(Kinded); !own {
-		number = k.named(kindName(m), register)
-	}
+func (k *kinds) of(m Message, register registrar) int {
 	if 2*k.used >= len(k.table) {
 		k.grow()
 	}
-	*k.find(typeWord(m)) = kindSlot{typeWord(m), number}
-	k.used++
-	if number == ownKind {
-		return k.own(m, register)
+	slot := k.find(typeWord(m))
+	if slot.typeWord == 0 {
+		*slot = kindSlot{typeWord(m), ownKind, true}
+		k.used++
+		if _, ok := m.(Kinded); !ok {
+			slot.kind = int32(k.named(envelope.Kind{Type: kindName(m)}, register))
+			slot.varies = envelope.MayBe(reflect.TypeOf(m))
+		}
 	}
+	switch {
+	case slot.kind == ownKind:
+		return k.own(m, register)
+	case slot.varies:
+		return k.inside(int(slot.kind), envelope.Open(m), register)
+	}
+	return int(slot.kind)
+}
+
+// inside returns the number of the kind of an envelope with a label.
+func (k *kinds) inside(ofType int, label envelope.Label, register registrar) int {
+	known := k.all[ofType].labels
+	for i := range known {
+		if known[i].label == label {
+			return known[i].kind
+		}
+	}
+	if len(known) == mostLabels {
+		return ofType
+	}
+	number := k.named(envelope.Kind{Type: k.all[ofType].name, Inner: label.Name()}, register)
+	k.all[number].ofType = ofType
+	k.all[ofType].labels = append(known, labeled{label.Clone(), number})
 	return number
 }
 
 // own returns the number of the kind that a message has returned.
-func (k *kinds) own(m Message, register func(name string) int) int {
+func (k *kinds) own(m Message, register registrar) int {
 	name := m.(Kinded).MessageKind()
 	number, known := k.names[name]
 	if !known {
-		number = k.named(name, register)
+		number = k.named(envelope.Kind{Type: name}, register)
 		if k.names == nil {
 			k.names = make(map[string]int)
 		}
@@ -104,20 +145,26 @@ func (k *kinds) grow() {
 	}
 }
 
-func (k *kinds) named(name string, register func(name string) int) int {
+func (k *kinds) named(named envelope.Kind, register registrar) int {
 	for i := range k.all {
-		if k.all[i].name == name {
+		if k.all[i].both() == named {
 			return i
 		}
 	}
-	k.all = append(k.all, kind{name: name, hash: hashText(name), network: register(name)})
-	return len(k.all) - 1
+	number := len(k.all)
+	k.all = append(k.all, kind{
+		name: named.Type, inner: named.Inner, full: named.String(), hash: hashText(named.Type),
+		network: register(named), ofType: number,
+	})
+	return number
 }
 
-// HasSent reports whether a message of the given type has been sent in this run.
+func (k *kind) both() envelope.Kind { return envelope.Kind{Type: k.name, Inner: k.inner} }
+
+// HasSent reports whether a message of the given type or kind has been sent in this run.
 func (w *World) HasSent(messageType string) bool {
 	for i := range w.kinds.all {
-		if w.kinds.all[i].name == messageType {
+		if w.kinds.all[i].both().Is(messageType) {
 			return true
 		}
 	}

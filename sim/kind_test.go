@@ -5,12 +5,14 @@ import (
 	"reflect"
 	"slices"
 	"testing"
+
+	"seedbed.example/internal/base/envelope"
 )
 
 // register returns a function that numbers kinds.
-func register() func(name string) int {
+func register() registrar {
 	names := 0
-	return func(string) int { names++; return names - 1 }
+	return func(envelope.Kind) int { names++; return names - 1 }
 }
 
 func TestManyKinds(t *testing.T) {

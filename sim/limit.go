@@ -22,10 +22,16 @@ type tallies map[string]int
 // limit. For a function passed to World.At, a is nil.
 func (w *World) tick(a *actor, what string) {
 	w.counts.Events++
-	w.handled = what
+	w.handled, w.handledKind = what, what
 	if w.counts.Events+tallyEvents >= w.options.EventLimit {
 		w.tally(a, what)
 	}
+}
+
+// tickMessage is tick for the delivery of a message.
+func (w *World) tickMessage(a *actor, kind *kind) {
+	w.tick(a, kind.name)
+	w.handledKind = kind.full
 }
 
 // tally counts an event near the limit by node and kind.

@@ -33,7 +33,7 @@ func (a *actor) send(from, to NodeID, m Message) {
 	}
 	var pass *friend.Pass
 	if w.sweeps || len(w.watchers) > 0 {
-		pass = a.passMessage(receiver, m, w.kinds.all[kind].name)
+		pass = a.passMessage(receiver, m, &w.kinds.all[kind])
 	}
 	// Most messages are intact and unobserved, and take the short path below.
 	if receiver == a || pass != nil || a.observed() {
@@ -105,7 +105,7 @@ func (a *actor) sendAny(from, to NodeID, m Message, kind int, pass *friend.Pass)
 	}
 	var sentBy *provenance
 	if w.notesSteps() {
-		sentBy = w.steps.sent(route{a.id, receiver.id, kind})
+		sentBy = w.steps.sent(route{a.id, receiver.id, w.kinds.all[kind].ofType})
 	}
 	if w.conductor != nil {
 		held := packet{message: arrives, from: from, to: to, kind: int32(kind), spoiled: spoiled, reset: fate, sent: sent}
@@ -125,7 +125,7 @@ func (a *actor) sendAny(from, to NodeID, m Message, kind int, pass *friend.Pass)
 		w.queue.replace(event{at: now + delivery.Delay[i], kind: deliverEvent, ref: ref})
 	}
 	if len(a.hooks) > 0 {
-		a.runHooks(trigger{onSend, w.kinds.all[kind].name})
+		a.runHooks(onSend, w.kinds.all[kind].both())
 	}
 	if pass != nil {
 		a.passed(pass)
@@ -162,7 +162,7 @@ func (w *World) deliverPlain(ref uint32) bool {
 	}
 	w.inFlight.release(ref)
 	w.hashDelivery(from, a, kind)
-	w.tick(a, kind.name)
+	w.tickMessage(a, kind)
 	a.calls, w.handling = 0, a
 	a.node.Receive(from, packet.message)
 	a.end()
@@ -225,7 +225,7 @@ func (w *World) deliver(ref uint32) {
 	if w.trace != nil {
 		w.cause = w.trace.add(w.now, DeliverEvent, packet.sent, a.id, from.Node(), kind.name, "")
 	}
-	w.tick(a, kind.name)
+	w.tickMessage(a, kind)
 	if w.notesSteps() {
 		w.steps.delivered(ref, from, a, kind.name)
 	}

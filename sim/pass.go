@@ -42,8 +42,8 @@ type passing struct {
 }
 
 // passNamed announces a message or a point.
-func (a *actor) passNamed(server *actor, operation, name string, peer NodeID) *friend.Pass {
-	return a.announce(server, friend.Pass{Operation: operation, Name: name, Peer: int(peer), Where: a.world.passing.byName})
+func (a *actor) passNamed(server *actor, operation, name, kind string, peer NodeID) *friend.Pass {
+	return a.announce(server, friend.Pass{Operation: operation, Name: name, Kind: kind, Peer: int(peer), Where: a.world.passing.byName})
 }
 
 // announce tells the watchers of an operation that a is about to make, of its own or for another server. It fills in
@@ -57,7 +57,7 @@ func (a *actor) announce(server *actor, operation friend.Pass) *friend.Pass {
 	p := &w.passing.Pass
 	*p = operation
 	p.Node, p.Now = int(server.id), a.localNow()
-	p.Step, p.Cause = w.counts.Events, w.handled
+	p.Step, p.Cause, p.CauseKind = w.counts.Events, w.handled, w.handledKind
 	for _, f := range w.watchers {
 		(*f)(p)
 	}
@@ -83,14 +83,14 @@ func (a *actor) finish(p *friend.Pass) {
 }
 
 // passMessage announces a message of a node or process.
-func (a *actor) passMessage(receiver *actor, m Message, kind string) *friend.Pass {
+func (a *actor) passMessage(receiver *actor, m Message, kind *kind) *friend.Pass {
 	switch {
 	case receiver == a || isPacket(m):
 		return nil
 	case a.client != 0:
-		return a.passNamed(receiver, "incoming", kind, a.id)
+		return a.passNamed(receiver, "incoming", kind.name, kind.full, a.id)
 	default:
-		return a.passNamed(a, "message", kind, receiver.id)
+		return a.passNamed(a, "message", kind.name, kind.full, receiver.id)
 	}
 }
 

@@ -78,7 +78,7 @@ func (w friendWorld) ObserveSteps() {
 	for _, e := range w.queue.heap { // the world may have run before the fault phase
 		if e.kind == deliverEvent {
 			p := &w.inFlight.values[e.ref]
-			l.origins[e.ref] = l.sent(route{p.from.Node(), p.to.Node(), int(p.kind)})
+			l.origins[e.ref] = l.sent(route{p.from.Node(), p.to.Node(), w.kinds.all[p.kind].ofType})
 		}
 	}
 }

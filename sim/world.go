@@ -87,7 +87,7 @@ type World struct {
 	coverage      *coverage          // nil unless Options.Cover is set
 	cause         uint64             // the ID of the trace event that is being handled
 	history       history.History
-	register      func(name string) int // network.Kind, bound once
+	register      registrar // of the network, bound once
 
 	sendIntact func(from, to, kind int) (time.Duration, bool) // of the network, bound once
 
@@ -117,6 +117,7 @@ type World struct {
 	disksWatched bool              // some watchers need the operations on disks, and system calls
 	passing      passing           // what they are being told
 	handled      string            // see [friend.Pass.Cause]
+	handledKind  string            // see [friend.Pass.CauseKind]
 	lastFlight   friend.Flight     // see [friendWorld.LastFlight]
 	offered      func(name string) // see [friendWorld.AtAlternatives]
 
@@ -170,7 +171,7 @@ func NewWorld(options Options) *World {
 	}
 	w.unwatch = w.monitor.stopWith(options.Context)
 	friend.Of(&w.history).SetChecks(&w.examined.history)
-	w.register = w.network.Kind
+	w.register = friend.Of(w.network).Number
 	w.sendIntact = friend.Of(w.network).SendIntact
 	friend.Of(w.network).WatchFaults(w.markFault)
 	w.queue.heap, w.agenda.heap, w.kinds.all = make([]event, 0, 32), make([]event, 0, 64), make([]kind, 0, 16)

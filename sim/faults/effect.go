@@ -118,7 +118,7 @@ func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 	if len(kinds) == 0 {
 		return in.world.Counts().Messages, true
 	}
-	sent := in.world.Network().Sent(from...)
+	sent := friend.Of(in.world.Network()).SentByName(from...)
 	for _, kind := range kinds {
 		messages += sent[kind]
 	}

@@ -185,7 +185,7 @@ func (f Place) inject(in *Injector) (cancel func()) {
 		if p.Node != int(f.Node) || !wanted {
 			return
 		}
-		if f.In != "" {
+		if f.In != "" && f.In != p.Kind {
 			if here, _ := p.Where(); here != f.In {
 				return
 			}

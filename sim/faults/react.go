@@ -46,6 +46,7 @@ type React struct {
 	Nodes   []sim.NodeID `json:"nodes" doc:"the servers to which it reacts"`
 	Disks   bool         `json:"disks,omitempty" doc:"whether it reacts to operations on disks and to system calls, instead of messages and points"`
 	MaxDown int          `json:"maxDown,omitempty" doc:"it never leaves more servers down, paused or partitioned from the others" range:"1..1000000"`
+	ByType  bool         `json:"byType,omitempty" doc:"whether all messages of a type are alike to it, although that is an envelope for several kinds"`
 }
 
 // String implements [Fault].

@@ -15,6 +15,7 @@ type reactor struct {
 	in      *Injector
 	began   time.Duration // from when passes are counted
 	unwatch func()        // nil while it does not watch
+	byType  bool          // as its first rule says
 	rules   []*rule
 	version int         // of rules
 	sources [][]*source // by node
@@ -76,7 +77,7 @@ func newReactor(in *Injector) *reactor {
 func (r *reactor) add(added *rule) {
 	if len(r.rules) == 0 {
 		clear(r.sources)
-		r.began = r.in.world.Now()
+		r.began, r.byType = r.in.world.Now(), added.ByType
 		r.unwatch = friend.Of(r.in.world).AtMessages(r.observe)
 	}
 	r.rules = append(r.rules, added)
@@ -103,7 +104,7 @@ func (r *reactor) observe(p *friend.Pass) {
 	if r.step != p.Step {
 		r.step, r.struck = p.Step, r.struck[:0]
 	}
-	t := s.triggerOf(p.Cause)
+	t := s.triggerOf(r.causeOf(p))
 	if t.count == 0 || t.step != p.Step {
 		r.beginOccasion(s, t, p)
 	}
@@ -133,7 +134,18 @@ func (r *reactor) sourceOf(p *friend.Pass) *source {
 	if p.Name == "" && r.in.world.HasMachines() {
 		return r.sourceOfCall(p)
 	}
-	return r.sourceNamed(p, p.Name)
+	if r.byType || p.Kind == "" {
+		return r.sourceNamed(p, p.Name)
+	}
+	return r.sourceNamed(p, p.Kind)
+}
+
+// causeOf returns what the running handler handles.
+func (r *reactor) causeOf(p *friend.Pass) string {
+	if r.byType {
+		return p.Cause
+	}
+	return p.CauseKind
 }
 
 // sourceNamed returns nil if the node has too many sources.
@@ -177,7 +189,7 @@ func (r *reactor) isScarce(s *source) bool {
 
 // fromServer reports whether the running handler is that of a message between servers.
 func (r *reactor) fromServer(p *friend.Pass) bool {
-	request := func(s *source) bool { return s.Operation == "incoming" && s.In == p.Cause }
+	request := func(s *source) bool { return s.Operation == "incoming" && s.In == r.causeOf(p) }
 	return p.Cause != "timer" && p.Cause != "start" && !slices.ContainsFunc(r.sources[p.Node], request)
 }
 

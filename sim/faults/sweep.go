@@ -32,11 +32,15 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 	var sites []*site
 	known, counts := make(map[key]*site), make(map[Place]int) // only looked up
 	origin := w.Now()
+	byType := slices.Contains(shape.Without, friend.InnerKinds)
 	friend.Of(w).AtPasses(func(p *friend.Pass) {
 		if p.Now >= origin+shape.Span {
 			return
 		}
 		in, exact := p.Where()
+		if p.Kind != "" && !byType {
+			in = p.Kind
+		}
 		place := Place{Node: sim.NodeID(p.Node), Operation: p.Operation, In: in}
 		if counts[place]++; in != "" {
 			counts[Place{Node: place.Node, Operation: p.Operation}]++ // a Place without In counts all

@@ -20,6 +20,9 @@ type Pass struct {
 	// Name is the type of a message or the name of a point. Other operations have none.
 	Name string
 
+	// Kind is Name with the kind inside an envelope, as in "Packet(Vote)". CauseKind is the same for Cause.
+	Kind, CauseKind string
+
 	// Peer is the receiver of a "message", or the client that has sent an "incoming" one.
 	Peer int
 
@@ -57,3 +60,6 @@ type Flight struct {
 
 // StrikeDomain is that of the choices whether a fault that reacts strikes on an occasion.
 const StrikeDomain = "react"
+
+// InnerKinds is no kind of fault, but in faults.Shape.Without it makes a sweep take an envelope for one kind of message.
+const InnerKinds = "inner kinds"

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
@@ -37,7 +38,7 @@ func matchesOf(r *scenarios.Result) (m Matches) {
 		}
 	}
 	m.Entries = union(m.Entries, nil)
-	m.Sent = slices.Sorted(maps.Keys(r.World.Network().Sent()))
+	m.Sent = slices.Sorted(maps.Keys(friend.Of(r.World.Network()).SentByName()))
 	return m
 }
 

@@ -49,7 +49,7 @@ func (s *survey) notePass(p *friend.Pass) {
 	of := ofPlace(p.Operation)
 	if slices.ContainsFunc(s.wanted, func(n name) bool { return n.of == of }) { // call stacks are costly
 		in, _ := p.Where()
-		s.note(of, in)
+		s.note(of, in, p.Kind)
 	}
 }
 
@@ -76,7 +76,7 @@ func (s *survey) run(ctx context.Context, config scenarios.Config) (*scenarios.R
 	s.note(ofAlternative, shape.Alternatives...)
 	s.note(ofAlternative, friend.Of(r.World).Offered()...)
 	s.note(ofAction, shape.Actions...)
-	s.note(ofMessage, slices.Sorted(maps.Keys(r.World.Network().Sent()))...)
+	s.note(ofMessage, slices.Sorted(maps.Keys(friend.Of(r.World.Network()).SentByName()))...)
 	for _, client := range r.World.Clients() {
 		s.note(ofClient, r.World.Name(client))
 	}

@@ -76,3 +76,6 @@ func mapNodes(v reflect.Value, to func(sim.NodeID) sim.NodeID) reflect.Value {
 	}
 	return mapped
 }
+
+// IsReaction reports whether an entry is a fault that reacts.
+func IsReaction(e faults.Entry) bool { return faults.KindOf(e.Fault) == "react" }

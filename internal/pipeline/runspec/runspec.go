@@ -16,6 +16,9 @@ const MaxBytes = 16 << 20
 // FirstSearch is the [scenarios.Config.SearchVersion] of all that was stored before the search had versions.
 const FirstSearch = 1
 
+// SearchByType is the version that takes an envelope for one kind of message.
+const SearchByType = 2
+
 // A RunSpec is everything that determines a run, as JSON. Repro files, the state of hunts, worker processes and
 // fleets describe runs with it and with nothing else.
 type RunSpec struct {

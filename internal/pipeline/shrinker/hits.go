@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/envelope"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -92,7 +93,10 @@ func (f *hitFinder) watch(p *friend.Pass) {
 	place.Times = f.passes[place]
 
 	active := now >= e.At && (e.For == 0 || now < e.At+e.For)
-	if !active || len(t.kinds) > 0 && !slices.Contains(t.kinds, in) {
+	selects := func(name string) bool {
+		return name == in || name == p.Kind || envelope.Kind{Type: in, Inner: name}.String() == p.Kind
+	}
+	if !active || len(t.kinds) > 0 && !slices.ContainsFunc(t.kinds, selects) {
 		return
 	}
 	before := len(f.recorder.Decisions())

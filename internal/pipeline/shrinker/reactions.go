@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -13,9 +14,7 @@ import (
 // right moment also with other seeds and latencies, which its strikes as timed faults would miss. So the run is made
 // small while it reacts, and only then gets those strikes as its plan.
 
-func isReaction(e faults.Entry) bool { return faults.KindOf(e.Fault) == "react" }
-
-func reacts(plan faults.Plan) bool { return slices.ContainsFunc(plan, isReaction) }
+func reacts(plan faults.Plan) bool { return slices.ContainsFunc(plan, runspec.IsReaction) }
 
 // replaceReactions gives the best run a plan of plain faults, from which the rest of the shrink begins.
 func (sh *shrinker) replaceReactions() {
@@ -58,7 +57,7 @@ func (sh *shrinker) endReactionsEarlier() {
 		config.Plan = slices.Clone(config.Plan)
 		end := sh.measurement().faultsEnd
 		for i, e := range config.Plan {
-			if !isReaction(e) {
+			if !runspec.IsReaction(e) {
 				continue
 			}
 			lasts := end - e.At

@@ -19,8 +19,9 @@ import (
 )
 
 // sessionVersion is the version of the files of a [SavedHunt]. Version 1 has neither the pattern of ignored failures
-// nor the program. Version 3 adds the field "mixed", and version 4 "searchVersion".
-const sessionVersion = 4
+// nor the program. Version 3 adds the field "mixed", and version 4 "searchVersion", which if it is missing
+// means 2. In version 5 it means the current search.
+const sessionVersion = 5
 
 // A HuntSpec is everything that determines the runs of a hunt and what counts as a failure, as JSON. The number of
 // runs is not part of it, so that a hunt can be extended or divided.
@@ -74,6 +75,9 @@ func readConfig(path string, now *sessionConfig) (*sessionConfig, error) {
 	saved.Plan, _ = TranslatePlan(saved.Scenario, saved.Plan)
 	if saved.Version < 4 {
 		saved.SearchVersion = runspec.FirstSearch
+	}
+	if saved.Version == 4 && saved.SearchVersion == 0 {
+		saved.SearchVersion = runspec.SearchByType
 	}
 	now.Mixed, now.SearchVersion = saved.Mixed, saved.SearchVersion
 	return &saved, compareSpecs(path, saved.HuntSpec, now.HuntSpec)

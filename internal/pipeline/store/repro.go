@@ -60,13 +60,19 @@ func NewRepro(r *scenarios.Result) *Repro {
 	if repro.Mistake == "" || r.World.HasMachines() || len(repro.Versions.Programs) > 0 { // no change of the code fixes an injected bug of nodes
 		repro.Versions.Sources = origin.OwnSources()
 	}
-	if repro.Choices.IsCalm || listed != nil && !listed.DrawsByIndex {
+	if repro.Choices.IsCalm || listed != nil && !listed.DrawsByIndex || looksIntoEnvelopes(r) {
 		repro.Version = calmVersion
 	}
 	if len(r.Violations) > 0 {
 		repro.Violation = redacted(&r.Violations[0])
 	}
 	return repro
+}
+
+// looksIntoEnvelopes reports whether the plan of a run may need a reader that knows the kinds inside envelopes.
+func looksIntoEnvelopes(r *scenarios.Result) bool {
+	network := r.World.Network()
+	return slices.ContainsFunc(r.Plan, runspec.IsReaction) || len(friend.Of(network).SentByName()) > len(network.Sent())
 }
 
 // VersionsOf returns the versions with which a run was made, without Sources, which take the go command.
@@ -137,6 +143,9 @@ func (r *Repro) Config() scenarios.Config {
 	config := r.RunSpec.Config()
 	if config.Plan == nil {
 		config.Plan = faults.Plan{} // no faults; nil would draw a plan
+	}
+	if r.Version < calmVersion && config.SearchVersion == 0 && slices.ContainsFunc(config.Plan, runspec.IsReaction) {
+		config.SearchVersion = runspec.SearchByType
 	}
 	config.Guard = config.Guard || r.Violation != nil && r.Violation.Guarded()
 	for _, b := range r.Versions.Programs {

@@ -28,7 +28,8 @@ const ReproVersion = calmVersion
 // "search".
 const (
 	listedVersion = 4 // adds "steps", and "platform" and "sources" in "versions"
-	calmVersion   = 5 // adds the value "calm SEED" of "choices", and gives "steps" other numbers for the draws that they lack
+	calmVersion   = 5 // adds the value "calm SEED" of "choices", and gives "steps" other numbers for the draws that they lack;
+	// its faults know the kinds inside envelopes
 )
 
 // ReproSuffix is the end of the name of every repro file.

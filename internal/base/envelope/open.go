@@ -1,0 +1,132 @@
+package envelope
+
+import (
+	"reflect"
+	"slices"
+	"unsafe"
+)
+
+// MayBe reports whether some messages of a type, which may be nil, can have a label.
+func MayBe(t reflect.Type) bool {
+	if t == nil {
+		return false
+	}
+	t = withoutPointers(t)
+	if t.Kind() == reflect.Struct {
+		return layoutOf(t).hasLabel()
+	}
+	return isText(t) && !isOwn(t) || t == reflect.TypeFor[map[string]any]()
+}
+
+// Open returns the label of a message. It allocates nothing once it knows the types.
+func Open(message any) Label {
+	if object, ok := message.(map[string]any); ok {
+		return openObject(object)
+	}
+	return open(reflect.ValueOf(message), 0)
+}
+
+// maxDepth is how many envelopes may be inside each other. It also ends the search in one that contains itself.
+const maxDepth = 3
+
+func open(v reflect.Value, depth int) Label {
+	v = content(v)
+	switch {
+	case !v.IsValid() || depth > maxDepth:
+		return Label{}
+	case v.Kind() == reflect.Struct:
+		return layoutOf(v.Type()).open(v, depth)
+	case isText(v.Type()):
+		return openJSON(textOf(v), depth)
+	}
+	return Label{}
+}
+
+// open returns the label of a struct with this layout.
+func (l *layout) open(v reflect.Value, depth int) Label {
+	for _, i := range l.tags {
+		label := labelOfTag(content(v.Field(i)))
+		if label != (Label{}) {
+			return label
+		}
+	}
+	for _, i := range l.bodies {
+		label := labelOfBody(v.Field(i), depth)
+		if label != (Label{}) {
+			return label
+		}
+	}
+	var label Label
+	for _, c := range l.cases {
+		switch {
+		case v.Field(c.index).IsNil():
+		case label != Label{}: // so the fields are no alternatives
+			return Label{}
+		default:
+			label.text = c.name
+		}
+	}
+	return label
+}
+
+func labelOfTag(v reflect.Value) Label {
+	switch {
+	case v.Kind() == reflect.String:
+		return Label{text: v.String()}
+	case v.CanInt():
+		return Label{number: v.Int(), typ: v.Type()}
+	case v.CanUint():
+		return Label{number: int64(v.Uint()), typ: v.Type()}
+	}
+	return Label{}
+}
+
+// labelOfBody returns the label of what a field carries. That of an interface is the type in it, unless that is just
+// another envelope.
+func labelOfBody(field reflect.Value, depth int) Label {
+	body := content(field)
+	if field.Kind() != reflect.Interface || body.Kind() != reflect.Struct {
+		return open(body, depth+1)
+	}
+	inside := layoutOf(body.Type())
+	if inside.isOneofCase {
+		return Label{typ: body.Type(), oneof: true}
+	}
+	if inside.isGeneral {
+		label := open(body, depth+1)
+		if label != (Label{}) {
+			return label
+		}
+	}
+	return Label{typ: body.Type()}
+}
+
+// openObject returns the label of JSON that was decoded without a type.
+func openObject(object map[string]any) Label {
+	i := slices.IndexFunc(tagNames, func(name string) bool { return object[name] != nil })
+	if i < 0 {
+		return Label{}
+	}
+	return labelOfTag(reflect.ValueOf(object[tagNames[i]]))
+}
+
+// content follows pointers and interfaces. It returns the zero Value for nil, and for a pointer to itself.
+func content(v reflect.Value) reflect.Value {
+	const mostPointers = 4
+	for range mostPointers {
+		if v.Kind() != reflect.Pointer && v.Kind() != reflect.Interface {
+			return v
+		}
+		v = v.Elem()
+	}
+	return reflect.Value{}
+}
+
+// textOf returns a string or bytes without copying them.
+func textOf(v reflect.Value) string {
+	if v.Kind() == reflect.String {
+		return v.String()
+	}
+	data := v.Bytes()
+	return unsafe.String(unsafe.SliceData(data), len(data))
+}
