@@ -14,7 +14,7 @@ func (r friendResult) Adopt(w *sim.World, complaint string) {
 	own.injector = new(faults.Injector) // its faults are in no plan
 	own.places = func() [][]faults.Plan { return nil }
 	own.summarize(r.Result)
-	r.World = w
+	r.World, r.driven = w, true
 	r.evidence = friend.Of(w).Evidence()
 
 	switch {
@@ -37,3 +37,6 @@ func (r friendResult) Adopt(w *sim.World, complaint string) {
 		r.SetUnknown(doubt)
 	}
 }
+
+// Driven reports whether a test has run the world by itself.
+func (r friendResult) Driven() bool { return r.driven }

@@ -38,6 +38,7 @@ type Result struct {
 	// [faults.Profile.Sweep].
 	Places [][]faults.Plan
 
+	driven     bool // see [friendResult.Driven]
 	injector   *faults.Injector
 	overridden *choice.Overridden // nil without overrides
 	reasonKind reason.Kind        // of Reason

@@ -83,7 +83,7 @@ func (c callback) call(arguments []reflect.Value) []reflect.Value {
 
 	events, reports := len(w.trace.Events), len(w.sketches.Reports)
 	w.sketches.AddReport(&sketch.Report{
-		Event: uint64(events), Node: int(w.handling.id), Callback: c.name, Value: w.sketches.Arguments(arguments),
+		Event: uint64(events), Node: int(w.handling.id), Callback: c.name, Arguments: w.sketches.Arguments(arguments),
 	})
 	results := invoke(arguments)
 

@@ -6,6 +6,8 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+
+	"seedbed.example/internal/base/prose"
 )
 
 // DescribeWith sets the function that describes messages, and the inputs and
@@ -45,11 +47,33 @@ func describe(v any) string {
 // maxDepth limits the depth of descriptions, because a value may contain itself.
 const maxDepth = 10
 
+// A description ends after about so many bytes, and a string in it after so many. A snapshot of megabytes then costs a trace
+// as little as any other message.
+const (
+	maxDescription = 16 << 10
+	maxString      = 4 << 10
+)
+
+// appendString appends the beginning of a string whose whole has some length.
+func appendString(text []byte, beginning string, length int, quoted bool) []byte {
+	if length > maxString {
+		beginning = prose.Beginning(beginning) + fmt.Sprintf("...(%s bytes in all)", prose.Large(length))
+	}
+	if quoted {
+		return strconv.AppendQuote(text, beginning)
+	}
+	return append(text, beginning...)
+}
+
 func appendValue(text []byte, v reflect.Value, depth int) []byte {
+	if len(text) > maxDescription {
+		return append(text, "..."...)
+	}
 	if v.IsValid() && v.CanInterface() {
 		switch v := v.Interface().(type) {
 		case error, fmt.Stringer:
-			return fmt.Append(text, v) // it recovers if the method panics
+			own := fmt.Sprint(v) // it recovers if the method panics
+			return appendString(text, own, len(own), false)
 		}
 	}
 	if depth > maxDepth {
@@ -60,16 +84,21 @@ func appendValue(text []byte, v reflect.Value, depth int) []byte {
 		return append(text, "<nil>"...)
 	case reflect.Pointer, reflect.Interface:
 		return appendValue(text, v.Elem(), depth+1)
+	case reflect.String:
+		return appendString(text, v.String(), v.Len(), false)
 	case reflect.Struct:
 		return appendStruct(text, v, depth)
 	case reflect.Map:
 		return appendMap(text, v, depth)
 	case reflect.Slice, reflect.Array:
 		if v.Type().Elem().Kind() == reflect.Uint8 && v.Kind() == reflect.Slice {
-			return strconv.AppendQuote(text, string(v.Bytes()))
+			return appendString(text, string(v.Bytes()[:min(v.Len(), maxString)]), v.Len(), true)
 		}
 		text = append(text, '[')
 		for i := range v.Len() {
+			if len(text) > maxDescription {
+				return fmt.Appendf(text, " ...(%d more)]", v.Len()-i)
+			}
 			if i > 0 {
 				text = append(text, ' ')
 			}
@@ -97,6 +126,10 @@ func appendStruct(text []byte, v reflect.Value, depth int) []byte {
 
 // appendMap sorts the entries by the descriptions of their keys.
 func appendMap(text []byte, v reflect.Value, depth int) []byte {
+	const mostEntries = 1000
+	if v.Len() > mostEntries { // which of them come first is known only when all are described
+		return fmt.Appendf(text, "map[(%d entries)]", v.Len())
+	}
 	type entry struct{ key, value string }
 	var entries []entry
 	for iter := v.MapRange(); iter.Next(); { //seedbed:allow the entries are sorted below
@@ -107,6 +140,9 @@ func appendMap(text []byte, v reflect.Value, depth int) []byte {
 	slices.SortFunc(entries, func(a, b entry) int { return cmp.Or(cmp.Compare(a.key, b.key), cmp.Compare(a.value, b.value)) })
 	text = append(text, "map["...)
 	for i, e := range entries {
+		if len(text) > maxDescription {
+			return fmt.Appendf(text, " ...(%d more)]", len(entries)-i)
+		}
 		if i > 0 {
 			text = append(text, ' ')
 		}

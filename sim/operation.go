@@ -19,8 +19,9 @@ func (p *Process) Invoke(input any) Operation {
 		panic("sim: Invoke called by a server: only clients, added with World.Go, have operations")
 	}
 	if w.trace != nil {
-		event := w.trace.add(w.now, InvokeEvent, w.cause, p.id, 0, w.describe(input), "")
-		w.recordText(event, input)
+		text := w.describe(input)
+		event := w.trace.add(w.now, InvokeEvent, w.cause, p.id, 0, text, "")
+		w.recordValue(event, input, text)
 	}
 	return Operation{p, w.history.Invoke(p.client, w.now, input)}
 }
@@ -39,8 +40,9 @@ func (o Operation) end(outcome history.Outcome, output any) {
 	o.process.enter()
 	w := o.process.world
 	if w.trace != nil {
-		event := w.trace.add(w.now, ReturnEvent, w.cause, o.process.id, 0, outcome.String(), w.describe(output))
-		w.recordText(event, output)
+		text := w.describe(output)
+		event := w.trace.add(w.now, ReturnEvent, w.cause, o.process.id, 0, outcome.String(), text)
+		w.recordValue(event, output, text)
 	}
 	w.hash.add(uint64(w.now), uint64(o.process.id)<<48|4<<8|uint64(outcome))
 	if outcome != history.OK {

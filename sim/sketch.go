@@ -79,7 +79,8 @@ func (a *actor) recordSketch() {
 		recording.Adopt(id, s)
 	case a.status != "":
 		if a.onlyStatus {
-			recording.Adopt(id, sketch.Sketch{Parts: []sketch.Part{{Kind: "text", Text: a.status}}})
+			recording.Adopt(id, sketch.OfStatus(a.status))
+			recording.Summarized[id] = true
 		}
 		for _, item := range strings.SplitN(a.status, ", ", statusLines) { // so that the one that changes is marked
 			s.Text("%s", item)
@@ -107,21 +108,21 @@ func (a *actor) recordClock(reading any, off time.Duration) {
 	}
 }
 
-// recordText records the text that reports have for the message, the input or the output of an event.
-func (w *World) recordText(event uint64, v any) {
-	text := w.sketches.Describe(v)
-	if text != "" && w.caption(v) == "" {
-		w.sketches.Texts[event] = text
+// recordValue records the message, the input or the output of an event, whose text the trace has.
+func (w *World) recordValue(event uint64, v any, text string) {
+	value := w.sketches.Describe(v, text)
+	if value != nil && w.caption(v) == "" {
+		w.sketches.Values[event] = value
 	}
 }
 
-// recordNote does the same for a call of Log or Role. Servers that draw themselves use names already.
+// recordNote records the text that reports have for a call of Log or Role. Servers that draw themselves use names already.
 func (a *actor) recordNote(event uint64, format string, args []any) {
 	if sketch.Attached(a.easel) != nil || a.program != nil {
 		return
 	}
 	text := a.world.sketches.Sprintf(format, args)
 	if text != "" {
-		a.world.sketches.Texts[event] = text
+		a.world.sketches.Notes[event] = text
 	}
 }

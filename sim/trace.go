@@ -228,7 +228,10 @@ func (w *World) traceSend(at time.Duration, from, to NodeID, m, arrives Message,
 	sent := w.trace.add(at, SendEvent, w.cause, from.Node(), to.Node(), name, detail)
 	w.notePacket(sent, m)
 	if delivery.Corruption == 0 || spoiled {
-		w.recordText(sent, m)
+		w.recordValue(sent, m, detail)
+	}
+	if w.kinds.all[kind].inner != "" {
+		w.sketches.Kinds[sent] = w.kinds.all[kind].inner
 	}
 	if w.requests != nil {
 		w.requests.Sent(sent)

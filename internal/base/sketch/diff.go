@@ -2,9 +2,8 @@ package sketch
 
 import (
 	"fmt"
+	"slices"
 	"strings"
-
-	"seedbed.example/internal/base/redact"
 )
 
 // A Change is a part in which two states of a node differ.
@@ -15,20 +14,30 @@ type Change struct {
 }
 
 // Diff returns the smallest parts in which two states differ. Either may be nil.
-func Diff(before, after *Value) []Change { return differ{}.fields(before, after) }
+func Diff(before, after *Value) []Change { return new(differ).fields(before, after) }
 
-// Summary is like [Diff], but has a whole list, map or struct where that is about as short as its parts.
-func Summary(before, after *Value) []Change { return differ{wholes: true}.fields(before, after) }
-
-type differ struct {
-	wholes bool
-	field  string
+// Summary is like [Diff], but has a whole list, map or struct where that is about as short as its parts. It looks into JSON.
+func Summary(before, after *Value) []Change {
+	return (&differ{wholes: true, wholeStructs: true}).fields(before, after)
 }
 
-func (d differ) fields(before, after *Value) (changes []Change) {
+// TerseSummary is like [Summary], but has no whole structs.
+func TerseSummary(before, after *Value) []Change {
+	return (&differ{wholes: true}).fields(before, after)
+}
+
+type differ struct {
+	wholes, wholeStructs bool
+	field                string
+	seen                 map[uint32]bool      // the objects whose changes are known
+	replaced             map[[2]uint32]string // the first path at which one object has taken the place of another
+}
+
+func (d *differ) fields(before, after *Value) (changes []Change) {
 	if before == after {
 		return nil
 	}
+	d.seen, d.replaced = make(map[uint32]bool), make(map[[2]uint32]string)
 	pairs(before, after, (*Value).Field, func(name string, a, b *Value) {
 		d.field = name
 		changes = append(changes, d.values(name, a, b)...)
@@ -51,15 +60,25 @@ func pairs(a, b *Value, find func(*Value, string) *Value, f func(name string, a,
 	}
 }
 
-func (d differ) values(path string, a, b *Value) (parts []Change) {
+func (d *differ) values(path string, a, b *Value) (parts []Change) {
 	whole := []Change{{d.field, path, a, b}}
 	switch {
-	case Equal(a, b):
+	case a == b:
 		return nil
 	case a == nil || b == nil:
 		return whole
+	case d.isKnown(a, b), Equal(a, b):
+		return nil
+	case d.wholes && b.size > shortValue && d.replaced[[2]uint32{a.object, b.object}] != "":
+		return []Change{{d.field, path, nil, word("&"+d.replaced[[2]uint32{a.object, b.object}], nil)}}
 	case a.isUnread() || b.isUnread():
 		return nil
+	case d.wholes && max(a.size, b.size) > shortValue && mayBeJSON(a) && mayBeJSON(b):
+		parts = d.values(path, decodeJSON(a), decodeJSON(b))
+		if len(parts) == 0 || parts[0].Path == path { // only spaces differ, or one is no JSON after all
+			return whole
+		}
+		return parts
 	case a.kind != b.kind || a.text != b.text:
 		return whole
 	case a.kind == listKind:
@@ -71,10 +90,23 @@ func (d differ) values(path string, a, b *Value) (parts []Change) {
 	case a.length() != b.length():
 		return whole
 	}
-	if d.wholes && len(parts) > 0 && isBetterWhole(whole[0], parts) {
+	if a.object != 0 && b.object != 0 {
+		d.replaced[[2]uint32{a.object, b.object}] = path
+	}
+	if d.wholes && (d.wholeStructs || a.kind != structKind) && len(parts) > 0 && isBetterWhole(whole[0], parts) {
 		return whole
 	}
 	return parts
+}
+
+// isKnown reports whether two values are the same object, which another path has already led to.
+func (d *differ) isKnown(a, b *Value) bool {
+	if a.object == 0 || a.object != b.object {
+		return false
+	}
+	known := d.seen[a.object]
+	d.seen[a.object] = true
+	return known
 }
 
 // isBetterWhole reports whether a whole is worth the characters that it has more than its parts. With it the reader need not
@@ -87,7 +119,12 @@ func isBetterWhole(whole Change, parts []Change) bool {
 	if whole.New.isSet() || whole.New.kind == listKind && whole.New.length() != whole.Old.length() {
 		bonus = 64
 	}
-	return whole.New.size <= maxText && textSize([]Change{whole}) <= textSize(parts)+bonus
+	return whole.New.size <= maxText && !whole.New.hasLongParts() && textSize([]Change{whole}) <= textSize(parts)+bonus
+}
+
+// hasLongParts reports whether a collection has elements that a report would rather not repeat.
+func (v *Value) hasLongParts() bool {
+	return slices.ContainsFunc(v.items, func(item Item) bool { return item.Value.size > shortValue })
 }
 
 func (v *Value) isUnread() bool { return v.kind == wordKind && v.text == notRead }
@@ -106,7 +143,7 @@ func textSize(changes []Change) (size int) {
 }
 
 // lists compares the elements with the same index, unless some were inserted or removed before the end.
-func (d differ) lists(path string, a, b *Value) (parts []Change) {
+func (d *differ) lists(path string, a, b *Value) (parts []Change) {
 	common := min(a.length(), b.length())
 	first := min(max(a.unread, b.unread), common)
 	for first < common && Equal(a.at(first), b.at(first)) {
@@ -143,25 +180,31 @@ func (v *Value) slice(from, to int) *Value {
 	return composite(listKind, "", items, to-from-len(items), nil)
 }
 
-// Texts returns the old and the new value. Of long strings it keeps the part in which they begin to differ.
-func (c Change) Texts() (before, after string) {
-	const context = 30
-	if c.Old == nil || c.New == nil || c.Old.kind != stringKind || c.New.kind != stringKind {
-		// The old value was printed when it was new.
-		return c.Old.within(maxText / 4), c.New.String()
+// Collection returns the path of the outermost list or map in which the change is, or else its own.
+func (c Change) Collection() string {
+	path, _, _ := strings.Cut(c.Path, "[")
+	return path
+}
+
+// IsStatistic reports whether the change is that of a counter in a struct with a name such as "stats" or "metrics".
+func (c Change) IsStatistic() bool {
+	isStatistics := func(part string) bool {
+		name := strings.ToLower(part)
+		return strings.HasSuffix(name, "stats") || strings.HasSuffix(name, "statistics") || strings.HasSuffix(name, "metrics")
 	}
-	a, b := redact.Text(c.Old.text), redact.Text(c.New.text)
-	same := 0
-	for same < min(len(a), len(b)) && a[same] == b[same] {
-		same++
+	isNumber := func(item Item) bool { return item.Value.kind == numberKind }
+	parts := PartsOf(c.Path)
+	switch {
+	case c.Old == nil || c.New == nil:
+		return false
+	case c.New.kind == numberKind:
+		return slices.ContainsFunc(parts[:len(parts)-1], isStatistics)
 	}
-	excerpt := func(text string) string {
-		if same > 2*context {
-			text = "…" + strings.ToValidUTF8(text[same-context:], "")
-		}
-		return scalar(stringKind, text, 0, nil).within(maxText / 2)
-	}
-	return excerpt(a), excerpt(b)
+	return c.New.kind == structKind && slices.ContainsFunc(parts, isStatistics) && all(c.New.items, isNumber)
+}
+
+func all[T any](elements []T, match func(T) bool) bool {
+	return !slices.ContainsFunc(elements, func(element T) bool { return !match(element) })
 }
 
 // Moves returns by how much a number or a time has changed. It reports false for other changes.

@@ -3,6 +3,7 @@ package sketch
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -87,6 +88,31 @@ func (c *card) appendRows(rows []row, item Item) []row {
 	}
 	return rows
 }
+
+// OfStatus returns the sketch of a server that has no fields but a status, such as "leader, term 2, last index 5". Each name
+// with a value is a field, so that a step shows only those that it changes.
+func OfStatus(status string) (s Sketch) {
+	var rest []string
+	for _, item := range strings.Split(status, ", ") {
+		field := namedValue.FindStringSubmatch(item)
+		if field == nil {
+			rest = append(rest, item)
+			continue
+		}
+		s.Field(field[1], "%s", field[2])
+	}
+	// A list with commas in it would be torn apart.
+	if len(s.Parts) < 2 || strings.ContainsAny(strings.Join(rest, ""), `[]{}()"`) {
+		return Sketch{Parts: []Part{{Kind: "text", Text: status}}}
+	}
+	if rest != nil {
+		s.Parts = slices.Insert(s.Parts, 0, Part{Kind: "text", Text: strings.Join(rest, ", ")})
+	}
+	return s
+}
+
+// namedValue matches words that are followed by a value which begins with no letter, such as "voters [1 2]" or "term=2".
+var namedValue = regexp.MustCompile(`^(\pL[\pL_ ]*?)(?:=|:? )([^\pL ].*)$`)
 
 // stateOf returns the state of a server that draws itself, or nil if the sketch is empty.
 func stateOf(parts []Part, old *Value) *Value {

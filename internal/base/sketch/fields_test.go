@@ -78,7 +78,7 @@ func TestStateHasWhatANodeHolds(t *testing.T) {
 		{holding(new(sync.Mutex)), "{}"},
 		{holding(log.Default()), "{}"},
 		{holding(make(chan int)), "{}"},
-		{holding(loop), "{v:{next:(cycle)}}"},
+		{holding(loop), "{v:[ring[#1]] ring:{#1:{next:ring[#1]}}}"},
 		{loop, "{next:n1}"},
 		{&chain{n: 1}, "{n:1}"},
 		{&struct{ *embedded }{&embedded{3}}, "{term:3}"},
@@ -150,7 +150,7 @@ func TestSummaryHasThePartThatChanged(t *testing.T) {
 		r := newTestRecording()
 		got := ""
 		for _, change := range Summary(read(r, holding(c.before)), read(r, holding(c.after))) {
-			before, after := change.Texts()
+			before, after := new(Printer).Change(change)
 			got += fmt.Sprintf("%s: %s > %s", change.Path, before, after)
 		}
 		if got != c.want {

@@ -13,10 +13,12 @@ type Handler struct {
 
 // A Report is what a node has told its test: through scenarios.Replicas, or by calling a function in one of its fields.
 type Report struct {
-	Event    uint64 // the ID of the last event of the trace at that time
-	Handled  bool   // a handler has made it, and not a function of the test
-	Node     int    // the replica
-	Callback string // the name of that field, and then Value has the arguments
+	Event     uint64   // the ID of the last event of the trace at that time
+	Handled   bool     // a handler has made it, and not a function of the test
+	Node      int      // the replica
+	Callback  string   // the name of that field
+	Arguments []*Value // of the callback
+
 	Sequence string
 	Position uint64
 	Value    string

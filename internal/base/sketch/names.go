@@ -14,9 +14,13 @@ type Caption func(v any, name Names) string
 // NewRecording returns the empty recording of a run whose servers have these names.
 func NewRecording(names Names) *Recording {
 	return &Recording{
-		Drawn: make(map[int]bool), States: make(map[int]*Value), Texts: make(map[uint64]string),
-		reader: reader{names: names, types: make(map[reflect.Type]*typeInfo), nodes: make(map[pointer]uint64)},
-		names:  names, cards: make(map[int]*card),
+		Drawn: make(map[int]bool), Summarized: make(map[int]bool), States: make(map[int]*Value), Notes: make(map[uint64]string),
+		Values: make(map[uint64]*Value), Kinds: make(map[uint64]string),
+		reader: reader{
+			names: names, types: make(map[reflect.Type]*typeInfo), nodes: make(map[pointer]uint64),
+			objectsOf: make(map[uint64]objects),
+		},
+		names: names, cards: make(map[int]*card),
 	}
 }
 

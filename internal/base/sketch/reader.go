@@ -33,12 +33,15 @@ type reader struct {
 	nodes map[pointer]uint64 // the structs of nodes, which are no part of each other's state
 	spent int                // values read in the run
 
+	objectsOf  map[uint64]objects // by node: those of its latest state
+	lastObject uint32
+
 	// These are about one reading.
-	left    int       // values that may still be read
-	path    []pointer // those that were followed to the current value
-	items   []Item    // a stack with the items of the unfinished values
-	named   bool      // it has met the address of a node
-	partial bool      // it has left something unread
+	left int // values that may still be read
+	graph
+	items   []Item // a stack with the items of the unfinished values
+	named   bool   // it has met the address of a node
+	partial bool   // it has left something unread
 }
 
 type pointer struct {
@@ -53,16 +56,19 @@ func pointerOf(v reflect.Value) pointer {
 // A place says where a value is.
 type place struct {
 	depth   int
-	secret  bool // below a name such as "password"
-	key     bool // in the key of a map
-	message bool // in a message, whose parts may describe themselves
-	dynamic bool // directly in an interface, so that its type is news
+	secret  bool   // below a name such as "password"
+	key     bool   // in the key of a map
+	message bool   // in a message, whose parts may describe themselves
+	dynamic bool   // directly in an interface, so that its type is news
+	object  uint32 // see [Value.object]
+	state   bool   // in the state of a node, which has tables for its linked objects
+	inner   bool   // in a collection or a linked object
 }
 
 func (p place) below(secret bool) place {
 	p.depth++
 	p.secret = p.secret || secret
-	p.dynamic = false
+	p.dynamic, p.object = false, 0
 	return p
 }
 
@@ -72,30 +78,46 @@ func (r *reader) state(id uint64, node any, old *Value) *Value {
 	if v.Kind() == reflect.Pointer && !v.IsNil() {
 		r.nodes[pointerOf(v)] = id
 	}
+	r.begin(r.objectsOf[id])
 	v = reflect.Indirect(v)
+	var state *Value
 	if v.Kind() == reflect.Struct {
-		return r.begin(v, place{}, old)
+		state = r.read(v, place{state: true}, old)
+	} else if v.IsValid() {
+		state = asField(r.read(v, place{state: true}, old.at(0)), old)
 	}
-	whole := r.begin(v, place{}, old.at(0))
-	if whole == nil || !v.IsValid() {
+	state = r.withTables(state, old)
+	r.objectsOf[id] = r.objects
+	return state
+}
+
+// asField returns the state of a node that is no struct.
+func asField(whole, old *Value) *Value {
+	if whole == nil {
 		return nil
 	}
 	return composite(structKind, "", []Item{{"state", whole}}, 0, old)
 }
 
-// begin makes one reading.
-func (r *reader) begin(v reflect.Value, at place, old *Value) *Value {
+// value reads what is no state.
+func (r *reader) value(v reflect.Value, at place) *Value {
+	r.begin(nil)
+	return r.read(v, at, nil)
+}
+
+// begin begins a reading. Former has the objects of the previous reading of the same node.
+func (r *reader) begin(former objects) {
 	r.left, r.named, r.partial = generousLimit, false, false
 	if r.spent > runBudget {
 		r.left = frugalLimit
 	}
-	return r.read(v, at, old)
+	r.graph = graph{former: former}
 }
 
 // read returns a copy of v, which shares with old what is the same.
 func (r *reader) read(v reflect.Value, at place, old *Value) *Value {
 	if !v.IsValid() {
-		return word("nil", old)
+		return wordOr(true, "nil", old)
 	}
 	r.spend(1)
 	info := r.typeInfo(v.Type())
@@ -103,13 +125,19 @@ func (r *reader) read(v reflect.Value, at place, old *Value) *Value {
 	case info.ignored:
 		return nil
 	case info.isNodeID:
-		return word(r.nodeName(v.Uint(), at), old)
+		return wordOr(v.IsZero(), r.nodeName(v.Uint(), at), old)
 	case info.isTime:
 		return timeValue(v.Interface(), old)
 	case info.convert != nil:
 		return r.read(reflect.ValueOf(info.convert(addressable(v).Addr())), at.below(false), old)
-	case info.describesItself, at.message && info.hasString:
-		return word(fmt.Sprint(v.Interface()), old) // which recovers if the method panics
+	case info.describesItself, at.message && info.hasString && at.depth > 0:
+		text := fmt.Sprint(v.Interface()) // which recovers if the method panics
+		if info.describesItself || len(text) <= maxText/2 {
+			// The first value of an enumeration has a name that says something.
+			return wordOr(v.IsZero() && !v.CanInt() && !v.CanUint(), text, old)
+		}
+	}
+	switch {
 	case v.CanInt():
 		return scalar(numberKind, strconv.FormatInt(v.Int(), 10), uint64(v.Int()), old)
 	case v.CanUint():
@@ -117,7 +145,7 @@ func (r *reader) read(v reflect.Value, at place, old *Value) *Value {
 	}
 	switch v.Kind() {
 	case reflect.Bool:
-		return word(strconv.FormatBool(v.Bool()), old)
+		return wordOr(!v.Bool(), strconv.FormatBool(v.Bool()), old)
 	case reflect.String:
 		return stringValue(v.String(), at, old)
 	case reflect.Interface:
@@ -131,7 +159,13 @@ func (r *reader) read(v reflect.Value, at place, old *Value) *Value {
 	case reflect.Pointer, reflect.Map, reflect.Slice, reflect.Array:
 		return r.follow(v, at, old)
 	}
-	return word(fmt.Sprint(v), old)
+	return wordOr(v.IsZero(), fmt.Sprint(v), old)
+}
+
+// skip notes that something is left unread.
+func (r *reader) skip() {
+	r.partial = true
+	r.skipped++
 }
 
 func (r *reader) spend(values int) {
@@ -143,36 +177,28 @@ func (r *reader) spend(values int) {
 func (r *reader) follow(v reflect.Value, at place, old *Value) *Value {
 	switch {
 	case (v.Kind() == reflect.Pointer || v.Kind() == reflect.Map) && v.IsNil(): // unlike an empty map, a nil one can panic
-		return word("nil", old)
+		return wordOr(true, "nil", old)
 	case at.depth > maxDepth || r.left <= 0:
-		r.partial = true
+		r.skip()
 		return word(notRead, old)
-	case v.Kind() == reflect.Map:
-		return r.readMap(v, at, old)
-	case v.Kind() != reflect.Pointer:
+	case v.Kind() != reflect.Pointer && v.Kind() != reflect.Map:
 		return r.readList(v, at, old)
 	}
-	p := pointerOf(v)
-	if node, ok := r.nodes[p]; ok {
+	if node, ok := r.nodes[pointerOf(v)]; ok {
 		return word(r.names(node), old)
 	}
-	if slices.Contains(r.path, p) {
-		return word("(cycle)", old)
-	}
-	r.path = append(r.path, p)
-	target := r.read(v.Elem(), at, old)
-	r.path = r.path[:len(r.path)-1]
-	return target
+	return r.readObject(v, at, old)
 }
 
 // notRead is the text of a value that is beyond the limits.
 const notRead = "…"
 
 // finish takes the items from start on off the stack, and returns the value that has them.
-func (r *reader) finish(start int, k kind, name string, unread int, old *Value) *Value {
-	v := composite(k, name, r.items[start:], unread, old)
+func (r *reader) finish(start int, v Value, old *Value) *Value {
+	v.items = r.items[start:]
+	finished := reuse(v, old)
 	r.items = r.items[:start]
-	return v
+	return finished
 }
 
 func (r *reader) readStruct(v reflect.Value, info *typeInfo, at place, old *Value) *Value {
@@ -182,26 +208,32 @@ func (r *reader) readStruct(v reflect.Value, info *typeInfo, at place, old *Valu
 		if err != nil { // an embedded pointer is nil
 			continue
 		}
-		if !field.CanInterface() { // it is not exported, but its memory can be read like any other
-			//seedbed:allow the address is only followed
-			field = reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()
-		}
-		value := r.read(field, at.below(f.secret), old.at(len(r.items)-start))
+		value := r.read(exported(field), at.below(f.secret), old.at(len(r.items)-start))
 		if value != nil {
 			r.items = append(r.items, Item{f.name, value})
 		}
 	}
-	name := ""
+	value := Value{kind: structKind, typ: info, object: at.object}
 	if at.dynamic {
-		name, _, _ = strings.Cut(v.Type().Name(), "[") // type arguments have whole import paths
+		value.text = info.name
 	}
-	return r.finish(start, structKind, name, 0, old)
+	return r.finish(start, value, old)
+}
+
+// exported returns a field so that it can be used even if it is not exported: its memory can be read like any other.
+func exported(field reflect.Value) reflect.Value {
+	if field.CanInterface() {
+		return field
+	}
+	//seedbed:allow the address is only followed
+	return reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()
 }
 
 func (r *reader) readList(v reflect.Value, at place, old *Value) *Value {
 	if v.Type().Elem() == reflect.TypeFor[byte]() {
 		return r.readBytes(addressable(v).Bytes(), at, old)
 	}
+	at.inner = true
 	start, unread := len(r.items), 0
 	if !r.affords(v) {
 		unread = v.Len() - listEnd
@@ -210,7 +242,7 @@ func (r *reader) readList(v reflect.Value, at place, old *Value) *Value {
 		element := r.read(v.Index(i), at.below(false), old.at(i))
 		r.items = append(r.items, Item{Value: cmp.Or(element, opaque)})
 	}
-	return r.finish(start, listKind, "", unread, old)
+	return r.finish(start, Value{kind: listKind, unread: unread}, old)
 }
 
 // opaque stands for an element that is not state, such as a callback. That it is there still says something.
@@ -220,7 +252,9 @@ var opaque = word("_", nil)
 func (r *reader) affords(v reflect.Value) bool {
 	each := 1 + len(r.typeInfo(v.Type().Elem()).fields)
 	affordable := v.Len() <= max(listEnd, r.left/2/each)
-	r.partial = r.partial || !affordable
+	if !affordable {
+		r.skip()
+	}
 	return affordable
 }
 
@@ -228,7 +262,7 @@ func (r *reader) affords(v reflect.Value) bool {
 func (r *reader) readMap(v reflect.Value, at place, old *Value) *Value {
 	start := len(r.items)
 	if !r.affords(v) {
-		return r.finish(start, mapKind, "", v.Len(), old)
+		return r.finish(start, Value{kind: mapKind, unread: v.Len()}, old)
 	}
 	type entry struct {
 		key     string
@@ -244,14 +278,15 @@ func (r *reader) readMap(v reflect.Value, at place, old *Value) *Value {
 	slices.SortFunc(entries, func(a, b entry) int { return compareKeys(a.key, b.key) })
 	entries = slices.CompactFunc(entries, func(a, b entry) bool { return a.key == b.key })
 	if len(entries) < v.Len() {
-		return r.finish(start, mapKind, "", v.Len(), old)
+		return r.finish(start, Value{kind: mapKind, unread: v.Len()}, old)
 	}
+	at.inner = true
 	hasNames := v.Type().Key().Kind() == reflect.String
 	for _, e := range entries {
 		element := r.read(e.element, at.below(hasNames && redact.IsSecret(e.key)), old.entry(e.key))
 		r.items = append(r.items, Item{e.key, cmp.Or(element, opaque)})
 	}
-	return r.finish(start, mapKind, "", 0, old)
+	return r.finish(start, Value{kind: mapKind, object: at.object}, old)
 }
 
 // compareKeys puts the shorter key first, which of two numbers is the smaller.
@@ -305,9 +340,10 @@ func stringValue(text string, at place, old *Value) *Value {
 
 // readBytes returns a text as a string. Other data has a checksum, which shows when it changes and where it goes.
 func (r *reader) readBytes(data []byte, at place, old *Value) *Value {
-	const bytesPerValue = 16
+	const bytesPerValue, longestDigest = 16, 64
+	binary := Value{kind: wordKind, binary: true}
 	if len(data)/bytesPerValue > r.left/2 {
-		r.partial = true
+		r.skip()
 		return word(prose.Count(len(data), "byte"), old)
 	}
 	r.spend(len(data) / bytesPerValue)
@@ -316,10 +352,13 @@ func (r *reader) readBytes(data []byte, at place, old *Value) *Value {
 	switch {
 	case at.secret || !strings.ContainsFunc(text, isBinary):
 		return stringValue(text, at, old)
-	case len(data) <= bytesPerValue:
-		return word(fmt.Sprintf("%#x", data), old)
+	case len(data) <= longestDigest:
+		binary.text = fmt.Sprintf("%#x", data)
+		binary.zero = len(data) >= bytesPerValue && strings.Trim(text, "\x00") == ""
+	default:
+		binary.text = fmt.Sprintf("(%d bytes, CRC %08x)", len(data), crc32.ChecksumIEEE(data))
 	}
-	return word(fmt.Sprintf("(%d bytes, CRC %08x)", len(data), crc32.ChecksumIEEE(data)), old)
+	return reuse(binary, old)
 }
 
 // timeValue returns a time.Duration or a time.Time, as precise as the times of steps are.
@@ -332,7 +371,7 @@ func timeValue(v any, old *Value) *Value {
 	}
 	t := v.(time.Time).UTC().Round(time.Microsecond)
 	if t.IsZero() {
-		return word(None, old)
+		return wordOr(true, None, old)
 	}
 	layout := "15:04:05.999999"
 	if t.Format(time.DateOnly) != firstDay {

@@ -38,14 +38,16 @@ type Recording struct {
 	Cuts   []Cut
 	Drawn  map[int]bool // the nodes that draw themselves, and whose notes are written for the same readers
 
-	Handlers []Handler
-	States   map[int]*Value // the latest of each node that is up
-	Partial  bool           // some state was too large to be read whole
-	Reports  []*Report
-	Finding  Finding
-	// Texts has messages, notes, inputs and outputs with names for the numbers of nodes, by the IDs of their events. It
-	// lacks those that describe themselves.
-	Texts map[uint64]string
+	Summarized map[int]bool // the nodes whose state is their status
+	Handlers   []Handler
+	States     map[int]*Value // the latest of each node that is up
+	Partial    bool           // some state was too large to be read whole
+	Reports    []*Report
+	Finding    Finding
+	// These are by the IDs of events.
+	Values map[uint64]*Value // messages, inputs and outputs, except those that describe themselves
+	Kinds  map[uint64]string // inside the envelopes that are sent
+	Notes  map[uint64]string // those that mention nodes, with names for their numbers
 
 	reader   reader
 	handling bool // the last of Handlers is running

@@ -11,28 +11,52 @@ import (
 	"seedbed.example/internal/base/redact"
 )
 
-// Describe returns a message, an input or an output in the notation of states. A struct has the name of its type. It
-// returns "" for a value that describes itself.
-func (r *Recording) Describe(v any) string {
-	switch v.(type) {
-	case nil:
-		return ""
-	case error, fmt.Stringer:
-		if !r.reader.typeInfo(reflect.TypeOf(v)).isNodeID {
-			return withBody(v)
+// Describe returns a copy of a message, an input or an output. A struct has the name of its type. It returns nil for a value
+// that has described itself in a text that is short enough.
+func (r *Recording) Describe(v any, text string) *Value {
+	if v == nil {
+		return nil
+	}
+	t := reflect.TypeOf(v)
+	_, isStringer := v.(fmt.Stringer)
+	_, isError := v.(error)
+	if (isStringer || isError) && !isProtobuf(t) && !r.reader.typeInfo(t).isNodeID {
+		request := withBody(v)
+		if request != "" {
+			return word(request, nil)
+		}
+		// Only a cut by bytes could shorten the text, and that might remove what matters.
+		if len(text) <= maxText/2 || len(r.reader.typeInfo(withoutPointer(t)).fields) == 0 || isBundled(t) {
+			return nil
 		}
 	}
-	return r.reader.begin(reflect.ValueOf(v), place{message: true, dynamic: true}, nil).String()
+	return r.reader.value(reflect.ValueOf(v), place{message: true, dynamic: true})
 }
 
-// Arguments returns the arguments of a call, as they stand between its parentheses.
-func (r *Recording) Arguments(arguments []reflect.Value) string {
-	var texts []string
-	for _, argument := range arguments {
-		value := r.reader.begin(argument, place{}, nil)
-		texts = append(texts, cmp.Or(value, opaque).String())
+func withoutPointer(t reflect.Type) reflect.Type {
+	if t.Kind() == reflect.Pointer {
+		return t.Elem()
 	}
-	return strings.Join(texts, ", ")
+	return t
+}
+
+// isBundled reports whether a type belongs to one of the bundled protocols, or to the histories of their clients.
+func isBundled(t reflect.Type) bool {
+	path := withoutPointer(t).PkgPath()
+	return strings.HasPrefix(path, module.Path+"/protocols/") || strings.HasPrefix(path, module.Path+"/sim/")
+}
+
+// Text returns the message, the note, the input or the output of an event. It returns "" if that of the trace is as good.
+func (r *Recording) Text(event uint64) string {
+	return cmp.Or(r.Values[event].String(), r.Notes[event])
+}
+
+// Arguments returns the arguments of a call.
+func (r *Recording) Arguments(arguments []reflect.Value) (values []*Value) {
+	for _, argument := range arguments {
+		values = append(values, cmp.Or(r.reader.value(argument, place{}), opaque))
+	}
+	return values
 }
 
 // withBody returns a request or a response of package simhttp with its body, which its method String leaves out. For other
@@ -56,7 +80,7 @@ func withBody(v any) string {
 func (r *Recording) Sprintf(format string, args []any) string {
 	var named []any
 	for i, arg := range args {
-		value := r.reader.begin(reflect.ValueOf(arg), place{message: true}, nil)
+		value := r.reader.value(reflect.ValueOf(arg), place{message: true, depth: 1})
 		if !r.reader.named {
 			continue
 		}

@@ -25,6 +25,9 @@ type typeInfo struct {
 	describesItself bool
 	convert         func(pointer reflect.Value) any // returns what a type of the standard library holds
 	fields          []fieldInfo
+
+	name   string // of a struct
+	linked bool   // the struct points to others of its type, as in a list or a tree
 }
 
 // A fieldInfo is a field of a struct, or of one that it embeds.
@@ -44,7 +47,8 @@ func (r *reader) typeInfo(t reflect.Type) *typeInfo {
 		isTime:    t == reflect.TypeFor[time.Time]() || t == reflect.TypeFor[time.Duration](),
 		hasString: t.Implements(reflect.TypeFor[fmt.Stringer]()) || t.Implements(reflect.TypeFor[error]()),
 	}
-	r.types[t] = info // before its parts, which may refer to it
+	info.hasString = info.hasString && !isProtobuf(t) // whose text differs from build to build, on purpose
+	r.types[t] = info                                 // before its parts, which may refer to it
 	switch t.Kind() {
 	case reflect.Func, reflect.Chan, reflect.UnsafePointer, reflect.Uintptr:
 		info.ignored = true
@@ -55,12 +59,15 @@ func (r *reader) typeInfo(t reflect.Type) *typeInfo {
 	case reflect.Interface:
 		info.isBehavior = t.NumMethod() > 0 && t != reflect.TypeFor[error]()
 		info.hasString = false
+		info.ignored = strings.HasSuffix(t.Name(), "Logger")
 	case reflect.Struct:
 		info.convert = converter(t)
 		info.ignored = isMachinery(t) && info.convert == nil && !info.isTime
 		info.describesItself = info.hasString && t.PkgPath() == module.Path+"/sim/history"
+		info.name, _, _ = strings.Cut(t.Name(), "[") // type arguments have whole import paths
 		if !isMachinery(t) {
 			info.fields = fieldsOf(t, t, nil)
+			info.linked = isLinked(t)
 		}
 	case reflect.Slice, reflect.Array:
 		info.describesItself = info.hasString && t.Elem().Kind() == reflect.Uint8 // such as an IP address
@@ -83,7 +90,7 @@ func fieldsOf(outer, t reflect.Type, index []int) (fields []fieldInfo) {
 			inner = inner.Elem()
 		}
 		switch {
-		case f.Name == "_":
+		case f.Name == "_", f.Tag.Get("seedbed") == "-", isProtobuf(t) && isProtobufCache(f):
 		case !visible:
 			fields = append(fields, fieldInfo{t.Name() + "." + f.Name, own, redact.IsSecret(f.Name)})
 		case f.Anonymous && inner.Kind() == reflect.Struct && !isMachinery(inner):
@@ -93,6 +100,20 @@ func fieldsOf(outer, t reflect.Type, index []int) (fields []fieldInfo) {
 		}
 	}
 	return fields
+}
+
+// isProtobuf reports whether a type is a generated message of protocol buffers, or points to one.
+func isProtobuf(t reflect.Type) bool {
+	if t.Kind() == reflect.Struct {
+		t = reflect.PointerTo(t)
+	}
+	// A call of MethodByName with a constant lets the linker drop all other methods.
+	_, found := t.MethodByName("ProtoMessage")
+	return found && t.Kind() == reflect.Pointer
+}
+
+func isProtobufCache(f reflect.StructField) bool {
+	return f.Name == "sizeCache" || f.Name == "unknownFields" || strings.HasPrefix(f.Name, "XXX_")
 }
 
 // The structs of these packages, and of those below them, are what a node works with and not what it knows. A path

@@ -1,21 +1,22 @@
 package sketch
 
 import (
-	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/redact"
 )
 
 // A Value is a copy of something that a node holds or sends. It never changes, so the states of a node share the parts
 // that are equal. A nil *Value stands for what is not state, such as a lock.
 type Value struct {
 	kind   kind
-	text   string // of a scalar; of a struct, the name of its type if that is not obvious
-	bits   uint64 // of a number or a time
+	zero   bool      // it is the zero value of its type, or empty
+	binary bool      // it stands for bytes that are no text
+	object uint32    // identifies a struct behind a pointer, or a map, for as long as its node has it; otherwise 0
+	typ    *typeInfo // of a struct
+	text   string    // of a scalar; of a struct, the name of its type if that is not obvious
+	bits   uint64    // of a number or a time
 	items  []Item
 	unread int // how many items precede those, in a collection that was too large
 	size   int // about the length of its whole text
@@ -39,7 +40,7 @@ const (
 	mapKind
 )
 
-// maxText is the length beyond which the middle of a value is cut out.
+// maxText is the length beyond which a value is shortened.
 const maxText = 400
 
 // Fields returns the fields of the state of a node, which may be nil.
@@ -60,66 +61,27 @@ func (v *Value) Field(name string) *Value {
 	return nil
 }
 
-// String returns the value much as fmt's %+v would, and "" for nil.
+// String returns the value much as fmt's %+v would, and "" for nil. Reports use a [Printer].
 func (v *Value) String() string { return v.within(maxText) }
 
 // within returns a text that is not much longer than room.
-func (v *Value) within(room int) string {
-	switch {
-	case v == nil:
+func (v *Value) within(room int) string { return new(Printer).within(v, room) }
+
+// TypeName returns the name of the type of a struct, if its text begins with that.
+func (v *Value) TypeName() string {
+	if v.kind != structKind {
 		return ""
-	case v.kind == stringKind && room >= maxText/2:
-		return prose.Shorten(strconv.Quote(redact.Text(v.text)))
-	case v.kind == stringKind:
-		return strconv.Quote(Abridge(v.text, room))
-	case v.kind < structKind:
-		return Abridge(v.text, room)
-	case len(v.items) == 0 && v.unread > 0:
-		return prose.Count(v.unread, "item")
-	case v.kind == listKind:
-		return "[" + v.contents(room) + "]"
 	}
-	return v.text + "{" + v.contents(room) + "}"
+	return v.text
 }
 
-// contents joins the items. Of too many it keeps the last ones, which are mostly the latest.
-func (v *Value) contents(room int) string {
-	const leastRoom = 20
-	each := room
-	if v.size > room {
-		each = room / 2
-		if each < leastRoom {
-			return "…"
-		}
-	}
-	isSet := v.isSet()
-	var texts []string
-	separator, left := " ", room
-	for _, item := range slices.Backward(v.items) {
-		if left <= 0 && v.kind != structKind {
-			break
-		}
-		text := item.Value.within(each)
-		switch {
-		case isSet:
-			text = item.Name
-		case v.kind != listKind:
-			text = item.Name + ":" + text
-		}
-		// Spaces alone would not separate names such as "node 1".
-		if strings.Contains(item.Name, " ") || item.Value.kind == wordKind && strings.Contains(text, " ") {
-			separator = ", "
-		}
-		texts = append(texts, text)
-		left -= len(text) + 1
-	}
-	more := v.length() - len(texts)
-	if more > 0 {
-		texts = append(texts, fmt.Sprintf("(%d more)", more))
-	}
-	slices.Reverse(texts)
-	return strings.Join(texts, separator)
-}
+// IsLong reports whether a value, which may be nil, is too long to be printed again and again.
+func (v *Value) IsLong() bool { return v != nil && v.size > 2*shortValue }
+
+func (v *Value) isScalar() bool { return v.kind < structKind }
+
+// isAbsent reports whether a value is nil or an empty collection.
+func (v *Value) isAbsent() bool { return v.zero && (v.text == "nil" || !v.isScalar()) }
 
 func (v *Value) isSet() bool {
 	return v.kind == mapKind && !slices.ContainsFunc(v.items, func(item Item) bool { return !item.Value.isMember() })
@@ -143,24 +105,47 @@ func Abridge(text string, room int) string {
 
 // scalar returns a value without parts. That is old if it is the same.
 func scalar(k kind, text string, bits uint64, old *Value) *Value {
-	if old != nil && old.kind == k && old.text == text && old.bits == bits {
-		return old
+	zero := bits == 0 && k != wordKind
+	if k == stringKind {
+		zero = text == ""
 	}
-	return &Value{kind: k, text: text, bits: bits, size: len(text)}
+	return reuse(Value{kind: k, text: text, bits: bits, zero: zero}, old)
 }
 
 func word(text string, old *Value) *Value { return scalar(wordKind, text, 0, old) }
 
+// wordOr is [word] for what may be the zero value of its type.
+func wordOr(zero bool, text string, old *Value) *Value {
+	return reuse(Value{kind: wordKind, text: text, zero: zero}, old)
+}
+
 // composite returns a value with a copy of the items. That is old if it has the very same ones.
 func composite(k kind, name string, items []Item, unread int, old *Value) *Value {
-	if old != nil && old.kind == k && old.text == name && old.unread == unread && slices.Equal(old.items, items) {
+	return reuse(Value{kind: k, text: name, items: items, unread: unread}, old)
+}
+
+// reuse returns old if it is the very same as v, and otherwise a complete copy of v.
+func reuse(v Value, old *Value) *Value {
+	same := old != nil && old.kind == v.kind && old.text == v.text && old.bits == v.bits && old.typ == v.typ &&
+		old.object == v.object && old.unread == v.unread && slices.Equal(old.items, v.items)
+	if same {
 		return old
 	}
-	v := &Value{kind: k, text: name, items: slices.Clone(items), unread: unread, size: len(name) + len("{}")}
-	for _, item := range items {
-		v.size += len(item.Name) + item.Value.size + len(": ")
+	fresh := new(v)
+	fresh.size = len(v.text)
+	if v.isScalar() {
+		return fresh
 	}
-	return v
+	// The text of a value whose parts share objects can grow exponentially.
+	const largestSize = 1 << 28
+	fresh.items = slices.Clone(v.items)
+	fresh.size += len("{}")
+	fresh.zero = v.length() == 0 || v.kind == structKind && v.object == 0
+	for _, item := range v.items {
+		fresh.size = min(fresh.size+len(item.Name)+item.Value.size+len(": "), largestSize)
+		fresh.zero = fresh.zero && item.Value.zero
+	}
+	return fresh
 }
 
 // at returns the value of the item with an index, or nil if there is none or it was not read.
@@ -172,11 +157,32 @@ func (v *Value) at(index int) *Value {
 }
 
 // Equal reports whether two values are the same. Either may be nil.
-func Equal(a, b *Value) bool {
+func Equal(a, b *Value) bool { return new(comparison).equal(a, b) }
+
+// A comparison remembers the objects that are equal, since very many paths can lead to them.
+type comparison struct{ known map[[2]*Value]bool }
+
+func (c *comparison) equal(a, b *Value) bool {
 	if a == b || a == nil || b == nil {
 		return a == b
 	}
-	return a.kind == b.kind && a.text == b.text && a.unread == b.unread && slices.EqualFunc(a.items, b.items, equalItems)
+	if a.kind != b.kind || a.text != b.text || a.unread != b.unread || len(a.items) != len(b.items) {
+		return false
+	}
+	isLarge := a.object != 0 && a.size > maxText
+	if isLarge && c.known[[2]*Value{a, b}] {
+		return true
+	}
+	for i, item := range a.items {
+		if item.Name != b.items[i].Name || !c.equal(item.Value, b.items[i].Value) {
+			return false
+		}
+	}
+	if isLarge {
+		if c.known == nil {
+			c.known = make(map[[2]*Value]bool)
+		}
+		c.known[[2]*Value{a, b}] = true
+	}
+	return true
 }
-
-func equalItems(a, b Item) bool { return a.Name == b.Name && Equal(a.Value, b.Value) }

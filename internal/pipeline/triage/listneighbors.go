@@ -102,7 +102,7 @@ func (l listedRun) withoutPauses() (all []experiment) {
 
 // withEachMessageInTime has an experiment for each message that is lost, late or duplicated.
 func (l listedRun) withEachMessageInTime() (all []experiment) {
-	w := l.result.World
+	w, messages := l.result.World, explain.MessagesOf(l.result)
 	for _, m := range friend.Of(w).Mishaps() {
 		delivery := m.Delivery
 		steps := l.stepsWithout(delivery.ID)
@@ -114,9 +114,10 @@ func (l listedRun) withEachMessageInTime() (all []experiment) {
 			delivery.At = 0
 			steps = slices.Insert(steps, after, delivery)
 		}
-		what := fmt.Sprintf("the %s of %s to %s", m.Kind, delivery.Name, w.Name(sim.NodeID(delivery.Node)))
+		kind := messages.Kind(m.Event)
+		what := fmt.Sprintf("the %s of %s to %s", m.Kind, kind, w.Name(sim.NodeID(delivery.Node)))
 		if m.Kind == steplist.Pause {
-			what = fmt.Sprintf("the pause of %s that holds up %s", w.Name(sim.NodeID(delivery.Node)), delivery.Name)
+			what = fmt.Sprintf("the pause of %s that holds up %s", w.Name(sim.NodeID(delivery.Node)), kind)
 		}
 		all = append(all, experiment{what, m.Event, l.with(steps)})
 	}

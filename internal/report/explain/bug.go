@@ -74,7 +74,7 @@ func messagesOf(s *steps.Step) (texts []string) {
 // content look the same even if they are about different things.
 func (n *nodeRun) hasDistinctTrigger(s *steps.Step) bool {
 	if s.Trigger == steps.OnDelivery && s.Origin != nil {
-		return n.message(n.event(s.Event.Cause)) != s.Event.Name
+		return n.message(n.event(s.Event.Cause)) != n.messages.Kind(s.Event.ID)
 	}
 	return s.Event.Kind == sim.BootEvent
 }

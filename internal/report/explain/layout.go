@@ -9,13 +9,15 @@ import (
 	"unicode/utf8"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sketch"
 )
 
 // The text of a line begins in the column after margin. Lists of fields are wrapped after listWidth characters.
 const (
-	margin    = "                  "
-	indent    = "  "
-	listWidth = 120
+	margin     = "                  "
+	indent     = "  "
+	listWidth  = 120
+	terseWidth = 180
 )
 
 // String returns the explanation as text, with "!!" before the lines about the violation.
@@ -31,25 +33,41 @@ func (e *Explanation) Story() string {
 
 func (e *Explanation) text(lines []Line) string {
 	var b strings.Builder
-	writeStates(&b, "At the start:", e.First)
+	e.writeStates(&b, "At the start:", e.First)
 	if e.Legend != "" {
 		fmt.Fprintln(&b, e.Legend)
 	}
 	for i := range lines {
-		writeLine(&b, &lines[i], "")
+		l := lines[i]
+		if e.terse {
+			l = withSequels(l)
+		}
+		e.writeLine(&b, &l, "")
 	}
 	omission := e.Omission()
 	if omission != "" {
 		fmt.Fprintln(&b, omission)
 	}
-	writeStates(&b, "At the end:", e.Last)
+	e.writeStates(&b, "At the end:", e.Last)
 	for _, text := range e.Conclusions() {
 		fmt.Fprintln(&b, text)
 	}
-	return b.String()
+	return Fold(b.String())
 }
 
-func writeLine(b *strings.Builder, l *Line, nesting string) {
+// withSequels returns a line into which its first nested lines are merged, as far as they only go on with its work.
+func withSequels(l Line) Line {
+	for len(l.Nested) > 0 && len(l.Changes) == 0 && !strings.Contains(l.Text, "\n") {
+		next := l.Nested[0]
+		if next.sequel == "" || next.Violation || next.Mark != "" || l.Mark != "" {
+			break
+		}
+		l.Text, l.Changes, l.Nested = l.Text+next.sequel, next.Changes, l.Nested[1:]
+	}
+	return l
+}
+
+func (e *Explanation) writeLine(b *strings.Builder, l *Line, nesting string) {
 	number, sign, text := "", "", l.Text
 	if l.Step > 0 {
 		number = strconv.Itoa(l.Step)
@@ -64,22 +82,30 @@ func writeLine(b *strings.Builder, l *Line, nesting string) {
 	below := margin + nesting + indent
 	text = strings.ReplaceAll(text, "\n", "\n"+below)
 	fmt.Fprintf(b, "%3s %10v %2s %s%s\n", number, l.At.Round(time.Microsecond), sign, nesting, text)
-	if len(l.Changes) > 0 {
+	switch {
+	case len(l.Changes) == 0:
+	case e.terse:
+		fmt.Fprintln(b, below+wrappedAfter(terseWidth, bySiblings(l.Changes), below))
+	default:
 		fmt.Fprintln(b, below+wrapped(l.Changes, below))
 	}
 	for i := range l.Nested {
-		writeLine(b, &l.Nested[i], nesting+indent)
+		e.writeLine(b, &l.Nested[i], nesting+indent)
 	}
 }
 
-func writeStates(b *strings.Builder, heading string, states []State) {
+func (e *Explanation) writeStates(b *strings.Builder, heading string, states []State) {
 	if len(states) > 0 {
 		fmt.Fprintln(b, heading)
 	}
 	const below = indent + indent + indent
 	for _, s := range states {
 		rows := s.Notes
-		if len(s.Fields) > 0 {
+		switch {
+		case len(s.Fields) == 0:
+		case e.terse:
+			rows = append(bySteps(s.Fields, below), rows...)
+		default:
 			rows = append([]string{wrapped(s.Fields, below)}, rows...)
 		}
 		fmt.Fprintf(b, "%s%s: %s\n", indent, s.Nodes, strings.Join(rows, "\n"+below))
@@ -88,6 +114,10 @@ func writeStates(b *strings.Builder, heading string, states []State) {
 
 // wrapped joins items with commas. Each row but the first begins with a prefix.
 func wrapped[T fmt.Stringer](items []T, prefix string) string {
+	return wrappedAfter(listWidth, items, prefix)
+}
+
+func wrappedAfter[T fmt.Stringer](limit int, items []T, prefix string) string {
 	var b strings.Builder
 	width := 0
 	for i, item := range items {
@@ -95,7 +125,7 @@ func wrapped[T fmt.Stringer](items []T, prefix string) string {
 		length := utf8.RuneCountInString(text)
 		switch {
 		case i == 0:
-		case width+length > listWidth:
+		case width+length > limit:
 			b.WriteString(",\n" + prefix)
 			width = 0
 		default:
@@ -117,11 +147,64 @@ func (c Change) String() string {
 	return c.Path + " " + c.Old + " → " + c.New
 }
 
+// siblings are changes of the fields of one struct.
+type siblings []Change
+
+// bySiblings joins the changes that follow each other in one struct.
+func bySiblings(changes []Change) (all []siblings) {
+	const most = 6 // so that they fit on a row
+	for len(changes) > 0 {
+		parent := parentOf(changes[0].Path)
+		group := prefixWhere(changes[:min(len(changes), most)], func(c Change) bool { return parentOf(c.Path) == parent })
+		if parent == "" {
+			group = changes[:1]
+		}
+		all, changes = append(all, group), changes[len(group):]
+	}
+	return all
+}
+
+// parentOf returns the path of the struct that has a field, or "". The field may have indexes.
+func parentOf(path string) string {
+	parts := sketch.PartsOf(path)
+	return strings.Join(parts[:len(parts)-1], ".")
+}
+
+// String names the struct once: "peers[b]{next 1 → 2, match 0 → 1}".
+func (s siblings) String() string {
+	if len(s) == 1 {
+		return s[0].String()
+	}
+	parent := parentOf(s[0].Path)
+	var texts []string
+	for _, c := range s {
+		texts = append(texts, c.String()[len(parent+"."):])
+	}
+	return parent + "{" + strings.Join(texts, ", ") + "}"
+}
+
 func (f Field) String() string {
 	if f.Step == 0 {
 		return f.Name + " " + f.Value
 	}
 	return fmt.Sprintf("%s %s (step %d)", f.Name, f.Value, f.Step)
+}
+
+// bySteps returns a row for the fields that each step has last changed, which names the step once.
+func bySteps(fields []Field, prefix string) (rows []string) {
+	fields = slices.Clone(fields)
+	slices.SortStableFunc(fields, func(a, b Field) int { return a.Step - b.Step })
+	for _, group := range groupBy(fields, func(a, b Field) bool { return a.Step == b.Step }) {
+		since := ""
+		if group[0].Step > 0 {
+			since = fmt.Sprintf("since step %d: ", group[0].Step)
+		}
+		for i := range group {
+			group[i].Step = 0
+		}
+		rows = append(rows, since+wrappedAfter(terseWidth, group, prefix+indent))
+	}
+	return rows
 }
 
 // Omission says what the lines leave out, or returns "".

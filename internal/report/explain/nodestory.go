@@ -28,6 +28,11 @@ type nodeRun struct {
 
 	numbers    map[*steps.Step]int // of the steps that are printed
 	lastNumber int
+
+	messages      *Messages
+	printer       *sketch.Printer
+	terse         bool // the story would be too long otherwise
+	hasStatistics bool // changes of such counters were left out
 }
 
 func newNodeRun(r *run) *nodeRun {
@@ -35,6 +40,7 @@ func newNodeRun(r *run) *nodeRun {
 	n := &nodeRun{
 		run: r, Run: steps.Handlers(w), calls: steps.CallsOf(w), recording: friend.Of(w).Sketches(),
 		end: uint64(len(r.events)), numbers: make(map[*steps.Step]int),
+		messages: MessagesOf(r.result), printer: new(sketch.Printer),
 	}
 	n.listEnd, _ = friend.Of(w).ListEnd()
 	answer := n.wrongAnswer()
@@ -65,30 +71,60 @@ func nodeStory(r *run) *Explanation {
 	run := selection.Nodes{
 		Steps: n.untilViolation(), ListEnd: n.listEnd, Cited: n.citedSteps(), Stall: n.stall(),
 		Landmark: n.isLandmark, OnlyLandmarks: overloaded || r.violation == nil,
+		Whole: friend.Of(r.result).Driven() && !overloaded,
 	}
 	story := run.Choose()
 	// A crash within a handler is recorded with it, before the steps that others make in the meantime.
 	slices.SortStableFunc(story.Steps, func(a, b *steps.Step) int { return cmp.Compare(a.At, b.At) })
 	n.number(story.Steps, run.Cited)
 	states := newStates(n)
-	e := &Explanation{
-		Lines: n.lines(story, states), Legend: n.legend(story.Steps),
-		Cut: story.Cut, LeftOut: n.leftOut(story),
+	e := new(Explanation)
+	writeValues := func() { // in the order in which they are read
+		if story.Cut == 0 || !run.OnlyLandmarks {
+			e.First = states.first()
+		}
+		e.Lines = n.lines(story, states)
+		if r.violation != nil && !overloaded {
+			e.Last = states.last(story)
+		}
 	}
+	n.printer = sketch.NewPrinter()
+	for _, n.terse = range []bool{true, false} { // the two have other changes
+		writeValues()
+	}
+	n.printer.Begin(false)
+	writeValues()
+	var twins string
+	// The bundled protocols have chosen what they show.
+	if len(n.recording.Drawn) == 0 && isWordy(e, n.lastNumber) {
+		n.terse, e.terse = true, true
+		n.printer.Begin(true)
+		writeValues()
+		twins = removeTwins(e.Lines)
+	}
+
+	e.Cut, e.LeftOut = story.Cut, n.leftOut(story)
+	legend := []string{"", n.legend(story.Steps), notations(n.printer.Used(), n.terse), twins}
 	if story.Cut == 0 || !run.OnlyLandmarks {
-		e.First = states.first()
-		e.Legend = strings.TrimSpace(states.numbering() + "\n" + e.Legend)
+		legend[0] = states.numbering()
 	}
+	e.Legend = strings.Join(slices.DeleteFunc(legend, func(line string) bool { return line == "" }), "\n")
 	if r.violation != nil {
 		e.Headline, e.finding = n.headline(), n.finding()
 	}
 	if overloaded {
 		e.Lines = merge(e.Lines, overloadLines(r))
 	} else if r.violation != nil {
-		e.Last = states.last(story)
-		e.conclusions = slices.Concat(n.stillPaused(), n.stillUnderWay(story.Steps))
+		e.conclusions = slices.Concat(n.stillPaused(), n.stillUnderWay(story.Steps), n.remedy(story.Steps))
 	}
 	return e
+}
+
+// isWordy reports whether a story is long, or long for the number of its steps.
+func isWordy(e *Explanation, steps int) bool {
+	const long, short, perStep = 12 << 10, 9 << 10, 300
+	size := len(e.text(e.Lines))
+	return size > long || size > short && size > perStep*steps
 }
 
 // number numbers the printed steps. The starts of servers at the beginning need none, unless they are cited. What a node
@@ -121,13 +157,26 @@ func isImmediate(s *steps.Step) bool {
 
 func (n *nodeRun) lines(story *selection.Story, states *states) (lines []Line) {
 	culprit, inList := n.violatingStep(), n.listEnd > 0
-	for _, s := range story.Steps {
-		l := n.line(s)
-		l.Text += foldText(story.Folds[s]) + states.remarks(s)
+	for i, s := range story.Steps {
+		var l Line
+		write := func() {
+			l = n.lineWithoutChanges(s)
+			l.Text += foldText(story.Folds[s]) + states.remarks(s)
+			l.Changes = n.changesIn(story.Steps, i)
+		}
+		if s == culprit { // which many read first
+			n.printer.InFull(write)
+		} else {
+			write()
+		}
 		l.Violation = s == culprit
 		if l.Step > 0 && len(lines) > 0 && lines[len(lines)-1].Step == l.Step {
 			whole := &lines[len(lines)-1]
 			l.Step = 0
+			acts, isTimer := strings.CutPrefix(l.Text, n.name(s.Node)+" fires timer ")
+			if isTimer && s.Node == story.Steps[i-1].Node && !strings.Contains(acts, "\n") {
+				l.sequel = "; then " + acts
+			}
 			whole.Nested = append(whole.Nested, l)
 			continue
 		}
@@ -150,7 +199,22 @@ func (n *nodeRun) legend(printed []*steps.Step) string {
 		sentences = append(sentences, lostSign+" marks a message that does not arrive.")
 	}
 	if slices.ContainsFunc(printed, isLate) {
-		sentences = append(sentences, "A late timer stands for a time in which its node was paused or busy.")
+		sentences = append(sentences, "A timer is late if its node was paused or busy.")
+	}
+	return strings.Join(sentences, " ")
+}
+
+// notations explains how values were shortened.
+func notations(used sketch.Notations, terse bool) string {
+	var sentences []string
+	if used.Zeros || terse {
+		sentences = append(sentences, "Fields that are zero or empty may be left out.")
+	}
+	if used.Repeats {
+		sentences = append(sentences, "… stands for what was printed before.")
+	}
+	if used.Paths {
+		sentences = append(sentences, "Long paths lack their beginning.")
 	}
 	return strings.Join(sentences, " ")
 }
@@ -216,6 +280,9 @@ func (n *nodeRun) leftOut(story *selection.Story) (phrases []string) {
 	}
 	if story.Repeated > 0 {
 		phrases = append(phrases, prose.Count(story.Repeated, "repetition"))
+	}
+	if n.hasStatistics {
+		phrases = append(phrases, "changes of statistics")
 	}
 	if n.recording.Partial {
 		phrases = append(phrases, "changes inside values that were too large to read at each step")

@@ -391,7 +391,7 @@ func TestLongValueIsCutOnce(t *testing.T) {
 		}})
 		return failAt(w, time.Second)
 	})
-	if strings.Count(prose.Shorten(got), "(99,901 more bytes") != 3 {
+	if strings.Count(prose.Shorten(got), "...(100,00") != 3 {
 		t.Errorf("want its true length in the note, the sending and the delivery:\n%.2000s", got)
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/models"
@@ -18,6 +17,7 @@ import (
 
 const (
 	lostSign = "✗"
+	logs     = "logs “"
 	// unusualDelay is from when on a line says how long its message has taken.
 	unusualDelay = 10 * time.Millisecond
 	// A step has at most so many acts and changes, and a note or a message that describes itself so many bytes.
@@ -27,28 +27,28 @@ const (
 
 // line returns the line of a step.
 func (n *nodeRun) line(s *steps.Step) Line {
+	l := n.lineWithoutChanges(s)
+	l.Changes = n.changesIn([]*steps.Step{s}, 0)
+	return l
+}
+
+func (n *nodeRun) lineWithoutChanges(s *steps.Step) Line {
 	text := n.trigger(s)
 	circumstances := n.circumstances(s)
 	if circumstances != nil {
 		text += " (" + strings.Join(circumstances, ", ") + ")"
 	}
-	before := s.Before
-	switch s.Trigger {
-	case steps.OnStart:
-		before = s.After
-	case steps.OnRestart:
-		before = s.Previous
-	}
 	return Line{
 		At: s.At, Event: s.Event.ID, Step: n.numbers[s], Text: withActs(s, text, n.acts(s, n.receiver)),
-		Changes: changesBetween(before, s.After),
-		Brief:   n.brief(s), Routine: n.isRoutine(s),
+		Brief: n.brief(s), Routine: n.isRoutine(s),
 	}
 }
 
 // content returns the text of a step without what the network did, so that it is the same in another run.
 func (n *nodeRun) content(s *steps.Step) string {
-	return withActs(s, n.trigger(s), n.acts(s, func(sent *sim.TraceEvent) string { return n.name(sent.Peer) }))
+	alone := *n
+	alone.printer = new(sketch.Printer)
+	return withActs(s, alone.trigger(s), alone.acts(s, func(sent *sim.TraceEvent) string { return n.name(sent.Peer) }))
 }
 
 // continues is the trigger of a client that has waited for the time of its next operation.
@@ -62,29 +62,6 @@ func withActs(s *steps.Step, trigger, acts string) string {
 		return strings.TrimSuffix(trigger, continues) + " " + acts
 	}
 	return trigger + ": " + acts
-}
-
-func changesBetween(before, after *sketch.Value) (changes []Change) {
-	if len(after.Fields()) == 0 {
-		return nil
-	}
-	return changeTexts(sketch.Summary(before, after))
-}
-
-// changeTexts returns changes as text. Of very many, each field keeps its first ones.
-func changeTexts(all []sketch.Change) (changes []Change) {
-	for len(all) > 0 {
-		ofField := prefixWhere(all, func(c sketch.Change) bool { return c.Field == all[0].Field })
-		for _, c := range ofField[:min(len(ofField), maxParts)] {
-			before, after := c.Texts()
-			changes = append(changes, Change{c.Path, before, after})
-		}
-		if len(ofField) > maxParts {
-			changes = append(changes, Change{Path: all[0].Field + "[…]", New: prose.Count(len(ofField)-maxParts, "more change")})
-		}
-		all = all[len(ofField):]
-	}
-	return changes
 }
 
 // prefixWhere returns the first elements, as long as they match.
@@ -106,7 +83,7 @@ func (n *nodeRun) trigger(s *steps.Step) string {
 	case steps.OnRestart:
 		return node + " restarts"
 	case steps.OnDelivery:
-		return fmt.Sprintf("%s receives %s from %s", node, n.message(n.event(s.Event.Cause)), n.name(s.Event.Peer))
+		return fmt.Sprintf("%s receives %s from %s", node, n.receivedMessage(s), n.name(s.Event.Peer))
 	case steps.OnCall:
 		return node + " is called from outside"
 	case steps.OnCrash:
@@ -171,37 +148,26 @@ func (n *nodeRun) delay(s *steps.Step) time.Duration {
 	return (s.At - n.event(s.Event.Cause).At).Round(time.Millisecond)
 }
 
-// message returns a message with its type and its content.
-func (n *nodeRun) message(sent *sim.TraceEvent) string {
-	content := cmp.Or(n.recording.Texts[sent.ID], sketch.Abridge(sent.Detail, maxProse))
-	if sent.Name == "Output" {
-		content = unusedFields.Replace(content)
-	}
-	name, _, _ := strings.Cut(sent.Name, "[")
-	switch {
-	case content == "" || content == "{}" || content == name+"{}":
-		return sent.Name
-	case strings.HasPrefix(content, name+"{"), slices.Contains([]string{"bool", "int", "string"}, name):
-		return content
-	case strings.HasPrefix(content, `{"type":"`+name+`"`):
-		return content
-	case strings.HasPrefix(content, "{"):
-		return sent.Name + content
-	}
-	return sent.Name + " (" + content + ")"
-}
-
-// unusedFields removes the fields of a history.Output that are zero, since most kinds of operation have no use for them.
-var unusedFields = strings.NewReplacer(`{Value:"" Found:false Applied:false}`, "{}", " Applied:false}", "}")
-
 // acts returns what a node did in a step, in its order.
 func (n *nodeRun) acts(s *steps.Step, receiver func(sent *sim.TraceEvent) string) string {
-	var texts []string
+	var groups [][]steps.Act
 	for rest := s.Acts; len(rest) > 0; {
-		group := rest[:1+len(prefixWhere(rest[1:], func(next steps.Act) bool { return belongTogether(rest[0], next) }))]
-		rest = rest[len(group):]
-		text := n.act(s, group, receiver)
-		if text != "" {
+		group := rest[:1+len(prefixWhere(rest[1:], func(next steps.Act) bool { return n.belongTogether(rest[0], next) }))]
+		groups, rest = append(groups, group), rest[len(group):]
+	}
+	var texts []string
+	for i := 0; i < len(groups); i++ {
+		more := len(groups) - maxParts
+		if i == maxParts/2 && more > 1 {
+			texts = append(texts, n.remainder(groups[i:i+more], receiver))
+			i += more
+		}
+		text := n.act(s, groups[i], receiver)
+		note, isNote := strings.CutPrefix(text, logs)
+		switch {
+		case n.terse && isNote && len(texts) > 0 && strings.HasPrefix(texts[len(texts)-1], logs):
+			texts[len(texts)-1] += ", “" + note
+		case text != "":
 			texts = append(texts, text)
 		}
 	}
@@ -211,20 +177,46 @@ func (n *nodeRun) acts(s *steps.Step, receiver func(sent *sim.TraceEvent) string
 	if s.Halts {
 		texts = append(texts, "halts")
 	}
-	more := len(texts) - maxParts
-	if more > 1 {
-		texts = slices.Replace(texts, maxParts/2, maxParts/2+more, fmt.Sprintf("(%d more)", more))
-	}
 	return strings.Join(texts, "; ")
 }
 
+// remainder counts the acts in the middle of a very busy step. It keeps the kinds and the receivers of their messages.
+func (n *nodeRun) remainder(groups [][]steps.Act, receiver func(sent *sim.TraceEvent) string) string {
+	var kinds []string
+	receivers := make(map[string][]string)
+	for _, act := range slices.Concat(groups...) {
+		if act.Event == nil || act.Event.Kind != sim.SendEvent {
+			continue
+		}
+		kind, to := n.messages.Kind(act.Event.ID), receiver(act.Event)
+		if receivers[kind] == nil {
+			kinds = append(kinds, kind)
+		}
+		to, _, _ = strings.Cut(to, " (")
+		if !slices.Contains(receivers[kind], to) {
+			receivers[kind] = append(receivers[kind], to)
+		}
+	}
+	if kinds == nil {
+		return fmt.Sprintf("(%d more)", len(groups))
+	}
+	for i, kind := range kinds {
+		kinds[i] = kind + " to " + strings.Join(receivers[kind], ", ")
+	}
+	return fmt.Sprintf("(%d more, which send %s)", len(groups), strings.Join(kinds, " and "))
+}
+
 // belongTogether reports whether two acts are calls of the disk, or send the same message.
-func belongTogether(first, next steps.Act) bool {
+func (n *nodeRun) belongTogether(first, next steps.Act) bool {
 	a, b := first.Event, next.Event
 	if a == nil || b == nil || a.Kind != b.Kind {
 		return false
 	}
-	return a.Kind == sim.DiskEvent || a.Kind == sim.SendEvent && a.Name == b.Name && a.Detail == b.Detail
+	if a.Kind != sim.SendEvent {
+		return a.Kind == sim.DiskEvent
+	}
+	// The trace has only the beginning of a huge message.
+	return a.Name == b.Name && a.Detail == b.Detail && sketch.Equal(n.recording.Values[a.ID], n.recording.Values[b.ID])
 }
 
 // act describes acts that belong together.
@@ -239,7 +231,7 @@ func (n *nodeRun) act(s *steps.Step, group []steps.Act, receiver func(sent *sim.
 		for _, act := range group {
 			receivers = append(receivers, receiver(act.Event))
 		}
-		return "sends " + n.message(e) + " to " + strings.Join(receivers, ", ")
+		return "sends " + n.sentMessage(s, e) + " to " + strings.Join(receivers, ", ")
 	case sim.DiskEvent:
 		var calls []*sim.TraceEvent
 		for _, act := range group {
@@ -248,7 +240,7 @@ func (n *nodeRun) act(s *steps.Step, group []steps.Act, receiver func(sent *sim.
 		return diskCalls(n.run, calls)
 	case sim.NoteEvent:
 		if !s.Drawn { // whose notes are written to continue the sentence
-			return "logs “" + n.note(e) + "”"
+			return logs + n.note(e) + "”"
 		}
 		return n.note(e)
 	case sim.RoleEvent:
@@ -268,12 +260,25 @@ func (n *nodeRun) act(s *steps.Step, group []steps.Act, receiver func(sent *sim.
 }
 
 func (n *nodeRun) note(e *sim.TraceEvent) string {
-	return sketch.Abridge(cmp.Or(n.recording.Texts[e.ID], e.Detail), maxProse)
+	return sketch.Abridge(cmp.Or(n.recording.Notes[e.ID], e.Detail), maxProse)
+}
+
+// valueOf returns the input or the output of an event, which has a text in the trace.
+func (n *nodeRun) valueOf(e *sim.TraceEvent, text string) string {
+	value := n.recording.Values[e.ID]
+	if value == nil {
+		return sketch.Abridge(text, maxProse)
+	}
+	return n.printer.Message(value)
 }
 
 func (n *nodeRun) reportText(s *steps.Step, r *sketch.Report) string {
 	if r.Callback != "" {
-		return fmt.Sprintf("calls %s(%s)", r.Callback, r.Value)
+		var arguments []string
+		for _, argument := range r.Arguments {
+			arguments = append(arguments, n.printer.Text(argument))
+		}
+		return fmt.Sprintf("calls %s(%s)", r.Callback, strings.Join(arguments, ", "))
 	}
 	text := fmt.Sprintf("applies %q at position %d of %s", sketch.Abridge(r.Value, maxProse/4), r.Position, r.Sequence)
 	if r.Restored {
@@ -286,7 +291,7 @@ func (n *nodeRun) reportText(s *steps.Step, r *sketch.Report) string {
 }
 
 func (n *nodeRun) input(call *sim.TraceEvent) string {
-	return cmp.Or(n.recording.Texts[call.ID], sketch.Abridge(call.Name, maxProse))
+	return n.valueOf(call, call.Name)
 }
 
 // outcome says how an operation ends.
@@ -314,7 +319,7 @@ func (n *nodeRun) operation(op *history.Operation) string {
 	case isStandard:
 		return sketch.Abridge(models.Describe(op.Input, op.Output), maxProse)
 	}
-	return n.input(call) + " -> " + n.note(end)
+	return n.input(call) + " -> " + n.valueOf(end, end.Detail)
 }
 
 // receiver returns to whom a message is sent, with what becomes of it.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
@@ -21,7 +22,8 @@ type states struct {
 	*nodeRun
 	nodes   []*biography // in the order of their first steps
 	byID    map[sim.NodeID]*biography
-	varying map[string]bool                 // the fields that have changed in some node
+	varying map[string]bool // the paths in which something has changed in some node
+	changes int
 	foreign map[*steps.Step][]sketch.Change // what the test has changed before a printed step
 }
 
@@ -29,11 +31,29 @@ type states struct {
 type biography struct {
 	id          sim.NodeID
 	first, last *sketch.Value
-	changedIn   map[string]int  // the number of the last step that has changed a field; 0 if that is not printed
-	unprinted   []sketch.Change // by the test, since its last printed step
+	changedIn   map[string]change // the last change of something at or below a path
+	replacedIn  map[string]change // the last that has replaced all at a path
+	unprinted   []sketch.Change   // by the test, since its last printed step
 	role        string
 	down        bool
 	printed     bool // some of its steps are
+}
+
+// A change says when a part of a state has changed.
+type change struct {
+	order int // among the changes of all nodes, from 1
+	step  int // its number; 0 if that is not printed
+}
+
+// lastChange returns that of a part of the last state, or zero.
+func (b *biography) lastChange(path string) change {
+	last := b.changedIn[path]
+	for _, prefix := range sketch.Prefixes(path) {
+		if b.replacedIn[prefix].order > last.order {
+			last = b.replacedIn[prefix]
+		}
+	}
+	return last
 }
 
 func newStates(n *nodeRun) *states {
@@ -55,13 +75,15 @@ func newStates(n *nodeRun) *states {
 func (st *states) follow(s *steps.Step) {
 	b := st.byID[s.Node]
 	if b == nil {
-		b = &biography{id: s.Node, first: s.After, last: s.After, changedIn: make(map[string]int)}
+		b = &biography{id: s.Node, first: s.After, last: s.After, changedIn: make(map[string]change), replacedIn: make(map[string]change)}
 		st.nodes, st.byID[s.Node] = append(st.nodes, b), b
 	}
 	if s.Before != nil && !s.Drawn {
-		for _, c := range st.change(b, s.Before, 0) {
-			if !st.isShared(b, c.Field) {
-				b.unprinted = append(b.unprinted, c)
+		changes := sketch.Summary(b.last, s.Before)
+		st.change(b, s.Before, 0)
+		for _, c := range changes {
+			if !st.isShared(b, c.Collection()) {
+				b.unprinted = netted(b.unprinted, c)
 			}
 		}
 	}
@@ -82,28 +104,78 @@ func (st *states) follow(s *steps.Step) {
 	}
 }
 
-// change gives a node a new state in a step, and returns what differs.
-func (st *states) change(b *biography, state *sketch.Value, step int) []sketch.Change {
-	changes := sketch.Summary(b.last, state)
-	for _, c := range changes {
-		b.changedIn[c.Field] = step
-		st.varying[c.Field] = st.varying[c.Field] || c.New != nil || c.Path != c.Field
+// change gives a node a new state in a step.
+func (st *states) change(b *biography, state *sketch.Value, step int) {
+	for _, c := range sketch.Diff(b.last, state) {
+		if c.IsStatistic() {
+			continue
+		}
+		st.changes++
+		now := change{st.changes, step}
+		b.replacedIn[c.Path] = now
+		for _, prefix := range sketch.Prefixes(c.Path) {
+			b.changedIn[prefix] = now
+			st.varying[prefix] = st.varying[prefix] || c.New != nil || c.Path != c.Field
+		}
 	}
 	b.last = state
-	return changes
 }
 
-// isShared reports whether a printed step of another node has given a field the value that it has now.
-func (st *states) isShared(b *biography, field string) bool {
+// netted adds a change to earlier ones. If it goes on where one of those has ended, the two become one.
+func netted(earlier []sketch.Change, c sketch.Change) []sketch.Change {
+	i := slices.IndexFunc(earlier, func(e sketch.Change) bool { return e.Path == c.Path && sketch.Equal(e.New, c.Old) })
+	if i < 0 {
+		return append(earlier, c)
+	}
+	earlier[i].New = c.New
+	if sketch.Equal(earlier[i].Old, c.New) {
+		return slices.Delete(earlier, i, i+1)
+	}
+	return earlier
+}
+
+// isShared reports whether a printed step of another node has given a part of the state the value that it has now.
+func (st *states) isShared(b *biography, path string) bool {
 	return slices.ContainsFunc(st.nodes, func(other *biography) bool {
-		return other.changedIn[field] > 0 && sketch.Equal(other.last.Field(field), b.last.Field(field))
+		return other != b && other.changedIn[path].step > 0 && sketch.Equal(other.last.At(path), b.last.At(path))
 	})
+}
+
+// mostFields is how many parts of a state are printed together.
+const mostFields = 64
+
+// fields returns parts of a state as text. Of too many it keeps those with the highest ranks.
+func (st *states) fields(parts []sketch.Item, rank, step func(path string) int) (fields []Field) {
+	ranked := slices.Clone(parts)
+	slices.SortStableFunc(ranked, func(a, b sketch.Item) int { return cmp.Compare(rank(b.Name), rank(a.Name)) })
+	ranked = ranked[:min(len(ranked), mostFields)]
+	for _, part := range parts {
+		if slices.Contains(ranked, part) {
+			fields = append(fields, Field{st.printer.Path(part.Name), st.printer.Text(part.Value), step(part.Name)})
+		}
+	}
+	if len(parts) > mostFields {
+		fields = append(fields, Field{Name: "and", Value: prose.Count(len(parts)-mostFields, "more field")})
+	}
+	return fields
+}
+
+// undated is [states.fields] without steps. It prefers the parts that change at some time.
+func (st *states) undated(parts []sketch.Item) []Field {
+	rank := func(path string) int {
+		if st.varying[path] {
+			return 1
+		}
+		return 0
+	}
+	return st.fields(parts, rank, func(string) int { return 0 })
 }
 
 // remarks returns further rows for the line of a step: what others have changed, or what has survived a crash.
 func (st *states) remarks(s *steps.Step) (text string) {
-	if st.foreign[s] != nil {
-		text = "\nchanged from outside before this step: " + wrapped(changeTexts(st.foreign[s]), indent)
+	foreign := st.changeTexts(st.foreign[s])
+	if foreign != nil {
+		text = "\nchanged from outside before this step: " + wrapped(foreign, indent)
 	}
 	if s.Trigger != steps.OnRestart {
 		return text
@@ -111,14 +183,11 @@ func (st *states) remarks(s *steps.Step) (text string) {
 	if s.After != nil && len(s.After.Fields()) == 0 && len(s.Previous.Fields()) > 0 {
 		return text + "\nhas none of its fields any more"
 	}
-	var kept []Field
-	for _, f := range s.After.Fields() {
-		if sketch.Equal(f.Value, s.Previous.Field(f.Name)) && !sketch.Equal(f.Value, st.byID[s.Node].first.Field(f.Name)) {
-			kept = append(kept, Field{Name: f.Name, Value: f.Value.String()})
-		}
-	}
-	if kept != nil {
-		text += "\nkeeps " + wrapped(kept, indent)
+	kept := slices.DeleteFunc(sketch.Parts(s.After), func(part sketch.Item) bool {
+		return !sketch.Equal(part.Value, s.Previous.At(part.Name)) || sketch.Equal(part.Value, st.byID[s.Node].first.At(part.Name))
+	})
+	if len(kept) > 0 {
+		text += "\nkeeps " + wrapped(st.undated(kept), indent)
 	}
 	return text
 }
@@ -128,11 +197,11 @@ func (st *states) first() (all []State) {
 	sameName := func(a, b sketch.Item) bool { return a.Name == b.Name }
 	for _, alike := range groupBy(st.nodes, func(a, b *biography) bool { return slices.EqualFunc(a.first.Fields(), b.first.Fields(), sameName) }) {
 		isCommon := func(f sketch.Item) bool {
-			return !slices.ContainsFunc(alike, func(b *biography) bool { return !sketch.Equal(b.first.Field(f.Name), f.Value) })
+			return !slices.ContainsFunc(alike, func(b *biography) bool { return !sketch.Equal(b.first.At(f.Name), f.Value) })
 		}
-		all = append(all, st.firstOf(alike, isCommon))
+		all = append(all, st.firstOf(alike, alike, isCommon))
 		for _, equal := range groupBy(alike, func(a, b *biography) bool { return sketch.Equal(a.first, b.first) }) {
-			all = append(all, st.firstOf(equal, func(f sketch.Item) bool { return !isCommon(f) }))
+			all = append(all, st.firstOf(equal, alike, func(f sketch.Item) bool { return !isCommon(f) }))
 		}
 	}
 	return slices.DeleteFunc(all, State.isEmpty)
@@ -155,19 +224,20 @@ func (st *states) numbering() string {
 	return "As a number, " + enumerate(all) + "."
 }
 
-// firstOf returns some fields in which the first states of nodes agree.
-func (st *states) firstOf(nodes []*biography, selected func(sketch.Item) bool) State {
+// firstOf returns some fields in which the first states of nodes agree. They are among those that are alike.
+func (st *states) firstOf(nodes, alike []*biography, selected func(sketch.Item) bool) State {
 	var ids []sim.NodeID
 	for _, b := range nodes {
 		ids = append(ids, b.id)
 	}
-	state := State{Nodes: st.names(ids)}
-	for _, f := range nodes[0].first.Fields() {
-		if selected(f) {
-			state.Fields = append(state.Fields, Field{Name: f.Name, Value: f.Value.String()})
-		}
-	}
-	return state
+	first := nodes[0].first
+	parts := slices.DeleteFunc(sketch.Parts(first), func(part sketch.Item) bool {
+		isNested := first.Field(part.Name) == nil
+		// A zero says something if another node has something else there.
+		isNews := len(nodes) < len(alike) || !isNested && !st.terse
+		return !selected(part) || part.Value.IsEmpty() && !isNews
+	})
+	return State{Nodes: st.names(ids), Fields: st.undated(parts)}
 }
 
 func (s State) isEmpty() bool { return s.Fields == nil && s.Notes == nil }
@@ -187,15 +257,22 @@ func groupBy[T any](all []T, same func(a, b T) bool) (groups [][]T) {
 
 // last returns the states of the nodes that the violation involves, without the fields that are constants.
 func (st *states) last(story *selection.Story) (all []State) {
+	var earlier []*biography
 	for _, b := range st.nodes {
 		if !st.isInvolved(b) {
 			continue
 		}
-		state := State{Nodes: st.name(b.id)}
-		for _, f := range b.last.Fields() {
-			if st.varying[f.Name] {
-				state.Fields = append(state.Fields, Field{f.Name, f.Value.String(), b.changedIn[f.Name]})
-			}
+		varying := slices.DeleteFunc(sketch.Parts(b.last), func(part sketch.Item) bool {
+			// A restart replaces the whole of a library, and most of it is the same as before.
+			replaced := b.lastChange(part.Name).order > 0 && !sketch.Equal(part.Value, b.first.At(part.Name))
+			return !st.varying[part.Name] && !replaced || st.terse && st.isAsAtTheStart(b, part)
+		})
+		order := func(path string) int { return b.lastChange(path).order }
+		step := func(path string) int { return b.lastChange(path).step }
+		state := State{Nodes: st.name(b.id), Fields: st.fields(varying, order, step)}
+		if st.terse {
+			st.referToEqual(state.Fields, varying, earlier)
+			earlier = append(earlier, b)
 		}
 		switch {
 		case b.down && state.Fields != nil:
@@ -207,6 +284,31 @@ func (st *states) last(story *selection.Story) (all []State) {
 		all = append(all, state)
 	}
 	return slices.DeleteFunc(all, State.isEmpty)
+}
+
+// referToEqual replaces the long values that an earlier node has too by its name.
+func (st *states) referToEqual(fields []Field, parts []sketch.Item, earlier []*biography) {
+	for _, part := range parts {
+		same := slices.IndexFunc(earlier, func(b *biography) bool { return sketch.Equal(b.last.At(part.Name), part.Value) })
+		i := slices.IndexFunc(fields, func(f Field) bool { return f.Name == st.printer.Path(part.Name) })
+		if same < 0 || i < 0 {
+			continue
+		}
+		reference := "as on " + st.name(earlier[same].id)
+		if len(fields[i].Value) > 2*len(reference) {
+			fields[i].Value = reference
+		}
+	}
+}
+
+// isAsAtTheStart reports whether a part of a node's last state is as it was in its first, and no other node differs from it
+// there. A queue is empty between all steps.
+func (st *states) isAsAtTheStart(b *biography, part sketch.Item) bool {
+	differs := func(other *biography) bool {
+		own := other.last.At(part.Name)
+		return own != nil && !sketch.Equal(own, part.Value)
+	}
+	return sketch.Equal(part.Value, b.first.At(part.Name)) && (part.Value.IsEmpty() || !slices.ContainsFunc(st.nodes, differs))
 }
 
 // isInvolved reports whether the violation is about a node. An assertion or a check may look at any of them.
@@ -222,7 +324,7 @@ func (st *states) isInvolved(b *biography) bool {
 
 // status returns what the method Status of a node has last said, unless the report has that elsewhere.
 func (st *states) status(b *biography) []string {
-	if b.down || st.stalled() || len(b.last.Fields()) == 1 && b.last.Field("status") != nil || st.recording.Drawn[int(b.id)] {
+	if b.down || st.stalled() || st.recording.Summarized[int(b.id)] || st.recording.Drawn[int(b.id)] {
 		return nil
 	}
 	end := st.end
@@ -245,7 +347,7 @@ func (st *states) routines(node sim.NodeID, all []selection.Routine) (notes []st
 		}
 		text := withActs(r.Last, st.trigger(r.Last), st.acts(r.Last, st.receiver))
 		text = strings.TrimPrefix(text, st.name(node)+" ")
-		changes := changesBetween(r.Last.Previous, r.Last.After)
+		changes := st.changesBetween(r.Last.Previous, r.Last.After)
 		switch {
 		case changes != nil:
 			text += "; " + oneLine(wrapped(changes, ""))

@@ -18,7 +18,7 @@ func (n *nodeRun) stillUnderWay(printed []*steps.Step) []string {
 	for _, s := range printed {
 		for _, sent := range s.Events(sim.SendEvent) {
 			if n.Arrival[sent.ID] == nil && !n.isLost(sent) {
-				messages = append(messages, fmt.Sprintf("%s to %s (%s)", sent.Name, n.name(sent.Peer), n.cite(sent)))
+				messages = append(messages, fmt.Sprintf("%s to %s (%s)", n.messages.Kind(sent.ID), n.name(sent.Peer), n.cite(sent)))
 			}
 		}
 	}

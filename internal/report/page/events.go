@@ -17,10 +17,19 @@ func shownEvents(r *scenarios.Result) []sim.TraceEvent {
 	w := friend.Of(r.World)
 	events := slices.Clone(r.World.Trace().Events)
 	hasKernels := r.World.HasMachines() || len(w.Children().Builds()) > 0
+	messages := explain.MessagesOf(r)
 	for i := range events {
 		e := &events[i]
 		e.At = shownAt(events, i)
-		named := w.Sketches().Texts[e.ID]
+		var named string
+		if e.Kind == sim.SendEvent || e.Kind == sim.DeliverEvent || e.Kind == sim.DropEvent {
+			e.Name = messages.Kind(e.ID)
+		}
+		if e.Kind == sim.SendEvent {
+			named = messages.Content(e.ID)
+		} else {
+			named = w.Sketches().Text(e.ID)
+		}
 		switch {
 		case e.Kind == sim.TimerEvent && hasKernels: // the names of their timers mean nothing to the author of a program
 			e.Name = ""

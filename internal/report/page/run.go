@@ -156,7 +156,7 @@ func (p *run) addOperations(r *scenarios.Result) {
 			op := &operations[len(p.Operations)]
 			p.Operations = append(p.Operations, operation{
 				Call: e.ID, Outcome: op.Outcome.String(),
-				Text:  cmp.Or(friend.Of(r.World).Sketches().Caption(op.Input), friend.Of(r.World).Sketches().Texts[e.ID], fmt.Sprint(op.Input)),
+				Text:  cmp.Or(friend.Of(r.World).Sketches().Caption(op.Input), friend.Of(r.World).Sketches().Text(e.ID), fmt.Sprint(op.Input)),
 				Wrong: wrong != 0 && op.Invoked == wrong, Evidence: evidence[op.Invoked],
 			})
 		case e.Kind == sim.ReturnEvent && len(returned) > 0 && returned[0] < len(p.Operations):

@@ -41,6 +41,7 @@ func (p *run) addStory(r *scenarios.Result, events []sim.TraceEvent) {
 // addHandlers gives each line of a run of nodes what its step has done, and the state after it.
 func (p *run) addHandlers(w *sim.World, events []sim.TraceEvent) {
 	handlers, drops := steps.Handlers(w), dropsOf(events)
+	states := newStates(handlers.Steps)
 	for i := range p.Lines {
 		l := &p.Lines[i]
 		l.Events = ownEvents(l, events)
@@ -57,9 +58,7 @@ func (p *run) addHandlers(w *sim.World, events []sim.TraceEvent) {
 			}
 		}
 		if !friend.Of(w).Sketches().Drawn[int(s.Node)] {
-			for _, f := range s.After.Fields() {
-				l.State = append(l.State, explain.Field{Name: f.Name, Value: f.Value.String()})
-			}
+			l.State = states.after(s)
 		}
 	}
 }

@@ -28,6 +28,10 @@ type Nodes struct {
 	Landmark func(*steps.Step) bool
 	// OnlyLandmarks says that no single step explains the run, so that a cut leaves nothing else.
 	OnlyLandmarks bool
+
+	// Whole says that the story is not cut, however long it is. That is for a run which can't be reduced to a list of steps,
+	// so that nothing has shown which of them don't matter.
+	Whole bool
 }
 
 // A Stall is a period without progress.
@@ -50,7 +54,7 @@ type Story struct {
 //   - Any other step that has an effect is printed, and so is the sender of each message that a printed step receives.
 //   - A step that only receives, sends or may have changed something unseen is printed if it is in the list, or if the
 //     story stays short. To ignore a message can be the bug.
-//   - A story that is still too long is cut.
+//   - A story that is still too long is cut, unless it must be whole.
 func (n Nodes) Choose() *Story {
 	if count(n.Steps, func(s *steps.Step) bool { return n.isListed(s) && hasEffect(s) }) > longStory {
 		n.ListEnd = 0 // the list is far from minimal, so it says little about which steps matter
@@ -83,7 +87,7 @@ func (n Nodes) Choose() *Story {
 	for _, alike := range series {
 		story.addFolds(alike, shown)
 	}
-	if len(story.Steps) > longStory {
+	if len(story.Steps) > longStory && !n.Whole {
 		n.cut(story)
 	}
 	return story

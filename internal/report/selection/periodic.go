@@ -40,29 +40,22 @@ func shapesOf(all []*steps.Step) map[*steps.Step]shape {
 
 func outlineOf(s *steps.Step) string {
 	var b strings.Builder
-	fmt.Fprintln(&b, s.Trigger, s.Event.Name, s.Event.Peer, s.Timer.Name, s.Duplicate)
+	fmt.Fprintln(&b, s.Trigger, s.Event.Name, s.Kind, s.Event.Peer, s.Timer.Name, s.Duplicate)
 	for _, act := range s.Acts {
 		e := act.Event
 		switch {
 		case e == nil:
-			fmt.Fprintln(&b, act.Report.Sequence, act.Report.Callback, argumentsOf(act.Report))
+			// A callback with other arguments is no repetition, since the test may remember each.
+			fmt.Fprintln(&b, act.Report.Sequence, act.Report.Callback, act.Report.Arguments)
 		case e.Kind == sim.NoteEvent || e.Kind == sim.RoleEvent:
 			fmt.Fprintln(&b, withoutDigits(e.Detail))
 		case e.Kind == sim.InvokeEvent:
 			fmt.Fprintln(&b, e.Kind)
 		default:
-			fmt.Fprintln(&b, e.Kind, e.Name, e.Peer)
+			fmt.Fprintln(&b, e.Kind, e.Name, act.Kind, e.Peer)
 		}
 	}
 	return b.String()
-}
-
-// argumentsOf returns those of a callback. With other arguments it is no repetition, since the test may remember each.
-func argumentsOf(r *sketch.Report) string {
-	if r.Callback == "" {
-		return ""
-	}
-	return r.Value
 }
 
 func withoutDigits(text string) string {

@@ -19,6 +19,7 @@ type Step struct {
 	At      time.Duration
 	Event   *sim.TraceEvent // that began it; of an outside call, the first that it made
 	Order   uint64          // the ID of the event with which it took effect: a message may wait in a mailbox
+	Kind    string          // inside the envelope that it receives, or ""
 	Timer   friend.Timer
 	Clock   string // what it has read on a clock that is wrong
 
@@ -49,9 +50,10 @@ const (
 	OnCrash // it crashes or halts
 )
 
-// An Act is one thing that a step does. One of its fields is set.
+// An Act is one thing that a step does. It has either an event or a report.
 type Act struct {
 	Event  *sim.TraceEvent
+	Kind   string // inside the envelope that it sends, or ""
 	Report *sketch.Report
 }
 
@@ -88,7 +90,7 @@ func Handlers(w *sim.World) *Run {
 	}
 	recording := friend.Of(w).Sketches()
 	g := grouper{
-		Run: run, world: w, handlers: recording.Handlers, reports: recording.Reports,
+		Run: run, world: w, handlers: recording.Handlers, reports: recording.Reports, kinds: recording.Kinds,
 		acting: make(map[sim.NodeID]*Step), states: make(map[sim.NodeID]*sketch.Value),
 	}
 	for i := range w.Trace().Events {
@@ -107,6 +109,7 @@ type grouper struct {
 	world    *sim.World
 	handlers []sketch.Handler // that have not ended
 	reports  []*sketch.Report // that are still to come
+	kinds    map[uint64]string
 
 	current *Step                        // of the running handler, or nil
 	acting  map[sim.NodeID]*Step         // the last in which the code of each node has run
@@ -162,7 +165,7 @@ func (g *grouper) begin(trigger Trigger, e *sim.TraceEvent) *Step {
 
 func (g *grouper) addDelivery(e *sim.TraceEvent) {
 	g.current = g.begin(OnDelivery, e)
-	g.current.Origin = g.Of[e.Cause]
+	g.current.Origin, g.current.Kind = g.Of[e.Cause], g.kinds[e.Cause]
 	g.current.Duplicate = g.Arrival[e.Cause] != nil
 	if !g.current.Duplicate {
 		g.Arrival[e.Cause] = e
@@ -218,7 +221,7 @@ func (g *grouper) author(e *sim.TraceEvent) *Step {
 }
 
 func (g *grouper) addAct(s *Step, e *sim.TraceEvent) {
-	s.Acts = append(s.Acts, Act{Event: e})
+	s.Acts = append(s.Acts, Act{Event: e, Kind: g.kinds[e.ID]})
 	g.Of[e.ID], g.acting[s.Node] = s, s
 }
 

@@ -1,0 +1,78 @@
+package sketch
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// Unwrap returns an envelope as a struct that is named by its kind, with the fields of what it carries: Vote{From:a Term:2} in
+// place of Packet{From:a Body:{Type:Vote Term:2}}. It returns nil if it can't find the kind in the message.
+func Unwrap(message *Value, kind string) *Value {
+	items, found := unwrap(message, kind, 0)
+	if !found {
+		return nil
+	}
+	return reuse(Value{kind: structKind, text: kind, typ: message.typ, items: items}, nil)
+}
+
+// unwrap returns the fields of a struct without the one that names the kind. The part that has that one is replaced by its
+// own fields.
+func unwrap(v *Value, kind string, depth int) (items []Item, found bool) {
+	const deepest = 3
+	v = cmp.Or(decodeJSON(v), v)
+	if v.kind != structKind && v.kind != mapKind || depth > deepest {
+		return nil, false
+	}
+	for i, item := range v.items {
+		var inside []Item
+		switch {
+		case item.Value.isScalar() && item.Value.text == kind:
+		case item.Value.kind == structKind && (item.Name == kind || item.Value.text == kind):
+			inside = item.Value.items
+		default:
+			continue
+		}
+		// Some envelopes name their kind twice, once for the transport and once in the library's own message.
+		rest := *v
+		rest.items = slices.Concat(v.items[:i], inside, v.items[i+1:])
+		again, found := unwrap(&rest, kind, depth+1)
+		if found {
+			return again, true
+		}
+		return rest.items, true
+	}
+	for i, item := range v.items {
+		inside, found := unwrap(item.Value, kind, depth+1)
+		if found {
+			return slices.Concat(v.items[:i], inside, v.items[i+1:]), true
+		}
+	}
+	return nil, false
+}
+
+// IsBinary reports whether a message says little apart from bytes that are no text.
+func IsBinary(message *Value) bool {
+	const fewFields = 3
+	if message == nil || message.kind != structKind {
+		return message != nil && message.binary
+	}
+	hasBytes, others := false, 0
+	for _, item := range message.items {
+		switch {
+		case item.Value.binary && !isDigest(item.Name):
+			hasBytes = true
+		case !item.Value.zero:
+			others++
+		}
+	}
+	return hasBytes && others <= fewFields
+}
+
+// isDigest reports whether a field has bytes that no decoder could make more readable.
+func isDigest(name string) bool {
+	name = strings.ToLower(name)
+	return slices.ContainsFunc([]string{"hash", "digest", "sig", "id", "key", "nonce"}, func(word string) bool {
+		return strings.Contains(name, word)
+	})
+}

@@ -1,0 +1,184 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/report/steps"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+// Messages names the messages of a recorded run.
+//
+// If most of those between its servers are in one envelope, they go by their inner kinds. Any other type keeps its name, even
+// if it has a field such as Kind: a ListRequest for the kind "Pod" is no Pod.
+type Messages struct {
+	events    []sim.TraceEvent
+	recording *sketch.Recording
+	envelope  string                   // the name of that type, or ""
+	opened    map[uint64]*sketch.Value // see value
+}
+
+// MessagesOf returns the messages of a recorded run.
+func MessagesOf(r *scenarios.Result) *Messages {
+	w := r.World
+	m := &Messages{recording: friend.Of(w).Sketches(), opened: make(map[uint64]*sketch.Value)}
+	if w.Trace() == nil {
+		return m
+	}
+	m.events = w.Trace().Events
+	if len(m.recording.Kinds) == 0 {
+		return m
+	}
+	var sent []*sim.TraceEvent
+	for i := range m.events {
+		if m.events[i].Kind == sim.SendEvent {
+			sent = append(sent, &m.events[i])
+		}
+	}
+	ofClient := func(e *sim.TraceEvent) bool { return w.Client(e.Node) > 0 || w.Client(e.Peer) > 0 }
+	betweenServers := slices.DeleteFunc(slices.Clone(sent), ofClient)
+	if len(betweenServers) > 0 {
+		sent = betweenServers
+	}
+	counts := make(map[string]int)
+	for _, e := range sent {
+		if m.recording.Kinds[e.ID] != "" {
+			counts[e.Name]++
+		}
+		if 2*counts[e.Name] > len(sent) {
+			m.envelope = e.Name
+		}
+	}
+	return m
+}
+
+// Kind returns what a report calls the message that an event sends, delivers or drops.
+func (m *Messages) Kind(event uint64) string {
+	e := &m.events[event-1]
+	if e.Kind != sim.SendEvent && e.Cause != 0 {
+		e = &m.events[e.Cause-1]
+	}
+	inner := m.recording.Kinds[e.ID]
+	if e.Kind != sim.SendEvent || e.Name != m.envelope || inner == "" {
+		return m.events[event-1].Name
+	}
+	if _, err := strconv.Atoi(inner); err == nil { // an enumeration without names
+		return e.Name + "(" + inner + ")"
+	}
+	return inner
+}
+
+// Content returns the text of a message that was sent, as a report would have it without any other.
+func (m *Messages) Content(sent uint64) string { return m.value(sent).String() }
+
+// value returns a message without its envelope, or nil if it describes itself.
+func (m *Messages) value(sent uint64) *sketch.Value {
+	value, kind := m.recording.Values[sent], m.Kind(sent)
+	if value == nil || value.TypeName() == kind {
+		return value
+	}
+	if m.opened[sent] == nil {
+		m.opened[sent] = cmp.Or(sketch.Unwrap(value, kind), value)
+	}
+	return m.opened[sent]
+}
+
+// message returns a message with its kind and its content.
+func (n *nodeRun) message(sent *sim.TraceEvent) string {
+	return n.withKind(sent, n.printer.Message(n.messages.value(sent.ID)))
+}
+
+// receivedMessage returns the message of a step. It is short if the line above has sent it, and nothing like it.
+func (n *nodeRun) receivedMessage(s *steps.Step) string {
+	const longDescription = 44
+	sent := n.event(s.Event.Cause)
+	if s.Origin == nil || n.numbers[s.Origin] == 0 || n.numbers[s.Origin] != n.numbers[s]-1 {
+		return n.message(sent)
+	}
+	isAlike := func(e *sim.TraceEvent) bool {
+		return e != sent && e.Peer == sent.Peer && n.messages.Kind(e.ID) == n.messages.Kind(sent.ID)
+	}
+	if slices.ContainsFunc(s.Origin.Events(sim.SendEvent), isAlike) {
+		return n.message(sent)
+	}
+	value := n.messages.value(sent.ID)
+	if value == nil && n.terse && !s.Drawn && len(sent.Detail) > longDescription {
+		return n.withKind(sent, "…")
+	}
+	return n.withKind(sent, n.printer.Recall(value))
+}
+
+// withKind returns the content of a message with its kind. The content is "" if the message describes itself.
+func (n *nodeRun) withKind(sent *sim.TraceEvent, content string) string {
+	if content == "" {
+		content = sketch.Abridge(sent.Detail, maxProse)
+	}
+	if sent.Name == "Output" {
+		content = unusedFields.Replace(content)
+	}
+	kind := n.messages.Kind(sent.ID)
+	name, _, _ := strings.Cut(kind, "[")
+	switch {
+	case content == "" || content == "{}" || content == name+"{}":
+		return kind
+	case strings.HasPrefix(content, name+"{"), slices.Contains([]string{"bool", "int", "string"}, name):
+		return content
+	case strings.HasPrefix(content, `{"type":"`+name+`"`), strings.HasPrefix(kind, sent.Name+"(") && strings.HasPrefix(content, sent.Name+"{"):
+		return content
+	case strings.HasPrefix(content, "{"):
+		return kind + content
+	}
+	return kind + " (" + content + ")"
+}
+
+// unusedFields removes the fields of a history.Output that are zero, since most kinds of operation have no use for them.
+var unusedFields = strings.NewReplacer(`{Value:"" Found:false Applied:false}`, "{}", " Applied:false}", "}")
+
+// sentMessage is [nodeRun.message] within a step. A long message that the step only passes on is not repeated.
+func (n *nodeRun) sentMessage(s *steps.Step, sent *sim.TraceEvent) string {
+	value := n.recording.Values[sent.ID]
+	if s.Trigger == steps.OnDelivery && value.IsLong() && sketch.Equal(value, n.recording.Values[s.Event.Cause]) {
+		return "the same " + n.messages.Kind(sent.ID)
+	}
+	return n.message(sent)
+}
+
+// remedy says how the messages of some steps can be made readable, if they are bytes or all alike.
+func (n *nodeRun) remedy(printed []*steps.Step) []string {
+	const fewest = 4
+	kinds := make(map[string]bool)
+	all, binary, answered := 0, 0, false
+	var last *sim.TraceEvent
+	for _, s := range printed {
+		for _, sent := range s.Events(sim.SendEvent) {
+			if s.Client || n.result.World.Client(sent.Peer) > 0 || s.Drawn {
+				continue
+			}
+			all++
+			last = sent
+			kinds[sent.Name+" "+n.recording.Kinds[sent.ID]] = true
+			answered = answered || s.Trigger == steps.OnDelivery && s.Event.Peer == sent.Peer
+			if sketch.IsBinary(n.messages.value(sent.ID)) {
+				binary++
+			}
+		}
+	}
+	switch {
+	case 2*binary > all && len(kinds) > 1:
+		return []string{"The messages are bytes. A function for World.DescribeWith can decode them for this report."}
+	case 2*binary > all:
+		return []string{"The messages are bytes. Send them in a type with the methods MessageKind (see sim.Kinded) and String, " +
+			"which help the search and this report, or decode them with World.DescribeWith."}
+	case all >= fewest && len(kinds) == 1 && answered && n.recording.Kinds[last.ID] == "":
+		return []string{fmt.Sprintf("All messages are of the kind %s. If that is an envelope, give it a method MessageKind "+
+			"(see sim.Kinded), so that the search can tell them apart.", last.Name)}
+	}
+	return nil
+}

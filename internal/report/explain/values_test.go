@@ -1,0 +1,380 @@
+package explain_test
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+	"unicode/utf8"
+
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// An adapter wraps a library, all of whose state is in one field.
+type adapter[T any] struct {
+	Library T
+	env     sim.Env
+	start   func(*adapter[T])
+	receive func(*adapter[T], sim.NodeID, sim.Message)
+}
+
+func (a *adapter[T]) Start(env sim.Env) {
+	a.env = env
+	if a.start != nil {
+		a.start(a)
+	}
+}
+
+func (a *adapter[T]) Receive(from sim.NodeID, m sim.Message) {
+	if a.receive != nil {
+		a.receive(a, from, m)
+	}
+}
+
+// changing returns the report of two nodes, each of which changes its library once in each of some steps.
+func changing[T any](t *testing.T, library func() T, steps int, change func(library T, node, step int)) string {
+	t.Helper()
+	return report(t, nil, func(w *sim.World) scenarios.Setup {
+		start := func(a *adapter[T]) {
+			for step := 1; step <= steps; step++ {
+				a.env.After(time.Duration(step)*time.Millisecond, func() {
+					a.env.Role("at work") // so that no step is folded
+					change(a.Library, int(a.env.ID()), step)
+				})
+			}
+		}
+		for _, name := range []string{"a", "b"} {
+			w.AddNode(name, func() sim.Node { return &adapter[T]{Library: library(), start: start} })
+		}
+		return failAt(w, time.Second)
+	})
+}
+
+// exchanging returns the world in which a sends the first message, and each is answered by the next.
+func exchanging(messages ...sim.Message) func(w *sim.World) scenarios.Setup {
+	return func(w *sim.World) scenarios.Setup {
+		left := messages
+		sendNext := func(a *adapter[int], to sim.NodeID, _ sim.Message) {
+			if len(left) > 0 {
+				a.Library += len(left) // by another amount each time, so that no step is folded
+				a.env.Send(to, left[0])
+				left = left[1:]
+			}
+		}
+		start := func(a *adapter[int]) { sendNext(a, 2, nil) }
+		w.AddNode("a", func() sim.Node { return &adapter[int]{start: start, receive: sendNext} })
+		w.AddNode("b", func() sim.Node { return &adapter[int]{receive: sendNext} })
+		return failAt(w, time.Second)
+	}
+}
+
+func expectNoParts(t *testing.T, got string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if strings.Contains(got, part) {
+			t.Errorf("want no %q in\n%s", part, got)
+		}
+	}
+}
+
+func expectShortLines(t *testing.T, got string) {
+	t.Helper()
+	for line := range strings.Lines(got) {
+		if utf8.RuneCountInString(line) > 276 {
+			t.Errorf("a line has %d characters: %s", utf8.RuneCountInString(line), line)
+		}
+	}
+}
+
+func ending(report string) string {
+	_, end, _ := strings.Cut(report, "At the end:")
+	return end
+}
+
+type digest [32]byte
+
+func digestOf(n int) digest { return sha256.Sum256([]byte{byte(n)}) }
+
+func TestEndOfALibraryHasWhatChangedAndNoConstant(t *testing.T) {
+	type consensus struct {
+		Genesis, Chain, Policy digest
+		Round                  int
+		Fees, Schema, Licence  digest
+	}
+	type engine struct{ Core struct{ Consensus consensus } }
+	library := func() *engine {
+		e := new(engine)
+		e.Core.Consensus = consensus{digestOf(1), digestOf(2), digestOf(3), 0, digestOf(4), digestOf(5), digestOf(6)}
+		return e
+	}
+	got := changing(t, library, 1, func(e *engine, node, _ int) { e.Core.Consensus.Round = 6 + node })
+	expectParts(t, got, "Consensus.Genesis 0x4bf5122f…", "  Consensus.Round 0 → 7")
+	expectParts(t, ending(got), "a: Consensus.Round 7 (step 1)", "b: Consensus.Round 8 (step 2)")
+	expectNoParts(t, ending(got), "Genesis")
+}
+
+func TestLargeTableShowsTheEntryThatDiffers(t *testing.T) {
+	type shard struct {
+		Owner string
+		Epoch int
+	}
+	library := func() map[int]shard { return make(map[int]shard) }
+	got := changing(t, library, 1, func(table map[int]shard, node, _ int) {
+		for i := range 640 {
+			table[i] = shard{"a", 1}
+		}
+		table[317] = shard{"a", node}
+	})
+	expectParts(t, ending(got), `a: Library {317:{Owner:"a" Epoch:1} (639 more)}`, `b: Library {317:{Owner:"a" Epoch:2} (639 more)}`)
+}
+
+func TestObjectWithSeveralPointersChangesOnce(t *testing.T) {
+	type peer struct{ Acknowledged int }
+	type cluster struct {
+		Leader *peer
+		ByName map[string]*peer
+		All    []*peer
+		Locked *peer
+	}
+	library := func() *cluster {
+		p := new(peer)
+		return &cluster{p, map[string]*peer{"p": p}, []*peer{p}, p}
+	}
+	got := changing(t, library, 2, func(c *cluster, _, step int) {
+		if step == 1 {
+			c.Leader.Acknowledged = 5
+		} else {
+			c.Leader = &peer{9}
+			c.Locked = c.Leader
+		}
+	})
+	steps, _, _ := strings.Cut(got, "At the end:")
+	if strings.Count(steps, "0 → 5") != 2 || strings.Count(steps, "5 → 9") != 4 {
+		t.Errorf("want the change of the object once for each node, and that of each pointer:\n%s", got)
+	}
+}
+
+func TestLinkedObjectsAreNamedAndKeepTheirOrder(t *testing.T) {
+	type item struct {
+		ID          struct{ Client, Clock int }
+		Left, Right *item
+		Letter      string
+	}
+	type text struct{ Start *item }
+	got := changing(t, func() *text { return new(text) }, 30, func(text *text, node, step int) {
+		added := &item{Letter: string(rune('a' + step%26)), Right: text.Start}
+		added.ID.Client, added.ID.Clock = node, step
+		if text.Start != nil {
+			text.Start.Left = added
+		}
+		text.Start = added
+	})
+	expectParts(t, got, "item[1,29].Left nil → item[1,30]", `Right:item[1,29] Letter:"e"}`, "[item[1,30] item[1,29] item[1,28]")
+	if len(got) > 60*350 {
+		t.Errorf("60 insertions take %d bytes:\n%s", len(got), got)
+	}
+}
+
+func TestValueWithExponentiallyManyPathsIsQuick(t *testing.T) {
+	type layer struct {
+		Version int
+		Below   [4]any
+	}
+	library := func() *layer {
+		top := new(layer)
+		for range 7 {
+			top = &layer{Below: [4]any{top, top, top, top}}
+		}
+		return top
+	}
+	got := changing(t, library, 1, func(l *layer, _, _ int) { l.Below[3].(*layer).Version++ })
+	expectShortLines(t, got)
+	if strings.Count(got, "Version 0 → 1") != 2 || len(got) > 6000 {
+		t.Errorf("%d bytes:\n%s", len(got), got)
+	}
+}
+
+func TestJSONInAStateChangesByItsFields(t *testing.T) {
+	got := changing(t, func() *[]byte { return new([]byte) }, 2, func(saved *[]byte, _, step int) {
+		*saved = fmt.Appendf(nil, `{"cluster":"production-eu-west","members":["a","b","c"],"term":%d,"password":"hunter2"}`, step)
+	})
+	expectParts(t, got, "Library.term 1 → 2", "password:***")
+	expectNoParts(t, got, "hunter2", `\"`)
+}
+
+type Wire struct {
+	Type                  string
+	Term                  int
+	Granted               bool
+	Block, Parent         digest
+	Entries, Context, Tag []string
+}
+
+func TestEnvelopeIsNamedByItsKindAndLacksUnusedFields(t *testing.T) {
+	got := report(t, nil, exchanging(
+		Wire{Type: "Propose", Term: 1, Block: digestOf(1)}, Wire{Type: "Vote", Term: 1, Granted: true},
+		Wire{Type: "Propose", Term: 2, Block: digestOf(2)}, Wire{Type: "Vote"},
+	))
+	// A refusal is news, since another vote is granted.
+	expectParts(t, got, "sends Propose{Term:1 Block:0x4bf5122f…} to b", "a receives Vote{Term:0 Granted:false} from b", "zero or empty")
+	expectNoParts(t, got, "Wire", "Context", "MessageKind")
+}
+
+func TestOneofAndJSONAreNamedByTheirKinds(t *testing.T) {
+	type prepare struct {
+		Prepare *Elect `protobuf:"bytes,1,opt,name=prepare,proto3,oneof"`
+	}
+	type Request struct {
+		Sum any `protobuf_oneof:"sum"`
+	}
+	got := report(t, nil, exchanging(&Request{&prepare{&Elect{1}}}))
+	expectParts(t, got, "b receives Prepare{Who:a} from a")
+
+	encoded, _ := json.Marshal(map[string]any{"src": "n1", "body": map[string]any{"type": "read_ok", "value": 3}})
+	got = report(t, nil, exchanging(encoded))
+	expectParts(t, got, `b receives read_ok{value:3 src:"n1"} from a`)
+}
+
+func TestFieldNamedKindDoesNotRenameOneTypeAmongOthers(t *testing.T) {
+	type List struct{ Kind string }
+	got := report(t, nil, exchanging(List{"Pod"}, Next{}, Elect{}))
+	expectParts(t, got, `b receives List{Kind:"Pod"} from a`)
+}
+
+func TestReportNamesTheRemedyForBytesAndForOneKind(t *testing.T) {
+	type Frame struct{ A, B int }
+	got := report(t, nil, exchanging([]byte{8, 1}, []byte{8, 2}))
+	expectParts(t, got, "The messages are bytes.", "MessageKind", "DescribeWith")
+	got = report(t, nil, exchanging(Frame{1, 0}, Frame{2, 0}, Frame{1, 1}, Frame{2, 1}))
+	expectParts(t, got, "All messages are of the kind Frame.", "MessageKind")
+	got = report(t, nil, exchanging(Frame{1, 0}, Next{}, Frame{1, 1}, Next{}))
+	expectNoParts(t, got, "MessageKind")
+}
+
+func TestBusyStepKeepsAllThatItSends(t *testing.T) {
+	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+		addMember(w, "a", member{start: func(m *member) {
+			for i := range 100 {
+				m.env.Log("looks at %d: %s", i, strings.Repeat("so it goes, ", 20))
+				if i == 50 {
+					m.env.Send(2, Elect{})
+				}
+			}
+		}})
+		addMember(w, "b", member{})
+		return failAt(w, time.Second)
+	})
+	expectParts(t, got, "(77 more, which send Elect to b)")
+	expectShortLines(t, got)
+}
+
+func TestLongStoryAbridgesWhatItHasShown(t *testing.T) {
+	type Entry struct {
+		Index, Term int
+		Command     string
+	}
+	type Append struct{ Entries []Entry }
+	var log []Entry
+	var messages []sim.Message
+	for i := 1; i <= 60; i++ {
+		log = append(log, Entry{i, 1, fmt.Sprintf("transfer %d from the first account", i)})
+		messages = append(messages, Append{log[max(0, i-3):]}, Next{})
+	}
+	got := report(t, nil, exchanging(messages...))
+	expectParts(t, got, `sends Append{Entries:[{Index:8 …} {Index:9 …} {Index:10 Term:1 Command:"transfer 10 from the first account"}]} to b`,
+		"b receives Append{…} from a", "… stands for what was printed before.")
+	for _, e := range log {
+		if strings.Count(got, `"`+e.Command+`"`) != 1 {
+			t.Fatalf("want %q once in\n%s", e.Command, got)
+		}
+	}
+}
+
+func TestCopiesThatChangeTogetherAreNamedOnce(t *testing.T) {
+	type engine struct {
+		Term, SavedTerm, Commit int
+		CallStats               struct{ Reads int }
+	}
+	got := changing(t, func() *engine { return new(engine) }, 90, func(e *engine, _, step int) {
+		e.Term, e.SavedTerm, e.Commit = step, step, step/2
+		e.CallStats.Reads++
+	})
+	expectParts(t, got, "only the first: Library.Term = Library.SavedTerm.", "Library{Term 7 → 8, Commit 3 → 4}", "changes of statistics")
+	expectNoParts(t, got, "SavedTerm 7", "Reads 7")
+}
+
+// A summarized node hides its fields, and has a status in their place.
+type summarized struct {
+	Library struct{ term, commit int } `seedbed:"-"`
+}
+
+func (s *summarized) Start(env sim.Env)               { env.After(time.Millisecond, func() { s.Library.commit = 4 }) }
+func (s *summarized) Receive(sim.NodeID, sim.Message) {}
+
+func (s *summarized) Status() string {
+	return fmt.Sprintf("follower, term %d, commit index %d", s.Library.term, s.Library.commit)
+}
+
+func TestStatusReplacesHiddenFields(t *testing.T) {
+	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+		w.AddNode("a", func() sim.Node { return new(summarized) })
+		return failAt(w, time.Second)
+	})
+	expectParts(t, got, "a: status follower, term 0, commit index 0", "  commit index 0 → 4\n")
+	expectNoParts(t, got, "Library")
+}
+
+type Snapshot struct {
+	Index int
+	Data  []byte
+	Text  string
+	Keys  []int
+}
+
+// snapshots returns a world in which nine snapshots are made and sent, each with three parts of a size.
+func snapshots(size int) *scenarios.Scenario {
+	return scenarios.New("snapshots", func(w *sim.World) scenarios.Setup {
+		var messages []sim.Message
+		for i := range 9 {
+			messages = append(messages, Snapshot{i, make([]byte, size), strings.Repeat("x", size), make([]int, size/8)})
+		}
+		return exchanging(messages...)(w)
+	})
+}
+
+func TestHugeMessagesAreCutBeforeTheyAreFormatted(t *testing.T) {
+	r, err := snapshots(1<<20).Run(t.Context(), scenarios.Config{Record: true, Plan: faults.Plan{}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range r.World.Trace().Events {
+		if len(e.Detail) > 20<<10 {
+			t.Fatalf("the trace has a text of %d bytes", len(e.Detail))
+		}
+	}
+	got := explain.Run(r).Story()
+	expectParts(t, got, "sends Snapshot{Index:8", "1048576 bytes", "1,048,576 bytes in all")
+	expectShortLines(t, got)
+}
+
+// BenchmarkReportOfHugeMessages records and explains a run with messages of 10 MB. Its baseline only makes the run.
+func BenchmarkReportOfHugeMessages(b *testing.B) {
+	for _, name := range []string{"baseline", "report"} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				r, err := snapshots(10<<20/3).Run(b.Context(), scenarios.Config{Record: name == "report", Plan: faults.Plan{}})
+				if err != nil {
+					b.Fatal(err)
+				}
+				if name == "report" && explain.Run(r).Story() == "" {
+					b.Fatal("no story")
+				}
+			}
+		})
+	}
+}
