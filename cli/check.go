@@ -11,6 +11,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/checkers/workload"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/textfile"
@@ -152,6 +153,8 @@ be a directory of Jepsen's store, or - for standard input.`,
 			}
 			if outputs.html != "" || porcupine != "" {
 				checked.History = q.Prepared(recording.History)
+				checked.Faults = friend.Of(recording).Faults()
+				checked.Initial = checked.History.Len() - recording.History.Len()
 			}
 			unwritten := a.writeCheckPages(c.Context(), checked, &outputs.html, &porcupine)
 			a.exitWith(j.Verdict)

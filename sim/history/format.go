@@ -41,6 +41,7 @@ type Recording struct {
 type remarks struct {
 	notes  []string
 	doubts friend.Doubts
+	faults []friend.RecordedFault
 }
 
 // Notes returns what was ignored or assumed, such as extra fields. Show them to the user.

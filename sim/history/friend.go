@@ -16,3 +16,11 @@ func (r friendRecording) Doubts() friend.Doubts {
 	}
 	return r.remarks.doubts
 }
+
+// Faults returns those that the file records, in the order of its lines.
+func (r friendRecording) Faults() []friend.RecordedFault {
+	if r.remarks == nil {
+		return nil
+	}
+	return r.remarks.faults
+}

@@ -6,6 +6,8 @@ import (
 	"io"
 	"strings"
 	"time"
+
+	"seedbed.example/internal/base/friend"
 )
 
 // A jepsenEvent is an event of Jepsen, from a map in EDN, an object in JSON or a line of a log.
@@ -310,6 +312,9 @@ func isNemesis(process *value) bool { return string(process.name()) == "nemesis"
 // ignore notes the event of a process that is a keyword. Faults have the type :info, and any name.
 func (d *jepsenDecoder) ignore(e *jepsenEvent, ofData bool, line int) {
 	nemesis := isNemesis(e.process)
+	if nemesis {
+		d.noteFault(e)
+	}
 	if ofData {
 		d.others.add([]byte(e.process.String() + " " + e.f.String()))
 	} else if !nemesis {
@@ -323,6 +328,23 @@ func (d *jepsenDecoder) ignore(e *jepsenEvent, ofData bool, line int) {
 		d.rec.doubt(kind, line, "ignored %v %v of the process %s: want a number as the process of an operation",
 			e.typ, e.f, e.process.excerpt())
 	}
+}
+
+// noteFault keeps an event of the nemesis, which only pages show.
+func (d *jepsenDecoder) noteFault(e *jepsenEvent) {
+	const mostFaults, longestText = 100_000, 400
+	if len(d.rec.faults) == mostFaults {
+		return
+	}
+	_ = e.readTime() // a bad one is no reason to refuse the file
+	fault := friend.RecordedFault{Name: string(e.f.name()), At: e.at, After: d.rec.sequence}
+	if !e.value.isNil() {
+		fault.Value = e.value.String()
+	}
+	if len(fault.Value) > longestText {
+		fault.Value = strings.ToValidUTF8(fault.Value[:longestText], "") + "…"
+	}
+	d.rec.faults = append(d.rec.faults, fault)
 }
 
 // isNeverAFault reports whether a function is certain to operate on the data. A nemesis may well

@@ -118,6 +118,10 @@ const sinceEpoch = 30 * 365 * 24 * time.Hour
 
 // countFrom makes times since the epoch count from the earliest one. Missing times stay 0.
 func (r *Recording) countFrom(earliest time.Duration) {
+	faults := r.remarks.faults
+	for i := 0; earliest >= sinceEpoch && i < len(faults); i++ {
+		faults[i].At = max(0, faults[i].At-earliest)
+	}
 	for _, h := range []*History{r.History, r.ByTime} {
 		for i := 0; earliest >= sinceEpoch && h != nil && i < h.Len(); i++ {
 			op := &h.operations[i]

@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/models"
@@ -30,6 +32,9 @@ type Check struct {
 	Notation func(string) string // respells the values in a text as the file has them
 
 	Metadata func(*history.Operation) string // what else is known of an operation; it may be nil
+
+	Faults  []friend.RecordedFault // that its file records
+	Initial int                    // how many operations History has before those of the file
 }
 
 // mostOperations is how many operations of a history the page has, besides those that show its violation.
@@ -48,8 +53,9 @@ func (c *Check) Write(out io.Writer) error {
 	if len(shown) < c.History.Len() {
 		p.Recorded += fmt.Sprintf(". This page has %s of them", prose.Large(len(shown)))
 	}
-	c.addOperations(p, shown)
-	c.addStory(p)
+	faults := c.shownFaults(shown)
+	c.addOperations(p, shown, faults)
+	c.addStory(p, faults)
 	return Viewer(p.Title, []*run{p}).Write(out)
 }
 
@@ -131,8 +137,8 @@ func (c *Check) shownOperations() (shown []shownOperation) {
 	return shown
 }
 
-// addOperations adds a lane for each client, and the events of the calls and returns.
-func (c *Check) addOperations(p *run, shown []shownOperation) {
+// addOperations adds a lane for each client, and the events of the calls and returns, with the faults between them.
+func (c *Check) addOperations(p *run, shown []shownOperation, faults []*shownFault) {
 	type moment struct {
 		order     uint64
 		operation int // an index of shown
@@ -157,7 +163,14 @@ func (c *Check) addOperations(p *run, shown []shownOperation) {
 	slices.SortFunc(moments, func(a, b moment) int { return cmp.Compare(a.order, b.order) })
 	origin, timed := timeOrigin(shown)
 
+	waiting := faults
+	addFaultsBefore := func(order uint64) {
+		for ; len(waiting) > 0 && waiting[0].After < order; waiting = waiting[1:] {
+			p.addFault(waiting[0], origin, timed)
+		}
+	}
 	for _, m := range moments {
+		addFaultsBefore(m.order)
 		op, drawn := shown[m.operation], &p.Operations[m.operation]
 		id := uint64(len(p.Events) + 1)
 		at, kind, name, cause := op.Call, sim.InvokeEvent, drawn.Text, uint64(0)
@@ -182,6 +195,8 @@ func (c *Check) addOperations(p *run, shown []shownOperation) {
 			int64(p.End), p.text(string(kind)), lanes[op.Client], 0, int64(cause), p.text(name), none, none,
 		})
 	}
+	addFaultsBefore(math.MaxUint64)
+	p.addFaultSpans(faults)
 }
 
 // exactTimes is the number of nanoseconds up to which the script of a page can count.
@@ -221,7 +236,7 @@ func (c *Check) answer(op *history.Operation) string {
 }
 
 // addStory adds the lines about the operations of the counterexample. Without one, the diagram has all operations.
-func (c *Check) addStory(p *run) {
+func (c *Check) addStory(p *run, faults []*shownFault) {
 	at := func(event uint64) time.Duration { return time.Duration(p.Events[event-1][0]) }
 	hasEvidence := slices.ContainsFunc(p.Operations, func(o operation) bool { return o.Evidence })
 	for _, o := range p.Operations {
@@ -242,6 +257,7 @@ func (c *Check) addStory(p *run) {
 			p.Lines = append(p.Lines, line{At: at(o.Return), Event: o.Return, Text: text, Violation: o.Wrong})
 		}
 	}
+	p.addFaultLines(faults, hasEvidence)
 	slices.SortFunc(p.Lines, func(a, b line) int { return cmp.Compare(a.Event, b.Event) })
 	if len(c.Violations) > 0 {
 		sentence, _, _ := strings.Cut(c.Violations[0].Message, "\n")
