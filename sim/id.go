@@ -27,3 +27,6 @@ func (id NodeID) String() string {
 
 // WithPort returns the same node's address with a port.
 func (id NodeID) WithPort(port uint64) NodeID { return id.Node() | NodeID(port<<nodeBits) }
+
+// GoString returns the ID as Go code, in which it is a decimal number. Package rapid prints what it draws in this way.
+func (id NodeID) GoString() string { return "sim.NodeID(" + strconv.FormatUint(uint64(id), 10) + ")" }

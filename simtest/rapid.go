@@ -38,6 +38,8 @@ import (
 //
 // If it compares answers by itself, it should count them with [sim.World.Examined].
 //
+// To draw only sizes and settings, and leave the rest to a [scenarios.Setup], use [RapidRun].
+//
 // Draw from rt between runs of the world, never inside a node or process: these have a
 // Rand of their own, whose seed rapid draws.
 func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
@@ -73,7 +75,7 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 		p.noteNondeterminism(t, "two runs of one check differ", search.realCode)
 	}
 	facts := search.facts()
-	facts.Doubt = search.shortfall()
+	facts.Doubt = p.shortfall(t, search.tally.Runs)
 	p.conclude(t, facts)
 }
 

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"flag"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -185,7 +187,22 @@ func (l actionLog) Write(entry []byte) (int, error) {
 	case label == "action": // of T.Repeat
 		friend.Of(l.world).NoteTestAction("action "+value, false)
 	default:
-		friend.Of(l.world).NoteTestAction(label+" = "+prose.FirstLines(value, 1), true)
+		friend.Of(l.world).NoteTestAction(label+" = "+l.withNames(prose.FirstLines(value, 1)), true)
 	}
 	return len(entry), nil
+}
+
+// drawnNode matches the text of [sim.NodeID.GoString].
+var drawnNode = regexp.MustCompile(`sim\.NodeID\((\d+)\)`)
+
+// withNames returns a drawn value with the names of its nodes.
+func (l actionLog) withNames(value string) string {
+	nodes := len(l.world.Servers()) + len(l.world.Clients())
+	return drawnNode.ReplaceAllStringFunc(value, func(text string) string {
+		number, _ := strconv.Atoi(drawnNode.FindStringSubmatch(text)[1])
+		if number < 1 || number > nodes {
+			return text
+		}
+		return l.world.Name(sim.NodeID(number))
+	})
 }

@@ -19,7 +19,7 @@ type rapidSource struct {
 }
 
 func newRapidSource(rt *rapid.T) *rapidSource {
-	quiet := withoutLog(rt)
+	quiet := withoutLog(rt, "choices of the world")
 	s := &rapidSource{seed: rapid.Uint64().Draw(quiet, "")}
 	s.drawnSource = newDrawnSource(s.seed, func(_ *choice.Topic, n uint64) uint64 { return s.drawOne(quiet, n) })
 	return s
@@ -52,11 +52,11 @@ func (s *rapidSource) rethrow() {
 
 // withoutLog returns a T that draws from the same bits and logs nothing. A run has
 // hundreds of choices; the report shows what they have done.
-func withoutLog(rt *rapid.T) *rapid.T {
+func withoutLog(rt *rapid.T, label string) *rapid.T {
 	return rapid.Custom(func(inner *rapid.T) hidden {
 		bit.Draw(inner, "") // a generator must draw something
 		return hidden{inner}
-	}).Draw(rt, "choices of the world").T
+	}).Draw(rt, label).T
 }
 
 // hidden is a T that rapid logs as a short note.

@@ -42,8 +42,8 @@ func (s *rapidSearch) endIfLate() {
 
 // shortfall returns a reason if rapid has made fewer checks than it was asked to, because the deadline of the test was
 // near. Rapid would let the test pass.
-func (s *rapidSearch) shortfall() reason.Reason {
-	s.t.Helper()
+func (p *property) shortfall(t *testing.T, held uint64) reason.Reason {
+	t.Helper()
 	checks := flag.Lookup("rapid.checks")
 	if checks == nil { // the test has replaced flag.CommandLine
 		return reason.Reason{}
@@ -51,14 +51,14 @@ func (s *rapidSearch) shortfall() reason.Reason {
 	wanted, _ := strconv.ParseUint(checks.Value.String(), 10, 64)
 	if testing.Short() {
 		const shortDivisor = 5 // as in rapid
-		s.property.note(s.t, fmt.Sprintf("%d of %d checks, because of -short", wanted/shortDivisor, wanted))
+		p.note(t, fmt.Sprintf("%d of %d checks, because of -short", wanted/shortDivisor, wanted))
 		wanted /= shortDivisor
 	}
-	if s.tally.Runs >= wanted {
+	if held >= wanted {
 		return reason.Reason{}
 	}
 	return reason.Newf(reason.Incomplete, "out of time after %d of %d checks, which held: "+
-		"lower -rapid.checks, or add -timeout 0", s.tally.Runs, wanted)
+		"lower -rapid.checks, or add -timeout 0", held, wanted)
 }
 
 // passOnTestCalls does what a call of t or rt from within the world was meant to do. A node, client or machine has a stack

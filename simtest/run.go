@@ -141,6 +141,7 @@ type property struct {
 	settings    settings
 	served      string         // see nextRun
 	wantsFaults bool           // its options do
+	drawn       bool           // rapid has drawn its world, so no repro file can describe a run
 	debugged    bool           // a debugger has been opened
 	brokenSetup bool           // that has been reported
 	summary     export.Summary // of its results so far
@@ -153,6 +154,11 @@ type property struct {
 
 func newProperty(t testing.TB, world World) *property {
 	p := &property{owner: t, state: watch(t), test: t.Name()}
+	p.setWorld(world)
+	return p
+}
+
+func (p *property) setWorld(world World) {
 	p.scenario = scenarios.New(packagePath()+"."+p.test, func(w *sim.World) scenarios.Setup {
 		setup := world(w)
 		if len(w.Servers()) == 0 && p.wantsFaults {
@@ -163,7 +169,6 @@ func newProperty(t testing.TB, world World) *property {
 		p.ownFaults.Store(setup.Faults != "")                                          //seedbed:allow only for a note
 		return setup
 	})
-	return p
 }
 
 // withKnownNames adds to an error about an unknown name the names that exist. From any other it removes secrets.

@@ -87,6 +87,10 @@ var toys = []testing.InternalTest{
 	{Name: "TestRapidNeverRuns", F: func(t *testing.T) {
 		Rapid(t, func(_ *rapid.T, w *sim.World) { w.Go("client", func(p *sim.Process) { p.Always("it ran", false) }) })
 	}},
+	{Name: "TestRapidRun", F: func(t *testing.T) { RapidRun(t, 20, drawnRegister(rapid.Bool())) }},
+	{Name: "TestRapidRunHolds", F: func(t *testing.T) { RapidRun(t, 3, drawnRegister(rapid.Just(true))) }},
+	{Name: "TestRapidRunImpossible", F: impossibleWorlds},
+	{Name: "TestRapidLongStory", F: func(t *testing.T) { Rapid(t, longStory) }},
 	{Name: "TestRapidOwnFailure", F: ownFailures},
 	{Name: "TestRapidReactions", F: func(t *testing.T) { Rapid(t, reactingProperty) }},
 	{Name: "TestRapidSkips", F: func(t *testing.T) { Rapid(t, skippingProperty) }},

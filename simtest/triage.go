@@ -92,6 +92,9 @@ func (p *property) triage(t testing.TB) triage.Triage {
 		Unshrunk: os.Getenv("SEEDBED_INTERNAL_NO_SHRINKING") != "", // for the many failures in the tests of the lessons
 		Path:     func(r *store.Repro) string { return filepath.Join(dir, reproName(r)) },
 	}
+	if p.drawn {
+		how.Path, how.Unmeasured = nil, true
+	}
 	how.Shrink.Runs, how.Shrink.Workers = request.Runs, request.Workers
 	how.Shrink.KeepSymptom = p.settings.keepGoing
 	if p.served == "" { // a fuzz test has no worker processes

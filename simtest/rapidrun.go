@@ -1,0 +1,123 @@
+package simtest
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/search/explore"
+)
+
+// RapidRun is [Run] for a world whose sizes and settings rapid draws. Each check of rapid calls draw once, and runs the world
+// that it returns with this number of seeds. The world must not draw from rt.
+//
+//	simtest.RapidRun(t, 10, func(rt *rapid.T) simtest.World {
+//		servers := rapid.IntRange(1, 5).Draw(rt, "servers")
+//		return func(w *sim.World) scenarios.Setup { return cluster(w, servers) }
+//	})
+//
+// Rapid shrinks the draws of a failure, and saves them under testdata/rapid. The run is then shrunk and explained as those
+// of Run are, with its list of steps. More seeds make it likelier that a smaller world is found to fail too.
+func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
+	t.Helper()
+	p := newProperty(t, nil)
+	defer p.beginSummary()()
+	p.checkVariables(t)
+	p.noteVariablesOfRun(t)
+	switch {
+	case seeds == 0:
+		p.fatal(t, "simtest.Seeds(0) tests nothing: want at least 1")
+	case t.Failed():
+		t.Fatal("the worlds are not run, since rapid needs a test that has not failed yet")
+	}
+	p.drawn, p.settings.config.Mixed = true, true
+
+	search := &drawnSearch{t: t, property: p, seeds: seeds, draw: draw, saved: rapidFiles(t.Name()), lastStart: lastStart(t)}
+	defer search.reportFailure() // rapid ends the test if it finds one
+	rapid.Check(t, search.check)
+
+	t.Logf("%s of %s hold", prose.Count(search.tally.Runs, "run"), prose.Count(search.held, "world"))
+	p.noteMismatch(t, search.mismatch)
+	facts := &judge.Facts{Runs: search.tally.Runs, Basis: search.tally.Basis, Covered: search.tally}
+	facts.Doubt = p.shortfall(t, search.held)
+	p.conclude(t, facts)
+}
+
+// A drawnSearch is one call of [RapidRun].
+type drawnSearch struct {
+	t         *testing.T
+	property  *property // has the world of the latest check
+	seeds     Seeds
+	draw      func(*rapid.T) World
+	saved     []string  // the files of earlier failures
+	lastStart time.Time // of a check, or zero
+
+	held     uint64 // checks, before the first that has failed
+	tally    judge.Tally
+	mismatch *explore.Mismatch // the first run that was another when it was repeated
+
+	failed *explore.Report // the latest hunt with a failure
+	world  World           // of that hunt
+}
+
+// check hunts in one world.
+func (s *drawnSearch) check(rt *rapid.T) {
+	p := s.property
+	world := s.draw(rt)
+	if world == nil {
+		rt.Fatal("the function returns no world")
+	}
+	const firstSeeds = 1 << 30
+	first := uniform(withoutLog(rt, "first seed"), firstSeeds)
+	if s.failed == nil && s.held > 0 && !s.lastStart.IsZero() && time.Now().After(s.lastStart) {
+		return // it does not count, so the verdict says that the time has run out
+	}
+
+	p.setWorld(world)
+	h := p.newHunt()
+	h.From, h.Seeds = first, uint64(s.seeds)
+	h.Process = nil   // another process would draw another world
+	if s.t.Failed() { // rapid is making its last check, and the test can tell nothing more about the runs
+		h.Test = nil
+	}
+	if s.held < guarded {
+		h.Guarded = 1
+	}
+	report, err := h.Run(s.t.Context())
+
+	// Rapid shrinks a failure only to others with the same stack, so each kind has its own line here.
+	switch {
+	case report != nil && len(report.Failures) > 0:
+		s.failed, s.world = report, world
+		failure := &report.Failures[0]
+		rt.Fatalf("seed %d: %s", failure.Seed, headline(failure.Violations[0]))
+	case err != nil:
+		rt.Fatal(readable(withKnownNames(err).Error()))
+	case report.Diagnosis.Mistake.Exists():
+		p.failSetup(s.t, report.Diagnosis.Mistake, "")
+		s.t.FailNow() // and not rt, or rapid would shrink the world and save it
+	case len(report.Unknown) > 0:
+		rt.Fatalf("seed %d: unknown: %s", report.Unknown[0], readable(report.Reason()))
+	case s.failed == nil:
+		s.held++
+		s.tally.Add(&report.Tally)
+		if s.mismatch == nil {
+			s.mismatch = h.Repeat(s.t.Context(), report)
+		}
+	}
+}
+
+// reportFailure adds the report of Seedbed to that of rapid, if a run has failed.
+func (s *drawnSearch) reportFailure() {
+	s.t.Helper()
+	if s.failed == nil {
+		return
+	}
+	s.property.setWorld(s.world)
+	what := fmt.Sprintf("seed %d fails in the smallest world that rapid has found", s.failed.Failures[0].Seed)
+	s.property.fail(s.t, s.failed.FirstFailure(), what, rapidCommand(s.t.Name(), s.saved))
+}
