@@ -11,7 +11,7 @@ import (
 
 func TestRapidGuide(t *testing.T) {
 	p := readPage(t, "docs/guides/rapid.md")
-	code := only(t, p.code(), 6)
+	code := only(t, p.code(), 7)
 	if code[0] != read(t, clone()+"/examples/lease/rapid_test.go") {
 		t.Errorf("%s does not show examples/lease/rapid_test.go", p.name)
 	}
@@ -19,6 +19,7 @@ func TestRapidGuide(t *testing.T) {
 		checkExcerpt(t, p, block, read(t, clone()+"/examples/statemachine/store_test.go"))
 	}
 	checkExcerpt(t, p, code[3], run(t, clone(), "go doc ./simtest Rapid", 0))
+	checkExcerpt(t, p, code[6], run(t, clone(), "go doc ./simtest RapidRun", 0))
 
 	dir := emptyDirectory(t)
 	test := filepath.Join(dir, "rapid_test.go")
