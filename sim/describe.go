@@ -50,7 +50,7 @@ const maxDepth = 10
 // A description ends after about so many bytes, and a string in it after so many. A snapshot of megabytes then costs a trace
 // as little as any other message.
 const (
-	maxDescription = 16 << 10
+	maxDescription = 4 << 10
 	maxString      = 4 << 10
 )
 

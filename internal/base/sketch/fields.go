@@ -59,11 +59,26 @@ func (c *card) draw(state *Value) []Part {
 	var s Sketch
 	for _, r := range rows {
 		if slices.Contains(latest, r) {
-			s.Field(r.Name, "%s", r.Value.within(2*Width))
+			s.Field(label(r, latest), "%s", new(Printer).former(r.Value, 2*Width))
 		}
 	}
 	c.parts = s.Parts
 	return c.parts
+}
+
+// label returns the name of a row. A long one lacks as much of its beginning as leaves it clear among those that are shown.
+func label(r row, shown []row) string {
+	const longest = 20
+	parts := PartsOf(r.Name)
+	for len(parts) > 1 && len(strings.Join(parts, ".")) > longest {
+		shorter := parts[1:]
+		isAlike := func(other row) bool { return other != r && strings.HasSuffix(other.Name, "."+strings.Join(shorter, ".")) }
+		if strings.Contains(parts[0], "[") || slices.ContainsFunc(shown, isAlike) { // an index says which element it is
+			break
+		}
+		parts = shorter
+	}
+	return strings.Join(parts, ".")
 }
 
 // appendRows appends an item, or its last parts if it is too long.

@@ -60,6 +60,9 @@ func (r *Recording) End(event uint64) {
 func (r *Recording) Read(id int, node any) {
 	r.States[id] = r.reader.state(uint64(id), node, r.States[id])
 	r.Partial = r.Partial || r.reader.partial
+	if r.cards[id] == nil { // a card that is first needed later must know which fields are constants
+		r.Card(id)
+	}
 }
 
 // Adopt makes the sketch of a node its latest state.

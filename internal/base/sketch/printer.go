@@ -58,7 +58,7 @@ func (p *Printer) Message(v *Value) string { return p.print(v, maxText, true, li
 func (p *Printer) Change(c Change) (before, after string) {
 	areStrings := c.Old != nil && c.New != nil && c.Old.kind == stringKind && c.New.kind == stringKind
 	if !areStrings || isID(c.New.text) || mayBeJSON(c.Old) != mayBeJSON(c.New) {
-		return p.former(c.Old), p.Text(c.New)
+		return p.former(c.Old, maxText/4), p.Text(c.New)
 	}
 	same := 0
 	for same < min(len(c.Old.text), len(c.New.text)) && c.Old.text[same] == c.New.text[same] {
@@ -82,8 +82,7 @@ func (p *Printer) Change(c Change) (before, after string) {
 }
 
 // former returns a value that is gone. It needs little room, since it was printed when it was new.
-func (p *Printer) former(v *Value) string {
-	const room = maxText / 4
+func (p *Printer) former(v *Value, room int) string {
 	if p.terse && v != nil && !v.isScalar() && v.size > terseLength/2 && p.shown[p.census.classOf(v)] > 0 {
 		p.used.Repeats = true
 		return "…"

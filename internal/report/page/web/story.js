@@ -113,10 +113,15 @@ function drawLine(run, line, short, onclick) {
  */
 function drawStates(run, title, states, open) {
   const drawField = (/** @type {import('./run.js').Field} */ f) =>
-    html('span', {}, `${f.name} `, html('b', {}, f.value), f.step ? withCitations(run, ` (step ${f.step})`) : '')
+    html('span', { class: 'variable' }, `${f.name} `, html('b', {}, f.value), f.step ? withCitations(run, ` (step ${f.step})`) : '')
   return states && html('details', { class: 'states', open }, html('summary', {}, title),
-    states.map(({ nodes, fields = [], notes = [] }) => html('p', {}, html('strong', {}, `${nodes}: `),
-      withCommas(fields.map(drawField)), notes.map(note => html('span', { class: 'note' }, withCitations(run, note))))))
+    states.map(({ nodes, fields = [], notes = [] }) => {
+      // Commas would not set long values apart, so each of those gets a row.
+      const isLarge = fields.length > 12 || fields.some(f => f.value.length > 60)
+      return html('p', { class: isLarge ? 'large' : '' }, html('strong', {}, `${nodes}: `),
+        isLarge ? fields.map(drawField) : withCommas(fields.map(drawField)),
+        notes.map(note => html('span', { class: 'note' }, withCitations(run, note))))
+    }))
 }
 
 export class Story {
