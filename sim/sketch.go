@@ -96,7 +96,7 @@ func (w *World) recordLastStates() {
 	for _, a := range w.actors[1:] {
 		node := a.readable()
 		if node != nil {
-			w.sketches.Read(int(a.id), node)
+			w.sketches.ReadLast(int(a.id), node)
 		}
 	}
 }

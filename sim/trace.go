@@ -40,10 +40,21 @@ func (t *Trace) status(a *actor) {
 	if !ok {
 		return
 	}
-	if text := node.Status(); text != a.status {
+	if text := statusOf(node); text != a.status {
 		a.status = text
 		t.Statuses = append(t.Statuses, Status{uint64(len(t.Events)), a.id, text})
 	}
+}
+
+// statusOf calls the method Status. Only a recorded run does that after each handler, so a panic must not change the run.
+func statusOf(node interface{ Status() string }) (text string) {
+	defer func() {
+		thrown := recover()
+		if thrown != nil {
+			text = fmt.Sprint("Status panicked: ", thrown)
+		}
+	}()
+	return node.Status()
 }
 
 // A TraceEvent is an event of a run.

@@ -84,7 +84,7 @@ func violationText(r *scenarios.Result, violation string, neighbors []explain.Ne
 	if lead != "" {
 		text = lead + "\n" + text
 	}
-	return indented(text)
+	return indented(explain.Fold(prose.Shorten(text)))
 }
 
 // writeTrace writes the trace of a recorded run to the file that the environment names.

@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"fmt"
+	"reflect"
 	"testing"
 	"time"
 
@@ -87,7 +88,16 @@ func (s *drawnSearch) check(rt *rapid.T) {
 	if s.held < guarded {
 		h.Guarded = 1
 	}
+	draws, failedBefore := drawsOf(rt), s.t.Failed()
 	report, err := h.Run(s.t.Context())
+	switch { // Rapid could shrink neither.
+	case drawsOf(rt) != draws:
+		s.failed = nil
+		p.fatal(s.t, "the world has drawn from rt: want all draws in the function that returns the world")
+	case s.t.Failed() && !failedBefore:
+		s.failed = nil
+		p.fatal(s.t, "a run has failed t, so it can't be shrunk: use World.Always or Env.Always in its place")
+	}
 
 	// Rapid shrinks a failure only to others with the same stack, so each kind has its own line here.
 	switch {
@@ -120,4 +130,13 @@ func (s *drawnSearch) reportFailure() {
 	s.property.setWorld(s.world)
 	what := fmt.Sprintf("seed %d fails in the smallest world that rapid has found", s.failed.Failures[0].Seed)
 	s.property.fail(s.t, s.failed.FirstFailure(), what, rapidCommand(s.t.Name(), s.saved))
+}
+
+// drawsOf returns how many values rt has drawn, or 0 if this version of rapid does not count them in that unexported field.
+func drawsOf(rt *rapid.T) int64 {
+	draws := reflect.ValueOf(rt).Elem().FieldByName("draws")
+	if !draws.CanInt() {
+		return 0
+	}
+	return draws.Int()
 }

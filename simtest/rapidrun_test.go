@@ -34,6 +34,10 @@ func impossibleWorlds(t *testing.T) {
 	})
 }
 
+func drawsInside(rt *rapid.T) World {
+	return func(w *sim.World) scenarios.Setup { return registerWorld(w, rapid.Just(true).Draw(rt, "synced")) }
+}
+
 // A writer changes its state in another way in each step.
 type writer struct {
 	env     sim.Env

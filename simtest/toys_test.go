@@ -90,6 +90,7 @@ var toys = []testing.InternalTest{
 	{Name: "TestRapidRun", F: func(t *testing.T) { RapidRun(t, 20, drawnRegister(rapid.Bool())) }},
 	{Name: "TestRapidRunHolds", F: func(t *testing.T) { RapidRun(t, 3, drawnRegister(rapid.Just(true))) }},
 	{Name: "TestRapidRunImpossible", F: impossibleWorlds},
+	{Name: "TestRapidRunDrawsInside", F: func(t *testing.T) { RapidRun(t, 1, drawsInside) }},
 	{Name: "TestRapidLongStory", F: func(t *testing.T) { Rapid(t, longStory) }},
 	{Name: "TestRapidOwnFailure", F: ownFailures},
 	{Name: "TestRapidReactions", F: func(t *testing.T) { Rapid(t, reactingProperty) }},

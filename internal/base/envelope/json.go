@@ -21,12 +21,12 @@ func openJSON(text string, depth int) Label {
 		ofOnlyKey = Label{}
 		switch {
 		case value[0] != '{' && value[0] != '[' && value != "null" && isOneOf(key, tagNames):
-			return Label{text: strings.Trim(value, `"`)}
+			return Label{own: word{text: strings.Trim(value, `"`)}}
 		case value[0] != '{':
 		case isOneOf(key, bodyNames) && ofBody == Label{}:
 			ofBody = openJSON(value, depth+1)
 		case members == 0:
-			ofOnlyKey = Label{text: key}
+			ofOnlyKey = Label{own: word{text: key}}
 		}
 	}
 	if ofBody != (Label{}) {

@@ -1,6 +1,11 @@
 // Package envelope finds out what a message is if its type does not say so, as when a library has one type for all.
 package envelope
 
+import (
+	"slices"
+	"strings"
+)
+
 // A Kind is the type of a message, and what the message says that it is.
 type Kind struct {
 	Type  string
@@ -15,21 +20,27 @@ func (k Kind) String() string {
 	return k.Type + "(" + k.Inner + ")"
 }
 
-// Is reports whether a name in a fault selects the kind. "Packet", "Vote" and "Packet(Vote)" all select Packet(Vote).
+// Is reports whether a name in a fault selects the kind. "Packet", "Vote" and "Packet(Vote)" all select Packet(Vote), and so does
+// either part of an inner kind with a dot.
 func (k Kind) Is(name string) bool {
-	if k.Inner == "" {
+	if name == k.Type || k.Inner == "" {
 		return name == k.Type
 	}
-	return name == k.Type || name == k.Inner || name == k.String()
+	// This is asked for each message while a fault waits for one, so it builds no string.
+	rest, hasType := strings.CutPrefix(name, k.Type)
+	isFull := hasType && len(rest) == len(k.Inner)+len("()") && rest[0] == '(' && rest[1:len(rest)-1] == k.Inner
+	first, second, _ := strings.Cut(k.Inner, ".")
+	return isFull || name == k.Inner || name == first || name == second && name != ""
 }
 
-// Names returns the distinct names that select the kind.
+// Names returns the distinct names that select the kind. The first is that of its type.
 func (k Kind) Names() []string {
-	switch k.Inner {
-	case "":
-		return []string{k.Type}
-	case k.Type:
-		return []string{k.Type, k.String()}
+	names := []string{k.Type}
+	first, second, _ := strings.Cut(k.Inner, ".")
+	for _, name := range []string{k.String(), k.Inner, first, second} {
+		if name != "" && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
 	}
-	return []string{k.Type, k.Inner, k.String()}
+	return names
 }

@@ -18,7 +18,10 @@ var (
 	bodyNames = []string{"body", "payload", "msg", "message", "content", "inner", "header", "hdr", "data", "rpc", "raw"}
 )
 
-// generalNames are the endings of the names of types that could be any message.
+// headerNames are those of fields that each message has, whichever case of a union it is.
+var headerNames = []string{"header", "hdr", "meta", "metadata"}
+
+// generalNames are the names of types that could be any message.
 var generalNames = []string{"message", "msg", "packet", "envelope", "payload", "frame", "rpc"}
 
 // A layout says where a type of struct may have its label. The numbers are those of fields.
@@ -68,6 +71,7 @@ func newLayout(t reflect.Type, depth int) *layout {
 			l.tags = append(l.tags, i)
 		case isBody && mayCarry(inner, f.Name, depth):
 			l.bodies = append(l.bodies, i)
+		case isOneOf(f.Name, headerNames):
 		case f.Type.Kind() == reflect.Pointer && inner.Kind() == reflect.Struct:
 			l.cases = append(l.cases, field{i, f.Name})
 		case f.IsExported() && !strings.HasPrefix(f.Name, "XXX_"):

@@ -1,6 +1,7 @@
 package envelope
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 	"unsafe"
@@ -44,45 +45,52 @@ func open(v reflect.Value, depth int) Label {
 
 // open returns the label of a struct with this layout.
 func (l *layout) open(v reflect.Value, depth int) Label {
+	var tag word
 	for _, i := range l.tags {
-		label := labelOfTag(content(v.Field(i)))
-		if label != (Label{}) {
-			return label
-		}
+		tag = cmp.Or(tag, wordOfTag(content(v.Field(i))))
 	}
 	for _, i := range l.bodies {
-		label := labelOfBody(v.Field(i), depth)
-		if label != (Label{}) {
-			return label
+		body := labelOfBody(v.Field(i), depth)
+		switch {
+		case body == Label{}:
+		case tag == word{}:
+			return body
+		case body.inside != word{}:
+			return Label{tag, body.inside}
+		case body.own.typ == nil || body.own.typ.Kind() != reflect.Struct: // the mere type of a body would repeat the tag
+			return Label{tag, body.own}
 		}
 	}
-	var label Label
+	if tag != (word{}) {
+		return Label{own: tag}
+	}
+	var set word
 	for _, c := range l.cases {
 		switch {
 		case v.Field(c.index).IsNil():
-		case label != Label{}: // so the fields are no alternatives
+		case set != word{}: // so the fields are no alternatives
 			return Label{}
 		default:
-			label.text = c.name
+			set.text = c.name
 		}
 	}
-	return label
+	return Label{own: set}
 }
 
-func labelOfTag(v reflect.Value) Label {
+func wordOfTag(v reflect.Value) word {
 	switch {
 	case v.Kind() == reflect.String:
-		return Label{text: v.String()}
+		return word{text: v.String()}
 	case v.CanInt():
-		return Label{number: v.Int(), typ: v.Type()}
+		return word{number: v.Int(), typ: v.Type()}
 	case v.CanUint():
-		return Label{number: int64(v.Uint()), typ: v.Type()}
+		return word{number: int64(v.Uint()), typ: v.Type()}
 	}
-	return Label{}
+	return word{}
 }
 
-// labelOfBody returns the label of what a field carries. That of an interface is the type in it, unless that is just
-// another envelope.
+// labelOfBody returns the label of what a field carries. That of an interface begins with the type in it, unless the name of
+// that says nothing.
 func labelOfBody(field reflect.Value, depth int) Label {
 	body := content(field)
 	if field.Kind() != reflect.Interface || body.Kind() != reflect.Struct {
@@ -90,15 +98,13 @@ func labelOfBody(field reflect.Value, depth int) Label {
 	}
 	inside := layoutOf(body.Type())
 	if inside.isOneofCase {
-		return Label{typ: body.Type(), oneof: true}
+		return Label{own: word{typ: body.Type(), oneof: true}}
 	}
-	if inside.isGeneral {
-		label := open(body, depth+1)
-		if label != (Label{}) {
-			return label
-		}
+	label := open(body, depth+1)
+	if inside.isGeneral && label != (Label{}) {
+		return label
 	}
-	return Label{typ: body.Type()}
+	return Label{word{typ: body.Type()}, label.own}
 }
 
 // openObject returns the label of JSON that was decoded without a type.
@@ -107,7 +113,7 @@ func openObject(object map[string]any) Label {
 	if i < 0 {
 		return Label{}
 	}
-	return labelOfTag(reflect.ValueOf(object[tagNames[i]]))
+	return Label{own: wordOfTag(reflect.ValueOf(object[tagNames[i]]))}
 }
 
 // content follows pointers and interfaces. It returns the zero Value for nil, and for a pointer to itself.

@@ -37,6 +37,15 @@ type (
 		Vote   *Vote
 		Commit *Commit
 	}
+	Paxos   struct{ Kind string }
+	layered struct {
+		Type    string
+		Payload any
+	}
+	headed struct {
+		Header, Vote *Vote
+		Commit       *Commit
+	}
 	selfish struct{ Body *selfish }
 )
 
@@ -56,6 +65,10 @@ func TestEnvelopesSayWhatTheyCarry(t *testing.T) {
 		{&Request{&RequestPrepare{}}, "Prepare"},
 		{carrier{Body: &Vote{}}, "Vote"},
 		{carrier{Body: Message{Type: 1}}, "MsgVote"},
+		{carrier{Body: Paxos{"Accept"}}, "Paxos.Accept"},
+		{layered{"paxos", Paxos{"Accept"}}, "paxos.Accept"},
+		{layered{"vote", Vote{}}, "vote"},
+		{headed{Header: new(Vote), Commit: new(Commit)}, "Commit"},
 		{carrier{Body: []byte(`{"type":"vote"}`)}, "vote"},
 		{union{Commit: new(Commit)}, "Commit"},
 		{map[string]any{"type": "gossip"}, "gossip"},

@@ -1,6 +1,7 @@
 package sketch
 
 import (
+	"cmp"
 	"encoding/binary"
 	"slices"
 	"unsafe"
@@ -19,6 +20,9 @@ type census struct {
 	sharing   map[member]int    // how many different large collections have an element
 	json      map[string]*Value // nil for a string that is no JSON
 	long      []string          // the different strings and words that may be abridged
+	bytes     []string          // the different long ones that are no text
+	times     map[string]int    // how many different ones have each text
+	maps      []*Value          // the different large ones
 	paths     map[string]bool   // without their indexes
 	checksums map[stringID]uint32
 }
@@ -56,6 +60,7 @@ type variety struct {
 	typ     *typeInfo
 	classes []*class
 	fields  map[string]*usage
+	any     *class // stands for all of them among the classes that were shown
 }
 
 type varietyKey struct {
@@ -74,7 +79,7 @@ func newCensus() *census {
 	return &census{
 		classes: make(map[*Value]*class), byContent: make(map[content]*class), varieties: make(map[varietyKey]*variety),
 		families: make(map[*typeInfo][]*variety), sharing: make(map[member]int), json: make(map[string]*Value),
-		paths: make(map[string]bool), checksums: make(map[stringID]uint32),
+		paths: make(map[string]bool), times: make(map[string]int), checksums: make(map[stringID]uint32),
 	}
 }
 
@@ -110,7 +115,7 @@ func (cs *census) classify(v *Value) *class {
 	case v.isScalar() && len(v.text) > hugeText:
 		key.text, key.unread = string(binary.AppendUvarint(nil, uint64(cs.checksum(v.text)))), len(v.text)
 	case v.isScalar():
-		key.text = v.text
+		key.text = cmp.Or(v.raw, v.text)
 	case v.kind == structKind:
 		fresh.variety = cs.varietyOf(v)
 		key.text, key.variety = string(text), fresh.variety
@@ -131,13 +136,19 @@ func (cs *census) classify(v *Value) *class {
 // count adds the first value of a class to the statistics.
 func (cs *census) count(v *Value, c *class) {
 	switch {
+	case v.kind == timeKind:
+		cs.times[v.text]++
+	case v.binary && v.raw != "":
+		cs.bytes = append(cs.bytes, v.raw)
 	case v.isScalar():
 		cs.noteLong(v.text)
+	case v.kind == mapKind && len(v.items) > manyElements:
+		cs.maps = append(cs.maps, v)
 	case v.kind == structKind:
 		c.variety.add(v, c)
 	}
 	for i, item := range v.items {
-		if v.kind != structKind && len(v.items) > manyElements {
+		if v.kind != structKind && (len(v.items) > manyElements || v.size > maxText) {
 			cs.sharing[member{item.Name, c.parts[i]}]++
 		}
 		if v.kind == mapKind {
@@ -148,7 +159,7 @@ func (cs *census) count(v *Value, c *class) {
 
 func (cs *census) varietyOf(v *Value) *variety {
 	key := varietyKey{typ: v.typ}
-	if v.typ == nil || v.text != v.typ.name { // it is an envelope that was opened
+	if v.typ == nil || v.text != v.typ.title && v.text != "" { // it is an envelope that was opened
 		key.kind = v.text
 	}
 	for _, item := range v.items {
@@ -161,7 +172,7 @@ func (cs *census) varietyOf(v *Value) *variety {
 	}
 	found := cs.varieties[key]
 	if found == nil {
-		found = &variety{census: cs, typ: v.typ, fields: make(map[string]*usage)}
+		found = &variety{census: cs, typ: v.typ, fields: make(map[string]*usage), any: new(class)}
 		cs.varieties[key] = found
 		cs.families[v.typ] = append(cs.families[v.typ], found)
 	}
@@ -216,7 +227,7 @@ func (vy *variety) needlessZeros(v *Value) func(field int) bool {
 		}
 	}
 
-	isEnvelope := vy.typ != nil && (len(family) > 1 || v.text != "" && v.text != vy.typ.name)
+	isEnvelope := vy.typ != nil && (len(family) > 1 || v.text != "" && v.text != vy.typ.title)
 	needless := unused
 	switch {
 	case len(zeros)-len(unused) > fewZeros+1: // each struct uses a few of many optional fields

@@ -11,6 +11,12 @@ type Change struct {
 	Field    string // of the node
 	Path     string // of the part, as in Go: "votes[b].term"
 	Old, New *Value // nil if the part is new, or was removed
+
+	// Target is another path to the object to which the part now points, or "". Only summaries have it.
+	Target string
+
+	// Again says that the part is an object whose changes are at another path. Summaries have no such change.
+	Again bool
 }
 
 // Diff returns the smallest parts in which two states differ. Either may be nil.
@@ -29,15 +35,17 @@ func TerseSummary(before, after *Value) []Change {
 type differ struct {
 	wholes, wholeStructs bool
 	field                string
-	seen                 map[uint32]bool      // the objects whose changes are known
-	replaced             map[[2]uint32]string // the first path at which one object has taken the place of another
+	seen                 map[uint32]bool // the objects whose changes are known
+
+	before, after *Value
+	homes         map[uint32]string // see homeOf
 }
 
 func (d *differ) fields(before, after *Value) (changes []Change) {
 	if before == after {
 		return nil
 	}
-	d.seen, d.replaced = make(map[uint32]bool), make(map[[2]uint32]string)
+	d.seen, d.before, d.after = make(map[uint32]bool), before, after
 	pairs(before, after, (*Value).Field, func(name string, a, b *Value) {
 		d.field = name
 		changes = append(changes, d.values(name, a, b)...)
@@ -61,16 +69,21 @@ func pairs(a, b *Value, find func(*Value, string) *Value, f func(name string, a,
 }
 
 func (d *differ) values(path string, a, b *Value) (parts []Change) {
-	whole := []Change{{d.field, path, a, b}}
+	whole := []Change{{Field: d.field, Path: path, Old: a, New: b}}
 	switch {
-	case a == b:
+	case Equal(a, b):
 		return nil
+	case d.wholes && d.isRedirected(path, a, b):
+		whole[0].Target = d.homeOf(b)
+		return whole
 	case a == nil || b == nil:
 		return whole
-	case d.isKnown(a, b), Equal(a, b):
-		return nil
-	case d.wholes && b.size > shortValue && d.replaced[[2]uint32{a.object, b.object}] != "":
-		return []Change{{d.field, path, nil, word("&"+d.replaced[[2]uint32{a.object, b.object}], nil)}}
+	case d.isKnown(a, b):
+		if d.wholes {
+			return nil
+		}
+		whole[0].Again = true
+		return whole
 	case a.isUnread() || b.isUnread():
 		return nil
 	case d.wholes && max(a.size, b.size) > shortValue && mayBeJSON(a) && mayBeJSON(b):
@@ -79,7 +92,7 @@ func (d *differ) values(path string, a, b *Value) (parts []Change) {
 			return whole
 		}
 		return parts
-	case a.kind != b.kind || a.text != b.text:
+	case a.kind != b.kind || a.text != b.text || a.raw != b.raw:
 		return whole
 	case a.kind == listKind:
 		parts = d.lists(path, a, b)
@@ -90,8 +103,11 @@ func (d *differ) values(path string, a, b *Value) (parts []Change) {
 	case a.length() != b.length():
 		return whole
 	}
-	if a.object != 0 && b.object != 0 {
-		d.replaced[[2]uint32{a.object, b.object}] = path
+	if slices.ContainsFunc(parts, func(c Change) bool { return c.Target != "" }) {
+		return parts
+	}
+	if d.wholes && a.kind == structKind && a.zero != b.zero && len(parts) > 3 { // a slot is filled or cleared
+		return whole
 	}
 	if d.wholes && (d.wholeStructs || a.kind != structKind) && len(parts) > 0 && isBetterWhole(whole[0], parts) {
 		return whole
@@ -154,9 +170,9 @@ func (d *differ) lists(path string, a, b *Value) (parts []Change) {
 	shifted := grown != 0 && first < common && Equal(a.slice(first+removed, a.length()), b.slice(first+added, b.length()))
 	switch {
 	case shifted && added > 0:
-		return []Change{{d.field, fmt.Sprintf("%s[%d:%d]", path, first, first), a.slice(first, first), b.slice(first, first+added)}}
+		return []Change{{Field: d.field, Path: fmt.Sprintf("%s[%d:%d]", path, first, first), Old: a.slice(first, first), New: b.slice(first, first+added)}}
 	case shifted:
-		return []Change{{d.field, fmt.Sprintf("%s[%d:%d]", path, first, first+removed), a.slice(first, first+removed), nil}}
+		return []Change{{Field: d.field, Path: fmt.Sprintf("%s[%d:%d]", path, first, first+removed), Old: a.slice(first, first+removed)}}
 	}
 	for i := first; i < common; i++ {
 		if a.at(i) != b.at(i) {
@@ -166,11 +182,11 @@ func (d *differ) lists(path string, a, b *Value) (parts []Change) {
 	rest := fmt.Sprintf("%s[%d:]", path, common)
 	switch {
 	case added == 1:
-		parts = append(parts, Change{d.field, fmt.Sprintf("%s[%d]", path, common), nil, b.at(common)})
+		parts = append(parts, d.values(fmt.Sprintf("%s[%d]", path, common), nil, b.at(common))...)
 	case added > 1:
-		parts = append(parts, Change{d.field, rest, nil, b.slice(common, b.length())})
+		parts = append(parts, Change{Field: d.field, Path: rest, New: b.slice(common, b.length())})
 	case removed > 0:
-		parts = append(parts, Change{d.field, rest, a.slice(common, a.length()), nil})
+		parts = append(parts, Change{Field: d.field, Path: rest, Old: a.slice(common, a.length())})
 	}
 	return parts
 }

@@ -11,6 +11,9 @@ import (
 // shortValue is the length up to which a value is read at a glance.
 const shortValue = 64
 
+// manyFields is from how many fields on a struct lacks all those that are constant, after its first time.
+const manyFields = 16
+
 // A draft is one attempt to print a value within a limit. It stops as soon as it is too long, and then leaves no trace.
 type draft struct {
 	*Printer
@@ -47,6 +50,9 @@ func (d *draft) value(v *Value, depth int) {
 		d.scalar(v, repeated)
 	case len(v.items) == 0 && v.unread > 0:
 		d.write(prose.Count(v.unread, "item"))
+	case depth > 0 && v.kind == structKind && v.zero && v.size > shortValue/2 && !all(v.items, isFlat):
+		d.write(v.text + "{}")
+		d.used.Zeros = true
 	case d.depth > 0 && depth >= d.depth && v.size > shortValue/4:
 		d.write(v.text + opening(v) + "…" + closing(v))
 		return
@@ -62,7 +68,12 @@ func (d *draft) value(v *Value, depth int) {
 		d.shown = make(map[*class]int)
 	}
 	d.shown[c] = len(d.text) - start
+	if c.variety != nil && len(v.items) > manyFields {
+		d.shown[c.variety.any] = 1
+	}
 }
+
+func isFlat(field Item) bool { return len(field.Value.items) == 0 }
 
 func opening(v *Value) string {
 	if v.kind == listKind {
@@ -80,8 +91,9 @@ func closing(v *Value) string {
 
 // An excerpt says which items of a value are printed.
 type excerpt struct {
-	indexes []int // ascending
-	more    bool  // a struct has other fields that are not zero
+	indexes []int    // ascending
+	lacks   []string // keys that a map does not have, although a similar one does
+	more    bool     // a struct has other fields that are not zero
 }
 
 // parts writes a composite value with some of its items. A collection counts those that it leaves out.
@@ -105,7 +117,7 @@ func (d *draft) parts(v *Value, e excerpt, depth int) {
 	skipTo := func(i int) {
 		if i > next && v.kind != structKind {
 			separate()
-			d.write(fmt.Sprintf("(%d more)", i-next))
+			d.write(gap(v, next, i, e.lacks))
 		}
 		next = i + 1
 	}
@@ -143,6 +155,17 @@ func (d *draft) parts(v *Value, e excerpt, depth int) {
 	d.write(closing(v))
 }
 
+// gap counts the elements between two indexes, which are left out.
+func gap(v *Value, from, to int, lacks []string) string {
+	switch {
+	case lacks != nil:
+		return fmt.Sprintf("(%d more, but not %s)", to-from, strings.Join(lacks, ", "))
+	case v.kind == listKind && from >= 0 && all(v.items[from:to], func(item Item) bool { return item.Value.zero }):
+		return fmt.Sprintf("(%d zero)", to-from)
+	}
+	return fmt.Sprintf("(%d more)", to-from)
+}
+
 // fieldsOf chooses the fields of a struct. Of one that is repeated, they are those that tell it from all others.
 func (d *draft) fieldsOf(v *Value, c *class, repeated, isMessage bool) (e excerpt) {
 	if c == nil {
@@ -153,17 +176,18 @@ func (d *draft) fieldsOf(v *Value, c *class, repeated, isMessage bool) (e excerp
 		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool { return v.items[i].Value.isAbsent() })
 	}
 	d.used.Zeros = d.used.Zeros || len(e.indexes) < len(v.items)
-	all := len(e.indexes)
+	before := len(e.indexes)
 	switch {
-	case repeated && !isMessage:
-		needed := c.distinguishing(v)
-		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool { return !slices.Contains(needed, i) })
+	case repeated && !isMessage && !isNearlyAll(c.distinguishing(v), v):
+		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool { return !slices.Contains(c.needed, i) })
+	case len(v.items) > manyFields && d.hasShown(c.variety.any):
+		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool { return i > 0 && !c.variety.varies(v.items[i].Name) })
 	case v.size > d.repeatLength():
 		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool {
 			return c.variety.isLongConstant(v.items[i]) && d.hasShown(c.parts[i])
 		})
 	}
-	e.more = len(e.indexes) < all
+	e.more = len(e.indexes) < before
 	d.used.Repeats = d.used.Repeats || e.more
 
 	if d.fields > 0 && len(e.indexes) > d.fields {
@@ -173,6 +197,12 @@ func (d *draft) fieldsOf(v *Value, c *class, repeated, isMessage bool) (e excerp
 		slices.Sort(e.indexes)
 	}
 	return e
+}
+
+// isNearlyAll reports whether some fields are all of a struct but one, which is short or an ID. That is not worth leaving out.
+func isNearlyAll(fields []int, v *Value) bool {
+	isShort := func(field Item) bool { return field.Value.size < shortestID || isID(field.Value.text) }
+	return len(fields) == len(v.items)-1 && all(v.items, isShort)
 }
 
 func whole(v *Value) excerpt {

@@ -13,6 +13,12 @@ const manyElements = 8
 func (d *draft) elementsOf(v *Value, repeated bool) excerpt {
 	e, c := whole(v), d.census.classOf(v)
 	most := d.elements
+	// A ring buffer or a table of slots is mostly empty.
+	isZero := func(i int) bool { return v.items[i].Value.zero }
+	filled := slices.DeleteFunc(slices.Clone(e.indexes), isZero)
+	if v.kind == listKind && len(e.indexes)-len(filled) > 2*manyElements {
+		e.indexes = filled
+	}
 	if repeated && v.size > maxText {
 		most = min(cmp.Or(most, 2), 2)
 	}
@@ -26,23 +32,49 @@ func (d *draft) elementsOf(v *Value, repeated bool) excerpt {
 		sharing[i] = d.census.sharing[member{v.items[i].Name, part}]
 		sameType[part.variety]++
 	}
+	// To show other elements of a large collection each time would suggest that it has changed.
+	isSmall := len(v.items) <= 2*manyElements
 	slices.SortStableFunc(e.indexes, func(a, b int) int {
 		return cmp.Or(
 			sharing[a]-sharing[b],
 			compareBools(sameType[c.parts[a].variety] > manyElements, sameType[c.parts[b].variety] > manyElements),
 			compareBools(v.items[a].Value.zero, v.items[b].Value.zero),
-			compareBools(d.hasShown(c.parts[a]), d.hasShown(c.parts[b])),
+			compareBools(isSmall && d.hasShown(c.parts[a]), isSmall && d.hasShown(c.parts[b])),
 			b-a, // the last are mostly the latest
 		)
 	})
 
 	// One example is enough for what all large collections of this sort have.
-	background := slices.Max(sharing)
+	background := sharing[e.indexes[len(e.indexes)-1]]
 	differing := slices.IndexFunc(e.indexes, func(i int) bool { return sharing[i] == background })
 	if background > 1 && len(e.indexes)-differing > manyElements {
 		most = min(most, max(differing, 1))
 	}
+	if differing == 0 && v.kind == mapKind {
+		e.lacks = d.lackedKeys(v)
+	}
 	e.indexes = e.indexes[:most]
 	slices.Sort(e.indexes)
 	return e
+}
+
+// lackedKeys returns the few keys by which another large map of the report exceeds one, or nil.
+func (d *draft) lackedKeys(v *Value) []string {
+	const most = 3
+	for _, other := range d.census.maps {
+		more := len(other.items) - len(v.items)
+		if more < 1 || more > most {
+			continue
+		}
+		var lacks []string
+		for _, item := range other.items {
+			if v.entry(item.Name) == nil && len(lacks) <= more {
+				lacks = append(lacks, d.key(item.Name))
+			}
+		}
+		if len(lacks) == more {
+			return lacks
+		}
+	}
+	return nil
 }

@@ -72,7 +72,9 @@ func label(r row, shown []row) string {
 	parts := PartsOf(r.Name)
 	for len(parts) > 1 && len(strings.Join(parts, ".")) > longest {
 		shorter := parts[1:]
-		isAlike := func(other row) bool { return other != r && strings.HasSuffix(other.Name, "."+strings.Join(shorter, ".")) }
+		isAlike := func(other row) bool {
+			return other != r && strings.HasSuffix(other.Name, "."+strings.Join(shorter, "."))
+		}
 		if strings.Contains(parts[0], "[") || slices.ContainsFunc(shown, isAlike) { // an index says which element it is
 			break
 		}

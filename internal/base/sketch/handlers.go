@@ -65,6 +65,12 @@ func (r *Recording) Read(id int, node any) {
 	}
 }
 
+// ReadLast is Read at the end of the run, when a large state is worth reading whole.
+func (r *Recording) ReadLast(id int, node any) {
+	r.reader.ended = true
+	r.Read(id, node)
+}
+
 // Adopt makes the sketch of a node its latest state.
 func (r *Recording) Adopt(id int, s Sketch) { r.States[id] = stateOf(s.Parts, r.States[id]) }
 

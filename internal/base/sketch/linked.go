@@ -55,7 +55,8 @@ func (r *reader) refer(v reflect.Value, at place, old *Value) *Value {
 	}
 	next, previous := linkNamed(v, "next", "right"), linkNamed(v, "prev", "previous", "left")
 	isHead := next.IsValid() && (!previous.IsValid() || previous.IsNil()) && !at.inner
-	isTree := isHead && previous.IsValid() && !next.IsNil() && linkNamed(next, "prev", "previous", "left").IsNil()
+	// Left and right are the neighbors in a list if they lead back, and otherwise the children in a tree.
+	isTree := isHead && linkNamed(v, "left").IsValid() && (next.IsNil() || !linkNamed(next, "left").Equal(v))
 	if !isHead || isTree {
 		return word(r.pathOf(v), old)
 	}

@@ -68,8 +68,13 @@ func (p *Printer) Path(path string) string {
 	}
 	parts := PartsOf(path)
 	fields := withoutIndexes(parts)
+	// What has to be clear is the field or the outermost collection. The rest is kept anyway.
+	first := slices.IndexFunc(parts, func(part string) bool { return strings.Contains(part, "[") })
+	if first < 0 {
+		first = len(parts) - 1
+	}
 	if p.learning {
-		p.census.paths["."+strings.Join(fields, ".")] = true
+		p.census.paths["."+strings.Join(fields[:first+1], ".")] = true
 		p.census.noteKeys(parts)
 		return path
 	}
@@ -80,12 +85,8 @@ func (p *Printer) Path(path string) string {
 		return strings.Join(parts, ".")
 	}
 
-	first := slices.IndexFunc(parts, func(part string) bool { return strings.Contains(part, "[") })
-	if first < 0 {
-		first = len(parts) - 1
-	}
-	for ; first > 0; first-- {
-		end := strings.Join(fields[first:], ".")
+	for last := first; first > 0; first-- {
+		end := strings.Join(fields[first:last+1], ".")
 		isClear := first < len(parts)-1 || len(end) >= clear
 		if isClear && p.census.pathsEndingIn(end) <= 1 {
 			p.used.Paths = true

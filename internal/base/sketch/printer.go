@@ -2,9 +2,6 @@ package sketch
 
 import (
 	"maps"
-	"strings"
-
-	"seedbed.example/internal/base/redact"
 )
 
 // A Printer writes the values of one report. It shortens long ones by their structure: it leaves out fields that are empty or
@@ -41,6 +38,9 @@ func (p *Printer) Begin(terse bool) {
 func (p *Printer) InFull(write func()) {
 	earlier := p.shown
 	p.shown = make(map[*class]int)
+	for _, vy := range p.census.varieties { //seedbed:allow any order gives the same map
+		p.shown[vy.any] = earlier[vy.any] // the constants of a wide struct would bury the rest
+	}
 	write()
 	maps.Copy(p.shown, earlier)
 }
@@ -57,28 +57,22 @@ func (p *Printer) Message(v *Value) string { return p.print(v, maxText, true, li
 // Change returns the old and the new value. Of long strings it keeps the part in which they begin to differ.
 func (p *Printer) Change(c Change) (before, after string) {
 	areStrings := c.Old != nil && c.New != nil && c.Old.kind == stringKind && c.New.kind == stringKind
-	if !areStrings || isID(c.New.text) || mayBeJSON(c.Old) != mayBeJSON(c.New) {
+	if !areStrings || c.Old.text == "" || isID(c.New.text) || mayBeJSON(c.Old) != mayBeJSON(c.New) {
 		return p.former(c.Old, maxText/4), p.Text(c.New)
 	}
-	same := 0
-	for same < min(len(c.Old.text), len(c.New.text)) && c.Old.text[same] == c.New.text[same] {
-		same++
-	}
-	// Secrets are known by the names before them, so the texts are redacted in a wide window and then compared again.
-	const window, context = 4 << 10, 30
-	from := max(0, same-window)
-	a := redact.Text(c.Old.text[from:min(len(c.Old.text), same+window)])
-	b := redact.Text(c.New.text[from:min(len(c.New.text), same+window)])
-	for same = 0; same < min(len(a), len(b)) && a[same] == b[same]; {
-		same++
-	}
+	at := firstDifference(c.Old.text, c.New.text)
 	excerpt := func(text string) string {
-		if same > 2*context {
-			text = "…" + strings.ToValidUTF8(text[same-context:], "")
+		const before, after = 30, 60
+		if at <= 2*before {
+			return quote(text[:min(len(text), hugeText)], maxText/2)
 		}
-		return quote(text, maxText/2)
+		rest := ""
+		if at+after < len(text) {
+			rest = "…"
+		}
+		return quote("…"+around(text, at, before, after)+rest, maxText/2)
 	}
-	return excerpt(a), excerpt(b)
+	return excerpt(c.Old.text), excerpt(c.New.text)
 }
 
 // former returns a value that is gone. It needs little room, since it was printed when it was new.
@@ -92,7 +86,7 @@ func (p *Printer) former(v *Value, room int) string {
 
 // Recall returns a message that the reader has just seen.
 func (p *Printer) Recall(v *Value) string {
-	if !p.terse || v == nil || v.kind != structKind || p.shown[p.census.classOf(v)] <= terseLength {
+	if !p.terse || v == nil || v.kind != structKind || p.shown[p.census.classOf(v)] <= shortValue {
 		return p.Message(v)
 	}
 	p.used.Repeats = true

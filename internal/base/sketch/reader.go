@@ -35,9 +35,11 @@ type reader struct {
 
 	objectsOf  map[uint64]objects // by node: those of its latest state
 	lastObject uint32
+	ended      bool // the run has, so that there are only a few more readings
 
 	// These are about one reading.
-	left int // values that may still be read
+	node uint64 // whose state it is
+	left int    // values that may still be read
 	graph
 	items   []Item // a stack with the items of the unfinished values
 	named   bool   // it has met the address of a node
@@ -79,6 +81,7 @@ func (r *reader) state(id uint64, node any, old *Value) *Value {
 		r.nodes[pointerOf(v)] = id
 	}
 	r.begin(r.objectsOf[id])
+	r.node = id
 	v = reflect.Indirect(v)
 	var state *Value
 	if v.Kind() == reflect.Struct {
@@ -108,7 +111,7 @@ func (r *reader) value(v reflect.Value, at place) *Value {
 // begin begins a reading. Former has the objects of the previous reading of the same node.
 func (r *reader) begin(former objects) {
 	r.left, r.named, r.partial = generousLimit, false, false
-	if r.spent > runBudget {
+	if r.spent > runBudget && !r.ended {
 		r.left = frugalLimit
 	}
 	r.graph = graph{former: former}
@@ -185,6 +188,9 @@ func (r *reader) follow(v reflect.Value, at place, old *Value) *Value {
 		return r.readList(v, at, old)
 	}
 	if node, ok := r.nodes[pointerOf(v)]; ok {
+		if at.state && at.dynamic && node == r.node { // the adapter is the library's clock or transport
+			return nil
+		}
 		return word(r.names(node), old)
 	}
 	return r.readObject(v, at, old)
@@ -215,7 +221,7 @@ func (r *reader) readStruct(v reflect.Value, info *typeInfo, at place, old *Valu
 	}
 	value := Value{kind: structKind, typ: info, object: at.object}
 	if at.dynamic {
-		value.text = info.name
+		value.text = info.title
 	}
 	return r.finish(start, value, old)
 }
@@ -310,7 +316,10 @@ func (r *reader) keyText(v reflect.Value, at place) string {
 	case key.kind == numberKind:
 		return key.text
 	case key.kind == stringKind && key.text != "" && !strings.ContainsFunc(key.text, needsQuotes):
-		return Abridge(key.text, maxText)
+		if len(key.text) > hugeText {
+			return prose.WithoutEnd(key.text, prose.Checksum(key.text))
+		}
+		return key.text
 	}
 	return key.String()
 }
@@ -341,10 +350,16 @@ func stringValue(text string, at place, old *Value) *Value {
 // readBytes returns a text as a string. Other data has a checksum, which shows when it changes and where it goes.
 func (r *reader) readBytes(data []byte, at place, old *Value) *Value {
 	const bytesPerValue, longestDigest = 16, 64
+	const summedPerValue = 4 << 10 // a checksum costs far less than a copy
 	binary := Value{kind: wordKind, binary: true}
-	if len(data)/bytesPerValue > r.left/2 {
+	switch {
+	case len(data)/summedPerValue > r.left/2:
 		r.skip()
 		return word(prose.Count(len(data), "byte"), old)
+	case len(data)/bytesPerValue > r.left/2:
+		r.spend(len(data) / summedPerValue)
+		binary.text = summaryOf(data)
+		return reuse(binary, old)
 	}
 	r.spend(len(data) / bytesPerValue)
 	text := string(data)
@@ -356,28 +371,35 @@ func (r *reader) readBytes(data []byte, at place, old *Value) *Value {
 		binary.text = fmt.Sprintf("%#x", data)
 		binary.zero = len(data) >= bytesPerValue && strings.Trim(text, "\x00") == ""
 	default:
-		binary.text = fmt.Sprintf("(%d bytes, CRC %08x)", len(data), crc32.ChecksumIEEE(data))
+		binary.text, binary.raw = summaryOf(data), text
 	}
 	return reuse(binary, old)
 }
 
-// timeValue returns a time.Duration or a time.Time, as precise as the times of steps are.
+func summaryOf(data []byte) string {
+	return fmt.Sprintf("(%d bytes, CRC %08x)", len(data), crc32.ChecksumIEEE(data))
+}
+
+// timeValue returns a time.Duration or a time.Time. Its text is as precise as the times of steps are.
 func timeValue(v any, old *Value) *Value {
+	value := Value{kind: timeKind}
 	if d, ok := v.(time.Duration); ok {
+		value.text, value.raw, value.bits, value.zero = d.String(), d.String(), uint64(d), d == 0
 		if d.Abs() > time.Millisecond {
-			d = d.Round(time.Microsecond)
+			value.text = d.Round(time.Microsecond).String()
 		}
-		return scalar(timeKind, d.String(), uint64(d), old)
+		return reuse(value, old)
 	}
-	t := v.(time.Time).UTC().Round(time.Microsecond)
+	t := v.(time.Time).UTC()
 	if t.IsZero() {
 		return wordOr(true, None, old)
 	}
-	layout := "15:04:05.999999"
+	layout := "15:04:05.999999999"
 	if t.Format(time.DateOnly) != firstDay {
 		layout = time.DateOnly + "T" + layout
 	}
-	return scalar(timeKind, t.Format(layout), uint64(t.UnixNano()), old)
+	value.text, value.raw, value.bits = t.Round(time.Microsecond).Format(layout), t.Format(layout), uint64(t.UnixNano())
+	return reuse(value, old)
 }
 
 // firstDay is the date of clock.Epoch, on which nearly all times of a run are.

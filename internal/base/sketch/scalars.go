@@ -1,6 +1,7 @@
 package sketch
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -20,10 +21,21 @@ const (
 
 // scalar writes a value without parts. An ID, and a long text that is repeated, keep as much as tells them from all others.
 func (d *draft) scalar(v *Value, repeated bool) {
-	text := v.text
+	text, contrasted := v.text, ""
+	if len(text) > longText && v.kind == stringKind {
+		contrasted = d.census.contrasted(text)
+	}
 	switch {
+	case contrasted != "":
+		text = contrasted
 	case len(text) > hugeText:
 		text = prose.WithoutEnd(text, d.census.checksum(text))
+	case v.binary && v.raw != "":
+		text = d.census.contrastedBytes(v)
+	case v.kind == timeKind && d.census != nil && d.census.times[text] > 1:
+		text = v.raw
+	case v.zero && len(text) >= shortestID: // a hash that stands for nothing
+		text = "zero"
 	case v.kind == numberKind && d.terse:
 		text = d.census.number(v)
 	case isID(text) || repeated && v.kind == stringKind:
@@ -42,7 +54,10 @@ func (p *Printer) key(name string) string {
 	if isID(name) {
 		return p.census.abridged(name)
 	}
-	return name
+	if len(name) <= longText {
+		return name
+	}
+	return cmp.Or(p.census.contrasted(name), prose.WithoutEnd(name, prose.Checksum(name)))
 }
 
 // quote returns a string literal that is not much longer than room.
@@ -53,26 +68,33 @@ func quote(text string, room int) string {
 	return strconv.Quote(Abridge(text, room))
 }
 
-// isID reports whether a text looks like a hash, a key or a random ID: a long word of letters and many digits.
+// isID reports whether a text looks like a hash, a key or a random ID: a long word whose characters have no pattern.
 func isID(text string) bool {
 	if len(text) < shortestID || len(text) > maxText {
 		return false
 	}
-	digits := 0
-	for _, c := range text {
-		switch {
-		case c > unicode.MaxASCII || !unicode.IsLetter(c) && !unicode.IsDigit(c) && !strings.ContainsRune("-_+/=", c):
+	var counts [unicode.MaxASCII + 1]int
+	isHex, turns, previous := true, 0, 0
+	for _, c := range strings.TrimPrefix(text, "0x") {
+		if c > unicode.MaxASCII || !unicode.IsLetter(c) && !unicode.IsDigit(c) && !strings.ContainsRune("-_+/=", c) {
 			return false
-		case unicode.IsDigit(c):
-			digits++
+		}
+		counts[c]++
+		isHex = isHex && strings.ContainsRune("0123456789abcdefABCDEF-", c)
+		// Words and names seldom turn between digits, small letters and capitals, as base 32 and base 64 keep doing.
+		sort := slices.IndexFunc([]func(rune) bool{unicode.IsDigit, unicode.IsLower, unicode.IsUpper}, func(is func(rune) bool) bool {
+			return is(c)
+		})
+		if sort >= 0 && sort != previous {
+			turns, previous = turns+1, sort
 		}
 	}
-	isSlug := strings.Count(text, "-")+strings.Count(text, "_")+strings.Count(text, "/") > 1 && digits < len(text)/3
-	return digits >= len(text)/12 && !isSlug
+	isPadded := slices.Max(counts[:]) > len(text)/4
+	return !isPadded && (isHex || 3*turns > len(text))
 }
 
 func (cs *census) noteLong(text string) {
-	if len(text) >= longNumber && len(text) <= hugeText {
+	if len(text) >= longNumber {
 		cs.long = append(cs.long, text)
 	}
 }

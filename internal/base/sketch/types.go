@@ -4,6 +4,7 @@ import (
 	"container/list"
 	"fmt"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -27,6 +28,7 @@ type typeInfo struct {
 	fields          []fieldInfo
 
 	name   string // of a struct
+	title  string // the same with its type arguments
 	linked bool   // the struct points to others of its type, as in a list or a tree
 }
 
@@ -64,7 +66,8 @@ func (r *reader) typeInfo(t reflect.Type) *typeInfo {
 		info.convert = converter(t)
 		info.ignored = isMachinery(t) && info.convert == nil && !info.isTime
 		info.describesItself = info.hasString && t.PkgPath() == module.Path+"/sim/history"
-		info.name, _, _ = strings.Cut(t.Name(), "[") // type arguments have whole import paths
+		info.name, _, _ = strings.Cut(t.Name(), "[")
+		info.title = WithoutPackages(t.Name())
 		if !isMachinery(t) {
 			info.fields = fieldsOf(t, t, nil)
 			info.linked = isLinked(t)
@@ -101,6 +104,17 @@ func fieldsOf(outer, t reflect.Type, index []int) (fields []fieldInfo) {
 	}
 	return fields
 }
+
+// WithoutPackages returns the name of a type whose type arguments lack their import paths.
+func WithoutPackages(name string) string {
+	if !strings.HasSuffix(name, "]") {
+		return name
+	}
+	return qualifier.ReplaceAllString(name, "")
+}
+
+// qualifier matches a package before the name of a type, and the number after that of a local one.
+var qualifier = regexp.MustCompile(`[\w./%~-]+\.|·\d+`)
 
 // isProtobuf reports whether a type is a generated message of protocol buffers, or points to one.
 func isProtobuf(t reflect.Type) bool {

@@ -10,8 +10,18 @@ import (
 // place of Packet{From:a Body:{Type:Vote Term:2}}. It returns nil if it can't find the kind in the message.
 func Unwrap(message *Value, kind string) *Value {
 	items, found := unwrap(message, kind, 0)
+	outer, inner, hasTwo := strings.Cut(kind, ".")
+	if !found && hasTwo && Unwrap(message, outer) != nil {
+		items, found = unwrap(Unwrap(message, outer), inner, 0)
+	}
 	if !found {
 		return nil
+	}
+	// The other cases of a union are nil.
+	if message.Field(kind) != nil {
+		items = slices.DeleteFunc(slices.Clone(items), func(item Item) bool {
+			return item.Value.text == "nil" && message.Field(item.Name) == item.Value
+		})
 	}
 	return reuse(Value{kind: structKind, text: kind, typ: message.typ, items: items}, nil)
 }
@@ -51,28 +61,24 @@ func unwrap(v *Value, kind string, depth int) (items []Item, found bool) {
 	return nil, false
 }
 
-// IsBinary reports whether a message says little apart from bytes that are no text.
+// IsBinary reports whether a message is bytes that are no text, apart from a few numbers. A hash does not count, since no
+// decoder could make it more readable.
 func IsBinary(message *Value) bool {
 	const fewFields = 3
 	if message == nil || message.kind != structKind {
-		return message != nil && message.binary
+		return message != nil && message.binary && !isID(message.text)
 	}
 	hasBytes, others := false, 0
 	for _, item := range message.items {
 		switch {
-		case item.Value.binary && !isDigest(item.Name):
+		case item.Value.zero:
+		case item.Value.binary && !isID(item.Value.text):
 			hasBytes = true
-		case !item.Value.zero:
+		case item.Value.kind == stringKind || !item.Value.isScalar():
+			return false
+		default:
 			others++
 		}
 	}
 	return hasBytes && others <= fewFields
-}
-
-// isDigest reports whether a field has bytes that no decoder could make more readable.
-func isDigest(name string) bool {
-	name = strings.ToLower(name)
-	return slices.ContainsFunc([]string{"hash", "digest", "sig", "id", "key", "nonce"}, func(word string) bool {
-		return strings.Contains(name, word)
-	})
 }

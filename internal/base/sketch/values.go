@@ -16,6 +16,7 @@ type Value struct {
 	object uint32    // identifies a struct behind a pointer, or a map, for as long as its node has it; otherwise 0
 	typ    *typeInfo // of a struct
 	text   string    // of a scalar; of a struct, the name of its type if that is not obvious
+	raw    string    // all of bytes or of a time, if the text has less
 	bits   uint64    // of a number or a time
 	items  []Item
 	unread int // how many items precede those, in a collection that was too large
@@ -80,6 +81,12 @@ func (v *Value) IsLong() bool { return v != nil && v.size > 2*shortValue }
 
 func (v *Value) isScalar() bool { return v.kind < structKind }
 
+// IsWhole reports whether all of a value was read.
+func (v *Value) IsWhole() bool {
+	const mostExamined = 1 << 20 // which only shared objects exceed
+	return v.unread == 0 && !v.isUnread() && v.size < mostExamined && all(v.items, func(item Item) bool { return item.Value.IsWhole() })
+}
+
 // isAbsent reports whether a value is nil or an empty collection.
 func (v *Value) isAbsent() bool { return v.zero && (v.text == "nil" || !v.isScalar()) }
 
@@ -126,7 +133,7 @@ func composite(k kind, name string, items []Item, unread int, old *Value) *Value
 
 // reuse returns old if it is the very same as v, and otherwise a complete copy of v.
 func reuse(v Value, old *Value) *Value {
-	same := old != nil && old.kind == v.kind && old.text == v.text && old.bits == v.bits && old.typ == v.typ &&
+	same := old != nil && old.kind == v.kind && old.text == v.text && old.raw == v.raw && old.bits == v.bits && old.typ == v.typ &&
 		old.object == v.object && old.unread == v.unread && slices.Equal(old.items, v.items)
 	if same {
 		return old
@@ -166,7 +173,7 @@ func (c *comparison) equal(a, b *Value) bool {
 	if a == b || a == nil || b == nil {
 		return a == b
 	}
-	if a.kind != b.kind || a.text != b.text || a.unread != b.unread || len(a.items) != len(b.items) {
+	if a.kind != b.kind || a.text != b.text || a.raw != b.raw || a.unread != b.unread || len(a.items) != len(b.items) {
 		return false
 	}
 	isLarge := a.object != 0 && a.size > maxText

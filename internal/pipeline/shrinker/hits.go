@@ -93,10 +93,11 @@ func (f *hitFinder) watch(p *friend.Pass) {
 	place.Times = f.passes[place]
 
 	active := now >= e.At && (e.For == 0 || now < e.At+e.For)
-	selects := func(name string) bool {
-		return name == in || name == p.Kind || envelope.Kind{Type: in, Inner: name}.String() == p.Kind
+	kind := envelope.Kind{Type: in}
+	if len(p.Kind) > len(in) {
+		kind.Inner = p.Kind[len(in+"(") : len(p.Kind)-len(")")]
 	}
-	if !active || len(t.kinds) > 0 && !slices.ContainsFunc(t.kinds, selects) {
+	if !active || len(t.kinds) > 0 && !slices.ContainsFunc(t.kinds, kind.Is) {
 		return
 	}
 	before := len(f.recorder.Decisions())

@@ -114,7 +114,7 @@ func (l listedRun) withEachMessageInTime() (all []experiment) {
 			delivery.At = 0
 			steps = slices.Insert(steps, after, delivery)
 		}
-		kind := messages.Kind(m.Event)
+		kind := messages.Which(m.Event)
 		what := fmt.Sprintf("the %s of %s to %s", m.Kind, kind, w.Name(sim.NodeID(delivery.Node)))
 		if m.Kind == steplist.Pause {
 			what = fmt.Sprintf("the pause of %s that holds up %s", w.Name(sim.NodeID(delivery.Node)), kind)

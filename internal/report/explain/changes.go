@@ -58,6 +58,10 @@ func (n *nodeRun) changeTexts(all []sketch.Change) (changes []Change) {
 	for len(all) > 0 {
 		group := prefixWhere(all, func(c sketch.Change) bool { return c.Collection() == all[0].Collection() })
 		for _, c := range group[:min(len(group), maxParts)] {
+			if c.Target != "" {
+				changes = append(changes, Change{Path: n.printer.Path(c.Path), New: "&" + n.printer.Path(c.Target)})
+				continue
+			}
 			before, after := n.printer.Change(c)
 			changes = append(changes, Change{n.printer.Path(c.Path), before, after})
 		}
@@ -97,7 +101,8 @@ func removeTwins(lines []Line) string {
 		return !strings.Contains(change, "…") && !strings.HasSuffix(change, "true") && !strings.HasSuffix(change, "false")
 	}
 	paths = slices.DeleteFunc(paths, func(path string) bool {
-		return len(histories[path]) < fewest || len(prefixWhere(histories[path], isTelling)) < len(histories[path])
+		isElement := strings.Contains(path, "[") // its neighbors are alike by nature
+		return isElement || len(histories[path]) < fewest || len(prefixWhere(histories[path], isTelling)) < len(histories[path])
 	})
 	var equations []string
 	removed := make(map[string]bool)

@@ -193,6 +193,10 @@ func (f Field) String() string {
 // bySteps returns a row for the fields that each step has last changed, which names the step once.
 func bySteps(fields []Field, prefix string) (rows []string) {
 	fields = slices.Clone(fields)
+	last := &fields[len(fields)-1]
+	if last.Name == moreFields { // which stays at the end
+		last.Step = slices.MaxFunc(fields, func(a, b Field) int { return a.Step - b.Step }).Step
+	}
 	slices.SortStableFunc(fields, func(a, b Field) int { return a.Step - b.Step })
 	for _, group := range groupBy(fields, func(a, b Field) bool { return a.Step == b.Step }) {
 		since := ""

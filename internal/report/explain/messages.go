@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/scenarios"
@@ -67,12 +68,31 @@ func (m *Messages) Kind(event uint64) string {
 	}
 	inner := m.recording.Kinds[e.ID]
 	if e.Kind != sim.SendEvent || e.Name != m.envelope || inner == "" {
-		return m.events[event-1].Name
+		return strings.Replace(sketch.WithoutPackages(m.events[event-1].Name), "[]uint8", "bytes", 1)
 	}
 	if _, err := strconv.Atoi(inner); err == nil { // an enumeration without names
 		return e.Name + "(" + inner + ")"
 	}
 	return inner
+}
+
+// Which is Kind for a message that was sent. It counts the message if its step sends several such to the same receiver.
+func (m *Messages) Which(event uint64) string {
+	sent, kind := &m.events[event-1], m.Kind(event)
+	alike, place := 0, 0
+	for i := range m.events {
+		e := &m.events[i]
+		if e.Kind == sim.SendEvent && e.Cause == sent.Cause && e.Node == sent.Node && e.Peer == sent.Peer && m.Kind(e.ID) == kind {
+			alike++
+		}
+		if e == sent {
+			place = alike
+		}
+	}
+	if alike < 2 || sent.Kind != sim.SendEvent {
+		return kind
+	}
+	return "the " + prose.Ordinal(place) + " " + kind
 }
 
 // Content returns the text of a message that was sent, as a report would have it without any other.
@@ -124,13 +144,14 @@ func (n *nodeRun) withKind(sent *sim.TraceEvent, content string) string {
 		content = unusedFields.Replace(content)
 	}
 	kind := n.messages.Kind(sent.ID)
-	name, _, _ := strings.Cut(kind, "[")
 	switch {
-	case content == "" || content == "{}" || content == name+"{}":
+	case content == "" || content == "{}" || content == kind+"{}":
 		return kind
-	case strings.HasPrefix(content, name+"{"), slices.Contains([]string{"bool", "int", "string"}, name):
+	case strings.HasPrefix(content, kind+"{"), slices.Contains([]string{"bool", "int", "string", "bytes"}, kind):
 		return content
-	case strings.HasPrefix(content, `{"type":"`+name+`"`), strings.HasPrefix(kind, sent.Name+"(") && strings.HasPrefix(content, sent.Name+"{"):
+	case strings.HasPrefix(content, kind+" ") && len(n.recording.Drawn) == 0: // its method String begins with its kind
+		return content
+	case strings.HasPrefix(content, `{"type":"`+kind+`"`), strings.HasPrefix(kind, sent.Name+"(") && strings.HasPrefix(content, sent.Name+"{"):
 		return content
 	case strings.HasPrefix(content, "{"):
 		return kind + content
@@ -154,7 +175,8 @@ func (n *nodeRun) sentMessage(s *steps.Step, sent *sim.TraceEvent) string {
 func (n *nodeRun) remedy(printed []*steps.Step) []string {
 	const fewest = 4
 	kinds := make(map[string]bool)
-	all, binary, answered := 0, 0, false
+	all, binary := 0, 0
+	isVersatile := false // the one kind is also an answer, or has enough fields for several
 	var last *sim.TraceEvent
 	for _, s := range printed {
 		for _, sent := range s.Events(sim.SendEvent) {
@@ -164,7 +186,8 @@ func (n *nodeRun) remedy(printed []*steps.Step) []string {
 			all++
 			last = sent
 			kinds[sent.Name+" "+n.recording.Kinds[sent.ID]] = true
-			answered = answered || s.Trigger == steps.OnDelivery && s.Event.Peer == sent.Peer
+			isAnswer := s.Trigger == steps.OnDelivery && s.Event.Peer == sent.Peer
+			isVersatile = isVersatile || isAnswer || len(n.messages.value(sent.ID).Fields()) > 2
 			if sketch.IsBinary(n.messages.value(sent.ID)) {
 				binary++
 			}
@@ -176,7 +199,7 @@ func (n *nodeRun) remedy(printed []*steps.Step) []string {
 	case 2*binary > all:
 		return []string{"The messages are bytes. Send them in a type with the methods MessageKind (see sim.Kinded) and String, " +
 			"which help the search and this report, or decode them with World.DescribeWith."}
-	case all >= fewest && len(kinds) == 1 && answered && n.recording.Kinds[last.ID] == "":
+	case all >= fewest && len(kinds) == 1 && isVersatile && n.recording.Kinds[last.ID] == "":
 		return []string{fmt.Sprintf("All messages are of the kind %s. If that is an envelope, give it a method MessageKind "+
 			"(see sim.Kinded), so that the search can tell them apart.", last.Name)}
 	}

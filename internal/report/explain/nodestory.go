@@ -80,6 +80,7 @@ func nodeStory(r *run) *Explanation {
 	states := newStates(n)
 	e := new(Explanation)
 	writeValues := func() { // in the order in which they are read
+		n.hasStatistics = false
 		if story.Cut == 0 || !run.OnlyLandmarks {
 			e.First = states.first()
 		}

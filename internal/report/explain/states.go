@@ -141,21 +141,26 @@ func (st *states) isShared(b *biography, path string) bool {
 	})
 }
 
-// mostFields is how many parts of a state are printed together.
+// mostFields is how many parts of a state are printed together. Of more, only half as many are.
 const mostFields = 64
+
+// moreFields is the name of the field that counts the others.
+const moreFields = "and"
 
 // fields returns parts of a state as text. Of too many it keeps those with the highest ranks.
 func (st *states) fields(parts []sketch.Item, rank, step func(path string) int) (fields []Field) {
 	ranked := slices.Clone(parts)
 	slices.SortStableFunc(ranked, func(a, b sketch.Item) int { return cmp.Compare(rank(b.Name), rank(a.Name)) })
-	ranked = ranked[:min(len(ranked), mostFields)]
+	if len(ranked) > mostFields {
+		ranked = ranked[:mostFields/2]
+	}
 	for _, part := range parts {
 		if slices.Contains(ranked, part) {
 			fields = append(fields, Field{st.printer.Path(part.Name), st.printer.Text(part.Value), step(part.Name)})
 		}
 	}
-	if len(parts) > mostFields {
-		fields = append(fields, Field{Name: "and", Value: prose.Count(len(parts)-mostFields, "more field")})
+	if len(parts) > len(ranked) {
+		fields = append(fields, Field{Name: moreFields, Value: prose.Count(len(parts)-len(ranked), "more field")})
 	}
 	return fields
 }
@@ -267,7 +272,12 @@ func (st *states) last(story *selection.Story) (all []State) {
 			replaced := b.lastChange(part.Name).order > 0 && !sketch.Equal(part.Value, b.first.At(part.Name))
 			return !st.varying[part.Name] && !replaced || st.terse && st.isAsAtTheStart(b, part)
 		})
-		order := func(path string) int { return b.lastChange(path).order }
+		order := func(path string) int {
+			if st.differs(b, path) {
+				return st.changes + b.lastChange(path).order
+			}
+			return b.lastChange(path).order
+		}
 		step := func(path string) int { return b.lastChange(path).step }
 		state := State{Nodes: st.name(b.id), Fields: st.fields(varying, order, step)}
 		if st.terse {
@@ -291,7 +301,7 @@ func (st *states) referToEqual(fields []Field, parts []sketch.Item, earlier []*b
 	for _, part := range parts {
 		same := slices.IndexFunc(earlier, func(b *biography) bool { return sketch.Equal(b.last.At(part.Name), part.Value) })
 		i := slices.IndexFunc(fields, func(f Field) bool { return f.Name == st.printer.Path(part.Name) })
-		if same < 0 || i < 0 {
+		if same < 0 || i < 0 || !part.Value.IsWhole() {
 			continue
 		}
 		reference := "as on " + st.name(earlier[same].id)
@@ -304,11 +314,15 @@ func (st *states) referToEqual(fields []Field, parts []sketch.Item, earlier []*b
 // isAsAtTheStart reports whether a part of a node's last state is as it was in its first, and no other node differs from it
 // there. A queue is empty between all steps.
 func (st *states) isAsAtTheStart(b *biography, part sketch.Item) bool {
-	differs := func(other *biography) bool {
-		own := other.last.At(part.Name)
-		return own != nil && !sketch.Equal(own, part.Value)
-	}
-	return sketch.Equal(part.Value, b.first.At(part.Name)) && (part.Value.IsEmpty() || !slices.ContainsFunc(st.nodes, differs))
+	return sketch.Equal(part.Value, b.first.At(part.Name)) && (part.Value.IsEmpty() || !st.differs(b, part.Name))
+}
+
+// differs reports whether another node has something else at a path of its last state.
+func (st *states) differs(b *biography, path string) bool {
+	return slices.ContainsFunc(st.nodes, func(other *biography) bool {
+		own := other.last.At(path)
+		return own != nil && !sketch.Equal(own, b.last.At(path))
+	})
 }
 
 // isInvolved reports whether the violation is about a node. An assertion or a check may look at any of them.

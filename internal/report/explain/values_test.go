@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -154,7 +155,7 @@ func TestObjectWithSeveralPointersChangesOnce(t *testing.T) {
 		}
 	})
 	steps, _, _ := strings.Cut(got, "At the end:")
-	if strings.Count(steps, "0 → 5") != 2 || strings.Count(steps, "5 → 9") != 4 {
+	if strings.Count(steps, "0 → 5") != 2 || strings.Count(steps, "5 → 9") != 2 || strings.Count(steps, "Locked = &Library.Leader") != 2 {
 		t.Errorf("want the change of the object once for each node, and that of each pointer:\n%s", got)
 	}
 }
@@ -199,6 +200,89 @@ func TestValueWithExponentiallyManyPathsIsQuick(t *testing.T) {
 	}
 }
 
+func TestTreeIsNoList(t *testing.T) {
+	type tree struct {
+		Key         int
+		Left, Right *tree
+	}
+	library := func() *tree { return &tree{Key: 1, Right: &tree{Key: 2, Right: &tree{Key: 3}}} }
+	got := changing(t, library, 1, func(root *tree, _, _ int) { root.Right.Right.Right = &tree{Key: 4} })
+	expectParts(t, got, "Library tree[1],", "tree[3].Right nil → tree[4]")
+}
+
+func TestRingBufferShowsItsFilledSlots(t *testing.T) {
+	type segment struct{ Conversation, Command, Window, Number int }
+	got := changing(t, func() *[64]segment { return new([64]segment) }, 1, func(ring *[64]segment, node, _ int) {
+		ring[5] = segment{1, 81, 4, node}
+	})
+	expectParts(t, got, "Library [(64 zero)]", "Library [(5 zero) {Conversation:1 Command:81 Window:4 Number:2} (58 zero)]")
+}
+
+// Each of these values differs between the two nodes in one place, which the last states must have.
+func TestEndHasThePlaceInWhichLongValuesDiffer(t *testing.T) {
+	padding := strings.Repeat("lorem ipsum ", 500)
+	var wide []reflect.StructField
+	for i := range 100 {
+		wide = append(wide, reflect.StructField{Name: fmt.Sprint("Field", i), Type: reflect.TypeFor[int]()})
+	}
+	for want, value := range map[string]func(node int) any{
+		"balance=2 lorem": func(node int) any { return fmt.Sprint(padding, "balance=", node, " ", padding) },
+		"shard-2/lorem": func(node int) any {
+			return map[string]int{fmt.Sprint("/", strings.Repeat("x/", 150), "shard-", node, "/lorem", strings.Repeat("/y", 150)): 1}
+		},
+		"with 0x02":  func(node int) any { return append(append(make([]byte, 2000), byte(node)), make([]byte, 2000)...) },
+		".000000002": func(node int) any { return time.Unix(1_700_000_000, int64(node)) },
+		"but not 250": func(node int) any {
+			all := make(map[int]string)
+			for i := range 500 {
+				all[i] = "v"
+			}
+			if node == 2 {
+				delete(all, 250)
+			}
+			return all
+		},
+		"Field83 2": func(node int) any {
+			v := reflect.New(reflect.StructOf(wide)).Elem()
+			for i := range v.NumField() {
+				v.Field(i).SetInt(7)
+			}
+			v.Field(83).SetInt(int64(node))
+			return v.Interface()
+		},
+	} {
+		got := changing(t, func() *any { return new(any) }, 1, func(library *any, node, _ int) { *library = value(node) })
+		expectParts(t, ending(got), want)
+		expectShortLines(t, got)
+	}
+}
+
+func TestHugeMessagesThatDifferAreNotJoined(t *testing.T) {
+	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+		addMember(w, "a", member{start: func(m *member) {
+			for to := range sim.NodeID(2) {
+				data := make([]byte, 1<<20)
+				data[1<<19] = byte(to)
+				m.env.Send(2+to, data)
+			}
+		}})
+		addMember(w, "b", member{})
+		addMember(w, "c", member{})
+		return failAt(w, time.Second)
+	})
+	expectParts(t, got, ") to b; sends (1048576 bytes, CRC ")
+}
+
+func TestIDsInBase64AreAbridgedButNoPacketOrName(t *testing.T) {
+	type Vote struct {
+		From, Name string
+		Packet     []byte
+	}
+	packet := append([]byte{1, 0, 0, 0, 0x51, 4}, make([]byte, 18)...)
+	got := report(t, nil, exchanging(Vote{"TgdAhWK-24tgzgXB3s_jrRa3IjCWfeAfZAt-Rym0n84", "eu-west-1-production-cluster-07", packet}))
+	expectParts(t, got, `From:"TgdAhWK-…" Name:"eu-west-1-production-cluster-07" Packet:0x01000000510400000000`)
+}
+
 func TestJSONInAStateChangesByItsFields(t *testing.T) {
 	got := changing(t, func() *[]byte { return new([]byte) }, 2, func(saved *[]byte, _, step int) {
 		*saved = fmt.Appendf(nil, `{"cluster":"production-eu-west","members":["a","b","c"],"term":%d,"password":"hunter2"}`, step)
@@ -238,6 +322,19 @@ func TestOneofAndJSONAreNamedByTheirKinds(t *testing.T) {
 	encoded, _ := json.Marshal(map[string]any{"src": "n1", "body": map[string]any{"type": "read_ok", "value": 3}})
 	got = report(t, nil, exchanging(encoded))
 	expectParts(t, got, `b receives read_ok{value:3 src:"n1"} from a`)
+}
+
+func TestEnvelopeInAnEnvelopeHasBothNames(t *testing.T) {
+	type Paxos struct {
+		Type   string
+		Ballot int
+	}
+	type Packet struct {
+		Shard   int
+		Payload any
+	}
+	got := report(t, nil, exchanging(Packet{7, Paxos{"Accept", 3}}))
+	expectParts(t, got, "b receives Paxos.Accept{Shard:7 Ballot:3} from a")
 }
 
 func TestFieldNamedKindDoesNotRenameOneTypeAmongOthers(t *testing.T) {
@@ -358,7 +455,7 @@ func TestHugeMessagesAreCutBeforeTheyAreFormatted(t *testing.T) {
 		}
 	}
 	got := explain.Run(r).Story()
-	expectParts(t, got, "sends Snapshot{Index:8", "1048576 bytes", "1,048,576 bytes in all")
+	expectParts(t, got, "sends Snapshot{Index:8", "1048576 bytes, CRC", "1,048,576 bytes in all")
 	expectShortLines(t, got)
 }
 

@@ -68,6 +68,9 @@ func changesOf(s *steps.Step) (text string, onlyMoves bool) {
 	const largestCount = 100_000
 	var b strings.Builder
 	for _, c := range sketch.Diff(cmp.Or(s.Before, s.Previous), s.After) {
+		if c.Again {
+			continue
+		}
 		by, moves := c.Moves()
 		if !moves {
 			return "", false
