@@ -246,15 +246,28 @@ func (c *class) distinguishing(v *Value) []int {
 		return c.needed
 	}
 	rivals := slices.DeleteFunc(slices.Clone(c.variety.classes), func(other *class) bool { return other == c })
+	differsIn := func(field int) func(*class) bool {
+		return func(other *class) bool { return field >= len(other.parts) || other.parts[field] != c.parts[field] }
+	}
 	first := slices.IndexFunc(v.items, func(field Item) bool { return !field.Value.zero })
 	for i, field := range v.items {
-		before := len(rivals)
-		rivals = slices.DeleteFunc(rivals, func(other *class) bool {
-			return i >= len(other.parts) || other.parts[i] != c.parts[i]
-		})
-		if i == first || len(rivals) < before || envelope.IsTag(field.Name) && !field.Value.zero {
-			c.needed = append(c.needed, i)
+		if i == max(first, 0) || envelope.IsTag(field.Name) && !field.Value.zero {
+			c.needed, rivals = append(c.needed, i), slices.DeleteFunc(rivals, differsIn(i))
 		}
+	}
+	// The field that sets it apart from most others is the likeliest to be its ID or its number.
+	for len(rivals) > 0 {
+		best, fewest := -1, rivals
+		for i := range v.items {
+			left := slices.DeleteFunc(slices.Clone(rivals), differsIn(i))
+			if len(left) < len(fewest) {
+				best, fewest = i, left
+			}
+		}
+		if best < 0 { // they only have more fields
+			break
+		}
+		c.needed, rivals = append(c.needed, best), fewest
 	}
 	return c.needed
 }
