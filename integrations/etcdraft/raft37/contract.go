@@ -50,9 +50,9 @@ type cluster struct {
 	outages                  *choice.Stream // nil without frequent power failures
 	outageWithin, outageEnds time.Duration
 
-	calm     bool // the faults have ended
-	oneVoter bool // a server has had a configuration with a single voter
-	facts    map[fact]claim
+	calm     bool           // the faults have ended
+	oneVoter bool           // a server has had a configuration with a single voter
+	facts    map[fact]claim `seedbed:"-"` // what the checks remember, which is no state of a server
 }
 
 // Contract is a world whose servers use the library in all the ways that its documentation allows. Each run draws the

@@ -17,13 +17,14 @@ type census struct {
 	byContent map[content]*class
 	varieties map[varietyKey]*variety
 	families  map[*typeInfo][]*variety
-	sharing   map[member]int    // how many different large collections have an element
-	json      map[string]*Value // nil for a string that is no JSON
-	long      []string          // the different strings and words that may be abridged
-	bytes     []string          // the different long ones that are no text
-	times     map[string]int    // how many different ones have each text
-	maps      []*Value          // the different large ones
-	paths     map[string]bool   // without their indexes
+	neighbors map[[2]*class]*class // see succession
+	sharing   map[member]int       // how many different large collections have an element
+	json      map[string]*Value    // nil for a string that is no JSON
+	long      []string             // the different strings and words that may be abridged
+	bytes     []string             // the different long ones that are no text
+	times     map[string]int       // how many different ones have each text
+	maps      []*Value             // the different large ones
+	paths     map[string]bool      // without their indexes
 	checksums map[stringID]uint32
 }
 
@@ -79,7 +80,7 @@ func newCensus() *census {
 	return &census{
 		classes: make(map[*Value]*class), byContent: make(map[content]*class), varieties: make(map[varietyKey]*variety),
 		families: make(map[*typeInfo][]*variety), sharing: make(map[member]int), json: make(map[string]*Value),
-		paths: make(map[string]bool), times: make(map[string]int), checksums: make(map[stringID]uint32),
+		neighbors: make(map[[2]*class]*class), paths: make(map[string]bool), times: make(map[string]int), checksums: make(map[stringID]uint32),
 	}
 }
 
@@ -270,6 +271,15 @@ func (c *class) distinguishing(v *Value) []int {
 		c.needed, rivals = append(c.needed, best), fewest
 	}
 	return c.needed
+}
+
+// succession returns a class that stands for two neighbors in a list, among the classes that were shown.
+func (cs *census) succession(list *class, second int) *class {
+	pair := [2]*class{list.parts[second-1], list.parts[second]}
+	if cs.neighbors[pair] == nil {
+		cs.neighbors[pair] = new(class)
+	}
+	return cs.neighbors[pair]
 }
 
 // checksum returns that of a string. A huge one that is sent again and again is read only once.

@@ -59,13 +59,14 @@ func (d *draft) value(v *Value, depth int) {
 	case v.kind == structKind:
 		d.parts(v, d.fieldsOf(v, c, repeated, depth == 0 && d.isMessage), depth)
 	default:
-		d.parts(v, d.elementsOf(v, repeated), depth)
+		elements := d.elementsOf(v, repeated)
+		d.parts(v, elements, depth)
+		if d.terse && v.kind == listKind {
+			d.noteSuccessions(c, elements)
+		}
 	}
 	if c == nil || shownBefore {
 		return
-	}
-	if d.shown == nil {
-		d.shown = make(map[*class]int)
 	}
 	d.shown[c] = len(d.text) - start
 	if c.variety != nil && len(v.items) > manyFields {

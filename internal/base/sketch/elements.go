@@ -22,6 +22,9 @@ func (d *draft) elementsOf(v *Value, repeated bool) excerpt {
 	if repeated && v.size > maxText {
 		most = min(cmp.Or(most, 2), 2)
 	}
+	if d.terse && v.kind == listKind {
+		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool { return d.isWithinKnownRun(v, c, i) })
+	}
 	if c == nil || most == 0 || len(e.indexes) <= most {
 		return e
 	}
@@ -77,4 +80,22 @@ func (d *draft) lackedKeys(v *Value) []string {
 		}
 	}
 	return nil
+}
+
+// isWithinKnownRun reports whether an element of a list is a struct that was shown between the same two others, as the entries
+// of a log are when it is sent again.
+func (d *draft) isWithinKnownRun(v *Value, c *class, i int) bool {
+	if i == 0 || i == len(v.items)-1 || v.items[i].Value.kind != structKind || !d.isRepeat(c.parts[i]) {
+		return false
+	}
+	return d.hasShown(d.census.succession(c, i)) && d.hasShown(d.census.succession(c, i+1))
+}
+
+// noteSuccessions notes which neighbors an excerpt of a list shows.
+func (d *draft) noteSuccessions(c *class, e excerpt) {
+	for n := 1; n < len(e.indexes); n++ {
+		if e.indexes[n] == e.indexes[n-1]+1 {
+			d.shown[d.census.succession(c, e.indexes[n])] = 1
+		}
+	}
 }

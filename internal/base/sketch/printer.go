@@ -7,8 +7,8 @@ import (
 // A Printer writes the values of one report. It shortens long ones by their structure: it leaves out fields that are empty or
 // constant, abridges what it has printed before, and keeps those elements of a large collection that differ from others.
 //
-// For that it must know all values beforehand. So a report is written twice, with a call of [Printer.Begin] in between, and
-// in the order in which it is read. The zero Printer knows nothing and remembers nothing: the same value always gets the same
+// For that it must know all values beforehand. So a report is written once before [Printer.Begin], and then again in
+// the order in which it is read. The zero Printer knows nothing and remembers nothing: the same value always gets the same
 // text from it.
 type Printer struct {
 	census   *census // nil in the zero Printer
@@ -52,7 +52,7 @@ func (p *Printer) Used() Notations { return p.used }
 func (p *Printer) Text(v *Value) string { return p.within(v, maxText) }
 
 // Message is like Text, but a message keeps its own short fields even if it was printed before.
-func (p *Printer) Message(v *Value) string { return p.print(v, maxText, true, limits) }
+func (p *Printer) Message(v *Value) string { return p.print(v, maxText, asMessage) }
 
 // Change returns the old and the new value. Of long strings it keeps the part in which they begin to differ.
 func (p *Printer) Change(c Change) (before, after string) {
@@ -81,12 +81,12 @@ func (p *Printer) former(v *Value, room int) string {
 		p.used.Repeats = true
 		return "…"
 	}
-	return p.print(v, room, false, formerLimits)
+	return p.print(v, room, asFormer)
 }
 
 // Recall returns a message that the reader has just seen.
 func (p *Printer) Recall(v *Value) string {
-	if !p.terse || v == nil || v.kind != structKind || p.shown[p.census.classOf(v)] <= shortValue {
+	if !p.terse || v == nil || v.kind != structKind || p.shown[p.census.classOf(v)] <= terseLength {
 		return p.Message(v)
 	}
 	p.used.Repeats = true
@@ -106,7 +106,7 @@ func (p *Printer) repeatLength() int {
 	return relaxedLength
 }
 
-func (p *Printer) within(v *Value, room int) string { return p.print(v, room, false, limits) }
+func (p *Printer) within(v *Value, room int) string { return p.print(v, room, asValue) }
 
 // A limit says how much of a value is printed. Its zero fields set no limit.
 type limit struct {
@@ -129,8 +129,17 @@ var formerLimits = []limit{
 	{elements: 1, fields: 3, depth: 1, slack: 1 << 10},
 }
 
-// print returns a value within the first of some limits that lets it fit.
-func (p *Printer) print(v *Value, room int, isMessage bool, limits []limit) string {
+// A role says where a value stands in a report.
+type role uint8
+
+const (
+	asValue role = iota
+	asMessage
+	asFormer // it may lack parts that the reader has never seen, so later values don't refer to it
+)
+
+// print returns a value within the first limit that lets it fit.
+func (p *Printer) print(v *Value, room int, role role) string {
 	if v == nil {
 		return ""
 	}
@@ -144,16 +153,23 @@ func (p *Printer) print(v *Value, room int, isMessage bool, limits []limit) stri
 		alone.census.classOf(v)
 		p = alone
 	}
+	tried := limits
+	if role == asFormer {
+		tried = formerLimits
+	}
 	var d *draft
-	for _, l := range limits {
-		d = &draft{Printer: p, limit: l, room: room, isMessage: isMessage, used: p.used}
+	for _, l := range tried {
+		d = &draft{Printer: p, limit: l, room: room, isMessage: role == asMessage, used: p.used}
+		if p.census != nil {
+			d.shown = make(map[*class]int)
+		}
 		d.value(v, 0)
 		if !d.isTooLong() {
 			break
 		}
 	}
 	p.used = d.used
-	if p.shown != nil {
+	if p.shown != nil && role != asFormer {
 		maps.Copy(p.shown, d.shown)
 	}
 	return string(d.text)

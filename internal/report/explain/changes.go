@@ -30,13 +30,20 @@ func (n *nodeRun) changesIn(printed []*steps.Step, i int) []Change {
 		i--
 	}
 	first := printed[i]
+	before := first.Before
 	switch first.Trigger {
 	case steps.OnRestart:
-		return n.changesBetween(first.Previous, last.After)
+		before = first.Previous
 	case steps.OnStart:
-		return n.changesBetween(first.After, last.After)
+		before = first.After
 	}
-	return n.changesBetween(first.Before, last.After)
+	changes := n.changesBetween(before, last.After)
+	for i, c := range changes {
+		if n.terse && c.New == moment(last.At).String() && last.At > 0 { // such as when a peer was last heard
+			changes[i].Old, changes[i].New = "", "now"
+		}
+	}
+	return changes
 }
 
 func (n *nodeRun) changesBetween(before, after *sketch.Value) []Change {
@@ -98,7 +105,8 @@ func removeTwins(lines []Line) string {
 
 	// Two truth values easily change together by chance, and an abridged value may hide a difference.
 	isTelling := func(change string) bool {
-		return !strings.Contains(change, "…") && !strings.HasSuffix(change, "true") && !strings.HasSuffix(change, "false")
+		return !strings.Contains(change, "…") && !strings.HasSuffix(change, "true") && !strings.HasSuffix(change, "false") &&
+			!strings.HasSuffix(change, " now")
 	}
 	paths = slices.DeleteFunc(paths, func(path string) bool {
 		isElement := strings.Contains(path, "[") // its neighbors are alike by nature

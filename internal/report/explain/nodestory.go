@@ -66,12 +66,22 @@ func nodeStory(r *run) *Explanation {
 	if len(r.events) == 0 {
 		return &Explanation{}
 	}
+	const mostBytes = 80 << 10
+	e := tellNodes(r, false)
+	if e.Cut == 0 && len(e.text(e.Lines)) > mostBytes {
+		return tellNodes(r, true)
+	}
+	return e
+}
+
+// tellNodes writes the story. If that is known to be very long, it may be cut.
+func tellNodes(r *run, wordy bool) *Explanation {
 	n := newNodeRun(r)
 	overloaded := r.missedObjective()
 	run := selection.Nodes{
 		Steps: n.untilViolation(), ListEnd: n.listEnd, Cited: n.citedSteps(), Stall: n.stall(),
 		Landmark: n.isLandmark, OnlyLandmarks: overloaded || r.violation == nil,
-		Whole: friend.Of(r.result).Driven() && !overloaded,
+		Whole: friend.Of(r.result).Driven() && !overloaded, Wordy: wordy,
 	}
 	story := run.Choose()
 	// A crash within a handler is recorded with it, before the steps that others make in the meantime.
@@ -90,7 +100,8 @@ func nodeStory(r *run) *Explanation {
 		}
 	}
 	n.printer = sketch.NewPrinter()
-	for _, n.terse = range []bool{true, false} { // the two have other changes
+	for _, terse := range []bool{true, false} { // the two have other changes
+		n.terse = terse
 		writeValues()
 	}
 	n.printer.Begin(false)
@@ -157,7 +168,7 @@ func isImmediate(s *steps.Step) bool {
 }
 
 func (n *nodeRun) lines(story *selection.Story, states *states) (lines []Line) {
-	culprit, inList := n.violatingStep(), n.listEnd > 0
+	culprit, earlier, inList := n.violatingStep(), n.Reporter[n.recording.Finding.Earlier], n.listEnd > 0
 	for i, s := range story.Steps {
 		var l Line
 		write := func() {
@@ -165,7 +176,7 @@ func (n *nodeRun) lines(story *selection.Story, states *states) (lines []Line) {
 			l.Text += foldText(story.Folds[s]) + states.remarks(s)
 			l.Changes = n.changesIn(story.Steps, i)
 		}
-		if s == culprit { // which many read first
+		if s == culprit || s == earlier { // many read these first
 			n.printer.InFull(write)
 		} else {
 			write()

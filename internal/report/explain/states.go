@@ -2,20 +2,13 @@ package explain
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
-	"time"
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
-	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
-
-// maxRoutines is how many of the things that a node keeps doing are printed.
-const maxRoutines = 4
 
 // states follows the states of the nodes through a run, up to the violation.
 type states struct {
@@ -197,54 +190,6 @@ func (st *states) remarks(s *steps.Step) (text string) {
 	return text
 }
 
-// first returns the states after the first starts. Nodes with the same fields share a line for the values that are equal.
-func (st *states) first() (all []State) {
-	sameName := func(a, b sketch.Item) bool { return a.Name == b.Name }
-	for _, alike := range groupBy(st.nodes, func(a, b *biography) bool { return slices.EqualFunc(a.first.Fields(), b.first.Fields(), sameName) }) {
-		isCommon := func(f sketch.Item) bool {
-			return !slices.ContainsFunc(alike, func(b *biography) bool { return !sketch.Equal(b.first.At(f.Name), f.Value) })
-		}
-		all = append(all, st.firstOf(alike, alike, isCommon))
-		for _, equal := range groupBy(alike, func(a, b *biography) bool { return sketch.Equal(a.first, b.first) }) {
-			all = append(all, st.firstOf(equal, alike, func(f sketch.Item) bool { return !isCommon(f) }))
-		}
-	}
-	return slices.DeleteFunc(all, State.isEmpty)
-}
-
-// numbering says which number each server has, if its name does not. Code that indexes a list by it, or makes a ballot of
-// it, has only that number.
-func (st *states) numbering() string {
-	var all []string
-	needed := false
-	for _, id := range st.result.World.Servers() {
-		b := st.byID[id]
-		hasFields := b != nil && len(b.first.Fields()) > 0 && !st.recording.Drawn[int(id)]
-		needed = needed || hasFields && !strings.HasSuffix(st.name(id), id.String())
-		all = append(all, st.name(id)+" is "+id.String())
-	}
-	if !needed || len(all) < 2 {
-		return ""
-	}
-	return "As a number, " + enumerate(all) + "."
-}
-
-// firstOf returns some fields in which the first states of nodes agree. They are among those that are alike.
-func (st *states) firstOf(nodes, alike []*biography, selected func(sketch.Item) bool) State {
-	var ids []sim.NodeID
-	for _, b := range nodes {
-		ids = append(ids, b.id)
-	}
-	first := nodes[0].first
-	parts := slices.DeleteFunc(sketch.Parts(first), func(part sketch.Item) bool {
-		isNested := first.Field(part.Name) == nil
-		// A zero says something if another node has something else there.
-		isNews := len(nodes) < len(alike) || !isNested && !st.terse
-		return !selected(part) || part.Value.IsEmpty() && !isNews
-	})
-	return State{Nodes: st.names(ids), Fields: st.undated(parts)}
-}
-
 func (s State) isEmpty() bool { return s.Fields == nil && s.Notes == nil }
 
 // groupBy returns the classes of elements that are the same, in the order of their first members.
@@ -258,120 +203,4 @@ func groupBy[T any](all []T, same func(a, b T) bool) (groups [][]T) {
 		}
 	}
 	return groups
-}
-
-// last returns the states of the nodes that the violation involves, without the fields that are constants.
-func (st *states) last(story *selection.Story) (all []State) {
-	var earlier []*biography
-	for _, b := range st.nodes {
-		if !st.isInvolved(b) {
-			continue
-		}
-		varying := slices.DeleteFunc(sketch.Parts(b.last), func(part sketch.Item) bool {
-			// A restart replaces the whole of a library, and most of it is the same as before.
-			replaced := b.lastChange(part.Name).order > 0 && !sketch.Equal(part.Value, b.first.At(part.Name))
-			return !st.varying[part.Name] && !replaced || st.terse && st.isAsAtTheStart(b, part)
-		})
-		order := func(path string) int {
-			if st.differs(b, path) {
-				return st.changes + b.lastChange(path).order
-			}
-			return b.lastChange(path).order
-		}
-		step := func(path string) int { return b.lastChange(path).step }
-		state := State{Nodes: st.name(b.id), Fields: st.fields(varying, order, step)}
-		if st.terse {
-			st.referToEqual(state.Fields, varying, earlier)
-			earlier = append(earlier, b)
-		}
-		switch {
-		case b.down && state.Fields != nil:
-			state.Nodes += ", before it went down"
-		case b.role != "" && !st.recording.Drawn[int(b.id)]:
-			state.Notes = append(state.Notes, b.role)
-		}
-		state.Notes = slices.Concat(state.Notes, st.status(b), st.routines(b.id, story.Routines))
-		all = append(all, state)
-	}
-	return slices.DeleteFunc(all, State.isEmpty)
-}
-
-// referToEqual replaces the long values that an earlier node has too by its name.
-func (st *states) referToEqual(fields []Field, parts []sketch.Item, earlier []*biography) {
-	for _, part := range parts {
-		same := slices.IndexFunc(earlier, func(b *biography) bool { return sketch.Equal(b.last.At(part.Name), part.Value) })
-		i := slices.IndexFunc(fields, func(f Field) bool { return f.Name == st.printer.Path(part.Name) })
-		if same < 0 || i < 0 || !part.Value.IsWhole() {
-			continue
-		}
-		reference := "as on " + st.name(earlier[same].id)
-		if len(fields[i].Value) > 2*len(reference) {
-			fields[i].Value = reference
-		}
-	}
-}
-
-// isAsAtTheStart reports whether a part of a node's last state is as it was in its first, and no other node differs from it
-// there. A queue is empty between all steps.
-func (st *states) isAsAtTheStart(b *biography, part sketch.Item) bool {
-	return sketch.Equal(part.Value, b.first.At(part.Name)) && (part.Value.IsEmpty() || !st.differs(b, part.Name))
-}
-
-// differs reports whether another node has something else at a path of its last state.
-func (st *states) differs(b *biography, path string) bool {
-	return slices.ContainsFunc(st.nodes, func(other *biography) bool {
-		own := other.last.At(path)
-		return own != nil && !sketch.Equal(own, b.last.At(path))
-	})
-}
-
-// isInvolved reports whether the violation is about a node. An assertion or a check may look at any of them.
-func (st *states) isInvolved(b *biography) bool {
-	switch {
-	case st.recording.Finding.Nodes != nil:
-		return slices.Contains(st.recording.Finding.Nodes, int(b.id))
-	case st.violation.Checker == "panic" && st.asserter() != 0:
-		return b.id == st.asserter()
-	}
-	return b.printed || st.violatingStep() == nil
-}
-
-// status returns what the method Status of a node has last said, unless the report has that elsewhere.
-func (st *states) status(b *biography) []string {
-	if b.down || st.stalled() || st.recording.Summarized[int(b.id)] || st.recording.Drawn[int(b.id)] {
-		return nil
-	}
-	end := st.end
-	for st.Of[end+1] != nil && st.Of[end+1] == st.Of[end] { // a handler goes on after its assertion has failed
-		end++
-	}
-	for _, s := range slices.Backward(st.result.World.Trace().Statuses) {
-		if s.Node == b.id && s.Event <= end {
-			return []string{"status: " + sketch.Abridge(s.Text, maxProse)}
-		}
-	}
-	return nil
-}
-
-// routines says what a node keeps doing, by the last time that it did so.
-func (st *states) routines(node sim.NodeID, all []selection.Routine) (notes []string) {
-	for _, r := range all {
-		if r.Last.Node != node {
-			continue
-		}
-		text := withActs(r.Last, st.trigger(r.Last), st.acts(r.Last, st.receiver))
-		text = strings.TrimPrefix(text, st.name(node)+" ")
-		changes := st.changesBetween(r.Last.Previous, r.Last.After)
-		switch {
-		case changes != nil:
-			text += "; " + oneLine(wrapped(changes, ""))
-		case r.Last.Trigger == steps.OnDelivery && r.Last.Acts == nil:
-			text += ", and does nothing"
-		}
-		notes = append(notes, fmt.Sprintf("%d times since %v, most recently: %s", r.Times, r.First.At.Round(time.Millisecond), text))
-	}
-	if len(notes) > maxRoutines+1 {
-		notes = append(notes[:maxRoutines], fmt.Sprintf("and %d other steps, less often", len(notes)-maxRoutines))
-	}
-	return notes
 }

@@ -392,6 +392,15 @@ func TestLongStoryAbridgesWhatItHasShown(t *testing.T) {
 	}
 }
 
+func TestStoryOfVeryLongStepsIsCut(t *testing.T) {
+	got := changing(t, func() *[24]string { return new([24]string) }, 100, func(slots *[24]string, node, step int) {
+		for i := range slots {
+			slots[i] = fmt.Sprint("value ", node, step, i)
+		}
+	})
+	expectParts(t, got, "steps cut)")
+}
+
 func TestCopiesThatChangeTogetherAreNamedOnce(t *testing.T) {
 	type engine struct {
 		Term, SavedTerm, Commit int

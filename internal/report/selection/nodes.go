@@ -32,6 +32,9 @@ type Nodes struct {
 	// Whole says that the story is not cut, however long it is. That is for a run which can't be reduced to a list of steps,
 	// so that nothing has shown which of them don't matter.
 	Whole bool
+
+	// Wordy says that the steps have proved to be very long, so that fewer of them make a story too long.
+	Wordy bool
 }
 
 // A Stall is a period without progress.
@@ -87,7 +90,8 @@ func (n Nodes) Choose() *Story {
 	for _, alike := range series {
 		story.addFolds(alike, shown)
 	}
-	if len(story.Steps) > longStory && !n.Whole {
+	unlisted := count(story.Steps, func(s *steps.Step) bool { return !n.isListed(s) })
+	if !n.Whole && (len(story.Steps) > longStory || n.Wordy && unlisted > 4*cutPart) {
 		n.cut(story)
 	}
 	return story

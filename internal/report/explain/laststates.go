@@ -1,0 +1,132 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/report/selection"
+	"seedbed.example/internal/report/steps"
+	"seedbed.example/sim"
+)
+
+// maxRoutines is how many of the things that a node keeps doing are printed.
+const maxRoutines = 4
+
+// last returns the states of the nodes that the violation involves, without the fields that are constants.
+func (st *states) last(story *selection.Story) (all []State) {
+	var earlier []*biography
+	for _, b := range st.nodes {
+		if !st.isInvolved(b) {
+			continue
+		}
+		varying := slices.DeleteFunc(sketch.Parts(b.last), func(part sketch.Item) bool {
+			// A restart replaces the whole of a library, and most of it is the same as before.
+			replaced := b.lastChange(part.Name).order > 0 && !sketch.Equal(part.Value, b.first.At(part.Name))
+			return !st.varying[part.Name] && !replaced || st.terse && st.isAsAtTheStart(b, part)
+		})
+		order := func(path string) int {
+			if st.differs(b, path) {
+				return st.changes + b.lastChange(path).order
+			}
+			return b.lastChange(path).order
+		}
+		step := func(path string) int { return b.lastChange(path).step }
+		state := State{Nodes: st.name(b.id), Fields: st.fields(varying, order, step)}
+		if st.terse {
+			st.referToEqual(state.Fields, varying, earlier)
+			earlier = append(earlier, b)
+		}
+		switch {
+		case b.down && state.Fields != nil:
+			state.Nodes += ", before it went down"
+		case b.role != "" && !st.recording.Drawn[int(b.id)]:
+			state.Notes = append(state.Notes, b.role)
+		}
+		state.Notes = slices.Concat(state.Notes, st.status(b), st.routines(b.id, story.Routines))
+		all = append(all, state)
+	}
+	return slices.DeleteFunc(all, State.isEmpty)
+}
+
+// referToEqual replaces the long values that an earlier node has too by its name.
+func (st *states) referToEqual(fields []Field, parts []sketch.Item, earlier []*biography) {
+	for _, part := range parts {
+		same := slices.IndexFunc(earlier, func(b *biography) bool { return sketch.Equal(b.last.At(part.Name), part.Value) })
+		i := slices.IndexFunc(fields, func(f Field) bool { return f.Name == st.printer.Path(part.Name) })
+		if same < 0 || i < 0 || !part.Value.IsWhole() {
+			continue
+		}
+		reference := "as on " + st.name(earlier[same].id)
+		if len(fields[i].Value) > 2*len(reference) {
+			fields[i].Value = reference
+		}
+	}
+}
+
+// isAsAtTheStart reports whether a part of a node's last state is as it was in its first, and no other node differs from it
+// there. A queue is empty between all steps.
+func (st *states) isAsAtTheStart(b *biography, part sketch.Item) bool {
+	return sketch.Equal(part.Value, b.first.At(part.Name)) && (part.Value.IsEmpty() || !st.differs(b, part.Name))
+}
+
+// differs reports whether another node has something else at a path of its last state.
+func (st *states) differs(b *biography, path string) bool {
+	return slices.ContainsFunc(st.nodes, func(other *biography) bool {
+		own := other.last.At(path)
+		return own != nil && !sketch.Equal(own, b.last.At(path))
+	})
+}
+
+// isInvolved reports whether the violation is about a node. An assertion or a check may look at any of them.
+func (st *states) isInvolved(b *biography) bool {
+	switch {
+	case st.recording.Finding.Nodes != nil:
+		return slices.Contains(st.recording.Finding.Nodes, int(b.id))
+	case st.violation.Checker == "panic" && st.asserter() != 0:
+		return b.id == st.asserter()
+	}
+	return b.printed || st.violatingStep() == nil
+}
+
+// status returns what the method Status of a node has last said, unless the report has that elsewhere.
+func (st *states) status(b *biography) []string {
+	if b.down || st.stalled() || st.recording.Summarized[int(b.id)] || st.recording.Drawn[int(b.id)] {
+		return nil
+	}
+	end := st.end
+	for st.Of[end+1] != nil && st.Of[end+1] == st.Of[end] { // a handler goes on after its assertion has failed
+		end++
+	}
+	for _, s := range slices.Backward(st.result.World.Trace().Statuses) {
+		if s.Node == b.id && s.Event <= end {
+			return []string{"status: " + sketch.Abridge(s.Text, maxProse)}
+		}
+	}
+	return nil
+}
+
+// routines says what a node keeps doing, by the last time that it did so.
+func (st *states) routines(node sim.NodeID, all []selection.Routine) (notes []string) {
+	for _, r := range all {
+		if r.Last.Node != node {
+			continue
+		}
+		text := withActs(r.Last, st.trigger(r.Last), st.acts(r.Last, st.receiver))
+		text = strings.TrimPrefix(text, st.name(node)+" ")
+		changes := st.changesBetween(r.Last.Previous, r.Last.After)
+		switch {
+		case changes != nil:
+			text += "; " + oneLine(wrapped(changes, ""))
+		case r.Last.Trigger == steps.OnDelivery && r.Last.Acts == nil:
+			text += ", and does nothing"
+		}
+		notes = append(notes, fmt.Sprintf("%d times since %v, most recently: %s", r.Times, r.First.At.Round(time.Millisecond), text))
+	}
+	if len(notes) > maxRoutines+1 {
+		notes = append(notes[:maxRoutines], fmt.Sprintf("and %d other steps, less often", len(notes)-maxRoutines))
+	}
+	return notes
+}
