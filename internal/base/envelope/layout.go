@@ -45,9 +45,9 @@ func (l *layout) hasLabel() bool { return len(l.tags)+len(l.bodies)+len(l.cases)
 var layouts sync.Map
 
 func layoutOf(t reflect.Type) *layout {
-	known, ok := layouts.Load(t)
+	known, ok := layouts.Load(t) //seedbed:allow a layout is the same whichever run has made it
 	if !ok {
-		known, _ = layouts.LoadOrStore(t, newLayout(t, 0))
+		known, _ = layouts.LoadOrStore(t, newLayout(t, 0)) //seedbed:allow as above
 	}
 	return known.(*layout)
 }

@@ -284,7 +284,7 @@ func (cs *census) succession(list *class, second int) *class {
 
 // checksum returns that of a string. A huge one that is sent again and again is read only once.
 func (cs *census) checksum(text string) uint32 {
-	id := stringID{unsafe.StringData(text), len(text)} //seedbed:allow the address is only compared
+	id := stringID{unsafe.StringData(text), len(text)}
 	sum, known := cs.checksums[id]
 	if !known {
 		sum = prose.Checksum(text)
