@@ -51,18 +51,24 @@ const maxDepth = 10
 // as little as any other message.
 const (
 	maxDescription = 4 << 10
-	maxString      = 4 << 10
+	maxString      = 256 << 10
 )
 
-// appendString appends the beginning of a string whose whole has some length.
-func appendString(text []byte, beginning string, length int, quoted bool) []byte {
-	if length > maxString {
-		beginning = prose.Beginning(beginning) + fmt.Sprintf("...(%s bytes in all)", prose.Large(length))
+// abridged returns a string of some length, or its beginning if it is too long. Only that beginning needs to be given.
+func abridged(text string, length int) string {
+	if length <= maxString {
+		return text
 	}
-	if quoted {
-		return strconv.AppendQuote(text, beginning)
+	return prose.Beginning(text) + fmt.Sprintf("...(%s bytes in all)", prose.Large(length))
+}
+
+// appendBytes quotes bytes, and copies no more of them than it shows.
+func appendBytes(text, data []byte) []byte {
+	shown := data
+	if len(data) > maxString {
+		shown = data[:maxDescription]
 	}
-	return append(text, beginning...)
+	return strconv.AppendQuote(text, abridged(string(shown), len(data)))
 }
 
 func appendValue(text []byte, v reflect.Value, depth int) []byte {
@@ -72,8 +78,11 @@ func appendValue(text []byte, v reflect.Value, depth int) []byte {
 	if v.IsValid() && v.CanInterface() {
 		switch v := v.Interface().(type) {
 		case error, fmt.Stringer:
-			own := fmt.Sprint(v) // it recovers if the method panics
-			return appendString(text, own, len(own), false)
+			own := fmt.Sprint(v)      // it recovers if the method panics
+			if len(own) > maxString { // reports print this text, so two operations that differ must not look the same
+				own = prose.WithoutEnd(own, prose.Checksum(own))
+			}
+			return append(text, own...)
 		}
 	}
 	if depth > maxDepth {
@@ -85,14 +94,14 @@ func appendValue(text []byte, v reflect.Value, depth int) []byte {
 	case reflect.Pointer, reflect.Interface:
 		return appendValue(text, v.Elem(), depth+1)
 	case reflect.String:
-		return appendString(text, v.String(), v.Len(), false)
+		return append(text, abridged(v.String(), v.Len())...)
 	case reflect.Struct:
 		return appendStruct(text, v, depth)
 	case reflect.Map:
 		return appendMap(text, v, depth)
 	case reflect.Slice, reflect.Array:
 		if v.Type().Elem().Kind() == reflect.Uint8 && v.Kind() == reflect.Slice {
-			return appendString(text, string(v.Bytes()[:min(v.Len(), maxString)]), v.Len(), true)
+			return appendBytes(text, v.Bytes())
 		}
 		text = append(text, '[')
 		for i := range v.Len() {

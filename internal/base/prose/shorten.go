@@ -39,7 +39,7 @@ func Shorten(text string) string {
 
 // withoutHugeLines cuts lines of megabytes, through which redaction and regular expressions would take seconds.
 func withoutHugeLines(text string) string {
-	const hugeLine = 64 << 10
+	const hugeLine = 1 << 20
 	if len(text) <= hugeLine {
 		return text
 	}
