@@ -391,7 +391,8 @@ func TestLongValueIsCutOnce(t *testing.T) {
 		}})
 		return failAt(w, time.Second)
 	})
-	if strings.Count(prose.Shorten(got), "...(100,00") != 3 {
+	shown := prose.Shorten(got)
+	if strings.Count(shown, "(99,901 more bytes") != 1 || strings.Count(shown, "(100,000 bytes in all") != 2 {
 		t.Errorf("want its true length in the note, the sending and the delivery:\n%.2000s", got)
 	}
 }
