@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/guest/gobuild"
 	"seedbed.example/internal/guest/overlay"
 )
@@ -48,7 +49,7 @@ func (b *builder) link(binary *Binary, key buildKey, t gobuild.Target) (err erro
 	binary.file, err = b.compile(withoutCgo, t)
 	if err == nil && hasC {
 		binary.LeftOut = fmt.Sprintf("is built without the C code of %s, because %s", strings.Join(b.sources.withC, ", "), against)
-		fmt.Fprintf(os.Stderr, "seedbed: %s %s\n", key.Package, binary.LeftOut)
+		fmt.Fprintf(console.Real(os.Stderr), "seedbed: %s %s\n", key.Package, binary.LeftOut)
 	}
 	if err == nil || overlay.Killed(err) {
 		return err

@@ -10,6 +10,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"seedbed.example/internal/base/console"
 )
 
 // coverDirectory returns where go test collects the coverage of this test, "" if it does not.
@@ -40,7 +42,7 @@ func (p *process) saveCoverage() {
 		data = append(binary.LittleEndian.AppendUint64(data, uint64(size)), p.readAll(0, address, int(size))...)
 	}
 	if err := writeCoverage(p.binary.coverDirectory, data); err != nil {
-		fmt.Fprintf(os.Stderr, "seedbed: the coverage of %s is incomplete: %v\n", p.name, err)
+		fmt.Fprintf(console.Real(os.Stderr), "seedbed: the coverage of %s is incomplete: %v\n", p.name, err)
 	}
 }
 

@@ -10,6 +10,8 @@ import (
 	"os/exec"
 	"syscall"
 	"time"
+
+	"seedbed.example/internal/base/console"
 )
 
 // debuggerDone is closed when the debugger has ended.
@@ -26,7 +28,7 @@ func (p *process) attachDebugger(name string) error {
 	const setTracer = 0x59616d61
 	p.real(syscall.SYS_PRCTL, setTracer, uintptr(os.Getpid()))
 	cmd := exec.Command(path, "attach", fmt.Sprint(p.os.Pid))
-	cmd.Stdout, cmd.Stderr = os.Stderr, os.Stderr
+	cmd.Stdout, cmd.Stderr = console.Real(os.Stderr), console.Real(os.Stderr)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if terminal, err := os.OpenFile("/dev/tty", os.O_RDWR, 0); err == nil {
 		defer terminal.Close()

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/guest/overlay"
 )
 
@@ -125,7 +126,7 @@ func (b Builder) run(cmd *exec.Cmd, what, about string) (string, error) {
 
 	err := cmd.Start()
 	if err == nil {
-		err = overlay.WaitWithProgress(cmd, os.Stderr, about)
+		err = overlay.WaitWithProgress(cmd, console.Real(os.Stderr), about)
 	}
 	if err != nil {
 		return "", fmt.Errorf("go %s in %s: %w\n%s", what, b.Dir, err, withRemedy(strings.TrimSpace(problems.String())))

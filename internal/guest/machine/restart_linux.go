@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/gobuild"
@@ -45,7 +46,7 @@ func replace(lacks string) error {
 	}
 	var binary string
 	err = interruptibly(func(ctx context.Context) error {
-		fmt.Fprintf(os.Stderr, "seedbed: building this binary again, with %s for simulated machines\n", lacks)
+		fmt.Fprintf(console.Real(os.Stderr), "seedbed: building this binary again, with %s for simulated machines\n", lacks)
 		b, err := newBuild(ctx, start)
 		if err == nil {
 			binary, err = b.forMachines()
@@ -90,7 +91,7 @@ func interruptibly(f func(context.Context) error) error {
 		case <-time.After(time.Second): // a compiler still has the output open
 		}
 	}
-	fmt.Fprintln(os.Stderr, "seedbed: interrupted while building")
+	fmt.Fprintln(console.Real(os.Stderr), "seedbed: interrupted while building")
 	os.Exit(128 + int(got.(syscall.Signal)))
 	return nil
 }

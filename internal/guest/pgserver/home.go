@@ -12,6 +12,8 @@ import (
 	"runtime"
 	"strings"
 	"time"
+
+	"seedbed.example/internal/base/console"
 )
 
 // A home is the temporary directory of a server, with a shell that removes it when the test ends in any way.
@@ -64,7 +66,7 @@ func newHome() (_ *home, err error) {
 	keeper := exec.Command("/bin/sh", "-c", keeperScript, h.dir)
 	keeper.Dir, keeper.Env = "/", []string{"PATH=/usr/bin:/bin:" + os.Getenv("PATH")}
 	// Whoever reads the output of the test, as the go command does, thereby waits for the cleanup too.
-	keeper.Stdin, keeper.Stderr, keeper.ExtraFiles = ends[0], os.Stderr, []*os.File{ends[1], h.lock}
+	keeper.Stdin, keeper.Stderr, keeper.ExtraFiles = ends[0], console.Real(os.Stderr), []*os.File{ends[1], h.lock}
 	keeper.SysProcAttr = inGroup(0, os.Geteuid(), os.Getegid())
 	if err := keeper.Start(); err != nil {
 		return nil, err
