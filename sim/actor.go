@@ -214,6 +214,7 @@ func (a *actor) begin(what string) {
 		g.begin(a.name + ", when it handled " + what)
 	}
 	if a.world.trace != nil {
+		a.world.recordOutput()
 		a.world.sketches.Begin(int(a.id), a.world.cause, a.readable())
 	}
 	if a.perEvent > 0 {

@@ -33,6 +33,7 @@ func (w *World) build(c *Command) *child.Binary { return w.buildWith(c, false) }
 // buildWith is build with the race detector, if race is set.
 func (w *World) buildWith(c *Command, race bool) *child.Binary {
 	if w.children == nil {
+		w.surroundings.Output.End()
 		w.children = &child.Run{Options: w.surroundings.Processes}
 		w.watch().Children.Store(w.children)
 		w.releaseChildren = child.Keep()

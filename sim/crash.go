@@ -3,6 +3,7 @@ package sim
 import (
 	"cmp"
 	"errors"
+	"runtime"
 	"slices"
 	"time"
 
@@ -46,6 +47,9 @@ func (w *World) boot(a *actor) {
 			a.noteStart(a.node)
 			if w.trace != nil {
 				a.watchCallbacks()
+			}
+			if w.breaks() {
+				runtime.Breakpoint() // the next call is the handler: step into it
 			}
 			a.node.Start(nodeEnv{a})
 		default:

@@ -81,6 +81,7 @@ func (w *World) addMachine() {
 	if w.machines {
 		return
 	}
+	w.surroundings.Output.End()
 	w.monitor.builds.Store(true)
 	err := machine.Require()
 	w.monitor.builds.Store(false)

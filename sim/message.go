@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"runtime"
 	"time"
 
 	"seedbed.example/internal/base/friend"
@@ -234,6 +235,9 @@ func (w *World) deliver(ref uint32) {
 	}
 	a.begin(kind.name)
 	if a.node != nil {
+		if w.breaks() {
+			runtime.Breakpoint() // the next call is the handler: step into it
+		}
 		a.node.Receive(from, message)
 	} else if w.machines && (a.process == nil || isPacket(message)) {
 		a.startProgram().receive(from, message)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"runtime"
 	"slices"
 	"time"
 
@@ -82,6 +83,9 @@ func newProcess(a *actor) *Process {
 				panic(processPanic{thrown, callers(0)})
 			}
 		}()
+		if a.world.breaks() {
+			runtime.Breakpoint() // the next call is the handler: step into it
+		}
 		a.body(p)
 		p.finished = true
 	})
@@ -118,6 +122,9 @@ func (p *Process) park(waiting string, target NodeID) {
 		*p.asked = callers(0)
 	}
 	p.waiting, p.target = "", 0
+	if p.world.breaks() {
+		runtime.Breakpoint() // the process goes on now: step out to its code
+	}
 }
 
 // kill ends a process that has crashed. Go runs its deferred functions, but what
@@ -240,6 +247,9 @@ func (p *Process) Receive(timeout time.Duration) (from NodeID, m Message, err er
 	} else if p.world.trace != nil { // what it has changed so far is not the work of this message
 		p.recordEnd(true)
 		p.world.sketches.Continue(int(p.id), uint64(len(p.world.trace.Events)))
+		if p.world.breaks() {
+			runtime.Breakpoint() // the process goes on now: step out to its code
+		}
 	}
 	first := p.mailbox.pop()
 	p.world.cause = first.cause

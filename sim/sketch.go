@@ -46,6 +46,7 @@ func (a *actor) readable() Node {
 // node in any state, so then its method Status is not called.
 func (a *actor) recordEnd(finished bool) {
 	w := a.world
+	w.recordOutput()
 	node := a.readable()
 	if node != nil {
 		w.sketches.Read(int(a.id), node)
@@ -71,6 +72,7 @@ func (a *actor) recordUnfinishedSketch() {
 func (a *actor) recordSketch() {
 	var s sketch.Sketch
 	recording, id := a.world.sketches, int(a.id)
+	frame := sketch.Frame{Event: uint64(len(a.world.trace.Events)), Node: id}
 	draw := sketch.Attached(a.easel)
 	switch {
 	case draw != nil:
@@ -86,9 +88,10 @@ func (a *actor) recordSketch() {
 			s.Text("%s", item)
 		}
 	default:
-		s = recording.Card(id)
+		frame.Fields = recording.States[id]
 	}
-	recording.Add(sketch.Frame{Event: uint64(len(a.world.trace.Events)), Node: id, Parts: s.Parts})
+	frame.Parts = s.Parts
+	recording.Add(frame)
 }
 
 // recordLastStates reads all nodes once more, since others may have changed them after their last handlers.
@@ -121,6 +124,7 @@ func (a *actor) recordNote(event uint64, format string, args []any) {
 	if sketch.Attached(a.easel) != nil || a.program != nil {
 		return
 	}
+	a.world.recordStack(event)
 	text := a.world.sketches.Sprintf(format, args)
 	if text != "" {
 		a.world.sketches.Notes[event] = text

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"syscall"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/guest/linux"
 )
 
@@ -19,7 +20,7 @@ import (
 // nobody sees why the test has failed. So these writes bypass the kernel, and a run is the same with and without -v.
 
 // realStdout is read early, since each machine has its own os.Stdout.
-var realStdout = os.Stdout
+var realStdout = console.Real(os.Stdout)
 
 // isTestLog reports whether package testing makes a system call of the current goroutine, to print a test's log.
 func isTestLog(call *linux.Call) bool {

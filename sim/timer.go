@@ -1,6 +1,9 @@
 package sim
 
-import "time"
+import (
+	"runtime"
+	"time"
+)
 
 // A timer is a timer of an actor until its next crash. Setting it to a later time
 // does not queue an event: when the earlier event comes, the timer is not due yet
@@ -133,6 +136,9 @@ func (w *World) fire(t *timer) {
 	}
 	a.begin("a timer")
 	if t.f != nil {
+		if w.breaks() {
+			runtime.Breakpoint() // the next call is the handler: step into it
+		}
 		t.f()
 	} else {
 		a.process.step()

@@ -238,6 +238,7 @@ func (w *World) traceSend(at time.Duration, from, to NodeID, m, arrives Message,
 	}
 	sent := w.trace.add(at, SendEvent, w.cause, from.Node(), to.Node(), name, detail)
 	w.notePacket(sent, m)
+	w.recordStack(sent)
 	if delivery.Corruption == 0 || spoiled {
 		w.recordValue(sent, m, detail)
 	}
@@ -266,6 +267,7 @@ func (a *actor) traceDisk(o vfs.Operation) {
 	}
 	w := a.world
 	event := w.trace.add(a.localNow(), DiskEvent, w.cause, a.id, 0, o.Op, detail)
+	w.recordStack(event)
 	o.Data = w.facts.keep(o.Data)
 	if a.program == nil {
 		w.facts.followRenames(a.id, &o)

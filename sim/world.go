@@ -81,11 +81,12 @@ type World struct {
 	interruptions []uint64 // of a recorded run: see [friendWorld.Interruptions]
 	facts         eventFacts
 	interventions interventions
-	requests      *requests.Recorder // nil unless the run is recorded and has machines
-	sketches      *sketch.Recording  // nil like trace
-	describer     func(v any) string // set by DescribeWith, or nil
-	coverage      *coverage          // nil unless Options.Cover is set
-	cause         uint64             // the ID of the trace event that is being handled
+	requests      *requests.Recorder       // nil unless the run is recorded and has machines
+	sketches      *sketch.Recording        // nil like trace
+	stacks        map[string][]sketch.Call // see recordStack; by their program counters
+	describer     func(v any) string       // set by DescribeWith, or nil
+	coverage      *coverage                // nil unless Options.Cover is set
+	cause         uint64                   // the ID of the trace event that is being handled
 	history       history.History
 	register      registrar // of the network, bound once
 
@@ -418,6 +419,7 @@ func (w *World) Violations() []Violation { return w.violations }
 func (w *World) Close() {
 	w.unwatch()
 	if w.trace != nil && !w.machines {
+		w.recordOutput()
 		w.recordLastStates()
 	}
 	friend.Of(&w.history).SetChecks(nil)

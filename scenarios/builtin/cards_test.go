@@ -65,7 +65,7 @@ func checkCards(t *testing.T, w *sim.World) {
 		}
 	}
 	heights := make(map[int]int)
-	for _, f := range recording.Frames {
+	for _, f := range recording.Frames() {
 		if !recording.Drawn[f.Node] { // a client
 			continue
 		}
@@ -88,7 +88,7 @@ func checkCards(t *testing.T, w *sim.World) {
 // wordsOf returns all that a run shows in words, a line for each: the fields of its cards, its notes and its messages.
 func wordsOf(w *sim.World) string {
 	var text strings.Builder
-	for _, f := range friend.Of(w).Sketches().Frames {
+	for _, f := range friend.Of(w).Sketches().Frames() {
 		for _, line := range linesOf(f) {
 			fmt.Fprintf(&text, "%s shows %s: %s\n", w.Name(sim.NodeID(f.Node)), line.Text, line.Content)
 		}

@@ -13,12 +13,28 @@ import (
 const maxFields = 8
 
 // A card shows a server that says nothing about itself by its fields. If they are too many, it shows those that have
-// changed last, but a part of each changed field before a second part of any.
+// changed last, but a part of each changed field before a second part of any. Constants get what room is left.
 type card struct {
-	state *Value
-	draws int
-	rows  map[string]row // by name
-	parts []Part
+	varying map[string]bool // the names of the rows that change at some time in the run
+	draws   int
+	rows    map[string]row // by name
+}
+
+// drawCards returns the parts for each of the states that a server has had.
+func drawCards(states []*Value) [][]Part {
+	// A field that is about to change matters more than a constant, so the card looks at the whole run first.
+	preview := card{varying: make(map[string]bool)}
+	for _, state := range states {
+		for _, r := range slices.Concat(preview.rowsOf(state)...) {
+			preview.varying[r.Name] = preview.varying[r.Name] || r.since > 1
+		}
+	}
+	c := card{varying: preview.varying}
+	all := make([][]Part, len(states))
+	for i, state := range states {
+		all[i] = c.draw(state)
+	}
+	return all
 }
 
 // A row is a value that fits on a line, and the drawing that has first had it.
@@ -29,29 +45,35 @@ type row struct {
 
 func latestFirst(a, b row) int { return cmp.Compare(b.since, a.since) }
 
-// draw returns the parts for a state, in the order of their declaration.
-func (c *card) draw(state *Value) []Part {
-	if state == c.state {
-		return c.parts
-	}
-	c.state = state
+// rowsOf returns the rows of each field of the next state.
+func (c *card) rowsOf(state *Value) (byField [][]row) {
 	c.draws++
+	for _, field := range state.Fields() {
+		byField = append(byField, c.appendRows(nil, field))
+	}
+	c.rows = make(map[string]row, len(c.rows))
+	for _, r := range slices.Concat(byField...) {
+		c.rows[r.Name] = r
+	}
+	return byField
+}
+
+// draw returns the parts for the next state, in the order of their declaration.
+func (c *card) draw(state *Value) []Part {
+	const afterAllOthers = 1 << 20
 	var rows []row
 	turns := make(map[string]int) // how many rows of the same field go before a row
-	for _, field := range state.Fields() {
-		parts := c.appendRows(nil, field)
+	for _, parts := range c.rowsOf(state) {
 		rows = append(rows, parts...)
 		slices.SortStableFunc(parts, latestFirst)
 		for i, r := range parts {
 			turns[r.Name] = i
-			if r.since == 1 { // it has never changed
+			if !c.varying[r.Name] {
+				turns[r.Name] += afterAllOthers
+			} else if r.since == 1 { // it has not changed yet
 				turns[r.Name] += maxFields
 			}
 		}
-	}
-	c.rows = make(map[string]row, len(rows))
-	for _, r := range rows {
-		c.rows[r.Name] = r
 	}
 	latest := slices.Clone(rows)
 	slices.SortStableFunc(latest, func(a, b row) int { return cmp.Or(turns[a.Name]-turns[b.Name], latestFirst(a, b)) })
@@ -62,8 +84,7 @@ func (c *card) draw(state *Value) []Part {
 			s.Field(label(r, latest), "%s", new(Printer).former(r.Value, 2*Width))
 		}
 	}
-	c.parts = s.Parts
-	return c.parts
+	return s.Parts
 }
 
 // label returns the name of a row. A long one lacks as much of its beginning as leaves it clear among those that are shown.

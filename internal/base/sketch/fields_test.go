@@ -176,6 +176,28 @@ func TestLongRunReadsOnlyTheEndOfAGrowingLog(t *testing.T) {
 	}
 }
 
+// addCard records the fields of a server, and returns its card.
+func addCard(r *Recording, server any) []Part {
+	r.Add(Frame{Node: 1, Fields: read(r, server)})
+	frames := r.Frames()
+	return frames[len(frames)-1].Parts
+}
+
+func TestConstantsLeaveRoomForAFieldThatChangesLater(t *testing.T) {
+	server := &struct{ a, b, c, d, e, f, g, h, i, decided int }{}
+	r := newTestRecording()
+	addCard(r, server)
+	server.decided = 7
+	addCard(r, server)
+	for i, want := range []string{"0", "7"} {
+		parts := r.Frames()[i].Parts
+		last := parts[len(parts)-1]
+		if last.Text != "decided" || last.Content != want {
+			t.Errorf("card %d ends with %+v", i, last)
+		}
+	}
+}
+
 func TestCardShowsWhatHasChangedLast(t *testing.T) {
 	server := &struct {
 		embedded
@@ -183,9 +205,8 @@ func TestCardShowsWhatHasChangedLast(t *testing.T) {
 	}{state: make(map[string]*transaction)}
 	r := newTestRecording()
 	drawn := func() string {
-		read(r, server)
 		var lines []string
-		for _, p := range r.Card(1).Parts {
+		for _, p := range addCard(r, server) {
 			lines = append(lines, p.Text+": "+p.Content)
 		}
 		return strings.Join(lines, "; ")
@@ -210,11 +231,10 @@ func TestBusyFieldLeavesRoomOnTheCard(t *testing.T) {
 	}{}
 	r := newTestRecording()
 	for i := range server.heard {
-		read(r, server)
-		r.Card(1)
+		addCard(r, server)
 		server.log, server.heard[i] = []int{7}, 1000
 	}
-	first := r.Card(1).Parts[0]
+	first := addCard(r, server)[0]
 	if first.Text != "log" || first.Content != "[7]" {
 		t.Errorf("the card begins with %+v", first)
 	}

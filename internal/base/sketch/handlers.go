@@ -9,6 +9,13 @@ type Handler struct {
 	Before, After *Value
 	Clock         string // what it has first read on its clock, if that was wrong
 	Continues     bool   // the previous one, with a message that has waited in the mailbox of a process
+	Printed       string // on the standard output and error
+}
+
+// A Call is a line of the user's code that is on the stack.
+type Call struct {
+	File string
+	Line int
 }
 
 // A Report is what a node has told its test: through scenarios.Replicas, or by calling a function in one of its fields.
@@ -38,13 +45,22 @@ func (r *Recording) Begin(id int, event uint64, node any) {
 		r.Read(id, node)
 	}
 	r.Handlers = append(r.Handlers, Handler{Node: id, First: event, Last: event, Before: r.States[id], After: r.States[id]})
-	r.handling = true
+	r.handling, r.Afterword = true, ""
 }
 
 // Continue is Begin for a process that goes on with its next message at once, after an event.
 func (r *Recording) Continue(id int, event uint64) {
 	r.Begin(id, event, nil)
 	r.Handlers[len(r.Handlers)-1].Continues = true
+}
+
+// Print records what has been printed since the last call, by the running handler if there is one.
+func (r *Recording) Print(text string) {
+	if r.handling {
+		r.Handlers[len(r.Handlers)-1].Printed += text
+	} else {
+		r.Afterword += text
+	}
 }
 
 // End records that the running handler, if there is one, has ended after an event, with the latest state of its node.
@@ -60,9 +76,6 @@ func (r *Recording) End(event uint64) {
 func (r *Recording) Read(id int, node any) {
 	r.States[id] = r.reader.state(uint64(id), node, r.States[id])
 	r.Partial = r.Partial || r.reader.partial
-	if r.cards[id] == nil { // a card that is first needed later must know which fields are constants
-		r.Card(id)
-	}
 }
 
 // ReadLast is Read at the end of the run, when a large state is worth reading whole.
@@ -73,14 +86,6 @@ func (r *Recording) ReadLast(id int, node any) {
 
 // Adopt makes the sketch of a node its latest state.
 func (r *Recording) Adopt(id int, s Sketch) { r.States[id] = stateOf(s.Parts, r.States[id]) }
-
-// Card returns a sketch of the latest state of a node.
-func (r *Recording) Card(id int) Sketch {
-	if r.cards[id] == nil {
-		r.cards[id] = new(card)
-	}
-	return Sketch{r.cards[id].draw(r.States[id])}
-}
 
 // WrongClock records that the running handler has read a time.Time or a time.Duration that is not the true time.
 func (r *Recording) WrongClock(reading any) {

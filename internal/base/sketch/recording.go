@@ -34,9 +34,8 @@ func Attached(e Easel) func(*Sketch) { return e.draw }
 
 // A Recording has what reports show of a run beyond its trace.
 type Recording struct {
-	Frames []Frame
-	Cuts   []Cut
-	Drawn  map[int]bool // the nodes that draw themselves, and whose notes are written for the same readers
+	Cuts  []Cut
+	Drawn map[int]bool // the nodes that draw themselves, and whose notes are written for the same readers
 
 	Summarized map[int]bool // the nodes whose state is their status
 	Handlers   []Handler
@@ -44,19 +43,21 @@ type Recording struct {
 	Partial    bool           // some state was too large to be read whole
 	Reports    []*Report
 	Finding    Finding
+	Afterword  string // what the test has printed since the last handler
 	// These are by the IDs of events.
 	Values map[uint64]*Value // messages, inputs and outputs, except those that describe themselves
 	Kinds  map[uint64]string // inside the envelopes that are sent
 	Notes  map[uint64]string // those that mention nodes, with names for their numbers
+	Stacks map[uint64][]Call // from which nodes have sent, written and logged, the innermost call first
 
 	reader   reader
 	handling bool // the last of Handlers is running
 	names    Names
 	caption  Caption
 
-	last  map[int][]Part // by node
-	cards map[int]*card  // by node
-	open  map[uint64]int // indexes of Cuts, by their handles
+	frames []Frame
+	last   map[int]Frame  // by node
+	open   map[uint64]int // indexes of Cuts, by their handles
 }
 
 // A Frame is the sketch of a server after a handler that has changed it.
@@ -64,6 +65,8 @@ type Frame struct {
 	Event uint64 // the ID of the last event of the trace at that time
 	Node  int
 	Parts []Part
+
+	Fields *Value // of a server that says nothing about itself, from which [Recording.Frames] draws its parts
 }
 
 // A Cut is a period in which all messages from some nodes to others were lost.
@@ -76,14 +79,39 @@ type Cut struct {
 
 // Add adds a frame unless the node's last one is the same.
 func (r *Recording) Add(f Frame) {
-	if slices.EqualFunc(r.last[f.Node], f.Parts, equal) {
+	last := r.last[f.Node]
+	if last.Fields == f.Fields && slices.EqualFunc(last.Parts, f.Parts, equal) {
 		return
 	}
 	if r.last == nil {
-		r.last = make(map[int][]Part)
+		r.last = make(map[int]Frame)
 	}
-	r.last[f.Node] = f.Parts
-	r.Frames = append(r.Frames, f)
+	r.last[f.Node] = f
+	r.frames = append(r.frames, f)
+}
+
+// Frames returns those that change the picture of their server, in their order and with their parts.
+func (r *Recording) Frames() []Frame {
+	states := make(map[int][]*Value)
+	for _, f := range r.frames {
+		if f.Fields != nil {
+			states[f.Node] = append(states[f.Node], f.Fields)
+		}
+	}
+	cards := make(map[int][][]Part)
+	for node, all := range states {
+		cards[node] = drawCards(all)
+	}
+
+	var drawn Recording
+	for _, f := range r.frames {
+		if f.Fields != nil {
+			f.Parts, f.Fields = cards[f.Node][0], nil
+			cards[f.Node] = cards[f.Node][1:]
+		}
+		drawn.Add(f)
+	}
+	return drawn.frames
 }
 
 func equal(a, b Part) bool {

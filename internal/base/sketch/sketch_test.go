@@ -20,9 +20,9 @@ func TestReplicatedLogShowsItsEnd(t *testing.T) {
 func TestRecordingKeepsOnlyChanges(t *testing.T) {
 	var r Recording
 	for event, text := range []string{"a", "a", "b", "b"} {
-		r.Add(Frame{uint64(event), 1, []Part{{Cells: []Cell{{Text: text}}}}})
+		r.Add(Frame{Event: uint64(event), Node: 1, Parts: []Part{{Cells: []Cell{{Text: text}}}}})
 	}
-	if len(r.Frames) != 2 || r.Frames[1].Event != 2 {
-		t.Errorf("frames: %+v", r.Frames)
+	if len(r.Frames()) != 2 || r.Frames()[1].Event != 2 {
+		t.Errorf("frames: %+v", r.Frames())
 	}
 }

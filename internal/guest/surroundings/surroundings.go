@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"sync/atomic"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/base/steer"
 	"seedbed.example/internal/guest/child"
@@ -40,6 +41,12 @@ type Run struct {
 	// RepairAfter is the event of a recorded run after whose step a bundled scenario takes its injected bug out, unless
 	// it is 0. A time would not do, since many steps can have the same.
 	RepairAfter uint64
+
+	// Output has what the nodes print, or is nil. A world with real code ends it, since that has an output of its own.
+	Output *console.Diversion
+
+	// BreakAt is the handler of a recorded run, counted from 1, before whose code a debugger is stopped; or 0.
+	BreakAt int
 
 	// Sabotage breaks the run on purpose, unless it is "".
 	Sabotage sabotage.Kind

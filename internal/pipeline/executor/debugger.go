@@ -2,6 +2,7 @@ package executor
 
 import (
 	"io/fs"
+	"os"
 	"regexp"
 	"runtime/debug"
 	"slices"
@@ -13,7 +14,10 @@ var (
 	debuggerName = regexp.MustCompile(`^(dlv|gdb|lldb)`)
 )
 
-// underDebugger reports whether a debugger controls this process, by the files of /proc.
+// UnderDebugger reports whether a debugger controls this process.
+func UnderDebugger() bool { return underDebugger(os.DirFS("/proc")) }
+
+// underDebugger tells that by the files of /proc.
 func underDebugger(proc fs.FS) bool {
 	status, _ := fs.ReadFile(proc, "self/status")
 	tracer := tracerLine.FindSubmatch(status)
@@ -25,10 +29,10 @@ func underDebugger(proc fs.FS) bool {
 	return debuggerName.Match(name)
 }
 
-// builtForDebugger reports whether this program was compiled without optimizations, as Delve and editors do it.
+// builtForDebugger reports whether all of this program was compiled without optimizations, as Delve and editors do it.
 func builtForDebugger() bool {
 	info, ok := debug.ReadBuildInfo()
 	return ok && slices.ContainsFunc(info.Settings, func(s debug.BuildSetting) bool {
-		return s.Key == "-gcflags" && strings.Contains(s.Value, "-N")
+		return s.Key == "-gcflags" && strings.Contains(s.Value, "all=-N")
 	})
 }

@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"time"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/base/steer"
@@ -30,6 +31,9 @@ type Executor struct {
 	// Sabotage breaks each run on purpose, unless it is "". It is no part of a run's description, so that no such failure
 	// can be saved.
 	Sabotage sabotage.Kind
+
+	// Echo is how many lines that the nodes of a recorded run print go to the terminal, besides its report.
+	Echo int
 
 	// Process returns a command that calls [Serve] with the scenario: see the function [Process]. If it is nil, runs
 	// with machines are made on one core.
@@ -53,12 +57,17 @@ func Run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (*
 // Repeat makes a run again that has failed, in order to report it. If ctx has ended already, it still takes up to a
 // second: a command that was interrupted reports what it has found.
 func Repeat(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (*scenarios.Result, error) {
+	return Executor{Scenario: s}.Repeat(ctx, config)
+}
+
+// Repeat is the function [Repeat] with the settings of e.
+func (e Executor) Repeat(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
 	if ctx.Err() != nil {
 		last, stop := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 		defer stop()
 		ctx = last
 	}
-	return Executor{Scenario: s}.run(ctx, config, inNewProcesses)
+	return e.run(ctx, config, inNewProcesses)
 }
 
 // inNewProcesses is for a run that is expected to fail. In used processes it would have to be made twice.
@@ -89,6 +98,12 @@ func (e Executor) Debug(ctx context.Context, config scenarios.Config, program st
 	around := inNewProcesses
 	around.Processes.Debug, around.Processes.DebugStart = program, start
 	return e.run(ctx, config, around)
+}
+
+// Break makes a recorded run that stops its debugger before a handler: see [surroundings.Run.BreakAt].
+func (e Executor) Break(ctx context.Context, config scenarios.Config, handler int) (*scenarios.Result, error) {
+	config.Record = true
+	return e.run(ctx, config, surroundings.Run{BreakAt: handler})
 }
 
 // RunForRemains makes a run whose world keeps what its servers have stored.
@@ -128,6 +143,10 @@ func (e Executor) run(ctx context.Context, config scenarios.Config, around surro
 		stuckAfter: e.stuckAfter(), done: make(chan struct{}),
 	}
 	config.Monitor = &dog.monitor
+	if around.BreakAt == 0 { // whoever steps through a handler wants to see what it prints
+		around.Output = console.Divert(config.Record, e.Echo)
+		defer around.Output.End()
+	}
 
 	var result *scenarios.Result
 	var runErr error

@@ -3,6 +3,7 @@ package executor
 import (
 	"context"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/scenarios"
@@ -29,7 +30,9 @@ func (e Executor) Supervise(search func(*Supervisor)) error {
 	}()
 	for dog := range s.begun {
 		dog.stuckAfter = e.stuckAfter()
-		if err := dog.await(context.Background()); err != nil {
+		err := dog.await(context.Background())
+		dog.output.End()
+		if err != nil {
 			return err
 		}
 		s.released <- struct{}{}
@@ -40,7 +43,7 @@ func (e Executor) Supervise(search func(*Supervisor)) error {
 // Run gives drive an empty world, and closes that afterwards, even if drive panics. A run that is to be reported has a
 // trace, and a new process for each start of a program.
 func (s *Supervisor) Run(choices choice.Source, reported bool, drive func(*sim.World)) {
-	dog := &watchdog{watch: new(surroundings.Watch), done: make(chan struct{})}
+	dog := &watchdog{watch: new(surroundings.Watch), done: make(chan struct{}), output: console.Divert(reported, 0)}
 	s.begun <- dog
 	defer func() {
 		close(dog.done)
@@ -48,7 +51,7 @@ func (s *Supervisor) Run(choices choice.Source, reported bool, drive func(*sim.W
 	}()
 
 	// Only the search can repeat a run, so machines must be kept apart at the first attempt.
-	around := surroundings.Run{AllVariables: true, Origin: s.origin, Watch: dog.watch}
+	around := surroundings.Run{AllVariables: true, Origin: s.origin, Watch: dog.watch, Output: dog.output}
 	around.Processes.New = reported
 	w := scenarios.NewWorld(sim.Options{Choices: choices, Record: reported, Monitor: &dog.monitor})
 	friend.Of(w).SetSurroundings(around)

@@ -3,9 +3,9 @@ package executor
 import (
 	"context"
 	"fmt"
-	"os"
 	"time"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/sim"
@@ -58,7 +58,8 @@ type watchdog struct {
 	seed       *uint64
 	monitor    sim.Monitor
 	watch      *surroundings.Watch
-	done       chan struct{} // closed when the run has ended
+	done       chan struct{}      // closed when the run has ended
+	output     *console.Diversion // of the run of a [Supervisor]
 	stuckAfter time.Duration
 	silent     time.Duration // since its last event
 }
@@ -115,7 +116,7 @@ func (w *watchdog) look(sinceLast time.Duration) error {
 	if w.silent < limit {
 		return nil
 	}
-	if underDebugger(os.DirFS("/proc")) { // somebody steps through a handler, for as long as they like
+	if UnderDebugger() { // somebody steps through a handler, for as long as they like
 		w.silent = 0
 		return nil
 	}

@@ -20,7 +20,7 @@ func newPicture(w *sim.World) picture {
 	recording := friend.Of(w).Sketches()
 	p := picture{Parts: []sketch.Part{}, Frames: [][]int64{}, Cuts: append([]sketch.Cut{}, recording.Cuts...)}
 	indexes := make(map[string]int)
-	for _, f := range recording.Frames {
+	for _, f := range recording.Frames() {
 		frame := []int64{int64(f.Event), int64(f.Node)}
 		for _, part := range f.Parts {
 			key := fmt.Sprintf("%#v", part)

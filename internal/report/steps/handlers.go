@@ -23,6 +23,9 @@ type Step struct {
 	Timer   friend.Timer
 	Clock   string // what it has read on a clock that is wrong
 
+	Handler int    // the number of the call of its code among those of the run, from 1; 0 if no code runs
+	Printed string // on the standard output and error
+
 	Acts        []Act
 	Interrupted bool // by a crash
 	Halts       bool
@@ -33,8 +36,9 @@ type Step struct {
 	// others have changed it, and is nil in a start. All are nil for a node whose state can't be read.
 	Previous, Before, After *sketch.Value
 
-	Origin    *Step // has sent its message or set its timer; nil if none has
-	Duplicate bool  // its message has been delivered before
+	Origin    *Step           // has sent its message or set its timer; nil if none has
+	Sending   *sim.TraceEvent // of its message; nil if it has none
+	Duplicate bool            // its message has been delivered before
 }
 
 // A Trigger is what begins a step.
@@ -108,6 +112,7 @@ type grouper struct {
 	*Run
 	world    *sim.World
 	handlers []sketch.Handler // that have not ended
+	ended    int              // how many have
 	reports  []*sketch.Report // that are still to come
 	kinds    map[uint64]string
 
@@ -166,6 +171,9 @@ func (g *grouper) begin(trigger Trigger, e *sim.TraceEvent) *Step {
 func (g *grouper) addDelivery(e *sim.TraceEvent) {
 	g.current = g.begin(OnDelivery, e)
 	g.current.Origin, g.current.Kind = g.Of[e.Cause], g.kinds[e.Cause]
+	if e.Cause != 0 {
+		g.current.Sending = &g.world.Trace().Events[e.Cause-1]
+	}
 	g.current.Duplicate = g.Arrival[e.Cause] != nil
 	if !g.current.Duplicate {
 		g.Arrival[e.Cause] = e
@@ -254,12 +262,17 @@ func (g *grouper) endHandler(e *sim.TraceEvent) {
 	for len(g.handlers) > 0 && g.handlers[0].Last <= e.ID {
 		h, s := g.handlers[0], g.current
 		g.handlers = g.handlers[1:]
+		g.ended++
 		if s == nil || int(s.Node) != h.Node {
 			continue
 		}
 		if h.First == s.Event.ID && !h.Continues {
 			s.Before = h.Before
 		}
+		if s.Handler == 0 || h.Continues { // a message that has waited in a mailbox takes effect only now
+			s.Handler = g.ended
+		}
+		s.Printed += h.Printed
 		s.After, s.Clock = h.After, cmp.Or(s.Clock, h.Clock)
 		g.states[s.Node] = h.After
 		if len(g.handlers) == 0 || !g.handlers[0].Continues {
