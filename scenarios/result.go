@@ -50,6 +50,7 @@ type Result struct {
 	repeats    bool   // the run repeats one that has failed
 
 	listed, planned *Result // see [friendResult.Pair]
+	unlisted        string  // see [friendResult.Unlisted]
 }
 
 // NotInjected returns the entries of the plan that did not occur.

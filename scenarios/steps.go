@@ -25,7 +25,7 @@ func (r *run) extent() steplist.Extent {
 func (r *run) beginFaults(plan faults.Plan) bool {
 	if r.followsList() {
 		r.playSteps(plan)
-		return len(r.world.Violations()) == 0 && r.extent() == steplist.WholeRun
+		return len(r.world.Violations()) == 0 && r.extent() >= steplist.ListHealed
 	}
 	if r.steps != nil {
 		friend.Of(r.world).ObserveSteps()
@@ -47,6 +47,12 @@ func (r *run) playSteps(plan faults.Plan) {
 		friend.Of(w).PlaySteps(trial.Freedoms, trial.Until, mayBeDown)
 	} else {
 		friend.Of(w).PlaySteps(r.freedoms(), r.longestSpan(plan), mayBeDown)
+	}
+	if trial != nil && trial.Bound > 0 {
+		r.setup.Bound = trial.Bound
+	}
+	if r.extent() == steplist.ListHealed {
+		r.setup.Span, r.setup.Bound = 0, max(r.setup.Bound/10, min(r.setup.Bound, time.Second))
 	}
 	r.setup.Span = max(r.setup.Span, w.Now()+steplist.ShortestDowntime) // the last step may be a crash
 }
@@ -85,8 +91,20 @@ func (r friendResult) Freedoms() (free steplist.Freedoms, until time.Duration) {
 	return run.freedoms(), run.longestSpan(r.Plan)
 }
 
+// Bound returns how long the recovery of the run has waited for progress.
+func (r friendResult) Bound() time.Duration {
+	run, _ := runOf(r.World)
+	return run.setup.Bound
+}
+
 // Pair says that a run which follows a list has the same failure as this one, which follows a plan.
 func (r friendResult) Pair(listed *Result) { r.listed, listed.planned = listed, r.Result }
+
+// SetUnlisted says why the failure of this run has no list of steps, as words that can follow "because".
+func (r friendResult) SetUnlisted(why string) { r.unlisted = why }
+
+// Unlisted returns that reason, or "".
+func (r friendResult) Unlisted() string { return r.unlisted }
 
 // Listed returns the run of a pair that follows a list. A run without a partner is returned itself.
 func (r friendResult) Listed() *Result {

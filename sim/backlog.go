@@ -23,6 +23,8 @@ type input struct {
 	origin  *provenance
 	guarded *guarded
 	ordered bool // its link keeps the order of messages
+
+	latestCopy time.Duration // replaces latest after a delivery, since a duplicate is often late by itself
 }
 
 // valid reports whether the input can still be handled.
@@ -90,6 +92,7 @@ func (in *input) precedes(other *input) bool {
 func (b *backlog) take(in *input, mayDuplicate bool) {
 	b.arrived = max(b.arrived, in.earliest)
 	in.optional = true
+	in.latest = max(in.latest, in.latestCopy)
 	in.closed = in.local() || !mayDuplicate || in.origin.deliveries > 0
 	if !in.ordered {
 		return

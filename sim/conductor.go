@@ -12,7 +12,8 @@ import (
 // the faults of the plan, the functions of the test, and restarts after a halt.
 type conductor struct {
 	world     *World
-	free      steplist.Freedoms
+	allowed   steplist.Freedoms // by the setup, for the faults that a step names
+	free      steplist.Freedoms // what is left of that for those that the list only implies
 	mayBeDown func(servers []NodeID) bool
 	until     time.Duration // no step is taken later
 
@@ -24,9 +25,15 @@ type conductor struct {
 
 // PlaySteps runs the world until the list of [friendWorld.UseSteps] has ended, or up to a time. Afterwards the world runs
 // as usual. MayBeDown says whether the setup allows some servers to be crashed together, from now on.
-func (w friendWorld) PlaySteps(free steplist.Freedoms, until time.Duration, mayBeDown func([]NodeID) bool) {
+func (w friendWorld) PlaySteps(allowed steplist.Freedoms, until time.Duration, mayBeDown func([]NodeID) bool) {
 	log := w.steps
-	c := &conductor{world: w.World, free: free, until: until, mayBeDown: mayBeDown, rest: log.list.Steps}
+	c := &conductor{
+		world: w.World, allowed: allowed, free: allowed.Without(log.list.Without),
+		until: until, mayBeDown: mayBeDown, rest: log.list.Steps,
+	}
+	if w.trace != nil {
+		log.account = steplist.Account{Freedoms: c.free, Deliveries: make(map[uint64]steplist.Step)}
+	}
 	w.conductor = c
 	w.ObserveSteps()
 	w.markFault()
@@ -39,7 +46,7 @@ func (w friendWorld) PlaySteps(free steplist.Freedoms, until time.Duration, mayB
 
 	w.conductor, log.open, log.ended = nil, false, true
 	trial := log.list.Trial
-	if len(w.violations) == 0 && (trial == nil || trial.Extent == steplist.WholeRun) {
+	if len(w.violations) == 0 && (trial == nil || trial.Extent >= steplist.ListHealed) {
 		c.releaseAll()
 		w.notify()
 	}
@@ -66,6 +73,8 @@ func (c *conductor) take(s *steplist.Step) {
 	switch s.Do {
 	case steplist.Deliver:
 		c.takeInput(b, s, b.message)
+	case steplist.Drop:
+		c.drop(b, s)
 	case steplist.Timer:
 		c.takeInput(b, s, b.timer)
 	case steplist.Operation:
@@ -107,9 +116,31 @@ func (c *conductor) takeInput(b *backlog, s *steplist.Step, find func(*steplist.
 	}
 }
 
+// drop takes a step that loses a message.
+func (c *conductor) drop(b *backlog, s *steplist.Step) {
+	w, in := c.world, b.message(s)
+	if in == nil || in.local() || !c.allowed.Loss {
+		return
+	}
+	in.closed = true
+	b.messages = slices.DeleteFunc(b.messages, func(other *input) bool { return other == in })
+	w.drop(c.inFlight(in), "lost")
+
+	delivery := c.deliveryOf(in)
+	dropped := delivery
+	dropped.Do = steplist.Drop
+	w.steps.expected = s
+	w.steps.begin(dropped)
+	if w.trace != nil {
+		delivery.ID = s.ID
+		c.noteMishap(steplist.Mishap{Kind: steplist.Loss, Event: in.packet.sent, Delivery: delivery})
+	}
+}
+
 // handle lets a node that is free handle an input now.
 func (c *conductor) handle(b *backlog, in *input) {
 	w := c.world
+	latest := in.latest
 	b.take(in, c.free.Duplicate)
 	earlier := len(w.steps.taken)
 	c.firing = in.timer
@@ -121,7 +152,7 @@ func (c *conductor) handle(b *backlog, in *input) {
 	case len(w.steps.taken) == earlier: // the network has dropped it after all
 		b.messages = slices.DeleteFunc(b.messages, func(other *input) bool { return other == in })
 	case w.trace != nil:
-		c.noteDelivery(in, w.steps.taken[earlier])
+		c.noteDelivery(in, latest, w.steps.taken[earlier])
 	}
 }
 

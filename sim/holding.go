@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/network"
 )
 
@@ -50,17 +51,23 @@ func (c *conductor) holdAll() {
 func (c *conductor) holdSent(p packet, o *provenance, watched *guarded, now time.Duration, d *network.Delivery) {
 	for i := range d.Copies {
 		in := &input{packet: p, origin: o, guarded: watched, earliest: now + d.Delay[i]}
-		switch {
-		case in.local():
-			in.latest = in.earliest
-		case c.free.Delay && c.free.MaxDelay == 0:
-			in.latest = never
-		case c.free.Delay:
-			in.latest = max(in.earliest, now+c.free.MaxDelay, now+c.slowest(&p))
-		default:
-			in.latest = max(in.earliest, now+c.slowest(&p))
-		}
+		in.latest = c.latest(in, now, c.free)
+		in.latestCopy = c.latest(in, now, c.allowed)
 		c.holdMessage(in)
+	}
+}
+
+// latest returns by when a message must arrive that was sent at a time.
+func (c *conductor) latest(in *input, sent time.Duration, free steplist.Freedoms) time.Duration {
+	switch {
+	case in.local():
+		return in.earliest
+	case free.Delay && free.MaxDelay == 0:
+		return never
+	case free.Delay:
+		return max(in.earliest, sent+free.MaxDelay, sent+c.slowest(&in.packet))
+	default:
+		return max(in.earliest, sent+c.slowest(&in.packet))
 	}
 }
 
@@ -76,6 +83,9 @@ func (c *conductor) holdMessage(in *input) {
 	if !in.local() {
 		in.optional = c.free.Loss
 		in.ordered = friend.Of(w.network).Ordered(int(p.from.Node()), int(p.to.Node()), w.kinds.all[p.kind].network)
+	}
+	if w.trace != nil && !in.local() {
+		w.steps.account.Deliveries[p.sent] = c.deliveryOf(in)
 	}
 	b := c.backlog(p.to)
 	b.messages = append(b.messages, in)

@@ -3,24 +3,38 @@ package sim
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"seedbed.example/internal/base/steplist"
 )
 
-// Mishaps returns what the list of a recorded run has done to messages that no healthy network does, in the order of
-// their events.
-func (w friendWorld) Mishaps() []steplist.Mishap { return w.steps.mishaps }
+// Account returns what the list of a recorded run has done that no healthy cluster does.
+func (w friendWorld) Account() *steplist.Account { return &w.steps.account }
 
-// noteDelivery notes a message that is late or duplicated. Step has just delivered it.
-func (c *conductor) noteDelivery(in *input, step steplist.Taken) {
+// deliveryOf returns the step that delivers a message, without an ID.
+func (c *conductor) deliveryOf(in *input) steplist.Step {
+	p := &in.packet
+	return steplist.Step{
+		Do: steplist.Deliver, Node: int(p.to.Node()), From: int(p.from.Node()),
+		Name: c.world.kinds.all[p.kind].name, By: in.origin.by, N: in.origin.n,
+	}
+}
+
+func (c *conductor) noteMishap(m steplist.Mishap) {
+	account := &c.world.steps.account
+	account.Mishaps = append(account.Mishaps, m)
+}
+
+// noteDelivery notes a message that is late or duplicated. Step has just delivered it, and it had to arrive by latest.
+func (c *conductor) noteDelivery(in *input, latest time.Duration, step steplist.Taken) {
 	mishap := steplist.Mishap{Kind: steplist.Delay, Event: in.packet.sent, Delivery: step.Step}
 	if step.Again {
 		mishap.Kind, mishap.Event = steplist.Duplicate, step.Event
-	} else if step.Time > in.latest {
+	} else if step.Time > latest {
 		mishap.Kind = steplist.Pause
 	}
 	if step.Again || !in.local() && step.Time > in.earliest+c.slowest(&in.packet) {
-		c.world.steps.mishaps = append(c.world.steps.mishaps, mishap)
+		c.noteMishap(mishap)
 	}
 }
 
@@ -32,10 +46,12 @@ func (c *conductor) noteLosses() {
 			if in.local() || in.origin.deliveries > 0 || in.earliest > w.now {
 				continue
 			}
-			delivery := steplist.Step{
-				ID: l.lastID + 1, Do: steplist.Deliver, Node: int(b.actor.id), From: int(in.packet.from.Node()),
-				Name: w.kinds.all[in.packet.kind].name, By: in.origin.by, N: in.origin.n,
+			missed := in.optional || b.actor.state == down
+			if missed && !c.free.Loss { // its receiver was down, so the crash accounts for it
+				continue
 			}
+			delivery := c.deliveryOf(in)
+			delivery.ID = l.lastID + 1
 			mishap := steplist.Mishap{Kind: steplist.Loss, Event: in.packet.sent, Delivery: delivery}
 			switch {
 			case in.optional:
@@ -46,17 +62,15 @@ func (c *conductor) noteLosses() {
 			default: // it is on its way
 				continue
 			}
-			l.mishaps = append(l.mishaps, mishap)
+			c.noteMishap(mishap)
 		}
 	}
-	slices.SortStableFunc(l.mishaps, func(a, b steplist.Mishap) int { return cmp.Compare(a.Event, b.Event) })
+	slices.SortStableFunc(l.account.Mishaps, func(a, b steplist.Mishap) int { return cmp.Compare(a.Event, b.Event) })
 }
 
-// Overdue returns the nodes of a recorded run that are paused at the end of its list.
-func (w friendWorld) Overdue() []steplist.Overdue { return w.steps.overdue }
-
+// noteOverdue notes the nodes that are paused at the end of the list.
 func (c *conductor) noteOverdue() {
-	w := c.world
+	w, account := c.world, &c.world.steps.account
 	for _, b := range c.backlogs {
 		urgent := b.mostUrgent()
 		if urgent == nil || b.actor.state == down {
@@ -64,7 +78,7 @@ func (c *conductor) noteOverdue() {
 		}
 		since := max(urgent.latest, b.actor.busyUntil)
 		if since < w.now {
-			w.steps.overdue = append(w.steps.overdue, steplist.Overdue{Node: int(b.actor.id), Since: since})
+			account.Overdue = append(account.Overdue, steplist.Overdue{Node: int(b.actor.id), Since: since})
 		}
 	}
 }

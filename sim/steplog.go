@@ -16,8 +16,7 @@ type stepLog struct {
 	ended bool // the list has been played
 
 	taken    []steplist.Taken
-	mishaps  []steplist.Mishap
-	overdue  []steplist.Overdue
+	account  steplist.Account // of a recorded run
 	lastID   int
 	admitted int    // the operations among so many steps of the list may begin
 	endEvent uint64 // see [friendWorld.ListEnd]

@@ -7,6 +7,7 @@ package steplist
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"seedbed.example/internal/base/duration"
@@ -45,6 +46,7 @@ const (
 	Crash     Action = "crash"
 	Kill      Action = "kill"
 	Restart   Action = "restart"
+	Drop      Action = "drop" // a message is lost, also in a list that otherwise loses none
 )
 
 // EndsNode reports whether the node is down after the action.
@@ -98,16 +100,16 @@ func (t *Time) UnmarshalText(text []byte) error {
 // Check returns an error if no run can have the step.
 func (s *Step) Check() error {
 	switch s.Do {
-	case Deliver, Timer, Operation, Crash, Kill, Restart:
+	case Deliver, Timer, Operation, Crash, Kill, Restart, Drop:
 	default:
-		return fmt.Errorf("do: %q: want deliver, timer, operation, crash, kill or restart", s.Do)
+		return fmt.Errorf("do: %q: want deliver, drop, timer, operation, crash, kill or restart", s.Do)
 	}
 	switch {
 	case s.ID < 1:
 		return fmt.Errorf("id: %d: want a number from 1", s.ID)
 	case s.Node < 1:
 		return fmt.Errorf("node: %d: want a number from 1", s.Node)
-	case s.Do == Deliver && (s.From < 1 || s.Name == ""):
+	case (s.Do == Deliver || s.Do == Drop) && (s.From < 1 || s.Name == ""):
 		return fmt.Errorf("from: %d, name: %q: want the sender and the type of the message", s.From, s.Name)
 	case s.Within != "" && s.Within != Before && s.Within != During && s.Within != After:
 		return fmt.Errorf("within: %q: want before, during or after", s.Within)
@@ -124,11 +126,35 @@ type Freedoms struct {
 	Crash, Kill            bool
 }
 
+// Implicit are the kinds of fault that a list can have without a step for them: it leaves a step out, or has it late.
+var Implicit = []string{Loss, Delay, Pause, ClientPause}
+
+// Without returns the freedoms without some of the [Implicit] kinds.
+func (f Freedoms) Without(kinds []string) Freedoms {
+	f.Loss = f.Loss && !slices.Contains(kinds, Loss)
+	f.Delay = f.Delay && !slices.Contains(kinds, Delay)
+	f.Pause = f.Pause && !slices.Contains(kinds, Pause)
+	f.ClientPause = f.ClientPause && !slices.Contains(kinds, ClientPause)
+	return f
+}
+
+// Forces reports whether the servers can't do without the steps that have an action, or put them off.
+func (f Freedoms) Forces(a Action) bool {
+	switch a {
+	case Timer:
+		return !f.Pause
+	case Deliver:
+		return !f.Pause && !f.Loss && !f.Delay
+	}
+	return false
+}
+
 // A Trial is a cheaper run for the minimizer. Its verdict must be confirmed by an ordinary run.
 type Trial struct {
 	Freedoms Freedoms      // of the setup, which are costly to find out
 	Until    time.Duration // the list may go on so long, even beyond the span
 	Extent   Extent
+	Bound    time.Duration // if it is not 0, the recovery waits only so long for progress
 }
 
 // An Extent says where a trial ends.
@@ -138,6 +164,7 @@ type Extent int
 const (
 	ListOnly    Extent = iota
 	ListChecked        // the final check judges the state at the end of the list
+	ListHealed         // the recovery begins there, and soon gives up
 	WholeRun
 )
 
@@ -145,6 +172,9 @@ const (
 type List struct {
 	Steps []Step `json:"list"`
 	Trial *Trial `json:"-"` // nil for an ordinary run
+
+	// Without has the [Implicit] kinds of fault that the run lacks, although its setup may allow them.
+	Without []string `json:"without,omitempty"`
 
 	// DrawsByIndex marks a list from a repro file of version 4. Its run stays as it was saved, although the random numbers
 	// that the list lacks may then repeat those that it has.
@@ -155,6 +185,13 @@ type List struct {
 
 	// Observe makes the run follow its plan, as if it had no list, and only note its steps.
 	Observe bool `json:"-"`
+}
+
+// With returns a list that differs from l only in its steps.
+func (l *List) With(steps []Step) *List {
+	other := *l
+	other.Steps = steps
+	return &other
 }
 
 // A Taken is a step that has happened.
@@ -174,6 +211,30 @@ func StepsOf(taken []Taken) []Step {
 	return steps
 }
 
+// Merge returns the steps that a run has taken, with those of its list that it has skipped or not reached at their places.
+// After a change they may be possible again.
+func Merge(list []Step, taken []Taken) (merged []Step) {
+	happened := make(map[int]bool)
+	for _, t := range taken {
+		happened[t.ID] = true
+	}
+	skippedAfter := make(map[int][]Step) // by the last step before them that has happened, or 0
+	last := 0
+	for _, s := range list {
+		if happened[s.ID] {
+			last = s.ID
+		} else {
+			skippedAfter[last] = append(skippedAfter[last], s)
+		}
+	}
+	merged = skippedAfter[0]
+	for _, t := range taken {
+		merged = append(merged, t.Step)
+		merged = append(merged, skippedAfter[t.ID]...)
+	}
+	return merged
+}
+
 // Timed is like [StepsOf], and asks for each step at the time that it has had.
 func Timed(taken []Taken) []Step {
 	steps := StepsOf(taken)
@@ -190,16 +251,28 @@ type Mishap struct {
 	Delivery Step   // that has delivered it, or would
 }
 
-// The kinds of mishaps.
+// The kinds of mishaps, which are named after the kinds of fault.
 const (
 	Loss      = "loss"
 	Delay     = "delay"
 	Duplicate = "duplicate"
 	Pause     = "pause" // it is later than the network may make it, so it has waited for its receiver
+
+	ClientPause = "clientpause" // only for [List.Without]
 )
 
 // An Overdue is a node that is paused when a list ends: a timer or a message has waited for it since some time.
 type Overdue struct {
 	Node  int
 	Since time.Duration
+}
+
+// An Account says what a list has done in a recorded run, besides its steps.
+type Account struct {
+	Freedoms Freedoms  // of the list
+	Mishaps  []Mishap  // in the order of their events
+	Overdue  []Overdue // when the list ended
+
+	// Deliveries has a step without an ID for each message that the list could deliver, by the event of its sending.
+	Deliveries map[uint64]Step
 }

@@ -2,20 +2,33 @@ package shrinker
 
 import (
 	"context"
+	"strings"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/stepshrinker"
 	"seedbed.example/scenarios"
 )
 
-// List pairs a failing run with one that follows a short list of steps, if there is one.
+// List pairs a failing run with one that follows a short list of steps. If there is none, it notes why.
 func (s Shrink) List(ctx context.Context, failed *scenarios.Result) {
 	s.KeepSymptom = true // both runs are saved as one failure
 	wanted := &shrinker{Shrink: s, want: failed.Violations[0]}
-	listed := stepshrinker.Shrink{Executor: s.executor(), Fails: wanted.reproduces, Haste: s.Haste}.From(ctx, failed)
+	fails := func(r *scenarios.Result) bool {
+		return wanted.reproduces(r) && serversStall(&r.Violations[0]) == serversStall(&wanted.want)
+	}
+	listed, err := stepshrinker.Shrink{Executor: s.executor(), Fails: fails, Haste: s.Haste}.From(ctx, failed)
+	if err != nil {
+		friend.Of(failed).SetUnlisted(err.Error())
+	}
 	if listed != nil {
 		friend.Of(failed).Pair(listed)
 	}
+}
+
+// serversStall reports whether a violation is that the servers have not finished, although the clients have.
+func serversStall(v *checkers.Violation) bool {
+	return v.Checker == "liveness" && strings.Contains(firstLine(v.Message), "some servers still had not finished")
 }
 
 // fromList shrinks a saved failure of which only the list of steps still fails.

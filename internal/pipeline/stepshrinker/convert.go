@@ -15,6 +15,13 @@ type start struct {
 	candidate
 	extent steplist.Extent // that a trial needs to show the failure
 	until  time.Duration
+
+	bounds   []time.Duration // see [shorterBounds]
+	advances bool            // see [minimizer.advanceLastingFaults]
+}
+
+func newStart(plan faults.Plan, steps []steplist.Step, extent steplist.Extent, until time.Duration) start {
+	return start{candidate: candidate{plan, steps}, extent: extent, until: until, bounds: []time.Duration{0}}
 }
 
 // starts returns the lists that may have the failure of a run, those with the cheapest trials first. A list must end by
@@ -24,6 +31,12 @@ func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (star
 	plan := friend.Of(failed).PlainPlan()
 	plans := []faults.Plan{without(plan, isStep)}
 	// Steps can't stand for a fault that the freedoms lack, nor for a partition that lasts through the recovery.
+	lasting := slices.DeleteFunc(slices.Clone(plan), func(e faults.Entry) bool {
+		return isStep(faults.KindOf(e.Fault)) && !m.keepsAway(e)
+	})
+	if stalls(failed) && len(lasting) > len(plans[0]) {
+		plans = append(plans, lasting)
+	}
 	withLinks := without(plan, endsNode)
 	if len(withLinks) > len(plans[0]) {
 		plans = append(plans, withLinks)
@@ -33,18 +46,22 @@ func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (star
 		plans = append(plans, plan)
 	}
 
-	// At first such a list may go on into the time of the recovery. Mostly it ends much earlier when it is short.
-	extent := steplist.ListOnly
-	if len(failed.World.Violations()) == 0 {
-		extent = steplist.ListChecked
-	}
-	for _, plan := range plans {
-		starts = append(starts, start{candidate{plan, steps}, extent, max(latest, failed.Simulated)})
+	if stalls(failed) {
+		starts = startsOfStall(failed, plans, steps, latest)
+	} else {
+		// At first such a list may go on into the time of the recovery. Mostly it ends much earlier when it is short.
+		extent := steplist.ListOnly
+		if len(failed.World.Violations()) == 0 {
+			extent = steplist.ListChecked
+		}
+		for _, plan := range plans {
+			starts = append(starts, newStart(plan, steps, extent, max(latest, failed.Simulated)))
+		}
 	}
 
 	faultPhase := before(friend.Of(failed).Span(), steps)
 	for _, plan := range plans {
-		starts = append(starts, start{candidate{plan, faultPhase}, steplist.WholeRun, latest})
+		starts = append(starts, newStart(plan, faultPhase, steplist.WholeRun, latest))
 	}
 	return slices.DeleteFunc(starts, func(s start) bool { return len(s.steps) > mostSteps })
 }

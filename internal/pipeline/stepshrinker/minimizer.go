@@ -7,6 +7,7 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"time"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
@@ -29,6 +30,12 @@ type minimizer struct {
 	trial  steplist.Trial
 	left   int // of the budget
 
+	origin, span time.Duration // when the fault phase begins and ends
+	advances     bool          // see [minimizer.advanceLastingFaults]
+
+	without []string    // see [steplist.List]
+	trail   []candidate // the best lists since the bound of the trials was set
+
 	best  candidate        // it has the failure, and its run takes exactly its steps
 	cost  cost             // of best
 	taken []steplist.Taken // by its run
@@ -50,7 +57,7 @@ func (c cost) less(other cost) bool {
 func (m *minimizer) costOf(plan faults.Plan, taken []steplist.Taken) cost {
 	const stepsPerFault = 4
 	length := len(taken) + stepsPerFault*len(plan)
-	if m.trial.Extent == steplist.WholeRun {
+	if m.trial.Extent >= steplist.ListHealed {
 		// The recovery would start those nodes, and the report would have to tell all that happens without them.
 		length += stepsPerFault * leftDown(taken)
 	}
@@ -85,11 +92,18 @@ func leftDown(taken []steplist.Taken) (n int) {
 	return n
 }
 
+// isForced reports whether a step would be taken sooner or later even if the list lacked it.
+func (m *minimizer) isForced(s steplist.Step) bool {
+	return m.trial.Freedoms.Without(m.without).Forces(s.Do)
+}
+
 func (m *minimizer) running() bool { return m.left > 0 && m.ctx.Err() == nil }
 
 // begin makes a list the best one, and reports whether it has the failure.
 func (m *minimizer) begin(s start) bool {
 	m.trial.Extent, m.trial.Until = s.extent, s.until
+	m.trial.Bound = s.bounds[0]
+	m.trail, m.advances = nil, s.advances
 	m.cost, m.tried = cost{length: math.MaxInt}, make(map[string]bool)
 	return m.try(s.candidate)
 }
@@ -114,15 +128,16 @@ func (m *minimizer) trySteps(parts ...[]steplist.Step) bool {
 
 // try runs a candidate. If it fails at a lower cost, the steps that it has really taken become the best list.
 func (m *minimizer) try(c candidate) bool {
+	c = m.advanceLastingFaults(c)
 	taken, fails := m.play(c, m.trial)
 	if !fails || !m.cheaper(c.plan, taken) {
 		return false
 	}
 
-	// A skipped step may have let time pass, and a final check may misjudge a run without its recovery.
+	// A skipped step may have let time pass, and a check may misjudge a run without its whole recovery.
 	same := slices.EqualFunc(c.steps, taken, func(s steplist.Step, t steplist.Taken) bool { return s.ID == t.ID })
 	confirmation := m.trial
-	if m.trial.Extent == steplist.ListChecked {
+	if m.trial.Extent != steplist.ListOnly {
 		confirmation.Extent = steplist.WholeRun
 	}
 	if !same || confirmation != m.trial {
@@ -133,6 +148,9 @@ func (m *minimizer) try(c candidate) bool {
 	}
 	m.best, m.taken = candidate{c.plan, steplist.StepsOf(taken)}, taken
 	m.cost = m.costOf(c.plan, taken)
+	if m.trial.Bound > 0 {
+		m.trail = append(m.trail, m.best)
+	}
 	return true
 }
 

@@ -121,8 +121,11 @@ func TestListThatFailsOnlyAsATrialIsDropped(t *testing.T) {
 		Executor: executor.Executor{Scenario: flawedElection.scenario()},
 		Fails:    func(r *scenarios.Result) bool { return r.Verdict == checkers.Violated && isTrial(r.Config.Steps) },
 	}
-	listed := shrink.From(t.Context(), flawedElection.fail(t))
+	listed, err := shrink.From(t.Context(), flawedElection.fail(t))
 	if listed != nil {
 		t.Errorf("it has kept the list %v", listed.Config.Steps.Steps)
+	}
+	if err == nil {
+		t.Error("it gives no reason")
 	}
 }

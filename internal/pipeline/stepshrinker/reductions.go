@@ -25,6 +25,7 @@ func (m *minimizer) deleteCheaply() {
 	const longPeriod = 32
 	m.deleteFaults()
 	m.eachBlock(longPeriod, m.deleteBlock)
+	m.deleteRounds()
 	m.deleteAlike()
 	m.eachBlock(1, m.deleteBlock)
 	m.hasten()
@@ -34,6 +35,24 @@ func (m *minimizer) deleteCheaply() {
 func (m *minimizer) deleteFaults() {
 	for i := len(m.best.plan) - 1; i >= 0; i-- {
 		m.try(candidate{slices.Concat(m.best.plan[:i], m.best.plan[i+1:]), m.best.steps})
+	}
+}
+
+// deleteRounds cuts out all from the first firing of a timer up to a later one. A protocol may have done the same work many
+// times before its failure, such as to commit blocks, and the rest fits only if a whole number of those rounds goes.
+func (m *minimizer) deleteRounds() {
+	const longList = 100
+	for to := len(m.best.steps) - 1; to > 0 && len(m.best.steps) >= longList; to = min(to-1, len(m.best.steps)-1) {
+		steps := m.best.steps
+		later := steps[to]
+		from := slices.IndexFunc(steps[:to], func(s steplist.Step) bool {
+			return s.Do == steplist.Timer && later.Do == steplist.Timer && s.Node == later.Node && s.Name == later.Name
+		})
+		if from < 0 {
+			continue
+		}
+		rest := m.withoutEffects(func(i int) bool { return from <= i && i < to })[from:]
+		m.trySteps(steps[:from], earlierBy(later.At-steps[from].At, rest))
 	}
 }
 
@@ -95,11 +114,15 @@ func (m *minimizer) cut(from, to int) {
 	if m.trySteps(head, rest) || len(rest) == 0 || rest[0].At <= began {
 		return
 	}
-	earlier := slices.Clone(rest)
+	m.trySteps(head, earlierBy(rest[0].At-began, rest))
+}
+
+func earlierBy(d steplist.Time, steps []steplist.Step) []steplist.Step {
+	earlier := slices.Clone(steps)
 	for i := range earlier {
-		earlier[i].At = max(rest[i].At-(rest[0].At-began), 0)
+		earlier[i].At = max(earlier[i].At-max(d, 0), 0)
 	}
-	m.trySteps(head, earlier)
+	return earlier
 }
 
 // hasten lets steps happen as early as they can. Such a list still applies when the timeouts of the code change.
@@ -144,9 +167,15 @@ func (m *minimizer) deleteWindows() {
 	const widest = 12
 	for size := 2; size <= widest; size++ {
 		for from := 0; from+size < len(m.best.steps) && m.running(); from++ {
-			m.cut(from, from+size)
+			if !m.areForced(m.best.steps[from : from+size]) {
+				m.cut(from, from+size)
+			}
 		}
 	}
+}
+
+func (m *minimizer) areForced(steps []steplist.Step) bool {
+	return !slices.ContainsFunc(steps, func(s steplist.Step) bool { return !m.isForced(s) || s.At > 0 })
 }
 
 // deletePairs deletes two steps, of which one undoes the other or makes it necessary.
@@ -154,7 +183,9 @@ func (m *minimizer) deletePairs() {
 	for i := 0; i < len(m.best.steps) && m.running(); i++ {
 		for j := i + 1; j < len(m.best.steps); j++ {
 			steps := m.best.steps
-			m.trySteps(steps[:i], steps[i+1:j], steps[j+1:])
+			if !m.isForced(steps[i]) && !m.isForced(steps[j]) {
+				m.trySteps(steps[:i], steps[i+1:j], steps[j+1:])
+			}
 		}
 	}
 }

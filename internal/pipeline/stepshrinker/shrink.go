@@ -5,9 +5,12 @@ package stepshrinker
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
@@ -29,36 +32,51 @@ const (
 	mostSteps  = 20_000 // of its first list
 )
 
-// From returns a run that follows a short list and has the failure of a given run, or nil if it finds none. The result is
-// an ordinary run, with its recovery and all checks. When ctx ends, it has the shortest list so far.
-func (s Shrink) From(ctx context.Context, failed *scenarios.Result) *scenarios.Result {
-	if !ofNodes(failed) || failed.Config.Source != nil || failed.Counts.Events > mostEvents {
-		return nil
+// From returns a run that follows a short list and has the failure of a given run. The result is an ordinary run, with its
+// recovery and all checks. When ctx ends, it has the shortest list so far.
+//
+// If there is no such run, the error says why, in words that can follow "because". Both results are nil for real code,
+// whose reports have other steps.
+func (s Shrink) From(ctx context.Context, failed *scenarios.Result) (*scenarios.Result, error) {
+	if !ofNodes(failed) || failed.Config.Source != nil {
+		return nil, nil
 	}
-	// Overload is a matter of quantities. With enough lost messages any system misses an objective, whatever its bug is.
+	// With enough lost messages any system misses an objective, whatever its bug is.
 	if failed.Violations[0].Checker == "objective" || failed.Violations[0].Excess > 0 {
-		return nil
+		return nil, errors.New("the violation is a matter of quantities, which no single step decides")
 	}
-	m := &minimizer{Shrink: s, ctx: ctx, config: failed.Config}
+	// Most events of a stall come after its faults, and trials leave those out.
+	if failed.Counts.Events > mostEvents && !stalls(failed) {
+		return nil, fmt.Errorf("the run has more than %s events", prose.Large(mostEvents))
+	}
+	m := &minimizer{Shrink: s, ctx: ctx, config: failed.Config, without: absentFrom(failed)}
 	m.config.Record, m.config.Decisions, m.config.LimitPlan = false, nil, false
 	m.config.EventLimit = 4*failed.Counts.Events + 100_000
 	var latest time.Duration
 	m.trial.Freedoms, latest = friend.Of(failed).Freedoms()
+	m.origin, m.span = friend.Of(failed).Origin(), friend.Of(failed).Span()
 	m.left = budget / max(s.Haste, 1)
 
-	for _, start := range m.starts(failed, latest) {
+	starts := m.starts(failed, latest)
+	if len(starts) == 0 {
+		return nil, fmt.Errorf("the run has more than %s steps", prose.Large(mostSteps))
+	}
+	for _, start := range starts {
 		if !m.begin(start) {
 			continue
 		}
-		m.minimize()
+		m.minimizeWith(start.bounds)
 		config := m.configOf(m.best, nil)
 		config.EventLimit = failed.Config.EventLimit
 		result, err := executor.Repeat(ctx, s.Executor.Scenario, config)
 		if err == nil && s.Fails(result) {
-			return result
+			return result, nil
 		}
 	}
-	return nil
+	if !m.running() {
+		return nil, errors.New("shrinking has ended before it had one")
+	}
+	return nil, errors.New("the failure depends on times or choices that a list does not keep")
 }
 
 // ofNodes reports whether all events of a run are those of state machines and processes.
@@ -69,6 +87,6 @@ func ofNodes(r *scenarios.Result) bool {
 func (m *minimizer) configOf(c candidate, trial *steplist.Trial) scenarios.Config {
 	config := m.config
 	config.Plan = append(faults.Plan{}, c.plan...) // never nil: that would draw a plan
-	config.Steps = &steplist.List{Steps: c.steps, Trial: trial}
+	config.Steps = &steplist.List{Steps: c.steps, Without: m.without, Trial: trial}
 	return config
 }

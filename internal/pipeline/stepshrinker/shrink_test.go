@@ -136,8 +136,8 @@ func TestListHasNoFaultThatTheSetupLacks(t *testing.T) {
 	}
 	w := friend.Of(recorded.World)
 	late := slices.ContainsFunc(w.Taken(), func(s steplist.Taken) bool { return s.Late })
-	if late || len(w.Mishaps()) > 0 || len(w.Taken()) > 12 {
-		t.Errorf("steps %+v\nmishaps %+v", w.Taken(), w.Mishaps())
+	if late || len(w.Account().Mishaps) > 0 || len(w.Taken()) > 12 {
+		t.Errorf("steps %+v\nmishaps %+v", w.Taken(), w.Account().Mishaps)
 	}
 }
 

@@ -55,6 +55,7 @@ func NewRepro(r *scenarios.Result) *Repro {
 	repro.WithoutC = nil // the versions say how each program was built
 	repro.SearchVersion = 0
 	if listed != nil {
+		listed.Only = r.Config.Steps != nil && !listed.DrawsByIndex // version 4 lacks that field
 		repro.Listed, repro.Steps = listed, nil
 	}
 	if repro.Mistake == "" || r.World.HasMachines() || len(repro.Versions.Programs) > 0 { // no change of the code fixes an injected bug of nodes
@@ -154,6 +155,22 @@ func (r *Repro) Config() scenarios.Config {
 		}
 	}
 	return config
+}
+
+// Reported returns the configuration of the run that a report tells: that of the list of steps, if there is one.
+func (r *Repro) Reported() scenarios.Config {
+	if r.Listed == nil {
+		return r.Config()
+	}
+	return r.Listed.ApplyTo(r.Config())
+}
+
+// ReportedHash returns the trace hash of that run.
+func (r *Repro) ReportedHash() sim.Hash {
+	if r.Listed == nil {
+		return r.TraceHash
+	}
+	return r.Listed.TraceHash
 }
 
 // DiskVersion is that of the model of the disk. Files without one are from version 1, which could leave states that

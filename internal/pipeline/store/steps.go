@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"seedbed.example/internal/base/steplist"
@@ -15,9 +16,13 @@ import (
 // A ListedRun is the second run of a repro: the same failure as a short list of steps. It has the parameters and the
 // choices of the first.
 type ListedRun struct {
-	Plan      faults.Plan     `json:"plan"` // the faults that are no steps
+	Plan      faults.Plan     `json:"plan"`    // the faults that are no steps
+	Without   []string        `json:"without"` // see [steplist.List]
 	List      []steplist.Step `json:"list"`
 	TraceHash sim.Hash        `json:"traceHash"`
+
+	// Only says that there is no first run: the failure was never found with a plan, or no longer is.
+	Only bool `json:"only"`
 
 	DrawsByIndex bool `json:"-"` // see [steplist.List]; the version of the file says that
 }
@@ -28,13 +33,13 @@ func listedRunOf(r *scenarios.Result) *ListedRun {
 		return nil
 	}
 	list := r.Config.Steps
-	return &ListedRun{Plan: r.Plan, List: list.Steps, TraceHash: r.Hash, DrawsByIndex: list.DrawsByIndex}
+	return &ListedRun{Plan: r.Plan, Without: list.Without, List: list.Steps, TraceHash: r.Hash, DrawsByIndex: list.DrawsByIndex}
 }
 
 // ApplyTo returns the run, given the configuration of the first.
 func (l *ListedRun) ApplyTo(c scenarios.Config) scenarios.Config {
 	c.Plan = append(faults.Plan{}, l.Plan...) // a nil plan would be drawn
-	c.Steps = &steplist.List{Steps: l.List, DrawsByIndex: l.DrawsByIndex}
+	c.Steps = &steplist.List{Steps: l.List, Without: l.Without, DrawsByIndex: l.DrawsByIndex}
 	return c
 }
 
@@ -46,6 +51,11 @@ func (l *ListedRun) check() error {
 		return errors.New(`steps: missing field "plan": want an array of faults, which may be empty`)
 	case l.List == nil:
 		return errors.New(`steps: missing field "list": want an array of steps, which may be empty`)
+	}
+	for _, kind := range l.Without {
+		if !slices.Contains(steplist.Implicit, kind) {
+			return fmt.Errorf("steps: without: %q: want some of %s", kind, strings.Join(steplist.Implicit, ", "))
+		}
 	}
 	used := make(map[int]bool)
 	for i, step := range l.List {
@@ -65,6 +75,12 @@ func (l *ListedRun) field() (string, error) {
 	plan, planErr := arrayField("plan", l.Plan)
 	list, listErr := arrayField("list", l.List)
 	hash, hashErr := json.Marshal(l.TraceHash)
+	if len(l.Without) > 0 {
+		plan += ",\n  \"without\": [\"" + strings.Join(l.Without, `", "`) + `"]`
+	}
+	if l.Only {
+		plan = "\"only\": true,\n  " + plan
+	}
 	object := fmt.Sprintf("{\n  %s,\n  %s,\n  \"traceHash\": %s\n}", plan, list, hash)
 	return `"steps": ` + strings.ReplaceAll(object, "\n", "\n  "), errors.Join(planErr, listErr, hashErr)
 }

@@ -21,19 +21,15 @@ const mostMessages = 64
 // listNeighbors is [Neighbors] for a run that follows a list of steps. Most of the messages that a list leaves out or puts
 // off are merely not needed. So each is delivered in time once, and is a cause only if the run then passes.
 func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) []explain.Neighbor {
-	base := configOf(r)
-	base.Record = false // a trace costs much more than its run
-	l := listedRun{r, base, friend.Of(r.World).Taken()}
-	neighbors := conduct(ctx, s, r, slices.Concat(withoutEachFault(r, base), l.withoutEachCrash(), l.withoutPauses()))
-
-	ofMessages := l.withEachMessageInTime()
+	ofFaults, ofMessages := Experiments(r)
+	neighbors := conduct(ctx, s, r, ofFaults)
 	for _, n := range conduct(ctx, s, r, ofMessages[:min(len(ofMessages), mostMessages)]) {
 		if n.Passes() {
 			neighbors = append(neighbors, n)
 		}
 	}
 
-	// The page and the explanation compare the failure with one run that passes.
+	// The explanation compares the failure with one run that passes.
 	first := slices.IndexFunc(neighbors, explain.Neighbor.Passes)
 	if first >= 0 {
 		recorded, err := counterfactual(ctx, s, r, configOf(neighbors[first].Result), 0)
@@ -44,25 +40,26 @@ func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Resu
 	return neighbors
 }
 
-// A listedRun is a recorded failure that has followed a list.
+// A listedRun is a recorded run that has followed a list.
 type listedRun struct {
 	result *scenarios.Result
 	base   scenarios.Config
 	taken  []steplist.Taken
+	steps  []steplist.Step // see [steplist.Merge]
 }
 
 func (l listedRun) with(steps []steplist.Step) scenarios.Config {
 	config := l.base
-	config.Steps = &steplist.List{Steps: steps, DrawsByIndex: l.base.Steps.DrawsByIndex}
+	config.Steps = l.base.Steps.With(steps)
 	return config
 }
 
 // stepsWithout returns the steps of the run, except for one.
 func (l listedRun) stepsWithout(id int) []steplist.Step {
-	return slices.DeleteFunc(steplist.StepsOf(l.taken), func(s steplist.Step) bool { return s.ID == id })
+	return slices.DeleteFunc(slices.Clone(l.steps), func(s steplist.Step) bool { return s.ID == id })
 }
 
-func (l listedRun) withoutEachCrash() (all []experiment) {
+func (l listedRun) withoutEachCrash() (all []Experiment) {
 	for _, t := range l.taken {
 		if !t.Do.EndsNode() {
 			continue
@@ -72,18 +69,13 @@ func (l listedRun) withoutEachCrash() (all []experiment) {
 		if t.Do == steplist.Kill {
 			entry.Fault = faults.Kill{Nodes: nodes}
 		}
-		all = append(all, experiment{explain.NameFault(l.result, entry), t.Event, l.with(l.stepsWithout(t.ID))})
+		all = append(all, Experiment{explain.NameFault(l.result, entry), t.Event, l.with(l.stepsWithout(t.ID))})
 	}
 	return all
 }
 
-// withoutPauses has an experiment for each node with a late timer, if the plan has needed a pause too. Otherwise the
-// pauses of a list only stand in for its other faults, or save heartbeats.
-func (l listedRun) withoutPauses() (all []experiment) {
-	injected := friend.Of(l.result).Planned().Injected
-	if injected["pause"]+injected["clientpause"] == 0 {
-		return nil
-	}
+// withoutPauses has an experiment for each node with a late timer.
+func (l listedRun) withoutPauses() (all []Experiment) {
 	w := l.result.World
 	for _, node := range slices.Concat(w.Servers(), w.Clients()) {
 		late := slices.DeleteFunc(slices.Clone(l.taken), func(t steplist.Taken) bool { return !t.Late || t.Node != int(node) })
@@ -93,17 +85,17 @@ func (l listedRun) withoutPauses() (all []experiment) {
 		latest := slices.MaxFunc(late, func(a, b steplist.Taken) int {
 			return cmp.Compare(friend.Of(w).Fired(a.Event).Late, friend.Of(w).Fired(b.Event).Late)
 		})
-		config := l.with(steplist.StepsOf(l.taken))
+		config := l.with(l.steps)
 		config.Steps.Punctual = int(node)
-		all = append(all, experiment{"the pauses of " + w.Name(node), latest.Event, config})
+		all = append(all, Experiment{"the pauses of " + w.Name(node), latest.Event, config})
 	}
 	return all
 }
 
 // withEachMessageInTime has an experiment for each message that is lost, late or duplicated.
-func (l listedRun) withEachMessageInTime() (all []experiment) {
+func (l listedRun) withEachMessageInTime() (all []Experiment) {
 	w, messages := l.result.World, explain.MessagesOf(l.result)
-	for _, m := range friend.Of(w).Mishaps() {
+	for _, m := range friend.Of(w).Account().Mishaps {
 		delivery := m.Delivery
 		steps := l.stepsWithout(delivery.ID)
 		if m.Kind != steplist.Duplicate {
@@ -119,7 +111,7 @@ func (l listedRun) withEachMessageInTime() (all []experiment) {
 		if m.Kind == steplist.Pause {
 			what = fmt.Sprintf("the pause of %s that holds up %s", w.Name(sim.NodeID(delivery.Node)), kind)
 		}
-		all = append(all, experiment{what, m.Event, l.with(steps)})
+		all = append(all, Experiment{what, m.Event, l.with(steps)})
 	}
 	return all
 }

@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/report/explain"
@@ -19,11 +20,24 @@ import (
 // fewEffects is how many neighbors a run has at most. Nobody follows a story with more causes.
 const fewEffects = 8
 
-// An experiment is a failing run without one of its effects.
-type experiment struct {
-	without string
-	event   uint64 // see [explain.Neighbor.Event]
-	config  scenarios.Config
+// An Experiment is a run without one of the effects of another.
+type Experiment struct {
+	Without string // see [explain.Neighbor]
+	Event   uint64 // likewise
+	Config  scenarios.Config
+}
+
+// Experiments returns one for each fault of a recorded run. For a list of steps, it also returns one for each message that
+// is lost, late or duplicated.
+func Experiments(r *scenarios.Result) (ofFaults, ofMessages []Experiment) {
+	base := configOf(r)
+	if r.Config.Steps == nil {
+		return withoutEachFault(r, base), nil
+	}
+	base.Record = false // a trace costs much more than its run
+	taken := friend.Of(r.World).Taken()
+	l := listedRun{r, base, taken, steplist.Merge(r.Config.Steps.Steps, taken)}
+	return slices.Concat(withoutEachFault(r, base), l.withoutEachCrash(), l.withoutPauses()), l.withEachMessageInTime()
 }
 
 // Neighbors repeats a failing run without each of its effects, and returns the recorded runs. A run with many effects is
@@ -44,26 +58,26 @@ func Neighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) 
 	return neighbors
 }
 
-func conduct(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result, all []experiment) []explain.Neighbor {
+func conduct(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result, all []Experiment) []explain.Neighbor {
 	var neighbors []explain.Neighbor
 	for _, e := range all {
 		if ctx.Err() != nil || r.World.HasMachines() && executor.Blocked() != nil {
 			break
 		}
-		result, err := counterfactual(ctx, s, r, e.config, 0)
+		result, err := counterfactual(ctx, s, r, e.Config, 0)
 		if err == nil { // the explanation claims nothing about a run that was impossible
-			neighbors = append(neighbors, explain.Neighbor{Without: e.without, Event: e.event, Result: result})
+			neighbors = append(neighbors, explain.Neighbor{Without: e.Without, Event: e.Event, Result: result})
 		}
 	}
 	return neighbors
 }
 
-func withoutFaults(base scenarios.Config) []experiment {
+func withoutFaults(base scenarios.Config) []Experiment {
 	base.Plan = faults.Plan{}
-	return []experiment{{explain.AllFaults, 0, base}}
+	return []Experiment{{explain.AllFaults, 0, base}}
 }
 
-func experiments(r *scenarios.Result) []experiment {
+func experiments(r *scenarios.Result) []Experiment {
 	base := configOf(r)
 	all := withoutEachFault(r, base)
 	if len(all) > fewEffects {
@@ -73,10 +87,10 @@ func experiments(r *scenarios.Result) []experiment {
 	if len(all)+len(chances) <= fewEffects {
 		for _, o := range chances {
 			same := func(key choice.Key) bool { return key == o.Key }
-			all = append(all, experiment{explain.NameChoice(r, o.Key), explain.EventOfChoice(r, o.Key), withoutChoices(base, same)})
+			all = append(all, Experiment{explain.NameChoice(r, o.Key), explain.EventOfChoice(r, o.Key), withoutChoices(base, same)})
 		}
 	} else if len(all) == 0 {
-		all = append(all, experiment{"the chance in the timing of messages, disks and goroutines", 0, withoutChoices(base, isChance)})
+		all = append(all, Experiment{"the chance in the timing of messages, disks and goroutines", 0, withoutChoices(base, isChance)})
 	}
 	if len(all) == 0 {
 		return withoutFirstOperation(base)
@@ -85,7 +99,7 @@ func experiments(r *scenarios.Result) []experiment {
 }
 
 // withoutEachFault has an experiment for each fault that begins before the violation, and for each node of a crash.
-func withoutEachFault(r *scenarios.Result, base scenarios.Config) (all []experiment) {
+func withoutEachFault(r *scenarios.Result, base scenarios.Config) (all []Experiment) {
 	violatedAt := explain.ViolatedAt(r)
 	for i, entry := range base.Plan {
 		if friend.Of(r).Timed(entry).At > violatedAt {
@@ -95,7 +109,7 @@ func withoutEachFault(r *scenarios.Result, base scenarios.Config) (all []experim
 		if !isCrash || len(crash.Nodes) == 1 {
 			config := base
 			config.Plan = slices.Delete(slices.Clone(base.Plan), i, i+1)
-			all = append(all, experiment{explain.NameFault(r, entry), explain.EventOfFault(r, entry), config})
+			all = append(all, Experiment{explain.NameFault(r, entry), explain.EventOfFault(r, entry), config})
 			continue
 		}
 		for n, node := range crash.Nodes {
@@ -103,7 +117,7 @@ func withoutEachFault(r *scenarios.Result, base scenarios.Config) (all []experim
 			config.Plan = slices.Clone(base.Plan)
 			config.Plan[i].Fault = faults.Crash{Nodes: slices.Delete(slices.Clone(crash.Nodes), n, n+1)}
 			single.Fault = faults.Crash{Nodes: []sim.NodeID{node}}
-			all = append(all, experiment{explain.NameFault(r, single), explain.EventOfFault(r, single), config})
+			all = append(all, Experiment{explain.NameFault(r, single), explain.EventOfFault(r, single), config})
 		}
 	}
 	return all
@@ -135,12 +149,12 @@ func withoutChoices(config scenarios.Config, match func(choice.Key) bool) scenar
 }
 
 // withoutFirstOperation is for a run in which nothing goes wrong but the code.
-func withoutFirstOperation(base scenarios.Config) []experiment {
+func withoutFirstOperation(base scenarios.Config) []Experiment {
 	for _, o := range base.Overrides {
 		client, ok := runspec.ClientOf(o.Key)
 		if ok {
 			same := func(key choice.Key) bool { return key == o.Key }
-			return []experiment{{"the first operation of " + client, 0, withoutChoices(base, same)}}
+			return []Experiment{{"the first operation of " + client, 0, withoutChoices(base, same)}}
 		}
 	}
 	return nil

@@ -139,17 +139,26 @@ func (t Triage) Measure(ctx context.Context, shrunk *shrinker.Shrunk, found scen
 // Record returns the run that the report of a failure tells, with its trace: that of its list of steps, if it has one.
 // The run is made again unless it has a trace. If the code is not deterministic, that is another run.
 func Record(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) (*scenarios.Result, error) {
+	return RecordWith(ctx, executor.Executor{Scenario: s}, r)
+}
+
+// RecordWith is [Record] with the settings of an executor.
+func RecordWith(ctx context.Context, runs executor.Executor, r *scenarios.Result) (*scenarios.Result, error) {
 	planned, told := friend.Of(r).Planned(), friend.Of(r).Listed()
 	if told.World.Trace() != nil {
 		return told, nil
 	}
 	config := told.Config
 	config.Record = true
-	recorded, err := executor.Repeat(ctx, s, config)
-	if err == nil && told != planned {
+	recorded, err := runs.Repeat(ctx, config)
+	if err != nil {
+		return nil, err
+	}
+	if told != planned {
 		friend.Of(planned).Pair(recorded)
 	}
-	return recorded, err
+	friend.Of(recorded).SetUnlisted(friend.Of(told).Unlisted())
+	return recorded, nil
 }
 
 // Finding returns a case that was shrunk as the finding of a fleet.

@@ -42,6 +42,7 @@ type Line struct {
 
 	Step    int      `json:"step,omitempty"`    // its number, from 1; 0 for a fault, a first start or a remark
 	Changes []Change `json:"changes,omitempty"` // of the fields of its node
+	Printed []string `json:"printed,omitempty"` // the lines that its node wrote to the standard output and error
 	Nested  []Line   `json:"nested,omitempty"`  // what happened as a part of it
 	Mark    string   `json:"mark,omitempty"`    // what a run without this fault has shown
 

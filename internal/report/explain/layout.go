@@ -62,6 +62,7 @@ func withSequels(l Line) Line {
 		if next.sequel == "" || next.Violation || next.Mark != "" || l.Mark != "" {
 			break
 		}
+		l.Printed = slices.Concat(l.Printed, next.Printed)
 		l.Text, l.Changes, l.Nested = l.Text+next.sequel, next.Changes, l.Nested[1:]
 	}
 	return l
@@ -82,6 +83,9 @@ func (e *Explanation) writeLine(b *strings.Builder, l *Line, nesting string) {
 	below := margin + nesting + indent
 	text = strings.ReplaceAll(text, "\n", "\n"+below)
 	fmt.Fprintf(b, "%3s %10v %2s %s%s\n", number, l.At.Round(time.Microsecond), sign, nesting, text)
+	for _, printed := range l.Printed {
+		fmt.Fprintln(b, below+printedSign+printed)
+	}
 	switch {
 	case len(l.Changes) == 0:
 	case e.terse:

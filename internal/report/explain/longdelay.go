@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -19,17 +20,16 @@ const notableDelay = 200 * time.Millisecond
 func (r *run) longDelay(neighbors []Neighbor) []string {
 	const advice = "If the protocol assumes that delays are shorter, set Setup.MaxDelay to its bound."
 	var latest, pause time.Duration
-	for _, e := range friend.Of(r.result).Planned().Plan {
+	if r.result.Config.Steps != nil {
+		latest = r.longestNeededFlight(neighbors)
+	}
+	for _, e := range r.result.Plan {
 		kind := faults.KindOf(e.Fault)
 		if place, ok := e.Fault.(faults.Place); ok {
 			kind = place.Then
 		}
 		delays := kind == "delay" || kind == "duplicate" || kind == "clog"
 		switch {
-		case r.result.Config.Steps != nil: // a list may delay messages where its plan has needed no such fault
-			if delays || kind == "clientpause" {
-				latest = r.longestNeededFlight(neighbors)
-			}
 		case kind == "clientpause" && r.needs(e, neighbors):
 			pause = max(pause, e.For)
 		case delays && latest == 0 && r.needs(e, neighbors):
@@ -73,11 +73,16 @@ func (r *run) longestFlight() (longest time.Duration) {
 }
 
 // longestNeededFlight returns the longest time that a message of a list has taken, if the run passes without that.
+// A message that has only waited for a paused server does not count.
 func (r *run) longestNeededFlight(neighbors []Neighbor) (longest time.Duration) {
+	waited := make(map[uint64]bool) // by the events of their sendings
+	for _, m := range friend.Of(r.result.World).Account().Mishaps {
+		waited[m.Event] = m.Kind == steplist.Pause && r.result.World.Client(sim.NodeID(m.Delivery.Node)) == 0
+	}
 	for i := range r.events {
 		e := &r.events[i]
 		needed := func(n Neighbor) bool { return n.Passes() && (n.Event == e.ID || n.Event == e.Cause) }
-		if e.Kind == sim.DeliverEvent && e.At <= r.to && slices.ContainsFunc(neighbors, needed) {
+		if e.Kind == sim.DeliverEvent && e.At <= r.to && !waited[e.Cause] && slices.ContainsFunc(neighbors, needed) {
 			longest = max(longest, e.At-r.event(e.Cause).At)
 		}
 	}

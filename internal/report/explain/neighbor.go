@@ -22,6 +22,11 @@ const AllFaults = "faults"
 // Passes reports whether the neighbor has no violation at all.
 func (n Neighbor) Passes() bool { return n.Result.Verdict == checkers.Holds }
 
+// IsCauseOf reports whether the effect that the neighbor lacks is a cause of a failure: it passes, or fails in another way.
+func (n Neighbor) IsCauseOf(failed *scenarios.Result) bool {
+	return n.Passes() || n.Result.Verdict == checkers.Violated && !n.Result.Violations[0].SameKind(&failed.Violations[0])
+}
+
 func outcomeOf(r *run, neighbor *scenarios.Result) string {
 	switch {
 	case neighbor.Verdict == checkers.Holds:

@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
@@ -25,6 +26,9 @@ type nodeRun struct {
 	recording *sketch.Recording
 	end       uint64 // the last event that can have led to the violation
 	listEnd   uint64 // the last event of the part that follows a list of steps, or 0
+
+	account  steplist.Account // of that list
+	withheld map[uint64]bool  // the sendings of the messages that it has lost or held up
 
 	numbers    map[*steps.Step]int // of the steps that are printed
 	lastNumber int
@@ -43,6 +47,13 @@ func newNodeRun(r *run) *nodeRun {
 		messages: MessagesOf(r.result), printer: new(sketch.Printer),
 	}
 	n.listEnd, _ = friend.Of(w).ListEnd()
+	if r.result.Config.Steps != nil {
+		n.account = *friend.Of(w).Account()
+	}
+	n.withheld = make(map[uint64]bool)
+	for _, m := range n.account.Mishaps {
+		n.withheld[m.Event] = true
+	}
 	answer := n.wrongAnswer()
 	if r.detected != nil {
 		n.end = r.detected.ID
@@ -79,9 +90,9 @@ func tellNodes(r *run, wordy bool) *Explanation {
 	n := newNodeRun(r)
 	overloaded := r.missedObjective()
 	run := selection.Nodes{
-		Steps: n.untilViolation(), ListEnd: n.listEnd, Cited: n.citedSteps(), Stall: n.stall(),
+		Steps: n.untilViolation(), ListEnd: n.listEnd, Free: n.account.Freedoms, Cited: n.citedSteps(), Stall: n.stall(),
 		Landmark: n.isLandmark, OnlyLandmarks: overloaded || r.violation == nil,
-		Whole: friend.Of(r.result).Driven() && !overloaded, Wordy: wordy,
+		Whole: friend.Of(r.result).Driven() && !overloaded, Wordy: wordy, Partial: n.recording.Partial,
 	}
 	story := run.Choose()
 	// A crash within a handler is recorded with it, before the steps that others make in the meantime.
@@ -127,7 +138,11 @@ func tellNodes(r *run, wordy bool) *Explanation {
 	if overloaded {
 		e.Lines = merge(e.Lines, overloadLines(r))
 	} else if r.violation != nil {
-		e.conclusions = slices.Concat(n.stillPaused(), n.stillUnderWay(story.Steps), n.remedy(story.Steps))
+		e.conclusions = slices.Concat(n.afterword(), n.stillPaused(), n.stillUnderWay(story.Steps), n.remedy(story.Steps))
+	}
+	why := friend.Of(r.result).Unlisted()
+	if why != "" && !overloaded {
+		e.conclusions = append(e.conclusions, "This run was not reduced to a list of steps, because "+why+".")
 	}
 	return e
 }
@@ -196,6 +211,10 @@ func (n *nodeRun) lines(story *selection.Story, states *states) (lines []Line) {
 			inList = false
 			lines = append(lines, Line{At: s.At, Text: "(the reduced steps end here, and the run goes on by itself)"})
 		}
+		if s == story.Round {
+			text := fmt.Sprintf("(one round of what then repeats until %v)", moment(n.to))
+			lines = append(lines, Line{At: s.At, Text: text})
+		}
 		if story.Gaps[s] > 0 {
 			lines = append(lines, Line{At: s.At, Text: "(" + prose.Count(story.Gaps[s], "step") + " cut)"})
 		}
@@ -209,6 +228,9 @@ func (n *nodeRun) legend(printed []*steps.Step) string {
 	var sentences []string
 	if slices.ContainsFunc(printed, func(s *steps.Step) bool { return slices.ContainsFunc(s.Events(sim.SendEvent), n.isLost) }) {
 		sentences = append(sentences, lostSign+" marks a message that does not arrive.")
+	}
+	if slices.ContainsFunc(printed, func(s *steps.Step) bool { return s.Printed != "" }) {
+		sentences = append(sentences, printedSign+"begins a line that the node prints.")
 	}
 	if slices.ContainsFunc(printed, isLate) {
 		sentences = append(sentences, "A timer is late if its node was paused or busy.")
@@ -240,7 +262,7 @@ func (n *nodeRun) stillPaused() []string {
 		}
 	}
 	var paused []string
-	for _, o := range friend.Of(n.result.World).Overdue() {
+	for _, o := range n.account.Overdue {
 		if n.to-o.Since >= time.Millisecond {
 			paused = append(paused, fmt.Sprintf("%s (%v)", n.name(sim.NodeID(o.Node)), moment(o.Since)))
 		}

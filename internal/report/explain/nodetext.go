@@ -40,7 +40,7 @@ func (n *nodeRun) lineWithoutChanges(s *steps.Step) Line {
 	}
 	return Line{
 		At: s.At, Event: s.Event.ID, Step: n.numbers[s], Text: withActs(s, text, n.acts(s, n.receiver)),
-		Brief: n.brief(s), Routine: n.isRoutine(s),
+		Printed: printedLines(s.Printed), Brief: n.brief(s), Routine: n.isRoutine(s),
 	}
 }
 
@@ -342,6 +342,8 @@ func (n *nodeRun) isLost(sent *sim.TraceEvent) bool {
 		return false
 	}
 	dropped := arrival == nil && n.Drop[sent.ID] != nil
-	withheld := sent.ID <= n.listEnd && n.Of[sent.ID] != n.violatingStep()
+	// In a list that loses nothing, a message is merely on its way unless it is late.
+	passedOver := n.account.Freedoms.Loss && sent.ID <= n.listEnd || n.withheld[sent.ID]
+	withheld := passedOver && n.Of[sent.ID] != n.violatingStep()
 	return dropped || withheld || n.to-sent.At >= unusualDelay
 }

@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -102,12 +103,17 @@ func span(e *Episode) string {
 	return fmt.Sprintf("at %v, for %v: ", e.Began.Round(time.Microsecond), (e.Ended - e.Began).Round(time.Microsecond))
 }
 
-// Healthy reports whether a recorded failure is known to need no fault. A list of steps has crashes, losses and pauses
-// that are in no plan, so the run from which it was made decides.
+// Healthy reports whether a run is recorded, and has no fault.
 func Healthy(r *scenarios.Result) bool {
-	planned := friend.Of(r).Planned()
-	if r.World.Trace() == nil || len(planned.Plan) > 0 || planned.Config.Steps != nil {
+	if r.World.Trace() == nil || len(r.Plan) > 0 || r.Config.Steps != nil && hasFaultySteps(r.World) {
 		return false
 	}
 	return len(UnplannedFaults(r)) == 0 && !friend.Of(r.World.Network()).Faulted()
+}
+
+// hasFaultySteps reports whether the list of a run has crashes, losses, delays or pauses, which are in no plan.
+func hasFaultySteps(w *sim.World) bool {
+	account := friend.Of(w).Account()
+	isFault := func(t steplist.Taken) bool { return t.Do.EndsNode() || t.Late }
+	return len(account.Mishaps)+len(account.Overdue) > 0 || slices.ContainsFunc(friend.Of(w).Taken(), isFault)
 }

@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
@@ -19,9 +20,10 @@ const (
 
 // Nodes describes a run of nodes whose steps are to be chosen.
 type Nodes struct {
-	Steps   []*steps.Step // up to the violation
-	ListEnd uint64        // the last event of the part that follows a minimized list, 0 if there is none
-	Cited   []*steps.Step // by the violation
+	Steps   []*steps.Step     // up to the violation
+	ListEnd uint64            // the last event of the part that follows a minimized list, 0 if there is none
+	Free    steplist.Freedoms // of that list
+	Cited   []*steps.Step     // by the violation
 	// Stall is set if the violation is that the run made no progress between these times.
 	Stall *Stall
 	// Landmark reports whether a step is worth keeping in a story that is cut.
@@ -32,6 +34,9 @@ type Nodes struct {
 	// Whole says that the story is not cut, however long it is. That is for a run which can't be reduced to a list of steps,
 	// so that nothing has shown which of them don't matter.
 	Whole bool
+
+	// Partial says that some states were too large to be read whole.
+	Partial bool
 
 	// Wordy says that the steps have proved to be very long, so that fewer of them make a story too long.
 	Wordy bool
@@ -45,7 +50,8 @@ type Stall struct{ From, To time.Duration }
 type Story struct {
 	Steps    []*steps.Step
 	Folds    map[*steps.Step]Fold // by the step that stands for the others
-	Routines []Routine            // of a run that has stalled
+	Routines []Routine            // of a run that has stalled, unless it has a round
+	Round    *steps.Step          // from which on the steps are one round of what repeats until the end; or nil
 	Gaps     map[*steps.Step]int  // how many steps were cut just before one
 
 	Idle, Repeated, Cut int
@@ -53,7 +59,7 @@ type Story struct {
 
 // Choose applies these rules:
 //
-//   - Repetitions are folded: see [Nodes.periodic] and [Nodes.routines].
+//   - Repetitions are folded: see [Nodes.periodic], [Nodes.forced], [Nodes.round] and [Nodes.routines].
 //   - Any other step that has an effect is printed, and so is the sender of each message that a printed step receives.
 //   - A step that only receives, sends or may have changed something unseen is printed if it is in the list, or if the
 //     story stays short. To ignore a message can be the bug.
@@ -66,14 +72,17 @@ func (n Nodes) Choose() *Story {
 	n.Cited = slices.Concat(n.Cited, n.startsBeforeDamage())
 	shapes := shapesOf(n.Steps)
 	repeated := make(stepSet)
-	series := n.periodic(shapes, repeated)
-	if n.Stall != nil {
+	round := n.round(shapes)
+	earlier := n // the steps before that round
+	earlier.Steps = n.Steps[:len(n.Steps)-len(round.steps)]
+	series := slices.Concat(earlier.periodic(shapes, repeated), n.forced(shapes, repeated), round.fold(repeated))
+	if n.Stall != nil && round.steps == nil {
 		story.Routines = n.routines(shapes, repeated)
 	}
 	shown := n.withSenders(func(s *steps.Step) bool { return !repeated[s] && (hasEffect(s) || mayMatter(s)) })
 	if len(shown) > shortStory {
 		shown = n.withSenders(func(s *steps.Step) bool {
-			return !repeated[s] && (hasEffect(s) || mayMatter(s) && n.isListed(s))
+			return !repeated[s] && (hasEffect(s) || mayMatter(s) && (n.isListed(s) || round.has(s)))
 		})
 	}
 	for _, s := range n.Steps {
@@ -89,6 +98,10 @@ func (n Nodes) Choose() *Story {
 	}
 	for _, alike := range series {
 		story.addFolds(alike, shown)
+	}
+	first := slices.IndexFunc(story.Steps, round.has)
+	if first >= 0 {
+		story.Round = story.Steps[first]
 	}
 	unlisted := count(story.Steps, func(s *steps.Step) bool { return !n.isListed(s) })
 	if !n.Whole && (len(story.Steps) > longStory || n.Wordy && unlisted > 4*cutPart) {
@@ -131,7 +144,7 @@ func (n Nodes) isListed(s *steps.Step) bool { return s.Order <= n.ListEnd }
 func hasEffect(s *steps.Step) bool {
 	switch {
 	case s.Trigger == steps.OnStart: // its state is printed before the steps
-		return isEventful(s) || s.Has(sim.NoteEvent) && !s.Drawn
+		return isEventful(s) || s.Has(sim.NoteEvent) && !s.Drawn || s.Printed != ""
 	case s.Trigger == steps.OnCrash || s.Trigger == steps.OnRestart:
 		return true
 	case s.Trigger == steps.OnDelivery && isOpaque(s):
@@ -151,10 +164,10 @@ func isEventful(s *steps.Step) bool {
 		s.Has(sim.RoleEvent, sim.InvokeEvent, sim.ReturnEvent, sim.FaultEvent, sim.ViolationEvent) || s.DiskFault
 }
 
-// mayMatter reports whether a step without effect receives or sends, or is a timer of a node whose state can't be seen.
+// mayMatter reports whether a step without effect receives, sends or prints, or is a timer of a node whose state can't be seen.
 func mayMatter(s *steps.Step) bool {
 	isOwnTimer := s.Trigger == steps.OnTimer && s.Timer.Name != friend.WorkloadWait
-	return s.Trigger == steps.OnDelivery || s.Has(sim.SendEvent) || isOwnTimer && isOpaque(s)
+	return s.Trigger == steps.OnDelivery || s.Has(sim.SendEvent) || s.Printed != "" || isOwnTimer && isOpaque(s)
 }
 
 // withSenders returns the steps that match or are cited, and those whose messages have led to them.
@@ -187,10 +200,13 @@ func (n Nodes) withSenders(match func(*steps.Step) bool) stepSet {
 func (n Nodes) cut(story *Story) {
 	all := story.Steps
 	kept := n.withSenders(func(*steps.Step) bool { return false })
-	landmarks := 0
+	landmarks, end := 0, len(all)
+	if story.Round != nil { // which says nothing of how the run has come there
+		end = slices.Index(all, story.Round)
+	}
 	for i, s := range slices.Backward(all) {
 		switch {
-		case !n.OnlyLandmarks && (i < cutPart || i >= len(all)-2*cutPart):
+		case !n.OnlyLandmarks && (i < cutPart || i >= end-2*cutPart):
 			kept[s] = true
 		case landmarks < cutPart && n.Landmark(s):
 			kept[s] = true

@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
@@ -99,6 +100,7 @@ func (n Nodes) periodic(shapes map[*steps.Step]shape, repeated stepSet) (all [][
 		switch {
 		case !shapes[s].ticks, hasEffect(s) && frequency[shapes[s]] < often:
 			periods[s.Node]++
+		case n.isForced(s): // see [Nodes.forced]
 		case !n.isListed(s) || forced && !hasEffect(s):
 			k := key{shapes[s], periods[s.Node]}
 			series[k] = append(series[k], s)
@@ -113,6 +115,48 @@ func (n Nodes) periodic(shapes map[*steps.Step]shape, repeated stepSet) (all [][
 		}
 		last := alike[len(alike)-1]
 		repeated[last] = !hasEffect(last)
+		all = append(all, alike)
+	}
+	return all
+}
+
+// isForced reports whether a step is in a list only because its run has no fault that could leave it out.
+func (n Nodes) isForced(s *steps.Step) bool {
+	switch {
+	case !n.isListed(s) || s.Client || s.Duplicate:
+		return false
+	case s.Trigger == steps.OnTimer:
+		return n.Free.Forces(steplist.Timer)
+	default:
+		return s.Trigger == steps.OnDelivery && n.Free.Forces(steplist.Deliver)
+	}
+}
+
+// forced is like periodic for the steps that were forced into a list, of which no experiment has shown that they matter. Each
+// that ticks is printed once, and again only if it receives something else.
+func (n Nodes) forced(shapes map[*steps.Step]shape, repeated stepSet) (all [][]*steps.Step) {
+	type key struct {
+		shape
+		received string
+	}
+	series := make(map[key][]*steps.Step)
+	for _, s := range n.Steps {
+		if !n.isForced(s) || !shapes[s].ticks {
+			continue
+		}
+		k := key{shape: shapes[s]}
+		if s.Sending != nil && !hasEffect(s) { // to ignore this very message can be the bug
+			k.received = s.Sending.Detail
+		}
+		series[k] = append(series[k], s)
+	}
+	for _, alike := range series {
+		if hasEffect(alike[0]) && len(alike) < often {
+			continue
+		}
+		for _, s := range alike[1:] {
+			repeated[s] = true
+		}
 		all = append(all, alike)
 	}
 	return all

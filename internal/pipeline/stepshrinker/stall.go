@@ -1,0 +1,111 @@
+package stepshrinker
+
+import (
+	"math"
+	"slices"
+	"sort"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/faults"
+)
+
+// A run that violates liveness goes on until its bound has passed, and each shorter list that still fails would pay for
+// that again. So trials wait less, and only their results are tested with the whole bound.
+
+func stalls(r *scenarios.Result) bool { return r.Violations[0].Checker == "liveness" }
+
+// startsOfStall returns the lists that may lead into a stall. Late messages still arrive when the faults have ended, and
+// the stall may begin only after those. So some lists go on beyond the span, until they have become shorter.
+func startsOfStall(failed *scenarios.Result, plans []faults.Plan, steps []steplist.Step, latest time.Duration) (starts []start) {
+	for _, beyond := range []time.Duration{0, time.Second, 3 * time.Second} {
+		end := friend.Of(failed).Span() + beyond
+		for _, plan := range plans {
+			s := newStart(plan, before(end, steps), steplist.ListHealed, max(latest, end))
+			s.bounds, s.advances = shorterBounds(failed), true
+			starts = append(starts, s)
+		}
+	}
+	return starts
+}
+
+// keepsAway reports whether an entry stops a server or cuts it off, up to the end of the span. Unless that server is in
+// the core, it then does so for ever.
+func (m *minimizer) keepsAway(e faults.Entry) bool {
+	kind := faults.KindOf(e.Fault)
+	stops := kind == "pause" || endsNode(kind) || isStep(kind) && hasEffect(faults.Plan{e}, steplist.Loss)
+	return stops && (e.For == 0 || m.origin+e.At+e.For >= m.span)
+}
+
+// advanceLastingFaults lets the faults that outlast the span begin as soon as a list has ended. A stall often needs a server
+// that stays away. If that fault kept its time, the server would end the stall of each list that is shorter.
+func (m *minimizer) advanceLastingFaults(c candidate) candidate {
+	lasts := func(e faults.Entry) bool { return e.At > 0 && m.keepsAway(e) }
+	if !m.advances || !slices.ContainsFunc(c.plan, lasts) {
+		return c
+	}
+	listOnly := m.trial
+	listOnly.Extent = steplist.ListOnly
+	taken, _ := m.play(c, listOnly)
+	if len(taken) == 0 {
+		return c
+	}
+	afterList := taken[len(taken)-1].Time - m.origin + time.Microsecond
+	c.plan = slices.Clone(c.plan)
+	for i, e := range c.plan {
+		if !lasts(e) || e.At <= afterList {
+			continue
+		}
+		if e.For > 0 {
+			c.plan[i].For += e.At - afterList
+		}
+		c.plan[i].At = afterList
+	}
+	return c
+}
+
+// shorterBounds returns the bounds for the trials of a failure, the shortest first. The last is 0, for that of the setup.
+func shorterBounds(failed *scenarios.Result) (bounds []time.Duration) {
+	const (
+		cheapRun = 1000        // events
+		shortest = time.Second // below that, most timeouts would look like a stall
+	)
+	for _, divisor := range []time.Duration{10, 4} {
+		bound := friend.Of(failed).Bound() / divisor
+		if bound >= shortest && failed.Counts.Events/uint64(divisor) >= cheapRun {
+			bounds = append(bounds, bound)
+		}
+	}
+	return append(bounds, 0)
+}
+
+// minimizeWith minimizes the best list with the first of some bounds. If the result was only slow, it goes on with the next bound from the
+// last list that really stalls.
+func (m *minimizer) minimizeWith(bounds []time.Duration) {
+	for _, next := range bounds[1:] {
+		m.minimize()
+		if m.reallyStalls(m.best) {
+			return
+		}
+		later := m.trail[1:]
+		stalling := sort.Search(len(later), func(i int) bool { return !m.reallyStalls(later[i]) })
+		last := m.trail[stalling]
+
+		m.best, m.trail, m.trial.Bound = last, nil, next
+		m.cost, m.tried = cost{length: math.MaxInt}, make(map[string]bool)
+		if !m.try(last) {
+			return
+		}
+	}
+	m.minimize()
+}
+
+// reallyStalls reports whether a list fails with the bound of the setup. That is worth a run beyond the budget.
+func (m *minimizer) reallyStalls(c candidate) bool {
+	whole := m.trial
+	whole.Extent, whole.Bound = steplist.WholeRun, 0
+	result, err := m.Executor.Try(m.ctx, m.configOf(c, &whole))
+	return err == nil && m.Fails(result)
+}

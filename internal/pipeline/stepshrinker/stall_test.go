@@ -1,0 +1,142 @@
+package stepshrinker_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/examples/flaws"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/builtin"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// A poller asks until it is answered, and its peer answers only the first question.
+type poller struct {
+	env      sim.Env
+	answered bool
+}
+
+func (p *poller) Start(env sim.Env) {
+	p.env = env
+	if env.ID() == 1 {
+		env.After(time.Second, p.poll)
+	}
+}
+
+func (p *poller) poll() {
+	if !p.answered {
+		p.env.Send(2, ask{})
+		p.env.After(100*time.Millisecond, p.poll)
+	}
+}
+
+func (p *poller) Receive(from sim.NodeID, _ sim.Message) {
+	if from == 1 && !p.answered {
+		p.env.Send(from, vote{})
+	}
+	p.answered = true
+}
+
+func storyOf(t *testing.T, s *scenarios.Scenario, r *scenarios.Result) string {
+	t.Helper()
+	told, err := triage.Record(t.Context(), s, r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return explain.Run(told).Story()
+}
+
+func TestStallIsAListAndOneRound(t *testing.T) {
+	s := scenarios.New("pollers", func(w *sim.World) scenarios.Setup {
+		a := w.AddNode("a", func() sim.Node { return new(poller) })
+		w.AddNode("b", func() sim.Node { return new(poller) })
+		return scenarios.Setup{Core: 2, Done: func() bool { return w.Node(a).(*poller).answered }}
+	})
+	plan, err := faults.ReadPlan(strings.NewReader(`[{"at":"0s","for":"4s","fault":"loss","rate":"100%","kinds":["vote"]}]`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	story := storyOf(t, s, list(t, s, run(t, s, scenarios.Config{Plan: plan})))
+	before, round, found := strings.Cut(story, "(one round of what then repeats until")
+	if !found || !strings.Contains(before, "sends vote to a✗") || strings.Count(round, "b receives ask") != 1 || len(story) > 2000 {
+		t.Errorf("got\n%s", story)
+	}
+}
+
+func TestFailureWithoutAListSaysWhy(t *testing.T) {
+	s := scenarios.New("busy", func(w *sim.World) scenarios.Setup {
+		w.Go("client", func(p *sim.Process) {
+			for range 60_000 {
+				p.Sleep(time.Microsecond)
+			}
+			p.Always("it never ends", false)
+		})
+		return scenarios.Setup{Faults: "calm"}
+	})
+	failed := run(t, s, scenarios.Config{})
+	shrinker.Shrink{Scenario: s}.List(t.Context(), failed)
+	const want = "This run was not reduced to a list of steps, because the run has more than 50,000 events."
+	story := storyOf(t, s, failed)
+	if !strings.Contains(story, want) {
+		t.Errorf("want %q in\n%s", want, story)
+	}
+}
+
+// The list of the election would be shorter if it could lose the first vote, or put off a timer.
+func TestListHasOnlyTheEffectsOfItsPlan(t *testing.T) {
+	s := flawedElection.scenario()
+	told, err := triage.Record(t.Context(), s, list(t, s, flawedElection.fail(t)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	account := friend.Of(told.World).Account()
+	if len(account.Mishaps)+len(account.Overdue) > 0 || account.Freedoms.Loss || account.Freedoms.Delay || account.Freedoms.Pause {
+		t.Errorf("the plan has only a crash, but the list has %+v", account)
+	}
+}
+
+func TestStoredStallsGetLists(t *testing.T) {
+	stored := make(map[string]*scenarios.Scenario) // by the paths of their failures
+	for _, flaw := range flaws.All {
+		stored["../../../examples/flaws/testdata/"+flaw.Name] = scenarios.New(flaw.Name, flaw.Flawed)
+	}
+	for _, s := range builtin.All() {
+		for _, m := range s.Mistakes {
+			stored["../../search/explore/testdata/repros/"+m.ID] = s
+		}
+	}
+	var listed, unlisted []string
+	for path, s := range stored {
+		repro, err := store.OpenRepro(path + store.ReproSuffix)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if repro.Violation.Checker != "liveness" || !slow.Enabled && !slices.Contains(variousBugs, repro.Mistake) {
+			continue
+		}
+		failed := run(t, s, repro.Config())
+		if failed.Verdict != checkers.Violated {
+			t.Fatalf("%s holds", path)
+		}
+		shrinker.Shrink{Scenario: s}.List(t.Context(), failed)
+		if friend.Of(failed).Listed() != failed {
+			listed = append(listed, path)
+		} else {
+			unlisted = append(unlisted, path)
+		}
+	}
+	t.Logf("with a list: %q", listed)
+	if len(listed) == 0 || len(listed) < 9*len(unlisted) {
+		t.Errorf("%d have a list, and these have none: %q", len(listed), unlisted)
+	}
+}
