@@ -35,7 +35,7 @@ func isCostly(r *scenarios.Result) bool {
 	return r.World.HasMachines() || executor.HasPrograms(r) || executor.HasDatabase(r)
 }
 
-// budget returns the search that the failure needs. Every go test repeats it after the fix, so it is no longer than that.
+// budget returns the search that the failure needs. Somebody waits for it after the fix, so it is no longer than that.
 // Renamed says that names of the file must be guessed.
 func (r savedRun) budget(costly, renamed bool) budget {
 	least, most := 200, nearbyRuns

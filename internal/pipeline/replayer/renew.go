@@ -25,6 +25,8 @@ type Options struct {
 	Ignore   *regexp.Regexp // known failures, for runs near the saved one
 	Profile  string         // the faults that the user asks for today, if not those of the Setup or of the file
 
+	Fix *store.Fix // what an earlier search has found, or nil: see [Replay.NewFix]
+
 	Workers    int           // as in [executor.Executor]
 	StuckAfter time.Duration // likewise
 
@@ -44,7 +46,7 @@ func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error
 	if err != nil {
 		r, replay, void, err = r.withinLimits(ctx, how, err)
 	}
-	if err != nil || how.Exact || r.Violation == nil {
+	if err != nil || how.Exact || r.Violation == nil || r.hasOnlyList() {
 		return replay, err
 	}
 
@@ -102,8 +104,8 @@ func (r savedRun) renew(ctx context.Context, how Options, replay *Replay) (*Repl
 		return nil, err
 	}
 	if s.found == nil {
-		replay.Nearby, replay.searched = s.runs, s.searched
-		if replay.Stale && s.coversFile() {
+		replay.Nearby, replay.searched, replay.fix = s.runs, s.searched, s.fix
+		if replay.Stale && (s.fix != nil || s.coversFile()) {
 			replay.acquit()
 		} else if replay.Stale {
 			replay.Result.Reason += fmt.Sprintf("\n  None of %d runs near it has the violation.", s.runs)

@@ -18,6 +18,7 @@ import (
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
+	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -40,6 +41,11 @@ type Replay struct {
 	// Caveat says why the file itself may be at fault, if its run has failed; or "".
 	Caveat string
 
+	// AboutList is a sentence without its period, if the list of steps of the file no longer runs as it was saved.
+	AboutList string
+
+	hashes   []sim.Hash // of the runs of the file
+	fix      *store.Fix // that has replaced the long search, or nil
 	searched searched
 	void     string         // why the saved run says nothing about the code, although it may fail; or ""
 	drewOwn  bool           // the code has drawn random numbers in the run of the plan
@@ -57,11 +63,10 @@ type savedRun struct{ *store.Repro }
 // does not have a parameter or the planted mistake.
 func Exact(ctx context.Context, repro *store.Repro, scenario *scenarios.Scenario, record bool) (*Replay, error) {
 	r := savedRun{repro}
-	planned, err := r.replayPlan(ctx, scenario, record)
-	if err != nil {
-		return nil, err
+	if r.Listed == nil {
+		return r.replayPlan(ctx, scenario, record)
 	}
-	return r.withSteps(ctx, scenario, planned)
+	return r.replayBoth(ctx, scenario, record)
 }
 
 func (r savedRun) replayPlan(ctx context.Context, scenario *scenarios.Scenario, record bool) (*Replay, error) {
@@ -130,7 +135,7 @@ func (r savedRun) compare(result *scenarios.Result) *Replay {
 		foreign = r.foreignOrigin(now, result.Hash == r.TraceHash)
 	}
 	return &Replay{
-		Result: result, SameTrace: result.Hash == r.TraceHash,
+		Result: result, hashes: []sim.Hash{result.Hash}, SameTrace: result.Hash == r.TraceHash,
 		SameViolation: r.matches(result.Verdict, result.Violations),
 		OtherVersions: now.Modules != "" && (now.Go != r.Versions.Go || now.Modules != r.Versions.Modules) ||
 			!now.SamePrograms(r.Versions),
@@ -246,6 +251,17 @@ func (r *Replay) Void() bool { return r.Passes() && r.void != "" }
 // Conclusion says what is known about the saved failure if the replay has no violation. It begins with "fixed",
 // "probably fixed", "not reproduced", "ruled out", "not real" or "unknown".
 func (r *Replay) Conclusion() string {
+	if r.fix != nil {
+		return r.earlierConclusion() + r.aboutList(". ")
+	}
+	if r.Result.Verdict == checkers.Unknown {
+		return r.ownConclusion() + r.aboutList("\n  ")
+	}
+	return r.ownConclusion() + r.aboutList(". ")
+}
+
+// ownConclusion is the conclusion from the runs of this replay.
+func (r *Replay) ownConclusion() string {
 	if r.Result.Verdict == checkers.Unknown {
 		return "unknown: " + r.Result.Reason + r.aboutOldDisk("\n  ")
 	}
@@ -255,6 +271,9 @@ func (r *Replay) Conclusion() string {
 	text := "fixed: its faults occurred, and the run holds"
 	if len(r.Result.Plan) == 0 {
 		text = "fixed: it needed no faults, and the run holds"
+	}
+	if r.Result.Config.Steps != nil {
+		text = "fixed: its list of steps holds"
 	}
 	if r.partial {
 		text = "fixed: the run holds, though not all of its faults and choices apply now"

@@ -25,6 +25,7 @@ type search struct {
 	names  renamer
 
 	searched
+	fix     *store.Fix        // that has shortened it, or nil
 	found   *scenarios.Result // the run that has the failure, or nil
 	renewal string            // how it was found
 }
@@ -38,6 +39,11 @@ func (r savedRun) newSearch(how Options, replay *Replay) *search {
 }
 
 func (s *search) run(ctx context.Context) error {
+	b, trusted := s.budgetAfterFix()
+	if trusted {
+		s.fix = s.how.Fix
+		return s.hunt(ctx, b)
+	}
 	if s.replay.Stale {
 		err := s.followRenames(ctx)
 		if err != nil || s.found != nil {
@@ -45,7 +51,7 @@ func (s *search) run(ctx context.Context) error {
 		}
 	}
 	s.near.renamed = len(s.gone) > 0
-	b := s.budget(isCostly(s.replay.Result), s.near.renamed)
+	b = s.budget(isCostly(s.replay.Result), s.near.renamed)
 	if b.wide {
 		if err := s.widen(ctx); err != nil {
 			return err
@@ -123,6 +129,9 @@ func (s *search) widen(ctx context.Context) error {
 
 // hunt makes runs of the neighborhood until one has the failure.
 func (s *search) hunt(ctx context.Context, b budget) error {
+	if b.runs == 0 {
+		return nil
+	}
 	configs := func(yield func(scenarios.Config) bool) {
 		for run := range b.runs {
 			config := s.names.guess(run).apply(s.near.config(run))

@@ -3,40 +3,103 @@ package replayer
 import (
 	"context"
 	"errors"
+	"fmt"
+	"slices"
+	"strings"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
+	"seedbed.example/sim"
 )
 
-// withSteps also runs the list of steps of a repro, if it has one. A list has few times in it, so it often still fails
-// after a change of timeouts that lets the plan pass. Then its run is the result.
-func (r savedRun) withSteps(ctx context.Context, s *scenarios.Scenario, planned *Replay) (*Replay, error) {
-	if r.Listed == nil || r.Violation == nil {
-		return planned, nil
+// replayBoth makes the two runs of a repro that has a list of steps. That goes first: it is the run of the report, and so
+// the one in which a debugger should stop.
+//
+// A list has few times in it, so it often still fails after a change of timeouts that lets the plan pass. Then its run is
+// the result.
+func (r savedRun) replayBoth(ctx context.Context, s *scenarios.Scenario, record bool) (*Replay, error) {
+	config := r.Reported()
+	config.Record = record
+	listed, listErr := executor.Run(ctx, s, config)
+	_, stuck := errors.AsType[*executor.StuckError](listErr)
+	if listErr != nil && (stuck || ctx.Err() != nil || r.hasOnlyList()) {
+		return nil, listErr
 	}
-	listed, err := executor.Run(ctx, s, r.Listed.ApplyTo(planned.Result.Config))
-	if _, stuck := errors.AsType[*executor.StuckError](err); stuck || err != nil && ctx.Err() != nil {
-		return nil, err
-	}
-	sameList := err == nil && listed.Hash == r.Listed.TraceHash
-	planned.SameTrace = planned.SameTrace && sameList
-	if err != nil || listed.Verdict != checkers.Violated { // the replay of the plan says which faults no longer apply
-		return planned, nil
+	if r.hasOnlyList() {
+		return r.compareList(listed), nil
 	}
 
-	replay := r.compare(listed)
+	planned, err := r.replayPlan(ctx, s, record)
+	if err != nil {
+		return nil, err
+	}
+	if listErr != nil {
+		planned.SameTrace = false
+		planned.AboutList = "Its list of steps no longer runs: " + listErr.Error()
+		return planned, nil
+	}
+	replay := r.compareList(listed)
 	replay.drewOwn = planned.drewOwn
+	planned.SameTrace = planned.SameTrace && replay.SameTrace
+	planned.hashes = append(planned.hashes, listed.Hash)
 	switch {
+	case listed.Verdict != checkers.Violated:
+		planned.AboutList = replay.AboutList
 	case planned.SameViolation && replay.SameViolation:
 		friend.Of(planned.Result).Pair(listed)
 		planned.ListFails = true
 	case replay.SameViolation, planned.held():
-		replay.SameTrace = sameList
 		return replay, nil
 	}
 	return planned, nil
+}
+
+// hasOnlyList reports whether the plan of the file says nothing. A file without a violation describes just one run.
+func (r savedRun) hasOnlyList() bool { return r.Listed != nil && (r.Listed.Only || r.Violation == nil) }
+
+// compareList is compare for the run of the list.
+func (r savedRun) compareList(listed *scenarios.Result) *Replay {
+	replay := r.compare(listed)
+	replay.SameTrace = listed.Hash == r.Listed.TraceHash
+	if listed.Verdict != checkers.Violated {
+		replay.AboutList = Skipped(listed)
+	}
+	return replay
+}
+
+// Skipped says which steps of its list a run has not taken, in a sentence without its period. It returns "" if there are none.
+func Skipped(r *scenarios.Result) string {
+	if r.Config.Steps == nil {
+		return ""
+	}
+	taken := make(map[int]bool)
+	for _, t := range friend.Of(r.World).Taken() {
+		taken[t.ID] = true
+	}
+	all := r.Config.Steps.Steps
+	skipped := slices.DeleteFunc(slices.Clone(all), func(s steplist.Step) bool { return taken[s.ID] })
+	if len(skipped) == 0 {
+		return ""
+	}
+	first := skipped[0]
+	node := fmt.Sprint("node ", first.Node)
+	if first.Node <= len(r.World.Servers())+len(r.World.Clients()) {
+		node = r.World.Name(sim.NodeID(first.Node))
+	}
+	what := strings.TrimSpace(string(first.Do) + " " + first.Name)
+	return fmt.Sprintf("Its list of steps no longer runs whole: %d of %d are skipped, the first of which is %q at %s",
+		len(skipped), len(all), what, node)
+}
+
+// aboutList returns a separator and [Replay.AboutList], or "".
+func (r *Replay) aboutList(separator string) string {
+	if r.AboutList == "" {
+		return ""
+	}
+	return separator + r.AboutList
 }
 
 // withoutMistake makes a run again without its planted mistake, and also its list of steps. If only that fails, it is
