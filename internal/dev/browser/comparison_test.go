@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -72,4 +73,38 @@ func TestPageOfARecordedHistory(t *testing.T) {
 	tab.click("[data-tab='Operations']")
 	tab.click("#orders")
 	tab.holds("all('dialog.orders')[0].open")
+}
+
+func TestPageHasEachCauseAndKeepsTheirBarsApart(t *testing.T) {
+	s := scenarios.New("five", func(w *sim.World) scenarios.Setup {
+		for _, name := range []string{"a", "b", "c", "d", "e"} {
+			w.Serve(name, func(p *sim.Process) { p.Sleep(sim.MaxTime) })
+		}
+		w.At(2*time.Second, func() { w.Always("a server is up", slices.ContainsFunc(w.Servers(), w.Up)) })
+		return scenarios.Setup{}
+	})
+	var plan faults.Plan
+	for node := range sim.NodeID(5) {
+		plan = append(plan, faults.Entry{At: time.Duration(node+1) * 300 * time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{node + 1}}})
+	}
+	r, err := s.Run(t.Context(), scenarios.Config{Plan: plan, Record: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var text strings.Builder
+	if err := triage.Page(s, r, triage.Neighbors(t.Context(), s, r)...).Write(t.Context(), &text); err != nil {
+		t.Fatal(err)
+	}
+
+	tab := openRun(t, savePage(t, text.String()))
+	tab.screenshot("five-causes")
+	tab.shows(".timeline .name", "a is down", "b is down", "c is down")
+	tab.holds(`all('.timeline .name').every(name => all('.timeline .trouble').every(bar => {
+		const a = name.getBoundingClientRect(), b = bar.getBoundingClientRect(), y = a.y + a.height / 2
+		return bar.textContent === name.textContent || y < b.top || y > b.bottom || a.right < b.left || a.left > b.right
+	}))`)
+	tab.holds("all('.switch option').length === 6 && all('#lines .without').length === 5")
+	tab.value("all('#lines .without')[4].click()")
+	tab.shows("header .verdict", "Holds")
+	tab.holds("all('.switch select')[0].selectedOptions[0].text.startsWith('Without the crash of e')")
 }

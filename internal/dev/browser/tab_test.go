@@ -136,7 +136,7 @@ func openTab(t *testing.T, address string) runTab {
 			report(fmt.Sprint("exception: ", e.ExceptionDetails))
 		case *network.EventRequestWillBeSent:
 			url := e.Request.URL
-			if url != address && !strings.HasPrefix(url, "about:") && !strings.HasPrefix(url, "data:") {
+			if url != strings.Split(address, "#")[0] && !strings.HasPrefix(url, "about:") && !strings.HasPrefix(url, "data:") {
 				report("request: " + url)
 			}
 		}

@@ -39,5 +39,8 @@ func Page(s *scenarios.Scenario, r *scenarios.Result, neighbors ...explain.Neigh
 		}
 		return counterfactual(ctx, s, r, config, after)
 	}
-	return page.Page{Scenario: s, Run: r, Neighbors: neighbors, Repaired: repaired}
+	record := func(ctx context.Context, other *scenarios.Result) (*scenarios.Result, error) {
+		return counterfactual(ctx, s, r, configOf(other), 0)
+	}
+	return page.Page{Scenario: s, Run: r, Neighbors: neighbors, Repaired: repaired, Record: record}
 }

@@ -22,6 +22,8 @@ type line struct {
 	Step    int              `json:"step,omitempty"`
 	Depth   int              `json:"depth,omitempty"` // it is a part of the last line with a lesser depth
 	Changes []explain.Change `json:"changes,omitempty"`
+	Printed []string         `json:"printed,omitempty"`
+	Sources []source         `json:"sources,omitempty"`
 	Tested  string           `json:"tested,omitempty"` // what a run without this fault has shown
 	Events  []uint64         `json:"events,omitempty"` // those that the diagram has for it
 	State   []explain.Field  `json:"state,omitempty"`  // of its node after it, unless that draws itself
@@ -39,7 +41,7 @@ func newLine(l explain.Line) line {
 	return line{
 		At: l.At, Event: l.Event, Violation: l.Violation, Routine: l.Routine,
 		Text: l.Text, Brief: l.Brief, Difference: l.Difference,
-		Step: l.Step, Changes: l.Changes, Tested: l.Mark,
+		Step: l.Step, Changes: l.Changes, Printed: l.Printed, Tested: l.Mark,
 	}
 }
 
@@ -51,6 +53,20 @@ func (p *run) addLines(lines []explain.Line, depth, step int) {
 		p.Lines = append(p.Lines, added)
 		p.addLines(l.Nested, depth+1, added.Step)
 	}
+}
+
+// lineAbout returns the event of the marked line that tells an event, or the step which has made it; or else 0.
+func (p *run) lineAbout(event uint64) uint64 {
+	if event == 0 {
+		return 0
+	}
+	const cause = 4 // see [run.Events]
+	for _, id := range []uint64{event, uint64(p.Events[event-1][cause])} {
+		if id != 0 && slices.ContainsFunc(p.Lines, func(l line) bool { return l.Event == id && l.Tested != "" }) {
+			return id
+		}
+	}
+	return 0
 }
 
 // markLines marks the lines of some steps, and adds those that the explanation lacks.

@@ -12,7 +12,7 @@ import (
 )
 
 // A Page shows a recorded run, and switches between that and others which differ from it in one thing: the same run
-// without its planted mistake, or else its neighbors that pass.
+// without its planted mistake, or else the neighbors that its steps are marked with.
 type Page struct {
 	Scenario  *scenarios.Scenario
 	Run       *scenarios.Result
@@ -22,10 +22,10 @@ type Page struct {
 	// Repaired records the run again, with its injected bug taken out after the step of an event, or from the start
 	// for 0. It may be nil.
 	Repaired func(ctx context.Context, after uint64) (*scenarios.Result, error)
-}
 
-// mostNeighbors is how many of them a page has. Each is as large as the run.
-const mostNeighbors = 3
+	// Record makes the run of a neighbor again, with the trace that it lacks. It may be nil.
+	Record func(context.Context, *scenarios.Result) (*scenarios.Result, error)
+}
 
 // Write writes the page.
 func (p Page) Write(ctx context.Context, out io.Writer) error {
@@ -43,13 +43,32 @@ func (p Page) Write(ctx context.Context, out io.Writer) error {
 	}
 	shown.Name = "The failure"
 	for _, n := range p.Neighbors {
-		if n.Passes() && n.Result.World.Trace() != nil && len(runs) <= mostNeighbors {
-			other := newRun(p.Scenario, n.Result, findings{})
-			other.Name = "Without " + n.Without
+		if !n.IsCauseOf(p.Run) {
+			continue
+		}
+		recorded := p.recorded(ctx, n.Result)
+		if recorded != nil {
+			other := newRun(p.Scenario, recorded, findings{})
+			other.Name, other.Without = "Without "+n.Without, shown.lineAbout(n.Event)
 			runs = append(runs, other)
 		}
 	}
 	return Viewer(shown.Title, runs).Write(out)
+}
+
+// recorded returns a run with its trace, or nil.
+func (p Page) recorded(ctx context.Context, r *scenarios.Result) *scenarios.Result {
+	if r.World.Trace() != nil {
+		return r
+	}
+	if p.Record == nil {
+		return nil
+	}
+	again, err := p.Record(ctx, r)
+	if err != nil {
+		return nil
+	}
+	return again
 }
 
 // instead returns what a correct run does otherwise, if it holds where the other one fails.
@@ -67,7 +86,7 @@ func Viewer(title string, runs any) Document {
 
 // Data returns a recorded run as the script of a page reads it. It may repeat the run to find its injected bug.
 func Data(ctx context.Context, p Page) ([]byte, error) {
-	return json.Marshal(newRun(p.Scenario, p.Run, findings{bug: p.findBug(ctx)}))
+	return json.Marshal(newRun(p.Scenario, p.Run, findings{neighbors: p.Neighbors, bug: p.findBug(ctx)}))
 }
 
 // CorrectedData is like [Data] for the run of a correct system. It also says what that does otherwise than a faulty one.

@@ -21,6 +21,7 @@ type run struct {
 	heading
 	picture
 	Name       string          `json:"name,omitempty"`      // on the switch between the runs of a page
+	Without    uint64          `json:"without,omitempty"`   // of a neighbor: the event of the failure's line that is marked with it
 	Recorded   string          `json:"recorded,omitempty"`  // of a history that no simulation has made: what was checked
 	Contrasts  []string        `json:"contrasts,omitempty"` // what its neighbors show
 	End        time.Duration   `json:"end"`

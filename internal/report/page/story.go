@@ -41,7 +41,7 @@ func (p *run) addStory(r *scenarios.Result, events []sim.TraceEvent) {
 // addHandlers gives each line of a run of nodes what its step has done, and the state after it.
 func (p *run) addHandlers(w *sim.World, events []sim.TraceEvent) {
 	handlers, drops := steps.Handlers(w), dropsOf(events)
-	states := newStates(handlers.Steps)
+	states, code := newStates(handlers.Steps), make(codeReader)
 	for i := range p.Lines {
 		l := &p.Lines[i]
 		l.Events = ownEvents(l, events)
@@ -57,6 +57,7 @@ func (p *run) addHandlers(w *sim.World, events []sim.TraceEvent) {
 				l.Events = append(l.Events, drops[sent.ID])
 			}
 		}
+		l.Sources = code.sourcesOf(s, friend.Of(w).Sketches().Stacks, events)
 		if !friend.Of(w).Sketches().Drawn[int(s.Node)] {
 			l.State = states.after(s)
 		}

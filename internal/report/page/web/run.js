@@ -17,6 +17,7 @@ import { isLost, isRequest } from './words.js'
  * @property {string} mistake
  * @property {string} about
  * @property {string} [name] on the switch between the runs of a page
+ * @property {number} [without] of a run without one cause: the event of the failure's line that is marked with that
  * @property {string} [recorded] of a history that no simulation has made: what was checked
  * @property {string[]} [contrasts] what the run does without each of its causes
  * @property {number} end
@@ -46,7 +47,9 @@ import { isLost, isRequest } from './words.js'
 /**
  * @typedef {{at: number, text: string, brief?: string, difference?: string, routine?: boolean,
  *   violation?: boolean, event?: number, mark?: 'bug' | 'instead', step?: number, depth?: number, tested?: string,
- *   changes?: {path: string, old?: string, new?: string}[], events?: number[], state?: Field[]}} Line
+ *   changes?: {path: string, old?: string, new?: string}[], events?: number[], state?: Field[],
+ *   printed?: string[], sources?: Source[]}} Line
+ * @typedef {{does: string, lines: string[], code?: string}} Source lines begins with the one that has that code
  * @typedef {{name: string, value: string, step?: number}} Field
  * @typedef {{nodes: string, fields?: Field[], notes?: string[]}} State
  * @typedef {{event: number, file: string, text: string, size: number, writes?: number[][]}} Damage

@@ -10,7 +10,7 @@ export class Scale {
 
   /** @param {import('./run.js').Run} [run] */
   constructor(run) {
-    const isUneven = run?.data.violation && (run.data.listed || run.data.service) && !run.measured
+    const isUneven = (run?.data.listed || (run?.data.violation && run.data.service)) && !run.measured
     const steps = isUneven ? run.data.lines.map(l => Math.min(l.at, run.end)) : []
     this.#knots = [...new Set([0, ...steps, run?.end ?? 1])].sort((a, b) => a - b)
   }

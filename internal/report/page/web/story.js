@@ -81,6 +81,11 @@ function withSubject(run, text) {
 const drawChange = ({ path, old, new: value }) =>
   html('span', {}, old ? `${path} ${old} → ` : `${path} = `, html('b', {}, value ?? 'removed'))
 
+/** @param {import('./run.js').Source} source */
+const drawSource = ({ does, lines: [first, ...callers], code }) =>
+  html('span', { title: callers.length > 0 && `called from ${callers.join(', ')}` },
+    html('b', {}, first), ` ${does}`, code && html('code', {}, code))
+
 /** @type {(items: HTMLElement[]) => (HTMLElement | string)[]} */
 const withCommas = items => items.flatMap((item, i) => (i ? [', ', item] : [item]))
 
@@ -102,7 +107,9 @@ function drawLine(run, line, short, onclick) {
     line.mark && html('span', { class: 'mark' }, line.mark), withSubject(run, first),
     line.tested && html('span', { class: 'tested' }, line.tested),
     rest.length > 0 && html('span', { class: 'output' }, rest.join('\n')),
-    changes && html('span', { class: 'changes' }, changes.flatMap(change => [change, ' ']))))
+    line.printed && html('span', { class: 'output printed' }, line.printed.join('\n')),
+    changes && html('span', { class: 'changes' }, changes.flatMap(change => [change, ' '])),
+    line.sources && html('span', { class: 'sources' }, line.sources.map(drawSource))))
 }
 
 /**
@@ -142,15 +149,23 @@ export class Story {
   /** @type {Run | undefined} */
   #run
   #go
+  #offer
 
-  /** @param {(cursor: Cursor) => void} go */
-  constructor(go) {
+  /**
+   * @param {(cursor: Cursor) => void} go
+   * @param {(line: Line) => import('./dom.js').Child} offer returns what can be done with a line
+   */
+  constructor(go, offer) {
     this.#go = go
+    this.#offer = offer
     onResize(this.element, () => this.#reveal())
   }
 
   /** @param {boolean} short whether the steps of a bundled protocol are shown in their short form */
   set short(short) { this.#short.checked = short }
+
+  /** The number of the step that the cursor is in, or 0. */
+  get number() { return this.#steps[this.#current]?.line.step ?? 0 }
 
   /** @param {Line} line */
   choose(line) {
@@ -176,7 +191,7 @@ export class Story {
     this.tools.hidden = !run.data.lines.some(l => l.brief)
     const short = this.#short.checked, lines = linesOf(run, short)
     this.#steps = lines.map(line => ({ line, button: drawLine(run, line, short, () => this.choose(line)) }))
-    fill(this.#list, this.#steps.map(step => html('li', {}, step.button)))
+    fill(this.#list, this.#steps.map(step => html('li', {}, step.button, this.#offer(step.line))))
     const { text, figures } = run.explanation ?? {}
     fill(this.#summary, figures && drawFigures(figures), text && html('p', {}, text))
     const { plan, violation, about, first, last, legend, omission, contrasts = [] } = run.data

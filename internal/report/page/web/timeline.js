@@ -10,7 +10,7 @@ import { widthOf } from './shapes.js'
  * @typedef {import('./run.js').Cursor} Cursor
  */
 
-const EDGE = 10, TRACK = 16, AXIS = 25, HEIGHT = 42
+const EDGE = 10, TRACK = 16, AXIS = 25, HEIGHT = 42, MOST_ROWS = 3, ROW = TRACK + 1
 
 /**
  * The faults of a run in order. A server that exits whenever it starts is down for one period.
@@ -28,6 +28,22 @@ function troublesOf(run) {
     troubles.push(span)
   }
   return troubles.sort((a, b) => a.began - b.began)
+}
+
+/**
+ * Gives faults that overlap rows of their own, so that no name stands in the bar of another. The last row takes the rest.
+ * @param {import('./run.js').Span[]} troubles
+ */
+function rowsOf(troubles) {
+  /** @type {import('./run.js').Span[][]} */
+  const rows = []
+  for (const span of troubles) {
+    const free = rows.find(row => row.every(other => other.ended <= span.began))
+    if (free) free.push(span)
+    else if (rows.length < MOST_ROWS) rows.push([span])
+    else rows[MOST_ROWS - 1].push(span)
+  }
+  return rows
 }
 
 export class Timeline {
@@ -81,14 +97,20 @@ export class Timeline {
     this.#draw()
   }
 
-  #draw() {
-    const run = this.#run, x = this.#x
-    if (!run) return
-    const troubles = troublesOf(run)
-    // Of those that begin at nearly the same time, the first has the name.
+  /**
+   * The bar and the name of each fault in a row.
+   * @param {Run} run
+   * @param {import('./run.js').Span[]} troubles
+   * @param {number} top
+   */
+  #drawRow(run, troubles, top) {
+    const x = this.#x
+    // Of those that begin at nearly the same time, or inside an earlier bar, the first has the name.
     let taken = -Infinity
-    const named = troubles.filter(s => x(s.began) > taken + 30 && (taken = x(s.began)))
-    const bars = troubles.map(s => {
+    const isClear = (/** @type {import('./run.js').Span} */ s, /** @type {number} */ i) =>
+      troubles.slice(0, i).every(other => other.ended <= s.began)
+    const named = troubles.filter((s, i) => isClear(s, i) && x(s.began) > taken + 30 && (taken = x(s.began)))
+    return troubles.map(s => {
       const i = named.indexOf(s), left = x(s.began), right = Math.max(left + 3, x(s.ended)), next = named[i + 1]
       const text = s.kind === 'fault' ? s.text : `${run.name(s.node)} is ${s.kind === 'down' ? 'down' : 'paused'}`
       // A name runs on until the next fault. The first one may stand before its bar instead.
@@ -100,20 +122,29 @@ export class Timeline {
       const word = s.kind === 'fault' ? text.split(/[ :]/)[0] : text.split(' ').at(-1)
       const name = [text, word].find(words => words && widthOf(words, 11) <= room)
       return [
-        svg('rect', { class: 'trouble', x: left, y: 1, width: right - left, height: TRACK, rx: 3 },
+        svg('rect', { class: 'trouble', x: left, y: top + 1, width: right - left, height: TRACK, rx: 3 },
           svg('title', {}, text)),
         name && svg('text', {
-          class: 'name', x: before ? left - 4 : left + inset, y: 13, 'text-anchor': before ? 'end' : 'start',
+          class: 'name', x: before ? left - 4 : left + inset, y: top + 13, 'text-anchor': before ? 'end' : 'start',
         }, name),
       ]
     })
+  }
+
+  #draw() {
+    const run = this.#run, x = this.#x
+    if (!run) return
+    // Further rows stand above the first, so that all else keeps its place.
+    const rows = rowsOf(troublesOf(run)), above = ROW * Math.max(0, rows.length - 1)
+    const bars = rows.flatMap((row, i) => this.#drawRow(run, row, -ROW * i))
+    this.#picture.style.marginTop = `${above}px`
     const marks = (/** @type {number[]} */ times) =>
       [...new Set(times.map(at => `M${Math.round(x(at))} ${AXIS}h0`))].join('')
     const { lines, operations, violation } = run.data
     const steps = [...lines.map(l => l.at), ...(violation ? [] : operations.map(o => run.event(o.call).at))]
     const wrong = lines.find(l => l.violation)
     fill(this.#scale,
-      svg('rect', { class: 'area', width: '100%', height: HEIGHT }), bars.map(b => b[0]), bars.map(b => b[1]),
+      svg('rect', { class: 'area', y: -above, width: '100%', height: HEIGHT + above }), bars.map(b => b[0]), bars.map(b => b[1]),
       svg('path', { class: 'axis', d: `M${x(0)} ${AXIS}H${x(run.end)}` }),
       this.#times.ticks(this.#width / 90).map(at => svg('text', {
         x: x(at), y: HEIGHT - 1, 'text-anchor': at === 0 ? 'start' : x(at) > this.#width - 14 ? 'end' : 'middle',

@@ -109,20 +109,29 @@ export function drawTraffic(scene, cursor, tags) {
 }
 
 /**
- * The message that the chosen event sends, receives or is caused by, as an arrow.
+ * The event of the message that the chosen event sends, receives or is caused by.
+ * @param {Run} run
+ * @param {Cursor} cursor
+ */
+function chosenMessage(run, cursor) {
+  const carries = (/** @type {{kind: string} | undefined} */ e) => ['send', 'deliver', 'drop'].includes(e?.kind ?? '')
+  const e = run.event(cursor.event)
+  if (!e || carries(e) || isRequest(e) || (e.kind === 'note' && e.peer)) return e
+  const cause = run.event(e.cause)
+  return carries(cause) && cause.at === cursor.at ? cause : undefined
+}
+
+/**
+ * That message as an arrow.
  * @param {Scene} scene
  * @param {Cursor} cursor
  * @param {Labels} labels
  */
 function drawChosen({ run, route }, cursor, labels) {
-  const carries = (/** @type {{kind: string} | undefined} */ e) => ['send', 'deliver', 'drop'].includes(e?.kind ?? '')
-  let e = run.event(cursor.event)
-  if (e && !carries(e) && !isRequest(e) && !(e.kind === 'note' && e.peer)) {
-    e = run.event(e.cause)
-    if (!carries(e) || e.at !== cursor.at) return undefined
-  }
-  const sends = e && (e.kind === 'send' || isRequest(e))
-  const way = e && (sends ? route(e.node, e.peer) : route(e.peer, e.node))
+  const e = chosenMessage(run, cursor)
+  if (!e) return undefined
+  const sends = e.kind === 'send' || isRequest(e)
+  const way = sends ? route(e.node, e.peer) : route(e.peer, e.node)
   if (!way) return undefined
   const lost = isLost(e), [name, content] = e.kind === 'note' ? ['SQL', ''] : message(sends ? e : run.event(e.cause) ?? e)
   const tone = run.isWrong(cursor.event) ? 'wrong' : lost ? 'lost' : run.markOf(cursor.event)
@@ -133,12 +142,17 @@ function drawChosen({ run, route }, cursor, labels) {
 
 /**
  * The latest lost messages that a failure's story tells of, unless a cut link or a crash shows why they were lost.
+ * A loss is not drawn while another message takes the same link, which its cross would seem to strike.
  * @param {Scene} scene
  * @param {Cursor} cursor
  * @param {Labels} labels
  */
 function drawLosses({ run, route }, cursor, labels) {
-  const past = run.losses.filter(e => run.hasPassed(cursor, e.at, e.cause) && e.id !== cursor.event)
+  const chosen = chosenMessage(run, cursor)
+  const current = [...run.inFlight(cursor).filter(m => !m.lost), ...(chosen ? [{ from: chosen.node, to: chosen.peer }] : [])]
+  /** @type {(loss: import('./run.js').RunEvent) => boolean} */
+  const isTaken = loss => current.some(m => [loss.node, loss.peer].includes(m.from) && [loss.node, loss.peer].includes(m.to))
+  const past = run.losses.filter(e => run.hasPassed(cursor, e.at, e.cause) && e.id !== cursor.event && !isTaken(e))
   const latest = [...new Map(past.map(e => [[e.peer, e.node].sort().join(), e])).values()].slice(-MOST_LOSSES)
   return latest.map(e => {
     const way = route(e.peer, e.node), step = run.lineOf.get(e.id)?.step

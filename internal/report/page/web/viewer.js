@@ -55,7 +55,7 @@ export class Viewer {
   /** @type {Emit} */
   #emit = (name, detail) => { this.#events.dispatchEvent(new CustomEvent(name, { detail })) }
 
-  #story = new Story(cursor => this.#go(cursor))
+  #story = new Story(cursor => this.#go(cursor), line => this.#offerRunWithout(line))
   #views = {
     Sequence: new Sequence(id => this.select(id)),
     Operations: new Operations(id => this.select(id)),
@@ -76,12 +76,12 @@ export class Viewer {
 
   /**
    * @param {HTMLElement} parent is filled, and needs a height
-   * @param {{heading?: boolean, interactive?: boolean}} options interactive lets links and messages be pressed, and
-   *   leaves it to the listeners what a press on a node does
+   * @param {{heading?: boolean, interactive?: boolean, short?: boolean}} options interactive lets links and messages be
+   *   pressed, and leaves it to the listeners what a press on a node does; short begins with the short form of the steps
    */
-  constructor(parent, { heading = true, interactive = false } = {}) {
+  constructor(parent, { heading = true, interactive = false, short = interactive } = {}) {
     this.#cluster = new Cluster(this.#emit, interactive)
-    this.#story.short = interactive
+    this.#story.short = short
     if (!interactive) this.on('node', ({ node }) => this.#details.openNode(node))
     /** @type {(name: string, title: string, bar: import('./dom.js').Child[], ...content: Node[]) => HTMLElement} */
     const panel = (name, title, bar, ...content) => html('section', { class: `panel ${name}`, 'aria-label': title },
@@ -106,10 +106,50 @@ export class Viewer {
   /** @param {MouseEvent} click */
   #followCitation(click) {
     const step = click.target instanceof HTMLElement && click.target.dataset.step
-    const line = step && this.run.data.lines.find(l => l.step === Number(step))
-    if (!line) return
-    click.preventDefault()
-    this.#story.choose(line)
+    if (step && this.openStep(Number(step))) click.preventDefault()
+  }
+
+  /**
+   * Goes to a step of the report, and returns whether there is one with that number.
+   * @param {number} number
+   */
+  openStep(number) {
+    const line = this.run.data.lines.find(l => l.step === number)
+    if (line) this.#story.choose(line)
+    return Boolean(line)
+  }
+
+  /** The number of the step that the cursor is in, or 0. */
+  get stepNumber() { return this.#story.number }
+
+  /**
+   * A button for the run without the cause that a line of the failure is marked with.
+   * @param {import('./run.js').Line} line
+   */
+  #offerRunWithout(line) {
+    const index = this.#index === 0 && line.tested ? this.#runs.findIndex(r => line.event && r.data.without === line.event) : -1
+    return index > 0 && html('button', {
+      type: 'button', class: 'without', onclick: () => this.#turnTo(index, { at: line.at, event: 0 }),
+    }, 'Show the run without it')
+  }
+
+  /**
+   * The switch between the runs. Many would not fit side by side.
+   * @param {string[]} names
+   */
+  #drawSwitch(names) {
+    const FEW = 4
+    const shown = names.length > FEW ? names.slice(0, 1) : names
+    const list = html('select', {
+      class: 'field', 'aria-label': 'Other runs', onchange: () => this.#turnTo(Number(list.value), this.cursor),
+    }, names.map((name, i) => html('option', { value: i }, i ? name : `${names.length - 1} runs without one cause…`)))
+    return [
+      html('div', { class: 'segments', role: 'group', 'aria-label': 'Run' }, shown.map((name, i) =>
+        html('button', { type: 'button', 'data-run': i, title: name, onclick: () => this.#turnTo(i, this.cursor) }, name))),
+      names.length > FEW && list,
+      html('button', { type: 'button', class: 'button quiet', id: 'difference', onclick: () => this.select(this.#difference) },
+        'First difference'),
+    ]
   }
 
   #transport() {
@@ -136,14 +176,7 @@ export class Viewer {
     this.#runs = runs.map(data => new Run(data))
     this.#main.classList.toggle('clients-only', Boolean(runs[0].recorded))
     this.#switch.classList.toggle('named', Boolean(runs[0].name))
-    fill(this.#switch, runs.length > 1 && [
-      html('div', { class: 'segments', role: 'group', 'aria-label': 'Run' }, runs.map(({ name }, i) =>
-        html('button', { type: 'button', 'data-run': i, title: name, onclick: () => this.#turnTo(i, this.cursor) },
-          name ?? names[i]))),
-      html('button', { type: 'button', class: 'button quiet', id: 'difference',
-        onclick: () => this.select(this.#difference) },
-        'First difference'),
-    ])
+    fill(this.#switch, runs.length > 1 && this.#drawSwitch(runs.map(({ name }, i) => name ?? names[i])))
     if (this.#runs[0].measured && at === undefined) this.open('Charts')
     this.#index = 0
     this.#turnTo(0, at === undefined ? opening(this.#runs[0]) : { at, event: 0 })
@@ -162,6 +195,7 @@ export class Viewer {
     this.#difference = other ? firstDifference(run, other) : 0
     this.#switch.querySelector('#difference')?.toggleAttribute('disabled', !this.#difference)
     this.#switch.querySelectorAll('[data-run]').forEach((b, i) => b.setAttribute('aria-pressed', String(i === index)))
+    for (const list of this.#switch.querySelectorAll('select')) list.value = String(index)
     fill(this.#heading, drawHeading(run, other))
     for (const part of this.#parts) part.show(run)
     const first = opening(run)
