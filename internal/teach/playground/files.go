@@ -3,6 +3,7 @@ package playground
 import (
 	"bytes"
 	"embed"
+	"io"
 	"io/fs"
 
 	"seedbed.example/internal/report/page"
@@ -13,6 +14,15 @@ var web embed.FS
 
 //go:embed worker.js
 var worker []byte
+
+// WriteWhatIf writes the page on which one changes a saved run. Package whatif answers its requests.
+func WriteWhatIf(out io.Writer, title string) error {
+	sources, err := fs.Sub(web, "web")
+	if err != nil {
+		return err
+	}
+	return page.Document{Title: title, Main: "whatif.js", Sources: sources}.Write(out)
+}
 
 // Files returns the files of the playground by their names, without the simulator itself.
 func Files() (map[string][]byte, error) {

@@ -1,0 +1,245 @@
+package whatif
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+// An edit is one change of a run.
+type edit struct {
+	Do    string `json:"do"`    // remove, deliver, drop, crash, reboot, restart or timer
+	After uint64 `json:"after"` // an event of the step after which it happens; 0 for the start
+
+	Node  int    `json:"node"`  // that crashes, restarts, or whose next timer fires
+	Event uint64 `json:"event"` // the sending of the message, or that of the fault
+	Fault string `json:"fault"` // that is removed, as in [triage.Experiment]
+}
+
+// A deed is an edit in words, and what has come of it.
+type deed struct {
+	Text   string `json:"text"`
+	Missed string `json:"missed,omitempty"` // why it has had no effect
+	Event  uint64 `json:"event,omitempty"`  // with which it begins in the changed run, if it is a step
+}
+
+// errOutdated is for an edit that no run of this code can have offered.
+var errOutdated = errors.New("the run has no such thing: the address is that of another file or of other code")
+
+// change returns the run that an edit makes of another.
+func (s *Session) change(ctx context.Context, r *scenarios.Result, e edit) (*variant, error) {
+	if e.Do == "remove" {
+		return s.remove(ctx, r, e)
+	}
+	if r.Config.Steps == nil {
+		return nil, errors.New("the run has no list of steps, so only its faults can be removed")
+	}
+	l := newEditor(r)
+	text, err := l.apply(e)
+	if err != nil {
+		return nil, err
+	}
+	config := r.Config
+	config.Steps = config.Steps.With(l.steps)
+	changed, err := s.record(ctx, config)
+	if err != nil {
+		return nil, err
+	}
+
+	v := &variant{Result: changed, deed: deed{Text: text}}
+	taken := friend.Of(changed.World).Taken()
+	i := slices.IndexFunc(taken, func(t steplist.Taken) bool { return t.ID == l.added.ID })
+	if i >= 0 {
+		v.deed.Event = taken[i].Event
+		v.deed.Text += fmt.Sprint(" at ", taken[i].Time.Round(time.Microsecond))
+	} else {
+		v.deed.Missed = whyMissed(l.added, changed)
+	}
+	return v, nil
+}
+
+func (s *Session) remove(ctx context.Context, r *scenarios.Result, e edit) (*variant, error) {
+	ofFaults, ofMessages := triage.Experiments(r)
+	all := slices.Concat(ofFaults, ofMessages)
+	i := slices.IndexFunc(all, func(x triage.Experiment) bool { return x.Event == e.Event && x.Without == e.Fault })
+	if i < 0 {
+		return nil, errOutdated
+	}
+	changed, err := s.record(ctx, all[i].Config)
+	if err == nil && changed.Config.Steps != nil && changed.Config.Steps.Punctual != 0 {
+		// A file can't say that one node is punctual, but it can have the steps that follow from that.
+		config := changed.Config
+		config.Steps = config.Steps.With(newEditor(changed).steps)
+		config.Steps.Punctual = 0
+		changed, err = s.record(ctx, config)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &variant{Result: changed, deed: deed{Text: "without " + e.Fault}}, nil
+}
+
+func (s *Session) record(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+	config.Record, config.EventLimit = true, s.runs[0].Config.EventLimit
+	return executor.Run(ctx, s.scenario, config)
+}
+
+// whyMissed says why a run has not taken a step.
+func whyMissed(step steplist.Step, r *scenarios.Result) string {
+	allowed, _ := friend.Of(r).Freedoms()
+	switch {
+	case step.Do == steplist.Drop && !allowed.Loss:
+		return "the test's Setup allows no loss of messages"
+	case step.Again && !allowed.Duplicate:
+		return "the test's Setup allows no duplicates"
+	case step.Do.EndsNode() && !allowed.Crash && !allowed.Kill:
+		return "the test's Setup allows no crashes"
+	case len(r.World.Violations()) > 0 && !hasReached(r, step):
+		return "the run has failed before it"
+	case step.Do.EndsNode():
+		return "it is down already, or the limits of the test's Setup forbid it"
+	case step.Do == steplist.Deliver:
+		return "it can't arrive at that point"
+	}
+	return "that is impossible at that point"
+}
+
+// hasReached reports whether a run has come as far in its list as a step.
+func hasReached(r *scenarios.Result, step steplist.Step) bool {
+	end, _ := friend.Of(r.World).ListEnd()
+	events, list := r.World.Trace().Events, r.Config.Steps.Steps
+	if !slices.ContainsFunc(events[:end], func(e sim.TraceEvent) bool { return e.Kind == sim.ViolationEvent }) {
+		return true
+	}
+	later := list[slices.IndexFunc(list, func(s steplist.Step) bool { return s.ID == step.ID }):]
+	return slices.ContainsFunc(friend.Of(r.World).Taken(), func(t steplist.Taken) bool {
+		return slices.ContainsFunc(later, func(s steplist.Step) bool { return s.ID == t.ID })
+	})
+}
+
+// An editor changes the list of a recorded run.
+type editor struct {
+	run   *scenarios.Result
+	taken []steplist.Taken
+	steps []steplist.Step
+	added steplist.Step // the first that the edit has inserted
+}
+
+func newEditor(r *scenarios.Result) *editor {
+	taken := friend.Of(r.World).Taken()
+	return &editor{run: r, taken: taken, steps: steplist.Merge(r.Config.Steps.Steps, taken)}
+}
+
+// apply makes an edit, and returns it in words.
+func (l *editor) apply(e edit) (text string, err error) {
+	w := l.run.World
+	if e.Do == "deliver" || e.Do == "drop" {
+		return l.applyToMessage(e)
+	}
+	if e.Node < 1 || e.Node > len(w.Servers())+len(w.Clients()) {
+		return "", errOutdated
+	}
+	name, after := w.Name(sim.NodeID(e.Node)), l.stepOf(e.After)
+	crash, restart := steplist.Step{Do: steplist.Crash, Node: e.Node}, steplist.Step{Do: steplist.Restart, Node: e.Node}
+	allowed, _ := friend.Of(l.run).Freedoms()
+	if allowed.Kill && !allowed.Crash {
+		crash.Do = steplist.Kill
+	}
+	switch e.Do {
+	case "crash":
+		l.insert(after, crash)
+		return "crash " + name, nil
+	case "reboot":
+		l.insert(after, crash, restart)
+		return "crash and restart " + name, nil
+	case "restart":
+		l.insert(after, restart)
+		return "restart " + name, nil
+	case "timer":
+		l.insert(after, steplist.Step{Do: steplist.Timer, Node: e.Node})
+		return "fire the next timer of " + name, nil
+	}
+	return "", fmt.Errorf("do: %q: want remove, deliver, drop, crash, reboot, restart or timer", e.Do)
+}
+
+func (l *editor) applyToMessage(e edit) (text string, err error) {
+	w := l.run.World
+	delivery, ok := friend.Of(w).Account().Deliveries[e.Event]
+	if !ok {
+		return "", errOutdated
+	}
+	what := fmt.Sprintf("%s from %s to %s", explain.MessagesOf(l.run).Kind(e.Event),
+		w.Name(sim.NodeID(delivery.From)), w.Name(sim.NodeID(delivery.Node)))
+
+	// These steps have delivered or dropped the message.
+	fates := slices.DeleteFunc(slices.Clone(l.taken), func(t steplist.Taken) bool {
+		return t.Do != steplist.Deliver && t.Do != steplist.Drop || w.Trace().Events[t.Event-1].Cause != e.Event
+	})
+	if e.Do == "drop" {
+		for _, t := range fates {
+			l.delete(t.ID)
+		}
+		delivery.Do = steplist.Drop
+		l.insert(delivery.By, delivery)
+		return "drop " + what, nil
+	}
+
+	after := l.stepOf(e.After)
+	if len(fates) > 0 && fates[0].Do == steplist.Deliver && fates[0].Event <= e.After {
+		delivery.Again = true
+		l.insert(after, delivery)
+		return "deliver " + what + " again", nil
+	}
+	if len(fates) > 0 {
+		// The step moves with its ID and its random numbers, so that what has followed from it still does.
+		delivery.ID, delivery.Draws = fates[0].ID, fates[0].Draws
+		if after == delivery.ID { // which is its drop
+			after = delivery.By
+		}
+		l.delete(delivery.ID)
+	}
+	l.insert(after, delivery)
+	return "deliver " + what, nil
+}
+
+// stepOf returns the ID of the last step that has begun by an event, or 0.
+func (l *editor) stepOf(event uint64) (id int) {
+	for _, t := range l.taken {
+		if t.Event <= event {
+			id = t.ID
+		}
+	}
+	return id
+}
+
+func (l *editor) delete(id int) {
+	l.steps = slices.DeleteFunc(l.steps, func(s steplist.Step) bool { return s.ID == id })
+}
+
+// insert adds steps after the one with an ID, or at the start. Those without an ID get a new one.
+func (l *editor) insert(after int, added ...steplist.Step) {
+	lastID := 0
+	for _, s := range l.steps {
+		lastID = max(lastID, s.ID, s.By)
+	}
+	for i := range added {
+		if added[i].ID == 0 {
+			added[i].ID = lastID + 1 + i
+		}
+	}
+	place := 1 + slices.IndexFunc(l.steps, func(s steplist.Step) bool { return s.ID == after })
+	if place < len(l.steps) && l.steps[place].Within != "" { // that crash belongs to the step before it
+		place++
+	}
+	l.steps, l.added = slices.Insert(l.steps, place, added...), added[0]
+}
