@@ -82,6 +82,7 @@ func (a *app) replayTest(saved savedFailure, outputs outputs) error {
 	}
 	if saved.repro != nil && !isRegularFile(file.Path) { // the test could not read it again
 		file.Request.File = filepath.Join(scratch, filepath.Base(file.Path))
+		file.Request.Temporary = true
 		if err := saved.repro.SaveAs(file.Request.File); err != nil {
 			return err
 		}

@@ -16,13 +16,28 @@ import (
 	"seedbed.example/scenarios"
 )
 
-// debug repeats a run with a debugger on one start of a program, by default its last, if the test was asked to.
-func (p *property) debug(t testing.TB, config scenarios.Config) {
+// debug repeats a recorded run in a debugger, if the test was asked to. File has that run, or is "".
+func (p *property) debug(t testing.TB, r *scenarios.Result, file string) {
 	t.Helper()
 	if p.settings.debug == "" || p.debugged {
 		return
 	}
 	p.debugged = true
+	step, err := strconv.Atoi(p.settings.debug)
+	if err != nil || len(friend.Of(r.World).Children().Starts()) > 0 {
+		config := r.Config
+		config.Record = false
+		p.debugProgram(t, config)
+		return
+	}
+	if err := p.debugStep(t, r, file, step); err != nil {
+		t.Errorf("%s=%d: %v", debugVariable, step, err)
+	}
+}
+
+// debugProgram attaches a debugger to one start of a program, by default its last.
+func (p *property) debugProgram(t testing.TB, config scenarios.Config) {
+	t.Helper()
 	name, start := p.settings.debug, 0
 	if i := strings.LastIndexByte(name, ':'); i >= 0 {
 		if n, err := strconv.Atoi(name[i+1:]); err == nil && n > 0 {
@@ -40,7 +55,7 @@ func (p *property) debug(t testing.TB, config scenarios.Config) {
 	switch {
 	case err != nil:
 	case len(starts) == 0:
-		err = errors.New("the world has no Program in Go: for other nodes, use dlv test")
+		err = errors.New("the world has no Program in Go: for other nodes, want the number of a step")
 	case starts[name] == 0:
 		err = fmt.Errorf("want one of the programs %s", strings.Join(slices.Sorted(maps.Keys(starts)), ", "))
 	case start > starts[name]:
@@ -55,12 +70,15 @@ func (p *property) debug(t testing.TB, config scenarios.Config) {
 	}
 }
 
-// debugLine returns the line of a report that says how to debug the program which a violation names first, or "".
-// The command needs no seed, since the saved failure runs first.
-func (p *property) debugLine(r *scenarios.Result) string {
+// debugLine returns the line of a report that says how to debug its last step, or the program which a violation names first;
+// or else "". File has the run, or is "". The command for a program needs neither, since the saved failure runs first.
+func (p *property) debugLine(r *scenarios.Result, file string) string {
 	names := slices.Sorted(maps.Keys(friend.Of(r.World).Children().Starts()))
-	if len(names) == 0 || invoked().container != nil { // which has no terminal
+	if invoked().container != nil { // which has no terminal
 		return ""
+	}
+	if len(names) == 0 {
+		return p.debugStepLine(r, file)
 	}
 	chosen, first := names[0], len(r.Violations[0].Message)
 	for _, name := range names {

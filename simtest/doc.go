@@ -45,8 +45,9 @@
 //
 // If a saved run holds, a search near it looks for the same violation, and saves it in a
 // new file. The search follows renames, and is the longer the rarer the failure was. If it
-// finds none, the bug is fixed. But if the faults of the file apply to nothing in the code,
-// the verdict is unknown, and the test fails until you remove the file.
+// finds none, the bug is fixed, and a file beside the saved one spares later tests that
+// search. But if the faults of the file apply to nothing in the code, the verdict is
+// unknown, and the test fails until you remove the file.
 // docs/guides/failures.md says what to do with a failure.
 //
 // A world may also call t.Error, t.Fatal and t.Skip, directly or through a library such as testify. That ends the
@@ -69,7 +70,8 @@
 //	-v                       progress every few seconds, and a summary
 //	-artifacts               write a page for the browser for each failure: operations, faults and
 //	                         roles on a timeline
-//	SEEDBED_SEED=42          run only this seed; with -v print its whole trace
+//	SEEDBED_SEED=42          run only this seed; with -v print all its events
+//	SEEDBED_REPLAY=FILE      make only the run that the report of this saved failure tells, once
 //	SEEDBED_FROM=5000        the first seed
 //	SEEDBED_SEEDS=100000     the number of seeds
 //	SEEDBED_FOR=10m          run seeds for this long after the first; add -timeout 0 if go test would end it earlier
@@ -88,6 +90,7 @@
 //	SEEDBED_POSTGRES=DIR     use the programs of PostgreSQL in this directory, for package postgres
 //	SEEDBED_REDIS=FILE       use this executable of Redis or Valkey, for package redis
 //	SEEDBED_LIKE_AMD64=0     on arm64, build with Go's own hash of maps and floating point, not with those of amd64
+//	SEEDBED_DEBUG=7          stop Delve, or the debugger that runs the test, before this step of the first failure
 //	SEEDBED_DEBUG=api1       open Delve on the last start of this Program in the first failure, or in the run of
 //	                         SEEDBED_SEED; api1:2 is its second start
 //	SEEDBED_SABOTAGE=all     after the test has passed, say whether it would notice wiped disks, requests that take

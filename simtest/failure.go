@@ -38,11 +38,11 @@ func announce(t testing.TB, text string) {
 	if testing.Verbose() {
 		t.Log(text)
 	} else {
-		fmt.Printf("seedbed: %s: %s\n", t.Name(), text)
+		printf("seedbed: %s: %s\n", t.Name(), text)
 	}
 }
 
-// report returns everything that is printed about a failure.
+// report returns everything that is printed about a failure. Command may be followed by further lines.
 func report(c *triage.Case, account, what, command, page string) string {
 	return fmt.Sprintf("%s\n    %s\n%s\nRun again: %s\nPage:      %s%s", what, account, size(c), command, page, savedLine(c))
 }

@@ -38,6 +38,7 @@ import (
 func Fuzz(f *testing.F, world World) {
 	f.Helper()
 	p := newProperty(f, world)
+	defer divertOutput(f)()
 	defer p.beginSummary()()
 	p.checkVariables(f)
 	defer executor.KeepProcesses()()

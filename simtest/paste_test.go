@@ -59,7 +59,7 @@ func TestCommandAndPathWorkWhereTheUserIs(t *testing.T) {
 		return string(out)
 	}
 	t.Log(shell("it's in", "go list -mod=mod -test -tags mine ./..."))
-	lines := regexp.MustCompile(`Run again: (.*)\n.*\n\s*Saved: +(.*) \(`)
+	lines := regexp.MustCompile(`Run again: (.*)\n\s*From seed: (.*)\n(?:.*\n)*?\s*Saved: +(.*) \(`)
 	for _, typed := range [][2]string{
 		{"it's in", "go test -tags mine ./..."},
 		{"it's in/a", "go test -tags mine ./..."},
@@ -79,10 +79,14 @@ func TestCommandAndPathWorkWhereTheUserIs(t *testing.T) {
 			t.Fatalf("%s:\n%s", command, out)
 		}
 		t.Log(found[1])
-		if said := shell(dir, "rm "+quote(found[2])); said != "" {
+		replayed := shell(dir, found[1])
+		if !strings.Contains(replayed, "It is the run that was saved") {
+			t.Errorf("%s: %s:\n%s", command, found[1], replayed)
+		}
+		if said := shell(dir, "rm "+quote(found[3])); said != "" {
 			t.Errorf("%s: %s", command, said)
 		}
-		if again := shell(dir, found[1]); !strings.Contains(again, `"all is well" does not hold`) {
+		if again := shell(dir, found[2]); !strings.Contains(again, `"all is well" does not hold`) {
 			t.Errorf("%s, after %s in %s:\n%s", found[1], command, dir, again)
 		}
 	}

@@ -46,6 +46,7 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	t.Helper()
 	p := newProperty(t, nil)
 	defer p.beginSummary()()
+	defer divertOutput(t)()
 	p.checkVariables(t)
 	p.noteVariablesOfRun(t)
 	if t.Failed() {

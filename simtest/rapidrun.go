@@ -27,6 +27,7 @@ func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
 	t.Helper()
 	p := newProperty(t, nil)
 	defer p.beginSummary()()
+	defer divertOutput(t)()
 	p.checkVariables(t)
 	p.noteVariablesOfRun(t)
 	switch {

@@ -43,6 +43,7 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	t.Helper()
 	p := newProperty(t, world)
 	defer p.beginSummary()()
+	defer divertOutput(t)()
 	p.checkVariables(t)
 	if err := p.configure(o, seeds); err != nil {
 		p.fatal(t, err.Error())
@@ -57,6 +58,8 @@ func (o Options) Run(t *testing.T, seeds Seeds, world World) {
 	case served == p.served:
 		p.serve(t)
 	case served != "": // this process serves another call of Run
+	case p.settings.replay != "":
+		p.replayOne(t, p.settings.replay)
 	case p.settings.doctor > 0:
 		p.doctor(t)
 	case p.settings.one:
@@ -100,7 +103,7 @@ func (p *property) runSelected(t *testing.T, seeds Seeds) {
 	t.Helper()
 	files := saved(t)
 	fails, leftOut := p.runSaved(t, files)
-	if p.brokenSetup || t.Skipped() || requested(t).File != "" {
+	if p.brokenSetup || t.Skipped() || requested(t).File != "" || requested(t).WhatIf {
 		return
 	}
 
@@ -140,6 +143,7 @@ type property struct {
 	scenario    *scenarios.Scenario
 	settings    settings
 	served      string         // see nextRun
+	fileCommand string         // that runs the saved failure which is being reported, or ""
 	wantsFaults bool           // its options do
 	drawn       bool           // rapid has drawn its world, so no repro file can describe a run
 	debugged    bool           // a debugger has been opened

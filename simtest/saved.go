@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
@@ -20,7 +19,6 @@ import (
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/scenarios"
 )
 
 // saved returns the repro files of a test, sorted by name.
@@ -100,10 +98,18 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return true, ""
 	}
 	request := requested(t)
+	if request.WhatIf {
+		if err := p.answerPlayground(t, repro); err != nil {
+			t.Error(readable(withKnownNames(err).Error()))
+		}
+		return false, ""
+	}
 	command = cmp.Or(request.Command, command)
+	p.fileCommand = command
 	hunt := p.newHunt()
 	how := hunt.Replays()
-	how.Record, how.Exact = true, request.Exact
+	how.Exact, how.Fix = request.Exact, p.openFix(t, file)
+	how.Record = repro.Versions.Modules != "" // real code would take long for another run with a trace
 	before := p.state()
 	replay, err := renew(t, repro, how)
 	if err == nil {
@@ -133,9 +139,11 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Logf("%s: %s", userPath(file), replay.AboutFiles())
 	}
 	verdict = replay.Result.Verdict
-	run := recorded{Result: friend.Of(replay.Result).Listed()}
-	if !judge.Known(p.settings.ignore, run.Violations) && replay.Renewal == "" && !request.Shrink { // it is explained as it is
-		run = p.withNeighbors(t, p.asList(t, run.Result))
+	p.updateFix(t, file, repro, replay)
+	run, err := p.recordReplay(t, replay)
+	if err != nil {
+		t.Errorf("%s could not be recorded: %s", userPath(file), excerpt(err.Error()))
+		return true, ""
 	}
 	p.writeRequested(t, run)
 	if verdict == checkers.Violated {
@@ -166,58 +174,22 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		p.fail(t, failureOf(repro, replay), userPath(file)+" still fails", command)
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated:
-		account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, run.Result)
-		what := userPath(file) + " still fails" + partThatHolds(repro, replay) + caveatLine(replay)
-		if strings.HasSuffix(file, triage.UnshrunkSuffix) {
-			files += "\nShrink:    seedbed shrink " + quote(userPath(file))
-		}
-		t.Error(report(new(triage.Case), account, what, command+p.debugLine(run.Result), files))
-		p.noteFailure(account, "A saved failure that still fails", command)
-		p.debug(t, run.Config)
+		p.reportSaved(t, file, repro, replay, run)
 		return true, ""
 	case replay.Stale:
 		return false, staleMessage(file, replay.Conclusion())
 	case replay.Result.Verdict == checkers.Unknown:
 		t.Errorf("%s is %s", userPath(file), readable(replay.Conclusion()))
+	case repro.Violation == nil && replay.AboutList != "":
+		p.note(t, fmt.Sprintf("%s holds. %s", userPath(file), readable(replay.AboutList)))
+	case repro.Violation == nil:
+		t.Logf("%s holds", userPath(file))
 	case replay.Void():
 		p.note(t, fmt.Sprintf("the failure of %s is %s", userPath(file), readable(replay.Conclusion())))
 	default:
 		t.Logf("%s passes now. Its failure is %s", userPath(file), readable(replay.Conclusion()))
 	}
 	return false, ""
-}
-
-// caveatLine returns what a reader should know before the report of a saved failure, after a line break; or "".
-func caveatLine(replay *replayer.Replay) string {
-	if replay.Caveat == "" {
-		return ""
-	}
-	return "\n" + readable(replay.Caveat)
-}
-
-// partThatHolds continues "still fails" if only one of the two runs of a file does.
-func partThatHolds(repro *store.Repro, replay *replayer.Replay) string {
-	switch {
-	case replay.OnlyListFails():
-		return " with its list of steps, but no longer with its plan"
-	case repro.Listed != nil && replay.SameViolation && !replay.ListFails:
-		return " with its plan, but no longer with its list of steps. The steps below come from the plan"
-	}
-	return ""
-}
-
-// asList returns a saved failure as a short list of steps, if its file has none that still fails. Whoever asks for the
-// exact run or for its trace gets the run of the file.
-func (p *property) asList(t testing.TB, r *scenarios.Result) *scenarios.Result {
-	if r.Verdict != checkers.Violated || r.Config.Steps != nil || requested(t).Exact || os.Getenv(traceVariable) != "" {
-		return r
-	}
-	p.triage(t).Shrink.List(t.Context(), r)
-	listed, err := triage.Record(t.Context(), p.scenario, r)
-	if err != nil || listed.Verdict != checkers.Violated {
-		return r
-	}
-	return listed
 }
 
 // renew is [replayer.Renew]. With -v it logs the progress of a long search.

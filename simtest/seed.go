@@ -66,7 +66,7 @@ func (p *property) runOne(t *testing.T, seed uint64) {
 		t.Logf("seed %d holds: %d events, %d operations, %v simulated, trace hash %v",
 			seed, result.Counts.Events, result.Operations, result.Simulated, result.Hash)
 		p.logShown(t, judge.FactsOf(result))
-		p.debug(t, config)
+		p.debug(t, result, "")
 		p.sabotageSeed(t, seed)
 	}
 }

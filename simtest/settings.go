@@ -41,6 +41,7 @@ const (
 	keepGoingVariable = "SEEDBED_KEEP_GOING"
 	summaryVariable   = "SEEDBED_SUMMARY"
 	debugVariable     = "SEEDBED_DEBUG"
+	replayVariable    = "SEEDBED_REPLAY"
 )
 
 // settings are the values of these variables, and the [Options] of a test.
@@ -62,7 +63,8 @@ type settings struct {
 	doctor    uint64           // number of seeds to check for determinism instead; 0 if not set
 	doctorOut string           // file for the results of that
 	keepGoing bool             // after a failure
-	debug     string           // the program to debug in the first failure; "" for none
+	debug     string           // the step or the program to debug in the first failure; "" for none
+	replay    string           // the file whose reported run is the only one; "" for none
 	sabotage  []sabotage.Kind  // with which to repeat the runs of a test that passes
 
 	// These are set by addOptions, which also adds the options to config, strategy and ignore.
@@ -80,7 +82,7 @@ func (p *property) checkVariables(t testing.TB) {
 		p.fatal(t, err.Error())
 	}
 	// A cached result of go test would neither search for a time, nor join a fleet, nor write a file.
-	for _, name := range []string{lengthVariable, huntsVariable, fleetVariable, summaryVariable, traceVariable, doctorOutVariable} {
+	for _, name := range []string{lengthVariable, huntsVariable, fleetVariable, summaryVariable, traceVariable, doctorOutVariable, replayVariable} {
 		if os.Getenv(name) != "" {
 			testinputs.NeverCache()
 		}
@@ -93,7 +95,7 @@ func (p *property) checkVariables(t testing.TB) {
 // variablesOfRun are those that [Rapid] and [Fuzz] don't have, since they don't choose their own runs.
 var variablesOfRun = []string{
 	seedVariable, fromVariable, seedsVariable, lengthVariable, setVariable, strategyVariable, depthVariable,
-	ignoreVariable, keepGoingVariable, fleetVariable, huntsVariable, doctorVariable, debugVariable,
+	ignoreVariable, keepGoingVariable, fleetVariable, huntsVariable, doctorVariable, debugVariable, replayVariable,
 }
 
 // noteVariablesOfRun says which of them are set.
@@ -129,7 +131,7 @@ func readSettings(getenv func(string) string) (settings, error) {
 		return true
 	}
 	s.one = number(seedVariable, 0, &s.seed)
-	s.debug = getenv(debugVariable)
+	s.debug, s.replay = getenv(debugVariable), getenv(replayVariable)
 	number(fromVariable, 0, &s.from)
 	number(seedsVariable, 1, &s.seeds)
 	number(huntsVariable, 1, &s.hunts)
@@ -188,6 +190,11 @@ func readSettings(getenv func(string) string) (settings, error) {
 			bad = append(bad, fmt.Errorf("%s and %s are both set: unset one of them", seedVariable, other))
 		}
 	}
+	for _, other := range []string{seedVariable, doctorVariable, huntsVariable} {
+		if s.replay != "" && getenv(other) != "" {
+			bad = append(bad, fmt.Errorf("%s and %s are both set: unset one of them", replayVariable, other))
+		}
+	}
 	s.notes = append(s.notes, overruled(getenv)...)
 	return s, errors.Join(bad...)
 }
@@ -199,6 +206,7 @@ func overruled(getenv func(string) string) (notes []string) {
 		ignores  []string
 	}{
 		{doctorVariable, []string{huntsVariable, seedsVariable, lengthVariable, fleetVariable}},
+		{replayVariable, []string{setVariable, sabotageVariable}},
 		{huntsVariable, []string{fleetVariable, keepGoingVariable}},
 	} {
 		for _, other := range mode.ignores {

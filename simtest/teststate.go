@@ -37,10 +37,10 @@ func (p *property) testError(before executor.TestState, r *scenarios.Result) err
 	return &executor.TestError{Seed: r.Config.Seed}
 }
 
-// runAlone makes a run that is no part of a hunt.
+// runAlone makes a run that is no part of a hunt. If it is recorded, what it prints goes to the terminal.
 func (p *property) runAlone(t testing.TB, config scenarios.Config) (*scenarios.Result, error) {
 	before := p.state()
-	result, err := executor.Run(t.Context(), p.scenario, config)
+	result, err := executor.Executor{Scenario: p.scenario, Echo: echoOfOneRun}.Run(t.Context(), config)
 	if err != nil {
 		return nil, err
 	}

@@ -83,6 +83,9 @@ var toys = []testing.InternalTest{
 	{Name: "TestSlow", F: func(t *testing.T) { Run(t, 1<<40, fairWorld) }},
 	{Name: "TestSame", F: func(t *testing.T) { SameRun(t, fairWorld, 42) }},
 	{Name: "TestNotSame", F: func(t *testing.T) { SameRun(t, globalWorld(), 42) }},
+	{Name: "TestPrinting", F: func(t *testing.T) { Run(t, 200, printingWorld) }},
+	{Name: "TestPrintingInParallel", F: printInParallel},
+	{Name: "TestLastWords", F: func(t *testing.T) { Run(t, 200, dyingWorld) }},
 	{Name: "TestRapid", F: func(t *testing.T) { Rapid(t, registerProperty(false)) }},
 	{Name: "TestRapidNeverRuns", F: func(t *testing.T) {
 		Rapid(t, func(_ *rapid.T, w *sim.World) { w.Go("client", func(p *sim.Process) { p.Always("it ran", false) }) })

@@ -77,9 +77,9 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	p.writeRequested(t, run)
 	files := p.page(t, run, name) + p.writeDisks(t, c.Result)
 	account = explained(run)
-	t.Error(report(c, account, what, command+p.debugLine(c.Result), files))
+	t.Error(report(c, account, what, p.commandsFor(c.Result, c.Path, command), files))
 	p.noteFailure(account+"\n"+size(c)+savedLine(c), what, command)
-	p.debug(t, c.Result.Config)
+	p.debug(t, c.Result, c.Path)
 }
 
 // triage returns what is done with the failures of a test.
@@ -124,7 +124,7 @@ func runInterruptibly(t testing.TB, how triage.Triage, failure triage.Failure, w
 	if err == nil {
 		text += "\n    " + described(c.Result) + "\n" + savedLine(c)
 	}
-	fmt.Printf("seedbed: %s: %s\nRun again: %s\n", t.Name(), text, command)
+	printf("seedbed: %s: %s\nRun again: %s\n", t.Name(), text, command)
 	const interrupted = 130
 	os.Exit(interrupted)
 	return nil, nil

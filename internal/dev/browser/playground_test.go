@@ -27,6 +27,14 @@ func openPlayground(t *testing.T) playTab {
 	}
 	server := httptest.NewServer(http.FileServer(http.Dir(filepath.Join(room, "playground"))))
 	t.Cleanup(server.Close)
+	tab := openPlayTab(t, server.URL)
+	tab.attach()
+	return tab
+}
+
+// openPlayTab opens a page whose exceptions fail the test.
+func openPlayTab(t *testing.T, address string) playTab {
+	t.Helper()
 	tab := playTab{runTab{t, chromium(t)}}
 	thrown := make(chan string, 100)
 	err := chromedp.Listen(tab.ctx, func(event any) {
@@ -42,8 +50,7 @@ func openPlayground(t *testing.T) playTab {
 			t.Error("exception:", <-thrown)
 		}
 	})
-	tab.do(Screens[0].Emulate(), chromedp.Navigate(server.URL))
-	tab.attach()
+	tab.do(Screens[0].Emulate(), chromedp.Navigate(address))
 	return tab
 }
 

@@ -20,7 +20,7 @@ func TestNoFailureIsLost(t *testing.T) {
 
 	const (
 		message = "the answer is wrong"
-		seed5   = "Run again: .*SEEDBED_SEED=5 "
+		seed5   = "(Run again|From seed): .*SEEDBED_SEED=5 "
 	)
 	ways := []string{"Error", "Fatal", "assert", "require", "panic", "Always", "Cleanup", "Skip", "none"}
 	runners := []struct {

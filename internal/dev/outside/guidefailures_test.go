@@ -28,11 +28,15 @@ func TestFailuresGuide(t *testing.T) {
 	run(t, dir, "cat disks/server/end/value", 0, `^1\.1$`)
 	p.run(t, dir, "SEEDBED_IGNORE=* go test", 0, `seeds that fail as SEEDBED_IGNORE says: \d`)
 
-	// Delve stops in the saved failure, whose first write is that of the report. The command script gives it a terminal.
-	run(t, dir, "go install github.com/go-delve/delve/cmd/dlv@v1.27.2", 0)
-	write(t, filepath.Join(dir, "debug.sh"), p.take(t, "dlv test *"))
-	write(t, filepath.Join(dir, "commands"), "break register.(*Register).Receive\ncontinue\nnext\nnext\nprint in\nquit\n")
-	run(t, dir, "DELVE_PAGER=cat script -qec 'bash debug.sh' /dev/null <commands", 0, `Value: "1\.1"`)
+	p.run(t, dir, "SEEDBED_REPLAY=* go test *", 1, "It is the run that was saved")
+	p.take(t, "seedbed serve *") // the tests in a browser run it
+
+	// Delve stops where the server gets the first write of the report for the second time.
+	run(t, dir, installDelve, 0)
+	inDelve(t, dir, p.take(t, "SEEDBED_DEBUG=7 *"), "next\nnext\nprint in\n", 1, `Value: "1\.1"`)
+	// The last step is that of a client of the workload, whose code is Seedbed's.
+	p.take(t, "SEEDBED_DEBUG=10 *")
+	inDelve(t, dir, lineOf(t, report, "Debug"), "", 1, "hardcoded-breakpoint")
 
 	p.run(t, dir, "go run seedbed.example/cmd/simtest", 1, "still fails")
 
@@ -48,6 +52,7 @@ func TestFailuresGuide(t *testing.T) {
 		"in, out :=", "if r.seen[from] { return }; r.seen[from] = true; in, out :=")
 	write(t, server, fix.Replace(read(t, server)))
 	p.run(t, dir, "seedbed replay *", 0, "fixed")
+	run(t, dir, "go test -run 'TestRegister/repro.json'", 0, `Commit \S+\.repro\.json\.fixed`)
 }
 
 // registerModule returns a new directory with that module, for the guides that continue from there.

@@ -69,6 +69,12 @@ func TestRareFailuresAreFixedOnlyByTheirFix(t *testing.T) {
 				}
 				output := run(t, dir, fmt.Sprintf(replay, flaw, "FIXED=1 ./unchanged"), 0, "Its failure is fixed", "!FAIL")
 				t.Logf("after the fix: %s", result.FindString(output))
+
+				// From then on nothing is searched, and the file still fails with the bug.
+				const later = "time FLAW=%s %s ./unchanged -test.v -test.run=TestFlaw/saved.json"
+				output = run(t, dir, "TIMEFORMAT='CPU %U %S'; "+fmt.Sprintf(later, flaw, "FIXED=1"), 0, "its own runs are the same as then")
+				t.Logf("later: %s", regexp.MustCompile(`CPU .*`).FindString(output))
+				run(t, dir, fmt.Sprintf(later, flaw, ""), 1, "still fails")
 			})
 		}
 	}

@@ -109,16 +109,20 @@ func LocateTest(ctx context.Context, path, scenario string) (File, error) {
 
 // Command returns the go command that runs only this file.
 func (f File) Command(ctx context.Context) *exec.Cmd {
+	test := exec.CommandContext(ctx, "go", "test", "-count=1", "-v", "-run", f.Pattern(), ".")
+	test.Dir = f.Dir
+	f.Request.AddTo(test)
+	return test
+}
+
+// Pattern returns the value of -run that selects this file.
+func (f File) Pattern() string {
 	var pattern []string
 	for element := range strings.SplitSeq(f.Test, "/") {
 		pattern = append(pattern, "^"+regexp.QuoteMeta(element))
 	}
 	// A file does not say which world of its test has saved it. Each runs it, and go test numbers the later subtests.
-	run := strings.Join(pattern, "$/") + `(#\d+)?$`
-	test := exec.CommandContext(ctx, "go", "test", "-count=1", "-v", "-run", run, ".")
-	test.Dir = f.Dir
-	f.Request.AddTo(test)
-	return test
+	return strings.Join(pattern, "$/") + `(#\d+)?$`
 }
 
 // Run runs a [File.Command], whose output must also go to the buffer, and returns the verdict of the file.

@@ -15,6 +15,13 @@ type Request struct {
 	Command string `json:"command,omitempty"` // that runs File again, which go test alone would not find
 	Exact   bool   `json:"exact,omitempty"`   // do not renew it
 
+	Temporary bool `json:"temporary,omitempty"` // File is a copy, which no later command can use
+
+	// WhatIf makes the test answer the playground: see package whatif. With several worlds, that is done by the first in
+	// which the file has its saved result, or with AnyWorld by the first that it fits.
+	WhatIf   bool `json:"whatIf,omitempty"`
+	AnyWorld bool `json:"anyWorld,omitempty"`
+
 	Page       string `json:"page,omitempty"` // the file to write it to; "" for none
 	PostMortem string `json:"postMortem,omitempty"`
 

@@ -25,7 +25,8 @@ var (
 	seedsHold   = regexp.MustCompile(`(?m)^ +\w+\.go:\d+: (\d+) seeds hold: `)
 	// testLines are those of go test, and those of a report that only help with other tests.
 	testLines = regexp.MustCompile(`(?m)^(=== .*| *--- (PASS|FAIL): .*|FAIL(\s.*)?|PASS|exit status \d+|` +
-		` *(Run again|Saved): .*| *Shrunk from .*| *The run has \d+ .*|.* sets Setup\.Core to .*|` +
+		` *(Run again|From seed|Debug|What if|Saved): .*| *Shrunk from .*| *The run has \d+ .*|.* sets Setup\.Core to .*|` +
+		` *\w+\.go:\d+: [\d,]+ bytes that were printed .*|` +
 		` *\w+\.go:\d+: (shown|not tested): .*|` + // about earlier runs of the world, which have held
 		` *\w+\.go:\d+: (seed \d+ failed( \(run \d+\))?|\d+ (of \d+ )?seeds( hold:| so far,|, because of) .*))\n`)
 	logPrefix   = regexp.MustCompile(`(?m)^    (\w+\.go:\d+: |    )`)

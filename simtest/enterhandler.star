@@ -1,0 +1,27 @@
+# Delve runs this script, after two constants: ENGINE begins the names of Seedbed's functions, and FIRST_LINE is where the
+# step first sends, writes or logs, or "". The engine stops just before it calls a handler or resumes a process.
+
+def stack():
+    return [frame.Location.Function.Name_ for frame in stacktrace(state().State.CurrentThread.GoroutineID, 20).Locations]
+
+def is_engine(function):
+    return any([function.startswith(ENGINE + package) for package in ["sim.", "scenarios", "protocols/", "internal/"]])
+
+def main():
+    dlv_command("continue")
+    functions = stack()
+    waits = [f for f in functions if f.startswith(ENGINE + "sim.(*Process).")]
+    if not waits:
+        # A state machine has a handler, which is the next call.
+        for _ in range(3):
+            if is_engine(stack()[0]):
+                dlv_command("step")
+    elif not is_engine(functions[len(waits)]):
+        # A process has called Receive, Call or Sleep.
+        for _ in waits:
+            dlv_command("stepout")
+    if is_engine(stack()[0]) and FIRST_LINE:
+        # The workload is about to call the code of a client.
+        dlv_command("break step " + FIRST_LINE)
+        dlv_command("continue")
+        dlv_command("clear step")

@@ -1,0 +1,136 @@
+package simtest
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strconv"
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/shell"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/scenarios"
+)
+
+// replayOne makes the run of a file that its report tells, and no other.
+func (p *property) replayOne(t *testing.T, file string) {
+	t.Helper()
+	repro, err := store.OpenRepro(file)
+	if errors.Is(err, fs.ErrNotExist) {
+		p.fatal(t, fmt.Sprintf("%s=%s: the directory of the package has no such file. Put it there, "+
+			"or use the command after \"From seed\" in its report", replayVariable, file))
+	}
+	if err != nil {
+		p.fatal(t, fmt.Sprintf("%s: %v", replayVariable, err))
+	}
+	if repro.Scenario != p.scenario.ID && !slices.Contains(savedDirs(p.test), filepath.Dir(file)) {
+		p.note(t, fmt.Sprintf("not tested, since %s names a file of %s", replayVariable, repro.Scenario))
+		return
+	}
+	config := repro.Reported()
+	handler, _ := strconv.Atoi(os.Getenv(breakVariable))
+	if handler > 0 { // the test that has started this one has given the report
+		p.breakAt(t, config, handler)
+		return
+	}
+
+	config.Record = true
+	result, err := p.runAlone(t, config)
+	_, byWorld := errors.AsType[*executor.TestError](err)
+	_, stuck := errors.AsType[*executor.StuckError](err)
+	if byWorld || stuck {
+		p.endWithError(t, err, p.replayCommand(file))
+	}
+	pending := staleFilesOf(t)
+	if err != nil { // it may belong to another world of the test
+		pending.note(file, staleMessage(file, "unknown: it does not fit the world: "+withKnownNames(err).Error()))
+		return
+	}
+	pending.note(file, "")
+	if err := p.writeTrace(result); err != nil {
+		t.Error(err)
+	}
+	p.reportReplay(t, file, result, sameness(repro, result))
+}
+
+// sameness says whether a run is the one that the report of a file has told.
+func sameness(repro *store.Repro, r *scenarios.Result) string {
+	if r.Hash == repro.ReportedHash() {
+		return fmt.Sprintf("It is the run that was saved, with the trace hash %v.", r.Hash)
+	}
+	text := fmt.Sprintf("The code or the file has changed: the trace hash is %v, and was %v.", r.Hash, repro.ReportedHash())
+	skipped := replayer.Skipped(r)
+	if skipped != "" && r.Verdict != checkers.Violated {
+		text += " " + readable(skipped) + "."
+	}
+	return text
+}
+
+func (p *property) reportReplay(t *testing.T, file string, r *scenarios.Result, sameness string) {
+	t.Helper()
+	switch r.Verdict {
+	case checkers.Violated:
+		run := recorded{Result: r}
+		account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, r)
+		what := fmt.Sprintf("%s fails. %s\nOnly this run was made, so the steps have no marks of causes.", userPath(file), sameness)
+		t.Error(report(new(triage.Case), account, what, p.commandsFor(r, file, ""), files))
+		p.noteFailure(account, "A saved failure that still fails", p.replayCommand(file))
+	case checkers.Unknown:
+		p.failWith(t, fmt.Sprintf("%s: unknown: %s", userPath(file), readable(r.Reason)))
+	default:
+		p.note(t, fmt.Sprintf("the run of %s holds. %s Only this run was made: to learn whether a failure is fixed, unset %s.",
+			userPath(file), sameness, replayVariable))
+	}
+	p.debug(t, r, file)
+}
+
+// replayCommand returns the command that calls replayOne, with some more variables.
+func (p *property) replayCommand(file string, variables ...string) string {
+	variables = append(variables, replayVariable+"="+quoteIfNeeded(filepath.ToSlash(file)))
+	command := testCommand(p.test)
+	if len(variables) > 1 { // a debugger takes its time
+		command += " -timeout 0"
+	}
+	return shell.Current().WithVariables(variables, command)
+}
+
+// commandsFor returns what follows "Run again:" in the report of a recorded run. File has that run, or is "". The command
+// for those who lack the file may be "" if there is one.
+func (p *property) commandsFor(r *scenarios.Result, file, withoutFile string) string {
+	if file == "" || p.served == "" { // only Run reads the variable
+		return withoutFile + p.debugLine(r, "")
+	}
+	text := p.replayCommand(file)
+	if withoutFile != "" && withoutFile != p.fileCommand {
+		text += "\nFrom seed: " + withoutFile
+	}
+	text += p.debugLine(r, file)
+	if r.Config.Steps != nil && invoked().container == nil {
+		text += "\nWhat if:   seedbed serve " + quoteIfNeeded(userPath(file))
+	}
+	return text
+}
+
+// fileWith returns a file whose reported run is r, or "". That is the given one unless its list of steps is missing or
+// outdated. A saved file is never changed, so then a temporary one has the list that the report tells.
+func fileWith(r *scenarios.Result, repro *store.Repro, file string) string {
+	isReported := (r.Config.Steps != nil) == (repro.Listed != nil)
+	if isReported && r.Config.Steps != nil {
+		isReported = reflect.DeepEqual(r.Config.Steps.Steps, repro.Listed.List)
+	}
+	if isReported {
+		return file
+	}
+	path, _ := triage.Save(r, repro.Search, func(other *store.Repro) string {
+		return filepath.Join(os.TempDir(), fmt.Sprintf("seedbed-%.8s-%s", r.Hash.String(), reproName(other)))
+	})
+	return path
+}

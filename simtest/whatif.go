@@ -1,0 +1,50 @@
+package simtest
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/console"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/teach/whatif"
+)
+
+// answerPlayground lets the command serve change the run of a file, if that belongs to this world.
+func (p *property) answerPlayground(t testing.TB, repro *store.Repro) error {
+	replay, err := replayer.Exact(t.Context(), repro, p.scenario, false)
+	if err != nil {
+		return err
+	}
+	if !replay.SameViolation && !requested(t).AnyWorld {
+		return nil
+	}
+	config := repro.Reported()
+	if replay.Result.Verdict == checkers.Violated {
+		config = p.asList(t, friend.Of(replay.Result).Listed()).Config
+	}
+	config.Record = true
+	run, err := executor.Run(t.Context(), p.scenario, config)
+	if err != nil {
+		return err
+	}
+	session, err := whatif.New(p.scenario, run, p.pathOfChangedRun)
+	if err != nil {
+		return err
+	}
+	return session.Serve(t.Context(), os.Stdin, console.Real(os.Stdout))
+}
+
+// pathOfChangedRun returns a file among the saved failures of the test.
+func (p *property) pathOfChangedRun(r *store.Repro) string {
+	name := fmt.Sprintf("holds-%.8s%s", r.TraceHash.String(), store.ReproSuffix)
+	if r.Violation != nil {
+		name = reproName(r)
+	}
+	return filepath.Join(packageDir, savedDir(p.test), name)
+}
