@@ -55,8 +55,11 @@ func userCalls(stack []runtime.Frame) (calls []sketch.Call) {
 // recordOutput records what has been printed since the last call.
 func (w *World) recordOutput() { w.sketches.Print(w.surroundings.Output.Take()) }
 
-// breaks reports whether a debugger is to stop before the code of the handler that begins. It does so once.
+// breaks is called just before the code of a handler, and reports whether a debugger is to stop there. It does so once.
 func (w *World) breaks() bool {
+	if w.trace != nil {
+		w.sketches.Enter()
+	}
 	if w.surroundings.BreakAt == 0 || len(w.sketches.Handlers) != w.surroundings.BreakAt {
 		return false
 	}

@@ -71,7 +71,10 @@ func (p *property) debugStep(t testing.TB, r *scenarios.Result, file string, num
 		return errors.New("the report has no steps of nodes")
 	case step == nil:
 		last := slices.Max(slices.Collect(maps.Keys(numbered)))
-		return fmt.Errorf("want a step from 1 to %d in which code runs, as it does in none of the crashes", last)
+		if number >= 1 && number < last {
+			return errors.New("no code runs in that step, which is a crash or has a message that nobody reads: want another one")
+		}
+		return fmt.Errorf("want the number of a step in which code runs, of which the last is %d", last)
 	case executor.UnderDebugger(): // an editor has started the test
 		p.breakAt(t, r.Config, step.Handler)
 		return nil
@@ -148,7 +151,7 @@ func (p *property) startDelve(t testing.TB, file string, handler int, firstLine 
 	interrupts := make(chan os.Signal, 1)
 	signal.Notify(interrupts, os.Interrupt)
 	defer signal.Stop(interrupts)
-	fmt.Fprintf(delve.Stderr, "seedbed: Delve builds the test, which may take a minute, and stops before step %s.\n", p.settings.debug)
+	fmt.Fprintf(delve.Stderr, "seedbed: Delve builds the test, which takes minutes the first time, and stops before step %s.\n", p.settings.debug)
 	return delve.Run()
 }
 

@@ -16,6 +16,10 @@ def main():
         for _ in range(3):
             if is_engine(stack()[0]):
                 dlv_command("step")
+        # At the first line of a function, Delve may not be able to read its arguments yet.
+        place = state().State.CurrentThread
+        if not is_engine(stack()[0]) and read_file(place.File).split("\n")[place.Line - 1].strip().endswith("{"):
+            dlv_command("next")
     elif not is_engine(functions[len(waits)]):
         # A process has called Receive, Call or Sleep.
         for _ in waits:

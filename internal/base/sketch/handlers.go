@@ -9,6 +9,7 @@ type Handler struct {
 	Before, After *Value
 	Clock         string // what it has first read on its clock, if that was wrong
 	Continues     bool   // the previous one, with a message that has waited in the mailbox of a process
+	Entered       bool   // its code has run, which it does not for a message that stays in the mailbox of a process
 	Printed       string // on the standard output and error
 }
 
@@ -52,6 +53,13 @@ func (r *Recording) Begin(id int, event uint64, node any) {
 func (r *Recording) Continue(id int, event uint64) {
 	r.Begin(id, event, nil)
 	r.Handlers[len(r.Handlers)-1].Continues = true
+}
+
+// Enter records that the code of the running handler begins.
+func (r *Recording) Enter() {
+	if r.handling {
+		r.Handlers[len(r.Handlers)-1].Entered = true
+	}
 }
 
 // Print records what has been printed since the last call, by the running handler if there is one.

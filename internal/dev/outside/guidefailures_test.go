@@ -33,7 +33,7 @@ func TestFailuresGuide(t *testing.T) {
 
 	// Delve stops where the server gets the first write of the report for the second time.
 	run(t, dir, installDelve, 0)
-	inDelve(t, dir, p.take(t, "SEEDBED_DEBUG=7 *"), "next\nnext\nprint in\n", 1, `Value: "1\.1"`)
+	inDelve(t, dir, p.take(t, "SEEDBED_DEBUG=7 *"), "next\nprint in\n", 1, `Value: "1\.1"`)
 	// The last step is that of a client of the workload, whose code is Seedbed's.
 	p.take(t, "SEEDBED_DEBUG=10 *")
 	inDelve(t, dir, lineOf(t, report, "Debug"), "", 1, "hardcoded-breakpoint")

@@ -269,7 +269,7 @@ func (g *grouper) endHandler(e *sim.TraceEvent) {
 		if h.First == s.Event.ID && !h.Continues {
 			s.Before = h.Before
 		}
-		if s.Handler == 0 || h.Continues { // a message that has waited in a mailbox takes effect only now
+		if h.Entered && (s.Handler == 0 || h.Continues) { // a message that has waited in a mailbox takes effect only now
 			s.Handler = g.ended
 		}
 		s.Printed += h.Printed
