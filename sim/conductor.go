@@ -21,6 +21,8 @@ type conductor struct {
 	backlogs []*backlog      // by node, from 1
 	inputs   int             // how many there have been
 	firing   *timer          // whose event is let through
+	unknown  []*input        // the messages that [steplist.List.Known] lacks, and that have not been tried
+	tried    int             // how many of those have been
 }
 
 // PlaySteps runs the world until the list of [friendWorld.UseSteps] has ended, or up to a time. Afterwards the world runs
@@ -42,6 +44,7 @@ func (w friendWorld) PlaySteps(allowed steplist.Freedoms, until time.Duration, m
 	for ; len(c.rest) > 0 && c.running(); c.rest = c.rest[1:] {
 		c.take(&c.rest[0])
 		log.expected = nil
+		c.deliverUnknown()
 	}
 
 	w.conductor, log.open, log.ended = nil, false, true
@@ -83,6 +86,25 @@ func (c *conductor) take(s *steplist.Step) {
 		c.crash(b, s)
 	case steplist.Restart:
 		c.restart(b, s)
+	}
+}
+
+// deliverUnknown delivers the messages that only a change of the list has brought about.
+func (c *conductor) deliverUnknown() {
+	const most = 100 // each may cause the next, for ever
+	log := c.world.steps
+	for len(c.unknown) > 0 && c.tried < most && c.running() {
+		delivery := c.deliveryOf(c.unknown[0])
+		isPending := c.unknown[0].origin.deliveries == 0
+		c.unknown = c.unknown[1:]
+		isListed := slices.ContainsFunc(c.rest, func(s steplist.Step) bool { return s.Sending() == delivery.Sending() })
+		if isPending && !isListed {
+			c.tried++
+			log.lastID++
+			delivery.ID = log.lastID
+			c.take(&delivery)
+			log.expected = nil
+		}
 	}
 }
 

@@ -87,6 +87,10 @@ func (c *conductor) holdMessage(in *input) {
 	if w.trace != nil && !in.local() {
 		w.steps.account.Deliveries[p.sent] = c.deliveryOf(in)
 	}
+	known := w.steps.list.Known
+	if known != nil && !in.local() && !known[c.deliveryOf(in).Sending()] {
+		c.unknown = append(c.unknown, in)
+	}
 	b := c.backlog(p.to)
 	b.messages = append(b.messages, in)
 	if !in.optional {

@@ -183,9 +183,22 @@ type List struct {
 	// Punctual is a node that is never paused, for a run that tests whether its pauses matter; or 0.
 	Punctual int `json:"-"`
 
+	// Known has the messages of another run, if the list is a change of that one's and this is not nil. Any other message
+	// is delivered at once. The list has no step for it, and would lose it although nobody has asked for that.
+	Known map[Sending]bool `json:"-"`
+
 	// Observe makes the run follow its plan, as if it had no list, and only note its steps.
 	Observe bool `json:"-"`
 }
+
+// A Sending identifies a message by the fields of the step that delivers it.
+type Sending struct {
+	Node, From, By, N int
+	Name              string
+}
+
+// Sending returns the message of a delivery.
+func (s Step) Sending() Sending { return Sending{s.Node, s.From, s.By, s.N, s.Name} }
 
 // With returns a list that differs from l only in its steps.
 func (l *List) With(steps []Step) *List {
@@ -275,4 +288,13 @@ type Account struct {
 
 	// Deliveries has a step without an ID for each message that the list could deliver, by the event of its sending.
 	Deliveries map[uint64]Step
+}
+
+// Sendings returns the messages of the run, for [List.Known].
+func (a *Account) Sendings() map[Sending]bool {
+	all := make(map[Sending]bool)
+	for _, delivery := range a.Deliveries { //seedbed:allow any order gives the same map
+		all[delivery.Sending()] = true
+	}
+	return all
 }

@@ -9,6 +9,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/examples/flaws"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
@@ -138,5 +139,35 @@ func TestStoredStallsGetLists(t *testing.T) {
 	t.Logf("with a list: %q", listed)
 	if len(listed) == 0 || len(listed) < 9*len(unlisted) {
 		t.Errorf("%d have a list, and these have none: %q", len(listed), unlisted)
+	}
+}
+
+// A sender that never tries again needs its question and the answer to arrive.
+func TestLostQuestionIsMarkedAlthoughItNeedsAnAnswer(t *testing.T) {
+	s := scenarios.New("once", func(w *sim.World) scenarios.Setup {
+		answered := false
+		w.Serve("a", func(p *sim.Process) {
+			p.Send(2, ask{})
+			_, _, err := p.Receive(sim.MaxTime)
+			answered = err == nil
+			p.Sleep(sim.MaxTime)
+		})
+		w.AddNode("b", func() sim.Node { return new(poller) })
+		w.Serve("c", func(p *sim.Process) {
+			p.Sleep(time.Second)
+			p.Sleep(sim.MaxTime)
+		})
+		return scenarios.Setup{Core: 3, Done: func() bool { return answered }}
+	})
+	// The timer of c only keeps the list going until the answer is due.
+	config := scenarios.Config{Mixed: true, Plan: faults.Plan{}}
+	config.Steps = &steplist.List{Steps: []steplist.Step{{ID: 1, Do: steplist.Timer, Node: 3}}}
+	told, err := triage.Record(t.Context(), s, run(t, s, config))
+	if err != nil {
+		t.Fatal(err)
+	}
+	story := explain.Run(told, triage.Neighbors(t.Context(), s, told)...).Story()
+	if !strings.Contains(story, "the run passes without the loss of ask to b") {
+		t.Errorf("got\n%s", story)
 	}
 }

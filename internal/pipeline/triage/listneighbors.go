@@ -23,10 +23,22 @@ const mostMessages = 64
 func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) []explain.Neighbor {
 	ofFaults, ofMessages := Experiments(r)
 	neighbors := conduct(ctx, s, r, ofFaults)
-	for _, n := range conduct(ctx, s, r, ofMessages[:min(len(ofMessages), mostMessages)]) {
-		if n.Passes() {
-			neighbors = append(neighbors, n)
+	ofMessages = ofMessages[:min(len(ofMessages), mostMessages)]
+	addPassing := func() {
+		for _, n := range conduct(ctx, s, r, ofMessages) {
+			if n.Passes() {
+				neighbors = append(neighbors, n)
+			}
 		}
+	}
+	addPassing()
+	if !slices.ContainsFunc(neighbors, explain.Neighbor.Passes) {
+		// A message may help only if its answer arrives too. That would mark far too many where there are other causes.
+		known := friend.Of(r.World).Account().Sendings()
+		for _, e := range ofMessages {
+			e.Config.Steps.Known = known
+		}
+		addPassing()
 	}
 
 	// The explanation compares the failure with one run that passes.

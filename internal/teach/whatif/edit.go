@@ -51,7 +51,7 @@ func (s *Session) change(ctx context.Context, r *scenarios.Result, e edit) (*var
 	}
 	config := r.Config
 	config.Steps = config.Steps.With(l.steps)
-	changed, err := s.record(ctx, config)
+	changed, err := s.recordChange(ctx, r, config)
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +63,7 @@ func (s *Session) change(ctx context.Context, r *scenarios.Result, e edit) (*var
 		v.deed.Event = taken[i].Event
 		v.deed.Text += fmt.Sprint(" at ", taken[i].Time.Round(time.Microsecond))
 	} else {
-		v.deed.Missed = whyMissed(l.added, changed)
+		v.Result, v.deed.Missed = r, whyMissed(l.added, changed)
 	}
 	return v, nil
 }
@@ -75,18 +75,27 @@ func (s *Session) remove(ctx context.Context, r *scenarios.Result, e edit) (*var
 	if i < 0 {
 		return nil, errOutdated
 	}
-	changed, err := s.record(ctx, all[i].Config)
-	if err == nil && changed.Config.Steps != nil && changed.Config.Steps.Punctual != 0 {
-		// A file can't say that one node is punctual, but it can have the steps that follow from that.
-		config := changed.Config
-		config.Steps = config.Steps.With(newEditor(changed).steps)
-		config.Steps.Punctual = 0
-		changed, err = s.record(ctx, config)
-	}
+	changed, err := s.recordChange(ctx, r, all[i].Config)
 	if err != nil {
 		return nil, err
 	}
 	return &variant{Result: changed, deed: deed{Text: "without " + e.Fault}}, nil
+}
+
+// recordChange makes a changed run. The messages that the run before it did not have arrive in time.
+func (s *Session) recordChange(ctx context.Context, before *scenarios.Result, config scenarios.Config) (*scenarios.Result, error) {
+	if config.Steps == nil {
+		return s.record(ctx, config)
+	}
+	config.Steps.Known = friend.Of(before.World).Account().Sendings()
+	changed, err := s.record(ctx, config)
+	if err != nil {
+		return nil, err
+	}
+	// A file can't say that, or that one node is punctual, but it can have the steps that follow.
+	config.Steps = config.Steps.With(newEditor(changed).steps)
+	config.Steps.Known, config.Steps.Punctual = nil, 0
+	return s.record(ctx, config)
 }
 
 func (s *Session) record(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {

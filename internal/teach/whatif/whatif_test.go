@@ -121,11 +121,16 @@ func TestEditsChangeTheVerdict(t *testing.T) {
 }
 
 func TestEditThatTheSetupForbidsHasNoEffect(t *testing.T) {
-	session := newTester(t, "duplicate")
-	remove, first := session.withoutCrash()
-	a, violated := session.ask(request{Edits: []edit{remove, {Do: "deliver", Event: first, After: first + 1}}})
-	if violated != "" || a.Deeds[1].Missed != "the test's Setup allows no duplicates" {
-		t.Errorf("it violates %q, with %+v", violated, a.Deeds)
+	for _, c := range []struct{ without, do, says string }{
+		{"duplicate", "deliver", "the test's Setup allows no duplicates"},
+		{"loss", "drop", "the test's Setup allows no loss of messages"},
+	} {
+		session := newTester(t, c.without)
+		remove, first := session.withoutCrash()
+		a, violated := session.ask(request{Edits: []edit{remove, {Do: c.do, Event: first, After: first + 1}}})
+		if violated != "" || session.runs[2].Hash != session.runs[1].Hash || a.Deeds[1].Missed != c.says {
+			t.Errorf("without %s it violates %q, with %+v", c.without, violated, a.Deeds)
+		}
 	}
 }
 

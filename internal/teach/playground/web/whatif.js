@@ -45,11 +45,12 @@ function fateOf(send) {
 function openMessage(anchor, send) {
   const { run } = viewer, { after } = revision, content = message(run.event(send))[1]
   const hasArrived = run.messages.some(m => m.send === send && m.end && !m.lost && m.end <= after)
+  const arrives = run.messages.some(m => m.send === send && !m.lost)
   /** @type {Item[]} */
   const items = [
     ['deliver', `Deliver it ${hasArrived ? 'again ' : ''}${place()}`, () => revision.add({ do: 'deliver', event: send, after })],
-    ['drop', 'Drop it', () => revision.add({ do: 'drop', event: send })],
   ]
+  if (arrives) items.push(['drop', 'Drop it', () => revision.add({ do: 'drop', event: send })])
   open(anchor, `${nameMessage(send)} ${fateOf(send)}${content ? `: ${content}` : ''}`,
     revision.now?.messages.includes(send) ? items : [])
 }
