@@ -39,14 +39,26 @@ func TestFixReplacesTheSearch(t *testing.T) {
 		t.Errorf("the same code: %d runs: %s", runs.Load(), same.Conclusion())
 	}
 
-	changed := replayWith(fix, func(p *sim.Process, _ uint64) { p.Sleep(1) })
-	if !changed.Fixed() || runs.Load() > 20 || !strings.Contains(changed.Conclusion(), "none of 16 runs near them") {
+	changed := replayWith(fix, func(p *sim.Process, _ uint64) {
+		for range 5000 {
+			p.Sleep(1)
+		}
+	})
+	if !changed.Fixed() || changed.Nearby > 20 || !strings.HasPrefix(changed.Conclusion(), "probably fixed: ") {
 		t.Errorf("changed code: %d runs: %s", runs.Load(), changed.Conclusion())
 	}
 
 	back := replayWith(fix, func(p *sim.Process, ticket uint64) { p.Always("good luck", ticket != 1) })
 	if back.Result.Verdict != checkers.Violated {
 		t.Errorf("the bug has returned: %s", back.Conclusion())
+	}
+
+	moved := replayWith(fix, func(p *sim.Process, ticket uint64) {
+		p.Sleep(1)
+		p.Always("good luck", ticket < 900)
+	})
+	if moved.Renewal == "" {
+		t.Errorf("the bug has returned in other runs: %s", moved.Conclusion())
 	}
 
 	fix.Of++
@@ -93,7 +105,7 @@ func BenchmarkFixedFailures(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				for _, f := range all {
-					fix := &store.Fix{Of: f.repro.TraceHash, Runs: []sim.Hash{f.hash + sim.Hash(change)}, Conclusion: "fixed"}
+					fix := &store.Fix{Of: f.repro.TraceHash, Runs: []sim.Hash{f.hash + sim.Hash(change)}, Stale: true, Conclusion: "fixed"}
 					replay, err := replayer.Renew(b.Context(), f.repro, replayer.Options{Scenario: f.scenario, Fix: fix})
 					if err != nil || !replay.Fixed() {
 						b.Fatalf("%s: %v, %+v", f.repro.Scenario, err, replay)

@@ -22,9 +22,10 @@ const FixSuffix = ".fixed"
 // A Fix says that a long search has not found the failure of a repro file any more, so that it need not be repeated.
 type Fix struct {
 	Version    int        `json:"seedbed-fix"`
-	Of         sim.Hash   `json:"of"`         // the trace hash in the repro file
-	Runs       []sim.Hash `json:"runs"`       // the trace hashes that the runs of that file had with the fix
-	Conclusion string     `json:"conclusion"` // of the search
+	Of         sim.Hash   `json:"of"`              // the trace hash in the repro file
+	Runs       []sim.Hash `json:"runs"`            // the trace hashes that the runs of that file had with the fix
+	Stale      bool       `json:"stale,omitempty"` // some faults or choices of that file no longer applied
+	Conclusion string     `json:"conclusion"`      // of the search
 }
 
 // ErrNewerFix is for a file that a later release has written. It must stay as it is.
