@@ -9,6 +9,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	"seedbed.example/checkers"
@@ -23,6 +24,7 @@ import (
 // replayOne makes the run of a file that its report tells, and no other.
 func (p *property) replayOne(t *testing.T, file string) {
 	t.Helper()
+	file = inPackage(file)
 	repro, err := store.OpenRepro(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		p.fatal(t, fmt.Sprintf("%s=%s: the directory of the package has no such file. Put it there, "+
@@ -32,6 +34,9 @@ func (p *property) replayOne(t *testing.T, file string) {
 		p.fatal(t, fmt.Sprintf("%s: %v", replayVariable, err))
 	}
 	if repro.Scenario != p.scenario.ID && !slices.Contains(savedDirs(p.test), filepath.Dir(file)) {
+		if !p.runsBeside(repro.Scenario) { // go test would print only "ok"
+			p.fatal(t, fmt.Sprintf("%s names a file of %s, which does not run: unset it, or select that test", replayVariable, repro.Scenario))
+		}
 		p.note(t, fmt.Sprintf("not tested, since %s names a file of %s", replayVariable, repro.Scenario))
 		return
 	}
@@ -59,6 +64,24 @@ func (p *property) replayOne(t *testing.T, file string) {
 		t.Error(err)
 	}
 	p.reportReplay(t, file, result, sameness(repro, result))
+}
+
+// inPackage returns the path of a file from the directory of the package. The user may have given the one after "Saved", which
+// begins where the test was started.
+func inPackage(file string) string {
+	_, err := os.Stat(file)
+	_, saved, found := strings.Cut(filepath.ToSlash(file), "/testdata/")
+	own := filepath.Join("testdata", saved)
+	if err != nil && found && userPath(own) == filepath.Clean(file) {
+		return own
+	}
+	return file
+}
+
+// runsBeside reports whether a scenario is that of a test in this package which -run selects.
+func (p *property) runsBeside(scenario string) bool {
+	test, isOwn := strings.CutPrefix(scenario, strings.TrimSuffix(p.scenario.ID, p.test))
+	return isOwn && len(filterOf(test)) > 0
 }
 
 // sameness says whether a run is the one that the report of a file has told.
@@ -98,6 +121,8 @@ func (p *property) replayCommand(file string, variables ...string) string {
 	command := testCommand(p.test)
 	if len(variables) > 1 { // a debugger takes its time
 		command += " -timeout 0"
+	} else { // a run that holds says how it differs from the saved one
+		command += " -v"
 	}
 	return shell.Current().WithVariables(variables, command)
 }
