@@ -108,3 +108,34 @@ func TestPageHasEachCauseAndKeepsTheirBarsApart(t *testing.T) {
 	tab.shows("header .verdict", "Holds")
 	tab.holds("all('.switch select')[0].selectedOptions[0].text.startsWith('Without the crash of e')")
 }
+
+type (
+	prepare struct{}
+	commit  struct{}
+)
+
+func TestOldLossDoesNotCrossOutAMessageThatArrives(t *testing.T) {
+	s := scenarios.New("loss", func(w *sim.World) scenarios.Setup {
+		w.Serve("a", func(p *sim.Process) {
+			p.Send(2, prepare{})
+			p.Sleep(time.Second)
+			p.Send(2, commit{})
+			p.Sleep(sim.MaxTime)
+		})
+		w.Serve("b", func(p *sim.Process) {
+			_, first, _ := p.Receive(sim.MaxTime)
+			p.Always("it is prepared first", first == prepare{})
+			p.Sleep(sim.MaxTime)
+		})
+		return scenarios.Setup{}
+	})
+	plan, err := faults.ReadPlan(strings.NewReader(`[{"at":"0s","fault":"loss","rate":"100%","kinds":["prepare"]}]`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	tab := openRun(t, runPage(t, s, scenarios.Config{Plan: plan}))
+	tab.shows(".cluster .chosen", "commit")
+	tab.holds("all('.cluster .earlier').length === 0")
+	tab.value("viewer.seek(5e8)")
+	tab.shows(".cluster .earlier", "prepare lost")
+}

@@ -332,4 +332,24 @@ var table = []mutation{
 		`return choice.Calm(sh.best.Seed).Mode()`, `return choice.Mode{Benign: true}`,
 		[]tests{{"internal/pipeline/stepshrinker", "NeverMakesIDsEqual"}},
 	},
+	{
+		"list-has-more-effects", "internal/pipeline/stepshrinker/effects.go",
+		`if !present {`, `if !present && false {`,
+		[]tests{{"internal/pipeline/stepshrinker", "OnlyTheEffectsOfItsPlan"}},
+	},
+	{
+		"fix-of-another-failure", "internal/pipeline/replayer/fix.go",
+		` || fix.Of != s.TraceHash`, ``,
+		[]tests{{"internal/pipeline/replayer", "FixReplacesTheSearch"}},
+	},
+	{
+		"replay-makes-the-plan", "simtest/replay.go",
+		`config := repro.Reported()`, `config := repro.Config()`,
+		[]tests{{"simtest", "Scripts/replay"}},
+	},
+	{
+		"drop-without-loss", "sim/conductor.go",
+		` || in.local() || !c.allowed.Loss {`, ` || in.local() {`,
+		[]tests{{"internal/teach/whatif", "SetupForbids"}},
+	},
 }
