@@ -10,7 +10,7 @@ import { widthOf } from './shapes.js'
  * @typedef {import('./run.js').Cursor} Cursor
  */
 
-const EDGE = 10, TRACK = 16, AXIS = 25, HEIGHT = 42, MOST_ROWS = 3, ROW = TRACK + 1
+const EDGE = 10, TRACK = 16, AXIS = 25, HEIGHT = 42, MOST_ROWS = 3, NARROW_TRACK = 12
 
 /**
  * The faults of a run in order. A server that exits whenever it starts is down for one period.
@@ -101,9 +101,9 @@ export class Timeline {
    * The bar and the name of each fault in a row.
    * @param {Run} run
    * @param {import('./run.js').Span[]} troubles
-   * @param {number} top
+   * @param {{top: number, height: number}} place
    */
-  #drawRow(run, troubles, top) {
+  #drawRow(run, troubles, { top, height }) {
     const x = this.#x
     // Of those that begin at nearly the same time, or inside an earlier bar, the first has the name.
     let taken = -Infinity
@@ -122,10 +122,10 @@ export class Timeline {
       const word = s.kind === 'fault' ? text.split(/[ :]/)[0] : text.split(' ').at(-1)
       const name = [text, word].find(words => words && widthOf(words, 11) <= room)
       return [
-        svg('rect', { class: 'trouble', x: left, y: top + 1, width: right - left, height: TRACK, rx: 3 },
+        svg('rect', { class: 'trouble', x: left, y: top, width: right - left, height, rx: 3 },
           svg('title', {}, text)),
         name && svg('text', {
-          class: 'name', x: before ? left - 4 : left + inset, y: top + 13, 'text-anchor': before ? 'end' : 'start',
+          class: 'name', x: before ? left - 4 : left + inset, y: top + height / 2 + 4, 'text-anchor': before ? 'end' : 'start',
         }, name),
       ]
     })
@@ -135,8 +135,10 @@ export class Timeline {
     const run = this.#run, x = this.#x
     if (!run) return
     // Further rows stand above the first, so that all else keeps its place.
-    const rows = rowsOf(troublesOf(run)), above = ROW * Math.max(0, rows.length - 1)
-    const bars = rows.flatMap((row, i) => this.#drawRow(run, row, -ROW * i))
+    const rows = rowsOf(troublesOf(run)), height = rows.length > 1 ? NARROW_TRACK : TRACK
+    const topOf = (/** @type {number} */ row) => (rows.length > 1 ? AXIS - 4 - (row + 1) * (height + 1) : 1)
+    const bars = rows.flatMap((row, i) => this.#drawRow(run, row, { top: topOf(i), height }))
+    const above = Math.max(0, -topOf(rows.length - 1))
     this.#picture.style.marginTop = `${above}px`
     const marks = (/** @type {number[]} */ times) =>
       [...new Set(times.map(at => `M${Math.round(x(at))} ${AXIS}h0`))].join('')
