@@ -8,6 +8,7 @@ import (
 	"seedbed.example/examples/flaws/chord"
 	"seedbed.example/examples/flaws/craq"
 	"seedbed.example/examples/flaws/isr"
+	"seedbed.example/examples/flaws/kube"
 	"seedbed.example/examples/flaws/ledger"
 	"seedbed.example/examples/flaws/lwt"
 	"seedbed.example/examples/flaws/member"
@@ -15,6 +16,8 @@ import (
 	"seedbed.example/examples/flaws/percolator"
 	"seedbed.example/examples/flaws/redlock"
 	"seedbed.example/examples/flaws/rejoin"
+	"seedbed.example/examples/flaws/snaplog"
+	"seedbed.example/examples/flaws/tendermint"
 	"seedbed.example/examples/flaws/threepc"
 	"seedbed.example/examples/flaws/trip"
 	"seedbed.example/examples/flaws/vr"
@@ -46,6 +49,24 @@ var All = []Flaw{
 	{"tidb-undetermined-cleanup", asynccommit.CleanupWorld},
 	{"saga-unlogged-abort", trip.UnloggedAbortWorld},
 	{"seata-empty-rollback", trip.EmptyRollbackWorld},
+	{"tendermint-stale-pol", with(tendermint.World, tendermint.Flaws{StalePOL: true})},
+	{"tendermint-never-unlock", with(tendermint.World, tendermint.Flaws{NeverUnlock: true})},
+	{"kube-stale-list", with(kube.World, kube.Flaws{StaleList: true})},
+	{"kube-delete-by-name", with(kube.World, kube.Flaws{DeleteByName: true})},
+	{"snaplog-stale-snapshot", with(snaplog.World, snaplog.Flaws{StaleSnapshot: true})},
+	{"snaplog-torn-tail", with(snaplog.World, snaplog.Flaws{TornTail: true})},
+	{"snaplog-unsynced-rename", with(snaplog.World, snaplog.Flaws{UnsyncedRename: true})},
+}
+
+// with returns the world of a protocol that has a switch for each of its flaws. The fixed one has none of them.
+func with[Switches any](world func(*sim.World, Switches) scenarios.Setup, flawed Switches) func(*sim.World, bool) scenarios.Setup {
+	return func(w *sim.World, fixed bool) scenarios.Setup {
+		var none Switches
+		if fixed {
+			return world(w, none)
+		}
+		return world(w, flawed)
+	}
 }
 
 // A Flaw is a protocol that can be built with or without its fix.

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"seedbed.example/checkers"
@@ -17,8 +18,14 @@ var flawed = flag.Bool("flawed", false, "TestSearch tests the protocols without 
 // fixedSeeds is larger with the build tag "slow".
 var fixedSeeds = simtest.Seeds(20)
 
+// sameFix has the flaws whose fixed world is that of an earlier one.
+var sameFix = []string{"tendermint-never-unlock", "kube-delete-by-name", "snaplog-torn-tail", "snaplog-unsynced-rename"}
+
 func TestSearch(t *testing.T) {
 	for _, flaw := range All {
+		if !*flawed && slices.Contains(sameFix, flaw.Name) {
+			continue
+		}
 		t.Run(flaw.Name, func(t *testing.T) {
 			if *flawed {
 				simtest.Run(t, 100_000, flaw.Flawed)
