@@ -6,6 +6,7 @@ import (
 	"os"
 	"reflect"
 	"testing"
+	"time"
 
 	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/base/prose"
@@ -21,7 +22,7 @@ const (
 // divertOutput keeps what nodes print during the runs of a test from the terminal. It returns the function to call after
 // those runs. Under a debugger, output appears as it is printed.
 func divertOutput(t testing.TB) (end func()) {
-	if executor.Served() != "" || executor.UnderDebugger() || !sparePackageTesting(t) {
+	if executor.Served() != "" || executor.UnderDebugger() || inBubble() || !sparePackageTesting(t) {
 		return func() {}
 	}
 	console.Enable()
@@ -33,6 +34,13 @@ func divertOutput(t testing.TB) (end func()) {
 				"and %s=N prints that of a seed.", prose.Large(int(dropped)), seedVariable)
 		}
 	}
+}
+
+// inBubble reports whether the test itself runs on virtual time, which has no monotonic clock. Under seedbed test, the files and
+// the shell of a diversion would become a part of its schedule.
+func inBubble() bool {
+	now := time.Now() //seedbed:allow no run sees it
+	return now.String() == now.Round(0).String()
 }
 
 // sparePackageTesting makes the log of all tests go to the real standard output, and reports whether that was possible.

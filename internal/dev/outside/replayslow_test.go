@@ -114,6 +114,10 @@ func TestDelveStopsBeforeAStep(t *testing.T) {
 			t.Errorf("step %d: want %s in %s:\n%s", c.step, c.values, c.function, output)
 		}
 	}
+
+	// An editor starts the debugger itself, with the same variables.
+	const ofEditor = "SEEDBED_DEBUG=7 SEEDBED_REPLAY=$(ls testdata/seedbed/*/*) dlv test -- -test.run TestToken"
+	inDelve(t, dir, ofEditor, "continue\nstep\nstep\nprint from\n", 0, `own\.\(\*keeper\)\.Receive`, `(?m)^(\(dlv\) )?3\r?$`)
 }
 
 const installDelve = "go install github.com/go-delve/delve/cmd/dlv@v1.27.2"
