@@ -40,7 +40,7 @@ func printingWorld(w *sim.World) scenarios.Setup {
 	if err != nil {
 		panic(err)
 	}
-	defer runs.Close()
+	defer runs.Close() //seedbed:allow as above
 	fmt.Fprintln(runs, "run")
 	starts := new(int)
 	w.AddNode("printer", func() sim.Node { return &printer{starts, earlyLogger} })
