@@ -338,8 +338,8 @@ var table = []mutation{
 		[]tests{{"internal/pipeline/stepshrinker", "OnlyTheEffectsOfItsPlan"}},
 	},
 	{
-		"fix-of-another-failure", "internal/pipeline/replayer/fix.go",
-		` || fix.Of != s.TraceHash`, ``,
+		"fix-of-another-failure", "internal/pipeline/replayer/renew.go",
+		`how.Fix.Of != repro.Checksum()`, `how.Fix.Of == 0`,
 		[]tests{{"internal/pipeline/replayer", "FixReplacesTheSearch"}},
 	},
 	{

@@ -19,14 +19,14 @@ func (r *Replay) NewFix(repro *store.Repro) *store.Fix {
 	if !r.Fixed() || r.fix != nil || r.searched.runs == 0 {
 		return nil
 	}
-	return &store.Fix{Version: store.FixVersion, Of: repro.TraceHash, Runs: r.hashes, Stale: r.partial, Conclusion: r.ownConclusion()}
+	return &store.Fix{Version: store.FixVersion, Of: repro.Checksum(), Runs: r.hashes, Stale: r.partial, Conclusion: r.ownConclusion()}
 }
 
 // budgetAfterFix reports whether an earlier search still counts, and returns the runs that are made in its place.
 func (s *search) budgetAfterFix() (b budget, trusted bool) {
 	fix := s.how.Fix
 	switch {
-	case fix == nil || fix.Of != s.TraceHash || s.replay.foreign != nil:
+	case fix == nil || s.replay.foreign != nil:
 		return budget{}, false
 	case slices.Equal(fix.Runs, s.replay.hashes):
 		return budget{}, true

@@ -61,10 +61,10 @@ func TestFixReplacesTheSearch(t *testing.T) {
 		t.Errorf("the bug has returned in other runs: %s", moved.Conclusion())
 	}
 
-	fix.Of++
+	repro.Seed++
 	replayWith(fix, correct)
 	if runs.Load() < 200 {
-		t.Errorf("the fix of another failure has left %d runs", runs.Load())
+		t.Errorf("the fix of a file that was edited has left %d runs", runs.Load())
 	}
 }
 
@@ -105,7 +105,7 @@ func BenchmarkFixedFailures(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				for _, f := range all {
-					fix := &store.Fix{Of: f.repro.TraceHash, Runs: []sim.Hash{f.hash + sim.Hash(change)}, Stale: true, Conclusion: "fixed"}
+					fix := &store.Fix{Of: f.repro.Checksum(), Runs: []sim.Hash{f.hash + sim.Hash(change)}, Stale: true, Conclusion: "fixed"}
 					replay, err := replayer.Renew(b.Context(), f.repro, replayer.Options{Scenario: f.scenario, Fix: fix})
 					if err != nil || !replay.Fixed() {
 						b.Fatalf("%s: %v, %+v", f.repro.Scenario, err, replay)

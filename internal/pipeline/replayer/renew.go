@@ -40,6 +40,9 @@ func (o Options) executor() executor.Executor {
 // Renew is like [Exact]. But if the saved failure does not show, it translates old names and then hunts near
 // the saved run for the same violation: a shrunk run depends on exact times, which any change of the code can move.
 func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error) {
+	if how.Fix != nil && how.Fix.Of != repro.Checksum() {
+		how.Fix = nil
+	}
 	r := savedRun{repro}
 	replay, err := Exact(ctx, repro, how.Scenario, how.Record)
 	var void string // see [Replay.Void]

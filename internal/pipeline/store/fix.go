@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"hash/fnv"
 	"io"
 	"io/fs"
 
@@ -22,10 +23,17 @@ const FixSuffix = ".fixed"
 // A Fix says that a long search has not found the failure of a repro file any more, so that it need not be repeated.
 type Fix struct {
 	Version    int        `json:"seedbed-fix"`
-	Of         sim.Hash   `json:"of"`              // the trace hash in the repro file
+	Of         sim.Hash   `json:"of"`              // see [Repro.Checksum]
 	Runs       []sim.Hash `json:"runs"`            // the trace hashes that the runs of that file had with the fix
 	Stale      bool       `json:"stale,omitempty"` // some faults or choices of that file no longer applied
 	Conclusion string     `json:"conclusion"`      // of the search
+}
+
+// Checksum identifies the content of a repro, so that the fix of a file does not count after that was edited.
+func (r *Repro) Checksum() sim.Hash {
+	sum := fnv.New64a()
+	_ = r.WriteJSON(sum) // one that was read can be written
+	return sim.Hash(sum.Sum64())
 }
 
 // ErrNewerFix is for a file that a later release has written. It must stay as it is.
