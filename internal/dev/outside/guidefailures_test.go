@@ -35,7 +35,7 @@ func TestFailuresGuide(t *testing.T) {
 	run(t, dir, installDelve, 0)
 	inDelve(t, dir, p.take(t, "SEEDBED_DEBUG=7 *"), "next\nprint in\n", 1, `Value: "1\.1"`)
 	// The last step is that of a client of the workload, whose code is Seedbed's.
-	p.take(t, "SEEDBED_DEBUG=10 *")
+	p.take(t, "SEEDBED_DEBUG=11 *")
 	inDelve(t, dir, lineOf(t, report, "Debug"), "", 1, "hardcoded-breakpoint")
 
 	p.run(t, dir, "go run seedbed.example/cmd/simtest", 1, "still fails")

@@ -123,8 +123,10 @@ func (n Nodes) periodic(shapes map[*steps.Step]shape, repeated stepSet) (all [][
 // isForced reports whether a step is in a list only because its run has no fault that could leave it out.
 func (n Nodes) isForced(s *steps.Step) bool {
 	switch {
-	case !n.isListed(s) || s.Client || s.Duplicate:
+	case !n.isListed(s) || s.Duplicate:
 		return false
+	case s.Client: // it keeps retrying while the servers recover
+		return isOpaque(s) && !isEventful(s) && !n.Free.ClientPause && n.Free.Forces(steplist.Deliver)
 	case s.Trigger == steps.OnTimer:
 		return n.Free.Forces(steplist.Timer)
 	default:
@@ -145,13 +147,13 @@ func (n Nodes) forced(shapes map[*steps.Step]shape, repeated stepSet) (all [][]*
 			continue
 		}
 		k := key{shape: shapes[s]}
-		if s.Sending != nil && !hasEffect(s) { // to ignore this very message can be the bug
+		if s.Sending != nil && (s.Client || !hasEffect(s)) { // to ignore this very message can be the bug
 			k.received = s.Sending.Detail
 		}
 		series[k] = append(series[k], s)
 	}
 	for _, alike := range series {
-		if hasEffect(alike[0]) && len(alike) < often {
+		if hasEffect(alike[0]) && !alike[0].Client && len(alike) < often {
 			continue
 		}
 		for _, s := range alike[1:] {
