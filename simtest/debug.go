@@ -55,7 +55,7 @@ func (p *property) debugProgram(t testing.TB, config scenarios.Config) {
 	switch {
 	case err != nil:
 	case len(starts) == 0:
-		err = errors.New("want the number of a step, since the world has no Program in Go")
+		err = errors.New("the world has no Program in Go: want the number of a step")
 	case starts[name] == 0:
 		err = fmt.Errorf("want one of the programs %s", strings.Join(slices.Sorted(maps.Keys(starts)), ", "))
 	case start > starts[name]:

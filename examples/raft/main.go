@@ -7,7 +7,7 @@
 // command seedbed for Raft, which it first builds from the directory command. These commands make its steps:
 //
 //	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --seeds 200
-//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --mistake raft.staleLeaderRead
+//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --mistake raft.staleLeaderRead --from 40
 //	go run ./examples/raft replay FILE --explain --html failure.html
 //	go run ./examples/raft run raft --nodes 3 --set tuning=fixed --mistake raft.staleLeaderRead --seed SEED
 //
@@ -136,7 +136,8 @@ func showHolds(ctx context.Context, p printer.Printer, config scenarios.Config) 
 
 // findFailure makes a search that must find a history which is not linearizable. It shrinks that run, and saves it in dir.
 func findFailure(ctx context.Context, config scenarios.Config, dir string) (*triage.Case, error) {
-	hunt := explore.Hunt{Scenario: raft, Config: config, Seeds: seeds}
+	const from = 40 // earlier seeds fail too, but their stories are twice as long
+	hunt := explore.Hunt{Scenario: raft, Config: config, From: from, Seeds: seeds}
 	report, err := hunt.Run(ctx)
 	if err != nil {
 		return nil, err

@@ -52,7 +52,7 @@ func TestFailuresGuide(t *testing.T) {
 		"in, out :=", "if r.seen[from] { return }; r.seen[from] = true; in, out :=")
 	write(t, server, fix.Replace(read(t, server)))
 	p.run(t, dir, "seedbed replay *", 0, "fixed")
-	run(t, dir, "go test -run 'TestRegister/repro.json'", 0, `Commit \S+\.repro\.json\.fixed`)
+	run(t, dir, "go test -v -run 'TestRegister/repro.json'", 0, "That search was made earlier")
 }
 
 // registerModule returns a new directory with that module, for the guides that continue from there.
