@@ -1,7 +1,9 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"regexp"
@@ -47,8 +49,12 @@ func reportSizes(ctx context.Context, from uint64, match string) (string, error)
 		if !regexp.MustCompile(match).MatchString(flaw.Name) {
 			continue
 		}
-		hunt := explore.Hunt{Scenario: scenarios.New(flaw.Name, flaw.Flawed), From: from}
+		const mostRuns = 10_000
+		hunt := explore.Hunt{Scenario: scenarios.New(flaw.Name, flaw.Flawed), From: from, Seeds: mostRuns}
 		size, err := measureReport(ctx, hunt, scenarios.New(flaw.Name, flaw.Fixed))
+		if errors.Is(err, errNoFailure) {
+			continue
+		}
 		if err != nil {
 			return "", err
 		}
@@ -62,16 +68,18 @@ func reportSizes(ctx context.Context, from uint64, match string) (string, error)
 	return rows.String(), nil
 }
 
+var errNoFailure = errors.New("no run has failed")
+
 // measureReport takes the first failure of a hunt to its report, and replays its file with the correct code.
 func measureReport(ctx context.Context, hunt explore.Hunt, correct *scenarios.Scenario) (size reportSize, err error) {
 	s := hunt.Scenario
-	hunt.Seeds, hunt.Config.Mixed = explore.SeedDistance, true
+	hunt.Seeds, hunt.Config.Mixed = cmp.Or(hunt.Seeds, explore.SeedDistance), true
 	found, err := hunt.Run(ctx)
 	if err != nil {
 		return size, err
 	}
 	if len(found.Failures) == 0 {
-		return size, fmt.Errorf("no run of %s %s failed", s.ID, hunt.Config.Mistake)
+		return size, fmt.Errorf("%s %s: %w", s.ID, hunt.Config.Mistake, errNoFailure)
 	}
 
 	began, err := cpuTime()
