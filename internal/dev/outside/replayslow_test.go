@@ -70,7 +70,8 @@ func TestRunAgainMakesTheReportedRunOnce(t *testing.T) {
 			const script = "rm -rf testdata; mkdir -p testdata/seedbed/TestFlaw/%[1]s; cp %[2]s $_; go test -run '^TestFlaw$/^%[1]s$'"
 			report := run(t, dir, fmt.Sprintf(script, name, path), 1, "still fails")
 			again := run(t, dir, "rm runs; "+lineOf(t, report, "Run again"), 1, "It is the run that was saved, with the trace hash")
-			if runs := read(t, filepath.Join(dir, "runs")); runs != "run\n" {
+			runs := read(t, filepath.Join(dir, "runs"))
+			if runs != "run\n" {
 				t.Errorf("the command has made %d runs", strings.Count(runs, "\n"))
 			}
 			steps := func(text string) string {
