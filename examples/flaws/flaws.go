@@ -7,6 +7,7 @@ import (
 	"seedbed.example/examples/flaws/ballot"
 	"seedbed.example/examples/flaws/chord"
 	"seedbed.example/examples/flaws/craq"
+	"seedbed.example/examples/flaws/hotstuff"
 	"seedbed.example/examples/flaws/isr"
 	"seedbed.example/examples/flaws/kube"
 	"seedbed.example/examples/flaws/ledger"
@@ -14,6 +15,7 @@ import (
 	"seedbed.example/examples/flaws/member"
 	"seedbed.example/examples/flaws/oplog"
 	"seedbed.example/examples/flaws/percolator"
+	"seedbed.example/examples/flaws/readindex"
 	"seedbed.example/examples/flaws/redlock"
 	"seedbed.example/examples/flaws/rejoin"
 	"seedbed.example/examples/flaws/snaplog"
@@ -21,6 +23,7 @@ import (
 	"seedbed.example/examples/flaws/threepc"
 	"seedbed.example/examples/flaws/trip"
 	"seedbed.example/examples/flaws/vr"
+	"seedbed.example/examples/flaws/zab"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -56,6 +59,12 @@ var All = []Flaw{
 	{"snaplog-stale-snapshot", with(snaplog.World, snaplog.Flaws{StaleSnapshot: true})},
 	{"snaplog-torn-tail", with(snaplog.World, snaplog.Flaws{TornTail: true})},
 	{"snaplog-unsynced-rename", with(snaplog.World, snaplog.Flaws{UnsyncedRename: true})},
+	{"hotstuff-gap-commit", with(hotstuff.World, hotstuff.Flaws{GapCommit: true})},
+	{"hotstuff-restart-round", with(hotstuff.World, hotstuff.Flaws{RestartRound: true})},
+	{"zookeeper-epoch-first", with(zab.World, zab.Flaws{EpochFirst: true})},
+	{"zookeeper-cache-hole", with(zab.World, zab.Flaws{CacheHole: true})},
+	{"etcd-early-read", with(readindex.World, readindex.Flaws{EarlyRead: true})},
+	{"etcd-reused-context", with(readindex.World, readindex.Flaws{ReusedContext: true})},
 }
 
 // with returns the world of a protocol that has a switch for each of its flaws. The fixed one has none of them.

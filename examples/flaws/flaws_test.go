@@ -19,7 +19,10 @@ var flawed = flag.Bool("flawed", false, "TestSearch tests the protocols without 
 var fixedSeeds = simtest.Seeds(20)
 
 // sameFix has the flaws whose fixed world is that of an earlier one.
-var sameFix = []string{"tendermint-never-unlock", "kube-delete-by-name", "snaplog-torn-tail", "snaplog-unsynced-rename"}
+var sameFix = []string{
+	"tendermint-never-unlock", "kube-delete-by-name", "snaplog-torn-tail", "snaplog-unsynced-rename",
+	"hotstuff-restart-round", "zookeeper-cache-hole", "etcd-reused-context",
+}
 
 func TestSearch(t *testing.T) {
 	for _, flaw := range All {
