@@ -22,6 +22,9 @@ func (a *actor) transmit(now time.Duration, receiver *actor, kind, bytes int, pa
 // LastFlight returns the message that has just been sent, for a function of [friend.Pass.Done].
 func (w friendWorld) LastFlight() friend.Flight { return w.lastFlight }
 
+// BusyUntil returns when the last handler of a node ends that has already returned.
+func (w friendWorld) BusyUntil(node int) time.Duration { return w.actor(NodeID(node)).busyUntil }
+
 // Hasten lets a message arrive at an earlier time, which must lie in the future. It reports false if the message is due
 // by then anyway.
 func (w friendWorld) Hasten(flight friend.Flight, at time.Duration) bool {

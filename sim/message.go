@@ -67,6 +67,9 @@ func (a *actor) countSend(receiver *actor, m Message) {
 	if receiver.client != 0 && a.client == 0 {
 		a.world.noteAnswer(m)
 	}
+	if !a.world.timerLengths.spoken && receiver.client == 0 && a.client == 0 {
+		a.world.noteFirstMessage(a)
+	}
 }
 
 func (a *actor) hashSend(now time.Duration, receiver *actor, kind, copies int) {

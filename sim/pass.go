@@ -58,6 +58,7 @@ func (a *actor) announce(server *actor, operation friend.Pass) *friend.Pass {
 	*p = operation
 	p.Node, p.Now = int(server.id), a.localNow()
 	p.Step, p.Cause, p.CauseKind = w.counts.Events, w.handled, w.handledKind
+	p.Periodic = w.inPeriodicTimer()
 	for _, f := range w.watchers {
 		(*f)(p)
 	}

@@ -14,6 +14,7 @@ type timer struct {
 	incarnation uint32
 	ref         uint32 // its number in World.timers, while events are queued
 	armed       bool
+	chain       uint8         // how many timers in a row have each set the next one, up to this
 	queued      int           // number of its events in the queue or an inbox
 	queuedAt    time.Duration // time of its earliest event in the queue, or never
 	deadline    time.Duration // on the actor's monotonic clock
@@ -39,6 +40,9 @@ func (t *timer) Reset(d time.Duration) {
 	a := t.actor
 	a.enter()
 	now := a.localNow()
+	if a.client == 0 {
+		a.world.noteTimer(t, min(d, MaxTime))
+	}
 	t.armed = true
 	t.cause = a.world.cause
 	t.deadline = a.clock.Monotonic(now) + min(max(d, 0), MaxTime)
@@ -131,6 +135,7 @@ func (w *World) fire(t *timer) {
 		w.cause = w.traceTimer(t)
 	}
 	w.tick(a, "timer")
+	w.timerLengths.chain = t.chain
 	if w.notesSteps() {
 		w.steps.fired(t)
 	}

@@ -115,7 +115,8 @@ type World struct {
 	again        bool // see Repeat
 	noMachines   error
 
-	disksWatched bool              // some watchers need the operations on disks, and system calls
+	disksWatched bool // some watchers need the operations on disks, and system calls
+	timerLengths timerLengths
 	passing      passing           // what they are being told
 	handled      string            // see [friend.Pass.Cause]
 	handledKind  string            // see [friend.Pass.CauseKind]

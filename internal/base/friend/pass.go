@@ -30,8 +30,14 @@ type Pass struct {
 	Step  uint64
 	Cause string
 
+	// Periodic says that the handler is that of a timer which keeps setting itself, as one for heartbeats or gossip does.
+	Periodic bool
+
 	// Fate can be set for a "message" or an "incoming" one.
 	Fate Fate
+
+	// Tearable says that a "write" of a node spans several sectors, so that a crash can leave a part of it.
+	Tearable bool
 
 	// Answers says that a "send" goes to a client.
 	Answers bool
@@ -63,3 +69,7 @@ const StrikeDomain = "react"
 
 // InnerKinds is no kind of fault, but in faults.Shape.Without it makes a sweep take an envelope for one kind of message.
 const InnerKinds = "inner kinds"
+
+// EarlierSearch is no kind of fault, but in faults.Shape.Without it makes the profile "mix" and sweeps do what they did up to
+// version 3 of the search.
+const EarlierSearch = "earlier search"

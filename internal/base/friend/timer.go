@@ -17,3 +17,10 @@ const (
 	DiskWait     = "disk"
 	WorkloadWait = "operation" // for the time of the next operation, or for another phase of the run
 )
+
+// Timeouts says how long the servers of a run wait before they give up on each other, as far as their timers show
+// that. It is the zero value if they have set none.
+type Timeouts struct {
+	Timer       time.Duration // what was seen: the length of a timer, or of a series of ticks
+	Least, Most time.Duration
+}
