@@ -7,6 +7,7 @@ import (
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
 
@@ -31,6 +32,7 @@ func (r *run) evidence() evidence.Evidence {
 	if l.Store != nil && s.Check == nil {
 		all.Omit("the answers of the store, because the Setup has no Check")
 	}
+	all.ShortSpan = r.shortSpan()
 	for _, id := range r.servers {
 		if w.KeptAddress(id) {
 			all.Omit("a new address of " + w.Name(id) + ", in runs that use its address as a static one")
@@ -44,6 +46,22 @@ func (r *run) evidence() evidence.Evidence {
 		}
 	}
 	return all
+}
+
+// shortSpan counts the run if the search has had no time for a series of faults, each of which takes the servers a timeout
+// to notice.
+func (r *run) shortSpan() evidence.ShortSpan {
+	const fewestTimeouts, wantedTimeouts = 6, 16
+	if !r.drawsPlan || r.setup.ownPlan != nil || r.setup.Faults == "calm" || r.world.HasMachines() {
+		return evidence.ShortSpan{}
+	}
+	span := r.setup.Span - r.origin
+	timeouts := friend.Of(r.world).Timeouts(span)
+	if timeouts.Least <= span/fewestTimeouts {
+		return evidence.ShortSpan{}
+	}
+	wanted := wantedTimeouts * min(timeouts.Least, sim.MaxTime/wantedTimeouts)
+	return evidence.ShortSpan{Runs: 1, Span: span, Timer: timeouts.Timer, Wanted: wanted}
 }
 
 // succeededUnderFaults reports whether an operation has succeeded in the fault phase.

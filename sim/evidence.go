@@ -127,10 +127,29 @@ func (w friendWorld) Evidence() evidence.Evidence {
 		}
 		all.AddItem(answered)
 	}
+	w.addDamagedWrites(&all)
 	w.addSlowdowns(&all)
 	w.addAnswers(&all)
 	w.addMeasured(&all)
 	return all
+}
+
+// addDamagedWrites counts the run if a write of a node was torn or short. If no node has used its disk, it adds no item.
+func (w *World) addDamagedWrites(all *evidence.Evidence) {
+	used := false
+	item := evidence.Item{What: evidence.DamagedWrites}
+	for _, a := range w.actors[1:] {
+		if a.disk == nil || a.client != 0 || a.isMachine() || friend.Of(a.disk).Idle() {
+			continue
+		}
+		used = true
+		if friend.Of(a.disk).Damaged() {
+			item.Count = 1
+		}
+	}
+	if used {
+		all.AddItem(item)
+	}
 }
 
 // addAnswers adds the evidence in the part of the history that a built-in check has examined.

@@ -208,6 +208,9 @@ func (c *fileCrash) replay(m *image, i int, p []byte) crashResult {
 			bytes += to - from
 		}
 	})
+	if !w.truncate && bytes > 0 && bytes < w.length {
+		c.disk.damaged = true
+	}
 	switch {
 	case !w.truncate && bytes == w.length && (f.commits || w.end() <= m.size):
 		return kept

@@ -195,6 +195,7 @@ func (d *Simulated) write(n *Inode, s *subject, p []byte, offset int64) (written
 	}
 	if rest := from + len(p) - to; rest > 0 {
 		err = ErrFull
+		d.damaged = d.damaged || to > from
 		d.report("write", s.name, rest, err)
 	}
 	return to - from, int64(to), err

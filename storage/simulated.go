@@ -38,6 +38,7 @@ type Simulated struct {
 	inherited int          // how many there were at the last kill
 	expiring  int          // how many there were at the last WriteBack
 	crashes   int          // number of crashes so far
+	damaged   bool         // see [vfs.Disk]
 	corrupt   bool         // see Corrupt
 	subjects  map[string]*subject
 	order     *uint64 // see [vfs.Disk]; nil until it is drawn

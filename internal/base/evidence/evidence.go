@@ -24,6 +24,8 @@ type Evidence struct {
 
 	// Slowdowns have no bearing on the verdict.
 	Slowdowns []Slowdown `json:"slowdowns,omitempty"`
+
+	ShortSpan ShortSpan `json:"shortSpan,omitzero"`
 }
 
 // An Item counts one kind of thing that was examined, or excused.
@@ -46,6 +48,7 @@ const (
 	OwnChecks         = "runs passed a Setup.Check that does not say what it has examined"
 	Done              = "runs reached Setup.Done"
 	Answered          = "runs had a message from a server to a client"
+	DamagedWrites     = "runs damaged a write"
 	Sabotaged         = "acts of sabotage took effect"
 	ExcusedPanics     = "panics were excused by faults of the disk"
 	ExcusedAssertions = "failed assertions were excused by faults of the disk"
@@ -89,6 +92,7 @@ var singular = map[string]string{
 	Comparisons:       "report of a replica was compared",
 	OwnChecks:         "run passed a Setup.Check that does not say what it has examined",
 	Done:              "run reached Setup.Done",
+	DamagedWrites:     "run damaged a write",
 	ExcusedPanics:     "panic was excused by faults of the disk",
 	ExcusedAssertions: "failed assertion was excused by faults of the disk",
 	ExcusedExits:      "possible crash loop was excused by faults of the disk",
@@ -125,7 +129,7 @@ func (i Item) String() string {
 	}
 	text := prose.Large(i.Count) + " " + what
 	switch {
-	case i.Excused(), i.Ending() != "":
+	case i.Excused(), i.Ending() != "", i.What == DamagedWrites:
 		return text
 	case i.AfterFault == 0:
 		return text + " (none after a fault)"
@@ -168,6 +172,7 @@ func (e *Evidence) Add(other *Evidence) {
 	}
 	e.Flaws = union(e.Flaws, other.Flaws)
 	e.Omissions = union(e.Omissions, other.Omissions)
+	e.ShortSpan.add(other.ShortSpan)
 	for _, s := range other.Slowdowns {
 		e.AddSlowdown(s)
 	}
@@ -268,9 +273,13 @@ func (e *Evidence) CommonError() string {
 
 // Summary says in one line what runs that hold have shown.
 func (e *Evidence) Summary() string {
-	var examined, excused []string
+	var examined, damaged, excused []string
 	for _, item := range e.Items {
 		switch {
+		case item.What == DamagedWrites && item.Count == 0:
+			damaged = append(damaged, "no run damaged a write, so torn records were not tested")
+		case item.What == DamagedWrites: // which is no check
+			damaged = append(damaged, item.String())
 		case item.Count == 0, item.What == Answered, item.What == MayEnd: // which are only for the judge
 		case item.Excused():
 			excused = append(excused, item.String())
@@ -281,5 +290,5 @@ func (e *Evidence) Summary() string {
 	if len(examined) == 0 {
 		examined = []string{"only that the system kept running, since no check or assertion of the world was evaluated"}
 	}
-	return strings.Join(slices.Concat(examined, excused), "; ")
+	return strings.Join(slices.Concat(examined, damaged, excused), "; ")
 }

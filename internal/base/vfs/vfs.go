@@ -71,6 +71,8 @@ type Disk interface {
 	Settled() bool
 	// Idle reports whether nothing was ever changed on the disk, or read from it.
 	Idle() bool
+	// Damaged reports whether a crash or a full disk has ever left only a part of a write.
+	Damaged() bool
 	// Snapshot returns a function that puts the disk back to the files that it has now, as if they had been synced. It may
 	// be called once, while the machine is off.
 	Snapshot() (restore func())

@@ -158,6 +158,11 @@ func (f *Facts) Settled() bool {
 // NotTested returns what the runs have left out without a change of their verdict.
 func (f *Facts) NotTested() []string {
 	all := slices.Clone(f.Basis.Evidence.Omissions)
+	// A system that draws its timeouts may have long ones in a few runs.
+	short := f.Basis.Evidence.ShortSpan
+	if short.Runs > f.Runs/2 {
+		all = append(all, short.String())
+	}
 	for _, g := range f.gaps() {
 		if !g.certain || f.General {
 			all = append(all, g.text)
