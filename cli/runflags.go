@@ -58,8 +58,8 @@ func (r *request) resolve(a *app, id string) (*scenarios.Scenario, scenarios.Con
 	if err != nil {
 		return nil, config, err
 	}
-	if r.searchVersion < 0 || r.searchVersion > runspec.SearchByType {
-		return nil, config, fmt.Errorf("--search-version %d: want 1, 2, or no flag for the current search", r.searchVersion)
+	if r.searchVersion < 0 || r.searchVersion > runspec.SearchBySpan {
+		return nil, config, fmt.Errorf("--search-version %d: want 1 to 3, or no flag for the current search", r.searchVersion)
 	}
 	config.Mixed, config.SearchVersion = true, r.searchVersion
 	config.Plan, _ = store.TranslatePlan(scenario.ID, config.Plan)

@@ -36,7 +36,7 @@ type Config struct {
 
 	// SearchVersion is 0 for the current search. With 1, a seed has the run that it had up to release 012e048a, without
 	// faults that react. With 2 it has that of release cda66467, where they don't look into envelopes, and neither do
-	// those of a Plan. A hunt that was begun then goes on so.
+	// those of a Plan. With 3 they do, but nodes get the styles of version 2. A hunt that was begun then goes on so.
 	SearchVersion int
 
 	// WithoutC has the import paths of programs that are built without cgo if they can be. A saved run keeps its builds so.
@@ -84,6 +84,9 @@ func (m *openMode) Choose(topic *choice.Topic, index, n uint64) uint64 {
 	}
 	return m.seed.Choose(topic, index, n)
 }
+
+// reactsByType reports whether the version of the search takes an envelope for one kind of message.
+func (c *Config) reactsByType() bool { return c.SearchVersion == 1 || c.SearchVersion == 2 }
 
 // defaultProfile returns the profile of a run for which nobody has named one.
 func (c *Config) defaultProfile() string {

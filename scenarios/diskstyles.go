@@ -98,3 +98,20 @@ func (p *planner) failingReads() faults.Plan {
 	}
 	return plan
 }
+
+// withLongValues pads what clients write in half of the plans that tear the writes of nodes. Short records may never cross
+// the end of a sector.
+func (r *run) withLongValues(plan faults.Plan) faults.Plan {
+	tears := func(e faults.Entry) bool {
+		react, ok := e.Fault.(faults.React)
+		return ok && react.Then == "tear"
+	}
+	if !slices.ContainsFunc(plan, tears) {
+		return plan
+	}
+	p := planner{Stream: choice.NewStream(r.source, "plan", "long values"), setup: &r.setup, allowed: r.allowance()}
+	if p.N(2) == 0 {
+		return plan
+	}
+	return append(p.longValues(), plan...)
+}

@@ -41,7 +41,10 @@ func (r *run) sweep(plan faults.Plan, config *Config) error {
 	}
 	shape := r.shape()
 	if config.SearchVersion != 0 {
-		shape.Without = append(slices.Clip(shape.Without), friend.InnerKinds)
+		shape.Without = append(slices.Clip(shape.Without), friend.EarlierSearch)
+	}
+	if config.reactsByType() {
+		shape.Without = append(shape.Without, friend.InnerKinds)
 	}
 	friend.Of(r.world).AtPasses(func(*friend.Pass) {})() // disks and kernels must be watched from their start
 	r.whenReady(func() { r.places = profile.Sweep(r.world, shape, plan, config.Sweep) })
@@ -89,6 +92,9 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 	case profile.ID == "deploy" && len(profile.Kinds(shape)) == 0:
 		return nil, nil, errors.New(`the profile "deploy" has no fault for this world: Setup.Without has all its kinds`)
 	}
+	if config.SearchVersion != 0 {
+		shape.Without = append(slices.Clip(shape.Without), friend.EarlierSearch)
+	}
 	if config.SearchVersion == 1 || r.onlyStock() {
 		shape.Without = append(slices.Clip(shape.Without), "react")
 	}
@@ -105,6 +111,7 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 		config.Choices, r.open.pct = mode, mode.Source(config.Seed)
 	}
 	plan = r.sparingStock(profile.Draw(r.source, shape))
+	plan = r.withLongValues(plan)
 	if config.Choices.IsPCT() && !r.allowance().Excludes("delay") {
 		plan = slices.Insert(plan, 0, DelayAll)
 	}

@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -23,6 +24,7 @@ type (
 // An elector has the traffic of a protocol with a leader, and promises nothing.
 type elector struct {
 	servers int
+	slower  time.Duration // by this factor, unless it is 0
 	env     sim.Env
 	timer   sim.Timer
 	leads   bool
@@ -34,7 +36,7 @@ func (e *elector) Start(env sim.Env) {
 }
 
 func (e *elector) wait() {
-	e.timer.Reset(e.env.Rand("timeout").Between(50*time.Millisecond, 90*time.Millisecond))
+	e.timer.Reset(e.env.Rand("timeout").Between(50*time.Millisecond, 90*time.Millisecond) * max(e.slower, 1))
 }
 
 func (e *elector) broadcast(m sim.Message) {
@@ -48,7 +50,7 @@ func (e *elector) broadcast(m sim.Message) {
 func (e *elector) timeout() {
 	if e.leads {
 		e.broadcast(beat{})
-		e.timer.Reset(20 * time.Millisecond)
+		e.timer.Reset(20 * time.Millisecond * max(e.slower, 1))
 		return
 	}
 	e.broadcast(candidacy{})
@@ -74,11 +76,15 @@ func (e *elector) Receive(from sim.NodeID, m sim.Message) {
 }
 
 func elections(servers int, setup scenarios.Setup) *scenarios.Scenario {
+	return slowElections(servers, 1, setup)
+}
+
+func slowElections(servers int, slower time.Duration, setup scenarios.Setup) *scenarios.Scenario {
 	return scenarios.New("elections", func(w *sim.World) scenarios.Setup {
-		for _, name := range strings.Fields("a b c d e")[:servers] {
-			w.AddNode(name, func() sim.Node { return &elector{servers: servers} })
+		for _, name := range strings.Fields("a b c d e f g h i")[:servers] {
+			w.AddNode(name, func() sim.Node { return &elector{servers: servers, slower: slower} })
 		}
-		setup.Span = 2 * time.Second
+		setup.Span = cmp.Or(setup.Span, 2*time.Second)
 		setup.Workload = scenarios.Workload{Operations: 20, Client: func(c *scenarios.Client) {
 			c.Each(func(i int) { _, _ = c.Call(sim.NodeID(1+i%servers), i, 10*time.Millisecond) })
 		}}
@@ -106,7 +112,7 @@ func TestStrikesGiveTheSameRunAsAPlan(t *testing.T) {
 	}
 	struck, different := make(map[string]bool), 0
 	var latest faults.Duration
-	const runs = 400
+	const runs = 1000
 	for seed := range uint64(runs) {
 		reacting := mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true, Record: true})
 		config := reacting.Config
@@ -128,7 +134,7 @@ func TestStrikesGiveTheSameRunAsAPlan(t *testing.T) {
 	if different > runs/100 { // a strike may coincide with another event
 		t.Errorf("%d of %d runs differ", different, runs)
 	}
-	for _, kind := range strings.Fields("loss delay duplicate crash pause partition oneway bridge clientpause clientcut buggify") {
+	for _, kind := range strings.Fields("loss delay duplicate crash pause partition oneway bridge clog clientpause clientcut buggify") {
 		if !struck[kind] {
 			t.Errorf("no strike was a %s", kind)
 		}
@@ -139,12 +145,12 @@ func TestStrikesGiveTheSameRunAsAPlan(t *testing.T) {
 }
 
 func TestEveryLimitHoldsInEveryStyle(t *testing.T) {
-	excludable := strings.Fields("loss delay duplicate crash pause partition oneway bridge clientpause clientcut buggify")
+	excludable := strings.Fields("loss delay duplicate crash pause partition oneway bridge clog clientpause clientcut buggify")
 	for _, seed := range slow.Seeds(800, 20_000) {
 		d := choice.NewStream(choice.Seed(seed), "test", "limits")
-		servers := 1 + int(d.N(5))
+		servers := 1 + int(d.N(7))
 		setup := scenarios.Setup{
-			MaxDown: int(d.N(3)), MaxDrift: 1000 * int(d.N(3)), MaxOffset: time.Duration(d.N(3)) * time.Second,
+			MaxDown: int(d.N(4)), MaxDrift: 1000 * int(d.N(3)), MaxOffset: time.Duration(d.N(3)) * time.Second,
 			Reliable: []sim.NodeID{1}[:d.N(2)],
 			Without:  slices.DeleteFunc(slices.Clone(excludable), func(string) bool { return d.N(8) > 0 }),
 		}

@@ -157,7 +157,7 @@ func (r *run) prepare(result *Result) error {
 	if err != nil {
 		return err
 	}
-	if config.SearchVersion != 0 {
+	if config.reactsByType() {
 		result.Plan = reactingByType(result.Plan)
 	}
 	err = r.sweep(result.Plan, config)
@@ -167,6 +167,7 @@ func (r *run) prepare(result *Result) error {
 	r.whenReady(func() { w.EndDelays(r.delaysEnd()) })
 	r.overtime = newOvertime(result.Plan, r.setup.Span)
 	r.longestValue = longestValue(result.Plan)
+	r.steady = steadyPace(result.Plan)
 	r.inject(result.Plan)
 	r.startSabotage()
 	return nil
@@ -275,7 +276,8 @@ type run struct {
 	checkResults
 	sequences []*Replicas
 
-	longestValue int // that the plan makes clients write
+	longestValue int            // that the plan makes clients write
+	steady       *faults.Steady // of the plan, or nil
 
 	unstarted []sim.NodeID // see start
 

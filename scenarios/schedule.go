@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
 )
 
 // A schedule draws when a client sends its operations: in bursts, because races
@@ -14,6 +15,7 @@ type schedule struct {
 	pace         time.Duration // average time between two operations
 	end          time.Duration // of the fault phase: no operation is due later
 	at           time.Duration
+	steady       bool // it has no bursts: see [faults.Steady]
 }
 
 // burstSize is the number of operations in a burst.
@@ -21,11 +23,23 @@ const burstSize = 5
 
 // next returns when the i-th operation is due, by the client's clock.
 func (s *schedule) next(i int) time.Duration {
-	if i%burstSize == 0 {
+	if s.steady {
+		s.at = time.Duration(i)*s.pace + s.burst.Between(0, s.pace) + s.pause.Between(0, s.pace/64)
+	} else if i%burstSize == 0 {
 		begin := time.Duration(i) * s.pace
 		s.at = begin + s.burst.Between(0, min(burstSize*s.pace, s.end-begin))
 	} else {
 		s.at += s.pause.Between(0, s.pace/20)
 	}
 	return min(s.at, s.end)
+}
+
+// steadyPace returns the last such fault of a plan, or nil.
+func steadyPace(plan faults.Plan) (pace *faults.Steady) {
+	for _, e := range plan {
+		if steady, ok := e.Fault.(faults.Steady); ok {
+			pace = &steady
+		}
+	}
+	return pace
 }

@@ -255,8 +255,8 @@ func (s *Setup) shape(servers int) faults.Shape {
 	return faults.Shape{
 		Nodes: servers, Span: s.Span, Kinds: s.Kinds, Points: s.Points, Alternatives: s.Alternatives, Without: s.Without,
 		With: slices.Concat(s.With, s.allowed), Reliable: s.Reliable, Actions: s.actionNames(),
-		AllNeeded: s.core(servers) == servers,
-		MaxDown:   s.MaxDown, MaxDrift: cmp.Or(s.MaxDrift, faults.DefaultMaxDrift), MaxOffset: s.MaxOffset,
+		AllNeeded: s.core(servers) == servers, Core: s.Core,
+		MaxDown: s.MaxDown, MaxDrift: cmp.Or(s.MaxDrift, faults.DefaultMaxDrift), MaxOffset: s.MaxOffset,
 		MaxDelay: s.MaxDelay,
 	}
 }

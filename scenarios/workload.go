@@ -191,7 +191,9 @@ func (c *Client) each(send func(i int)) {
 	}
 	share := l.share(c.Number)
 	when := schedule{burst: c.Rand("burst").Shrinkable(), pause: c.Rand("pause").Shrinkable(), pace: l.faultTime / time.Duration(share+1), end: l.faultTime}
-	if l.Contend {
+	steady := l.run.steady
+	when.steady = steady != nil && !l.Contend
+	if l.Contend || when.steady && steady.Together {
 		when.burst = choice.NewStream(l.world.Choices(), "workload", "burst")
 	}
 	for i := range share {

@@ -116,6 +116,9 @@ func onCluster(mistake string) scenarios.Config {
 		Parameters: map[string]string{"nodes": "3", "tuning": "fixed"},
 		Mistake:    mistake,
 		Mixed:      true, // as in the command, so that a seed is the same run there
+
+		// A fixed version keeps the seed and the short story that the README quotes. The command has --search-version for it.
+		SearchVersion: 3,
 	}
 }
 

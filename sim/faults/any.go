@@ -17,7 +17,7 @@ import (
 func DrawAny(d *choice.Stream, s Shape) Plan {
 	plan, a := Plan{}, Profile{}.Allowance(s)
 	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool {
-		if k.ID == "react" || k.ID == "clientpause" || k.ID == "clientcut" { // they would change the runs of saved hunts
+		if k.ID == "react" || k.ID == "clientpause" || k.ID == "clientcut" || k.ID == "steady" { // they would change the runs of saved hunts
 			return true
 		}
 		if k.ID == "outage" || k.ID == "longvalues" { // only the default search has controls for them

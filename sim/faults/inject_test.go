@@ -405,6 +405,9 @@ func TestFaultsHaveTheirEffectWhileTheyLast(t *testing.T) {
 			kind.ID == "api" || kind.ID == "slowstart" || kind.ID == "action" || kind.ID == "outage" || kind.ID == "longvalues" {
 			continue // they need programs: see package machinetest
 		}
+		if kind.ID == "steady" {
+			continue // it needs a workload: see package scenarios
+		}
 		if kind.ID == "newaddress" || kind.ID == "nxdomain" || kind.ID == "blackhole" {
 			continue // they need machines too
 		}

@@ -161,6 +161,8 @@ var kinds = []Kind{
 		harmless(),
 	kind("operations", "longvalues", "ready workloads write long names or values, which cross sectors and blocks",
 		"real data, which is larger than that of a test", LongValues{}),
+	kind("operations", "steady", "clients send their operations at a steady pace instead of in bursts",
+		"constant load, periodic jobs", Steady{}),
 }
 
 func kind(family, id, summary, standsFor string, sample Fault) Kind {

@@ -60,6 +60,9 @@ func (e Entry) within(s Shape) Entry {
 		if s.MaxDelay >= time.Millisecond && f.injects("delay") {
 			f.Lasts = min(f.Lasts, Duration(s.MaxDelay))
 		}
+		if s.MaxDelay > 0 && f.holdsUp() {
+			f.Timeout = 0
+		}
 		e.Fault = f
 	case Delay:
 		if s.MaxDelay > 0 {
@@ -70,6 +73,9 @@ func (e Entry) within(s Shape) Entry {
 	return e
 }
 
+// holdsUp reports whether the strikes keep messages waiting in a way that the network does not cut short.
+func (f React) holdsUp() bool { return f.Then == "clientpause" || f.injects("stall") }
+
 // checkWithin checks those limits, and [Shape.MaxDelay] for the faults that the network does not cut short.
 func (e Entry) checkWithin(s Shape) error {
 	var delay time.Duration
@@ -78,8 +84,11 @@ func (e Entry) checkWithin(s Shape) error {
 		if s.MaxDown > 0 && (f.MaxDown == 0 || f.MaxDown > s.MaxDown) {
 			return fmt.Errorf("maxDown: %d: want 1 to %d (MaxDown)", f.MaxDown, s.MaxDown)
 		}
-		if f.Then == "clientpause" || f.injects("stall") {
+		if f.holdsUp() {
 			delay = time.Duration(f.Lasts)
+		}
+		if f.holdsUp() && f.Timeout > 0 { // its lengths may grow
+			delay = sim.MaxTime
 		}
 	case ClientPause, Stall:
 		delay = cmp.Or(e.For, sim.MaxTime)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -23,6 +24,7 @@ type style struct {
 	profile  func(d *choice.Stream, a *Allowance) Profile
 }
 
+// styles are for machines, and for nodes in earlier versions of the search or without faults that react. See [nodeStyles].
 var styles = []style{
 	{weight: 2, yields: 6, pct: 1, profile: named("swarm")},
 	{weight: 4, yields: 4, profile: named("chaos")},
@@ -62,6 +64,9 @@ func (a *Allowance) pick(source choice.Source) (picked Profile, mode choice.Mode
 		p, _ = FindProfile("restart")
 		return p, mode
 	}
+	if !shape.Machines && !a.Excludes(friend.EarlierSearch) && a.permits("react") {
+		return a.pickForNodes(source)
+	}
 	d := choice.NewStream(source, "plan", "mix")
 	var weighted []*style
 	for i := range styles {
@@ -75,6 +80,11 @@ func (a *Allowance) pick(source choice.Source) (picked Profile, mode choice.Mode
 	if reacts, ok := pickReacting(source, a, s.yields); ok {
 		return reacts, mode
 	}
+	return s.pick(d, a)
+}
+
+// pick draws the profile of a run in this style, and how that makes its choices.
+func (s *style) pick(d *choice.Stream, a *Allowance) (p Profile, mode choice.Mode) {
 	if int(d.N(4)) >= 4-s.pct && !a.Excludes("delay") {
 		// How many steps the run will have is not known, and a seed alone must name it.
 		mode = choice.Mode{Changes: 3, Steps: 250 << d.N(5)}

@@ -27,9 +27,15 @@ func TestMixHasEveryStyle(t *testing.T) {
 	nodes := shape
 	nodes.Machines = false
 	styles := stylesOf(nodes)
-	for _, style := range []string{"swarm", "chaos", "turns", "single", "jitter", "pct", "deploy", "react"} {
+	for _, style := range []string{"swarm", "chaos", "turns", "pct", "react"} {
 		if styles[style] < 5 {
-			t.Errorf("too few runs of style %s: %v", style, styles)
+			t.Errorf("too few runs of style %s with nodes: %v", style, styles)
+		}
+	}
+	machines := stylesOf(shape)
+	for _, style := range []string{"swarm", "chaos", "turns", "single", "jitter", "pct", "deploy", "react"} {
+		if machines[style] < 5 {
+			t.Errorf("too few runs of style %s with machines: %v", style, machines)
 		}
 	}
 	if calm := stylesOf(shape)["calm"]; calm < 5 || styles["calm"] > 0 {
@@ -50,7 +56,7 @@ func TestMixDrawsOnlyWhatTheShapeAllows(t *testing.T) {
 	for i, kind := range faults.Kinds() {
 		shape := shape
 		shape.Without, shape.MaxDown, shape.AllNeeded, shape.Machines = []string{kind.ID}, i%3, i%2 == 0, i%5 == 0
-		allowed := append(mix.Kinds(shape), "react")
+		allowed := append(mix.Kinds(shape), "react", "steady")
 		for seed := range choice.Seed(12) {
 			plan := mix.Draw(seed+choice.Seed(100*i), shape)
 			if err := plan.Check(shape); err != nil {

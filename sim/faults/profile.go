@@ -18,6 +18,7 @@ type Profile struct {
 	swarm      bool // each plan uses a random half of the generators
 	haste      int  // how many times the length of turns is halved
 	mix        bool // see Pick
+	zoned      bool // its faults strike a large cluster in zones: see [drawZones]
 }
 
 // A Shape describes the cluster and the run that a plan is made for.
@@ -30,6 +31,8 @@ type Shape struct {
 	// AllNeeded means that the cluster cannot lose the disk of any node. Plans
 	// then have no fault that damages synced data.
 	AllNeeded bool
+	// Core is how many nodes the cluster needs to make progress. 0 stands for a majority.
+	Core int
 	// Versions has [sim.World.Versions] of each node, beginning with node 1. Only nodes with a version are stopped, and
 	// only those with several are upgraded.
 	Versions []int
@@ -138,8 +141,8 @@ func newProfiles() []Profile {
 		{ID: "cloud", Summary: "servers restart with new addresses, and have no name while they are down; " +
 			"single connections die without a reset; without machines, as crash",
 			generators: cloudProfile},
-		{ID: "mix", Summary: "each run in another style: swarm, chaos, faults in turn, one kind of fault, " +
-			"late messages, PCT, for machines no fault, or for programs restarts after answers",
+		{ID: "mix", Summary: "each run in another style: faults that react, swarm, chaos, crashes in turn or PCT; " +
+			"for machines also one kind of fault, late messages or no fault, and for programs restarts after answers",
 			generators: slices.Concat(allGenerators, restartGenerators[:2]), mix: true},
 	}
 }
@@ -179,6 +182,9 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 		plan = append(plan, g.withoutNames(d)...)
 	}
 	plan = append(plan, p.turns(source, &a, badDisk)...)
+	if p.zoned {
+		plan.spreadOver(drawZones(source, shape))
+	}
 	plan.killAtPoints(source)
 	plan = plan.killInsteadOfCrashing(&a)
 	plan.Sort()
@@ -254,7 +260,7 @@ func (g *generator) wholeRun(source choice.Source, d *draw) (plan Plan) {
 }
 
 // Kinds returns the IDs of the kinds of fault that the profile may draw for a
-// shape, in the order of [Kinds]. They lack "react", which only injects others.
+// shape, in the order of [Kinds]. They lack "react", which only injects others, and "steady", which is no failure.
 func (p Profile) Kinds(shape Shape) []string { return p.Allowance(shape).Kinds() }
 
 // Kinds is [Profile.Kinds].

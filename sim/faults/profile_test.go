@@ -37,7 +37,8 @@ func TestProfilesDrawExactlyTheirKinds(t *testing.T) {
 				t.Errorf("%s never drew %s", profile.ID, kind)
 			}
 		}
-		delete(drawn, "react") // it stands in for other kinds
+		delete(drawn, "react")  // it stands in for other kinds
+		delete(drawn, "steady") // it is no failure
 		if len(drawn) > len(kinds) {
 			t.Errorf("%s drew %[3]v, want only %[2]v", profile.ID, kinds, drawn)
 		}

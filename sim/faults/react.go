@@ -24,29 +24,44 @@ import (
 //   - "scarce": the cluster has done that far less often than what it does most.
 //   - "broadcast": a rare message to several nodes that one of another server has caused, as when an election is won.
 //   - "lull": any, if no node has been struck lately. That mostly hits a leader, which begins each exchange.
+//   - "even": any, but those of a frequent type and cause so seldom that each such pair is struck about equally often.
+//   - "unusual": likewise, with the square of that factor, which leaves little but elections and recoveries.
 //   - "all": every one.
 //
 // Then says what happens:
 //
 //   - "loss", "delay" or "duplicate" of the messages. With "hold" they arrive at a later rare event of their receiver.
+//   - "miss", "stray" or "overtake" for half of the messages: each is lost, late, or waits until its receiver has handled a
+//     few others. "lag" delays those whose type gets no answer.
+//   - "hide" drops single votes of each round, so that only one node sees a quorum, or all but one. It drops the messages of
+//     periodic timers too, until the protocol is stuck.
 //   - "crash" or "pause" of the node, or a "restart" within a millisecond. "interrupt" crashes it in the middle of its
 //     handler, "outlive" restarts it and delays its messages, and "receiver" restarts the node that has just got one.
+//   - "sleep" pauses one node at a time. Some of its last messages arrive only when it wakes, and it misses some that are
+//     sent to it. With "nap", no message is late.
 //   - "partition", "oneway" or "bridge" cut off the node, and "repartition" any minority. Each ends the previous cut.
+//   - "sever" cuts the link of a message in its direction, and "clog" stalls it. "silence" cuts all links from its sender.
 //   - "clientpause" or "clientcut" of the client that sends or gets the message.
-//   - With Disks: "kill", "writeerror", "syncfailure", "diskfull", "reset" or "stall" at the operation.
+//   - With Disks: "kill", "writeerror", "syncfailure", "diskfull", "reset" or "stall" at the operation. "tear" crashes a node
+//     just after a write to several sectors, and again after some more writes. Use it with a [PowerLoss] that tears.
 //   - "buggify" gives Rate to a Share of the alternatives of [sim.Env.Buggify].
+//
+// If Timeout is set, Lately and Lasts are meant for servers with about that timeout. They grow or shrink with it if the
+// timers that the servers set show a longer or shorter one. The Zones of the first React of a plan hold for all.
 type React struct {
-	Then    string       `json:"then" doc:"the reaction, such as partition, restart or delay; the documentation of faults.React has all"`
-	On      string       `json:"on" doc:"the occasions on which it may strike" range:"rare|scarce|broadcast|lull|all"`
-	Share   choice.Rate  `json:"share" doc:"share of the types of message, points and code locations at which it aims"`
-	Pick    int          `json:"pick,omitempty" doc:"each number picks other ones" range:"1..1000000000"`
-	Rate    choice.Rate  `json:"rate" doc:"share of their occasions on which it strikes"`
-	Lately  Duration     `json:"lately" doc:"the time after which something is rare again" range:"1ms..876000h"`
-	Lasts   Duration     `json:"lasts" doc:"the longest time that a fault lasts, or that a message is late" range:"1ms..1h"`
-	Nodes   []sim.NodeID `json:"nodes" doc:"the servers to which it reacts"`
-	Disks   bool         `json:"disks,omitempty" doc:"whether it reacts to operations on disks and to system calls, instead of messages and points"`
-	MaxDown int          `json:"maxDown,omitempty" doc:"it never leaves more servers down, paused or partitioned from the others" range:"1..1000000"`
-	ByType  bool         `json:"byType,omitempty" doc:"whether all messages of a type are alike to it, although that is an envelope for several kinds"`
+	Then    string         `json:"then" doc:"the reaction, such as partition, restart or delay; the documentation of faults.React has all"`
+	On      string         `json:"on" doc:"the occasions on which it may strike" range:"rare|scarce|broadcast|lull|even|unusual|all"`
+	Share   choice.Rate    `json:"share" doc:"share of the types of message, points and code locations at which it aims"`
+	Pick    int            `json:"pick,omitempty" doc:"each number picks other ones" range:"1..1000000000"`
+	Rate    choice.Rate    `json:"rate" doc:"share of their occasions on which it strikes"`
+	Lately  Duration       `json:"lately" doc:"the time after which something is rare again" range:"1ms..876000h"`
+	Lasts   Duration       `json:"lasts" doc:"the longest time that a fault lasts, or that a message is late" range:"1ms..1h"`
+	Nodes   []sim.NodeID   `json:"nodes" doc:"the servers to which it reacts"`
+	Disks   bool           `json:"disks,omitempty" doc:"whether it reacts to operations on disks and to system calls, instead of messages and points"`
+	MaxDown int            `json:"maxDown,omitempty" doc:"it never leaves more servers down, paused or partitioned from the others" range:"1..1000000"`
+	ByType  bool           `json:"byType,omitempty" doc:"whether all messages of a type are alike to it, although that is an envelope for several kinds"`
+	Timeout Duration       `json:"timeout,omitempty" doc:"the timeout that lately and lasts are meant for; they are scaled if the timers of the servers show another one" range:"1ms..876000h"`
+	Zones   [][]sim.NodeID `json:"zones,omitempty" doc:"groups of servers that are struck together"`
 }
 
 // String implements [Fault].
@@ -62,7 +77,7 @@ func (f React) String() string {
 	switch f.Then {
 	case "buggify":
 		return fmt.Sprintf("buggify %v of the alternatives at %v", f.Share, f.Rate)
-	case "loss", "restart", "receiver", "writeerror", "syncfailure", "reset": // these have no length
+	case "loss", "miss", "hide", "tear", "restart", "receiver", "writeerror", "syncfailure", "reset": // these have no length
 	default:
 		what += fmt.Sprintf(", for up to %v,", f.Lasts)
 	}
@@ -76,12 +91,12 @@ func (f React) String() string {
 // occasions describes the values of [React.On].
 var occasions = map[string]string{
 	"rare": "rare occasions", "scarce": "scarce occasions", "broadcast": "rare broadcasts", "lull": "occasions in a lull",
-	"all": "all occasions",
+	"even": "evenly spread occasions", "unusual": "unusual occasions", "all": "all occasions",
 }
 
 func (f React) check(Shape) error {
 	if findReaction(f.Then) != nil {
-		return nil
+		return checkZones(f.Zones)
 	}
 	var names []string
 	for _, r := range reactions {
@@ -106,7 +121,7 @@ func (f React) inject(in *Injector) func() {
 	if in.reactor == nil {
 		in.reactor = newReactor(in)
 	}
-	r := &rule{React: f, reaction: findReaction(f.Then), reactor: in.reactor, entry: in.current}
+	r := &rule{React: f, given: f, reaction: findReaction(f.Then), reactor: in.reactor, entry: in.current}
 	in.effects[r.entry].begun = false // until it strikes
 	if f.Then == "buggify" {
 		return r.takeAlternatives()
@@ -121,6 +136,17 @@ type rule struct {
 	*reactor
 	reaction *reaction
 	entry    int // in the plan
+
+	given   React         // before its lengths were scaled
+	timeout time.Duration // to which they are scaled
+
+	// A reaction whose strikes go on after their occasions sets follow, which is then called for all passes.
+	follow func(s *source, p *friend.Pass)
+
+	// What those reactions remember.
+	sleeper sleeper
+	rounds  rounds
+	torn    []tornLog
 }
 
 // aimsAt reports whether a name is among those that the rule has picked. That is a part of the plan, so that the same
@@ -142,12 +168,14 @@ func (r *rule) appliesTo(s *source, cause string) bool {
 }
 
 // rateAt returns how likely a strike is now, if the node has last done the same a while ago.
-func (r *rule) rateAt(s *source, now, ago time.Duration) choice.Rate {
+func (r *rule) rateAt(s *source, t *trigger, now, ago time.Duration) choice.Rate {
 	const steps = 32
 	lately := time.Duration(r.Lately)
 	switch {
 	case now < r.sparedUntil:
 		return choice.Never
+	case r.On == "even", r.On == "unusual":
+		return r.evenRate(t, now)
 	case r.On == "scarce" && !r.isScarce(s), r.On == "lull" && now-r.lastStrike < lately:
 		return choice.Never
 	case r.On != "rare" && r.On != "broadcast", ago >= lately:
@@ -179,4 +207,19 @@ func (r *rule) takeAlternatives() (heal func()) {
 			heal()
 		}
 	}
+}
+
+// evenRate divides the rate by how often the cluster has had such an occasion in twice [React.Lately], on average.
+func (r *rule) evenRate(t *trigger, now time.Duration) choice.Rate {
+	if now < r.sleeper.until {
+		return choice.Never
+	}
+	const whole = 1024
+	lately := time.Duration(r.Lately)
+	interval := (now - r.began + lately) / time.Duration(*t.inCluster)
+	part := int64(min(interval/(2*lately/whole), whole))
+	if r.On == "unusual" {
+		part = part * part / whole
+	}
+	return choice.Rate(int64(r.Rate) * part / whole)
 }

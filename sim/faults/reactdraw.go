@@ -24,14 +24,30 @@ func pickReacting(source choice.Source, a *Allowance, eighths int) (p Profile, o
 	return reactingNodes(d, a)
 }
 
-func reactingNodes(d *choice.Stream, a *Allowance) (p Profile, ok bool) {
-	var weighted []*reactStyle
-	for i := range reactStyles {
-		style := &reactStyles[i]
+// weightedStyles returns those styles that are allowed, each as often as its weight.
+func weightedStyles(styles []reactStyle, a *Allowance) (weighted []*reactStyle) {
+	for i := range styles {
+		style := &styles[i]
 		if a.shape.Nodes >= style.servers && a.permitsReaction(style.needs) {
 			weighted = append(weighted, slices.Repeat([]*reactStyle{style}, style.weight)...)
 		}
 	}
+	return weighted
+}
+
+// drawExtras draws the generators that a run has besides the rules of its style.
+func (s *reactStyle) drawExtras(d *choice.Stream) (generators []generator) {
+	for _, extra := range append([][]generator{{buggified}}, s.extras...) {
+		if d.N(2) == 1 {
+			generators = append(generators, extra...)
+		}
+	}
+	return generators
+}
+
+// reactingNodes draws the profile of a run in one of the [reactStyles].
+func reactingNodes(d *choice.Stream, a *Allowance) (p Profile, ok bool) {
+	weighted := weightedStyles(reactStyles, a)
 	if len(weighted) == 0 {
 		return p, false
 	}
@@ -43,11 +59,7 @@ func reactingNodes(d *choice.Stream, a *Allowance) (p Profile, ok bool) {
 		return style.rules(&scaled)
 	}
 	p = Profile{ID: "react", Summary: style.name, generators: []generator{reacting(rules), powerLoss}}
-	for _, extra := range append([][]generator{{buggified}}, style.extras...) {
-		if d.N(2) == 1 {
-			p.generators = append(p.generators, extra...)
-		}
-	}
+	p.generators = append(p.generators, style.drawExtras(d)...)
 	return p, true
 }
 

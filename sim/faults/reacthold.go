@@ -36,7 +36,25 @@ func (o *occasion) hold(p *friend.Pass) {
 		held.request = o.causeOf(p)
 	}
 	held.events = 1 + o.dice.roll(1<<o.dice.roll(4))
-	o.strikeMessage("delay", time.Duration(o.Lasts), p)
+	o.await(held, time.Duration(o.Lasts), p)
+}
+
+// overtake holds a message until its receiver has handled a few others.
+func (o *occasion) overtake(p *friend.Pass) {
+	if len(o.held) == mostHeld {
+		return
+	}
+	held := heldMessage{strike: len(o.strikes), sent: p.Now, receiver: p.Peer, events: 1 + o.dice.roll(1<<o.dice.roll(4))}
+	if p.Operation == "incoming" {
+		held.receiver = p.Node
+	}
+	o.await(held, o.longLength(), p)
+}
+
+// await delays the message that is being announced until it is released, but at most for some time.
+func (o *occasion) await(held heldMessage, longest time.Duration, p *friend.Pass) {
+	r := o.reactor
+	o.strikeMessage("delay", longest, p)
 	p.Done = append(p.Done, func(time.Duration) {
 		held.flight = friend.Of(r.in.world).LastFlight()
 		if held.flight.Undelayed > 0 {

@@ -15,6 +15,7 @@ type reaction struct {
 	text  string
 	kinds []string // of fault that a shape must allow for it
 	at    []string // the operations at which it strikes
+	scope scope    // of a strike, if there are zones
 
 	// strike is called for each pass of an occasion.
 	strike func(o *occasion, p *friend.Pass)
@@ -22,30 +23,48 @@ type reaction struct {
 
 // Groups of operations.
 var (
+	sent         = []string{"message"}
 	nodeMessages = []string{"message", "incoming"}
 	ownSteps     = slices.Concat(changes, outputs, []string{"point"})
 )
 
-var reactions = slices.Concat(stepReactions, callReactions)
+var reactions = slices.Concat(messageReactions, stepReactions, callReactions)
+
+var messageReactions = []reaction{
+	{"loss", "drop messages", []string{"loss"}, nodeMessages, eachMessage, most((*occasion).drop)},
+	{"delay", "delay messages", []string{"delay"}, nodeMessages, eachMessage, most((*occasion).delay)},
+	{"hold", "hold messages until more rare events have passed", []string{"delay"}, nodeMessages, eachMessage, most((*occasion).hold)},
+	{"duplicate", "repeat messages later", []string{"duplicate", "delay"}, nodeMessages, eachMessage, most((*occasion).repeat)},
+	{"miss", "drop single messages", []string{"loss"}, nodeMessages, eachMessage, half((*occasion).drop)},
+	{"stray", "delay single messages", []string{"delay"}, nodeMessages, eachMessage, half((*occasion).stray)},
+	{"overtake", "let other messages overtake single ones", []string{"delay"}, nodeMessages, eachMessage, half((*occasion).overtake)},
+	{"lag", "delay the messages that get no answer", []string{"delay"}, sent, eachMessage, (*occasion).lag},
+	{"hide", "hide the quorum of each round from some nodes", []string{"loss"}, sent, wholeZone, first((*occasion).joinWave)},
+}
 
 var stepReactions = []reaction{
-	{"loss", "drop messages", []string{"loss"}, nodeMessages, most((*occasion).drop)},
-	{"delay", "delay messages", []string{"delay"}, nodeMessages, most((*occasion).delay)},
-	{"hold", "hold messages until more rare events have passed", []string{"delay"}, nodeMessages, most((*occasion).hold)},
-	{"duplicate", "repeat messages later", []string{"duplicate", "delay"}, nodeMessages, most((*occasion).repeat)},
-	{"restart", "restart a node at once", []string{"crash"}, ownSteps, first((*occasion).restart)},
-	{"crash", "crash a node", []string{"crash"}, ownSteps, first((*occasion).crash)},
-	{"outlive", "restart a node and delay its messages", []string{"crash", "delay"}, []string{"message"}, (*occasion).outlive},
-	{"interrupt", "crash a node within a handler", []string{"crash", "point"}, ownSteps, one((*occasion).interrupt)},
-	{"receiver", "restart the receiver", []string{"crash"}, []string{"message"}, one((*occasion).restartReceiver)},
-	{"pause", "pause a node", []string{"pause"}, ownSteps, first((*occasion).pause)},
-	{"partition", "cut off a node", []string{"partition"}, ownSteps, first((*occasion).partition)},
-	{"repartition", "partition the servers anew", []string{"partition"}, ownSteps, first((*occasion).repartition)},
-	{"oneway", "cut off a node in one direction", []string{"oneway"}, ownSteps, first((*occasion).oneWay)},
-	{"bridge", "cut off a node from some others", []string{"bridge"}, ownSteps, first((*occasion).bridge)},
-	{"clientpause", "pause a client", []string{"clientpause", "pause", "delay"}, nodeMessages, first((*occasion).pauseClient)},
-	{"clientcut", "cut off a client", []string{"clientcut", "partition", "loss"}, nodeMessages, first((*occasion).cutClient)},
-	{"buggify", "take rare code paths", []string{"buggify"}, nil, nil},
+	{"restart", "restart a node at once", []string{"crash"}, ownSteps, eachServer, first((*occasion).restart)},
+	{"crash", "crash a node", []string{"crash"}, ownSteps, wholeZone, first((*occasion).crash)},
+	{"outlive", "restart a node and delay its messages", []string{"crash", "delay"}, sent, eachMessage, (*occasion).outlive},
+	{"interrupt", "crash a node within a handler", []string{"crash", "point"}, ownSteps, eachServer, one((*occasion).interrupt)},
+	{"receiver", "restart the receiver", []string{"crash"}, sent, eachServer, one((*occasion).restartReceiver)},
+	{"tear", "crash a node in a write, and again after some more", []string{"crash", "point", "powerloss"}, []string{"write"},
+		eachServer, (*occasion).tear},
+	{"pause", "pause a node", []string{"pause"}, ownSteps, wholeZone, first((*occasion).pause)},
+	{"sleep", "pause one node at a time, and drop or delay some of its messages", []string{"pause", "loss", "delay"}, sent,
+		wholeZone, first((*occasion).sleep)},
+	{"nap", "pause one node at a time, and drop some of its messages", []string{"pause", "loss"}, sent,
+		wholeZone, first((*occasion).sleep)},
+	{"partition", "cut off a node", []string{"partition"}, ownSteps, wholeZone, first((*occasion).partition)},
+	{"repartition", "partition the servers anew", []string{"partition"}, ownSteps, wholeZone, first((*occasion).repartition)},
+	{"oneway", "cut off a node in one direction", []string{"oneway"}, ownSteps, wholeZone, first((*occasion).oneWay)},
+	{"bridge", "cut off a node from some others", []string{"bridge"}, ownSteps, wholeZone, first((*occasion).bridge)},
+	{"silence", "let nobody hear a node", []string{"oneway", "loss"}, sent, wholeZone, (*occasion).silence},
+	{"sever", "cut one direction of a link", []string{"oneway", "loss"}, sent, wholeZone, one((*occasion).sever)},
+	{"clog", "stall one direction of a link", []string{"clog", "delay"}, sent, eachServer, one((*occasion).clog)},
+	{"clientpause", "pause a client", []string{"clientpause", "pause", "delay"}, nodeMessages, wholeZone, first((*occasion).pauseClient)},
+	{"clientcut", "cut off a client", []string{"clientcut", "partition", "loss"}, nodeMessages, wholeZone, first((*occasion).cutClient)},
+	{"buggify", "take rare code paths", []string{"buggify"}, nil, wholeZone, nil},
 }
 
 // findReaction returns nil if there is none with that name.
@@ -88,6 +107,22 @@ func most(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
 	}
 }
 
+// half strikes at each message of a broadcast with a chance of one half.
+func half(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
+	return func(o *occasion, p *friend.Pass) {
+		if p.Fate == (friend.Fate{}) && o.dice.roll(2) == 1 {
+			strike(o, p)
+		}
+	}
+}
+
+// longLength is like length, but has fewer short ones, which would end before any node has noticed.
+func (o *occasion) longLength() time.Duration {
+	const steps = 80
+	length := time.Duration(o.Lasts) / steps * time.Duration(steps-o.dice.roll(steps*4/5))
+	return max(length.Truncate(time.Millisecond), time.Millisecond)
+}
+
 // length draws how long a fault lasts.
 func (o *occasion) length() time.Duration {
 	const steps = 64
@@ -98,14 +133,28 @@ func (o *occasion) length() time.Duration {
 
 func (o *occasion) drop(p *friend.Pass)   { o.strikeMessage("loss", 0, p) }
 func (o *occasion) delay(p *friend.Pass)  { o.strikeMessage("delay", o.length(), p) }
+func (o *occasion) stray(p *friend.Pass)  { o.strikeMessage("delay", o.longLength(), p) }
 func (o *occasion) repeat(p *friend.Pass) { o.strikeMessage("duplicate", o.length(), p) }
+
+// lag delays a message if its type has never made its receiver send anything. Nobody waits for such a message, so the
+// protocol goes on to later steps, with which it may collide: a cleanup, a notification, the second phase of a commit.
+func (o *occasion) lag(p *friend.Pass) {
+	const examples = 3 // before these, an answer may only not have been seen yet
+	if p.Fate != (friend.Fate{}) || o.source.Times < examples || p.Peer >= len(o.sources) {
+		return
+	}
+	answers := func(s *source) bool { return s.Operation == "message" && s.hasCause(o.source.In) }
+	if !slices.ContainsFunc(o.sources[p.Peer], answers) {
+		o.stray(p)
+	}
+}
 
 func (o *occasion) restart(p *friend.Pass) {
 	o.strikeAt(Entry{o.begins(p), time.Millisecond, Crash{[]sim.NodeID{o.source.Node}}})
 }
 
 func (o *occasion) crash(p *friend.Pass) {
-	o.strikeAt(Entry{o.begins(p), o.length(), Crash{[]sim.NodeID{o.source.Node}}})
+	o.strikeAt(Entry{o.begins(p), o.length(), Crash{o.victims(o.source.Node)}})
 }
 
 // outlive lets messages arrive in the next life of their sender, which may have forgotten them.
@@ -127,6 +176,10 @@ func (o *occasion) interrupt(p *friend.Pass) {
 	f := o.source.Place
 	f.Then, f.Lasts = "crash", Duration(o.length())
 	f.After = f.Operation != "point"
+	// A crash after an operation on the disk takes effect at the next one that is watched, and a plain plan watches fewer.
+	if o.Disks && o.keepsToPlan() {
+		f.After = false
+	}
 	if !o.strikeHere(f, p) {
 		o.crash(p) // the limit may allow this, since its time is known
 	}
@@ -140,13 +193,17 @@ func (o *occasion) restartReceiver(p *friend.Pass) {
 	p.Done = append(p.Done, func(time.Duration) {
 		arrives := friend.Of(r.in.world).LastFlight().Undelayed
 		if arrives > 0 {
-			r.strikeAt(Entry{soon(arrives), time.Millisecond, Crash{[]sim.NodeID{receiver}}})
+			r.strikeAt(Entry{soon(arrives), time.Millisecond, Crash{r.victims(receiver)}})
 		}
 	})
 }
 
 func (o *occasion) pause(p *friend.Pass) {
-	o.strikeAt(Entry{o.begins(p), o.length(), Pause{o.source.Node}})
+	at := o.begins(p)
+	length := o.length()
+	for _, node := range o.victims(o.source.Node) {
+		o.strikeAt(Entry{at, length, Pause{node}})
+	}
 }
 
 // roundTrips is about the time of two round trips in a healthy network.
@@ -163,58 +220,6 @@ func (o *occasion) begins(p *friend.Pass) time.Duration {
 func (o *occasion) duringAnswers(p *friend.Pass) time.Duration {
 	const steps = 300
 	return soon(p.Now + roundTrips/steps*time.Duration(o.dice.roll(steps)))
-}
-
-// minority draws up to half of the servers, including one.
-func (o *occasion) minority(node sim.NodeID) (few, rest []sim.NodeID) {
-	all := o.in.nodes
-	few = []sim.NodeID{node}
-	rest = slices.DeleteFunc(slices.Clone(all), func(other sim.NodeID) bool { return other == node })
-	for len(few) < len(all)/2 && len(few) != o.MaxDown && o.dice.roll(2) == 1 {
-		i := o.dice.roll(len(rest))
-		few = append(few, rest[i])
-		rest = slices.Delete(rest, i, i+1)
-	}
-	slices.Sort(few)
-	return few, rest
-}
-
-func (o *occasion) partition(p *friend.Pass) {
-	few, rest := o.minority(o.source.Node)
-	if len(rest) > 0 {
-		o.replaceCut(Entry{o.begins(p), o.length(), Partition{[][]sim.NodeID{few, rest}}})
-	}
-}
-
-// repartition cuts off any minority, so that each step of an election may have another quorum.
-func (o *occasion) repartition(p *friend.Pass) {
-	all := o.in.nodes
-	few, rest := o.minority(all[o.dice.roll(len(all))])
-	if len(rest) > 0 {
-		o.replaceCut(Entry{o.duringAnswers(p), o.length(), Partition{[][]sim.NodeID{few, rest}}})
-	}
-}
-
-func (o *occasion) oneWay(p *friend.Pass) {
-	from, to := o.minority(o.source.Node)
-	if len(to) == 0 {
-		return
-	}
-	if o.dice.roll(2) == 1 {
-		from, to = to, from
-	}
-	o.replaceCut(Entry{o.begins(p), o.length(), OneWay{from, to}})
-}
-
-func (o *occasion) bridge(p *friend.Pass) {
-	few, rest := o.minority(o.source.Node)
-	if len(rest) < 2 {
-		return
-	}
-	i := o.dice.roll(len(rest))
-	between := rest[i]
-	rest = slices.Delete(rest, i, i+1)
-	o.replaceCut(Entry{o.begins(p), o.length(), Bridge{few, rest, between}})
 }
 
 func (o *occasion) pauseClient(p *friend.Pass) {

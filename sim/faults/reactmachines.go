@@ -28,7 +28,7 @@ func atCall(kind, text string, operations []string, needs ...string) reaction {
 		}
 		o.strikeHere(f, p)
 	}
-	return reaction{name: kind, text: text, kinds: append(needs, kind, "place"), at: operations, strike: first(strike)}
+	return reaction{name: kind, text: text, kinds: append(needs, kind, "place"), at: operations, scope: eachServer, strike: first(strike)}
 }
 
 // harmful reports whether the strikes may change the memory or the disk of a node.

@@ -28,7 +28,9 @@ type reactor struct {
 	lastStrike  time.Duration // of a node or link, not of a single message
 	sparedUntil time.Duration // nothing strikes before it
 	held        []heldMessage
+	byCause     map[causeKey]*int // see [trigger.inCluster]; nothing ranges over it
 	strikeLog
+	zoning
 }
 
 // A source is one thing that a node does, as a [Place] names it.
@@ -46,6 +48,9 @@ type trigger struct {
 	last    time.Duration // its time
 	version int           // of the rules from which targets was made
 	targets []target
+
+	inCluster *int  // counts the occasions of all nodes; nil if no rule needs that
+	echo      *echo // nil without zones
 
 	passes        int           // of the last occasion
 	lastBroadcast time.Duration // the last occasion with several
@@ -71,13 +76,15 @@ const mostSources = 256
 
 func newReactor(in *Injector) *reactor {
 	now := in.world.Now()
-	return &reactor{in: in, lastStrike: now, sources: make([][]*source, len(in.nodes)+1)}
+	return &reactor{in: in, lastStrike: now, byCause: make(map[causeKey]*int), sources: make([][]*source, len(in.nodes)+1)}
 }
 
 func (r *reactor) add(added *rule) {
 	if len(r.rules) == 0 {
 		clear(r.sources)
+		clear(r.byCause)
 		r.began, r.byType = r.in.world.Now(), added.ByType
+		r.zoning = newZoning(added.Zones)
 		r.unwatch = friend.Of(r.in.world).AtMessages(r.observe)
 	}
 	r.rules = append(r.rules, added)
@@ -119,8 +126,13 @@ func (r *reactor) observe(p *friend.Pass) {
 			o.source = s
 		}
 		if o.source == s {
-			o.reaction.strike(o, p)
+			o.strikeIn(p)
 			o.passes++
+		}
+	}
+	for _, rule := range r.rules {
+		if rule.follow != nil {
+			rule.follow(s, p)
 		}
 	}
 }
@@ -136,6 +148,13 @@ func (r *reactor) sourceOf(p *friend.Pass) *source {
 	}
 	if r.byType || p.Kind == "" {
 		return r.sourceNamed(p, p.Name)
+	}
+	// Some messages of an envelope may have no label. A [Place] with the name of the type counts all of them.
+	if p.Kind != p.Name {
+		ofType := r.sourceNamed(p, p.Name)
+		if ofType != nil {
+			ofType.Times++
+		}
 	}
 	return r.sourceNamed(p, p.Kind)
 }
@@ -193,6 +212,15 @@ func (r *reactor) fromServer(p *friend.Pass) bool {
 	return p.Cause != "timer" && p.Cause != "start" && !slices.ContainsFunc(r.sources[p.Node], request)
 }
 
+func (s *source) hasCause(cause string) bool {
+	for i := range s.triggers {
+		if s.triggers[i].cause == cause {
+			return true
+		}
+	}
+	return false
+}
+
 func (s *source) triggerOf(cause string) *trigger {
 	for i := range s.triggers {
 		if s.triggers[i].cause == cause {
@@ -214,7 +242,19 @@ func (r *reactor) beginOccasion(s *source, t *trigger, p *friend.Pass) {
 	if len(r.held) > 0 {
 		r.release(s, p.Now, ago)
 	}
+	if t.echo.repeats(s.Node, p.Now) {
+		r.strikeAgain(t.echo, s)
+		return
+	}
+	if t.inCluster != nil {
+		*t.inCluster++
+	}
+	earlier := len(r.struck)
 	r.decide(s, t, p.Now, ago, false)
+	if t.echo != nil {
+		t.echo.at, t.echo.node = p.Now, s.Node
+		t.echo.strikes = append(t.echo.strikes[:0], r.struck[earlier:]...)
+	}
 }
 
 // decide lets either the rules for broadcasts or the others decide about an occasion.
@@ -224,7 +264,8 @@ func (r *reactor) decide(s *source, t *trigger, now, ago time.Duration, broadcas
 		if broadcast != (target.rule.On == "broadcast") {
 			continue
 		}
-		rate := target.rule.rateAt(s, now, ago)
+		target.rule.fitLengths()
+		rate := target.rule.rateAt(s, t, now, ago)
 		if rate == choice.Never {
 			continue
 		}
@@ -244,11 +285,30 @@ func (r *reactor) decide(s *source, t *trigger, now, ago time.Duration, broadcas
 // aim finds the rules that apply to a trigger.
 func (r *reactor) aim(s *source, t *trigger) {
 	t.version, t.targets = r.version, nil
+	t.echo = r.echoOf(s, t.cause)
 	for _, rule := range r.rules {
 		if rule.appliesTo(s, t.cause) {
 			t.targets = append(t.targets, target{rule: rule})
+			if rule.On == "even" || rule.On == "unusual" {
+				t.inCluster = r.counterOfCause(s, t.cause)
+			}
 		}
 	}
+}
+
+// A causeKey names a [trigger] without its node.
+type causeKey struct {
+	source *int // see [source.inCluster]
+	cause  string
+}
+
+// counterOfCause returns the [trigger.inCluster] of a source with a cause.
+func (r *reactor) counterOfCause(s *source, cause string) *int {
+	key := causeKey{s.inCluster, cause}
+	if r.byCause[key] == nil {
+		r.byCause[key] = new(int)
+	}
+	return r.byCause[key]
 }
 
 // topicAt returns the topic of the choices whether the rule strikes at a trigger.

@@ -16,6 +16,7 @@ type reactStyle struct {
 	extras  [][]generator // each is added to half of its runs
 }
 
+// reactStyles are those of the search up to version 3.
 var reactStyles = []reactStyle{
 	{"leaders", 5, "partition", 2, leadersStyle, [][]generator{{lightJitter}, clockGenerators}},
 	{"cuts", 2, "partition", 2, cutsStyle, [][]generator{{lightJitter}, clockGenerators}},

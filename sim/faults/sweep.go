@@ -13,6 +13,8 @@ import (
 type site struct {
 	first  Place  // without a fault, and with any Times
 	passes []pass // in order
+	stack  string // see [friend.Pass.Where]
+	tears  bool   // it is a write of a node that a crash can tear, and the sweep follows that up
 }
 
 // A pass is one of the times that a run came to a site.
@@ -33,6 +35,7 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 	known, counts := make(map[key]*site), make(map[Place]int) // only looked up
 	origin := w.Now()
 	byType := slices.Contains(shape.Without, friend.InnerKinds)
+	earlier := slices.Contains(shape.Without, friend.EarlierSearch)
 	friend.Of(w).AtPasses(func(p *friend.Pass) {
 		if p.Now >= origin+shape.Span {
 			return
@@ -47,7 +50,7 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 		}
 		s := known[key{place, exact}]
 		if s == nil {
-			s = &site{first: place}
+			s = &site{first: place, stack: exact, tears: p.Tearable && !earlier}
 			known[key{place, exact}], sites = s, append(sites, s)
 		}
 		s.passes = append(s.passes, pass{counts[place], p.Now - origin})
@@ -60,6 +63,7 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 		}
 	}
 	return func() (all [][]Plan) {
+		s.sites = sites
 		for _, site := range sites {
 			if plans := s.plans(site, passes); len(plans) > 0 {
 				all = append(all, plans)
@@ -74,6 +78,7 @@ type sweeper struct {
 	shape     Shape
 	allowed   Allowance
 	base      Plan
+	sites     []*site
 	kinds     []string // that the profile may draw
 	outcomes  int      // of crashes so far
 	requested []string // see [aim.onRequest]
@@ -82,9 +87,7 @@ type sweeper struct {
 // plans returns those for a site. The passes are spread over the run: at the first one there is little data to lose,
 // and after the last one no client may be left to notice.
 func (s *sweeper) plans(site *site, passes int) (plans []Plan) {
-	passes = min(passes, len(site.passes))
-	for i := range passes {
-		pass := site.passes[i*len(site.passes)/passes]
+	for _, pass := range site.spread(passes) {
 		for _, a := range aims {
 			f := site.first
 			f.Times, f.Then, f.Lasts = pass.times, a.kind, Duration(a.lasts)
@@ -96,7 +99,19 @@ func (s *sweeper) plans(site *site, passes int) (plans []Plan) {
 			}
 		}
 	}
+	if site.tears {
+		plans = append(plans, s.tornWrites(site, passes)...)
+	}
 	return plans
+}
+
+// spread returns up to n passes of the site, at even distances.
+func (s *site) spread(n int) (passes []pass) {
+	n = min(n, len(s.passes))
+	for i := range n {
+		passes = append(passes, s.passes[i*len(s.passes)/n])
+	}
+	return passes
 }
 
 // powerLosses are the ways in which a crash treats writes that were not synced, besides losing all of them. Each
@@ -106,32 +121,44 @@ var powerLosses = slices.Repeat([]PowerLoss{
 	{Lose: 25 * choice.Percent, Tear: 50 * choice.Percent, Reorder: true},
 }, 3)
 
+// tries reports whether the sweep has a kind of fault at an operation.
+func (s *sweeper) tries(f Place, a *aim) bool {
+	switch {
+	case !slices.Contains(s.kinds, a.kind), s.allowed.Excludes("place"):
+		return false
+	case interrupts(a.kind) && s.allowed.Excludes("point"):
+		return false
+	}
+	return !slices.Contains(a.onRequest, f.Operation) || slices.Contains(s.requested, a.kind)
+}
+
+// add appends the plan with a fault at a place and some others, if the shape allows it.
+func (s *sweeper) add(plans []Plan, f Place, others ...Entry) []Plan {
+	plan := slices.Concat(s.base, others, Plan{{Fault: f}})
+	plan.Sort()
+	forbidden := func(e Entry) bool { return KindOf(e.Fault) != "place" && !slices.Contains(s.kinds, KindOf(e.Fault)) }
+	if slices.ContainsFunc(others, forbidden) || plan.Check(s.shape) != nil {
+		return plans
+	}
+	return append(plans, plan)
+}
+
 // variants returns the plans with a fault that begins at about this time, as far as the shape allows them.
 func (s *sweeper) variants(f Place, a *aim, at time.Duration) (plans []Plan) {
-	add := func(others ...Entry) {
-		plan := slices.Concat(s.base, others, Plan{{Fault: f}})
-		plan.Sort()
-		allowed := !slices.ContainsFunc(others, func(e Entry) bool { return !slices.Contains(s.kinds, KindOf(e.Fault)) })
-		if allowed && plan.Check(s.shape) == nil {
-			plans = append(plans, plan)
-		}
-	}
-	if !slices.Contains(s.kinds, a.kind) || s.allowed.Excludes("place") ||
-		interrupts(a.kind) && s.allowed.Excludes("point") ||
-		slices.Contains(a.onRequest, f.Operation) && !slices.Contains(s.requested, a.kind) {
+	if !s.tries(f, a) {
 		return nil
 	}
-	add()
+	plans = s.add(plans, f)
 	if a.kind == "crash" && slices.Contains(changes, f.Operation) && f.After != (f.Operation == "sync") {
 		for _, loss := range powerLosses {
 			s.outcomes++
 			f.Outcome = s.outcomes
-			add(Entry{Fault: loss})
+			plans = s.add(plans, f, Entry{Fault: loss})
 		}
 	}
 	if a.lingers {
 		later := min(at+a.lasts+s.shape.Span/5, (at+s.shape.Span)/2).Truncate(time.Millisecond)
-		add(Entry{At: later, For: 100 * time.Millisecond, Fault: Crash{[]sim.NodeID{f.Node}}})
+		plans = s.add(plans, f, Entry{At: later, For: 100 * time.Millisecond, Fault: Crash{[]sim.NodeID{f.Node}}})
 	}
 	return plans
 }

@@ -91,8 +91,8 @@ func (sh *shrinker) removeStrikes() {
 	}
 }
 
-// makeAnySeedPlain is like makePlain, but goes on with other seeds. The strikes of one run in a hundred give another run
-// as a plan, since a crash that is known ahead can interrupt a handler that had ended when it was decided.
+// makeAnySeedPlain is like makePlain, but goes on with other seeds. The strikes of a few runs give another run as a
+// plan: one may coincide with a timer, and rules without a Timeout can crash a node whose handler has run ahead.
 func (sh *shrinker) makeAnySeedPlain() bool {
 	for !sh.makePlain() {
 		if sh.best.Choices.Benign || !sh.tryAnySeed(sh.best, 1, uint64(sh.budget.runs/8)) {

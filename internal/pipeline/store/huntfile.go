@@ -20,8 +20,8 @@ import (
 
 // sessionVersion is the version of the files of a [SavedHunt]. Version 1 has neither the pattern of ignored failures
 // nor the program. Version 3 adds the field "mixed", and version 4 "searchVersion", which if it is missing
-// means 2. In version 5 it means the current search.
-const sessionVersion = 5
+// means 2. In version 5 it means 3, and in version 6 the current search.
+const sessionVersion = 6
 
 // A HuntSpec is everything that determines the runs of a hunt and what counts as a failure, as JSON. The number of
 // runs is not part of it, so that a hunt can be extended or divided.
@@ -78,6 +78,9 @@ func readConfig(path string, now *sessionConfig) (*sessionConfig, error) {
 	}
 	if saved.Version == 4 && saved.SearchVersion == 0 {
 		saved.SearchVersion = runspec.SearchByType
+	}
+	if saved.Version == 5 && saved.SearchVersion == 0 {
+		saved.SearchVersion = runspec.SearchBySpan
 	}
 	now.Mixed, now.SearchVersion = saved.Mixed, saved.SearchVersion
 	return &saved, compareSpecs(path, saved.HuntSpec, now.HuntSpec)

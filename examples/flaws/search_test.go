@@ -1,0 +1,80 @@
+package flaws
+
+import (
+	"slices"
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+func scenarioOf(t *testing.T, name string) *scenarios.Scenario {
+	t.Helper()
+	i := slices.IndexFunc(All, func(f Flaw) bool { return f.Name == name })
+	if i < 0 {
+		t.Fatalf("there is no flaw %s", name)
+	}
+	return scenarios.New(name, All[i].Flawed)
+}
+
+func mustRun(t *testing.T, s *scenarios.Scenario, config scenarios.Config) *scenarios.Result {
+	t.Helper()
+	result, err := s.Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return result
+}
+
+// Each of these flaws is hardly ever found without one style of the search. The seeds are several times those that it needs
+// on average.
+func TestStylesFindTheirFlaws(t *testing.T) {
+	for name, seeds := range map[string]uint64{
+		"snaplog-torn-tail":       200,    // disks
+		"tikv-prewrite-retry":     300,    // sleepers
+		"mongodb-position-term":   300,    // bridges
+		"kafka-kip903":            1500,   // receivers
+		"tendermint-never-unlock": 8000,   // rounds, and a core that is left to itself
+		"tendermint-stale-pol":    10_000, // rounds
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := scenarioOf(t, name)
+			for seed := range seeds {
+				if mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true}).Verdict == checkers.Violated {
+					t.Logf("seed %d fails", seed)
+					return
+				}
+			}
+			t.Errorf("%d seeds hold", seeds)
+		})
+	}
+}
+
+func TestSweepAppendsToATornRecord(t *testing.T) {
+	s := scenarioOf(t, "snaplog-torn-tail")
+	calm := mustRun(t, s, scenarios.Config{Plan: faults.Plan{}, Sweep: 2, Mixed: true})
+	for _, plan := range slices.Concat(calm.Places...) {
+		tears := slices.ContainsFunc(plan, func(e faults.Entry) bool { return faults.KindOf(e.Fault) == "powerloss" })
+		if tears && len(plan) >= 3 && mustRun(t, s, scenarios.Config{Plan: plan}).Verdict == checkers.Violated {
+			return
+		}
+	}
+	t.Errorf("all plans of %d places hold", len(calm.Places))
+}
+
+// A saved hunt goes on with the search that it began with. The sums are those that the code had while each version was current.
+func TestEarlierSearchesKeepTheirRuns(t *testing.T) {
+	for version, want := range map[int]sim.Hash{2: 0x768b951b90809e01, 3: 0xc670c99da746a27a} {
+		var sum sim.Hash
+		for _, name := range []string{"raft-membership", "tendermint-stale-pol", "kube-stale-list", "snaplog-torn-tail"} {
+			for seed := range uint64(40) {
+				sum += mustRun(t, scenarioOf(t, name), scenarios.Config{Seed: seed, Mixed: true, SearchVersion: version}).Hash
+			}
+		}
+		if sum != want {
+			t.Errorf("version %d: the hashes add up to %#x, want %#x", version, uint64(sum), uint64(want))
+		}
+	}
+}

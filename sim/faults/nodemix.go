@@ -1,0 +1,123 @@
+package faults
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+)
+
+// The profile "mix" gives each run of nodes one of these styles. Each finds its own class of bugs ten times as often as the
+// whole mix, or more, and loses most of that if it is combined with another one.
+//
+// The weights are percentages. They are flatter than the best ones for the known bugs, since other systems have other bugs.
+
+// timedNodeStyles have the kinds of fault that no reaction injects.
+var timedNodeStyles = []style{
+	{weight: 4, pct: 1, profile: named("swarm")},
+	{weight: 8, profile: named("chaos")},
+	{weight: 3, needs: "crash", profile: crashStyle},
+	{weight: 4, needs: "delay", pct: 4, profile: named("calm")},
+}
+
+var nodeStyles = []reactStyle{
+	{"leaders", 11, "partition", 2, varied(leadersStyle), [][]generator{{lightJitter}, clockGenerators}},
+	{"cuts", 3, "partition", 2, varied(cutsStyle), [][]generator{{lightJitter}, clockGenerators}},
+	{"quorums", 6, "repartition", 2, varied(quorumsStyle), [][]generator{clockGenerators}},
+	{"bridges", 4, "partition", 2, bridgesStyle, [][]generator{clockGenerators}},
+	{"links", 4, "sever", 2, linksStyle, nil},
+	{"silences", 3, "silence", 2, silencesStyle, nil},
+	{"sleepers", 11, "nap", 2, sleepersStyle, nil},
+	{"amnesia", 9, "outlive", 2, varied(amnesiaStyle), nil},
+	{"restarts", 4, "restart", 1, varied(restartsStyle), [][]generator{{heavyJitter}, diskGenerators}},
+	{"receivers", 6, "receiver", 2, receiversStyle, nil},
+	{"disks", 8, "tear", 1, disksStyle, [][]generator{diskGenerators}},
+	{"fates", 2, "delay", 1, varied(fatesStyle), [][]generator{{heavyJitter}, clockGenerators}},
+	{"stragglers", 2, "delay", 1, varied(stragglersStyle), [][]generator{clockGenerators}},
+	{"latecomers", 3, "overtake", 1, latecomersStyle, nil},
+	{"rounds", 5, "hide", 3, roundsStyle, nil},
+}
+
+// pickForNodes is [Allowance.pick] for a world without machines.
+func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.Mode) {
+	var timed []*style
+	for i := range timedNodeStyles {
+		s := &timedNodeStyles[i]
+		if a.permits(s.needs) {
+			timed = append(timed, slices.Repeat([]*style{s}, s.weight)...)
+		}
+	}
+	reacting := weightedStyles(nodeStyles, a)
+
+	d := choice.NewStream(source, "plan", "mix")
+	n := int(d.N(uint64(len(timed) + len(reacting))))
+	if n < len(timed) {
+		p, mode = timed[n].pick(d, a)
+	} else {
+		p = reacting[n-len(timed)].profile(d)
+	}
+	p.zoned = true
+	return p, mode
+}
+
+// profile draws the profile of a run in a style of [nodeStyles].
+func (s *reactStyle) profile(d *choice.Stream) Profile {
+	rules := func(d *draw) []React {
+		rules := s.rules(d)
+		for i := range rules {
+			rules[i].Timeout = d.partOfSpan(timeoutsInSpan)
+		}
+		return rules
+	}
+	crashes := powerLoss
+	if s.needs == "tear" {
+		crashes = tearingPowerLoss
+	}
+	generators := []generator{reacting(rules), crashes, steadyPace, bareCore}
+	return Profile{ID: "react", Summary: s.name, generators: append(generators, s.drawExtras(d)...)}
+}
+
+// varied makes the lengths of a style shorter or longer in some runs, since the timers may mislead.
+func varied(rules func(*draw) []React) func(*draw) []React {
+	return func(d *draw) []React {
+		scaled := *d
+		scaled.shape.Span = d.shape.Span / 4 * among[time.Duration](d, 4, 4, 4, 4, 4, 4, 2, 8)
+		return rules(&scaled)
+	}
+}
+
+// The generators below make no fault for a benign draw, so [Profile.Kinds] does not promise their kinds for each run.
+func noFault(*draw) Fault { return nil }
+
+// tearingPowerLoss lets crashes tear every write that they can.
+var tearingPowerLoss = generator{kind: "powerloss", make: noFault, series: func(d *draw) Plan {
+	if d.N(100) == 0 { // benign choices give no faults
+		return nil
+	}
+	return Plan{{Fault: PowerLoss{Tear: choice.Always, Reorder: d.N(2) == 1}}}
+}}
+
+// steadyPace keeps the bursts of the clients in a quarter of the runs, since races between operations need them.
+var steadyPace = generator{kind: "steady", make: noFault, series: func(d *draw) Plan {
+	return among(d, nil, Plan{{Fault: Steady{}}}, Plan{{Fault: Steady{}}}, Plan{{Fault: Steady{Together: true}}})
+}}
+
+// bareCore cuts off the servers from each other in the last moment of the span. The faults then end only within the core,
+// which has to finish by itself. Otherwise a server outside it would mostly be healthy, and help.
+var bareCore = generator{kind: "partition", make: noFault, series: func(d *draw) Plan {
+	s := d.shape
+	if s.AllNeeded || s.Nodes < 3 || s.Span <= time.Millisecond || d.N(2) == 0 {
+		return nil
+	}
+	servers := d.shuffled(d.others(0))
+	alone := s.Nodes - 1
+	if s.MaxDown > 0 {
+		alone = min(alone, s.MaxDown)
+	}
+	groups := [][]sim.NodeID{slices.Sorted(slices.Values(servers[alone:]))}
+	for _, node := range servers[:alone] {
+		groups = append(groups, []sim.NodeID{node})
+	}
+	return Plan{{At: s.Span - time.Millisecond, Fault: Partition{groups}}}
+}}

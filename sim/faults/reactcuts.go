@@ -1,0 +1,118 @@
+package faults
+
+import (
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim"
+)
+
+// These reactions cut or stall links between servers.
+
+// minority draws up to half of the servers, including one. If there are zones, it returns that of the server.
+func (o *occasion) minority(node sim.NodeID) (few, rest []sim.NodeID) {
+	if o.zones != nil {
+		few = o.zoneOf(node)
+		return few, without(o.in.nodes, few)
+	}
+	all := o.in.nodes
+	few = []sim.NodeID{node}
+	rest = slices.DeleteFunc(slices.Clone(all), func(other sim.NodeID) bool { return other == node })
+	for len(few) < len(all)/2 && len(few) != o.MaxDown && o.dice.roll(2) == 1 {
+		i := o.dice.roll(len(rest))
+		few = append(few, rest[i])
+		rest = slices.Delete(rest, i, i+1)
+	}
+	slices.Sort(few)
+	return few, rest
+}
+
+func (o *occasion) partition(p *friend.Pass) {
+	few, rest := o.minority(o.source.Node)
+	if len(rest) > 0 {
+		o.replaceCut(Entry{o.begins(p), o.length(), Partition{[][]sim.NodeID{few, rest}}})
+	}
+}
+
+// repartition cuts off any minority, so that each step of an election may have another quorum.
+func (o *occasion) repartition(p *friend.Pass) {
+	all := o.in.nodes
+	few, rest := o.minority(all[o.dice.roll(len(all))])
+	if len(rest) > 0 {
+		o.replaceCut(Entry{o.duringAnswers(p), o.length(), Partition{[][]sim.NodeID{few, rest}}})
+	}
+}
+
+func (o *occasion) oneWay(p *friend.Pass) {
+	from, to := o.minority(o.source.Node)
+	if len(to) == 0 {
+		return
+	}
+	if o.dice.roll(2) == 1 {
+		from, to = to, from
+	}
+	o.replaceCut(Entry{o.begins(p), o.length(), OneWay{from, to}})
+}
+
+func (o *occasion) bridge(p *friend.Pass) {
+	if o.zones != nil {
+		o.bridgeZones(p)
+		return
+	}
+	few, rest := o.minority(o.source.Node)
+	if len(rest) < 2 {
+		return
+	}
+	i := o.dice.roll(len(rest))
+	between := rest[i]
+	rest = slices.Delete(rest, i, i+1)
+	o.replaceCut(Entry{o.begins(p), o.length(), Bridge{few, rest, between}})
+}
+
+// bridgeZones cuts two zones off from each other. A server of another one reaches both, and completes the quorum of each.
+func (o *occasion) bridgeZones(p *friend.Pass) {
+	left := o.zones[0]
+	rest := without(o.in.nodes, left)
+	if len(rest) < 2 {
+		return
+	}
+	between := o.zones[len(o.zones)-1][0]
+	right := without(rest, []sim.NodeID{between})
+	if has(rest, between) {
+		o.replaceCut(Entry{o.begins(p), o.length(), Bridge{left, right, between}})
+	}
+}
+
+// sever cuts the link of a message, beginning with that message. Unlike the other cuts, several can last at once.
+func (o *occasion) sever(p *friend.Pass) {
+	from, to := o.source.Node, sim.NodeID(p.Peer)
+	if !has(o.Nodes, to) || o.together(from, to) || p.Fate != (friend.Fate{}) {
+		return
+	}
+	o.drop(p)
+	o.strikeAt(Entry{soon(p.Now), o.longLength(), OneWay{o.zoneOf(from), o.zoneOf(to)}})
+}
+
+// silence drops a broadcast, and lets nobody hear its sender for a while. If that has just got a quorum, it alone knows
+// that. Unlike with a oneway cut, the silences of successive leaders overlap.
+func (o *occasion) silence(p *friend.Pass) {
+	if p.Fate == (friend.Fate{}) && has(o.Nodes, sim.NodeID(p.Peer)) {
+		o.drop(p)
+	}
+	from := []sim.NodeID{o.source.Node}
+	to := without(o.in.nodes, from)
+	if o.passes == 0 && len(to) > 0 {
+		o.strikeAt(Entry{soon(p.Now), o.longLength(), OneWay{from, to}})
+	}
+}
+
+// clog holds up a message, and all that follow it on its link.
+func (o *occasion) clog(p *friend.Pass) {
+	from, to := o.source.Node, sim.NodeID(p.Peer)
+	if !has(o.Nodes, to) || p.Fate != (friend.Fate{}) {
+		return
+	}
+	length := o.longLength()
+	o.strikeMessage("delay", length, p)
+	o.strikeAt(Entry{soon(p.Now), length, Clog{From: from, To: to}})
+}

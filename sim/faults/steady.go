@@ -1,0 +1,16 @@
+package faults
+
+// Steady makes the clients of a workload send their operations at a steady pace for the whole run, instead of in bursts.
+// Then each short fault meets some. Like [LongValues], this is no failure, but it is drawn, shrunk and saved as faults are.
+type Steady struct {
+	Together bool `json:"together,omitempty" doc:"whether all clients send at the same moments"`
+}
+
+func (f Steady) String() string {
+	if f.Together {
+		return "let clients send at a steady pace, all at the same moments"
+	}
+	return "let clients send at a steady pace"
+}
+
+func (Steady) inject(*Injector) func() { return func() {} }
