@@ -10,7 +10,7 @@ func (p *linuxProgram) installCertificates() {
 		if p.lives.installed == nil {
 			p.lives.installed = make(map[string]string)
 		}
-		if err := p.kernel.Install(files, p.lives.installed); err != nil {
+		if err := p.kernel.InstallPinned(files, p.lives.installed); err != nil {
 			p.world.cannotRun(fmt.Errorf("the certificates of %s: %w", p.name, err))
 		}
 	}

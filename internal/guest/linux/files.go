@@ -8,12 +8,23 @@ import (
 	"io/fs"
 	"path"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
 // Install copies files to the root directory of the disk, as if they had always been there. Installed has what earlier
 // calls have copied, by name. A file that is the same as then is left as the program has made it.
 func (k *Kernel) Install(files fs.FS, installed map[string]string) error {
+	return k.installFiles(files, installed, false)
+}
+
+// InstallPinned is Install for files of the system, which no fault of the disk hits. A real host has several copies of its
+// certificates, for example.
+func (k *Kernel) InstallPinned(files fs.FS, installed map[string]string) error {
+	return k.installFiles(files, installed, true)
+}
+
+func (k *Kernel) installFiles(files fs.FS, installed map[string]string, pinned bool) error {
 	k.current()
 	directories := map[string]*storage.Inode{".": k.host.Disk().Root()}
 	return fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -39,6 +50,9 @@ func (k *Kernel) Install(files fs.FS, installed map[string]string) error {
 		installed[name] = content
 		if len(data) > 0 {
 			node.Fill(data)
+		}
+		if pinned {
+			friend.Of(node).Pin()
 		}
 		parent.Install(entry.Name(), node)
 		directories[name] = node
