@@ -33,6 +33,11 @@ func (r *run) evidence() evidence.Evidence {
 		all.Omit("the answers of the store, because the Setup has no Check")
 	}
 	all.ShortSpan = r.shortSpan()
+	if r.world.HasMachines() {
+		for _, kind := range friend.Of(r.injector).Occurred() {
+			all.AddItem(evidence.Item{What: evidence.Faults(kind), Count: 1})
+		}
+	}
 	for _, id := range r.servers {
 		if w.KeptAddress(id) {
 			all.Omit("a new address of " + w.Name(id) + ", in runs that use its address as a static one")

@@ -137,6 +137,10 @@ func (p *property) logShown(t testing.TB, facts *judge.Facts) {
 	shown := facts.Basis.Evidence.Summary()
 	announce(t, "shown: "+shown)
 	p.summary.Shown = prose.ForTerminal(shown)
+	faults := facts.Basis.Evidence.FaultSummary()
+	if faults != "" {
+		p.note(t, "faults: "+faults)
+	}
 	for _, gap := range facts.NotTested() {
 		p.note(t, "not tested: "+gap)
 	}

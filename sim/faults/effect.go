@@ -62,6 +62,32 @@ func (in *Injector) NotInjected() Plan {
 	return missed
 }
 
+// Occurred returns the kind of each fault that has had an effect. One that is aimed or that reacts counts as what it does.
+func (in friendInjector) Occurred() (kinds []string) {
+	add := func(fault Fault) {
+		switch f := fault.(type) {
+		case Place:
+			kinds = append(kinds, f.Then)
+		case Point:
+			kinds = append(kinds, f.Then)
+		case React, Buggify, LongValues, Steady: // the first two are counted by their strikes, and the others harm nothing
+		default:
+			kinds = append(kinds, KindOf(f))
+		}
+	}
+	for i, e := range in.given {
+		if in.matched(e.Fault, &in.effects[i]) {
+			add(e.Fault)
+		}
+	}
+	if in.reactor != nil {
+		for i := range in.reactor.strikes {
+			add(in.reactor.strikes[i].entry().Fault)
+		}
+	}
+	return kinds
+}
+
 func (in *Injector) matched(f Fault, e *effect) bool {
 	if !e.begun || e.waits {
 		return false

@@ -123,13 +123,16 @@ func (i Item) String() string {
 		if strings.HasSuffix(what, unsimulated) {
 			what = strings.Replace(what, "runs", "run", 1)
 		}
+		if strings.HasPrefix(what, rested) {
+			what = strings.Replace(what, "runs were", "run was", 1)
+		}
 		if i.Ending() != "" {
 			what = strings.Replace(what, "things were", "thing was", 1)
 		}
 	}
 	text := prose.Large(i.Count) + " " + what
 	switch {
-	case i.Excused(), i.Ending() != "", i.What == DamagedWrites:
+	case i.Excused(), i.Ending() != "", i.What == DamagedWrites, i.IsTreatment():
 		return text
 	case i.AfterFault == 0:
 		return text + " (none after a fault)"
@@ -278,8 +281,9 @@ func (e *Evidence) Summary() string {
 		switch {
 		case item.What == DamagedWrites && item.Count == 0:
 			damaged = append(damaged, "no run damaged a write, so torn records were not tested")
-		case item.What == DamagedWrites: // which is no check
+		case item.What == DamagedWrites, strings.HasPrefix(item.What, rested): // which are no checks
 			damaged = append(damaged, item.String())
+		case item.countsFaults(): // see FaultSummary
 		case item.Count == 0, item.What == Answered, item.What == MayEnd: // which are only for the judge
 		case item.Excused():
 			excused = append(excused, item.String())

@@ -51,6 +51,10 @@ func (p Printer) HuntFigures(r *explore.Report, parameters string) {
 // Shown prints what runs that hold have tested, and what they have not.
 func (p Printer) Shown(facts *judge.Facts) {
 	fmt.Fprintf(p.Out, "Shown: %s.\n", facts.Basis.Evidence.Summary())
+	byKind := facts.Basis.Evidence.FaultSummary()
+	if byKind != "" {
+		fmt.Fprintf(p.Out, "Faults: %s.\n", byKind)
+	}
 	gaps := facts.NotTested()
 	if len(gaps) > 0 {
 		fmt.Fprintf(p.Out, "%s\n  %s\n", p.Paint.Doubtful.Sprint("Not tested:"), strings.Join(gaps, "\n  "))

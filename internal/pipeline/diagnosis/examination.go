@@ -329,7 +329,7 @@ func (x *examination) lacksEvidence() bool {
 	}
 	// A test may be about requests that are refused. Then it asserts so.
 	asserts := slices.ContainsFunc(examined.Items, func(item evidence.Item) bool {
-		return item.Count > 0 && item.What != evidence.Answered && !item.Excused()
+		return item.Count > 0 && item.What != evidence.Answered && !item.Excused() && !item.IsTreatment()
 	})
 	return !asserts
 }
