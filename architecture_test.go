@@ -19,7 +19,7 @@ var layers = [][]string{
 	{"network", "clock", "storage", "sim/history"},
 	{"internal/guest"},
 	{"sim"},
-	{"sim/faults", "sim/live", "sim/simhttp", "sim/postgres", "sim/redis", "sim/machinetest", "sim/nativetest", "models"},
+	{"sim/faults", "sim/buggify", "sim/live", "sim/simhttp", "sim/postgres", "sim/redis", "sim/machinetest", "sim/nativetest", "models"},
 	{"checkers", "protocols"},
 	{"scenarios", "internal/bundled"},
 	{"internal/report"},

@@ -42,6 +42,10 @@ func (w *World) HasOffered(alternative string) bool {
 // [Env.Buggify].
 func (a *actor) Buggify(alternative string) bool {
 	a.enter()
+	return a.buggify(alternative)
+}
+
+func (a *actor) buggify(alternative string) bool {
 	w := a.world
 	known := w.alternative(alternative)
 	if known == nil && w.offered != nil {

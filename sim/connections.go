@@ -161,9 +161,6 @@ func (w *World) resetConnection(ref uint32) {
 			fmt.Sprintf("does not receive %s of %s: their connection is reset", w.brief(p.message), w.Name(p.from)))
 	}
 	if g, ok := p.message.(*tcp.Segment); ok {
-		if w.trace != nil {
-			w.facts.add(w.cause, lostData(w.facts.keep(g.Data)))
-		}
 		receiver.resetAt(g)
 		return
 	}

@@ -8,6 +8,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/network/tcp"
+	"seedbed.example/sim/choice"
 )
 
 // eventFacts are what reports need to know of the events of a trace, which has only sentences about them.
@@ -17,6 +18,7 @@ type eventFacts struct {
 	waits   []*vfs.Wait
 	missing []missingFile
 	renamed map[fileOfNode]string // the current names of files
+	offers  map[choice.Key]uint64 // the number of choices about each fault that a machine offers; Index is 0 in the keys
 }
 
 type fileOfNode struct {
@@ -31,9 +33,6 @@ type missingFile struct {
 	At           time.Duration
 	After, Cause uint64 // the last event before it, and the one that the node was handling
 }
-
-// lostData is the fact of the event in which a reset takes the place of a segment.
-type lostData []byte
 
 // A newVersion is the fact of the event in which a program gets one.
 type newVersion int
@@ -95,17 +94,15 @@ func (w friendWorld) DiskWaits() []*vfs.Wait { return w.facts.waits }
 // MissingFiles returns those of the programs of a recorded run.
 func (w friendWorld) MissingFiles() []missingFile { return w.facts.missing }
 
-// LostData returns what a node has not received in the event of a reset, or nil.
-func (w friendWorld) LostData(event uint64) []byte {
-	data, _ := w.facts.byEvent[event].(lostData)
-	return data
-}
-
 // notePacket adds the fact of a message between kernels.
-func (w *World) notePacket(sent uint64, m Message) {
+func (w *World) notePacket(sent uint64, from, to NodeID, m Message) {
 	switch m := m.(type) {
 	case *tcp.Segment:
-		w.facts.add(sent, &friend.Packet{From: m.From, To: m.To, Seq: m.Seq, Bytes: len(m.Data), SYN: m.SYN, ACK: m.Ack != 0, RST: m.RST})
+		packet := &friend.Packet{From: m.From, To: m.To, Seq: m.Seq, Bytes: len(m.Data), SYN: m.SYN, ACK: m.Ack != 0, RST: m.RST}
+		if len(m.Data) > 0 && (w.actor(from).database != nil || w.actor(to).database != nil) {
+			packet.Data = w.facts.keep(m.Data)
+		}
+		w.facts.add(sent, packet)
 	case interface{ Packet() friend.Packet }: // a datagram, whose type exists only on Linux
 		packet := m.Packet()
 		packet.Datagram = w.facts.keep(packet.Datagram)

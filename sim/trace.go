@@ -237,7 +237,7 @@ func (w *World) traceSend(at time.Duration, from, to NodeID, m, arrives Message,
 		detail += ", arrives as " + w.describe(arrives)
 	}
 	sent := w.trace.add(at, SendEvent, w.cause, from.Node(), to.Node(), name, detail)
-	w.notePacket(sent, m)
+	w.notePacket(sent, from, to, m)
 	w.recordStack(sent)
 	if delivery.Corruption == 0 || spoiled {
 		w.recordValue(sent, m, detail)

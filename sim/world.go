@@ -92,28 +92,29 @@ type World struct {
 
 	sendIntact func(from, to, kind int) (time.Duration, bool) // of the network, bound once
 
-	counts       Counts
-	examined     examination
-	starts       starts
-	situations   map[string]*Situation
-	eventually   map[string]bool // whether each property has held
-	interleave   time.Duration   // see [World.Interleave]
-	violations   []Violation
-	alternatives []unusual // set by Buggify
-	handling     *actor    // whose handler is running
-	guard        *guard    // nil when messages are not guarded
-	monitor      *Monitor
-	unwatch      func() bool           // stops watching Options.Context
-	afterEach    []func()              // added by AfterEach
-	watchers     []*func(*friend.Pass) // added by AtPasses
-	sweeps       bool                  // AtPasses has been called
-	lastEvent    uint64                // the value of Counts.Events when they were last called
-	tallied      tallies
-	fullGrace    bool // see KeepGracePeriods
-	machines     bool // there are some
-	ended        bool // Close has been called, if there are machines
-	again        bool // see Repeat
-	noMachines   error
+	counts         Counts
+	examined       examination
+	starts         starts
+	situations     map[string]*Situation
+	eventually     map[string]bool // whether each property has held
+	interleave     time.Duration   // see [World.Interleave]
+	violations     []Violation
+	alternatives   []unusual // set by Buggify
+	handling       *actor    // whose handler is running
+	guard          *guard    // nil when messages are not guarded
+	monitor        *Monitor
+	unwatch        func() bool           // stops watching Options.Context
+	afterEach      []func()              // added by AfterEach
+	watchers       []*func(*friend.Pass) // added by AtPasses
+	sweeps         bool                  // AtPasses has been called
+	lastEvent      uint64                // the value of Counts.Events when they were last called
+	tallied        tallies
+	fullGrace      bool // see KeepGracePeriods
+	machines       bool // there are some
+	ended          bool // Close has been called, if there are machines
+	again          bool // see Repeat
+	noMachines     error
+	machineOffered bool // see [friendWorld.MachineHasOffered]
 
 	disksWatched bool // some watchers need the operations on disks, and system calls
 	timerLengths timerLengths

@@ -149,6 +149,25 @@ func TestResetOfARequest(t *testing.T) {
 	checkOrder(t, explain.Run(result).String(), "db does not receive `commit` from client", "rolled back")
 }
 
+func TestReportNamesTheStatementOfALostPacket(t *testing.T) {
+	const update = "update t set v = $1 where k = 1"
+	updateTwice := func(s *script) {
+		c := connect()
+		must(c.Exec(ctx, update, 1))
+		time.Sleep(2 * time.Second)
+		_, err := c.Exec(ctx, update, 42)
+		s.say(err != nil)
+	}
+	const second = "`update t set v = 42 where k = 1`"
+	for want, entry := range map[string]faults.Entry{
+		"db does not receive " + second:                 {At: time.Second, Fault: faults.Reset{Node: 1, When: "receives", Times: 1}},
+		"does not receive the answer to " + second:      {At: time.Second, Fault: faults.Reset{Node: 1, When: "sends", Times: 1}},
+		second + " from client to db is lost: the data": {At: time.Second, For: time.Millisecond, Fault: faults.DBRestart{Node: 1}},
+	} {
+		checkOrder(t, explain.Run(onMachine(updateTwice).under(entry).want(t, "true")).String(), want)
+	}
+}
+
 func TestKeepaliveEndsTheTransactionOfACrashedClient(t *testing.T) {
 	for _, c := range []struct {
 		options postgres.Options

@@ -110,7 +110,7 @@ var kinds = []Kind{
 	kind("machines", "rollback", "programs are stopped in turn, and started in an earlier version",
 		"deployment that is undone", Rollback{}).
 		causes("upgrade", "stop").splitsInto("stop"),
-	kind("machines", "buggify", "nodes take rare code paths that they offer with Env.Buggify", "small batch, early timer", Buggify{}).
+	kind("machines", "buggify", "code takes the rare paths or faults that it offers with Env.Buggify or buggify.Offer", "small batch, early timer", Buggify{}).
 		harmless(),
 	kind("clocks", "clockjump", "a wall clock jumps, and later jumps back", "bad NTP step", ClockJump{}),
 	kind("clocks", "clockstep", "a wall clock is stepped by seconds or by up to a year, and stays so",

@@ -43,9 +43,9 @@ type Slow struct {
 }
 
 // Buggify makes [sim.Env.Buggify] return true in all nodes, at this rate, for
-// one name. The rates of several faults are added.
+// one name, and likewise Offer of package buggify. The rates of several faults are added.
 type Buggify struct {
-	Name string      `json:"name" doc:"name given to Env.Buggify"`
+	Name string      `json:"name" doc:"name given to Env.Buggify or buggify.Offer"`
 	Rate choice.Rate `json:"rate" doc:"share of calls that return true"`
 }
 

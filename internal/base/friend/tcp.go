@@ -74,4 +74,5 @@ type Packet struct {
 	Seq           uint64
 	SYN, ACK, RST bool
 	Datagram      []byte // its data, if it is one
+	Data          []byte // that of a segment to or from a database; nil for others
 }

@@ -177,11 +177,16 @@ func (k *Kernel) access(c *Call) (uintptr, syscall.Errno) {
 	if c.Number == numberFaccessat2 {
 		flags = c.Int(3)
 	}
+	path := c.String(1)
+	errno, offered := k.offer(path)
+	if offered {
+		return 0, errno
+	}
 	if p := &k.process; flags&atEffective == 0 {
 		defer func(user, group identity) { p.user, p.group = user, group }(p.user, p.group)
 		p.user.effective, p.group.effective = p.user.real, p.group.real
 	}
-	node, errno := k.named(c.Int(0), c.String(1), flags&^atEffective)
+	node, errno := k.named(c.Int(0), path, flags&^atEffective)
 	if errno != 0 {
 		return 0, errno
 	}

@@ -9,8 +9,8 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/guest/pgwire"
 	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/models"
 	"seedbed.example/network"
@@ -68,7 +68,7 @@ func (t *actionTeller) text(a *steps.Action) string {
 	case steps.Refuses:
 		return fmt.Sprintf("%s refuses a connection from %s: nothing listens on port %d", node, t.name(a.Peer), a.Port)
 	case steps.Misses:
-		return fmt.Sprintf("%s from %s to %s is %s", cargoOf(a), node, t.name(a.Peer), mishapOf(a))
+		return fmt.Sprintf("%s from %s to %s is %s", t.cargoOf(a), node, t.name(a.Peer), mishapOf(a))
 	case steps.IsSignaled:
 		return node + " " + a.Text
 	}
@@ -156,11 +156,13 @@ func (t *actionTeller) sent(a *steps.Action) string {
 }
 
 // cargoOf names a segment by what it carries.
-func cargoOf(a *steps.Action) string {
+func (r *run) cargoOf(a *steps.Action) string {
 	m := a.Carried
 	switch {
 	case a.Port != 0:
 		return fmt.Sprintf("an attempt to connect to port %d", a.Port)
+	case m == nil && a.Text != "":
+		return "a packet with " + r.statementOrAnswer(a.Node, a.Text)
 	case m == nil:
 		return "a packet"
 	case m.Exchange.Request == nil, m.Exchange.Request == m:
@@ -169,24 +171,34 @@ func cargoOf(a *steps.Action) string {
 	return "a packet with the answer to " + m.Exchange.Request.Title
 }
 
-// lostIn names what a node does not receive in the event of a reset. It returns "" if only its size is known.
-func (r *run) lostIn(reset *sim.TraceEvent) string {
-	world := friend.Of(r.result.World)
-	carried := world.Requests().CarriedBy(reset.Cause)
-	m, _ := pgwire.Cut(world.LostData(reset.ID))
-	switch {
-	case carried != nil:
-		return cargoOf(&steps.Action{Carried: carried})
-	case m == nil:
-	case world.Database(int(r.event(reset.Cause).Node)) != nil:
-		return "the answer"
-	case world.Database(int(reset.Node)) == nil:
-	case m.Type() == 'Q':
-		return "`" + redact.Text(pgwire.OneLine(m.Fields().Text())) + "`"
-	case m.Type() == 'P', m.Type() == 'B':
-		return "a prepared statement"
+// statementOrAnswer names a statement that a node sends, or the answer to it if the node is a database.
+func (r *run) statementOrAnswer(sender sim.NodeID, sql string) string {
+	cutter := selection.Cutter{Focus: focusOf(r)}
+	text := "`" + cutter.CutSQL(redact.Text(sql), valueWidth) + "`"
+	if friend.Of(r.result.World).Database(int(sender)) != nil {
+		return "the answer to " + text
 	}
-	return ""
+	return text
+}
+
+// lostIn names what a node does not receive in the event of a reset. It returns "" if only its size is known.
+func (fr *frame) lostIn(reset *sim.TraceEvent) string {
+	world := friend.Of(fr.result.World)
+	if reset.Cause == 0 {
+		return ""
+	}
+	carried := world.Requests().CarriedBy(reset.Cause)
+	if carried != nil {
+		return fr.cargoOf(&steps.Action{Carried: carried})
+	}
+	if fr.inTransit == nil {
+		fr.inTransit = steps.StatementsInTransit(fr.result.World)
+	}
+	sql := fr.inTransit[reset.Cause]
+	if sql == "" {
+		return ""
+	}
+	return fr.statementOrAnswer(fr.event(reset.Cause).Node, sql)
 }
 
 func mishapOf(a *steps.Action) string {

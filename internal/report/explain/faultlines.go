@@ -20,10 +20,11 @@ type faultLine struct {
 	Line
 	after uint64        // the event that it follows or describes
 	ended time.Duration // when it was over, or else the time of the violation
+	vital bool          // it is the only line of a fault of the plan, or says that data is lost
 }
 
 func (fr *frame) newLine(e *sim.TraceEvent, text string) *faultLine {
-	l := &faultLine{Line{At: e.At, Text: text, Event: e.ID}, e.ID, e.At}
+	l := &faultLine{Line: Line{At: e.At, Text: text, Event: e.ID}, after: e.ID, ended: e.At}
 	fr.lineOf[e.ID] = &l.Line
 	return l
 }
@@ -56,9 +57,23 @@ func (fr *frame) addEffects() {
 			l.ended, fr.lineOf[e.ID] = e.At, &l.Line
 		default:
 			previous, latest[text], times[text] = text, fr.newLine(e, text), 1
-			fr.effectLines = append(fr.effectLines, latest[text])
+			fr.addEffect(e, latest[text])
 		}
 	}
+}
+
+func (fr *frame) addEffect(e *sim.TraceEvent, l *faultLine) {
+	if isBriefPause(e) {
+		fr.pauseLines = append(fr.pauseLines, l)
+		return
+	}
+	l.vital = e.Name == "recovery" || e.Name == "dbcommit" // a database has lost commits, or the answer to one
+	fr.effectLines = append(fr.effectLines, l)
+}
+
+// isBriefPause reports whether the event of a fault is the pause of a goroutine or a thread.
+func isBriefPause(e *sim.TraceEvent) bool {
+	return e.Detail == "" && !slices.Contains(changesOfNodes, e.Name)
 }
 
 // changesOfNodes are the names of the events in which a fault changes how a node runs. Its own line says more.
@@ -72,7 +87,9 @@ func (fr *frame) effectText(e *sim.TraceEvent) string {
 		return fmt.Sprintf("%s does not receive %s from %s: their connection is reset", fr.name(e.Node), fr.lostIn(e), sender)
 	case slices.Contains(pointed, e.Name), e.Name == friend.Stale:
 		return fr.name(e.Node) + " " + e.Detail
-	case e.Detail == "" && !slices.Contains(changesOfNodes, e.Name): // a pause of a goroutine or thread
+	case e.Name == "buggify" && isService(fr.run): // a node has it in the step of its handler
+		return fmt.Sprintf("%s gets the fault that it offers: %q", fr.name(e.Node), e.Detail)
+	case isBriefPause(e):
 		return fr.name(e.Node) + ": " + e.Name
 	}
 	return ""
@@ -89,6 +106,9 @@ func (fr *frame) addFault(f *fault) {
 			continue
 		}
 		fr.lineOf[f.began.ID] = l
+		for _, effect := range fr.effectLines {
+			effect.vital = effect.vital || &effect.Line == l
+		}
 		if f.aim != "" {
 			l.Text = withRemark(l.Text, f.aim)
 		}
@@ -133,13 +153,27 @@ func (fr *frame) healLines() []*faultLine {
 	return []*faultLine{fr.newLine(&fr.heal, fr.heal.Detail)}
 }
 
-// latestFaults returns the lines that have a mark or were over last, and the number of the others.
-func latestFaults(lines []*faultLine) (kept []*faultLine, omitted int) {
-	slices.SortStableFunc(lines, func(a, b *faultLine) int { return cmp.Compare(a.ended, b.ended) })
+// latestFaults returns the lines that have a mark, and as many others as there is room for: the vital ones, and then those
+// that were over last. It also returns the number of the rest.
+func latestFaults(lines []*faultLine, room int) (kept []*faultLine, omitted int) {
+	slices.SortStableFunc(lines, func(a, b *faultLine) int {
+		return cmp.Or(compareBools(a.vital, b.vital), cmp.Compare(a.ended, b.ended))
+	})
 	for i, l := range lines {
-		if l.Mark != "" || i >= len(lines)-maxFaults {
+		if l.Mark != "" || i >= len(lines)-room {
 			kept = append(kept, l)
 		}
 	}
 	return kept, len(lines) - len(kept)
+}
+
+// compareBools puts false first.
+func compareBools(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case b:
+		return -1
+	}
+	return 1
 }

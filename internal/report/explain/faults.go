@@ -113,6 +113,9 @@ func (f *fault) effectsAmong(r *run, events []*sim.TraceEvent) (effects []*sim.T
 			caused = e.Name == kind && atOnce && slices.Contains(nodes, e.Node)
 		case "newaddress": // the server may come back after the fault has ended
 			caused = e.Name == kind && e.ID > f.after && slices.Contains(nodes, e.Node)
+		case "buggify":
+			offered, _ := f.entry.Fault.(faults.Buggify)
+			caused = isService(r) && e.Name == kind && e.Detail == offered.Name && during
 		case "powerloss":
 			caused = e.Kind == sim.CrashEvent && during
 		default:

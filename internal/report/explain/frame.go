@@ -18,6 +18,9 @@ type frame struct {
 	lineOf   map[uint64]*Line // the line that tells an event, in the story or below
 
 	faultLines, effectLines []*faultLine
+	pauseLines              []*faultLine // of goroutines and threads, which the seed makes without any fault
+
+	inTransit map[uint64]string // see [steps.StatementsInTransit]; nil until it is needed
 }
 
 // addFrame adds to a story the settings and the faults of its run, and what the neighbors have shown about them.
@@ -49,17 +52,31 @@ func (fr *frame) index(lines []Line) {
 
 // chosen returns the lines for which there is room, in the order of time, and counts the others.
 func (fr *frame) chosen() []*faultLine {
-	faults, omitted := latestFaults(fr.faultLines)
+	faults, omitted := latestFaults(fr.faultLines, maxFaults)
 	fr.story.Omitted += omitted
-	effects, omitted := latestFaults(fr.effectLines)
+	effects, omitted := latestFaults(fr.effectLines, maxFaults)
 	if omitted > 0 {
-		fr.story.LeftOut = append(fr.story.LeftOut, prose.Count(omitted, "earlier effect")+" of faults")
+		fr.story.LeftOut = append(fr.story.LeftOut, prose.Count(omitted, "other effect")+" of faults")
 	}
-	lines := slices.Concat(fr.settingLines(), faults, effects, fr.healLines(), fr.actionLines())
+	pauses, omitted := latestFaults(fr.pauseLines, fr.roomForPauses())
+	if omitted > 0 {
+		fr.story.LeftOut = append(fr.story.LeftOut, prose.LargeCount(omitted, "brief pause")+" of goroutines")
+	}
+	lines := slices.Concat(fr.settingLines(), faults, effects, pauses, fr.healLines(), fr.actionLines())
 	slices.SortStableFunc(lines, func(a, b *faultLine) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.after, b.after))
 	})
 	return lines
+}
+
+// roomForPauses returns how many pauses of goroutines get a line without having been tested. In a run that still takes them
+// from its seed they are everywhere, and the last ones are no more telling than any others.
+func (fr *frame) roomForPauses() int {
+	shrunk := fr.result.Config.Choices.Benign && len(fr.pauseLines) <= maxFaults
+	if shrunk || len(fr.faultLines)+len(fr.effectLines) == 0 && len(fr.result.Plan) == 0 {
+		return maxFaults
+	}
+	return 0
 }
 
 // actionLines has what a test that runs its world by itself has done.

@@ -31,6 +31,7 @@ func serviceStory(r *run, neighbors []Neighbor) *Explanation {
 		}
 	}
 	service, focus := serviceOf(r.result, r.to), focusOf(r)
+	r.focusOnAssertion(focus, service)
 	shown := selection.Service(service, focus, passing)
 	teller := &actionTeller{r, diskTeller{&selection.Cutter{Focus: focus}, selection.DamagedFiles(service.Actions)}}
 	for _, a := range shown.Actions { // the cutter must have seen all texts to keep what differs

@@ -20,7 +20,7 @@ var namesAndValues = regexp.MustCompile(`"([^"]{1,80})"|= ([\w.-]+)|([\w.-]*\d[\
 
 // focusOf returns what the violation of a run is about.
 func focusOf(r *run) *selection.Focus {
-	f := &selection.Focus{Asserter: r.asserter(), Load: r.missedObjective(), Evidence: make(map[uint64]bool)}
+	f := &selection.Focus{Asserter: r.asserter(), Load: r.missedObjective(), Evidence: make(map[uint64]bool), Calm: healOf(r.result).At}
 	if r.violation == nil || r.stalled() {
 		return f
 	}
@@ -34,8 +34,14 @@ func focusOf(r *run) *selection.Focus {
 			message += c.Describe(&c.Operations[i]) + "\n"
 		}
 	}
+	r.addValues(f, message)
+	return f
+}
+
+// addValues adds the names and values in a text to a focus.
+func (r *run) addValues(f *selection.Focus, text string) {
 	w := r.result.World
-	for _, match := range namesAndValues.FindAllStringSubmatch(message, 16) {
+	for _, match := range namesAndValues.FindAllStringSubmatch(text, 16) {
 		value := strings.TrimRight(cmp.Or(match[1:]...), ".")
 		_, err := time.ParseDuration(value)
 		isTime := err == nil
@@ -46,7 +52,36 @@ func focusOf(r *run) *selection.Focus {
 			f.Values = append(f.Values, value)
 		}
 	}
-	return f
+}
+
+// focusOnAssertion adds the names in the request whose handler has broken an assertion. The message of that has none.
+func (r *run) focusOnAssertion(f *selection.Focus, service *steps.Service) {
+	if f.Subject != "" || f.Asserter == 0 || r.violation.Checker != "always" && r.violation.Checker != "never" {
+		return
+	}
+	for _, a := range slices.Backward(service.Actions) {
+		if a.Kind != steps.Asks || a.Peer != f.Asserter || !a.Exchange.Received || a.At != r.detected.At {
+			continue
+		}
+		names := &selection.Focus{}
+		r.addValues(names, strings.NewReplacer(`"`, " ", "= ", " ").Replace(a.Exchange.Asked.Title+" "+a.Exchange.Asked.Body))
+		// What nearly all requests have, such as a version or an amount, names nothing.
+		for _, value := range names.Values {
+			if isDistinctive(value, a, service) {
+				f.Subject = cmp.Or(f.Subject, value)
+				f.Values = append(f.Values, value)
+			}
+		}
+		return
+	}
+}
+
+// isDistinctive reports whether some of the other requests to the same node lack a value.
+func isDistinctive(value string, request *steps.Action, service *steps.Service) bool {
+	return slices.ContainsFunc(service.Actions, func(a *steps.Action) bool {
+		alike := a.Kind == steps.Asks && a.Peer == request.Peer && a.Exchange.Safe == request.Exchange.Safe
+		return alike && !strings.Contains(a.Content(), value)
+	})
 }
 
 // violatingAction returns what the node that has detected the violation has done or got in that moment. It is nil for

@@ -86,6 +86,9 @@ func EventOfFault(r *scenarios.Result, entry faults.Entry) uint64 {
 
 // EventOfChoice returns the [Neighbor.Event] for a choice of a recorded run.
 func EventOfChoice(r *scenarios.Result, key choice.Key) uint64 {
+	if key.Domain == "buggify" && r.World.HasMachines() {
+		return friend.Of(r.World).EventOfOffer(key)
+	}
 	from, to, kind, ok := messageOf(key)
 	if !ok {
 		return 0

@@ -3,6 +3,7 @@ package selection
 import (
 	"regexp"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -15,6 +16,7 @@ type Focus struct {
 	Values   []string        // other names and values in its message
 	Evidence map[uint64]bool // the operations that prove it, by history.Operation.Invoked
 	Asserter sim.NodeID      // whose panic or assertion it is, or 0
+	Calm     time.Duration   // when the faults have ended, or 0
 	Load     bool            // it is about how many requests succeed, and no single one matters
 }
 

@@ -36,9 +36,9 @@ func Service(failing *steps.Service, focus *Focus, passing []*steps.Service) *Sh
 		}
 	}
 	actions := slices.DeleteFunc(slices.Clone(failing.Actions), func(a *steps.Action) bool { return !distinct[a] })
-	candidates := actions
+	candidates := withoutAsides(actions, focus)
 	if focus.Load {
-		candidates = slices.DeleteFunc(slices.Clone(actions), func(a *steps.Action) bool { return a.Task.OfClient || !isLandmark(a) })
+		candidates = slices.DeleteFunc(candidates, func(a *steps.Action) bool { return a.Task.OfClient || !isLandmark(a) })
 	}
 	chosen := chooseActions(candidates, weigh(candidates, focus, passing))
 	for _, a := range actions {

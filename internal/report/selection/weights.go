@@ -60,6 +60,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 	}
 	thinOut(actions, shapes, relevance, weights)
 	weighLastWords(actions, focus.Asserter, weights)
+	foldStarts(actions, weights)
 	return weights
 }
 

@@ -53,7 +53,7 @@ const (
 	Prints                 // Text
 	Sends                  // Write; or Text and Lost, for a datagram or a message of a node
 	Refuses                // Port
-	Misses                 // a segment does not reach the Peer in time: Lost or Delay, and Carried or Port
+	Misses                 // a segment does not reach the Peer in time: Lost or Delay, and Carried, Port or the Text of SQL
 	Starts                 // Text is its new version, or ""
 	IsSignaled             // Text
 	Exits                  // Text

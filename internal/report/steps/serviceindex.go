@@ -22,9 +22,12 @@ type serviceIndex struct {
 	writes     map[uint64][]*requests.Write // by the event before
 	waitsAfter map[uint64][]*vfs.Wait       // likewise
 	fates      map[uint64]*sim.TraceEvent   // the first delivery or drop of each send
+	inReset    map[uint64]bool              // sends whose segment a fault has replaced by a reset
+	heard      map[uint64]bool              // turns in which a database has noted a statement
 	halting    map[uint64]bool              // turns in which a node halts
 	struck     map[uint64]bool              // events after which a fault meets the operation that it has waited for
 	missing    map[uint64][]*sim.TraceEvent // looks for files that don't exist, by the event before; Detail is the path
+	inTransit  map[uint64]string            // see [StatementsInTransit]
 	deliveries deliveries
 }
 
@@ -44,6 +47,7 @@ func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
 		writes: make(map[uint64][]*requests.Write), waitsAfter: make(map[uint64][]*vfs.Wait),
 		fates: make(map[uint64]*sim.TraceEvent), halting: make(map[uint64]bool),
 		struck: make(map[uint64]bool), missing: make(map[uint64][]*sim.TraceEvent), deliveries: deliveriesOf(w),
+		inTransit: StatementsInTransit(w), inReset: make(map[uint64]bool), heard: make(map[uint64]bool),
 	}
 	world := friend.Of(w)
 	for _, recorded := range world.Requests().Exchanges() {
@@ -76,6 +80,9 @@ func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
 		if e.Kind == sim.FaultEvent {
 			x.struck[world.Injection(e.ID).After] = true
 		}
+		if e.Kind == sim.FaultEvent && e.Name == "reset" {
+			x.inReset[e.Cause] = true
+		}
 		if e.Kind == sim.HaltEvent {
 			x.halting[e.Cause] = true
 		}
@@ -91,6 +98,7 @@ func (x *serviceIndex) addStatements(transactions []*friend.Transaction) {
 			a.Node, a.Peer = a.Peer, a.Node // the event is one of the database
 			a.Statement, a.Transaction = &t.Statements[i], t
 			x.statements[id] = a
+			x.heard[x.events[id-1].Cause] = true
 		}
 	}
 }

@@ -63,6 +63,7 @@ func ReadService(w *sim.World, origin, until time.Duration) *Service {
 			r.readAfter(e)
 		}
 	}
+	r.service.gatherStarts()
 	return &r.service
 }
 
@@ -307,14 +308,18 @@ func (r *serviceReader) readSend(e *sim.TraceEvent) {
 		a.Text = e.Name + " " + e.Detail
 	case p.RST && r.opens(e.Cause):
 		a.Kind, a.Port = Refuses, p.From.Port()
+	case p.RST && r.refusesStatement(e):
+		statement := r.events[e.Cause-1].Cause
+		a.Kind, a.Node, a.Peer = Misses, a.Peer, a.Node
+		a.Text, a.Lost = r.inTransit[statement], "the database has closed that connection"
 	case p.RST, r.deliveries.needless(p, e.ID):
 		return
 	case p.Datagram != nil:
 		a.Text, a.Port = string(p.Datagram), p.To.Port()
-	case a.Lost != "" && end.At > e.At && !p.SYN: // its receiver is down or resets it, which has a line of its own
-		return
+	case a.Lost != "" && end.At > e.At && !p.SYN && !r.asksDatabase(e.ID):
+		return // its receiver is down or resets it, which has a line of its own
 	case a.Lost != "" || e.Effect != "" && r.holdsUp(e, p):
-		a.Kind, a.Carried = Misses, world.Requests().CarriedBy(e.ID)
+		a.Kind, a.Carried, a.Text = Misses, world.Requests().CarriedBy(e.ID), r.inTransit[e.ID]
 		a.Delay = 0
 		if a.Lost == "" {
 			arrival := r.deliveries.first(p)
@@ -330,6 +335,27 @@ func (r *serviceReader) readSend(e *sim.TraceEvent) {
 		return
 	}
 	r.add(t, a)
+}
+
+// asksDatabase reports whether a send has a statement for a database, and no fault tells what has become of it.
+func (r *serviceReader) asksDatabase(send uint64) bool {
+	return r.inTransit[send] != "" && r.isDatabase(r.events[send-1].Peer.Node()) && !r.inReset[send]
+}
+
+// refusesStatement reports whether a reset is the answer of a database to a statement.
+func (r *serviceReader) refusesStatement(reset *sim.TraceEvent) bool {
+	if reset.Cause == 0 {
+		return false
+	}
+	delivery := &r.events[reset.Cause-1]
+	if delivery.Kind != sim.DeliverEvent || !r.asksDatabase(delivery.Cause) {
+		return false
+	}
+	// A statement that was carried out may be sent again because its acknowledgment was lost.
+	world := friend.Of(r.world)
+	statement := world.Packet(delivery.Cause)
+	answers := world.Packet(reset.ID).To == statement.From
+	return answers && !r.deliveries.needless(statement, delivery.ID) && !r.heard[delivery.ID]
 }
 
 // holdsUp reports whether a segment is the first to make the receiver wait for its data.
