@@ -16,9 +16,9 @@ import (
 // values and at least as much time, but without faults. Otherwise the seed gets an ordinary run, unless the
 // failure is one that no control can excuse.
 
-// settleWithControl is settleBuilds, and checks a failure against its control. It changes config to that of the result.
+// settleWithControl is settleOffers, and checks a failure against its control. It changes config to that of the result.
 func (s *Scenario) settleWithControl(ctx context.Context, config *Config, around surroundings.Run) (*Result, surroundings.Run, error) {
-	result, built, err := s.settleBuilds(ctx, *config, around)
+	result, built, err := s.settleOffers(ctx, *config, around)
 	if err != nil || config.Plan != nil || result.Verdict == checkers.Holds || isInexcusable(result) {
 		return result, built, err
 	}
@@ -30,7 +30,7 @@ func (s *Scenario) settleWithControl(ctx context.Context, config *Config, around
 	controlConfig, calm := *config, around
 	controlConfig.Plan, controlConfig.Record, controlConfig.Decisions, controlConfig.Sweep = plan, false, nil, 0
 	calm.Control = true
-	control, _, err := s.settleBuilds(ctx, controlConfig, calm)
+	control, _, err := s.settleSkips(ctx, controlConfig, calm)
 	if err != nil {
 		return nil, built, err
 	}
@@ -39,7 +39,7 @@ func (s *Scenario) settleWithControl(ctx context.Context, config *Config, around
 	switch {
 	case excused:
 		config.SearchVersion = 1
-		result, built, err = s.settleBuilds(ctx, *config, around)
+		result, built, err = s.settleSkips(ctx, *config, around)
 		if err == nil {
 			result.evidence.Omit(unasked + ", with which the test fails even without a fault")
 			result.excuse = fmt.Sprintf("seed %d has not had %s. %s", config.Seed, unasked, account)
@@ -52,7 +52,7 @@ func (s *Scenario) settleWithControl(ctx context.Context, config *Config, around
 		return result, built, nil
 	default: // the control is the simpler failure
 		config.Plan = plan
-		return s.settleBuilds(ctx, *config, around)
+		return s.settleSkips(ctx, *config, around)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -58,6 +59,15 @@ func (p *planner) tornWrites() faults.Plan {
 		plan = append(plan, faults.Entry{At: p.during(0, 80), Fault: crash})
 	}
 	return append(plan, p.restart(server, p.during(99, 99))...)
+}
+
+// tornOwnFiles is tornWrites for a service that has no database to store for it. A search of 100 seeds needs a dozen such runs
+// not to miss a torn tail.
+func (p *planner) tornOwnFiles() faults.Plan {
+	if len(p.shape.Databases) > 0 || slices.ContainsFunc(p.world.Servers(), friend.Of(p.world).Stock) {
+		return nil
+	}
+	return p.tornWrites()
 }
 
 // interruptedSaves ends a server between the steps in which it replaces a file. They take no time, so a timed fault never

@@ -157,7 +157,7 @@ func (r *run) looping() *Replicas {
 func (r *run) judgeLoop() {
 	w, replicas := r.world, r.looping()
 	s := replicas.looping
-	stalled := !r.catchingUp && !w.ClientsFinished() && w.History().Len() > 0 && r.lastAnswer() < s.restored
+	stalled := !r.catchingUp && !r.clientsFinished() && w.History().Len() > 0 && r.lastAnswer() < s.restored
 	if !s.lagged && !stalled { // it may get the whole state regularly
 		replicas.looping, s.restores = nil, 0
 		return

@@ -112,6 +112,9 @@ func (r *run) runOvertime() bool {
 	}
 
 	if budget == 0 {
+		if friend.Of(w).Surroundings().Control && r.isHasty() && r.isService() { // nothing happens but that time passes
+			r.skipUntil(end)
+		}
 		w.RunUntil(end)
 	}
 	for limit := r.cost() + budget; w.Now() < end && r.cost() < limit && !r.over(); {

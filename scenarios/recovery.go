@@ -48,7 +48,7 @@ func (r *run) recover() {
 	if !finished && !r.over() {
 		since := max(s.Span, progress())
 		who, report := "clients", ""
-		if r.world.ClientsFinished() {
+		if r.clientsFinished() {
 			who = "servers"
 		}
 		w.CatchPanic("the status of servers", func() { report = waiting(w) })
@@ -68,7 +68,7 @@ func (r *run) recover() {
 
 // missing returns what [Setup.Missing] says, as the end of a sentence, or "".
 func (r *run) missing() (text string) {
-	if r.setup.Missing == nil || !r.world.ClientsFinished() {
+	if r.setup.Missing == nil || !r.clientsFinished() {
 		return ""
 	}
 	r.world.CatchPanic("Setup.Missing", func() { text = strings.TrimSpace(r.setup.Missing()) })
@@ -87,7 +87,7 @@ func (r *run) recordUnfinished(when, missing, details string) {
 	}
 	var clients []string
 	for _, id := range w.Clients() {
-		if !w.Finished(id) {
+		if !w.Finished(id) && id != r.rest.waiter {
 			clients = append(clients, w.Name(id))
 		}
 	}
@@ -143,7 +143,7 @@ func (r *run) lastAnswer() (last time.Duration) {
 
 // done reports whether all clients have finished, and then the servers.
 func (r *run) done() bool {
-	return r.world.ClientsFinished() && (r.setup.Done == nil || r.setup.Done())
+	return r.clientsFinished() && (r.setup.Done == nil || r.setup.Done())
 }
 
 // waiting describes the clients that have not finished, a line for each call that they

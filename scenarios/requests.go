@@ -52,6 +52,9 @@ func (friendClient) For(c *Client) friendClient { return friendClient{c} }
 // Clients returns how many clients the workload has.
 func (c friendClient) Clients() int { return c.workload.Clients }
 
+// OfCurrentSearch reports whether the run may differ from those of earlier releases: see [Config.SearchVersion].
+func (c friendClient) OfCurrentSearch() bool { return c.workload.run.currentSearch }
+
 // Patience returns how long the system may take for an answer after the faults.
 func (c friendClient) Patience() time.Duration { return c.workload.run.patience() }
 

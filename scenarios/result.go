@@ -45,9 +45,12 @@ type Result struct {
 	evidence   evidence.Evidence
 	span       time.Duration // of the fault phase
 	overtime   overtime
-	ownSizes   sizes  // see [friendResult.OwnSizes]
-	excuse     string // see [friendResult.Excuse]
-	repeats    bool   // the run repeats one that has failed
+	rest       rest
+	skipped    time.Duration // see [friendResult.Skipped]
+	ofService  bool          // see [friendResult.IsService]
+	ownSizes   sizes         // see [friendResult.OwnSizes]
+	excuse     string        // see [friendResult.Excuse]
+	repeats    bool          // the run repeats one that has failed
 
 	listed, planned *Result // see [friendResult.Pair]
 	unlisted        string  // see [friendResult.Unlisted]

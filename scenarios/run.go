@@ -54,6 +54,9 @@ func (s *Scenario) runOnce(ctx context.Context, config Config, around surroundin
 	if err := r.world.NoMachines(); err != nil { // a client was the first to need one
 		return nil, err
 	}
+	if err := misuse(r.world.Violations()); err != nil {
+		return nil, err
+	}
 	// A violation stands even if the run was interrupted, but any other verdict needs the whole run.
 	if err := ctx.Err(); err != nil && result.Verdict != checkers.Violated {
 		return nil, err
@@ -98,6 +101,7 @@ func (r *run) leaveViolation(result *Result) {
 // newRun returns a run with an empty world.
 func (s *Scenario) newRun(ctx context.Context, config *Config, around surroundings.Run) *run {
 	r := &run{scenario: s, drawsPlan: config.Plan == nil, stopsEarly: config.Plan == nil && config.EventLimit == 0}
+	r.currentSearch = config.SearchVersion == 0
 	r.model, _ = models.Find(s.Model)
 	r.source, r.overridden, r.open = config.source()
 	if r.overridden == nil {
@@ -157,6 +161,7 @@ func (r *run) prepare(result *Result) error {
 	if err != nil {
 		return err
 	}
+	result.Plan = r.withOffers(result.Plan)
 	if config.reactsByType() {
 		result.Plan = reactingByType(result.Plan)
 	}
@@ -195,6 +200,9 @@ func (r *run) runPhases(plan faults.Plan) (complete bool) {
 	if !r.awaitReady() {
 		return len(w.Violations()) > 0
 	}
+	if r.lacksOffers() { // the run will be made again, with those
+		return false
+	}
 	survived := r.beginFaults(plan) && r.runFaults()
 	if !survived {
 		return true
@@ -202,6 +210,7 @@ func (r *run) runPhases(plan faults.Plan) (complete bool) {
 	r.dismissOperator()
 	r.recover()
 	r.catchUp()
+	r.comeToRest()
 	if w.Context().Err() != nil || r.gaveUp != "" {
 		return false
 	}
@@ -219,6 +228,8 @@ func (r *run) summarize(result *Result) {
 	result.Model = r.model
 	result.span = r.setup.Span
 	result.overtime = r.overtime
+	result.rest, result.skipped = r.rest, r.skipped
+	result.ofService = r.isService()
 	result.Places = r.places()
 	result.overridden = r.overridden
 
@@ -264,6 +275,8 @@ type run struct {
 	origin    time.Duration // when the fault phase began. From then on, setup.Span is the time at which it ends
 	operator  operator
 	overtime  overtime
+	rest      rest
+	skipped   time.Duration // see skip
 
 	steps   *steplist.List // see [Config.Steps]
 	ownSpan time.Duration  // of the setup, before a parameter has replaced it
@@ -283,12 +296,13 @@ type run struct {
 
 	review review // of its violation, or nil
 
-	drawsPlan   bool   // none was given
-	wantsFaults bool   // its own Setup does
-	checked     bool   // Setup.Check has been called
-	catchingUp  bool   // the clients have finished, and the run waits for Setup.CatchUp
-	stopsEarly  bool   // the run is one of a search, and no saved one
-	gaveUp      string // why it was ended early, without a verdict
+	currentSearch bool   // see [Config.SearchVersion]
+	drawsPlan     bool   // none was given
+	wantsFaults   bool   // its own Setup does
+	checked       bool   // Setup.Check has been called
+	catchingUp    bool   // the clients have finished, and the run waits for Setup.CatchUp
+	stopsEarly    bool   // the run is one of a search, and no saved one
+	gaveUp        string // why it was ended early, without a verdict
 }
 
 // delaysEnd returns when the last messages arrive that faults have delayed. They may be late, but not by hours.

@@ -45,6 +45,11 @@ type Setup struct {
 	Bound   time.Duration // how long after it clients may wait for an answer; default 30 s
 	Core    int           // how many servers, at least, are healed at its end; default a majority
 
+	// Rest is how long most runs go on when the clients have finished, before Check is called. Retries, leases and jobs
+	// come due in it, which may do something for the second time. Machines skip most of that time, so it costs little.
+	// The default is 15 minutes for a service, and none for other worlds. A negative value means none.
+	Rest time.Duration
+
 	// Limits for faults that overlap, for systems that promise nothing beyond them.
 	MaxDown   int           // servers that may be down, paused or partitioned from the others; default all
 	MaxDrift  int           // drift of a server's clocks, fast or slow, in parts per million; default 100,000

@@ -33,13 +33,26 @@ var setupStyles = [32]func(*planner) faults.Plan{
 	7: (*planner).interruptedSaves, 8: (*planner).interruptedSaves, 9: (*planner).interruptedSaves,
 }
 
+// serviceStyles has the styles for further answers, which only services get, and only in the current search.
+var serviceStyles = [len(setupStyles)]func(*planner) faults.Plan{
+	10: (*planner).tornOwnFiles, 11: (*planner).tornOwnFiles, 12: (*planner).tornOwnFiles,
+	13: (*planner).backlog, 14: (*planner).backlog, 15: (*planner).backlog,
+	16: (*planner).interruptedJobs, 17: (*planner).interruptedJobs, 18: (*planner).interruptedJobs,
+	19: (*planner).interruptedJobs, 20: (*planner).interruptedJobs,
+	21: (*planner).slowCommits, 22: (*planner).slowCommits,
+}
+
 // drawSetupStyle returns the plan of the run, or nil if the profile is to draw it.
 func (r *run) drawSetupStyle(config *Config, profile faults.Profile, shape faults.Shape) faults.Plan {
 	if profile.ID != "mix" || !shape.Machines || config.SearchVersion == 1 || config.Choices.IsPCT() {
 		return nil
 	}
 	draw := choice.NewStream(r.source, "plan", "setup style")
-	style := setupStyles[draw.N(uint64(len(setupStyles)))]
+	answer := draw.N(uint64(len(setupStyles)))
+	style := setupStyles[answer]
+	if style == nil && r.currentSearch && r.setup.Workload.Store == nil && r.isService() {
+		style = serviceStyles[answer]
+	}
 	if style == nil {
 		return nil
 	}

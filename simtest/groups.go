@@ -52,6 +52,7 @@ func (p *property) failGroups(t *testing.T, r *explore.Report) {
 // failSeed reports a failure of a hunt in the subtest of its seed. Runs says how many it stands for, or is "".
 func (p *property) failSeed(t *testing.T, found store.Failure, failure triage.Failure, runs string) {
 	t.Helper()
+	failure.AfterRuns = found.AfterRuns
 	command := p.commandFor(found.Seed, found.AfterRuns)
 	what := fmt.Sprintf("seed %d failed (run %d)", found.Seed, found.AfterRuns)
 	if runs != "" {

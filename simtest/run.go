@@ -94,7 +94,7 @@ func (p *property) configure(o Options, seeds Seeds) error {
 		return err
 	}
 	settings.config.Mixed = true
-	p.settings, p.wantsFaults = settings, o.wantFaults()
+	p.settings, p.seeds, p.wantsFaults = settings, seeds, o.wantFaults()
 	return nil
 }
 
@@ -142,6 +142,7 @@ type property struct {
 	test        string                    // its full name
 	scenario    *scenarios.Scenario
 	settings    settings
+	seeds       Seeds          // that the test has asked for; 0 for a fuzz test or a property of rapid
 	served      string         // see nextRun
 	fileCommand string         // that runs the saved failure which is being reported, or ""
 	wantsFaults bool           // its options do

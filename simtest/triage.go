@@ -96,6 +96,7 @@ func (p *property) triage(t testing.TB) triage.Triage {
 		how.Path, how.Unmeasured = nil, true
 	}
 	how.Shrink.Runs, how.Shrink.Workers = request.Runs, request.Workers
+	how.Shrink.Search = max(uint64(p.seeds), p.settings.seeds)
 	how.Shrink.KeepSymptom = p.settings.keepGoing
 	if p.served == "" { // a fuzz test has no worker processes
 		how.Shrink.Process = nil

@@ -25,7 +25,9 @@ func (t Thing) member(index string) (string, error) {
 func (l *workload) newBatch(t Thing) *record {
 	batch := &record{Thing: t}
 	for _, name := range t.Batch() {
-		batch.members = append(batch.members, l.newRecord(Thing{Name: name, Host: t.Host}))
+		member := l.newRecord(Thing{Name: name, Host: t.Host})
+		member.inBatch = true
+		batch.members = append(batch.members, member)
 	}
 	return batch
 }

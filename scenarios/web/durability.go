@@ -37,6 +37,7 @@ func (v *verifier) lasts(r *record) bool {
 	case err != nil:
 		return v.reportUnavailable(err)
 	case !wrong:
+		r.seen = &seen
 		v.countLasting(r, asked)
 	case v.excused(r): // a server has ended in the meantime
 		v.count("", evidence.ExcusedChanges)
@@ -82,18 +83,26 @@ func (v *verifier) countLasting(r *record, until time.Duration) {
 }
 
 func (v *verifier) reportLoss(r *record, seen sighting) bool {
-	change := "creation"
+	return v.reportWrong(durability, "lost "+r.lastChange(), r, r.wasAcknowledged(), seen)
+}
+
+func (r *record) lastChange() string {
 	if r.deleted {
-		change = "deletion"
+		return "deletion"
 	}
-	premise := fmt.Sprintf("the %s of %s was acknowledged at %v", change, r.label(), moment(r.last().ended))
+	return "creation"
+}
+
+// wasAcknowledged returns the premise of a loss.
+func (r *record) wasAcknowledged() string {
+	premise := fmt.Sprintf("the %s of %s was acknowledged at %v", r.lastChange(), r.label(), moment(r.last().ended))
 	switch {
 	case r.refusal != nil && !r.deleted:
 		premise += fmt.Sprint(", and a later request for it was refused with ", r.refusal.status)
 	case r.repetitions > 0:
 		premise += fmt.Sprintf(", and sent %d times in all", 1+r.repetitions)
 	}
-	return v.reportWrong(durability, "lost "+change, r, premise, seen)
+	return premise
 }
 
 // undeletable is the kind of the violation that canBeDeleted reports.

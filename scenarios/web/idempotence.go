@@ -4,12 +4,9 @@ package web
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
-	"maps"
 	"net/http"
 	"slices"
-	"strings"
 	"sync"
 
 	"seedbed.example/internal/base/evidence"
@@ -99,27 +96,67 @@ func (u *user) noteAttempt(r *record, c change) {
 
 // tookEffectOnce reports whether there is at most one thing for a creation that was repeated.
 func (v *verifier) tookEffectOnce(r *record) bool {
-	hasID := r.created && !v.usual.answers.doubts(r)
-	if r.repetitions == 0 || v.readsByID && !hasID {
+	return r.repetitions == 0 || !v.mustBeSingle(r) || v.hasNoDuplicate(r)
+}
+
+// isSingle is tookEffectOnce for a creation that was sent once, which the service may have repeated by itself. It asks
+// again only if an answer gives cause for that.
+func (v *verifier) isSingle(r *record) bool {
+	if r.repetitions > 0 || !v.mustBeSingle(r) {
 		return true
+	}
+	var answers []string
+	switch {
+	case v.consumes:
+		answers = v.deliveries()
+	case r.seen != nil:
+		answers = r.seen.answers
+	}
+	return !v.hasCopies(r, answers) || v.hasNoDuplicate(r)
+}
+
+// mustBeSingle reports whether a second copy of a thing would break a promise, and could be found.
+func (v *verifier) mustBeSingle(r *record) bool {
+	hasID := r.created && !v.usual.answers.doubts(r)
+	if !v.Idempotent || r.deleted || r.doubtful || r.inBatch || v.readsByID && !hasID {
+		return false
 	}
 	// A service that may forget a thing may also forget its key, whichever request has brought it.
-	whole := record{creation: change{began: r.creation.began, ended: r.lastRepetition}}
-	if v.excused(&whole) {
-		return true
+	whole := record{creation: change{began: r.creation.began, ended: max(r.creation.ended, r.lastRepetition)}}
+	return !v.excused(&whole)
+}
+
+// deliveries returns all answers of a list that consumes its things.
+func (l *workload) deliveries() (answers []string) {
+	for _, listing := range l.listings {
+		answers = append(answers, listing.text)
 	}
+	return answers
+}
+
+func (v *verifier) hasNoDuplicate(r *record) bool {
 	seen, twice, err := v.inquire(r, func() (sighting, bool, error) { return v.findDuplicate(r) })
 	switch {
 	case lacksID(err):
 	case err != nil:
 		return v.reportUnavailable(err)
 	case twice:
-		premise := fmt.Sprintf("the creation of %s was sent %d times and must take effect once", r.label(), 1+r.repetitions)
-		return v.reportWrong(idempotence, "duplicate", r, premise, seen)
-	case seen.there:
+		return v.reportWrong(idempotence, duplicate, r, r.mustTakeEffectOnce(), seen)
+	case seen.there && r.repetitions > 0:
 		v.count(idempotence, evidence.Repeated)
 	}
 	return true
+}
+
+// duplicate is the kind of the violations of idempotence.
+const duplicate = "duplicate"
+
+// mustTakeEffectOnce returns the premise of such a violation.
+func (r *record) mustTakeEffectOnce() string {
+	if r.repetitions == 0 {
+		return fmt.Sprintf("the creation of %s must take effect once", r.label())
+	}
+	return fmt.Sprintf("the creation of %s was sent %d times and must take effect once", r.label(), 1+r.repetitions)
 }
 
 func (v *verifier) findDuplicate(r *record) (seen sighting, found bool, err error) {
@@ -129,20 +166,21 @@ func (v *verifier) findDuplicate(r *record) (seen sighting, found bool, err erro
 	}
 	answers := seen.answers
 	if v.consumes {
-		answers = nil
-		for _, l := range v.listings {
-			answers = append(answers, l.text)
-		}
+		answers = v.deliveries()
 	}
 	mentions := countMentions(answers, r.Name)
 	if mentions > v.mentions {
-		seen.text = fmt.Sprintf("%d entries have %#q, where one creation gives %d", mentions, r.Name, v.mentions)
+		seen.text = v.describeCopies(r, mentions)
 		return seen, true, nil
 	}
 	if !v.readsByID {
 		return seen, false, nil
 	}
 	return v.findAlias(r, seen)
+}
+
+func (l *workload) describeCopies(r *record, entries int) string {
+	return fmt.Sprintf("%d entries have %#q, where one creation gives %d", entries, r.Name, l.mentions)
 }
 
 // findAlias looks for a second thing under an ID that a repetition has returned.
@@ -171,33 +209,3 @@ func (v *verifier) findAlias(r *record, first sighting) (seen sighting, found bo
 }
 
 func (t Thing) identity() string { return excerpt(cmp.Or(withoutHost(t.Location), t.Created)) }
-
-// countMentions returns how many entries of some answers have a name. In JSON those are the elements of arrays, which
-// leaves out a cursor or a query that is echoed.
-func countMentions(answers []string, name string) int {
-	elements, texts := 0, 0
-	for _, answer := range answers {
-		texts += strings.Count(answer, name)
-		if json.Valid([]byte(answer)) {
-			value, _ := parseJSON(answer)
-			elements += countElements(value, name)
-		}
-	}
-	return cmp.Or(elements, texts)
-}
-
-func countElements(value any, name string) (n int) {
-	switch value := value.(type) {
-	case map[string]any:
-		for _, key := range slices.Sorted(maps.Keys(value)) {
-			n += countElements(value[key], name)
-		}
-	case []any:
-		for _, e := range value {
-			if strings.Contains(fmt.Sprint(e), name) {
-				n += max(1, countElements(e, name)) // entries may be grouped
-			}
-		}
-	}
-	return n
-}

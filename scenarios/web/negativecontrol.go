@@ -6,11 +6,18 @@ import (
 	"strings"
 )
 
+// neverCreated is the name of a thing that no client creates.
+const neverCreated = "neveritem"
+
 // checkAbsence looks for a thing that was never created. If that succeeds, the test would not notice any loss.
 func (s *session) checkAbsence(first *record) error {
 	absent := *first
-	absent.Name = "neveritem"
-	if !strings.Contains(s.Want, "{name}") {
+	absent.Name = neverCreated
+	if strings.Contains(s.Want, "{name}") {
+		// An ID may be made from the name. Then a read that only repeats the ID would seem to find each thing.
+		absent.Created = strings.ReplaceAll(first.Created, first.Name, absent.Name)
+		absent.Location = strings.ReplaceAll(first.Location, first.Name, absent.Name)
+	} else {
 		absent.forgery = new(forgery)
 	}
 	seen, err := s.newView().find(&absent)

@@ -16,13 +16,14 @@ import (
 // A page says which part of a list a call is to get. Nil is the first one.
 type page struct {
 	number   int    // from 1
+	offset   int    // the number of entries of the pages before
 	previous string // the answer for the page before
 
 	// The request for the URL first is sent to link instead, unless that is nil.
 	first string
 	link  *url.URL
 
-	// The call says how it selects pages by using {page} or {page.FIELD}.
+	// The call says how it selects pages by using {page}, {offset} or {page.FIELD}.
 	numbered bool
 	cursor   string // the path of the field
 }
@@ -39,6 +40,15 @@ func (p *page) value(path string) string {
 	p.cursor = path
 	cursor, _ := field(p.previous, path) // the first page has none
 	return cursor
+}
+
+// offsetValue returns what replaces {offset}.
+func (p *page) offsetValue() string {
+	if p == nil {
+		return "0"
+	}
+	p.numbered = true
+	return strconv.Itoa(p.offset)
 }
 
 // aim returns the request for the page, if it gets that for the first one.
@@ -76,7 +86,7 @@ func (s *session) list(host string) (pages []string, err error) {
 	// Some lists never end: a feed has a next page for what is yet to come.
 	const mostBarren = 20
 	barren, most := 0, mostBarren*(1+len(s.attempted))
-	for p := (&page{number: 1}); p != nil && barren < mostBarren && p.number <= most; {
+	for p := (&page{number: 1}); barren < mostBarren && p.number <= most; {
 		r := s.call("list", s.List, Thing{Host: host, page: p})
 		beyondEnd := p.number > 1 && isWrongPath(r.err)
 		if beyondEnd || r.err == nil && slices.Contains(pages, r.text) {
@@ -86,9 +96,14 @@ func (s *session) list(host string) (pages []string, err error) {
 			return pages, r.err
 		}
 		pages = append(pages, r.text)
+		previous := p
 		p = p.next(&r)
+		if p == nil {
+			break
+		}
+		p.offset = previous.offset + s.countEntries(r.text)
 		barren++
-		if p != nil && s.hasAnyThing(r.text) {
+		if s.hasAnyThing(r.text) {
 			barren = 0
 		}
 	}

@@ -75,8 +75,8 @@ func (l *workload) disturbed() bool {
 	return friend.Of(l.world).HadFault() || len(l.endingsBetween(l.origin, l.world.Now())) > 0
 }
 
-// whyBlind says what may be wrong with a set-up whose control has failed, and ends with the account of that run.
-func (l *workload) whyBlind(account string) reason.Reason {
+// whyBlind shows the requests with which a control has failed, and says what may be wrong with the set-up.
+func (l *workload) whyBlind() reason.Reason {
 	a := l.accusation
 	symptom := a.symptom
 	if a.checker == durability {
@@ -85,12 +85,13 @@ func (l *workload) whyBlind(account string) reason.Reason {
 			max(0, l.firstWrong-c.ended).Round(time.Millisecond), symptom)
 	}
 	text := "the same requests fail the test even without faults, and one at a time: " + abbreviate(symptom)
+	text += "\n" + l.transcript()
 	causes := l.likelyCauses()
 	if len(causes) > 0 {
-		text += "\nEither the service has a bug that needs no fault, or the test does not fit it:\n  - " +
+		text += "\nIf these answers are wrong, the service has a bug that needs no fault. Otherwise the test does not fit it:\n  - " +
 			strings.Join(causes, "\n  - ")
 	}
-	return reason.New(reason.Blind, redact.Text(text)+"\n"+account)
+	return reason.New(reason.Blind, redact.Text(text))
 }
 
 func (l *workload) likelyCauses() (causes []string) {
@@ -110,8 +111,9 @@ func (l *workload) likelyCauses() (causes []string) {
 	default:
 		return []string{"If the answer has other entries with the name of a thing, let Read or List select only the things."}
 	}
-	if l.List != nil {
-		causes = append(causes, "If the list has further pages without a link, put {page} or {page.FIELD} into its request. "+
+	hasPages := slices.ContainsFunc(l.calls, func(c transcribed) bool { return c.thing.page != nil && c.thing.page.number > 1 })
+	if l.List != nil && !hasPages {
+		causes = append(causes, "If the list has further pages without a link, put {page}, {offset} or {page.FIELD} into its request. "+
 			"If it is cut off, ask for more, or use Read.")
 	}
 	ofOtherClient := slices.ContainsFunc(l.steps, func(s step) bool { return s.thing == a.thing && s.client > 1 })

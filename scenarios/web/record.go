@@ -11,15 +11,17 @@ type record struct {
 	created  bool // that was acknowledged
 	creation change
 	deleted  bool
-	deletion change // if deleted is set
-	doubtful bool   // a deletion has had no clear answer, and may take effect at any time
-	denied   bool   // the answer to its deletion was that it does not exist
+	deletion change    // if deleted is set
+	doubtful bool      // a deletion has had no clear answer, and may take effect at any time
+	seen     *sighting // by the check that it has lasted, or nil
+	denied   bool      // the answer to its deletion was that it does not exist
 
 	refusal        *change       // the last request for it that has promised to have no effect, or nil
 	unrefused      bool          // an invalid request for it has not got a refusal, and may have done anything
 	repetitions    int           // of its creation
 	lastRepetition time.Duration // when it ended
 	repeated       []change      // the repetitions that have had no error
+	inBatch        bool          // it is one of the members of another record
 	members        []*record     // if it is a batch, and no thing itself
 }
 

@@ -70,7 +70,7 @@ func (u *user) callInvalid(t Thing) change {
 
 // isAbsentIfRefused checks that a refused request has not created its thing.
 func (v *verifier) isAbsentIfRefused(r *record) bool {
-	if !r.neverCreated() || v.readsByID || v.excused(r) { // what has undone the request may be lost too
+	if !v.mustBeAbsent(r) {
 		return true
 	}
 	seen, wrong, err := v.expect(r, false)
@@ -78,9 +78,21 @@ func (v *verifier) isAbsentIfRefused(r *record) bool {
 	case err != nil:
 		return v.reportUnavailable(err)
 	case wrong:
-		premise := fmt.Sprintf("the only request for %s was refused with %d at %v", r.label(), r.refusal.status, moment(r.refusal.ended))
-		return v.reportWrong(refusal, "effect of a refused request", r, premise, seen)
+		return v.reportWrong(refusal, effectOfRefusal, r, r.wasRefused(), seen)
 	}
 	v.count(refusal, evidence.Refused)
 	return true
+}
+
+// effectOfRefusal is the kind of the violation that it reports.
+const effectOfRefusal = "effect of a refused request"
+
+// mustBeAbsent reports whether the only request for a thing was refused, and the thing can be looked for.
+func (v *verifier) mustBeAbsent(r *record) bool {
+	return r.neverCreated() && !v.readsByID && !v.excused(r) // what has undone the request may be lost too
+}
+
+// wasRefused returns the premise of that violation.
+func (r *record) wasRefused() string {
+	return fmt.Sprintf("the only request for %s was refused with %d at %v", r.label(), r.refusal.status, moment(r.refusal.ended))
 }

@@ -23,6 +23,7 @@ type reply struct {
 	question   string      // the URLs and bodies of all requests
 	changes    int         // how often a request other than GET was written; net/http repeats some by itself
 	endsInRead bool        // the last request was a GET
+	request    string      // the method and the target of the last request, with the beginning of its body
 }
 
 // landed returns the path to which the call was redirected last, or "".
@@ -87,7 +88,9 @@ func (o *observer) RoundTrip(request *http.Request) (*http.Response, error) {
 		request = o.page.aim(request)
 	}
 	r.url, r.status, r.header = request.URL, 0, nil
-	r.question += request.URL.RequestURI() + " " + beginningOfBody(request) + "\n"
+	body := beginningOfBody(request)
+	r.question += request.URL.RequestURI() + " " + body + "\n"
+	r.request = request.Method + " " + request.URL.RequestURI() + " " + body
 	r.endsInRead = request.Method == http.MethodGet
 	if !r.endsInRead {
 		counter := &httptrace.ClientTrace{WroteHeaders: func() { r.changes++ }}

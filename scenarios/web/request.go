@@ -48,6 +48,7 @@ type Thing struct {
 //   - {name.0}, {name.1} and {name.2}, by the names of [Thing.Batch]
 //   - {page.cursor} and the like, by a field of the previous page of [Service.List], and for the first page by nothing
 //   - {page}, only in the URL, by the number of that page, from 1
+//   - {offset}, in the URL or after a colon or an equals sign, by the number of entries on the pages before
 //
 // Values are escaped as their place requires: in a path, a query, a form or a string of JSON.
 func Request(method, url, body string, headers ...string) Call {
@@ -57,11 +58,11 @@ func Request(method, url, body string, headers ...string) Call {
 	}
 	word := unknownWord(url)
 	if word != "" {
-		panic(fmt.Sprintf("web.Request: the URL %q has %s: want {name}, {host}, {location}, {page}, "+
+		panic(fmt.Sprintf("web.Request: the URL %q has %s: want {name}, {host}, {location}, {page}, {offset}, "+
 			"{created.FIELD}, {login.FIELD} or {page.FIELD}", url, word))
 	}
 	for _, header := range headers {
-		if strings.Index(header, ":") < 1 {
+		if strings.Index(header, ":") < 1 || strings.HasPrefix(header, `{"`) { // which was meant as the body
 			panic(fmt.Sprintf(`web.Request: a header is %q: want "Name: value"`, header))
 		}
 	}
@@ -190,10 +191,12 @@ func (e *statusError) Is(target error) bool {
 const longestExcerpt = 120
 
 // excerpt returns the beginning of an answer, quoted.
-func excerpt(answer string) string {
+func excerpt(answer string) string { return excerptUpTo(answer, longestExcerpt) }
+
+func excerptUpTo(answer string, length int) string {
 	answer = abbreviate(strings.TrimSpace(answer))
-	if len(answer) <= longestExcerpt {
+	if len(answer) <= length {
 		return fmt.Sprintf("%#q", answer)
 	}
-	return fmt.Sprintf("%#q...", strings.ToValidUTF8(answer[:longestExcerpt], ""))
+	return fmt.Sprintf("%#q...", strings.ToValidUTF8(answer[:length], ""))
 }

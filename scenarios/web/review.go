@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/scenarios"
 )
 
@@ -19,11 +20,13 @@ import (
 
 // reviewState is the part of a workload that a review sets or reads.
 type reviewState struct {
-	inReview bool      // the run is a control or a retrial
-	original *workload // whose control it is, or nil
-	replayed int       // how many steps of that the control has made
-	taught   behavior  // by the control, so far
-	usual    behavior  // of the service, in a retrial
+	inReview bool          // the run is a control or a retrial
+	thorough bool          // it asks more often, and goes on after the bound
+	original *workload     // whose control it is, or nil
+	replayed int           // how many steps of that the control has made
+	calls    []transcribed // of the control, so far
+	taught   behavior      // by the control, so far
+	usual    behavior      // of the service, in a retrial
 
 	accusation   *accusation   // nil unless a check has ended the run
 	firstWrong   time.Duration // when the latest check had its first wrong answer, or else when it began
@@ -72,7 +75,10 @@ type brief struct {
 
 // joinReview reads the brief of the run, if it has one.
 func (l *workload) joinReview() {
-	b, ok := friend.Of(l.world).Surroundings().Brief.(*brief)
+	around := friend.Of(l.world).Surroundings()
+	b, ok := around.Brief.(*brief)
+	// A candidate of the shrinker gets no review, and must tell late from lost by itself.
+	l.thorough = ok || around.Purpose == surroundings.Candidate
 	if !ok {
 		return
 	}
@@ -83,21 +89,21 @@ func (l *workload) joinReview() {
 }
 
 // rerun is as in package scenarios.
-type rerun = func(brief any, withFaults bool) (*scenarios.Result, error)
+type rerun = func(brief any, how friend.Rerun) (*scenarios.Result, error)
 
 // review returns the result that counts in place of that of the workload's run.
 func (l *workload) review(failed *scenarios.Result, rerun rerun) (*scenarios.Result, error) {
 	b := &brief{original: l}
-	controlRun, err := rerun(b, false)
+	controlRun, err := rerun(b, friend.WithoutFaults)
 	if err != nil {
 		return nil, err
 	}
 	control := b.workload
 	var usual behavior
 	if control != nil && !control.disturbed() {
-		account, excused := friend.Of(failed).ExcusedBy(controlRun)
+		_, excused := friend.Of(failed).ExcusedBy(controlRun)
 		if excused && control.accusation != nil { // other violations say nothing about what these checks can see
-			friend.Of(failed).SetUnknown(control.whyBlind(account))
+			friend.Of(failed).SetUnknown(control.whyBlind())
 			return failed, nil
 		}
 		usual = control.taught
@@ -115,8 +121,12 @@ func (l *workload) retry(failed *scenarios.Result, rerun rerun, usual behavior) 
 	if !doubted && !a.mayBeLate {
 		return failed, nil
 	}
+	// Nearly each retrial ends as the first run did, and a hasty one can show that.
 	b := &brief{usual: usual}
-	result, err := rerun(b, true)
+	result, err := rerun(b, friend.InHaste)
+	if err == nil && !b.workload.repeats(a) {
+		result, err = rerun(b, friend.Exactly)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +135,7 @@ func (l *workload) retry(failed *scenarios.Result, rerun rerun, usual behavior) 
 	switch {
 	case retrial == nil:
 		return failed, nil
-	case retrial.accusation != nil && retrial.accusation.kind == a.kind && retrial.accusation.about == a.about:
+	case retrial.repeats(a):
 		// The first run shows the same, without the long wait.
 		if retrial.waitedLonger > 0 {
 			failed.Violations[0].Message += fmt.Sprintf("; it is no better %v later", retrial.waitedLonger)
@@ -138,4 +148,9 @@ func (l *workload) retry(failed *scenarios.Result, rerun rerun, usual behavior) 
 	default:
 		return result, nil
 	}
+}
+
+// repeats reports whether a workload, which may be nil, has made the same accusation.
+func (l *workload) repeats(a *accusation) bool {
+	return l != nil && l.accusation != nil && l.accusation.kind == a.kind && l.accusation.about == a.about
 }

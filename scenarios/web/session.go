@@ -181,6 +181,7 @@ func (s *session) run(what string, call Call, t Thing) (r reply) {
 	}
 	if what != logIn {
 		s.rejectLoginPage(&r)
+		s.transcribe(what, t, &r)
 	}
 	return r
 }

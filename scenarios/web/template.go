@@ -38,6 +38,9 @@ func (w words) replace(template string, escape escaper) (string, error) {
 			return filled.String(), nil
 		}
 		value, known, err := w.value(word)
+		if word == "offset" && !w.inURL && followsKey(before) {
+			value, known = w.page.offsetValue(), true
+		}
 		if err != nil {
 			return "", fmt.Errorf("{%s}: %w", word, err)
 		}
@@ -48,6 +51,12 @@ func (w words) replace(template string, escape escaper) (string, error) {
 		}
 		template = after
 	}
+}
+
+// followsKey reports whether a text ends where a value begins. Elsewhere in a body, {offset} may be a selection of GraphQL.
+func followsKey(before string) bool {
+	before = strings.TrimRight(before, ` "`)
+	return strings.HasSuffix(before, ":") || strings.HasSuffix(before, "=")
 }
 
 // cutWord cuts a text around the first pair of braces that has no other brace inside.
@@ -86,6 +95,8 @@ func (w words) value(word string) (value string, known bool, err error) {
 		value, err = field(w.Login, path)
 	case source == "page" && (w.inURL || path != ""):
 		value = w.page.value(path)
+	case word == "offset" && w.inURL:
+		value = w.page.offsetValue()
 	case source == "cookie" && path != "" && w.cookies != nil:
 		value, err = w.cookie(path)
 	default:

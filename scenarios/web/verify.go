@@ -32,10 +32,29 @@ func (s *session) verify() {
 
 	// What must not be there is looked for only now. A service that works off a queue has come to its end.
 	v.view = v.newView()
-	passed := all(v.postponed, v.lasts) && all(v.steps, v.keepsPromises) && all(v.records, v.canBeDeleted)
-	if passed {
+	passed := all(v.postponed, v.lasts) && all(v.steps, v.keepsPromises) && all(v.records, v.canBeDeleted) &&
+		all(v.things(), v.isSingle)
+	switch {
+	case !passed:
+	case v.late != nil:
 		v.reportLateness()
+	case friend.Of(s.client).AwaitRest():
+		v.lookAgain()
 	}
+}
+
+// things returns all that the clients have tried to create, the oldest first.
+func (l *workload) things() (things []*record) {
+	for _, s := range l.steps {
+		switch s.verb {
+		case deleting:
+		case batching:
+			things = append(things, s.thing.members...)
+		default:
+			things = append(things, s.thing)
+		}
+	}
+	return things
 }
 
 // all makes a check of each subject, up to the first that fails.

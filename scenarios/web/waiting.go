@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"time"
+
+	"seedbed.example/internal/base/friend"
 )
 
 // In a review, a check that fails goes on beyond the bound, to tell late from never. Virtual time costs as much as the
@@ -41,6 +43,7 @@ func (v *verifier) persist(about string, attempt func() error) error {
 	deadline := began + v.patience
 	v.firstWrong, v.waitedLonger = began, 0
 	answered := false
+	wait := friend.Of(v.client).BeginWait(deadline)
 	for pause := 100 * time.Millisecond; ; pause = min(3*pause, v.patience/2) {
 		last := v.world.Now() >= deadline
 		v.progressed() // the verdict is made here, where the reason is known
@@ -48,14 +51,14 @@ func (v *verifier) persist(about string, attempt func() error) error {
 		if isWrongAnswer(err) && !answered {
 			v.firstWrong, answered = v.world.Now(), true
 		}
-		if err == nil || last && (!v.inReview || !isWrongAnswer(err)) {
+		if err == nil || last && (!v.thorough || !isWrongAnswer(err)) {
 			return err
 		}
 		if last {
 			return v.persistLonger(lateness{about: about, symptom: err}, began, attempt)
 		}
 		v.progressed()
-		v.client.Sleep(min(pause, deadline-v.world.Now()))
+		wait.Pause(min(pause, deadline-v.world.Now()))
 		v.refresh()
 	}
 }
@@ -66,7 +69,7 @@ func (v *verifier) insist(attempt func() error, deadline time.Duration) error {
 	const burst = 16
 	err := attempt()
 	for range burst {
-		if !v.inReview || err == nil || isWrongAnswer(err) || v.world.Now() >= deadline {
+		if !v.thorough || err == nil || isWrongAnswer(err) || v.world.Now() >= deadline {
 			break
 		}
 		v.progressed()
@@ -95,12 +98,18 @@ func (v *verifier) persistLonger(late lateness, began time.Duration, attempt fun
 		return false
 	}
 	const stride = 15 * time.Second
+	longest := overtimes[len(overtimes)-1].length
+	wait := friend.Of(v.client).BeginWait(bound)
 	err := late.symptom
 	for err != nil && affordable() {
 		v.process.Run(v.http.CloseIdleConnections) // whose keep-alive probes would cost more than an idle service does
 		twiceAsLong := began + 2*(w.Now()-began)
 		for w.Now() < twiceAsLong && affordable() {
-			v.sleepUntil(w.Now() + stride)
+			if wait.Skips() {
+				wait.Pause(min(twiceAsLong, bound+longest) - w.Now())
+			} else {
+				v.sleepUntil(w.Now() + stride)
+			}
 		}
 		v.refresh()
 		err = attempt()
@@ -113,11 +122,8 @@ func (v *verifier) persistLonger(late lateness, began time.Duration, attempt fun
 	return err
 }
 
-// reportLateness is called when all checks have passed.
+// reportLateness is called when all checks have passed, and one of them only after the bound.
 func (v *verifier) reportLateness() {
-	if v.late == nil {
-		return
-	}
 	symptom := fmt.Sprintf("the service is late: after a wait of %v, %v, but within %v it is right. "+
 		"See what it waits for, or raise Setup.Bound if it may take that long", v.patience, v.late.symptom, v.late.took)
 	v.accuse(accusation{checker: "liveness", kind: "late", about: v.late.about, symptom: symptom}, "%s", symptom)

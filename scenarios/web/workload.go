@@ -48,6 +48,9 @@ type user struct {
 	*session
 	own    []*record // its things that it may delete, the oldest first
 	unsure []*record // its creations that have had an error, and that it may repeat
+
+	// onlyBatches is for half of the clients. A fault must strike within a request to break a batch, and few do.
+	onlyBatches bool
 }
 
 // client is the code of each client. The first one also makes the last checks, when the others have finished.
@@ -58,6 +61,7 @@ func (l *workload) client(c *scenarios.Client) {
 	if l.original != nil {
 		u.replay()
 	} else {
+		u.onlyBatches = l.Batch != nil && friend.Of(c).OfCurrentSearch() && u.oneIn(2, "only batches")
 		c.Each(u.operate)
 	}
 	l.finished++
@@ -82,7 +86,8 @@ func (u *user) operate(i int) {
 		_ = u.delete(r) // the record has the outcome
 	case u.Invalid != nil && u.oneIn(5, "invalid"):
 		u.sendInvalid(prefix)
-	case u.Batch != nil && u.oneIn(3, "batch"):
+	case u.onlyBatches && i%2 == 1: // a batch has three things, and the run is not to cost more
+	case u.onlyBatches, u.Batch != nil && u.oneIn(3, "batch"):
 		batch := u.newBatch(u.newThing(prefix))
 		u.begin(batching, batch)
 		u.createBatch(batch)

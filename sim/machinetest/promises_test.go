@@ -179,7 +179,7 @@ func TestPromisesAllowForDisguisedErrors(t *testing.T) {
 			io.WriteString(out, "http://api"+r.URL.Path)
 		case r.Header.Get("Session") != fmt.Sprint(s.starts):
 			http.NotFound(out, r)
-		default:
+		case slices.Contains(s.names, r.URL.Path[1:]):
 			io.WriteString(out, r.URL.Path)
 		}
 	}

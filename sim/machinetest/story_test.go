@@ -16,6 +16,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -176,4 +177,53 @@ func TestStoryHasTheSetUpOfFilesOnlyIfTheyCanBeHarmed(t *testing.T) {
 	contains(t, storyOf(t, s, faults.Plan{}), "(Not shown: 4 disk calls.)", "may or may not take effect\n")
 	crash := faults.Entry{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
 	contains(t, storyOf(t, s, faults.Plan{crash}), "api starts\n T api creates /tmp/a")
+}
+
+// A library may open its files in many turns, with a pause in each.
+func TestStoryFoldsStartsAndProbes(t *testing.T) {
+	s := scenarios.New("slow start", func(w *sim.World) scenarios.Setup {
+		var names []string
+		w.Machine("api", func() {
+			names = nil
+			for i := range 20 {
+				time.Sleep(time.Millisecond)
+				os.WriteFile(fmt.Sprint("/page", i), []byte("empty"), 0o600)
+				fmt.Println("has opened page", i)
+			}
+			serveFunc(func(out http.ResponseWriter, r *http.Request) {
+				names = append(names, r.URL.Path)
+				fmt.Fprint(out, names)
+			})
+		})
+		setup := putAndList.Setup(w)
+		setup.Workload.Clients, setup.Workload.Operations = 1, 1
+		return setup
+	})
+	story := explain.Run(mustRun(t, s, scenarios.Config{Plan: crashOf(1, 4990*time.Millisecond), Record: true})).Story()
+	contains(t, story, "PUT /c1n1item", "api crashes", "api restarts (not shown: ", "start-up request")
+	if strings.Contains(story, "readiness probe") || strings.Count(story, "/page") > 25 || strings.Count(story, "\n") > 45 {
+		t.Errorf("the story is not folded:\n%s", story)
+	}
+}
+
+func TestStoryOfASeedHasItsFaultsBeforeThePausesOfGoroutines(t *testing.T) {
+	s := pollerService(web.Service{}, func(p *poller) {
+		var busy sync.Mutex
+		for range 5 {
+			busy.Lock()
+			forgetsAtRestart(p)
+			busy.Unlock()
+		}
+	}, nil)
+	for seed := range uint64(8) {
+		config := scenarios.Config{Seed: seed, Plan: crashOf(1, 4990*time.Millisecond), Record: true}
+		story := explain.Run(mustRun(t, s, config)).Story()
+		if strings.Contains(story, "a goroutine ") {
+			t.Fatalf("the story has pauses that nobody has tested:\n%s", story)
+		}
+		if strings.Contains(story, "brief pauses of goroutines") {
+			return
+		}
+	}
+	t.Error("no story counts pauses")
 }

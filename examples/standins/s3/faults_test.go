@@ -39,6 +39,30 @@ func TestRetriesRepeatWrites(t *testing.T) {
 	recipetest.Violated(t, 200, world(3), "^linearizability: ")
 }
 
+// An error of the server does not say that a write has had no effect.
+func TestWriteThatFailsMayBeDone(t *testing.T) {
+	recipetest.Violated(t, 100, func(w *sim.World) scenarios.Setup {
+		setup := world(1)(w)
+		open := setup.Workload.Store
+		setup.Workload.Store = func(p *sim.Process) scenarios.Store { return trusting{open(p)} }
+		setup.Workload.Failed = errNoEffect
+		return setup
+	}, "^linearizability: ")
+}
+
+// A trusting store takes the status 500 for a refusal.
+type trusting struct{ scenarios.Store }
+
+var errNoEffect = errors.New("it has had no effect")
+
+func (s trusting) Do(in history.Input) (history.Output, error) {
+	out, err := s.Store.Do(in)
+	if code(err) == "InternalError" {
+		return out, errNoEffect
+	}
+	return out, err
+}
+
 func add(w *sim.World) sim.NodeID { return Add(w, "bucket") }
 
 // connect does not load the SDK's default configuration, which searches for credentials.

@@ -2,8 +2,8 @@ package surroundings
 
 // A Purpose says why a run is made, and so whether its result counts.
 //
-// Two shortcuts make runs with real code fast: machines exchange only the package variables that are known to change,
-// and a program may get the process of an earlier start. Either can cause a failure that can't really happen. So a
+// Three shortcuts make runs with real code fast: machines exchange only the package variables that are known to change,
+// a program may get the process of an earlier start, and waits skip time. Each can cause a failure that is none. So a
 // failure counts only when it has been repeated without them, and when its workload has had the chance to review it.
 // A run whose result will not be reported leaves out some of that work, and the methods say which.
 type Purpose uint32
@@ -29,6 +29,10 @@ const (
 	// NegativeControl is for the run that shows whether a test would notice its [Run.Sabotage], which then strikes all
 	// servers when the clients have done the most. It should fail, and never counts.
 	NegativeControl
+
+	// Candidate is a Trial of a service that may fail only because it has skipped time, or for a reason that a review would
+	// excuse. The caller must be ready for a run for the Verdict that holds.
+	Candidate
 )
 
 // MayHurry reports whether a program that keeps exiting is restarted more and more rarely. A run in which that has
@@ -43,7 +47,13 @@ func (p Purpose) Disturbs() bool { return p != Diagnosis && p != Review }
 func (p Purpose) RepeatsFailure() bool { return p != Review && p != NegativeControl }
 
 // NeedsNewProcesses reports whether that second run gives each start of a program a new process.
-func (p Purpose) NeedsNewProcesses() bool { return p != Trial }
+func (p Purpose) NeedsNewProcesses() bool { return p != Trial && p != Candidate }
+
+// TrustsSkips reports whether a failure stands although its run has skipped time.
+func (p Purpose) TrustsSkips() bool { return p == Candidate || p == NegativeControl }
+
+// Rests reports whether the run may go on after its clients have finished.
+func (p Purpose) Rests() bool { return p != Diagnosis && p != Review && p != NegativeControl }
 
 // ReviewsFailure reports whether a workload may test its violation with further runs.
 func (p Purpose) ReviewsFailure() bool { return p == Verdict || p == Screening || p == Trial }

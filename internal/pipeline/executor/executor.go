@@ -32,6 +32,9 @@ type Executor struct {
 	// can be saved.
 	Sabotage sabotage.Kind
 
+	// Hasty makes each trial a [surroundings.Candidate], whose failure may be none.
+	Hasty bool
+
 	// Echo is how many lines that the nodes of a recorded run print go to the terminal, besides its report.
 	Echo int
 
@@ -85,9 +88,9 @@ func (e Executor) Try(ctx context.Context, config scenarios.Config) (*scenarios.
 }
 
 // Confirm returns a result of [Executor.Try] or of a pool for trials in the form that may be reported. It repeats the
-// run if that was made in a worker process, or if a program had the process of an earlier start.
+// run if that was made in a worker process or in haste, or if a program had the process of an earlier start.
 func (e Executor) Confirm(ctx context.Context, tried *scenarios.Result) (*scenarios.Result, error) {
-	if tried.World != nil && !friend.Of(tried.World).Children().Reused() {
+	if tried.World != nil && !friend.Of(tried.World).Children().Reused() && !e.Hasty {
 		return tried, nil
 	}
 	return e.run(ctx, tried.Config, inNewProcesses)
@@ -135,6 +138,9 @@ func (e Executor) RunSteered(ctx context.Context, config scenarios.Config, scrip
 // run makes a run in this process, on a goroutine of its own so that the watchdog can leave it behind.
 func (e Executor) run(ctx context.Context, config scenarios.Config, around surroundings.Run) (*scenarios.Result, error) {
 	around.Sabotage = e.Sabotage
+	if e.Hasty && around.Purpose == surroundings.Trial {
+		around.Purpose = surroundings.Candidate
+	}
 	if around.Watch == nil {
 		around.Watch = new(surroundings.Watch)
 	}

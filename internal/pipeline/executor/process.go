@@ -44,6 +44,7 @@ type job struct {
 	runspec.RunSpec
 	Cover bool // as in [scenarios.Config]
 	Trial bool // see [Executor.StartTrials]
+	Hasty bool // as in [Executor]
 	Ping  bool // it is no run, and only asks for an answer
 
 	Sabotage sabotage.Kind // as in [Executor]

@@ -78,7 +78,7 @@ func (j *job) answer(ctx context.Context, s *scenarios.Scenario) *Outcome {
 	config := j.Config()
 	config.Cover = j.Cover
 	// The other process repeats a failure before it reports it.
-	result, err := Executor{Scenario: s, Sabotage: j.Sabotage}.Try(ctx, config)
+	result, err := Executor{Scenario: s, Sabotage: j.Sabotage, Hasty: j.Hasty}.Try(ctx, config)
 	if err != nil {
 		return new(Outcome)
 	}

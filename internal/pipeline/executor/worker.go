@@ -63,7 +63,7 @@ func warmUp(original *scenarios.Result) job {
 	}
 	config := original.Config
 	config.Plan = faults.Plan{}
-	return job{RunSpec: runspec.Of(original.Scenario, config), Trial: true}
+	return job{RunSpec: runspec.Of(original.Scenario, config), Trial: true, Hasty: true}
 }
 
 // execute makes a run in the worker process if it can, and otherwise in this one.
@@ -77,7 +77,8 @@ func (w *worker) execute(config scenarios.Config) *Outcome {
 		return w.runHere(config, nil)
 	}
 	sent, err := w.ask(job{
-		RunSpec: runspec.Of(p.executor.Scenario.ID, config), Cover: config.Cover, Trial: p.forTrials(), Sabotage: p.executor.Sabotage,
+		RunSpec: runspec.Of(p.executor.Scenario.ID, config), Cover: config.Cover, Trial: p.forTrials(), Hasty: p.executor.Hasty,
+		Sabotage: p.executor.Sabotage,
 	})
 	switch {
 	case err != nil:

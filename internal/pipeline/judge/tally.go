@@ -90,7 +90,7 @@ func countOperations(h *history.History, faultsEnd time.Duration) Basis {
 func TallyOf(r *scenarios.Result) Tally {
 	t := Tally{
 		Runs: 1, Basis: basisOf(r),
-		Counts: r.Counts, Late: uint64(r.Late), Simulated: r.Simulated, Situations: r.World.Situations(),
+		Counts: r.Counts, Late: uint64(r.Late), Simulated: r.Simulated - friend.Of(r).Skipped(), Situations: r.World.Situations(),
 		Injected: r.Injected, Missed: make(map[string]int, len(r.Injected)),
 	}
 	for kind, n := range r.Injected {

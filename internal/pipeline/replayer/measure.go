@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
@@ -106,7 +107,9 @@ func (m Measurement) sample(ctx context.Context, near *neighborhood, most int) *
 		}
 	}
 	saved := savedRun{store.NewRepro(m.Smallest)}
-	pool := m.executor().StartTrials(ctx, m.Smallest)
+	runs := m.executor()
+	runs.Hasty = friend.Of(m.Smallest).IsService() // an estimate needs no proof of each failure
+	pool := runs.StartTrials(ctx, m.Smallest)
 	defer pool.Close()
 	counted, events := new(store.Search), uint64(0)
 	for o := range pool.Run(configs, nil) {

@@ -12,6 +12,13 @@ import (
 // A run that violates liveness goes on until its parameter "bound" has passed, while clients retry and servers
 // restart. With machines or programs that is most of its cost, and each smaller run that still fails pays it again.
 
+// reduceWithShorterBounds makes a plain plan small.
+func (sh *shrinker) reduceWithShorterBounds() {
+	sh.findShorterBounds()
+	sh.withShorterBound(sh.reseed)
+	sh.withShorterBound(sh.finish)
+}
+
 // findShorterBounds divides the bound again and again, as long as the run still fails and has half of the events.
 func (sh *shrinker) findShorterBounds() {
 	const divisor, shortest = 5, time.Second // below that, most timeouts of clients would look like the violation

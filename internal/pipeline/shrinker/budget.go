@@ -12,6 +12,10 @@ type budget struct {
 
 	// enough, unless it is 0, replaces runs once few faults are left. The rest would go to single latencies.
 	enough int
+
+	// passingRuns, unless it is 0, limits the events to those of so many runs that hold. Runs that need an outage of minutes
+	// have many times as many.
+	passingRuns uint64
 }
 
 // The default budgets. Each is a minute of one core at most, since an event of real code costs much more than one of a
@@ -32,6 +36,9 @@ func (sh *shrinker) spent() bool {
 	if b.enough > 0 && runs >= b.enough && sizeOf(sh.shrunk.Result).small() {
 		return true
 	}
+	if b.passingRuns > 0 && sh.passingEvents > 0 && runs >= leastRuns/2 && sh.events >= b.passingRuns*sh.passingEvents {
+		return true
+	}
 	return runs >= b.runs || runs >= leastRuns && sh.events >= b.events
 }
 
@@ -49,7 +56,17 @@ func (sh *shrinker) newBudget() budget {
 	if sh.Runs > 0 {
 		return budget{runs: sh.Runs, events: ^uint64(0)}
 	}
+	if sh.service && sh.Search > 0 {
+		// The search and the report take runs too. All together are to cost at most twice as much as a search that passes.
+		b.runs = int(min(uint64(b.runs), sh.Search*3/4))
+		b.passingRuns = max(sh.Search, leastRuns)
+	}
 	b.runs = max(b.runs/max(sh.Haste, 1), leastRuns)
+	if sh.service && sh.Search > 0 && sh.Searched > sh.Search/2 { // a failure that is found late has less left
+		const fewest = 30
+		left := sh.Search + sh.Search/4 - min(sh.Searched, sh.Search)
+		b.runs = max(int(min(uint64(b.runs), left)), fewest)
+	}
 	b.events /= uint64(max(sh.Haste, 1))
 	return b
 }
@@ -63,13 +80,27 @@ func (sh *shrinker) running() bool {
 // shorter bounds. So the smallest run that really fails is kept apart, for a shrink that ends in the middle of a step.
 func (sh *shrinker) keep() {
 	r, before := sh.shrunk.Result, sh.smallest.shrunk.Result
-	if r.Values["bound"] != before.Values["bound"] || !sizeOf(r).less(sizeOf(before)) {
+	if r.Values["bound"] != before.Values["bound"] || sizeOf(before).less(sizeOf(r)) || !sh.isFitToSave(&sh.best) {
+		return
+	}
+	smaller := sizeOf(r).less(sizeOf(before))
+	if !smaller && !sh.costly() { // with real code, a run of the same size may be the last that is fit
 		return
 	}
 	sh.smallest = sh.state
-	if sh.Smaller != nil {
+	if sh.hasty {
+		sh.hastyTrail = append(sh.hastyTrail, sh.best)
+	}
+	if smaller && sh.Smaller != nil {
 		sh.Smaller(r)
 	}
+}
+
+// isFitToSave reports whether the file of a run is small enough to commit. On its way from a seed to a few choices, a run
+// with real code has thousands, each of which takes a line.
+func (sh *shrinker) isFitToSave(config *scenarios.Config) bool {
+	const mostOverrides = 400 // some 60 KB
+	return !sh.costly() || len(config.Overrides) <= max(mostOverrides, len(sh.start.Overrides))
 }
 
 // sizeOf returns the size of a run, without its choices.

@@ -87,6 +87,9 @@ func (sh *shrinker) count(a attempt, o *executor.Outcome) bool {
 	}
 	sh.shrunk.Runs++
 	sh.events += o.Counts.Events
+	if o.Verdict == checkers.Holds {
+		sh.passingEvents = cmp.Or(sh.passingEvents, o.Counts.Events)
+	}
 	if !sh.succeeded(o) {
 		sh.failed[a.fingerprint] = true
 		return false

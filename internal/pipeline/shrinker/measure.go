@@ -50,6 +50,12 @@ func (sh *shrinker) measurement() *measurement {
 	if sh.best.Choices.Benign {
 		sh.best.Overrides = sh.measured.choices // drops overrides that the run does not use
 		sh.shrunk.Result.Config.Overrides = sh.measured.choices
+	} else if len(sh.best.Overrides) > 0 && sh.service { // as those that leave out the operations of a client that is gone
+		unused := result.UnusedOverrides()
+		sh.best.Overrides = slices.DeleteFunc(slices.Clone(sh.best.Overrides), func(o choice.Override) bool {
+			return slices.Contains(unused, o)
+		})
+		sh.shrunk.Result.Config.Overrides = sh.best.Overrides
 	}
 	return sh.measured
 }

@@ -28,6 +28,13 @@ type Shrink struct {
 	Ignore     *regexp.Regexp // failures that are not the wanted one: see [judge.Known]
 	StuckAfter time.Duration  // as [executor.Executor.StuckAfter]
 
+	// Search is how many runs the search has that has found the failure, or 0 if that is not known. The shrink of a service
+	// keeps in proportion to it.
+	Search uint64
+
+	// Searched is how many of those runs it had made by then.
+	Searched uint64
+
 	// Process is as [executor.Executor.Process]. Without it, runs with machines are made on one core.
 	Process func(context.Context) *exec.Cmd
 
@@ -106,29 +113,16 @@ func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, err
 		s.Slow(given)
 	}
 
-	sh.pool = s.executor().StartTrials(sh.ctx, given)
-	if s.CountChoices {
-		_, sh.shrunk.Before = sh.measure()
+	var smallest Shrunk
+	if sh.service {
+		smallest = sh.shrinkService(given)
+	} else {
+		sh.shrinkPlan(given, sh.reduceWithShorterBounds)
+		smallest = sh.confirmed(given)
 	}
-	sh.replaceZeros()
-	sh.cutPlan(explain.ViolatedAt(given) - friend.Of(given).Origin())
-	if reacts(given.Plan) {
-		sh.shrunk.Before.Faults = len(friend.Of(given).PlainPlan())
-		sh.replaceReactions()
-	}
-	sh.findShorterBounds()
-	sh.withShorterBound(sh.reseed)
-	sh.withShorterBound(sh.finish)
-	sh.pool.Close()
-	late := errors.Is(ctx.Err(), context.DeadlineExceeded)
-	if !sh.running() && sizeOf(sh.smallest.shrunk.Result).less(sizeOf(sh.shrunk.Result)) {
-		sh.restore(sh.smallest)
-	}
-
-	smallest := sh.confirmed(given)
 	smallest.After.Faults, smallest.After.Operations = len(smallest.Result.Plan), smallest.Result.Operations
 	smallest.After.Nodes = smallest.Result.Servers
-	smallest.Late = late
+	smallest.Late = sh.late
 	smallest.Spent = sh.spent() && !(smallest.Minimal && sh.isolated)
 	smallest.Result.Config.EventLimit = given.Config.EventLimit
 	if smallest.Result.Config.Choices.Benign {
@@ -140,8 +134,39 @@ func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, err
 	return &smallest, nil
 }
 
+// shrinkPlan gives a run a plan of plain faults, and calls reduce. The best run is then the smallest that is fit to be saved.
+func (sh *shrinker) shrinkPlan(from *scenarios.Result, reduce func()) {
+	sh.pool = sh.executor().StartTrials(sh.ctx, from)
+	if sh.CountChoices && sh.shrunk.Before.Choices == 0 {
+		_, sh.shrunk.Before = sh.measure()
+	}
+	sh.replaceZeros()
+	sh.cutPlan(explain.ViolatedAt(from) - friend.Of(from).Origin())
+	if reacts(from.Plan) {
+		sh.shrunk.Before.Faults = len(friend.Of(from).PlainPlan())
+		sh.replaceReactions()
+	}
+	reduce()
+	sh.pool.Close()
+	sh.late = errors.Is(sh.ctx.Err(), context.DeadlineExceeded)
+
+	steppedBack := !sh.running() && sizeOf(sh.smallest.shrunk.Result).less(sizeOf(sh.shrunk.Result))
+	if steppedBack || !sh.isFitToSave(&sh.best) {
+		before := sh.shrunk.Before
+		sh.restore(sh.smallest)
+		sh.shrunk.Before = before
+	}
+}
+
 func (s Shrink) executor() executor.Executor {
 	return executor.Executor{Scenario: s.Scenario, Workers: s.Workers, StuckAfter: s.StuckAfter, Process: s.Process}
+}
+
+// executor returns that of the candidates.
+func (sh *shrinker) executor() executor.Executor {
+	runs := sh.Shrink.executor()
+	runs.Hasty = sh.hasty
+	return runs
 }
 
 // newShrinker returns a shrinker whose best run is the given one.
@@ -157,7 +182,8 @@ func (s Shrink) newShrinker(ctx context.Context, given *scenarios.Result) *shrin
 		Shrink: s, ctx: ctx,
 		want: want, start: start, servers: given.Values["nodes"], kinds: given.Injected,
 		machines: given.World.HasMachines(), programs: executor.HasPrograms(given), database: executor.HasDatabase(given),
-		unfair: !friend.Of(given).Allowance().Expects(given.Plan),
+		unfair:  !friend.Of(given).Allowance().Expects(given.Plan),
+		service: friend.Of(given).IsService(), hasty: friend.Of(given).IsService(), skipsWaits: friend.Of(given).IsReadyMade(),
 		failed: make(map[fingerprint]bool),
 		state:  state{best: start, shrunk: Shrunk{Result: given, Runs: 1, Before: sizeOf(given)}},
 	}
@@ -196,12 +222,20 @@ type shrinker struct {
 	bounds  []time.Duration    // see withShorterBound; the shortest is the last
 	trail   []scenarios.Config // the best runs since the bound was shortened
 
+	passingEvents uint64 // of the first candidate that has held, or 0
+
 	lastPlan struct { // of the last candidate
 		faults.Plan
 		fingerprint
 	}
 
 	machines, programs, database bool // the runs have them, and so even small ones are not cheap
+
+	service    bool               // see shrinkService
+	hasty      bool               // see [executor.Executor.Hasty]
+	skipsWaits bool               // hasty candidates don't wait for the whole bound
+	hastyTrail []scenarios.Config // the smallest runs so far that were made in haste, the latest last
+	late       bool               // see [Shrunk.Late]
 
 	unfair bool // the run to shrink is, as one with a plan of the user may be: see [executor.Outcome.Unfair]
 

@@ -61,7 +61,7 @@ func NewRepro(r *scenarios.Result) *Repro {
 	if repro.Mistake == "" || r.World.HasMachines() || len(repro.Versions.Programs) > 0 { // no change of the code fixes an injected bug of nodes
 		repro.Versions.Sources = origin.OwnSources()
 	}
-	if repro.Choices.IsCalm || listed != nil && !listed.DrawsByIndex || looksIntoEnvelopes(r) {
+	if repro.Choices.IsCalm || listed != nil && !listed.DrawsByIndex || looksIntoEnvelopes(r) || friend.Of(r).SkipsTime() {
 		repro.Version = calmVersion
 	}
 	if len(r.Violations) > 0 {
@@ -146,6 +146,10 @@ func (r *Repro) Config() scenarios.Config {
 		config.Plan = faults.Plan{} // no faults; nil would draw a plan
 	}
 	if r.Version < calmVersion && config.SearchVersion == 0 && slices.ContainsFunc(config.Plan, runspec.IsReaction) {
+		config.SearchVersion = runspec.SearchByType
+	}
+	hasRealCode := r.Versions.Modules != "" || len(r.Versions.Programs) > 0
+	if r.Version < calmVersion && config.SearchVersion == 0 && hasRealCode { // its run has neither rested nor skipped time
 		config.SearchVersion = runspec.SearchByType
 	}
 	config.Guard = config.Guard || r.Violation != nil && r.Violation.Guarded()

@@ -152,7 +152,7 @@ func withoutChoices(config scenarios.Config, match func(choice.Key) bool) scenar
 func withoutFirstOperation(base scenarios.Config) []Experiment {
 	for _, o := range base.Overrides {
 		client, ok := runspec.ClientOf(o.Key)
-		if ok {
+		if ok && o.Value != 0 {
 			same := func(key choice.Key) bool { return key == o.Key }
 			return []Experiment{{"the first operation of " + client, 0, withoutChoices(base, same)}}
 		}

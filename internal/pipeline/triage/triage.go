@@ -42,6 +42,9 @@ type Failure struct {
 	// Began is the shrink that has made Config from the run that was found, or nil.
 	Began *shrinker.Shrunk
 
+	// AfterRuns is how many runs a hunt has needed to find it, or 0.
+	AfterRuns uint64
+
 	// Found is the run that a hunt has found, if that is known and is not Config.
 	Found *scenarios.Config
 }
@@ -75,6 +78,7 @@ func (t Triage) Run(ctx context.Context, f Failure) (*Case, error) {
 		}
 		ctx, stop := t.beforeDeadline(ctx, took)
 		defer stop()
+		t.Shrink.Searched = f.AfterRuns
 		c.Shrunk, err = t.Shrink.From(ctx, result)
 		if err != nil {
 			return nil, err

@@ -1,0 +1,172 @@
+package web
+
+import (
+	"cmp"
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+)
+
+// When all checks have passed, most runs go on for [scenarios.Setup.Rest], and then look again. Minutes have passed by
+// then, in which a correct service may have let things expire, or written about them in a log. So the second look asks for
+// less than the first.
+
+// lookAgain makes the checks of a system that has come to rest.
+func (v *verifier) lookAgain() {
+	v.refresh()
+	if v.consumes {
+		v.drainAgain()
+		return
+	}
+	v.thorough = false // what is wrong now has had its time
+	for _, r := range v.things() {
+		if !v.isWorthAnotherLook(r) {
+			continue
+		}
+		var found finding
+		err := v.persist(r.label(), func() (err error) {
+			found, err = v.lookAgainAt(r)
+			return cmp.Or(err, found.asError())
+		})
+		if found.kind != "" {
+			v.reportAtRest(r, found)
+			return
+		}
+		if err != nil && !lacksID(err) { // a token of the test may have expired
+			friend.Of(v.world).Omit("the things after a rest, since the service has not answered then")
+			return
+		}
+	}
+}
+
+// A finding is what is wrong with a thing at the second look. Its kind is "" if nothing is.
+type finding struct {
+	checker, kind string
+	premise       string
+	seen          sighting
+}
+
+func (f *finding) asError() error {
+	if f.kind == "" {
+		return nil
+	}
+	return wrongAnswer(f.seen.text)
+}
+
+func (v *verifier) isWorthAnotherLook(r *record) bool {
+	return v.hasLasted(r) || v.mustBeAbsent(r) || v.mustBeSingle(r)
+}
+
+// hasLasted reports whether the first look has found the last change of a thing, and nothing since excuses its loss.
+func (v *verifier) hasLasted(r *record) bool {
+	return r.seen != nil && !r.denied && v.excuseFor(r) == ""
+}
+
+func (v *verifier) lookAgainAt(r *record) (finding, error) {
+	v.listings = nil // what an earlier list has had does not count
+	seen, err := v.view.find(r)
+	switch {
+	case err != nil:
+		return finding{}, err
+	case !seen.there && v.hasLasted(r) && !r.deleted && v.mayBeNoExpiry(r):
+		return finding{durability, lateLoss, r.wasAcknowledged(), seen}, nil
+	case !seen.there:
+	case v.hasLasted(r) && r.deleted:
+		return finding{durability, "lost deletion", r.wasAcknowledged(), seen}, nil
+	case v.mustBeAbsent(r):
+		return finding{refusal, effectOfRefusal, r.wasRefused(), seen}, nil
+	case v.mustBeSingle(r) && v.hasCopies(r, seen.answers):
+		return v.duplicateOf(r, seen.answers), nil
+	}
+	return finding{}, nil
+}
+
+// lateLoss is the kind of the violation for a thing that is gone after the rest.
+const lateLoss = "lost creation"
+
+// mayBeNoExpiry reports whether the loss of a thing is worth a control, which finds out whether things expire. In that
+// control each loss counts.
+func (v *verifier) mayBeNoExpiry(lost *record) bool {
+	if friend.Of(v.world).Surroundings().SeeksExpiry {
+		return true
+	}
+	// Things mostly expire in the order of their age.
+	isOlder := func(r *record) bool {
+		return r.created && !r.deleted && !r.doubtful && max(r.creation.ended, r.lastRepetition) < lost.creation.began
+	}
+	oldest := slices.IndexFunc(v.attempted, isOlder)
+	if oldest < 0 {
+		return true
+	}
+	seen, err := v.view.find(v.attempted[oldest])
+	return err == nil && seen.there
+}
+
+// hasCopies reports whether some answers have a thing more than once. Entries that differ in a small number may be two
+// charges, or two states of one order. They are taken for states if most things have them.
+func (v *verifier) hasCopies(r *record, answers []string) bool {
+	if countAlike(answers, r.Name) <= v.mentions {
+		return false
+	}
+	if countSame(answers, r.Name) > v.mentions || v.consumes {
+		return true
+	}
+	there, repeated := 0, 0
+	for _, other := range v.attempted {
+		seen, err := v.view.find(other)
+		if err != nil || !seen.there {
+			continue
+		}
+		there++
+		if countAlike(seen.answers, other.Name) > v.mentions {
+			repeated++
+		}
+	}
+	usual := repeated > max(there/2, 1)
+	if usual {
+		friend.Of(v.world).Omit("late duplicates that differ in a number, since most things get such a second entry. " +
+			"Let Read or List select only the things")
+	}
+	return !usual
+}
+
+func (v *verifier) duplicateOf(r *record, answers []string) finding {
+	// Its clients may have repeated it too, but that was long before.
+	premise := "the creation of " + r.label() + " must take effect once"
+	return finding{idempotence, duplicate, premise, sighting{text: v.describeCopies(r, countAlike(answers, r.Name))}}
+}
+
+// drainAgain is lookAgain for a list that consumes its things.
+func (v *verifier) drainAgain() {
+	if !v.Idempotent {
+		return
+	}
+	before := v.deliveries()
+	absent := &record{Thing: Thing{Name: neverCreated, Host: v.firstHost()}}
+	_, _ = v.view.find(absent) // which asks until the list is empty; what it has got before an error counts too
+	after := v.deliveries()
+
+	isAgain := func(r *record) bool { return countMentions(after, r.Name) > countMentions(before, r.Name) }
+	delivered := slices.DeleteFunc(slices.Clone(v.attempted), func(r *record) bool { return countMentions(before, r.Name) == 0 })
+	if all(delivered, isAgain) { // the test has not acknowledged them, as such a queue expects
+		friend.Of(v.world).Omit("late duplicates, since List delivers all things again after a while")
+		return
+	}
+	for _, r := range v.things() {
+		if isAgain(r) && v.mustBeSingle(r) && v.hasCopies(r, after) {
+			v.reportAtRest(r, v.duplicateOf(r, after))
+			return
+		}
+	}
+}
+
+func (v *verifier) reportAtRest(r *record, f finding) {
+	a := accusation{checker: f.checker, kind: f.kind, about: r.label(), thing: r, symptom: f.seen.text}
+	message := abbreviate(f.premise + ", but when the service has come to rest, " + f.seen.text)
+	if f.kind == lateLoss { // the control of a review would wait too briefly to see that things expire
+		friend.Of(v.client).SuspectExpiry()
+		v.world.ViolateAbout(a.about, a.checker, a.kind, "%s", message)
+		return
+	}
+	v.accuse(a, "%s", message)
+}
