@@ -1,0 +1,80 @@
+package background
+
+import (
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/dev/plainpostgres"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+)
+
+// BenchmarkSearches measures the CPU time of three searches of each service, with all processes that they start: one that
+// passes, one that passes as it did in release cda66467, and one that fails, up to its report.
+func BenchmarkSearches(b *testing.B) {
+	for _, s := range services {
+		b.Run(s.name, func(b *testing.B) {
+			correct := scenarios.New(s.name, s.built(false))
+			_, err := executor.Run(b.Context(), correct, scenarios.Config{}) // builds the program
+			if err != nil {
+				b.Fatal(err)
+			}
+			var passing, waiting, failing time.Duration
+			for b.Loop() {
+				release := executor.KeepProcesses()
+				for seed := range uint64(seeds) { // in turns, since the speed of a computer varies
+					passing += cpuTimeOf(func() { pass(b, correct, seed, 0) })
+					waiting += cpuTimeOf(func() { pass(b, correct, seed, runspec.SearchByType) })
+				}
+				release()
+				failing += cpuTimeOf(func() { fail(b, s) })
+			}
+			b.ReportMetric(passing.Seconds()/float64(b.N), "passing-cpu-s")
+			b.ReportMetric(float64(passing)/float64(waiting), "passing/version-2")
+			b.ReportMetric(float64(failing)/float64(passing), "failing/passing")
+		})
+	}
+}
+
+func cpuTimeOf(f func()) time.Duration {
+	before := plainpostgres.CPUTime()
+	f()
+	return plainpostgres.CPUTime() - before
+}
+
+func pass(b *testing.B, s *scenarios.Scenario, seed uint64, searchVersion int) {
+	config := scenarios.Config{Seed: seed, Mixed: true, SearchVersion: searchVersion}
+	r, err := executor.Run(b.Context(), s, config)
+	if err != nil {
+		b.Fatal(err)
+	}
+	if r.Verdict != checkers.Holds {
+		b.Errorf("seed %d of the correct service is %s: %v %s", seed, r.Verdict, r.Violations, r.Reason)
+	}
+}
+
+// fail does what simtest.Run does with a failure.
+func fail(b *testing.B, s service) {
+	defer executor.KeepProcesses()()
+	report := hunt(b, s)
+	if len(report.Failures) == 0 {
+		b.Log("the bug is not found")
+		return
+	}
+	scenario := scenarios.New(s.name, s.built(true))
+	how := triage.Triage{Shrink: shrinker.Shrink{Scenario: scenario, Workers: 1, Search: seeds}}
+	failure, err := how.Run(b.Context(), triage.Failure{Config: report.Failures[0].Config(), AfterRuns: report.Runs})
+	if err != nil {
+		b.Fatal(err)
+	}
+	recorded, err := triage.Record(b.Context(), scenario, failure.Result)
+	if err != nil {
+		b.Fatal(err)
+	}
+	explain.Run(recorded, triage.Neighbors(b.Context(), scenario, recorded)...)
+}
