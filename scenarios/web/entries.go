@@ -46,7 +46,7 @@ func countEqual(answers []string, name string, varying *regexp.Regexp) int {
 			counts[varying.ReplaceAllString(strings.TrimSpace(line), "")] += strings.Count(line, name)
 		}
 	}
-	return slices.Max(append(slices.Collect(maps.Values(counts)), 0))
+	return slices.Max(append(slices.Sorted(maps.Values(counts)), 0))
 }
 
 // elementsWith returns the entries with a name of those answers that are JSON.
