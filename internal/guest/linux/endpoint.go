@@ -124,6 +124,9 @@ func (k *Kernel) bindEndpoint(e *endpoint, a netip.AddrPort) syscall.Errno {
 			}
 			wanted.local = netip.AddrPortFrom(a.Addr(), k.nextPort())
 		}
+		if chooser, ok := k.host.(PortChooser); ok {
+			wanted.local = netip.AddrPortFrom(a.Addr(), k.choosePort(chooser, wanted))
+		}
 	}
 	if !k.free(&wanted) || k.connected(&wanted) {
 		return syscall.EADDRINUSE
@@ -131,6 +134,20 @@ func (k *Kernel) bindEndpoint(e *endpoint, a netip.AddrPort) syscall.Errno {
 	e.local = wanted.local
 	k.net.bound = append(k.net.bound, e)
 	return 0
+}
+
+// A PortChooser is a [Host] that decides which port a socket gets if it is bound without one.
+type PortChooser interface {
+	// ChoosePort returns next, which the kernel would take, or another port for which isFree reports true.
+	ChoosePort(next uint16, isFree func(port uint16) bool) uint16
+}
+
+// choosePort asks the host for the port of an endpoint that has the next free one.
+func (k *Kernel) choosePort(chooser PortChooser, e endpoint) uint16 {
+	return chooser.ChoosePort(e.local.Port(), func(port uint16) bool {
+		e.local = netip.AddrPortFrom(e.local.Addr(), port)
+		return k.free(&e) && !k.connected(&e)
+	})
 }
 
 func (k *Kernel) free(wanted *endpoint) bool {

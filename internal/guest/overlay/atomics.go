@@ -34,6 +34,9 @@ func (f atomicFunction) point() string {
 	if f.operation == "Load" {
 		return "runtime_seedbedFineLoad()"
 	}
+	if f.name() == "AddUint32" || f.name() == "StoreUint32" { // which the counters of coverage use
+		return "runtime_seedbedFineWrite(uintptr(unsafe.Pointer(addr)))"
+	}
 	return finePoint
 }
 

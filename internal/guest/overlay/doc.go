@@ -25,6 +25,9 @@
 //   - A goroutine runs only when no other can.
 //   - A select takes another of the cases that are ready.
 //   - A timer fires after others of the same moment.
+//   - A read from a connection returns only a part of what was sent.
+//   - A sync.Pool drops its items, or returns an older one.
+//   - A socket gets a lower port than the last, or one that another has had.
 //
 // Each exception has a key: its kind, the goroutine, and a count. A goroutine is known by how it
 // was created: by which goroutine, with which function, and as which one of several. So a schedule

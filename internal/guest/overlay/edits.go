@@ -311,6 +311,17 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	// Pools belong to threads, and the collector empties them. Each bubble has its own.
 	{file: "sync/pool.go", anchor: "	if x == nil {\n		return\n	}\n	if race.Enabled {", instead: "	if x == nil || p.seedbedPut(x) {\n		return\n	}\n	if race.Enabled {"},
 	{file: "sync/pool.go", anchor: "func (p *Pool) Get() any {\n", after: "	if x, ok := p.seedbedGet(); ok {\n		return x\n	}\n"},
+	{file: "testing/allocs.go", anchor: "	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))\n",
+		after: "	defer runtime.SeedbedCountAllocations(runtime.SeedbedCountAllocations(true))\n"},
+
+	// A search finds out which iterations over maps a failure depends on, by giving them other orders.
+	{file: "internal/runtime/maps/table.go", anchor: "	it.entryOffset = rand()\n	it.dirOffset = rand()\n",
+		instead: "	it.entryOffset = seedbedOrder(m)\n	it.dirOffset = rand() + it.seedbedPermutation()\n"},
+	{file: "internal/runtime/maps/table.go", anchor: "it.tab.groups.group(it.typ, groupIdx", every: true,
+		after: "^it.seedbedPermutation()&it.tab.groups.lengthMask"},
+	{file: "internal/sync/hashtriemap.go", anchor: "	for j := range i.children {\n		n := i.children[j].Load()\n",
+		instead: "	permutation := seedbedPermutation()\n" +
+			"	for j := range i.children {\n		n := i.children[j^permutation].Load()\n"},
 
 	// Package testing begins each bubble, and first runs the schedules with which a test has failed.
 	{file: "testing/testing.go", anchor: "	go tRunner(t2, f)\n	if !<-t2.signal {", before: "	seed := seedbedBegin(t.name, false)\n"},
@@ -347,6 +358,14 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 		before: "	ok = ok && !t.seedbedLeavesOut(testName)\n"},
 	{file: "testing/testing_other.go", anchor: "now: time.Now()", instead: "now: seedbedNow()"},
 	{file: "testing/testing_other.go", anchor: "time.Since(b.now)", instead: "seedbedNow().Sub(b.now)"},
+
+	// A search keeps the artifacts of the run that it reports. The events of Go 1.27 say which output is an error.
+	{file: "testing/testing.go", anchor: "	if c.chatty != nil {\n		c.chatty.Updatef(c.name, \"=== ARTIFACTS",
+		before: "	seedbedShared.noteArtifacts(c.name, dir)\n"},
+	{file: "testing/testing.go", anchor: "type outputWriter struct {\n", until: 26,
+		before: "func (o *outputWriter) seedbedWriteError(p []byte) { o.Write(p) }\n\n"},
+	{file: "testing/testing.go", anchor: "type outputWriter struct {\n", from: 27,
+		before: "func (o *outputWriter) seedbedWriteError(p []byte) { o.write(p, true) }\n\n"},
 
 	// The bubble of a whole process polls its Unix sockets and inotify itself.
 	{file: "runtime/netpoll.go", anchor: "	closing bool\n", after: "	sbLocal bool\n"},

@@ -44,5 +44,6 @@ func withoutSchedules(files map[string]string) {
 	delete(files, "testing/internal/testdeps/seedbed.go")
 	delete(files, "internal/seedbed/loopback/loopback.go")
 	delete(files, "internal/seedbed/loopback/segments.go")
+	delete(files, "internal/seedbed/loopback/ports.go")
 	files["testing/seedbed_machines.go"] = "package testing\n\nfunc init() { seedbedIgnoreSaved = true }\n"
 }

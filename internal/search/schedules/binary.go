@@ -21,6 +21,7 @@ type Binary struct {
 	Args []string // such as -test.run=TestQueue
 
 	Trimmed TrimmedFiles
+	Verbose bool // the user has set -v; go test has it in every search
 }
 
 // A draw is where the choices of a run come from. The words are those of the overlay.
@@ -48,6 +49,17 @@ type request struct {
 	verbose  bool          // the result has a transcript
 
 	ignoreLeaks bool
+	reordering  reordering
+
+	// Only such runs write where the flags of go test say. Thousands of others would add to that.
+	keepsCoverage, keepsArtifacts bool
+}
+
+// firstRun returns the request for the first of its runs alone.
+func (r request) firstRun() *request {
+	r.count, r.rounds = 1, r.rounds[:min(len(r.rounds), 1)]
+	r.keep, r.silent = 0, false
+	return &r
 }
 
 // run runs a test in a new process.
@@ -78,7 +90,7 @@ func (b *Binary) run(ctx context.Context, r request) (found *result, err error) 
 	}
 	limited, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	cmd := b.command(limited, r.flags()...)
+	cmd := b.command(limited, append(r.flags(), b.outputFlags(r, dir, temporary)...)...)
 	cmd.Env = append(os.Environ(), "SEEDBED_SCHEDULE="+schedule, "SEEDBED_INTERNAL_EVENTS="+shared.Name(),
 		"SEEDBED_INTERNAL_TEST="+r.test, "SEEDBED_INTERNAL_DRAW="+string(r.draw), "TMPDIR="+temporary,
 		"GORACE="+strings.TrimSpace(os.Getenv("GORACE")+" atexit_sleep_ms=0"))
@@ -93,6 +105,12 @@ func (b *Binary) run(ctx context.Context, r request) (found *result, err error) 
 	}
 	if r.ignoreLeaks {
 		cmd.Env = append(cmd.Env, ignoreLeaks)
+	}
+	if b.covers() && !r.keepsCoverage {
+		cmd.Env = append(cmd.Env, "GOCOVERDIR="+dir) // for a process that ends with os.Exit
+	}
+	if len(r.reordering.iterations) > 0 {
+		cmd.Env = append(cmd.Env, r.reordering.setting())
 	}
 	if r.all {
 		cmd.Env = append(cmd.Env, "SEEDBED_INTERNAL_ALL=yes")
@@ -128,7 +146,7 @@ func (b *Binary) run(ctx context.Context, r request) (found *result, err error) 
 		found.output = withoutParent(found.output)
 	}
 	if r.verbose {
-		found.transcript = &transcript{whole: b.WantsEvents()}
+		found.transcript = &transcript{whole: b.wantsParts()}
 		found.transcript.Write(output.Bytes())
 	}
 	found.recording, err = readRecording(shared)
@@ -142,7 +160,8 @@ func (r *request) flags() []string {
 	}
 	// Profiles are written by the run as with go test. Their goroutines would wait for real time.
 	flags := []string{"-test.count=" + strconv.Itoa(r.count), verbose, "-test.failfast", "-test.timeout=0",
-		"-test.cpuprofile=", "-test.trace=", "-test.memprofile=", "-test.blockprofile=", "-test.mutexprofile="}
+		"-test.cpuprofile=", "-test.trace=", "-test.memprofile=", "-test.blockprofile=", "-test.mutexprofile=",
+		"-test.memprofilerate=0"}
 	if r.test != "" {
 		flags = append(flags, "-test.shuffle=off") // the schedule has the order of its tests
 	}

@@ -10,6 +10,7 @@ const (
 	shrinkBudget   = 20 * time.Second // for one failure
 	leakBudget     = 5 * time.Second  // to shrink a leak
 	sameLeakBudget = time.Second / 2  // to shrink a leak that an earlier test has too
+	orderBudget    = 5 * time.Second  // to find the iterations over maps that a failure depends on
 	furtherBudget  = 5 * time.Second  // to find a failure without pauses, after one with them
 	renewalBudget  = 20 * time.Second // to find a failure whose schedule no longer applies
 	sequenceBudget = time.Second      // for tests in sequence, beyond their least share of the seeds

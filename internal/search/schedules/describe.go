@@ -158,6 +158,14 @@ func (d *describer) text(e event) string {
 			ordinal(int(e.parent)+1))
 	case e.kind == split:
 		return fmt.Sprintf("%s\n      here %s reads only a part of what was sent, as TCP allows", at, goroutine)
+	case e.kind == pool && e.answer == 1:
+		return at + "\n      here the sync.Pool has dropped its items, as it may at any time"
+	case e.kind == pool:
+		return at + "\n      here the sync.Pool returns another item than the one that was put last"
+	case e.kind == port && e.answer == 1:
+		return at + "\n      here the socket gets a lower port than the earlier ones, as Linux allows"
+	case e.kind == port:
+		return at + "\n      here the socket gets the same port as an earlier one, as Linux allows if that is free"
 	case e.kind == last:
 		return goroutine + " runs only when no other goroutine can"
 	default:

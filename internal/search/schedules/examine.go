@@ -46,7 +46,7 @@ const mostEvents = 1 << 22
 func (t *testSearch) request(seed uint64, from draw) request {
 	r := request{test: t.Name, schedule: t.base, draw: from, count: 1, limit: stuckAfter + 50*t.each}
 	r.changes, r.ignoreLeaks = t.changes, t.IgnoreLeaks || t.together()
-	r.schedule.Seed = seed
+	r.schedule.Seed, r.schedule.cpu = seed, t.Binary.cpuOf(seed)
 	if t.sequence != nil {
 		r.schedule.parallel = t.sequence.order(seed)
 	}
@@ -95,6 +95,7 @@ func (t *testSearch) learn(r *result) {
 	}
 	if t.passing == nil {
 		t.passing = r
+		t.sample = r.firstRun()
 	}
 }
 
@@ -126,7 +127,7 @@ func (t *testSearch) examine(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	t.callsParallel = twice.Parallel != 0
-	if t.Binary.WantsEvents() {
+	if t.Binary.wantsParts() {
 		t.Parts = twice.partsOf(t.Name, "PASS")
 	}
 

@@ -22,7 +22,7 @@ func (t *testSearch) explain(ctx context.Context, failed *result) error {
 func (t *testSearch) failureOf(r *result) *Failure {
 	f := &Failure{
 		Test: r.blamed(), Kind: r.kind(), Headline: r.headline(), Schedule: saved(r), Leak: r.schedule.leak,
-		Output: t.evidence(r.output), Log: r.output, Files: r.files, Changed: r.changed(),
+		Output: t.evidence(r.output), Log: r.output, Files: r.files, Changed: r.changed(), Artifacts: r.artifacts(),
 		Runs: t.Runs, Searched: t.Took, Count: 1, way: r.way(), request: r.request,
 	}
 	f.Before = len(f.Schedule.Choices)
@@ -96,7 +96,6 @@ func (t *testSearch) shrunk(ctx context.Context, failed *result, budget time.Dur
 	}
 
 	f := t.failureOf(last)
-	f.Took = s.took
 	f.Unfinished = !s.minimal && len(f.Schedule.Choices)+len(f.Beside) > 0
 	d, err := t.Binary.describer(ctx, last)
 	if err != nil {
@@ -106,6 +105,16 @@ func (t *testSearch) shrunk(ctx context.Context, failed *result, budget time.Dur
 	if s.start != nil {
 		f.Clock, f.Schedule.zone = d.startText(*s.start, last.events), localZone()
 	}
+	if !f.Unfinished {
+		f.Iterations = s.neededIterations(d, last)
+	}
+	if s.needsCPU(last) {
+		f.CPU = last.schedule.cpu
+	}
+	if s.err != nil {
+		return nil, s.err
+	}
+	f.Took = s.took
 	if len(f.Schedule.Choices) == 0 && t.passing != nil {
 		r := s.with(nil)
 		r.schedule.Seed = t.passing.schedule.Seed

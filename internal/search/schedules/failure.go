@@ -31,6 +31,8 @@ type Test struct {
 	// on, so it does not run as with go test.
 	Interrupted string
 
+	sample *request // for one run that has passed; nil if none has
+
 	stuck *Failure // if it does not end in any order that was tried
 	long  bool     // but is busy, so that it might with more time
 	ways  []string // what identifies the failures of the orders behind Unconfirmed
@@ -56,6 +58,9 @@ type Failure struct {
 	Order  []string // if it needs a sequence of tests: all of them
 	Leak   string   // how and where the goroutine waits, if the search has found it leaked
 
+	Iterations []string // describe those over maps on whose order it depends
+	CPU        int      // its GOMAXPROCS, if the test passes with another value of -cpu; else 0
+
 	Runs     uint64        // until it was found
 	Searched time.Duration // for those
 	Count    uint64        // of the runs that have failed in this way
@@ -65,6 +70,8 @@ type Failure struct {
 	Files   string   // its temporary directory; "" if it has left nothing there
 	Changed []string // the other files that it has changed
 	Parts   []Part
+
+	Artifacts []Artifact // of that run; they are among its Files until [Binary.MoveArtifacts]
 
 	// Unfinished says that shrinking has not shown that each choice is needed.
 	Unfinished bool

@@ -3,6 +3,7 @@ package schedules
 import (
 	"context"
 	"os"
+	"path/filepath"
 	"slices"
 )
 
@@ -12,6 +13,8 @@ import (
 // keepOrRemove disposes of the temporary directory of a process. Only a recorded run that fails can end up in a report.
 // The result is nil if the process has not run.
 func (r *result) keepOrRemove(temporary string) {
+	os.Remove(filepath.Join(temporary, artifactsDirectory)) // only if it is empty
+
 	entries, _ := os.ReadDir(temporary) // the test may have removed it
 	if r != nil && r.keep == mostEvents && r.testFailed() && len(entries) > 0 {
 		r.files = temporary
@@ -56,6 +59,7 @@ func (t *testSearch) restoreChanged(ctx context.Context) error {
 	last, err := t.run(ctx, f.request, false)
 	if err == nil && last.testFailed() {
 		f.Output, f.Log, f.Files, f.Changed = t.evidence(last.output), last.output, last.files, last.changed()
+		f.Artifacts = last.artifacts()
 	}
 	return err
 }

@@ -22,6 +22,11 @@ type Plain struct {
 	Unfinished string   // why not all tests have run, if none has failed
 
 	Parts map[string][]Part // of the tests that have failed
+
+	Coverage  string     // the line with the figure; "" without -cover
+	Artifacts []Artifact // of all but the failures of the search
+
+	ran map[string]bool // the tests of the processes that have come to their end
 }
 
 // Plain completes a search. It runs all that the arguments select once, as go test does: in one process and with real
@@ -29,9 +34,9 @@ type Plain struct {
 // the others run again without it.
 func (s *Search) Plain(ctx context.Context, tests []*Test, saved *Saved) (*Plain, error) {
 	const restarts = 20
-	p := &Plain{Parts: make(map[string][]Part)}
+	p := &Plain{Parts: make(map[string][]Part), ran: make(map[string]bool)}
 	if saved.Only && len(saved.Paths) == 0 {
-		return p, nil
+		return p, s.completeOutputs(ctx, tests, p)
 	}
 	defer s.realTime.Store(false)
 	for range restarts {
@@ -51,7 +56,7 @@ func (s *Search) Plain(ctx context.Context, tests []*Test, saved *Saved) (*Plain
 			t.LeftOut, t.Output = "", "" // it needs no other explanation
 		}
 	}
-	return p, nil
+	return p, s.completeOutputs(ctx, tests, p)
 }
 
 var errEnough = errors.New("the run as with go test was stopped, since the search has found a failure")
@@ -99,7 +104,7 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 	if (failedBefore || s.failures.Load() > 0) && !undecided && !saved.Only {
 		defer time.AfterFunc(afterFailure, func() { stop(errEnough) }).Stop()
 	}
-	t := &transcript{running: s.watch(tests, stop)}
+	t := &transcript{running: s.watch(tests, stop), whole: s.Binary.WantsEvents()}
 	cmd := s.Binary.command(limited, flags...)
 	cmd.Env, cmd.Stdout, cmd.Stderr = env, t, t
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGQUIT) } // it prints the goroutines
@@ -107,6 +112,7 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 	if ctx.Err() != nil {
 		return false, ctx.Err()
 	}
+	p.noteOutputs(t)
 	confirmed := s.confirmFailures(tests, t, limited.Err() != nil)
 	failed, cause := t.failed(), context.Cause(limited)
 	var exit *exec.ExitError
@@ -142,7 +148,8 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 	for _, name := range failed {
 		p.Parts[name] = t.partsOf(name, "FAIL")
 	}
-	p.Output += strings.TrimPrefix(s.stacks(t.failures())+"\n", "\n") + ending + "\n"
+	output := coverageLine.ReplaceAllString(t.failures(), "")
+	p.Output += strings.TrimPrefix(s.stacks(output)+"\n", "\n") + ending + "\n"
 	return !t.ended && cause == nil && len(failed) > 0, nil
 }
 

@@ -24,6 +24,8 @@ type round struct {
 
 	// Rates are those of each kind of choice, out of 1 << 32. A seed without a limit of choices has its own.
 	Rates [kinds]uint32
+
+	CPU int64 // GOMAXPROCS; 0 leaves that of the schedule
 }
 
 func writeRounds(path string, rounds []round) error {
@@ -95,7 +97,7 @@ func randomOf(seed, stream uint64) *rand.Rand {
 
 // round returns what a seed does.
 func (t *testSearch) round(seed uint64) round {
-	r := round{Seed: seed}
+	r := round{Seed: seed, CPU: int64(t.Binary.cpuOf(seed))}
 	if t.survey.steps >= longRun {
 		// Some seeds leave the beginning alone, so that the end of a long test gets as many delays.
 		random := randomOf(seed, forWindow)

@@ -168,7 +168,7 @@ func (b *Binary) Renew(ctx context.Context, o Outcome, watch func(*Search) (stop
 	}
 	if len(s.only) > 1 && !strings.Contains(b.Flag("run"), "/") { // the schedule needs them, whatever -run selects
 		own := b.testFlags()
-		s.Binary = &Binary{Path: b.Path, Trimmed: b.Trimmed,
+		s.Binary = &Binary{Path: b.Path, Trimmed: b.Trimmed, Verbose: b.Verbose,
 			Args: slices.Concat(own, []string{"-test.run="}, b.Args[len(own):])}
 	}
 	stop := watch(&s)

@@ -20,6 +20,7 @@ type Schedule struct {
 	subtests, specs []string      // that are left out
 	limit, timeout  time.Duration // of work, 0 for none, and of virtual time
 	pace            pace          // of its work
+	cpu             int           // GOMAXPROCS, if -cpu is set
 	race            bool          // only the race detector sees its failure
 	leak            string        // how a goroutine waits that the test must not leave behind
 }
@@ -55,6 +56,8 @@ const (
 	timer              // a timer fires after others of the same moment
 	last               // a goroutine runs only when no other can
 	split              // a read from a connection ends with a segment
+	pool               // a sync.Pool drops its items, or returns an older one
+	port               // a socket gets another port than the next
 	kinds              // their number
 )
 
@@ -75,15 +78,21 @@ func (c Choice) pause() time.Duration {
 	return time.Microsecond << (c.answer - 2)
 }
 
+// reorders reports whether a choice changes nothing but the order of what happens.
+func (c Choice) reorders() bool { return c.pause() == 0 && c.kind != pool && c.kind != port }
+
 // zero is added to the kind of a recorded choice whose answer was 0.
 const zero kind = 100
 
-// newSecond is the kind of an event that is no choice: the first reading of the clock in another second.
-const newSecond = zero + kinds
+// The kinds of events that are no choices.
+const (
+	newSecond = zero + kinds + iota // the first reading of the clock in another second
+	iterates                        // the first iteration over a map at a call site, which is its index
+)
 
 // version is that of the files that Format returns. Since version 2 the last line is "end", so that
 // a truncated file is noticed.
-const version = 5
+const version = 6
 
 // Format returns the text of a schedule for a file. Package testing reads it, with the overlay.
 func (s *Schedule) Format() string {
@@ -116,6 +125,9 @@ func (s *Schedule) Format() string {
 	}
 	if s.pace.spin > 1 {
 		fmt.Fprintf(&b, "spin-pace %d\n", s.pace.spin)
+	}
+	if s.cpu != 0 {
+		fmt.Fprintf(&b, "cpu %d\n", s.cpu)
 	}
 	if s.race {
 		b.WriteString("race\n")

@@ -43,7 +43,8 @@ type Search struct {
 	renews   bool     // the cost of a test limits its seeds
 	recorded []string // the order of the tests in the schedule that it renews, if that has one
 	began    time.Time
-	root     string // of the standard library's source; "" if it is not known
+	listing  *request // of the run without tests
+	root     string   // of the standard library's source; "" if it is not known
 	slots    chan struct{}
 	looking  chan struct{} // admits to the slots the processes that only look for failures of a test
 	meeting  meeting
@@ -75,10 +76,14 @@ func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 	s.failing.Lock() // Progress may be called already
 	s.unsettled = make(map[*Test]string)
 	s.failing.Unlock()
+	if s.Binary.Flag("count") == "0" { // with which go test runs no test
+		return nil, nil
+	}
 	list, err := s.list(ctx)
 	if err != nil {
 		return nil, err
 	}
+	s.listing = &list.request
 	if list.Phase == starting {
 		reason := "init or TestMain fails before its tests have run"
 		if list.success {

@@ -57,10 +57,10 @@ func (t *testSearch) searchSeeds(ctx context.Context, end uint64) error {
 		if t.Failure == before {
 			continue
 		}
-		// That a goroutine must not be slow, or a second must not end, is often only a fault of the test. It must not hide
-		// a wrong order.
-		pauses := slices.ContainsFunc(t.Failure.Schedule.Choices, func(c Choice) bool { return c.pause() > 0 })
-		if t.KeepGoing || t.Failure.Kind != Error || !pauses && t.Failure.Clock == "" {
+		// That a goroutine must not be slow, a second must not end, or a port must not be used again, is often only a fault
+		// of the test. It must not hide a wrong order.
+		needsMore := slices.ContainsFunc(t.Failure.Schedule.Choices, func(c Choice) bool { return !c.reorders() })
+		if t.KeepGoing || t.Failure.Kind != Error || !needsMore && t.Failure.Clock == "" {
 			return nil
 		}
 		further := affordable[uint64](furtherBudget, t.passing.cost()/2, 0, 1000) // half of them are passed over
@@ -126,7 +126,7 @@ func nextFreshRun(after uint64) (run uint64) {
 // count notes the runs of a process that have passed. If TestMain fails after them, it is not known which is at fault.
 func (t *testSearch) count(r *result) {
 	if r.passed() || r.Failed != 0 || r.Phase != between {
-		passed := min(r.Passed, uint64(r.count)) // with -cpu, each seed runs several times
+		passed := min(r.Passed, uint64(r.count)) // TestMain may run the tests several times
 		if !r.passed() {
 			passed = r.Seed - r.schedule.Seed
 		}

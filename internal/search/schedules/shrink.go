@@ -93,7 +93,10 @@ func (s *shrinker) failsAlike(r *result) bool {
 }
 
 // first returns the first of some runs in which the test fails in the same way.
-func (s *shrinker) first(requests []request) (int, bool) {
+func (s *shrinker) first(requests []request) (int, bool) { return s.firstThat(requests, s.failsAlike) }
+
+// firstThat returns the first of some runs whose result is wanted.
+func (s *shrinker) firstThat(requests []request, wanted func(*result) bool) (int, bool) {
 	if !s.running() {
 		return 0, false
 	}
@@ -109,7 +112,7 @@ func (s *shrinker) first(requests []request) (int, bool) {
 	for _, r := range results {
 		s.took += r.took
 	}
-	i := slices.IndexFunc(results, s.failsAlike)
+	i := slices.IndexFunc(results, wanted)
 	if i < 0 {
 		s.runsLeft -= len(requests)
 		return 0, false
@@ -207,7 +210,7 @@ func (s *shrinker) shrinkChoices(best []Choice) []Choice {
 		return nil
 	}
 	best = s.lastChoices(best)
-	for _, k := range []kind{split, timer, choose, wake, last, delay} { // whole kinds first
+	for _, k := range []kind{pool, port, split, timer, choose, wake, last, delay} { // whole kinds first
 		rest := slices.DeleteFunc(slices.Clone(best), func(c Choice) bool { return c.kind == k })
 		if len(rest) > 0 && len(rest) < len(best) && s.fails(rest) {
 			best = rest
@@ -298,7 +301,7 @@ func (s *shrinker) single(choices []Choice) []Choice {
 		c := Choice{goroutine: e.goroutine, index: e.index, kind: e.kind - zero, answer: stall}
 		involved := slices.ContainsFunc(choices, func(other Choice) bool { return other.goroutine == c.goroutine })
 		switch {
-		case e.kind < zero || e.kind == newSecond:
+		case e.kind < zero || e.kind >= newSecond:
 		case c.kind == delay && slices.ContainsFunc(places,
 			func(stack []uint64) bool { return slices.Equal(stack, e.stack) }):
 			candidates[0] = append(candidates[0], []Choice{c})

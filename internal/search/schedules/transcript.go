@@ -18,6 +18,8 @@ type transcript struct {
 	partial []byte            // of a line
 	whole   bool              // the output of tests that pass is kept
 
+	artifacts []Artifact
+
 	running func(name string, is bool) // called when a test begins, pauses, continues or ends, if not nil
 }
 
@@ -27,16 +29,24 @@ type entry struct {
 	verdict string // PASS, FAIL or SKIP; "" if it has not ended
 	line    string // with the verdict
 	output  strings.Builder
+	marked  strings.Builder // the same with its marks, if the transcript is whole
 
 	attributes []string
 	parallel   bool
 }
 
-const mark = "\x16"
+// Since Go 1.27, errors have marks too, and what a test logs has an escape before each of these characters.
+const (
+	mark       = "\x16"
+	errorBegin = "\x0f"
+	errorEnd   = "\x0e"
+	escape     = "\x1b"
+)
 
 var (
-	unmarked = strings.NewReplacer(mark, "", "\x0e", "", "\x0f", "") // the others surround errors
-	framing  = regexp.MustCompile(`^(?:=== (RUN|PAUSE|CONT|NAME|ATTR)|\s*--- (PASS|FAIL|SKIP):) *(\S*)`)
+	unmarked = strings.NewReplacer(escape+escape, escape, escape+mark, "", escape+errorBegin, "", escape+errorEnd, "",
+		mark, "", errorBegin, "", errorEnd, "")
+	framing = regexp.MustCompile(`^(?:=== (RUN|PAUSE|CONT|NAME|ATTR|ARTIFACTS)|\s*--- (PASS|FAIL|SKIP):) *(\S*)`)
 )
 
 // Write implements [io.Writer].
@@ -57,8 +67,11 @@ func (t *transcript) Write(p []byte) (int, error) {
 func (t *transcript) print(text string) {
 	if t.current == nil || t.current.verdict == "PASS" || t.current.verdict == "SKIP" {
 		t.rest.WriteString(unmarked.Replace(text))
-	} else {
-		t.current.output.WriteString(unmarked.Replace(text))
+		return
+	}
+	t.current.output.WriteString(unmarked.Replace(text))
+	if t.whole {
+		t.current.marked.WriteString(text)
 	}
 }
 
@@ -72,6 +85,10 @@ func (t *transcript) frame(line string) {
 		return
 	}
 	action, verdict, name := found[1], found[2], found[3]
+	if action == "ARTIFACTS" {
+		t.artifacts = append(t.artifacts, Artifact{name, strings.TrimSpace(line[len(found[0]):])})
+		return
+	}
 	if e, ok := t.latest[name]; ok && action == "ATTR" {
 		e.attributes = append(e.attributes, strings.TrimSpace(line[len(found[0]):]))
 		return
