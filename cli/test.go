@@ -77,6 +77,11 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	given, _ := goflags.Take(goflags.Words(toolchain.Flags), "gcflags")
 	more, args := goflags.Take(args, "gcflags")
 	args = withFlags(args, toolchain.TestFlags(append(given, more...))...)
+	if search.seeds > 0 {
+		if err := search.inherit(goflags.Words(toolchain.Flags), args); err != nil {
+			return err
+		}
+	}
 	if search.For > 0 {
 		search.Packages = testrun.CountPackages(toolchain.Command(c.Context(), "test",
 			withFlags(args, testrun.CountFlags...)...))
@@ -97,6 +102,9 @@ func (a *app) test(c *cobra.Command, args []string) error {
 			return err
 		}
 		// With -v, go test also prints what the search says if no test fails. With -exec it caches nothing.
+		if _, rest, err := takeSwitch(args, "v"); err == nil {
+			args = rest // -v=false would hide that
+		}
 		args = withFlags(args, "-v", "-timeout=0", run)
 	}
 	out := session.Writer(a.rawOut)

@@ -155,23 +155,43 @@ func searchFlags(ctx context.Context, args []string) (s search, rest []string, e
 	default:
 		return s, args, nil
 	}
+	if goflags.Has(args, "list") { // with which go test runs no test, so there is nothing to search
+		return search{}, args, nil
+	}
 	s.Parallel = runtime.GOMAXPROCS(0)
 	if values, _ := goflags.Take(args, "p"); len(values) > 0 {
 		n, _ := strconv.Atoi(values[len(values)-1]) // go test reports a wrong one
 		s.Parallel = max(n, 1)
 	}
-	for _, name := range []string{"exec", "c", "list", "fuzz", "bench"} {
+	for _, name := range []string{"exec", "c", "fuzz", "bench"} {
 		if goflags.Has(args, name) {
 			return s, nil, fmt.Errorf("-%s is not possible with -seeds: run it without a search", name)
 		}
 	}
-	s.Timeout = goTimeout
-	timeouts, args := goflags.Take(args, "timeout")
+	args, err = s.takeTimeout(args)
+	return s, args, err
+}
+
+// takeTimeout removes -timeout from some flags. Without it, the timeout of the search stays 0.
+func (s *search) takeTimeout(args []string) (rest []string, err error) {
+	timeouts, rest := goflags.Take(args, "timeout")
 	for _, value := range timeouts {
 		if s.Timeout, err = time.ParseDuration(value); err != nil {
-			return s, nil, fmt.Errorf("-timeout %q: want a duration, such as 90s or 10m", value)
+			return nil, fmt.Errorf("-timeout %q: want a duration, such as 90s or 10m", value)
 		}
 		s.Timeout = cmp.Or(s.Timeout, -1)
 	}
-	return s, args, nil
+	return rest, nil
+}
+
+// inherit notes the flags that a search overrides for go test, also if they are among the defaults of GOFLAGS.
+func (s *search) inherit(defaults, args []string) error {
+	verbose, _, _ := takeSwitch(slices.Concat(defaults, args), "v", "test2json") // go test reports a wrong one
+	s.Verbose = verbose == "true"
+	if s.Timeout != 0 {
+		return nil
+	}
+	s.Timeout = goTimeout
+	_, err := s.takeTimeout(defaults)
+	return err
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+	"time"
 )
 
 func TestTestsKeepTheirOwnFlags(t *testing.T) {
@@ -28,6 +29,27 @@ func TestTestsKeepTheirOwnFlags(t *testing.T) {
 		_, rest, err := searchFlags(t.Context(), strings.Fields(args))
 		if err != nil || strings.Join(rest, " ") != want {
 			t.Errorf("%s: go test gets %q, with the error %v; want %s", args, rest, err, want)
+		}
+	}
+}
+
+func TestSearchInheritsDefaultsOfGoTest(t *testing.T) {
+	for _, c := range []struct {
+		defaults, args string
+		timeout        time.Duration
+		verbose        bool
+	}{
+		{"", "-seeds 5", goTimeout, false},
+		{"-v -timeout=1h", "-seeds 5", time.Hour, true},
+		{"-v -timeout=1h", "-seeds 5 -timeout 0 -v=false", -1, false},
+		{"", "-seeds 5 -args -v", goTimeout, false},
+	} {
+		s, rest, err := searchFlags(t.Context(), strings.Fields(c.args))
+		if err == nil {
+			err = s.inherit(strings.Fields(c.defaults), rest)
+		}
+		if err != nil || s.Timeout != c.timeout || s.Verbose != c.verbose {
+			t.Errorf("%+v: got %+v, %v", c, s.Options, err)
 		}
 	}
 }

@@ -45,8 +45,12 @@ func (p *packageTest) frameParts(parts []schedules.Part, withOutput bool, leftOu
 	for _, attribute := range test.Attributes {
 		p.frame("=== ATTR  %s %s", test.Name, attribute)
 	}
-	if withOutput && test.Output != "" {
-		fmt.Fprintln(p.out, strings.TrimSuffix(test.Output, "\n"))
+	directory := p.artifactsOf(test.Name)
+	if directory != "" {
+		p.frame("=== ARTIFACTS %s %s", test.Name, directory)
+	}
+	if withOutput && test.Marked != "" {
+		fmt.Fprintln(p.out, strings.TrimSuffix(test.Marked, "\n"))
 	}
 	for _, family := range families(parts[1:]) {
 		child := family[0]
@@ -56,6 +60,25 @@ func (p *packageTest) frameParts(parts []schedules.Part, withOutput bool, leftOu
 			p.end(child.Name, child.Verdict, 0)
 		}
 	}
+}
+
+// artifactsOf returns the directory of a test or subtest, "" if it has none.
+func (p *packageTest) artifactsOf(test string) string {
+	for _, a := range p.artifacts {
+		if a.Test == test {
+			return a.Directory
+		}
+	}
+	return ""
+}
+
+// markErrors returns the report on a test with the marks by which the events of Go 1.27 tell its errors from its log.
+// Those of its subtests have events of their own.
+func markErrors(report string, parts []schedules.Part) string {
+	if len(parts) == 0 {
+		return report
+	}
+	return parts[0].MarkErrors(report)
 }
 
 // families returns each of the outermost among some subtests, followed by its descendants. Those of parallel subtests

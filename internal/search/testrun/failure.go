@@ -16,6 +16,8 @@ import (
 func (p *packageTest) failed(t *schedules.Test, path string) error {
 	f := t.Failure
 	p.Code = Violated
+	p.moveArtifacts(f)
+	p.artifacts = append(p.artifacts, f.Artifacts...)
 	p.begin(t.Name)
 	defer p.end(t.Name, "FAIL", t.Took)
 	p.frameParts(f.Parts, false, t.Skipped)
@@ -38,10 +40,17 @@ func (p *packageTest) failed(t *schedules.Test, path string) error {
 	}
 	err := p.keep(t, f, cmp.Or(path, pathOf(f)))
 	for _, other := range t.Others {
+		p.moveArtifacts(other)
 		fmt.Fprintf(p.out, "%s also fails in another way, with seed %d: %s\n", t.Name, other.Schedule.Seed, other.Headline)
 		err = errors.Join(err, p.keep(t, other, pathOf(other)))
 	}
 	return err
+}
+
+func (p *packageTest) moveArtifacts(f *schedules.Failure) {
+	if err := p.binary.MoveArtifacts(f); err != nil {
+		p.note(Error, "%s: the artifacts were not kept: %v", f.Test, err)
+	}
 }
 
 // keep saves the schedule and the log of a failure, and says where they and the files of its run are.
@@ -74,6 +83,9 @@ func (p *packageTest) keepRun(f *schedules.Failure) (log string) {
 	if f.Files != "" {
 		fmt.Fprintf(p.out, "The files of this run: %s\n", f.Files)
 	}
+	for _, a := range f.Artifacts {
+		fmt.Fprintf(p.out, "The artifacts of %s in this run: %s\n", a.Test, a.Directory)
+	}
 	if !p.session.KeepGoing && !f.Abridged() {
 		return ""
 	}
@@ -89,6 +101,7 @@ func (p *packageTest) keepRun(f *schedules.Failure) (log string) {
 // doubted says how to repeat a failure that the simulation may have caused. Among the saved schedules it would fail the
 // test from now on.
 func (p *packageTest) doubted(t *schedules.Test) {
+	p.moveArtifacts(t.Unconfirmed)
 	path, err := p.saveAside(t.Unconfirmed, ".schedule", p.textOf(t.Unconfirmed))
 	if err != nil {
 		p.note(Error, "%s: the schedule was not saved: %v", t.Name, err)
@@ -110,7 +123,7 @@ func (p *packageTest) doubted(t *schedules.Test) {
 // printFailure prints the output of a failure, and its explanation.
 func (p *packageTest) printFailure(t *schedules.Test) {
 	f := t.Failure
-	fmt.Fprintf(p.out, "%s\n\n", f.Output)
+	fmt.Fprintf(p.out, "%s\n\n", markErrors(f.Output, f.Parts))
 	switch {
 	case f.Always && (f.Kind == schedules.Error || f.Kind == schedules.Panic):
 		fmt.Fprintf(p.out, "%s fails in every order that was tried, and without a search too.\n", t.Name)
@@ -121,7 +134,7 @@ func (p *packageTest) printFailure(t *schedules.Test) {
 		return
 	case f.Unfinished:
 		p.printUnfinished(t)
-	case len(f.Schedule.Choices) > 0 || f.Clock != "" || f.NeedsOthers():
+	case len(f.Schedule.Choices) > 0 || f.Clock != "" || f.NeedsOthers() || len(f.Iterations) > 0 || f.CPU != 0:
 		p.printConditions(t)
 	case f.Random:
 		fmt.Fprintf(p.out, "%s fails without any delay, with the random numbers and the order of maps of this "+
@@ -171,8 +184,14 @@ func (p *packageTest) printConditions(t *schedules.Test) {
 	if f.Clock != "" {
 		fmt.Fprintf(p.out, "  %s\n", f.Clock)
 	}
-	if f.Random {
+	if f.CPU != 0 {
+		fmt.Fprintf(p.out, "  GOMAXPROCS is %d\n", f.CPU)
+	}
+	if f.Random && len(f.Iterations) == 0 {
 		fmt.Fprintln(p.out, "  it has the random numbers and the order of maps of this seed")
+	}
+	for _, iteration := range f.Iterations {
+		fmt.Fprintf(p.out, "  %s\n", iteration)
 	}
 	const most = 20
 	choices := f.Schedule.Choices

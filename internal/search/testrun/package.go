@@ -52,6 +52,8 @@ type packageTest struct {
 	doubts map[string]Row    // by test: that of its unconfirmed failure
 	leaks  map[string]string // by the place of a leak: the test whose report has shown it
 	logs   string            // the directory of the logs, once there is one
+
+	artifacts []schedules.Artifact // of the runs that are shown
 }
 
 // RunPackage does the work of [Command], with its arguments. It reports whether a test has failed.
@@ -75,7 +77,7 @@ func RunPackage(ctx context.Context, program Program, args []string, out io.Writ
 		return strings.HasPrefix(arg, "-test.testlogfile=")
 	})
 	p := &packageTest{out: out, program: program, session: session,
-		binary: &schedules.Binary{Path: args[2], Args: flags}}
+		binary: &schedules.Binary{Path: args[2], Args: flags, Verbose: session.Verbose}}
 	p.drafts, p.leaks = make(map[string]string), make(map[string]string)
 	p.rows, p.doubts = make(map[string][]Row), make(map[string]Row)
 	p.saved.Paths = schedules.FindSaved()

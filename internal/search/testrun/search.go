@@ -48,11 +48,26 @@ func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 		p.frameUnfinished(tests)
 		return err
 	}
+	p.artifacts = append(p.artifacts, plain.Artifacts...)
 	p.fillTable(tests, plain)
 	p.printSearch(tests, plain)
 	p.printTogether(s.Together, prose.LargeCount(s.Together.Tests, "parallel test")+" together")
 	p.printTogether(s.InSequence, prose.LargeCount(s.InSequence.Tests, "test")+" in sequence")
+	p.printOutputs(plain)
 	return nil
+}
+
+// printOutputs prints the coverage, and names the profiles that are missing.
+func (p *packageTest) printOutputs(plain *schedules.Plain) {
+	if plain.Coverage != "" {
+		fmt.Fprintln(p.out, plain.Coverage)
+	}
+	if !p.session.SkipPlain {
+		return
+	}
+	for _, name := range p.binary.Profiles() {
+		fmt.Fprintf(p.out, "note: -%s measures the run in real time, which -plain=false skips.\n", name)
+	}
 }
 
 // printSearch prints all but the failures that the search has found, which are printed at once.
@@ -92,14 +107,14 @@ func (p *packageTest) printSearch(tests []*schedules.Test, plain *schedules.Plai
 		for i, name := range plain.Failed {
 			p.begin(name)
 			if i == 0 {
-				p.printPlain(plain)
+				p.printPlain(plain, plain.Parts[name])
 			}
 			p.frameParts(plain.Parts[name], i > 0, nil)
 			p.frameTableRow(name)
 			p.end(name, "FAIL", 0)
 		}
 		if len(plain.Failed) == 0 {
-			p.printPlain(plain)
+			p.printPlain(plain, nil)
 		}
 	}
 	if plain.Unfinished != "" {
@@ -132,8 +147,10 @@ func (p *packageTest) printTogether(t schedules.Together, tests string) {
 	}
 }
 
-func (p *packageTest) printPlain(plain *schedules.Plain) {
-	fmt.Fprintf(p.out, "%s\nThis fails without a search, when the tests run as with go test.\n", plain.Output)
+// printPlain prints what has failed in real time, as the output of the test that has some parts.
+func (p *packageTest) printPlain(plain *schedules.Plain, parts []schedules.Part) {
+	output := markErrors(plain.Output, parts)
+	fmt.Fprintf(p.out, "%s\nThis fails without a search, when the tests run as with go test.\n", output)
 	if plain.Partial {
 		fmt.Fprintln(p.out, "The tests that had failed before did not run then.")
 	}
@@ -168,6 +185,7 @@ func (p *packageTest) passed(t *schedules.Test, notes *leakNotes) {
 		notes.print(p.out, t)
 	}
 	p.frameParts(t.Parts, true, t.Skipped)
+	p.printVerbose(t)
 	p.leftOutParts(t)
 	p.end(t.Name, "PASS", t.Took)
 }

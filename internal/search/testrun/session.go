@@ -34,6 +34,7 @@ type Options struct {
 
 	Leaks, IgnoreLeaks, KeepGoing bool // see [schedules.Search]
 	SkipPlain                     bool // no test runs in real time
+	Verbose                       bool // the user has set -v
 }
 
 // A Result is what go test can't tell about a package.
