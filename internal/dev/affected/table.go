@@ -66,6 +66,7 @@ func stepsOf(t *tree) []step {
 		{name: "postgres", tests: []string{"integrations/postgres", "examples/postgres"}, builds: []string{tool}},
 		{name: "toolchains", files: []string{".ci/toolchains", "cli/testdata/building"}, builds: []string{command}, tests: []string{
 			"internal/guest", "internal/search/schedules", "internal/search/vet", "sim/machinetest", "sim/nativetest",
+			"simtest", "internal/dev/gotests",
 		}},
 		{name: "compatibility", files: []string{".ci/compatibility", frozen, "internal/dev/compatibility"}},
 		{name: "determinism", builds: []string{command}, files: []string{".ci/determinism", ".ci/scenarios", repros}},
