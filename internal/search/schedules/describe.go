@@ -158,20 +158,44 @@ func (d *describer) text(e event) string {
 			ordinal(int(e.parent)+1))
 	case e.kind == split:
 		return fmt.Sprintf("%s\n      here %s reads only a part of what was sent, as TCP allows", at, goroutine)
-	case e.kind == pool && e.answer == 1:
-		return at + "\n      here the sync.Pool has dropped its items, as it may at any time"
-	case e.kind == pool:
-		return at + "\n      here the sync.Pool returns another item than the one that was put last"
-	case e.kind == port && e.answer == 1:
-		return at + "\n      here the socket gets a lower port than the earlier ones, as Linux allows"
-	case e.kind == port:
-		return at + "\n      here the socket gets the same port as an earlier one, as Linux allows if that is free"
+	case e.kind == pool || e.kind == port:
+		return fmt.Sprintf("%s\n      here %s%s", at, handedOut(e), d.callers(e.stack, place))
 	case e.kind == last:
 		return goroutine + " runs only when no other goroutine can"
 	default:
 		return fmt.Sprintf("a timer that is due %v after the start fires after others of the same moment",
 			time.Duration(e.index))
 	}
+}
+
+// handedOut says what a pool or the kernel does because of a choice.
+func handedOut(e event) string {
+	switch {
+	case e.kind == pool && e.answer == 1:
+		return "the sync.Pool has dropped its items, as it may at any time"
+	case e.kind == pool:
+		return "the sync.Pool returns another item than the one that was put last"
+	case e.answer == 1:
+		return "the socket gets a lower port than the earlier ones, as Linux allows"
+	default:
+		return "the socket gets the same port as an earlier one, as Linux allows if that is free"
+	}
+}
+
+// callers returns lines with the user's calls that have led to a place. A function that returns a free port, or the keys
+// of a map, may have many callers, of which only one relies on its result.
+func (d *describer) callers(stack []uint64, place Frame) (text string) {
+	const most = 3
+	shown := []string{place.String()}
+	for range most {
+		caller, ok := d.find(stack, func(f Frame) bool { return ofUser(f) && !slices.Contains(shown, f.String()) })
+		if !ok {
+			break
+		}
+		shown = append(shown, caller.String())
+		text += "\n        called from " + caller.String() + d.source(caller)
+	}
+	return text
 }
 
 // systemCall returns the name of the one before which a stack has its scheduling point, "" if there is none.

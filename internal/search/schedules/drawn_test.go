@@ -17,14 +17,15 @@ func TestSearchDrawsPoolsAndPorts(t *testing.T) {
 	const dropped = `pools_test.go:\d+: if pool.Get\(\) == nil {\n +here the sync.Pool has dropped its items[^\n]*`
 	const listens = `ports_test.go:\d+: l, err := net.Listen[^\n]*\n +here the socket gets `
 	const same = `the same port as an earlier one[^\n]*`
+	const second = `\n +called from ports_test.go:\d+: if _, second := [^\n]*`
 	failures := map[string]string{ // each has only these choices
 		"TestPoolKeepsItsItem":            dropped,
 		"TestPoolKeepsItsItemInOwnBubble": dropped,
-		"TestPoolAfterOutput":             dropped,
+		"TestPoolAfterOutput":             dropped + `\n +called from pools_test.go:\d+: TestPoolKeepsItsItem\(t\)`,
 		"TestPoolIsAStack":                `pools_test.go:\d+: item := pool.Get\(\)\n +here the sync.Pool returns another item[^\n]*`,
 		"TestPoolAndOrder":                `([^\n]*\n[^\n]*(waits until|runs only)[^\n]*\n?)+`,
-		"TestPortIsNew":                   listens + same,
-		"TestPortsAscend":                 listens + `a lower port[^\n]*`,
+		"TestPortIsNew":                   listens + same + second,
+		"TestPortsAscend":                 listens + `a lower port[^\n]*` + second,
 		"TestClosedServerRefuses":         `ports_test.go:\d+: other := httptest.NewServer[^\n]*\n[^\n]*` + same,
 		"TestUDPClientLeavesThePort":      `ports_test.go:\d+: client, err := net.Dial[^\n]*\n[^\n]*` + same,
 	}
@@ -60,15 +61,36 @@ func TestOutputKeepsTheChoicesOfPools(t *testing.T) {
 	if f == nil {
 		t.Fatal("no failure")
 	}
+	output := verboseRun(t, b, name, f.Schedule.Format())
+	if !regexp.MustCompile(`(?s)pooled\n.*the item is gone`).MatchString(output) {
+		t.Errorf("want the failure after the output, got:\n%s", output)
+	}
+}
+
+// verboseRun returns the output of a test with -v and the text of a schedule.
+func verboseRun(t *testing.T, b *Binary, test, schedule string) string {
 	path := filepath.Join(t.TempDir(), "a.schedule")
-	if err := os.WriteFile(path, []byte(f.Schedule.Format()), 0o666); err != nil {
+	if err := os.WriteFile(path, []byte(schedule), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.CommandContext(t.Context(), b.Path, "-test.run="+name, "-test.v")
+	cmd := exec.CommandContext(t.Context(), b.Path, "-test.run=^"+test+"$", "-test.v")
 	cmd.Env = append(os.Environ(), "SEEDBED_SCHEDULE="+path)
-	output, _ := cmd.CombinedOutput()
-	if !regexp.MustCompile(`(?s)pooled\n.*the item is gone`).Match(output) {
-		t.Errorf("want the failure after the output, got:\n%s", output)
+	output, _ := cmd.CombinedOutput() // it has the verdict
+	return string(output)
+}
+
+func TestOlderSchedulesKeepTheOrderOfASyncMap(t *testing.T) {
+	b := build(t, "drawn")
+	for _, c := range []struct{ version, orders int }{{5, 1}, {6, 2}} {
+		verdicts := make(map[bool]bool)
+		for seed := range 12 {
+			schedule := fmt.Sprintf("version %d\nseed %d\nprocess 2026-12-26T12:00:00Z\nend\n", c.version, seed)
+			output := verboseRun(t, b, "TestSyncMapOfInit", schedule)
+			verdicts[strings.Contains(output, "--- PASS")] = true
+		}
+		if len(verdicts) != c.orders {
+			t.Errorf("version %d has %d orders, want %d", c.version, len(verdicts), c.orders)
+		}
 	}
 }
 

@@ -160,25 +160,13 @@ func (d *describer) iterations(events []event) (all []iteration) {
 	return all
 }
 
-// iterationText says where an iteration is. A function that returns the keys of a map may have many callers, of which
-// only one relies on their order.
+// iterationText says where an iteration is.
 func (d *describer) iterationText(e event) string {
-	const mostCallers = 3
 	const what = "\n      this iteration over a map has the order of this seed"
 	place, ok := d.find(e.stack, ofUser)
 	if !ok {
 		place, _ = d.find(e.stack, outsideOfSync)
 		return place.String() + what + ", in " + cmp.Or(d.names[e.goroutine], "a goroutine of the standard library")
 	}
-	text := place.String() + d.source(place) + what
-	shown := []string{place.String()}
-	for range mostCallers {
-		caller, ok := d.find(e.stack, func(f Frame) bool { return ofUser(f) && !slices.Contains(shown, f.String()) })
-		if !ok {
-			break
-		}
-		shown = append(shown, caller.String())
-		text += "\n        called from " + caller.String() + d.source(caller)
-	}
-	return text
+	return place.String() + d.source(place) + what + d.callers(e.stack, place)
 }
