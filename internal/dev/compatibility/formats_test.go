@@ -313,6 +313,9 @@ func runSchedules(t *testing.T, dir string) {
 		"TestEuro":                     "wrong currency",
 		"TestWithoutWatcher":           "a watcher is running",
 		"TestLoggedVotes":              "a vote is lost after 8.50",
+		"TestPool":                     "the newer item is gone",
+		"TestPorts":                    "two ports are used twice",
+		"TestProcessors":               "it has 37 processors",
 	}
 	saved, err := filepath.Glob(dir + "/testdata/seedbed/*/*.schedule")
 	if err != nil || len(saved) == 0 {
