@@ -1,10 +1,10 @@
 package sim
 
 import (
-	"cmp"
 	"errors"
 	"runtime"
 	"slices"
+	"sort"
 	"time"
 
 	"seedbed.example/internal/base/sketch"
@@ -109,26 +109,36 @@ type plannedEnd struct {
 
 func (w *World) plan(end plannedEnd, id NodeID) {
 	a := w.actor(id)
-	a.planned = append(a.planned, end)
-	slices.SortStableFunc(a.planned, func(a, b plannedEnd) int { return cmp.Compare(a.at, b.at) })
+	firstLater := sort.Search(len(a.planned), func(i int) bool { return a.planned[i].at > end.at })
+	a.planned = slices.Insert(a.planned, firstLater, end)
 	a.crashAt = a.planned[0].at
 	w.At(end.at, func() {
-		i := slices.Index(a.planned, end)
-		if i >= 0 {
-			a.planned = slices.Delete(a.planned, i, i+1)
-		}
+		pending := a.unplan(end)
 		a.crashAt = never
 		if len(a.planned) > 0 {
 			a.crashAt = a.planned[0].at
 		}
 		switch {
-		case i < 0:
+		case !pending:
 		case end.kill:
 			w.Kill(id)
 		default:
 			w.Crash(id)
 		}
 	})
+}
+
+// unplan removes a planned end that is due. It reports false if that was canceled, or has interrupted a handler.
+func (a *actor) unplan(end plannedEnd) bool {
+	for i := 0; i < len(a.planned) && a.planned[i].at <= end.at; i++ {
+		if a.planned[i] == end {
+			// A long plan has many ends after this one, and hardly any before it.
+			copy(a.planned[1:], a.planned[:i])
+			a.planned = a.planned[1:]
+			return true
+		}
+	}
+	return false
 }
 
 // CancelCrashes cancels the crashes scheduled for a node with [World.CrashAt], and the kills.

@@ -44,7 +44,8 @@ func (a *actor) settle() {
 	case crashed:
 		a.world.cause = 0
 		kill := a.planned[0].kill
-		if a.planned = slices.Delete(a.planned, 0, 1); kill {
+		a.planned = a.planned[1:]
+		if kill {
 			a.kill(a.crashAt)
 		} else {
 			a.die(a.crashAt, CrashEvent, "")

@@ -25,15 +25,16 @@ func matchesOf(r *scenarios.Result) (m Matches) {
 	if len(r.Config.Plan) == 0 {
 		return m
 	}
-	missed := runspec.Texts(r.NotInjected())
+	missed := setOf(runspec.Texts(r.NotInjected()))
 	for _, entry := range runspec.Texts(r.Plan) {
-		if !slices.Contains(missed, entry) {
+		if !missed[entry] {
 			m.Entries = append(m.Entries, entry)
 		}
 	}
+	matched := setOf(m.Entries)
 	// The run has a plan in which partitions name all nodes, and a hunt knows the one that it gave.
 	for i, entry := range runspec.Texts(r.Config.Plan.WithAllNodes(r.Servers)) {
-		if slices.Contains(m.Entries, entry) {
+		if matched[entry] {
 			m.Entries = append(m.Entries, r.Config.Plan[i].String())
 		}
 	}
@@ -48,7 +49,17 @@ func (m *Matches) add(other *Matches) {
 
 // Keep forgets the entries that are not in plan: those that a strategy has added or changed.
 func (m *Matches) Keep(plan []string) {
-	m.Entries = slices.DeleteFunc(m.Entries, func(entry string) bool { return !slices.Contains(plan, entry) })
+	given := setOf(plan)
+	m.Entries = slices.DeleteFunc(m.Entries, func(entry string) bool { return !given[entry] })
+}
+
+// setOf returns the entries of a plan for looking them up. A plan that a program has written can have thousands.
+func setOf(entries []string) map[string]bool {
+	set := make(map[string]bool, len(entries))
+	for _, entry := range entries {
+		set[entry] = true
+	}
+	return set
 }
 
 func union(a, b []string) []string {
@@ -59,13 +70,14 @@ func union(a, b []string) []string {
 func (m *Matches) untested(plan faults.Plan) string {
 	var lines []string
 	misspelled := false
+	matched := setOf(m.Entries)
 	for i, e := range plan {
 		unsent := slices.DeleteFunc(runspec.MessageTypes(e.Fault),
 			func(kind string) bool { return slices.Contains(m.Sent, kind) })
 		why := whyMissed(e.Fault)
 		if len(unsent) > 0 {
 			why, misspelled = "no message of type "+strings.Join(unsent, " or ")+" was sent", true
-		} else if slices.Contains(m.Entries, e.String()) {
+		} else if matched[e.String()] {
 			continue
 		}
 		lines = append(lines, fmt.Sprintf("entry %d (%v): %s", i+1, e, why))
