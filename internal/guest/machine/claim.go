@@ -9,12 +9,16 @@ import (
 // A Claim says whether a run has or awaits the machines of this process. A run that never ends keeps them, and the others
 // would wait for it in vain. Any goroutine may call its methods.
 type Claim struct {
-	waits atomic.Bool
-	stuck atomic.Pointer[error]
+	waits   atomic.Bool
+	watched atomic.Bool
+	stuck   atomic.Pointer[error]
 }
 
 // holder is the claim of the run between [Begin] and [End].
 var holder atomic.Pointer[Claim]
+
+// Watch says that a watchdog looks after the run.
+func (c *Claim) Watch() { c.watched.Store(true) }
 
 // GiveUp says why the run is not expected to end.
 func (c *Claim) GiveUp(why error) { c.stuck.Store(&why) }
@@ -35,6 +39,27 @@ func Stuck() error {
 		}
 	}
 	return nil
+}
+
+// builds counts the beginnings and ends of builds.
+var builds atomic.Int64
+
+// Building says that the current run builds a program until done is called. Runs that wait for it then don't warn that
+// it was left open.
+func Building() (done func()) {
+	builds.Add(1)
+	return func() { builds.Add(1) }
+}
+
+// mayBeLeftOpen reports whether a run that began to wait at this count of builds may wait for a world that nobody will
+// close. The run of a search is only slow, however long it takes: it closes its world, or its watchdog reports it.
+func mayBeLeftOpen(buildsBefore int64) bool {
+	other := holder.Load()
+	if other == nil || other.watched.Load() {
+		return false
+	}
+	hasBuilt := buildsBefore%2 != 0 || builds.Load() != buildsBefore
+	return !hasBuilt
 }
 
 // warnOfWaiting says that a run has waited long for the machines. The programs of another run go on meanwhile, so

@@ -7,6 +7,27 @@ import (
 	"testing"
 )
 
+func TestOnlyAWorldThatNobodyWatchesMayBeLeftOpen(t *testing.T) {
+	defer holder.Store(nil)
+	if mayBeLeftOpen(builds.Load()) {
+		t.Error("there is a warning between two runs")
+	}
+	var claim Claim
+	holder.Store(&claim)
+	before := builds.Load()
+	if !mayBeLeftOpen(before) {
+		t.Error("there is no warning of a world outside of a search")
+	}
+	Building()()
+	if mayBeLeftOpen(before) {
+		t.Error("there is a warning of a world that has built a program meanwhile")
+	}
+	claim.Watch()
+	if mayBeLeftOpen(builds.Load()) {
+		t.Error("there is a warning of the run of a search")
+	}
+}
+
 func TestWarningNeedsNoVariableThatProgramsHave(t *testing.T) {
 	const argument = "warn"
 	if os.Args[len(os.Args)-1] == argument {

@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 	"unsafe"
 )
@@ -57,16 +56,6 @@ type images struct {
 // The credit of a run, and how much it gets in addition if it is the first of the process, or a change is found.
 const someCredit, firstCredit, moreCredit = 16, 1000, 200
 
-// builds counts the beginnings and ends of builds.
-var builds atomic.Int64
-
-// Building says that the current run builds a program until done is called. Runs that wait for it then don't warn that
-// it was left open.
-func Building() (done func()) {
-	builds.Add(1)
-	return func() { builds.Add(1) }
-}
-
 // Begin is called before the first program of a run starts. It waits until the programs of other
 // runs have ended: call [End] for each run. Objects returns the world and its processes, which programs share
 // even if a package variable points to them.
@@ -77,7 +66,7 @@ func Begin(claim *Claim, thorough bool, objects func() []unsafe.Pointer) {
 		claim.waits.Store(true)
 		before := builds.Load()
 		warning := time.AfterFunc(10*time.Second, func() {
-			if before%2 == 0 && builds.Load() == before && Stuck() == nil {
+			if mayBeLeftOpen(before) {
 				warnOfWaiting()
 			}
 		})

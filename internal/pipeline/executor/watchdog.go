@@ -70,6 +70,7 @@ func (w *watchdog) await(ctx context.Context) error {
 	// Each stop still costs one look, so there are many.
 	const fewestLooks, longestInterval = 10, 100 * time.Millisecond
 	interval := min(max(w.stuckAfter/fewestLooks, 1), longestInterval)
+	w.watch.Claim.Watch()
 	tick := time.NewTicker(interval)
 	defer tick.Stop()
 	for {
