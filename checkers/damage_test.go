@@ -208,7 +208,7 @@ func TestDamageToACorrectHistoryIsFound(t *testing.T) {
 	}
 	for _, test := range tests {
 		damaged := make([]int, len(test.damages))
-		for seed := range slow.Or[uint64](12, 300) {
+		for _, seed := range slow.Seeds(12, 300) {
 			run := runWithFaults(seed, test.model, test.update, test.read)
 			if test.objects(run) {
 				t.Fatalf("%s, seed %d: it objects to a correct history\n%s", test.name, seed, show(run.History))

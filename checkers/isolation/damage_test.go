@@ -245,7 +245,7 @@ func TestLongCorrectHistoriesHold(t *testing.T) {
 // A database does not care which values it gets, so a correct history stays correct if different ones become equal.
 func TestRepeatedValuesMakeNoCorrectHistoryViolated(t *testing.T) {
 	number := regexp.MustCompile(`\b[0-9]+\b`)
-	for seed := range slow.Or[uint64](20, 2000) {
+	for _, seed := range slow.Seeds(20, 2000) {
 		for _, l := range AllLevels() {
 			r := rand.New(rand.NewPCG(seed, uint64(l)))
 			h, different := correctHistory(r, l, seed%2 == 0, 4+r.IntN(12)), 2+r.IntN(20)

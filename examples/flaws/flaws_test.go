@@ -15,9 +15,6 @@ import (
 
 var flawed = flag.Bool("flawed", false, "TestSearch tests the protocols without their fixes, and should fail")
 
-// fixedSeeds is larger with the build tag "slow".
-var fixedSeeds = simtest.Seeds(20)
-
 // sameFix has the flaws whose fixed world is that of an earlier one.
 var sameFix = []string{
 	"tendermint-never-unlock", "kube-delete-by-name", "snaplog-torn-tail", "snaplog-unsynced-rename",
@@ -33,7 +30,7 @@ func TestSearch(t *testing.T) {
 			if *flawed {
 				simtest.Run(t, 100_000, flaw.Flawed)
 			} else {
-				simtest.Run(t, fixedSeeds, flaw.Fixed)
+				simtest.Run(t, 20, flaw.Fixed)
 			}
 		})
 	}

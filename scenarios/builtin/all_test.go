@@ -38,12 +38,13 @@ func holds(t *testing.T, s *scenarios.Scenario, seeds uint64, parameters ...map[
 	if testing.Short() {
 		seeds = 1 + seeds/10
 	}
-	seeds = slow.Or(1+(seeds-1)/5, seeds)
+	fifth := 1 + (seeds-1)/5
 	for i, p := range parameters {
 		t.Run(fmt.Sprint(s.ID, p), func(t *testing.T) {
 			t.Parallel()
-			first := slow.Or(uint64(i)*seeds, 0)
-			for seed := first; seed < first+seeds; seed++ {
+			offset := slow.Or(uint64(i)*fifth, 0)
+			for _, seed := range slow.Seeds(fifth, max(seeds, 3)) { // no third is empty
+				seed += offset
 				if result := runScenario(t, s, scenarios.Config{Seed: seed, Parameters: p}); result.Verdict != checkers.Holds {
 					t.Fatalf("seed %d: %v, %v\n%v", seed, result.Verdict, result.Violations, result.Plan)
 				}

@@ -87,7 +87,7 @@ func TestDeploymentsFailNoCorrectProgram(t *testing.T) {
 	defer child.Keep()()
 	for _, profile := range []string{"deploy", "chaos"} {
 		injected := make(map[string]int)
-		for seed := range uint64(slow.Or(12, 300)) {
+		for _, seed := range slow.Seeds(12, 300) {
 			r, err := reactions(profile).Run(t.Context(), scenarios.Config{Seed: seed})
 			if err != nil || r.Verdict != checkers.Holds {
 				t.Fatalf("%s, seed %d: got %+v, %v", profile, seed, r, err)

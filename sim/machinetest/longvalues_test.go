@@ -142,7 +142,7 @@ func TestStyleInterruptsARewriteInPlace(t *testing.T) {
 func TestCorrectLogsHoldInAllStyles(t *testing.T) {
 	for _, l := range []nameLog{{}, {refuses: 64}, {cuts: 32}, {refuses: 64, page: 50}} {
 		for _, style := range []uint64{shortWritesStyle, tornWritesStyle, failingReadsStyle} {
-			for seed := range uint64(slow.Or(1, 30)) {
+			for _, seed := range slow.Seeds(1, 30) {
 				r := mustRun(t, l.scenario(), inStyle(style, seed))
 				if r.Verdict != checkers.Holds {
 					t.Errorf("%+v, style %d, seed %d: %v %s", l, style, seed, r.Violations, r.Reason)

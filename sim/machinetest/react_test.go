@@ -92,7 +92,7 @@ func TestReactionFindsABugAtARareLocation(t *testing.T) {
 
 func TestReactionsAreOrdinaryFaultsThatCorrectServicesSurvive(t *testing.T) {
 	for _, s := range []*scenarios.Scenario{compactingLog(false), notesService("synced", web.Service{})} {
-		for seed := range uint64(slow.Or(4, 150)) {
+		for _, seed := range slow.Seeds(4, 150) {
 			r := mustRun(t, s, reacting(seed))
 			if r.Verdict != checkers.Holds {
 				t.Errorf("%s, seed %d: %v %s", s.ID, seed, r.Violations, r.Reason)

@@ -12,15 +12,21 @@ const thirdVariable = "SLOW_THIRD"
 // Seeds returns the first quick seeds. With the tag it returns the first long ones, or the third of them that the
 // variable SLOW_THIRD names.
 func Seeds(quick, long uint64) []uint64 {
-	from, to := uint64(0), quick
-	if Enabled {
-		from, to = third(os.Getenv(thirdVariable), long)
-	}
-	seeds := make([]uint64, 0, to-from)
-	for seed := from; seed < to; seed++ {
-		seeds = append(seeds, seed)
+	first, count := Range(quick, long)
+	seeds := make([]uint64, count)
+	for i := range count {
+		seeds[i] = first + i
 	}
 	return seeds
+}
+
+// Range is [Seeds] for a hunt, which takes the first seed and their number.
+func Range(quick, long uint64) (first, count uint64) {
+	if !Enabled {
+		return 0, quick
+	}
+	from, to := third(os.Getenv(thirdVariable), long)
+	return from, to - from
 }
 
 // Nightly reports whether .ci/slow runs the test. It may then leave out what .ci/run has done in the same way.

@@ -66,7 +66,7 @@ func TestCorrectSolutionsHold(t *testing.T) {
 	} {
 		t.Run(workload, func(t *testing.T) {
 			h := hunt(t, workload, "", partitions+settings)
-			h.Seeds = slow.Or[uint64](2, 300)
+			h.From, h.Seeds = slow.Range(2, 300)
 			report, err := h.Run(t.Context())
 			if err != nil {
 				t.Fatal(err)

@@ -27,7 +27,7 @@ func TestANodeWithoutIsolationViolatesReadUncommitted(t *testing.T) {
 func TestTheAvailableSolutionHasTheLevelsThatAllowIt(t *testing.T) {
 	h := hunt(t, "txn-rw-register", "", partitions+
 		"availability=total consistency-models=monotonic-atomic-view,strong-session-read-committed")
-	h.Seeds = slow.Or[uint64](2, 100)
+	h.From, h.Seeds = slow.Range(2, 100)
 	report, err := h.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)

@@ -73,7 +73,7 @@ func anyAction(random *rand.Rand, run *trial, at time.Duration) Action {
 func TestActionsKeepThePastAndNeverFailCorrectCode(t *testing.T) {
 	known, done := builtin.All(), make(map[string]bool)
 	for _, s := range known {
-		for seed := range slow.Or[uint64](2, 30) {
+		for _, seed := range slow.Seeds(2, 30) {
 			random, run := rand.New(rand.NewPCG(seed, uint64(len(s.ID)))), played(t, known, s.ID, correctVariant)
 			for at := run.start.cursor; len(run.Actions) < 8; {
 				at += time.Duration(1 + random.Int64N(int64([]time.Duration{ms, 10 * ms, 90 * ms}[random.IntN(3)])))
