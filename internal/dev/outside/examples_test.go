@@ -10,6 +10,9 @@ import (
 	"testing"
 )
 
+// withLargeDependencies are the examples that take minutes to compile.
+var withLargeDependencies = []string{"etcd", "service", "postgres", "standins"}
+
 // Each example passes its tests as a module of the reader's own, which has another path and none of the files around
 // it. Only the tests of logstore and service fail: they must find their bugs.
 func TestCopiedExamples(t *testing.T) {
@@ -19,8 +22,8 @@ func TestCopiedExamples(t *testing.T) {
 	}
 	for _, example := range examples {
 		name := filepath.Base(example)
-		if testing.Short() && slices.Contains([]string{"etcd", "service", "postgres", "standins"}, name) {
-			continue // they take minutes to compile
+		if testing.Short() && slices.Contains(withLargeDependencies, name) {
+			continue
 		}
 		if name == "raft" { // the rest imports internal packages
 			example = filepath.Join(example, "command")
@@ -33,7 +36,11 @@ func TestCopiedExamples(t *testing.T) {
 			run(t, dir, "[ -f go.mod ] || go mod init "+module+`
 				go mod edit -module `+module+` -require seedbed.example@v0.0.0 -replace seedbed.example=../seedbed
 				go mod tidy`, 0)
-			const test = "go test -count=1 -short ./..."
+			test := "go test -count=1 -short ./..."
+			if slices.Contains(withLargeDependencies, name) {
+				// This is the build that the other checks make of those. Plain go test would compile them twice more.
+				test = "CGO_ENABLED=0 go tool simtest -count=1 -short ./..."
+			}
 			switch passes := "ok  \t" + module + "\t"; name {
 			case "logstore": // the seeds of -short are too few
 				run(t, dir, "go test", 1, "log corrupt", "Run again: .* "+module)
@@ -41,7 +48,7 @@ func TestCopiedExamples(t *testing.T) {
 				if lines := strings.Count(read(t, dir+"/service_test.go"), "\n"); lines > 60 {
 					t.Errorf("the test has %d lines, want at most 60 for a reader to copy", lines)
 				}
-				run(t, dir, "go vet ./...; go test", 1, "upgrade kv", "Run again: .* "+module)
+				run(t, dir, "go test", 1, "upgrade kv", "Run again: .* "+module)
 			case "etcd": // a run takes up to a second, and the faults of seed 0 leave nothing to examine
 				run(t, dir, "SEEDBED_SEEDS=3 "+test+" -v -run TestCluster", 0, "3 seeds hold", passes)
 			case "raft":

@@ -66,6 +66,7 @@ func run(t *testing.T, dir, script string, code int, patterns ...string) string 
 	t.Helper()
 	cmd := shell(t.Context(), dir, script)
 	output, err := cmd.CombinedOutput()
+	logCost(t, script, cmd.ProcessState)
 	if got := cmd.ProcessState.ExitCode(); got != code {
 		t.Fatalf("%s: exit code %d (%v), want %d:\n%s", script, got, err, code, output)
 	}
@@ -76,6 +77,18 @@ func run(t *testing.T, dir, script string, code int, patterns ...string) string 
 		}
 	}
 	return string(output)
+}
+
+// logCost shows under -v which commands make these tests slow.
+func logCost(t *testing.T, script string, ended *os.ProcessState) {
+	t.Helper()
+	if ended == nil { // it has not started
+		return
+	}
+	cpu := ended.UserTime() + ended.SystemTime()
+	if cpu > 5*time.Second {
+		t.Logf("%.0f CPU seconds: %.100q", cpu.Seconds(), script)
+	}
 }
 
 // emptyDirectory returns a directory beside the clone.

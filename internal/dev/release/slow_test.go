@@ -83,7 +83,9 @@ func TestArchives(t *testing.T) {
 	user := newUser(repository, version, filepath.Join(out, "proxy")).with("NATIVE=" + native)
 	user.empty().run(`"$NATIVE/seedbed" version; "$NATIVE/seedbed" learn start 1; "$NATIVE/seedbed" learn check`, 1,
 		version+", commit "+commit, "FAILS: lost messages")
-	installAndUse(user, version)
+	// TestInstall uses the installed commands, under another module path. That takes four more builds of all the code.
+	user.run("go install $MODULE/cmd/seedbed@$VERSION; seedbed version", 0, "seedbed version "+version)
+	user.run("go install -n $MODULE/fleet/seedbed@$VERSION", 0)
 	user.empty().run(`go run $MODULE/cmd/seedbed@$VERSION learn | sed -n 's/^To begin: //p' | bash`, 0,
 		`then: go run \S+@`+version+" learn check")
 	user.empty().run("seedbed learn archive class.zip --platforms "+runtime.GOOS+"/"+runtime.GOARCH+
