@@ -113,7 +113,7 @@ func (a *app) mistakeSection() section {
 		}
 	}
 	return section{
-		id: "mistakes", title: "Mistakes", use: programName() + " hunt SCENARIO --mistake ID", objects: emptyNotNull(all),
+		id: "mistakes", title: "Injected bugs", use: programName() + " hunt SCENARIO --mistake ID", objects: emptyNotNull(all),
 		overview: func() {
 			for _, s := range a.scenarios {
 				a.printNames(each(s.Mistakes, func(m mistake.Mistake) string { return m.ID }))
@@ -226,7 +226,7 @@ func (a *app) listScenario(s *scenarios.Scenario) {
 	}))
 	if len(s.Mistakes) > 0 {
 		fmt.Fprintln(a.out)
-		a.printTitle("Mistakes", programName()+" hunt "+s.ID+" --mistake ID")
+		a.printTitle("Injected bugs", programName()+" hunt "+s.ID+" --mistake ID")
 		a.printRows(each(s.Mistakes, func(m mistake.Mistake) row { return row{m.ID, m.Summary} }))
 	}
 }

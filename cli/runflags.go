@@ -81,7 +81,7 @@ func (r *request) mistake(all []*scenarios.Scenario, in *scenarios.Scenario) (st
 	id := r.mistakes[0]
 	for _, other := range all {
 		if _, known := other.Mistake(id); known && other.ID != in.ID {
-			return "", fmt.Errorf("--mistake %s: a mistake of scenario %s, not of %s", id, other.ID, in.ID)
+			return "", fmt.Errorf("--mistake %s: a bug of scenario %s, not of %s", id, other.ID, in.ID)
 		}
 	}
 	return id, nil

@@ -55,7 +55,7 @@ The page is one file, which can be mailed or attached to a CI run.
 				}
 			}
 			if correct && inner == run {
-				return fmt.Errorf("--correct is for a repro file: to run %s without a mistake, leave out --mistake",
+				return fmt.Errorf("--correct is for a repro file: to run %s without an injected bug, leave out --mistake",
 					args[0])
 			}
 			flags := inner.Flags()

@@ -40,7 +40,7 @@ it and prints the results so far.`,
 			}
 			switch {
 			case len(mistakes) == 0:
-				return errors.New("there are no mistakes to plant in these scenarios")
+				return errors.New("these scenarios have no bugs to inject")
 			case survey.Starts < 1:
 				return fmt.Errorf("--starts %d: want 1 or more", survey.Starts)
 			case survey.Shrinks < 0:

@@ -172,4 +172,10 @@ type UnknownError struct {
 }
 
 // Error implements error.
-func (e *UnknownError) Error() string { return fmt.Sprintf("there is no %s %q", e.What, e.Name) }
+func (e *UnknownError) Error() string {
+	what := e.What
+	if what == "mistake" { // programs compare that value, and people know the term of the manual
+		what = "injected bug"
+	}
+	return fmt.Sprintf("there is no %s %q", what, e.Name)
+}

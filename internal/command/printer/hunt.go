@@ -38,7 +38,7 @@ func (p Printer) HuntFigures(r *explore.Report, parameters string) {
 		fmt.Fprintln(p.Out, p.Paint.Doubtful.Sprint(note))
 	}
 	if parameters != "" {
-		fmt.Fprintf(p.Out, "Parameters set by the mistake: %s\n", parameters)
+		fmt.Fprintf(p.Out, "Parameters set by the injected bug: %s\n", parameters)
 	}
 	if len(r.Unknown) > 0 {
 		fmt.Fprintf(p.Out, "Not decided: seeds %s\n", Seeds(r.Unknown))

@@ -48,7 +48,7 @@ func (p Printer) Explanation(scenario *scenarios.Scenario, r *scenarios.Result, 
 		return
 	}
 	if mistake, ok := scenario.Mistake(r.Config.Mistake); ok {
-		fmt.Fprintf(p.Out, "\nPlanted mistake: %s (%s)\n", mistake.Summary, mistake.Source)
+		fmt.Fprintf(p.Out, "\nInjected bug: %s (%s)\n", mistake.Summary, mistake.Source)
 	}
 }
 
@@ -90,9 +90,9 @@ func comparison(repro *store.Repro, replay *replayer.Replay) string {
 	left := planted != "" && replay.Result.Config.Mistake == "" // out of the run
 	switch {
 	case left && replay.Result.Verdict == checkers.Holds:
-		return fmt.Sprintf("Without mistake %s this run holds; with it, %s.", planted, expected)
+		return fmt.Sprintf("Without injected bug %s this run holds; with it, %s.", planted, expected)
 	case left && replay.SameViolation:
-		return fmt.Sprintf("The run fails without mistake %s too.", planted)
+		return fmt.Sprintf("The run fails without injected bug %s too.", planted)
 	case replay.Renewal != "" && replay.SameViolation:
 		return fmt.Sprintf("Renewed: the run of the file no longer fails, but %s.", replay.Renewal)
 	case replay.OnlyListFails() && replay.SameViolation:

@@ -27,10 +27,10 @@ func Duration(d time.Duration) string {
 	}
 }
 
-// Title names what ran: "raft with mistake raft.leaseClock".
+// Title names what ran: "raft with injected bug raft.leaseClock".
 func Title(scenario, mistake string) string {
 	if mistake != "" {
-		return scenario + " with mistake " + mistake
+		return scenario + " with injected bug " + mistake
 	}
 	return scenario
 }

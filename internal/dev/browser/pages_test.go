@@ -56,8 +56,8 @@ func TestPageShowsWhatLedToTheViolation(t *testing.T) {
 	} {
 		t.Run(mistake, func(t *testing.T) {
 			tab := openRun(t, reproPage(t, mistake))
-			expect(t, "title", tab.value("document.title"), "with mistake "+mistake+", seed ")
-			tab.shows("header", "Violated", want.heading, "Planted bug")
+			expect(t, "title", tab.value("document.title"), "with injected bug "+mistake+", seed ")
+			tab.shows("header", "Violated", want.heading, "Injected bug")
 			tab.shows("#diagram", want.diagram)
 			tab.shows(".stage", want.state)
 			tab.holds("all('#lines .wrong').length > 0")

@@ -309,7 +309,7 @@ func TestPlaygroundAddresses(t *testing.T) {
 		`{"scenario":"<b>nothing</b>"}`:     `there is no scenario "<b>nothing</b>"`,
 		`{"comparison":"nothing"}`:          "there is no comparison",
 		`{"seedbed-playground":4}`:          "version 4 is too new",
-		`{"scenario":"raft","mistake":"x"}`: "there is no mistake",
+		`{"scenario":"raft","mistake":"x"}`: "there is no injected bug",
 	} {
 		tab.navigate(fmt.Sprintf("location.hash = %q", url.PathEscape(address)))
 		tab.shows("#status", want)

@@ -15,7 +15,7 @@ import (
 // check what the course says about saved runs, and those of internal/teach/compare the figures of comparisons.
 var quickRecipes = []recipe{
 	{"seedbed view claim:*", viewsPage(1, "Reproduced: the run is the same as the saved one")},
-	{"seedbed view claim:* --correct", viewsPage(0, "Without mistake .* this run holds")},
+	{"seedbed view claim:* --correct", viewsPage(0, "Without injected bug .* this run holds")},
 	{"seedbed replay claim:* --explain", exits(1, "the run passes without this")},
 	{"seedbed replay FILE --explain", withFailure(exits(1, "the run passes without this"))},
 	{"seedbed replay FILE --postmortem report.md", withFailure(writesPostMortem)},

@@ -83,7 +83,7 @@ func postMortemShowsText(render func(t reporter, file []byte) []byte) func(t rep
 		want := []string{
 			"li Violated: " + b + ".",
 			"li " + explain.Named(r, r.Plan[0]) + ": without it, the run holds",
-			"li The code has a mistake (" + a + "): " + b + ". Source: " + a + ".",
+			"li The code has an injected bug (" + a + "): " + b + ". Source: " + a + ".",
 			"li " + a + ": " + b + "! (usually " + b + ")",
 			"p The check " + b + " in a test that runs many seeds with faults. This failure, as a test, takes " +
 				"milliseconds: keep its repro file.",

@@ -181,7 +181,7 @@ func (r savedRun) whyStale(replay *Replay, missed faults.Plan, made []choice.Dec
 	details := prose.List("not injected: ", runspec.Texts(missed)) + prose.List("not used: ", lostChoices(replay.Result, made))
 	switch {
 	case r.Violation != nil && r.Mistake != "":
-		return fmt.Sprintf("mistake %s is still planted, but the saved run no longer triggers it", r.Mistake) + details
+		return fmt.Sprintf("the bug %s is still injected, but the saved run no longer triggers it", r.Mistake) + details
 	case r.lacksCgo():
 		return "the saved run called C code, and this binary was built without cgo"
 	case r.needsItsPlatform(replay):

@@ -40,7 +40,7 @@ func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, 
 	b.WriteString("\n## Conditions\n\n")
 	for _, m := range s.Mistakes {
 		if m.ID == r.Config.Mistake {
-			fmt.Fprintf(&b, "- The code has a mistake (%s): %s. Source: %s.\n",
+			fmt.Fprintf(&b, "- The code has an injected bug (%s): %s. Source: %s.\n",
 				markdownCode(m.ID), markdownText(m.Summary), markdownText(m.Source))
 		}
 	}

@@ -36,7 +36,7 @@ func newHeading(s *scenarios.Scenario, r *scenarios.Result, headline string, nei
 		Headline: r.Reason, About: strings.Join(friend.Of(r.World).Children().Descriptions(), "\n"),
 	}
 	if r.Config.Mistake != "" {
-		h.Title += " with mistake " + r.Config.Mistake
+		h.Title += " with injected bug " + r.Config.Mistake
 		if m, ok := s.Mistake(r.Config.Mistake); ok {
 			h.Mistake = m.Summary
 		}

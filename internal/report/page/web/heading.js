@@ -75,7 +75,7 @@ export function drawHeading(run, other) {
       cause && html('span', { class: 'result' }, html('strong', {}, 'Result: '),
         withCitations(run, `${unnumbered(run, run.data.headline).replace(/\.$/, '')}. `)),
       recorded && verdict === 'violated' && recorded,
-      mistake && [html('strong', {}, 'Planted bug: '), mistake]),
+      mistake && [html('strong', {}, 'Injected bug: '), mistake]),
     cause && further, drawMarked(run), drawRoles(run),
   ]
 }
