@@ -11,7 +11,7 @@ const pagePath = "../../../docs/course/lessons.md"
 
 // section matches a claim of the page, without its heading. Its command is a comparison, or opens a run with a mistake.
 var section = regexp.MustCompile("(?s)^\n(?:`seedbed compare (\\w+)`|" +
-	"`seedbed view (claim:\\S+)` \\(mistake `(\\S+)`\\))\n" +
+	"`seedbed view (claim:\\S+)` \\(injected bug `(\\S+)`\\))\n" +
 	`\n\*\*You see\*\* (.*?)\n\n\*\*Why:\*\*`)
 
 // The page says exactly what the other tests check.
