@@ -27,7 +27,8 @@ func get(url string) (string, error) { return send(http.MethodGet, "") }
 
 func TestMachines(t *testing.T) {
 	p := readPage(t, "docs/reference/machines.md")
-	code := only(t, p.code(), 4)
+	code := only(t, p.code(), 5)
+	checkExcerpt(t, p, code[4], strings.ReplaceAll(read(t, clone()+"/sim/buggify/buggify.go"), "//", ""))
 
 	// This replays the failure that TestREADME has saved, if that has run.
 	run(t, clone(), p.take(t, "cd examples/logstore")+"\n"+p.take(t, "go tool simtest"), 1, "log corrupt")
