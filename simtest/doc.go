@@ -28,14 +28,14 @@
 //   - [Rapid] lets pgregory.net/rapid draw and shrink the choices of a world, together
 //     with whatever else a property draws, such as the actions of a state machine.
 //   - [Plan] draws a fault plan for such a property.
+//   - [RapidRun] lets rapid draw the sizes and settings of a world, and runs that as Run does.
 //   - [Fuzz] lets go test -fuzz choose the runs, guided by coverage.
 //   - [SameRun] reports where two runs of one seed differ, to find nondeterminism.
 //
 // # Failures
 //
-// A failing seed becomes a subtest. It prints the violation, the faults, how it
-// happened in less than 40 lines, and the command that runs it again. The run is saved
-// beside the test:
+// A failing seed becomes a subtest. It prints the violation, the steps and faults that
+// lead to it, and the command that runs it again. The run is saved beside the test:
 //
 //	testdata/seedbed/TestRegister/linearizability-42-3e08946b.repro.json
 //

@@ -84,7 +84,7 @@ func (c Calm) Choose(topic *Topic, index, n uint64) uint64 {
 	return Seed(c).Choose(topic, index, n)
 }
 
-// Zero answers all choices with 0. Nothing goes wrong, but all random IDs and timeouts are equal too, with which correct
+// Zero answers all choices with 0. No fault is drawn, but all random IDs and timeouts are equal too, with which correct
 // code may fail. [Calm] avoids that.
 type Zero struct{}
 

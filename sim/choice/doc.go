@@ -14,9 +14,9 @@
 // Two rules hold for all choices:
 //
 //   - The answer 0 is benign: no loss, the lowest latency, no fault, the first
-//     alternative. With the source [Calm], nothing goes wrong. The exception are
-//     the random numbers that the code under test draws for itself, which have no
-//     benign answer: see [Topic.Own].
+//     alternative. The source [Calm] gives these answers. The random numbers that
+//     the code under test draws for itself are an exception, and have no benign
+//     answer: see [Topic.Own].
 //   - An answer depends only on the key, not on which choices were made before. So
 //     changing one answer does not change the others.
 //

@@ -1,5 +1,8 @@
-// Package redact removes secrets from what Seedbed prints and saves. Reports end up in the logs of CI, and repro files in
-// repositories. Tests seldom have real credentials, but may get them from the environment.
+// Package redact hides the secrets that it can recognize in what Seedbed prints and saves. Reports end up in the logs of CI,
+// and repro files in repositories. Tests seldom have real credentials, but may get them from the environment.
+//
+// A secret is recognized by its name or by its form, so some are missed. The tokens and keys of a protocol must stay
+// readable, and so a Go field named Token or SigningKey is printed. docs/reference/reports.md lists what is not hidden.
 //
 // It is applied where a text leaves the program, so checks, hashes and patterns of ignored failures see the original. Code
 // that cuts the beginning or the middle out of a text applies it first, since a value is recognized by the name before it.
