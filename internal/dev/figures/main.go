@@ -85,11 +85,15 @@ type options struct {
 var pageOf = map[string]string{
 	"hunts": "speed", "builds": "speed", "growth": "speed", "histories": "speed", "engine": "speed",
 	"mistakes": "search", "bugs": "search", "strategies": "search", "shrinks": "search", "survival": "search",
-	"flaws": "search", "unhinted": "search", "rates": "search", "bugrates": "search", "steps": "search",
+	"flaws": "search", "unhinted": "search", "steps": "search",
 	"machines": "real-software", "programs": "real-software", "kernel": "real-software",
 	"services": "real-software", "challenges": "real-software",
 	"repeatability": "gotests", "seedcost": "gotests",
 }
+
+// onlyPrinted lists the tables that are on no page. They compare the search with its first version, which is of use to
+// those who change it.
+var onlyPrinted = []string{"rates", "bugrates"}
 
 // selectable lists the tables whose rows -match can select.
 var selectable = []string{"histories", "mistakes", "strategies", "shrinks", "machines", "programs", "bugs", "flaws"}
@@ -97,7 +101,7 @@ var selectable = []string{"histories", "mistakes", "strategies", "shrinks", "mac
 // timed lists the tables whose figures depend on the computer.
 var timed = []string{
 	"hunts", "builds", "growth", "histories", "engine", "kernel", "services", "challenges", "seedcost",
-	"flaws", "rates", "bugrates", "steps",
+	"flaws", "steps",
 }
 
 // computer names the CPU, if the system tells, and the number of cores.
@@ -115,6 +119,9 @@ func run(ctx context.Context, tables []string, o options) error {
 		return fmt.Errorf("no table named: want one of %s", knownTables())
 	}
 	for _, name := range tables {
+		if o.write && slices.Contains(onlyPrinted, name) {
+			return fmt.Errorf("the table %s is on no page: leave out -write", name)
+		}
 		byRow := slices.Contains(selectable, name)
 		if o.write && o.match != "" && !byRow {
 			return fmt.Errorf("the table %s can only be written whole: leave out -match or -write", name)
@@ -191,7 +198,9 @@ func measure(ctx context.Context, name string, o options) (string, error) {
 }
 
 func knownTables() string {
-	return strings.Join(slices.Sorted(maps.Keys(pageOf)), ", ")
+	names := slices.AppendSeq(slices.Clone(onlyPrinted), maps.Keys(pageOf))
+	slices.Sort(names)
+	return strings.Join(names, ", ")
 }
 
 // fileOf returns the file that contains a table.
