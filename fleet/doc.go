@@ -25,4 +25,10 @@
 //
 // Findings of all hunts are in the bucket seedbed-findings, and the pieces of large ones in seedbed-pieces. Pieces are
 // not in an object store of NATS, because those of a hunt must be deleted and expire with its stream.
+//
+// # Why NATS
+//
+// A hunt needs a queue that hands out seeds again if a worker dies, and that keeps results through a crash. JetStream has
+// such leases and storage, with clusters and credentials, and its server can run inside this program. The package is a
+// module of its own, so that other users of Seedbed don't depend on NATS.
 package fleet

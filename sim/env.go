@@ -57,7 +57,7 @@ type Env interface {
 	// Role records that the node takes a role, such as "leader of term 5", which
 	// it keeps until it takes another one or goes down. An empty role records
 	// that it gives up the current one. Explanations of a run show who had which
-	// role.
+	// role, which they could not reliably guess from the log. No check uses roles.
 	Role(format string, args ...any)
 	// Halt ends the node's process, as log.Fatal would: it does not return. A
 	// supervisor starts the node again after [Options.RestartAfter].

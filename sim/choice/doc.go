@@ -20,6 +20,11 @@
 //   - An answer depends only on the key, not on which choices were made before. So
 //     changing one answer does not change the others.
 //
+// If all decisions came from one stream of random numbers instead, removing one
+// fault would change the rest of the run, and a failure could not be shrunk.
+// Messages are counted for each link and type, because such a count changes
+// less often than one over the whole run.
+//
 // All answers are integers, because floating-point results may differ between
 // architectures, and a seed must give the same run on all of them.
 package choice

@@ -14,6 +14,10 @@ import (
 // when it reaches the point of its code named Passes ([sim.Env.Point]) for the
 // Times-th time, which may be in the middle of a handler. It counts from when
 // the entry begins, and happens once.
+//
+// It is for bugs that need a crash within a millisecond, such as between a vote
+// and the first entry of the new leader. A crash at a random time happens there
+// once in tens of thousands of runs.
 type Point struct {
 	Node   sim.NodeID   `json:"node" doc:"the node that sends the message or reaches the point"`
 	Times  int          `json:"times" doc:"how many messages or passes it takes, counted from when the entry begins" range:"1..1000000000"`

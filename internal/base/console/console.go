@@ -6,6 +6,9 @@
 // Nodes share the standard output and error with the whole process, and loggers keep the files that they were made with.
 // So the variables of package os stay, and while a run is in progress their files write to a temporary one instead. The
 // descriptors are not touched: panics and reports of races still reach the terminal.
+//
+// This depends on the layout of os.File and on two unexported fields of package testing. If those fields are missing,
+// nothing is diverted. Making all runs in child processes instead would break worlds that use their test's variables.
 package console
 
 import (

@@ -16,4 +16,6 @@
 //
 // Other packages call them as in friend.Of(w).Life(node), which the compiler checks like any call. The rest of this
 // package has the types of their arguments.
+//
+// Aliases of internal types would give the same access, but they would hide the methods of World from go doc.
 package friend

@@ -8,8 +8,9 @@
 //
 // # Simulated code
 //
-// Only code that runs inside a simulation is checked. Types and calls decide
-// which code that is:
+// Only code that runs inside a simulation is checked, since an analyzer that
+// also reports other code, or needs a list of packages, is soon switched off.
+// Types and calls decide which code that is:
 //
 //   - the Start and Receive methods of types that implement sim.Node
 //   - functions and function literals with a parameter of type *sim.Process,
@@ -34,7 +35,8 @@
 // # Exceptions
 //
 // A range over a map is always a finding, unless its body only appends to a
-// slice that the next statement sorts.
+// slice that the next statement sorts. Proving more loops harmless would take
+// much code and save few comments.
 //
 // The function that builds a world may use os.DirFS, os.Getenv and os.LookupEnv, with
 // which a test names the files and settings of its programs. Nodes and clients may not.
