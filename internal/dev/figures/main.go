@@ -84,16 +84,16 @@ type options struct {
 // pageOf has the page of each table.
 var pageOf = map[string]string{
 	"hunts": "speed", "builds": "speed", "growth": "speed", "histories": "speed", "engine": "speed",
-	"mistakes": "search", "bugs": "search", "strategies": "search", "shrinks": "search", "survival": "search",
+	"bugs": "search", "strategies": "search", "survival": "search",
 	"flaws": "search", "unhinted": "search", "steps": "search",
 	"machines": "real-software", "programs": "real-software", "kernel": "real-software",
 	"services": "real-software", "challenges": "real-software",
 	"repeatability": "gotests", "seedcost": "gotests",
 }
 
-// onlyPrinted lists the tables that are on no page. They compare the search with its first version, which is of use to
-// those who change it.
-var onlyPrinted = []string{"rates", "bugrates"}
+// onlyPrinted lists the tables that are on no page. They are for those who change the search or the shrinker: they
+// depend on hints, or on the first version of the search.
+var onlyPrinted = []string{"mistakes", "rates", "bugrates", "shrinks"}
 
 // selectable lists the tables whose rows -match can select.
 var selectable = []string{"histories", "mistakes", "strategies", "shrinks", "machines", "programs", "bugs", "flaws"}
