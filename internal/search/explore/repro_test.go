@@ -249,9 +249,9 @@ func TestReadReproErrorsNameTheLine(t *testing.T) {
 func TestReplayOfImpossibleRunReturnsError(t *testing.T) {
 	for want, change := range map[string]func(*store.Repro){
 		`there is no injected bug "raft.no"`: func(r *store.Repro) { r.Mistake = "raft.no" },
-		`there is no parameter "size"`:  func(r *store.Repro) { r.Parameters["size"] = "1" },
-		`parameter nodes: "many": want`: func(r *store.Repro) { r.Parameters["nodes"] = "many" },
-		`node: 9: want 1 to 3`:          func(r *store.Repro) { r.Plan[0].Fault = faults.Isolate{Node: 9} },
+		`there is no parameter "size"`:       func(r *store.Repro) { r.Parameters["size"] = "1" },
+		`parameter nodes: "many": want`:      func(r *store.Repro) { r.Parameters["nodes"] = "many" },
+		`node: 9: want 1 to 3`:               func(r *store.Repro) { r.Plan[0].Fault = faults.Isolate{Node: 9} },
 	} {
 		repro := example()
 		change(repro)
