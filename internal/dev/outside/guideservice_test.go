@@ -26,16 +26,6 @@ func ownService(t *testing.T) string {
 	return dir
 }
 
-// replace replaces a text that a file must have.
-func replace(t *testing.T, path, old, new string) {
-	t.Helper()
-	text := read(t, path)
-	if !strings.Contains(text, old) {
-		t.Fatalf("%s does not have %q", path, old)
-	}
-	write(t, path, strings.Replace(text, old, new, 1))
-}
-
 // readCode reads a page of which only the code is checked, and not the commands.
 func readCode(t *testing.T, name string) *page {
 	return &page{name: name, text: read(t, clone()+"/"+name)}

@@ -50,6 +50,16 @@ func ownTests(t *testing.T, dir string, adapt func(string)) {
 // oneThread keeps TestCounter from failing by chance where it runs without a schedule.
 const oneThread = "GOMAXPROCS=1 "
 
+// replace replaces a text that a file must have.
+func replace(t *testing.T, path, old, new string) {
+	t.Helper()
+	text := read(t, path)
+	if !strings.Contains(text, old) {
+		t.Fatalf("%s does not have %q", path, old)
+	}
+	write(t, path, strings.Replace(text, old, new, 1))
+}
+
 // checkExcerpt checks that a source has a block of code of a page, however it is indented.
 func checkExcerpt(t *testing.T, p *page, block, source string) {
 	t.Helper()
