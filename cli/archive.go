@@ -19,7 +19,7 @@ playground.`,
 		Example: `  seedbed learn archive seedbed.zip`,
 		Args:    cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := archive.Write(c.Context(), args[0], platforms, a.rawErr); err != nil {
+			if err := archive.Write(c.Context(), args[0], platforms, a.beginStep); err != nil {
 				return err
 			}
 			if a.json() {

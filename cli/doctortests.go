@@ -13,6 +13,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/search/doctor"
+	"seedbed.example/internal/teach/source"
 )
 
 // isPath reports whether the argument is the path of a package, not a scenario.
@@ -41,7 +42,9 @@ func (a *app) doctorTests(c *cobra.Command, path string, seeds uint64) error {
 	if terminal.Is(a.rawErr) {
 		tests.Progress = func(c doctor.Conditions) { fmt.Fprintf(a.err, "go test %s %v ...\n", path, c) }
 	}
-	report, err := tests.Run(c.Context())
+	ctx, stop := source.ShowProgress(c.Context(), a.newLog(), "building and running the tests")
+	report, err := tests.Run(ctx)
+	stop()
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}

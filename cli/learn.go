@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -34,7 +35,8 @@ Each check makes a fixed number of runs, however long that takes.
 
 It needs Go, and works in any directory. Outside a module that has Seedbed, the
 directory lessons becomes a module that requires the version of this command. Inside
-a lesson's directory, a command without a name is for that lesson.`,
+a lesson's directory, a command without a name is for that lesson. The first check
+compiles for a few minutes, unless "learn prepare" has done that.`,
 		Example: `  seedbed learn
   seedbed learn start 1
   seedbed learn check
@@ -88,7 +90,7 @@ a lesson's directory, a command without a name is for that lesson.`,
 		}
 		c.AddCommand(command)
 	}
-	c.AddCommand(a.archiveCommand(), a.gradeCommand())
+	c.AddCommand(a.prepareCommand(), a.archiveCommand(), a.gradeCommand())
 	return c
 }
 
@@ -109,15 +111,20 @@ func exerciseName(lessons lessonsDir, args []string, starts bool) (string, error
 }
 
 // lessonsModule returns where the code in the directory of a lesson or challenge is built.
-func (a *app) lessonsModule(c *cobra.Command, dir string) (source.Place, error) {
+func (a *app) lessonsModule(ctx context.Context, dir string) (source.Place, error) {
+	const doing = "finding the modules of the lessons"
 	lessons := filepath.Dir(dir)
-	return source.ForLessons(c.Context(), lessons, func(s source.Source) {
+	_, stop := a.showWork(ctx, doing)
+	defer func() { stop() }()
+	return source.ForLessons(ctx, lessons, func(s source.Source) {
+		stop()
 		fmt.Fprintf(a.err, "making %s a module that requires %v...\n", lessons, s)
+		_, stop = a.showWork(ctx, doing)
 	})
 }
 
 func (a *app) startLesson(c *cobra.Command, l course.Lesson, dir string) error {
-	if _, err := a.lessonsModule(c, dir); err != nil {
+	if _, err := a.lessonsModule(c.Context(), dir); err != nil {
 		return err
 	}
 	if err := l.Start(dir, self()); err != nil {
@@ -153,11 +160,13 @@ func (a *app) hintLesson(_ *cobra.Command, l course.Lesson, dir string) error {
 
 // checkLesson runs the worlds of the lesson with the learner's code, until one fails.
 func (a *app) checkLesson(c *cobra.Command, l course.Lesson, dir string, from uint64) error {
-	place, err := a.lessonsModule(c, dir)
+	place, err := a.lessonsModule(c.Context(), dir)
 	if err != nil {
 		return err
 	}
-	outcome, err := l.Check(c.Context(), place, dir, from)
+	ctx, stop := a.showWork(c.Context(), "checking "+l.ID)
+	outcome, err := l.Check(ctx, place, dir, from)
+	stop()
 	if err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ func (a *app) learnChallenge(command *cobra.Command, c course.Challenge, dir str
 	if err := course.CheckVersion(dir); err != nil {
 		return err
 	}
-	if _, err := a.lessonsModule(command, dir); err != nil {
+	if _, err := a.lessonsModule(command.Context(), dir); err != nil {
 		return err
 	}
 	if command.Name() == "start" {

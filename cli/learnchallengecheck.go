@@ -80,6 +80,8 @@ func (c *challengeCheck) run(ctx context.Context) error {
 
 // build finds the program, and compiles it unless the tests do that.
 func (c *challengeCheck) build(ctx context.Context) (checkers.Verdict, error) {
+	ctx, stop := c.app.showWork(ctx, "compiling "+c.challenge.Name())
+	defer stop()
 	var err error
 	c.bin, err = course.Program(ctx, c.dir)
 	if err != nil {

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"math"
@@ -14,6 +15,7 @@ import (
 	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/teach/source"
 )
 
 // newDisplay returns a display of progress on the standard error, which shows nothing unless that is a terminal.
@@ -22,6 +24,27 @@ func (a *app) newDisplay() *progress.Display {
 		return nil
 	}
 	return progress.New(&terminalScreen{out: a.rawErr}, progress.TerminalInterval)
+}
+
+// newLog returns a display that prints lines to the standard error. Unlike a bar, they can be mixed with other output.
+func (a *app) newLog() *progress.Display {
+	return progress.New(progress.Log(func(line string) { fmt.Fprintln(a.err, "seedbed:", line) }), progress.LogInterval)
+}
+
+// showWork shows that a build goes on, until stop is called: see [source.ShowProgress]. With empty caches any build takes
+// minutes, so this goes to a log too. Nothing else may be printed meanwhile.
+func (a *app) showWork(ctx context.Context, doing string) (_ context.Context, stop func()) {
+	if !terminal.Is(a.rawErr) {
+		return source.ShowProgress(ctx, a.newLog(), doing)
+	}
+	screen := &terminalScreen{out: a.rawErr, timeInText: true}
+	return source.ShowProgress(ctx, progress.New(screen, progress.TerminalInterval), doing)
+}
+
+// beginStep is [app.showWork] for a step that is announced even if it is short.
+func (a *app) beginStep(ctx context.Context, doing string) (_ context.Context, stop func()) {
+	fmt.Fprintln(a.err, doing+"...")
+	return a.showWork(ctx, doing)
 }
 
 // searchScreen returns where and how often the test command shows its progress. Go test can be silent for minutes, so
@@ -35,8 +58,9 @@ func (a *app) searchScreen() (progress.Screen, time.Duration) {
 
 // A terminalScreen draws a bar, or a spinner if the length of the work is not known.
 type terminalScreen struct {
-	out io.Writer
-	bar *progressbar.ProgressBar // nil while nothing is drawn
+	out        io.Writer
+	timeInText bool                     // so the bar does not add it
+	bar        *progressbar.ProgressBar // nil while nothing is drawn
 }
 
 // Draw implements [progress.Screen].
@@ -45,6 +69,7 @@ func (t *terminalScreen) Draw(s progress.Status) {
 	if t.bar == nil {
 		t.bar = progressbar.NewOptions64(cmp.Or(s.Total, spinner),
 			progressbar.OptionSetWriter(t.out), progressbar.OptionClearOnFinish(), progressbar.OptionSetWidth(20),
+			progressbar.OptionSetElapsedTime(s.Total == 0 && !t.timeInText),
 			progressbar.OptionSetSpinnerChangeInterval(0)) // or it would draw from a goroutine of its own
 	}
 	t.bar.Describe(prose.ForTerminal(s.Text))

@@ -13,6 +13,7 @@ import (
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/testrun"
+	"seedbed.example/internal/teach/source"
 	"seedbed.example/scenarios"
 )
 
@@ -122,13 +123,24 @@ func (a *app) runTest(file testrun.File, o outputs) (checkers.Verdict, string, e
 		}
 		test.Env = append(test.Environ(), variable+"="+absolute)
 	}
+	_, stop := source.ShowProgress(a.ctx, a.newLog(), "building and running the test")
+	defer stop()
 	var output bytes.Buffer
 	test.Stdout, test.Stderr = &output, &output
 	if !a.json() {
-		test.Stdout, test.Stderr = io.MultiWriter(a.rawOut, &output), a.rawErr
+		// Once the test prints, that shows its progress.
+		test.Stdout, test.Stderr = io.MultiWriter(onWrite(stop), a.rawOut, &output), a.rawErr
 	}
 	verdict, err := file.Run(test, &output)
 	return verdict, output.String(), err
+}
+
+// An onWrite is a function that is called for each write. It discards the data.
+type onWrite func()
+
+func (f onWrite) Write(p []byte) (int, error) {
+	f()
+	return len(p), nil
 }
 
 // copyFromTest returns a function that copies a file which the test was asked to write.

@@ -72,7 +72,8 @@ page is served only on the loopback address.`,
 
 func (a *app) writePlayground(ctx context.Context, dir string) error {
 	const purpose = "building the simulator for browsers"
-	fmt.Fprintln(a.err, purpose+"...")
+	ctx, stop := a.beginStep(ctx, purpose)
+	defer stop()
 	program, err := source.Open(ctx, purpose)
 	if err != nil {
 		return err

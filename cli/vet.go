@@ -33,7 +33,9 @@ Exit codes: 0 no findings, 1 findings, 2 the packages can't be checked.`,
   seedbed vet ./protocols/raft --format json
   go vet -vettool=$(which seedbed) ./...`,
 		RunE: func(c *cobra.Command, packages []string) error {
-			result, err := vet.Packages(c.Context(), packages)
+			ctx, stop := a.showWork(c.Context(), "checking the packages")
+			result, err := vet.Packages(ctx, packages)
+			stop()
 			if err != nil {
 				return err
 			}

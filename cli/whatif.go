@@ -24,6 +24,7 @@ import (
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/search/testrun"
 	"seedbed.example/internal/teach/playground"
+	"seedbed.example/internal/teach/source"
 	"seedbed.example/internal/teach/whatif"
 )
 
@@ -147,9 +148,7 @@ func (a *app) startSessionInTest(ctx context.Context, saved savedFailure, scratc
 		return nil, err
 	}
 	binary := filepath.Join(scratch, "test.exe")
-	build := exec.CommandContext(ctx, "go", "test", "-vet=off", "-c", "-o", binary, ".")
-	build.Dir = saved.test.Dir
-	if err := a.buildTest(build); err != nil {
+	if err := a.buildTest(ctx, saved.test.Dir, binary); err != nil {
 		return nil, err
 	}
 	file := *saved.test
@@ -162,8 +161,10 @@ func (a *app) startSessionInTest(ctx context.Context, saved savedFailure, scratc
 	return answer, err
 }
 
-func (a *app) buildTest(build *exec.Cmd) error {
-	fmt.Fprintln(a.err, "building the test...")
+func (a *app) buildTest(ctx context.Context, dir, binary string) error {
+	ctx, stop := a.beginStep(ctx, "building the test")
+	defer stop()
+	build := source.Place{Dir: dir}.Command(ctx, "test", "-vet=off", "-c", "-o", binary, ".")
 	output, err := build.CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("go test -c in %s: %w\n%s", build.Dir, err, bytes.TrimSpace(output))

@@ -10,7 +10,9 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/base/progress"
 )
 
 // The analyzer of seedbed vet needs the type checker, which would add a fifth to the first build of each test. So it is built
@@ -25,6 +27,8 @@ var vetFinding = regexp.MustCompile(`(?m)^\S.*\.go:\d+:\d+: .*$`)
 func vetPackage(ctx context.Context) ([]string, error) {
 	ctx, stop := context.WithTimeout(ctx, vetTime)
 	defer stop()
+	hide := showVetProgress()
+	defer hide()
 	dir, err := os.MkdirTemp("", "seedbed-vet")
 	if err != nil {
 		return nil, err
@@ -47,6 +51,15 @@ func vetPackage(ctx context.Context) ([]string, error) {
 		return nil, fmt.Errorf("go vet: %w: %s", err, output)
 	}
 	return findings, nil
+}
+
+// showVetProgress prints where the builds of programs do, since the log of the test would keep the lines in its report.
+func showVetProgress() (stop func()) {
+	began := time.Now()
+	log := progress.Log(func(line string) { fmt.Fprintln(console.Real(os.Stderr), line) })
+	return progress.New(log, progress.LogInterval).Follow(func() progress.Status {
+		return progress.Textf("seedbed: building and running seedbed vet: %v", time.Since(began).Truncate(time.Second))
+	})
 }
 
 func buildVet(ctx context.Context, tool string) error {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/teach/source"
 )
@@ -31,13 +32,16 @@ func HandOver(ctx context.Context, pkg string) error {
 
 // build brings the binary of a package up to date.
 func build(ctx context.Context, pkg, file string) error {
+	log := progress.Log(func(line string) { fmt.Fprintln(os.Stderr, "seedbed:", line) })
+	ctx, stop := source.ShowProgress(ctx, progress.New(log, progress.LogInterval), "building "+pkg)
+	defer stop()
 	program, err := source.Open(ctx, "that")
 	if err != nil {
 		return err
 	}
 	defer program.Close()
 	_, missing := os.Stat(file)
-	if missing != nil && terminal.Is(os.Stderr) { // the go command may be silent for a minute
+	if missing != nil && terminal.Is(os.Stderr) { // the first build takes a minute
 		fmt.Fprintf(os.Stderr, "building %s\n", pkg)
 	}
 	return program.BuildOther(ctx, pkg, file)

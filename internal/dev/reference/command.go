@@ -145,6 +145,7 @@ var describedElsewhere = map[string]string{
 	"learn":          "[The lessons](../course/README.md#the-lessons)",
 	"learn archive":  "[Preparation](../course/README.md#preparation)",
 	"learn grade":    "[Grading](../course/README.md#grading)",
+	"learn prepare":  "[Preparation](../course/README.md#preparation)",
 	"maelstrom test": "[Maelstrom](../course/maelstrom.md)",
 	"replay":         "[Results of a replay](repro-files.md#results-of-a-replay) and [Reports](reports.md#commands)",
 	"serve":          "[The playground](../course/playground.md)",

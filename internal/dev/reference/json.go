@@ -23,7 +23,8 @@ var printers = map[string]string{
 	"run.go": "`run`, `view`", "shrink.go": "`shrink`", "version.go": "`version`", "vet.go": "`vet`",
 	"zoo.go": "`zoo`", "list.go": "", "compare.go": "", "services.go": "",
 	"maelstromreport.go": "`maelstrom test`", "archive.go": "`learn archive`", "learngrade.go": "`learn grade`",
-	"learnjson.go": "`learn`<br>`learn check`<br>`learn start`, `hint`, `solution`",
+	"learnprepare.go": "`learn prepare`",
+	"learnjson.go":    "`learn`<br>`learn check`<br>`learn start`, `hint`, `solution`",
 }
 
 // A schema collects the struct types that JSON output refers to.

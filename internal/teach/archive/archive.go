@@ -33,22 +33,24 @@ The directory bin may have the program for other systems too. It needs Go only f
 for those, run it in the directory seedbed.
 `
 
-// Write writes the archive to a new file, with the program for each platform, such as "linux/amd64". It prints its
-// steps to progress. After an error there is no file.
-func Write(ctx context.Context, name string, platforms []string, progress io.Writer) error {
+// Write writes the archive to a new file, with the program for each platform, such as "linux/amd64". It calls begin for
+// each of its steps. After an error there is no file.
+func Write(ctx context.Context, name string, platforms []string, begin source.BeginStep) error {
 	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if err != nil {
 		return err
 	}
-	w := archive{zip.NewWriter(file)}
-	if err := errors.Join(w.fill(ctx, platforms, progress), w.Close(), file.Close()); err != nil {
+	w := archive{zip.NewWriter(file), begin}
+	if err := errors.Join(w.fill(ctx, platforms), w.Close(), file.Close()); err != nil {
 		return errors.Join(err, os.Remove(name))
 	}
 	return nil
 }
 
-func (w archive) fill(ctx context.Context, platforms []string, progress io.Writer) error {
-	built, err := source.Open(ctx, "an archive")
+func (w archive) fill(ctx context.Context, platforms []string) error {
+	opening, end := w.begin(ctx, "finding the source")
+	built, err := source.Open(opening, "an archive")
+	end()
 	if err != nil {
 		return err
 	}
@@ -69,40 +71,57 @@ func (w archive) fill(ctx context.Context, platforms []string, progress io.Write
 	}
 	defer os.RemoveAll(dir)
 
-	fmt.Fprintln(progress, "collecting modules...")
-	vendor := filepath.Join(dir, "vendor")
-	if _, err := (source.Place{Dir: clone, Alone: true}).Go(ctx, "mod", "vendor", "-o", vendor); err != nil {
-		return err
-	}
-	if err := w.copyAll("seedbed/vendor", vendor); err != nil {
+	if err := w.addModules(ctx, clone, filepath.Join(dir, "vendor")); err != nil {
 		return err
 	}
 	for _, platform := range platforms {
-		fmt.Fprintf(progress, "building the program for %s...\n", platform)
-		system, architecture, _ := strings.Cut(platform, "/")
-		program := filepath.Join(dir, "program")
-		if err := built.Build(ctx, system, architecture, program); err != nil {
-			return err
-		}
-		name := "bin/seedbed-" + system + "-" + architecture
-		if system == "windows" {
-			name += ".exe"
-		}
-		if err := w.copy(name, program); err != nil {
+		if err := w.addProgram(ctx, built, platform, filepath.Join(dir, "program")); err != nil {
 			return err
 		}
 	}
-
-	fmt.Fprintln(progress, "building the playground...")
-	pages := filepath.Join(dir, "playground")
-	if err := errors.Join(playground.Write(ctx, built, pages), w.copyAll("playground", pages)); err != nil {
+	if err := w.addPlayground(ctx, built, filepath.Join(dir, "playground")); err != nil {
 		return err
 	}
 	return w.add("START.txt", 0o666, strings.NewReader(fmt.Sprintf(archiveText, strings.ReplaceAll(platforms[0], "/", "-"))))
 }
 
+func (w archive) addModules(ctx context.Context, clone, scratch string) error {
+	ctx, end := w.begin(ctx, "collecting modules")
+	defer end()
+	if _, err := (source.Place{Dir: clone, Alone: true}).Go(ctx, "mod", "vendor", "-o", scratch); err != nil {
+		return err
+	}
+	return w.copyAll("seedbed/vendor", scratch)
+}
+
+func (w archive) addProgram(ctx context.Context, built *source.Program, platform, scratch string) error {
+	ctx, end := w.begin(ctx, "building the program for "+platform)
+	defer end()
+	system, architecture, _ := strings.Cut(platform, "/")
+	if err := built.Build(ctx, system, architecture, scratch); err != nil {
+		return err
+	}
+	name := "bin/seedbed-" + system + "-" + architecture
+	if system == "windows" {
+		name += ".exe"
+	}
+	return w.copy(name, scratch)
+}
+
+func (w archive) addPlayground(ctx context.Context, built *source.Program, scratch string) error {
+	ctx, end := w.begin(ctx, "building the playground")
+	defer end()
+	if err := playground.Write(ctx, built, scratch); err != nil {
+		return err
+	}
+	return w.copyAll("playground", scratch)
+}
+
 // An archive is a zip file that is being written.
-type archive struct{ *zip.Writer }
+type archive struct {
+	*zip.Writer
+	begin source.BeginStep
+}
 
 // copySource adds the files of Seedbed: of a clone those that git tracks, and of a downloaded module all.
 func (w archive) copySource(ctx context.Context, dir string) error {

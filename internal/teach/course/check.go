@@ -7,9 +7,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/module"
@@ -60,10 +62,7 @@ func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string, f
 	if err != nil {
 		return Outcome{}, err
 	}
-	// With optimizations, the stack of an endless loop can lack the learner's function, or have a wrong line.
-	// There is no timeout, so that a busy computer makes the same runs. The simulator ends a run that is stuck.
-	test := place.Command(ctx, "test", "-overlay", overlay, "-count=1", "-v", "-failfast", "-short=false", "-timeout=0",
-		"-gcflags=-N -l", "-artifacts", "-outputdir", place.Dir, "-run=^TestWorlds$", ".")
+	test := worldsCommand(ctx, place, "-overlay", overlay)
 	test.Env = Environment(test.Env, from)
 	var output strings.Builder
 	test.Stdout, test.Stderr = &output, &output
@@ -73,6 +72,20 @@ func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string, f
 	}
 	return ReadOutcome(output.String(), result), nil
 }
+
+// worldsCommand returns the go command that runs the worlds in a place, whose directory is absolute.
+func worldsCommand(ctx context.Context, place source.Place, flags ...string) *exec.Cmd {
+	// With optimizations, the stack of an endless loop can lack the learner's function, or have a wrong line.
+	// There is no timeout, so that a busy computer makes the same runs. The simulator ends a run that is stuck.
+	rest := []string{"-count=1", "-v", "-failfast", "-short=false", "-timeout=0",
+		"-gcflags=-N -l", "-artifacts", "-outputdir", place.Dir, "-run=^TestWorlds$", "."}
+	test := place.Command(ctx, slices.Concat([]string{"test"}, flags, rest)...)
+	test.WaitDelay = pipeDelay
+	return test
+}
+
+// pipeDelay is how long the children of a command that has been interrupted may keep its output open.
+const pipeDelay = 2 * time.Second
 
 // Environment returns the variables for a test that begins with a seed. It removes those that are left from other tests,
 // which would select fewer runs or ignore failures.

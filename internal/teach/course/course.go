@@ -95,17 +95,21 @@ func (l Lesson) copy(from, dir string) error {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
-	entries, err := fs.ReadDir(files, path.Join(l.ID, from))
-	if err != nil {
-		return err
-	}
-	for _, e := range entries {
-		if path.Ext(e.Name()) != ".go" || strings.HasSuffix(e.Name(), "_test.go") {
-			continue
-		}
-		if err := os.WriteFile(filepath.Join(dir, e.Name()), []byte(l.text(path.Join(from, e.Name()))), 0o666); err != nil {
+	for _, name := range l.codeIn(from) {
+		if err := os.WriteFile(filepath.Join(dir, path.Base(name)), []byte(l.text(name)), 0o666); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// codeIn returns the Go files in a directory of the lesson, without tests. Their paths are relative to the lesson.
+func (l Lesson) codeIn(dir string) (names []string) {
+	all, _ := fs.Glob(files, path.Join(l.ID, dir, "*.go")) // the pattern is valid
+	for _, file := range all {
+		if !strings.HasSuffix(file, "_test.go") {
+			names = append(names, path.Join(dir, path.Base(file)))
+		}
+	}
+	return names
 }

@@ -163,7 +163,7 @@ func buildCrate(ctx context.Context, dir string) (string, error) {
 func compile(ctx context.Context, dir string, command ...string) ([]byte, error) {
 	var problems strings.Builder
 	compiler := exec.CommandContext(ctx, command[0], command[1:]...)
-	compiler.Dir, compiler.Stderr = dir, &problems
+	compiler.Dir, compiler.Stderr, compiler.WaitDelay = dir, &problems, pipeDelay
 	output, err := compiler.Output()
 	if err != nil {
 		return nil, cmp.Or(ctx.Err(), fmt.Errorf("building %s with %s: %w\n%s", dir, command[0], err, &problems))

@@ -36,18 +36,10 @@ func Write(ctx context.Context, p *source.Program, dir string) error {
 	if err := errors.Join(err, os.Remove(program)); err != nil {
 		return err
 	}
-	var packed bytes.Buffer
-	compress, err := gzip.NewWriterLevel(&packed, gzip.BestCompression)
+	files[packedProgram], err = pack(ctx, text)
 	if err != nil {
 		return err
 	}
-	if _, err := compress.Write(text); err != nil {
-		return err
-	}
-	if err := compress.Close(); err != nil {
-		return err
-	}
-	files[packedProgram] = packed.Bytes()
 	root, err := p.Go(ctx, "env", "GOROOT")
 	if err != nil {
 		return err
@@ -62,6 +54,24 @@ func Write(ctx context.Context, p *source.Program, dir string) error {
 		}
 	}
 	return nil
+}
+
+// pack compresses a program. That takes seconds, so it can be interrupted.
+func pack(ctx context.Context, program []byte) ([]byte, error) {
+	var packed bytes.Buffer
+	compress := gzip.NewWriter(&packed) // the best level takes three times as long, and saves less than 1%
+	for piece := range slices.Chunk(program, 1<<20) {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		if _, err := compress.Write(piece); err != nil {
+			return nil, err
+		}
+	}
+	if err := compress.Close(); err != nil {
+		return nil, err
+	}
+	return packed.Bytes(), nil
 }
 
 // checkUnused returns an error if writing the files would replace one that is not a playground's.

@@ -1,11 +1,21 @@
 package playground
 
 import (
+	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 )
+
+func TestCompressingCanBeInterrupted(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	interrupt()
+	if _, err := pack(ctx, []byte("program")); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v, want the interruption", err)
+	}
+}
 
 func TestOnlyPlaygroundsAreReplaced(t *testing.T) {
 	dir := t.TempDir()

@@ -94,6 +94,7 @@ func (p Place) Command(ctx context.Context, args ...string) *exec.Cmd {
 	if p.Alone {
 		c.Env = append(c.Env, "GOWORK=off")
 	}
+	countPackagesOf(ctx, c)
 	return c
 }
 
