@@ -25,7 +25,7 @@ type gradesObject struct {
 }
 
 func (a *app) gradeCommand() *cobra.Command {
-	class := grading.Class{Progress: func(done, all int, row grading.Row) {
+	class := grading.Class{Begin: a.showWork, Progress: func(done, all int, row grading.Row) {
 		fmt.Fprintf(a.err, "%d of %d: %s: %s\n", done, all, row.Submission, row.Result)
 	}}
 	c := &cobra.Command{
@@ -35,6 +35,9 @@ func (a *app) gradeCommand() *cobra.Command {
 EXERCISE is a lesson, a challenge, or the directory of a package with your own tests.
 It copies the code without the student's tests and saved results, and checks it with
 the original tests. It writes a table as text, CSV and JSON, and a report for each row.
+
+If a student leaves out a file that the exercise gives as correct, that is added, and
+no other file is. In your own package, mark such files with the line //seedbed:given.
 
 This is no sandbox: the code of the students runs with your rights. Use a virtual
 machine or a container that has nothing else in it.`,

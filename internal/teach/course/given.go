@@ -7,18 +7,46 @@ import (
 	"go/printer"
 	"go/token"
 	"go/types"
-	"io/fs"
 	"maps"
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 )
 
-// CompleteGiven compares the code in a directory with the files that the lesson says are right as they are. It adds
-// those that are missing, and returns the names of those whose code was changed. Some are a part of the test, such as
-// the server that a gateway must not overload. Code that has only moved, or has other comments, is the same.
-func (l Lesson) CompleteGiven(dir string) (changed []string, err error) {
+// A File is a Go file of an exercise, other than a test.
+type File struct {
+	Name, Text string
+	Given      bool // it is right as it is, and may be a part of the test, such as a server that must not be overloaded
+}
+
+// A Handout has the files of an exercise. There is one rule for those that a student leaves out: a given file is added,
+// and any other is not, since it is the student's to write.
+type Handout []File
+
+// Handout returns the files that a learner gets.
+func (l Lesson) Handout() (h Handout) {
+	skeleton := l.codeIn("_skeleton")
+	for _, name := range skeleton {
+		h = append(h, File{Name: path.Base(name), Text: l.text(name)})
+	}
+	for _, name := range l.codeIn(".") {
+		if !slices.Contains(skeleton, path.Join("_skeleton", name)) {
+			h = append(h, File{Name: name, Text: l.text(name), Given: true})
+		}
+	}
+	return h
+}
+
+// Complete compares the code in a directory with the given files. It adds those that are missing, and returns the names of
+// those whose code was changed. Code that has only moved, or has other comments, is the same.
+func (h Handout) Complete(dir string) (changed []string, err error) {
+	given := slices.DeleteFunc(slices.Clone(h), func(f File) bool { return !f.Given })
+	if len(given) == 0 {
+		return nil, nil
+	}
 	paths, err := codeFiles(dir)
 	if err != nil {
 		return nil, err
@@ -31,36 +59,39 @@ func (l Lesson) CompleteGiven(dir string) (changed []string, err error) {
 		}
 		maps.Copy(own, declarations(string(text)))
 	}
-	for _, name := range l.givenFiles() {
+	for _, f := range given {
 		present, same := false, true
-		for declared, code := range declarations(l.text(name)) {
+		for declared, code := range declarations(f.Text) {
 			present = present || own[declared] != ""
 			same = same && own[declared] == code
 		}
-		_, missing := os.Stat(filepath.Join(dir, name))
 		switch {
-		case missing != nil && !present:
-			if err := os.WriteFile(filepath.Join(dir, name), []byte(l.text(name)), 0o666); err != nil {
+		case f.isMissingIn(dir) && !present:
+			if err := os.WriteFile(filepath.Join(dir, f.Name), []byte(f.Text), 0o666); err != nil {
 				return nil, err
 			}
 		case !same:
-			changed = append(changed, name)
+			changed = append(changed, f.Name)
 		}
 	}
 	return changed, nil
 }
 
-// givenFiles returns the names of the files that a learner gets as they are in the solution.
-func (l Lesson) givenFiles() (names []string) {
-	all, _ := fs.Glob(files, l.ID+"/*.go") // the pattern is valid
-	for _, file := range all {
-		name := path.Base(file)
-		_, noSkeleton := fs.Stat(files, path.Join(l.ID, "_skeleton", name))
-		if noSkeleton != nil && !strings.HasSuffix(name, "_test.go") {
-			names = append(names, name)
+// LeftOut returns the file that declares a name or a method, if a directory lacks that file, and otherwise "".
+func (h Handout) LeftOut(dir, name string) string {
+	for _, f := range h {
+		declared := slices.Sorted(maps.Keys(declarations(f.Text)))
+		declares := slices.ContainsFunc(declared, func(d string) bool { return d == name || strings.HasSuffix(d, "."+name) })
+		if declares && f.isMissingIn(dir) {
+			return f.Name
 		}
 	}
-	return names
+	return ""
+}
+
+func (f File) isMissingIn(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, f.Name))
+	return err != nil
 }
 
 // declarations returns the code of each name that a file declares, without comments and spaces.
@@ -73,7 +104,11 @@ func declarations(text string) map[string]string {
 	add := func(name string, n ast.Node) {
 		var code bytes.Buffer
 		_ = printer.Fprint(&code, token.NewFileSet(), n) // without positions, it ignores the original layout
-		all[name] = strings.Join(strings.Fields(code.String()), "")
+		compact := strings.Join(strings.Fields(code.String()), "")
+		if name == "_" || name == "init" { // any file may have these, so only their code tells them apart
+			name = compact
+		}
+		all[name] = compact
 	}
 	ast.Inspect(file, func(n ast.Node) bool {
 		switch n := n.(type) {
@@ -86,7 +121,9 @@ func declarations(text string) map[string]string {
 		case *ast.TypeSpec:
 			add(n.Name.Name, n)
 		case *ast.ValueSpec:
-			add(n.Names[0].Name, n)
+			for _, name := range n.Names {
+				add(name.Name, n)
+			}
 		default:
 			return true
 		}
@@ -94,6 +131,9 @@ func declarations(text string) map[string]string {
 	})
 	return all
 }
+
+// callsNewNode matches a call of the function of node.go, and not of that in Maelstrom's library.
+var callsNewNode = regexp.MustCompile(`[^.\w]NewNode\(\)`)
 
 // CompleteGiven adds the node.go of the skeleton to code in a directory that uses it and lacks it.
 func (Challenge) CompleteGiven(dir string) error {
@@ -107,7 +147,7 @@ func (Challenge) CompleteGiven(dir string) error {
 		if err != nil || filepath.Base(file) == "node.go" || bytes.Contains(text, []byte("func NewNode(")) {
 			return err
 		}
-		uses = uses || bytes.Contains(text, []byte(" NewNode()"))
+		uses = uses || callsNewNode.Match(text)
 	}
 	if !uses {
 		return nil

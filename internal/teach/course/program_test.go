@@ -58,7 +58,7 @@ func TestNoticesChangesOfGivenCode(t *testing.T) {
 	} {
 		dir := t.TempDir()
 		writeFile(t, dir, c.file, c.text)
-		changed, err := l.CompleteGiven(dir)
+		changed, err := l.Handout().Complete(dir)
 		_, missing := os.Stat(filepath.Join(dir, "server.go"))
 		if err != nil || fmt.Sprint(changed) != c.changed || (missing == nil) != c.hasServer {
 			t.Errorf("%s: got %v, %v, %v", c.file, changed, err, missing)

@@ -28,6 +28,8 @@ func (Challenge) isCode(files fs.FS, file string) bool {
 	return isCodeOf("main", files, file) || course.IsOtherCode(path.Base(file))
 }
 
+func (Challenge) limits() limits { return submissionLimits }
+
 func (ch Challenge) check(ctx context.Context, c code, dir string, from uint64) (Row, error) {
 	if err := ch.copy(ctx, c, filepath.Join(dir, "lessons")); err != nil {
 		return Row{}, err

@@ -1,12 +1,16 @@
 package grading
 
 import (
+	"errors"
+	"fmt"
 	"go/parser"
 	"go/token"
+	"io"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -26,16 +30,32 @@ func isCodeOf(name string, files fs.FS, file string) bool {
 	if !isGoCode(file) {
 		return false
 	}
-	text, _ := fs.ReadFile(files, file) // copying it reports the error
-	parsed, err := parser.ParseFile(token.NewFileSet(), "", text, parser.PackageClauseOnly)
+	parsed, err := parser.ParseFile(token.NewFileSet(), "", beginning(files, file), parser.PackageClauseOnly)
 	return err != nil || parsed.Name.Name == name || path.Base(path.Dir(file)) == name
+}
+
+// beginning returns as much of a file as any package clause needs. If it can't be read, copying it reports that.
+func beginning(files fs.FS, name string) []byte {
+	const enough = 32 << 10
+	file, err := files.Open(name)
+	if err != nil {
+		return []byte{}
+	}
+	defer file.Close()
+	text, _ := io.ReadAll(io.LimitReader(file, enough))
+	return text
+}
+
+// isSource reports whether a file has code in any language of the course.
+func isSource(file string) bool {
+	return path.Ext(file) == ".go" || path.Base(file) == "go.mod" || course.IsOtherCode(path.Base(file))
 }
 
 // module returns the directory of the go.mod around the code, or "" if there is none, and the code's import path.
 func (c code) module(exercise string) (root, importPath string) {
 	below := ""
 	for dir := c.dir; ; dir = path.Dir(dir) {
-		if text, err := fs.ReadFile(c.files, path.Join(dir, "go.mod")); err == nil {
+		if text, err := c.files.readCode(path.Join(dir, "go.mod")); err == nil {
 			return dir, path.Join(course.ModulePath(text), below)
 		}
 		if dir == "." {
@@ -63,7 +83,7 @@ func (c code) copyTo(target string, wanted func(name string) bool) error {
 		}
 		for _, name := range importedBelow(text, path.Dir(oldPath)) {
 			from := path.Join(path.Dir(c.dir), name)
-			if _, err := fs.Stat(c.files, from); err == nil && !seen[name] {
+			if !seen[name] && c.files.isDir(from) {
 				seen[name] = true
 				jobs = append(jobs, job{from, filepath.Join(filepath.Dir(target), name)})
 			}
@@ -98,31 +118,61 @@ func importedBelow(text []byte, parent string) (names []string) {
 
 // copyTree copies the wanted regular files of a directory, and rewrites those in Go. It leaves out saved failures and
 // whatever else a tool has written.
-func copyTree(files fs.FS, from, to string, wanted func(name string) bool, rewrite func([]byte) []byte) error {
-	tree, err := fs.Sub(files, from)
-	if err != nil {
-		return err
-	}
-	return fs.WalkDir(tree, ".", func(name string, e fs.DirEntry, err error) error {
+func copyTree(files *tree, from, to string, wanted func(name string) bool, rewrite func([]byte) []byte) error {
+	return fs.WalkDir(files, from, func(file string, e fs.DirEntry, err error) error {
+		name := strings.TrimPrefix(file, from+"/")
 		switch {
-		case err != nil || name == ".":
+		case err != nil || file == from:
 			return err
 		case e.IsDir() && (course.IsGenerated(e.Name()) || name == "testdata/seedbed"):
 			return fs.SkipDir
 		case !e.Type().IsRegular() || !wanted(name):
 			return nil
 		}
-		text, err := fs.ReadFile(tree, name)
+		target, err := createCopy(to, name)
 		if err != nil {
 			return err
 		}
-		if path.Ext(name) == ".go" {
-			text = rewrite(text)
+		if isSource(name) && !inLibrary(name) {
+			err = copySource(target, files, file, rewrite)
+		} else {
+			err = files.copyFile(target, file)
 		}
-		target := filepath.Join(to, name)
-		if err := os.MkdirAll(filepath.Dir(target), 0o777); err != nil {
-			return err
-		}
-		return os.WriteFile(target, text, 0o666)
+		return errors.Join(err, target.Close())
 	})
+}
+
+// inLibrary reports whether a file is in the directory of a package manager.
+func inLibrary(name string) bool {
+	dirs := strings.Split(path.Dir(name), "/")
+	return slices.Contains(dirs, "vendor") || slices.Contains(dirs, "node_modules")
+}
+
+func copySource(to io.Writer, files *tree, file string, rewrite func([]byte) []byte) error {
+	text, err := files.readCode(file)
+	if err != nil {
+		return err
+	}
+	if path.Ext(file) == ".go" {
+		text = rewrite(text)
+	}
+	_, err = to.Write(text)
+	return err
+}
+
+// createCopy creates a new file below a directory.
+func createCopy(dir, name string) (*os.File, error) {
+	local, err := filepath.Localize(toUTF8(name))
+	if err != nil {
+		return nil, fmt.Errorf("%q can't be the name of a file on this computer: want another name", name)
+	}
+	target := filepath.Join(dir, local)
+	if err := os.MkdirAll(filepath.Dir(target), 0o777); err != nil {
+		return nil, err
+	}
+	file, err := os.OpenFile(target, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	if errors.Is(err, fs.ErrExist) { // some file systems ignore case
+		return nil, fmt.Errorf("%s has the name of another file on this computer: want only one of them", name)
+	}
+	return file, err
 }

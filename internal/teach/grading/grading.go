@@ -14,7 +14,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/filename"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/teach/source"
 )
 
 // A Result says what has become of a submission.
@@ -50,6 +51,8 @@ type Exercise interface {
 	name() string
 	// isCode reports whether a file may be a part of a solution.
 	isCode(files fs.FS, file string) bool
+	// limits returns how much of a submission may be read.
+	limits() limits
 	// check copies the code into an empty directory, and checks it there.
 	check(ctx context.Context, c code, dir string, from uint64) (Row, error)
 }
@@ -62,6 +65,7 @@ type Class struct {
 	From        uint64        // the first seed
 	Timeout     time.Duration // of real time, for each submission
 
+	Begin    source.BeginStep // is called for each submission
 	Progress func(done, all int, row Row)
 }
 
@@ -76,7 +80,11 @@ func (c Class) Grade(ctx context.Context) ([]Row, error) {
 	}
 	var rows []Row
 	for _, name := range names {
-		row := c.grade(ctx, name)
+		checking, end := c.Begin(ctx, fmt.Sprintf("checking %d of %d", len(rows)+1, len(names)))
+		row := c.grade(checking, name)
+		end()
+		// JSON has no way to hold bytes that are not UTF-8, and would make different names the same.
+		row.Submission, row.Detail = asText(name), asText(row.Detail)
 		rows = append(rows, row)
 		if ctx.Err() == nil {
 			c.Progress(len(rows), len(names), row)
@@ -84,6 +92,9 @@ func (c Class) Grade(ctx context.Context) ([]Row, error) {
 	}
 	return rows, nil
 }
+
+// asText escapes the bytes of a text that are not UTF-8.
+func asText(text string) string { return prose.Escape(text, func(rune) bool { return false }) }
 
 // makeOut makes the directory for the results, and its path absolute.
 func (c *Class) makeOut() error {
@@ -105,13 +116,13 @@ func (c *Class) makeOut() error {
 
 // grade checks a submission and writes its report. Whatever goes wrong becomes a part of its row.
 func (c Class) grade(ctx context.Context, name string) Row {
-	interrupted := Row{Submission: name, Result: Unknown, Detail: "interrupted"}
+	interrupted := Row{Result: Unknown, Detail: "interrupted"}
 	if ctx.Err() != nil {
 		return interrupted
 	}
 	dir, err := c.makeDirFor(name)
 	if err != nil {
-		return Row{Submission: name, Result: Error, Detail: err.Error()}
+		return Row{Result: Error, Detail: err.Error()}
 	}
 	limited, cancel := context.WithTimeout(ctx, c.Timeout)
 	defer cancel()
@@ -127,45 +138,36 @@ func (c Class) grade(ctx context.Context, name string) Row {
 	case err != nil:
 		row.Result, row.Detail, row.text = Error, firstProblem(err.Error()), err.Error()
 	}
-	row.Submission = name
 	report := filepath.Join(dir, "report.txt")
-	text := fmt.Sprintf("%s: %s, with the seeds from %d\n%s\n\n%s\n", name, row.Result, c.From, row.reason(), row.text)
+	text := fmt.Sprintf("%s: %s, with the seeds from %d\n%s\n\n%s\n", asText(name), row.Result, c.From, row.reason(), row.text)
 	if err := os.WriteFile(report, []byte(text), 0o666); err != nil {
-		return Row{Submission: name, Result: Error, Detail: err.Error()}
+		return Row{Result: Error, Detail: err.Error()}
 	}
 	row.Report, row.Repro, row.Page = c.relative(report), c.relative(row.Repro), c.relative(row.Page)
 	return row
 }
 
-func (c Class) check(ctx context.Context, name, dir string) (Row, error) {
-	files, err := openSubmission(filepath.Join(c.Submissions, name))
+func (c Class) check(ctx context.Context, name, rowDir string) (Row, error) {
+	found, err := openCode(filepath.Join(c.Submissions, name), c.Exercise, c.Exercise.limits())
 	if err != nil {
 		return Row{}, err
 	}
-	found, err := findCode(files, c.Exercise)
+	defer found.close()
+	dir, err := c.makeDirForCode(rowDir)
 	if err != nil {
 		return Row{}, err
 	}
 	row, err := c.Exercise.check(ctx, found, dir, c.From)
-	row.Code = found.dir
+	row.Code = toUTF8(found.dir)
+	if dir != rowDir {
+		row.text += "\n\nThe code is in ../" + filepath.Base(dir) + ", and the commands above are for that directory."
+	}
+	link := found.linkInCode()
+	if err != nil && link != "" {
+		err = fmt.Errorf("%s; %w\n\n%w", firstProblem(err.Error()), notFollowed(link), err)
+	}
 	return row, err
 }
-
-// makeDirFor makes the directory for the files of a row. Its name may become a part of an import path, so it has only
-// the characters that are safe there.
-func (c Class) makeDirFor(submission string) (string, error) {
-	name := strings.Trim(unsafeInPath.ReplaceAllString(submission, "-"), "-")
-	base := filepath.Join(c.Out, filename.Portable(cmp.Or(name, "submission")))
-	dir := base
-	for n := 2; ; n++ {
-		if err := os.Mkdir(dir, 0o777); !errors.Is(err, fs.ErrExist) {
-			return dir, err
-		}
-		dir = fmt.Sprint(base, "-", n)
-	}
-}
-
-var unsafeInPath = regexp.MustCompile(`\W+`)
 
 // relative returns the path of a file as the table has it.
 func (c Class) relative(file string) string {

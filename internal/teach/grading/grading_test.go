@@ -1,11 +1,8 @@
 package grading
 
 import (
-	"archive/zip"
-	"bytes"
 	"context"
 	"encoding/csv"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -32,26 +29,10 @@ func TestFindsTheCode(t *testing.T) {
 		for name := range strings.FieldsSeq(names) {
 			files[name] = &fstest.MapFile{Data: []byte("package quorum")}
 		}
-		found, err := findCode(files, quorum)
+		found, err := findCode(newTree(files, submissionLimits), quorum)
 		if found.dir != want && !strings.HasPrefix(fmt.Sprint(err), want) {
 			t.Errorf("%s: got %q and %v, want %s", names, found.dir, err, want)
 		}
-	}
-}
-
-func TestOpensAZipFileFromWindows(t *testing.T) {
-	var data bytes.Buffer
-	archive := zip.NewWriter(&data)
-	_, err := archive.Create("\x9abung\\store.go")
-	if err := errors.Join(err, archive.Close()); err != nil {
-		t.Fatal(err)
-	}
-	files, err := openZip(data.Bytes())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := fstest.TestFS(files, "_bung/store.go"); err != nil {
-		t.Error(err)
 	}
 }
 
@@ -65,7 +46,7 @@ func TestACopyImportsItsOwnPackages(t *testing.T) {
 	if err := os.CopyFS(dir, fstest.MapFS{"go.mod": {Data: []byte("module lessons")}}); err != nil {
 		t.Fatal(err)
 	}
-	if err := (code{files, "week4"}).copyTo(filepath.Join(dir, "quorum"), isGoCode); err != nil {
+	if err := (code{files: newTree(files, submissionLimits), dir: "week4"}).copyTo(filepath.Join(dir, "quorum"), isGoCode); err != nil {
 		t.Fatal(err)
 	}
 	text, _ := os.ReadFile(filepath.Join(dir, "quorum", "store.go"))
@@ -97,8 +78,8 @@ func TestATimeoutEndsOneRowAndAnInterruptionAll(t *testing.T) {
 			interrupt()
 		}
 	}}
-	c := Class{Exercise: exercise, Submissions: t.TempDir(), Out: t.TempDir(), Timeout: time.Nanosecond,
-		Progress: func(int, int, Row) {}}
+	c := newClass(exercise, t.TempDir(), t.TempDir())
+	c.Timeout = time.Nanosecond
 	if err := os.CopyFS(c.Submissions, fstest.MapFS{"a b.go": {}, "a-b.go": {}, "c.go": {}, "d.go": {}}); err != nil {
 		t.Fatal(err)
 	}

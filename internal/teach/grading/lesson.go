@@ -19,6 +19,13 @@ func (l Lesson) name() string { return l.ID }
 
 func (l Lesson) isCode(files fs.FS, file string) bool { return isCodeOf(l.ID, files, file) }
 
+// limits allows less code than usual, since the rules need its types. Those can take hundreds of times its size.
+func (Lesson) limits() limits {
+	l := submissionLimits
+	l.code = 300e3
+	return l
+}
+
 func (l Lesson) check(ctx context.Context, c code, dir string, from uint64) (Row, error) {
 	place, err := source.ForLessons(ctx, filepath.Join(dir, "lessons"), func(source.Source) {})
 	if err != nil {
@@ -28,7 +35,8 @@ func (l Lesson) check(ctx context.Context, c code, dir string, from uint64) (Row
 	if err := c.copyTo(place.Dir, isGoCode); err != nil {
 		return Row{}, err
 	}
-	changed, err := l.CompleteGiven(place.Dir)
+	handout := l.Handout()
+	changed, err := handout.Complete(place.Dir)
 	if err != nil {
 		return Row{}, err
 	}
@@ -45,7 +53,7 @@ func (l Lesson) check(ctx context.Context, c code, dir string, from uint64) (Row
 	}
 	run, err := runTests(ctx, place, place.Dir, from)
 	if err != nil {
-		return Row{}, err
+		return Row{}, explainLeftOut(err, handout, place.Dir, "want it handed in")
 	}
 	outcome := course.ReadOutcome(run.output, run.Result)
 	switch {

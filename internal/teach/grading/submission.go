@@ -1,11 +1,11 @@
 package grading
 
 import (
-	"archive/zip"
-	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -34,76 +34,144 @@ func submissionsIn(dir string) (names []string, err error) {
 	return names, nil
 }
 
-// openSubmission returns the files of a directory or a zip file, or a single file.
-func openSubmission(file string) (fs.FS, error) {
+// code is the directory of a submission that has the solution.
+type code struct {
+	files  *tree
+	dir    string
+	single bool      // the submission is one file, whose name is made up
+	zip    io.Closer // nil unless it is in a zip file
+}
+
+func (c code) close() {
+	if c.zip != nil {
+		c.zip.Close()
+	}
+}
+
+// openCode finds the code in a submission, which is a directory, a zip file or a single file. The caller closes it.
+func openCode(file string, e Exercise, l limits) (code, error) {
 	info, err := os.Stat(file)
 	switch {
 	case err != nil:
-		return nil, err
+		return code{}, fmt.Errorf("%w: want a file or directory that can be read, or a link to one", err)
 	case info.IsDir():
-		// Learning platforms put each upload into a directory of its own.
-		inside, _ := submissionsIn(file)
-		if len(inside) == 1 && isZip(inside[0]) {
-			return openSubmission(filepath.Join(file, inside[0]))
-		}
-		return os.DirFS(file), nil
+		return openDirectory(file, e, l)
 	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("%s is neither a file nor a directory", file)
+		return code{}, fmt.Errorf("%s is neither a file nor a directory", file)
+	case isZip(file):
+		return openZipFile(file, e, l)
+	case isArchive(file):
+		return code{}, notUnpacked(info.Name())
 	}
-	data, err := os.ReadFile(file)
+	return openSingle(file, info.Size(), e, l)
+}
+
+func openDirectory(dir string, e Exercise, l limits) (code, error) {
+	files := newTree(directory(dir), l)
+	found, err := findCode(files, e)
+	// Learning platforms put each upload into a directory of its own, sometimes beside the student's comments.
+	if errors.Is(err, errNotUnpacked) && len(files.archives) == 1 && isZip(files.archives[0]) {
+		return openZipFile(filepath.Join(dir, files.archives[0]), e, l)
+	}
+	return found, err
+}
+
+func openZipFile(name string, e Exercise, l limits) (code, error) {
+	file, err := os.Open(name)
 	if err != nil {
-		return nil, err
+		return code{}, err
 	}
-	if isZip(file) {
-		return openZip(data)
-	}
-	// Its own name is that of a student, and the go command would ignore one such as ana_js.go.
-	return fstest.MapFS{"main" + filepath.Ext(file): {Data: data}}, nil
-}
-
-func openZip(data []byte) (fs.FS, error) {
-	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
+	found, err := findCodeInZip(file, e, l)
 	if err != nil {
-		return nil, err
+		file.Close()
+		return code{}, err
 	}
-	// Tools of Windows write backslashes and old encodings. Package zip lists such names, but can't open them.
-	for _, file := range archive.File {
-		file.Name = strings.ToValidUTF8(strings.ReplaceAll(file.Name, `\`, "/"), "_")
-	}
-	return archive, nil
+	found.zip = file
+	return found, nil
 }
 
-func isZip(name string) bool { return strings.EqualFold(filepath.Ext(name), ".zip") }
-
-// code is the directory of a submission that has the solution.
-type code struct {
-	files fs.FS
-	dir   string
+func findCodeInZip(file *os.File, e Exercise, l limits) (code, error) {
+	info, err := file.Stat()
+	if err != nil {
+		return code{}, err
+	}
+	files, err := openZip(file, info.Size(), l)
+	if err != nil {
+		return code{}, fmt.Errorf("%s: %w", info.Name(), err)
+	}
+	return findCode(newTree(files, l), e)
 }
 
-var errNoCode = errors.New("no code of the exercise")
+// singleName is that of a file that is a whole submission, without its extension. Its own name is that of a student, and
+// the go command would ignore one such as ana_js.go.
+const singleName = "main"
+
+func openSingle(file string, size int64, e Exercise, l limits) (code, error) {
+	name := singleName + filepath.Ext(file)
+	if !isSource(name) {
+		return code{}, noCode(e)
+	}
+	if size > l.code {
+		return code{}, tooLarge(filepath.Base(file), size, 0, l.code, "of code")
+	}
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return code{}, err
+	}
+	found, err := findCode(newTree(fstest.MapFS{name: {Data: text}}, l), e)
+	found.single = true
+	return found, err
+}
+
+var (
+	errNoCode      = errors.New("no code of the exercise")
+	errNotUnpacked = errors.New("is an archive that is not unpacked")
+)
+
+func noCode(e Exercise) error {
+	return fmt.Errorf("%w: want the files of %s in a zip file, or in a directory not called solution", errNoCode, e.name())
+}
+
+func notUnpacked(name string) error {
+	return fmt.Errorf("%s %w: want the code in a directory, or directly in one zip file", name, errNotUnpacked)
+}
+
+func notFollowed(link string) error {
+	return fmt.Errorf("%s is a link, which is not followed: want the files themselves", link)
+}
 
 // findCode returns the directory with code that has the name of the exercise, or else any with code. Of several it takes
 // the topmost, and it never guesses between equals.
-func findCode(files fs.FS, e Exercise) (code, error) {
-	var dirs []string
+func findCode(files *tree, e Exercise) (code, error) {
+	hasCode := make(map[string]bool)
 	err := fs.WalkDir(files, ".", func(file string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil || file == ".":
 			return err
 		case entry.IsDir() && entry.Name() != e.name() && hasNoSolution(file):
 			return fs.SkipDir
-		case entry.Type().IsRegular() && !slices.Contains(dirs, path.Dir(file)) && e.isCode(files, file):
-			dirs = append(dirs, path.Dir(file))
+		case entry.Name()[0] == '.': // such as the ._ files of macOS, and the locks of editors
+		case entry.Type() == fs.ModeSymlink:
+			files.links = append(files.links, file)
+		case !entry.Type().IsRegular():
+		case isArchive(file):
+			files.archives = append(files.archives, file)
+		case !hasCode[path.Dir(file)] && e.isCode(files, file):
+			hasCode[path.Dir(file)] = true
 		}
 		return nil
 	})
-	if err != nil {
+	dirs := slices.Sorted(maps.Keys(hasCode))
+	switch {
+	case err != nil:
 		return code{}, err
-	}
-	if len(dirs) == 0 {
-		return code{}, fmt.Errorf("%w: want the files of %s in a zip file, or in a directory not called solution",
-			errNoCode, e.name())
+	case len(dirs) > 0:
+	case len(files.archives) > 0:
+		return code{}, notUnpacked(files.archives[0])
+	case len(files.links) > 0:
+		return code{}, notFollowed(files.links[0])
+	default:
+		return code{}, noCode(e)
 	}
 	named := slices.DeleteFunc(slices.Clone(dirs), func(dir string) bool { return path.Base(dir) != e.name() })
 	if len(named) > 0 {
@@ -114,7 +182,18 @@ func findCode(files fs.FS, e Exercise) (code, error) {
 	if len(dirs) > 1 && depth(dirs[0]) == depth(dirs[1]) {
 		return code{}, fmt.Errorf("both %s and %s have code of the exercise: remove one", dirs[0], dirs[1])
 	}
-	return code{files, dirs[0]}, nil
+	return code{files: files, dir: dirs[0]}, nil
+}
+
+// linkInCode returns a link that takes the place of a source file, or "".
+func (c code) linkInCode() string {
+	for _, link := range c.files.links {
+		inside := c.dir == "." || strings.HasPrefix(link, c.dir+"/")
+		if inside && isSource(link) {
+			return link
+		}
+	}
+	return ""
 }
 
 // hasNoSolution reports whether a directory is that of a tool, a library or some exercise of the course.

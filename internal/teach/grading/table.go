@@ -5,8 +5,9 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
-	"text/tabwriter"
 	"unicode"
+
+	"github.com/rivo/uniseg"
 
 	"seedbed.example/internal/base/prose"
 )
@@ -21,23 +22,47 @@ func (r Row) reason() string {
 
 // Text returns the rows as a table for a terminal, and how many have each result.
 func Text(rows []Row) string {
-	var text strings.Builder
-	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "submission\tresult\treport\twhy")
+	table := [][]string{{"submission", "result", "report", "why"}}
 	counts := make(map[Result]int)
 	for _, r := range rows {
 		counts[r.Result]++
-		why := cmp.Or(oneLine(r.reason(), 120), "-")
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\n", oneLine(r.Submission, longestCell), r.Result, r.Report, why)
+		why := cmp.Or(oneLine(r.reason(), longestReason), "-")
+		table = append(table, []string{oneLine(r.Submission, longestCell), string(r.Result), r.Report, why})
 	}
-	table.Flush()
 	var totals []string
 	for _, result := range []Result{Pass, Review, Fail, Error, Missing, Unknown} {
 		if counts[result] > 0 {
 			totals = append(totals, fmt.Sprint(counts[result], " ", result))
 		}
 	}
-	return fmt.Sprintf("%s\n%s: %s\n", &text, prose.Count(len(rows), "submission"), strings.Join(totals, ", "))
+	return fmt.Sprintf("%s\n%s: %s\n", align(table), prose.Count(len(rows), "submission"), strings.Join(totals, ", "))
+}
+
+// longestReason is enough for a message of the compiler, and what would be right.
+const longestReason = 200
+
+// align pads all columns but the last. It counts the columns of a terminal, of which a Chinese character takes two and a
+// combining accent none.
+func align(table [][]string) string {
+	const gap = 2
+	widths := make([]int, len(table[0])-1)
+	for _, row := range table {
+		for i := range row {
+			// A student's name must not reverse the rest of its line.
+			row[i] = prose.Escape(row[i], func(r rune) bool { return unicode.Is(unicode.Bidi_Control, r) })
+		}
+		for i := range widths {
+			widths[i] = max(widths[i], uniseg.StringWidth(row[i]))
+		}
+	}
+	var text strings.Builder
+	for _, row := range table {
+		for i, width := range widths {
+			text.WriteString(row[i] + strings.Repeat(" ", width-uniseg.StringWidth(row[i])+gap))
+		}
+		text.WriteString(row[len(widths)] + "\n")
+	}
+	return text.String()
 }
 
 // CSV returns the rows for a spreadsheet.
