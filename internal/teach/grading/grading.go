@@ -176,8 +176,12 @@ func (c Class) relative(file string) string {
 
 var compilerMessage = regexp.MustCompile(`[^\s/\\]+\.\w+:\d+:\d+: .*`)
 
+// packageHeading is the line with which the go command begins the errors of a package.
+var packageHeading = regexp.MustCompile(`\A# .*\n`)
+
 // firstProblem returns the first message of a compiler in a text, or else its first line.
 func firstProblem(text string) string {
+	text = packageHeading.ReplaceAllString(text, "")
 	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
 	return cmp.Or(compilerMessage.FindString(text), first)
 }

@@ -94,6 +94,13 @@ func TestATimeoutEndsOneRowAndAnInterruptionAll(t *testing.T) {
 	}
 }
 
+func TestAProblemWithoutAPositionIsNotTheNameOfThePackage(t *testing.T) {
+	const want = "read main.go: unexpected NUL in input"
+	if got := firstProblem("# lessons/quorum\n" + want + "\nFAIL\n"); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestCSVHasNoFormulas(t *testing.T) {
 	for name, want := range map[string]string{
 		`Müller, "Jo"`: `Müller, "Jo"`, "=1+1": "'=1+1", " @a": "' @a", "a;-1": "a;'-1", "ana-maria": "ana-maria",
