@@ -46,6 +46,7 @@ var slowRecipes = []recipe{
 	{"seedbed hunt service --faults plan.json --seeds 100 --mistake service.retryStorm", withPlan(findsFailure)},
 	{"seedbed hunt service --seeds 1000 --mistake service.neverHalfOpens", findsFailure},
 
+	{"seedbed learn prepare", exits(0, "ready: lessons", "ready: playground", "ready: race detector", "!not ready")},
 	{"seedbed learn start *", startsLesson},
 	{"seedbed learn check", checksLesson},
 	{"seedbed learn grade 1 submissions --from 731000", gradesLesson},
