@@ -12,7 +12,6 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"seedbed.example/internal/base/testinputs"
 )
@@ -113,19 +112,4 @@ func (i installation) statisticsTimeout() int32 {
 		return 9
 	}
 	return 10
-}
-
-// findCompiler returns the command of a C compiler.
-func findCompiler() ([]string, error) {
-	candidates := [][]string{{"cc"}, {"gcc"}, {"clang"}}
-	if chosen := strings.Fields(os.Getenv("CC")); len(chosen) > 0 {
-		candidates = [][]string{chosen}
-	}
-	for _, command := range candidates {
-		if _, err := exec.LookPath(command[0]); err == nil {
-			return command, nil
-		}
-	}
-	return nil, fmt.Errorf("the C compiler %s is missing. It builds the small library that gives PostgreSQL the "+
-		`virtual clock. Install one, for example with "apt-get install gcc libc6-dev", or name it in CC`, candidates[0][0])
 }

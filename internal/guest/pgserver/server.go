@@ -6,21 +6,16 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"embed"
 	"errors"
 	"fmt"
 	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"syscall"
 	"time"
 )
-
-//go:embed shim
-var shim embed.FS
 
 // prepared is the time at which the database is made: a day before the clocks of a world start.
 var prepared = time.Date(2019, 12, 31, 0, 0, 0, 0, time.UTC)
@@ -29,6 +24,8 @@ var prepared = time.Date(2019, 12, 31, 0, 0, 0, 0, time.UTC)
 type Server struct {
 	Config
 	installation
+	compiler []string
+
 	key    key
 	home   *home
 	memory []byte
@@ -57,15 +54,14 @@ func newServer(ctx context.Context, c Config, k key) (_ *Server, err error) {
 	if s.installation, err = findInstallation(); err != nil {
 		return nil, err
 	}
-	compiler, err := findCompiler()
-	if err != nil {
+	if s.compiler, err = findCompiler(); err != nil {
 		return nil, err
 	}
 	if s.home, err = newHome(); err != nil {
 		return nil, err
 	}
 	for _, step := range []func() error{
-		func() error { return s.compileShim(compiler) }, s.mapPage, s.initialize, s.boot, s.migrate, s.saveContents,
+		s.compileShim, s.mapPage, s.initialize, s.boot, s.migrate, s.saveContents,
 	} {
 		if err := step(); err != nil {
 			s.remove()
@@ -73,24 +69,6 @@ func newServer(ctx context.Context, c Config, k key) (_ *Server, err error) {
 		}
 	}
 	return s, nil
-}
-
-func (s *Server) compileShim(compiler []string) error {
-	library := s.home.path("shim.so")
-	if strings.ContainsAny(library, " :") {
-		return fmt.Errorf("the temporary directory %q has a space or colon, which LD_PRELOAD can't: set TMPDIR to another",
-			tempDir())
-	}
-	if err := os.CopyFS(s.home.dir, shim); err != nil {
-		return err
-	}
-	flags := []string{"-O1", "-shared", "-fPIC", "-o", library, s.home.path("shim/shim.c"), "-ldl"}
-	cc := s.home.command(s.ctx, false, compiler[0], slices.Concat(compiler[1:], flags)...)
-	cc.Env = append(os.Environ(), "TMPDIR="+s.home.dir)
-	if err := s.home.run(cc); err != nil {
-		return fmt.Errorf("the C compiler fails; it needs the headers of libc and Linux, as in libc6-dev: %w", err)
-	}
-	return os.Chmod(library, 0o755)
 }
 
 func (s *Server) mapPage() error {

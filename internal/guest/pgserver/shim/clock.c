@@ -16,7 +16,8 @@ static void tick(void) {
 
 static int64_t wall(void) { return alarm_time ? alarm_time : __atomic_load_n(&page->wall, __ATOMIC_RELAXED) + ahead(); }
 
-int gettimeofday(struct timeval *t, void *zone) {
+int own_gettimeofday(struct timeval *t, void *zone) REPLACES(gettimeofday);
+int own_gettimeofday(struct timeval *t, void *zone) {
 	if (!page) return syscall(SYS_gettimeofday, t, zone);
 	int64_t now = wall();
 	*t = (struct timeval){now / 1000000, now % 1000000};
@@ -31,4 +32,5 @@ int clock_gettime(clockid_t clock, struct timespec *t) {
 }
 
 // The test reads the timeouts themselves: whether PostgreSQL sets its timer depends on earlier sessions.
-int setitimer(int which, const void *value, void *old) { return 0; }
+int own_setitimer(int which, const struct itimerval *value, struct itimerval *old) REPLACES(setitimer);
+int own_setitimer(int which, const struct itimerval *value, struct itimerval *old) { return 0; }

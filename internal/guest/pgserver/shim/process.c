@@ -5,7 +5,8 @@ static bool accepted, is_backend;
 static int client = -1;       // the socket of a backend
 static uint64_t own_random;   // for processes without a slot
 
-int accept(int fd, void *address, void *size) {
+int own_accept(int fd, struct sockaddr *address, socklen_t *size) REPLACES(accept);
+int own_accept(int fd, struct sockaddr *address, socklen_t *size) {
 	accepted = true;
 	client = syscall(SYS_accept4, fd, address, size, 0);
 	return client;

@@ -18,13 +18,19 @@
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/time.h>
 #include <time.h>
 #include <unistd.h>
 
 // REAL is the function of libc that one of this library hides.
 #define REAL(f) ({ static __typeof__(f) *real; real ? real : (real = dlsym(RTLD_NEXT, #f)); })
+
+// REPLACES gives a function the name of one of libc, but only for the linker. It is for those whose parameters have other
+// types in each libc, so that no definition in C would fit all headers.
+#define REPLACES(f) __asm__(#f)
 
 #include "postgres.h"
 #include "page.h"

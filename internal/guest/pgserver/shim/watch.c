@@ -101,7 +101,8 @@ static void watch_statement(void) {
 	if (plan_cache_mode != PLAN_CACHE_MODE_FORCE_CUSTOM_PLAN) needs_own_server(CACHES_PLANS, "another plan_cache_mode");
 }
 
-int connect(int fd, const void *address, unsigned size) {
+int own_connect(int fd, const struct sockaddr *address, socklen_t size) REPLACES(connect);
+int own_connect(int fd, const struct sockaddr *address, socklen_t size) {
 	uses_unsimulated("a connection to another server");
 	needs_own_server(LASTS, "a connection to another server"); // which may be this one
 	return syscall(SYS_connect, fd, address, size);
