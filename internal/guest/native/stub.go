@@ -25,11 +25,12 @@ var stubFiles embed.FS
 
 // stubFlags make an executable without a C library, which leaves the usual addresses to the program. The stub must not
 // use the program's thread-local storage, as a stack protector would, nor its floating-point registers.
-var stubFlags = []string{
-	"-std=gnu11", "-O2", "-Wall", "-Wextra", "-Werror",
-	"-ffreestanding", "-fno-builtin", "-fno-stack-protector", "-fcf-protection=none", "-mgeneral-regs-only",
-	"-fPIE", "-fvisibility=hidden", "-nostdlib", "-static", "-Wl,-Ttext-segment=0x500000000000,--no-relax",
-}
+//
+// They are in a file, so that .ci/lint-c has the same ones. Only that script makes warnings errors, since each new
+// compiler has new warnings.
+//
+//go:embed stub/compile_flags.txt
+var stubFlags string
 
 // Stub opens the stub in a cache directory, and compiles it first if it is missing or damaged.
 // The compiler is "" for cc.
@@ -38,7 +39,7 @@ func Stub(ctx context.Context, cache, compiler string) (*os.File, error) {
 	names, _ := fs.Glob(sources, "*")
 	compiler = cmp.Or(strings.TrimSpace(compiler), "cc")
 	version := crc32.NewIEEE()
-	fmt.Fprintln(version, compiler, stubFlags, names)
+	fmt.Fprintln(version, compiler, names)
 	for _, name := range names {
 		text, _ := fs.ReadFile(sources, name)
 		version.Write(text)
@@ -82,7 +83,8 @@ func compile(ctx context.Context, compiler string, sources fs.FS, path string) e
 
 	partial := path + ".new"
 	names, _ := fs.Glob(sources, "*.[cS]")
-	cc := exec.CommandContext(ctx, command[0], slices.Concat(command[1:], stubFlags, names, []string{"-o", partial})...)
+	args := slices.Concat(command[1:], strings.Fields(stubFlags), names, []string{"-o", partial})
+	cc := exec.CommandContext(ctx, command[0], args...)
 	cc.Dir = dir
 	if output, err := cc.CombinedOutput(); err != nil {
 		return fmt.Errorf("compiling the stub for native programs with %s: %w\n%s", compiler, err, output)

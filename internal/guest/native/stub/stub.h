@@ -20,6 +20,14 @@
 
 #include <asm/ucontext.h> // which needs the others
 
+// The headers may be those of an older Linux than the one that runs, as in a container or an environment of conda.
+#ifndef __NR_clone3
+#define __NR_clone3 435
+#endif
+#ifndef __NR_epoll_pwait2
+#define __NR_epoll_pwait2 441
+#endif
+
 typedef unsigned long word;
 
 enum {
@@ -34,7 +42,7 @@ static const long MILLISECOND = 1000000;
 static const long SECOND = 1000000000;
 
 // Addresses are the same in each process, since programs hash and compare pointers.
-static const word STUB_AT = 0x500000000000; // stub.go gives this to the linker
+static const word STUB_AT = 0x500000000000; // compile_flags.txt gives this to the linker
 static const word LINK_AT = 0x510000000000;
 static const word STACK_END = 0x520000000000;
 static const word HEAP_AT = 0x530000000000;
