@@ -38,6 +38,7 @@ Machines need Linux. Each of these flags runs the tests in a container:
   -container-image IMAGE       in this image; by default that of your version of Go, with
                                PostgreSQL and Redis if your module uses them
   -container-env NAME[=VALUE]  with this variable, besides those of Seedbed; may be repeated
+  -container-dir DIRECTORY     with this directory, such as a second checkout; may be repeated
 `
 
 func main() {

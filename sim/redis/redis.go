@@ -17,6 +17,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -103,6 +104,10 @@ func find() (string, error) {
 		if _, err := exec.LookPath(name); err == nil {
 			return name, nil
 		}
+	}
+	if runtime.GOARCH != "amd64" { // installing one would not help
+		return "", errors.New("a real Redis or Valkey runs in a simulation only on linux/amd64: run this test there, or use " +
+			"miniredis, which docs/reference/stand-ins.md describes")
 	}
 	return "", errors.New(`neither Redis nor Valkey is installed. Install one, for example with "apt-get install redis-server" ` +
 		`or "conda install -c conda-forge valkey-server". No server needs to run. If it is not in your PATH, set ` +

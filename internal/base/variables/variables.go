@@ -24,6 +24,10 @@ const LikeAMD64 = variablePrefix + "LIKE_AMD64"
 // internalPrefix follows variablePrefix in the variables that Seedbed sets for its own processes.
 const internalPrefix = "INTERNAL_"
 
+// HostDir is set only in the container of simtest -container. It names a directory in which the command outside answers
+// the requests of tests.
+const HostDir = variablePrefix + internalPrefix + "HOST_DIR"
+
 // Check looks for variables that begin like Seedbed's and are none. One that is nearly the name of a variable
 // is an error. Others only get a note, since they may be the user's own, such as SEEDBED_VERSION in a CI script.
 func Check(environment []string) (notes []string, err error) {

@@ -18,10 +18,12 @@ import (
 	"sync"
 	"testing"
 
+	"seedbed.example/internal/base/variables"
 	"seedbed.example/internal/guest/gobuild"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/guest/native"
 	"seedbed.example/internal/guest/overlay"
+	"seedbed.example/internal/guest/releases"
 )
 
 // A Source is a main package and how it is built, or a native program: see sim.Command.
@@ -136,7 +138,7 @@ func builderOf(ctx context.Context, s Source) (*builder, error) {
 	b.tags = strings.Join(strings.FieldsFunc(defaultTags+","+s.Tags, func(c rune) bool { return c == ',' || c == ' ' }), ",")
 	b.sources, err = b.readSources()
 	if err == nil && released {
-		err = b.releaseChecksum().Save() // go list may have completed the files
+		err = releases.Checksum(b.Dir).Save() // go list may have completed the files
 	}
 	if err != nil {
 		return nil, err
@@ -187,6 +189,10 @@ func newBuilder(ctx context.Context, directory string) (b *builder, err error) {
 		b.Dir = filepath.Join(firstDirectory, directory)
 	}
 	if info, err := os.Stat(b.Dir); err != nil || !info.IsDir() {
+		if firstSetting(variables.HostDir) != "" {
+			return nil, fmt.Errorf("Command.Dir: %s is no directory in the container: if your computer has it, "+
+				"share it with the flag -container-dir", b.Dir)
+		}
 		return nil, fmt.Errorf("Command.Dir: %s is no directory: want one with the sources of a module", b.Dir)
 	}
 	b.Toolchain, err = overlay.ForMachines(ctx, b.Dir, append(slices.Clip(firstEnvironment), "PWD="+b.Dir))

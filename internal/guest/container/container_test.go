@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"seedbed.example/internal/base/module"
 )
 
 func TestFlags(t *testing.T) {
@@ -23,6 +25,7 @@ func TestFlags(t *testing.T) {
 		"-container=golang":              "want docker or podman",
 		"-container podman":              "write -container=podman",
 		"-container-image -v":            "want an image",
+		"-container-dir missing":         `"missing": want a directory that exists`,
 		"-container-env":                 "want NAME or NAME=VALUE",
 	} {
 		o, rest, err := takeFlags(strings.Fields(args), nil)
@@ -74,6 +77,25 @@ func TestFilesOfTheContainerBelongToTheUser(t *testing.T) {
 	} {
 		got := fmt.Sprint(engineOf("docker", []byte(info), 501, 20))
 		if !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %s", info, got, want)
+		}
+	}
+}
+
+func TestImageHasOnlyServersThatCanRun(t *testing.T) {
+	imported := []string{module.Path + "/sim/postgres", module.Path + "/sim/redis"}
+	for info, want := range map[string]string{
+		`{"Architecture":"x86_64"}`:  "postgresql redis-server",
+		`{"host":{"arch":"amd64"}}`:  "postgresql redis-server",
+		`{"Architecture":"aarch64"}`: "postgresql",
+		`{"host":{"arch":"arm64"}}`:  "postgresql",
+	} {
+		e, err := engineOf("docker", []byte(info), 501, 20)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := strings.Join(e.servers(imported), " ")
+		if got != want {
 			t.Errorf("%s: got %s, want %s", info, got, want)
 		}
 	}
@@ -173,31 +195,41 @@ func TestContainerSharesWhatTheTestsNeed(t *testing.T) {
 	}
 }
 
-func TestHostDownloadsTheModulesOfTheService(t *testing.T) {
-	const source = "example.com/private@v1.0.0/a.go"
+// zipOf returns an archive with one file.
+func zipOf(t *testing.T, name, text string) string {
 	var archive strings.Builder
 	zipped := zip.NewWriter(&archive)
-	file, err := zipped.Create(source)
+	file, err := zipped.Create(name)
 	if err != nil {
 		t.Fatal(err)
 	}
-	fmt.Fprint(file, "package private")
+	fmt.Fprint(file, text)
 	if err := zipped.Close(); err != nil {
 		t.Fatal(err)
 	}
-	root := tree(t, map[string]string{
-		"proxy/example.com/private/@v/v1.0.0.mod": "module example.com/private\n",
-		"proxy/example.com/private/@v/v1.0.0.zip": archive.String(),
-		"service/go.mod":       "module service\nrequire example.com/private v1.0.0\n",
-		"service/main.go":      `package main; import _ "example.com/private"`,
-		"service/tests/go.mod": "module tests\n",
-	})
+	return archive.String()
+}
+
+// useProxy makes the go command download only from the subdirectory proxy, and into the subdirectory cache.
+func useProxy(t *testing.T, root string) {
 	t.Setenv("GOPROXY", "file:///"+strings.TrimPrefix(filepath.ToSlash(root), "/")+"/proxy")
 	t.Setenv("GONOPROXY", "none")
 	t.Setenv("GOSUMDB", "off")
 	t.Setenv("GOWORK", "off")
-	t.Setenv("GOFLAGS", "-mod=mod -modcacherw")
 	t.Setenv("GOMODCACHE", filepath.Join(root, "cache"))
+}
+
+func TestHostDownloadsTheModulesOfTheService(t *testing.T) {
+	const source = "example.com/private@v1.0.0/a.go"
+	root := tree(t, map[string]string{
+		"proxy/example.com/private/@v/v1.0.0.mod": "module example.com/private\n",
+		"proxy/example.com/private/@v/v1.0.0.zip": zipOf(t, source, "package private"),
+		"service/go.mod":       "module service\nrequire example.com/private v1.0.0\n",
+		"service/main.go":      `package main; import _ "example.com/private"`,
+		"service/tests/go.mod": "module tests\n",
+	})
+	useProxy(t, root)
+	t.Setenv("GOFLAGS", "-mod=mod -modcacherw")
 	t.Chdir(filepath.Join(root, "service", "tests"))
 	p, err := readProject(t.Context(), nil)
 	if err != nil {

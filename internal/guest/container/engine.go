@@ -6,9 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 )
@@ -18,7 +16,8 @@ func engineNames() []string { return []string{"docker", "podman"} }
 // An engine is a running Docker or Podman.
 type engine struct {
 	command  string
-	uid, gid int // with which a container writes files that belong to the user
+	uid, gid int  // with which a container writes files that belong to the user
+	arm64    bool // its containers have that architecture, which need not be the one of this command
 }
 
 // findEngine returns the chosen engine, or else the first that answers.
@@ -61,43 +60,13 @@ func engineOf(name string, info []byte, uid, gid int) (*engine, error) {
 	if regexp.MustCompile(`"OSType":\s*"windows"`).Match(info) {
 		return nil, fmt.Errorf("%s runs Windows containers: switch it to Linux containers", name)
 	}
+	e := &engine{command: name}
+	e.arm64 = regexp.MustCompile(`"(Architecture|arch)":\s*"(aarch64|arm64)"`).Match(info)
 	rootIsUser := regexp.MustCompile(`"name=rootless"|"rootless":\s*true|"OperatingSystem":\s*"Docker Desktop`).Match(info)
-	if rootIsUser || uid < 0 { // Windows has no such IDs
-		return &engine{command: name}, nil
+	if !rootIsUser && uid >= 0 { // Windows has no such IDs
+		e.uid, e.gid = uid, gid
 	}
-	return &engine{name, uid, gid}, nil
-}
-
-// image returns the official image of a version of Go, with more packages of Debian. It builds such an image once.
-func (e *engine) image(ctx context.Context, goVersion string, packages []string) (string, error) {
-	tag := strings.TrimPrefix(goVersion, "go")
-	official := "docker.io/library/golang:" + tag
-	if len(packages) == 0 {
-		return official, nil
-	}
-	name := "localhost/seedbed:" + strings.Join(slices.Concat([]string{tag}, packages), "-")
-	if err := exec.CommandContext(ctx, e.command, "image", "inspect", name).Run(); err == nil {
-		return name, nil
-	}
-
-	dir, err := os.MkdirTemp("", "seedbed-image-")
-	if err != nil {
-		return "", err
-	}
-	defer os.RemoveAll(dir)
-	recipe := "FROM " + official + "\nRUN apt-get update && DEBIAN_FRONTEND=noninteractive " +
-		"apt-get install -y --no-install-recommends " + strings.Join(packages, " ") + "\n"
-	if err := os.WriteFile(filepath.Join(dir, "Dockerfile"), []byte(recipe), 0o666); err != nil {
-		return "", err
-	}
-	fmt.Fprintf(os.Stderr, "simtest: building the image %s. This happens once.\n", name)
-	build := exec.CommandContext(ctx, e.command, "build", "--tag", name, dir)
-	build.Stdout, build.Stderr = os.Stderr, os.Stderr
-	if err := build.Run(); err != nil {
-		// The error is not wrapped, or its exit code would pass for that of the tests.
-		return "", fmt.Errorf("%s build: %v. To use an image of your own, name it with -container-image", e.command, err)
-	}
-	return name, nil
+	return e, nil
 }
 
 // output runs a command that has a subcommand. Its error has what the command has said, and no exit code.

@@ -3,6 +3,7 @@ package container
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -15,23 +16,27 @@ type Options struct {
 	engine    string   // "" for the first that is running
 	image     string   // "" for that of the user's Go
 	variables []string // each NAME or NAME=VALUE
+	dirs      []string // to share besides those that are found; absolute
 	ofTests   []string // the flags that the tests define too, and which remain theirs
 }
 
 // TakeFlags removes those flags from the arguments of go test, which runs in the current directory. The options are
 // nil if there is none of them.
 func TakeFlags(ctx context.Context, args []string) (o *Options, rest []string, err error) {
-	return takeFlags(args, testflags.Among(ctx, args, "container", "container-image", "container-env"))
+	return takeFlags(args, testflags.Among(ctx, args, "container", "container-image", "container-env", "container-dir"))
 }
 
 func takeFlags(args, ofTests []string) (o *Options, rest []string, err error) {
 	o = &Options{ofTests: ofTests}
-	var images []string
+	var images, dirs []string
 	if !slices.Contains(ofTests, "container-image") {
 		images, args = goflags.Take(args, "container-image")
 	}
 	if !slices.Contains(ofTests, "container-env") {
 		o.variables, args = goflags.Take(args, "container-env")
+	}
+	if !slices.Contains(ofTests, "container-dir") {
+		dirs, args = goflags.Take(args, "container-dir")
 	}
 	for _, image := range images {
 		if image == "" || strings.HasPrefix(image, "-") {
@@ -44,7 +49,17 @@ func takeFlags(args, ofTests []string) (o *Options, rest []string, err error) {
 			return nil, nil, fmt.Errorf("-container-env %q: want NAME or NAME=VALUE", variable)
 		}
 	}
-	wanted := len(images)+len(o.variables) > 0
+	for _, dir := range dirs {
+		if !isDir(dir) {
+			return nil, nil, fmt.Errorf("-container-dir %q: want a directory that exists, such as a second checkout", dir)
+		}
+		dir, err := filepath.Abs(dir) // a command that repeats a failure may run elsewhere
+		if err != nil {
+			return nil, nil, err
+		}
+		o.dirs = append(o.dirs, dir)
+	}
+	wanted := len(images)+len(o.variables)+len(o.dirs) > 0
 	for i, arg := range args {
 		if goflags.Name(arg) == "args" {
 			rest = append(rest, args[i:]...)
@@ -88,6 +103,9 @@ func (o *Options) flags() []string {
 		if !strings.HasPrefix(variable, "SEEDBED_") {
 			flags = append(flags, "-container-env", variable)
 		}
+	}
+	for _, dir := range o.dirs {
+		flags = append(flags, "-container-dir", filepath.ToSlash(dir))
 	}
 	return flags
 }

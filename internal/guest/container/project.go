@@ -15,7 +15,6 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/goflags"
-	"seedbed.example/internal/base/module"
 )
 
 // A project is what the tests in the current directory need from the host.
@@ -24,7 +23,7 @@ type project struct {
 	goEnv       map[string]string
 	goVersion   string // such as "go1.26.8"
 	mounts      mounts
-	enclosing   []string          // the directories of the modules around that of the tests
+	others      []string          // the directories of the modules in which the tests may build programs, besides their own
 	moduleFiles []string          // the go.mod and go.work files that have been read
 	rewritten   map[string]string // the text that some files must have in the container, by their place
 }
@@ -35,7 +34,7 @@ func readProject(ctx context.Context, args []string) (_ *project, err error) {
 	if p.dir, err = os.Getwd(); err != nil {
 		return nil, err
 	}
-	names := append([]string{"GOMOD", "GOWORK", "GOVERSION", "GOMODCACHE", "GOFLAGS"}, strings.Fields(goSettings)...)
+	names := append([]string{"GOMOD", "GOWORK", "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS"}, strings.Fields(goSettings)...)
 	if err := askGo(ctx, &p.goEnv, append([]string{"env", "-json"}, names...)...); err != nil {
 		return nil, err
 	}
@@ -55,20 +54,20 @@ func readProject(ctx context.Context, args []string) (_ *project, err error) {
 	} else if filepath.Base(p.goEnv["GOMOD"]) != "go.mod" {
 		return nil, fmt.Errorf("%s is in no module: run the command in the module of your tests", p.dir)
 	}
-	others, _ := goflags.Take(slices.Concat(goflags.Words(p.goEnv["GOFLAGS"]), args), "modfile")
-	for _, file := range others {
+	modFiles, _ := goflags.Take(slices.Concat(goflags.Words(p.goEnv["GOFLAGS"]), args), "modfile")
+	for _, file := range modFiles {
 		if err := p.addModuleFile(ctx, "mod", absolute(p.dir, file), filepath.Dir(p.goEnv["GOMOD"])); err != nil {
 			return nil, err
 		}
 	}
-	return p, p.addEnclosing(ctx)
+	return p, p.addEnclosing(ctx, p.dir)
 }
 
-// addEnclosing adds the modules and the repository around the current directory. Tests in a module of their own build
-// programs and read files there.
-func (p *project) addEnclosing(ctx context.Context) error {
+// addEnclosing adds the modules and the repository around a directory. Tests in a module of their own build programs
+// and read files there.
+func (p *project) addEnclosing(ctx context.Context, inner string) error {
 	home, _ := os.UserHomeDir()
-	for dir := p.dir; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+	for dir := inner; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		file := filepath.Join(dir, "go.mod")
 		if dir == home && file != p.goEnv["GOMOD"] { // some keep their settings in a repository there
 			break
@@ -94,10 +93,10 @@ func (p *project) addModule(ctx context.Context, dir string) error {
 	if err := p.addModuleFile(ctx, "mod", file, dir); err != nil {
 		return err
 	}
-	if file == p.goEnv["GOMOD"] {
+	if file == p.goEnv["GOMOD"] || slices.Contains(p.others, dir) {
 		return nil
 	}
-	p.enclosing = append(p.enclosing, dir)
+	p.others = append(p.others, dir)
 	var env struct{ GOWORK string }
 	if err := askGo(ctx, &env, "env", "-C", dir, "-json", "GOWORK"); err != nil {
 		return err
@@ -177,9 +176,9 @@ func replacePaths(text string, renamed map[string]string) string {
 }
 
 // download fetches the modules that the tests need, since only the host has the credentials for private ones. It
-// returns the packages of Debian with the servers that the tests use.
-func (p *project) download(ctx context.Context, args []string) (packages []string) {
-	for _, dir := range p.enclosing {
+// returns the packages that the tests import.
+func (p *project) download(ctx context.Context, args []string) (imported []string) {
+	for _, dir := range p.others {
 		programs := exec.CommandContext(ctx, "go", "list", "-C", dir, "-e", "-deps", "./...")
 		programs.Env, programs.Stderr = append(os.Environ(), "GOOS=linux"), os.Stderr
 		programs.Run() // an error matters only if a test builds a program there, and then that test reports it
@@ -188,14 +187,7 @@ func (p *project) download(ctx context.Context, args []string) (packages []strin
 	list.Args = slices.Concat(list.Args, selectFlags(args, "tags", "mod", "modfile"), []string{"work", "tool"})
 	list.Env, list.Stderr = append(os.Environ(), "GOOS=linux"), os.Stderr
 	text, _ := list.Output() // what is wrong with the module is for go test to say
-	imported := strings.Fields(string(text))
-	if slices.Contains(imported, module.Path+"/sim/postgres") {
-		packages = append(packages, "postgresql")
-	}
-	if slices.Contains(imported, module.Path+"/sim/redis") {
-		packages = append(packages, "redis-server")
-	}
-	return packages
+	return strings.Fields(string(text))
 }
 
 // selectFlags returns the flags with some names, each as -name=value.

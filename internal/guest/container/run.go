@@ -21,6 +21,7 @@ import (
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/shell"
+	"seedbed.example/internal/base/variables"
 )
 
 // volumePlace is where the volume is mounted. A new volume gets the permissions of the directory that it hides, and
@@ -52,7 +53,7 @@ func Run(ctx context.Context, o *Options, args []string) error {
 	return cmp.Or(ctx.Err(), err)
 }
 
-func run(ctx context.Context, o *Options, args []string) error {
+func run(ctx context.Context, o *Options, args []string) (err error) {
 	if os.Getenv("SEEDBED_DEBUG") != "" {
 		return errors.New("SEEDBED_DEBUG needs Delve and a terminal, which -container lacks: use a shell in Linux")
 	}
@@ -64,25 +65,37 @@ func run(ctx context.Context, o *Options, args []string) error {
 	if err != nil {
 		return err
 	}
-	packages := p.download(ctx, args)
+	if err := p.addCheckouts(ctx, o.dirs, args); err != nil {
+		return err
+	}
+	imported := p.download(ctx, args)
 	image := o.image
 	if image == "" {
-		if image, err = e.image(ctx, p.goVersion, packages); err != nil {
+		if image, err = e.image(ctx, p.goVersion, e.servers(imported)); err != nil {
 			return err
 		}
 	}
 
+	ctx, interrupt := context.WithCancel(ctx)
+	defer interrupt()
+	fetcher, err := p.startFetcher(ctx, interrupt)
+	if err != nil {
+		return err
+	}
+	defer func() { err = cmp.Or(fetcher.stop(), err) }()
+
 	args = p.arguments(args)
-	variables := p.variables(os.Environ(), o.variables)
+	env := p.variables(os.Environ(), o.variables)
+	env[variables.HostDir] = requestsMount + "/" + requestsName
 	host, err := json.Marshal(Host{Chdir: chdirTo(p.dir), Flags: o.flags()})
 	if err != nil {
 		return err
 	}
-	variables[hostVariable] = string(host)
+	env[hostVariable] = string(host)
 	if shell.Current() == shell.PowerShell {
-		variables[shell.PowerShellVariable] = "1"
+		env[shell.PowerShellVariable] = "1"
 	}
-	cmd := e.runCommand(ctx, p.mounts.add(p.dir), variables)
+	cmd := e.runCommand(ctx, p.mounts.add(p.dir), env)
 
 	copies, err := os.MkdirTemp("", "seedbed-container-")
 	if err != nil {
@@ -93,21 +106,22 @@ func run(ctx context.Context, o *Options, args []string) error {
 	if err != nil {
 		return err
 	}
+	volumes = append(volumes, "--volume", fetcher.dir+":"+requestsMount)
 	inside := []string{"--entrypoint", "/bin/sh", image, "-c", script(selectFlags(args, "mod", "modfile")), "simtest"}
 	cmd.Args = slices.Concat(cmd.Args, volumes, inside, args)
 	return attach(cmd, p.mounts)
 }
 
 // runCommand returns the beginning of the command that runs the container in a directory.
-func (e *engine) runCommand(ctx context.Context, dir string, variables map[string]string) *exec.Cmd {
+func (e *engine) runCommand(ctx context.Context, dir string, env map[string]string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, e.command, "run", "--rm", "--interactive", "--init",
 		"--user", fmt.Sprintf("%d:%d", e.uid, e.gid),
 		"--security-opt", "label=disable", // or SELinux would need other labels on the user's files
 		"--volume", fmt.Sprintf("seedbed-cache-%d:%s", e.uid, volumePlace),
 		"--env", "HOME="+volumePlace+"/seedbed-home", "--env", "PWD="+dir, "--workdir", dir)
 	cmd.Env = os.Environ()
-	for _, name := range slices.Sorted(maps.Keys(variables)) {
-		setting := name + "=" + variables[name]
+	for _, name := range slices.Sorted(maps.Keys(env)) {
+		setting := name + "=" + env[name]
 		if among("HOME PATH TMPDIR", name) || strings.HasPrefix(name, "XDG_") { // the client needs its own
 			cmd.Args = append(cmd.Args, "--env", setting)
 			continue
