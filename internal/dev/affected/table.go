@@ -61,7 +61,10 @@ func stepsOf(t *tree) []step {
 			"sim/postgres", "fleet",
 		}},
 		{name: "lint", files: []string{".ci/lint", "integrations", "examples/etcd", "examples/postgres", "examples/redis", "examples/service", "examples/standins"}},
-		{name: "arm64", files: []string{".ci/arm64", overlay, kernel + "/*_arm64*", "internal/guest/machine", "internal/base/origin"}},
+		{name: "arm64", files: []string{
+			".ci/arm64", ".ci/debian13", overlay, kernel + "/*_arm64*", "internal/guest/machine", "internal/base/origin",
+			"internal/guest/pgserver/shim",
+		}},
 		{name: "postgres-long", files: []string{"integrations/postgres", "examples/postgres", "sim/postgres", "internal/guest/pg*"}},
 		{name: "postgres", tests: []string{"integrations/postgres", "examples/postgres"}, builds: []string{tool}},
 		{name: "toolchains", files: []string{".ci/toolchains", "cli/testdata/building"}, builds: []string{command}, tests: []string{
@@ -77,7 +80,7 @@ func stepsOf(t *tree) []step {
 			".ci/windows", ".gitattributes", "internal/command", "*/*/*/*_other.go", "internal/base/shell", "internal/base/filename",
 			"examples/raft", "examples/register",
 		}},
-		{name: "containers", files: []string{".ci/containers", "internal/guest/container", tool, "examples/logstore"}},
+		{name: "containers", files: []string{".ci/containers", "internal/guest/container", "internal/guest/releases", tool, "examples/logstore"}},
 		{name: "manual", tests: []string{"internal/dev/outside", "examples"}, builds: []string{command, tool},
 			files: []string{"README.md", "docs", frozen, "internal/teach/maelstrom"}},
 		{name: "browser", tests: []string{"internal/dev/browser"}, builds: []string{command},
