@@ -38,7 +38,7 @@ func TestErrorsSayWhatToDo(t *testing.T) {
 		"localhost":   {url: "postgres://localhost/x", want: "that is the name of the server in the world"},
 		"no server":   {variable: "SEEDBED_POSTGRES", value: "/usr", want: "SEEDBED_POSTGRES=/usr: it has no program postgres"},
 		"no compiler": {variable: "CC", value: "missing-cc", want: `missing-cc is missing…"apt-get install gcc libc6-dev"`},
-		"no headers":  {variable: "CC", value: "cc -nostdinc", want: `lacks dlfcn.h…"apt-get install libc6-dev"…shim.c:`},
+		"no headers":  {variable: "CC", value: "cc --sysroot=/missing", want: `lacks dlfcn.h…"apt-get install libc6-dev"…shim.c:`},
 		"failing compiler": {variable: "CC", value: "cc -Dahead=1",
 			want: "postgres: the C compiler fails on the library…naming it in CC…clock.c:…error"},
 		"syntax": {options: postgres.Options{Migrations: fstest.MapFS{"1.sql": {Data: []byte("select 1;\n\nselec 2;")}}},
