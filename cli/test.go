@@ -102,8 +102,9 @@ func (a *app) test(c *cobra.Command, args []string) error {
 			return err
 		}
 		// With -v, go test also prints what the search says if no test fails. With -exec it caches nothing.
-		if _, rest, err := takeSwitch(args, "v"); err == nil {
-			args = rest // -v=false would hide that
+		verbose, rest, _ := takeSwitch(args, "v") // go test reports a wrong one
+		if verbose == "false" {
+			args = rest
 		}
 		args = withFlags(args, "-v", "-timeout=0", run)
 	}
@@ -197,7 +198,7 @@ func (a *app) toolchain(c *cobra.Command) (*overlay.Toolchain, error) {
 // compileLibrary compiles the part of the standard library that all tests need, and prints progress.
 func (a *app) compileLibrary(c *cobra.Command, t *overlay.Toolchain) error {
 	fmt.Fprintf(a.err, "Compiling the standard library of %s with another scheduler. This happens once.\n", t.Version)
-	build := t.Command(c.Context(), "build", "-v", "testing/synctest")
+	build := t.Command(c.Context(), "build", "-v", "-o=", "testing/synctest") // GOFLAGS may have -o for tests
 	lines, err := build.StderrPipe()
 	if err != nil {
 		return err
