@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -112,9 +113,18 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	cmd := toolchain.Command(c.Context(), "test", args...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, out, a.rawErr
 	cmd.Cancel = func() error { return errors.Join(session.Interrupt(), cmd.Process.Signal(os.Interrupt)) }
-	stopProgress := out.ShowProgress(a.searchScreen())
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	printsEvents := goflags.Has(args, "json") || goflags.Has(strings.Fields(toolchain.Flags), "json")
+	build := overlay.BuildStatus(cmd, "the tests")
+	if printsEvents { // gotestsum would count each line as an error
+		build = func() progress.Status { return progress.Status{} }
+	}
+	screen, interval := a.searchScreen()
+	stopProgress := out.ShowProgress(screen, interval, build)
 	stopFindings := out.ShowFindings(a.err)
-	err = cmd.Run()
+	err = cmd.Wait()
 	stopFindings()
 	stopProgress()
 	err = errors.Join(err, out.Flush())
@@ -125,7 +135,7 @@ func (a *app) test(c *cobra.Command, args []string) error {
 		a.code, err = exit.ExitCode(), nil
 	}
 	summary := a.out
-	if goflags.Has(args, "json") || goflags.Has(strings.Fields(toolchain.Flags), "json") {
+	if printsEvents {
 		summary = a.err
 	}
 	err = errors.Join(err, a.concludeTests(summary, session, search.seeds > 0 && err == nil))
@@ -206,12 +216,12 @@ func (a *app) compileLibrary(c *cobra.Command, t *overlay.Toolchain) error {
 	if err := build.Start(); err != nil {
 		return err
 	}
-	display := a.newDisplay()
+	display := cmp.Or(a.newDisplay(), a.newLog())
 	packages, last := 0, ""
 	for text := bufio.NewScanner(lines); text.Scan(); {
 		packages++
 		last = text.Text()
-		display.Update(func() progress.Status { return progress.Textf("%d packages", packages) })
+		display.Update(func() progress.Status { return progress.Textf("%d packages compiled", packages) })
 	}
 	display.Clear()
 	if err := build.Wait(); err != nil {

@@ -43,7 +43,18 @@ func TestPackagesAreCountedWhereTheToolsWrite(t *testing.T) {
 	defer tool.Wait()
 	defer input.Close()
 	output.Read(make([]byte, 1)) // it has started
-	if got := countPackages(workDirectory(os.Getpid())); got != 2 {
+	if got := countPackages(workDirectory(toolsInProc(os.Getpid()))); got != 2 {
 		t.Errorf("got %d packages, want 2", got)
+	}
+
+	// A container may have no ps. This one prints a table like that of macOS.
+	table := fmt.Sprintf("    1 compile -o /other/go-build2/b1/_pkg_.a\n  %d /bin/link -o %s/b2/a.test\n", os.Getpid(), work)
+	bin := t.TempDir()
+	if err := os.WriteFile(filepath.Join(bin, "ps"), []byte("#!/bin/sh\necho '"+table+"'"), 0o777); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", bin)
+	if got := workDirectory(toolsOfPS(os.Getpid())); got != work {
+		t.Errorf("with ps the directory is %q, want %q", got, work)
 	}
 }

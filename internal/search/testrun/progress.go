@@ -83,10 +83,19 @@ func (s *Session) status() progress.Status {
 		prose.LargeCount(sum.Runs, "run"), prose.LargeCount(sum.Failures, "failure"), activity)
 }
 
-// ShowProgress shows it on a screen that may also get the output of go test.
-func (w *VerdictWriter) ShowProgress(screen progress.Screen, interval time.Duration) (stop func()) {
+// ShowProgress shows it on a screen that may also get the output of go test. Until a search has begun, it shows the
+// status of the build.
+func (w *VerdictWriter) ShowProgress(screen progress.Screen, interval time.Duration, build func() progress.Status) (stop func()) {
+	w.mu.Lock()
 	w.screen = screen
-	return progress.New(betweenLines{w}, interval).Follow(w.session.status)
+	w.mu.Unlock()
+	return progress.New(betweenLines{w}, interval).Follow(func() progress.Status {
+		searching := w.session.status()
+		if searching.Text != "" {
+			return searching
+		}
+		return build()
+	})
 }
 
 // ShowFindings prints a line for each failure whose report has not come yet, since shrinking or go test holds it back.
