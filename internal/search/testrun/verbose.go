@@ -10,7 +10,7 @@ import (
 
 // printVerbose prints one run of a test that has passed as go test -v does, if the user has asked for that.
 func (p *packageTest) printVerbose(t *schedules.Test) {
-	if !p.session.Verbose || p.binary.WantsEvents() {
+	if !p.binary.Verbose || p.binary.WantsEvents() {
 		return
 	}
 	isLeftOut := func(part schedules.Part) bool { return t.Skipped[part.Name] != "" }
