@@ -41,11 +41,11 @@ func TestSolutions(t *testing.T) {
 		}
 	}
 	program := buildVariants(t, all)
-	// That a wrong solution holds in the worlds before the one that refuses it takes most of the time to show.
-	inAllWorlds := slow.Seeds(0, uint64(len(all)))
+	// The worlds that hold take most of the time, so each night another third of the solutions runs all their seeds.
+	withAllSeeds := slow.Seeds(0, uint64(len(all)))
 	for i, v := range all {
 		t.Run(v.id(), func(t *testing.T) {
-			o := v.check(t, program, v.fails == "" || slices.Contains(inAllWorlds, uint64(i)))
+			o := v.check(t, program, slices.Contains(withAllSeeds, uint64(i)))
 			if v.fails != "" && o.Failed != v.fails && doesTooLittle.MatchString(o.Report) {
 				o = v.check(t, program, false) // an earlier world has refused it, and so must the one that is meant to
 			}
@@ -70,9 +70,9 @@ func TestSolutions(t *testing.T) {
 // doesTooLittle matches the report on a solution that leaves a world nothing to check.
 var doesTooLittle = regexp.MustCompile(`^No (request succeeded while there were faults|read returned what a write had written)\.`)
 
-// check does what learn check does. Without allWorlds it runs only the world that must fail, and without the tag slow it
-// shrinks nothing.
-func (v *variant) check(t *testing.T, program string, allWorlds bool) course.Outcome {
+// check does what learn check does. Without allSeeds it runs only the world that must fail, or for a correct solution a
+// tenth of the seeds of each world. Without the tag slow it shrinks nothing.
+func (v *variant) check(t *testing.T, program string, allSeeds bool) course.Outcome {
 	broken, _, err := v.lesson.Inspect(v.dir)
 	if err != nil {
 		t.Fatal(err)
@@ -82,7 +82,11 @@ func (v *variant) check(t *testing.T, program string, allWorlds bool) course.Out
 	}
 	test := exec.CommandContext(t.Context(), program, "-test.v", "-test.failfast")
 	test.Dir, test.Env = v.dir, append(os.Environ(), "VARIANT="+v.id())
-	if !allWorlds {
+	switch {
+	case allSeeds:
+	case v.fails == "":
+		test.Args = append(test.Args, "-test.short")
+	default:
 		test.Args = append(test.Args, "-test.run=/^"+strings.ReplaceAll(v.fails, " ", "_")+"$")
 	}
 	if !slow.Enabled {
