@@ -103,6 +103,7 @@ func TestManyStarts(t *testing.T) {
 		}
 		return scenarios.Setup{Faults: "calm", Span: 3 * time.Second}
 	})
+	others, _, _ := family(t) // an earlier search has started the shell that prints a node's last words
 	release := child.Keep()
 	defer release()
 	var used []uint64
@@ -121,7 +122,7 @@ func TestManyStarts(t *testing.T) {
 			if used = append(used, memory); len(used) == 1 {
 				firstDescriptors = descriptors
 			}
-			if children > len(servers) || descriptors > firstDescriptors+10 {
+			if children > others+len(servers) || descriptors > firstDescriptors+10 {
 				t.Errorf("processes or descriptors pile up")
 			}
 		}
@@ -131,7 +132,8 @@ func TestManyStarts(t *testing.T) {
 		t.Errorf("memory has grown from %d to %d MB", early>>20, late>>20)
 	}
 	release()
-	if children, _, _ := family(t); children > 0 {
-		t.Errorf("%d processes are left", children)
+	children, _, _ := family(t)
+	if children > others {
+		t.Errorf("%d processes are left", children-others)
 	}
 }
