@@ -132,13 +132,23 @@ func (w *World) plan(end plannedEnd, id NodeID) {
 func (a *actor) unplan(end plannedEnd) bool {
 	for i := 0; i < len(a.planned) && a.planned[i].at <= end.at; i++ {
 		if a.planned[i] == end {
-			// A long plan has many ends after this one, and hardly any before it.
-			copy(a.planned[1:], a.planned[:i])
-			a.planned = a.planned[1:]
+			a.removePlanned(i)
 			return true
 		}
 	}
 	return false
+}
+
+// removePlanned removes the planned end with the given index.
+func (a *actor) removePlanned(i int) {
+	const longPlan = 64
+	if len(a.planned) < longPlan {
+		a.planned = slices.Delete(a.planned, i, i+1)
+		return
+	}
+	// A long plan has many ends after this one, and hardly any before it.
+	copy(a.planned[1:], a.planned[:i])
+	a.planned = a.planned[1:]
 }
 
 // CancelCrashes cancels the crashes scheduled for a node with [World.CrashAt], and the kills.

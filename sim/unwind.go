@@ -44,7 +44,7 @@ func (a *actor) settle() {
 	case crashed:
 		a.world.cause = 0
 		kill := a.planned[0].kill
-		a.planned = a.planned[1:]
+		a.removePlanned(0)
 		if kill {
 			a.kill(a.crashAt)
 		} else {
