@@ -9,9 +9,11 @@ import (
 // numbers. A fault calls hit whenever it has an effect, and lasts until the function that it has returned is called.
 type friendWorld struct{ *World }
 
-type door = friend.Door[friendWorld]
+// The view is a pointer. If it were the struct, each package that calls [friend.Of] would compile all methods of a World
+// again, as promoted ones.
+type door = friend.Door[*friendWorld]
 
-func (friendWorld) For(w *World) friendWorld { return friendWorld{w} }
+func (*friendWorld) For(w *World) *friendWorld { return &w.friend }
 
 // An actor embeds its sink under this name, which keeps it out of the API of [Process].
 type logSink = friend.LogSink

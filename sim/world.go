@@ -63,6 +63,7 @@ const (
 // cores, run one World on each.
 type World struct {
 	door
+	friend friendWorld
 
 	options       Options
 	now           time.Duration
@@ -169,6 +170,7 @@ func NewWorld(options Options) *World {
 		options.Context = context.Background()
 	}
 	w := &World{options: options, network: network.New(options.Choices), actors: make([]*actor, 1, 16), monitor: options.Monitor}
+	w.friend = friendWorld{w}
 	if w.monitor == nil {
 		w.monitor = new(Monitor)
 	}
