@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // A Replica is the state of one replica.
@@ -34,7 +36,7 @@ func Converged(replicas []Replica) []Violation {
 // differences returns the keys at which two states differ, sorted.
 func differences(a, b map[string]string) []string {
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
-	slices.Sort(keys)
+	sorted.Strings(keys)
 	return slices.DeleteFunc(slices.Compact(keys), func(key string) bool {
 		x, inA := a[key]
 		y, inB := b[key]

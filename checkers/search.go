@@ -7,6 +7,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -116,7 +117,7 @@ func (s *search) canonical(state any) any {
 // observe sets the texts that the operations have observed.
 func (s *search) observe(operations []porcupine.Operation) {
 	s.texts = evidenceOf(operations).texts
-	slices.Sort(s.texts)
+	sorted.Strings(s.texts)
 	last := ""
 	if n := len(s.texts); n > 0 {
 		last = s.texts[n-1]

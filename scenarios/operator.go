@@ -1,10 +1,8 @@
 package scenarios
 
 import (
-	"maps"
-	"slices"
-
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
 )
 
@@ -26,7 +24,7 @@ func (s *Setup) actionNames() []string {
 	if len(s.Actions) == 0 {
 		return nil
 	}
-	return slices.Sorted(maps.Keys(s.Actions))
+	return sorted.Keys(s.Actions)
 }
 
 // startOperator adds a client for each action. They don't share one, since a machine can either run functions or

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"
@@ -144,7 +145,7 @@ func (s *Scenario) values(config Config) (Values, error) {
 		}
 	}
 	maps.Copy(values, config.Parameters)
-	for _, name := range slices.Sorted(maps.Keys(values)) {
+	for _, name := range sorted.Keys(values) {
 		i := slices.IndexFunc(s.Parameters, func(p Parameter) bool { return p.ID == name })
 		if i < 0 {
 			return nil, &UnknownError{What: "parameter", Name: name, Known: ids(s.Parameters, func(p Parameter) string { return p.ID })}

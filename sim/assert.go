@@ -2,8 +2,9 @@ package sim
 
 import (
 	"fmt"
-	"maps"
 	"slices"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // Each violated assertion is a violation of its own kind, so that shrinking a
@@ -53,7 +54,7 @@ func (w *World) End() bool {
 	if len(w.violations) > 0 {
 		return false
 	}
-	for _, property := range slices.Sorted(maps.Keys(w.eventually)) {
+	for _, property := range sorted.Keys(w.eventually) {
 		if !w.eventually[property] {
 			w.violateProperty("eventually", property, "never held", nil)
 		}
@@ -132,7 +133,7 @@ func (a *actor) Sometimes(situation string, ok bool) {
 // [Env.Sometimes], sorted by name.
 func (w *World) Situations() []Situation {
 	var all []Situation
-	for _, name := range slices.Sorted(maps.Keys(w.situations)) {
+	for _, name := range sorted.Keys(w.situations) {
 		all = append(all, *w.situations[name])
 	}
 	return all

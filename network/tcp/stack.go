@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sorted"
 )
 
 // A Stack is the TCP of one boot of a machine.
@@ -154,6 +155,6 @@ func (s *Stack) String() string {
 			lines = append(lines, fmt.Sprintln(c))
 		}
 	}
-	slices.Sort(lines)
+	sorted.Strings(lines)
 	return strings.Join(lines, "")
 }

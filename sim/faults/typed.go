@@ -3,11 +3,11 @@ package faults
 import (
 	"encoding/json"
 	"fmt"
-	"maps"
 	"reflect"
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim/choice"
 )
 
@@ -44,7 +44,7 @@ func (k Kind) checkFields(fields map[string]json.RawMessage) error {
 			return err
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(fields)) {
+	for _, name := range sorted.Keys(fields) {
 		if !slices.ContainsFunc(known[3:], func(id string) bool { return strings.EqualFold(id, name) }) {
 			return fmt.Errorf("unknown field %q: want %s", name, strings.Join(known, ", "))
 		}

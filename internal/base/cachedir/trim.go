@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // Trim removes the entries that can be made again and were last used before a time, or all of those if the time is
@@ -83,7 +85,7 @@ func removeBinaryLocks(dir string) {
 func LimitBinaries(dir string, most int64, used time.Time) {
 	entries, _ := listBelow(dir, Binaries)
 	entries = slices.DeleteFunc(entries, func(e Entry) bool { return !e.Kind.Trimmed })
-	slices.SortFunc(entries, func(a, b Entry) int { return b.Used.Compare(a.Used) })
+	sorted.Func(entries, func(a, b Entry) int { return b.Used.Compare(a.Used) })
 	impatient, giveUp := context.WithCancel(context.Background())
 	giveUp()
 

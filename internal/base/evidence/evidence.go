@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 )
 
 // Evidence is that of one run or of many. Its lists are sorted, so it adds up in any order.
@@ -186,7 +187,7 @@ func (e *Evidence) Omit(what string) { e.Omissions = union(e.Omissions, []string
 
 func union(a, b []string) []string {
 	all := slices.Concat(a, b)
-	slices.Sort(all)
+	sorted.Strings(all)
 	return slices.Compact(all)
 }
 

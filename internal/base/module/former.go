@@ -5,6 +5,8 @@ import (
 	_ "embed"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // paths has all paths that the module has had, one on each line. scripts/rename-module adds to it.
@@ -22,7 +24,7 @@ func Former() []string {
 }
 
 func translate(text []byte, all []string, current string) []byte {
-	slices.SortFunc(all, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // one may begin with another
+	sorted.Func(all, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // one may begin with another
 	var pairs []string
 	for _, path := range all {
 		pairs = append(pairs, path+"/", current+"/")

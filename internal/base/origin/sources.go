@@ -16,6 +16,7 @@ import (
 	"sync"
 
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/base/sorted"
 )
 
 // A test may change these.
@@ -84,7 +85,7 @@ func (p listedPackage) describe(out io.Writer) error {
 	}
 	names := slices.Concat(p.GoFiles, p.IgnoredGoFiles, p.EmbedFiles)
 	names = slices.DeleteFunc(names, filepath.IsAbs) // the generated main function of a test
-	slices.Sort(names)
+	sorted.Strings(names)
 	for _, name := range names {
 		text, err := os.ReadFile(filepath.Join(p.Dir, name))
 		if err != nil {

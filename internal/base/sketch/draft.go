@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 )
 
 // shortValue is the length up to which a value is read at a glance.
@@ -193,7 +194,7 @@ func (d *draft) fieldsOf(v *Value, c *class, repeated, isMessage bool) (e excerp
 
 	if d.fields > 0 && len(e.indexes) > d.fields {
 		varying := func(i int) bool { return c.variety.varies(v.items[i].Name) }
-		slices.SortStableFunc(e.indexes, func(a, b int) int { return compareBools(varying(b), varying(a)) })
+		sorted.StableFunc(e.indexes, func(a, b int) int { return compareBools(varying(b), varying(a)) })
 		e.indexes, e.more = e.indexes[:d.fields], true
 		slices.Sort(e.indexes)
 	}

@@ -3,6 +3,8 @@ package sketch
 import (
 	"cmp"
 	"slices"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // manyElements is from how many elements on a collection is compared with others.
@@ -37,7 +39,7 @@ func (d *draft) elementsOf(v *Value, repeated bool) excerpt {
 	}
 	// To show other elements of a large collection each time would suggest that it has changed.
 	isSmall := len(v.items) <= 2*manyElements
-	slices.SortStableFunc(e.indexes, func(a, b int) int {
+	sorted.StableFunc(e.indexes, func(a, b int) int {
 		return cmp.Or(
 			sharing[a]-sharing[b],
 			compareBools(sameType[c.parts[a].variety] > manyElements, sameType[c.parts[b].variety] > manyElements),

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // maxFields is how many values the card of a server shows.
@@ -65,7 +67,7 @@ func (c *card) draw(state *Value) []Part {
 	turns := make(map[string]int) // how many rows of the same field go before a row
 	for _, parts := range c.rowsOf(state) {
 		rows = append(rows, parts...)
-		slices.SortStableFunc(parts, latestFirst)
+		sorted.StableFunc(parts, latestFirst)
 		for i, r := range parts {
 			turns[r.Name] = i
 			if !c.varying[r.Name] {
@@ -76,7 +78,7 @@ func (c *card) draw(state *Value) []Part {
 		}
 	}
 	latest := slices.Clone(rows)
-	slices.SortStableFunc(latest, func(a, b row) int { return cmp.Or(turns[a.Name]-turns[b.Name], latestFirst(a, b)) })
+	sorted.StableFunc(latest, func(a, b row) int { return cmp.Or(turns[a.Name]-turns[b.Name], latestFirst(a, b)) })
 	latest = latest[:min(len(latest), maxFields)]
 	var s Sketch
 	for _, r := range rows {

@@ -2,11 +2,11 @@ package sketch
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // The size of a card in the picture of a cluster.
@@ -34,7 +34,7 @@ func (s *Sketch) Values(name string, values map[string]string) {
 		most = 7
 	}
 	var items []string
-	for _, key := range slices.Sorted(maps.Keys(values)) {
+	for _, key := range sorted.Keys(values) {
 		items = append(items, key+" = "+Quote(values[key], most))
 	}
 	s.List(name, items)

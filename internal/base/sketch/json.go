@@ -2,11 +2,11 @@ package sketch
 
 import (
 	"encoding/json"
-	"slices"
 	"strconv"
 	"strings"
 
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/base/sorted"
 )
 
 // decoded returns the value of a string that is a JSON object, and nil for any other value. Its structure can be shortened,
@@ -76,7 +76,7 @@ func restOfJSON(decoder *json.Decoder, opening json.Delim, at place) *Value {
 	case opening == '[':
 		return composite(listKind, "", items, 0, nil)
 	case len(items) > mostFields:
-		slices.SortFunc(items, func(a, b Item) int { return compareKeys(a.Name, b.Name) })
+		sorted.Func(items, func(a, b Item) int { return compareKeys(a.Name, b.Name) })
 		return composite(mapKind, "", items, 0, nil)
 	}
 	return composite(structKind, "", items, 0, nil)

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // Objects that point to others of their type form lists, trees and graphs. If they were nested as they point to each other,
@@ -175,7 +177,7 @@ func (r *reader) withTables(state, old *Value) *Value {
 	withTables.items = slices.Clone(state.items)
 	for _, t := range r.tables {
 		former := old.Field(t.info.name)
-		slices.SortFunc(t.entries, func(a, b Item) int { return compareKeys(a.Name, b.Name) })
+		sorted.Func(t.entries, func(a, b Item) int { return compareKeys(a.Name, b.Name) })
 		entries := composite(mapKind, "", t.entries, 0, former)
 		if next < len(r.pending) { // the objects that were not reached would seem to be removed
 			r.skip()

@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/base/sorted"
 )
 
 // A state is read whole, so that a change anywhere in it is seen. If it grows with the run, that would take quadratic
@@ -278,7 +279,7 @@ func (r *reader) readMap(v reflect.Value, at place, old *Value) *Value {
 		entries = append(entries, entry{r.keyText(key, at), element})
 	}
 	r.left = left
-	slices.SortFunc(entries, func(a, b entry) int { return compareKeys(a.key, b.key) })
+	sorted.Func(entries, func(a, b entry) int { return compareKeys(a.key, b.key) })
 	entries = slices.CompactFunc(entries, func(a, b entry) bool { return a.key == b.key })
 	if len(entries) < v.Len() {
 		return r.finish(start, Value{kind: mapKind, unread: v.Len()}, old)

@@ -8,13 +8,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"path"
 	"slices"
 	"strings"
 	"unicode"
 
 	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/base/sorted"
 )
 
 // Module is the path of the SDK's module. Tracker is the package variable in which it notes what it has written; a
@@ -126,7 +126,7 @@ func parseAssertion(body []byte) (*Assertion, error) {
 func (a *Assertion) Details() string {
 	const longest = 4000
 	var b strings.Builder
-	for _, name := range slices.Sorted(maps.Keys(a.details)) {
+	for _, name := range sorted.Keys(a.details) {
 		value := string(a.details[name])
 		if text := ""; json.Unmarshal(a.details[name], &text) == nil && strings.Contains(text, "\n") {
 			value = strings.ReplaceAll(strings.TrimSpace(text), "\n", "\n    ") // such as a stack
@@ -143,7 +143,7 @@ func (a *Assertion) Details() string {
 // error, or it is unreachable and its message calls itself an error. Other assertions are invariants, which must hold
 // whatever fails.
 func (a *Assertion) AboutError() bool {
-	for _, name := range slices.Sorted(maps.Keys(a.details)) {
+	for _, name := range sorted.Keys(a.details) {
 		value := string(a.details[name])
 		isError := slices.ContainsFunc([]string{"err", "error", "errno"}, func(ending string) bool {
 			return strings.HasSuffix(strings.ToLower(name), ending)

@@ -8,6 +8,8 @@ import (
 	"errors"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // kept are the prefixes of the symbols whose memory stays as it is between two lives.
@@ -38,7 +40,7 @@ func findVariables(f *elf.File) (pieces []uintptr, err error) {
 		}
 	}
 	holes = append(holes, counters)
-	slices.SortFunc(holes, func(a, b span) int { return cmp.Compare(a.from, b.from) })
+	sorted.Func(holes, func(a, b span) int { return cmp.Compare(a.from, b.from) })
 	for _, name := range []string{".noptrdata", ".data", ".bss", ".noptrbss"} {
 		section := f.Section(name)
 		if section == nil {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/base/variables"
 )
@@ -46,7 +47,7 @@ func (b Builder) Inputs(ctx context.Context, t Target) ([]string, error) {
 	for dir := b.Dir; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		paths = append(paths, filepath.Join(dir, "go.mod"), filepath.Join(dir, "go.work"))
 	}
-	slices.Sort(paths)
+	sorted.Strings(paths)
 	return slices.Compact(paths), nil
 }
 

@@ -4,13 +4,12 @@ import (
 	"crypto/sha256"
 	"debug/elf"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/base/sorted"
 )
 
 // cacheFile returns the path of the file with the names of the parts that change, "" if there
@@ -91,7 +90,7 @@ func (h *hints) write(file string, r *region) {
 		return
 	}
 	temporary := fmt.Sprintf("%s.%d", file, os.Getpid())
-	text := strings.Join(slices.Sorted(maps.Keys(h.names)), "\n") + "\n"
+	text := strings.Join(sorted.Keys(h.names), "\n") + "\n"
 	if os.WriteFile(temporary, []byte(text), 0o666) == nil {
 		_ = os.Rename(temporary, file)
 	}

@@ -10,6 +10,8 @@ import (
 	"sort"
 	"strings"
 	"unsafe"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // An inventory knows the package variables of the binary, and finds what they lead to.
@@ -247,6 +249,6 @@ func (w *walk) finish() []part {
 		}
 		parts = append(parts, p)
 	}
-	slices.SortFunc(parts, func(a, b part) int { return cmp.Compare(a.address, b.address) })
+	sorted.Func(parts, func(a, b part) int { return cmp.Compare(a.address, b.address) })
 	return parts
 }

@@ -1,9 +1,10 @@
 package machine
 
 import (
-	"maps"
 	"slices"
 	"sync"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // kept are the variables that the test has changed between the starts of two worlds.
@@ -26,7 +27,7 @@ func noteKept(variable string) {
 func TakeChanged() []string {
 	kept.Lock()
 	defer kept.Unlock()
-	names := slices.DeleteFunc(slices.Sorted(maps.Keys(kept.names)), isStandard)
+	names := slices.DeleteFunc(sorted.Keys(kept.names), isStandard)
 	kept.names = nil
 	return names
 }

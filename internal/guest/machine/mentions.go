@@ -5,6 +5,8 @@ import (
 	"runtime"
 	"slices"
 	"unsafe"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // mentionedBy returns the variables whose addresses are in the code of a function, or of those that it calls directly
@@ -25,7 +27,7 @@ func (v *inventory) mentionedBy(pc uintptr) (names []string) {
 			}
 		}
 	}
-	slices.Sort(names)
+	sorted.Strings(names)
 	return slices.Compact(names)
 }
 

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/linux"
 )
@@ -87,7 +88,7 @@ func installationOf(p *Program, env []string) *Installation {
 
 	roots = slices.DeleteFunc(roots, func(root string) bool { return !filepath.IsAbs(root) || root == "/" })
 	roots = append(roots, p.Path) // if its directory is the root
-	slices.Sort(roots)
+	sorted.Strings(roots)
 	files := new(Installation)
 	for _, root := range roots {
 		if !files.Covers(root) {

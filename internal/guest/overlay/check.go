@@ -11,6 +11,8 @@ import (
 	"regexp"
 	"runtime"
 	"slices"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 //go:embed repeatable.go.txt
@@ -95,7 +97,7 @@ func sameForOneSeed(test, variable string, run func(env ...string) (string, erro
 		}
 		results = append(results, result)
 	}
-	slices.Sort(results)
+	sorted.Strings(results)
 	if results = slices.Compact(results); len(results) > 1 {
 		return fmt.Errorf("%s has %d different results in %d runs with one seed", test, len(results), processes)
 	}

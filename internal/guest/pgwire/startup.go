@@ -3,8 +3,8 @@ package pgwire
 import (
 	"encoding/binary"
 	"errors"
-	"maps"
-	"slices"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // The codes that the first message of a connection can have in place of a version of the protocol.
@@ -52,7 +52,7 @@ func CutStartup(data []byte) (s *Startup, rest []byte, err error) {
 // Bytes returns the message. Equal parameters give equal bytes.
 func (s *Startup) Bytes() []byte {
 	fields := []any{s.Code}
-	for _, name := range slices.Sorted(maps.Keys(s.Parameters)) {
+	for _, name := range sorted.Keys(s.Parameters) {
 		fields = append(fields, name, s.Parameters[name])
 	}
 	return New(0, append(fields, byte(0))...)[1:]

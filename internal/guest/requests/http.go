@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/base/sorted"
 )
 
 // Limits of the headers that are kept of one message, and of what is shown of them.
@@ -64,7 +65,7 @@ func (f fields) show(most, longest int) string {
 			shown = append(shown, beginning(h.name, maxValue)+": "+beginning(redact.Payload(h.value), longest))
 		}
 	}
-	slices.Sort(shown)
+	sorted.Strings(shown)
 	if len(shown) > most {
 		shown = append(shown[:most], "...")
 	}

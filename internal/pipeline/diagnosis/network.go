@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/guest/crashloop"
 	"seedbed.example/internal/guest/startup"
 )
@@ -103,7 +104,7 @@ func (x *examination) refusal(n *startup.Node, p *startup.Peer) []problem {
 		found.remedy = "each server and client has a machine of its own, so use the name of the other one. The servers are " +
 			x.serverNames() + "."
 	case len(ports) > 0:
-		slices.Sort(ports)
+		sorted.Strings(ports)
 		found.what = fmt.Sprintf("connections to %s are refused, because %s listens on port %s",
 			address, target.Name, strings.Join(slices.Compact(ports), " and "))
 		found.remedy = fmt.Sprintf("connect to that port, or make %s listen on %d with %s.",

@@ -2,7 +2,6 @@ package judge
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/guest/crashloop"
 )
 
@@ -28,7 +28,7 @@ func (t *Tally) NeverHeld() []string {
 // MostlyLate returns how many faults there were, if more than half of them began when all
 // clients had finished, and so tested little.
 func (t *Tally) MostlyLate() (faults uint64, ok bool) {
-	for _, kind := range slices.Sorted(maps.Keys(t.Injected)) {
+	for _, kind := range sorted.Keys(t.Injected) {
 		faults += uint64(t.Injected[kind])
 	}
 	return faults, 2*t.Late > faults
@@ -38,7 +38,7 @@ func (t *Tally) MostlyLate() (faults uint64, ok bool) {
 // this many runs could have drawn them. The hunt has not tested them.
 func (t *Tally) NeverInjected(runs int) []string {
 	var kinds []string
-	for _, kind := range slices.Sorted(maps.Keys(t.Injected)) {
+	for _, kind := range sorted.Keys(t.Injected) {
 		if t.Injected[kind] == 0 && t.Missed[kind] >= runs {
 			kinds = append(kinds, kind)
 		}

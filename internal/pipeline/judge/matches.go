@@ -2,12 +2,12 @@ package judge
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
@@ -39,7 +39,7 @@ func matchesOf(r *scenarios.Result) (m Matches) {
 		}
 	}
 	m.Entries = union(m.Entries, nil)
-	m.Sent = slices.Sorted(maps.Keys(friend.Of(r.World.Network()).SentByName()))
+	m.Sent = sorted.Keys(friend.Of(r.World.Network()).SentByName())
 	return m
 }
 

@@ -2,10 +2,10 @@ package replayer
 
 import (
 	"context"
-	"maps"
 	"slices"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
@@ -76,7 +76,7 @@ func (s *survey) run(ctx context.Context, config scenarios.Config) (*scenarios.R
 	s.note(ofAlternative, shape.Alternatives...)
 	s.note(ofAlternative, friend.Of(r.World).Offered()...)
 	s.note(ofAction, shape.Actions...)
-	s.note(ofMessage, slices.Sorted(maps.Keys(friend.Of(r.World.Network()).SentByName()))...)
+	s.note(ofMessage, sorted.Keys(friend.Of(r.World.Network()).SentByName())...)
 	for _, client := range r.World.Clients() {
 		s.note(ofClient, r.World.Name(client))
 	}
@@ -114,7 +114,7 @@ func (s *survey) successors(old name) []string {
 	if texts == nil { // two may have become one
 		texts = taken
 	}
-	slices.SortStableFunc(texts, func(a, b string) int { return similarity(b, old.text) - similarity(a, old.text) })
+	sorted.StableFunc(texts, func(a, b string) int { return similarity(b, old.text) - similarity(a, old.text) })
 	most := 32
 	if old.of == ofRandom { // other seeds answer these choices anyway
 		most = 3

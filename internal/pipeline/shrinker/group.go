@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
@@ -89,7 +90,7 @@ func (g Grouping) Groups(ctx context.Context, failures []store.Failure) (groups 
 			break
 		}
 	}
-	slices.SortStableFunc(groups, func(a, b *Group) int { return cmp.Compare(a.First, b.First) })
+	sorted.StableFunc(groups, func(a, b *Group) int { return cmp.Compare(a.First, b.First) })
 	return groups, others(classes, grouped), nil
 }
 
@@ -180,6 +181,6 @@ func FamiliesOf(r *scenarios.Result) []string {
 		kind, _ := faults.FindKind(id)
 		families = append(families, kind.Family)
 	}
-	slices.Sort(families)
+	sorted.Strings(families)
 	return slices.Compact(families)
 }

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"iter"
-	"maps"
 	"slices"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
@@ -101,7 +101,7 @@ func (s *sweep) Learn(o *executor.Outcome) {
 // Figures returns the number of runs with each kind of fault.
 func (s *sweep) Figures() []Figure {
 	var all []Figure
-	for _, kind := range slices.Sorted(maps.Keys(s.kinds)) {
+	for _, kind := range sorted.Keys(s.kinds) {
 		all = append(all, Figure{kind, s.kinds[kind]})
 	}
 	return all

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/models"
 	"seedbed.example/scenarios"
@@ -142,7 +143,7 @@ func Instead(failing, correct *scenarios.Result, bug []Line) []Line {
 	}
 	lines = append(lines, other.otherAnswers(n)...)
 	if len(lines) > 0 {
-		slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
+		sorted.StableFunc(lines, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
 		return lines
 	}
 	parting := other.firstStepNotIn(n)

@@ -3,13 +3,13 @@ package explain
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/scenarios"
@@ -213,7 +213,7 @@ func repeatedError(r *run, lives []*steps.Life, passing controls) (blamed cause)
 				series[gist] = append(series[gist], line)
 			}
 		}
-		for _, gist := range slices.Sorted(maps.Keys(series)) {
+		for _, gist := range sorted.Keys(series) {
 			lines := series[gist]
 			if len(lines) > most && lines[len(lines)-1].At > recent && passing.lackOutput(life, lines[0]) {
 				most = len(lines)

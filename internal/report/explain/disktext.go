@@ -12,6 +12,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
@@ -108,7 +109,7 @@ func joinCalls(operations []*vfs.Operation) (calls []*diskCall) {
 func (d *diskTeller) calls(operations []*vfs.Operation) string {
 	calls := joinCalls(operations)
 	ranked := slices.Clone(calls)
-	slices.SortStableFunc(ranked, func(a, b *diskCall) int { return d.rank(a) - d.rank(b) })
+	sorted.StableFunc(ranked, func(a, b *diskCall) int { return d.rank(a) - d.rank(b) })
 	shown := ranked[max(len(ranked)-maxDiskItems, 0):]
 	var parts []string
 	skipped, previous := 0, ""

@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
 )
 
@@ -156,7 +157,7 @@ func (fr *frame) healLines() []*faultLine {
 // latestFaults returns the lines that have a mark, and as many others as there is room for: the vital ones, and then those
 // that were over last. It also returns the number of the rest.
 func latestFaults(lines []*faultLine, room int) (kept []*faultLine, omitted int) {
-	slices.SortStableFunc(lines, func(a, b *faultLine) int {
+	sorted.StableFunc(lines, func(a, b *faultLine) int {
 		return cmp.Or(compareBools(a.vital, b.vital), cmp.Compare(a.ended, b.ended))
 	})
 	for i, l := range lines {

@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
 )
 
@@ -63,7 +64,7 @@ func (fr *frame) chosen() []*faultLine {
 		fr.story.LeftOut = append(fr.story.LeftOut, prose.LargeCount(omitted, "brief pause")+" of goroutines")
 	}
 	lines := slices.Concat(fr.settingLines(), faults, effects, pauses, fr.healLines(), fr.actionLines())
-	slices.SortStableFunc(lines, func(a, b *faultLine) int {
+	sorted.StableFunc(lines, func(a, b *faultLine) int {
 		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.after, b.after))
 	})
 	return lines

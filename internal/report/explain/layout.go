@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/sorted"
 )
 
 // The text of a line begins in the column after margin. Lists of fields are wrapped after listWidth characters.
@@ -201,7 +202,7 @@ func bySteps(fields []Field, prefix string) (rows []string) {
 	if last.Name == moreFields { // which stays at the end
 		last.Step = slices.MaxFunc(fields, func(a, b Field) int { return a.Step - b.Step }).Step
 	}
-	slices.SortStableFunc(fields, func(a, b Field) int { return a.Step - b.Step })
+	sorted.StableFunc(fields, func(a, b Field) int { return a.Step - b.Step })
 	for _, group := range groupBy(fields, func(a, b Field) bool { return a.Step == b.Step }) {
 		since := ""
 		if group[0].Step > 0 {

@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
@@ -96,7 +97,7 @@ func tellNodes(r *run, wordy bool) *Explanation {
 	}
 	story := run.Choose()
 	// A crash within a handler is recorded with it, before the steps that others make in the meantime.
-	slices.SortStableFunc(story.Steps, func(a, b *steps.Step) int { return cmp.Compare(a.At, b.At) })
+	sorted.StableFunc(story.Steps, func(a, b *steps.Step) int { return cmp.Compare(a.At, b.At) })
 	n.number(story.Steps, run.Cited)
 	states := newStates(n)
 	e := new(Explanation)

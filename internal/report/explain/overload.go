@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/history"
@@ -170,7 +171,7 @@ func overloadLines(r *run) (lines []Line) {
 		text := fmt.Sprintf("the queue of %s is at its longest: %d requests wait", o.name, longest)
 		lines = append(lines, Line{At: o.queue[i].at, Text: text})
 	}
-	slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
+	sorted.StableFunc(lines, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
 	return lines
 }
 

@@ -2,13 +2,13 @@ package explain
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/scenarios"
@@ -185,7 +185,7 @@ func (o *outline) counts(actions []*steps.Action) (phrases []string) {
 			counts[nounOf(a)] += max(o.shown.Repeats[a].Times, 1) * max(len(a.Disk), 1)
 		}
 	}
-	for _, noun := range slices.Sorted(maps.Keys(counts)) {
+	for _, noun := range sorted.Keys(counts) {
 		phrases = append(phrases, prose.LargeCount(counts[noun], noun))
 	}
 	return phrases

@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
@@ -143,7 +144,7 @@ const moreFields = "and"
 // fields returns parts of a state as text. Of too many it keeps those with the highest ranks.
 func (st *states) fields(parts []sketch.Item, rank, step func(path string) int) (fields []Field) {
 	ranked := slices.Clone(parts)
-	slices.SortStableFunc(ranked, func(a, b sketch.Item) int { return cmp.Compare(rank(b.Name), rank(a.Name)) })
+	sorted.StableFunc(ranked, func(a, b sketch.Item) int { return cmp.Compare(rank(b.Name), rank(a.Name)) })
 	if len(ranked) > mostFields {
 		ranked = ranked[:mostFields/2]
 	}

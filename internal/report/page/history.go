@@ -14,6 +14,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -160,7 +161,7 @@ func (c *Check) addOperations(p *run, shown []shownOperation, faults []*shownFau
 		p.Lanes = append(p.Lanes, lane{Name: clientName(client), Client: true})
 		lanes[client] = int64(len(p.Lanes))
 	}
-	slices.SortFunc(moments, func(a, b moment) int { return cmp.Compare(a.order, b.order) })
+	sorted.Func(moments, func(a, b moment) int { return cmp.Compare(a.order, b.order) })
 	origin, timed := timeOrigin(shown)
 
 	waiting := faults
@@ -258,7 +259,7 @@ func (c *Check) addStory(p *run, faults []*shownFault) {
 		}
 	}
 	p.addFaultLines(faults, hasEvidence)
-	slices.SortFunc(p.Lines, func(a, b line) int { return cmp.Compare(a.Event, b.Event) })
+	sorted.Func(p.Lines, func(a, b line) int { return cmp.Compare(a.Event, b.Event) })
 	if len(c.Violations) > 0 {
 		sentence, _, _ := strings.Cut(c.Violations[0].Message, "\n")
 		p.Lines = append(p.Lines, line{At: p.End, Text: sentence, Violation: true})

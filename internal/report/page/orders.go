@@ -14,6 +14,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/models"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/history"
@@ -111,7 +112,7 @@ func (d *drawing) partition(model models.Model) (parts [][]porcupine.Operation) 
 		op.ClientId, op.Metadata = op.Metadata.(int), nil
 		plain = append(plain, op)
 	}
-	slices.SortFunc(plain, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
+	sorted.Func(plain, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
 	for _, part := range model.Porcupine.Partition(plain) {
 		part = slices.Clone(part) // parts may overlap
 		for i, op := range part {

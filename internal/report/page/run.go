@@ -3,11 +3,11 @@ package page
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/models"
@@ -149,7 +149,7 @@ func (p *run) addOperations(r *scenarios.Result) {
 			returned = append(returned, i)
 		}
 	}
-	slices.SortFunc(returned, func(a, b int) int { return cmp.Compare(operations[a].Returned, operations[b].Returned) })
+	sorted.Func(returned, func(a, b int) int { return cmp.Compare(operations[a].Returned, operations[b].Returned) })
 	events := r.World.Trace().Events
 	for i := range events {
 		switch e := &events[i]; {

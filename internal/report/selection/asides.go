@@ -3,6 +3,7 @@ package selection
 import (
 	"slices"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/steps"
 )
 
@@ -80,7 +81,7 @@ func foldStarts(actions []*steps.Action, weights map[*steps.Action]int) {
 		ofStart[t] = append(ofStart[t], a)
 	}
 	for _, details := range ofStart {
-		slices.SortStableFunc(details, func(a, b *steps.Action) int { return weights[b] - weights[a] })
+		sorted.StableFunc(details, func(a, b *steps.Action) int { return weights[b] - weights[a] })
 		for _, a := range details[min(len(details), linesOfStart):] {
 			weights[a] = -slight
 		}

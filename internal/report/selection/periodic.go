@@ -3,11 +3,11 @@ package selection
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"unicode"
 
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
@@ -209,6 +209,6 @@ func (n Nodes) routines(shapes map[*steps.Step]shape, repeated stepSet) (all []R
 			repeated[s] = repeated[s] || i >= rounds || !hasEffect(s)
 		}
 	}
-	slices.SortFunc(all, func(a, b Routine) int { return cmp.Or(b.Times-a.Times, cmp.Compare(a.First.Order, b.First.Order)) })
+	sorted.Func(all, func(a, b Routine) int { return cmp.Or(b.Times-a.Times, cmp.Compare(a.First.Order, b.First.Order)) })
 	return all
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
@@ -22,7 +23,7 @@ func (r round) has(s *steps.Step) bool { return r.steps != nil && s.Order >= r.s
 
 // fold marks all steps but the first of each series as repeated, and returns the series. Rare variants are left out.
 func (r round) fold(repeated stepSet) [][]*steps.Step {
-	slices.SortStableFunc(r.series, func(a, b []*steps.Step) int { return len(b) - len(a) })
+	sorted.StableFunc(r.series, func(a, b []*steps.Step) int { return len(b) - len(a) })
 	for rank, alike := range r.series {
 		isRare := len(alike) < often || rank >= longRound
 		for i, s := range alike {
@@ -121,7 +122,7 @@ func gistOf(s *steps.Step) shape {
 			acts = append(acts, string(e.Kind))
 		}
 	}
-	slices.Sort(acts)
+	sorted.Strings(acts)
 	outline := fmt.Sprintln(s.Trigger, s.Event.Name, s.Kind, s.Timer.Name, hasEffect(s), slices.Compact(acts))
 	return shape{node: s.Node, outline: outline}
 }

@@ -3,6 +3,7 @@ package selection
 import (
 	"slices"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/steps"
 )
 
@@ -68,7 +69,7 @@ func isLandmark(a *steps.Action) bool {
 func chooseActions(actions []*steps.Action, weights map[*steps.Action]int) map[*steps.Action]bool {
 	ranked := slices.Clone(actions)
 	slices.Reverse(ranked)
-	slices.SortStableFunc(ranked, func(a, b *steps.Action) int { return weights[b] - weights[a] })
+	sorted.StableFunc(ranked, func(a, b *steps.Action) int { return weights[b] - weights[a] })
 	chosen := make(map[*steps.Action]bool)
 	choose := func(a *steps.Action) {
 		chosen[a] = true

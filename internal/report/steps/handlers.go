@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
 )
 
@@ -103,7 +104,7 @@ func Handlers(w *sim.World) *Run {
 		g.addReports(e)
 		g.endHandler(e)
 	}
-	slices.SortStableFunc(run.Steps, func(a, b *Step) int { return cmp.Compare(a.Order, b.Order) })
+	sorted.StableFunc(run.Steps, func(a, b *Step) int { return cmp.Compare(a.Order, b.Order) })
 	return run
 }
 
