@@ -1,9 +1,9 @@
 package storage
 
 import (
+	"maps"
 	"slices"
 
-	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/vfs"
 )
 
@@ -14,7 +14,7 @@ func (d *Simulated) Root() *Inode { return d.root }
 func (n *Inode) Entry(name string) *Inode { return n.entries[name] }
 
 // Names returns the names in a directory, sorted.
-func (n *Inode) Names() []string { return sorted.Keys(n.entries) }
+func (n *Inode) Names() []string { return slices.Sorted(maps.Keys(n.entries)) }
 
 // Parent returns the directory that contains a directory. That of the root is the
 // root.

@@ -1,9 +1,8 @@
 package storage
 
 import (
+	"maps"
 	"slices"
-
-	"seedbed.example/internal/base/sorted"
 )
 
 // Snapshot implements [vfs.Disk].
@@ -47,7 +46,7 @@ func (n *Inode) copyTree(parent *Inode, copies map[*Inode]*Inode) *Inode {
 	if n.entries != nil {
 		c.entries = make(map[string]*Inode)
 	}
-	for _, name := range sorted.Keys(n.entries) {
+	for _, name := range slices.Sorted(maps.Keys(n.entries)) {
 		c.entries[name] = n.entries[name].copyTree(c, copies)
 	}
 	return c

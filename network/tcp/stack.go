@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/sorted"
 )
 
 // A Stack is the TCP of one boot of a machine.
@@ -155,6 +154,6 @@ func (s *Stack) String() string {
 			lines = append(lines, fmt.Sprintln(c))
 		}
 	}
-	sorted.Strings(lines)
+	slices.Sort(lines)
 	return strings.Join(lines, "")
 }

@@ -5,11 +5,12 @@ package linux
 import (
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
+	"slices"
 	"strings"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/sorted"
 	"seedbed.example/storage"
 )
 
@@ -49,7 +50,7 @@ func (k *Kernel) format() {
 	for _, name := range []string{"/tmp", "/var/tmp", "/dev/shm"} {
 		k.install(name, fs.ModeDir|fs.ModeSticky|0o777)
 	}
-	for _, name := range sorted.Keys(devices) {
+	for _, name := range slices.Sorted(maps.Keys(devices)) {
 		k.install("/dev/"+name, fs.ModeDevice|fs.ModeCharDevice|0o666).Target = name
 	}
 	for number, name := range []string{"stdin", "stdout", "stderr"} {
