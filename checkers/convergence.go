@@ -2,7 +2,6 @@ package checkers
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"seedbed.example/internal/base/sorted"
@@ -35,7 +34,7 @@ func Converged(replicas []Replica) []Violation {
 
 // differences returns the keys at which two states differ, sorted.
 func differences(a, b map[string]string) []string {
-	keys := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
+	keys := append(sorted.Keys(a), sorted.Keys(b)...)
 	sorted.Strings(keys)
 	return slices.DeleteFunc(slices.Compact(keys), func(key string) bool {
 		x, inA := a[key]
