@@ -14,6 +14,7 @@ import (
 	gocmp "github.com/google/go-cmp/cmp"
 
 	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/overlay"
 )
 
@@ -33,6 +34,9 @@ func TestMain(m *testing.M) {
 // build compiles the tests of a package in testdata with the overlay, unless another test has done so.
 func build(t testing.TB, name string, flags ...string) *Binary {
 	t.Helper()
+	// Other processes read these, and .ci/run lets go test keep the result. The overlay is a part of this binary.
+	testinputs.Tree(os.DirFS("testdata"))
+	testinputs.Variables("GOFLAGS", "CGO_ENABLED", "GODEBUG", "GORACE")
 	path := filepath.Join(binaries, name+strings.Join(flags, "")+".test")
 	if _, err := os.Stat(path); err == nil {
 		return &Binary{Path: path}
