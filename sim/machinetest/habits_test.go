@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/signal"
 	"strconv"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -96,6 +97,10 @@ func TestEachHostMustListItsThings(t *testing.T) {
 	})
 	if kindOf(r) != "lost creation" {
 		t.Errorf("got %s", kindOf(r))
+	}
+	// Most runs look a second time, and then find the loss even if the list of the other host has hidden it at first.
+	if strings.Contains(fmt.Sprint(r.Violations), "come to rest") {
+		t.Errorf("the first look has missed the loss: %v", r.Violations)
 	}
 }
 
