@@ -174,17 +174,17 @@ var table = []mutation{
 	{
 		"unknown-seed-passes", "simtest/seed.go",
 		`p.failWith(t, fmt.Sprintf("seed %d: unknown:`, `p.note(t, fmt.Sprintf("seed %d: unknown:`,
-		[]tests{{"simtest", ""}},
+		[]tests{{"simtest", "Scripts/coverage"}},
 	},
 	{
 		"late-hunt-passes", "simtest/verdict.go",
 		"lacksRuns && r.Verdict() == checkers.Holds", "lacksRuns && r.Verdict() != checkers.Holds",
-		[]tests{{"simtest", ""}},
+		[]tests{{"simtest", "Scripts/environment"}},
 	},
 	{
 		"packed-failure-is-skipped", "simtest/saved.go",
 		`strings.TrimSuffix(e.Name(), ".gz")`, "e.Name()",
-		[]tests{{"simtest", ""}},
+		[]tests{{"simtest", "Scripts/failure"}},
 	},
 	{
 		"known-hides-new-violation", judge + "/judge.go",
