@@ -139,7 +139,8 @@ func (a *actor) unplan(end plannedEnd) bool {
 	return false
 }
 
-// removePlanned removes the planned end with the given index.
+// removePlanned removes the planned end with the given index. A short list keeps its array, so that a run which plans one
+// crash after another allocates nothing.
 func (a *actor) removePlanned(i int) {
 	const longPlan = 64
 	if len(a.planned) < longPlan {
