@@ -6,7 +6,12 @@ package main
 
 import (
 	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
 	"os"
+	"os/exec"
+	"path/filepath"
 	"runtime/debug"
 	"strings"
 
@@ -34,16 +39,43 @@ func main() {
 // check prints the errors of a module, and returns the number of its packages.
 func check(platform, dir string) (int, error) {
 	system, architecture, _ := strings.Cut(platform, "/")
+	goRoot, err := exec.Command("go", "env", "GOROOT").Output()
+	if err != nil {
+		return 0, fmt.Errorf("go env GOROOT: %w", err)
+	}
+	standardLibrary := filepath.Join(strings.TrimSpace(string(goRoot)), "src") + string(filepath.Separator)
 	loaded, err := packages.Load(&packages.Config{
 		Mode: packages.NeedName | packages.NeedImports | packages.NeedDeps | packages.NeedTypes |
 			packages.NeedTypesSizes | packages.NeedModule,
 		Dir: dir, Tests: true, Env: append(os.Environ(), "GOOS="+system, "GOARCH="+architecture, "CGO_ENABLED=0"),
+		ParseFile: func(files *token.FileSet, name string, source []byte) (*ast.File, error) {
+			file, err := parser.ParseFile(files, name, source, parser.SkipObjectResolution)
+			if err == nil && strings.HasPrefix(name, standardLibrary) {
+				dropBodies(file)
+			}
+			return file, err
+		},
 	}, "./...")
 	if err != nil {
 		return 0, err
 	}
+	packages.Visit(loaded, nil, func(p *packages.Package) {
+		// Without their bodies, the files of the standard library have unused imports.
+		if p.Module == nil && len(p.TypeErrors) > 0 {
+			p.Errors = nil
+		}
+	})
 	if n := packages.PrintErrors(loaded); n > 0 || len(loaded) == 0 {
 		return 0, fmt.Errorf("%d errors in %d packages", n, len(loaded))
 	}
 	return len(loaded), nil
+}
+
+// dropBodies leaves only the signatures of a file's functions. They are all that its importers need.
+func dropBodies(file *ast.File) {
+	for _, declaration := range file.Decls {
+		if function, ok := declaration.(*ast.FuncDecl); ok {
+			function.Body = nil
+		}
+	}
 }
