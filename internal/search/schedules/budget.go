@@ -11,6 +11,7 @@ const (
 	leakBudget     = 5 * time.Second  // to shrink a leak
 	sameLeakBudget = time.Second / 2  // to shrink a leak that an earlier test has too
 	orderBudget    = 5 * time.Second  // to find the iterations over maps that a failure depends on
+	selectBudget   = time.Second      // to find the select that it depends on
 	furtherBudget  = 5 * time.Second  // to find a failure without pauses, after one with them
 	renewalBudget  = 20 * time.Second // to find a failure whose schedule no longer applies
 	sequenceBudget = time.Second      // for tests in sequence, beyond their least share of the seeds

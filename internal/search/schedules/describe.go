@@ -118,6 +118,9 @@ func ordinal(n int) string {
 	return fmt.Sprint(n, suffix)
 }
 
+// earlierGoroutine is the name of one whose creation the run has not recorded.
+const earlierGoroutine = "a goroutine that was started before the test"
+
 // text says what a choice does.
 func (d *describer) text(e event) string {
 	place, ok := d.find(e.stack, ofUser)
@@ -133,7 +136,7 @@ func (d *describer) text(e event) string {
 	if ok && cleansUp && call != "" && place.Standard {
 		at = "the cleanup of t.TempDir"
 	}
-	goroutine := cmp.Or(d.names[e.goroutine], "a goroutine that was started before the test")
+	goroutine := cmp.Or(d.names[e.goroutine], earlierGoroutine)
 	when := "before this"
 	if _, started := d.find(e.stack, func(f Frame) bool { return f.Function == "runtime.newproc" }); started || !ok {
 		when = "after this"
@@ -154,8 +157,7 @@ func (d *describer) text(e event) string {
 	case e.kind == wake:
 		return fmt.Sprintf("%s\n      here %s could continue, but waits until the others have run", at, goroutine)
 	case e.kind == choose:
-		return fmt.Sprintf("%s\n      of the cases that are ready, %s takes the %s", at, goroutine,
-			ordinal(int(e.parent)+1))
+		return at + whichCase(goroutine)
 	case e.kind == split:
 		return fmt.Sprintf("%s\n      here %s reads only a part of what was sent, as TCP allows", at, goroutine)
 	case e.kind == pool || e.kind == port:

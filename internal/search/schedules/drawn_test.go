@@ -131,3 +131,18 @@ func TestReportNamesTheIterationsThatMatter(t *testing.T) {
 		}
 	}
 }
+
+func TestReportNamesASelectWhoseDefaultFails(t *testing.T) {
+	const named = `^selects_test.go:10: select { // the cause\n +here several cases are ready, .* which one the test takes$`
+	b := build(t, "drawn")
+	b.Args = []string{"-test.run=TestSelect"}
+	tests := searchAll(t, &Search{Binary: b, Seeds: 300})
+	for name, want := range map[string]string{"TestSelectOfTwo": named, "TestSelectOfThree": named, "TestSelectBesideNumber": "^$"} {
+		f := tests[name].Failure
+		if f == nil {
+			t.Errorf("got %+v, want a failure", tests[name])
+		} else if !regexp.MustCompile(want).MatchString(f.Select) {
+			t.Errorf("%s: got the select %q, want %q", name, f.Select, want)
+		}
+	}
+}

@@ -108,6 +108,9 @@ func (t *testSearch) shrunk(ctx context.Context, failed *result, budget time.Dur
 	if !f.Unfinished {
 		f.Iterations = s.neededIterations(d, last)
 	}
+	if !f.Unfinished && len(f.Schedule.Choices) == 0 && t.passing != nil {
+		f.Select = s.neededSelect()
+	}
 	if s.needsCPU(last) {
 		f.CPU = last.schedule.cpu
 	}

@@ -59,6 +59,7 @@ type Failure struct {
 	Leak   string   // how and where the goroutine waits, if the search has found it leaked
 
 	Iterations []string // describe those over maps on whose order it depends
+	Select     string   // describes one with whose default case it fails, if it needs no choice
 	CPU        int      // its GOMAXPROCS, if the test passes with another value of -cpu; else 0
 
 	Runs     uint64        // until it was found

@@ -284,9 +284,7 @@ func (s *shrinker) single(choices []Choice) []Choice {
 	if !s.running() {
 		return choices
 	}
-	r := s.with(nil)
-	r.keep, r.all = 1<<14, true
-	natural, err := s.run(s.ctx, r, false)
+	natural, err := s.naturalRun()
 	if err != nil {
 		return choices
 	}
@@ -329,6 +327,13 @@ func (s *shrinker) single(choices []Choice) []Choice {
 		}
 	}
 	return choices
+}
+
+// naturalRun returns the run without choices. Its events include the places where one could be made.
+func (s *shrinker) naturalRun() (*result, error) {
+	r := s.with(nil)
+	r.keep, r.all = 1<<14, true
+	return s.run(s.ctx, r, false)
 }
 
 // shorten makes each delay as short as possible: one turn, or else until the others block, or else a pause.

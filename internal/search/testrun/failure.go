@@ -134,7 +134,8 @@ func (p *packageTest) printFailure(t *schedules.Test) {
 		return
 	case f.Unfinished:
 		p.printUnfinished(t)
-	case len(f.Schedule.Choices) > 0 || f.Clock != "" || f.NeedsOthers() || len(f.Iterations) > 0 || f.CPU != 0:
+	case len(f.Schedule.Choices) > 0 || f.Clock != "" || f.NeedsOthers() || len(f.Iterations) > 0 || f.CPU != 0 ||
+		f.Select != "":
 		p.printConditions(t)
 	case f.Random:
 		fmt.Fprintf(p.out, "%s fails without any delay, with the random numbers and the order of maps of this "+
@@ -192,6 +193,9 @@ func (p *packageTest) printConditions(t *schedules.Test) {
 	}
 	for _, iteration := range f.Iterations {
 		fmt.Fprintf(p.out, "  %s\n", iteration)
+	}
+	if f.Select != "" {
+		fmt.Fprintf(p.out, "  %s\n", f.Select)
 	}
 	const most = 20
 	choices := f.Schedule.Choices
