@@ -24,8 +24,10 @@ type Challenge struct{ course.Challenge }
 
 func (ch Challenge) name() string { return ch.Name() }
 
-func (Challenge) isCode(files fs.FS, file string) bool {
-	return isCodeOf("main", files, file) || course.IsOtherCode(path.Base(file))
+func (Challenge) goPackage() string { return "main" }
+
+func (ch Challenge) isCode(files fs.FS, file string) bool {
+	return isCodeOf(ch.goPackage(), files, file) || course.IsOtherCode(path.Base(file))
 }
 
 func (Challenge) limits() limits { return submissionLimits }

@@ -49,6 +49,8 @@ type Row struct {
 type Exercise interface {
 	// name returns that of the directory in which students usually have the code.
 	name() string
+	// goPackage returns the name of the package of a solution in Go.
+	goPackage() string
 	// isCode reports whether a file may be a part of a solution.
 	isCode(files fs.FS, file string) bool
 	// limits returns how much of a submission may be read.

@@ -17,6 +17,8 @@ type Lesson struct{ course.Lesson }
 
 func (l Lesson) name() string { return l.ID }
 
+func (l Lesson) goPackage() string { return l.ID }
+
 func (l Lesson) isCode(files fs.FS, file string) bool { return isCodeOf(l.ID, files, file) }
 
 // limits allows less code than usual, since the rules need its types. Those can take hundreds of times its size.

@@ -60,6 +60,8 @@ func Own(ctx context.Context, dir string) (Exercise, error) {
 
 func (e ownExercise) name() string { return e.Name }
 
+func (e ownExercise) goPackage() string { return e.Name }
+
 func (e ownExercise) isCode(files fs.FS, file string) bool { return isCodeOf(e.Name, files, file) }
 
 func (ownExercise) limits() limits { return submissionLimits }

@@ -144,6 +144,7 @@ func notFollowed(link string) error {
 // the topmost, and it never guesses between equals.
 func findCode(files *tree, e Exercise) (code, error) {
 	hasCode := make(map[string]bool)
+	ofOtherPackage := "" // the first Go file
 	err := fs.WalkDir(files, ".", func(file string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil || file == ".":
@@ -158,6 +159,8 @@ func findCode(files *tree, e Exercise) (code, error) {
 			files.archives = append(files.archives, file)
 		case !hasCode[path.Dir(file)] && e.isCode(files, file):
 			hasCode[path.Dir(file)] = true
+		case ofOtherPackage == "" && isGoCode(file):
+			ofOtherPackage = file
 		}
 		return nil
 	})
@@ -166,10 +169,15 @@ func findCode(files *tree, e Exercise) (code, error) {
 	case err != nil:
 		return code{}, err
 	case len(dirs) > 0:
+	case len(files.archives) > 1:
+		return code{}, fmt.Errorf("both %s and %s are archives: want the code in a directory, or in one zip file",
+			files.archives[0], files.archives[1])
 	case len(files.archives) > 0:
 		return code{}, notUnpacked(files.archives[0])
 	case len(files.links) > 0:
 		return code{}, notFollowed(files.links[0])
+	case ofOtherPackage != "":
+		return code{}, fmt.Errorf("%s is in another package: want package %s", ofOtherPackage, e.goPackage())
 	default:
 		return code{}, noCode(e)
 	}
