@@ -72,6 +72,11 @@ func (o *outside) begin() {
 		o.restless = all[slices.IndexFunc(all, runs)].String()
 	}
 	o.hold()
+
+	// Seedbed's own goroutines are not held, and another worker may be finishing its run. If it put an object into a pool
+	// now, the snapshot would follow it there. The runtime keeps the pools empty that the filter has.
+	toolchain.isolation.filter = allAddresses()
+
 	if o.partners == nil {
 		o.partners, o.code = make(map[waiter]goroutine), make(map[uintptr][]string)
 	}

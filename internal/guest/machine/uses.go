@@ -2,6 +2,7 @@ package machine
 
 import (
 	"fmt"
+	"math"
 	"runtime"
 	"sync"
 	"sync/atomic"
@@ -33,6 +34,15 @@ func (f *filter) add(p *piece) {
 		f[line>>6%uintptr(len(f))] |= 1 << (line & 63)
 	}
 }
+
+// allAddresses returns the filter for the time in which the regions are not known yet.
+var allAddresses = sync.OnceValue(func() *filter {
+	f := new(filter)
+	for i := range f {
+		f[i] = math.MaxUint64
+	}
+	return f
+})
 
 // The ways in which a program uses an address, and in which other goroutines wait.
 const (
