@@ -3,10 +3,12 @@
 package seedbed_test
 
 import (
+	"io/fs"
 	"os"
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -75,4 +77,53 @@ func TestStepsOfCIGoOnAfterAFailureAndCanBeContinued(t *testing.T) {
 			t.Errorf("got the exit code %d and the steps %q, want %+v:\n%s", code, ended, c, output)
 		}
 	}
+}
+
+// go test accepts a pattern that matches nothing. So after a test is renamed, a step would silently leave it out, or run
+// it although it takes minutes there.
+func TestPatternsOfCINameTests(t *testing.T) {
+	names := namesOfTests(t)
+	argument := regexp.MustCompile(`(?:-run |-skip |_tests=)['"]?([^'" \n]+)`)
+	alternative := regexp.MustCompile(`(?:[^|(]|\([^)]*\))+`)
+	for _, script := range []string{".ci/run", ".ci/slow", ".ci/toolchains"} {
+		text, err := os.ReadFile(script)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, match := range argument.FindAllStringSubmatch(string(text), -1) {
+			ofTests, _, _ := strings.Cut(match[1], "/")
+			for _, pattern := range alternative.FindAllString(ofTests, -1) {
+				if pattern == "^$" || strings.HasPrefix(pattern, "$") { // no test, or a variable
+					continue
+				}
+				if !slices.ContainsFunc(names, regexp.MustCompile(pattern).MatchString) {
+					t.Errorf("%s: no test matches %s", script, pattern)
+				}
+			}
+		}
+	}
+}
+
+// namesOfTests returns those of all modules.
+func namesOfTests(t *testing.T) (names []string) {
+	declaration := regexp.MustCompile(`(?m)^func (Test\w+)`)
+	err := filepath.WalkDir(".", func(path string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && (entry.Name() == "testdata" || entry.Name() == ".git"):
+			return fs.SkipDir
+		case !strings.HasSuffix(path, "_test.go"):
+			return nil
+		}
+		source, err := os.ReadFile(path)
+		for _, match := range declaration.FindAllSubmatch(source, -1) {
+			names = append(names, string(match[1]))
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return names
 }
