@@ -11,7 +11,7 @@ import (
 )
 
 // withLargeDependencies are the examples that take minutes to compile.
-var withLargeDependencies = []string{"etcd", "service", "postgres", "standins"}
+var withLargeDependencies = []string{"etcd", "service", "postgres", "redis", "standins"}
 
 // Each example passes its tests as a module of the reader's own, which has another path and none of the files around
 // it. Only the tests of logstore and service fail: they must find their bugs.

@@ -39,6 +39,7 @@ var quickRecipes = []recipe{
 var slowRecipes = []recipe{
 	{"seedbed compare *", exits(0)},
 	{"seedbed hunt * --mistake *", findsFailure},
+	{"seedbed hunt raft --seeds 5000", replacing("5000", "100", exits(0, "raft: holds"))}, // .ci/hunts runs them all
 	{"seedbed hunt * --seeds *", exits(0, ": holds")},
 
 	{"seedbed hunt service --faults calm --seeds 100", exits(0, "service: holds")},
@@ -205,10 +206,10 @@ func echoes(build string) commandTest {
 func testsLinkedDirectories(t *testing.T, _, command string) {
 	tests := map[string]commandTest{
 		"examples/transactions": exits(0, "ok"),
-		"integrations/grpc":     exits(0, "ok"),
 		"examples/logstore":     exits(1, "log corrupt"), // its library has a bug
-		// All stores take many minutes, and .ci/slow runs them.
-		"integrations/stores": replacing("test", "test -run TestBbolt", exits(0, "ok")),
+		// These two have steps of their own in .ci/slow, which run all tests with all seeds.
+		"integrations/grpc":   replacing("go test", "SEEDBED_SEEDS=20 go test", exits(0, "ok")),
+		"integrations/stores": replacing("go test", "SEEDBED_SEEDS=20 go test -run TestBbolt", exits(0, "ok")),
 	}
 	link := regexp.MustCompile(`\]\(\.\./\.\./([\w/]+)\)`)
 	for line := range strings.Lines(read(t, clone()+"/docs/course/topics.md")) {
