@@ -11,9 +11,10 @@ import (
 // A friendNetwork has the methods of a [Network] that only packages of this module call: see [friend.Of].
 type friendNetwork struct{ *Network }
 
-type door = friend.Door[friendNetwork]
+// The view is a pointer, or each package that calls [friend.Of] would compile all methods of a Network again.
+type door = friend.Door[*friendNetwork]
 
-func (friendNetwork) For(n *Network) friendNetwork { return friendNetwork{n} }
+func (*friendNetwork) For(n *Network) *friendNetwork { return &n.friend }
 
 // Ordered reports whether a link keeps the order of a type of messages.
 func (n friendNetwork) Ordered(from, to, kind int) bool {

@@ -15,6 +15,8 @@ import (
 type Network struct {
 	door //lint:ignore U1000 only friend.Of uses it
 
+	friend friendNetwork
+
 	source     choice.Source
 	links      [][]*link // by sender and receiver, extended as needed; nil until first used
 	kinds      []kind
@@ -113,7 +115,9 @@ func (f *flow) topic(d rareDomain) *choice.Topic {
 
 // New returns a network without endpoints, conditions and latency.
 func New(source choice.Source) *Network {
-	return &Network{source: source, links: make([][]*link, 1, 16), subjects: new(strings.Builder)}
+	n := &Network{source: source, links: make([][]*link, 1, 16), subjects: new(strings.Builder)}
+	n.friend.Network = n
+	return n
 }
 
 // Grow adds endpoints until there are that many.

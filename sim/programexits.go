@@ -78,8 +78,10 @@ func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeI
 		return
 	}
 	watch := crashloop.Watch{
-		World: watchedWorld{friendWorld{w}}, Bound: min(bound, MaxTime/4), RestartAfter: w.options.RestartAfter, Heal: heal,
-		Patient: !w.surroundings.Purpose.Disturbs(),
+		World: &w.friend, Bound: min(bound, MaxTime/4), RestartAfter: w.options.RestartAfter, Heal: heal,
+		Patient:  !w.surroundings.Purpose.Disturbs(),
+		Violated: func() bool { return len(w.violations) > 0 },
+		Server:   func(number int) crashloop.Server { return watchedServer{w.actors[number]} },
 	}
 	w.allowExits(mayExit)
 	for _, a := range w.actors[1:] {
@@ -89,13 +91,6 @@ func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeI
 	}
 	watch.Run()
 }
-
-// A watchedWorld implements [crashloop.World].
-type watchedWorld struct{ friendWorld }
-
-func (w watchedWorld) Violated() bool { return len(w.violations) > 0 }
-
-func (w watchedWorld) Server(number int) crashloop.Server { return watchedServer{w.actors[number]} }
 
 // A watchedServer implements [crashloop.Server].
 type watchedServer struct{ a *actor }

@@ -16,12 +16,9 @@ type World interface {
 	Choices() choice.Source
 	// RunWhile runs it while waiting returns true, at most until the limit or the first violation.
 	RunWhile(waiting func() bool, limit time.Duration) bool
-	Violated() bool
 	Violate(checker, kind, format string, args ...any)
 	Sometimes(situation string, ok bool)
 	Count(check, what string, n uint64)
-	// Server returns the server with a number.
-	Server(number int) Server
 }
 
 // A Server is a machine or another node of a world.
@@ -40,6 +37,9 @@ type Server interface {
 type Watch struct {
 	World    World
 	Programs []Server // that are judged; each has a record
+
+	Violated func() bool             // reports whether the run has a violation
+	Server   func(number int) Server // returns any server of the world
 
 	Bound        time.Duration // for how long a program may exit after Heal, and must then stay up
 	RestartAfter time.Duration // how long it is down after an exit
@@ -91,7 +91,7 @@ func (w *Watch) reportBrief() {
 func (w *Watch) awaitFirstExit() {
 	const oneIn = 8
 	untried := func(p Server) bool { return !p.Record().HadClient && !p.Record().Ended && p.Up() }
-	if w.World.Violated() || !slices.ContainsFunc(w.Programs, untried) {
+	if w.Violated() || !slices.ContainsFunc(w.Programs, untried) {
 		return
 	}
 	if choice.NewStream(w.World.Choices(), "programs", "watch longer").N(oneIn) != 1 && !w.Patient {
@@ -103,7 +103,7 @@ func (w *Watch) awaitFirstExit() {
 
 // awaitStarts reports the programs that keep exiting after the faults have ended.
 func (w *Watch) awaitStarts() {
-	if w.World.Violated() {
+	if w.Violated() {
 		return
 	}
 	defer w.countExcused()
@@ -123,7 +123,7 @@ func (w *Watch) awaitStarts() {
 		return slices.ContainsFunc(w.Programs, doubtful) && !slices.ContainsFunc(w.Programs, loops)
 	}
 	w.World.RunWhile(waiting, healed+2*w.Bound+w.RestartAfter)
-	if w.World.Violated() || !slices.ContainsFunc(w.Programs, loops) {
+	if w.Violated() || !slices.ContainsFunc(w.Programs, loops) {
 		return
 	}
 
@@ -158,7 +158,7 @@ func hasBadDisk(p Server) bool {
 func (w *Watch) needsBrokenPeer(p Server) bool {
 	reached := slices.Clone(p.Record().Peers)
 	for i := 0; i < len(reached); i++ { // the list grows
-		peer := w.World.Server(reached[i])
+		peer := w.Server(reached[i])
 		if w.broken(peer) {
 			return true
 		}

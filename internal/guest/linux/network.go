@@ -29,21 +29,21 @@ type network struct {
 
 // A link lets the TCP of a kernel use the network.
 type link struct {
-	*Kernel
-	generation int // see network
+	kernel     *Kernel // not embedded, or the compiler would make hundreds of promoted methods
+	generation int     // see network
 }
 
 func (l link) Send(s *tcp.Segment) {
-	if l.generation == l.net.generation {
-		l.send(s.To.Addr(), s)
+	if l.generation == l.kernel.net.generation {
+		l.kernel.send(s.To.Addr(), s)
 	}
 }
 
-func (l link) Elapsed() time.Duration { return l.host.Elapsed() }
+func (l link) Elapsed() time.Duration { return l.kernel.host.Elapsed() }
 func (l link) NewTimer(f func()) tcp.Timer {
-	return l.host.NewTimer(func() {
+	return l.kernel.host.NewTimer(func() {
 		f()
-		l.deliver()
+		l.kernel.deliver()
 	})
 }
 
