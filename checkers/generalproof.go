@@ -9,6 +9,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -41,7 +42,7 @@ func explainGenerally(ctx context.Context, model models.Model, f generalFailure,
 	e.begun = slices.DeleteFunc(slices.Clone(f.operations), func(op porcupine.Operation) bool {
 		return op.Call > f.stuck && op.Return > f.stuck
 	})
-	slices.SortStableFunc(e.begun, func(a, b porcupine.Operation) int { return cmp.Compare(a.Return, b.Return) })
+	sorted.StableFunc(e.begun, func(a, b porcupine.Operation) int { return cmp.Compare(a.Return, b.Return) })
 	for i, op := range e.begun {
 		if op.Return == f.stuck {
 			e.last = i

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim/history"
 )
 
@@ -59,7 +60,7 @@ func Sessions(h *history.History, guarantees ...Guarantee) []Violation {
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *Counterexample) int { return cmp.Compare(a.Unexplained.Invoked, b.Unexplained.Invoked) })
+	sorted.StableFunc(all, func(a, b *Counterexample) int { return cmp.Compare(a.Unexplained.Invoked, b.Unexplained.Invoked) })
 	var found []Violation
 	for _, c := range all {
 		found = append(found, c.violation("sessions"))

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/stats"
 	"seedbed.example/sim/history"
 )
@@ -57,7 +58,7 @@ func MeasureStaleness(h *history.History) Staleness {
 	if s.Reads == 0 {
 		return s
 	}
-	slices.SortFunc(s.Stale, func(a, b StaleRead) int { return cmp.Compare(a.Read.Invoked, b.Read.Invoked) })
+	sorted.Func(s.Stale, func(a, b StaleRead) int { return cmp.Compare(a.Read.Invoked, b.Read.Invoked) })
 	behind, versions := make([]float64, s.Reads), make([]float64, s.Reads)
 	for i, r := range s.Stale {
 		behind[i], versions[i] = float64(r.Behind), float64(r.Versions)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim/history"
 )
 
@@ -284,7 +285,7 @@ func (z *zones) contradict(operations ...int32) bool {
 			operations, text = append(operations, writer), before
 		}
 	}
-	slices.Sort(z.conflict)
+	sorted.Func(z.conflict, cmp.Compare)
 	return false
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -31,7 +32,7 @@ func (r *run) apis() (found []sim.NodeID) {
 // dependencies divides the servers into databases, APIs and reliable ones, without which no service can do, and the
 // others.
 func (r *run) dependencies() (needed, others []sim.NodeID) {
-	needed = slices.Compact(slices.Sorted(slices.Values(slices.Concat(r.databases(), r.apis(), r.setup.Reliable))))
+	needed = slices.Compact(sorted.From(slices.Values(slices.Concat(r.databases(), r.apis(), r.setup.Reliable))))
 	isNeeded := func(id sim.NodeID) bool { return slices.Contains(needed, id) }
 	return needed, slices.DeleteFunc(slices.Clone(r.servers), isNeeded)
 }
@@ -46,7 +47,7 @@ func (r *run) drawCore() []sim.NodeID {
 	}
 	needed, others := r.dependencies()
 	core := friend.Of(r.injector).CoreAmong(r.source, others, r.setup.core(len(others)))
-	return slices.Sorted(slices.Values(append(core, needed...)))
+	return sorted.From(slices.Values(append(core, needed...)))
 }
 
 // sparingStock keeps a drawn plan from reacting to the system calls of stock servers. That would find their weaknesses,

@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"maps"
 	"math/bits"
-	"slices"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // Stated is implemented by nodes that have an abstract state, for searches
@@ -93,5 +94,5 @@ func (w *World) States() []uint64 {
 	if w.coverage == nil {
 		return nil
 	}
-	return slices.Sorted(maps.Keys(w.coverage.seen))
+	return sorted.From(maps.Keys(w.coverage.seen))
 }

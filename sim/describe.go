@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"reflect"
-	"slices"
 	"strconv"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 )
 
 // DescribeWith sets the function that describes messages, and the inputs and
@@ -146,7 +146,7 @@ func appendMap(text []byte, v reflect.Value, depth int) []byte {
 			string(appendValue(nil, iter.Key(), depth+1)), string(appendValue(nil, iter.Value(), depth+1)),
 		})
 	}
-	slices.SortFunc(entries, func(a, b entry) int { return cmp.Or(cmp.Compare(a.key, b.key), cmp.Compare(a.value, b.value)) })
+	sorted.Func(entries, func(a, b entry) int { return cmp.Or(cmp.Compare(a.key, b.key), cmp.Compare(a.value, b.value)) })
 	text = append(text, "map["...)
 	for i, e := range entries {
 		if len(text) > maxDescription {

@@ -3,8 +3,9 @@ package sim
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // callLimit is the number of calls of the Env that a handler may make. No
@@ -59,7 +60,7 @@ func (t tallies) most() string {
 	for what, times := range t {
 		entries = append(entries, entry{what, times})
 	}
-	slices.SortFunc(entries, func(a, b entry) int {
+	sorted.Func(entries, func(a, b entry) int {
 		return cmp.Or(cmp.Compare(b.times, a.times), strings.Compare(a.what, b.what))
 	})
 	var parts []string

@@ -2,9 +2,9 @@ package sim
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/steplist"
 )
 
@@ -65,7 +65,7 @@ func (c *conductor) noteLosses() {
 			c.noteMishap(mishap)
 		}
 	}
-	slices.SortStableFunc(l.account.Mishaps, func(a, b steplist.Mishap) int { return cmp.Compare(a.Event, b.Event) })
+	sorted.StableFunc(l.account.Mishaps, func(a, b steplist.Mishap) int { return cmp.Compare(a.Event, b.Event) })
 }
 
 // noteOverdue notes the nodes that are paused at the end of the list.

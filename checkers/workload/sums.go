@@ -4,9 +4,9 @@ import (
 	"maps"
 	"math/big"
 	"math/bits"
-	"slices"
 	"sort"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim/history"
 )
 
@@ -83,7 +83,7 @@ func (s *sums) has(n *big.Int) (isSum, decided bool) {
 func (s *sums) computeChoices() {
 	s.choices = []interval{{0, 0}}
 	work := 0
-	for _, magnitude := range each(s.c, slices.Sorted(maps.Keys(s.magnitudes))) {
+	for _, magnitude := range each(s.c, sorted.From(maps.Keys(s.magnitudes))) {
 		// Groups of 1, 2, 4 and so on, and the rest, can be combined to any number of equal adds.
 		left := s.magnitudes[magnitude]
 		for group := 1; left > 0; group *= 2 {

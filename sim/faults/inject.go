@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -264,7 +265,7 @@ func (friendInjector) For(in *Injector) friendInjector { return friendInjector{i
 // CoreAmong is like [Injector.Core], but draws only from some nodes.
 func (in friendInjector) CoreAmong(source choice.Source, nodes []sim.NodeID, size int) []sim.NodeID {
 	core := slices.Clone(nodes)
-	slices.SortStableFunc(core, func(a, b sim.NodeID) int { return in.risk(a) - in.risk(b) })
+	sorted.StableFunc(core, func(a, b sim.NodeID) int { return in.risk(a) - in.risk(b) })
 	for len(core) > size && in.risk(core[len(core)-1]) > 0 {
 		core = core[:len(core)-1]
 	}

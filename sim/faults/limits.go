@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
 )
 
@@ -180,7 +181,9 @@ func (e Entry) down(servers int) []sim.NodeID {
 }
 
 func largestFirst(groups ...[]sim.NodeID) [][]sim.NodeID {
-	return slices.SortedStableFunc(slices.Values(groups), func(a, b []sim.NodeID) int { return len(b) - len(a) })
+	groups = slices.Clone(groups)
+	sorted.StableFunc(groups, func(a, b []sim.NodeID) int { return len(b) - len(a) })
+	return groups
 }
 
 // clockError returns by how much faults that are active at a time may change the speed of a

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
 )
 
@@ -40,7 +41,9 @@ type Ring struct {
 
 func (f Partition) String() string {
 	groups := make([]string, len(f.Groups))
-	for i, g := range slices.SortedFunc(slices.Values(f.Groups), slices.Compare) {
+	inOrder := slices.Clone(f.Groups)
+	sorted.Func(inOrder, slices.Compare)
+	for i, g := range inOrder {
 		groups[i] = group(g)
 	}
 	return "partition the servers into " + strings.Join(groups, " | ")

@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -272,7 +273,7 @@ func (f Place) check(Shape) error {
 	switch {
 	case !slices.Contains(slices.Concat(a.before, a.after), f.Operation):
 		return fmt.Errorf("operation: %s has no effect at %q: want one of %s", f.Then, f.Operation,
-			strings.Join(slices.Compact(slices.Sorted(slices.Values(slices.Concat(a.before, a.after)))), ", "))
+			strings.Join(slices.Compact(sorted.From(slices.Values(slices.Concat(a.before, a.after)))), ", "))
 	case f.Outcome > 0 && f.Then != "crash":
 		return fmt.Errorf("outcome: %d: want none, because %s is no crash", f.Outcome, f.Then)
 	case f.By > 0 && (f.Then != "delay" && f.Then != "duplicate" || f.Operation == "datagram"):

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
 )
 
@@ -92,7 +93,7 @@ func (e Entry) check(s Shape) error {
 
 // Sort sorts the plan by time. Entries with the same time keep their order.
 func (p Plan) Sort() {
-	slices.SortStableFunc(p, func(a, b Entry) int { return cmp.Compare(a.At, b.At) })
+	sorted.StableFunc(p, func(a, b Entry) int { return cmp.Compare(a.At, b.At) })
 }
 
 // WithAllNodes returns the same plan with every node named in each

@@ -1,9 +1,11 @@
 package faults
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -89,7 +91,7 @@ func (s *sweeper) afterLaterWrites(node sim.NodeID, since time.Duration) (times 
 	if len(writes) == 0 {
 		return nil
 	}
-	slices.Sort(writes)
+	sorted.Func(writes, cmp.Compare)
 	for _, count := range []int{2, 8} {
 		acknowledged := writes[min(count, len(writes))-1] + 2*roundTrips
 		times = append(times, acknowledged.Truncate(time.Millisecond))

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // hasSteps reports whether a value is a vector of vectors, with or without a key before it.
@@ -37,9 +39,11 @@ func (w *jepsenWorkload) transaction(name, v *value, answer bool) (string, error
 	w.text, w.ofCall = w.text[:0], w.ofCall[:0]
 	switch _, ofMap := stepFunction(name); {
 	case v.kind == mapValue && ofMap != "":
-		for _, pair := range slices.SortedStableFunc(slices.Chunk(v.items, 2), func(a, b []value) int {
+		pairs := slices.Collect(slices.Chunk(v.items, 2))
+		sorted.StableFunc(pairs, func(a, b []value) int {
 			return cmp.Compare(a[0].unquoted().String(), b[0].unquoted().String())
-		}) {
+		})
+		for _, pair := range pairs {
 			if err := w.step(name, &pair[0], &pair[1], answer); err != nil {
 				return "", err
 			}

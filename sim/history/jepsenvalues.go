@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // A jepsenWorkload reads the values of Jepsen's and Maelstrom's workloads.
@@ -345,7 +347,7 @@ func (w *jepsenWorkload) accounts(v *value) Output {
 }
 
 func sortedAccounts(accounts []Account) Output {
-	slices.SortStableFunc(accounts, func(a, b Account) int { // the order of a map has no meaning
+	sorted.StableFunc(accounts, func(a, b Account) int { // the order of a map has no meaning
 		return cmp.Or(cmp.Compare(len(a.Name), len(b.Name)), cmp.Compare(a.Name, b.Name))
 	})
 	return Accounts(accounts...)

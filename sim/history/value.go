@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 	"strconv"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // A value is one value in EDN or JSON. The zero value is nil. It refers to the buffers of its
@@ -178,7 +180,7 @@ func appendSorted(text []byte, items []value, perEntry int) []byte {
 	for entry := range slices.Chunk(items, perEntry) {
 		entries = append(entries, appendItems(nil, entry))
 	}
-	slices.SortFunc(entries, func(a, b []byte) int { return cmp.Or(cmp.Compare(len(a), len(b)), bytes.Compare(a, b)) })
+	sorted.Func(entries, func(a, b []byte) int { return cmp.Or(cmp.Compare(len(a), len(b)), bytes.Compare(a, b)) })
 	return append(append(append(text, '{'), bytes.Join(entries, []byte(" "))...), '}')
 }
 

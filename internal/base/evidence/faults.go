@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
 )
 
 // Some items say what runs were put through, and not what a check has examined.
@@ -38,7 +39,7 @@ func (i Item) countsFaults() bool {
 // FaultSummary counts the faults by kind, the most frequent first. It is "" if none was counted.
 func (e *Evidence) FaultSummary() string {
 	items := slices.DeleteFunc(slices.Clone(e.Items), func(i Item) bool { return !i.countsFaults() || i.Count == 0 })
-	slices.SortFunc(items, func(a, b Item) int { return cmp.Or(cmp.Compare(b.Count, a.Count), cmp.Compare(a.What, b.What)) })
+	sorted.Func(items, func(a, b Item) int { return cmp.Or(cmp.Compare(b.Count, a.Count), cmp.Compare(a.What, b.What)) })
 	var counts []string
 	for _, item := range items {
 		name := strings.TrimPrefix(strings.TrimPrefix(item.What, ofKind), offered)

@@ -3,6 +3,8 @@ package evidence
 import (
 	"cmp"
 	"slices"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // A Slowdown is something that makes runs take much more real time, and that the author of the test can change.
@@ -22,7 +24,7 @@ func (s Slowdown) String() string {
 // AddSlowdown keeps one example of each cause. It changes no memory that a copy of e shares.
 func (e *Evidence) AddSlowdown(s Slowdown) {
 	all := append(slices.Clone(e.Slowdowns), s)
-	slices.SortFunc(all, func(a, b Slowdown) int {
+	sorted.Func(all, func(a, b Slowdown) int {
 		return cmp.Or(cmp.Compare(a.Cause, b.Cause), cmp.Compare(a.Example, b.Example))
 	})
 	e.Slowdowns = slices.CompactFunc(all, func(a, b Slowdown) bool { return a.Cause == b.Cause })

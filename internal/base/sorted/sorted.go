@@ -3,6 +3,8 @@
 package sorted
 
 import (
+	"cmp"
+	"iter"
 	"slices"
 	"sort"
 )
@@ -20,6 +22,13 @@ func Keys[Value any](m map[string]Value) []string {
 	}
 	Strings(keys)
 	return keys
+}
+
+// From is [slices.Sorted] for code in which speed does not matter.
+func From[Element cmp.Ordered](values iter.Seq[Element]) []Element {
+	all := slices.Collect(values)
+	sort.Slice(all, func(i, j int) bool { return all[i] < all[j] })
+	return all
 }
 
 // Func is [slices.SortFunc] for code in which speed does not matter. It allocates.

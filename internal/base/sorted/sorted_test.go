@@ -22,6 +22,15 @@ func TestKeys(t *testing.T) {
 	}
 }
 
+func TestFrom(t *testing.T) {
+	for _, length := range []int{0, 1, 15, 300} {
+		shuffled := slices.Values(rand.New(rand.NewPCG(1, 2)).Perm(length))
+		if got, want := From(shuffled), slices.Sorted(shuffled); !slices.Equal(got, want) {
+			t.Errorf("got %v, want %v", got, want)
+		}
+	}
+}
+
 func TestFuncs(t *testing.T) {
 	byTens := func(a, b int) int { return cmp.Compare(a/10, b/10) }
 	for _, length := range []int{0, 1, 15, 300} {

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 const variablePrefix = "SEEDBED_"
@@ -55,8 +57,8 @@ func meantVariable(name string) (meant string) {
 		full := variablePrefix + v
 		allowed := 1 + len(v)/6 // among short names, two letters make another word: FOR and PORT
 		d := editDistance(name, full)
-		sameLetters := slices.Equal(slices.Sorted(slices.Values([]byte(name))),
-			slices.Sorted(slices.Values([]byte(full))))
+		sameLetters := slices.Equal(sorted.From(slices.Values([]byte(name))),
+			sorted.From(slices.Values([]byte(full))))
 		if d == 2 && sameLetters {
 			d = 1 // two letters are exchanged
 		}

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/assertion"
 	"seedbed.example/internal/guest/gobuild"
@@ -70,7 +71,7 @@ func (b *builder) readSources() (s sources, err error) {
 		}
 		files := slices.Concat(p.GoFiles, p.CgoFiles, p.IgnoredGoFiles, p.SFiles, p.CFiles, p.CXXFiles, p.HFiles, p.EmbedFiles)
 		files = slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") })
-		for _, name := range slices.Sorted(slices.Values(files)) {
+		for _, name := range sorted.From(slices.Values(files)) {
 			text, err := os.ReadFile(filepath.Join(p.Dir, name))
 			if err != nil {
 				return s, err

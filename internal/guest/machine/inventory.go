@@ -111,7 +111,7 @@ func divideGaps(gaps []piece, symbols []elf.Symbol) (values []piece, curves []ui
 			}
 		}
 	}
-	slices.Sort(starts)
+	sorted.Func(starts, cmp.Compare)
 	starts = slices.Compact(starts)
 	for _, g := range gaps {
 		end := g.address + g.size

@@ -2,10 +2,10 @@ package machine
 
 import (
 	"cmp"
-	"maps"
-	"slices"
 	"sort"
 	"unsafe"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // A piece is a piece of memory that belongs to package variables, and its place in images. Package
@@ -164,7 +164,9 @@ func (r *region) chooseNear() {
 	}
 	spent := uintptr(0)
 	cheaper := func(a, b string) int { return cmp.Or(cmp.Compare(costs[a], costs[b]), cmp.Compare(a, b)) }
-	for _, variable := range slices.SortedFunc(maps.Keys(costs), cheaper) {
+	variables := sorted.Keys(costs)
+	sorted.Func(variables, cheaper)
+	for _, variable := range variables {
 		if spent += costs[variable]; spent > budget {
 			delete(costs, variable)
 		}

@@ -63,7 +63,7 @@ func setOf(entries []string) map[string]bool {
 }
 
 func union(a, b []string) []string {
-	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
+	return slices.Compact(sorted.From(slices.Values(slices.Concat(a, b))))
 }
 
 // untested returns why runs with these matches have not tested all of a plan, or "".

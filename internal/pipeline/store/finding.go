@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"seedbed.example/internal/base/sorted"
 )
 
 // A Finding is a bug that a fleet has found: failures of one property that need similar faults.
@@ -49,7 +51,7 @@ func AddFinding(all []Finding, found Finding) []Finding {
 			f.Size, f.Repro, f.Message, f.Families = found.Size, found.Repro, found.Message, found.Families
 		}
 		f.Seeds = append(f.Seeds, found.Seeds...)
-		slices.Sort(f.Seeds)
+		sorted.Func(f.Seeds, cmp.Compare)
 		f.Seeds = slices.Compact(f.Seeds)
 		f.Last = found.Last
 		return all

@@ -74,7 +74,8 @@ func (o *overload) choosePeriod(r *scenarios.Result) {
 			took = append(took, op.Return-op.Call)
 		}
 	}
-	if slices.Sort(took); len(took) > 0 {
+	sorted.Func(took, cmp.Compare)
+	if len(took) > 0 {
 		o.latency = took[len(took)/2]
 	}
 }

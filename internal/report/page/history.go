@@ -157,7 +157,7 @@ func (c *Check) addOperations(p *run, shown []shownOperation, faults []*shownFau
 			Text: c.request(op.Operation), Outcome: op.Outcome.String(), Wrong: op.wrong, Evidence: op.evidence,
 		})
 	}
-	for _, client := range slices.Sorted(maps.Keys(lanes)) {
+	for _, client := range sorted.From(maps.Keys(lanes)) {
 		p.Lanes = append(p.Lanes, lane{Name: clientName(client), Client: true})
 		lanes[client] = int64(len(p.Lanes))
 	}

@@ -134,7 +134,7 @@ func (d *drawing) clients(operations []history.Operation) {
 		of[op.Client] = append(of[op.Client], op)
 	}
 	row := 0
-	for _, client := range slices.Sorted(maps.Keys(of)) {
+	for _, client := range sorted.From(maps.Keys(of)) {
 		var taken lanes
 		for _, op := range of[client] {
 			call, end := d.times[op.Invoked], d.times[op.Returned]

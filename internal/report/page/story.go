@@ -1,10 +1,12 @@
 package page
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/guest/requests"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/steps"
@@ -35,7 +37,7 @@ func (p *run) addStory(r *scenarios.Result, events []sim.TraceEvent) {
 		p.slowest(events, told)
 	}
 	p.Story = slices.AppendSeq([]uint64{}, maps.Keys(told))
-	slices.Sort(p.Story)
+	sorted.Func(p.Story, cmp.Compare)
 }
 
 // addHandlers gives each line of a run of nodes what its step has done, and the state after it.

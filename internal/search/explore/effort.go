@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 	"math"
-	"slices"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/stats"
 )
 
@@ -46,8 +46,8 @@ func (e *Effort) add(r *Report) {
 		return
 	}
 	e.Runs, e.Seconds = append(e.Runs, r.Runs), append(e.Seconds, r.Wall().Seconds())
-	slices.Sort(e.Runs)
-	slices.Sort(e.Seconds)
+	sorted.Func(e.Runs, cmp.Compare)
+	sorted.Func(e.Seconds, cmp.Compare)
 }
 
 // Quartile returns a quartile, from 0 to 4, of the runs and of the seconds

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/store"
 )
@@ -61,7 +62,7 @@ func (r *Report) addPart(h *Hunt, p *Part) {
 		r.undecided = p.Undecided
 	}
 	r.Unknown = append(r.Unknown, p.Unknown...)
-	slices.Sort(r.Unknown)
+	sorted.Func(r.Unknown, cmp.Compare)
 	for _, f := range p.Failures {
 		f.AfterRuns = f.Seed - h.From + 1
 		at, _ := slices.BinarySearchFunc(r.Failures, f, func(a, b store.Failure) int { return cmp.Compare(a.AfterRuns, b.AfterRuns) })

@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/store"
@@ -139,7 +140,7 @@ func (s *Session) repeatUnrecorded(ctx context.Context, h Hunt) error {
 			s.Failures = slices.Insert(s.Failures, at, f)
 		}
 	}
-	s.Unknown = slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.Unknown, report.Unknown))))
+	s.Unknown = slices.Compact(sorted.From(slices.Values(slices.Concat(s.Unknown, report.Unknown))))
 	s.Undecided = cmp.Or(s.Undecided, report.undecided.Text)
 	return nil
 }
