@@ -94,5 +94,5 @@ func (w *World) States() []uint64 {
 	if w.coverage == nil {
 		return nil
 	}
-	return sorted.From(maps.Keys(w.coverage.seen))
+	return sorted.From(maps.Keys(w.coverage.seen)) //seedbed:allow they are sorted
 }

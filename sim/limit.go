@@ -57,7 +57,7 @@ func (t tallies) most() string {
 		times int
 	}
 	var entries []entry
-	for what, times := range t {
+	for what, times := range t { //seedbed:allow the entries are sorted below
 		entries = append(entries, entry{what, times})
 	}
 	sorted.Func(entries, func(a, b entry) int {
