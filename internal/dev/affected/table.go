@@ -71,7 +71,11 @@ func stepsOf(t *tree) []step {
 			"internal/guest", "internal/search/schedules", "internal/search/vet", "sim/machinetest", "sim/nativetest",
 			"simtest", "internal/dev/gotests",
 		}},
-		{name: "compatibility", files: []string{".ci/compatibility", frozen, "internal/dev/compatibility"}},
+		{name: "compatibility", files: []string{
+			".ci/compatibility", frozen, "internal/dev/compatibility",
+			"internal/pipeline/store", "internal/pipeline/replayer", "internal/search/schedules", "internal/teach/course",
+			"internal/teach/maelstrom",
+		}},
 		{name: "determinism", builds: []string{command}, files: []string{".ci/determinism", ".ci/scenarios", repros}},
 		{name: "rename", files: []string{"internal/dev/release", "scripts/rename-module", "internal/base/module"}},
 		{name: "platforms", tests: []string{"internal/report/explain", "sim/machinetest", overlay}, builds: []string{command},

@@ -144,9 +144,12 @@ func TestEachFrozenFileHasATest(t *testing.T) {
 	}
 }
 
-func TestFrozenFilesOpen(t *testing.T) { openAll(t, openers) }
+func TestFrozenFilesOpen(t *testing.T) {
+	openAll(t, openers, func(string) bool { return true })
+}
 
-func openAll(t *testing.T, openers []opener) {
+// openAll opens the frozen files of the commits that are wanted.
+func openAll(t *testing.T, openers []opener, wanted func(commit string) bool) {
 	files := frozenFiles(t)
 	for _, o := range openers {
 		pattern := o.pattern()
@@ -162,7 +165,11 @@ func openAll(t *testing.T, openers []opener) {
 			t.Errorf("no frozen file matches %s", o.files)
 		}
 		for _, path := range slices.Compact(paths) {
-			t.Run(strings.TrimPrefix(path, frozen+"/"), func(t *testing.T) { o.open(t, path) })
+			name := strings.TrimPrefix(path, frozen+"/")
+			commit, _, _ := strings.Cut(name, "/")
+			if wanted(commit) {
+				t.Run(name, func(t *testing.T) { o.open(t, path) })
+			}
 		}
 	}
 }

@@ -119,18 +119,18 @@ func replayPrograms(t *testing.T, dir string) {
 	// The go command that runs this test is the first in PATH. It must not download another one.
 	test.Env = append(os.Environ(), "GOTOOLCHAIN=local", "CGO_ENABLED=0")
 	events, _ := run(t, test, 1)
-	outputs := make(map[string]string) // of each test, with its subtests
+	printed := make(map[string]string) // by each test, with its subtests
 	for line := range strings.Lines(events) {
 		event := unmarshal[struct{ Test, Output string }](t, line)
 		name, _, _ := strings.Cut(event.Test, "/")
-		outputs[name] += event.Output
+		printed[name] += event.Output
 	}
 	for _, file := range saved {
 		name := testOf(file)
 		repro := reproOf(t, file)
-		contains(t, outputs[name], filepath.Base(file)+stillFails, repro.Violation.Kind)
+		contains(t, printed[name], filepath.Base(file)+stillFails, repro.Violation.Kind)
 		if name == mapOrder { // others use package web, which may make more requests than it did
-			contains(t, outputs[name], repro.Violation.Message, "trace hash "+repro.TraceHash.String())
+			contains(t, printed[name], repro.Violation.Message, "trace hash "+repro.TraceHash.String())
 		}
 	}
 }
