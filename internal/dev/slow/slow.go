@@ -6,7 +6,29 @@
 // "long || slow" instead, which go test ./... leaves out and .ci/run runs.
 package slow
 
-import "flag"
+import (
+	"flag"
+	"runtime/debug"
+	"slices"
+	"strings"
+)
+
+// Enabled reports whether the build has the tag "slow". It is no constant, because then the tag would make the go command
+// compile all tests that import this package again.
+var Enabled = hasTag("slow")
+
+func hasTag(tag string) bool {
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		panic("this binary does not say with which tags it was built")
+	}
+	for _, setting := range info.Settings {
+		if setting.Key == "-tags" {
+			return slices.Contains(strings.Split(setting.Value, ","), tag)
+		}
+	}
+	return false
+}
 
 // Or returns quick, or long if the build has the tag.
 func Or[T any](quick, long T) T {
