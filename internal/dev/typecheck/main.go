@@ -10,7 +10,6 @@ import (
 	"go/parser"
 	"go/token"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime/debug"
 	"strings"
@@ -39,18 +38,17 @@ func main() {
 // check prints the errors of a module, and returns the number of its packages.
 func check(platform, dir string) (int, error) {
 	system, architecture, _ := strings.Cut(platform, "/")
-	goRoot, err := exec.Command("go", "env", "GOROOT").Output()
+	dir, err := filepath.Abs(dir)
 	if err != nil {
-		return 0, fmt.Errorf("go env GOROOT: %w", err)
+		return 0, err
 	}
-	standardLibrary := filepath.Join(strings.TrimSpace(string(goRoot)), "src") + string(filepath.Separator)
 	loaded, err := packages.Load(&packages.Config{
 		Mode: packages.NeedName | packages.NeedImports | packages.NeedDeps | packages.NeedTypes |
 			packages.NeedTypesSizes | packages.NeedModule,
 		Dir: dir, Tests: true, Env: append(os.Environ(), "GOOS="+system, "GOARCH="+architecture, "CGO_ENABLED=0"),
 		ParseFile: func(files *token.FileSet, name string, source []byte) (*ast.File, error) {
 			file, err := parser.ParseFile(files, name, source, parser.SkipObjectResolution)
-			if err == nil && strings.HasPrefix(name, standardLibrary) {
+			if err == nil && !strings.HasPrefix(name, dir+string(filepath.Separator)) {
 				dropBodies(file)
 			}
 			return file, err
@@ -60,8 +58,8 @@ func check(platform, dir string) (int, error) {
 		return 0, err
 	}
 	packages.Visit(loaded, nil, func(p *packages.Package) {
-		// Without their bodies, the files of the standard library have unused imports.
-		if p.Module == nil && len(p.TypeErrors) > 0 {
+		// Without their bodies, the files of dependencies have unused imports.
+		if (p.Module == nil || !p.Module.Main) && len(p.TypeErrors) > 0 {
 			p.Errors = nil
 		}
 	})
