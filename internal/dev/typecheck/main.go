@@ -48,7 +48,9 @@ func check(platform, dir string) (int, error) {
 		Dir: dir, Tests: true, Env: append(os.Environ(), "GOOS="+system, "GOARCH="+architecture, "CGO_ENABLED=0"),
 		ParseFile: func(files *token.FileSet, name string, source []byte) (*ast.File, error) {
 			file, err := parser.ParseFile(files, name, source, parser.SkipObjectResolution)
-			if err == nil && !strings.HasPrefix(name, dir+string(filepath.Separator)) {
+			// The generated main files of tests are in the build cache, under other names.
+			ofDependency := strings.HasSuffix(name, ".go") && !strings.HasPrefix(name, dir+string(filepath.Separator))
+			if err == nil && ofDependency {
 				dropBodies(file)
 			}
 			return file, err

@@ -2,6 +2,7 @@ package main
 
 import (
 	"os"
+	"path/filepath"
 	"testing"
 	"testing/fstest"
 )
@@ -33,6 +34,23 @@ func TestUsesOfTheStandardLibraryAreChecked(t *testing.T) {
 	for platform, compiles := range map[string]bool{"darwin/arm64": true, "windows/amd64": false} {
 		if _, err := check(platform, dir); (err == nil) != compiles {
 			t.Errorf("%s: got %v, want success %t", platform, err, compiles)
+		}
+	}
+}
+
+func TestTestsAreCheckedAgainstTheSignaturesOfOtherModules(t *testing.T) {
+	for call, compiles := range map[string]bool{"library.F(1)": true, `library.F("one")`: false} {
+		dir := t.TempDir()
+		if err := os.CopyFS(dir, fstest.MapFS{
+			"library/go.mod": {Data: []byte("module library\n\ngo 1.26\n")},
+			"library/f.go":   {Data: []byte("package library\n\nimport \"os\"\n\nfunc F(code int) { os.Exit(code) }\n")},
+			"m/go.mod":       {Data: []byte("module m\n\ngo 1.26\nrequire library v0.0.0\nreplace library => ../library\n")},
+			"m/m_test.go":    {Data: []byte("package m\n\nimport (\"library\"; \"testing\")\n\nfunc TestF(*testing.T) { " + call + " }\n")},
+		}); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := check("linux/amd64", filepath.Join(dir, "m")); (err == nil) != compiles {
+			t.Errorf("%s: got %v, want success %t", call, err, compiles)
 		}
 	}
 }
