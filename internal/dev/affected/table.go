@@ -96,7 +96,7 @@ func stepsOf(t *tree) []step {
 		{name: "linux", files: []string{"internal/dev/linux", kernel, overlay, "network/tcp"}},
 		{name: "namespaces", files: []string{"fleet"}},
 		{name: "benchmarks", tests: []string{"."}, having: "func Benchmark", files: []string{"internal/dev/floors"}},
-		{name: "modules", tests: t.modules, builds: []string{tool}, files: []string{".ci/modules"}},
+		{name: "modules", tests: t.modules, builds: []string{"internal/dev/typecheck"}, files: []string{".ci/modules"}},
 		{name: "known", tests: []string{"integrations"}, builds: []string{tool}},
 		{name: "ext4", files: []string{kernel, "storage"}},
 		{name: "findings", files: []string{"integrations/stores"}},
