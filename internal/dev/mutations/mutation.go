@@ -120,8 +120,12 @@ func (t tests) firstFailure(ctx context.Context, root string) (*tests, error) {
 			defer os.RemoveAll(dir)
 		}
 	}
-	test := exec.CommandContext(ctx, "go", "test", "-tags=long", "-vet=off", "-count=1", "-failfast",
-		"-run="+t.run, "./"+t.dir)
+	command := []string{"test", "-vet=off"}
+	if t.dir == machines { // after go test, their binary would build itself a second time
+		command = []string{"tool", "simtest"}
+	}
+	arguments := append(command, "-tags=long", "-count=1", "-failfast", "-run="+t.run, "./"+t.dir)
+	test := exec.CommandContext(ctx, "go", arguments...)
 	test.Dir = root
 	test.Cancel = func() error { return test.Process.Signal(os.Interrupt) } // so that it waits for the tests
 	output, err := test.CombinedOutput()
