@@ -20,9 +20,12 @@ import (
 func strikesOf(t *testing.T, s *scenarios.Scenario, seeds uint64) (strikes faults.Plan) {
 	for seed := range seeds {
 		r := mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true})
+		drawn := make(map[string]bool)
+		for _, e := range r.Plan {
+			drawn[e.String()] = true
+		}
 		for _, e := range friend.Of(r).PlainPlan() {
-			drawn := slices.ContainsFunc(r.Plan, func(other faults.Entry) bool { return other.String() == e.String() })
-			if !drawn {
+			if !drawn[e.String()] {
 				strikes = append(strikes, e)
 			}
 		}

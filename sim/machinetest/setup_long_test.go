@@ -13,6 +13,7 @@ import (
 func TestEachFrontEndDiagnosesASetupAndSavesNothing(t *testing.T) {
 	binary := filepath.Join(t.TempDir(), "broken.test")
 	build := exec.CommandContext(t.Context(), "go", "run", "seedbed.example/cmd/simtest", "-c", "-o", binary, "./testdata/broken")
+	build.Env = append(build.Environ(), "CGO_ENABLED=0") // the build that other tests make too
 	if output, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v:\n%s", err, output)
 	}
