@@ -33,6 +33,11 @@ jobs:
           path: ${{ runner.temp }}/caches
           key: go-${{ hashFiles('.ci/Dockerfile') }}-${{ github.sha }}
           restore-keys: go-${{ hashFiles('.ci/Dockerfile') }}-
+      # The restored files belong to the runner, and .ci/containers can lend only those of root to its user.
+      - name: Give the caches to root
+        run: |
+          mkdir -p "$RUNNER_TEMP/caches"
+          sudo chown -R 0:0 "$RUNNER_TEMP/caches"
       - name: Build the image
         run: docker build --tag seedbed-ci .ci
       # The privileges are for the checks that use mounts, loop devices and network namespaces.
