@@ -7,7 +7,7 @@ on:
         type: string
         required: true
       cache:
-        description: Whether to keep Go's caches for the next run
+        description: Whether to keep Go's caches for later runs, which all start from the latest that were kept
         type: boolean
         default: false
 permissions:
@@ -29,6 +29,13 @@ jobs:
       # A cache can't be changed, so each commit saves its own, and starts from the latest one.
       - if: inputs.cache
         uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: ${{ runner.temp }}/caches
+          key: go-${{ hashFiles('.ci/Dockerfile') }}-${{ github.sha }}
+          restore-keys: go-${{ hashFiles('.ci/Dockerfile') }}-
+      # A repository has too little room for a cache of each slow step, so those only read that of .ci/run.
+      - if: ${{ !inputs.cache }}
+        uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: ${{ runner.temp }}/caches
           key: go-${{ hashFiles('.ci/Dockerfile') }}-${{ github.sha }}
