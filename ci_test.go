@@ -54,6 +54,7 @@ func TestStepsOfCIGoOnAfterAFailureAndCanBeContinued(t *testing.T) {
 		{"bash .ci/checks --list", 0, "", "broken\ngood:a/b\nkilled\n"},
 		{"bash .ci/checks brokn", 2, "", `no step "brokn"`},
 		{"bash .ci/checks broken good:a/b", 1, "a/b", "FAILED: broken\n"},
+		{"bash .ci/checks good:a/b", 0, "a/b", "\npassed: good:a/b\n"},
 		{"bash .ci/checks broken", 1, "", "== broken took "},
 		{"bash .ci/checks", 1, "a/b", "Not finished: killed\nFAILED: broken\n"},
 		{"bash .ci/checks --continue", 1, "", "FAILED: broken\n"},
