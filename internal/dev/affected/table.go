@@ -84,7 +84,9 @@ func stepsOf(t *tree) []step {
 			".ci/windows", ".gitattributes", "internal/command", "*/*/*/*_other.go", "internal/base/shell", "internal/base/filename",
 			"examples/raft", "examples/register",
 		}},
-		{name: "containers", files: []string{".ci/containers", "internal/guest/container", "internal/guest/releases", tool, "examples/logstore"}},
+		{name: "containers", files: []string{
+			".ci/containers", "README.md", "internal/guest/container", "internal/guest/releases", tool, "examples/logstore",
+		}},
 		{name: "manual", tests: []string{"internal/dev/outside", "examples"}, builds: []string{command, tool},
 			files: []string{"README.md", "docs", frozen, "internal/teach/maelstrom"}},
 		{name: "browser", tests: []string{"internal/dev/browser"}, builds: []string{command},

@@ -76,6 +76,7 @@ func TestCodeThatTheGateDoesNotRunSelectsItsStep(t *testing.T) {
 		"cli/testdata/long/compare.txt":   "sweeps",
 		"integrations/etcd/bench_test.go": "figures",
 		"docs/guides/protocol.md":         "manual",
+		"README.md":                       "containers",
 	} {
 		chosen := choose(tree, stepsOf(tree), []string{file})
 		selected := slices.ContainsFunc(chosen, func(c choice) bool { return c.step == want })
