@@ -10,11 +10,8 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"hash/crc32"
 	"os"
-	"os/exec"
 	"os/signal"
-	"path/filepath"
 	"slices"
 	"time"
 )
@@ -28,7 +25,7 @@ func main() {
 			os.Exit(2)
 		}
 	}
-	root, err := copyWorkTree()
+	tree, err := copyWorkTree()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "mutations:", err)
 		os.Exit(2)
@@ -40,7 +37,7 @@ func main() {
 			continue
 		}
 		began := time.Now()
-		killer, err := m.try(ctx, root, *rest)
+		killer, err := m.try(ctx, tree, *rest)
 		result := "killed by " + killer
 		if err != nil {
 			result, code = "FAIL: "+err.Error(), 1
@@ -51,25 +48,6 @@ func main() {
 		code = 1
 	}
 	stop()
-	os.RemoveAll(root)
+	os.RemoveAll(tree.dir)
 	os.Exit(code)
-}
-
-// copyWorkTree returns the directory of a copy of the files that git does not ignore. The go command's -overlay flag
-// would need no copy, but tests with machines use that flag themselves.
-func copyWorkTree() (string, error) {
-	here, err := os.Getwd()
-	if err != nil {
-		return "", err
-	}
-	// The path is the same each time, for the build cache.
-	dir := filepath.Join(os.TempDir(), fmt.Sprintf("seedbed-mutations-%08x", crc32.ChecksumIEEE([]byte(here))))
-	const script = `rm -rf "$0"; mkdir "$0"
-		git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$0"
-		git init --quiet "$0" # some tests ask git for the files`
-	output, err := exec.Command("bash", "-eo", "pipefail", "-c", script, dir).CombinedOutput()
-	if err != nil {
-		return "", fmt.Errorf("copying the work tree: %w\n%s", err, output)
-	}
-	return dir, nil
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -40,14 +39,14 @@ func (m mutation) apply(root string) (string, error) {
 
 // try returns the first test that fails with the mutation. It runs the expected tests and then, if rest is set, their
 // whole packages and all others.
-func (m mutation) try(ctx context.Context, root string, rest bool) (killer string, err error) {
+func (m mutation) try(ctx context.Context, tree workTree, rest bool) (killer string, err error) {
 	order := slices.Clone(m.expected)
 	var dirs []string
 	if rest {
 		for _, t := range m.expected {
 			dirs = append(dirs, t.dir)
 		}
-		others, err := testedPackages(ctx, root)
+		others, err := testedPackages(ctx, tree)
 		if err != nil {
 			return "", err
 		}
@@ -59,14 +58,14 @@ func (m mutation) try(ctx context.Context, root string, rest bool) (killer strin
 		}
 	}
 	for _, t := range order {
-		failed, err := m.test(ctx, root, t)
+		failed, err := m.test(ctx, tree, t)
 		if err != nil {
 			return "", err
 		}
 		if failed == nil {
 			continue
 		}
-		if again, err := failed.firstFailure(ctx, root); err != nil || again != nil {
+		if again, err := failed.firstFailure(ctx, tree); err != nil || again != nil {
 			return "", errors.Join(fmt.Errorf("%v does not pass without the mutation", failed), err)
 		}
 		return failed.String(), nil
@@ -74,29 +73,29 @@ func (m mutation) try(ctx context.Context, root string, rest bool) (killer strin
 	return "", errSurvived
 }
 
-// test runs tests while the file in the module at root is mutated, and returns their first failure.
-func (m mutation) test(ctx context.Context, root string, t tests) (*tests, error) {
-	file := filepath.Join(root, m.file)
+// test runs tests while the file is mutated, and returns their first failure.
+func (m mutation) test(ctx context.Context, tree workTree, t tests) (*tests, error) {
+	file := filepath.Join(tree.dir, m.file)
 	original, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err
 	}
-	mutated, err := m.apply(root)
+	mutated, err := m.apply(tree.dir)
 	if err != nil {
 		return nil, err
 	}
 	if err := os.WriteFile(file, []byte(mutated), 0o666); err != nil {
 		return nil, err
 	}
-	failed, err := t.firstFailure(ctx, root)
+	failed, err := t.firstFailure(ctx, tree)
 	return failed, errors.Join(err, os.WriteFile(file, original, 0o666))
 }
 
 // testedPackages returns the directories of the packages that have tests.
-func testedPackages(ctx context.Context, root string) (dirs []string, err error) {
+func testedPackages(ctx context.Context, tree workTree) (dirs []string, err error) {
 	const format = `{{if or .TestGoFiles .XTestGoFiles}}.{{slice .ImportPath (len .Module.Path)}}{{end}}`
-	list := exec.CommandContext(ctx, "go", "list", "-tags=long", "-f", format, "./...")
-	list.Dir, list.Stderr = root, os.Stderr
+	list := tree.goCommand(ctx, "list", "-tags=long", "-f", format, "./...")
+	list.Stderr = os.Stderr
 	output, err := list.Output()
 	for _, dir := range strings.Fields(string(output)) {
 		dirs = append(dirs, strings.TrimPrefix(dir, "./"))
@@ -112,10 +111,10 @@ var failedTest = regexp.MustCompile(`(?m)^--- FAIL: (\S+)`)
 
 // firstFailure runs the tests, and returns the one that has failed, or nil. If their process has crashed or timed
 // out, it returns all of them.
-func (t tests) firstFailure(ctx context.Context, root string) (*tests, error) {
+func (t tests) firstFailure(ctx context.Context, tree workTree) (*tests, error) {
 	// simtest and rapid save failures here, and would replay them in later runs.
 	for _, dir := range []string{"testdata", "testdata/seedbed", "testdata/rapid"} {
-		dir = filepath.Join(root, t.dir, dir)
+		dir = filepath.Join(tree.dir, t.dir, dir)
 		if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
 			defer os.RemoveAll(dir)
 		}
@@ -125,8 +124,7 @@ func (t tests) firstFailure(ctx context.Context, root string) (*tests, error) {
 		command = []string{"tool", "simtest"}
 	}
 	arguments := append(command, "-tags=long", "-count=1", "-failfast", "-run="+t.run, "./"+t.dir)
-	test := exec.CommandContext(ctx, "go", arguments...)
-	test.Dir = root
+	test := tree.goCommand(ctx, arguments...)
 	test.Cancel = func() error { return test.Process.Signal(os.Interrupt) } // so that it waits for the tests
 	output, err := test.CombinedOutput()
 	switch name := failedTest.FindSubmatch(output); {
