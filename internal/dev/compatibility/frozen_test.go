@@ -41,6 +41,7 @@ var buildingOpeners = []opener{
 	{`(programs)/(\w+_test\.go|server/main\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayPrograms},
 	{`(protocol)/(\w+_test\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayProtocol},
 	{`(zerodraws)/(\w+_test\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayZeroDraws},
+	{`(inputs)/(\w+_test\.go|runs\.txt|testdata/(fuzz|rapid|seedbed)/\w+/.*)`, replayInputs},
 }
 
 var openers = []opener{

@@ -147,3 +147,12 @@ func moduleWithTests(t *testing.T, dir string) string {
 	}
 	return module
 }
+
+// buildTests compiles the tests of a frozen directory with today's Seedbed, and returns the path of their program.
+func buildTests(t *testing.T, dir string) string {
+	program := filepath.Join(t.TempDir(), "frozen.test.exe")
+	build := exec.CommandContext(t.Context(), "go", "test", "-c", "-vet=off", "-o", program)
+	build.Dir = moduleWithTests(t, dir)
+	run(t, build, 0)
+	return program
+}

@@ -40,11 +40,7 @@ func openAndReplayList(t *testing.T, file string) {
 // replayProtocol runs a user's tests of nodes that draw random timeouts and IDs. Their bugs are real: they need a fault,
 // and no particular random numbers. Each saved failure must show its violation without a new search.
 func replayProtocol(t *testing.T, dir string) {
-	program := filepath.Join(t.TempDir(), "protocol.test.exe")
-	build := exec.CommandContext(t.Context(), "go", "test", "-c", "-vet=off", "-o", program)
-	build.Dir = moduleWithTests(t, dir)
-	run(t, build, 0)
-
+	program := buildTests(t, dir)
 	for _, file := range savedFailures(t, dir) {
 		name := filepath.Base(file)
 		t.Run(name, func(t *testing.T) {
