@@ -33,6 +33,7 @@ func (r *run) evidence() evidence.Evidence {
 		all.Omit("the answers of the store, because the Setup has no Check")
 	}
 	all.ShortSpan = r.shortSpan()
+	r.countUses(&all)
 	if r.world.HasMachines() {
 		for _, kind := range friend.Of(r.injector).Occurred() {
 			all.AddItem(evidence.Item{What: evidence.Faults(kind), Count: 1})

@@ -10,8 +10,9 @@ import (
 type operator struct {
 	queue     []order // the first is in progress if busy is set
 	busy      bool
-	acted     bool // an action has begun
-	dismissed bool // the faults have ended, so no further one begins
+	acted     bool     // an action has begun
+	completed []string // the names of the actions that have ended
+	dismissed bool     // the faults have ended, so no further one begins
 }
 
 // An order is an entry of the plan whose time has come.
@@ -48,18 +49,16 @@ func (r *run) order(action string, began func()) {
 func (r *run) operate(p *sim.Process, action string) {
 	w, o := friend.Of(r.world), &r.operator
 	due := func() bool { return len(o.queue) > 0 && o.queue[0].action == action }
-	done := false
 	for {
 		w.Await(p, "a pause between actions", func() bool { return o.dismissed || due() })
 		if o.dismissed {
-			w.Sometimes("the operator completes “"+action+"”", done)
 			return
 		}
 		o.busy, o.acted = true, true
 		o.queue[0].began()
 		r.setup.Actions[action](p)
 		p.Log("has completed the action")
-		done = true
+		o.completed = append(o.completed, action)
 		o.busy = false
 		o.queue = o.queue[1:]
 		w.Notify()

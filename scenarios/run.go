@@ -135,6 +135,7 @@ func (r *run) prepare(result *Result) error {
 		r.servers = r.servers[:r.setup.faulty]
 	}
 	r.wantsFaults = r.setup.Faults != "calm" // before a parameter, which may be set for all tests at once, replaces it
+	r.stated = statedProfile{id: r.setup.Faults, replaced: config.Parameters["faults"] != "", swept: config.Sweep > 0}
 	r.ownSpan = min(cmp.Or(r.setup.Span, defaultSpan), sim.MaxTime)
 	result.ownSizes = r.setup.sizes()
 	err := r.setup.applyParameters(result.Values, config.defaultProfile())
@@ -280,6 +281,7 @@ type run struct {
 
 	steps   *steplist.List // see [Config.Steps]
 	ownSpan time.Duration  // of the setup, before a parameter has replaced it
+	stated  statedProfile
 
 	overridden     *choice.Overridden     // the part of source that has the overrides; nil if there is none
 	possibleFaults []string               // the kinds that the profile might have drawn

@@ -42,7 +42,9 @@ func (w *World) HasOffered(alternative string) bool {
 // [Env.Buggify].
 func (a *actor) Buggify(alternative string) bool {
 	a.enter()
-	return a.buggify(alternative)
+	taken := a.buggify(alternative)
+	a.world.examined.noteAlternative(alternative, taken)
+	return taken
 }
 
 func (a *actor) buggify(alternative string) bool {

@@ -31,6 +31,25 @@ type examination struct {
 	assertions               uint64 // apart from the items, since there may be one for each event
 	answered                 bool   // a server has sent something to a client
 	firstFault, firstRestart mark
+	asked                    []askedAlternative // apart from the items too
+}
+
+// An askedAlternative is a name that nodes have passed to [Env.Buggify].
+type askedAlternative struct {
+	name  string
+	taken bool // the answer was true at least once
+}
+
+// noteAlternative is called with each answer of [Env.Buggify].
+func (x *examination) noteAlternative(name string, taken bool) {
+	for i := range x.asked {
+		known := &x.asked[i]
+		if known.name == name {
+			known.taken = known.taken || taken
+			return
+		}
+	}
+	x.asked = append(x.asked, askedAlternative{name, taken})
 }
 
 // noteAnswer is called for each message from a server to a client. A kernel answers even if nobody listens, so of TCP
@@ -126,6 +145,9 @@ func (w friendWorld) Evidence() evidence.Evidence {
 			answered.Count = 1
 		}
 		all.AddItem(answered)
+	}
+	for _, alternative := range x.asked {
+		all.CountUse(evidence.EnvBuggify, alternative.name, alternative.taken)
 	}
 	w.addDamagedWrites(&all)
 	w.addSlowdowns(&all)

@@ -1,11 +1,19 @@
 package sim
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Interleave makes servers that have been busy or paused handle the waiting messages of different senders in any
 // order, and up to d apart, as a server does that has a connection with each. The messages of one sender keep
 // their order. By default they are handled at once, in the order in which they have arrived.
 func (w *World) Interleave(d time.Duration) { w.interleave = d }
+
+// Interleaved reports whether a server has had to choose among the messages of several senders.
+func (w friendWorld) Interleaved() bool {
+	return slices.ContainsFunc(w.actors[1:], func(a *actor) bool { return a.order != nil })
+}
 
 // ahead is how many waiting events can overtake those before them.
 const ahead = 64

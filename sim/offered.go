@@ -60,5 +60,10 @@ func (w friendWorld) EventOfOffer(key choice.Key) uint64 {
 	return 0
 }
 
+// TookOffer reports whether a fault that the code on a machine offers has been injected.
+func (w friendWorld) TookOffer(name string) bool {
+	return w.machineOffered && w.examined.Count(evidence.Offered(name)) > 0
+}
+
 // MachineHasOffered reports whether the code on a machine has offered a fault.
 func (w friendWorld) MachineHasOffered() bool { return w.machineOffered }

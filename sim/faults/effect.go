@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/envelope"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 )
@@ -88,6 +89,48 @@ func (in friendInjector) Occurred() (kinds []string) {
 	return kinds
 }
 
+// StruckAt reports whether a fault has had an effect that was aimed at a message of one of some types, or at one of some
+// points.
+func (in friendInjector) StruckAt(kinds, points []string) bool {
+	for i, e := range in.given {
+		if aimsAt(e.Fault, kinds, points) && in.matched(e.Fault, &in.effects[i]) {
+			return true
+		}
+	}
+	if in.reactor == nil {
+		return false
+	}
+	for i := range in.reactor.strikes {
+		s := &in.reactor.strikes[i]
+		if s.place.aimsAt(kinds, points) || aimsAt(s.Fault, kinds, points) {
+			return true
+		}
+	}
+	return false
+}
+
+// aimsAt reports whether a fault, which may be nil, names one of some types of message or points.
+func aimsAt(fault Fault, kinds, points []string) bool {
+	switch f := fault.(type) {
+	case Point:
+		return slices.Contains(kinds, f.Sends) || slices.Contains(points, f.Passes)
+	case Place:
+		return f.aimsAt(kinds, points)
+	}
+	selected, _, _ := selection(fault)
+	return slices.ContainsFunc(selected, func(kind string) bool { return slices.Contains(kinds, kind) })
+}
+
+func (f *Place) aimsAt(kinds, points []string) bool {
+	switch f.Operation {
+	case "message", "incoming":
+		return slices.ContainsFunc(kinds, envelope.ParseKind(f.In).Is)
+	case "point":
+		return slices.Contains(points, f.In)
+	}
+	return false
+}
+
 func (in *Injector) matched(f Fault, e *effect) bool {
 	if !e.begun || e.waits {
 		return false
@@ -121,10 +164,8 @@ func (in *Injector) watch(entry int, heal func()) func() {
 	}
 }
 
-// selected returns how many messages of the types that a fault selects have been sent, if it is a fault of messages.
-func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
-	var kinds []string
-	var from []int
+// selection returns the types and the senders that a fault selects, if it is a fault of messages. None stands for all.
+func selection(f Fault) (kinds []string, from []int, selects bool) {
 	switch f := f.(type) {
 	case Mute:
 		kinds, from = f.Kinds, []int{int(f.Node)}
@@ -139,6 +180,15 @@ func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 	case Delay:
 		kinds = f.Kinds
 	default:
+		return nil, nil, false
+	}
+	return kinds, from, true
+}
+
+// selected returns how many messages of the types that a fault selects have been sent, if it is a fault of messages.
+func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
+	kinds, from, selects := selection(f)
+	if !selects {
 		return 0, false
 	}
 	if len(kinds) == 0 {

@@ -72,7 +72,7 @@ func runWithCrash(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
 func mustEnd(t *testing.T, r *scenarios.Result, kind string, texts ...string) {
 	t.Helper()
 	examined := friend.Of(r).Evidence()
-	got := fmt.Sprint(r.Violations, r.Reason, examined.Summary())
+	got := fmt.Sprint(r.Violations, r.Reason, examined.Summary(), examined.Unused())
 	if kindOf(r) != kind {
 		t.Errorf("got %s, want %s: %s", kindOf(r), kind, got)
 	}

@@ -163,7 +163,7 @@ func TestMostRunsRest(t *testing.T) {
 
 func TestFailureThatNeedsSkippedTimeIsNone(t *testing.T) {
 	keepsLease := func(p *poller) { p.world.Always("the lease is renewed", p.world.Now()-p.lastPoll < 10*time.Second) }
-	mustEnd(t, mustRun(t, pollerService(web.Service{}, keepsLease, nil), resting()), "holds", "0 runs were checked after a rest")
+	mustEnd(t, mustRun(t, pollerService(web.Service{}, keepsLease, nil), resting()), "holds", string(evidence.SetupRest))
 	mustEnd(t, mustRun(t, pollerService(web.Service{}, keepsLease, nil), thorough()), "holds", "1 run was checked after a rest")
 
 	// Nor does it hide a real one that comes later.

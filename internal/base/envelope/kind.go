@@ -20,6 +20,12 @@ func (k Kind) String() string {
 	return k.Type + "(" + k.Inner + ")"
 }
 
+// ParseKind is the inverse of [Kind.String].
+func ParseKind(name string) Kind {
+	outer, inner, _ := strings.Cut(name, "(")
+	return Kind{Type: outer, Inner: strings.TrimSuffix(inner, ")")}
+}
+
 // Is reports whether a name in a fault selects the kind. "Packet", "Vote" and "Packet(Vote)" all select Packet(Vote), and so does
 // either part of an inner kind with a dot.
 func (k Kind) Is(name string) bool {

@@ -282,10 +282,10 @@ func (e *Evidence) Summary() string {
 		switch {
 		case item.What == DamagedWrites && item.Count == 0:
 			damaged = append(damaged, "no run damaged a write, so torn records were not tested")
+		case item.Count == 0, item.What == Answered, item.What == MayEnd, item.countsUses(): // which are only for the judge
 		case item.What == DamagedWrites, strings.HasPrefix(item.What, rested): // which are no checks
 			damaged = append(damaged, item.String())
 		case item.countsFaults(): // see FaultSummary
-		case item.Count == 0, item.What == Answered, item.What == MayEnd: // which are only for the judge
 		case item.Excused():
 			excused = append(excused, item.String())
 		default:

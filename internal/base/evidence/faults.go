@@ -29,8 +29,10 @@ func Offered(name string) string { return offered + strconv.Quote(name) }
 // Rested returns that for runs which have gone on for so long after their clients had finished.
 func Rested(length time.Duration) string { return rested + length.String() }
 
-// IsTreatment reports whether the item is one of those.
-func (i Item) IsTreatment() bool { return i.countsFaults() || strings.HasPrefix(i.What, rested) }
+// IsTreatment reports whether the item is one of those, or counts the uses of a [Request].
+func (i Item) IsTreatment() bool {
+	return i.countsFaults() || i.countsUses() || strings.HasPrefix(i.What, rested)
+}
 
 func (i Item) countsFaults() bool {
 	return strings.HasPrefix(i.What, ofKind) || strings.HasPrefix(i.What, offered)

@@ -128,7 +128,7 @@ func (b *Basis) omissionHint() string {
 
 // FactsOf returns the facts of a single run that holds.
 func FactsOf(r *scenarios.Result) *Facts {
-	return &Facts{Runs: 1, Basis: basisOf(r), Plan: r.Config.Plan}
+	return &Facts{Runs: 1, Basis: basisOf(r), Plan: r.Config.Plan, General: friend.Of(r).General()}
 }
 
 // Alone gives a run that holds the verdict of a hunt with only this run. It is for a run that a user has asked for.

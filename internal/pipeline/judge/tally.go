@@ -56,13 +56,14 @@ func (b *Basis) Add(other *Basis) {
 }
 
 func basisOf(r *scenarios.Result) Basis {
+	run := friend.Of(r)
 	var faultsEnd time.Duration
 	if len(r.Plan) > 0 {
-		faultsEnd = friend.Of(r).Span()
+		faultsEnd = run.Span()
 	}
 	b := countOperations(r.World.History(), faultsEnd)
 	b.Matches = matchesOf(r)
-	b.Evidence = friend.Of(r).Evidence()
+	b.Evidence = run.Evidence()
 	return b
 }
 

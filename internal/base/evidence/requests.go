@@ -1,0 +1,62 @@
+package evidence
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// A Request is something that a test asks of its runs, and that a run may do without. Each run has an item for it, which
+// counts 1 if the run has used it, and otherwise 0. So a sum of 0 says that it was not tested, whatever has made the runs.
+type Request struct {
+	Field Field
+	Name  string // of one element of the field, quoted; "" if the field counts as a whole
+}
+
+// A Field is the part of a test that makes a [Request]. Saved hunts have these words.
+type Field string
+
+// The fields.
+const (
+	SetupActions    Field = "Setup.Actions"
+	SetupCore       Field = "Setup.Core"
+	SetupFaults     Field = "Setup.Faults"
+	SetupInterleave Field = "Setup.Interleave"
+	SetupKinds      Field = "Setup.Kinds"
+	SetupPoints     Field = "Setup.Points"
+	SetupRest       Field = "Setup.Rest"
+	SetupRestDown   Field = "Setup.RestDown"
+	SetupWith       Field = "Setup.With"
+
+	// EnvBuggify has the alternatives that nodes have asked about, and those of Setup.Alternatives.
+	EnvBuggify Field = "Env.Buggify"
+)
+
+const requested = "runs had the requested "
+
+// CountUse adds the item of one run for a field, or for its element with a name.
+func (e *Evidence) CountUse(field Field, name string, used bool) {
+	item := Item{What: requested + string(field)}
+	if name != "" {
+		item.What += " " + strconv.Quote(name)
+	}
+	if used {
+		item.Count = 1
+	}
+	e.AddItem(item)
+}
+
+func (i Item) countsUses() bool { return strings.HasPrefix(i.What, requested) }
+
+// Unused returns the requests that no run has used, sorted by their fields and names.
+func (e *Evidence) Unused() []Request {
+	var unused []Request
+	for _, item := range slices.Backward(e.Items) {
+		request, ok := strings.CutPrefix(item.What, requested)
+		if ok && item.Count == 0 {
+			field, name, _ := strings.Cut(request, " ")
+			unused = append(unused, Request{Field(field), name})
+		}
+	}
+	return unused
+}
