@@ -147,6 +147,8 @@ type trial struct {
 	span    time.Duration // the length of the fault phase
 	effects []effect      // of the actions
 	invalid error         // an action does not fit the world
+
+	skipsReady bool // the Setup has a Ready, which the run does without
 }
 
 // try runs an experiment.
@@ -177,6 +179,7 @@ func try(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (*tria
 
 // prepare schedules the script and the actions in a world that has been built.
 func (t *trial) prepare(w *sim.World, values scenarios.Values, setup *scenarios.Setup) {
+	t.skipsReady = setup.Ready != nil
 	setup.Ready = nil // a person decides when faults and requests come, at times of the run
 	if t.span = setup.Span; values["span"] != "" {
 		t.span = values.Duration("span")

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/models"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -19,6 +20,8 @@ type stage struct {
 	// Outcome is "holds", "broken", "unknown", or "other" if the run violates something that the claim is not about.
 	Outcome string `json:"outcome"`
 	Why     string `json:"why"` // in general, what the bug or the setting does; or why the outcome is unknown
+
+	NotTested []string `json:"notTested,omitempty"` // what the Setup requests, and a run that holds has not used
 
 	Variant  string   `json:"variant"` // "" if the experiment is none of those of the start
 	Hint     string   `json:"hint"`
@@ -64,7 +67,7 @@ func (t *trial) stage() *stage {
 	case t.Verdict == checkers.Unknown:
 		s.Outcome, s.Why = "unknown", t.Reason
 	case t.Verdict == checkers.Holds:
-		s.Outcome = "holds"
+		s.Outcome, s.NotTested = "holds", t.notTested()
 	case slices.ContainsFunc(t.Violations, claim.isBrokenBy):
 		s.Outcome, s.Why = "broken", why
 	default:
@@ -85,6 +88,16 @@ func (t *trial) stage() *stage {
 		s.Deeds = append(s.Deeds, t.deed(i))
 	}
 	return s
+}
+
+// notTested returns what the Setup requests, and the run has not used.
+func (t *trial) notTested() []string {
+	facts := judge.FactsOf(t.Result)
+	lines := facts.Unused()
+	if t.skipsReady && !facts.General {
+		lines = append(lines, "Setup.Ready, since faults and requests come at the times that you choose")
+	}
+	return lines
 }
 
 // checksOtherwise reports whether the run has a setting with which the checks may no longer test the claim. The

@@ -17,6 +17,7 @@ import (
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
@@ -59,6 +60,8 @@ type answer struct {
 	Page  json.RawMessage `json:"page,omitempty"`
 	Deeds []deed          `json:"deeds"` // one for each edit
 	Saved string          `json:"saved,omitempty"`
+
+	NotTested []string `json:"notTested,omitempty"` // what the Setup requests, and a run that holds has not used
 
 	Faults   []fault  `json:"faults"`   // that can be removed
 	Messages []uint64 `json:"messages"` // the sendings of those that can be delivered and dropped
@@ -108,6 +111,9 @@ func (s *Session) answer(ctx context.Context, text []byte) (*answer, error) {
 	a := &answer{Page: data, Deeds: []deed{}, Faults: faultsOf(run, neighbors), Messages: []uint64{}}
 	for _, v := range s.runs[1:] {
 		a.Deeds = append(a.Deeds, v.deed)
+	}
+	if run.Verdict == checkers.Holds {
+		a.NotTested = judge.FactsOf(run).Unused()
 	}
 	if run.Config.Steps != nil {
 		w := friend.Of(run.World)

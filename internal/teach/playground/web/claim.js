@@ -37,6 +37,7 @@ export function mountClaim(bench) {
         html('span', { id: 'verdict', class: `badge ${tone}` }, icon(sign), verdict)),
       (failed || !marked) && html('p', { id: 'below', class: failed ? 'wrong' : hinted === key ? '' : 'muted' }, below),
       marked,
+      stage.notTested && html('p', { id: 'not-tested', class: 'muted' }, `Not tested: ${stage.notTested.join('; ')}.`),
       failed && stage.why && html('p', { id: 'why' }, html('strong', {}, 'Why: '), stage.why))
     const focused = offers.contains(document.activeElement) && document.activeElement?.id
     const hint = () => {

@@ -10,6 +10,7 @@
  * @property {import('../../../report/page/web/run.js').Data} page
  * @property {{text: string, missed?: string, event?: number}[]} deeds
  * @property {string} [saved]
+ * @property {string[]} [notTested]
  * @property {{text: string, event: number}[]} faults
  * @property {number[]} messages
  * @property {boolean} listed

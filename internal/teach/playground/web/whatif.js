@@ -118,6 +118,7 @@ function drawChanges() {
   const isShown = viewer.run.data === now.page
   fill(viewer.slots.side, isShown && [
     drawList('faults', 'Faults', now.faults.map(drawFault)), drawList('deeds', 'Your changes', now.deeds.map(drawDeed)),
+    drawList('not-tested', 'Not tested', (now.notTested ?? []).map(text => html('li', {}, html('span', { class: 'change' }, text)))),
   ])
   for (const list of viewer.slots.side.querySelectorAll('#deeds')) list.scrollTop = list.scrollHeight
   fill(offers, edits.length > 0 && [
