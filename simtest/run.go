@@ -154,7 +154,6 @@ type property struct {
 	keeper      triage.Keeper  // of the hunt
 	realCode    atomic.Bool    // the world has machines or programs
 	noClients   atomic.Bool    // the setup had no workload
-	ownFaults   atomic.Bool    // it named a profile
 }
 
 func newProperty(t testing.TB, world World) *property {
@@ -171,7 +170,6 @@ func (p *property) setWorld(world World) {
 		}
 		p.noClients.Store(setup.Workload.Store == nil && setup.Workload.Client == nil) //seedbed:allow only for a note
 		p.realCode.Store(w.HasMachines())                                              //seedbed:allow only for a note
-		p.ownFaults.Store(setup.Faults != "")                                          //seedbed:allow only for a note
 		return setup
 	})
 }

@@ -36,7 +36,6 @@ func (p *property) printHunt(t *testing.T, r *explore.Report, mismatch *explore.
 	default:
 		p.summary.Verdict = fmt.Sprintf("The verdict on %s is unknown.", prose.Count(r.Runs, "run"))
 	}
-	p.noteReplacedFaults(t)
 	for _, note := range r.Notes {
 		p.note(t, note)
 	}
@@ -93,20 +92,6 @@ func (p *property) noteShortfall(r *explore.Report, late bool) {
 			prose.Count(r.Runs, "run"), lengthVariable, length))
 	case lacksRuns && length > 0 && r.Wall() >= length:
 		r.Notes = append(r.Notes, fmt.Sprintf("%s, because of %s=%v", runs, lengthVariable, length))
-	}
-}
-
-// noteReplacedFaults says if the strategy and another setting have both asked for faults, and which has got its way.
-func (p *property) noteReplacedFaults(t testing.TB) {
-	t.Helper()
-	s := &p.settings
-	given := s.config.Plan != nil || s.config.Parameters["faults"] != ""
-	drawsProfiles := namesProfile(s.strategy) || s.strategy == "any"
-	switch {
-	case namesProfile(s.strategy) && given:
-		p.note(t, fmt.Sprintf("the strategy %s has no effect, because %s chooses the faults", s.strategy, s.setBy("faults")))
-	case drawsProfiles && !given && p.ownFaults.Load():
-		p.note(t, fmt.Sprintf("the strategy %s chooses the faults in place of Setup.Faults", s.strategy))
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -49,12 +50,30 @@ type Outcome struct {
 	// OwnSizes says which of these the Setup has set by itself.
 	OwnSizes struct{ Clients, Operations, Span bool }
 
+	// Terms are for a strategy that makes plans or answers by itself. Only a run that was given a plan has them.
+	Terms *Terms `json:",omitempty"`
+
 	Test   TestState // after the run, in the process that has made it
 	blamed bool      // this run has caused that state
 
 	Took time.Duration `json:"-"` // real time, in this process
 
 	result *scenarios.Result // with its world, which is large; only of failures that the caller will need
+}
+
+// Terms say which faults the Setup of a run allows, and what it requests.
+type Terms struct {
+	Shape   faults.Shape
+	Profile string
+
+	// Answers make a run use the requests that a single choice decides, such as the rest.
+	Answers []choice.Override
+}
+
+// Allowance returns what the Setup allows.
+func (t *Terms) Allowance() faults.Allowance {
+	profile, _ := faults.FindProfile(t.Profile)
+	return profile.Allowance(t.Shape)
 }
 
 // FailedTwice reports whether the run of a hunt has failed twice, so that [Outcome.Result] can be shrunk as it is.
@@ -73,24 +92,28 @@ func (o *Outcome) Result() *scenarios.Result {
 }
 
 func outcomeOf(r *scenarios.Result, trial bool) *Outcome {
+	run := friend.Of(r)
 	o := &Outcome{
-		Verdict: r.Verdict, Reason: friend.Of(r).WhyUnknown(), Violations: r.Violations,
+		Verdict: r.Verdict, Reason: run.WhyUnknown(), Violations: r.Violations,
 		Values: r.Values, Plan: r.Plan, Nodes: r.Servers, Operations: r.Operations, Counts: r.Counts, Hash: r.Hash,
 	}
 	if len(r.Violations) > 0 {
 		o.Excess = r.Violations[0].Excess
-		o.Unfair = !friend.Of(r).Allowance().Expects(r.Plan)
+		o.Unfair = !run.Allowance().Expects(r.Plan)
 	}
 	if !trial { // a trial can be so short that the tally would be a large part of its cost
 		o.Tally = judge.TallyOf(r)
-		o.Excuse = friend.Of(r).Excuse()
+		o.Excuse = run.Excuse()
 		o.States = r.World.States()
 		o.Places = r.Places
-		o.OwnSizes = friend.Of(r).OwnSizes()
+		o.OwnSizes = run.OwnSizes()
 		o.Unreached = unreached(r)
 		o.Unstarted = diagnosis.Suspect(r)
 		o.Lacking = diagnosis.MayExplain(r)
 		o.Hurried = friend.Of(r.World).Hurried()
+		if r.Config.Plan != nil {
+			o.Terms = new(Terms(run.Terms()))
+		}
 	}
 	return o
 }

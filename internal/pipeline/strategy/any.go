@@ -1,11 +1,13 @@
 package strategy
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -36,7 +38,11 @@ func (a anyInput) draw(config scenarios.Config) scenarios.Config {
 		if p.Default == "" && p.OneOf == nil {
 			continue // a Setup decides this size, and nothing says which others its world can bear
 		}
-		config = withDefault(a.hunt.Scenario, config, p.ID, anyValue(p, config.Seed))
+		value := anyValue(p, config.Seed)
+		if p.ID == "faults" && !friend.Of(a.hunt.Scenario).General() {
+			value = cmp.Or(withoutRequests[value], value)
+		}
+		config = withDefault(a.hunt.Scenario, config, p.ID, value)
 	}
 	d := choice.NewStream(choice.Seed(config.Seed), "any input", "plan")
 	if _, set := a.hunt.Config.Parameters["faults"]; set || config.Plan != nil || d.N(2) == 0 {
@@ -47,6 +53,11 @@ func (a anyInput) draw(config scenarios.Config) scenarios.Config {
 	}
 	return config
 }
+
+// withoutRequests has a substitute for each profile that draws kinds of fault as if Setup.With had them, such as write
+// errors for nodes. Only a test can say that its system survives those. The substitutes draw them if it does. Without a
+// database, the profile of that name stands for "connection".
+var withoutRequests = map[string]string{"recovery": "disk", "connection": "network", "database": "chaos"}
 
 // anyValue draws a value of a parameter. Values that make a run larger are at most eight
 // times the default, so that most runs are short.

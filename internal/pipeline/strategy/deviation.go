@@ -39,8 +39,8 @@ func deviations(choices []choice.Decision, domains []string, servers int) iter.S
 		var last choice.Key
 		for i, d := range choices {
 			about, network := runspec.ParseFlow(d.Key)
-			if d.Domain == "core" {
-				crashes = false // this choice ends the fault phase
+			if d.Domain == "core" || d.Domain == "rest" {
+				crashes = false // these choices follow the fault phase
 			}
 			if network && (d.Subject != last.Subject || d.Index != last.Index) { // first choice about this message
 				last = d.Key

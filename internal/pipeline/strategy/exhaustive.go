@@ -35,12 +35,12 @@ const defaultDeviations = 2
 // maxCandidates limits the memory for candidates: each takes about 200 bytes.
 const maxCandidates = 2_000_000
 
-// benignPlan makes the simulation ask the choices of [DefaultDomains]. It has no
+// benignFaults make the simulation ask the choices of the network in [DefaultDomains]. They have no
 // effect while all answers are benign.
-var benignPlan = faults.Plan{
-	{Fault: faults.Loss{Rate: 50 * choice.Percent}},
-	{Fault: faults.Duplicate{Rate: 50 * choice.Percent}},
-	{Fault: faults.Delay{Rate: 50 * choice.Percent, By: faults.Duration(200 * time.Millisecond)}},
+var benignFaults = []faults.Fault{
+	faults.Loss{Rate: 50 * choice.Percent},
+	faults.Duplicate{Rate: 50 * choice.Percent},
+	faults.Delay{Rate: 50 * choice.Percent, By: faults.Duration(200 * time.Millisecond)},
 }
 
 // exhaustive makes every run that deviates from the benign run in at most depth
@@ -66,7 +66,12 @@ type exhaustive struct {
 	reduced        []string // the parameters that the search has chosen, as NAME=VALUE
 	depth          int
 	domains        []string
+	ownDomains     bool // the hunt has named them, which overrules the profile as a parameter does
 	skipDuplicates bool
+
+	shape        faults.Shape // of the world; known when the search has started
+	mayCrash     bool         // the Setup allows crashes after messages
+	unfitProfile string       // the profile, if it has none of the faults that the search varies
 
 	started  bool        // base is the benign run
 	level    []candidate // current runs, all with the same number of deviations
@@ -79,6 +84,7 @@ type exhaustive struct {
 	complete int  // all runs with at most this number of deviations have been made
 
 	duplicates uint64
+	asked      bool              // the benign run has a deviation, even if the Setup allows none
 	found      map[string]uint64 // number of deviations from the benign run, by domain
 }
 
@@ -99,7 +105,8 @@ func newExhaustive(h *Options) (Search, error) {
 	if x.depth == 0 {
 		x.depth = defaultDeviations
 	}
-	if x.domains == nil {
+	x.ownDomains = h.Domains != nil
+	if !x.ownDomains {
 		x.domains = DefaultDomains
 	}
 	x.skipDuplicates = !slices.ContainsFunc(x.domains, func(d string) bool { return d != CrashDomain && !runspec.IsNetwork(d) })
@@ -125,10 +132,10 @@ func (x *exhaustive) Generation() iter.Seq[scenarios.Config] {
 	}
 }
 
-// first returns the run of the first seed, without faults.
+// first returns the run of the first seed, with no faults but those of a given plan.
 func (x *exhaustive) first() scenarios.Config {
 	config := x.base
-	config.Plan = faults.Plan{}
+	config.Plan = append(faults.Plan{}, config.Plan...) // never nil: that would draw a plan
 	config.Decisions = choice.Record(nil)
 	return config
 }
@@ -136,12 +143,9 @@ func (x *exhaustive) first() scenarios.Config {
 // config returns the run of a candidate.
 func (x *exhaustive) config(c candidate) scenarios.Config {
 	config := x.base
-	config.LimitPlan = true // more servers may crash than may be down at the same time
-	config.Overrides, config.Plan = slices.Clone(x.base.Overrides), slices.Clone(x.base.Plan)
+	config.Overrides, config.Plan = slices.Clone(x.base.Overrides), x.planWith(c.deviations)
 	for _, d := range c.deviations {
-		if d.crash != nil {
-			config.Plan = append(config.Plan, faults.Entry{Fault: *d.crash})
-		} else {
+		if d.crash == nil {
 			config.Overrides = append(config.Overrides, d.answer)
 		}
 	}
@@ -149,6 +153,18 @@ func (x *exhaustive) config(c candidate) scenarios.Config {
 		config.Decisions = choice.Record(nil)
 	}
 	return config
+}
+
+// planWith returns the plan of the benign run with the crashes among some deviations.
+func (x *exhaustive) planWith(deviations []deviation) faults.Plan {
+	plan := append(faults.Plan{}, x.base.Plan...)
+	for _, d := range deviations {
+		if d.crash != nil {
+			plan = append(plan, faults.Entry{Fault: *d.crash})
+		}
+	}
+	plan.Sort()
+	return plan
 }
 
 func (x *exhaustive) Learn(o *executor.Outcome) {
@@ -182,10 +198,46 @@ func (x *exhaustive) setBenign(o *executor.Outcome) {
 			x.base.Overrides = append(x.base.Overrides, drawn)
 		}
 	}
-	if x.base.Plan == nil {
-		x.base.Plan = benignPlan
+	if o.Terms == nil { // the run has not ended, and neither would the others
+		return
 	}
+	x.base.Overrides = slices.Concat(o.Terms.Answers, x.base.Overrides)
+	x.chooseFaults(o.Terms)
 	x.next = []candidate{{last: -1}}
+}
+
+// chooseFaults restricts the search to the faults that the Setup allows. A given plan stays as it is.
+func (x *exhaustive) chooseFaults(terms *executor.Terms) {
+	x.shape = terms.Shape
+	allowed := terms.Allowance()
+
+	// These are the kinds of the profile in any cluster. What this Setup excludes is left out by the allowance.
+	profile, _ := faults.FindProfile(terms.Profile)
+	kinds := profile.Kinds(faults.Shape{Nodes: 3, Span: time.Second})
+	inProfile := func(f faults.Fault) bool { return x.ownDomains || slices.Contains(kinds, faults.KindOf(f)) }
+
+	var benign faults.Plan
+	for _, fault := range benignFaults {
+		if inProfile(fault) {
+			benign = append(benign, faults.Entry{Fault: fault})
+		}
+	}
+	x.base.Plan = slices.Concat(allowed.Limit(benign), x.base.Plan)
+
+	hasCrashes := inProfile(faults.Crash{})
+	x.mayCrash = hasCrashes && allowed.CheckEffects(faults.Plan{{Fault: faults.Point{Then: "crash"}}}) == nil
+	if len(benign) == 0 && !hasCrashes {
+		x.unfitProfile = terms.Profile
+	}
+}
+
+// permits reports whether the Setup allows a run whose last deviation is new. A crash may hit a reliable server, or take
+// more servers down than Setup.MaxDown allows.
+func (x *exhaustive) permits(deviations []deviation) bool {
+	if deviations[len(deviations)-1].crash == nil {
+		return true
+	}
+	return x.mayCrash && x.planWith(deviations).Check(x.shape) == nil
 }
 
 // extend adds to the next level every run with one more deviation than c, behind
@@ -199,15 +251,23 @@ func (x *exhaustive) extend(c candidate, o *executor.Outcome) {
 		servers = math.MaxInt // not known: all nodes
 	}
 	for at, d := range deviations(o.Config.Decisions.Decisions(), x.domains, servers) {
+		if at <= c.last {
+			continue
+		}
+		if len(c.deviations) == 0 {
+			x.asked = true
+		}
+		extended := append(slices.Clone(c.deviations), d)
+		if !x.permits(extended) {
+			continue
+		}
 		if len(c.deviations) == 0 {
 			x.found[d.domain()]++
 		}
-		switch {
-		case at <= c.last:
-		case len(x.next) == x.limit:
+		if len(x.next) == x.limit {
 			x.full = true
-		default:
-			x.next = append(x.next, candidate{append(slices.Clone(c.deviations), d), at})
+		} else {
+			x.next = append(x.next, candidate{extended, at})
 		}
 	}
 }
@@ -226,8 +286,17 @@ func (x *exhaustive) conclude(failed bool) (c Conclusion) {
 	if failed {
 		return c
 	}
-	c.Note = fmt.Sprintf("The exhaustive search varies up to %s of these, but no message from or to a client: %s.",
-		prose.Count(x.depth, "choice"), strings.Join(x.domains, ", "))
+	varied := slices.DeleteFunc(slices.Clone(x.domains), func(domain string) bool { return x.found[domain] == 0 })
+	switch {
+	case len(varied) > 0:
+		c.Note = fmt.Sprintf("The exhaustive search varies up to %s of these, but no message from or to a client: %s.",
+			prose.Count(x.depth, "choice"), strings.Join(varied, ", "))
+	case x.unfitProfile != "":
+		c.Note = fmt.Sprintf("The exhaustive search has varied nothing, since the profile %s has no crashes and no faults "+
+			"of messages. Set the parameter faults to chaos for those.", x.unfitProfile)
+	default:
+		c.Note = "The exhaustive search has varied nothing."
+	}
 	if len(x.reduced) > 0 {
 		c.Note += " It has kept its runs small with " + strings.Join(x.reduced, " ") + ". Set these to search larger ones."
 	}
@@ -235,7 +304,7 @@ func (x *exhaustive) conclude(failed bool) (c Conclusion) {
 	case !x.started || x.full || x.learned < len(x.level) || len(x.next) > 0:
 		c.Doubt = reason.Newf(reason.Incomplete, "the search ended early, and is exhaustive only up to depth %d of %d: "+
 			"allow more runs, or choose a lower depth", x.complete, x.depth)
-	case len(x.found) == 0:
+	case !x.asked: // a Setup that forbids the faults has got what it asks for
 		c.Doubt = reason.New(reason.Untested, "the exhaustive search found no choice to vary, so it tested no fault")
 	}
 	return c

@@ -21,6 +21,7 @@ type pct struct {
 	from    uint64 // next seed
 	changes uint64
 	steps   uint64 // 0 before the first run
+	delays  bool   // a given plan gets the fault that delays messages, which a drawn one gets by itself
 }
 
 func newPCT(h *Options) (Search, error) {
@@ -39,7 +40,7 @@ func (p *pct) Generation() iter.Seq[scenarios.Config] {
 		return slices.Values([]scenarios.Config{config})
 	}
 	config.Choices = choice.Mode{Changes: p.changes, Steps: p.steps}
-	if config.Plan != nil {
+	if p.delays {
 		config.Plan = append(faults.Plan{scenarios.DelayAll}, config.Plan...)
 	}
 	return seeds{config, p.from}.Generation()
@@ -50,6 +51,7 @@ func (p *pct) Generation() iter.Seq[scenarios.Config] {
 func (p *pct) Learn(o *executor.Outcome) {
 	if p.steps == 0 {
 		p.steps = max(o.Counts.Messages, 1)
+		p.delays = o.Terms != nil && !o.Terms.Allowance().Excludes("delay")
 		p.from++
 	}
 }

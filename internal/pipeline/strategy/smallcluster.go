@@ -1,10 +1,18 @@
 package strategy
 
-import "seedbed.example/internal/pipeline/executor"
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/sim/faults"
+)
 
 // smallCluster has the parameters of an exhaustive search that nobody has set. The number of runs grows with the number of
 // messages, and with its square for two deviations.
-var smallCluster = map[string]string{"nodes": "3", "clients": "2", "operations": "4", "span": "400ms"}
+var smallCluster = map[string]string{"nodes": "3", "clients": "2", "operations": "4", "span": smallSpan.String()}
+
+const smallSpan = 400 * time.Millisecond
 
 // reduceDefaults replaces the defaults that the scenario declares.
 func (x *exhaustive) reduceDefaults() {
@@ -35,6 +43,10 @@ func (x *exhaustive) reduceSetup(first *executor.Outcome) bool {
 func (x *exhaustive) reduce(parameter string) {
 	value := smallCluster[parameter]
 	if value == "" || x.base.Parameters[parameter] != "" {
+		return
+	}
+	isLate := func(e faults.Entry) bool { return e.At >= smallSpan }
+	if parameter == "span" && slices.ContainsFunc(x.base.Plan, isLate) { // the given plan would not fit
 		return
 	}
 	x.base = withDefault(x.scenario, x.base, parameter, value)

@@ -130,12 +130,18 @@ func (seeds) Figures() []Figure       { return nil }
 // take precedence.
 func withProfile(id string) func(h *Options) (Search, error) {
 	return func(h *Options) (Search, error) {
-		config := h.Config
-		if config.Plan == nil {
-			config = withDefault(h.Scenario, config, "faults", id)
+		if h.Config.Plan != nil || h.Config.Parameters["faults"] != "" {
+			return overruled{seeds{h.Config, h.From}}, nil
 		}
-		return seeds{config, h.From}, nil
+		return seeds{withDefault(h.Scenario, h.Config, "faults", id), h.From}, nil
 	}
+}
+
+// overruled is a strategy that only names a profile, in a hunt that names its faults by itself.
+type overruled struct{ seeds }
+
+func (overruled) conclude(bool) Conclusion {
+	return Conclusion{Note: "The strategy has no effect, because a parameter or a plan chooses the faults."}
 }
 
 // withDefault sets a parameter unless the configuration sets it, the planted

@@ -13,6 +13,7 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -46,6 +47,7 @@ type sweep struct {
 	passes int
 
 	first  *executor.Outcome // nil until the first run has ended
+	places [][]faults.Plan   // the plans for each place of that run
 	chosen bool              // all runs are
 	Coverage
 
@@ -71,8 +73,11 @@ func (s *sweep) Generation() iter.Seq[scenarios.Config] {
 		return nil
 	}
 	s.chosen = true
+	if s.first.Terms != nil { // otherwise the one seed would decide for all runs whether they rest, for example
+		config.Overrides = slices.Concat(s.first.Terms.Answers, config.Overrides)
+	}
 	return func(yield func(scenarios.Config) bool) {
-		for _, config.Plan = range slices.Concat(s.first.Places...) {
+		for _, config.Plan = range slices.Concat(s.places...) {
 			if !yield(config) {
 				return
 			}
@@ -83,19 +88,43 @@ func (s *sweep) Generation() iter.Seq[scenarios.Config] {
 func (s *sweep) Learn(o *executor.Outcome) {
 	if s.first == nil {
 		s.first = o
-		s.Places, s.Runs = len(o.Places), uint64(1+len(slices.Concat(o.Places...)))
+		s.places = slices.Concat(o.Places, s.alternatives())
+		s.Places, s.Runs = len(s.places), uint64(1+len(slices.Concat(s.places...)))
 		return
 	}
 	if o.Unreached && o.Verdict != checkers.Violated {
 		s.incomplete, s.missed = true, append(s.missed, o.Config.Plan)
 	}
-	s.kinds[runspec.Aimed(o.Config.Plan).Then]++
-	if s.plan++; s.plan == len(s.first.Places[s.place]) {
+	if s.place < len(s.first.Places) {
+		s.kinds[runspec.Aimed(o.Config.Plan).Then]++
+	} else {
+		s.kinds["buggify"]++
+	}
+	s.plan++
+	if s.plan == len(s.places[s.place]) {
 		if !s.incomplete {
 			s.Tried++
 		}
 		s.place, s.plan, s.incomplete = s.place+1, 0, false
 	}
+}
+
+// alternatives returns a place for each of Setup.Alternatives that the profile allows. In its only run, the code takes
+// the alternative at the highest rate that a profile gives it.
+func (s *sweep) alternatives() (places [][]faults.Plan) {
+	terms := s.first.Terms
+	if terms == nil {
+		return nil
+	}
+	allowed := terms.Allowance()
+	for _, name := range terms.Shape.Alternatives {
+		fault := faults.Buggify{Name: name, Rate: 50 * choice.Percent}
+		if allowed.Allows(fault) {
+			plan := slices.Concat(faults.Plan{{Fault: fault}}, s.base.Plan)
+			places = append(places, []faults.Plan{plan})
+		}
+	}
+	return places
 }
 
 // Figures returns the number of runs with each kind of fault.
