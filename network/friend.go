@@ -1,6 +1,7 @@
 package network
 
 import (
+	"slices"
 	"time"
 
 	"seedbed.example/internal/base/envelope"
@@ -39,6 +40,13 @@ func (n friendNetwork) SetSource(source choice.Source) { n.source = source }
 
 // Faulted reports whether a condition has been imposed that is a fault.
 func (n friendNetwork) Faulted() bool { return n.faulted }
+
+// SinglesOut reports whether a condition is imposed that is a fault, and that names an endpoint.
+func (n friendNetwork) SinglesOut(endpoint int) bool {
+	return slices.ContainsFunc(n.conditions, func(c imposed) bool {
+		return c.isFault() && (slices.Contains(c.From, endpoint) || slices.Contains(c.To, endpoint))
+	})
+}
 
 // Number is [Network.Kind] for any kind, also one inside an envelope.
 func (n friendNetwork) Number(k envelope.Kind) int { return n.number(k) }

@@ -1,11 +1,14 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -19,7 +22,6 @@ type chase struct {
 	judged   []*replica
 	goal     report // the furthest report when the wait began, so that the sequence may go on growing
 	awaited  int    // replicas that have not answered Ask yet; the goal can rise until then
-	lives    []uint32
 	finished bool
 }
 
@@ -30,14 +32,17 @@ func (r *run) catchUp() {
 		return
 	}
 	r.catchingUp = true
-	r.healRest()
-	began := w.Now()
+	if r.setup.Heal == nil { // with one, the other servers are not judged, and are healed only if a replica needs them
+		r.healRest()
+	}
+	began, lives := w.Now(), r.setup.CatchUp[0].lives()
 	var chases []*chase
 	for _, replicas := range r.setup.CatchUp {
 		chases = append(chases, r.chase(replicas))
 	}
 	done := func() bool { return !slices.ContainsFunc(chases, func(c *chase) bool { return !c.done() }) }
-	r.await(began, done, func() (last time.Duration) {
+	progress := func() time.Duration {
+		last := r.restHealed
 		for _, c := range chases {
 			for _, s := range c.judged {
 				if c.behind(s) {
@@ -46,29 +51,104 @@ func (r *run) catchUp() {
 			}
 		}
 		return last
-	})
+	}
+	caughtUp := r.await(began, done, progress)
+	if !caughtUp && !r.over() && r.healRest() {
+		r.await(w.Now(), done, progress)
+	}
+
+	// A server that keeps halting may be up at this moment, but then it has restarted.
+	var halting []sim.NodeID
+	for i, id := range w.Servers()[:len(lives)] {
+		if w.HaltReason(id) != nil || r.setup.CatchUp[0].life(id) != lives[i] {
+			halting = append(halting, id)
+		}
+	}
 	for _, c := range chases {
-		if c.finished = true; !r.over() {
-			r.judgeChase(c, began)
+		c.finished = true
+		if !r.over() {
+			r.judgeChase(c, max(began, r.restHealed), halting)
 		}
 	}
 }
 
-// healRest ends the faults of the servers outside the core too, if all of them can work again. Then they belong to it.
-func (r *run) healRest() {
-	s := &r.setup
-	if len(r.core) == len(r.servers) || s.RestDown || s.Heal != nil || len(r.injector.DamagedDisks()) > 0 {
-		return
+// healRest ends the faults of the servers outside the core too, and reports whether this call has done so. A replica in the
+// core may depend on them: a leader that can send but not receive stays the leader, and feeds nobody.
+func (r *run) healRest() bool {
+	w := r.world
+	if len(r.core) == len(r.servers) || r.setup.RestDown || r.restHealed > 0 {
+		return false
 	}
-	r.core = r.servers
-	r.injector.Heal(r.core)
-	r.watchReplicas(max(r.world.Now(), r.delaysEnd()))
+	healed := r.servers
+	if r.setup.Heal == nil {
+		r.core = healed
+	} else {
+		// Setup.Heal is called only once, so the core stays as it is. A server that it has crashed stays down.
+		if !friend.Of(r.injector).HasLastingFaults() {
+			return false
+		}
+		crashed := func(id sim.NodeID) bool { return slices.Contains(r.core, id) && !w.Up(id) && w.HaltReason(id) == nil }
+		healed = slices.DeleteFunc(slices.Clone(healed), crashed)
+	}
+	r.restHealed = w.Now()
+	r.injector.Heal(healed)
+	r.watchReplicas(max(w.Now(), r.delaysEnd()))
+	return true
 }
 
-// mustCatchUp reports whether nothing excuses a replica that stays behind.
-func (r *run) mustCatchUp(s *replica) bool {
-	return slices.Contains(r.core, s.id) && !slices.Contains(r.setup.MayExit, s.id) &&
-		!slices.Contains(r.injector.DamagedDisks(), s.id)
+// exemption returns why a replica need not catch up, whatever the others do, or "". The words continue the sentence of
+// [Replicas.excuse].
+func (r *run) exemption(s *replica) string {
+	switch {
+	case slices.Contains(r.setup.MayExit, s.id):
+		return "if it is in Setup.MayExit"
+	case slices.Contains(r.injector.DamagedDisks(), s.id):
+		return "after its disk was damaged"
+	case slices.Contains(r.core, s.id):
+		return ""
+	case r.setup.RestDown:
+		return "if Setup.RestDown keeps it down"
+	default:
+		return "if it is outside the core that Setup.Heal gets. Setup.Core sets the least size of the core"
+	}
+}
+
+// obstacle returns what may keep even correct replicas from getting further, or "". The words continue the sentence of
+// [Replicas.excuse].
+func (r *run) obstacle(halting []sim.NodeID) string {
+	_, others := r.dependencies()
+	working := 0
+	for _, id := range others {
+		inCore := slices.Contains(r.core, id)
+		if !inCore && !r.setup.RestDown && friend.Of(r.world.Network()).SinglesOut(int(id)) {
+			return "while Setup.Heal leaves a fault on the links of a server outside the core"
+		}
+		// RestDown leaves no server to spare, and may have left one in the core that was to exit.
+		mayHalt := r.disksFailed() || r.setup.RestDown && slices.Contains(r.setup.MayExit, id)
+		lost := !inCore && r.setup.RestDown || mayHalt && slices.Contains(halting, id)
+		if !lost {
+			working++
+		}
+	}
+	if working < r.setup.core(len(others)) {
+		return "while so many servers halt that fewer work than Setup.Core asks for"
+	}
+	return ""
+}
+
+// excuse counts a replica that may be behind and is not blamed, and says why.
+func (r *Replicas) excuse(why string) {
+	w := friend.Of(r.world)
+	w.Count("", evidence.ExcusedReplicas, 1)
+	w.Omit("whether a replica of " + r.sequence + " catches up " + why)
+}
+
+// lives returns the incarnation of each server of the world.
+func (r *Replicas) lives() (all []uint32) {
+	for _, id := range r.world.Servers() {
+		all = append(all, r.life(id))
+	}
+	return all
 }
 
 // members returns all replicas, also those that have reported nothing.
@@ -86,10 +166,10 @@ func (r *Replicas) members() (all []*replica) {
 func (r *run) chase(replicas *Replicas) *chase {
 	c := &chase{Replicas: replicas}
 	for _, s := range c.members() {
-		if !r.mustCatchUp(s) {
+		if r.exemption(s) != "" {
 			continue
 		}
-		c.judged, c.lives = append(c.judged, s), append(c.lives, c.life(s))
+		c.judged = append(c.judged, s)
 		c.raiseGoal(s)
 		if c.Ask != nil {
 			c.awaited++
@@ -131,20 +211,28 @@ func (c *chase) behind(s *replica) bool {
 
 func (c *chase) done() bool { return c.awaited == 0 && !slices.ContainsFunc(c.judged, c.behind) }
 
-// judgeChase reports the replicas that are behind. One that halts may be right to refuse its disk after that has
-// failed. Each replica has a situation, which shows if it is excused in all runs, or if nothing is ever reported.
-func (r *run) judgeChase(c *chase, began time.Duration) {
+// judgeChase reports the replicas that are behind, or counts them as excused. Each replica has a situation, which shows if
+// it is excused in all runs, or if nothing is ever reported.
+func (r *run) judgeChase(c *chase, began time.Duration, halting []sim.NodeID) {
 	w := r.world
 	var late []*replica
-	for i, s := range c.judged {
-		halts := w.HaltReason(s.id) != nil || c.life(s) != c.lives[i]
-		if c.behind(s) && !(halts && r.disksFailed()) {
-			late = append(late, s)
-		}
-	}
 	for _, s := range c.members() {
-		w.Sometimes(s.name+" catches up with "+c.sequence,
-			slices.Contains(c.judged, s) && !c.behind(s) && c.goal.position > 0)
+		why := r.exemption(s)
+		unasked := why != "" && c.Ask != nil // so nobody knows where it is
+		behind := unasked || c.behind(s)
+		w.Sometimes(s.name+" catches up with "+c.sequence, why == "" && !behind && c.goal.position > 0)
+		if !behind {
+			continue
+		}
+		if why == "" && slices.Contains(halting, s.id) && r.disksFailed() { // it may be right to refuse its disk
+			why = "if it halts after a disk has failed"
+		}
+		why = cmp.Or(why, r.obstacle(halting))
+		if why == "" {
+			late = append(late, s)
+		} else {
+			c.excuse(why)
+		}
 	}
 	if len(late) > 0 {
 		w.Violate("liveness", "a replica stays behind", "%s, %v after the faults ended and the clients finished%s\n%s",

@@ -153,7 +153,8 @@ func (r *run) looping() *Replicas {
 }
 
 // judgeLoop reports a replica that loops. A server outside the core, which may be half cut off, could be the reason. So
-// the loop counts only if it goes on after that one has been healed, or if it is down.
+// the loop counts only if it goes on after that one has been healed, or if it is down. A replica that is excused here
+// and stays behind is counted by [run.judgeChase].
 func (r *run) judgeLoop() {
 	w, replicas := r.world, r.looping()
 	s := replicas.looping
@@ -162,9 +163,9 @@ func (r *run) judgeLoop() {
 		replicas.looping, s.restores = nil, 0
 		return
 	}
-	if !r.mustCatchUp(s) || len(r.core) < len(r.servers) && !r.setup.RestDown {
+	healed := r.healRest()
+	if healed || r.exemption(s) != "" || r.obstacle(nil) != "" {
 		replicas.looping, s.restores = nil, 0
-		r.healRest()
 		return
 	}
 	meanwhile := ", and no client got an answer"

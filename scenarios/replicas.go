@@ -173,10 +173,10 @@ func (r *Replicas) serverNames() (names []string) {
 	return names
 }
 
-func (r *Replicas) life(s *replica) uint32 { return friend.Of(r.world).Life(int(s.id)) }
+func (r *Replicas) life(id sim.NodeID) uint32 { return friend.Of(r.world).Life(int(id)) }
 
 // current reports whether a replica has reported since it last started.
-func (r *Replicas) current(s *replica) bool { return s.reported && s.life == r.life(s) }
+func (r *Replicas) current(s *replica) bool { return s.reported && s.life == r.life(s.id) }
 
 // position returns where a replica is.
 func (r *Replicas) position(s *replica) uint64 {
@@ -192,7 +192,7 @@ func (r *Replicas) move(to report) {
 	if !r.current(s) {
 		s.restores = 0
 	}
-	s.reported, s.life, s.last = true, r.life(s), to
+	s.reported, s.life, s.last = true, r.life(s.id), to
 	if to.position >= s.furthest.position {
 		s.furthest = to
 	}

@@ -272,6 +272,8 @@ type run struct {
 	injector *faults.Injector
 	core     []sim.NodeID // the servers that were healed
 
+	restHealed time.Duration // when the faults of the other servers ended too, or 0: see [run.healRest]
+
 	readiness readiness
 	origin    time.Duration // when the fault phase began. From then on, setup.Span is the time at which it ends
 	operator  operator

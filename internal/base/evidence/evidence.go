@@ -54,6 +54,7 @@ const (
 	ExcusedPanics     = "panics were excused by faults of the disk"
 	ExcusedAssertions = "failed assertions were excused by faults of the disk"
 	ExcusedExits      = "possible crash loops were excused by faults of the disk"
+	ExcusedReplicas   = "replicas did not have to catch up"
 	ExcusedChanges    = "acknowledged changes were not checked, since a server ended in a way that they need not survive"
 	ExcusedDeletions  = "things were not checked, since their deletion was not acknowledged"
 	Requests          = "HTTP requests succeeded"
@@ -97,6 +98,7 @@ var singular = map[string]string{
 	ExcusedPanics:     "panic was excused by faults of the disk",
 	ExcusedAssertions: "failed assertion was excused by faults of the disk",
 	ExcusedExits:      "possible crash loop was excused by faults of the disk",
+	ExcusedReplicas:   "replica did not have to catch up",
 	ExcusedChanges:    "acknowledged change was not checked, since a server ended in a way that it need not survive",
 	ExcusedDeletions:  "thing was not checked, since its deletion was not acknowledged",
 	Requests:          "HTTP request succeeded",
@@ -152,7 +154,7 @@ func (i Item) Excused() bool {
 }
 
 var excuses = []string{
-	ExcusedPanics, ExcusedAssertions, ExcusedExits, ExcusedChanges, ExcusedDeletions,
+	ExcusedPanics, ExcusedAssertions, ExcusedExits, ExcusedReplicas, ExcusedChanges, ExcusedDeletions,
 	ExcusedAnswers, ExcusedReads, ExcusedInvalid,
 }
 
