@@ -26,6 +26,11 @@ import (
 // The handler runs on a machine, as the function of [sim.World.Machine] does. It may keep its state in variables of the
 // function that builds the world, and assert with [sim.World.Always].
 //
+// The handler is called when the whole request has arrived, and not at all if its body is cut off. Only a body of unknown
+// length that may be a stream, because it is still open after half a second, is passed on as it arrives. If that is cut off,
+// the goroutine that reads it ends as with [runtime.Goexit]. Requests of gRPC, Connect streams and tunnels are passed on at
+// once, and their reads return errors.
+//
 // The server is reliable, as if it were in [scenarios.Setup.Reliable]. Besides faults of the network it gets the fault
 // "api": it answers 503 or 429, is slow, or carries out a request and does not answer. It also answers 500, 502 or 504,
 // with or without having carried out the request.
@@ -142,7 +147,7 @@ func (a *api) nextFailure() (met *failure) {
 func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	f := a.nextFailure()
 	if f == nil {
-		a.handler.ServeHTTP(w, r)
+		a.handler.ServeHTTP(w, receive(r))
 		return
 	}
 	f.hit()
@@ -154,10 +159,12 @@ func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		world.NoteEffect(int(a.id), "api", fmt.Sprintf("lets %s wait for %v", request, delay))
 		a.serveLate(w, r, delay)
 	case f.how == "unanswered":
+		r = receive(r)
 		world.NoteEffect(int(a.id), "api", fmt.Sprintf("carries out %s, but does not answer", request))
 		lost := &lostResponse{client: w, request: r, delay: delay}
 		lost.serve(a.handler)
 	case f.handled:
+		r = receive(r)
 		world.NoteEffect(int(a.id), "api", fmt.Sprintf("carries out %s, but answers with %d", request, status))
 		lost := &lostResponse{client: w, request: r, replacement: status}
 		lost.serve(a.handler)
@@ -187,14 +194,14 @@ const gatewayTimeout = 5 * time.Second
 // serveLate handles a request after a delay. It waits in a queue behind a gateway, so it is handled even if its client has
 // gone by then.
 func (a *api) serveLate(w http.ResponseWriter, r *http.Request, delay time.Duration) {
-	body := r.Body
-	// A body of unknown length stays in the connection. It may be a stream that ends only after the handler has answered.
-	if r.ContentLength > 0 {
-		content, err := io.ReadAll(body)
+	if r.ContentLength > 0 { // the queue takes it to its end, so the handler needs no connection
+		content, err := io.ReadAll(r.Body)
 		if err != nil {
 			panic(http.ErrAbortHandler)
 		}
-		body = bodyOf(content)
+		r = withBody(r, bodyOf(content))
+	} else {
+		r = receive(r)
 	}
 	time.Sleep(delay)
 
@@ -204,7 +211,5 @@ func (a *api) serveLate(w http.ResponseWriter, r *http.Request, delay time.Durat
 		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), gatewayTimeout)
 		defer cancel()
 	}
-	queued := r.WithContext(ctx)
-	queued.Body = body
-	a.handler.ServeHTTP(w, queued)
+	a.handler.ServeHTTP(w, r.WithContext(ctx))
 }
