@@ -65,7 +65,8 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	if err == nil && len(report.Failures) == 0 { // a failure is repeated anyway
 		mismatch = h.Repeat(ctx, report)
 	}
-	if err == nil && p.state() != before && len(report.Failures) == 0 {
+	endedByRepeat := mismatch != nil && mismatch.Err != nil // which says better what has happened to the test
+	if err == nil && p.state() != before && len(report.Failures) == 0 && !endedByRepeat {
 		// For example, the run that diagnoses the set-up has done it, or one whose violation is ignored.
 		err = &executor.TestError{Seed: h.From, Others: int(max(report.Runs, 1) - 1)}
 	}

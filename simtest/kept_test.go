@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/checkers"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -17,6 +18,7 @@ func init() {
 	toys = append(toys,
 		testing.InternalTest{Name: "TestKilled", F: func(t *testing.T) { Run(t, 1000, killedWorld()) }},
 		testing.InternalTest{Name: "TestUnseeded", F: func(t *testing.T) { Run(t, 100, unseededWorld) }},
+		testing.InternalTest{Name: "TestSpoiledRepeat", F: func(t *testing.T) { Run(t, 1, spoiledWorld(t)) }},
 		testing.InternalTest{Name: "TestRapidUnseeded", F: func(t *testing.T) {
 			Rapid(t, func(_ *rapid.T, w *sim.World) {
 				unseededWorld(w)
@@ -30,6 +32,26 @@ func init() {
 			})
 		}},
 	)
+}
+
+// spoiledWorld holds in its first run. In later ones it does what the variable SPOIL says.
+func spoiledWorld(t *testing.T) World {
+	runs, how := new(atomic.Int64), os.Getenv("SPOIL")
+	return func(w *sim.World) scenarios.Setup {
+		w.Serve("a", func(p *sim.Process) { p.Sleep(time.Hour) })
+		setup := scenarios.Setup{Faults: "calm"}
+		first := runs.Add(1) == 1 //seedbed:allow the runs are to differ
+		switch {
+		case first:
+		case how == "fatal":
+			t.Fatal("the fixture is used up") //seedbed:allow likewise
+		case how == "unknown":
+			setup.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.Unknown, nil }
+		default:
+			setup.Core = -1
+		}
+		return setup
+	}
 }
 
 // killedWorld is twoBugsWorld, but its process ends without any cleanup in the 500th run.

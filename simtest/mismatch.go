@@ -17,15 +17,22 @@ import (
 // noReplay is the consequence of two runs that differ.
 const noReplay = "so neither a seed nor a saved failure is sure to give the same run again"
 
-// noteMismatch says that a run which has held was another one when it was repeated. The test fails only if that has.
+// noteMismatch says that a run which has held was another one when it was repeated. The test fails unless that has
+// held too.
 func (p *property) noteMismatch(t testing.TB, m *explore.Mismatch) {
 	t.Helper()
 	if m == nil {
 		return
 	}
 	p.noteNondeterminism(t, fmt.Sprintf("two runs of seed %d differ", m.Seed), m.RealCode)
-	if m.Violation != nil {
-		p.failWith(t, fmt.Sprintf("seed %d has held at first, and failed when it was repeated: %s", m.Seed, headline(*m.Violation)))
+	held := fmt.Sprintf("seed %d has held at first, and ", m.Seed)
+	switch {
+	case m.Violation != nil:
+		p.failWith(t, held+"failed when it was repeated: "+headline(*m.Violation))
+	case m.Unknown != "":
+		p.failWith(t, held+"was unknown when it was repeated: "+readable(m.Unknown))
+	case m.Err != nil:
+		p.failWith(t, held+"had no verdict when it was repeated: "+readable(m.Err.Error()))
 	}
 }
 

@@ -1,7 +1,9 @@
 package explore
 
 import (
+	"cmp"
 	"context"
+	"errors"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
@@ -12,9 +14,13 @@ import (
 
 // A Mismatch is a run that has held, and was another run when it was repeated. So the code is not deterministic.
 type Mismatch struct {
-	Seed      uint64
-	Violation *checkers.Violation // of the second run, or nil
-	RealCode  bool                // the world has machines or programs
+	Seed     uint64
+	RealCode bool // the world has machines or programs
+
+	// At most one of these is set, and then the second run has not held.
+	Violation *checkers.Violation
+	Unknown   string // why its verdict is unknown
+	Err       error  // why it has no verdict, as when it is stuck or has ended its goroutine
 }
 
 // What a hunt spends on repeating its runs.
@@ -46,7 +52,8 @@ func (s *samples) offer(o *executor.Outcome) {
 	*s = append(*s, sample{config, o.Hash, o.Counts.Events})
 }
 
-// Repeat makes a few of the runs again that have held on this computer, and returns the first that differs, or nil.
+// Repeat makes a few of the runs again that have held on this computer, and returns the first that differs or does
+// not hold, or nil.
 func (h *Hunt) Repeat(ctx context.Context, report *Report) *Mismatch {
 	runs := min(report.Runs/runsPerRepeat, mostRepeats)
 	events := report.Counts.Events * percentOfEvents / 100
@@ -64,16 +71,27 @@ func (h *Hunt) Repeat(ctx context.Context, report *Report) *Mismatch {
 		events -= s.events
 
 		again, err := h.executor().Run(ctx, s.config)
-		if err != nil { // the hunt was ended, or has no time left
-			return nil
-		}
 		found := &Mismatch{Seed: s.config.Seed, RealCode: report.realCode}
-		if again.Verdict == checkers.Violated && !judge.Known(h.Ignore, again.Violations) {
+		switch {
+		case interrupted(ctx, err):
+			return nil
+		case err != nil:
+			found.Err = err
+		case again.Verdict == checkers.Violated && !judge.Known(h.Ignore, again.Violations):
 			found.Violation = &again.Violations[0]
+		case again.Verdict == checkers.Unknown:
+			found.Unknown = cmp.Or(again.Reason, "no reason was given")
+		case again.Hash == s.hash:
+			continue
 		}
-		if again.Hash != s.hash || found.Violation != nil {
-			return found
-		}
+		return found
 	}
 	return nil
+}
+
+// interrupted reports whether a run has an error only because the hunt was ended, or has no time left.
+func interrupted(ctx context.Context, err error) bool {
+	_, stuck := errors.AsType[*executor.StuckError](err)
+	_, exited := errors.AsType[*executor.TestError](err)
+	return err != nil && ctx.Err() != nil && !stuck && !exited
 }

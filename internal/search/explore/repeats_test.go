@@ -1,0 +1,64 @@
+package explore_test
+
+import (
+	"context"
+	"fmt"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+func TestRepeatedRunThatDoesNotHoldIsReported(t *testing.T) {
+	release := make(chan struct{})
+	defer close(release)
+	for name, test := range map[string]struct {
+		spoil func(w *sim.World, s *scenarios.Setup, cancel func())
+		want  string // "" for no mismatch
+	}{
+		"the same": {func(*sim.World, *scenarios.Setup, func()) {}, ""},
+		"no time":  {func(_ *sim.World, _ *scenarios.Setup, cancel func()) { cancel() }, ""},
+		"stuck": {func(w *sim.World, _ *scenarios.Setup, _ func()) {
+			w.At(time.Second, func() { <-release })
+		}, "has not returned"},
+		"t.Fatal":    {func(*sim.World, *scenarios.Setup, func()) { runtime.Goexit() }, "ended its goroutine"},
+		"impossible": {func(_ *sim.World, s *scenarios.Setup, _ func()) { s.Core = -1 }, "negative field"},
+		"unknown": {func(_ *sim.World, s *scenarios.Setup, _ func()) {
+			s.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.Unknown, nil }
+		}, "unknown: "},
+	} {
+		ctx, cancel := context.WithCancel(t.Context())
+		repeating := false
+		h := explore.Hunt{Seeds: 1, Workers: 1, Scenario: scenarios.New("twice", func(w *sim.World) scenarios.Setup {
+			w.Serve("a", func(p *sim.Process) { p.Sleep(time.Hour) })
+			setup := scenarios.Setup{Faults: "calm"}
+			if repeating {
+				test.spoil(w, &setup, cancel)
+			}
+			return setup
+		})}
+		report := run(t, h)
+
+		repeating = true
+		if name == "stuck" {
+			h.StuckAfter = 50 * time.Millisecond
+		}
+		m, got := h.Repeat(ctx, report), ""
+		switch {
+		case m == nil:
+		case m.Unknown != "":
+			got = "unknown: " + m.Unknown
+		default:
+			got = fmt.Sprint(m.Err)
+		}
+		cancel()
+		if !strings.Contains(got, test.want) || test.want == "" && got != "" {
+			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+	}
+}
