@@ -203,10 +203,11 @@ func (r *Replicas) move(to report) {
 
 // compare checks a report against the first one for its position.
 func (r *Replicas) compare(now report) {
+	w := friend.Of(r.world)
 	first, known := r.first[now.position]
 	r.valued, r.overlapped = r.valued || now.value != "", r.overlapped || known
 	if known && now.value != "" {
-		friend.Of(r.world).Count("", evidence.Comparisons, 1)
+		w.Count("", evidence.Comparisons, 1)
 	}
 	if !known {
 		r.first[now.position] = now
@@ -216,7 +217,7 @@ func (r *Replicas) compare(now report) {
 			r.sequence, now.position, now.replica.name, a, first.replica.name, b)
 		if first.recorded != nil {
 			nodes := []int{int(now.replica.id), int(first.replica.id)}
-			friend.Of(r.world).Sketches().Finding = sketch.Finding{Text: text, Earlier: first.recorded, Nodes: nodes}
+			w.Sketches().Finding = sketch.Finding{Text: text, Earlier: first.recorded, Nodes: nodes}
 		}
 		r.world.Violate("replicas", r.sequence, "%s at %v", text, first.at.Round(time.Microsecond))
 	}

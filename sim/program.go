@@ -243,7 +243,7 @@ func (p *linuxProgram) answer(k *linux.Kernel, call *linux.Call) (result uintptr
 		p.world.hash.addBytes(later[:min(int(result), len(later))])
 	}
 	if errno == syscall.EIO || errno == syscall.ENOSPC {
-		p.failed, p.lives.DiskFailed = true, true
+		p.noteDiskError(call)
 		p.slowRetries()
 	}
 	answer := result

@@ -66,11 +66,13 @@ func (p *linuxProgram) readAssertion(line []byte) {
 }
 
 // failAssertion reports an assertion that has failed. Programs assert that their disk works, for the same reason for
-// which they panic when it does not.
+// which they panic when it does not. Any other assertion is a check of the test. Corrupt data can lead to any error, but a
+// disk that has only returned errors does not explain one with other words.
 func (p *linuxProgram) failAssertion(a *assertion.Assertion) {
-	if a.AboutError() && p.diskFaults().Bad() {
+	disk := p.diskFaults()
+	if a.AboutError() && (disk.Corrupt || disk.Failed && !a.AboutOtherError()) {
 		p.Log("the assertion %q has failed, which the faults of the disk excuse", a.Message)
-		friend.Of(p.world).Count("", evidence.ExcusedAssertions, 1)
+		p.excuse(evidence.ExcusedAssertions, "a failed assertion", a.Brief())
 		p.rearmAssertions(a)
 		return
 	}

@@ -111,7 +111,7 @@ func (p *linuxProgram) overdrawn() bool {
 	if p.disk == nil || p.process != nil || !friend.Of(p.disk).Overdrawn() {
 		return false
 	}
-	p.failed, p.lives.DiskFailed = true, true
+	p.failed, p.lives.DiskFailed, p.lives.Damaged = true, true, true
 	return true
 }
 
@@ -149,7 +149,8 @@ func (p *linuxProgram) countExit(reason error) {
 	case p.stopping != notStopping, p.signaled && p.kernel.Killed() != nil:
 	case reason != nil:
 		p.lives.fail(p.world, crashloop.Exit{
-			At: p.world.now, Reason: reason, Output: &p.printed, Orphan: p.orphan, MissingCalls: p.missingCalls(),
+			At: p.world.now, Reason: reason, Output: &p.printed, Cause: p.causeOfExit(reason),
+			DiskFailed: p.failed, Orphan: p.orphan, MissingCalls: p.missingCalls(),
 		})
 	default:
 		p.lives.Ended, p.lives.Failures = true, 0

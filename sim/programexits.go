@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/guest/crashloop"
 	"seedbed.example/internal/guest/startup"
 	"seedbed.example/sim/choice"
@@ -82,6 +83,7 @@ func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeI
 		Patient:  !w.surroundings.Purpose.Disturbs(),
 		Violated: func() bool { return len(w.violations) > 0 },
 		Server:   func(number int) crashloop.Server { return watchedServer{w.actors[number]} },
+		Excuse:   w.excuseExits,
 	}
 	w.allowExits(mayExit)
 	for _, a := range w.actors[1:] {
@@ -90,6 +92,15 @@ func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeI
 		}
 	}
 	watch.Run()
+}
+
+// excuseExits counts a possible crash loop. A single exit is how many programs answer an error, and is not worth a line.
+func (w *World) excuseExits(p crashloop.Server, disk crashloop.Disk) {
+	w.friend.Count("", evidence.ExcusedExits, 1)
+	r := p.Record()
+	if r.Failures > 1 {
+		w.examined.AddDiskExcuse(evidence.NewDiskExcuse("a possible crash loop", p.Name(), r.Last.Cause, disk.Faults()))
+	}
 }
 
 // A watchedServer implements [crashloop.Server].

@@ -5,15 +5,27 @@ package sim
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/crashloop"
+	"seedbed.example/internal/guest/linux"
 )
 
 // mayPanic reports whether a panic is no violation. The disks of clients have no faults.
 func (p *linuxProgram) mayPanic(ofRuntime bool) bool {
 	return p.process == nil && p.diskFaults().ExcusesPanic(ofRuntime)
+}
+
+// noteDiskError notes that the disk has returned an error for a call. A failed read leaves the data as it is, unless a
+// sector has become unreadable.
+func (p *linuxProgram) noteDiskError(call *linux.Call) {
+	p.failed, p.lives.DiskFailed = true, true
+	reads := slices.Contains([]string{"read", "readv", "pread64", "preadv", "preadv2"}, call.Name())
+	if !reads || friend.Of(p.simulatedDisk()).LostSector() {
+		p.lives.Damaged = true
+	}
 }
 
 // diskFaults returns what the disk has done to this process.
@@ -23,8 +35,42 @@ func (p *linuxProgram) diskFaults() crashloop.Disk {
 
 // excusePanic makes a panic that is no violation an ordinary exit with an error.
 func (p *linuxProgram) excusePanic(value any, frames string) {
-	p.exited = fmt.Errorf("panic: %v\n%s", value, frames)
-	friend.Of(p.world).Count("", evidence.ExcusedPanics, 1)
+	text := fmt.Sprint(value)
+	p.exited = excusedPanic{text, frames}
+	p.excuse(evidence.ExcusedPanics, "a panic", panicInBrief(text, frames))
+}
+
+// An excusedPanic is the reason for an exit.
+type excusedPanic struct{ text, frames string }
+
+func (e excusedPanic) Error() string { return "panic: " + e.text + "\n" + e.frames }
+
+// panicInBrief returns the text of a panic with its function, which tells apart those whose text is the runtime's.
+func panicInBrief(text, frames string) string {
+	function := panicFunction(frames)
+	if function == "" {
+		return text
+	}
+	return text + ", in " + function
+}
+
+// causeOfExit says in brief why the program has exited with an error.
+func (p *linuxProgram) causeOfExit(reason error) string {
+	if thrown, ok := reason.(excusedPanic); ok {
+		return "panic: " + panicInBrief(thrown.text, thrown.frames)
+	}
+	if p.printed.count == 0 {
+		return reason.Error()
+	}
+	output := p.printed.String()
+	return reason.Error() + " after " + output[strings.LastIndex(output, "\n")+1:]
+}
+
+// excuse counts a failure of the program that the faults of its disk excuse, and lists its text.
+func (p *linuxProgram) excuse(item, what, text string) {
+	w := p.world
+	w.friend.Count("", item, 1)
+	w.examined.AddDiskExcuse(evidence.NewDiskExcuse(what, p.name, text, p.diskFaults().Faults()))
 }
 
 // recovered judges a panic that has ended the handler of a request, and after which the program goes on.
@@ -32,7 +78,7 @@ func (p *linuxProgram) recovered(text string, ofRuntime bool, frames string) {
 	w := p.world
 	if p.mayPanic(ofRuntime) {
 		p.Log("a handler has panicked, which the faults of the disk excuse: %s", text)
-		friend.Of(w).Count("", evidence.ExcusedPanics, 1)
+		p.excuse(evidence.ExcusedPanics, "a panic", panicInBrief(text, frames))
 		return
 	}
 	// Middleware may recover a panic and raise it again. Only the first time has the stack of the mistake.

@@ -53,6 +53,7 @@ func (n *Inode) readable(s *subject, from, to int) bool {
 		bad := slices.Contains(n.bad, sector)
 		if !bad && s.rare("disk unreadable sector").Occurs(rate) {
 			bad, n.bad = true, append(n.bad, sector)
+			n.disk.lostSector = true
 		}
 		good = good && !bad
 	}

@@ -28,22 +28,23 @@ type Simulated struct {
 	onFailure  func(class string)   // see [vfs.Disk]
 	clock      func() time.Duration // may be nil
 
-	root      *Inode
-	inodes    uint64       // number of inodes so far
-	moves     int          // number of times that paths have changed
-	unsynced  []nameChange // changes of names that are not durable, in order
-	changes   int          // number of changes of metadata so far
-	committed int          // how many of them are durable
-	expected  int          // how many probably are: see expectCommit
-	inherited int          // how many there were at the last kill
-	expiring  int          // how many there were at the last WriteBack
-	crashes   int          // number of crashes so far
-	damaged   bool         // see [vfs.Disk]
-	corrupt   bool         // see Corrupt
-	subjects  map[string]*subject
-	order     *uint64 // see [vfs.Disk]; nil until it is drawn
-	used      vfs.Space
-	spare     []unsyncedWrite // the memory of an empty Inode.pending, for the next file that is written
+	root       *Inode
+	inodes     uint64       // number of inodes so far
+	moves      int          // number of times that paths have changed
+	unsynced   []nameChange // changes of names that are not durable, in order
+	changes    int          // number of changes of metadata so far
+	committed  int          // how many of them are durable
+	expected   int          // how many probably are: see expectCommit
+	inherited  int          // how many there were at the last kill
+	expiring   int          // how many there were at the last WriteBack
+	crashes    int          // number of crashes so far
+	damaged    bool         // see [vfs.Disk]
+	corrupt    bool         // see Corrupt
+	lostSector bool         // a sector has become unreadable at some time
+	subjects   map[string]*subject
+	order      *uint64 // see [vfs.Disk]; nil until it is drawn
+	used       vfs.Space
+	spare      []unsyncedWrite // the memory of an empty Inode.pending, for the next file that is written
 
 	mapped    []*Inode
 	ran       time.Duration // when a program last began to run

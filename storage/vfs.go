@@ -36,6 +36,7 @@ func (d *vfsDisk) Damaged() bool                     { return d.damaged }
 func (d *vfsDisk) Kill()                             { d.inherited = d.changes }
 func (d *vfsDisk) Run()                              { (*Simulated)(d).run() }
 func (d *vfsDisk) Overdrawn() bool                   { return (*Simulated)(d).takeOverdraft() }
+func (d *vfsDisk) LostSector() bool                  { return d.lostSector }
 func (d *vfsDisk) Space() (size, free vfs.Space)     { return (*Simulated)(d).space() }
 
 func (d *vfsDisk) Used() vfs.Space {

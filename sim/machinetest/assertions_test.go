@@ -76,3 +76,20 @@ func TestFaultsOfTheDiskExcuseOnlyAssertionsAboutErrors(t *testing.T) {
 	equal(t, assertIn(t, storage.Conditions{}, text),
 		"never: \"flush\" happened at a (node 1), store.go:47\n  err: {}", leaders)
 }
+
+func TestErrorOfTheDiskExcusesNoAssertionAboutAnotherError(t *testing.T) {
+	for details, want := range map[string]string{
+		`{"err":"sync /data: input/output error"}`: `^holds: .*a failed assertion of a .*"saved" at store.go:47.*"syncfailure"`,
+		`{"err":"the balance is negative"}`:        `^violated: always: .*the balance is negative`,
+	} {
+		got := verdictOf(t, failingSyncs, func(w *sim.World) {
+			w.Machine("a", func() {
+				data, _ := os.Create("/data")
+				data.WriteString("x")
+				data.Sync()
+				os.WriteFile("/dev/assertions", []byte(asserted("always", "saved", true, true, false, details)), 0o644)
+			})
+		})
+		matches(t, details, got, want)
+	}
+}

@@ -45,7 +45,7 @@ func TestDiskExcusesOnlyTheCrashLoopsThatItCanCause(t *testing.T) {
 	failingCache := append(faults.Plan{{For: time.Second, Fault: faults.SyncFailure{Node: 2, Rate: choice.Always}}}, failingSyncs...)
 	const (
 		loops   = `^violated: liveness: at \S+ worker keeps exiting`
-		excused = `^holds: .*; 2 possible crash loops were excused`
+		excused = `^holds: .*; 2 possible crash loops were excused.*crash loop of worker .*: exit status 1 after .*dial tcp.*"syncfailure"`
 	)
 	for name, test := range map[string]struct {
 		plan   faults.Plan
@@ -68,6 +68,36 @@ func TestDiskExcusesOnlyTheCrashLoopsThatItCanCause(t *testing.T) {
 		})
 		matches(t, name, got, test.want)
 	}
+}
+
+func TestFailedReadExcusesOnlyTheExitOfItsStart(t *testing.T) {
+	// Its lock outlasts an exit, which is a bug whatever the reason for the exit is.
+	store := func(locks bool) func() {
+		return func() {
+			if locks && os.Mkdir("/lock", 0o755) != nil {
+				log.Fatal("the store is locked")
+			}
+			if _, err := os.Stat("/data"); err != nil {
+				file, _ := os.Create("/data")
+				file.WriteString("x")
+				file.Sync()
+			}
+			if _, err := os.ReadFile("/data"); err != nil {
+				log.Fatal(err)
+			}
+			idle()
+		}
+	}
+	failingReads := faults.Plan{{Fault: faults.ReadError{Node: 1, Rate: choice.Always}}}
+	got := verdictOf(t, failingReads, func(w *sim.World) { w.Machine("store", store(true)) })
+	matches(t, "a stale lock", got, `^violated: liveness: at \S+ store keeps exiting.*the store is locked`)
+
+	got = verdictOf(t, failingReads, func(w *sim.World) { w.Machine("store", store(false)) })
+	matches(t, "no lock", got, `^holds: .*crash loop of store .*read /data: input/output error.*"readerror"`)
+
+	badSector := faults.Plan{{For: time.Second, Fault: faults.Unreadable{Node: 1, Rate: choice.Always}}}
+	got = verdictOf(t, badSector, func(w *sim.World) { w.Machine("store", store(true)) })
+	matches(t, "damage", got, `^holds: .*crash loop of store .*the store is locked.*"unreadable"`)
 }
 
 func TestFailureAfterAMissingSystemCallIsUnknown(t *testing.T) {

@@ -7,11 +7,13 @@ import (
 	"net/http"
 	"os"
 	"regexp"
+	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -34,7 +36,7 @@ func verdictOf(t *testing.T, plan faults.Plan, build func(w *sim.World)) string 
 		text += v.Checker + ": " + v.Message + "\n"
 	}
 	shown := friend.Of(result).Evidence()
-	return text + shown.Summary()
+	return text + strings.Join(append([]string{shown.Summary()}, judge.FactsOf(result).NotTested()...), "\n")
 }
 
 func matches(t *testing.T, name, got, pattern string) {
@@ -56,7 +58,7 @@ func testPanics(t *testing.T, addServer func(w *sim.World)) {
 		recovered = `^violated: recovered panic: at \S+ a handler of web \(node 1\) panicked: `
 		died      = `^violated: panic: at \S+ web \(node 1\) panicked: `
 		silent    = `^holds: only that the system kept running[^;]*$`
-		excused   = `^holds: .*; 1 panic was excused`
+		excused   = `^holds: .*; 1 panic was excused.*whether a panic of web is a bug.*out of order, in \S+web\..*Without.*"syncfailure"`
 	)
 	for path, want := range map[string]string{
 		"/nil":        recovered + nilMap,
@@ -108,7 +110,7 @@ func TestCorruptDataExcusesAnErrorOfTheRuntime(t *testing.T) {
 			_ = []string{"the only entry"}[index[0]]
 		})
 	})
-	matches(t, "bit rot", got, `^holds: .*panics? \w+ excused`)
+	matches(t, "bit rot", got, `^holds: .*panics? \w+ excused.*a panic of reader .*: runtime error: index out of range.*Without: \[\]string\{"bitrot"`)
 }
 
 // Package sync recovers a panic and panics again, which would give all such bugs one name.

@@ -23,6 +23,8 @@ type Evidence struct {
 	Flaws     []string `json:"flaws,omitempty"`
 	Omissions []string `json:"omissions,omitempty"`
 
+	DiskExcuses []DiskExcuse `json:"diskExcuses,omitempty"`
+
 	// Slowdowns have no bearing on the verdict.
 	Slowdowns []Slowdown `json:"slowdowns,omitempty"`
 
@@ -178,6 +180,9 @@ func (e *Evidence) Add(other *Evidence) {
 	}
 	e.Flaws = union(e.Flaws, other.Flaws)
 	e.Omissions = union(e.Omissions, other.Omissions)
+	for _, x := range other.DiskExcuses {
+		e.AddDiskExcuse(x)
+	}
 	e.ShortSpan.add(other.ShortSpan)
 	for _, s := range other.Slowdowns {
 		e.AddSlowdown(s)

@@ -62,6 +62,8 @@ type Disk interface {
 	Run()
 	// Overdrawn reports whether a store into a mapped file has needed a block when none was free, since the last call.
 	Overdrawn() bool
+	// LostSector reports whether a sector has become unreadable at some time.
+	LostSector() bool
 	// Kill notes that the process has ended, but not the machine.
 	Kill()
 	// OnFailure calls f for each operation that fails because of ReadFailure ("read"), WriteFailure ("write") or

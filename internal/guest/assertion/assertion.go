@@ -10,9 +10,11 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/sorted"
 )
@@ -143,15 +145,8 @@ func (a *Assertion) Details() string {
 // error, or it is unreachable and its message calls itself an error. Other assertions are invariants, which must hold
 // whatever fails.
 func (a *Assertion) AboutError() bool {
-	for _, name := range sorted.Keys(a.details) {
-		value := string(a.details[name])
-		isError := slices.ContainsFunc([]string{"err", "error", "errno"}, func(ending string) bool {
-			return strings.HasSuffix(strings.ToLower(name), ending)
-		})
-		if isError && !slices.Contains([]string{"null", `""`, `"<nil>"`, "0", "false"}, value) ||
-			strings.Contains(value, "input/output error") || strings.Contains(value, "no space left on device") {
-			return true
-		}
+	if len(a.errors()) > 0 {
+		return true
 	}
 	words := strings.FieldsFunc(strings.ToLower(a.Message), func(r rune) bool { return !unicode.IsLetter(r) })
 	if len(words) == 0 || a.Kind != Unreachable {
@@ -160,4 +155,35 @@ func (a *Assertion) AboutError() bool {
 	// "fsync failed" and "failed to sync" report an error, but "write lost after a failed sync" does not.
 	blames := func(word string) bool { return slices.Contains([]string{"error", "failed", "failure"}, word) }
 	return (blames(words[0]) || blames(words[len(words)-1])) && !slices.Contains(words, "after")
+}
+
+// AboutOtherError reports whether the details of an assertion have the texts of errors, and none is that of a disk. An error
+// that the SDK has written as an object or a number may be any.
+func (a *Assertion) AboutOtherError() bool {
+	values := a.errors()
+	mayBeOfDisk := func(value string) bool { return !strings.HasPrefix(value, `"`) || evidence.NamesDiskError(value) }
+	return len(values) > 0 && !slices.ContainsFunc(values, mayBeOfDisk)
+}
+
+// errors returns the details that are errors, as JSON.
+func (a *Assertion) errors() (values []string) {
+	for _, name := range sorted.Keys(a.details) {
+		value := string(a.details[name])
+		isError := slices.ContainsFunc([]string{"err", "error", "errno"}, func(ending string) bool {
+			return strings.HasSuffix(strings.ToLower(name), ending)
+		})
+		isSet := !slices.Contains([]string{"null", `""`, `"<nil>"`, "0", "false"}, value)
+		if isError && isSet || evidence.NamesDiskError(value) {
+			values = append(values, value)
+		}
+	}
+	return values
+}
+
+// Brief returns the message of an assertion with its place. Its details are left out, since they differ from run to run.
+func (a *Assertion) Brief() string {
+	if a.Place == "" {
+		return strconv.Quote(a.Message)
+	}
+	return strconv.Quote(a.Message) + " at " + a.Place
 }

@@ -18,3 +18,14 @@ func (d Disk) ExcusesPanic(ofRuntime bool) bool {
 	}
 	return d.Bad()
 }
+
+// Faults returns the kinds of fault that can do such things to a disk. Without them, nothing is excused in this way.
+func (d Disk) Faults() (kinds []string) {
+	if d.Failed {
+		kinds = append(kinds, "diskfull", "disklimit", "readerror", "syncfailure", "unreadable", "writeerror")
+	}
+	if d.Corrupt {
+		kinds = append(kinds, "bitrot", "misdirect", "syncignored")
+	}
+	return kinds
+}

@@ -22,6 +22,7 @@ type Record struct {
 	Brief fmt.Stringer
 
 	DiskFailed bool  // the disk has returned an error in any start
+	Damaged    bool  // such an error may have left data half written or unreadable
 	HadClient  bool  // a client has sent it a packet
 	Peers      []int // the other servers to which it has sent packets, by their numbers
 }
@@ -31,7 +32,9 @@ type Exit struct {
 	At     time.Duration
 	Reason error
 	Output fmt.Stringer // its last lines
+	Cause  string       // the text of its panic, or else its last line and its status
 
+	DiskFailed   bool     // the disk has returned an error since the start
 	Orphan       bool     // it has tried to reach a program that had ended, and may need that one
 	MissingCalls []string // the system calls that it has made, and that the simulated Linux lacks
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/sim/choice"
 )
 
@@ -18,7 +17,6 @@ type World interface {
 	RunWhile(waiting func() bool, limit time.Duration) bool
 	Violate(checker, kind, format string, args ...any)
 	Sometimes(situation string, ok bool)
-	Count(check, what string, n uint64)
 }
 
 // A Server is a machine or another node of a world.
@@ -40,6 +38,9 @@ type Watch struct {
 
 	Violated func() bool             // reports whether the run has a violation
 	Server   func(number int) Server // returns any server of the world
+
+	// Excuse is told of each program that may be in a crash loop, but is not judged because of what a disk has done.
+	Excuse func(p Server, because Disk)
 
 	Bound        time.Duration // for how long a program may exit after Heal, and must then stay up
 	RestartAfter time.Duration // how long it is down after an exit
@@ -106,10 +107,10 @@ func (w *Watch) awaitStarts() {
 	if w.Violated() {
 		return
 	}
-	defer w.countExcused()
+	defer w.noteExcused()
 
 	// Whether a program's own disk excuses it is known already. Whether that of a peer does depends on how the peer goes on.
-	doubtful := func(p Server) bool { return w.unsettled(p) && !hasBadDisk(p) }
+	doubtful := func(p Server) bool { return w.unsettled(p) && !diskOf(p).Bad() }
 	if !slices.ContainsFunc(w.Programs, doubtful) {
 		return
 	}
@@ -117,7 +118,7 @@ func (w *Watch) awaitStarts() {
 	healed := w.World.Now()
 	loops := func(p Server) bool {
 		last := &p.Record().Last
-		return doubtful(p) && last.At > healed+w.Bound && !last.Orphan && !w.needsBrokenPeer(p)
+		return doubtful(p) && last.At > healed+w.Bound && !last.Orphan && !w.diskOfPeer(p).Bad()
 	}
 	waiting := func() bool {
 		return slices.ContainsFunc(w.Programs, doubtful) && !slices.ContainsFunc(w.Programs, loops)
@@ -131,7 +132,7 @@ func (w *Watch) awaitStarts() {
 	var reports []string
 	for _, p := range w.Programs {
 		r := p.Record()
-		if doubtful(p) && r.Last.At > healed && !w.needsBrokenPeer(p) {
+		if doubtful(p) && r.Last.At > healed && !w.diskOfPeer(p).Bad() {
 			reports = append(reports, fmt.Sprintf("%s keeps exiting, %d times so far, even %v after all faults ended: %v\n%v",
 				p.Name(), r.Failures, (r.Last.At-healed).Round(time.Millisecond), r.Last.Reason, r.Last.Output))
 		}
@@ -139,28 +140,35 @@ func (w *Watch) awaitStarts() {
 	w.World.Violate("liveness", "a program keeps exiting", "%s\n%s", strings.Join(reports, "\n"), mayExitAdvice)
 }
 
-// countExcused adds the programs to the evidence that may be in a crash loop, but were not judged because of a disk.
-func (w *Watch) countExcused() {
+// noteExcused passes the programs on that may be in a crash loop, but were not judged because of a disk.
+func (w *Watch) noteExcused() {
 	for _, p := range w.Programs {
-		if w.unsettled(p) && (hasBadDisk(p) || w.needsBrokenPeer(p)) {
-			w.World.Count("", evidence.ExcusedExits, 1)
+		disk := diskOf(p)
+		if !disk.Bad() {
+			disk = w.diskOfPeer(p)
+		}
+		if w.unsettled(p) && disk.Bad() {
+			w.Excuse(p, disk)
 		}
 	}
 }
 
-// hasBadDisk reports whether a program may be right to refuse its own data.
-func hasBadDisk(p Server) bool {
-	return Disk{Failed: p.Record().DiskFailed, Corrupt: p.Corrupt()}.Bad()
+// diskOf returns the faults for which a program may be right to refuse its own data. An error that has left no damage
+// explains only the exit of the start that has got it.
+func diskOf(p Server) Disk {
+	r := p.Record()
+	return Disk{Failed: r.Damaged || r.Last.DiskFailed, Corrupt: p.Corrupt()}
 }
 
-// needsBrokenPeer reports whether a program may depend on a server that a disk has broken: it has sent packets to that
-// one, or to a server that has, such as a gateway.
-func (w *Watch) needsBrokenPeer(p Server) bool {
+// diskOfPeer returns the faults that have broken a server on which a program may depend: it has sent packets to that one, or
+// to a server that has, such as a gateway.
+func (w *Watch) diskOfPeer(p Server) Disk {
 	reached := slices.Clone(p.Record().Peers)
 	for i := 0; i < len(reached); i++ { // the list grows
 		peer := w.Server(reached[i])
-		if w.broken(peer) {
-			return true
+		disk := w.brokenBy(peer)
+		if disk.Bad() {
+			return disk
 		}
 		if peer.Record() == nil {
 			continue
@@ -171,17 +179,15 @@ func (w *Watch) needsBrokenPeer(p Server) bool {
 			}
 		}
 	}
-	return false
+	return Disk{}
 }
 
-// broken reports whether a disk may keep a server from working. One that has recovered from an error excuses nobody.
-func (w *Watch) broken(s Server) bool {
-	switch {
-	case s.Corrupt():
-		return true
-	case s.Record() == nil: // the errors of a node's disk are not recorded, but they are why nodes halt
-		return s.HaltedWithDisk()
-	default:
-		return s.Record().DiskFailed && w.unsettled(s)
+// brokenBy returns the faults that may keep a server from working. One that has recovered from an error excuses nobody.
+func (w *Watch) brokenBy(s Server) Disk {
+	if s.Record() == nil { // the errors of a node's disk are not recorded, but they are why nodes halt
+		return Disk{Failed: s.HaltedWithDisk(), Corrupt: s.Corrupt()}
 	}
+	disk := diskOf(s)
+	disk.Failed = disk.Failed && w.unsettled(s)
+	return disk
 }

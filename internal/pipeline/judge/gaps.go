@@ -157,7 +157,7 @@ func (f *Facts) Settled() bool {
 
 // NotTested returns what the runs have left out without a change of their verdict.
 func (f *Facts) NotTested() []string {
-	all := slices.Clone(f.Basis.Evidence.Omissions)
+	all := slices.Concat(f.Basis.Evidence.Omissions, f.Basis.Evidence.ExcusedByDisks())
 	// A system that draws its timeouts may have long ones in a few runs.
 	short := f.Basis.Evidence.ShortSpan
 	if short.Runs > f.Runs/2 {
