@@ -72,7 +72,7 @@ func stepsOf(t *tree) []step {
 			"simtest", "internal/dev/gotests",
 		}},
 		{name: "compatibility", files: []string{
-			".ci/compatibility", frozen, "internal/dev/compatibility",
+			".ci/compatibility", frozen, "internal/dev/compatibility", "internal/dev/tools",
 			"internal/pipeline/store", "internal/pipeline/replayer", "internal/search/schedules", "internal/teach/course",
 			"internal/teach/maelstrom",
 		}},
