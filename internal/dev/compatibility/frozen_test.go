@@ -39,14 +39,16 @@ var buildingOpeners = []opener{
 	{`(schedules)/(go\.mod|\w+_test\.go|testdata/seedbed/\w+/\d+\.schedule)`, runSchedules},
 	{`(lessons)/\w+/(README\.md|\.(hints|version|finished)|(solution/)?\w+\.go)`, continueLessons},
 	{`(programs)/(\w+_test\.go|server/main\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayPrograms},
-	{`(protocol)/(\w+_test\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayProtocol},
+	{`(protocol)/(\w+_test\.go|testdata/seedbed/\w+/.*\.repro\.json(\.fixed)?)`, replayProtocol},
 	{`(zerodraws)/(\w+_test\.go|testdata/seedbed/\w+/.*\.repro\.json)`, replayZeroDraws},
 	{`(inputs)/(\w+_test\.go|runs\.txt|testdata/(fuzz|rapid|seedbed)/\w+/.*)`, replayInputs},
+	{`(serviceinputs)/(\w+_test\.go|(runs|go)\.txt|testdata/fuzz/\w+/.*)`, replayServiceInputs},
 }
 
 var openers = []opener{
 	{`(unshrunk/.*\.repro\.json)`, replayUnshrunk},
 	{`(.*\.repro\.json)`, openAndReplayList},
+	{`(.*\.repro\.json\.fixed)`, openFix},
 	{`(plans/every-kind\.plan\.json)`, openPlanOfEveryKind},
 	{`(plans/primarybackup\.catchup\.plan\.json)`, runPlan},
 	{`(histories/\w+\.(holds|violated)\.jsonl)`, checkHistory},

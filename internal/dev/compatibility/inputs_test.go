@@ -4,16 +4,37 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 )
 
-// replayInputs runs what simtest.Fuzz and simtest.RapidRun have saved. An input of the go command or of rapid is only a
-// series of answers, without a version or the names of the choices, so one more choice would give it another run.
-//
-// Each line of runs.txt has a file, and what the tests beside it printed for that file with the code of the release: the
-// violation and the trace hash of their first run that has failed.
-func replayInputs(t *testing.T, dir string) {
+// An input that the go command or rapid has saved is only a series of answers. It has neither a version nor the names of
+// the choices, so one more choice would give it another run.
+
+// replayInputs runs what simtest.Fuzz and simtest.RapidRun have saved for worlds of nodes.
+func replayInputs(t *testing.T, dir string) { checkInputs(t, dir, buildTests(t, dir)) }
+
+// replayServiceInputs runs what simtest.Fuzz has saved for a service on a machine. The file go.txt has the version of Go.
+func replayServiceInputs(t *testing.T, dir string) {
+	if !hasPrograms {
+		return
+	}
+	program := filepath.Join(t.TempDir(), "frozen.test")
+	build := simtestCommand(t, dir, "-c", "-o", program, ".")
+	run(t, build, 0)
+
+	recorded := strings.TrimSpace(string(read(t, dir+"/go.txt")))
+	if recorded != runtime.Version() || runtime.GOARCH != "amd64" {
+		t.Logf("The inputs were saved with %s on amd64. Here their runs may differ, so the tests are only compiled.", recorded)
+		return
+	}
+	checkInputs(t, dir, program)
+}
+
+// checkInputs gives each saved file of a directory to the program of its tests. Each line of runs.txt has a file, and what
+// the tests printed for it with the code of the release: the violation and the trace hash of their first run that failed.
+func checkInputs(t *testing.T, dir, program string) {
 	released := make(map[string]string)
 	for line := range strings.Lines(string(read(t, dir+"/runs.txt"))) {
 		file, failure, _ := strings.Cut(line, " ")
@@ -23,7 +44,6 @@ func replayInputs(t *testing.T, dir string) {
 	if err != nil || len(files) != len(released) {
 		t.Fatalf("%d files, and %d lines in runs.txt; %v", len(files), len(released), err)
 	}
-	program := buildTests(t, dir)
 
 	for file, want := range released {
 		name := path.Base(file)

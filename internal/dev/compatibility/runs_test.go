@@ -95,6 +95,10 @@ func savedFailures(t *testing.T, dir string) []string {
 // testOf returns the name of the test that has saved a file.
 func testOf(file string) string { return filepath.Base(filepath.Dir(file)) }
 
+// exactPrograms are the tests of programs that print their trace hashes. Their saved failures must give the very same
+// runs: with the order of a map, with a rest, and with long values.
+var exactPrograms = []string{"TestMapOrder", "TestLateRetry", "TestLongValues"}
+
 // replayPrograms runs a user's tests of a program with their saved failures. With the Go that saved them, each must
 // fail without a new search.
 func replayPrograms(t *testing.T, dir string) {
@@ -104,9 +108,11 @@ func replayPrograms(t *testing.T, dir string) {
 		return
 	}
 	const mapOrder = "TestMapOrder"
-	args := []string{"tool", "simtest", "-count=1", "-json"}
+	args := []string{"-count=1", "-json"}
 	stillFails := " still fails\n"
-	if recorded := reproOf(t, saved[0]).Versions.Go; recorded != runtime.Version() {
+	recorded := reproOf(t, saved[0]).Versions.Go
+	sameGo := recorded == runtime.Version()
+	if !sameGo {
 		t.Logf("The files were saved with %s, and this is %s, whose runs may differ. So a search may renew a failure, "+
 			"and the file of %s is only read.", recorded, runtime.Version(), mapOrder)
 		args = append(args, "-skip="+mapOrder)
@@ -114,10 +120,7 @@ func replayPrograms(t *testing.T, dir string) {
 		stillFails = " still fails"
 	}
 
-	test := exec.CommandContext(t.Context(), "go", append(args, ".")...)
-	test.Dir = moduleWithTests(t, dir)
-	// The go command that runs this test is the first in PATH. It must not download another one.
-	test.Env = append(os.Environ(), "GOTOOLCHAIN=local", "CGO_ENABLED=0")
+	test := simtestCommand(t, dir, append(args, ".")...)
 	events, _ := run(t, test, 1)
 	printed := make(map[string]string) // by each test, with its subtests
 	for line := range strings.Lines(events) {
@@ -129,10 +132,22 @@ func replayPrograms(t *testing.T, dir string) {
 		name := testOf(file)
 		repro := reproOf(t, file)
 		contains(t, printed[name], filepath.Base(file)+stillFails, repro.Violation.Kind)
-		if name == mapOrder { // others use package web, which may make more requests than it did
-			contains(t, printed[name], repro.Violation.Message, "trace hash "+repro.TraceHash.String())
+		if sameGo && slices.Contains(exactPrograms, name) {
+			contains(t, printed[name], "trace hash "+repro.TraceHash.String())
+		}
+		if name == mapOrder { // the messages of the others are Seedbed's, whose wording may change
+			contains(t, printed[name], repro.Violation.Message)
 		}
 	}
+}
+
+// simtestCommand returns go tool simtest for the tests of a frozen directory.
+func simtestCommand(t *testing.T, dir string, args ...string) *exec.Cmd {
+	c := exec.CommandContext(t.Context(), "go", append([]string{"tool", "simtest"}, args...)...)
+	c.Dir = moduleWithTests(t, dir)
+	// The go command that runs this test is the first in PATH. It must not download another one.
+	c.Env = append(os.Environ(), "GOTOOLCHAIN=local", "CGO_ENABLED=0")
+	return c
 }
 
 // moduleWithTests returns a module that has the files of a frozen directory, and requires today's Seedbed.

@@ -58,7 +58,9 @@ func replayProtocol(t *testing.T, dir string) {
 			// The line would go on if the failure were renewed, or if only one of the two runs of a file had it.
 			out := replay(read(t, file))
 			contains(t, out, name+" still fails\n", violation)
-			if !repro.Choices.Benign { // it was not shrunk, so its seed must give the very same run
+			// Only a file that has made all random numbers 0 may have another run today.
+			exact := !repro.Choices.Benign || repro.Choices.IsCalm
+			if exact {
 				contains(t, out, "trace hash "+repro.TraceHash.String())
 			}
 			if repro.Listed == nil {
@@ -72,7 +74,15 @@ func replayProtocol(t *testing.T, dir string) {
 			}
 			out = replay(edited.Bytes())
 			contains(t, out, name+" still fails with its list of steps, but no longer with its plan", violation)
+			if exact {
+				contains(t, out, "trace hash "+repro.Listed.TraceHash.String())
+			}
 		})
+	}
+
+	fixes, _ := filepath.Glob(dir + "/testdata/seedbed/*/*" + store.FixSuffix)
+	for _, fix := range fixes {
+		t.Run(filepath.Base(fix), func(t *testing.T) { useFix(t, program, fix) })
 	}
 }
 

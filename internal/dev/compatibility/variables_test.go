@@ -66,6 +66,10 @@ func TestVariablesRemain(t *testing.T) {
 		t.Error(err)
 	}
 	contains(t, string(read(t, filepath.Join(dir, "trace.jsonl"))), `"kind":"boot"`)
+	saved := savedFailures(t, dir)[0]
+	contains(t, test(1, fails, "SEEDBED_REPLAY="+saved), "nothing is stored")
+	contains(t, test(1, "SEEDBED_REPLAY=missing.repro.json"), "missing.repro.json")
+	names = append(names, "SEEDBED_REPLAY")
 	// The test does not import the client of a fleet. The module fleet has a test that does.
 	contains(t, test(1, "SEEDBED_FLEET=embedded://127.0.0.1:0"), "seedbed.example/fleet")
 	names = append(names, "SEEDBED_DOCTOR_OUT", "SEEDBED_TRACE", "SEEDBED_HUNTS", "SEEDBED_FLEET", "SEEDBED_SUMMARY", "SEEDBED_DISKS")

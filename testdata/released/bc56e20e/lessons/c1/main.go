@@ -1,0 +1,9 @@
+package main
+
+func main() {
+	n := NewNode()
+	n.Handle("echo", func(m Message) {
+		n.Reply(m, Body{"type": "echo_ok"})
+	})
+	n.Run()
+}

@@ -1,0 +1,3 @@
+module example.com/glomers
+
+go 1.26
