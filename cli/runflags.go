@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
@@ -58,7 +59,7 @@ func (r *request) resolve(a *app, id string) (*scenarios.Scenario, scenarios.Con
 	if err != nil {
 		return nil, config, err
 	}
-	if r.searchVersion < 0 || r.searchVersion > runspec.SearchBySpan {
+	if !slices.Contains(feature.Searches(), r.searchVersion) {
 		return nil, config, fmt.Errorf("--search-version %d: want 1 to 3, or no flag for the current search", r.searchVersion)
 	}
 	config.Mixed, config.SearchVersion = true, r.searchVersion
@@ -139,7 +140,7 @@ func (r *request) words(command, scenario string) []string {
 	for _, s := range r.set {
 		words = append(words, "--set", s)
 	}
-	if r.searchVersion != 0 {
+	if r.searchVersion != feature.CurrentSearch {
 		words = append(words, "--search-version", fmt.Sprint(r.searchVersion))
 	}
 	return words

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"time"
 
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -85,8 +86,8 @@ func (m *openMode) Choose(topic *choice.Topic, index, n uint64) uint64 {
 	return m.seed.Choose(topic, index, n)
 }
 
-// reactsByType reports whether the version of the search takes an envelope for one kind of message.
-func (c *Config) reactsByType() bool { return c.SearchVersion == 1 || c.SearchVersion == 2 }
+// features returns those of the run's version of the search.
+func (c *Config) features() feature.Set { return feature.OfSearch(c.SearchVersion) }
 
 // defaultProfile returns the profile of a run for which nobody has named one.
 func (c *Config) defaultProfile() string {

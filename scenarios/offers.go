@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/sim/choice"
@@ -45,7 +46,7 @@ func (r *run) withOffers(plan faults.Plan) faults.Plan {
 
 // drawOffers returns the entry, or none in half of the runs.
 func (r *run) drawOffers() faults.Plan {
-	if !r.drawsPlan || r.setup.ownPlan != nil || !r.currentSearch || len(r.servers) == 0 {
+	if !r.features.Has(feature.Offers) {
 		return nil
 	}
 	draw := choice.NewStream(r.source, "plan", "offers")

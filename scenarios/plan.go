@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/faults"
 )
@@ -23,6 +24,13 @@ func (r *run) shape() faults.Shape {
 	return shape
 }
 
+// searchShape is shape for a profile that is to draw faults, with only the features of the run.
+func (r *run) searchShape() faults.Shape {
+	shape := r.shape()
+	friend.Of(&shape).KeepTo(r.features)
+	return shape
+}
+
 // allowance says which faults the world that was built allows. An unknown profile draws none.
 func (r *run) allowance() faults.Allowance {
 	profile, _ := faults.FindProfile(r.setup.Faults)
@@ -39,19 +47,13 @@ func (r *run) sweep(plan faults.Plan, config *Config) error {
 	if !ok {
 		return &UnknownError{What: "profile", Name: r.setup.Faults, Known: profileIDs()}
 	}
-	shape := r.shape()
-	if config.SearchVersion != 0 {
-		shape.Without = append(slices.Clip(shape.Without), friend.EarlierSearch)
-	}
-	if config.reactsByType() {
-		shape.Without = append(shape.Without, friend.InnerKinds)
-	}
+	shape := r.searchShape()
 	friend.Of(r.world).AtPasses(func(*friend.Pass) {})() // disks and kernels must be watched from their start
 	r.whenReady(func() { r.places = profile.Sweep(r.world, shape, plan, config.Sweep) })
 	return nil
 }
 
-// reactingByType returns a plan whose faults don't look into envelopes, as in the searches up to version 2.
+// reactingByType returns a plan whose faults don't look into envelopes.
 func reactingByType(plan faults.Plan) faults.Plan {
 	plan = slices.Clone(plan)
 	for i, e := range plan {
@@ -66,7 +68,7 @@ func reactingByType(plan faults.Plan) faults.Plan {
 // plan returns the plan given, or one that the profile draws, with the kinds of
 // fault that the profile might have drawn. If the profile makes the run a PCT run, plan notes that in config.
 func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error) {
-	shape := r.shape()
+	shape := r.searchShape()
 	if plan = config.Plan; plan != nil {
 		if config.LimitPlan {
 			plan = slices.Clone(plan)
@@ -92,14 +94,8 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 	case profile.ID == "deploy" && len(profile.Kinds(shape)) == 0:
 		return nil, nil, errors.New(`the profile "deploy" has no fault for this world: Setup.Without has all its kinds`)
 	}
-	if config.SearchVersion != 0 {
-		shape.Without = append(slices.Clip(shape.Without), friend.EarlierSearch)
-	}
-	if config.SearchVersion == 1 || r.onlyStock() {
+	if !r.features.Has(feature.Reactions) {
 		shape.Without = append(slices.Clip(shape.Without), "react")
-	}
-	if config.SearchVersion == 1 {
-		shape.Without = append(shape.Without, friend.AmbiguousStatuses)
 	}
 	plan = r.drawSetupStyle(config, profile, shape)
 	if plan != nil {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -59,7 +60,7 @@ func (r *run) drawRest() time.Duration {
 	}
 	length = min(cmp.Or(around.Rest, length), sim.MaxTime/2)
 
-	ofSearch := r.currentSearch && around.Purpose.Rests() && !around.Control && around.Script == nil && r.steps == nil
+	ofSearch := r.features.Has(feature.Rest) && !around.Control && around.Script == nil && r.steps == nil
 	if length <= 0 || !ofSearch {
 		return 0
 	}

@@ -1,13 +1,12 @@
 package scenarios
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/steplist"
@@ -100,8 +99,7 @@ func (r *run) leaveViolation(result *Result) {
 
 // newRun returns a run with an empty world.
 func (s *Scenario) newRun(ctx context.Context, config *Config, around surroundings.Run) *run {
-	r := &run{scenario: s, drawsPlan: config.Plan == nil, stopsEarly: config.Plan == nil && config.EventLimit == 0}
-	r.currentSearch = config.SearchVersion == 0
+	r := &run{scenario: s}
 	r.model, _ = models.Find(s.Model)
 	r.source, r.overridden, r.open = config.source()
 	if r.overridden == nil {
@@ -124,27 +122,17 @@ func (s *Scenario) newRun(ctx context.Context, config *Config, around surroundin
 // parameters and its configuration.
 func (r *run) prepare(result *Result) error {
 	w, config := r.world, &result.Config
+	around := friend.Of(w).Surroundings()
 	friend.Of(w).SetBuilder(func(other *sim.World) { r.scenario.Build(other, result.Values, config.Mistake) })
 	w.CatchPanic("building the world", func() { r.setup = r.scenario.Build(w, result.Values, config.Mistake) })
 	friend.Of(w).SetBuilder(nil)
 	if err := w.NoMachines(); err != nil {
 		return err
 	}
-	r.servers = w.Servers()
-	if r.setup.faulty > 0 {
-		r.servers = r.servers[:r.setup.faulty]
-	}
-	r.wantsFaults = r.setup.Faults != "calm" // before a parameter, which may be set for all tests at once, replaces it
-	r.stated = statedProfile{id: r.setup.Faults, replaced: config.Parameters["faults"] != "", swept: config.Sweep > 0}
-	r.ownSpan = min(cmp.Or(r.setup.Span, defaultSpan), sim.MaxTime)
 	result.ownSizes = r.setup.sizes()
-	err := r.setup.applyParameters(result.Values, config.defaultProfile())
-	err = errors.Join(err, r.setup.check(r.servers))
+	err := r.resolve(config, result.Values, &around)
 	if err != nil {
 		return err
-	}
-	if r.setup.Done == nil && r.setup.Missing != nil {
-		r.setup.Done = func() bool { return r.setup.Missing() == "" }
 	}
 	if r.setup.Ordered {
 		w.Network().Impose(network.Condition{Ordered: true})
@@ -163,7 +151,7 @@ func (r *run) prepare(result *Result) error {
 		return err
 	}
 	result.Plan = r.withOffers(result.Plan)
-	if config.reactsByType() {
+	if !r.features.Has(feature.Envelopes) {
 		result.Plan = reactingByType(result.Plan)
 	}
 	err = r.sweep(result.Plan, config)
@@ -267,6 +255,7 @@ type run struct {
 	source   choice.Source
 	open     *openMode // the part of source that the profile may change; nil if there is none
 	setup    Setup
+	spec
 	servers  []sim.NodeID
 	clients  *clients // nil without a workload
 	injector *faults.Injector
@@ -281,9 +270,7 @@ type run struct {
 	rest      rest
 	skipped   time.Duration // see skip
 
-	steps   *steplist.List // see [Config.Steps]
-	ownSpan time.Duration  // of the setup, before a parameter has replaced it
-	stated  statedProfile
+	steps *steplist.List // see [Config.Steps]
 
 	overridden     *choice.Overridden     // the part of source that has the overrides; nil if there is none
 	possibleFaults []string               // the kinds that the profile might have drawn
@@ -300,13 +287,9 @@ type run struct {
 
 	review review // of its violation, or nil
 
-	currentSearch bool   // see [Config.SearchVersion]
-	drawsPlan     bool   // none was given
-	wantsFaults   bool   // its own Setup does
-	checked       bool   // Setup.Check has been called
-	catchingUp    bool   // the clients have finished, and the run waits for Setup.CatchUp
-	stopsEarly    bool   // the run is one of a search, and no saved one
-	gaveUp        string // why it was ended early, without a verdict
+	checked    bool   // Setup.Check has been called
+	catchingUp bool   // the clients have finished, and the run waits for Setup.CatchUp
+	gaveUp     string // why it was ended early, without a verdict
 }
 
 // delaysEnd returns when the last messages arrive that faults have delayed. They may be late, but not by hours.

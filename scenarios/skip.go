@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/sim"
@@ -56,17 +57,14 @@ func (r friendResult) IsReadyMade() bool {
 // SkipsTime reports whether the run is one that earlier releases would make in another way.
 func (r friendResult) SkipsTime() bool {
 	run, ok := runOf(r.World) // which may be that of another run of the same test
-	return ok && r.Config.SearchVersion == 0 && (run.isService() || run.setup.Rest > 0)
+	return ok && r.Config.features().Has(feature.Rest) && (run.isService() || run.setup.Rest > 0)
 }
 
 // Skipped returns how much of the run's time has passed with frozen machines.
 func (r friendResult) Skipped() time.Duration { return r.skipped }
 
-// maySkip reports whether the run may skip any time. Those of earlier searches must stay as they were.
-func (r *run) maySkip() bool {
-	purpose := friend.Of(r.world).Surroundings().Purpose
-	return purpose.TrustsSkips() || r.currentSearch && purpose != surroundings.Diagnosis
-}
+// maySkip reports whether the run may skip any time.
+func (r *run) maySkip() bool { return r.features.Has(feature.Skipping) }
 
 // isHasty reports whether the run skips all the time that it can.
 func (r *run) isHasty() bool { return r.maySkip() && !friend.Of(r.world).Surroundings().Patient }

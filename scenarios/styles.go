@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -33,7 +34,7 @@ var setupStyles = [32]func(*planner) faults.Plan{
 	7: (*planner).interruptedSaves, 8: (*planner).interruptedSaves, 9: (*planner).interruptedSaves,
 }
 
-// serviceStyles has the styles for further answers, which only services get, and only in the current search.
+// serviceStyles has the styles for further answers, which only services get.
 var serviceStyles = [len(setupStyles)]func(*planner) faults.Plan{
 	10: (*planner).tornOwnFiles, 11: (*planner).tornOwnFiles, 12: (*planner).tornOwnFiles,
 	13: (*planner).backlog, 14: (*planner).backlog, 15: (*planner).backlog,
@@ -44,13 +45,13 @@ var serviceStyles = [len(setupStyles)]func(*planner) faults.Plan{
 
 // drawSetupStyle returns the plan of the run, or nil if the profile is to draw it.
 func (r *run) drawSetupStyle(config *Config, profile faults.Profile, shape faults.Shape) faults.Plan {
-	if profile.ID != "mix" || !shape.Machines || config.SearchVersion == 1 || config.Choices.IsPCT() {
+	if profile.ID != "mix" || !shape.Machines || !r.features.Has(feature.SetupStyles) || config.Choices.IsPCT() {
 		return nil
 	}
 	draw := choice.NewStream(r.source, "plan", "setup style")
 	answer := draw.N(uint64(len(setupStyles)))
 	style := setupStyles[answer]
-	if style == nil && r.currentSearch && r.setup.Workload.Store == nil && r.isService() {
+	if style == nil && r.features.Has(feature.ServiceStyles) && r.setup.Workload.Store == nil && r.isService() {
 		style = serviceStyles[answer]
 	}
 	if style == nil {

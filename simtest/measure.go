@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -20,7 +21,7 @@ func (p *property) measure(t *testing.T) {
 	h := p.newHunt()
 	h.Seeds = p.settings.seeds
 	if os.Getenv("SEEDBED_INTERNAL_BASELINE_SEARCH") != "" { // for the comparison in docs/measurements/search.md
-		h.Config.SearchVersion = 1
+		h.Config.SearchVersion = feature.FirstSearch
 	}
 	if p.settings.length > 0 {
 		_, _ = h.Builds(ctx) // before the time begins; the hunts report an error

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim"
@@ -81,7 +82,7 @@ var apiFailures = generator{kind: "api", max: 4, needs: hasAPI, make: func(d *dr
 	// Six of ten refusals become ambiguous statuses, and three of four of those follow an effect. This takes no further
 	// choice, which would change the entries that a seed draws after this one.
 	refusal := f.Then == "503" || f.Then == "429"
-	if refusal && variant >= 4 && !d.allowed.Excludes(friend.AmbiguousStatuses) {
+	if refusal && variant >= 4 && d.shape.has(feature.AmbiguousStatuses) {
 		f.Handled = f.Then == "429" || variant >= 7
 		f.Then = ambiguousStatuses[variant%3]
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -64,7 +64,7 @@ func (a *Allowance) pick(source choice.Source) (picked Profile, mode choice.Mode
 		p, _ = FindProfile("restart")
 		return p, mode
 	}
-	if !shape.Machines && !a.Excludes(friend.EarlierSearch) && a.permits("react") {
+	if !shape.Machines && shape.has(feature.TimerStyles) && a.permits("react") {
 		return a.pickForNodes(source)
 	}
 	d := choice.NewStream(source, "plan", "mix")

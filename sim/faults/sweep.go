@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -34,14 +35,12 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 	var sites []*site
 	known, counts := make(map[key]*site), make(map[Place]int) // only looked up
 	origin := w.Now()
-	byType := slices.Contains(shape.Without, friend.InnerKinds)
-	earlier := slices.Contains(shape.Without, friend.EarlierSearch)
 	friend.Of(w).AtPasses(func(p *friend.Pass) {
 		if p.Now >= origin+shape.Span {
 			return
 		}
 		in, exact := p.Where()
-		if p.Kind != "" && !byType {
+		if p.Kind != "" && shape.has(feature.Envelopes) {
 			in = p.Kind
 		}
 		place := Place{Node: sim.NodeID(p.Node), Operation: p.Operation, In: in}
@@ -50,7 +49,7 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 		}
 		s := known[key{place, exact}]
 		if s == nil {
-			s = &site{first: place, stack: exact, tears: p.Tearable && !earlier}
+			s = &site{first: place, stack: exact, tears: p.Tearable && shape.has(feature.TornSweeps)}
 			known[key{place, exact}], sites = s, append(sites, s)
 		}
 		s.passes = append(s.passes, pass{counts[place], p.Now - origin})

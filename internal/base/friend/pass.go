@@ -66,10 +66,3 @@ type Flight struct {
 
 // StrikeDomain is that of the choices whether a fault that reacts strikes on an occasion.
 const StrikeDomain = "react"
-
-// InnerKinds is no kind of fault, but in faults.Shape.Without it makes a sweep take an envelope for one kind of message.
-const InnerKinds = "inner kinds"
-
-// EarlierSearch is no kind of fault, but in faults.Shape.Without it makes the profile "mix" and sweeps do what they did up to
-// version 3 of the search.
-const EarlierSearch = "earlier search"

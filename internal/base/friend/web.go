@@ -19,7 +19,3 @@ type Request struct {
 }
 
 func (r Request) String() string { return r.Text }
-
-// AmbiguousStatuses is no kind of fault, but in faults.Shape.Without it keeps an [API] from answering 500, 502 or 504. The
-// seeds of the first search must keep their plans.
-const AmbiguousStatuses = "ambiguous statuses"

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/base/prose"
@@ -165,7 +166,7 @@ func (r savedRun) matches(verdict checkers.Verdict, violations []checkers.Violat
 func (r savedRun) drawsItsPlan(ctx context.Context, s *scenarios.Scenario) bool {
 	config := r.Config()
 	config.Plan = nil
-	for _, version := range []int{0, runspec.SearchBySpan, runspec.SearchByType, runspec.FirstSearch} { // the file does not say which search has found it
+	for _, version := range feature.Searches() { // the file does not say which search has found it
 		config.SearchVersion = version
 		drawn, err := executor.Run(ctx, s, config)
 		if err == nil && slices.Equal(runspec.Texts(drawn.Plan), runspec.Texts(r.Plan)) {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
@@ -100,7 +101,7 @@ func (s *search) surveyRuns(seeds int) []scenarios.Config {
 func (s *search) widen(ctx context.Context) error {
 	// A file without a measurement is most likely from an old release, and its seed still gives the original run there.
 	config := s.near.larger
-	config.Plan, config.SearchVersion = nil, runspec.FirstSearch
+	config.Plan, config.SearchVersion = nil, feature.FirstSearch
 	drawn, err := s.survey.run(ctx, config)
 	if err != nil {
 		return fatal(ctx, err)

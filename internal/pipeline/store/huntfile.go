@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/pipeline/runspec"
 )
@@ -73,15 +74,7 @@ func readConfig(path string, now *sessionConfig) (*sessionConfig, error) {
 			sessionVersion)
 	}
 	saved.Plan, _ = TranslatePlan(saved.Scenario, saved.Plan)
-	if saved.Version < 4 {
-		saved.SearchVersion = runspec.FirstSearch
-	}
-	if saved.Version == 4 && saved.SearchVersion == 0 {
-		saved.SearchVersion = runspec.SearchByType
-	}
-	if saved.Version == 5 && saved.SearchVersion == 0 {
-		saved.SearchVersion = runspec.SearchBySpan
-	}
+	saved.SearchVersion = feature.SearchOfHunt(saved.Version, saved.SearchVersion)
 	now.Mixed, now.SearchVersion = saved.Mixed, saved.SearchVersion
 	return &saved, compareSpecs(path, saved.HuntSpec, now.HuntSpec)
 }

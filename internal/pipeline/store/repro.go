@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/guest/child"
@@ -53,7 +54,7 @@ func NewRepro(r *scenarios.Result) *Repro {
 	repro.Mixed = false  // the parameters name the profile
 	repro.Guard = false  // the violation says whether the run needs it
 	repro.WithoutC = nil // the versions say how each program was built
-	repro.SearchVersion = 0
+	repro.SearchVersion = feature.CurrentSearch
 	if listed != nil {
 		listed.Only = r.Config.Steps != nil && !listed.DrawsByIndex // version 4 lacks that field
 		repro.Listed, repro.Steps = listed, nil
@@ -145,13 +146,9 @@ func (r *Repro) Config() scenarios.Config {
 	if config.Plan == nil {
 		config.Plan = faults.Plan{} // no faults; nil would draw a plan
 	}
-	if r.Version < calmVersion && config.SearchVersion == 0 && slices.ContainsFunc(config.Plan, runspec.IsReaction) {
-		config.SearchVersion = runspec.SearchByType
-	}
 	hasRealCode := r.Versions.Modules != "" || len(r.Versions.Programs) > 0
-	if r.Version < calmVersion && config.SearchVersion == 0 && hasRealCode { // its run has neither rested nor skipped time
-		config.SearchVersion = runspec.SearchByType
-	}
+	reacts := slices.ContainsFunc(config.Plan, runspec.IsReaction)
+	config.SearchVersion = feature.SearchOfRepro(r.Version, config.SearchVersion, reacts || hasRealCode)
 	config.Guard = config.Guard || r.Violation != nil && r.Violation.Guarded()
 	for _, b := range r.Versions.Programs {
 		if b.Go != "" && !b.Cgo {

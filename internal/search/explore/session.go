@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
@@ -160,7 +161,7 @@ func (s *Session) addEarlier(r *Report, h *Hunt) *Report {
 	r.earlier.Add(&s.again)
 	r.Failures = slices.Concat(s.Failures, r.Failures)
 	r.Unknown = slices.Concat(s.Unknown, r.Unknown)
-	if s.SearchVersion != 0 {
+	if feature.OfSearch(s.SearchVersion) != feature.All {
 		r.Notes = append(r.Notes, "An older version of Seedbed began this hunt, so it goes on with the search of that version. "+
 			"For the current search, choose another directory.")
 	}

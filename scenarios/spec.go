@@ -1,0 +1,67 @@
+package scenarios
+
+import (
+	"cmp"
+	"errors"
+	"time"
+
+	"seedbed.example/internal/base/feature"
+	"seedbed.example/internal/guest/surroundings"
+	"seedbed.example/sim"
+)
+
+// A spec is what the [Setup], the [Config] and the purpose of a run say together, besides the values in the setup. The
+// phases of the run ask it, so that all ways to make a run treat a setup alike. It does not change after resolve.
+type spec struct {
+	features feature.Set
+
+	stated      statedProfile
+	ownSpan     time.Duration // of the setup, before a parameter has replaced it
+	drawsPlan   bool          // none was given
+	wantsFaults bool          // the setup does, before a parameter for all tests has replaced its profile
+	stopsEarly  bool          // the run is one of a search, and no saved one
+}
+
+// resolve completes the setup that Build has returned, and describes the run. It sets the values of all parameters, and
+// returns an error if the setup is impossible.
+func (r *run) resolve(config *Config, values Values, around *surroundings.Run) error {
+	s := &r.setup
+	r.servers = r.world.Servers()
+	if s.faulty > 0 {
+		r.servers = r.servers[:s.faulty]
+	}
+	r.spec = spec{
+		features:    r.featuresOf(config, around),
+		stated:      statedProfile{id: s.Faults, replaced: config.Parameters["faults"] != "", swept: config.Sweep > 0},
+		ownSpan:     min(cmp.Or(s.Span, defaultSpan), sim.MaxTime),
+		drawsPlan:   config.Plan == nil,
+		wantsFaults: s.Faults != "calm",
+		stopsEarly:  config.Plan == nil && config.EventLimit == 0,
+	}
+	if s.Done == nil && s.Missing != nil {
+		s.Done = func() bool { return s.Missing() == "" }
+	}
+	err := s.applyParameters(values, config.defaultProfile())
+	return errors.Join(err, s.check(r.servers))
+}
+
+// featuresOf returns the features of the run's search, without those that its world or its purpose has no use for.
+func (r *run) featuresOf(config *Config, around *surroundings.Run) feature.Set {
+	features := config.features()
+	if r.onlyStock() {
+		features &^= feature.Reactions
+	}
+	if config.Plan != nil || r.setup.ownPlan != nil || len(r.servers) == 0 { // they need an entry in a drawn plan
+		features &^= feature.Offers
+	}
+	if !around.Purpose.Rests() {
+		features &^= feature.Rest
+	}
+	switch {
+	case around.Purpose.TrustsSkips(): // such a run is never saved, so it may skip time whatever its search is
+		features |= feature.Skipping
+	case around.Purpose == surroundings.Diagnosis:
+		features &^= feature.Skipping
+	}
+	return features
+}
