@@ -1,64 +1,123 @@
 package scenarios
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/prose"
-	"seedbed.example/models"
-	"seedbed.example/sim/history"
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
 )
 
-// A check may misread a system, or ask for more than that promises. So some failures get a control: the same work without
-// faults. This file decides what it means if that fails too, whoever has made it.
+// Only the test can excuse a violation. But the search gives some runs minutes of time or long values, for which the test has
+// not asked, and a correct system may let things expire or cut values short. So Seedbed's own checks pass over these two
+// symptoms in such a run, and go on looking for all others. A control then has the same stress without any fault. If it
+// lacks the symptom, a fault was the cause, and the run is made again without the excuse.
 
-// ExcusedBy reports whether the failure of a run shows nothing, because its control has a wrong answer too. The account
-// shows that control unless it holds. Whoever passes the failure over must pass the account on.
-func (r friendResult) ExcusedBy(control *Result) (account string, excused bool) {
-	if control.Verdict == checkers.Holds {
-		return "", false
+// excuses is a set of the two.
+type excuses uint8
+
+const (
+	expired  excuses = 1 << iota // a thing is absent after minutes
+	cutShort                     // a long value was refused, or cut short
+)
+
+// ExcusesAbsence reports whether the client may pass over a thing that is absent now. If so, the run counts that.
+func (c friendClient) ExcusesAbsence() bool { return c.workload.run.excuseAbsence() }
+
+// ExcusesCut is the same for a long value that was refused or cut short.
+func (c friendClient) ExcusesCut() bool { return c.workload.run.excuseCut() }
+
+// IsControl reports whether the run is the control of an excuse.
+func (c friendClient) IsControl() bool { return c.workload.run.isControl }
+
+func (r *run) excuseAbsence() bool {
+	const omission = "whether things last for minutes, since some disappear even without a fault. "
+	switch {
+	case r.rest.over && r.setup.Rest == 0:
+		return r.grant(expired, evidence.ExcusedExpiry, omission+"If they must last, set Setup.Rest to how long")
+	case r.overtime.lasted > 0 && r.isUnasked("outage"):
+		return r.grant(expired, evidence.ExcusedExpiry, omission+`If they must outlast an outage, add "outage" to Setup.With`)
 	}
-	return accountOf(control), !isInexcusable(r.Result) && !isInexcusable(control)
+	return false
 }
 
-// Excuse returns the account of the control for which the seed has got this run in place of another, or "".
-func (r friendResult) Excuse() string { return r.excuse }
-
-// isInexcusable reports whether a run has a panic or a broken assertion. No check has interpreted anything there, so those
-// are bugs with or without faults.
-func isInexcusable(r *Result) bool {
-	return slices.ContainsFunc(r.Violations, func(v checkers.Violation) bool {
-		return slices.Contains([]string{"panic", "recovered panic", "always", "never", "assertion", "invariants"}, v.Checker)
-	})
+func (r *run) excuseCut() bool {
+	const omission = "long values, since the system refuses them or cuts them short even without a fault. " +
+		`If it must keep them whole, add "longvalues" to Setup.With`
+	return r.longestValue > 0 && r.isUnasked("longvalues") && r.grant(cutShort, evidence.ExcusedCuts, omission)
 }
 
-// accountOf shows the last operations of a control that does not hold, and how it has ended.
-func accountOf(control *Result) string {
-	const mostLines = 12
+// isUnasked reports whether it is only the search that has put a kind of stress into the plan.
+func (r *run) isUnasked(kind string) bool {
+	isDrawn := r.drawsPlan && r.setup.ownPlan == nil
+	return (isDrawn || r.isControl) && !slices.Contains(r.setup.With, kind)
+}
 
-	var lines []string
-	for _, op := range control.World.History().Operations() {
-		line := fmt.Sprintf("client %d: %s", op.Client, models.Describe(op.Input, op.Output))
-		if op.Outcome != history.OK {
-			line += fmt.Sprintf(" (%v)", op.Outcome)
-		}
-		line = prose.Shorten(line)
-		// A check that waits for a better answer repeats the same few requests.
-		if !slices.Contains(lines[max(len(lines)-mostLines/2, 0):], line) {
-			lines = append(lines, line)
-		}
+// grant reports whether the run may use an excuse, and then counts that.
+func (r *run) grant(excuse excuses, counted, omission string) bool {
+	if r.strict&excuse != 0 {
+		return false
 	}
-	earlier := len(lines) - mostLines
-	if earlier > 0 {
-		lines = append([]string{"(" + prose.Count(earlier, "earlier operation") + ")"}, lines[earlier:]...)
+	if r.excused&excuse == 0 {
+		r.excused |= excuse
+		w := friend.Of(r.world)
+		w.Count("", counted, 1)
+		w.Omit(omission)
+	}
+	return true
+}
+
+func (s *series) needsControl(r *Result) bool {
+	return r.run != nil && r.run.excused&^s.upheld != 0 && !r.hurried
+}
+
+// controlExcuses returns the result that it has got if a control needs the same excuses.
+func (s *series) controlExcuses(r *Result) (*Result, error) {
+	used := r.run.excused
+	refuted := used
+
+	// A failure is shrunk and saved with its plan, and a given plan asks for its outage and its long values. So a
+	// failure can't rest on an excuse for those.
+	needsDrawnPlan := used&cutShort != 0 || r.overtime.lasted > 0
+	if r.Verdict != checkers.Violated || !needsDrawnPlan {
+		control, err := s.aside(s.controlOf(r), untilWaited)
+		if err != nil {
+			return nil, err
+		}
+		refuted = used &^ control.run.excused
+	}
+	if refuted == 0 {
+		s.upheld = used
+		return r, nil
+	}
+	s.start.strict |= refuted
+	return s.begin()
+}
+
+// controlFactor is how many times as long a control lasts as its run, since things may expire at random times.
+const controlFactor = 4
+
+// controlOf returns the run with the long values and the minutes of another, and without any fault.
+func (s *series) controlOf(r *Result) attempt {
+	control := s.latest.unread()
+	control.isControl, control.around.Sabotage = true, ""
+	control.config.Plan, control.config.Steps = faults.Plan{}, nil
+	control.mustRest = r.rest.began > 0 && r.run.excused&expired != 0
+	if !control.mustRest {
+		control.restLimit = noRest
 	}
 
-	end := "unknown: " + control.Reason
-	if len(control.Violations) > 0 {
-		end = control.Violations[0].Checker + ": " + control.Violations[0].Message
+	if r.run.longestValue > 0 {
+		control.config.Plan = faults.Plan{{Fault: faults.LongValues{Bytes: r.run.longestValue}}}
 	}
-	lines = append(lines, prose.FirstLines(prose.Shorten(end), 1))
-	return "The run without faults:\n    " + strings.Join(lines, "\n    ")
+	if r.overtime.lasted > 0 { // the control has the time of the outage, and does not inject it
+		outage := r.overtime.entry.Fault.(faults.Outage)
+		outage.Events = 0
+		withBackoff := r.Simulated - r.rest.lasted
+		length := max(controlFactor*min(r.overtime.lasted, sim.MaxTime/controlFactor), withBackoff)
+		control.config.Plan = faults.Plan{{At: r.overtime.entry.At, For: length, Fault: outage}}
+	}
+	return control
 }

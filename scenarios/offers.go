@@ -1,14 +1,11 @@
 package scenarios
 
 import (
-	"context"
 	"slices"
 	"time"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -16,29 +13,14 @@ import (
 // Code on a machine offers faults of its own with package buggify. Few worlds do, and that shows only when they run. So a
 // plan gets an entry for those faults in a second run, and the plans of all other worlds have none.
 
-// settleOffers is settleSkips, and makes that second run.
-func (s *Scenario) settleOffers(ctx context.Context, config Config, around surroundings.Run) (*Result, surroundings.Run, error) {
-	result, built, err := s.settleSkips(ctx, config, around)
-	if err != nil || result.Verdict == checkers.Violated {
-		return result, built, err
-	}
-	r, ok := runOf(result.World)
-	if !ok || !r.lacksOffers() {
-		return result, built, nil
-	}
-	around.TakesOffers = true
-	return s.settleSkips(ctx, config, around)
-}
-
 // lacksOffers reports whether the code has offered a fault, and the plan should have had an entry for that.
 func (r *run) lacksOffers() bool {
-	w := friend.Of(r.world)
-	return w.MachineHasOffered() && !w.Surroundings().TakesOffers && r.drawOffers() != nil
+	return friend.Of(r.world).MachineHasOffered() && !r.takesOffers && r.drawOffers() != nil
 }
 
 // withOffers adds that entry to the plan of a second run.
 func (r *run) withOffers(plan faults.Plan) faults.Plan {
-	if !friend.Of(r.world).Surroundings().TakesOffers {
+	if !r.takesOffers {
 		return plan
 	}
 	return slices.Concat(r.drawOffers(), plan)

@@ -22,6 +22,7 @@ const (
 // An overtime is the part of the fault phase that follows the span.
 type overtime struct {
 	entry  faults.Entry  // the outage that ends last; it has no fault if none outlasts the span
+	began  time.Duration // the end of the span, once the outage has lasted beyond it
 	lasted time.Duration // the whole outage, once it is over; 0 if it has ended with the span
 
 	// idleEvents is the least number of events in an idleWindow before the outage. A server that is down costs nothing,
@@ -112,7 +113,7 @@ func (r *run) runOvertime() bool {
 	}
 
 	if budget == 0 {
-		if friend.Of(w).Surroundings().Control && r.isHasty() && r.isService() { // nothing happens but that time passes
+		if r.isControl && r.isHasty() && r.isService() { // nothing happens but that time passes
 			r.skipUntil(end)
 		}
 		w.RunUntil(end)
@@ -123,7 +124,7 @@ func (r *run) runOvertime() bool {
 		lastEvent := w.Counts().Events + limit - r.cost()
 		w.RunWhile(func() bool { return w.Counts().Events < lastEvent }, min(w.Now()+step, end))
 	}
-	o.lasted = w.Now() - began
+	o.began, o.lasted = r.setup.Span, w.Now()-began
 	r.setup.Span = w.Now()
 	friend.Of(w).ExpectStarts(r.setup.Span+r.setup.Bound, r.setup.Bound, r.setup.MayExit)
 	return len(w.Violations()) == 0

@@ -2,98 +2,203 @@ package scenarios
 
 import (
 	"context"
-	"sync"
+	"maps"
+	"slices"
+	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/guest/surroundings"
 )
 
-// A failure counts only when it has been repeated without shortcuts: see [surroundings.Purpose]. That is done here, and
-// not by the executor, because users who call [Scenario.Run] must get the same verdict.
+// One verdict may take several runs: docs/reference/repetitions.md says when. They are made here, and not by the executor,
+// because users who call [Scenario.Run] must get the same verdict.
+
+// An attempt is all that decides one of those runs.
+type attempt struct {
+	config Config
+	around surroundings.Run
+
+	takesOffers bool    // the plan that is drawn has an entry for the faults that machines offer
+	mustRest    bool    // it has its rest, even if it follows a list or a script, or if its seed draws none
+	strict      excuses // those that a control has refuted
+	isControl   bool    // it has the long values or the minutes of another run, and no fault
+
+	patient    bool          // it skips no time
+	restLimit  time.Duration // cuts the rest short, unless it is 0; see also noRest
+	restEvents uint64        // after so many events a patient run ends its rest early
+}
+
+// unread returns the attempt as a run that nobody will read, and that may therefore take the shortcuts of real code.
+func (a attempt) unread() attempt {
+	a.config.Record, a.config.Calls, a.config.Decisions, a.config.Sweep = false, false, nil, 0
+	a.around.AllVariables, a.around.Processes.New = false, false
+	return a
+}
+
+// A series is the runs that lead to one verdict.
+type series struct {
+	scenario *Scenario
+	ctx      context.Context
+	start    attempt // with which the series begins, and begins again
+	latest   attempt // of the result that is being considered
+	progress
+}
+
+// progress is what a series has done since it last began. It keeps each cause from applying without end.
+type progress struct {
+	unsettledRuns int
+	upheld        excuses // by a control
+	confirmed     bool    // the failure has been repeated without the shortcuts of real code
+	reviewed      bool
+}
+
+// A cause is a reason to make a run again.
+type cause struct {
+	applies func(*series, *Result) bool
+
+	// repeat returns the result that takes the place of another, and sets [series.latest] to its attempt. It may make
+	// further runs on the side, and may return the result that it has got if those confirm it.
+	repeat func(*series, *Result) (*Result, error)
+}
+
+// causes returns the table of all causes. The first one that applies is dealt with first. A run on the side is repeated only
+// for causes that come before the one that makes it, so nothing nests without end.
+func causes() []cause {
+	return []cause{
+		{(*series).isUnsettled, (*series).settleMachines},
+		{(*series).hasObstacleInC, (*series).buildWithoutC},
+		{(*series).failsInHaste, (*series).waitForReal},
+		{(*series).lacksOffers, (*series).takeOffers},
+		{(*series).lacksRest, (*series).addRest},
+		{(*series).needsControl, (*series).controlExcuses},
+		{(*series).mayFailByShortcut, (*series).dropShortcuts},
+		{(*series).needsReview, (*series).review},
+	}
+}
+
+// A series deals with so many of the first causes.
+const (
+	untilSettled = 2 // the run is the same as later ones will be
+	untilWaited  = 3 // and no failure comes from skipped time
+)
 
 // RunIn is [Scenario.Run] in given surroundings.
 func (s friendScenario) RunIn(ctx context.Context, config Config, around surroundings.Run) (*Result, error) {
 	if config.Record { // somebody will read this run
 		around.AllVariables, around.Processes.New = true, true
 	}
-	result, around, err := s.settleWithControl(ctx, &config, around)
-	if err != nil || result.Verdict != checkers.Violated {
-		return result, err
+	around.Processes.WithoutC = make(map[string]string)
+	for _, program := range config.WithoutC {
+		around.Processes.WithoutC[program] = "the saved run was made without it"
 	}
-	if !around.Purpose.RepeatsFailure() || friend.Of(result.World).Hurried() {
-		return result, nil
+	first := attempt{config: config, around: around}
+	all := &series{scenario: s.Scenario, ctx: ctx, start: first}
+	return all.resolve(causes())
+}
+
+// resolve makes the first run, and repeats it for as long as there is a cause.
+func (s *series) resolve(causes []cause) (*Result, error) {
+	result, err := s.begin()
+	for err == nil && result.reasonKind != reason.NotRepeatable { // no further run would make that one repeat
+		first := slices.IndexFunc(causes, func(c cause) bool { return c.applies(s, result) })
+		if first < 0 {
+			break
+		}
+		result, err = causes[first].repeat(s, result)
 	}
-	result, err = s.confirm(ctx, config, around, result)
+	return result, err
+}
+
+// begin makes the first run of the series, and forgets what earlier ones have shown.
+func (s *series) begin() (*Result, error) {
+	s.latest, s.progress = s.start, progress{}
+	return s.again()
+}
+
+// again makes the run of the latest attempt.
+func (s *series) again() (*Result, error) {
+	result, err := s.scenario.runOnce(s.ctx, s.latest)
 	if err != nil {
 		return nil, err
 	}
-	return s.reviewed(ctx, config, around, result)
-}
-
-// settle repeats a run with machines until it is the same as later ones will be: see [sim.World.Repeat].
-func (s *Scenario) settle(ctx context.Context, config Config, around surroundings.Run) (*Result, error) {
-	const most = 10 // a program can disturb every run, which is a violation
-	for attempt := 1; ; attempt++ {
-		result, err := s.runOnce(ctx, config, around)
-		if err != nil {
-			return nil, err
-		}
-		if result.World.Repeat() && attempt < most {
-			continue
-		}
-		if around.AllVariables && result.Verdict == checkers.Violated {
-			seenWithAllVariables.Store(kindOfFailure(result), true)
-		}
-		return result, nil
+	w := friend.Of(result.World)
+	result.attempt, result.hurried, result.isolation = s.latest, w.Hurried(), w.Isolation()
+	if s.latest.around.AllVariables && result.Verdict == checkers.Violated && !w.Repeat() {
+		seenWithAllVariables.Store(kindOfFailure(result), true)
 	}
+	return result, nil
 }
 
-// seenWithAllVariables has the kinds of failure that runs have shown which compare all variables. Such runs are slow, and
-// a hunt that keeps going finds the same failure thousands of times, so only the first of each kind gets one.
-var seenWithAllVariables sync.Map
-
-type failureKind struct{ scenario, checker, kind string }
-
-func kindOfFailure(r *Result) failureKind {
-	return failureKind{r.Scenario, r.Violations[0].Checker, r.Violations[0].Kind}
+// aside makes a run on the side, and repeats it for a number of the first causes.
+func (s *series) aside(a attempt, until int) (*Result, error) {
+	side := &series{scenario: s.scenario, ctx: s.ctx, start: a}
+	return side.resolve(causes()[:until])
 }
 
-// confirm repeats a failed run without the shortcuts that it has taken, if there were any.
-func (s *Scenario) confirm(ctx context.Context, config Config, around surroundings.Run, failed *Result) (*Result, error) {
-	_, seen := seenWithAllVariables.Load(kindOfFailure(failed))
-	suspectVariables := failed.World.HasMachines() && !seen
-	suspectProcesses := friend.Of(failed.World).Children().Reused() && around.Purpose.NeedsNewProcesses()
-	if !suspectVariables && !suspectProcesses {
-		return failed, nil
-	}
+// adopt makes a run on the side the one that the series considers next.
+func (s *series) adopt(result *Result) (*Result, error) {
+	s.latest = result.attempt
+	return result, nil
+}
 
-	// Nearly all failures are real, and then one run rules out both causes.
-	careful := around
-	careful.AllVariables = around.AllVariables || suspectVariables
-	careful.Processes.New = around.Processes.New || around.Purpose.NeedsNewProcesses()
-	again, err := s.settle(ctx, config, careful)
+// isUnsettled reports whether later runs with the same choices would differ from this one: see [sim.World.Repeat].
+func (s *series) isUnsettled(r *Result) bool {
+	const most = 9 // a program can disturb every run, which is a violation
+	return r.World.Repeat() && s.unsettledRuns < most
+}
+
+func (s *series) settleMachines(unsettled *Result) (*Result, error) {
+	s.unsettledRuns++
+	again, err := s.again()
 	if err != nil {
 		return nil, err
 	}
-	again.repeats = true
-	if again.Verdict != checkers.Holds || !suspectProcesses {
-		return again, nil
+	if failsOnlyOnce(unsettled, again) {
+		setNotRepeatable(again, unsettled, dependsOnOutside)
 	}
-
-	// If the variables were the cause, the failure was an artifact of the simulation, and the run holds. If the
-	// processes were, the program is not deterministic. A run with only that shortcut tells which it was.
-	if suspectVariables {
-		around.AllVariables = true
-		failed, err = s.settle(ctx, config, around)
-		if err != nil || failed.Verdict != checkers.Violated {
-			return failed, err
-		}
-	}
-	friend.Of(again).SetUnknown(reason.New(reason.NotRepeatable,
-		"the run failed in processes that had run their programs before, but holds in new ones. "+
-			"A program depends on something outside of the simulation, such as addresses in memory. "+
-			"The failure was: "+failed.Violations[0].Message))
 	return again, nil
+}
+
+// hasObstacleInC reports whether a program has done in C code what no simulated machine can. Many packages work without C.
+// That is decided in each series anew, so that no run depends on those before it.
+func (s *series) hasObstacleInC(r *Result) bool {
+	obstacle := friend.Of(r.World).Children().ObstacleInC
+	return obstacle.Package != "" && s.latest.around.Processes.WithoutC[obstacle.Package] == ""
+}
+
+func (s *series) buildWithoutC(r *Result) (*Result, error) {
+	obstacle := friend.Of(r.World).Children().ObstacleInC
+	withoutC := maps.Clone(s.latest.around.Processes.WithoutC)
+	withoutC[obstacle.Package] = obstacle.What
+	s.latest.around.Processes.WithoutC = withoutC
+	return s.again()
+}
+
+// lacksOffers reports whether the code has offered faults that the plan should have had: see offers.go.
+func (s *series) lacksOffers(r *Result) bool {
+	return r.Verdict != checkers.Violated && r.run != nil && r.run.lacksOffers()
+}
+
+func (s *series) takeOffers(*Result) (*Result, error) {
+	s.start.takesOffers = true
+	return s.begin()
+}
+
+// lacksRest reports whether a list of steps or a script holds without the rest that its setup states. Such a run is first
+// made without it, since that is how it was saved.
+func (s *series) lacksRest(r *Result) bool {
+	if r.Verdict != checkers.Holds || r.run == nil || s.start.mustRest {
+		return false
+	}
+	isList := r.run.followsList() && r.run.steps.Trial == nil // the shrinker asks only about the steps of its trials
+	isSteered := isList || s.start.around.Script != nil
+	return isSteered && r.run.setup.Rest > 0 && r.Config.features().Has(feature.Rest)
+}
+
+func (s *series) addRest(*Result) (*Result, error) {
+	s.start.mustRest = true
+	return s.begin()
 }

@@ -30,48 +30,65 @@ const (
 type rest struct {
 	decided  bool
 	length   time.Duration // 0 if the run has none
-	thorough bool          // see [restFailure.waitForAll]
+	whole    bool          // no [attempt.restLimit] has made it shorter
+	thorough bool          // see [series.waitForRest]
 
-	waiter    sim.NodeID    // the client that looks again after it, or 0
-	began     time.Duration // 0 until it has
-	lasted    time.Duration
-	mayExpire bool // see [friendClient.SuspectExpiry]
-	over      bool // it has ended without a violation
+	waiter sim.NodeID    // the client that looks again after it, or 0
+	began  time.Duration // 0 until it has
+	lasted time.Duration
+	over   bool // it has ended without a violation
 }
+
+// isCutShort reports whether a patient run has used up its events before the end of its rest.
+func (r *rest) isCutShort() bool { return r.over && r.lasted < r.length }
+
+func (r *rest) isComplete() bool { return r.over && r.whole && !r.isCutShort() }
 
 // restLength returns how long the run rests, or 0. It must not be called before the clients have made their requests.
 func (r *run) restLength() time.Duration {
 	if !r.rest.decided {
 		r.rest.decided = true
-		r.rest.length = r.drawRest()
+		r.drawRest()
 	}
 	return r.rest.length
 }
 
-func (r *run) drawRest() time.Duration {
-	w := friend.Of(r.world)
-	around := w.Surroundings()
-	length := r.setup.Rest
-	if length == 0 && r.isService() {
-		length = defaultRest
+// plannedRest returns [Setup.Rest] or its default, which is 0 for no rest.
+func (r *run) plannedRest() time.Duration {
+	if r.setup.Rest == 0 && r.isService() {
+		return defaultRest
 	}
-	if length < 0 {
-		w.Omit("what retries, leases and jobs do after the clients have finished, since Setup.Rest is negative")
-	}
-	length = min(cmp.Or(around.Rest, length), sim.MaxTime/2)
+	return min(max(r.setup.Rest, 0), sim.MaxTime/2)
+}
 
-	ofSearch := r.features.Has(feature.Rest) && !around.Control && around.Script == nil && r.steps == nil
-	if length <= 0 || !ofSearch {
-		return 0
+// drawRest sets the length of the rest, if the run has one.
+func (r *run) drawRest() {
+	if r.setup.Rest < 0 {
+		friend.Of(r.world).Omit("what retries, leases and jobs do after the clients have finished, since Setup.Rest is negative")
 	}
+	length := r.plannedRest()
+	if length == 0 || r.restLimit == noRest || !r.features.Has(feature.Rest) {
+		return
+	}
+
 	// Setup.Check is called only once. In the other runs it sees what has been done by the time the clients finish.
 	const none, thorough, answers = 0, 3, 4
 	answer := choice.NewStream(r.source, "rest", "after the clients").N(answers)
-	if answer == none {
-		return 0
+	if answer == none && !r.mustRest {
+		return
 	}
 	r.rest.thorough = answer == thorough
-	return length
+
+	limit := cmp.Or(r.restLimit, sim.MaxTime/2)
+	if r.isControl {
+		length = controlFactor * min(length, sim.MaxTime/2/controlFactor)
+		limit = controlFactor * min(limit, sim.MaxTime/2/controlFactor)
+	} else if r.overtime.lasted > 0 {
+		// The time since the end of the span counts as a part of the rest. Otherwise the two would add up, and things
+		// would have to last for longer than the test has said.
+		length = max(length-(r.world.Now()-r.overtime.began), 0)
+	}
+	r.rest.length, r.rest.whole = min(length, limit), length <= limit
 }
 
 // AwaitRest waits until the system has come to rest, and reports false at once in a run that does not go on. Meanwhile
@@ -86,8 +103,8 @@ func (c friendClient) AwaitRest() bool {
 	return true
 }
 
-// SuspectExpiry says that the violation which the client is about to report is none if things expire by themselves.
-func (c friendClient) SuspectExpiry() { c.workload.run.rest.mayExpire = true }
+// Rested returns for how long the run has gone on after its clients had finished.
+func (r friendResult) Rested() time.Duration { return r.rest.lasted }
 
 // clientsFinished is [sim.World.ClientsFinished], apart from a client that waits for the rest.
 func (r *run) clientsFinished() bool {
@@ -108,7 +125,7 @@ func (r *run) comeToRest() {
 	if r.isHasty() {
 		r.skipUntil(w.Now() + r.rest.length)
 	} else {
-		lastEvent := w.Counts().Events + friend.Of(w).Surroundings().RestEvents
+		lastEvent := w.Counts().Events + r.restEvents
 		w.RunWhile(func() bool { return w.Counts().Events < lastEvent }, w.Now()+r.rest.length)
 	}
 	r.rest.lasted = w.Now() - r.rest.began
@@ -116,8 +133,8 @@ func (r *run) comeToRest() {
 		return
 	}
 	r.rest.over = true
-	if r.rest.lasted >= r.rest.length && r.isHasty() {
-		friend.Of(w).Count("", evidence.Rested(r.rest.length), 1)
+	if r.rest.isComplete() {
+		friend.Of(w).Count("", evidence.Rested(r.plannedRest()), 1)
 	}
 	if r.rest.waiter != 0 {
 		friend.Of(w).Notify()

@@ -6,6 +6,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -49,8 +50,13 @@ type Result struct {
 	skipped    time.Duration // see [friendResult.Skipped]
 	ofService  bool          // see [friendResult.IsService]
 	ownSizes   sizes         // see [friendResult.OwnSizes]
-	excuse     string        // see [friendResult.Excuse]
 	repeats    bool          // the run repeats one that has failed
+
+	// These are for the series that the run belongs to.
+	run       *run    // nil if a test has driven the world
+	attempt   attempt // that has made the run
+	hurried   bool    // see [surroundings.Purpose.MayHurry]
+	isolation machine.Isolation
 
 	listed, planned *Result // see [friendResult.Pair]
 	unlisted        string  // see [friendResult.Unlisted]

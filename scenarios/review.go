@@ -1,9 +1,6 @@
 package scenarios
 
 import (
-	"context"
-
-	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/sim/faults"
@@ -18,41 +15,40 @@ type rerun = func(brief any, how friend.Rerun) (*Result, error)
 // AskReview has the violation reviewed that the client is about to report.
 func (c friendClient) AskReview(r review) { c.workload.run.review = r }
 
-// reviewed returns the result that counts for a confirmed one.
-func (s *Scenario) reviewed(ctx context.Context, config Config, around surroundings.Run, result *Result) (*Result, error) {
-	r, ok := runOf(result.World)
-	if !ok || r.review == nil || result.Verdict != checkers.Violated {
-		return result, nil
+func (s *series) needsReview(r *Result) bool {
+	if s.reviewed || !s.counts(r) || r.run == nil || r.run.review == nil {
+		return false
 	}
-	if !around.Purpose.ReviewsFailure() || around.Processes.DebugStart > 0 { // nobody asks for the verdict of these runs
-		return result, nil
-	}
-
-	counting, err := r.review(result, func(brief any, how friend.Rerun) (*Result, error) {
-		if how == friend.WithoutFaults {
-			return s.runWithoutFaults(ctx, result.Config, around, brief)
-		}
-		around.Brief = brief
-		if how == friend.Exactly {
-			return s.settle(ctx, config, around)
-		}
-		unread, hasty := config, around
-		unread.Record, unread.Calls, unread.Decisions = false, false, nil
-		hasty.Patient, hasty.AllVariables, hasty.Processes.New = false, false, false
-		return s.settle(ctx, unread, hasty)
-	})
-	if err != nil || counting == result || counting.Verdict != checkers.Violated {
-		return counting, err
-	}
-	return s.confirm(ctx, config, around, counting)
+	around := &s.latest.around
+	return around.Purpose.ReviewsFailure() && around.Processes.DebugStart == 0 // nobody asks for the verdict of other runs
 }
 
-// runWithoutFaults makes a run that nobody will read, and so takes all shortcuts.
-func (s *Scenario) runWithoutFaults(ctx context.Context, config Config, failed surroundings.Run, brief any) (*Result, error) {
-	config.Plan, config.Decisions = faults.Plan{}, nil
-	config.Record, config.Calls, config.Guard, config.Sweep, config.EventLimit = false, false, false, 0, 0
-	around := surroundings.Run{Purpose: surroundings.Review, Brief: brief, Watch: failed.Watch, Script: failed.Script}
-	around.Patient = true
-	around.Processes.WithoutC = failed.Processes.WithoutC
-	return s.settle(ctx, config, around)
+func (s *series) review(failed *Result) (*Result, error) {
+	s.reviewed = true
+	counting, err := failed.run.review(failed, func(brief any, how friend.Rerun) (*Result, error) {
+		retrial := s.latest
+		retrial.around.Brief = brief
+		switch how {
+		case friend.WithoutFaults:
+			return s.aside(positiveControl(failed, retrial.around), untilSettled)
+		case friend.InHaste:
+			retrial = retrial.unread()
+			retrial.patient = false
+		}
+		return s.aside(retrial, untilSettled)
+	})
+	if err != nil || counting == failed {
+		return counting, err
+	}
+	s.confirmed = false // the retrial may have a failure of its own
+	return s.adopt(counting)
+}
+
+// positiveControl returns the run without faults in which a workload makes the changes of a failed run again.
+func positiveControl(failed *Result, around surroundings.Run) attempt {
+	control := attempt{config: failed.Config, patient: true}.unread()
+	control.config.Plan, control.config.Guard, control.config.EventLimit = faults.Plan{}, false, 0
+	control.around = surroundings.Run{Purpose: surroundings.Review, Brief: around.Brief, Watch: around.Watch, Script: around.Script}
+	control.around.Processes.WithoutC = around.Processes.WithoutC
+	return control
 }

@@ -29,24 +29,24 @@ var (
 	}
 )
 
-// Run runs the scenario once. It returns an error if the run that config describes is
-// impossible, and that of ctx if ctx ends before there is a verdict. Everything that goes
-// wrong inside the run, panics included, is a violation in the result.
+// Run returns the run that config describes. To be sure of its verdict it may build the world several times, for example
+// to repeat a failure without skipping time. It returns an error if the run is impossible, and that of ctx if ctx ends
+// before there is a verdict. Everything that goes wrong inside the run, panics included, is a violation in the result.
 func (s *Scenario) Run(ctx context.Context, config Config) (*Result, error) {
 	return friend.Of(s).RunIn(ctx, config, surroundings.Run{})
 }
 
 // runOnce builds a world, takes it through the phases, and closes it.
-func (s *Scenario) runOnce(ctx context.Context, config Config, around surroundings.Run) (*Result, error) {
+func (s *Scenario) runOnce(ctx context.Context, a attempt) (*Result, error) {
 	if s.driver != nil {
-		return s.runDriven(ctx, config, around)
+		return s.runDriven(ctx, a.config, a.around)
 	}
-	values, err := s.values(config)
+	values, err := s.values(a.config)
 	if err != nil {
 		return nil, err
 	}
-	r := s.newRun(ctx, &config, around)
-	result := &Result{Scenario: s.ID, Config: config, Values: values, World: r.world}
+	r := s.newRun(ctx, a)
+	result := &Result{Scenario: s.ID, Config: a.config, Values: values, World: r.world, run: r}
 	if err := r.execute(result); err != nil {
 		return nil, err
 	}
@@ -83,7 +83,10 @@ func (r *run) execute(result *Result) error {
 		replicas.noteComparisons(slices.Contains(r.setup.CatchUp, replicas))
 	}
 	result.evidence = r.evidence()
-	if result.Verdict == checkers.Holds {
+	switch {
+	case r.checkIsExcused: // it has stopped at what it found, so it has shown nothing
+		result.evidence.Discount()
+	case result.Verdict == checkers.Holds:
 		r.noteDropped(&result.evidence)
 	}
 	return nil
@@ -91,15 +94,16 @@ func (r *run) execute(result *Result) error {
 
 // leaveViolation tells the watchdog of a violation that has not become the verdict.
 func (r *run) leaveViolation(result *Result) {
-	watch, found := friend.Of(r.world).Surroundings().Watch, r.world.Violations()
+	watch, found := r.around.Watch, r.world.Violations()
 	if result.Verdict == "" && watch != nil && len(found) > 0 {
 		watch.Violation.Store(new(found[0].Checker + ": " + found[0].Message))
 	}
 }
 
 // newRun returns a run with an empty world.
-func (s *Scenario) newRun(ctx context.Context, config *Config, around surroundings.Run) *run {
-	r := &run{scenario: s}
+func (s *Scenario) newRun(ctx context.Context, a attempt) *run {
+	r := &run{scenario: s, attempt: a}
+	config, around := &r.config, r.around
 	r.model, _ = models.Find(s.Model)
 	r.source, r.overridden, r.open = config.source()
 	if r.overridden == nil {
@@ -122,7 +126,6 @@ func (s *Scenario) newRun(ctx context.Context, config *Config, around surroundin
 // parameters and its configuration.
 func (r *run) prepare(result *Result) error {
 	w, config := r.world, &result.Config
-	around := friend.Of(w).Surroundings()
 	friend.Of(w).SetBuilder(func(other *sim.World) { r.scenario.Build(other, result.Values, config.Mistake) })
 	w.CatchPanic("building the world", func() { r.setup = r.scenario.Build(w, result.Values, config.Mistake) })
 	friend.Of(w).SetBuilder(nil)
@@ -130,7 +133,7 @@ func (r *run) prepare(result *Result) error {
 		return err
 	}
 	result.ownSizes = r.setup.sizes()
-	err := r.resolve(config, result.Values, &around)
+	err := r.resolve(result.Values)
 	if err != nil {
 		return err
 	}
@@ -169,7 +172,7 @@ func (r *run) prepare(result *Result) error {
 
 // inject schedules the faults of a plan.
 func (r *run) inject(plan faults.Plan) {
-	if r.overtime.planned() && friend.Of(r.world).Surroundings().Control {
+	if r.overtime.planned() && r.isControl {
 		plan = nil
 	}
 	r.injector = new(faults.Injector)
@@ -251,10 +254,11 @@ func NewWorld(options sim.Options) *sim.World {
 // A run is a run in progress.
 type run struct {
 	scenario *Scenario
-	world    *sim.World
-	source   choice.Source
-	open     *openMode // the part of source that the profile may change; nil if there is none
-	setup    Setup
+	attempt
+	world  *sim.World
+	source choice.Source
+	open   *openMode // the part of source that the profile may change; nil if there is none
+	setup  Setup
 	spec
 	servers  []sim.NodeID
 	clients  *clients // nil without a workload
@@ -285,11 +289,13 @@ type run struct {
 
 	unstarted []sim.NodeID // see start
 
-	review review // of its violation, or nil
+	review  review  // of its violation, or nil
+	excused excuses // that its checks have used
 
-	checked    bool   // Setup.Check has been called
-	catchingUp bool   // the clients have finished, and the run waits for Setup.CatchUp
-	gaveUp     string // why it was ended early, without a verdict
+	checked        bool   // Setup.Check has been called
+	checkIsExcused bool   // it has returned violations, and the run has passed over them
+	catchingUp     bool   // the clients have finished, and the run waits for Setup.CatchUp
+	gaveUp         string // why it was ended early, without a verdict
 }
 
 // delaysEnd returns when the last messages arrive that faults have delayed. They may be late, but not by hours.

@@ -24,7 +24,7 @@ type saboteur struct {
 
 // startSabotage schedules the sabotage of the run, if it has any.
 func (r *run) startSabotage() {
-	kind := friend.Of(r.world).Surroundings().Sabotage
+	kind := r.around.Sabotage
 	if kind == "" {
 		return
 	}
@@ -46,15 +46,13 @@ func (r *run) startSabotage() {
 // the clients of some tests finish within milliseconds.
 func (s *saboteur) moment() time.Duration {
 	last := s.span - s.span/100
-	if s.draw.N(2) == 0 || s.isControl() {
+	if s.draw.N(2) == 0 || s.isNegativeControl() {
 		return last
 	}
 	return s.draw.Between(0, last>>s.draw.N(8))
 }
 
-func (s *saboteur) isControl() bool {
-	return friend.Of(s.world).Surroundings().Purpose == surroundings.NegativeControl
-}
+func (s *saboteur) isNegativeControl() bool { return s.around.Purpose == surroundings.NegativeControl }
 
 // at schedules f for a time after the beginning of the fault phase.
 func (s *saboteur) at(after time.Duration, f func()) {
@@ -79,7 +77,7 @@ func (r *run) crashable() []sim.NodeID {
 // wipeDisks makes all servers come back with the disks that they had when the world was built.
 func (s *saboteur) wipeDisks() {
 	at, servers := s.moment(), s.crashable()
-	if s.isControl() { // which asks whether the test sees a loss, wherever the data is
+	if s.isNegativeControl() { // which asks whether the test sees a loss, wherever the data is
 		servers = slices.Concat(servers, s.setup.Reliable)
 	}
 	for _, id := range servers {

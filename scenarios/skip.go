@@ -1,15 +1,12 @@
 package scenarios
 
 import (
-	"context"
 	"slices"
 	"time"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/sim"
 )
 
@@ -67,7 +64,7 @@ func (r friendResult) Skipped() time.Duration { return r.skipped }
 func (r *run) maySkip() bool { return r.features.Has(feature.Skipping) }
 
 // isHasty reports whether the run skips all the time that it can.
-func (r *run) isHasty() bool { return r.maySkip() && !friend.Of(r.world).Surroundings().Patient }
+func (r *run) isHasty() bool { return r.maySkip() && !r.patient }
 
 // skip freezes machines for most of the coming time. It only schedules that, and the caller lets the time pass.
 func (r *run) skip(machines []sim.NodeID, length time.Duration) {
@@ -178,24 +175,4 @@ func (w *wait) skippable(length time.Duration) time.Duration {
 	}
 	// After an outage the deadline may be an hour away. The servers still get the whole bound before it.
 	return min(length, w.deadline-r.setup.Bound-now)
-}
-
-// settleSkips is settleBuilds, and repeats a run that has failed after it has skipped time. It returns the surroundings
-// with which further runs must be made to be the same.
-func (s *Scenario) settleSkips(ctx context.Context, config Config, around surroundings.Run) (*Result, surroundings.Run, error) {
-	hasty, built, err := s.settleBuilds(ctx, config, around)
-	if err != nil || hasty.Verdict == checkers.Holds || around.Purpose.TrustsSkips() || friend.Of(hasty.World).Hurried() {
-		return hasty, built, err
-	}
-	if hasty.rest.began > 0 {
-		failure := restFailure{Scenario: s, ctx: ctx, config: config, around: built, hasty: hasty}
-		return failure.resolve()
-	}
-
-	// A run that gets further now would have to wait for its whole rest.
-	built.Patient, built.Rest = true, noRest
-	if hasty.skipped == 0 && hasty.rest.waiter == 0 {
-		return hasty, built, nil
-	}
-	return s.settleBuilds(ctx, config, built)
 }

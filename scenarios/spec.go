@@ -24,14 +24,14 @@ type spec struct {
 
 // resolve completes the setup that Build has returned, and describes the run. It sets the values of all parameters, and
 // returns an error if the setup is impossible.
-func (r *run) resolve(config *Config, values Values, around *surroundings.Run) error {
-	s := &r.setup
+func (r *run) resolve(values Values) error {
+	s, config := &r.setup, &r.config
 	r.servers = r.world.Servers()
 	if s.faulty > 0 {
 		r.servers = r.servers[:s.faulty]
 	}
 	r.spec = spec{
-		features:    r.featuresOf(config, around),
+		features:    r.usableFeatures(),
 		stated:      statedProfile{id: s.Faults, replaced: config.Parameters["faults"] != "", swept: config.Sweep > 0},
 		ownSpan:     min(cmp.Or(s.Span, defaultSpan), sim.MaxTime),
 		drawsPlan:   config.Plan == nil,
@@ -45,8 +45,9 @@ func (r *run) resolve(config *Config, values Values, around *surroundings.Run) e
 	return errors.Join(err, s.check(r.servers))
 }
 
-// featuresOf returns the features of the run's search, without those that its world or its purpose has no use for.
-func (r *run) featuresOf(config *Config, around *surroundings.Run) feature.Set {
+// usableFeatures returns the features of the run's search, without those that its world or its purpose has no use for.
+func (r *run) usableFeatures() feature.Set {
+	config, around := &r.config, &r.around
 	features := config.features()
 	if r.onlyStock() {
 		features &^= feature.Reactions
@@ -54,7 +55,8 @@ func (r *run) featuresOf(config *Config, around *surroundings.Run) feature.Set {
 	if config.Plan != nil || r.setup.ownPlan != nil || len(r.servers) == 0 { // they need an entry in a drawn plan
 		features &^= feature.Offers
 	}
-	if !around.Purpose.Rests() {
+	isSteered := config.Steps != nil || around.Script != nil
+	if !around.Purpose.Rests() || isSteered && !r.mustRest {
 		features &^= feature.Rest
 	}
 	switch {

@@ -2,11 +2,9 @@ package scenarios
 
 import (
 	"slices"
-	"time"
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -37,7 +35,7 @@ var requestTable = []request{
 	{evidence.SetupInterleave, wholeField(func(r *run) bool { return r.setup.Interleave > 0 }), (*run).interleaved},
 	{evidence.SetupCore, wholeField((*run).statesPartialCore), (*run).hadSmallestCore},
 	{evidence.SetupRestDown, wholeField((*run).wantsServersDown), (*run).hadPartialCore},
-	{evidence.SetupRest, wholeField(func(r *run) bool { return r.wantedRest() > 0 }), (*run).hadWholeRest},
+	{evidence.SetupRest, wholeField(func(r *run) bool { return r.plannedRest() > 0 }), (*run).hadWholeRest},
 }
 
 // wholeField returns the names of a field that is counted as a whole, if the setup makes the request.
@@ -115,15 +113,7 @@ func (r *run) hadSmallestCore(string) bool {
 	return smallest && (r.setup.RestDown || friend.Of(r.injector).HasLastingFaults())
 }
 
-// wantedRest returns the length of the rest that the setup asks for. It is 0 or less if there is none.
-func (r *run) wantedRest() time.Duration {
-	if r.setup.Rest == 0 && r.isService() {
-		return defaultRest
-	}
-	return min(r.setup.Rest, sim.MaxTime/2)
-}
-
-func (r *run) hadWholeRest(string) bool { return r.rest.over && r.rest.lasted >= r.wantedRest() }
+func (r *run) hadWholeRest(string) bool { return r.rest.isComplete() }
 
 // terms are what a strategy must know of a setup if it makes plans and answers by itself.
 type terms struct {
@@ -141,7 +131,7 @@ func (r friendResult) Terms() terms {
 		return terms{}
 	}
 	t := terms{Shape: run.shape(), Profile: run.setup.Faults}
-	if run.wantedRest() > 0 { // see drawRest
+	if run.plannedRest() > 0 { // see drawRest
 		t.Answers = append(t.Answers, choice.Override{Key: choice.Key{Domain: "rest", Subject: "after the clients"}, Value: 1})
 	}
 	if run.setup.RestDown {

@@ -43,6 +43,9 @@ func (r *run) check() (verdict checkers.Verdict, found []checkers.Violation) {
 		r.checked = true
 	}
 	verdict, found = reconcile(verdict, found)
+	if verdict == checkers.Violated && r.excusesAll(found) {
+		verdict, found, r.checkIsExcused = checkers.Holds, nil, true
+	}
 
 	// This may run the world further, so it comes after the check, which must see the state at the end of the phases.
 	if verdict != checkers.Violated && len(w.Violations()) == 0 && r.extent() == steplist.WholeRun {

@@ -125,7 +125,7 @@ type clients struct {
 
 // start adds the clients to a world that has its servers.
 func (l *clients) start() {
-	l.script = friend.Of(l.world).Surroundings().Script
+	l.script = l.run.around.Script
 	if l.ListLength > 0 {
 		l.appends = make(map[int]int)
 	}

@@ -89,7 +89,7 @@ func (w *World) addSlowdowns(all *evidence.Evidence) {
 func (w *World) closeDatabases() {
 	for _, a := range w.actors[1:] {
 		if a.database != nil && a.database.Close() {
-			w.again = true
+			w.isolation.Unsettled, w.isolation.Leaked = true, true
 		}
 	}
 }

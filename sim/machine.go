@@ -219,7 +219,7 @@ func (w *World) doubt(v Violation) Violation {
 func (w *World) endMachines() {
 	if w.machines && !w.ended {
 		w.ended = true
-		w.again = machine.End()
+		w.isolation = machine.End()
 	}
 }
 
@@ -227,7 +227,10 @@ func (w *World) endMachines() {
 // with the same choices. That happens only if there are machines: in the first run of a process, when a
 // change of a package variable was found too late to keep it from other machines, and when a run turns out to need a
 // PostgreSQL server that no other run has used.
-func (w *World) Repeat() bool { return w.again }
+func (w *World) Repeat() bool { return w.isolation.Unsettled }
+
+// Isolation says, after [World.Close], whether something that the run has shared could have changed it.
+func (w friendWorld) Isolation() machine.Isolation { return w.isolation }
 
 // Points returns the points that the programs of machines reach, for faults: see [Env.Point].
 // It returns nil if there are no machines.

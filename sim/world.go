@@ -9,6 +9,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/guest/requests"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/network"
@@ -110,10 +111,10 @@ type World struct {
 	sweeps         bool                  // AtPasses has been called
 	lastEvent      uint64                // the value of Counts.Events when they were last called
 	tallied        tallies
-	fullGrace      bool // see KeepGracePeriods
-	machines       bool // there are some
-	ended          bool // Close has been called, if there are machines
-	again          bool // see Repeat
+	fullGrace      bool              // see KeepGracePeriods
+	machines       bool              // there are some
+	ended          bool              // Close has been called, if there are machines
+	isolation      machine.Isolation // see Repeat
 	noMachines     error
 	machineOffered bool // see [friendWorld.MachineHasOffered]
 

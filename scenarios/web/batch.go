@@ -83,7 +83,7 @@ func (v *view) findMembers(batch *record) (present, absent []string, err error) 
 
 // isAtomic checks that all things of a batch are there, or none. That also holds for one which is too young to be saved.
 func (v *verifier) isAtomic(batch *record) bool {
-	if v.endedBadlySince(batch.creation.began) {
+	if v.endedBadlySince(batch.creation.began) || v.hasExcusedLoss {
 		return true
 	}
 	if v.checkedAsDurable(batch.members[0]) {

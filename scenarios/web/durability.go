@@ -30,6 +30,10 @@ func (v *verifier) lasts(r *record) bool {
 	}
 	r.Host = v.drawHost() // any of them must have it
 	asked := v.world.Now()
+	if v.hasExcusedLoss && !r.deleted {
+		v.glanceAt(r)
+		return true
+	}
 	seen, wrong, err := v.expect(r, !r.deleted)
 	switch {
 	case lacksID(err):
@@ -41,10 +45,19 @@ func (v *verifier) lasts(r *record) bool {
 		v.countLasting(r, asked)
 	case v.excused(r): // a server has ended in the meantime
 		v.count("", evidence.ExcusedChanges)
+	case v.excusesLoss(r, seen):
 	default:
 		return v.reportLoss(r, seen)
 	}
 	return true
+}
+
+// glanceAt looks once for a thing whose absence would be excused. If it is there, the later checks can examine it.
+func (v *verifier) glanceAt(r *record) {
+	seen, err := v.view.find(r)
+	if err == nil && seen.there {
+		r.seen = &seen
+	}
 }
 
 // excuseFor returns the [evidence.Item.What] for a thing that may or may not be there, and otherwise "".

@@ -16,6 +16,12 @@ type habits struct {
 	readsByID bool   // a thing can't be found without the answer to its creation; only known if a promise needs it
 	mentions  int    // how often the answer for a thing has its name
 
+	firstAnswer pattern // to the creation of the first thing
+
+	// Some services answer a read of a thing that does not exist with an ordinary error.
+	failsForMissing bool
+	missingStatus   int
+
 	sightings []sighting // of the first thing, and of one that does not exist
 }
 
@@ -23,6 +29,7 @@ type habits struct {
 // that is there from one that is not.
 func (s *session) learn(first *record, seen sighting) error {
 	s.sightings = []sighting{seen}
+	s.firstAnswer = pattern{}.with(formOf(&first.creation.reply))
 	if s.Idempotent {
 		s.mentions = countMentions(seen.answers, first.Name)
 	}

@@ -179,8 +179,12 @@ func (v *verifier) findDuplicate(r *record) (seen sighting, found bool, err erro
 	return v.findAlias(r, seen)
 }
 
-func (l *workload) describeCopies(r *record, entries int) string {
-	return fmt.Sprintf("%d entries have %#q, where one creation gives %d", entries, r.Name, l.mentions)
+func (v *verifier) describeCopies(r *record, entries int) string {
+	text := fmt.Sprintf("%d entries have %#q, where one creation gives %d", entries, r.Name, v.mentions)
+	if v.copiesMayBeStates {
+		text += ". Most things have such entries; if they are states of one thing, let Service.Read or List select only the things"
+	}
+	return text
 }
 
 // findAlias looks for a second thing under an ID that a repetition has returned.

@@ -48,7 +48,7 @@ func (l *workload) thingsPerOperation(c *scenarios.Client) int {
 	const mostDoublings = 3
 	things := 1 << min(l.halvings, mostDoublings)
 	// A list may show only its first page. The control must overflow that if the run does, in which deletions can fail.
-	if friend.Of(l.world).Surroundings().Control {
+	if friend.Of(c).IsControl() {
 		return 2 * things
 	}
 	return things

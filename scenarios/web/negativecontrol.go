@@ -22,6 +22,7 @@ func (s *session) checkAbsence(first *record) error {
 	}
 	seen, err := s.newView().find(&absent)
 	if err != nil { // which no thing could be taken for
+		s.failsForMissing, s.missingStatus = true, s.lastStatus
 		return nil
 	}
 	if !seen.there {

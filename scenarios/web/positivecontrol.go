@@ -111,6 +111,9 @@ func (l *workload) likelyCauses() (causes []string) {
 	default:
 		return []string{"If the answer has other entries with the name of a thing, let Read or List select only the things."}
 	}
+	if slices.ContainsFunc(l.records, (*record).isLong) {
+		causes = append(causes, `If the service need not take names that long, add "longvalues" to Setup.Without.`)
+	}
 	hasPages := slices.ContainsFunc(l.calls, func(c transcribed) bool { return c.thing.page != nil && c.thing.page.number > 1 })
 	if l.List != nil && !hasPages {
 		causes = append(causes, "If the list has further pages without a link, put {page}, {offset} or {page.FIELD} into its request. "+
@@ -119,6 +122,9 @@ func (l *workload) likelyCauses() (causes []string) {
 	ofOtherClient := slices.ContainsFunc(l.steps, func(s step) bool { return s.thing == a.thing && s.client > 1 })
 	if ofOtherClient || l.original.loggedOut {
 		causes = append(causes, "If things belong to a user or a cookie, let Service.Login give all clients the same one.")
+	}
+	if l.original.firstWrong-l.original.origin > time.Minute {
+		causes = append(causes, `If things need not outlast an outage of minutes, add "outage" to Setup.Without.`)
 	}
 	return append(causes, "If things expire, are evicted or change so that Service.Want no longer matches, turn that off, or "+fewer+".",
 		refusal)

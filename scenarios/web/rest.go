@@ -3,22 +3,19 @@ package web
 import (
 	"cmp"
 	"slices"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // When all checks have passed, most runs go on for [scenarios.Setup.Rest], and then look again. Minutes have passed by
-// then, in which a correct service may have let things expire, or written about them in a log. So the second look asks for
-// less than the first.
+// then, in which a correct service may have written about its things in a log. So only entries that are alike count as copies.
 
 // lookAgain makes the checks of a system that has come to rest.
 func (v *verifier) lookAgain() {
+	v.hasRested = true
 	v.refresh()
 	if v.consumes {
 		v.drainAgain()
 		return
 	}
-	v.thorough = false // what is wrong now has had its time
 	for _, r := range v.things() {
 		if !v.isWorthAnotherLook(r) {
 			continue
@@ -32,8 +29,8 @@ func (v *verifier) lookAgain() {
 			v.reportAtRest(r, found)
 			return
 		}
-		if err != nil && !lacksID(err) { // a token of the test may have expired
-			friend.Of(v.world).Omit("the things after a rest, since the service has not answered then")
+		if err != nil && !lacksID(err) {
+			v.reportUnavailable(err)
 			return
 		}
 	}
@@ -68,8 +65,8 @@ func (v *verifier) lookAgainAt(r *record) (finding, error) {
 	switch {
 	case err != nil:
 		return finding{}, err
-	case !seen.there && v.hasLasted(r) && !r.deleted && v.mayBeNoExpiry(r):
-		return finding{durability, lateLoss, r.wasAcknowledged(), seen}, nil
+	case !seen.there && v.hasLasted(r) && !r.deleted:
+		return v.lossOf(r, seen), nil
 	case !seen.there:
 	case v.hasLasted(r) && r.deleted:
 		return finding{durability, "lost deletion", r.wasAcknowledged(), seen}, nil
@@ -84,33 +81,43 @@ func (v *verifier) lookAgainAt(r *record) (finding, error) {
 // lateLoss is the kind of the violation for a thing that is gone after the rest.
 const lateLoss = "lost creation"
 
-// mayBeNoExpiry reports whether the loss of a thing is worth a control, which finds out whether things expire. In that
-// control each loss counts.
-func (v *verifier) mayBeNoExpiry(lost *record) bool {
-	if friend.Of(v.world).Surroundings().SeeksExpiry {
-		return true
+// lossOf returns the finding for such a thing, or none if the run excuses it.
+func (v *verifier) lossOf(lost *record, seen sighting) finding {
+	if v.hasLostOlder(lost) {
+		seen.text += ", and older things are gone too"
 	}
-	// Things mostly expire in the order of their age.
+	if v.excusesAbsence() {
+		return finding{}
+	}
+	return finding{durability, lateLoss, lost.wasAcknowledged(), seen}
+}
+
+// hasLostOlder reports whether the oldest thing is gone as well as a newer one, which suggests that things expire.
+func (v *verifier) hasLostOlder(lost *record) bool {
 	isOlder := func(r *record) bool {
 		return r.created && !r.deleted && !r.doubtful && max(r.creation.ended, r.lastRepetition) < lost.creation.began
 	}
 	oldest := slices.IndexFunc(v.attempted, isOlder)
 	if oldest < 0 {
-		return true
+		return false
 	}
 	seen, err := v.view.find(v.attempted[oldest])
-	return err == nil && seen.there
+	return err == nil && !seen.there
 }
 
-// hasCopies reports whether some answers have a thing more than once. Entries that differ in a small number may be two
-// charges, or two states of one order. They are taken for states if most things have them.
+// hasCopies reports whether some answers have a thing more than once.
 func (v *verifier) hasCopies(r *record, answers []string) bool {
 	if countAlike(answers, r.Name) <= v.mentions {
 		return false
 	}
-	if countSame(answers, r.Name) > v.mentions || v.consumes {
-		return true
+	// Entries that differ in a small number may be two charges, or two states of one order. Only the test can tell.
+	if countSame(answers, r.Name) <= v.mentions && !v.consumes {
+		v.copiesMayBeStates = v.mostHaveCopies()
 	}
+	return true
+}
+
+func (v *verifier) mostHaveCopies() bool {
 	there, repeated := 0, 0
 	for _, other := range v.attempted {
 		seen, err := v.view.find(other)
@@ -122,12 +129,7 @@ func (v *verifier) hasCopies(r *record, answers []string) bool {
 			repeated++
 		}
 	}
-	usual := repeated > max(there/2, 1)
-	if usual {
-		friend.Of(v.world).Omit("late duplicates that differ in a number, since most things get such a second entry. " +
-			"Let Read or List select only the things")
-	}
-	return !usual
+	return repeated > max(there/2, 1)
 }
 
 func (v *verifier) duplicateOf(r *record, answers []string) finding {
@@ -148,23 +150,23 @@ func (v *verifier) drainAgain() {
 
 	isAgain := func(r *record) bool { return countMentions(after, r.Name) > countMentions(before, r.Name) }
 	delivered := slices.DeleteFunc(slices.Clone(v.attempted), func(r *record) bool { return countMentions(before, r.Name) == 0 })
-	if all(delivered, isAgain) { // the test has not acknowledged them, as such a queue expects
-		friend.Of(v.world).Omit("late duplicates, since List delivers all things again after a while")
-		return
-	}
 	for _, r := range v.things() {
-		if isAgain(r) && v.mustBeSingle(r) && v.hasCopies(r, after) {
-			v.reportAtRest(r, v.duplicateOf(r, after))
-			return
+		if !isAgain(r) || !v.mustBeSingle(r) || !v.hasCopies(r, after) {
+			continue
 		}
+		found := v.duplicateOf(r, after)
+		if all(delivered, isAgain) {
+			found.seen.text += ". All things are delivered again; if the queue waits for acknowledgements, let Service.List send them"
+		}
+		v.reportAtRest(r, found)
+		return
 	}
 }
 
 func (v *verifier) reportAtRest(r *record, f finding) {
 	a := accusation{checker: f.checker, kind: f.kind, about: r.label(), thing: r, symptom: f.seen.text}
 	message := abbreviate(f.premise + ", but when the service has come to rest, " + f.seen.text)
-	if f.kind == lateLoss { // the control of a review would wait too briefly to see that things expire
-		friend.Of(v.client).SuspectExpiry()
+	if f.kind == lateLoss { // the first look has found the thing, so a review has nothing to doubt
 		v.world.ViolateAbout(a.about, a.checker, a.kind, "%s", message)
 		return
 	}

@@ -93,23 +93,22 @@ type rerun = func(brief any, how friend.Rerun) (*scenarios.Result, error)
 
 // review returns the result that counts in place of that of the workload's run.
 func (l *workload) review(failed *scenarios.Result, rerun rerun) (*scenarios.Result, error) {
+	if l.hasRested { // the checks have passed before the rest, so they can see what they look for
+		return l.retry(failed, rerun, behavior{})
+	}
 	b := &brief{original: l}
-	controlRun, err := rerun(b, friend.WithoutFaults)
+	_, err := rerun(b, friend.WithoutFaults)
 	if err != nil {
 		return nil, err
 	}
 	control := b.workload
 	var usual behavior
 	if control != nil && !control.disturbed() {
-		_, excused := friend.Of(failed).ExcusedBy(controlRun)
-		if excused && control.accusation != nil { // other violations say nothing about what these checks can see
+		if control.accusation != nil { // other violations say nothing about what these checks can see
 			friend.Of(failed).SetUnknown(control.whyBlind())
 			return failed, nil
 		}
 		usual = control.taught
-	}
-	if l.inReview {
-		return failed, nil
 	}
 	return l.retry(failed, rerun, usual)
 }
@@ -118,7 +117,7 @@ func (l *workload) review(failed *scenarios.Result, rerun rerun) (*scenarios.Res
 func (l *workload) retry(failed *scenarios.Result, rerun rerun, usual behavior) (*scenarios.Result, error) {
 	a := l.accusation
 	doubted := usual.doubts(a)
-	if !doubted && !a.mayBeLate {
+	if l.inReview || !doubted && !a.mayBeLate {
 		return failed, nil
 	}
 	// Nearly each retrial ends as the first run did, and a hasty one can show that.

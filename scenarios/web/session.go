@@ -22,6 +22,8 @@ type session struct {
 	recorded bool // its calls are operations of the history
 	calm     bool // there are no faults, so it waits until a limit of the rate lets a call through
 
+	lastStatus int // of the latest call; 0 if it has had no response
+
 	loggedIn  bool
 	login     string        // the answer
 	notBefore time.Duration // as Retry-After has said
@@ -176,6 +178,7 @@ func (s *session) record(what string, call Call, t Thing) reply {
 // run makes a call on the machine of the process.
 func (s *session) run(what string, call Call, t Thing) (r reply) {
 	s.process.Run(func() { r = s.observer.observe(s.http, call, t) })
+	s.lastStatus = r.status
 	if r.err == nil && s.calm {
 		s.progressed()
 	}

@@ -16,6 +16,8 @@ type verifier struct {
 	view      *view
 	patience  time.Duration
 	postponed []*record // whose answers may have been no acknowledgements
+
+	copiesMayBeStates bool // most things have a second entry that differs in a small number
 }
 
 func (s *session) verify() {
@@ -26,7 +28,7 @@ func (s *session) verify() {
 	s.recorded, s.calm = false, true
 	s.noteEndings()
 	v := &verifier{session: s, view: s.newView(), patience: friend.Of(s.client).Patience()}
-	if !all(v.records, v.lastsOrIsPostponed) || !all(v.newTrials("last"), v.serves) {
+	if !all(v.records, v.lastsOrIsPostponed) || !v.cutsAllOrNone() || !all(v.newTrials("last"), v.serves) {
 		return
 	}
 
@@ -115,16 +117,27 @@ func (v *verifier) serves(t *trial) bool {
 		return true
 	}
 	op.fail(err)
-	if loss, ok := errors.AsType[*lossError](err); ok {
-		return v.reportLoss(loss.thing, loss.seen)
+	loss, isLoss := errors.AsType[*lossError](err)
+	switch {
+	case !isLoss:
+		return v.reportUnavailable(err)
+	case v.excusesLoss(loss.thing, loss.seen):
+		return true
 	}
-	return v.reportUnavailable(err)
+	return v.reportLoss(loss.thing, loss.seen)
 }
 
-// reportUnavailable returns false, as each report of a check does.
+// reportUnavailable returns false, as each report of a check does. So it also ends the checks if the error is excused.
 func (v *verifier) reportUnavailable(err error) bool {
+	if v.mayMeanExpiry(err) && v.excusesAbsence() {
+		return false
+	}
+	when := "again after the faults"
+	if v.hasRested {
+		when = "when it has come to rest"
+	}
 	a := accusation{checker: "liveness", kind: "unavailable", symptom: err.Error(), mayRecover: !failedToConnect(err)}
-	return v.accuse(a, "the service does not serve again after the faults, for %v: %v", v.patience, err)
+	return v.accuse(a, "the service does not serve %s, for %v: %v", when, v.patience, err)
 }
 
 // reportWrong reports what an inquiry has seen, although the premise says otherwise.

@@ -51,7 +51,8 @@ func (v *verifier) persist(about string, attempt func() error) error {
 		if isWrongAnswer(err) && !answered {
 			v.firstWrong, answered = v.world.Now(), true
 		}
-		if err == nil || last && (!v.thorough || !isWrongAnswer(err)) {
+		mayBeLate := v.thorough && isWrongAnswer(err) && !v.hasRested // what is wrong after a rest has had its time
+		if err == nil || last && !mayBeLate {
 			return err
 		}
 		if last {

@@ -31,6 +31,10 @@ type workload struct {
 	attempted []*record     // all things that anybody has tried to create
 	records   []*record     // those of the clients that were acknowledged
 	listings  []listing     // since the faults have ended, or before they began
+	hasRested bool          // the second look has begun
+
+	hasExcusedLoss bool       // see stress.go
+	firstCut       *lossError // that was excused as one of a long name, or nil
 
 	reviewState
 }

@@ -13,7 +13,6 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
@@ -152,7 +151,7 @@ func TestCorrectLogsHoldInAllStyles(t *testing.T) {
 	}
 }
 
-func TestControlExcusesWrongAnswersButNoPanic(t *testing.T) {
+func TestLongValuesExcuseNoPanicAndNoCheckOfTheTest(t *testing.T) {
 	config := inStyle(shortWritesStyle, 1)
 	panicked := mustRun(t, nameLog{bug: "has a short buffer"}.scenario(), config)
 	contains(t, fmt.Sprint(panicked.Violations), "the name is too long")
@@ -169,9 +168,7 @@ func TestControlExcusesWrongAnswersButNoPanic(t *testing.T) {
 		connect := func(*sim.Process) scenarios.Store { return &lengths }
 		return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Check: check}
 	})
-	r := mustRun(t, forgetful, config)
-	mustEnd(t, r, "holds")
-	contains(t, friend.Of(r).Excuse(), "seed 1 has not had writes of more data", "client 1: ", "length: a value is cut short")
+	contains(t, fmt.Sprint(mustRun(t, forgetful, config).Violations), "a value is cut short")
 }
 
 // A lengthStore notes the lengths of the values that it gets.

@@ -204,5 +204,5 @@ func TestExpiryDuringAnOutageIsNoLoss(t *testing.T) {
 		}
 		omitted = append(omitted, friend.Of(r).Evidence().Omissions...)
 	}
-	contains(t, fmt.Sprint(omitted), "runs of minutes")
+	contains(t, fmt.Sprint(omitted), `add "outage" to Setup.With`)
 }

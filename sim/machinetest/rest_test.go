@@ -13,8 +13,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
@@ -139,7 +139,7 @@ func TestEachKindOfCheckSeesALateRetry(t *testing.T) {
 func TestRestCostsFewEvents(t *testing.T) {
 	s := pollerService(web.Service{}, func(*poller) {}, nil)
 	earlier := resting()
-	earlier.SearchVersion = runspec.SearchByType
+	earlier.SearchVersion = feature.SearchByType
 	with, without := mustRun(t, s, resting()), mustRun(t, s, earlier)
 	mustEnd(t, with, "holds", "1 run was checked after a rest of 15m0s")
 	if with.Simulated < 15*time.Minute || without.Simulated > time.Minute || with.Counts.Events > 2*without.Counts.Events {
@@ -188,48 +188,18 @@ func TestFailureThatNeedsSkippedTimeIsNone(t *testing.T) {
 	mustEnd(t, mustRun(t, pollerService(web.Service{}, recovers, nil), resting()), "holds")
 }
 
-func TestWhatTimeDoesToAllThingsIsNoBug(t *testing.T) {
-	atMinute := func(change func(*poller)) func(*poller) {
-		return func(p *poller) {
-			if !p.done && p.world.Now() > time.Minute {
-				p.done = true
-				change(p)
-			}
-		}
-	}
-	expires := atMinute(func(p *poller) { p.names = nil })
-	keepsNewest := atMinute(func(p *poller) { p.names = p.names[len(p.names)-5:] })
+func TestLogAboutThingsIsNoDuplicate(t *testing.T) {
 	logs := atMinute(func(p *poller) {
 		for _, name := range p.names {
 			p.names = append(p.names, "a reminder was sent for "+name)
 		}
 	})
-	evicts := atMinute(func(p *poller) { p.names = slices.Delete(p.names, 5, 10) })
-	for _, poll := range []func(*poller){expires, keepsNewest, evicts, logs} {
-		mustEnd(t, mustRun(t, pollerService(web.Service{Idempotent: true}, poll, nil), resting()), "holds")
-	}
-
-	wantsThings := func(rest time.Duration) func(*poller, *scenarios.Setup) {
-		return func(p *poller, s *scenarios.Setup) {
-			s.Rest = rest
-			s.Check = checkOf(func() error {
-				if len(p.names) == 0 {
-					return errors.New("empty")
-				}
-				return nil
-			})
-		}
-	}
-	mustEnd(t, mustRun(t, pollerService(web.Service{}, expires, wantsThings(0)), resting()), "holds")
-	r := mustRun(t, pollerService(web.Service{}, expires, wantsThings(0)), thorough())
-	mustEnd(t, r, "holds")
-	contains(t, omissionsOf(r), `the check "own" fails then even without a fault`)
-	mustEnd(t, mustRun(t, pollerService(web.Service{}, expires, wantsThings(2*time.Minute)), resting()), "empty")
+	mustEnd(t, mustRun(t, pollerService(web.Service{Idempotent: true}, logs, nil), resting()), "holds")
 }
 
 // The service numbers its entries. A second one may be another state of a thing, or another charge for it.
-func TestEntriesThatDifferInANumberAreCopiesIfFewThingsHaveThem(t *testing.T) {
-	for copied, want := range map[int]string{1: "duplicate", 100: "holds"} {
+func TestEntriesThatDifferInANumberAreCopies(t *testing.T) {
+	for copied, want := range map[int]string{1: "where one creation gives 1", 100: "if they are states of one thing"} {
 		numbers := func(p *poller) {
 			if !p.after(time.Minute) {
 				return
@@ -241,7 +211,7 @@ func TestEntriesThatDifferInANumberAreCopiesIfFewThingsHaveThem(t *testing.T) {
 				}
 			}
 		}
-		mustEnd(t, mustRun(t, pollerService(web.Service{Idempotent: true}, numbers, nil), resting()), want)
+		mustEnd(t, mustRun(t, pollerService(web.Service{Idempotent: true}, numbers, nil), resting()), "duplicate", want)
 	}
 }
 
@@ -288,8 +258,7 @@ func TestTestThatDoesNotWaitSaysSo(t *testing.T) {
 	// The retry of a day later is seen in haste, but a million polls are too many to confirm it.
 	longRest := func(_ *poller, s *scenarios.Setup) { s.Rest = 48 * time.Hour }
 	r = mustRun(t, pollerService(web.Service{Idempotent: true}, retriesAfter(24*time.Hour), longRest), resting())
-	mustEnd(t, r, "holds")
-	contains(t, omissionsOf(r), "the servers are too busy to wait for it")
+	mustEnd(t, r, "unknown", "too busy to wait that long", "must take effect once", "set Setup.Rest")
 }
 
 func TestFileOfAnEarlierReleaseHasNoRest(t *testing.T) {

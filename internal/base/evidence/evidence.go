@@ -69,6 +69,8 @@ const (
 	ExcusedAnswers    = "changes were not checked, since their answers were unlike the acknowledgements without faults"
 	ExcusedReads      = "reads did not find a new thing, but may have been errors or have skipped it between pages"
 	ExcusedInvalid    = "things were not checked, since an invalid request for them was not refused"
+	ExcusedExpiry     = "runs were excused for things that were gone after minutes"
+	ExcusedCuts       = "runs were excused for long values that were refused or cut short"
 	MayEnd            = "runs allowed the kind of end that the service promises to survive"
 )
 
@@ -112,6 +114,8 @@ var singular = map[string]string{
 	ReadAtOnce:        "thing was read as soon as it was acknowledged",
 	ExcusedAnswers:    "change was not checked, since its answer was unlike the acknowledgements without faults",
 	ExcusedInvalid:    "thing was not checked, since an invalid request for it was not refused",
+	ExcusedExpiry:     "run was excused for things that were gone after minutes",
+	ExcusedCuts:       "run was excused for long values that were refused or cut short",
 	ExcusedReads:      "read did not find a new thing, but may have been an error or have skipped it between pages",
 }
 
@@ -157,7 +161,7 @@ func (i Item) Excused() bool {
 
 var excuses = []string{
 	ExcusedPanics, ExcusedAssertions, ExcusedExits, ExcusedReplicas, ExcusedChanges, ExcusedDeletions,
-	ExcusedAnswers, ExcusedReads, ExcusedInvalid,
+	ExcusedAnswers, ExcusedReads, ExcusedInvalid, ExcusedExpiry, ExcusedCuts,
 }
 
 // An Error is what an operation of a client has returned, and how often.

@@ -51,6 +51,9 @@ type images struct {
 	credit   int  // for how many more switches all parts are compared
 	repeated bool // this run repeats one in which a change was found too late
 	missed   bool // that has happened in this run
+
+	finds     uint64    // how often parts have become exchanged
+	isolation Isolation // of this run
 }
 
 // The credit of a run, and how much it gets in addition if it is the first of the process, or a change is found.
@@ -77,6 +80,7 @@ func Begin(claim *Claim, thorough bool, objects func() []unsafe.Pointer) {
 	claim.stuck.Store(nil) // it may have been given up while it waited
 	holder.Store(claim)
 	v.makers, v.objects = makers(), objects
+	v.isolation = Isolation{}
 	switch {
 	case v.repeated || thorough:
 		v.credit = math.MaxInt / 2
@@ -87,16 +91,16 @@ func Begin(claim *Claim, thorough bool, objects func() []unsafe.Pointer) {
 	}
 }
 
-// End is called after the last program of a run has ended. It reports whether the run must be
-// repeated: programs may have seen changes of each other, or it was the first run of
+// End is called after the last program of a run has ended. The run is unsettled if
+// programs may have seen changes of each other, or it was the first run of
 // the process. What a sync.Once or a cache does only once happens in that run.
-func End() (again bool) {
+func End() Isolation {
 	v := &variables
 	defer v.world.Unlock()
 	defer holder.Store(nil)
 	v.objects = nil
 	if v.simulation == nil {
-		return false
+		return Isolation{}
 	}
 	v.outside.hold()
 	var late []*part
@@ -121,7 +125,8 @@ func End() (again bool) {
 	v.outside.end()
 	v.hints.write(v.file, v.regions[0])
 	v.runs++
-	return v.repeated || v.runs == 1
+	v.isolation.Leaked, v.isolation.Unsettled, v.isolation.finds = v.repeated, v.repeated || v.runs == 1, v.finds
+	return v.isolation
 }
 
 // rollBack gives the simulation the contents of the snapshot, since nobody knows who has changed some of its parts.
@@ -172,6 +177,7 @@ func (v *images) exchange(region int, parts []*part) {
 	if len(parts) == 0 {
 		return
 	}
+	v.finds++
 	var all []*unsafe.Pointer
 	for _, m := range v.live {
 		all = append(all, &m[region])
@@ -193,6 +199,9 @@ func (v *images) compare(all bool) {
 
 // load puts the contents of an image in place.
 func (v *images) load(m *image) {
+	if v.credit == 0 && !v.isolation.unwatched {
+		v.isolation.unwatched, v.isolation.findsWhileWatched = true, v.finds
+	}
 	v.compare(v.credit > 0)
 	v.credit = max(v.credit-1, 0)
 	for i, r := range v.regions {

@@ -5,7 +5,6 @@ package surroundings
 import (
 	"fmt"
 	"sync/atomic"
-	"time"
 
 	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/base/sabotage"
@@ -25,23 +24,6 @@ type Run struct {
 
 	// Processes says in which processes programs run.
 	Processes child.Options
-
-	// Control is for the run that shows whether long values or minutes of time fail a test by themselves. The time of its
-	// outage passes without any fault. It has the Purpose of the run that has failed, so that it is made in the same way.
-	Control bool
-
-	// Patient is for a run that repeats a failure without skipping time.
-	Patient bool
-
-	// Rest replaces that of the setup, unless it is 0. A patient run ends it early after RestEvents.
-	Rest       time.Duration
-	RestEvents uint64
-
-	// SeeksExpiry is for the run without faults that shows whether things disappear by themselves in a rest.
-	SeeksExpiry bool
-
-	// TakesOffers adds the faults that machines offer to the plan that is drawn.
-	TakesOffers bool
 
 	// Brief is what a workload that reviews a failure tells its counterpart in another run, and otherwise nil.
 	Brief any

@@ -41,7 +41,6 @@ type Outcome struct {
 	Places    [][]faults.Plan `json:"-"` // see [scenarios.Config.Sweep]
 	Unreached bool            // the run of a sweep did not come to its place
 	Stuck     bool            // the run did not end
-	Excuse    string          // the account of a control that has failed, if the seed has got another run for that
 
 	Unstarted bool // the service has not worked, with whatever faults the run had: see [diagnosis.Suspect]
 	Lacking   bool // see [diagnosis.MayExplain]
@@ -103,7 +102,6 @@ func outcomeOf(r *scenarios.Result, trial bool) *Outcome {
 	}
 	if !trial { // a trial can be so short that the tally would be a large part of its cost
 		o.Tally = judge.TallyOf(r)
-		o.Excuse = run.Excuse()
 		o.States = r.World.States()
 		o.Places = r.Places
 		o.OwnSizes = run.OwnSizes()

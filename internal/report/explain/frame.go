@@ -39,6 +39,7 @@ func addFrame(e *Explanation, r *run, neighbors []Neighbor) {
 	if !isService(r) { // for which a bound on delays would only hide a race
 		e.conclusions = append(e.conclusions, fr.longDelay(neighbors)...)
 	}
+	e.conclusions = append(e.conclusions, fr.stress()...)
 }
 
 func (fr *frame) index(lines []Line) {

@@ -57,7 +57,6 @@ type Report struct {
 	general      bool        // as in [judge.Facts]
 	held         samples     // see [Hunt.Repeat]
 	realCode     bool        // its runs have had machines or programs
-	hasExcuse    bool        // a note shows a control that has failed
 	before       uint64      // those of Runs that others had made before this hunt joined them
 	began, ended time.Time
 	firstEnded   time.Time         // of its own runs; zero in a fleet
@@ -96,9 +95,6 @@ func (r *Report) add(o *executor.Outcome) {
 		o.Tally.Evidence.Discount() // if the failure is ignored, the hunt must hold by what other runs have examined
 	}
 	r.Tally.Add(&o.Tally)
-	if o.Excuse != "" && !r.hasExcuse {
-		r.Notes, r.hasExcuse = append(r.Notes, o.Excuse), true
-	}
 	switch o.Verdict {
 	case checkers.Violated:
 		r.addFailure(o)

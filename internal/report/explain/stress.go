@@ -1,0 +1,42 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim/faults"
+)
+
+// stress returns a sentence for each kind of stress that the failure has, and that a correct system may not be made for. It
+// names the line of the Setup that would allow the failure.
+func (r *run) stress() (sentences []string) {
+	result := friend.Of(r.result)
+	for _, e := range r.result.Plan {
+		switch f := e.Fault.(type) {
+		case faults.LongValues:
+			if !slices.ContainsFunc(r.result.Plan, damagesWrites) { // otherwise the values only make a write cross a sector
+				sentences = append(sentences, fmt.Sprintf("The clients write values of %d bytes. "+
+					`If the system need not take values that long, add "longvalues" to Setup.Without.`, f.Bytes))
+			}
+		case faults.Outage:
+			sentences = append(sentences, `If the system need not outlast an outage of minutes, add "outage" to Setup.Without.`)
+		}
+	}
+	rested := result.Rested()
+	if rested > 0 {
+		sentences = append(sentences, fmt.Sprintf("The violation comes %v after the clients have finished. If the system "+
+			"need not be right for that long, set Setup.Rest to a shorter time, or to -1 for none.", rested.Round(time.Second)))
+	}
+	return slices.Compact(sentences)
+}
+
+// damagesWrites reports whether an entry may tear a write, or make it short.
+func damagesWrites(e faults.Entry) bool {
+	switch e.Fault.(type) {
+	case faults.Place, faults.Point, faults.React, faults.PowerLoss, faults.DiskFull, faults.DiskLimit:
+		return true
+	}
+	return false
+}

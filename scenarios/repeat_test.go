@@ -1,0 +1,186 @@
+package scenarios_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
+	"seedbed.example/storage"
+)
+
+// A ticker calls a function a thousand times a second.
+type ticker struct{ tick func(sim.Env) }
+
+func (n *ticker) Start(env sim.Env) {
+	env.After(time.Millisecond, func() {
+		n.tick(env)
+		n.Start(env)
+	})
+}
+
+func (n *ticker) Receive(sim.NodeID, sim.Message) {}
+
+// lateFailure returns a world that fails at a time, if fails then returns true.
+func lateFailure(at, rest time.Duration, fails func() bool) *scenarios.Scenario {
+	return scenarios.New("late", func(w *sim.World) scenarios.Setup {
+		done := false
+		tick := func(env sim.Env) {
+			if !done && w.Now() > at {
+				done = true
+				env.Always("there is no late retry", !fails())
+			}
+		}
+		w.AddNode("server", func() sim.Node { return &ticker{tick} })
+		return scenarios.Setup{Faults: "calm", Span: time.Second, Rest: rest}
+	})
+}
+
+func always() bool { return true }
+
+var withRest = scenarios.Config{Overrides: []choice.Override{{Key: choice.Key{Domain: "rest", Subject: "after the clients"}, Value: 1}}}
+
+func TestListsAndScriptsHaveTheRestThatTheSetupStates(t *testing.T) {
+	for rest, want := range map[time.Duration]checkers.Verdict{0: checkers.Holds, time.Minute: checkers.Violated} {
+		s := lateFailure(10*time.Second, rest, always)
+		for seed := range uint64(8) { // of which some draw no rest
+			listed, err := s.Run(t.Context(), scenarios.Config{Seed: seed, Plan: faults.Plan{}, Steps: &steplist.List{}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			scripted, err := executor.Executor{Scenario: s}.RunSteered(t.Context(), scenarios.Config{Seed: seed}, &steer.Script{}, 0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if listed.Verdict != want || scripted.Verdict != want {
+				t.Errorf("rest %v, seed %d: the list %s and the script %s, want %s", rest, seed, listed.Verdict, scripted.Verdict, want)
+			}
+		}
+	}
+}
+
+func TestBusyNodesFailHoweverLateInTheRest(t *testing.T) {
+	r, err := lateFailure(4*time.Minute, 5*time.Minute, always).Run(t.Context(), withRest)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Verdict != checkers.Violated {
+		t.Errorf("got %s: %s", r.Verdict, r.Reason)
+	}
+}
+
+func TestFailureInARestThatDoesNotRepeatIsNotBlamedOnSkippedTime(t *testing.T) {
+	calls := 0
+	once := func() bool {
+		calls++
+		return calls == 1
+	}
+	r, err := lateFailure(10*time.Second, time.Minute, once).Run(t.Context(), withRest)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Verdict != checkers.Unknown || !strings.Contains(r.Reason, "holds when it runs again") || !strings.Contains(r.Reason, "no late retry") {
+		t.Errorf("got %s: %s", r.Verdict, r.Reason)
+	}
+}
+
+// A fileStore is a durable register, whose values pass through a function when it reads them.
+type fileStore struct {
+	env    sim.Env
+	change func(env sim.Env, value string) string
+}
+
+func (s *fileStore) Start(env sim.Env) {
+	s.env = env
+	s.must(env.Disk().SyncDir())
+}
+
+func (s *fileStore) must(err error) {
+	if err != nil {
+		s.env.Halt(err)
+	}
+}
+
+func (s *fileStore) Receive(from sim.NodeID, m sim.Message) {
+	in, out := m.(history.Input), history.Output{}
+	if in.F == history.Write {
+		_, err := storage.ReplaceFile(s.env.Disk(), "value", []byte(in.Value))
+		s.must(err)
+	} else if file, err := s.env.Disk().Open("value"); err == nil {
+		value, err := storage.ReadAll(file)
+		s.must(err)
+		out = history.Output{Value: s.change(s.env, string(value)), Found: true}
+	}
+	s.env.Send(from, out)
+}
+
+func TestOnlyALongValueThatIsCutShortWithoutFaultsIsExcused(t *testing.T) {
+	cut := func(value string) string { return value[:min(len(value), 64)] }
+	for _, test := range []struct {
+		name   string
+		change func(value string, restarted bool) string
+		setup  func(*scenarios.Setup)
+		fails  bool
+	}{
+		{name: "cut", change: func(value string, _ bool) string { return cut(value) }},
+		{name: "garbled", change: func(value string, _ bool) string { return value[len(value)/128:] }, fails: true},
+		{name: "cut by a restart", fails: true, change: func(value string, restarted bool) string {
+			if restarted {
+				return cut(value)
+			}
+			return value
+		}},
+		{name: "asked for", fails: true, change: func(value string, _ bool) string { return cut(value) },
+			setup: func(s *scenarios.Setup) { s.With = []string{"longvalues"} }},
+		{name: "own check", fails: true, change: func(value string, _ bool) string { return cut(value) },
+			setup: func(s *scenarios.Setup) {
+				linearizable := s.Check
+				s.Check = func() (checkers.Verdict, []checkers.Violation) {
+					verdict, _ := linearizable()
+					return verdict, nil
+				}
+			}},
+	} {
+		s := scenarios.New("store", func(w *sim.World) scenarios.Setup {
+			starts := 0
+			server := w.AddNode("server", func() sim.Node {
+				starts++
+				return &fileStore{change: func(_ sim.Env, value string) string { return test.change(value, starts > 1) }}
+			})
+			setup := scenarios.Setup{
+				Workload: scenarios.Workload{Store: scenarios.Server(server, 50*time.Millisecond), Operations: 20},
+				Without:  []string{"duplicate", "delay", "reorder", "pause", "clientpause"},
+				Check:    scenarios.Linearizable(w, "register"),
+			}
+			if test.setup != nil {
+				test.setup(&setup)
+			}
+			return setup
+		})
+		failed, omissions := false, ""
+		for seed := uint64(0); seed < 300 && !failed; seed++ {
+			r, err := s.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
+			if err != nil {
+				t.Fatal(err)
+			}
+			failed = r.Verdict == checkers.Violated
+			omissions += fmt.Sprint(friend.Of(r).Evidence().Omissions)
+		}
+		if failed != test.fails {
+			t.Errorf("%s: failed is %v", test.name, failed)
+		}
+		if !failed && !strings.Contains(omissions, `add "longvalues" to Setup.With`) {
+			t.Errorf("%s: no run says that it has excused anything", test.name)
+		}
+	}
+}

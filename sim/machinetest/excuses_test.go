@@ -1,0 +1,232 @@
+//go:build linux && (amd64 || arm64) && (long || slow)
+
+package machinetest
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/web"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+// atMinute returns a poll that makes a change once, with or without faults.
+func atMinute(change func(*poller)) func(*poller) {
+	return func(p *poller) {
+		if !p.done && p.world.Now() > time.Minute {
+			p.done = true
+			change(p)
+		}
+	}
+}
+
+var losesAll = atMinute(func(p *poller) { p.names = nil })
+
+func TestThingsMayExpireInARestThatNobodyHasAskedFor(t *testing.T) {
+	keepsNewest := atMinute(func(p *poller) { p.names = p.names[len(p.names)-5:] })
+	evicts := atMinute(func(p *poller) { p.names = slices.Delete(p.names, 5, 10) })
+	asks := func(_ *poller, s *scenarios.Setup) { s.Rest = 2 * time.Minute }
+	for _, poll := range []func(*poller){losesAll, keepsNewest, evicts} {
+		r := mustRun(t, pollerService(web.Service{Idempotent: true}, poll, nil), resting())
+		mustEnd(t, r, "holds", "1 run was excused for things that were gone")
+		contains(t, omissionsOf(r), "set Setup.Rest")
+		mustEnd(t, mustRun(t, pollerService(web.Service{}, poll, asks), resting()), "lost creation")
+	}
+}
+
+func TestExpiryExcusesNothingElse(t *testing.T) {
+	afterCrash := func(p *poller) {
+		if p.after(time.Minute) {
+			p.names = nil
+		}
+	}
+	mustEnd(t, mustRun(t, pollerService(web.Service{}, afterCrash, nil), resting()), "lost creation")
+
+	alsoRetries := atMinute(func(p *poller) { p.names = append(p.names[5:], p.names[10]) })
+	mustEnd(t, mustRun(t, pollerService(web.Service{Idempotent: true}, alsoRetries, nil), resting()), "duplicate")
+
+	wantsThings := func(p *poller, s *scenarios.Setup) {
+		s.Check = checkOf(func() error {
+			if len(p.names) == 0 {
+				return errors.New("empty")
+			}
+			return nil
+		})
+	}
+	config := resting()
+	config.Record = true
+	r := mustRun(t, pollerService(web.Service{}, losesAll, wantsThings), config)
+	mustEnd(t, r, "empty")
+	mustAdvise(t, r, "set Setup.Rest to a shorter time, or to -1")
+}
+
+func mustAdvise(t *testing.T, r *scenarios.Result, advice string) {
+	t.Helper()
+	e := explain.Run(r)
+	contains(t, strings.Join(e.Conclusions(), "\n"), advice)
+}
+
+func TestServiceMustAnswerAfterTheRest(t *testing.T) {
+	status := func(code int) func(http.ResponseWriter) {
+		return func(out http.ResponseWriter) { out.WriteHeader(code) }
+	}
+	for _, test := range []struct {
+		answer func(http.ResponseWriter)
+		want   string
+	}{
+		{func(http.ResponseWriter) { select {} }, "unavailable"},
+		{status(http.StatusInternalServerError), "unavailable"},
+		{status(http.StatusUnauthorized), "holds"}, // the token of the test has expired
+	} {
+		handler := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+			if s.world.Now() > time.Minute {
+				test.answer(out)
+			} else {
+				listing(allNames)(s, out, r)
+			}
+		}
+		r := mustRun(t, shelfService(putAndList, handler), resting())
+		if test.want == "holds" {
+			mustEnd(t, r, "holds", "1 run was excused")
+		} else {
+			mustEnd(t, r, test.want, "does not serve when it has come to rest")
+		}
+	}
+}
+
+func TestExpiredThingMayGetTheErrorOfAMissingOne(t *testing.T) {
+	calls := web.Service{Create: putAndList.Create, Read: web.Request("GET", "http://api/{name}", "")}
+	handler := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+		switch {
+		case r.Method == "PUT":
+			s.add(r)
+		case s.world.Now() < time.Minute && slices.Contains(s.names, r.URL.Path[1:]):
+			fmt.Fprint(out, r.URL.Path)
+		default:
+			http.Error(out, "no rows", http.StatusInternalServerError)
+		}
+	}
+	mustEnd(t, mustRun(t, shelfService(calls, handler), resting()), "holds", "1 run was excused")
+}
+
+func TestOutageAndRestDoNotAddUp(t *testing.T) {
+	d := dependent{pause: func(int) time.Duration { return 2 * time.Second }, expires: 16 * time.Minute}
+	d.change = func(s *scenarios.Setup) { s.Rest = 15 * time.Minute }
+	config := outageOfBackend(t, "isolate")
+	config.Overrides = resting().Overrides
+	r := mustRun(t, d.scenario(), config)
+	mustEnd(t, r, "holds", "1 run was checked after a rest of 15m0s")
+
+	d.expires = 14 * time.Minute
+	mustEnd(t, mustRun(t, d.scenario(), config), "lost creation")
+}
+
+// A timedStore is a register whose answers depend on the time.
+type timedStore struct {
+	world *sim.World
+	value *string
+	late  func(value string) history.Output // replaces the answers to reads after a minute
+}
+
+func (s timedStore) Do(in history.Input) (history.Output, error) {
+	switch {
+	case in.F == history.Write:
+		*s.value = in.Value
+		return history.Output{}, nil
+	case s.world.Now() > time.Minute:
+		return s.late(*s.value), nil
+	}
+	return history.Output{Value: *s.value, Found: *s.value != ""}, nil
+}
+
+func TestValueOfAStoreMayExpireInAnOutageButNotChange(t *testing.T) {
+	absent := func(string) history.Output { return history.Output{} }
+	corrupt := func(value string) history.Output { return history.Output{Value: value + "!", Found: true} }
+	for _, test := range []struct {
+		late func(string) history.Output
+		with []string
+		want checkers.Verdict
+	}{
+		{absent, nil, checkers.Holds},
+		{absent, []string{"outage"}, checkers.Violated},
+		{corrupt, nil, checkers.Violated},
+	} {
+		s := scenarios.New("store", func(w *sim.World) scenarios.Setup {
+			w.Machine("idle", func() { select {} })
+			store := timedStore{w, new(string), test.late}
+			connect := func(*sim.Process) scenarios.Store { return store }
+			return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Check: scenarios.Linearizable(w, "register"), With: test.with}
+		})
+		config := inStyle(outageStyle, 1)
+		config.Record = true
+		r := mustRun(t, s, config)
+		if r.Verdict != test.want {
+			t.Fatalf("with %v: got %s %v, want %s", test.with, r.Verdict, r.Violations, test.want)
+		}
+		if test.want == checkers.Holds {
+			contains(t, omissionsOf(r), `add "outage" to Setup.With`)
+		} else {
+			mustAdvise(t, r, `add "outage" to Setup.Without`)
+		}
+	}
+}
+
+func TestLongNameMayBeCutShortButNotLost(t *testing.T) {
+	const longest = 64
+	keeps := func(s *shelf, out http.ResponseWriter, name string) { s.names = append(s.names, name) }
+	for name, test := range map[string]struct {
+		long    func(s *shelf, out http.ResponseWriter, name string)
+		excused bool
+	}{
+		"cut":     {func(s *shelf, out http.ResponseWriter, name string) { keeps(s, out, name[:longest]) }, true},
+		"refused": {func(_ *shelf, out http.ResponseWriter, _ string) { fmt.Fprint(out, "too long") }, true},
+		"dropped": {func(*shelf, http.ResponseWriter, string) {}, false},
+		"garbled": {func(s *shelf, out http.ResponseWriter, name string) { keeps(s, out, name[:longest]+"aaa") }, false},
+		"destroys others": {func(s *shelf, out http.ResponseWriter, name string) {
+			for i, other := range s.names {
+				s.names[i] = other[:min(len(other), longest)]
+			}
+			keeps(s, out, name)
+		}, false},
+	} {
+		handler := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+			if r.Method == "PUT" && len(r.URL.Path) > longest {
+				test.long(s, out, r.URL.Path[1:])
+			} else {
+				listing(allNames)(s, out, r)
+			}
+		}
+		r := mustRun(t, shelfService(putAndList, handler), inStyle(shortWritesStyle, 1))
+		if test.excused {
+			mustEnd(t, r, "holds", strings.Replace(evidence.ExcusedCuts, "runs were", "1 run was", 1))
+		} else if r.Verdict == checkers.Holds || !strings.Contains(r.Reason, `add "longvalues" to Setup.Without`) {
+			t.Errorf("%s: got %s %v %s", name, r.Verdict, r.Violations, r.Reason)
+		}
+	}
+}
+
+func TestFailureOfAMachineThatDoesNotRepeatIsReported(t *testing.T) {
+	var fails atomic.Bool
+	s := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+		w.Machine("server", func() {
+			w.Never("the buffer is missing", fails.Swap(false))
+			select {}
+		})
+		return scenarios.Setup{Faults: "calm"}
+	})
+	for range 2 { // the first run of a process is repeated for another reason than later ones
+		fails.Store(true)
+		mustEnd(t, mustRun(t, s, scenarios.Config{}), "unknown", "holds when it runs again", "the buffer is missing")
+	}
+}
