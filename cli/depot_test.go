@@ -15,7 +15,7 @@ import (
 // with their own names, one of them a process and the other a state machine, the
 // model of a register, and only the common parameters.
 func depotScenarios() []*scenarios.Scenario {
-	return append(builtin.All(), &scenarios.Scenario{
+	return append(builtin.All(), scenarios.New("careless", carelessWorld), &scenarios.Scenario{
 		ID:         "depot",
 		Summary:    "a ledger that copies its value to another server before it answers",
 		Model:      "register",
@@ -24,6 +24,17 @@ func depotScenarios() []*scenarios.Scenario {
 		Mistakes:   depotMistakes().Mistakes(),
 		Build:      buildDepot,
 	})
+}
+
+// carelessWorld has a client that changes a message which is still on its way.
+func carelessWorld(w *sim.World) scenarios.Setup {
+	server := w.Serve("server", func(p *sim.Process) { p.Sleep(sim.MaxTime) })
+	w.Go("client", func(p *sim.Process) {
+		list := []int{1}
+		p.Send(server, list)
+		list[0]++
+	})
+	return scenarios.Setup{Faults: "calm"}
 }
 
 // depotRules are the rules of the ledger.

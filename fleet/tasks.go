@@ -152,7 +152,8 @@ func (h *hunt) run(ctx context.Context, runs explore.Hunt, from, left uint64, lo
 
 // runPart makes one hunt of some seeds.
 func (h *hunt) runPart(ctx context.Context, runs explore.Hunt, from, seeds uint64) *explore.Part {
-	runs.From, runs.Seeds, runs.Guarded = from, seeds, h.Guarded-min(h.Guarded, from-h.From)
+	runs = runs.After(from - runs.From)
+	runs.Seeds = seeds
 	report, err := h.runHere(ctx, runs)
 	p := report.Part()
 	if err != nil {

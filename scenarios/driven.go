@@ -49,7 +49,9 @@ func (s *Scenario) runDriven(ctx context.Context, config Config, around surround
 	}
 	// The world has no context, since the test would take an interruption for a failure of its servers.
 	source, overridden, _ := config.source()
-	w := NewWorld(sim.Options{Choices: source, Record: config.Record, EventLimit: config.EventLimit, Monitor: config.Monitor})
+	w := NewWorld(sim.Options{
+		Choices: source, Record: config.Record, Guard: config.Guard, EventLimit: config.EventLimit, Monitor: config.Monitor,
+	})
 	defer w.Close()
 	r := &drivenRun{shape: s.driver.shape, plan: append(faults.Plan{}, config.Plan...)}
 	around.Driver, around.Origin, around.AllVariables = r, s.ID+s.origin, true

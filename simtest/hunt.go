@@ -21,16 +21,11 @@ import (
 	"seedbed.example/scenarios"
 )
 
-// guarded is the number of first seeds whose messages are guarded against changes after
-// they were sent. A guarded run takes many times longer, and nearly every one detects
-// such a bug.
-const guarded = 20
-
 // hunt runs seeds until one fails, or all of them if the test keeps going.
 func (p *property) hunt(t *testing.T, seeds Seeds) {
 	t.Helper()
 	h := p.newHunt()
-	h.Seeds, h.Guarded = p.numberOfSeeds(t, seeds), guarded
+	h.Seeds = p.numberOfSeeds(t, seeds)
 	h.KeepGoing, h.Enough = p.settings.keepGoing, p.settings.length
 	log := &searchLog{t: t}
 	if testing.Verbose() {

@@ -17,6 +17,7 @@ import (
 	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -92,6 +93,7 @@ type rapidSearch struct {
 	hasNodes  bool
 	ended     bool // rapid.Check has returned, or the time is up
 	shrinking bool // a check has failed
+	aliasing  bool // it has changed a message, which only guarded runs detect
 	failedT   bool // the property has failed t, and not rt
 	setup     diagnosis.Series
 	smallest  *scenarios.Result // the recorded run of the failure, or nil
@@ -134,9 +136,18 @@ func (s *rapidSearch) run(supervisor *executor.Supervisor) {
 	s.ended = true
 }
 
+// guards reports whether the next check detects changed messages. The first ones do, as in a hunt. A shrink has the guard
+// only if its failure needs it, since it makes runs many times slower.
+func (s *rapidSearch) guards() bool {
+	if s.shrinking {
+		return s.aliasing
+	}
+	return s.tally.Runs < explore.GuardedRuns
+}
+
 // runCheck calls the property with a new world.
 func (s *rapidSearch) runCheck(rt *rapid.T, supervisor *executor.Supervisor, source *rapidSource, record bool) {
-	supervisor.Run(source, record, func(w *sim.World) {
+	supervisor.Run(source, record, s.guards(), func(w *sim.World) {
 		defer s.finish(rt, w, source)
 		s.check(rt, w)
 		source.rethrow()
@@ -166,6 +177,7 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 	if r.Verdict == checkers.Violated {
 		first := s.firstFailure.CompareAndSwap(nil, new(headline(r.Violations[0])))
 		if first {
+			s.aliasing = r.Violations[0].Guarded()
 			s.property.sumUpAtOnce(headline(r.Violations[0]), "A check of rapid fails", testCommand(s.t.Name()))
 		}
 	}

@@ -77,7 +77,7 @@ func (s *rapidSearch) shrunk() *triage.Case {
 	friend.Of(p.scenario).SetDriver(drawn.shape, s.replay)
 	config := scenarios.Config{
 		Seed: s.source.seed, Choices: modeOf(s.source.seed), Overrides: s.source.overrides(),
-		Plan: append(faults.Plan{}, drawn.plan...),
+		Plan: append(faults.Plan{}, drawn.plan...), Guard: s.aliasing,
 	}
 	ctx, stop := contextForReport(s.t)
 	defer stop()

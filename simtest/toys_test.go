@@ -64,6 +64,15 @@ var toys = []testing.InternalTest{
 		t.Run("a coin", func(t *testing.T) { Run(t, 1000, coinWorld) })
 	}},
 	{Name: "TestAliasing", F: func(t *testing.T) { Run(t, 200, aliasingWorld) }},
+	{Name: "TestRapidAliasing", F: func(t *testing.T) {
+		Rapid(t, func(_ *rapid.T, w *sim.World) {
+			aliasingWorld(w)
+			w.RunFor(time.Second)
+		})
+	}},
+	{Name: "TestRapidRunAliasing", F: func(t *testing.T) {
+		RapidRun(t, 2, func(*rapid.T) World { return aliasingWorld })
+	}},
 	{Name: "TestFatal", F: func(t *testing.T) {
 		Run(t, 20, func(w *sim.World) scenarios.Setup {
 			w.Go("client", func(*sim.Process) { t.FailNow() })

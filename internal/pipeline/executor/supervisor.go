@@ -41,8 +41,8 @@ func (e Executor) Supervise(search func(*Supervisor)) error {
 }
 
 // Run gives drive an empty world, and closes that afterwards, even if drive panics. A run that is to be reported has a
-// trace, and a new process for each start of a program.
-func (s *Supervisor) Run(choices choice.Source, reported bool, drive func(*sim.World)) {
+// trace, and a new process for each start of a program. Guard is [sim.Options.Guard].
+func (s *Supervisor) Run(choices choice.Source, reported, guard bool, drive func(*sim.World)) {
 	dog := &watchdog{watch: new(surroundings.Watch), done: make(chan struct{}), output: console.Divert(reported, 0)}
 	s.begun <- dog
 	defer func() {
@@ -53,7 +53,7 @@ func (s *Supervisor) Run(choices choice.Source, reported bool, drive func(*sim.W
 	// Only the search can repeat a run, so machines must be kept apart at the first attempt.
 	around := surroundings.Run{AllVariables: true, Origin: s.origin, Watch: dog.watch, Output: dog.output}
 	around.Processes.New = reported
-	w := scenarios.NewWorld(sim.Options{Choices: choices, Record: reported, Monitor: &dog.monitor})
+	w := scenarios.NewWorld(sim.Options{Choices: choices, Record: reported, Guard: guard, Monitor: &dog.monitor})
 	friend.Of(w).SetSurroundings(around)
 	defer w.Close()
 	drive(w)

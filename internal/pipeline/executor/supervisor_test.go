@@ -15,7 +15,7 @@ func TestSupervisedRunThatNeverEndsIsGivenUp(t *testing.T) {
 	outside := make(chan struct{})
 	defer close(outside)
 	err := Executor{StuckAfter: 200 * time.Millisecond}.Supervise(func(s *Supervisor) {
-		s.Run(choice.Zero{}, false, func(w *sim.World) {
+		s.Run(choice.Zero{}, false, false, func(w *sim.World) {
 			w.At(0, func() { <-outside }) //seedbed:allow it is meant to get stuck
 			w.RunFor(time.Second)
 		})
@@ -33,7 +33,7 @@ func TestStuckRunHasOnlyItsOwnStack(t *testing.T) {
 	for _, name := range []string{"first", "second"} { // the first is still stuck during the second
 		t.Run(name, func(t *testing.T) {
 			err := Executor{StuckAfter: 200 * time.Millisecond}.Supervise(func(s *Supervisor) {
-				s.Run(choice.Zero{}, false, func(w *sim.World) {
+				s.Run(choice.Zero{}, false, false, func(w *sim.World) {
 					w.Go("client", func(*sim.Process) { <-outside }) //seedbed:allow it is meant to get stuck
 					w.RunFor(time.Second)
 				})
@@ -51,9 +51,9 @@ func TestSupervisedSearchSurvivesPanicsAndMayEndItsGoroutine(t *testing.T) {
 	err := Executor{}.Supervise(func(s *Supervisor) {
 		func() {
 			defer func() { thrown = recover() }()
-			s.Run(choice.Zero{}, false, func(*sim.World) { panic("falsified") })
+			s.Run(choice.Zero{}, false, false, func(*sim.World) { panic("falsified") })
 		}()
-		s.Run(choice.Zero{}, true, func(w *sim.World) {
+		s.Run(choice.Zero{}, true, false, func(w *sim.World) {
 			trace = w.Trace()
 			runtime.Goexit()
 		})

@@ -31,7 +31,7 @@ func drawHuntSpec(t *rapid.T) store.HuntSpec {
 }
 
 // A new field of a run or a hunt must become part of its description, or be listed here as one that changes no result.
-// Sabotage does, but such a hunt is never saved or shared. The hunt that is made from a description has isPart.
+// Sabotage and Unguarded do, but such a hunt is never saved or shared. The hunt that is made from a description has isPart.
 func TestSpecsHaveEveryField(t *testing.T) {
 	for _, c := range []struct {
 		of, spec reflect.Type
@@ -41,7 +41,7 @@ func TestSpecsHaveEveryField(t *testing.T) {
 			"Source Record Calls Cover Decisions Monitor Sweep"},
 		{reflect.TypeFor[Hunt](), reflect.TypeFor[store.HuntSpec](),
 			"Config Seeds Corpus Workers KeepGoing StuckAfter Enough StopIfUnsupported Process Observe Progress Sabotage isPart " +
-				"Test resumable"},
+				"Test resumable Unguarded"},
 	} {
 		for f := range c.of.Fields() {
 			if _, has := c.spec.FieldByName(f.Name); has == slices.Contains(strings.Fields(c.others), f.Name) {

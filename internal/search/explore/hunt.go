@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/sabotage"
@@ -17,6 +18,10 @@ import (
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/scenarios"
 )
+
+// GuardedRuns is how many first runs of a search detect messages that are changed after they were sent. A guarded run takes
+// many times longer, and nearly every one detects such a bug.
+const GuardedRuns = 20
 
 // A Hunt runs a scenario many times and looks for failures.
 type Hunt struct {
@@ -31,7 +36,8 @@ type Hunt struct {
 	Workers    int              // concurrent runs; 0 means one per core
 	KeepGoing  bool             // continue after the first failure
 	Ignore     *regexp.Regexp   // go on after failures whose violations all match: as "CHECKER: MESSAGE"; nil ignores none
-	Guarded    uint64           // number of first runs with [scenarios.Config.Guard]
+	Guarded    uint64           // number of first runs with [scenarios.Config.Guard]; 0 means [GuardedRuns]
+	Unguarded  bool             // no run has it, as when earlier runs have had it
 	StuckAfter time.Duration    // as [executor.Executor.StuckAfter]
 	Sabotage   sabotage.Kind    // as [executor.Executor.Sabotage]
 
@@ -71,6 +77,29 @@ func (h Hunt) Run(ctx context.Context) (*Report, error) {
 	}
 	return h.runStrategy(ctx)
 }
+
+// After returns the rest of a hunt whose first runs are made elsewhere, or have been. It leaves Seeds as it is.
+func (h Hunt) After(runs uint64) Hunt {
+	h.From += runs
+	h.Guarded = h.guarded() - min(h.guarded(), runs)
+	h.Unguarded = h.Guarded == 0
+	return h
+}
+
+// guarded returns the number of first runs that have the guard.
+func (h *Hunt) guarded() uint64 {
+	// The bundled scenarios have a test for that, and their guarded runs would take as long as hundreds of others.
+	if h.Unguarded || h.general() {
+		return 0
+	}
+	return cmp.Or(h.Guarded, GuardedRuns)
+}
+
+// GuardsFirst reports whether the first run of the hunt has the guard.
+func (h *Hunt) GuardsFirst() bool { return h.guarded() > 0 }
+
+// general reports whether the scenario is one of this module that is meant to be run with any parameters.
+func (h *Hunt) general() bool { return friend.Of(h.Scenario).General() }
 
 // runAfterCorpus runs all repro files of the corpus, and then hunts, unless one of them has failed.
 func (h Hunt) runAfterCorpus(ctx context.Context) (*Report, error) {
@@ -196,7 +225,7 @@ func (h *Hunt) wants(number uint64) bool { return h.Seeds == 0 || number < h.See
 func (h *Hunt) limited(generation iter.Seq[scenarios.Config], number uint64) iter.Seq[scenarios.Config] {
 	return func(yield func(scenarios.Config) bool) {
 		for config := range generation {
-			config.Guard = config.Guard || number < h.Guarded
+			config.Guard = config.Guard || number < h.guarded()
 			number++
 			if !yield(config) || !h.wants(number) {
 				return
@@ -207,7 +236,7 @@ func (h *Hunt) limited(generation iter.Seq[scenarios.Config], number uint64) ite
 
 // count gives the next outcome to the report and the search.
 func (h *Hunt) count(o *executor.Outcome, report *Report, search strategy.Search) {
-	if report.Runs < h.Guarded {
+	if report.Runs < h.guarded() {
 		h.dropGuard(o)
 	}
 	report.add(o)

@@ -11,7 +11,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/executor"
@@ -76,7 +75,7 @@ func newReport(h Hunt) *Report {
 		Scenario: h.Scenario.ID, Mistake: h.Config.Mistake, From: h.From, Wanted: h.Seeds, Strategy: h.Strategy,
 		Tally:  judge.Tally{Injected: make(map[string]int), Missed: make(map[string]int)},
 		ignore: h.Ignore, plan: h.Config.Plan, entries: runspec.Texts(h.Config.Plan), began: time.Now(),
-		general: friend.Of(h.Scenario).General(),
+		general: h.general(),
 	}
 }
 

@@ -67,9 +67,7 @@ func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 	if err := s.repeatUnrecorded(ctx, h); err != nil {
 		return nil, err
 	}
-	rest := h
-	rest.From += s.Runs
-	rest.Guarded -= min(rest.Guarded, s.Runs)
+	rest := h.After(s.Runs)
 	rest.KeepGoing, rest.resumable = true, true
 	if h.Seeds > 0 {
 		rest.Seeds = h.Seeds - min(s.Runs, h.Seeds)
