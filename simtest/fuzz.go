@@ -24,15 +24,17 @@ import (
 // Fuzz lets go test -fuzz search for a run of world with a violation, guided by
 // coverage. An input is two byte strings: the plan of faults is drawn from the first, and
 // all other choices from the second, in the order in which they are made. Zeros are
-// benign, and so are choices for which no bytes are left. The first eight bytes of the
-// second string are a seed for the latencies and for [sim.Env.Rand].
+// benign. The first eight bytes of the second string are a seed for the latencies and for [sim.Env.Rand].
+//
+// An input has two runs. The first has only timed faults and no [scenarios.Setup.Rest], and choices for which no bytes
+// are left are benign. If it holds, the second has the faults and the rest of [Run], and the seed answers those choices.
 //
 // The go command saves a failing input under testdata/fuzz and runs it again with every
 // go test. It is then saved like a failure of [Run] too: as a repro file that names the
 // choices, which works after changes of the code that shift the bytes.
 //
-// Ordinary seeds run first, until they have shown that the world tests something, and at most a hundred. They are judged
-// as those of [Run] are.
+// The seeds of [Run] go first, until they have shown that the world tests something, and at most a hundred. They are judged
+// as in Run.
 //
 // The default of -fuzzminimizetime is 10x here.
 func Fuzz(f *testing.F, world World) {
@@ -60,7 +62,7 @@ func Fuzz(f *testing.F, world World) {
 	before := fuzzFiles(p.test)
 	f.Fuzz(func(t *testing.T, plan, choices []byte) {
 		allowInTarget(f)
-		p.fuzz(t, plan, choices)
+		p.fuzz(t, fuzzInput{plan, choices})
 	})
 	if fuzzing() && f.Failed() && !isFuzzWorker() {
 		p.reportFuzzed(f, before)
@@ -69,18 +71,21 @@ func Fuzz(f *testing.F, world World) {
 
 // probe runs ordinary seeds until they have shown that the world tests something, and otherwise fails the test. The
 // inputs can't show that: the go command runs each one alone, and many are meant to do little.
-func (p *property) probe(f *testing.F) {
+func (p *property) probe(f testing.TB) {
 	f.Helper()
 	ctx, stop := context.WithCancel(f.Context())
 	defer stop()
 	var facts *judge.Facts // of the runs that were wanted, without the interruption
 	hunt := explore.Hunt{Scenario: p.scenario, Seeds: judge.CoverageRuns, Workers: 1, Test: p.state}
+	hunt.Config.Mixed = true
 	hunt.Progress = func(r *explore.Report) {
 		if ctx.Err() != nil {
 			return
 		}
 		facts = r.Facts()
-		if facts.Settled() {
+		// Inputs that are generated have no guard. Real code needs none, and its runs are costly.
+		guardedAll := r.Runs >= explore.GuardedRuns || p.realCode.Load()
+		if facts.Settled() && guardedAll {
 			stop()
 		}
 	}
@@ -141,7 +146,7 @@ func (p *property) rerunSaved(f *testing.F) {
 	}
 }
 
-// A fuzzInput is a run as bytes.
+// A fuzzInput is the choices of a run as bytes.
 type fuzzInput struct{ plan, choices []byte }
 
 // seedCorpus returns the first inputs of fuzzing: the benign run, and a few with many
@@ -165,11 +170,11 @@ func randomInput(seed choice.Seed) fuzzInput {
 }
 
 // fuzz runs the world with one input.
-func (p *property) fuzz(t *testing.T, plan, choices []byte) {
-	source := newByteSource(plan, choices)
-	config := source.run()
-	config.Record = requested(t).Page != ""
-	result, err := p.runAlone(t, config)
+func (p *property) fuzz(t *testing.T, input fuzzInput) {
+	result, err := input.run(func(config scenarios.Config) (*scenarios.Result, error) {
+		config.Record = requested(t).Page != ""
+		return p.runAlone(t, config)
+	})
 	if _, ok := errors.AsType[*executor.TestError](err); ok {
 		if p.state() == executor.TestSkipped {
 			t.SkipNow()
@@ -188,30 +193,37 @@ func (p *property) fuzz(t *testing.T, plan, choices []byte) {
 	case fuzzing(): // the go command minimizes a new input and saves it, and then it gets its whole report
 		t.Fatalf("%s\n\nRun again: %s", described(result), testCommand(p.test))
 	default:
-		p.fail(t, triage.Failure{Config: source.config(result)}, "this input failed", testCommand(t.Name()))
+		p.fail(t, triage.Failure{Config: withoutBytes(result)}, "this input failed", testCommand(t.Name()))
 	}
 }
 
 // planDomain is the domain of the choices that draw plans.
 const planDomain = "plan"
 
-// A byteSource answers the choices of a world with bytes.
+// A byteSource answers the choices of a world with the bytes of an input.
 type byteSource struct {
 	*drawnSource
-	seed uint64
+	seed   uint64
+	unread fuzzInput
 }
 
-func newByteSource(plan, choices []byte) *byteSource {
+func newByteSource(input fuzzInput) *byteSource {
 	var head [8]byte
-	copy(head[:], choices)
-	choices = choices[min(len(head), len(choices)):]
-	seed := binary.LittleEndian.Uint64(head[:])
-	return &byteSource{seed: seed, drawnSource: newDrawnSource(seed, func(topic *choice.Topic, n uint64) uint64 {
-		if topic.Domain == planDomain {
-			return takeBytes(&plan, n)
-		}
-		return takeBytes(&choices, n)
-	})}
+	taken := copy(head[:], input.choices)
+	input.choices = input.choices[taken:]
+	s := &byteSource{seed: binary.LittleEndian.Uint64(head[:]), unread: input}
+	s.drawnSource = newDrawnSource(s.seed, func(topic *choice.Topic, n uint64) uint64 {
+		return takeBytes(s.bytesFor(topic), n)
+	})
+	return s
+}
+
+// bytesFor returns the bytes that are left for the choices of a topic.
+func (s *byteSource) bytesFor(topic *choice.Topic) *[]byte {
+	if topic.Domain == planDomain {
+		return &s.unread.plan
+	}
+	return &s.unread.choices
 }
 
 // takeBytes removes one byte, or two if n is greater than 256, and scales it to [0, n). It
@@ -227,20 +239,47 @@ func takeBytes(bytes *[]byte, n uint64) uint64 {
 	return scale(uint64(binary.LittleEndian.Uint16(word[:])), levels, n)
 }
 
-// run returns the configuration of the run that takes the bytes. A saved input has no version, and one more choice would
-// shift all its bytes, so plans are always drawn as the first search drew them.
-func (s *byteSource) run() scenarios.Config {
-	return scenarios.Config{Source: s, SearchVersion: runspec.FirstSearch}
+// run makes the runs of an input up to the first that does not hold, and returns the last one.
+func (in fuzzInput) run(run func(scenarios.Config) (*scenarios.Result, error)) (result *scenarios.Result, err error) {
+	for _, config := range in.runs() {
+		result, err = run(config)
+		if err != nil || result.Verdict != checkers.Holds {
+			break
+		}
+	}
+	return result, err
 }
 
-// config returns a configuration that repeats a run without its bytes.
-func (s *byteSource) config(r *scenarios.Result) scenarios.Config {
-	config := scenarios.Config{Seed: s.seed, Plan: append(faults.Plan{}, r.Plan...)} // a nil plan would be drawn
-	for _, o := range s.overrides() {
+// runs returns the configurations of the two runs of an input. Each has a [byteSource] of its own.
+func (in fuzzInput) runs() []scenarios.Config {
+	// A saved input has no version, and one more choice would shift all its bytes. So it keeps its failure only in the run
+	// that the first search has made of it.
+	first := scenarios.Config{Source: newByteSource(in), SearchVersion: runspec.FirstSearch}
+
+	// The default search has all that the Setup asks for. Some of its choices come at the end of a run, such as whether
+	// that rests. The bytes seldom last so long, so the seed takes over.
+	source := newByteSource(in)
+	source.spent = func(topic *choice.Topic) bool { return len(*source.bytesFor(topic)) == 0 }
+	current := scenarios.Config{Source: source, Mixed: true}
+
+	// The guard would leave the fuzzer a fraction of its runs. The seeds before the inputs have had it.
+	current.Guard = !fuzzing()
+	return []scenarios.Config{first, current}
+}
+
+// withoutBytes returns a configuration that repeats one of [fuzzInput.runs], and that can be shrunk and saved.
+func withoutBytes(r *scenarios.Result) scenarios.Config {
+	source := r.Config.Source.(*byteSource)
+	config := scenarios.Config{
+		Seed: source.seed, Choices: modeOf(source.seed),
+		Plan:  append(faults.Plan{}, r.Plan...), // a nil plan would be drawn
+		Mixed: r.Config.Mixed, SearchVersion: r.Config.SearchVersion,
+		Guard: len(r.Violations) > 0 && r.Violations[0].Guarded(),
+	}
+	for _, o := range source.overrides() {
 		if o.Domain != planDomain {
 			config.Overrides = append(config.Overrides, o)
 		}
 	}
-	config.Choices = modeOf(s.seed)
 	return config
 }

@@ -12,6 +12,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/scenarios"
 )
 
 // fuzzFiles returns the inputs that the go command has saved for a fuzz test.
@@ -52,13 +53,14 @@ func (p *property) reportFuzzed(f *testing.F, before []string) {
 // reportInput runs an input, and reports whether that has found the failure.
 func (p *property) reportInput(f *testing.F, name string, input fuzzInput) bool {
 	f.Helper()
-	source := newByteSource(input.plan, input.choices)
-	result, err := executor.Run(f.Context(), p.scenario, source.run())
+	result, err := input.run(func(config scenarios.Config) (*scenarios.Result, error) {
+		return executor.Run(f.Context(), p.scenario, config)
+	})
 	if err != nil { // the first message has said what is wrong
 		return true
 	}
 	if result.Verdict == checkers.Violated {
-		p.fail(f, triage.Failure{Config: source.config(result)}, "this input failed", testCommand(p.test+"/"+name))
+		p.fail(f, triage.Failure{Config: withoutBytes(result)}, "this input failed", testCommand(p.test+"/"+name))
 	}
 	return result.Verdict != checkers.Holds
 }

@@ -24,6 +24,10 @@ type drawnSource struct {
 	rest   choice.Source
 	draw   func(topic *choice.Topic, n uint64) uint64 // one of [0, n)
 	values map[choice.Key]uint64                      // never iterated without sorting
+
+	// spent, unless it is nil, reports whether nothing is left to draw for a topic. The seed then answers it too. Once
+	// that is so it must stay so, or a run that is repeated would get other answers.
+	spent func(topic *choice.Topic) bool
 }
 
 // newDrawnSource returns a source that answers bulk choices with a seed. For seed 0 they
@@ -53,7 +57,7 @@ func (d *drawnSource) Choose(topic *choice.Topic, index, n uint64) uint64 {
 	switch {
 	case known:
 		return min(value, n-1)
-	case len(d.values) >= maxDrawn:
+	case len(d.values) >= maxDrawn, d.spent != nil && d.spent(topic):
 		return d.rest.Choose(topic, index, n)
 	}
 	value = d.draw(topic, n)

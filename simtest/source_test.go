@@ -76,30 +76,36 @@ func TestEmptyAndZeroInputsGiveBenignRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, in := range []fuzzInput{{}, {make([]byte, 100), make([]byte, 100)}} {
-		result, err := p.scenario.Run(t.Context(), scenarios.Config{Source: newByteSource(in.plan, in.choices)})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if len(result.Plan) > 0 || result.Hash != benign.Hash {
-			t.Errorf("%d bytes: a plan of %d, hash %v, want none and %v", len(in.plan), len(result.Plan), result.Hash, benign.Hash)
+		for _, config := range in.runs() {
+			result, err := p.scenario.Run(t.Context(), config)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if len(result.Plan) > 0 || result.Hash != benign.Hash {
+				t.Errorf("%d bytes: a plan of %d, hash %v, want none and %v", len(in.plan), len(result.Plan), result.Hash, benign.Hash)
+			}
 		}
 	}
 }
 
 func TestConfigOfByteSourceRepeatsRun(t *testing.T) {
-	p := newProperty(t, unsyncedWorld)
-	rapid.Check(t, func(t *rapid.T) {
-		source := newByteSource(rapid.SliceOf(rapid.Byte()).Draw(t, "plan"), rapid.SliceOf(rapid.Byte()).Draw(t, "choices"))
-		first, err := p.scenario.Run(t.Context(), scenarios.Config{Source: source})
-		if err != nil {
-			t.Fatal(err)
-		}
-		second, err := p.scenario.Run(t.Context(), source.config(first))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if first.Hash != second.Hash || first.Verdict != second.Verdict {
-			t.Fatalf("%v %v, then %v %v", first.Hash, first.Verdict, second.Hash, second.Verdict)
+	rapid.Check(t, func(rt *rapid.T) {
+		worlds := []World{unsyncedWorld, evictingWorld, lateRetryWorld, lateRepairWorld}
+		p := newProperty(t, worlds[rapid.IntRange(0, len(worlds)-1).Draw(rt, "world")])
+		bytes := rapid.SliceOfN(rapid.Byte(), 8, -1)
+		input := fuzzInput{bytes.Draw(rt, "plan"), bytes.Draw(rt, "choices")}
+		for _, config := range input.runs() {
+			first, err := p.scenario.Run(t.Context(), config)
+			if err != nil {
+				rt.Fatal(err)
+			}
+			second, err := p.scenario.Run(t.Context(), withoutBytes(first))
+			if err != nil {
+				rt.Fatal(err)
+			}
+			if first.Hash != second.Hash || first.Verdict != second.Verdict {
+				rt.Fatalf("search %d: %v %v, then %v %v", config.SearchVersion, first.Hash, first.Verdict, second.Hash, second.Verdict)
+			}
 		}
 	})
 }

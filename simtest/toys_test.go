@@ -57,7 +57,7 @@ var toys = []testing.InternalTest{
 		newProperty(t, func(*sim.World) scenarios.Setup {
 			undecided := func() (checkers.Verdict, []checkers.Violation) { return checkers.Unknown, nil }
 			return scenarios.Setup{Faults: "calm", Check: undecided}
-		}).fuzz(t, nil, nil)
+		}).fuzz(t, fuzzInput{})
 	}},
 	{Name: "TestGlobalVariable", F: func(t *testing.T) { Run(t, 1000, globalWorld()) }},
 	{Name: "TestGroup", F: func(t *testing.T) {
@@ -116,8 +116,14 @@ var toys = []testing.InternalTest{
 	{Name: "FuzzUnsynced", F: func(t *testing.T) {
 		input := randomInput(3)
 		p := newProperty(t, unsyncedWorld)
-		t.Run("0123", func(t *testing.T) { p.fuzz(t, input.plan, input.choices) })
+		t.Run("0123", func(t *testing.T) { p.fuzz(t, input) })
 	}},
+	{Name: "FuzzLateRetry", F: fuzzWith(lateRetryWorld, inputOfSeed(1))},
+	{Name: "FuzzLateRepair", F: fuzzWith(lateRepairWorld, inputOfSeed(1))},
+	{Name: "TestLateRepair", F: func(t *testing.T) { Run(t, 1, lateRepairWorld) }},
+	{Name: "FuzzAliasing", F: fuzzWith(aliasingWorld, fuzzInput{})},
+	{Name: "FuzzProbeOfEviction", F: func(t *testing.T) { newProperty(t, evictingWorld).probe(t) }},
+	{Name: "FuzzProbeOfAliasing", F: func(t *testing.T) { newProperty(t, aliasingWorld).probe(t) }},
 }
 
 // coinWorld has a node that fails if it throws seven heads in a row.
