@@ -23,6 +23,8 @@ import (
 //
 // Rapid shrinks the draws of a failure, and saves them under testdata/rapid. The run is then shrunk and explained as those
 // of Run are, with its list of steps. More seeds make it likelier that a smaller world is found to fail too.
+//
+// The repro files that Run has saved for the test are not run, since they lack the draws. A note says so.
 func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
 	t.Helper()
 	p := newProperty(t, nil)
@@ -36,6 +38,7 @@ func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
 	case t.Failed():
 		t.Fatal("the worlds are not run, since rapid needs a test that has not failed yet")
 	}
+	p.noteUnrunFiles(t, "RapidRun")
 	p.drawn, p.settings.config.Mixed = true, true
 
 	search := &drawnSearch{t: t, property: p, seeds: seeds, draw: draw, saved: rapidFiles(t.Name()), lastStart: lastStart(t)}
@@ -73,8 +76,7 @@ func (s *drawnSearch) check(rt *rapid.T) {
 	if world == nil {
 		rt.Fatal("the function returns no world")
 	}
-	const firstSeeds = 1 << 30
-	first := uniform(withoutLog(rt, "first seed"), firstSeeds)
+	first := firstSeed(withoutLog(rt, "first seed"))
 	if s.failed == nil && s.held > 0 && !s.lastStart.IsZero() && time.Now().After(s.lastStart) {
 		return // it does not count, so the verdict says that the time has run out
 	}
@@ -119,6 +121,28 @@ func (s *drawnSearch) check(rt *rapid.T) {
 			s.mismatch = h.Repeat(s.t.Context(), report)
 		}
 	}
+}
+
+// firstSeed draws the first seed of a check. Those of about 2^30 are equally likely, so more checks bring new runs.
+func firstSeed(rt *rapid.T) uint64 {
+	const seedBits = 30
+	first := uniform(rt, 1<<seedBits) // which has only maxBits bits, the highest
+	if !canDraw(rt) {                 // a file that a release up to bc56e20e has saved ends here
+		return first
+	}
+	for position := seedBits - maxBits - 1; position >= 0; position-- {
+		if bit.Draw(rt, "") {
+			first += 1 << position
+		}
+	}
+	return first
+}
+
+// canDraw draws a bit, and reports false if rapid is repeating numbers and has none left. It says that with a panic.
+func canDraw(rt *rapid.T) (can bool) {
+	defer func() { _ = recover() }()
+	bit.Draw(rt, "")
+	return true
 }
 
 // reportFailure adds the report of Seedbed to that of rapid, if a run has failed.

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"encoding/binary"
 	"testing"
 	"time"
 
@@ -9,6 +10,32 @@ import (
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
+
+func TestFirstSeedsHardlyRepeat(t *testing.T) {
+	const checks = 2000
+	seeds, seen := rapid.Custom(firstSeed), make(map[uint64]bool)
+	for i := range checks {
+		seen[seeds.Example(i)] = true
+	}
+	if len(seen) != checks {
+		t.Errorf("%d checks have %d first seeds", checks, len(seen))
+	}
+}
+
+// The files of releases up to bc56e20e have eight bits for the seed, each in a number of its own.
+func TestFirstSeedOfAnOldFileStays(t *testing.T) {
+	var numbers []byte
+	for _, number := range []uint64{1, 0, 0, 0, 0, 0, 1, 1} {
+		numbers = binary.LittleEndian.AppendUint64(numbers, number)
+	}
+	var got uint64
+	t.Run("replay", func(t *testing.T) { // which rapid skips if the numbers don't suffice
+		rapid.MakeFuzz(func(rt *rapid.T) { got = firstSeed(rt) })(t, numbers)
+	})
+	if want := uint64(0b10000011 << 22); got != want {
+		t.Errorf("the first seed is %d, want %d", got, want)
+	}
+}
 
 // These are the toys of testdata/script/rapidrun.txt.
 

@@ -3,6 +3,7 @@ package simtest
 import (
 	"flag"
 	"fmt"
+	"path/filepath"
 	"runtime"
 	"strconv"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
@@ -79,4 +81,18 @@ func (s *rapidSearch) passOnTestCalls(rt *rapid.T, r *scenarios.Result) {
 	case s.t.Skipped():
 		s.t.SkipNow()
 	}
+}
+
+// noteUnrunFiles says that the repro files of a test are not run by a function of this package whose worlds rapid draws.
+// They remain from a time when the test called [Run], unless it still does.
+func (p *property) noteUnrunFiles(t *testing.T, function string) {
+	t.Helper()
+	files := saved(t)
+	_, wereRun := staleByTest.Load(t)
+	if len(files) == 0 || wereRun {
+		return
+	}
+	p.note(t, fmt.Sprintf("not tested by simtest.%s: %s in %s, since a repro file does not say what rapid should draw. "+
+		"To keep such a file tested, call simtest.Run first, with the world in which it was found",
+		function, prose.Count(len(files), "saved failure"), userPath(filepath.Dir(files[0]))))
 }
