@@ -18,7 +18,14 @@ import (
 // Under [Rapid], the plan of a failure is then shrunk as with Run.
 // [faults.Inject] injects one. If there are kinds, a plan has [faults.React] only if "react" is
 // among them, and that strikes only with the others.
+//
+// A plan keeps the limits of the shape if it is injected unchanged, and healed at the end of the span. Under Rapid, the
+// network of the check then keeps [faults.Shape.MaxDelay] for all messages; elsewhere only each single delay does.
+// Nothing carries out a [faults.Action] but the property itself, so a plan has those only if "action" is among the kinds.
 func Plan(rt *rapid.T, shape faults.Shape, kinds ...string) faults.Plan {
+	stated := faults.Profile{}.Allowance(shape)
+	wantsActions := slices.Contains(kinds, "action")
+	lacksActions := len(kinds) == 0 && len(shape.Actions) > 0
 	chaos, _ := faults.FindProfile("chaos")
 	possible := append(chaos.Kinds(shape), "react", "clientpause", "clientcut")
 	for _, kind := range kinds {
@@ -47,16 +54,34 @@ func Plan(rt *rapid.T, shape faults.Shape, kinds ...string) faults.Plan {
 				plan = append(plan, left)
 			}
 		}
+		if !wantsActions { // only now, since each entry has its draws in the files of saved failures
+			plan = slices.DeleteFunc(plan, func(e faults.Entry) bool { return faults.KindOf(e.Fault) == "action" })
+		}
 		plan.Sort()
-		return printedPlan{plan.Limit(shape)}
+		return printedPlan{expectedPart(plan.Limit(shape), stated)}
 	}).Draw(rt, planLabel).Plan
-	if hook, ok := planHooks.Load(rt); ok {
-		return hook.(planHook)(drawnPlan{drawn, shape})
+	if hook, ok := planHooks.Load(streamOf(rt)); ok {
+		return hook.(planHook)(drawnPlan{drawn, shape, lacksActions})
 	}
 	return drawn
 }
 
 const planLabel = "plan"
+
+// expectedPart returns a plan without the entries that no correct system need survive. A profile draws none, but a simpler
+// entry may have an effect that is excluded, and a part of a plan may skip a version.
+func expectedPart(plan faults.Plan, allowed faults.Allowance) (kept faults.Plan) {
+	if allowed.Expects(plan) {
+		return plan
+	}
+	for _, entry := range plan {
+		longer := append(kept, entry)
+		if allowed.Expects(longer) {
+			kept = longer
+		}
+	}
+	return kept
+}
 
 // planSeed draws a seed bit by bit. Rapid prefers small numbers, which would give the same plans again and again, and it
 // takes thousands of runs to shrink a large one.

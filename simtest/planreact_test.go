@@ -6,18 +6,15 @@ import (
 	"testing"
 	"time"
 
-	"pgregory.net/rapid"
-
 	"seedbed.example/sim/faults"
 )
 
 func TestPlanReactsOnlyWithTheKindsThatItIsGiven(t *testing.T) {
 	reactions := func(kinds ...string) []string {
 		shape := faults.Shape{Nodes: 3, Span: time.Second}
-		plans := rapid.Custom(func(rt *rapid.T) faults.Plan { return Plan(rt, shape, kinds...) })
 		seen := make(map[string]bool)
-		for seed := range 100 {
-			for _, e := range plans.Example(seed) {
+		for _, plan := range plansOf(100, shape, kinds...) {
+			for _, e := range plan {
 				if f, ok := e.Fault.(faults.React); ok {
 					seen[f.Then] = true
 				}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -20,6 +21,7 @@ import (
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
 )
 
 // Rapid checks a property of worlds whose choices are drawn and shrunk by rapid. The
@@ -53,6 +55,7 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	if t.Failed() {
 		t.Fatal("the property is not checked, since rapid needs a test that has not failed yet")
 	}
+	p.noteUnrunFiles(t, "Rapid")
 	search := &rapidSearch{t: t, check: property, property: p, saved: rapidFiles(t.Name()), lastStart: lastStart(t)}
 	err := executor.Executor{}.Supervise(search.run)
 	if err != nil {
@@ -75,6 +78,9 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	}
 	if search.differs {
 		p.noteNondeterminism(t, "two runs of one check differ", search.realCode)
+	}
+	if search.lacksOperator {
+		p.note(t, "not tested: Shape.Actions, since a property has no operator. Put the actions into a Setup, and use RapidRun")
 	}
 	facts := search.facts()
 	facts.Doubt = p.shortfall(t, search.tally.Runs)
@@ -99,6 +105,8 @@ type rapidSearch struct {
 	smallest  *scenarios.Result // the recorded run of the failure, or nil
 	source    *rapidSource      // of that run
 	plans     []drawnPlan       // that it has drawn
+
+	lacksOperator bool // a plan has gone without the actions of its shape
 
 	lastHash  sim.Hash // of the last check
 	realCode  bool     // it had machines or programs
@@ -125,7 +133,8 @@ func (s *rapidSearch) run(supervisor *executor.Supervisor) {
 		}
 		source := newRapidSource(rt)
 		if reported {
-			defer s.record(rt, source)()
+			source.tape = newTape(rt)
+			s.source, s.plans = source, nil
 		}
 		s.runCheck(rt, supervisor, source, reported)
 		if rewind != nil && s.tally.Runs > held { // it has neither failed nor been skipped
@@ -149,6 +158,13 @@ func (s *rapidSearch) guards() bool {
 func (s *rapidSearch) runCheck(rt *rapid.T, supervisor *executor.Supervisor, source *rapidSource, record bool) {
 	supervisor.Run(source, record, s.guards(), func(w *sim.World) {
 		defer s.finish(rt, w, source)
+		defer hookPlans(rt, w, func(drawn drawnPlan) faults.Plan {
+			s.lacksOperator = s.lacksOperator || drawn.lacksActions
+			if record {
+				s.plans = append(s.plans, drawn)
+			}
+			return slices.Clone(drawn.plan)
+		})()
 		s.check(rt, w)
 		source.rethrow()
 		w.End()

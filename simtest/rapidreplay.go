@@ -5,10 +5,8 @@ import (
 	"errors"
 	"flag"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"pgregory.net/rapid"
@@ -25,33 +23,6 @@ import (
 
 // Rapid shrinks what a property draws, but it can't take a fault apart or look for other timing. So its last failure
 // becomes a run of a scenario, in which the property draws the same and the configuration has the plan and the choices.
-
-// A drawnPlan is the result of one call of [Plan].
-type drawnPlan struct {
-	plan  faults.Plan
-	shape faults.Shape
-}
-
-// A planHook sees what [Plan] has drawn, and returns the plan that the property gets.
-type planHook func(drawnPlan) faults.Plan
-
-// planHooks has the hook of each *rapid.T whose run is being recorded or replayed.
-var planHooks sync.Map
-
-func hookPlans(rt *rapid.T, hook planHook) (unhook func()) {
-	planHooks.Store(rt, hook)
-	return func() { planHooks.Delete(rt) }
-}
-
-// record keeps what is needed to replay the run of rt, until stop is called.
-func (s *rapidSearch) record(rt *rapid.T, source *rapidSource) (stop func()) {
-	source.tape = newTape(rt)
-	s.source, s.plans = source, nil
-	return hookPlans(rt, func(drawn drawnPlan) faults.Plan {
-		s.plans = append(s.plans, drawn)
-		return slices.Clone(drawn.plan)
-	})
-}
 
 // longestPlan returns the plan that is shrunk, and which call of [Plan] has drawn it.
 func (s *rapidSearch) longestPlan() (longest drawnPlan, call int) {
@@ -153,7 +124,7 @@ func (s *rapidSearch) replay(w *sim.World, plan faults.Plan) (complaint string, 
 	_, replaced := s.longestPlan()
 	calls := 0
 	s.source.tape.play(s.t, func(rt *rapid.T) {
-		defer hookPlans(rt, func(drawn drawnPlan) faults.Plan {
+		defer hookPlans(rt, w, func(drawn drawnPlan) faults.Plan {
 			calls++
 			if calls-1 == replaced {
 				return plan
@@ -182,12 +153,13 @@ type actionLog struct{ world *sim.World }
 func (l actionLog) Write(entry []byte) (int, error) {
 	draw, isDraw := strings.CutPrefix(strings.TrimSpace(string(entry)), "[rapid] draw ")
 	label, value, _ := strings.Cut(draw, ": ")
+	world := friend.Of(l.world)
 	switch {
 	case !isDraw, label == planLabel: // whose faults have lines of their own
 	case label == "action": // of T.Repeat
-		friend.Of(l.world).NoteTestAction("action "+value, false)
+		world.NoteTestAction("action "+value, false)
 	default:
-		friend.Of(l.world).NoteTestAction(label+" = "+l.withNames(prose.FirstLines(value, 1)), true)
+		world.NoteTestAction(label+" = "+l.withNames(prose.FirstLines(value, 1)), true)
 	}
 	return len(entry), nil
 }

@@ -101,11 +101,17 @@ var toys = []testing.InternalTest{
 	}},
 	{Name: "TestRapidRun", F: func(t *testing.T) { RapidRun(t, 20, drawnRegister(rapid.Bool())) }},
 	{Name: "TestRapidRunHolds", F: func(t *testing.T) { RapidRun(t, 3, drawnRegister(rapid.Just(true))) }},
+	{Name: "TestRunAndRapidRun", F: func(t *testing.T) {
+		Run(t, 20, func(w *sim.World) scenarios.Setup { return registerWorld(w, true) })
+		RapidRun(t, 3, drawnRegister(rapid.Just(true)))
+	}},
 	{Name: "TestRapidRunImpossible", F: impossibleWorlds},
 	{Name: "TestRapidRunDrawsInside", F: func(t *testing.T) { RapidRun(t, 1, drawsInside) }},
 	{Name: "TestRapidLongStory", F: func(t *testing.T) { Rapid(t, longStory) }},
 	{Name: "TestRapidOwnFailure", F: ownFailures},
 	{Name: "TestRapidReactions", F: func(t *testing.T) { Rapid(t, reactingProperty) }},
+	{Name: "TestRapidLateBeat", F: func(t *testing.T) { Rapid(t, beatProperty(drawDelays, beatShape.MaxDelay-time.Millisecond)) }},
+	{Name: "TestRapidActions", F: func(t *testing.T) { Rapid(t, actionProperty) }},
 	{Name: "TestRapidSkips", F: func(t *testing.T) { Rapid(t, skippingProperty) }},
 	{Name: "TestRapidLostWrite", F: func(t *testing.T) { Rapid(t, lostWriteProperty) }},
 	{Name: "TestRapidAfterAnError", F: func(t *testing.T) {

@@ -56,7 +56,7 @@ type diskCondition struct {
 
 // Inject schedules the faults of plan on nodes, which must be the nodes 1 to n
 // of the world. Faults at time 0 begin before the nodes boot. Faults whose time
-// has passed begin immediately.
+// has passed begin immediately. Nothing carries out an [Action]: only a scenario has an operator.
 func Inject(w *sim.World, nodes []sim.NodeID, plan Plan) *Injector {
 	in := new(Injector)
 	friend.Of(in).Inject(w, nodes, plan, nil)
