@@ -98,8 +98,10 @@ func (r *run) HasInjected(kinds ...string) bool {
 // Allow lets profiles draw some kinds of fault as if [Setup.With] had them, but a test need not have them all.
 func (s friendSetup) Allow(kinds ...string) { s.allowed = slices.Concat(s.allowed, kinds) }
 
-// SetReadyMade says that the setup is that of a ready workload: its clients pad what they write, and its present span is
-// only a default.
-func (s friendSetup) SetReadyMade() { s.readySpan = s.Span }
+// SetReadyMade says that the setup is that of a ready workload: its clients pad what they write, and its present sizes are
+// only defaults.
+func (s friendSetup) SetReadyMade() {
+	s.readySpan, s.readyClients, s.readyOperations = s.Span, s.Workload.Clients, s.Workload.Operations
+}
 
 func (s *Setup) readyMade() bool { return s.readySpan != 0 }

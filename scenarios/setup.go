@@ -104,8 +104,12 @@ type Setup struct {
 
 	allowed []string // see [friendSetup.Allow]
 
-	readySpan time.Duration // see [friendSetup.SetReadyMade]
-	spanIsSet bool          // by the test or by a parameter
+	// See [friendSetup.SetReadyMade].
+	readySpan                     time.Duration
+	readyClients, readyOperations int
+
+	stated    []string // see [friendResult.Stated]
+	spanIsSet bool     // by the test or by a parameter
 }
 
 const (
@@ -120,11 +124,46 @@ func (s *Setup) sizes() sizes {
 	return sizes{Clients: s.Workload.Clients != 0, Operations: s.Workload.Operations != 0, Span: s.Span != 0}
 }
 
+// statedSizes returns the parameters for which the test has given the setup a value. What a ready workload has filled in
+// is only a default.
+func (s *Setup) statedSizes() (parameters []string) {
+	l := &s.Workload
+	for _, size := range []struct {
+		parameter    string
+		value, ready int64
+	}{
+		{"clients", int64(l.Clients), int64(s.readyClients)},
+		{"operations", int64(l.Operations), int64(s.readyOperations)},
+		{"keys", int64(l.Keys), 0},
+		{"span", int64(s.Span), int64(s.readySpan)},
+		{"bound", int64(s.Bound), 0},
+	} {
+		if size.value != 0 && size.value != size.ready {
+			parameters = append(parameters, size.parameter)
+		}
+	}
+	return parameters
+}
+
+// Stated returns the parameters whose values the setup of the run states. With other values it may be another system, whose
+// failure would remain after a fix. A scenario that declares a parameter with a default takes the value from there, and
+// is meant to work with any.
+func (r friendResult) Stated() []string {
+	run, ok := runOf(r.World)
+	if !ok {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(run.setup.stated), func(id string) bool {
+		return slices.ContainsFunc(run.scenario.Parameters, func(p Parameter) bool { return p.ID == id && p.Default != "" })
+	})
+}
+
 // applyParameters sets the fields from the parameters of the run, or to their defaults. Values
 // then has every parameter that the run uses. The error says which parameter the setup can't
 // have.
 func (s *Setup) applyParameters(values Values, defaultProfile string) error {
-	s.spanIsSet = values["span"] != "" || s.Span != 0 && s.Span != s.readySpan
+	s.stated = s.statedSizes()
+	s.spanIsSet = values["span"] != "" || slices.Contains(s.stated, "span")
 	applyDuration(values, "span", &s.Span, defaultSpan)
 	applyDuration(values, "bound", &s.Bound, defaultBound)
 	if profile := values["faults"]; profile != "" {

@@ -32,7 +32,7 @@ func journal() *scenarios.Scenario {
 		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Operations: 30, Client: func(c *scenarios.Client) {
 			c.Each(func(i int) {
 				op := c.Invoke(i)
-				_, err := c.Call(server, i, 5*time.Millisecond)
+				_, err := c.Call(server, i, 20*time.Millisecond) // which no latency reaches without a fault
 				op.OK(nil)
 				c.Never("a late request has no answer", err != nil && i >= 15)
 			})

@@ -129,10 +129,10 @@ func (sh *shrinker) makeBenign(choices []choice.Override, group func(choice.Over
 	})
 }
 
-// sizes returns the parameters that are sizes and that the run uses.
+// sizes returns the parameters that are sizes, that the run uses, and that its Setup leaves open.
 func (sh *shrinker) sizes() []scenarios.Parameter {
 	return slices.DeleteFunc(slices.Clone(sh.Scenario.Parameters), func(p scenarios.Parameter) bool {
-		return !p.Size || sh.shrunk.Result.Values[p.ID] == ""
+		return !p.Size || sh.shrunk.Result.Values[p.ID] == "" || sh.isStated(p.ID)
 	})
 }
 

@@ -153,14 +153,24 @@ func (sh *shrinker) sample(s sampler, n uint64) scenarios.Config {
 		config = runspec.WithParameter(config, p.ID, strconv.Itoa(size))
 	}
 	config = s.faults(config, draw)
-	if _, ok := sh.shrunk.Result.Values["span"]; ok { // by convention the length of the fault phase
-		span := sh.shrunk.Result.Values.Duration("span")
-		if shorter := span >> draw.N(5); shorter >= minSpan {
-			span = shorter
-		}
-		config = runspec.WithParameter(config, "span", span.String())
-		drawTimes(config.Plan, span, draw)
+	if _, ok := sh.shrunk.Result.Values["span"]; !ok { // by convention the length of the fault phase
+		config.Overrides = sh.drawOmissions(config, s.maxSize, 0, draw)
+		return config
 	}
+
+	span := sh.shrunk.Result.Values.Duration("span")
+	halvings := draw.N(5)
+	// A span that is stated stays, and the sample uses its beginning. But a few operations would be spread over all of it.
+	spread := sh.isStated("span") && config.Parameters["operations"] != "" && !sh.isStated("operations")
+	if span>>halvings < minSpan || spread {
+		halvings = 0
+	}
+	drawTimes(config.Plan, span>>halvings, draw)
+	if !sh.isStated("span") {
+		config = runspec.WithParameter(config, "span", (span >> halvings).String())
+		halvings = 0
+	}
+	config.Overrides = sh.drawOmissions(config, s.maxSize, halvings, draw)
 	return config
 }
 

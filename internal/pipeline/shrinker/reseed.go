@@ -63,6 +63,7 @@ func (sh *shrinker) reseedParameters() {
 			}
 		}
 	}
+	sh.reseedOperations()
 }
 
 // reseedPrograms makes a run with child processes as small as other seeds can. The budget has only a few thousand

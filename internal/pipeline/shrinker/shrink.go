@@ -178,12 +178,13 @@ func (s Shrink) newShrinker(ctx context.Context, given *scenarios.Result) *shrin
 	if want.Checker != "event limit" {
 		start.EventLimit = 4*given.Counts.Events + 100_000 // smaller runs are not longer
 	}
+	details := friend.Of(given)
 	sh := &shrinker{
-		Shrink: s, ctx: ctx,
+		Shrink: s, ctx: ctx, stated: details.Stated(), clients: clientNames(given),
 		want: want, start: start, servers: given.Values["nodes"], kinds: given.Injected,
 		machines: given.World.HasMachines(), programs: executor.HasPrograms(given), database: executor.HasDatabase(given),
-		unfair:  !friend.Of(given).Allowance().Expects(given.Plan),
-		service: friend.Of(given).IsService(), hasty: friend.Of(given).IsService(), skipsWaits: friend.Of(given).IsReadyMade(),
+		unfair:  !details.Allowance().Expects(given.Plan),
+		service: details.IsService(), hasty: details.IsService(), skipsWaits: details.IsReadyMade(),
 		failed: make(map[fingerprint]bool),
 		state:  state{best: start, shrunk: Shrunk{Result: given, Runs: 1, Before: sizeOf(given)}},
 	}
@@ -216,6 +217,8 @@ type shrinker struct {
 	start   scenarios.Config   // the run to shrink
 	servers string             // its parameter "nodes"
 	kinds   map[string]int     // how often each kind of fault occurs in it
+	stated  []string           // the parameters that must keep their values: see stated.go
+	clients []string           // the names of its clients
 	failed  map[fingerprint]bool
 	pool    *executor.Pool
 	events  uint64             // of all candidates so far
