@@ -44,7 +44,7 @@ func spoiledWorld(t *testing.T) World {
 		switch {
 		case first:
 		case how == "fatal":
-			t.Fatal("the fixture is used up") //seedbed:allow likewise
+			t.Fatal("the fixture is used up")
 		case how == "unknown":
 			setup.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.Unknown, nil }
 		default:

@@ -24,7 +24,7 @@ func TestRepeatedRunThatDoesNotHoldIsReported(t *testing.T) {
 		"the same": {func(*sim.World, *scenarios.Setup, func()) {}, ""},
 		"no time":  {func(_ *sim.World, _ *scenarios.Setup, cancel func()) { cancel() }, ""},
 		"stuck": {func(w *sim.World, _ *scenarios.Setup, _ func()) {
-			w.At(time.Second, func() { <-release })
+			w.At(time.Second, func() { <-release }) //seedbed:allow the run is to be stuck
 		}, "has not returned"},
 		"t.Fatal":    {func(*sim.World, *scenarios.Setup, func()) { runtime.Goexit() }, "ended its goroutine"},
 		"impossible": {func(_ *sim.World, s *scenarios.Setup, _ func()) { s.Core = -1 }, "negative field"},
