@@ -1,0 +1,115 @@
+// Package crossingtest tests each field of scenarios.Setup with each way to run a world. The way must honour the field, or say
+// that it has not tested it. A new field needs a row in fields_test.go, and a new front end one in ways_test.go.
+package crossingtest
+
+import (
+	"errors"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"seedbed.example/scenarios"
+)
+
+// A trial is the world of one field, about to be run in one way.
+type trial struct {
+	*testing.T
+	field    string
+	witness  *witness
+	scenario *scenarios.Scenario
+}
+
+func newTrial(t *testing.T, field string, hasField bool) *trial {
+	w := &witness{path: filepath.Join(t.TempDir(), "observations")}
+	return &trial{t, field, w, scenarios.New(scenarioID, world(field, hasField, w))}
+}
+
+const scenarioID = "ring"
+
+// complaint returns why the runs have not honoured the field, or "".
+func (t *trial) complaint() string {
+	text, err := os.ReadFile(t.witness.path)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		t.Fatal(err)
+	}
+	_, breach, isBreached := strings.Cut(string(text), breachMark)
+	switch {
+	case isBreached:
+		return strings.TrimSpace(breach)
+	case !strings.Contains(string(text), seenMark):
+		return "no run has had it"
+	}
+	return ""
+}
+
+// saysNotTested reports whether an output lists the field as not tested.
+func saysNotTested(output, field string) bool {
+	subject := regexp.QuoteMeta("Setup." + field)
+	if field == "Alternatives" { // those that nodes ask about are listed whether the Setup has them or not
+		subject = `Env\.Buggify`
+	}
+	// The advice that follows the subject of a line may name other fields.
+	return regexp.MustCompile(`(?ms)(?i:not tested:).*(^  |: |; )`+subject+`\b`).MatchString(output) ||
+		regexp.MustCompile(`(?i:not tested:) `+subject+`\b`).MatchString(output)
+}
+
+func TestEachFieldHasARow(t *testing.T) {
+	got, want := slices.Sorted(maps.Keys(rows)), slices.Sorted(slices.Values(fields()))
+	if !slices.Equal(got, want) {
+		t.Errorf("there are rows for\n%v\nwant one for each of\n%v", got, want)
+	}
+}
+
+// Otherwise a row would pass with a way that ignores its field.
+func TestEachRowNoticesThatItsFieldIsMissing(t *testing.T) {
+	for field := range rows {
+		t.Run(field, func(t *testing.T) {
+			t.Parallel()
+			trial := newTrial(t, field, false)
+			_, holds := hunt("")(trial)
+			if holds && trial.complaint() == "" {
+				t.Error("the world can't tell whether it has the field")
+			}
+		})
+	}
+}
+
+func TestDefaultSearchUsesEachFieldAndSaysNothing(t *testing.T) {
+	for field := range rows {
+		t.Run(field, func(t *testing.T) {
+			t.Parallel()
+			trial := newTrial(t, field, true)
+			output, holds := hunt("")(trial)
+			hasNoise := slices.ContainsFunc(fields(), func(other string) bool { return saysNotTested(output, other) })
+			if !holds || hasNoise || trial.complaint() != "" {
+				t.Errorf("%s\n%s", trial.complaint(), output)
+			}
+		})
+	}
+}
+
+func TestEachWayHonoursEachFieldOrSaysSo(t *testing.T) {
+	for name, run := range ways() {
+		for field := range rows {
+			if name == "Rapid" && !isInShape(field) {
+				continue
+			}
+			t.Run(name+"/"+field, func(t *testing.T) {
+				t.Parallel()
+				trial := newTrial(t, field, true)
+				output, holds := run(trial)
+				switch {
+				case !holds:
+					t.Errorf("the world does not hold:\n%s", output)
+				case trial.complaint() != "" && !saysNotTested(output, field):
+					t.Errorf("%s, and the output does not say that the field was not tested:\n%s", trial.complaint(), output)
+				}
+			})
+		}
+	}
+}
