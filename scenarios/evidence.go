@@ -33,9 +33,10 @@ func (r *run) evidence() evidence.Evidence {
 		all.Omit("the answers of the store, because the Setup has no Check")
 	}
 	all.ShortSpan = r.shortSpan()
-	r.countUses(&all)
+	injector := friend.Of(r.injector)
+	endedRun{r, w, injector}.countUses(&all)
 	if r.world.HasMachines() {
-		for _, kind := range friend.Of(r.injector).Occurred() {
+		for _, kind := range injector.Occurred() {
 			all.AddItem(evidence.Item{What: evidence.Faults(kind), Count: 1})
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -21,21 +20,35 @@ type request struct {
 	// does not make the request.
 	names func(r *run) []string
 
-	// used reports whether the run, which has ended, has used an element.
-	used func(r *run, name string) bool
+	// used reports whether the run has used an element.
+	used func(r endedRun, name string) bool
+}
+
+// An endedRun is a run with what its world and its injector have noted.
+type endedRun struct {
+	*run
+	engine interface {
+		TookOffer(name string) bool
+		Interleaved() bool
+	}
+	faults interface {
+		Occurred() (kinds []string)
+		StruckAt(kinds, points []string) bool
+		HasLastingFaults() bool
+	}
 }
 
 var requestTable = []request{
-	{evidence.SetupFaults, wholeField((*run).statesProfile), (*run).hadStatedProfile},
-	{evidence.SetupWith, func(r *run) []string { return r.setup.With }, (*run).hadFault},
-	{evidence.SetupActions, func(r *run) []string { return r.setup.actionNames() }, (*run).completedAction},
-	{evidence.EnvBuggify, func(r *run) []string { return r.setup.Alternatives }, (*run).tookOffer},
-	{evidence.SetupKinds, wholeField(func(r *run) bool { return len(r.setup.Kinds) > 0 }), (*run).struckKinds},
-	{evidence.SetupPoints, wholeField(func(r *run) bool { return len(r.setup.Points) > 0 }), (*run).struckPoints},
-	{evidence.SetupInterleave, wholeField(func(r *run) bool { return r.setup.Interleave > 0 }), (*run).interleaved},
-	{evidence.SetupCore, wholeField((*run).statesPartialCore), (*run).hadSmallestCore},
-	{evidence.SetupRestDown, wholeField((*run).wantsServersDown), (*run).hadPartialCore},
-	{evidence.SetupRest, wholeField(func(r *run) bool { return r.plannedRest() > 0 }), (*run).hadWholeRest},
+	{evidence.SetupFaults, wholeField((*run).statesProfile), endedRun.hadStatedProfile},
+	{evidence.SetupWith, func(r *run) []string { return r.setup.With }, endedRun.hadFault},
+	{evidence.SetupActions, func(r *run) []string { return r.setup.actionNames() }, endedRun.completedAction},
+	{evidence.EnvBuggify, func(r *run) []string { return r.setup.Alternatives }, endedRun.tookOffer},
+	{evidence.SetupKinds, wholeField(func(r *run) bool { return len(r.setup.Kinds) > 0 }), endedRun.struckKinds},
+	{evidence.SetupPoints, wholeField(func(r *run) bool { return len(r.setup.Points) > 0 }), endedRun.struckPoints},
+	{evidence.SetupInterleave, wholeField(func(r *run) bool { return r.setup.Interleave > 0 }), endedRun.interleaved},
+	{evidence.SetupCore, wholeField((*run).statesPartialCore), endedRun.hadSmallestCore},
+	{evidence.SetupRestDown, wholeField((*run).wantsServersDown), endedRun.hadPartialCore},
+	{evidence.SetupRest, wholeField(func(r *run) bool { return r.plannedRest() > 0 }), endedRun.hadWholeRest},
 }
 
 // wholeField returns the names of a field that is counted as a whole, if the setup makes the request.
@@ -50,9 +63,9 @@ func wholeField(requested func(*run) bool) func(*run) []string {
 }
 
 // countUses adds an item for each request of the setup.
-func (r *run) countUses(all *evidence.Evidence) {
+func (r endedRun) countUses(all *evidence.Evidence) {
 	for _, request := range requestTable {
-		for _, name := range request.names(r) {
+		for _, name := range request.names(r.run) {
 			all.CountUse(request.field, name, request.used(r, name))
 		}
 	}
@@ -67,7 +80,7 @@ type statedProfile struct {
 
 func (r *run) statesProfile() bool { return r.stated.id != "" }
 
-func (r *run) hadStatedProfile(string) bool {
+func (r endedRun) hadStatedProfile(string) bool {
 	switch {
 	case r.stated.replaced || r.setup.Faults != r.stated.id:
 		return false
@@ -79,20 +92,22 @@ func (r *run) hadStatedProfile(string) bool {
 }
 
 // hadFault also finds a fault that was aimed at a place, or that has reacted to the run.
-func (r *run) hadFault(kind string) bool {
-	return r.injector.Injected()[kind] > 0 || slices.Contains(friend.Of(r.injector).Occurred(), kind)
+func (r endedRun) hadFault(kind string) bool {
+	return r.injector.Injected()[kind] > 0 || slices.Contains(r.faults.Occurred(), kind)
 }
 
-func (r *run) completedAction(name string) bool { return slices.Contains(r.operator.completed, name) }
+func (r endedRun) completedAction(name string) bool {
+	return slices.Contains(r.operator.completed, name)
+}
 
 // tookOffer is for the code on machines. The world itself counts the alternatives of nodes, declared or not.
-func (r *run) tookOffer(name string) bool { return friend.Of(r.world).TookOffer(name) }
+func (r endedRun) tookOffer(name string) bool { return r.engine.TookOffer(name) }
 
-func (r *run) struckKinds(string) bool { return friend.Of(r.injector).StruckAt(r.setup.Kinds, nil) }
+func (r endedRun) struckKinds(string) bool { return r.faults.StruckAt(r.setup.Kinds, nil) }
 
-func (r *run) struckPoints(string) bool { return friend.Of(r.injector).StruckAt(nil, r.setup.Points) }
+func (r endedRun) struckPoints(string) bool { return r.faults.StruckAt(nil, r.setup.Points) }
 
-func (r *run) interleaved(string) bool { return friend.Of(r.world).Interleaved() }
+func (r endedRun) interleaved(string) bool { return r.engine.Interleaved() }
 
 // spareServers returns how many servers may be outside the core.
 func (r *run) spareServers() int {
@@ -105,15 +120,15 @@ func (r *run) statesPartialCore() bool { return r.setup.Core > 0 && r.spareServe
 func (r *run) wantsServersDown() bool { return r.setup.RestDown && r.spareServers() > 0 }
 
 // hadPartialCore reports whether the faults have ended, and not on all servers.
-func (r *run) hadPartialCore(string) bool { return len(r.core) > 0 && len(r.core) < len(r.servers) }
+func (r endedRun) hadPartialCore(string) bool { return len(r.core) > 0 && len(r.core) < len(r.servers) }
 
 // hadSmallestCore reports whether the core was no larger than it must be, and had to do without another server.
-func (r *run) hadSmallestCore(string) bool {
+func (r endedRun) hadSmallestCore(string) bool {
 	smallest := len(r.core) == len(r.servers)-r.spareServers()
-	return smallest && (r.setup.RestDown || friend.Of(r.injector).HasLastingFaults())
+	return smallest && (r.setup.RestDown || r.faults.HasLastingFaults())
 }
 
-func (r *run) hadWholeRest(string) bool { return r.rest.isComplete() }
+func (r endedRun) hadWholeRest(string) bool { return r.rest.isComplete() }
 
 // terms are what a strategy must know of a setup if it makes plans and answers by itself.
 type terms struct {
