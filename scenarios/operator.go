@@ -1,6 +1,8 @@
 package scenarios
 
 import (
+	"slices"
+
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
@@ -52,6 +54,9 @@ func (r *run) operate(p *sim.Process, action string) {
 	for {
 		w.Await(p, "a pause between actions", func() bool { return o.dismissed || due() })
 		if o.dismissed {
+			if r.drawsPlan { // a long search that could have had the action, and never has, is unknown
+				w.Sometimes("the operator completes “"+action+"”", slices.Contains(o.completed, action))
+			}
 			return
 		}
 		o.busy, o.acted = true, true

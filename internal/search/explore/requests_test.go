@@ -221,3 +221,11 @@ func TestResumedHuntKnowsWhatEarlierRunsHaveUsed(t *testing.T) {
 		}
 	}
 }
+
+func TestLongSearchThatCompletesNoActionIsUnknown(t *testing.T) {
+	setup := scenarios.Setup{Faults: "calm", Actions: map[string]func(*sim.Process){"backup": func(*sim.Process) {}}}
+	report := run(t, explore.Hunt{Scenario: greeters(setup), Seeds: 100})
+	if report.Verdict() != checkers.Unknown || !strings.Contains(report.Reason(), "backup") {
+		t.Errorf("got %s: %s", report.Verdict(), report.Reason())
+	}
+}
