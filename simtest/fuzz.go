@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
@@ -254,7 +254,7 @@ func (in fuzzInput) run(run func(scenarios.Config) (*scenarios.Result, error)) (
 func (in fuzzInput) runs() []scenarios.Config {
 	// A saved input has no version, and one more choice would shift all its bytes. So it keeps its failure only in the run
 	// that the first search has made of it.
-	first := scenarios.Config{Source: newByteSource(in), SearchVersion: runspec.FirstSearch}
+	first := scenarios.Config{Source: newByteSource(in), SearchVersion: feature.FirstSearch}
 
 	// The default search has all that the Setup asks for. Some of its choices come at the end of a run, such as whether
 	// that rests. The bytes seldom last so long, so the seed takes over.

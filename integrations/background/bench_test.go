@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/dev/plainpostgres"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
@@ -29,7 +29,7 @@ func BenchmarkSearches(b *testing.B) {
 				release := executor.KeepProcesses()
 				for seed := range uint64(seeds) { // in turns, since the speed of a computer varies
 					passing += cpuTimeOf(func() { pass(b, correct, seed, 0) })
-					waiting += cpuTimeOf(func() { pass(b, correct, seed, runspec.SearchByType) })
+					waiting += cpuTimeOf(func() { pass(b, correct, seed, feature.SearchByType) })
 				}
 				release()
 				failing += cpuTimeOf(func() { fail(b, s) })

@@ -199,7 +199,7 @@ var table = []mutation{
 	},
 	{
 		"outcome-loses-its-reason", executor + "/outcome.go",
-		" Reason: friend.Of(r).WhyUnknown(),", "",
+		" Reason: run.WhyUnknown(),", "",
 		[]tests{{executor, "UnknownOutcome"}},
 	},
 	{

@@ -13,15 +13,6 @@ import (
 // MaxBytes is the largest file with a run or a plan that is read.
 const MaxBytes = 16 << 20
 
-// FirstSearch is the [scenarios.Config.SearchVersion] of all that was stored before the search had versions.
-const FirstSearch = 1
-
-// SearchByType is the version that takes an envelope for one kind of message.
-const SearchByType = 2
-
-// SearchBySpan is the last version that takes the lengths of all faults from the span.
-const SearchBySpan = 3
-
 // A RunSpec is everything that determines a run, as JSON. Repro files, the state of hunts, worker processes and
 // fleets describe runs with it and with nothing else.
 type RunSpec struct {
