@@ -49,7 +49,7 @@ func showsAbsence(v *checkers.Violation, all []history.Operation) bool {
 		return in.F == history.Read || in.F == history.Dequeue
 	case strings.HasPrefix(out.Value, "+"): // a list may have begun anew, but has no element twice
 		elements := elementsOf(out.Value)
-		written := writtenElements(all)
+		written := writtenElements(all, in.Key)
 		isUnwritten := func(e string) bool { return !slices.Contains(written, e) }
 		distinct := slices.Compact(slices.Sorted(slices.Values(elements)))
 		return len(distinct) == len(elements) && !slices.ContainsFunc(elements, isUnwritten)
@@ -78,7 +78,7 @@ func showsCut(op *history.Operation, all []history.Operation) bool {
 	if in.F == history.CAS {
 		return !out.Applied
 	}
-	written := writtenElements(all)
+	written := writtenElements(all, in.Key)
 	isCut := false
 	for _, e := range elementsOf(out.Value) {
 		if !slices.ContainsFunc(written, func(whole string) bool { return strings.HasPrefix(whole, e) }) {
@@ -101,10 +101,13 @@ func elementsOf(value string) []string {
 	return strings.FieldsFunc(value, func(c rune) bool { return c == '+' })
 }
 
-func writtenElements(all []history.Operation) (written []string) {
+// writtenElements returns all that operations have tried to write under a key.
+func writtenElements(all []history.Operation, key string) (written []string) {
 	for i := range all {
 		in, _ := all[i].Input.(history.Input)
-		written = append(written, elementsOf(in.Value)...)
+		if in.Key == key {
+			written = append(written, elementsOf(in.Value)...)
+		}
 	}
 	return written
 }

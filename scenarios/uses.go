@@ -117,7 +117,7 @@ func (r *run) spareServers() int {
 
 func (r *run) statesPartialCore() bool { return r.setup.Core > 0 && r.spareServers() > 0 }
 
-func (r *run) wantsServersDown() bool { return r.setup.RestDown && r.spareServers() > 0 }
+func (r *run) wantsServersDown() bool { return r.setup.RestDown }
 
 // hadPartialCore reports whether the faults have ended, and not on all servers.
 func (r endedRun) hadPartialCore(string) bool { return len(r.core) > 0 && len(r.core) < len(r.servers) }

@@ -16,6 +16,8 @@ type habits struct {
 	readsByID bool   // a thing can't be found without the answer to its creation; only known if a promise needs it
 	mentions  int    // how often the answer for a thing has its name
 
+	readIgnoresName bool // a read with the ID of the first thing has returned that, although it had another name
+
 	firstAnswer pattern // to the creation of the first thing
 
 	// Some services answer a read of a thing that does not exist with an ordinary error.

@@ -17,7 +17,8 @@ const paddingLetters = "bcdfghjklnpqrsvwxz"
 
 // learnNameLimit halves the length of names until the service accepts one. No fault has begun yet, so an error is a refusal.
 func (s *session) learnNameLimit() {
-	driver := friend.Of(s.world).Surroundings().Driver
+	w := friend.Of(s.world)
+	driver := w.Surroundings().Driver
 	if driver == nil {
 		return
 	}
@@ -32,6 +33,7 @@ func (s *session) learnNameLimit() {
 		if s.create(t).created {
 			return
 		}
+		w.Omit("the longest names, since the service answers them with an error")
 	}
 }
 

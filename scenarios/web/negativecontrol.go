@@ -27,6 +27,7 @@ func (s *session) checkAbsence(first *record) error {
 	}
 	if !seen.there {
 		s.sightings = append(s.sightings, seen)
+		s.readIgnoresName = s.List == nil && countMentions(seen.answers, first.Name) > 0
 		return nil
 	}
 	if s.mayHaveReadFirst(&absent, seen) { // then it is left to the runs with wiped disks

@@ -34,6 +34,22 @@ func (v *verifier) lookAgain() {
 			return
 		}
 	}
+	v.lookAgainAtNewest()
+}
+
+// lookAgainAtNewest looks for copies of the things that the checks have created, in the lists that are at hand. A job that
+// repeats its last item repeats one of those.
+func (v *verifier) lookAgainAtNewest() {
+	for _, t := range v.lastTrials {
+		if t.thing == nil || !v.mustBeSingle(t.thing) {
+			continue
+		}
+		pages := v.view.lists[t.thing.Host]
+		if v.hasCopies(t.thing, pages) {
+			v.reportAtRest(t.thing, v.duplicateOf(t.thing, pages))
+			return
+		}
+	}
 }
 
 // A finding is what is wrong with a thing at the second look. Its kind is "" if nothing is.

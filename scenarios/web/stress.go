@@ -2,6 +2,7 @@ package web
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"net"
 	"net/http"
@@ -46,13 +47,16 @@ func (s *session) seemsCutShort(r *record, seen sighting) bool {
 		return true
 	case !r.isLong():
 		return false
+	case slices.ContainsFunc(seen.answers, r.endsIn): // it is damaged in some other way
+		return false
 	case slices.ContainsFunc(seen.answers, r.isCutShortIn):
 		return true
 	case !s.firstAnswer.admitsWords(formOf(&r.creation.reply)): // it may be a refusal with the status 200
 		return true
 	}
-	// A list would show what is left of the name. A read by the whole name may find nothing, but must not return garbage.
-	return s.Read != nil && s.provesAbsence(seen, r)
+	// A list or a read by ID would show what is left of the name. A read by the whole name may find nothing, but must not
+	// return garbage.
+	return s.Read != nil && !s.readIgnoresName && s.provesAbsence(seen, r)
 }
 
 // mayOverflowList reports whether the clients create more things than usual, because the service has refused long names.
@@ -61,10 +65,34 @@ func (l *workload) mayOverflowList() bool { return l.halvings > 0 && l.List != n
 
 func (r *record) isLong() bool { return r.label() != r.Name }
 
+// endsIn reports whether an answer has the end of the thing's long name, which no other name has.
+func (r *record) endsIn(answer string) bool {
+	const letters = 8 // the shortest padding
+	return strings.Contains(answer, r.Name[len(r.Name)-letters:])
+}
+
 // isCutShortIn reports whether an answer has the beginning of the thing's name, and no other letters after that.
 func (r *record) isCutShortIn(answer string) bool {
+	kept := r.remainsIn(answer)
+	return kept != "" && strings.HasPrefix(r.Name, kept)
+}
+
+// remainsIn returns the word of an answer that begins like the thing's name, or "".
+func (r *record) remainsIn(answer string) string {
 	start := strings.Index(answer, r.label())
-	return start >= 0 && strings.HasPrefix(r.Name, alphanumeric.FindString(answer[start:]))
+	if start < 0 {
+		return ""
+	}
+	return alphanumeric.FindString(answer[start:])
+}
+
+// aboutLength continues a clause about an answer that lacks a thing, if the answer has a part of its long name. Reports leave
+// out the padding, so the two would look alike.
+func (r *record) aboutLength(answer string) string {
+	if !r.isLong() || r.endsIn(answer) || !r.isCutShortIn(answer) {
+		return ""
+	}
+	return fmt.Sprintf(": it has only %d of the %d bytes of the name", len(r.remainsIn(answer)), len(r.Name))
 }
 
 // cutsAllOrNone withdraws the excuse for long names if the service has kept another name of that length whole.
@@ -80,7 +108,8 @@ func (v *verifier) cutsAllOrNone() bool {
 // thing of a service that answers each missing one with that error. A timeout says no such thing.
 func (s *session) mayMeanExpiry(err error) bool {
 	_, isOfNetwork := errors.AsType[net.Error](err)
-	isRefusal := s.lastStatus >= http.StatusBadRequest && s.lastStatus < http.StatusInternalServerError
+	isOverload := s.lastStatus == http.StatusRequestTimeout || s.lastStatus == http.StatusTooManyRequests
+	isRefusal := s.lastStatus >= http.StatusBadRequest && s.lastStatus < http.StatusInternalServerError && !isOverload
 	isLikeMissing := s.failsForMissing && s.lastStatus == s.missingStatus && !isOfNetwork
 	return isRefusal || isLikeMissing || errors.Is(err, fs.ErrPermission)
 }

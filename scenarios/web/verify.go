@@ -17,6 +17,8 @@ type verifier struct {
 	patience  time.Duration
 	postponed []*record // whose answers may have been no acknowledgements
 
+	lastTrials []*trial // which show that it serves again
+
 	copiesMayBeStates bool // most things have a second entry that differs in a small number
 }
 
@@ -28,7 +30,8 @@ func (s *session) verify() {
 	s.recorded, s.calm = false, true
 	s.noteEndings()
 	v := &verifier{session: s, view: s.newView(), patience: friend.Of(s.client).Patience()}
-	if !all(v.records, v.lastsOrIsPostponed) || !v.cutsAllOrNone() || !all(v.newTrials("last"), v.serves) {
+	v.lastTrials = v.newTrials("last")
+	if !all(v.records, v.lastsOrIsPostponed) || !v.cutsAllOrNone() || !all(v.lastTrials, v.serves) {
 		return
 	}
 

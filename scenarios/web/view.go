@@ -43,7 +43,7 @@ func (v *view) find(r *record) (sighting, error) {
 	seen := sighting{there: strings.Contains(read.text, want), answers: []string{read.text}, question: read.question}
 	seen.text = fmt.Sprintf("read %s returns %s", r.Name, excerpt(read.text))
 	if !seen.there {
-		seen.text += fmt.Sprintf(", without %#q", want)
+		seen.text += fmt.Sprintf(", without %#q", want) + r.aboutLength(read.text)
 	}
 	return seen, nil
 }
@@ -82,6 +82,9 @@ func (v *view) findInList(r *record, want string) (sighting, error) {
 		seen.text = fmt.Sprintf("the list of %d bytes lacks %#q", len(list), want)
 	default:
 		seen.text = fmt.Sprintf("the list is %s, without %#q", excerpt(list), want)
+	}
+	if !seen.there {
+		seen.text += r.aboutLength(list)
 	}
 	return seen, nil
 }

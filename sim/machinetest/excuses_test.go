@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -87,6 +88,7 @@ func TestServiceMustAnswerAfterTheRest(t *testing.T) {
 	}{
 		{func(http.ResponseWriter) { select {} }, "unavailable"},
 		{status(http.StatusInternalServerError), "unavailable"},
+		{status(http.StatusTooManyRequests), "unavailable"},
 		{status(http.StatusUnauthorized), "holds"}, // the token of the test has expired
 	} {
 		handler := func(s *shelf, out http.ResponseWriter, r *http.Request) {
@@ -193,6 +195,7 @@ func TestLongNameMayBeCutShortButNotLost(t *testing.T) {
 		"refused": {func(_ *shelf, out http.ResponseWriter, _ string) { fmt.Fprint(out, "too long") }, true},
 		"dropped": {func(*shelf, http.ResponseWriter, string) {}, false},
 		"garbled": {func(s *shelf, out http.ResponseWriter, name string) { keeps(s, out, name[:longest]+"aaa") }, false},
+		"damaged": {func(s *shelf, out http.ResponseWriter, name string) { keeps(s, out, name[:60]+"####"+name[64:]) }, false},
 		"destroys others": {func(s *shelf, out http.ResponseWriter, name string) {
 			for i, other := range s.names {
 				s.names[i] = other[:min(len(other), longest)]
@@ -214,6 +217,62 @@ func TestLongNameMayBeCutShortButNotLost(t *testing.T) {
 			t.Errorf("%s: got %s %v %s", name, r.Verdict, r.Violations, r.Reason)
 		}
 	}
+}
+
+func TestReadByIDShowsWhatHasBecomeOfALongName(t *testing.T) {
+	calls := web.Service{Create: putAndList.Create, Read: web.Request("GET", "http://api/{created}", "")}
+	service := func(keep func(long string) string) *scenarios.Scenario {
+		return shelfService(calls, func(s *shelf, out http.ResponseWriter, r *http.Request) {
+			if r.Method == "PUT" {
+				id := s.add(r)
+				if len(s.names[id-1]) > 64 {
+					s.names[id-1] = keep(s.names[id-1])
+				}
+				fmt.Fprint(out, id)
+				return
+			}
+			id, _ := strconv.Atoi(r.URL.Path[1:])
+			if id < 1 || id > len(s.names) || s.names[id-1] == "" {
+				http.NotFound(out, r)
+				return
+			}
+			fmt.Fprint(out, s.names[id-1])
+		})
+	}
+	config := inStyle(shortWritesStyle, 1)
+	cuts := service(func(name string) string { return name[:64] })
+	mustEnd(t, mustRun(t, cuts, config), "holds", "1 run was excused")
+	for name, keep := range map[string]func(string) string{
+		"dropped":           func(string) string { return "" },
+		"damaged at first":  func(name string) string { return "#" + name[1:] },
+		"damaged in itself": func(name string) string { return name[:60] + "####" + name[64:] },
+	} {
+		if r := mustRun(t, service(keep), config); r.Verdict == checkers.Holds {
+			t.Errorf("%s: it holds", name)
+		}
+	}
+
+	asked := *cuts
+	asked.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+		setup := cuts.Build(w, values, mistake)
+		setup.With = []string{"longvalues"}
+		return setup
+	}
+	contains(t, mustRun(t, &asked, config).Reason, "it has only 64 of the ")
+}
+
+func TestServiceThatRefusesLongNamesWithAnErrorSaysSo(t *testing.T) {
+	for l, want := range map[nameLog]bool{{}: false, {refuses: 64}: true} {
+		omissions := omissionsOf(mustRun(t, l.scenario(), inStyle(shortWritesStyle, 1)))
+		if strings.Contains(omissions, "the longest names") != want {
+			t.Errorf("%+v: %q is not tested", l, omissions)
+		}
+	}
+}
+
+func TestLateCopyOfTheNewestThingIsFound(t *testing.T) {
+	repeatsLast := atMinute(func(p *poller) { p.names = append(p.names, p.names[len(p.names)-1]) })
+	mustEnd(t, mustRun(t, pollerService(web.Service{Idempotent: true}, repeatsLast, nil), resting()), "duplicate", "last1item")
 }
 
 func TestFailureOfAMachineThatDoesNotRepeatIsReported(t *testing.T) {

@@ -26,7 +26,8 @@ var unusedAdvice = map[evidence.Field]string{
 		`Run the default search with the faults "pause" or "slow"`,
 	evidence.SetupCore: "since no run had to finish with so few servers. Run the default search with partitions or crashes, " +
 		"or set Setup.RestDown",
-	evidence.SetupRestDown: "since the faults ended on all servers in each run. Run the default search with more seeds",
+	evidence.SetupRestDown: "since the faults ended on all servers in each run. Let Setup.Core be fewer than all, " +
+		"and run the default search with more seeds",
 	evidence.SetupRest:     "since no run was checked after the whole rest. Run the default search with more seeds",
 }
 
