@@ -18,7 +18,7 @@ type corpusObject struct {
 	SameTrace     bool                `json:"sameTrace"`
 	Reason        string              `json:"reason,omitempty"` // why the verdict is unknown
 	Renewal       string              `json:"renewal,omitempty"`
-	Conclusion    string              `json:"conclusion,omitempty"` // why the failure is fixed, probably fixed, or not reproduced on this platform
+	Conclusion    string              `json:"conclusion,omitempty"` // why the file passes, and what that may not show
 }
 
 func newCorpusObjects(c *replayer.Corpus) []corpusObject {
@@ -65,13 +65,13 @@ func corpusResult(k *replayer.CorpusEntry) string {
 	case k.Verdict == checkers.Unknown:
 		return "unknown: " + printer.Indent(k.Reason)
 	case k.Renewal != "":
-		return same + ", renewed: " + k.Renewal
+		return "still fails: its own run holds, but " + k.Renewal
 	case k.SameTrace && k.SameViolation:
 		return same
 	case k.SameViolation:
 		return same + ", in a different run"
 	case k.Conclusion != "":
-		return fmt.Sprintf("%s: %v\n    It is %s.", other, k.Verdict, k.Conclusion)
+		return fmt.Sprintf("%s: %v\n    It %s.", other, k.Verdict, k.Conclusion)
 	default:
 		return fmt.Sprintf("%s: %v", other, k.Verdict)
 	}

@@ -68,8 +68,7 @@ func (a *app) groupFailures(ctx context.Context, report *explore.Report, hunt ex
 			fmt.Fprintf(a.err, "seedbed: seed %d: %v\n", group.Smallest.Result.Config.Seed, err)
 			stuck = nil // it has been said
 		}
-		search := how.Measure(ctx, group.Smallest, group.Failure.Config())
-		path, err := triage.Save(group.Smallest.Result, search, triage.In(dir))
+		path, err := triage.Save(group.Smallest.Result, triage.In(dir))
 		unwritten = append(unwritten, err)
 		result.Groups = append(result.Groups, groupObject{group.Group, exact(group.First), group.Smallest.After, path, group.Smallest.Late})
 	}

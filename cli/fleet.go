@@ -113,7 +113,7 @@ func (a *app) firstFinding(ctx context.Context, report *explore.Report, hunt exp
 		return found, err
 	}
 	found.result = replay.Result
-	found.Repro, err = triage.Save(found.result, repro.Search, triage.In(dir))
+	found.Repro, err = triage.Save(found.result, triage.In(dir))
 	return found, err
 }
 

@@ -164,7 +164,6 @@ func (t *maelstromTest) triage(hunt explore.Hunt) triage.Triage {
 	how.Shrink.Runs = starts / t.parameters.Int("nodes")
 	how.Shrink.Workers = 1 // others would try candidates that are not needed
 	how.Unshrunk = how.Unshrunk || how.Shrink.Runs < fewestRuns
-	how.Unmeasured = true
 	return how
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/progress"
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
@@ -24,9 +23,9 @@ func (a *app) replayCommand() *cobra.Command {
 run still violates what it did, and whether it is the same run event for event.
 If the code has changed since, the run may differ and still fail.
 
-If the run holds, replay hunts near it for the same violation, the longer the
-rarer that was when it was saved, and follows renamed messages and functions.
-The verdict is unknown if the faults of the file apply to nothing in the code.
+If the run holds, replay fits its steps and faults to today's code in many ways,
+and any violation in those runs counts. The verdict is unknown if the file can
+no longer be run.
 
 The file of a Go test is run with go test. If it is not in the test's directory
 testdata/seedbed or testdata/fuzz, run the command in the test's module.
@@ -107,9 +106,9 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.
 func (a *app) replay(repro *store.Repro, how replayer.Options, correct bool) (*replayer.Replay, error) {
 	display := a.newDisplay()
 	defer display.Clear()
-	how.Progress = func(n, most int) {
+	how.Progress = func(n int) {
 		display.Update(func() progress.Status {
-			return progress.Textf("hunting near the saved run: %s of %s", prose.Large(n), runs(uint64(most)))
+			return progress.Textf("searching near the saved run: %s", runs(uint64(n)))
 		})
 	}
 	if correct && repro.Mistake != "" {

@@ -44,14 +44,14 @@ func TestReplayOfEditedFile(t *testing.T) {
 		"another hash":          {edits: []string{`"traceHash": "[0-9a-f]+"`, `"traceHash": "0000000000000000"`}, want: "Reproduced, but it is a different run"},
 		"only the steps fail":   {edits: shorter, flags: exact, want: "Reproduced by the file's list of steps."},
 		"shorter partition":     {edits: append(withoutSteps, shorter...), flags: exact, want: "unknown: the bug raft.leaseClock is still injected, but the saved run no longer triggers it"},
-		"shorter, own code":     {edits: append(correct, shorter...), want: "violated linearizability. That failure is fixed: its faults occurred, and the run holds."},
+		"shorter, own code":     {edits: append(correct, shorter...), want: "violated linearizability. The file passes: its run holds, and there is no violation in "},
 		"without the mistake":   {flags: []string{"--correct"}, want: "Without injected bug raft.leaseClock this run holds; with it, the saved run violated linearizability."},
 		"expects no violation":  {edits: []string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}, want: "Not reproduced: the saved run held, and this run violates linearizability."},
 		"expects another one":   {edits: []string{`"checker": "linearizability"`, `"checker": "sessions"`}, want: "Not reproduced: the saved run violated sessions, and this run violates linearizability."},
 		"expects another kind":  {edits: []string{`"kind": "[^"]*"`, `"kind": "torn read"`}, want: "Not reproduced: the saved run violated linearizability, torn read. This run violates linearizability, stale value."},
 		"holds as expected":     {edits: append([]string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}, correct...), want: "The run holds, as the saved one did, but it is a different run"},
 		"a choice of no client": {edits: append([]string{`client 3 operation`, `client 9 operation`}, correct...), flags: exact, want: "unknown: faults or choices of the saved run no longer apply\n  not used: rand, client 9 operation, #0"},
-		"depends on its seed":   {edits: append([]string{`"choices": "zero",`, ""}, correct...), want: " runs near it has the violation either"},
+		"depends on its seed":   {edits: append([]string{`"choices": "zero",`, ""}, correct...), want: " near its faults"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			edited := string(text)
@@ -80,7 +80,7 @@ func TestReplayWithTheSameEventsAndAnotherVerdict(t *testing.T) {
 		t.Fatal(first)
 	}
 	got := replayed(t, idle, strings.Replace(text, "HASH", hash[1], 1))
-	if !strings.Contains(got, "That failure is fixed: it needed no faults, and the run holds.") {
+	if !strings.Contains(got, "The file passes: its run holds") {
 		t.Error(got)
 	}
 }

@@ -52,7 +52,7 @@ type replayObject struct {
 	Renewal         string                 `json:"renewal,omitempty"`    // how a run was found that fails again
 	OtherFiles      []string               `json:"otherFiles,omitempty"` // the executables, scripts and libraries that differ from those of the file
 	NearbyRuns      int                    `json:"nearbyRuns,omitempty"` // of the search near the saved run
-	Conclusion      string                 `json:"conclusion,omitempty"` // why the failure is fixed, probably fixed, or not reproduced on this platform
+	Conclusion      string                 `json:"conclusion,omitempty"` // why the file passes, and what that may not show
 }
 
 func (a *app) newRunObject(r *scenarios.Result, wall time.Duration, o outputs) runObject {

@@ -101,7 +101,7 @@ testdata/seedbed unless you pass --repros.`,
 			}
 			shrink.Process = workerProcess(shrink.Scenario)
 			how := triage.Triage{Shrink: shrink, Path: triage.In(repros)}
-			failure := triage.Failure{Config: replay.Result.Config, Found: saved.repro.Found()}
+			failure := triage.Failure{Config: replay.Result.Config}
 			smallest, shrunk, err := a.triage(c.Context(), how, failure)
 			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)

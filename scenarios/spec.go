@@ -3,6 +3,8 @@ package scenarios
 import (
 	"cmp"
 	"errors"
+	"maps"
+	"strconv"
 	"time"
 
 	"seedbed.example/internal/base/feature"
@@ -16,6 +18,8 @@ type spec struct {
 	features feature.Set
 
 	stated      statedProfile
+	ownBound    time.Duration // of the setup, or 0
+	ownClients  int           // likewise
 	ownSpan     time.Duration // of the setup, before a parameter has replaced it
 	drawsPlan   bool          // none was given
 	wantsFaults bool          // the setup does, before a parameter for all tests has replaced its profile
@@ -33,6 +37,8 @@ func (r *run) resolve(values Values) error {
 	r.spec = spec{
 		features:    r.usableFeatures(),
 		stated:      statedProfile{id: s.Faults, replaced: config.Parameters["faults"] != "", swept: config.Sweep > 0},
+		ownBound:    s.Bound,
+		ownClients:  s.Workload.Clients,
 		ownSpan:     min(cmp.Or(s.Span, defaultSpan), sim.MaxTime),
 		drawsPlan:   config.Plan == nil,
 		wantsFaults: s.Faults != "calm",
@@ -66,4 +72,25 @@ func (r *run) usableFeatures() feature.Set {
 		features &^= feature.Skipping
 	}
 	return features
+}
+
+// OwnValues returns the parameters for which the setup has a value of its own, of those that say what its system must bear. It
+// is nil if there is none.
+func (r friendResult) OwnValues() Values {
+	run, ok := runOf(r.World)
+	if !ok {
+		return nil
+	}
+	stated := Values{"faults": run.stated.id}
+	if run.ownBound != 0 {
+		stated["bound"] = run.ownBound.String()
+	}
+	if run.ownClients != 0 {
+		stated["clients"] = strconv.Itoa(run.ownClients)
+	}
+	maps.DeleteFunc(stated, func(_, value string) bool { return value == "" })
+	if len(stated) == 0 {
+		return nil
+	}
+	return stated
 }

@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"strings"
 	"cmp"
 	"fmt"
 	"slices"
@@ -224,6 +225,57 @@ func TestEveryListGivesAWholeRunThatTheSetupAllows(t *testing.T) {
 		if !seen[kind] {
 			t.Errorf("no list has caused a %s", kind)
 		}
+	}
+}
+
+// outdated gives a list names that the code does not have, and some guess about those that it has.
+func outdated(t *rapid.T, list *steplist.List) *steplist.List {
+	renamed := rapid.SliceOfN(rapid.SampledFrom([]string{"letter", "heartbeat", "timeout"}), 1, 3).Draw(t, "renamed")
+	removed := rapid.Bool().Draw(t, "removed")
+	var steps []steplist.Step
+	for _, s := range list.Steps {
+		isRenamed := slices.ContainsFunc(renamed, func(name string) bool { return strings.Contains(s.Name, name) })
+		if isRenamed {
+			s.Name = "old " + s.Name
+		}
+		if !isRenamed || !removed {
+			steps = append(steps, s)
+		}
+	}
+	milliseconds := func(label string) time.Duration {
+		return time.Duration(rapid.SampledFrom([]int{0, 1, 30, 64, 128}).Draw(t, label)) * time.Millisecond
+	}
+	return &steplist.List{Steps: steps, Guess: &steplist.Guess{
+		Seed: rapid.Uint64().Draw(t, "seed of the guess"), Percent: rapid.Uint64Range(0, 2).Draw(t, "halves") * 50,
+		Soon: milliseconds("soon"), Lag: milliseconds("lag"), Patient: rapid.Bool().Draw(t, "patient"),
+	}}
+}
+
+func TestNoGuessHasAnEffectThatTheSetupExcludes(t *testing.T) {
+	seen := make(map[string]bool)
+	guessed := 0
+	rapid.Check(t, func(t *rapid.T) {
+		a := audit{setup: drawSetup(t), ordered: rapid.Bool().Draw(t, "ordered"), seen: seen}
+		seed := rapid.Uint64().Draw(t, "seed")
+		observed := a.run(t, seed, &steplist.List{Observe: true})
+		for variant := range uint64(4) {
+			list := outdated(t, spectest.Scramble(observed, seed+variant))
+			first, second := a.run(t, seed, list), a.run(t, seed, list)
+			if first.Hash != second.Hash {
+				t.Fatal("two runs of one guess differ")
+			}
+			if first.Hash != a.run(t, seed, &steplist.List{Steps: list.Steps}).Hash {
+				guessed++
+			}
+		}
+	})
+	for _, kind := range []string{"loss", "duplicate", "delay", "reordering", "pause", "crash"} {
+		if !seen[kind] {
+			t.Errorf("no guess has caused a %s", kind)
+		}
+	}
+	if guessed < 100 {
+		t.Errorf("only %d guesses have changed a run", guessed)
 	}
 }
 

@@ -113,14 +113,23 @@ func (b *backlog) restart(now time.Duration) {
 	}
 }
 
+// offers reports whether an input is of the sort that a step takes, and can still be handled.
+func (b *backlog) offers(in *input, s *steplist.Step) bool {
+	if s.Do == steplist.Timer {
+		return in.timer != nil && in.valid() && !in.timer.ofWorkload()
+	}
+	isSpent := in.origin.deliveries > 0 && !s.Again
+	return !in.closed && int(in.packet.from.Node()) == s.From && !b.isOverdue(in) && !isSpent
+}
+
+// isOverdue reports whether a message can only have been lost, since it would have arrived before what the node has handled.
+func (b *backlog) isOverdue(in *input) bool { return in.optional && in.latest < b.arrived }
+
 // message returns the message that a step names, or else the newest of that type and sender, or nil.
 func (b *backlog) message(s *steplist.Step) (newest *input) {
 	kinds := b.actor.world.kinds.all
 	for _, in := range slices.Backward(b.messages) {
-		if in.closed || int(in.packet.from.Node()) != s.From || kinds[in.packet.kind].name != s.Name {
-			continue
-		}
-		if in.optional && in.latest < b.arrived || in.origin.deliveries > 0 && !s.Again {
+		if !b.offers(in, s) || kinds[in.packet.kind].name != s.Name {
 			continue
 		}
 		if in.origin.by == s.By && in.origin.n == s.N {
@@ -135,7 +144,7 @@ func (b *backlog) message(s *steplist.Step) (newest *input) {
 func (b *backlog) timer(s *steplist.Step) *input {
 	var named, alike *input
 	for _, in := range b.owed {
-		if in.timer == nil || !in.valid() || in.timer.ofWorkload() || s.Name != "" && in.timer.name() != s.Name {
+		if !b.offers(in, s) || s.Name != "" && in.timer.name() != s.Name {
 			continue
 		}
 		if alike == nil || byUrgency(in, alike) < 0 {

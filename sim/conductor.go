@@ -41,10 +41,10 @@ func (w friendWorld) PlaySteps(allowed steplist.Freedoms, until time.Duration, m
 	w.markFault()
 	c.holdAll()
 	w.RunFor(0)
-	for ; len(c.rest) > 0 && c.running(); c.rest = c.rest[1:] {
-		c.take(&c.rest[0])
-		log.expected = nil
-		c.deliverUnknown()
+	if log.list.Guess != nil {
+		newGuesser(c, log.list).play()
+	} else {
+		c.play()
 	}
 
 	w.conductor, log.open, log.ended = nil, false, true
@@ -57,6 +57,15 @@ func (w friendWorld) PlaySteps(allowed steplist.Freedoms, until time.Duration, m
 		c.noteLosses()
 		c.noteOverdue()
 		log.endEvent = uint64(len(w.trace.Events))
+	}
+}
+
+// play takes all steps of the list.
+func (c *conductor) play() {
+	for ; len(c.rest) > 0 && c.running(); c.rest = c.rest[1:] {
+		c.take(&c.rest[0])
+		c.world.steps.expected = nil
+		c.deliverUnknown()
 	}
 }
 
@@ -77,7 +86,7 @@ func (c *conductor) take(s *steplist.Step) {
 	case steplist.Deliver:
 		c.takeInput(b, s, b.message)
 	case steplist.Drop:
-		c.drop(b, s)
+		c.drop(b, s, b.message)
 	case steplist.Timer:
 		c.takeInput(b, s, b.timer)
 	case steplist.Operation:
@@ -139,8 +148,8 @@ func (c *conductor) takeInput(b *backlog, s *steplist.Step, find func(*steplist.
 }
 
 // drop takes a step that loses a message.
-func (c *conductor) drop(b *backlog, s *steplist.Step) {
-	w, in := c.world, b.message(s)
+func (c *conductor) drop(b *backlog, s *steplist.Step, find func(*steplist.Step) *input) {
+	w, in := c.world, find(s)
 	if in == nil || in.local() || !c.allowed.Loss {
 		return
 	}

@@ -231,7 +231,7 @@ func (w *World) deliver(ref uint32) {
 	}
 	w.tickMessage(a, kind)
 	if w.notesSteps() {
-		w.steps.delivered(ref, from, a, kind.name)
+		w.steps.delivered(ref, from, a, kind)
 	}
 	if w.guard != nil {
 		w.guard.deliver(w, ref)

@@ -17,6 +17,7 @@ type stepLog struct {
 
 	taken    []steplist.Taken
 	account  steplist.Account // of a recorded run
+	fit      steplist.Fit     // of a list with a guess
 	lastID   int
 	admitted int    // the operations among so many steps of the list may begin
 	endEvent uint64 // see [friendWorld.ListEnd]
@@ -83,7 +84,12 @@ func (w friendWorld) ObserveSteps() {
 }
 
 // Taken returns the steps that were observed, or that were taken while a list was played.
-func (w friendWorld) Taken() []steplist.Taken { return w.steps.taken }
+func (w friendWorld) Taken() []steplist.Taken {
+	if w.steps == nil {
+		return nil
+	}
+	return w.steps.taken
+}
 
 // ListEnd reports whether the run has followed a list of steps, and returns the last event of the trace in that part.
 func (w friendWorld) ListEnd() (event uint64, listed bool) {
@@ -144,14 +150,15 @@ func (l *stepLog) sent(r route) *provenance {
 	return o
 }
 
-func (l *stepLog) delivered(ref uint32, from NodeID, to *actor, kind string) {
-	s := steplist.Step{Do: steplist.Deliver, Node: int(to.id), From: int(from.Node()), Name: kind}
+func (l *stepLog) delivered(ref uint32, from NodeID, to *actor, kind *kind) {
+	s := steplist.Step{Do: steplist.Deliver, Node: int(to.id), From: int(from.Node()), Name: kind.name}
 	o := l.origins[ref]
 	if o != nil { // otherwise it has waited in the inbox since before the fault phase
 		s.By, s.N, s.Again = o.by, o.n, o.deliveries > 0
 		o.deliveries++
 	}
 	l.begin(s)
+	l.taken[len(l.taken)-1].Inner = kind.inner
 }
 
 func (l *stepLog) fired(t *timer) {

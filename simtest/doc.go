@@ -43,11 +43,9 @@
 // fixed. Only then are new seeds run. Commit these files: they name the faults and
 // choices that matter, so they work after most changes of the code.
 //
-// If a saved run holds, a search near it looks for the same violation, and saves it in a
-// new file. The search follows renames, and is the longer the rarer the failure was. If it
-// finds none, the bug is fixed, and a file beside the saved one spares later tests that
-// search. But if the faults of the file apply to nothing in the code, the verdict is
-// unknown, and the test fails until you remove the file.
+// If a saved run holds, a short search fits its steps and faults to today's code, and
+// saves any violation in a new file. A test that passes writes nothing. If the faults of
+// the file apply to nothing in the code, the test fails until you remove the file.
 // docs/guides/failures.md says what to do with a failure.
 //
 // A world may also call t.Error, t.Fatal and t.Skip, directly or through a library such as testify. That ends the
@@ -71,7 +69,7 @@
 //	-artifacts               write a page for the browser for each failure: operations, faults and
 //	                         roles on a timeline
 //	SEEDBED_SEED=42          run only this seed; with -v print all its events
-//	SEEDBED_REPLAY=FILE      make only the run that the report of this saved failure tells, once
+//	SEEDBED_REPLAY=FILE      make the run that the report of this saved failure tells, and others only if it skips steps
 //	SEEDBED_FROM=5000        the first seed
 //	SEEDBED_SEEDS=100000     the number of seeds
 //	SEEDBED_FOR=10m          run seeds for this long after the first; add -timeout 0 if go test would end it earlier

@@ -32,7 +32,7 @@ func (p *property) failGroups(t *testing.T, r *explore.Report) {
 		if g.Unshrunk > 0 {
 			runs += fmt.Sprintf(", besides %d with this symptom that were not shrunk", g.Unshrunk)
 		}
-		smaller := triage.Failure{Config: g.Smallest.Result.Config, Began: g.Smallest, Found: new(g.Failure.Config())}
+		smaller := triage.Failure{Config: g.Smallest.Result.Config, Began: g.Smallest}
 		p.failSeed(t, g.Failure, smaller, runs)
 	}
 	for _, u := range grouped.Rests {

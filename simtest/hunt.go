@@ -26,7 +26,7 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	t.Helper()
 	h := p.newHunt()
 	h.Seeds = p.numberOfSeeds(t, seeds)
-	h.KeepGoing, h.Enough = p.settings.keepGoing, p.settings.length
+	h.KeepGoing, h.Enough = p.settings.keepGoing, p.settings.length-p.timeOfFiles
 	log := &searchLog{t: t}
 	if testing.Verbose() {
 		h.Progress = logProgress(log, progress.LogInterval)
@@ -47,7 +47,7 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 			show(r)
 		}
 	}
-	ctx, stop := p.huntContext(t, p.settings.length)
+	ctx, stop := p.huntContext(t, h.Enough)
 	defer stop()
 	run := h.Run
 	if p.settings.fleet != "" {

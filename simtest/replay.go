@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -21,7 +22,8 @@ import (
 	"seedbed.example/scenarios"
 )
 
-// replayOne makes the run of a file that its report tells, and no other.
+// replayOne makes the run of a file that its report tells. It makes others only if that run holds without having followed
+// the file.
 func (p *property) replayOne(t *testing.T, file string) {
 	t.Helper()
 	file = inPackage(file)
@@ -56,14 +58,55 @@ func (p *property) replayOne(t *testing.T, file string) {
 	}
 	pending := staleFilesOf(t)
 	if err != nil { // it may belong to another world of the test
-		pending.note(file, staleMessage(file, "unknown: it does not fit the world: "+withKnownNames(err).Error()))
+		pending.note(file, staleMessage(file, "can no longer be run: it does not fit the world: "+withKnownNames(err).Error()))
 		return
 	}
 	pending.note(file, "")
+	if repro.Violation != nil && p.settings.debug == "" && holdsInVain(repro, result) {
+		p.replayFitted(t, file, repro, sameness(repro, result))
+		return
+	}
 	if err := p.writeTrace(result); err != nil {
 		t.Error(err)
 	}
 	p.reportReplay(t, file, result, sameness(repro, result))
+}
+
+// holdsInVain reports whether a run holds, but has left out steps, faults or choices of its file.
+func holdsInVain(repro *store.Repro, r *scenarios.Result) bool {
+	if r.Verdict != checkers.Holds || r.Hash == repro.ReportedHash() {
+		return false
+	}
+	if r.Config.Steps != nil {
+		return replayer.Skipped(r) != "" || len(r.NotInjected()) > 0
+	}
+	return len(r.NotInjected()) > 0 || len(r.UnusedOverrides()) > 0
+}
+
+// replayFitted judges a file whose own run says nothing. A fix makes a run skip steps, but so does a rename, and git bisect
+// has to tell them apart. It saves nothing in the package, whose commit may be an old one.
+func (p *property) replayFitted(t *testing.T, file string, repro *store.Repro, sameness string) {
+	t.Helper()
+	hunt := p.newHunt()
+	how := hunt.Replays()
+	how.Record = true
+	replay, err := renew(t, repro, how)
+	switch {
+	case err != nil:
+		p.endWithError(t, err, p.replayCommand(file))
+	case replay.Result.Verdict == checkers.Violated:
+		if err := p.writeTrace(replay.Result); err != nil {
+			t.Error(err)
+		}
+		which := cmp.Or(replay.Renewal, "the run of its plan fails")
+		p.reportFailing(t, temporaryFile(replay.Result), replay.Result,
+			fmt.Sprintf("%s still fails: its own run holds, but %s. %s", userPath(file), which, sameness))
+	case replay.Passes() && !replay.SaysLittle():
+		p.note(t, fmt.Sprintf("%s %s. %s", userPath(file), readable(replay.Conclusion()), sameness))
+	default:
+		conclusion := strings.TrimPrefix(replay.Conclusion(), "passes: ")
+		p.failWith(t, fmt.Sprintf("%s is unknown: %s\n%s", userPath(file), readable(conclusion), sameness))
+	}
 }
 
 // inPackage returns the path of a file from the directory of the package. The user may have given the one after "Saved", which
@@ -101,11 +144,8 @@ func (p *property) reportReplay(t *testing.T, file string, r *scenarios.Result, 
 	t.Helper()
 	switch r.Verdict {
 	case checkers.Violated:
-		run := recorded{Result: r}
-		account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, r)
-		what := fmt.Sprintf("%s fails. %s\nOnly this run was made, so the steps have no marks of causes.", userPath(file), sameness)
-		t.Error(report(new(triage.Case), account, what, p.commandsFor(r, file, ""), files))
-		p.noteFailure(account, "A saved failure that still fails", p.replayCommand(file))
+		p.reportFailing(t, file, r, fmt.Sprintf("%s fails. %s\nOnly this run was made, so the steps have no marks of causes.",
+			userPath(file), sameness))
 	case checkers.Unknown:
 		p.failWith(t, fmt.Sprintf("%s: unknown: %s", userPath(file), readable(r.Reason)))
 	default:
@@ -113,6 +153,15 @@ func (p *property) reportReplay(t *testing.T, file string, r *scenarios.Result, 
 			userPath(file), sameness, replayVariable))
 	}
 	p.debug(t, r, file)
+}
+
+// reportFailing fails the test with a recorded run of a file, as it is.
+func (p *property) reportFailing(t *testing.T, file string, r *scenarios.Result, what string) {
+	t.Helper()
+	run := recorded{Result: r}
+	account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, r)
+	t.Error(report(new(triage.Case), account, what, p.commandsFor(r, file, ""), files))
+	p.noteFailure(account, "A saved failure that still fails", p.replayCommand(file))
 }
 
 // replayCommand returns the command that calls replayOne, with some more variables.
@@ -154,7 +203,12 @@ func fileWith(r *scenarios.Result, repro *store.Repro, file string) string {
 	if isReported {
 		return file
 	}
-	path, _ := triage.Save(r, repro.Search, func(other *store.Repro) string {
+	return temporaryFile(r)
+}
+
+// temporaryFile saves a run outside the package, and returns the path or "".
+func temporaryFile(r *scenarios.Result) string {
+	path, _ := triage.Save(r, func(other *store.Repro) string {
 		return filepath.Join(os.TempDir(), fmt.Sprintf("seedbed-%.8s-%s", r.Hash.String(), reproName(other)))
 	})
 	return path

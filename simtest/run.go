@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
@@ -102,7 +103,12 @@ func (p *property) configure(o Options, seeds Seeds) error {
 func (p *property) runSelected(t *testing.T, seeds Seeds) {
 	t.Helper()
 	files := saved(t)
+	if len(files) > 0 {
+		const share = 4 // the saved failures get a quarter of a long search
+		p.timeForEachFile = p.settings.length / time.Duration(share*len(files))
+	}
 	fails, leftOut := p.runSaved(t, files)
+	p.timeOfFiles = p.timeForEachFile * time.Duration(len(files)-leftOut)
 	if p.brokenSetup || t.Skipped() || requested(t).File != "" || requested(t).WhatIf {
 		return
 	}
@@ -137,23 +143,25 @@ func (p *property) runSelected(t *testing.T, seeds Seeds) {
 
 // A property is a test's world as a scenario.
 type property struct {
-	owner       testing.TB                // the test; its world may fail or skip it
-	state       func() executor.TestState // of that test
-	test        string                    // its full name
-	scenario    *scenarios.Scenario
-	settings    settings
-	seeds       Seeds          // that the test has asked for; 0 for a fuzz test or a property of rapid
-	served      string         // see nextRun
-	fileCommand string         // that runs the saved failure which is being reported, or ""
-	wantsFaults bool           // its options do
-	drawn       bool           // rapid has drawn its world, so no repro file can describe a run
-	debugged    bool           // a debugger has been opened
-	brokenSetup bool           // that has been reported
-	summary     export.Summary // of its results so far
-	provisional []section      // of the summary, for failures that have no report yet
-	keeper      triage.Keeper  // of the hunt
-	realCode    atomic.Bool    // the world has machines or programs
-	noClients   atomic.Bool    // the setup had no workload
+	owner           testing.TB                // the test; its world may fail or skip it
+	state           func() executor.TestState // of that test
+	test            string                    // its full name
+	scenario        *scenarios.Scenario
+	settings        settings
+	seeds           Seeds          // that the test has asked for; 0 for a fuzz test or a property of rapid
+	served          string         // see nextRun
+	timeForEachFile time.Duration  // for a long search near each saved failure, or 0
+	timeOfFiles     time.Duration  // that those searches have taken from the search for new failures
+	fileCommand     string         // that runs the saved failure which is being reported, or ""
+	wantsFaults     bool           // its options do
+	drawn           bool           // rapid has drawn its world, so no repro file can describe a run
+	debugged        bool           // a debugger has been opened
+	brokenSetup     bool           // that has been reported
+	summary         export.Summary // of its results so far
+	provisional     []section      // of the summary, for failures that have no report yet
+	keeper          triage.Keeper  // of the hunt
+	realCode        atomic.Bool    // the world has machines or programs
+	noClients       atomic.Bool    // the setup had no workload
 }
 
 func newProperty(t testing.TB, world World) *property {

@@ -108,7 +108,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	p.fileCommand = command
 	hunt := p.newHunt()
 	how := hunt.Replays()
-	how.Exact, how.Fix = request.Exact, p.openFix(t, file)
+	how.Exact, how.For, how.From = request.Exact, p.timeForEachFile, p.settings.from
 	how.Record = repro.Versions.Modules != "" // real code would take long for another run with a trace
 	before := p.state()
 	replay, err := renew(t, repro, how)
@@ -130,7 +130,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return false, ""
 	}
 	if err != nil {
-		return false, staleMessage(file, "unknown: it does not fit the world: "+withKnownNames(err).Error())
+		return false, staleMessage(file, "can no longer be run: it does not fit the world: "+withKnownNames(err).Error())
 	}
 	if request.File == "" && p.setupFails(t, replay.Result) {
 		return true, ""
@@ -139,7 +139,6 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		t.Logf("%s: %s", userPath(file), replay.AboutFiles())
 	}
 	verdict = replay.Result.Verdict
-	p.updateFix(t, file, repro, replay)
 	run, err := p.recordReplay(t, replay)
 	if err != nil {
 		t.Errorf("%s could not be recorded: %s", userPath(file), excerpt(err.Error()))
@@ -158,7 +157,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		recurs := own != nil && replay.SameViolation && strings.Contains(own.Message, redact.Mask)
 		if own != nil && !recurs && !judge.Known(p.settings.ignore, []checkers.Violation{*own}) {
 			verdict = checkers.Unknown
-			return false, staleMessage(file, fmt.Sprintf("unknown: its run ends with another failure, which %s hides: %s",
+			return false, staleMessage(file, fmt.Sprintf("can no longer be run: its run ends with another failure, which %s hides: %s",
 				p.settings.ignoredBy, prose.FirstLines(replay.Result.Violations[0].Message, 1)))
 		}
 		p.note(t, fmt.Sprintf("%s still fails, as %s says", userPath(file), p.settings.ignoredBy))
@@ -166,12 +165,12 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 			t.Log("It is not shrunk, since the test ignores it.")
 		}
 	case replay.Renewal != "":
-		what := fmt.Sprintf("%s still fails, renewed: its own run holds, but %s.\n"+
+		what := fmt.Sprintf("%s still fails: its own run holds, but %s.\n"+
 			"Keep the new file in its place: rm %s%s", userPath(file), replay.Renewal, quote(userPath(file)), caveatLine(replay))
-		p.fail(t, failureOf(repro, replay), what, command)
+		p.fail(t, failureOf(replay), what, command)
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated && request.Shrink:
-		p.fail(t, failureOf(repro, replay), userPath(file)+" still fails", command)
+		p.fail(t, failureOf(replay), userPath(file)+" still fails", command)
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated:
 		p.reportSaved(t, file, repro, replay, run)
@@ -179,15 +178,15 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	case replay.Stale:
 		return false, staleMessage(file, replay.Conclusion())
 	case replay.Result.Verdict == checkers.Unknown:
-		t.Errorf("%s is %s", userPath(file), readable(replay.Conclusion()))
+		t.Errorf("%s is unknown: %s", userPath(file), readable(replay.Result.Reason))
 	case repro.Violation == nil && replay.AboutList != "":
 		p.note(t, fmt.Sprintf("%s holds. %s", userPath(file), readable(replay.AboutList)))
 	case repro.Violation == nil:
 		t.Logf("%s holds", userPath(file))
-	case replay.Void():
-		p.note(t, fmt.Sprintf("the failure of %s is %s", userPath(file), readable(replay.Conclusion())))
+	case replay.SaysLittle():
+		p.note(t, userPath(file)+" "+readable(replay.Conclusion()))
 	default:
-		t.Logf("%s passes now. Its failure is %s", userPath(file), readable(replay.Conclusion()))
+		t.Log(userPath(file) + " " + readable(replay.Conclusion()))
 	}
 	return false, ""
 }
@@ -198,16 +197,16 @@ func renew(t testing.TB, repro *store.Repro, how replayer.Options) (*replayer.Re
 	defer log.flush()
 	if testing.Verbose() {
 		display := progress.New(progress.Log(func(line string) { log.logf("%s", line) }), progress.LogInterval)
-		how.Progress = func(runs, most int) {
-			display.Update(func() progress.Status { return progress.Textf("%d of %d runs near the saved one", runs, most) })
+		how.Progress = func(runs int) {
+			display.Update(func() progress.Status { return progress.Textf("%d runs near the saved one", runs) })
 		}
 	}
 	return replayer.Renew(t.Context(), repro, how)
 }
 
 // failureOf returns the failure of a replay, for a shrink. Its runs need no trace.
-func failureOf(repro *store.Repro, replay *replayer.Replay) triage.Failure {
+func failureOf(replay *replayer.Replay) triage.Failure {
 	config := replay.Result.Config
 	config.Record = false
-	return triage.Failure{Config: config, Found: repro.Found()}
+	return triage.Failure{Config: config}
 }

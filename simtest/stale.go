@@ -49,7 +49,7 @@ func (s *staleFiles) note(file, message string) {
 }
 
 func staleMessage(file, conclusion string) string {
-	return fmt.Sprintf("%s is %s\nThe file no longer tests its failure. If you have fixed that, remove the file: rm %s",
+	return fmt.Sprintf("%s %s\nIf you have fixed its bug, remove the file: rm %s",
 		userPath(file), readable(conclusion), quote(userPath(file)))
 }
 

@@ -93,7 +93,7 @@ func (p *property) triage(t testing.TB) triage.Triage {
 		Path:     func(r *store.Repro) string { return filepath.Join(dir, reproName(r)) },
 	}
 	if p.drawn {
-		how.Path, how.Unmeasured = nil, true
+		how.Path = nil
 	}
 	how.Shrink.Runs, how.Shrink.Workers = request.Runs, request.Workers
 	how.Shrink.Search = max(uint64(p.seeds), p.settings.seeds)

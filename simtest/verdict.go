@@ -87,10 +87,10 @@ func (p *property) noteShortfall(r *explore.Report, late bool) {
 		r.Notes = append(r.Notes, "out of time after "+runs+": "+advice)
 	case r.Stuck:
 		r.Notes = append(r.Notes, "the search could not go on after a run that does not end")
-	case length > 0 && r.Runs == r.Wanted && r.Wall() < length:
+	case length > 0 && r.Runs == r.Wanted && r.Wall()+p.timeOfFiles < length:
 		r.Notes = append(r.Notes, fmt.Sprintf("the search had made all its %s before the end of %s=%v",
 			prose.Count(r.Runs, "run"), lengthVariable, length))
-	case lacksRuns && length > 0 && r.Wall() >= length:
+	case lacksRuns && length > 0 && r.Wall()+p.timeOfFiles >= length:
 		r.Notes = append(r.Notes, fmt.Sprintf("%s, because of %s=%v", runs, lengthVariable, length))
 	}
 }

@@ -53,7 +53,7 @@ var failing = scenarios.Config{Seed: 35, Mixed: true, SearchVersion: feature.Sea
 // The time of a test may run out while its failure is shrunk.
 func TestReportOfAnUnfinishedShrink(t *testing.T) {
 	scenario := scenarios.New(t.Name(), checkout)
-	how := triage.Triage{Shrink: shrinker.Shrink{Scenario: scenario, Runs: 5}, Unmeasured: true, Path: triage.In(t.TempDir())}
+	how := triage.Triage{Shrink: shrinker.Shrink{Scenario: scenario, Runs: 5}, Path: triage.In(t.TempDir())}
 	failure, err := how.Run(t.Context(), triage.Failure{Config: failing})
 	if err != nil {
 		t.Fatal(err)

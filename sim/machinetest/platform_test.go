@@ -29,16 +29,16 @@ func TestOnlyItsPlatformCallsAFailureFixed(t *testing.T) {
 	}
 	repro := store.NewRepro(mustRun(t, server(false), scenarios.Config{Plan: faults.Plan{}}))
 	saved := repro.Versions
-	if saved.Platform != origin.Platform() || saved.Sources == "" || repro.Version != 4 {
-		t.Fatalf("got version %d and %+v, want version 4 with the platform and the sources", repro.Version, saved)
+	if saved.Platform != origin.Platform() || saved.Sources == "" || repro.Version != 6 {
+		t.Fatalf("got version %d and %+v, want version 6 with the platform and the sources", repro.Version, saved)
 	}
 	for _, c := range []struct {
 		platform, sources string
 		verdict           checkers.Verdict
 		conclusion        string
 	}{
-		{saved.Platform, "edited", checkers.Holds, "fixed"},
-		{"linux/riscv64", saved.Sources, checkers.Unknown, "unknown: the code has not changed"},
+		{saved.Platform, "edited", checkers.Holds, "passes: "},
+		{"linux/riscv64", saved.Sources, checkers.Unknown, "can no longer be run: the code has not changed"},
 		{"linux/riscv64", "edited", checkers.Holds, "not reproduced on linux/"},
 		{"linux/riscv64", "", checkers.Holds, "not reproduced on linux/"},
 	} {
@@ -47,8 +47,8 @@ func TestOnlyItsPlatformCallsAFailureFixed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if replay.Result.Verdict != c.verdict || !strings.HasPrefix(replay.Conclusion(), c.conclusion) ||
-			replay.Fixed() != (c.conclusion == "fixed") {
+		if replay.Result.Verdict != c.verdict || !strings.Contains(replay.Conclusion(), c.conclusion) ||
+			replay.Fixed() != (c.conclusion == "passes: ") {
 			t.Errorf("%+v: got %v, fixed %t: %s", c, replay.Result.Verdict, replay.Fixed(), replay.Conclusion())
 		}
 	}

@@ -87,7 +87,7 @@ func corpusFor(t *trial) *replayer.Corpus {
 		if search.complaint() != "" {
 			continue
 		}
-		if _, err := triage.Save(result, nil, triage.In(dir)); err != nil {
+		if _, err := triage.Save(result, triage.In(dir)); err != nil {
 			t.Fatal(err)
 		}
 		break

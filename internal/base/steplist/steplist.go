@@ -6,6 +6,7 @@
 package steplist
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -20,6 +21,7 @@ type Step struct {
 	Node int    `json:"node"`
 	From int    `json:"from,omitempty"` // the sender of a message
 	Name string `json:"name,omitempty"` // the type of a message, or the name of a timer; "" is any timer
+	Kind string `json:"kind,omitempty"` // inside the envelope of a message; only a [Guess] reads it
 
 	// By is the step that has sent the message or set the timer, or 0 for the start of the run. If that step is gone,
 	// another message of the same type and sender is taken, or another timer of the same name.
@@ -34,6 +36,9 @@ type Step struct {
 	At     Time   `json:"notBefore,omitempty"`
 	Draws  []Draw `json:"draws,omitempty"`
 }
+
+// Label returns the most telling name of the step's message or timer.
+func (s *Step) Label() string { return cmp.Or(s.Kind, s.Name) }
 
 // An Action is what happens in a step.
 type Action string
@@ -187,6 +192,9 @@ type List struct {
 	// is delivered at once. The list has no step for it, and would lose it although nobody has asked for that.
 	Known map[Sending]bool `json:"-"`
 
+	// Guess, if it is not nil, fits the list to code that may have changed.
+	Guess *Guess `json:"-"`
+
 	// Observe makes the run follow its plan, as if it had no list, and only note its steps.
 	Observe bool `json:"-"`
 }
@@ -212,6 +220,7 @@ type Taken struct {
 	Step
 	Time  time.Duration
 	Event uint64 // with which it begins in the trace, if there is one
+	Inner string // the kind inside the envelope of its message, or ""
 	Late  bool   // it is a timer whose node was paused
 }
 

@@ -93,8 +93,8 @@ func comparison(repro *store.Repro, replay *replayer.Replay) string {
 		return fmt.Sprintf("Without injected bug %s this run holds; with it, %s.", planted, expected)
 	case left && replay.SameViolation:
 		return fmt.Sprintf("The run fails without injected bug %s too.", planted)
-	case replay.Renewal != "" && replay.SameViolation:
-		return fmt.Sprintf("Renewed: the run of the file no longer fails, but %s.", replay.Renewal)
+	case replay.Renewal != "" && replay.Result.Verdict == checkers.Violated:
+		return fmt.Sprintf("The file still fails: its own run holds, but %s.", replay.Renewal)
 	case replay.OnlyListFails() && replay.SameViolation:
 		return "Reproduced by the file's list of steps. Its plan no longer fails that way: the code or the file has changed."
 	case replay.SameTrace && replay.SameViolation:
@@ -113,6 +113,6 @@ func comparison(repro *store.Repro, replay *replayer.Replay) string {
 	case replay.Result.Verdict == checkers.Unknown: // the title has the reason
 		return fmt.Sprintf("Not reproduced: %s. This run does not show that it is fixed: hunt again.", expected)
 	default:
-		return fmt.Sprintf("Not reproduced: %s. That failure is %s.", expected, replay.Conclusion())
+		return fmt.Sprintf("Not reproduced: %s. The file %s.", expected, replay.Conclusion())
 	}
 }

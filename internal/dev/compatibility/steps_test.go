@@ -80,7 +80,7 @@ func replayProtocol(t *testing.T, dir string) {
 		})
 	}
 
-	fixes, _ := filepath.Glob(dir + "/testdata/seedbed/*/*" + store.FixSuffix)
+	fixes, _ := filepath.Glob(dir + "/testdata/seedbed/*/*" + fixSuffix)
 	for _, fix := range fixes {
 		t.Run(filepath.Base(fix), func(t *testing.T) { useFix(t, program, fix) })
 	}
@@ -98,6 +98,6 @@ func replayZeroDraws(t *testing.T, dir string) {
 		test.Dir = module
 		test.Env = append(test.Environ(), "FIXED=1")
 		out, _ := run(t, test, 0)
-		contains(t, out, name+" is not real: ")
+		contains(t, out, name+" passes: ", "random numbers")
 	}
 }

@@ -273,14 +273,19 @@ var table = []mutation{
 		[]tests{{"scenarios", "EveryList"}},
 	},
 	{
-		"other-violation-holds", "internal/pipeline/replayer/search.go",
-		`if o.Verdict == checkers.Holds {`, `if o.Verdict != checkers.Unknown {`,
-		[]tests{{replayer, "AnotherViolation"}},
+		"other-violation-holds", "internal/pipeline/replayer/guess.go",
+		`if s.Mistake != "" { // the file`, `if s.Mistake == "" { // the file`,
+		[]tests{{replayer, "AnyViolation"}},
 	},
 	{
-		"few-runs-cover-file", "internal/pipeline/replayer/search.go",
-		` || s.held <= s.runs/2`, ``,
-		[]tests{{replayer, "StaleFileStays"}},
+		"saved-faults-stay", "internal/pipeline/replayer/setup.go",
+		`if how.HasPlan {`, `if !how.HasPlan {`,
+		[]tests{{replayer, "RuledOut"}},
+	},
+	{
+		"guess-delays-a-message", "sim/guess.go",
+		` || b.isOverdue(in)`, ``,
+		[]tests{{"scenarios", "NoGuessHas"}},
 	},
 	{
 		"uninjected-fault-covered", "internal/pipeline/replayer/search.go",
@@ -338,9 +343,9 @@ var table = []mutation{
 		[]tests{{"internal/pipeline/stepshrinker", "OnlyTheEffectsOfItsPlan"}},
 	},
 	{
-		"fix-of-another-failure", "internal/pipeline/replayer/renew.go",
-		`how.Fix.Of != repro.Checksum()`, `how.Fix.Of == 0`,
-		[]tests{{"internal/pipeline/replayer", "FixReplacesTheSearch"}},
+		"skipped-steps-pass", "simtest/replay.go",
+		`return replayer.Skipped(r) != "" || len(r.NotInjected()) > 0`, `return false`,
+		[]tests{{"simtest", "Scripts/replay"}},
 	},
 	{
 		"replay-makes-the-plan", "simtest/replay.go",

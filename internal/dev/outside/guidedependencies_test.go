@@ -53,7 +53,7 @@ func followFirstExample(t *testing.T, p *page, code []string) {
 	checkExcerpt(t, p, uniqueColumn, p.text)
 	replace(t, dir+"/../migrations/1_orders.sql", "ref text not null", uniqueColumn)
 	replace(t, dir+"/../cmd/shop/main.go", `const insert = "insert into orders (ref) values ($1)"`, fixedInsert)
-	p.run(t, dir, "go tool simtest -v", 0, "passes now. Its failure is fixed: ", "200 seeds hold: ")
+	p.run(t, dir, "go tool simtest -v", 0, " passes: its run holds", "200 seeds hold: ")
 
 	const why = "the last command has run more seeds"
 	run(t, dir, p.bounded(t, "SEEDBED_SEEDS=*", "2000", "20", why), 0, `20 seeds hold.* \(\d+ answered`)

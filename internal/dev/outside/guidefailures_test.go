@@ -51,7 +51,7 @@ func TestFailuresGuide(t *testing.T) {
 		"r.env = env", "r.env = env; r.seen = make(map[sim.NodeID]bool)",
 		"in, out :=", "if r.seen[from] { return }; r.seen[from] = true; in, out :=")
 	write(t, server, fix.Replace(read(t, server)))
-	p.run(t, dir, "seedbed replay *", 0, "fixed")
+	p.run(t, dir, "seedbed replay *", 0, " passes: its run holds")
 	run(t, dir, "go test -v -run 'TestRegister/repro.json'", 0, "That search was made earlier")
 }
 

@@ -42,7 +42,7 @@ func TestProtocolGuide(t *testing.T) {
 		restore := forgetPromises(t, dir)
 		p.shows(t, "at most one server leads", p.run(t, dir, "go test", 1))
 		restore()
-		run(t, dir, p.take(t, "go test")+" -v", 0, "Its failure is fixed", "1000 seeds hold")
+		run(t, dir, p.take(t, "go test")+" -v", 0, " passes: its run holds", "1000 seeds hold")
 	})
 }
 

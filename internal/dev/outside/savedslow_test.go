@@ -39,7 +39,7 @@ var timerChanges = []struct{ name, edit string }{
 	{"uneven", `s/\b(50|100) ?\* ?time\.Millisecond/\1*900*time.Microsecond/g`}, // the short ones, such as heartbeats
 }
 
-// Of twenty saved rare failures, none is called fixed after its timers change by 10%, and all are after the fix.
+// Of twenty saved rare failures, none passes after its timers change by 10%, and all do after the fix.
 func TestRareFailuresAreFixedOnlyByTheirFix(t *testing.T) {
 	dir := emptyDirectory(t)
 	write(t, filepath.Join(dir, "saved_test.go"), savedFlawsTest)
@@ -53,7 +53,7 @@ func TestRareFailuresAreFixedOnlyByTheirFix(t *testing.T) {
 		run(t, dir, fmt.Sprintf(build, c.edit, c.name), 0)
 	}
 
-	result := regexp.MustCompile(`still fails.*|Its failure is .*|is unknown.*`)
+	result := regexp.MustCompile(`still fails.*|passes: .*|can no longer be run.*`)
 	for _, flaw := range []string{"kafka-kip101", "kafka-kip279", "epaxos-one-ballot", "raft-membership", "vr-state-transfer"} {
 		for from := 5_000_000; from <= 8_000_000; from += 1_000_000 {
 			t.Run(fmt.Sprint(flaw, "-", from), func(t *testing.T) {
@@ -67,14 +67,9 @@ func TestRareFailuresAreFixedOnlyByTheirFix(t *testing.T) {
 					output := run(t, dir, fmt.Sprintf(replay, flaw, "./"+c.name), 0, "still fails")
 					t.Logf("%s timers: %s", c.name, result.FindString(output))
 				}
-				output := run(t, dir, fmt.Sprintf(replay, flaw, "FIXED=1 ./unchanged"), 0, "Its failure is fixed", "!FAIL")
+				output := run(t, dir, fmt.Sprintf(replay, flaw, "FIXED=1 ./unchanged"), 0, " passes: its run holds", "!FAIL")
 				t.Logf("after the fix: %s", result.FindString(output))
-
-				// From then on nothing is searched, and the file still fails with the bug.
-				const later = "time FLAW=%s %s ./unchanged -test.v -test.run=TestFlaw/saved.json"
-				output = run(t, dir, "TIMEFORMAT='CPU %U %S'; "+fmt.Sprintf(later, flaw, "FIXED=1"), 0, "its own runs are the same as then")
-				t.Logf("later: %s", regexp.MustCompile(`CPU .*`).FindString(output))
-				run(t, dir, fmt.Sprintf(later, flaw, ""), 1, "still fails")
+				run(t, dir, fmt.Sprintf("FLAW=%s ./unchanged -test.run=TestFlaw/saved.json", flaw), 1, "still fails")
 			})
 		}
 	}

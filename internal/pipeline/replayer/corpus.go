@@ -117,7 +117,7 @@ func (c *Corpus) Doubt() reason.Reason {
 	if len(paths) == 0 {
 		return reason.Reason{}
 	}
-	return reason.New(reason.Stale, "saved failures were neither reproduced nor found to be fixed:"+prose.List("", paths))
+	return reason.New(reason.Stale, "saved failures can no longer be run:"+prose.List("", paths))
 }
 
 // StillFailing returns the number of repros that still show their violation.

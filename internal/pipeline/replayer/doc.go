@@ -1,4 +1,4 @@
-// Package replayer makes a saved run again, and says what has become of its failure: it is still there, it is fixed, or the
-// file no longer tests it. [Exact] makes only the run of a file, and [Renew] also looks near it. How long that
-// must take is found out by a [Measurement] when the failure is saved.
+// Package replayer makes a saved run again, and says whether it fails, passes, or can no longer be run. [Exact] makes only
+// the runs of a file. [Renew] also fits them to today's Setup and code: it plays the list of steps with guesses, and
+// varies the plan.
 package replayer

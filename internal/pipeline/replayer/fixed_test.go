@@ -1,6 +1,8 @@
 package replayer_test
 
 import (
+	"cmp"
+	"regexp"
 	"runtime"
 	"strings"
 	"sync/atomic"
@@ -18,7 +20,7 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// These tests are about passing replays that must not be called fixed.
+// These tests are about files whose own run holds, and which must not simply pass.
 
 // ticketing has a client that draws one of 1000 tickets for a purpose, and says what it thinks of that.
 func ticketing(purpose string, judge func(p *sim.Process, ticket uint64)) *scenarios.Scenario {
@@ -37,29 +39,21 @@ func savedTicket(t *testing.T) *store.Repro {
 	if err != nil || r.Verdict != checkers.Violated {
 		t.Fatalf("the run does not fail, with the error %v", err)
 	}
-	return store.NewRepro(r).WithSearch(&store.Search{Runs: 10, Failures: 5})
+	return store.NewRepro(r)
 }
 
-func TestRunsWithAnotherViolationShowNoFix(t *testing.T) {
-	// The runs with another seed near the saved one end before they could have its failure.
+func TestAnyViolationNearTheSavedRunFails(t *testing.T) {
 	repro := savedTicket(t)
 	repro.Overrides = nil
-	hiding := ticketing("ticket", func(p *sim.Process, ticket uint64) { p.Always("something else", ticket == 0) })
-	got := renew(t, repro, hiding).Conclusion()
-	if !strings.Contains(got, "had another violation or no verdict") {
-		t.Errorf("got %s", got)
-	}
-}
-
-func TestStaleFileStaysUnknownIfMostRunsNearItFailOtherwise(t *testing.T) {
-	// The choice of the file has another name now, and only the saved run itself holds.
-	runs := new(atomic.Int64)
-	hiding := ticketing("lot", func(p *sim.Process, _ uint64) {
-		p.Always("something else", runs.Add(1) == 1) //seedbed:allow no choice would tell these runs apart
-	})
-	replay := renew(t, savedTicket(t), hiding)
-	if replay.Result.Verdict != checkers.Unknown {
+	reworded := ticketing("ticket", func(p *sim.Process, ticket uint64) { p.Always("something else", ticket == 0) })
+	replay := renew(t, repro, reworded)
+	if replay.Result.Verdict != checkers.Violated || replay.Renewal == "" {
 		t.Errorf("got %s", replay.Conclusion())
+	}
+
+	replay, err := replayer.Renew(t.Context(), repro, replayer.Options{Scenario: reworded, Ignore: regexp.MustCompile("something else")})
+	if err != nil || !replay.Passes() {
+		t.Errorf("a known failure gives %+v, %v", replay, err)
 	}
 }
 
@@ -168,25 +162,43 @@ func TestFailureThatANewLimitRulesOutIsNotFixed(t *testing.T) {
 		patient bool
 		want    string
 	}{
-		"a shorter delay":       {delay, scenarios.Setup{MaxDelay: 50 * time.Millisecond}, false, "ruled out: "},
-		"a fix within a limit":  {delay, scenarios.Setup{MaxDelay: 500 * time.Millisecond}, true, "fixed: "},
-		"an excluded effect":    {cut, scenarios.Setup{Without: []string{"partition"}}, true, `ruled out: Setup.Without has "partition"`},
-		"fewer servers down":    {crash, scenarios.Setup{MaxDown: 1}, false, "ruled out: today's Setup does not allow its plan entry 1"},
-		"a reliable server":     {crashOfOne, scenarios.Setup{Reliable: []sim.NodeID{1, 2}}, false, "ruled out: "},
-		"a fix without a limit": {cut, scenarios.Setup{}, true, "fixed: "},
+		"a shorter delay":       {delay, scenarios.Setup{MaxDelay: 50 * time.Millisecond}, false, "which Setup.MaxDelay forbids"},
+		"a fix within a limit":  {delay, scenarios.Setup{MaxDelay: 500 * time.Millisecond}, true, ""},
+		"an excluded kind":      {cut, scenarios.Setup{Without: []string{"partition"}}, false, `Setup.Without has "partition"`},
+		"an excluded effect":    {cut, scenarios.Setup{Without: []string{"loss"}}, false, `Setup.Without has "loss"`},
+		"fewer servers down":    {crash, scenarios.Setup{MaxDown: 1}, false, "does not allow its plan entry 1"},
+		"a reliable server":     {crashOfOne, scenarios.Setup{Reliable: []sim.NodeID{1, 2}}, false, "rules out its own run"},
+		"another profile":       {cut, scenarios.Setup{Faults: "crash"}, false, `Setup.Faults is "crash"`},
+		"a fix without a limit": {cut, scenarios.Setup{}, true, ""},
 	} {
-		repro := store.NewRepro(failing(t, punctual(scenarios.Setup{}, false), c.fault))
-		c.setup.Faults = "calm"
+		repro := store.NewRepro(failing(t, punctual(scenarios.Setup{Faults: "mix"}, false), c.fault))
+		c.setup.Faults = cmp.Or(c.setup.Faults, "mix")
 		replay := renew(t, repro, punctual(c.setup, c.patient))
-		if !strings.HasPrefix(replay.Conclusion(), c.want) || replay.Fixed() != (c.want == "fixed: ") || !replay.Passes() {
+		if !strings.Contains(replay.Conclusion(), c.want) || replay.Fixed() != (c.want == "") || !replay.Passes() {
 			t.Errorf("%s: got %s, want %s", name, replay.Conclusion(), c.want)
 		}
 	}
+}
 
-	repro := store.NewRepro(failing(t, punctual(scenarios.Setup{}, false), cut))
-	replay := renew(t, repro, punctual(scenarios.Setup{Without: []string{"loss"}}, false))
-	if !replay.SameViolation || !strings.Contains(replay.Caveat, `Setup.Without has "loss"`) {
-		t.Errorf("a run that still fails has the caveat %q", replay.Caveat)
+func TestTodaysBoundApplies(t *testing.T) {
+	slow := func(bound, takes time.Duration) *scenarios.Scenario {
+		return scenarios.New("slow", func(w *sim.World) scenarios.Setup {
+			done := false
+			w.Serve("server", func(p *sim.Process) {
+				p.Sleep(takes)
+				done = true
+				p.Sleep(sim.MaxTime)
+			})
+			return scenarios.Setup{Faults: "calm", Span: time.Second, Bound: bound, Done: func() bool { return done }}
+		})
+	}
+	repro := store.NewRepro(failing(t, slow(2*time.Second, time.Minute)))
+	replay := renew(t, repro, slow(time.Hour, time.Minute))
+	if !replay.Passes() || !strings.Contains(replay.Conclusion(), "fails only with the Bound") {
+		t.Errorf("with a longer bound: %v, %s", replay.Result.Violations, replay.Conclusion())
+	}
+	if replay := renew(t, repro, slow(3*time.Second, time.Minute)); replay.Result.Verdict != checkers.Violated {
+		t.Errorf("with a bound that is still too short: %s", replay.Conclusion())
 	}
 }
 
@@ -197,13 +209,11 @@ func TestFailureOfNodesIsFixedOnlyOnItsArchitecture(t *testing.T) {
 		t.Errorf("the file has the platform %q", repro.Versions.Platform)
 	}
 	repro.Versions.Sources = "other code"
-	for platform, want := range map[string]string{
-		"": "fixed", "plan9/" + runtime.GOARCH: "fixed", runtime.GOOS + "/s390x": "not reproduced",
-	} {
+	for platform, want := range map[string]bool{"": true, "plan9/" + runtime.GOARCH: true, runtime.GOOS + "/s390x": false} {
 		repro.Versions.Platform = platform
-		got := renew(t, repro, fixed).Conclusion()
-		if !strings.HasPrefix(got, want) {
-			t.Errorf("saved on %q: got %s, want %s", platform, got, want)
+		replay := renew(t, repro, fixed)
+		if !replay.Passes() || replay.Fixed() != want || strings.Contains(replay.Conclusion(), "s390x") == want {
+			t.Errorf("saved on %q: %s", platform, replay.Conclusion())
 		}
 	}
 }

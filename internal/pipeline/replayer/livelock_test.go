@@ -1,7 +1,6 @@
 package replayer_test
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -45,7 +44,7 @@ func TestLivelockThatRandomnessEndsIsNotTheSavedFailure(t *testing.T) {
 		t.Errorf("a bug that has moved is %s", moved.Conclusion())
 	}
 	correct := renew(t, store.NewRepro(saved), contending(later, 10))
-	if correct.Result.Verdict != checkers.Holds || !strings.Contains(correct.Conclusion(), "fixed") {
+	if !correct.Fixed() {
 		t.Errorf("with random retries it is %s", correct.Conclusion())
 	}
 }

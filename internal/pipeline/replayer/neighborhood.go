@@ -23,37 +23,30 @@ type neighborhood struct {
 }
 
 // A turn is a way to vary a run.
-type turn struct {
-	vary func(*neighborhood, variation) scenarios.Config
-
-	// Its runs keep the timing of one that has failed. That often finds the failure at once, but how often it does so today
-	// says nothing about changed code.
-	keepsTiming bool
-}
+type turn func(*neighborhood, variation) scenarios.Config
 
 // narrowTurns have only the faults that the failure needs.
 var narrowTurns = []turn{
-	{keepsTiming: true, vary: func(n *neighborhood, v variation) scenarios.Config {
+	func(n *neighborhood, v variation) scenarios.Config {
 		return v.sometimes(v.stretched(n.saved), v.shifted, v.retimed, v.recounted)
-	}},
-	{vary: func(n *neighborhood, v variation) scenarios.Config {
+	},
+	func(n *neighborhood, v variation) scenarios.Config {
 		return v.sometimes(v.reseeded(v.stretched(n.saved)), v.shifted, v.recounted)
-	}},
-	{keepsTiming: true, vary: func(n *neighborhood, v variation) scenarios.Config {
+	},
+	func(n *neighborhood, v variation) scenarios.Config {
 		return v.sometimes(v.shifted(n.saved), v.swapped)
-	}},
-	{vary: func(n *neighborhood, v variation) scenarios.Config {
+	},
+	func(n *neighborhood, v variation) scenarios.Config {
 		return v.sometimes(v.reseeded(v.stretched(n.larger)), v.shifted, v.swapped, v.recounted)
-	}},
+	},
 }
 
-// wideTurns are for a failure that these faults seldom give. Other faults may lead to another bug with the same
-// violation, so they are not the first resort.
+// wideTurns are for an injected bug, which is known to be there even if these faults seldom show it.
 var wideTurns = slices.Concat(narrowTurns, []turn{
-	{keepsTiming: true, vary: func(n *neighborhood, v variation) scenarios.Config { return v.stretched(n.original) }},
-	{vary: withOriginalFaults}, {vary: withNewFaults},
-	{vary: withOriginalFaults}, {vary: withNewFaults},
-	{vary: withOriginalFaults},
+	func(n *neighborhood, v variation) scenarios.Config { return v.stretched(n.original) },
+	withOriginalFaults, withNewFaults,
+	withOriginalFaults, withNewFaults,
+	withOriginalFaults,
 })
 
 func withOriginalFaults(n *neighborhood, v variation) scenarios.Config {
@@ -83,21 +76,10 @@ func newNeighborhood(s *scenarios.Scenario, r *store.Repro, servers int) *neighb
 	return n
 }
 
-// widen adds runs near the one that was found.
-func (n *neighborhood) widen(s *scenarios.Scenario, o *store.Original) {
-	c := o.ApplyTo(n.saved)
-	if s.Check(c) != nil { // the ranges of the parameters have changed
-		c.Parameters = n.larger.Parameters
-	}
-	n.original, n.turns = c, wideTurns
-}
-
-func (n *neighborhood) turn(run int) turn { return n.turns[run%len(n.turns)] }
-
 // config returns a run. It depends on its number alone.
 func (n *neighborhood) config(run int) scenarios.Config {
 	v := newVariation(run, n.servers)
-	c := n.turn(run).vary(n, v)
+	c := n.turns[run%len(n.turns)](n, v)
 	if n.renamed {
 		c = v.sometimes(c, v.repicked)
 	}

@@ -3,16 +3,14 @@ package replayer
 import (
 	"cmp"
 	"context"
-	"fmt"
+	"reflect"
 	"regexp"
-	"strings"
 	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 )
@@ -23,34 +21,54 @@ type Options struct {
 	Record   bool           // a trace of the run that it returns
 	Exact    bool           // make only the run of the file
 	Ignore   *regexp.Regexp // known failures, for runs near the saved one
-	Profile  string         // the faults that the user asks for today, if not those of the Setup or of the file
 
-	Fix *store.Fix // what an earlier search has found, or nil: see [Replay.NewFix]
+	// These are of the search that the test makes today.
+	Parameters scenarios.Values
+	HasPlan    bool
+
+	// For, unless it is 0, is the real time for which the search near a saved failure goes on after its usual runs. From says
+	// with which of its runs it begins, so that each night can have others.
+	For  time.Duration
+	From uint64
 
 	Workers    int           // as in [executor.Executor]
 	StuckAfter time.Duration // likewise
 
-	Progress func(runs, most int) // if not nil, is called during the hunt
+	Progress func(runs int) // if not nil, is called during the search
 }
 
 func (o Options) executor() executor.Executor {
 	return executor.Executor{Scenario: o.Scenario, Workers: o.Workers, StuckAfter: o.StuckAfter}
 }
 
-// Renew is like [Exact]. But if the saved failure does not show, it translates old names and then hunts near
-// the saved run for the same violation: a shrunk run depends on exact times, which any change of the code can move.
+// Renew is like [Exact], for code and a Setup that may have changed. It makes only runs that today's Setup allows. If those of
+// the file hold, it searches near them, and returns the first run with any violation.
 func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error) {
-	if how.Fix != nil && how.Fix.Of != repro.Checksum() {
-		how.Fix = nil
-	}
 	r := savedRun{repro}
 	replay, err := Exact(ctx, repro, how.Scenario, how.Record)
-	var void string // see [Replay.Void]
+	var void string // why the run of the file says nothing about today's code
 	if err != nil {
 		r, replay, void, err = r.withinLimits(ctx, how, err)
 	}
-	if err != nil || how.Exact || r.Violation == nil || r.hasOnlyList() {
+	if err != nil || how.Exact || r.Violation == nil {
 		return replay, err
+	}
+
+	fitted, ruledOut := r.withinSetup(how, replay.Result)
+	if fitted != r {
+		allowed, err := Exact(ctx, fitted.Repro, how.Scenario, how.Record)
+		if err != nil {
+			return nil, err
+		}
+		switch {
+		case ruledOut != "":
+			void = cmp.Or(void, "today's Setup rules out its own run: "+ruledOut)
+		case replay.fails() && allowed.fails(): // the new parameters don't matter, so the report keeps the saved run
+			allowed = replay
+		case replay.fails():
+			void = cmp.Or(void, "its own run fails only with the Bound, Faults or Clients that the Setup had when it was saved")
+		}
+		r, replay = fitted, allowed
 	}
 
 	sound, changed := r.withoutZeros(ctx, how, replay)
@@ -71,7 +89,7 @@ func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error
 		return replay, nil
 	}
 
-	void = cmp.Or(void, sound.ruledOut(ctx, how, replay.Result))
+	void = cmp.Or(void, sound.exceedsMaxDelay(ctx, how, replay.Result))
 	replay, err = sound.renew(ctx, how, replay)
 	if err != nil {
 		return nil, err
@@ -80,38 +98,36 @@ func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error
 		replay.acquit()
 	}
 	replay.void = void
-	if replay.Renewal != "" && void != "" {
-		why, _, _ := strings.Cut(void, ". ") // without the advice, which is for a failure that has not come back
-		replay.Caveat = "The saved run itself is " + why + "."
-	}
 	return replay, nil
 }
 
-// renew looks for the failure of a saved run whose replay has held.
+// renew looks for a failure near a saved run whose replay has held.
 func (r savedRun) renew(ctx context.Context, how Options, replay *Replay) (*Replay, error) {
-	translated, changed := r.Translate(replay.Result.UnusedOverrides())
-	if changed {
-		again, err := Exact(ctx, translated, how.Scenario, how.Record)
+	translated, _ := r.Translate(replay.Result.UnusedOverrides())
+	numberings := savedRun{translated}.renumberings(replay.Result.World)
+	today := numberings[0]
+	if !reflect.DeepEqual(today.Config(), r.Config()) || !reflect.DeepEqual(today.Listed, r.Listed) {
+		again, err := Exact(ctx, today.Repro, how.Scenario, how.Record)
 		if err != nil {
 			return nil, err
 		}
-		if again.SameViolation {
-			again.Renewal = "old names of its points and choices were translated"
+		if again.fails() {
+			again.Renewal = "it fails with today's names and numbers of its nodes, points and choices"
 		}
-		if replay = again; !replay.held() {
+		replay = again
+		if !replay.held() {
 			return replay, nil
 		}
 	}
-	s := savedRun{translated}.newSearch(how, replay)
-	if err := s.run(ctx); err != nil {
+
+	s := today.newSearch(how, replay)
+	if err := s.run(ctx, numberings); err != nil {
 		return nil, err
 	}
 	if s.found == nil {
-		replay.Nearby, replay.searched, replay.fix = s.runs, s.searched, s.fix
-		if replay.Stale && (s.fix != nil || s.coversFile()) {
+		replay.searched, replay.Nearby, replay.Outworn = s.searched, s.guesses+s.nearby, s.aboutSteps()
+		if replay.Stale && s.coversFile() {
 			replay.acquit()
-		} else if replay.Stale {
-			replay.Result.Reason += fmt.Sprintf("\n  None of %d runs near it has the violation.", s.runs)
 		}
 		return replay, nil
 	}
@@ -127,7 +143,7 @@ func (r savedRun) renew(ctx context.Context, how Options, replay *Replay) (*Repl
 		return r.compare(result), nil
 	}
 	replay = r.compare(result)
-	replay.Renewal, replay.Nearby = s.renewal, s.runs
+	replay.Renewal, replay.Nearby = s.renewal, s.guesses+s.nearby
 	return replay, nil
 }
 
@@ -154,14 +170,11 @@ func WithoutMistake(ctx context.Context, repro *store.Repro, how Options) (*Repl
 // held reports whether the run had no violation, whether or not that says something.
 func (r *Replay) held() bool { return r.Stale || r.Result.Verdict == checkers.Holds }
 
+func (r *Replay) fails() bool { return r.Result.Verdict == checkers.Violated }
+
 // acquit lets a stale run hold, since a search has tested what it has not.
 func (r *Replay) acquit() {
 	friend.Of(r.Result).SetUnknown(reason.Reason{}) // which clears the reason
 	r.Result.Verdict = checkers.Holds
-	r.Stale, r.partial = false, true
-}
-
-// recursIn reports whether a run near the saved one has its failure.
-func (r savedRun) recursIn(violations []checkers.Violation, ignore *regexp.Regexp) bool {
-	return r.matches(checkers.Violated, violations) && !judge.Known(ignore, violations)
+	r.Stale = false
 }

@@ -19,7 +19,6 @@ import (
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
-	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -45,12 +44,12 @@ type Replay struct {
 	// AboutList is a sentence without its period, if the list of steps of the file no longer runs as it was saved.
 	AboutList string
 
-	hashes   []sim.Hash // of the runs of the file
-	fix      *store.Fix // that has replaced the long search, or nil
+	// Outworn is a sentence without its period, if most steps of the file apply in no way to today's code.
+	Outworn string
+
 	searched searched
 	void     string         // why the saved run says nothing about the code, although it may fail; or ""
 	drewOwn  bool           // the code has drawn random numbers in the run of the plan
-	partial  bool           // some faults or choices of the file did not apply to its own run
 	oldDisk  []string       // see [savedRun.oldDiskStates]
 	foreign  *origin.Origin // see [savedRun.foreignOrigin]
 	unplaced bool           // see [savedRun.mayBeFromARM64]
@@ -136,7 +135,7 @@ func (r savedRun) compare(result *scenarios.Result) *Replay {
 		foreign = r.foreignOrigin(now, result.Hash == r.TraceHash)
 	}
 	return &Replay{
-		Result: result, hashes: []sim.Hash{result.Hash}, SameTrace: result.Hash == r.TraceHash,
+		Result: result, SameTrace: result.Hash == r.TraceHash,
 		SameViolation: r.matches(result.Verdict, result.Violations),
 		OtherVersions: now.Modules != "" && (now.Go != r.Versions.Go || now.Modules != r.Versions.Modules) ||
 			!now.SamePrograms(r.Versions),
@@ -244,56 +243,50 @@ func (r *Replay) Passes() bool { return r.Result.Verdict == checkers.Holds && !r
 
 // Fixed reports whether the replay passes, and that is due to the code: not to another platform, a new limit or a
 // flaw of the file.
-func (r *Replay) Fixed() bool { return r.Passes() && r.foreign == nil && r.void == "" }
+func (r *Replay) Fixed() bool { return r.Passes() && r.foreign == nil && !r.SaysLittle() }
 
-// Void reports whether the replay passes, and the saved run says nothing about today's code.
-func (r *Replay) Void() bool { return r.Passes() && r.void != "" }
+// SaysLittle reports whether the replay passes, although the file may no longer guard against its bug.
+func (r *Replay) SaysLittle() bool { return r.Passes() && (r.void != "" || r.Outworn != "") }
 
-// Conclusion says what is known about the saved failure if the replay has no violation. It begins with "fixed",
-// "probably fixed", "not reproduced", "ruled out", "not real" or "unknown".
+// Conclusion continues a sentence that begins with the name of the file, if the replay has no violation. It begins with
+// "passes" or "can no longer be run".
 func (r *Replay) Conclusion() string {
-	if r.fix != nil {
-		return r.earlierConclusion() + r.aboutList(". ")
-	}
 	if r.Result.Verdict == checkers.Unknown {
-		return r.ownConclusion() + r.aboutList("\n  ")
+		return "can no longer be run: " + r.Result.Reason + r.aboutOldDisk("\n  ")
 	}
-	return r.ownConclusion() + r.aboutList(". ")
-}
-
-// ownConclusion is the conclusion from the runs of this replay.
-func (r *Replay) ownConclusion() string {
-	if r.Result.Verdict == checkers.Unknown {
-		return "unknown: " + r.Result.Reason + r.aboutOldDisk("\n  ")
-	}
+	sentences := []string{"passes: " + r.searched.String()}
 	if r.void != "" {
-		return r.void + ". " + r.searched.String()
+		sentences = append(sentences, "But "+r.void)
 	}
-	text := "fixed: its faults occurred, and the run holds"
-	if len(r.Result.Plan) == 0 {
-		text = "fixed: it needed no faults, and the run holds"
+	if r.Outworn != "" {
+		sentences = append(sentences, r.Outworn)
 	}
-	if r.Result.Config.Steps != nil {
-		text = "fixed: its list of steps holds"
-	}
-	if r.partial {
-		text = "fixed: the run holds, though not all of its faults and choices apply now"
-	}
-	if !r.searched.convincing() {
-		text = "probably " + text
-	}
-	if r.foreign != nil {
-		text = r.foreign.Unconfirmed(origin.Platform())
-	}
-	text += ". " + r.searched.String()
-	if r.unplaced && r.foreign == nil {
-		text += ". " + origin.IfFromAMD64
+	switch {
+	case r.foreign != nil:
+		sentences = append(sentences, "Its failure is "+r.foreign.Unconfirmed(origin.Platform()))
+	case r.unplaced:
+		sentences = append(sentences, origin.IfFromAMD64)
 	}
 	if r.OtherVersions {
-		text += ". Its machines have other versions of Go or of modules than the file names, " +
-			"and may run in another order"
+		sentences = append(sentences, "Its machines have other versions of Go or of modules than the file names, "+
+			"and may run in another order")
 	}
-	return text + r.aboutOldDisk(". ")
+	return strings.Join(sentences, ". ") + r.aboutOldDisk(". ")
+}
+
+// String says which runs have no violation.
+func (s searched) String() string {
+	var others []string
+	if s.guesses > 0 {
+		others = append(others, prose.LargeCount(s.guesses, "other way")+" to take its steps")
+	}
+	if s.nearby > 0 {
+		others = append(others, prose.LargeCount(s.nearby, "run")+" near its faults")
+	}
+	if len(others) == 0 {
+		return "its run holds, and no other was tried"
+	}
+	return "its run holds, and there is no violation in " + strings.Join(others, " or in ")
 }
 
 // AboutFiles says which files of native programs differ from those of the saved run, or returns "".

@@ -15,14 +15,9 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// ruledOut returns the conclusion about a saved run that has held, if today's Setup does not allow it. Otherwise it
+// exceedsMaxDelay returns why a saved run that has held says nothing, if today's limit on delays is the reason. Otherwise it
 // returns "".
-func (r savedRun) ruledOut(ctx context.Context, how Options, held *scenarios.Result) string {
-	allowance := friend.Of(held).Allowance()
-	if err := allowance.CheckEffects(held.Plan); err != nil {
-		return "ruled out: " + err.Error()
-	}
-
+func (r savedRun) exceedsMaxDelay(ctx context.Context, how Options, held *scenarios.Result) string {
 	// The network cuts delays short without a word, so only a run without that limit shows whether it is the reason.
 	limit := friend.Of(held).Shape().MaxDelay
 	if limit == 0 {
@@ -39,7 +34,7 @@ func (r savedRun) ruledOut(ctx context.Context, how Options, held *scenarios.Res
 	if unlimited.Hash != r.TraceHash && !slices.ContainsFunc(r.Plan, delaysBeyond(limit)) {
 		return ""
 	}
-	return fmt.Sprintf("ruled out: the run still fails if messages may take longer than %v, which Setup.MaxDelay forbids", limit)
+	return fmt.Sprintf("its own run still fails if messages may take longer than %v, which Setup.MaxDelay forbids", limit)
 }
 
 // withinLimits replays a saved failure that the world has refused, without the faults that exceed today's limits. It returns
@@ -54,7 +49,7 @@ func (r savedRun) withinLimits(ctx context.Context, how Options, refusal error) 
 	if err != nil {
 		return r, nil, "", refusal
 	}
-	return savedRun{&limited}, replay, "ruled out: today's Setup does not allow its " + refusal.Error(), nil
+	return savedRun{&limited}, replay, "today's Setup rules out its own run: it does not allow its " + refusal.Error(), nil
 }
 
 // delaysBeyond returns a test for entries that no profile draws with a limit on delays.
@@ -76,9 +71,6 @@ func (r savedRun) caveat(ctx context.Context, how Options, replay *Replay) strin
 	failed := replay.Result
 	if failed.Verdict != checkers.Violated {
 		return ""
-	}
-	if err := friend.Of(failed).Allowance().CheckEffects(failed.Plan); err != nil {
-		return "Today's Setup rules this run out: " + err.Error() + ". If the system need not survive that, remove the file."
 	}
 	if isZero(r.Choices) && replay.drewOwn && r.Mistake == "" && r.mayRestOnZeros(ctx, how) {
 		return zerosCaveat

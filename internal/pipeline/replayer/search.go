@@ -1,17 +1,16 @@
 package replayer
 
 import (
-	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"math"
 	"slices"
+	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/feature"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
@@ -25,40 +24,88 @@ type search struct {
 	survey *survey
 	names  renamer
 
+	first int // the number of the run with which each part of the search begins
+
 	searched
-	fix     *store.Fix        // that has shortened it, or nil
-	found   *scenarios.Result // the run that has the failure, or nil
+	applied int    // the most steps of the list that a run has taken
+	held    int    // of the runs near the plan
+	gone    []name // of the plan, for which others were tried
+
+	found   *scenarios.Result // the run that fails, or nil
 	renewal string            // how it was found
+}
+
+// searched counts the runs of a search.
+type searched struct {
+	guesses int // of the list
+	nearby  int // the plan
 }
 
 func (r savedRun) newSearch(how Options, replay *Replay) *search {
 	s := &search{savedRun: r, how: how, replay: replay}
 	s.near = newNeighborhood(how.Scenario, r.Repro, replay.Result.Servers)
 	s.survey = newSurvey(how.executor(), namesIn(s.near.saved))
-	s.measured = r.Search
 	return s
 }
 
-func (s *search) run(ctx context.Context) error {
-	b, trusted := s.budgetAfterFix()
-	if trusted {
-		s.fix = s.how.Fix
-		return s.hunt(ctx, b)
+// run searches until a run fails. Numberings has the file with each likely numbering of its nodes.
+func (s *search) run(ctx context.Context, numberings []savedRun) error {
+	var parts []func(context.Context, budget) error
+	guess := func(ctx context.Context, b budget) error { return s.playGuesses(ctx, numberings, b) }
+	if s.Listed != nil {
+		parts = append(parts, guess)
+		if err := guess(ctx, budget{guessRuns, guessEvents}); err != nil || s.found != nil {
+			return err
+		}
 	}
-	if s.replay.Stale {
+	if !s.hasOnlyList() {
+		parts = append(parts, s.varyPlan)
+		if err := s.searchNearPlan(ctx); err != nil || s.found != nil {
+			return err
+		}
+	}
+	if s.how.For == 0 {
+		return nil
+	}
+
+	s.first = int(s.how.From%math.MaxInt16)*guessRuns + guessRuns
+	for _, part := range parts {
+		limited, stop := context.WithTimeout(ctx, s.how.For/time.Duration(len(parts)))
+		err := part(limited, budget{math.MaxInt32 - s.first, math.MaxUint64})
+		stop()
+		timeIsUp := errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil
+		if err != nil && !timeIsUp {
+			return err
+		}
+		if s.found != nil {
+			break
+		}
+	}
+	return nil
+}
+
+func (s *search) searchNearPlan(ctx context.Context) error {
+	// A list follows the names of messages by itself.
+	followsNames := s.Listed == nil || s.Mistake != "" || len(namesIn(scenarios.Config{Plan: s.Listed.Plan})) > 0
+	if s.replay.Stale && followsNames {
 		err := s.followRenames(ctx)
 		if err != nil || s.found != nil {
 			return err
 		}
 	}
 	s.near.renamed = len(s.gone) > 0
-	b = s.budget(isCostly(s.replay.Result), s.near.renamed)
-	if b.wide {
+	if s.Mistake != "" {
 		if err := s.widen(ctx); err != nil {
 			return err
 		}
 	}
-	return s.hunt(ctx, b)
+	return s.varyPlan(ctx, s.nearbyBudget())
+}
+
+func (s *search) showProgress() {
+	if s.how.Progress != nil {
+		s.how.Progress(s.guesses + s.nearby)
+	}
 }
 
 // followRenames finds the names of the file that are gone, and makes its run with others.
@@ -74,10 +121,10 @@ func (s *search) followRenames(ctx context.Context) error {
 		}
 	}
 	s.names = renamer{survey: s.survey, saved: s.near.saved, left: guesses}
-	s.names.recurs = func(r *scenarios.Result) bool { return s.recursIn(r.Violations, s.how.Ignore) }
+	s.names.recurs = func(r *scenarios.Result) bool { return s.fails(r.Violations) }
 	s.names.fit(ctx)
 	s.gone = s.survey.gone(s.near.saved)
-	s.found, s.renewal = s.names.found, "it has the same violation with "+s.names.describe()
+	s.found, s.renewal = s.names.found, "it fails with "+s.names.describe()
 	return s.names.err
 }
 
@@ -97,51 +144,34 @@ func (s *search) surveyRuns(seeds int) []scenarios.Config {
 	return configs
 }
 
-// widen adds the original run to the neighborhood, as far as today's Setup allows its faults.
+// widen adds the run from which the failure of an injected bug was shrunk to the neighborhood.
 func (s *search) widen(ctx context.Context) error {
-	// A file without a measurement is most likely from an old release, and its seed still gives the original run there.
+	// A file that needs this is most likely from an old release, and its seed still gives the original run there.
 	config := s.near.larger
 	config.Plan, config.SearchVersion = nil, feature.FirstSearch
 	drawn, err := s.survey.run(ctx, config)
 	if err != nil {
 		return fatal(ctx, err)
 	}
-	original := store.OriginalOf(drawn)
-	if s.Search != nil && s.Search.Original != nil {
-		original = s.Search.Original
-	}
-	s.near.widen(s.how.Scenario, original)
-
-	// The user may have ruled out faults since then that the system does not promise to survive.
-	config = s.near.original
-	id := cmp.Or(s.how.Profile, s.survey.profile, config.Parameters["faults"], "mix")
-	if config.Parameters["faults"] != "" {
-		config = runspec.WithParameter(config, "faults", id)
-	}
-	profile, _ := faults.FindProfile(id)
-	allowed := profile.Allowance(friend.Of(drawn).Shape())
-	config = s.names.best.apply(config)
-	config.Plan = slices.DeleteFunc(slices.Clone(config.Plan), func(e faults.Entry) bool {
-		return !allowed.Allows(e.Fault)
-	})
-	s.near.original = config
+	original := s.near.saved
+	original.Parameters, original.Choices, original.Overrides = drawn.Values, drawn.Config.Choices, nil
+	original.Plan = append(faults.Plan{}, drawn.Plan...) // a nil plan would be drawn
+	s.near.original, s.near.turns = original, wideTurns
 	return nil
 }
 
-// hunt makes runs of the neighborhood until one has the failure.
-func (s *search) hunt(ctx context.Context, b budget) error {
-	if b.runs == 0 {
-		return nil
-	}
+// varyPlan makes runs of the neighborhood until one fails.
+func (s *search) varyPlan(ctx context.Context, b budget) error {
 	configs := func(yield func(scenarios.Config) bool) {
-		for run := range b.runs {
+		for i := range b.runs {
+			run := s.first + i
 			config := s.names.guess(run).apply(s.near.config(run))
 			if !yield(config) {
 				return
 			}
 		}
 	}
-	recurs := func(o *executor.Outcome) bool { return s.recursIn(o.Violations, s.how.Ignore) }
+	recurs := func(o *executor.Outcome) bool { return s.fails(o.Violations) && !o.Unfair }
 	runs := s.how.executor()
 	runs.Scenario = afterBuild(runs.Scenario, attachWorld)
 	pool := runs.StartTrials(ctx, s.replay.Result)
@@ -154,11 +184,11 @@ func (s *search) hunt(ctx context.Context, b budget) error {
 		if o.Err != nil {
 			continue
 		}
-		s.runs++
+		s.nearby++
 		if recurs(o) && !restsOnZeros(pool, o.Config, o.Violations[0]) {
-			s.found, s.renewal = o.Result(), fmt.Sprintf("run %d of a hunt near its plan has the same violation", s.runs)
+			s.found, s.renewal = o.Result(), fmt.Sprintf("run %d of a search near its faults fails", s.nearby)
 			if o.Config.Plan == nil {
-				s.renewal = fmt.Sprintf("run %d of a hunt, with other faults, has the same violation", s.runs)
+				s.renewal = fmt.Sprintf("run %d of a search with other faults fails", s.nearby)
 			}
 			return nil
 		}
@@ -169,9 +199,7 @@ func (s *search) hunt(ctx context.Context, b budget) error {
 		if events >= b.events {
 			break
 		}
-		if s.how.Progress != nil {
-			s.how.Progress(s.runs, b.runs)
-		}
+		s.showProgress()
 	}
 	return ctx.Err()
 }
@@ -179,7 +207,13 @@ func (s *search) hunt(ctx context.Context, b budget) error {
 // coversFile reports whether the search has tested what the saved run itself no longer does. Each name must occur today,
 // or others have been tried in its place, and each fault without a name must have had an effect.
 func (s *search) coversFile() bool {
-	if s.Mistake != "" || s.lacksCgo() || s.needsItsPlatform(s.replay) || s.held <= s.runs/2 {
+	if s.Mistake != "" || s.lacksCgo() || s.needsItsPlatform(s.replay) {
+		return false
+	}
+	if s.guesses > 0 { // the list is the test, and says by itself if its steps no longer apply
+		return true
+	}
+	if s.held <= s.nearby/2 {
 		return false
 	}
 	for _, old := range s.gone {

@@ -30,11 +30,6 @@ func failing(t *testing.T, s *scenarios.Scenario, plan ...faults.Entry) *scenari
 	return nil
 }
 
-func measured(t *testing.T, s *scenarios.Scenario, r *scenarios.Result) *store.Repro {
-	m := replayer.Measurement{Options: replayer.Options{Scenario: s}, Smallest: r, Found: r.Config}
-	return store.NewRepro(r).WithSearch(m.Run(t.Context()))
-}
-
 func renew(t *testing.T, r *store.Repro, s *scenarios.Scenario) *replayer.Replay {
 	t.Helper()
 	replay, err := replayer.Renew(t.Context(), r, replayer.Options{Scenario: s})
@@ -52,44 +47,24 @@ func lottery(tickets, bad uint64) *scenarios.Scenario {
 	})
 }
 
-func TestSearchIsAsLongAsTheFailureIsRare(t *testing.T) {
-	for _, c := range []struct {
-		tickets     uint64
-		least, most int
-	}{{4, 200, 400}, {300, 1500, 20_000}} {
-		s := lottery(c.tickets, 0)
-		repro := measured(t, s, failing(t, s))
-		for moved := range uint64(3) {
-			if replay := renew(t, repro, lottery(c.tickets, 1+moved)); !replay.SameViolation {
-				t.Errorf("%d tickets: a bug that has moved is %s", c.tickets, replay.Conclusion())
-			}
-		}
-		replay := renew(t, repro, lottery(c.tickets, c.tickets))
-		if !strings.HasPrefix(replay.Conclusion(), "fixed") || replay.Nearby < c.least || replay.Nearby > c.most {
-			t.Errorf("%d tickets: want %d to %d runs: %s", c.tickets, c.least, c.most, replay.Conclusion())
+func TestSearchIsShortUnlessItGetsTime(t *testing.T) {
+	repro := store.NewRepro(failing(t, lottery(4, 0)))
+	for moved := range uint64(3) {
+		if replay := renew(t, repro, lottery(4, 1+moved)); !replay.SameViolation {
+			t.Errorf("a bug that has moved: the file %s", replay.Conclusion())
 		}
 	}
-}
-
-func TestFailureThatIsTooRareIsOnlyProbablyFixed(t *testing.T) {
-	repro := store.NewRepro(failing(t, lottery(2, 0))).WithSearch(&store.Search{Runs: 2000})
-	got := renew(t, repro, lottery(2, 2)).Conclusion()
-	if !strings.HasPrefix(got, "probably fixed") || !strings.Contains(got, "0 of 2,000 such runs") {
-		t.Error(got)
+	if replay := renew(t, repro, lottery(4, 4)); !replay.Fixed() || replay.Nearby != 200 {
+		t.Errorf("without the bug: the file %s", replay.Conclusion())
 	}
-}
 
-func TestMeasurementDoesNotRelyOnExactTimers(t *testing.T) {
-	s := scenarios.New("punctual", func(w *sim.World) scenarios.Setup {
-		w.Serve("server", func(p *sim.Process) {
-			p.Sleep(100 * time.Millisecond)
-			p.Always("it is early", w.Now() < 95*time.Millisecond)
-			p.Sleep(sim.MaxTime)
-		})
-		return scenarios.Setup{Faults: "calm"}
-	})
-	if search := measured(t, s, failing(t, s)).Search; search.Failures > 0 {
-		t.Errorf("no run fails with a shorter timer, but got %+v", search)
+	rare := lottery(3000, 1)
+	if replay := renew(t, repro, rare); !replay.Passes() {
+		t.Fatalf("the usual search finds the rare failure: %s", replay.Renewal)
+	}
+	replay, err := replayer.Renew(t.Context(), repro, replayer.Options{Scenario: rare, For: time.Hour})
+	if err != nil || !replay.SameViolation || replay.Nearby <= 200 {
+		t.Errorf("with time: %+v, %v", replay, err)
 	}
 }
 
@@ -147,16 +122,15 @@ func TestSearchLeavesOutFaultsThatTheSetupHasRuledOut(t *testing.T) {
 				p.Always("it starts once", starts == 1)
 				p.Sleep(sim.MaxTime)
 			})
-			return scenarios.Setup{Faults: "crash", Without: without}
+			return scenarios.Setup{Faults: "mix", Without: without}
 		})
 	}
-	found := failing(t, fragile(), faults.Entry{At: time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}})
-	repro := store.NewRepro(found).WithSearch(&store.Search{Runs: 10, Failures: 5, Original: store.OriginalOf(found)})
-	repro.Plan = nil
+	crash := faults.Entry{At: time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
+	repro := store.NewRepro(failing(t, fragile(), crash))
 	if replay := renew(t, repro, fragile()); !replay.SameViolation {
 		t.Errorf("with crashes: %s", replay.Conclusion())
 	}
-	if replay := renew(t, repro, fragile("crash", "crashloop", "kill", "point")); !replay.Fixed() {
+	if replay := renew(t, repro, fragile("crash", "crashloop", "kill", "point")); !replay.SaysLittle() {
 		t.Errorf("without crashes, it has failed with %v", replay.Result.Plan)
 	}
 }

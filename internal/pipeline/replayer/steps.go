@@ -44,7 +44,6 @@ func (r savedRun) replayBoth(ctx context.Context, s *scenarios.Scenario, record 
 	replay := r.compareList(listed)
 	replay.drewOwn = planned.drewOwn
 	planned.SameTrace = planned.SameTrace && replay.SameTrace
-	planned.hashes = append(planned.hashes, listed.Hash)
 	switch {
 	case listed.Verdict != checkers.Violated:
 		planned.AboutList = replay.AboutList
@@ -75,12 +74,8 @@ func Skipped(r *scenarios.Result) string {
 	if r.Config.Steps == nil {
 		return ""
 	}
-	taken := make(map[int]bool)
-	for _, t := range friend.Of(r.World).Taken() {
-		taken[t.ID] = true
-	}
 	all := r.Config.Steps.Steps
-	skipped := slices.DeleteFunc(slices.Clone(all), func(s steplist.Step) bool { return taken[s.ID] })
+	skipped := skippedOf(all, r)
 	if len(skipped) == 0 {
 		return ""
 	}
@@ -94,12 +89,13 @@ func Skipped(r *scenarios.Result) string {
 		len(skipped), len(all), what, node)
 }
 
-// aboutList returns a separator and [Replay.AboutList], or "".
-func (r *Replay) aboutList(separator string) string {
-	if r.AboutList == "" {
-		return ""
+// skippedOf returns the steps of a list that a run has not taken.
+func skippedOf(list []steplist.Step, r *scenarios.Result) []steplist.Step {
+	taken := make(map[int]bool)
+	for _, t := range friend.Of(r.World).Taken() {
+		taken[t.ID] = true
 	}
-	return separator + r.AboutList
+	return slices.DeleteFunc(slices.Clone(list), func(s steplist.Step) bool { return taken[s.ID] })
 }
 
 // withoutMistake makes a run again without its planted mistake, and also its list of steps. If only that fails, it is

@@ -22,13 +22,11 @@ type survey struct {
 	names    []name // in the order in which they were seen
 	seen     map[name]bool
 	injected map[string]bool // the kinds of fault that have had an effect
-	profile  string          // that the Setup names, if it does
 }
 
 func newSurvey(e executor.Executor, wanted []name) *survey {
 	s := &survey{executor: e, wanted: wanted, seen: make(map[name]bool), injected: make(map[string]bool)}
-	s.executor.Scenario = afterBuild(e.Scenario, func(w *sim.World, setup *scenarios.Setup) {
-		s.profile = setup.Faults
+	s.executor.Scenario = afterBuild(e.Scenario, func(w *sim.World, _ *scenarios.Setup) {
 		friend.Of(w).AtPasses(s.notePass)
 	})
 	return s

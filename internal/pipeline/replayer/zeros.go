@@ -18,7 +18,7 @@ import (
 // only because its IDs or its timeouts are equal. This file tells those runs from real failures.
 
 // notReal is the conclusion about a file whose own violation rests on its zeros. The bug that was found may still be there.
-const notReal = "not real: the saved run fails only because all its random numbers are 0, and holds with others. " +
+const notReal = "its own run fails only because all its random numbers are 0, and holds with others. " +
 	"Earlier releases shrank failures so, and may have lost a real bug in this way: remove the file, and run its seed again"
 
 // zerosCaveat goes with a failure that the controls could not refute, and that random numbers do not have.

@@ -50,7 +50,7 @@ func TestFailureThatNeedsEqualIDsIsNeitherReproducedNorFixed(t *testing.T) {
 	for digits, values := range map[int]uint64{1: 1 << 62, 2: 1_000_000_000, 6: 256, 12: 16} {
 		correct := issuing(digits, values, never)
 		replay := renew(t, withZeros(t, correct), correct)
-		if !replay.Void() || replay.Fixed() || !strings.HasPrefix(replay.Conclusion(), "not real: ") {
+		if !replay.SaysLittle() || !strings.Contains(replay.Conclusion(), "random numbers") {
 			t.Errorf("%d digits of %d values: got %s: %s", digits, values, replay.Result.Verdict, replay.Conclusion())
 		}
 	}
@@ -85,7 +85,7 @@ func TestOldListThatRepeatsAnIDDoesNotFailCorrectCode(t *testing.T) {
 		{ID: 2, Do: steplist.Timer, Node: 1, Draws: draws},
 	}}
 	replay := renew(t, repro, correct)
-	if !replay.Void() {
+	if !replay.SaysLittle() {
 		t.Errorf("got %s: %s", replay.Result.Verdict, replay.Conclusion())
 	}
 }

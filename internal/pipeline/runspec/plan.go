@@ -43,7 +43,7 @@ func Aimed(plan faults.Plan) (last faults.Place) {
 
 // SwapNodes returns the fault with nodes a and b exchanged.
 func SwapNodes(f faults.Fault, a, b sim.NodeID) faults.Fault {
-	return mapNodes(reflect.ValueOf(f), func(node sim.NodeID) sim.NodeID {
+	return MapNodes(f, func(node sim.NodeID) sim.NodeID {
 		switch node {
 		case a:
 			return b
@@ -52,7 +52,21 @@ func SwapNodes(f faults.Fault, a, b sim.NodeID) faults.Fault {
 		default:
 			return node
 		}
-	}).Interface().(faults.Fault)
+	})
+}
+
+// MapNodes returns the fault with other nodes.
+func MapNodes(f faults.Fault, to func(sim.NodeID) sim.NodeID) faults.Fault {
+	return mapNodes(reflect.ValueOf(f), to).Interface().(faults.Fault)
+}
+
+// NodeNames returns the names of the servers and clients of a world, in the order of their numbers.
+func NodeNames(w *sim.World) []string {
+	names := make([]string, len(w.Servers())+len(w.Clients()))
+	for i := range names {
+		names[i] = w.Name(sim.NodeID(i + 1))
+	}
+	return names
 }
 
 // mapNodes returns a deep copy of v with every node ID replaced by to(ID).

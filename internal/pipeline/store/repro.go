@@ -25,7 +25,9 @@ type Repro struct {
 	Violation       *checkers.Violation `json:"violation"` // nil for a run without violation
 	TraceHash       sim.Hash            `json:"traceHash"`
 	Versions        Versions            `json:"versions"`
-	Search          *Search             `json:"search,omitempty"` // nil if it was not measured
+	Stated          scenarios.Values    `json:"setup,omitempty"`  // the parameters that the Setup has stated by itself
+	Nodes           []string            `json:"nodes,omitempty"`  // their names, from node 1 on; nil for a bundled scenario, and before version 6
+	Search          *Search             `json:"search,omitempty"` // of an earlier release, or nil
 	Listed          *ListedRun          `json:"steps,omitempty"`  // nil if it has none; it hides the field of RunSpec, which is nil
 }
 
@@ -46,8 +48,9 @@ type Versions struct {
 
 // NewRepro returns the repro of a run, and of its partner if it has one.
 func NewRepro(r *scenarios.Result) *Repro {
-	listed := listedRunOf(friend.Of(r).Listed())
-	r = friend.Of(r).Planned()
+	pair := friend.Of(r)
+	listed := listedRunOf(pair.Listed())
+	r = pair.Planned()
 	repro := &Repro{Version: listedVersion, RunSpec: runspec.Of(r.Scenario, r.Config), TraceHash: r.Hash,
 		Versions: VersionsOf(r)}
 	repro.Parameters, repro.Plan, repro.LimitPlan = r.Values, r.Plan, false
@@ -62,8 +65,14 @@ func NewRepro(r *scenarios.Result) *Repro {
 	if repro.Mistake == "" || r.World.HasMachines() || len(repro.Versions.Programs) > 0 { // no change of the code fixes an injected bug of nodes
 		repro.Versions.Sources = origin.OwnSources()
 	}
-	if repro.Choices.IsCalm || listed != nil && !listed.DrawsByIndex || looksIntoEnvelopes(r) || friend.Of(r).SkipsTime() {
+	if repro.Choices.IsCalm || listed != nil && !listed.DrawsByIndex || looksIntoEnvelopes(r) || pair.SkipsTime() {
 		repro.Version = calmVersion
+	}
+	// The code of a bundled scenario is not the user's to change. A list of version 4 has draws that no later one can have.
+	if !pair.General() && (listed == nil || !listed.DrawsByIndex) {
+		repro.Version, repro.Nodes, repro.Stated = namedVersion, runspec.NodeNames(r.World), pair.OwnValues()
+		repro.SearchVersion = r.Config.SearchVersion // the version of the file no longer implies it
+		listed.addKinds(pair.Listed())
 	}
 	if len(r.Violations) > 0 {
 		repro.Violation = redacted(&r.Violations[0])

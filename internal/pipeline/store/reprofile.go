@@ -22,7 +22,7 @@ import (
 )
 
 // ReproVersion is the latest version of the repro format. [ReadRepro] reads this and all earlier versions.
-const ReproVersion = calmVersion
+const ReproVersion = namedVersion
 
 // A new file has the lowest version that has all its fields, so that earlier releases can read it. Version 3 has added
 // "search".
@@ -30,6 +30,8 @@ const (
 	listedVersion = 4 // adds "steps", and "platform" and "sources" in "versions"
 	calmVersion   = 5 // adds the value "calm SEED" of "choices", and gives "steps" other numbers for the draws that they lack;
 	// its faults know the kinds inside envelopes
+
+	namedVersion = 6 // adds "setup" and "nodes", and "kind" in a step
 )
 
 // ReproSuffix is the end of the name of every repro file.
@@ -130,6 +132,7 @@ func checkVersion(data []byte) error {
 func (r *Repro) WriteJSON(out io.Writer) error {
 	short := *r
 	short.Plan, short.Overrides, short.Search, short.Listed = nil, nil, nil, nil
+	short.Nodes = nil
 	short.Violation = redacted(r.Violation) // it may have been read from an older file
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
@@ -148,6 +151,13 @@ func (r *Repro) WriteJSON(out io.Writer) error {
 			return err
 		}
 		fields = overrides + ",\n  " + fields
+	}
+	if len(r.Nodes) > 0 {
+		names, err := json.Marshal(r.Nodes)
+		if err != nil {
+			return err
+		}
+		fields = fmt.Sprintf("\"nodes\": %s,\n  %s", names, fields)
 	}
 	// JavaScript rounds such a seed. Other files lack the field, since earlier releases refuse what they don't know.
 	if r.Seed >= 1<<53 {

@@ -9,7 +9,8 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// A Search says how hard a failure was to find again when it was saved: so many runs near it had so many such failures.
+// A Search says how hard a failure was to find again when it was saved: so many runs near it had so many such failures. The
+// releases up to bc56e20e wrote it. It is only read and written back.
 type Search struct {
 	Runs     int `json:"runs"`
 	Failures int `json:"failures"`
@@ -24,36 +25,6 @@ type Original struct {
 	Seed       uint64           `json:"seed,string"` // JavaScript would round a number
 	Choices    choice.Mode      `json:"choices,omitzero"`
 	Plan       faults.Plan      `json:"plan"`
-}
-
-// OriginalOf describes a run that has not been shrunk.
-func OriginalOf(r *scenarios.Result) *Original {
-	plan := append(faults.Plan{}, r.Plan...) // a nil plan would be drawn
-	return &Original{Parameters: r.Values, Seed: r.Config.Seed, Choices: r.Config.Choices, Plan: plan}
-}
-
-// WithSearch returns the repro with a measurement, which may be nil.
-func (r Repro) WithSearch(s *Search) *Repro {
-	r.Search = s
-	if s != nil && s.Original != nil && s.Original.Choices.IsCalm {
-		r.Version = calmVersion
-	}
-	return &r
-}
-
-// Found returns the run from which the repro was shrunk, or nil if the file does not have it.
-func (r *Repro) Found() *scenarios.Config {
-	if r.Search == nil || r.Search.Original == nil {
-		return nil
-	}
-	return new(r.Search.Original.ApplyTo(r.Config()))
-}
-
-// ApplyTo returns the original run, given the configuration of the shrunk one.
-func (o *Original) ApplyTo(c scenarios.Config) scenarios.Config {
-	c.Parameters, c.Seed, c.Choices, c.Plan = o.Parameters, o.Seed, o.Choices, o.Plan
-	c.Overrides, c.LimitPlan = nil, true
-	return c
 }
 
 func (s *Search) check() error {

@@ -10,7 +10,7 @@ import (
 
 func TestSearchIsReadAsItWasWritten(t *testing.T) {
 	original := &Original{Seed: 1<<63 + 1, Plan: faults.Plan{{Fault: faults.Pause{Node: 2}}}}
-	want := Repro{Version: listedVersion}.WithSearch(&Search{Runs: 900, Failures: 5, Original: original})
+	want := &Repro{Version: listedVersion, Search: &Search{Runs: 900, Failures: 5, Original: original}}
 	want.Scenario = "any"
 	var file strings.Builder
 	if err := want.WriteJSON(&file); err != nil {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -34,6 +35,21 @@ func listedRunOf(r *scenarios.Result) *ListedRun {
 	}
 	list := r.Config.Steps
 	return &ListedRun{Plan: r.Plan, Without: list.Without, List: list.Steps, TraceHash: r.Hash, DrawsByIndex: list.DrawsByIndex}
+}
+
+// addKinds gives the steps the kinds that their envelopes have had in the run of the list. L may be nil.
+func (l *ListedRun) addKinds(r *scenarios.Result) {
+	if l == nil {
+		return
+	}
+	kinds := make(map[int]string)
+	for _, taken := range friend.Of(r.World).Taken() {
+		kinds[taken.ID] = taken.Inner
+	}
+	l.List = slices.Clone(l.List)
+	for i := range l.List {
+		l.List[i].Kind = kinds[l.List[i].ID]
+	}
 }
 
 // ApplyTo returns the run, given the configuration of the first.

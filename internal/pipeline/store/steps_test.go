@@ -15,7 +15,7 @@ func TestStepsAreReadAsTheyWereWritten(t *testing.T) {
 		{ID: 5, Do: steplist.Deliver, Node: 2, From: 1, Name: "Vote", By: 3, N: 1, Again: true, At: 1_000_000_001},
 		{ID: 6, Do: steplist.Crash, Node: 2, N: 2, Within: steplist.During},
 	}}
-	want := Repro{Version: calmVersion, Listed: listed}.WithSearch(&Search{Runs: 9})
+	want := &Repro{Version: calmVersion, Listed: listed, Search: &Search{Runs: 9}}
 	want.Scenario = "any"
 	var file strings.Builder
 	if err := want.WriteJSON(&file); err != nil {

@@ -11,9 +11,9 @@ import (
 )
 
 // Save writes the repro file of a run, and returns its path. If it can't, the error has the content of the file, so that
-// the failure is not lost. Search may be nil.
-func Save(r *scenarios.Result, search *store.Search, pathOf func(*store.Repro) string) (string, error) {
-	repro := store.NewRepro(r).WithSearch(search)
+// the failure is not lost.
+func Save(r *scenarios.Result, pathOf func(*store.Repro) string) (string, error) {
+	repro := store.NewRepro(r)
 	path := pathOf(repro)
 	saveErr := repro.SaveAs(path)
 	if saveErr == nil {

@@ -3,7 +3,6 @@
 package triage
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -12,7 +11,6 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
@@ -20,9 +18,8 @@ import (
 
 // A Triage says what is done with a failure.
 type Triage struct {
-	Shrink     shrinker.Shrink
-	Unshrunk   bool // keep the run as it was found
-	Unmeasured bool // leave out [Triage.Measure], which may take dozens of runs
+	Shrink   shrinker.Shrink
+	Unshrunk bool // keep the run as it was found
 
 	// Deadline, unless it is zero, is when this process will be killed. The shrink ends early enough for a report.
 	Deadline time.Time
@@ -44,9 +41,6 @@ type Failure struct {
 
 	// AfterRuns is how many runs a hunt has needed to find it, or 0.
 	AfterRuns uint64
-
-	// Found is the run that a hunt has found, if that is known and is not Config.
-	Found *scenarios.Config
 }
 
 // A Case is a failure that is ready to be reported.
@@ -54,7 +48,6 @@ type Case struct {
 	Seed    uint64            // with which it was found
 	Result  *scenarios.Result // the smallest run that has it
 	Shrunk  *shrinker.Shrunk  // nil with [Triage.Unshrunk]
-	Search  *store.Search     // how hard it is to find again; nil if that was not measured
 	Path    string            // of its repro file; "" if there is none
 	SaveErr error             // why that could not be written, with the text that it would have had
 }
@@ -88,10 +81,9 @@ func (t Triage) Run(ctx context.Context, f Failure) (*Case, error) {
 			c.Shrunk.Before = f.Began.Before
 			c.Shrunk.Runs += f.Began.Runs
 		}
-		c.Search = t.Measure(ctx, c.Shrunk, *cmp.Or(f.Found, &f.Config))
 	}
 	if t.Path != nil {
-		c.Path, c.SaveErr = Save(c.Result, c.Search, t.Path)
+		c.Path, c.SaveErr = Save(c.Result, t.Path)
 	}
 	if c.Path != "" {
 		interim.discardFor(c.Path)
@@ -126,20 +118,6 @@ func (t Triage) beforeDeadline(ctx context.Context, took time.Duration) (context
 	return context.WithDeadline(ctx, t.Deadline.Add(-reserve))
 }
 
-// Measure returns how hard a failure is to find again, or nil. Found is the run from which it was shrunk.
-func (t Triage) Measure(ctx context.Context, shrunk *shrinker.Shrunk, found scenarios.Config) *store.Search {
-	// An injected bug is never called fixed, so its measurement would have no use.
-	if found.Mistake != "" || t.Unmeasured || shrunk.Abandoned != nil || ctx.Err() != nil {
-		return nil
-	}
-	if shrunk.Result.Config.Steps != nil { // the search is near a plan that fails
-		return nil
-	}
-	s := t.Shrink
-	how := replayer.Options{Scenario: s.Scenario, Ignore: s.Ignore, Workers: s.Workers, StuckAfter: s.StuckAfter}
-	return replayer.Measurement{Options: how, Smallest: shrunk.Result, Found: found, ShrinkRuns: shrunk.Runs}.Run(ctx)
-}
-
 // Record returns the run that the report of a failure tells, with its trace: that of its list of steps, if it has one.
 // The run is made again unless it has a trace. If the code is not deterministic, that is another run.
 func Record(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) (*scenarios.Result, error) {
@@ -167,7 +145,7 @@ func RecordWith(ctx context.Context, runs executor.Executor, r *scenarios.Result
 
 // Finding returns a case that was shrunk as the finding of a fleet.
 func (c *Case) Finding(at store.Sighting) (store.Finding, error) {
-	r, saved := c.Result, store.NewRepro(c.Result).WithSearch(c.Search)
+	r, saved := c.Result, store.NewRepro(c.Result)
 	v := saved.Violation
 	var repro strings.Builder
 	err := saved.WriteJSON(&repro)

@@ -47,7 +47,7 @@ func TestCorpusReportsWhichReprosStillFail(t *testing.T) {
 	bad := failingSeeds(t, 3)
 	good := bad[0] + 1
 	saveRepro(t, dir, "a-fails.repro.json", bad[0], nil)
-	saveRepro(t, dir, "b-fixed.repro.json", good,
+	saveRepro(t, dir, "b-other-violation.repro.json", good,
 		func(r *store.Repro) { r.Violation = &checkers.Violation{Checker: "gone"} })
 	saveRepro(t, dir, "c-other-trace.repro.json", bad[1], func(r *store.Repro) { r.TraceHash++ })
 	saveRepro(t, dir, "d-holds.repro.json", good, nil)
@@ -74,7 +74,7 @@ func TestCorpusReportsWhichReprosStillFail(t *testing.T) {
 	}
 	want := []string{
 		"a-fails.repro.json violated",
-		"b-fixed.repro.json holds, not same violation",
+		"b-other-violation.repro.json violated, not same violation, not same trace",
 		"c-other-trace.repro.json violated, not same trace",
 		"d-holds.repro.json holds",
 		"e-held-before.repro.json violated, not same violation",
@@ -82,7 +82,7 @@ func TestCorpusReportsWhichReprosStillFail(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	if corpus.OtherScenarios != 1 || corpus.StillFailing() != 2 || report.Runs != 5 || len(report.Failures) != 3 {
+	if corpus.OtherScenarios != 1 || corpus.StillFailing() != 2 || report.Runs != 5 || len(report.Failures) != 4 {
 		t.Errorf("%d of other scenarios, %d still failing; %d runs, %d failures", corpus.OtherScenarios, corpus.StillFailing(), report.Runs, len(report.Failures))
 	}
 }

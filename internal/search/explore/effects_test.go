@@ -185,7 +185,7 @@ func TestNoTraceHasAnEffectThatItsSetupExcludes(t *testing.T) {
 			shrink := h.Shrink()
 			shrink.Runs, shrink.Haste = 200, 10
 			shrink.Smaller = func(r *scenarios.Result) { record("shrinker", r.Config) }
-			c, err := triage.Triage{Shrink: shrink, Unmeasured: true}.Run(t.Context(), report.FirstFailure())
+			c, err := triage.Triage{Shrink: shrink}.Run(t.Context(), report.FirstFailure())
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -119,14 +119,14 @@ func TestSavedFailureIsReproducedRenewedOrFixed(t *testing.T) {
 		want string
 	}{
 		"unchanged":                {ledger{"half", "move", false, false}, "violated"},
-		"point renamed":            {ledger{"middle", "move", false, false}, `violation with "middle" for "half"`},
-		"declared point renamed":   {ledger{"middle", "move", true, false}, `violation with "middle" for "half"`},
+		"point renamed":            {ledger{"middle", "move", false, false}, `it fails with "middle" for "half"`},
+		"declared point renamed":   {ledger{"middle", "move", true, false}, `it fails with "middle" for "half"`},
 		"choice renamed":           {ledger{"half", "transfer", false, false}, `"server transfer" for "server move"`},
 		"both renamed":             {ledger{"middle", "transfer", true, false}, `"half", "server transfer" for`},
-		"fixed":                    {ledger{"half", "move", false, true}, "holds fixed: "},
-		"fixed, point renamed":     {ledger{"middle", "move", false, true}, `in place of "half"`},
-		"fixed, declared, renamed": {ledger{"middle", "move", true, true}, `in place of "half"`},
-		"fixed, choice renamed":    {ledger{"half", "transfer", false, true}, `in place of "server move"`},
+		"fixed":                    {ledger{"half", "move", false, true}, "holds passes: "},
+		"fixed, point renamed":     {ledger{"middle", "move", false, true}, "holds passes: "},
+		"fixed, declared, renamed": {ledger{"middle", "move", true, true}, "holds passes: "},
+		"fixed, choice renamed":    {ledger{"half", "transfer", false, true}, "holds passes: "},
 	} {
 		replay := renew(t, store.NewRepro(saved), c.now.scenario())
 		got := string(replay.Result.Verdict) + " " + replay.Renewal

@@ -44,8 +44,7 @@ func TestVersionsDoNotMatterWithoutMachines(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const want = "probably fixed: its faults occurred, and the run holds. No runs near it were tried. " +
-		`Its list of steps no longer runs whole: 1 of 59 are skipped, the first of which is "deliver Reply" at client 1`
+	const want = "passes: its run holds, and no other was tried"
 	if got := replay.Conclusion(); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -38,7 +38,7 @@ func (h *Hunt) Shrink() shrinker.Shrink {
 func (h *Hunt) Replays() replayer.Options {
 	return replayer.Options{
 		Scenario: h.Scenario, Workers: h.Workers, StuckAfter: h.StuckAfter, Ignore: h.Ignore,
-		Profile: h.Config.Parameters["faults"],
+		Parameters: h.Config.Parameters, HasPlan: h.Config.Plan != nil,
 	}
 }
 

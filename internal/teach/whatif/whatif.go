@@ -184,5 +184,5 @@ func (s *Session) save(ctx context.Context, r *scenarios.Result) (path string, e
 	}
 	alone := *short
 	friend.Of(&alone).Pair(&alone) // the saved run may have a partner
-	return triage.Save(&alone, nil, s.pathOf)
+	return triage.Save(&alone, s.pathOf)
 }

@@ -1,0 +1,52 @@
+package steplist
+
+import (
+	"hash/fnv"
+	"time"
+)
+
+// A Guess is one way to fit a saved list to code that has changed since. A name is *new* if the list lacks it. A message or a
+// timer with a new name either stands in for a step of the list, as after a rename, or is an *extra* that the list has no step
+// for, such as a further round trip. An extra is handled at once, as a part of the step that has caused it.
+//
+// A guess only picks among the steps that the [Freedoms] allow. So a wrong one can lose a failure, but can't invent one.
+type Guess struct {
+	// Extras says for new kinds of message whether they are extras. For any other, Seed tosses a coin that says so with
+	// a chance of Percent.
+	Extras  map[string]bool
+	Seed    uint64
+	Percent uint64
+
+	Soon time.Duration // a new timer is an extra if it is due sooner
+	Lag  time.Duration // passes before each timer of the list
+
+	// Patient lets a server finish a longer new wait too, if the next step has nothing to take before. Clients always do.
+	Patient bool
+
+	// Copies has the steps that were added to the list, each with the step that it repeats.
+	Copies map[int]int
+}
+
+// IsExtra reports whether messages with a new name are extras.
+func (g *Guess) IsExtra(name string) bool {
+	isExtra, decided := g.Extras[name]
+	if decided {
+		return isExtra
+	}
+	return g.Toss(name)%100 < g.Percent
+}
+
+// Toss returns a random number that depends on the seed and a name.
+func (g *Guess) Toss(name string) uint64 {
+	hash := fnv.New64a()
+	hash.Write([]byte(name))
+	// These multiplications spread each bit of the seed over the result, as in SplitMix64.
+	mixed := (hash.Sum64() ^ g.Seed) * 0x9e3779b97f4a7c15
+	return (mixed ^ mixed>>32) * 0xbf58476d1ce4e5b9 >> 32
+}
+
+// A Fit says how well a guess has fitted a list to a run.
+type Fit struct {
+	Score int      // grows with each step that has found its message or timer, and the more, the surer that is
+	New   []string // the new kinds of message, in the order in which they were sent
+}

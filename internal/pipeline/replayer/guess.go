@@ -1,0 +1,184 @@
+package replayer
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim/choice"
+)
+
+// A list of steps holds causes, and hardly any times. So it outlives most changes of the code, if it is played with the right
+// guesses about what is new. Those about names can be judged by how well the list then fits, and the search keeps the best.
+// Those about time and load can't, and each run draws them anew.
+
+// A reading is the part of a guess that is about names.
+type reading struct {
+	list  int // among the ways to number its nodes
+	guess steplist.Guess
+	fit   steplist.Fit // of the latest run with it
+}
+
+// playGuesses plays the list until a run fails. Lists has it with each numbering of its nodes, the most likely first.
+func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) error {
+	var best reading
+	var events uint64
+	for run := 0; run < b.runs && events < b.events && s.found == nil; run++ {
+		draw := choice.NewStream(choice.Seed(s.first+run), "renewal", "guesses")
+		next := reading{list: run}
+		if run >= len(lists) { // each has been played as it is
+			next = nextReading(best, draw)
+		}
+		config := lists[next.list].guessed(next.guess)
+		if run >= len(lists) {
+			config = withOtherTiming(config, draw)
+		}
+
+		result, err := s.how.executor().Try(ctx, config)
+		if err := fatal(ctx, err); err != nil {
+			return err
+		}
+		if err != nil {
+			continue
+		}
+		s.guesses++
+		events += result.Counts.Events
+		s.applied = max(s.applied, len(s.Listed.List)-len(skippedOf(s.Listed.List, result)))
+		next.fit = friend.Of(result.World).Fit()
+		if next.fit.Score > best.fit.Score || run >= len(lists) && next.fit.Score == best.fit.Score {
+			best = next
+		}
+		if s.fails(result.Violations) {
+			s.found = s.withoutGuess(ctx, result)
+			s.renewal = "its steps fail when they are fitted to today's code"
+		}
+		s.showProgress()
+	}
+	return ctx.Err()
+}
+
+// nextReading returns the best reading so far, one that differs from it in a single guess, or an entirely new one.
+func nextReading(best reading, draw *choice.Stream) reading {
+	drawSoon := func() time.Duration { return []time.Duration{0, 1, 2, 4, 8, 16, 32, 64}[draw.N(8)] * time.Millisecond }
+	next := reading{list: best.list, guess: best.guess}
+	switch draw.N(6) {
+	case 0, 1:
+		next.guess = steplist.Guess{
+			Seed: draw.N(1 << 62), Percent: []uint64{0, 50, 50, 100}[draw.N(4)], Soon: drawSoon(), Patient: draw.N(2) == 0,
+		}
+	case 2, 3:
+		if len(best.fit.New) == 0 {
+			break
+		}
+		name := best.fit.New[draw.N(uint64(len(best.fit.New)))]
+		next.guess.Extras = map[string]bool{}
+		maps.Copy(next.guess.Extras, best.guess.Extras)
+		next.guess.Extras[name] = !best.guess.IsExtra(name)
+	case 4:
+		next.guess.Soon = drawSoon()
+	}
+	return next
+}
+
+// guessed returns the run of the list with a guess.
+func (r savedRun) guessed(guess steplist.Guess) scenarios.Config {
+	config := r.Reported()
+	config.Steps.Guess = &guess
+	if isZero(config.Choices) { // a guess must not fail only because two IDs are equal: see zeros.go
+		config.Choices = choice.Calm(r.Seed).Mode()
+		config.Steps.Steps = withDistinctDraws(config.Steps.Steps, 0)
+		config.Steps.DrawsByIndex = false
+	}
+	return config
+}
+
+// withOtherTiming fits a run to timeouts and workloads that may have changed.
+func withOtherTiming(c scenarios.Config, draw *choice.Stream) scenarios.Config {
+	list := c.Steps
+	list.Steps = slices.Clone(list.Steps)
+	if draw.N(2) == 0 {
+		list.Guess.Lag = time.Millisecond << draw.N(8)
+	}
+	// The failure has not needed these faults. But with other timeouts it may, to keep the order of its steps.
+	if draw.N(4) > 0 {
+		list.Without = nil
+	}
+	stretch := steplist.Time(draw.N(4))
+	for i := range list.Steps {
+		list.Steps[i].At *= stretch
+	}
+	if draw.N(2) == 0 {
+		repeatOperations(list, 1+int(draw.N(4)))
+		c.Seed, c.Choices, c.Overrides = draw.N(1<<32), seeded(c.Choices), nil
+		c.Parameters = maps.Clone(c.Parameters)
+		delete(c.Parameters, "operations") // which the shrinker may have lowered
+	}
+	return c
+}
+
+// repeatOperations lets clients send several new operations for each one of a list, whose steps then pick among their
+// messages.
+func repeatOperations(list *steplist.List, times int) {
+	lastID := 0
+	for _, s := range list.Steps {
+		lastID = max(lastID, s.ID)
+	}
+	var steps []steplist.Step
+	sent := make(map[int]int) // by client
+	list.Guess.Copies = make(map[int]int)
+	for _, s := range list.Steps {
+		if s.Do != steplist.Operation || s.N == steplist.LastReads {
+			steps = append(steps, s)
+			continue
+		}
+		for i := range times {
+			operation := s
+			sent[s.Node]++
+			operation.N, operation.Draws = sent[s.Node], nil
+			if i > 0 {
+				lastID++
+				operation.ID, list.Guess.Copies[lastID] = lastID, s.ID
+			}
+			steps = append(steps, operation)
+		}
+	}
+	list.Steps = steps
+}
+
+// withoutGuess returns a run that fails with the steps which a guess has taken, so that it can be shrunk and saved. If there
+// is none, it returns the run with the guess.
+func (s *search) withoutGuess(ctx context.Context, guessed *scenarios.Result) *scenarios.Result {
+	config := guessed.Config
+	config.Steps = config.Steps.With(steplist.Timed(friend.Of(guessed.World).Taken()))
+	config.Steps.Guess = nil
+	plain, err := s.how.executor().Try(ctx, config)
+	if err != nil || !s.fails(plain.Violations) {
+		return guessed
+	}
+	return plain
+}
+
+// aboutSteps returns a sentence without its period if no run has taken half of the steps of the list, and otherwise "".
+func (s *search) aboutSteps() string {
+	if s.guesses == 0 || 2*s.applied >= len(s.Listed.List) {
+		return ""
+	}
+	return fmt.Sprintf("Most of its steps no longer apply: no run has taken more than %d of the %d. "+
+		"So it may not notice if its bug comes back", s.applied, len(s.Listed.List))
+}
+
+// fails reports whether a run near the saved one fails the test. Its violation need not be the saved one: a fix may be
+// incomplete, and an assertion may have other words.
+func (s *search) fails(violations []checkers.Violation) bool {
+	if s.Mistake != "" { // the file is about one of the symptoms of its bug
+		return s.matches(checkers.Violated, violations) && !judge.Known(s.how.Ignore, violations)
+	}
+	return len(violations) > 0 && !judge.Known(s.how.Ignore, violations)
+}

@@ -1,0 +1,194 @@
+package replayer_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// combination is the only order of digits that opens the lock, so no search finds it by chance.
+var combination = []int{6, 2, 8, 0, 5, 3, 9, 1, 7, 4}
+
+// An edition is the code of a dialer and its lock after some commits.
+type edition struct {
+	renamed, enveloped, handshake, deferred bool
+	monitor                                 bool // a node before the others
+	lock, property                          string
+	timeout                                 time.Duration
+	fixed, silent                           bool
+}
+
+type (
+	digit    struct{ Value int }
+	numeral  struct{ Value int }
+	envelope struct{ Body sim.Message }
+	knock    struct{}
+	answer   struct{}
+)
+
+type dialer struct {
+	edition
+	env  sim.Env
+	lock sim.NodeID
+}
+
+func (d *dialer) Start(env sim.Env) {
+	d.env = env
+	env.NewTimer(d.begin).Reset(d.timeout)
+}
+
+func (d *dialer) begin() {
+	switch {
+	case d.silent:
+	case d.handshake:
+		d.env.Send(d.lock, knock{})
+	case d.deferred:
+		d.env.NewTimer(d.dial).Reset(3 * time.Millisecond)
+	default:
+		d.dial()
+	}
+}
+
+func (d *dialer) Receive(sim.NodeID, sim.Message) { d.dial() }
+
+func (d *dialer) dial() {
+	for i := range combination {
+		var m sim.Message = digit{i}
+		if d.renamed {
+			m = numeral{i}
+		}
+		if d.enveloped {
+			m = envelope{m}
+		}
+		d.env.Send(d.lock, m)
+	}
+}
+
+type lock struct {
+	edition
+	world  *sim.World
+	env    sim.Env
+	dialed []int
+}
+
+func (l *lock) Start(env sim.Env) { l.env = env }
+
+func (l *lock) Receive(from sim.NodeID, m sim.Message) {
+	switch m := m.(type) {
+	case envelope:
+		l.Receive(from, m.Body)
+	case knock:
+		l.env.Send(from, answer{})
+	case digit:
+		l.dialed = append(l.dialed, m.Value)
+	case numeral:
+		l.dialed = append(l.dialed, m.Value)
+	}
+	l.world.Never(l.property, !l.fixed && slices.Equal(l.dialed, combination))
+}
+
+func (e edition) scenario() *scenarios.Scenario {
+	return scenarios.New("lock", func(w *sim.World) scenarios.Setup {
+		if e.monitor {
+			w.AddNode("monitor", func() sim.Node { return new(inbox) })
+		}
+		var lockID sim.NodeID
+		w.AddNode("dialer", func() sim.Node { return &dialer{edition: e, lock: lockID} })
+		lockID = w.AddNode(e.lock, func() sim.Node { return &lock{edition: e, world: w} })
+		return scenarios.Setup{Faults: "mix", Core: len(w.Servers()), Span: time.Second}
+	})
+}
+
+var firstEdition = edition{lock: "lock", property: "the lock opens", timeout: 100 * time.Millisecond}
+
+// savedCombination returns a file whose list opens the lock.
+func savedCombination(t *testing.T) *store.Repro {
+	t.Helper()
+	run := func(list *steplist.List) *scenarios.Result {
+		r, err := firstEdition.scenario().Run(t.Context(), scenarios.Config{Plan: faults.Plan{}, Steps: list})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return r
+	}
+	taken := steplist.Timed(friend.Of(run(&steplist.List{Observe: true}).World).Taken())
+	steps := []steplist.Step{taken[0]}
+	for _, n := range combination {
+		i := slices.IndexFunc(taken, func(s steplist.Step) bool { return s.Do == steplist.Deliver && s.N == n })
+		steps = append(steps, taken[i])
+	}
+	for i := range steps {
+		steps[i].At = 0
+	}
+	opened := run(&steplist.List{Steps: steps})
+	if opened.Verdict != checkers.Violated {
+		t.Fatal("the list does not open the lock")
+	}
+	return store.NewRepro(opened)
+}
+
+func TestListOutlivesChangesOfTheCode(t *testing.T) {
+	for name, change := range map[string]func(*edition){
+		"a renamed message":    func(e *edition) { e.renamed = true },
+		"an envelope":          func(e *edition) { e.enveloped = true },
+		"a new phase":          func(e *edition) { e.handshake = true },
+		"a new timer":          func(e *edition) { e.deferred = true },
+		"a new node":           func(e *edition) { e.monitor = true },
+		"a renamed node":       func(e *edition) { e.lock = "safe" },
+		"a reworded assertion": func(e *edition) { e.property = "a burglar gets in" },
+		"another timeout":      func(e *edition) { e.timeout *= 3 },
+		"all of them": func(e *edition) {
+			*e = edition{renamed: true, enveloped: true, handshake: true, monitor: true, lock: "safe", property: "open", timeout: time.Millisecond}
+		},
+	} {
+		for _, hasNames := range []bool{true, false} {
+			repro := savedCombination(t)
+			if !hasNames { // as in a file before version 6
+				repro.Nodes = nil
+			}
+			today := firstEdition
+			change(&today)
+			replay := renew(t, repro, today.scenario())
+			if replay.Result.Verdict != checkers.Violated {
+				t.Errorf("%s, with names of nodes %t: the file %s", name, hasNames, replay.Conclusion())
+			}
+			if replay.Result.Config.Steps.Guess != nil {
+				t.Errorf("%s: the run that fails can't be saved", name)
+			}
+
+			today.fixed = true
+			replay = renew(t, repro, today.scenario())
+			if !replay.Fixed() {
+				t.Errorf("%s and a fix, with names of nodes %t: the file %s", name, hasNames, replay.Conclusion())
+			}
+		}
+	}
+}
+
+func TestFileSaysIfMostOfItsStepsNoLongerApply(t *testing.T) {
+	today := firstEdition
+	today.silent = true
+	replay := renew(t, savedCombination(t), today.scenario())
+	if !replay.SaysLittle() || !strings.Contains(replay.Conclusion(), "no run has taken more than 1 of the 11") {
+		t.Errorf("the file %s", replay.Conclusion())
+	}
+}
+
+func TestExactReplayMakesNoGuess(t *testing.T) {
+	today := firstEdition
+	today.renamed = true
+	replay, err := replayer.Renew(t.Context(), savedCombination(t), replayer.Options{Scenario: today.scenario(), Exact: true})
+	if err != nil || replay.Result.Verdict == checkers.Violated || replay.Nearby > 0 {
+		t.Errorf("got %+v, %v", replay, err)
+	}
+}

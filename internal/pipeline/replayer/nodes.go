@@ -1,0 +1,160 @@
+package replayer
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+)
+
+// Faults and steps have the numbers of their nodes, which change when the world gets another node before them.
+
+// A numbering has today's number for each node of a file. Its index 0 is unused.
+type numbering []int
+
+// of returns a number that no node has for a node that is gone.
+func (n numbering) of(saved int) int {
+	if saved <= 0 || saved >= len(n) {
+		return saved
+	}
+	return n[saved]
+}
+
+// renumberings returns the saved run with each likely numbering of its nodes in a world, the most likely first.
+func (r savedRun) renumberings(w *sim.World) (all []savedRun) {
+	today := runspec.NodeNames(w)
+	numberings := numberingsByName(r.Nodes, today)
+	if r.Nodes == nil {
+		numberings = r.shiftedNumberings(w, len(today))
+	}
+	for _, n := range numberings {
+		all = append(all, r.renumbered(n, today))
+	}
+	return all
+}
+
+// numberingsByName finds the nodes by their names. Those whose names are gone get the new names, in their order, and a
+// further numbering leaves out each new name that may belong to an added node.
+func numberingsByName(saved, today []string) (all []numbering) {
+	var gone, added []int
+	known := make(numbering, 1+len(saved))
+	for i, name := range saved {
+		known[i+1] = slices.Index(today, name) + 1
+		if known[i+1] == 0 {
+			gone = append(gone, i+1)
+		}
+	}
+	for i, name := range today {
+		if !slices.Contains(saved, name) {
+			added = append(added, i+1)
+		}
+	}
+
+	with := func(successors []int) numbering {
+		n := slices.Clone(known)
+		for i, old := range gone {
+			n[old] = len(today) + 1 + i
+			if i < len(successors) {
+				n[old] = successors[i]
+			}
+		}
+		return n
+	}
+	all = []numbering{with(added)}
+	surplus := len(added) - len(gone)
+	for first := 0; surplus > 0 && first < len(gone); first++ {
+		all = append(all, with(slices.Concat(added[:first], added[first+surplus:])))
+	}
+	return all
+}
+
+// shiftedNumberings is for a file without names. After its own numbers come those with up to two nodes more, or one less, at
+// some place. Only a list can tell which of them fits.
+func (r savedRun) shiftedNumberings(w *sim.World, nodes int) []numbering {
+	all := []numbering{nil}
+	if r.Listed == nil {
+		return all
+	}
+	var used []int
+	for _, s := range r.Listed.List {
+		used = append(used, s.Node, s.From)
+	}
+	slices.Sort(used)
+	used = slices.DeleteFunc(slices.Compact(used), func(node int) bool { return node == 0 })
+
+	for _, shift := range []int{1, 2, -1} {
+		for _, first := range used {
+			n := make(numbering, 1+used[len(used)-1])
+			for node := range n {
+				n[node] = node
+				if node >= first {
+					n[node] += shift
+				}
+			}
+			collides := shift < 0 && (first == 1 || slices.Contains(used, first-1))
+			if !collides && n[len(n)-1] <= nodes && keepsClients(r.Listed.List, n, w) {
+				all = append(all, n)
+			}
+		}
+	}
+	return all
+}
+
+// keepsClients reports whether a numbering gives all operations of a list to clients.
+func keepsClients(list []steplist.Step, n numbering, w *sim.World) bool {
+	return !slices.ContainsFunc(list, func(s steplist.Step) bool {
+		return s.Do == steplist.Operation && w.Client(sim.NodeID(n.of(s.Node))) == 0
+	})
+}
+
+// renumbered returns the saved run for nodes with today's names. It returns r itself if nothing changes.
+func (r savedRun) renumbered(n numbering, today []string) savedRun {
+	if n == nil || slices.Equal(r.Nodes, today) {
+		return r
+	}
+	// The subject of a choice begins with the name of its node, or with the numbers of a link.
+	subject := func(key choice.Key) string {
+		if flow, ok := runspec.ParseFlow(key); ok {
+			return fmt.Sprintf("%d->%d %s", n.of(flow.From), n.of(flow.To), flow.Kind)
+		}
+		for i, name := range r.Nodes {
+			purpose, ok := strings.CutPrefix(key.Subject, name+" ")
+			if ok && !slices.Contains(today, name) && n.of(i+1) <= len(today) {
+				return today[n.of(i+1)-1] + " " + purpose
+			}
+		}
+		return key.Subject
+	}
+
+	other := *r.Repro
+	other.Plan, other.Overrides = n.plan(r.Plan), slices.Clone(r.Overrides)
+	other.LimitPlan = true // which leaves out the faults of nodes that are gone
+	for i, o := range other.Overrides {
+		other.Overrides[i].Subject = subject(o.Key)
+	}
+	if r.Listed != nil {
+		other.Listed = new(*r.Listed)
+		other.Listed.Plan, other.Listed.List = n.plan(r.Listed.Plan), slices.Clone(r.Listed.List)
+		for i := range other.Listed.List {
+			s := &other.Listed.List[i]
+			s.Node, s.From, s.Draws = n.of(s.Node), n.of(s.From), slices.Clone(s.Draws)
+			for j, d := range s.Draws {
+				s.Draws[j].Subject = subject(choice.Key{Domain: d.Domain, Subject: d.Subject})
+			}
+		}
+	}
+	return savedRun{&other}
+}
+
+func (n numbering) plan(saved faults.Plan) faults.Plan {
+	plan := append(faults.Plan{}, saved...)
+	for i, e := range plan {
+		plan[i].Fault = runspec.MapNodes(e.Fault, func(node sim.NodeID) sim.NodeID { return sim.NodeID(n.of(int(node))) })
+	}
+	return plan
+}
