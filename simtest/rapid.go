@@ -55,7 +55,7 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	if t.Failed() {
 		t.Fatal("the property is not checked, since rapid needs a test that has not failed yet")
 	}
-	p.noteUnrunFiles(t, "Rapid")
+	p.noteUnrunFiles(t)
 	search := &rapidSearch{t: t, check: property, property: p, saved: rapidFiles(t.Name()), lastStart: lastStart(t)}
 	err := executor.Executor{}.Supervise(search.run)
 	if err != nil {

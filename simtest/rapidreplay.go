@@ -6,7 +6,6 @@ import (
 	"flag"
 	"regexp"
 	"strconv"
-	"strings"
 	"time"
 
 	"pgregory.net/rapid"
@@ -151,8 +150,7 @@ func (s *rapidSearch) replay(w *sim.World, plan faults.Plan) (complaint string, 
 type actionLog struct{ world *sim.World }
 
 func (l actionLog) Write(entry []byte) (int, error) {
-	draw, isDraw := strings.CutPrefix(strings.TrimSpace(string(entry)), "[rapid] draw ")
-	label, value, _ := strings.Cut(draw, ": ")
+	label, value, isDraw := loggedDraw(entry)
 	world := friend.Of(l.world)
 	switch {
 	case !isDraw, label == planLabel: // whose faults have lines of their own

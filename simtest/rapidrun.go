@@ -21,10 +21,12 @@ import (
 //		return func(w *sim.World) scenarios.Setup { return cluster(w, servers) }
 //	})
 //
-// Rapid shrinks the draws of a failure, and saves them under testdata/rapid. The run is then shrunk and explained as those
-// of Run are, with its list of steps. More seeds make it likelier that a smaller world is found to fail too.
+// Rapid shrinks the draws of a failure. The run is then shrunk, explained and saved as those of Run are, with its list of
+// steps. More seeds make it likelier that a smaller world is found to fail too.
 //
-// The repro files that Run has saved for the test are not run, since they lack the draws. A note says so.
+// The repro files under testdata/seedbed run first. They have the label and the value of each draw, so they outlive new
+// draws and other ranges. For a value that a file lacks, as those of Run lack all, several are tried. So draw is called
+// many times for a file, and should do little besides drawing.
 func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
 	t.Helper()
 	p := newProperty(t, nil)
@@ -38,10 +40,15 @@ func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
 	case t.Failed():
 		t.Fatal("the worlds are not run, since rapid needs a test that has not failed yet")
 	}
-	p.noteUnrunFiles(t, "RapidRun")
-	p.drawn, p.settings.config.Mixed = true, true
+	p.draw, p.settings.config.Mixed = draw, true
 
-	search := &drawnSearch{t: t, property: p, seeds: seeds, draw: draw, saved: rapidFiles(t.Name()), lastStart: lastStart(t)}
+	search := &drawnSearch{t: t, property: p, seeds: seeds, saved: rapidFiles(t.Name()), lastStart: lastStart(t)}
+	if !search.runSaved() {
+		if t.Failed() {
+			t.FailNow() // as rapid does
+		}
+		return
+	}
 	defer search.reportFailure() // rapid ends the test if it finds one
 	rapid.Check(t, search.check)
 
@@ -57,7 +64,6 @@ type drawnSearch struct {
 	t         *testing.T
 	property  *property // has the world of the latest check
 	seeds     Seeds
-	draw      func(*rapid.T) World
 	saved     []string  // the files of earlier failures
 	lastStart time.Time // of a check, or zero
 
@@ -67,12 +73,14 @@ type drawnSearch struct {
 
 	failed *explore.Report // the latest hunt with a failure
 	world  World           // of that hunt
+	tape   *tape           // from which that was drawn; nil unless rapid has repeated it
 }
 
 // check hunts in one world.
 func (s *drawnSearch) check(rt *rapid.T) {
 	p := s.property
-	world := s.draw(rt)
+	tape := newTape(rt)
+	world := p.draw(rt)
 	if world == nil {
 		rt.Fatal("the function returns no world")
 	}
@@ -104,7 +112,7 @@ func (s *drawnSearch) check(rt *rapid.T) {
 	// Rapid shrinks a failure only to others with the same stack, so each kind has its own line here.
 	switch {
 	case report != nil && len(report.Failures) > 0:
-		s.failed, s.world = report, world
+		s.failed, s.world, s.tape = report, world, tape
 		failure := &report.Failures[0]
 		rt.Fatalf("seed %d: %s", failure.Seed, headline(failure.Violations[0]))
 	case err != nil:
@@ -152,6 +160,10 @@ func (s *drawnSearch) reportFailure() {
 		return
 	}
 	s.property.setWorld(s.world)
+	s.property.draws = nil // they may be those of a saved failure
+	if s.tape != nil {
+		s.property.draws = drawer{s.t, s.property.draw}.call(s.tape.numbers, nil)
+	}
 	what := fmt.Sprintf("seed %d fails in the smallest world that rapid has found", s.failed.Failures[0].Seed)
 	s.property.fail(s.t, s.failed.FirstFailure(), what, rapidCommand(s.t.Name(), s.saved))
 }

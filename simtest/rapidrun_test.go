@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"encoding/binary"
+	"os"
 	"testing"
 	"time"
 
@@ -47,6 +48,37 @@ func drawnRegister(syncs *rapid.Generator[bool]) func(*rapid.T) World {
 			setup.Workload.Clients = clients
 			return setup
 		}
+	}
+}
+
+// editedRegister is a test after the edit that TOY_EDIT names. Its register loses writes only with a cache of 7 pages.
+func editedRegister(rt *rapid.T) World {
+	edit := os.Getenv("TOY_EDIT")
+	label, pages := "pages", rapid.IntRange(1, 8)
+	switch edit {
+	case "draw":
+		rapid.SliceOfN(rapid.Int(), 2, 5).Draw(rt, "weights")
+	case "filter":
+		rapid.IntRange(0, 9).Filter(func(n int) bool { return n > 0 }).Draw(rt, "weight")
+	case "range":
+		pages = rapid.IntRange(4, 3000)
+	case "label":
+		label, pages = "cache", rapid.IntRange(1, 3000)
+	case "narrow":
+		pages = rapid.IntRange(1, 6)
+	case "skip":
+		if pages.Draw(rt, label) == 7 {
+			rt.Skip("this size is no longer supported")
+		}
+	}
+	size := pages.Draw(rt, label)
+	synced := size != 7 || os.Getenv("TOY_FIXED") != "" || edit == "skip"
+
+	open := true
+	rt.Cleanup(func() { open = os.Getenv("TOY_FIXED") == "" }) // the report of a new failure comes after it
+	return func(w *sim.World) scenarios.Setup {
+		w.Always("the cleanup has not run", open)
+		return registerWorld(w, synced)
 	}
 }
 

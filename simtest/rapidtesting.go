@@ -83,16 +83,16 @@ func (s *rapidSearch) passOnTestCalls(rt *rapid.T, r *scenarios.Result) {
 	}
 }
 
-// noteUnrunFiles says that the repro files of a test are not run by a function of this package whose worlds rapid draws.
-// They remain from a time when the test called [Run], unless it still does.
-func (p *property) noteUnrunFiles(t *testing.T, function string) {
+// noteUnrunFiles says that the repro files of a test are not run by [Rapid]. They remain from a time when the test called
+// [Run] or [RapidRun], unless it still does.
+func (p *property) noteUnrunFiles(t *testing.T) {
 	t.Helper()
 	files := saved(t)
 	_, wereRun := staleByTest.Load(t)
 	if len(files) == 0 || wereRun {
 		return
 	}
-	p.note(t, fmt.Sprintf("not tested by simtest.%s: %s in %s, since a repro file does not say what rapid should draw. "+
+	p.note(t, fmt.Sprintf("not tested by simtest.Rapid: %s in %s, since a property has no Setup that could run a repro file. "+
 		"To keep such a file tested, call simtest.Run first, with the world in which it was found",
-		function, prose.Count(len(files), "saved failure"), userPath(filepath.Dir(files[0]))))
+		prose.Count(len(files), "saved failure"), userPath(filepath.Dir(files[0]))))
 }

@@ -10,9 +10,12 @@ import (
 	"testing"
 	"time"
 
+	"pgregory.net/rapid"
+
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/export"
 	"seedbed.example/scenarios"
@@ -128,16 +131,28 @@ func (p *property) runSelected(t *testing.T, seeds Seeds) {
 	}
 	switch {
 	case !hunt:
-		p.summary.Notes = append(p.summary.Notes, "Only the subtests that -run names were run.")
+		p.summary.Notes = append(p.summary.Notes, onlySelected)
 	case fails && !p.settings.keepGoing:
-		const text = "No new seeds were run: first fix the saved failures, or remove their files."
-		t.Log(text)
-		p.summary.Notes = append(p.summary.Notes, text)
+		p.noteNoNewSeeds(t)
 	default:
-		if leftOut > 0 {
-			p.note(t, "not tested: "+prose.Count(leftOut, "saved failure")+", because of -run, -skip or -failfast")
-		}
+		p.noteLeftOut(t, leftOut)
 		p.hunt(t, seeds)
+	}
+}
+
+const onlySelected = "Only the subtests that -run names were run."
+
+func (p *property) noteNoNewSeeds(t *testing.T) {
+	t.Helper()
+	const text = "No new seeds were run: first fix the saved failures, or remove their files."
+	t.Log(text)
+	p.summary.Notes = append(p.summary.Notes, text)
+}
+
+func (p *property) noteLeftOut(t *testing.T, files int) {
+	t.Helper()
+	if files > 0 {
+		p.note(t, "not tested: "+prose.Count(files, "saved failure")+", because of -run, -skip or -failfast")
 	}
 }
 
@@ -148,20 +163,21 @@ type property struct {
 	test            string                    // its full name
 	scenario        *scenarios.Scenario
 	settings        settings
-	seeds           Seeds          // that the test has asked for; 0 for a fuzz test or a property of rapid
-	served          string         // see nextRun
-	timeForEachFile time.Duration  // for a long search near each saved failure, or 0
-	timeOfFiles     time.Duration  // that those searches have taken from the search for new failures
-	fileCommand     string         // that runs the saved failure which is being reported, or ""
-	wantsFaults     bool           // its options do
-	drawn           bool           // rapid has drawn its world, so no repro file can describe a run
-	debugged        bool           // a debugger has been opened
-	brokenSetup     bool           // that has been reported
-	summary         export.Summary // of its results so far
-	provisional     []section      // of the summary, for failures that have no report yet
-	keeper          triage.Keeper  // of the hunt
-	realCode        atomic.Bool    // the world has machines or programs
-	noClients       atomic.Bool    // the setup had no workload
+	seeds           Seeds                // that the test has asked for; 0 for a fuzz test or a property of rapid
+	served          string               // see nextRun
+	timeForEachFile time.Duration        // for a long search near each saved failure, or 0
+	timeOfFiles     time.Duration        // that those searches have taken from the search for new failures
+	fileCommand     string               // that runs the saved failure which is being reported, or ""
+	wantsFaults     bool                 // its options do
+	draw            func(*rapid.T) World // of [RapidRun], or nil
+	draws           []store.Draw         // with which that has made the world of a failure
+	debugged        bool                 // a debugger has been opened
+	brokenSetup     bool                 // that has been reported
+	summary         export.Summary       // of its results so far
+	provisional     []section            // of the summary, for failures that have no report yet
+	keeper          triage.Keeper        // of the hunt
+	realCode        atomic.Bool          // the world has machines or programs
+	noClients       atomic.Bool          // the setup had no workload
 }
 
 func newProperty(t testing.TB, world World) *property {

@@ -72,8 +72,14 @@ func (p *property) runSaved(t *testing.T, files []string) (fails bool, leftOut i
 			leftOut--
 			still, stale := true, "" // unless rerun returns
 			defer func() { fails = fails || still }()
-			still, stale = p.rerun(t, file, testCommand(t.Name()))
-			pending.note(file, stale)
+			if p.draw != nil {
+				still, stale = p.rerunDrawn(t, file, testCommand(t.Name()))
+			} else {
+				still, stale = p.rerun(t, file, testCommand(t.Name()))
+			}
+			if p.draw == nil || stale == "" {
+				pending.note(file, stale)
+			}
 			if stale != "" {
 				t.Skip("it does not apply to this world")
 			}

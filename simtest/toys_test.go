@@ -105,6 +105,7 @@ var toys = []testing.InternalTest{
 		Run(t, 20, func(w *sim.World) scenarios.Setup { return registerWorld(w, true) })
 		RapidRun(t, 3, drawnRegister(rapid.Just(true)))
 	}},
+	{Name: "TestRapidRunEdited", F: func(t *testing.T) { RapidRun(t, 20, editedRegister) }},
 	{Name: "TestRapidRunImpossible", F: impossibleWorlds},
 	{Name: "TestRapidRunDrawsInside", F: func(t *testing.T) { RapidRun(t, 1, drawsInside) }},
 	{Name: "TestRapidLongStory", F: func(t *testing.T) { Rapid(t, longStory) }},

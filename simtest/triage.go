@@ -90,9 +90,13 @@ func (p *property) triage(t testing.TB) triage.Triage {
 	how := triage.Triage{
 		Shrink:   h.Shrink(),
 		Unshrunk: os.Getenv("SEEDBED_INTERNAL_NO_SHRINKING") != "", // for the many failures in the tests of the lessons
-		Path:     func(r *store.Repro) string { return filepath.Join(dir, reproName(r)) },
 	}
-	if p.drawn {
+	draws := p.draws
+	how.Path = func(r *store.Repro) string {
+		r.Draws = draws // a run does not know them, and each repro passes here before it is written
+		return filepath.Join(dir, reproName(r))
+	}
+	if p.draw != nil && wantsNoFiles() {
 		how.Path = nil
 	}
 	how.Shrink.Runs, how.Shrink.Workers = request.Runs, request.Workers

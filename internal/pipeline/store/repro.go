@@ -27,8 +27,16 @@ type Repro struct {
 	Versions        Versions            `json:"versions"`
 	Stated          scenarios.Values    `json:"setup,omitempty"`  // the parameters that the Setup has stated by itself
 	Nodes           []string            `json:"nodes,omitempty"`  // their names, from node 1 on; nil for a bundled scenario, and before version 6
+	Draws           []Draw              `json:"draws,omitempty"`  // with which rapid has made the world, or nil
 	Search          *Search             `json:"search,omitempty"` // of an earlier release, or nil
 	Listed          *ListedRun          `json:"steps,omitempty"`  // nil if it has none; it hides the field of RunSpec, which is nil
+}
+
+// A Draw is a value that a test has drawn from a generator of rapid.
+type Draw struct {
+	Label   string   `json:"label"`
+	Value   string   `json:"value"`   // as rapid prints it
+	Numbers []uint64 `json:"numbers"` // the random numbers from which the generator has made it
 }
 
 // Versions identifies the compiler and the code that created a repro. It matters only

@@ -31,7 +31,7 @@ const (
 	calmVersion   = 5 // adds the value "calm SEED" of "choices", and gives "steps" other numbers for the draws that they lack;
 	// its faults know the kinds inside envelopes
 
-	namedVersion = 6 // adds "setup" and "nodes", and "kind" in a step
+	namedVersion = 6 // adds "setup", "nodes" and "draws", and "kind" in a step
 )
 
 // ReproSuffix is the end of the name of every repro file.
@@ -132,7 +132,7 @@ func checkVersion(data []byte) error {
 func (r *Repro) WriteJSON(out io.Writer) error {
 	short := *r
 	short.Plan, short.Overrides, short.Search, short.Listed = nil, nil, nil, nil
-	short.Nodes = nil
+	short.Nodes, short.Draws = nil, nil
 	short.Violation = redacted(r.Violation) // it may have been read from an older file
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
@@ -158,6 +158,13 @@ func (r *Repro) WriteJSON(out io.Writer) error {
 			return err
 		}
 		fields = fmt.Sprintf("\"nodes\": %s,\n  %s", names, fields)
+	}
+	if len(r.Draws) > 0 {
+		draws, err := arrayField("draws", r.Draws)
+		if err != nil {
+			return err
+		}
+		fields = draws + ",\n  " + fields
 	}
 	// JavaScript rounds such a seed. Other files lack the field, since earlier releases refuse what they don't know.
 	if r.Seed >= 1<<53 {

@@ -1,0 +1,149 @@
+package simtest
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/pipeline/store"
+)
+
+// runSaved runs the saved failures of a test, each in the world that its draws give today. It reports whether rapid is to
+// search afterwards.
+func (s *drawnSearch) runSaved() (goesOn bool) {
+	t, p := s.t, s.property
+	t.Helper()
+	files := saved(t)
+	fails, leftOut := p.runSaved(t, files)
+	selected := filterOf(p.test)
+	switch {
+	case p.brokenSetup || t.Skipped() || requested(t).File != "" || requested(t).WhatIf:
+		return false
+	case fails || t.Failed(): // rapid needs a test that has not failed yet
+		p.noteNoNewSeeds(t)
+		return false
+	case len(selected.seeds()) == 0 && !selected.wantsHunt(baseNames(files)):
+		p.summary.Notes = append(p.summary.Notes, onlySelected)
+		return false
+	}
+	p.noteLeftOut(t, leftOut)
+	return true
+}
+
+// rerunDrawn is [property.rerun] for a test whose world is drawn. That a file can no longer be run is only a note, which it
+// gives by itself: the test may just have stopped drawing that world.
+func (p *property) rerunDrawn(t *testing.T, file, command string) (fails bool, stale string) {
+	t.Helper()
+	repro, err := store.OpenRepro(file)
+	if err != nil {
+		t.Error(err)
+		return true, ""
+	}
+	d := drawer{t, p.draw}
+	stale = staleMessage(file, "can no longer be run: the test draws no world from its values")
+	best, ok := p.bestFit(d, repro)
+	if ok {
+		p.noteOtherValues(t, file, repro.Draws, best.draws)
+		d.call(numbersOf(best.draws), func(world World) {
+			p.setWorld(world)
+			p.draws = best.draws
+			fails, stale = p.rerun(t, file, command)
+		})
+	}
+	if fails && len(best.draws) > 0 {
+		t.Log("Its world was drawn with " + describeDraws(best.draws))
+	}
+	if stale != "" {
+		p.note(t, "not tested: "+stale)
+	}
+	return fails, stale
+}
+
+// bestFit chooses among the worlds that the draws of a file leave open, by the run of the file in each.
+func (p *property) bestFit(d drawer, repro *store.Repro) (best fit, ok bool) {
+	fits := d.fits(repro.Draws)
+	if len(fits) == 0 {
+		return fit{}, false
+	}
+	if len(fits) == 1 {
+		return fits[0], true
+	}
+	closest := impossibleRun
+	best = fits[0]
+	for _, f := range fits {
+		d.call(numbersOf(f.draws), func(world World) {
+			p.setWorld(world)
+			like := p.likeness(d.t, repro)
+			if like > closest {
+				best, closest = f, like
+			}
+		})
+		if closest == failingRun {
+			break
+		}
+	}
+	return best, true
+}
+
+// A likeness says how well a world suits a saved failure. Higher is better.
+type likeness int
+
+const (
+	impossibleRun likeness = iota
+	possibleRun
+	runWithSameNodes
+	failingRun
+)
+
+func (p *property) likeness(t *testing.T, repro *store.Repro) likeness {
+	r, err := executor.Run(t.Context(), p.scenario, repro.Reported())
+	switch {
+	case err != nil || r.Verdict == checkers.Unknown:
+		return impossibleRun
+	case r.Verdict == checkers.Violated:
+		return failingRun
+	case r.Hash == repro.ReportedHash() || slices.Equal(runspec.NodeNames(r.World), repro.Nodes):
+		return runWithSameNodes
+	}
+	return possibleRun
+}
+
+// noteOtherValues says if a file runs in a world that may lack what its failure needs.
+func (p *property) noteOtherValues(t *testing.T, file string, saved, today []store.Draw) {
+	t.Helper()
+	lost := slices.DeleteFunc(slices.Clone(saved), func(s store.Draw) bool {
+		return slices.ContainsFunc(today, func(draw store.Draw) bool {
+			isRenamed := !hasLabel(today, s.Label) && !hasLabel(saved, draw.Label)
+			return draw.Value == s.Value && (draw.Label == s.Label || isRenamed)
+		})
+	})
+	switch {
+	case len(lost) > 0:
+		p.note(t, fmt.Sprintf("%s was saved with %s, which the test no longer draws. It is run with %s",
+			userPath(file), describeDraws(lost), describeDraws(today)))
+	case len(saved) == 0 && len(today) > 0:
+		t.Logf("%s has no draws. It is run with %s", filepath.Base(file), describeDraws(today))
+	}
+}
+
+func describeDraws(draws []store.Draw) string {
+	var texts []string
+	for _, draw := range draws {
+		texts = append(texts, draw.Label+" = "+prose.FirstLines(draw.Value, 1))
+	}
+	return excerpt(cmp.Or(strings.Join(texts, ", "), "no draws"))
+}
+
+// wantsNoFiles reports whether the user has told rapid to save no failures.
+func wantsNoFiles() bool {
+	noFile := flag.Lookup("rapid.nofailfile")
+	return noFile != nil && noFile.Value.String() == "true"
+}
