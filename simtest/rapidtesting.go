@@ -87,6 +87,7 @@ func (s *rapidSearch) passOnTestCalls(rt *rapid.T, r *scenarios.Result) {
 // [Run] or [RapidRun], unless it still does.
 func (p *property) noteUnrunFiles(t *testing.T) {
 	t.Helper()
+	watchSubtests(t)
 	files := saved(t)
 	_, wereRun := staleByTest.Load(t)
 	if len(files) == 0 || wereRun {

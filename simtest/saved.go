@@ -62,6 +62,7 @@ func baseNames(files []string) (names []string) {
 func (p *property) runSaved(t *testing.T, files []string) (fails bool, leftOut int) {
 	t.Helper()
 	checkOrphans(t)
+	watchSubtests(t)
 	pending := staleFilesOf(t)
 	leftOut = len(files)
 	for _, file := range files {

@@ -1,7 +1,10 @@
 package simtest
 
 import (
+	"fmt"
 	"reflect"
+	"strings"
+	"sync"
 	"testing"
 )
 
@@ -59,6 +62,44 @@ func parentOf(t failer) failer {
 	}
 	parent, _ := field.Interface().(failer)
 	return parent
+}
+
+// subtestsOf returns the full names with which a test has called t.Run so far, also those that -run, -skip or -failfast
+// have left out. It reports false if it can't tell. Any test of the binary can be asked.
+func subtestsOf(asked *testing.T, test string) (names []string, ok bool) {
+	state, ok := fieldOf(reflect.ValueOf(asked).Elem(), "tstate", reflect.Pointer)
+	if !ok || state.IsNil() {
+		return nil, false
+	}
+	matcher, ok := fieldOf(state.Elem(), "match", reflect.Pointer)
+	if !ok || matcher.IsNil() {
+		return nil, false
+	}
+	lockField, hasLock := fieldOf(matcher.Elem(), "mu", reflect.Struct)
+	countsField, hasCounts := fieldOf(matcher.Elem(), "subNames", reflect.Map)
+	if !hasLock || !hasCounts {
+		return nil, false
+	}
+	lock, hasLock := lockField.Addr().Interface().(sync.Locker)
+	counts, hasCounts := countsField.Interface().(map[string]int32)
+	if !hasLock || !hasCounts {
+		return nil, false
+	}
+
+	lock.Lock()
+	defer lock.Unlock()
+	for name, count := range counts {
+		if !strings.HasPrefix(name, test+"/") {
+			continue
+		}
+		names = append(names, name)
+		for i := range count { // package testing numbers a name that is empty or repeated
+			if i > 0 || name == test+"/" {
+				names = append(names, fmt.Sprintf("%s#%02d", name, i))
+			}
+		}
+	}
+	return names, true
 }
 
 // allowInTarget lets the methods of f be called during the current call of its fuzz target. Package testing makes them

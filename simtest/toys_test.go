@@ -63,6 +63,7 @@ var toys = []testing.InternalTest{
 	{Name: "TestGroup", F: func(t *testing.T) {
 		t.Run("a coin", func(t *testing.T) { Run(t, 1000, coinWorld) })
 	}},
+	{Name: "TestTable", F: table},
 	{Name: "TestAliasing", F: func(t *testing.T) { Run(t, 200, aliasingWorld) }},
 	{Name: "TestRapidAliasing", F: func(t *testing.T) {
 		Rapid(t, func(_ *rapid.T, w *sim.World) {
