@@ -15,13 +15,15 @@ import (
 func (a *app) runCommand() *cobra.Command {
 	var flags request
 	var seed uint64
+	var hash string
 	var outputs outputs
 	c := &cobra.Command{
 		Use:   "run SCENARIO",
 		Short: "run one seed of a scenario",
 		Long: `Run runs one seed of a scenario and prints the verdict, the violation if there
 is one, the faults of the run, and its trace hash. The same seed has the same
-trace hash on every machine.`,
+trace hash on every machine. With other code, or another release of Seedbed, it
+may be another run.`,
 		Example: `  seedbed run raft --seed 42
   seedbed run raft --seed 42 --faults chaos --nodes 3 --trace run.txt
   seedbed run raft --seed 7 --faults plan.json --set operations=50
@@ -35,6 +37,9 @@ trace hash on every machine.`,
 			if err := outputs.check(flags.planFile()); err != nil {
 				return err
 			}
+			if err := judge.CheckShortHash(hash); hash != "" && err != nil {
+				return fmt.Errorf("--hash %s: %w", hash, err)
+			}
 			config.Seed, config.Record = seed, outputs.needTrace()
 			hunt := explore.Hunt{Scenario: scenario} // this command must repeat the failures of its first runs
 			config.Guard = hunt.GuardsFirst()
@@ -47,6 +52,9 @@ trace hash on every machine.`,
 			judge.Alone(result)
 			unwritten := a.writeOutputs(&outputs, result)
 			a.exitWith(result.Verdict)
+			if result.Verdict == checkers.Holds && hash != "" {
+				defer fmt.Fprintln(a.err, "seedbed:", judge.AboutSeed(seed, result.Hash, hash))
+			}
 			if a.json() {
 				object := a.newRunObject(result, wall, outputs)
 				object.Error = errorText(unwritten)
@@ -63,11 +71,15 @@ trace hash on every machine.`,
 			if result.Verdict == checkers.Holds {
 				a.printer().Shown(judge.FactsOf(result))
 			}
+			if result.Verdict == checkers.Holds && hash == "" && c.Flags().Changed("seed") { // as in the commands of earlier releases
+				fmt.Fprintln(a.out, "The run of a seed depends on the code and on the release of Seedbed.")
+			}
 			return unwritten
 		},
 	}
 	flags.flags(c)
 	c.Flags().Uint64Var(&seed, "seed", 0, "run seed `N`")
+	c.Flags().StringVar(&hash, "hash", "", "say so if the seed holds, and is no longer the run whose trace hash begins with `DIGITS`")
 	c.Flags().IntVar(&flags.searchVersion, "search-version", 0,
 		"give the seed its run in version `N` of the search; releases up to 012e048a have 1, and cda66467 has 2 (default: the current search)")
 	outputs.flags(c)

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/base/feature"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
@@ -122,7 +123,7 @@ func (r *request) firstFailure(scenario string, report *explore.Report, found *f
 			flags.set = append(slices.Clip(flags.set), name+"="+value)
 		}
 	}
-	return fmt.Sprintf("%s --seed %d", flags.line("run", scenario), first.Seed)
+	return fmt.Sprintf("%s --seed %d --hash %s", flags.line("run", scenario), first.Seed, judge.ShortHash(first.Hash))
 }
 
 // words returns the arguments of a command that runs the same.

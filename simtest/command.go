@@ -10,6 +10,8 @@ import (
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/shell"
 	"seedbed.example/internal/guest/overlay"
+	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/sim"
 )
 
 // testPattern returns the pattern that selects one test or subtest.
@@ -72,24 +74,28 @@ func quote(text string) string { return shell.Current().Quote(text) }
 
 // commandFor returns the command that repeats a run: by its seed or, if a strategy has chosen
 // the runs, by the same hunt up to this number of runs. It repeats only variables, since the test has its options.
-func (p *property) commandFor(seed, runs uint64) string {
+func (p *property) commandFor(seed, runs uint64, more ...string) string {
 	s := &p.settings
 	if s.strategy != "" && (s.strategyText != "" || !s.bySeed()) {
-		return p.commandForRuns(s.from, runs)
+		return p.commandForRuns(s.from, runs, more...)
 	}
-	return p.commandWith(fmt.Sprintf("%s=%d", seedVariable, seed))
+	return p.commandWith(append([]string{fmt.Sprintf("%s=%d", seedVariable, seed)}, more...)...)
 }
+
+// hashSetting returns the variable with which a command can tell whether it still makes the run with this trace hash.
+func hashSetting(hash sim.Hash) string { return hashVariable + "=" + judge.ShortHash(hash) }
 
 // commandForSeed is commandFor if the seed alone decides a run.
-func (p *property) commandForSeed(seed uint64) string {
+func (p *property) commandForSeed(seed uint64, more ...string) string {
 	if p.settings.strategy != "" && p.settings.strategyText != "" { // SEEDBED_SEED excludes that variable
-		return p.commandForRuns(seed, 1)
+		return p.commandForRuns(seed, 1, more...)
 	}
-	return p.commandFor(seed, 1)
+	return p.commandFor(seed, 1, more...)
 }
 
-func (p *property) commandForRuns(from, runs uint64) string {
-	return p.commandWith(fmt.Sprintf("%s=%d", fromVariable, from), fmt.Sprintf("%s=%d", seedsVariable, runs))
+func (p *property) commandForRuns(from, runs uint64, more ...string) string {
+	variables := []string{fmt.Sprintf("%s=%d", fromVariable, from), fmt.Sprintf("%s=%d", seedsVariable, runs)}
+	return p.commandWith(append(variables, more...)...)
 }
 
 // commandWith returns the command of the test, with some variables and all others that change its runs.

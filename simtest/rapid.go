@@ -82,6 +82,7 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	if search.lacksOperator {
 		p.note(t, "not tested: Shape.Actions, since a property has no operator. Put the actions into a Setup, and use RapidRun")
 	}
+	p.noteRapidSeed()
 	facts := search.facts()
 	facts.Doubt = p.shortfall(t, search.tally.Runs)
 	p.conclude(t, facts)

@@ -54,6 +54,7 @@ func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
 
 	t.Logf("%s of %s hold", prose.Count(search.tally.Runs, "run"), prose.Count(search.held, "world"))
 	p.noteMismatch(t, search.mismatch)
+	p.noteRapidSeed()
 	facts := &judge.Facts{Runs: search.tally.Runs, Basis: search.tally.Basis, Covered: search.tally}
 	facts.Doubt = p.shortfall(t, search.held)
 	p.conclude(t, facts)

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"flag"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -31,6 +32,15 @@ var rapidHeader = regexp.MustCompile(`(?m)^v[\d.]+#([1-9]\d*)\r?$`)
 
 // givenSeed matches the flag with the first seed of a search, as [ownFlags] repeats it.
 var givenSeed = regexp.MustCompile(` '?-rapid\.seed='?\d+'`)
+
+// noteRapidSeed says what a test that passes with a given seed of rapid does not show.
+func (p *property) noteRapidSeed() {
+	seed := flag.Lookup("rapid.seed")
+	if seed != nil && seed.Value.String() != "0" {
+		p.noteIfPasses("the runs of -rapid.seed=" + seed.Value.String() + " depend on the code and on the releases of Seedbed " +
+			"and rapid, so after a change of those they do not show that a failure is fixed.")
+	}
+}
 
 // rapidCommand returns the command that repeats the failure of a test, which had some files before it began.
 func rapidCommand(test string, before []string) string {

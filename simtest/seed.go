@@ -51,9 +51,13 @@ func (p *property) runOne(t *testing.T, seed uint64) {
 		p.note(t, fmt.Sprintf("seed %d fails, as %s says\n    %s", seed, ignoreOption, explained(recorded{Result: result})))
 	case result.Verdict == checkers.Violated:
 		config.Guard = result.Violations[0].Guarded()
+		what := fmt.Sprintf("seed %d failed", seed)
+		if judge.IsOtherRun(result.Hash, p.settings.hash) {
+			what += ", in another run than the one for which this command was printed"
+		}
 		fail := func(t *testing.T) {
 			t.Helper()
-			p.fail(t, triage.Failure{Config: config}, fmt.Sprintf("seed %d failed", seed), p.commandForSeed(seed))
+			p.fail(t, triage.Failure{Config: config}, what, p.commandForSeed(seed, hashSetting(result.Hash)))
 		}
 		if t == p.owner {
 			inSubtest(t, seedTest(seed), fail)
@@ -65,8 +69,20 @@ func (p *property) runOne(t *testing.T, seed uint64) {
 	default:
 		t.Logf("seed %d holds: %d events, %d operations, %v simulated, trace hash %v",
 			seed, result.Counts.Events, result.Operations, result.Simulated, result.Hash)
+		p.noteIfPasses(judge.AboutSeed(seed, result.Hash, p.settings.hash))
 		p.logShown(t, judge.FactsOf(result))
 		p.debug(t, result, "")
 		p.sabotageSeed(t, seed)
 	}
+}
+
+// noteIfPasses says something at the end of the test, unless that has failed. A test may have several worlds, and a command
+// does not say which of them it was printed for.
+func (p *property) noteIfPasses(text string) {
+	t := p.owner
+	t.Cleanup(func() {
+		if !t.Failed() {
+			announce(t, text)
+		}
+	})
 }

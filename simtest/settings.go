@@ -15,6 +15,7 @@ import (
 	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/base/variables"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/search/doctor"
@@ -24,6 +25,7 @@ import (
 // The environment variables that change what a test runs.
 const (
 	seedVariable      = "SEEDBED_SEED"
+	hashVariable      = "SEEDBED_SEED_HASH"
 	fromVariable      = "SEEDBED_FROM"
 	seedsVariable     = "SEEDBED_SEEDS"
 	lengthVariable    = "SEEDBED_FOR"
@@ -49,6 +51,7 @@ type settings struct {
 	notes     []string         // about the plan in a file, and about settings without effect
 	one       bool             // run only one seed
 	seed      uint64           // that seed
+	hash      string           // of the failure for which the command was printed; "" if not set
 	from      uint64           // the first seed
 	seeds     uint64           // number of seeds to run; 0 if not set
 	length    time.Duration    // real time to run seeds for; 0 if not set
@@ -96,6 +99,7 @@ func (p *property) checkVariables(t testing.TB) {
 var variablesOfRun = []string{
 	seedVariable, fromVariable, seedsVariable, lengthVariable, setVariable, strategyVariable, depthVariable,
 	ignoreVariable, keepGoingVariable, fleetVariable, huntsVariable, doctorVariable, debugVariable, replayVariable,
+	hashVariable,
 }
 
 // noteVariablesOfRun says which of them are set.
@@ -152,6 +156,10 @@ func readSettings(getenv func(string) string) (settings, error) {
 			bad = append(bad, fmt.Errorf("%s=%s: want 1 or 0", keepGoingVariable, text))
 		}
 		s.keepGoing = keepGoing
+	}
+	s.hash = getenv(hashVariable)
+	if err := judge.CheckShortHash(s.hash); s.hash != "" && err != nil {
+		bad = append(bad, fmt.Errorf("%s=%s: %w", hashVariable, s.hash, err))
 	}
 	s.fleet = getenv(fleetVariable)
 	if s.fleet != "" && s.length > 0 {

@@ -47,6 +47,9 @@ func (p *property) printHunt(t *testing.T, r *explore.Report, mismatch *explore.
 	if len(r.Failures) > 0 {
 		return
 	}
+	if p.settings.hash != "" { // the command repeats a search, since the seed alone does not decide the run
+		p.noteIfPasses("no run fails as the one with the trace hash " + p.settings.hash + " did. " + judge.AfterOtherRun)
+	}
 	if r.Ignored > 0 {
 		p.note(t, fmt.Sprintf("%s that fail as %s says: %d", unit, p.settings.ignoredBy, r.Ignored))
 	}

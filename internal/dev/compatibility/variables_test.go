@@ -36,6 +36,7 @@ func TestVariablesRemain(t *testing.T) {
 	var names []string
 	for _, v := range []struct{ name, good, bad string }{
 		{"SEEDBED_SEED", "7", "seven"},
+		{"SEEDBED_SEED_HASH", "9ac30fcf", "seven"},
 		{"SEEDBED_FROM", "7", "seven"},
 		{"SEEDBED_SEEDS", "3", "0"},
 		{"SEEDBED_FOR", "200ms", "long"},

@@ -100,7 +100,7 @@ func TestSecondBuild(t *testing.T) {
 			export GOFLAGS="$GOFLAGS -buildvcs=true"; go build -o x; ./x simulate`, 0, "year 2020"},
 
 		"simtest": {simtest + "-run Fails 2>&1 | tee out; ! grep 'binary again' out", 0,
-			"(?s)" + fails + ".*From seed: SEEDBED_SEED=0 go run seedbed.example/cmd/simtest -run"},
+			"(?s)" + fails + ".*From seed: SEEDBED_SEED=0 SEEDBED_SEED_HASH=[0-9a-f]{8} go run seedbed.example/cmd/simtest -run"},
 		"simtest with flags": {simtest + "-ldflags '-s -X example.com/p.version=7' -run 'Holds|Version' | tee out\n" +
 			"! grep 'binary again' out", 0, "version 7"},
 		"simtest with C code": {withC + simtest + "-run CallsC", 1,
