@@ -61,7 +61,7 @@ func baseNames(files []string) (names []string) {
 // have left out.
 func (p *property) runSaved(t *testing.T, files []string) (fails bool, leftOut int) {
 	t.Helper()
-	checkOrphans(t)
+	p.checkOrphans(t)
 	watchSubtests(t)
 	pending := staleFilesOf(t)
 	leftOut = len(files)

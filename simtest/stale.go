@@ -58,16 +58,26 @@ func staleMessage(file, conclusion string) string {
 		userPath(file), readable(conclusion), quote(userPath(file)))
 }
 
-var orphansChecked sync.Once
+var orphansChecked, orphansNoted sync.Once
 
 // checkOrphans fails the first test that calls it if repro files belong to a test that the package no longer has.
-func checkOrphans(t testing.TB) {
+// [RapidRun] only gives a note, as it does for each file that it can't run.
+func (p *property) checkOrphans(t testing.TB) {
 	t.Helper()
+	once := &orphansChecked
+	if p.draw != nil {
+		once = &orphansNoted
+	}
 	var dirs []string
-	orphansChecked.Do(func() { dirs = orphans() })
+	once.Do(func() { dirs = orphans() })
 	for _, dir := range dirs {
-		t.Errorf("the saved failures in %s are unknown: the package has no test %s. "+
+		text := fmt.Sprintf("the saved failures in %s are unknown: the package has no test %s. "+
 			"If it was renamed, rename the directory too; otherwise remove it", userPath(dir), filepath.Base(dir))
+		if p.draw != nil {
+			p.note(t, text)
+		} else {
+			t.Error(text)
+		}
 	}
 }
 
