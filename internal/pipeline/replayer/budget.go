@@ -11,6 +11,8 @@ const (
 	guessRuns   = 200
 	guessEvents = 150_000
 
+	leastGuesses = 8 // however long their runs are
+
 	nearbyRuns        = 200
 	nearbyMachineRuns = 4
 	nearbyEvents      = 500_000

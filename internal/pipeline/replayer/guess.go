@@ -28,16 +28,31 @@ type reading struct {
 
 // playGuesses plays the list until a run fails. Lists has it with each numbering of its nodes, the most likely first.
 func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) error {
-	var best reading
+	// Every other run leaves out the waits of the list, if it has any. Its fit can only be compared with that of its like.
+	var bests [2]reading
+	waits := waitsOf(s.Listed.List)
 	var events uint64
-	for run := 0; run < b.runs && events < b.events && s.found == nil; run++ {
+	for run := 0; run < b.runs && (events < b.events || run < leastGuesses) && s.found == nil; run++ {
+		isGuess := run >= len(lists) // each has been played as it is
+		hurries := isGuess && len(waits) > 0 && (run-len(lists))%2 == 0
+		best := &bests[0]
+		if hurries {
+			best = &bests[1]
+		}
+		if run == len(lists) {
+			bests[1].list = bests[0].list
+		}
+
 		draw := choice.NewStream(choice.Seed(s.first+run), "renewal", "guesses")
 		next := reading{list: run}
-		if run >= len(lists) { // each has been played as it is
-			next = nextReading(best, draw)
+		if isGuess {
+			next = nextReading(*best, draw)
 		}
 		config := lists[next.list].guessed(next.guess)
-		if run >= len(lists) {
+		if hurries {
+			config.Steps.Steps = slices.DeleteFunc(slices.Clone(config.Steps.Steps), func(s steplist.Step) bool { return waits[s.ID] })
+		}
+		if isGuess {
 			config = withOtherTiming(config, draw)
 		}
 
@@ -52,8 +67,8 @@ func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) er
 		events += result.Counts.Events
 		s.applied = max(s.applied, len(s.Listed.List)-len(skippedOf(s.Listed.List, result)))
 		next.fit = friend.Of(result.World).Fit()
-		if next.fit.Score > best.fit.Score || run >= len(lists) && next.fit.Score == best.fit.Score {
-			best = next
+		if next.fit.Score > best.fit.Score || isGuess && next.fit.Score == best.fit.Score {
+			*best = next
 		}
 		if s.fails(result.Violations) {
 			s.found = s.withoutGuess(ctx, result)
@@ -62,6 +77,39 @@ func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) er
 		s.showProgress()
 	}
 	return ctx.Err()
+}
+
+// waitsOf returns the IDs of the steps in which a list only waits: a timer fires again and again, and no other step comes of
+// it. A list has as many of those as fitted between two other steps, so after a change of timeouts they put the later
+// step out of place. Without them, a run adds as many as it needs.
+func waitsOf(list []steplist.Step) map[int]bool {
+	const shortestWait = 8 // fewer may be what the failure needs, such as elections that raise a term
+	steps := make(map[int]steplist.Step)
+	for _, s := range list {
+		steps[s.ID] = s
+	}
+	isRepetition := func(s steplist.Step) bool {
+		cause := steps[s.By]
+		return s.Do == steplist.Timer && cause.Do == steplist.Timer && cause.Name == s.Name
+	}
+	hasEffect := make(map[int]bool)
+	for i, s := range list {
+		hasEffect[s.By] = hasEffect[s.By] || !isRepetition(s)
+		if s.Within != "" && i > 0 { // a crash interrupts the step before it
+			hasEffect[list[i-1].ID] = true
+		}
+	}
+
+	waits := make(map[int]bool)
+	for _, s := range list {
+		if isRepetition(s) && !hasEffect[s.ID] {
+			waits[s.ID] = true
+		}
+	}
+	if len(waits) < shortestWait {
+		return nil
+	}
+	return waits
 }
 
 // nextReading returns the best reading so far, one that differs from it in a single guess, or an entirely new one.

@@ -175,6 +175,59 @@ func TestListOutlivesChangesOfTheCode(t *testing.T) {
 	}
 }
 
+// A ticker is busy for a moment at some time, and fails if it crashes then.
+type ticker struct {
+	env  sim.Env
+	at   time.Duration
+	busy *bool // outlives a crash
+}
+
+func (n *ticker) Start(env sim.Env) {
+	n.env = env
+	env.Always("it has not crashed while it was busy", !*n.busy)
+	env.After(n.at, n.work)
+	n.tick()
+}
+
+func (n *ticker) tick() { n.env.After(time.Millisecond, n.tick) }
+
+func (n *ticker) work() {
+	*n.busy = true
+	n.env.After(3*time.Millisecond, func() { *n.busy = false })
+}
+
+func (*ticker) Receive(sim.NodeID, sim.Message) {}
+
+func TestListWaitsAsLongAsTodaysTimersNeed(t *testing.T) {
+	busyAt := func(at time.Duration) *scenarios.Scenario {
+		return scenarios.New("ticker", func(w *sim.World) scenarios.Setup {
+			busy := new(bool)
+			w.AddNode("ticker", func() sim.Node { return &ticker{at: at, busy: busy} })
+			return scenarios.Setup{Faults: "crash", Span: time.Second}
+		})
+	}
+	crash := faults.Entry{At: 301500 * time.Microsecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
+	s := busyAt(300 * time.Millisecond)
+	observed, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{crash}, Steps: &steplist.List{Observe: true}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	steps := steplist.Timed(friend.Of(observed.World).Taken())
+	for i := range steps {
+		steps[i].At = 0
+	}
+	listed, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{}, Steps: &steplist.List{Steps: steps}})
+	if err != nil || listed.Verdict != checkers.Violated {
+		t.Fatalf("the list does not fail, with the error %v", err)
+	}
+	for _, at := range []time.Duration{100 * time.Millisecond, 700 * time.Millisecond} {
+		replay := renew(t, store.NewRepro(listed), busyAt(at))
+		if replay.Result.Verdict != checkers.Violated {
+			t.Errorf("if it is busy at %v, the file %s", at, replay.Conclusion())
+		}
+	}
+}
+
 func TestFileSaysIfMostOfItsStepsNoLongerApply(t *testing.T) {
 	today := firstEdition
 	today.silent = true
