@@ -25,17 +25,19 @@ const (
 )
 
 // saw says that a run has had what the field asks for.
-func (w *witness) saw() { w.seen.Do(func() { w.write(seenMark) }) }
+func (w *witness) saw() { w.seen.Do(func() { w.write(seenMark) }) } //seedbed:allow no run reads what a witness notes
 
 // sawBreach says that a run has had what the field rules out.
-func (w *witness) sawBreach(what string) { w.breach.Do(func() { w.write(breachMark + what) }) }
+func (w *witness) sawBreach(what string) {
+	w.breach.Do(func() { w.write(breachMark + what) }) //seedbed:allow no run reads what a witness notes
+}
 
 func (w *witness) write(line string) {
-	file, err := os.OpenFile(w.path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o666)
+	file, err := os.OpenFile(w.path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o666) //seedbed:allow runs in workers report here too
 	if err != nil {
 		panic(err)
 	}
-	defer file.Close()
+	defer file.Close() //seedbed:allow the same file
 	if _, err := fmt.Fprintln(file, line); err != nil {
 		panic(err)
 	}

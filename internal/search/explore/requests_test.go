@@ -90,8 +90,9 @@ func TestUndeclaredAlternativeThatIsNeverTrueIsNotTested(t *testing.T) {
 }
 
 func TestLongSweepWithActionsHoldsAndNamesThem(t *testing.T) {
+	nodes := greeters(scenarios.Setup{})
 	s := scenarios.New("chatter", func(w *sim.World) scenarios.Setup {
-		greeters(scenarios.Setup{}).Build(w, nil, "")
+		nodes.Build(w, nil, "")
 		for i := range time.Duration(20) {
 			w.At((i+1)*200*time.Millisecond, func() { w.Crash(1); w.Restart(1) }) // it greets again
 		}
