@@ -3,6 +3,7 @@
 package machinetest
 
 import (
+	"seedbed.example/sim/choice"
 	"os"
 	"slices"
 	"strings"
@@ -56,5 +57,49 @@ func TestSavedFailureFollowsARenamedFunction(t *testing.T) {
 		if replay.Result.Verdict != want || !retries && !strings.Contains(replay.Renewal, "persist") {
 			t.Errorf("retries %v: want %v, got %q, %s", retries, want, replay.Renewal, replay.Conclusion())
 		}
+	}
+}
+
+func TestSavedPauseFollowsARenamedFunction(t *testing.T) {
+	bank := func(save func() error) *scenarios.Scenario {
+		return scenarios.New("bank", func(w *sim.World) scenarios.Setup {
+			w.Machine("server", func() {
+				time.Sleep(time.Millisecond)
+				_ = writeGreeting()
+				began := time.Now()
+				_ = save()
+				w.Always("the balance is saved in time", time.Since(began) < 100*time.Millisecond)
+				time.Sleep(time.Hour)
+			})
+			return scenarios.Setup{}
+		})
+	}
+	plan := faults.Plan{{Fault: faults.Preempt{Nodes: []sim.NodeID{1}, By: faults.Duration(time.Second)}}}
+	config := scenarios.Config{Plan: plan, Choices: choice.Calm(0).Mode(), Decisions: new(choice.Recorder)}
+	before := bank(saveBalance)
+	mustRun(t, before, config)
+	decisions := config.Decisions.Decisions()
+	config.Decisions = nil
+
+	renamed := 0
+	for _, d := range decisions {
+		if d.Domain != "rare pause" {
+			continue
+		}
+		config.Overrides = []choice.Override{{Key: d.Key, Value: d.N - 1}}
+		paused := mustRun(t, before, config)
+		if paused.Verdict != checkers.Violated {
+			continue
+		}
+		replay, err := replayer.Renew(t.Context(), store.NewRepro(paused), replayer.Options{Scenario: bank(persist)})
+		if err != nil || replay.Result.Verdict != checkers.Violated {
+			t.Fatalf("%v: got %+v, %v", d.Key, replay, err)
+		}
+		if strings.Contains(replay.Renewal, d.Subject) {
+			renamed++
+		}
+	}
+	if renamed == 0 {
+		t.Error("no site was found under another name")
 	}
 }

@@ -14,7 +14,7 @@ const (
 	leastGuesses = 8 // however long their runs are
 
 	nearbyRuns        = 200
-	nearbyMachineRuns = 4
+	nearbyMachineRuns = 8
 	nearbyEvents      = 500_000
 
 	// The steps of a list find far more than runs near its plan, which then get only so many events.

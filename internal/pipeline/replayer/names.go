@@ -23,7 +23,10 @@ const (
 	ofAlternative = "alternative"
 	ofAction      = "action"
 	ofClient      = "client"
-	ofRandom      = "rand" // the subject of a choice in this domain
+
+	// These are the subjects of choices in a domain.
+	ofRandom = "rand"
+	ofSite   = "rare pause" // has the life of a machine, and a hash of the functions in which it pauses
 )
 
 // ofPlace returns what [faults.Place.In] is the name of.
@@ -69,8 +72,8 @@ func mapNames(c scenarios.Config, replace func(name) string) scenarios.Config {
 	for i, o := range c.Overrides {
 		if flow, ok := runspec.ParseFlow(o.Key); ok {
 			c.Overrides[i].Subject = strings.TrimSuffix(o.Subject, flow.Kind) + replace(name{ofMessage, flow.Kind})
-		} else if o.Domain == ofRandom {
-			c.Overrides[i].Subject = replace(name{ofRandom, o.Subject})
+		} else if o.Domain == ofRandom || o.Domain == ofSite {
+			c.Overrides[i].Subject = replace(name{o.Domain, o.Subject})
 		}
 	}
 	return c

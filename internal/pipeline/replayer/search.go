@@ -217,7 +217,7 @@ func (s *search) coversFile() bool {
 		return false
 	}
 	for _, old := range s.gone {
-		if len(s.survey.successors(old)) == 0 {
+		if old.of != ofSite && len(s.survey.successors(old)) == 0 { // a fix may remove a site, or the life that had it
 			return false
 		}
 	}

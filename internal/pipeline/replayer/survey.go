@@ -1,6 +1,7 @@
 package replayer
 
 import (
+	"strings"
 	"context"
 	"slices"
 
@@ -79,8 +80,8 @@ func (s *survey) run(ctx context.Context, config scenarios.Config) (*scenarios.R
 		s.note(ofClient, r.World.Name(client))
 	}
 	for _, d := range config.Decisions.Decisions() {
-		if d.Domain == ofRandom {
-			s.note(ofRandom, d.Subject)
+		if d.Domain == ofRandom || d.Domain == ofSite {
+			s.note(d.Domain, d.Subject)
 		}
 	}
 	missed := runspec.Texts(r.NotInjected())
@@ -99,6 +100,9 @@ func (s *survey) gone(configs ...scenarios.Config) []name {
 
 // successors returns what a name that is gone may be called today, the most likely first.
 func (s *survey) successors(old name) []string {
+	if old.of == ofSite {
+		return s.sitesLike(old.text)
+	}
 	var texts, taken []string
 	for _, n := range s.names {
 		switch {
@@ -118,4 +122,26 @@ func (s *survey) successors(old name) []string {
 		most = 3
 	}
 	return texts[:min(len(texts), most)]
+}
+
+// sitesLike returns the call sites in the same life of a machine as one that is gone. Their hashes say nothing, so those come
+// first that the fewest lives have passed: a pause seldom matters in what a service does all the time.
+func (s *survey) sitesLike(old string) []string {
+	const separator = ", site "
+	oldLife, _, _ := strings.Cut(old, separator)
+	var texts []string
+	lives := make(map[string]int) // by site
+	for _, n := range s.names {
+		if n.of != ofSite {
+			continue
+		}
+		life, site, _ := strings.Cut(n.text, separator)
+		lives[site]++
+		if life == oldLife && !slices.Contains(s.wanted, n) {
+			texts = append(texts, n.text)
+		}
+	}
+	livesOf := func(text string) int { return lives[strings.TrimPrefix(text, oldLife+separator)] }
+	sorted.StableFunc(texts, func(a, b string) int { return livesOf(a) - livesOf(b) })
+	return texts
 }
