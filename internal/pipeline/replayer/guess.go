@@ -228,5 +228,10 @@ func (s *search) fails(violations []checkers.Violation) bool {
 	if s.Mistake != "" { // the file is about one of the symptoms of its bug
 		return s.matches(checkers.Violated, violations) && !judge.Known(s.how.Ignore, violations)
 	}
+	// A limit that the file has for its own run says nothing about others.
+	isOfFile := s.EventLimit != 0 && len(violations) > 0 && violations[0].Checker == "event limit"
+	if isOfFile && !s.matches(checkers.Violated, violations) {
+		return false
+	}
 	return len(violations) > 0 && !judge.Known(s.how.Ignore, violations)
 }

@@ -1,6 +1,7 @@
 package replayer_test
 
 import (
+	"seedbed.example/sim/choice"
 	"slices"
 	"strings"
 	"testing"
@@ -243,5 +244,31 @@ func TestExactReplayMakesNoGuess(t *testing.T) {
 	replay, err := replayer.Renew(t.Context(), savedCombination(t), replayer.Options{Scenario: today.scenario(), Exact: true})
 	if err != nil || replay.Result.Verdict == checkers.Violated || replay.Nearby > 0 {
 		t.Errorf("got %+v, %v", replay, err)
+	}
+}
+
+func TestRenamedNodeDrawsTheNumbersOfItsOldName(t *testing.T) {
+	var drawn uint64
+	lottery := func(name string, bad uint64) *scenarios.Scenario {
+		return scenarios.New("lottery", func(w *sim.World) scenarios.Setup {
+			w.Go(name, func(p *sim.Process) {
+				drawn = p.Rand("lucky ticket").N(1 << 60) //seedbed:allow the test reads it after a single run
+				p.Always("good luck", drawn != bad)
+			})
+			return scenarios.Setup{Faults: "calm"}
+		})
+	}
+	config := scenarios.Config{Plan: faults.Plan{}, Choices: choice.Calm(7).Mode()}
+	if _, err := lottery("player 1", 0).Run(t.Context(), config); err != nil {
+		t.Fatal(err)
+	}
+	bad := drawn
+	saved, err := lottery("player 1", bad).Run(t.Context(), config)
+	if err != nil || saved.Verdict != checkers.Violated {
+		t.Fatalf("the run does not fail, with the error %v", err)
+	}
+	replay := renew(t, store.NewRepro(saved), lottery("gambler 1", bad))
+	if replay.Result.Verdict != checkers.Violated {
+		t.Errorf("the file %s", replay.Conclusion())
 	}
 }

@@ -1,6 +1,7 @@
 package replayer
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,16 +27,73 @@ func (n numbering) of(saved int) int {
 }
 
 // renumberings returns the saved run with each likely numbering of its nodes in a world, the most likely first.
-func (r savedRun) renumberings(w *sim.World) (all []savedRun) {
+func (r savedRun) renumberings(ctx context.Context, how Options, w *sim.World) (all []savedRun) {
 	today := runspec.NodeNames(w)
 	numberings := numberingsByName(r.Nodes, today)
 	if r.Nodes == nil {
 		numberings = r.shiftedNumberings(w, len(today))
 	}
 	for _, n := range numberings {
-		all = append(all, r.renumbered(n, today))
+		all = append(all, r.renumbered(n, today).withSavedDraws(ctx, how, r.oldNames(n, today)))
 	}
 	return all
+}
+
+// oldNames returns the name in the file of each node that has been renamed since.
+func (r savedRun) oldNames(n numbering, today []string) map[string]string {
+	old := make(map[string]string)
+	for i, name := range r.Nodes {
+		number := n.of(i + 1)
+		if !slices.Contains(today, name) && number <= len(today) {
+			old[today[number-1]] = name
+		}
+	}
+	return old
+}
+
+// withSavedDraws gives renamed nodes the random numbers that the seed has given them under their old names. It takes a run to
+// learn which they draw, and each right number may lead to further draws.
+func (r savedRun) withSavedDraws(ctx context.Context, how Options, oldNames map[string]string) savedRun {
+	const rounds, mostDraws = 3, 1000
+	if len(oldNames) == 0 {
+		return r
+	}
+	other := *r.Repro
+	other.Overrides = slices.Clone(r.Overrides)
+	answered := make(map[choice.Key]bool)
+	for _, o := range r.Overrides {
+		answered[o.Key] = true
+	}
+	source := r.Choices.Source(r.Seed)
+	for range rounds {
+		config := other.Reported()
+		config.Decisions = new(choice.Recorder)
+		if _, err := how.executor().Try(ctx, config); err != nil {
+			break
+		}
+		for _, d := range config.Decisions.Decisions() {
+			subject, isRenamed := withOldName(d.Subject, oldNames)
+			if !d.Own || !isRenamed || answered[d.Key] || len(answered) >= len(r.Overrides)+mostDraws {
+				continue
+			}
+			topic := choice.NewTopic(d.Domain, subject)
+			answered[d.Key] = true
+			other.Overrides = append(other.Overrides, choice.Override{Key: d.Key, Value: source.Choose(&topic, d.Index, d.N)})
+		}
+	}
+	return savedRun{&other}
+}
+
+// withOldName returns the subject that a choice of a renamed node has had.
+func withOldName(subject string, oldNames map[string]string) (old string, isRenamed bool) {
+	// One name may be the beginning of another, so the longest is tried first.
+	for end := strings.LastIndexByte(subject, ' '); end > 0; end = strings.LastIndexByte(subject[:end], ' ') {
+		name, ok := oldNames[subject[:end]]
+		if ok {
+			return name + subject[end:], true
+		}
+	}
+	return subject, false
 }
 
 // numberingsByName finds the nodes by their names. Those whose names are gone get the new names, in their order, and a
