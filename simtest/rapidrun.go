@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"fmt"
+	"os"
 	"reflect"
 	"testing"
 	"time"
@@ -33,6 +34,7 @@ func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
 	defer p.beginSummary()()
 	defer divertOutput(t)()
 	p.checkVariables(t)
+	p.draw, p.settings.config.Mixed = draw, true
 	p.noteVariablesOfRun(t)
 	switch {
 	case seeds == 0:
@@ -40,7 +42,10 @@ func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
 	case t.Failed():
 		t.Fatal("the worlds are not run, since rapid needs a test that has not failed yet")
 	}
-	p.draw, p.settings.config.Mixed = draw, true
+	if file := os.Getenv(replayVariable); file != "" {
+		p.replayOne(t, file)
+		return
+	}
 
 	search := &drawnSearch{t: t, property: p, seeds: seeds, saved: rapidFiles(t.Name()), lastStart: lastStart(t)}
 	if !search.runSaved() {

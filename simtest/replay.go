@@ -42,6 +42,26 @@ func (p *property) replayOne(t *testing.T, file string) {
 		p.note(t, fmt.Sprintf("not tested, since %s names a file of %s", replayVariable, repro.Scenario))
 		return
 	}
+	if p.draw == nil {
+		p.replayInWorld(t, file, repro)
+		return
+	}
+	d := drawer{t, p.draw}
+	best, ok := p.bestFit(d, repro)
+	if !ok {
+		p.fatal(t, userPath(file)+" can no longer be run: the test draws no world from its values")
+	}
+	p.noteOtherValues(t, file, repro.Draws, best.draws)
+	d.call(numbersOf(best.draws), func(world World) {
+		p.setWorld(world)
+		p.draws = best.draws
+		p.replayInWorld(t, file, repro)
+	})
+}
+
+// replayInWorld goes on with replayOne once the test has its world.
+func (p *property) replayInWorld(t *testing.T, file string, repro *store.Repro) {
+	t.Helper()
 	config := repro.Reported()
 	handler, _ := strconv.Atoi(os.Getenv(breakVariable))
 	if handler > 0 { // the test that has started this one has given the report

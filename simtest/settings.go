@@ -105,7 +105,9 @@ var variablesOfRun = []string{
 // noteVariablesOfRun says which of them are set.
 func (p *property) noteVariablesOfRun(t testing.TB) {
 	t.Helper()
-	set := slices.DeleteFunc(slices.Clone(variablesOfRun), func(name string) bool { return os.Getenv(name) == "" })
+	set := slices.DeleteFunc(slices.Clone(variablesOfRun), func(name string) bool {
+		return os.Getenv(name) == "" || name == replayVariable && p.draw != nil
+	})
 	if len(set) > 0 {
 		p.note(t, "this test ignores "+strings.Join(set, ", ")+", which only simtest.Run has")
 	}
