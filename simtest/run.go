@@ -167,6 +167,7 @@ type property struct {
 	served          string               // see nextRun
 	timeForEachFile time.Duration        // for a long search near each saved failure, or 0
 	timeOfFiles     time.Duration        // that those searches have taken from the search for new failures
+	outdated        string               // the saved failure for which a new file is being made, or ""
 	fileCommand     string               // that runs the saved failure which is being reported, or ""
 	wantsFaults     bool                 // its options do
 	draw            func(*rapid.T) World // of [RapidRun], or nil

@@ -172,9 +172,10 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 			t.Log("It is not shrunk, since the test ignores it.")
 		}
 	case replay.Renewal != "":
-		what := fmt.Sprintf("%s still fails: its own run holds, but %s.\n"+
-			"Keep the new file in its place: rm %s%s", userPath(file), replay.Renewal, quote(userPath(file)), caveatLine(replay))
-		p.fail(t, failureOf(replay), what, command)
+		p.outdated = file
+		p.fail(t, failureOf(replay), fmt.Sprintf("%s still fails: its own run holds, but %s", userPath(file), replay.Renewal), command)
+		p.outdated = ""
+		t.Logf("Keep the new file in place of the old one: rm %s%s", quote(userPath(file)), caveatLine(replay))
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated && request.Shrink:
 		p.fail(t, failureOf(replay), userPath(file)+" still fails", command)

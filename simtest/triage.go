@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -91,10 +92,14 @@ func (p *property) triage(t testing.TB) triage.Triage {
 		Shrink:   h.Shrink(),
 		Unshrunk: os.Getenv("SEEDBED_INTERNAL_NO_SHRINKING") != "", // for the many failures in the tests of the lessons
 	}
-	draws := p.draws
+	draws, outdated := p.draws, filepath.Base(p.outdated)
 	how.Path = func(r *store.Repro) string {
 		r.Draws = draws // a run does not know them, and each repro passes here before it is written
-		return filepath.Join(dir, reproName(r))
+		name := reproName(r)
+		if name == outdated { // a renamed function does not change the trace hash
+			name = strings.TrimSuffix(name, store.ReproSuffix) + "-new" + store.ReproSuffix
+		}
+		return filepath.Join(dir, name)
 	}
 	if p.draw != nil && wantsNoFiles() {
 		how.Path = nil
