@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"runtime/debug"
+	"slices"
 	"strings"
 
 	"seedbed.example/internal/base/module"
@@ -117,5 +118,10 @@ func (p *property) commandWith(variables ...string) string {
 	if s.depthText != "" {
 		others = append(others, depthVariable+"="+s.depthText)
 	}
-	return shell.Current().WithVariables(append(others, variables...), testCommand(p.test))
+	command := testCommand(p.test)
+	hasHash := slices.ContainsFunc(variables, func(v string) bool { return strings.HasPrefix(v, hashVariable+"=") })
+	if hasHash { // otherwise go test hides what a test that passes says about its run
+		command += " -v"
+	}
+	return shell.Current().WithVariables(append(others, variables...), command)
 }

@@ -69,7 +69,7 @@
 //	-artifacts               write a page for the browser for each failure: operations, faults and
 //	                         roles on a timeline
 //	SEEDBED_SEED=42          run only this seed; with -v print all its events
-//	SEEDBED_SEED_HASH=HEX    say so if the seed is no longer the run whose trace hash begins like this; reports set it
+//	SEEDBED_SEED_HASH=HEX    say so if the seed is no longer the run whose trace hash begins like this, and print no events
 //	SEEDBED_REPLAY=FILE      make the run that the report of this saved failure tells, and others only if it skips steps
 //	SEEDBED_FROM=5000        the first seed
 //	SEEDBED_SEEDS=100000     the number of seeds

@@ -28,7 +28,8 @@ func (p *property) runOne(t *testing.T, seed uint64) {
 	config := p.firstRun(t, seed)
 	config.Record, config.Guard = true, true
 	result, err := p.runAlone(t, config)
-	if result != nil && testing.Verbose() {
+	// A command from a report has -v for another reason: see commandWith.
+	if result != nil && testing.Verbose() && p.settings.hash == "" {
 		t.Logf("trace of seed %d:\n%s", seed, wholeTrace(result))
 	}
 	if err != nil {
