@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"math"
 	"cmp"
 	"flag"
 	"fmt"
@@ -93,14 +94,13 @@ func (p *property) bestFit(d drawer, repro *store.Repro) (best fit, ok bool) {
 	return best, true
 }
 
-// A likeness says how well a world suits a saved failure. Higher is better.
+// A likeness says how well a world suits a saved failure. Higher is better. Between the two ends it is the lower, the more the
+// nodes of the world differ from those of the file.
 type likeness int
 
 const (
-	impossibleRun likeness = iota
-	possibleRun
-	runWithSameNodes
-	failingRun
+	impossibleRun likeness = math.MinInt
+	failingRun    likeness = math.MaxInt
 )
 
 func (p *property) likeness(t *testing.T, repro *store.Repro) likeness {
@@ -110,10 +110,14 @@ func (p *property) likeness(t *testing.T, repro *store.Repro) likeness {
 		return impossibleRun
 	case r.Verdict == checkers.Violated:
 		return failingRun
-	case r.Hash == repro.ReportedHash() || slices.Equal(runspec.NodeNames(r.World), repro.Nodes):
-		return runWithSameNodes
+	case r.Hash == repro.ReportedHash():
+		return 0
 	}
-	return possibleRun
+	today := runspec.NodeNames(r.World)
+	missing := len(slices.DeleteFunc(slices.Clone(repro.Nodes), func(name string) bool { return slices.Contains(today, name) }))
+	added := len(today) - (len(repro.Nodes) - missing)
+	const costOfMissing = 100 // the steps of such a node can't be taken, while a new one may have no part in the failure
+	return -likeness(costOfMissing*missing + added)
 }
 
 // noteOtherValues says if a file runs in a world that may lack what its failure needs.
