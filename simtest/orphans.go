@@ -1,0 +1,156 @@
+package simtest
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/store"
+)
+
+// This file finds the saved failures that no test reads, since their test or subtest was renamed.
+
+var orphansChecked, orphansNoted sync.Once
+
+// checkOrphans fails the first test that calls it if repro files belong to a test that the package no longer has.
+// [RapidRun] only gives a note, as it does for each file that it can't run.
+func (p *property) checkOrphans(t testing.TB) {
+	t.Helper()
+	once := &orphansChecked
+	if p.draw != nil {
+		once = &orphansNoted
+	}
+	var dirs []string
+	once.Do(func() { dirs = orphans() })
+	for _, dir := range dirs {
+		text := fmt.Sprintf("the saved failures in %s are unknown: the package has no test %s. "+
+			"If it was renamed, rename the directory too; otherwise remove it", userPath(dir), filepath.Base(dir))
+		if p.draw != nil {
+			p.note(t, text)
+		} else {
+			t.Error(text)
+		}
+	}
+}
+
+// orphans returns the directories with repro files whose name is in no source file of tests. It returns none if the
+// test binary runs where its source is not.
+func orphans() (dirs []string) {
+	sources, _ := filepath.Glob("*_test.go")
+	candidates, _ := filepath.Glob(filepath.Join("testdata", "seedbed", "*"))
+	if len(sources) == 0 || len(candidates) == 0 {
+		return nil
+	}
+	named := make(map[string]bool)
+	name := regexp.MustCompile(`\b(?:Test|Fuzz)[\pL\pN_]*`)
+	for _, source := range sources {
+		text, err := os.ReadFile(source)
+		if err != nil {
+			return nil
+		}
+		for _, test := range name.FindAllString(string(text), -1) {
+			named[savedDir(test)] = true
+		}
+	}
+	return slices.DeleteFunc(candidates, func(dir string) bool { return named[dir] || !hasRepros(dir) })
+}
+
+func hasRepros(dir string) (found bool) {
+	_ = filepath.WalkDir(dir, func(path string, _ fs.DirEntry, _ error) error {
+		found = found || isRepro(path)
+		return nil
+	})
+	return found
+}
+
+func isRepro(path string) bool {
+	return strings.HasSuffix(strings.TrimSuffix(path, ".gz"), store.ReproSuffix)
+}
+
+// watchedTests has each running test that has looked for its saved failures, and each test around one. Its value says
+// whether the test has looked for its own.
+var watchedTests sync.Map // from its address to an *atomic.Bool
+
+// watchSubtests has t and each test around it name, at its end, the saved failures below its directory that belong to no
+// subtest. The source does not tell the names of subtests, so they are known only then.
+//
+// That is a note and no failure, since the rows of a table may depend on the platform or on a flag.
+func watchSubtests(t *testing.T) {
+	if testing.Short() || executor.Served() != "" { // tables often have fewer rows with -short
+		return
+	}
+	for test := failer(t); parentOf(test) != nil; test = parentOf(test) { // the last one stands for the whole binary
+		around, ok := test.(testing.TB)
+		if !ok {
+			return
+		}
+		key := reflect.ValueOf(test).UnsafePointer() // as a parent, a test has another type
+		value, isWatched := watchedTests.LoadOrStore(key, new(atomic.Bool))
+		readsOwn := value.(*atomic.Bool)
+		if test == failer(t) {
+			readsOwn.Store(true)
+		}
+		if isWatched {
+			continue
+		}
+		around.Cleanup(func() {
+			watchedTests.Delete(key)
+			noteUnread(t, around, readsOwn.Load())
+		})
+	}
+}
+
+// noteUnread names the directories of a test that nothing reads. The test has ended, and is t or encloses it.
+func noteUnread(t *testing.T, test testing.TB, readsOwn bool) {
+	if test.Failed() || test.Skipped() { // it may not have come to all its subtests
+		return
+	}
+	subtests, ok := subtestsOf(t, test.Name())
+	if !ok {
+		return
+	}
+	for _, dir := range unreadDirs(test.Name(), subtests, readsOwn) {
+		announce(test, fmt.Sprintf("not tested: the saved failures in %s, which no test reads. If a subtest was renamed, "+
+			"move them to the directory of its new name; otherwise remove them", userPath(dir)))
+	}
+}
+
+// unreadDirs returns the directories of a test that have repro files, apart from those of its subtests, which answer for
+// themselves.
+func unreadDirs(test string, subtests []string, readsOwn bool) (dirs []string) {
+	var claimed []fs.FileInfo // and not names, in which a file system may ignore the case
+	for _, subtest := range subtests {
+		for _, dir := range savedDirs(subtest) {
+			if info, err := os.Stat(dir); err == nil {
+				claimed = append(claimed, info)
+			}
+		}
+	}
+	isClaimed := func(dir string) bool {
+		info, err := os.Stat(dir)
+		return err == nil && slices.ContainsFunc(claimed, func(other fs.FileInfo) bool { return os.SameFile(info, other) })
+	}
+	for _, own := range savedDirs(test) {
+		_ = filepath.WalkDir(own, func(path string, entry fs.DirEntry, err error) error {
+			dir := filepath.Dir(path)
+			switch {
+			case err != nil: // most tests have no directory
+			case entry.IsDir() && isClaimed(path):
+				return fs.SkipDir
+			case isRepro(path) && (dir != own || !readsOwn) && !slices.Contains(dirs, dir):
+				dirs = append(dirs, dir)
+			}
+			return nil
+		})
+	}
+	return dirs
+}
