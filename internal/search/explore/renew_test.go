@@ -1,6 +1,7 @@
 package explore_test
 
 import (
+	"seedbed.example/internal/dev/slow"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -67,7 +68,7 @@ func TestRealFixesAreFixed(t *testing.T) {
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("%d files, %v", len(paths), err)
 	}
-	for _, path := range paths {
+	for i, path := range paths {
 		repro := readRepro(t, path)
 		repro.Mistake = ""
 		scenario, err := builtin.Find(repro.Scenario)
@@ -76,6 +77,12 @@ func TestRealFixesAreFixed(t *testing.T) {
 		}
 		if replay, err := replayer.Exact(t.Context(), repro, scenario, false); err != nil || !replay.Fixed() {
 			t.Errorf("%s: %v, %+v", path, err, replay)
+		}
+		if !slow.Or(i%10 == 0, true) {
+			continue
+		}
+		if replay := renew(t, repro, scenario); !replay.Passes() {
+			t.Errorf("%s: the search near it ends with %v %s", path, replay.Result.Violations, replay.Result.Reason)
 		}
 	}
 }
