@@ -1,10 +1,10 @@
 package simtest
 
 import (
-	"math"
 	"cmp"
 	"flag"
 	"fmt"
+	"math"
 	"path/filepath"
 	"slices"
 	"strings"

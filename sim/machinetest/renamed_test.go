@@ -3,8 +3,8 @@
 package machinetest
 
 import (
-	"seedbed.example/sim/choice"
 	"os"
+	"seedbed.example/sim/choice"
 	"slices"
 	"strings"
 	"testing"

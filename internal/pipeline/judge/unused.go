@@ -28,7 +28,7 @@ var unusedAdvice = map[evidence.Field]string{
 		"or set Setup.RestDown",
 	evidence.SetupRestDown: "since the faults ended on all servers in each run. Let Setup.Core be fewer than all, " +
 		"and run the default search with more seeds",
-	evidence.SetupRest:     "since no run was checked after the whole rest. Run the default search with more seeds",
+	evidence.SetupRest: "since no run was checked after the whole rest. Run the default search with more seeds",
 }
 
 // Unused returns a line for each field of the test that requests something which no run has used. That never changes the

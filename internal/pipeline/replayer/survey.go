@@ -1,9 +1,9 @@
 package replayer
 
 import (
-	"strings"
 	"context"
 	"slices"
+	"strings"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sorted"

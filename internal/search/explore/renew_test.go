@@ -1,8 +1,8 @@
 package explore_test
 
 import (
-	"seedbed.example/internal/dev/slow"
 	"path/filepath"
+	"seedbed.example/internal/dev/slow"
 	"strings"
 	"testing"
 	"time"
