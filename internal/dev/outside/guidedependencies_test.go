@@ -29,7 +29,7 @@ func TestDependenciesGuide(t *testing.T) {
 		dir := clone() + "/examples/postgres"
 		p.shows(t, "does not serve again", p.run(t, dir, "BUG=oldprimary *", 1))
 		fixed := p.bounded(t, "go tool simtest -v -run TestFailover *", "", "SEEDBED_SEEDS=20 ", "the example's own test runs all")
-		run(t, dir, fixed, 0, "Its failure is fixed", "20 seeds hold")
+		run(t, dir, fixed, 0, " passes: its run holds", "20 seeds hold")
 		run(t, dir, "rm -r failover/testdata", 0)
 	})
 }

@@ -52,7 +52,8 @@ func TestFailuresGuide(t *testing.T) {
 		"in, out :=", "if r.seen[from] { return }; r.seen[from] = true; in, out :=")
 	write(t, server, fix.Replace(read(t, server)))
 	p.run(t, dir, "seedbed replay *", 0, " passes: its run holds")
-	run(t, dir, "go test -v -run 'TestRegister/repro.json'", 0, "That search was made earlier")
+	run(t, dir, "go test -v -run 'TestRegister/repro.json'", 0, " passes: its run holds")
+	run(t, dir, "find testdata -type f", 0, "!fixed")
 }
 
 // registerModule returns a new directory with that module, for the guides that continue from there.

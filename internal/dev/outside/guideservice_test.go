@@ -174,7 +174,7 @@ func TestServiceGuide(t *testing.T) {
 	run(t, dir, takeScript(t, p, "go mod edit -replace *", "go mod tidy"), 0)
 	p.shows(t, "upgrade kv", failService(t, dir, p.take(t, "go tool simtest")))
 	fixService(t, service)
-	run(t, dir, "SEEDBED_SEEDS=1 go tool simtest -v", 0, "fixed")
+	run(t, dir, "SEEDBED_SEEDS=1 go tool simtest -v", 0, " passes: its run holds")
 	run(t, dir, "rm -r testdata", 0)
 
 	const few, why = "SEEDBED_SEEDS=50 ", "another test runs hundreds of seeds"
