@@ -3,6 +3,7 @@
 package outside
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -50,10 +51,20 @@ func TestFailuresGuide(t *testing.T) {
 		"struct{ env sim.Env }", "struct{ env sim.Env; seen map[sim.NodeID]bool }",
 		"r.env = env", "r.env = env; r.seen = make(map[sim.NodeID]bool)",
 		"in, out :=", "if r.seen[from] { return }; r.seen[from] = true; in, out :=")
-	write(t, server, fix.Replace(read(t, server)))
+	buggy := read(t, server)
+	write(t, server, fix.Replace(buggy))
 	p.run(t, dir, "seedbed replay *", 0, " passes: its run holds")
 	run(t, dir, "go test -v -run 'TestRegister/repro.json'", 0, " passes: its run holds")
 	run(t, dir, "find testdata -type f", 0, "!fixed")
+
+	// The bug returns in the third of five commits.
+	run(t, dir, "git init -q; cp testdata/seedbed/TestRegister/*.repro.json failure.repro.json", 0)
+	for i, code := range []string{fix.Replace(buggy), fix.Replace(buggy), buggy, buggy, buggy} {
+		write(t, server, fmt.Sprintf("%s\n// Commit %d.\n", code, i+1))
+		run(t, dir, fmt.Sprintf("git add *.go; git -c user.name=Test -c user.email=test@example.com commit -qm 'Commit %d'", i+1), 0)
+	}
+	run(t, dir, "git bisect start HEAD HEAD~4", 0)
+	p.run(t, dir, "git bisect run *", 0, `(?s)is the first bad commit.*Commit 3`)
 }
 
 // registerModule returns a new directory with that module, for the guides that continue from there.
