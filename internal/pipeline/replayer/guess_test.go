@@ -248,21 +248,14 @@ func TestExactReplayMakesNoGuess(t *testing.T) {
 }
 
 func TestRenamedNodeDrawsTheNumbersOfItsOldName(t *testing.T) {
-	var drawn uint64
 	lottery := func(name string, bad uint64) *scenarios.Scenario {
 		return scenarios.New("lottery", func(w *sim.World) scenarios.Setup {
-			w.Go(name, func(p *sim.Process) {
-				drawn = p.Rand("lucky ticket").N(1 << 60) //seedbed:allow the test reads it after a single run
-				p.Always("good luck", drawn != bad)
-			})
+			w.Go(name, func(p *sim.Process) { p.Always("good luck", p.Rand("lucky ticket").N(1<<60) != bad) })
 			return scenarios.Setup{Faults: "calm"}
 		})
 	}
 	config := scenarios.Config{Plan: faults.Plan{}, Choices: choice.Calm(7).Mode()}
-	if _, err := lottery("player 1", 0).Run(t.Context(), config); err != nil {
-		t.Fatal(err)
-	}
-	bad := drawn
+	bad := choice.NewStream(choice.Calm(7), "rand", "player 1 lucky ticket").N(1 << 60)
 	saved, err := lottery("player 1", bad).Run(t.Context(), config)
 	if err != nil || saved.Verdict != checkers.Violated {
 		t.Fatalf("the run does not fail, with the error %v", err)
