@@ -61,7 +61,7 @@ func (r *request) resolve(a *app, id string) (*scenarios.Scenario, scenarios.Con
 		return nil, config, err
 	}
 	if !slices.Contains(feature.Searches(), r.searchVersion) {
-		return nil, config, fmt.Errorf("--search-version %d: want 1 to 3, or no flag for the current search", r.searchVersion)
+		return nil, config, fmt.Errorf("--search-version %d: want 1 to 4, or no flag for the current search", r.searchVersion)
 	}
 	config.Mixed, config.SearchVersion = true, r.searchVersion
 	config.Plan, _ = store.TranslatePlan(scenario.ID, config.Plan)

@@ -37,7 +37,8 @@ type Config struct {
 
 	// SearchVersion is 0 for the current search. With 1, a seed has the run that it had up to release 012e048a, without
 	// faults that react. With 2 it has that of release cda66467, where they don't look into envelopes, and neither do
-	// those of a Plan. With 3 they do, but nodes get the styles of version 2. A hunt that was begun then goes on so.
+	// those of a Plan. With 3 they do, but nodes get the styles of version 2. With 4 it has that of
+	// release bc56e20e. A hunt that was begun with one of these versions goes on with it.
 	SearchVersion int
 
 	// WithoutC has the import paths of programs that are built without cgo if they can be. A saved run keeps its builds so.

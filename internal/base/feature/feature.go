@@ -19,8 +19,10 @@ const (
 	Offers                            // the faults that code on a machine offers are injected
 	Rest                              // a run goes on when its clients have finished
 	Skipping                          // machines are frozen for most of a long wait
+	Pivots                            // in some runs of nodes only a bare quorum talks, and it keeps changing
+	LongPeriods                       // the faults of a service last until its slow background work has met some
 
-	All = Skipping<<1 - 1
+	All = LongPeriods<<1 - 1
 )
 
 // Has reports whether the set has all features of another.
@@ -28,10 +30,11 @@ func (s Set) Has(wanted Set) bool { return s&wanted == wanted }
 
 // The values of scenarios.Config.SearchVersion.
 const (
-	CurrentSearch = 0
-	FirstSearch   = 1 // of all that was stored before the search had versions
-	SearchByType  = 2 // takes an envelope for one kind of message
-	SearchBySpan  = 3 // takes the lengths of all faults from the span
+	CurrentSearch  = 0
+	FirstSearch    = 1 // of all that was stored before the search had versions
+	SearchByType   = 2 // takes an envelope for one kind of message
+	SearchBySpan   = 3 // takes the lengths of all faults from the span
+	SearchByTimers = 4 // has no pivots, and ends its faults whatever the periods of background work are
 )
 
 // searches has the earlier versions of the search, the oldest first.
@@ -46,6 +49,7 @@ var searches = []struct {
 	{FirstSearch, 0, 3},
 	{SearchByType, Reactions | SetupStyles | AmbiguousStatuses, 4},
 	{SearchBySpan, Reactions | SetupStyles | AmbiguousStatuses | Envelopes, 5},
+	{SearchByTimers, Pivots - 1, 6},
 }
 
 // OfSearch returns the features of a version of the search. An unknown number stands for the latest of the earlier versions.

@@ -14,7 +14,7 @@ func TestEachSearchHasAllFeaturesOfTheOneBefore(t *testing.T) {
 }
 
 func TestFileMeansTheSearchOfItsTime(t *testing.T) {
-	for format, want := range map[int]int{1: FirstSearch, 3: FirstSearch, 4: SearchByType, 5: SearchBySpan, 6: CurrentSearch} {
+	for format, want := range map[int]int{1: FirstSearch, 3: FirstSearch, 4: SearchByType, 5: SearchBySpan, 6: SearchByTimers, 7: CurrentSearch} {
 		got := SearchOfHunt(format, CurrentSearch)
 		if got != want {
 			t.Errorf("a hunt of format %d has search %d, want %d", format, got, want)

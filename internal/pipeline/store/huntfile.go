@@ -21,8 +21,8 @@ import (
 
 // sessionVersion is the version of the files of a [SavedHunt]. Version 1 has neither the pattern of ignored failures
 // nor the program. Version 3 adds the field "mixed", and version 4 "searchVersion", which if it is missing
-// means 2. In version 5 it means 3, and in version 6 the current search.
-const sessionVersion = 6
+// means 2. In version 5 it means 3, in version 6 it means 4, and in version 7 the current search.
+const sessionVersion = 7
 
 // A HuntSpec is everything that determines the runs of a hunt and what counts as a failure, as JSON. The number of
 // runs is not part of it, so that a hunt can be extended or divided.

@@ -114,7 +114,7 @@ func TestSessionErrorsNameTheFileAndLine(t *testing.T) {
 		"nothing known":             {hunt, "{}\n", "results.jsonl: line 1: want a \"failure\""},
 		"failure of words":          {hunt, `{"failure":"no"}` + "\n", "results.jsonl: line 1: "},
 		"another hunt.json":         {`{"name":"x"}`, "", "hunt.json: line 1: "},
-		"a newer version":           {`{"seedbed-hunt":7,"scenario":7,"more":0}`, "", "version 7 is too new"},
+		"a newer version":           {`{"seedbed-hunt":8,"scenario":7,"more":0}`, "", "version 8 is too new"},
 		"another program's results": {"", "12 of 30", "hunt.json does not: choose another directory"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -286,7 +286,7 @@ func TestSessionKeepsTheSearchThatItBeganWith(t *testing.T) {
 	const results = `{"failure":{"scenario":"coin","seed":0,"afterRuns":1,"violations":[{"checker":"coin"}]}}
 {"runs":1,"program":"other"}
 `
-	for format, want := range map[int]int{1: 1, 2: 1, 3: 1, 4: 2, 5: 3, 6: 0} {
+	for format, want := range map[int]int{1: 1, 2: 1, 3: 1, 4: 2, 5: 3, 6: 4, 7: 0} {
 		dir := t.TempDir()
 		hunt := fmt.Sprintf(`{"seedbed-hunt":%d,"scenario":"coin","from":0}`, format)
 		for name, text := range map[string]string{"hunt.json": hunt, "results.jsonl": results} {
