@@ -119,7 +119,9 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 		{"version 5\nseed 8\npace 0\n", 2, `0.schedule:3: pace "0": want a number from 1 to`},
 		{"version 6\nseed 8\ncpu 0\n", 2, `0.schedule:3: cpu "0": want a number from 1 to`},
 		{"version 6\nseed 8\n1 1 8 1\n", 2, `0.schedule:3: kind "8": want a number from 0 to 7`},
-		{"version 7\nanything\n", 2, `0.schedule:1: the schedule has version 7, .* use a newer one`},
+		{"version 6\nseed 8\n1 1 0 20\n", 2, `0.schedule:3: answer "20": want a number from 0 to 19`},
+		{"version 7\nseed 8\n1 1 0 37\n", 2, `0.schedule:3: answer "37": want a number from 0 to 36`},
+		{"version 8\nanything\n", 2, `0.schedule:1: the schedule has version 8, .* use a newer one`},
 		{"seed 8\nbubble\n1 1 4294967296 1\n", 2, `0.schedule:3: kind "4294967296": want a number from 0 to 5`},
 		{"seed 8\nbubble\n1 1 0 4294967296\n", 2, `0.schedule:3: answer "4294967296": want a number from 0 to 19`},
 	} {

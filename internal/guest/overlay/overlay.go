@@ -65,6 +65,7 @@ var addedFiles = map[string]string{
 	"runtime/seedbed_output.go":             "added/output.go.txt",
 	"runtime/seedbed_work.go":               "added/work.go.txt",
 	"runtime/seedbed_stragglers.go":         "added/stragglers.go.txt",
+	"runtime/seedbed_suspensions.go":        "added/suspensions.go.txt",
 	"runtime/seedbed_run.go":                "added/run.go.txt",
 	"runtime/seedbed_whole.go":              "added/whole.go.txt",
 	"runtime/seedbed_waits.go":              "added/waits.go.txt",

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"seedbed.example/internal/base/prose"
 )
 
 // A describer describes the choices of a run.
@@ -146,6 +148,9 @@ func (d *describer) text(e event) string {
 		when = "inside this, at " + inner.String()
 	}
 	switch c := (Choice{kind: e.kind, answer: e.answer}); {
+	case c.suspends():
+		return fmt.Sprintf("%s\n      %s, %s is suspended with the whole process for %v%s", at, when, goroutine, c.pause(),
+			lateTogether(e))
 	case c.pause() > 0:
 		return fmt.Sprintf("%s\n      %s, %s is delayed for %v", at, when, goroutine, c.pause())
 	case e.kind == delay && e.answer == stall:
@@ -168,6 +173,14 @@ func (d *describer) text(e event) string {
 		return fmt.Sprintf("a timer that is due %v after the start fires after others of the same moment",
 			time.Duration(e.index))
 	}
+}
+
+// lateTogether says what a suspension does to the goroutines, if it makes several late.
+func lateTogether(e event) string {
+	if e.late() < 2 {
+		return ""
+	}
+	return fmt.Sprintf(",\n      so %s are late together", prose.LargeCount(e.late(), "goroutine"))
 }
 
 // handedOut says what a pool or the kernel does because of a choice.

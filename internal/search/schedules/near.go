@@ -94,7 +94,7 @@ func lastPlaces(events []event) (places []uint32) {
 	const class, tested = 3, 3 // as in the overlay
 	seen := make(map[uint64]bool)
 	for _, e := range slices.Backward(events) {
-		place := uint32(e.parent)
+		place := e.place()
 		isPoint := e.kind == zero+delay || e.kind == delay && e.answer != 0
 		if !isPoint || place&class != tested || seen[e.goroutine] {
 			continue

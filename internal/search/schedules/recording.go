@@ -72,7 +72,7 @@ type recording struct {
 // An event is a choice whose answer was not 0, or, if its answer is 0, the creation of a goroutine.
 type event struct {
 	goroutine uint64
-	parent    uint64 // for a select: which of the ready cases it has taken; for a delay: its place
+	parent    uint64 // for a select: which of the ready cases it has taken; for a delay: see place and late
 	index     uint64 // for a new goroutine: how many the parent has created with this function, from 1
 	kind      kind
 	answer    uint32
@@ -83,6 +83,12 @@ type event struct {
 
 // creates reports whether the event is the creation of a goroutine.
 func (e *event) creates() bool { return e.answer == 0 && e.kind < zero }
+
+// place returns that of a delay.
+func (e *event) place() uint32 { return uint32(e.parent) }
+
+// late returns how many goroutines a suspension has made late, apart from those of tests.
+func (e *event) late() int { return int(e.parent >> 32) }
 
 func readRecording(file io.ReaderAt) (r recording, err error) {
 	if err := binary.Read(io.NewSectionReader(file, 0, headerSize), binary.NativeEndian, &r.header); err != nil {

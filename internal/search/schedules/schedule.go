@@ -65,13 +65,22 @@ const (
 // once, and those in between are pauses.
 const stall = 19
 
+// The answers to a delay that suspend the whole process, for as long as the pauses from 2 to 18 take.
+const shortestSuspension, longestSuspension = stall + 1, stall + 17
+
 // is reports whether an event has made the choice.
 func (c Choice) is(e event) bool {
 	return e.answer != 0 && c.goroutine == e.goroutine && c.index == e.index && c.kind == e.kind
 }
 
+// suspends reports whether a choice lets time pass in which no goroutine runs.
+func (c Choice) suspends() bool { return c.kind == delay && c.answer >= shortestSuspension }
+
 // pause returns how much time a choice takes.
 func (c Choice) pause() time.Duration {
+	if c.suspends() {
+		return time.Microsecond << (c.answer - shortestSuspension)
+	}
 	if c.kind != delay || c.answer < 2 || c.answer == stall {
 		return 0
 	}
@@ -92,7 +101,7 @@ const (
 
 // version is that of the files that Format returns. Since version 2 the last line is "end", so that
 // a truncated file is noticed.
-const version = 6
+const version = 7
 
 // Format returns the text of a schedule for a file. Package testing reads it, with the overlay.
 func (s *Schedule) Format() string {

@@ -219,6 +219,9 @@ func (s *shrinker) shrinkChoices(best []Choice) []Choice {
 
 	// In a long run, each choice changes all that follows, so that none can be removed. Then other choices help.
 	best, s.minimal = s.minimize(best, quickRuns)
+	if one, ok := s.suspendOnce(best); ok {
+		best, s.minimal = one, true
+	}
 	for len(best) > fewChoices {
 		fewer, found := s.drawNearFailure(best)
 		if !found {
@@ -300,8 +303,7 @@ func (s *shrinker) single(choices []Choice) []Choice {
 		involved := slices.ContainsFunc(choices, func(other Choice) bool { return other.goroutine == c.goroutine })
 		switch {
 		case e.kind < zero || e.kind >= newSecond:
-		case c.kind == delay && slices.ContainsFunc(places,
-			func(stack []uint64) bool { return slices.Equal(stack, e.stack) }):
+		case c.kind == delay && hasStack(places, e):
 			candidates[0] = append(candidates[0], []Choice{c})
 		case c.kind == delay && involved:
 			candidates[1] = append(candidates[1], []Choice{c})
@@ -336,7 +338,8 @@ func (s *shrinker) naturalRun() (*result, error) {
 	return s.run(s.ctx, r, false)
 }
 
-// shorten makes each delay as short as possible: one turn, or else until the others block, or else a pause.
+// shorten makes each delay as short as possible: one turn, or else until the others block, or else a pause, or else a
+// suspension.
 func (s *shrinker) shorten(choices []Choice) []Choice {
 	for i := range choices {
 		with := func(answer uint32) bool {
@@ -351,7 +354,11 @@ func (s *shrinker) shorten(choices []Choice) []Choice {
 		if choices[i].kind != delay || choices[i].answer == 1 || with(1) || choices[i].answer == stall || with(stall) {
 			continue
 		}
-		for choices[i].answer > 2 && with(choices[i].answer-1) {
+		const shortestPause = 2
+		if choices[i].suspends() { // it may be enough that this goroutine is late
+			with(choices[i].answer - shortestSuspension + shortestPause)
+		}
+		for choices[i].pause() > time.Microsecond && with(choices[i].answer-1) {
 		}
 	}
 	return choices
