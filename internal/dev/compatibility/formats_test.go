@@ -316,6 +316,7 @@ func runSchedules(t *testing.T, dir string) {
 		"TestPool":                     "the newer item is gone",
 		"TestPorts":                    "two ports are used twice",
 		"TestProcessors":               "it has 37 processors",
+		"TestLateWorkers":              "most workers are late",
 	}
 	saved, err := filepath.Glob(dir + "/testdata/seedbed/*/*.schedule")
 	if err != nil || len(saved) == 0 {
