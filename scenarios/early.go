@@ -35,6 +35,9 @@ func (r *run) runFaults() bool {
 	if !r.overtime.planned() {
 		return r.world.RunUntil(r.setup.Span)
 	}
+	if r.overtime.entry.Waits() > 0 {
+		return r.world.RunUntil(r.setup.Span) && r.awaitStrikes()
+	}
 	r.measureIdleCost()
 	return r.world.RunUntil(r.setup.Span) && r.runOvertime()
 }

@@ -33,6 +33,7 @@ func (r *run) evidence() evidence.Evidence {
 		all.Omit("the answers of the store, because the Setup has no Check")
 	}
 	all.ShortSpan = r.shortSpan()
+	all.LateWork = r.lateWorkEvidence()
 	injector := friend.Of(r.injector)
 	endedRun{r, w, injector}.countUses(&all)
 	if r.world.HasMachines() {

@@ -113,7 +113,10 @@ func (s *series) controlOf(r *Result) attempt {
 		control.config.Plan = faults.Plan{{Fault: faults.LongValues{Bytes: r.run.longestValue}}}
 	}
 	if r.overtime.lasted > 0 { // the control has the time of the outage, and does not inject it
-		outage := r.overtime.entry.Fault.(faults.Outage)
+		outage, isOutage := r.overtime.entry.Fault.(faults.Outage)
+		if !isOutage { // a fault has waited, and any outage lets that time pass
+			outage = faults.Outage{Node: 1, Then: "isolate"}
+		}
 		outage.Events = 0
 		withBackoff := r.Simulated - r.rest.lasted
 		length := max(controlFactor*min(r.overtime.lasted, sim.MaxTime/controlFactor), withBackoff)

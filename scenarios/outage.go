@@ -10,9 +10,11 @@ import (
 )
 
 // A [faults.Outage] makes the fault phase longer than the span. Clients have sent their operations by then, so the
-// overtime is nearly free unless the servers are busy on their own. Its cost is counted in events.
+// overtime is nearly free unless the servers are busy on their own. Its cost is counted in events. A fault that waits
+// for background work has an overtime too: see latework.go.
 const (
 	outageEvents = 10_000 // the budget of a drawn outage
+	waitEvents   = 20_000 // and that of the faults that wait
 	startEvents  = 200    // what the start of a program counts as
 
 	idleWindow    = 250 * time.Millisecond // short enough to fit between two bursts of operations
@@ -21,9 +23,9 @@ const (
 
 // An overtime is the part of the fault phase that follows the span.
 type overtime struct {
-	entry  faults.Entry  // the outage that ends last; it has no fault if none outlasts the span
-	began  time.Duration // the end of the span, once the outage has lasted beyond it
-	lasted time.Duration // the whole outage, once it is over; 0 if it has ended with the span
+	entry  faults.Entry  // the outage that ends last, or else the entry that waits longest; it may have no fault
+	began  time.Duration // the end of the span, once the fault phase has lasted beyond it
+	lasted time.Duration // the whole outage or wait, once it is over; 0 if it has ended with the span
 
 	// idleEvents is the least number of events in an idleWindow before the outage. A server that is down costs nothing,
 	// but will be as busy again while the others wait for the end of their backoff.
@@ -32,10 +34,8 @@ type overtime struct {
 
 // outage makes one server unavailable for minutes, which is when clients of real services give up.
 func (p *planner) outage() faults.Plan {
-	s := p.setup
-	leavesTime := !s.spanIsSet && s.Bound >= defaultBound
-	alone := p.shape.Nodes == 1 && s.readyMade() // no code of the test would wait for the server
-	if !leavesTime || alone || p.allowed.Excludes("outage") {
+	alone := p.shape.Nodes == 1 && p.setup.readyMade() // no code of the test would wait for the server
+	if !p.allowsOvertime() || alone {
 		return nil
 	}
 	var possible []faults.Outage
@@ -49,6 +49,11 @@ func (p *planner) outage() faults.Plan {
 	}
 	length := drawOne(p, 2*time.Minute, 4*time.Minute, 6*time.Minute)
 	return faults.Plan{{At: p.during(20, 70), For: length, Fault: drawOne(p, possible...)}}
+}
+
+// allowsOvertime reports whether the test leaves it to the search to make the fault phase longer.
+func (p *planner) allowsOvertime() bool {
+	return !p.setup.spanIsSet && p.setup.Bound >= defaultBound && !p.allowed.Excludes("outage")
 }
 
 // outageKinds returns the ways in which a server may be unavailable.
@@ -75,6 +80,14 @@ func newOvertime(plan faults.Plan, span time.Duration) (o overtime) {
 	for _, e := range plan {
 		if _, ok := e.Fault.(faults.Outage); ok && e.At+e.For > end {
 			o.entry, end = e, e.At+e.For
+		}
+	}
+	if o.planned() {
+		return o
+	}
+	for _, e := range plan {
+		if e.Waits() > o.entry.Waits() {
+			o.entry = e
 		}
 	}
 	return o
@@ -119,11 +132,40 @@ func (r *run) runOvertime() bool {
 		w.RunUntil(end)
 	}
 	for limit := r.cost() + budget; w.Now() < end && r.cost() < limit && !r.over(); {
-		// Starts are too costly to count after each event. The steps grow, so that an idle year takes few of them.
-		step := max(time.Second, (w.Now()-began)/16)
-		lastEvent := w.Counts().Events + limit - r.cost()
-		w.RunWhile(func() bool { return w.Counts().Events < lastEvent }, min(w.Now()+step, end))
+		r.stepOvertime(began, end, limit)
 	}
+	return r.endOvertime(began)
+}
+
+// awaitStrikes runs the world from the end of the span until the faults that wait have struck, or as far as their time and
+// the budget allow. It reports whether there was no violation.
+func (r *run) awaitStrikes() bool {
+	w, began := r.world, r.setup.Span
+	end := min(began+r.overtime.entry.Waits(), sim.MaxTime)
+	limit := r.cost() + waitEvents
+	for r.hasWaitingFault() && w.Now() < end && r.cost() < limit && !r.over() {
+		r.stepOvertime(began, end, limit)
+	}
+	return r.endOvertime(began)
+}
+
+// hasWaitingFault reports whether a fault that may strike after the span has not done so yet.
+func (r *run) hasWaitingFault() bool {
+	return slices.ContainsFunc(r.injector.NotInjected(), func(e faults.Entry) bool { return e.Waits() > 0 })
+}
+
+// stepOvertime runs the world for a part of the time until an end, unless its cost reaches a limit first.
+func (r *run) stepOvertime(began, end time.Duration, limit uint64) {
+	w := r.world
+	// Starts are too costly to count after each event. The steps grow, so that an idle year takes few of them.
+	step := max(time.Second, (w.Now()-began)/16)
+	lastEvent := w.Counts().Events + limit - r.cost()
+	w.RunWhile(func() bool { return w.Counts().Events < lastEvent }, min(w.Now()+step, end))
+}
+
+// endOvertime makes now the end of the fault phase, and reports whether there was no violation.
+func (r *run) endOvertime(began time.Duration) bool {
+	w, o := r.world, &r.overtime
 	o.began, o.lasted = r.setup.Span, w.Now()-began
 	r.setup.Span = w.Now()
 	friend.Of(w).ExpectStarts(r.setup.Span+r.setup.Bound, r.setup.Bound, r.setup.MayExit)
@@ -145,6 +187,9 @@ func (r *run) cost() uint64 {
 // layers that each back off take several times as long.
 func (r *run) backoff() time.Duration {
 	const factor = 10
+	if r.overtime.entry.Waits() > 0 && r.setup.Bound != defaultBound { // nothing was unavailable for long
+		return 0
+	}
 	// The factor shrinks with a bound below the default. The shrinker tries such bounds to make failing runs cheap.
 	tenths := 10 * factor * min(r.setup.Bound, defaultBound) / defaultBound
 	lasted := min(r.overtime.lasted, sim.MaxTime/factor)

@@ -26,6 +26,8 @@ type attempt struct {
 	strict      excuses // those that a control has refuted
 	isControl   bool    // it has the long values or the minutes of another run, and no fault
 
+	lateFault *lateFault // is added to the plan that is drawn, unless it is nil
+
 	patient    bool          // it skips no time
 	restLimit  time.Duration // cuts the rest short, unless it is 0; see also noRest
 	restEvents uint64        // after so many events a patient run ends its rest early
@@ -76,6 +78,7 @@ func causes() []cause {
 		{(*series).needsControl, (*series).controlExcuses},
 		{(*series).mayFailByShortcut, (*series).dropShortcuts},
 		{(*series).needsReview, (*series).review},
+		{(*series).missesLateWork, (*series).strikeLateWork},
 	}
 }
 

@@ -154,6 +154,7 @@ func (r *run) prepare(result *Result) error {
 		return err
 	}
 	result.Plan = r.withOffers(result.Plan)
+	result.Plan = r.withLateFault(result.Plan)
 	if !r.features.Has(feature.Envelopes) {
 		result.Plan = reactingByType(result.Plan)
 	}
@@ -165,6 +166,7 @@ func (r *run) prepare(result *Result) error {
 	r.overtime = newOvertime(result.Plan, r.setup.Span)
 	r.longestValue = longestValue(result.Plan)
 	r.steady = steadyPace(result.Plan)
+	r.watchBackground(result.Plan)
 	r.inject(result.Plan)
 	r.startSabotage()
 	return nil
@@ -273,6 +275,8 @@ type run struct {
 	overtime  overtime
 	rest      rest
 	skipped   time.Duration // see skip
+
+	background *backgroundWatch // nil unless the run looks for late work
 
 	steps *steplist.List // see [Config.Steps]
 

@@ -57,10 +57,15 @@ func (r *run) drawSetupStyle(config *Config, profile faults.Profile, shape fault
 	if style == nil {
 		return nil
 	}
-	allowed := profile.Allowance(shape)
-	plan := style(&planner{Stream: draw, world: r.world, setup: &r.setup, shape: shape, allowed: allowed, kinds: allowed.Kinds()})
+	p := r.newPlanner(draw, profile, shape)
+	plan := style(p)
 	plan.Sort()
-	return allowed.Limit(plan)
+	return p.allowed.Limit(plan)
+}
+
+func (r *run) newPlanner(draw *choice.Stream, profile faults.Profile, shape faults.Shape) *planner {
+	allowed := profile.Allowance(shape)
+	return &planner{Stream: draw, world: r.world, setup: &r.setup, shape: shape, allowed: allowed, kinds: allowed.Kinds()}
 }
 
 func (p *planner) draws(kind string) bool { return slices.Contains(p.kinds, kind) }
@@ -71,15 +76,20 @@ func (p *planner) during(from, to time.Duration) time.Duration {
 	return p.Between(from*percent, to*percent).Truncate(time.Millisecond)
 }
 
-// serverWithDisk draws a server whose use of its disk is under test, or returns 0.
-func (p *planner) serverWithDisk() sim.NodeID {
-	var servers []sim.NodeID
+// serversWithDisks returns the servers whose use of their disks is under test.
+func (p *planner) serversWithDisks() (servers []sim.NodeID) {
 	for id := sim.NodeID(1); int(id) <= p.shape.Nodes; id++ {
 		stock := slices.Contains(p.shape.Databases, id) || friend.Of(p.world).Stock(id)
 		if !stock && !slices.Contains(p.shape.Reliable, id) {
 			servers = append(servers, id)
 		}
 	}
+	return servers
+}
+
+// serverWithDisk draws one of them, or returns 0.
+func (p *planner) serverWithDisk() sim.NodeID {
+	servers := p.serversWithDisks()
 	if len(servers) == 0 {
 		return 0
 	}

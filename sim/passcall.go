@@ -12,12 +12,13 @@ import (
 // passCall is [actor.announce] for a system call.
 func (p *linuxProgram) passCall(k *linux.Kernel, call *linux.Call) *friend.Pass {
 	o := k.Operation(call)
-	server := p.actor
+	server, otherEnd := p.actor, o.Peer
 	switch {
 	case o.Name == "":
 		return nil
 	case p.client != 0 && o.Name == "send" && o.Peer != 0:
 		server, o.Name = p.world.actor(NodeID(o.Peer)), "request"
+		otherEnd = int(p.id)
 	}
 	var where func() (in, exact string)
 	reach := reachOf(o.Offset, o.Length)
@@ -27,7 +28,7 @@ func (p *linuxProgram) passCall(k *linux.Kernel, call *linux.Call) *friend.Pass 
 		where = p.world.passing.locations.where(reach)
 	}
 	answers := o.Name == "send" && p.world.actor(NodeID(o.Peer)).client != 0
-	return p.announce(server, friend.Pass{Operation: o.Name, Where: where, Answers: answers})
+	return p.announce(server, friend.Pass{Operation: o.Name, Where: where, Answers: answers, OtherEnd: otherEnd})
 }
 
 // delayStart lets a call that has succeeded take time, if the program is starting slowly.

@@ -132,6 +132,9 @@ func (a *Allowance) exclusionOf(fault Fault) string {
 	if a.excludedBy == nil {
 		return ""
 	}
+	if (Entry{Fault: fault}).Waits() > 0 && a.Excludes("outage") { // it takes minutes too
+		return a.excludedBy["outage"]
+	}
 	effects := []string{KindOf(fault)}
 	switch f := fault.(type) {
 	case Point:

@@ -16,6 +16,7 @@ import (
 // that status, and its handler is not called. With Handled the handler is called first, and the status replaces its
 // answer; that is possible for "500", "502" and "504". With "slow" the handler is called after By, even if the client has
 // given up. With "unanswered" it is called at once, but its answer is dropped, and the request is aborted after By.
+// For Waits, see [Place].
 type API struct {
 	Node  sim.NodeID `json:"node" doc:"the API"`
 	Then  string     `json:"then" doc:"what happens to a request" range:"503|429|slow|unanswered|500|502|504"`
@@ -23,12 +24,16 @@ type API struct {
 	By    Duration   `json:"by,omitempty" doc:"how long a slow or unanswered request waits" range:"1ms..1h"`
 
 	Handled bool `json:"handled,omitempty" doc:"whether the request is carried out before it gets 500, 502 or 504"`
+
+	Waits Duration `json:"waits,omitempty" doc:"for how long the fault phase goes on after the span, at most, until the fault has struck" range:"1ms..24h"`
 }
 
 // ambiguousStatuses don't tell a client whether its request has taken effect.
 var ambiguousStatuses = []string{"500", "502", "504"}
 
-func (f API) String() string {
+func (f API) String() string { return f.instruction() + waiting(f.Waits) }
+
+func (f API) instruction() string {
 	requests := "each request"
 	if f.Times > 0 {
 		requests = "the " + prose.Ordinal(f.Times) + " request"

@@ -13,11 +13,13 @@ import (
 
 // DBCommit resets the connection of a transaction at its commit. The client gets no answer, and can't tell whether the
 // transaction is committed. DBCommit counts the transactions that have written, from when the entry begins, and
-// happens once.
+// happens once. For Waits, see [Place].
 type DBCommit struct {
 	Node  sim.NodeID `json:"node" doc:"the database"`
 	When  string     `json:"when" doc:"whether the connection is lost before or after the commit" range:"before|after"`
 	Times int        `json:"times" doc:"which commit, counted from when the entry begins" range:"1..1000000000"`
+
+	Waits Duration `json:"waits,omitempty" doc:"for how long the fault phase goes on after the span, at most, until the fault has struck" range:"1ms..24h"`
 }
 
 // DBSlow makes statements and commits of a database take longer. A statement waits when it has taken its snapshot or
@@ -42,7 +44,8 @@ type DBRestart struct {
 }
 
 func (f DBCommit) String() string {
-	return fmt.Sprintf("reset the connection to node %v just %s its %s commit", f.Node, f.When, prose.Ordinal(f.Times))
+	text := fmt.Sprintf("reset the connection to node %v just %s its %s commit", f.Node, f.When, prose.Ordinal(f.Times))
+	return text + waiting(f.Waits)
 }
 func (f DBSlow) String() string {
 	return fmt.Sprintf("delay %v of the statements and commits of node %v by up to %v", f.Rate, f.Node, f.By)
@@ -98,7 +101,7 @@ func (f DBRestart) inject(in *Injector) func() {
 
 var databaseGenerators = []generator{
 	{kind: "dbcommit", max: 6, databases: true, make: func(d *draw) Fault {
-		return DBCommit{d.database(), []string{"after", "before", "after"}[d.N(3)], int(1 + d.N(3))}
+		return DBCommit{Node: d.database(), When: []string{"after", "before", "after"}[d.N(3)], Times: int(1 + d.N(3))}
 	}},
 	{kind: "dbslow", max: 2, databases: true, make: func(d *draw) Fault {
 		return DBSlow{d.database(), d.upTo(choice.Always), Duration(5 * time.Millisecond << d.N(10))}

@@ -22,6 +22,10 @@ import (
 // The operations on the disk are "create", "write", "truncate", "sync", "rename", "remove" and "read". A node reaches a
 // "point", sends a "message", and gets an "incoming" one from a client. A machine can "send" and "receive" on a
 // connection, get a "request" that a client writes to one, and send a "datagram". An "answer" is a send to a client.
+//
+// With Waits, a run of package scenarios lets the fault strike after the span, when slow background work comes due. The
+// fault phase then goes on until it has struck, for at most that time and 20,000 events. An [Outage] in the same plan
+// decides the end of the phase by itself.
 type Place struct {
 	Node      sim.NodeID `json:"node" doc:"the server"`
 	Operation string     `json:"operation" doc:"what it does there" range:"create|write|truncate|sync|rename|remove|read|point|message|incoming|send|receive|request|datagram|answer"`
@@ -33,6 +37,9 @@ type Place struct {
 	Outcome   int        `json:"outcome,omitempty" doc:"for a crash: each number draws anew which unsynced writes are lost or torn" range:"1..1000000000"`
 	By        Duration   `json:"by,omitempty" doc:"for a delay or duplicate: how late the message or its copy is; otherwise a choice decides that" range:"1ns..1h"`
 	Strike    bool       `json:"strike,omitempty" doc:"set by shrinking if the fault comes from react, to keep the timing of that run; leave it out otherwise"`
+
+	To    sim.NodeID `json:"to,omitempty" doc:"for a send: the server to which it goes; any if it is missing"`
+	Waits Duration   `json:"waits,omitempty" doc:"for how long the fault phase goes on after the span, at most, until the fault has struck" range:"1ms..24h"`
 }
 
 // An aim says how a kind of fault is aimed at an operation. With its line in aims, a kind takes part in sweeps.
@@ -125,6 +132,9 @@ func (f Place) target() string {
 	if f.Operation == "answer" {
 		what += " to a client"
 	}
+	if f.To != 0 {
+		what += fmt.Sprintf(" to node %v", f.To)
+	}
 	switch {
 	case f.In == "":
 	case f.Operation == "point":
@@ -148,7 +158,9 @@ func (f Place) moment() string {
 }
 
 // String implements [Fault].
-func (f Place) String() string {
+func (f Place) String() string { return f.instruction() + waiting(f.Waits) }
+
+func (f Place) instruction() string {
 	verb := f.Then
 	if a := f.aim(); a != nil {
 		verb = a.verb
@@ -183,7 +195,8 @@ func (f Place) inject(in *Injector) (cancel func()) {
 	entry, left := in.current, f.Times
 	cancel = friend.Of(in.world).AtMessages(func(p *friend.Pass) {
 		wanted := p.Operation == f.Operation || p.Answers && f.Operation == "answer"
-		if p.Node != int(f.Node) || !wanted {
+		goesElsewhere := f.To != 0 && p.OtherEnd != int(f.To)
+		if p.Node != int(f.Node) || !wanted || goesElsewhere {
 			return
 		}
 		if f.In != "" && f.In != p.Kind {
@@ -274,6 +287,8 @@ func (f Place) check(Shape) error {
 	case !slices.Contains(slices.Concat(a.before, a.after), f.Operation):
 		return fmt.Errorf("operation: %s has no effect at %q: want one of %s", f.Then, f.Operation,
 			strings.Join(slices.Compact(sorted.From(slices.Values(slices.Concat(a.before, a.after)))), ", "))
+	case f.To != 0 && f.Operation != "send":
+		return fmt.Errorf("to: %v: want none, because %s is no send", f.To, f.Operation)
 	case f.Outcome > 0 && f.Then != "crash":
 		return fmt.Errorf("outcome: %d: want none, because %s is no crash", f.Outcome, f.Then)
 	case f.By > 0 && (f.Then != "delay" && f.Then != "duplicate" || f.Operation == "datagram"):

@@ -63,6 +63,10 @@ func simplerFaults(f Fault) []Fault {
 		return step.smallerSteps()
 	}
 	var all []Fault
+	prompt, waits := withoutWait(f)
+	if waits > 0 {
+		all = append(all, prompt)
+	}
 	if api, ok := f.(API); ok && api.Times == 0 { // one request is enough, mostly
 		api.Times = 1
 		all = append(all, api)

@@ -29,6 +29,7 @@ type Evidence struct {
 	Slowdowns []Slowdown `json:"slowdowns,omitempty"`
 
 	ShortSpan ShortSpan `json:"shortSpan,omitzero"`
+	LateWork  LateWork  `json:"lateWork,omitzero"`
 }
 
 // An Item counts one kind of thing that was examined, or excused.
@@ -188,6 +189,7 @@ func (e *Evidence) Add(other *Evidence) {
 		e.AddDiskExcuse(x)
 	}
 	e.ShortSpan.add(other.ShortSpan)
+	e.LateWork.add(other.LateWork)
 	for _, s := range other.Slowdowns {
 		e.AddSlowdown(s)
 	}

@@ -26,6 +26,12 @@ type Pass struct {
 	// Peer is the receiver of a "message", or the client that has sent an "incoming" one.
 	Peer int
 
+	// OtherEnd is the node at the other end of the connection of a "send", "receive" or "request".
+	OtherEnd int
+
+	// Uptime is the time since the latest start of the node.
+	Uptime time.Duration
+
 	// Step is the same for all operations of one handler. Cause is what that handles, such as a type of message.
 	Step  uint64
 	Cause string

@@ -163,6 +163,10 @@ func (f *Facts) NotTested() []string {
 	if short.Runs > f.Runs/2 {
 		all = append(all, short.String())
 	}
+	late := f.Basis.Evidence.LateWork
+	if late.IsOutOfReach() {
+		all = append(all, late.String())
+	}
 	all = append(all, f.Unused()...)
 	for _, name := range f.Basis.Evidence.NeverTaken() {
 		all = append(all, "the fault "+name+", which the code offers. No run has injected it; the profiles mix, swarm and "+

@@ -14,6 +14,9 @@ import (
 func (r *run) stress() (sentences []string) {
 	result := friend.Of(r.result)
 	for _, e := range r.result.Plan {
+		if e.Waits() > 0 {
+			sentences = append(sentences, "The faults go on after the span, until they have met the work in the background.")
+		}
 		switch f := e.Fault.(type) {
 		case faults.LongValues:
 			if !slices.ContainsFunc(r.result.Plan, damagesWrites) { // otherwise the values only make a write cross a sector
