@@ -8,7 +8,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// Background work is what a server writes to its disk or sends to other servers while no client waits for an answer. This
+// Background work is what a server writes to its disk, sends or commits while no client waits for an answer. This
 // file finds the work that comes after the span. It needs no timers, so it is the same for tickers, sleeps and schedules.
 
 const (
@@ -20,14 +20,21 @@ const (
 
 	// retryDelay is how long after the span the work is over that a service does at once when the faults end.
 	retryDelay = 4 * time.Second
+
+	// leastBytes is more than it takes to ping an idle connection or to close it, also with TLS.
+	leastBytes = 40
 )
 
-// A site is a step of background work.
+// commit is the point and the operation of a database at which a transaction that has written commits.
+const commit = "commit"
+
+// A site is a step of background work. Sends are told apart by their receivers. Their code locations are those of a
+// library, and most of the rare ones only connect again after a timeout.
 type site struct {
 	server    sim.NodeID
 	operation string
-	location  string
-	receiver  sim.NodeID // of a send. net/http sends all requests from one location
+	location  string     // of an operation on the disk
+	receiver  sim.NodeID // of a send
 }
 
 // A siteVisits says when a run has come to a site.
@@ -42,37 +49,50 @@ const mostVisits = 16
 
 // A backgroundWatch collects the sites of a run.
 type backgroundWatch struct {
-	run      *run
-	servers  []sim.NodeID          // whose code is under test
-	asked    map[int]time.Duration // by client, when it has sent the request that has no answer yet
-	sites    []*siteVisits         // in the order of their first visits
-	visitsOf map[site]*siteVisits  // only looked up
+	run       *run
+	servers   []sim.NodeID // whose code is under test
+	databases []sim.NodeID
+	asked     map[int]time.Duration // by client, when it has sent the request that has no answer yet
+	sites     []*siteVisits         // in the order of their first visits
+	visitsOf  map[site]*siteVisits  // only looked up
 }
 
 // newBackgroundWatch must precede the run. It does not change the run.
 func newBackgroundWatch(r *run, servers []sim.NodeID) *backgroundWatch {
-	b := &backgroundWatch{run: r, servers: servers, asked: make(map[int]time.Duration), visitsOf: make(map[site]*siteVisits)}
-	w := friend.Of(r.world)
-	w.WatchDisks()
-	w.AtMessages(b.observe)
+	b := &backgroundWatch{
+		run: r, servers: servers, databases: r.databases(),
+		asked: make(map[int]time.Duration), visitsOf: make(map[site]*siteVisits),
+	}
+	friend.Of(r.world).Observe(b.observe)
 	return b
 }
 
-func (b *backgroundWatch) observe(p *friend.Pass) {
+func (b *backgroundWatch) observe(p *friend.Observation) {
 	switch {
 	case p.Operation == "request":
 		b.asked[p.OtherEnd] = p.Now
 	case p.Answers:
 		delete(b.asked, p.OtherEnd)
-	case b.isBackgroundWork(p):
+	case b.isWork(p) && b.isInBackground(p):
 		b.visit(p)
 	}
 }
 
-func (b *backgroundWatch) isBackgroundWork(p *friend.Pass) bool {
-	hasEffect := slices.Contains([]string{"create", "write", "truncate", "sync", "rename", "remove", "send"}, p.Operation)
-	isStarting := b.run.readiness.pending || p.Uptime < startingTime
-	if !hasEffect || isStarting || !slices.Contains(b.servers, sim.NodeID(p.Node)) {
+func (b *backgroundWatch) isWork(p *friend.Observation) bool {
+	server := sim.NodeID(p.Node)
+	switch p.Operation {
+	case "point":
+		return p.Name == commit && slices.Contains(b.databases, server)
+	case "send":
+		return p.Bytes >= leastBytes && slices.Contains(b.servers, server)
+	case "create", "write", "truncate", "sync", "rename", "remove":
+		return slices.Contains(b.servers, server)
+	}
+	return false
+}
+
+func (b *backgroundWatch) isInBackground(p *friend.Observation) bool {
+	if b.run.readiness.pending || p.Uptime < startingTime {
 		return false
 	}
 	for _, client := range b.run.world.Clients() {
@@ -84,9 +104,21 @@ func (b *backgroundWatch) isBackgroundWork(p *friend.Pass) bool {
 	return true
 }
 
-func (b *backgroundWatch) visit(p *friend.Pass) {
-	location, _ := p.Where()
-	here := site{server: sim.NodeID(p.Node), operation: p.Operation, location: location, receiver: sim.NodeID(p.OtherEnd)}
+func siteOf(p *friend.Observation) site {
+	here := site{server: sim.NodeID(p.Node), operation: p.Operation}
+	switch p.Operation {
+	case "point":
+		here.operation = commit
+	case "send":
+		here.receiver = sim.NodeID(p.OtherEnd)
+	default:
+		here.location, _ = p.Where()
+	}
+	return here
+}
+
+func (b *backgroundWatch) visit(p *friend.Observation) {
+	here := siteOf(p)
 	visits := b.visitsOf[here]
 	if visits == nil {
 		visits = &siteVisits{site: here}
@@ -117,10 +149,9 @@ func (b *backgroundWatch) isInFaultPhase(s *siteVisits) bool {
 // retrySites returns the other sites to which a server has come back only long after the fault phase, as a delayed retry
 // does. Sends to a database are left out, since those are mostly polls.
 func (b *backgroundWatch) retrySites() (sites []*siteVisits) {
-	databases := b.run.databases()
 	for _, s := range b.sites {
 		isDelayed := len(s.later) > 0 && s.later[0] >= b.run.setup.Span+retryDelay
-		if isDelayed && b.isInFaultPhase(s) && !slices.Contains(databases, s.receiver) {
+		if isDelayed && b.isInFaultPhase(s) && !slices.Contains(b.databases, s.receiver) {
 			sites = append(sites, s)
 		}
 	}

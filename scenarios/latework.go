@@ -23,7 +23,7 @@ type lateFault struct {
 	entry faults.Entry
 
 	// ifMissed is the evidence of the repetition if the fault does not strike. It is empty if that would not show that the
-	// work is out of reach: the first run may have had more jobs, or the job may never commit.
+	// work is out of reach: the first run may have had more jobs.
 	ifMissed evidence.LateWork
 }
 
@@ -83,13 +83,12 @@ func (r *run) decideLateFault() (*lateFault, evidence.LateWork) {
 	// Most faults strike early in a batch, since the repetition may have fewer jobs.
 	visit := p.N(min(uint64(len(target.later)), 1<<p.N(5)))
 	// Skipped time has only delayed the visit. But jitter and restarts may differ in the repetition.
-	waits := 2 * (target.later[visit] - r.origin).Round(time.Second)
-	waits = min(max(waits, time.Second), max(longestWait, min(r.setup.Bound, 24*time.Hour)))
+	waits := (target.later[visit] - r.setup.Span) * 3 / 2
+	waits = min(waits.Truncate(time.Second)+2*time.Second, max(longestWait, min(r.setup.Bound, 24*time.Hour)))
 	fault := drawOne(p, p.faultsAt(target.site, int(visit)+1, faults.Duration(waits))...)
 
 	late := &lateFault{entry: faults.Entry{At: p.shape.Span - time.Millisecond, Fault: fault}}
-	_, isCommit := fault.(faults.DBCommit)
-	if visit == 0 && !isCommit && !isRetry {
+	if visit == 0 && !isRetry {
 		late.ifMissed = r.missedWork(target)
 	}
 	return late, evidence.LateWork{}
@@ -113,10 +112,12 @@ func (p *planner) faultsAt(s site, times int, waits faults.Duration) (all []faul
 			faults.API{Node: s.receiver, Then: "503", Times: times, Waits: waits},
 			faults.API{Node: s.receiver, Then: "unanswered", Times: times, Waits: waits})
 	}
-	if slices.Contains(p.shape.Databases, s.receiver) && p.draws("dbcommit") {
-		all = append(all, faults.DBCommit{Node: s.receiver, When: "after", Times: times, Waits: waits})
+	if s.operation == commit && p.draws("dbcommit") {
+		all = append(all,
+			faults.DBCommit{Node: s.server, When: "before", Times: times, Waits: waits},
+			faults.DBCommit{Node: s.server, When: "after", Times: times, Waits: waits})
 	}
-	if p.allowed.Excludes("place") {
+	if s.operation == commit || p.allowed.Excludes("place") {
 		return all
 	}
 

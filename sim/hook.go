@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/envelope"
+	"seedbed.example/internal/base/friend"
 )
 
 // A hook calls a function when its actor reaches a trigger for the count-th
@@ -54,6 +55,9 @@ func (a *actor) Point(name string) {
 	a.enter()
 	if w := a.world; w.trace != nil {
 		w.trace.add(a.localNow(), PointEvent, w.cause, a.id, 0, name, "")
+	}
+	if a.world.observer != nil {
+		a.observe(a, friend.Pass{Operation: "point", Name: name}, 0)
 	}
 	if len(a.hooks) > 0 {
 		a.runHooks(onPoint, envelope.Kind{Type: name})

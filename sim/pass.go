@@ -47,7 +47,7 @@ func (a *actor) passNamed(server *actor, operation, name, kind string, peer Node
 }
 
 // announce tells the watchers of an operation that a is about to make, of its own or for another server. It fills in
-// the node, the times and the step. It returns the argument for passed, which is nil if no watcher has changed the pass.
+// the node, the time and the step. It returns the argument for passed, which is nil if no watcher has changed the pass.
 func (a *actor) announce(server *actor, operation friend.Pass) *friend.Pass {
 	w := a.world
 	if server.client != 0 || w.handling != a {
@@ -57,7 +57,6 @@ func (a *actor) announce(server *actor, operation friend.Pass) *friend.Pass {
 	p := &w.passing.Pass
 	*p = operation
 	p.Node, p.Now = int(server.id), a.localNow()
-	p.Uptime = p.Now - server.booted
 	p.Step, p.Cause, p.CauseKind = w.counts.Events, w.handled, w.handledKind
 	p.Periodic = w.inPeriodicTimer()
 	for _, f := range w.watchers {

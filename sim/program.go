@@ -233,6 +233,9 @@ func (p *linuxProgram) answer(k *linux.Kernel, call *linux.Call) (result uintptr
 			p.world.hash.addBytes(written)
 		}
 	}
+	if p.world.observer != nil {
+		p.observeCall(k, call)
+	}
 	var pass *friend.Pass
 	if p.world.disksWatched && len(p.world.watchers) > 0 {
 		pass = p.passCall(k, call)

@@ -118,6 +118,8 @@ type World struct {
 	noMachines     error
 	machineOffered bool // see [friendWorld.MachineHasOffered]
 
+	observer func(*friend.Observation) // or nil
+
 	disksWatched bool // some watchers need the operations on disks, and system calls
 	timerLengths timerLengths
 	passing      passing           // what they are being told

@@ -29,9 +29,6 @@ type Pass struct {
 	// OtherEnd is the node at the other end of the connection of a "send", "receive" or "request".
 	OtherEnd int
 
-	// Uptime is the time since the latest start of the node.
-	Uptime time.Duration
-
 	// Step is the same for all operations of one handler. Cause is what that handles, such as a type of message.
 	Step  uint64
 	Cause string
@@ -72,3 +69,11 @@ type Flight struct {
 
 // StrikeDomain is that of the choices whether a fault that reacts strikes on an occasion.
 const StrikeDomain = "react"
+
+// An Observation is a [Pass] at which no fault can be aimed. It lacks what describes the handler, and Where is of no use for
+// an operation on a connection.
+type Observation struct {
+	Pass
+	Uptime time.Duration // since the latest start of the node
+	Bytes  int           // that a "send" offers
+}
