@@ -15,9 +15,6 @@ import (
 // background.go. If one holds and has found some, it is made again with one more fault, which waits for that work beyond the
 // span. A service without late work keeps its runs, and pays only for being watched.
 
-// longestWait is that of the longest outage, so things need not last longer than they must anyway.
-const longestWait = 6 * time.Minute
-
 // A lateFault is what a run that has found late work passes on to its repetition.
 type lateFault struct {
 	entry faults.Entry
@@ -67,12 +64,13 @@ func (r *run) decideLateFault() (*lateFault, evidence.LateWork) {
 	}
 	p := r.latePlanner()
 	sites := r.background.lateSites()
-	isRetry := len(sites) == 0
 	withoutFault := evidence.LateWork{Runs: 1}
-	if isRetry { // faults reach the same code within the span, so it does not count as missed
-		sites = r.background.retrySites()
-	} else {
+	if len(sites) > 0 {
 		withoutFault = r.missedWork(sites[0])
+	}
+	// Faults reach the code of a retry within the span too. So it gets fewer runs, and never counts as missed.
+	if p.N(2) == 1 {
+		sites = append(sites, r.background.retrySites()...)
 	}
 	sites = slices.DeleteFunc(sites, func(s *siteVisits) bool { return len(p.faultsAt(s.site, 1, 0)) == 0 })
 	if len(sites) == 0 || !p.allowsOvertime() {
@@ -84,14 +82,21 @@ func (r *run) decideLateFault() (*lateFault, evidence.LateWork) {
 	visit := p.N(min(uint64(len(target.later)), 1<<p.N(5)))
 	// Skipped time has only delayed the visit. But jitter and restarts may differ in the repetition.
 	waits := (target.later[visit] - r.setup.Span) * 3 / 2
-	waits = min(waits.Truncate(time.Second)+2*time.Second, max(longestWait, min(r.setup.Bound, 24*time.Hour)))
+	waits = waits.Truncate(time.Second) + 2*time.Second
+	waits = min(waits, r.longestWait())
 	fault := drawOne(p, p.faultsAt(target.site, int(visit)+1, faults.Duration(waits))...)
 
 	late := &lateFault{entry: faults.Entry{At: p.shape.Span - time.Millisecond, Fault: fault}}
-	if visit == 0 && !isRetry {
+	if visit == 0 && !r.background.isInFaultPhase(target) {
 		late.ifMissed = r.missedWork(target)
 	}
 	return late, evidence.LateWork{}
+}
+
+// longestWait returns for how long a fault may wait. Other runs may take as long, so nothing has to last longer than before.
+func (r *run) longestWait() time.Duration {
+	const mostInPlans = 24 * time.Hour
+	return min(max(longestOutage, r.setup.Bound), mostInPlans)
 }
 
 // missedWork returns the evidence of a run in which no fault has reached a site.

@@ -19,6 +19,7 @@ const (
 
 	idleWindow    = 250 * time.Millisecond // short enough to fit between two bursts of operations
 	leastOvertime = 30 * time.Second       // less is not worth the budget
+	longestOutage = 6 * time.Minute
 )
 
 // An overtime is the part of the fault phase that follows the span.
@@ -47,7 +48,7 @@ func (p *planner) outage() faults.Plan {
 	if len(possible) == 0 {
 		return nil
 	}
-	length := drawOne(p, 2*time.Minute, 4*time.Minute, 6*time.Minute)
+	length := drawOne(p, 2*time.Minute, 4*time.Minute, longestOutage)
 	return faults.Plan{{At: p.during(20, 70), For: length, Fault: drawOne(p, possible...)}}
 }
 
@@ -187,7 +188,10 @@ func (r *run) cost() uint64 {
 // layers that each back off take several times as long.
 func (r *run) backoff() time.Duration {
 	const factor = 10
-	if r.overtime.entry.Waits() > 0 && r.setup.Bound != defaultBound { // nothing was unavailable for long
+	// If a fault has only waited, nothing was unavailable for long. The default bound still grows, since it says nothing
+	// about a job that tries again in its next period.
+	boundIsStated := r.ownBound != 0 || r.setup.Bound != defaultBound
+	if r.overtime.entry.Waits() > 0 && boundIsStated {
 		return 0
 	}
 	// The factor shrinks with a bound below the default. The shrinker tries such bounds to make failing runs cheap.
