@@ -3,6 +3,7 @@
 package background
 
 import (
+	"slices"
 	"testing"
 
 	"seedbed.example/internal/dev/slow"
@@ -43,13 +44,13 @@ func (s service) built(broken bool) simtest.World {
 }
 
 func TestCorrectServicesHold(t *testing.T) {
-	for _, s := range services {
+	for _, s := range slices.Concat(services, slowServices) {
 		t.Run(s.name, func(t *testing.T) { simtest.Run(t, slow.Or[simtest.Seeds](20, seeds), s.built(false)) })
 	}
 }
 
 func TestBugsAreFound(t *testing.T) {
-	for _, s := range services {
+	for _, s := range slices.Concat(services, slowServices) {
 		t.Run(s.name, func(t *testing.T) {
 			report := hunt(t, s)
 			if len(report.Failures) == 0 {
