@@ -194,7 +194,7 @@ func TestLateFailureShrinksAndReplays(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	contains(t, fmt.Sprint(explain.Run(recorded)), "The faults go on after the span")
+	contains(t, fmt.Sprint(explain.Run(recorded)), "A fault waits for work in the background")
 }
 
 func TestOnlyOneFaultOutlastsTheSpan(t *testing.T) {

@@ -15,7 +15,7 @@ func (r *run) stress() (sentences []string) {
 	result := friend.Of(r.result)
 	for _, e := range r.result.Plan {
 		if e.Waits() > 0 {
-			sentences = append(sentences, "The faults go on after the span, until they have met the work in the background.")
+			sentences = append(sentences, "A fault waits for work in the background, if need be beyond the span.")
 		}
 		switch f := e.Fault.(type) {
 		case faults.LongValues:
