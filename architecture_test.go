@@ -20,6 +20,7 @@ var layers = [][]string{
 	{"internal/guest"},
 	{"sim"},
 	{"sim/faults", "sim/buggify", "sim/live", "sim/simhttp", "sim/postgres", "sim/redis", "sim/machinetest", "sim/nativetest", "models"},
+	{"invariant"},
 	{"checkers", "protocols"},
 	{"scenarios", "internal/bundled"},
 	{"internal/report"},

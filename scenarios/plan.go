@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
 
@@ -35,6 +36,18 @@ func (r *run) searchShape() faults.Shape {
 func (r *run) allowance() faults.Allowance {
 	profile, _ := faults.FindProfile(r.setup.Faults)
 	return profile.Allowance(r.shape())
+}
+
+// mayHave reports whether the test lets a server have faults of a kind. The liveness of the cluster does not matter here, so
+// a server that it can't spare may have a damaged disk too.
+func (r *run) mayHave(kind string, server sim.NodeID) bool {
+	if r.allowedFaults == nil {
+		shape := r.shape()
+		shape.AllNeeded = false
+		profile, _ := faults.FindProfile(r.setup.Faults)
+		r.allowedFaults = append([]string{}, profile.Kinds(shape)...)
+	}
+	return slices.Contains(r.allowedFaults, kind) && slices.Contains(r.servers, server) && !slices.Contains(r.setup.Reliable, server)
 }
 
 // sweep arranges that the run collects its [Result.Places], if the configuration asks for them.

@@ -72,6 +72,8 @@ func causes() []cause {
 	return []cause{
 		{(*series).isUnsettled, (*series).settleMachines},
 		{(*series).hasObstacleInC, (*series).buildWithoutC},
+		{(*series).refusesSecondNodes, (*series).dropSecondNodes},
+		{(*series).failsQuickCheck, (*series).checkThoroughly},
 		{(*series).failsInHaste, (*series).waitForReal},
 		{(*series).lacksOffers, (*series).takeOffers},
 		{(*series).lacksRest, (*series).addRest},
@@ -84,8 +86,8 @@ func causes() []cause {
 
 // A series deals with so many of the first causes.
 const (
-	untilSettled = 2 // the run is the same as later ones will be
-	untilWaited  = 3 // and no failure comes from skipped time
+	untilSettled = 4 // the run is the same as later ones will be
+	untilWaited  = 5 // and no failure comes from skipped time
 )
 
 // RunIn is [Scenario.Run] in given surroundings.
@@ -97,9 +99,22 @@ func (s friendScenario) RunIn(ctx context.Context, config Config, around surroun
 	for _, program := range config.WithoutC {
 		around.Processes.WithoutC[program] = "the saved run was made without it"
 	}
+	around.Checks = s.checksOf(&config)
 	first := attempt{config: config, around: around}
 	all := &series{scenario: s.Scenario, ctx: ctx, start: first}
 	return all.resolve(causes())
+}
+
+// checksOf returns how much time the checks of a first run may save.
+func (s *Scenario) checksOf(config *Config) surroundings.Checks {
+	switch {
+	case s.driver != nil || config.Decisions != nil: // a test and a recorder must not see a failing run twice
+		return surroundings.Thorough
+	case config.Plan != nil: // a failure must not depend on which steps are sampled, or shrinking would lose it
+		return surroundings.Quick
+	default:
+		return surroundings.Sampled
+	}
 }
 
 // resolve makes the first run, and repeats it for as long as there is a cause.
@@ -178,6 +193,30 @@ func (s *series) buildWithoutC(r *Result) (*Result, error) {
 	withoutC[obstacle.Package] = obstacle.What
 	s.latest.around.Processes.WithoutC = withoutC
 	return s.again()
+}
+
+// refusesSecondNodes reports whether an invariant has found that it can't start second nodes safely.
+func (s *series) refusesSecondNodes(r *Result) bool {
+	return friend.Of(r.World).RefusesSecondNodes() && !s.latest.around.NoSecondNodes
+}
+
+func (s *series) dropSecondNodes(*Result) (*Result, error) {
+	s.latest.around.NoSecondNodes = true
+	return s.again()
+}
+
+// failsQuickCheck reports whether the guard of messages or an invariant has found something in passing.
+func (s *series) failsQuickCheck(r *Result) bool {
+	return friend.Of(r.World).NeedsThoroughRun() && s.latest.around.Checks != surroundings.Thorough
+}
+
+func (s *series) checkThoroughly(quick *Result) (*Result, error) {
+	s.latest.around.Checks = surroundings.Thorough
+	again, err := s.again()
+	if err == nil && failsOnlyOnce(quick, again) {
+		setNotRepeatable(again, quick, dependsOnOutside)
+	}
+	return again, err
 }
 
 // lacksOffers reports whether the code has offered faults that the plan should have had: see offers.go.

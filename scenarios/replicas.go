@@ -118,6 +118,9 @@ func (r *Replicas) Restored(replica string, position uint64) {
 
 // atomically calls f without a scheduling point, at which a machine could crash or another goroutine report.
 func (r *Replicas) atomically(f func()) {
+	if friend.Of(r.world).Muted() {
+		return
+	}
 	r.order.Add(1)
 	new(sync.Once).Do(f)
 	r.order.Add(1)

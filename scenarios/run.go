@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -126,9 +127,12 @@ func (s *Scenario) newRun(ctx context.Context, a attempt) *run {
 // parameters and its configuration.
 func (r *run) prepare(result *Result) error {
 	w, config := r.world, &result.Config
-	friend.Of(w).SetBuilder(func(other *sim.World) { r.scenario.Build(other, result.Values, config.Mistake) })
+	engine := friend.Of(w)
+	given := maps.Clone(result.Values) // resolve adds to them
+	buildAgain := func(other *sim.World) { r.scenario.Build(other, given, config.Mistake) }
+	engine.SetBuilder(buildAgain)
 	w.CatchPanic("building the world", func() { r.setup = r.scenario.Build(w, result.Values, config.Mistake) })
-	friend.Of(w).SetBuilder(nil)
+	engine.SetBuilder(nil)
 	if err := w.NoMachines(); err != nil {
 		return err
 	}
@@ -137,6 +141,7 @@ func (r *run) prepare(result *Result) error {
 	if err != nil {
 		return err
 	}
+	engine.BuildTwin(buildAgain, r.mayHave)
 	if r.setup.Ordered {
 		w.Network().Impose(network.Condition{Ordered: true})
 	}
@@ -282,6 +287,7 @@ type run struct {
 
 	overridden     *choice.Overridden     // the part of source that has the overrides; nil if there is none
 	possibleFaults []string               // the kinds that the profile might have drawn
+	allowedFaults  []string               // see mayHave; nil until it is called
 	places         func() [][]faults.Plan // see sweep
 
 	// The checks of the world set these: see [runOf].

@@ -227,6 +227,11 @@ func (a *actor) begin(what string) {
 }
 
 func (a *actor) end() {
+	for _, f := range a.world.observers.handlers {
+		if a.node != nil && a.ending == running {
+			f(a.id)
+		}
+	}
 	a.world.handling = nil
 	if g := a.world.guard; g != nil {
 		g.end(a.world)

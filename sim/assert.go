@@ -12,7 +12,7 @@ import (
 
 // Always asserts that a property holds now. If ok is false, that is a violation.
 func (w *World) Always(property string, ok bool) {
-	w.countAssertion()
+	w.countAssertion(property)
 	if !ok {
 		w.violateProperty("always", property, "does not hold", nil)
 	}
@@ -21,7 +21,7 @@ func (w *World) Always(property string, ok bool) {
 // Never asserts that something, such as "two leaders", is not the case now. If bad
 // is true, that is a violation.
 func (w *World) Never(what string, bad bool) {
-	w.countAssertion()
+	w.countAssertion(what)
 	if bad {
 		w.violateProperty("never", what, "happened", nil)
 	}
@@ -31,7 +31,7 @@ func (w *World) Never(what string, bad bool) {
 // false in all calls for the property, [World.End] reports a violation. It does
 // not report properties for which Eventually was never called.
 func (w *World) Eventually(property string, ok bool) {
-	w.countAssertion()
+	w.countAssertion(property)
 	held, asked := w.eventually[property]
 	if held || asked && !ok {
 		return
@@ -79,7 +79,7 @@ func (w *World) violateProperty(checker, property, how string, a *actor) {
 // Always asserts that a property holds now. If ok is false, that is a violation.
 func (a *actor) Always(property string, ok bool) {
 	a.enter()
-	a.world.countAssertion()
+	a.world.countAssertion(property)
 	if !ok {
 		a.world.violateProperty("always", property, "does not hold", a)
 	}
@@ -88,7 +88,7 @@ func (a *actor) Always(property string, ok bool) {
 // Never is like [World.Never].
 func (p *Process) Never(what string, bad bool) {
 	p.enter()
-	p.world.countAssertion()
+	p.world.countAssertion(what)
 	if bad {
 		p.world.violateProperty("never", what, "happened", p.actor)
 	}

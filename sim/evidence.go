@@ -28,11 +28,21 @@ func (w *World) Examined(what string, n int) {
 type examination struct {
 	evidence.Evidence
 	history                  friend.HistoryChecks
-	assertions               uint64 // apart from the items, since there may be one for each event
-	answered                 bool   // a server has sent something to a client
+	assertions               uint64                // apart from the items, since there may be one for each event
+	byName                   [mostNames]namedCount // of those; an array, since the goroutines of machines must not allocate here
+	answered                 bool                  // a server has sent something to a client
 	firstFault, firstRestart mark
 	asked                    []askedAlternative // apart from the items too
 }
+
+// A namedCount says how often an assertion was evaluated.
+type namedCount struct {
+	name  string
+	count uint64
+}
+
+// mostNames is how many assertions of a run are counted one by one. Their names may be made of data.
+const mostNames = 32
 
 // An askedAlternative is a name that nodes have passed to [Env.Buggify].
 type askedAlternative struct {
@@ -63,14 +73,16 @@ func (w *World) noteAnswer(m Message) {
 
 // noteStart is called with the new value of a node at each start. One that is returned again has all its memory.
 func (a *actor) noteStart(node Node) {
-	v := reflect.ValueOf(node)
-	if v.Kind() != reflect.Pointer || v.Type().Elem().Size() == 0 {
-		return
-	}
-	if node == a.lastNode {
+	if isSameNode(node, a.lastNode) {
 		a.world.examined.Omit("that a crash loses the memory of " + a.name + ", whose function returns the same node at each start")
 	}
 	a.lastNode = node
+}
+
+// isSameNode reports whether two nodes have their fields in the same memory.
+func isSameNode(node, other Node) bool {
+	v := reflect.ValueOf(node)
+	return v.Kind() == reflect.Pointer && v.Type().Elem().Size() > 0 && node == other
 }
 
 // A mark divides what a run has examined into before and after.
@@ -104,7 +116,26 @@ func (m *mark) after(n uint64) uint64 {
 // countAssertion may be called by the goroutines of machines. They run one at a time, which the detector can't know.
 //
 //go:norace
-func (w *World) countAssertion() { w.examined.assertions++ }
+func (w *World) countAssertion(name string) {
+	x := &w.examined
+	x.assertions++
+	for i := range x.byName {
+		known := &x.byName[i]
+		if known.count == 0 || known.name == name {
+			known.name = name
+			known.count++
+			return
+		}
+	}
+}
+
+// CountAssertion counts one evaluation of an invariant.
+func (w friendWorld) CountAssertion(name string) { w.countAssertion(name) }
+
+// CountUse is [evidence.Evidence.CountUse].
+func (w friendWorld) CountUse(field evidence.Field, name string, used bool) {
+	w.examined.CountUse(field, name, used)
+}
 
 // Count adds n things that were examined or excused now to an [evidence.Item].
 func (w friendWorld) Count(check, what string, n uint64) {
@@ -148,6 +179,11 @@ func (w friendWorld) Evidence() evidence.Evidence {
 	}
 	for _, alternative := range x.asked {
 		all.CountUse(evidence.EnvBuggify, alternative.name, alternative.taken)
+	}
+	for _, assertion := range x.byName[:] {
+		if assertion.count > 0 {
+			all.CountReach(evidence.Assertion, assertion.name, assertion.count)
+		}
 	}
 	w.addDamagedWrites(&all)
 	w.addSlowdowns(&all)

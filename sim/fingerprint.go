@@ -24,9 +24,45 @@ const (
 // not affect the trace. The function returns false if the value exceeds a limit.
 // What messages of protocol buffers cache does not count.
 func fingerprint(v any) (print Hash, ok bool) {
+	print, values := measuredFingerprint(v)
+	return print, values <= fingerprintValues
+}
+
+// measuredFingerprint also returns how many values it has visited. That is above the limit if there is no fingerprint.
+func measuredFingerprint(v any) (print Hash, values int) {
 	p := fingerprinter{budget: fingerprintValues}
 	p.value(&print, reflect.ValueOf(v))
-	return print, p.budget >= 0
+	return print, fingerprintValues - p.budget
+}
+
+// immutableTypes has the results of isImmutable.
+var immutableTypes sync.Map
+
+// isImmutable reports whether a message refers to no memory that anybody can change.
+//
+//seedbed:allow the result depends only on the type
+func isImmutable(m Message) bool {
+	t := reflect.TypeOf(m)
+	known, ok := immutableTypes.Load(t)
+	if !ok {
+		known = t == nil || !hasReferences(t)
+		immutableTypes.Store(t, known)
+	}
+	return known.(bool)
+}
+
+func hasReferences(t reflect.Type) bool {
+	switch t.Kind() {
+	case reflect.Pointer, reflect.Slice, reflect.Map, reflect.Interface:
+		return true
+	case reflect.String: // package unsafe can make one of a buffer that is used again
+		return true
+	case reflect.Array:
+		return hasReferences(t.Elem())
+	case reflect.Struct:
+		return slices.ContainsFunc(hashedFields(t), func(i int) bool { return hasReferences(t.Field(i).Type) })
+	}
+	return false
 }
 
 // A fingerprinter walks through a value.

@@ -14,7 +14,21 @@ type guard struct {
 	recent   [guardWindow]*guarded
 	next     int    // index in recent of the next message
 	handler  string // the current or last handler
+
+	// A quick guard compares a message only when it is delivered, and when it leaves recent after that. It can't name the
+	// handler, so it only sets changed, and the run is made again with a thorough one.
+	quick, changed bool
+
+	// A sampling guard is a quick one that also leaves out some messages of those kinds that are large.
+	sampling bool
+	costs    []int // by kind: how many values it has hashed at sends
 }
+
+// A sampling guard hashes at most so many values of each kind at sends. That takes less time than the run itself.
+const (
+	valuesAtFirst  = 2048
+	valuesPerEvent = 4
+)
 
 // A guarded is a message as it was sent.
 type guarded struct {
@@ -28,16 +42,26 @@ type guarded struct {
 
 func newGuard() *guard { return &guard{inFlight: make(map[uint32]*guarded)} }
 
-// send starts to guard a message. It returns nil if the message is too large.
-func (g *guard) send(m Message, kind string, from, to *actor) *guarded {
-	print, ok := fingerprint(m)
-	if !ok {
+// send starts to guard a message. It returns nil if the message can't change, or is too large.
+func (g *guard) send(w *World, m Message, kind int, from, to *actor) *guarded {
+	if isImmutable(m) {
 		return nil
 	}
-	sent := &guarded{
-		message: m, fingerprint: print, text: describe(m), stack: callers(4),
-		route: fmt.Sprintf("the %s that %s sent to %s at %v", kind, from.name, to.name, from.localNow()),
+	g.costs = append(g.costs, make([]int, max(0, kind+1-len(g.costs)))...)
+	if g.sampling && g.costs[kind] > valuesAtFirst+valuesPerEvent*int(w.counts.Events) {
+		return nil
 	}
+	print, values := measuredFingerprint(m)
+	g.costs[kind] += values
+	if values > fingerprintValues {
+		return nil
+	}
+	sent := &guarded{message: m, fingerprint: print}
+	if g.quick {
+		return sent
+	}
+	sent.text, sent.stack = describe(m), callers(4)
+	sent.route = fmt.Sprintf("the %s that %s sent to %s at %v", w.kinds.all[kind].name, from.name, to.name, from.localNow())
 	g.addRecent(sent)
 	return sent
 }
@@ -59,15 +83,32 @@ func (g *guard) deliver(w *World, ref uint32) {
 	delete(g.inFlight, ref)
 	g.check(w, m, "an unknown handler, before it arrived")
 	m.delivered = true
+	oldest := g.recent[g.next]
+	if g.quick && oldest != nil {
+		g.check(w, oldest, "")
+	}
 	g.addRecent(m)
 }
 
 // drop forgets a message that is lost.
 func (g *guard) drop(ref uint32) { delete(g.inFlight, ref) }
 
+// close checks the messages that a quick guard has not compared since they were delivered.
+func (g *guard) close(w *World) {
+	for i, m := range g.recent {
+		if g.quick && m != nil {
+			g.check(w, m, "")
+		}
+		g.recent[i] = nil
+	}
+}
+
 // end checks the recent messages after a handler, the oldest first. It stops at
 // the first one that was changed, because others may share its memory.
 func (g *guard) end(w *World) {
+	if g.quick {
+		return
+	}
 	for i := range guardWindow {
 		m := g.recent[(g.next+i)%guardWindow]
 		if m != nil && g.check(w, m, g.handler) {
@@ -81,6 +122,10 @@ func (g *guard) check(w *World, m *guarded, handler string) (changed bool) {
 	print, ok := fingerprint(m.message)
 	if ok && print == m.fingerprint {
 		return false
+	}
+	if g.quick {
+		g.changed = true
+		return true
 	}
 	m.fingerprint = print
 	since := "sent"

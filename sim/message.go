@@ -17,6 +17,7 @@ type packet struct {
 	spoiled bool   // damaged, which its receiver will detect
 	reset   reset  // whether it is lost in a reset of its connection
 	sent    uint64 // the trace event of the send, 0 if there is no trace
+	news    *news  // of its sender; nil unless answers are observed
 }
 
 // Send sends m to a node and does not wait for a reply. The network may delay,
@@ -58,7 +59,8 @@ func (a *actor) send(from, to NodeID, m Message) {
 // observed reports whether anything but the network has to know of the messages that a sends.
 func (a *actor) observed() bool {
 	w := a.world
-	return w.trace != nil || w.guard != nil || len(w.connections.taps) > 0 || len(a.hooks) > 0 || w.notesSteps()
+	return w.trace != nil || w.guard != nil || len(w.connections.taps) > 0 || len(a.hooks) > 0 || w.notesSteps() ||
+		w.observers.watchMessages()
 }
 
 // countSend counts a message that is certain to leave: a fault that is aimed at it may crash the sender first.
@@ -101,7 +103,7 @@ func (a *actor) sendAny(from, to NodeID, m Message, kind int, pass *friend.Pass)
 	}
 	var watched *guarded
 	if w.guard != nil && !isPacket(m) {
-		watched = w.guard.send(arrives, w.kinds.all[kind].name, a, receiver)
+		watched = w.guard.send(w, arrives, kind, a, receiver)
 	}
 	fate := notReset
 	if len(w.connections.taps) > 0 && delivery.Copies > 0 {
@@ -111,8 +113,9 @@ func (a *actor) sendAny(from, to NodeID, m Message, kind int, pass *friend.Pass)
 	if w.notesSteps() {
 		sentBy = w.steps.sent(route{a.id, receiver.id, w.kinds.all[kind].ofType})
 	}
+	news := w.observers.newsOf(a.id)
 	if w.conductor != nil {
-		held := packet{message: arrives, from: from, to: to, kind: int32(kind), spoiled: spoiled, reset: fate, sent: sent}
+		held := packet{message: arrives, from: from, to: to, kind: int32(kind), spoiled: spoiled, reset: fate, sent: sent, news: news}
 		w.conductor.holdSent(held, sentBy, watched, now, &delivery)
 		delivery.Copies = 0
 	}
@@ -120,6 +123,7 @@ func (a *actor) sendAny(from, to NodeID, m Message, kind int, pass *friend.Pass)
 		ref, packet := w.inFlight.place()
 		packet.message, packet.from, packet.to = arrives, from, to
 		packet.kind, packet.spoiled, packet.reset, packet.sent = int32(kind), spoiled, fate, sent
+		packet.news = news
 		if watched != nil {
 			w.guard.inFlight[ref] = watched
 		}
@@ -127,6 +131,11 @@ func (a *actor) sendAny(from, to NodeID, m Message, kind int, pass *friend.Pass)
 			w.steps.origins[ref] = sentBy
 		}
 		w.queue.replace(event{at: now + delivery.Delay[i], kind: deliverEvent, ref: ref})
+	}
+	if a.node != nil && receiver != a && w.handling == a { // a message to itself tells nobody anything
+		for _, f := range w.observers.sends {
+			f(a.id, m, w.kinds.all[kind].full, w.handledKind)
+		}
 	}
 	if len(a.hooks) > 0 {
 		a.runHooks(onSend, w.kinds.all[kind].both())
@@ -155,7 +164,7 @@ func sizeOf(m Message) int {
 func (w *World) deliverPlain(ref uint32) bool {
 	packet := &w.inFlight.values[ref]
 	from, a, kind := packet.from, w.actors[packet.to.Node()], &w.kinds.all[packet.kind]
-	if a.node == nil || !a.free() || a.perEvent > 0 || packet.spoiled || packet.reset != notReset ||
+	if a.node == nil || !a.free() || a.perEvent > 0 || packet.spoiled || packet.reset != notReset || packet.news != nil ||
 		w.trace != nil || w.guard != nil || w.machines || len(w.connections.stalls) > 0 || w.notesSteps() {
 		return false
 	}
@@ -235,6 +244,9 @@ func (w *World) deliver(ref uint32) {
 	}
 	if w.guard != nil {
 		w.guard.deliver(w, ref)
+	}
+	if packet.news != nil {
+		w.observers.hear(a, packet.news)
 	}
 	a.begin(kind.name)
 	if a.node != nil {

@@ -23,7 +23,9 @@ func (p *Process) Invoke(input any) Operation {
 		event := w.trace.add(w.now, InvokeEvent, w.cause, p.id, 0, text, "")
 		w.recordValue(event, input, text)
 	}
-	return Operation{p, w.history.Invoke(p.client, w.now, input)}
+	id := w.history.Invoke(p.client, w.now, input)
+	w.observers.invoked(p.actor, int(id))
+	return Operation{p, id}
 }
 
 // OK records that the operation took effect and returned output.
@@ -49,4 +51,7 @@ func (o Operation) end(outcome history.Outcome, output any) {
 		output = nil
 	}
 	w.history.Return(o.id, w.now, outcome, output)
+	if outcome == history.OK {
+		w.observers.succeeded(o.process.actor, int(o.id))
+	}
 }

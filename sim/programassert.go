@@ -57,7 +57,7 @@ func (p *linuxProgram) readAssertion(line []byte) {
 			w.Sometimes(checked, a.Reached)
 		}
 		if a.Reached {
-			w.countAssertion()
+			w.countAssertion(a.Message)
 		}
 		if a.Reached && !a.Holds {
 			p.failAssertion(a)

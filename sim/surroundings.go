@@ -6,7 +6,12 @@ import (
 )
 
 // SetSurroundings gives a new world its surroundings, before anything is added to it.
-func (w friendWorld) SetSurroundings(around surroundings.Run) { w.surroundings = around }
+func (w friendWorld) SetSurroundings(around surroundings.Run) {
+	w.surroundings = around
+	if w.guard != nil && w.trace == nil {
+		w.guard.quick, w.guard.sampling = around.Checks != surroundings.Thorough, around.Checks == surroundings.Sampled
+	}
+}
 
 // Surroundings returns them, or the zero value.
 func (w friendWorld) Surroundings() surroundings.Run { return w.surroundings }

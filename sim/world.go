@@ -104,6 +104,8 @@ type World struct {
 	alternatives   []unusual // set by Buggify
 	handling       *actor    // whose handler is running
 	guard          *guard    // nil when messages are not guarded
+	observers      observers
+	second         secondNodes
 	monitor        *Monitor
 	unwatch        func() bool           // stops watching Options.Context
 	afterEach      []func()              // added by AfterEach
@@ -408,6 +410,9 @@ func (w *World) Violate(checker, kind, format string, args ...any) {
 // about, such as a key. An explanation of the run includes the log messages and
 // operations that mention it.
 func (w *World) ViolateAbout(name, checker, kind, format string, args ...any) {
+	if w.second.muted {
+		return
+	}
 	v := Violation{Checker: checker, Kind: kind, About: name, Message: fmt.Sprintf(format, args...), At: w.now}
 	v = w.doubt(v)
 	w.violations = append(w.violations, v)
@@ -425,6 +430,12 @@ func (w *World) Violations() []Violation { return w.violations }
 // results can still be read.
 func (w *World) Close() {
 	w.unwatch()
+	if w.guard != nil {
+		w.guard.close(w)
+	}
+	if w.second.twin != nil {
+		w.second.twin.Close()
+	}
 	if w.trace != nil && !w.machines {
 		w.recordOutput()
 		w.recordLastStates()

@@ -38,6 +38,8 @@ type Simulated struct {
 	inherited  int          // how many there were at the last kill
 	expiring   int          // how many there were at the last WriteBack
 	crashes    int          // number of crashes so far
+	operations int          // number of reads, writes, syncs and changes of names so far
+	opened     bool         // Open has been called
 	damaged    bool         // see [vfs.Disk]
 	corrupt    bool         // see Corrupt
 	lostSector bool         // a sector has become unreadable at some time
@@ -130,6 +132,7 @@ func (d *Simulated) subject(file string) *subject {
 
 // spend blocks for the latency of an operation.
 func (d *Simulated) spend(s *subject, l Latency) {
+	d.operations++
 	took := l.Min
 	if l.Extra > 0 {
 		took += s.latency.Between(0, l.Extra)
@@ -179,6 +182,7 @@ func (d *Simulated) Create(name string) (File, error) {
 
 // Open implements [Disk].
 func (d *Simulated) Open(name string) (File, error) {
+	d.opened = true
 	node := d.root.entries[name]
 	if node == nil {
 		d.report("open", name, 0, ErrNotExist)

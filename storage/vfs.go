@@ -32,6 +32,7 @@ func (d *vfsDisk) ObserveOperations(f func(vfs.Operation)) { d.observe = f }
 func (d *vfsDisk) SetClock(now func() time.Duration) { d.clock = now }
 func (d *vfsDisk) OnFailure(f func(class string))    { d.onFailure = f }
 func (d *vfsDisk) Idle() bool                        { return !d.accessed && d.changes == 0 }
+func (d *vfsDisk) Opened() bool                      { return d.opened }
 func (d *vfsDisk) Damaged() bool                     { return d.damaged }
 func (d *vfsDisk) Kill()                             { d.inherited = d.changes }
 func (d *vfsDisk) Run()                              { (*Simulated)(d).run() }

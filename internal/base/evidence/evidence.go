@@ -30,6 +30,8 @@ type Evidence struct {
 
 	ShortSpan ShortSpan `json:"shortSpan,omitzero"`
 	LateWork  LateWork  `json:"lateWork,omitzero"`
+
+	Reached []Reach `json:"reached,omitempty"`
 }
 
 // An Item counts one kind of thing that was examined, or excused.
@@ -47,6 +49,9 @@ const (
 	Answers           = "other answers depended on earlier operations"
 	Measured          = "operations were measured against objectives"
 	Assertions        = "assertions were evaluated"
+	InvariantRuns     = "runs had an occasion to check it"
+	CrashedCopies     = "nodes were started on copies of disks"
+	FlippedCopies     = "nodes were started on copies with a flipped bit"
 	Commits           = "commits were checked"
 	Comparisons       = "reports of replicas were compared"
 	OwnChecks         = "runs passed a Setup.Check that does not say what it has examined"
@@ -95,6 +100,8 @@ var singular = map[string]string{
 	Answers:           "other answer depended on earlier operations",
 	Measured:          "operation was measured against objectives",
 	Assertions:        "assertion was evaluated",
+	CrashedCopies:     "node was started on a copy of a disk",
+	FlippedCopies:     "node was started on a copy with a flipped bit",
 	Commits:           "commit was checked",
 	Comparisons:       "report of a replica was compared",
 	OwnChecks:         "run passed a Setup.Check that does not say what it has examined",
@@ -142,7 +149,7 @@ func (i Item) String() string {
 	}
 	text := prose.Large(i.Count) + " " + what
 	switch {
-	case i.Excused(), i.Ending() != "", i.What == DamagedWrites, i.IsTreatment():
+	case i.Excused(), i.Ending() != "", i.What == DamagedWrites, i.What == CrashedCopies, i.What == FlippedCopies, i.IsTreatment():
 		return text
 	case i.AfterFault == 0:
 		return text + " (none after a fault)"
@@ -190,6 +197,10 @@ func (e *Evidence) Add(other *Evidence) {
 	}
 	e.ShortSpan.add(other.ShortSpan)
 	e.LateWork.add(other.LateWork)
+	e.Reached = slices.Clone(e.Reached)
+	for _, reach := range other.Reached {
+		e.addReach(reach)
+	}
 	for _, s := range other.Slowdowns {
 		e.AddSlowdown(s)
 	}
@@ -295,7 +306,7 @@ func (e *Evidence) Summary() string {
 		switch {
 		case item.What == DamagedWrites && item.Count == 0:
 			damaged = append(damaged, "no run damaged a write, so torn records were not tested")
-		case item.Count == 0, item.What == Answered, item.What == MayEnd, item.countsUses(): // which are only for the judge
+		case item.Count == 0, item.What == Answered, item.What == MayEnd, item.What == InvariantRuns, item.countsUses(): // which are only for the judge
 		case item.What == DamagedWrites, strings.HasPrefix(item.What, rested): // which are no checks
 			damaged = append(damaged, item.String())
 		case item.countsFaults(): // see FaultSummary

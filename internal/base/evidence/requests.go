@@ -30,6 +30,9 @@ const (
 
 	// EnvBuggify has the alternatives that nodes have asked about, and those of Setup.Alternatives.
 	EnvBuggify Field = "Env.Buggify"
+
+	// Invariant has the rules that are about disks. A run has used one if that was false of a server with an empty disk.
+	Invariant Field = "invariant"
 )
 
 const requested = "runs had the requested "

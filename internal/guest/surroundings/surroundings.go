@@ -22,6 +22,12 @@ type Run struct {
 	// may see a brief change that another has made.
 	AllVariables bool
 
+	// Checks says how much time the guard of messages and the invariants may save.
+	Checks Checks
+
+	// NoSecondNodes keeps invariants from starting a node on a copy of a disk.
+	NoSecondNodes bool
+
 	// Processes says in which processes programs run.
 	Processes child.Options
 
@@ -57,6 +63,20 @@ type Run struct {
 	// Driver is nil until package scenarios has made the world, or a check of it.
 	Driver Driver
 }
+
+// Checks is a value of [Run.Checks]. A run in which a check that is not thorough finds something is made again.
+type Checks uint8
+
+const (
+	// Thorough checks find the first step that is wrong.
+	Thorough Checks = iota
+
+	// Quick ones find that something is wrong, but perhaps not where.
+	Quick
+
+	// Sampled ones are quick, and look only at some of what is costly. Other seeds make up for that.
+	Sampled
+)
 
 var origins atomic.Uint64
 

@@ -86,6 +86,9 @@ func (f *Facts) untested() reason.Reason {
 func (b *Basis) whyLacking(item evidence.Item) string {
 	text := "the check " + item.Check + " has examined nothing: "
 	switch {
+	case item.What == evidence.InvariantRuns:
+		return "the invariant " + item.Check + " has examined nothing. See whether the servers of its group have the type that " +
+			"it names, whether they send its type of message, as a pointer or not, and whether it says any key twice"
 	case item.What == evidence.Commits:
 		return text + "no client has committed a change. See whether they reach the database"
 	case item.What == evidence.Refused:

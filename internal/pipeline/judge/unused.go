@@ -18,6 +18,8 @@ var unusedAdvice = map[evidence.Field]string{
 		`or give a plan with the fault "action"`,
 	evidence.EnvBuggify: "which was true in no run. The profiles mix, swarm and chaos make it true, " +
 		"unless Setup.Without has buggify, or Setup.Alternatives has only other names",
+	evidence.Invariant: "which was always true of a server with an empty disk too. That is right if it is kept by waiting " +
+		"after a start, as a lease may be. Otherwise see whether it looks at kept, and at data that the clients write",
 	evidence.SetupKinds: "since no fault was aimed at a message of one of these types. See whether servers send them, " +
 		"and run the default search with the profile mix",
 	evidence.SetupPoints: "since no fault has struck at one of them. See whether servers reach them, " +

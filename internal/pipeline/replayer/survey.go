@@ -38,7 +38,9 @@ func afterBuild(s *scenarios.Scenario, f func(*sim.World, *scenarios.Setup)) *sc
 	other := *s
 	other.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
 		setup := s.Build(w, values, mistake)
-		f(w, &setup)
+		if friend.Of(w).Purpose() == nil { // another one only serves the world of the run
+			f(w, &setup)
+		}
 		return setup
 	}
 	return &other

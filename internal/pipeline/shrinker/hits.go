@@ -54,11 +54,15 @@ func (sh *shrinker) hitsOf(entry faults.Entry) (scenarios.Config, faults.Plan) {
 	config, watched := sh.best, *sh.Scenario
 	config.Decisions = new(choice.Recorder)
 	watched.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+		engine := friend.Of(w)
+		if engine.Purpose() != nil { // this world only serves that of the run
+			return sh.Scenario.Build(w, values, mistake)
+		}
 		// A run with machines may be made several times, and only the last one counts.
 		finder = &hitFinder{
 			entry: entry, origin: origin, target: t, recorder: config.Decisions, passes: make(map[faults.Place]int),
 		}
-		friend.Of(w).AtPasses(finder.watch)
+		engine.AtPasses(finder.watch)
 		return sh.Scenario.Build(w, values, mistake)
 	}
 	executor := sh.executor()

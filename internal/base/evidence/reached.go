@@ -1,0 +1,47 @@
+package evidence
+
+import (
+	"cmp"
+	"slices"
+)
+
+// A Reach counts how often runs have got to something that the test has named. It has no bearing on the verdict, but shows
+// what the test hardly covers.
+type Reach struct {
+	Sort  Sort   `json:"sort"`
+	Name  string `json:"name"`
+	Runs  uint64 `json:"runs"`  // that have reached it at least once
+	Times uint64 `json:"times"` // in all runs together
+}
+
+// A Sort says what the name of a [Reach] is.
+type Sort string
+
+// The sorts. Saved hunts and the counts of tests have these words.
+const (
+	Sometimes Sort = "sometimes" // a condition was true
+	Assertion Sort = "assertion" // an assertion or an invariant was evaluated
+	Action    Sort = "action"    // the operator has completed an action
+)
+
+// mostReached bounds the memory of a hunt whose names are made of data.
+const mostReached = 256
+
+// CountReach adds how often one run has reached something.
+func (e *Evidence) CountReach(sort Sort, name string, times uint64) {
+	e.addReach(Reach{sort, name, min(times, 1), times})
+}
+
+func (e *Evidence) addReach(r Reach) {
+	at, known := slices.BinarySearchFunc(e.Reached, r, func(a, b Reach) int {
+		return cmp.Or(cmp.Compare(a.Sort, b.Sort), cmp.Compare(a.Name, b.Name))
+	})
+	if known {
+		e.Reached[at].Runs += r.Runs
+		e.Reached[at].Times += r.Times
+		return
+	}
+	// Those that stay are the first in this order, so the result does not depend on the order of the runs.
+	e.Reached = slices.Insert(e.Reached, at, r)
+	e.Reached = e.Reached[:min(len(e.Reached), mostReached)]
+}

@@ -1,0 +1,121 @@
+package invariant
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/sim"
+)
+
+// Unique declares that a key has one value, whichever server says so, and in spite of crashes. For example, a term has one
+// leader. The function calls say for each key of which a message tells.
+func Unique[M, S any, K, V comparable](g *Group[S], name string, claims func(m M, sender S, say func(key K, value V))) {
+	r := g.newRule("Unique", name, claims == nil)
+	compareClaims(g, r, claims, func(earlier, later V) bool { return earlier == later })
+}
+
+// Grows declares that the number for a key never goes back, whichever server says it, and in spite of crashes. For example,
+// each fencing token of a lock is at least as high as the one before. For a number of each server, such as its term, make
+// that server a part of the key.
+func Grows[M, S any, K comparable, V cmp.Ordered](g *Group[S], name string, claims func(m M, sender S, say func(key K, number V))) {
+	r := g.newRule("Grows", name, claims == nil)
+	compareClaims(g, r, claims, func(earlier, later V) bool { return earlier <= later })
+}
+
+// A claim is what a server has said of a key.
+type claim[V any] struct {
+	value V
+	by    sim.NodeID
+	at    time.Duration
+}
+
+// compareClaims checks that each value of a key may follow the one before.
+func compareClaims[M, S any, K, V comparable](g *Group[S], r *rule, claims func(M, S, func(K, V)), mayFollow func(earlier, later V) bool) {
+	w := g.world
+	latest := make(map[K]claim[V]) // nothing ranges over it
+	var current send
+	say := func(key K, value V) {
+		earlier, known := latest[key]
+		if !known || earlier.value != value {
+			latest[key] = claim[V]{value, current.from, w.Now()}
+		}
+		if !known {
+			return
+		}
+		r.count()
+		if !mayFollow(earlier.value, value) {
+			describe := g.engine.Describe
+			r.violate("%s, which says %s for %s, but %s said %s at %v", g.says(current), describe(value), describe(key),
+				w.Name(earlier.by), describe(earlier.value), earlier.at.Round(time.Microsecond))
+		}
+	}
+	atSends(g, r, func(s send, m M, sender S) {
+		current = s
+		claims(m, sender, say)
+	})
+}
+
+// GrowsWhileUp declares that a server's number for a key never goes back until that server restarts, as its commit index
+// must not. The function is called after each handler, and calls say for each key.
+func GrowsWhileUp[S any, K comparable, V cmp.Ordered](g *Group[S], name string, numbers func(state S, say func(key K, number V))) {
+	r := g.newRule("GrowsWhileUp", name, numbers == nil)
+	type life struct {
+		number  uint32
+		highest map[K]V // nothing ranges over it
+	}
+	lives := make(map[sim.NodeID]*life)
+	var server sim.NodeID
+	var current *life
+	say := func(key K, number V) {
+		highest, known := current.highest[key]
+		if !known || number != highest {
+			current.highest[key] = number
+		}
+		if !known {
+			return
+		}
+		r.count()
+		if number < highest {
+			describe := g.engine.Describe
+			r.violate("at %s, the number for %s goes back from %s to %s",
+				g.world.Name(server), describe(key), describe(highest), describe(number))
+		}
+	}
+	g.engine.AfterHandlers(func(id sim.NodeID) {
+		state, ok := g.memory(id)
+		if !ok {
+			return
+		}
+		server, current = id, lives[id]
+		number := g.engine.Life(int(id))
+		if current == nil || current.number != number {
+			current = &life{number, make(map[K]V)}
+			lives[id] = current
+		}
+		defer r.catchPanic(id)
+		numbers(state, say)
+	})
+}
+
+// RoundTrip declares that an operation succeeds only after news of it has reached this many servers, and has come back
+// from each of them, by any chain of messages. A linearizable store needs that for its quorum, even for a read.
+//
+// Don't declare it for a system that answers by a lease, or from a value that never changes. Neither does it fit clients
+// that record the retry of a request as a new operation, which the server then answers from its memory.
+func RoundTrip(w *sim.World, servers int) {
+	const mostServers = 64
+	if servers < 1 || len(w.Servers()) > mostServers {
+		panic(fmt.Sprintf("invariant.RoundTrip: a quorum of %d among %d servers: want at least 1, among at most %d",
+			servers, len(w.Servers()), mostServers))
+	}
+	r := checkerOf(w).newRule("RoundTrip", "each answer needs a round trip to a quorum", false)
+	r.engine.AtAnswers(func(client sim.NodeID, reached int) {
+		r.count()
+		if reached < servers {
+			r.violate("the answer to %s depends on %s that had heard of its operation, and a quorum is %d",
+				w.Name(client), prose.Count(reached, "server"), servers)
+		}
+	})
+}
