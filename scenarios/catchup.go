@@ -116,8 +116,7 @@ func (r *run) exemption(s *replica) string {
 // obstacle returns what may keep even correct replicas from getting further, or "". The words continue the sentence of
 // [Replicas.excuse].
 func (r *run) obstacle(halting []sim.NodeID) string {
-	_, others := r.dependencies()
-	working := 0
+	working, others := r.dependencies()
 	for _, id := range others {
 		inCore := slices.Contains(r.core, id)
 		if !inCore && !r.setup.RestDown && friend.Of(r.world.Network()).SinglesOut(int(id)) {
@@ -127,10 +126,10 @@ func (r *run) obstacle(halting []sim.NodeID) string {
 		mayHalt := r.disksFailed() || r.setup.RestDown && slices.Contains(r.setup.MayExit, id)
 		lost := !inCore && r.setup.RestDown || mayHalt && slices.Contains(halting, id)
 		if !lost {
-			working++
+			working = append(working, id)
 		}
 	}
-	if working < r.setup.core(len(others)) {
+	if !r.haveQuorums(r.currentGroups(), working) {
 		return "while so many servers halt that fewer work than Setup.Core asks for"
 	}
 	return ""

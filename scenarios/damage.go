@@ -21,8 +21,14 @@ func (r *run) excuse(found checkers.Violation) reason.Reason {
 	case r.injector.IgnoredSyncs():
 		return reason.Newf(reason.Unsurvivable,
 			"%s was violated, but disks have ignored syncs, and no system is durable then", found.Checker)
-	case len(damaged) == 0 || len(damaged) <= spare:
+	case len(damaged) == 0 || len(damaged) <= spare && r.initialGroups == nil:
 		return reason.Reason{}
+	case r.initialGroups != nil:
+		if r.haveQuorums(r.initialGroups, except(r.servers, damaged...)) {
+			return reason.Reason{}
+		}
+		return reason.Newf(reason.Unsurvivable,
+			"%s was violated, but the plan damages synced data on more servers of a group than that can lose", found.Checker)
 	}
 	return reason.Newf(reason.Unsurvivable,
 		"%s was violated, but the plan damages synced data on %d of %d servers, and the system can lose that of %d",

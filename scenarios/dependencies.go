@@ -45,6 +45,9 @@ func (r *run) drawCore() []sim.NodeID {
 	if r.overtime.lasted > 0 && !r.setup.RestDown { // also if the outage was cut short, its server must come back
 		return r.servers
 	}
+	if r.setup.Groups != nil {
+		return r.drawCoreOfGroups()
+	}
 	needed, others := r.dependencies()
 	core := friend.Of(r.injector).CoreAmong(r.source, others, r.setup.core(len(others)))
 	return sorted.From(slices.Values(append(core, needed...)))

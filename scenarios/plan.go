@@ -22,6 +22,9 @@ func (r *run) shape() faults.Shape {
 	shape.Reliable = slices.Concat(shape.Reliable, shape.APIs)
 	_, others := r.dependencies()
 	shape.Databases, shape.AllNeeded = r.databases(), r.setup.core(len(others)) == len(others)
+	if r.initialGroups != nil {
+		shape.Groups, shape.AllNeeded = r.initialGroups, len(r.dispensable(r.initialGroups, r.servers)) == 0
+	}
 	return shape
 }
 
@@ -43,7 +46,7 @@ func (r *run) allowance() faults.Allowance {
 func (r *run) mayHave(kind string, server sim.NodeID) bool {
 	if r.allowedFaults == nil {
 		shape := r.shape()
-		shape.AllNeeded = false
+		shape.AllNeeded, shape.Groups = false, nil
 		profile, _ := faults.FindProfile(r.setup.Faults)
 		r.allowedFaults = append([]string{}, profile.Kinds(shape)...)
 	}

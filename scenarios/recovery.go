@@ -18,18 +18,9 @@ import (
 // every client must finish in time.
 func (r *run) recover() {
 	w, s := r.world, &r.setup
-	core := r.drawCore()
-	r.core = core
-	r.injector.Heal(core)
-	r.watchReplicas(r.delaysEnd())
-	for _, id := range r.servers {
-		if s.RestDown && !slices.Contains(core, id) {
-			w.Crash(id)
-		}
-	}
-	if s.Heal != nil {
-		w.CatchPanic("Setup.Heal", func() { s.Heal(core) })
-	}
+	r.core = r.drawCore()
+	r.heal(r.core)
+	r.watchGroups()
 	if r.clients != nil {
 		r.clients.recovered = true
 	}
@@ -40,10 +31,14 @@ func (r *run) recover() {
 		return
 	}
 	// The time that a server takes to shut down is a part of its fault.
-	progress := func() time.Duration { return max(r.lastAnswer(), friend.Of(w).StopsEnd()) }
+	progress := func() time.Duration { return max(r.lastAnswer(), friend.Of(w).StopsEnd(), r.coreGrew) }
 	finished := r.await(s.Span, r.done, progress)
 	if finished && s.Done != nil {
 		friend.Of(w).Count("", evidence.Done, 1)
+	}
+	if !finished && !r.over() && r.lostQuorumToDisks() {
+		friend.Of(w).Omit("progress, in runs where a group had come to need a server whose disk was damaged")
+		return
 	}
 	if !finished && !r.over() {
 		since := max(s.Span, progress())
@@ -63,6 +58,21 @@ func (r *run) recover() {
 		when := fmt.Sprintf("faults ended at %v on %s; %s%v later", s.Span, r.names(r.core), last, r.patience())
 		r.recordUnfinished(when, missing, report)
 		w.Violate("liveness", "", "%s some %s still had not finished%s\n%s", when, who, cmp.Or(missing, "."), report)
+	}
+}
+
+// heal ends the faults among some servers.
+func (r *run) heal(core []sim.NodeID) {
+	w, s := r.world, &r.setup
+	r.injector.Heal(core)
+	r.watchReplicas(max(r.coreGrew, r.delaysEnd()))
+	for _, id := range r.servers {
+		if s.RestDown && !slices.Contains(core, id) {
+			w.Crash(id)
+		}
+	}
+	if s.Heal != nil {
+		w.CatchPanic("Setup.Heal", func() { s.Heal(core) })
 	}
 }
 
@@ -99,9 +109,13 @@ func (r *run) recordUnfinished(when, missing, details string) {
 	for _, id := range w.Servers() {
 		text = strings.Replace(text, "\n"+w.Name(id)+": up\n", "\n", 1)
 	}
-	if r.setup.Core == 0 && !r.setup.RestDown && friend.Of(r.injector).HasLastingFaults() {
+	if r.setup.Core == 0 && r.setup.Groups == nil && !r.setup.RestDown && friend.Of(r.injector).HasLastingFaults() {
 		text += fmt.Sprintf("The faults of the other servers never end. A system that needs all servers sets Setup.Core to %d.",
 			len(r.servers))
+		const largestGroup = 5
+		if len(r.servers) > largestGroup {
+			text += "\nOne that needs a quorum in each of several groups sets Setup.Groups."
+		}
 	}
 	friend.Of(w).Sketches().Finding = sketch.Finding{Text: strings.TrimSpace(text)}
 }

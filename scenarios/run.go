@@ -184,12 +184,18 @@ func (r *run) inject(plan faults.Plan) {
 	}
 	r.injector = new(faults.Injector)
 	injector := friend.Of(r.injector)
-	if !r.readiness.pending {
+	if r.readiness.pending {
+		injector.Prepare(r.world, r.servers, plan, r.order)
+		r.whenReady(injector.Begin)
+	} else {
 		injector.Inject(r.world, r.servers, plan, r.order)
-		return
 	}
-	injector.Prepare(r.world, r.servers, plan, r.order)
-	r.whenReady(injector.Begin)
+	if r.setup.Groups != nil {
+		injector.UseGroups(r.currentGroups)
+	}
+	if r.setup.Ordered || r.setup.MaxDelay > 0 {
+		injector.KeepOrder()
+	}
 }
 
 // runPhases runs the fault phase and the recovery, up to the first violation. It reports false if the run was
@@ -271,6 +277,9 @@ type run struct {
 	clients  *clients // nil without a workload
 	injector *faults.Injector
 	core     []sim.NodeID // the servers that were healed
+
+	groups   [][]sim.NodeID // as [Setup.Groups] has last returned them
+	coreGrew time.Duration  // when a change of those has last added servers to the core, or 0
 
 	restHealed time.Duration // when the faults of the other servers ended too, or 0: see [run.healRest]
 

@@ -45,6 +45,11 @@ type Setup struct {
 	Bound   time.Duration // how long after it clients may wait for an answer; default 30 s
 	Core    int           // how many servers, at least, are healed at its end; default a majority
 
+	// Groups, if it is not nil, returns the servers that form quorums together, such as the replicas of each shard. Core then
+	// counts in each group, and servers in no group are always healed. It is called before the servers start, and again during
+	// the run, so the members may change. During a change, return both the old and the new members, as two groups.
+	Groups func() [][]sim.NodeID
+
 	// Rest is how long most runs go on when the clients have finished, before Check is called. Retries, leases and jobs
 	// come due in it, which may do something for the second time. Machines skip most of that time, so it costs little.
 	// The default is 15 minutes for a service, and none for other worlds. A negative value means none.

@@ -24,6 +24,8 @@ type spec struct {
 	drawsPlan   bool          // none was given
 	wantsFaults bool          // the setup does, before a parameter for all tests has replaced its profile
 	stopsEarly  bool          // the run is one of a search, and no saved one
+
+	initialGroups [][]sim.NodeID // see [Setup.Groups]; nil without those
 }
 
 // resolve completes the setup that Build has returned, and describes the run. It sets the values of all parameters, and
@@ -48,7 +50,9 @@ func (r *run) resolve(values Values) error {
 		s.Done = func() bool { return s.Missing() == "" }
 	}
 	err := s.applyParameters(values, config.defaultProfile())
-	return errors.Join(err, s.check(r.servers))
+	groups, wrongGroups := r.firstGroups()
+	r.initialGroups, r.groups = groups, groups
+	return errors.Join(err, s.check(r.servers), wrongGroups)
 }
 
 // usableFeatures returns the features of the run's search, without those that its world or its purpose has no use for.

@@ -111,6 +111,13 @@ func (r endedRun) interleaved(string) bool { return r.engine.Interleaved() }
 
 // spareServers returns how many servers may be outside the core.
 func (r *run) spareServers() int {
+	if r.initialGroups != nil {
+		core := r.servers
+		for len(r.dispensable(r.initialGroups, core)) > 0 {
+			core = except(core, r.dispensable(r.initialGroups, core)[0])
+		}
+		return len(r.servers) - len(core)
+	}
 	_, others := r.dependencies()
 	return max(len(others)-r.setup.core(len(others)), 0)
 }
@@ -125,6 +132,9 @@ func (r endedRun) hadPartialCore(string) bool { return len(r.core) > 0 && len(r.
 // hadSmallestCore reports whether the core was no larger than it must be, and had to do without another server.
 func (r endedRun) hadSmallestCore(string) bool {
 	smallest := len(r.core) == len(r.servers)-r.spareServers()
+	if r.groups != nil {
+		smallest = len(r.core) > 0 && len(r.dispensable(r.groups, r.core)) == 0
+	}
 	return smallest && (r.setup.RestDown || r.faults.HasLastingFaults())
 }
 

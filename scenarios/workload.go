@@ -119,6 +119,7 @@ type clients struct {
 
 	script *steer.Script // replaces the drawn operations, if it is not nil
 
+	changed    *string       // the key of the last change that was acknowledged
 	progressed time.Duration // when a client last called Progressed
 	appends    map[int]int   // how many were drawn for each key, if lists have a limit
 }
@@ -198,7 +199,11 @@ func (c *Client) each(send func(i int)) {
 	}
 	for i := range share {
 		if !l.run.followsList() { // which has the times of the operations
-			c.waitUntil(l.run.origin + when.next(i))
+			due := l.run.origin + when.next(i)
+			if when.steady && steady.Cued && i > 0 {
+				due = min(c.Elapsed()+when.rest(), l.run.origin+l.faultTime)
+			}
+			c.waitUntil(due, i+1)
 		}
 		if l.doomed() {
 			return
@@ -209,10 +214,10 @@ func (c *Client) each(send func(i int)) {
 }
 
 // waitUntil waits for the time of an operation, unless the faults have ended.
-func (c *Client) waitUntil(at time.Duration) {
+func (c *Client) waitUntil(at time.Duration, operation int) {
 	wait := at - c.Elapsed()
 	if wait > 0 && !c.workload.recovered {
-		friend.Of(c.workload.world).Pace(c.Process, wait)
+		friend.Of(c.workload.world).Pace(c.Process, wait, operation)
 	}
 }
 
@@ -232,7 +237,7 @@ func (c *Client) AwaitHeal() {
 	w := friend.Of(c.workload.world)
 	w.AwaitListEnd(c.Process)
 	for !c.workload.recovered {
-		w.Pace(c.Process, max(c.workload.run.setup.Span-c.Elapsed(), 0)+time.Millisecond) // its clock may be fast
+		w.Pace(c.Process, max(c.workload.run.setup.Span-c.Elapsed(), 0)+time.Millisecond, 0) // its clock may be fast
 	}
 }
 
@@ -252,7 +257,7 @@ func (c *Client) useStore() {
 	draw, sent := c.Rand("operation"), false
 	c.each(func(i int) {
 		if in, ok := s.draw(draw, i); ok && c.admitted(i+1) {
-			s.do(in)
+			s.do(s.cued(in, i+1))
 			sent = true
 		}
 	})
@@ -269,6 +274,15 @@ func (c *Client) useStore() {
 	if listed || c.admitted(steplist.LastReads) {
 		s.readKeys()
 	}
+}
+
+// cued returns the client's n-th operation: the one that was drawn, unless a [faults.Cue] has replaced it by a read.
+func (c *storeClient) cued(drawn history.Input, n int) history.Input {
+	l := c.workload
+	if l.changed == nil || !slices.Contains(l.Functions, history.Read) || !friend.Of(l.run.injector).IsCuedRead(c.ID(), n) {
+		return drawn
+	}
+	return history.Input{F: history.Read, Key: *l.changed}
 }
 
 // draw draws the client's i-th operation, or none. No two operations write the same
@@ -379,6 +393,8 @@ func (c *storeClient) do(in history.Input) {
 			op.OK(out)
 			if in.F == history.Read {
 				c.read[in.Key] = out.Value
+			} else if in.F != history.Txn {
+				c.workload.changed = new(in.Key)
 			}
 			return
 		case c.workload.Failed != nil && errors.Is(err, c.workload.Failed):

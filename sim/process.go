@@ -42,6 +42,8 @@ type Process struct {
 	awaited func() bool // not nil while it is in await
 	pacing  bool        // it is in [friendWorld.Pace]
 
+	pacedOperation int // the argument of that call
+
 	stepNumber int        // see Step
 	asked      *[]uintptr // not nil while it is resumed only to tell its stack
 }

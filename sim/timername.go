@@ -14,9 +14,10 @@ import (
 // Fired describes the timer of an event of the trace.
 func (w friendWorld) Fired(event uint64) friend.Timer { return w.fired[event] }
 
-// Pace is [Process.Sleep] for a wait of the workload, which is no step of the system under test.
-func (w friendWorld) Pace(p *Process, d time.Duration) {
-	p.pacing = true
+// Pace is [Process.Sleep] for a wait of the workload, which is no step of the system under test. Operation is the one that
+// follows, or 0: see [friendWorld.Cue].
+func (w friendWorld) Pace(p *Process, d time.Duration, operation int) {
+	p.pacing, p.pacedOperation = true, operation
 	p.Sleep(d)
 	p.pacing = false
 }

@@ -20,6 +20,10 @@ type Conditions struct {
 	Misdirect   choice.Rate // share of synced writes of which a sector overwrites another one
 	Full        bool        // creations fail, and writes that need a block; on the Disk of a node, those that extend a file
 
+	// LastWriteRot is like BitRot for the reads that include the write which was synced last in its file. Recovery easily
+	// takes damage there for a torn write.
+	LastWriteRot choice.Rate
+
 	// These operations fail with [ErrIO], and have no effect.
 	ReadFailure     choice.Rate // share of reads
 	WriteFailure    choice.Rate // share of writes

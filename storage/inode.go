@@ -28,16 +28,17 @@ type Inode struct {
 	about  *subject // the choices about files with this path
 	moves  int      // number of directories that had moved when about was found
 
-	size      int
-	data      contents          // in the page cache, as the node sees them
-	memory    Memory            // nil unless a program has mapped the file
-	pending   []unsyncedWrite   // writes that are not durable, in order
-	writes    int               // number of writes and truncations so far
-	expiring  int               // how many of all writes there were at the last WriteBack
-	old       []byte            // the bytes that pending writes replaced, in order
-	removed   []removedPage     // the pages that pending truncations have cut off, in order
-	bad       []int             // unreadable sectors
-	misplaced []misplacedSector // sectors with other contents on the disk than in the page cache
+	size       int
+	data       contents          // in the page cache, as the node sees them
+	memory     Memory            // nil unless a program has mapped the file
+	pending    []unsyncedWrite   // writes that are not durable, in order
+	writes     int               // number of writes and truncations so far
+	expiring   int               // how many of all writes there were at the last WriteBack
+	old        []byte            // the bytes that pending writes replaced, in order
+	removed    []removedPage     // the pages that pending truncations have cut off, in order
+	bad        []int             // unreadable sectors
+	misplaced  []misplacedSector // sectors with other contents on the disk than in the page cache
+	lastSynced extent            // the bytes of the write that was synced last; empty after a truncation, or once they have rotted
 	allocation
 
 	// These count changes of the journal.
@@ -164,6 +165,7 @@ func (d *Simulated) read(n *Inode, s *subject, p []byte, offset int64) (int, err
 			return 0, ErrIO
 		}
 		n.rot(s, int(offset), end)
+		n.rotLastWrite(s, int(offset), end)
 	}
 	wanted := len(p)
 	p = p[:end-int(offset)]

@@ -19,13 +19,27 @@ func (n *Inode) rot(s *subject, from, to int) {
 	}
 	for at := from; at < to; at = (at/SectorSize + 1) * SectorSize {
 		if s.rare("disk bit rot").Occurs(rate) {
-			end := min((at/SectorSize+1)*SectorSize, to)
-			bit := s.rare("disk rotten bit").N(uint64(end-at) * 8)
-			n.flip(at+int(bit/8), 1<<(bit%8))
-			n.disk.corrupt = true
-			n.disk.report("rot", s.name, 1, nil)
+			n.rotOneBit(s, at, min((at/SectorSize+1)*SectorSize, to))
 		}
 	}
+}
+
+// rotLastWrite flips a bit of the last synced write, if some of it is among the bytes [from, to), at the rate of LastWriteRot.
+func (n *Inode) rotLastWrite(s *subject, from, to int) {
+	rate := n.disk.conditions.LastWriteRot
+	from, to = max(from, n.lastSynced.from), min(to, n.lastSynced.to)
+	if rate > 0 && from < to && s.rare("disk bit rot").Occurs(rate) {
+		n.rotOneBit(s, from, to)
+		n.lastSynced = extent{}
+	}
+}
+
+// rotOneBit flips one bit of the bytes [from, to).
+func (n *Inode) rotOneBit(s *subject, from, to int) {
+	bit := s.rare("disk rotten bit").N(uint64(to-from) * 8)
+	n.flip(from+int(bit/8), 1<<(bit%8))
+	n.disk.corrupt = true
+	n.disk.report("rot", s.name, 1, nil)
 }
 
 // flip flips bits of a byte.

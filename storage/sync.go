@@ -54,6 +54,7 @@ func (d *Simulated) syncData(n *Inode, s *subject, from, to int) (ignored bool, 
 		for i := range n.pending[:count] {
 			if w := &n.pending[i]; w.dropped || w.within(from, to) {
 				n.store(w)
+				n.lastSynced = extent{w.offset, w.end()}
 			}
 		}
 		n.settle()

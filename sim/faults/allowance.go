@@ -34,7 +34,7 @@ func (p Profile) Allowance(s Shape) Allowance {
 
 	left := 0
 	for i := range kinds {
-		if !a.Excludes(kinds[i].ID) && kinds[i].ID != "react" && kinds[i].ID != "steady" {
+		if !a.Excludes(kinds[i].ID) && !onlyReacts(kinds[i].ID) {
 			left++
 		}
 	}

@@ -17,7 +17,7 @@ import (
 func DrawAny(d *choice.Stream, s Shape) Plan {
 	plan, a := Plan{}, Profile{}.Allowance(s)
 	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool {
-		if k.ID == "react" || k.ID == "clientpause" || k.ID == "clientcut" || k.ID == "steady" { // they would change the runs of saved hunts
+		if onlyReacts(k.ID) || k.ID == "clientpause" || k.ID == "clientcut" { // they would change the runs of saved hunts
 			return true
 		}
 		if k.ID == "outage" || k.ID == "longvalues" { // only the default search has controls for them
@@ -41,7 +41,10 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 		fault := reflect.New(reflect.TypeOf(kind.sample)).Elem()
 		for i := range kind.Parameters {
 			p := &kind.Parameters[i]
-			p.drawAny(d, fault.Field(p.field), s)
+			isLater := kind.ID == "partition" && p.ID == "clients" || kind.ID == "bitrot" && p.ID == "lastWrite"
+			if !isLater { // as above
+				p.drawAny(d, fault.Field(p.field), s)
+			}
 		}
 		e := Entry{At: time.Duration(d.N(uint64(s.Span))), For: time.Duration(d.N(uint64(s.Span))), Fault: fault.Interface().(Fault)}
 		if point, ok := e.Fault.(Point); ok && point.Then == "kill" && !a.permits("kill") {

@@ -23,14 +23,19 @@ func (f ClientPause) inject(in *Injector) func() {
 }
 
 func (f ClientCut) inject(in *Injector) func() {
-	return each(in.clientNamed(f.Client), func(client sim.NodeID) (heal func()) {
-		// Unlike a cut between servers, this one always ends with the fault phase.
-		one, servers := []int{int(client)}, endpoints(in.nodes)
-		return in.impose(
-			network.Condition{From: one, To: servers, Cut: true},
-			network.Condition{From: servers, To: one, Cut: true},
-		)
-	})
+	return each(in.clientNamed(f.Client), func(client sim.NodeID) (heal func()) { return in.cutClient(client, in.nodes) })
+}
+
+// cutClient cuts a client off from some servers. Unlike a cut between servers, this one always ends with the fault phase.
+func (in *Injector) cutClient(client sim.NodeID, from []sim.NodeID) (heal func()) {
+	if len(from) == 0 { // a condition without nodes would be for all
+		return func() {}
+	}
+	one, servers := []int{int(client)}, endpoints(from)
+	return in.impose(
+		network.Condition{From: one, To: servers, Cut: true},
+		network.Condition{From: servers, To: one, Cut: true},
+	)
 }
 
 // clientNamed returns the client with a name. If there is none, the current entry does not count as injected.

@@ -51,6 +51,8 @@ type DiskLimit struct {
 type BitRot struct {
 	Node sim.NodeID  `json:"node" doc:"the node with the bad disk"`
 	Rate choice.Rate `json:"rate" doc:"share of sectors read"`
+
+	LastWrite bool `json:"lastWrite,omitempty" doc:"whether only the write that was synced last in each file rots, at this share of its reads"`
 }
 
 // Unreadable makes sectors that a node reads unreadable until they are written
@@ -98,6 +100,9 @@ func (f DiskLimit) String() string {
 	return fmt.Sprintf("leave %d %s free on the disk of node %v", f.Free, f.Unit, f.Node)
 }
 func (f BitRot) String() string {
+	if f.LastWrite {
+		return fmt.Sprintf("flip a bit in the last synced write of a file on node %v, at %v of its reads", f.Node, f.Rate)
+	}
 	return fmt.Sprintf("flip a bit in %v of sectors read on node %v", f.Rate, f.Node)
 }
 func (f Unreadable) String() string {
@@ -146,6 +151,9 @@ func (f DiskLimit) inject(in *Injector) func() {
 	})
 }
 func (f BitRot) inject(in *Injector) func() {
+	if f.LastWrite {
+		return in.changeDisk(f.Node, func(c *storage.Conditions) { c.LastWriteRot = max(c.LastWriteRot, f.Rate) })
+	}
 	return in.changeDisk(f.Node, func(c *storage.Conditions) { c.BitRot = max(c.BitRot, f.Rate) })
 }
 func (f Unreadable) inject(in *Injector) func() {

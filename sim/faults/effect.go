@@ -71,7 +71,7 @@ func (in friendInjector) Occurred() (kinds []string) {
 			kinds = append(kinds, f.Then)
 		case Point:
 			kinds = append(kinds, f.Then)
-		case React, Buggify, LongValues, Steady: // the first two are counted by their strikes, and the others harm nothing
+		case React, Buggify, LongValues, Steady, Cue: // the first two are counted by their strikes, and the others harm nothing
 		default:
 			kinds = append(kinds, KindOf(f))
 		}

@@ -16,7 +16,7 @@ var networkGenerators = []generator{
 			return nil
 		}
 		a, b := d.split(0)
-		return Partition{[][]sim.NodeID{a, b}}
+		return Partition{Groups: [][]sim.NodeID{a, b}}
 	}},
 	{kind: "isolate", max: 3, make: func(d *draw) Fault {
 		if d.shape.Nodes < 2 {
@@ -153,7 +153,7 @@ var diskGenerators = []generator{
 	}},
 	{kind: "syncfailure", max: 2, make: func(d *draw) Fault { return SyncFailure{d.node(), d.upTo(20 * choice.Percent)} }},
 	{kind: "diskfull", max: 1, make: func(d *draw) Fault { return DiskFull{d.node()} }},
-	{kind: "bitrot", max: 1, make: damaging(func(d *draw) Fault { return BitRot{d.badDisk, d.upTo(choice.Percent)} })},
+	{kind: "bitrot", max: 1, make: damaging(func(d *draw) Fault { return BitRot{Node: d.badDisk, Rate: d.upTo(choice.Percent)} })},
 	{kind: "unreadable", max: 1, make: damaging(func(d *draw) Fault { return Unreadable{d.badDisk, d.upTo(choice.Percent)} })},
 	{kind: "misdirect", max: 1, make: damaging(func(d *draw) Fault { return Misdirect{d.badDisk, d.upTo(5 * choice.Percent)} })},
 }
@@ -161,7 +161,7 @@ var diskGenerators = []generator{
 // damaging makes no fault if the cluster needs the disks of all nodes.
 func damaging(make func(d *draw) Fault) func(d *draw) Fault {
 	return func(d *draw) Fault {
-		if d.shape.AllNeeded {
+		if !d.shape.mayLoseDisk(d.badDisk) {
 			return nil
 		}
 		return make(d)

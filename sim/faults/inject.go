@@ -34,6 +34,10 @@ type Injector struct {
 	operator operator // nil if there is none
 	reactor  *reactor // nil until a [React] has begun
 
+	groups    func() [][]sim.NodeID // see [friendInjector.UseGroups]; may be nil
+	inOrder   bool                  // see [friendInjector.KeepOrder]
+	cuedReads []Cue
+
 	// Faults may overlap, so their combined effect is kept here.
 	held    map[holding]int                 // number of faults that keep a node crashed, paused, ...
 	sums    map[string]int64                // sum of drifts, rates, ... that are added

@@ -24,7 +24,7 @@ func Kinds() []Kind { return slices.Clone(kinds) }
 
 // kinds has a line for each kind, followed by its [traits].
 var kinds = []Kind{
-	kind("links", "partition", "network partition: groups of nodes that cannot reach each other; clients reach all", "failed switch, cut link between data centers", Partition{}).
+	kind("links", "partition", "network partition: groups of nodes that cannot reach each other", "failed switch, cut link between data centers", Partition{}).
 		causes("loss"),
 	kind("links", "isolate", "one node is partitioned from all others", "unplugged cable, rebooting switch port", Isolate{}).
 		causes("partition", "loss").takesDown(),
@@ -47,6 +47,8 @@ var kinds = []Kind{
 	kind("links", "delay", "latency spikes", "queue that fills and drains", Delay{}),
 	kind("links", "clog", "stalled link: messages are held, then arrive together", "stalled TCP connection", Clog{}).
 		causes("delay"),
+	kind("links", "hold", "the messages on a link are held back, and arrive after later ones", "stalled connection that its sender replaces", Hold{}).
+		causes("delay", "clog", "reorder"),
 	kind("links", "reset", "one connection is reset, before or just after a request took effect",
 		"proxy or load balancer that restarts, firewall that forgets a connection", Reset{}).
 		causes("loss").forMachines("loss"),
@@ -163,6 +165,7 @@ var kinds = []Kind{
 		"real data, which is larger than that of a test", LongValues{}),
 	kind("operations", "steady", "clients send their operations at a steady pace instead of in bursts",
 		"constant load, periodic jobs", Steady{}),
+	kind("operations", "cue", "an idle client sends its next operation at once", "a request at the worst moment", Cue{}),
 }
 
 func kind(family, id, summary, standsFor string, sample Fault) Kind {
@@ -195,6 +198,11 @@ func FindKind(id string) (Kind, bool) {
 		return Kind{}, false
 	}
 	return kinds[i], true
+}
+
+// onlyReacts reports whether a kind is no choice of a test: it is a React, or only comes with one.
+func onlyReacts(kind string) bool {
+	return kind == "react" || kind == "steady" || kind == "cue" || kind == "hold"
 }
 
 // KindsExcept returns the IDs of all kinds but these, for a [Shape] with only a few. It leaves out "react", which

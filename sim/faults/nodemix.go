@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/feature"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -41,6 +42,11 @@ var nodeStyles = []reactStyle{
 
 // pickForNodes is [Allowance.pick] for a world without machines.
 func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.Mode) {
+	if a.picksPivots(source) {
+		p = pivotsStyle.profile(choice.NewStream(source, "plan", "mix"))
+		p.zoned = true
+		return p, mode
+	}
 	var timed []*style
 	for i := range timedNodeStyles {
 		s := &timedNodeStyles[i]
@@ -61,6 +67,13 @@ func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.M
 	return p, mode
 }
 
+// picksPivots draws whether a run has the [pivotsStyle], as a fifth of them do. That has a choice of its own, so that the other
+// seeds have the same runs with and without it.
+func (a *Allowance) picksPivots(source choice.Source) bool {
+	possible := a.shape.has(feature.Pivots) && a.shape.Nodes >= pivotsStyle.servers && a.permitsReaction(pivotsStyle.needs)
+	return possible && choice.NewStream(source, "plan", "pivots").N(5) == 4
+}
+
 // profile draws the profile of a run in a style of [nodeStyles].
 func (s *reactStyle) profile(d *choice.Stream) Profile {
 	rules := func(d *draw) []React {
@@ -68,6 +81,7 @@ func (s *reactStyle) profile(d *choice.Stream) Profile {
 		for i := range rules {
 			rules[i].Timeout = d.partOfSpan(timeoutsInSpan)
 		}
+		d.drawSides(rules)
 		return rules
 	}
 	crashes := powerLoss
@@ -75,7 +89,22 @@ func (s *reactStyle) profile(d *choice.Stream) Profile {
 		crashes = tearingPowerLoss
 	}
 	generators := []generator{reacting(rules), crashes, steadyPace, bareCore}
+	if s.needs == "pivot" {
+		generators = []generator{reacting(rules), crashes, cuedPace, lastWriteRots}
+	}
 	return Profile{ID: "react", Summary: s.name, generators: append(generators, s.drawExtras(d)...)}
+}
+
+// drawSides puts the clients on the sides of the partitions in a third of the runs. A client that reaches both sides soon
+// leaves a deposed leader, or gets stuck at it with a write.
+func (d *draw) drawSides(rules []React) {
+	partitions := func(f React) bool { return f.Then == "partition" || f.Then == "repartition" }
+	if !d.shape.has(feature.Pivots) || d.allowed.Excludes("clientcut") || !slices.ContainsFunc(rules, partitions) || d.N(3) < 2 {
+		return
+	}
+	for i := range rules {
+		rules[i].Sides = partitions(rules[i])
+	}
 }
 
 // varied makes the lengths of a style shorter or longer in some runs, since the timers may mislead.
@@ -119,5 +148,5 @@ var bareCore = generator{kind: "partition", make: noFault, series: func(d *draw)
 	for _, node := range servers[:alone] {
 		groups = append(groups, []sim.NodeID{node})
 	}
-	return Plan{{At: s.Span - time.Millisecond, Fault: Partition{groups}}}
+	return Plan{{At: s.Span - time.Millisecond, Fault: Partition{Groups: groups}}}
 }}

@@ -11,9 +11,10 @@ import (
 
 // Partition splits the network into groups of nodes that cannot reach each
 // other. A node in no group is isolated. Clients still reach all nodes, as with
-// the other kinds of partition.
+// the other kinds of partition, unless Clients is set.
 type Partition struct {
-	Groups [][]sim.NodeID `json:"groups" doc:"groups of nodes that can reach each other; a node in no group is isolated"`
+	Groups  [][]sim.NodeID `json:"groups" doc:"groups of nodes that can reach each other; a node in no group is isolated"`
+	Clients []string       `json:"clients,omitempty" doc:"the clients that reach only the first group, such as \"client 1\"; the other clients then reach all but that group"`
 }
 
 // Isolate cuts off one node from all others, in both directions.
@@ -46,7 +47,11 @@ func (f Partition) String() string {
 	for i, g := range inOrder {
 		groups[i] = group(g)
 	}
-	return "partition the servers into " + strings.Join(groups, " | ")
+	text := "partition the servers into " + strings.Join(groups, " | ")
+	if len(f.Clients) > 0 && len(f.Groups) > 0 {
+		text += ", with only " + strings.Join(f.Clients, " and ") + " on the side of " + group(f.Groups[0])
+	}
+	return text
 }
 func (f Isolate) String() string {
 	return fmt.Sprintf("isolate node %v from the other servers", f.Node)
@@ -89,9 +94,23 @@ func (f Partition) inject(in *Injector) func() {
 			group[node] = i + 1
 		}
 	}
-	return in.cut(in.links(func(from, to sim.NodeID) bool {
+	healServers := in.cut(in.links(func(from, to sim.NodeID) bool {
 		return group[from] == 0 || group[from] != group[to]
 	}))
+	if len(f.Clients) == 0 {
+		return healServers
+	}
+	healClients := each(in.world.Clients(), func(client sim.NodeID) (heal func()) {
+		beyond := f.Groups[0]
+		if slices.Contains(f.Clients, in.world.Name(client)) {
+			beyond = without(in.nodes, beyond)
+		}
+		return in.cutClient(client, beyond)
+	})
+	return func() {
+		healServers()
+		healClients()
+	}
 }
 
 func (f Isolate) inject(in *Injector) func() {
@@ -143,12 +162,15 @@ func (f Partition) withAllNodes(nodes int) Partition {
 			groups = append(groups, []sim.NodeID{id})
 		}
 	}
-	return Partition{groups}
+	return Partition{Groups: groups, Clients: f.Clients}
 }
 
 // simpler returns partitions with one node, or all nodes of one group, isolated
-// instead of grouped.
+// instead of grouped. First the clients get to reach all nodes.
 func (f Partition) simpler() []Fault {
+	if len(f.Clients) > 0 {
+		return []Fault{Partition{Groups: f.Groups}}
+	}
 	var all []Fault
 	for i, g := range f.Groups {
 		if len(g) == 1 {
@@ -177,7 +199,7 @@ func (f Partition) isolate(i int, nodes ...sim.NodeID) Partition {
 	for _, node := range nodes {
 		groups = append(groups, []sim.NodeID{node})
 	}
-	return Partition{groups}
+	return Partition{Groups: groups}
 }
 
 func (f Partition) check(Shape) error {

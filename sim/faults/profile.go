@@ -37,6 +37,8 @@ type Shape struct {
 	AllNeeded bool
 	// Core is how many nodes the cluster needs to make progress. 0 stands for a majority.
 	Core int
+	// Groups, unless it is nil, has the nodes that form quorums together when the run begins. Core then counts in each.
+	Groups [][]sim.NodeID
 	// Versions has [sim.World.Versions] of each node, beginning with node 1. Only nodes with a version are stopped, and
 	// only those with several are upgraded.
 	Versions []int
@@ -182,7 +184,7 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 	p = a.withRequested()
 	plan := make(Plan, 0, 64)
 	tempo := tempos[choice.NewStream(source, "plan", "tempo").N(uint64(len(tempos)))]
-	badDisk := sim.NodeID(1 + choice.NewStream(source, "plan", "rotten").N(uint64(shape.Nodes)))
+	badDisk := drawBadDisk(source, shape)
 	d := &draw{Stream: new(choice.Stream), shape: shape, allowed: &a, tempo: tempo, badDisk: badDisk}
 	for i := range p.generators {
 		g := &p.generators[i]
@@ -299,7 +301,11 @@ func (g *generator) fits(a *Allowance) bool { return g.fitsDraw(benignDraw(a)) }
 
 // benignDraw returns a draw whose choices are all 0.
 func benignDraw(a *Allowance) *draw {
-	return &draw{Stream: choice.NewStream(choice.Zero{}, "plan", ""), shape: a.shape, allowed: a, tempo: 1, badDisk: 1}
+	d := &draw{Stream: choice.NewStream(choice.Zero{}, "plan", ""), shape: a.shape, allowed: a, tempo: 1, badDisk: 1}
+	if a.shape.Groups != nil {
+		d.badDisk = drawBadDisk(choice.Zero{}, a.shape)
+	}
+	return d
 }
 
 // fitsDraw is like fits, for the result of benignDraw.

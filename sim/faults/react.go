@@ -41,6 +41,8 @@ import (
 //     sent to it. With "nap", no message is late.
 //   - "partition", "oneway" or "bridge" cut off the node, and "repartition" any minority. Each ends the previous cut.
 //   - "sever" cuts the link of a message in its direction, and "clog" stalls it. "silence" cuts all links from its sender.
+//   - "pivot" lets only a bare quorum talk, and holds all other messages. At steps of the protocol it changes to a quorum
+//     with one server in common, and gives clients a [Cue]. "topple" also restarts servers then.
 //   - "clientpause" or "clientcut" of the client that sends or gets the message.
 //   - With Disks: "kill", "writeerror", "syncfailure", "diskfull", "reset" or "stall" at the operation. "tear" crashes a node
 //     just after a write to several sectors, and again after some more writes. Use it with a [PowerLoss] that tears.
@@ -62,6 +64,7 @@ type React struct {
 	ByType  bool           `json:"byType,omitempty" doc:"whether all messages of a type are alike to it, although that is an envelope for several kinds"`
 	Timeout Duration       `json:"timeout,omitempty" doc:"the timeout that lately and lasts are meant for; they are scaled if the timers of the servers show another one" range:"1ms..876000h"`
 	Zones   [][]sim.NodeID `json:"zones,omitempty" doc:"groups of servers that are struck together"`
+	Sides   bool           `json:"sides,omitempty" doc:"whether each client reaches only one side of its partitions"`
 }
 
 // String implements [Fault].
@@ -77,7 +80,7 @@ func (f React) String() string {
 	switch f.Then {
 	case "buggify":
 		return fmt.Sprintf("buggify %v of the alternatives at %v", f.Share, f.Rate)
-	case "loss", "miss", "hide", "tear", "restart", "receiver", "writeerror", "syncfailure", "reset": // these have no length
+	case "loss", "miss", "hide", "pivot", "topple", "tear", "restart", "receiver", "writeerror", "syncfailure", "reset": // these have no length
 	default:
 		what += fmt.Sprintf(", for up to %v,", f.Lasts)
 	}

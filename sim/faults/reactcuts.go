@@ -30,8 +30,23 @@ func (o *occasion) minority(node sim.NodeID) (few, rest []sim.NodeID) {
 func (o *occasion) partition(p *friend.Pass) {
 	few, rest := o.minority(o.source.Node)
 	if len(rest) > 0 {
-		o.replaceCut(Entry{o.begins(p), o.length(), Partition{[][]sim.NodeID{few, rest}}})
+		o.replaceCut(Entry{o.begins(p), o.length(), o.partitionInto(few, rest)})
 	}
+}
+
+// partitionInto returns a partition into two groups. With [React.Sides], some clients are with the first one.
+func (o *occasion) partitionInto(few, rest []sim.NodeID) Partition {
+	f := Partition{Groups: [][]sim.NodeID{few, rest}}
+	clients := o.in.world.Clients()
+	if !o.Sides || len(clients) < 2 {
+		return f
+	}
+	// Each side has a client, so that one can read what the other has overwritten.
+	first := o.dice.roll(len(clients))
+	for i := range 1 + o.dice.roll(len(clients)/2) {
+		f.Clients = append(f.Clients, o.in.world.Name(clients[(first+i)%len(clients)]))
+	}
+	return f
 }
 
 // repartition cuts off any minority, so that each step of an election may have another quorum.
@@ -39,7 +54,7 @@ func (o *occasion) repartition(p *friend.Pass) {
 	all := o.in.nodes
 	few, rest := o.minority(all[o.dice.roll(len(all))])
 	if len(rest) > 0 {
-		o.replaceCut(Entry{o.duringAnswers(p), o.length(), Partition{[][]sim.NodeID{few, rest}}})
+		o.replaceCut(Entry{o.duringAnswers(p), o.length(), o.partitionInto(few, rest)})
 	}
 }
 

@@ -39,6 +39,10 @@ var messageReactions = []reaction{
 	{"stray", "delay single messages", []string{"delay"}, nodeMessages, eachMessage, half((*occasion).stray)},
 	{"overtake", "let other messages overtake single ones", []string{"delay"}, nodeMessages, eachMessage, half((*occasion).overtake)},
 	{"lag", "delay the messages that get no answer", []string{"delay"}, sent, eachMessage, (*occasion).lag},
+	{"pivot", "let a bare quorum talk, and change it", []string{"partition", "loss", "delay", "hold"}, sent,
+		wholeZone, first((*occasion).beginPivots)},
+	{"topple", "let a bare quorum talk, and change it with restarts", []string{"partition", "loss", "delay", "hold", "crash"}, sent,
+		wholeZone, first((*occasion).beginPivots)},
 	{"hide", "hide the quorum of each round from some nodes", []string{"loss"}, sent, wholeZone, first((*occasion).joinWave)},
 }
 

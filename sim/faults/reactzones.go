@@ -144,6 +144,9 @@ func (o *occasion) strikeIn(p *friend.Pass) {
 // servers as the cluster can spare. With majorities there are three, and with Byzantine quorums four.
 func drawZones(source choice.Source, s Shape) (zones [][]sim.NodeID) {
 	d := &draw{Stream: choice.NewStream(source, "plan", "zones"), shape: s}
+	if s.Groups != nil {
+		return d.zonesOfGroups()
+	}
 	servers := without(d.others(0), s.Reliable)
 	size := (len(servers) - 1) / 2
 	if s.Core > 0 && s.Core < len(servers) {

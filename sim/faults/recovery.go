@@ -23,7 +23,7 @@ func recoveryGenerators(requested bool) []generator {
 			f := ReadError{Node: d.badDisk} // as for unreadable sectors
 			if wanted(d, "readerror") {
 				f.Node = d.node()
-			} else if d.shape.AllNeeded {
+			} else if !d.shape.mayLoseDisk(d.badDisk) {
 				return nil
 			}
 			f.Rate, f.Once = d.failures()

@@ -11,7 +11,7 @@ import (
 // rollingGenerators are those of the profile "rolling". A generator with a weight makes the fault for one
 // node's turn.
 var rollingGenerators = []generator{
-	{kind: "partition", weight: 4, make: cutOff(func(few, rest []sim.NodeID) Fault { return Partition{[][]sim.NodeID{few, rest}} })},
+	{kind: "partition", weight: 4, make: cutOff(func(few, rest []sim.NodeID) Fault { return Partition{Groups: [][]sim.NodeID{few, rest}} })},
 	{kind: "oneway", weight: 1, make: cutOff(func(few, rest []sim.NodeID) Fault { return OneWay{From: few, To: rest} })},
 	{kind: "loss", each: wholeCluster, make: func(d *draw) Fault {
 		if len(d.shape.Kinds) == 0 {

@@ -82,7 +82,7 @@ func TestSimplerFaults(t *testing.T) {
 			Delay{Rate: choice.Always, By: Duration(200 * time.Millisecond)}.String(),
 		}},
 		{Bandwidth{BytesPerSecond: 3}, []string{Bandwidth{BytesPerSecond: 1}.String(), Bandwidth{BytesPerSecond: 2}.String()}},
-		{Partition{[][]sim.NodeID{{1, 2}, {3, 4, 5}}}, []string{
+		{Partition{Groups: [][]sim.NodeID{{1, 2}, {3, 4, 5}}}, []string{
 			"partition the servers into {1} | {2} | {3,4,5}", "partition the servers into {1,2} | {3} | {4} | {5}",
 			"partition the servers into {1,2} | {3} | {4,5}", "partition the servers into {1,2} | {3,5} | {4}", "partition the servers into {1,2} | {3,4} | {5}",
 		}},
@@ -120,17 +120,17 @@ func TestAmongRemovesOtherNodes(t *testing.T) {
 	plan := Plan{
 		{Fault: Crash{[]sim.NodeID{1, 4}}},
 		{Fault: Isolate{5}},
-		{Fault: Partition{[][]sim.NodeID{{1, 2}, {3, 4, 5}}}},
+		{Fault: Partition{Groups: [][]sim.NodeID{{1, 2}, {3, 4, 5}}}},
 		{Fault: Loss{Rate: choice.Percent}},
 		{Fault: Crash{[]sim.NodeID{4, 5}}},
-		{Fault: Partition{[][]sim.NodeID{{1, 2, 3}, {4}, {5}}}}, // no partition is left
-		{Fault: Partition{[][]sim.NodeID{{2}, {4}, {1, 3, 5}}}},
+		{Fault: Partition{Groups: [][]sim.NodeID{{1, 2, 3}, {4}, {5}}}}, // no partition is left
+		{Fault: Partition{Groups: [][]sim.NodeID{{2}, {4}, {1, 3, 5}}}},
 	}
 	want := Plan{
 		{Fault: Crash{[]sim.NodeID{1}}},
-		{Fault: Partition{[][]sim.NodeID{{1, 2}, {3}}}},
+		{Fault: Partition{Groups: [][]sim.NodeID{{1, 2}, {3}}}},
 		{Fault: Loss{Rate: choice.Percent}},
-		{Fault: Partition{[][]sim.NodeID{{2}, {1, 3}}}},
+		{Fault: Partition{Groups: [][]sim.NodeID{{2}, {1, 3}}}},
 	}
 	if diff := cmp.Diff(want, plan.ForNodes(3)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

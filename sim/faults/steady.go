@@ -4,9 +4,13 @@ package faults
 // Then each short fault meets some. Like [LongValues], this is no failure, but it is drawn, shrunk and saved as faults are.
 type Steady struct {
 	Together bool `json:"together,omitempty" doc:"whether all clients send at the same moments"`
+	Cued     bool `json:"cued,omitempty" doc:"whether clients rest after each operation, until a cue or for a long time"`
 }
 
 func (f Steady) String() string {
+	if f.Cued {
+		return "let clients rest until their cue"
+	}
 	if f.Together {
 		return "let clients send at a steady pace, all at the same moments"
 	}

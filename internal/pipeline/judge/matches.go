@@ -104,11 +104,11 @@ func whyMissed(f faults.Fault) string {
 		return "the disk was not used"
 	case faults.ReadError, faults.WriteError:
 		return "no call failed while the entry lasted"
-	case faults.Mute, faults.Loss, faults.Duplicate, faults.Corrupt, faults.Reorder, faults.Delay:
+	case faults.Mute, faults.Loss, faults.Duplicate, faults.Corrupt, faults.Reorder, faults.Delay, faults.Hold:
 		return "no such message was sent while the entry lasted"
 	case faults.Reset, faults.Stall:
 		return "its message did not pass between the node and one that was up while the entry lasted"
-	case faults.ClientPause, faults.ClientCut:
+	case faults.ClientPause, faults.ClientCut, faults.Cue:
 		return `there was no client of that name; those of a workload have names such as "client 1"`
 	case faults.React:
 		return "it found no occasion for this reaction while the entry lasted"

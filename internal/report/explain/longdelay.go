@@ -28,7 +28,7 @@ func (r *run) longDelay(neighbors []Neighbor) []string {
 		if place, ok := e.Fault.(faults.Place); ok {
 			kind = place.Then
 		}
-		delays := kind == "delay" || kind == "duplicate" || kind == "clog"
+		delays := kind == "delay" || kind == "duplicate" || kind == "clog" || kind == "hold"
 		switch {
 		case kind == "clientpause" && r.needs(e, neighbors):
 			pause = max(pause, e.For)
