@@ -23,6 +23,7 @@ func Paxos() *scenarios.Scenario {
 		Checkers: []string{"linearizability", "agreement", "invariants", "liveness"},
 		Parameters: append(withDefaults(cluster.StoreParameters(scenarios.Nodes(5, 1, 9)), map[string]string{"operations": "60", "span": "2s"}),
 			scenarios.OneOf("tuning", "timeouts and latencies: drawn for each run, drawn so that proposers duel, or fixed", "swarm", "duels", "fixed"),
+			scenarios.OneOf("invariants", "check what each message promises, also after a power failure, with package invariant", "no", "yes"),
 		),
 		Mistakes: paxos.Mistakes().Mistakes(),
 		Build:    buildPaxos,
@@ -45,6 +46,9 @@ func buildPaxos(w *sim.World, values scenarios.Values, planted string) scenarios
 	rules := paxos.Correct()
 	cluster.Plant(w, paxos.Mistakes(), planted, rules)
 	c.addServers(values, rules)
+	if values["invariants"] == "yes" {
+		paxos.DeclarePromises(w)
+	}
 	timeouts, retries := cluster.ClientTimeouts(w, values)
 	return scenarios.Setup{
 		Workload: scenarios.Workload{

@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/bundled/cluster"
+	"seedbed.example/invariant"
 	"seedbed.example/protocols/raft"
 	"seedbed.example/protocols/raft/kv"
 	"seedbed.example/scenarios"
@@ -27,6 +28,7 @@ func New() *scenarios.Scenario {
 			scenarios.Size("snapshot", "applied entries between two snapshots", 40, 1, 1_000_000),
 			scenarios.OneOf("tuning", "timeouts and sizes of batches, windows and chunks: drawn for each run, drawn with batches and windows of one, or fixed", "swarm", "small", "fixed"),
 			scenarios.OneOf("membership", "replace servers and transfer leadership while clients are active", "no", "yes"),
+			scenarios.OneOf("invariants", "check what each message promises, also after a power failure, with package invariant", "no", "yes"),
 		),
 		Mistakes: raft.Mistakes().Mistakes(),
 		Build:    buildRaft,
@@ -51,6 +53,9 @@ func buildRaft(w *sim.World, values scenarios.Values, planted string) scenarios.
 	}
 	cluster.Plant(w, raft.Mistakes(), planted, rules)
 	c.addServers(rules, raft.NewInvariants(cluster.Violates(w)))
+	if values["invariants"] == "yes" {
+		c.declareInvariants()
+	}
 	timeouts, retries := cluster.ClientTimeouts(w, values)
 	if values["membership"] == "yes" {
 		w.Go("operator", c.operator)
@@ -71,6 +76,13 @@ func buildRaft(w *sim.World, values scenarios.Values, planted string) scenarios.
 		MaxDrift:     raft.MaxClockDrift,
 		Check:        cluster.CheckStore(w, "kv"),
 		Heal:         func([]sim.NodeID) { c.recovered = true },
+	}
+}
+
+func (c *raftCluster) declareInvariants() {
+	raft.DeclarePromises(c.world)
+	if c.values["reads"] != "lease" && c.values["membership"] == "no" {
+		invariant.RoundTrip(c.world, c.core())
 	}
 }
 
