@@ -35,7 +35,7 @@ func TestSameSeedIsSameRunInEveryProcess(t *testing.T) {
 		undrawn = append(undrawn, "api", "slowstart", "clockstep", "action")               // see TestFaultsOfServicesRepeat
 		undrawn = append(undrawn, "newaddress", "nxdomain", "blackhole")                   // see TestCloudFindsAndExplains
 		undrawn = append(undrawn, "outage", "longvalues")                                  // see mustReplay in sim/machinetest
-		undrawn = append(undrawn, "react", "clientpause", "clientcut", "steady")           // only the mix has them: see .ci/determinism
+		undrawn = append(undrawn, "react", "clientpause", "clientcut", "steady", "hold", "cue")           // only the mix has them: see .ci/determinism
 		if first.Injected[kind.ID] == 0 && !slices.Contains(undrawn, kind.ID) {
 			t.Errorf("no run has a fault of kind %s, so it is not tested", kind.ID)
 		}

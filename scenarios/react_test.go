@@ -134,7 +134,7 @@ func TestStrikesGiveTheSameRunAsAPlan(t *testing.T) {
 	if different > runs/100 { // a strike may coincide with another event
 		t.Errorf("%d of %d runs differ", different, runs)
 	}
-	for _, kind := range strings.Fields("loss delay duplicate crash pause partition oneway bridge clog clientpause clientcut buggify") {
+	for _, kind := range strings.Fields("loss delay duplicate crash pause partition oneway bridge clog clientpause clientcut buggify hold cue") {
 		if !struck[kind] {
 			t.Errorf("no strike was a %s", kind)
 		}

@@ -88,7 +88,7 @@ type Setup struct {
 	// or for a binary to end at once: see [sim.World.AwaitPrograms].
 	MayExit []sim.NodeID
 	// Heal is called at the end of the fault phase with the core: the servers that must make progress. It can
-	// remove what Build itself has imposed on the network or on disks.
+	// remove what Build itself has imposed on the network or on disks. It is called again if Groups makes the core grow.
 	Heal func(core []sim.NodeID)
 	// Done reports whether the servers have finished their work too. It is called
 	// when all clients have finished, after each event, until it returns true.

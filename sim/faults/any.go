@@ -41,7 +41,7 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 		fault := reflect.New(reflect.TypeOf(kind.sample)).Elem()
 		for i := range kind.Parameters {
 			p := &kind.Parameters[i]
-			isLater := kind.ID == "partition" && p.ID == "clients" || kind.ID == "bitrot" && p.ID == "lastWrite"
+			isLater := p.ID == "clients" || p.ID == "lastWrite" || p.ID == "waits"
 			if !isLater { // as above
 				p.drawAny(d, fault.Field(p.field), s)
 			}

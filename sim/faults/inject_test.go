@@ -266,6 +266,9 @@ var effects = map[string]effect{
 	"clog": {fault: faults.Clog{From: 1, To: 2}, shows: func(c *probes, s int) bool {
 		return c.at(2, s).got[1] < 5 && c.at(2, s).got[3] > 90
 	}},
+	"hold": {fault: faults.Hold{From: 1, To: 2}, shows: func(c *probes, s int) bool {
+		return c.at(2, s).got[1] < 5 && c.at(2, s).got[3] > 90
+	}},
 	"reset": {fault: faults.Reset{Node: 2, When: "receives", Times: 1}, shows: func(c *probes, s int) bool {
 		return c.at(2, s).got[1] < 100 && c.at(2, s).got[3] == 100
 	}},
@@ -405,8 +408,8 @@ func TestFaultsHaveTheirEffectWhileTheyLast(t *testing.T) {
 			kind.ID == "api" || kind.ID == "slowstart" || kind.ID == "action" || kind.ID == "outage" || kind.ID == "longvalues" {
 			continue // they need programs: see package machinetest
 		}
-		if kind.ID == "steady" {
-			continue // it needs a workload: see package scenarios
+		if kind.ID == "steady" || kind.ID == "cue" {
+			continue // they need a workload: see package scenarios
 		}
 		if kind.ID == "newaddress" || kind.ID == "nxdomain" || kind.ID == "blackhole" {
 			continue // they need machines too

@@ -78,6 +78,9 @@ func (a *Allowance) picksPivots(source choice.Source) bool {
 func (s *reactStyle) profile(d *choice.Stream) Profile {
 	rules := func(d *draw) []React {
 		rules := s.rules(d)
+		if s.needs == "tear" || s.needs == "restart" {
+			rules = d.withKills(rules)
+		}
 		for i := range rules {
 			rules[i].Timeout = d.partOfSpan(timeoutsInSpan)
 		}
@@ -93,6 +96,17 @@ func (s *reactStyle) profile(d *choice.Stream) Profile {
 		generators = []generator{reacting(rules), crashes, cuedPace, lastWriteRots}
 	}
 	return Profile{ID: "react", Summary: s.name, generators: append(generators, s.drawExtras(d)...)}
+}
+
+// withKills adds kills just after operations on the disk to half of the runs, if the test asks for kills. One at a random
+// time hardly ever comes between a write and its sync, and only then does it leave something else than a crash.
+func (d *draw) withKills(rules []React) []React {
+	if !d.shape.has(feature.Pivots) || !d.allowed.permitsReaction("kill") || d.N(2) == 0 {
+		return rules
+	}
+	kill := d.everyNowAndThen("kill", "all", among[time.Duration](d, 48, 500))
+	kill.Disks = true
+	return append(rules, kill)
 }
 
 // drawSides puts the clients on the sides of the partitions in a third of the runs. A client that reaches both sides soon

@@ -80,7 +80,8 @@ func TestSwarmDrawsAllKinds(t *testing.T) {
 		if kind.ID == "outage" || kind.ID == "longvalues" { // package scenarios draws them
 			continue
 		}
-		if kind.ID == "react" || kind.ID == "clientpause" || kind.ID == "clientcut" || kind.ID == "steady" { // with names, only the mix has them
+		if kind.ID == "react" || kind.ID == "clientpause" || kind.ID == "clientcut" || kind.ID == "steady" ||
+			kind.ID == "hold" || kind.ID == "cue" { // with names, only the mix has them
 			continue
 		}
 		if drawn[kind.ID] == 0 && kind.ID != "syncignored" && kind.ID != "place" && kind.ID != "slowstart" {

@@ -87,6 +87,15 @@ var rows = map[string]func(r *ring){
 			}
 		}
 	},
+	"Groups": func(r *ring) {
+		r.setup.Groups = func() [][]sim.NodeID { return [][]sim.NodeID{{1, 2}, {2, 3}} }
+		r.setup.Heal = func(core []sim.NodeID) {
+			r.saw()
+			if len(core) < servers {
+				r.sawBreach(fmt.Sprint("the core is ", core))
+			}
+		}
+	},
 	"Rest": func(r *ring) {
 		r.setup.Rest = 10 * time.Second
 		r.atCheck(func() {
