@@ -32,6 +32,11 @@ func (r *run) evidence() evidence.Evidence {
 	if l.Store != nil && s.Check == nil {
 		all.Omit("the answers of the store, because the Setup has no Check")
 	}
+	r.countActions(&all)
+	if r.namesUndrawnFaults() {
+		isOfDisks := func(item evidence.Item) bool { return item.What == evidence.DamagedWrites }
+		all.Undrawn = r.undrawnFaults(r.world.HasMachines() || slices.ContainsFunc(all.Items, isOfDisks))
+	}
 	all.ShortSpan = r.shortSpan()
 	all.LateWork = r.lateWorkEvidence()
 	injector := friend.Of(r.injector)

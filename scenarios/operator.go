@@ -55,7 +55,7 @@ func (r *run) operate(p *sim.Process, action string) {
 		w.Await(p, "a pause between actions", func() bool { return o.dismissed || due() })
 		if o.dismissed {
 			if r.drawsPlan { // a long search that could have had the action, and never has, is unknown
-				w.Sometimes("the operator completes “"+action+"”", slices.Contains(o.completed, action))
+				w.Sometimes(completesAction+action+"”", slices.Contains(o.completed, action))
 			}
 			return
 		}

@@ -185,6 +185,9 @@ func (w friendWorld) Evidence() evidence.Evidence {
 			all.CountReach(evidence.Assertion, assertion.name, assertion.count)
 		}
 	}
+	for _, situation := range w.Situations() {
+		all.CountReach(evidence.Sometimes, situation.Name, situation.Held)
+	}
 	w.addDamagedWrites(&all)
 	w.addSlowdowns(&all)
 	w.addAnswers(&all)

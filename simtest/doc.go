@@ -79,6 +79,7 @@
 //	                         faults, which is a profile or a file with a plan
 //	SEEDBED_IGNORE=REGEXP    go on after known failures: those whose lines "CHECKER: MESSAGE" match
 //	SEEDBED_KEEP_GOING=1     go on after any failure, group the failures by their cause, and report one of each group
+//	SEEDBED_COUNTS=FILE      append a line of JSON for each test that holds, with what its runs have reached
 //	SEEDBED_SUMMARY=FILE     append the result of each test in Markdown, such as to $GITHUB_STEP_SUMMARY
 //	SEEDBED_FLEET=ADDRESS    share the seeds with other machines: see docs/reference/fleet.md
 //	SEEDBED_STRATEGY=pct     choose the runs by this strategy: sweep, pct, guided, exhaustive, any, random, swarm or none

@@ -41,6 +41,7 @@ const (
 	traceVariable     = "SEEDBED_TRACE"
 	disksVariable     = "SEEDBED_DISKS"
 	keepGoingVariable = "SEEDBED_KEEP_GOING"
+	countsVariable    = "SEEDBED_COUNTS"
 	summaryVariable   = "SEEDBED_SUMMARY"
 	debugVariable     = "SEEDBED_DEBUG"
 	replayVariable    = "SEEDBED_REPLAY"

@@ -118,12 +118,16 @@ type section struct {
 }
 
 func appendSection(path string, s *export.Summary) (section, error) {
+	return appendTo(path, []byte(s.Markdown()))
+}
+
+func appendTo(path string, text []byte) (section, error) {
 	file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o666)
 	if err != nil {
 		return section{}, err
 	}
 	// The tests of several packages may append at the same time. A single write keeps each section whole.
-	added := section{text: []byte(s.Markdown())}
+	added := section{text: text}
 	_, err = file.Write(added.text)
 	added.end, _ = file.Seek(0, io.SeekCurrent)
 	return added, errors.Join(err, file.Close())

@@ -33,6 +33,7 @@ var toys = []testing.InternalTest{
 	{Name: "TestInterrupted", F: interruptedTest},
 	{Name: "TestCoin", F: func(t *testing.T) { Run(t, 1000, coinWorld) }},
 	{Name: "TestFair", F: func(t *testing.T) { Run(t, 200, fairWorld) }},
+	{Name: "TestRare", F: func(t *testing.T) { Run(t, 200, rareWorld) }},
 	{Name: "TestNeverTrue", F: func(t *testing.T) { Run(t, 150, neverTrueWorld) }},
 	{Name: "TestNeverAnswered", F: func(t *testing.T) { Run(t, 10, neverAnsweredWorld) }},
 	{Name: "TestEarlyClients", F: func(t *testing.T) { Run(t, 150, earlyClientsWorld) }},
@@ -187,6 +188,25 @@ func controllingWorld(w *sim.World) scenarios.Setup {
 func fairWorld(w *sim.World) scenarios.Setup {
 	w.Go("client", func(p *sim.Process) { p.Sometimes("heads", p.Rand("coin").N(2) == 1) })
 	return scenarios.Setup{Faults: "calm"}
+}
+
+func rareWorld(w *sim.World) scenarios.Setup {
+	server := w.Serve("server", func(p *sim.Process) {
+		for {
+			from, m, _ := p.Receive(sim.MaxTime)
+			p.Send(from, m)
+		}
+	})
+	w.Go("client", func(p *sim.Process) {
+		isRare := p.Rand("die").N(60) == 0
+		p.Sometimes("the die shows 0", isRare)
+		p.Sleep(6 * time.Second)
+		for i := 0; i == 0 || isRare && i < 3000; i++ {
+			_, err := p.Call(server, "hello", time.Second)
+			p.Always("the server answers", err == nil)
+		}
+	})
+	return scenarios.Setup{Without: []string{"pause"}, Actions: map[string]func(*sim.Process){"backup": func(*sim.Process) {}}}
 }
 
 func neverTrueWorld(w *sim.World) scenarios.Setup {

@@ -135,6 +135,7 @@ func (p *property) logShown(t testing.TB, facts *judge.Facts) {
 	for _, slowdown := range facts.Basis.Evidence.Slowdowns {
 		p.note(t, "slow: "+slowdown.String())
 	}
+	p.logCounts(t, facts.Counts())
 }
 
 // sendVerdict tells the command of Seedbed a verdict, if that has started the test.

@@ -32,6 +32,9 @@ type Evidence struct {
 	LateWork  LateWork  `json:"lateWork,omitzero"`
 
 	Reached []Reach `json:"reached,omitempty"`
+
+	// Undrawn has the kinds of [RealFaults] that the setups of some runs could not draw.
+	Undrawn []string `json:"undrawn,omitempty"`
 }
 
 // An Item counts one kind of thing that was examined, or excused.
@@ -197,6 +200,9 @@ func (e *Evidence) Add(other *Evidence) {
 	}
 	e.ShortSpan.add(other.ShortSpan)
 	e.LateWork.add(other.LateWork)
+	if len(other.Undrawn) > 0 {
+		e.Undrawn = union(e.Undrawn, other.Undrawn)
+	}
 	e.Reached = slices.Clone(e.Reached)
 	for _, reach := range other.Reached {
 		e.addReach(reach)

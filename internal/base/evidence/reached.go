@@ -45,3 +45,41 @@ func (e *Evidence) addReach(r Reach) {
 	e.Reached = slices.Insert(e.Reached, at, r)
 	e.Reached = e.Reached[:min(len(e.Reached), mostReached)]
 }
+
+// A RealFault is a kind of fault that production has, and that a setup may lack.
+type RealFault struct {
+	Kind, Words string
+	Target      Target
+}
+
+// A Target is what a world needs for a kind of fault to matter.
+type Target int
+
+// The targets.
+const (
+	AnyServer Target = iota
+	Cluster          // several servers
+	Disks            // that its servers use
+	Machines         // or programs
+	Databases
+)
+
+// RealFaults are those that a test names if it never draws them. Of similar kinds they have one.
+var RealFaults = []RealFault{
+	{"crash", "power failures", AnyServer},
+	{"kill", "killed processes", Disks}, // otherwise that is like a crash
+	{"pause", "pauses", AnyServer},
+	{"partition", "partitions", Cluster},
+	{"loss", "lost messages", AnyServer},
+	{"duplicate", "duplicate messages", AnyServer},
+	{"delay", "late messages", AnyServer},
+	{"clockdrift", "clock drift", AnyServer},
+	{"clockstep", "lasting steps of the wall clock", AnyServer},
+	{"syncfailure", "failing syncs", Disks},
+	{"writeerror", "failing writes", Disks},
+	{"diskfull", "full disks", Disks},
+	{"bitrot", "damaged data", Disks},
+	{"newaddress", "new addresses", Machines},
+	{"blackhole", "connections that die silently", Machines},
+	{"failover", "failovers of the database", Databases},
+}

@@ -16,7 +16,7 @@ const variablePrefix = "SEEDBED_"
 // them.
 var userVariables = []string{
 	"SEED", "SEEDS", "FROM", "FOR", "SET", "STRATEGY", "IGNORE", "FLEET", "TRACE", "HUNTS", "DOCTOR", "DOCTOR_OUT",
-	"SCHEDULE", "DEBUG", "POSTGRES", "REDIS", "SABOTAGE", "DISKS", "KEEP_GOING", "SUMMARY", "DEPTH", "LIKE_AMD64",
+	"SCHEDULE", "DEBUG", "POSTGRES", "REDIS", "SABOTAGE", "DISKS", "KEEP_GOING", "SUMMARY", "COUNTS", "DEPTH", "LIKE_AMD64",
 	"REPLAY", "SEED_HASH",
 }
 

@@ -28,6 +28,8 @@ type Facts struct {
 	// General says that the scenario is meant for any parameters and faults, so that no hunt covers all of it.
 	General bool
 
+	Outliers []Outlier // which have no bearing on the verdict
+
 	Unknown     reason.Reason // of the first run whose own verdict is unknown
 	Interrupted bool
 	Doubt       reason.Reason // what the strategy, the saved hunt or the fleet could not do

@@ -11,6 +11,7 @@ type Summary struct {
 	Verdict  string   // a sentence
 	Shown    string   // what the runs that hold have examined, or ""
 	Notes    []string // what qualifies the verdict, such as what was not tested
+	Counts   []string // what the runs that hold have reached
 	Errors   []string // why the test fails, apart from violations
 	Failures []SummedFailure
 }
@@ -33,6 +34,9 @@ func (s *Summary) Markdown() string {
 	fmt.Fprintf(&b, "### %s\n\n%s\n\n", markdownText(s.Test), markdownText(verdict))
 	for _, note := range s.Notes {
 		fmt.Fprintf(&b, "%s\n\n", markdownText(note))
+	}
+	if len(s.Counts) > 0 {
+		fmt.Fprintf(&b, "%s\n\n", markdownBlock(strings.Join(s.Counts, "\n")))
 	}
 	for _, text := range s.Errors {
 		fmt.Fprintf(&b, "%s\n\n", markdownBlock(text))

@@ -54,9 +54,10 @@ type Report struct {
 	earlier      judge.Basis // of the runs before the hunt was resumed
 	covered      judge.Tally // by those runs
 	general      bool        // as in [judge.Facts]
-	held         samples     // see [Hunt.Repeat]
-	realCode     bool        // its runs have had machines or programs
-	before       uint64      // those of Runs that others had made before this hunt joined them
+	costs        judge.Costs
+	held         samples // see [Hunt.Repeat]
+	realCode     bool    // its runs have had machines or programs
+	before       uint64  // those of Runs that others had made before this hunt joined them
 	began, ended time.Time
 	firstEnded   time.Time         // of its own runs; zero in a fleet
 	repeated     *executor.Outcome // of the first failure, if that has been repeated
@@ -94,6 +95,11 @@ func (r *Report) add(o *executor.Outcome) {
 		o.Tally.Evidence.Discount() // if the failure is ignored, the hunt must hold by what other runs have examined
 	}
 	r.Tally.Add(&o.Tally)
+	took := o.Took
+	if r.Runs <= GuardedRuns { // they may have waited for a build too
+		took = 0
+	}
+	r.costs.Add(o.Config.Seed, o.Counts.Events, took)
 	switch o.Verdict {
 	case checkers.Violated:
 		r.addFailure(o)
@@ -165,6 +171,9 @@ func (r *Report) Facts() *judge.Facts {
 		facts.Unknown = cmp.Or(r.undecided, reason.New(reason.Undecided, "an earlier session could not decide it"))
 	}
 	facts.Unknown = cmp.Or(r.Diagnosis.Mistake, facts.Unknown)
+	if r.Sweep == nil && r.Strategy != "exhaustive" && r.Strategy != "guided" { // whose runs are not named by seeds
+		facts.Outliers = r.costs.Outliers()
+	}
 	facts.Basis.Add(&r.Basis)
 	facts.Covered.Add(&r.covered)
 	facts.Covered.Add(&r.Tally)

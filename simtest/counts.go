@@ -1,0 +1,38 @@
+package simtest
+
+import (
+	"encoding/json"
+	"os"
+	"testing"
+
+	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/pipeline/judge"
+)
+
+// logCounts says what runs that hold have reached: with -v, in the summary, and in the file that the environment names.
+func (p *property) logCounts(t testing.TB, counts judge.Counts) {
+	t.Helper()
+	for _, text := range counts.Lines() {
+		t.Log(readable(text))
+		p.summary.Counts = append(p.summary.Counts, readable(text))
+	}
+	path := os.Getenv(countsVariable)
+	if path == "" || executor.Served() != "" || isFuzzWorker() {
+		return
+	}
+	for i := range counts.Reached {
+		counts.Reached[i].Name = redact.Text(counts.Reached[i].Name)
+	}
+	line, err := json.Marshal(struct {
+		Package string `json:"package"`
+		Test    string `json:"test"`
+		judge.Counts
+	}{packagePath(), t.Name(), counts})
+	if err == nil {
+		_, err = appendTo(path, append(line, '\n'))
+	}
+	if err != nil {
+		t.Errorf("%s: %v", countsVariable, err)
+	}
+}
