@@ -109,7 +109,7 @@ func stepsOf(t *tree) []step {
 	}
 	for _, dir := range t.modules {
 		released := strings.HasPrefix(dir, "integrations/") && dir != "integrations/postgres"
-		if released || dir == "examples/etcd" || dir == "examples/standins" {
+		if released || dir == "examples/etcd" || dir == "examples/standins" || dir == "examples/shardkv" {
 			steps = append(steps, step{name: "module:" + dir, files: []string{dir}})
 		}
 	}
