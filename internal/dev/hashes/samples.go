@@ -25,6 +25,8 @@ var samples = map[string]sample{
 	"register":     tests{dir: "examples/register", pattern: "TestRegister", seeds: 20},
 	"tickets":      tests{dir: "examples/tickets", pattern: "TestTickets", seeds: 20},
 	"lease":        tests{dir: "examples/lease", pattern: "TestLease$", seeds: 20},
+	"onepage":      tests{dir: "examples/onepage", pattern: "TestRegister", seeds: 20},
+	"shardkv":      tests{dir: "examples/shardkv", pattern: "TestGroup|TestShards|TestCAS", seeds: 10, packages: []string{"./kv", "./cas"}},
 	"flaws":        tests{dir: "examples/flaws", pattern: "TestSearch", seeds: 5},
 	"transactions": tests{dir: "examples/transactions", pattern: "TestSnapshotIsolation", seeds: 20},
 	"logstore":     tests{dir: "examples/logstore", pattern: "TestStore", seeds: 20, machines: true},

@@ -11,14 +11,15 @@ import (
 
 func TestProtocolGuide(t *testing.T) {
 	p := readPage(t, "docs/guides/protocol.md")
-	code := only(t, p.code(), 5)
+	code := only(t, p.code(), 6)
 	files := []string{"register/register.go", "register/register_test.go", "lease/lease.go", "lease/lease_test.go"}
 	for i, name := range files {
 		if !strings.HasSuffix(read(t, filepath.Join(clone(), "examples", name)), code[i]) {
 			t.Errorf("%s does not show the end of examples/%s", p.name, name)
 		}
 	}
-	checkExcerpt(t, p, code[4], read(t, clone()+"/examples/tickets/tickets_test.go"))
+	checkExcerpt(t, p, code[4], read(t, clone()+"/examples/shardkv/paxos/invariants.go"))
+	checkExcerpt(t, p, code[5], read(t, clone()+"/examples/tickets/tickets_test.go"))
 
 	inBothPackages(t, func(t *testing.T, dir string, adapt func(string)) {
 		setUpRegister(t, p, dir)
@@ -30,6 +31,14 @@ func TestProtocolGuide(t *testing.T) {
 		p.run(t, dir, "go test", 1, "repro.json")
 		run(t, dir, "rm -r testdata", 0)
 		p.run(t, dir, "SEEDBED_SEED=* go test *", 1, "linearizability")
+	})
+
+	t.Run("invariants", func(t *testing.T) {
+		dir := emptyDirectory(t)
+		run(t, dir, "cp -r "+clone()+"/examples/shardkv/. . && go mod edit -replace seedbed.example="+clone(), 0)
+		run(t, dir, "git apply bugs/promise-before-sync.patch", 0)
+		p.run(t, dir, "go doc seedbed.example/invariant", 0, "func Durable")
+		p.shows(t, "a promise is kept", run(t, dir, "go test -run TestGroup ./kv", 1))
 	})
 
 	t.Run("lease", func(t *testing.T) {
