@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/invariant"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -27,7 +28,7 @@ func TestEachRuleFindsItsBugWithoutAFault(t *testing.T) {
 		declare declaration
 		words   string
 	}{
-		"missing sync":  {bug{noSync: true}, durable, "sends stored, but it would restart without what that promises if it lost power now"},
+		"missing sync":  {bug{noSync: true}, durable, "sends stored, but it would restart without what that promises if it lost power now\nThat restart would change at b: n 1 → 0"},
 		"missing write": {bug{noWrite: true}, durable, "if it lost power now"},
 		"early commit":  {bug{noQuorum: true}, majority, "at most 1 of the 3 members keep what that promises: b lacks it; c lacks it"},
 		"volatile copy": {bug{noSync: true}, majority, "a would restart without it if it lost power now"},
@@ -203,8 +204,8 @@ func TestValuesAreComparedAcrossCrashes(t *testing.T) {
 	crash := scenarios.Config{Plan: faults.Plan{{At: 3 * time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}}
 	crash.Plan = append(faults.Plan{{Fault: faults.Steady{}}}, crash.Plan...)
 
-	mustViolate(t, run(t, toy(bug{noWrite: true}, grows), crash), "a sends store, which says 1 for n, but a said")
-	mustViolate(t, run(t, toy(bug{noWrite: true}, unique), crash), "a sends store, which says")
+	mustViolate(t, run(t, toy(bug{noWrite: true}, grows), crash), "a sends store, which gives the key n the value 1, but a gave it the value")
+	mustViolate(t, run(t, toy(bug{noWrite: true}, unique), crash), "a sends store, which gives the key 1 the value")
 	mustHold(t, run(t, toy(bug{noWrite: true}, whileUp), crash))
 	mustHold(t, run(t, toy(bug{}, grows), crash))
 	mustHold(t, run(t, toy(bug{}, unique), crash))
@@ -231,4 +232,22 @@ func TestPanicOfARuleIsItsViolation(t *testing.T) {
 	}
 	mustViolate(t, run(t, toy(bug{}, promise), noFaults), "the function panics: runtime error: index out of range")
 	mustViolate(t, run(t, toy(bug{}, claim), noFaults), "its function panics at")
+}
+
+func TestKeyThatIsSaidOnlyOnceHoldsWithANote(t *testing.T) {
+	once := func(_ *sim.World, g *invariant.Group[*server]) {
+		said := 0
+		invariant.Unique(g, "a vote", func(_ store, _ *server, say func(int, int)) {
+			said++
+			say(said, 0)
+		})
+	}
+	r := run(t, toy(bug{}, once), scenarios.Config{Plan: faults.Plan{}})
+	mustHold(t, r)
+	facts := judge.FactsOf(r)
+	facts.Runs = 2 // a single run gets no advice
+	verdict, _ := facts.Verdict()
+	if notes := strings.Join(facts.Unused(), "\n"); verdict != checkers.Holds || !strings.Contains(notes, `"a vote", for which no key was said twice`) {
+		t.Errorf("got %v, with the notes %q", verdict, notes)
+	}
 }

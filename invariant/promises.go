@@ -186,10 +186,32 @@ func (p *promise[M, S]) fail(f failure, forgetful []sim.NodeID) {
 		p.engine.NoteSampledFailure()
 	}
 	text := p.says(p.send) + ", but " + p.shortfall(f, forgetful) + p.panicText(f)
+	for _, member := range forgetful {
+		text += p.lostState(member, f)
+	}
 	if f.flipped != 0 {
 		text += fmt.Sprintf("\nA server that finds its data damaged may halt. If yours need not survive that, add %q to Setup.Without.", "bitrot")
 	}
 	p.violate("%s", text)
+}
+
+// lostState returns a line that says how a member's second node differs from the member, or "".
+func (p *promise[M, S]) lostState(member sim.NodeID, f failure) string {
+	const most = 12
+	second, _ := p.currentSecond(member, f)
+	inMemory, isUp := p.group.stateOf(p.world.Node(member))
+	onDisk, starts := p.group.stateOf(second.node)
+	if !isUp || !starts {
+		return ""
+	}
+	changes := p.engine.Differences(inMemory, onDisk)
+	if len(changes) == 0 {
+		return ""
+	}
+	if len(changes) > most {
+		changes = append(changes[:most], fmt.Sprintf("and %d more", len(changes)-most))
+	}
+	return fmt.Sprintf("\nThat restart would change at %s: %s", p.world.Name(member), strings.Join(changes, ", "))
 }
 
 // shortfall says who lacks what the message promises.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim"
 )
@@ -36,18 +37,22 @@ func compareClaims[M, S any, K, V comparable](g *Group[S], r *rule, claims func(
 	w := g.world
 	latest := make(map[K]claim[V]) // nothing ranges over it
 	var current send
+	compared := false // a key has been said twice
 	say := func(key K, value V) {
 		earlier, known := latest[key]
 		if !known || earlier.value != value {
 			latest[key] = claim[V]{value, current.from, w.Now()}
 		}
-		if !known {
-			return
+		// In a correct system a key may well be said only once, as a vote is. That is worth a note, and no failure.
+		if !r.examined || known && !compared {
+			compared = known
+			g.engine.CountUse(evidence.Claims, r.name, known)
 		}
 		r.count()
-		if !mayFollow(earlier.value, value) {
+		if known && !mayFollow(earlier.value, value) {
 			describe := g.engine.Describe
-			r.violate("%s, which says %s for %s, but %s said %s at %v", g.says(current), describe(value), describe(key),
+			r.violate("%s, which gives the key %s the value %s, but %s gave it the value %s at %v",
+				g.says(current), describe(key), describe(value),
 				w.Name(earlier.by), describe(earlier.value), earlier.at.Round(time.Microsecond))
 		}
 	}

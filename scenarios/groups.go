@@ -18,7 +18,7 @@ func (r *run) firstGroups() ([][]sim.NodeID, error) {
 	}
 	groups, err := r.askGroups()
 	if err == nil && len(groups) == 0 && len(r.world.Violations()) == 0 {
-		err = errors.New("scenarios.Setup.Groups returns no group before the servers have started: want those with which they begin")
+		err = errors.New("scenarios.Setup.Groups returns no group at the start of the run: want the groups that the servers form at first")
 	}
 	return groups, err
 }

@@ -3,6 +3,8 @@ package sim
 import (
 	"math/bits"
 	"slices"
+
+	"seedbed.example/internal/base/sketch"
 )
 
 // observers are the functions that check invariants during a run. They must not change it.
@@ -36,6 +38,11 @@ func (w friendWorld) LastNode(server NodeID) Node { return w.actor(server).lastN
 
 // Describe returns a value as the trace would have it.
 func (w friendWorld) Describe(value any) string { return describe(value) }
+
+// Differences returns the parts in which two states of a node differ.
+func (w friendWorld) Differences(before, after any) []string {
+	return sketch.Differences(w.nameForSketch, before, after)
+}
 
 // watchMessages reports whether any observer needs to know of messages.
 func (o *observers) watchMessages() bool { return len(o.sends)+len(o.answers) > 0 }

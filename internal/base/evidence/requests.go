@@ -33,6 +33,9 @@ const (
 
 	// Invariant has the rules that are about disks. A run has used one if that was false of a server with an empty disk.
 	Invariant Field = "invariant"
+
+	// Claims has the rules about the values of keys. A run has used one if a key was said twice.
+	Claims Field = "rule"
 )
 
 const requested = "runs had the requested "

@@ -1,6 +1,7 @@
 package sketch
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -229,4 +230,17 @@ func (c Change) Moves() (by int64, ok bool) {
 		return 0, false
 	}
 	return int64(c.New.bits - c.Old.bits), c.New.kind == numberKind || c.New.kind == timeKind
+}
+
+// Differences returns the parts in which two states of a node differ, each as "term 1 → 0". It needs no recorded run.
+func Differences(names Names, before, after any) (all []string) {
+	r := &NewRecording(names).reader
+	printer := new(Printer)
+	for _, c := range Summary(r.state(1, before, nil), r.state(2, after, nil)) {
+		old, now := printer.Change(c)
+		if !c.IsStatistic() {
+			all = append(all, fmt.Sprintf("%s %s → %s", c.Path, cmp.Or(old, "none"), cmp.Or(now, "none")))
+		}
+	}
+	return all
 }

@@ -77,7 +77,11 @@ func (c Counts) reachedText() string {
 	for _, r := range others[:min(len(others), mostOthers)] {
 		counts = append(counts, fmt.Sprintf("%q (%s)", r.Name, prose.LargeCount(r.Times, "time")))
 	}
-	text += fmt.Sprintf("\n  in at least %s: %s", prose.LargeCount(others[0].Runs, "run"), strings.Join(counts, ", "))
+	share := "each in " + prose.Large(others[0].Runs) + " or more runs"
+	if others[0].Runs == c.Runs {
+		share = "in every run"
+	}
+	text += fmt.Sprintf("\n  %s: %s", share, strings.Join(counts, ", "))
 	if len(others) > mostOthers {
 		text += fmt.Sprintf(" and %d more", len(others)-mostOthers)
 	}

@@ -78,6 +78,9 @@ func (f *Facts) untested() reason.Reason {
 	if unmatched != "" {
 		return reason.New(reason.Untested, unmatched)
 	}
+	if len(lacking) > 0 && lacking[0].What == evidence.InvariantRuns { // which does not depend on the errors of clients
+		return reason.New(reason.Untested, b.whyLacking(lacking[0]))
+	}
 	if len(lacking) > 0 {
 		return reason.New(reason.Untested, b.whyLacking(lacking[0])+b.errorHint()+b.omissionHint())
 	}
@@ -90,7 +93,7 @@ func (b *Basis) whyLacking(item evidence.Item) string {
 	switch {
 	case item.What == evidence.InvariantRuns:
 		return "the invariant " + item.Check + " has examined nothing. See whether the servers of its group have the type that " +
-			"it names, whether they send its type of message, as a pointer or not, and whether it says any key twice"
+			"it names, whether they send its type of message, as a pointer or not, and, if it has a function say, whether it calls that"
 	case item.What == evidence.Commits:
 		return text + "no client has committed a change. See whether they reach the database"
 	case item.What == evidence.Refused:

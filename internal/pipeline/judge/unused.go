@@ -20,6 +20,8 @@ var unusedAdvice = map[evidence.Field]string{
 		"unless Setup.Without has buggify, or Setup.Alternatives has only other names",
 	evidence.Invariant: "which was always true of a server with an empty disk too. That is right if it is kept by waiting " +
 		"after a start, as a lease may be. Otherwise see whether it looks at kept, and at data that the clients write",
+	evidence.Claims: "for which no key was said twice. That is right if only a bug can repeat one. " +
+		"Otherwise see whether the keys hold more than they should",
 	evidence.SetupKinds: "since no fault was aimed at a message of one of these types. See whether servers send them, " +
 		"and run the default search with the profile mix",
 	evidence.SetupPoints: "since no fault has struck at one of them. See whether servers reach them, " +
@@ -28,7 +30,7 @@ var unusedAdvice = map[evidence.Field]string{
 		`Run the default search with the faults "pause" or "slow"`,
 	evidence.SetupCore: "since no run had to finish with so few servers. Run the default search with partitions or crashes, " +
 		"or set Setup.RestDown",
-	evidence.SetupRestDown: "since the faults ended on all servers in each run. Let Setup.Core be fewer than all, " +
+	evidence.SetupRestDown: "since fault injection stopped for all servers in each run. Let Setup.Core be fewer than all, " +
 		"and run the default search with more seeds",
 	evidence.SetupRest: "since no run was checked after the whole rest. Run the default search with more seeds",
 }
