@@ -224,6 +224,7 @@ Exit codes: 0 holds, 1 violated, 2 error, 3 unknown.`,
 	a.addVersion(root)
 	a.addCompletionCommand(root)
 	a.adaptHelp(root)
+	groupCommands(root)
 	adviseFleet(root)
 	return root
 }

@@ -3,6 +3,7 @@ package cli
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -44,4 +45,29 @@ func (a *app) firstHunt() string {
 		return "To find a bug that is injected into Raft:\n\n  seedbed hunt raft --mistake raft.staleLeaderRead"
 	}
 	return "To find a run that fails:\n\n  seedbed hunt raft"
+}
+
+// commandGroups has the commands by what their user has.
+var commandGroups = []struct {
+	title string
+	names []string
+}{
+	{"If you have a saved failure:", []string{"replay", "shrink", "view"}},
+	{"If you have Go code:", []string{"doctor", "env", "test", "vet"}},
+	{"If you have a scenario, such as a bundled protocol:", []string{"hunt", "list", "run", "zoo"}},
+	{"If you have a recorded history, or a program for Maelstrom:", []string{"check", "maelstrom"}},
+	{"If you teach or learn:", []string{"compare", "learn", "serve"}},
+	{"If you have many machines:", []string{"findings", "work"}},
+}
+
+// groupCommands makes the help list the commands in their groups. Those in none come last.
+func groupCommands(root *cobra.Command) {
+	for _, group := range commandGroups {
+		root.AddGroup(&cobra.Group{ID: group.title, Title: group.title})
+		for _, c := range root.Commands() {
+			if slices.Contains(group.names, c.Name()) {
+				c.GroupID = group.title
+			}
+		}
+	}
 }

@@ -24,13 +24,12 @@ func fleetAdvice(info *debug.BuildInfo) string {
 	return fmt.Sprintf("To install the command with a fleet:\n\n  go install %s/seedbed@%s", fleet, seedbed.Version)
 }
 
-// adviseFleet says in the help of a program without a fleet how to get one.
+// adviseFleet says in the help of the commands that can use a fleet how to get one, if the program has none.
 func adviseFleet(root *cobra.Command) {
 	if explore.HasFleet {
 		return
 	}
-	advice := "\n\nThis program can't share hunts with other machines.\n" + fleetAdvice(module.Info())
-	root.Long += advice
+	advice := "\n\nSharing a hunt with other machines is optional, and is not built into this program.\n" + fleetAdvice(module.Info())
 	for _, c := range root.Commands() {
 		if c.Name() == "work" || c.Name() == "findings" {
 			c.Short += " (needs the command with a fleet)"

@@ -47,13 +47,26 @@ func helpLines(help, heading string) (lines [][2]string) {
 	section, _, _ := strings.Cut(rest, "\n\n")
 	for line := range strings.Lines(section) {
 		gap := "  "
-		if heading == "Available Commands" { // the longest name has only one space after it
+		if listsCommands.MatchString(heading + ":") { // the longest name has only one space after it
 			gap = " "
 		}
 		name, text, _ := strings.Cut(strings.TrimSpace(line), gap)
 		lines = append(lines, [2]string{name, strings.TrimSpace(text)})
 	}
 	return lines
+}
+
+// listsCommands matches the headings of a help text below which it has commands.
+var listsCommands = regexp.MustCompile(`(?m)^(Available Commands|Additional Commands|If you .*):$`)
+
+// commandsOf returns the name and the purpose of each command that a help text lists, sorted.
+func commandsOf(help string) (all [][2]string) {
+	_, usage, _ := strings.Cut(help, "\nUsage:\n")
+	for _, heading := range listsCommands.FindAllStringSubmatch(usage, -1) {
+		all = append(all, helpLines(usage, heading[1])...)
+	}
+	slices.SortFunc(all, func(a, b [2]string) int { return strings.Compare(a[0], b[0]) })
+	return all
 }
 
 // flagsOf returns the name and the meaning of each flag in a help text.
@@ -72,7 +85,7 @@ func helpTexts(path ...string) ([]commandHelp, error) {
 	}
 	name := strings.Join(path, " ")
 	all := []commandHelp{{name, text}}
-	for _, sub := range helpLines(text, "Available Commands") {
+	for _, sub := range commandsOf(text) {
 		// Comparisons get a table, and the other two have the texts of the library that parses flags.
 		if name == "compare" || name == "completion" || sub[0] == "help" {
 			continue
@@ -94,7 +107,7 @@ func commands() (string, error) {
 	}
 	root, subcommands := all[0], all[1:]
 	index := table{{"command", "purpose"}}
-	for _, sub := range helpLines(root.text, "Available Commands") {
+	for _, sub := range commandsOf(root.text) {
 		if sub[0] != "help" {
 			index = append(index, []string{fmt.Sprintf("[%s](#seedbed-%[1]s)", sub[0]), plain(sub[1])})
 		}
@@ -160,7 +173,7 @@ func (h commandHelp) description() string {
 		return "See " + link + "."
 	}
 	text, _, _ := strings.Cut(h.text, "\n\nUsage:\n")
-	text, _, _ = strings.Cut(text, "\n\nThis program can't share hunts") // which depends on how it was built
+	text, _, _ = strings.Cut(text, "\n\nSharing a hunt with other machines is optional") // which depends on how it was built
 	text = regexp.MustCompile(`(?m)^ {1,3}(\S)`).ReplaceAllString(text, "    $1")
 	return strings.TrimSpace(text)
 }
@@ -195,7 +208,7 @@ func describeCommand(help commandHelp, shared map[string]string) string {
 // comparisons returns a row for each subcommand of compare. Their long texts belong to the course.
 func comparisons(help string) (table, error) {
 	rows := table{{"comparison", "subject", "flags"}}
-	for _, sub := range helpLines(help, "Available Commands") {
+	for _, sub := range commandsOf(help) {
 		help, err := seedbed("help", "compare", sub[0])
 		if err != nil {
 			return nil, err
