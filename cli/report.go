@@ -129,7 +129,6 @@ func (a *app) printRun(r *scenarios.Result, o outputs) {
 	a.printer().RunTitle(r)
 	if o.explain {
 		r = a.recorded(r)
-		a.printLead(r)
 		a.printExplanation(r)
 		return
 	}
@@ -140,8 +139,8 @@ func (a *app) printRun(r *scenarios.Result, o outputs) {
 // the run from which it was made.
 func (a *app) printWithoutStory(r *scenarios.Result) {
 	r = a.recordedPlan(r)
-	a.printLead(r)
 	a.printer().Violations(r.Violations)
+	a.printLead(r)
 	if r.Config.Steps != nil {
 		fmt.Fprintln(a.out, "\nThe faults of this run are among its steps, which --explain prints.")
 		return
@@ -171,13 +170,14 @@ func (a *app) printExplanation(r *scenarios.Result) {
 // printFaults prints the faults of a run that began before its violation.
 func (a *app) printFaults(r *scenarios.Result) {
 	violatedAt := explain.ViolatedAt(r)
-	begun := slices.DeleteFunc(slices.Clone(r.Plan), func(e faults.Entry) bool {
+	plan := explain.WithoutPacing(r.Plan)
+	begun := slices.DeleteFunc(slices.Clone(plan), func(e faults.Entry) bool {
 		return friend.Of(r).Timed(e).At > violatedAt
 	})
 	others := explain.UnplannedFaults(r)
 	if len(begun) > 0 {
 		fmt.Fprintf(a.out, "\n%s\n  %s\n", a.paint.Bold.Sprint("Faults in this run:"), printer.Indent(explain.Named(r, begun)))
-		if later := len(r.Plan) - len(begun); later > 0 {
+		if later := len(plan) - len(begun); later > 0 {
 			fmt.Fprintf(a.out, "  (%s after the violation not shown)\n", prose.LargeCount(later, "fault"))
 		}
 	}
@@ -185,6 +185,6 @@ func (a *app) printFaults(r *scenarios.Result) {
 		fmt.Fprintf(a.out, "\n%s\n  %s\n", a.paint.Bold.Sprint("Faults injected by the scenario's own code:"), strings.Join(others, "\n  "))
 	}
 	if len(begun)+len(others) == 0 && r.Verdict == checkers.Violated && r.World.Trace() != nil {
-		fmt.Fprintln(a.out, "\nNo fault is needed: it fails on a healthy network.")
+		fmt.Fprintln(a.out, "\n"+explain.NoFault(r))
 	}
 }

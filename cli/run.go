@@ -81,7 +81,7 @@ may be another run.`,
 	c.Flags().Uint64Var(&seed, "seed", 0, "run seed `N`")
 	c.Flags().StringVar(&hash, "hash", "", "say so if the seed holds, and is no longer the run whose trace hash begins with `DIGITS`")
 	c.Flags().IntVar(&flags.searchVersion, "search-version", 0,
-		"give the seed its run in version `N` of the search; releases up to 012e048a have 1, cda66467 has 2, and bc56e20e has 4 (default: the current search)")
+		"give the seed its run in version `N` of the search, to repeat a seed that an earlier release has printed; docs/upgrading.md has their versions (default: the current search)")
 	outputs.flags(c)
 	return c
 }

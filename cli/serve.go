@@ -29,7 +29,7 @@ this program, in any directory.
 With --out it writes the files into a directory instead, for any web server. Serve with
 this directory needs no Go.
 
-With a repro file of nodes, the page has the steps of its report. There one can remove
+With the repro file of a protocol, the page has the steps of its report. There one can remove
 a fault, deliver or drop a message, or crash a node, and save the changed run as a
 test. The code runs on this computer, for the file of a Go test in that test, so the
 page is served only on the loopback address.`,

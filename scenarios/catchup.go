@@ -234,7 +234,7 @@ func (r *run) judgeChase(c *chase, began time.Duration, halting []sim.NodeID) {
 		}
 	}
 	if len(late) > 0 {
-		w.Violate("liveness", "a replica stays behind", "%s, %v after the faults ended and the clients finished%s\n%s",
+		w.Violate("liveness", "a replica stays behind", "%s, %v after fault injection stopped and the clients finished%s\n%s",
 			c.where(late[0]), (w.Now() - began).Round(time.Millisecond), c.lead(c.goal), c.table())
 	}
 }

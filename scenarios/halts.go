@@ -58,7 +58,7 @@ func (r *run) awaitStarts(heal func()) {
 			}
 			if up == 0 && w.Now() > end {
 				w.Violate("liveness", "a server keeps halting", "%s has halted at its first start, and still does so %v "+
-					"after all faults ended: %v\nIf that is intended, list it in Setup.MayExit.",
+					"after fault injection stopped: %v\nIf that is intended, list it in Setup.MayExit.",
 					w.Name(id), r.setup.Bound, reason)
 				return
 			}

@@ -55,7 +55,7 @@ func (r *run) recover() {
 			last = "no operation was ever answered; "
 			report += r.firstError()
 		}
-		when := fmt.Sprintf("faults ended at %v on %s; %s%v later", s.Span, r.names(r.core), last, r.patience())
+		when := fmt.Sprintf("fault injection stopped at %v for %s; %s%v later", s.Span, r.names(r.core), last, r.patience())
 		r.recordUnfinished(when, missing, report)
 		w.Violate("liveness", "", "%s some %s still had not finished%s\n%s", when, who, cmp.Or(missing, "."), report)
 	}

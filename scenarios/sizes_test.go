@@ -175,9 +175,9 @@ func TestRunsThatDamageAWriteAreCounted(t *testing.T) {
 		}
 		return all.Summary()
 	}
-	const none = "; no run damaged a write, so torn records were not tested"
+	const none = "; no write was torn or lost by a fault, so torn records were not tested"
 	got := summary()
-	if !strings.HasSuffix(got, " damaged a write") {
+	if !strings.HasSuffix(got, " tore or lost a write") {
 		t.Errorf("got %q, want runs that damaged a write", got)
 	}
 	for _, without := range []string{"crash", "longvalues"} {

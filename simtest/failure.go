@@ -62,8 +62,8 @@ func savedLine(c *triage.Case) string {
 func explained(r recorded) string {
 	explanation := explain.Run(r.Result, r.neighbors...)
 	text := violationText(r.Result, explanation.Headline, r.neighbors)
-	if explain.Healthy(r.Result) {
-		text += "\n\n" + noFaultNeeded
+	if explanation.Needs.Heading != "" {
+		text += "\n\n" + prose.Shorten(explanation.Needs.String())
 	}
 	story := strings.TrimSuffix(explanation.Story(), "\n")
 	if story != "" {
@@ -72,17 +72,15 @@ func explained(r recorded) string {
 	return readable(text)
 }
 
-const noFaultNeeded = "No fault is needed: it fails on a healthy network."
-
 // violationText returns the first violation of a run and, if that is only a symptom, its cause.
 func violationText(r *scenarios.Result, violation string, neighbors []explain.Neighbor) string {
-	text := prose.Abridge(violation, maxViolationLines)
+	text := prose.Abridge(explain.Titled(r.Violations[0].Checker, violation), maxViolationLines)
 	if len(r.Violations) > 1 {
 		text += fmt.Sprintf("\n(the first of %d violations)", len(r.Violations))
 	}
 	lead := explain.Lead(r, neighbors...)
 	if lead != "" {
-		text = lead + "\n" + text
+		text += "\n" + lead
 	}
 	return indented(explain.Fold(prose.Shorten(text)))
 }
@@ -103,14 +101,15 @@ func described(r *scenarios.Result) string {
 	var b strings.Builder
 	b.WriteString(violationText(r, first.Checker+": "+first.Message, nil))
 	faults := explain.UnplannedFaults(r) // those that the test itself injects
-	if len(r.Plan) > 0 {
-		faults = append(strings.Split(explain.Named(r, r.Plan), "\n"), faults...)
+	plan := explain.WithoutPacing(r.Plan)
+	if len(plan) > 0 {
+		faults = append(strings.Split(explain.Named(r, plan), "\n"), faults...)
 	}
 	switch {
 	case len(faults) > 0:
 		fmt.Fprintf(&b, "\n\nFaults:\n    %s", indented(prose.Abridge(strings.Join(faults, "\n"), maxPlanLines)))
 	case explain.Healthy(r):
-		b.WriteString("\n\n" + noFaultNeeded)
+		b.WriteString("\n\n" + explain.NoFault(r))
 	}
 	return readable(b.String())
 }
@@ -123,7 +122,7 @@ func size(c *triage.Case) string {
 	}
 	fault := "fault"
 	if len(explain.UnplannedFaults(friend.Of(c.Result).Planned())) > 0 { // the report lists them too
-		fault = "planned fault"
+		fault = "random fault"
 	}
 	before := prose.Count(s.Before.Faults, fault) + " and " + prose.Count(s.Before.Operations, "operation")
 	late := ""
@@ -135,19 +134,17 @@ func size(c *triage.Case) string {
 			late = "\nThe budget for shrinking was used up, so a smaller run may fail too."
 		}
 	}
-	then := ""
-	if c.Result.Config.Steps != nil { // whose losses and pauses are not those that were counted
-		then = " That run was then reduced to these steps."
-	}
 	switch {
 	case s.Abandoned != nil:
 		return "\nNote: " + excerpt(s.Abandoned.Error())
 	case s.Before.Faults+s.Before.Operations == 0:
 		return late
+	case c.Result.Config.Steps != nil: // whose losses and pauses are not the faults that were counted
+		return fmt.Sprintf("\nShrunk from %s to these steps, in %s.", before, prose.Count(s.Runs, "run")) + late
 	case s.Before.Faults == s.After.Faults && s.Before.Operations == s.After.Operations:
-		return fmt.Sprintf("\nThe run has %s. Shrinking removed none in %s.", before, prose.Count(s.Runs, "run")) + then + late
+		return fmt.Sprintf("\nThe run has %s. Shrinking removed none in %s.", before, prose.Count(s.Runs, "run")) + late
 	}
-	return fmt.Sprintf("\nShrunk from %s to %d and %d, in %d runs.", before, s.After.Faults, s.After.Operations, s.Runs) + then + late
+	return fmt.Sprintf("\nShrunk from %s to %d and %d, in %d runs.", before, s.After.Faults, s.After.Operations, s.Runs) + late
 }
 
 // reproName returns a file name for a failing run: the violation, the seed, the hash.

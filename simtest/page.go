@@ -21,10 +21,10 @@ func (p *property) page(t testing.TB, r recorded, repro string) string {
 		return "see below"
 	}
 	if request.Command != "" { // which is seedbed replay, and not go test
-		return "run it again with --html FILE"
+		return "add --html FILE to that command, to get one that draws the failure"
 	}
 	if artifacts := flag.Lookup("test.artifacts"); artifacts == nil || artifacts.Value.String() != "true" {
-		return "run it again with -artifacts"
+		return "add -artifacts to that command of go test, to get one that draws the failure"
 	}
 	name := filepath.Base(savedDir(p.test)) + "-" + strings.TrimSuffix(filepath.Base(repro), ".repro.json") + ".html"
 	path := filepath.Join(t.ArtifactDir(), name)

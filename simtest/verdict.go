@@ -123,7 +123,7 @@ func (p *property) conclude(t testing.TB, facts *judge.Facts) {
 func (p *property) logShown(t testing.TB, facts *judge.Facts) {
 	t.Helper()
 	shown := facts.Basis.Evidence.Summary()
-	announce(t, "shown: "+shown)
+	announce(t, "checked: "+shown)
 	p.summary.Shown = prose.ForTerminal(shown)
 	faults := facts.Basis.Evidence.FaultSummary()
 	if faults != "" {

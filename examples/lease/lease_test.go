@@ -26,7 +26,7 @@ func leaseWorld(w *sim.World) scenarios.Setup {
 		w.Sometimes("a server leads", leaders == 1)
 	})
 	return scenarios.Setup{
-		Core: 3,                                   // the faults end on all three servers,
+		Core: 3,                                   // fault injection stops for all three servers,
 		Done: func() bool { return leaders == 1 }, // and then one of them must lead
 	}
 }

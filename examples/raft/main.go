@@ -184,7 +184,6 @@ func explain(ctx context.Context, p printer.Printer, file, page string) error {
 	}
 
 	p.RunTitle(replay.Result)
-	p.Lead(told, nil)
 	p.Explanation(raft, told, neighbors)
 	lines := []string{printer.ReplayResult(repro, replay)}
 	p.Block(append(lines, printer.Files{Page: page}.Lines()...))

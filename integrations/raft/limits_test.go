@@ -31,7 +31,7 @@ func TestLimitsOnWAL(t *testing.T) {
 const knownAtLimits = "^known: |each term differs at position|panicked: log not found"
 
 // knownOfPrograms is wider, because a binary gives no evidence. If both followers loop slowly, only the clients notice.
-const knownOfPrograms = "differs at position|after it has restored|after the faults ended and the clients finished|" +
+const knownOfPrograms = "differs at position|after it has restored|after fault injection stopped and the clients finished|" +
 	"panicked: log not found|still had not finished(?s:.*)raft1: up\nraft2: up\nraft3: up"
 
 func atLimits(w *sim.World) scenarios.Setup {

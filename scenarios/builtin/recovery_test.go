@@ -92,7 +92,7 @@ func TestClustersRecoverFromTheWorstFaults(t *testing.T) {
 }
 
 // recovers tests a scenario of three servers with a kind of fault on one, two and three of them,
-// for a moment, until the faults end, and for longer.
+// for a moment, until fault injection stops, and for longer.
 func recovers(t *testing.T, kind string, s *scenarios.Scenario, message, alternative string) {
 	config := scenarios.Config{Parameters: map[string]string{"bound": "10s"}}
 	if slices.ContainsFunc(s.Parameters, func(p scenarios.Parameter) bool { return p.ID == "nodes" }) {

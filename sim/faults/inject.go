@@ -243,7 +243,7 @@ func (in *Injector) Heal(core []sim.NodeID) {
 	}
 	detail := ""
 	if in.world.Trace() != nil {
-		detail = in.named("the faults end on " + nodes(core))
+		detail = in.named("fault injection stops for " + nodes(core))
 	}
 	in.world.NoteFault(Heal, detail)
 }

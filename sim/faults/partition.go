@@ -60,7 +60,7 @@ func (f OneWay) String() string {
 	return fmt.Sprintf("drop all messages from %s to %s", nodes(f.From), nodes(f.To))
 }
 func (f Bridge) String() string {
-	return fmt.Sprintf("partition the servers into %s | %s, bridged by node %v", group(f.Left), group(f.Right), f.Node)
+	return fmt.Sprintf("partition the servers into %s | %s, while node %v still reaches both sides", group(f.Left), group(f.Right), f.Node)
 }
 func (f Ring) String() string {
 	return fmt.Sprintf("partition the servers into a ring of %s", nodes(f.Nodes))

@@ -259,7 +259,7 @@ func TestEntriesPrintAsASchedule(t *testing.T) {
 	want := `at 1s, for 500ms: partition the servers into {1,2} | {3,4,5}
 from 1s on: isolate node 2 from the other servers
 from 1s on: drop all messages from node 1 to nodes 2, 3
-from 1s on: partition the servers into {1,2} | {4,5}, bridged by node 3
+from 1s on: partition the servers into {1,2} | {4,5}, while node 3 still reaches both sides
 from 1s on: partition the servers into a ring of nodes 1, 2, 3, 4
 from 1s on: drop Vote and Append messages from node 1
 from 1s on: drop 20% of messages

@@ -84,17 +84,22 @@ func (f React) String() string {
 	default:
 		what += fmt.Sprintf(", for up to %v,", f.Lasts)
 	}
-	text := fmt.Sprintf("%s on %v of %s", what, f.Rate, occasions[f.On])
+	text := fmt.Sprintf("%s at %v of %s", what, f.Rate, occasions[f.On])
 	if f.Share < choice.Always || f.Disks {
-		text += fmt.Sprintf(" at %v of the %s", f.Share, where)
+		text += fmt.Sprintf(", for %v of the %s", f.Share, where)
 	}
 	return text
 }
 
 // occasions describes the values of [React.On].
 var occasions = map[string]string{
-	"rare": "rare occasions", "scarce": "scarce occasions", "broadcast": "rare broadcasts", "lull": "occasions in a lull",
-	"even": "evenly spread occasions", "unusual": "unusual occasions", "all": "all occasions",
+	"rare":      "the events that a node has not had lately",
+	"scarce":    "the events that are rare in the cluster",
+	"broadcast": "the rare broadcasts, such as that of a new leader",
+	"lull":      "the events that follow a time without faults",
+	"even":      "the events, with each type hit about equally often",
+	"unusual":   "the unusual events, such as elections and recoveries",
+	"all":       "all events",
 }
 
 func (f React) check(Shape) error {

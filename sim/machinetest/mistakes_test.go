@@ -102,7 +102,7 @@ func TestNoMistakeOfABeginnerPassesWithoutAWord(t *testing.T) {
 		make    func(f *firstTest)
 		want    string
 	}{
-		{"none", func(*firstTest) {}, `^holds +shown: \d+ reads returned a written value[^;]* not tested: \[\]$`},
+		{"none", func(*firstTest) {}, `^holds +checked: \d+ reads returned a written value[^;]* not tested: \[\]$`},
 		{"a wrong port", func(f *firstTest) { f.url = "http://kv:81/value" }, noAnswer + "connection refused"},
 		{"a wrong host", func(f *firstTest) { f.url = "http://vk/value" }, noAnswer + "lookup vk"},
 		{"a wrong path", func(f *firstTest) { f.url = "http://kv/values" }, noAnswer + "404"},

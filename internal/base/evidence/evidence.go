@@ -98,18 +98,27 @@ func (i Item) Ending() string {
 	return ending
 }
 
+// reworded has what is printed for some values of [Item.What], which can't change because saved hunts have them.
+var reworded = map[string]string{
+	Answers:       "results of other kinds of operations were checked",
+	Done:          "runs reached their goal, Setup.Done",
+	DamagedWrites: "runs had an injected fault that tore or lost a write",
+	CrashedCopies: "restarts after a power failure were tried on copies of disks",
+	FlippedCopies: "restarts were tried on copies of disks with a flipped bit",
+}
+
 var singular = map[string]string{
 	Reads:             "read returned a written value",
-	Answers:           "other answer depended on earlier operations",
+	Answers:           "result of another kind of operation was checked",
 	Measured:          "operation was measured against objectives",
 	Assertions:        "assertion was evaluated",
-	CrashedCopies:     "node was started on a copy of a disk",
-	FlippedCopies:     "node was started on a copy with a flipped bit",
+	CrashedCopies:     "restart after a power failure was tried on a copy of a disk",
+	FlippedCopies:     "restart was tried on a copy of a disk with a flipped bit",
 	Commits:           "commit was checked",
 	Comparisons:       "report of a replica was compared",
 	OwnChecks:         "run passed a Setup.Check that does not say what it has examined",
-	Done:              "run reached Setup.Done",
-	DamagedWrites:     "run damaged a write",
+	Done:              "run reached its goal, Setup.Done",
+	DamagedWrites:     "run had an injected fault that tore or lost a write",
 	ExcusedPanics:     "panic was excused by faults of the disk",
 	ExcusedAssertions: "failed assertion was excused by faults of the disk",
 	ExcusedExits:      "possible crash loop was excused by faults of the disk",
@@ -137,9 +146,9 @@ const unsimulated = ", which is not simulated"
 
 // String returns a clause such as "1,204 reads returned a written value (980 after a fault, 310 after a restart)".
 func (i Item) String() string {
-	what := i.What
+	what := cmp.Or(reworded[i.What], i.What)
 	if i.Count == 1 {
-		what = cmp.Or(singular[what], what)
+		what = cmp.Or(singular[i.What], what)
 		if strings.HasSuffix(what, unsimulated) {
 			what = strings.Replace(what, "runs", "run", 1)
 		}
@@ -311,7 +320,7 @@ func (e *Evidence) Summary() string {
 	for _, item := range e.Items {
 		switch {
 		case item.What == DamagedWrites && item.Count == 0:
-			damaged = append(damaged, "no run damaged a write, so torn records were not tested")
+			damaged = append(damaged, "no write was torn or lost by a fault, so torn records were not tested")
 		case item.Count == 0, item.What == Answered, item.What == MayEnd, item.What == InvariantRuns, item.countsUses(): // which are only for the judge
 		case item.What == DamagedWrites, strings.HasPrefix(item.What, rested): // which are no checks
 			damaged = append(damaged, item.String())

@@ -65,7 +65,7 @@ func TestOrdinaryDataStays(t *testing.T) {
 	for _, text := range []string{
 		"Store{Key:x Token:33 Value:a}", "{Token:client-1-lease-17}", "{Token:{Term:1 Index:2}}", "token=7, key=secret-plans",
 		`{"token":1767225600000000000,"key":"k"}`, `{"fencing_token":"client-1-lease-17"}`, "/a?token=7&key=k",
-		"stale token: 3 is below 4", "accepts every token: a holder overwrites", "seedbed: TestPassword: shown: 3 reads",
+		"stale token: 3 is below 4", "accepts every token: a holder overwrites", "seedbed: TestPassword: checked: 3 reads",
 		"--- PASS: TestSomethingLong1 (1s)", "authorization: at 1.5s: a has read b", "auth: connection refused",
 		"dial tcp secret:8200: refused", "open /etc/secret: permission denied", `Post "http://auth:80/token": EOF`,
 		"\t/src/password.go:12 +0x1d", "Basic Paxos", "no bearer token", "password_encryption=md5", "http://a:80/b@c",

@@ -50,7 +50,7 @@ func (p Printer) HuntFigures(r *explore.Report, parameters string) {
 
 // Shown prints what runs that hold have tested, and what they have not.
 func (p Printer) Shown(facts *judge.Facts) {
-	fmt.Fprintf(p.Out, "Shown: %s.\n", facts.Basis.Evidence.Summary())
+	fmt.Fprintf(p.Out, "Checked: %s.\n", facts.Basis.Evidence.Summary())
 	byKind := facts.Basis.Evidence.FaultSummary()
 	if byKind != "" {
 		fmt.Fprintf(p.Out, "Faults: %s.\n", byKind)

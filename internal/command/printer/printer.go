@@ -10,6 +10,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/command/terminal"
+	"seedbed.example/internal/report/explain"
 )
 
 // A Printer prints the parts of a report.
@@ -29,7 +30,7 @@ func (p Printer) Verdict(v checkers.Verdict, reason string) string {
 // Violations prints violations, each below a blank line.
 func (p Printer) Violations(violations []checkers.Violation) {
 	for _, v := range violations {
-		fmt.Fprintf(p.Out, "\n%s: %s\n", p.Paint.Bad.Sprint(v.Checker), Indent(prose.Shorten(v.Message)))
+		fmt.Fprintf(p.Out, "\n%s: %s\n", p.Paint.Bad.Sprint(explain.CheckTitle(v.Checker)), Indent(prose.Shorten(v.Message)))
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
@@ -40,10 +39,11 @@ func (p Printer) Explanation(scenario *scenarios.Scenario, r *scenarios.Result, 
 		checker, message, _ := strings.Cut(explanation.Headline, ": ")
 		p.Violations([]checkers.Violation{{Checker: checker, Message: message}})
 	}
-	fmt.Fprintf(p.Out, "\n%s\n%s", p.Paint.Bold.Sprint("How it happened:"), prose.Shorten(explanation.Story()))
-	if friend.Of(r).Planned() != r {
-		fmt.Fprintln(p.Out, "\nThese steps are a shorter run with the same failure. The figures below are those of the run in the file.")
+	p.Lead(r, neighbors)
+	if explanation.Needs.Heading != "" {
+		fmt.Fprintf(p.Out, "\n%s\n", prose.Shorten(explanation.Needs.String()))
 	}
+	fmt.Fprintf(p.Out, "\n%s\n%s", p.Paint.Bold.Sprint("How it happened:"), prose.Shorten(explanation.Story()))
 	if scenario == nil {
 		return
 	}

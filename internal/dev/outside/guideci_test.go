@@ -32,7 +32,7 @@ func TestGuideToCI(t *testing.T) {
 	p := pageOf(t, "docs/guides/ci.md", jobs)
 	only(t, p.code(), 0)
 	dir := ownRegister(t)
-	p.run(t, dir, "go test -v -artifacts ./...", 0, "ok", "shown: ")
+	p.run(t, dir, "go test -v -artifacts ./...", 0, "ok", "checked: ")
 	p.run(t, dir, "go test", 0, "ok")
 	p.take(t, "go tool simtest") // it takes minutes to build, and the test of the guide to services runs it
 

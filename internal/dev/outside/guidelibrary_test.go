@@ -17,7 +17,7 @@ func TestLibraryGuide(t *testing.T) {
 
 	dir := emptyDirectory(t)
 	run(t, dir, takeScript(t, p, "SEEDBED=*", "go mod init *", "go mod edit *", "cp *", "go mod tidy"), 0)
-	p.run(t, dir, "go test", 0, "shown: ")
+	p.run(t, dir, "go test", 0, "checked: ")
 
 	replace(t, filepath.Join(dir, "server.go"), "\ts.check(s.wal.Sync())\n", "")
 	p.shows(t, "replicas: in step", run(t, dir, "go test", 1, `MsgVote\{To:2 From:1 Term:1 LogTerm:1 Index:1\}`))

@@ -44,7 +44,7 @@ func TestProtocolGuide(t *testing.T) {
 	t.Run("lease", func(t *testing.T) {
 		dir := emptyDirectory(t)
 		setUpRegister(t, p, dir)
-		run(t, dir, takeScript(t, p, "SEEDBED=*", "mkdir lease", "cp * lease", "cd lease", "go test"), 0, "shown: ")
+		run(t, dir, takeScript(t, p, "SEEDBED=*", "mkdir lease", "cp * lease", "cd lease", "go test"), 0, "checked: ")
 		dir = filepath.Join(dir, "lease")
 		p.run(t, dir, "seedbed vet *", 0, "No findings")
 

@@ -26,7 +26,7 @@ func TestRapidGuide(t *testing.T) {
 	write(t, test, code[0])
 	run(t, dir, takeScript(t, p, "SEEDBED=*", "go mod init *", "go mod edit *", "cp *", "go mod tidy"), 0)
 	check := p.bounded(t, "go test -rapid.checks=*", "go test", "go test -rapid.seed=1", "rapid's own seed is random")
-	run(t, dir, check, 0, "shown: ")
+	run(t, dir, check, 0, "checked: ")
 
 	restore := forgetPromises(t, dir)
 	if !testing.Short() {
@@ -43,9 +43,9 @@ func TestRapidGuide(t *testing.T) {
 
 	repeat := regexp.MustCompile(`(?ms)^\t\trt\.Repeat\(.*?^\t\t}\)\n`)
 	write(t, test, repeat.ReplaceAllLiteralString(code[0], code[4]))
-	run(t, dir, "rm -r testdata; go test -rapid.seed=1", 0, `shown: .* after a restart`)
+	run(t, dir, "rm -r testdata; go test -rapid.seed=1", 0, `checked: .* after a restart`)
 
 	inject, _, _ := strings.Cut(code[4], "w.RunFor")
 	write(t, test, repeat.ReplaceAllLiteralString(code[0], inject+code[5]+"w.RunFor(shape.Span)\n"))
-	run(t, dir, "go test -rapid.seed=1", 0, `shown: .* after a restart`)
+	run(t, dir, "go test -rapid.seed=1", 0, `checked: .* after a restart`)
 }

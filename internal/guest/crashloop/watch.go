@@ -133,7 +133,7 @@ func (w *Watch) awaitStarts() {
 	for _, p := range w.Programs {
 		r := p.Record()
 		if doubtful(p) && r.Last.At > healed && !w.diskOfPeer(p).Bad() {
-			reports = append(reports, fmt.Sprintf("%s keeps exiting, %d times so far, even %v after all faults ended: %v\n%v",
+			reports = append(reports, fmt.Sprintf("%s keeps exiting, %d times so far, even %v after fault injection stopped: %v\n%v",
 				p.Name(), r.Failures, (r.Last.At-healed).Round(time.Millisecond), r.Last.Reason, r.Last.Output))
 		}
 	}

@@ -124,7 +124,7 @@ func whyMissed(f faults.Fault) string {
 	case faults.API:
 		return "the node is no outside API, or did not get that request while the entry lasted"
 	case faults.Action:
-		return "the world has no such action, or the operator was busy until the faults ended"
+		return "the world has no such action, or the operator was busy until fault injection stopped"
 	case faults.SlowStart:
 		return "no call of a program that was starting was delayed while the entry lasted"
 	case faults.Preempt:

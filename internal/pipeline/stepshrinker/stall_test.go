@@ -69,7 +69,7 @@ func TestStallIsAListAndOneRound(t *testing.T) {
 	}
 	story := storyOf(t, s, list(t, s, run(t, s, scenarios.Config{Plan: plan})))
 	before, round, found := strings.Cut(story, "(one round of what then repeats until")
-	if !found || !strings.Contains(before, "sends vote to a✗") || strings.Count(round, "b receives ask") != 1 || len(story) > 2000 {
+	if !found || !strings.Contains(before, "sends vote to a (") || strings.Count(round, "b receives ask") != 1 || len(story) > 2000 {
 		t.Errorf("got\n%s", story)
 	}
 }
@@ -86,7 +86,7 @@ func TestFailureWithoutAListSaysWhy(t *testing.T) {
 	})
 	failed := run(t, s, scenarios.Config{})
 	shrinker.Shrink{Scenario: s}.List(t.Context(), failed)
-	const want = "This run was not reduced to a list of steps, because the run has more than 50,000 events."
+	const want = "Steps that don't matter could not be removed from this run, because the run has more than 50,000 events."
 	story := storyOf(t, s, failed)
 	if !strings.Contains(story, want) {
 		t.Errorf("want %q in\n%s", want, story)
@@ -166,8 +166,8 @@ func TestLostQuestionIsMarkedAlthoughItNeedsAnAnswer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	story := explain.Run(told, triage.Neighbors(t.Context(), s, told)...).Story()
-	if !strings.Contains(story, "the run passes without the loss of ask to b") {
+	story := explain.Run(told, triage.Neighbors(t.Context(), s, told)...).Needs.String()
+	if !strings.Contains(story, "the network loses ask from") {
 		t.Errorf("got\n%s", story)
 	}
 }

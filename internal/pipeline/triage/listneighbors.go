@@ -23,6 +23,10 @@ const mostMessages = 64
 func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) []explain.Neighbor {
 	ofFaults, ofMessages := Experiments(r)
 	neighbors := conduct(ctx, s, r, ofFaults)
+	l := newListedRun(r)
+	if len(ofFaults) == 0 {
+		ofMessages = append(ofMessages, l.withEachMessageInOrder()...)
+	}
 	ofMessages = ofMessages[:min(len(ofMessages), mostMessages)]
 	addPassing := func() {
 		for _, n := range conduct(ctx, s, r, ofMessages) {
@@ -40,6 +44,7 @@ func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Resu
 		}
 		addPassing()
 	}
+	neighbors = append(neighbors, l.cutLinks(ctx, s, neighbors)...)
 
 	// The explanation compares the failure with one run that passes.
 	first := slices.IndexFunc(neighbors, explain.Neighbor.Passes)
@@ -58,6 +63,13 @@ type listedRun struct {
 	base   scenarios.Config
 	taken  []steplist.Taken
 	steps  []steplist.Step // see [steplist.Merge]
+}
+
+func newListedRun(r *scenarios.Result) listedRun {
+	base := configOf(r)
+	base.Record = false // a trace costs much more than its run
+	taken := friend.Of(r.World).Taken()
+	return listedRun{r, base, taken, steplist.Merge(r.Config.Steps.Steps, taken)}
 }
 
 func (l listedRun) with(steps []steplist.Step) scenarios.Config {
@@ -111,12 +123,7 @@ func (l listedRun) withEachMessageInTime() (all []Experiment) {
 		delivery := m.Delivery
 		steps := l.stepsWithout(delivery.ID)
 		if m.Kind != steplist.Duplicate {
-			after := 1 + slices.IndexFunc(steps, func(s steplist.Step) bool { return s.ID == delivery.By })
-			if after < len(steps) && steps[after].Within != "" { // that crash belongs to the sender's step
-				after++
-			}
-			delivery.At = 0
-			steps = slices.Insert(steps, after, delivery)
+			steps = deliveredAtOnce(steps, delivery)
 		}
 		kind := messages.Which(m.Event)
 		what := fmt.Sprintf("the %s of %s to %s", m.Kind, kind, w.Name(sim.NodeID(delivery.Node)))
@@ -126,4 +133,118 @@ func (l listedRun) withEachMessageInTime() (all []Experiment) {
 		all = append(all, Experiment{what, m.Event, l.with(steps)})
 	}
 	return all
+}
+
+// deliveredAtOnce inserts the delivery of a message just after the step that sends it.
+func deliveredAtOnce(steps []steplist.Step, delivery steplist.Step) []steplist.Step {
+	after := 1 + slices.IndexFunc(steps, func(s steplist.Step) bool { return s.ID == delivery.By })
+	if after < len(steps) && steps[after].Within != "" { // that crash belongs to the sender's step
+		after++
+	}
+	delivery.At = 0
+	return slices.Insert(steps, after, delivery)
+}
+
+// unusedID returns an ID that is above those of all steps.
+func (l listedRun) unusedID() (id int) {
+	for _, s := range l.steps {
+		id = max(id, s.ID)
+	}
+	return id + 1
+}
+
+// withEachMessageInOrder has an experiment for each message that is not late, but reaches its receiver after one that was
+// sent later. Any network does that, and yet it may be all that a failure needs.
+func (l listedRun) withEachMessageInOrder() (all []Experiment) {
+	w, messages := l.result.World, explain.MessagesOf(l.result)
+	account, events := friend.Of(w).Account(), w.Trace().Events
+	for _, sent := range overtaken(events, explain.ViolatedAt(l.result)) {
+		delivery, isListed := account.Deliveries[sent]
+		if !isListed || slices.ContainsFunc(account.Mishaps, func(m steplist.Mishap) bool { return m.Event == sent }) {
+			continue
+		}
+		delivery.ID = l.unusedID()
+		for _, t := range l.taken {
+			if t.Do == steplist.Deliver && t.Event != 0 && events[t.Event-1].Cause == sent {
+				delivery = t.Step
+			}
+		}
+		what := fmt.Sprintf("the delay of %s to %s", messages.Which(sent), w.Name(sim.NodeID(delivery.Node)))
+		all = append(all, Experiment{what, sent, l.with(deliveredAtOnce(l.stepsWithout(delivery.ID), delivery))})
+	}
+	return all
+}
+
+// overtaken returns the sendings of the messages that are still on their way when their receiver gets a later one.
+func overtaken(events []sim.TraceEvent, until time.Duration) (sendings []uint64) {
+	underway := make(map[sim.NodeID][]*sim.TraceEvent) // by the receiver
+	for i := range events {
+		e := &events[i]
+		switch {
+		case e.At > until:
+		case e.Kind == sim.SendEvent && e.Node != e.Peer:
+			underway[e.Peer] = append(underway[e.Peer], e)
+		case e.Kind == sim.DeliverEvent && e.Cause != 0:
+			arrived := &events[e.Cause-1]
+			var left []*sim.TraceEvent
+			for _, other := range underway[arrived.Peer] {
+				if other.At < arrived.At {
+					sendings = append(sendings, other.ID)
+				} else if other != arrived {
+					left = append(left, other)
+				}
+			}
+			underway[arrived.Peer] = left
+		}
+	}
+	return sendings
+}
+
+// cutLinks returns a neighbor for each link whose losses are needed together, although none of them is needed alone.
+// The known neighbors say which are.
+func (l listedRun) cutLinks(ctx context.Context, s *scenarios.Scenario, known []explain.Neighbor) (neighbors []explain.Neighbor) {
+	const fewestLosses = 3 // with fewer, one of them is needed or none
+	w := l.result.World
+	for _, losses := range lossesByLink(friend.Of(w).Account().Mishaps) {
+		var sendings []uint64
+		steps, id := slices.Clone(l.steps), l.unusedID()
+		for _, m := range slices.Backward(losses) { // so that those of one step stay in order
+			steps = slices.DeleteFunc(steps, func(s steplist.Step) bool { return s.ID == m.Delivery.ID && s.Do == steplist.Drop })
+			m.Delivery.ID = id
+			id++
+			steps = deliveredAtOnce(steps, m.Delivery)
+			sendings = append(sendings, m.Event)
+		}
+		isKnown := func(n explain.Neighbor) bool { return slices.Contains(sendings, n.Event) }
+		if len(losses) < fewestLosses || slices.ContainsFunc(known, isKnown) {
+			continue
+		}
+		first := losses[0]
+		what := fmt.Sprintf("the losses between %s and %s", w.Name(sim.NodeID(first.Delivery.From)), w.Name(sim.NodeID(first.Delivery.Node)))
+		for _, n := range conduct(ctx, s, l.result, []Experiment{{what, first.Event, l.with(steps)}}) {
+			if n.Passes() {
+				n.Others = sendings
+				neighbors = append(neighbors, n)
+			}
+		}
+	}
+	return neighbors
+}
+
+// lossesByLink groups the lost messages by their two ends, in whichever direction.
+func lossesByLink(mishaps []steplist.Mishap) (groups [][]steplist.Mishap) {
+	index := make(map[[2]int]int)
+	for _, m := range mishaps {
+		if m.Kind != steplist.Loss {
+			continue
+		}
+		link := [2]int{min(m.Delivery.From, m.Delivery.Node), max(m.Delivery.From, m.Delivery.Node)}
+		i, ok := index[link]
+		if !ok {
+			i = len(groups)
+			index[link], groups = i, append(groups, nil)
+		}
+		groups[i] = append(groups[i], m)
+	}
+	return groups
 }

@@ -60,13 +60,14 @@ func listedStory(t *testing.T, s *scenarios.Scenario, config scenarios.Config) (
 	if err != nil {
 		t.Fatal(err)
 	}
-	return told, explain.Run(told, triage.Neighbors(t.Context(), s, told)...).Story()
+	e := explain.Run(told, triage.Neighbors(t.Context(), s, told)...)
+	return told, e.Needs.String() + "\n" + e.Story()
 }
 
 func TestPausesOfAListAreTold(t *testing.T) {
 	pause := faults.Entry{At: time.Second, For: time.Second, Fault: faults.Pause{Node: 2}}
 	_, story := watchersFailure(t, faults.Plan{pause}, network.Condition{})
-	for _, want := range []string{"[the run passes without the pauses of b]", "Still paused, with a timer or a message waiting since: a (50ms)."} {
+	for _, want := range []string{"b is paused, so its timer fires", "[cause F1]", "Still paused, with a timer or a message waiting since: a (50ms)."} {
 		if !strings.Contains(story, want) || strings.Contains(story, "delay") {
 			t.Errorf("want %q and no delay in\n%s", want, story)
 		}
@@ -88,7 +89,7 @@ func TestListWithALateWriteNamesMaxDelay(t *testing.T) {
 	}
 	flaw := flaws.All[slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == name })]
 	_, story := listedStory(t, scenarios.New(name, flaw.Flawed), repro.Config())
-	for _, want := range []string{"[the run passes without the delay of Put to store]", "set Setup.MaxDelay"} {
+	for _, want := range []string{"the network delays Put from client 1 to store", "[cause F1]", "set Setup.MaxDelay"} {
 		if !strings.Contains(story, want) {
 			t.Errorf("want %q in\n%s", want, story)
 		}

@@ -53,7 +53,7 @@ func TestFaultIsToldOnceWhereItHasItsEffect(t *testing.T) {
 			}
 			text := e.Story()
 			once := len(marked) == 1 && !strings.Contains(text, then+" a") && len(e.Conclusions()) == 0
-			if !once || marked[0].At != time.Second || !strings.Contains(text, aim+" [the run passes without this]") {
+			if !once || marked[0].At != time.Second || !strings.Contains(text, aim+" [cause F1]") {
 				t.Errorf("%v:\n%s", entry, text)
 			}
 			if len(e.Contrasts) != 2 || strings.Count(text, "fill the disk of a") != 1 {
@@ -72,7 +72,7 @@ func TestFaultsWithoutALineAreCounted(t *testing.T) {
 	e := explanationWith(t, append(plan, faults.Entry{At: time.Second, For: time.Second, Fault: faults.Pause{Node: 1}}))
 	text := e.Story()
 	if e.Omitted == 0 || strings.Count(text, "fill the disk")+e.Omitted != needless ||
-		!strings.Contains(text, "a is paused") || !strings.Contains(text, "The run passes without faults.") {
+		!strings.Contains(text, "a is paused") || !strings.HasPrefix(e.Needs.Heading, "The failure needs some of the faults") {
 		t.Errorf("%d faults are counted as omitted in\n%s", e.Omitted, text)
 	}
 }

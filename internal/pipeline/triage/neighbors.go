@@ -7,7 +7,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/report/explain"
@@ -30,14 +29,11 @@ type Experiment struct {
 // Experiments returns one for each fault of a recorded run. For a list of steps, it also returns one for each message that
 // is lost, late or duplicated.
 func Experiments(r *scenarios.Result) (ofFaults, ofMessages []Experiment) {
-	base := configOf(r)
 	if r.Config.Steps == nil {
-		return withoutEachFault(r, base), nil
+		return withoutEachFault(r, configOf(r)), nil
 	}
-	base.Record = false // a trace costs much more than its run
-	taken := friend.Of(r.World).Taken()
-	l := listedRun{r, base, taken, steplist.Merge(r.Config.Steps.Steps, taken)}
-	return slices.Concat(withoutEachFault(r, base), l.withoutEachCrash(), l.withoutPauses()), l.withEachMessageInTime()
+	l := newListedRun(r)
+	return slices.Concat(withoutEachFault(r, l.base), l.withoutEachCrash(), l.withoutPauses()), l.withEachMessageInTime()
 }
 
 // Neighbors repeats a failing run without each of its effects, and returns the recorded runs. A run with many effects is
@@ -52,7 +48,7 @@ func Neighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) 
 	neighbors := conduct(ctx, s, r, experiments(r))
 	// Either of two faults may be enough. A run that passes is still needed, to tell causes from routine.
 	isControl := func(n explain.Neighbor) bool { return n.Passes() || len(n.Result.Plan) == 0 }
-	if len(r.Plan) > 1 && len(neighbors) > 0 && !slices.ContainsFunc(neighbors, isControl) {
+	if len(explain.WithoutPacing(r.Plan)) > 1 && len(neighbors) > 0 && !slices.ContainsFunc(neighbors, isControl) {
 		neighbors = append(neighbors, conduct(ctx, s, r, withoutFaults(configOf(r)))...)
 	}
 	return neighbors
@@ -90,7 +86,7 @@ func experiments(r *scenarios.Result) []Experiment {
 			all = append(all, Experiment{explain.NameChoice(r, o.Key), explain.EventOfChoice(r, o.Key), withoutChoices(base, same)})
 		}
 	} else if len(all) == 0 {
-		all = append(all, Experiment{"the chance in the timing of messages, disks and goroutines", 0, withoutChoices(base, isChance)})
+		all = append(all, Experiment{"small random delays of messages, disks and goroutines", 0, withoutChoices(base, isChance)})
 	}
 	if len(all) == 0 {
 		return withoutFirstOperation(base)
@@ -102,7 +98,7 @@ func experiments(r *scenarios.Result) []Experiment {
 func withoutEachFault(r *scenarios.Result, base scenarios.Config) (all []Experiment) {
 	violatedAt := explain.ViolatedAt(r)
 	for i, entry := range base.Plan {
-		if friend.Of(r).Timed(entry).At > violatedAt {
+		if friend.Of(r).Timed(entry).At > violatedAt || explain.IsPacing(entry) {
 			continue
 		}
 		crash, isCrash := entry.Fault.(faults.Crash)
@@ -154,7 +150,7 @@ func withoutFirstOperation(base scenarios.Config) []Experiment {
 		client, ok := runspec.ClientOf(o.Key)
 		if ok && o.Value != 0 {
 			same := func(key choice.Key) bool { return key == o.Key }
-			return []Experiment{{"the first operation of " + client, 0, withoutChoices(base, same)}}
+			return []Experiment{{explain.FirstOperation + client, 0, withoutChoices(base, same)}}
 		}
 	}
 	return nil

@@ -90,7 +90,7 @@ func TestStoryHasTheLostWriteAndOnlyTestedCauses(t *testing.T) {
 	r := record(t, crashes(500, 2500))
 	story := explain.Run(r, triage.Neighbors(t.Context(), forgetful, r)...).String()
 	for _, want := range []string{
-		"2.5s    server crashes [the run passes without this]\n",
+		"2.5s    server crashes [cause F1]\n",
 		"the crash loses the unsynced write",
 		"500ms    server crashes\n", "500ms    bystander crashes\n", "2.5s    bystander crashes\n",
 	} {
@@ -202,7 +202,7 @@ func TestCrashDuringASyncIsNotToldAsAMissingSync(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		const want = "creates data.new, writes 1 byte to it; crashes before it has finished\n"
+		const want = "creates data.new, writes 1 byte to it; is interrupted by the crash that follows\n"
 		if story := explain.Run(r).String(); !strings.Contains(story, want) {
 			t.Errorf("%s: missing: %sin:\n%s", name, want, story)
 		}

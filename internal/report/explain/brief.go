@@ -60,11 +60,11 @@ func (n *nodeRun) outline(s *steps.Step) string {
 	case steps.OnStart:
 		acts = append(acts, "starts")
 	case steps.OnTimer:
-		if slices.ContainsFunc(s.Events(sim.SendEvent), n.isLost) {
+		if slices.ContainsFunc(s.Events(sim.SendEvent), n.isNeededLoss) {
 			acts = append(acts, "acts on a timer")
 		}
 	}
-	if len(acts) == 0 || !slices.ContainsFunc(s.Events(sim.SendEvent), n.isLost) {
+	if len(acts) == 0 || !slices.ContainsFunc(s.Events(sim.SendEvent), n.isNeededLoss) {
 		for _, sent := range n.sendings(s, func(*sim.TraceEvent) bool { return true }) {
 			acts = append(acts, "sends "+sent)
 		}
@@ -80,14 +80,14 @@ func (n *nodeRun) mishaps(s *steps.Step) (all []string) {
 	if s.Duplicate {
 		all = append(all, fmt.Sprintf("the %s was a duplicate", s.Event.Name))
 	}
-	if s.Trigger == steps.OnDelivery && n.delay(s) >= unusualDelay {
+	if s.Trigger == steps.OnDelivery && n.delay(s) >= unusualDelay && n.matters(n.event(s.Event.Cause)) {
 		all = append(all, fmt.Sprintf("the %s came %v late", s.Event.Name, n.delay(s)))
 	}
-	for _, lost := range n.sendings(s, n.isLost) {
+	for _, lost := range n.sendings(s, n.isNeededLoss) {
 		all = append(all, "its "+lost+" is lost")
 	}
 	if s.Interrupted {
-		all = append(all, "it crashes before it has finished")
+		all = append(all, "it is interrupted by the crash that follows")
 	}
 	return all
 }

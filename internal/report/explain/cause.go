@@ -28,7 +28,7 @@ func Cause(r *scenarios.Result, neighbors ...Neighbor) string {
 	return c.text
 }
 
-// Lead returns the lines with which the report of a failure begins, before its violation: the [Cause] without what the steps
+// Lead returns the lines that follow the violation in the report of a failure: the [Cause] without what the steps
 // say, and the figures of an overload. It returns "" if there are none.
 func Lead(r *scenarios.Result, neighbors ...Neighbor) string {
 	var lines []string

@@ -17,7 +17,7 @@ const (
 	noVerdict      = "has no verdict"
 )
 
-// Conclusions returns what the neighbors have shown and no line is marked with, in at most two sentences.
+// Conclusions returns the remarks that follow the steps.
 func (e *Explanation) Conclusions() []string { return e.conclusions }
 
 // oneLine joins the lines of a user's text, such as an entry of a log.

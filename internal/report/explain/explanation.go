@@ -25,6 +25,8 @@ type Explanation struct {
 
 	// Headline is the violation with its whole message, which cites steps where it can. It is "" if there is none.
 	Headline string `json:"-"`
+	// Needs are the faults that the failure needs, as far as its neighbors show them.
+	Needs Needs `json:"-"`
 	// Legend explains the signs that the lines use, or is "".
 	Legend string `json:"-"`
 
@@ -44,7 +46,7 @@ type Line struct {
 	Changes []Change `json:"changes,omitempty"` // of the fields of its node
 	Printed []string `json:"printed,omitempty"` // the lines that its node wrote to the standard output and error
 	Nested  []Line   `json:"nested,omitempty"`  // what happened as a part of it
-	Mark    string   `json:"mark,omitempty"`    // what a run without this fault has shown
+	Mark    string   `json:"mark,omitempty"`    // which of the needed faults it has, such as "cause F1"
 
 	// The rest is for pages.
 	Brief      string `json:"-"` // the gist of a step, if its server says in its own words what it does
@@ -79,6 +81,7 @@ type Field struct {
 // them. Without a recording, the explanation is only the violation.
 func Run(result *scenarios.Result, neighbors ...Neighbor) *Explanation {
 	r := newRun(result)
+	r.needed = r.neededMessages(neighbors)
 	var e *Explanation
 	if isService(r) {
 		e = serviceStory(r, neighbors)

@@ -101,9 +101,12 @@ var untimed = []string{"clockstep", "action", "stop", "upgrade", "rollback"}
 
 // addFault gives a fault its one line: that of its effect, or else one of its own.
 func (fr *frame) addFault(f *fault) {
+	if IsPacing(f.entry) {
+		return
+	}
 	for _, e := range f.effects {
 		l := fr.lineOf[e.ID]
-		if l == nil {
+		if l == nil || f.aim != "" && fr.struck[l] { // two faults that are aimed at two operations have two effects
 			continue
 		}
 		fr.lineOf[f.began.ID] = l
@@ -112,6 +115,7 @@ func (fr *frame) addFault(f *fault) {
 		}
 		if f.aim != "" {
 			l.Text = withRemark(l.Text, f.aim)
+			fr.struck[l], fr.aims[f.began.ID] = true, f.aim
 		}
 		return
 	}
@@ -137,7 +141,7 @@ func (fr *frame) lastsUntil(l *faultLine, ended time.Duration) {
 	case 0:
 		l.Text += ", from here on"
 	case fr.heal.At:
-		l.Text += ", until the faults end"
+		l.Text += ", until fault injection stops"
 	default:
 		l.Text += fmt.Sprintf(", until %v", ended.Round(time.Microsecond))
 	}

@@ -32,12 +32,12 @@ func (st *states) numbering() string {
 		b := st.byID[id]
 		hasFields := b != nil && len(b.first.Fields()) > 0 && !st.recording.Drawn[int(id)]
 		needed = needed || hasFields && !strings.HasSuffix(st.name(id), id.String())
-		all = append(all, st.name(id)+" is "+id.String())
+		all = append(all, st.name(id)+" = "+id.String())
 	}
 	if !needed || len(all) < 2 {
 		return ""
 	}
-	return "As a number, " + enumerate(all) + "."
+	return "Node IDs: " + strings.Join(all, ", ") + "."
 }
 
 // firstOf returns some fields in which the first states of nodes agree. They are among those that are alike.

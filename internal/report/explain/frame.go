@@ -15,8 +15,11 @@ type frame struct {
 	*run
 	story    *Explanation
 	episodes []Episode
-	heal     sim.TraceEvent   // see healOf
-	lineOf   map[uint64]*Line // the line that tells an event, in the story or below
+	heal     sim.TraceEvent    // see healOf
+	lineOf   map[uint64]*Line  // the line that tells an event, in the story or below
+	stepOf   map[*Line]int     // the number of the step that a line of the story is a part of
+	aims     map[uint64]string // the operation that a fault has struck, by the event in which it began
+	struck   map[*Line]bool    // the lines that name such an operation
 
 	faultLines, effectLines []*faultLine
 	pauseLines              []*faultLine // of goroutines and threads, which the seed makes without any fault
@@ -27,13 +30,14 @@ type frame struct {
 // addFrame adds to a story the settings and the faults of its run, and what the neighbors have shown about them.
 func addFrame(e *Explanation, r *run, neighbors []Neighbor) {
 	fr := &frame{run: r, story: e, episodes: Episodes(r.result), heal: healOf(r.result), lineOf: make(map[uint64]*Line)}
-	fr.index(e.Lines)
+	fr.stepOf, fr.aims, fr.struck = make(map[*Line]int), make(map[uint64]string), make(map[*Line]bool)
+	fr.index(e.Lines, 0)
 	fr.addPauses()
 	fr.addEffects()
 	for _, f := range faultsOf(r) {
 		fr.addFault(f)
 	}
-	fr.addMarks(neighbors)
+	fr.addNeeds(neighbors)
 	e.Lines = interleave(e.Lines, fr.chosen())
 	e.Contrasts = contrasts(r, neighbors)
 	if !isService(r) { // for which a bound on delays would only hide a race
@@ -42,13 +46,14 @@ func addFrame(e *Explanation, r *run, neighbors []Neighbor) {
 	e.conclusions = append(e.conclusions, fr.stress()...)
 }
 
-func (fr *frame) index(lines []Line) {
+func (fr *frame) index(lines []Line, step int) {
 	for i := range lines {
 		l := &lines[i]
 		if l.Event != 0 && fr.lineOf[l.Event] == nil {
 			fr.lineOf[l.Event] = l
 		}
-		fr.index(l.Nested)
+		fr.stepOf[l] = cmp.Or(l.Step, step)
+		fr.index(l.Nested, fr.stepOf[l])
 	}
 }
 

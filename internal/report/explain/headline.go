@@ -115,13 +115,21 @@ func (n *nodeRun) withProof() string {
 		if call == nil {
 			return n.violation.Message
 		}
-		ended := "?"
+		ended := "no answer"
 		if end != nil && op.Outcome == history.OK {
-			ended = n.cite(end)
+			ended = "returned " + n.when(end)
 		}
-		message += fmt.Sprintf("\n  %s: %s  [%s, %s]", n.name(call.Node), c.Describe(&op), n.cite(call), ended)
+		message += fmt.Sprintf("\n  %s: %s  (called %s, %s)", n.name(call.Node), c.Describe(&op), n.when(call), ended)
 	}
 	return message
+}
+
+// when is [nodeRun.cite] with a preposition.
+func (n *nodeRun) when(e *sim.TraceEvent) string {
+	if n.numbers[n.Of[e.ID]] == 0 {
+		return "at " + n.cite(e)
+	}
+	return "in " + n.cite(e)
 }
 
 // cite returns the step of an event, or its time if that is after the violation.

@@ -159,7 +159,7 @@ func TestCrashesHaltsAndPauses(t *testing.T) {
 	expectParts(t, got,
 		`  2      100ms    node 1 crashes`,
 		`500ms    node 1 is paused, until 1.5s`,
-		`to node 1 (arrives in step 10); crashes before it has finished`,
+		`to node 1 (arrives in step 10); is interrupted by the crash that follows`,
 		`  6         1s    node 3 crashes (when node 3 sends its 1st Ask)`,
 		`  7      1.05s    node 3 restarts: logs “starts for the 2. time”`,
 		`(set in step 7): halts`,
@@ -195,8 +195,8 @@ func TestOperationsOfCounterexample(t *testing.T) {
 			}}
 	})
 	expectParts(t, got,
-		`client 1: write "1"  [step 1, step 7]`,
-		`client 1: read -> nothing  [step 7, step 13]`,
+		`client 1: write "1"  (called in step 1, returned in step 7)`,
+		`client 1: read -> nothing  (called in step 7, returned in step 13)`,
 		`  1         0s    client 1 starts: begins write "1"; sends Input (write "1") to silent`,
 		`  5       20ms    client 1 times out in Call (set in step 3): sends Input (write "1") to server`,
 		` 13       44ms !! client 1 receives Output from server: completes read -> nothing`,

@@ -1,6 +1,8 @@
 package explain
 
 import (
+	"strings"
+
 	"seedbed.example/checkers"
 	"seedbed.example/scenarios"
 )
@@ -14,10 +16,23 @@ type Neighbor struct {
 	// Event is the event of the failing run that it is about: the beginning of a fault, a crash, or the sending of a
 	// message. It is 0 if there is no single one.
 	Event uint64
+
+	// Others are the sendings of further messages, if it delivers several in time.
+	Others []uint64
 }
 
 // AllFaults is the [Neighbor.Without] of a run with an empty plan.
 const AllFaults = "faults"
+
+// FirstOperation begins the [Neighbor.Without] of a run in which a client does less. It only serves for comparison.
+const FirstOperation = "the first operation of "
+
+// IsFault reports whether what the neighbor lacks is a single fault.
+func (n Neighbor) IsFault() bool {
+	return n.Without != AllFaults && !strings.HasPrefix(n.Without, FirstOperation)
+}
+
+func (n Neighbor) events() []uint64 { return append([]uint64{n.Event}, n.Others...) }
 
 // Passes reports whether the neighbor has no violation at all.
 func (n Neighbor) Passes() bool { return n.Result.Verdict == checkers.Holds }

@@ -61,8 +61,11 @@ func newNodeRun(r *run) *nodeRun {
 	} else if answer != nil {
 		n.end = answer.ID
 		// A proof can have other operations that end at the same time.
-		for n.end < uint64(len(r.events)) && r.event(n.end+1).At <= r.to {
-			n.end++
+		for _, op := range n.proof() {
+			_, end := n.calls.Events(&op)
+			if end != nil && end.At <= r.to {
+				n.end = max(n.end, end.ID)
+			}
 		}
 	}
 	return n
@@ -143,7 +146,7 @@ func tellNodes(r *run, wordy bool) *Explanation {
 	}
 	why := friend.Of(r.result).Unlisted()
 	if why != "" && !overloaded {
-		e.conclusions = append(e.conclusions, "This run was not reduced to a list of steps, because "+why+".")
+		e.conclusions = append(e.conclusions, "Steps that don't matter could not be removed from this run, because "+why+".")
 	}
 	return e
 }
@@ -184,7 +187,7 @@ func isImmediate(s *steps.Step) bool {
 }
 
 func (n *nodeRun) lines(story *selection.Story, states *states) (lines []Line) {
-	culprit, earlier, inList := n.violatingStep(), n.Reporter[n.recording.Finding.Earlier], n.listEnd > 0
+	culprit, earlier := n.violatingStep(), n.Reporter[n.recording.Finding.Earlier]
 	for i, s := range story.Steps {
 		var l Line
 		write := func() {
@@ -208,10 +211,6 @@ func (n *nodeRun) lines(story *selection.Story, states *states) (lines []Line) {
 			whole.Nested = append(whole.Nested, l)
 			continue
 		}
-		if inList && s.Order > n.listEnd {
-			inList = false
-			lines = append(lines, Line{At: s.At, Text: "(the reduced steps end here, and the run goes on by itself)"})
-		}
 		if s == story.Round {
 			text := fmt.Sprintf("(one round of what then repeats until %v)", moment(n.to))
 			lines = append(lines, Line{At: s.At, Text: text})
@@ -227,8 +226,9 @@ func (n *nodeRun) lines(story *selection.Story, states *states) (lines []Line) {
 // legend explains what the lines of some steps have.
 func (n *nodeRun) legend(printed []*steps.Step) string {
 	var sentences []string
-	if slices.ContainsFunc(printed, func(s *steps.Step) bool { return slices.ContainsFunc(s.Events(sim.SendEvent), n.isLost) }) {
-		sentences = append(sentences, lostSign+" marks a message that does not arrive.")
+	isUnmarked := func(sent *sim.TraceEvent) bool { return n.withheld[sent.ID] && n.isLost(sent) && !n.matters(sent) }
+	if slices.ContainsFunc(printed, func(s *steps.Step) bool { return slices.ContainsFunc(s.Events(sim.SendEvent), isUnmarked) }) {
+		sentences = append(sentences, "Messages without a mark may be lost or late too, but the failure does not need that.")
 	}
 	if slices.ContainsFunc(printed, func(s *steps.Step) bool { return s.Printed != "" }) {
 		sentences = append(sentences, printedSign+"begins a line that the node prints.")

@@ -3,6 +3,7 @@ package explain_test
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -106,7 +107,7 @@ func TestReportHasStatesStepsAndChanges(t *testing.T) {
 		`  a, b and c: term 0, votes {}, beats 0`,
 		`  a and b: leader none`,
 		`  c: leader b`,
-		`As a number, a is 1, b is 2 and c is 3.`,
+		`Node IDs: a = 1, b = 2, c = 3.`,
 		`  1         1s    a fires timer campaign: sends Elect{Who:a} to b`,
 		`                    term 0 → 1, leader none → a`,
 		`  2     1.001s    b receives Elect{Who:a} from a: logs “votes for a”; applies "x" at position 1 of the log; sends Next to a`,
@@ -140,9 +141,9 @@ func TestNamesAreInTheReportAndNumbersInTheTrace(t *testing.T) {
 func TestUnfinishedStepHasItsChanges(t *testing.T) {
 	crash := faults.Point{Node: 2, Times: 1, Sends: "Next", Then: "crash", Nodes: []sim.NodeID{2}, Lasts: faults.Duration(time.Hour)}
 	for want, end := range map[string]func(sim.Env){
-		"from a: panics":                 func(sim.Env) { panic("no") },
-		"from a: halts":                  func(env sim.Env) { env.Halt(errors.New("no")) },
-		"crashes before it has finished": func(env sim.Env) { env.Send(1, Next{}) },
+		"from a: panics": func(sim.Env) { panic("no") },
+		"from a: halts":  func(env sim.Env) { env.Halt(errors.New("no")) },
+		"is interrupted by the crash that follows": func(env sim.Env) { env.Send(1, Next{}) },
 	} {
 		got := report(t, faults.Plan{{Fault: crash}}, func(w *sim.World) scenarios.Setup {
 			addMember(w, "a", member{start: campaigns})
@@ -298,7 +299,7 @@ func TestMessageOfAMailboxIsToldWhenItIsTaken(t *testing.T) {
 
 func TestFaultsShowInTheStepsThatTheyHit(t *testing.T) {
 	for want, fault := range map[string]faults.Fault{
-		"sends Elect{Who:a} to b✗\n":              faults.Isolate{Node: 2},
+		"sends Elect{Who:a} to b (lost)\n":        faults.Isolate{Node: 2},
 		"a fires timer campaign (500ms late)":     faults.Pause{Node: 1},
 		"from a (a duplicate, sent in step 1)":    faults.Duplicate{Rate: choice.Always},
 		"from a (its clock reads 00:01:01.001)\n": faults.ClockJump{Node: 2, By: faults.Duration(time.Minute)},
@@ -378,7 +379,10 @@ func TestListedRunHasTheMessageThatATimerAnswers(t *testing.T) {
 	}
 	e := explain.Run(listed)
 	checkLines(t, e)
-	_, afterList, _ := strings.Cut(e.String(), "the reduced steps end here")
+	end, _ := friend.Of(listed.World).ListEnd()
+	first := slices.IndexFunc(e.Lines, func(l explain.Line) bool { return l.Event > end })
+	e.Lines = e.Lines[first:]
+	afterList := e.String()
 	expectParts(t, afterList, "receives Poll", "fires timer onFlush")
 }
 

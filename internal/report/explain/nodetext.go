@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/models"
 	"seedbed.example/sim"
@@ -16,8 +17,7 @@ import (
 )
 
 const (
-	lostSign = "✗"
-	logs     = "logs “"
+	logs = "logs “"
 	// unusualDelay is from when on a line says how long its message has taken.
 	unusualDelay = 10 * time.Millisecond
 	// A step has at most so many acts and changes, and a note or a message that describes itself so many bytes.
@@ -101,7 +101,7 @@ func (n *nodeRun) trigger(s *steps.Step) string {
 	case "Call", "Receive":
 		return node + " times out in " + s.Timer.Name
 	case "Sleep":
-		return node + " wakes up"
+		return node + " continues after a sleep"
 	case friend.WorkloadWait, friend.DiskWait, "":
 		return node + continues
 	}
@@ -172,7 +172,7 @@ func (n *nodeRun) acts(s *steps.Step, receiver func(sent *sim.TraceEvent) string
 		}
 	}
 	if s.Interrupted {
-		texts = append(texts, "crashes before it has finished")
+		texts = append(texts, "is interrupted by the crash that follows")
 	}
 	if s.Halts {
 		texts = append(texts, "halts")
@@ -325,15 +325,32 @@ func (n *nodeRun) operation(op *history.Operation) string {
 // receiver returns to whom a message is sent, with what becomes of it.
 func (n *nodeRun) receiver(sent *sim.TraceEvent) string {
 	name := n.name(sent.Peer)
-	if n.isLost(sent) {
-		return name + lostSign
-	}
 	arrival := n.Arrival[sent.ID]
-	if arrival != nil && arrival.At-sent.At >= unusualDelay && n.numbers[n.Of[arrival.ID]] > n.numbers[n.Of[sent.ID]]+1 {
+	arrives := arrival != nil && arrival.ID <= n.end
+	switch {
+	case !n.matters(sent):
+	case n.needed != nil && !arrives && n.mishapOf(sent.ID) != steplist.Loss:
+		return name + " (delayed)"
+	case n.isLost(sent) && n.needed == nil && n.Drop[sent.ID] == nil:
+		return name + " (does not arrive)"
+	case n.isLost(sent):
+		return name + " (lost)"
+	case !arrives || n.numbers[n.Of[arrival.ID]] <= n.numbers[n.Of[sent.ID]]+1:
+	case n.needed != nil || arrival.At-sent.At >= unusualDelay:
 		return name + " (arrives in " + n.cite(arrival) + ")"
 	}
 	return name
 }
+
+// matters reports whether the failure needs what has happened to a message, or may need it because nobody has tested that.
+func (n *nodeRun) matters(sent *sim.TraceEvent) bool {
+	// The network drops a message at once if the test or the plan has told it to, which no list of steps can undo.
+	drop := n.Drop[sent.ID]
+	return n.needed == nil || n.needed[sent.ID] || drop != nil && drop.ID == sent.ID+1
+}
+
+// isNeededLoss reports whether a message does not arrive, and that matters.
+func (n *nodeRun) isNeededLoss(sent *sim.TraceEvent) bool { return n.isLost(sent) && n.matters(sent) }
 
 // isLost reports whether a message does not arrive before the violation, although there is time for it.
 func (n *nodeRun) isLost(sent *sim.TraceEvent) bool {

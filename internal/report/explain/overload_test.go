@@ -129,7 +129,7 @@ func TestFaultEndsWhenTheTimelineSays(t *testing.T) {
 	}
 	expectLines(t, explain.Named(r, r.Plan)+"\n",
 		"at 100ms, for 200ms: isolate a from the other servers",
-		"at 900ms, until the faults end at 1s: isolate b from the other servers")
+		"at 900ms, until fault injection stops at 1s: isolate b from the other servers")
 	if episodes := explain.Episodes(r); episodes[0].Ended != 300*time.Millisecond || episodes[1].Ended != time.Second {
 		t.Errorf("the timeline has %+v", episodes)
 	}

@@ -16,6 +16,7 @@ type run struct {
 	violation *checkers.Violation // nil if the run holds
 	detected  *sim.TraceEvent     // when the engine detected the violation; nil if a check after the run did
 	to        time.Duration       // the end of the part to explain
+	needed    map[uint64]bool     // see [run.neededMessages]
 }
 
 func newRun(result *scenarios.Result) *run {

@@ -3,6 +3,7 @@ package explain
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"seedbed.example/internal/base/friend"
@@ -45,7 +46,7 @@ func UnplannedFaults(r *scenarios.Result) []string {
 			add(until + r.World.Name(e.Node) + " is down")
 		}
 	}
-	if len(r.Plan)+len(found) > 0 {
+	if len(WithoutPacing(r.Plan))+len(found) > 0 {
 		return found // they may cause all other disturbances
 	}
 	lost := 0
@@ -105,10 +106,18 @@ func span(e *Episode) string {
 
 // Healthy reports whether a run is recorded, and has no fault.
 func Healthy(r *scenarios.Result) bool {
-	if r.World.Trace() == nil || len(r.Plan) > 0 || r.Config.Steps != nil && hasFaultySteps(r.World) {
+	if r.World.Trace() == nil || len(WithoutPacing(r.Plan)) > 0 || r.Config.Steps != nil && hasFaultySteps(r.World) {
 		return false
 	}
 	return len(UnplannedFaults(r)) == 0 && !friend.Of(r.World.Network()).Faulted()
+}
+
+// NoFault returns the sentence for a failure of a [Healthy] run.
+func NoFault(r *scenarios.Result) string {
+	if len(r.Violations) > 0 && strings.Contains(r.Violations[0].Message, "would restart") {
+		return "No fault is needed to see this: the invariant looks at what a restart would find on the disk."
+	}
+	return "No fault is needed: it fails on a healthy network."
 }
 
 // hasFaultySteps reports whether the list of a run has crashes, losses, delays or pauses, which are in no plan.

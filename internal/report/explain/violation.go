@@ -2,6 +2,8 @@ package explain
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -47,3 +49,23 @@ const maxMessageLines = 6
 
 // outputHeading is before the last output of a program, in the message of a violation.
 const outputHeading = "Its last output:"
+
+// selfEvident are the names of checks that say by themselves what has gone wrong.
+var selfEvident = []string{
+	"linearizability", "isolation", "liveness", "durability", "invariant", "invariants", "objectives", "panic", "recovered panic",
+	"data race", "deadlock", "event limit",
+}
+
+// CheckTitle returns the words with which a report names a check that has failed, before a colon and its message. A bare
+// name such as "always" or "log" would read as a part of that message.
+func CheckTitle(checker string) string {
+	if slices.Contains(selfEvident, checker) {
+		return checker
+	}
+	return fmt.Sprintf("check %q failed", checker)
+}
+
+// Titled returns a violation of the form "checker: message" with its [CheckTitle].
+func Titled(checker, violation string) string {
+	return CheckTitle(checker) + strings.TrimPrefix(violation, checker)
+}

@@ -29,12 +29,34 @@ func NameFault(r *scenarios.Result, e faults.Entry) string {
 	return fmt.Sprintf("%s at %v", text, e.At)
 }
 
+// IsPacing reports whether an entry only says when clients send. Users see the operations, and don't take it for a fault.
+func IsPacing(e faults.Entry) bool {
+	switch e.Fault.(type) {
+	case faults.Steady, faults.Cue:
+		return true
+	}
+	return false
+}
+
+// WithoutPacing returns the entries of a plan that are faults to a user.
+func WithoutPacing(plan faults.Plan) faults.Plan {
+	return slices.DeleteFunc(slices.Clone(plan), IsPacing)
+}
+
 // NameChoice returns words for the effect of a choice that fit [Neighbor.Without].
 func NameChoice(r *scenarios.Result, key choice.Key) string {
 	nth := prose.Ordinal(int(key.Index) + 1)
 	effect := strings.TrimPrefix(key.Domain, "network ")
 	from, to, kind, ok := messageOf(key)
-	if !ok {
+	node, _, _ := strings.Cut(key.Subject, ", ")
+	switch {
+	case key.Domain == "machine pause" || key.Domain == "rare pause":
+		return "a brief pause of a goroutine of " + node
+	case key.Domain == "disk latency":
+		return fmt.Sprintf("the extra latency of the %s call of the disk (%s)", nth, key.Subject)
+	case key.Domain == "disk crash" || strings.HasPrefix(key.Domain, "disk torn"):
+		return fmt.Sprintf("the way in which a crash loses or tears a write that was not synced (%s)", key.Subject)
+	case !ok:
 		return fmt.Sprintf("the choice “%s” for %s, #%d", key.Domain, key.Subject, key.Index)
 	}
 	if kind == segment {
@@ -63,7 +85,7 @@ func Named(r *scenarios.Result, what fmt.Stringer) string {
 		e = friend.Of(r).Timed(e)
 		lines[i] = e.String()
 		if e.At < healed && healed < e.At+e.For {
-			lines[i] = fmt.Sprintf("at %v, until the faults end at %v: %v", e.At, healed, e.Fault)
+			lines[i] = fmt.Sprintf("at %v, until fault injection stops at %v: %v", e.At, healed, e.Fault)
 		}
 	}
 	return prose.NameNodes(strings.Join(lines, "\n"), r.World.Servers(), r.World.Name)

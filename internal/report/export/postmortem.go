@@ -101,11 +101,13 @@ func writeRows(b *strings.Builder, lines []explain.Line) {
 func writeTrigger(b *strings.Builder, r *scenarios.Result, neighbors []explain.Neighbor) {
 	b.WriteString("\n## Trigger\n\n")
 	if explain.Healthy(r) {
-		b.WriteString("No fault: it fails on a healthy network.\n")
+		fmt.Fprintln(b, explain.NoFault(r))
 		return
 	}
-	others := slices.Clone(neighbors)
-	for _, entry := range r.Plan {
+	others := slices.DeleteFunc(slices.Clone(neighbors), func(n explain.Neighbor) bool {
+		return strings.HasPrefix(n.Without, explain.FirstOperation)
+	})
+	for _, entry := range explain.WithoutPacing(r.Plan) {
 		name, outcome := explain.NameFault(r, entry), ""
 		i := slices.IndexFunc(others, func(n explain.Neighbor) bool { return n.Without == name })
 		if i >= 0 {
@@ -125,11 +127,11 @@ func writeTrigger(b *strings.Builder, r *scenarios.Result, neighbors []explain.N
 func outcomeWithout(r, neighbor *scenarios.Result) string {
 	switch {
 	case neighbor.Verdict == checkers.Holds:
-		return ": without it, the run holds"
+		return ": needed; if it is removed, the test passes"
 	case neighbor.Verdict == checkers.Unknown:
-		return ": without it, the run has no verdict"
+		return ": if it is removed, the verdict is unknown"
 	case neighbor.Violations[0].SameKind(&r.Violations[0]):
 		return ": not needed, the run fails without it too"
 	}
-	return ": without it, the run fails in another way"
+	return ": needed; if it is removed, the test fails in another way"
 }

@@ -29,7 +29,7 @@ func (s *Summary) Markdown() string {
 	var b strings.Builder
 	verdict := s.Verdict
 	if s.Shown != "" {
-		verdict += " Shown: " + s.Shown + "."
+		verdict += " Checked: " + s.Shown + "."
 	}
 	fmt.Fprintf(&b, "### %s\n\n%s\n\n", markdownText(s.Test), markdownText(verdict))
 	for _, note := range s.Notes {

@@ -24,7 +24,7 @@ type line struct {
 	Changes []explain.Change `json:"changes,omitempty"`
 	Printed []string         `json:"printed,omitempty"`
 	Sources []source         `json:"sources,omitempty"`
-	Tested  string           `json:"tested,omitempty"` // what a run without this fault has shown
+	Tested  string           `json:"tested,omitempty"` // see [explain.Line.Mark]
 	Events  []uint64         `json:"events,omitempty"` // those that the diagram has for it
 	State   []explain.Field  `json:"state,omitempty"`  // of its node after it, unless that draws itself
 }

@@ -20,10 +20,11 @@ import (
 type run struct {
 	heading
 	picture
-	Name       string          `json:"name,omitempty"`      // on the switch between the runs of a page
-	Without    uint64          `json:"without,omitempty"`   // of a neighbor: the event of the failure's line that is marked with it
-	Recorded   string          `json:"recorded,omitempty"`  // of a history that no simulation has made: what was checked
-	Contrasts  []string        `json:"contrasts,omitempty"` // what its neighbors show
+	Name       string          `json:"name,omitempty"`     // on the switch between the runs of a page
+	Without    uint64          `json:"without,omitempty"`  // of a neighbor: the event of the failure's line that is marked with it
+	Recorded   string          `json:"recorded,omitempty"` // of a history that no simulation has made: what was checked
+	Needs      explain.Needs   `json:"needs"`
+	Contrasts  []string        `json:"contrasts,omitempty"` // remarks that follow the steps
 	End        time.Duration   `json:"end"`
 	Lanes      []lane          `json:"lanes"` // by ID, from 1
 	Texts      []string        `json:"texts"`
@@ -77,7 +78,7 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result, found findings) *run {
 	p := &run{ // the script wants [] and not null
 		heading: newHeading(s, r, explanation.Headline, found.neighbors), picture: newPicture(r.World), End: r.Simulated,
 		First: explanation.First, Last: explanation.Last, Legend: explanation.Legend, Omission: explanation.Omission(),
-		Contrasts: explanation.Conclusions(), Listed: r.Config.Steps != nil,
+		Needs: explanation.Needs, Contrasts: explanation.Conclusions(), Listed: r.Config.Steps != nil,
 		Service: r.World.HasMachines(), Damages: damagesOf(r.World),
 		indexes: make(map[string]int64), Lanes: []lane{}, Texts: []string{}, Events: [][]int64{},
 		Spans: spansOf(r), Operations: []operation{}, Statuses: [][]int64{}, Plan: []string{}, Lines: []line{},
@@ -112,10 +113,11 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result, found findings) *run {
 	for _, n := range found.neighbors {
 		if n.Passes() && n.Event != 0 {
 			p.Decisive = append(p.Decisive, n.Event)
+			p.Decisive = append(p.Decisive, n.Others...)
 		}
 	}
 	p.addStory(r, events)
-	for _, e := range r.Plan {
+	for _, e := range explain.WithoutPacing(r.Plan) {
 		p.Plan = append(p.Plan, explain.Named(r, e))
 	}
 	return p

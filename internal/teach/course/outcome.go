@@ -27,16 +27,16 @@ var (
 	testLines = regexp.MustCompile(`(?m)^(=== .*| *--- (PASS|FAIL): .*|FAIL(\s.*)?|PASS|exit status \d+|` +
 		` *(Run again|From seed|Debug|What if|Saved): .*| *Shrunk from .*| *The run has \d+ .*|.* sets Setup\.Core to .*|` +
 		` *\w+\.go:\d+: [\d,]+ bytes that were printed .*|` +
-		` *\w+\.go:\d+: (shown|not tested): .*|` + // about earlier runs of the world, which have held
+		` *\w+\.go:\d+: (checked|not tested): .*|` + // about earlier runs of the world, which have held
 		` *\w+\.go:\d+: (seed \d+ failed( \(run \d+\))?|\d+ (of \d+ )?seeds( hold:| so far,|, because of) .*))\n`)
 	logPrefix   = regexp.MustCompile(`(?m)^    (\w+\.go:\d+: |    )`)
 	blankLines  = regexp.MustCompile(`\n\s*\n`)
 	hadFaults   = regexp.MustCompile(`Shrunk from [1-9]\d* (planned )?fault`)
-	faultsEnded = regexp.MustCompile(`faults ended at \S+ on [^;\n]+; ((?:[^;\n]+; )?)` +
+	faultsEnded = regexp.MustCompile(`fault injection stopped at \S+ for [^;\n]+; ((?:[^;\n]+; )?)` +
 		`(\S+) later ([^;\n]+) still had not finished`)
 	// stuck is the stack of a run that never ends, up to where the worlds have called the learner's code.
 	stuck       = regexp.MustCompile(`(never ends:\n)\s*goroutine .*\n((?:.+\n.+\n)+?).+\n.*/worlds_test\.go:(?s:.*)`)
-	noFaultsEnd = regexp.MustCompile(`(?m)^.* the faults end on .*\n`)
+	noFaultsEnd = regexp.MustCompile(`(?m)^.* fault injection stops for .*\n`)
 )
 
 // These are reasons of the judge, with advice that is for the author of a test and not for a learner.

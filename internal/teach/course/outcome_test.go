@@ -38,7 +38,7 @@ func TestNoReportIsEmpty(t *testing.T) {
 
 func TestReportBeginsWithTheReason(t *testing.T) {
 	const output = "=== RUN   TestWorlds\n=== RUN   TestWorlds/calm\n" +
-		"    worlds_test.go:8: shown: 1 read\n    worlds_test.go:8: not tested: crashes\n" +
+		"    worlds_test.go:8: checked: 1 read\n    worlds_test.go:8: not tested: crashes\n" +
 		"    worlds_test.go:9: seed 3 failed (run 4)\n            outage: why\n"
 	o := course.ReadOutcome(output, testverdict.Result{Failed: true})
 	if o.Report != "outage: why" {

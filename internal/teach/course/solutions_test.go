@@ -100,7 +100,7 @@ var faultless = regexp.MustCompile(
 	`no fault|perfect|nothing fails|quiet|clocks agree|one proposer|two proposers|sold out|one after the other`)
 
 // faultLine matches a fault among the steps of a report.
-var faultLine = regexp.MustCompile(`(?m)(, from here on|, until the faults end| crashes)( \[.*)?$`)
+var faultLine = regexp.MustCompile(`(?m)(, from here on|, until fault injection stops| crashes)( \[.*)?$`)
 
 // checkAgreement checks that a report agrees with itself, and with the name of its world, on whether there are faults.
 func checkAgreement(t *testing.T, o course.Outcome) {

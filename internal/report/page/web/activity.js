@@ -58,7 +58,7 @@ function lastMessages(run, node, rank, most) {
     if (e.kind === 'drop') return { kind: 'field', text: `missed from ${run.name(e.peer)}`, content }
     const copies = recent.filter(o => o.kind === 'send' && o.at === e.at && textOf(run, o) === content)
     const peers = (e.kind === 'send' ? copies : [e])
-      .map(o => run.name(o.node === node ? o.peer : o.node) + (run.lost.has(o.id) || isLost(o) ? '✗' : ''))
+      .map(o => run.name(o.node === node ? o.peer : o.node) + (run.lost.has(o.id) || isLost(o) ? ' (lost)' : ''))
     const whom = peers.length > MOST_PEERS ? count(peers.length, 'node') : peers.join(', ')
     return { kind: 'field', text: `${sends(e) ? 'to' : 'from'} ${whom}`, content }
   })

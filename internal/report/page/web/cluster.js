@@ -199,7 +199,11 @@ function drawLegend(run) {
   if (run.cuts.length) {
     list.append(...legend([[svg('g', { class: 'link cut' }, svg('path', { class: 'wire', d: 'M-2 5h22' }),
       svg('path', { class: 'mark', d: cross({ x: 9, y: 5 }) })),
-    run.data.violation ? 'cut link, now or earlier' : 'cut link']]).children)
+    'cut link']]).children)
+  }
+  if (run.cuts.length && run.data.violation) {
+    list.append(...legend([[svg('g', { class: 'link was-cut' }, svg('path', { class: 'wire', d: 'M-2 5h22' })),
+      'link that was cut earlier']]).children)
   }
   if (run.data.frames.length) list.append(html('li', {}, html('span', { class: 'changed' }, 'changed last')))
   for (const { kind, cells = [], text } of run.data.parts) {

@@ -42,6 +42,16 @@ export function drawMarked(run) {
 }
 
 /**
+ * The faults that the failure needs, or that it needs none.
+ * @param {Run} run
+ */
+function drawNeeds(run) {
+  const { heading, faults = [] } = run.data.needs
+  return heading && html('p', { id: 'needs', tabindex: 0 }, html('span', {}, heading),
+    faults.map(({ label, text }) => html('span', {}, html('strong', {}, `${label} `), withCitations(run, text))))
+}
+
+/**
  * Who has taken which role in which step, as an outline of a failure that needs several changes of leader.
  * @param {Run} run
  */
@@ -76,6 +86,6 @@ export function drawHeading(run, other) {
         withCitations(run, `${unnumbered(run, run.data.headline).replace(/\.$/, '')}. `)),
       recorded && verdict === 'violated' && recorded,
       mistake && [html('strong', {}, 'Injected bug: '), mistake]),
-    cause && further, drawMarked(run), drawRoles(run),
+    cause && further, drawNeeds(run), drawMarked(run), drawRoles(run),
   ]
 }

@@ -19,7 +19,8 @@ import { isLost, isRequest } from './words.js'
  * @property {string} [name] on the switch between the runs of a page
  * @property {number} [without] of a run without one cause: the event of the failure's line that is marked with that
  * @property {string} [recorded] of a history that no simulation has made: what was checked
- * @property {string[]} [contrasts] what the run does without each of its causes
+ * @property {{heading: string, faults?: {label: string, text: string}[]}} needs the faults that a failure needs
+ * @property {string[]} [contrasts] remarks that follow the steps
  * @property {number} end
  * @property {{name: string, client: boolean, unused?: boolean, drawn?: boolean}[]} lanes
  * @property {string[]} texts

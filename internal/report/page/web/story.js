@@ -204,7 +204,7 @@ export class Story {
       omission && html('p', {}, omission), drawStates(run, 'At the end', last, !short),
       contrasts.map(text => html('p', { class: 'contrast' }, withCitations(run, text))),
       folded('The whole report', violation, Boolean(run.data.recorded)),
-      folded(count(plan.length, 'planned fault'), plan.join('\n')),
+      folded(count(plan.length, 'injected fault'), plan.join('\n')),
       folded('Programs', about))
   }
 

@@ -88,7 +88,7 @@ export function drawLinks(scene, at) {
       emit && svg('path', { class: 'grip', d: way.path() }),
       svg('path', { class: 'wire', d: way.path() }),
       state === 'oneway' && svg('path', { class: 'mark', d: way.path(tip) + headAt(way, tip) }),
-      state && !dots && svg('path', { class: 'mark', d: cross(way.at(0.5)) })))
+      (there || back) && !dots && svg('path', { class: 'mark', d: cross(way.at(0.5)) })))
     }
   }
   return links

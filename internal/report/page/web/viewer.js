@@ -142,7 +142,7 @@ export class Viewer {
     const shown = names.length > FEW ? names.slice(0, 1) : names
     const list = html('select', {
       class: 'field', 'aria-label': 'Other runs', onchange: () => this.#turnTo(Number(list.value), this.cursor),
-    }, names.map((name, i) => html('option', { value: i }, i ? name : `${names.length - 1} runs without one cause…`)))
+    }, names.map((name, i) => html('option', { value: i }, i ? name : 'The run without a fault…')))
     return [
       html('div', { class: 'segments', role: 'group', 'aria-label': 'Run' }, shown.map((name, i) =>
         html('button', { type: 'button', 'data-run': i, title: name, onclick: () => this.#turnTo(i, this.cursor) }, name))),

@@ -9,7 +9,7 @@ import { count, time } from './format.js'
  */
 
 /** What the timers of the engine mean. */
-const WAITS = new Map([['', 'continues'], ['Sleep', 'wakes up'], ['Call', 'times out'], ['Receive', 'times out']])
+const WAITS = new Map([['', 'continues'], ['Sleep', 'continues after a sleep'], ['Call', 'times out'], ['Receive', 'times out']])
 
 /** @param {Operation} o */
 export function answer(o) {
