@@ -11,8 +11,11 @@ import (
 	"seedbed.example/scenarios"
 )
 
+// defaultSearch stands for no strategy: one seed after another, as a test and the command run them.
+const defaultSearch = "default"
+
 // compared are the strategies that sample the runs of a scenario with its default parameters.
-var compared = []string{"random", "swarm", "pct", "guided"}
+var compared = []string{defaultSearch, "random", "swarm", "pct", "guided"}
 
 // strategies hunts for every injected bug with each strategy, for at most maxRuns runs per hunt, and makes the table
 // of the runs needed. If a bug needs a profile of faults, all strategies use it.
@@ -22,6 +25,9 @@ func strategies(ctx context.Context, starts int, maxRuns uint64, match string) (
 		row := []string{"`" + m.ID + "`"}
 		for _, strategy := range compared {
 			hunt := explore.Hunt{Scenario: scenario, Config: scenarios.Config{Mistake: m.ID}, Strategy: strategy}
+			if strategy == defaultSearch {
+				hunt.Strategy, hunt.Config.Mixed = "", true
+			}
 			var found []uint64
 			for start := range uint64(starts) {
 				hunt.From, hunt.Seeds = start*explore.SeedDistance, maxRuns
