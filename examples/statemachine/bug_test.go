@@ -15,7 +15,7 @@ func TestBugIsFoundAndShrunk(t *testing.T) {
 	if len(actions) != 4 {
 		t.Errorf("%d actions, want a fault, a put, its end and a read:\n%s", len(actions), output)
 	}
-	for _, want := range []string{"differs from the model", "How it happened:", "The failure needs"} {
+	for _, want := range []string{"differs from the model", "How it happened:", "to a (lost)"} {
 		if !strings.Contains(output, want) {
 			t.Errorf("missing: %s\n%s", want, output)
 		}

@@ -66,7 +66,7 @@ func openPlan(path string) (plan faults.Plan, notes []string, err error) {
 	}
 	jsonfile.Standardize(text)
 	if at := zeroLength.FindIndex(text); at != nil {
-		notes = append(notes, fmt.Sprintf(`%s: line %d: %s means until the faults end, as no "for" does. For a moment, `+
+		notes = append(notes, fmt.Sprintf(`%s: line %d: %s means until fault injection stops, as no "for" does. For a moment, `+
 			`write "1ms".`, textfile.Name(path), 1+bytes.Count(text[:at[0]], []byte("\n")), text[at[0]:at[1]]))
 	}
 	return append(faults.Plan{}, plan...), notes, nil // a nil plan would be drawn
