@@ -47,8 +47,9 @@ func (w friendWorld) PlaySteps(allowed steplist.Freedoms, until time.Duration, m
 		c.play()
 	}
 
-	w.conductor, log.open, log.ended = nil, false, true
 	trial := log.list.Trial
+	w.conductor, log.ended = nil, true
+	log.open, log.current = trial != nil && trial.NotesTail, currentStep{}
 	if len(w.violations) == 0 && (trial == nil || trial.Extent >= steplist.ListHealed) {
 		c.releaseAll()
 		w.notify()

@@ -88,7 +88,8 @@ func (c *conductor) holdMessage(in *input) {
 		w.steps.account.Deliveries[p.sent] = c.deliveryOf(in)
 	}
 	known := w.steps.list.Known
-	if known != nil && !in.local() && !known[c.deliveryOf(in).Sending()] {
+	isNew := known != nil && !known[c.deliveryOf(in).Sending()]
+	if !in.local() && (isNew || c.isEager(p)) {
 		c.unknown = append(c.unknown, in)
 	}
 	b := c.backlog(p.to)
@@ -96,6 +97,12 @@ func (c *conductor) holdMessage(in *input) {
 	if !in.optional {
 		b.owed = append(b.owed, in)
 	}
+}
+
+// isEager reports whether a message is one of the client that [steplist.List.Eager] names.
+func (c *conductor) isEager(p *packet) bool {
+	eager := c.world.steps.list.Eager
+	return eager != 0 && (int(p.from.Node()) == eager || int(p.to.Node()) == eager)
 }
 
 // holdTimer notes when a timer is due. Its events stay on the agenda, so that a change of the clock finds it, but they

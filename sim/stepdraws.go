@@ -34,11 +34,8 @@ func (l *stepLog) Choose(topic *choice.Topic, index, n uint64) uint64 {
 		return 0
 	case latency, l.ofWorkload(topic):
 		return l.base.Choose(topic, index, n)
-	case random && l.ended:
-		return l.fresh(topic, index, index, n)
-	case step == nil && listed && len(l.taken) > 0 && topic.Own() && !l.list.DrawsByIndex:
-		// Without some earlier steps, the index may be that of a number which a later step has kept.
-		return freshNumbers.Choose(topic, index, n)
+	case step == nil && listed:
+		return l.chooseUnlisted(topic, index, n)
 	case step == nil:
 		return l.base.Choose(topic, index, n)
 	}
@@ -48,6 +45,8 @@ func (l *stepLog) Choose(topic *choice.Topic, index, n uint64) uint64 {
 	switch {
 	case !listed:
 		draw.Value = l.base.Choose(topic, index, n)
+	case l.ended:
+		draw.Value = l.chooseUnlisted(topic, index, n)
 	case ok && topic.Own() && !l.list.DrawsByIndex:
 		draw.Value = given % max(n, 1) // if the code has narrowed the range, its numbers must not all become the highest
 	case ok:
@@ -63,6 +62,19 @@ func (l *stepLog) Choose(topic *choice.Topic, index, n uint64) uint64 {
 		step.Draws = append(step.Draws, draw)
 	}
 	return draw.Value
+}
+
+// chooseUnlisted answers a choice that is made outside of the steps of a list.
+func (l *stepLog) chooseUnlisted(topic *choice.Topic, index, n uint64) uint64 {
+	if topic.Domain == "rand" && l.ended {
+		return l.fresh(topic, index, index, n)
+	}
+	listHasBegun := len(l.taken) > 0 && !l.taken[0].InTail
+	if listHasBegun && topic.Own() && !l.list.DrawsByIndex {
+		// Without some earlier steps, the index may be that of a number which a later step has kept.
+		return freshNumbers.Choose(topic, index, n)
+	}
+	return l.base.Choose(topic, index, n)
 }
 
 // fresh returns a random number that the list lacks. Unique tells the draw from all others of its topic, also from those

@@ -106,7 +106,7 @@ func (l *stepLog) begin(s steplist.Step) {
 	w := l.world
 	l.current = currentStep{event: w.counts.Events, sent: l.current.sent[:0], topics: l.current.topics[:0]}
 	listed := l.expected
-	if listed != nil && listed.Do == s.Do && listed.Node == s.Node {
+	if listed != nil && !l.ended && listed.Do == s.Do && listed.Node == s.Node {
 		s.ID, s.At = listed.ID, listed.At
 		l.current.given, l.current.crash = listed.Draws, w.conductor.interruption()
 		l.expected = nil
@@ -114,7 +114,7 @@ func (l *stepLog) begin(s steplist.Step) {
 		l.lastID++
 		s.ID = l.lastID
 	}
-	taken := steplist.Taken{Step: s, Time: w.now}
+	taken := steplist.Taken{Step: s, Time: w.now, InTail: l.ended}
 	if w.trace != nil {
 		taken.Event = uint64(len(w.trace.Events))
 	}

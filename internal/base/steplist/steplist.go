@@ -160,6 +160,9 @@ type Trial struct {
 	Until    time.Duration // the list may go on so long, even beyond the span
 	Extent   Extent
 	Bound    time.Duration // if it is not 0, the recovery waits only so long for progress
+
+	// NotesTail goes on noting steps when the list has ended: see [Taken.InTail]. The run stays the same.
+	NotesTail bool
 }
 
 // An Extent says where a trial ends.
@@ -195,6 +198,10 @@ type List struct {
 	// Guess, if it is not nil, fits the list to code that may have changed.
 	Guess *Guess `json:"-"`
 
+	// Eager is a client whose messages, and those to it, are delivered at once; or 0. It is for a trial in which an operation
+	// has been moved, and may take another way.
+	Eager int `json:"-"`
+
 	// Observe makes the run follow its plan, as if it had no list, and only note its steps.
 	Observe bool `json:"-"`
 }
@@ -222,6 +229,9 @@ type Taken struct {
 	Event uint64 // with which it begins in the trace, if there is one
 	Inner string // the kind inside the envelope of its message, or ""
 	Late  bool   // it is a timer whose node was paused
+
+	// InTail says that the run has taken it by itself, after the end of its list.
+	InTail bool
 }
 
 // StepsOf returns the list that asks for the steps which a run has taken.

@@ -21,14 +21,14 @@ type start struct {
 }
 
 func newStart(plan faults.Plan, steps []steplist.Step, extent steplist.Extent, until time.Duration) start {
-	return start{candidate: candidate{plan, steps}, extent: extent, until: until, bounds: []time.Duration{0}}
+	return start{candidate: candidate{plan: plan, steps: steps}, extent: extent, until: until, bounds: []time.Duration{0}}
 }
 
 // starts returns the lists that may have the failure of a run, those with the cheapest trials first. A list must end by
 // the time latest.
 func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (starts []start) {
 	steps := m.observe(failed)
-	plan := friend.Of(failed).PlainPlan()
+	plan := slices.DeleteFunc(slices.Clone(friend.Of(failed).PlainPlan()), onlyTimesOperations)
 	plans := []faults.Plan{without(plan, isStep)}
 	// Steps can't stand for a fault that the freedoms lack, nor for a partition that lasts through the recovery.
 	lasting := slices.DeleteFunc(slices.Clone(plan), func(e faults.Entry) bool {
@@ -50,12 +50,8 @@ func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (star
 		starts = startsOfStall(failed, plans, steps, latest)
 	} else {
 		// At first such a list may go on into the time of the recovery. Mostly it ends much earlier when it is short.
-		extent := steplist.ListOnly
-		if len(failed.World.Violations()) == 0 {
-			extent = steplist.ListChecked
-		}
 		for _, plan := range plans {
-			starts = append(starts, newStart(plan, steps, extent, max(latest, failed.Simulated)))
+			starts = append(starts, newStart(plan, steps, m.listExtent, max(latest, failed.Simulated)))
 		}
 	}
 
@@ -64,6 +60,17 @@ func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (star
 		starts = append(starts, newStart(plan, faultPhase, steplist.WholeRun, latest))
 	}
 	return slices.DeleteFunc(starts, func(s start) bool { return len(s.steps) > mostSteps })
+}
+
+// extentOfList returns how much of a run shows its failure, if its list goes up to the violation.
+func extentOfList(failed *scenarios.Result) steplist.Extent {
+	switch {
+	case stalls(failed): // no list goes so far
+		return steplist.WholeRun
+	case len(failed.World.Violations()) == 0:
+		return steplist.ListChecked
+	}
+	return steplist.ListOnly
 }
 
 // observe returns the steps of a run, each with its time.
@@ -102,6 +109,17 @@ func without(plan faults.Plan, matches func(kind string) bool) faults.Plan {
 		}
 		return matches(faults.KindOf(e.Fault))
 	})
+}
+
+// onlyTimesOperations reports whether an entry only says when clients send, which a list says itself.
+func onlyTimesOperations(e faults.Entry) bool {
+	switch f := e.Fault.(type) {
+	case faults.Steady:
+		return true
+	case faults.Cue:
+		return !f.Read
+	}
+	return false
 }
 
 func endsNode(kind string) bool { return kind == "crash" || kind == "kill" || kind == "crashloop" }

@@ -9,7 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/progress"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
@@ -20,6 +21,7 @@ import (
 type candidate struct {
 	plan  faults.Plan
 	steps []steplist.Step
+	eager int // see [steplist.List.Eager]
 }
 
 // A minimizer is a shrink in progress.
@@ -28,18 +30,21 @@ type minimizer struct {
 	ctx    context.Context
 	config scenarios.Config
 	trial  steplist.Trial
-	left   int // of the budget
+	left   int  // of the budget
+	stuck  bool // a run does not end, and each further one would keep a core busy too
 
 	origin, span time.Duration // when the fault phase begins and ends
 	advances     bool          // see [minimizer.advanceLastingFaults]
 
+	listExtent steplist.Extent // that a trial needs if its list goes up to the violation: see [extentOfList]
+
 	without []string    // see [steplist.List]
 	trail   []candidate // the best lists since the bound of the trials was set
 
-	best  candidate        // it has the failure, and its run takes exactly its steps
-	cost  cost             // of best
-	taken []steplist.Taken // by its run
-	tried map[string]bool
+	best     candidate // it has been played: it has the failure, and its run takes exactly its steps
+	playback           // of best
+	cost     cost      // of best
+	tried    map[string]bool
 }
 
 // A cost says how hard a run is to follow. Its most important number is the first.
@@ -54,9 +59,10 @@ func (c cost) less(other cost) bool {
 }
 
 // costOf returns the cost of a run that has taken some steps.
-func (m *minimizer) costOf(plan faults.Plan, taken []steplist.Taken) cost {
+func (m *minimizer) costOf(plan faults.Plan, played playback) cost {
 	const stepsPerFault = 4
-	length := len(taken) + stepsPerFault*len(plan)
+	taken := played.taken
+	length := len(taken) + played.printedOfTail() + stepsPerFault*len(plan)
 	if m.trial.Extent >= steplist.ListHealed {
 		// The recovery would start those nodes, and the report would have to tell all that happens without them.
 		length += stepsPerFault * leftDown(taken)
@@ -97,7 +103,7 @@ func (m *minimizer) isForced(s steplist.Step) bool {
 	return m.trial.Freedoms.Without(m.without).Forces(s.Do)
 }
 
-func (m *minimizer) running() bool { return m.left > 0 && m.ctx.Err() == nil }
+func (m *minimizer) running() bool { return m.left > 0 && !m.stuck && m.ctx.Err() == nil }
 
 // begin makes a list the best one, and reports whether it has the failure.
 func (m *minimizer) begin(s start) bool {
@@ -123,47 +129,70 @@ func (m *minimizer) trySteps(parts ...[]steplist.Step) bool {
 		return false
 	}
 	m.tried[string(key)] = true
-	return m.try(candidate{m.best.plan, steps})
+	return m.try(candidate{plan: m.best.plan, steps: steps})
 }
 
 // try runs a candidate. If it fails at a lower cost, the steps that it has really taken become the best list.
 func (m *minimizer) try(c candidate) bool {
 	c = m.advanceLastingFaults(c)
-	taken, fails := m.play(c, m.trial)
-	if !fails || !m.cheaper(c.plan, taken) {
+	played, fails := m.play(c, m.trial)
+	if !fails || !m.cheaper(c.plan, played) {
 		return false
 	}
 
 	// A skipped step may have let time pass, and a check may misjudge a run without its whole recovery.
-	same := slices.EqualFunc(c.steps, taken, func(s steplist.Step, t steplist.Taken) bool { return s.ID == t.ID })
 	confirmation := m.trial
 	if m.trial.Extent != steplist.ListOnly {
-		confirmation.Extent = steplist.WholeRun
+		confirmation.Extent, confirmation.NotesTail = steplist.WholeRun, true
 	}
-	if !same || confirmation != m.trial {
-		taken, fails = m.play(candidate{c.plan, steplist.StepsOf(taken)}, confirmation)
-		if !fails || !m.cheaper(c.plan, taken) {
+	if !played.follows(c.steps) || c.eager != 0 || confirmation != m.trial {
+		played, fails = m.confirm(c.plan, played, confirmation)
+		if !fails {
 			return false
 		}
 	}
-	m.best, m.taken = candidate{c.plan, steplist.StepsOf(taken)}, taken
-	m.cost = m.costOf(c.plan, taken)
+	m.best, m.playback = candidate{plan: c.plan, steps: steplist.StepsOf(played.taken)}, played
+	m.cost = m.costOf(c.plan, played)
 	if m.trial.Bound > 0 {
 		m.trail = append(m.trail, m.best)
 	}
 	return true
 }
 
-func (m *minimizer) cheaper(plan faults.Plan, taken []steplist.Taken) bool {
-	return m.costOf(plan, taken).less(m.cost)
+// confirm plays the steps that a run has taken, and reports whether they fail at a lower cost than the best list. If that
+// run takes other steps again, nobody has seen those fail as a list, so they are played too.
+func (m *minimizer) confirm(plan faults.Plan, played playback, trial steplist.Trial) (_ playback, ok bool) {
+	const attempts = 3
+	for range attempts {
+		steps := steplist.StepsOf(played.taken)
+		played, ok = m.play(candidate{plan: plan, steps: steps}, trial)
+		if !ok || !m.cheaper(plan, played) {
+			break
+		}
+		if played.follows(steps) {
+			return played, true
+		}
+	}
+	return playback{}, false
 }
 
-func (m *minimizer) play(c candidate, trial steplist.Trial) (taken []steplist.Taken, fails bool) {
+func (m *minimizer) cheaper(plan faults.Plan, played playback) bool {
+	return m.costOf(plan, played).less(m.cost)
+}
+
+func (m *minimizer) play(c candidate, trial steplist.Trial) (_ playback, fails bool) {
 	result := m.run(m.configOf(c, &trial))
 	if result == nil {
-		return nil, false
+		return playback{}, false
 	}
-	return friend.Of(result.World).Taken(), m.Fails(result)
+	return playbackOf(result), m.Fails(result)
+}
+
+func (m *minimizer) status() progress.Status {
+	if m.best.steps == nil {
+		return progress.Textf("shrinking: making a list of steps")
+	}
+	return progress.Textf("shrinking: %s left", prose.LargeCount(len(m.best.steps), "step"))
 }
 
 // run makes a run within the budget, or returns nil.
@@ -173,12 +202,11 @@ func (m *minimizer) run(config scenarios.Config) *scenarios.Result {
 	}
 	m.left -= costOfRun
 	result, err := m.Executor.Try(m.ctx, config)
-	if _, stuck := errors.AsType[*executor.StuckError](err); stuck {
-		m.left = 0 // each further one would keep a core busy too
-	}
+	_, m.stuck = errors.AsType[*executor.StuckError](err)
 	if err != nil {
 		return nil
 	}
 	m.left -= int(result.Counts.Events)
+	m.Display.Update(m.status)
 	return result
 }

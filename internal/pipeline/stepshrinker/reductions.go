@@ -9,7 +9,9 @@ import (
 // minimize applies the reductions until none makes the list shorter. The costly ones are tried only when the others have
 // nothing left to do.
 func (m *minimizer) minimize() {
-	reductions := []func(){m.deleteCheaply, m.avoidCrashes, m.avoidTimers, m.deleteWindows, m.joinChains, m.deletePairs}
+	reductions := []func(){
+		m.deleteCheaply, m.postponeOperations, m.avoidCrashes, m.avoidTimers, m.deleteWindows, m.joinChains, m.deletePairs,
+	}
 	for next := 0; next < len(reductions) && m.running(); {
 		length := m.cost.length
 		reductions[next]()
@@ -25,16 +27,18 @@ func (m *minimizer) deleteCheaply() {
 	const longPeriod = 32
 	m.deleteFaults()
 	m.eachBlock(longPeriod, m.deleteBlock)
+	m.listTail()
 	m.deleteRounds()
 	m.deleteAlike()
 	m.eachBlock(1, m.deleteBlock)
 	m.hasten()
+	m.listTail() // the violation may have come within reach only now
 }
 
 // deleteFaults deletes single entries of the plan.
 func (m *minimizer) deleteFaults() {
 	for i := len(m.best.plan) - 1; i >= 0; i-- {
-		m.try(candidate{slices.Concat(m.best.plan[:i], m.best.plan[i+1:]), m.best.steps})
+		m.try(candidate{plan: slices.Concat(m.best.plan[:i], m.best.plan[i+1:]), steps: m.best.steps})
 	}
 }
 
@@ -155,7 +159,7 @@ func (m *minimizer) avoidCrashes() {
 			{ID: steps[restart].ID, Do: steplist.Timer, Node: node, At: steplist.Time(m.taken[restart].Time)},
 		}
 		for _, some := range [][]steplist.Step{timers[1:], timers} {
-			if m.try(candidate{m.best.plan, slices.Concat(steps[:crash], steps[crash+1:restart], some, steps[restart+1:])}) {
+			if m.try(candidate{plan: m.best.plan, steps: slices.Concat(steps[:crash], steps[crash+1:restart], some, steps[restart+1:])}) {
 				break
 			}
 		}
@@ -180,6 +184,10 @@ func (m *minimizer) areForced(steps []steplist.Step) bool {
 
 // deletePairs deletes two steps, of which one undoes the other or makes it necessary.
 func (m *minimizer) deletePairs() {
+	const longest = 40 // beyond that, the pairs cost more than all other trials
+	if len(m.best.steps) > longest {
+		return
+	}
 	for i := 0; i < len(m.best.steps) && m.running(); i++ {
 		for j := i + 1; j < len(m.best.steps); j++ {
 			steps := m.best.steps

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/executor"
@@ -22,6 +23,7 @@ type Shrink struct {
 	Executor executor.Executor
 	Fails    func(*scenarios.Result) bool // whether a run has the failure
 	Haste    int                          // divides the budget, for one of many failures
+	Display  *progress.Display            // shows how many steps are left; it may be nil
 }
 
 // The budget counts events, so that a busy computer gives the same list. It is a few seconds, and most failures need a tenth of it.
@@ -52,16 +54,21 @@ func (s Shrink) From(ctx context.Context, failed *scenarios.Result) (*scenarios.
 	m := &minimizer{Shrink: s, ctx: ctx, config: failed.Config, without: absentFrom(failed)}
 	m.config.Record, m.config.Decisions, m.config.LimitPlan = false, nil, false
 	m.config.EventLimit = 4*failed.Counts.Events + 100_000
+	m.listExtent = extentOfList(failed)
 	var latest time.Duration
 	m.trial.Freedoms, latest = friend.Of(failed).Freedoms()
 	m.origin, m.span = friend.Of(failed).Origin(), friend.Of(failed).Span()
-	m.left = budget / max(s.Haste, 1)
+	whole := budget / max(s.Haste, 1)
+	m.left = whole
 
 	starts := m.starts(failed, latest)
 	if len(starts) == 0 {
 		return nil, fmt.Errorf("the run has more than %s steps", prose.Large(mostSteps))
 	}
 	for _, start := range starts {
+		if start.extent == steplist.WholeRun { // the last resort, even if a list that has proved too long took the budget
+			m.left = max(m.left, whole/3)
+		}
 		if !m.begin(start) {
 			continue
 		}
@@ -87,6 +94,6 @@ func ofNodes(r *scenarios.Result) bool {
 func (m *minimizer) configOf(c candidate, trial *steplist.Trial) scenarios.Config {
 	config := m.config
 	config.Plan = append(faults.Plan{}, c.plan...) // never nil: that would draw a plan
-	config.Steps = &steplist.List{Steps: c.steps, Without: m.without, Trial: trial}
+	config.Steps = &steplist.List{Steps: c.steps, Without: m.without, Trial: trial, Eager: c.eager}
 	return config
 }

@@ -48,7 +48,8 @@ func (m *minimizer) advanceLastingFaults(c candidate) candidate {
 	}
 	listOnly := m.trial
 	listOnly.Extent = steplist.ListOnly
-	taken, _ := m.play(c, listOnly)
+	played, _ := m.play(c, listOnly)
+	taken := played.taken
 	if len(taken) == 0 {
 		return c
 	}

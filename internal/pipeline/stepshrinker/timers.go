@@ -55,7 +55,7 @@ func (m *minimizer) setLonger(timer int) bool {
 		last.Value = max(last.Value, redraw.N(last.Range))
 	}
 	steps[setter].Draws = draws
-	return m.try(candidate{m.best.plan, steps})
+	return m.try(candidate{plan: m.best.plan, steps: steps})
 }
 
 // setLater deletes a timer, and puts off the step that has set it, with all that follows from that step meanwhile.

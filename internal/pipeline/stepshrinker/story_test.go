@@ -1,0 +1,164 @@
+package stepshrinker_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/scenarios"
+	"seedbed.example/scenarios/builtin"
+	"seedbed.example/sim"
+	"seedbed.example/sim/faults"
+)
+
+// lateInSpan is after the operations of these tests, and before the faults end.
+const lateInSpan = 4900 * time.Millisecond
+
+// A latecomer refuses requests until it is ready, and fails on the first that it accepts.
+type latecomer struct {
+	env   sim.Env
+	ready bool
+}
+
+func (l *latecomer) Start(env sim.Env) {
+	l.env = env
+	env.After(lateInSpan, func() { l.ready = true })
+}
+
+func (l *latecomer) Receive(from sim.NodeID, _ sim.Message) {
+	l.env.Always("the request is handled", !l.ready)
+	l.env.Send(from, vote{})
+}
+
+func failWithoutFaults(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
+	t.Helper()
+	failed := run(t, s, scenarios.Config{Mixed: true, Plan: faults.Plan{}})
+	if failed.Verdict != checkers.Violated {
+		t.Fatalf("the run %s", failed.Verdict)
+	}
+	return failed
+}
+
+func TestOperationBeginsWhenItIsAccepted(t *testing.T) {
+	s := scenarios.New("latecomer", func(w *sim.World) scenarios.Setup {
+		server := w.AddNode("server", func() sim.Node { return &latecomer{} })
+		retry := func(c *scenarios.Client) {
+			c.Each(func(int) {
+				for range 200 {
+					c.Call(server, ask{}, time.Second)
+					c.Sleep(50 * time.Millisecond)
+				}
+			})
+		}
+		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Operations: 1, Client: retry}}
+	})
+	failed := failWithoutFaults(t, s)
+	if failed.Counts.Events < 12 {
+		t.Fatalf("in %d events the client has hardly retried", failed.Counts.Events)
+	}
+	steps := list(t, s, failed).Config.Steps.Steps
+	if len(steps) != 3 {
+		t.Errorf("got %+v, want the timer, the operation and its request", steps)
+	}
+}
+
+type (
+	hush struct{}
+	ball struct{ Hits int }
+)
+
+// A player serves by itself, unless it was hushed, or when it gets a ball. The rally fails at its fifth hit.
+type player struct {
+	env    sim.Env
+	hushed bool
+}
+
+func (p *player) Start(env sim.Env) {
+	p.env = env
+	if env.ID() == 1 {
+		env.After(lateInSpan, p.serve)
+	}
+}
+
+func (p *player) serve() {
+	if !p.hushed {
+		p.env.Send(2, ball{1})
+	}
+}
+
+func (p *player) Receive(_ sim.NodeID, m sim.Message) {
+	b, isBall := m.(ball)
+	if !isBall {
+		p.hushed = true
+		return
+	}
+	p.env.Always("the rally is short", b.Hits < 5)
+	p.env.Send(3-p.env.ID(), ball{b.Hits + 1})
+}
+
+// rally fails only after the faults, unless the operation of its client is deleted.
+func rally() *scenarios.Scenario {
+	return scenarios.New("rally", func(w *sim.World) scenarios.Setup {
+		for _, name := range []string{"a", "b"} {
+			w.AddNode(name, func() sim.Node { return &player{} })
+		}
+		client := func(c *scenarios.Client) {
+			c.Each(func(int) { c.Send(1, hush{}) })
+			c.AwaitHeal()
+			c.Send(1, ball{})
+			c.Sleep(time.Second)
+		}
+		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Operations: 1, Client: client}}
+	})
+}
+
+func TestStepsAfterTheListBecomeAPartOfIt(t *testing.T) {
+	failed := failWithoutFaults(t, rally())
+	if failed.Simulated < friend.Of(failed).Span() {
+		t.Fatalf("the run fails at %v, before the faults have ended", failed.Simulated)
+	}
+	var got []string
+	for _, s := range list(t, rally(), failed).Config.Steps.Steps {
+		got = append(got, s.Name)
+	}
+	want := []string{"serve", "ball", "ball", "ball", "ball", "ball"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestNotingTheTailKeepsTheRun(t *testing.T) {
+	runWith := func(notesTail bool) *scenarios.Result {
+		trial := &steplist.Trial{Extent: steplist.WholeRun, NotesTail: notesTail}
+		return run(t, builtin.Raft(), scenarios.Config{Mixed: true, Plan: faults.Plan{}, Steps: &steplist.List{Trial: trial}})
+	}
+	plain, noted := runWith(false), runWith(true)
+	tail := friend.Of(noted.World).Taken()
+	if plain.Hash != noted.Hash || len(tail) == 0 || !tail[0].InTail {
+		t.Errorf("the hashes are %v and %v, and the tail has %d steps", plain.Hash, noted.Hash, len(tail))
+	}
+}
+
+// On the way to this list, a run takes other steps than it was given, and those don't fail as a list.
+func TestListIsPlayedBeforeItIsKept(t *testing.T) {
+	config := scenarios.Config{
+		Seed: 30, Mixed: true, SearchVersion: 4, Mistake: "raft.staleLeaderRead",
+		Parameters: scenarios.Values{"nodes": "3", "tuning": "fixed"},
+	}
+	shrunk, err := shrinker.Shrink{Scenario: builtin.Raft()}.Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	listed := friend.Of(shrunk.Result).Listed()
+	if listed.Config.Steps == nil {
+		t.Fatalf("there is no list, because %s", friend.Of(listed).Unlisted())
+	}
+	taken := friend.Of(listed.World).Taken()
+	if !slices.EqualFunc(listed.Config.Steps.Steps, taken, func(s steplist.Step, t steplist.Taken) bool { return s.ID == t.ID }) {
+		t.Errorf("the list is %+v, and its run takes %+v", listed.Config.Steps.Steps, taken)
+	}
+}

@@ -1,0 +1,73 @@
+package stepshrinker
+
+import (
+	"math"
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+)
+
+// When its list has ended, a run goes on by itself. The report prints that tail too, up to the violation. So a list that
+// leaves the work to its tail is no shorter.
+
+// A playback is what a run has done with a list.
+type playback struct {
+	taken []steplist.Taken // while the list was played
+	tail  []steplist.Taken // afterwards, up to the violation; only with [steplist.Trial.NotesTail]
+}
+
+func playbackOf(r *scenarios.Result) playback {
+	all := friend.Of(r.World).Taken()
+	listEnd := slices.IndexFunc(all, func(t steplist.Taken) bool { return t.InTail })
+	if listEnd < 0 {
+		return playback{taken: all}
+	}
+	violatedAt := explain.ViolatedAt(r)
+	tail := slices.DeleteFunc(slices.Clone(all[listEnd:]), func(t steplist.Taken) bool { return t.Time > violatedAt })
+	return playback{taken: all[:listEnd], tail: tail}
+}
+
+// follows reports whether the run has taken exactly the steps of a list.
+func (p playback) follows(steps []steplist.Step) bool {
+	return slices.EqualFunc(steps, p.taken, func(s steplist.Step, t steplist.Taken) bool { return s.ID == t.ID })
+}
+
+// printedOfTail estimates how many steps of the tail a report has. It folds those that repeat, such as heartbeats.
+func (p playback) printedOfTail() (printed int) {
+	const mostAlike = 3
+	type class struct {
+		node, from int
+		name       string
+	}
+	alike := make(map[class]int)
+	for _, t := range p.tail {
+		c := class{t.Node, t.From, t.Name}
+		alike[c]++
+		if alike[c] <= mostAlike {
+			printed++
+		}
+	}
+	return printed
+}
+
+// listTail makes the tail a part of the best list, so that its steps can be deleted too. Trials can then end with their
+// list, which makes them much cheaper.
+func (m *minimizer) listTail() {
+	if m.trial.Extent != steplist.WholeRun || m.listExtent == steplist.WholeRun {
+		return
+	}
+	if len(m.tail) > 0 && m.tail[len(m.tail)-1].Time > m.trial.Until {
+		return
+	}
+	whole := candidate{plan: m.best.plan, steps: slices.Concat(m.best.steps, steplist.Timed(m.tail))}
+	trial, before := m.trial, m.cost
+	m.trial.Extent, m.cost = m.listExtent, cost{length: math.MaxInt}
+	if m.try(whole) {
+		clear(m.tried) // the steps of the tail may have the IDs of deleted ones
+		return
+	}
+	m.trial, m.cost = trial, before
+}
