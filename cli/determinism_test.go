@@ -31,11 +31,11 @@ func TestSameSeedIsSameRunInEveryProcess(t *testing.T) {
 		undrawn := []string{"syncignored", "stop", "upgrade", "rollback"}         // by all profiles, or without programs
 		undrawn = append(undrawn, "kill", "disklimit", "writeerror", "readerror") // or without machines
 		undrawn = append(undrawn, "reset", "stall", "lookup", "preempt", "place")
-		undrawn = append(undrawn, "dbcommit", "dbslow", "dbfull", "dbrestart", "failover") // or without a database
-		undrawn = append(undrawn, "api", "slowstart", "clockstep", "action")               // see TestFaultsOfServicesRepeat
-		undrawn = append(undrawn, "newaddress", "nxdomain", "blackhole")                   // see TestCloudFindsAndExplains
-		undrawn = append(undrawn, "outage", "longvalues")                                  // see mustReplay in sim/machinetest
-		undrawn = append(undrawn, "react", "clientpause", "clientcut", "steady", "hold", "cue")           // only the mix has them: see .ci/determinism
+		undrawn = append(undrawn, "dbcommit", "dbslow", "dbfull", "dbrestart", "failover")      // or without a database
+		undrawn = append(undrawn, "api", "slowstart", "clockstep", "action")                    // see TestFaultsOfServicesRepeat
+		undrawn = append(undrawn, "newaddress", "nxdomain", "blackhole")                        // see TestCloudFindsAndExplains
+		undrawn = append(undrawn, "outage", "longvalues")                                       // see mustReplay in sim/machinetest
+		undrawn = append(undrawn, "react", "clientpause", "clientcut", "steady", "hold", "cue") // only the mix has them: see .ci/determinism
 		if first.Injected[kind.ID] == 0 && !slices.Contains(undrawn, kind.ID) {
 			t.Errorf("no run has a fault of kind %s, so it is not tested", kind.ID)
 		}

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/replayer"
@@ -148,18 +147,16 @@ func (a *app) shrinkTest(c *cobra.Command, saved savedFailure, shrink shrinker.S
 func (a *app) triage(ctx context.Context, how triage.Triage, f triage.Failure) (*triage.Case, *shrunkObject, error) {
 	began := time.Now()
 	display := a.newDisplay()
+	if display == nil { // a log shows that it goes on too
+		display = a.newLog()
+	}
 	how.Shrink.CountChoices = true
-	how.Shrink.Slow = func(r *scenarios.Result) {
+	how.Shrink.Announce = func(r *scenarios.Result) {
 		first := r.Violations[0]
 		fmt.Fprintf(a.err, "Seed %d fails, and is being shrunk. Ctrl-C keeps the smallest run so far.\n"+
 			"    %s: %s\n", r.Config.Seed, first.Checker, prose.Shorten(prose.FirstLines(first.Message, 1)))
 	}
-	how.Shrink.Progress = func(s *shrinker.Shrunk) {
-		display.Update(func() progress.Status {
-			return progress.Textf("shrinking: %s, %s and %s left", runs(uint64(s.Runs)),
-				prose.LargeCount(len(s.Result.Plan), "fault"), prose.LargeCount(s.Result.Operations, "operation"))
-		})
-	}
+	how.Shrink.Display = display
 	c, err := how.Run(ctx, f)
 	display.Clear()
 	if err != nil || c.Shrunk == nil {

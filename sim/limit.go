@@ -13,7 +13,7 @@ import (
 const callLimit = 1_000_000
 
 // tallyEvents is the number of events before [Options.EventLimit] that are
-// counted by node and kind, to report what the run was doing.
+// counted by node and kind, to report what the run was doing. With a low limit there are fewer.
 const tallyEvents = 10_000
 
 // tallies are numbers of events by node and kind.
@@ -24,7 +24,7 @@ type tallies map[string]int
 func (w *World) tick(a *actor, what string) {
 	w.counts.Events++
 	w.handled, w.handledKind = what, what
-	if w.counts.Events+tallyEvents >= w.options.EventLimit {
+	if w.counts.Events >= w.tallyFrom {
 		w.tally(a, what)
 	}
 }

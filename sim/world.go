@@ -103,6 +103,7 @@ type World struct {
 	violations     []Violation
 	alternatives   []unusual // set by Buggify
 	handling       *actor    // whose handler is running
+	tallyFrom      uint64    // the first event that is counted by node and kind
 	guard          *guard    // nil when messages are not guarded
 	observers      observers
 	second         secondNodes
@@ -176,6 +177,7 @@ func NewWorld(options Options) *World {
 	}
 	w := &World{options: options, network: network.New(options.Choices), actors: make([]*actor, 1, 16), monitor: options.Monitor}
 	w.friend = friendWorld{w}
+	w.tallyFrom = options.EventLimit - min(tallyEvents, options.EventLimit/10)
 	if w.monitor == nil {
 		w.monitor = new(Monitor)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
@@ -28,8 +29,13 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 		"such as the order of a map or a package variable\n\nRun again: %s", what, command)
 
 	how := p.triage(t)
-	how.Shrink.Slow = func(r *scenarios.Result) { announce(t, firstReport(r, what, command)) }
+	if failure.Began == nil { // otherwise the hunt has kept going, and has printed each symptom as it found it
+		how.Shrink.Announce = func(r *scenarios.Result) { announce(t, firstReport(r, what, command)) }
+	}
+	log := &searchLog{t: t}
+	how.Shrink.Display = progress.New(progress.Log(log.announce), progress.LogInterval)
 	c, err := runInterruptibly(t, how, failure, what, command)
+	log.flush()
 	if errors.Is(err, shrinker.ErrNothing) {
 		t.Error(notRepeated)
 		p.noteNondeterminism(t, "a run has failed only once", p.realCode.Load())

@@ -139,7 +139,7 @@ func TestShrinkTellsSlowFromStuck(t *testing.T) {
 		announced, shortened := false, false
 		shrunk, err := shrinker.Shrink{
 			Scenario: fragile(2, delay), Workers: 1, Runs: 150,
-			Slow:     func(*scenarios.Result) { announced = true },
+			Announce: func(*scenarios.Result) { announced = true },
 			Progress: func(s *shrinker.Shrunk) { shortened = s.Result.Values["bound"] != "30s" },
 		}.Run(t.Context(), scenarios.Config{Plan: crashes(4)})
 		if err != nil {

@@ -10,7 +10,7 @@ import (
 )
 
 // A run that violates liveness goes on until its parameter "bound" has passed, while clients retry and servers
-// restart. With machines or programs that is most of its cost, and each smaller run that still fails pays it again.
+// restart. With real code or many nodes that is most of its cost, and each smaller run that still fails pays it again.
 
 // reduceWithShorterBounds makes a plain plan small.
 func (sh *shrinker) reduceWithShorterBounds() {
@@ -23,7 +23,8 @@ func (sh *shrinker) reduceWithShorterBounds() {
 func (sh *shrinker) findShorterBounds() {
 	const divisor, shortest = 5, time.Second // below that, most timeouts of clients would look like the violation
 	before := sh.state
-	if !sh.machines && !sh.programs || sh.want.Checker != "liveness" || before.shrunk.Result.Values["bound"] == "" {
+	waitIsCostly := sh.machines || sh.programs || sh.longStall
+	if !waitIsCostly || sh.want.Checker != "liveness" || before.shrunk.Result.Values["bound"] == "" {
 		return
 	}
 	for bound := before.shrunk.Result.Values.Duration("bound") / divisor; bound >= shortest; bound /= divisor {
@@ -34,6 +35,12 @@ func (sh *shrinker) findShorterBounds() {
 		sh.bounds = append(sh.bounds, bound)
 	}
 	sh.restore(before)
+}
+
+// isLongStall reports whether a run of nodes has spent many events on waiting for its bound.
+func isLongStall(r *scenarios.Result) bool {
+	const manyEvents = 8000
+	return r.Violations[0].Checker == "liveness" && r.Counts.Events >= manyEvents
 }
 
 func (sh *shrinker) tryBound(bound time.Duration) bool {

@@ -10,7 +10,7 @@ type budget struct {
 	runs   int
 	events uint64 // of all runs together
 
-	// enough, unless it is 0, replaces runs once few faults are left. The rest would go to single latencies.
+	// enough, unless it is 0, replaces runs once the run is tiny. The rest would go to single latencies.
 	enough int
 
 	// passingRuns, unless it is 0, limits the events to those of so many runs that hold. Runs that need an outage of minutes
@@ -21,10 +21,13 @@ type budget struct {
 // The default budgets. Each is a minute of one core at most, since an event of real code costs much more than one of a
 // state machine, and so does the start of a process or a database.
 var (
-	nodesBudget    = budget{runs: DefaultShrinkRuns, events: 50_000_000}
+	nodesBudget    = budget{runs: DefaultShrinkRuns, events: 8_000_000}
 	machinesBudget = budget{runs: 5000, events: 6_000_000}
 	programsBudget = budget{runs: 2000, events: 1_500_000}
 	databaseBudget = budget{runs: 300, events: 1_000_000, enough: 90}
+
+	// Only a large world has a long stall, and its events cost the most. Its list is shrunk with cheaper trials.
+	longStallBudget = budget{runs: DefaultShrinkRuns, events: 800_000}
 )
 
 // leastRuns are made however long they are. With fewer, a shrink could not even remove the faults of a long plan.
@@ -33,7 +36,7 @@ const leastRuns = 50
 // spent reports whether the budget of the shrink is used up.
 func (sh *shrinker) spent() bool {
 	b, runs := &sh.budget, sh.shrunk.Runs
-	if b.enough > 0 && runs >= b.enough && sizeOf(sh.shrunk.Result).small() {
+	if b.enough > 0 && runs >= b.enough && sizeOf(sh.shrunk.Result).tiny() {
 		return true
 	}
 	if b.passingRuns > 0 && sh.passingEvents > 0 && runs >= leastRuns/2 && sh.events >= b.passingRuns*sh.passingEvents {
@@ -52,22 +55,32 @@ func (sh *shrinker) newBudget() budget {
 		b = programsBudget
 	case sh.machines:
 		b = machinesBudget
+	case sh.longStall:
+		b = longStallBudget
 	}
 	if sh.Runs > 0 {
 		return budget{runs: sh.Runs, events: ^uint64(0)}
 	}
 	if sh.service && sh.Search > 0 {
-		// The search and the report take runs too. All together are to cost at most twice as much as a search that passes.
-		b.runs = int(min(uint64(b.runs), sh.Search*3/4))
-		b.passingRuns = max(sh.Search, leastRuns)
+		b = b.inProportionTo(sh.Search, sh.Searched)
 	}
 	b.runs = max(b.runs/max(sh.Haste, 1), leastRuns)
-	if sh.service && sh.Search > 0 && sh.Searched > sh.Search/2 { // a failure that is found late has less left
-		const fewest = 30
-		left := sh.Search + sh.Search/4 - min(sh.Searched, sh.Search)
-		b.runs = max(int(min(uint64(b.runs), left)), fewest)
-	}
 	b.events /= uint64(max(sh.Haste, 1))
+	return b
+}
+
+// inProportionTo returns the budget for a service whose search has a number of runs, of which some have been made. Those,
+// the shrink and the report together are to cost at most three times as much as a search that passes.
+func (b budget) inProportionTo(search, searched uint64) budget {
+	forReport := search / 4
+	left := 3*search - min(searched, search) - forReport
+	b.runs = int(min(uint64(b.runs), left))
+	b.passingRuns = max(left, leastRuns)
+
+	enough := max(int(min(uint64(b.runs), search*3/4)), leastRuns)
+	if b.enough == 0 || enough < b.enough {
+		b.enough = enough
+	}
 	return b
 }
 

@@ -7,6 +7,8 @@ import (
 	"encoding/json"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/progress"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/scenarios"
@@ -22,6 +24,33 @@ func (sh *shrinker) try(candidates []scenarios.Config) (index int, ok bool) {
 // tryOne is try for one candidate.
 func (sh *shrinker) tryOne(candidate scenarios.Config) bool {
 	_, ok := sh.try([]scenarios.Config{candidate})
+	return ok
+}
+
+// tryRandom is tryEach for candidates with other seeds or times, most of which hold. A run of nodes is given up when it has
+// become longer than the best run, since its story would be longer too.
+func (sh *shrinker) tryRandom(n int, candidate func(int) scenarios.Config, more func() bool) (index int, ok bool) {
+	if sh.costly() || sh.want.Checker == "event limit" {
+		return sh.tryEach(n, candidate, more)
+	}
+	const slack = 20 // events, so that a run of next to none can be replaced too
+	limit := sh.shrunk.Result.Counts.Events + slack
+	limited := func(i int) scenarios.Config {
+		config := candidate(i)
+		config.EventLimit = min(config.EventLimit, limit)
+		return config
+	}
+	return sh.tryEach(n, limited, more)
+}
+
+// tryRandomSeeds is tryRandom for a configuration with its own seed and the next ones.
+func (sh *shrinker) tryRandomSeeds(config scenarios.Config, n int) bool {
+	reseeded := func(i int) scenarios.Config {
+		other := config
+		other.Seed += uint64(i)
+		return other
+	}
+	_, ok := sh.tryRandom(n, reseeded, sh.running)
 	return ok
 }
 
@@ -87,6 +116,7 @@ func (sh *shrinker) count(a attempt, o *executor.Outcome) bool {
 	}
 	sh.shrunk.Runs++
 	sh.events += o.Counts.Events
+	sh.Display.Update(sh.status)
 	if o.Verdict == checkers.Holds {
 		sh.passingEvents = cmp.Or(sh.passingEvents, o.Counts.Events)
 	}
@@ -96,6 +126,7 @@ func (sh *shrinker) count(a attempt, o *executor.Outcome) bool {
 	}
 	sh.best, sh.shrunk.Result, sh.measured = resolved(o.Config), o.Result(), nil
 	sh.shrunk.Result.Config = resolved(sh.shrunk.Result.Config)
+	sh.best.EventLimit, sh.shrunk.Result.Config.EventLimit = sh.start.EventLimit, sh.start.EventLimit // see tryRandom
 	sh.keep()
 	if len(sh.bounds) > 0 {
 		sh.trail = append(sh.trail, sh.best)
@@ -104,6 +135,13 @@ func (sh *shrinker) count(a attempt, o *executor.Outcome) bool {
 		sh.Progress(&sh.shrunk)
 	}
 	return true
+}
+
+// status has the size of the smallest run, since the best one may be a step back.
+func (sh *shrinker) status() progress.Status {
+	size := sizeOf(sh.smallest.shrunk.Result)
+	return progress.Textf("shrinking: %s, %s and %s left", prose.LargeCount(sh.shrunk.Runs, "run"),
+		prose.LargeCount(size.Faults, "fault"), prose.LargeCount(size.Operations, "operation"))
 }
 
 func (sh *shrinker) succeeded(o *executor.Outcome) bool {
@@ -142,7 +180,7 @@ func (sh *shrinker) fingerprint(c *scenarios.Config) fingerprint {
 	if last := &sh.lastPlan; len(c.Plan) == 0 || len(c.Plan) != len(last.Plan) || &c.Plan[0] != &last.Plan[0] {
 		last.Plan, last.fingerprint = c.Plan, hashOf(c.Plan)
 	}
-	parts := []any{seed, c.Choices, c.Parameters, sh.lastPlan.fingerprint[:], c.Overrides}
+	parts := []any{seed, c.Choices, c.Parameters, sh.lastPlan.fingerprint[:], c.Overrides, c.EventLimit}
 	if f, ok := c.Source.(*follower); ok {
 		parts = append(parts, f.keyed, f.following)
 	}

@@ -51,7 +51,10 @@ func (sh *shrinker) replaceReactions() {
 // endReactionsEarlier looks for seeds that fail with a shorter series of strikes. Most strikes of a long one only move
 // the system into place for the next, so that none can be removed alone.
 func (sh *shrinker) endReactionsEarlier() {
-	const seeds = 600
+	const seeds = 200
+	if sh.longStall { // its budget does not have so many runs
+		return
+	}
 	for sh.running() && sh.measurement().plainFaults > fewFaults {
 		config := sh.best
 		config.Plan = slices.Clone(config.Plan)
@@ -69,7 +72,7 @@ func (sh *shrinker) endReactionsEarlier() {
 			}
 			config.Plan[i].For = (lasts * 2 / 3).Truncate(time.Millisecond)
 		}
-		if !sh.tryAnySeed(config, 0, seeds) {
+		if !sh.tryRandomSeeds(config, seeds) {
 			return
 		}
 	}

@@ -47,7 +47,7 @@ type sampler struct {
 // resampleLongPlan replaces the best run by a random small one if it still has
 // many faults.
 func (sh *shrinker) resampleLongPlan(samples uint64) {
-	if len(sh.best.Plan) <= fewFaults {
+	if len(sh.best.Plan) <= fewFaults || sh.isOneOfMany() || sh.isHopeless() {
 		return
 	}
 	_, sh.shrunk.After = sh.measure()
@@ -67,17 +67,31 @@ func (sh *shrinker) resample() {
 		most = maxMinimizedMachines
 	}
 	for _, s := range []sampler{sh.remainingFaults(), sh.originalFaults()} {
+		if !sh.costly() { // the list of steps gains more, for less
+			s.samples /= 3
+		}
 		for next, n := uint64(0), 0; n < most; n++ {
 			sh.restore(start)
 			if next = sh.trySamples(s, next); next == 0 {
 				break
 			}
-			if sh.minimize(); sh.shrunk.After.less(smallest.shrunk.After) {
+			sh.minimize()
+			if sh.shorterThan(smallest) {
 				smallest = sh.state
 			}
 		}
 	}
 	sh.restore(smallest)
+}
+
+// shorterThan reports whether the best run is easier to follow than an earlier one. With as many faults and operations,
+// that is the one with fewer events, each of which may become a step of the report.
+func (sh *shrinker) shorterThan(other state) bool {
+	size, otherSize := sh.shrunk.After, other.shrunk.After
+	if size.less(otherSize) || otherSize.less(size) {
+		return size.less(otherSize)
+	}
+	return sh.shrunk.Result.Counts.Events < other.shrunk.Result.Counts.Events
 }
 
 // trySamples tries the samples from number from on. It returns the number after
@@ -87,7 +101,7 @@ func (sh *shrinker) trySamples(s sampler, from uint64) (next uint64) {
 	sample := func(i int) scenarios.Config { return sh.sample(s, from+uint64(i)) }
 	runs, events, tiny := sh.shrunk.Runs+patienceInSamples, sh.events+patienceInEvents, sh.shrunk.After.tiny()
 	more := func() bool { return sh.running() && (!tiny || sh.shrunk.Runs < runs || sh.events < events) }
-	if i, ok := sh.tryEach(max(n, 0), sample, more); ok {
+	if i, ok := sh.tryRandom(max(n, 0), sample, more); ok {
 		next = from + uint64(i) + 1
 	}
 	return next

@@ -91,7 +91,7 @@ func (sh *shrinker) reseedFaults() {
 			config := sh.best
 			config.Plan = append(faults.Plan{}, sh.best.Plan[:at]...) // never nil: that would draw a plan
 			config.Plan = append(config.Plan, sh.best.Plan[min(at+size, len(sh.best.Plan)):]...)
-			if sh.tryAnySeed(config, 0, reseeds) {
+			if sh.tryRandomSeeds(config, reseeds) {
 				sh.removeFaults(nil)
 			} else {
 				at += size

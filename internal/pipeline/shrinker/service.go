@@ -10,7 +10,7 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// A service gets about as many runs for its shrink as for its search, which is often a hundred. So the steps that remove
+// A service gets two or three times the runs of its search, which are often a hundred. So the steps that remove
 // the most come first, and other seeds are a last resort. Its candidates are made in haste: they skip the time in which
 // clients wait, and get no review.
 

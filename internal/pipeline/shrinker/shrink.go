@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
@@ -48,9 +49,11 @@ type Shrink struct {
 	// CountChoices gives [Shrunk.Before] its number of choices, which takes another run. [Shrink.Run] always does.
 	CountChoices bool
 
-	// Slow, if not nil, is called with the failing run before it is shrunk, if it has machines, programs or a database.
-	// Then the shrink may take long.
-	Slow func(*scenarios.Result)
+	// Announce, if not nil, is called with the failing run before it is shrunk, which may take long.
+	Announce func(*scenarios.Result)
+
+	// Display, if not nil, shows how far the shrink has come, also while it finds nothing smaller.
+	Display *progress.Display
 
 	// Progress, if not nil, is called for every smaller run that is found. Its result may lack the world.
 	Progress func(*Shrunk)
@@ -105,13 +108,13 @@ func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, err
 	if given.Verdict != checkers.Violated {
 		return nil, fmt.Errorf("%w: the run %s", ErrNothing, given.Verdict)
 	}
+	if s.Announce != nil {
+		s.Announce(given)
+	}
 	if given.Config.Steps != nil {
 		return s.fromList(ctx, given), nil
 	}
 	sh := s.newShrinker(ctx, given)
-	if s.Slow != nil && sh.costly() {
-		s.Slow(given)
-	}
 
 	var smallest Shrunk
 	if sh.service {
@@ -188,6 +191,7 @@ func (s Shrink) newShrinker(ctx context.Context, given *scenarios.Result) *shrin
 		failed: make(map[fingerprint]bool),
 		state:  state{best: start, shrunk: Shrunk{Result: given, Runs: 1, Before: sizeOf(given)}},
 	}
+	sh.longStall = !sh.costly() && isLongStall(given)
 	sh.budget, sh.smallest = sh.newBudget(), sh.state
 	return sh
 }
@@ -233,6 +237,7 @@ type shrinker struct {
 	}
 
 	machines, programs, database bool // the runs have them, and so even small ones are not cheap
+	longStall                    bool // see [isLongStall]
 
 	service    bool               // see shrinkService
 	hasty      bool               // see [executor.Executor.Hasty]
@@ -251,14 +256,32 @@ type shrinker struct {
 // costly reports whether the runs have real code.
 func (sh *shrinker) costly() bool { return sh.machines || sh.programs || sh.database }
 
+// endsInList reports whether a list of steps will be made of the result. That does much of the work of random runs.
+func (sh *shrinker) endsInList() bool { return !sh.costly() && !sh.PlanOnly }
+
+// isHopeless reports whether the best run has so many faults that no random run will do with a few.
+func (sh *shrinker) isHopeless() bool {
+	const manyFaults = 20
+	return sh.endsInList() && len(sh.best.Plan) > manyFaults
+}
+
+// isOneOfMany reports whether the run is shrunk only to find its group, which its list shows. A random run might have
+// another bug.
+func (sh *shrinker) isOneOfMany() bool { return sh.endsInList() && sh.Haste > 1 }
+
 // finish makes a run that has been reseeded as small as it can.
 func (sh *shrinker) finish() {
+	if sh.isHopeless() || sh.isOneOfMany() || sh.longStall {
+		sh.minimize()
+		sh.isolateEffects()
+		return
+	}
 	sh.vary()
 	sh.minimizeShortPlan()
 	for n := range uint64(restarts) {
 		// Another seed has to come all the way again. After much work, that is not worth a few operations less.
 		laborious := sh.events > sh.budget.events/5 && len(sh.best.Plan) <= fewFaults
-		if sh.shrunk.After.small() || laborious {
+		if sh.shrunk.After.small() || laborious || n > 0 && !sh.costly() {
 			break
 		}
 		smallest := sh.state

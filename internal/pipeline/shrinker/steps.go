@@ -17,7 +17,7 @@ func (s Shrink) List(ctx context.Context, failed *scenarios.Result) {
 	fails := func(r *scenarios.Result) bool {
 		return wanted.reproduces(r) && serversStall(&r.Violations[0]) == serversStall(&wanted.want)
 	}
-	listed, err := stepshrinker.Shrink{Executor: s.executor(), Fails: fails, Haste: s.Haste}.From(ctx, failed)
+	listed, err := stepshrinker.Shrink{Executor: s.executor(), Fails: fails, Haste: s.Haste, Display: s.Display}.From(ctx, failed)
 	if err != nil {
 		friend.Of(failed).SetUnlisted(err.Error())
 	}

@@ -15,7 +15,7 @@ import (
 
 // Varying gives up after so many runs in a row without a failure. With real code, runs cost too much for more.
 const (
-	patienceInVariations       = 3000
+	patienceInVariations       = 600
 	patienceInCostlyVariations = 50
 )
 
@@ -32,7 +32,7 @@ func (sh *shrinker) vary() {
 		from, first := sh.best, uint64(sh.shrunk.Runs)
 		choices, _ := sh.measure()
 		variation := func(i int) scenarios.Config { return varied(from, choices, first+uint64(i)) }
-		_, found := sh.tryEach(patience, variation, sh.running)
+		_, found := sh.tryRandom(patience, variation, sh.running)
 		if !found {
 			break
 		}
