@@ -20,7 +20,7 @@ func (p *property) failGroups(t *testing.T, r *explore.Report) {
 	}
 	grouped, err := how.Group(t.Context(), r.Failures, nil)
 	if err != nil {
-		t.Errorf("the failures could not be grouped by their faults: %s", readable(err.Error()))
+		t.Errorf("the failures could not be grouped by their causes: %s", readable(err.Error()))
 	}
 	if grouped.Late {
 		p.note(t, "the time for grouping the failures ran out: add -timeout 0")

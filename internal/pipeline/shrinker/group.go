@@ -14,18 +14,21 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// A Group is failures that are likely the same bug: they have the same symptom and, when shrunk, need faults of the same
-// families.
+// A Group is failures that are likely the same bug: when shrunk, they have a symptom in common, and the same
+// [cause].
 type Group struct {
 	Checker  string   `json:"checker"`
 	Kind     string   `json:"kind,omitempty"`    // of violation
 	Symptom  string   `json:"symptom,omitempty"` // what tells it from other groups with that checker and kind
-	Families []string `json:"families"`          // of faults that are needed: "links", "machines", ...
+	Families []string `json:"families"`          // of the faults that the smallest needs: "links", "machines", ...
 	Count    int      `json:"count"`             // number of failures, among those that were shrunk
 	First    uint64   `json:"first"`             // seed of the first of them
 	Smallest *Shrunk  `json:"-"`                 // the smallest of them
 
 	Failure store.Failure `json:"-"` // that has become the smallest
+
+	cause    cause
+	symptoms []Symptom // of all violations in its shrunk runs
 }
 
 // A Grouping shrinks the failures of a hunt and groups them.
@@ -81,7 +84,7 @@ func (g Grouping) Groups(ctx context.Context, failures []store.Failure) (groups 
 		if err != nil {
 			return nil, nil, err
 		}
-		groups = addToGroup(groups, s, shrunk)
+		groups = addToGroup(groups, newGroup(s, shrunk, g.Shrink.causeOf(ctx, shrunk.Result)))
 		grouped[s.failure] = true
 		if g.Progress != nil {
 			g.Progress(i+1, len(selected))
@@ -140,7 +143,9 @@ func others(classes []*class, grouped map[*store.Failure]bool) (ungrouped []Ungr
 }
 
 // Has reports whether the failures of the group have a symptom.
-func (g *Group) Has(s Symptom) bool { return s == Symptom{g.Checker, g.Kind, g.Symptom} }
+func (g *Group) Has(s Symptom) bool {
+	return s == Symptom{g.Checker, g.Kind, g.Symptom} || slices.Contains(g.symptoms, s)
+}
 
 // Needs says which faults the failures of the group need, such as "with faults of disks and links".
 func (g *Group) Needs() string {
@@ -150,36 +155,62 @@ func (g *Group) Needs() string {
 	return "with faults of " + strings.Join(g.Families, " and ")
 }
 
-// addToGroup adds a failure to its group, or to a new one.
-func addToGroup(groups []*Group, s sample, shrunk *Shrunk) []*Group {
-	families := FamiliesOf(shrunk.Result)
-	for _, g := range groups {
-		if !g.Has(s.symptom) || !slices.Equal(g.Families, families) {
-			continue
-		}
-		g.Count++
-		g.First = min(g.First, s.failure.Seed)
-		if shrunk.After.less(g.Smallest.After) {
-			g.Smallest, g.Failure = shrunk, *s.failure
-		}
-		return groups
-	}
-	return append(groups, &Group{
-		Checker: s.symptom.Checker, Kind: s.symptom.Kind, Symptom: s.symptom.Detail, Families: families,
+// newGroup returns the group of one failure.
+func newGroup(s sample, shrunk *Shrunk, why cause) *Group {
+	g := &Group{
+		Checker: s.symptom.Checker, Kind: s.symptom.Kind, Symptom: s.symptom.Detail, Families: FamiliesOf(shrunk.Result),
 		Count: 1, First: s.failure.Seed, Smallest: shrunk, Failure: *s.failure,
-	})
+		cause: why, symptoms: []Symptom{s.symptom},
+	}
+	// A large run may have two bugs. But if nothing can be removed from it, all its violations come from the same few events.
+	if shrunk.Minimal {
+		for _, v := range shrunk.Result.Violations {
+			g.symptoms = append(g.symptoms, SymptomOf(&v))
+		}
+	}
+	return g
+}
+
+// addToGroup adds a group to others, and merges it with those that are the same bug. There may be several, if it has
+// several symptoms.
+func addToGroup(groups []*Group, added *Group) (result []*Group) {
+	for _, g := range groups {
+		if g.cause == added.cause && slices.ContainsFunc(added.symptoms, g.Has) {
+			added = merge(g, added)
+		} else {
+			result = append(result, g)
+		}
+	}
+	return append(result, added)
+}
+
+// merge returns one group with the failures of two. It is described by the smallest of them.
+func merge(earlier, later *Group) *Group {
+	merged := *earlier
+	if later.Smallest.After.less(earlier.Smallest.After) {
+		merged = *later
+	}
+	merged.Count = earlier.Count + later.Count
+	merged.First = min(earlier.First, later.First)
+	merged.symptoms = slices.Concat(earlier.symptoms, later.symptoms)
+	return &merged
+}
+
+// kindOf returns the kind of fault that an entry injects.
+func kindOf(e faults.Entry) faults.Kind {
+	id := faults.KindOf(e.Fault)
+	if place, ok := e.Fault.(faults.Place); ok {
+		id = place.Then
+	}
+	kind, _ := faults.FindKind(id)
+	return kind
 }
 
 // FamiliesOf returns the sorted families of the faults of a run.
 func FamiliesOf(r *scenarios.Result) []string {
 	families := []string{}
 	for _, e := range r.Plan {
-		id := faults.KindOf(e.Fault)
-		if place, ok := e.Fault.(faults.Place); ok {
-			id = place.Then
-		}
-		kind, _ := faults.FindKind(id)
-		families = append(families, kind.Family)
+		families = append(families, kindOf(e).Family)
 	}
 	sorted.Strings(families)
 	return slices.Compact(families)

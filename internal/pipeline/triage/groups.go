@@ -29,7 +29,7 @@ type Rest struct {
 	Alone bool // no group has this symptom
 }
 
-// Group shrinks some failures of each symptom, and groups them by the faults that they need. It calls progress after each
+// Group shrinks some failures of each symptom, and groups them by their causes. It calls progress after each
 // shrink, unless that is nil. With [Triage.Unshrunk], and after an error, the result has all failures as rests.
 func (t Triage) Group(ctx context.Context, failures []store.Failure, progress func(done, total int)) (Grouped, error) {
 	if t.Unshrunk {
@@ -66,7 +66,7 @@ func matchSymptoms(groups []*shrinker.Group, others []shrinker.Ungrouped) (group
 		rest := Rest{Ungrouped: u, Alone: true}
 		for i, g := range groups {
 			if g.Has(u.Symptom) {
-				grouped.Groups[i].Unshrunk = u.Count
+				grouped.Groups[i].Unshrunk += u.Count
 				rest.Alone = false
 			}
 		}
