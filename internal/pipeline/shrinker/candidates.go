@@ -28,13 +28,13 @@ func (sh *shrinker) tryOne(candidate scenarios.Config) bool {
 }
 
 // tryRandom is tryEach for candidates with other seeds or times, most of which hold. A run of nodes is given up when it has
-// become longer than the best run, since its story would be longer too.
+// become much longer than the best run, since its story would be longer too.
 func (sh *shrinker) tryRandom(n int, candidate func(int) scenarios.Config, more func() bool) (index int, ok bool) {
 	if sh.costly() || sh.want.Checker == "event limit" {
 		return sh.tryEach(n, candidate, more)
 	}
 	const slack = 20 // events, so that a run of next to none can be replaced too
-	limit := sh.shrunk.Result.Counts.Events + slack
+	limit := sh.shrunk.Result.Counts.Events*3/2 + slack
 	limited := func(i int) scenarios.Config {
 		config := candidate(i)
 		config.EventLimit = min(config.EventLimit, limit)

@@ -51,7 +51,6 @@ func (sh *shrinker) replaceReactions() {
 // endReactionsEarlier looks for seeds that fail with a shorter series of strikes. Most strikes of a long one only move
 // the system into place for the next, so that none can be removed alone.
 func (sh *shrinker) endReactionsEarlier() {
-	const seeds = 200
 	if sh.longStall { // its budget does not have so many runs
 		return
 	}
@@ -72,6 +71,9 @@ func (sh *shrinker) endReactionsEarlier() {
 			}
 			config.Plan[i].For = (lasts * 2 / 3).Truncate(time.Millisecond)
 		}
+		// The longer the series is, the more there is to gain.
+		const seedsPerFault, mostSeeds = 40, 600
+		seeds := min(seedsPerFault*sh.measurement().plainFaults, mostSeeds)
 		if !sh.tryRandomSeeds(config, seeds) {
 			return
 		}

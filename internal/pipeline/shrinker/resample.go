@@ -68,7 +68,7 @@ func (sh *shrinker) resample() {
 	}
 	for _, s := range []sampler{sh.remainingFaults(), sh.originalFaults()} {
 		if !sh.costly() { // the list of steps gains more, for less
-			s.samples /= 3
+			s.samples /= 4
 		}
 		for next, n := uint64(0), 0; n < most; n++ {
 			sh.restore(start)
