@@ -7,7 +7,7 @@
 // command seedbed for Raft, which it first builds from the directory command. These commands make its steps:
 //
 //	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --seeds 200
-//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --mistake raft.staleLeaderRead --from 40
+//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --mistake raft.staleLeaderRead
 //	go run ./examples/raft replay FILE --explain --html failure.html
 //	go run ./examples/raft run raft --nodes 3 --set tuning=fixed --mistake raft.staleLeaderRead --seed SEED
 //
@@ -92,9 +92,9 @@ func tour(ctx context.Context, output io.Writer) error {
 	if err != nil {
 		return err
 	}
-	before, after := found.Shrunk.Before, found.Shrunk.After
-	fmt.Fprintf(output, "Seed %d fails. Shrunk from %d faults and %d operations to %d and %d.\n",
-		found.Seed, before.Faults, before.Operations, after.Faults, after.Operations)
+	before := found.Shrunk.Before
+	fmt.Fprintf(output, "Seed %d fails. Its run has %d faults and %d operations before it is shrunk.\n",
+		found.Seed, before.Faults, before.Operations)
 
 	fmt.Fprint(output, "\n== 3. The shrunk failure, step by step (3@1 is entry 3 of the log, from term 1)\n")
 	page := filepath.Join(dir, "failure.html")
@@ -116,9 +116,6 @@ func onCluster(mistake string) scenarios.Config {
 		Parameters: map[string]string{"nodes": "3", "tuning": "fixed"},
 		Mistake:    mistake,
 		Mixed:      true, // as in the command, so that a seed is the same run there
-
-		// A fixed version keeps the seed and the short story that the README quotes. The command has --search-version for it.
-		SearchVersion: 3,
 	}
 }
 
@@ -139,8 +136,7 @@ func showHolds(ctx context.Context, p printer.Printer, config scenarios.Config) 
 
 // findFailure makes a search that must find a history which is not linearizable. It shrinks that run, and saves it in dir.
 func findFailure(ctx context.Context, config scenarios.Config, dir string) (*triage.Case, error) {
-	const from = 40 // earlier seeds fail too, but their stories are twice as long
-	hunt := explore.Hunt{Scenario: raft, Config: config, From: from, Seeds: seeds}
+	hunt := explore.Hunt{Scenario: raft, Config: config, Seeds: seeds}
 	report, err := hunt.Run(ctx)
 	if err != nil {
 		return nil, err
