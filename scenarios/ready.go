@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"fmt"
 	"time"
 
 	"seedbed.example/internal/base/friend"
@@ -81,6 +82,10 @@ func (r *run) reportNeverReady(limit time.Duration) {
 	if r.readiness.last != nil {
 		last = r.readiness.last.Error()
 	}
-	r.world.Violate("liveness", "a service never gets ready", "the service is not ready %v after its start: %s\n%s",
-		limit, last, waiting(r.world))
+	w := r.world
+	message := fmt.Sprintf("the service is not ready %v after its start: %s\n%s", limit, last, waiting(w))
+	if w.Trace() != nil && len(w.Violations()) == 0 {
+		r.recordFinding(message + "\n" + blockedGoroutines(w))
+	}
+	w.Violate("liveness", "a service never gets ready", "%s", message)
 }

@@ -109,6 +109,7 @@ func (r *run) recordUnfinished(when, missing, details string) {
 	for _, id := range w.Servers() {
 		text = strings.Replace(text, "\n"+w.Name(id)+": up\n", "\n", 1)
 	}
+	text += blockedGoroutines(w)
 	if r.setup.Core == 0 && r.setup.Groups == nil && !r.setup.RestDown && friend.Of(r.injector).HasLastingFaults() {
 		text += fmt.Sprintf("The faults of the other servers never end. A system that needs all servers sets Setup.Core to %d.",
 			len(r.servers))
@@ -117,7 +118,12 @@ func (r *run) recordUnfinished(when, missing, details string) {
 			text += "\nOne that needs a quorum in each of several groups sets Setup.Groups."
 		}
 	}
-	friend.Of(w).Sketches().Finding = sketch.Finding{Text: strings.TrimSpace(text)}
+	r.recordFinding(text)
+}
+
+// recordFinding gives the report of a recorded run a text that it prints in place of the violation's message.
+func (r *run) recordFinding(text string) {
+	friend.Of(r.world).Sketches().Finding = sketch.Finding{Text: strings.TrimSpace(text)}
 }
 
 // expectStarts tells the world by when its programs must work: first for [Setup.Ready], and then for the clients.
@@ -186,6 +192,29 @@ func waiting(w *sim.World) string {
 		lines = append(lines, fmt.Sprintf("%s: %s", w.Name(id), status(w, id)))
 	}
 	return strings.Join(lines, "\n")
+}
+
+// blockedGoroutines says where the goroutines of the servers wait, in lines that end with a newline. It is for reports
+// only: the message of a violation is saved and compared, and must not change with each line number.
+func blockedGoroutines(w *sim.World) string {
+	var distinct []string // in the order of the servers
+	servers := make(map[string][]string)
+	for _, id := range w.Servers() {
+		lines := friend.Of(w).BlockedGoroutines(int(id))
+		if len(lines) == 0 || !w.Up(id) {
+			continue
+		}
+		places := "  " + strings.Join(lines, "\n  ")
+		if servers[places] == nil {
+			distinct = append(distinct, places)
+		}
+		servers[places] = append(servers[places], w.Name(id))
+	}
+	var text strings.Builder
+	for _, places := range distinct {
+		fmt.Fprintf(&text, "Blocked goroutines of %s:\n%s\n", sketch.And(servers[places]), places)
+	}
+	return text.String()
 }
 
 // waitsAt returns the words that say in which line of the test a process waits, or "".

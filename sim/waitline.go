@@ -46,3 +46,13 @@ func isSeedbed(f runtime.Frame) bool {
 	}
 	return false
 }
+
+// BlockedGoroutines returns lines that say where the goroutines of a machine or a Go program wait, and who holds the
+// mutexes that they want. It returns nil for other nodes, and does not change the run.
+func (w friendWorld) BlockedGoroutines(id int) []string {
+	p, ok := w.actor(NodeID(id)).program.(interface{ describeGoroutines() []string })
+	if !ok {
+		return nil
+	}
+	return p.describeGoroutines()
+}

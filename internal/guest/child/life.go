@@ -318,8 +318,17 @@ func (l *Life) Wake(w *linux.Waiter) {
 
 // A Goroutine is a goroutine of a program that waits.
 type Goroutine struct {
-	Reason string // as in a traceback, such as "chan receive"
-	Stack  []runtime.Frame
+	Number  uint64 // in its program
+	Reason  string // as in a traceback, such as "chan receive"
+	Stack   []runtime.Frame
+	Holders []Holder // of the mutex for which it waits
+}
+
+// A Holder is a goroutine that has locked a mutex.
+type Holder struct {
+	Number uint64
+	Ended  bool
+	Stack  []runtime.Frame // the innermost calls with which it has locked the mutex
 }
 
 // Goroutines returns the goroutines of the program between two turns.
@@ -334,7 +343,11 @@ func (l *Life) Goroutines() (all []Goroutine) {
 			m = m[16:]
 			continue
 		}
-		all = append(all, Goroutine{string(m.bytes()), m.stack()})
+		g := Goroutine{Number: uint64(m.word()), Reason: string(m.bytes()), Stack: m.stack()}
+		for range m.word() {
+			g.Holders = append(g.Holders, Holder{Number: uint64(m.word()), Ended: m.word() != 0, Stack: m.stack()})
+		}
+		all = append(all, g)
 	}
 	return all
 }

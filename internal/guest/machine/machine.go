@@ -100,6 +100,8 @@ var toolchain struct {
 
 	recovered func(text string, ofRuntime bool)
 	encrypted func(tag, plaintext []byte)
+
+	blocked func(machine unsafe.Pointer) []Blocked
 }
 
 // answerRuntime sets the functions of toolchain that the runtime calls.
@@ -199,6 +201,29 @@ func Woken() bool {
 
 // Runnable reports whether the program has a goroutine that is not blocked.
 func (p *Program) Runnable() bool { return p.bubble != nil && !toolchain.idle(p.bubble, 0) }
+
+// A Blocked is a goroutine that waits. Package runtime has the same type.
+type Blocked struct {
+	Number  uint64 // in its program
+	Reason  string // as in a traceback, such as "chan receive"
+	Stack   []uintptr
+	Holders []Holder // of the mutex for which it waits
+}
+
+// A Holder is a goroutine that has locked a mutex. Package runtime has the same type.
+type Holder struct {
+	Number uint64
+	Ended  bool
+	Stack  []uintptr // the innermost calls with which it has locked the mutex
+}
+
+// Blocked returns the goroutines of the program that wait, between two turns. It does not let any of them run.
+func (p *Program) Blocked() []Blocked {
+	if p.bubble == nil {
+		return nil
+	}
+	return toolchain.blocked(p.bubble)
+}
 
 // Kill ends the program at once. Not even its deferred functions run.
 func (p *Program) Kill() {

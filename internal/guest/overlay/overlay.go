@@ -32,6 +32,7 @@ var addedFiles = map[string]string{
 	"runtime/seedbed_record.go":             "added/record.go.txt",
 	"runtime/seedbed_image.go":              "added/image.go.txt",
 	"runtime/seedbed_racedetector.go":       "added/racedetector.go.txt",
+	"runtime/seedbed_blocked.go":            "added/blocked.go.txt",
 	"runtime/seedbed_kill.go":               "added/kill.go.txt",
 	"runtime/seedbed_sites.go":              "added/sites.go.txt",
 	"runtime/seedbed_assembly.go":           "added/assembly.go.txt",
