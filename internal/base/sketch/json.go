@@ -28,14 +28,37 @@ func mayBeJSON(v *Value) bool {
 	return v.kind == stringKind && len(v.text) <= largest && strings.HasPrefix(v.text, "{") && strings.Contains(v.text, `":`)
 }
 
-// decodeJSON returns nil unless a value is a string with a JSON object.
+// decodeJSON returns nil unless a value is a string with a JSON object. One that is nested very deeply stays a string:
+// comparing and printing it would take quadratic time, and its paths would be longer than its text.
 func decodeJSON(v *Value) *Value {
-	if !mayBeJSON(v) || !json.Valid([]byte(v.text)) {
+	const deepest = 32
+	if !mayBeJSON(v) || depthOfJSON(v.text) > deepest || !json.Valid([]byte(v.text)) {
 		return nil
 	}
 	decoder := json.NewDecoder(strings.NewReader(v.text))
 	decoder.UseNumber()
 	return nextJSON(decoder, place{})
+}
+
+// depthOfJSON returns how deeply the objects and arrays of a text are nested.
+func depthOfJSON(text string) (deepest int) {
+	depth, inString := 0, false
+	for i := 0; i < len(text); i++ {
+		c := text[i]
+		switch {
+		case c == '\\':
+			i++
+		case c == '"':
+			inString = !inString
+		case inString:
+		case c == '{' || c == '[':
+			depth++
+			deepest = max(deepest, depth)
+		case c == '}' || c == ']':
+			depth--
+		}
+	}
+	return deepest
 }
 
 // nextJSON reads a value from JSON that is valid.

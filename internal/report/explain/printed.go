@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/report/steps"
 )
 
 // maxPrinted is how many lines of a step's output are shown.
@@ -21,17 +22,18 @@ var realTime = regexp.MustCompile(`\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? |^time
 
 // printedLines returns the lines of an output. If they are many, it counts those in the middle.
 func printedLines(output string) (lines []string) {
-	for line := range strings.Lines(output) {
-		line = strings.TrimRight(line, "\r\n")
+	lines = slices.Collect(strings.Lines(output))
+	more := len(lines) - maxPrinted
+	if more > 1 {
+		lines = slices.Replace(lines, maxPrinted/2, maxPrinted/2+more, fmt.Sprintf("(%s)", prose.Count(more, "more line")))
+	}
+	for i, line := range lines {
+		line = steps.LimitLine(strings.TrimRight(line, "\r\n"))
 		stamp := realTime.FindStringIndex(line)
 		if stamp != nil {
 			line = line[:stamp[0]] + line[stamp[1]:]
 		}
-		lines = append(lines, sketch.Abridge(line, maxProse))
-	}
-	more := len(lines) - maxPrinted
-	if more > 1 {
-		lines = slices.Replace(lines, maxPrinted/2, maxPrinted/2+more, fmt.Sprintf("(%s)", prose.Count(more, "more line")))
+		lines[i] = sketch.Abridge(line, maxProse)
 	}
 	return lines
 }

@@ -244,8 +244,13 @@ func (r *serviceReader) readNote(e *sim.TraceEvent) {
 	if a == nil {
 		// A database logs only its start, which has an action of its own, as an exit has.
 		if !r.isDatabase(e.Node) && (e.Detail != friend.ProgramEnded || !r.halting[e.Cause]) {
-			r.add(r.taskOf(e), textAction(Prints, e, e.Detail))
+			r.add(r.taskOf(e), textAction(Prints, e, LimitLine(e.Detail)))
 		}
+		return
+	}
+	// The end of an idle session is no part of its last request, which may be long over.
+	if a.Statement.Frees && r.ofTransaction[a.Transaction] == nil {
+		r.add(&Task{Node: a.Node}, a)
 		return
 	}
 	t := r.ofSession[a.Transaction.Client]
