@@ -156,10 +156,10 @@ func (c *fileCrash) apply() {
 		w := &c.pending[i]
 		switch result := c.replay(&m, i, written[i]); {
 		case result == torn || result == kept && !w.truncate && c.fates[i].result == torn:
-			c.reportDamage("tear", w, written[i])
+			c.reportDamage("tear", &m, i, written[i])
 			damaged = true
 		case result == gone:
-			c.reportDamage("lose", w, written[i])
+			c.reportDamage("lose", &m, i, written[i])
 			damaged = true
 		}
 	}
@@ -174,18 +174,55 @@ func (c *fileCrash) apply() {
 	c.retake()
 }
 
-// reportDamage reports a write that is lost or torn.
-func (c *fileCrash) reportDamage(op string, w *unsyncedWrite, data []byte) {
+// reportDamage reports the i-th pending write, which is lost or torn, after its replay.
+func (c *fileCrash) reportDamage(op string, m *image, i int, data []byte) {
 	if c.disk.observe == nil {
 		return
 	}
+	w := &c.pending[i]
 	o := vfs.Operation{Op: op, File: c.subject().name, Bytes: w.length, Offset: w.offset}
 	if w.truncate {
 		o.Undone = "truncate"
 	} else {
 		o.Data = data[:min(len(data), vfs.MaxData)]
 	}
+	if op == "tear" {
+		o.Left, o.Zeros = c.remainsOf(m, i)
+	}
 	c.disk.observe(o)
+}
+
+// remainsOf returns the parts of the i-th pending write that are in the file after its replay, and how many bytes of the
+// other parts read as zeros.
+func (c *fileCrash) remainsOf(m *image, i int) (left []vfs.Span, zeroed int) {
+	w := &c.pending[i]
+	end := w.offset + w.length
+	if w.truncate { // which may have zeroed the rest of its last block
+		end = min(blocksFor(w.newSize)*pageSize, w.oldSize)
+	}
+	end = min(end, m.size)
+	if end <= w.offset {
+		return nil, 0
+	}
+	var contents [SectorSize]byte
+	eachSector(w.offset, end, func(sector, from, to int) {
+		written := m.version(sector) > i
+		last := len(left) - 1
+		switch {
+		case written && w.truncate:
+			zeroed += to - from
+		case written && last >= 0 && left[last].To == from-w.offset:
+			left[last].To = to - w.offset
+		case written:
+			left = append(left, vfs.Span{From: from - w.offset, To: to - w.offset})
+		case !w.truncate:
+			c.data.read(contents[:to-from], from)
+			if isZero(contents[:to-from]) {
+				zeroed += to - from
+			}
+		}
+	})
+	return left, zeroed
 }
 
 // replay repeats the i-th pending write in the sectors that were written after it. It returns how much of it that is.

@@ -76,6 +76,7 @@ func (n *Inode) Remove(name string) error {
 	d := n.disk
 	d.spend(n.subject(), d.conditions.WriteLatency)
 	node := n.entries[name]
+	lost := node.lostWithName()
 	var err error
 	switch {
 	case node == nil:
@@ -87,7 +88,7 @@ func (n *Inode) Remove(name string) error {
 	default:
 		d.change(nameChange{from: place{n, name}, node: node})
 	}
-	d.report("remove", n.prefix()+name, 0, err)
+	d.reportDestruction(vfs.Operation{Op: "remove", File: n.prefix() + name, Err: err}, lost)
 	return err
 }
 
@@ -100,6 +101,7 @@ func (n *Inode) Rename(from string, directory *Inode, to string) error {
 	if replaced == node {
 		replaced = nil
 	}
+	lost := replaced.lostWithName()
 	var err error
 	switch {
 	case node == nil || directory.links == 0:
@@ -115,7 +117,7 @@ func (n *Inode) Rename(from string, directory *Inode, to string) error {
 		}
 	}
 	if d.observe != nil {
-		d.observe(vfs.Operation{Op: "rename", File: n.prefix() + from, To: directory.prefix() + to, Err: err})
+		d.reportDestruction(vfs.Operation{Op: "rename", File: n.prefix() + from, To: directory.prefix() + to, Err: err}, lost)
 	}
 	return err
 }

@@ -1,10 +1,13 @@
 package storage
 
 import (
+	"bytes"
 	"io"
 	"io/fs"
 	"slices"
 	"time"
+
+	"seedbed.example/internal/base/vfs"
 )
 
 // An Inode is a file or a directory of a [Simulated] disk, whatever its name. It
@@ -170,7 +173,7 @@ func (d *Simulated) read(n *Inode, s *subject, p []byte, offset int64) (int, err
 	wanted := len(p)
 	p = p[:end-int(offset)]
 	n.load(p, int(offset))
-	d.reportData("read", s.name, int(offset), p)
+	d.reportData("read", s.name, int(offset), p, 0)
 	if len(p) < wanted {
 		return len(p), io.EOF
 	}
@@ -192,8 +195,9 @@ func (d *Simulated) write(n *Inode, s *subject, p []byte, offset int64) (written
 	to := n.writable(from, from+len(p))
 	if to > from || len(p) == 0 && !d.conditions.Full {
 		n.mayEvict(s, from, to)
+		overwritten := n.overwrittenBy(p[:to-from], from)
 		n.write(p[:to-from], from)
-		d.reportData("write", s.name, from, p[:to-from])
+		d.reportData("write", s.name, from, p[:to-from], overwritten)
 	}
 	if rest := from + len(p) - to; rest > 0 {
 		err = ErrFull
@@ -203,8 +207,33 @@ func (d *Simulated) write(n *Inode, s *subject, p []byte, offset int64) (written
 	return to - from, int64(to), err
 }
 
+// overwrittenBy returns how many bytes of data a write would replace, if somebody observes the disk. Nothing is lost if
+// they are the same as the new ones, or only zeros.
+func (n *Inode) overwrittenBy(p []byte, offset int) int {
+	if n.disk.observe == nil || offset >= n.size {
+		return 0
+	}
+	old := make([]byte, min(len(p), n.size-offset))
+	n.data.read(old, offset)
+	if bytes.HasPrefix(p, old) || isZero(old) {
+		return 0
+	}
+	return len(old)
+}
+
+func isZero(p []byte) bool { return bytes.Count(p, []byte{0}) == len(p) }
+
+// lostWithName returns how many bytes of data are gone when a file, which may be nil, loses one of its names.
+func (n *Inode) lostWithName() int {
+	if n == nil || n.links > 1 {
+		return 0
+	}
+	return n.size
+}
+
 func (d *Simulated) truncate(n *Inode, s *subject, size int64) (err error) {
 	d.spend(s, d.conditions.WriteLatency)
+	cutOff := max(n.size-int(size), 0)
 	reserves := n.portable && size > int64(n.size) // a File has no other way to do that
 	switch {
 	case d.fails(s, "metadata"):
@@ -217,7 +246,7 @@ func (d *Simulated) truncate(n *Inode, s *subject, size int64) (err error) {
 		}
 		n.truncate(int(size))
 	}
-	d.report("truncate", s.name, int(size), err)
+	d.reportDestruction(vfs.Operation{Op: "truncate", File: s.name, Bytes: int(size), Err: err}, cutOff)
 	return err
 }
 

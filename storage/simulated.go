@@ -146,12 +146,23 @@ func (d *Simulated) report(op, file string, bytes int, err error) {
 	}
 }
 
+// reportDestruction reports a call that destroys some bytes of data unless it fails.
+func (d *Simulated) reportDestruction(o vfs.Operation, destroyed int) {
+	if d.observe == nil {
+		return
+	}
+	if o.Err == nil {
+		o.Destroyed = destroyed
+	}
+	d.observe(o)
+}
+
 // reportData reports a read or a write that has succeeded. The observer gets a copy of the data, since the buffers of
 // all callers would otherwise escape to the heap.
-func (d *Simulated) reportData(op, file string, offset int, data []byte) {
+func (d *Simulated) reportData(op, file string, offset int, data []byte, overwritten int) {
 	if d.observe != nil {
 		d.observed = append(d.observed[:0], data[:min(len(data), vfs.MaxData)]...)
-		d.observe(vfs.Operation{Op: op, File: file, Bytes: len(data), Offset: offset, Data: d.observed})
+		d.observe(vfs.Operation{Op: op, File: file, Bytes: len(data), Offset: offset, Data: d.observed, Destroyed: overwritten})
 	}
 }
 
@@ -161,10 +172,12 @@ func (d *Simulated) Create(name string) (File, error) {
 	d.spend(s, d.conditions.WriteLatency)
 	node := d.root.entries[name]
 	var err error
+	emptied := 0
 	switch {
 	case d.fails(s, "metadata"):
 		err = ErrIO
 	case node != nil:
+		emptied = node.size
 		node.truncate(0)
 	case !d.fits(nil):
 		err = ErrFull
@@ -173,7 +186,7 @@ func (d *Simulated) Create(name string) (File, error) {
 		node.portable = true
 		d.change(nameChange{to: place{d.root, name}, node: node})
 	}
-	d.report("create", name, 0, err)
+	d.reportDestruction(vfs.Operation{Op: "create", File: name, Err: err}, emptied)
 	if err != nil {
 		return nil, err
 	}

@@ -220,7 +220,7 @@ func (n *Inode) punch(from, to int, keep bool) error {
 	if !keep && whole.from < whole.to {
 		n.free(whole)
 	}
-	d.report("write", s.name, zeroed, nil)
+	d.reportDestruction(vfs.Operation{Op: "write", File: s.name, Bytes: zeroed}, zeroed)
 	return nil
 }
 

@@ -276,3 +276,29 @@ func TestCrashKeepsACommitThatSQLCannotTakeBack(t *testing.T) {
 		}
 	}
 }
+
+func TestEndOfASessionIsTold(t *testing.T) {
+	const lock = "select pg_advisory_lock(-7), pg_advisory_lock(1, -2)"
+	const frees = "; that frees its advisory locks (1, -2), -7"
+	keepalives := "set tcp_keepalives_idle = 1; set tcp_keepalives_interval = 1; set tcp_keepalives_count = 1; "
+	for name, test := range map[string]struct{ sql, want string }{
+		"keepalives":   {keepalives + lock, "has not answered TCP keepalives or data in time" + frees},
+		"idle session": {"set idle_session_timeout = '2s'; " + lock, "is ended by the server" + frees},
+		"idle transaction": {"set idle_in_transaction_session_timeout = '2s'; begin; update t set v = 1",
+			"is ended by the server, and what it has not committed is rolled back; that frees any rows"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			result := play{client: func(s *script) {
+				if s.w.Now() == 0 {
+					s.w.CrashAt(time.Second/2, s.ID())
+					s.w.At(10*time.Second, func() { s.w.Restart(s.ID()) })
+					s.Run(func() { must(connect().Exec(ctx, test.sql)) })
+					s.Sleep(time.Hour)
+				}
+				s.Run(func() { s.do(connect(), "select pg_try_advisory_lock(-7)") })
+			}}.want(t, "[t]")
+			report := strings.Join(strings.Fields(explain.Run(result).String()), " ")
+			checkOrder(t, report, "(session 1)", test.want, "pg_try_advisory_lock")
+		})
+	}
+}

@@ -34,7 +34,9 @@ func (n *node) deliver(s *session, wrote, committed bool) {
 		case 'A':
 			m = pgwire.New('A', n.repeatablePID(f.Int32()), f.Rest)
 		case 'E', 'N':
-			switch e := pgwire.ReadError(m); e.Code {
+			e := pgwire.ReadError(m)
+			s.fatal = s.fatal || e.Severity == "FATAL"
+			switch e.Code {
 			case "40001", "40P01":
 				m = pgwire.New(m.Type(), n.repeatableText(f.Rest))
 			case "53100", "58030": // the real disk is full, or fails

@@ -28,6 +28,7 @@ func (s *session) read() {
 		s.in = slices.Grow(s.in, max(1, s.conn.Buffered()))
 		n, err := s.conn.Read(s.in[len(s.in):cap(s.in)])
 		s.in, s.gone = s.in[:len(s.in)+n], err != nil
+		s.failure = cmp.Or(s.failure, err)
 	}
 }
 
@@ -37,6 +38,7 @@ func (s *session) flush() {
 		s.out = s.out[n:]
 		if err != nil {
 			s.out, s.broken = nil, true
+			s.failure = cmp.Or(s.failure, err)
 		}
 	}
 	conn := s.conn

@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/network/tcp"
 )
 
 // nameOf returns a name such as "api1 (session 3)".
@@ -58,17 +60,79 @@ func (d *Database) noteStatements(s *session, lines []pgwire.Line, wrote, troubl
 	if wrote && len(lines) == 0 && s.backend.State() != pgserver.Ended && s.transaction == nil {
 		d.transactionOf(s).Wrote = true
 	}
+	// When the server ends a session, it is too late to ask for its locks.
+	if len(lines) > 0 && s.atRest() {
+		s.advisory = d.advisoryLocksOf(s)
+	}
 	if s.atRest() && s.status == 'I' {
 		s.transaction = nil
 	}
 }
 
-// noteEnd notes the end of a session, if that matters to its transaction.
-func (d *Database) noteEnd(s *session, how string) {
-	if s.transcript != nil && s.transaction != nil {
-		d.note(s, false, true, pgwire.Remark(how+", and what it has not committed is rolled back"))
-		s.transaction = nil
+// advisoryLocksOf returns the keys of the advisory locks that a session holds, as they were passed to pg_advisory_lock.
+func (d *Database) advisoryLocksOf(s *session) (keys []string) {
+	const query = `select distinct case objsubid when 1 then ((classid::int8 << 32) | objid::int8)::text
+		else '(' || classid::int4 || ', ' || objid::int4 || ')' end
+		from pg_catalog.pg_locks where locktype = 'advisory' and granted and pid = %d`
+	for _, row := range d.server.Ask(fmt.Sprintf(query, s.backend.PID())) {
+		keys = append(keys, row[0])
 	}
+	slices.Sort(keys)
+	return keys
+}
+
+// noteOwnEnd notes the end of a session while its server goes on.
+func (d *Database) noteOwnEnd(s *session) {
+	switch {
+	case s.fatal:
+		d.noteImposedEnd(s, "is ended by the server")
+	case errors.Is(s.failure, tcp.ErrTimeout):
+		d.noteImposedEnd(s, "is ended by the server, because its client has not answered TCP keepalives or data in time")
+	case errors.Is(s.failure, tcp.ErrReset):
+		d.noteEnd(s, "ends, because its connection is reset")
+	default:
+		d.noteEnd(s, "ends")
+	}
+}
+
+// noteEnd notes the end of a session, if that rolls back a transaction or frees a lock.
+func (d *Database) noteEnd(s *session, how string) {
+	if s.transcript != nil && (s.transaction != nil || len(s.advisory) > 0) {
+		d.writeEnd(s, how, s.transaction != nil, len(s.advisory) > 0)
+	}
+}
+
+// noteImposedEnd notes that the server has given up a session. Its client may go on as if it still had it, so there is a
+// line even if nothing is freed.
+func (d *Database) noteImposedEnd(s *session, how string) {
+	if s.transcript == nil {
+		return
+	}
+	// The record of a transaction says nothing here, since the server's last error may have begun one.
+	open := s.status != 'I' || s.pending > 0 || s.unsynced
+	d.writeEnd(s, how, open, open || len(s.advisory) > 0)
+}
+
+// writeEnd adds the last line of a session. Frees says whether a report must show it for the locks that it frees.
+func (d *Database) writeEnd(s *session, text string, rollsBack, frees bool) {
+	const most = 5
+	if rollsBack {
+		text += ", and what it has not committed is rolled back"
+	}
+	switch {
+	case len(s.advisory) > most:
+		text += fmt.Sprintf("; that frees its %d advisory locks", len(s.advisory))
+	case len(s.advisory) > 1:
+		text += "; that frees its advisory locks " + strings.Join(s.advisory, ", ")
+	case len(s.advisory) == 1:
+		text += "; that frees its advisory lock " + s.advisory[0]
+	case frees:
+		text += "; that frees any rows and tables that it has locked"
+	}
+	d.note(s, false, true, pgwire.Remark(text))
+	statements := s.transaction.Statements
+	statements[len(statements)-1].Frees = frees
+	s.transaction, s.advisory = nil, nil
 }
 
 // noteWait notes that a session waits for a lock or a time.

@@ -30,6 +30,9 @@ type session struct {
 	over    bool // the connection is closed when out is sent
 	standby bool // it is one of an old primary, after a failover
 
+	failure error // the first that its connection has returned
+	fatal   bool  // the server has sent an error with which it ends the session
+
 	streamed int          // how much of the backend's incomplete message has been added to out
 	tcp      pgserver.TCP // as applied to conn
 
@@ -59,6 +62,7 @@ type session struct {
 	transcript  *pgwire.Transcript  // nil unless the run is recorded
 	transaction *friend.Transaction // nil between two
 	waitedFor   string              // as last noted
+	advisory    []string            // the keys of the advisory locks that it had after its last request, if the run is recorded
 }
 
 // A timeout of a backend ends on the monotonic clock, so that a jump of the wall clock does not keep a lock for long.
@@ -107,7 +111,7 @@ func (n *node) advance(s *session) bool {
 	case b == nil:
 		return n.begin(s)
 	case b.State() == pgserver.Ended:
-		n.noteEnd(s, "ends")
+		n.noteOwnEnd(s)
 		s.backend, s.over = nil, true
 		return true
 	case s.due() <= now:
@@ -126,7 +130,7 @@ func (n *node) advance(s *session) bool {
 	case b.State() == pgserver.Sends && s.drained(): // there is room again
 	case b.Idle() && n.forward(s):
 	case s.gone && s.atRest():
-		n.noteEnd(s, "ends")
+		n.noteOwnEnd(s)
 		n.endBackend(s)
 		return true
 	case s.gone && b.Idle():

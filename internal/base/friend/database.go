@@ -51,6 +51,7 @@ type Statement struct {
 	SQL      string // with the values of its parameters; "" if it is none
 	Outcome  string // such as "-> UPDATE 1" or "waits for a row"
 	Troubled bool   // it has waited for a lock, failed, or lost its connection
+	Frees    bool   // it is the end of a session whose locks others can take now
 }
 
 // SQL is the name of the notes of a database.

@@ -22,7 +22,16 @@ type Operation struct {
 	To        string // the new name of a rename, also an undone one
 	Exchanged bool   // the file that had this name has got the old one
 	Undone    string // what a crash has taken back: for "undo" it is "create", "remove" or "rename", for "lose" "truncate" or ""
+
+	Destroyed int // bytes of data that a call has cut off, removed, replaced or overwritten with others
+
+	// These say what a crash has left of a torn write.
+	Left  []Span // the parts of its data that are in the file
+	Zeros int    // how many of its other bytes are in the file as zeros; of a truncation, how many it has zeroed
 }
+
+// A Span is a range of bytes of a write, counted from its beginning. To is the first byte after it.
+type Span struct{ From, To int }
 
 // MaxData is how many bytes of its data an [Operation] has at most.
 const MaxData = 32 << 10

@@ -12,6 +12,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/report/selection"
@@ -29,12 +30,45 @@ const (
 func diskCalls(r *run, events []*sim.TraceEvent) string {
 	var operations []*vfs.Operation
 	for _, e := range events {
-		o := friend.Of(r.result.World).DiskOperation(e.ID)
+		o := r.diskOperation(e)
 		if o != nil && (o.Op != "read" || steps.IsDiskFault(o)) {
 			operations = joinReplacement(append(operations, o))
 		}
 	}
-	return new(diskTeller).calls(operations)
+	teller := diskTeller{losses: make(map[*vfs.Operation]selection.Loss)}
+	if len(events) > 0 && isOfRestart(r, events[0]) {
+		for _, o := range operations {
+			if o.Destroyed > 0 {
+				teller.losses[o] = lossOfNode(r, events[0], o)
+			}
+		}
+	}
+	return teller.calls(operations)
+}
+
+// isOfRestart reports whether a node causes an event while it starts again.
+func isOfRestart(r *run, e *sim.TraceEvent) bool {
+	return e.At > 0 && e.Cause != 0 && r.event(e.Cause).Kind == sim.BootEvent
+}
+
+// lossOfNode tells whether a call destroys data that a node has written in a handler, before an event of its restart.
+func lossOfNode(r *run, restart *sim.TraceEvent, call *vfs.Operation) selection.Loss {
+	file := cmp.Or(call.To, call.File)
+	for i := range r.events[:restart.ID-1] {
+		e := &r.events[i]
+		if e.Kind != sim.DiskEvent || e.Node != restart.Node || e.Cause == 0 || r.event(e.Cause).Kind == sim.BootEvent {
+			continue
+		}
+		o := r.diskOperation(e)
+		if steps.ChangesDisk(o) && cmp.Or(o.To, o.File) == file {
+			return selection.LossOfWork
+		}
+	}
+	return selection.LossOfSetUp
+}
+
+func (r *run) diskOperation(e *sim.TraceEvent) *vfs.Operation {
+	return friend.Of(r.result.World).DiskOperation(e.ID)
 }
 
 // joinReplacement makes one operation of the last ones, if they are those of a successful storage.ReplaceFile.
@@ -53,7 +87,8 @@ func joinReplacement(operations []*vfs.Operation) []*vfs.Operation {
 	if !slices.EqualFunc(operations[from:], want, same) {
 		return operations
 	}
-	return append(operations[:from], &vfs.Operation{Op: "durably replace", File: name})
+	renaming := operations[len(operations)-2]
+	return append(operations[:from], &vfs.Operation{Op: "durably replace", File: name, Destroyed: renaming.Destroyed})
 }
 
 // crashText describes the event in which a node crashes, halts or is killed.
@@ -71,17 +106,19 @@ func crashText(r *run, e *sim.TraceEvent) string {
 // A diskTeller describes what happens to files. The zero value shows no data.
 type diskTeller struct {
 	cutter  *selection.Cutter
-	damaged map[string]bool // files whose calls are the last to be left out
+	damaged map[string]bool                   // files whose calls are the last to be left out
+	losses  map[*vfs.Operation]selection.Loss // the calls with which restarts destroy data
 }
 
 // A diskCall is a call, or several reads or writes of one file in a row.
 type diskCall struct {
 	vfs.Operation
 	times int
+	loss  selection.Loss
 }
 
 // joinCalls leaves out what says nothing, and joins reads or writes that go on where the last has ended.
-func joinCalls(operations []*vfs.Operation) (calls []*diskCall) {
+func (d *diskTeller) joinCalls(operations []*vfs.Operation) (calls []*diskCall) {
 	last := new(diskCall)
 	for _, o := range operations {
 		same := o.Op == last.Op && o.File == last.File
@@ -89,15 +126,17 @@ func joinCalls(operations []*vfs.Operation) (calls []*diskCall) {
 		case steps.IsDamage(o), o.Op == "open" && o.Err == nil, same && errors.Is(o.Err, io.EOF):
 		case same && o.Err != nil && errors.Is(o.Err, last.Err): // after a short write, the caller tries the rest
 		case last.Op == "open" && o.To == last.File: // os.Rename looks at its target first
-			last.Operation = *o
+			last.Operation, last.loss = *o, d.losses[o]
 		case same && last.Err == nil && o.Err == nil && len(o.Data) > 0 && o.Offset == last.Offset+last.Bytes:
 			if len(last.Data) == last.Bytes {
 				last.Data = append(last.Data, o.Data...)
 			}
 			last.Bytes += o.Bytes
+			last.Destroyed += o.Destroyed
+			last.loss = max(last.loss, d.losses[o])
 			last.times++
 		default:
-			last = &diskCall{*o, 1}
+			last = &diskCall{*o, 1, d.losses[o]}
 			last.Data = slices.Clip(last.Data)
 			calls = append(calls, last)
 		}
@@ -107,7 +146,7 @@ func joinCalls(operations []*vfs.Operation) (calls []*diskCall) {
 
 // calls describes calls that follow each other. Of many, it has the last that matter, and counts the others in their places.
 func (d *diskTeller) calls(operations []*vfs.Operation) string {
-	calls := joinCalls(operations)
+	calls := d.joinCalls(operations)
 	ranked := slices.Clone(calls)
 	sorted.StableFunc(ranked, func(a, b *diskCall) int { return d.rank(a) - d.rank(b) })
 	shown := ranked[max(len(ranked)-maxDiskItems, 0):]
@@ -126,6 +165,9 @@ func (d *diskTeller) calls(operations []*vfs.Operation) string {
 		if c.Op == "write" && c.Err != nil && previous == c.File && calls[i-1].Op == "write" {
 			text = fmt.Sprintf("fails to write more (%v)", c.Err)
 		}
+		if c.loss > selection.LossOfSetUp {
+			text += " (destroying " + prose.LargeCount(c.Destroyed, "byte") + ")"
+		}
 		parts = append(parts, text)
 		previous = cmp.Or(c.To, c.File)
 	}
@@ -134,9 +176,12 @@ func (d *diskTeller) calls(operations []*vfs.Operation) string {
 
 func (d *diskTeller) rank(c *diskCall) (rank int) {
 	for _, applies := range []bool{
+		c.loss == selection.LossOfSubject,
 		steps.IsDiskFault(&c.Operation),
+		c.loss == selection.LossOfWork,
 		d.cutter != nil && d.cutter.Focus.Mentions(c.Subject()+" "+string(c.Data)),
 		d.damaged[c.File] || d.damaged[c.To],
+		c.loss == selection.LossOfSetUp,
 		c.Op != "read" && c.Op != "open",
 	} {
 		rank *= 2 // each outweighs all that follow
@@ -217,7 +262,7 @@ func (d *diskTeller) data(o *vfs.Operation) string {
 func (d *diskTeller) damage(damage steps.Damage) string {
 	var files, undone []string
 	for _, file := range damage.Files {
-		effects := slices.Concat(d.damagedWrites("tears", file.Torn), d.damagedWrites("loses", file.Lost))
+		effects := slices.Concat(d.tornWrites(file.Torn), d.lostWrites(file.Lost))
 		files = append(files, fmt.Sprintf("%s is left with %s: the crash %s",
 			file.Name, prose.LargeCount(file.Size, "byte"), strings.Join(effects, ", and ")))
 	}
@@ -231,25 +276,85 @@ func (d *diskTeller) damage(damage steps.Damage) string {
 	return strings.Join(lines, "\n")
 }
 
-func (d *diskTeller) damagedWrites(verb string, all []*vfs.Operation) (effects []string) {
+// tornWrites says what is left of each of the first torn writes of a file.
+func (d *diskTeller) tornWrites(all []*vfs.Operation) (effects []string) {
+	const most = 3
+	for _, o := range all[:min(len(all), most)] {
+		effects = append(effects, d.tornWrite(o))
+	}
+	if len(all) > most {
+		effects = append(effects, "may have torn "+prose.Count(len(all)-most, "more unsynced write"))
+	}
+	return effects
+}
+
+// tornWrite describes a write whose sectors have reached the disk one by one. It may be that all of them have, or none.
+func (d *diskTeller) tornWrite(o *vfs.Operation) string {
+	zeros := prose.LargeCount(o.Zeros, "byte")
+	if o.Undone == "truncate" && o.Zeros > 0 {
+		return "loses an unsynced truncation that has already zeroed " + zeros
+	}
+	if o.Undone == "truncate" {
+		return "loses an unsynced truncation"
+	}
+	write := "the unsynced write of " + d.unsyncedData(*o)
+	switch {
+	case len(o.Left) == 0 && o.Zeros > 0:
+		return "loses " + write + " (in its place, the file has " + zeros + " of zeros)"
+	case len(o.Left) == 0:
+		return "loses " + write
+	case o.Left[0] == vfs.Span{From: 0, To: o.Bytes}:
+		return "keeps all of " + write
+	case o.Zeros > 0:
+		return "keeps only " + partsOf(o) + " of " + write + " (of the rest, the file has " + zeros + " as zeros)"
+	}
+	return "keeps only " + partsOf(o) + " of " + write
+}
+
+// partsOf names the parts of a torn write that are left.
+func partsOf(o *vfs.Operation) string {
+	const most = 3
+	first := o.Left[0]
+	switch {
+	case len(o.Left) == 1 && first.From == 0:
+		return "the first " + prose.LargeCount(first.To, "byte")
+	case len(o.Left) == 1 && first.To == o.Bytes:
+		return "the last " + prose.LargeCount(first.To-first.From, "byte")
+	}
+	var ranges []string
+	for _, part := range o.Left[:min(len(o.Left), most)] {
+		ranges = append(ranges, prose.Large(part.From)+" to "+prose.Large(part.To-1))
+	}
+	if len(o.Left) > most {
+		ranges = append(ranges, prose.Count(len(o.Left)-most, "more part"))
+	}
+	return "bytes " + sketch.And(ranges)
+}
+
+// unsyncedData is data for a write that a crash has damaged.
+func (d *diskTeller) unsyncedData(o vfs.Operation) string {
+	if d.cutter != nil && o.Bytes > dataWidth/2 && !d.cutter.Focus.Mentions(string(o.Data)) {
+		o.Data = nil // the line of the write has it
+	}
+	return d.data(&o)
+}
+
+func (d *diskTeller) lostWrites(all []*vfs.Operation) (effects []string) {
 	var joined vfs.Operation
 	writes := 0
 	for _, o := range all {
 		if o.Undone == "truncate" {
-			effects = []string{verb + " an unsynced truncation"}
+			effects = []string{"loses an unsynced truncation"}
 			continue
 		}
 		writes++
 		joined.File, joined.Bytes, joined.Data = o.File, joined.Bytes+o.Bytes, append(joined.Data, o.Data...)
 	}
-	if d.cutter != nil && joined.Bytes > dataWidth/2 && !d.cutter.Focus.Mentions(string(joined.Data)) {
-		joined.Data = nil // the line of the write has it
-	}
 	switch {
 	case writes == 1:
-		effects = append(effects, verb+" the unsynced write of "+d.data(&joined))
+		effects = append(effects, "loses the unsynced write of "+d.unsyncedData(joined))
 	case writes > 1:
-		effects = append(effects, fmt.Sprintf("%s %d unsynced writes of %s", verb, writes, d.data(&joined)))
+		effects = append(effects, fmt.Sprintf("loses %d unsynced writes of %s", writes, d.unsyncedData(joined)))
 	}
 	return effects
 }

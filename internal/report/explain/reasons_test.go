@@ -118,5 +118,5 @@ func TestCrashNamesTornWrites(t *testing.T) {
 	})
 	expectParts(t, got,
 		`node 1 starts: creates log, syncs the directory, writes 2,000 bytes to log`,
-		`the crash tears the unsynced write of 2,000 bytes`)
+		`log is left with 1,536 bytes: the crash keeps only the first 1,536 bytes of the unsynced write of 2,000 bytes`)
 }

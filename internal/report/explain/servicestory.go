@@ -33,7 +33,7 @@ func serviceStory(r *run, neighbors []Neighbor) *Explanation {
 	service, focus := serviceOf(r.result, r.to), focusOf(r)
 	r.focusOnAssertion(focus, service)
 	shown := selection.Service(service, focus, passing)
-	teller := &actionTeller{r, diskTeller{&selection.Cutter{Focus: focus}, selection.DamagedFiles(service.Actions)}}
+	teller := &actionTeller{r, diskTeller{&selection.Cutter{Focus: focus}, selection.DamagedFiles(service.Actions), selection.Losses(service.Actions, focus)}}
 	for _, a := range shown.Actions { // the cutter must have seen all texts to keep what differs
 		teller.text(a)
 	}

@@ -38,7 +38,7 @@ func withoutAsides(actions []*steps.Action, focus *Focus) []*steps.Action {
 			asides[t] = !slices.ContainsFunc(t.Actions, matters)
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(actions), func(a *steps.Action) bool { return asides[a.Task] })
+	return slices.DeleteFunc(slices.Clone(actions), func(a *steps.Action) bool { return asides[a.Task] && !freesLocks(a) })
 }
 
 func lastOfClient(actions []*steps.Action) *steps.Task {
@@ -63,6 +63,9 @@ func aboutness(actions []*steps.Action, focus *Focus) func(*steps.Action) bool {
 func endsProgram(a *steps.Action) bool {
 	return a.Kind == steps.Exits || a.Kind == steps.Crashes || a.Kind == steps.IsSignaled
 }
+
+// freesLocks reports whether an action ends the session of a database, so that others can take its locks.
+func freesLocks(a *steps.Action) bool { return a.Statement != nil && a.Statement.Frees }
 
 // foldStarts takes the weight from all but the heaviest actions of each start. One that fails is told in full.
 func foldStarts(actions []*steps.Action, weights map[*steps.Action]int) {

@@ -47,6 +47,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		add(focus.Proves(a.Task), strong)
 		add(isLandmark(a) && !a.Task.OfClient, decisive)
 		add(a.Exchange != nil && a.Exchange.Promotes, decisive)
+		add(freesLocks(a), decisive)
 		if a.Write != nil && a.Write.Binary() && relevance[a] == 0 && !focus.Proves(a.Task) {
 			weights[a] = min(weights[a], 0)
 		}
@@ -61,6 +62,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 	thinOut(actions, shapes, relevance, weights)
 	weighLastWords(actions, focus.Asserter, weights)
 	foldStarts(actions, weights)
+	weighLosses(actions, focus, weights)
 	return weights
 }
 
