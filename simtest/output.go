@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"reflect"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -25,16 +26,42 @@ func divertOutput(t testing.TB) (end func()) {
 	if executor.Served() != "" || executor.UnderDebugger() || inBubble() || !sparePackageTesting(t) {
 		return func() {}
 	}
-	console.Enable()
+	simulatingTests.Add(1)
+	console.Enable(watchOtherTests(t))
 	return func() {
 		t.Helper()
 		dropped := console.Drain()
+		simulatingTests.Add(-1)
 		if dropped > 0 {
 			t.Logf("%s bytes that were printed during the runs are not shown. A report has the output of its own run, "+
 				"and %s=N prints that of a seed.", prose.Large(int(dropped)), seedVariable)
 		}
 	}
 }
+
+// simulatingTests counts the tests whose output is diverted.
+var simulatingTests atomic.Int64
+
+// watchOtherTests returns a function that reports whether any other tests are running.
+func watchOtherTests(t testing.TB) (othersRun func() bool) {
+	unknown := func() bool { return false }
+	state, ok := fieldOf(reflect.ValueOf(t).Elem(), "tstate", reflect.Pointer)
+	if !ok || state.IsNil() {
+		return unknown
+	}
+	field, ok := fieldOf(state.Elem(), "running", reflect.Int)
+	if !ok {
+		return unknown
+	}
+	running := (*int)(field.Addr().UnsafePointer())
+	return func() bool { return int64(readRacily(running)) > simulatingTests.Load() }
+}
+
+// readRacily reads a counter of package testing without its lock. A value that is out of date only misjudges a few lines.
+//
+//go:norace
+//go:noinline
+func readRacily(counter *int) int { return *counter }
 
 // inBubble reports whether the test itself runs on virtual time, which has no monotonic clock. Under seedbed test, the files and
 // the shell of a diversion would become a part of its schedule.

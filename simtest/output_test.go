@@ -5,6 +5,7 @@ import (
 	"log"
 	"log/slog"
 	"os"
+	"sync"
 	"testing"
 	"time"
 
@@ -70,4 +71,33 @@ func printInParallel(t *testing.T) {
 func dyingWorld(w *sim.World) scenarios.Setup {
 	w.Go("client", func(*sim.Process) { log.Fatal("the disk is on fire") })
 	return scenarios.Setup{Faults: "calm"}
+}
+
+// logBesideASimulation has an ordinary test print in the middle of a run of another.
+func logBesideASimulation(t *testing.T) {
+	inRun, logged, searched := make(chan struct{}), make(chan struct{}), make(chan struct{})
+	t.Run("simulation", func(t *testing.T) {
+		t.Parallel()
+		defer close(searched)
+		var once sync.Once
+		Run(t, 1000, func(w *sim.World) scenarios.Setup {
+			fmt.Println("a node is built")
+			once.Do(func() {
+				close(inRun)
+				<-logged
+			})
+			return fairWorld(w)
+		})
+	})
+	t.Run("ordinary", func(t *testing.T) {
+		t.Parallel()
+		<-inRun
+		for i := range 20 {
+			log.Printf("migration %d is applied", i)
+		}
+		fmt.Println("the column is missing")
+		close(logged)
+		<-searched
+		t.Fail()
+	})
 }

@@ -96,6 +96,7 @@ var toys = []testing.InternalTest{
 	{Name: "TestNotSame", F: func(t *testing.T) { SameRun(t, globalWorld(), 42) }},
 	{Name: "TestPrinting", F: func(t *testing.T) { Run(t, 200, printingWorld) }},
 	{Name: "TestPrintingInParallel", F: printInParallel},
+	{Name: "TestOrdinaryInParallel", F: logBesideASimulation},
 	{Name: "TestLastWords", F: func(t *testing.T) { Run(t, 200, dyingWorld) }},
 	{Name: "TestRapid", F: func(t *testing.T) { Rapid(t, registerProperty(false)) }},
 	{Name: "TestRapidNeverRuns", F: func(t *testing.T) {

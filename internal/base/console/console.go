@@ -43,14 +43,19 @@ var (
 		runs      int   // that are in progress
 		recording bool  // one of them is recorded, and then there is no other
 		waiting   int   // recorded runs that want to begin
+
+		othersRun func() bool // see Enable
 	}
 )
 
 // Enable lets [Divert] have its effect from now on. All that must reach the terminal while a run may be in progress has to
 // use [Real] then. Without a temporary file, nothing is diverted.
-func Enable() {
+//
+// OthersRun reports whether a test is running whose output is not meant to be diverted.
+func Enable(othersRun func() bool) {
 	mutex.Lock()
 	defer mutex.Unlock()
+	state.othersRun = othersRun
 	if state.sink == nil {
 		state.sink = openSink()
 	}
@@ -90,6 +95,7 @@ func Divert(recorded bool, echo int) *Diversion {
 	if state.runs == 0 {
 		state.sink.receive(recorded)
 	}
+	state.sink.shared = state.sink.shared || state.othersRun()
 	state.runs++
 	return d
 }
@@ -125,8 +131,12 @@ func (d *Diversion) End() {
 		return
 	}
 	d.ended = true
+	state.sink.sift(state.othersRun())
 	if d.recorded {
 		d.take()
+		if d.echo > 0 { // so all of it has reached the terminal
+			state.sink.sieve.omit(state.sink.readFrom(d.begin))
+		}
 		state.sink.truncate(d.begin)
 		state.recording = false
 	} else {
@@ -142,7 +152,8 @@ func (d *Diversion) End() {
 }
 
 // Drain deals with what was printed during runs that were not recorded. A few lines are printed now, since they may be a rare
-// warning, or come from a parallel test. Otherwise Drain returns how many bytes are dropped.
+// warning, or come from a parallel test. Of more, it prints those that seem to come from such a test, and returns
+// how many bytes are dropped.
 func Drain() (dropped int64) {
 	mutex.Lock()
 	defer mutex.Unlock()
@@ -152,6 +163,7 @@ func Drain() (dropped int64) {
 	if state.sink == nil {
 		return 0
 	}
+	state.sink.sift(state.othersRun())
 	return state.sink.drain()
 }
 

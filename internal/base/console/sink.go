@@ -15,6 +15,10 @@ type sink struct {
 	lifeline       *os.File // which keeps the process of lastWords waiting; nil if there is none
 	ends           int      // of diversions
 	dropped        int64    // bytes since the last drain
+
+	sieve  *sieve // nil unless another test has been running since the last drain
+	sifted int64  // how much of the file the sieve has got
+	shared bool   // another test may have printed since then
 }
 
 // openSink returns nil if there can be no such file.
@@ -90,7 +94,26 @@ func (s *sink) readFrom(offset int64) string {
 	return string(text)
 }
 
-func (s *sink) truncate(size int64) { _ = s.reader.Truncate(size) }
+func (s *sink) truncate(size int64) {
+	_ = s.reader.Truncate(size)
+	s.sifted = min(s.sifted, size)
+}
+
+// sift gives the sieve what was printed since the last call. Shared says whether another test is running now.
+func (s *sink) sift(shared bool) {
+	meanwhile := s.shared || shared
+	s.shared = shared
+	if s.sieve == nil && !meanwhile {
+		return
+	}
+	if s.sieve == nil {
+		s.sieve = new(sieve)
+	}
+	text := s.readFrom(s.sifted)
+	whole := text[:strings.LastIndexByte(text, '\n')+1]
+	s.sifted += int64(len(whole))
+	s.sieve.add(whole, meanwhile)
+}
 
 // limit keeps a long search from filling the disk.
 func (s *sink) limit() {
@@ -113,11 +136,28 @@ func (s *sink) drain() (dropped int64) {
 		text := s.readFrom(0)
 		if strings.Count(text, "\n") <= fewLines {
 			_, _ = streams[0].real.WriteString(text)
+			s.sieve.omit(text)
 			dropped = 0
 		}
 	}
+	dropped = max(dropped-s.passOnForeign(), 0)
+	s.sieve = nil
 	s.truncate(0)
 	return dropped
+}
+
+// passOnForeign prints the lines that seem to come from other tests, and returns their size.
+func (s *sink) passOnForeign() int64 {
+	if s.sieve == nil {
+		return 0
+	}
+	text := s.sieve.foreign()
+	if text == "" {
+		return 0
+	}
+	const heading = "seedbed: this was printed while other tests ran beside a simulation; frequent lines are left out:\n"
+	_, _ = streams[0].real.WriteString(heading + text)
+	return int64(len(text))
 }
 
 // passOn prints up to so many lines of a text, and returns how many more may follow.
