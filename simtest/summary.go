@@ -75,7 +75,7 @@ func (p *property) beginSummary() (write func()) {
 // writeSummary appends a section to a file.
 func (p *property) writeSummary(path string, s *export.Summary) {
 	t := p.owner
-	s.Test = p.scenario.ID
+	s.Test, s.Failed = p.scenario.ID, t.Failed()
 	switch {
 	case s.Verdict != "":
 	case t.Failed():
@@ -117,8 +117,22 @@ type section struct {
 	end  int64 // its offset; 0 if the file is a pipe or the like
 }
 
+// appending keeps the tests of this process from all taking the last room in the file.
+var appending sync.Mutex
+
+// appendSection appends as much of a summary as the file has room for.
 func appendSection(path string, s *export.Summary) (section, error) {
-	return appendTo(path, []byte(s.Markdown()))
+	appending.Lock()
+	defer appending.Unlock()
+	var size int64
+	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+		size = info.Size()
+	}
+	contents := func() string {
+		data, _ := os.ReadFile(path) // after an error, a note may appear twice
+		return string(data)
+	}
+	return appendTo(path, []byte(s.After(size, contents)))
 }
 
 func appendTo(path string, text []byte) (section, error) {
@@ -137,7 +151,7 @@ func appendTo(path string, text []byte) (section, error) {
 // impossible, the summary only names a failure twice.
 func (s section) erase(path string) {
 	start := s.end - int64(len(s.text))
-	if start < 0 {
+	if start < 0 || len(s.text) == 0 {
 		return
 	}
 	file, err := os.OpenFile(path, os.O_RDWR, 0)

@@ -8,6 +8,7 @@ import (
 // A Summary is the result of one test, for the page of a CI job.
 type Summary struct {
 	Test     string
+	Failed   bool     // also if it has neither Errors nor Failures
 	Verdict  string   // a sentence
 	Shown    string   // what the runs that hold have examined, or ""
 	Notes    []string // what qualifies the verdict, such as what was not tested
