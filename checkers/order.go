@@ -26,7 +26,8 @@ type orderSearch struct {
 
 	placed, used bitset // answered and optional operations in the order so far
 	deadEnds     map[uint64][]deadEnd
-	remembered   int // words that dead ends take
+	remembered   int        // words that dead ends take
+	meter        stateMeter // of their states
 
 	furthest int64  // the latest return up to which an order was found; it has all operations that returned earlier
 	watch    *watch // nil unless a failure is being explained
@@ -83,6 +84,7 @@ func (s *orderSearch) decide(state any, operations []porcupine.Operation, limit 
 		s.optional, s.equal = append(s.optional, op), append(s.equal, previous)
 	}
 	s.steps, s.limit, s.furthest, s.remembered = 0, limit, 0, 0
+	s.meter = stateMeter{}
 	s.placed, s.used, s.deadEnds = newBitset(len(s.answered)), newBitset(len(s.optional)), make(map[uint64][]deadEnd)
 	switch {
 	case s.complete(0, state):
@@ -145,7 +147,7 @@ func (s *orderSearch) complete(first int, state any) bool {
 func (s *orderSearch) remember(d deadEnd) {
 	const most, each = 200 << 20 / 8, 20 // words, and those besides the sets
 	if s.remembered <= most {
-		s.remembered += len(d.placed) + len(d.used) + each + sizeOf(d.state)/8
+		s.remembered += len(d.placed) + len(d.used) + each + s.meter.add(d.state)/8
 		d.placed, d.used = slices.Clone(d.placed), slices.Clone(d.used)
 		key := s.key(d)
 		s.deadEnds[key] = append(s.deadEnds[key], d)

@@ -1,6 +1,8 @@
 // Package porcupinecheck checks the models and histories of [Porcupine] as they are. It gives Porcupine's verdict, and
 // for a violation the few operations that prove it, as text and as a page. It needs no simulation.
 //
+// A search remembers about 200 MB of states at most. Beyond that it repeats work, so give a hard history a deadline.
+//
 // The functions of a model get only the inputs, outputs and metadata of the history, and the model's own states.
 //
 // [Porcupine]: https://github.com/anishathalye/porcupine
