@@ -28,7 +28,7 @@ func decodeJepsenLog(r io.Reader, model string) (*Recording, error) {
 		return nil, err
 	}
 	if !d.logged && d.stray != nil {
-		return nil, d.stray
+		return nil, d.withoutEvents()
 	}
 	if d.skipped > 0 {
 		d.rec.notef("ignored lines that seem to continue an error or an event of the nemesis: %d, from line %d on",
@@ -49,6 +49,8 @@ type logDecoder struct {
 	logged, bare bool  // whether there are events with a prefix, and without
 	inError      bool  // the latest event has an error, which may go on for several lines
 	stray        error // for the first line that history.txt could not have
+	hasLoggers   bool  // whether a line is from one of Jepsen's loggers
+	unread       error // for the first such line that has the type of an event, and is none
 
 	skipped, firstSkipped int  // the number of lines that went on with an error, and the first of them
 	assigns               bool // whether a client has an :assign
@@ -91,12 +93,40 @@ func (d *logDecoder) line(text []byte, line int, ended bool) error {
 		return nil
 	}
 	d.doubtAnEventIn(text, line)
+	if !d.logged && isLogLine(text) {
+		d.noteLogLine(text, line)
+	}
 	if d.stray == nil && !isLogLine(text) {
 		if d.stray = atLine(line, fmt.Errorf("%s: %s", excerpt(string(text)), wantEvent)); !utf8.Valid(text) {
 			d.stray = atLine(line, errEncoding)
 		}
 	}
 	return nil
+}
+
+// noteLogLine notes a line of a logger that is no event.
+func (d *logDecoder) noteLogLine(text []byte, line int) {
+	d.hasLoggers = true
+	message, _, found := cutLogger(text)
+	if !found {
+		message = text
+	}
+	if d.unread == nil && bytes.Contains(message, []byte(":invoke")) {
+		d.unread = atLine(line, fmt.Errorf("%s: %s, right after the name of the logger", excerpt(string(message)), wantEvent))
+	}
+}
+
+// withoutEvents returns the error for a file that has a stray line, and no event with the prefix of a log. Every log has
+// lines without a prefix, such as its command line, so those are to blame only in history.txt.
+func (d *logDecoder) withoutEvents() error {
+	switch {
+	case d.bare || !d.hasLoggers || errors.Is(d.stray, errEncoding):
+		return d.stray
+	case d.unread != nil:
+		return d.unread
+	}
+	return atLine(1, errors.New("the log has no operations: want lines of the logger jepsen.util or jepsen.print, as in "+
+		"jepsen.util: 0 :invoke :write 1, or the history.edn beside it"))
 }
 
 // colors matches the codes with which a terminal colors text.
