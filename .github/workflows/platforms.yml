@@ -33,7 +33,26 @@ jobs:
       - uses: actions/setup-go@4dc6199c7b1a012772edbd06daecab0f50c9053c # v6.1.0
         with:
           go-version: 1.26.8 # that of .ci/Dockerfile, with which the trace hashes were recorded
-          cache-dependency-path: "**/go.sum"
+          cache: false
+      # Only main saves a cache, since those of pull requests would evict it.
+      - if: github.event_name == 'push'
+        uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: |
+            ~/.cache/go-build
+            ~/Library/Caches/go-build
+            ~/go/pkg/mod
+          key: platform-${{ matrix.runner }}-${{ hashFiles('**/go.sum', '.github/workflows/platforms.yml') }}
+          restore-keys: platform-${{ matrix.runner }}-
+      - if: github.event_name != 'push'
+        uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: |
+            ~/.cache/go-build
+            ~/Library/Caches/go-build
+            ~/go/pkg/mod
+          key: platform-${{ matrix.runner }}-${{ hashFiles('**/go.sum', '.github/workflows/platforms.yml') }}
+          restore-keys: platform-${{ matrix.runner }}-
 
       # Each of the following steps runs even if an earlier one has failed.
       - name: The root module

@@ -14,4 +14,5 @@ jobs:
     with:
       # A push has no base. It runs only the gate, and leaves the cache from which pull requests start.
       command: .ci/run ${{ github.event.pull_request.base.sha }}
-      cache: true
+      # They save none, since a repository has so little room that theirs would evict it.
+      cache: ${{ github.event_name == 'push' }}
