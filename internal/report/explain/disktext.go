@@ -88,7 +88,7 @@ func joinReplacement(operations []*vfs.Operation) []*vfs.Operation {
 		return operations
 	}
 	renaming := operations[len(operations)-2]
-	return append(operations[:from], &vfs.Operation{Op: "durably replace", File: name, Destroyed: renaming.Destroyed})
+	return append(operations[:from], &vfs.Operation{Op: "replace", File: name, Destroyed: renaming.Destroyed})
 }
 
 // crashText describes the event in which a node crashes, halts or is killed.
@@ -227,6 +227,11 @@ func (d *diskTeller) call(c *diskCall, name string) string {
 			text += " in " + prose.Count(c.times, "call")
 		}
 		return text
+	case "replace":
+		if name != "it" { // a name such as "state" would read as an ordinary word
+			name = "the file " + name
+		}
+		return "writes " + name + " (atomic, synced)"
 	case "truncate":
 		return "truncates " + name + " to " + prose.LargeCount(c.Bytes, "byte")
 	case "rename":
