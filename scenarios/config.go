@@ -10,7 +10,7 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// A Config describes one run of a scenario.
+// A Config describes one run of a scenario. To get the run that go test makes of a seed, set Mixed as well as Seed.
 type Config struct {
 	Seed       uint64
 	Parameters map[string]string // by name; the others have their defaults

@@ -39,12 +39,13 @@
 //
 // A test with go test needs no [Scenario]. A command of your own does: the scenario gives
 // the function a name, and can have parameters that flags set, such as [Int], [Duration]
-// and [OneOf]. [Scenario.Run] makes one run from a [Config], and returns its [Result].
+// and [OneOf]. [Scenario.Run] returns the [Result] for a [Config]. It may build the world
+// several times to be sure of the verdict.
 //
 // # What is only for tools
 //
 // The seedbed command and package simtest use the following names to search, shrink and
 // replay. A test does not need them: [DelayAll], [UnknownError], [Scenario.Check],
 // [Scenario.Mistake], [Result.NotInjected], [Result.UnusedOverrides], [Result.Places], and
-// most fields of Config other than Seed, Parameters, Plan and Record.
+// most fields of Config other than Seed, Mixed, Parameters, Plan and Record.
 package scenarios

@@ -30,9 +30,17 @@ var (
 	}
 )
 
-// Run returns the run that config describes. To be sure of its verdict it may build the world several times, for example
-// to repeat a failure without skipping time. It returns an error if the run is impossible, and that of ctx if ctx ends
-// before there is a verdict. Everything that goes wrong inside the run, panics included, is a violation in the result.
+// Run returns the verdict for config. To be sure of it, Run may build and run the world several times, for example to
+// repeat a failure without skipping time, or as a control without faults. The result describes the one run that counts.
+// docs/reference/repetitions.md lists the reasons to repeat a run.
+//
+// Config{Seed: n} is not the run that go test or the command makes of seed n: unless a profile is named, its faults come
+// from the profile "swarm", and theirs from "mix". Set [Config.Mixed] to get their run, and give Config.Parameters what
+// the test or the command line sets. Only with [Config.Guard] does Run detect a message that is changed after it was sent.
+// It does not shrink or save a failure.
+//
+// Run returns an error if the run is impossible or the test misuses Seedbed, and the error of ctx if ctx ends before
+// there is a verdict. What goes wrong in the system under test, panics included, is a violation in the result.
 func (s *Scenario) Run(ctx context.Context, config Config) (*Result, error) {
 	return friend.Of(s).RunIn(ctx, config, surroundings.Run{})
 }

@@ -15,8 +15,8 @@ import (
 
 // A Scenario is a named test of a system. Build creates the cluster for each run; the
 // other fields list the parameters that can be set and the bugs that can be
-// injected. [Scenario.Run] runs it once. [New] returns a scenario for a function that
-// builds a world.
+// injected. [Scenario.Run] returns the verdict for one [Config], and may call Build
+// several times to reach it. [New] returns a scenario for a function that builds a world.
 type Scenario struct {
 	scenarioDoor //lint:ignore U1000 only friend.Of uses it
 

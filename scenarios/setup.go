@@ -15,8 +15,9 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// A Setup describes one run of a world: what clients do, which faults are injected, and
-// how the run is checked. Every field has a default.
+// A Setup says what the clients of a world do, which faults are injected, and how a run is
+// checked. Every field has a default. The function that builds the world returns a new
+// Setup for each run, and may be called several times for one seed: see [Scenario.Run].
 //
 // Faults are injected into all servers, which must be added to the world before any
 // client. All clients must finish, or the run violates liveness.
@@ -29,9 +30,13 @@ type Setup struct {
 	// whichever is longer. The workload and the faults begin at the next full second, from which the times of plans count.
 	Ready func(p *sim.Process) error
 
-	// Actions are what an operator may do, such as a backup, a restore or the removal of a member. The search places them
-	// among the faults, one at a time. Each runs on a client of its own with that name, and must finish like any client:
-	// after an action, the faults end on all servers. See also [sim.Process.ExecOn].
+	// Actions are what an operator may do, such as a backup, a restore or the removal of a member. They work in any world.
+	// With nodes, an action sends its request with [sim.Process.Call]. With programs, it can also run a tool with
+	// [sim.Process.Exec], or on the disk of a server with [sim.Process.ExecOn].
+	//
+	// The search places actions among the faults, one at a time, and shrinks and saves them as it does faults. A run may
+	// have an action several times, or not at all. Each action runs on a client of its own, which has the action's name and
+	// must finish like any client. So if an action has begun, the fault phase ends with all servers healed, and not only the core.
 	Actions map[string]func(p *sim.Process)
 
 	// Check judges the run after it has ended without a violation; by default it
@@ -53,6 +58,8 @@ type Setup struct {
 	// Rest is how long most runs go on when the clients have finished, before Check is called. Retries, leases and jobs
 	// come due in it, which may do something for the second time. Machines skip most of that time, so it costs little.
 	// The default is 15 minutes for a service, and none for other worlds. A negative value means none.
+	//
+	// Rest is a time of rest. It has nothing to do with RestDown, which is about the rest of the servers.
 	Rest time.Duration
 
 	// Limits for faults that overlap, for systems that promise nothing beyond them.
@@ -80,9 +87,12 @@ type Setup struct {
 	// Like databases, they are always healed, and Core counts only the other servers.
 	Reliable []sim.NodeID
 
-	// RestDown says that the servers outside the core are down for good after the fault phase. Otherwise
-	// they stay as they are, which may be half cut off.
+	// RestDown takes down the rest of the servers: at the end of the fault phase, the servers outside the core crash
+	// and stay down. Otherwise they stay as they are, which may be half cut off.
+	//
+	// RestDown has nothing to do with Rest, which is the time for which a run goes on after its clients have finished.
 	RestDown bool
+
 	// MayExit lists the servers that may keep halting, or exiting with an error, such as a member that the test
 	// removes from its cluster. For the others it violates liveness to halt at every start, or to keep exiting,
 	// or for a binary to end at once: see [sim.World.AwaitPrograms].
