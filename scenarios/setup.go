@@ -59,7 +59,7 @@ type Setup struct {
 	// come due in it, which may do something for the second time. Machines skip most of that time, so it costs little.
 	// The default is 15 minutes for a service, and none for other worlds. A negative value means none.
 	//
-	// Rest is a time of rest. It has nothing to do with RestDown, which is about the rest of the servers.
+	// Rest has nothing to do with RestDown, which takes down the servers outside the core.
 	Rest time.Duration
 
 	// Limits for faults that overlap, for systems that promise nothing beyond them.
