@@ -3,7 +3,6 @@ package main
 import (
 	"encoding/json"
 	"fmt"
-	"maps"
 	"os"
 	"os/exec"
 	"regexp"
@@ -11,7 +10,6 @@ import (
 	"strings"
 
 	"seedbed.example/cli"
-	"seedbed.example/internal/base/cachedir"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim/faults"
 )
@@ -69,157 +67,112 @@ func commandsOf(help string) (all [][2]string) {
 	return all
 }
 
-// flagsOf returns the name and the meaning of each flag in a help text.
-func flagsOf(help string) [][2]string {
-	return slices.DeleteFunc(helpLines(help, "Flags"), func(flag [2]string) bool { return flag[0] == helpFlag })
+// flagsOf returns the names of the flags in a help text, as code and without their arguments.
+func flagsOf(help string) (names []string) {
+	for _, flag := range helpLines(help, "Flags") {
+		if flag[0] != helpFlag && flag[0] != "" {
+			names = append(names, code(flagName.FindString(flag[0])))
+		}
+	}
+	return names
 }
 
-// A commandHelp is the help text of a command. The name is without "seedbed".
-type commandHelp struct{ name, text string }
+// flagName matches the name of a flag, with its shorthand if it has one.
+var flagName = regexp.MustCompile(`^(-\w, )?--[\w-]+`)
 
-// helpTexts returns the help of a command, and then that of each one below it that gets a section.
-func helpTexts(path ...string) ([]commandHelp, error) {
-	text, err := seedbed(slices.Concat([]string{"help"}, path)...)
-	if err != nil {
-		return nil, err
-	}
-	name := strings.Join(path, " ")
-	all := []commandHelp{{name, text}}
-	for _, sub := range commandsOf(text) {
-		// Comparisons get a table, and the other two have the texts of the library that parses flags.
-		if name == "compare" || name == "completion" || sub[0] == "help" {
-			continue
-		}
-		below, err := helpTexts(append(slices.Clip(path), sub[0])...)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, below...)
-	}
-	return all, nil
-}
-
-// commands describes each command as its help does.
+// commands lists each command with its purpose and the names of its flags. The details are left to its help.
 func commands() (string, error) {
-	all, err := helpTexts()
+	help, err := seedbed("help")
 	if err != nil {
 		return "", err
 	}
-	root, subcommands := all[0], all[1:]
-	index := table{{"command", "purpose"}}
-	for _, sub := range commandsOf(root.text) {
-		if sub[0] != "help" {
-			index = append(index, []string{fmt.Sprintf("[%s](#seedbed-%[1]s)", sub[0]), plain(sub[1])})
-		}
-	}
-	shared := sharedFlags(subcommands)
-	sharedRows := table{{"flag", "meaning"}}
-	for _, name := range slices.Sorted(maps.Keys(shared)) {
-		sharedRows = append(sharedRows, []string{code(name), plain(shared[name])})
-	}
+	return commandsBelow(nil, help)
+}
+
+// commandsBelow returns a section for each command that a help text lists, followed by the sections of its subcommands.
+func commandsBelow(parent []string, parentHelp string) (string, error) {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%v\n## Shared flags\n\n%v", index, sharedRows)
-	for _, help := range subcommands {
-		b.WriteString(describeCommand(help, shared))
-		if help.name == "compare" {
-			rows, err := comparisons(help.text)
-			if err != nil {
-				return "", err
-			}
-			fmt.Fprintf(&b, "\n%v", rows)
+	for _, sub := range commandsOf(parentHelp) {
+		if sub[0] == "help" {
+			continue
 		}
+		path := append(slices.Clip(parent), sub[0])
+		name := strings.Join(path, " ")
+		help, err := seedbed(slices.Concat([]string{"help"}, path)...)
+		if err != nil {
+			return "", err
+		}
+		b.WriteString(describeCommand(name, sub[1], help))
+
+		var below string
+		switch name {
+		case "completion": // its subcommands come from the library that parses flags
+		case "compare":
+			below, err = comparisons(help)
+		default:
+			below, err = commandsBelow(path, help)
+		}
+		if err != nil {
+			return "", err
+		}
+		b.WriteString(below)
 	}
 	return b.String(), nil
 }
 
-// sharedFlags returns the meanings of the flags that are the same in several commands, by their names.
-func sharedFlags(all []commandHelp) map[string]string {
-	shared := make(map[string]string)
-	seen := make(map[[2]string]bool)
-	for _, help := range all {
-		for _, flag := range flagsOf(help.text) {
-			if seen[flag] {
-				shared[flag[0]] = flag[1]
-			}
-			seen[flag] = true
-		}
-	}
-	return shared
-}
-
-// describedElsewhere has a link for each command whose help would only repeat another page.
-var describedElsewhere = map[string]string{
+// pagesOfCommands has a link for each command about which the manual says more.
+var pagesOfCommands = map[string]string{
 	"cache":          "[The cache](install.md#the-cache)",
-	"cache trim":     "[The cache](install.md#the-cache)",
 	"check":          "[Histories from other tools](checks.md#histories-from-other-tools)",
 	"compare":        "[Comparisons](../course/services.md)",
 	"completion":     "[Shell completion](install.md#shell-completion)",
 	"findings":       "[Fleets](fleet.md#how-failures-are-grouped)",
+	"hunt":           "[The search](search.md#hunts)",
 	"learn":          "[The lessons](../course/README.md#the-lessons)",
 	"learn archive":  "[Preparation](../course/README.md#preparation)",
 	"learn grade":    "[Grading](../course/README.md#grading)",
 	"learn prepare":  "[Preparation](../course/README.md#preparation)",
 	"maelstrom test": "[Maelstrom](../course/maelstrom.md)",
-	"replay":         "[Results of a replay](repro-files.md#results-of-a-replay) and [Reports](reports.md#commands)",
+	"replay":         "[Results of a replay](repro-files.md#results-of-a-replay)",
 	"serve":          "[The playground](../course/playground.md)",
 	"test":           "[Searching Go tests](gotests.md#running-a-search)",
-	"version":        "[Installing](install.md)",
+	"vet":            "[Determinism](nodes.md#determinism)",
 	"work":           "[Fleets](fleet.md)",
 }
 
-// description returns the text with which the help begins, or a link in its place.
-func (h commandHelp) description() string {
-	if link, ok := describedElsewhere[h.name]; ok {
-		return "See " + link + "."
-	}
-	text, _, _ := strings.Cut(h.text, "\n\nUsage:\n")
-	text, _, _ = strings.Cut(text, "\n\nSharing a hunt with other machines is optional") // which depends on how it was built
-	text = regexp.MustCompile(`(?m)^ {1,3}(\S)`).ReplaceAllString(text, "    $1")
-	return strings.TrimSpace(text)
-}
-
-func describeCommand(help commandHelp, shared map[string]string) string {
+func describeCommand(name, purpose, help string) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "\n## seedbed %s\n", help.name)
-	usage := strings.TrimSuffix(helpLines(help.text, "Usage")[0][0], " [flags]")
-	if usage != "seedbed "+help.name { // without arguments, it would only repeat the heading
+	fmt.Fprintf(&b, "\n## seedbed %s\n", name)
+	usage := strings.TrimSuffix(helpLines(help, "Usage")[0][0], " [flags]")
+	if usage != "seedbed "+name { // without arguments, it would only repeat the heading
 		fmt.Fprintf(&b, "\n    %s\n", usage)
 	}
-	fmt.Fprintf(&b, "\n%s\n", help.description())
-	own := table{{"flag", "meaning"}}
-	var others []string
-	for _, flag := range flagsOf(help.text) {
-		if shared[flag[0]] == flag[1] {
-			name, _, _ := strings.Cut(flag[0], " ")
-			others = append(others, code(name))
-		} else {
-			own = append(own, []string{code(flag[0]), plain(flag[1])})
-		}
+	fmt.Fprintf(&b, "\n%s%s.", strings.ToUpper(purpose[:1]), plain(purpose[1:]))
+	if link, ok := pagesOfCommands[name]; ok {
+		fmt.Fprintf(&b, " See %s.", link)
 	}
-	if len(own) > 1 {
-		fmt.Fprintf(&b, "\n%v", own)
-	}
-	if len(others) > 0 {
-		fmt.Fprintf(&b, "\n[Shared flags](#shared-flags): %s.\n", strings.Join(others, ", "))
+	b.WriteString("\n")
+	flags := flagsOf(help)
+	if len(flags) > 0 {
+		fmt.Fprintf(&b, "\nFlags: %s.\n", strings.Join(flags, ", "))
 	}
 	return b.String()
 }
 
-// comparisons returns a row for each subcommand of compare. Their long texts belong to the course.
-func comparisons(help string) (table, error) {
-	rows := table{{"comparison", "subject", "flags"}}
+// comparisons names the subcommands of compare and their flags. The course describes them.
+func comparisons(help string) (string, error) {
+	var names, flags []string
 	for _, sub := range commandsOf(help) {
 		help, err := seedbed("help", "compare", sub[0])
 		if err != nil {
-			return nil, err
+			return "", err
 		}
-		var flags []string
-		for _, flag := range flagsOf(help) {
-			flags = append(flags, code(flag[0]))
-		}
-		rows = append(rows, []string{code(sub[0]), plain(sub[1]), strings.Join(flags, ", ")})
+		names = append(names, code(sub[0]))
+		flags = append(flags, flagsOf(help)...)
 	}
-	return rows, nil
+	slices.Sort(flags)
+	flags = slices.Compact(flags)
+	return fmt.Sprintf("\nComparisons: %s.\n\nFlags of some or all: %s.\n", strings.Join(names, ", "), strings.Join(flags, ", ")), nil
 }
 
 // listed returns a function that makes the table of a section of the list command.
@@ -271,46 +224,24 @@ func checkersWithoutModels() (string, error) {
 	return strings.Join(rows, ""), err
 }
 
-// usualRanges has the fields that many kinds of fault have. The page states their ranges once.
-var usualRanges = map[string]string{
-	"node":  "1 to N",
-	"nodes": "1 to N, each at most once",
-	"kinds": "names, each at most once",
-	"rate":  "more than 0%, at most 100%",
-	"times": "1 to 1000000000",
-}
-
+// kindsOfFault names the fields of each kind. The list command has their meanings and ranges.
 func kindsOfFault() (string, error) {
-	usual := table{{"field", "values"}}
-	for _, field := range slices.Sorted(maps.Keys(usualRanges)) {
-		usual = append(usual, []string{code(field), usualRanges[field]})
-	}
 	rows := table{{"fault", "what happens", "fields"}}
-	firstWith := make(map[string]string) // the first kind with each list of several fields
 	for _, k := range faults.Kinds() {
 		var fields []string
 		for _, p := range k.Parameters {
-			field := code(p.ID) + ": " + plain(p.Summary)
-			if p.Range != usualRanges[p.ID] {
-				field += " (" + p.Range + ")"
-			}
-			fields = append(fields, field)
+			fields = append(fields, code(p.ID))
 		}
-		cell := strings.Join(fields, "<br>")
-		if first, ok := firstWith[cell]; ok {
-			cell = "those of " + code(first)
-		} else if len(fields) > 1 {
-			firstWith[cell] = k.ID
-		}
-		rows = append(rows, []string{code(k.ID), plain(k.Summary), cell})
-	}
-	return usual.String() + "\n" + rows.String(), nil
-}
-
-func cacheEntries() (string, error) {
-	rows := table{{"kind", "content", "removed by `seedbed cache trim`"}}
-	for _, k := range cachedir.Kinds() {
-		rows = append(rows, []string{k.ID, plain(k.Summary), map[bool]string{true: "yes", false: "no"}[k.Trimmed]})
+		rows = append(rows, []string{code(k.ID), plain(k.Summary), strings.Join(fields, ", ")})
 	}
 	return rows.String(), nil
+}
+
+// scenarioNames only names the bundled scenarios. They are used through the command, which describes them.
+func scenarioNames() (string, error) {
+	var names []string
+	for _, s := range builtin.All() {
+		names = append(names, code(s.ID))
+	}
+	return strings.Join(names, ", "), nil
 }

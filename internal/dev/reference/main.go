@@ -61,7 +61,7 @@ func (s *source) parts() []part {
 		{"faults.md", "faults", kindsOfFault},
 		{"faults.md", "effects", effectsOfFaults},
 		{"faults.md", "profiles", listed("profiles")},
-		{"names.md", "scenarios", listed("scenarios")},
+		{"names.md", "scenarios", scenarioNames},
 		{"names.md", "strategies", listed("strategies")},
 		{"names.md", "checkers", checkersWithoutModels},
 		{"names.md", "models", modelsWithoutWorkloads},
@@ -69,7 +69,6 @@ func (s *source) parts() []part {
 		{"histories.md", "histories", s.histories},
 		{"json.md", "json", s.jsonOutput},
 		{"limits.md", "limits", s.limits},
-		{"install.md", "cache", cacheEntries},
 	}
 }
 
