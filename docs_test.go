@@ -118,3 +118,16 @@ func TestManualIsShort(t *testing.T) {
 		t.Errorf("the guides have %d words, want at most 15,000: move details to docs/reference", words)
 	}
 }
+
+func TestAllPagesTogetherAreShort(t *testing.T) {
+	words := 0
+	err := filepath.WalkDir("docs", func(page string, _ fs.DirEntry, err error) error {
+		if filepath.Ext(page) == ".md" {
+			words += len(strings.Fields(read(t, page)))
+		}
+		return err
+	})
+	if err != nil || words > 95_000 {
+		t.Errorf("docs has %d words, want at most 95,000: say each thing once, and link to it; error: %v", words, err)
+	}
+}
