@@ -50,6 +50,7 @@ func TestWorlds(t *testing.T) {
 			return s
 		})
 	})
+	t.Run("the primary is replaced during a write", func(t *testing.T) { simtest.Run(t, 200, replacedWorld) })
 	t.Run("prompt answers when nothing fails", func(t *testing.T) { // so that waiting out the faults is no solution
 		simtest.Run(t, 50, func(w *sim.World) scenarios.Setup {
 			s := setup(w, 0, nil)
@@ -99,6 +100,42 @@ func setup(w *sim.World, crash sim.NodeID, kinds []string) scenarios.Setup {
 		w.At(time.Second, func() { w.Crash(crash) })
 		s.Heal = func([]sim.NodeID) { w.Crash(crash) } // it stays down
 	}
+	return s
+}
+
+// replacedWorld lets the backup store a write and take over before the old primary gets the confirmation. Another client
+// reads and overwrites the value. Only then does the old primary hear of the new view, while its client still waits.
+func replacedWorld(w *sim.World) scenarios.Setup {
+	const service, a, b = 1, 2, 3
+	const ms = time.Millisecond
+	s := setup(w, 0, nil)
+	faults.Inject(w, w.Servers(), faults.Plan{
+		{At: 700 * ms, For: 250 * ms, Fault: faults.OneWay{From: []sim.NodeID{a}, To: []sim.NodeID{service}}},
+		{At: 800 * ms, For: 210 * ms, Fault: faults.Clog{From: service, To: b}},
+		{At: 800 * ms, For: 280 * ms, Fault: faults.Clog{From: service, To: a}},
+		{At: 990 * ms, For: 210 * ms, Fault: faults.Clog{From: b, To: a}},
+	})
+	s.Workload = scenarios.Workload{Clients: 2, Client: func(c *scenarios.Client) {
+		client := &Client{Process: c.Process, Servers: []sim.NodeID{a, b}}
+		doAt := func(at time.Duration, in history.Input) {
+			c.Sleep(max(at-w.Now(), 0))
+			op := c.Invoke(in)
+			out, err := client.Do(in)
+			if err != nil {
+				op.Unknown()
+				return
+			}
+			op.OK(out)
+		}
+		read := history.Input{F: history.Read}
+		if c.Number == 1 {
+			doAt(1000*ms, history.Input{F: history.Write, Value: "first"})
+			return
+		}
+		doAt(1015*ms, read)
+		doAt(1020*ms, history.Input{F: history.Write, Value: "second"})
+		doAt(1500*ms, read)
+	}}
 	return s
 }
 

@@ -69,6 +69,7 @@ func TestWorlds(t *testing.T) {
 			return scenarios.Setup{Faults: "calm"}
 		})
 	})
+	t.Run("a server is left alone later", func(t *testing.T) { simtest.Run(t, 300, leftAloneWorld) })
 	t.Run("faults at the worst moments", func(t *testing.T) {
 		simtest.Run(t, 500, func(w *sim.World) scenarios.Setup {
 			s := setup(w, everything)
@@ -81,6 +82,38 @@ func TestWorlds(t *testing.T) {
 			return wrongclocks.WithWrongClocks(w, setup(w, everything))
 		})
 	})
+}
+
+// leftAloneWorld cuts a server off after it has taken part in elections. It may go on leading its term, but no later one.
+func leftAloneWorld(w *sim.World) scenarios.Setup {
+	w.Network().SetLatency(network.Constant(time.Millisecond))
+	servers := []sim.NodeID{1, 2, 3}
+	for _, id := range servers {
+		w.AddNode(fmt.Sprint("server ", id), func() sim.Node { return &Server{Servers: servers} })
+	}
+	draw := choice.NewStream(w.Choices(), "world", "alone")
+	alone := servers[draw.N(3)]
+	other := servers[draw.N(3)]
+
+	// The first outage deposes a leader, so that the server can have been one before it is a candidate again.
+	const cutAt = 3 * time.Second
+	faults.Inject(w, servers, faults.Plan{
+		{At: time.Second, For: time.Second, Fault: faults.Isolate{Node: other}},
+		{At: cutAt, Fault: faults.Isolate{Node: alone}},
+	})
+	lastTerm := 0 // for which it can have got a vote
+	w.AfterEach(func() {
+		s, up := w.Node(alone).(*Server)
+		switch {
+		case !up:
+		case w.Now() < cutAt+100*time.Millisecond: // votes may still be on their way
+			lastTerm = s.term
+		case s.leads && s.term > lastTerm:
+			w.Violate("election", "no majority", "server %d leads term %d, although it has been cut off since term %d, "+
+				"so no other server can have voted for it", alone, s.term, lastTerm)
+		}
+	})
+	return scenarios.Setup{Faults: "calm", Span: cutAt + 2*time.Second}
 }
 
 func worldHasLeader(w *sim.World) bool {

@@ -48,6 +48,7 @@ func TestWorlds(t *testing.T) {
 			})
 		})
 	}
+	t.Run("a server is gone after the logs differ", func(t *testing.T) { simtest.Run(t, 100, divergedWorld) })
 	t.Run("faults at the worst moments", func(t *testing.T) {
 		simtest.Run(t, 500, func(w *sim.World) scenarios.Setup {
 			s := setup(w, everything)
@@ -127,15 +128,15 @@ func use(w *sim.World, process *scenarios.Client) {
 	value := rune('a' + 12*(c.Number-1))
 	c.Each(func(i int) { c.add(value + rune(i)) })
 	c.AwaitHeal()
-	c.insist(w, value+11)
+	c.insist(w, value+11, 10*time.Second)
 }
 
 // insist adds a value again and again, until it is committed. Refusals count as progress for the check of liveness, so
 // it has a limit of its own.
-func (c *client) insist(w *sim.World, letter rune) {
+func (c *client) insist(w *sim.World, letter rune, limit time.Duration) {
 	for began := w.Now(); !c.add(letter); c.Sleep(50 * time.Millisecond) {
-		if w.Now()-began > 10*time.Second {
-			report := fmt.Sprintf("client %d has tried to add %c for 10s, and it is not committed", c.Number, letter)
+		if w.Now()-began > limit {
+			report := fmt.Sprintf("client %d has tried to add %c for %v, and it is not committed", c.Number, letter, limit)
 			for _, id := range w.Servers() {
 				if s, up := w.Node(id).(*Server); up {
 					report += fmt.Sprintf("\nserver %d: %s", id, s.Status())
@@ -174,10 +175,7 @@ func figure8(w *sim.World, process *scenarios.Client, newEntry bool) {
 	c := &client{process, slices.Clone(w.Servers())}
 	// separate isolates the latest leader for a second, and lets it add a value meanwhile.
 	separate := func(value string) {
-		var leader sim.NodeID
-		for ; leader == 0; c.Sleep(time.Millisecond) {
-			leader = latestLeader(w)
-		}
+		leader := c.awaitLeader(w, 0)
 		faults.Inject(w, w.Servers(), faults.Plan{{At: w.Now(), For: time.Second, Fault: faults.Isolate{Node: leader}}})
 		if value != "" {
 			c.Send(leader, add{value})
@@ -194,7 +192,7 @@ func figure8(w *sim.World, process *scenarios.Client, newEntry bool) {
 	separate("b")
 	separate("")
 	c.AwaitHeal()
-	c.insist(w, 'c')
+	c.insist(w, 'c', 10*time.Second)
 }
 
 // addAlone gives the leader an entry that it can't send to anybody, and then lets it hear that the others have its
@@ -222,11 +220,55 @@ func (c *client) addAlone(w *sim.World, lasts time.Duration) {
 	c.Sleep(lasts - heartbeat)
 }
 
+// divergedWorld leaves two servers, of which one has the longer log and the other one the later entry. They can only go on
+// if one of them votes for the other.
+func divergedWorld(w *sim.World) scenarios.Setup {
+	s := setup(w, nil)
+	var gone sim.NodeID
+	s.Heal = func([]sim.NodeID) {
+		if gone != 0 {
+			w.Crash(gone) // it stays down
+		}
+	}
+	s.Workload.Clients = 1
+	s.Bound = 30 * time.Second // more than the client insists
+	s.Workload.Client = func(process *scenarios.Client) {
+		c := &client{process, slices.Clone(w.Servers())}
+		first := c.awaitLeader(w, 0)
+		faults.Inject(w, w.Servers(), faults.Plan{{At: w.Now(), For: time.Second, Fault: faults.Isolate{Node: first}}})
+		c.Send(first, add{"a"})
+		c.Send(first, add{"b"})
+
+		second := c.awaitLeader(w, first)
+		c.Send(second, add{"c"})
+		c.Sleep(20 * time.Millisecond) // the third server stores it
+		gone = second
+		w.Crash(gone)
+
+		// The server that can't win may have the shorter timeouts, and each of its elections makes the other one wait
+		// again. So even the right rule can take dozens of terms.
+		c.AwaitHeal()
+		c.insist(w, 'd', 20*time.Second)
+	}
+	return s
+}
+
+// awaitLeader waits until the latest term has a leader other than a former one, and returns it.
+func (c *client) awaitLeader(w *sim.World, former sim.NodeID) (leader sim.NodeID) {
+	for ; leader == 0 || leader == former; c.Sleep(time.Millisecond) {
+		leader = latestLeader(w)
+	}
+	return leader
+}
+
 // latestLeader returns the leader of the latest term, or 0.
 func latestLeader(w *sim.World) (leader sim.NodeID) {
 	term := 0
 	for _, id := range w.Servers() {
-		s := w.Node(id).(*Server)
+		s, up := w.Node(id).(*Server)
+		if !up {
+			continue
+		}
 		if s.Term > term {
 			leader, term = 0, s.Term
 		}

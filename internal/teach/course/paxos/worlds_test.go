@@ -12,6 +12,7 @@ import (
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	worldchoice "seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 	"seedbed.example/simtest"
@@ -42,6 +43,7 @@ func TestWorlds(t *testing.T) {
 			})
 		})
 	}
+	t.Run("most proposals are lost", func(t *testing.T) { simtest.Run(t, 2000, lostProposalsWorld) })
 	t.Run("prompt answers when nothing fails", func(t *testing.T) { // so that waiting out the faults is no solution
 		simtest.Run(t, 50, func(w *sim.World) scenarios.Setup {
 			s := setup(w, 1, nil)
@@ -99,6 +101,17 @@ func setup(w *sim.World, proposers int, kinds []string) scenarios.Setup {
 	if kinds == nil {
 		s.Faults = "calm"
 	}
+	return s
+}
+
+// lostProposalsWorld lets most proposals reach one acceptor at most. So the acceptors come to have different values from
+// many ballots before one is chosen.
+func lostProposalsWorld(w *sim.World) scenarios.Setup {
+	s := setup(w, 3, nil)
+	s.Span = time.Second
+	w.Network().SetLatency(network.Exponential(time.Millisecond, 3*time.Millisecond))
+	loss := faults.Loss{Rate: 60 * worldchoice.Percent, Kinds: []string{"accept"}}
+	faults.Inject(w, w.Servers(), faults.Plan{{For: s.Span, Fault: loss}})
 	return s
 }
 

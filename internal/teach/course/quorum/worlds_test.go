@@ -50,6 +50,7 @@ func TestWorlds(t *testing.T) {
 		simtest.Run(t, 100, func(w *sim.World) scenarios.Setup { return outageWorld(w, "") })
 	})
 	t.Run("a long outage while a read writes", func(t *testing.T) { simtest.Run(t, 1, halfWrittenWorld) })
+	t.Run("a long outage of a writer and a replica", func(t *testing.T) { simtest.Run(t, 1, abandonedWorld) })
 	t.Run("faults at the worst moments", func(t *testing.T) {
 		simtest.Run(t, 500, func(w *sim.World) scenarios.Setup {
 			s := setup(w, 3, everything)
@@ -213,6 +214,39 @@ func halfWrittenWorld(w *sim.World) scenarios.Setup {
 			c.Sleep(time.Millisecond)
 			read()
 		}
+	})
+	s.Check = check
+	return s
+}
+
+// abandonedWorld lets a write reach only the first replica, and keeps its client from finishing it. A reader reaches only
+// the first two replicas, so it waits in vain if it waits for them to agree.
+func abandonedWorld(w *sim.World) scenarios.Setup {
+	const writer, patience = 1, 10 * time.Second
+	const firstAnswers = 2500 * time.Microsecond // have arrived by then, and the next requests have not
+	check := setup(w, 2, nil).Check
+	replicas := w.Servers()
+	s := (&outage.Outage{World: w}).Setup(2, func(c *scenarios.Client) {
+		write, read := recordedCalls(c, replicas)
+		o := &outage.Outage{World: w, Node: c.ID(), Events: 100_000}
+		if c.Number == writer {
+			o.Peers = replicas[1:]
+			w.At(w.Now()+firstAnswers, o.Begin)
+			write()
+			return
+		}
+		c.Sleep(10 * time.Millisecond)
+		o.Peers = replicas[2:]
+		o.Begin()
+		returned := false
+		w.At(w.Now()+patience, func() {
+			if !returned {
+				w.Violate("liveness", "a read waits", "Read has not returned after %v, although two replicas answer.\n"+
+					"A write has reached only one of them, and its client may never finish it.", patience)
+			}
+		})
+		read()
+		returned = true
 	})
 	s.Check = check
 	return s

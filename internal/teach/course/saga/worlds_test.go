@@ -164,6 +164,8 @@ func judge(h *history.History, payment, stock *Service, sold string) (found []ch
 		case !paid && op.Outcome == history.OK && order.Item == sold:
 			wrong = fmt.Sprintf("order %s was accepted, and there are %ss and money, but it is neither paid nor reserved",
 				order.ID, sold)
+		case !paid && op.Outcome == history.OK && !worldRefused(payment, order) && !worldRefused(stock, order):
+			wrong = fmt.Sprintf("order %s was accepted, and no service has refused it, but it is not carried out", order.ID)
 		case paid && payment.Orders[order.ID].Amount != order.Price:
 			wrong = fmt.Sprintf("order %s costs %d, but %d was charged",
 				order.ID, order.Price, payment.Orders[order.ID].Amount)
@@ -178,4 +180,10 @@ func judge(h *history.History, payment, stock *Service, sold string) (found []ch
 		return []checkers.Violation{{Checker: "orders", Message: wrong, About: order.ID}}
 	}
 	return nil
+}
+
+// worldRefused reports whether a service has refused an order.
+func worldRefused(s *Service, order Order) bool {
+	taken := s.Orders[order.ID]
+	return taken != nil && taken.Refused
 }
