@@ -175,18 +175,22 @@ func (a *app) checkLesson(c *cobra.Command, l course.Lesson, dir string, from ui
 		a.printExerciseCheck(exerciseCheckObject{
 			exerciseObject: newLessonObject(l, dir), Verdict: outcome.Verdict, From: from, Held: outcome.Held,
 			Runs: outcome.Runs, Failed: outcome.Failed, Summary: outcome.Report, Report: outcome.Report,
+			Repro: outcome.Repro,
 		})
 		return nil
 	}
 	fmt.Fprintf(a.out, "%s (%s)\n\n", l.Title(), dir)
-	for _, world := range outcome.Held {
-		fmt.Fprintln(a.out, "holds:", world)
+	for _, line := range outcome.Summary() {
+		fmt.Fprintln(a.out, line)
 	}
 	switch outcome.Verdict {
 	case checkers.Unknown:
 		fmt.Fprintln(a.out, "unknown:", outcome.Report)
 	case checkers.Violated:
-		fmt.Fprintf(a.out, "FAILS: %s\n\n%s\n", outcome.Failed, outcome.Report)
+		fmt.Fprintf(a.out, "\n%s\n", outcome.Report)
+		if outcome.Repro != "" {
+			a.printWhatIf(outcome.Repro)
+		}
 	default:
 		fmt.Fprintf(a.out, "\n%s were made. All worlds hold. Well done.\n", runs(outcome.Runs))
 		fmt.Fprintf(a.out, "\nWhat to remember:\n\n%s\n", l.Remember())

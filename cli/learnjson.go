@@ -41,7 +41,7 @@ type exerciseCheckObject struct {
 	Failed   string           `json:"failed,omitempty"`  // the one that does not, or what has failed before them
 	Summary  string           `json:"summary,omitempty"` // why, or what was not tested, in one line
 	Report   string           `json:"report,omitempty"`  // the text that explains the verdict
-	Repro    string           `json:"repro,omitempty"`   // the file with the failing run of a challenge
+	Repro    string           `json:"repro,omitempty"`   // the file with the failing run
 }
 
 // exerciseStepObject is the result of "learn start", "learn hint" or "learn solution" as JSON.

@@ -13,6 +13,7 @@ import (
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/testrun"
+	"seedbed.example/internal/teach/course"
 	"seedbed.example/internal/teach/source"
 	"seedbed.example/scenarios"
 )
@@ -32,6 +33,7 @@ type savedFailure struct {
 	repro    *store.Repro // nil if only the test can read it, as it can the input of a fuzz test
 	test     *testrun.File
 	scenario *scenarios.Scenario
+	lesson   *course.Lesson // whose worlds are the test, or nil
 }
 
 func (a *app) openSaved(path string) (savedFailure, error) {
@@ -48,6 +50,10 @@ func (a *app) openSaved(path string) (savedFailure, error) {
 	}
 	if err != nil {
 		return savedFailure{}, err
+	}
+	if ofLesson, ok := findLessonFailure(path, repro.Scenario); ok {
+		ofLesson.repro = repro
+		return ofLesson, nil
 	}
 	saved.repro = repro
 	saved.scenario, err = scenarios.Find(a.scenarios, repro.Scenario)
@@ -89,7 +95,17 @@ func (a *app) replayTest(saved savedFailure, outputs outputs) error {
 		}
 	}
 
-	verdict, output, err := a.runTest(file, outputs)
+	file.Request.View = viewAdvice(file)
+	if saved.lesson != nil {
+		if err := a.addWorlds(saved.lesson, &file, scratch); err != nil {
+			return err
+		}
+	}
+
+	verdict, output, err := a.runTest(file, outputs, !a.json() && saved.lesson == nil)
+	if saved.lesson != nil && !a.json() {
+		a.printLessonReplay(file, output, verdict == checkers.Violated)
+	}
 	if err != nil {
 		return err
 	}
@@ -110,8 +126,17 @@ func (a *app) replayTest(saved savedFailure, outputs outputs) error {
 	return unwritten
 }
 
-// runTest returns the verdict of a file and the output of go test. The test itself writes the trace and the disks.
-func (a *app) runTest(file testrun.File, o outputs) (checkers.Verdict, string, error) {
+// viewAdvice says how to get the page of the run that a test reports for a file.
+func viewAdvice(file testrun.File) string {
+	if file.Request.Shrink || file.Request.Temporary {
+		return self() + " view FILE, with the saved file"
+	}
+	return self() + " view " + quote(file.Path)
+}
+
+// runTest returns the verdict of a file and the output of go test, which it may also pass on. The test itself writes the
+// trace and the disks.
+func (a *app) runTest(file testrun.File, o outputs, passOn bool) (checkers.Verdict, string, error) {
 	test := file.Command(a.ctx)
 	for variable, path := range map[string]string{"SEEDBED_TRACE": o.trace, "SEEDBED_DISKS": o.disks} {
 		if path == "" {
@@ -127,7 +152,7 @@ func (a *app) runTest(file testrun.File, o outputs) (checkers.Verdict, string, e
 	defer stop()
 	var output bytes.Buffer
 	test.Stdout, test.Stderr = &output, &output
-	if !a.json() {
+	if passOn {
 		// Once the test prints, that shows its progress.
 		test.Stdout, test.Stderr = io.MultiWriter(onWrite(stop), a.rawOut, &output), a.rawErr
 	}

@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 
@@ -147,11 +148,16 @@ func (a *app) startSessionInTest(ctx context.Context, saved savedFailure, scratc
 		_, err := a.openRepro(saved.test.Path)
 		return nil, err
 	}
+	file := *saved.test
+	if saved.lesson != nil {
+		if err := a.addWorlds(saved.lesson, &file, scratch); err != nil {
+			return nil, err
+		}
+	}
 	binary := filepath.Join(scratch, "test.exe")
-	if err := a.buildTest(ctx, saved.test.Dir, binary); err != nil {
+	if err := a.buildTest(ctx, file, binary); err != nil {
 		return nil, err
 	}
-	file := *saved.test
 	file.Request.WhatIf = true
 	answer, err := startTest(ctx, binary, file)
 	if err != nil && ctx.Err() == nil { // the bug may be fixed
@@ -161,10 +167,12 @@ func (a *app) startSessionInTest(ctx context.Context, saved savedFailure, scratc
 	return answer, err
 }
 
-func (a *app) buildTest(ctx context.Context, dir, binary string) error {
+func (a *app) buildTest(ctx context.Context, file testrun.File, binary string) error {
 	ctx, stop := a.beginStep(ctx, "building the test")
 	defer stop()
-	build := source.Place{Dir: dir}.Command(ctx, "test", "-vet=off", "-c", "-o", binary, ".")
+	args := slices.Concat([]string{"test"}, file.BuildFlags, []string{"-vet=off", "-c", "-o", binary, "."})
+	build := source.Place{Dir: file.Dir}.Command(ctx, args...)
+	build.Env = append(build.Env, file.Env...)
 	output, err := build.CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("go test -c in %s: %w\n%s", build.Dir, err, bytes.TrimSpace(output))
@@ -176,6 +184,7 @@ func (a *app) buildTest(ctx context.Context, dir, binary string) error {
 func startTest(ctx context.Context, binary string, file testrun.File) (answerer, error) {
 	test := exec.CommandContext(ctx, binary, "-test.run="+file.Pattern(), "-test.timeout=0")
 	test.Dir = file.Dir
+	test.Env = append(test.Environ(), file.Env...)
 	file.Request.AddTo(test)
 	requests, err := test.StdinPipe()
 	if err != nil {

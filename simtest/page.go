@@ -20,7 +20,10 @@ func (p *property) page(t testing.TB, r recorded, repro string) string {
 	if request.Page != "" {
 		return "see below"
 	}
-	if request.Command != "" { // which is seedbed replay, and not go test
+	if request.View != "" {
+		return request.View
+	}
+	if request.Command != "" { // which is an older seedbed replay, and not go test
 		return "add --html FILE to that command, to get one that draws the failure"
 	}
 	if artifacts := flag.Lookup("test.artifacts"); artifacts == nil || artifacts.Value.String() != "true" {

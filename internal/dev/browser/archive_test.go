@@ -51,5 +51,5 @@ func TestLessonsWorkWithoutANetwork(t *testing.T) {
 		return string(output)
 	}
 	expect(t, "start", learn("start", "promise"), "Read lessons")
-	expect(t, "check", learn("check"), "holds: a perfect network", "FAILS: lost messages", "client 1")
+	expect(t, "check", learn("check"), `passes in the world "a perfect network"`, `FAILS in the world "lost messages"`, "client 1")
 }

@@ -255,7 +255,7 @@ func continueLessons(t *testing.T, dir string) {
 	contains(t, out, "Hint 2 of")
 	if !repeatsFirstLesson(t, dir) {
 		out, _ = seedbed(t, module, 1, "learn", "check", "promise")
-		contains(t, out, "holds: ", "FAILS: ")
+		contains(t, out, "passes in the world", "FAILS in the world")
 		write(t, filepath.Join(lessons, "promise", "counter.go"), string(read(t, dir+"/promise/solution/counter.go")))
 		out, _ = seedbed(t, module, 0, "learn", "check", "promise")
 		contains(t, out, "All worlds hold")

@@ -133,7 +133,7 @@ func startsLesson(t *testing.T, dir, command string) {
 
 // checksLesson checks the code with which a lesson and a challenge begin. It is wrong.
 func checksLesson(t *testing.T, dir, command string) {
-	run(t, dir, "seedbed learn start 1; "+command, 1, "holds: ", "FAILS: ")
+	run(t, dir, "seedbed learn start 1; "+command, 1, "passes in the world", "FAILS in the world")
 	run(t, dir, "seedbed learn start c1; "+command, 1, "echo")
 }
 

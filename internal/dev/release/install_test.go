@@ -123,7 +123,7 @@ func installAndUse(s shell, version string) {
 
 	s.run("seedbed learn start disk; cat lessons/go.mod lessons/disk/README.md", 0,
 		`\t\S+ `+version, "    seedbed learn check")
-	s.run("seedbed learn check", 1, "holds: ", "FAILS: ")
+	s.run("seedbed learn check", 1, "passes in the world", "FAILS in the world")
 	// A lesson that an earlier release has started imports the module path of that.
 	s.empty().run(`mkdir lessons; cp -r "$CHECKOUT"/testdata/released/ebdbc4f/lessons/promise lessons
 		cp lessons/promise/solution/*.go lessons/promise; seedbed learn check`, 0, "All worlds hold")
@@ -157,6 +157,6 @@ func TestCommandOfAClone(t *testing.T) {
 	s = s.with("GOWORK=", "GOPROXY=off")
 	before := s.run("go mod init example.com/own 2>/dev/null; go work init .; cat go.mod go.work", 0)
 	s.run(`./seedbed learn start 1; grep -F "=> $CHECKOUT" lessons/go.mod`, 0, `then: \./seedbed learn check`)
-	s.run("./seedbed learn check", 1, "holds: a perfect network", "FAILS: lost messages")
+	s.run("./seedbed learn check", 1, `passes in the world "a perfect network"`, `FAILS in the world "lost messages"`)
 	s.run("cat go.mod go.work", 0, "^"+regexp.QuoteMeta(before)+"\n$")
 }

@@ -82,7 +82,7 @@ func TestArchives(t *testing.T) {
 
 	user := newUser(repository, version, filepath.Join(out, "proxy")).with("NATIVE=" + native)
 	user.empty().run(`"$NATIVE/seedbed" version; "$NATIVE/seedbed" learn start 1; "$NATIVE/seedbed" learn check`, 1,
-		version+", commit "+commit, "FAILS: lost messages")
+		version+", commit "+commit, `FAILS in the world "lost messages"`)
 	// TestInstall uses the installed commands, under another module path. That takes four more builds of all the code.
 	user.run("go install $MODULE/cmd/seedbed@$VERSION; seedbed version", 0, "seedbed version "+version)
 	user.run("go install -n $MODULE/fleet/seedbed@$VERSION", 0)

@@ -23,6 +23,9 @@ type File struct {
 	Test string // full name of the subtest that runs the file
 
 	Request testverdict.Request // the zero value only runs the file
+
+	BuildFlags []string // that go test needs to build the test
+	Env        []string // that go test and the test need, besides the variables of this process
 }
 
 // FindFile reports whether path is in testdata/fuzz/FuzzName or testdata/seedbed/TestName of a package with tests, and
@@ -84,10 +87,6 @@ func LocateTest(ctx context.Context, path, scenario string) (File, error) {
 		return File{}, fmt.Errorf("the scenario %q is no Go test", scenario)
 	}
 	pkg, test := match[1], match[2]
-	absolute, err := filepath.Abs(path)
-	if err != nil {
-		return File{}, err
-	}
 
 	// The go command also takes patterns and directories. Those differ from the path of the package that it finds.
 	const format = "{{if .Module}}{{if .Module.Main}}{{.ImportPath}} {{.Dir}}{{end}}{{end}}"
@@ -99,18 +98,36 @@ func LocateTest(ctx context.Context, path, scenario string) (File, error) {
 		return File{}, fmt.Errorf("it is a failure of the test %s of package %s, which needs Go: %w", test, pkg, err)
 	}
 	dir, named := strings.CutPrefix(strings.TrimSpace(string(found)), pkg+" ")
-	if !named || !hasTests(dir) {
+	if !named {
 		return File{}, fmt.Errorf("it is a failure of the test %s of package %s, which is not in the module of the "+
 			"current directory: run this command in that module", test, pkg)
 	}
-	name := test + "/" + filepath.Base(path)
+	if !hasTests(dir) {
+		return File{}, fmt.Errorf("it is a failure of the test %s of package %s, which has no test files in %s", test, pkg, dir)
+	}
+	return FileOfTest(dir, path, scenario)
+}
+
+// FileOfTest returns a repro file that is not where its test saves them, with that test, whose package is in a directory.
+func FileOfTest(dir, path, scenario string) (File, error) {
+	match := testScenario.FindStringSubmatch(scenario)
+	if match == nil {
+		return File{}, fmt.Errorf("the scenario %q is no Go test", scenario)
+	}
+	absolute, err := filepath.Abs(path)
+	if err != nil {
+		return File{}, err
+	}
+	name := match[2] + "/" + filepath.Base(path)
 	return File{Path: path, Dir: dir, Test: name, Request: testverdict.Request{File: absolute}}, nil
 }
 
 // Command returns the go command that runs only this file.
 func (f File) Command(ctx context.Context) *exec.Cmd {
-	test := exec.CommandContext(ctx, "go", "test", "-count=1", "-v", "-run", f.Pattern(), ".")
+	args := slices.Concat([]string{"test"}, f.BuildFlags, []string{"-count=1", "-v", "-run", f.Pattern(), "."})
+	test := exec.CommandContext(ctx, "go", args...)
 	test.Dir = f.Dir
+	test.Env = append(test.Environ(), f.Env...)
 	f.Request.AddTo(test)
 	return test
 }

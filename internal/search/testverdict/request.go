@@ -24,6 +24,7 @@ type Request struct {
 
 	Page       string `json:"page,omitempty"` // the file to write it to; "" for none
 	PostMortem string `json:"postMortem,omitempty"`
+	View       string `json:"view,omitempty"` // what a report says in place of a page that was not asked for
 
 	Shrink  bool   `json:"shrink,omitempty"`
 	Runs    int    `json:"runs,omitempty"`    // of the shrink; 0 for the default

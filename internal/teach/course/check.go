@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/search/testverdict"
 	"seedbed.example/internal/teach/source"
@@ -55,7 +56,8 @@ func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string, f
 		return Outcome{}, err
 	}
 	defer os.RemoveAll(temporary)
-	if place.Dir, err = filepath.Abs(dir); err != nil {
+	place.Dir, err = filepath.Abs(dir)
+	if err != nil {
 		return Outcome{}, err
 	}
 	overlay, err := l.writeOverlay(place.Dir, temporary)
@@ -64,21 +66,26 @@ func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string, f
 	}
 	test := worldsCommand(ctx, place, "-overlay", overlay)
 	test.Env = Environment(test.Env, from)
-	var output strings.Builder
-	test.Stdout, test.Stderr = &output, &output
+	watcher := &worldWatcher{begins: func(world string) { source.ShowStage(ctx, fmt.Sprintf("running the world %q", world)) }}
+	test.Stdout, test.Stderr = watcher, watcher
 	result, err := testverdict.Run(test, testverdict.Seeds)
 	if err != nil || ctx.Err() != nil {
 		return Outcome{}, cmp.Or(ctx.Err(), err)
 	}
-	return ReadOutcome(output.String(), result), nil
+	output := string(watcher.output)
+	o := ReadOutcome(output, result)
+	o.Repro = SavedFailure(output, dir)
+	return o, nil
 }
+
+// With optimizations, the stack of an endless loop can lack the learner's function, or have a wrong line.
+const unoptimized = "-gcflags=-N -l"
 
 // worldsCommand returns the go command that runs the worlds in a place, whose directory is absolute.
 func worldsCommand(ctx context.Context, place source.Place, flags ...string) *exec.Cmd {
-	// With optimizations, the stack of an endless loop can lack the learner's function, or have a wrong line.
 	// There is no timeout, so that a busy computer makes the same runs. The simulator ends a run that is stuck.
 	rest := []string{"-count=1", "-v", "-failfast", "-short=false", "-timeout=0",
-		"-gcflags=-N -l", "-artifacts", "-outputdir", place.Dir, "-run=^TestWorlds$", "."}
+		unoptimized, "-artifacts", "-outputdir", place.Dir, "-run=^TestWorlds$", "."}
 	test := place.Command(ctx, slices.Concat([]string{"test"}, flags, rest)...)
 	test.WaitDelay = pipeDelay
 	return test
@@ -87,10 +94,11 @@ func worldsCommand(ctx context.Context, place source.Place, flags ...string) *ex
 // pipeDelay is how long the children of a command that has been interrupted may keep its output open.
 const pipeDelay = 2 * time.Second
 
-// Environment returns the variables for a test that begins with a seed. It removes those that are left from other tests,
-// which would select fewer runs or ignore failures.
+// Environment returns the variables for a test that begins with a seed, and whose reports are for a learner. It removes
+// those that are left from other tests, which would select fewer runs or ignore failures.
 func Environment(variables []string, from uint64) []string {
 	variables = slices.DeleteFunc(variables, func(v string) bool { return strings.HasPrefix(v, "SEEDBED_") })
+	variables = append(variables, audience.Learner)
 	if from == 0 {
 		return variables
 	}

@@ -3,8 +3,11 @@
 package course_test
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"io"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -78,7 +81,7 @@ func TestWholeCourse(t *testing.T) {
 		l.learn(t, here, 0, "start", lesson.ID)
 		here = l.dir(lesson.ID)
 		t.Run(lesson.ID, func(t *testing.T) {
-			match(t, l.learn(t, here, 1, "check"), "FAILS: ")
+			match(t, l.learn(t, here, 1, "check"), "FAILS in the world ")
 			match(t, l.learn(t, here, 0, "hint"), "Hint 1 of")
 			l.learn(t, here, 0, "solution")
 			files, _ := filepath.Glob(filepath.Join(here, "solution", "*.go"))
@@ -163,5 +166,41 @@ func TestCheckSaysThatRacesWereNotLookedFor(t *testing.T) {
 	match(t, output, "Data races were not looked for.*C compiler")
 	if strings.Contains(output, "no data race was found") {
 		t.Errorf("it claims more than it has tested:\n%s", output)
+	}
+}
+
+// The command that a failed check prints serves the failure, with the learner's code and without advice about the Setup.
+func TestFailureOfACheckOpensForWhatIf(t *testing.T) {
+	l := newLearner(t)
+	l.learn(t, l.home, 0, "start", "log") // whose skeleton fails because of a very late message
+	found := regexp.MustCompile(`What if: +\S+ serve (\S+)\n`).FindStringSubmatch(l.learn(t, l.home, 1, "check"))
+	if found == nil {
+		t.Fatal("the check prints no command for what if")
+	}
+	serve := exec.CommandContext(t.Context(), l.program, "serve", found[1])
+	serve.Dir, serve.Stderr = l.home, t.Output()
+	serve.Cancel = func() error { return serve.Process.Signal(os.Interrupt) } // so that it ends the test that it has started
+	output, err := serve.StdoutPipe()
+	if err := errors.Join(err, serve.Start()); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = serve.Wait() }) // which reports the interrupt
+
+	var page string
+	if _, err := fmt.Fscanf(output, "Playground: %s", &page); err != nil {
+		t.Fatal(err)
+	}
+	response, err := http.Post(page+"answer", "application/json", strings.NewReader("{}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	answer, err := io.ReadAll(response.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	match(t, string(answer), "was committed as entry")
+	if bytes.Contains(answer, []byte("Setup.")) {
+		t.Errorf("the page has advice about the Setup:\n%s", answer)
 	}
 }

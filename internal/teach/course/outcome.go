@@ -1,11 +1,13 @@
 package course
 
 import (
+	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/search/testverdict"
@@ -18,14 +20,35 @@ type Outcome struct {
 	Runs    uint64   // of all worlds, if they hold
 	Failed  string   // what has failed, usually a world
 	Report  string   // why; never empty unless all worlds hold
+	Repro   string   // the file with the failing run, if a check has saved one
+}
+
+// What can fail before any world runs, besides the [Rules].
+const (
+	build = "the build"
+	start = "the start of the test"
+)
+
+// Summary returns a line for each world that has passed, and one for what has failed.
+func (o Outcome) Summary() (lines []string) {
+	for _, world := range o.Held {
+		lines = append(lines, fmt.Sprintf("passes in the world %q", world))
+	}
+	switch {
+	case o.Verdict != checkers.Violated:
+		return lines
+	case o.Failed == Rules || o.Failed == build || o.Failed == start:
+		return append(lines, "FAILS: "+o.Failed)
+	}
+	return append(lines, fmt.Sprintf("FAILS in the world %q", o.Failed))
 }
 
 var (
 	worldBegins = regexp.MustCompile(`=== RUN +TestWorlds/([^/\s]+)\n`) // the learner's output may lack a newline
 	seedsHold   = regexp.MustCompile(`(?m)^ +\w+\.go:\d+: (\d+) seeds hold: `)
 	// testLines are those of go test, and those of a report that only help with other tests.
-	testLines = regexp.MustCompile(`(?m)^(=== .*| *--- (PASS|FAIL): .*|FAIL(\s.*)?|PASS|exit status \d+|` +
-		` *(Run again|From seed|Debug|What if|Saved): .*| *Shrunk from .*| *The run has \d+ .*|.* sets Setup\.Core to .*|` +
+	testLines = regexp.MustCompile(`(?m)^(=== .*| *--- (PASS|FAIL): .*|FAIL(\s.*)?|PASS|ok\s+\S+\s+[\d.]+s|exit status \d+|` +
+		` *(Run again|From seed|Debug|What if|Saved): .*| *Shrunk from .*| *The run has \d+ .*|` +
 		` *\w+\.go:\d+: [\d,]+ bytes that were printed .*|` +
 		` *\w+\.go:\d+: (checked|not tested): .*|` + // about earlier runs of the world, which have held
 		` *\w+\.go:\d+: (seed \d+ failed( \(run \d+\))?|\d+ (of \d+ )?seeds( hold:| so far,|, because of) .*))\n`)
@@ -48,6 +71,9 @@ var (
 // noFault is how a report says that its run has no fault.
 const noFault = "No fault is needed: it fails on a healthy network."
 
+// onlyTiming replaces noFault in a world that has faults. Its messages still take different times.
+const onlyTiming = "No loss or crash is needed: the order and the timing of the steps below are enough."
+
 // maxReportLines limits what a crash of the test prints, such as the stack of an endless recursion.
 const maxReportLines = 70
 
@@ -60,7 +86,7 @@ func ReadOutcome(output string, result testverdict.Result) Outcome {
 		o.Verdict = checkers.Unknown
 	}
 	for _, at := range worldBegins.FindAllStringSubmatchIndex(output, -1) {
-		o.Held = append(o.Held, strings.ReplaceAll(output[at[2]:at[3]], "_", " "))
+		o.Held = append(o.Held, worldName(output[at[2]:at[3]]))
 		last = output[at[1]:]
 	}
 	switch n := len(o.Held); {
@@ -72,11 +98,11 @@ func ReadOutcome(output string, result testverdict.Result) Outcome {
 	case n > 0:
 		o.Held, o.Failed = o.Held[:n-1], o.Held[n-1]
 	case strings.Contains(output, "[build failed]") || strings.Contains(output, "[setup failed]"):
-		o.Failed = "the build"
+		o.Failed = build
 	default:
-		o.Failed = "the start of the test"
+		o.Failed = start
 	}
-	o.Report = readable(last)
+	o.Report = Readable(last)
 	if !strings.Contains(o.Report, "How it happened:") { // whose last steps matter most
 		o.Report = prose.Abridge(o.Report, maxReportLines)
 	}
@@ -95,8 +121,9 @@ func countRuns(output string) (runs uint64) {
 	return runs
 }
 
-// readable returns the report of a failing world for a learner. It doesn't speak of faults that the run does not have.
-func readable(output string) string {
+// Readable returns the output of a world for a learner. It doesn't speak of faults that the run does not have, nor of the
+// Setup of the test.
+func Readable(output string) string {
 	report := logPrefix.ReplaceAllString(testLines.ReplaceAllString(output, ""), "")
 	if strings.Contains(report, noFault) {
 		report = faultsEnded.ReplaceAllString(report, "${1}$3 had not finished after waiting for $2")
@@ -111,8 +138,8 @@ func readable(output string) string {
 	report = onlyAfterFaults.ReplaceAllString(report, "No request succeeded while there were faults.")
 	report = nothingRead.ReplaceAllString(report, "No read returned what a write had written.")
 	if hadFaults.MatchString(output) {
-		report = strings.Replace(report, noFault,
-			"This run was found with the faults of this world, but fails without them too, so they are left out.", 1)
+		report = strings.Replace(report, noFault, onlyTiming, 1)
 	}
+	report = audience.WithoutSetup(report)
 	return strings.TrimSpace(blankLines.ReplaceAllString(report, "\n\n"))
 }

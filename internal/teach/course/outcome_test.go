@@ -26,7 +26,7 @@ func TestNoReportIsEmpty(t *testing.T) {
 		{"panic: in init\n", "the start of the test", "panic: in init"},
 		{second + "    worlds_test.go:9: seed 3 failed (run 4)\n        No fault is needed: it fails on a healthy network.\n" +
 			"        Shrunk from 2 faults and 9 operations to 0 and 2, in 80 runs.\n",
-			"lost messages", "found with the faults of this world, but fails without them too"},
+			"lost messages", "No loss or crash is needed"},
 	} {
 		o := course.ReadOutcome(test.output, testverdict.Result{Failed: true})
 		if o.Verdict != checkers.Violated || o.Failed != test.failed || !strings.Contains(o.Report, test.report) ||
@@ -42,6 +42,29 @@ func TestReportBeginsWithTheReason(t *testing.T) {
 		"    worlds_test.go:9: seed 3 failed (run 4)\n            outage: why\n"
 	o := course.ReadOutcome(output, testverdict.Result{Failed: true})
 	if o.Report != "outage: why" {
+		t.Errorf("got %q", o.Report)
+	}
+}
+
+func TestSummaryQuotesOnlyTheNamesOfWorlds(t *testing.T) {
+	const second = "=== RUN   TestWorlds/calm\n=== RUN   TestWorlds/lost_messages\n    worlds_test.go:9: why\n"
+	for output, want := range map[string]string{
+		second:                     "passes in the world \"calm\"\nFAILS in the world \"lost messages\"",
+		"FAIL\tc [build failed]\n": "FAILS: the build",
+	} {
+		o := course.ReadOutcome(output, testverdict.Result{Failed: true})
+		got := strings.Join(o.Summary(), "\n")
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestReportHasNoAdviceAboutTheSetup(t *testing.T) {
+	const output = "=== RUN   TestWorlds/calm\n" +
+		"    worlds_test.go:9: no fault occurred. Make Setup.Span longer\n        Or list it in Setup.MayExit.\n"
+	o := course.ReadOutcome(output, testverdict.Result{Failed: true})
+	if o.Report != "no fault occurred." {
 		t.Errorf("got %q", o.Report)
 	}
 }

@@ -81,7 +81,7 @@ func (v *variant) check(t *testing.T, program string, allSeeds bool) course.Outc
 		return course.Outcome{Verdict: checkers.Violated, Failed: rules, Report: strings.Join(broken, "\n")}
 	}
 	test := exec.CommandContext(t.Context(), program, "-test.v", "-test.failfast")
-	test.Dir, test.Env = v.dir, append(os.Environ(), "VARIANT="+v.id())
+	test.Dir, test.Env = v.dir, append(course.Environment(os.Environ(), 0), "VARIANT="+v.id())
 	switch {
 	case allSeeds:
 	case v.fails == "":
@@ -119,5 +119,8 @@ func checkAgreement(t *testing.T, o course.Outcome) {
 	}
 	if regexp.MustCompile(`(?m)^(---|===|FAIL|shown: )|_test\.go:\d+: `).MatchString(o.Report) {
 		t.Error("the report has lines of go test")
+	}
+	if strings.Contains(o.Report, "Setup") {
+		t.Error("the report speaks of the Setup, which a learner does not have")
 	}
 }

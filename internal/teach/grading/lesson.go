@@ -66,5 +66,5 @@ func (l Lesson) check(ctx context.Context, c code, dir string, from uint64) (Row
 	case len(changed) > 0:
 		return Row{Result: Review, Detail: "all worlds hold, but with changes to " + strings.Join(changed, ", ")}, nil
 	}
-	return Row{Result: Pass, text: "holds: " + strings.Join(outcome.Held, "\nholds: ")}, nil
+	return Row{Result: Pass, text: strings.Join(outcome.Summary(), "\n")}, nil
 }
