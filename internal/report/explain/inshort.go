@@ -48,7 +48,7 @@ func (n *nodeRun) shortLines(story []Line) (short []Line) {
 	for _, l := range story {
 		s := byEvent[l.Event]
 		switch {
-		case l.Step == 0 || s == nil: // a fault or a remark
+		case s == nil || l.Step == 0 && s.Trigger != steps.OnStart: // a fault or a remark
 		case l.Violation || l.Mark != "" || isDecisive(s):
 			l.Text = n.gist(s)
 		default:

@@ -54,7 +54,7 @@ var (
 		` *\w+\.go:\d+: (seed \d+ failed( \(run \d+\))?|\d+ (of \d+ )?seeds( hold:| so far,|, because of) .*))\n`)
 	logPrefix   = regexp.MustCompile(`(?m)^    (\w+\.go:\d+: |    )`)
 	blankLines  = regexp.MustCompile(`\n\s*\n`)
-	hadFaults   = regexp.MustCompile(`Shrunk from [1-9]\d* (planned )?fault`)
+	hadFaults   = regexp.MustCompile(`Shrunk from [1-9]\d* (random )?fault`)
 	faultsEnded = regexp.MustCompile(`fault injection stopped at \S+ for [^;\n]+; ((?:[^;\n]+; )?)` +
 		`(\S+) later ([^;\n]+) still had not finished`)
 	// stuck is the stack of a run that never ends, up to where the worlds have called the learner's code.

@@ -111,16 +111,16 @@ func checkAgreement(t *testing.T, o course.Outcome) {
 		t.Error("the world has no faults, and the report lists some")
 	case !calm && needless && slow.Enabled:
 		t.Error("the world has faults, and the report says only that none is needed")
-	case needless && regexp.MustCompile(`faults end`).MatchString(o.Report):
+	case needless && regexp.MustCompile(`faults end|fault injection stop`).MatchString(o.Report):
 		t.Error("the report says that there are no faults, and when they end")
 	}
-	if strings.Contains(o.Failed, "long") && strings.Contains(o.Report, "the faults end") {
+	if strings.Contains(o.Failed, "long") && strings.Contains(o.Report, "fault injection stops") {
 		t.Error("the report says that the faults end, which an outage outlasts")
 	}
-	if regexp.MustCompile(`(?m)^(---|===|FAIL|shown: )|_test\.go:\d+: `).MatchString(o.Report) {
+	if regexp.MustCompile(`(?m)^(---|===|FAIL|checked: )|_test\.go:\d+: `).MatchString(o.Report) {
 		t.Error("the report has lines of go test")
 	}
-	if strings.Contains(o.Report, "Setup") {
+	if regexp.MustCompile(`[^.]\bSetup\b`).MatchString(o.Report) { // a stack may have a method of that name
 		t.Error("the report speaks of the Setup, which a learner does not have")
 	}
 }

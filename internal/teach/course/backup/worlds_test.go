@@ -50,7 +50,6 @@ func TestWorlds(t *testing.T) {
 			return s
 		})
 	})
-	t.Run("the primary is replaced during a write", func(t *testing.T) { simtest.Run(t, 200, replacedWorld) })
 	t.Run("prompt answers when nothing fails", func(t *testing.T) { // so that waiting out the faults is no solution
 		simtest.Run(t, 50, func(w *sim.World) scenarios.Setup {
 			s := setup(w, 0, nil)
@@ -63,6 +62,7 @@ func TestWorlds(t *testing.T) {
 	})
 	t.Run("the servers can't reach each other for long", func(t *testing.T) { simtest.Run(t, 1, apartWorld) })
 	t.Run("there is no primary for long", func(t *testing.T) { simtest.Run(t, 1, noPrimaryWorld) })
+	t.Run("the primary is replaced during a write", func(t *testing.T) { simtest.Run(t, 200, replacedWorld) })
 	t.Run("faults at the worst moments", func(t *testing.T) {
 		simtest.Run(t, 500, func(w *sim.World) scenarios.Setup {
 			s := setup(w, 0, everything)

@@ -43,7 +43,6 @@ func TestWorlds(t *testing.T) {
 			})
 		})
 	}
-	t.Run("most proposals are lost", func(t *testing.T) { simtest.Run(t, 2000, lostProposalsWorld) })
 	t.Run("prompt answers when nothing fails", func(t *testing.T) { // so that waiting out the faults is no solution
 		simtest.Run(t, 50, func(w *sim.World) scenarios.Setup {
 			s := setup(w, 1, nil)
@@ -58,6 +57,7 @@ func TestWorlds(t *testing.T) {
 	t.Run("a long outage at any moment", func(t *testing.T) {
 		simtest.Run(t, 100, func(w *sim.World) scenarios.Setup { return outageWorld(w, "") })
 	})
+	t.Run("most proposals are lost", func(t *testing.T) { simtest.Run(t, 2000, lostProposalsWorld) })
 	t.Run("faults at the worst moments", func(t *testing.T) {
 		simtest.Run(t, 500, func(w *sim.World) scenarios.Setup {
 			s := setup(w, 3, everything)
