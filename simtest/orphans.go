@@ -30,7 +30,7 @@ func (p *property) checkOrphans(t testing.TB) {
 		once = &orphansNoted
 	}
 	var dirs []string
-	once.Do(func() { dirs = orphans() })
+	once.Do(func() { dirs = orphans(p.test) })
 	for _, dir := range dirs {
 		text := fmt.Sprintf("the saved failures in %s are unknown: the package has no test %s. "+
 			"If it was renamed, rename the directory too; otherwise remove it", userPath(dir), filepath.Base(dir))
@@ -44,13 +44,15 @@ func (p *property) checkOrphans(t testing.TB) {
 
 // orphans returns the directories with repro files whose name is in no source file of tests. It returns none if the
 // test binary runs where its source is not.
-func orphans() (dirs []string) {
+func orphans(running string) (dirs []string) {
 	sources, _ := filepath.Glob("*_test.go")
 	candidates, _ := filepath.Glob(filepath.Join("testdata", "seedbed", "*"))
 	if len(sources) == 0 || len(candidates) == 0 {
 		return nil
 	}
-	named := make(map[string]bool)
+	// The source of the running test may be in an overlay, as the worlds of a lesson are.
+	function, _, _ := strings.Cut(running, "/")
+	named := map[string]bool{savedDir(function): true}
 	name := regexp.MustCompile(`\b(?:Test|Fuzz)[\pL\pN_]*`)
 	for _, source := range sources {
 		text, err := os.ReadFile(source)
