@@ -33,7 +33,8 @@ func TestShortFormKeepsTheLastDecisionsOfALongStory(t *testing.T) {
 		return explain.Run(run).InShort(run)
 	}
 	short := inShort(20)
-	want := regexp.MustCompile(`\A\(This leaves out 6 such steps.*\n +14 +\S+ +a: decides G\n(.* a: decides .\n){12} +40 .* !! a: decides T\n\z`)
+	want := regexp.MustCompile(`\A\(This leaves out 6 such steps.*\n` +
+		` +14 +\S+ +a: decides G\n(.* a: decides .\n){12} +40 .* !! a: decides T\n\z`)
 	if !want.MatchString(short) {
 		t.Errorf("got:\n%s", short)
 	}

@@ -172,7 +172,12 @@ func TestCheckSaysThatRacesWereNotLookedFor(t *testing.T) {
 // The command that a failed check prints serves the failure, with the learner's code and without advice about the Setup.
 func TestFailureOfACheckOpensForWhatIf(t *testing.T) {
 	l := newLearner(t)
-	l.learn(t, l.home, 0, "start", "log") // whose skeleton fails because of a very late message
+	l.learn(t, l.home, 0, "start", "backup")
+	v := &variant{lesson: course.Lesson{ID: "backup"}, dir: l.dir("backup")}
+	err := errors.Join(v.lesson.Solve(v.dir), v.replace("if m.Number > s.View.Number {", "if true {")) // it takes a late view
+	if err != nil {
+		t.Fatal(err)
+	}
 	found := regexp.MustCompile(`What if: +\S+ serve (\S+)\n`).FindStringSubmatch(l.learn(t, l.home, 1, "check"))
 	if found == nil {
 		t.Fatal("the check prints no command for what if")
@@ -199,7 +204,7 @@ func TestFailureOfACheckOpensForWhatIf(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	match(t, string(answer), "was committed as entry")
+	match(t, string(answer), "A message takes ")
 	if bytes.Contains(answer, []byte("Setup.")) {
 		t.Errorf("the page has advice about the Setup:\n%s", answer)
 	}

@@ -49,6 +49,7 @@ var (
 	// testLines are those of go test, and those of a report that only help with other tests.
 	testLines = regexp.MustCompile(`(?m)^(=== .*| *--- (PASS|FAIL): .*|FAIL(\s.*)?|PASS|ok\s+\S+\s+[\d.]+s|exit status \d+|` +
 		` *(Run again|From seed|Debug|What if|Saved): .*| *Shrunk from .*| *The run has \d+ .*|` +
+		` *\w+\.go:\d+: (shrinking: .*|.*, and is being shrunk; (?s:.*?)To repeat it: .*)|` +
 		` *\w+\.go:\d+: [\d,]+ bytes that were printed .*|` +
 		` *\w+\.go:\d+: (checked|not tested): .*|` + // about earlier runs of the world, which have held
 		` *\w+\.go:\d+: (seed \d+ failed( \(run \d+\))?|\d+ (of \d+ )?seeds( hold:| so far,|, because of) .*))\n`)

@@ -39,6 +39,9 @@ func TestNoReportIsEmpty(t *testing.T) {
 func TestReportBeginsWithTheReason(t *testing.T) {
 	const output = "=== RUN   TestWorlds\n=== RUN   TestWorlds/calm\n" +
 		"    worlds_test.go:8: checked: 1 read\n    worlds_test.go:8: not tested: crashes\n" +
+		"    triage.go:33: seed 3 failed (run 4), and is being shrunk; the smallest run so far is always saved\n" +
+		"            outage: at first\n            To repeat it: SEEDBED_SEED=3 go test\n" +
+		"    searchlog.go:20: shrinking: 30 steps left\n" +
 		"    worlds_test.go:9: seed 3 failed (run 4)\n            outage: why\n"
 	o := course.ReadOutcome(output, testverdict.Result{Failed: true})
 	if o.Report != "outage: why" {
